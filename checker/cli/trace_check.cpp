@@ -70,10 +70,9 @@ class TraceCheck {
     if (loading) loading.unlock();
     if (!options_.is_depth_first) Feed(*trace);
     std::vector<CheckCase> cases;
-    const std::chrono::duration<double> elapsed = std::chrono::steady_clock::now() - begin;
     for (SpecSide& side : sides_) {
       Close(side, *trace);
-      side.c.seconds = elapsed.count();
+      side.c.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
       cases.push_back(std::move(side.c));
     }
     if (options_.following && Following::HasNewFiles(path_, trace->files())) return {};
@@ -180,16 +179,16 @@ class TraceCheck {
 
   void Feed(MergedTrace& trace) {
     std::uint64_t& index = event_count_;
-    trace::file::LocatedEvent located;  // one for all events, which reuse its memory
     refine::EventReference where;
     while (!IsOver()) {
-      auto more = trace.Next(located);
+      auto more = trace.NextInPlace();
       if (!more.ok()) {
         trace_error_ = more.TakeError();
         return;
       }
       is_whole_ = !*more && !Interrupt::is_met();
       if (!*more) return;
+      trace::file::LocatedEvent& located = **more;
       if (watermark_) watermark_->Note(located.event);
       const trace::Event& e = located.event;
       is_clock_idle_ |= e.hybrid_ns && !trace.header().clock_error_ns && !e.id.node.empty();

@@ -282,5 +282,17 @@ TEST(Errors, RenderNamesPlaceAndCure) {
             "  found:    null\n  expected: a value\n  hint:     leave it out\n");
 }
 
+TEST(Refill, ATextOfAnyLengthIsWrittenOverAnyOther) {
+  const std::string_view letters = "abcdefghijklmnopqrstuvwxyz";
+  for (std::size_t before = 0; before <= letters.size(); ++before) {
+    for (std::size_t size = 0; size <= letters.size(); ++size) {
+      std::string text(before, '?');
+      RefillText(text, letters.substr(0, size));
+      ASSERT_EQ(text, letters.substr(0, size));
+      ASSERT_EQ(text.c_str()[size], 0);
+    }
+  }
+}
+
 }  // namespace
 }  // namespace kelpie::trace

@@ -1,4 +1,5 @@
 // Strings of JsonCursor: plain text is passed over eight bytes at a time, escapes are written out.
+#include <bit>
 #include <cstring>
 
 #include "trace/file/json_cursor.h"
@@ -34,6 +35,10 @@ bool JsonCursor::ReadString(std::string_view& out) {
   at_ = start;
   bool is_ascii = true;
   SkipPlain();
+  if (at_ < text_.size() && text_[at_] == '"') [[likely]] {
+    out = {text_.data() + start, at_++ - start};
+    return true;
+  }
   for (; at_ < text_.size(); ++at_) {
     const auto c = static_cast<unsigned char>(text_[at_]);
     if (c == '"') {
@@ -58,7 +63,7 @@ bool JsonCursor::ReadString(std::string_view& out) {
 }
 
 // Goes eight bytes at a time over text that is ASCII and needs no second look, and stops before
-// the eight that may.
+// the byte that may.
 void JsonCursor::SkipPlain() {
   constexpr std::uint64_t kOnes = 0x0101010101010101U;
   constexpr std::uint64_t kHighs = 0x8080808080808080U;
@@ -69,7 +74,11 @@ void JsonCursor::SkipPlain() {
     const std::uint64_t is_control = (eight - kOnes * 0x20) & ~eight & kHighs;
     const std::uint64_t is_quote = has_zero(eight ^ (kOnes * '"'));
     const std::uint64_t is_backslash = has_zero(eight ^ (kOnes * '\\'));
-    if (((eight & kHighs) | is_control | is_quote | is_backslash) != 0) return;
+    if (const std::uint64_t marks = (eight & kHighs) | is_control | is_quote | is_backslash; marks != 0) {
+      // A borrow marks higher bytes only, so the lowest mark is right.
+      if constexpr (std::endian::native == std::endian::little) at_ += std::countr_zero(marks) / 8;
+      return;
+    }
     at_ += sizeof eight;
   }
 }

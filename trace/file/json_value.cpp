@@ -76,7 +76,7 @@ bool JsonValueReader::ReadNumber(Value& out) {
 bool JsonValueReader::ReadText(std::string& out) {
   std::string_view text;
   if (!cursor_.ReadString(text)) return false;
-  out.assign(text);
+  RefillText(out, text);
   return true;
 }
 
@@ -129,7 +129,7 @@ bool JsonValueReader::ReadFields(std::string_view key, std::vector<Value::Field>
         if (fields[i].first == key) return FailDuplicate(key);
       }
       auto& [name, value] = fields.Add();
-      name.assign(key);
+      RefillText(name, key);
       if (!Read(value, depth)) return false;
     } while (cursor_.NextKey(key));
   }

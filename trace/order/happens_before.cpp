@@ -146,19 +146,20 @@ Result<Judgement> HappensBefore::JudgeVersion(const file::LocatedEvent& event, s
   // The event's own version is among the buffered ones.
   const std::uint64_t smallest = object.buffered.front();
   if (smallest < version) {
-    for (const file::LocatedEvent& later : lanes_.Buffered(own_lane)) {
+    for (const Lanes::Held& held : lanes_.Buffered(own_lane)) {
+      const file::LocatedEvent& later = *held.located;
       const auto named = later.event.versions.find(name);
       if (named == later.event.versions.end() || named->second != smallest) continue;
       return VersionError(ErrorKind::kVersionOrder, later, name, smallest, event.event.id, version);
     }
-    return Blocked({.kind = Blocker::Kind::kVersion, .object = &entry, .version = smallest});
+    return Blocked({.kind = Blocker::Kind::kVersion, .object = &entry, .version = smallest, .own_version = version});
   }
   // A node's versions count up, so its first naming decides for all its later ones.
   for (std::size_t lane = 0; lane < lanes_.size(); ++lane) {
     if (lane == own_lane || !lanes_.CanRead(lane)) continue;
     const auto& buffered = lanes_.Buffered(lane);
-    const bool is_named = std::any_of(buffered.begin(), buffered.end(), [&name](const file::LocatedEvent& other) {
-      return other.event.versions.contains(name);
+    const bool is_named = std::any_of(buffered.begin(), buffered.end(), [&name](const Lanes::Held& other) {
+      return other.located->event.versions.contains(name);
     });
     if (!is_named) return Judgement{.kind = Judgement::Kind::kReadLane, .blocker = {}, .lane = lane};
   }
@@ -177,25 +178,32 @@ Judgement HappensBefore::JudgeHybrid(const Event& event, std::size_t own_lane) c
   for (std::size_t lane = 0; lane < lanes_.size(); ++lane) {
     if (lane == own_lane) continue;
     const auto& buffered = lanes_.Buffered(lane);
-    const auto timed = std::find_if(buffered.begin(), buffered.end(),
-                                    [](const file::LocatedEvent& other) { return other.event.hybrid_ns.has_value(); });
+    const auto timed = std::find_if(buffered.begin(), buffered.end(), [](const Lanes::Held& other) {
+      return other.located->event.hybrid_ns.has_value();
+    });
     if (timed == buffered.end()) {
       if (lanes_.CanRead(lane)) return {.kind = Judgement::Kind::kReadLane, .blocker = {}, .lane = lane};
       continue;
     }
-    if (!IsApart(*timed->event.hybrid_ns, *event.hybrid_ns)) continue;
-    return Blocked({.kind = Blocker::Kind::kHybridTime, .lane = lane, .position = PositionOf(timed->event.id)});
+    if (!IsApart(*timed->located->event.hybrid_ns, *event.hybrid_ns)) continue;
+    return Blocked(
+        {.kind = Blocker::Kind::kHybridTime, .lane = lane, .position = PositionOf(timed->located->event.id)});
   }
   return {};
 }
 
-bool HappensBefore::IsGone(const Blocker& blocker) const {
+bool HappensBefore::IsStillBlocked(std::size_t lane, Blocker& blocker) const {
   if (blocker.kind != Blocker::Kind::kVersion) {
     const file::LocatedEvent* head = lanes_.Head(blocker.lane);
-    return head == nullptr || PositionOf(head->event.id) > blocker.position;
+    return head != nullptr && PositionOf(head->event.id) <= blocker.position;
   }
   const ObjectVersions& object = blocker.object->second;
-  return object.is_named && object.version >= blocker.version;
+  if (!object.is_named || object.version < blocker.version) return true;
+  // Where all nodes name one object, each event unblocks one head, and the others wait for that one: as JudgeVersion
+  // would find, unless the lane has more events to be looked at.
+  if (object.version + 1 >= blocker.own_version || object.buffered.empty()) return false;
+  blocker.version = object.buffered.front();
+  return blocker.version < blocker.own_version && lanes_.Buffered(lane).size() == 1;
 }
 
 HappensBefore::Reason HappensBefore::Explain(const Blocker& blocker) const {
@@ -208,7 +216,8 @@ HappensBefore::Reason HappensBefore::Explain(const Blocker& blocker) const {
   Reason reason;
   reason.text = "which has version " + std::to_string(blocker.version) + " of " + blocker.object->first;
   for (std::size_t lane = 0; lane < lanes_.size(); ++lane) {
-    for (const file::LocatedEvent& event : lanes_.Buffered(lane)) {
+    for (const Lanes::Held& held : lanes_.Buffered(lane)) {
+      const file::LocatedEvent& event = *held.located;
       const auto named = event.event.versions.find(blocker.object->first);
       if (named == event.event.versions.end() || named->second != blocker.version) continue;
       reason.lane = lane;

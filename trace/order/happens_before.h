@@ -39,6 +39,7 @@ struct Blocker {
   Lanes::Position position = {0, 0};                                     // this event
   const std::pair<const std::string, ObjectVersions>* object = nullptr;  // kVersion: of that object
   std::uint64_t version = 0;                                             // this version
+  std::uint64_t own_version = 0;                                         // of the event that waits
 };
 
 struct Judgement {
@@ -68,8 +69,9 @@ class HappensBefore {
   // Requires: lanes.Head(lane) != nullptr. Errors: kMissingCause, kRepeatedVersion,
   // kVersionOrder, kOrderCycle (an event that names itself or a later one of its node).
   [[nodiscard]] Result<Judgement> Judge(std::size_t lane);
-  // Whether a blocker is no longer ahead: given out since, or its node went past it or ended.
-  [[nodiscard]] bool IsGone(const Blocker& blocker) const;
+  // False: the blocker of the lane's head was given out since, or its node went past it or ended, and the head has to
+  // be judged again. A version may give way to the next one that blocks.
+  [[nodiscard]] bool IsStillBlocked(std::size_t lane, Blocker& blocker) const;
   // The blocker as an event that is buffered or still to be read, with its lane, and why it
   // comes first in words.
   struct Reason {

@@ -101,7 +101,7 @@ Status Lanes::AddLostNode(const std::string& node, std::size_t listed_by) {
   file::LocatedEvent lost{.file = facts_[listed_by].path};
   lost.event.id = {.node = node, .incarnation = 1, .seq = 1};
   lost.event.kind = EventKind::kLost;
-  return Buffer(LaneOf(node), listed_by, std::move(lost));
+  return Buffer(LaneOf(node), listed_by, std::make_unique<file::LocatedEvent>(std::move(lost)));
 }
 
 std::optional<std::size_t> Lanes::Find(const std::string& node) const {
@@ -110,25 +110,20 @@ std::optional<std::size_t> Lanes::Find(const std::string& node) const {
   return entry->second;
 }
 
-const file::LocatedEvent* Lanes::Head(std::size_t lane) const {
-  return lanes_[lane].buffer.empty() ? nullptr : &lanes_[lane].buffer.front();
-}
-
-file::LocatedEvent Lanes::TakeSpare() {
-  if (spares_.empty()) return {};
-  file::LocatedEvent spare = std::move(spares_.back());
+std::unique_ptr<file::LocatedEvent> Lanes::TakeSpare() {
+  if (spares_.empty()) return std::make_unique<file::LocatedEvent>();
+  auto spare = std::move(spares_.back());
   spares_.pop_back();
   return spare;
 }
 
-void Lanes::Pop(std::size_t lane_index, file::LocatedEvent& out) {
+file::LocatedEvent& Lanes::Pop(std::size_t lane_index) {
   constexpr std::size_t kSparesMax = 64;
   Lane& lane = lanes_[lane_index];
-  if (spares_.size() < kSparesMax) spares_.push_back(std::move(out));
-  out = std::move(lane.buffer.front());
+  if (spares_.size() == kSparesMax) spares_.pop_back();
+  file::LocatedEvent& out = *spares_.emplace_back(std::move(lane.buffer.front().located));
+  --sources_[lane.buffer.front().file].buffered;
   lane.buffer.pop_front();
-  --sources_[lane.buffer_files.front()].buffered;
-  lane.buffer_files.pop_front();
   --buffered_;
   const EventId& id = out.event.id;
   if (lane.popped.empty() || lane.done.first != id.incarnation) {
@@ -137,6 +132,7 @@ void Lanes::Pop(std::size_t lane_index, file::LocatedEvent& out) {
     lane.popped.rbegin()->second.second = id.seq;
   }
   lane.done = PositionOf(id);
+  return out;
 }
 
 bool Lanes::WasPopped(std::size_t lane, Position position) const {
@@ -174,8 +170,8 @@ Result<bool> Lanes::NextOf(std::size_t file, file::LocatedEvent& out) {
 Result<bool> Lanes::Read(std::size_t lane) {
   while (CanRead(lane)) {
     const std::size_t file = lanes_[lane].own_files[lanes_[lane].own_index];
-    file::LocatedEvent event = TakeSpare();
-    Result<bool> next = NextOf(file, event);
+    auto event = TakeSpare();
+    Result<bool> next = NextOf(file, *event);
     if (!next.ok()) return next;
     if (!*next) {
       ++lanes_[lane].own_index;
@@ -201,25 +197,25 @@ Status Lanes::FillHeads() {
 }
 
 Status Lanes::ReadShared(std::size_t file) {
-  file::LocatedEvent event = TakeSpare();
-  Result<bool> next = NextOf(file, event);
+  auto event = TakeSpare();
+  Result<bool> next = NextOf(file, *event);
   if (!next.ok()) return next.TakeError();
   if (!*next) {
     unread_shared_.erase(std::find(unread_shared_.begin(), unread_shared_.end(), file));
     return Status();
   }
-  const std::string& node = event.event.id.node;
+  const std::string& node = event->event.id.node;
   Source& source = sources_[file];
   if (source.read_count == 0) source.is_nodeless = node.empty();
   if (source.is_nodeless != node.empty()) {
     return Error{
         .kind = ErrorKind::kMixedForms,
-        .place = PlaceOf(event),
+        .place = PlaceOf(*event),
         .message = "of the events of one file, all name their node or none does",
         .found = node.empty() ? "no node" : "node " + node,
         .expected = source.is_nodeless ? "no node, as in the events before" : "a node, as in the events before"};
   }
-  NarrowCommon(source, event.event);
+  NarrowCommon(source, event->event);
   ++source.read_count;
   const std::size_t lane = LaneOf(node);
   return Buffer(lane, file, std::move(event));
@@ -234,23 +230,25 @@ void Lanes::NarrowCommon(Source& source, const Event& event) {
   std::erase_if(source.common, [&event](const std::string& object) { return !event.versions.contains(object); });
 }
 
-Status Lanes::Buffer(std::size_t lane_index, std::size_t file, file::LocatedEvent event) {
+Status Lanes::Buffer(std::size_t lane_index, std::size_t file, std::unique_ptr<file::LocatedEvent> located) {
+  const file::LocatedEvent& event = *located;
   Lane& lane = lanes_[lane_index];
   const Position position = PositionOf(event.event.id);
   // Nearly always the end; files of one lane that overlap in time meet in the middle.
   std::size_t at = lane.buffer.size();
-  while (at > 0 && position <= PositionOf(lane.buffer[at - 1].event.id)) --at;
-  const bool is_buffered = at < lane.buffer.size() && PositionOf(lane.buffer[at].event.id) == position;
+  while (at > 0 && position <= PositionOf(lane.buffer[at - 1].located->event.id)) --at;
+  const bool is_buffered = at < lane.buffer.size() && PositionOf(lane.buffer[at].located->event.id) == position;
   if (is_buffered || position <= lane.done) {
-    return Error{.kind = ErrorKind::kRepeatedEvent,
-                 .place = PlaceOf(event),
-                 .message = is_buffered ? "an event is recorded twice"
-                                        : "an event is recorded twice, or after a later one of its node",
-                 .found = ToText(event.event.id) + (is_buffered ? ", also at " + WhereIs(lane.buffer[at]) : ""),
-                 .expected = "each node's events once, by incarnation and seq",
-                 .hint = lane.node.empty() && facts_.size() > 1
-                             ? "files of several nodes say whose they are: \"node\" in the header, or in each event"
-                             : ""};
+    return Error{
+        .kind = ErrorKind::kRepeatedEvent,
+        .place = PlaceOf(event),
+        .message =
+            is_buffered ? "an event is recorded twice" : "an event is recorded twice, or after a later one of its node",
+        .found = ToText(event.event.id) + (is_buffered ? ", also at " + WhereIs(*lane.buffer[at].located) : ""),
+        .expected = "each node's events once, by incarnation and seq",
+        .hint = lane.node.empty() && facts_.size() > 1
+                    ? "files of several nodes say whose they are: \"node\" in the header, or in each event"
+                    : ""};
   }
   if (buffered_ >= options_.buffered_events_max) {
     return Error{.kind = ErrorKind::kTooManyBuffered,
@@ -263,8 +261,8 @@ Status Lanes::Buffer(std::size_t lane_index, std::size_t file, file::LocatedEven
   ++buffered_;
   ++sources_[file].buffered;
   if (on_read_) on_read_(event.event);
-  lane.buffer.insert(lane.buffer.begin() + static_cast<std::ptrdiff_t>(at), std::move(event));
-  lane.buffer_files.insert(lane.buffer_files.begin() + static_cast<std::ptrdiff_t>(at), file);
+  lane.buffer.push_back({std::move(located), file});
+  for (std::size_t i = lane.buffer.size() - 1; i > at; --i) std::swap(lane.buffer[i], lane.buffer[i - 1]);
   return Status();
 }
 

@@ -4,7 +4,7 @@
 //   Result<Lanes> lanes = Lanes::Open({"run-7"}, {});
 //   Status status = lanes->FillHeads();
 //   if (const file::LocatedEvent* head = lanes->Head(0)) ...
-//   lanes->Pop(0, event);
+//   file::LocatedEvent& event = lanes->Pop(0);
 //
 // Two kinds of files. A file whose header names its node belongs to one lane and is read when
 // that lane needs an event. A shared file (no node in its header) feeds as many lanes as its
@@ -17,6 +17,7 @@
 #include <deque>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -62,16 +63,18 @@ class Lanes {
   [[nodiscard]] std::optional<std::size_t> Find(const std::string& node) const;
   [[nodiscard]] const std::vector<FileFacts>& files() const { return facts_; }
 
+  // An event stays where it was read.
+  struct Held {
+    std::unique_ptr<file::LocatedEvent> located;
+    std::size_t file = 0;  // that it came from
+  };
   // nullptr: nothing is buffered.
-  [[nodiscard]] const file::LocatedEvent* Head(std::size_t lane) const;
-  [[nodiscard]] const std::deque<file::LocatedEvent>& Buffered(std::size_t lane) const { return lanes_[lane].buffer; }
-  // Into `out`, whose memory is kept for an event to be read. Requires: Head(lane) != nullptr.
-  void Pop(std::size_t lane, file::LocatedEvent& out);
-  [[nodiscard]] file::LocatedEvent Pop(std::size_t lane) {
-    file::LocatedEvent event;
-    Pop(lane, event);
-    return event;
+  [[nodiscard]] const file::LocatedEvent* Head(std::size_t lane) const {
+    return lanes_[lane].buffer.empty() ? nullptr : lanes_[lane].buffer.front().located.get();
   }
+  [[nodiscard]] const std::deque<Held>& Buffered(std::size_t lane) const { return lanes_[lane].buffer; }
+  // The caller's, to change or to move from, until the next event is read or popped. Requires: Head(lane) != nullptr.
+  [[nodiscard]] file::LocatedEvent& Pop(std::size_t lane);
   // The last popped event; (0, 0) before.
   [[nodiscard]] Position Done(std::size_t lane) const { return lanes_[lane].done; }
   // Whether an event at that position was popped. Requires: position <= Done(lane).
@@ -103,11 +106,13 @@ class Lanes {
 
  private:
   struct Lane {
+    Lane() = default;
+    Lane(Lane&&) = default;  // else a vector tries to copy it, since moving a deque may throw
+
     std::string node;
     std::vector<std::size_t> own_files;  // by incarnation
     std::size_t own_index = 0;
-    std::deque<file::LocatedEvent> buffer;
-    std::deque<std::size_t> buffer_files;  // where each buffered event came from
+    std::deque<Held> buffer;
     Position done = {0, 0};
     std::map<std::uint64_t, std::pair<std::uint64_t, std::uint64_t>> popped;  // incarnation -> first, last seq
   };
@@ -128,9 +133,9 @@ class Lanes {
   std::size_t LaneOf(const std::string& node);
   // The next event of a file, with its facts kept up; false at its end.
   [[nodiscard]] Result<bool> NextOf(std::size_t file, file::LocatedEvent& out);
-  // An event to read into, with memory that an earlier one left.
-  [[nodiscard]] file::LocatedEvent TakeSpare();
-  [[nodiscard]] Status Buffer(std::size_t lane, std::size_t file, file::LocatedEvent event);
+  // An event to read into, with memory that the last one left: mostly of the same node, and so of a like shape.
+  [[nodiscard]] std::unique_ptr<file::LocatedEvent> TakeSpare();
+  [[nodiscard]] Status Buffer(std::size_t lane, std::size_t file, std::unique_ptr<file::LocatedEvent> located);
   void NarrowCommon(Source& source, const Event& event);
 
   std::vector<std::string> paths_;
@@ -140,7 +145,7 @@ class Lanes {
   std::vector<Source> sources_;
   std::vector<FileFacts> facts_;
   std::vector<std::size_t> unread_shared_;
-  std::vector<file::LocatedEvent> spares_;
+  std::vector<std::unique_ptr<file::LocatedEvent>> spares_;
   std::size_t buffered_ = 0;
   std::function<void(const Event&)> on_read_;
 };

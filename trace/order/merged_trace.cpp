@@ -27,9 +27,9 @@ class MergedTrace::Impl {
   Impl(const Impl&) = delete;
   Impl& operator=(const Impl&) = delete;
 
-  Result<bool> Next(file::LocatedEvent& out) {
+  Result<file::LocatedEvent*> Next() {
     if (failure_) return Error(*failure_);
-    Result<bool> next = FindNext(out);
+    Result<file::LocatedEvent*> next = FindNext();
     if (!next.ok()) failure_ = std::make_unique<Error>(next.error());
     return next;
   }
@@ -50,7 +50,7 @@ class MergedTrace::Impl {
     Judgement judgement;
   };
 
-  Result<bool> FindNext(file::LocatedEvent& out) {
+  Result<file::LocatedEvent*> FindNext() {
     while (true) {
       Status filled = lanes_.FillHeads();
       if (!filled.ok()) return filled.TakeError();
@@ -66,7 +66,7 @@ class MergedTrace::Impl {
       }
       if (!lane) {
         if (AnyHead()) return CycleError();
-        return false;
+        return nullptr;
       }
       if (heads_[*lane].judgement.kind == Judgement::Kind::kReadLane) {
         Result<bool> read = lanes_.Read(heads_[*lane].judgement.lane);
@@ -74,7 +74,7 @@ class MergedTrace::Impl {
         heads_[*lane].is_judged = false;
         continue;
       }
-      return Take(*lane, out);
+      return Take(*lane);
     }
   }
 
@@ -103,9 +103,9 @@ class MergedTrace::Impl {
     HeadState& state = heads_[lane];
     const Lanes::Position position = {head.event.id.incarnation, head.event.id.seq};
     if (state.is_judged && state.position == position) {
-      const Judgement& known = state.judgement;
+      Judgement& known = state.judgement;
       if (known.kind == Judgement::Kind::kReady) return Status();
-      if (known.kind == Judgement::Kind::kBlocked && !order_.IsGone(known.blocker)) return Status();
+      if (known.kind == Judgement::Kind::kBlocked && order_.IsStillBlocked(lane, known.blocker)) return Status();
     }
     Result<Judgement> judged = order_.Judge(lane);
     if (!judged.ok()) return judged.TakeError();
@@ -140,13 +140,13 @@ class MergedTrace::Impl {
     return false;
   }
 
-  Result<bool> Take(std::size_t lane, file::LocatedEvent& out) {
-    lanes_.Pop(lane, out);
+  Result<file::LocatedEvent*> Take(std::size_t lane) {
+    file::LocatedEvent& out = lanes_.Pop(lane);
     heads_[lane].is_judged = false;
     --buffered_;
     Status emitted = order_.Emit(lane, out);
     if (!emitted.ok()) return emitted.TakeError();
-    return true;
+    return &out;
   }
 
   // Every head waits for another: follow who waits for whom until a lane comes again.
@@ -250,7 +250,14 @@ std::vector<std::pair<std::string, std::size_t>> MergedTrace::MissingNodes() con
   return missing;
 }
 
-Result<bool> MergedTrace::Next(file::LocatedEvent& out) { return impl_->Next(out); }
+Result<file::LocatedEvent*> MergedTrace::NextInPlace() { return impl_->Next(); }
+
+Result<bool> MergedTrace::Next(file::LocatedEvent& out) {
+  Result<file::LocatedEvent*> next = NextInPlace();
+  if (!next.ok()) return next.TakeError();
+  if (*next != nullptr) std::swap(out, **next);
+  return *next != nullptr;
+}
 
 Result<std::optional<file::LocatedEvent>> MergedTrace::Next() {
   file::LocatedEvent event;

@@ -63,6 +63,8 @@ class MergedTrace {
   [[nodiscard]] Result<std::optional<file::LocatedEvent>> Next();
   // The same into an event that is there already, whose memory is used again; false at the end.
   [[nodiscard]] Result<bool> Next(file::LocatedEvent& out);
+  // The same where it was read, which is fastest: the caller's until the next call. Null at the end.
+  [[nodiscard]] Result<file::LocatedEvent*> NextInPlace();
 
   // What the headers say together: run, all nodes, specs, constants, the largest clock error.
   // `node` is empty unless one file states it alone.

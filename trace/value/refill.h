@@ -8,12 +8,38 @@
 // Whoever overwrites an element resets all of it; tests read unlike events into one place.
 #pragma once
 
+#include <cstring>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 namespace kelpie::trace {
+
+// text.assign(with), without a call where a short text is overwritten by one that is no longer. Requires: the two do
+// not overlap.
+[[gnu::always_inline]] inline void RefillText(std::string& text, std::string_view with) {
+  const std::size_t size = with.size();
+  if (size > text.size() || size > 16) {
+    text.clear();
+    text.append(with.data(), size);
+    return;
+  }
+  if (size != text.size()) text.erase(text.begin() + static_cast<std::ptrdiff_t>(size), text.end());
+  char* const to = text.data();
+  // Two pieces of a fixed length, which may overlap.
+  if (size >= 8) {
+    std::memcpy(to, with.data(), 8);
+    std::memcpy(to + size - 8, with.data() + size - 8, 8);
+  } else if (size >= 4) {
+    std::memcpy(to, with.data(), 4);
+    std::memcpy(to + size - 4, with.data() + size - 4, 4);
+  } else if (size > 0) {
+    to[0] = with[0];
+    to[size / 2] = with[size / 2];
+    to[size - 1] = with[size - 1];
+  }
+}
 
 template <typename T>
 class Refill {

@@ -17,6 +17,8 @@
 #include <utility>
 #include <vector>
 
+#include "trace/value/refill.h"
+
 namespace kelpie::trace {
 
 enum class ValueKind : std::uint8_t {
@@ -71,10 +73,10 @@ class Value {
   void AssignBool(bool value) { AssignScalar(ValueKind::kBool, value ? 1 : 0); }
   void AssignInt(std::int64_t value) { AssignScalar(ValueKind::kInt, value); }
   // Requires: kString or kModelValue.
-  void AssignText(ValueKind kind, std::string_view text) {
+  [[gnu::always_inline]] void AssignText(ValueKind kind, std::string_view text) {
     kind_ = kind;
     integer_ = 0;
-    text_.assign(text);
+    RefillText(text_, text);
   }
   // What the value held before is still there, to be overwritten or cut off by the caller.
   [[nodiscard]] std::vector<Value>& AssignElements(ValueKind kind);  // Requires: kSequence or kSet

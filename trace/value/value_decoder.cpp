@@ -1,6 +1,7 @@
 #include "trace/value/value_decoder.h"
 
 #include <algorithm>
+#include <cstring>
 #include <utility>
 
 #include "trace.pb.h"
@@ -10,14 +11,17 @@ namespace kelpie::trace {
 
 namespace {
 
-bool ByName(const Value::Field& a, const Value::Field& b) { return a.first < b.first; }
+// Mostly the first letters tell.
+bool ByName(const Value::Field& a, const Value::Field& b) {
+  return a.first[0] != b.first[0] ? std::char_traits<char>::lt(a.first[0], b.first[0]) : a.first < b.first;
+}
 
 constexpr unsigned char kContinued = 0x80;
 
 // Two short fields and nothing else, as names with values and keys with values are written. False: look at it field by
 // field.
-bool SplitPair(std::string_view bytes, std::uint64_t first_tag, std::uint64_t second_tag, std::string_view& first,
-               std::string_view& second) {
+[[gnu::always_inline]] inline bool SplitPair(std::string_view bytes, std::uint64_t first_tag, std::uint64_t second_tag,
+                                             std::string_view& first, std::string_view& second) {
   const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(bytes[i]); };
   if (bytes.size() < 4 || byte(0) != first_tag || byte(1) >= kContinued) return false;
   const std::size_t next = std::size_t{2} + byte(1);
@@ -28,10 +32,19 @@ bool SplitPair(std::string_view bytes, std::uint64_t first_tag, std::uint64_t se
   return true;
 }
 
-bool IsAscii(std::string_view text) {
-  unsigned char all = 0;
-  for (const char c : text) all |= static_cast<unsigned char>(c);
-  return all < kContinued;
+std::uint32_t WordAt(const char* at) {
+  std::uint32_t word = 0;
+  std::memcpy(&word, at, sizeof word);
+  return word;
+}
+
+// Several bytes at a time, of which the last may have been looked at already.
+[[gnu::always_inline]] inline bool IsAscii(std::string_view text) {
+  const std::size_t size = text.size();
+  if (size < 4) return size == 0 || ((text[0] | text[size / 2] | text[size - 1]) & kContinued) == 0;
+  auto all = WordAt(text.data() + size - 4);
+  for (std::size_t i = 0; i + 4 < size && (all & 0x80808080U) == 0; i += 4) all |= WordAt(text.data() + i);
+  return (all & 0x80808080U) == 0;
 }
 
 }  // namespace
@@ -43,7 +56,7 @@ void ValueDecoder::ReadNamed(std::string_view bytes, Refill<Value::Field>& out, 
   const bool is_short = SplitPair(bytes, BytesTag(v1::NamedValue::kNameFieldNumber),
                                   BytesTag(v1::NamedValue::kValueFieldNumber), short_name, short_value);
   if (is_short && IsAscii(short_name)) {
-    if (name != short_name) name.assign(short_name);
+    RefillText(name, short_name);
     ReadValue(short_value, value, depth);
   } else {
     ReadLongNamed(bytes, name, value, depth);
@@ -76,7 +89,7 @@ void ValueDecoder::ReadLongNamed(std::string_view bytes, std::string& name, Valu
 
 // Most values are one short field and nothing else: a number, or a text without anything to decode. False: it is
 // another one, and `out` is as it was.
-bool ValueDecoder::ReadShort(std::string_view bytes, Value& out) {
+[[gnu::always_inline]] inline bool ValueDecoder::ReadShort(std::string_view bytes, Value& out) {
   const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(bytes[i]); };
   if (bytes.size() < 2 || byte(0) >= kContinued) return false;
   if (byte(0) == NumberTag(v1::Value::kIntegerFieldNumber)) {
@@ -101,7 +114,10 @@ bool ValueDecoder::ReadShort(std::string_view bytes, Value& out) {
 
 void ValueDecoder::ReadValue(std::string_view bytes, Value& out, int depth) {
   if (depth > depth_max_) return TooDeep();
-  if (ReadShort(bytes, out)) return;
+  if (!ReadShort(bytes, out)) ReadLong(bytes, out, depth);
+}
+
+void ValueDecoder::ReadLong(std::string_view bytes, Value& out, int depth) {
   bool has_kind = false;
   WireReader in(bytes);
   while (!failed() && in.Next()) {
@@ -170,7 +186,9 @@ void ValueDecoder::ReadRecord(std::string_view bytes, Value& out, int depth) {
     }
     Check(in);
   }
-  if (!std::is_sorted(fields.begin(), fields.end(), ByName)) std::sort(fields.begin(), fields.end(), ByName);
+  const auto is_out_of_turn = [](const Value::Field& a, const Value::Field& b) { return !ByName(a, b); };
+  if (std::adjacent_find(fields.begin(), fields.end(), is_out_of_turn) == fields.end()) return;
+  std::sort(fields.begin(), fields.end(), ByName);
   for (std::size_t i = 1; i < fields.size(); ++i) {
     if (fields[i].first == fields[i - 1].first) Bad("a record has two fields of one name", fields[i].first);
   }
@@ -224,20 +242,18 @@ void ValueDecoder::ReadBigInt(WireReader& in, Value& out) {
   out = Value::BigInt(std::move(digits));
 }
 
-void ValueDecoder::Text(WireReader& in, std::string& out) { out.assign(TextView(in)); }
+void ValueDecoder::Text(WireReader& in, std::string& out) { RefillText(out, TextView(in)); }
 
 std::string_view ValueDecoder::TextView(WireReader& in) {
   const std::string_view text = in.Bytes();
-  if (ValidUtf8Prefix(text) == text.size()) return text;
+  if (IsAscii(text) || ValidUtf8Prefix(text) == text.size()) return text;
   Bad("a text is not UTF-8", "");
   return {};
 }
 
 void ValueDecoder::Twice(const char* what) { Bad(std::string("a message has two of its ") + what, ""); }
 
-void ValueDecoder::Check(const WireReader& in) {
-  if (in.failed()) Bad("the bytes are no message of trace.proto", "");
-}
+void ValueDecoder::NoMessage() { Bad("the bytes are no message of trace.proto", ""); }
 
 void ValueDecoder::NoKind() { Bad("a value is of no kind that this version knows", ""); }
 

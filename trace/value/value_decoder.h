@@ -42,15 +42,18 @@ class ValueDecoder {
     if (has) Twice(what);
     has = true;
   }
-  void Check(const WireReader& in);
-  void NoKind();
-  void TooDeep();
-  void Bad(std::string message, std::string found);
+  void Check(const WireReader& in) {
+    if (in.failed()) NoMessage();
+  }
+  [[gnu::cold]] void NoKind();
+  [[gnu::cold]] void TooDeep();
+  [[gnu::cold]] void Bad(std::string message, std::string found);
 
   [[nodiscard]] int depth_max() const { return depth_max_; }
 
  private:
   static bool ReadShort(std::string_view bytes, Value& out);
+  [[gnu::noinline]] void ReadLong(std::string_view bytes, Value& out, int depth);
   void ReadLongNamed(std::string_view bytes, std::string& name, Value& value, int depth);
   void ReadKind(WireReader& in, Value& out, int depth);
   void ReadValues(std::string_view bytes, std::vector<Value>& out, int depth);
@@ -58,7 +61,8 @@ class ValueDecoder {
   void ReadMap(std::string_view bytes, Value& out, int depth);
   void ReadEntry(std::string_view bytes, Value::Entry& entry, int depth);
   void ReadBigInt(WireReader& in, Value& out);
-  void Twice(const char* what);
+  [[gnu::cold]] void NoMessage();
+  [[gnu::cold]] void Twice(const char* what);
   void Fail(Error error);
 
   int depth_max_;

@@ -24,7 +24,7 @@ class WireReader {
   explicit WireReader(std::string_view bytes) : at_(bytes.data()), end_(bytes.data() + bytes.size()) {}
 
   // Goes to the next field; false at the end, and on a failure.
-  bool Next() {
+  [[gnu::always_inline]] bool Next() {
     if (at_ == end_ || failed_) return false;
     tag_ = ReadVarint();
     constexpr std::uint64_t kTagMax = UINT32_MAX;
@@ -46,7 +46,7 @@ class WireReader {
     const std::uint64_t value = ReadVarint();
     return static_cast<std::int64_t>((value >> 1U) ^ (~(value & 1U) + 1));
   }
-  std::string_view Bytes() {
+  [[gnu::always_inline]] std::string_view Bytes() {
     const std::uint64_t size = ReadVarint();
     if (failed_ || size > static_cast<std::uint64_t>(end_ - at_)) {
       failed_ = true;
@@ -77,8 +77,12 @@ class WireReader {
     }
   }
 
-  std::uint64_t ReadVarint() {
+  [[gnu::always_inline]] std::uint64_t ReadVarint() {
     if (at_ != end_ && static_cast<unsigned char>(*at_) < 0x80) return static_cast<unsigned char>(*at_++);
+    return ReadLongVarint();
+  }
+
+  std::uint64_t ReadLongVarint() {
     std::uint64_t value = 0;
     for (unsigned shift = 0; shift < 64; shift += 7) {
       if (at_ == end_) break;
