@@ -43,8 +43,15 @@ bool Machine::Act(NodeId id, Value* f, Continuation k, bool is_named) {
     case Opcode::kAnd: return ActAnd(id, node, 0, f, k, is_named);
     case Opcode::kOr: return ActOr(id, node, f, k, is_named);
     case Opcode::kExists: return ActExists(id, node, 0, 0, f, k, is_named);
-    case Opcode::kForAll: return ActForAll(id, node, f, k);
     case Opcode::kInline: return ActInline(id, node, f, k, is_named);
+    default: return ActOther(id, node, f, k, is_named);
+  }
+}
+
+// A function of its own, so that the frame of Act, which every level of nesting has, stays small.
+bool Machine::ActOther(NodeId id, const Node& node, Value* f, Continuation k, bool is_named) {
+  switch (node.op) {
+    case Opcode::kForAll: return ActForAll(id, node, f, k);
     case Opcode::kCall: return ActCall(id, node, f, k, is_named);
     case Opcode::kIf: return ActBranch(id, Test(node.a, f) ? node.b : node.c, f, k, is_named);
     case Opcode::kCase: return ActBranch(id, CaseArm(id, node, f), f, k, is_named);
@@ -65,7 +72,6 @@ bool Machine::Act(NodeId id, Value* f, Continuation k, bool is_named) {
   }
 }
 
-// A function of its own, so that the frame of Act, which every level of nesting has, stays small.
 bool Machine::ActAngle(const Node& node, Value* f, Continuation k, bool is_named) {
   return Act(
       node.a, f, [&] { return Test(node.b, f) || k(); }, is_named);
@@ -83,9 +89,8 @@ bool Machine::IsSettled() const {
 // Conjuncts that have one way at most are taken in a loop, and only one that may have several continues
 // into what is left. Where a miss has to be named, every conjunct is met one inside the other.
 bool Machine::ActAnd(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k, bool is_named) {
-  constexpr std::uint32_t kSlotsMax = 64;
   const SuccessorRequest* request = now_.request;
-  if ((request != nullptr && request->nearest != nullptr) || program_.slot_count() > kSlotsMax) {
+  if ((request != nullptr && request->nearest != nullptr) || program_.slot_count() > StraightPart::kSlotsMax) {
     return ActAndNamingMisses(id, node, index, f, k, is_named);
   }
   std::uint64_t given = 0;  // variables that got their next value here
@@ -101,36 +106,10 @@ bool Machine::ActAndFrom(NodeId id, const Node& node, std::size_t index, Value* 
   for (; index < node.list_size; ++index) {
     const NodeId operand = operands[index];
     const Node& part = nodes_[operand];
-    switch (part.op) {
-      case Opcode::kUnchanged: {
-        const Value& value = now_.state[part.a];
-        if (now_.assigned[part.a] == 0) {
-          now_.next[part.a] = value;
-          now_.assigned[part.a] = 1;
-          given |= std::uint64_t{1} << part.a;
-          NoteUnchanged(part.a);
-        } else if (!AgreesWith(part.a, value, operand)) {
-          return true;
-        }
-        continue;
-      }
-      case Opcode::kAssign: {
-        const bool is_given = now_.assigned[part.a] == 0;
-        Value value = is_given ? GivenValue(part.a, part.b, f) : Finite(part.b, f);
-        if (is_given) {
-          now_.next[part.a] = std::move(value);
-          now_.assigned[part.a] = 1;
-          given |= std::uint64_t{1} << part.a;
-        } else if (!AgreesWith(part.a, value, operand)) {
-          return true;
-        }
-        continue;
-      }
-      default: break;
-    }
-    const bool is_named_here = is_named && node.c == index;
-    if (!is_named_here && !part.is_step() && (part.is_single_way() || !is_counted)) {
-      if (!Test(operand, f)) return true;
+    const bool is_assignment = part.op == Opcode::kUnchanged || part.op == Opcode::kAssign;
+    const bool is_named_here = is_named && node.c == index && !is_assignment;
+    if (!is_named_here && (now_.compiled->straight[operand].is_straight || (!part.is_step() && !is_counted))) {
+      if (!ActStraight(operand, f, given)) return true;
       continue;
     }
     const bool is_name_ahead = is_named && node.c >= index && node.c < node.list_size;
@@ -174,8 +153,9 @@ bool Machine::ActAndNamingMisses(NodeId id, const Node& node, std::size_t index,
 
 bool Machine::ActOr(NodeId id, const Node& node, Value* f, Continuation k, bool is_named) {
   const bool must_reach = !now_.is_entered && CanReach(id);
+  const std::uint8_t* const reaches = must_reach ? now_.request->claim->paths->reaches.data() : nullptr;
   for (const NodeId operand : code_->list(node)) {
-    if (must_reach && !CanReach(operand)) continue;
+    if (must_reach && reaches[nodes_[operand].origin.index] == 0) continue;
     if (!Act(operand, f, k, is_named)) return false;
   }
   return true;
@@ -275,6 +255,8 @@ bool Machine::ClaimAgrees(const program::Call& call, Value* f) {
   const ClaimedAction& claim = *now_.request->claim;
   for (std::size_t i = 0; i < call.parameters.size() && i < claim.parameters.size(); ++i) {
     if (!claim.parameters[i] || call.parameters[i] == kNoNode) continue;
+    const Node& given = nodes_[call.parameters[i]];
+    if (given.op == Opcode::kLocal && f[given.a].is_same_object(*claim.parameters[i])) continue;
     if (!Same(Finite(call.parameters[i], f), *claim.parameters[i])) return false;
   }
   return true;

@@ -76,7 +76,7 @@ void* TakeChunk() {
 }
 
 // Cuts a chunk into blocks, unless others left some.
-void* Refill(std::size_t size_class) {
+[[gnu::noinline]] void* Refill(std::size_t size_class) {
   static thread_local const Leaver leaver;
   FreeBlock* left = left_blocks[size_class].exchange(nullptr, std::memory_order_acquire);
   if (left == nullptr) {
@@ -93,15 +93,18 @@ void* Refill(std::size_t size_class) {
 
 }  // namespace
 
-void* BlockPool::Take(std::size_t bytes, std::uint8_t& size_class) {
+std::uint8_t BlockPool::ClassOf(std::size_t bytes) {
   const std::size_t wanted = (bytes + kStep - 1) / kStep;
-  if (!kIsPooled || wanted >= kClassCount) {
-    size_class = 0;
+  return static_cast<std::uint8_t>(kIsPooled && wanted < kClassCount ? wanted : 0);
+}
+
+void* BlockPool::Take(std::size_t bytes, std::uint8_t& size_class) {
+  const std::size_t wanted = size_class = ClassOf(bytes);
+  if (wanted == 0) {
     void* memory = std::malloc(bytes);
     if (memory == nullptr) throw std::bad_alloc();
     return memory;
   }
-  size_class = static_cast<std::uint8_t>(wanted);
   FreeBlock* block = lists[wanted];
   if (block == nullptr) [[unlikely]]
     return Refill(wanted);

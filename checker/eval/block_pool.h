@@ -18,6 +18,22 @@ class BlockPool {
  public:
   [[nodiscard]] static void* Take(std::size_t bytes, std::uint8_t& size_class);
   static void Give(void* block, std::uint8_t size_class);
+  [[nodiscard]] static std::uint8_t ClassOf(std::size_t bytes);
+};
+
+// For other small objects that come and go with each step.
+template <typename T>
+struct PoolAllocator {
+  using value_type = T;
+  PoolAllocator() = default;
+  template <typename Other>
+  PoolAllocator(const PoolAllocator<Other>&) {}  // NOLINT: implicit, as allocators are
+  [[nodiscard]] T* allocate(std::size_t count) {
+    std::uint8_t size_class = 0;
+    return static_cast<T*>(BlockPool::Take(count * sizeof(T), size_class));
+  }
+  void deallocate(T* block, std::size_t count) { BlockPool::Give(block, BlockPool::ClassOf(count * sizeof(T))); }
+  friend bool operator==(PoolAllocator, PoolAllocator) { return true; }
 };
 
 }  // namespace kelpie::eval

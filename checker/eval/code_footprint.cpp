@@ -12,9 +12,12 @@ using resolve::Builtin;
 void CodeFootprint::Walk(NodeId id, bool is_in_unit) {
   if (!is_clean_ || !seen_.insert(id).second) return;
   const Node& node = code_.node(id);
+  is_step_ = is_step_ || node.is_step();
   switch (node.op) {
-    case Opcode::kLiteral:
     case Opcode::kConstant:
+      if (node.c == 1) return;
+      break;
+    case Opcode::kLiteral:
     case Opcode::kOnce: return;
     case Opcode::kVariable: variables_.insert(node.a); return;
     case Opcode::kLocal:

@@ -8,7 +8,9 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <iterator>
 #include <set>
+#include <vector>
 
 #include "checker/program/code.h"
 
@@ -26,10 +28,16 @@ class CodeFootprint {
   // No effects, no called code that sees the frame around it.
   [[nodiscard]] bool is_clean() const { return is_clean_; }
   [[nodiscard]] const std::set<std::uint32_t>& variables() const { return variables_; }
+  [[nodiscard]] bool is_step() const { return is_step_; }
+  // Those that are bound around it.
+  [[nodiscard]] std::vector<SlotId> FreeLocals() const {
+    std::vector<SlotId> free;
+    std::ranges::set_difference(locals_, bound_, std::back_inserter(free));
+    return free;
+  }
   // Bound neither inside nor in `bound`.
   [[nodiscard]] bool ReadsOtherLocals(const std::set<SlotId>& bound) const {
-    return std::any_of(locals_.begin(), locals_.end(),
-                       [&](SlotId slot) { return !bound_.contains(slot) && !bound.contains(slot); });
+    return !std::ranges::includes(bound, FreeLocals());
   }
 
  private:
@@ -37,6 +45,7 @@ class CodeFootprint {
 
   const Code& code_;
   bool is_clean_ = true;
+  bool is_step_ = false;
   std::set<NodeId> seen_;
   std::set<std::uint32_t> variables_;
   std::set<SlotId> locals_;

@@ -11,6 +11,8 @@
 #include "checker/eval/comparisons.h"
 #include "checker/eval/flat_formula.h"
 #include "checker/eval/increment.h"
+#include "checker/eval/last_value.h"
+#include "checker/eval/straight_parts.h"
 #include "checker/eval/value_order.h"
 #include "checker/program/code.h"
 
@@ -30,22 +32,24 @@ inline constexpr std::int8_t kNotLooked = -1;
 // Code with its literals made values and a frame for its root.
 struct Compiled {
   std::shared_ptr<const program::Code> code;
+  const program::Node* nodes = nullptr;  // of the code: what each evaluation begins with stands side by side
+  bool is_running = false;
   std::vector<Value> literals;
+  std::vector<Value> frame;
+  std::vector<const FlatPart*> flats;  // by node, in flat_parts; null: nobody asked
   // By node: the elements of a fixed set, in the order of visiting, once they were listed; empty pointer: not yet.
   std::vector<std::unique_ptr<FixedElements>> fixed_elements;
   std::vector<Value> domains;            // by node: the DOMAIN of a record constructor; unset until needed
   std::vector<std::uint8_t> is_touched;  // by node: a fixed set that has been made once without an error
-  // By Code::paths: where a field was found last. Values of one shape have it at one place.
-  std::vector<std::uint32_t> field_hints;
-  std::vector<std::unique_ptr<FlatFormula>> flats;  // by node; null: nobody asked
-  std::vector<Value> frame;
-  std::vector<std::int8_t> is_pure;  // by unit: its value depends on its arguments alone; kNotLooked
+  std::vector<std::vector<FlatPart>> flat_parts;
+  std::vector<StraightPart> straight;  // by node
+  std::vector<std::int8_t> is_pure;    // by unit: its value depends on its arguments alone; kNotLooked
+  std::map<program::NodeId, LastValue> assigned_values;  // with SuccessorRequest::is_one_of_many
   Increment increment;
   std::vector<ThroughCount> through_counts;  // by increment.reads
   std::unique_ptr<Comparisons> comparisons;  // with what moves; null: nobody asked
   // Of a formula about a step: frame_conditions.h; absent until asked for.
   std::optional<std::vector<std::uint64_t>> stays;
-  bool is_running = false;
 };
 
 // A set or function given by a rule, with the frame it was met in.

@@ -159,7 +159,8 @@ Value Machine::EvalRecord(NodeId id, const Node& node, Value* f) {
   }
   ValueBuilder values(node.list_size);
   for (const NodeId item : code_->list(node)) {
-    Value part = PartOf(item, f);
+    const Value* const place = nodes_[item].is_place() ? Place(item, f) : nullptr;
+    Value part = place != nullptr && !place->is_lazy() ? *place : PartOf(item, f);
     if (part.is_lazy()) [[unlikely]]
       return MakeLazy(id, f);
     values.Add(std::move(part));

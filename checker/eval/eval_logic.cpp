@@ -127,8 +127,7 @@ bool Machine::TestIn(NodeId id, const Node& node, Value* f) {
 }
 
 bool Machine::TestInline(NodeId id, const Node& node, Value* f) {
-  const Truth truth = TestFlat(id, f);
-  if (truth != Truth::kUnknown) return truth == Truth::kTrue;
+  if (const Value* flat = FlatValue(id, f); flat != nullptr && flat->is_bool()) return flat->as_bool();
   if ((node.flags & program::kFlagShared) == 0) return InCall(node, f, [&](NodeId body) { return Test(body, f); });
   Value scratch;
   const Value& value = SharedRef(id, node, f, scratch);
@@ -233,6 +232,7 @@ std::int64_t Machine::Int(NodeId id, Value* f) {
 }
 
 std::int64_t Machine::IntOther(NodeId id, const Node& node, Value* f) {
+  if (const Value* flat = FlatValue(id, f); flat != nullptr && flat->is_int()) return flat->as_int();
   switch (node.op) {
     case Opcode::kPlus:
     case Opcode::kMinus:

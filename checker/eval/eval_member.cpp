@@ -16,12 +16,7 @@ bool Machine::ContainsValue(const Value& set, const Value& value, NodeId at) {
     });
   }
   if (!set.is_set()) Fail(ErrorKind::kType, "expected a set, found " + ToString(set), at);
-  // A set of one kind is searched by order; what cannot be compared with its elements is an error.
-  if (set.size() == 0) return false;
-  bool refused = false;
-  const Value& sample = set.SomeElement();
-  if (sample.kind() != value.kind() || value.kind() >= ValueKind::kSet) (void)CompareChecked(sample, value, &refused);
-  if (refused) FailMember(value, ToString(set).c_str(), at);
+  if (!MayBeAskedFor(set, value)) FailMember(value, ToString(set).c_str(), at);
   return set.Contains(value);
 }
 
@@ -170,16 +165,18 @@ bool Machine::InStructure(const Node& node, Value* f, const Value& value, NodeId
     default: break;
   }
   // Names are in the order of their text on both sides: equal DOMAINs agree place by place.
-  bool is_domain = value.kind() == ValueKind::kFunction && value.size() == node.list_size;
-  const std::span<const Value> names = is_domain ? value.domain_ref().items() : std::span<const Value>();
-  for (std::uint32_t i = 0; is_domain && i < node.list_size; ++i)
-    is_domain = names[i].is_same_object(literals_[node.a + i]);
+  const std::size_t count = node.list_size;
+  const bool is_domain = value.kind() == ValueKind::kFunction && value.size() == count &&
+                         FirstOtherObject(value.domain_ref().items().data(), literals_ + node.a, 0, count) == count;
   if (!is_domain) {
     if (!value.is_record()) FailMember(value, "a set of records", at);
     return false;
   }
-  for (std::uint32_t i = 0; i < node.list_size; ++i) {
-    if (!Contains(code_->lists[node.list + i], f, value.items()[i], at)) return false;
+  const NodeId* set = code_->list(node).data();
+  for (const Value& field : value.items()) {
+    const bool is_natural = nodes_[*set].op == Opcode::kNatSet && field.is_int() && field.as_int() >= 0;
+    if (!is_natural && !Contains(*set, f, field, at)) return false;
+    ++set;
   }
   return true;
 }
@@ -252,8 +249,22 @@ bool Machine::InDomain(const Node& node, Value* f, const Value& value, NodeId at
   return ContainsValue(EvalDomain(static_cast<NodeId>(&node - nodes_), node, f), value, at);
 }
 
+// What the fields of a type are asked, in a function whose frame is small: numbers, and names in constant sets.
 bool Machine::Contains(NodeId id, Value* f, const Value& value, NodeId at) {
   ++asked_count_;
+  const Node* node = &nodes_[id];
+  if (node->op == Opcode::kOnce || node->op == Opcode::kConstant) {
+    const Value& set = node->op == Opcode::kOnce ? once_[node->a] : constants_[node->a];
+    if (set.is_set() && value.is_scalar() && set.size() > 0 && set.SomeElement().kind() == value.kind())
+      return set.Contains(value);
+    if (node->op == Opcode::kOnce) node = &nodes_[node->b];
+  }
+  if (value.is_int() && (node->op == Opcode::kNatSet || node->op == Opcode::kIntSet))
+    return node->op == Opcode::kIntSet || value.as_int() >= 0;
+  return ContainsOther(id, f, value, at);
+}
+
+bool Machine::ContainsOther(NodeId id, Value* f, const Value& value, NodeId at) {
   const Node& node = nodes_[id];
   switch (node.op) {
     case Opcode::kAnySet: return true;

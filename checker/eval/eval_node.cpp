@@ -40,14 +40,6 @@ const Value* Machine::Place(NodeId id, Value* f) const {
   return node.op == Opcode::kApply ? FollowPath(node, f) : Leaf(node.op, node.a, f);
 }
 
-const Value* Machine::ApplyElsewhere(const Value& function, const Value& name, std::uint32_t& hint) const {
-  const std::size_t index = function.IndexOf(name);
-  if (index == Value::kNowhere) return nullptr;
-  hint = static_cast<std::uint32_t>(index);
-  name_places_[name.Identity() % name_places_.size()] = hint;
-  return &function.item(index);
-}
-
 const Value* Machine::FollowPath(const Node& node, Value* f) const {
   const program::PathStep* step = code_->paths.data() + node.list;
   const program::PathStep* const last = step + node.list_size;
@@ -64,18 +56,14 @@ const Value* Machine::FollowPath(const Node& node, Value* f) const {
     at = step->op == Opcode::kVariable && now_.state != nullptr ? &now_.state[step->index]
                                                                 : Leaf(step->op, step->index, f);
   }
-  std::uint32_t* hint = now_.compiled->field_hints.data() + node.list;
-  for (++step, ++hint; step != last; ++step, ++hint) {
+  for (++step; step != last; ++step) {
     if (at == nullptr || !at->is_function()) return nullptr;
-    if (step->op == Opcode::kLiteral) {
-      at = at->ApplyHinted(literals_[step->index], *hint);
-      continue;
-    }
-    const Value* argument = step->op == Opcode::kLocal   ? &f[step->index]
+    const Value* argument = step->op == Opcode::kLiteral ? &literals_[step->index]
+                            : step->op == Opcode::kLocal ? &f[step->index]
                             : step->op == Opcode::kApply ? Place(step->index, f)
                                                          : Leaf(step->op, step->index, f);
     if (argument == nullptr || argument->is_lazy()) return nullptr;
-    at = ApplyName(*at, *argument, *hint);
+    at = at->Apply(*argument);
   }
   return at;
 }
@@ -148,7 +136,9 @@ const Value& Machine::Ref(NodeId id, Value* f, Value& scratch) {
 
 Value Machine::Finite(NodeId id, Value* f) {
   Value value = Eval(id, f);
-  return value.is_lazy() ? Force(std::move(value)) : value;
+  if (value.is_lazy()) [[unlikely]]
+    value = Force(std::move(value));
+  return value;
 }
 
 Value Machine::Eval(NodeId id, Value* f) {
@@ -170,6 +160,7 @@ Value Machine::Eval(NodeId id, Value* f) {
       return &value == &scratch ? std::move(scratch) : value;
     }
     case Opcode::kInline:
+      if (const Value* flat = FlatValue(id, f)) return *flat;
       if ((node.flags & program::kFlagShared) != 0) {
         Value scratch;
         const Value& value = SharedRef(id, node, f, scratch);
@@ -177,14 +168,14 @@ Value Machine::Eval(NodeId id, Value* f) {
       }
       if (node.is_of_state()) return EvalOfState(node, f);
       return InCall(node, f, [&](NodeId body) { return Eval(body, f); });
-    case Opcode::kIf: return Eval(Test(node.a, f) ? node.b : node.c, f);
+    case Opcode::kIf: return Eval(TestWhole(node.a, f) ? node.b : node.c, f);
     case Opcode::kPlus:
     case Opcode::kMinus:
     case Opcode::kNegate:
     case Opcode::kTimes:
     case Opcode::kPower:
     case Opcode::kDiv:
-    case Opcode::kMod: return Value::Int(Arithmetic(id, node, f));
+    case Opcode::kMod: return Value::Int(IntOther(id, node, f));
     case Opcode::kAnd:
     case Opcode::kOr:
     case Opcode::kNot:
@@ -193,6 +184,9 @@ Value Machine::Eval(NodeId id, Value* f) {
     case Opcode::kLess: return Value::Bool(Test(id, f));
     case Opcode::kRecord: return EvalRecord(id, node, f);
     case Opcode::kExcept: return EvalExcept(id, node, f);
+    case Opcode::kUnion:
+    case Opcode::kIntersect:
+    case Opcode::kSetMinus: return EvalSetOperation(id, node, f);
     case Opcode::kTuple: {
       ValueBuilder builder(node.list_size);
       for (const NodeId item : code_->list(node)) {
@@ -258,9 +252,6 @@ Value Machine::EvalCollection(NodeId id, const Node& node, Value* f) {
     }
     case Opcode::kSetFilter: return EvalSetFilter(id, node, f);
     case Opcode::kSetMap: return EvalSetMap(id, node, f);
-    case Opcode::kUnion:
-    case Opcode::kIntersect:
-    case Opcode::kSetMinus: return EvalSetOperation(id, node, f);
     case Opcode::kBigUnion: return EvalBigUnion(id, node, f);
     case Opcode::kBooleanSet: return Value::SetFromSorted({Value::Bool(false), Value::Bool(true)});
     case Opcode::kDomain: return EvalDomain(id, node, f);

@@ -141,6 +141,8 @@ struct SuccessorRequest {
   bool count_ways = false;
   // Filled with the way that passed the most conjuncts. Slower; not with count_ways.
   NearestMiss* nearest = nullptr;
+  // The same is asked of states that have most in common: what a variable is given is made once for all of them.
+  bool is_one_of_many = false;
 };
 
 // How often an expression that is a truth value by its place was evaluated, and held: in an action, for some way on.
@@ -158,6 +160,7 @@ struct StepGroup {
 };
 
 class Machine;
+class StepChanges;
 
 class Evaluator {
  public:
@@ -199,12 +202,17 @@ class Evaluator {
   // only what differs is looked at. Slots that it does not read may be unset there.
   [[nodiscard]] Result<bool> HoldsSince(ExprId formula, const State& state, const State& next, const State& known_state,
                                         const State& known_next);
+  // Of \A x \in S : v'[x] # v[x] => ..., the slot of v: it holds of each step that leaves v alone. Requires: it held of
+  // a step.
+  [[nodiscard]] std::optional<std::uint32_t> VariableThatMustChange(ExprId formula);
   // The first property [A]_v that a step breaks: A is false and v changes. Nothing when all hold.
   [[nodiscard]] Result<std::optional<std::size_t>> FirstBroken(std::span<const program::ActionProperty> properties,
                                                                const State& state, const State& next);
   [[nodiscard]] Result<Value> ConstantValue(resolve::ConstantId constant);
   // The object that records made here have for a DOMAIN that equals this one: records with one are compared fastest.
   [[nodiscard]] Value SharedDomain(Value domain);
+  // Where the steps that were judged last changed the state, for who would look for that again.
+  [[nodiscard]] StepChanges& step_changes();
   // As TLCSet(key, value) in the specification. Requires: a key that TLCSet takes for a register.
   void SetRegister(const Value& key, Value value);
 

@@ -9,150 +9,256 @@ namespace kelpie::eval {
 
 namespace {
 
-// Tests are made from the last to the first, so that each knows where to go on.
+// --- what each kind of formula does
+
+[[gnu::always_inline]] inline const Value* Answer(const FlatPart& self, Value scalar) {
+  return new (&self.result) Value(std::move(scalar));  // over a scalar, which holds nothing
+}
+bool IsTruth(const Value* value) { return value != nullptr && value->is_bool(); }
+bool IsNumber(const Value* value) { return value != nullptr && value->is_int(); }
+bool IsMade(const Value* value) { return value != nullptr && value->kind() < ValueKind::kLazy; }
+// What takes long to compare is the machine's, which remembers what operators were.
+bool IsSoonCompared(const Value& value) {
+  constexpr std::size_t kItemsMax = 16;
+  if (value.size() > kItemsMax) return false;
+  return std::ranges::all_of(value.items(), [](const Value& item) { return item.is_scalar(); });
+}
+
+const Value* RunNext(const FlatPart& self, const FlatScene& scene) {
+  const std::uint32_t slot = self.operands[0].index;
+  return scene.next != nullptr && scene.assigned[slot] != 0 ? &scene.next[slot] : nullptr;
+}
+
+// A function and its arguments, one behind the other.
+[[gnu::noinline]] const Value* RunPath(const FlatPart& self, const FlatScene& scene) {
+  const Value* at = self.Get(0, scene);
+  if (at == nullptr) return nullptr;
+#pragma GCC unroll 1
+  for (std::size_t i = 1; i < self.count; ++i) {
+    const Value* const argument = self.Get(i, scene);
+    // What is unset, or a rule, is in no DOMAIN.
+    if (argument == nullptr || !at->is_function()) return nullptr;
+    const std::size_t index = at->IndexOf(*argument);
+    if (index == Value::kNowhere) return nullptr;
+    at = &at->item(index);
+  }
+  return at;
+}
+
+// The same of names, where each is at the place it was found at last: without a call, and so without a frame.
+template <std::size_t kArgumentCount>
+const Value* RunKnownPath(const FlatPart& self, const FlatScene& scene) {
+  const Value* at = self.Name(0, scene);
+  for (std::size_t i = 1; i <= kArgumentCount; ++i) {
+    at = at->ApplyAsBefore(*self.Name(i, scene));
+    if (at == nullptr) [[unlikely]]
+      return RunPath(self, scene);
+  }
+  return at;
+}
+
+// A conjunction ends at the first FALSE, a disjunction at the first TRUE.
+template <bool kDecisive>
+const Value* RunJunction(const FlatPart& self, const FlatScene& scene) {
+#pragma GCC unroll 1
+  for (std::size_t i = 0; i < self.count; ++i) {
+    const Value* const truth = self.Get(i, scene);
+    if (!IsTruth(truth)) return nullptr;
+    if (truth->as_bool() == kDecisive) return truth;
+  }
+  return Answer(self, Value::Bool(!kDecisive));
+}
+
+const Value* RunNot(const FlatPart& self, const FlatScene& scene) {
+  const Value* const truth = self.Get(0, scene);
+  return IsTruth(truth) ? Answer(self, Value::Bool(!truth->as_bool())) : nullptr;
+}
+
+const Value* RunImplies(const FlatPart& self, const FlatScene& scene) {
+  const Value* const premise = self.Get(0, scene);
+  if (!IsTruth(premise)) return nullptr;
+  if (!premise->as_bool()) return Answer(self, Value::Bool(true));
+  const Value* const conclusion = self.Get(1, scene);
+  return IsTruth(conclusion) ? conclusion : nullptr;
+}
+
+const Value* RunIf(const FlatPart& self, const FlatScene& scene) {
+  const Value* const condition = self.Get(0, scene);
+  return IsTruth(condition) ? self.Get(condition->as_bool() ? 1 : 2, scene) : nullptr;
+}
+
+template <bool kWanted>
+const Value* RunEqual(const FlatPart& self, const FlatScene& scene) {
+  const Value* const a = self.Get(0, scene);
+  const Value* const b = self.Get(1, scene);
+  if (!IsMade(a) || !IsMade(b)) return nullptr;
+  // Above the symbol of a model value stands its type, for which it may refuse to be compared.
+  if (a->kind() == b->kind() && a->is_scalar() && (a->Identity() | b->Identity()) >> 32U == 0)
+    return Answer(self, Value::Bool((a->Identity() == b->Identity()) == kWanted));
+  if (!a->is_same_object(*b) && !IsSoonCompared(*b)) return nullptr;
+  const std::optional<bool> is_equal = Equal(*a, *b);
+  return is_equal ? Answer(self, Value::Bool(*is_equal == kWanted)) : nullptr;
+}
+
+template <Opcode kOp>
+const Value* RunNumbers(const FlatPart& self, const FlatScene& scene) {
+  const Value* const left = self.Get(0, scene);
+  if (!IsNumber(left)) return nullptr;
+  const std::int64_t a = left->as_int();
+  const Value* const right = self.Get(1, scene);
+  if (!IsNumber(right)) return nullptr;
+  const std::int64_t b = right->as_int();
+  std::int64_t number = 0;
+  switch (kOp) {
+    case Opcode::kLess: return Answer(self, Value::Bool(a < b));
+    case Opcode::kLessEqual: return Answer(self, Value::Bool(a <= b));
+    case Opcode::kGreater: return Answer(self, Value::Bool(a > b));
+    case Opcode::kGreaterEqual: return Answer(self, Value::Bool(a >= b));
+    case Opcode::kPlus: return __builtin_add_overflow(a, b, &number) ? nullptr : Answer(self, Value::Int(number));
+    case Opcode::kMinus: return __builtin_sub_overflow(a, b, &number) ? nullptr : Answer(self, Value::Int(number));
+    case Opcode::kTimes: return __builtin_mul_overflow(a, b, &number) ? nullptr : Answer(self, Value::Int(number));
+    // Of what is not negative the quotient needs no rounding down.
+    default: return a < 0 || b <= 0 ? nullptr : Answer(self, Value::Int(kOp == Opcode::kDiv ? a / b : a % b));
+  }
+}
+
+const Value* RunInInterval(const FlatPart& self, const FlatScene& scene) {
+  const Value* const element = self.Get(0, scene);
+  const Value* const low = self.Get(1, scene);
+  const Value* const high = self.Get(2, scene);
+  if (!IsNumber(element) || !IsNumber(low) || !IsNumber(high)) return nullptr;
+  return Answer(self, Value::Bool(low->as_int() <= element->as_int() && element->as_int() <= high->as_int()));
+}
+
+const Value* RunInListed(const FlatPart& self, const FlatScene& scene) {
+  const Value* const element = self.Get(0, scene);
+  const Value* const set = self.Get(1, scene);
+  if (!IsMade(element) || !IsSoonCompared(*element) || set == nullptr || !set->is_set() ||
+      !MayBeAskedFor(*set, *element))
+    return nullptr;
+  return Answer(self, Value::Bool(set->Contains(*element)));
+}
+
+// --- making them
+
+const FlatPart kNotFlat;
+
 class Flattener {
  public:
   explicit Flattener(const Code& code) : code_(code) {}
 
-  FlatFormula Make(NodeId formula) {
-    const auto begin = Flatten(formula, FlatFormula::kTrue, FlatFormula::kFalse, 0);
-    if (!begin || flat_.tests.empty() || *begin + 1U != flat_.tests.size()) return {};
-    for (std::size_t i = 0; i < flat_.places.size(); ++i) {
-      flat_.places[i].begin = flat_.steps.data() + ends_[i].first;
-      flat_.places[i].end = flat_.steps.data() + ends_[i].second;
-    }
-    return std::move(flat_);
+  std::vector<FlatPart> Make(NodeId formula) {
+    if (!Flatten(formula)) return {};
+    parts_.shrink_to_fit();
+    return std::move(parts_);
   }
 
  private:
-  using Target = std::uint16_t;
-  static constexpr std::size_t kTestsMax = 24;
-  static constexpr std::size_t kDepthMax = 40;
+  using Operand = FlatPart::Operand;
+  // Arguments are put in place wherever they are named, which may double the size with each operator.
+  static constexpr std::size_t kSizeMax = 200;
 
-  std::optional<Target> Add(FlatFormula::Test test) {
-    if (flat_.tests.size() == kTestsMax) return std::nullopt;
-    flat_.tests.push_back(test);
-    return static_cast<Target>(flat_.tests.size() - 1);
-  }
-
-  // Where to begin, if that is a test.
-  std::optional<Target> Flatten(NodeId id, Target if_true, Target if_false, std::size_t depth) {
-    if (depth > kDepthMax) return std::nullopt;
-    const Node& node = code_.node(Behind(id));
+  std::optional<Operand> Flatten(NodeId id) {
+    if (++size_ > kSizeMax) return std::nullopt;
+    const Node& node = Behind(id);
     switch (node.op) {
-      case Opcode::kAnd:
-      case Opcode::kOr: {
-        const bool is_and = node.op == Opcode::kAnd;
-        std::optional<Target> next = is_and ? if_true : if_false;
-        for (std::uint32_t i = node.list_size; i > 0 && next; --i) {
-          const NodeId part = code_.lists[node.list + i - 1];
-          next = is_and ? Flatten(part, *next, if_false, depth + 1) : Flatten(part, if_true, *next, depth + 1);
-        }
-        return next;
-      }
-      case Opcode::kNot: return Flatten(node.a, if_false, if_true, depth + 1);
-      case Opcode::kImplies: {
-        const std::optional<Target> conclusion = Flatten(node.b, if_true, if_false, depth + 1);
-        return conclusion ? Flatten(node.a, *conclusion, if_true, depth + 1) : std::nullopt;
-      }
-      case Opcode::kIf: {
-        const std::optional<Target> otherwise = Flatten(node.c, if_true, if_false, depth + 1);
-        const std::optional<Target> then = otherwise ? Flatten(node.b, if_true, if_false, depth + 1) : std::nullopt;
-        return then ? Flatten(node.a, *then, *otherwise, depth + 1) : std::nullopt;
-      }
-      case Opcode::kEqual:
-      case Opcode::kNotEqual: {
-        const std::optional<std::uint32_t> a = PlaceOf(node.a, depth);
-        const std::optional<std::uint32_t> b = PlaceOf(node.b, depth);
-        if (!a || !b) return std::nullopt;
-        const bool is_equal = node.op == Opcode::kEqual;
-        return Add({Opcode::kEqual, *a, *b, is_equal ? if_true : if_false, is_equal ? if_false : if_true});
-      }
-      case Opcode::kLess:
-      case Opcode::kLessEqual:
-      case Opcode::kGreater:
-      case Opcode::kGreaterEqual: {
-        const std::optional<std::uint32_t> a = TermOf(node.a, depth);
-        const std::optional<std::uint32_t> b = TermOf(node.b, depth);
-        return a && b ? Add({node.op, *a, *b, if_true, if_false}) : std::nullopt;
-      }
-      default: {
-        const std::optional<std::uint32_t> place = PlaceOf(id, depth);
-        return place ? Add({Opcode::kApply, *place, 0, if_true, if_false}) : std::nullopt;
-      }
-    }
-  }
-
-  std::optional<std::uint32_t> TermOf(NodeId id, std::size_t depth) {
-    if (depth > kDepthMax) return std::nullopt;
-    const Node& node = code_.node(Behind(id));
-    FlatFormula::Term term;
-    switch (node.op) {
-      case Opcode::kPlus:
-      case Opcode::kMinus:
-      case Opcode::kTimes:
-      case Opcode::kDiv:
-      case Opcode::kMod: {
-        const std::optional<std::uint32_t> a = TermOf(node.a, depth + 1);
-        const std::optional<std::uint32_t> b = TermOf(node.b, depth + 1);
-        if (!a || !b) return std::nullopt;
-        term = {node.op, *a, *b, 0};
-        break;
-      }
-      case Opcode::kLiteral: {
-        const program::Literal& literal = code_.literals[node.a];
-        if (literal.kind != program::Literal::Kind::kInt) return std::nullopt;
-        term = {Opcode::kLiteral, 0, 0, literal.integer};
-        break;
-      }
-      default: {
-        const std::optional<std::uint32_t> place = PlaceOf(id, depth);
-        if (!place) return std::nullopt;
-        term = {Opcode::kApply, *place, 0, 0};
-      }
-    }
-    flat_.terms.push_back(term);
-    return static_cast<std::uint32_t>(flat_.terms.size() - 1);
-  }
-
-  static bool IsLeaf(const Node& node) {
-    switch (node.op) {
-      case Opcode::kLiteral:
-      case Opcode::kVariable:
-      case Opcode::kNextVariable:
+      case Opcode::kLiteral: return NameIn(FlatScene::kLiterals, node.a);
       case Opcode::kLocal:
-      case Opcode::kMemo:
-      case Opcode::kOnce:
-      case Opcode::kConstant: return true;
-      default: return false;
+      case Opcode::kMemo: return NameIn(FlatScene::kFrame, node.a);
+      case Opcode::kVariable: return NameIn(FlatScene::kState, node.a);
+      case Opcode::kOnce: return NameIn(FlatScene::kOnce, node.a);
+      case Opcode::kConstant: return NameIn(FlatScene::kConstants, node.a);
+      case Opcode::kNextVariable: return Add(RunNext, std::array{NameIn(FlatScene::kState, node.a)});
+      case Opcode::kApply: return Path(node);
+      case Opcode::kAnd: return Junction(RunJunction<false>, node);
+      case Opcode::kOr: return Junction(RunJunction<true>, node);
+      case Opcode::kNot: return Of(RunNot, {node.a});
+      case Opcode::kImplies: return Of(RunImplies, {node.a, node.b});
+      case Opcode::kIf: return Of(RunIf, {node.a, node.b, node.c});
+      case Opcode::kEqual: return Of(RunEqual<true>, {node.a, node.b});
+      case Opcode::kNotEqual: return Of(RunEqual<false>, {node.a, node.b});
+      case Opcode::kIn:
+      case Opcode::kNotIn: return Membership(node);
+      case Opcode::kLess: return Of(RunNumbers<Opcode::kLess>, {node.a, node.b});
+      case Opcode::kLessEqual: return Of(RunNumbers<Opcode::kLessEqual>, {node.a, node.b});
+      case Opcode::kGreater: return Of(RunNumbers<Opcode::kGreater>, {node.a, node.b});
+      case Opcode::kGreaterEqual: return Of(RunNumbers<Opcode::kGreaterEqual>, {node.a, node.b});
+      case Opcode::kPlus: return Of(RunNumbers<Opcode::kPlus>, {node.a, node.b});
+      case Opcode::kMinus: return Of(RunNumbers<Opcode::kMinus>, {node.a, node.b});
+      case Opcode::kTimes: return Of(RunNumbers<Opcode::kTimes>, {node.a, node.b});
+      case Opcode::kDiv: return Of(RunNumbers<Opcode::kDiv>, {node.a, node.b});
+      case Opcode::kMod: return Of(RunNumbers<Opcode::kMod>, {node.a, node.b});
+      default: return std::nullopt;
     }
   }
 
-  std::optional<std::uint32_t> PlaceOf(NodeId id, std::size_t depth) {
-    std::vector<NodeId> arguments;
-    const Node* node = &code_.node(Behind(id));
-    for (; node->op == Opcode::kApply; node = &code_.node(Behind(node->a))) arguments.push_back(node->b);
-    if (!IsLeaf(*node) || depth + arguments.size() > kDepthMax) return std::nullopt;
-    std::vector<FlatFormula::Step> steps;
-    for (std::size_t i = arguments.size(); i > 0; --i) {
-      const Node& argument = code_.node(Behind(arguments[i - 1]));
-      if (IsLeaf(argument)) {
-        steps.push_back({argument.op, argument.a, 0});
-        continue;
-      }
-      const std::optional<std::uint32_t> place = PlaceOf(arguments[i - 1], depth + 1);
-      if (!place) return std::nullopt;
-      steps.push_back({Opcode::kApply, *place, 0});
+  static Operand NameIn(FlatScene::Row row, std::uint32_t index) { return {row & 0xfU, index & 0xfffffffU}; }
+
+  // Here the index of another part counts from the first one.
+  Operand Add(FlatPart::Run run, std::span<const Operand> operands) {
+    const auto own = static_cast<std::uint32_t>(parts_.size());
+    FlatPart& part = parts_.emplace_back(FlatPart{run});
+    for (const Operand operand : operands)
+      part.operands[part.count++] =
+          operand.row == FlatScene::kRowCount ? NameIn(FlatScene::kRowCount, own - operand.index) : operand;
+    return NameIn(FlatScene::kRowCount, own);
+  }
+
+  // Requires: no more than a part has room for, unless it is a junction: the last of those become one of their own.
+  std::optional<Operand> Of(FlatPart::Run run, const std::vector<NodeId>& nodes) {
+    std::vector<Operand> operands;
+    for (const NodeId id : nodes) {
+      const std::optional<Operand> operand = Flatten(id);
+      if (!operand) return std::nullopt;
+      operands.push_back(*operand);
     }
-    const std::size_t first = flat_.steps.size();
-    flat_.steps.insert(flat_.steps.end(), steps.begin(), steps.end());
-    flat_.places.push_back({node->op, node->a, nullptr, nullptr});
-    ends_.emplace_back(first, flat_.steps.size());
-    return static_cast<std::uint32_t>(flat_.places.size() - 1);
+    while (operands.size() > FlatPart::kOperandsMax) {
+      const Operand rest = Add(run, std::span(operands).last(FlatPart::kOperandsMax));
+      operands.resize(operands.size() - FlatPart::kOperandsMax);
+      operands.push_back(rest);
+    }
+    return Add(run, operands);
+  }
+
+  // Conjunctions in a conjunction are one list, and so are disjunctions.
+  std::optional<Operand> Junction(FlatPart::Run run, const Node& node) {
+    std::vector<NodeId> list(code_.list(node).begin(), code_.list(node).end());
+    for (auto at = list.begin(); at != list.end() && list.size() < kSizeMax;) {
+      const Node& inner = Behind(*at);
+      at = inner.op != node.op ? at + 1
+                               : list.insert(list.erase(at), code_.list(inner).begin(), code_.list(inner).end());
+    }
+    return Of(run, list);
+  }
+
+  std::optional<Operand> Path(const Node& last) {
+    static constexpr FlatPart::Run kOfNames[] = {RunKnownPath<1>, RunKnownPath<2>, RunKnownPath<3>};
+    std::vector<NodeId> nodes = {last.a, last.b};
+    while (nodes.size() <= std::size(kOfNames) && Behind(nodes[0]).op == Opcode::kApply) {
+      const Node& applied = Behind(nodes[0]);
+      nodes[0] = applied.b;
+      nodes.insert(nodes.begin(), applied.a);
+    }
+    const std::size_t known = parts_.size();
+    const std::optional<Operand> path = Of(RunPath, nodes);
+    if (path && parts_.size() == known + 1) parts_.back().run = kOfNames[nodes.size() - 2];
+    return path;
+  }
+
+  std::optional<Operand> Membership(const Node& node) {
+    const Node* set = &Behind(node.b);
+    while (set->op == Opcode::kOnce && set->is_described()) set = &Behind(set->b);
+    std::optional<Operand> is_in;
+    if (set->op == Opcode::kInterval) {
+      is_in = Of(RunInInterval, {node.a, set->a, set->b});
+    } else if (!set->is_described()) {
+      is_in = Of(RunInListed, {node.a, node.b});
+    }
+    return !is_in || node.op == Opcode::kIn ? is_in : Add(RunNot, std::array{*is_in});
   }
 
   // Operators put in place are their bodies; what these remember of their arguments is asked anew.
-  NodeId Behind(NodeId id) {
+  const Node& Behind(NodeId id) {
     for (;;) {
       const Node& node = code_.node(id);
       if (node.op == Opcode::kInline) {
@@ -162,131 +268,37 @@ class Flattener {
       } else if (node.op == Opcode::kMemo && std::find(inner_.begin(), inner_.end(), node.a) != inner_.end()) {
         id = node.b;
       } else {
-        return id;
+        return node;
       }
     }
   }
 
   const Code& code_;
-  FlatFormula flat_;
-  std::vector<std::pair<std::size_t, std::size_t>> ends_;  // by place: of its steps
-  std::vector<SlotId> inner_;                              // memories of operators that are put in place here
+  std::vector<FlatPart> parts_;
+  std::size_t size_ = 0;
+  std::vector<SlotId> inner_;  // memories of operators that are put in place here
 };
 
 }  // namespace
 
-FlatFormula FlatFormula::Make(const Code& code, NodeId formula) { return Flattener(code).Make(formula); }
+std::vector<FlatPart> MakeFlatFormula(const Code& code, NodeId formula) { return Flattener(code).Make(formula); }
 
-// One question to a flat formula.
-class Machine::FlatRun {
- public:
-  FlatRun(const Machine& machine, const FlatFormula& flat, Value* f)
-      : machine_(machine), flat_(flat), state_(machine.now_.state), f_(f) {}
-
-  Truth Run() const {
-    std::size_t at = flat_.tests.size() - 1;
-    while (at < FlatFormula::kFalse) {
-      const FlatFormula::Test& test = flat_.tests[at];
-      const Truth truth = Ask(test);
-      if (truth == Truth::kUnknown) return truth;
-      at = truth == Truth::kTrue ? test.if_true : test.if_false;
-    }
-    return at == FlatFormula::kTrue ? Truth::kTrue : Truth::kFalse;
-  }
-
- private:
-  static Truth Of(bool truth) { return truth ? Truth::kTrue : Truth::kFalse; }
-
-  Truth Ask(const FlatFormula::Test& test) const {
-    if (test.op == Opcode::kApply) {
-      const Value* const value = At(flat_.places[test.a]);
-      return value != nullptr && value->is_bool() ? Of(value->as_bool()) : Truth::kUnknown;
-    }
-    if (test.op == Opcode::kEqual) {
-      const Value* const a = At(flat_.places[test.a]);
-      const Value* const b = a != nullptr ? At(flat_.places[test.b]) : nullptr;
-      const bool are_scalars = b != nullptr && a->kind() == b->kind() && a->kind() < ValueKind::kSet;
-      return are_scalars && !IsTyped(*a) && !IsTyped(*b) ? Of(a->is_same_object(*b)) : Truth::kUnknown;
-    }
-    std::int64_t a = 0;
-    std::int64_t b = 0;
-    if (!Number(flat_.terms[test.a], a) || !Number(flat_.terms[test.b], b)) return Truth::kUnknown;
-    switch (test.op) {
-      case Opcode::kLess: return Of(a < b);
-      case Opcode::kLessEqual: return Of(a <= b);
-      case Opcode::kGreater: return Of(a > b);
-      default: return Of(a >= b);
-    }
-  }
-
-  // Model values of types may refuse to be compared.
-  static bool IsTyped(const Value& value) {
-    return value.kind() == ValueKind::kModelValue && value.Identity() >> 32U != 0;
-  }
-
-  const Value* Begin(Opcode op, std::uint32_t index) const {
-    if (op == Opcode::kLocal) return &f_[index];
-    if (op == Opcode::kVariable && state_ != nullptr) return &state_[index];
-    return machine_.Leaf(op, index, f_);
-  }
-
-  const Value* At(const FlatFormula::Place& place) const {
-    const Value* at = Begin(place.op, place.index);
-    for (const FlatFormula::Step* step = place.begin; step != place.end; ++step) {
-      if (at == nullptr || !at->is_function()) return nullptr;
-      const Value* const argument = step->op == Opcode::kLiteral ? &machine_.literals_[step->index]
-                                    : step->op == Opcode::kApply ? At(flat_.places[step->index])
-                                                                 : Begin(step->op, step->index);
-      if (argument == nullptr || argument->is_lazy()) return nullptr;
-      at = machine_.ApplyName(*at, *argument, step->hint);
-    }
-    return at;
-  }
-
-  bool Number(const FlatFormula::Term& term, std::int64_t& number) const {
-    if (term.op == Opcode::kLiteral) {
-      number = term.number;
-      return true;
-    }
-    if (term.op == Opcode::kApply) {
-      const Value* const value = At(flat_.places[term.a]);
-      if (value == nullptr || !value->is_int()) return false;
-      number = value->as_int();
-      return true;
-    }
-    std::int64_t a = 0;
-    std::int64_t b = 0;
-    if (!Number(flat_.terms[term.a], a) || !Number(flat_.terms[term.b], b)) return false;
-    switch (term.op) {
-      case Opcode::kPlus: return !__builtin_add_overflow(a, b, &number);
-      case Opcode::kMinus: return !__builtin_sub_overflow(a, b, &number);
-      case Opcode::kTimes: return !__builtin_mul_overflow(a, b, &number);
-      default: break;
-    }
-    // Of what is not negative the quotient needs no rounding down.
-    if (a < 0 || b <= 0) return false;
-    number = term.op == Opcode::kDiv ? a / b : a % b;
-    return true;
-  }
-
-  const Machine& machine_;
-  const FlatFormula& flat_;
-  const Value* state_;
-  Value* f_;
-};
-
-Machine::Truth Machine::TestFlat(NodeId id, Value* f) {
-  if (now_.reads != nullptr) return Truth::kUnknown;  // who wants to know what is read is told by the machine
+const Value* Machine::FirstFlatValue(NodeId id, Value* f) {
   Compiled& compiled = *now_.compiled;
-  std::unique_ptr<FlatFormula>& flat = compiled.flats[id];
-  if (flat == nullptr) flat = std::make_unique<FlatFormula>(FlatFormula::Make(*code_, id));
-  return flat->tests.empty() ? Truth::kUnknown : FlatRun(*this, *flat, f).Run();
+  std::vector<FlatPart> parts = MakeFlatFormula(*code_, id);
+  compiled.flats[id] = parts.empty() ? &kNotFlat : &compiled.flat_parts.emplace_back(std::move(parts)).back();
+  return FlatValue(id, f);
 }
 
-bool Machine::TestWhole(NodeId id, Value* f) {
-  const bool is_asked_by_test = nodes_[id].op == Opcode::kInline;
-  const Truth truth = is_asked_by_test ? Truth::kUnknown : TestFlat(id, f);
-  return truth == Truth::kUnknown ? Test(id, f) : truth == Truth::kTrue;
+const Value* Machine::FlatValue(NodeId id, Value* f) {
+  const FlatPart* const flat = now_.compiled->flats[id];
+  // Who wants to know what is read is told by the machine.
+  if (flat == &kNotFlat || now_.reads != nullptr || now_.state == nullptr) return nullptr;
+  if (flat == nullptr) [[unlikely]]
+    return FirstFlatValue(id, f);
+  const Value* const value =
+      flat->In({{literals_, f, now_.state, once_.data(), constants_.data()}, now_.next, now_.assigned});
+  return IsMade(value) ? value : nullptr;
 }
 
 }  // namespace kelpie::eval

@@ -9,41 +9,63 @@ namespace kelpie::eval {
 // Finds the bindings of a \A for which it reads something else than in the known state.
 class Machine::ChangeFinder {
  public:
-  ChangeFinder(Machine& machine, const KnownPair& known, Value* f, std::vector<ChangedBinding>& found)
-      : machine_(machine), known_(known), f_(f), found_(found) {}
+  // Into the machine's changes_.found.
+  ChangeFinder(Machine& machine, const KnownPair& known, Value* f)
+      : machine_(machine), known_(known), f_(f), found_(machine.changes_.found), binding_(machine.changes_.open) {
+    found_.Clear();
+  }
 
   // False: nothing can be said, or most of it changed, and going through all of it once is less.
-  bool Add(const Increment::Read& read, ThroughCount& through, const Value& before, const Value& after) {
+  bool Add(const Increment::Read& read, ThroughCount& through, std::uint32_t slot, const Value& before,
+           const Value& after) {
     read_ = &read;
     through_ = &through;
     binding_.count = 0;
-    const std::span<const ChangedPlace>* const places =
-        read.place.empty() || before.is_same_object(after) ? nullptr : machine_.changes_.steps.Of(before, after);
+    const std::vector<ChangedPlace>* const places =
+        read.place.empty() || before.is_same_object(after) ? nullptr : machine_.changes_.steps.Of(slot, before, after);
     if (places == nullptr) return Walk(before, after, 0, 1);
-    return std::all_of(places->begin(), places->end(), [&](const ChangedPlace& place) { return AddAt(place); });
+    for (const ChangedPlace& place : *places) {
+      if (IsRead(place) && !AddAt(place)) return false;
+    }
+    return true;
   }
 
  private:
-  // Is it the place that is read, or on the way there?
-  bool AddAt(const ChangedPlace& place) {
+  // Is it a place that is read, within one, or on the way there?
+  [[nodiscard]] bool IsRead(const ChangedPlace& place) const {
+    for (std::size_t i = std::min(read_->place.size(), place.depth); i-- > 0;) {
+      const Increment::Access& access = read_->place[i];
+      if (access.is_literal && !place.steps[i].IsAt(machine_.literals_[access.index])) return false;
+    }
+    return true;
+  }
+
+  [[gnu::noinline]] bool AddAt(const ChangedPlace& place) {
     binding_.count = 0;
-    double part = 1;
+    double binding_count = 1;
     const std::size_t depth = std::min(read_->place.size(), place.depth);
     for (std::size_t i = 0; i < depth; ++i) {
       const Increment::Access& access = read_->place[i];
-      const ChangedPlace::Step& step = place.steps[i];
-      if (access.is_literal) {
-        if (!step.key.is_same_object(machine_.literals_[access.index])) return true;
-        continue;
-      }
-      binding_.keys[binding_.count++] = {access.index, step.domain, step.key};
-      part *= step.share;
+      if (access.is_literal) continue;
+      const Value& function = *place.steps[i].after;
+      binding_.keys[binding_.count++] = {access.index, function.is_sequence() ? nullptr : &function.domain_ref(),
+                                         place.steps[i].key()};
+      binding_count *= static_cast<double>(function.size());
     }
+    if (IsCovered()) return true;
+    const double part = 1 / binding_count;
     return depth == read_->place.size() ? Note(part) : Walk(*place.before, *place.after, depth, part);
   }
 
+  [[nodiscard]] bool IsCovered() const {
+    for (const ChangedBinding& one : found_.all()) {
+      if (one.Covers(binding_)) return true;
+    }
+    return false;
+  }
+
   // `part`: of all bindings, those that have the keys that lead here.
-  bool Walk(const Value& before, const Value& after, std::size_t depth, double part) {
+  [[gnu::noinline]] bool Walk(const Value& before, const Value& after, std::size_t depth, double part) {
     if (before.is_same_object(after)) return true;
     if (depth == read_->place.size()) return Note(part);
     const Increment::Access& access = read_->place[depth];
@@ -94,23 +116,22 @@ class Machine::ChangeFinder {
   }
 
   bool Keep(double part) {
-    if (std::any_of(found_.begin(), found_.end(), [&](const ChangedBinding& one) { return one.Covers(binding_); }))
-      return true;
+    if (IsCovered()) return true;
     share_ += part;
     if (share_ > 0.5) return false;
-    found_.push_back(binding_);
+    found_.Add(binding_);
     return true;
   }
 
   // The operator in between does not let the change through: its value for these keys is what it was.
-  bool IsAsItWas() {
+  [[gnu::noinline]] bool IsAsItWas() {
     const auto values = ValuesThrough();
     return values && Same(values->first, values->second);
   }
 
   // What is in one of the two sets only, or where the two functions differ. False: they are neither, or differ in too
   // much.
-  bool NoteMembers() {
+  [[gnu::noinline]] bool NoteMembers() {
     constexpr std::size_t kChangesMax = 64;
     // A set made of several variables is looked at once for each element that is asked for.
     const std::pair asked(read_->through, *read_->member);
@@ -118,11 +139,11 @@ class Machine::ChangeFinder {
     const auto values = ValuesThrough();
     if (!values) return false;
     const auto& [was, is] = *values;
-    const std::size_t found_max = found_.size() + kChangesMax;
+    const std::size_t found_max = found_.all().size() + kChangesMax;
     const auto note = [&](const Value& element) {
-      ChangedBinding& found = found_.emplace_back(binding_);
+      ChangedBinding& found = found_.Add(binding_);
       found.keys[found.count++] = {*read_->member, nullptr, element};
-      return found_.size() <= found_max;
+      return found_.all().size() <= found_max;
     };
     bool goes_on = true;
     if (HaveOneDomain(was, is)) {
@@ -168,10 +189,10 @@ class Machine::ChangeFinder {
   Machine& machine_;
   const KnownPair& known_;
   Value* f_;
-  std::vector<ChangedBinding>& found_;
+  ChangedBindings& found_;
+  ChangedBinding& binding_;
   const Increment::Read* read_ = nullptr;
   ThroughCount* through_ = nullptr;
-  ChangedBinding binding_;
   std::pair<NodeId, SlotId> last_asked_{kNoNode, 0};  // a set, and whose element, that were looked at for all keys
   double share_ = 0;                                  // of all bindings, those found
 };
@@ -191,7 +212,7 @@ class Machine::BindingWalk {
   static constexpr std::size_t kOpenMax = 8;
   struct Open {
     SlotId slot;
-    std::span<const Value> elements;
+    const Value* set;
   };
 
   // Sets that are there already, whatever is bound: then only what has no value yet is gone through.
@@ -205,7 +226,7 @@ class Machine::BindingWalk {
       if (set == nullptr || !set->is_set()) return false;
       const ChangedBinding::Key* const key = fixed_->Find(bound.slot);
       if (key == nullptr) {
-        open_[open_count_++] = {bound.slot, set->items()};
+        open_[open_count_++] = {bound.slot, set};
       } else if (key->domain != nullptr && set->is_same_object(*key->domain)) {
         f_[bound.slot] = key->value;
       } else {
@@ -221,7 +242,7 @@ class Machine::BindingWalk {
     const bool is_last = index + 1 == open_count_;
     // As in HasDecisive: a test that is the same for all values, and where it is false all hold.
     bool is_asked_first = is_last && open.slot == bounds_.back().slot && increment_.once != kNoNode;
-    for (const Value& element : open.elements) {
+    for (const Value& element : open.set->items()) {
       ++machine_.asked_count_;
       f_[open.slot] = element;
       if (std::exchange(is_asked_first, false) && !machine_.TestWhole(increment_.once, f_)) return true;
@@ -230,7 +251,7 @@ class Machine::BindingWalk {
     return true;
   }
 
-  bool HoldsFrom(std::size_t index) {
+  [[gnu::noinline]] bool HoldsFrom(std::size_t index) {
     if (index == bounds_.size()) return machine_.TestWhole(increment_.body, f_);
     const Increment::Bound& bound = bounds_[index];
     const ChangedBinding::Key* const key = fixed_->Find(bound.slot);
@@ -263,83 +284,44 @@ class Machine::BindingWalk {
 };
 
 bool Machine::ForAllHoldsSince(const Increment& increment, const KnownPair& known, Value* f) {
-  std::vector<ChangedBinding> changed = std::move(changes_.bindings);
-  changed.clear();
-  ChangeFinder finder(*this, known, f, changed);
-  const std::size_t variable_count = spec_.variables.size();
-  ThroughCount none;
-  const auto add_changed = [&] {
+  ChangeFinder finder(*this, known, f);
+  if (increment.changed) {
+    ThroughCount none;
     const std::uint32_t slot = increment.changed->slot;
-    return finder.Add(*increment.changed, none, now_.state[slot], now_.next[slot]);
-  };
-  const auto add = [&](const Increment::Read& read) {
-    const bool is_next = read.slot >= variable_count;
-    const Value& before = is_next ? known.next[read.slot - variable_count] : known.state[read.slot];
-    const Value& after = is_next ? now_.next[read.slot - variable_count] : now_.state[read.slot];
-    return after.is_same_object(before) ||
-           finder.Add(read, now_.compiled->through_counts[&read - increment.reads.data()], before, after);
-  };
-  const bool is_told =
-      increment.changed ? add_changed() : std::all_of(increment.reads.begin(), increment.reads.end(), add);
-  BindingWalk walk(*this, increment, f);
-  const bool holds =
-      is_told ? std::all_of(changed.begin(), changed.end(), [&](const ChangedBinding& one) { return walk.Holds(one); })
-              : Test(increment.root, f);
-  changes_.bindings = std::move(changed);
-  return holds;
-}
-
-// Is `after` in a set? Requires: `before` is, and the set reads no variable.
-bool Machine::ContainsSince(NodeId set, Value* f, const Value& before, const Value& after, NodeId at) {
-  if (before.is_same_object(after)) return true;
-  const Node& node = nodes_[DescriptionOf(set)];
-  if (node.op == Opcode::kPowerSet && before.is_set() && after.is_set())
-    return IsSubsetSince(node.a, f, before, after, at);
-  if (node.op == Opcode::kSeqSet && before.is_sequence() && after.is_sequence() && before.size() > 0 &&
-      after.StartsWith(before)) {
-    for (std::size_t i = before.size(); i < after.size(); ++i) {
-      if (!Contains(node.a, f, after.item(i), at)) return false;
-    }
-    return true;
+    if (!finder.Add(*increment.changed, none, slot, now_.state[slot], now_.next[slot])) return Test(increment.root, f);
   }
-  const bool is_parted = node.op == Opcode::kFunctionSet || node.op == Opcode::kRecordSet;
-  if (!is_parted || !HaveOneDomain(before, after)) return Contains(set, f, after, at);
-  bool is_in = true;
-  after.ForEachChange(before, [&](std::size_t place) {
-    const NodeId part = node.op == Opcode::kFunctionSet ? node.b : code_->lists[node.list + place];
-    return is_in = ContainsSince(part, f, before.item(place), after.item(place), at);
-  });
-  return is_in;
-}
-
-// The same of v \subseteq S. Requires: it held of `before`.
-bool Machine::IsSubsetSince(NodeId set, Value* f, const Value& before, const Value& after, NodeId at) {
-  bool is_subset = true;
-  after.ForEachDifference(
-      before, [&](const Value& element, bool is_in) { return is_subset = !is_in || Contains(set, f, element, at); });
-  return is_subset;
+  const auto variable_count = static_cast<std::uint32_t>(spec_.variables.size());
+  ThroughCount* through = now_.compiled->through_counts.data();
+  for (const Increment::Read& read : increment.reads) {
+    const bool is_next = read.slot >= variable_count;
+    const std::uint32_t slot = is_next ? read.slot - variable_count : read.slot;
+    const Value& before = (is_next ? known.next : known.state)[slot];
+    const Value& after = (is_next ? now_.next : now_.state)[slot];
+    if (!after.is_same_object(before) && !finder.Add(read, *through, slot, before, after))
+      return Test(increment.root, f);
+    ++through;
+  }
+  BindingWalk walk(*this, increment, f);
+  for (const ChangedBinding& one : changes_.found.all()) {
+    if (!walk.Holds(one)) return false;
+  }
+  return true;
 }
 
 // Requires: the formula holds in `known`.
 bool Machine::HoldsSince(const Increment& increment, const KnownPair& known, Value* f) {
   if (increment.form == Increment::Form::kWhole) return Test(increment.root, f);
   if (increment.form == Increment::Form::kForAll) return ForAllHoldsSince(increment, known, f);
-  const Node& root = nodes_[increment.root];
-  const std::uint32_t variable = nodes_[root.a].a;
-  const Value& before = known.state[variable];
-  const Value& after = now_.state[variable];
-  if (increment.form == Increment::Form::kFunctionSet) return ContainsSince(root.b, f, before, after, increment.root);
-  if (!before.is_set() || !after.is_set()) return Test(increment.root, f);
-  return IsSubsetSince(root.b, f, before, after, increment.root);
+  return IsTypedSince(increment, known, f);
 }
 
-// The bindings for which something is read in the present state that is not what it was. False: it may be all.
-bool Machine::FindChanges(std::span<const Increment::Read> reads, const KnownPair& known, Value* f,
-                          std::vector<ChangedBinding>& found) {
-  ChangeFinder finder(*this, known, f, found);
+// Into changes_.found: the bindings for which something is read in the present state that is not what it was. False: it
+// may be all.
+bool Machine::FindChanges(std::span<const Increment::Read> reads, const KnownPair& known, Value* f) {
+  ChangeFinder finder(*this, known, f);
   ThroughCount none;
   return std::all_of(reads.begin(), reads.end(), [&](const Increment::Read& read) {
-    return finder.Add(read, none, known.state[read.slot], now_.state[read.slot]);
+    return finder.Add(read, none, read.slot, known.state[read.slot], now_.state[read.slot]);
   });
 }
 

@@ -1,13 +1,23 @@
 #include "checker/eval/machine.h"
 
+#include <algorithm>
+#include <iterator>
+
 #include "checker/eval/scopes.h"
 
 namespace kelpie::eval {
 
 Machine::Machine(const program::Program& program, ConstantValues constants, EvalOptions options)
-    : program_(program), spec_(*program.spec), options_(std::move(options)), margins_(spec_.variables.size()) {
+    : program_(program),
+      spec_(*program.spec),
+      options_(std::move(options)),
+      changes_{.steps = StepChanges(spec_.variables.size())},
+      margins_(spec_.variables.size()) {
   constants_.assign(spec_.constants.size(), Value::Unset());
   for (auto& [id, value] : constants) constants_[id] = std::move(value);
+  // Functions that a trace shows are mostly over one of these.
+  std::copy_if(constants_.begin(), constants_.end(), std::back_inserter(record_domains_),
+               [](const Value& value) { return value.is_set(); });
   once_.assign(spec_.exprs.size(), Value::Unset());
   compiled_.resize(spec_.exprs.size() * kModeCount);
   if (options_.counts_truths) truths_.resize(spec_.exprs.size());
@@ -81,22 +91,16 @@ Compiled& Machine::MakeCompiled(ExprId expr, Mode mode) {
   }
   auto compiled = std::make_unique<Compiled>();
   compiled->code = std::move(made.code);
+  compiled->nodes = compiled->code->nodes.data();
   for (const program::Literal& literal : compiled->code->literals) compiled->literals.push_back(LiteralValue(literal));
   compiled->domains.assign(compiled->code->nodes.size(), Value::Unset());
   compiled->is_touched.assign(compiled->code->nodes.size(), 0);
   compiled->flats.resize(compiled->code->nodes.size());
-  compiled->field_hints.assign(compiled->code->paths.size(), 0);
+  compiled->straight = FindStraightParts(*compiled->code);
   compiled->increment = FindIncrement(*compiled->code, static_cast<std::uint32_t>(spec_.variables.size()));
   compiled->through_counts.resize(compiled->increment.reads.size());
   compiled->frame.assign(compiled->code->units[0].frame_size, Value::Unset());
   return *(compiled_[expr.index * kModeCount + static_cast<std::size_t>(mode)] = std::move(compiled));
-}
-
-void Machine::Enter(Compiled& compiled) {
-  now_.compiled = &compiled;
-  code_ = compiled.code.get();
-  nodes_ = code_->nodes.data();
-  literals_ = compiled.literals.data();
 }
 
 // --- the public face
@@ -153,6 +157,13 @@ Result<std::optional<std::size_t>> Evaluator::FirstBroken(std::span<const progra
 }
 
 Result<Value> Evaluator::ConstantValue(resolve::ConstantId constant) { return machine_->ConstantValue(constant); }
+
+StepChanges& Evaluator::step_changes() { return machine_->step_changes(); }
+
+std::optional<std::uint32_t> Evaluator::VariableThatMustChange(ExprId formula) {
+  const std::optional<Increment::Read>& changed = machine_->CompiledFor(formula, Mode::kStep).increment.changed;
+  return changed ? std::optional(changed->slot) : std::nullopt;
+}
 
 Value Evaluator::SharedDomain(Value domain) { return machine_->SharedDomain(std::move(domain)); }
 

@@ -32,8 +32,9 @@ class Machine {
     const std::unique_ptr<Compiled>& known = compiled_[expr.index * kModeCount + static_cast<std::size_t>(mode)];
     return known != nullptr ? *known : MakeCompiled(expr, mode);
   }
-  [[noreturn]] void Fail(ErrorKind kind, std::string message, NodeId at, std::string hint = {}) const;
-  [[noreturn]] void FailAt(ErrorKind kind, std::string message, const Span& span, std::string hint = {}) const;
+  [[noreturn, gnu::cold]] void Fail(ErrorKind kind, std::string message, NodeId at, std::string hint = {}) const;
+  [[noreturn, gnu::cold]] void FailAt(ErrorKind kind, std::string message, const Span& span,
+                                      std::string hint = {}) const;
   [[nodiscard]] const Span& SpanOf(NodeId id) const { return program_.expr(nodes_[id].origin).span; }
 
   // --- eval_node.cpp. Eval may give a kLazy value, Finite never does.
@@ -44,15 +45,12 @@ class Machine {
   [[nodiscard]] const Value* Place(NodeId id, Value* f) const;
   [[nodiscard]] const Value* Leaf(Opcode op, std::uint32_t index, Value* f) const;
   [[nodiscard]] const Value* FollowPath(const Node& node, Value* f) const;
-  // f[argument]; null: outside the DOMAIN. A name stands at one place in all functions over one set.
-  [[nodiscard]] const Value* ApplyName(const Value& function, const Value& name, std::uint32_t& hint) const;
-  [[gnu::noinline]] const Value* ApplyElsewhere(const Value& function, const Value& name, std::uint32_t& hint) const;
   bool Test(NodeId id, Value* f);
   std::int64_t Int(NodeId id, Value* f);
 
-  // --- flat_formula.cpp. TestWhole: as Test, of a formula that is asked often.
-  enum class Truth : std::uint8_t { kFalse, kTrue, kUnknown };
-  [[nodiscard]] Truth TestFlat(NodeId id, Value* f);
+  // --- flat_formula.cpp. Null: it has to be evaluated. TestWhole: as Test, of a formula that is asked often.
+  [[nodiscard]] const Value* FlatValue(NodeId id, Value* f);
+  [[gnu::noinline]] const Value* FirstFlatValue(NodeId id, Value* f);
   bool TestWhole(NodeId id, Value* f);
 
   // --- eval_set.cpp and eval_member.cpp
@@ -85,6 +83,7 @@ class Machine {
                                                  const State& state, const State& next);
   Result<Value> ConstantValue(resolve::ConstantId constant);
   Value SharedDomain(Value domain);
+  [[nodiscard]] StepChanges& step_changes() { return changes_.steps; }
   [[nodiscard]] std::uint64_t between_count() const { return between_count_; }
   [[nodiscard]] std::uint64_t asked_count() const { return asked_count_; }
 
@@ -116,7 +115,7 @@ class Machine {
 
   static constexpr std::size_t kModeCount = 3;
   static constexpr int kSharedBits = 10;  // what falls on one place replaces the other
-  Compiled& MakeCompiled(ExprId expr, Mode mode);
+  [[gnu::cold]] Compiled& MakeCompiled(ExprId expr, Mode mode);
   Value* BeginEvaluation(Entry& entry, ExprId expr, const State* state, const State* next);
   void Enter(Compiled& compiled);
   template <typename Body>
@@ -137,8 +136,8 @@ class Machine {
   [[gnu::noinline]] bool TestCounted(const Node& node, Value* f);
   const Value& SharedRef(NodeId id, const Node& node, Value* f, Value& scratch);
   const Value& NextRef(NodeId id, const Node& node) const;
-  const Value& ConstantRef(NodeId id, const Node& node, Value* f, Value& scratch);
-  const Value& OnceRef(const Node& node, Value* f, Value& scratch);
+  [[gnu::noinline]] const Value& ConstantRef(NodeId id, const Node& node, Value* f, Value& scratch);
+  [[gnu::noinline]] const Value& OnceRef(const Node& node, Value* f, Value& scratch);
   // --- eval_call.cpp
   void PassArguments(const program::Unit& unit, const Node& call, Value* f, Value* inner);
   bool IsPure(UnitId id);
@@ -175,14 +174,15 @@ class Machine {
   void CheckSize(std::size_t size, NodeId at) const;
 
   // --- eval_member.cpp
-  [[noreturn]] void FailMember(const Value& value, const char* what, NodeId at) const;
-  bool InInteger(NodeId id, const Node& node, Value* f, const Value& value, NodeId at);
-  bool InStructure(const Node& node, Value* f, const Value& value, NodeId at);
+  [[noreturn, gnu::cold]] void FailMember(const Value& value, const char* what, NodeId at) const;
+  [[gnu::noinline]] bool ContainsOther(NodeId set, Value* f, const Value& value, NodeId at);
+  [[gnu::noinline]] bool InInteger(NodeId id, const Node& node, Value* f, const Value& value, NodeId at);
+  [[gnu::noinline]] bool InStructure(const Node& node, Value* f, const Value& value, NodeId at);
   bool InFunctionSet(const Node& node, Value* f, const Value& value, NodeId at);
-  bool InEnumeration(NodeId id, const Node& node, Value* f, const Value& value, NodeId at);
+  [[gnu::noinline]] bool InEnumeration(NodeId id, const Node& node, Value* f, const Value& value, NodeId at);
   void Touch(NodeId id, Value* f);
   void TouchOnce(NodeId id, const Node& node, Value* f);
-  bool InTwo(NodeId id, const Node& node, Value* f, const Value& value, NodeId at);
+  [[gnu::noinline]] bool InTwo(NodeId id, const Node& node, Value* f, const Value& value, NodeId at);
   bool InDomain(const Node& node, Value* f, const Value& value, NodeId at);
   [[nodiscard]] NodeId DescriptionOf(NodeId id) const;
   [[gnu::noinline]] bool IsSubset(NodeId id, NodeId left, NodeId right, Value* f);
@@ -246,18 +246,21 @@ class Machine {
   // --- act.cpp
   bool Act(NodeId id, Value* f, Continuation k, bool is_named);
   bool IsSettled() const;
-  bool ActAnd(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k, bool is_named);
+  [[gnu::noinline]] bool ActAnd(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k,
+                                bool is_named);
   bool ActAndFrom(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k, bool is_named,
                   std::uint64_t& given);
+  bool ActStraight(NodeId id, Value* f, std::uint64_t& given);  // straight_parts.cpp
   bool ActAndNamingMisses(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k, bool is_named);
+  [[gnu::noinline]] bool ActOther(NodeId id, const Node& node, Value* f, Continuation k, bool is_named);
   [[gnu::noinline]] bool ActAngle(const Node& node, Value* f, Continuation k, bool is_named);
-  bool ActOr(NodeId id, const Node& node, Value* f, Continuation k, bool is_named);
+  [[gnu::noinline]] bool ActOr(NodeId id, const Node& node, Value* f, Continuation k, bool is_named);
   bool ActExists(NodeId id, const Node& node, std::size_t binder, std::size_t slot, Value* f, Continuation k,
                  bool is_named);
-  bool ActForAll(NodeId id, const Node& node, Value* f, Continuation k);
-  bool ActBranch(NodeId id, NodeId taken, Value* f, Continuation k, bool is_named);
-  bool ActInline(NodeId id, const Node& node, Value* f, Continuation k, bool is_named);
-  bool ActCall(NodeId id, const Node& node, Value* f, Continuation k, bool is_named);
+  [[gnu::noinline]] bool ActForAll(NodeId id, const Node& node, Value* f, Continuation k);
+  [[gnu::noinline]] bool ActBranch(NodeId id, NodeId taken, Value* f, Continuation k, bool is_named);
+  [[gnu::noinline]] bool ActInline(NodeId id, const Node& node, Value* f, Continuation k, bool is_named);
+  [[gnu::noinline]] bool ActCall(NodeId id, const Node& node, Value* f, Continuation k, bool is_named);
   [[gnu::noinline]] bool ActCounted(const Node& node, Value* f, Continuation k, bool is_named);
   bool CanReach(NodeId id) const;
   const Value* ClaimedBound(const Binder& binder, std::size_t slot) const;
@@ -275,10 +278,10 @@ class Machine {
   bool ActRule(NodeId constructor, const Value& argument, Value* f, const Span& at, Continuation k);
 
   // --- act_assign.cpp
-  bool ActLeaf(NodeId id, Value* f, Continuation k);
-  bool ActAssign(NodeId id, const Node& node, Value* f, Continuation k);
-  bool ActAssignIn(NodeId id, const Node& node, Value* f, Continuation k);
-  bool ActUnchanged(NodeId id, const Node& node, Value* f, Continuation k);
+  [[gnu::noinline]] bool ActLeaf(NodeId id, Value* f, Continuation k);
+  [[gnu::noinline]] bool ActAssign(NodeId id, const Node& node, Value* f, Continuation k);
+  [[gnu::noinline]] bool ActAssignIn(NodeId id, const Node& node, Value* f, Continuation k);
+  [[gnu::noinline]] bool ActUnchanged(NodeId id, const Node& node, Value* f, Continuation k);
   bool Passed(NodeId id, Value* f, Continuation k);
   bool Assign(std::uint32_t slot, Value value, Continuation k);
   [[nodiscard]] bool IsPinned(std::uint32_t slot) const;
@@ -287,16 +290,15 @@ class Machine {
   bool IsInSet(std::uint32_t slot, const Node& node, Value* f, NodeId at);
   bool InAssigned(const Node& node, Value* f, const Value& value, NodeId at);
 
-  // --- holds_since.cpp
+  // --- holds_since.cpp and contains_since.cpp
   class ChangeFinder;
   bool HoldsSince(const Increment& increment, const KnownPair& known, Value* f);
   bool ForAllHoldsSince(const Increment& increment, const KnownPair& known, Value* f);
   class BindingWalk;
-  class FlatRun;
   bool ContainsSince(NodeId set, Value* f, const Value& before, const Value& after, NodeId at);
+  bool IsTypedSince(const Increment& increment, const KnownPair& known, Value* f);
   bool IsSubsetSince(NodeId set, Value* f, const Value& before, const Value& after, NodeId at);
-  bool FindChanges(std::span<const Increment::Read> reads, const KnownPair& known, Value* f,
-                   std::vector<ChangedBinding>& found);
+  bool FindChanges(std::span<const Increment::Read> reads, const KnownPair& known, Value* f);
   [[nodiscard]] bool IsLastJudged(const State& state) const;
 
   // --- margins.cpp
@@ -362,7 +364,6 @@ class Machine {
   EvalOptions options_;
   std::vector<std::unique_ptr<Compiled>> compiled_;  // by ExprId and mode
   OperatorMemory memory_;
-  mutable std::array<std::uint32_t, 1024> name_places_ = {};  // where ApplyName found a name last
   std::vector<Value> record_domains_;  // one object for all records with the same fields, found by comparing
   std::size_t deepest_ = 0;            // CallScope was since it was set back
   std::uint64_t generation_ = 0;

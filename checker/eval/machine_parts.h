@@ -76,9 +76,28 @@ struct ChangedBinding {
   }
 };
 
+// A list of them that is filled again and again: only the keys that count are copied, over those that were there.
+class ChangedBindings {
+ public:
+  void Clear() { count_ = 0; }
+  ChangedBinding& Add(const ChangedBinding& binding) {
+    if (count_ == memory_.size()) memory_.emplace_back();
+    ChangedBinding& added = memory_[count_++];
+    for (std::size_t i = 0; i < binding.count; ++i) added.keys[i] = binding.keys[i];
+    added.count = binding.count;
+    return added;
+  }
+  [[nodiscard]] std::span<const ChangedBinding> all() const { return {memory_.data(), count_}; }
+
+ private:
+  std::vector<ChangedBinding> memory_;
+  std::size_t count_ = 0;
+};
+
 // What ForAllHoldsSince needs from one question to the next.
 struct ChangeMemory {
-  std::vector<ChangedBinding> bindings;  // for its memory
+  ChangedBindings found = {};
+  ChangedBinding open = {};  // that is being made
   StepChanges steps;
 };
 

@@ -88,7 +88,7 @@ bool Margins::Follow(const State& known, const State& state) {
   constexpr std::uint64_t kFirstChoice = 64;
   constexpr std::uint64_t kOneOf = 16;  // so many steps has to move what moves
   ++step_count_;
-  if (step_count_ <= kFirstChoice || step_count_ % 16 == 0) CountMoved(known, state);
+  if (step_count_ <= kFirstChoice || step_count_ % (step_count_ < 4096 ? 16 : 127) == 0) CountMoved(known, state);
   if (step_count_ != next_choice_) return false;
   next_choice_ *= 16;
   moving_.clear();
@@ -270,12 +270,11 @@ void Machine::KeepMargins(Entry& entry, std::span<const ExprId> exprs, const Sta
         if (!is_whole && (comparison.variables & moves.outside) == 0) continue;
         Value* f = entry.Start(*compiled);
         now_.state = state.data();
-        changes_.bindings.clear();
-        if (is_whole || !FindChanges(comparison.reads, pair, f, changes_.bindings)) {
+        if (is_whole || !FindChanges(comparison.reads, pair, f)) {
           NarrowFor(comparison, 0, nullptr, f);
           continue;
         }
-        for (const ChangedBinding& changed : changes_.bindings) NarrowFor(comparison, 0, &changed, f);
+        for (const ChangedBinding& changed : changes_.found.all()) NarrowFor(comparison, 0, &changed, f);
       }
     }
   } catch (const EvalFailure&) {

@@ -21,7 +21,14 @@ std::size_t NameIndex::SlotOf(std::span<const Value> elements, const Value& name
   return slot;
 }
 
-bool NameIndex::IsMade(const Value& set) { return set.is_set() && set.rep().domain.is_lazy(); }
+bool NameIndex::IsWorthAsking(const Value& set) {
+  constexpr std::size_t kElementsPerSearch = 16;
+  Value& kept = const_cast<Value&>(set.rep().domain);
+  if (kept.is_lazy()) return true;
+  if (set.is_frozen()) return false;
+  kept = Value::Int(kept.as_int() + 1);
+  return static_cast<std::size_t>(kept.as_int()) * kElementsPerSearch > set.size();
+}
 
 std::size_t NameIndex::Find(const Value& set, const Value& name) {
   // A set has no DOMAIN: there is room for it.

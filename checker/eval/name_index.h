@@ -3,7 +3,7 @@
 //
 //   const std::size_t place = NameIndex::Find(domain, name);      // Value::kNowhere: it is no element
 //
-// Made when it is first asked for, and kept with the set. Requires: a set that is not frozen.
+// Made when it is first asked for, and kept with the set. Requires: IsWorthAsking.
 // Cost: O(1), O(n) once. Memory: 8 to 16 bytes an element.
 #pragma once
 
@@ -17,8 +17,9 @@ namespace kelpie::eval {
 class NameIndex : public LazyObject {
  public:
   [[nodiscard]] static std::size_t Find(const Value& set, const Value& name);
-  // Did anybody ask for it yet?
-  [[nodiscard]] static bool IsMade(const Value& set);
+  // Counts one question. True: it is made, or searches have cost about as much as making it will. A set that changes
+  // with each step never gets there.
+  [[nodiscard]] static bool IsWorthAsking(const Value& set);
 
  private:
   explicit NameIndex(std::span<const Value> elements);

@@ -115,6 +115,10 @@ std::optional<Value> Machine::PartThrough(NodeId function, const Value& argument
 
 // The value that a variable is given, and how it is made of the one it has.
 Value Machine::GivenValue(std::uint32_t slot, NodeId id, Value* f) {
+  if (now_.request != nullptr && now_.request->is_one_of_many && !now_.is_composed) [[unlikely]] {
+    LastValue& last = now_.compiled->assigned_values.try_emplace(id, *code_, id).first->second;
+    return last.Get(now_.state, f, [&] { return Finite(id, f); });
+  }
   if (now_.reads == nullptr || !now_.notes_changes) return Finite(id, f);
   if (now_.state != nullptr) {
     now_.reads->SetUnchanged(slot);

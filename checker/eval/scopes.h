@@ -6,6 +6,13 @@
 
 namespace kelpie::eval {
 
+inline void Machine::Enter(Compiled& compiled) {
+  now_.compiled = &compiled;
+  code_ = compiled.code.get();
+  nodes_ = compiled.nodes;
+  literals_ = compiled.literals.data();
+}
+
 // One call from outside: what was being looked at before it is taken up again after it.
 class Machine::Entry {
  public:
@@ -41,10 +48,10 @@ class Machine::Entry {
   Value* Start(Compiled& compiled) {
     Stop();
     machine_.Enter(compiled);
-    machine_.frame_size_ = compiled.code->units[0].frame_size;
+    machine_.frame_size_ = compiled.frame.size();
     if (compiled.is_running) {
       is_pushed_ = true;
-      return machine_.frames_.Push(compiled.code->units[0].frame_size);
+      return machine_.frames_.Push(compiled.frame.size());
     }
     compiled.is_running = true;
     running_ = &compiled;
@@ -137,7 +144,7 @@ class Machine::CallScope {
   Machine& machine_;
 };
 
-inline const Value* Machine::Leaf(Opcode op, std::uint32_t index, Value* f) const {
+[[gnu::always_inline]] inline const Value* Machine::Leaf(Opcode op, std::uint32_t index, Value* f) const {
   switch (op) {
     case Opcode::kLiteral: return &literals_[index];
     case Opcode::kVariable: Watch(index); return now_.state != nullptr ? &now_.state[index] : nullptr;
@@ -152,14 +159,9 @@ inline const Value* Machine::Leaf(Opcode op, std::uint32_t index, Value* f) cons
   }
 }
 
-inline const Value* Machine::ApplyName(const Value& function, const Value& name, std::uint32_t& hint) const {
-  if (function.kind() == ValueKind::kFunction) [[likely]] {
-    const std::span<const Value> keys = function.domain_ref().items();
-    if (hint < keys.size() && keys[hint].is_same_object(name)) return &function.item(hint);
-    const std::uint32_t place = name_places_[name.Identity() % name_places_.size()];
-    if (place < keys.size() && keys[place].is_same_object(name)) return &function.item(hint = place);
-  }
-  return ApplyElsewhere(function, name, hint);
+[[gnu::always_inline]] inline bool Machine::TestWhole(NodeId id, Value* f) {
+  const Value* const truth = FlatValue(id, f);
+  return truth != nullptr && truth->is_bool() ? truth->as_bool() : Test(id, f);
 }
 
 // An operator put in place: forgets what it remembered, names itself in errors.

@@ -1,4 +1,6 @@
 // Evaluations and searches, from beginning to end.
+#include <algorithm>
+
 #include "checker/eval/scopes.h"
 
 namespace kelpie::eval {
@@ -10,8 +12,11 @@ Buffer& Machine::TakeBuffer(std::size_t slot_count) {
     buffers_.push_back(std::make_unique<Buffer>());
   }
   Buffer& buffer = *buffers_[index];
-  buffer.next.resize(slot_count);
-  buffer.assigned.assign(slot_count, 0);
+  if (buffer.next.size() != slot_count) [[unlikely]] {
+    buffer.next.resize(slot_count);
+    buffer.assigned.resize(slot_count);
+  }
+  std::fill(buffer.assigned.begin(), buffer.assigned.end(), 0);
   return buffer;
 }
 
@@ -65,6 +70,7 @@ Result<std::optional<std::size_t>> Machine::FirstFalse(std::span<const ExprId> e
                                                        const State* known) {
   Entry entry(*this);
   try {
+    changes_.steps.BeginQuestion();
     // Operators remember what they are in a state: the one that was judged last is mostly the next one's known state.
     const bool is_walk = known != nullptr && IsLastJudged(*known);
     const std::uint64_t generation = is_walk ? last_judged_.generation : known != nullptr ? ++generation_ : 0;
@@ -83,10 +89,7 @@ Result<std::optional<std::size_t>> Machine::FirstFalse(std::span<const ExprId> e
       } else {
         margins_.Interrupt();
       }
-      last_judged_.state.resize(state.size());
-      for (std::size_t slot = 0; slot < state.size(); ++slot) {
-        if (!last_judged_.state[slot].is_same_object(state[slot])) last_judged_.state[slot] = state[slot];
-      }
+      CopyChanged(state, last_judged_.state);
       last_judged_.generation = now_.generation;
     }
     return std::optional<std::size_t>();
@@ -99,9 +102,7 @@ Result<bool> Machine::HoldsSince(ExprId formula, const State& state, const State
                                  const State& known_next) {
   Entry entry(*this);
   try {
-    // Of v'[x] # v[x] => ... there is nothing to ask where v stays.
-    const std::optional<Increment::Read>& changed = CompiledFor(formula, Mode::kStep).increment.changed;
-    if (changed && state[changed->slot].is_same_object(next[changed->slot])) return true;
+    changes_.steps.BeginQuestion();
     Value* f = BeginEvaluation(entry, formula, &state, &next);
     if (now_.compiled->increment.form == Increment::Form::kWhole) return entry.Holds(formula, state, next);
     return HoldsSince(now_.compiled->increment, {known_state.data(), known_next.data(), ++generation_}, f);

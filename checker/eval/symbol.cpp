@@ -6,8 +6,9 @@
 #include <bit>
 #include <memory>
 #include <numeric>
-#include <unordered_map>
 #include <vector>
+
+#include "checker/eval/id_table.h"
 
 namespace kelpie::eval {
 
@@ -32,8 +33,8 @@ class Table {
 
   std::uint32_t Intern(std::string_view text) {
     const Lock lock(*this);
-    const auto found = index_of_.find(text);
-    return found != index_of_.end() ? found->second : Add(text);
+    const auto is_it = [&](std::uint32_t known) { return entry(known).text == text; };
+    return index_of_.IdOf(std::hash<std::string_view>()(text), is_it, [&] { Add(text); });
   }
 
   [[nodiscard]] int Compare(std::uint32_t a, std::uint32_t b) {
@@ -60,7 +61,7 @@ class Table {
     Table& table;
   };
 
-  std::uint32_t Add(std::string_view text) {
+  void Add(std::string_view text) {
     const std::uint32_t index = count_.load(std::memory_order_relaxed);
     const auto block = static_cast<std::size_t>(std::bit_width(index + 1) - 1);
     const std::uint32_t first = (std::uint32_t{1} << block) - 1;
@@ -72,9 +73,7 @@ class Table {
     entry.text = text;
     entry.hash = 0xcbf29ce484222325ULL;  // FNV-1a: the same on every machine
     for (const char c : text) entry.hash = (entry.hash ^ static_cast<unsigned char>(c)) * 0x100000001b3ULL;
-    index_of_.emplace(entry.text, index);
     count_.store(index + 1, std::memory_order_release);
-    return index;
   }
 
   void SortPlaces() {
@@ -98,7 +97,7 @@ class Table {
   std::atomic<std::uint32_t> count_ = 0;
   std::vector<std::unique_ptr<const TextPlaces>> sorted_;
   std::atomic<std::size_t> unplaced_comparisons_ = 0;
-  std::unordered_map<std::string_view, std::uint32_t> index_of_;  // its keys are the entries' texts
+  IdTable index_of_;
   std::atomic_flag is_locked_;
 };
 

@@ -38,7 +38,7 @@ extern std::atomic<const TextPlaces*> text_places;
 [[nodiscard]] int CompareUnplaced(Symbol a, Symbol b);
 
 // Negative, zero or positive as a's text is before, equal to or after b's.
-[[nodiscard]] inline int CompareText(Symbol a, Symbol b) {
+[[nodiscard, gnu::always_inline]] inline int CompareText(Symbol a, Symbol b) {
   if (a == b) return 0;
   const TextPlaces* places = text_places.load(std::memory_order_acquire);
   if (places != nullptr && a.index() < places->size() && b.index() < places->size()) [[likely]]

@@ -4,7 +4,6 @@
 #include <new>
 
 #include "checker/eval/block_pool.h"
-#include "checker/eval/name_index.h"
 #include "checker/eval/value_order.h"
 
 namespace kelpie::eval {
@@ -20,9 +19,9 @@ Value::Rep* Value::Rep::Make(std::size_t capacity) {
 }
 
 void Value::Rep::Free(Rep* rep) {
-  for (std::uint32_t i = rep->block_count(); i > 0; --i) rep->items()[i - 1].~Value();
+  for (Value& item : std::span(rep->items(), rep->block_count())) item.Release();
   const std::uint8_t size_class = rep->size_class;
-  rep->~Rep();
+  rep->domain.Release();
   BlockPool::Give(rep, size_class);
 }
 
@@ -37,10 +36,6 @@ void Value::Destroy() {
 // --- building
 
 ValueBuilder::ValueBuilder(std::size_t capacity) : rep_(Value::Rep::Make(capacity)) {}
-ValueBuilder::~ValueBuilder() {
-  if (rep_ != nullptr) Value::Rep::Free(rep_);
-}
-void ValueBuilder::Add(Value value) { rep_->Push(std::move(value)); }
 std::size_t ValueBuilder::size() const { return rep_->count; }
 std::span<Value> ValueBuilder::items() { return {rep_->items(), rep_->count}; }
 
@@ -60,26 +55,11 @@ Value ValueBuilder::TakeFunction(const Value& domain) {
   const bool is_sequence = n == 0 || (keys.front().is_int() && keys.front().as_int() == 1 && keys.back().is_int() &&
                                       keys.back().as_int() == n);
   if (is_sequence) return Take(ValueKind::kSequence);
-  rep_->domain = domain.InOneBlock();
+  new (&rep_->domain) Value(domain.rep().is_changed_set() ? domain.InOneBlock() : domain);
   return Take(ValueKind::kFunction);
 }
 
-Value Value::Bool(bool value) {
-  Value v(ValueKind::kBool);
-  v.payload_.integer = value ? 1 : 0;
-  return v;
-}
-Value Value::Int(std::int64_t value) {
-  Value v(ValueKind::kInt);
-  v.payload_.integer = value;
-  return v;
-}
 Value Value::String(std::string_view text) { return String(Intern(text)); }
-Value Value::String(Symbol symbol) {
-  Value v(ValueKind::kString);
-  v.payload_.integer = symbol.index();
-  return v;
-}
 Value Value::ModelValue(std::string_view name) {
   Value v(ValueKind::kModelValue);
   // Above the symbol stands the type of a name such as P_one, which comparisons ask for.
@@ -133,7 +113,8 @@ Value Value::Record(std::vector<std::pair<Symbol, Value>> fields) {
 bool Value::is_record() const {
   if (kind_ != ValueKind::kFunction) return false;
   const std::span<const Value> keys = rep().domain.items();
-  return std::all_of(keys.begin(), keys.end(), [](const Value& k) { return k.kind() == ValueKind::kString; });
+  // The order puts values of one kind side by side.
+  return keys.front().kind() == ValueKind::kString && keys.back().kind() == ValueKind::kString;
 }
 
 Value Value::Domain() const {
@@ -141,11 +122,6 @@ Value Value::Domain() const {
   ValueBuilder indexes(size());
   for (std::size_t i = 1; i <= size(); ++i) indexes.Add(Int(static_cast<std::int64_t>(i)));
   return indexes.TakeSet();
-}
-
-Value Value::Key(std::size_t index) const {
-  if (kind_ == ValueKind::kFunction) return rep().domain.items()[index];
-  return Int(static_cast<std::int64_t>(index) + 1);
 }
 
 namespace {
@@ -171,14 +147,6 @@ std::size_t LowerBound(std::span<const Value> sorted, const Value& element, bool
   return low;
 }
 }  // namespace
-
-std::size_t Value::IndexSorted(const Value& argument) const {
-  const Value& domain = rep().domain;
-  if (!argument.is_boxed() && !argument.is_int() && !domain.is_frozen()) return NameIndex::Find(domain, argument);
-  bool is_found = false;
-  const std::size_t index = LowerBound(domain.items(), argument, &is_found);
-  return is_found ? index : kNowhere;
-}
 
 // --- hashes
 
@@ -303,7 +271,7 @@ Value Value::Appended(const Value& last) const {
   Rep* longer = nullptr;
   if (self.tree_shift == 0 && self.count + 1 < Rep::kTreeMin) {
     longer = Rep::Make(self.count + 1U);
-    for (std::uint32_t i = 0; i < self.count; ++i) longer->Push(self.items()[i]);
+    longer->PushAll({self.items(), self.count});
     longer->Push(last);
   } else {
     longer = Rep::TreeAppended(self.tree_shift != 0 ? *this : Rep::Part(Rep::MakeTree(items())), last);

@@ -54,7 +54,7 @@ class Value {
     other.kind_ = ValueKind::kBool;
     other.payload_.integer = 0;
   }
-  Value& operator=(const Value& other) {
+  [[gnu::always_inline]] Value& operator=(const Value& other) {
     // Read first: what is let go may be where `other` stands.
     const ValueKind kind = other.kind_;
     const Payload payload = other.payload_;
@@ -71,10 +71,10 @@ class Value {
   }
   ~Value() { Release(); }
 
-  [[nodiscard]] static Value Bool(bool value);
-  [[nodiscard]] static Value Int(std::int64_t value);
+  [[nodiscard]] static Value Bool(bool value) { return Value(ValueKind::kBool, value ? 1 : 0); }
+  [[nodiscard]] static Value Int(std::int64_t value) { return Value(ValueKind::kInt, value); }
   [[nodiscard]] static Value String(std::string_view text);
-  [[nodiscard]] static Value String(Symbol symbol);
+  [[nodiscard]] static Value String(Symbol symbol) { return Value(ValueKind::kString, symbol.index()); }
   [[nodiscard]] static Value ModelValue(std::string_view name);
   // Requires: sorted by Compare and distinct. MakeSet (value_order.h) sorts.
   [[nodiscard]] static Value SetFromSorted(std::vector<Value> elements);
@@ -92,6 +92,7 @@ class Value {
   [[nodiscard]] bool is_sequence() const { return kind_ == ValueKind::kSequence; }
   // Sequences and records are functions too.
   [[nodiscard]] bool is_function() const { return kind_ == ValueKind::kSequence || kind_ == ValueKind::kFunction; }
+  [[nodiscard]] bool is_scalar() const { return kind_ < ValueKind::kSet; }
   // A function over a non-empty set of strings.
   [[nodiscard]] bool is_record() const;
 
@@ -145,6 +146,8 @@ class Value {
   [[nodiscard]] std::size_t IndexOf(const Value& argument) const;
   // The same; `hint` is where the argument was found in a function like this one, and is put right.
   [[nodiscard]] const Value* ApplyHinted(const Value& argument, std::uint32_t& hint) const;
+  // Apply, of any value, if it is a function that has the argument where that was found last; null says nothing.
+  [[nodiscard]] const Value* ApplyAsBefore(const Value& argument) const;
   // Is it an element of this set? Cost: O(log n) comparisons. Decided by structure.
   [[nodiscard]] bool Contains(const Value& element) const;
   // This function with its value at an argument of its DOMAIN replaced. Cost: O(n) copies of handles, O(log n) for a
@@ -201,30 +204,38 @@ class Value {
   // Requires: it is a collection, and nobody else looks at it.
   void SetNumber(std::uint16_t table, std::uint32_t number) const;
   [[nodiscard]] bool is_same_object(const Value& other) const {
-    return kind_ == other.kind_ && payload_.integer == other.payload_.integer;
+    return payload_.integer == other.payload_.integer && kind_ == other.kind_;
   }
 
  private:
   friend class ValueBuilder;
   friend class FrozenValues;
   friend class NameIndex;
+  friend int CompareOther(const Value& a, const Value& b, bool* refused);
   struct Rep;
   union Payload {
     std::int64_t integer;
     const Counted* object;
   };
-  explicit Value(ValueKind kind) : kind_(kind) { payload_.integer = 0; }
+  explicit Value(ValueKind kind, std::int64_t integer = 0) : kind_(kind) { payload_.integer = integer; }
   [[nodiscard]] bool is_boxed() const { return kind_ >= ValueKind::kSet && kind_ <= ValueKind::kLazy; }
   [[nodiscard]] const Rep& rep() const;
-  [[nodiscard]] std::size_t IndexSorted(const Value& argument) const;
+  // value_set.cpp. Where an element is in this set, or kNowhere. Require: it is in one block.
+  [[nodiscard]] std::uint32_t& LastPlaceOf(const Value& element) const;
+  [[nodiscard]] std::size_t Find(const Value& element) const;
+  [[nodiscard]] std::size_t Search(const Value& element) const;
+  [[nodiscard]] std::size_t SearchRecord(const Value& record) const;
+  // Without the element at `out`, and with `in` in front of the one at `at`; kNowhere and null: none.
+  [[nodiscard]] Value Spliced(std::size_t out, const Value* in, std::size_t at) const;
   [[nodiscard]] std::uint64_t EntrySum() const;
   // value_changed_set.cpp
   [[nodiscard]] Value ChangedSet(const Value& element, bool is_in) const;
+  [[nodiscard]] const Value& SomeUnchangedElement() const;
   [[nodiscard]] bool ChangedContains(const Value& element) const;
-  void Retain() const {
+  [[gnu::always_inline]] void Retain() const {
     if (is_boxed() && !payload_.object->is_frozen()) ++payload_.object->references;
   }
-  void Release() {
+  [[gnu::always_inline]] void Release() {
     if (is_boxed() && !payload_.object->is_frozen() && --payload_.object->references == 0) Destroy();
   }
   void Destroy();

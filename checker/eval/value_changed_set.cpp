@@ -27,7 +27,10 @@ void VisitDifferences(std::span<const Value> left, std::span<const Value> right,
   std::size_t i = 0;
   std::size_t j = 0;
   for (;;) {
-    while (i < left.size() && j < right.size() && left[i].is_same_object(right[j])) ++i, ++j;
+    const std::size_t same_count =
+        FirstOtherObject(left.data() + i, right.data() + j, 0, std::min(left.size() - i, right.size() - j));
+    i += same_count;
+    j += same_count;
     if (i == left.size() && j == right.size()) return;
     bool refused = false;  // the order is total
     const int order = i == left.size() ? 1 : j == right.size() ? -1 : CompareChecked(left[i], right[j], &refused);
@@ -81,10 +84,9 @@ Value Value::InOneBlock() const {
   return rep().is_changed_set() ? rep().items()[0] : *this;
 }
 
-const Value& Value::SomeElement() const {
+const Value& Value::SomeUnchangedElement() const {
   const Rep::Changes changes = Rep::ChangesOf(*this);
   const std::span<const Value> elements = changes.base.items();
-  if (changes.removed == nullptr) return elements.front();
   return *std::find_if(elements.begin(), elements.end(), [&](const Value& e) { return !changes.removed->Contains(e); });
 }
 

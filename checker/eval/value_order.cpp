@@ -37,25 +37,22 @@ int CompareSizes(std::size_t a, std::size_t b) { return a < b ? -1 : (a > b ? 1 
 }
 
 // Requires: as many of each.
-int CompareItems(const Value& left, const Value& right, bool* refused) {
+[[gnu::noinline]] int CompareItems(const Value& left, const Value& right, bool* refused) {
   std::span<const Value> a = left.tree_parts();
   std::span<const Value> b = right.tree_parts();
   if (a.empty() || b.empty()) {
     a = left.items();
     b = right.items();
   }
-  std::size_t i = 0;
-  while (i < a.size() && a[i].is_same_object(b[i])) ++i;
+  const std::size_t i = FirstOtherObject(a.data(), b.data(), 0, a.size());
   if (i == a.size()) return 0;
   bool is_refused = false;
   const int order = CompareChecked(a[i], b[i], &is_refused);
-  return order != 0 && !is_refused ? order : CompareFrom(i, a, b, refused);
+  if (is_refused) return CompareFrom(i, a, b, refused);
+  return order != 0 ? order : CompareFrom(i + 1, a, b, refused);
 }
 
 int CompareFunctions(const Value& a, const Value& b, bool* refused) {
-  const bool is_record_of_one_kind = a.kind() == ValueKind::kFunction && b.kind() == ValueKind::kFunction &&
-                                     a.domain_ref().is_same_object(b.domain_ref());
-  if (is_record_of_one_kind) return CompareItems(a, b, refused);
   if (const int order = CompareSizes(a.size(), b.size())) return order;
   if (a.kind() != b.kind() || a.kind() == ValueKind::kFunction) {
     const bool is_plain = a.kind() == ValueKind::kFunction && b.kind() == ValueKind::kFunction;
@@ -66,13 +63,7 @@ int CompareFunctions(const Value& a, const Value& b, bool* refused) {
   return CompareItems(a, b, refused);
 }
 
-}  // namespace
-
-int CompareOther(const Value& a, const Value& b, bool* refused) {
-  if (a.kind() == ValueKind::kFunction && b.kind() == ValueKind::kFunction &&
-      a.domain_ref().is_same_object(b.domain_ref())) {
-    return CompareItems(a, b, refused);
-  }
+[[gnu::noinline]] int CompareAny(const Value& a, const Value& b, bool* refused) {
   if (a.is_sequence() && b.is_sequence()) {
     if (const int order = CompareSizes(a.size(), b.size())) return order;
     return CompareItems(a, b, refused);
@@ -98,6 +89,30 @@ int CompareOther(const Value& a, const Value& b, bool* refused) {
     case ValueKind::kUnset: *refused = true; return 0;
   }
   return 0;
+}
+
+}  // namespace
+
+// Small records and tuples that differ in a scalar first, without a call: sets of messages are most of what is
+// searched.
+int CompareOther(const Value& a, const Value& b, bool* refused) {
+  if (a.kind() != b.kind() || !a.is_function()) return CompareAny(a, b, refused);
+  const Value::Rep& left = a.rep();
+  const Value::Rep& right = b.rep();
+  if (left.count != right.count) return left.count < right.count ? -1 : 1;
+  if (left.count > Value::Rep::kBranches || left.domain.Identity() != right.domain.Identity())
+    return CompareAny(a, b, refused);
+  const std::size_t i = FirstOtherObject(left.items(), right.items(), 0, left.count);
+  if (i == left.count) return 0;
+  const Value& x = left.items()[i];
+  const Value& y = right.items()[i];
+  if (x.is_int() && y.is_int()) return x.as_int() < y.as_int() ? -1 : 1;
+  return AreNamesWithoutType(x, y) ? CompareText(x.symbol(), y.symbol()) : CompareItems(a, b, refused);
+}
+
+bool SameCollections(const Value& a, const Value& b) {
+  bool refused = false;
+  return a.size() == b.size() && CompareOther(a, b, &refused) == 0;
 }
 
 int Compare(const Value& a, const Value& b) {

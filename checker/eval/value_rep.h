@@ -1,6 +1,8 @@
 // How collections lie in memory, and what of Value is inline: the end of value.h, which includes it.
 #pragma once
 
+#include <array>
+
 #include "checker/eval/value.h"
 
 namespace kelpie::eval {
@@ -10,6 +12,7 @@ namespace kelpie::eval {
 // made of, which is none itself, what was put in and what was taken out.
 struct Value::Rep : Counted {
   static constexpr std::uint32_t kTreeMin = kBlockMax + 1;
+  static constexpr std::uint32_t kBranches = 1U << 4;  // of a tree, so that a block fits the pool; fewer items are none
   static constexpr std::uint8_t kChangedSet = 63;
 
   std::uint8_t size_class = 0;  // of its block
@@ -39,6 +42,7 @@ struct Value::Rep : Counted {
   void ReplaceInTree(std::size_t index, Value value);
   [[nodiscard]] static Rep* TreeAppended(const Value& tree, const Value& last);
   [[nodiscard]] static bool IsBeginning(const Rep& beginning, const Rep& all);
+  [[nodiscard]] const Value& Descend(std::size_t index) const;  // Requires: no changed set
   [[nodiscard]] const Value& ItemOfTree(std::size_t index) const;
   [[nodiscard]] std::span<const Value> ItemsOfTree() const;
   static bool VisitChanges(const Rep& before, const Rep& after, std::size_t offset,
@@ -51,19 +55,44 @@ struct Value::Rep : Counted {
 
   static Rep* Make(std::size_t capacity);
   void Push(Value value) { new (items() + count++) Value(std::move(value)); }
+  void PushAll(std::span<const Value> values) {
+    Value* to = items() + count;
+    count += static_cast<std::uint32_t>(values.size());
+    for (const Value& value : values) new (to++) Value(value);
+  }
   static void Free(Rep* rep);
 };
 
 inline const Value::Rep& Value::rep() const { return *static_cast<const Rep*>(payload_.object); }
 
-inline std::span<const Value> Value::items() const {
+inline const Value& Value::Rep::Descend(std::size_t index) const {
+  const Rep* at = this;
+  while (at->tree_shift != 0) [[unlikely]] {
+      const Value& part = at->items()[1 + (index >> at->tree_shift)];
+      index &= (std::size_t{1} << at->tree_shift) - 1;
+      at = &part.rep();
+    }
+  return at->items()[index];
+}
+
+inline ValueBuilder::~ValueBuilder() {
+  if (rep_ != nullptr) Value::Rep::Free(rep_);
+}
+
+[[gnu::always_inline]] inline void ValueBuilder::Add(Value value) {
+  new (rep_->items() + rep_->count++) Value(std::move(value));
+}
+
+// always_inline, here and beside: g++ 12 stops putting these in place once a file has grown by a share, and what it
+// leaves are the calls that are made most often (check_bench).
+[[gnu::always_inline]] inline std::span<const Value> Value::items() const {
   if (!is_boxed() || is_lazy()) return {};
   if (rep().tree_shift != 0) [[unlikely]]
     return rep().ItemsOfTree();
   return {rep().items(), rep().count};
 }
 
-inline const Value& Value::item(std::size_t index) const {
+[[gnu::always_inline]] inline const Value& Value::item(std::size_t index) const {
   const Rep& self = rep();
   return self.tree_shift == 0 ? self.items()[index] : self.ItemOfTree(index);
 }
@@ -109,24 +138,51 @@ inline void Value::SetNumber(std::uint16_t table, std::uint32_t number) const {
 
 inline const Value& Value::domain_ref() const { return rep().domain; }
 
-inline std::size_t Value::IndexOf(const Value& argument) const {
-  const Rep& self = rep();
-  if (kind_ == ValueKind::kSequence) {
-    const bool is_in = argument.is_int() && argument.as_int() >= 1 && argument.as_int() <= std::int64_t{self.count};
-    return is_in ? static_cast<std::size_t>(argument.as_int() - 1) : kNowhere;
-  }
-  // Names are interned: a list of them that is not long is searched fastest without looking at their text.
-  constexpr std::uint32_t kScannedMax = 128;
-  const bool is_name = argument.kind_ == ValueKind::kString || argument.kind_ == ValueKind::kModelValue;
-  if (!is_name || self.count > kScannedMax) return IndexSorted(argument);
-  const Value* keys = self.domain.rep().items();
-  for (std::uint32_t i = 0; i < self.count; ++i) {
-    if (keys[i].is_same_object(argument)) return i;
-  }
-  return kNowhere;
+inline const Value& Value::SomeElement() const {
+  return rep().is_changed_set() ? SomeUnchangedElement() : *rep().items();
 }
 
-inline const Value* Value::Apply(const Value& argument) const {
+inline Value Value::Key(std::size_t index) const {
+  if (kind_ == ValueKind::kFunction) return rep().domain.rep().items()[index];
+  return Int(static_cast<std::int64_t>(index) + 1);
+}
+
+// Where this thread found a value last, by the value and the size of the set: a field stands at one place in all
+// records of a shape, a name in all functions over one set. A guess, which is looked at before it is believed.
+inline constinit thread_local std::array<std::uint32_t, 4096> last_places = {};
+
+[[gnu::always_inline]] inline std::uint32_t& Value::LastPlaceOf(const Value& element) const {
+  constexpr std::uint32_t kSpread = 613;  // symbols are numbered in a row: sets of two sizes get rows that are apart
+  return last_places[(element.Identity() + rep().count * kSpread) % last_places.size()];
+}
+
+[[gnu::always_inline]] inline std::size_t Value::Find(const Value& element) const {
+  const std::uint32_t place = LastPlaceOf(element);
+  if (place < rep().count && rep().items()[place].is_same_object(element)) [[likely]]
+    return place;
+  return Search(element);
+}
+
+[[gnu::always_inline]] inline const Value* Value::ApplyAsBefore(const Value& argument) const {
+  if (kind_ != ValueKind::kFunction) [[unlikely]]
+    return nullptr;
+  const std::uint32_t place = LastPlaceOf(argument);  // a function is as large as its DOMAIN
+  if (place >= rep().count || !rep().domain.rep().items()[place].is_same_object(argument)) [[unlikely]]
+    return nullptr;
+  return &rep().Descend(place);
+}
+
+[[gnu::always_inline]] inline bool Value::Contains(const Value& element) const {
+  return rep().is_changed_set() ? ChangedContains(element) : Find(element) != kNowhere;
+}
+
+[[gnu::always_inline]] inline std::size_t Value::IndexOf(const Value& argument) const {
+  if (kind_ != ValueKind::kSequence) return rep().domain.Find(argument);
+  const bool is_in = argument.is_int() && argument.as_int() >= 1 && argument.as_int() <= std::int64_t{rep().count};
+  return is_in ? static_cast<std::size_t>(argument.as_int() - 1) : kNowhere;
+}
+
+[[gnu::always_inline]] inline const Value* Value::Apply(const Value& argument) const {
   const std::size_t index = IndexOf(argument);
   return index == kNowhere ? nullptr : &item(index);
 }

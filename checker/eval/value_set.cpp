@@ -5,102 +5,82 @@
 
 namespace kelpie::eval {
 
-namespace {
-
-// Where a record is in a short set, or kNowhere: most others differ from it in one of their first fields, so that a
-// look at each of them costs less than a search by order. `wanted` has one block.
-std::size_t PlaceOfRecord(std::span<const Value> elements, const Value& wanted) {
-  const std::span<const Value> fields = wanted.items();
-  const bool is_told_by_first = fields[0].kind() < ValueKind::kSet;
-  const auto is_it = [&](const Value& element) {
-    if (!element.domain_ref().is_same_object(wanted.domain_ref())) return Same(element, wanted);
-    const Value* const others = element.items().data();
-    std::size_t i = 0;
-    while (i < fields.size() && Same(others[i], fields[i])) ++i;
-    return i == fields.size();
-  };
+// Most records differ from others in their first field, so that in a short set a look at each of them costs less than a
+// search by order. Requires: a record that is too small for a tree, whose first field is a scalar.
+std::size_t Value::SearchRecord(const Value& record) const {
+  const std::span<const Value> elements(rep().items(), rep().count);
+  const std::uint64_t first = record.rep().items()->Identity();
   for (const Value& element : elements) {
-    if (element.kind() != ValueKind::kFunction) continue;
-    if (is_told_by_first && !element.item(0).is_same_object(fields[0])) continue;
-    if (is_it(element)) return static_cast<std::size_t>(&element - elements.data());
+    if (element.kind_ != ValueKind::kFunction || element.rep().items()->Identity() != first) [[likely]]
+      continue;
+    if (Same(element, record)) return static_cast<std::size_t>(&element - elements.data());
   }
-  return Value::kNowhere;
+  return kNowhere;
 }
 
-// Requires: the set is in one block.
-std::size_t PlaceIn(const Value& set, const Value& element) {
-  constexpr std::size_t kSeenMax = 32;  // so many records are gone through as fast as they are searched
-  if (element.kind() == ValueKind::kFunction && set.size() <= kSeenMax && element.tree_parts().empty())
-    return PlaceOfRecord(set.items(), element);
-  bool is_found = false;
-  const std::size_t at = set.PlaceOf(element, &is_found);
-  return is_found ? at : Value::kNowhere;
+std::size_t Value::Search(const Value& element) const {
+  constexpr std::size_t kScannedMax = 32;  // so many are gone through as fast as they are searched
+  const std::span<const Value> elements(rep().items(), rep().count);
+  const bool is_short = elements.size() <= kScannedMax;
+  std::size_t place = 0;
+  if (is_short && element.is_scalar()) {
+    while (place < elements.size() && !elements[place].is_same_object(element)) ++place;
+    if (place == elements.size()) return kNowhere;
+  } else if (is_short && element.kind_ == ValueKind::kFunction && element.size() <= Rep::kBranches &&
+             element.item(0).is_scalar()) {
+    return SearchRecord(element);
+  } else if (element.is_scalar() && !element.is_int() && NameIndex::IsWorthAsking(*this)) {
+    place = NameIndex::Find(*this, element);
+  } else {
+    bool is_found = false;
+    place = PlaceOf(element, &is_found);
+    if (!is_found) return kNowhere;
+  }
+  LastPlaceOf(element) = static_cast<std::uint32_t>(place);
+  return place;
 }
 
-}  // namespace
-
-bool Value::Contains(const Value& element) const {
-  // Scalars are told apart by their bits: a short set is looked through faster than it is searched.
-  constexpr std::size_t kScannedMax = 16;
-  if (!element.is_boxed() && size() <= kScannedMax) {
-    for (const Value& known : items()) {
-      if (known.is_same_object(element)) return true;
+Value Value::Spliced(std::size_t out, const Value* in, std::size_t at) const {
+  const Rep& self = rep();
+  const std::span<const Value> old(self.items(), self.count);
+  ValueBuilder builder(old.size() + (in != nullptr ? 1 : 0) - (out != kNowhere ? 1 : 0));
+  Rep& made = *builder.rep_;
+  const auto copy = [&](std::size_t begin, std::size_t end) {
+    if (begin <= out && out < end) {
+      made.PushAll(old.subspan(begin, out - begin));
+      begin = out + 1;
     }
-    return false;
-  }
-  if (rep().is_changed_set()) return ChangedContains(element);
-  if (!element.is_boxed() && NameIndex::IsMade(*this)) return NameIndex::Find(*this, element) != kNowhere;
-  return PlaceIn(*this, element) != kNowhere;
+    made.PushAll(old.subspan(begin, end - begin));
+  };
+  copy(0, at);
+  if (in != nullptr) made.Push(*in);
+  copy(at, old.size());
+  made.is_hashed = self.is_hashed;
+  if (self.is_hashed)
+    made.sum = self.sum + (in != nullptr ? TermOf(*in) : 0) - (out != kNowhere ? TermOf(old[out]) : 0);
+  return builder.TakeSet();
 }
 
 Value Value::WithElement(const Value& element) const {
   if (size() >= Rep::kTreeMin || rep().is_changed_set()) return ChangedSet(element, true);
   bool is_found = false;
   const std::size_t at = PlaceOf(element, &is_found);
-  if (is_found) return *this;
-  const Rep& self = rep();
-  ValueBuilder builder(self.count + 1U);
-  for (std::uint32_t i = 0; i < self.count; ++i) {
-    if (i == at) builder.Add(element);
-    builder.Add(self.items()[i]);
-  }
-  if (at == self.count) builder.Add(element);
-  builder.rep_->is_hashed = self.is_hashed;
-  if (self.is_hashed) builder.rep_->sum = self.sum + TermOf(element);
-  return builder.TakeSet();
+  return is_found ? *this : Spliced(kNowhere, &element, at);
 }
 
 Value Value::WithoutElement(const Value& element) const {
   if (size() >= Rep::kTreeMin || rep().is_changed_set()) return ChangedSet(element, false);
-  const std::size_t at = PlaceIn(*this, element);
-  if (at == kNowhere) return *this;
-  const Rep& self = rep();
-  ValueBuilder builder(self.count - 1U);
-  for (std::uint32_t i = 0; i < self.count; ++i) {
-    if (i != at) builder.Add(self.items()[i]);
-  }
-  builder.rep_->is_hashed = self.is_hashed;
-  if (self.is_hashed) builder.rep_->sum = self.sum - TermOf(element);
-  return builder.TakeSet();
+  const std::size_t at = Find(element);
+  return at == kNowhere ? *this : Spliced(at, nullptr, 0);
 }
 
 Value Value::Exchanged(const Value& out, const Value& in) const {
   const bool is_block = size() < Rep::kTreeMin && !rep().is_changed_set();
-  const std::size_t at_out = is_block ? PlaceIn(*this, out) : kNowhere;
+  const std::size_t at_out = is_block ? Find(out) : kNowhere;
   if (at_out == kNowhere) return WithoutElement(out).WithElement(in);
   bool is_found = false;
   const std::size_t at_in = PlaceOf(in, &is_found);
-  if (is_found) return at_in == at_out ? *this : WithoutElement(out);
-  const Rep& self = rep();
-  ValueBuilder builder(self.count);
-  for (std::uint32_t i = 0; i < self.count; ++i) {
-    if (i == at_in) builder.Add(in);
-    if (i != at_out) builder.Add(self.items()[i]);
-  }
-  if (at_in == self.count) builder.Add(in);
-  builder.rep_->is_hashed = self.is_hashed;
-  if (self.is_hashed) builder.rep_->sum = self.sum - TermOf(out) + TermOf(in);
-  return builder.TakeSet();
+  return is_found && at_in == at_out ? *this : Spliced(at_out, is_found ? nullptr : &in, at_in);
 }
 
 }  // namespace kelpie::eval

@@ -9,12 +9,10 @@ namespace kelpie::eval {
 
 namespace {
 
-constexpr std::uint32_t kBranches = 1U << 4;  // a block fits the pool
-
 // Items below one part of a tree of so many.
-std::uint8_t ShiftFor(std::size_t count) {
+std::uint8_t ShiftFor(std::size_t count, std::size_t branches) {
   std::uint8_t shift = 4;
-  while (count > std::size_t{kBranches} << shift) shift += 4;
+  while (count > branches << shift) shift += 4;
   return shift;
 }
 
@@ -24,10 +22,10 @@ std::uint8_t ShiftFor(std::size_t count) {
 Value::Rep* Value::Rep::MakeTree(std::span<const Value> items) {
   if (items.size() <= kBranches) {
     Rep* block = Make(items.size());
-    for (const Value& item : items) block->Push(item);
+    block->PushAll(items);
     return block;
   }
-  const std::uint8_t shift = ShiftFor(items.size());
+  const std::uint8_t shift = ShiftFor(items.size(), kBranches);
   const std::size_t part_size = std::size_t{1} << shift;
   Rep* tree = Make(2 + ((items.size() - 1) >> shift));
   tree->Push(Unset());
@@ -46,26 +44,14 @@ Value Value::Rep::Part(const Rep* block) {
 }
 
 const Value& Value::Rep::ItemOfTree(std::size_t index) const {
-  if (is_changed_set()) return ItemsOfTree()[index];
-  const Rep* at = this;
-  while (at->tree_shift != 0) {
-    const Value& part = at->items()[1 + (index >> at->tree_shift)];
-    index &= (std::size_t{1} << at->tree_shift) - 1;
-    at = &part.rep();
-  }
-  return at->items()[index];
+  return is_changed_set() ? ItemsOfTree()[index] : Descend(index);
 }
 
 // A copy in one block.
 Value::Rep* Value::Rep::BlockWith(std::size_t index, Value value) const {
   Rep* made = Make(count);
-  for (std::uint32_t i = 0; i < count; ++i) {
-    if (i == index) {
-      made->Push(std::move(value));
-    } else {
-      made->Push(items()[i]);
-    }
-  }
+  made->PushAll({items(), count});
+  made->items()[index] = std::move(value);
   return made;
 }
 
@@ -79,15 +65,10 @@ Value::Rep* Value::Rep::TreeWith(std::size_t index, Value value) const {
   made->Push(Unset());
   const std::size_t changed = 1 + (index >> tree_shift);
   const std::size_t index_below = index & ((std::size_t{1} << tree_shift) - 1);
-  for (std::uint32_t i = 1; i < block_count(); ++i) {
-    if (i == changed) {
-      const Rep& part = items()[i].rep();
-      made->Push(Part(part.tree_shift == 0 ? part.BlockWith(index_below, std::move(value))
-                                           : part.TreeWith(index_below, std::move(value))));
-    } else {
-      made->Push(items()[i]);
-    }
-  }
+  const Rep& part = items()[changed].rep();
+  made->PushAll({items() + 1, block_count() - 1});
+  made->items()[changed] = Part(part.tree_shift == 0 ? part.BlockWith(index_below, std::move(value))
+                                                     : part.TreeWith(index_below, std::move(value)));
   made->tree_shift = tree_shift;
   made->count = count;
   return made;
@@ -182,8 +163,9 @@ std::span<const Value> Value::Rep::ItemsOfTree() const {
 bool Value::Rep::VisitChanges(const Rep& before, const Rep& after, std::size_t offset,
                               FunctionRef<bool(std::size_t)> visit) {
   if (before.tree_shift == 0 && after.tree_shift == 0) {
-    for (std::uint32_t i = 0; i < after.count; ++i) {
-      if (!after.items()[i].is_same_object(before.items()[i]) && !visit(offset + i)) return false;
+    const std::size_t count = after.count;
+    for (std::size_t i = 0; (i = FirstOtherObject(before.items(), after.items(), i, count)) < count; ++i) {
+      if (!visit(offset + i)) return false;
     }
     return true;
   }
@@ -196,12 +178,10 @@ bool Value::Rep::VisitChanges(const Rep& before, const Rep& after, std::size_t o
     }
     return true;
   }
-  for (std::uint32_t i = 1; i < after.block_count(); ++i) {
-    const Value& was = before.items()[i];
-    const Value& is = after.items()[i];
-    if (is.is_same_object(was)) continue;
-    const std::size_t begin = offset + (std::size_t{i - 1} << after.tree_shift);
-    if (!VisitChanges(was.rep(), is.rep(), begin, visit)) return false;
+  const std::size_t count = after.block_count();
+  for (std::size_t i = 1; (i = FirstOtherObject(before.items(), after.items(), i, count)) < count; ++i) {
+    const std::size_t begin = offset + ((i - 1) << after.tree_shift);
+    if (!VisitChanges(before.items()[i].rep(), after.items()[i].rep(), begin, visit)) return false;
   }
   return true;
 }

@@ -11,79 +11,87 @@
 #include <cstring>
 #include <string>
 #include <string_view>
+#include <unordered_map>
+#include <utility>
 #include <vector>
-
-#include "checker/eval/value.h"
 
 namespace kelpie::observe {
 
-class NameTable {
- public:
-  // The beginning, the end and the length: all of a text that is not long.
-  struct Ends {
-    std::uint64_t begin = 0;
-    std::uint64_t end = 0;
-    std::size_t size = 0;
-    friend bool operator==(const Ends&, const Ends&) = default;
-  };
+// The beginning, the end and the length: all of a text that is not long.
+struct TextEnds {
   static constexpr std::size_t kWholeMax = 2 * sizeof(std::uint64_t);
+  std::uint64_t begin = 0;
+  std::uint64_t end = 0;
+  std::size_t size = SIZE_MAX;  // of no text
+  friend bool operator==(const TextEnds&, const TextEnds&) = default;
+
   template <typename Word>
-  static Ends EndsBy(std::string_view text) {
-    Word begin = 0;
-    Word end = 0;
-    std::memcpy(&begin, text.data(), sizeof begin);
-    std::memcpy(&end, text.data() + text.size() - sizeof end, sizeof end);
-    return {begin, end, text.size()};
+  static TextEnds By(std::string_view text) {
+    Word first = 0;
+    Word last = 0;
+    std::memcpy(&first, text.data(), sizeof first);
+    std::memcpy(&last, text.data() + text.size() - sizeof last, sizeof last);
+    return {first, last, text.size()};
   }
-  [[nodiscard]] static Ends EndsOf(std::string_view text) {
-    if (text.size() >= sizeof(std::uint64_t)) return EndsBy<std::uint64_t>(text);
-    if (text.size() >= sizeof(std::uint32_t)) return EndsBy<std::uint32_t>(text);
-    if (text.size() >= sizeof(std::uint16_t)) return EndsBy<std::uint16_t>(text);
+  [[nodiscard, gnu::always_inline]] static TextEnds Of(std::string_view text) {
+    if (text.size() >= sizeof(std::uint32_t))
+      return text.size() >= sizeof(std::uint64_t) ? By<std::uint64_t>(text) : By<std::uint32_t>(text);
+    if (text.size() >= sizeof(std::uint16_t)) return By<std::uint16_t>(text);
     return {text.empty() ? 0U : static_cast<unsigned char>(text[0]), 0, text.size()};
   }
+};
 
-  NameTable() : places_(64) {}
-
-  [[nodiscard]] const eval::Value* Find(std::string_view text) const {
-    const Ends ends = EndsOf(text);
-    for (std::size_t at = PlaceOf(ends);; at = (at + 1) & (places_.size() - 1)) {
-      if (places_[at] == 0) return nullptr;
-      const Entry& entry = entries_[places_[at] - 1];
-      if (entry.ends == ends && (text.size() <= kWholeMax || entry.text == text)) return &entry.value;
-    }
+template <typename Meaning>
+class NameTable {
+ public:
+  // Good until the next Add.
+  [[nodiscard, gnu::always_inline]] const Meaning* Find(std::string_view text) const {
+    if (text.size() > TextEnds::kWholeMax) [[unlikely]]
+      return FindLong(text);
+    const TextEnds ends = TextEnds::Of(text);
+    const Entry& entry = entries_[PlaceOf(ends)];
+    return entry.is_free() ? nullptr : &entry.meaning;
   }
-  void Add(std::string_view text, eval::Value value) {
-    entries_.push_back({EndsOf(text), std::string(text), std::move(value)});
-    if (entries_.size() * 2 > places_.size()) {
-      places_.assign(places_.size() * 4, 0);
-      for (std::size_t i = 0; i < entries_.size(); ++i) Put(i);
-    } else {
-      Put(entries_.size() - 1);
+  void Add(std::string_view text, Meaning meaning) {
+    if (text.size() > TextEnds::kWholeMax) return (void)long_.emplace(text, std::move(meaning));
+    if (++short_count_ * 2 > entries_.size()) {
+      mask_ = mask_ * 2 + 1;
+      for (Entry& entry : std::exchange(entries_, std::vector<Entry>(mask_ + 1))) {
+        if (!entry.is_free()) entries_[PlaceOf(entry.ends)] = std::move(entry);
+      }
     }
+    const TextEnds ends = TextEnds::Of(text);
+    entries_[PlaceOf(ends)] = {ends, std::move(meaning)};
   }
-  [[nodiscard]] std::size_t size() const { return entries_.size(); }
+  [[nodiscard]] std::size_t size() const { return short_count_ + long_.size(); }
 
  private:
   struct Entry {
-    Ends ends;
-    std::string text;
-    eval::Value value;
+    TextEnds ends;
+    Meaning meaning = {};
+    [[nodiscard]] bool is_free() const { return ends.size == SIZE_MAX; }
+  };
+  struct Hash : std::hash<std::string_view> {
+    using is_transparent = void;
   };
 
-  // Names that differ in the middle alone are rare.
-  [[nodiscard]] std::size_t PlaceOf(const Ends& ends) const {
+  // Of its entry, or of the free one that it would get.
+  [[nodiscard, gnu::always_inline]] std::size_t PlaceOf(const TextEnds& ends) const {
     constexpr std::uint64_t kMultiplier = 0x9e3779b97f4a7c15ULL;
-    const std::uint64_t hash = (ends.begin * kMultiplier ^ std::rotl(ends.end, 29) ^ ends.size) * kMultiplier;
-    return (hash >> 32U) & (places_.size() - 1);
+    const std::uint64_t hash = std::rotl(ends.begin * kMultiplier + ends.end, 32) * kMultiplier;
+    std::size_t at = hash >> 40U & mask_;
+    while (entries_[at].ends != ends && !entries_[at].is_free()) at = (at + 1) & mask_;
+    return at;
   }
-  void Put(std::size_t entry) {
-    std::size_t at = PlaceOf(entries_[entry].ends);
-    while (places_[at] != 0) at = (at + 1) & (places_.size() - 1);
-    places_[at] = static_cast<std::uint32_t>(entry + 1);
+  [[nodiscard, gnu::noinline]] const Meaning* FindLong(std::string_view text) const {
+    const auto known = long_.find(text);
+    return known == long_.end() ? nullptr : &known->second;
   }
 
-  std::vector<std::uint32_t> places_;  // an entry + 1; 0: none. A power of two, at most half full
-  std::vector<Entry> entries_;
+  std::size_t mask_ = 63;
+  std::vector<Entry> entries_ = std::vector<Entry>(mask_ + 1);  // a power of two, at most half full
+  std::size_t short_count_ = 0;
+  std::unordered_map<std::string, Meaning, Hash, std::equal_to<>> long_;
 };
 
 }  // namespace kelpie::observe

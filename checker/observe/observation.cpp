@@ -13,7 +13,8 @@ using trace::UpdateOp;
 namespace {
 
 // The value at a path, null when a step is outside a DOMAIN.
-const Value* Follow(const Value& root, const std::vector<Value>& steps, bool* is_impossible) {
+[[gnu::always_inline]] inline const Value* Follow(const Value& root, const std::vector<Value>& steps,
+                                                  bool* is_impossible) {
   const Value* at = &root;
   for (const Value& step : steps) {
     if (!at->is_function()) {
@@ -26,7 +27,7 @@ const Value* Follow(const Value& root, const std::vector<Value>& steps, bool* is
   return at;
 }
 
-Mismatch MakeMismatch(const Fact& fact, const Value* expected, std::string remark = {}) {
+[[gnu::cold]] Mismatch MakeMismatch(const Fact& fact, const Value* expected, std::string remark = {}) {
   Mismatch mismatch;
   mismatch.path = fact.path;
   mismatch.found = fact.pattern.ToString();
@@ -37,7 +38,7 @@ Mismatch MakeMismatch(const Fact& fact, const Value* expected, std::string remar
 }
 
 // `remove` of a key: the last step of the path leaves the DOMAIN of what is before it.
-std::optional<Mismatch> CheckKeyRemoved(const Fact& fact, const State& before, const State& after) {
+[[gnu::noinline]] std::optional<Mismatch> CheckKeyRemoved(const Fact& fact, const State& before, const State& after) {
   std::vector<Value> container_steps = fact.path.steps;
   const Value key = container_steps.back();
   container_steps.pop_back();
@@ -109,8 +110,8 @@ Value Replace(const Value& value, const std::vector<Value>& steps, std::size_t a
 }
 
 // Puts the old contents back at every listed place; the rest must then be as it was.
-std::optional<Mismatch> CheckClosed(const ObservedStep& step, std::uint32_t slot, const State& before,
-                                    const State& after) {
+[[gnu::noinline]] std::optional<Mismatch> CheckClosed(const ObservedStep& step, std::uint32_t slot, const State& before,
+                                                      const State& after) {
   Value restored = after[slot];
   for (const Fact& fact : step.updates) {
     if (fact.path.slot != slot) continue;
@@ -137,6 +138,14 @@ std::optional<Mismatch> CheckClosed(const ObservedStep& step, std::uint32_t slot
 
 }  // namespace
 
+bool ReadsAgree(const std::vector<Fact>& reads, const State& before, bool& is_impossible) {
+  for (const Fact& fact : reads) {
+    const Value* value = Follow(before[fact.path.slot], fact.path.steps, &is_impossible);
+    if (value == nullptr || !fact.pattern.Agrees(*value)) return false;
+  }
+  return true;
+}
+
 std::optional<Mismatch> FirstReadMismatch(const std::vector<Fact>& reads, const State& before) {
   for (const Fact& fact : reads) {
     bool is_impossible = false;
@@ -161,12 +170,17 @@ std::optional<Mismatch> FirstUpdateMismatch(const ObservedStep& step, const Stat
 
 std::vector<std::optional<Value>> PinnedValues(const ObservedStep& step, std::size_t slot_count) {
   std::vector<std::optional<Value>> pinned(slot_count);
+  FindPinnedValues(step, pinned);
+  return pinned;
+}
+
+void FindPinnedValues(const ObservedStep& step, std::vector<std::optional<Value>>& pinned) {
+  for (std::optional<Value>& value : pinned) value.reset();
   for (const Fact& fact : step.updates) {
     if (fact.op == UpdateOp::kSet && fact.path.steps.empty() && fact.pattern.is_exact()) {
       pinned[fact.path.slot] = fact.pattern.value();
     }
   }
-  return pinned;
 }
 
 std::string PathText(const std::string& variable, const std::vector<Value>& steps) {

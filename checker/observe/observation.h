@@ -45,6 +45,18 @@ struct ObservedStep {
   // What a mapping says in terms of the state (state_terms.h); null: nothing.
   std::shared_ptr<const StateTerms> terms;     // what they say of the state before the step is still to be asked
   std::shared_ptr<const StateTerms> formulas;  // of both states, which a step must satisfy
+
+  // Part by part, without a third one to make and destroy.
+  friend void swap(ObservedStep& a, ObservedStep& b) noexcept {
+    std::swap(a.action, b.action);
+    a.action_name.swap(b.action_name);
+    std::swap(a.is_disjunct, b.is_disjunct);
+    a.reads.swap(b.reads);
+    a.updates.swap(b.updates);
+    a.closed_slots.swap(b.closed_slots);
+    a.terms.swap(b.terms);
+    a.formulas.swap(b.formulas);
+  }
 };
 
 struct Observation {
@@ -71,6 +83,8 @@ struct Mismatch {
   bool is_impossible = false;              // a path into a value without parts
 };
 
+// Does `before` agree with all? Where a path leads into a value without parts, `is_impossible` is set. No text is made.
+[[nodiscard]] bool ReadsAgree(const std::vector<Fact>& reads, const eval::State& before, bool& is_impossible);
 // The first fact that `before` disagrees with.
 [[nodiscard]] std::optional<Mismatch> FirstReadMismatch(const std::vector<Fact>& reads, const eval::State& before);
 // The first fact that the step disagrees with, closed frames included.
@@ -78,6 +92,7 @@ struct Mismatch {
                                                           const eval::State& after);
 // Facts that give a whole variable its value in the next state, by slot; null where none does.
 [[nodiscard]] std::vector<std::optional<eval::Value>> PinnedValues(const ObservedStep& step, std::size_t slot_count);
+void FindPinnedValues(const ObservedStep& step, std::vector<std::optional<eval::Value>>& pinned);
 
 // Null where a step of the path leads outside a DOMAIN, or into a value without parts.
 [[nodiscard]] const eval::Value* ValueAt(const eval::State& state, const StatePath& path);

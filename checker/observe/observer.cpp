@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checker/eval/value_order.h"
+#include "trace/value/refill.h"
 
 namespace kelpie::observe {
 
@@ -84,217 +85,240 @@ Observer::Observer(std::shared_ptr<const program::Program> program, const trace:
                    eval::Evaluator* evaluator)
     : program_(std::move(program)),
       claimed_spec_(ClaimedSpec(*program_, header)),
-      values_(ModelValueNames(*program_, header), evaluator) {}
-
-Result<StatePath> Observer::ReadPath(const trace::Location& location) const {
-  const auto variable = program_->spec->FindVariable(location.variable);
-  if (!variable) {
-    std::vector<std::string> known;
-    for (const auto& v : program_->spec->variables) known.push_back(v.name);
-    return BadInput{"unknown-variable", "the spec " + program_->spec->name + " has no variable " + location.variable,
-                    location.variable, "a declared variable", NearestName(location.variable, known)};
+      values_(ModelValueNames(*program_, header), evaluator) {
+  for (const auto& variable : program_->spec->variables) {
+    const auto named = program_->spec->FindVariable(variable.name);
+    if (named && slots_.Find(variable.name) == nullptr) slots_.Add(variable.name, named->index);
   }
-  StatePath path;
-  path.slot = variable->index;
-  path.steps.reserve(location.path.size());
-  for (const trace::Value& step : location.path) {
-    Result<Value> read = values_.ReadExact(step, "a step of a path");
-    if (!read.ok()) return read.error();
-    path.steps.push_back(std::move(read.value()));
-  }
-  return path;
 }
 
-Result<bool> Observer::CheckContradictions(const std::vector<Fact>& facts) const {
-  for (std::size_t i = 0; i < facts.size(); ++i) {
-    for (std::size_t j = 0; j < facts.size(); ++j) {
-      const Fact& outer = facts[i];
-      const Fact& inner = facts[j];
-      if (i == j || outer.path.slot != inner.path.slot) continue;
-      if (outer.op != trace::UpdateOp::kSet || inner.op != trace::UpdateOp::kSet) continue;
-      if (outer.path.steps.size() > inner.path.steps.size()) continue;
-      if (!outer.pattern.is_exact() || !inner.pattern.is_exact()) continue;
+bool Observer::Refuse(BadInput bad) {
+  bad_ = std::move(bad);
+  return false;
+}
+
+[[gnu::always_inline]] inline bool Observer::ReadExact(const trace::Value& given, const char* what,
+                                                       std::string_view name, Value& value) {
+  value = values_.TryExact(given);
+  return !value.is_unset() || Refuse(values_.ReadExact(given, what, name).error());
+}
+
+const std::uint32_t* Observer::SlotOf(const std::string& variable) {
+  if (const std::uint32_t* slot = slots_.Find(variable)) [[likely]]
+    return slot;
+  std::vector<std::string> known;
+  for (const auto& v : program_->spec->variables) known.push_back(v.name);
+  Refuse({"unknown-variable", "the spec " + program_->spec->name + " has no variable " + variable, variable,
+          "a declared variable", NearestName(variable, known)});
+  return nullptr;
+}
+
+bool Observer::CheckContradictions(const std::vector<Fact>& facts) {
+  const auto is_told = [](const Fact& fact) { return fact.op == trace::UpdateOp::kSet && fact.pattern.is_exact(); };
+  for (auto one = facts.begin(); one != facts.end(); ++one) {
+    if (!is_told(*one)) continue;
+    for (auto other = one + 1; other != facts.end(); ++other) {
+      if (one->path.slot != other->path.slot || !is_told(*other)) continue;
+      const bool is_outer = one->path.steps.size() <= other->path.steps.size();
+      const Fact& outer = is_outer ? *one : *other;
+      const Fact& inner = is_outer ? *other : *one;
+      // From the end, where paths into one variable mostly differ.
+      std::size_t k = outer.path.steps.size();
+      while (k > 0 && eval::Same(outer.path.steps[k - 1], inner.path.steps[k - 1])) --k;
+      if (k > 0) continue;
       const Value* at = &outer.pattern.value();
-      bool is_prefix = true;
-      for (std::size_t k = 0; k < inner.path.steps.size() && at != nullptr; ++k) {
-        if (k < outer.path.steps.size()) {
-          is_prefix = is_prefix && eval::Same(outer.path.steps[k], inner.path.steps[k]);
-        } else {
-          at = at->is_function() ? at->Apply(inner.path.steps[k]) : nullptr;
-        }
-      }
-      if (!is_prefix) continue;
-      if (at == nullptr || !eval::Same(*at, inner.pattern.value())) {
-        return BadInput{"contradiction",
-                        "two facts of one claim contradict each other about " + PathText(*program_, inner.path),
-                        inner.pattern.ToString(), at != nullptr ? eval::ToString(*at) : "nothing there", ""};
-      }
+      for (k = outer.path.steps.size(); k < inner.path.steps.size() && at != nullptr; ++k)
+        at = at->is_function() ? at->Apply(inner.path.steps[k]) : nullptr;
+      if (at != nullptr && eval::Same(*at, inner.pattern.value())) continue;
+      return Refuse({"contradiction",
+                     "two facts of one claim contradict each other about " + PathText(*program_, inner.path),
+                     inner.pattern.ToString(), at != nullptr ? eval::ToString(*at) : "nothing there", ""});
     }
   }
   return true;
 }
 
-Result<bool> Observer::ReadFacts(const trace::Claim& claim, ObservedStep& step) const {
-  step.reads.reserve(claim.reads.size());
-  step.updates.reserve(claim.updates.size());
-  for (const trace::Read& read : claim.reads) {
-    Result<StatePath> path = ReadPath(read.location);
-    if (!path.ok()) return path.error();
-    Result<Pattern> pattern = values_.Read(read.value);
-    if (!pattern.ok()) return pattern.error();
-    step.reads.push_back({std::move(path.value()), trace::UpdateOp::kSet, std::move(pattern.value())});
+bool Observer::ReadPartly(const std::string& variable, const trace::Value& value, Fact& fact) {
+  Result<Pattern> pattern = values_.Read(value);
+  if (!pattern.ok()) return Refuse(pattern.error());
+  fact.pattern = std::move(pattern.value());
+  const bool is_key = fact.op == trace::UpdateOp::kRemove && fact.pattern.is_unknown();
+  if (is_key && fact.path.steps.empty()) {
+    return Refuse({"bad-update", "`remove` names neither an element nor a key of " + variable, "",
+                   "a value, or a path that ends in the key", ""});
   }
-  for (const trace::Update& update : claim.updates) {
-    Result<StatePath> path = ReadPath(update.location);
-    if (!path.ok()) return path.error();
-    Result<Pattern> pattern = values_.Read(update.value);
-    if (!pattern.ok()) return pattern.error();
-    const bool is_key = update.op == trace::UpdateOp::kRemove && pattern.value().is_unknown();
-    if (is_key && path.value().steps.empty()) {
-      return BadInput{"bad-update", "`remove` names neither an element nor a key of " + update.location.variable, "",
-                      "a value, or a path that ends in the key", ""};
-    }
-    const bool needs_value = update.op == trace::UpdateOp::kAdd || (update.op == trace::UpdateOp::kRemove && !is_key);
-    if (needs_value && !pattern.value().is_exact()) {
-      return BadInput{"unknown-part", "an element that is added or removed must be known completely", "", "", ""};
-    }
-    step.updates.push_back({std::move(path.value()), update.op, std::move(pattern.value())});
-  }
-  for (const auto& [variable, is_closed] : claim.frame_closed) {
-    Result<StatePath> path = ReadPath({variable, {}});
-    if (!path.ok()) return path.error();
-    if (is_closed) step.closed_slots.push_back(path.value().slot);
-  }
-  Result<bool> consistent = CheckContradictions(step.reads);
-  return consistent.ok() ? CheckContradictions(step.updates) : consistent;
+  const bool needs_value = fact.op == trace::UpdateOp::kAdd || (fact.op == trace::UpdateOp::kRemove && !is_key);
+  return !needs_value ||
+         Refuse({"unknown-part", "an element that is added or removed must be known completely", "", "", ""});
 }
 
-Result<bool> Observer::ReadArguments(const trace::Claim& claim, const resolve::Definition& definition,
-                                     eval::ClaimedAction& action) const {
-  action.parameters.resize(definition.parameters.size());
-  if (claim.args.positional.size() > definition.parameters.size()) {
-    return BadInput{"wrong-arity",
-                    claim.action + " takes " + std::to_string(definition.parameters.size()) + " arguments",
-                    std::to_string(claim.args.positional.size()), std::to_string(definition.parameters.size()), ""};
+bool Observer::ReadFact(const trace::Location& location, trace::UpdateOp op, const trace::Value& value, Fact& fact) {
+  const std::uint32_t* const slot = SlotOf(location.variable);
+  if (slot == nullptr) return false;
+  fact.op = op;
+  fact.path.slot = *slot;
+  fact.path.steps.clear();
+  for (const trace::Value& step : location.path) {
+    if (!ReadExact(step, "a step of a path", {}, fact.path.steps.emplace_back())) return false;
+  }
+  fact.pattern.AssignExact(values_.TryExact(value));
+  return !fact.pattern.value().is_unset() || ReadPartly(location.variable, value, fact);
+}
+
+void Observer::Resize(std::vector<Fact>& facts, std::size_t count) {
+  for (; facts.size() > count; facts.pop_back()) spare_paths_.push_back(std::move(facts.back().path.steps));
+  for (; facts.size() < count && !spare_paths_.empty(); spare_paths_.pop_back())
+    facts.emplace_back().path.steps.swap(spare_paths_.back());
+  facts.resize(count);
+}
+
+bool Observer::ReadFacts(const trace::Claim& claim, ObservedStep& step) {
+  if (step.reads.size() != claim.reads.size()) Resize(step.reads, claim.reads.size());
+  if (step.updates.size() != claim.updates.size()) Resize(step.updates, claim.updates.size());
+  Fact* fact = step.reads.data();
+  for (const trace::Read& read : claim.reads) {
+    if (!ReadFact(read.location, trace::UpdateOp::kSet, read.value, *fact++)) return false;
+  }
+  fact = step.updates.data();
+  for (const trace::Update& update : claim.updates) {
+    if (!ReadFact(update.location, update.op, update.value, *fact++)) return false;
+  }
+  step.closed_slots.clear();
+  for (const auto& [variable, is_closed] : claim.frame_closed) {
+    const std::uint32_t* const slot = SlotOf(variable);
+    if (slot == nullptr) return false;
+    if (is_closed) step.closed_slots.push_back(*slot);
+  }
+  return CheckContradictions(step.reads) && CheckContradictions(step.updates);
+}
+
+bool Observer::ReadArguments(const trace::Claim& claim, const ClaimedOperator& claimed, eval::ClaimedAction& action) {
+  const auto& parameters = program_->spec->definition(claimed.paths.definition).parameters;
+  action.parameters.resize(parameters.size());
+  if (claim.args.positional.size() > parameters.size()) {
+    return Refuse({"wrong-arity", claim.action + " takes " + std::to_string(parameters.size()) + " arguments",
+                   std::to_string(claim.args.positional.size()), std::to_string(parameters.size()), ""});
   }
   for (std::size_t i = 0; i < claim.args.positional.size(); ++i) {
-    if (claim.args.positional[i].is_unknown()) continue;
-    Result<Value> value = values_.ReadExact(claim.args.positional[i], "an argument of ", claim.action);
-    if (!value.ok()) return value.error();
-    action.parameters[i] = std::move(value.value());
+    const trace::Value& given = claim.args.positional[i];
+    if (!given.is_unknown() && !ReadExact(given, "an argument of ", claim.action, action.parameters[i].emplace()))
+      return false;
   }
-  for (const auto& argument : claim.args.named) {
-    const std::string& name = argument.first;
-    const trace::Value& given = argument.second;
-    std::optional<std::size_t> parameter;
-    for (std::size_t i = 0; i < definition.parameters.size(); ++i) {
-      if (definition.parameters[i].name == name) parameter = i;
-    }
-    const auto& bound = action.paths->bound_names;
-    const bool is_known =
-        parameter || std::any_of(bound.begin(), bound.end(), [&](const auto& entry) { return entry.second == name; });
-    if (!is_known) {
-      std::vector<std::string> known;
-      for (const auto& p : definition.parameters) known.push_back(p.name);
-      for (const auto& [local, bound_name] : bound) known.push_back(bound_name);
-      std::sort(known.begin(), known.end());
-      known.erase(std::unique(known.begin(), known.end()), known.end());
-      return BadInput{"surplus-argument", claim.action + " has no parameter and no bound variable " + name, name, "",
-                      NearestName(name, known)};
+  for (const auto& [name, given] : claim.args.named) {
+    const std::size_t* const parameter = claimed.arguments.Find(name);
+    if (parameter == nullptr) {
+      std::set<std::string> known;
+      for (const auto& p : parameters) known.insert(p.name);
+      for (const auto& [local, bound_name] : claimed.paths.bound_names) known.insert(bound_name);
+      return Refuse({"surplus-argument", claim.action + " has no parameter and no bound variable " + name, name, "",
+                     NearestName(name, {known.begin(), known.end()})});
     }
     if (given.is_unknown()) continue;
-    Result<Value> value = values_.ReadExact(given, "the argument ", name);
-    if (!value.ok()) return value.error();
-    if (parameter) {
-      action.parameters[*parameter] = std::move(value.value());
-    } else {
-      action.bound.emplace_back(name, std::move(value.value()));
-    }
+    Value& value = *parameter == ClaimedOperator::kBound ? action.bound.emplace_back(name, Value()).second
+                                                         : action.parameters[*parameter].emplace();
+    if (!ReadExact(given, "the argument ", name, value)) return false;
   }
   return true;
 }
 
-Result<bool> Observer::ReadAction(const trace::Claim& claim, ObservedStep& step) {
-  auto known = operators_.find(claim.action);
-  if (known == operators_.end()) {
-    const auto named = program_->spec->FindDefinition(claim.action);
-    if (!named) {
-      std::vector<std::string> names;
-      for (const auto& action : program_->actions) names.push_back(action.name);
-      return BadInput{"unknown-action", "the spec " + program_->spec->name + " has no operator " + claim.action,
-                      claim.action, "an operator of the spec", NearestName(claim.action, names)};
-    }
-    const bool is_disjunct = program_->FindAction(claim.action) != nullptr;
-    ClaimedOperator made{is_disjunct, program::FindClaimPaths(*program_, program_->Effective(*named))};
-    known = operators_.emplace(claim.action, std::move(made)).first;
+const Observer::ClaimedOperator* Observer::AddOperator(const std::string& name) {
+  const auto named = program_->spec->FindDefinition(name);
+  if (!named) {
+    std::vector<std::string> names;
+    for (const auto& action : program_->actions) names.push_back(action.name);
+    Refuse({"unknown-action", "the spec " + program_->spec->name + " has no operator " + name, name,
+            "an operator of the spec", NearestName(name, names)});
+    return nullptr;
   }
-  const ClaimedOperator& claimed = known->second;
-  step.is_disjunct = claimed.is_disjunct;
-  step.action.emplace();
-  step.action->paths = &claimed.paths;
-  if (!step.is_disjunct) return true;  // check 2 says so; its arguments do not matter then
-  return ReadArguments(claim, program_->spec->definition(claimed.paths.definition), *step.action);
+  ClaimedOperator made{program_->FindAction(name) != nullptr,
+                       program::FindClaimPaths(*program_, program_->Effective(*named))};
+  const auto add = [&](const std::string& argument, std::size_t parameter) {
+    if (made.arguments.Find(argument) == nullptr) made.arguments.Add(argument, parameter);
+  };
+  // From the end: those of an INSTANCE stand in front of the operator's own, and may have their names.
+  const auto& parameters = program_->spec->definition(made.paths.definition).parameters;
+  for (std::size_t i = parameters.size(); i-- > 0;) add(parameters[i].name, i);
+  for (const auto& [local, bound_name] : made.paths.bound_names) add(bound_name, ClaimedOperator::kBound);
+  operators_.Add(name, std::make_unique<ClaimedOperator>(std::move(made)));
+  return operators_.Find(name)->get();
 }
 
-Result<ObservedStep> Observer::ObserveClaim(const trace::Claim& claim) {
-  ObservedStep step;
-  step.action_name = claim.action;
-  if (!claim.action.empty()) {
-    Result<bool> read = ReadAction(claim, step);
-    if (!read.ok()) return read.error();
-  } else if (!claim.args.empty()) {
-    return BadInput{"surplus-argument", "arguments are given without an action", "args", "an action's name", ""};
+bool Observer::ReadClaim(const trace::Claim& claim, ObservedStep& step) {
+  trace::RefillText(step.action_name, claim.action);
+  step.terms.reset();
+  step.formulas.reset();
+  if (claim.action.empty()) {
+    step.is_disjunct = true;
+    step.action.reset();
+    if (!claim.args.empty())
+      return Refuse({"surplus-argument", "arguments are given without an action", "args", "an action's name", ""});
+    return ReadFacts(claim, step);
   }
-  Result<bool> facts = ReadFacts(claim, step);
-  if (!facts.ok()) return facts.error();
-  return step;
+  const auto* const known = operators_.Find(claim.action);
+  const ClaimedOperator* const claimed = known != nullptr ? known->get() : AddOperator(claim.action);
+  if (claimed == nullptr) return false;
+  step.is_disjunct = claimed->is_disjunct;
+  eval::ClaimedAction& action = step.action ? *step.action : step.action.emplace();
+  action.paths = &claimed->paths;
+  action.parameters.clear();
+  action.bound.clear();
+  // Of what is no disjunct check 2 says so; its arguments do not matter then.
+  return (!step.is_disjunct || ReadArguments(claim, *claimed, action)) && ReadFacts(claim, step);
 }
 
-Result<Observation> Observer::Observe(const trace::Event& event) {
-  Observation observation;
+bool Observer::ReadEvent(const trace::Event& event, Observation& observation) {
   observation.kind = event.kind;
+  observation.is_seen = false;
   const trace::Claim* mine = nullptr;
   for (const trace::Claim& claim : event.claims) {
     if (!claim.spec.empty() && claim.spec != claimed_spec_) continue;
     if (mine != nullptr) {
-      return BadInput{"two-claims", "one event claims twice for " + program_->spec->name, "", "one claim a spec",
-                      "join several actions as `steps` of one claim"};
+      return Refuse({"two-claims", "one event claims twice for " + program_->spec->name, "", "one claim a spec",
+                     "join several actions as `steps` of one claim"});
     }
     mine = &claim;
   }
-  if (mine == nullptr) return observation;
+  if (mine == nullptr) return true;
   trace::EventKind kind = event.kind;
   // `steps` are taken at the event itself, though it is one end of an operation.
   if ((kind == trace::EventKind::kCall || kind == trace::EventKind::kReturn) && !mine->steps.empty())
     observation.kind = kind = trace::EventKind::kStep;
   if (kind == trace::EventKind::kCall || kind == trace::EventKind::kReturn || kind == trace::EventKind::kMark ||
       kind == trace::EventKind::kEnd || kind == trace::EventKind::kLost) {
-    return BadInput{"claim-without-step", "an event of this kind cannot claim anything", "", "",
-                    "give a call and its return the same `operation`, or use kind `step`"};
+    return Refuse({"claim-without-step", "an event of this kind cannot claim anything", "", "",
+                   "give a call and its return the same `operation`, or use kind `step`"});
   }
   if (!event.group.empty()) {
-    return BadInput{"group", "events joined by `group` are not read by this version", event.group, "",
-                    "write the whole action into its last event"};
+    return Refuse({"group", "events joined by `group` are not read by this version", event.group, "",
+                   "write the whole action into its last event"});
   }
   observation.is_seen = true;
   if (kind != trace::EventKind::kStep && (!mine->action.empty() || !mine->steps.empty())) {
-    return BadInput{"action-without-step", "only a step can claim an action", mine->action, "", "use kind `step`"};
+    return Refuse({"action-without-step", "only a step can claim an action", mine->action, "", "use kind `step`"});
   }
   if (mine->steps.empty()) {
-    Result<ObservedStep> step = ObserveClaim(*mine);
-    if (!step.ok()) return step.error();
-    observation.steps.push_back(std::move(step.value()));
-    return observation;
+    observation.steps.resize(1);
+    return ReadClaim(*mine, observation.steps.front());
   }
   if (!mine->action.empty() || !mine->updates.empty() || !mine->reads.empty() || !mine->args.empty()) {
-    return BadInput{"mixed-steps", "a claim with `steps` says everything inside them", "", "", ""};
+    return Refuse({"mixed-steps", "a claim with `steps` says everything inside them", "", "", ""});
   }
+  trace::Refill<ObservedStep> steps(observation.steps);
   for (const trace::Claim& part : mine->steps) {
-    if (!part.steps.empty()) return BadInput{"nested-steps", "`steps` cannot be nested", "", "", ""};
-    Result<ObservedStep> step = ObserveClaim(part);
-    if (!step.ok()) return step.error();
-    observation.steps.push_back(std::move(step.value()));
+    if (!part.steps.empty()) return Refuse({"nested-steps", "`steps` cannot be nested", "", "", ""});
+    if (!ReadClaim(part, steps.Add())) return false;
   }
+  return true;
+}
+
+std::optional<BadInput> Observer::Observe(const trace::Event& event, Observation& out) {
+  if (ReadEvent(event, out)) return std::nullopt;
+  return std::move(bad_);
+}
+
+Result<Observation> Observer::Observe(const trace::Event& event) {
+  Observation observation;
+  if (!ReadEvent(event, observation)) return std::move(bad_);
   return observation;
 }
 

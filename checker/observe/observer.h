@@ -8,7 +8,6 @@
 // contradict each other are BadInput. Immutable after Make but for memory of action names.
 #pragma once
 
-#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -35,25 +34,40 @@ class Observer {
            eval::Evaluator* evaluator = nullptr);
 
   [[nodiscard]] Result<Observation> Observe(const trace::Event& event);
+  // The same into one that is there already, whose memory is used again. After an error, and of an event that is not
+  // seen, its steps mean nothing.
+  [[nodiscard]] std::optional<BadInput> Observe(const trace::Event& event, Observation& out);
   [[nodiscard]] const std::string& claimed_spec() const { return claimed_spec_; }
 
  private:
-  Result<ObservedStep> ObserveClaim(const trace::Claim& claim);
-  Result<bool> ReadAction(const trace::Claim& claim, ObservedStep& step);
-  Result<bool> ReadArguments(const trace::Claim& claim, const resolve::Definition& definition,
-                             eval::ClaimedAction& action) const;
-  Result<StatePath> ReadPath(const trace::Location& location) const;
-  Result<bool> ReadFacts(const trace::Claim& claim, ObservedStep& step) const;
-  Result<bool> CheckContradictions(const std::vector<Fact>& facts) const;
+  struct ClaimedOperator {
+    static constexpr std::size_t kBound = SIZE_MAX;
+    bool is_disjunct = false;
+    program::ClaimPaths paths;
+    NameTable<std::size_t> arguments = {};  // the parameter of each name, or kBound
+  };
+
+  // False, or null: bad_ says why.
+  bool ReadEvent(const trace::Event& event, Observation& observation);
+  bool ReadClaim(const trace::Claim& claim, ObservedStep& step);
+  [[gnu::cold]] const ClaimedOperator* AddOperator(const std::string& name);
+  bool ReadArguments(const trace::Claim& claim, const ClaimedOperator& claimed, eval::ClaimedAction& action);
+  bool ReadExact(const trace::Value& given, const char* what, std::string_view name, eval::Value& value);
+  const std::uint32_t* SlotOf(const std::string& variable);
+  bool ReadFact(const trace::Location& location, trace::UpdateOp op, const trace::Value& value, Fact& fact);
+  [[gnu::cold]] bool ReadPartly(const std::string& variable, const trace::Value& value, Fact& fact);
+  bool ReadFacts(const trace::Claim& claim, ObservedStep& step);
+  bool CheckContradictions(const std::vector<Fact>& facts);
+  [[gnu::cold]] bool Refuse(BadInput bad);
+  void Resize(std::vector<Fact>& facts, std::size_t count);
 
   std::shared_ptr<const program::Program> program_;
   std::string claimed_spec_;
   ValueReader values_;
-  struct ClaimedOperator {
-    bool is_disjunct = false;
-    program::ClaimPaths paths;
-  };
-  std::map<std::string, ClaimedOperator> operators_;  // by the name that events use; addresses are stable
+  NameTable<std::uint32_t> slots_;
+  NameTable<std::unique_ptr<ClaimedOperator>> operators_;  // by the name that events use
+  std::vector<std::vector<eval::Value>> spare_paths_;      // for their memory
+  BadInput bad_;
 };
 
 }  // namespace kelpie::observe

@@ -53,6 +53,11 @@ class Pattern {
   // Requires: keys are distinct. Entries with unknown parts; exact ones are folded to kExact.
   [[nodiscard]] static Pattern Function(std::vector<std::pair<eval::Value, Pattern>> entries);
 
+  void AssignExact(eval::Value value) {
+    kind_ = Kind::kExact;
+    value_ = std::move(value);
+  }
+
   [[nodiscard]] Kind kind() const { return kind_; }
   [[nodiscard]] bool is_unknown() const { return kind_ == Kind::kUnknown; }
   [[nodiscard]] bool is_exact() const { return kind_ == Kind::kExact; }
@@ -65,7 +70,7 @@ class Pattern {
  private:
   Kind kind_ = Kind::kUnknown;
   eval::Value value_;
-  std::vector<std::pair<eval::Value, Pattern>> entries_;  // sorted by key
+  std::vector<std::pair<eval::Value, Pattern>> entries_;  // kFunction; sorted by key
 };
 
 // Turns trace values into the evaluator's. A string stands for a model value of its name only
@@ -80,34 +85,36 @@ class ValueReader {
   // Requires all of it to be known; `what` and `name` name it in the error.
   [[nodiscard]] Result<eval::Value> ReadExact(const trace::Value& value, std::string_view what,
                                               std::string_view name = {}) const;
+  // The value when all of it is known and well formed; else unset, and the two above say why.
+  [[nodiscard]] eval::Value TryExact(const trace::Value& value) const;
   [[nodiscard]] eval::Value ReadName(const std::string& text) const;
 
  private:
-  // The value when all of it is known and well formed; the slow way says what is wrong.
-  [[nodiscard]] std::optional<eval::Value> TryExact(const trace::Value& value) const;
-  bool AddExact(const trace::Value& value, eval::ValueBuilder& items) const;
-  [[nodiscard]] std::optional<eval::Value> TryCollection(const trace::Value& value) const;
-  [[nodiscard]] std::optional<eval::Value> TryList(const trace::Value& value) const;
-  [[nodiscard]] std::optional<eval::Value> TryFunction(const trace::Value& value) const;
-  // Of records with these fields, one object for all of them; unset: it is not known yet.
-  [[nodiscard]] eval::Value KnownDomain(const std::vector<trace::Value::Field>& fields) const;
-  void KeepDomain(const std::vector<trace::Value::Field>& fields, const eval::Value& record) const;
-  // The same of functions that are written in the order of their DOMAIN.
-  [[nodiscard]] std::optional<eval::Value> TryKnownMap(const std::vector<trace::Value::Entry>& entries) const;
-  void KeepDomain(const eval::Value& map) const;
+  // The keys of a record or map as a trace writes them, and their DOMAIN: one object for all that have those keys.
+  struct Shape {
+    std::vector<eval::Value> keys;
+    std::vector<TextEnds> ends;  // of a record's names
+    eval::Value domain;
+    eval::Value places;  // by element of the DOMAIN: where it is written; no sequence: in that order
+  };
+
+  [[gnu::noinline]] eval::Value ReadNewName(const std::string& text) const;
+  [[nodiscard]] eval::Value TryItem(const trace::Value& value) const;
+  [[nodiscard, gnu::noinline]] eval::Value TryOther(const trace::Value& value) const;
+  [[nodiscard, gnu::noinline]] eval::Value TryList(const trace::Value& value) const;
+  template <typename Entry>
+  [[nodiscard, gnu::noinline]] eval::Value TryFunction(const std::vector<Entry>& entries) const;
+  // Good until another value is read. Null: the keys are not distinct known values of one kind. Requires: there are
+  // some.
+  [[nodiscard]] const Shape* ShapeOf(const std::vector<trace::Value::Field>& fields) const;
+  [[nodiscard]] const Shape* ShapeOf(const std::vector<trace::Value::Entry>& entries) const;
+  [[nodiscard]] Shape& ShapeAt(std::uint64_t hash) const;
+  [[gnu::noinline]] const Shape* MakeShape(Shape written, Shape& place) const;
   Result<Pattern> ReadEntries(std::vector<std::pair<eval::Value, const trace::Value*>> entries) const;
   std::set<std::string> model_values_;
   eval::Evaluator* evaluator_;
-  mutable NameTable names_;  // each text met, as what it stands for
-  static constexpr std::size_t kDomains = 64;
-  // By what records and maps were made of; what falls on one place replaces the other.
-  struct RecordDomain {
-    std::vector<std::string> names;
-    std::vector<NameTable::Ends> ends;  // of the names
-    eval::Value domain = eval::Value::Unset();
-  };
-  mutable std::vector<RecordDomain> record_domains_;
-  mutable std::vector<eval::Value> domains_;  // of maps
+  mutable NameTable<eval::Value> names_;  // each text met, as what it stands for
+  mutable std::vector<Shape> shapes_;     // what falls on one place replaces the other
 };
 
 }  // namespace kelpie::observe

@@ -132,7 +132,7 @@ struct ClaimPaths {
   // Names of bound variables on the way to the operator and in its body, by LocalId.
   std::unordered_map<std::uint32_t, std::string> bound_names;
   // Expressions from which an application of the operator can be reached in action position.
-  std::vector<bool> reaches;
+  std::vector<std::uint8_t> reaches;
 };
 
 [[nodiscard]] ClaimPaths FindClaimPaths(const Program& program, DefinitionId action);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/eval/comparisons.h"
+#include "checker/eval/step_changes.h"
 #include "checker/program/formula_parts.h"
 
 namespace kelpie::refine {
@@ -43,8 +44,9 @@ Checker::Checker(std::shared_ptr<const program::Program> program, const trace::H
       observer_(program, header, evaluator_.get()),
       invariant_parts_(program::SplitInvariants(*program)),
       budget_(budget),
-      unpinned_(program->spec->variables.size()),
+      pinned_(program->spec->variables.size()),
       writers_(program->spec->variables.size()) {
+  evaluator_->step_changes().set_parts_fixed();
   if (guards.engine == GuardEngine::kZ3 || guards.engine == GuardEngine::kBoth) (void)Solving();
   for (const program::PredicatePart& part : invariant_parts_) {
     std::uint64_t& reads = invariant_reads_.emplace_back(0);
@@ -55,7 +57,7 @@ Checker::Checker(std::shared_ptr<const program::Program> program, const trace::H
     const resolve::ExprId subscript = program_->action_properties[part.source].subscript;
     const std::vector<bool> reads = program::VariablesRead(*program_, subscript);
     for (std::uint32_t slot = 0; program::IsVariables(*program_, subscript) && slot < reads.size(); ++slot) {
-      if (reads[slot]) known.subscript_bits |= eval::VariableBit(slot);
+      if (reads[slot]) known.watched_bits |= eval::VariableBit(slot);
     }
     known.part = std::move(part);
   }
@@ -82,23 +84,28 @@ void Checker::FeedEvent(const trace::Event& event, const EventReference& where, 
   NoteUnread(event, false, false);
   NoteClosing(event, where);
   if (IsLeftToOrders(event, where)) return;
-  auto observation = observer_.Observe(event);
-  if (!observation.ok()) {
-    return Fail(observation.error(), where);
-  }
-  if (!observation.value().is_seen) {
+  if (auto bad = observer_.Observe(event, observation_)) return Fail(std::move(*bad), where);
+  if (!observation_.is_seen) {
     ++result_.ignored_count;
   } else {
     ++result_.event_count;
-    for (std::size_t i = 0; i < terms.size(); ++i) observation.value().steps[i].terms = terms[i];
-    Advance(std::move(observation.value()), where);
+    for (std::size_t i = 0; i < terms.size(); ++i) observation_.steps[i].terms = terms[i];
+    Advance(observation_, where);
   }
-  if (!is_final_) cut_[where.id.node] = {where.id.incarnation, where.id.seq};
+  if (!is_final_) NoteCut(where.id);
+}
+
+void Checker::NoteCut(const trace::EventId& id) {
+  if (auto* const* known = cut_of_node_.Find(id.node)) {
+    **known = {id.incarnation, id.seq};
+  } else {
+    cut_of_node_.Add(id.node, &(cut_[id.node] = {id.incarnation, id.seq}));
+  }
 }
 
 // --- the frontier
 
-void Checker::Advance(observe::Observation observation, const EventReference& where) {
+void Checker::Advance(observe::Observation& observation, const EventReference& where) {
   if (observation.kind == trace::EventKind::kInit) {
     if (is_started_) {
       Fail({"late-init", "an init event comes after the first step or observation", "", "", ""}, where);
@@ -156,7 +163,7 @@ void Checker::Advance(observe::Observation observation, const EventReference& wh
   met.index = where.index;
   met.id = where.id;
   met.is_observation = observation.kind == trace::EventKind::kObserve;
-  met.step = std::move(observation.steps.front());
+  swap(met.step, observation.steps.front());
   recent_.Keep();
 }
 
@@ -176,13 +183,8 @@ std::shared_ptr<const Writing> Checker::WritingOf(const ObservedStep& step, cons
 bool Checker::Step(const ObservedStep& step, const EventReference& where) {
   if (unsettled_) return GoOnHeld(step, where, false);
   Probe(reported_ != nullptr ? *reported_ : step, false);
-  const auto is_whole = [](const observe::Fact& fact) {
-    return fact.op == trace::UpdateOp::kSet && fact.path.steps.empty();
-  };
-  const bool is_any_pinned = std::any_of(step.updates.begin(), step.updates.end(), is_whole);
-  const auto own = is_any_pinned ? observe::PinnedValues(step, unpinned_.size()) : std::vector<std::optional<Value>>();
-  const std::vector<std::optional<Value>>& pinned = is_any_pinned ? own : unpinned_;
-  Frontier next;
+  observe::FindPinnedValues(step, pinned_);
+  Frontier next = std::move(spare_frontier_);
   impossible_.reset();
   is_break_seen_ = false;
   taken_ = {};
@@ -192,7 +194,7 @@ bool Checker::Step(const ObservedStep& step, const EventReference& where) {
   is_endless_ = false;
   for (const Candidate& candidate : frontier_) {
     const std::size_t known = next.size();
-    ExpandCandidate(candidate.state, step, pinned, next);
+    ExpandCandidate(candidate.state, step, pinned_, next);
     if (is_endless_) break;
     for (std::size_t i = known; i < next.size(); ++i) GoOn(candidate, step_kind_, step.action, where, next[i]);
     if (known == 0 && !next.empty()) first = &candidate;
@@ -234,10 +236,19 @@ bool Checker::Step(const ObservedStep& step, const EventReference& where) {
   const State& before = (first != nullptr ? *first : frontier_.front()).state;
   NoteTaken(step, before, next.front().state);
   if (first != nullptr) NoteHiddenWriting(*first, where);
-  writers_.Note(before, next.front().state, WritingOf(step, where));
-  recent_.present().frontier = std::exchange(frontier_, std::move(next));
+  writers_.Note(before, next.front().state, WritingOf(step, where), &evaluator_->step_changes());
+  MoveOn(next);
   result_.frontier_max = std::max<std::uint64_t>(result_.frontier_max, frontier_.size());
   return true;
+}
+
+// The frontier is kept for repairs, and the oldest that was kept gives its memory to the next one.
+void Checker::MoveOn(Frontier& next) {
+  next.swap(frontier_);
+  next.swap(recent_.present().frontier);
+  if (!next.empty()) spare_state_.swap(next.front().state);
+  next.clear();
+  spare_frontier_.swap(next);
 }
 
 void Checker::Stutter(const ObservedStep& step, const EventReference& where) {
@@ -257,7 +268,7 @@ void Checker::Stutter(const ObservedStep& step, const EventReference& where) {
     return;
   }
   WarnOfError(where);
-  recent_.present().frontier = std::exchange(frontier_, std::move(next));
+  MoveOn(next);
 }
 
 void Checker::ExpandCandidate(const State& state, const ObservedStep& step,
@@ -271,6 +282,7 @@ void Checker::ExpandCandidate(const State& state, const ObservedStep& step,
   if (guard_options_.engine == GuardEngine::kBoth) CompareEngines(state, step, pinned);
   const auto told = step.action ? inversion_.Complete(*step.action, state, step.updates) : std::nullopt;
   eval::SuccessorRequest request;
+  request.is_one_of_many = frontier_.size() > 1;
   request.claim = told ? &*told : (step.action ? &*step.action : nullptr);
   const bool is_any_pinned =
       std::any_of(pinned.begin(), pinned.end(), [](const auto& value) { return value.has_value(); });
@@ -279,7 +291,10 @@ void Checker::ExpandCandidate(const State& state, const ObservedStep& step,
     if (!next.empty()) ShareEqual(next.back().state, successor.shared_state());
     const auto failed = JudgeSuccessor(state, step, successor.state);
     if (!failed && next.empty()) taken_ = successor.definition;
-    if (!failed) next.push_back({successor.state, nullptr});
+    if (!failed) {
+      eval::CopyChanged(successor.state, spare_state_);
+      next.emplace_back().state.swap(spare_state_);
+    }
     is_break_seen_ = is_break_seen_ || (failed && *failed >= Check::kInvariant);
     return next.size() <= 2 * budget_.frontier_max;
   };

@@ -93,8 +93,10 @@ class Checker {
   // The step of which a property's action was last found true: of the next one only what differs is looked at.
   struct KnownStep {
     program::PredicatePart part;
-    std::uint64_t subscript_bits = 0;  // its variables, as ChangedBits has them; 0: it is more than those
-    eval::State before;                // what the action reads, the rest is unset; empty: nothing is known
+    // It holds of a step that changes none of these variables, as ChangedBits has them; 0: its subscript is more than
+    // variables.
+    std::uint64_t watched_bits = 0;
+    eval::State before;  // what the action reads, the rest is unset; empty: nothing is known
     eval::State after;
   };
   // Parts of invariants that read some of the variables that changed, and the invariants they are of.
@@ -109,9 +111,9 @@ class Checker {
   void NoteUnread(const trace::Event& event, bool is_clock_read, bool is_operation_read);
   [[nodiscard]] std::shared_ptr<const Writing> WritingOf(const observe::ObservedStep& step,
                                                          const EventReference& where);
-  void Start(const observe::ObservedStep* initial);
+  [[gnu::cold]] void Start(const observe::ObservedStep* initial);
   // The same from any state that satisfies a predicate, where the first event allows it.
-  void StartAnywhere(const observe::Observation& first, const EventReference& where);
+  [[gnu::cold]] void StartAnywhere(const observe::Observation& first, const EventReference& where);
   void FailAtInfinite(const std::vector<resolve::ExprId>& conjuncts, const eval::EvalError& error,
                       const EventReference& where);
   void PrepareHidden();
@@ -125,8 +127,11 @@ class Checker {
   void GoOn(const Candidate& from, WitnessKind kind, const std::optional<eval::ClaimedAction>& claim,
             const EventReference& where, Candidate& to) const;
   void TellWitness(const Candidate& end);
+  void NoteCut(const trace::EventId& id);
+  void MoveOn(Frontier& next);
   void NotePlace(const EventReference& where);
-  void Advance(observe::Observation observation, const EventReference& where);
+  // Leaves an earlier step in the place of the one that it keeps.
+  void Advance(observe::Observation& observation, const EventReference& where);
   bool Step(const observe::ObservedStep& step, const EventReference& where);
   // taken.cpp
   void BeginCoverage();
@@ -195,9 +200,10 @@ class Checker {
   void Foresee(observe::Observation observation, const EventReference& where);
   bool LookAhead(const trace::Event& event, const EventReference& where, const observe::EventTerms& terms);
   void TryRepairs();
-  void Fail(observe::BadInput error, const EventReference& where);
-  void FailAtLimit(std::string name, std::uint64_t value, std::string option, const EventReference& where);
-  void FailWithError(const EventReference& where);
+  [[gnu::cold]] void Fail(observe::BadInput error, const EventReference& where);
+  [[gnu::cold]] void FailAtLimit(std::string name, std::uint64_t value, std::string option,
+                                 const EventReference& where);
+  [[gnu::cold]] void FailWithError(const EventReference& where);
   void Count(const observe::Observation& observation);
   [[nodiscard]] bool SaysAnything(const observe::ObservedStep& step) const;
   void NoteTriviality(const eval::State& state);
@@ -225,20 +231,24 @@ class Checker {
   EventReference last_;                            // with progress_
   observe::Observer observer_;
   std::vector<program::PredicatePart> invariant_parts_;
-  std::vector<std::uint64_t> invariant_reads_;   // by part, as ChangedBits has variables
-  std::array<PartsToJudge, 32> parts_to_judge_;  // by what changed; what falls on one place replaces the other
-  bool is_any_judged_ = false;                   // of the state judged last
-  std::vector<KnownStep> known_steps_;           // by action property
+  std::vector<std::uint64_t> invariant_reads_;  // by part, as ChangedBits has variables
+  std::vector<PartsToJudge> parts_to_judge_;    // by what changed
+  bool is_any_judged_ = false;                  // of the state judged last
+  std::vector<KnownStep> known_steps_;          // by action property
   Budget budget_;
   std::vector<std::unique_ptr<program::ClaimPaths>> hidden_paths_;  // by hidden action
   std::vector<eval::ClaimedAction> hidden_claims_;
   Frontier frontier_;
+  // For their memory: an event that says all allocates nothing but values.
+  observe::Observation observation_;
+  Frontier spare_frontier_;
+  eval::State spare_state_;
   RecentEvents recent_;
   RefusedEvent refused_;
   std::optional<SensitivityProbe> probe_;
-  std::unique_ptr<ActionPairs> pairs_;                // null: without --coverage
-  std::shared_ptr<FalseGuards> false_guards_;         // .. too
-  std::vector<std::optional<eval::Value>> unpinned_;  // by slot: nothing
+  std::unique_ptr<ActionPairs> pairs_;              // null: without --coverage
+  std::shared_ptr<FalseGuards> false_guards_;       // .. too
+  std::vector<std::optional<eval::Value>> pinned_;  // by slot, of the present step
   Writers writers_;
   CheckResult result_;
   bool is_started_ = false;
@@ -252,6 +262,7 @@ class Checker {
   EventReference present_;                       // the event being looked at
   std::optional<observe::Mismatch> impossible_;  // a path into a value without parts
   std::map<std::string, std::pair<std::uint64_t, std::uint64_t>> cut_;
+  observe::NameTable<std::pair<std::uint64_t, std::uint64_t>*> cut_of_node_;  // in cut_
   // Fields that no check reads, in the order of their names, and whether an event had them.
   enum UnreadField : std::uint8_t { kGroup, kHybridNs, kOperation, kOutcome, kTrueNs, kWallNs, kUnreadCount };
   std::array<bool, kUnreadCount> is_unread_present_ = {};

@@ -37,6 +37,7 @@ void Checker::GoOnFrom(Checkpoint known) {
   result_.coverage = std::move(known.coverage);
   taken_counts_.clear();
   cut_ = std::move(known.cut);
+  cut_of_node_ = {};
   result_.warnings = std::move(known.warnings);
   warned_errors_ = std::move(known.warned_errors);
   std::copy_n(known.are_unread_present.begin(), std::min(known.are_unread_present.size(), is_unread_present_.size()),

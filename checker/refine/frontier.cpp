@@ -26,33 +26,28 @@ void ShareEqual(const eval::State& known, eval::State& state) {
 
 void MergeEqual(Frontier& frontier) {
   if (frontier.size() < 2) return;
-  // Of a few, going through all costs less than remembering where each one is.
-  constexpr std::size_t kFew = 16;
+  // Of a few, comparing all costs less than hashes: what they have in common is one object mostly.
+  constexpr std::size_t kFew = 8;
   const bool is_few = frontier.size() <= kFew;
   std::unordered_multimap<std::uint64_t, std::size_t> seen;
-  std::vector<std::uint64_t> hashes;  // of those that stay
   std::size_t kept = 0;
   for (std::size_t i = 0; i < frontier.size(); ++i) {
     Candidate& candidate = frontier[i];
-    const std::uint64_t hash = eval::HashState(candidate.state);
+    const std::uint64_t hash = is_few ? 0 : eval::HashState(candidate.state);
     const auto is_equal = [&](std::size_t at) {
       return eval::SameState(frontier[at].state, candidate.state) &&
              liveness::IsSame(frontier[at].owed, candidate.owed);
     };
     std::size_t known = 0;
     if (is_few) {
-      while (known < kept && !(hashes[known] == hash && is_equal(known))) ++known;
+      while (known < kept && !is_equal(known)) ++known;
     } else {
       const auto [first, last] = seen.equal_range(hash);
       const auto found = std::find_if(first, last, [&](const auto& entry) { return is_equal(entry.second); });
       known = found != last ? found->second : kept;
     }
     if (known == kept) {
-      if (is_few) {
-        hashes.push_back(hash);
-      } else {
-        seen.emplace(hash, kept);
-      }
+      if (!is_few) seen.emplace(hash, kept);
       if (kept != i) frontier[kept] = std::move(candidate);
       ++kept;
     } else if (IsBetter(candidate.hidden, frontier[known].hidden)) {

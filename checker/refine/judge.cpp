@@ -33,9 +33,11 @@ std::optional<Check> Checker::JudgeSuccessor(const State& state, const ObservedS
 }
 
 Frontier Checker::After(const State& from, const observe::Observation& observation, const EventReference& where) {
-  present_ = where;
+  present_.index = where.index;
+  present_.id = where.id;
   step_error_.reset();
-  frontier_.assign(1, Candidate{from, nullptr});
+  frontier_.clear();
+  frontier_.emplace_back().state = from;
   awaited_ = &observation;
   TakeHidden(where);
   if (is_final_) {
@@ -45,10 +47,10 @@ Frontier Checker::After(const State& from, const observe::Observation& observati
   }
   for (const ObservedStep& step : observation.steps) {
     Frontier next;
-    const auto pinned = observe::PinnedValues(step, program_->spec->variables.size());
+    observe::FindPinnedValues(step, pinned_);
     for (Candidate& candidate : frontier_) {
       if (observation.kind != trace::EventKind::kObserve) {
-        if (step.is_disjunct) ExpandCandidate(candidate.state, step, pinned, next);
+        if (step.is_disjunct) ExpandCandidate(candidate.state, step, pinned_, next);
       } else if (IsObservedIn(candidate.state, step)) {
         next.push_back(std::move(candidate));
       }
@@ -67,17 +69,20 @@ Frontier Checker::After(const State& from, const observe::Observation& observati
 // Identity is enough: a slot that was rebuilt to an equal value is merely looked at again.
 std::uint64_t Checker::ChangedBits(const State& before, const State& after) {
   std::uint64_t changed = 0;
-  for (std::uint32_t slot = 0; slot < after.size(); ++slot) {
-    changed |= after[slot].is_same_object(before[slot]) ? 0 : eval::VariableBit(slot);
-  }
+  const std::size_t count = after.size();
+  for (std::size_t slot = 0; (slot = eval::FirstOtherObject(before.data(), after.data(), slot, count)) < count; ++slot)
+    changed |= eval::VariableBit(static_cast<std::uint32_t>(slot));
   return changed;
 }
 
 // The parts that read a variable that changed, or all. Steps of few kinds make a trace.
 const Checker::PartsToJudge& Checker::PartsReading(std::uint64_t changed) {
-  PartsToJudge& parts = parts_to_judge_[eval::MixHash(1, changed) % parts_to_judge_.size()];
-  if (parts.changed == changed) return parts;
-  parts = {changed, {}, {}};
+  for (const PartsToJudge& known : parts_to_judge_) {
+    if (known.changed == changed) return known;
+  }
+  constexpr std::size_t kKnownMax = 128;
+  if (parts_to_judge_.size() == kKnownMax) parts_to_judge_.clear();
+  PartsToJudge& parts = parts_to_judge_.emplace_back(PartsToJudge{changed, {}, {}});
   for (std::size_t i = 0; i < invariant_parts_.size(); ++i) {
     if ((invariant_reads_[i] & changed) == 0 && changed != kAllChanged) continue;
     parts.exprs.push_back(invariant_parts_[i].expr);
@@ -104,11 +109,12 @@ std::optional<std::string> Checker::BrokenInvariant(const State& state, const St
 
 // Identity is enough: the values are held, so none of them can have become another one. `changed` by the step.
 bool Checker::IsKnown(const KnownStep& known, std::uint64_t changed, const State& state, const State& next) {
-  if (known.subscript_bits != 0 && (known.subscript_bits & changed) == 0) return true;
-  return !known.before.empty() &&
-         std::all_of(known.part.slots.begin(), known.part.slots.end(), [&](std::uint32_t slot) {
-           return known.before[slot].is_same_object(state[slot]) && known.after[slot].is_same_object(next[slot]);
-         });
+  if (known.watched_bits != 0 && (known.watched_bits & changed) == 0) return true;
+  if (known.before.empty()) return false;
+  for (const std::uint32_t slot : known.part.slots) {
+    if (!known.before[slot].is_same_object(state[slot]) || !known.after[slot].is_same_object(next[slot])) return false;
+  }
+  return true;
 }
 
 std::optional<std::string> Checker::BrokenProperty(const State& state, const State& next) {
@@ -119,14 +125,17 @@ std::optional<std::string> Checker::BrokenProperty(const State& state, const Sta
     KnownStep& known = known_steps_[i];
     if (IsKnown(known, changed, state, next)) continue;
     // What a refinement maps to is left alone by most steps: the subscript is the cheap half then, and asked first.
-    if (known.part.is_pure && known.subscript_bits != 0) {
+    if (known.part.is_pure && known.watched_bits != 0) {
       // Where the action is false, or has no value, the subscript decides.
       const auto is_true = known.before.empty()
                                ? evaluator_->Holds(properties[i].action, &state, &next)
                                : evaluator_->HoldsSince(properties[i].action, state, next, known.before, known.after);
       if (is_true.ok() && is_true.value()) {
-        known.before.resize(state.size(), Value::Unset());
-        known.after.resize(state.size(), Value::Unset());
+        if (known.before.empty()) [[unlikely]] {
+          known.before = known.after = State(state.size(), Value::Unset());
+          if (const auto slot = evaluator_->VariableThatMustChange(properties[i].action))
+            known.watched_bits = eval::VariableBit(*slot);
+        }
         for (const std::uint32_t slot : known.part.slots) {
           known.before[slot] = state[slot];
           known.after[slot] = next[slot];

@@ -197,7 +197,7 @@ void OrderCheck::WalkItem(const PlacedItem& placed) {
       }
     }
     walk_.step_kind_ = item.is_lost ? WitnessKind::kLost : item.is_effect ? WitnessKind::kEffect : WitnessKind::kStep;
-    walk_.Advance(std::move(observation), item.where);
+    walk_.Advance(observation, item.where);
     walk_.reported_ = nullptr;
     if (is_pinned) walk_.recent_.Forget();  // what it shows nobody said
     if (walk_.is_final()) return;
@@ -206,7 +206,7 @@ void OrderCheck::WalkItem(const PlacedItem& placed) {
   if (item.is_lost) NoteLost(item);
   const bool is_event = !item.is_effect && !item.is_lost;
   const EventReference& where = item.where;
-  if (is_event) walk_.cut_[where.id.node] = {where.id.incarnation, where.id.seq};
+  if (is_event) walk_.NoteCut(where.id);
   order_.push_back(placed.item);
 }
 

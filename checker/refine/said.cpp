@@ -56,8 +56,8 @@ void Checker::NoteUnread(const trace::Event& event, bool is_clock_read, bool is_
 
 const ObservedStep* Checker::SaidIn(const State& before, const ObservedStep& step,
                                     std::optional<ObservedStep>& memory) {
-  if (const auto mismatch = observe::FirstReadMismatch(step.reads, before)) {
-    if (mismatch->is_impossible) impossible_ = mismatch;
+  if (bool is_impossible = false; !observe::ReadsAgree(step.reads, before, is_impossible)) {
+    if (is_impossible) impossible_ = observe::FirstReadMismatch(step.reads, before);
     return nullptr;
   }
   if (!step.terms) return &step;

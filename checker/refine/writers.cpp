@@ -4,6 +4,7 @@
 
 #include "checker/eval/function_changes.h"
 #include "checker/eval/object_hash.h"
+#include "checker/eval/step_changes.h"
 #include "checker/eval/value_order.h"
 
 namespace kelpie::refine {
@@ -12,14 +13,14 @@ using eval::Value;
 
 eval::Symbol Writers::SymbolOf(std::string_view text) {
   constexpr std::size_t kKnownMax = 100'000;
-  if (const Value* known = texts_.Find(text)) return known->symbol();
+  if (const eval::Symbol* known = texts_.Find(text)) return *known;
   const eval::Symbol symbol = eval::Intern(text);
-  if (texts_.size() < kKnownMax) texts_.Add(text, Value::String(symbol));
+  if (texts_.size() < kKnownMax) texts_.Add(text, symbol);
   return symbol;
 }
 
 std::shared_ptr<Writing> Writers::Write(const EventReference& event, std::string_view action) {
-  auto writing = std::make_shared<Writing>();
+  auto writing = std::allocate_shared<Writing>(eval::PoolAllocator<Writing>());
   writing->index = event.index;
   writing->incarnation = event.id.incarnation;
   writing->seq = event.id.seq;
@@ -33,13 +34,37 @@ std::shared_ptr<Writing> Writers::Write(const EventReference& event, std::string
 
 std::size_t Writers::KeyHash::operator()(const Value& key) const { return eval::ObjectHash(key); }
 
+std::size_t Writers::Place::IndexOf(const Value& wanted) const {
+  if (index != nullptr) {
+    const auto known = index->find(wanted);
+    return known != index->end() ? known->second : below.size();
+  }
+  std::size_t at = 0;
+  for (const Place& place : below) {
+    if (eval::Same(place.key, wanted)) break;
+    ++at;
+  }
+  return at;
+}
+
+Writers::Place& Writers::Place::Below(const Value& wanted) {
+  constexpr std::size_t kFew = 8;
+  if (const std::size_t at = IndexOf(wanted); at < below.size()) return below[at];
+  below.emplace_back().key = wanted;
+  if (below.size() > kFew) {
+    if (index == nullptr) index = std::make_unique<decltype(index)::element_type>();
+    for (std::size_t at = index->size(); at < below.size(); ++at) index->emplace(below[at].key, at);
+  }
+  return below.back();
+}
+
 // Requires: functions of one DOMAIN. Nothing is noted where all items are equal.
 void Writers::NoteItems(const Value& before, const Value& after, const std::shared_ptr<const Writing>& writing,
                         int depth, Place& place) {
   after.ForEachChange(before, [&](std::size_t i) {
     if (eval::Same(before.item(i), after.item(i))) return true;
     place.writing = writing;
-    NoteValue(before.item(i), after.item(i), writing, depth - 1, place.below[after.Key(i)]);
+    NoteValue(before.item(i), after.item(i), writing, depth - 1, place.Below(after.Key(i)));
     return true;
   });
 }
@@ -52,7 +77,7 @@ void Writers::NoteValue(const Value& before, const Value& after, const std::shar
   if (eval::HaveOneDomain(before, after)) return NoteItems(before, after, writing, depth, place);
   const auto note = [&](const Value& key, const Value* was, const Value& is) {
     if (was == nullptr || !eval::Same(*was, is))
-      NoteValue(was != nullptr ? *was : Value(), is, writing, depth - 1, place.below[key]);
+      NoteValue(was != nullptr ? *was : Value(), is, writing, depth - 1, place.Below(key));
   };
   if (before.kind() == eval::ValueKind::kFunction && after.kind() == eval::ValueKind::kFunction) {
     eval::ForEachEntryChange(before, after, [&](const Value& key, const Value* was, const Value* is) {
@@ -68,13 +93,32 @@ void Writers::NoteValue(const Value& before, const Value& after, const std::shar
   }
 }
 
-void Writers::Note(const eval::State& before, const eval::State& after, const std::shared_ptr<const Writing>& writing) {
-  for (std::size_t slot = 0; slot < after.size(); ++slot) {
-    if (before[slot].is_same_object(after[slot])) continue;
-    if (eval::HaveOneDomain(before[slot], after[slot])) {
-      NoteItems(before[slot], after[slot], writing, 2, places_[slot]);
-    } else if (!eval::Same(before[slot], after[slot])) {
-      NoteValue(before[slot], after[slot], writing, 2, places_[slot]);
+void Writers::NoteChanged(const eval::ChangedPlace& changed, const std::shared_ptr<const Writing>& writing,
+                          Place& variable) {
+  if (eval::Same(*changed.before, *changed.after)) return;
+  Place* place = &variable;
+  int depth = kDepth;
+  for (std::size_t i = 0; i < changed.depth && depth > 0; ++i, --depth) {
+    place->writing = writing;
+    place = &place->Below(changed.steps[i].key());
+  }
+  NoteValue(*changed.before, *changed.after, writing, depth, *place);
+}
+
+void Writers::Note(const eval::State& before, const eval::State& after, const std::shared_ptr<const Writing>& writing,
+                   eval::StepChanges* changes) {
+  const std::size_t count = after.size();
+  for (std::size_t slot = 0; (slot = eval::FirstOtherObject(before.data(), after.data(), slot, count)) < count;
+       ++slot) {
+    const Value& was = before[slot];
+    const Value& is = after[slot];
+    if (!eval::HaveOneDomain(was, is)) {
+      if (!eval::Same(was, is)) NoteValue(was, is, writing, kDepth, places_[slot]);
+    } else if (const auto* known =
+                   changes != nullptr ? changes->Of(static_cast<std::uint32_t>(slot), was, is) : nullptr) {
+      for (const eval::ChangedPlace& changed : *known) NoteChanged(changed, writing, places_[slot]);
+    } else {
+      NoteItems(was, is, writing, kDepth, places_[slot]);
     }
   }
 }
@@ -102,12 +146,12 @@ std::optional<EventReference> Writers::Tell(const Place& place) {
 std::optional<EventReference> Writers::Find(std::uint32_t slot, const std::vector<Value>& path) const {
   const Place* place = &places_[slot];
   for (const Value& step : path) {
-    const auto below = place->below.find(step);
-    if (below == place->below.end()) {
+    const std::size_t at = place->IndexOf(step);
+    if (at == place->below.size()) {
       // Something below was written, but never this part.
       return place->below.empty() ? Tell(*place) : std::nullopt;
     }
-    place = &below->second;
+    place = &place->below[at];
   }
   return Tell(*place);
 }
@@ -115,14 +159,13 @@ std::optional<EventReference> Writers::Find(std::uint32_t slot, const std::vecto
 void Writers::AddAll(const Place& place, WrittenPlace& at, std::vector<WrittenPlace>& all) {
   at.writing = place.writing;
   if (at.writing != nullptr) all.push_back(at);
-  std::vector<const std::pair<const Value, Place>*> below;
+  std::vector<const Place*> below;
   below.reserve(place.below.size());
   for (const auto& part : place.below) below.push_back(&part);
-  std::sort(below.begin(), below.end(),
-            [](const auto* a, const auto* b) { return eval::Compare(a->first, b->first) < 0; });
+  std::sort(below.begin(), below.end(), [](const auto* a, const auto* b) { return eval::Compare(a->key, b->key) < 0; });
   for (const auto* part : below) {
-    at.path.push_back(part->first);
-    AddAll(part->second, at, all);
+    at.path.push_back(part->key);
+    AddAll(*part, at, all);
     at.path.pop_back();
   }
 }
@@ -137,7 +180,7 @@ std::vector<WrittenPlace> Writers::All() const {
 void Writers::Put(const WrittenPlace& written) {
   if (written.slot >= places_.size()) return;
   Place* place = &places_[written.slot];
-  for (const Value& step : written.path) place = &place->below[step];
+  for (const Value& step : written.path) place = &place->Below(step);
   place->writing = written.writing;
 }
 

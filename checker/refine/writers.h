@@ -10,9 +10,15 @@
 #include <unordered_map>
 #include <vector>
 
+#include "checker/eval/block_pool.h"
 #include "checker/eval/value_order.h"
 #include "checker/observe/name_table.h"
 #include "checker/refine/verdict.h"
+
+namespace kelpie::eval {
+class StepChanges;
+struct ChangedPlace;
+}  // namespace kelpie::eval
 
 namespace kelpie::refine {
 
@@ -27,7 +33,8 @@ struct Writing {
   eval::Symbol node;
   eval::Symbol file;
   eval::Symbol action;
-  std::vector<std::pair<eval::Symbol, eval::Value>> arguments;
+  using Argument = std::pair<eval::Symbol, eval::Value>;
+  std::vector<Argument, eval::PoolAllocator<Argument>> arguments;
 };
 
 // A place that was written, and by whom last.
@@ -46,7 +53,9 @@ class Writers {
   // To be noted; its arguments are still to be said.
   [[nodiscard]] std::shared_ptr<Writing> Write(const EventReference& event, std::string_view action);
   // Cost: what differs, two levels deep. Memory: one writing for each place.
-  void Note(const eval::State& before, const eval::State& after, const std::shared_ptr<const Writing>& writing);
+  // `changes`: of who has compared the two already, or null.
+  void Note(const eval::State& before, const eval::State& after, const std::shared_ptr<const Writing>& writing,
+            eval::StepChanges* changes = nullptr);
   // Nothing: the place has its initial value.
   [[nodiscard]] std::optional<EventReference> Find(std::uint32_t slot, const std::vector<eval::Value>& path) const;
 
@@ -62,9 +71,18 @@ class Writers {
     bool operator()(const eval::Value& a, const eval::Value& b) const { return eval::Same(a, b); }
   };
   struct Place {
+    eval::Value key;
     std::shared_ptr<const Writing> writing;
-    std::unordered_map<eval::Value, Place, KeyHash, KeyEqual> below;
+    std::vector<Place> below;
+    // Where each key is in `below`; null: they are few, as the fields of a record are.
+    std::unique_ptr<std::unordered_map<eval::Value, std::size_t, KeyHash, KeyEqual>> index;
+
+    [[nodiscard]] std::size_t IndexOf(const eval::Value& wanted) const;  // below.size(): it is not there
+    Place& Below(const eval::Value& wanted);                             // made when it is new
   };
+  static constexpr int kDepth = 2;
+  static void NoteChanged(const eval::ChangedPlace& changed, const std::shared_ptr<const Writing>& writing,
+                          Place& variable);
   static void NoteItems(const eval::Value& before, const eval::Value& after,
                         const std::shared_ptr<const Writing>& writing, int depth, Place& place);
   static void NoteValue(const eval::Value& before, const eval::Value& after,
@@ -72,7 +90,7 @@ class Writers {
   static std::optional<EventReference> Tell(const Place& place);
   static void AddAll(const Place& place, WrittenPlace& at, std::vector<WrittenPlace>& all);
   std::vector<Place> places_;
-  observe::NameTable texts_;
+  observe::NameTable<eval::Symbol> texts_;
 };
 
 }  // namespace kelpie::refine

@@ -152,6 +152,62 @@ TEST_F(RandomDifferential, IllTypedExpressions) {
   EXPECT_LE(tally.one_sided_count * 200, tally.value_count + tally.error_count);
 }
 
+// Each operator that may be flat (flat_formula.h), of each two operands: also those that it must leave to the machine.
+TEST_F(Differential, FlatFormulas) {
+  const std::vector<std::string> operands = {
+      "x",        "-x",         "(x - 2)",  "(x - 9)",       "(x * 4000000000000000000)", "r.flag", "(x < 0)", "r.none",
+      "q[x]",     "q[q[q[x]]]", "q[x + 2]", "Deep.a.b.c[x]", "Deep.a.b.c[x].d",           "s",      "q",       "r",
+      "Max(x, N)"};
+  const std::vector<std::string> formulas = {"a + b",
+                                             "a - b",
+                                             "a * b",
+                                             "a \\div b",
+                                             "a % b",
+                                             "a < b",
+                                             "a <= b",
+                                             "a > b",
+                                             "a >= b",
+                                             "a = b",
+                                             "a # b",
+                                             "a /\\ b",
+                                             "a \\/ b",
+                                             "a => b",
+                                             "~a \\/ a \\/ b",
+                                             "a[b]",
+                                             "a \\in b",
+                                             "a \\notin b",
+                                             "x \\in a..b",
+                                             "a \\notin 0..b",
+                                             "IF a THEN b ELSE x",
+                                             "a /\\ a /\\ a /\\ (a /\\ a) /\\ a /\\ a /\\ a /\\ a /\\ a /\\ b"};
+  std::ofstream(folder_ / "R.cfg") << "INIT Init\nNEXT Next\n";
+  for (const std::string& formula : formulas) {
+    std::vector<std::string> texts;
+    std::ofstream file(folder_ / "R.tla");
+    file << "---- MODULE R ----\n"
+         << kPrelude << "Deep == [a |-> [b |-> [c |-> <<1, \"text\">>]]]\nAsked(a, b) == " << formula;
+    for (const std::string& a : operands) {
+      for (const std::string& b : operands) {
+        texts.push_back("Asked(" + a + ", " + b + ")");
+        file << "\nD" << texts.size() - 1 << " == " << texts.back();
+      }
+    }
+    file << "\n====" << std::endl;
+    std::string why;
+    const auto program = Load((folder_ / "R.tla").string(), (folder_ / "R.cfg").string(), &why);
+    ASSERT_NE(program, nullptr) << why.substr(0, 2000);
+    eval::Evaluator compiled(program, {}, {});
+    naive::Evaluator naive(program, {}, {});
+    State state;
+    ASSERT_FALSE(compiled.InitialStates([&](const State& found) { return state = found, true; }));
+    // Twice: constants have their values, and keys their places, the second time.
+    for (std::size_t i = 0; i < 2 * texts.size(); ++i) {
+      const auto body = program->Body(*program->spec->FindDefinition("D" + std::to_string(i / 2)));
+      ExpectSame(compiled.Evaluate(body, &state), naive.Evaluate(body, &state), formula + " of " + texts[i / 2]);
+    }
+  }
+}
+
 // Values, invariants and successors of the states of a model, breadth first.
 void CompareModel(const std::shared_ptr<const program::Program>& program, const std::string& name) {
   constexpr std::size_t kStatesMax = 60;

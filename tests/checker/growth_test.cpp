@@ -40,8 +40,10 @@ Work WorkAmong(
   Work before;
   for (int i = 0; i < 2 * kEventCount; ++i) {
     if (i == kEventCount) before = {checker.asked_count(), byte_count};  // every action was seen
+    const std::uint64_t counted = byte_count;
     trace::Event event = events.Next();
     leave(event);
+    byte_count = counted;  // making events is no work of the checker
     where.id = event.id;
     where.index = event.id.seq;
     if (!checker.Feed(event, where)) break;
@@ -61,6 +63,9 @@ TEST(Growth, AStepCostsTheSameAmongManyActors) {
   // A copy of what one variable knows of 20,000 actors would be 320,000 bytes.
   EXPECT_LE(many.bytes, few.bytes + 4'000) << "allocated " << few.bytes << " bytes among 400 actors";
 }
+
+// Observations and states are written over those before them.
+TEST(Growth, AStepThatSaysAllAllocatesNextToNothing) { EXPECT_LT(WorkAmong(20).bytes, 100U); }
 
 // What the event shows tells who it is about: nobody else is tried.
 TEST(Growth, AMissingArgumentCostsTheSameAmongManyActors) {

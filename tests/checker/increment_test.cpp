@@ -6,6 +6,7 @@
 #include <map>
 
 #include "checker/eval/evaluator.h"
+#include "checker/eval/step_changes.h"
 #include "tests/checker/random_models.h"
 #include "tests/support/places.h"
 #include "tla/resolve/load.h"
@@ -300,6 +301,40 @@ TEST(Increments, OfWhatMoves) {
   EXPECT_GE(broken_counts.size(), 6U);
   EXPECT_GT(at[0].as_int(), 5'000);
   EXPECT_LT(asked_count * 2, judge.asked_count());
+}
+
+class NestedChange : public ::testing::Test {
+ protected:
+  void SetUp() override {
+    (void)evaluator_.InitialStates([&](const State& state) { return before_ = state, true; });
+    (void)evaluator_.Successors(before_, {}, [&](const eval::Successor& next) { return after_ = next.state, true; });
+  }
+  // Elements that are looked at to judge the step's state.
+  std::uint64_t Cost(const State* known) {
+    const std::uint64_t asked = evaluator_.asked_count();
+    const auto broken = evaluator_.FirstFalse({&evaluator_.program().invariants[0].expr, 1}, after_, known);
+    EXPECT_TRUE(broken.ok() && !broken.value());
+    return evaluator_.asked_count() - asked;
+  }
+
+  eval::Evaluator evaluator_{Load(std::string(kSourceDir) + "/tests/checker/testdata/Nested.tla"), {}, {}};
+  State before_;
+  State after_;
+};
+
+TEST_F(NestedChange, OfASequenceOnlyTheEntryThatChangedIsAskedForItsType) {
+  EXPECT_LT(Cost(&before_) * 50, Cost(nullptr));
+}
+
+// As an exploration does when it keeps the state.
+TEST_F(NestedChange, PlacesAreFoundAnewWhenPartsMayHaveBeenReplaced) {
+  Cost(&before_);
+  const eval::Value replaced = after_[0].item(0);
+  after_[0].ShareParts([&](eval::Value& part) { part = part.is_same_object(replaced) ? part.InOwnBlock() : part; });
+  Cost(&before_);
+  const auto* places = evaluator_.step_changes().Of(0, before_[0], after_[0]);
+  ASSERT_NE(places, nullptr);
+  EXPECT_EQ(places->front().steps[2].after, &after_[0].item(0).item(6));
 }
 
 }  // namespace
