@@ -46,6 +46,13 @@ void AddGuardOptions(CLI::App& app, refine::GuardOptions& options) {
   app.add_option("--max-terms", options.limits.terms_max, "terms of one step's queries")
       ->check(AtLeastOne())
       ->capture_default_str();
+  app.add_option("--max-queries", options.queries_max,
+                 "queries for one event, where earlier ones left more open than can be listed")
+      ->check(AtLeastOne())
+      ->capture_default_str();
+  app.add_option("--max-back", options.back_max, "events to go back over for that")
+      ->check(AtLeastOne())
+      ->capture_default_str();
   app.add_option("--solver-resources", options.limits.solver.resource_max,
                  "Z3's resource units for one query; 0: no limit")
       ->capture_default_str();

@@ -77,7 +77,9 @@ SearchOptions::SearchOptions(CLI::App& app, CheckOptions& options) : options_(op
   app.add_flag("--coverage", options.eval.counts_truths,
                "tell what no trace of this call exercised: actions, guards, branches and premises");
   AddGuardOptions(app, options.guards);
-  for (const char* const name : {"--max-frontier", "--max-hidden", "--max-cuts", "--max-open", "--max-lost"})
+  for (const char* const name : {"--max-frontier", "--max-hidden", "--max-cuts", "--max-open", "--max-lost",
+                                 "--max-witnesses", "--max-forks", "--max-unknown-sequence", "--max-terms",
+                                 "--max-queries", "--max-back", "--solver-resources", "--solver-timeout"})
     limits_.push_back(app.get_option(name));
 }
 

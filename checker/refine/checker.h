@@ -162,7 +162,7 @@ class Checker {
   [[nodiscard]] bool Explains(const symbolic::Behavior& behavior, std::size_t event);
   void Settle(const symbolic::FoundBehaviors& found, std::size_t place);
   void ForgetEarly();
-  [[nodiscard]] symbolic::Incomplete Gap() const;
+  [[nodiscard]] symbolic::Incomplete Gap();
   void CompareEngines(const eval::State& state, const observe::ObservedStep& step,
                       const std::vector<std::optional<eval::Value>>& pinned);
   [[nodiscard]] std::string EventName(const observe::ObservedStep& step) const;

@@ -32,6 +32,9 @@ enum class GuardEngine : std::uint8_t {
 struct GuardOptions {
   GuardEngine engine = GuardEngine::kConcrete;  // --guards
   symbolic::GuardLimits limits;
+  // Where states cannot be listed and those that are followed end; reaching one is inconclusive.
+  std::uint64_t queries_max = 3'000;  // --max-queries: to find others, for one event
+  std::uint64_t back_max = 512;       // --max-back: events that are kept for that
 };
 
 // The engines disagree. Names the event, the conjunct and the values; an internal error.

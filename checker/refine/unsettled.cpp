@@ -45,9 +45,7 @@ namespace {
 constexpr std::size_t kSettledMax = 4;  // so many states are a frontier as any other
 constexpr std::size_t kTriesMax = 16;
 constexpr std::size_t kListedMax = 64;
-constexpr std::size_t kFollowedMax = 128;     // of those that may not be all
-constexpr std::size_t kEventsMax = 512;       // to go back
-constexpr std::uint64_t kQueriesMax = 3'000;  // for one event
+constexpr std::size_t kFollowedMax = 128;  // of those that may not be all
 
 }  // namespace
 
@@ -109,11 +107,15 @@ void Checker::HoldSteps(Frontier from, const ObservedStep& step, const EventRefe
   (void)Reconsider();
 }
 
-symbolic::Incomplete Checker::Gap() const {
+symbolic::Incomplete Checker::Gap() {
   const auto& gap = unsettled_->states.incomplete();
-  return gap ? *gap
-             : symbolic::Incomplete{"choices", kQueriesMax, "events that say more of what they were",
-                                    "too much is open for so many queries of the solver"};
+  if (Solving().counts().queries > unsettled_->queries_end)
+    return {"max-queries", guard_options_.queries_max, "--max-queries", "too much is open for so many queries"};
+  if (gap) return *gap;
+  if (unsettled_->is_forgetful)
+    return {"max-back", guard_options_.back_max, "--max-back", "an earlier event may have been another step"};
+  return {"choices", kSettledMax, "events that say more of what they were",
+          "what the solver cannot be told refuses the states that it finds"};
 }
 
 // Behaviors from a place through all events since, a few. `is_one`: only the first of them may be another step than the
@@ -362,17 +364,18 @@ bool Checker::GoOnHeld(const ObservedStep& step, const EventReference& where, bo
   recent_.Forget();  // what would mend it is not looked for in some of the states
   refused_.is_alone = false;
   ForgetEarly();
-  unsettled_->queries_end = Solving().counts().queries + kQueriesMax;
+  unsettled_->queries_end = Solving().counts().queries + std::min(guard_options_.queries_max, UINT64_MAX / 2);
   unsettled_->events.push_back({step, where, is_observation});
   return Follow() || Reconsider();
 }
 
 // Nobody goes back for ever: memory stays flat.
 void Checker::ForgetEarly() {
-  if (unsettled_->events.size() < kEventsMax) return;
+  if (unsettled_->events.size() < guard_options_.back_max) return;
   auto& places = unsettled_->places;
-  const auto kept = std::find_if(places.begin(), places.end() - 1,
-                                 [](const Unsettled::Place& place) { return place.event >= kEventsMax / 2; });
+  const auto kept = std::find_if(places.begin(), places.end() - 1, [&](const Unsettled::Place& place) {
+    return 2 * place.event >= guard_options_.back_max;
+  });
   places.erase(places.begin(), kept);
   if (places.size() == 1) places.front() = {frontier_, unsettled_->events.size()};
   const std::size_t forgotten = places.front().event;

@@ -258,5 +258,53 @@ TEST_F(UnknownTest, WhatDoesNotHoldAtFirstOrHasNoShapeIsSaid) {
   EXPECT_EQ(Explore({Path("Clock.tla"), "--inductive", "Next"}).exit, 3) << "no predicate about states";
 }
 
+TEST_F(UnknownTest, LimitsOfLookingBackNameTheirOptions) {
+  std::vector<std::string> lines(8, Event("Tick"));
+  lines.push_back(Event("Tick", R"(,"updates":{"now":8})"));
+  EXPECT_EQ(Run(lines).exit, 1);
+  for (const char* option : {"--max-queries", "--max-back"}) {
+    const VerbRun run = Run(lines, {option, "2"});
+    EXPECT_EQ(run.exit, 2) << run.out;
+    EXPECT_EQ(run.json()["limit"]["option"], option);
+    EXPECT_EQ(run.json()["limit"]["value"], 2);
+  }
+}
+
+TEST_F(UnknownTest, AMapMayHaveItsKeysInAnyOrderButEachOnce) {
+  const auto seen = [](const std::string& entries) {
+    return R"({"kind":"observe","updates":{"due":{"#map":[)" + entries + "]}}}";
+  };
+  const std::string renew = Event("Renew", R"(,"args":{"n":"a"})");
+  const std::string backwards = seen(R"(["b",0],["a",10])");
+  EXPECT_EQ(Run({renew, backwards, seen(R"(["a",10],["b",0])"), backwards}).exit, 0);
+  EXPECT_EQ(Run({renew, backwards, seen(R"(["b",10],["a",0])")}).exit, 1);
+  const VerbRun twice = Run({renew, backwards, seen(R"(["b",0],["b",10])")});
+  EXPECT_EQ(twice.exit, 3) << twice.out;
+  EXPECT_EQ(twice.json()["diagnostics"][0]["code"], "bad-value");
+}
+
+// However the variable is read in which they differ.
+TEST_F(UnknownTest, CandidatesShareNoValueThatDependsOnWhatNobodySaw) {
+  Write("Clock.cfg", "INIT Init\nNEXT Next\n");
+  for (const std::string step :
+       {"seen' = hidden", "seen' = hidden'", "\\E h \\in {hidden} : seen' = h", "Give(hidden + 0)", "seen' = Down(2)",
+        "LET f[i \\in Nat] == hidden + i IN seen' = f[0]",
+        "seen' = Cardinality({i \\in 1..3 : ENABLED (hidden >= i)})"}) {
+    Write("Clock.tla", R"(---- MODULE Clock ----
+EXTENDS Naturals, FiniteSets
+VARIABLES hidden, seen
+RECURSIVE Down(_)
+Down(n) == IF n = 0 THEN hidden ELSE Down(n - 1)
+Give(v) == v > 0 /\ seen' = v
+Init == hidden \in 1..3 /\ seen = 0
+Step == UNCHANGED hidden /\ )" +
+                           step + "\nNext == Step\n====\n");
+    for (int seen = 1; seen <= 4; ++seen) {
+      const VerbRun run = Run({Event("Step"), json{{"kind", "observe"}, {"updates", {{"seen", seen}}}}.dump()});
+      EXPECT_EQ(run.exit, seen <= 3 ? 0 : 1) << step << run.out;
+    }
+  }
+}
+
 }  // namespace
 }  // namespace kelpie::cli
