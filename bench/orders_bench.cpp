@@ -98,10 +98,13 @@ std::vector<serial::RegisterOperation> History(const HistoryOptions& options, bo
   return history;
 }
 
-void Histories(benchmark::State& state, const HistoryOptions& options, bool is_spoiled) {
+void Histories(benchmark::State& state, const HistoryOptions& options, bool is_spoiled,
+               std::size_t timeout_period = 0) {
   const auto program = Load(RegisterSpec(), {"Key"});
   const trace::Header header = HistoryHeader(options.keys);
-  const std::vector<trace::Event> events = EventsOf(History(options, is_spoiled));
+  const std::vector<serial::RegisterOperation> history = History(options, is_spoiled);
+  std::vector<trace::Event> events = EventsOf(history);
+  if (timeout_period > 0) TimeOut(history, timeout_period, events);
   std::uint64_t cuts = 0;
   for (auto _ : state) {
     const refine::CheckResult result = Check(program, header, events);
@@ -130,6 +133,9 @@ KELPIE_HISTORY(50_clients_10_keys, false, .clients = 50, .operations = 800, .key
 KELPIE_HISTORY(12_clients_1_key, false, .clients = 12, .operations = 400, .keys = 1);
 KELPIE_HISTORY(12_clients_1_key_stale, true, .clients = 12, .operations = 400, .keys = 1);
 #undef KELPIE_HISTORY
+constexpr HistoryOptions kFewClients{.clients = 5, .operations = 200, .keys = 1};
+BENCHMARK_CAPTURE(Histories, timeouts, kFewClients, false, 4)->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(Histories, timeouts_stale, kFewClients, true, 4)->Unit(benchmark::kMillisecond);
 
 }  // namespace
 }  // namespace kelpie::bench

@@ -117,4 +117,13 @@ inline std::vector<trace::Event> EventsOf(const std::vector<serial::RegisterOper
   return events;
 }
 
+// Of every `period`-th operation that is a write the client never learned the outcome, as after a timeout.
+inline void TimeOut(const std::vector<serial::RegisterOperation>& history, std::size_t period,
+                    std::vector<trace::Event>& events) {
+  for (std::size_t i = 0; i < history.size(); i += period) {
+    if (history[i].kind == serial::RegisterOperation::Kind::kWrite)
+      events[history[i].returned].outcome = trace::Outcome::kUnknown;
+  }
+}
+
 }  // namespace kelpie::bench

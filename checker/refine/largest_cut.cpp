@@ -1,5 +1,6 @@
 // The largest cut that some order explains, of a trace that none explains whole: where people look for the reason.
 #include <algorithm>
+#include <deque>
 #include <set>
 #include <utility>
 
@@ -31,15 +32,41 @@ OrderSearch::Extent OrderSearch::ExtentOf(const std::vector<Step>& order) const 
   return extent;
 }
 
+// The first item that some part has no way behind; kNoItem: none was refuted. Parts that are hard are searched until
+// they are behind that, so that no event of theirs is blamed, and no further.
+ItemId OrderSearch::SearchUpToFailure(const eval::State& initial) {
+  ItemId failure = kNoItem;
+  std::deque<std::pair<PartSearch*, PartSearch::Attempt>> open;
+  for (const auto& part : parts_) open.emplace_back(part.get(), part->AttemptFrom(part->Root(initial)));
+  for (; !open.empty(); open.pop_front()) {
+    auto& [part, attempt] = open.front();
+    if (attempt.spent > 0 && part->ReachFrom(attempt.config) > failure) continue;
+    if (part->GoOn(attempt)) open.push_back(open.front());
+    if (attempt.is_viable == false) failure = std::min(failure, part->ReachFrom(attempt.config));
+  }
+  return failure;
+}
+
+// As those of a history that one observer wrote: then a cut is as large as its first event outside is late.
+bool OrderSearch::AreEventsInTurn() const {
+  const OrderItem* last = nullptr;
+  for (const OrderItem& item : items_) {
+    if (item.is_effect || item.is_lost) continue;
+    if (last != nullptr && (last->chain >= item.clock.size() || item.clock[last->chain] <= last->position))
+      return false;
+    last = &item;
+  }
+  return true;
+}
+
 // Each part goes as far as its search went, while the others let it; then whatever is accepted, until nothing is.
-std::vector<OrderSearch::Step> OrderSearch::TakeWhatGoes(const eval::State& initial) {
+std::vector<OrderSearch::Step> OrderSearch::TakeWhatGoes(const eval::State& initial, PartSearch::Measure measure) {
   std::vector<Step> order;
   std::vector<ConfigId> at;
   std::vector<std::vector<PartSearch::Step>> guides;  // last one first
   for (const auto& part : parts_) {
     at.push_back(part->Root(initial));
-    (void)part->IsViable(at.back());  // to know how far it goes
-    guides.push_back(part->LongestFrom(at.back()));
+    guides.push_back(part->LongestFrom(at.back(), measure));
     std::reverse(guides.back().begin(), guides.back().end());
   }
   bool is_guided = true;
@@ -172,17 +199,25 @@ class OrderSearch::AllCuts {
 void OrderSearch::FindLargest(const std::vector<eval::State>& initial_states, OrderAnswer& answer) {
   std::vector<Step> order;
   Extent largest = {0, 0};
+  ItemId failure = 0;  // no order from any initial state gets behind it
   for (const eval::State& initial : initial_states) {
-    std::vector<Step> one = TakeWhatGoes(initial);
-    const Extent extent = ExtentOf(one);
-    if (extent <= largest) continue;
-    largest = extent;
-    order = std::move(one);
+    failure = std::max(failure, SearchUpToFailure(initial));
+    for (const auto measure : {PartSearch::Measure::kCount, PartSearch::Measure::kFirstOutside}) {
+      std::vector<Step> one = TakeWhatGoes(initial, measure);
+      const Extent extent = ExtentOf(one);
+      if (extent <= largest) continue;
+      largest = extent;
+      order = std::move(one);
+    }
   }
-  // A single part was searched to its end.
   answer.is_largest = answer.kind == Kind::kNone;
-  if (items_.size() > kItemsMax) {
-    answer.is_largest = answer.is_largest && parts_.size() == 1;
+  // What is reached from two initial states counts for the first alone.
+  const bool is_at_failure = initial_states.size() == 1 && largest.second == failure && AreEventsInTurn();
+  if (is_at_failure || items_.size() > kItemsMax) {
+    // A single part was searched to its end, and where it has no effects its items are the events.
+    const bool is_counted = parts_.size() == 1 && std::none_of(items_.begin(), items_.end(),
+                                                               [](const OrderItem& item) { return item.is_effect; });
+    answer.is_largest = answer.is_largest && (is_at_failure || is_counted);
     answer.order = PlacedOrder(order);
     return;
   }

@@ -1,6 +1,7 @@
 #include "checker/refine/order_search.h"
 
 #include <algorithm>
+#include <deque>
 #include <numeric>
 #include <set>
 #include <utility>
@@ -47,13 +48,26 @@ OrderAnswer OrderSearch::Run(const std::vector<eval::State>& initial_states) {
 
 OrderAnswer OrderSearch::Refute(const std::vector<eval::State>& initial_states) {
   OrderAnswer answer;
-  const bool is_none = std::all_of(initial_states.begin(), initial_states.end(), [&](const eval::State& initial) {
-    return std::any_of(parts_.begin(), parts_.end(),
-                       [&](const auto& part) { return !part->IsViable(part->Root(initial)).value_or(true); });
-  });
+  const bool is_none = std::all_of(initial_states.begin(), initial_states.end(),
+                                   [&](const eval::State& initial) { return SearchEach(initial) == Kind::kNone; });
   answer.kind = is_none ? Kind::kNone : Kind::kSpent;
   answer.cuts = budget_.cuts;
   return answer;
+}
+
+// By turns: one without an order refutes all, however long the others would take.
+OrderSearch::Kind OrderSearch::SearchEach(const eval::State& initial) {
+  std::deque<std::pair<PartSearch*, PartSearch::Attempt>> open;
+  for (const auto& part : parts_) open.emplace_back(part.get(), part->AttemptFrom(part->Root(initial)));
+  for (; !open.empty(); open.pop_front()) {
+    auto& [part, attempt] = open.front();
+    if (part->GoOn(attempt)) {
+      open.push_back(open.front());
+    } else if (attempt.is_viable != true) {
+      return attempt.is_viable.has_value() ? Kind::kNone : Kind::kSpent;
+    }
+  }
+  return Kind::kFound;
 }
 
 PlacedItem OrderSearch::Placed(const Step& step) const {
@@ -69,14 +83,14 @@ std::vector<PlacedItem> OrderSearch::PlacedOrder(const std::vector<Step>& steps)
 }
 
 OrderSearch::Kind OrderSearch::FindFrom(const eval::State& initial, std::vector<PlacedItem>& order) {
+  if (const Kind kind = SearchEach(initial); kind != Kind::kFound) return kind;
   Configs roots;
   std::vector<Group> groups;
   for (std::size_t part = 0; part < parts_.size(); ++part) {
     roots.push_back(parts_[part]->Root(initial));
     groups.push_back({{part}, {}});
-  }
-  for (Group& group : groups) {
-    if (const Kind kind = Solve(group, roots); kind != Kind::kFound) return kind;
+    for (const PartSearch::Step& step : parts_[part]->LongestFrom(roots.back()))
+      groups.back().order.push_back({part, step});
   }
   while (true) {
     order.clear();
@@ -96,23 +110,9 @@ OrderSearch::Kind OrderSearch::FindFrom(const eval::State& initial, std::vector<
     for (auto group = circle.rbegin(); group != circle.rend(); ++group) {
       groups.erase(groups.begin() + static_cast<std::ptrdiff_t>(*group));
     }
-    if (const Kind kind = Solve(joined, roots); kind != Kind::kFound) return kind;
+    if (const Kind kind = SolveTogether(joined, roots); kind != Kind::kFound) return kind;
     groups.push_back(std::move(joined));
   }
-}
-
-OrderSearch::Kind OrderSearch::Solve(Group& group, const Configs& roots) {
-  if (group.parts.size() > 1) return SolveTogether(group, roots);
-  PartSearch& part = *parts_[group.parts.front()];
-  ConfigId at = roots[group.parts.front()];
-  const std::optional<bool> is_viable = part.IsViable(at);
-  if (!is_viable) return Kind::kSpent;
-  if (!*is_viable) return Kind::kNone;
-  while (const auto step = part.NextOf(at)) {
-    group.order.push_back({group.parts.front(), *step});
-    at = step->next;
-  }
-  return Kind::kFound;
 }
 
 bool OrderSearch::IsNext(const Group& group, const Configs& at, std::size_t part, ItemId item) const {

@@ -4,7 +4,7 @@
 //   OrderAnswer answer = search.Run(initial_states);
 //   if (answer.kind == OrderAnswer::Kind::kFound) ... answer.order ...
 //
-// Parts (order_split.h) are searched one by one, and their orders put together. That is sound in both directions:
+// Parts (order_split.h) are searched each by itself, and their orders put together. That is sound in both directions:
 // - What explains the whole explains each part, with the other parts' steps taken out: these change nothing that the
 //   part's steps, the invariants on them or what was observed of them look at. So a part without an order refutes all.
 // - Orders of the parts that together contradict no predecessor make one order of the whole, and the spec explains it,
@@ -74,7 +74,7 @@ class OrderSearch {
   };
 
   [[nodiscard]] Kind FindFrom(const eval::State& initial, std::vector<PlacedItem>& order);
-  [[nodiscard]] Kind Solve(Group& group, const Configs& roots);
+  [[nodiscard]] Kind SearchEach(const eval::State& initial);
   [[nodiscard]] Kind SolveTogether(Group& group, const Configs& roots);
   [[nodiscard]] bool IsNext(const Group& group, const Configs& at, std::size_t part, ItemId item) const;
   [[nodiscard]] Frame Begin(const Group& group, Configs at) const;
@@ -96,7 +96,9 @@ class OrderSearch {
   // largest_cut.cpp: how much can be explained when not all can.
   using Extent = std::pair<std::size_t, ItemId>;  // events of the cut, the first item outside
   void FindLargest(const std::vector<eval::State>& initial_states, OrderAnswer& answer);
-  [[nodiscard]] std::vector<Step> TakeWhatGoes(const eval::State& initial);
+  [[nodiscard]] std::vector<Step> TakeWhatGoes(const eval::State& initial, PartSearch::Measure measure);
+  ItemId SearchUpToFailure(const eval::State& initial);
+  [[nodiscard]] bool AreEventsInTurn() const;
   [[nodiscard]] Extent ExtentOf(const std::vector<Step>& order) const;
   class AllCuts;
 

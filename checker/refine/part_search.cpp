@@ -8,15 +8,42 @@
 
 namespace kelpie::refine {
 
+namespace {
+
+// The same action with the same arguments, and nothing else: as a call is whose result nobody saw.
+bool AreOneClaim(const observe::Observation& a, const observe::Observation& b) {
+  const auto claim_of = [](const observe::Observation& one) -> const eval::ClaimedAction* {
+    if (one.steps.size() != 1) return nullptr;
+    const observe::ObservedStep& step = one.steps.front();
+    const bool says_more =
+        !step.reads.empty() || !step.updates.empty() || !step.closed_slots.empty() || step.terms || step.formulas;
+    return step.action && !says_more ? &*step.action : nullptr;
+  };
+  const eval::ClaimedAction* const x = claim_of(a);
+  const eval::ClaimedAction* const y = claim_of(b);
+  const auto is_one_parameter = [](const auto& p, const auto& q) { return p && q ? eval::Same(*p, *q) : !p && !q; };
+  const auto is_one_bound = [](const auto& p, const auto& q) {
+    return p.first == q.first && eval::Same(p.second, q.second);
+  };
+  return x != nullptr && y != nullptr && x->paths == y->paths &&
+         std::ranges::equal(x->parameters, y->parameters, is_one_parameter) &&
+         std::ranges::equal(x->bound, y->bound, is_one_bound);
+}
+
+}  // namespace
+
 PartSearch::PartSearch(const std::vector<OrderItem>& items, const std::vector<ItemId>& ids, const Clocks* clocks,
                        const std::vector<bool>& is_quiet, const FindSteps& find_steps, CutBudget& budget)
-    : items_(items), clocks_(clocks), is_quiet_(is_quiet), find_steps_(find_steps), budget_(budget), table_(64, kAll) {
+    : items_(items), clocks_(clocks), is_quiet_(is_quiet), find_steps_(find_steps), budget_(budget) {
   std::vector<std::pair<std::uint64_t, LocalId>> by_rank;
   locals_.reserve(ids.size());
   by_rank.reserve(ids.size());
   for (const ItemId id : ids) {
     by_rank.emplace_back(items_[id].rank, static_cast<LocalId>(locals_.size()));
-    locals_.push_back({id});
+    const OrderItem& item = items_[id];
+    const bool is_effect = item.is_effect && !item.is_optional;
+    has_effects_ = has_effects_ || is_effect;
+    locals_.push_back({.item = id, .early_rank = is_effect ? items_[item.after.front()].rank : item.rank});
   }
   for (LocalId local = 0; local < locals_.size(); ++local) {
     PutInLane(local);
@@ -38,6 +65,24 @@ PartSearch::PartSearch(const std::vector<OrderItem>& items, const std::vector<It
       earlier = needs;
     }
   }
+  FindSpareLanes();
+}
+
+void PartSearch::FindSpareLanes() {
+  for (std::size_t at = 0; at < lanes_.size(); ++at) {
+    Lane& lane = lanes_[at];
+    lane.is_spare = lane.is_optional && lane.locals.size() == 1 &&
+                    items_[locals_[lane.locals.front()].item].is_effect &&
+                    std::all_of(lanes_.begin(), lanes_.end(),
+                                [&](const Lane& other) { return NeedsOf(other.locals.back())[at] == 0; });
+    if (!lane.is_spare) continue;
+    has_spares_ = true;
+    const auto said = [&](const Lane& one) -> const auto& {
+      return items_[locals_[one.locals.front()].item].observation;
+    };
+    while (lane.twin < at && !(lanes_[lane.twin].is_spare && AreOneClaim(said(lanes_[lane.twin]), said(lane))))
+      ++lane.twin;
+  }
 }
 
 bool PartSearch::IsBefore(LocalId first, ItemId second) const {
@@ -58,7 +103,7 @@ void PartSearch::PutInLane(LocalId local) {
   auto lane = std::find_if(lanes_.begin(), lanes_.end(), [&](const Lane& one) {
     return one.is_optional == is_optional && IsBefore(one.locals.back(), item);
   });
-  if (lane == lanes_.end()) lane = lanes_.insert(lane, {is_optional, {}});
+  if (lane == lanes_.end()) lane = lanes_.insert(lane, Lane{.is_optional = is_optional});
   locals_[local].lane = static_cast<std::uint32_t>(lane - lanes_.begin());
   locals_[local].position = static_cast<std::uint32_t>(lane->locals.size());
   lane->locals.push_back(local);
@@ -66,54 +111,28 @@ void PartSearch::PutInLane(LocalId local) {
 
 // --- configurations
 
-PartSearch::StateId PartSearch::InternState(const eval::State& state) {
-  const std::uint64_t hash = eval::HashState(state);
-  const auto [first, last] = states_by_hash_.equal_range(hash);
-  for (auto known = first; known != last; ++known) {
-    if (eval::SameState(states_[known->second], state)) return known->second;
-  }
-  const auto id = static_cast<StateId>(states_.size());
-  states_by_hash_.emplace(hash, id);
-  states_.push_back(state);
-  return id;
+PartSearch::StateId PartSearch::InternState(eval::State state) {
+  const auto is_it = [&](StateId known) { return eval::SameState(states_[known], state); };
+  return state_table_.IdOf(eval::HashState(state), is_it, [&] { states_.push_back(std::move(state)); });
 }
 
 ConfigId PartSearch::Intern(const std::vector<std::uint32_t>& cut, StateId state, ConfigId before, ItemId item) {
-  std::uint64_t hash = eval::MixHash(0, state);
-  std::uint32_t count = 0;
-  for (const std::uint32_t happened : cut) {
-    hash = eval::MixHash(hash, happened);
-    count += happened;
-  }
-  std::size_t at = hash & (table_.size() - 1);
-  for (; table_[at] != kAll; at = (at + 1) & (table_.size() - 1)) {
-    const Config& known = configs_[table_[at]];
-    if (known.hash == hash && known.state == state && std::equal(cut.begin(), cut.end(), CutOf(table_[at])))
-      return table_[at];
-  }
-  const auto id = static_cast<ConfigId>(configs_.size());
-  table_[at] = id;
-  Config config;
-  config.state = state;
-  config.count = count;
-  config.before = before;
-  config.root = before == kAll ? id : configs_[before].root;
-  config.item = item;
-  config.hash = hash;
-  configs_.push_back(config);
-  cuts_.insert(cuts_.end(), cut.begin(), cut.end());
-  ++budget_.cuts;
-  if (configs_.size() * 2 > table_.size()) Grow();
-  return id;
-}
-
-void PartSearch::Grow() {
-  table_.assign(table_.size() * 4, kAll);
-  for (ConfigId id = 0; id < configs_.size(); ++id) {
-    std::size_t at = configs_[id].hash & (table_.size() - 1);
-    while (table_[at] != kAll) at = (at + 1) & (table_.size() - 1);
-    table_[at] = id;
-  }
+  std::uint64_t hash = state;
+  for (const std::uint32_t happened : cut) hash = hash * 0x9e3779b97f4a7c15ULL + happened;
+  const auto is_it = [&](ConfigId known) {
+    return configs_[known].state == state && std::equal(cut.begin(), cut.end(), CutOf(known));
+  };
+  return table_.IdOf(eval::MixHash(0, hash), is_it, [&] {
+    Config config;
+    config.state = state;
+    for (std::size_t lane = 0; lane < cut.size(); ++lane) config.count += lanes_[lane].is_spare ? 0 : cut[lane];
+    config.before = before;
+    config.root = before == kAll ? static_cast<ConfigId>(configs_.size()) : configs_[before].root;
+    config.item = item;
+    configs_.push_back(config);
+    cuts_.insert(cuts_.end(), cut.begin(), cut.end());
+    ++budget_.cuts;
+  });
 }
 
 ConfigId PartSearch::Root(const eval::State& initial) {
@@ -165,18 +184,29 @@ std::vector<ItemId> PartSearch::Available(ConfigId config) {
 }
 
 PartSearch::StateRange PartSearch::StatesBehind(StateId state, ItemId item) {
+  // Most of what is asked in vain is a read of what is not there: seen sooner than it is remembered. No hidden step
+  // comes before what is quiet.
+  const std::vector<observe::ObservedStep>& steps = items_[item].observation.steps;
+  bool is_impossible = false;
+  if (is_quiet_[item] && !steps.empty() && !observe::ReadsAgree(steps.front().reads, states_[state], is_impossible))
+    return {};
   constexpr std::size_t kRememberedMax = 1'000'000;
   if (behind_.size() > kRememberedMax) {
     behind_.clear();
+    behind_table_ = {};
     behind_states_.clear();
   }
-  const auto [known, is_new] = behind_.try_emplace((static_cast<std::uint64_t>(state) << 32U) + item);
-  if (!is_new) return known->second;
-  StateRange& range = known->second;
+  const auto is_it = [&](std::uint32_t known) { return behind_[known].state == state && behind_[known].item == item; };
+  const auto add = [&] { behind_.push_back({state, item, FindStatesBehind(state, item)}); };
+  return behind_[behind_table_.IdOf(eval::MixHash(state, item), is_it, add)].states;
+}
+
+PartSearch::StateRange PartSearch::FindStatesBehind(StateId state, ItemId item) {
+  StateRange range;
   range.first = static_cast<std::uint32_t>(behind_states_.size());
   if (items_[item].observation.is_seen) {
-    for (const Candidate& candidate : find_steps_(states_[state], item))
-      behind_states_.push_back(InternState(candidate.state));
+    for (Candidate& candidate : find_steps_(states_[state], item))
+      behind_states_.push_back(InternState(std::move(candidate.state)));
   } else {
     behind_states_.push_back(state);
   }
@@ -211,114 +241,43 @@ std::optional<PartSearch::Step> PartSearch::NextOf(ConfigId config) const {
   return next.item != kNoItem ? std::optional(next) : std::nullopt;
 }
 
-std::vector<PartSearch::Step> PartSearch::LongestFrom(ConfigId root) const {
+ItemId PartSearch::FirstOutside(ConfigId config) const {
+  const std::uint32_t* cut = CutOf(config);
+  LocalId first = kAll;
+  for (std::size_t lane = 0; lane < lanes_.size(); ++lane) {
+    const std::vector<LocalId>& locals = lanes_[lane].locals;
+    if (!lanes_[lane].is_optional && cut[lane] < locals.size()) first = std::min(first, locals[cut[lane]]);
+  }
+  return first == kAll ? kNoItem : locals_[first].item;
+}
+
+ConfigId PartSearch::Furthest(ConfigId root, Measure measure) const {
+  ConfigId end = root;
+  std::pair<ItemId, std::uint32_t> furthest;
+  for (ConfigId id = 0; id < configs_.size(); ++id) {
+    if (configs_[id].root != root) continue;
+    const std::pair how_far(measure == Measure::kFirstOutside ? FirstOutside(id) : 0, configs_[id].count);
+    if (how_far <= furthest) continue;
+    furthest = how_far;
+    end = id;
+  }
+  return end;
+}
+
+ItemId PartSearch::ReachFrom(ConfigId root) const {
+  return configs_[root].is_viable ? kNoItem : FirstOutside(Furthest(root, Measure::kFirstOutside));
+}
+
+std::vector<PartSearch::Step> PartSearch::LongestFrom(ConfigId root, Measure measure) const {
   std::vector<Step> steps;
   if (configs_[root].is_viable) {
     for (auto step = NextOf(root); step; step = NextOf(step->next)) steps.push_back(*step);
     return steps;
   }
-  ConfigId end = root;
-  for (ConfigId id = 0; id < configs_.size(); ++id) {
-    if (configs_[id].root == root && configs_[id].count > configs_[end].count) end = id;
-  }
-  for (; end != root; end = configs_[end].before) steps.push_back({configs_[end].item, end});
+  for (ConfigId end = Furthest(root, measure); end != root; end = configs_[end].before)
+    steps.push_back({configs_[end].item, end});
   std::reverse(steps.begin(), steps.end());
   return steps;
-}
-
-// --- the search
-
-std::optional<bool> PartSearch::IsViable(ConfigId config, std::uint64_t effort) {
-  const std::uint64_t left = budget_.cuts_max - std::min(budget_.cuts, budget_.cuts_max);
-  const std::uint64_t end = budget_.cuts + std::min(left, effort);
-  constexpr std::uint32_t kBands[] = {16, 256, kAll};
-  for (const std::uint32_t band : kBands) {
-    if (band != kAll && band >= locals_.size()) continue;
-    // A narrow band that takes long is given up for the next one.
-    const std::uint64_t cuts_max = band == kAll ? end : budget_.cuts + (end - std::min(budget_.cuts, end)) / 8;
-    const Answer answer = Search(config, band, cuts_max);
-    if (answer == Answer::kViable) return true;
-    if (configs_[config].failed_band == kAll) return false;
-  }
-  return std::nullopt;
-}
-
-// What may come next. One that is accepted and changes nothing comes alone.
-PartSearch::Frame PartSearch::Begin(ConfigId config, std::uint32_t band) {
-  // What an earlier search left open is looked at again, and counts again.
-  if (std::exchange(configs_[config].is_begun, true)) ++budget_.cuts;
-  Frame frame{config, choices_.size(), nexts_.size()};
-  FindAvailable(config);
-  std::uint32_t first = kAll;
-  for (const LocalId local : available_) {
-    if (!items_[locals_[local].item].is_optional) first = std::min(first, locals_[local].place);
-  }
-  for (const LocalId local : available_) {
-    const ItemId item = locals_[local].item;
-    const bool is_near = band == kAll || items_[item].is_optional || locals_[local].place - first <= band;
-    if (!is_near) {
-      frame.is_cut_off = true;
-    } else if (is_quiet_[item]) {
-      TakeNext(config, local);
-      if (nexts_.size() == frame.nexts) continue;
-      choices_.resize(frame.choices);
-      frame.taken = local;
-      frame.is_cut_off = false;
-      return frame;
-    } else {
-      choices_.push_back(local);
-    }
-  }
-  std::reverse(choices_.begin() + static_cast<std::ptrdiff_t>(frame.choices), choices_.end());
-  return frame;
-}
-
-// The configuration on top is viable, so are all below it.
-void PartSearch::Settle(std::vector<Frame>& stack) {
-  Step step;
-  for (; !stack.empty(); stack.pop_back()) {
-    Config& config = configs_[stack.back().config];
-    if (!config.is_viable) config.next = step;
-    config.is_viable = true;
-    const ConfigId next = stack.back().config;
-    if (stack.size() > 1) step = {locals_[stack[stack.size() - 2].taken].item, next};
-  }
-}
-
-PartSearch::Answer PartSearch::Search(ConfigId root, std::uint32_t band, std::uint64_t cuts_max) {
-  if (configs_[root].is_viable) return Answer::kViable;
-  if (configs_[root].failed_band >= band) return Answer::kFailed;
-  choices_.clear();
-  nexts_.clear();
-  std::vector<Frame> stack;
-  stack.push_back(Begin(root, band));
-  while (!stack.empty()) {
-    if (IsDone(stack.back().config) || configs_[stack.back().config].is_viable) {
-      Settle(stack);
-      return Answer::kViable;
-    }
-    if (budget_.cuts > cuts_max) return Answer::kSpent;
-    Frame& top = stack.back();
-    if (nexts_.size() > top.nexts) {
-      const ConfigId next = nexts_.back();
-      nexts_.pop_back();
-      if (configs_[next].failed_band >= band) {
-        top.is_cut_off = top.is_cut_off || configs_[next].failed_band != kAll;
-      } else {
-        stack.push_back(Begin(next, band));
-      }
-    } else if (choices_.size() > top.choices) {
-      top.taken = choices_.back();
-      choices_.pop_back();
-      TakeNext(top.config, top.taken);
-    } else {
-      const bool is_cut_off = top.is_cut_off;
-      configs_[top.config].failed_band = is_cut_off ? band : kAll;
-      stack.pop_back();
-      if (!stack.empty()) stack.back().is_cut_off = stack.back().is_cut_off || is_cut_off;
-    }
-  }
-  return Answer::kFailed;
 }
 
 }  // namespace kelpie::refine

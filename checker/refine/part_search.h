@@ -9,15 +9,21 @@
 // twice. Orders near to that of the trace are tried before others are (`band`): what clocks put wrong is mostly near.
 // An item that changes nothing is taken as soon as it is accepted, and nothing else then: whatever explains the rest
 // with it later explains it with it now. Items that follow each other share a lane, so that a cut is a few numbers.
+// Operations take effect as late as they can and as early as they can by turns, with one memory: each way has histories
+// on which it is lost for long. Of those that need not have happened any one will do among several that are the same,
+// and what fails with one left for later fails with it used up.
 // Threads: one. Cost: a search for steps for each configuration and chain; memory O(configurations).
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <span>
 #include <unordered_map>
 #include <vector>
 
+#include "checker/eval/id_table.h"
 #include "checker/refine/frontier.h"
 #include "checker/refine/order_items.h"
 
@@ -32,6 +38,7 @@ struct CutBudget {
   std::uint64_t cuts_max = 0;  // --max-cuts; reached: inconclusive
   std::uint64_t cuts = 0;      // configurations looked at, and steps that were refused
   [[nodiscard]] bool is_spent() const { return cuts >= cuts_max; }
+  [[nodiscard]] std::uint64_t left() const { return is_spent() ? 0 : cuts_max - cuts; }
 };
 
 class PartSearch {
@@ -54,10 +61,27 @@ class PartSearch {
   [[nodiscard]] bool IsDone(ConfigId config) const;
   // Nothing: the budget was spent first, or `effort`, which is a number of configurations.
   [[nodiscard]] std::optional<bool> IsViable(ConfigId config, std::uint64_t effort = UINT64_MAX);
+  // The same piece by piece, so that a part that takes long keeps no other waiting.
+  struct Attempt {
+    ConfigId config = 0;
+    std::uint64_t effort = 0;
+    std::uint64_t spent = 0;
+    std::array<std::uint64_t, 2> spent_in_band = {};
+    std::uint32_t turn = 0;
+    std::optional<bool> is_viable = std::nullopt;
+  };
+  [[nodiscard]] Attempt AttemptFrom(ConfigId config, std::uint64_t effort = UINT64_MAX) const;
+  // One piece more, each longer than the last. False: it is decided, or nothing is left to spend.
+  bool GoOn(Attempt& attempt);
   // On a way to the end. Requires: it is viable. Nothing at the end.
   [[nodiscard]] std::optional<Step> NextOf(ConfigId config) const;
-  // The way to the end, or as far as any way went that was looked at.
-  [[nodiscard]] std::vector<Step> LongestFrom(ConfigId root) const;
+  // How far a way goes: by the items that it has, or by the first one that must happen and did not. An effect may be
+  // taken long before its return is explained, so that of a history only the second says where it fails.
+  enum class Measure : std::uint8_t { kCount, kFirstOutside };
+  // The way to the end, or as far as any way went that was looked at. Cost: O(configurations).
+  [[nodiscard]] std::vector<Step> LongestFrom(ConfigId root, Measure measure = Measure::kCount) const;
+  // The first item outside that way, by kFirstOutside; kNoItem: it goes to the end.
+  [[nodiscard]] ItemId ReachFrom(ConfigId root) const;
 
   // Items that nothing of this part keeps from being next, first what the trace has first.
   [[nodiscard]] std::vector<ItemId> Available(ConfigId config);
@@ -71,26 +95,28 @@ class PartSearch {
   using LocalId = std::uint32_t;  // of an item: its place in the part
   struct Lane {
     bool is_optional = false;
+    bool is_spare = false;        // one effect that need not happen, and that nothing waits for
+    std::uint32_t twin = 0;       // of a spare one: the first lane whose effect is the same
     std::vector<LocalId> locals;  // each behind the one before it
   };
   struct Local {
     ItemId item = kNoItem;
     std::uint32_t lane = 0;
-    std::uint32_t position = 0;  // in the lane
-    std::uint32_t place = 0;     // by rank
-    LocalId closed_by = kAll;    // OrderItem::closed_by
+    std::uint32_t position = 0;    // in the lane
+    std::uint32_t place = 0;       // by rank
+    std::uint64_t early_rank = 0;  // of an effect that of its call
+    LocalId closed_by = kAll;      // OrderItem::closed_by
   };
   struct Config {
     StateId state = 0;
     std::uint32_t failed_band = 0;  // not viable by orders of this band; kAll: by none
-    std::uint32_t count = 0;        // items that happened
+    std::uint32_t count = 0;        // items that happened, but for spare ones
     bool is_viable = false;
     bool is_begun = false;
     Step next;               // kNoItem: the end
     ConfigId before = kAll;  // where it was found first
     ConfigId root = 0;
     ItemId item = kNoItem;  // that led here from there
-    std::uint64_t hash = 0;
   };
   // The frame on top of the stack has the ends of choices_ and nexts_, from these places on; in both the last one
   // comes first.
@@ -106,16 +132,29 @@ class PartSearch {
     std::uint32_t first = 0;
     std::uint32_t count = 0;
   };
+  struct Behind {
+    StateId state = 0;
+    ItemId item = kNoItem;
+    StateRange states;
+  };
   enum class Answer : std::uint8_t { kViable, kFailed, kSpent };
 
-  [[nodiscard]] Answer Search(ConfigId config, std::uint32_t band, std::uint64_t cuts_max);
-  [[nodiscard]] Frame Begin(ConfigId config, std::uint32_t band);
+  [[nodiscard]] Answer Search(ConfigId config, std::uint32_t band, bool is_early, std::uint64_t cuts_max);
+  [[nodiscard]] Frame Begin(ConfigId config, std::uint32_t band, bool is_early);
+  [[nodiscard]] ItemId FirstOutside(ConfigId config) const;
+  [[nodiscard]] ConfigId Furthest(ConfigId root, Measure measure) const;
+  void FindSpareLanes();
+  [[nodiscard]] std::uint64_t HashWithoutSpares(ConfigId config) const;
+  [[nodiscard]] bool HasTwinAmong(std::span<const LocalId> choices, LocalId local) const;
+  [[nodiscard]] bool IsWasted(ConfigId config, LocalId local);
+  void NoteFailure(ConfigId config, std::uint32_t band);
+  void InheritFailure(ConfigId config);
   void Settle(std::vector<Frame>& stack);
-  StateId InternState(const eval::State& state);
+  StateId InternState(eval::State state);
   ConfigId Intern(const std::vector<std::uint32_t>& cut, StateId state, ConfigId before, ItemId item);
-  void Grow();
   // The states behind an item, remembered: other cuts meet the same state.
   [[nodiscard]] StateRange StatesBehind(StateId state, ItemId item);
+  [[nodiscard]] StateRange FindStatesBehind(StateId state, ItemId item);
   // Into available_.
   void FindAvailable(ConfigId config);
   // Appends the configurations behind it to nexts_, first what is to come last.
@@ -131,15 +170,19 @@ class PartSearch {
   const std::vector<bool>& is_quiet_;
   const FindSteps& find_steps_;
   CutBudget& budget_;
+  bool has_effects_ = false;
+  bool has_spares_ = false;
+  std::unordered_map<std::uint64_t, std::vector<ConfigId>> failed_;  // by HashWithoutSpares
   std::vector<Lane> lanes_;
   std::vector<Local> locals_;
   std::vector<std::uint32_t> needs_;  // by item, lane by lane: how many come before it
   std::vector<Config> configs_;
   std::vector<std::uint32_t> cuts_;  // of all configurations, lane by lane
-  std::vector<ConfigId> table_;      // open addressing; kAll: free
+  eval::IdTable table_;              // of configurations
   std::vector<eval::State> states_;
-  std::unordered_multimap<std::uint64_t, StateId> states_by_hash_;
-  std::unordered_map<std::uint64_t, StateRange> behind_;  // by state and item
+  eval::IdTable state_table_;
+  std::vector<Behind> behind_;
+  eval::IdTable behind_table_;
   std::vector<StateId> behind_states_;
   std::vector<LocalId> choices_;
   std::vector<ConfigId> nexts_;

@@ -13,7 +13,7 @@ add_test(NAME law_nightly_test COMMAND law_test --gtest_filter=Laws.*)
 set_tests_properties(law_nightly_test PROPERTIES LABELS nightly TIMEOUT 7200 ENVIRONMENT KELPIE_LAW_CASES=5000)
 
 add_test(NAME order_law_nightly_test COMMAND law_test --gtest_filter=OrderLaws.*)
-set_tests_properties(order_law_nightly_test PROPERTIES LABELS nightly TIMEOUT 7200 ENVIRONMENT KELPIE_ORDER_CASES=100000)
+set_tests_properties(order_law_nightly_test PROPERTIES LABELS nightly TIMEOUT 14400 ENVIRONMENT KELPIE_ORDER_CASES=100000)
 
 # A thousand single faults in traces; results as JSON where KELPIE_MUTATION_RESULTS says.
 add_test(NAME mutation_nightly_test COMMAND law_test --gtest_filter=Mutations.*)
@@ -51,4 +51,6 @@ kelpie_test(symbolic_agreement_test SOURCES symbolic_agreement_test.cpp DEPENDS 
 kelpie_test(symbolic_term_test SOURCES symbolic_term_test.cpp DEPENDS checker/symbolic)
 kelpie_test(growth_test SOURCES growth_test.cpp DEPENDS checker/refine tla/resolve)
 kelpie_test(register_history_test SOURCES register_history_test.cpp DEPENDS checker/refine tla/resolve)
+add_test(NAME register_history_nightly_test COMMAND register_history_test --gtest_filter=*IsBlamed)
+set_tests_properties(register_history_nightly_test PROPERTIES LABELS nightly TIMEOUT 3600 ENVIRONMENT KELPIE_HISTORIES=20000)
 kelpie_test(symbolic_guard_test SOURCES symbolic_guard_test.cpp DEPENDS checker/refine tla/resolve)

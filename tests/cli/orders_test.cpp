@@ -298,5 +298,60 @@ TEST_F(ManyNodes, LostEventsAreBridgedWithinTheirNumber) {
   EXPECT_EQ(unknown.json()["limit"]["option"], "--max-lost");
 }
 
+// Twelve texts that are appended at once have too many orders to try.
+class TextHistories : public CliTest {
+ protected:
+  static constexpr std::string_view kLetters = "abcdefghijkl";
+
+  // Called in the order of the letters, and returned in the opposite one.
+  void ExtendAtOnce(const std::string& key) {
+    for (const char c : kLetters) events_.push_back(CallOf(key + c, "Extend", {{"k", key}, {"v", std::string(1, c)}}));
+    for (auto c = kLetters.rbegin(); c != kLetters.rend(); ++c) events_.push_back(ReturnOf(key + *c));
+  }
+  void Get(const std::string& key, const std::string& text) {
+    events_.push_back(CallOf("get" + std::to_string(events_.size()), "Get", {{"k", key}}));
+    events_.push_back(
+        ReturnOf(events_.back()["operation"], {{"reads", {{{"path", {"value", key}}, {"value", text}}}}}));
+  }
+  json Run() {
+    const std::string header = R"({"header":{"constants":{"Key":{"#set":["x","y","z"]}}}})";
+    const std::string file = Write("run.jsonl", header + "\n" + Lines(std::exchange(events_, {})));
+    return Check({file, "--spec", std::string(kSourceDir) + "/docs/histories/KeyValue.tla", "--max-cuts", "50000",
+                  "--json"})
+        .json();
+  }
+
+ private:
+  std::vector<json> events_;
+};
+
+TEST_F(TextHistories, EffectsMayFollowTheCallsOrTheReturns) {
+  for (const std::string& text : {std::string(kLetters), std::string(kLetters.rbegin(), kLetters.rend())}) {
+    ExtendAtOnce("x");
+    Get("x", text);
+    EXPECT_EQ(Run()["verdict"], "conforms") << text;
+  }
+}
+
+TEST_F(TextHistories, AKeyThatIsTooHardIsInconclusive) {
+  ExtendAtOnce("x");
+  Get("x", "none");
+  EXPECT_EQ(Run()["limit"]["option"], "--max-cuts");
+}
+
+TEST_F(TextHistories, AHardKeyNeitherHidesTheViolationOfAnotherNorHasAThirdBlamed) {
+  for (const auto& [hard, wrong] : {std::pair("x", "y"), std::pair("y", "x")}) {
+    for (const char* key : {"x", "y"}) Get(key, "");
+    ExtendAtOnce("z");
+    Get("z", "lkjihgfedcab");
+    Get(wrong, "none");
+    for (const char* key : {hard, wrong}) ExtendAtOnce(key);
+    Get(hard, "none");
+    const json result = Run();
+    EXPECT_EQ(result["verdict"], "violates") << hard;
+    EXPECT_EQ(result["failed_at"], 32) << hard;
+  }
+}
+
 }  // namespace
 }  // namespace kelpie::cli

@@ -91,6 +91,19 @@ class RegisterSearch {
     return true;
   }
 
+  // False: it cannot have come to its result with this value in the register.
+  static bool Take(const RegisterOperation& operation, std::int64_t& value) {
+    switch (operation.kind) {
+      case RegisterOperation::Kind::kRead: return value == operation.value;
+      case RegisterOperation::Kind::kWrite: value = operation.value; return true;
+      case RegisterOperation::Kind::kCompareAndSet:
+        if (operation.is_done != (value == operation.old)) return false;
+        if (operation.is_done) value = operation.value;
+        return true;
+    }
+    return false;
+  }
+
  private:
   struct Configuration {
     std::vector<std::uint64_t> taken;  // a bit for each operation
@@ -105,17 +118,6 @@ class RegisterSearch {
     }
   };
 
-  static bool Take(const RegisterOperation& operation, std::int64_t& value) {
-    switch (operation.kind) {
-      case RegisterOperation::Kind::kRead: return value == operation.value;
-      case RegisterOperation::Kind::kWrite: value = operation.value; return true;
-      case RegisterOperation::Kind::kCompareAndSet:
-        if (operation.is_done != (value == operation.old)) return false;
-        if (operation.is_done) value = operation.value;
-        return true;
-    }
-    return false;
-  }
   void Remove(std::size_t entry) {
     next_[before_[entry]] = next_[entry];
     before_[next_[entry]] = before_[entry];
