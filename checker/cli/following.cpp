@@ -32,12 +32,12 @@ std::pair<std::string, std::uint64_t> FollowedLane(const fs::path& file) {
 
 // Is there a file of a later process of the same node?
 bool IsReplaced(const fs::path& file) {
-  const auto [node, incarnation] = FollowedLane(file);
-  if (incarnation == 0) return false;
+  const auto own = FollowedLane(file);  // node and incarnation
+  if (own.second == 0) return false;
   const auto files = trace::file::OpenRun(file.parent_path().empty() ? "." : file.parent_path().string());
   return files.ok() && std::any_of(files->begin(), files->end(), [&](const std::string& other) {
            const auto [other_node, later] = FollowedLane(other);
-           return other_node == node && later > incarnation;
+           return other_node == own.first && later > own.second;
          });
 }
 

@@ -138,7 +138,8 @@ class Machine::ChangeFinder {
     if (binding_.count == 0 && std::exchange(last_asked_, asked) == asked) return true;
     const auto values = ValuesThrough();
     if (!values) return false;
-    const auto& [was, is] = *values;
+    const Value& was = values->first;
+    const Value& is = values->second;
     const std::size_t found_max = found_.all().size() + kChangesMax;
     const auto note = [&](const Value& element) {
       ChangedBinding& found = found_.Add(binding_);
