@@ -234,6 +234,14 @@ TEST_F(Sweep, CleanStoresConformAndAreWorthChecking) {
   ExpectCleanRunsToBeWorthChecking("store", {"KelpieFDBTransaction"}, 800);
 }
 
+// A node has more actors here than their subsets could be tried.
+TEST_F(Sweep, LeasesOfManyActorsRefineOwnership) {
+  ASSERT_EQ(Call(cluster::RunSimulate, {"--seed", "2", "--steps", "1500", "--actors", "70", "--out", Path("run")}).exit,
+            0);
+  const VerbRun run = CheckRun("KelpieLeaseOwnership");
+  EXPECT_EQ(run.exit, 0) << run.out;
+}
+
 // What was explored for two nodes and one actor is asked of each step of a run, and a mistake in the registry is none
 // of the servers'.
 TEST_F(Sweep, OneRunIsJudgedByAllSpecifications) {

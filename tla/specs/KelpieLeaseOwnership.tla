@@ -36,5 +36,11 @@ Ownership == INSTANCE KelpieOwnership WITH
     journal <- [a \in Actors |-> NoMigration],
     primaryTerm <- 1
 
+\* Ownership!EndSome, of a step that is there: the one set that it can have ended, in place of
+\* all sets of active actors.
+EndThoseGone(n) ==
+    LET gone == {a \in Actors : Ownership!Active(n, a) /\ ~Ownership!Active(n, a)'}
+    IN gone # {} /\ Ownership!EndActivation(n, gone)
+
 RefinesOwnership == Ownership!WithoutMigration
 =============================================================================
