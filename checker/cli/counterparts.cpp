@@ -48,7 +48,7 @@ void AddChangedKeys(const Value* before, const Value& after, std::vector<Value>&
 }  // namespace
 
 Counterparts::Counterparts(const program::Program& program) {
-  for (const auto& variable : program.spec->variables) variables_.push_back(eval::Intern(variable.name));
+  for (const auto& variable : program.spec->variables) variables_.push_back(Value::String(variable.name));
 }
 
 void Counterparts::Note(const Step& whole, const Step& few) {
@@ -59,7 +59,7 @@ void Counterparts::Note(const Step& whole, const Step& few) {
 
 Counterparts::Place Counterparts::Below(const Place& place, const Value& key) {
   Place below = place;
-  if (key.kind() == eval::ValueKind::kString) below.name = key.symbol();
+  if (key.kind() == eval::ValueKind::kString) below.name = key;
   if (below.key_count < kKeys) below.keys[below.key_count++] = key;
   return below;
 }
@@ -106,7 +106,7 @@ void Counterparts::Add(const Value& whole, const Value& few, const Place& place)
   constexpr std::size_t kKnownMax = 16;
   std::vector<Pair>& known = pairs_[eval::ObjectHash(whole)];
   std::erase_if(known, [&](const Pair& pair) {
-    bool is_there = pair.place.name == place.name && pair.place.key_count == place.key_count;
+    bool is_there = eval::Same(pair.place.name, place.name) && pair.place.key_count == place.key_count;
     for (std::size_t i = 0; i < place.key_count; ++i)
       is_there = is_there && eval::Same(pair.place.keys[i], place.keys[i]);
     return is_there;
@@ -141,12 +141,12 @@ std::vector<Value> Counterparts::Of(const Value& value, std::string_view name, c
     std::vector<std::pair<int, const Value*>> by_fit;
     for (auto pair = known->second.rbegin(); pair != known->second.rend(); ++pair) {
       if (!eval::Same(pair->whole, value)) continue;
-      int fit = pair->place.name.text() == name ? 4 : 0;
+      int fit = pair->place.name.symbol().text() == name ? 4 : 0;
       for (std::size_t i = 0; i < pair->place.key_count; ++i) {
         const Value& key = pair->place.keys[i];
         const bool is_about =
             std::any_of(about.begin(), about.end(), [&](const Value& one) { return eval::Same(one, key); });
-        if (IsName(key) && key.symbol() != pair->place.name) fit += is_about ? 1 : -1;
+        if (IsName(key) && key.symbol() != pair->place.name.symbol()) fit += is_about ? 1 : -1;
       }
       if (fit > 0 || value.is_function()) by_fit.emplace_back(-fit, &pair->few);
     }

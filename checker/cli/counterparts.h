@@ -39,7 +39,7 @@ class Counterparts {
  private:
   static constexpr std::size_t kKeys = 2;  // of a place: the first ones
   struct Place {
-    eval::Symbol name;  // the last field on its path, or the variable
+    eval::Value name;  // the last field on its path, or the variable
     std::array<eval::Value, kKeys> keys;
     std::size_t key_count = 0;
   };
@@ -61,7 +61,7 @@ class Counterparts {
   [[nodiscard]] eval::Value Rebuilt(const eval::Value& value, std::string_view name,
                                     const std::vector<eval::Value>& about) const;
 
-  std::vector<eval::Symbol> variables_;
+  std::vector<eval::Value> variables_;
   std::unordered_map<std::uint64_t, std::vector<Pair>> pairs_;  // by the hash of `whole`; the latest is the last
 };
 

@@ -5,10 +5,12 @@
 #include <atomic>
 #include <charconv>
 #include <mutex>
+#include <optional>
 #include <ostream>
 #include <utility>
 
 #include "checker/cli/worker_pool.h"
+#include "checker/eval/symbol.h"
 
 namespace kelpie::cli {
 
@@ -92,6 +94,8 @@ std::vector<report::CheckCase> TraceList::Check(const std::function<std::string(
     }
   };
   const std::size_t jobs = std::min(jobs_, count);
+  std::optional<eval::CountedStrings> strings;
+  if (jobs == 1) strings.emplace();
   WorkerPool(jobs).Run(jobs, work);
   std::vector<report::CheckCase> cases;
   for (std::vector<report::CheckCase>& of_trace : by_trace) {

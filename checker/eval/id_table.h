@@ -7,6 +7,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -19,14 +20,19 @@ class IdTable {
   [[nodiscard]] std::uint32_t IdOf(std::uint64_t hash, const IsIt& is_it, const Add& add) {
     if (std::size_t{count_} * 2 >= entries_.size()) {
       for (const Entry& entry : std::exchange(entries_, std::vector<Entry>(entries_.size() * 2))) {
-        if (entry.id != kFree) Find(entry.hash, [](std::uint32_t) { return false; }) = entry;
+        if (entry.id != kFree) entries_[PlaceOf(entry.hash, [](std::uint32_t) { return false; })] = entry;
       }
     }
-    Entry& entry = Find(static_cast<std::uint32_t>(hash), is_it);
+    Entry& entry = entries_[PlaceOf(static_cast<std::uint32_t>(hash), is_it)];
     if (entry.id != kFree) return entry.id;
     add();
     entry = {static_cast<std::uint32_t>(hash), count_++};
     return entry.id;
+  }
+  template <typename IsIt>
+  [[nodiscard]] std::optional<std::uint32_t> Find(std::uint64_t hash, const IsIt& is_it) const {
+    const std::uint32_t id = entries_[PlaceOf(static_cast<std::uint32_t>(hash), is_it)].id;
+    return id == kFree ? std::nullopt : std::optional(id);
   }
 
  private:
@@ -36,11 +42,13 @@ class IdTable {
     std::uint32_t id = kFree;
   };
 
+  // Of its entry, or of the free one that it would get.
   template <typename IsIt>
-  Entry& Find(std::uint32_t hash, const IsIt& is_it) {
+  [[nodiscard]] std::size_t PlaceOf(std::uint32_t hash, const IsIt& is_it) const {
     for (std::size_t at = hash;; ++at) {
-      Entry& entry = entries_[at & (entries_.size() - 1)];
-      if (entry.id == kFree || (entry.hash == hash && is_it(entry.id))) return entry;
+      at &= entries_.size() - 1;
+      const Entry& entry = entries_[at];
+      if (entry.id == kFree || (entry.hash == hash && is_it(entry.id))) return at;
     }
   }
 

@@ -6,6 +6,7 @@
 #include <bit>
 #include <memory>
 #include <numeric>
+#include <unordered_map>
 #include <vector>
 
 #include "checker/eval/id_table.h"
@@ -14,30 +15,62 @@ namespace kelpie::eval {
 
 constinit std::atomic<const TextPlaces*> text_places = nullptr;
 
-namespace {
-
-struct Entry {
-  std::string text;
-  std::uint64_t hash = 0;
-};
-
-// Entries never move: block b has 2^b of them. A symbol is known to a thread only after its entry was written.
-class Table {
+// Numbered entries never move: block b has 2^b of them. A symbol is known to a thread only after its entry was written.
+class SymbolTable {
  public:
-  Table() { (void)Intern(""); }
+  struct Entry : Counted {
+    std::uint32_t index = Symbol::kNoIndex;
+    std::string text;
+    std::uint64_t hash = 0;
+  };
 
-  [[nodiscard]] const Entry& entry(std::uint32_t index) const {
-    const auto block = static_cast<std::size_t>(std::bit_width(index + 1) - 1);
-    return blocks_[block].load(std::memory_order_acquire)[index + 1 - (std::uint32_t{1} << block)];
+  static SymbolTable& Get() {
+    static SymbolTable table;
+    return table;
   }
 
-  std::uint32_t Intern(std::string_view text) {
+  [[nodiscard]] const Entry& entry(Symbol symbol) const {
+    return symbol.is_address() ? *reinterpret_cast<const Entry*>(symbol.bits_)  // NOLINT: it is one
+                               : entry(static_cast<std::uint32_t>(symbol.bits_));
+  }
+
+  Symbol Intern(std::string_view text) {
     const Lock lock(*this);
-    const auto is_it = [&](std::uint32_t known) { return entry(known).text == text; };
-    return index_of_.IdOf(std::hash<std::string_view>()(text), is_it, [&] { Add(text); });
+    return Keep(text);
   }
 
-  [[nodiscard]] int Compare(std::uint32_t a, std::uint32_t b) {
+  Symbol Find(std::string_view text) {
+    const Lock lock(*this);
+    if (const auto known = counted_.find(text); known != counted_.end()) return SymbolOf(*known->second);
+    if (count_.load(std::memory_order_relaxed) < kept_count_) return Keep(text);
+    if (const std::optional<std::uint32_t> index = index_of_.Find(HashOf(text), IsEntryOf{*this, text}))
+      return Symbol(*index);
+    auto made = std::make_unique<Entry>();
+    const Symbol symbol = SymbolOf(*made);
+    if (!symbol.is_address()) return Keep(text);  // so low in memory that it would be taken for a number
+    Write(*made, text);
+    made->references = 0;
+    const std::string_view key = made->text;
+    counted_.emplace(key, std::move(made));
+    return symbol;
+  }
+
+  void Forget(const Entry& string) {
+    const Lock lock(*this);
+    counted_.erase(counted_.find(string.text));
+  }
+
+  std::uint32_t SetKeptCount(std::uint32_t count) {
+    const Lock lock(*this);
+    return std::exchange(kept_count_, count);
+  }
+
+  [[nodiscard]] std::size_t size() {
+    const Lock lock(*this);
+    return count_.load(std::memory_order_relaxed) + counted_.size();
+  }
+
+  [[nodiscard]] int Compare(Symbol a, Symbol b) {
     const TextPlaces* places = text_places.load(std::memory_order_acquire);
     // Sorting pays once there were more comparisons than there are texts, and a good part of them has no place.
     const std::uint32_t count = count_.load(std::memory_order_acquire);
@@ -49,7 +82,7 @@ class Table {
 
  private:
   struct Lock {
-    explicit Lock(Table& locked) : table(locked) {
+    explicit Lock(SymbolTable& locked) : table(locked) {
       while (table.is_locked_.test_and_set(std::memory_order_acquire)) table.is_locked_.wait(true);
     }
     ~Lock() {
@@ -58,8 +91,37 @@ class Table {
     }
     Lock(const Lock&) = delete;
     Lock& operator=(const Lock&) = delete;
-    Table& table;
+    SymbolTable& table;
   };
+  struct IsEntryOf {
+    const SymbolTable& table;
+    std::string_view text;
+    bool operator()(std::uint32_t index) const { return table.entry(index).text == text; }
+  };
+
+  SymbolTable() { (void)Keep(""); }
+
+  [[nodiscard]] const Entry& entry(std::uint32_t index) const {
+    const auto block = static_cast<std::size_t>(std::bit_width(index + 1) - 1);
+    return blocks_[block].load(std::memory_order_acquire)[index + 1 - (std::uint32_t{1} << block)];
+  }
+  static Symbol SymbolOf(const Entry& counted) { return Symbol(reinterpret_cast<std::uintptr_t>(&counted)); }
+  static std::uint64_t HashOf(std::string_view text) { return std::hash<std::string_view>()(text); }
+  static void Write(Entry& entry, std::string_view text) {
+    entry.text = text;
+    entry.hash = 0xcbf29ce484222325ULL;  // FNV-1a: the same on every machine
+    for (const char c : text) entry.hash = (entry.hash ^ static_cast<unsigned char>(c)) * 0x100000001b3ULL;
+  }
+
+  // A counted string gets a number, too, but values know it by its address.
+  Symbol Keep(std::string_view text) {
+    const std::uint32_t index = index_of_.IdOf(HashOf(text), IsEntryOf{*this, text}, [&] { Add(text); });
+    const auto counted = counted_.find(text);
+    if (counted == counted_.end()) return Symbol(index);
+    counted->second->references = Counted::kFrozen;
+    counted->second->index = index;
+    return SymbolOf(*counted->second);
+  }
 
   void Add(std::string_view text) {
     const std::uint32_t index = count_.load(std::memory_order_relaxed);
@@ -70,9 +132,8 @@ class Table {
       blocks_[block].store(owned_[block].get(), std::memory_order_release);
     }
     Entry& entry = owned_[block][index - first];
-    entry.text = text;
-    entry.hash = 0xcbf29ce484222325ULL;  // FNV-1a: the same on every machine
-    for (const char c : text) entry.hash = (entry.hash ^ static_cast<unsigned char>(c)) * 0x100000001b3ULL;
+    Write(entry, text);
+    entry.index = index;
     count_.store(index + 1, std::memory_order_release);
   }
 
@@ -98,22 +159,34 @@ class Table {
   std::vector<std::unique_ptr<const TextPlaces>> sorted_;
   std::atomic<std::size_t> unplaced_comparisons_ = 0;
   IdTable index_of_;
+  std::uint32_t kept_count_ = UINT32_MAX;
+  std::unordered_map<std::string_view, std::unique_ptr<Entry>> counted_;  // by the entry's own text
   std::atomic_flag is_locked_;
 };
 
-Table& TheTable() {
-  static Table table;
-  return table;
+const std::string& Symbol::text() const { return SymbolTable::Get().entry(*this).text; }
+
+std::uint32_t Symbol::index() const {
+  return is_address() ? SymbolTable::Get().entry(*this).index : static_cast<std::uint32_t>(bits_);
 }
 
-}  // namespace
+Symbol Intern(std::string_view text) { return SymbolTable::Get().Intern(text); }
 
-const std::string& Symbol::text() const { return TheTable().entry(index_).text; }
+int CompareUnplaced(Symbol a, Symbol b) { return SymbolTable::Get().Compare(a, b); }
 
-Symbol Intern(std::string_view text) { return Symbol(TheTable().Intern(text)); }
+std::uint64_t TextHash(Symbol symbol) { return SymbolTable::Get().entry(symbol).hash; }
 
-int CompareUnplaced(Symbol a, Symbol b) { return TheTable().Compare(a.index(), b.index()); }
+CountedStrings::CountedStrings(std::uint32_t kept_count)
+    : outer_kept_count_(SymbolTable::Get().SetKeptCount(kept_count)) {}
 
-std::uint64_t TextHash(Symbol symbol) { return TheTable().entry(symbol.index()).hash; }
+CountedStrings::~CountedStrings() { (void)SymbolTable::Get().SetKeptCount(outer_kept_count_); }
+
+std::size_t CountedStrings::TableSize() { return SymbolTable::Get().size(); }
+
+Symbol CountedStrings::Find(std::string_view text) { return SymbolTable::Get().Find(text); }
+
+void CountedStrings::Forget(const Counted* string) {
+  SymbolTable::Get().Forget(*static_cast<const SymbolTable::Entry*>(string));
+}
 
 }  // namespace kelpie::eval

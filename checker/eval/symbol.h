@@ -2,9 +2,10 @@
 //
 //   Symbol s = Intern("token");   s.text() == "token"
 //
-// Process-wide table, kept until exit: a spec and its traces use few distinct strings.
+// One table a process. What Intern is asked for is kept until exit, and numbered: a spec uses few distinct strings. A
+// trace may bring a new one with each event, the id of a request: see CountedStrings.
 // Symbols are compared by text order, so the order that a spec can see (CHOOSE over strings) does not depend on who
-// came first. Threads: all functions may be called at once; only Intern ever waits.
+// came first. Threads: all functions may be called at once; only interning ever waits.
 #pragma once
 
 #include <atomic>
@@ -13,23 +14,53 @@
 #include <string_view>
 #include <vector>
 
+#include "checker/eval/counted.h"
+
 namespace kelpie::eval {
 
 class Symbol {
  public:
+  static constexpr std::uint32_t kNoIndex = UINT32_MAX;
+
   Symbol() = default;
   [[nodiscard]] const std::string& text() const;
-  [[nodiscard]] std::uint32_t index() const { return index_; }
+  // Its number; kNoIndex: it is a counted string that nobody has asked Intern for.
+  [[nodiscard]] std::uint32_t index() const;
   friend bool operator==(Symbol, Symbol) = default;
 
  private:
-  friend Symbol Intern(std::string_view text);
+  friend class SymbolTable;
   friend class Value;
-  explicit Symbol(std::uint32_t index) : index_(index) {}
-  std::uint32_t index_ = 0;
+  friend int CompareText(Symbol a, Symbol b);
+  explicit Symbol(std::uint64_t bits) : bits_(bits) {}
+  [[nodiscard]] bool is_address() const { return bits_ > UINT32_MAX; }
+  std::uint64_t bits_ = 0;  // its number, or the address of a string that began as a counted one
 };
 
 [[nodiscard]] Symbol Intern(std::string_view text);
+
+// While one lives and the table has `kept_count` strings, Value::String makes a new text a counted string: it goes with
+// the last value that holds it, and its Symbol and text() are good for that long. One text has one Symbol at a time;
+// Intern keeps a counted one for good. Cost: such strings are compared by their texts, and copies are counted.
+// Requires: no other thread has values, now or while such strings live.
+class CountedStrings {
+ public:
+  static constexpr std::uint32_t kKeptDefault = 1U << 15U;  // more than the names of most runs; 7 MB with their tables
+  explicit CountedStrings(std::uint32_t kept_count = kKeptDefault);
+  ~CountedStrings();
+  CountedStrings(const CountedStrings&) = delete;
+  CountedStrings& operator=(const CountedStrings&) = delete;
+
+  // Strings that the table holds now, of both kinds.
+  [[nodiscard]] static std::size_t TableSize();
+
+ private:
+  friend class Value;
+  // A counted string that is new has no reference yet.
+  [[nodiscard]] static Symbol Find(std::string_view text);
+  static void Forget(const Counted* string);
+  std::uint32_t outer_kept_count_;
+};
 
 // By symbol: its place in the order of texts when they were last sorted. The order of two symbols never changes, so
 // places stay right for those that have one. Null: nothing was sorted yet. Written by the table alone.
@@ -41,8 +72,8 @@ extern std::atomic<const TextPlaces*> text_places;
 [[nodiscard, gnu::always_inline]] inline int CompareText(Symbol a, Symbol b) {
   if (a == b) return 0;
   const TextPlaces* places = text_places.load(std::memory_order_acquire);
-  if (places != nullptr && a.index() < places->size() && b.index() < places->size()) [[likely]]
-    return (*places)[a.index()] < (*places)[b.index()] ? -1 : 1;
+  if (places != nullptr && a.bits_ < places->size() && b.bits_ < places->size()) [[likely]]
+    return (*places)[a.bits_] < (*places)[b.bits_] ? -1 : 1;
   return CompareUnplaced(a, b);
 }
 

@@ -26,8 +26,10 @@ void Value::Rep::Free(Rep* rep) {
 }
 
 void Value::Destroy() {
-  if (kind_ == ValueKind::kLazy) {
+  if (kind() == ValueKind::kLazy) {
     lazy()->destroy(lazy());
+  } else if (kind() == ValueKind::kString) {
+    CountedStrings::Forget(payload_.object);
   } else {
     Rep::Free(const_cast<Rep*>(&rep()));
   }
@@ -39,12 +41,7 @@ ValueBuilder::ValueBuilder(std::size_t capacity) : rep_(Value::Rep::Make(capacit
 std::size_t ValueBuilder::size() const { return rep_->count; }
 std::span<Value> ValueBuilder::items() { return {rep_->items(), rep_->count}; }
 
-Value ValueBuilder::Take(ValueKind kind) {
-  Value value(kind);
-  value.payload_.object = rep_;
-  rep_ = nullptr;
-  return value;
-}
+Value ValueBuilder::Take(ValueKind kind) { return Value(kind, std::exchange(rep_, nullptr)); }
 Value ValueBuilder::TakeSequence() { return Take(ValueKind::kSequence); }
 Value ValueBuilder::TakeSet() { return Take(ValueKind::kSet); }
 
@@ -59,7 +56,13 @@ Value ValueBuilder::TakeFunction(const Value& domain) {
   return Take(ValueKind::kFunction);
 }
 
-Value Value::String(std::string_view text) { return String(Intern(text)); }
+Value Value::String(std::string_view text) { return String(CountedStrings::Find(text)); }
+Value Value::String(Symbol symbol) {
+  Value string(ValueKind::kString, static_cast<std::int64_t>(symbol.bits_));
+  string.tag_.is_counted = symbol.is_address();
+  string.Retain();
+  return string;
+}
 Value Value::ModelValue(std::string_view name) {
   Value v(ValueKind::kModelValue);
   // Above the symbol stands the type of a name such as P_one, which comparisons ask for.
@@ -68,11 +71,7 @@ Value Value::ModelValue(std::string_view name) {
   v.payload_.integer = type << 32 | Intern(name).index();
   return v;
 }
-Value Value::Lazy(const LazyObject* object) {
-  Value v(ValueKind::kLazy);
-  v.payload_.object = object;
-  return v;
-}
+Value Value::Lazy(const LazyObject* object) { return Value(ValueKind::kLazy, object); }
 
 namespace {
 void Fill(ValueBuilder& builder, std::vector<Value>& items) {
@@ -111,14 +110,14 @@ Value Value::Record(std::vector<std::pair<Symbol, Value>> fields) {
 // --- reading
 
 bool Value::is_record() const {
-  if (kind_ != ValueKind::kFunction) return false;
+  if (kind() != ValueKind::kFunction) return false;
   const std::span<const Value> keys = rep().domain.items();
   // The order puts values of one kind side by side.
   return keys.front().kind() == ValueKind::kString && keys.back().kind() == ValueKind::kString;
 }
 
 Value Value::Domain() const {
-  if (kind_ == ValueKind::kFunction) return rep().domain;
+  if (kind() == ValueKind::kFunction) return rep().domain;
   ValueBuilder indexes(size());
   for (std::size_t i = 1; i <= size(); ++i) indexes.Add(Int(static_cast<std::int64_t>(i)));
   return indexes.TakeSet();
@@ -169,9 +168,9 @@ std::uint64_t Value::EntrySum() const {
   std::uint64_t sum = 0;
   for (std::uint32_t i = 0; i < self.count; ++i) {
     const Value& item = this->item(i);
-    if (kind_ == ValueKind::kSet) {
+    if (kind() == ValueKind::kSet) {
       sum += ElementTerm(item);
-    } else if (kind_ == ValueKind::kSequence) {
+    } else if (kind() == ValueKind::kSequence) {
       sum += EntryTerm(Int(static_cast<std::int64_t>(i) + 1), item);
     } else {
       sum += EntryTerm(self.domain.items()[i], item);
@@ -183,10 +182,11 @@ std::uint64_t Value::EntrySum() const {
 }
 
 std::uint64_t Value::hash() const {
-  const auto kind = static_cast<std::uint64_t>(kind_);
+  const auto kind = static_cast<std::uint64_t>(tag_.kind);
   if (!is_boxed()) {
     // Strings are hashed by text, not by the order in which they were first met.
-    if (kind_ == ValueKind::kString || kind_ == ValueKind::kModelValue) return MixHash(kind, TextHash(symbol()));
+    if (tag_.kind == ValueKind::kString || tag_.kind == ValueKind::kModelValue)
+      return MixHash(kind, TextHash(symbol()));
     return MixHash(kind, static_cast<std::uint64_t>(payload_.integer));
   }
   if (is_lazy()) return kind;
@@ -206,8 +206,8 @@ Value Value::Copied() const {
   const Rep& self = rep();
   ValueBuilder builder(self.count);
   for (std::uint32_t i = 0; i < self.count; ++i) builder.Add(item(i).Copied());
-  if (kind_ == ValueKind::kFunction) builder.rep_->domain = self.domain.Copied();
-  return builder.Take(kind_);
+  if (kind() == ValueKind::kFunction) builder.rep_->domain = self.domain.Copied();
+  return builder.Take(kind());
 }
 
 Value Value::InOwnBlock() const {
@@ -215,18 +215,17 @@ Value Value::InOwnBlock() const {
   ValueBuilder builder(self.count);
   for (std::uint32_t i = 0; i < self.count; ++i) builder.Add(item(i));
   Rep& made = *builder.rep_;
-  if (kind_ == ValueKind::kFunction) made.domain = self.domain;
+  if (kind() == ValueKind::kFunction) made.domain = self.domain;
   made.sum = self.sum;
   made.is_hashed = self.is_hashed;
   made.has_shared_parts = self.has_shared_parts;
-  return builder.Take(kind_);
+  return builder.Take(kind());
 }
 
 // --- changed copies
 
 Value Value::WithItem(std::size_t index, Value value, std::size_t block_max) const {
   const Rep& self = rep();
-  Value made(kind_);
   std::uint64_t sum = 0;
   if (self.is_hashed) {
     const Value key = Key(index);
@@ -237,8 +236,7 @@ Value Value::WithItem(std::size_t index, Value value, std::size_t block_max) con
   changed->sum = sum;
   changed->is_hashed = self.is_hashed;
   changed->domain = self.domain;
-  made.payload_.object = changed;
-  return made;
+  return Value(kind(), changed);
 }
 
 std::uint64_t Value::TermOf(const Value& key, const Value& value) { return EntryTerm(key, value); }
@@ -267,7 +265,6 @@ std::size_t Value::PlaceOf(const Value& element, bool* is_found) const {
 
 Value Value::Appended(const Value& last) const {
   const Rep& self = rep();
-  Value made(kind_);
   Rep* longer = nullptr;
   if (self.tree_shift == 0 && self.count + 1 < Rep::kTreeMin) {
     longer = Rep::Make(self.count + 1U);
@@ -278,8 +275,7 @@ Value Value::Appended(const Value& last) const {
   }
   longer->is_hashed = self.is_hashed;
   if (self.is_hashed) longer->sum = self.sum + EntryTerm(Int(static_cast<std::int64_t>(self.count) + 1), last);
-  made.payload_.object = longer;
-  return made;
+  return Value(kind(), longer);
 }
 
 }  // namespace kelpie::eval

@@ -24,6 +24,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/eval/counted.h"
 #include "checker/eval/function_ref.h"
 #include "checker/eval/symbol.h"
 
@@ -33,14 +34,6 @@ namespace kelpie::eval {
 // the content of a slot that has no value yet.
 enum class ValueKind : std::uint8_t { kBool, kInt, kString, kModelValue, kSet, kSequence, kFunction, kLazy, kUnset };
 
-// What counted objects begin with.
-struct Counted {
-  static constexpr std::uint32_t kFrozen = 0x80000000U;
-  mutable std::uint32_t references = 1;
-  static constexpr std::uint32_t kMarked = 0x40000000U;  // of what is frozen, and counts nobody: FrozenValues::Mark
-  [[nodiscard]] bool is_frozen() const { return (references & kFrozen) != 0; }
-};
-
 // A set or function described by a rule; concrete forms are the evaluator's own.
 struct LazyObject : Counted {
   void (*destroy)(const LazyObject*) = nullptr;
@@ -48,33 +41,34 @@ struct LazyObject : Counted {
 
 class Value {
  public:
-  Value() : kind_(ValueKind::kBool) { payload_.integer = 0; }
-  Value(const Value& other) : kind_(other.kind_), payload_(other.payload_) { Retain(); }
-  Value(Value&& other) noexcept : kind_(other.kind_), payload_(other.payload_) {
-    other.kind_ = ValueKind::kBool;
+  Value() { payload_.integer = 0; }
+  Value(const Value& other) : tag_(other.tag_), payload_(other.payload_) { Retain(); }
+  Value(Value&& other) noexcept : tag_(other.tag_), payload_(other.payload_) {
+    other.tag_ = {};
     other.payload_.integer = 0;
   }
   [[gnu::always_inline]] Value& operator=(const Value& other) {
     // Read first: what is let go may be where `other` stands.
-    const ValueKind kind = other.kind_;
+    const Tag tag = other.tag_;
     const Payload payload = other.payload_;
     other.Retain();
     Release();
-    kind_ = kind;
+    tag_ = tag;
     payload_ = payload;
     return *this;
   }
   Value& operator=(Value&& other) noexcept {
-    std::swap(kind_, other.kind_);
+    std::swap(tag_, other.tag_);
     std::swap(payload_, other.payload_);
     return *this;
   }
   ~Value() { Release(); }
 
-  [[nodiscard]] static Value Bool(bool value) { return Value(ValueKind::kBool, value ? 1 : 0); }
+  [[nodiscard]] static Value Bool(bool value) { return Value(ValueKind::kBool, std::int64_t{value ? 1 : 0}); }
   [[nodiscard]] static Value Int(std::int64_t value) { return Value(ValueKind::kInt, value); }
   [[nodiscard]] static Value String(std::string_view text);
-  [[nodiscard]] static Value String(Symbol symbol) { return Value(ValueKind::kString, symbol.index()); }
+  // Requires: it is no model value's symbol.
+  [[nodiscard]] static Value String(Symbol symbol);
   [[nodiscard]] static Value ModelValue(std::string_view name);
   // Requires: sorted by Compare and distinct. MakeSet (value_order.h) sorts.
   [[nodiscard]] static Value SetFromSorted(std::vector<Value> elements);
@@ -85,23 +79,24 @@ class Value {
   // Requires: field names are distinct. Cost: O(n log n).
   [[nodiscard]] static Value Record(std::vector<std::pair<Symbol, Value>> fields);
 
-  [[nodiscard]] ValueKind kind() const { return kind_; }
-  [[nodiscard]] bool is_bool() const { return kind_ == ValueKind::kBool; }
-  [[nodiscard]] bool is_int() const { return kind_ == ValueKind::kInt; }
-  [[nodiscard]] bool is_set() const { return kind_ == ValueKind::kSet; }
-  [[nodiscard]] bool is_sequence() const { return kind_ == ValueKind::kSequence; }
+  [[nodiscard]] ValueKind kind() const { return tag_.kind; }
+  [[nodiscard]] bool is_bool() const { return kind() == ValueKind::kBool; }
+  [[nodiscard]] bool is_int() const { return kind() == ValueKind::kInt; }
+  [[nodiscard]] bool is_set() const { return kind() == ValueKind::kSet; }
+  [[nodiscard]] bool is_sequence() const { return kind() == ValueKind::kSequence; }
   // Sequences and records are functions too.
-  [[nodiscard]] bool is_function() const { return kind_ == ValueKind::kSequence || kind_ == ValueKind::kFunction; }
-  [[nodiscard]] bool is_scalar() const { return kind_ < ValueKind::kSet; }
+  [[nodiscard]] bool is_function() const { return kind() == ValueKind::kSequence || kind() == ValueKind::kFunction; }
+  [[nodiscard]] bool is_scalar() const { return kind() < ValueKind::kSet; }
   // A function over a non-empty set of strings.
   [[nodiscard]] bool is_record() const;
 
   [[nodiscard]] bool as_bool() const { return payload_.integer != 0; }
   [[nodiscard]] std::int64_t as_int() const { return payload_.integer; }
-  [[nodiscard]] Symbol symbol() const { return Symbol(static_cast<std::uint32_t>(payload_.integer)); }
+  // Of a string or model value; good for as long as this value lives (CountedStrings).
+  [[nodiscard]] Symbol symbol() const { return Symbol(tag_.is_counted ? Identity() : Identity() & UINT32_MAX); }
 
-  [[nodiscard]] bool is_lazy() const { return kind_ == ValueKind::kLazy; }
-  [[nodiscard]] bool is_unset() const { return kind_ == ValueKind::kUnset; }
+  [[nodiscard]] bool is_lazy() const { return kind() == ValueKind::kLazy; }
+  [[nodiscard]] bool is_unset() const { return kind() == ValueKind::kUnset; }
   [[nodiscard]] static Value Unset() { return Value(ValueKind::kUnset); }
   // Takes over one reference.
   [[nodiscard]] static Value Lazy(const LazyObject* object);
@@ -186,7 +181,7 @@ class Value {
   [[nodiscard]] std::uint64_t hash() const;
   // Of a scalar: what tells it from others of its kind.
   [[nodiscard]] std::uint64_t ScalarBits() const {
-    return static_cast<std::uint64_t>(payload_.integer) * 8 + static_cast<std::uint64_t>(kind_);
+    return static_cast<std::uint64_t>(payload_.integer) * 8 + static_cast<std::uint64_t>(kind());
   }
   // Puts share(part) in the place of each part that is a collection: an equal value, of which there is one object for
   // all who have it. Once for a value; parts of parts are the callback's business. Requires: it is not frozen.
@@ -204,7 +199,7 @@ class Value {
   // Requires: it is a collection, and nobody else looks at it.
   void SetNumber(std::uint16_t table, std::uint32_t number) const;
   [[nodiscard]] bool is_same_object(const Value& other) const {
-    return payload_.integer == other.payload_.integer && kind_ == other.kind_;
+    return payload_.integer == other.payload_.integer && kind() == other.kind();
   }
 
  private:
@@ -217,8 +212,14 @@ class Value {
     std::int64_t integer;
     const Counted* object;
   };
-  explicit Value(ValueKind kind, std::int64_t integer = 0) : kind_(kind) { payload_.integer = integer; }
-  [[nodiscard]] bool is_boxed() const { return kind_ >= ValueKind::kSet && kind_ <= ValueKind::kLazy; }
+  struct alignas(2) Tag {  // copied as one
+    ValueKind kind = ValueKind::kBool;
+    bool is_counted = false;  // the payload is an object: of what is boxed, and of some strings
+  };
+  explicit Value(ValueKind kind, std::int64_t integer = 0) : tag_{kind, false} { payload_.integer = integer; }
+  // Takes over one reference.
+  Value(ValueKind kind, const Counted* object) : tag_{kind, true} { payload_.object = object; }
+  [[nodiscard]] bool is_boxed() const { return kind() >= ValueKind::kSet && kind() <= ValueKind::kLazy; }
   [[nodiscard]] const Rep& rep() const;
   // value_set.cpp. Where an element is in this set, or kNowhere. Require: it is in one block.
   [[nodiscard]] std::uint32_t& LastPlaceOf(const Value& element) const;
@@ -233,14 +234,14 @@ class Value {
   [[nodiscard]] const Value& SomeUnchangedElement() const;
   [[nodiscard]] bool ChangedContains(const Value& element) const;
   [[gnu::always_inline]] void Retain() const {
-    if (is_boxed() && !payload_.object->is_frozen()) ++payload_.object->references;
+    if (tag_.is_counted && !payload_.object->is_frozen()) ++payload_.object->references;
   }
   [[gnu::always_inline]] void Release() {
-    if (is_boxed() && !payload_.object->is_frozen() && --payload_.object->references == 0) Destroy();
+    if (tag_.is_counted && !payload_.object->is_frozen() && --payload_.object->references == 0) Destroy();
   }
   void Destroy();
 
-  ValueKind kind_;
+  Tag tag_;
   Payload payload_;
 };
 

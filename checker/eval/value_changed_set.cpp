@@ -133,8 +133,7 @@ Value Value::ChangedSet(const Value& element, bool is_in) const {
   made->count = static_cast<std::uint32_t>(is_in ? size() + 1 : size() - 1);
   made->sum = EntrySum() + (is_in ? TermOf(element) : -TermOf(element));
   made->is_hashed = true;
-  Value set(ValueKind::kSet);
-  set.payload_.object = made;
+  Value set(ValueKind::kSet, made);
   constexpr std::size_t kPartsMin = 4;
   if (change_count * kPartsMin > set.size()) return made->MergedSet();
   return set;

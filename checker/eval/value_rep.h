@@ -119,7 +119,7 @@ void Value::ShareParts(const Share& share) const {
   for (std::uint32_t i = self.tree_shift == 0 ? 0 : 1; i < self.block_count(); ++i) {
     if (self.items()[i].is_boxed() && self.items()[i].size() > 0) share(self.items()[i]);
   }
-  if (kind_ == ValueKind::kFunction) {
+  if (kind() == ValueKind::kFunction) {
     Value domain = self.domain;
     share(domain);
     self.domain = domain.InOneBlock();
@@ -143,7 +143,7 @@ inline const Value& Value::SomeElement() const {
 }
 
 inline Value Value::Key(std::size_t index) const {
-  if (kind_ == ValueKind::kFunction) return rep().domain.rep().items()[index];
+  if (kind() == ValueKind::kFunction) return rep().domain.rep().items()[index];
   return Int(static_cast<std::int64_t>(index) + 1);
 }
 
@@ -164,7 +164,7 @@ inline constinit thread_local std::array<std::uint32_t, 4096> last_places = {};
 }
 
 [[gnu::always_inline]] inline const Value* Value::ApplyAsBefore(const Value& argument) const {
-  if (kind_ != ValueKind::kFunction) [[unlikely]]
+  if (kind() != ValueKind::kFunction) [[unlikely]]
     return nullptr;
   const std::uint32_t place = LastPlaceOf(argument);  // a function is as large as its DOMAIN
   if (place >= rep().count || !rep().domain.rep().items()[place].is_same_object(argument)) [[unlikely]]
@@ -177,7 +177,7 @@ inline constinit thread_local std::array<std::uint32_t, 4096> last_places = {};
 }
 
 [[gnu::always_inline]] inline std::size_t Value::IndexOf(const Value& argument) const {
-  if (kind_ != ValueKind::kSequence) return rep().domain.Find(argument);
+  if (kind() != ValueKind::kSequence) return rep().domain.Find(argument);
   const bool is_in = argument.is_int() && argument.as_int() >= 1 && argument.as_int() <= std::int64_t{rep().count};
   return is_in ? static_cast<std::size_t>(argument.as_int() - 1) : kNowhere;
 }
@@ -188,7 +188,7 @@ inline constinit thread_local std::array<std::uint32_t, 4096> last_places = {};
 }
 
 inline const Value* Value::ApplyHinted(const Value& argument, std::uint32_t& hint) const {
-  if (kind_ == ValueKind::kFunction) {
+  if (kind() == ValueKind::kFunction) {
     const Rep& self = rep();
     const Value* keys = self.domain.rep().items();
     if (hint < self.count && keys[hint].is_same_object(argument)) return &item(hint);

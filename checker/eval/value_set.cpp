@@ -11,7 +11,7 @@ std::size_t Value::SearchRecord(const Value& record) const {
   const std::span<const Value> elements(rep().items(), rep().count);
   const std::uint64_t first = record.rep().items()->Identity();
   for (const Value& element : elements) {
-    if (element.kind_ != ValueKind::kFunction || element.rep().items()->Identity() != first) [[likely]]
+    if (element.kind() != ValueKind::kFunction || element.rep().items()->Identity() != first) [[likely]]
       continue;
     if (Same(element, record)) return static_cast<std::size_t>(&element - elements.data());
   }
@@ -26,7 +26,7 @@ std::size_t Value::Search(const Value& element) const {
   if (is_short && element.is_scalar()) {
     while (place < elements.size() && !elements[place].is_same_object(element)) ++place;
     if (place == elements.size()) return kNowhere;
-  } else if (is_short && element.kind_ == ValueKind::kFunction && element.size() <= Rep::kBranches &&
+  } else if (is_short && element.kind() == ValueKind::kFunction && element.size() <= Rep::kBranches &&
              element.item(0).is_scalar()) {
     return SearchRecord(element);
   } else if (element.is_scalar() && !element.is_int() && NameIndex::IsWorthAsking(*this)) {

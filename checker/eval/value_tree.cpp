@@ -37,11 +37,7 @@ Value::Rep* Value::Rep::MakeTree(std::span<const Value> items) {
   return tree;
 }
 
-Value Value::Rep::Part(const Rep* block) {
-  Value part(ValueKind::kSequence);
-  part.payload_.object = block;
-  return part;
-}
+Value Value::Rep::Part(const Rep* block) { return Value(ValueKind::kSequence, block); }
 
 const Value& Value::Rep::ItemOfTree(std::size_t index) const {
   return is_changed_set() ? ItemsOfTree()[index] : Descend(index);

@@ -15,9 +15,9 @@ Value ValueReader::ReadName(const std::string& text) const {
 
 Value ValueReader::ReadNewName(const std::string& text) const {
   Value value = model_values_.contains(text) ? Value::ModelValue(text) : Value::String(text);
-  // A trace has few distinct names; one that has many is not worth remembering.
+  // A trace has few distinct names; one that has many is not worth remembering, and a counted string would stay.
   constexpr std::size_t kNamesMax = std::size_t{1} << 17;
-  if (names_.size() < kNamesMax) names_.Add(text, value);
+  if (names_.size() < kNamesMax && value.symbol().index() != eval::Symbol::kNoIndex) names_.Add(text, value);
   return value;
 }
 
@@ -44,8 +44,10 @@ Value ValueReader::TryFunction(const std::vector<Entry>& entries) const {
   const Value domain = shape->domain;
   const Value places = shape->places;
   eval::ValueBuilder items(entries.size());
+  const Value* const place_of = places.is_sequence() ? places.items().data() : nullptr;
+  const Entry* const written = entries.data();
   for (std::size_t i = 0, count = entries.size(); i < count; ++i) {
-    Value item = TryItem(entries[places.is_sequence() ? places.item(i).as_int() : i].second);
+    Value item = TryItem(written[place_of != nullptr ? place_of[i].as_int() : i].second);
     if (item.is_unset()) return item;
     items.Add(std::move(item));
   }

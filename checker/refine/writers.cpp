@@ -1,6 +1,7 @@
 #include "checker/refine/writers.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "checker/eval/function_changes.h"
 #include "checker/eval/object_hash.h"
@@ -58,6 +59,18 @@ Writers::Place& Writers::Place::Below(const Value& wanted) {
   return below.back();
 }
 
+// One that is gone stays when no other would: that there are places below says that the rest was never written.
+void Writers::Place::ForgetGone(const Value& function) {
+  constexpr std::size_t kGoneMin = 64;  // so that a small map is not gone through in each step
+  if (below.size() <= 2 * function.size() + kGoneMin) return;
+  const auto is_gone = [&](const Place& place) { return function.Apply(place.key) == nullptr; };
+  std::vector<Place> all = std::exchange(below, {});
+  index.reset();
+  for (Place& place : all) {
+    if (!is_gone(place) || (&place == &all.back() && below.empty())) Below(place.key) = std::move(place);
+  }
+}
+
 // Requires: functions of one DOMAIN. Nothing is noted where all items are equal.
 void Writers::NoteItems(const Value& before, const Value& after, const std::shared_ptr<const Writing>& writing,
                         int depth, Place& place) {
@@ -75,6 +88,7 @@ void Writers::NoteValue(const Value& before, const Value& after, const std::shar
   place.writing = writing;
   if (depth == 0 || !before.is_function() || !after.is_function()) return;
   if (eval::HaveOneDomain(before, after)) return NoteItems(before, after, writing, depth, place);
+  place.ForgetGone(after);
   const auto note = [&](const Value& key, const Value* was, const Value& is) {
     if (was == nullptr || !eval::Same(*was, is))
       NoteValue(was != nullptr ? *was : Value(), is, writing, depth - 1, place.Below(key));

@@ -1,7 +1,8 @@
 // Who wrote each place of the state last: found by comparing the states around a step.
 //
 // Kept two levels deep (f[k], f[k].field): deeper places answer with what contains them.
-// Cost: O(what changed) a step, memory O(places ever written, two levels deep).
+// Cost: O(what changed) a step, memory O(places of the state, two levels deep): keys that have left a map are
+// forgotten when they are more than those that it has.
 #pragma once
 
 #include <memory>
@@ -79,6 +80,7 @@ class Writers {
 
     [[nodiscard]] std::size_t IndexOf(const eval::Value& wanted) const;  // below.size(): it is not there
     Place& Below(const eval::Value& wanted);                             // made when it is new
+    void ForgetGone(const eval::Value& function);
   };
   static constexpr int kDepth = 2;
   static void NoteChanged(const eval::ChangedPlace& changed, const std::shared_ptr<const Writing>& writing,
