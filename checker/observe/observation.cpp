@@ -27,6 +27,15 @@ namespace {
   return at;
 }
 
+// Null: the state agrees with all.
+const Fact* FirstOtherRead(const std::vector<Fact>& reads, const State& before, bool& is_impossible) {
+  for (const Fact& fact : reads) {
+    const Value* value = Follow(before[fact.path.slot], fact.path.steps, &is_impossible);
+    if (value == nullptr || !fact.pattern.Agrees(*value)) return &fact;
+  }
+  return nullptr;
+}
+
 [[gnu::cold]] Mismatch MakeMismatch(const Fact& fact, const Value* expected, std::string remark = {}) {
   Mismatch mismatch;
   mismatch.path = fact.path;
@@ -139,23 +148,16 @@ Value Replace(const Value& value, const std::vector<Value>& steps, std::size_t a
 }  // namespace
 
 bool ReadsAgree(const std::vector<Fact>& reads, const State& before, bool& is_impossible) {
-  for (const Fact& fact : reads) {
-    const Value* value = Follow(before[fact.path.slot], fact.path.steps, &is_impossible);
-    if (value == nullptr || !fact.pattern.Agrees(*value)) return false;
-  }
-  return true;
+  return FirstOtherRead(reads, before, is_impossible) == nullptr;
 }
 
 std::optional<Mismatch> FirstReadMismatch(const std::vector<Fact>& reads, const State& before) {
-  for (const Fact& fact : reads) {
-    bool is_impossible = false;
-    const Value* value = Follow(before[fact.path.slot], fact.path.steps, &is_impossible);
-    if (value != nullptr && fact.pattern.Agrees(*value)) continue;
-    Mismatch mismatch = MakeMismatch(fact, value);
-    mismatch.is_impossible = is_impossible;
-    return mismatch;
-  }
-  return std::nullopt;
+  bool is_impossible = false;
+  const Fact* const fact = FirstOtherRead(reads, before, is_impossible);
+  if (fact == nullptr) return std::nullopt;
+  Mismatch mismatch = MakeMismatch(*fact, ValueAt(before, fact->path));
+  mismatch.is_impossible = is_impossible;
+  return mismatch;
 }
 
 std::optional<Mismatch> FirstUpdateMismatch(const ObservedStep& step, const State& before, const State& after) {
