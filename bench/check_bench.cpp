@@ -80,9 +80,9 @@ BENCHMARK_CAPTURE(CheckLedger, paths_only_10_accounts, 10, 100, Detail::kActionO
 BENCHMARK_CAPTURE(CheckLedger, arguments_1000_accounts, 1000, 100, Detail::kArguments)->Unit(benchmark::kMillisecond);
 
 // An event that changes one entry of many, by how many there are: actors of the lease protocol, invariants included.
-void CheckLease(benchmark::State& state) {
+void CheckLeaseBy(benchmark::State& state, const std::string& spec) {
   constexpr std::size_t kEventCount = 1'000;  // an iteration
-  const auto program = LeaseEvents::Specification();
+  const auto program = LeaseEvents::Specification(spec);
   LeaseEvents events(static_cast<std::size_t>(state.range(0)));
   const trace::Header header = events.header();
   auto constants = observe::ReadConstants(*program, header);
@@ -106,8 +106,15 @@ void CheckLease(benchmark::State& state) {
   Require(checker.Finish().verdict == refine::Verdict::kConforms, "the trace does not conform");
   state.SetItemsProcessed(static_cast<std::int64_t>(kEventCount) * state.iterations());
 }
+void CheckLease(benchmark::State& state) { CheckLeaseBy(state, "KelpieLease"); }
 BENCHMARK(CheckLease)->Name("CheckLease/tiny")->Arg(20)->Iterations(1);
 BENCHMARK(CheckLease)->Name("CheckLease/actors")->Arg(100)->Arg(10'000)->Arg(100'000)->Unit(benchmark::kMillisecond);
+
+// The same events as steps of what the protocol refines. One of nine ends an activation, which KelpieOwnership says by
+// functions of all actors.
+void CheckRefinement(benchmark::State& state) { CheckLeaseBy(state, "KelpieLeaseOwnership"); }
+BENCHMARK(CheckRefinement)->Name("CheckRefinement/tiny")->Arg(20)->Iterations(1);
+BENCHMARK(CheckRefinement)->Name("CheckRefinement/actors")->Arg(100)->Arg(1'000)->Unit(benchmark::kMillisecond);
 
 }  // namespace
 }  // namespace kelpie::bench

@@ -25,9 +25,9 @@ class LeaseEvents {
   static constexpr std::size_t kUnderWay = 20;
   static constexpr std::size_t kOpeningCount = 3 * kNodeCount;
 
-  // The specification as traces are judged by it.
-  [[nodiscard]] static std::shared_ptr<const program::Program> Specification() {
-    return Load("tla/specs/KelpieLease", {"Nodes", "Actors", "TtlMs", "RhoPerThousand"}, ".trace.cfg");
+  // The specification as traces are judged by it, or one that extends it.
+  [[nodiscard]] static std::shared_ptr<const program::Program> Specification(const std::string& name = "KelpieLease") {
+    return Load("tla/specs/" + name, {"Nodes", "Actors", "TtlMs", "RhoPerThousand"}, ".trace.cfg");
   }
 
   // Requires: a multiple of kUnderWay.
@@ -41,6 +41,7 @@ class LeaseEvents {
     for (std::size_t i = 0; i < kNodeCount; ++i) nodes.push_back(Node(i));
     for (std::size_t i = 0; i < counters_.size(); ++i) actors.push_back(Actor(i));
     trace::Header header;
+    header.specs.push_back({.name = "KelpieLease"});
     header.constants = {{"Nodes", trace::Value::Set(std::move(nodes))},
                         {"Actors", trace::Value::Set(std::move(actors))},
                         {"TtlMs", trace::Value::Int(1000)},

@@ -9,16 +9,35 @@
 // Cost: O(nodes), and for each comparison those below it.
 #pragma once
 
+#include <bit>
 #include <cstdint>
 #include <vector>
 
 #include "checker/eval/increment.h"
+#include "checker/eval/value_order.h"
 #include "checker/program/code.h"
 
 namespace kelpie::eval {
 
 // Variables by one bit each: from the 65th on two share one, and who asks for a bit may find another variable's.
 [[nodiscard]] constexpr std::uint64_t VariableBit(std::uint32_t slot) { return std::uint64_t{1} << (slot % 64); }
+
+// The variables that are other objects in one state than in another, as VariableBit has them.
+[[nodiscard]] inline std::uint64_t ChangedBits(const State& before, const State& after) {
+  std::uint64_t changed = 0;
+  const std::size_t count = after.size();
+  for (std::size_t slot = 0; (slot = FirstOtherObject(before.data(), after.data(), slot, count)) < count; ++slot)
+    changed |= VariableBit(static_cast<std::uint32_t>(slot));
+  return changed;
+}
+
+// Calls visit(slot) for each of so many variables that has one of the bits.
+template <typename Visit>
+[[gnu::always_inline]] inline void ForEachVariable(std::uint64_t bits, std::size_t count, const Visit& visit) {
+  for (; bits != 0; bits &= bits - 1) {
+    for (auto slot = static_cast<std::uint32_t>(std::countr_zero(bits)); slot < count; slot += 64) visit(slot);
+  }
+}
 
 struct Comparison {
   struct Name {

@@ -8,8 +8,11 @@
 #include <utility>
 #include <vector>
 
+#include "checker/eval/changed_bindings.h"
 #include "checker/eval/comparisons.h"
 #include "checker/eval/flat_formula.h"
+#include "checker/eval/flat_type.h"
+#include "checker/eval/frame_conditions.h"
 #include "checker/eval/increment.h"
 #include "checker/eval/last_value.h"
 #include "checker/eval/straight_parts.h"
@@ -29,6 +32,14 @@ using FileValues = std::map<std::pair<resolve::Builtin, std::string>, Value>;
 
 inline constexpr std::int8_t kNotLooked = -1;
 
+// What it takes to make a function or set of the state of what it was (derived_since.cpp).
+struct Derived {
+  Increment increment;
+  std::vector<ThroughCount> through_counts;  // by increment.reads
+  ChangedBindings found;                     // its own: one is derived while another one is looked at
+  ChangedBinding open;
+};
+
 // Code with its literals made values and a frame for its root.
 struct Compiled {
   std::shared_ptr<const program::Code> code;
@@ -42,14 +53,15 @@ struct Compiled {
   std::vector<Value> domains;            // by node: the DOMAIN of a record constructor; unset until needed
   std::vector<std::uint8_t> is_touched;  // by node: a fixed set that has been made once without an error
   std::vector<std::vector<FlatPart>> flat_parts;
-  std::vector<StraightPart> straight;  // by node
-  std::vector<std::int8_t> is_pure;    // by unit: its value depends on its arguments alone; kNotLooked
+  std::vector<std::unique_ptr<FlatType>> flat_types;  // by node; empty, null: nobody asked
+  std::vector<StraightPart> straight;                 // by node
+  std::vector<std::int8_t> is_pure;                   // by unit: its value depends on its arguments alone; kNotLooked
   std::map<program::NodeId, LastValue> assigned_values;  // with SuccessorRequest::is_one_of_many
   Increment increment;
-  std::vector<ThroughCount> through_counts;  // by increment.reads
-  std::unique_ptr<Comparisons> comparisons;  // with what moves; null: nobody asked
-  // Of a formula about a step: frame_conditions.h; absent until asked for.
-  std::optional<std::vector<std::uint64_t>> stays;
+  std::vector<ThroughCount> through_counts;         // by increment.reads
+  std::unique_ptr<Comparisons> comparisons;         // with what moves; null: nobody asked
+  std::map<program::NodeId, Derived> derived;       // by the operator's body
+  std::optional<FrameConditions> frame_conditions;  // of a formula about a step; absent until asked for
 };
 
 // A set or function given by a rule, with the frame it was met in.

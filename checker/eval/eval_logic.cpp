@@ -49,8 +49,8 @@ bool Machine::Test(NodeId id, Value* f) {
       }
       case Opcode::kOr: {
         const NodeId* operands = code_->lists.data() + node.list;
-        if (now_.changed != 0 && now_.compiled->stays) [[unlikely]] {
-          const std::vector<std::uint64_t>& stays = *now_.compiled->stays;
+        if (now_.changed != 0 && now_.compiled->frame_conditions) [[unlikely]] {
+          const std::vector<std::uint64_t>& stays = now_.compiled->frame_conditions->stays;
           return std::any_of(operands, operands + node.list_size,
                              [&](NodeId part) { return (stays[part] & now_.changed) == 0 && Test(part, f); });
         }

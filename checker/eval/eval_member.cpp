@@ -1,4 +1,6 @@
 // Membership, asked of sets without making them.
+#include <algorithm>
+
 #include "checker/eval/model_value.h"
 #include "checker/eval/scopes.h"
 
@@ -131,10 +133,15 @@ bool Machine::InFunctionSet(const Node& node, Value* f, const Value& value, Node
   const Value& domain = SetRef(node.a, f, scratch);
   const bool is_same = value.kind() == ValueKind::kFunction && value.domain_ref().is_same_object(domain);
   if (!is_same && !EqualValues(value.Domain(), domain, at)) return false;
-  for (const Value& item : value.items()) {
-    if (!Contains(node.b, f, item, at)) return false;
-  }
-  return true;
+  // Of [S -> SUBSET T], a T that has to be made is made once for all.
+  const Node& range = nodes_[node.b];
+  const bool is_made = range.op == Opcode::kPowerSet && IsMadeToBeAsked(*code_, range.a);
+  const Value base = is_made && value.size() > 0 ? Eval(range.a, f) : Value();
+  const auto is_in_base = [&](const Value& element) { return ContainsValue(base, element, at); };
+  return std::ranges::all_of(value.items(), [&](const Value& item) {
+    return base.is_set() && item.is_set() ? std::ranges::all_of(item.items(), is_in_base)
+                                          : Contains(node.b, f, item, at);
+  });
 }
 
 // Tuples, records, sets and sequences by their parts.
@@ -266,6 +273,9 @@ bool Machine::Contains(NodeId id, Value* f, const Value& value, NodeId at) {
 
 bool Machine::ContainsOther(NodeId id, Value* f, const Value& value, NodeId at) {
   const Node& node = nodes_[id];
+  if (value.kind() == ValueKind::kFunction && node.is_fixed_set() && node.is_described() &&
+      FlatTypeOf(id, f).Has(value) == InType::kYes)
+    return true;
   switch (node.op) {
     case Opcode::kAnySet: return true;
     case Opcode::kNatSet:

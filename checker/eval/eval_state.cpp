@@ -6,19 +6,16 @@
 
 namespace kelpie::eval {
 
-// The variables' values, and a note for who wants to know what is read. Nothing: one of them has no value yet.
+// Where the variables have their values. Nothing: one of them has no value yet.
 std::optional<StateValues::Reading> Machine::ReadingOf(const Node& node) const {
   const program::Call& call = code_->calls[node.b];
-  StateValues::Reading reading{call.effective, {}};
   const Value* values = node.is_step() ? now_.next : now_.state;
   if (values == nullptr) return std::nullopt;
-  reading.values.reserve(call.reads.size());
   for (const std::uint32_t slot : call.reads) {
     if (node.is_step() && now_.assigned[slot] == 0) return std::nullopt;
     if (values[slot].is_lazy() || values[slot].is_unset()) return std::nullopt;
-    reading.values.push_back(values[slot]);
   }
-  return reading;
+  return StateValues::Reading{call.effective, values, call.reads};
 }
 
 // What is known was found so many operators deep: where that would be too deep, the error is met.
@@ -38,14 +35,21 @@ StateValues::Entry* Machine::KnownOfState(const Node& node, const StateValues::R
 
 Value Machine::EvalOfState(const Node& node, Value* f) {
   const auto evaluate = [&] { return InCall(node, f, [&](NodeId body) { return Eval(body, f); }); };
-  std::optional<StateValues::Reading> reading = ReadingOf(node);
+  const std::optional<StateValues::Reading> reading = ReadingOf(node);
   if (!reading) return evaluate();
   if (const StateValues::Entry* known = KnownOfState(node, *reading); known != nullptr && !known->value.is_unset())
     return known->value;
   const std::size_t outer_deepest = std::exchange(deepest_, now_.depth);
-  Value value = evaluate();
+  const bool is_followed = options_.follows_changes() && now_.reads == nullptr;
+  const StateValues::Entry* const newest = is_followed ? memory_.of_state.Newest(reading->definition) : nullptr;
+  Value value = Value::Unset();
+  if (newest != nullptr && !newest->value.is_unset()) {
+    deepest_ += newest->depth;
+    value = DerivedSince(node, *newest, f);
+  }
+  if (value.is_unset()) value = evaluate();
   if (!value.is_lazy()) {
-    StateValues::Entry& entry = memory_.of_state.Keep(std::move(*reading));
+    StateValues::Entry& entry = memory_.of_state.Keep(*reading);
     entry.value = value;
     entry.depth = std::max(entry.depth, deepest_ - now_.depth);
   }
@@ -60,7 +64,7 @@ bool Machine::ForEachOfState(const Node& node, Value* f, ElementVisitor visit) {
   const auto go = [&](ElementVisitor take) {
     return InCall(node, f, [&](NodeId body) { return ForEach(body, f, take); });
   };
-  std::optional<StateValues::Reading> reading = ReadingOf(node);
+  const std::optional<StateValues::Reading> reading = ReadingOf(node);
   if (!reading) return go(visit);
   if (const StateValues::Entry* known = KnownOfState(node, *reading); known != nullptr && !known->elements.is_unset()) {
     const Value held = known->elements;  // what the visitor asks may take the entry's place
@@ -75,7 +79,7 @@ bool Machine::ForEachOfState(const Node& node, Value* f, ElementVisitor visit) {
     return visit(element);
   });
   if (goes_on && is_kept) {
-    StateValues::Entry& entry = memory_.of_state.Keep(std::move(*reading));
+    StateValues::Entry& entry = memory_.of_state.Keep(*reading);
     entry.elements = Value::Sequence(std::move(elements));
     entry.depth = std::max(entry.depth, deepest_ - now_.depth);
   }

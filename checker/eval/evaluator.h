@@ -13,6 +13,7 @@
 // Threads: one evaluator, one thread. Cost: no allocation for scalars, no lookup of names.
 #pragma once
 
+#include <algorithm>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -55,9 +56,20 @@ struct EvalOptions {
   // Functions of more items become trees when they are changed. Who follows one behavior looks at what changed, and has
   // small ones, too; who compares and stores all states reads all items.
   std::size_t function_block_max = Value::kBlockMax;
+  // For who follows one behavior: of a derived function or set with so many entries only those are evaluated that read
+  // what changed, and an \E over so many elements first tries those that the step points at. SIZE_MAX: never.
+  std::size_t large_min = SIZE_MAX;
+  [[nodiscard]] bool follows_changes() const { return large_min != SIZE_MAX; }
   // For tests of the tests: this operator is computed wrongly (as its opposite or neighbour).
   std::optional<program::Opcode> planted_fault;
 };
+
+// The same for who follows one behavior, with the sizes that check_bench found good.
+[[nodiscard]] inline EvalOptions AlongBehaviors(EvalOptions options) {
+  options.function_block_max = 64;
+  options.large_min = std::min<std::size_t>(options.large_min, 16);
+  return options;
+}
 
 // Values of constants that override the model's, by ConstantId.
 using ConstantValues = std::unordered_map<std::uint32_t, Value>;

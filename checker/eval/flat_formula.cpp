@@ -17,6 +17,10 @@ namespace {
 bool IsTruth(const Value* value) { return value != nullptr && value->is_bool(); }
 bool IsNumber(const Value* value) { return value != nullptr && value->is_int(); }
 bool IsMade(const Value* value) { return value != nullptr && value->kind() < ValueKind::kLazy; }
+// Above the symbol of a model value stands its type, for which it may refuse to be compared.
+bool ArePlainScalars(const Value& a, const Value& b) {
+  return a.kind() == b.kind() && a.is_scalar() && (a.Identity() | b.Identity()) >> 32U == 0;
+}
 // What takes long to compare is the machine's, which remembers what operators were.
 bool IsSoonCompared(const Value& value) {
   constexpr std::size_t kItemsMax = 16;
@@ -88,16 +92,26 @@ const Value* RunIf(const FlatPart& self, const FlatScene& scene) {
 }
 
 template <bool kWanted>
-const Value* RunEqual(const FlatPart& self, const FlatScene& scene) {
+[[gnu::noinline]] const Value* RunEqual(const FlatPart& self, const FlatScene& scene) {
   const Value* const a = self.Get(0, scene);
   const Value* const b = self.Get(1, scene);
   if (!IsMade(a) || !IsMade(b)) return nullptr;
-  // Above the symbol of a model value stands its type, for which it may refuse to be compared.
-  if (a->kind() == b->kind() && a->is_scalar() && (a->Identity() | b->Identity()) >> 32U == 0)
-    return Answer(self, Value::Bool((a->Identity() == b->Identity()) == kWanted));
+  if (ArePlainScalars(*a, *b)) return Answer(self, Value::Bool((a->Identity() == b->Identity()) == kWanted));
   if (!a->is_same_object(*b) && !IsSoonCompared(*b)) return nullptr;
   const std::optional<bool> is_equal = Equal(*a, *b);
   return is_equal ? Answer(self, Value::Bool(*is_equal == kWanted)) : nullptr;
+}
+
+// m.kind = "ack", the first thing that guards and filters ask of each message: in one function without a frame. The
+// part in front of this one is its place.
+template <bool kWanted>
+const Value* RunKnownPlaceEqual(const FlatPart& self, const FlatScene& scene) {
+  const FlatPart& place = *(&self - 1);
+  const Value* const a = place.Name(0, scene)->ApplyAsBefore(*place.Name(1, scene));
+  const Value* const b = self.Name(1, scene);
+  if (a == nullptr || !ArePlainScalars(*a, *b)) [[unlikely]]
+    return RunEqual<kWanted>(self, scene);
+  return Answer(self, Value::Bool((a->Identity() == b->Identity()) == kWanted));
 }
 
 template <Opcode kOp>
@@ -175,8 +189,8 @@ class Flattener {
       case Opcode::kNot: return Of(RunNot, {node.a});
       case Opcode::kImplies: return Of(RunImplies, {node.a, node.b});
       case Opcode::kIf: return Of(RunIf, {node.a, node.b, node.c});
-      case Opcode::kEqual: return Of(RunEqual<true>, {node.a, node.b});
-      case Opcode::kNotEqual: return Of(RunEqual<false>, {node.a, node.b});
+      case Opcode::kEqual: return Equality<true>(node);
+      case Opcode::kNotEqual: return Equality<false>(node);
       case Opcode::kIn:
       case Opcode::kNotIn: return Membership(node);
       case Opcode::kLess: return Of(RunNumbers<Opcode::kLess>, {node.a, node.b});
@@ -243,6 +257,16 @@ class Flattener {
     const std::optional<Operand> path = Of(RunPath, nodes);
     if (path && parts_.size() == known + 1) parts_.back().run = kOfNames[nodes.size() - 2];
     return path;
+  }
+
+  template <bool kWanted>
+  std::optional<Operand> Equality(const Node& node) {
+    const std::size_t known = parts_.size();
+    const std::optional<Operand> equal = Of(RunEqual<kWanted>, {node.a, node.b});
+    const bool is_place_and_name = equal && parts_.size() == known + 2 && parts_[known].run == RunKnownPath<1> &&
+                                   parts_.back().operands[1].row != FlatScene::kRowCount;
+    if (is_place_and_name) parts_.back().run = RunKnownPlaceEqual<kWanted>;
+    return equal;
   }
 
   std::optional<Operand> Membership(const Node& node) {

@@ -20,11 +20,40 @@ bool HasEffects(const Code& code, const Node& node) {
          (node.op == Opcode::kModuleOperator && resolve::HasEffects(code.builtins[node.a]));
 }
 
+// By node: is it evaluated in the first frame, and about the two states of the step?
+std::vector<bool> OwnNodes(const Code& code) {
+  std::vector<bool> is_own(code.nodes.size(), false);
+  is_own[code.units[0].body] = true;
+  for (std::size_t id = code.nodes.size(); id-- > 0;) {  // parents first
+    const Node& node = code.nodes[id];
+    if (is_own[id] && node.op != Opcode::kEnabled && node.op != Opcode::kCompose)
+      program::ForEachChild(code, node, [&](program::NodeId child) { is_own[child] = true; });
+  }
+  return is_own;
+}
+
+// Of UNCHANGED e, which is added to `derived` when e is new. 0: it has none.
+std::uint64_t DerivedBit(const Code& code, program::NodeId unchanged, std::size_t variable_count,
+                         std::vector<program::NodeId>& derived) {
+  const auto value_of = [&](program::NodeId id) -> const Node& { return code.node(code.node(id).a); };
+  const Node& value = value_of(unchanged);
+  if (value.op != Opcode::kInline || !value.is_of_state() || value.is_step()) return 0;
+  const auto known = std::ranges::find_if(derived, [&](program::NodeId other) {
+    return code.calls[value_of(other).b].effective == code.calls[value.b].effective;
+  });
+  const std::size_t bit = variable_count + static_cast<std::size_t>(known - derived.begin());
+  if (bit >= kVariablesMax) return 0;
+  if (known == derived.end()) derived.push_back(unchanged);
+  return std::uint64_t{1} << bit;
+}
+
 }  // namespace
 
-std::vector<std::uint64_t> FindFrameConditions(const Code& code, std::size_t variable_count) {
-  std::vector<std::uint64_t> stays(code.nodes.size(), 0);
-  std::uint64_t any = 0;
+FrameConditions FindFrameConditions(const Code& code, std::size_t variable_count, bool follows_changes) {
+  FrameConditions found{std::vector<std::uint64_t>(code.nodes.size(), 0), {}};
+  std::vector<std::uint64_t>& stays = found.stays;
+  const std::vector<bool> is_own = OwnNodes(code);
+  bool is_gain = false;
   for (std::size_t id = 0; id < code.nodes.size(); ++id) {  // children first
     const Node& node = code.nodes[id];
     if (HasEffects(code, node)) return {};
@@ -32,6 +61,10 @@ std::vector<std::uint64_t> FindFrameConditions(const Code& code, std::size_t var
     switch (node.op) {
       case Opcode::kUnchanged:
         if (node.a < std::min(variable_count, kVariablesMax)) wanted = std::uint64_t{1} << node.a;
+        break;
+      case Opcode::kUnchangedValue:
+        if (follows_changes && is_own[id])
+          wanted = DerivedBit(code, static_cast<program::NodeId>(id), variable_count, found.derived);
         break;
       case Opcode::kAnd:
         for (const program::NodeId part : code.list(node)) wanted |= stays[part];
@@ -48,9 +81,9 @@ std::vector<std::uint64_t> FindFrameConditions(const Code& code, std::size_t var
       case Opcode::kAngle: wanted = stays[node.a]; break;
       default: break;
     }
-    any |= wanted;
+    is_gain = is_gain || wanted != 0 || (follows_changes && node.op == Opcode::kExists && node.is_step());
   }
-  return any != 0 ? stays : std::vector<std::uint64_t>();
+  return is_gain ? found : FrameConditions();
 }
 
 std::uint64_t ChangedVariables(const Value* state, const Value* next, std::size_t variable_count) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checker/eval/code_places.h"
 #include "checker/eval/mirrored.h"
 #include "checker/eval/scopes.h"
 
@@ -9,33 +10,20 @@ namespace kelpie::eval {
 
 namespace {
 
-using program::Call;
+bool IsVariable(const Node& node) { return node.op == Opcode::kVariable || node.op == Opcode::kNextVariable; }
 
-bool ReadsVariables(const Code& code, NodeId id) {
+// A set that is asked for elements without being made: making it to see whether it changed may take without end.
+bool IsOnlyAsked(const Code& code, NodeId id) {
   const Node& node = code.node(id);
-  if (node.op == Opcode::kVariable || node.op == Opcode::kEnabled || node.op == Opcode::kCall) return true;
-  bool reads = node.is_step();
-  program::ForEachChild(code, node, [&](NodeId child) { reads = reads || ReadsVariables(code, child); });
-  return reads;
+  if (node.op == Opcode::kIf) return IsOnlyAsked(code, node.b) || IsOnlyAsked(code, node.c);
+  return node.is_described() || node.op == Opcode::kInterval ||
+         (node.op == Opcode::kInline && IsOnlyAsked(code, node.a));
 }
 
-// The variable at the root of v[x].f[y], and the way to the place, as far as it is told by bound variables and
-// literals; kNoNode: it is no such place.
-NodeId VariableOf(const Code& code, NodeId id, const std::vector<SlotId>& bound, Increment::Place& place) {
-  const Node& node = code.node(id);
-  if (node.op == Opcode::kVariable || node.op == Opcode::kNextVariable) return id;
-  if (node.op != Opcode::kApply) return kNoNode;
-  const NodeId variable = VariableOf(code, node.a, bound, place);
-  if (variable == kNoNode) return kNoNode;
-  std::size_t depth = 0;  // of the function that is applied here
-  for (NodeId at = node.a; code.node(at).op == Opcode::kApply; at = code.node(at).a) ++depth;
-  if (place.size() < depth) return variable;  // what is applied is not told itself
-  const Node& argument = code.node(node.b);
-  const bool is_bound =
-      argument.op == Opcode::kLocal && std::find(bound.begin(), bound.end(), argument.a) != bound.end();
-  if ((is_bound || argument.op == Opcode::kLiteral) && depth < Increment::kPlaceMax)
-    place.push_back({!is_bound, argument.a});
-  return variable;
+// How many steps of a place it takes to reach the one by this name; 0: there is none.
+std::size_t StepsTo(const Increment::Place& place, SlotId slot) {
+  const auto at = std::ranges::find_if(place, [&](const auto& step) { return !step.is_literal && step.index == slot; });
+  return at == place.end() ? 0 : static_cast<std::size_t>(at - place.begin()) + 1;
 }
 
 // What a formula \A x \in S : ... reads of the variables, by the bound variables of the quantifiers at its top.
@@ -61,7 +49,27 @@ class ReadFinder {
     LeaveOutMirrored();
   }
 
+  void RunDerived() {
+    const Opcode op = code_.node(increment_.root).op;
+    if (op != Opcode::kFunction && op != Opcode::kSetFilter) return;
+    NodeId at = increment_.root;
+    do {
+      const Node& node = code_.node(at);
+      const Binder& binder = code_.bound(node)[0];
+      if (node.c != 1 || binder.is_tuple || binder.slots.size() != 1 || binder.set == kNoNode) break;
+      if (op == Opcode::kFunction && !code_.node(binder.set).is_fixed_set()) break;
+      if (op == Opcode::kSetFilter && node.is_described()) break;
+      bound_.push_back(binder.slots[0]);
+      increment_.bounds.push_back({binder.slots[0], binder.set, at});
+      increment_.body = node.a;
+      at = BehindOperators(code_, node.a);
+    } while (op == Opcode::kFunction && code_.node(at).op == op);
+    if (bound_.empty() || !VisitBounds()) return;
+    increment_.form = op == Opcode::kFunction ? Increment::Form::kFunction : Increment::Form::kFilter;
+  }
+
   bool RunPart(std::vector<SlotId> bound) {
+    is_plain_ = true;
     bound_ = std::move(bound);
     const bool is_told = VisitWith(increment_.root, increment_.root);
     for (Increment::Read& read : increment_.reads) read.through = kNoNode;
@@ -98,8 +106,9 @@ class ReadFinder {
     };
     const std::vector<Increment::Read> all = increment_.reads;
     std::erase_if(increment_.reads, [&](const Increment::Read& read) {
-      if (!reads(read, other) || reads(read, one)) return false;
+      if (!read.is_plain || !reads(read, other) || reads(read, one)) return false;
       return std::any_of(all.begin(), all.end(), [&](const Increment::Read& known) {
+        if (!known.is_plain) return false;
         const bool is_one_through = known.through == kNoNode || read.through == kNoNode
                                         ? known.through == read.through
                                         : AreMirrored(code_, known.through, read.through, one, other);
@@ -142,40 +151,99 @@ class ReadFinder {
       default: break;
     }
     const NodeId asked = through == kNoNode ? AskedAbout(node) : kNoNode;
+    const NodeId selected = NoteSelection(node);
+    if (node.op == Opcode::kInline) operators_.push_back(id);
     program::ForEachChild(code_, node, [&](NodeId child) {
       if (child == asked) {
         is_told = is_told && VisitSet(child, code_.node(node.op == Opcode::kApply ? node.b : node.a).a);
         return;
       }
       // What is applied is read no further than where it is applied.
-      if (node.op != Opcode::kApply || node.a != child || node.b == child) NoteRead(child, through);
+      const bool is_applied = node.op == Opcode::kApply && node.a == child && node.b != child;
+      if (is_applied && IsDerived(child)) return;
+      if (!is_applied && child != selected) NoteRead(child, through);
       is_told = is_told && Visit(child, through == kNoNode && IsBetween(child) ? child : through);
     });
+    if (node.op == Opcode::kInline) operators_.pop_back();
     return is_told;
   }
 
+  // A function of the state that has a name: where it differs is found as of a variable.
+  [[nodiscard]] bool IsDerived(NodeId id) const {
+    const Node& node = code_.node(id);
+    return !is_plain_ && node.op == Opcode::kInline && node.is_of_state() && code_.node(node.a).op == Opcode::kFunction;
+  }
+
+  // With all steps of its place. Nothing: it is no place of the state.
+  [[nodiscard]] std::optional<Increment::Read> ReadOf(NodeId id) const {
+    Increment::Read read;
+    const NodeId root = RootOf(code_, id, bound_, read.place);
+    const Node& node = code_.node(root);
+    if (root != id && IsDerived(root)) {
+      read.derived = root;
+    } else if (IsVariable(node) && node.a < variable_count_) {
+      read.slot = node.a + (node.op == Opcode::kNextVariable ? variable_count_ : 0);
+    } else {
+      return std::nullopt;
+    }
+    return read;
+  }
+
+  // The set of which the node selects by bound variables, which is noted then; else kNoNode.
+  NodeId NoteSelection(const Node& node) {
+    if (is_plain_ || member_ || !program::ChildrenOf(node.op).ends_with('B')) return kNoNode;
+    const NodeId set = code_.bound(node)[0].set;
+    std::optional<Increment::Read> read = set == kNoNode ? std::nullopt : ReadOf(set);
+    if (!read || !IsWholeWay(code_, set, read->place)) return kNoNode;
+    read->selection = FindSelection(code_, node, bound_, Increment::kPlaceMax + 1 - read->place.size());
+    if (!read->selection) return kNoNode;
+    AddRead(std::move(*read));
+    return set;
+  }
+
   void NoteRead(NodeId id, NodeId through) {
-    Increment::Read read{0, {}, through, member_};
-    const NodeId variable = VariableOf(code_, id, bound_, read.place);
-    if (variable == kNoNode) return;
-    const std::vector<SlotId> slots = through == kNoNode ? std::vector<SlotId>() : FreeSlots(through);
-    for (const SlotId slot : slots) {
-      if (std::find(read.place.begin(), read.place.end(), Increment::Access{false, slot}) == read.place.end())
-        read.through = kNoNode;
-    }
+    std::optional<Increment::Read> read = ReadOf(id);
+    if (!read) return;
+    const Increment::Place way = read->place;
+    read->place.erase(std::ranges::find_if(read->place, &Increment::Access::is_inner), read->place.end());
+    read->member = member_;
+    const auto is_in_place = [&](SlotId slot) { return StepsTo(read->place, slot) > 0; };
+    if (through != kNoNode && std::ranges::all_of(FreeSlots(code_, through), is_in_place)) read->through = through;
     // Where the place tells enough, asking for two sets would cost more than it saves.
-    const auto is_bound = [](const Increment::Access& access) { return !access.is_literal; };
-    if (read.member && std::any_of(read.place.begin(), read.place.end(), is_bound)) {
-      read.member.reset();
-      if (!IsBetween(through)) read.through = kNoNode;
+    if (read->member && !std::ranges::all_of(read->place, &Increment::Access::is_literal)) {
+      read->member.reset();
+      if (!IsBetween(through)) read->through = kNoNode;
     }
-    if (read.through == kNoNode) read.member.reset();
-    const Node& node = code_.node(variable);
-    read.slot = node.a + (node.op == Opcode::kNextVariable ? variable_count_ : 0);
-    if (node.a < variable_count_) AddRead(std::move(read));
+    if (read->through == kNoNode) read->member.reset();
+    if (!is_plain_ && !read->member) Lengthen(way, *read);
+    AddRead(std::move(*read));
+  }
+
+  // Goes on behind an inner step where that says more: to a bound variable, as in \E n \in Nodes : v[n][x], or to the
+  // name of which an operator in between is asked, as in \E n \in Nodes : IsAlive(n).
+  void Lengthen(const Increment::Place& way, Increment::Read& read) const {
+    std::size_t count = read.place.size();
+    for (const SlotId slot : bound_) count = std::max(count, StepsTo(way, slot));
+    for (auto between = operators_.begin(); read.through == kNoNode && between != operators_.end(); ++between) {
+      if (*between == increment_.body || IsOnlyAsked(code_, *between)) continue;
+      const std::vector<SlotId> slots = FreeSlots(code_, *between);
+      if (slots.size() > 1 || (slots.size() == 1 && StepsTo(way, slots[0]) == 0)) continue;
+      read.through = *between;
+      if (!slots.empty()) count = std::max(count, StepsTo(way, slots[0]));
+    }
+    while (count < way.size() && way[count].is_literal) ++count;
+    read.place.assign(way.begin(), way.begin() + static_cast<std::ptrdiff_t>(count));
   }
 
   void AddRead(Increment::Read read) {
+    if (read.derived == kNoNode) {
+      read.variables = VariableBit(read.slot % variable_count_);
+    } else {
+      for (const std::uint32_t slot : code_.calls[code_.node(read.derived).b].reads)
+        read.variables |= VariableBit(slot);
+    }
+    read.is_plain =
+        read.derived == kNoNode && !read.selection && std::ranges::none_of(read.place, &Increment::Access::is_inner);
     std::vector<Increment::Read>& reads = increment_.reads;
     if (std::find(reads.begin(), reads.end(), read) == reads.end()) reads.push_back(std::move(read));
   }
@@ -195,17 +263,12 @@ class ReadFinder {
     if (node.op != Opcode::kNotEqual) return std::nullopt;
     Increment::Read read{0, {}, kNoNode};
     Increment::Place other;
-    const NodeId a = VariableOf(code_, node.a, bound_, read.place);
-    const NodeId b = VariableOf(code_, node.b, bound_, other);
-    const auto is_told = [&](NodeId id) {
-      std::size_t depth = 0;
-      for (; code_.node(id).op == Opcode::kApply; id = code_.node(id).a) ++depth;
-      return depth > 0 && depth == read.place.size();
-    };
-    if (a == kNoNode || b == kNoNode || code_.node(a).op == code_.node(b).op || code_.node(a).a != code_.node(b).a)
-      return std::nullopt;
-    read.slot = code_.node(a).a;
-    const bool is_one_place = read.slot < variable_count_ && read.place == other && is_told(node.a) && is_told(node.b);
+    const Node& a = code_.node(RootOf(code_, node.a, bound_, read.place));
+    const Node& b = code_.node(RootOf(code_, node.b, bound_, other));
+    if (!IsVariable(a) || !IsVariable(b) || a.op == b.op || a.a != b.a) return std::nullopt;
+    read.slot = a.a;
+    const bool is_one_place = read.slot < variable_count_ && !other.empty() && read.place == other &&
+                              IsWholeWay(code_, node.a, other) && IsWholeWay(code_, node.b, other);
     return is_one_place ? std::optional(std::move(read)) : std::nullopt;
   }
 
@@ -216,51 +279,30 @@ class ReadFinder {
     const Node& element = code_.node(is_applied ? node.b : node.a);
     const NodeId whole = is_applied ? node.a : node.b;
     const Opcode op = code_.node(whole).op;
-    const bool is_variable = op == Opcode::kVariable || op == Opcode::kNextVariable;
-    const bool is_asked = op == Opcode::kInline || (!is_applied && (is_variable || op == Opcode::kApply));
+    const bool is_asked = is_applied ? op == Opcode::kInline && !IsDerived(whole)
+                                     : op == Opcode::kInline || op == Opcode::kApply || IsVariable(code_.node(whole));
     if (element.op != Opcode::kLocal || !is_asked || std::find(bound_.begin(), bound_.end(), element.a) == bound_.end())
       return kNoNode;
-    const std::vector<SlotId> slots = FreeSlots(whole);
+    if (IsOnlyAsked(code_, whole)) return kNoNode;
+    const std::vector<SlotId> slots = FreeSlots(code_, whole);
     return std::find(slots.begin(), slots.end(), element.a) == slots.end() ? whole : kNoNode;
   }
 
   // An operator that can be asked by itself: of what is bound around it, it reads one variable of the quantifiers at
   // the top at most, and no name that stands for something else.
   [[nodiscard]] bool IsBetween(NodeId id) const {
-    if (code_.node(id).op != Opcode::kInline) return false;
-    const std::vector<SlotId> slots = FreeSlots(id);
+    if (code_.node(id).op != Opcode::kInline || IsOnlyAsked(code_, id)) return false;
+    const std::vector<SlotId> slots = FreeSlots(code_, id);
     return slots.empty() || (slots.size() == 1 && std::find(bound_.begin(), bound_.end(), slots[0]) != bound_.end());
-  }
-
-  // What a node reads of the frame and is not set below it; a slot that EXCEPT sets for @ counts, too.
-  [[nodiscard]] std::vector<SlotId> FreeSlots(NodeId id) const {
-    std::vector<SlotId> read;
-    std::vector<SlotId> set;
-    std::vector<NodeId> open{id};
-    while (!open.empty()) {
-      const Node& node = code_.node(open.back());
-      open.pop_back();
-      if (node.op == Opcode::kLocal || node.op == Opcode::kMemo) read.push_back(node.a);
-      if (node.op == Opcode::kInline) {
-        const std::vector<SlotId>& memories = code_.calls[node.b].memo_slots;
-        set.insert(set.end(), memories.begin(), memories.end());
-      }
-      if (program::ChildrenOf(node.op).find('B') != std::string_view::npos) {
-        for (const Binder& binder : code_.bound(node)) set.insert(set.end(), binder.slots.begin(), binder.slots.end());
-      }
-      program::ForEachChild(code_, node, [&](NodeId child) { open.push_back(child); });
-    }
-    std::sort(read.begin(), read.end());
-    read.erase(std::unique(read.begin(), read.end()), read.end());
-    std::erase_if(read, [&](SlotId slot) { return std::find(set.begin(), set.end(), slot) != set.end(); });
-    return read;
   }
 
   const Code& code_;
   std::uint32_t variable_count_;
   Increment& increment_;
   std::vector<SlotId> bound_;
-  std::optional<SlotId> member_;  // of what is being visited: Increment::Read::member
+  std::optional<SlotId> member_;   // of what is being visited: Increment::Read::member
+  std::vector<NodeId> operators_;  // around what is being visited, outermost first
+  bool is_plain_ = false;          // all reads must be
 };
 
 }  // namespace
@@ -269,10 +311,7 @@ Increment FindIncrement(const Code& code, std::uint32_t variable_count) {
   Increment increment;
   increment.root = code.units[0].body;
   if (code.units.size() > 1) return increment;
-  while (code.node(increment.root).op == Opcode::kInline &&
-         code.calls[code.node(increment.root).b].memo_slots.empty()) {
-    increment.root = code.node(increment.root).a;
-  }
+  increment.root = BehindOperators(code, increment.root);
   const Node& root = code.node(increment.root);
   if (root.op == Opcode::kForAll) {
     ReadFinder(code, variable_count, increment).Run();
@@ -287,6 +326,13 @@ Increment FindIncrement(const Code& code, std::uint32_t variable_count) {
   } else if (set->op == Opcode::kFunctionSet) {
     increment.form = Increment::Form::kFunctionSet;
   }
+  return increment;
+}
+
+Increment FindDerivedIncrement(const Code& code, NodeId body, std::uint32_t variable_count) {
+  Increment increment;
+  increment.root = body;
+  ReadFinder(code, variable_count, increment).RunDerived();
   return increment;
 }
 

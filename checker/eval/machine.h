@@ -48,10 +48,13 @@ class Machine {
   bool Test(NodeId id, Value* f);
   std::int64_t Int(NodeId id, Value* f);
 
-  // --- flat_formula.cpp. Null: it has to be evaluated. TestWhole: as Test, of a formula that is asked often.
+  // --- flat_type.cpp and flat_formula.cpp. Null: it has to be evaluated. TestWhole: as Test, of a formula that is
+  // asked often.
   [[nodiscard]] const Value* FlatValue(NodeId id, Value* f);
   [[gnu::noinline]] const Value* FirstFlatValue(NodeId id, Value* f);
   bool TestWhole(NodeId id, Value* f);
+  const FlatType& FlatTypeOf(NodeId set, Value* f);
+  FlatType MakeFlatType(NodeId set, Value* f);
 
   // --- eval_set.cpp and eval_member.cpp
   bool ForEach(NodeId set, Value* f, ElementVisitor visit);
@@ -87,20 +90,16 @@ class Machine {
   [[nodiscard]] std::uint64_t between_count() const { return between_count_; }
   [[nodiscard]] std::uint64_t asked_count() const { return asked_count_; }
 
-  // --- step_groups.cpp
+  // --- step_groups.cpp and predicate_groups.cpp
   const std::vector<StepGroup>& StepGroups();
   Status RunGroup(std::size_t group, const State& state, const SuccessorRequest& request,
                   const Evaluator::SuccessorVisitor& visit, Reads* reads, const Value* element);
-
-  // --- predicate_groups.cpp
   std::optional<std::size_t> PredicateGroups(ExprId predicate);
   Result<bool> HoldsGroup(ExprId predicate, std::size_t group, const State& state, const State* next, Reads* reads);
 
-  // --- truth_counts.cpp
+  // --- truth_counts.cpp and temporal.cpp
   void SetRegister(const Value& key, Value value) { registers_[key] = std::move(value); }
   [[nodiscard]] std::vector<TruthCount> TruthCounts() const;
-
-  // --- temporal.cpp
   Result<TemporalFormula> ExpandTemporal(ExprId expr);
   Result<bool> HoldsAtom(AtomId atom, const State& state, const State* next);
 
@@ -138,11 +137,10 @@ class Machine {
   const Value& NextRef(NodeId id, const Node& node) const;
   [[gnu::noinline]] const Value& ConstantRef(NodeId id, const Node& node, Value* f, Value& scratch);
   [[gnu::noinline]] const Value& OnceRef(const Node& node, Value* f, Value& scratch);
-  // --- eval_call.cpp
+  // --- eval_call.cpp and eval_state.cpp
   void PassArguments(const program::Unit& unit, const Node& call, Value* f, Value* inner);
   bool IsPure(UnitId id);
   Value EvalCall(NodeId id, const Node& node, Value* f);
-  // --- eval_state.cpp
   [[nodiscard]] std::optional<StateValues::Reading> ReadingOf(const Node& node) const;
   StateValues::Entry* KnownOfState(const Node& node, const StateValues::Reading& reading);
   [[gnu::noinline]] Value EvalOfState(const Node& node, Value* f);
@@ -267,12 +265,10 @@ class Machine {
   bool ClaimAgrees(const program::Call& call, Value* f);
   bool Enabled(const Node& node, Value* f);
 
-  // --- act_compose.cpp
+  // --- act_compose.cpp and act_function.cpp
   bool ForEachBetween(const Node& node, Value* f, FunctionRef<bool(std::vector<Value>&)> visit);
   bool ActCompose(NodeId id, const Node& node, Value* f, Continuation k);
   [[gnu::noinline]] bool TestCompose(const Node& node, Value* f);
-
-  // --- act_function.cpp
   NodeId ConstructorBehind(NodeId id) const;
   bool ActApply(NodeId id, const Node& node, Value* f, Continuation k);
   bool ActRule(NodeId constructor, const Value& argument, Value* f, const Span& at, Continuation k);
@@ -300,6 +296,15 @@ class Machine {
   bool IsSubsetSince(NodeId set, Value* f, const Value& before, const Value& after, NodeId at);
   bool FindChanges(std::span<const Increment::Read> reads, const KnownPair& known, Value* f);
   [[nodiscard]] bool IsLastJudged(const State& state) const;
+
+  // --- derived_since.cpp and given_step.cpp
+  Value DerivedSince(const Node& node, const StateValues::Entry& known, Value* f);
+  Value FunctionSince(const Increment& increment, std::size_t depth, Value old, const ChangedBinding& changed,
+                      Value* f);
+  Value FilterSince(const Increment& increment, const Value& base, Value old, const ChangedBinding& changed, Value* f);
+  class WitnessGuess;
+  bool HoldsOfStep(Entry& entry, ExprId formula, const State& state, const State& next);
+  bool IsFoundTrue(const FrameConditions& conditions, Value* f);
 
   // --- margins.cpp
   void KeepMargins(Entry& entry, std::span<const ExprId> exprs, const State& known, const State& state, Moves moves);
@@ -336,17 +341,13 @@ class Machine {
   bool FinishInit(const Evaluator::StateVisitor& visit, std::size_t conjunct);
   ActionInstance CurrentAction();
 
-  // --- step_groups.cpp
+  // --- step_groups.cpp, predicate_groups.cpp and temporal.cpp
   void PlanGroups(NodeId id, GroupPlace& place, Value* f);
   void ForEachBound(const Node& node, std::size_t binder, std::size_t slot, GroupPlace& place, Value* f,
                     FunctionRef<bool(GroupPlace&)> visit);
   [[nodiscard]] bool HasFixedSets(const Node& quantifier) const;
   [[nodiscard]] bool IsOfStateAlone(const GroupPlace& place) const;
-
-  // --- predicate_groups.cpp
   bool PlanPredicate(NodeId id, GroupPlace& place, Value* f, std::vector<GroupPlace>& places);
-
-  // --- temporal.cpp
   AtomId AddAtom(NodeId id, const Value* f, std::size_t frame_size);
 
   // --- miss.cpp

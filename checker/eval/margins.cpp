@@ -50,15 +50,15 @@ bool Margins::IsWithin(const Moving& moving, const Value& before, const Value& a
   return true;
 }
 
-Moves Margins::Since(const State& known, const State& state) const {
+Moves Margins::Since(const State& known, const State& state, std::uint64_t changed) const {
   Moves moves;
-  for (std::uint32_t slot = 0; slot < state.size(); ++slot) {
-    if (state[slot].is_same_object(known[slot])) continue;
+  ForEachVariable(changed, state.size(), [&](std::uint32_t slot) {
+    if (state[slot].is_same_object(known[slot])) return;
     const std::uint32_t at = moving_at_[slot];
-    if (at != 0 && is_made_ && IsWithin(moving_[at - 1], known[slot], state[slot])) continue;
+    if (at != 0 && is_made_ && IsWithin(moving_[at - 1], known[slot], state[slot])) return;
     moves.outside |= VariableBit(slot);
     moves.has_left = moves.has_left || at != 0;
-  }
+  });
   return moves;
 }
 
@@ -87,8 +87,13 @@ void Margins::CountMoved(const State& known, const State& state) {
 bool Margins::Follow(const State& known, const State& state) {
   constexpr std::uint64_t kFirstChoice = 64;
   constexpr std::uint64_t kOneOf = 16;  // so many steps has to move what moves
+  // Steps are sampled, later more rarely; by a prime, so that a trace of rounds is not always met in one phase.
+  constexpr std::uint64_t kEarlySteps = 4096;
+  constexpr std::uint64_t kEarlyGap = 16;
+  constexpr std::uint64_t kLateGap = 127;
   ++step_count_;
-  if (step_count_ <= kFirstChoice || step_count_ % (step_count_ < 4096 ? 16 : 127) == 0) CountMoved(known, state);
+  const bool is_sampled = step_count_ < kEarlySteps ? step_count_ % kEarlyGap == 0 : step_count_ % kLateGap == 0;
+  if (step_count_ <= kFirstChoice || is_sampled) CountMoved(known, state);
   if (step_count_ != next_choice_) return false;
   next_choice_ *= 16;
   moving_.clear();

@@ -1,6 +1,6 @@
 // How far integers that move in most steps, as clocks do, may go before predicates that hold are looked at again.
 //
-//   const Moves moves = margins.Since(known, state);      // the predicates hold in `known`
+//   const Moves moves = margins.Since(known, state, ChangedBits(known, state));  // the predicates hold in `known`
 //   if (margins.MayLeaveOut(compiled, moves)) ...         // this one holds in `state`, too
 //
 // A predicate compares such an integer with what mostly stays: now < deadline[n]. While no comparison changes its truth
@@ -45,7 +45,7 @@ class Margins {
  public:
   explicit Margins(std::size_t variable_count) : moving_at_(variable_count, 0), moved_counts_(variable_count, 0) {}
 
-  [[nodiscard]] Moves Since(const State& known, const State& state) const;
+  [[nodiscard]] Moves Since(const State& known, const State& state, std::uint64_t changed) const;
   [[nodiscard]] bool MayLeaveOut(const Compiled& compiled, const Moves& moves) const;
 
   // A state that follows a known one. True: another choice of what moves was made, and nothing is known of it.

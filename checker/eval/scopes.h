@@ -1,7 +1,6 @@
 // Scopes that put the machine back as it was, also when an error passes through.
 #pragma once
 
-#include "checker/eval/frame_conditions.h"
 #include "checker/eval/machine.h"
 
 namespace kelpie::eval {
@@ -57,25 +56,6 @@ class Machine::Entry {
     running_ = &compiled;
     is_owner_ = true;
     return compiled.frame.data();
-  }
-
-  // The truth of a formula about a step.
-  bool Holds(ExprId formula, const State& state, const State& next) {
-    Value* f = machine_.BeginEvaluation(*this, formula, &state, &next);
-    Compiled& compiled = *machine_.now_.compiled;
-    const std::size_t variable_count = machine_.spec_.variables.size();
-    if (!compiled.stays) compiled.stays = FindFrameConditions(*compiled.code, variable_count);
-    if (!compiled.stays->empty()) {
-      machine_.now_.changed = ChangedVariables(state.data(), next.data(), variable_count);
-      try {
-        if (machine_.Test(compiled.code->units[0].body, f)) return true;
-      } catch (const EvalFailure&) {
-        // Met again below, unless text order meets something else first.
-      }
-      f = machine_.BeginEvaluation(*this, formula, &state, &next);
-    }
-    machine_.now_.changed = 0;
-    return machine_.Test(compiled.code->units[0].body, f);
   }
 
  private:
@@ -219,7 +199,8 @@ auto Machine::AskLazy(const Value& lazy, const Ask& ask) {
 [[nodiscard]] inline bool IsMadeToBeAsked(const Code& code, NodeId set) {
   const Node* node = &code.node(set);
   while (node->op == Opcode::kInline) node = &code.node(node->a);
-  return node->op == Opcode::kSetMap || (node->op == Opcode::kSetFilter && !node->is_described());
+  const bool may_be_described = node->op == Opcode::kSetFilter || node->op == Opcode::kBigUnion;
+  return node->op == Opcode::kSetMap || (may_be_described && !node->is_described());
 }
 
 }  // namespace kelpie::eval

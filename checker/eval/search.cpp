@@ -58,7 +58,7 @@ Result<Value> Machine::Evaluate(ExprId expr, const State* state, const State* ne
 Result<bool> Machine::Holds(ExprId expr, const State* state, const State* next) {
   Entry entry(*this);
   try {
-    if (state != nullptr && next != nullptr) return entry.Holds(expr, *state, *next);
+    if (state != nullptr && next != nullptr) return HoldsOfStep(entry, expr, *state, *next);
     Value* f = BeginEvaluation(entry, expr, state, next);
     return Test(code_->units[0].body, f);
   } catch (EvalFailure& failure) {
@@ -74,22 +74,25 @@ Result<std::optional<std::size_t>> Machine::FirstFalse(std::span<const ExprId> e
     // Operators remember what they are in a state: the one that was judged last is mostly the next one's known state.
     const bool is_walk = known != nullptr && IsLastJudged(*known);
     const std::uint64_t generation = is_walk ? last_judged_.generation : known != nullptr ? ++generation_ : 0;
-    const Moves moves = is_walk ? margins_.Since(*known, state) : Moves();
+    const std::uint64_t changed = known != nullptr ? ChangedBits(*known, state) : 0;
+    const Moves moves = is_walk ? margins_.Since(*known, state, changed) : Moves();
+    const KnownPair pair{known != nullptr ? known->data() : nullptr, nullptr, generation, changed};
+    now_.state = state.data();
     for (std::size_t i = 0; i < exprs.size(); ++i) {
-      if (is_walk && margins_.MayLeaveOut(CompiledFor(exprs[i], Mode::kStep), moves)) continue;
-      Value* f = BeginEvaluation(entry, exprs[i], &state, nullptr);
-      const bool holds = known != nullptr
-                             ? HoldsSince(now_.compiled->increment, {known->data(), nullptr, generation}, f)
-                             : Test(code_->units[0].body, f);
+      Compiled& compiled = CompiledFor(exprs[i], Mode::kStep);
+      if (is_walk && margins_.is_made() && margins_.MayLeaveOut(compiled, moves)) continue;
+      Value* f = entry.Start(compiled);
+      const bool holds = known != nullptr ? HoldsSince(compiled.increment, pair, f) : Test(code_->units[0].body, f);
       if (!holds) return std::optional<std::size_t>(i);
     }
     if (known != nullptr) {
       if (is_walk) {
         KeepMargins(entry, exprs, *known, state, moves);
+        ForEachVariable(changed, state.size(), [&](std::uint32_t slot) { last_judged_.state[slot] = state[slot]; });
       } else {
         margins_.Interrupt();
+        CopyChanged(state, last_judged_.state);
       }
-      CopyChanged(state, last_judged_.state);
       last_judged_.generation = now_.generation;
     }
     return std::optional<std::size_t>();
@@ -104,7 +107,7 @@ Result<bool> Machine::HoldsSince(ExprId formula, const State& state, const State
   try {
     changes_.steps.BeginQuestion();
     Value* f = BeginEvaluation(entry, formula, &state, &next);
-    if (now_.compiled->increment.form == Increment::Form::kWhole) return entry.Holds(formula, state, next);
+    if (now_.compiled->increment.form == Increment::Form::kWhole) return HoldsOfStep(entry, formula, state, next);
     return HoldsSince(now_.compiled->increment, {known_state.data(), known_next.data(), ++generation_}, f);
   } catch (EvalFailure& failure) {
     return std::move(failure.error);
@@ -122,7 +125,7 @@ Result<std::optional<std::size_t>> Machine::FirstBroken(std::span<const program:
       const bool is_known = i > 0 && SameSubscript(properties[i - 1].subscript, property.subscript);
       if (!is_known) is_changed = IsChanged(property.subscript, state, next);
       if (!is_changed) continue;
-      if (!entry.Holds(property.action, state, next)) return std::optional<std::size_t>(i);
+      if (!HoldsOfStep(entry, property.action, state, next)) return std::optional<std::size_t>(i);
     }
     return std::optional<std::size_t>();
   } catch (EvalFailure& failure) {
@@ -160,7 +163,11 @@ bool Machine::IsChanged(ExprId subscript, const State& state, const State& next)
     return !*equal;
   }
   if (e.kind == resolve::ExprKind::kApply && e.operands.empty() && !program_.overrides.contains(e.definition.index)) {
-    return IsChanged(spec_.definition(e.definition).body, state, next);
+    // A function or a filter is asked for by its name, under which it is remembered.
+    const ExprId body = spec_.definition(e.definition).body;
+    const resolve::ExprKind kind = program_.expr(body).kind;
+    if (kind != resolve::ExprKind::kFunction && kind != resolve::ExprKind::kSetFilter)
+      return IsChanged(body, state, next);
   }
   const Result<Value> before = Evaluate(subscript, &state, nullptr);
   if (!before.ok()) throw EvalFailure{before.error()};

@@ -1,17 +1,16 @@
 // What operators without parameters are in a state, by the values of the variables that they read: what changes with
 // the messages alone is the same in all states that have these.
 //
-//   StateValues::Reading reading{definition};  reading.Add(state[slot]);
+//   const StateValues::Reading reading{definition, state.data(), slots};
 //   if (const StateValues::Entry* known = values.Find(reading)) ...
-//   else values.Keep(std::move(reading)).value = value;
+//   else values.Keep(reading).value = value;
 //
 // The same objects mean the same values, and are held, so that no other value can take their place. Memory: kWays
 // entries an operator that was asked for. Cost of Find: O(kWays x variables). Threads: one.
 #pragma once
 
-#include <array>
 #include <cstdint>
-#include <utility>
+#include <span>
 #include <vector>
 
 #include "checker/eval/value.h"
@@ -23,7 +22,8 @@ class StateValues {
  public:
   struct Reading {
     resolve::DefinitionId definition;
-    std::vector<Value> values;
+    const Value* state;
+    std::span<const std::uint32_t> slots;  // that it reads
   };
   struct Entry {
     std::vector<Value> read;
@@ -39,15 +39,23 @@ class StateValues {
     }
     return nullptr;
   }
+  // Of the operator, the entry that was kept last; null: none was.
+  [[nodiscard]] const Entry* Newest(resolve::DefinitionId definition) const {
+    if (definition.index >= ways_.size() || ways_[definition.index].entries.empty()) return nullptr;
+    const Ways& ways = ways_[definition.index];
+    return &ways.entries[(ways.next + kWays - 1) % kWays];
+  }
   // The entry of this reading, in the place of the oldest one if it is new.
-  Entry& Keep(Reading reading) {
+  Entry& Keep(const Reading& reading) {
     if (Entry* known = Find(reading)) return *known;
     if (reading.definition.index >= ways_.size()) ways_.resize(reading.definition.index + 1);
     Ways& ways = ways_[reading.definition.index];
     if (ways.entries.size() < kWays) ways.entries.emplace_back();
     Entry& entry = ways.entries[ways.next];
     ways.next = (ways.next + 1) % kWays;
-    entry = {.read = std::move(reading.values)};
+    entry.read.clear();
+    entry = {.read = std::move(entry.read)};
+    for (const std::uint32_t slot : reading.slots) entry.read.push_back(reading.state[slot]);
     return entry;
   }
 
@@ -61,7 +69,7 @@ class StateValues {
 
   static bool IsOf(const Entry& entry, const Reading& reading) {
     for (std::size_t i = 0; i < entry.read.size(); ++i) {
-      if (!entry.read[i].is_same_object(reading.values[i])) return false;
+      if (!entry.read[i].is_same_object(reading.state[reading.slots[i]])) return false;
     }
     return true;
   }

@@ -270,8 +270,9 @@ NodeId Compiler::CompileUnchanged(ExprId id, ExprId what, const Scope* scope, Mo
       if (const std::optional<SlotId> slot = AbstractSlot(e, mode, home_); slot && mode == Mode::kEnabled) {
         return Emit(Opcode::kAssign, id, *slot, CompileExpr(what, scope, mode));
       }
+      // A function or set of the state keeps its name, under which it is remembered.
       if (e.operands.empty() && !program_.let_of.contains(e.definition.index) &&
-          !program_.overrides.contains(e.definition.index)) {
+          !program_.overrides.contains(e.definition.index) && ReadsOfState(e.definition, mode).empty()) {
         return CompileUnchanged(id, spec_.definition(e.definition).body, nullptr, mode);
       }
       break;

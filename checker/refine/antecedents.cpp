@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/eval/value_order.h"
 #include "checker/program/formula_parts.h"
 
 namespace kelpie::refine {
@@ -121,35 +122,41 @@ Antecedents::Antecedents(const program::Program& program, const eval::ConstantVa
   for (const ExprId emptied : emptied_) {
     reads_.push_back(emptied.is_valid() ? program::VariablesRead(*emptier.program(), emptied) : std::vector<bool>());
   }
-  if (is_any) evaluator_ = std::make_unique<eval::Evaluator>(emptier.program(), constants, eval::EvalOptions());
+  const eval::EvalOptions options = eval::AlongBehaviors({});
+  if (is_any) evaluator_ = std::make_unique<eval::Evaluator>(emptier.program(), constants, options);
+}
+
+void Antecedents::FindLeft(std::vector<bool>& is_met) {
+  left_.clear();
+  questions_.clear();
+  for (std::size_t i = 0; i < emptied_.size(); ++i) {
+    if (!emptied_[i].is_valid()) is_met[i] = true;
+    if (is_met[i]) continue;
+    left_.push_back(i);
+    questions_.push_back(emptied_[i]);
+  }
+  watched_.clear();
+  for (std::uint32_t slot = 0; !left_.empty() && slot < reads_[left_.front()].size(); ++slot) {
+    if (std::any_of(left_.begin(), left_.end(), [&](std::size_t i) { return reads_[i][slot]; }))
+      watched_.push_back(slot);
+  }
 }
 
 void Antecedents::Note(const eval::State& state, std::vector<bool>& is_met) {
   const auto is_as_it_was = [&](std::uint32_t slot) { return state[slot].is_same_object(known_[slot]); };
-  if (!known_.empty() && std::all_of(watched_.begin(), watched_.end(), is_as_it_was)) return;
-  std::vector<std::size_t> left;
-  for (std::size_t i = 0; i < emptied_.size(); ++i) {
-    if (!emptied_[i].is_valid()) is_met[i] = true;
-    if (!is_met[i]) left.push_back(i);
+  if (known_.empty()) {
+    FindLeft(is_met);
+  } else if (std::all_of(watched_.begin(), watched_.end(), is_as_it_was)) {
+    return;
   }
-  while (!left.empty()) {
-    std::vector<resolve::ExprId> questions;
-    for (const std::size_t i : left) questions.push_back(emptied_[i]);
-    const auto met = evaluator_->FirstFalse(questions, state, known_.empty() ? nullptr : &known_);
-    if (met.ok() && !met.value()) {
-      known_ = state;
-      watched_.clear();
-      for (std::uint32_t slot = 0; slot < state.size(); ++slot) {
-        if (std::any_of(left.begin(), left.end(), [&](std::size_t i) { return reads_[i][slot]; }))
-          watched_.push_back(slot);
-      }
-      return;
-    }
+  while (!left_.empty()) {
+    const auto met = evaluator_->FirstFalse(questions_, state, known_.empty() ? nullptr : &known_);
+    if (met.ok() && !met.value()) break;
     // What has no value may say something: nothing is claimed of it.
-    const std::size_t which = met.ok() ? *met.value() : 0;
-    is_met[left[which]] = true;
-    left.erase(left.begin() + static_cast<std::ptrdiff_t>(which));
+    is_met[left_[met.ok() ? *met.value() : 0]] = true;
+    FindLeft(is_met);
   }
+  eval::CopyChanged(state, known_);
 }
 
 }  // namespace kelpie::refine

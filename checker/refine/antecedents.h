@@ -20,14 +20,18 @@ class Antecedents {
  public:
   Antecedents(const program::Program& program, const eval::ConstantValues& constants);
 
-  // Marks those that say something of this state.
+  // Marks those that say something of this state. Requires: nobody else has marked any since the first call.
   void Note(const eval::State& state, std::vector<bool>& is_met);
 
  private:
+  void FindLeft(std::vector<bool>& is_met);
+
   std::unique_ptr<eval::Evaluator> evaluator_;  // null: no invariant has an antecedent
   std::vector<resolve::ExprId> emptied_;        // by invariant; invalid: it says something in every state
   std::vector<std::vector<bool>> reads_;        // the variables of each
   eval::State known_;                           // where all that are left said nothing; empty: none was asked
+  std::vector<std::size_t> left_;               // invariants that have said nothing yet
+  std::vector<resolve::ExprId> questions_;      // .. emptied
   std::vector<std::uint32_t> watched_;          // what those that are left read
 };
 

@@ -25,20 +25,11 @@ const char* NameOf(Verdict verdict) {
   return "?";
 }
 
-namespace {
-
-eval::EvalOptions AlongBehaviors(eval::EvalOptions options) {
-  options.function_block_max = 64;
-  return options;
-}
-
-}  // namespace
-
 Checker::Checker(std::shared_ptr<const program::Program> program, const trace::Header& header,
                  eval::ConstantValues constants, Budget budget, eval::EvalOptions options, GuardOptions guards)
     : program_(program),
       constants_(constants),
-      evaluator_(std::make_unique<eval::Evaluator>(program, constants, AlongBehaviors(std::move(options)))),
+      evaluator_(std::make_unique<eval::Evaluator>(program, constants, eval::AlongBehaviors(std::move(options)))),
       inversion_(*program_),
       guard_options_(guards),
       observer_(program, header, evaluator_.get()),

@@ -18,6 +18,7 @@
 #include <set>
 #include <string>
 
+#include "checker/eval/comparisons.h"
 #include "checker/eval/evaluator.h"
 #include "checker/observe/observer.h"
 #include "checker/refine/action_pairs.h"
@@ -179,12 +180,11 @@ class Checker {
                                       const eval::State& next);
   // Looks only at what reads a variable that differs from `known`, which satisfies all; null: at all.
   std::optional<std::string> BrokenInvariant(const eval::State& state, const eval::State* known);
-  // The variables that differ, as eval::VariableBit has them.
-  [[nodiscard]] static std::uint64_t ChangedBits(const eval::State& before, const eval::State& after);
-  std::optional<std::string> BrokenProperty(const eval::State& state, const eval::State& next);
+  // `changed`: eval::ChangedBits of the two.
+  std::optional<std::string> BrokenInvariant(const eval::State& state, const eval::State* known, std::uint64_t changed);
+  std::optional<std::string> BrokenProperty(const eval::State& state, const eval::State& next, std::uint64_t changed);
   const PartsToJudge& PartsReading(std::uint64_t changed);
-  [[nodiscard]] static bool IsKnown(const KnownStep& known, std::uint64_t changed, const eval::State& state,
-                                    const eval::State& next);
+  [[nodiscard]] static bool IsKnown(const KnownStep& known, const eval::State& state, const eval::State& next);
   void WarnOfError(const EventReference& where);
   void Violate(const observe::ObservedStep& step, const EventReference& where, bool is_stutter);
   class Explainer;

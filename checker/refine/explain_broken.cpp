@@ -45,7 +45,7 @@ void Checker::Explainer::ExplainBroken(const State& before, const State& after, 
                                     [&](const auto& one) { return one.name == explanation.name; });
     if (named != program.invariants.end()) formula = named->expr;
   } else {
-    explanation.name = checker_.BrokenProperty(before, after).value_or("");
+    explanation.name = checker_.BrokenProperty(before, after, eval::ChangedBits(before, after)).value_or("");
     const auto named = std::find_if(program.action_properties.begin(), program.action_properties.end(),
                                     [&](const auto& one) { return one.name == explanation.name; });
     if (named != program.action_properties.end()) formula = named->action;

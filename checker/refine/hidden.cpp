@@ -173,7 +173,9 @@ void Checker::TakeHidden(const EventReference& where) {
       request.claim = &hidden_claims_[action];
       const auto take = [&](const State& next, std::vector<std::pair<std::string, Value>> arguments) {
         if (eval::SameState(from.candidate.state, next)) return true;
-        if (BrokenInvariant(next, &from.candidate.state) || BrokenProperty(from.candidate.state, next)) return true;
+        const eval::State& state = from.candidate.state;
+        const std::uint64_t changed = eval::ChangedBits(state, next);
+        if (BrokenInvariant(next, &state, changed) || BrokenProperty(state, next, changed)) return true;
         if (from.depth == budget_.hidden.steps_max) {
           lost_ = LimitReached{"max-hidden", budget_.hidden.steps_max, "--max-hidden"};
           result_.is_complete = false;

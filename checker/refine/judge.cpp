@@ -26,9 +26,11 @@ std::optional<Check> Checker::JudgeSuccessor(const State& state, const ObservedS
   const bool is_one_of_many = frontier_.size() > 1;
   if (!is_one_of_many) judged_.clear();
   const bool is_any_judged = !judged_.empty();
-  if (BrokenInvariant(next, is_any_judged ? &judged_ : &state)) return Check::kInvariant;
+  const std::uint64_t changed = eval::ChangedBits(state, next);
+  if (is_any_judged ? BrokenInvariant(next, &judged_) : BrokenInvariant(next, &state, changed))
+    return Check::kInvariant;
   if (is_one_of_many && !(is_any_judged && !is_any_judged_)) judged_ = next;
-  if (BrokenProperty(state, next)) return Check::kActionProperty;
+  if (BrokenProperty(state, next, changed)) return Check::kActionProperty;
   return std::nullopt;
 }
 
@@ -66,15 +68,6 @@ Frontier Checker::After(const State& from, const observe::Observation& observati
   return std::exchange(frontier_, {});
 }
 
-// Identity is enough: a slot that was rebuilt to an equal value is merely looked at again.
-std::uint64_t Checker::ChangedBits(const State& before, const State& after) {
-  std::uint64_t changed = 0;
-  const std::size_t count = after.size();
-  for (std::size_t slot = 0; (slot = eval::FirstOtherObject(before.data(), after.data(), slot, count)) < count; ++slot)
-    changed |= eval::VariableBit(static_cast<std::uint32_t>(slot));
-  return changed;
-}
-
 // The parts that read a variable that changed, or all. Steps of few kinds make a trace.
 const Checker::PartsToJudge& Checker::PartsReading(std::uint64_t changed) {
   for (const PartsToJudge& known : parts_to_judge_) {
@@ -91,8 +84,12 @@ const Checker::PartsToJudge& Checker::PartsReading(std::uint64_t changed) {
   return parts;
 }
 
+// Identity is enough: a slot that was rebuilt to an equal value is merely looked at again.
 std::optional<std::string> Checker::BrokenInvariant(const State& state, const State* known) {
-  const std::uint64_t changed = known != nullptr ? ChangedBits(*known, state) : kAllChanged;
+  return BrokenInvariant(state, known, known != nullptr ? eval::ChangedBits(*known, state) : kAllChanged);
+}
+
+std::optional<std::string> Checker::BrokenInvariant(const State& state, const State* known, std::uint64_t changed) {
   const PartsToJudge& parts = PartsReading(changed);
   is_any_judged_ = !parts.exprs.empty();
   // Without a part, too: the evaluator follows the walk, but for what it looked at already.
@@ -107,9 +104,8 @@ std::optional<std::string> Checker::BrokenInvariant(const State& state, const St
   return std::nullopt;
 }
 
-// Identity is enough: the values are held, so none of them can have become another one. `changed` by the step.
-bool Checker::IsKnown(const KnownStep& known, std::uint64_t changed, const State& state, const State& next) {
-  if (known.watched_bits != 0 && (known.watched_bits & changed) == 0) return true;
+// Identity is enough: the values are held, so none of them can have become another one.
+bool Checker::IsKnown(const KnownStep& known, const State& state, const State& next) {
   if (known.before.empty()) return false;
   for (const std::uint32_t slot : known.part.slots) {
     if (!known.before[slot].is_same_object(state[slot]) || !known.after[slot].is_same_object(next[slot])) return false;
@@ -117,13 +113,11 @@ bool Checker::IsKnown(const KnownStep& known, std::uint64_t changed, const State
   return true;
 }
 
-std::optional<std::string> Checker::BrokenProperty(const State& state, const State& next) {
+std::optional<std::string> Checker::BrokenProperty(const State& state, const State& next, std::uint64_t changed) {
   const std::vector<program::ActionProperty>& properties = program_->action_properties;
-  if (properties.empty()) return std::nullopt;
-  const std::uint64_t changed = ChangedBits(state, next);
   for (std::size_t i = 0; i < properties.size(); ++i) {
     KnownStep& known = known_steps_[i];
-    if (IsKnown(known, changed, state, next)) continue;
+    if ((known.watched_bits != 0 && (known.watched_bits & changed) == 0) || IsKnown(known, state, next)) continue;
     // What a refinement maps to is left alone by most steps: the subscript is the cheap half then, and asked first.
     if (known.part.is_pure && known.watched_bits != 0) {
       // Where the action is false, or has no value, the subscript decides.
@@ -154,8 +148,10 @@ std::optional<std::string> Checker::BrokenProperty(const State& state, const Sta
 }
 
 void Checker::NoteTriviality(const State& state) {
-  if (std::find(antecedent_met_.begin(), antecedent_met_.end(), false) == antecedent_met_.end()) return;
-  if (!antecedents_) antecedents_ = std::make_shared<Antecedents>(*program_, constants_);
+  if (!antecedents_) {
+    if (std::find(antecedent_met_.begin(), antecedent_met_.end(), false) == antecedent_met_.end()) return;
+    antecedents_ = std::make_shared<Antecedents>(*program_, constants_);
+  }
   antecedents_->Note(state, antecedent_met_);
 }
 

@@ -20,7 +20,7 @@ add_test(NAME mutation_nightly_test COMMAND law_test --gtest_filter=Mutations.*)
 set_tests_properties(mutation_nightly_test PROPERTIES LABELS nightly TIMEOUT 7200 ENVIRONMENT KELPIE_MUTATIONS=1000)
 
 kelpie_test(differential_test SOURCES differential_test.cpp random_expressions.cpp DEPENDS checker/eval LINKS kelpie_naive)
-kelpie_test(increment_test SOURCES increment_test.cpp random_models.cpp DEPENDS checker/eval tla/resolve)
+kelpie_test(increment_test SOURCES increment_test.cpp increments.cpp random_models.cpp DEPENDS checker/eval tla/resolve)
 add_test(NAME differential_nightly_test COMMAND differential_test)
 set_tests_properties(differential_nightly_test PROPERTIES LABELS nightly TIMEOUT 3600 ENVIRONMENT KELPIE_RANDOM_SEEDS=400)
 kelpie_test(random_models_test SOURCES random_models_test.cpp random_liveness_test.cpp random_clocks_test.cpp random_models.cpp random_symmetric_model.cpp DEPENDS checker/explore tla/resolve LINKS kelpie_naive)

@@ -61,14 +61,14 @@ TEST(FrameConditions, OfTheLease) {
   const program::CompileResult next = program::Compile(*program, program->next, program::Mode::kStep, {});
   ASSERT_NE(next.code, nullptr) << next.message;
   const std::size_t count = program->spec->variables.size();
-  const std::vector<std::uint64_t> stays = eval::FindFrameConditions(*next.code, count);
+  const std::vector<std::uint64_t> stays = eval::FindFrameConditions(*next.code, count, false).stays;
   ASSERT_EQ(stays.size(), next.code->nodes.size());
   EXPECT_EQ(stays[next.code->units[0].body], 0U);
   // clock, nodeClocks and nodeActuallyAlive stay in most actions.
   EXPECT_GT(std::count_if(stays.begin(), stays.end(), [](std::uint64_t bits) { return (bits & 7U) == 7U; }), 10);
   program::Code loud = *next.code;
   loud.nodes[0].op = program::Opcode::kCount;
-  EXPECT_TRUE(eval::FindFrameConditions(loud, count).empty());
+  EXPECT_TRUE(eval::FindFrameConditions(loud, count, false).stays.empty());
 }
 
 }  // namespace

@@ -7,149 +7,14 @@
 
 #include "checker/eval/evaluator.h"
 #include "checker/eval/step_changes.h"
+#include "tests/checker/increments.h"
 #include "tests/checker/random_models.h"
 #include "tests/support/places.h"
-#include "tla/resolve/load.h"
 
 namespace kelpie::testing {
 namespace {
 
 using eval::State;
-
-// Null: it cannot be evaluated here, as some recorded models cannot.
-std::shared_ptr<const program::Program> Load(const std::filesystem::path& spec_file) {
-  tla::SourceMap sources;
-  tla::Diagnostics diagnostics;
-  const auto spec = resolve::LoadSpec(spec_file.string(), {}, sources, diagnostics);
-  const std::string config = std::filesystem::path(spec_file).replace_extension(".cfg").string();
-  const auto model = spec ? resolve::LoadModel(config, *spec, {}, sources, diagnostics) : nullptr;
-  return model ? program::BuildProgram(spec, model, diagnostics) : nullptr;
-}
-
-std::string TextOf(const State& state) {
-  std::string text;
-  for (const eval::Value& value : state) text += ToString(value) + "; ";
-  return text;
-}
-
-// Looking again only at what differs from a state that satisfies all: the same answer as looking at everything, for
-// states one step away, for states far away, and for states with a slot of another state's, which may break anything.
-void CompareIncrements(const std::shared_ptr<const program::Program>& program, const std::string& name,
-                       std::size_t& broken_count) {
-  constexpr std::size_t kStatesMax = 40;
-  eval::Evaluator evaluator(program, {}, {});
-  std::vector<State> states;
-  (void)evaluator.InitialStates([&](const State& state) { return states.push_back(state), states.size() < 4; });
-  for (std::size_t i = 0; i < states.size() && program->next.is_valid(); ++i) {
-    const State from = states[i];
-    (void)evaluator.Successors(from, {}, [&](const eval::Successor& next) {
-      states.push_back(next.state);
-      return states.size() < kStatesMax;
-    });
-    if (states.size() >= kStatesMax) break;
-  }
-  if (states.empty()) return;
-  std::vector<resolve::ExprId> parts;
-  for (const auto& part : program::SplitInvariants(*program)) parts.push_back(part.expr);
-  std::vector<State> asked = states;
-  for (std::size_t j = 0; j < states.size(); ++j) {
-    for (std::size_t slot = 0; slot < states[j].size(); ++slot) {
-      asked.push_back(slot == 0 ? states[j] : asked.back());
-      asked.back()[slot] = states[(j * 7 + slot) % states.size()][slot];
-    }
-  }
-  std::vector<std::optional<bool>> all_hold(asked.size(), true);  // no value: one of them errs
-  for (const resolve::ExprId& part : parts) {
-    std::vector<std::optional<bool>> truths;
-    for (std::size_t j = 0; j < asked.size(); ++j) {
-      const auto holds = evaluator.Holds(part, &asked[j]);
-      truths.push_back(holds.ok() ? std::optional(holds.value()) : std::nullopt);
-      if (!truths[j]) all_hold[j] = std::nullopt;
-      if (all_hold[j]) *all_hold[j] = *all_hold[j] && *truths[j];
-    }
-    for (std::size_t known = 0; known < states.size(); ++known) {
-      for (std::size_t j = 0; truths[known].value_or(false) && j < asked.size(); ++j) {
-        if (!truths[j]) continue;
-        const auto since = evaluator.FirstFalse({&part, 1}, asked[j], &asked[known]);
-        ASSERT_TRUE(since.ok()) << name;
-        ASSERT_EQ(since.value().has_value(), !*truths[j])
-            << name << ", part " << &part - parts.data() << ", state " << j << " after " << known << "\n"
-            << TextOf(asked[known]) << "\n"
-            << TextOf(asked[j]);
-        broken_count += *truths[j] ? 0 : 1;
-      }
-    }
-  }
-  // As a trace is walked: from each good state to the next, all at once.
-  std::size_t known = 0;
-  for (std::size_t i = 0; all_hold[0].value_or(false) && i < 4 * asked.size(); ++i) {
-    const std::size_t j = (i * 31 + i / asked.size()) % asked.size();
-    if (!all_hold[j]) continue;
-    const auto since = evaluator.FirstFalse(parts, asked[j], &asked[known]);
-    ASSERT_TRUE(since.ok()) << name;
-    ASSERT_EQ(!since.value().has_value(), *all_hold[j]) << name << ", state " << j << " after " << known;
-    if (*all_hold[j]) known = j;
-  }
-}
-
-struct StepTally {
-  std::size_t true_count = 0;
-  std::size_t false_count = 0;
-};
-
-// Of actions: the same answer as looking at the whole step, after a step of which the action is true and which may have
-// nothing to do with this one.
-void CompareStepIncrements(const std::shared_ptr<const program::Program>& program, const std::string& name,
-                           std::map<std::string, StepTally>& tallies) {
-  constexpr std::size_t kStatesMax = 60;
-  constexpr std::size_t kStepsMax = 250;
-  eval::Evaluator evaluator(program, {}, {});
-  std::vector<State> states;
-  std::vector<std::pair<State, State>> steps;
-  (void)evaluator.InitialStates([&](const State& state) { return states.push_back(state), states.size() < 4; });
-  for (std::size_t i = 0; i < states.size() && program->next.is_valid() && steps.size() < kStepsMax; ++i) {
-    const State from = states[i];
-    (void)evaluator.Successors(from, {}, [&](const eval::Successor& next) {
-      if (states.size() < kStatesMax) states.push_back(next.state);
-      steps.emplace_back(from, next.state);
-      return steps.size() < kStepsMax;
-    });
-  }
-  // Steps that nobody takes: a slot of the next state is another state's. They break what steps never do.
-  std::uint64_t chance = 1;
-  const auto below = [&](std::size_t count) {
-    chance = chance * 6364136223846793005U + 1442695040888963407U;
-    return static_cast<std::size_t>(chance >> 33U) % count;
-  };
-  for (std::size_t i = steps.size(); i-- > 0;) {
-    steps.push_back(steps[i]);
-    State& next = steps.back().second;
-    const std::size_t slot = below(next.size());
-    next[slot] = states[below(states.size())][slot];
-  }
-  for (const program::PredicatePart& part : program::PropertyActions(*program)) {
-    if (!part.is_pure) continue;
-    std::vector<std::optional<bool>> truths;
-    for (const auto& [state, next] : steps) {
-      const auto truth = evaluator.Holds(part.expr, &state, &next);
-      truths.push_back(truth.ok() ? std::optional(truth.value()) : std::nullopt);
-    }
-    StepTally& tally = tallies[name + ", " + program->action_properties[part.source].name];
-    for (std::size_t known = 0; known < steps.size(); ++known) {
-      if (!truths[known].value_or(false)) continue;
-      for (int i = 0; i < 40; ++i) {
-        const std::size_t asked = i < 2 ? (known + i + 1) % steps.size() : below(steps.size());
-        if (!truths[asked]) continue;
-        const auto since = evaluator.HoldsSince(part.expr, steps[asked].first, steps[asked].second, steps[known].first,
-                                                steps[known].second);
-        ASSERT_TRUE(since.ok()) << name << "\n" << since.error().message;
-        ASSERT_EQ(since.value(), *truths[asked])
-            << name << ", " << program->action_properties[part.source].name << ", step " << asked << " after " << known;
-        ++(since.value() ? tally.true_count : tally.false_count);
-      }
-    }
-  }
-}
 
 // Shipped and recorded models, and those made for this.
 std::vector<std::filesystem::path> ModelsWithIncrements() {
@@ -244,6 +109,52 @@ TEST(Increments, OfRandomModels) {
   EXPECT_GT(tallies.size(), 20U);
 }
 
+// Of what is derived from the state: made of what it was in any other state, it is what it is when made as a whole.
+void CompareDerived(const std::shared_ptr<const program::Program>& program, std::uint64_t& whole_cost,
+                    std::uint64_t& cost) {
+  eval::Evaluator evaluator(program, {}, {});
+  eval::Evaluator follower(program, {}, AllLarge());
+  std::size_t found_count = 0;
+  const std::vector<State> states = StatesToAsk(evaluator, found_count);
+  const std::uint64_t searched = evaluator.asked_count();
+  for (std::size_t i = 0; i < 2 * states.size(); ++i) {
+    const State& state = states[(i < states.size() ? i : i * 31) % states.size()];
+    const bool is_primed = i % 3 == 0;
+    const resolve::ExprId all = program->Body(*program->spec->FindDefinition(is_primed ? "Primed" : "Shown"));
+    const auto expected = evaluator.Evaluate(all, is_primed ? &states[0] : &state, &state);
+    const auto found = follower.Evaluate(all, is_primed ? &states[0] : &state, &state);
+    ASSERT_EQ(found.ok() ? ToString(found.value()) : found.error().message,
+              expected.ok() ? ToString(expected.value()) : expected.error().message)
+        << "state " << i;
+    ASSERT_TRUE(!found.ok() || found.value().hash() == expected.value().hash());
+  }
+  whole_cost += evaluator.asked_count() - searched;
+  cost += follower.asked_count();
+}
+
+TEST(Increments, OfMappingsOfRandomModels) {
+  const test::TempDir folder;
+  const Seeds seeds = SeedsToTry(60);
+  std::size_t broken_count = 0;
+  std::map<std::string, StepTally> tallies;
+  std::uint64_t whole_cost = 0;
+  std::uint64_t cost = 0;
+  for (std::uint64_t seed = seeds.first; seed < seeds.end() && !HasFatalFailure(); ++seed) {
+    const RandomModel model = MakeMappedModel(seed);
+    const auto program =
+        Load(std::filesystem::path(WriteModel(folder, model.module, model.config)).replace_extension(".tla"));
+    ASSERT_NE(program, nullptr) << Replay(seed, model);
+    CompareDerived(program, whole_cost, cost);
+    CompareIncrements(program, "mapped", broken_count);
+    CompareStepIncrements(program, "mapped", tallies);
+    if (HasFatalFailure()) std::cout << Replay(seed, model);
+  }
+  EXPECT_NE(cost, whole_cost) << "nothing was made of what it was";
+  EXPECT_GT(broken_count, 1000U);
+  EXPECT_GT(tallies["mapped, Refines1"].true_count, 1000U);
+  EXPECT_GT(tallies["mapped, Refines1"].false_count, 1000U);
+}
+
 // Clocks that move all the time: on a long walk the answers are those of looking at everything, though little is looked
 // at. A state that breaks something is met and left again.
 TEST(Increments, OfWhatMoves) {
@@ -301,6 +212,25 @@ TEST(Increments, OfWhatMoves) {
   EXPECT_GE(broken_counts.size(), 6U);
   EXPECT_GT(at[0].as_int(), 5'000);
   EXPECT_LT(asked_count * 2, judge.asked_count());
+}
+
+// Neither is a set made that is only asked for an element, nor the set of a filter once for each key.
+TEST(Increments, CostNoMoreThanLookingAtEverything) {
+  const auto program = Load(std::string(kSourceDir) + "/tests/checker/testdata/Costly.tla");
+  ASSERT_NE(program, nullptr);
+  eval::Evaluator evaluator(program, {}, AllLarge());
+  std::size_t found_count = 0;
+  const std::vector<State> states = StatesToAsk(evaluator, found_count);
+  for (const program::Invariant& invariant : program->invariants) {
+    const auto cost = [&](const State& state, const State* known) {
+      const std::uint64_t asked = evaluator.asked_count();
+      const auto broken = evaluator.FirstFalse({&invariant.expr, 1}, state, known);
+      EXPECT_TRUE(broken.ok() && !broken.value()) << invariant.name;
+      return evaluator.asked_count() - asked;
+    };
+    const std::uint64_t whole = cost(states[0], nullptr);
+    EXPECT_LE(cost(states[1], &states[0]), 2 * whole) << invariant.name;
+  }
 }
 
 class NestedChange : public ::testing::Test {

@@ -12,8 +12,8 @@ namespace {
 using Forms = std::vector<std::string>;
 
 // In a form, `%i` stands for any integer in 0..2, `%k` for a node, `%b` for a truth, `%s` for a set of integers, `%m`
-// for a message. A form that binds a name writes it as `$k`, `$i` or `$m`, and what follows the next colon may use it;
-// `&` is a name of the form's own.
+// for a message. A form that binds a name writes it as `$k`, `$i` or `$m`, and what follows the next colon, or a
+// semicolon that is left out, may use it; `&` is a name of the form's own.
 const std::map<char, Forms>& Leaves() {
   static const std::map<char, Forms> kLeaves = {
       {'i', {"0", "1", "2", "x", "f[1]", "f[2]", "g[1].a", "g[2].a"}},
@@ -114,6 +114,29 @@ Init == x = 0 /\ s \in {{}, {1}} /\ f = [n \in Nodes |-> 0] /\ g = [n \in Nodes 
     return model;
   }
 
+  RandomModel MakeMapped() {
+    RandomModel model = Make();
+    std::string& text = model.module;
+    text.erase(text.rfind("===="));
+    text += "Lit(k) == g[k].on /\\ f[k] > 0\nTable == <<<<f[1], x, g[1].a>>, <<g[2].a, f[2], Len(q)>>>>\n";
+    const auto define = [&](const std::string& name, const Forms& forms) {
+      text += name + " == " + Fill(Pick(forms), 2) + "\n";
+    };
+    define("Rows", kRows);
+    define("Grid", kGrids);
+    define("Some", kSets);
+    define("Above", kFromDerived);
+    text += "Shown == <<Rows, Grid, Some, Above>>\nPrimed == <<Rows', Grid', Some', Above'>>\n";
+    for (const std::string number : {"1", "2", "3"}) {
+      define("Mapped" + number, kMappedInvariants);
+      define("Abstract" + number, kAbstractSteps);
+      text += "Refines" + number + " == [][Abstract" + number + "]_<<Rows, Grid, Some>>\n";
+      model.config += "INVARIANT Mapped" + number + "\nPROPERTY Refines" + number + "\n";
+    }
+    text += "====\n";
+    return model;
+  }
+
  private:
   void AddLiveness(const std::vector<std::string>& lines, RandomModel& model) {
     static const Forms kForms = {"[]<>P", "<>[]P", "<>P", "P ~> Q"};
@@ -165,6 +188,41 @@ Init == x = 0 /\ s \in {{}, {1}} /\ f = [n \in Nodes |-> 0] /\ g = [n \in Nodes 
                                       "(%b)' \\/ %b",
                                       "Len(q') >= Len(q) \\/ %b"};
 
+  static inline const Forms kRows = {"[$k \\in Nodes |-> ;%i]",
+                                     "[$k \\in Nodes |-> ;IF %b THEN %i ELSE %i]",
+                                     "[& \\in Nodes |-> IF \\E $m \\in Mail(&) : %b THEN f[&] ELSE x]",
+                                     "[& \\in Nodes |-> Cardinality({a_ \\in m : a_.n > 0 /\\ a_.to = & /\\ %b})]",
+                                     "[& \\in Nodes |-> IF \\A a_ \\in m : & = a_.to => a_.n = g[&].a THEN 1 ELSE 0]",
+                                     "[& \\in Nodes |-> IF \\E a_ \\in m : a_.to = & \\/ %b THEN 1 ELSE 0]",
+                                     "[& \\in Nodes |-> IF \\E a_ \\in Nodes : a_ # & /\\ Lit(a_) THEN %i ELSE f[&]]",
+                                     "[& \\in Nodes |-> IF & \\in s THEN g[&].a ELSE f[Other(&)]]"};
+  static inline const Forms kGrids = {
+      "[$k \\in Nodes |-> [$i \\in 0..2 |-> ;%b]]",
+      "[a_ \\in Nodes |-> [& \\in 0..2 |-> Lit(a_) /\\ (& \\in s \\/ g[a_].a = &)]]",
+      "[a_ \\in Nodes |-> [& \\in 0..2 |-> \\E b_ \\in m : b_.to = a_ /\\ b_.n = & /\\ %b]]",
+      "[a_ \\in Nodes |-> [& \\in 0..2 |-> Rows[a_] = & \\/ Table[a_][& + 1] = 1]]",
+      "[a_ \\in Nodes |-> [& \\in 0..2 |-> Agree(a_, &) \\/ \\A b_ \\in Nodes : Lit(b_)]]"};
+  static inline const Forms kSets = {"{$i \\in 0..2 : %b}", "{$i \\in s : %b \\/ %b}",
+                                     "{& \\in 0..2 : \\E a_ \\in Nodes : Grid[a_][&]}",
+                                     "{& \\in Nodes : Lit(&) \\/ Mail(&) # {}}", "{& \\in %s : & # Rows[%k]}"};
+  static inline const Forms kFromDerived = {"[& \\in 0..2 |-> {a_ \\in Nodes : Grid[a_][&] /\\ %b}]",
+                                            "[& \\in 0..2 |-> & \\in Some \\/ Grid[%k][&]]",
+                                            "[& \\in Nodes |-> [row |-> Rows[&], all |-> Grid[&]]]",
+                                            "{$m \\in m : Grid[%k][%i]}", "[& \\in Nodes |-> 2 \\div f[&]]"};
+  static inline const Forms kMappedInvariants = {
+      "\\A $k \\in Nodes, $i \\in 0..2 : Grid[%k][%i] => %b",
+      "\\A & \\in 0..2 : (\\E a_ \\in Nodes : Grid[a_][&]) => & \\in Some \\/ %b",
+      "\\A &, a_ \\in Nodes : Rows[&] = Rows[a_] => & = a_ \\/ %b",
+      "\\A & \\in Nodes : Cardinality({a_ \\in m : a_.to = & /\\ %b}) <= Rows[&]",
+      "\\A & \\in Nodes : f[&] = 0 \\/ \\E a_ \\in Nodes : Lit(a_) \\/ g[a_].a = &"};
+  static inline const Forms kAbstractSteps = {
+      "\\E & \\in Nodes : Rows' = [Rows EXCEPT ![&] = %i] /\\ UNCHANGED Some",
+      "(UNCHANGED <<Rows, Grid>> /\\ %b) \\/ \\E $k \\in Nodes, $i \\in 0..2 : Grid'[%k][%i] /\\ UNCHANGED Rows",
+      "\\E & \\in SUBSET Some \\ {{}} : Some' = Some \\ & \\/ (& = s' /\\ %b)",
+      "~\\E & \\in Nodes : Rows'[&] = Rows[&] /\\ (UNCHANGED Grid \\/ %b)",
+      "(\\E & \\in Nodes : f'[&] = f[&] /\\ %b) => UNCHANGED <<Some, Grid>>",
+      "IF \\E & \\in Nodes : g'[&] = g[&] THEN \\E $m \\in m : (%b)' ELSE UNCHANGED Rows"};
+
   std::string Any(char type, int depth) {
     Forms bound;
     for (const Name& name : names_) {
@@ -192,9 +250,10 @@ Init == x = 0 /\ s \in {{}, {1}} /\ f = [n \in Nodes |-> 0] /\ g = [n \in Nodes 
         out += own;
       } else {
         // LET has no colon of its own.
-        const bool begins = form[i] == ':' && !coming.empty();
+        const bool begins = (form[i] == ':' || form[i] == ';') && !coming.empty();
         if (begins) names_.insert(names_.end(), coming.begin(), coming.end());
         if (begins) coming.clear();
+        if (form[i] == ';') continue;
         if (form[i] != ':' || out.size() < 3 || out.compare(out.size() - 3, 3, "IN ") != 0) out += form[i];
       }
     }
@@ -254,6 +313,8 @@ Init == x = 0 /\ s \in {{}, {1}} /\ f = [n \in Nodes |-> 0] /\ g = [n \in Nodes 
 }  // namespace
 
 RandomModel MakeRandomModel(std::uint64_t seed) { return ModelMaker(seed).Make(); }
+
+RandomModel MakeMappedModel(std::uint64_t seed) { return ModelMaker(seed).MakeMapped(); }
 
 std::string WriteModel(const test::TempDir& folder, const std::string& module, const std::string& config) {
   folder.Write("R.tla", module);

@@ -34,6 +34,9 @@ struct RandomModel {
 };
 
 [[nodiscard]] RandomModel MakeRandomModel(std::uint64_t seed);
+// The same with functions and sets that are derived from the state, as a refinement mapping has them, and with
+// invariants and properties about those. Shown is all of them, Primed the same in the next state.
+[[nodiscard]] RandomModel MakeMappedModel(std::uint64_t seed);
 // Three nodes that may be exchanged, which the configuration says by SYMMETRY; View is a state's images, all of them.
 [[nodiscard]] RandomModel MakeSymmetricModel(std::uint64_t seed);
 

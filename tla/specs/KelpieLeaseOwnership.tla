@@ -37,10 +37,11 @@ Ownership == INSTANCE KelpieOwnership WITH
     primaryTerm <- 1
 
 \* Ownership!EndSome, of a step that is there: the one set that it can have ended, in place of
-\* all sets of active actors.
+\* all sets of active actors.  Bound by \E it is made once; a LET about the next state is made
+\* wherever it is named.
 EndThoseGone(n) ==
-    LET gone == {a \in Actors : Ownership!Active(n, a) /\ ~Ownership!Active(n, a)'}
-    IN gone # {} /\ Ownership!EndActivation(n, gone)
+    \E gone \in {{a \in Actors : Ownership!Active(n, a) /\ ~Ownership!Active(n, a)'}} :
+        gone # {} /\ Ownership!EndActivation(n, gone)
 
 RefinesOwnership == Ownership!WithoutMigration
 =============================================================================

@@ -199,8 +199,8 @@ ActivationStep ==
     \/ \E n \in Nodes :
           \/ NodeRestart(n)
           \/ \E a \in Actors : ActivateActor(n, a) \/ WriteState(n, a)
-          \/ EndSome(n)
     \/ \E a \in Actors : \E token \in unsettled[a] : LandWrite(a, token) \/ LoseWrite(a, token)
+    \/ \E n \in Nodes : EndSome(n)   \* last: of a step that is there, it alone asks about all actors
 
 ShortWaitStep == \E n \in Nodes, a \in Actors : ActivateLate(n, a)
 

@@ -1,0 +1,96 @@
+// Finds the bindings of a \A, of a function or of a filter for which it reads something else than in a known state.
+//
+//   ChangeFinder finder(machine, known, f, found, open, &steps);
+//   if (finder.AddAll(increment.reads, counts)) ...        // found.all(): values of some of the bound names, each
+//
+// Cost: O(what changed x the reads of it), and what operators in between cost for those keys. Threads: the machine's.
+#pragma once
+
+#include <algorithm>
+#include <optional>
+#include <span>
+#include <utility>
+
+#include "checker/eval/scopes.h"
+
+namespace kelpie::eval {
+
+class Machine::ChangeFinder {
+ public:
+  // `open` is room to work in. `steps`: who compares variables for all who ask about this step, or null.
+  ChangeFinder(Machine& machine, const KnownPair& known, Value* f, ChangedBindings& found, ChangedBinding& open,
+               StepChanges* steps)
+      : machine_(machine), known_(known), f_(f), found_(found), binding_(open), steps_(steps) {
+    found_.Clear();
+  }
+
+  // False: nothing can be said, or most of it changed, and going through all of it once is less.
+  bool AddChanges(const Increment::Read& read, ThroughCount& through, std::uint32_t slot, const Value& before,
+                  const Value& after);
+
+  // The same of all that is read; `through` has a count for each.
+  bool AddAll(std::span<const Increment::Read> reads, ThroughCount* through) {
+    for (const Increment::Read& read : reads) {
+      ThroughCount& count = *through++;
+      if ((read.variables & known_.changed) == 0) continue;
+      if (read.derived != kNoNode) [[unlikely]] {
+        if (!AddDerived(read, count)) return false;
+        continue;
+      }
+      const auto [slot, before, after] = VariableAt(read.slot);
+      if (!after.is_same_object(before) && !AddChanges(read, count, slot, before, after)) return false;
+    }
+    return true;
+  }
+
+ private:
+  struct Variable {
+    std::uint32_t slot;
+    const Value& before;
+    const Value& after;
+  };
+  // As Increment::Read::slot numbers them.
+  [[nodiscard, gnu::always_inline]] Variable VariableAt(std::uint32_t number) const {
+    const bool is_next = number >= variable_count_;
+    const std::uint32_t slot = is_next ? number - variable_count_ : number;
+    const Context& now = machine_.now_;
+    return {slot, (is_next ? known_.next : known_.state)[slot], (is_next ? now.next : now.state)[slot]};
+  }
+
+  bool AddDerived(const Increment::Read& read, ThroughCount& through);
+  [[nodiscard, gnu::always_inline]] inline bool IsRead(const ChangedPlace& place) const;
+  [[gnu::noinline]] bool AddAt(const ChangedPlace& place);
+  [[nodiscard, gnu::always_inline]] bool IsCovered() const {
+    // By the first ones, or a step that changes many keys would cost their square. What is found twice is asked twice.
+    constexpr std::size_t kComparedMax = 32;
+    for (const ChangedBinding& one : found_.all().first(std::min(found_.all().size(), kComparedMax))) {
+      if (one.Covers(binding_)) return true;
+    }
+    return false;
+  }
+  [[gnu::noinline]] bool Walk(const Value& before, const Value& after, std::size_t depth, double part);
+  bool WalkEntry(const Value& key, const Value* domain, const Value* was, const Value* is, std::size_t depth,
+                 double part);
+  bool WalkOtherShape(std::size_t depth, double part);
+  [[gnu::always_inline]] inline bool Note(double part);
+  bool Keep(double part) { return IsCovered() || KeepNew(part); }
+  bool KeepNew(double part);
+  [[gnu::noinline]] bool IsAsItWas();
+  [[gnu::noinline]] bool NoteMembers();
+  [[gnu::noinline]] bool NoteSelected(const Value& before, const Value& after, double part);
+  std::optional<std::pair<Value, Value>> ValuesThenAndNow(NodeId id);
+
+  Machine& machine_;
+  const KnownPair& known_;
+  Value* f_;
+  ChangedBindings& found_;
+  ChangedBinding& binding_;
+  StepChanges* steps_;
+  const std::uint32_t variable_count_ = static_cast<std::uint32_t>(machine_.spec_.variables.size());
+  const Increment::Read* read_ = nullptr;
+  ThroughCount* through_ = nullptr;
+  std::pair<NodeId, SlotId> last_asked_{kNoNode, 0};  // a set, and whose element, that were looked at for all keys
+  double share_ = 0;                                  // of all bindings, those found
+};
+
+}  // namespace kelpie::eval
