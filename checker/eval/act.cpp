@@ -156,7 +156,13 @@ bool Machine::ActOr(NodeId id, const Node& node, Value* f, Continuation k, bool 
   const std::uint8_t* const reaches = must_reach ? now_.request->claim->paths->reaches.data() : nullptr;
   for (const NodeId operand : code_->list(node)) {
     if (must_reach && reaches[nodes_[operand].origin.index] == 0) continue;
-    if (!Act(operand, f, k, is_named)) return false;
+    try {
+      if (!Act(operand, f, k, is_named)) return false;
+    } catch (const EvalFailure& failure) {
+      const bool is_passed = now_.request != nullptr && now_.request->passed_over != nullptr;
+      if (!is_passed || failure.error.kind != ErrorKind::kNotEnumerable) throw;
+      *now_.request->passed_over = failure.error;
+    }
   }
   return true;
 }

@@ -83,6 +83,8 @@ void Checker::TellWitness(const Candidate& end) {
                              : std::nullopt;
       request.claim = whole ? &*whole : step->claim.get();
       request.pinned = &pinned;
+      eval::Status passed_over;
+      request.passed_over = &passed_over;
       (void)evaluator_->Successors(steps.back().state, request, [&](const eval::Successor& successor) {
         if (!eval::SameState(successor.state, step->state)) return true;
         eval::ActionInstance action = successor.action();

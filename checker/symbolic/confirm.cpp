@@ -47,13 +47,16 @@ void Confirmer::Confirm(const Way& way, const eval::ClaimedAction& claim, const 
   eval::SuccessorRequest again;
   again.claim = claim.paths != nullptr ? &claim : nullptr;
   again.pinned = &pinned;
+  eval::Status passed_over;  // the witness says nothing of what other disjuncts bind
+  again.passed_over = &passed_over;
   std::optional<FoundStep> found;
   const auto visit = [&](const eval::Successor& successor) {
     if (!eval::SameState(successor.state, predicted)) return true;
     found = FoundStep{successor.state, way.action};
     return false;
   };
-  const eval::Status status = concrete_.Successors(*request.state, again, visit);
+  eval::Status status = concrete_.Successors(*request.state, again, visit);
+  if (!status) status = passed_over;
   if (found) {
     const bool is_known = std::any_of(answer.steps.begin(), answer.steps.end(),
                                       [&](const FoundStep& s) { return eval::SameState(s.next, found->next); });
