@@ -53,6 +53,7 @@ class FootprintFinder {
   using Expr = resolve::Expr;
 
   void Visit(ExprId id);
+  void VisitWithArguments(ExprId id);
   void VisitParts(const Expr& e);
   void VisitBuiltin(const Expr& e);
   void VisitBounds(const Expr& e);
@@ -82,7 +83,8 @@ class FootprintFinder {
   bool is_primed_ = false;
   std::size_t depth_ = 0;
   std::size_t visited_ = 0;
-  std::unordered_map<std::uint32_t, std::optional<eval::Value>> locals_;        // by LocalId; absent: unknown
+  std::unordered_map<std::uint32_t, std::optional<eval::Value>> locals_;  // by LocalId; absent: unknown
+  std::unordered_map<std::uint32_t, ExprId> arguments_;                   // of parameters, by LocalId; invalid: unknown
   std::unordered_map<std::uint32_t, std::optional<eval::Value>> fixed_values_;  // by ExprId
   eval::Value each_;                                                            // stands for the k of an invariant
   Footprint found_;

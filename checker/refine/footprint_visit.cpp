@@ -1,5 +1,6 @@
 // The walk through the text of an action: which expressions read what, and what `x' = ...` changes.
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "checker/program/formula_parts.h"
@@ -47,7 +48,7 @@ void FootprintFinder::Visit(ExprId id) {
       break;
     case ExprKind::kPrime: {
       const bool was_primed = std::exchange(is_primed_, true);
-      Visit(e.operands[0]);
+      VisitWithArguments(e.operands[0]);
       is_primed_ = was_primed;
       break;
     }
@@ -65,6 +66,12 @@ void FootprintFinder::Visit(ExprId id) {
     case ExprKind::kOperatorRef:
       if (e.definition.is_valid()) Apply(e, [this](ExprId body) { Visit(body); });
       break;
+    case ExprKind::kLambda:
+      for (const auto& bound : e.bounds) {
+        for (const resolve::LocalId local : bound.locals) arguments_[local.index] = ExprId();
+      }
+      VisitParts(e);
+      break;
     case ExprKind::kApplyLocal:
       // The operator was looked at where it was passed, but not under this prime.
       found_.is_all = found_.is_all || is_primed_;
@@ -77,6 +84,21 @@ void FootprintFinder::Visit(ExprId id) {
     default: found_.is_all = found_.is_all || e.level == Level::kTemporal; VisitParts(e);
   }
   --depth_;
+}
+
+// Under a prime a parameter stands for the text of its argument: Set(v, e) == v' = e writes what it is given.
+void FootprintFinder::VisitWithArguments(ExprId id) {
+  Visit(id);
+  const std::vector<std::uint32_t> locals = facts_.Of(id).free_locals;
+  for (const std::uint32_t local : locals) {
+    const auto argument = arguments_.find(local);
+    if (argument == arguments_.end()) continue;  // a bound name, which is a value
+    found_.is_all = found_.is_all || !argument->second.is_valid() || ++visited_ > kVisitedMax || depth_ > kNestingMax;
+    if (found_.is_all) return;
+    ++depth_;
+    VisitWithArguments(argument->second);
+    --depth_;
+  }
 }
 
 void FootprintFinder::VisitParts(const Expr& e) {
@@ -149,7 +171,7 @@ void FootprintFinder::Apply(const Expr& e, VisitBody visit_body) {
     return;
   }
   const bool is_claimed = is_above_claim_ && claim_->paths->definition == effective;
-  std::vector<std::pair<std::uint32_t, std::optional<Value>>> before;
+  std::vector<std::tuple<std::uint32_t, std::optional<Value>, ExprId>> before;
   std::vector<std::optional<Value>> values;
   for (std::size_t i = 0; i < definition.parameters.size(); ++i) {
     std::optional<Value> value;
@@ -159,12 +181,16 @@ void FootprintFinder::Apply(const Expr& e, VisitBody visit_body) {
   }
   for (std::size_t i = 0; i < definition.parameters.size(); ++i) {
     const std::uint32_t local = definition.parameters[i].local.index;
-    before.emplace_back(local, std::exchange(locals_[local], std::move(values[i])));
+    before.emplace_back(local, std::exchange(locals_[local], std::move(values[i])),
+                        std::exchange(arguments_[local], i < e.operands.size() ? e.operands[i] : ExprId()));
   }
   is_above_claim_ = is_above_claim_ && !is_claimed;
   visit_body(definition.body);
   is_above_claim_ = is_above_claim_ || is_claimed;
-  for (auto& [local, value] : before) locals_[local] = std::move(value);
+  for (auto& [local, value, argument] : before) {
+    locals_[local] = std::move(value);
+    arguments_[local] = argument;
+  }
 }
 
 void FootprintFinder::VisitAssigned(std::uint32_t slot, ExprId right) {
