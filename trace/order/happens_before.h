@@ -69,6 +69,10 @@ class HappensBefore {
   // Requires: lanes.Head(lane) != nullptr. Errors: kMissingCause, kRepeatedVersion,
   // kVersionOrder, kOrderCycle (an event that names itself or a later one of its node).
   [[nodiscard]] Result<Judgement> Judge(std::size_t lane);
+  // False: events that were read since the lane's head was judged ready may be earlier by their hybrid time.
+  [[nodiscard]] bool IsStillReady(std::size_t lane) const {
+    return JudgeHybrid(lanes_.Head(lane)->event, lane).kind == Judgement::Kind::kReady;
+  }
   // False: the blocker of the lane's head was given out since, or its node went past it or ended, and the head has to
   // be judged again. A version may give way to the next one that blocks.
   [[nodiscard]] bool IsStillBlocked(std::size_t lane, Blocker& blocker) const;

@@ -62,6 +62,7 @@ class MergedTrace::Impl {
       if (shared) {
         Status read = lanes_.ReadShared(*shared);
         if (!read.ok()) return read.TakeError();
+        if (header_.clock_error_ns) DoubtReadyHeads();
         continue;
       }
       if (!lane) {
@@ -75,6 +76,15 @@ class MergedTrace::Impl {
         continue;
       }
       return Take(*lane);
+    }
+  }
+
+  // A shared file may bring an event of any node, also of one that was not known.
+  void DoubtReadyHeads() {
+    for (std::size_t lane = 0; lane < heads_.size(); ++lane) {
+      HeadState& state = heads_[lane];
+      if (state.is_judged && state.judgement.kind == Judgement::Kind::kReady && lanes_.Head(lane) != nullptr)
+        state.is_judged = order_.IsStillReady(lane);
     }
   }
 
