@@ -99,14 +99,19 @@ bool Following::Wait(const std::string& file) {
 Watermark::Watermark(const trace::order::MergedTrace& trace) {
   for (const std::string& node : trace.header().nodes) is_open_.emplace(node, true);
   for (const trace::order::FileFacts& file : trace.files()) {
-    if (file.header.node.empty()) continue;
+    if (file.header.node.empty()) {
+      silent_files_.insert(file.path);
+      continue;
+    }
     is_open_.emplace(file.header.node, true);
     std::uint64_t& last = incarnation_[file.header.node];
     last = std::max(last, file.header.incarnation);
   }
 }
 
-void Watermark::Note(const trace::Event& event) {
+void Watermark::Note(const trace::file::LocatedEvent& located) {
+  const trace::Event& event = located.event;
+  if (!silent_files_.empty()) silent_files_.erase(located.file);
   is_open_[event.id.node] = event.kind != trace::EventKind::kEnd || event.id.incarnation < incarnation_[event.id.node];
   awaited_.erase(event.id.node);
   last_ = event.id.node;

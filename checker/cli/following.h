@@ -38,16 +38,17 @@ class Watermark {
  public:
   explicit Watermark(const trace::order::MergedTrace& trace);
 
-  void Note(const trace::Event& event);
+  void Note(const trace::file::LocatedEvent& located);
   // From the event that was noted last on. Its own node's later events come later anyway.
   void Begin();
-  [[nodiscard]] bool is_passed() const { return awaited_.empty(); }
+  [[nodiscard]] bool is_passed() const { return awaited_.empty() && silent_files_.empty(); }
 
  private:
   std::map<std::string, bool> is_open_;               // by node; false: its last process said `end`
   std::map<std::string, std::uint64_t> incarnation_;  // of the last process that has a file, by node
   std::string last_;                                  // node of the event that was noted last
   std::set<std::string> awaited_;
+  std::set<std::string> silent_files_;  // whose node nobody knows yet: no header names it, and no event was noted
 };
 
 }  // namespace kelpie::cli

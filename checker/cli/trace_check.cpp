@@ -189,7 +189,7 @@ class TraceCheck {
       is_whole_ = !*more && !Interrupt::is_met();
       if (!*more) return;
       trace::file::LocatedEvent& located = **more;
-      if (watermark_) watermark_->Note(located.event);
+      if (watermark_) watermark_->Note(located);
       const trace::Event& e = located.event;
       is_clock_idle_ |= e.hybrid_ns && !trace.header().clock_error_ns && !e.id.node.empty();
       effects_.Note(e);
@@ -250,7 +250,7 @@ class TraceCheck {
       // Without a cause nobody knows what comes before what. Other faults behind a violation leave it as it is.
       if (!next.ok() && next.error().kind == trace::ErrorKind::kMissingCause) return next.error();
       if (!next.ok() || !next->has_value()) return std::nullopt;
-      if (watermark_) watermark_->Note((**next).event);
+      if (watermark_) watermark_->Note(**next);
       effects_.Note((**next).event);
     }
     return std::nullopt;
