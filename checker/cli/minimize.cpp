@@ -30,12 +30,13 @@ std::string Minimize(const report::CheckCase& refused, const CheckOptions& check
   }
   SmallerTrace trace(refused, check, options);
   if (const std::string error = trace.Load(); !error.empty()) return error;
-  if (!trace.Fails()) return "taken in canonical order, the trace is refused for another reason";
+  if (!trace.FailsWithEnoughRoom(check)) return "taken in canonical order, the trace is refused for another reason";
   trace.Run();
   // Judged as anybody would who is given the small trace. Where events are concurrent their order may have mattered.
   CheckOptions again = check;
   again.specs = {refused.spec_file};
   again.following.reset();  // nobody writes it
+  again.checkpoint = {};    // which is of the whole trace
   for (const bool is_chain : {false, true}) {
     if (const std::string error = trace.Write(is_chain); !error.empty()) return error;
     const std::vector<report::CheckCase> cases = CheckTrace(options.folder, again, sources);

@@ -100,6 +100,20 @@ bool SmallerTrace::Fails() {
   return outcome.last + 1 == events_.size() && RefusalOf(case_, outcome.result) == reason_;
 }
 
+bool SmallerTrace::FailsWithEnoughRoom(const CheckOptions& whole) {
+  const auto raise = [](std::uint64_t& limit, std::uint64_t limit_max) {
+    constexpr std::uint64_t kFactor = 4;
+    return std::exchange(limit, limit > limit_max / kFactor ? limit_max : limit * kFactor) < limit_max;
+  };
+  while (!Fails()) {
+    const bool has_more_states = raise(check_.budget.frontier_max, whole.budget.frontier_max);
+    const bool has_more_cuts = raise(check_.budget.orders.cuts_max, whole.budget.orders.cuts_max);
+    if (has_more_states || has_more_cuts) continue;
+    if (std::exchange(check_.guards.engine, whole.guards.engine) == whole.guards.engine) return false;
+  }
+  return true;
+}
+
 void SmallerTrace::Run() {
   // What events show of numbers that others drew keeps those others: without it more events can go. Arguments are
   // left until few events are: they tell which of many ways was taken.

@@ -7,8 +7,8 @@
 //
 // Events are left out, in large pieces first: by node, by name, by action, by place in the trace; until no single one
 // can go. Those that are left are told anew (retelling.h); where they cannot be, what the refused event needs is grown
-// from it first (needed_events.h). Where other orders than that of the trace were looked at, as for operations that take
-// time, all orders are looked at each time, and an operation goes as a whole.
+// from it first (needed_events.h). Where other orders than that of the trace were looked at, as for operations that
+// take time, all orders are looked at each time, and an operation goes as a whole.
 #pragma once
 
 #include <functional>
@@ -32,6 +32,9 @@ class SmallerTrace {
   [[nodiscard]] std::string Load();
   // Is what is left refused as the whole was?
   [[nodiscard]] bool Fails();
+  // The same for the first time. The budgets that keep a try short are raised towards those of the whole check where
+  // they do not do, as for hidden steps, whose states no result counts.
+  [[nodiscard]] bool FailsWithEnoughRoom(const CheckOptions& whole);
   void Run();
 
   [[nodiscard]] bool is_over() const { return tries_ >= options_.tries_max; }
