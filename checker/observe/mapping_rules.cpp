@@ -251,10 +251,12 @@ class RuleReader {
 
   // \E m, n : A(event.x, m, n). Next bounds them; a set here is another bound, and so a formula.
   bool ReadUnknownArguments(ExprId id, RuleStep& step) {
-    const Expr& e = mapping_.expr(id);
-    const bool is_bounded =
-        std::any_of(e.bounds.begin(), e.bounds.end(), [](const auto& bound) { return bound.set.is_valid(); });
-    const Expr& body = mapping_.expr(e.operands[0]);
+    bool is_bounded = false;
+    const Expr* inner = &mapping_.expr(id);
+    for (; inner->kind == ExprKind::kExists; inner = &mapping_.expr(inner->operands[0])) {
+      for (const auto& bound : inner->bounds) is_bounded = is_bounded || bound.set.is_valid();
+    }
+    const Expr& body = *inner;
     if (body.kind != ExprKind::kApply) return false;
     std::vector<std::uint32_t> locals;
     for (const ExprId operand : body.operands) {
