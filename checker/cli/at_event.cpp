@@ -178,12 +178,15 @@ int AtEvent::Show(const std::vector<report::CheckCase>& cases, tla::SourceMap& s
       continue;
     }
     const std::uint64_t index = is_refused && c.result.failed_at ? c.result.failed_at->index : c.at;
+    // Later events of other nodes may come before it, and are not looked at.
+    const std::string refused = c.result.orders
+                                    ? ", which is refused among the first " + std::to_string(c.at) + " events"
+                                    : ", which is refused";
     Json states = Json::array();
     Json values = Json::array();
     std::string text = c.trace + ": " + c.result.spec + (is_refused ? " before event " : " after event ") +
-                       std::to_string(index) + (is_refused ? ", which is refused" : "") + ": " +
-                       std::to_string(c.frontier.size()) + (c.frontier.size() == 1 ? " state" : " states") +
-                       OtherOrder(c.result) + "\n";
+                       std::to_string(index) + (is_refused ? refused : "") + ": " + std::to_string(c.frontier.size()) +
+                       (c.frontier.size() == 1 ? " state" : " states") + OtherOrder(c.result) + "\n";
     std::optional<Expression> expression;
     if (!expression_.empty()) expression.emplace(c, expression_, options_, sources);
     for (const eval::State& state : c.frontier) {

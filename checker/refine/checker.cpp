@@ -179,7 +179,8 @@ bool Checker::Step(const ObservedStep& step, const EventReference& where) {
   impossible_.reset();
   is_break_seen_ = false;
   taken_ = {};
-  present_ = where;
+  present_.index = where.index;
+  present_.id = where.id;
   const Candidate* first = nullptr;  // that leads to the first of the next ones
   may_hold_ = MayHold() && !step.terms && !step.formulas;
   is_endless_ = false;
@@ -218,7 +219,7 @@ bool Checker::Step(const ObservedStep& step, const EventReference& where) {
     Violate(step, where, false);
     return false;
   }
-  WarnOfError(where);
+  WarnOfError(&where);
   if (is_break_seen_) {
     result_.warnings.push_back("event " + std::to_string(where.index) +
                                ": the spec itself reaches a state or step here that breaks an invariant or property");
@@ -226,7 +227,7 @@ bool Checker::Step(const ObservedStep& step, const EventReference& where) {
   MergeEqual(next);
   const State& before = (first != nullptr ? *first : frontier_.front()).state;
   NoteTaken(step, before, next.front().state);
-  if (first != nullptr) NoteHiddenWriting(*first, where);
+  if (first != nullptr) SettleHidden(*first, where);
   writers_.Note(before, next.front().state, WritingOf(step, where), &evaluator_->step_changes());
   MoveOn(next);
   result_.frontier_max = std::max<std::uint64_t>(result_.frontier_max, frontier_.size());
@@ -258,7 +259,8 @@ void Checker::Stutter(const ObservedStep& step, const EventReference& where) {
     Violate(step, where, true);
     return;
   }
-  WarnOfError(where);
+  WarnOfError(&where);
+  SettleHidden(next.front(), where);
   MoveOn(next);
 }
 

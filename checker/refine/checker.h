@@ -122,7 +122,8 @@ class Checker {
   [[nodiscard]] bool CanFollow(const eval::State& state, const observe::Observation& awaited);
   [[nodiscard]] std::vector<symbolic::Behavior> HiddenWays(const eval::State& from, const eval::ClaimedAction& hidden,
                                                            const observe::Observation& awaited);
-  void NoteHiddenWriting(const Candidate& from, const EventReference& where);
+  static void NoteHiddenWriting(const Candidate& candidate, const EventReference& where, Writers& writers);
+  void SettleHidden(const Candidate& first, const EventReference& where);
   void ReportHidden();
   // The candidate `to` was reached from another one: it has that one's hidden steps, and its way with one step more.
   void GoOn(const Candidate& from, WitnessKind kind, const std::optional<eval::ClaimedAction>& claim,
@@ -185,7 +186,8 @@ class Checker {
   std::optional<std::string> BrokenProperty(const eval::State& state, const eval::State& next, std::uint64_t changed);
   const PartsToJudge& PartsReading(std::uint64_t changed);
   [[nodiscard]] static bool IsKnown(const KnownStep& known, const eval::State& state, const eval::State& next);
-  void WarnOfError(const EventReference& where);
+  void WarnOfError(const EventReference* where);
+  bool FailWithEarlierError(const EventReference& where);  // false: there was none
   void Violate(const observe::ObservedStep& step, const EventReference& where, bool is_stutter);
   class Explainer;
   class Repairs;
@@ -257,7 +259,7 @@ class Checker {
   bool has_observed_ = false;
   std::optional<eval::EvalError> step_error_;    // an error on some way of the present step
   std::set<std::string> warned_errors_;          // each is told once
-  std::optional<eval::EvalError> met_error_;     // the first one of After
+  std::optional<eval::EvalError> met_error_;     // the first one of After, or of an earlier event
   std::optional<LimitReached> lost_;             // completeness was lost: death proves nothing
   EventReference present_;                       // the event being looked at
   std::optional<observe::Mismatch> impossible_;  // a path into a value without parts

@@ -40,6 +40,8 @@ void Checker::GoOnFrom(Checkpoint known) {
   cut_of_node_ = {};
   result_.warnings = std::move(known.warnings);
   warned_errors_ = std::move(known.warned_errors);
+  if (!warned_errors_.empty())  // its place is not kept
+    met_error_ = {eval::ErrorKind::kUnsupported, *warned_errors_.begin(), {}, "met before the checkpoint", {}};
   std::copy_n(known.are_unread_present.begin(), std::min(known.are_unread_present.size(), is_unread_present_.size()),
               is_unread_present_.begin());
   antecedent_met_ = std::move(known.are_antecedents_met);

@@ -27,14 +27,26 @@ void Checker::FailWithError(const EventReference& where) {
   is_final_ = true;
 }
 
-// Of a way that was not needed.
-void Checker::WarnOfError(const EventReference& where) {
+// Of a way that was not needed so far; null: at the start.
+void Checker::WarnOfError(const EventReference* where) {
   if (!step_error_) return;
-  if (warned_errors_.insert(step_error_->message).second) {
-    result_.warnings.push_back("event " + std::to_string(where.index) +
-                               ": a way that was not needed ends in an error: " + step_error_->message);
+  const std::string when = where != nullptr ? "event " + std::to_string(where->index) : "the start";
+  if (warned_errors_.insert(step_error_->message).second)
+    result_.warnings.push_back(when + ": a way that was not needed ends in an error: " + step_error_->message);
+  if (!met_error_) {
+    met_error_ = step_error_;
+    const std::string& hint = step_error_->hint;
+    met_error_->hint = "met at " + when + ", on a way that may explain the trace" + (hint.empty() ? "" : "; " + hint);
   }
   step_error_.reset();
+}
+
+// Nobody knows which states are behind an error: so the death of all others refutes nothing.
+bool Checker::FailWithEarlierError(const EventReference& where) {
+  if (!met_error_) return false;
+  step_error_ = met_error_;
+  FailWithError(where);
+  return true;
 }
 
 }  // namespace kelpie::refine

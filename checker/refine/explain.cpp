@@ -17,6 +17,7 @@ using observe::ObservedStep;
 using Truth = eval::ConjunctValue::Truth;
 
 void Checker::Violate(const ObservedStep& step, const EventReference& where, bool is_stutter) {
+  if (FailWithEarlierError(where)) return;
   result_.verdict = Verdict::kViolates;
   result_.failed_at = where;
   result_.refused_reads = step.reads;
@@ -302,6 +303,9 @@ void Checker::Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMis
 // What a broken invariant reads may have been written by the refused event itself.
 void Checker::Explainer::AddWriters(Explanation& explanation) {
   Writers present(checker_.program_->spec->variables.size());
+  const auto candidate = std::ranges::find_if(
+      checker_.frontier_, [&](const Candidate& one) { return eval::SameState(one.state, explanation.before); });
+  if (candidate != checker_.frontier_.end()) NoteHiddenWriting(*candidate, where_, present);
   if (explanation.check == Check::kInvariant && explanation.after) {
     auto event = checker_.WritingOf(step_, where_);
     present.Note(explanation.before, *explanation.after, event);

@@ -19,7 +19,8 @@ struct HiddenStep {
   trace::EventId before_id;
   std::string action;
   std::vector<std::pair<std::string, eval::Value>> arguments;
-  std::uint64_t count = 1;  // of the chain
+  std::uint64_t count = 1;   // of the chain
+  mutable eval::State from;  // the state before it, until the event that it came before is explained
   mutable std::shared_ptr<const HiddenStep> earlier;
 
   HiddenStep() = default;

@@ -171,7 +171,8 @@ void Checker::TakeHidden(const EventReference& where) {
       if (from.taken[action] == budget_.hidden.actions[action].times_max) continue;
       eval::SuccessorRequest request;
       request.claim = &hidden_claims_[action];
-      const auto take = [&](const State& next, std::vector<std::pair<std::string, Value>> arguments) {
+      const auto take = [&](const State& next, const eval::ClaimedAction& claim,
+                            std::vector<std::pair<std::string, Value>> arguments) {
         if (eval::SameState(from.candidate.state, next)) return true;
         const eval::State& state = from.candidate.state;
         const std::uint64_t changed = eval::ChangedBits(state, next);
@@ -186,16 +187,17 @@ void Checker::TakeHidden(const EventReference& where) {
         step->before_id = where.id;
         step->action = budget_.hidden.actions[action].name;
         step->arguments = std::move(arguments);
+        step->from = state;
         step->earlier = from.candidate.hidden;
         step->count = LengthOf(from.candidate.hidden) + 1;
         Reached more{{next, std::move(step)}, from.taken, from.depth + 1};
-        GoOn(from.candidate, WitnessKind::kHidden, hidden_claims_[action], where, more.candidate);
+        GoOn(from.candidate, WitnessKind::kHidden, claim, where, more.candidate);
         ++more.taken[action];
         reached.Add(std::move(more));
         return reached.size() <= reached_max;
       };
       const auto visit = [&](const eval::Successor& successor) {
-        return take(successor.state, successor.action().arguments);
+        return take(successor.state, hidden_claims_[action], successor.action().arguments);
       };
       const auto status = evaluator_->Successors(from.candidate.state, request, visit);
       const bool is_endless = status && status->kind == eval::ErrorKind::kNotEnumerable;
@@ -211,7 +213,7 @@ void Checker::TakeHidden(const EventReference& where) {
         is_any_ready = CanFollow(reached.at(one).candidate.state, *awaited);
       if (is_any_ready) continue;
       for (const symbolic::Behavior& way : HiddenWays(from.candidate.state, hidden_claims_[action], *awaited))
-        (void)take(way.states[1], ArgumentsOf(way.steps.front(), *program_->spec));
+        (void)take(way.states[1], way.steps.front(), ArgumentsOf(way.steps.front(), *program_->spec));
     }
   }
   const bool is_cut_off = reached.size() > reached_max;
@@ -221,12 +223,28 @@ void Checker::TakeHidden(const EventReference& where) {
 }
 
 // Who wrote what a hidden step changed: the event that it came before, by the hidden action's name.
-void Checker::NoteHiddenWriting(const Candidate& from, const EventReference& where) {
-  if (!from.hidden || from.hidden->before != where.index) return;
-  std::shared_ptr<Writing> writing = writers_.Write(where, "hidden " + from.hidden->action);
-  for (const auto& [name, value] : from.hidden->arguments)
-    writing->arguments.emplace_back(writers_.SymbolOf(name), value);
-  writers_.Note(frontier_.front().state, from.state, std::move(writing));
+void Checker::NoteHiddenWriting(const Candidate& candidate, const EventReference& where, Writers& writers) {
+  std::vector<const HiddenStep*> steps;  // the last one first
+  for (const HiddenStep* step = candidate.hidden.get(); step != nullptr && !step->from.empty();
+       step = step->earlier.get())
+    steps.push_back(step);
+  for (std::size_t i = steps.size(); i-- > 0;) {
+    std::shared_ptr<Writing> writing = writers.Write(where, "hidden " + steps[i]->action);
+    for (const auto& [name, value] : steps[i]->arguments)
+      writing->arguments.emplace_back(writers.SymbolOf(name), value);
+    writers.Note(steps[i]->from, i > 0 ? steps[i - 1]->from : candidate.state, writing);
+  }
+}
+
+// Behind an event: of the way to `first`, of the frontier in front of it.
+void Checker::SettleHidden(const Candidate& first, const EventReference& where) {
+  if (hidden_claims_.empty()) return;
+  NoteHiddenWriting(first, where, writers_);
+  for (const Candidate& candidate : frontier_) {
+    for (const HiddenStep* step = candidate.hidden.get(); step != nullptr && !step->from.empty();
+         step = step->earlier.get())
+      step->from = State();
+  }
 }
 
 namespace {

@@ -42,13 +42,24 @@ void Checker::TellOwed() {
   if (!progress_ || frontier_.empty()) return;
   const bool is_closed = !is_node_open_.empty() && std::none_of(is_node_open_.begin(), is_node_open_.end(),
                                                                 [](const auto& node) { return node.second; });
-  for (const Candidate& candidate : frontier_) {
-    std::vector<PropertyProgress> told = progress_->Tell(candidate.owed, candidate.state, is_closed);
-    if (result_.liveness.empty() || Debts(told) < Debts(result_.liveness)) result_.liveness = std::move(told);
+  const auto tell_best = [&] {
+    for (const Candidate& candidate : frontier_) {
+      std::vector<PropertyProgress> told = progress_->Tell(candidate.owed, candidate.state, is_closed);
+      if (result_.liveness.empty() || Debts(told) < Debts(result_.liveness)) result_.liveness = std::move(told);
+    }
+    return std::ranges::find(result_.liveness, LivenessStatus::kViolated, &PropertyProgress::status);
+  };
+  auto violated = tell_best();
+  if (violated != result_.liveness.end() && is_closed && !hidden_claims_.empty()) {
+    // `end` is an event, too: steps that nobody reported may come before it.
+    const std::string name = violated->name;
+    TakeHidden(last_);
+    if (is_final_) return;
+    WarnOfError(&last_);
+    violated = tell_best();
+    if (violated == result_.liveness.end())
+      result_.warnings.push_back("the property " + name + " holds only with hidden steps behind the last one reported");
   }
-  const auto violated = std::find_if(result_.liveness.begin(), result_.liveness.end(), [](const PropertyProgress& one) {
-    return one.status == LivenessStatus::kViolated;
-  });
   for (const PropertyProgress& one : result_.liveness) {
     if (one.status == LivenessStatus::kUndecided)
       result_.warnings.push_back("the property " + one.name + " was not decided: " + one.reason);
@@ -62,6 +73,7 @@ void Checker::TellOwed() {
     result_.limit = lost_;
     return;
   }
+  if (FailWithEarlierError(last_)) return;
   result_.verdict = Verdict::kViolates;
   result_.failed_at = last_;
   if (violated->at > 0 && violated->at != last_.index) {

@@ -67,7 +67,7 @@ void Checker::Start(const ObservedStep* initial) {
     is_final_ = true;
   }
   result_.frontier_max = std::max<std::uint64_t>(result_.frontier_max, frontier_.size());
-  step_error_.reset();
+  if (!is_final_) WarnOfError(nullptr);
 }
 
 namespace {
@@ -146,7 +146,7 @@ void Checker::StartAnywhere(const observe::Observation& first, const EventRefere
   if (step_error_ && step_error_->kind == eval::ErrorKind::kUnassigned)
     step_error_->hint = "a predicate for --start says first of each variable in which set it is, as a TypeOK does";
   if (frontier_.empty() && step_error_) return FailWithError(where);
-  step_error_.reset();
+  WarnOfError(nullptr);
   if (!frontier_.empty()) return;
   result_.verdict = Verdict::kViolates;
   result_.check = Check::kCompletion;

@@ -13,7 +13,8 @@ using Truth = eval::ConjunctValue::Truth;
 namespace {
 
 std::string SetBy(const refine::Writer& writer, const CheckCase& c) {
-  const bool is_refused = c.result.failed_at && c.result.failed_at->index == writer.event.index;
+  const bool is_refused = c.result.failed_at && c.result.failed_at->index == writer.event.index &&
+                          !writer.event.action.starts_with("hidden ");
   return is_refused ? "set by this event" : "set by " + EventText(writer.event) + ", " + EventName(writer.event);
 }
 
@@ -182,7 +183,7 @@ void WriteSensitivity(const refine::CheckResult& r, std::string& out) {
     out += "    " + Pad(c.place, 56) + " " + std::to_string(c.rejected) + " of " + std::to_string(c.tried);
     if (c.late > 0) out += ", " + std::to_string(c.late) + " of them at a later event";
     if (c.undecided > 0) out += ", " + std::to_string(c.undecided) + " undecided";
-    out += c.rejected == 0 ? "   anything would do\n" : "\n";
+    out += c.rejected == 0 ? "   none of these is refused\n" : "\n";
   }
 }
 

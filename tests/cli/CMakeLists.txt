@@ -6,7 +6,7 @@ kelpie_test(cli_bad_input_test SANITIZED SOURCES bad_input_test.cpp DEPENDS chec
 kelpie_test(cli_community_test SOURCES community_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_hidden_test SANITIZED SOURCES hidden_test.cpp orders_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_mapping_test SANITIZED SOURCES mapping_test.cpp specs_test.cpp following_trace_test.cpp DEPENDS checker/cli)
-kelpie_test(cli_early_test SANITIZED SOURCES early_test.cpp foreign_log_test.cpp DEPENDS checker/cli)
+kelpie_test(cli_early_test SANITIZED SOURCES early_test.cpp sure_verdicts_test.cpp foreign_log_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_repairs_test SANITIZED SOURCES repairs_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_witness_test SANITIZED SOURCES witness_test.cpp checkpoint_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_sensitivity_test SANITIZED SOURCES sensitivity_test.cpp DEPENDS checker/cli)

@@ -149,7 +149,7 @@ TEST_F(SensitivityTest, PeopleSeeFirstWhatTheTraceSaysNothingAbout) {
   const std::size_t decided = run.out.find("argument n of Insert");
   ASSERT_NE(nothing, std::string::npos) << run.out;
   EXPECT_LT(nothing, decided);
-  EXPECT_NE(run.out.find("0 of 1   anything would do"), std::string::npos) << run.out;
+  EXPECT_NE(run.out.find("0 of 1   none of these is refused"), std::string::npos) << run.out;
 }
 
 }  // namespace
