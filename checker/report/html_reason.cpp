@@ -93,17 +93,16 @@ const char* TruthName(Truth truth) {
 void WriteValues(const std::vector<Part>& parts, const tla::Span& whole, const refine::Explanation& explanation,
                  const CheckCase& c, HtmlWriter& html) {
   std::vector<std::string> shown;
-  html.Open("table", "values").Open("tbody");
   for (const Part& part : parts) {
     const std::string text = PartName(part, c);
     if (part.span == whole || std::find(shown.begin(), shown.end(), text) != shown.end()) continue;
+    if (shown.empty()) html.Open("table", "values").Open("tbody");
     shown.push_back(text);
     html.Open("tr").Put("td", "name", text).Put("td", "value", Shorten(eval::ToString(part.value), 2'000));
     const refine::Writer* writer = WriterOf(part, explanation);
     html.Put("td", "from", writer != nullptr ? "written by " + ByEvent(*writer) : "").Close();
   }
-  if (shown.empty()) html.Open("tr").Put("td", "from", "no part of it has a value of its own").Close();
-  html.Close().Close();
+  if (!shown.empty()) html.Close().Close();
 }
 
 void AddConjunct(const eval::ConjunctValue& conjunct, const refine::Explanation& explanation, const CheckCase& c,
