@@ -1,6 +1,7 @@
 #include "checker/observe/observer.h"
 
 #include <algorithm>
+#include <span>
 
 #include "checker/eval/value_order.h"
 #include "trace/value/refill.h"
@@ -38,6 +39,29 @@ std::string NearestName(const std::string& name, const std::vector<std::string>&
   std::string all;
   for (const std::string& candidate : known) all += (all.empty() ? "" : ", ") + candidate;
   return "known: " + all;
+}
+
+// An event that was kept in memory, as by --minimize, lies in many places that have left the caches. Asked for at once,
+// they are fetched beside one another, where reading would wait for each in turn (check_bench).
+// always_inline: g++ takes a function that only fetches for one without effect, and drops its calls.
+template <typename Item>
+[[gnu::always_inline]] inline void Fetch(const std::vector<Item>& items) {
+  constexpr std::size_t kLineBytes = 64;
+  constexpr std::size_t kBytesMax = 16 * kLineBytes;  // the processor follows what is longer by itself
+  const std::span<const std::byte> bytes = std::as_bytes(std::span(items));
+  for (std::size_t at = 0; at < std::min(bytes.size(), kBytesMax); at += kLineBytes) __builtin_prefetch(&bytes[at]);
+}
+
+[[gnu::always_inline]] inline void FetchParts(const trace::Claim& claim) {
+  Fetch(claim.args.named);
+  Fetch(claim.updates);
+  for (const auto& [name, value] : claim.args.named) {
+    if (value.kind() == trace::ValueKind::kRecord) Fetch(value.fields());
+  }
+  for (const trace::Update& update : claim.updates) {
+    Fetch(update.location.path);
+    if (update.value.kind() == trace::ValueKind::kRecord) Fetch(update.value.fields());
+  }
 }
 
 }  // namespace
@@ -244,6 +268,7 @@ const Observer::ClaimedOperator* Observer::AddOperator(const std::string& name) 
 }
 
 bool Observer::ReadClaim(const trace::Claim& claim, ObservedStep& step) {
+  FetchParts(claim);
   trace::RefillText(step.action_name, claim.action);
   step.terms.reset();
   step.formulas.reset();
