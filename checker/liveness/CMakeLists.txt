@@ -1,0 +1,3 @@
+kelpie_room(checker/liveness
+  SOURCES bound_names.cpp formula.cpp tableau.cpp fair_cycle.cpp liveness.cpp progress.cpp
+  DEPENDS checker/eval)

@@ -1,0 +1,4 @@
+kelpie_room(checker/program
+  SOURCES program.cpp spec_for_model.cpp claim_paths.cpp predicate_parts.cpp expr_facts.cpp homes.cpp compiler.cpp
+          counted.cpp compile_expr.cpp compile_names.cpp compile_builtin.cpp code_dump.cpp program_dump.cpp
+  DEPENDS tla/resolve)

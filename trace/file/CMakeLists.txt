@@ -1,0 +1,11 @@
+find_path(ISAL_INCLUDE_DIR isa-l/crc.h REQUIRED)
+find_library(ISAL_LIBRARY isal REQUIRED)
+find_path(ZSTD_INCLUDE_DIR zstd.h REQUIRED)
+find_library(ZSTD_LIBRARY zstd REQUIRED)
+kelpie_room(trace/file
+  SOURCES json_cursor.cpp json_string.cpp json_value.cpp json_fields.cpp json_claim.cpp json_read.cpp json_write.cpp
+          json_write_value.cpp frame.cpp frame_block.cpp frame_index.cpp frame_source.cpp line_source.cpp
+          itf_source.cpp itf_writer.cpp observed_state.cpp format_version.cpp input.cpp output.cpp sniff.cpp
+          sequence_check.cpp trace_reader.cpp trace_writer.cpp run.cpp
+  DEPENDS trace/value
+  LINKS ${ISAL_LIBRARY} ${ZSTD_LIBRARY})
