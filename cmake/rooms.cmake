@@ -33,11 +33,8 @@ set(kelpie_sanitizer_environment ASAN_OPTIONS=intercept_tls_get_addr=0)
 
 # Programs of these folders of tests/ are built and run by the preset fuzz too (label sanitized), and those that say
 # SANITIZED.
-option(KELPIE_SANITIZE_ALL "Preset fuzz: also the tests of the checker and those of tests/cli, for the night" OFF)
-set(kelpie_sanitized_folders support tla trace)
-if(KELPIE_SANITIZE_ALL)
-  list(APPEND kelpie_sanitized_folders checker)
-endif()
+option(KELPIE_SANITIZE_ALL "Preset fuzz: also the tests of tests/cli that say SANITIZED, for the night" OFF)
+set(kelpie_sanitized_folders support tla trace checker)
 
 # Our libraries are optimised; a test's own code costs its compiling more than its running.
 set(kelpie_test_optimisation $<IF:$<BOOL:${KELPIE_FUZZ}>,-O0,-O1>)

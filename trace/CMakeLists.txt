@@ -12,6 +12,8 @@ add_custom_command(
   DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/value/trace.proto protobuf::protoc
   VERBATIM)
 add_library(kelpie_trace_proto STATIC ${kelpie_trace_proto_dir}/trace.pb.cc ${kelpie_trace_proto_dir}/trace.pb.h)
+add_custom_target(kelpie_trace_proto_sources DEPENDS ${kelpie_trace_proto_dir}/trace.pb.h)
+add_dependencies(kelpie_trace_proto kelpie_trace_proto_sources)
 target_include_directories(kelpie_trace_proto SYSTEM PUBLIC ${kelpie_trace_proto_dir})
 target_link_libraries(kelpie_trace_proto PUBLIC protobuf::libprotobuf-lite)
 

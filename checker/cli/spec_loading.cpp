@@ -58,6 +58,7 @@ LoadedSpec LoadProgram(const std::string& spec_file, const std::string& config, 
   if (!built) return loaded;
   auto program = std::make_shared<program::Program>(*built);
   program->words_as_read = eval::WordsAsRead(*program);
+  program->draws_are_choices = for_trace;
   loaded.program = std::move(program);
   return loaded;
 }

@@ -6,6 +6,7 @@
 #include <set>
 #include <sstream>
 
+#include "checker/program/formula_parts.h"
 #include "trace/file/json_write.h"
 
 namespace kelpie::cli {
@@ -80,7 +81,7 @@ void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& opt
   budget.holds_unknown = !options.checkpoint.is_wanted();
   // An action of another one of the run's specifications; that one has it is seen to where all are known.
   std::erase_if(budget.hidden.actions,
-                [&](const refine::HiddenAction& hidden) { return program.FindAction(hidden.name) == nullptr; });
+                [&](const refine::HiddenAction& hidden) { return program.FindClaimable(hidden.name) == nullptr; });
   if (mapping) {
     for (const auto& [name, times] : mapping->hidden()) budget.hidden.Allow({name, times});
   }
@@ -111,6 +112,17 @@ void SpecSide::ListIgnored() {
   if (model.alias) ignored.emplace_back("ALIAS");
   if (model.check_deadlock) ignored.emplace_back("CHECK_DEADLOCK");
   if (!model.postconditions.empty()) ignored.emplace_back("POSTCONDITION");
+  if (!model.possible.empty()) ignored.emplace_back("_POSSIBLE");
+  if (model.periodic) ignored.emplace_back("_PERIODIC");
+  const program::Program& program = *loaded.program;
+  const auto is_fairness = [&](resolve::ExprId conjunct) { return program::IsFairness(program, conjunct); };
+  if (std::any_of(program.fairness.begin(), program.fairness.end(), is_fairness)) ignored.emplace_back("fairness");
+  for (const resolve::ExprId conjunct : program.fairness) {
+    if (is_fairness(conjunct)) continue;
+    c.result.warnings.push_back("the temporal conjunct of the SPECIFICATION at line " +
+                                std::to_string(program.expr(conjunct).span.line) +
+                                " is not checked; list it as a PROPERTY");
+  }
 }
 
 bool SpecSide::CloseMapping(bool is_read_whole, const tla::SourceMap& sources) {

@@ -149,7 +149,7 @@ class TraceCheck {
     }
     for (const refine::HiddenAction& hidden : options_.budget.hidden.actions) {
       const bool is_known = std::any_of(sides_.begin(), sides_.end(), [&](const SpecSide& side) {
-        return side.loaded.program->FindAction(hidden.name) != nullptr;
+        return side.loaded.program->FindClaimable(hidden.name) != nullptr;
       });
       if (is_known) continue;
       Refuse({"unknown-hidden-action", "an action that may be hidden is no disjunct of Next", hidden.name,

@@ -11,4 +11,5 @@ kelpie_room(checker/eval
           truth_counts.cpp miss.cpp temporal.cpp library.cpp lib_sets.cpp lib_functions.cpp lib_sequences.cpp
           lib_subsequences.cpp lib_numbers.cpp lib_relations.cpp lib_orders.cpp lib_graphs.cpp lib_clocks.cpp
           lib_io.cpp json_text.cpp lib_json.cpp lib_diagrams.cpp lib_svg.cpp
+          claimed_action.cpp act_claim.cpp
   DEPENDS checker/program)

@@ -10,14 +10,10 @@ namespace kelpie::eval {
 class Machine::ActionScope {
  public:
   explicit ActionScope(Machine& machine)
-      : machine_(machine),
-        action_(machine.now_.action),
-        frame_(machine.now_.action_frame),
-        is_entered_(machine.now_.is_entered) {}
+      : machine_(machine), action_(machine.now_.action), frame_(machine.now_.action_frame) {}
   ~ActionScope() {
     machine_.now_.action = action_;
     machine_.now_.action_frame = frame_;
-    machine_.now_.is_entered = is_entered_;
   }
   ActionScope(const ActionScope&) = delete;
   ActionScope& operator=(const ActionScope&) = delete;
@@ -26,55 +22,63 @@ class Machine::ActionScope {
   Machine& machine_;
   NodeId action_;
   Value* frame_;
-  bool is_entered_;
 };
 
-bool Machine::CanReach(NodeId id) const {
-  const SuccessorRequest* request = now_.request;
-  return request != nullptr && request->claim != nullptr && request->claim->paths->reaches[nodes_[id].origin.index];
-}
-
-bool Machine::Act(NodeId id, Value* f, Continuation k, bool is_named) {
+bool Machine::Act(NodeId id, Value* f, Continuation k, Role role) {
   const Node& node = nodes_[id];
   // A guard has one truth; only who counts as TLC does splits it into its ways.
   const bool is_counted = now_.request != nullptr && now_.request->count_ways;
-  if (!node.is_step() && (!is_counted || node.is_single_way())) return ActLeaf(id, f, k);
+  if (!node.is_step() && (!is_counted || node.is_single_way()))
+    return role.has_claim ? ActUnfollowed(id, f) : ActLeaf(id, f, k);
   switch (node.op) {
-    case Opcode::kAnd: return ActAnd(id, node, 0, f, k, is_named);
-    case Opcode::kOr: return ActOr(id, node, f, k, is_named);
-    case Opcode::kExists: return ActExists(id, node, 0, 0, f, k, is_named);
-    case Opcode::kInline: return ActInline(id, node, f, k, is_named);
-    default: return ActOther(id, node, f, k, is_named);
+    case Opcode::kAnd:
+      if (!role.has_claim) return ActAnd(id, node, 0, f, k, role);
+      for (role.claim_operand = 0; role.claim_operand < node.list_size; ++role.claim_operand) {
+        const Node& operand = nodes_[code_->lists[node.list + role.claim_operand]];
+        if (now_.request->claim->MayBeIn(operand) && !ActAnd(id, node, 0, f, k, role)) return false;
+      }
+      return true;
+    case Opcode::kOr: return ActOr(node, f, k, role);
+    case Opcode::kExists: return ActExists(id, node, 0, 0, f, k, role);
+    case Opcode::kInline:
+    case Opcode::kCall: return ActApplication(id, node, f, k, role);
+    default: return ActOther(id, node, f, k, role);
   }
 }
 
 // A function of its own, so that the frame of Act, which every level of nesting has, stays small.
-bool Machine::ActOther(NodeId id, const Node& node, Value* f, Continuation k, bool is_named) {
+bool Machine::ActOther(NodeId id, const Node& node, Value* f, Continuation k, Role role) {
   switch (node.op) {
-    case Opcode::kForAll: return ActForAll(id, node, f, k);
-    case Opcode::kCall: return ActCall(id, node, f, k, is_named);
-    case Opcode::kIf: return ActBranch(id, Test(node.a, f) ? node.b : node.c, f, k, is_named);
-    case Opcode::kCase: return ActBranch(id, CaseArm(id, node, f), f, k, is_named);
+    case Opcode::kForAll: return ActForAll(id, node, f, k, role);
+    case Opcode::kIf: return ActBranch(id, Test(node.a, f) ? node.b : node.c, f, k, role);
+    case Opcode::kCase: return ActBranch(id, CaseArm(id, node, f), f, k, role);
+    case Opcode::kSquare: return Act(node.a, f, k, role) && (role.has_claim || Act(node.b, f, k, {}));
+    case Opcode::kAngle: return ActAngle(node, f, k, role);
+    case Opcode::kOnce: return Act(node.b, f, k, role.Unnamed());  // has several ways
+    case Opcode::kCount: return ActCounted(node, f, k, role);
+    case Opcode::kApply: return ActApply(id, node, f, k, role);
+    case Opcode::kImplies:
+      // As for TLC: P is a truth, Q takes part in the step.
+      return Test(node.a, f) ? Act(node.b, f, k, role.Unnamed()) : role.has_claim || Passed(id, f, k);
+    case Opcode::kMemo:  // an action as the argument of a LAMBDA
+      if (node.is_step()) return Act(node.b, f, k, role);
+      break;
+    default: break;
+  }
+  if (role.has_claim) return ActUnfollowed(id, f);
+  switch (node.op) {
     case Opcode::kAssign: return ActAssign(id, node, f, k);
     case Opcode::kAssignIn:
     case Opcode::kAssignSubset: return ActAssignIn(id, node, f, k);
     case Opcode::kUnchanged: return ActUnchanged(id, node, f, k);
-    case Opcode::kSquare: return Act(node.a, f, k, is_named) && Act(node.b, f, k, false);
-    case Opcode::kAngle: return ActAngle(node, f, k, is_named);
     case Opcode::kCompose: return ActCompose(id, node, f, k);
-    case Opcode::kOnce: return Act(node.b, f, k, false);  // has several ways
-    case Opcode::kCount: return ActCounted(node, f, k, is_named);
-    case Opcode::kApply: return ActApply(id, node, f, k);
-    case Opcode::kImplies:
-      // As for TLC: P is a truth, Q takes part in the step.
-      return Test(node.a, f) ? Act(node.b, f, k, false) : Passed(id, f, k);
     default: return ActLeaf(id, f, k);
   }
 }
 
-bool Machine::ActAngle(const Node& node, Value* f, Continuation k, bool is_named) {
+bool Machine::ActAngle(const Node& node, Value* f, Continuation k, Role role) {
   return Act(
-      node.a, f, [&] { return Test(node.b, f) || k(); }, is_named);
+      node.a, f, [&] { return Test(node.b, f) || k(); }, role);
 }
 
 // As for TLC: once every variable has its value, what is still to come is true in one way or not at
@@ -86,20 +90,29 @@ bool Machine::IsSettled() const {
          std::find(now_.assigned, now_.assigned + spec_.variables.size(), 0) == now_.assigned + spec_.variables.size();
 }
 
+// Whether the conjuncts from `index` on are only tested. The first action among them is still entered if it names the
+// step, and so is the one that has the claim.
+bool Machine::IsRestTested(const Node& node, std::size_t index, Role role) const {
+  if (index == 0 || !IsSettled() || (role.has_claim && role.claim_operand >= index)) return false;
+  if (!role.is_named || node.c < index || node.c >= node.list_size) return true;
+  const auto before = code_->list(node).first(node.c);
+  return std::any_of(before.begin(), before.end(), [&](NodeId operand) { return nodes_[operand].is_step(); });
+}
+
 // Conjuncts that have one way at most are taken in a loop, and only one that may have several continues
 // into what is left. Where a miss has to be named, every conjunct is met one inside the other.
-bool Machine::ActAnd(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k, bool is_named) {
+bool Machine::ActAnd(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k, Role role) {
   const SuccessorRequest* request = now_.request;
   if ((request != nullptr && request->nearest != nullptr) || program_.slot_count() > StraightPart::kSlotsMax) {
-    return ActAndNamingMisses(id, node, index, f, k, is_named);
+    return ActAndNamingMisses(id, node, index, f, k, role);
   }
   std::uint64_t given = 0;  // variables that got their next value here
-  const bool goes_on = ActAndFrom(id, node, index, f, k, is_named, given);
+  const bool goes_on = ActAndFrom(id, node, index, f, k, role, given);
   for (; given != 0; given &= given - 1) now_.assigned[std::countr_zero(given)] = 0;
   return goes_on;
 }
 
-bool Machine::ActAndFrom(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k, bool is_named,
+bool Machine::ActAndFrom(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k, Role role,
                          std::uint64_t& given) {
   const bool is_counted = now_.request != nullptr && now_.request->count_ways;
   const NodeId* operands = code_->lists.data() + node.list;
@@ -107,30 +120,29 @@ bool Machine::ActAndFrom(NodeId id, const Node& node, std::size_t index, Value* 
     const NodeId operand = operands[index];
     const Node& part = nodes_[operand];
     const bool is_assignment = part.op == Opcode::kUnchanged || part.op == Opcode::kAssign;
-    const bool is_named_here = is_named && node.c == index && !is_assignment;
-    if (!is_named_here && (now_.compiled->straight[operand].is_straight || (!part.is_step() && !is_counted))) {
+    const Role here = role.OfOperand(node, index);
+    const bool is_entered = here.has_claim || (here.is_named && !is_assignment);
+    if (!is_entered && (now_.compiled->straight[operand].is_straight || (!part.is_step() && !is_counted))) {
       if (!ActStraight(operand, f, given)) return true;
       continue;
     }
-    const bool is_name_ahead = is_named && node.c >= index && node.c < node.list_size;
-    if (index > 0 && !is_name_ahead && IsSettled()) {
+    if (IsRestTested(node, index, role)) {
       for (; index < node.list_size; ++index) {
         if (!Test(operands[index], f)) return true;
       }
       break;
     }
-    if (index + 1 == node.list_size) return Act(operand, f, k, is_named_here);
+    if (index + 1 == node.list_size) return Act(operand, f, k, here);
     return Act(
-        operand, f, [&] { return ActAnd(id, node, index + 1, f, k, is_named); }, is_named_here);
+        operand, f, [&] { return ActAnd(id, node, index + 1, f, k, role); }, here);
   }
   return k();
 }
 
 bool Machine::ActAndNamingMisses(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k,
-                                 bool is_named) {
+                                 Role role) {
   if (index == node.list_size) return k();
-  const bool is_name_ahead = is_named && node.c >= index && node.c < node.list_size;
-  if (index > 0 && !is_name_ahead && IsSettled()) {
+  if (IsRestTested(node, index, role)) {
     for (; index < node.list_size; ++index) {
       if (!Test(code_->lists[node.list + index], f)) return true;
     }
@@ -142,22 +154,22 @@ bool Machine::ActAndNamingMisses(NodeId id, const Node& node, std::size_t index,
       code_->lists[node.list + index], f,
       [&] {
         now_.and_top = frame.outer;
-        const bool more = ActAndNamingMisses(id, node, index + 1, f, k, is_named);
+        const bool more = ActAndNamingMisses(id, node, index + 1, f, k, role);
         now_.and_top = &frame;
         return more;
       },
-      is_named && node.c == index);
+      role.OfOperand(node, index));
   now_.and_top = frame.outer;
   return goes_on;
 }
 
-bool Machine::ActOr(NodeId id, const Node& node, Value* f, Continuation k, bool is_named) {
-  const bool must_reach = !now_.is_entered && CanReach(id);
+bool Machine::ActOr(const Node& node, Value* f, Continuation k, Role role) {
+  const bool must_reach = role.has_claim;
   const std::uint8_t* const reaches = must_reach ? now_.request->claim->paths->reaches.data() : nullptr;
   for (const NodeId operand : code_->list(node)) {
     if (must_reach && reaches[nodes_[operand].origin.index] == 0) continue;
     try {
-      if (!Act(operand, f, k, is_named)) return false;
+      if (!Act(operand, f, k, role)) return false;
     } catch (const EvalFailure& failure) {
       const bool is_passed = now_.request != nullptr && now_.request->passed_over != nullptr;
       if (!is_passed || failure.error.kind != ErrorKind::kNotEnumerable) throw;
@@ -167,48 +179,21 @@ bool Machine::ActOr(NodeId id, const Node& node, Value* f, Continuation k, bool 
   return true;
 }
 
-// The value that the claim gives a bound variable: by the parameter it is passed for, or by name.
-const Value* Machine::ClaimedBound(const Binder& binder, std::size_t slot) const {
-  if (now_.request == nullptr || now_.request->claim == nullptr || binder.is_tuple) return nullptr;
-  const ClaimedAction& claim = *now_.request->claim;
-  const LocalId local = binder.locals[slot];
-  if (!now_.is_entered) {
-    const auto parameter = claim.paths->parameter_of_binder.find(local.index);
-    if (parameter != claim.paths->parameter_of_binder.end()) {
-      const std::optional<Value>& value = claim.parameters[parameter->second];
-      if (value) return &*value;
-    }
-  }
-  if (claim.bound.empty()) return nullptr;
-  const auto name = claim.paths->bound_names.find(local.index);
-  if (name == claim.paths->bound_names.end()) return nullptr;
-  for (const auto& [bound_name, value] : claim.bound) {
-    if (bound_name == name->second) return &value;
-  }
-  return nullptr;
-}
-
 bool Machine::ActExists(NodeId id, const Node& node, std::size_t index, std::size_t slot, Value* f, Continuation k,
-                        bool is_named) {
-  if (index == node.c) return Act(node.a, f, k, is_named);
+                        Role role) {
+  if (index == node.c) return Act(node.a, f, k, role);
   const Binder& binder = code_->binders[node.b + index];
   if (binder.set == kNoNode) {
     FailAt(ErrorKind::kNotEnumerable, "an unbounded quantifier cannot be evaluated", binder.span, "give it a set");
   }
   const bool is_last = binder.is_tuple || slot + 1 == binder.slots.size();
-  const auto go = [&](const Value& element) {
-    Bind(binder, slot, element, f);
-    return ActExists(id, node, is_last ? index + 1 : index, is_last ? 0 : slot + 1, f, k, is_named);
-  };
-  if (const Value* claimed = ClaimedBound(binder, slot)) {
-    if (Contains(binder.set, f, *claimed, id)) return go(*claimed);
-    Miss(id, f);
-    return true;
-  }
+  const auto rest = [&] { return ActExists(id, node, is_last ? index + 1 : index, is_last ? 0 : slot + 1, f, k, role); };
+  if (now_.request != nullptr && now_.request->claim != nullptr) return BindClaimed(id, binder, slot, f, rest, role);
   bool is_any = false;
   const bool goes_on = ForEach(binder.set, f, [&](const Value& element) {
     is_any = true;
-    return go(element);
+    Bind(binder, slot, element, f);
+    return rest();
   });
   if (!is_any) Miss(id, f);
   return goes_on;
@@ -216,7 +201,7 @@ bool Machine::ActExists(NodeId id, const Node& node, std::size_t index, std::siz
 
 // A conjunction over the bindings. What one binding's ways have in the frame is put back after
 // the later bindings, which use the same slots, have had their turn.
-bool Machine::ActForAll(NodeId id, const Node& node, Value* f, Continuation k) {
+bool Machine::ActForAll(NodeId id, const Node& node, Value* f, Continuation k, Role role) {
   const auto binders = code_->bound(node);
   std::vector<std::vector<Value>> bindings;
   ForEachBinding(binders, f, id, [&] {
@@ -229,13 +214,15 @@ bool Machine::ActForAll(NodeId id, const Node& node, Value* f, Continuation k) {
   });
   const std::uint32_t first = code_->lists[node.list];
   const std::uint32_t last = code_->lists[node.list + 1];
+  std::size_t claim_index = 0;  // the binding that has the claim
   const auto go = [&](const auto& self, std::size_t index) -> bool {
     if (index == bindings.size()) return k();
     std::size_t at = 0;
     for (const Binder& binder : binders) {
       for (const SlotId slot : binder.slots) f[slot] = bindings[index][at++];
     }
-    if (index > 0 && IsSettled()) return !Test(node.a, f) || self(self, index + 1);
+    const Role here{.has_claim = role.has_claim && index == claim_index};
+    if (index > 0 && !here.has_claim && IsSettled()) return !Test(node.a, f) || self(self, index + 1);
     return Act(
         node.a, f,
         [&] {
@@ -244,47 +231,43 @@ bool Machine::ActForAll(NodeId id, const Node& node, Value* f, Continuation k) {
           std::copy(saved.begin(), saved.end(), f + first);
           return goes_on;
         },
-        false);
+        here);
   };
-  return go(go, 0);
-}
-
-bool Machine::ActBranch(NodeId id, NodeId taken, Value* f, Continuation k, bool is_named) {
-  if (!now_.is_entered && CanReach(id) && !CanReach(taken)) {
-    Miss(id, f);
-    return true;
-  }
-  return Act(taken, f, k, is_named);
-}
-
-bool Machine::ClaimAgrees(const program::Call& call, Value* f) {
-  const ClaimedAction& claim = *now_.request->claim;
-  for (std::size_t i = 0; i < call.parameters.size() && i < claim.parameters.size(); ++i) {
-    if (!claim.parameters[i] || call.parameters[i] == kNoNode) continue;
-    const Node& given = nodes_[call.parameters[i]];
-    if (given.op == Opcode::kLocal && f[given.a].is_same_object(*claim.parameters[i])) continue;
-    if (!Same(Finite(call.parameters[i], f), *claim.parameters[i])) return false;
+  if (!role.has_claim) return go(go, 0);
+  for (; claim_index < bindings.size(); ++claim_index) {
+    if (!go(go, 0)) return false;
   }
   return true;
 }
 
-bool Machine::ActInline(NodeId id, const Node& node, Value* f, Continuation k, bool is_named) {
+bool Machine::ActBranch(NodeId id, NodeId taken, Value* f, Continuation k, Role role) {
+  if (role.has_claim && !now_.request->claim->MayBeIn(nodes_[taken])) {
+    Miss(id, f);
+    return true;
+  }
+  return Act(taken, f, k, role);
+}
+
+bool Machine::ActApplication(NodeId id, const Node& node, Value* f, Continuation k, Role role) {
   const program::Call& call = code_->calls[node.b];
   for (const SlotId slot : call.memo_slots) f[slot] = Value::Unset();
-  if (!call.definition.is_valid()) return Act(node.a, f, k, is_named);
+  if (!call.definition.is_valid()) return Act(node.a, f, k, role);
   const ActionScope scope(*this);
-  const SuccessorRequest* request = now_.request;
-  if (is_named) {
+  // Of a recursive operator the outermost application names the step.
+  const bool recurs = node.op == Opcode::kCall && now_.action != kNoNode &&
+                      code_->calls[nodes_[now_.action].b].effective == call.effective;
+  if (role.is_named && !recurs) {
     now_.action = id;
     now_.action_frame = f;
-    if (request != nullptr && request->claim != nullptr && !now_.is_entered &&
-        request->claim->paths->definition == call.effective) {
-      if (!ClaimAgrees(call, f)) return true;
-      now_.is_entered = true;
-    }
   }
+  if (role.has_claim && now_.request->claim->paths->definition == call.effective) return ActClaimed(id, node, f, k, role);
+  return ActBody(id, node, f, k, role);
+}
+
+bool Machine::ActBody(NodeId id, const Node& node, Value* f, Continuation k, Role role) {
+  if (node.op == Opcode::kCall) return ActCall(id, node, f, k, role);
   try {
-    return Act(node.a, f, k, is_named);
+    return Act(node.a, f, k, role);
   } catch (EvalFailure& failure) {
     AddErrorFrame(failure.error, id, f);
     throw;
@@ -292,7 +275,7 @@ bool Machine::ActInline(NodeId id, const Node& node, Value* f, Continuation k, b
 }
 
 // A recursive operator in the place of an action.
-bool Machine::ActCall(NodeId id, const Node& node, Value* f, Continuation k, bool is_named) {
+bool Machine::ActCall(NodeId id, const Node& node, Value* f, Continuation k, Role role) {
   const program::Unit& unit = code_->units[node.a];
   const CallScope scope(*this, id, unit.name);
   const std::size_t caller_size = frame_size_;
@@ -309,7 +292,7 @@ bool Machine::ActCall(NodeId id, const Node& node, Value* f, Continuation k, boo
         frame_size_ = unit.frame_size;
         return goes_on;
       },
-      is_named);
+      role);
 }
 
 bool Machine::Enabled(const Node& node, Value* f) {
@@ -341,7 +324,7 @@ bool Machine::Enabled(const Node& node, Value* f) {
         is_found = true;
         return false;
       },
-      false);
+      {});
   return is_found;
 }
 

@@ -76,7 +76,7 @@ bool Machine::ForEachBetween(const Node& node, Value* f, FunctionRef<bool(std::v
         now_ = inside;
         return goes_on;
       },
-      false);
+      {});
 }
 
 bool Machine::ActCompose(NodeId id, const Node& node, Value* f, Continuation k) {
@@ -108,7 +108,7 @@ bool Machine::ActCompose(NodeId id, const Node& node, Value* f, Continuation k) 
           now_ = inside;
           return more;
         },
-        false);
+        {});
   });
   if (!is_any) Miss(id, f);
   return goes_on;

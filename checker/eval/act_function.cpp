@@ -20,18 +20,19 @@ NodeId Machine::ConstructorBehind(NodeId id) const {
 
 // f[x] of an f given by a rule is the rule's formula about x: in it, variables may get their values, and there may be
 // several ways. A table has its truth values.
-bool Machine::ActApply(NodeId id, const Node& node, Value* f, Continuation k) {
-  if (!node.is_step() && node.is_single_way()) return ActLeaf(id, f, k);
+bool Machine::ActApply(NodeId id, const Node& node, Value* f, Continuation k, Role role) {
+  const auto as_value = [&] { return role.has_claim ? ActUnfollowed(id, f) : ActLeaf(id, f, k); };
+  if (!node.is_step() && node.is_single_way()) return as_value();
   const NodeId constructor = ConstructorBehind(node.a);
-  if (constructor != kNoNode) return ActRule(constructor, Finite(node.b, f), f, SpanOf(id), k);
+  if (constructor != kNoNode) return ActRule(constructor, Finite(node.b, f), f, SpanOf(id), k, role);
   Value held;
   const Value function = Ref(node.a, f, held);
-  if (!function.is_lazy()) return ActLeaf(id, f, k);
+  if (!function.is_lazy()) return as_value();
   const Value argument = Finite(node.b, f);
   const auto& rule = *static_cast<const LazyRule*>(function.lazy());
   const Opcode op = rule.compiled->code->nodes[rule.node].op;
   const bool is_constructor = op == Opcode::kFunction || op == Opcode::kRecursiveFunction;
-  if (!is_constructor || !rule.changed.is_unset()) return ActLeaf(id, f, k);
+  if (!is_constructor || !rule.changed.is_unset()) return as_value();
   const CallScope scope(*this, id, "a recursive function");
   const Span& span = SpanOf(id);
   Compiled* const outer = now_.compiled;
@@ -47,18 +48,20 @@ bool Machine::ActApply(NodeId id, const Node& node, Value* f, Continuation k) {
   std::copy(rule.frame.begin(), rule.frame.end(), frame.get());
   const std::size_t inner_size = frame_size_;
   if (const SlotId self = code_->lists[nodes_[rule.node].list]; self != kNoNode) frame.get()[self] = function;
-  return ActRule(rule.node, argument, frame.get(), span, [&] {
+  const auto rest = [&] {
     Enter(*outer);
     frame_size_ = outer_size;
     const bool goes_on = k();
     Enter(*rule.compiled);
     frame_size_ = inner_size;
     return goes_on;
-  });
+  };
+  return ActRule(rule.node, argument, frame.get(), span, rest, role);
 }
 
 // What follows may use the same slots for another argument.
-bool Machine::ActRule(NodeId constructor, const Value& argument, Value* f, const Span& at, Continuation k) {
+bool Machine::ActRule(NodeId constructor, const Value& argument, Value* f, const Span& at, Continuation k,
+                      Role role) {
   const Node& function = nodes_[constructor];
   const auto binders = code_->bound(function);
   if (!IsArgument(binders, argument, f, constructor)) {
@@ -72,7 +75,7 @@ bool Machine::ActRule(NodeId constructor, const Value& argument, Value* f, const
         BindArgument(binders, argument, f, constructor);
         return goes_on;
       },
-      false);
+      role.Unnamed());
 }
 
 }  // namespace kelpie::eval

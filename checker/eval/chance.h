@@ -10,6 +10,7 @@
 
 #include <cstdint>
 
+#include "checker/eval/draw_enumerator.h"
 #include "checker/eval/value.h"
 
 namespace kelpie::eval {
@@ -20,6 +21,7 @@ class Chance {
     std::uint64_t seed = 0;
     std::uint64_t count = 0;  // drawn since
     std::uint64_t place = 0;
+    DrawEnumerator* enumerator = nullptr;
   };
 
  public:
@@ -46,8 +48,11 @@ class Chance {
       now_ = {.generation = generation, .seed = seed};
     }
   }
+  // After Begin: the draws come from the enumerator; null: from the seed.
+  void DrawFrom(DrawEnumerator* enumerator) { now_.enumerator = enumerator; }
   // Requires: count > 0. What is beyond the last whole multiple of it would make small numbers more likely.
   std::uint64_t Below(std::uint64_t count) {
+    if (now_.enumerator != nullptr) return now_.enumerator->Below(count);
     const std::uint64_t beyond = UINT64_MAX - UINT64_MAX % count;
     while (true) {
       const std::uint64_t drawn = MixHash(MixHash(now_.seed, ++now_.count), 0x9e3779b97f4a7c15U);

@@ -94,6 +94,7 @@ Value Machine::EvalExtension(NodeId id, const Node& node, Value* f) {
     case Builtin::kTestRandomSetOfSubsets: return EvalRandom(id, node, f);
     case Builtin::kJavaTime:
       if (options_.outside == nullptr) Fail(ErrorKind::kUnsupported, "JavaTime: no clock is known here", id);
+      NoteSampled(SpanOf(id));
       return Value::Int(options_.outside->Seconds() & 0x7fffffff);
     case Builtin::kTlcDefer: return Value::Bool(true);                               // `later or never` is never
     case Builtin::kPickSuccessor: (void)Test(args[0], f); return Value::Bool(true);  // nobody is asked

@@ -7,6 +7,8 @@
 
 namespace kelpie::eval {
 
+constexpr std::uint64_t kShuffledMax = 1000;  // elements of a set that is listed to draw a subset from it
+
 // Something to draw from: the elements of a set, numbers of an interval, or a value for each part.
 struct Machine::Lot {
   enum class Kind : std::uint8_t { kElements, kInterval, kSubsets, kFunctions, kTuples };
@@ -128,6 +130,15 @@ Value Machine::EvalRandom(NodeId id, const Node& node, Value* f) {
     for (std::size_t slot = 0; slot < spec_.variables.size(); ++slot) seed = MixHash(seed, now_.state[slot].hash());
   }
   chance_.Begin(now_.generation, seed);
+  // A constant is drawn once for the whole run, and a subset of a large set is drawn until its elements differ.
+  const bool is_enumerated =
+      now_.draws != nullptr && !chance_.is_fixed() && (builtin == Builtin::kRandomElement || lot.count <= kShuffledMax);
+  chance_.DrawFrom(is_enumerated ? now_.draws : nullptr);
+  if (is_enumerated) {
+    last_draw_ = SpanOf(id);
+  } else {
+    NoteSampled(SpanOf(id));
+  }
   if (builtin == Builtin::kRandomElement) {
     if (lot.count == 0) Fail(ErrorKind::kNoWitness, "RandomElement of the empty set", id);
     return lot.Draw(chance_);
@@ -164,7 +175,7 @@ Value Machine::EvalRandom(NodeId id, const Node& node, Value* f) {
 // So many different elements. Few of many are drawn until they differ; of few, the set is listed and shuffled.
 Value Machine::DrawDistinct(const Lot& lot, std::uint64_t wanted, NodeId set, Value* f) {
   std::vector<Value> drawn;
-  if (lot.count / 2 >= wanted && lot.count > 1000) {
+  if (lot.count / 2 >= wanted && lot.count > kShuffledMax) {
     while (true) {
       while (drawn.size() < wanted) drawn.push_back(lot.Draw(chance_));
       std::sort(drawn.begin(), drawn.end(), ValueLess{});

@@ -23,6 +23,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/eval/claimed_action.h"
 #include "checker/eval/eval_error.h"
 #include "checker/eval/outside.h"
 #include "checker/eval/reads.h"
@@ -99,13 +100,6 @@ class Successor {
  private:
   State* shared_;
   const std::function<ActionInstance()>& describe_;
-};
-
-// What an event claims, made of the spec's own values. Absent arguments are searched for.
-struct ClaimedAction {
-  const program::ClaimPaths* paths = nullptr;
-  std::vector<std::optional<Value>> parameters;      // by parameter index
-  std::vector<std::pair<std::string, Value>> bound;  // by name of a bound variable
 };
 
 // A conjunct met on the way, as failure reports show it.
@@ -195,6 +189,10 @@ class Evaluator {
   // How many elements were looked at so far: bound by a quantifier or the like, or asked whether they are in a set.
   // What a step costs, by a measure that is the same everywhere.
   [[nodiscard]] std::uint64_t asked_count() const;
+
+  // With Program::draws_are_choices: the first place where only some outcomes of a draw were tried. From then on a
+  // missing successor proves nothing.
+  [[nodiscard]] const std::optional<tla::Span>& sampled_draw() const;
 
   // One like this at its beginning, for another thread.
   [[nodiscard]] std::unique_ptr<Evaluator> Clone() const;

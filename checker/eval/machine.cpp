@@ -158,6 +158,8 @@ Result<std::optional<std::size_t>> Evaluator::FirstBroken(std::span<const progra
 
 Result<Value> Evaluator::ConstantValue(resolve::ConstantId constant) { return machine_->ConstantValue(constant); }
 
+const std::optional<Span>& Evaluator::sampled_draw() const { return machine_->sampled_draw(); }
+
 StepChanges& Evaluator::step_changes() { return machine_->step_changes(); }
 
 std::optional<std::uint32_t> Evaluator::VariableThatMustChange(ExprId formula) {

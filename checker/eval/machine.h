@@ -89,6 +89,7 @@ class Machine {
   [[nodiscard]] StepChanges& step_changes() { return changes_.steps; }
   [[nodiscard]] std::uint64_t between_count() const { return between_count_; }
   [[nodiscard]] std::uint64_t asked_count() const { return asked_count_; }
+  [[nodiscard]] const std::optional<Span>& sampled_draw() const { return sampled_draw_; }
 
   // --- step_groups.cpp and predicate_groups.cpp
   const std::vector<StepGroup>& StepGroups();
@@ -242,36 +243,42 @@ class Machine {
   Value DrawDistinct(const Lot& lot, std::uint64_t wanted, NodeId set, Value* f);
 
   // --- act.cpp
-  bool Act(NodeId id, Value* f, Continuation k, bool is_named);
+  bool Act(NodeId id, Value* f, Continuation k, Role role);
   bool IsSettled() const;
+  bool IsRestTested(const Node& node, std::size_t index, Role role) const;
   [[gnu::noinline]] bool ActAnd(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k,
-                                bool is_named);
-  bool ActAndFrom(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k, bool is_named,
+                                Role role);
+  bool ActAndFrom(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k, Role role,
                   std::uint64_t& given);
   bool ActStraight(NodeId id, Value* f, std::uint64_t& given);  // straight_parts.cpp
-  bool ActAndNamingMisses(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k, bool is_named);
-  [[gnu::noinline]] bool ActOther(NodeId id, const Node& node, Value* f, Continuation k, bool is_named);
-  [[gnu::noinline]] bool ActAngle(const Node& node, Value* f, Continuation k, bool is_named);
-  [[gnu::noinline]] bool ActOr(NodeId id, const Node& node, Value* f, Continuation k, bool is_named);
+  bool ActAndNamingMisses(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k, Role role);
+  [[gnu::noinline]] bool ActOther(NodeId id, const Node& node, Value* f, Continuation k, Role role);
+  [[gnu::noinline]] bool ActAngle(const Node& node, Value* f, Continuation k, Role role);
+  [[gnu::noinline]] bool ActOr(const Node& node, Value* f, Continuation k, Role role);
   bool ActExists(NodeId id, const Node& node, std::size_t binder, std::size_t slot, Value* f, Continuation k,
-                 bool is_named);
-  [[gnu::noinline]] bool ActForAll(NodeId id, const Node& node, Value* f, Continuation k);
-  [[gnu::noinline]] bool ActBranch(NodeId id, NodeId taken, Value* f, Continuation k, bool is_named);
-  [[gnu::noinline]] bool ActInline(NodeId id, const Node& node, Value* f, Continuation k, bool is_named);
-  [[gnu::noinline]] bool ActCall(NodeId id, const Node& node, Value* f, Continuation k, bool is_named);
-  [[gnu::noinline]] bool ActCounted(const Node& node, Value* f, Continuation k, bool is_named);
-  bool CanReach(NodeId id) const;
-  const Value* ClaimedBound(const Binder& binder, std::size_t slot) const;
-  bool ClaimAgrees(const program::Call& call, Value* f);
+                 Role role);
+  [[gnu::noinline]] bool ActForAll(NodeId id, const Node& node, Value* f, Continuation k, Role role);
+  [[gnu::noinline]] bool ActBranch(NodeId id, NodeId taken, Value* f, Continuation k, Role role);
+  [[gnu::noinline]] bool ActApplication(NodeId id, const Node& node, Value* f, Continuation k, Role role);
+  [[gnu::noinline]] bool ActCall(NodeId id, const Node& node, Value* f, Continuation k, Role role);
+  [[gnu::noinline]] bool ActCounted(const Node& node, Value* f, Continuation k, Role role);
+  bool ActBody(NodeId id, const Node& node, Value* f, Continuation k, Role role);
   bool Enabled(const Node& node, Value* f);
+
+  // --- act_claim.cpp
+  bool ClaimAgrees(const program::Call& call, Value* f, bool is_primed);
+  bool ActClaimed(NodeId id, const Node& node, Value* f, Continuation k, Role role);
+  [[gnu::cold]] bool ActUnfollowed(NodeId id, Value* f);
+  bool ContainsClaimed(NodeId set, Value* f, const Value& value, NodeId at);
+  bool BindClaimed(NodeId id, const Binder& binder, std::size_t slot, Value* f, Continuation k, Role role);
 
   // --- act_compose.cpp and act_function.cpp
   bool ForEachBetween(const Node& node, Value* f, FunctionRef<bool(std::vector<Value>&)> visit);
   bool ActCompose(NodeId id, const Node& node, Value* f, Continuation k);
   [[gnu::noinline]] bool TestCompose(const Node& node, Value* f);
   NodeId ConstructorBehind(NodeId id) const;
-  bool ActApply(NodeId id, const Node& node, Value* f, Continuation k);
-  bool ActRule(NodeId constructor, const Value& argument, Value* f, const Span& at, Continuation k);
+  bool ActApply(NodeId id, const Node& node, Value* f, Continuation k, Role role);
+  bool ActRule(NodeId constructor, const Value& argument, Value* f, const Span& at, Continuation k, Role role);
 
   // --- act_assign.cpp
   [[gnu::noinline]] bool ActLeaf(NodeId id, Value* f, Continuation k);
@@ -337,6 +344,8 @@ class Machine {
   bool SameSubscript(ExprId a, ExprId b) const;
   bool IsChanged(ExprId subscript, const State& state, const State& next);
   void BeginSearch(Buffer& buffer, const SuccessorRequest& request);
+  void ForEachDraw(FunctionRef<bool()> search);
+  void NoteSampled(const Span& draw);
   bool Finish(const Evaluator::SuccessorVisitor& visit);
   bool FinishInit(const Evaluator::StateVisitor& visit, std::size_t conjunct);
   ActionInstance CurrentAction();
@@ -377,6 +386,8 @@ class Machine {
   std::map<Value, Value, ValueLess> registers_;  // of TLCSet
   FileValues files_;
   Chance chance_;
+  Span last_draw_;  // of those that were enumerated
+  std::optional<Span> sampled_draw_;
   std::vector<StepGroup> groups_;  // of Next; none: not planned yet
   std::vector<GroupPlace> group_places_;
   std::map<std::uint32_t, std::optional<std::vector<GroupPlace>>> predicate_places_;  // by ExprId; null: it has none

@@ -9,6 +9,7 @@
 #include "checker/eval/call_memory.h"
 #include "checker/eval/changed_bindings.h"
 #include "checker/eval/compiled.h"
+#include "checker/eval/draw_enumerator.h"
 #include "checker/eval/evaluator.h"
 #include "checker/eval/filtered_sets.h"
 #include "checker/eval/reading_order.h"
@@ -116,6 +117,10 @@ struct Context {
   bool is_composed = false;  // a part of A \cdot B
   NodeId action = kNoNode;
   Value* action_frame = nullptr;
+  NodeId claimed = kNoNode;  // the claimed application, where another operator or none names the step
+  Value* claimed_frame = nullptr;
+  std::uint64_t unbound = 0;        // the entries of ClaimedAction::bound that the branch has not bound yet
+  DrawEnumerator* draws = nullptr;  // null: a draw has one outcome
   const AndFrame* and_top = nullptr;
   std::size_t depth = 0;
   std::size_t buffer_count = 0;

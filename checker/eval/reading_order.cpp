@@ -210,7 +210,7 @@ WordPlaces WordsAsRead(const program::Program& program) {
     if (index >= places.size()) places.resize(index + 1, kNotRead);
     if (places[index] == kNotRead) places[index] = count++;
   };
-  for (const std::string& value : program.model->model_values) note(value);
+  for (const std::string& value : program.model->words) note(value);
   for (const std::string_view word : WordReader(program).Read()) note(word);
   return places;
 }

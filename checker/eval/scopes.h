@@ -2,6 +2,7 @@
 #pragma once
 
 #include "checker/eval/machine.h"
+#include "checker/eval/scoped_value.h"
 
 namespace kelpie::eval {
 

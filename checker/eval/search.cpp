@@ -25,6 +25,10 @@ void Machine::BeginSearch(Buffer& buffer, const SuccessorRequest& request) {
   now_.assigned = buffer.assigned.data();
   now_.next_state = &buffer.next;
   now_.request = &request;
+  if (request.claim != nullptr) {
+    now_.is_entered = !request.claim->needs_application();
+    now_.unbound = request.claim->bound_bits();
+  }
   passed_.clear();
   if (request.pinned == nullptr) return;
   for (std::size_t slot = 0; slot < request.pinned->size(); ++slot) {
@@ -196,15 +200,17 @@ Result<Value> Machine::ConstantValue(resolve::ConstantId constant) {
 
 ActionInstance Machine::CurrentAction() {
   ActionInstance action;
-  if (now_.action == kNoNode) return action;
-  const program::Call& call = code_->calls[nodes_[now_.action].b];
+  const bool is_claimed = now_.claimed != kNoNode;
+  if (!is_claimed && now_.action == kNoNode) return action;
+  Value* const frame = is_claimed ? now_.claimed_frame : now_.action_frame;
+  const program::Call& call = code_->calls[nodes_[is_claimed ? now_.claimed : now_.action].b];
   const resolve::Definition& definition = spec_.definition(call.effective);
   action.definition = call.definition;
   action.span = spec_.definition(call.definition).name_span;
   for (std::size_t i = 0; i < call.parameters.size(); ++i) {
     if (call.parameters[i] == kNoNode || nodes_[call.parameters[i]].is_step()) continue;
     try {
-      action.arguments.emplace_back(definition.parameters[i].name, Finite(call.parameters[i], now_.action_frame));
+      action.arguments.emplace_back(definition.parameters[i].name, Finite(call.parameters[i], frame));
     } catch (const EvalFailure&) {
       // An argument that nobody evaluated and that has no value: the action goes without it.
     }
@@ -213,9 +219,9 @@ ActionInstance Machine::CurrentAction() {
 }
 
 bool Machine::Finish(const Evaluator::SuccessorVisitor& visit) {
-  if (now_.request->claim != nullptr && !now_.is_entered) return true;
-  const DefinitionId definition =
-      now_.action == kNoNode ? DefinitionId{} : code_->calls[nodes_[now_.action].b].definition;
+  if (now_.request->claim != nullptr && (!now_.is_entered || now_.unbound != 0)) return true;
+  const NodeId named = now_.action != kNoNode ? now_.action : now_.claimed;
+  const DefinitionId definition = named == kNoNode ? DefinitionId{} : code_->calls[nodes_[named].b].definition;
   for (std::size_t slot = 0; slot < spec_.variables.size(); ++slot) {
     if (now_.assigned[slot] != 0) continue;
     const Span& span =
@@ -229,6 +235,19 @@ bool Machine::Finish(const Evaluator::SuccessorVisitor& visit) {
   return visit(Successor(*now_.next_state, definition, describe));
 }
 
+// Runs a search once, or for a trace once for each sequence of outcomes that its random draws can have.
+void Machine::ForEachDraw(FunctionRef<bool()> search) {
+  DrawEnumerator draws;
+  const ScopedValue scope(now_.draws, program_.draws_are_choices ? &draws : nullptr);
+  while (search() && draws.Advance()) {
+  }
+  if (draws.is_cut_off()) NoteSampled(last_draw_);
+}
+
+void Machine::NoteSampled(const Span& draw) {
+  if (program_.draws_are_choices && !sampled_draw_) sampled_draw_ = draw;
+}
+
 Status Machine::RunSuccessors(const State& state, const SuccessorRequest& request,
                               const Evaluator::SuccessorVisitor& visit) {
   Entry entry(*this);
@@ -238,8 +257,9 @@ Status Machine::RunSuccessors(const State& state, const SuccessorRequest& reques
     Value* f = entry.Start(CompiledFor(program_.next, Mode::kStep));
     now_.state = state.data();
     BeginSearch(TakeBuffer(spec_.variables.size()), request);
-    (void)Act(
-        code_->units[0].body, f, [&] { return Finish(visit); }, true);
+    const Role role{.is_named = true, .has_claim = request.claim != nullptr && request.claim->needs_application()};
+    const auto finish = [&] { return Finish(visit); };
+    ForEachDraw([&] { return Act(code_->units[0].body, f, finish, role); });
   } catch (EvalFailure& failure) {
     MissError(failure.error);
     status = std::move(failure.error);
@@ -274,7 +294,7 @@ bool Machine::FinishInit(const Evaluator::StateVisitor& visit, std::size_t conju
     };
     const NodeId body = code_->units[0].body;
     if (conjunct > 0 && IsSettled()) return !Test(body, frame.get()) || rest();
-    return Act(body, frame.get(), rest, false);
+    return Act(body, frame.get(), rest, {});
   }
   for (std::size_t slot = 0; slot < spec_.variables.size(); ++slot) {
     if (now_.assigned[slot] != 0) continue;
@@ -294,7 +314,7 @@ Status Machine::RunInit(const SuccessorRequest& request, const Evaluator::StateV
     Enter(CompiledFor(program_.init[0], Mode::kInit));
     now_.is_init = true;
     BeginSearch(TakeBuffer(spec_.variables.size()), request);
-    (void)FinishInit(visit, 0);
+    ForEachDraw([&] { return FinishInit(visit, 0); });
   } catch (EvalFailure& failure) {
     MissError(failure.error);
     status = std::move(failure.error);

@@ -129,13 +129,13 @@ Status Machine::RunGroup(std::size_t group, const State& state, const SuccessorR
     }
     const auto finish = [&] { return Finish(visit); };
     if (element == nullptr) {
-      (void)Act(place.node, f, finish, true);
+      (void)Act(place.node, f, finish, {.is_named = true});
     } else {
       const Node& node = nodes_[place.node];
       const Binder& binder = code_->binders[node.b];
       Bind(binder, 0, *element, f);
       const bool is_last = binder.slots.size() == 1;
-      (void)ActExists(place.node, node, is_last ? 1 : 0, is_last ? 0 : 1, f, finish, true);
+      (void)ActExists(place.node, node, is_last ? 1 : 0, is_last ? 0 : 1, f, finish, {.is_named = true});
     }
   } catch (EvalFailure& failure) {
     for (auto inlined = place.inlines.rbegin(); inlined != place.inlines.rend(); ++inlined) {

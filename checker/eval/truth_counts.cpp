@@ -14,7 +14,7 @@ bool Machine::TestCounted(const Node& node, Value* f) {
   return holds;
 }
 
-bool Machine::ActCounted(const Node& node, Value* f, Continuation k, bool is_named) {
+bool Machine::ActCounted(const Node& node, Value* f, Continuation k, Role role) {
   Truths& truths = truths_[node.b];
   ++truths.evaluated;
   bool has_way = false;
@@ -25,7 +25,7 @@ bool Machine::ActCounted(const Node& node, Value* f, Continuation k, bool is_nam
         has_way = true;
         return k();
       },
-      is_named);
+      role);
 }
 
 std::vector<TruthCount> Machine::TruthCounts() const {

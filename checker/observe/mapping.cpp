@@ -87,7 +87,7 @@ void Mapping::ReadHidden(tla::Diagnostics& diagnostics) {
   }
   for (std::size_t i = 0; i < e.fields.size(); ++i) {
     const tla::Span& span = module_->expr(e.operands[i]).span;
-    if (spec_->FindAction(e.fields[i]) == nullptr) {
+    if (spec_->FindClaimable(e.fields[i]) == nullptr) {
       fail(span, e.fields[i] + " is no disjunct of Next", "only an action of " + spec_->spec->name + " can be hidden");
       continue;
     }

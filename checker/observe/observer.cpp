@@ -4,6 +4,7 @@
 #include <span>
 
 #include "checker/eval/value_order.h"
+#include "checker/program/formula_parts.h"
 #include "trace/value/refill.h"
 
 namespace kelpie::observe {
@@ -238,6 +239,14 @@ bool Observer::ReadArguments(const trace::Claim& claim, const ClaimedOperator& c
                      NearestName(name, {known.begin(), known.end()})});
     }
     if (given.is_unknown()) continue;
+    if (*parameter != ClaimedOperator::kBound && action.parameters[*parameter]) {
+      return Refuse({"surplus-argument", claim.action + " is given its parameter " + name + " twice", name,
+                     "one value for each parameter", "give it by position or by name"});
+    }
+    if (action.bound.size() == eval::ClaimedAction::kBoundMax) {
+      return Refuse({"surplus-argument", "a claim names more bound variables than the limit", name,
+                     "at most " + std::to_string(eval::ClaimedAction::kBoundMax), "leave some of them out"});
+    }
     Value& value = *parameter == ClaimedOperator::kBound ? action.bound.emplace_back(name, Value()).second
                                                          : action.parameters[*parameter].emplace();
     if (!ReadExact(given, "the argument ", name, value)) return false;
@@ -246,16 +255,22 @@ bool Observer::ReadArguments(const trace::Claim& claim, const ClaimedOperator& c
 }
 
 const Observer::ClaimedOperator* Observer::AddOperator(const std::string& name) {
-  const auto named = program_->spec->FindDefinition(name);
+  const program::ActionOperator* const claimable = program_->FindClaimable(name);
+  const auto named = claimable != nullptr ? claimable->definition : program_->spec->FindDefinition(name);
+  std::vector<std::string> names;
+  for (const auto& action : program_->actions) names.push_back(action.name);
   if (!named) {
-    std::vector<std::string> names;
-    for (const auto& action : program_->actions) names.push_back(action.name);
     Refuse({"unknown-action", "the spec " + program_->spec->name + " has no operator " + name, name,
             "an operator of the spec", NearestName(name, names)});
     return nullptr;
   }
-  ClaimedOperator made{program_->FindAction(name) != nullptr,
-                       program::FindClaimPaths(*program_, program_->Effective(*named))};
+  if (claimable == nullptr && program::MayApply(*program_, program_->next, *named)) {
+    Refuse({"unclaimable-action",
+            "Next uses " + name + " only as a value, a condition or a part of \\cdot, so no step is a step of it", name,
+            "an operator that Next applies as an action", "claim the action around it, or no action"});
+    return nullptr;
+  }
+  ClaimedOperator made{claimable != nullptr, program::FindClaimPaths(*program_, program_->Effective(*named))};
   const auto add = [&](const std::string& argument, std::size_t parameter) {
     if (made.arguments.Find(argument) == nullptr) made.arguments.Add(argument, parameter);
   };
@@ -287,6 +302,7 @@ bool Observer::ReadClaim(const trace::Claim& claim, ObservedStep& step) {
   action.paths = &claimed->paths;
   action.parameters.clear();
   action.bound.clear();
+  action.hints.clear();
   // Of what is no disjunct check 2 says so; its arguments do not matter then.
   return (!step.is_disjunct || ReadArguments(claim, *claimed, action)) && ReadFacts(claim, step);
 }

@@ -1,135 +1,191 @@
+// Where Next applies one operator, and which bound variables a claim of that operator can give values.
+#include <algorithm>
+#include <map>
 #include <set>
 
+#include "checker/program/action_tree.h"
 #include "checker/program/program.h"
 
 namespace kelpie::program {
-
-using resolve::Expr;
-using resolve::ExprKind;
-using resolve::Level;
-
 namespace {
 
-// Walks from Next to every application of one operator. `Reach` answers from memory per
-// expression; binders are matched with the operator's parameters by following arguments
-// that are plain names through the definitions in between.
 class PathFinder {
  public:
   PathFinder(const Program& program, ClaimPaths& paths)
-      : program_(program), paths_(paths), memo_(program.spec->exprs.size(), kUnvisited) {}
+      : program_(program), paths_(paths), tree_(ExpandNext(program)), reaches_(tree_.nodes.size(), false) {}
 
-  bool Reach(ExprId id) {
-    std::uint8_t& known = memo_[id.index];
-    if (known == kVisiting) return false;  // a recursive operator adds no new way
-    if (known != kUnvisited) return known == kYes;
-    known = kVisiting;
-    const bool reaches = Compute(id);
-    memo_[id.index] = reaches ? kYes : kNo;
-    if (reaches) paths_.reaches[id.index] = true;
-    return reaches;
-  }
-
-  // Binders and parameters met on the way: where did the value of a local come from?
-  using Origin = std::unordered_map<std::uint32_t, LocalId>;
-
-  void MatchBinders(ExprId id, const Origin& origin, std::size_t depth) {
-    if (depth > kDepthMax || !paths_.reaches[id.index]) return;
-    const Expr& e = program_.expr(id);
-    NameBounds(e);
-    if (e.kind == ExprKind::kApply) {
-      MatchApplication(e, origin, depth);
-      return;
+  void Run() {
+    if (tree_.nodes.empty()) return;
+    if (paths_.is_next) {
+      NameInside(0, {}, {});
+    } else {
+      FindReaching();
+      if (reaches_[0]) FollowPath(0, false);
     }
-    const std::size_t scope_size = scope_.size();
-    if (e.kind == ExprKind::kExists) {
-      for (const auto& bound : e.bounds) scope_.insert(scope_.end(), bound.locals.begin(), bound.locals.end());
+    for (const auto& [name, count] : CountNames(0)) {
+      if (count > 1) paths_.repeated_names.insert(name);
     }
-    for (const ExprId operand : e.operands) MatchBinders(operand, origin, depth + 1);
-    for (const auto& arm : e.arms) MatchBinders(arm.value, origin, depth + 1);
-    scope_.resize(scope_size);
-  }
-
-  // Bound variables in action position inside the operator's own body.
-  void NameBody(ExprId id, std::size_t depth) {
-    const Expr& e = program_.expr(id);
-    if (depth > kDepthMax || e.level < Level::kAction || !body_seen_.insert(id.index).second) return;
-    NameBounds(e);
-    if (e.kind == ExprKind::kApply) {
-      NameBody(program_.Body(e.definition), depth + 1);
-    }
-    for (const ExprId operand : e.operands) NameBody(operand, depth + 1);
-    for (const auto& arm : e.arms) NameBody(arm.value, depth + 1);
+    for (const std::uint32_t local : unfixed_) paths_.parameter_of_binder.erase(local);
+    paths_.is_direct = paths_.is_direct && paths_.repeated_names.empty() &&
+                       std::none_of(conjoined_.begin(), conjoined_.end(), [&](Index one) { return SharesText(one); });
+    if (tree_.is_complete) return;
+    // Nothing is known of the part that was not expanded.
+    paths_.reaches.assign(paths_.reaches.size(), true);
+    paths_.parameter_of_binder.clear();
+    for (const auto& [local, name] : paths_.bound_names) paths_.repeated_names.insert(name);
+    paths_.is_direct = false;
   }
 
  private:
-  static constexpr std::uint8_t kUnvisited = 0, kVisiting = 1, kNo = 2, kYes = 3;
-  static constexpr std::size_t kDepthMax = 400;  // ways deeper than this are not searched by name
+  using Index = ActionTree::Index;
+  using Kind = ActionTree::Kind;
+  using Names = std::set<std::string>;
 
-  bool Compute(ExprId id) {
-    const Expr& e = program_.expr(id);
-    if (e.level < Level::kAction) return false;
-    if (e.kind == ExprKind::kApply) {
-      const DefinitionId effective = program_.Effective(e.definition);
-      return effective == paths_.definition || Reach(program_.spec->definition(effective).body);
+  [[nodiscard]] bool IsTarget(const ActionTree::Node& node) const {
+    return node.kind == Kind::kApplication && node.definition == paths_.definition;
+  }
+  [[nodiscard]] const std::string& NameOfLocal(LocalId local) const { return program_.spec->local_names[local.index]; }
+  [[nodiscard]] std::vector<LocalId> BoundAt(const ActionTree::Node& node) const {
+    std::vector<LocalId> locals;
+    if (node.kind != Kind::kExists) return locals;
+    for (const resolve::Bound& bound : program_.expr(node.expr).bounds) {
+      locals.insert(locals.end(), bound.locals.begin(), bound.locals.end());
     }
-    bool reaches = false;
-    for (const ExprId part : NamedParts(program_, e)) reaches |= Reach(part);
-    return reaches;
+    return locals;
+  }
+  [[nodiscard]] std::size_t CountReaching(const ActionTree::Node& node) const {
+    return static_cast<std::size_t>(
+        std::count_if(node.children.begin(), node.children.end(), [&](Index child) { return reaches_[child]; }));
   }
 
-  void NameBounds(const Expr& e) {
-    if (e.kind != ExprKind::kExists) return;
-    for (const auto& bound : e.bounds) {
-      for (const LocalId local : bound.locals) {
-        paths_.bound_names.emplace(local.index, program_.spec->local_names[local.index]);
+  // A further round is needed only by recursion.
+  void FindReaching() {
+    for (bool is_changed = true; is_changed;) {
+      is_changed = false;
+      for (std::size_t i = tree_.nodes.size(); i-- > 0;) {
+        const ActionTree::Node& node = tree_.nodes[i];
+        const bool recurs = node.kind == Kind::kRecursion && reaches_[node.target];
+        if (reaches_[i] || !(IsTarget(node) || recurs || CountReaching(node) > 0)) continue;
+        reaches_[i] = is_changed = true;
+        paths_.reaches[node.expr.index] = true;
       }
     }
   }
 
-  void MatchApplication(const Expr& e, const Origin& origin, std::size_t depth) {
-    const DefinitionId effective = program_.Effective(e.definition);
-    const auto& definition = program_.spec->definition(effective);
-    const bool is_target = effective == paths_.definition;
-    Origin inner;
-    Origin passed_for;  // binder -> itself, for the binders that this application passes on plainly
-    for (std::size_t i = 0; i < e.operands.size() && i < definition.parameters.size(); ++i) {
-      const Expr& argument = program_.expr(e.operands[i]);
-      if (argument.kind != ExprKind::kLocal) continue;
-      const auto known = origin.find(argument.local.index);
-      const LocalId source = known != origin.end() ? known->second : argument.local;
-      if (is_target) {
-        Match(source, i);
-        passed_for.emplace(source.index, source);
-      } else {
-        inner.emplace(definition.parameters[i].local.index, source);
+  // Visits the nodes from which the operator is reached. `is_hidden`: the bound variables here have no names.
+  void FollowPath(Index index, bool is_hidden) {
+    const ActionTree::Node& node = tree_.nodes[index];
+    const bool is_plain = node.kind == Kind::kChoice || node.kind == Kind::kExists || node.kind == Kind::kApplication ||
+                          (node.kind == Kind::kConjunction && CountReaching(node) == 1);
+    if (!is_plain || node.is_from_argument) paths_.is_direct = false;
+    if (node.kind == Kind::kRecursion || node.kind == Kind::kOpaque) PassScope({});
+    if (IsTarget(node)) Arrive(node, is_hidden);
+    const std::size_t scope_size = scope_.size();
+    for (const LocalId local : BoundAt(node)) scope_.push_back({{index, local}, is_hidden});
+    for (const Index child : node.children) {
+      if (reaches_[child]) {
+        FollowPath(child, is_hidden || node.kind == Kind::kOpaque || node.kind == Kind::kFunction);
+      } else if (node.kind == Kind::kConjunction) {
+        conjoined_.push_back(child);
       }
     }
-    if (!is_target) {
-      MatchBinders(definition.body, inner, depth + 1);
-      return;
+    scope_.resize(scope_size);
+  }
+
+  void Arrive(const ActionTree::Node& target, bool is_hidden) {
+    PassScope(target.arguments);
+    if (CountReaching(target) > 0) {
+      paths_.is_nested = true;
+      paths_.is_direct = false;
     }
-    // A way on which a binder in scope is not passed on, as in A(t) \/ A(t + 1): the claimed
-    // argument does not fix it.
-    for (const LocalId binder : scope_) {
-      if (passed_for.contains(binder.index)) continue;
-      ambiguous_.insert(binder.index);
-      paths_.parameter_of_binder.erase(binder.index);
+    Names own;
+    for (const Index body : target.children) {
+      conjoined_.push_back(body);
+      AddOwnNames(body, own);
+      if (!is_hidden) NameInside(body, {}, {});
+    }
+    for (const Enclosing& one : scope_) {
+      const std::string& name = NameOfLocal(one.variable.local);
+      if (!one.is_hidden && !own.contains(name)) paths_.bound_names.emplace(one.variable.local.index, name);
     }
   }
 
-  void Match(LocalId binder, std::size_t parameter) {
-    const auto [known, is_new] = paths_.parameter_of_binder.emplace(binder.index, parameter);
-    // Passed for two different parameters on two ways: the binder cannot be fixed up front.
-    if (!is_new && known->second != parameter) ambiguous_.insert(binder.index);
-    if (ambiguous_.contains(binder.index)) paths_.parameter_of_binder.erase(binder.index);
+  // A claimed argument fixes an enclosing bound variable only if every application below passes it for that parameter.
+  // `A(t) \/ A(t + 1)` fixes nothing.
+  void PassScope(const std::vector<ActionTree::BoundVariable>& arguments) {
+    for (const Enclosing& one : scope_) {
+      const std::uint32_t local = one.variable.local.index;
+      const auto parameter =
+          static_cast<std::size_t>(std::find(arguments.begin(), arguments.end(), one.variable) - arguments.begin());
+      const bool is_passed = parameter < arguments.size();
+      if (!is_passed || paths_.parameter_of_binder.emplace(local, parameter).first->second != parameter) {
+        unfixed_.insert(local);
+      }
+    }
   }
+
+  // The names that a formula binds in its own text, outside of the operators that it applies.
+  void AddOwnNames(Index index, Names& names) const {
+    const ActionTree::Node& node = tree_.nodes[index];
+    if (node.kind == Kind::kApplication || node.kind == Kind::kOpaque || node.kind == Kind::kFunction) return;
+    for (const LocalId local : BoundAt(node)) names.insert(NameOfLocal(local));
+    for (const Index child : node.children) AddOwnNames(child, names);
+  }
+
+  // An operator's own bound variables shadow those of the same name in the operators that it applies on that branch.
+  void NameInside(Index index, Names on_branch, const Names& shadowed) {
+    const ActionTree::Node& node = tree_.nodes[index];
+    if (node.kind == Kind::kOpaque || node.kind == Kind::kFunction) return;
+    for (const LocalId local : BoundAt(node)) {
+      if (!shadowed.contains(NameOfLocal(local))) paths_.bound_names.emplace(local.index, NameOfLocal(local));
+      on_branch.insert(NameOfLocal(local));
+    }
+    for (const Index child : node.children) {
+      Names names = on_branch;
+      for (const Index other : node.children) {
+        if (node.kind == Kind::kConjunction && other != child) AddOwnNames(other, names);
+      }
+      NameInside(child, names, node.kind == Kind::kApplication ? names : shadowed);
+    }
+  }
+
+  // By name: how often one branch may bind a variable of ClaimPaths::bound_names; 2 stands for more, too.
+  [[nodiscard]] std::map<std::string, int> CountNames(Index index) const {
+    const ActionTree::Node& node = tree_.nodes[index];
+    const bool repeats = node.kind == Kind::kForAll || node.kind == Kind::kFunction ||
+                         (node.definition.is_valid() && program_.spec->definition(node.definition).is_recursive);
+    std::map<std::string, int> counts;
+    for (const Index child : node.children) {
+      for (const auto& [name, count] : CountNames(child)) {
+        int& total = counts[name];
+        total = repeats ? 2 : node.kind == Kind::kChoice ? std::max(total, count) : total + count;
+      }
+    }
+    for (const LocalId local : BoundAt(node)) {
+      if (paths_.bound_names.contains(local.index)) ++counts[NameOfLocal(local)];
+    }
+    return counts;
+  }
+
+  // Whether a formula that is taken together with the claimed application has text in common with the path to it.
+  [[nodiscard]] bool SharesText(Index index) const {
+    const ActionTree::Node& node = tree_.nodes[index];
+    return paths_.reaches[node.expr.index] != 0 ||
+           std::any_of(node.children.begin(), node.children.end(), [&](Index child) { return SharesText(child); });
+  }
+
+  struct Enclosing {
+    ActionTree::BoundVariable variable;
+    bool is_hidden = false;
+  };
 
   const Program& program_;
   ClaimPaths& paths_;
-  std::vector<std::uint8_t> memo_;
-  std::set<std::uint32_t> ambiguous_;
-  std::vector<LocalId> scope_;  // binders around the expression being walked
-  std::set<std::uint32_t> body_seen_;
+  const ActionTree tree_;
+  std::vector<bool> reaches_;        // by node
+  std::vector<Enclosing> scope_;     // the variables that are bound around the node being visited
+  std::set<std::uint32_t> unfixed_;  // by LocalId
+  std::vector<Index> conjoined_;
 };
 
 }  // namespace
@@ -137,10 +193,9 @@ class PathFinder {
 ClaimPaths FindClaimPaths(const Program& program, DefinitionId action) {
   ClaimPaths paths;
   paths.definition = action;
+  paths.is_next = program.spec->definition(action).body == program.next;
   paths.reaches.assign(program.spec->exprs.size(), false);
-  PathFinder finder(program, paths);
-  if (program.next.is_valid() && finder.Reach(program.next)) finder.MatchBinders(program.next, {}, 0);
-  finder.NameBody(program.spec->definition(action).body, 0);
+  PathFinder(program, paths).Run();
   return paths;
 }
 

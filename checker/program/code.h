@@ -103,7 +103,7 @@ struct Update {
   resolve::Span span;
 };
 
-// An operator put in place.
+// An operator put in place, or called.
 struct Call {
   DefinitionId definition;           // as named in the text; invalid for LET
   DefinitionId effective;            // what it stands for

@@ -241,6 +241,12 @@ NodeId Compiler::CompileEqual(Builtin builtin, ExprId id, const std::vector<Argu
   const bool is_equal = builtin == Builtin::kEqual;
   const bool is_in = builtin == Builtin::kIn;
   if (const std::optional<SlotId> slot = AssignedVariable(args[0], mode)) {
+    // With x' = RandomElement(S) taken as x' \in S, an observed value is looked up and the draws need no listing.
+    const Expr* right = args[1].expr.is_valid() ? &program_.expr(args[1].expr) : nullptr;
+    if (is_equal && program_.draws_are_choices && right != nullptr && right->kind == ExprKind::kBuiltin &&
+        right->builtin == Builtin::kRandomElement && program_.Replaces(right->builtin, right->is_instanced) == nullptr) {
+      return Emit(Opcode::kAssignIn, id, *slot, CompileArgument({right->operands[0], args[1].scope, args[1].mode}, mode));
+    }
     const Opcode op = is_equal ? Opcode::kAssign : is_in ? Opcode::kAssignIn : Opcode::kAssignSubset;
     return Emit(op, id, *slot, CompileArgument(args[1], mode));
   }
@@ -263,6 +269,7 @@ NodeId Compiler::CompileUnchanged(ExprId id, ExprId what, const Scope* scope, Mo
       if (parts.size() == 1) return parts.front();
       return EmitList(Opcode::kAnd, id, parts, 0, kNoNode);
     }
+    case ExprKind::kLabel: return CompileUnchanged(id, e.operands[0], scope, mode);
     case ExprKind::kApply:
       if (const std::optional<ExprId> argument = ArgumentGivenBack(spec_, e)) {
         return CompileUnchanged(id, *argument, scope, mode);
@@ -271,9 +278,11 @@ NodeId Compiler::CompileUnchanged(ExprId id, ExprId what, const Scope* scope, Mo
         return Emit(Opcode::kAssign, id, *slot, CompileExpr(what, scope, mode));
       }
       // A function or set of the state keeps its name, under which it is remembered.
-      if (e.operands.empty() && !program_.let_of.contains(e.definition.index) &&
-          !program_.overrides.contains(e.definition.index) && ReadsOfState(e.definition, mode).empty()) {
-        return CompileUnchanged(id, spec_.definition(e.definition).body, nullptr, mode);
+      if (const DefinitionId effective = program_.Effective(e.definition);
+          e.operands.empty() && !program_.overrides.contains(effective.index) &&
+          !program_.model->unreplaced.contains(effective) && !spec_.definition(effective).is_recursive &&
+          ReadsOfState(effective, mode).empty()) {
+        return CompileUnchanged(id, spec_.definition(effective).body, ScopeOf(effective, scope), mode);
       }
       break;
     case ExprKind::kLocal: {

@@ -198,7 +198,7 @@ NodeId Compiler::ApplyDefinition(ExprId id, DefinitionId named, const std::vecto
   }
   const Scope* outer = ScopeOf(effective, scope);
   if (outer != nullptr && args.empty() && !MustCall(effective, args)) return ApplyLetValue(effective, *outer, id, mode);
-  if (MustCall(effective, args)) return CallUnit(id, effective, args, outer, mode);
+  if (MustCall(effective, args)) return CallUnit(id, named, args, outer, mode);
   return Inline(id, named, effective, args, outer, mode);
 }
 
@@ -286,8 +286,9 @@ const Scope* Compiler::BindParameter(DefinitionId definition, std::size_t index,
 
 // A unit inherits the slots that were live where its operator was met: what the operator and its
 // operator arguments may name. Calls from anywhere in their scope have those slots in front.
-NodeId Compiler::CallUnit(ExprId id, DefinitionId effective, const std::vector<Argument>& args, const Scope* outer,
+NodeId Compiler::CallUnit(ExprId id, DefinitionId named, const std::vector<Argument>& args, const Scope* outer,
                           Mode mode) {
+  const DefinitionId effective = program_.Effective(named);
   const resolve::Definition& definition = spec_.definition(effective);
   // Whose frame it is does not matter to a unit.
   UnitKey key{effective.index, {0, mode, std::get<std::string_view>(KeyOf(mode))}, outer, {}};
@@ -339,12 +340,16 @@ NodeId Compiler::CallUnit(ExprId id, DefinitionId effective, const std::vector<A
     is_in_once_ = saved_once;
   }
   Nodes values;
+  Call application{.definition = named, .effective = effective};
   for (std::size_t i = 0; i < args.size(); ++i) {
-    if (definition.parameters[i].arity == 0) values.push_back(CompileArgument(args[i], mode));
+    const bool is_value = definition.parameters[i].arity == 0;
+    application.parameters.push_back(is_value ? values.emplace_back(CompileArgument(args[i], mode)) : kNoNode);
   }
   const NodeId call = EmitList(Opcode::kCall, id, values, known->second);
-  if (facts_.OfDefinition(effective).reads_next ||
-      (mode == Mode::kInit && facts_.OfDefinition(effective).reads_state)) {
+  code_.nodes[call].b = static_cast<std::uint32_t>(code_.calls.size());
+  code_.calls.push_back(std::move(application));
+  const Facts& facts = facts_.OfDefinition(effective);
+  if (ReadsNext(facts, outer) || (mode == Mode::kInit && facts.reads_state)) {
     code_.nodes[call].flags |= kFlagStep;
   }
   return call;

@@ -305,6 +305,15 @@ const Scope* Compiler::ScopeOf(DefinitionId id, const Scope* scope) const {
   return scope;
 }
 
+// A formula reads the next state also when one of the arguments that it names does.
+bool Compiler::ReadsNext(const Facts& facts, const Scope* scope) {
+  return facts.reads_next || std::any_of(facts.free_locals.begin(), facts.free_locals.end(), [&](std::uint32_t local) {
+           const Scope* binding = Find(scope, LocalId{local});
+           return binding != nullptr && binding->argument.expr.is_valid() &&
+                  ReadsNext(facts_.Of(binding->argument.expr), binding->argument.scope);
+         });
+}
+
 // Under ENABLED a primed argument has the next value: given variables of one value, Can(v) == ENABLED (v' = 1) differs.
 bool Compiler::TakesValues(DefinitionId effective, const Call& call) {
   const auto is_value = [&](NodeId argument) {

@@ -158,7 +158,8 @@ class Compiler {
                 const Scope* outer, Mode mode);
   const Scope* BindParameter(DefinitionId definition, std::size_t index, const Argument& argument, const Scope* outer,
                              Mode mode, Call& call);
-  NodeId CallUnit(ExprId id, DefinitionId effective, const std::vector<Argument>& args, const Scope* outer, Mode mode);
+  NodeId CallUnit(ExprId id, DefinitionId named, const std::vector<Argument>& args, const Scope* outer, Mode mode);
+  bool ReadsNext(const Facts& facts, const Scope* scope);
   bool TakesValues(DefinitionId effective, const Call& call);
   bool IsShared(DefinitionId effective);
   bool MustCall(DefinitionId effective, const std::vector<Argument>& args);

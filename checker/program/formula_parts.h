@@ -14,8 +14,14 @@ namespace kelpie::program {
 // applied), once a call.
 [[nodiscard]] std::vector<bool> VariablesRead(const Program& program, ExprId expr);
 
+// Whether evaluating an expression may apply this operator, in whatever position.
+[[nodiscard]] bool MayApply(const Program& program, ExprId expr, DefinitionId definition);
+
 // In the order of the text. What the model replaces, and definitions nested deeper than 50, stay whole.
 [[nodiscard]] std::vector<ExprId> ConjunctsOf(const Program& program, ExprId formula);
+
+// Whether a temporal formula consists of WF and SF conditions alone.
+[[nodiscard]] bool IsFairness(const Program& program, ExprId formula);
 
 // Is this a variable, a tuple of such, or an operator that stands for one?
 [[nodiscard]] bool IsVariables(const Program& program, ExprId expr);

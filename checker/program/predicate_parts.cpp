@@ -24,6 +24,7 @@ class ReadsFinder {
     Visit(id);
     return reads_;
   }
+  [[nodiscard]] bool has_seen(DefinitionId id) const { return is_definition_seen_[id.index]; }
 
  private:
   void Visit(ExprId root) {
@@ -41,6 +42,10 @@ class ReadsFinder {
       }
       for (const DefinitionId definition : e.definitions) AddDefinition(definition);
       if (e.kind == ExprKind::kConstant) AddConstant(e.constant);
+      if (e.kind == ExprKind::kBuiltin || e.kind == ExprKind::kBuiltinRef) {
+        const resolve::Replacement* replaced = program_.Replaces(e.builtin, e.is_instanced);
+        if (replaced != nullptr && replaced->definition) AddDefinition(*replaced->definition);
+      }
       resolve::ForEachPart(e, [this](ExprId part) { pending_.push_back(part); });
     }
   }
@@ -87,7 +92,7 @@ bool IsVariablesWithin(const Program& program, ExprId id, std::size_t depth) {
   if (e.kind == ExprKind::kVariable) return true;
   if (depth > kDepthMax) return false;
   if (e.kind == ExprKind::kApply && e.operands.empty()) {
-    return IsVariablesWithin(program, program.Body(e.definition), depth + 1);
+    return !program.IsReplacedByValue(e.definition) && IsVariablesWithin(program, program.Body(e.definition), depth + 1);
   }
   return e.kind == ExprKind::kTuple && std::all_of(e.operands.begin(), e.operands.end(), [&](ExprId operand) {
            return IsVariablesWithin(program, operand, depth + 1);
@@ -122,10 +127,36 @@ class Splitter {
 
 std::vector<bool> VariablesRead(const Program& program, ExprId expr) { return ReadsFinder(program).Find(expr); }
 
+bool MayApply(const Program& program, ExprId expr, DefinitionId definition) {
+  ReadsFinder finder(program);
+  (void)finder.Find(expr);
+  return finder.has_seen(program.Effective(definition));
+}
+
 std::vector<ExprId> ConjunctsOf(const Program& program, ExprId formula) {
   std::vector<ExprId> conjuncts;
   CollectConjuncts(program, formula, 0, conjuncts);
   return conjuncts;
+}
+
+bool IsFairness(const Program& program, ExprId formula) {
+  const Expr& e = program.expr(formula);
+  switch (e.kind) {
+    case ExprKind::kWeakFairness:
+    case ExprKind::kStrongFairness: return true;
+    case ExprKind::kApply:
+      return !program.spec->definition(program.Effective(e.definition)).is_recursive &&
+             IsFairness(program, program.Body(e.definition));
+    case ExprKind::kAnd:
+    case ExprKind::kForAll:
+    case ExprKind::kLet:
+    case ExprKind::kLabel:
+      return std::all_of(e.operands.begin(), e.operands.end(), [&](ExprId part) { return IsFairness(program, part); });
+    case ExprKind::kBuiltin:
+      return e.builtin == resolve::Builtin::kImplies && program.expr(e.operands[0]).level == resolve::Level::kConstant &&
+             IsFairness(program, e.operands[1]);
+    default: return false;
+  }
 }
 
 bool IsVariables(const Program& program, ExprId expr) { return IsVariablesWithin(program, expr, 0); }

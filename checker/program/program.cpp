@@ -1,5 +1,8 @@
 #include "checker/program/program.h"
 
+#include <algorithm>
+
+#include "checker/program/action_names.h"
 #include "checker/program/spec_for_model.h"
 
 namespace kelpie::program {
@@ -40,7 +43,23 @@ const ActionOperator* Program::FindAction(std::string_view name) const {
   return nullptr;
 }
 
+const ActionOperator* Program::FindClaimable(std::string_view name) const {
+  std::optional<DefinitionId> meant = spec->FindDefinition(name);
+  if (const auto constant = spec->FindConstant(name); constant && model->constants.contains(*constant)) {
+    meant = model->constants.at(*constant).definition;
+  }
+  for (const std::vector<ActionOperator>* list : {&actions, &other_actions}) {
+    for (const ActionOperator& action : *list) {
+      if (meant ? action.definition == Effective(*meant) : action.name == name) return &action;
+    }
+  }
+  return nullptr;
+}
+
 bool IsNamedOperand(const Program& program, const Expr& conjunction, std::size_t index) {
+  const auto named = std::find_if(conjunction.operands.begin(), conjunction.operands.end(),
+                                  [&](ExprId operand) { return program.named_conjuncts.contains(operand); });
+  if (named != conjunction.operands.end()) return *named == conjunction.operands[index];
   for (std::size_t i = 0; i < conjunction.operands.size(); ++i) {
     const bool is_action = program.expr(conjunction.operands[i]).level >= Level::kAction;
     if (is_action != (i == index)) return false;
@@ -48,68 +67,7 @@ bool IsNamedOperand(const Program& program, const Expr& conjunction, std::size_t
   return true;
 }
 
-std::vector<ExprId> NamedParts(const Program& program, const Expr& e) {
-  std::vector<ExprId> parts;
-  switch (e.kind) {
-    case ExprKind::kAnd:
-      for (std::size_t i = 0; i < e.operands.size(); ++i) {
-        if (IsNamedOperand(program, e, i)) parts.push_back(e.operands[i]);
-      }
-      return parts;
-    case ExprKind::kOr:
-    case ExprKind::kExists:
-    case ExprKind::kIf:
-    case ExprKind::kLet:
-    case ExprKind::kLabel:
-    case ExprKind::kSquareAction:
-    case ExprKind::kAngleAction: return e.operands;
-    case ExprKind::kCase:
-      for (const auto& arm : e.arms) parts.push_back(arm.value);
-      return parts;
-    default: return parts;
-  }
-}
-
 namespace {
-
-// Collects the operators that name actions: those applied on the way from Next through
-// disjunctions, quantifiers, IF, CASE, LET, labels and definitions.
-class ActionCollector {
- public:
-  explicit ActionCollector(const Program& program)
-      : program_(program), is_seen_(program.spec->definitions.size(), false) {}
-
-  // Was an operator that names an action met?
-  bool Walk(ExprId id) {
-    const Expr& e = program_.expr(id);
-    if (e.level < Level::kAction) return false;
-    if (e.kind == ExprKind::kApply) {
-      WalkDefinition(e.definition);
-      return true;
-    }
-    bool is_met = false;
-    for (const ExprId part : NamedParts(program_, e)) is_met |= Walk(part);
-    return is_met;
-  }
-
-  std::vector<ActionOperator> Take() { return std::move(actions_); }
-
- private:
-  void WalkDefinition(DefinitionId id) {
-    const DefinitionId effective = program_.Effective(id);
-    if (is_seen_[effective.index]) return;
-    is_seen_[effective.index] = true;
-    const auto& definition = program_.spec->definition(id);
-    const std::size_t index = actions_.size();
-    actions_.push_back({effective, definition.name});
-    const bool is_leaf = !Walk(program_.spec->definition(effective).body);
-    actions_[index].is_leaf = is_leaf;
-  }
-
-  const Program& program_;
-  std::vector<bool> is_seen_;
-  std::vector<ActionOperator> actions_;
-};
 
 // Takes Init /\ [][Next]_v /\ fairness apart, through definitions and conjunctions.
 class SpecificationSplitter {
@@ -259,11 +217,7 @@ std::shared_ptr<const Program> BuildProgram(std::shared_ptr<const resolve::Resol
          .expected = "the model file needs SPECIFICATION, or INIT and NEXT"});
   }
   if (diagnostics.has_errors()) return nullptr;
-  if (program->next.is_valid()) {
-    ActionCollector collector(*program);
-    collector.Walk(program->next);
-    program->actions = collector.Take();
-  }
+  NameActions(*program);
   return program;
 }
 

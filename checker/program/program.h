@@ -12,6 +12,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -26,7 +27,7 @@ using resolve::DefinitionId;
 using resolve::ExprId;
 using resolve::LocalId;
 
-// An operator on the way from Next to a disjunct: an event may claim it, coverage counts it.
+// An operator that Next applies as an action (action_names.h).
 struct ActionOperator {
   DefinitionId definition;
   std::string name;
@@ -69,7 +70,11 @@ class Program {
   std::vector<LivenessProperty> liveness;       // the other conjuncts of properties
   std::vector<DefinitionId> constraints;
   std::vector<DefinitionId> action_constraints;
-  std::vector<ActionOperator> actions;  // in text order of Next
+  std::vector<ActionOperator> actions;        // those that name steps, in text order of Next
+  std::vector<ActionOperator> other_actions;  // an event may claim these too, but they name no step
+  std::set<ExprId> named_conjuncts;           // see IsNamedOperand
+  // Set for checking traces: a random draw may have any outcome, so a search tries them all.
+  bool draws_are_choices = false;
 
   // By word, as the evaluator numbers them: how early it was read (checker/eval/reading_order.h). Empty: not asked for.
   std::vector<std::uint32_t> words_as_read;
@@ -86,11 +91,15 @@ class Program {
   [[nodiscard]] DefinitionId Effective(DefinitionId id) const;
   // What the model puts in place of a built-in where it is used; null: nothing. is_instanced: Expr has it.
   [[nodiscard]] const resolve::Replacement* Replaces(resolve::Builtin builtin, bool is_instanced) const;
+  // Whether the model gives a value, a table or a built-in for `id`, so that no body says what it means.
+  [[nodiscard]] bool IsReplacedByValue(DefinitionId id) const { return overrides.contains(Effective(id).index); }
   // The body that applications of `id` evaluate.
   [[nodiscard]] ExprId Body(DefinitionId id) const { return spec->definition(Effective(id)).body; }
   [[nodiscard]] const resolve::Expr& expr(ExprId id) const { return spec->expr(id); }
   // The definition of that name that Next names as an action, if any.
   [[nodiscard]] const ActionOperator* FindAction(std::string_view name) const;
+  // The action that an event of that name claims: also one of other_actions, or what the model puts in a name's place.
+  [[nodiscard]] const ActionOperator* FindClaimable(std::string_view name) const;
   // Variables, and what stands for variables.
   [[nodiscard]] std::size_t slot_count() const { return spec->variables.size() + abstract_slots.size(); }
   [[nodiscard]] std::string SlotName(std::uint32_t slot) const;
@@ -124,25 +133,27 @@ struct PredicatePart {
 // TLCGet, random choices. Their order can be seen then.
 [[nodiscard]] bool HasEffects(const Program& program);
 
-// Where an action operator's arguments come from, on every way from Next to it.
+// Where Next applies an action operator, and where its arguments come from.
 struct ClaimPaths {
   DefinitionId definition;
-  // Binder -> index of the operator's parameter that it is passed for, by LocalId.
+  // Binder -> index of the operator's parameter that every application below it is given it for, by LocalId.
   std::unordered_map<std::uint32_t, std::size_t> parameter_of_binder;
   // Names of bound variables on the way to the operator and in its body, by LocalId.
   std::unordered_map<std::uint32_t, std::string> bound_names;
-  // Expressions from which an application of the operator can be reached in action position.
+  // Expressions from which an application of the operator may be reached in action position.
   std::vector<std::uint8_t> reaches;
+  std::set<std::string> repeated_names;  // of bound_names: those that one branch may bind more than once
+  bool is_next = false;                  // the operator's body is the next-state relation itself
+  bool is_nested = false;                // an application of the operator may contain another one
+  // Every branch passes the expressions of `reaches` and the binders above at most once, so that an analysis of the
+  // text may use them without following the claim.
+  bool is_direct = true;
 };
 
 [[nodiscard]] ClaimPaths FindClaimPaths(const Program& program, DefinitionId action);
 
-// The parts of a formula in which its actions are named: disjuncts, bodies of \E, LET and
-// labels, branches, the one action-level conjunct. Not the definitions that it applies.
-[[nodiscard]] std::vector<ExprId> NamedParts(const Program& program, const resolve::Expr& e);
-
-// May an action's successors be looked for below operand `index` of this conjunction by name?
-// Only the sole action-level operand counts: `guard /\ A` names A, `A /\ B` names neither.
+// Do the operators below operand `index` of this conjunction name the step? The sole action-level operand does, as in
+// `guard /\ A`, and so does one of Program::named_conjuncts.
 [[nodiscard]] bool IsNamedOperand(const Program& program, const resolve::Expr& conjunction, std::size_t index);
 
 }  // namespace kelpie::program

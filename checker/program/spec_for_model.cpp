@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "tla/resolve/shown_parameters.h"
+
 namespace kelpie::program {
 namespace {
 
@@ -55,6 +57,7 @@ class Maker {
         Change().definitions[id.index].is_recursive = true;
       }
     }
+    RaiseReplacedLevels();
     if (model_.specification) PutInPlace(*model_.specification);
     for (const DefinitionId property : model_.properties) PutInPlace(property);
     return made_ != nullptr ? made_ : given_;
@@ -127,6 +130,47 @@ class Maker {
       for (const DefinitionId inner : e.definitions) open.push_back(spec().definition(inner).body);
     }
     return false;
+  }
+
+  // --- Op <- D where D reads or changes the state and Op does not
+
+  // The level of the definition that an expression applies under this model.
+  [[nodiscard]] Level AppliedLevel(const Expr& e) const {
+    std::optional<DefinitionId> applied;
+    if (e.definition.is_valid()) {
+      applied = e.definition;
+    } else if (const auto constant = model_.constants.find(e.constant); constant != model_.constants.end()) {
+      applied = constant->second.definition;
+    } else if (e.kind == ExprKind::kBuiltin || e.kind == ExprKind::kBuiltinRef) {
+      const auto builtin = model_.builtins.find(e.builtin);
+      if (builtin != model_.builtins.end() && (!e.is_instanced || builtin->second.is_everywhere)) {
+        applied = builtin->second.replacement.definition;
+      }
+    }
+    return applied ? spec().definition(Effective(*applied)).level : Level::kConstant;
+  }
+
+  // Levels only rise, so this ends. A further round is needed where an expression names a later definition.
+  void RaiseReplacedLevels() {
+    std::vector<bool> is_raised(spec().exprs.size(), false);
+    for (bool is_changed = true; is_changed;) {
+      is_changed = false;
+      for (std::size_t i = 0; i < is_raised.size(); ++i) {
+        const Expr& e = spec().exprs[i];
+        if (resolve::FixedLevel(e.kind)) continue;
+        Level level = std::max(e.level, AppliedLevel(e));
+        ForEachPart(e, [&](ExprId part) {
+          if (is_raised[part.index]) level = std::max(level, spec().expr(part).level);
+        });
+        if (level == e.level) continue;
+        Change().exprs[i].level = level;
+        is_raised[i] = is_changed = true;
+      }
+      for (std::size_t i = 0; is_changed && i < spec().definitions.size(); ++i) {
+        Definition& definition = Change().definitions[i];
+        if (definition.body.is_valid()) definition.level = std::max(definition.level, spec().expr(definition.body).level);
+      }
+    }
   }
 
   // --- S(5) as a specification or property

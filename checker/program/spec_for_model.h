@@ -5,10 +5,11 @@
 //
 // `Init <- MyInit` where MyInit names Init: in the text of MyInit, Init keeps its old meaning, as a definition of its
 // own. `S(5)` or `I(7)!Spec` as the SPECIFICATION or a PROPERTY: the operator's body is put in place, so that it can be
-// taken apart into initial predicate, next-state relation and the rest.
+// taken apart into initial predicate, next-state relation and the rest. `Op <- D` where D has a higher level than Op:
+// every expression that applies Op gets that level.
 //
 // Ensures: ids of the given specification mean the same in the new one; what is new stands behind them.
-// Cost: nothing, or O(size of the specification).
+// Cost: O(size of the specification) for each round of raising levels.
 #pragma once
 
 #include <memory>

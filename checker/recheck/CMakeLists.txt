@@ -1,3 +1,3 @@
 kelpie_room(checker/recheck
-  SOURCES claimed_formula.cpp recheck.cpp
+  SOURCES recheck.cpp
   DEPENDS checker/eval)

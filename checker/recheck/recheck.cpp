@@ -1,19 +1,22 @@
 #include "checker/recheck/recheck.h"
 
+#include <algorithm>
+
 namespace kelpie::recheck {
 
 using eval::State;
 
 Recheck::Recheck(std::shared_ptr<const program::Program> program, eval::ConstantValues constants,
                  eval::EvalOptions options)
-    : program_(program), constants_(constants), evaluator_(program, std::move(constants), std::move(options)) {}
+    : program_(program), evaluator_(program, std::move(constants), std::move(options)) {}
 
 std::optional<std::string> Recheck::Begin(const State& state) {
-  for (const program::ExprId conjunct : program_->init) {
-    const auto holds = evaluator_.Holds(conjunct, &state);
-    if (!holds.ok()) return "the initial predicate cannot be evaluated: " + holds.error().message;
-    if (!holds.value()) return "this is no initial state";
-  }
+  const std::vector<std::optional<eval::Value>> pinned(state.begin(), state.end());
+  bool is_initial = false;
+  const auto visit = [&](const State&) { return !(is_initial = true); };
+  const eval::Status status = evaluator_.InitialStates(visit, {.pinned = &pinned});
+  if (status) return "the initial predicate cannot be evaluated: " + status->message;
+  if (!is_initial) return "this is no initial state";
   for (std::size_t i = 0; i < program_->initial_property_exprs.size(); ++i) {
     const auto holds = evaluator_.Holds(program_->initial_property_exprs[i], &state);
     if (!holds.ok() || !holds.value()) return "the initial state breaks " + program_->initial_properties[i];
@@ -38,31 +41,52 @@ std::optional<std::string> Recheck::Step(const State& before, const State& after
   return JudgeState(after);
 }
 
+std::optional<eval::ClaimedAction> Recheck::ClaimOf(const program::ActionOperator& action, const Arguments& arguments) {
+  auto paths = paths_.find(action.definition);
+  if (paths == paths_.end()) {
+    paths = paths_.emplace(action.definition, program::FindClaimPaths(*program_, action.definition)).first;
+  }
+  const auto& parameters = program_->spec->definition(action.definition).parameters;
+  eval::ClaimedAction claim{&paths->second, std::vector<std::optional<eval::Value>>(parameters.size()), {}};
+  const auto& names = paths->second.bound_names;
+  for (const auto& argument : arguments) {
+    // The parameters of an INSTANCE stand in front of the operator's own, and may have their names.
+    std::size_t i = 0;
+    while (i < parameters.size() && (parameters[i].name != argument.first || claim.parameters[i])) ++i;
+    const auto is_named = [&](const auto& one) { return one.second == argument.first; };
+    if (i < parameters.size()) {
+      claim.parameters[i] = argument.second;
+    } else if (std::any_of(names.begin(), names.end(), is_named) && claim.bound.size() < claim.kBoundMax) {
+      claim.bound.push_back(argument);
+    } else {
+      return std::nullopt;
+    }
+  }
+  return claim;
+}
+
+// Every variable of both states is given, so Next only compares values.
 std::optional<std::string> Recheck::Takes(const State& before, const State& after, const ClaimedStep& claim) {
   const std::string name = claim.action.empty() ? "Next" : claim.action;
-  const auto judge = [&](eval::Evaluator& evaluator, const State& from, const State& to) -> std::optional<std::string> {
-    const auto is_step = evaluator.Holds(evaluator.program().next, &from, &to);
-    if (is_step.ok()) {
-      return is_step.value() ? std::nullopt : std::optional(name + " is false of the two states with these arguments");
-    }
-    if (is_step.error().kind != eval::ErrorKind::kNotEnumerable)
-      return name + " cannot be evaluated: " + is_step.error().message;
-    ++unjudged_count_;
-    return std::nullopt;
-  };
-  if (claim.action.empty()) return judge(evaluator_, before, after);
-  const program::ActionOperator* action = program_->FindAction(claim.action);
-  if (action == nullptr) return "Next has no action " + claim.action;
-  Claimed& claimed = claimed_[claim.action];
-  if (!claimed.evaluator) {
-    claimed.formula = MakeClaimedFormula(*program_, action->definition);
-    claimed.evaluator = std::make_unique<eval::Evaluator>(claimed.formula.program, constants_, evaluator_.options());
+  std::optional<eval::ClaimedAction> claimed;
+  if (!claim.action.empty()) {
+    const program::ActionOperator* action = program_->FindClaimable(claim.action);
+    if (action == nullptr) return "Next has no action " + claim.action;
+    claimed = ClaimOf(*action, claim.arguments);
+    if (!claimed) return claim.action + " has no argument of a name that is given";
   }
-  State from = before;
-  State to = after;
-  if (!claimed.formula.Extend(from, claim.arguments) || !claimed.formula.Extend(to, claim.arguments))
-    return claim.action + " has no argument of a name that is given";
-  return judge(*claimed.evaluator, from, to);
+  const std::vector<std::optional<eval::Value>> pinned(after.begin(), after.end());
+  eval::Status passed_over;
+  bool is_step = false;
+  eval::Status status = evaluator_.Successors(
+      before, {.claim = claimed ? &*claimed : nullptr, .pinned = &pinned, .passed_over = &passed_over},
+      [&](const eval::Successor&) { return !(is_step = true); });
+  if (is_step) return std::nullopt;
+  if (!status) status = passed_over;
+  if (status && status->kind != eval::ErrorKind::kNotEnumerable) return name + " cannot be evaluated: " + status->message;
+  if (!status && !evaluator_.sampled_draw()) return name + " is false of the two states with these arguments";
+  ++unjudged_count_;
+  return std::nullopt;
 }
 
 }  // namespace kelpie::recheck

@@ -17,9 +17,10 @@
 
 #include "checker/eval/evaluator.h"
 #include "checker/program/program.h"
-#include "checker/recheck/claimed_formula.h"
 
 namespace kelpie::recheck {
+
+using Arguments = std::vector<std::pair<std::string, eval::Value>>;
 
 struct ClaimedStep {
   std::string action;  // empty: any step of Next
@@ -42,16 +43,12 @@ class Recheck {
 
  private:
   std::optional<std::string> JudgeState(const eval::State& state);
-
-  struct Claimed {
-    ClaimedFormula formula;
-    std::unique_ptr<eval::Evaluator> evaluator;
-  };
+  // Nothing: an argument has a name that the action lacks.
+  std::optional<eval::ClaimedAction> ClaimOf(const program::ActionOperator& action, const Arguments& arguments);
 
   std::shared_ptr<const program::Program> program_;
-  eval::ConstantValues constants_;
   eval::Evaluator evaluator_;
-  std::map<std::string, Claimed> claimed_;  // by action
+  std::map<program::DefinitionId, program::ClaimPaths> paths_;
   std::uint64_t unjudged_count_ = 0;
 };
 

@@ -305,6 +305,7 @@ void Checker::ExpandCandidate(const State& state, const ObservedStep& step,
     return SolveCandidate(state, step, pinned, next);
   }
   if (status) step_error_ = status;
+  NoteSampledDraw();
 }
 
 void Checker::Count(const observe::Observation& observation) {

@@ -169,6 +169,8 @@ class Checker {
                       const std::vector<std::optional<eval::Value>>& pinned);
   [[nodiscard]] std::string EventName(const observe::ObservedStep& step) const;
   void NoteGap(const symbolic::Incomplete& incomplete);
+  // The search is incomplete once the evaluator has sampled a random draw.
+  void NoteSampledDraw();
   // said.cpp. The step as it is said of one that begins in this state, in `memory` if it was computed; null: none can,
   // or what is said has no value (step_error_).
   const observe::ObservedStep* SaidIn(const eval::State& before, const observe::ObservedStep& step,

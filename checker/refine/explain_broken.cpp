@@ -34,6 +34,25 @@ eval::ConjunctValue DescribeFalse(const program::Program& program, const eval::C
 
 }  // namespace
 
+Explanation ExplainInitialProperty(eval::Evaluator& evaluator, const eval::ConstantValues& constants, std::size_t index,
+                                   const State& state) {
+  const program::Program& program = evaluator.program();
+  Explanation explanation;
+  explanation.check = Check::kActionProperty;
+  explanation.name = program.initial_properties[index];
+  explanation.remark = "the first state breaks the initial condition of this property";
+  if (const auto named = program.spec->FindDefinition(explanation.name)) {
+    explanation.span = program.spec->definition(*named).name_span;
+  }
+  for (const resolve::ExprId conjunct : program::ConjunctsOf(program, program.initial_property_exprs[index])) {
+    const auto holds = evaluator.Holds(conjunct, &state);
+    if (holds.ok() && holds.value()) continue;
+    explanation.conjuncts.push_back(DescribeFalse(program, constants, conjunct, state, state));
+    break;
+  }
+  return explanation;
+}
+
 // The conjuncts up to the first that is false, as for a guard.
 void Checker::Explainer::ExplainBroken(const State& before, const State& after, Explanation& explanation) {
   const program::Program& program = *checker_.program_;

@@ -58,4 +58,8 @@ class Checker::Explainer {
   bool is_stutter_;
 };
 
+// Why a state breaks Program::initial_property_exprs[index].
+[[nodiscard]] Explanation ExplainInitialProperty(eval::Evaluator& evaluator, const eval::ConstantValues& constants,
+                                                 std::size_t index, const eval::State& state);
+
 }  // namespace kelpie::refine

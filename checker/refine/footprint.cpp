@@ -35,7 +35,7 @@ bool FootprintFinder::IsFarFetched() const {
 
 Footprint FootprintFinder::Of(const observe::ObservedStep& step) {
   (void)OfFacts(step);
-  claim_ = step.action ? &*step.action : nullptr;
+  claim_ = step.action && step.action->paths->is_direct ? &*step.action : nullptr;
   is_above_claim_ = claim_ != nullptr;
   visited_ = 0;
   Visit(program_.next);

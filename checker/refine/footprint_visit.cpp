@@ -166,6 +166,7 @@ void FootprintFinder::Apply(const Expr& e, VisitBody visit_body) {
   const resolve::DefinitionId effective = program_.Effective(e.definition);
   const resolve::Definition& definition = program_.spec->definition(effective);
   if (definition.level == Level::kConstant && e.kind != ExprKind::kOperatorRef) return;
+  if (program_.IsReplacedByValue(effective)) return;
   if (definition.is_recursive || !definition.body.is_valid()) {
     found_.is_all = true;
     return;

@@ -76,9 +76,8 @@ void HiddenOptions::Allow(const HiddenAction& action) {
 
 void Checker::PrepareHidden() {
   for (const HiddenAction& hidden : budget_.hidden.actions) {
-    const auto action = std::find_if(program_->actions.begin(), program_->actions.end(),
-                                     [&](const auto& one) { return one.name == hidden.name; });
-    if (action == program_->actions.end()) {
+    const program::ActionOperator* const action = program_->FindClaimable(hidden.name);
+    if (action == nullptr) {
       Fail({"unknown-hidden-action", "an action that may be hidden is no disjunct of Next", hidden.name,
             "the name of an action of " + program_->spec->name, "see --hidden"},
            {});

@@ -15,6 +15,15 @@ using resolve::ExprId;
 using resolve::ExprKind;
 using Path = std::vector<Value>;
 
+namespace {
+
+// Whether the operator's body says what it means and can be unfolded to its end.
+bool HasPlainBody(const program::Program& program, resolve::DefinitionId id) {
+  return !program.IsReplacedByValue(id) && !program.spec->definition(program.Effective(id)).is_recursive;
+}
+
+}  // namespace
+
 // One claim, read against what its event shows.
 class Inversion::Telling {
  public:
@@ -65,6 +74,12 @@ class Inversion::Telling {
     return *e;
   }
 
+  // A built-in that the model file replaces means something else.
+  bool IsBinaryBuiltin(const Expr& e) const {
+    return e.kind == ExprKind::kBuiltin && e.operands.size() == 2 &&
+           program_.Replaces(e.builtin, e.is_instanced) == nullptr;
+  }
+
   // A literal, a variable of the state, @, or an argument that is known.
   std::optional<Value> Known(ExprId id, const Value* old) const {
     const Expr& e = ExprOf(id);
@@ -101,7 +116,7 @@ class Inversion::Telling {
     const auto parameter = action_.parameters.find(local);
     if (parameter != action_.parameters.end()) {
       claim_.parameters[parameter->second] = std::move(value);
-    } else {
+    } else if (claim_.bound.size() < eval::ClaimedAction::kBoundMax) {
       claim_.bound.emplace_back(action_.bound.at(local), std::move(value));
     }
   }
@@ -126,9 +141,9 @@ class Inversion::Telling {
         Tell(e.operands[i], inside(Value::Int(static_cast<std::int64_t>(i) + 1)), nullptr);
     } else if (e.kind == ExprKind::kExcept) {
       TellExcept(e, path, old);
-    } else if (e.kind == ExprKind::kApply && e.operands.empty()) {
+    } else if (e.kind == ExprKind::kApply && e.operands.empty() && HasPlainBody(program_, e.definition)) {
       Tell(program_.Body(e.definition), path, old);
-    } else if (e.kind == ExprKind::kBuiltin && e.operands.size() == 2) {
+    } else if (IsBinaryBuiltin(e)) {
       TellByElements(id, path, old);
       TellOperation(e, path, old);
     }
@@ -155,7 +170,7 @@ class Inversion::Telling {
   void TellMember(ExprId set, const Value& element, const Value* old) {
     const Expr& e = ExprOf(set);
     if (e.kind == ExprKind::kSetEnumeration && e.operands.size() == 1) return TellValue(e.operands[0], element);
-    if (e.kind != ExprKind::kBuiltin || e.operands.size() != 2) return;
+    if (!IsBinaryBuiltin(e)) return;
     if (e.builtin == Builtin::kSetMinus || (e.builtin == Builtin::kUnion2 && Lacks(e.operands[1], element, old))) {
       TellMember(e.operands[0], element, old);
     } else if (e.builtin == Builtin::kUnion2 && Lacks(e.operands[0], element, old)) {
@@ -166,7 +181,7 @@ class Inversion::Telling {
   // It is not: what has it and gives it up has given up this one.
   void TellAbsent(ExprId set, const Value& element, const Value* old) {
     const Expr& e = ExprOf(set);
-    if (e.kind != ExprKind::kBuiltin || e.operands.size() != 2) return;
+    if (!IsBinaryBuiltin(e)) return;
     if (e.builtin == Builtin::kUnion2) {
       TellAbsent(e.operands[0], element, old);
       TellAbsent(e.operands[1], element, old);
@@ -179,7 +194,7 @@ class Inversion::Telling {
   // Certainly.
   bool Lacks(ExprId set, const Value& element, const Value* old) const {
     const Expr& e = ExprOf(set);
-    if (e.kind == ExprKind::kBuiltin && e.builtin == Builtin::kSetMinus) return Lacks(e.operands[0], element, old);
+    if (IsBinaryBuiltin(e) && e.builtin == Builtin::kSetMinus) return Lacks(e.operands[0], element, old);
     const std::optional<Value> known = Known(set, old);
     return known && known->is_set() && !known->Contains(element);
   }
@@ -332,6 +347,7 @@ void Inversion::Collect(ExprId id, Action& action, std::size_t depth) const {
       for (const ExprId operand : e.operands) Collect(operand, action, depth + 1);
       return;
     case ExprKind::kApply: {
+      if (!HasPlainBody(program_, e.definition)) return;
       const auto& parameters = program_.spec->definition(program_.Effective(e.definition)).parameters;
       bool is_again = false;
       for (std::size_t i = 0; i < parameters.size() && i < e.operands.size(); ++i) {
@@ -365,7 +381,8 @@ const Inversion::Action& Inversion::ActionOf(const program::ClaimPaths& paths) {
   Collect(definition.body, action, 0);
   // A claim gives bound variables by name, so that one of two of the same name cannot be told.
   std::erase_if(action.bound, [&](const auto& one) {
-    return std::count_if(paths.bound_names.begin(), paths.bound_names.end(),
+    return !paths.bound_names.contains(one.first) || paths.repeated_names.contains(one.second) ||
+           std::count_if(paths.bound_names.begin(), paths.bound_names.end(),
                          [&](const auto& other) { return other.second == one.second; }) != 1;
   });
   return action;

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "checker/eval/comparisons.h"
+#include "checker/eval/draw_enumerator.h"
 #include "checker/refine/antecedents.h"
 #include "checker/refine/checker.h"
 
@@ -145,6 +146,15 @@ std::optional<std::string> Checker::BrokenProperty(const State& state, const Sta
     if (broken.value()) return properties[i].name;
   }
   return std::nullopt;
+}
+
+void Checker::NoteSampledDraw() {
+  const std::optional<tla::Span>& draw = evaluator_->sampled_draw();
+  if (!draw) [[likely]]
+    return;
+  NoteGap({"random", eval::DrawEnumerator::kRunsMax, "",
+           "only some outcomes of the random choice at line " + std::to_string(draw->line) +
+               " were tried; write it with \\E or \\in"});
 }
 
 void Checker::NoteTriviality(const State& state) {

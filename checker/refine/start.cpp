@@ -3,6 +3,7 @@
 
 #include "checker/program/formula_parts.h"
 #include "checker/refine/checker.h"
+#include "checker/refine/explainer.h"
 
 namespace kelpie::refine {
 
@@ -23,6 +24,7 @@ void Checker::Start(const ObservedStep* initial) {
     request.pinned = &pinned;
   }
   std::optional<std::string> broken;
+  std::optional<Explanation> broken_property;  // by the first state that breaks the initial condition of one
   bool is_over = false;
   auto status = evaluator_->InitialStates(
       [&](const State& state) {
@@ -30,6 +32,14 @@ void Checker::Start(const ObservedStep* initial) {
         if (auto name = BrokenInvariant(state, nullptr)) {
           broken = std::move(name);
           return true;
+        }
+        if (!program_->initial_property_exprs.empty()) {
+          const auto first = evaluator_->FirstFalse(program_->initial_property_exprs, state);
+          if (!first.ok()) step_error_ = first.error();
+          if (first.ok() && first.value() && !broken_property) {
+            broken_property = ExplainInitialProperty(*evaluator_, constants_, *first.value(), state);
+          }
+          if (!first.ok() || first.value()) return true;
         }
         frontier_.push_back({state, nullptr, nullptr});
         is_over = frontier_.size() > budget_.frontier_max;
@@ -42,7 +52,10 @@ void Checker::Start(const ObservedStep* initial) {
     known = initial->reads;
     known.insert(known.end(), initial->updates.begin(), initial->updates.end());
   }
-  if (is_endless && HoldStart(program_->init, known, nowhere)) {
+  NoteSampledDraw();
+  std::vector<ExprId> conditions = program_->init;
+  conditions.insert(conditions.end(), program_->initial_property_exprs.begin(), program_->initial_property_exprs.end());
+  if (is_endless && HoldStart(conditions, known, nowhere)) {
     if (!frontier_.empty()) return;
     is_over = false;
     status.reset();
@@ -56,15 +69,22 @@ void Checker::Start(const ObservedStep* initial) {
   if (status) step_error_ = status;
   if (frontier_.empty() && step_error_) {
     FailWithError(nowhere);
+  } else if (frontier_.empty() && lost_) {
+    FailAtLimit(lost_->name, lost_->value, lost_->option, nowhere);
   } else if (frontier_.empty()) {
     result_.verdict = Verdict::kViolates;
     Explanation explanation;
     explanation.check = broken ? Check::kInvariant : Check::kCompletion;
     explanation.name = broken.value_or("");
     explanation.remark = broken ? "every initial state breaks it" : "no initial state of the spec agrees";
+    if (broken_property) explanation = std::move(*broken_property);
     result_.check = explanation.check;
     result_.explanations.push_back(std::move(explanation));
     is_final_ = true;
+  } else if (broken_property || (broken && !broken->empty())) {
+    result_.warnings.push_back("an initial state of the spec breaks " +
+                               (broken_property ? broken_property->name : *broken) +
+                               "; the trace is checked from the other ones");
   }
   result_.frontier_max = std::max<std::uint64_t>(result_.frontier_max, frontier_.size());
   if (!is_final_) WarnOfError(nullptr);
@@ -95,6 +115,9 @@ void Checker::StartAnywhere(const observe::Observation& first, const EventRefere
     conjuncts = program::ConjunctsOf(*program_, program_->Body(*named));
   }
   result_.assumed_start = budget_.start->empty() ? "all invariants" : *budget_.start;
+  for (const std::string& name : std::set(program_->initial_properties.begin(), program_->initial_properties.end())) {
+    result_.warnings.push_back("the initial condition of " + name + " is not checked, because of --start");
+  }
   const bool is_state = std::all_of(conjuncts.begin(), conjuncts.end(),
                                     [&](ExprId id) { return program_->expr(id).level <= resolve::Level::kState; });
   if (conjuncts.empty() || !is_state) {

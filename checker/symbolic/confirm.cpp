@@ -6,6 +6,23 @@
 
 namespace kelpie::symbolic {
 
+namespace {
+
+// The element that a binder took, if the binding at `at` is its first variable.
+std::optional<eval::Value> ElementOf(const Way& way, std::size_t at, const Valuation& valuation) {
+  const WayBinding& first = way.bindings[at];
+  if (!first.is_tuple) return ValueUnder(first.value, valuation);
+  std::vector<eval::Value> components;
+  for (std::size_t i = 0; i < first.tuple_size; ++i) {
+    std::optional<eval::Value> component = ValueUnder(way.bindings[at + i].value, valuation);
+    if (!component) return std::nullopt;
+    components.push_back(std::move(*component));
+  }
+  return components.empty() ? std::nullopt : std::optional(eval::Value::Sequence(std::move(components)));
+}
+
+}  // namespace
+
 const program::ClaimPaths& Confirmer::PathsTo(eval::DefinitionId action) {
   const auto known = paths_.find(action.index);
   if (known != paths_.end()) return known->second;
@@ -20,22 +37,19 @@ eval::ClaimedAction Confirmer::ClaimOf(const Way& way, const Valuation& valuatio
     claim.paths = &PathsTo(way.action);
     claim.parameters.resize(program_->spec->definition(program_->Effective(way.action)).parameters.size());
   }
-  const bool is_of_claimed =
-      claimed == nullptr || (way.action.is_valid() && program_->Effective(way.action) == claim.paths->definition);
-  for (std::size_t i = 0; is_of_claimed && i < way.parameters.size() && i < claim.parameters.size(); ++i) {
-    if (!claim.parameters[i] && way.parameters[i]) claim.parameters[i] = ValueUnder(*way.parameters[i], valuation);
+  const auto& arguments = claimed != nullptr ? way.claimed : way.parameters;
+  for (std::size_t i = 0; i < arguments.size() && i < claim.parameters.size(); ++i) {
+    if (!claim.parameters[i] && arguments[i]) claim.parameters[i] = ValueUnder(*arguments[i], valuation);
   }
-  for (const WayBinding& binding : way.bindings) {
-    std::optional<eval::Value> value = ValueUnder(binding.value, valuation);
-    if (!value) continue;
-    // A name that is bound twice to different values is left to the evaluator's own search.
-    const bool is_ambiguous = std::any_of(way.bindings.begin(), way.bindings.end(), [&](const WayBinding& other) {
-      const auto same = ValueUnder(other.value, valuation);
-      return other.name == binding.name && same && !eval::Same(*same, *value);
-    });
-    const bool is_given =
-        std::any_of(claim.bound.begin(), claim.bound.end(), [&](const auto& b) { return b.first == binding.name; });
-    if (!is_ambiguous && !is_given) claim.bound.emplace_back(binding.name, std::move(*value));
+  claim.hints.clear();
+  for (std::size_t at = 0; at < way.bindings.size(); ++at) {
+    const WayBinding& binding = way.bindings[at];
+    if (std::optional<eval::Value> element = ElementOf(way, at, valuation)) {
+      claim.hints.emplace_back(binding.local, std::move(*element));
+    }
+    const bool has_name = claim.paths != nullptr && claim.paths->bound_names.contains(binding.local.index);
+    if (!has_name || claim.FindBound(binding.local) || claim.bound.size() == eval::ClaimedAction::kBoundMax) continue;
+    if (auto value = ValueUnder(binding.value, valuation)) claim.bound.emplace_back(binding.name, std::move(*value));
   }
   return claim;
 }
@@ -45,7 +59,7 @@ void Confirmer::Confirm(const Way& way, const eval::ClaimedAction& claim, const 
   std::vector<std::optional<eval::Value>> pinned(predicted.begin(), predicted.end());
   eval::NearestMiss nearest;
   eval::SuccessorRequest again;
-  again.claim = claim.paths != nullptr ? &claim : nullptr;
+  again.claim = &claim;
   again.pinned = &pinned;
   eval::Status passed_over;  // the witness says nothing of what other disjuncts bind
   again.passed_over = &passed_over;

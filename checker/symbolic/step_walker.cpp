@@ -10,12 +10,14 @@ void StepWalker::Walk(NodeId root, std::optional<Term> under) {
   for (std::uint32_t slot = 0; slot < request_.state->size(); ++slot) {
     if (IsPinned(slot)) e_.SetNext(slot, SymValue(*(*request_.pinned)[slot]));
   }
-  Act(root, true, [this] { Finish(); });
+  const bool has_claim = request_.claim != nullptr && request_.claim->needs_application();
+  is_entered_ = !has_claim;
+  Act(root, {.is_named = true, .has_claim = has_claim}, [this] { Finish(); });
 }
 
 void StepWalker::Give(NodeId root, Term under) {
   way_ = Way{.condition = under};
-  Act(root, false, [this] {
+  Act(root, {}, [this] {
     way_.is_finished = true;
     way_.next.clear();
     for (std::uint32_t slot = 0; slot < request_.state->size(); ++slot) way_.next.push_back(e_.next(slot));
@@ -28,10 +30,7 @@ bool StepWalker::IsPinned(std::uint32_t slot) const {
   return request_.pinned != nullptr && (*request_.pinned)[slot].has_value();
 }
 
-bool StepWalker::CanReach(NodeId id) const {
-  if (request_.claim == nullptr || is_entered_) return true;
-  return request_.claim->paths->reaches[node(id).origin.index];
-}
+bool StepWalker::MayTake(NodeId id, Role role) const { return !role.has_claim || request_.claim->MayBeIn(node(id)); }
 
 void StepWalker::NoteGap(const Unsupported& gap) {
   // A way that no assignment takes has no gaps.
@@ -108,56 +107,85 @@ void StepWalker::ActLeaf(NodeId id, Continuation k) {
   way_.errors.resize(errors_on_way);
 }
 
-void StepWalker::Act(NodeId id, bool is_named, Continuation k) {
+// The claim has reached a formula that is evaluated as a whole.
+void StepWalker::ActUnfollowed(NodeId id) {
+  if (!request_.claim->MayBeIn(node(id))) return;
+  ActLeaf(id, [&] { NoteGap({eval::UnfollowedClaimMessage(e_.program(), *request_.claim), e_.SpanOf(id)}); });
+}
+
+void StepWalker::Act(NodeId id, Role role, Continuation k) {
   const Node& n = node(id);
-  if (!n.is_step()) return ActLeaf(id, k);
+  if (!n.is_step()) return role.has_claim ? ActUnfollowed(id) : ActLeaf(id, k);
   switch (n.op) {
-    case Opcode::kAnd: return ActAnd(n, 0, is_named, k);
-    case Opcode::kOr:
-      for (const NodeId operand : e_.code().list(n)) {
-        if (CanReach(operand) || !CanReach(id)) Act(operand, is_named, k);
+    case Opcode::kAnd:
+      if (!role.has_claim) return ActAnd(n, 0, role, k);
+      for (role.claim_operand = 0; role.claim_operand < n.list_size; ++role.claim_operand) {
+        if (MayTake(e_.code().list(n)[role.claim_operand], role)) ActAnd(n, 0, role, k);
       }
       return;
-    case Opcode::kExists: return ActExists(id, n, 0, 0, is_named, k);
+    case Opcode::kOr:
+      for (const NodeId operand : e_.code().list(n)) {
+        if (MayTake(operand, role)) Act(operand, role, k);
+      }
+      return;
+    case Opcode::kExists: return ActExists(id, n, 0, 0, role, k);
     case Opcode::kForAll: {
       std::vector<std::vector<SymValue>> bindings;
       // Which elements there are must be settled; a set that is open splits the way.
       return ForEachCase(
           id, [&] { return e_.DefiniteBindings(n, bindings); },
-          [&](const SymValue& which) { ActForAll(n, bindings, static_cast<std::size_t>(which.value().as_int()), k); });
+          [&](const SymValue& which) {
+            const auto first = static_cast<std::size_t>(which.value().as_int());
+            if (!role.has_claim) return ActForAll(n, bindings, first, SIZE_MAX, k);
+            for (std::size_t i = first; !bindings[i].empty(); ++i) ActForAll(n, bindings, first, i, k);
+          });
     }
     case Opcode::kIf:
-    case Opcode::kCase: return ActBranches(id, n, is_named, k);
-    case Opcode::kInline: return ActInline(id, n, is_named, k);
-    case Opcode::kCall: return ActCall(id, n, is_named, k);
+    case Opcode::kCase:
+    case Opcode::kImplies: return ActBranches(id, n, role, k);
+    case Opcode::kInline:
+    case Opcode::kCall: return ActApplication(id, n, role, k);
+    case Opcode::kMemo: return Act(n.b, role, k);
+    case Opcode::kApply: return ActFunction(id, n, role, k);
+    case Opcode::kSquare:
+      Act(n.a, role, k);
+      if (!role.has_claim) Act(n.b, {}, k);
+      return;
+    case Opcode::kAngle:
+      return Act(n.a, role, [&] {
+        const Term same = Truth(id, [&] { return e_.EvalBool(n.b); });
+        Conjoin(id, pool().Not(same), k);
+      });
+    default: break;
+  }
+  if (role.has_claim) return ActUnfollowed(id);
+  switch (n.op) {
     case Opcode::kAssign:
     case Opcode::kUnchanged: return ActAssign(id, n, k);
     case Opcode::kAssignIn:
     case Opcode::kAssignSubset: return ActMember(id, n, k);
-    case Opcode::kSquare: Act(n.a, is_named, k); return Act(n.b, false, k);
-    case Opcode::kAngle:
-      return Act(n.a, is_named, [&] {
-        const Term same = Truth(id, [&] { return e_.EvalBool(n.b); });
-        Conjoin(id, pool().Not(same), k);
-      });
     default: return ActLeaf(id, k);
   }
 }
 
-void StepWalker::ActAnd(const Node& n, std::size_t index, bool is_named, Continuation k) {
+void StepWalker::ActAnd(const Node& n, std::size_t index, Role role, Continuation k) {
   if (index == n.list_size) return k();
   const NodeId operand = e_.code().list(n)[index];
-  Act(operand, is_named && n.c == index, [&, index] { ActAnd(n, index + 1, is_named, k); });
+  Act(operand, role.OfOperand(n, index), [&, index] { ActAnd(n, index + 1, role, k); });
 }
 
-void StepWalker::ActBranches(NodeId id, const Node& n, bool is_named, Continuation k) {
+void StepWalker::ActBranches(NodeId id, const Node& n, Role role, Continuation k) {
   const auto branch = [&](NodeId taken, Term when) {
-    if (CanReach(id) && !CanReach(taken)) return;
-    Conjoin(id, when, [&] { Act(taken, is_named, k); });
+    if (!MayTake(taken, role)) return;
+    Conjoin(id, when, [&] { Act(taken, role, k); });
   };
   const std::size_t errors_on_way = way_.errors.size();
   try {
-    if (n.op == Opcode::kIf) {
+    if (n.op == Opcode::kImplies) {
+      const Term premise = Truth(id, [&] { return e_.EvalBool(n.a); });
+      Conjoin(id, premise, [&] { Act(n.b, role.Unnamed(), k); });
+      if (!role.has_claim) Conjoin(id, pool().Not(premise), k);
+    } else if (n.op == Opcode::kIf) {
       const Term condition = Truth(id, [&] { return e_.EvalBool(n.a); });
       branch(n.b, condition);
       branch(n.c, pool().Not(condition));
@@ -187,28 +215,9 @@ void StepWalker::ActBranches(NodeId id, const Node& n, bool is_named, Continuati
   way_.errors.resize(errors_on_way);
 }
 
-// The value that the claim gives a bound variable: by the parameter it is passed for, or by name.
-std::optional<eval::Value> StepWalker::Claimed(const Binder& binder, std::size_t slot) const {
-  if (request_.claim == nullptr || binder.is_tuple) return std::nullopt;
-  const eval::ClaimedAction& claim = *request_.claim;
-  const auto local = binder.locals[slot].index;
-  if (!is_entered_) {
-    const auto parameter = claim.paths->parameter_of_binder.find(local);
-    if (parameter != claim.paths->parameter_of_binder.end() && claim.parameters[parameter->second]) {
-      return claim.parameters[parameter->second];
-    }
-  }
-  const auto name = claim.paths->bound_names.find(local);
-  if (name == claim.paths->bound_names.end()) return std::nullopt;
-  for (const auto& [bound_name, value] : claim.bound) {
-    if (bound_name == name->second) return value;
-  }
-  return std::nullopt;
-}
-
-void StepWalker::ActExists(NodeId id, const Node& n, std::size_t index, std::size_t slot, bool is_named,
+void StepWalker::ActExists(NodeId id, const Node& n, std::size_t index, std::size_t slot, Role role,
                            Continuation k) {
-  if (index == n.c) return Act(n.a, is_named, k);
+  if (index == n.c) return Act(n.a, role, k);
   const Binder& binder = e_.code().bound(n)[index];
   const std::string name = binder.is_tuple ? "<<...>>" : e_.program().spec->local_names[binder.locals[slot].index];
   const auto body = [&]() -> std::vector<Case> {
@@ -217,10 +226,16 @@ void StepWalker::ActExists(NodeId id, const Node& n, std::size_t index, std::siz
     std::vector<Case> cases;
     for (const Case& set : e_.JoinCases([&] { return e_.Eval(binder.set); })) {
       const SymEvaluator::Under under(e_, set.when);
-      if (const auto claimed = Claimed(binder, slot)) {
-        const Term in = e_.BoolUnder(
-            set.when, [&] { return e_.In(SymValue(*claimed), set.value, binder.span); }, false);
-        cases.push_back({pool().And(set.when, in), SymValue(*claimed)});
+      if (const auto claimed = request_.claim != nullptr ? request_.claim->FixedElement(binder, slot, role) : std::nullopt) {
+        const auto is_in = [&] {
+          try {
+            return e_.In(SymValue(*claimed), set.value, binder.span);
+          } catch (const Failure& failure) {
+            if (failure.error.kind != ErrorKind::kIncomparable) throw;
+            return pool().False();  // agreement with an event never errs
+          }
+        };
+        cases.push_back({pool().And(set.when, e_.BoolUnder(set.when, is_in, false)), SymValue(*claimed)});
         continue;
       }
       for (Case& c : e_.Unknown(set.value, name, binder.span))
@@ -233,28 +248,59 @@ void StepWalker::ActExists(NodeId id, const Node& n, std::size_t index, std::siz
     if (binder.is_tuple) {
       e_.BindElement(binder, element);
       for (std::size_t i = 0; i < binder.slots.size(); ++i) {
-        way_.bindings.push_back(
-            {e_.program().spec->local_names[binder.locals[i].index], *e_.frame()->slots[binder.slots[i]].value});
+        way_.bindings.push_back({e_.program().spec->local_names[binder.locals[i].index],
+                                 *e_.frame()->slots[binder.slots[i]].value, binder.locals[i],
+                                 i == 0 ? binder.slots.size() : 0, true});
       }
     } else {
       e_.frame()->slots[binder.slots[slot]].value = element;
-      way_.bindings.push_back({name, element});
+      way_.bindings.push_back({name, element, binder.locals[slot]});
     }
     const bool is_last = binder.is_tuple || slot + 1 == binder.slots.size();
-    ActExists(id, n, is_last ? index + 1 : index, is_last ? 0 : slot + 1, is_named, k);
+    ActExists(id, n, is_last ? index + 1 : index, is_last ? 0 : slot + 1, role, k);
     way_.bindings.resize(bound, {"", SymValue(eval::Value())});
   });
 }
 
 void StepWalker::ActForAll(const Node& n, const std::vector<std::vector<SymValue>>& bindings, std::size_t index,
-                           Continuation k) {
+                           std::size_t claim_index, Continuation k) {
   // Bindings from `index` to the next empty one, which ends a list.
   if (bindings[index].empty()) return k();
   std::size_t at = 0;
   for (const Binder& binder : e_.code().bound(n)) {
     for (const auto slot : binder.slots) e_.frame()->slots[slot].value = bindings[index][at++];
   }
-  Act(n.a, false, [&, index] { ActForAll(n, bindings, index + 1, k); });
+  Act(n.a, {.has_claim = index == claim_index}, [&, index] {
+    // The later bindings use the slots that this one may still need for its other branches.
+    const auto saved = e_.frame()->slots;
+    ActForAll(n, bindings, index + 1, claim_index, k);
+    e_.frame()->slots = saved;
+  });
+}
+
+// f[x] where f is written as [i \in S |-> A(i)] is the action A(x). Any other function is evaluated as a value.
+void StepWalker::ActFunction(NodeId id, const Node& n, Role role, Continuation k) {
+  const Node* function = &node(n.a);
+  while (function->op == Opcode::kInline && e_.code().calls[function->b].memo_slots.empty()) function = &node(function->a);
+  const Binder* binder = function->op == Opcode::kFunction && function->c == 1 ? &e_.code().bound(*function)[0] : nullptr;
+  if (binder == nullptr || binder->is_tuple || binder->slots.size() != 1) {
+    return role.has_claim ? ActUnfollowed(id) : ActLeaf(id, k);
+  }
+  const auto argument = [&] {
+    SymValue value = e_.EvalForced(n.b);
+    e_.MayErr(pool().Not(e_.In(value, e_.Eval(binder->set), binder->span)), ErrorKind::kOutsideDomain,
+              "the function is applied outside its DOMAIN", e_.SpanOf(id));
+    return value;
+  };
+  ForEachCase(
+      id, [&] { return e_.JoinCases(argument); },
+      [&](const SymValue& value) {
+        e_.BindElement(*binder, value);
+        Act(function->a, role.Unnamed(), [&] {
+          k();
+          e_.BindElement(*binder, value);
+        });
+      });
 }
 
 }  // namespace kelpie::symbolic

@@ -20,6 +20,9 @@ struct WayConjunct {
 struct WayBinding {
   std::string name;
   SymValue value;
+  program::LocalId local = {};
+  std::size_t tuple_size = 1;  // of the tuple binder that this variable is the first of; 0 for its other variables
+  bool is_tuple = false;
 };
 
 struct Way {
@@ -30,6 +33,7 @@ struct Way {
   std::vector<std::optional<SymValue>> next;
   eval::DefinitionId action;                        // named last; invalid: none
   std::vector<std::optional<SymValue>> parameters;  // of that action, where they are values
+  std::vector<std::optional<SymValue>> claimed;     // the same of the application that the claim is about
   bool is_finished = false;                         // else it ends at its last conjunct, which is false
 };
 
@@ -45,22 +49,30 @@ class StepWalker {
   [[nodiscard]] const std::optional<Incomplete>& incomplete() const { return incomplete_; }
 
  private:
+  using Role = eval::Role;
   using Continuation = const std::function<void()>&;
 
   TermPool& pool() { return e_.pool(); }
   const Node& node(NodeId id) const { return e_.code().node(id); }
-  void Act(NodeId id, bool is_named, Continuation k);
-  void ActAnd(const Node& n, std::size_t index, bool is_named, Continuation k);
-  void ActBranches(NodeId id, const Node& n, bool is_named, Continuation k);
-  void ActExists(NodeId id, const Node& n, std::size_t binder, std::size_t slot, bool is_named, Continuation k);
-  void ActForAll(const Node& n, const std::vector<std::vector<SymValue>>& bindings, std::size_t index, Continuation k);
-  void ActInline(NodeId id, const Node& n, bool is_named, Continuation k);
-  void ActCall(NodeId id, const Node& n, bool is_named, Continuation k);
+  void Act(NodeId id, Role role, Continuation k);
+  void ActAnd(const Node& n, std::size_t index, Role role, Continuation k);
+  void ActBranches(NodeId id, const Node& n, Role role, Continuation k);
+  void ActExists(NodeId id, const Node& n, std::size_t binder, std::size_t slot, Role role, Continuation k);
+  // `claim_index`: the binding that has the claim; SIZE_MAX: none.
+  void ActForAll(const Node& n, const std::vector<std::vector<SymValue>>& bindings, std::size_t index,
+                 std::size_t claim_index, Continuation k);
+  void ActFunction(NodeId id, const Node& n, Role role, Continuation k);
+  void ActApplication(NodeId id, const Node& n, Role role, Continuation k);
+  void ActCall(NodeId id, const Node& n, Role role, Continuation k);
   void ActAssign(NodeId id, const Node& n, Continuation k);
   void ActMember(NodeId id, const Node& n, Continuation k);
   void ActLeaf(NodeId id, Continuation k);
   void Assign(NodeId id, std::uint32_t slot, const std::function<SymValue()>& value, Continuation k);
-  void Enter(const program::Call& call, NodeId id, Continuation k);
+  void ActUnfollowed(NodeId id);
+  std::vector<std::optional<SymValue>> ArgumentsOf(const program::Call& call);
+  // Conjoins that the application has the claimed arguments: those that read the next state, or the others.
+  void CompareArguments(NodeId id, const program::Call& call, bool is_primed, Continuation k);
+  Term HasClaimedNames();
   // Adds a conjunct and goes on unless it cannot hold.
   void Conjoin(NodeId id, Term term, Continuation k);
   // The values of a piece of evaluation, one way each; errors and gaps end the way.
@@ -71,8 +83,7 @@ class StepWalker {
   Term IsChange(const PlaceFact& fact, const SymValue& before, const SymValue& after);
   Term Agrees(const PlaceFact& fact);
   void NoteGap(const Unsupported& gap);
-  bool CanReach(NodeId id) const;
-  std::optional<eval::Value> Claimed(const Binder& binder, std::size_t slot) const;
+  bool MayTake(NodeId id, Role role) const;
   bool IsPinned(std::uint32_t slot) const;
 
   SymEvaluator& e_;

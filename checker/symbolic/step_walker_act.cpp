@@ -1,56 +1,84 @@
 // Operators on the way, next values, the end of a way.
+#include "checker/eval/scoped_value.h"
 #include "checker/eval/value_order.h"
 #include "checker/symbolic/step_walker.h"
 
 namespace kelpie::symbolic {
 
-void StepWalker::ActInline(NodeId id, const Node& n, bool is_named, Continuation k) {
+// As Machine::ActApplication and Machine::ActClaimed.
+void StepWalker::ActApplication(NodeId id, const Node& n, Role role, Continuation k) {
   const program::Call& call = e_.code().calls[n.b];
   for (const auto slot : call.memo_slots) e_.frame()->slots[slot].value.reset();
-  if (!is_named || !call.definition.is_valid()) return Act(n.a, is_named, k);
-  const auto saved_action = way_.action;
-  const auto saved_parameters = way_.parameters;
-  const bool saved_entered = is_entered_;
-  Enter(call, id, [&] { Act(n.a, is_named, k); });
-  is_entered_ = saved_entered;
-  way_.action = saved_action;
-  way_.parameters = saved_parameters;
+  if (!call.definition.is_valid()) return Act(n.a, role, k);
+  const auto body = [&](Role inside, Continuation rest) {
+    n.op == Opcode::kCall ? ActCall(id, n, inside, rest) : Act(n.a, inside, rest);
+  };
+  const bool recurs =
+      n.op == Opcode::kCall && way_.action.is_valid() && e_.program().Effective(way_.action) == call.effective;
+  const bool names = role.is_named && !recurs;
+  const eval::ScopedValue action(way_.action, names ? call.definition : way_.action);
+  const eval::ScopedValue parameters(way_.parameters, names ? ArgumentsOf(call) : way_.parameters);
+  if (!role.has_claim || request_.claim->paths->definition != call.effective) return body(role, k);
+  {
+    const eval::ScopedValue is_entered(is_entered_, true);
+    const eval::ScopedValue claimed(way_.claimed, names ? way_.parameters : ArgumentsOf(call));
+    CompareArguments(id, call, false, [&] { body(role.WithoutClaim(), [&] { CompareArguments(id, call, true, k); }); });
+  }
+  if (request_.claim->paths->is_nested) body(role, k);
 }
 
-// The operator names the way from here; where it is the claimed one, its arguments are.
-void StepWalker::Enter(const program::Call& call, NodeId id, Continuation k) {
-  way_.action = call.definition;
-  way_.parameters.assign(call.parameters.size(), std::nullopt);
+std::vector<std::optional<SymValue>> StepWalker::ArgumentsOf(const program::Call& call) {
+  std::vector<std::optional<SymValue>> arguments(call.parameters.size());
   for (std::size_t i = 0; i < call.parameters.size(); ++i) {
     if (call.parameters[i] == program::kNoNode || node(call.parameters[i]).is_step()) continue;
     const std::size_t errors_before = e_.errors().size();
     try {
       const SymEvaluator::Under under(e_, way_.condition);
-      way_.parameters[i] = e_.Join([&] { return e_.EvalForced(call.parameters[i]); });
+      arguments[i] = e_.Join([&] { return e_.EvalForced(call.parameters[i]); });
     } catch (Failure&) {
       // An argument that nobody evaluates has no value to report.
     } catch (Unsupported&) {
     }
     e_.errors().resize(errors_before, {pool().True(), {}});
   }
-  const bool is_claimed =
-      request_.claim != nullptr && !is_entered_ && request_.claim->paths->definition == call.effective;
-  if (!is_claimed) return k();
-  is_entered_ = true;
-  Term agrees = pool().True();
-  for (std::size_t i = 0; i < way_.parameters.size() && i < request_.claim->parameters.size(); ++i) {
-    const auto& claimed = request_.claim->parameters[i];
-    if (!claimed || !way_.parameters[i]) continue;
-    const Term same =
-        Truth(id, [&] { return e_.Equals(*way_.parameters[i], SymValue(*claimed), e_.SpanOf(id), false); });
-    agrees = pool().And(agrees, same);
+  return arguments;
+}
+
+void StepWalker::CompareArguments(NodeId id, const program::Call& call, bool is_primed, Continuation k) {
+  const std::size_t errors_on_way = way_.errors.size();
+  try {
+    Term agrees = pool().True();
+    for (std::size_t i = 0; i < call.parameters.size() && i < request_.claim->parameters.size(); ++i) {
+      const std::optional<eval::Value>& claimed = request_.claim->parameters[i];
+      const NodeId given = call.parameters[i];
+      if (!claimed || given == program::kNoNode || node(given).is_step() != is_primed) continue;
+      const auto same = [&] { return e_.Equals(e_.EvalForced(given), SymValue(*claimed), e_.SpanOf(id), false); };
+      agrees = pool().And(agrees, Truth(id, same));
+    }
+    agrees == pool().True() ? k() : Conjoin(id, agrees, k);
+  } catch (Unsupported& gap) {
+    NoteGap(gap);
   }
-  if (agrees == pool().True()) return k();
-  Conjoin(id, agrees, k);
+  way_.errors.resize(errors_on_way);
+}
+
+// Each variable that the claim names is bound on this branch, to the claimed value.
+Term StepWalker::HasClaimedNames() {
+  std::vector<Term> all;
+  for (std::size_t entry = 0; request_.claim != nullptr && entry < request_.claim->bound.size(); ++entry) {
+    const SymValue claimed(request_.claim->bound[entry].second);
+    std::vector<Term> any;
+    for (const WayBinding& binding : way_.bindings) {
+      if (request_.claim->FindBound(binding.local) != entry) continue;
+      any.push_back(Truth(program::kNoNode, [&] { return e_.Equals(binding.value, claimed, {}, false); }));
+    }
+    all.push_back(pool().Or(std::move(any)));
+  }
+  return pool().And(std::move(all));
 }
 
 // What comes after the call is evaluated in the caller's frame.
-void StepWalker::ActCall(NodeId id, const Node& n, bool is_named, Continuation k) {
+void StepWalker::ActCall(NodeId id, const Node& n, Role role, Continuation k) {
   const program::Unit& unit = e_.code().units[n.a];
   const std::shared_ptr<Frame> caller = e_.frame();
   auto callee = std::make_shared<Frame>();
@@ -73,7 +101,7 @@ void StepWalker::ActCall(NodeId id, const Node& n, bool is_named, Continuation k
       NoteGap({"an action that applies itself more than 500 times", e_.SpanOf(id)});
     } else {
       e_.frame() = callee;
-      Act(unit.body, is_named, [&] {
+      Act(unit.body, role, [&] {
         e_.frame() = caller;
         k();
         e_.frame() = callee;
@@ -217,7 +245,8 @@ void StepWalker::Finish() {
     const Term term = Agrees(request_.facts[i]);
     Conjoin(program::kNoNode, term, [&] { observe(i + 1); });
   };
-  observe(0);
+  const Term has_names = HasClaimedNames();
+  if (!pool().is_false(has_names)) Conjoin(program::kNoNode, has_names, [&] { observe(0); });
 }
 
 }  // namespace kelpie::symbolic

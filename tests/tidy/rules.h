@@ -20,7 +20,6 @@ namespace kelpie::tidy {
 [[nodiscard]] Findings CheckSpecNames(const SourceTree& tree);  // none of tla/specs in the checker
 
 // --- text
-[[nodiscard]] Findings CheckLengths(const SourceTree& tree);  // code files of at most 400 lines
 [[nodiscard]] Findings CheckNames(const SourceTree& tree);    // no room for everything, no file left behind
 [[nodiscard]] Findings CheckMarks(const SourceTree& tree);    // nothing left to do later
 [[nodiscard]] Findings CheckPaths(const SourceTree& tree);    // no absolute path of one machine

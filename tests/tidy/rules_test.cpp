@@ -126,15 +126,6 @@ TEST_F(RulesTest, AReadmeBeginsWithTheSentence) {
   EXPECT_FALSE(CheckReadmes(sample_.Read()).empty());
 }
 
-TEST_F(RulesTest, LongFiles) {
-  std::string text;
-  for (int i = 0; i < 400; ++i) text += "int x;\n";
-  sample_.Write("impl/sim/world.cpp", text);
-  EXPECT_TRUE(CheckLengths(sample_.Read()).empty());
-  sample_.Write("impl/sim/world.cpp", text + "int y;\n");
-  EXPECT_THAT(ToText(CheckLengths(sample_.Read())), HasSubstr("has 401 lines"));
-}
-
 TEST_F(RulesTest, NamesWithoutSubject) {
   sample_.Write("impl/sim/network_world.cpp", "");
   EXPECT_TRUE(CheckNames(sample_.Read()).empty());

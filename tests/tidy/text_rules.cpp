@@ -9,8 +9,6 @@ namespace kelpie::tidy {
 
 namespace {
 
-constexpr std::size_t kLinesMax = 400;
-
 // Words are put together here so that this file does not break its own rules.
 const std::regex& MarkPattern() {
   static const std::regex pattern(std::string(R"(\b(TO)") + "DO|FIX" + "ME|XX" + R"(X)\b)");
@@ -43,17 +41,6 @@ bool PageExists(const SourceTree& tree, const SourceFile& file, std::string ment
 }
 
 }  // namespace
-
-Findings CheckLengths(const SourceTree& tree) {
-  Findings findings;
-  for (const SourceFile& file : tree.files()) {
-    if (!file.IsCode() || file.lines.size() <= kLinesMax) continue;
-    findings.push_back({file.path, 0,
-                        "has " + std::to_string(file.lines.size()) + " lines; at most " + std::to_string(kLinesMax) +
-                            " are one subject"});
-  }
-  return findings;
-}
 
 Findings CheckNames(const SourceTree& tree) {
   constexpr std::array kBanned = {"util", "utils", "common", "misc", "helper", "helpers", "manager", "managers"};

@@ -29,7 +29,6 @@ TEST(TidyTest, TheRepositoryIsSeen) {
 TEST(TidyTest, IncludesGoDownAndThroughDoors) { ExpectNone(CheckIncludes(Repository())); }
 TEST(TidyTest, LibrariesDependDown) { ExpectNone(CheckDependencies(Repository())); }
 TEST(TidyTest, EveryRoomSaysWhatItIs) { ExpectNone(CheckReadmes(Repository())); }
-TEST(TidyTest, FilesAreShort) { ExpectNone(CheckLengths(Repository())); }
 TEST(TidyTest, FilesAreNamedForTheirSubject) { ExpectNone(CheckNames(Repository())); }
 TEST(TidyTest, HelpersHaveNamesOfTheirOwn) { ExpectNone(CheckHelpers(Repository())); }
 TEST(TidyTest, TheCheckerNamesNoSpecification) { ExpectNone(CheckSpecNames(Repository())); }

@@ -268,6 +268,7 @@ class Binder {
   void MentionModelValue(const std::string& name) {
     std::vector<std::string>& all = model_.model_values;
     if (mentioned_.insert(name).second) all.push_back(name);
+    model_.words.push_back(name);
   }
 
   // Nested at most as deep as the parser allowed.
@@ -276,7 +277,10 @@ class Binder {
     switch (value.kind) {
       case ModelValue::Kind::kInt: term.kind = ModelTerm::Kind::kInt; break;
       case ModelValue::Kind::kBool: term.kind = ModelTerm::Kind::kBool; break;
-      case ModelValue::Kind::kString: term.kind = ModelTerm::Kind::kString; break;
+      case ModelValue::Kind::kString:
+        term.kind = ModelTerm::Kind::kString;
+        model_.words.push_back(value.text);
+        break;
       case ModelValue::Kind::kName:
         term.kind = ModelTerm::Kind::kModelValue;
         MentionModelValue(value.text);

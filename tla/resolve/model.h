@@ -54,6 +54,7 @@ struct Model {
   std::set<DefinitionId> unreplaced;                // copies that cannot be: copied_replacements.h
   std::map<Builtin, BuiltinReplacement> builtins;   // overridden built-ins
   std::vector<std::string> model_values;            // every model value mentioned, in order of first mention
+  std::vector<std::string> words;                   // every mention of a model value or a string, in text order
   std::optional<DefinitionId> init;                 // INIT / NEXT form
   std::optional<DefinitionId> next;
   std::optional<DefinitionId> specification;  // SPECIFICATION form

@@ -1,0 +1,114 @@
+#include "checker/program/action_names.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "checker/program/action_tree.h"
+
+namespace kelpie::program {
+namespace {
+
+class ActionNamer {
+ public:
+  explicit ActionNamer(Program& program) : program_(program), tree_(ExpandNext(program)) {}
+
+  void Run() {
+    if (tree_.nodes.empty()) return;
+    // [][Next]_v applies Next, while NEXT in a model file gives its body.
+    const bool is_applied = tree_.nodes[0].kind == Kind::kApplication && !program_.model->next;
+    for (const Index text : is_applied ? tree_.nodes[0].children : std::vector<Index>{0}) ChooseInNext(text, false);
+    for (const ActionTree::Node& node : tree_.nodes) ChooseSoleAction(node);
+    AddNamed(0);
+    AddOthers(0);
+  }
+
+ private:
+  using Index = ActionTree::Index;
+  using Kind = ActionTree::Kind;
+
+  static bool PassesNames(Kind kind) {
+    return kind == Kind::kChoice || kind == Kind::kExists || kind == Kind::kConjunction || kind == Kind::kApplication;
+  }
+
+  // The number of actions that a formula chooses from.
+  [[nodiscard]] std::size_t CountActions(Index index) const {
+    const ActionTree::Node& node = tree_.nodes[index];
+    if (!PassesNames(node.kind)) return 0;
+    std::size_t count = 0;
+    for (const Index child : node.children) {
+      count = node.kind == Kind::kConjunction ? std::max(count, CountActions(child)) : count + CountActions(child);
+    }
+    return node.kind == Kind::kApplication ? std::max<std::size_t>(count, 1) : count;
+  }
+
+  // In the text of Next no operator names the step yet, so `Send /\ UNCHANGED clock` is a step of Send. The conjunct
+  // with the most actions names it. A Next without alternatives is one action by itself.
+  void ChooseInNext(Index index, bool has_alternative) {
+    const ActionTree::Node& node = tree_.nodes[index];
+    if (node.kind == Kind::kChoice || node.kind == Kind::kExists) {
+      for (const Index child : node.children) ChooseInNext(child, has_alternative || node.children.size() > 1);
+    } else if (node.kind == Kind::kConjunction && !node.children.empty()) {
+      const Index best = *std::max_element(node.children.begin(), node.children.end(),
+                                           [&](Index a, Index b) { return CountActions(a) < CountActions(b); });
+      if (node.children.size() > 1 && CountActions(best) < (has_alternative ? 1U : 2U)) return;
+      program_.named_conjuncts.insert(tree_.nodes[best].expr);
+      ChooseInNext(best, has_alternative);
+    }
+  }
+
+  // In `Guarded(A) == guard /\ A` only the argument shows that A is the action.
+  void ChooseSoleAction(const ActionTree::Node& node) {
+    if (node.kind != Kind::kConjunction || node.children.size() != 1) return;
+    if (program_.expr(node.expr).level < resolve::Level::kAction) {
+      program_.named_conjuncts.insert(tree_.nodes[node.children[0]].expr);
+    }
+  }
+
+  [[nodiscard]] bool IsNamedChild(const ActionTree::Node& parent, Index child) const {
+    if (parent.kind != Kind::kConjunction) return true;
+    const resolve::Expr& e = program_.expr(parent.expr);
+    const auto operand = std::find(e.operands.begin(), e.operands.end(), tree_.nodes[child].expr);
+    return IsNamedOperand(program_, e, static_cast<std::size_t>(operand - e.operands.begin()));
+  }
+
+  // Returns whether the formula applies an operator that names steps.
+  bool AddNamed(Index index) {
+    const ActionTree::Node& node = tree_.nodes[index];
+    if (!PassesNames(node.kind)) return false;
+    const bool is_application = node.kind == Kind::kApplication;
+    if (is_application && positions_.emplace(node.definition, program_.actions.size()).second) {
+      program_.actions.push_back({node.definition, program_.spec->definition(node.named).name});
+    }
+    bool has_named = false;
+    for (const Index child : node.children) {
+      if (IsNamedChild(node, child)) has_named |= AddNamed(child);
+    }
+    if (is_application && has_named) program_.actions[positions_[node.definition]].is_leaf = false;
+    return is_application || has_named;
+  }
+
+  void AddOthers(Index index) {
+    const ActionTree::Node& node = tree_.nodes[index];
+    if (node.kind == Kind::kOpaque) return;
+    if (node.kind == Kind::kApplication && positions_.emplace(node.definition, 0).second) {
+      program_.other_actions.push_back({node.definition, program_.spec->definition(node.named).name});
+    }
+    for (const Index child : node.children) AddOthers(child);
+  }
+
+  Program& program_;
+  const ActionTree tree_;
+  std::map<DefinitionId, std::size_t> positions_;  // of the operators met so far; those that name steps, in `actions`
+};
+
+}  // namespace
+
+void NameActions(Program& program) {
+  ActionNamer(program).Run();
+  if (const auto& next = program.model->next; next && !program.model->specification) {
+    program.other_actions.push_back({program.Effective(*next), program.spec->definition(*next).name});
+  }
+}
+
+}  // namespace kelpie::program

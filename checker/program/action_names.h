@@ -1,0 +1,17 @@
+// Which operators of Next are actions: those that name a step in reports and coverage, and those an event may claim.
+//
+//   NameActions(program);
+//   program.FindAction("Send");      // names steps
+//   program.FindClaimable("Reply");  // an event may claim it, also where another operator names the step
+//
+// A step is named by the last operator applied on its branch before a conjunction of actions splits the formula.
+#pragma once
+
+#include "checker/program/program.h"
+
+namespace kelpie::program {
+
+// Sets Program::actions, other_actions and named_conjuncts. Requires: Program::next and let_of are set.
+void NameActions(Program& program);
+
+}  // namespace kelpie::program
