@@ -13,3 +13,8 @@ set_target_properties(kelpie_test_oracle PROPERTIES UNITY_BUILD ${KELPIE_UNITY} 
 add_executable(graph_oracle oracle_main.cpp)
 target_link_libraries(graph_oracle PRIVATE kelpie_test_oracle kelpie_warnings)
 target_compile_options(graph_oracle PRIVATE ${kelpie_test_optimisation})
+
+kelpie_test(oracle_test SOURCES oracle_test.cpp LINKS kelpie_test_oracle)
+add_dependencies(oracle_test kelpie-checker graph_oracle)
+add_test(NAME oracle_long_test COMMAND graph_oracle --seed 1000 --systems 1000)
+set_tests_properties(oracle_long_test PROPERTIES LABELS nightly TIMEOUT 7200)

@@ -248,7 +248,7 @@ std::string ActionWriter::Wrap(const std::string& call, const Spelling& spelling
                                           {"primed test", R"(($0 /\ $1' >= 0))"},
                                           {"behind a dead branch", R"((($3 /\ $1' < 0) \/ $0))"},
                                           {"beside ENABLED", R"(((ENABLED $3 => $1 >= 0) /\ $0))"}});
-  // The other action has to be claimed in vain, so it must not be the one that is wrapped; nor may it be Unused.
+  // The search enters the other action, but no step passes through it here.
   const Action& other = system_.actions[call.find(system_.actions[0].name) == std::string::npos ? 0 : 1];
   std::vector<std::string> arguments;
   for (std::size_t i = 0; i < other.parameters.size(); ++i) {

@@ -26,6 +26,12 @@ std::size_t DefinitionStart(Tokens tokens, std::size_t at) {
   return start;
 }
 
+bool IsFieldName(Tokens tokens, std::size_t at) {
+  const std::string before = at > 0 ? tokens[at - 1].text : "";
+  const std::string after = at + 1 < tokens.size() ? tokens[at + 1].text : "";
+  return before == "." || ((before == "[" || before == ",") && (after == "|->" || after == ":"));
+}
+
 // Declarations, definitions, assumptions and theorems.
 std::vector<Tokens> SplitUnits(Tokens tokens) {
   static const std::set<std::string> keywords = {
@@ -100,6 +106,7 @@ void ModelText::ReadUnit(Tokens unit, bool is_copyable) {
   }
   const auto sign = std::find_if(unit.begin(), unit.end(), [](const Token& token) { return token.text == "=="; });
   if (sign == unit.end() || sign == unit.begin() || sign + 1 == unit.end()) return;
+  if (unit.front().text == "<") return;  // a step of a proof
   const Tokens head(unit.begin(), sign);
   Definition definition{.body = Tokens(sign + 1, unit.end()), .is_copyable = is_copyable};
   const bool is_infix = head.size() > 1 && head[1].text != "(" && head[1].text != "[";
@@ -119,9 +126,11 @@ std::vector<Tokens> ModelText::Closure(Tokens text) const {
   std::vector<Tokens> texts = {text};
   std::set<std::string> seen;
   for (std::size_t i = 0; i < texts.size(); ++i) {
-    for (const Token& token : Tokens(texts[i])) {
+    const Tokens part = texts[i];
+    for (std::size_t k = 0; k < part.size(); ++k) {
+      const Token& token = part[k];
       const Definition* const definition = Find(token.text);
-      if (definition == nullptr || !seen.insert(token.text).second) continue;
+      if (definition == nullptr || IsFieldName(part, k) || !seen.insert(token.text).second) continue;
       texts.push_back(definition->body);
       const auto [first, last] = overrides_.equal_range(token.text);
       for (auto entry = first; entry != last; ++entry) texts.push_back(entry->second);

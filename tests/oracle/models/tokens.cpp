@@ -38,7 +38,7 @@ std::size_t TokenLength(std::string_view rest) {
     if (length > 1) return length;
   }
   for (const std::string_view symbol :
-       {"<=>", "/\\", "\\/", "==", "=>", "<<", ">>", "<-", "[]", "<>", "~>", ":>", "::"}) {
+       {"<=>", "/\\", "\\/", "==", "=>", "<<", ">>", "<-", "[]", "<>", "~>", ":>", "::", "..", "|->"}) {
     if (rest.starts_with(symbol)) return symbol.size();
   }
   return 1;
