@@ -41,18 +41,22 @@ Agreement Classify(const Expectation& expected, const Verdict& verdict) {
 }
 
 const std::vector<Mode>& AllModes() {
-  // Repairs do not affect the verdict and take most of the time; one mode still runs them.
+  // Repairs do not affect the verdict and take most of the time; one mode still runs them. The solver alone
+  // decides fewer traces: it does not support ENABLED and RandomElement.
   static const std::vector<Mode> modes = {{"auto", {}},
                                           {"concrete", {"--guards", "concrete", "--repairs", "0"}},
-                                          {"z3", {"--guards", "z3", "--repairs", "0"}},
+                                          {"z3", {"--guards", "z3", "--repairs", "0"}, 75},
                                           {"both", {"--guards", "both", "--repairs", "0"}},
                                           {"depth-first", {"--depth-first", "--repairs", "0"}}};
   return modes;
 }
 
 bool Report::Passes() const {
-  return failures.empty() && !totals.empty() && std::all_of(totals.begin(), totals.end(), [](const auto& entry) {
-           return 100 * entry.second.decided() >= kDecidedPercentMin * entry.second.count();
+  return failures.empty() && !totals.empty() &&
+         std::all_of(AllModes().begin(), AllModes().end(), [&](const Mode& mode) {
+           const auto entry = totals.find(mode.name);
+           return entry == totals.end() ||
+                  100 * entry->second.decided() >= mode.decided_percent_min * entry->second.count();
          });
 }
 

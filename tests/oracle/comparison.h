@@ -27,6 +27,7 @@ enum class Agreement {
 struct Mode {
   std::string name;
   Words options;
+  std::size_t decided_percent_min = 95;
 };
 
 // The four values of --guards, and --depth-first.
@@ -45,8 +46,6 @@ struct Totals {
 };
 
 struct Report {
-  static constexpr std::size_t kDecidedPercentMin = 95;
-
   std::map<std::string, Totals> totals;       // by mode
   std::map<std::string, std::size_t> limits;  // that made `check` inconclusive, by name
   std::vector<std::string> failures;          // each with the command that shows it

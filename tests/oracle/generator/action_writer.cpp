@@ -101,6 +101,12 @@ std::string ActionWriter::QuantifyVisibly(const std::string& style, const std::v
 std::string ActionWriter::Quantify(const std::vector<Binder>& binders, const Spelling& spelling, bool is_closed,
                                    const Body& body, std::set<std::string>& visible) {
   if (binders.empty()) return body(spelling);
+  if (binders.size() > 2) {
+    const Body rest = [&](const Spelling& inner) {
+      return Quantify({binders.begin() + 1, binders.end()}, inner, false, body, visible);
+    };
+    return Quantify({binders.front()}, spelling, is_closed, rest, visible);
+  }
   // $0: the set, $1: its element, $2: the body, $3: a fresh name.
   static const std::map<std::string, std::string> hiding_formats = {
       {"one variable for all", R"((\E $1 \in $0 : $2))"},

@@ -26,14 +26,15 @@ Trace Renamed(Trace trace, const Naming& naming) {
 void GeneratedRun::Add(std::uint64_t seed) {
   Random random(seed);
   const System system = RandomSystem(random);
+  Random for_traces(~seed);  // the forms of a seed do not depend on the number of traces
   const std::vector<Trace> shared =
-      MakeTraces(BuildGraph(system, {}), options_.trace_count / 2, options_.steps_max, random);
+      MakeTraces(BuildGraph(system, {}), options_.trace_count / 2, options_.steps_max, for_traces);
   for (std::size_t number = 1; number <= options_.form_count; ++number) {
     const Form form = RandomForm(system, random);
     rewrites_.offered.insert(form.rewrites.offered.begin(), form.rewrites.offered.end());
     rewrites_.taken.insert(form.rewrites.taken.begin(), form.rewrites.taken.end());
     const Graph graph = BuildGraph(system, form.naming);
-    std::vector<Trace> traces = MakeTraces(graph, options_.trace_count - shared.size(), options_.steps_max, random);
+    std::vector<Trace> traces = MakeTraces(graph, options_.trace_count - shared.size(), options_.steps_max, for_traces);
     for (const Trace& trace : shared) traces.push_back(Renamed(trace, form.naming));
     const std::string folder = Format("$0/seed-$1-form-$2", {folder_, std::to_string(seed), std::to_string(number)});
     const std::size_t failure_count = report_.failures.size();
