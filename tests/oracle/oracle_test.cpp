@@ -94,9 +94,11 @@ TEST(Generated, EquivalentFormsGiveTheSameGraphAndVerdicts) {
   const Checker checker(DefaultCheckerProgram());
   WorkFolder folder;
   GeneratedRun run(checker, {}, folder.path());
-  for (std::uint64_t seed = 1; seed <= 20; ++seed) run.Add(seed);
+  for (std::uint64_t seed = 1; seed <= 21; ++seed) run.Add(seed);
   ExpectPass(run.report(), folder);
-  EXPECT_EQ(run.rewrites().taken, run.rewrites().offered) << "these seeds leave a rewrite untested";
+  for (const std::string& rewrite : run.rewrites().offered) {
+    EXPECT_TRUE(run.rewrites().taken.contains(rewrite)) << "these seeds leave a rewrite untested: " << rewrite;
+  }
   const Totals& totals = run.report().totals.at("auto");
   EXPECT_GT(4 * totals.conforms, totals.count());
   EXPECT_GT(4 * totals.violates, totals.count());

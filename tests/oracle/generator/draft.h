@@ -26,7 +26,8 @@ class Draft {
   // The first alternative is the plain one.
   std::string Choose(const std::string& topic, const std::vector<std::string>& alternatives) {
     for (std::size_t i = 1; i < alternatives.size(); ++i) rewrites.offered.insert(topic + ": " + alternatives[i]);
-    if (random_.Below(100) >= rewrite_percent_) return alternatives.front();
+    const bool is_rare = topic == "modules" || topic == "refinement" || topic == "invariant" || topic == "choice";
+    if (random_.Below(100) >= (is_rare ? kRarePercent : rewrite_percent_)) return alternatives.front();
     const std::string& chosen = alternatives[1 + random_.Below(alternatives.size() - 1)];
     rewrites.taken.insert(topic + ": " + chosen);
     return chosen;
@@ -54,6 +55,9 @@ class Draft {
   bool may_draw = false;            // RandomElement may stand for a quantifier
 
  private:
+  // Of topics that come up once in a form or not at all, so that a short run meets all their rewrites.
+  static constexpr std::size_t kRarePercent = 60;
+
   Random& random_;
   std::size_t rewrite_percent_;
   std::size_t name_count_ = 0;

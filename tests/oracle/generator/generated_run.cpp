@@ -14,9 +14,9 @@ Trace Renamed(Trace trace, const Naming& naming) {
     if (claim.action.empty() || claim.action == "Unused") continue;
     claim.action = naming.prefix + claim.action;
     if (claim.positional.empty()) continue;
-    for (auto argument = naming.instance_arguments.rbegin(); argument != naming.instance_arguments.rend(); ++argument) {
-      claim.positional.insert(claim.positional.begin(), argument->value);
-    }
+    auto place = claim.positional.begin();
+    for (const Binding& argument : naming.instance_arguments)
+      place = claim.positional.insert(place, argument.value) + 1;
   }
   return trace;
 }
