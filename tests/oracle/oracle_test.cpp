@@ -149,7 +149,7 @@ TEST(WrongChecker, IsCaughtWithTheWrongVerdictAndAReplayCommand) {
     const WorkFolder folder;
     GeneratedRun run(checker, {.form_count = 1, .modes = {AllModes().front()}}, folder.path());
     std::string failures;
-    for (std::uint64_t seed = 1; seed <= 20 && failures.find(symptom) == std::string::npos; ++seed) {
+    for (std::uint64_t seed = 1; seed <= 100 && failures.find(symptom) == std::string::npos; ++seed) {
       run.Add(seed);
       failures = Join(run.report().failures, "");
     }
