@@ -161,8 +161,21 @@ class Mutator {
   std::vector<const Label*> labels_;  // distinct, in the order of the graph
 };
 
-bool ReportsAnything(const Event& event) {
-  return !event.claim.action.empty() || !event.reads.empty() || !event.updates.empty();
+bool MayApply(const Label& label, const std::string& action) {
+  return label.IsPossible(action) || std::any_of(label.applications.begin(), label.applications.end(),
+                                                 [&](const Application& one) { return one.name == action; });
+}
+
+// A trace that only claims Next observes nothing, and is bad input. Next is among the names that every step has.
+bool ReportsAnything(const Graph& graph, const Event& event) {
+  const Claim& claim = event.claim;
+  if (!event.reads.empty() || !event.updates.empty() || !claim.named.empty()) return true;
+  if (claim.action.empty()) return false;
+  const auto has_other_step = [&](const Node& node) {
+    return std::any_of(node.edges.begin(), node.edges.end(),
+                       [&](const Edge& edge) { return !MayApply(*edge.label, claim.action); });
+  };
+  return !claim.positional.empty() || std::any_of(graph.nodes.begin(), graph.nodes.end(), has_other_step);
 }
 
 }  // namespace
@@ -174,7 +187,8 @@ std::vector<Trace> MakeTraces(const Graph& graph, std::size_t count, std::size_t
   while (traces.size() < count) {
     Trace trace = generator.Generate(random);
     if (traces.size() % 3 != 0) mutator.Mutate(trace);
-    if (std::any_of(trace.begin(), trace.end(), ReportsAnything)) traces.push_back(std::move(trace));
+    const auto reports = [&](const Event& event) { return ReportsAnything(graph, event); };
+    if (std::any_of(trace.begin(), trace.end(), reports)) traces.push_back(std::move(trace));
   }
   return traces;
 }

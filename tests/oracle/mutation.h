@@ -13,7 +13,7 @@
 
 namespace kelpie::oracle {
 
-// Requires: `graph` has an initial state. Every trace reports at least one value or action.
+// Requires: `graph` has an initial state. Every trace reports at least one value, or an action other than Next.
 [[nodiscard]] std::vector<Trace> MakeTraces(const Graph& graph, std::size_t count, std::size_t steps_max,
                                             Random& random);
 
