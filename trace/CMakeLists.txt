@@ -16,10 +16,16 @@ target_include_directories(kelpie_trace_proto SYSTEM PUBLIC ${kelpie_trace_proto
 target_link_libraries(kelpie_trace_proto PUBLIC protobuf::libprotobuf-lite)
 
 kelpie_room(trace/value
-  SOURCES value.cpp result.cpp event_names.cpp proto_encode.cpp proto_decode.cpp value_decoder.cpp
+  SOURCES value.cpp result.cpp event_names.cpp printable.cpp proto_encode.cpp proto_decode.cpp value_decoder.cpp
   LINKS kelpie_trace_proto)
 
 add_subdirectory(file)
+
+kelpie_room(trace/io
+  SOURCES destination.cpp temporary_path.cpp output_file.cpp output_folder.cpp file_content.cpp output_plan.cpp
+          program.cpp
+  DEPENDS trace/file trace/value
+  LINKS Threads::Threads)
 
 kelpie_room(trace/order
   SOURCES lanes.cpp happens_before.cpp merged_trace.cpp precedence.cpp run_header.cpp
@@ -36,7 +42,7 @@ kelpie_room(trace/record
 
 kelpie_room(trace/cli
   SOURCES trace_verbs.cpp cat.cpp convert.cpp damage.cpp trace_output.cpp stats.cpp verify.cpp recover.cpp failure.cpp
-  DEPENDS trace/record trace/diff trace/order trace/file trace/value)
+  DEPENDS trace/record trace/diff trace/order trace/io trace/file trace/value)
 
 add_executable(kelpie-trace cli/kelpie_trace_main.cpp)
 target_link_libraries(kelpie-trace PRIVATE kelpie_trace_cli kelpie_warnings)

@@ -5,6 +5,7 @@
 #include "checker/cli/eval_options.h"
 #include "checker/cli/explored_pairs.h"
 #include "checker/cli/minimize.h"
+#include "checker/cli/planned_files.h"
 #include "checker/cli/report_files.h"
 #include "checker/cli/search_options.h"
 #include "checker/cli/spec_loading.h"
@@ -19,6 +20,31 @@ namespace {
 
 bool IsVacuous(const refine::CheckResult& r) {
   return !r.vacuity.unread_fields.empty() || !r.vacuity.never_taken.empty() || !r.vacuity.trivial_invariants.empty();
+}
+
+// The modules and default model files are not known yet; the plan recognizes them by their content.
+void PlanCheckFiles(const std::vector<std::string>& traces, const CheckOptions& options, const ReportFiles& reports,
+                    const MinimizeOptions& minimize, trace::io::OutputPlan& plan) {
+  using Kind = trace::io::PlannedOutput::Kind;
+  for (const std::string& trace : traces) plan.AddTraceInput(trace);
+  for (const auto* paths : {&options.specs, &options.maps, &options.library}) {
+    for (const std::string& path : *paths) plan.AddInput(path);
+  }
+  plan.AddInput(options.config);
+  const CheckpointOptions& checkpoint = options.checkpoint;
+  if (checkpoint.file.empty()) plan.AddInput(checkpoint.resume);
+  plan.AddOutput({"--checkpoint", checkpoint.file, Kind::kReport, checkpoint.resume});
+  plan.AddOutput({"--minimize", minimize.folder, Kind::kFolder});
+  for (const trace::io::PlannedOutput& report : reports.outputs()) plan.AddOutput(report);
+}
+
+// The options of the evaluator that were given, for the command that repeats the check.
+std::string EvalCommand(const CLI::App& app) {
+  std::string command = app.count("--allow-exec") > 0 ? " --allow-exec" : "";
+  for (const std::string name : {"--max-depth", "--max-set", "--max-text", "--max-exec", "--allow-write"}) {
+    if (app.count(name) > 0) command += " " + name + " " + QuotePathForShell(app.get_option(name)->results().back());
+  }
+  return command;
 }
 
 }  // namespace
@@ -66,26 +92,33 @@ int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream&
   } catch (const CLI::ParseError& error) {
     return app.exit(error, out, err) == 0 ? 0 : 3;
   }
-  std::vector<std::string> inputs = traces.all();
-  inputs.insert(inputs.end(), options.specs.begin(), options.specs.end());
-  if (!MayMinimize(small, inputs, err)) return 3;
+  outside->plan = std::make_shared<trace::io::OutputPlan>();
+  trace::io::OutputPlan& plan = *outside->plan;
+  PlanCheckFiles(traces.all(), options, files, small, plan);  // the traces of all shards
+  for (const std::string& file : explored_files) plan.AddInput(file);
+  for (const std::string& file : covered_files) plan.AddInput(file);
+  if (!Succeeded(plan.Check(), err) || !MayMinimize(small, err)) return 3;
   if (!traces.Finish(err) || !search.Finish(err) || !at.Finish(err)) return 3;
   options.eval.outside = std::make_shared<ProcessOutside>(*outside);
   const auto explored = ReadExploredPairs(explored_files, err);
   const auto covered = ReadCovered(covered_files, err);
   if (!explored || !covered || !files.Open(err)) return 3;
   const auto command_of = [&](const std::string& trace) {
-    std::string command = "kelpie check " + QuoteForShell(trace);
-    for (const std::string& spec : options.specs) command += " --spec " + QuoteForShell(spec);
+    std::string command = "kelpie check " + QuotePathForShell(trace);
+    for (const std::string& spec : options.specs) command += " --spec " + QuotePathForShell(spec);
     if (options.is_all_specs) command += " --all-specs";
-    if (!options.config.empty()) command += " --config " + QuoteForShell(options.config);
-    for (const std::string& folder : options.library) command += " --library " + QuoteForShell(folder);
-    for (const std::string& map : options.maps) command += " --map " + QuoteForShell(map);
-    return command + search.Command();
+    if (!options.config.empty()) command += " --config " + QuotePathForShell(options.config);
+    for (const std::string& folder : options.library) command += " --library " + QuotePathForShell(folder);
+    for (const std::string& map : options.maps) command += " --map " + QuotePathForShell(map);
+    return command + search.Command() + EvalCommand(app);
   };
   std::vector<report::CheckCase> cases = traces.Check(command_of);
   tla::SourceMap sources;  // of what is read from here on
-  if (at.is_wanted()) return at.Show(cases, sources, is_json, out, err);
+  if (at.is_wanted()) {
+    for (const auto& report : files.outputs()) err << "warning: " << report.option << " is not written with --at\n";
+    if (!small.folder.empty()) err << "warning: --minimize is not written with --at\n";
+    return at.Show(cases, sources, is_json, out, err);
+  }
   for (report::CheckCase& c : cases) {
     if (is_strict && c.result.verdict == refine::Verdict::kConforms && IsVacuous(c.result)) {
       c.result.verdict = refine::Verdict::kInconclusive;
@@ -108,6 +141,11 @@ int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream&
   }
   std::vector<int> exits;
   for (const report::CheckCase& c : cases) exits.push_back(report::ExitOf(c.result.verdict));
+  out.flush();  // a report may go to the same file or terminal
+  for (const report::CheckCase& c : cases) {
+    if (c.program) AddSpecInputs(*c.program, c.config_file, plan);
+  }
+  if (!Succeeded(plan.Check(), err)) return 3;
   if (!files.Write(cases, err)) exits.push_back(3);
   if (!small.folder.empty()) MinimizeFirst(cases, options, small, sources, err);
   return report::WorstExit(exits);

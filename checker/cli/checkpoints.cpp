@@ -5,7 +5,6 @@
 #include <sstream>
 
 #include "checker/cli/interrupt.h"
-#include "checker/cli/whole_file.h"
 #include "trace/file/json_write.h"
 
 namespace kelpie::cli {
@@ -43,9 +42,10 @@ std::optional<BadInput> Checkpoints::Begin(std::vector<Part> parts) {
     if (auto bad = Resume()) return bad;
   }
   if (options_.file.empty()) return std::nullopt;
-  std::string error;
-  if (WholeFile file; !file.Open(options_.file, error))
-    return BadInput{"checkpoint-unwritable", "the checkpoint cannot be written: " + error, options_.file, "", ""};
+  if (const trace::Status ready = file_.emplace(options_.file).Prepare(); !ready.ok()) {
+    return BadInput{"checkpoint-unwritable", "the checkpoint cannot be written: " + ready.error().found, options_.file,
+                    "", ""};
+  }
   next_ = Clock::now() + std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(options_.seconds));
   return std::nullopt;
 }
@@ -127,9 +127,8 @@ bool Checkpoints::IsSettled() const {
 void Checkpoints::Write() {
   constexpr int kShare = 20;
   const Clock::time_point begin = Clock::now();
-  std::string error;
-  WholeFile file;
-  if (!file.Open(options_.file, error) || !file.Commit(CheckpointText(*taken_), error)) write_error_ = error;
+  if (const trace::Status written = file_->Write(CheckpointText(*taken_)); !written.ok())
+    write_error_ = options_.file + ": " + written.error().found;
   taken_.reset();
   const Clock::time_point end = Clock::now();
   const auto pause = std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(options_.seconds));

@@ -20,6 +20,7 @@
 #include "checker/cli/checkpoint_file.h"
 #include "checker/observe/mapping.h"
 #include "checker/refine/checker.h"
+#include "trace/io/output_file.h"
 
 namespace kelpie::cli {
 
@@ -67,6 +68,7 @@ class Checkpoints {
 
   CheckpointOptions options_;
   std::string search_;
+  std::optional<trace::io::OutputFile> file_;
   std::vector<Part> parts_;
   Digest digest_;
   std::string line_;  // of an event; kept for its memory

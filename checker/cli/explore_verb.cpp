@@ -10,10 +10,11 @@
 #include "checker/cli/at_least_one.h"
 #include "checker/cli/eval_options.h"
 #include "checker/cli/inductive.h"
+#include "checker/cli/planned_files.h"
 #include "checker/cli/spec_loading.h"
+#include "checker/cli/stack.h"
 #include "checker/cli/tlc_options.h"
 #include "checker/cli/verbs.h"
-#include "checker/cli/whole_file.h"
 #include "checker/cli/worker_pool.h"
 #include "checker/eval/running.h"
 #include "checker/explore/explorer.h"
@@ -22,17 +23,15 @@
 #include "checker/report/graph.h"
 #include "checker/report/junit.h"
 #include "checker/report/text.h"
+#include "trace/io/output_file.h"
 
 namespace kelpie::cli {
 
 namespace {
 
 // The exit of a run whose file of results, if there is to be one, has this text.
-int CommitFile(WholeFile& file, const std::string& text, int exit, std::ostream& err) {
-  std::string error;
-  if (!file.is_open() || file.Commit(text, error)) return exit;
-  err << error;
-  return report::WorstExit({exit, 3});
+int CommitFile(std::optional<trace::io::OutputFile>& file, const std::string& text, int exit, std::ostream& err) {
+  return !file || Succeeded(file->Write(text), err) ? exit : report::WorstExit({exit, 3});
 }
 
 int ReportBadSpec(const tla::SourceMap& sources, const tla::Diagnostics& diagnostics, bool is_json, std::ostream& out,
@@ -242,19 +241,24 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
     return 3;
   }
   if (!o.deadlock.empty()) o.explore.check_deadlock = o.deadlock == "on";
+  o.outside->plan = std::make_shared<trace::io::OutputPlan>();
   o.eval.outside = std::make_shared<ProcessOutside>(*o.outside);
-  WholeFile junit_file;
-  WholeFile graph_file;
-  std::string error;
-  if ((!o.junit.empty() && !junit_file.Open(o.junit, error)) ||
-      (!o.graph_file.empty() && !graph_file.Open(o.graph_file, error))) {
-    err << error;
-    return 3;
-  }
   tla::SourceMap sources;
   tla::Diagnostics diagnostics;
   const LoadedSpec loaded = LoadProgram(o.file, o.config, false, {}, sources, diagnostics, o.library);
   ReportUntranslated(loaded, sources, diagnostics);
+  trace::io::OutputPlan& plan = *o.outside->plan;
+  plan.AddInput(o.file);
+  plan.AddInput(o.config);
+  if (loaded.program) AddSpecInputs(*loaded.program, loaded.config_file, plan);
+  plan.AddOutput({"--junit", o.junit});
+  plan.AddOutput({"--out", o.graph_file});
+  std::optional<trace::io::OutputFile> junit_file;
+  std::optional<trace::io::OutputFile> graph_file;
+  if (!Succeeded(plan.Check(), err) || (!o.junit.empty() && !Succeeded(junit_file.emplace(o.junit).Prepare(), err)) ||
+      (!o.graph_file.empty() && !Succeeded(graph_file.emplace(o.graph_file).Prepare(), err))) {
+    return 3;
+  }
   if (!loaded.program || diagnostics.has_errors()) {
     const int exit = ReportBadSpec(sources, diagnostics, o.is_json, out, err);
     return CommitFile(junit_file, report::BadSpecJUnit(o.file, tla::Render(sources, diagnostics.list())), exit, err);
@@ -262,11 +266,14 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
   const program::Program& program = *loaded.program;
   if (app.count("--inductive") > 0) {
     err << tla::Render(sources, diagnostics.list());
+    if (junit_file) err << "warning: --junit is not written with --inductive\n";
+    if (!o.graph_form.empty()) err << "warning: --dump-graph is not written with --inductive\n";
     return ShowInductive(loaded.program, o.inductive, o.eval, sources, o.is_json, out, err);
   }
   o.explore.check_liveness = !o.skip_liveness;
   o.explore.states_max = o.states_max > 0 ? o.states_max : UINT64_MAX;
-  o.explore.memory_max = o.memory_mib > 0 ? o.memory_mib << 20 : MemoryOfMachine() / 2;
+  o.explore.memory_max =
+      o.memory_mib > 0 ? o.memory_mib << 20 : std::min(MemoryOfMachine(), AddressSpaceBytesMax()) / 2;
   o.eval.counts_truths = o.with_coverage;
   o.eval.print = [&err](const std::string& text) { err << text << "\n"; };
   if (isatty(STDERR_FILENO) != 0) {
@@ -304,8 +311,14 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
     text << report::ExploreText(result, program, sources, elapsed.count(), o.only_changes);
     if (o.with_coverage) text << report::CoverageText(result, program, sources);
   }
+  out.flush();                                  // a file may be standard output itself
+  if (!Succeeded(plan.Check(), err)) return 3;  // the specification may have read one of the outputs
+  if (!o.graph_form.empty() && graph.empty()) {
+    err << "warning: --dump-graph is not written: this run built no graph of states\n";
+    graph_file.reset();
+  }
   const int exit = CommitFile(graph_file, graph, report::ExitOf(result.outcome), err);
-  if (!junit_file.is_open()) return exit;
+  if (!junit_file) return exit;
   const bool is_deadlock_checked = o.explore.check_deadlock.value_or(program.check_deadlock());
   return CommitFile(junit_file, report::ExploreJUnit(result, program, sources, elapsed.count(), is_deadlock_checked),
                     exit, err);

@@ -3,6 +3,8 @@
 #include <atomic>
 #include <csignal>
 
+#include "trace/io/temporary_path.h"
+
 namespace kelpie::cli {
 
 namespace {
@@ -12,20 +14,20 @@ static_assert(std::atomic<bool>::is_always_lock_free, "it is set by a signal han
 
 void Note(int signal) {
   interrupted = true;
-  std::signal(signal, SIG_DFL);
+  std::signal(signal, trace::io::EndBySignal);
 }
 
 }  // namespace
 
 Interrupt::Interrupt() {
   interrupted = false;
-  std::signal(SIGINT, Note);
-  std::signal(SIGTERM, Note);
+  earlier_int_ = std::signal(SIGINT, Note);
+  earlier_term_ = std::signal(SIGTERM, Note);
 }
 
 Interrupt::~Interrupt() {
-  std::signal(SIGINT, SIG_DFL);
-  std::signal(SIGTERM, SIG_DFL);
+  std::signal(SIGINT, earlier_int_);
+  std::signal(SIGTERM, earlier_term_);
 }
 
 bool Interrupt::is_met() { return interrupted; }

@@ -11,11 +11,15 @@ namespace kelpie::cli {
 class Interrupt {
  public:
   Interrupt();   // forgets what was met before
-  ~Interrupt();  // from here on a signal kills
+  ~Interrupt();  // puts the earlier handlers back
   Interrupt(const Interrupt&) = delete;
   Interrupt& operator=(const Interrupt&) = delete;
 
   [[nodiscard]] static bool is_met();
+
+ private:
+  void (*earlier_int_)(int) = nullptr;
+  void (*earlier_term_)(int) = nullptr;
 };
 
 }  // namespace kelpie::cli

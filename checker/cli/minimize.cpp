@@ -50,9 +50,9 @@ std::string Minimize(const report::CheckCase& refused, const CheckOptions& check
   return "what was written to " + options.folder + " is not refused for the same reason";
 }
 
-bool MayMinimize(const MinimizeOptions& options, const std::vector<std::string>& inputs, std::ostream& err) {
+bool MayMinimize(const MinimizeOptions& options, std::ostream& err) {
   if (options.folder.empty()) return true;
-  const std::string why = WhyNotWritten(options.folder, inputs);
+  const std::string why = WhyNotWritten(options.folder);
   if (!why.empty()) err << "--minimize: " << why << "; name a folder that is new or empty\n";
   return why.empty();
 }

@@ -30,9 +30,8 @@ struct MinimizeOptions {
 // Both outlive the parsing.
 void AddMinimizeOptions(CLI::App& app, MinimizeOptions& options);
 
-// False, and a word on `err`: the folder holds something that is no earlier result, or one of the inputs.
-[[nodiscard]] bool MayMinimize(const MinimizeOptions& options, const std::vector<std::string>& inputs,
-                               std::ostream& err);
+// False, and a word on `err`: the folder holds something that is no earlier result.
+[[nodiscard]] bool MayMinimize(const MinimizeOptions& options, std::ostream& err);
 // What came of it, for people.
 [[nodiscard]] std::string Minimize(const report::CheckCase& refused, const CheckOptions& check,
                                    const MinimizeOptions& options, tla::SourceMap& sources);

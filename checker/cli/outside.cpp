@@ -10,6 +10,10 @@ namespace fs = std::filesystem;
 std::optional<std::string> ProcessOutside::Read(const std::string& path, eval::Refusal& refusal) {
   std::error_code error;
   if (!fs::exists(path, error)) return std::nullopt;
+  if (const trace::Status safe = options_.plan ? options_.plan->CheckDataRead(path) : trace::Status(); !safe.ok()) {
+    refusal = {safe.error().message, "name another output"};
+    return std::nullopt;
+  }
   std::ifstream file(path, std::ios::binary);
   if (!file || fs::is_directory(path, error)) {
     refusal.message = "cannot read `" + path + "`";
@@ -40,6 +44,10 @@ void ProcessOutside::Write(const std::string& path, const std::string& text, boo
   const bool is_known = !error && !options_.write_folder.empty();
   if (!is_known || !IsInside(target, fs::weakly_canonical(fs::absolute(options_.write_folder), error))) {
     refusal = {"would write the file `" + path + "`", "--allow-write DIR lets a specification write files inside DIR"};
+    return;
+  }
+  if (const trace::Status safe = options_.plan ? options_.plan->CheckDataWrite(path) : trace::Status(); !safe.ok()) {
+    refusal.message = "cannot write `" + path + "`: " + safe.error().message;
     return;
   }
   fs::create_directories(target.parent_path(), error);  // as TLC does; what comes of it shows below

@@ -2,10 +2,12 @@
 #pragma once
 
 #include <ctime>
+#include <memory>
 #include <string>
 
 #include "checker/cli/process.h"
 #include "checker/eval/outside.h"
+#include "trace/io/output_plan.h"
 
 namespace kelpie::cli {
 
@@ -13,6 +15,8 @@ struct OutsideOptions {
   ProcessLimits limits;      // bytes_max also of files that are read
   std::string write_folder;  // --allow-write: files inside it may be written; empty: none
   bool may_execute = false;  // --allow-exec
+  // Keeps the files that the specification reads and writes apart from those of the call; may be null.
+  std::shared_ptr<trace::io::OutputPlan> plan;
 };
 
 // Threads: any, since it changes nothing of its own.

@@ -4,9 +4,10 @@
 #include <ostream>
 
 #include "checker/cli/events_around.h"
+#include "checker/cli/order_file.h"
+#include "checker/cli/planned_files.h"
 #include "checker/report/html.h"
 #include "checker/report/junit.h"
-#include "checker/report/order.h"
 #include "checker/report/witness.h"
 
 namespace kelpie::cli {
@@ -23,6 +24,13 @@ ReportFiles::ReportFiles(CLI::App& app, CheckOptions& options) : options_(option
       ->type_name("FILE");
 }
 
+std::vector<trace::io::PlannedOutput> ReportFiles::outputs() const {
+  std::vector<trace::io::PlannedOutput> outputs = {
+      {"--junit", junit_}, {"--html", html_}, {"--witness", witness_}, {"--write-order", order_}};
+  std::erase_if(outputs, [](const trace::io::PlannedOutput& output) { return output.path.empty(); });
+  return outputs;
+}
+
 bool ReportFiles::Open(std::ostream& err) {
   if (!witness_.empty() && options_.budget.start) {
     err << "--witness: a behavior begins in an initial state, and with --start nobody knows one\n";
@@ -32,36 +40,34 @@ bool ReportFiles::Open(std::ostream& err) {
     err << "--witness: recheck does not know the events of a mapping yet; leave out --witness or --map\n";
     return false;
   }
-  std::string error;
-  const bool is_open =
-      (junit_.empty() || junit_file_.Open(junit_, error)) && (html_.empty() || html_file_.Open(html_, error)) &&
-      (witness_.empty() || witness_file_.Open(witness_, error)) && (order_.empty() || order_file_.Open(order_, error));
-  options_.budget.is_witness_wanted = witness_file_.is_open();
-  err << error;
-  return is_open;
+  options_.budget.is_witness_wanted = !witness_.empty();
+  const auto prepare = [&err](const std::string& path, std::optional<trace::io::OutputFile>& file) {
+    return path.empty() || Succeeded(file.emplace(path).Prepare(), err);
+  };
+  return prepare(junit_, junit_file_) && prepare(html_, html_file_) && prepare(witness_, witness_file_) &&
+         prepare(order_, order_file_);
 }
 
 bool ReportFiles::Write(std::vector<report::CheckCase>& cases, std::ostream& err) {
-  std::string error;
-  bool is_written = !junit_file_.is_open() || junit_file_.Commit(report::CheckJUnit(cases), error);
-  if (order_file_.is_open()) is_written = order_file_.Commit(report::OrderLines(cases), error) && is_written;
-  if (html_file_.is_open()) {
+  bool is_written = !junit_file_ || Succeeded(junit_file_->Write(report::CheckJUnit(cases)), err);
+  if (order_file_) is_written &= Succeeded(WriteOrders(cases, options_, *order_file_, err), err);
+  if (html_file_) {
     for (report::CheckCase& c : cases) {
       const bool is_refused = c.result.verdict == refine::Verdict::kViolates && c.result.failed_at;
-      if (is_refused) c.around = EventsAround(c.trace, c.result.failed_at->index, options_.reading);
+      if (is_refused && CanBeReadAgain(c.trace))
+        c.around = EventsAround(c.trace, c.result.failed_at->index, options_.reading);
     }
-    is_written = html_file_.Commit(report::CheckHtml(cases, title_), error) && is_written;
+    is_written &= Succeeded(html_file_->Write(report::CheckHtml(cases, title_)), err);
   }
-  if (witness_file_.is_open()) {
+  if (witness_file_) {
     const std::string lines = report::WitnessLines(cases, options_.config, options_.budget.hidden.actions,
                                                    options_.reading.lanes.reader.salvage);
     if (lines.empty()) {
       err << "--witness: no trace conforms, so there is no behavior to write\n";
     } else {
-      is_written = witness_file_.Commit(lines, error) && is_written;
+      is_written &= Succeeded(witness_file_->Write(lines), err);
     }
   }
-  err << error;
   return is_written;
 }
 

@@ -6,12 +6,14 @@
 #pragma once
 
 #include <iosfwd>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "checker/cli/trace_check.h"
-#include "checker/cli/whole_file.h"
 #include "checker/report/json.h"
+#include "trace/io/output_file.h"
+#include "trace/io/output_plan.h"
 
 namespace CLI {
 class App;
@@ -22,6 +24,8 @@ namespace kelpie::cli {
 class ReportFiles {
  public:
   ReportFiles(CLI::App& app, CheckOptions& options);  // both outlive the parsing
+  // Those that were asked for. The caller checks them with an OutputPlan before Open.
+  [[nodiscard]] std::vector<trace::io::PlannedOutput> outputs() const;
   [[nodiscard]] bool Open(std::ostream& err);
   // Reads what a page shows of a trace beyond its result, too.
   [[nodiscard]] bool Write(std::vector<report::CheckCase>& cases, std::ostream& err);
@@ -33,10 +37,10 @@ class ReportFiles {
   std::string order_;
   std::string title_ = "Kelpie check";
   std::string witness_;
-  WholeFile junit_file_;
-  WholeFile witness_file_;
-  WholeFile html_file_;
-  WholeFile order_file_;
+  std::optional<trace::io::OutputFile> junit_file_;
+  std::optional<trace::io::OutputFile> witness_file_;
+  std::optional<trace::io::OutputFile> html_file_;
+  std::optional<trace::io::OutputFile> order_file_;
 };
 
 }  // namespace kelpie::cli

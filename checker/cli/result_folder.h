@@ -1,6 +1,6 @@
 // A folder of results, which replaces an earlier one of its kind and nothing else.
 //
-//   if (auto why = WhyNotWritten("small", {"run"}); !why.empty()) ...     // before the work
+//   if (auto why = WhyNotWritten("small"); !why.empty()) ...     // before the work
 //   ResultFolder folder("small");
 //   ... write files into folder.fresh(), by the names that are told below ...
 //   std::string error = folder.Commit({"n1.1.jsonl"});
@@ -9,20 +9,20 @@
 // own, `written-by-check.txt`: a folder that holds any other file is left alone.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "trace/io/output_folder.h"
+
 namespace kelpie::cli {
 
-// Empty: the folder may be written. `inputs`: files and folders that are read.
-[[nodiscard]] std::string WhyNotWritten(const std::string& folder, const std::vector<std::string>& inputs);
+// Empty: the folder is absent, empty or an earlier result.
+[[nodiscard]] std::string WhyNotWritten(const std::string& folder);
 
 class ResultFolder {
  public:
   explicit ResultFolder(const std::string& folder);
-  ResultFolder(const ResultFolder&) = delete;
-  ResultFolder& operator=(const ResultFolder&) = delete;
-  ~ResultFolder();  // without Commit nothing is left of it
 
   // A new folder; empty when it could not be made, which Commit tells.
   [[nodiscard]] const std::string& fresh() const { return fresh_; }
@@ -31,6 +31,7 @@ class ResultFolder {
 
  private:
   std::string folder_;
+  std::optional<trace::io::OutputFolder> output_;  // without Commit nothing is left of it
   std::string fresh_;
   std::string error_;
 };

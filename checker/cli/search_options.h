@@ -39,5 +39,7 @@ class SearchOptions {
 
 // A word as a shell reads it back.
 [[nodiscard]] std::string QuoteForShell(const std::string& word);
+// The same for a file name, which must not be taken for an option.
+[[nodiscard]] std::string QuotePathForShell(const std::string& path);
 
 }  // namespace kelpie::cli

@@ -95,7 +95,8 @@ TlcOptions TlcOptions::From(const std::vector<std::string>& given) {
       if (IsNumber(next)) ++i;
       out.emplace_back("--coverage");
     } else if (word == "-dump" && next.starts_with("dot") && i + 2 < given.size()) {
-      out.insert(out.end(), {"--dump-graph", "dot", "--out", given[i + 2]});
+      const std::string& file = given[i + 2];
+      out.insert(out.end(), {"--dump-graph", "dot", "--out", file.ends_with(".dot") ? file : file + ".dot"});  // as TLC
       i += 2;
     } else {
       const bool is_value = i + 1 < given.size() && !out.empty() && out.back().starts_with("--");

@@ -1,31 +1,16 @@
 #include "checker/cli/worker_pool.h"
 
-#include <pthread.h>
-
 #include <atomic>
 #include <condition_variable>
+#include <deque>
 #include <exception>
 #include <mutex>
-#include <system_error>
-#include <vector>
 
 #include "checker/cli/stack.h"
 
 namespace kelpie::cli {
 
 struct WorkerPool::Shared {
-  struct Worker {
-    Shared* shared = nullptr;
-    std::size_t index = 0;
-    pthread_t thread{};
-  };
-
-  static void* Serve(void* argument) {
-    const Worker& worker = *static_cast<Worker*>(argument);
-    worker.shared->ServeAs(worker.index);
-    return nullptr;
-  }
-
   void ServeAs(std::size_t index) {
     std::unique_lock lock(mutex, std::defer_lock);
     for (std::size_t seen = 0;;) {
@@ -72,14 +57,13 @@ struct WorkerPool::Shared {
       is_over = true;
     }
     changed.notify_all();
-    for (const Worker& worker : workers) pthread_join(worker.thread, nullptr);
     workers.clear();
   }
 
   std::mutex mutex;
   std::condition_variable changed;
   std::condition_variable done;
-  std::vector<Worker> workers;  // all but the caller
+  std::deque<LargeStackThread> workers;  // all but the caller
   const std::function<void(std::size_t)>* job = nullptr;
   std::size_t job_count = 0;
   // Changed with the mutex held, looked at without it too.
@@ -90,23 +74,13 @@ struct WorkerPool::Shared {
 };
 
 WorkerPool::WorkerPool(std::size_t count) : shared_(std::make_unique<Shared>()) {
-  shared_->workers.resize(count - 1);
-  pthread_attr_t attributes;
-  pthread_attr_init(&attributes);
-  int error = pthread_attr_setstacksize(&attributes, kStackBytes);
-  std::size_t started = 0;
-  for (; error == 0 && started < shared_->workers.size(); ++started) {
-    Shared::Worker& worker = shared_->workers[started];
-    worker.shared = shared_.get();
-    worker.index = started + 1;
-    error = pthread_create(&worker.thread, &attributes, Shared::Serve, &worker);
-    if (error != 0) break;
+  try {
+    for (std::size_t index = 1; index < count; ++index)
+      shared_->workers.emplace_back([shared = shared_.get(), index] { shared->ServeAs(index); }, count);
+  } catch (...) {
+    shared_->Stop();
+    throw;
   }
-  pthread_attr_destroy(&attributes);
-  shared_->workers.resize(started);
-  if (error == 0) return;
-  shared_->Stop();
-  throw std::system_error(error, std::generic_category(), "cannot start a worker");
 }
 
 WorkerPool::~WorkerPool() { shared_->Stop(); }

@@ -1,4 +1,4 @@
-// Threads that wait for work, with stacks as large as that of the program's first thread.
+// Threads that wait for work, with large stacks (stack.h).
 //
 //   WorkerPool pool(2);
 //   pool.Run(2, [&](std::size_t worker) { ... });      // job(0) on this thread, job(1) on another
@@ -14,7 +14,7 @@ namespace kelpie::cli {
 
 class WorkerPool {
  public:
-  // `count` workers, the caller of Run being one. Throws std::system_error when there are no more threads.
+  // `count` workers, the caller of Run being one. Throws ThreadStartError when there are no more threads.
   explicit WorkerPool(std::size_t count);
   ~WorkerPool();
   WorkerPool(const WorkerPool&) = delete;

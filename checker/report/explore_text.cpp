@@ -3,6 +3,7 @@
 #include "checker/eval/value_order.h"
 #include "checker/report/phrases.h"
 #include "checker/report/text.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::report {
 namespace {
@@ -94,7 +95,7 @@ void WriteTrace(const std::vector<explore::TraceState>& trace, const program::Pr
       out += ": " + program.spec->definition(entry.action->definition).name + "(";
       for (std::size_t a = 0; a < entry.action->arguments.size(); ++a) {
         out += (a > 0 ? ", " : "") + entry.action->arguments[a].first + " = " +
-               eval::ToString(entry.action->arguments[a].second);
+               trace::PrintableLine(eval::ToString(entry.action->arguments[a].second));
       }
       out += ")   " + PlaceText(sources, entry.action->span);
     }
@@ -103,7 +104,7 @@ void WriteTrace(const std::vector<explore::TraceState>& trace, const program::Pr
       const eval::Value* before = i > 0 ? Before(trace[i - 1], program, name) : nullptr;
       const bool is_changed = i > 0 && (before == nullptr || !eval::Same(*before, *value));
       if (only_changes && i > 0 && !is_changed) continue;
-      out += (is_changed ? "  * " : "    ") + name + " = " + eval::ToString(*value) + "\n";
+      out += (is_changed ? "  * " : "    ") + trace::PrintableLine(name + " = " + eval::ToString(*value)) + "\n";
     }
   }
 }

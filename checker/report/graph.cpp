@@ -2,6 +2,7 @@
 
 #include "checker/explore/state_store.h"
 #include "checker/report/json.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::report {
 namespace {
@@ -9,7 +10,7 @@ namespace {
 // Inside quotes of dot: lines are set to the left.
 std::string DotText(const std::string& text) {
   std::string out;
-  for (const char c : text) {
+  for (const char c : trace::PrintableLine(text)) {
     if (c == '"' || c == '\\') out += '\\';
     out += c;
   }

@@ -120,7 +120,7 @@ void WriteStates(const CheckCase& c, HtmlWriter& html) {
   html.Open("table", "state").Open("tbody").Open("tr").Put("th", "", "variable").Put("th", "", "value").Close();
   for (std::size_t slot = 0; slot < explanation.before.size(); ++slot) {
     html.Open("tr").Put("td", "", c.program->spec->variables[slot].name);
-    html.Put("td", "", Shorten(Laid(explanation.before[slot]), kValueMax)).Close();
+    html.Put("td", "", ShortenLines(Laid(explanation.before[slot]), kValueMax)).Close();
   }
   html.Close().Close().Close();
 }

@@ -8,6 +8,7 @@
 #include "checker/report/phrases.h"
 #include "checker/report/story.h"
 #include "trace/value/event_names.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::report {
 
@@ -65,7 +66,7 @@ class Diagram {
   void WriteLane(std::size_t lane) {
     const std::string x = Number(X(story_.nodes[lane]));
     const std::size_t length_max = lane_width_ > 40 ? 7 : 4;
-    html_.Open("text", "node", {{"x", x}, {"y", "14"}}).Text(story_.nodes[lane].substr(0, length_max));
+    html_.Open("text", "node", {{"x", x}, {"y", "14"}}).Text(trace::Utf8Prefix(story_.nodes[lane], length_max));
     html_.Put("title", "", story_.nodes[lane]).Close();
     html_.Put("line", "lane", "", {{"x1", x}, {"x2", x}, {"y1", "20"}, {"y2", std::to_string(height_)}});
   }

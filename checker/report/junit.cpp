@@ -53,10 +53,12 @@ std::string Write(const std::string& suite, const std::vector<TestCase>& cases, 
         std::count_if(cases.begin(), cases.end(), [result](const TestCase& one) { return one.result == result; }));
   };
   XmlWriter xml;
-  for (const char* element : {"testsuites", "testsuite"}) {
+  for (const std::string_view element : {"testsuites", "testsuite"}) {
     xml.Open(element).Attribute("name", suite).Attribute("tests", std::to_string(cases.size()));
     xml.Attribute("failures", count(CaseResult::kFailed)).Attribute("errors", count(CaseResult::kError));
-    xml.Attribute("skipped", count(CaseResult::kSkipped)).Attribute("time", Decimal(seconds));
+    // The schema of Jenkins' xUnit plugin allows `skipped` on a suite only.
+    if (element == "testsuite") xml.Attribute("skipped", count(CaseResult::kSkipped));
+    xml.Attribute("time", Decimal(seconds));
   }
   for (const TestCase& one : cases) WriteCase(one, xml);
   xml.Close().Close();

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "checker/report/json.h"
 
@@ -10,7 +9,6 @@ namespace kelpie::report {
 
 // {"spec","trace","index","node","incarnation","seq","kind","action"}: kind is "event", "effect" of an operation whose
 // return has that index (or whose call, when it did not return), or "lost", a step in the place of a lost event.
-// Nothing for checks that needed no order but the trace's own.
-[[nodiscard]] std::string OrderLines(const std::vector<CheckCase>& cases);
+[[nodiscard]] std::string OrderLine(const CheckCase& c, const refine::OrderedEvent& one);
 
 }  // namespace kelpie::report

@@ -2,9 +2,12 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <functional>
 
 #include "checker/eval/value_order.h"
 #include "checker/refine/event_number.h"
+#include "tla/source/text.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::report {
 
@@ -31,15 +34,18 @@ std::string OneLine(std::string_view text) {
   return out;
 }
 
-std::string Shorten(std::string text, std::size_t length_max) {
-  if (text.size() <= length_max) return text;
-  text.resize(length_max - 3);
-  while (!text.empty() && (static_cast<unsigned char>(text.back()) & 0xc0) == 0x80) text.pop_back();
-  return text + "...";
+std::string ShortenLines(std::string_view text, std::size_t length_max) {
+  return text.size() <= length_max ? std::string(text) : std::string(trace::Utf8Prefix(text, length_max - 3)) + "...";
+}
+
+std::string Shorten(std::string_view text, std::size_t length_max) {
+  return trace::PrintableLine(ShortenLines(text, length_max));
 }
 
 std::string Pad(std::string text, std::size_t width) {
-  if (text.size() < width) text.append(width - text.size(), ' ');
+  const auto length =
+      static_cast<std::size_t>(std::count_if(text.begin(), text.end(), std::not_fn(tla::IsContinuation)));
+  if (length < width) text.append(width - length, ' ');
   return text;
 }
 
@@ -54,7 +60,7 @@ std::string Seconds(double seconds) {
 }
 
 std::string EventText(const refine::EventReference& event) {
-  return "event " + refine::EventNumber(event.index, event.id);
+  return "event " + trace::PrintableLine(refine::EventNumber(event.index, event.id));
 }
 
 std::string EventName(const refine::EventReference& event) {
@@ -65,7 +71,7 @@ std::string EventName(const refine::EventReference& event) {
     text += (is_first ? "" : ", ") + name + " = " + Shorten(value, 40);
     is_first = false;
   }
-  return text + ")";
+  return trace::PrintableLine(text + ")");
 }
 
 std::string Where(const refine::EventReference& event) {
@@ -74,8 +80,8 @@ std::string Where(const refine::EventReference& event) {
   if (event.id.node.empty()) text = "seq " + std::to_string(event.id.seq);
   const std::size_t slash = event.file.rfind('/');
   const std::string file = slash == std::string::npos ? event.file : event.file.substr(slash + 1);
-  if (event.line > 0) return text + ", " + file + ":" + std::to_string(event.line);
-  return text + ", " + file + " offset " + std::to_string(event.offset);
+  text += ", " + file + (event.line > 0 ? ":" + std::to_string(event.line) : " offset " + std::to_string(event.offset));
+  return trace::PrintableLine(text);
 }
 
 std::string WritingHint(const observe::Mismatch& mismatch, const program::Program& program) {
@@ -95,8 +101,9 @@ std::string WritingHint(const observe::Mismatch& mismatch, const program::Progra
 }
 
 std::string RepairText(const refine::Repair& repair) {
-  if (repair.refused_then == 0) return repair.text;
-  return repair.text + "; event " + refine::EventNumber(repair.refused_then, repair.refused_then_id) +
+  const std::string text = trace::PrintableLine(repair.text);
+  if (repair.refused_then == 0) return text;
+  return text + "; event " + trace::PrintableLine(refine::EventNumber(repair.refused_then, repair.refused_then_id)) +
          " is refused then";
 }
 

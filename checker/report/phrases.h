@@ -14,7 +14,9 @@ namespace kelpie::report {
 // The same words with single spaces between them.
 [[nodiscard]] std::string OneLine(std::string_view text);
 // At most `length_max` bytes, the last three of them dots when something was cut; never half a character.
-[[nodiscard]] std::string Shorten(std::string text, std::size_t length_max);
+[[nodiscard]] std::string ShortenLines(std::string_view text, std::size_t length_max);
+// The same as one line: control characters are then written as escapes.
+[[nodiscard]] std::string Shorten(std::string_view text, std::size_t length_max);
 [[nodiscard]] std::string Pad(std::string text, std::size_t width);
 // "12 ms", "3.4 s".
 [[nodiscard]] std::string Seconds(double seconds);

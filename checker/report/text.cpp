@@ -5,9 +5,11 @@
 #include "checker/refine/event_number.h"
 #include "checker/report/part_name.h"
 #include "checker/report/phrases.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::report {
 
+using trace::PrintableLine;
 using Truth = eval::ConjunctValue::Truth;
 
 namespace {
@@ -83,7 +85,7 @@ void WriteCore(const refine::Explanation& explanation, const CheckCase& c, std::
 void WriteDifference(const observe::Mismatch& m, const refine::Explanation& explanation, const CheckCase& c,
                      std::string& out) {
   const std::string path = observe::PathText(*c.program, m.path);
-  out += "    " + path + (m.remark.empty() ? "" : " " + m.remark) + "\n";
+  out += "    " + PrintableLine(path + (m.remark.empty() ? "" : " " + m.remark)) + "\n";
   out += "        the event says  " + Shorten(m.found, 200) + "\n";
   out += "        the spec has    " + (m.expected ? Shorten(eval::ToString(*m.expected), 200) : "no such place") + "\n";
   for (const auto& writer : explanation.written_by) {
@@ -98,7 +100,7 @@ void WriteExplanation(const refine::Explanation& explanation, const CheckCase& c
   const std::string place = PlaceText(*c.sources, explanation.span);
   if (!place.empty()) out += "   " + place;
   out += "\n";
-  if (!explanation.remark.empty()) out += "    " + explanation.remark + "\n";
+  if (!explanation.remark.empty()) out += "    " + PrintableLine(explanation.remark) + "\n";
   for (const auto& conjunct : explanation.conjuncts) WriteConjunct(conjunct, explanation, c, out);
   WriteFormula(explanation, c, out);
   WriteCore(explanation, c, out);
@@ -122,7 +124,8 @@ void WriteOpenArguments(const refine::CheckResult& r, std::string& out) {
   if (r.open_arguments.empty()) return;
   out += "  what earlier events do not say was tried, and none of it helps:\n";
   for (const refine::OpenArgument& open : r.open_arguments) {
-    out += "    event " + refine::EventNumber(open.event, open.event_id) + ", " + open.action + ": " + open.name;
+    out += "    event " + PrintableLine(refine::EventNumber(open.event, open.event_id)) + ", " + open.action + ": " +
+           open.name;
     for (std::size_t i = 0; i < open.values.size(); ++i)
       out += (i == 0                        ? " = "
               : i + 1 == open.values.size() ? " or "
@@ -139,7 +142,7 @@ void WriteRepairs(const refine::CheckResult& r, std::string& out) {
   std::string in_vain;
   for (const refine::Repair& repair : r.repairs) {
     if (!repair.helps) {
-      in_vain += "    " + repair.text + "\n";
+      in_vain += "    " + PrintableLine(repair.text) + "\n";
     } else if (++helps <= kShownMax) {
       out += "  accepted if " + RepairText(repair) + "\n";
     }
@@ -157,7 +160,7 @@ void WriteHidden(const refine::CheckResult& r, std::string& out) {
     out += use.is_lost   ? "  lost at event "
            : is_one_file ? "  hidden between events " + std::to_string(use.before - 1) + " and "
                          : "  hidden before event ";
-    out += refine::EventNumber(use.before, use.before_id);
+    out += PrintableLine(refine::EventNumber(use.before, use.before_id));
     out += ": " + use.action + "(";
     for (std::size_t k = 0; k < use.arguments.size(); ++k) {
       out +=
@@ -180,7 +183,8 @@ void WriteSensitivity(const refine::CheckResult& r, std::string& out) {
       "  sensitivity: what was observed, altered, and how often the spec rejects that, there or at one of the next " +
       std::to_string(refine::SensitivityProbe::kAheadMax) + " events\n";
   for (const refine::SensitivityCount& c : counts) {
-    out += "    " + Pad(c.place, 56) + " " + std::to_string(c.rejected) + " of " + std::to_string(c.tried);
+    out +=
+        "    " + Pad(PrintableLine(c.place), 56) + " " + std::to_string(c.rejected) + " of " + std::to_string(c.tried);
     if (c.late > 0) out += ", " + std::to_string(c.late) + " of them at a later event";
     if (c.undecided > 0) out += ", " + std::to_string(c.undecided) + " undecided";
     out += c.rejected == 0 ? "   none of these is refused\n" : "\n";
@@ -223,7 +227,7 @@ void WriteCoverage(const CheckCase& c, std::string& out) {
   for (const std::string& name : r.vacuity.trivial_invariants) {
     out += "  note: " + name + " never had a true antecedent; it says nothing about this trace\n";
   }
-  for (const std::string& warning : r.warnings) out += "  warning: " + warning + "\n";
+  for (const std::string& warning : r.warnings) out += "  warning: " + PrintableLine(warning) + "\n";
 }
 
 void WriteBadInput(const CheckCase& c, std::string& out) {
@@ -234,10 +238,10 @@ void WriteBadInput(const CheckCase& c, std::string& out) {
                                             ? ":" + std::to_string(c.result.failed_at->line)
                                             : " offset " + std::to_string(c.result.failed_at->offset));
   }
-  out += "  " + (place.empty() ? "" : place + ": ") + "error[" + bad.code + "]: " + bad.message + "\n";
-  if (!bad.found.empty()) out += "    found:    " + bad.found + "\n";
-  if (!bad.expected.empty()) out += "    expected: " + bad.expected + "\n";
-  if (!bad.hint.empty()) out += "    hint:     " + bad.hint + "\n";
+  out += "  " + PrintableLine((place.empty() ? "" : place + ": ") + "error[" + bad.code + "]: " + bad.message) + "\n";
+  if (!bad.found.empty()) out += "    found:    " + PrintableLine(bad.found) + "\n";
+  if (!bad.expected.empty()) out += "    expected: " + PrintableLine(bad.expected) + "\n";
+  if (!bad.hint.empty()) out += "    hint:     " + PrintableLine(bad.hint) + "\n";
 }
 
 }  // namespace
@@ -262,7 +266,7 @@ std::string ErrorText(const eval::EvalError& error, const tla::SourceMap& source
   for (const auto& frame : error.frames) {
     out += "  in " + frame.operator_name;
     for (std::size_t i = 0; i < frame.arguments.size(); ++i) {
-      out += (i == 0 ? "(" : ", ") + (frame.arguments[i].empty() ? "..." : frame.arguments[i]);
+      out += (i == 0 ? "(" : ", ") + (frame.arguments[i].empty() ? "..." : PrintableLine(frame.arguments[i]));
     }
     out += (frame.arguments.empty() ? "" : ")") + std::string(", applied at ") + PlaceText(sources, frame.span) + "\n";
   }
@@ -271,7 +275,7 @@ std::string ErrorText(const eval::EvalError& error, const tla::SourceMap& source
 
 std::string UnseenText(const CheckCase& c) {
   if (c.unseen_specs.empty()) return "";
-  std::string out = c.trace + ": no event for";
+  std::string out = PrintableLine(c.trace) + ": no event for";
   for (std::size_t i = 0; i < c.unseen_specs.size(); ++i) out += (i > 0 ? ", " : " ") + c.unseen_specs[i];
   return out + "\n";
 }
@@ -282,7 +286,7 @@ std::string VerdictsText(const std::vector<CheckCase>& cases) {
     const auto last = std::find_if(first, cases.end(), [&](const CheckCase& c) { return c.trace != first->trace; });
     const auto conforms = [](const CheckCase& c) { return c.result.verdict == refine::Verdict::kConforms; };
     if (last - first > 1 && !std::all_of(first, last, conforms)) {
-      out += first->trace + ", judged by " + std::to_string(last - first) + " specifications:\n";
+      out += PrintableLine(first->trace) + ", judged by " + std::to_string(last - first) + " specifications:\n";
       for (auto c = first; c != last; ++c) {
         const refine::CheckResult& r = c->result;
         out += "  " + Pad(refine::NameOf(r.verdict), 13) + (r.spec.empty() ? c->spec_file : r.spec);
@@ -297,7 +301,7 @@ std::string VerdictsText(const std::vector<CheckCase>& cases) {
 
 std::string CheckText(const CheckCase& c) {
   const auto& r = c.result;
-  std::string out = c.trace + ": ";
+  std::string out = PrintableLine(c.trace) + ": ";
   switch (r.verdict) {
     case refine::Verdict::kConforms: out += "conforms to " + r.spec + "\n"; break;
     case refine::Verdict::kViolates:

@@ -3,35 +3,15 @@
 #include <cstdint>
 #include <cstdio>
 
+#include "trace/value/printable.h"
+
 namespace kelpie::report {
 
 namespace {
 
-struct Decoded {
-  std::uint32_t code = 0;
-  std::size_t length = 0;  // 0: no UTF-8 begins here
-};
-
-// One code point; overlong forms, surrogates and what lies beyond U+10FFFF are no UTF-8.
-Decoded Decode(std::string_view text) {
-  const auto byte = [text](std::size_t i) { return static_cast<unsigned char>(text[i]); };
-  const unsigned char first = byte(0);
-  if (first < 0x80) return {first, 1};
-  const std::size_t length = first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : 2;
-  if (first < 0xc2 || first > 0xf4 || text.size() < length) return {};
-  std::uint32_t code = first & (0xffU >> (length + 1));
-  for (std::size_t i = 1; i < length; ++i) {
-    if ((byte(i) & 0xc0U) != 0x80) return {};
-    code = code << 6U | (byte(i) & 0x3fU);
-  }
-  const bool is_overlong = (length == 3 && code < 0x800) || (length == 4 && code < 0x10000);
-  if (is_overlong || code > 0x10ffff || (code >= 0xd800 && code <= 0xdfff)) return {};
-  return {code, length};
-}
-
-// XML 1.0, production 2 (Char).
+// XML 1.0, production 2 (Char), without the control characters DEL and C1 that it allows.
 bool IsXmlCharacter(std::uint32_t code) {
-  if (code < 0x20) return code == '\t' || code == '\n' || code == '\r';
+  if (trace::IsControl(code)) return code == '\t' || code == '\n' || code == '\r';
   return code != 0xfffe && code != 0xffff;
 }
 
@@ -40,24 +20,24 @@ bool IsXmlCharacter(std::uint32_t code) {
 void AppendEscaped(std::string_view text, bool is_attribute, std::string& out) {
   char buffer[16];
   while (!text.empty()) {
-    const Decoded one = Decode(text);
-    const std::size_t length = one.length == 0 ? 1 : one.length;
-    if (one.length == 0 || !IsXmlCharacter(one.code)) {
-      const bool is_byte = one.length <= 1;
-      const unsigned shown = is_byte ? static_cast<unsigned char>(text[0]) : one.code;
+    const trace::CodePoint one = trace::FirstCodePoint(text);
+    const std::size_t length = one.size_bytes == 0 ? 1 : one.size_bytes;
+    if (one.size_bytes == 0 || !IsXmlCharacter(one.value)) {
+      const bool is_byte = one.size_bytes <= 1;
+      const unsigned shown = is_byte ? static_cast<unsigned char>(text[0]) : one.value;
       std::snprintf(buffer, sizeof buffer, is_byte ? "\\x%02x" : "\\u%04X", shown);
       out += buffer;
-    } else if (one.code == '&') {
+    } else if (one.value == '&') {
       out += "&amp;";
-    } else if (one.code == '<') {
+    } else if (one.value == '<') {
       out += "&lt;";
-    } else if (one.code == '>') {
+    } else if (one.value == '>') {
       out += "&gt;";
-    } else if (one.code == '"' && is_attribute) {
+    } else if (one.value == '"' && is_attribute) {
       out += "&quot;";
-    } else if (one.code == '\r' || (is_attribute && (one.code == '\n' || one.code == '\t'))) {
+    } else if (one.value == '\r' || (is_attribute && (one.value == '\n' || one.value == '\t'))) {
       // A parser would make them spaces in attributes, and line feeds of carriage returns.
-      out += "&#" + std::to_string(one.code) + ";";
+      out += "&#" + std::to_string(one.value) + ";";
     } else {
       out += text.substr(0, length);
     }

@@ -1,5 +1,7 @@
-#include <iostream>
-
 #include "impl/main/wal_verb.h"
+#include "trace/io/program.h"
 
-int main(int argc, char** argv) { return kelpie::cluster::RunWal(argc, argv, std::cout, std::cerr); }
+int main(int argc, char** argv) {
+  return kelpie::trace::io::RunProgram(
+      [&](std::ostream& out, std::ostream& err) { return kelpie::cluster::RunWal(argc, argv, out, err); });
+}

@@ -1,28 +1,28 @@
 #include "impl/main/run_directory.h"
 
+#include <filesystem>
 #include <fstream>
 #include <system_error>
 #include <utility>
+
+#include "trace/io/output_plan.h"
 
 namespace kelpie::cluster {
 namespace {
 
 namespace fs = std::filesystem;
 
-// What a run of ours consists of.
+// A run consists of run.json and of traces named NODE.INCARNATION.FORMAT.
 bool IsPartOfRun(const fs::path& path) {
-  const std::string extension = path.extension().string();
-  return path.filename() == "run.json" || extension == ".ktrace" || extension == ".jsonl";
+  if (path.filename() == "run.json") return true;
+  const std::string incarnation = path.stem().extension().string();
+  std::error_code error;
+  return (path.extension() == ".ktrace" || path.extension() == ".jsonl") && incarnation.size() > 1 &&
+         incarnation.find_first_not_of("0123456789", 1) == std::string::npos &&
+         fs::exists(path.parent_path() / "run.json", error);
 }
 
 }  // namespace
-
-fs::path RunDirectory::PartialPath() const {
-  fs::path path = fs::path(options_.path).lexically_normal();
-  if (!path.has_filename()) path = path.parent_path();
-  path += ".partial";
-  return path;
-}
 
 std::string RunDirectory::CheckTarget() const {
   std::error_code error;
@@ -34,9 +34,9 @@ std::string RunDirectory::CheckTarget() const {
   for (const fs::directory_entry& entry : entries) {
     if (!options_.force)
       return options_.path + " is not empty; name another with --out, or replace the run with --force";
-    if (!entry.is_regular_file(error) || !IsPartOfRun(entry.path())) {
+    if (!fs::is_regular_file(entry.symlink_status(error)) || !IsPartOfRun(entry.path())) {
       return options_.path + " holds " + entry.path().filename().string() +
-             ", which is no part of a run; --force replaces runs only";
+             ", which is no part of a simulated run; --force replaces runs only";
     }
   }
   return "";
@@ -45,12 +45,15 @@ std::string RunDirectory::CheckTarget() const {
 std::string RunDirectory::Open() {
   if (options_.path.empty()) return "no directory to write to; name one with --out";
   if (std::string problem = CheckTarget(); !problem.empty()) return problem;
-  std::error_code error;
-  const fs::path partial = PartialPath();
-  fs::create_directories(partial, error);
-  if (error) return "cannot make " + partial.string() + ": " + error.message();
+  trace::io::OutputPlan plan;
+  plan.AddInput(options_.input_file);
+  plan.AddOutput({"--out", options_.path, trace::io::PlannedOutput::Kind::kFolder});
+  if (const trace::Status safe = plan.Check(); !safe.ok()) return safe.error().Render();
+  auto folder = trace::io::OutputFolder::Create(options_.path);
+  if (!folder.ok()) return folder.error().Render();
+  folder_.emplace(std::move(*folder));
   trace::record::RecorderOptions options;
-  options.directory = partial.string();
+  options.directory = folder_->temporary_path();
   options.header = header_;
   options.json_lines = options_.json_lines;
   auto recorder = trace::record::Recorder::Create(options);
@@ -67,8 +70,7 @@ void RunDirectory::Write(const trace::Event& event) {
 
 void RunDirectory::Discard() {
   recorder_.reset();
-  std::error_code error;
-  fs::remove_all(PartialPath(), error);
+  folder_.reset();
 }
 
 std::string RunDirectory::Publish(const std::string& run_json) {
@@ -77,22 +79,17 @@ std::string RunDirectory::Publish(const std::string& run_json) {
     if (!closed.ok()) failure_ = closed.error().Render();
   }
   if (!failure_.empty()) return failure_;
-  const fs::path partial = PartialPath();
+  const fs::path partial = folder_->temporary_path();
   {
     std::ofstream file(partial / "run.json", std::ios::binary);
     file << run_json;
     file.close();
     if (!file) return "cannot write " + (partial / "run.json").string();
   }
-  std::error_code error;
-  const fs::path target = options_.path;
   // Checked when the run was opened, and again: only files of an older run are removed.
   if (std::string problem = CheckTarget(); !problem.empty()) return problem;
-  if (fs::exists(target, error)) {
-    for (const fs::directory_entry& entry : fs::directory_iterator(target, error)) fs::remove(entry.path(), error);
-  }
-  fs::rename(partial, target, error);
-  return error ? "cannot rename " + partial.string() + " to " + options_.path + ": " + error.message() : "";
+  const trace::Status committed = folder_->Commit();
+  return committed.ok() ? "" : committed.error().Render();
 }
 
 }  // namespace kelpie::cluster

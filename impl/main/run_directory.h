@@ -5,16 +5,16 @@
 //   ... cluster writes into it ...
 //   problem = directory.Publish("{..}\n");       // run.json, then the run under its name
 //
-// Everything is written to `<path>.partial` beside the target and renamed at the end, so a run
+// Everything is written to a temporary folder beside the target and renamed at the end, so a run
 // that was cut short never looks like a whole one. With `force` an older run gives way, and
 // only that: a directory that holds anything else is refused. One thread.
 #pragma once
 
-#include <filesystem>
 #include <optional>
 #include <string>
 
 #include "impl/node/event_sink.h"
+#include "trace/io/output_folder.h"
 #include "trace/record/recorder.h"
 
 namespace kelpie::cluster {
@@ -23,6 +23,7 @@ struct RunDirectoryOptions {
   std::string path;
   bool json_lines = true;
   bool force = false;
+  std::string input_file;  // a file that the call reads, and that the directory must not hold; may be empty
 };
 
 class RunDirectory final : public node::EventSink {
@@ -41,10 +42,10 @@ class RunDirectory final : public node::EventSink {
 
  private:
   [[nodiscard]] std::string CheckTarget() const;
-  [[nodiscard]] std::filesystem::path PartialPath() const;
 
   RunDirectoryOptions options_;
   trace::Header header_;
+  std::optional<trace::io::OutputFolder> folder_;
   std::optional<trace::record::Recorder> recorder_;
   std::string failure_;
 };

@@ -218,7 +218,7 @@ int Write(const SimulateOptions& o, Written& written, std::ostream& err) {
   written.json = RunJson(o, written.run);
   if (const std::string problem = directory.Publish(written.json); !problem.empty()) {
     err << "simulate: " << problem << "\n";
-    return kExitInternal;
+    return kExitBadInput;
   }
   return kExitOk;
 }
@@ -324,6 +324,7 @@ int Simulate(SimulateOptions& o, std::ostream& out, std::ostream& err) {
     o.run.kept_faults->erase("none");
   }
   o.directory.json_lines = o.format == "jsonl";
+  o.directory.input_file = o.steered_by;
   if (o.runs) return Sweep(o, out, err);
   Written written;
   if (const int exit = Write(o, written, err); exit != kExitOk) return exit;

@@ -94,8 +94,9 @@ class JUnit : public StockTest {
       EXPECT_EQ(element->attributes.at("tests"), std::to_string(suite.children.size()));
       EXPECT_EQ(element->attributes.at("failures"), std::to_string(counts["failure"]));
       EXPECT_EQ(element->attributes.at("errors"), std::to_string(counts["error"]));
-      EXPECT_EQ(element->attributes.at("skipped"), std::to_string(counts["skipped"]));
     }
+    EXPECT_EQ(suite.attributes.at("skipped"), std::to_string(counts["skipped"]));
+    EXPECT_FALSE(tree.root.attributes.contains("skipped"));
     return suite;
   }
 };
@@ -318,7 +319,7 @@ TEST_F(JUnit, AnOldFileIsReplacedAndNothingIsLeftOver) {
   EXPECT_EQ(Check({good, "--junit", Path("junit.xml")}).exit, 0);
   EXPECT_EQ(Suite("junit.xml").children.size(), 1U);
   for (const auto& entry : std::filesystem::directory_iterator(folder_)) {
-    EXPECT_EQ(entry.path().string().find(".new"), std::string::npos) << entry.path();
+    EXPECT_EQ(entry.path().string().find(".tmp"), std::string::npos) << entry.path();
   }
 }
 

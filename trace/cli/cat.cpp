@@ -6,6 +6,7 @@
 #include "trace/file/json_write.h"
 #include "trace/file/run.h"
 #include "trace/value/event_names.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::trace::cli {
 
@@ -90,6 +91,8 @@ class Printer {
     line_ += '\n';
     out_ << line_;
   }
+  // After a failed write, which the program reports, the rest of the trace need not be read.
+  [[nodiscard]] bool has_failed() const { return out_.fail(); }
 
  private:
   std::ostream& out_;
@@ -112,6 +115,7 @@ Status CatFile(const std::string& path, const ReadOptions& options, bool with_he
     if (!more.ok()) return more.TakeError();
     if (!*more) break;
     if (range.Shows(event, reader->event_count())) printer.Print(event.event);
+    if (printer.has_failed()) return Status();
     if (range.EndsWith(event, reader->event_count())) break;
   }
   ReportDamage({{.path = path,
@@ -129,7 +133,7 @@ Status CatFiles(const std::vector<std::string>& files, const ReadOptions& option
   Printer printer(out);
   for (const std::string& path : files) {
     Status done = CatFile(path, options, with_header, range, printer, err);
-    if (!done.ok()) return done;
+    if (!done.ok() || printer.has_failed()) return done;
   }
   return range.CheckMet(options);
 }
@@ -152,6 +156,7 @@ Status CatMerged(const ReadOptions& options, Range& range, std::ostream& out, st
     if (!more.ok()) return more.TakeError();
     if (!*more) break;
     if (range.Shows(event, trace->event_count())) printer.Print(event.event);
+    if (printer.has_failed()) return Status();
     if (range.EndsWith(event, trace->event_count())) break;
   }
   ReportDamage(trace->files(), err);
@@ -204,7 +209,7 @@ Result<file::Position> ParsePosition(const std::string& text) {
   }
   return Error{.kind = ErrorKind::kNoSuchEvent,
                .message = "a place in a trace that cannot be read",
-               .found = "\"" + text + "\"",
+               .found = QuotedString(text),
                .expected = "the number of an event from 1, an id as n1/1/7, or a byte as @4711"};
 }
 

@@ -4,6 +4,7 @@
 
 #include "trace/cli/commands.h"
 #include "trace/value/event_names.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::trace::cli {
 
@@ -100,13 +101,15 @@ std::string StatsJson(const Totals& totals, const order::MergedTrace& trace) {
 
 void Line(std::ostream& out, std::uint64_t count, const std::string& what) {
   const std::string digits = std::to_string(count);
-  out << std::string(digits.size() < 10 ? 10 - digits.size() : 1, ' ') << digits << "  " << what << "\n";
+  out << std::string(digits.size() < 10 ? 10 - digits.size() : 1, ' ') << digits << "  " << PrintableLine(what) << "\n";
 }
 
 void PrintStats(const Totals& totals, const order::MergedTrace& trace, std::ostream& out) {
   Line(out, totals.all.event_count, "events of " + std::to_string(trace.files().size()) + " files");
-  if (totals.all.first)
-    out << "            first " << ToText(*totals.all.first) << ", last " << ToText(*totals.all.last) << "\n";
+  if (totals.all.first) {
+    out << "            first " << PrintableLine(ToText(*totals.all.first) + ", last " + ToText(*totals.all.last))
+        << "\n";
+  }
   out << "\nnodes\n";
   for (const auto& [key, counts] : totals.nodes) {
     const std::string name = key.first.empty() ? "(no node)" : key.first;
@@ -117,7 +120,7 @@ void PrintStats(const Totals& totals, const order::MergedTrace& trace, std::ostr
   out << "\nkinds\n";
   for (const auto& [kind, count] : totals.kinds) Line(out, count, kind);
   for (const auto& [spec, actions] : totals.actions) {
-    out << "\nactions of " << (spec.empty() ? "(no spec named)" : spec) << "\n";
+    out << "\nactions of " << (spec.empty() ? "(no spec named)" : PrintableLine(spec)) << "\n";
     for (const auto& [action, count] : actions) Line(out, count, action.empty() ? "(any step)" : action);
   }
   out << "\norder\n";

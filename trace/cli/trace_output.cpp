@@ -1,8 +1,13 @@
 #include "trace/cli/trace_output.h"
 
+#include <unistd.h>
+
 #include <filesystem>
 #include <system_error>
 #include <utility>
+
+#include "trace/file/run.h"
+#include "trace/io/output_plan.h"
 
 namespace kelpie::trace::cli {
 
@@ -17,10 +22,20 @@ file::Format FormatOf(const WriteOptions& options, const std::string& path) {
 
 Result<TraceOutput> TraceOutput::Create(const WriteOptions& options, const std::string& path, const Header& header,
                                         const std::set<std::string>& variables) {
-  TraceOutput output;
-  output.path_ = path;
-  const std::string target = path == "-" ? path : path + ".partial";
   const file::Format format = FormatOf(options, path);
+  if (path == "-" && format == file::Format::kKtrace && isatty(STDOUT_FILENO) != 0) {
+    return Error{.kind = ErrorKind::kCannotWrite,
+                 .message = "a .ktrace file is binary and is not written to a terminal",
+                 .hint = "name a file, or redirect standard output"};
+  }
+  TraceOutput output;
+  std::string target = path;
+  if (path != "-") {
+    output.file_ = std::make_unique<io::OutputFile>(path);
+    Result<std::string> name = output.file_->NameForWriter();
+    if (!name.ok()) return name.TakeError();
+    target = std::move(*name);
+  }
   const auto at_path = [&path](Error error) {
     error.place.file = path;
     return error;
@@ -39,39 +54,54 @@ Result<TraceOutput> TraceOutput::Create(const WriteOptions& options, const std::
     if (!writer.ok()) return at_path(writer.TakeError());
     output.writer_ = std::move(*writer);
   }
-  if (path != "-") output.partial_path_ = target;
   return output;
 }
 
-TraceOutput::TraceOutput(TraceOutput&& other) noexcept
-    : path_(std::move(other.path_)),
-      partial_path_(std::exchange(other.partial_path_, {})),
-      writer_(std::exchange(other.writer_, std::nullopt)),
-      itf_(std::exchange(other.itf_, std::nullopt)) {}
-
-TraceOutput::~TraceOutput() {
-  writer_.reset();
-  itf_.reset();
-  if (partial_path_.empty()) return;
-  std::error_code ignored;
-  fs::remove(partial_path_, ignored);
+Status TraceOutput::AtPath(Status status) const {
+  if (status.ok()) return status;
+  Error error = status.TakeError();
+  error.place.file = file_ ? file_->path() : "standard output";
+  return error;
 }
 
-Status TraceOutput::Append(const Event& event) { return itf_ ? itf_->Append(event) : writer_->Append(event); }
+Status TraceOutput::Append(const Event& event) { return AtPath(itf_ ? itf_->Append(event) : writer_->Append(event)); }
 
 Status TraceOutput::Commit() {
   Status closed = itf_ ? itf_->Close() : writer_->Close();
-  if (!closed.ok() || partial_path_.empty()) return closed;
+  return AtPath(closed.ok() && file_ ? file_->Commit() : std::move(closed));
+}
+
+std::string ConvertedPath(const std::string& input, const WriteOptions& options) {
+  const bool is_binary = file::FormatOfName(input) == file::Format::kKtrace;
+  const bool to_binary = options.format.empty() ? !is_binary || options.zstd : options.format == "ktrace";
+  const char* extension = options.format == "itf" ? ".itf.json" : to_binary ? ".ktrace" : ".jsonl";
+  return (fs::path(options.to) / fs::path(input).filename().replace_extension(extension)).string();
+}
+
+Status CheckTraceOutputs(const ReadOptions& read, const WriteOptions& write, bool is_merge) {
+  constexpr auto kTrace = io::PlannedOutput::Kind::kTrace;
+  io::OutputPlan plan;
+  for (const std::string& path : read.paths) plan.AddTraceInput(path);
   std::error_code error;
-  fs::rename(partial_path_, path_, error);
-  if (error) {
-    return Error{.kind = ErrorKind::kCannotWrite,
-                 .place = {.file = path_},
-                 .message = "the finished file cannot be given its name",
-                 .found = error.message()};
+  if (is_merge || read.paths[0] == "-" || !fs::is_directory(read.paths[0], error)) {
+    plan.AddOutput({is_merge ? "--out" : "the converted trace", write.to, kTrace});
+    return plan.Check();
   }
-  partial_path_.clear();
-  return Status();
+  Result<std::vector<std::string>> files = file::OpenRun(read.paths[0]);
+  if (!files.ok()) return files.TakeError();
+  for (const std::string& file : *files) {
+    plan.AddOutput({"the conversion of " + file, ConvertedPath(file, write), kTrace});
+  }
+  return plan.Check();
+}
+
+void DetectStandardOutput(WriteOptions& options) {
+  if (options.to == "-") return;
+  const Result<io::Destination> destination = io::FindDestination(options.to);
+  if (!destination.ok() || destination->kind != io::Destination::Kind::kStandardOutput) return;
+  const file::Format format = FormatOf(options, options.to);
+  options.format = format == file::Format::kKtrace ? "ktrace" : format == file::Format::kItf ? "itf" : "jsonl";
+  options.to = "-";
 }
 
 }  // namespace kelpie::trace::cli

@@ -4,11 +4,11 @@
 //   Status status = output->Append(event);
 //   status = output->Commit();
 //
-// Invariant: until Commit the file of that name is as it was; what is written goes into
-// `path`.partial, which is removed when there is no Commit. Standard output is written to at once.
+// It chooses the writer for the format; io::OutputFile puts the file in place. "-" is standard output.
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -16,6 +16,7 @@
 #include "trace/cli/commands.h"
 #include "trace/file/itf_writer.h"
 #include "trace/file/trace_writer.h"
+#include "trace/io/output_file.h"
 
 namespace kelpie::trace::cli {
 
@@ -24,9 +25,6 @@ class TraceOutput {
   // `variables` are those of all events; only ITF needs them.
   [[nodiscard]] static Result<TraceOutput> Create(const WriteOptions& options, const std::string& path,
                                                   const Header& header, const std::set<std::string>& variables);
-  TraceOutput(TraceOutput&& other) noexcept;
-  TraceOutput& operator=(TraceOutput&&) = delete;
-  ~TraceOutput();
 
   [[nodiscard]] Status Append(const Event& event);
   [[nodiscard]] Status Commit();
@@ -35,13 +33,24 @@ class TraceOutput {
 
  private:
   TraceOutput() = default;
-  std::string path_;
-  std::string partial_path_;  // empty: standard output, or committed
+  // Names the output, not its temporary file, in an error.
+  [[nodiscard]] Status AtPath(Status status) const;
+
+  std::unique_ptr<io::OutputFile> file_;  // null: standard output
   std::optional<file::TraceWriter> writer_;
   std::optional<file::ItfWriter> itf_;
 };
 
 // The format that the options ask for, or else the name.
 [[nodiscard]] file::Format FormatOf(const WriteOptions& options, const std::string& path);
+
+// The file that `convert` writes into the folder `options.to` for the file `input` of a folder.
+[[nodiscard]] std::string ConvertedPath(const std::string& input, const WriteOptions& options);
+
+// Fails if the files that `convert` or `merge` would write replace an input, each other, or a specification.
+[[nodiscard]] Status CheckTraceOutputs(const ReadOptions& read, const WriteOptions& write, bool is_merge);
+
+// Turns a path that leads to standard output, such as /dev/stdout, into "-", so that no summary is printed there.
+void DetectStandardOutput(WriteOptions& options);
 
 }  // namespace kelpie::trace::cli

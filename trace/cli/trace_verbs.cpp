@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "trace/cli/commands.h"
+#include "trace/cli/trace_output.h"
 #include "trace/diff/run_diff.h"
 
 namespace kelpie::trace::cli {
@@ -130,9 +131,13 @@ int RunTrace(int argc, const char* const* argv, std::ostream& out, std::ostream&
     if (cat->parsed()) return Cat(read, out, err);
     if (stats->parsed()) return Stats(read, out, err);
     if (verify->parsed()) return Verify(read, out, err);
-    if (merge->parsed()) return Merge(read, write, out, err);
-    read.paths = {from};
-    return Convert(read, write, out, err);
+    const bool is_merge = merge->parsed();
+    if (!is_merge) read.paths = {from};
+    if (const Status safe = CheckTraceOutputs(read, write, is_merge); !safe.ok()) {
+      return FailVerb(is_merge ? "kelpie.trace.merge/1" : "kelpie.trace.convert/1", safe.error(), write.json, out, err);
+    }
+    DetectStandardOutput(write);
+    return is_merge ? Merge(read, write, out, err) : Convert(read, write, out, err);
   });
 }
 

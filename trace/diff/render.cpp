@@ -5,6 +5,7 @@
 #include "trace/diff/run_diff.h"
 #include "trace/file/json_builder.h"
 #include "trace/value/event_names.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::trace::diff {
 
@@ -20,6 +21,8 @@ std::string_view ShownName(NodeOutcome outcome) {
   return "";
 }
 
+std::string ShownId(const EventId& id) { return PrintableLine(trace::ToText(id)); }
+
 std::string Shown(const std::string& json) { return json.empty() ? "(absent)" : json; }
 
 std::string Line(char mark, const Event& event) {
@@ -29,19 +32,20 @@ std::string Line(char mark, const Event& event) {
 }
 
 std::string NodeTitle(const NodeDifference& node) {
-  const std::string name = node.node.empty() ? "(no node)" : node.node;
+  const std::string name = node.node.empty() ? "(no node)" : PrintableLine(node.node);
   switch (node.outcome) {
     case NodeOutcome::kEqual: return name + ": equal, " + std::to_string(node.equal_count) + " events\n";
-    case NodeOutcome::kChanged: return name + ": differs at " + trace::ToText(node.at) + "\n";
-    case NodeOutcome::kOnlyLeft: return name + ": " + trace::ToText(node.at) + " is only on the left\n";
-    case NodeOutcome::kOnlyRight: return name + ": " + trace::ToText(node.at) + " is only on the right\n";
+    case NodeOutcome::kChanged: return name + ": differs at " + ShownId(node.at) + "\n";
+    case NodeOutcome::kOnlyLeft: return name + ": " + ShownId(node.at) + " is only on the left\n";
+    case NodeOutcome::kOnlyRight: return name + ": " + ShownId(node.at) + " is only on the right\n";
   }
   return name;
 }
 
 void AppendFields(const std::vector<FieldDifference>& fields, std::string& out) {
   for (const FieldDifference& field : fields) {
-    out += "    " + field.field + "\n      left   " + Shown(field.left) + "\n      right  " + Shown(field.right) + "\n";
+    out += "    " + PrintableLine(field.field) + "\n      left   " + Shown(field.left) + "\n      right  " +
+           Shown(field.right) + "\n";
   }
 }
 
@@ -103,7 +107,7 @@ void AppendSide(const char* name, char mark, const SideContext& side, bool has_e
 void AppendFirst(const RunDifference& difference, std::string& out) {
   if (!difference.first || difference.nodes.size() < 2) return;
   const NodeDifference& node = difference.nodes[*difference.first];
-  out += "\nfirst of all, " + trace::ToText(node.at) + ", in the order of each run\n";
+  out += "\nfirst of all, " + ShownId(node.at) + ", in the order of each run\n";
   AppendSide("left", '<', difference.first_left, !node.left.empty(), out);
   AppendSide("right", '>', difference.first_right, !node.right.empty(), out);
 }
@@ -190,7 +194,7 @@ std::string RenderText(const RunDifference& difference) {
     out += "the runs are equal, clocks aside";
   } else {
     out += "the runs differ: " + std::to_string(count) + " of " + std::to_string(difference.nodes.size()) + " nodes";
-    if (difference.first) out += ", first at " + trace::ToText(difference.nodes[*difference.first].at);
+    if (difference.first) out += ", first at " + ShownId(difference.nodes[*difference.first].at);
   }
   for (std::size_t i = 0; i < difference.ignored.size(); ++i) {
     out += (i == 0 ? "; not compared: " : ", ") + difference.ignored[i];
@@ -205,7 +209,7 @@ std::string RenderText(const RunDifference& difference) {
     out += "\n";
     AppendNode(node, out);
   }
-  for (const std::string& torn : difference.torn) out += "\ncut off: " + torn + "\n";
+  for (const std::string& torn : difference.torn) out += "\ncut off: " + PrintableLine(torn) + "\n";
   return out;
 }
 

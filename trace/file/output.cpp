@@ -8,6 +8,8 @@
 #include <system_error>
 #include <utility>
 
+#include "trace/value/printable.h"
+
 namespace kelpie::trace::file {
 
 Result<Output> Output::Open(const std::string& path, std::size_t buffer_bytes, bool append) {
@@ -22,12 +24,15 @@ Result<Output> Output::Open(const std::string& path, std::size_t buffer_bytes, b
   }
   struct stat facts {};
   const bool has_size = append && fstat(descriptor, &facts) == 0 && S_ISREG(facts.st_mode);
-  return Output(path, descriptor, buffer_bytes, has_size ? static_cast<std::uint64_t>(facts.st_size) : 0);
+  Output output(path, descriptor, buffer_bytes, has_size ? static_cast<std::uint64_t>(facts.st_size) : 0);
+  output.is_terminal_ = isatty(descriptor) != 0;
+  return output;
 }
 
 Output::Output(Output&& other) noexcept
     : path_(std::move(other.path_)),
       descriptor_(std::exchange(other.descriptor_, -1)),
+      is_terminal_(other.is_terminal_),
       buffer_bytes_(other.buffer_bytes_),
       written_(other.written_),
       buffer_(std::move(other.buffer_)) {}
@@ -37,6 +42,7 @@ Output& Output::operator=(Output&& other) noexcept {
   if (descriptor_ >= 0) close(descriptor_);
   path_ = std::move(other.path_);
   descriptor_ = std::exchange(other.descriptor_, -1);
+  is_terminal_ = other.is_terminal_;
   buffer_bytes_ = other.buffer_bytes_;
   written_ = other.written_;
   buffer_ = std::move(other.buffer_);
@@ -49,6 +55,11 @@ Output::~Output() {
 
 Status Output::Flush() {
   if (descriptor_ < 0) return WriteError("nothing can be written behind a close or a failed write", EBADF);
+  if (is_terminal_) {
+    std::string escaped;
+    AppendForTerminal(buffer_, false, escaped);
+    buffer_ = std::move(escaped);
+  }
   std::size_t done = 0;
   while (done < buffer_.size()) {
     const ssize_t wrote = write(descriptor_, buffer_.data() + done, buffer_.size() - done);

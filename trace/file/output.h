@@ -52,6 +52,7 @@ class Output {
 
   std::string path_;
   int descriptor_ = -1;
+  bool is_terminal_ = false;  // then control characters are written as escapes
   std::size_t buffer_bytes_ = 0;
   std::uint64_t written_ = 0;
   std::string buffer_;

@@ -1,0 +1,80 @@
+#include "checker/cli/order_file.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <ostream>
+#include <system_error>
+
+#include "checker/observe/observer.h"
+#include "checker/report/order.h"
+#include "trace/value/printable.h"
+
+namespace kelpie::cli {
+
+namespace {
+
+// The number of events at the start of the canonical order that the specification explains.
+std::uint64_t ExplainedEventCount(const refine::CheckResult& result) {
+  if (result.verdict == refine::Verdict::kConforms) return result.event_count + result.ignored_count;
+  const bool has_prefix = result.verdict != refine::Verdict::kBadInput && result.failed_at;
+  return has_prefix ? std::max<std::uint64_t>(result.failed_at->index, 1) - 1 : 0;
+}
+
+trace::Status AppendCanonicalOrder(const report::CheckCase& c, const CheckOptions& options,
+                                   trace::io::OutputFile& file) {
+  constexpr std::size_t kBufferSizeBytes = std::size_t{1} << 16U;
+  auto trace = trace::order::MergedTrace::Open({c.trace}, options.reading);
+  if (!trace.ok()) return trace.TakeError();
+  const std::string claimed_spec = observe::ClaimedSpec(*c.program, trace->header());
+  const std::uint64_t event_count = ExplainedEventCount(c.result);
+  trace::file::LocatedEvent located;
+  refine::OrderedEvent ordered;
+  std::string lines;
+  for (std::uint64_t index = 1; index <= event_count; ++index) {
+    auto more = trace->Next(located);
+    if (!more.ok()) return more.TakeError();
+    if (!*more) break;
+    Locate(located, index, ordered.event);
+    ordered.event.action.clear();
+    for (const trace::Claim& claim : located.event.claims) {
+      if (claim.spec.empty() || claim.spec == claimed_spec) ordered.event.action = claim.action;
+    }
+    lines += report::OrderLine(c, ordered);
+    if (lines.size() < kBufferSizeBytes) continue;
+    if (trace::Status appended = file.Append(lines); !appended.ok()) return appended;
+    lines.clear();
+  }
+  return file.Append(lines);
+}
+
+}  // namespace
+
+bool CanBeReadAgain(const std::string& trace_path) {
+  std::error_code error;
+  return trace_path != "-" && !std::filesystem::is_other(trace_path, error);
+}
+
+trace::Status WriteOrders(const std::vector<report::CheckCase>& cases, const CheckOptions& options,
+                          trace::io::OutputFile& file, std::ostream& err) {
+  for (const report::CheckCase& c : cases) {
+    const auto report_none = [&](const char* reason) {
+      err << "--write-order: no order of " << trace::PrintableLine(c.trace) << " is written: " << reason << "\n";
+    };
+    trace::Status appended;
+    if (c.result.orders ? c.result.orders->order.empty() : !c.program || ExplainedEventCount(c.result) == 0) {
+      report_none("the check explained no event");
+    } else if (c.result.orders) {
+      std::string lines;
+      for (const refine::OrderedEvent& ordered : c.result.orders->order) lines += report::OrderLine(c, ordered);
+      appended = file.Append(lines);
+    } else if (CanBeReadAgain(c.trace)) {
+      appended = AppendCanonicalOrder(c, options, file);
+    } else {
+      report_none("its events were taken in canonical order, and a pipe cannot be read again");
+    }
+    if (!appended.ok()) return appended;
+  }
+  return file.Write("");
+}
+
+}  // namespace kelpie::cli

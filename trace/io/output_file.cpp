@@ -1,0 +1,96 @@
+#include "trace/io/output_file.h"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <filesystem>
+
+#include "trace/value/printable.h"
+
+namespace kelpie::trace::io {
+
+OutputFile::~OutputFile() { Discard(); }
+
+void OutputFile::Discard() {
+  if (descriptor_ >= 0) close(std::exchange(descriptor_, -1));
+  temporary_.reset();
+}
+
+Error OutputFile::Fail(int reason) {
+  Discard();
+  return CannotWrite(path_, reason);
+}
+
+Status OutputFile::Begin() {
+  Result<Destination> found = FindDestination(path_);
+  if (!found.ok()) return found.TakeError();
+  destination_ = std::move(*found);
+  if (destination_.is_stream()) return {};
+  if (destination_.kind == Destination::Kind::kFolder || path_.ends_with('/')) return Fail(EISDIR);
+  struct stat old {};
+  const bool exists = stat(destination_.path.c_str(), &old) == 0;
+  // A rename would succeed on a write-protected file.
+  if (exists && access(destination_.path.c_str(), W_OK) != 0) return Fail(errno);
+  Result<TemporaryPath> created = TemporaryPath::Create(std::filesystem::path(destination_.path).parent_path().string(),
+                                                        TemporaryPath::Kind::kFile);
+  if (!created.ok()) {
+    Error error = created.TakeError();
+    error.place.file = path_;
+    return error;
+  }
+  temporary_.emplace(std::move(*created));
+  if (exists) chmod(temporary_->path().c_str(), (old.st_mode & 0777U) | S_IWUSR);  // some file systems have no modes
+  return {};
+}
+
+Status OutputFile::Open() {
+  if (descriptor_ >= 0) return {};
+  if (Status begun = Begin(); !begun.ok()) return begun;
+  if (destination_.kind == Destination::Kind::kStandardOutput) {
+    descriptor_ = fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 0);
+  } else if (destination_.kind == Destination::Kind::kStandardError) {
+    descriptor_ = fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0);
+  } else {
+    descriptor_ = open((temporary_ ? temporary_->path() : path_).c_str(), O_WRONLY | O_APPEND | O_NOCTTY | O_CLOEXEC);
+  }
+  return descriptor_ >= 0 ? Status() : Status(Fail(errno));
+}
+
+Status OutputFile::Prepare() {
+  Status opened = Open();
+  if (temporary_) Discard();
+  return opened;
+}
+
+Status OutputFile::Write(std::string_view text) {
+  Status appended = Append(text);
+  return appended.ok() ? Commit() : std::move(appended);
+}
+
+Status OutputFile::Append(std::string_view text) {
+  if (Status opened = Open(); !opened.ok()) return opened;
+  std::string escaped;
+  if (isatty(descriptor_) != 0) {
+    AppendForTerminal(text, false, escaped);
+    text = escaped;
+  }
+  const int reason = WriteAll(descriptor_, text);
+  return reason == 0 ? Status() : Status(Fail(reason));
+}
+
+Result<std::string> OutputFile::NameForWriter() {
+  if (Status begun = Begin(); !begun.ok()) return begun.TakeError();
+  return temporary_ ? temporary_->path() : path_;
+}
+
+Status OutputFile::Commit() {
+  if (!temporary_) return {};
+  if (descriptor_ >= 0 && fsync(descriptor_) != 0 && errno != EINVAL) return Fail(errno);
+  Status renamed = temporary_->RenameTo(destination_.path);
+  Discard();
+  return renamed;
+}
+
+}  // namespace kelpie::trace::io

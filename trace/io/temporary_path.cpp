@@ -1,0 +1,165 @@
+#include "trace/io/temporary_path.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <array>
+#include <atomic>
+#include <cerrno>
+#include <csignal>
+#include <cstdio>
+#include <utility>
+
+#include "trace/io/destination.h"
+
+namespace kelpie::trace::io {
+
+struct TemporaryPath::Entry {
+  std::string path;
+  Kind kind = Kind::kFile;
+  bool exists = false;
+  Entry* next = nullptr;
+};
+
+namespace {
+
+// A signal handler walks this list, so a spin lock guards it. The holder blocks signals and does not allocate: a
+// handler that waits in another thread may have interrupted malloc.
+TemporaryPath::Entry* first_entry = nullptr;
+std::atomic_flag is_list_locked;
+
+sigset_t LockList() {
+  sigset_t all;
+  sigset_t before;
+  sigfillset(&all);
+  pthread_sigmask(SIG_BLOCK, &all, &before);
+  while (is_list_locked.test_and_set(std::memory_order_acquire)) {
+  }
+  return before;
+}
+
+class ListLock {
+ public:
+  ListLock() : signals_before_(LockList()) {}
+  ListLock(const ListLock&) = delete;
+  ListLock& operator=(const ListLock&) = delete;
+  ~ListLock() {
+    is_list_locked.clear(std::memory_order_release);
+    pthread_sigmask(SIG_SETMASK, &signals_before_, nullptr);
+  }
+
+ private:
+  sigset_t signals_before_;
+};
+
+// Uses getdents64 because readdir allocates.
+void UnlinkFilesIn(const char* folder) {
+  const int descriptor = open(folder, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+  if (descriptor < 0) return;
+  alignas(dirent64) std::array<char, 4096> buffer{};
+  for (ssize_t size = 0; (size = getdents64(descriptor, buffer.data(), buffer.size())) > 0;) {
+    for (ssize_t offset = 0; offset < size;) {
+      const auto* file = reinterpret_cast<const dirent64*>(buffer.data() + offset);
+      unlinkat(descriptor, file->d_name, 0);
+      offset += file->d_reclen;
+    }
+  }
+  close(descriptor);
+}
+
+void RemoveEntry(const TemporaryPath::Entry& entry) {
+  if (!entry.exists) return;
+  if (entry.kind == TemporaryPath::Kind::kFile) {
+    unlink(entry.path.c_str());
+    return;
+  }
+  // Another thread may still be creating files in the folder.
+  constexpr int kAttemptsMax = 100;
+  for (int i = 0; i < kAttemptsMax && rmdir(entry.path.c_str()) != 0 && errno == ENOTEMPTY; ++i) {
+    UnlinkFilesIn(entry.path.c_str());
+  }
+}
+
+// Returns 0 or an errno value.
+int CreateEntry(TemporaryPath::Entry& entry) {
+  const ListLock lock;
+  if (entry.kind == TemporaryPath::Kind::kFolder) {
+    if (mkdir(entry.path.c_str(), 0777) != 0) return errno;
+  } else {
+    const int descriptor = open(entry.path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    if (descriptor < 0) return errno;
+    close(descriptor);
+  }
+  entry.exists = true;
+  entry.next = std::exchange(first_entry, &entry);
+  return 0;
+}
+
+// Returns 0 or an errno value.
+int RenameEntry(TemporaryPath::Entry& entry, const char* target, const char* displaced) {
+  const ListLock lock;
+  if (displaced != nullptr && std::rename(target, displaced) != 0) return errno;
+  if (std::rename(entry.path.c_str(), target) == 0) {
+    entry.exists = false;
+    return 0;
+  }
+  const int reason = errno;
+  if (displaced != nullptr) std::rename(displaced, target);
+  return reason;
+}
+
+}  // namespace
+
+Result<TemporaryPath> TemporaryPath::Create(const std::string& parent, Kind kind) {
+  constexpr int kAttemptsMax = 1000;  // names that killed processes with the same id left behind
+  static std::atomic<std::uint64_t> serial = 0;
+  auto entry = std::make_unique<Entry>();
+  entry->kind = kind;
+  int reason = EEXIST;
+  for (int i = 0; i < kAttemptsMax && reason == EEXIST; ++i) {
+    entry->path = parent + "/.kelpie-" + std::to_string(getpid()) + "-" + std::to_string(serial++) + ".tmp";
+    reason = CreateEntry(*entry);
+  }
+  if (reason != 0) return CannotWrite(parent, reason);
+  return TemporaryPath(std::move(entry));
+}
+
+TemporaryPath::TemporaryPath(std::unique_ptr<Entry> entry) : entry_(std::move(entry)) {}
+
+TemporaryPath::TemporaryPath(TemporaryPath&& other) noexcept = default;
+
+TemporaryPath::~TemporaryPath() {
+  if (!entry_) return;
+  RemoveEntry(*entry_);
+  const ListLock lock;
+  Entry** link = &first_entry;
+  while (*link != entry_.get()) link = &(*link)->next;
+  *link = entry_->next;
+}
+
+const std::string& TemporaryPath::path() const { return entry_->path; }
+
+Status TemporaryPath::RenameTo(const std::string& target, const TemporaryPath* displaced) {
+  const int reason = RenameEntry(*entry_, target.c_str(), displaced != nullptr ? displaced->path().c_str() : nullptr);
+  return reason == 0 ? Status() : Status(CannotWrite(target, reason));
+}
+
+void RemoveTemporaryPaths() {
+  LockList();
+  for (const TemporaryPath::Entry* entry = first_entry; entry != nullptr; entry = entry->next) RemoveEntry(*entry);
+}
+
+void EndBySignal(int signal) {
+  RemoveTemporaryPaths();
+  std::signal(signal, SIG_DFL);
+  sigset_t only_this;
+  sigemptyset(&only_this);
+  sigaddset(&only_this, signal);
+  pthread_sigmask(SIG_UNBLOCK, &only_this, nullptr);
+  std::raise(signal);
+  _exit(128 + signal);  // process 1 of a container is not ended by a signal without a handler
+}
+
+}  // namespace kelpie::trace::io
