@@ -21,7 +21,8 @@ namespace {
 
 constexpr std::size_t kMebibyte = std::size_t{1} << 20U;
 constexpr std::size_t kStackBytesMin = 16 * kMebibyte;
-constexpr std::size_t kStackBytesDefault = 128 * kMebibyte;
+// Symbolic evaluation takes 2 to 6 KiB for each of at most 20,000 nested operators.
+constexpr std::size_t kStackBytesDefault = 256 * kMebibyte;
 constexpr std::size_t kGuardBytes = kMebibyte;  // larger than any frame, so that no frame skips it
 
 thread_local std::uintptr_t stack_end = 0;  // the lowest address of this thread's stack

@@ -29,7 +29,7 @@ std::string OneText(const std::string& text) {
 
 TEST(Xml, WhatXmlCanHoldComesBackUnchanged) {
   for (const std::string text : {"plain", "a < b && c > d", "]]>", "\"quoted\" 'and'", "tab\tline\nreturn\r\n end",
-                                 "  ", "&amp;", "\u00e9\u2208\U0001F600", "\u007f\u0085\ufffd"}) {
+                                 "  ", "&amp;", "\u00e9\u2208\U0001F600", "\u00a0\ufffd"}) {
     EXPECT_EQ(OneText(text), text);
   }
 }
@@ -37,6 +37,7 @@ TEST(Xml, WhatXmlCanHoldComesBackUnchanged) {
 TEST(Xml, WhatItCannotHoldIsWrittenOut) {
   EXPECT_EQ(OneText(std::string("a\0b", 3)), "a\\x00b");
   EXPECT_EQ(OneText("\x1b[31m"), "\\x1b[31m");
+  EXPECT_EQ(OneText("\u007f\u0085"), "\\x7f\\u0085") << "DEL and C1 are control characters too";
   EXPECT_EQ(OneText("\xff\xc3("), "\\xff\\xc3(");
   EXPECT_EQ(OneText("\xed\xa0\x80"), "\\xed\\xa0\\x80") << "a surrogate";
   EXPECT_EQ(OneText("\xc0\x80"), "\\xc0\\x80") << "an overlong form";

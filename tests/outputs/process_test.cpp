@@ -56,7 +56,7 @@ TEST_F(Process, ASignalLeavesNoTemporaryFile) {
   }
 }
 
-#if !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)  // a sanitizer reserves terabytes
+#ifndef KELPIE_SANITIZED  // a sanitizer reserves terabytes of address space
 
 TEST_F(Process, RunsInASmallAddressSpace) {
   EXPECT_EQ(Shell("ulimit -v 500000; kelpie check good.jsonl --spec Say.tla").exit, 0);
@@ -72,7 +72,7 @@ TEST_F(Process, EndlessRecursionIsAnErrorWithTheSmallestStack) {
 EXTENDS Naturals
 VARIABLE x
 RECURSIVE Sum(_)
-Sum(n) == IF n < 0 THEN 0 ELSE 1 + (1 + (1 + Sum(n + 1)))
+Sum(n) == 1 + (1 + (1 + Sum(n + 1)))
 Init == x = 0
 Step == x' = Sum(x)
 Next == Step
@@ -85,6 +85,19 @@ Next == Step
     EXPECT_EQ(run.exit, 3) << verb;
     EXPECT_THAT(run.out, HasSubstr("error[evaluation-max-depth]")) << verb;
   }
+}
+
+TEST_F(Process, AValueTooDeepForTheStackIsAnError) {
+  Write("Nest.tla", R"(---- MODULE Nest ----
+EXTENDS Naturals, SequencesExt, TLC
+VARIABLE x
+Init == x = ToString(FoldLeft(LAMBDA a, b : <<a>>, <<>>, [i \in 1..600000 |-> i]))
+Next == x' = x
+====
+)");
+  const ShellRun run = Shell("ulimit -v 400000; kelpie explore Nest.tla");
+  EXPECT_EQ(run.exit, 3);
+  EXPECT_THAT(run.err, HasSubstr("deeply nested value"));
 }
 
 #endif
