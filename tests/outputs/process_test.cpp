@@ -44,9 +44,11 @@ TEST_F(Process, ASignalLeavesNoTemporaryFile) {
   for (const auto& [signal, exit] : std::map<std::string, int>{{"INT", 130}, {"TERM", 143}}) {
     const auto expect_clean = [&, &name = signal, code = exit](const std::string& before_signal,
                                                                const std::string& verb) {
-      const ShellRun run = Shell("(" + before_signal + "kill -" + name + " $(cat ../pid)) &\n" +
-                                 "sh -c 'echo $$ >../pid; exec env --default-signal kelpie " + verb + "'\n" +
-                                 "code=$?; wait; exit $code");
+      std::ostringstream script;
+      script << "(" << before_signal << "kill -" << name << " $(cat ../pid)) &\n"
+             << "sh -c 'echo $$ >../pid; exec env --default-signal kelpie " << verb << "'\n"
+             << "code=$?; wait; exit $code";
+      const ShellRun run = Shell(script.str());
       EXPECT_EQ(run.exit, code) << verb << run.err;
       EXPECT_EQ(Snapshot(), before) << verb;
     };
