@@ -29,7 +29,7 @@ std::string OneText(const std::string& text) {
 
 TEST(Xml, WhatXmlCanHoldComesBackUnchanged) {
   for (const std::string text : {"plain", "a < b && c > d", "]]>", "\"quoted\" 'and'", "tab\tline\nreturn\r\n end",
-                                 "  ", "&amp;", "\u00e9\u2208\U0001F600", "\u007f\u0085\ufffd"}) {
+                                 "  ", "&amp;", "\u00e9\u2208\U0001F600", "\u00a0\ufffd"}) {
     EXPECT_EQ(OneText(text), text);
   }
 }
@@ -37,6 +37,7 @@ TEST(Xml, WhatXmlCanHoldComesBackUnchanged) {
 TEST(Xml, WhatItCannotHoldIsWrittenOut) {
   EXPECT_EQ(OneText(std::string("a\0b", 3)), "a\\x00b");
   EXPECT_EQ(OneText("\x1b[31m"), "\\x1b[31m");
+  EXPECT_EQ(OneText("\u007f\u0085"), "\\x7f\\u0085") << "DEL and C1 are control characters too";
   EXPECT_EQ(OneText("\xff\xc3("), "\\xff\\xc3(");
   EXPECT_EQ(OneText("\xed\xa0\x80"), "\\xed\\xa0\\x80") << "a surrogate";
   EXPECT_EQ(OneText("\xc0\x80"), "\\xc0\\x80") << "an overlong form";
@@ -94,8 +95,9 @@ class JUnit : public StockTest {
       EXPECT_EQ(element->attributes.at("tests"), std::to_string(suite.children.size()));
       EXPECT_EQ(element->attributes.at("failures"), std::to_string(counts["failure"]));
       EXPECT_EQ(element->attributes.at("errors"), std::to_string(counts["error"]));
-      EXPECT_EQ(element->attributes.at("skipped"), std::to_string(counts["skipped"]));
     }
+    EXPECT_EQ(suite.attributes.at("skipped"), std::to_string(counts["skipped"]));
+    EXPECT_FALSE(tree.root.attributes.contains("skipped"));
     return suite;
   }
 };
@@ -318,7 +320,7 @@ TEST_F(JUnit, AnOldFileIsReplacedAndNothingIsLeftOver) {
   EXPECT_EQ(Check({good, "--junit", Path("junit.xml")}).exit, 0);
   EXPECT_EQ(Suite("junit.xml").children.size(), 1U);
   for (const auto& entry : std::filesystem::directory_iterator(folder_)) {
-    EXPECT_EQ(entry.path().string().find(".new"), std::string::npos) << entry.path();
+    EXPECT_EQ(entry.path().string().find(".tmp"), std::string::npos) << entry.path();
   }
 }
 
