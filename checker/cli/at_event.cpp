@@ -1,7 +1,5 @@
 #include "checker/cli/at_event.h"
 
-#include <unistd.h>
-
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
@@ -11,6 +9,7 @@
 #include "checker/cli/at_least_one.h"
 #include "checker/cli/spec_loading.h"
 #include "checker/report/text.h"
+#include "trace/io/temporary_path.h"
 #include "trace/order/merged_trace.h"
 
 namespace kelpie::cli {
@@ -47,15 +46,18 @@ class Expression {
   Expression(const report::CheckCase& c, const std::string& text, const CheckOptions& options, tla::SourceMap& sources)
       : sources_(sources) {
     std::error_code ignored;
-    const fs::path folder = fs::temp_directory_path(ignored) / ("kelpie-eval-" + std::to_string(::getpid()));
-    fs::create_directories(folder, ignored);
-    file_ = (folder / (std::string(kModule) + ".tla")).string();
+    const auto folder = trace::io::TemporaryPath::Create(fs::temp_directory_path(ignored).string(),
+                                                         trace::io::TemporaryPath::Kind::kFolder);
+    if (!folder.ok()) {
+      error_ = folder.error().Render();
+      return;
+    }
+    file_ = (fs::path(folder->path()) / (std::string(kModule) + ".tla")).string();
     const std::string spec = fs::path(c.spec_file).stem().string();
     std::ofstream(file_, std::ios::binary)
         << "---- MODULE " << kModule << " ----\nEXTENDS " << spec << "\nKelpieValue ==\n"
         << text << "\n====\n";
     Load(c, options);
-    fs::remove_all(folder, ignored);
   }
 
   [[nodiscard]] bool is_ready() const { return evaluator_ != nullptr; }
@@ -139,7 +141,7 @@ std::string OtherOrder(const refine::CheckResult& result) {
   const Json order = OrderTaken(result);
   if (std::is_sorted(order.begin(), order.end())) return "";
   std::string text = ", of the events in the order";
-  for (std::size_t i = 0; i < std::min(order.size(), kShownMax); ++i) text += " " + order[i].dump();
+  for (std::size_t i = 0; i < std::min(order.size(), kShownMax); ++i) text += " " + order[i].dump(-1, ' ', false, Json::error_handler_t::replace);
   return text + (order.size() > kShownMax ? " ..." : "");
 }
 
@@ -212,7 +214,10 @@ int AtEvent::Show(const std::vector<report::CheckCase>& cases, tla::SourceMap& s
                       {"values", expression ? std::move(values) : Json(nullptr)}});
     if (!is_json) out << text;
   }
-  if (is_json) out << Json{{"format", "kelpie.at/1"}, {"exit", exit}, {"checks", std::move(checks)}}.dump(2) << "\n";
+  if (is_json) {
+    const Json result{{"format", "kelpie.at/1"}, {"exit", exit}, {"checks", std::move(checks)}};
+    out << result.dump(2, ' ', false, Json::error_handler_t::replace) << "\n";
+  }
   return exit;
 }
 

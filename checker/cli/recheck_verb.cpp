@@ -234,7 +234,7 @@ int RunRecheck(int argc, const char* const* argv, std::ostream& out, std::ostrea
                 {"unjudged", reader.unjudged()},
                 {"line", doubt ? Json(doubt->line) : Json(nullptr)},
                 {"message", doubt ? Json(doubt->text) : Json(nullptr)}}
-               .dump(2)
+               .dump(2, ' ', false, Json::error_handler_t::replace)
         << "\n";
   } else if (doubt) {
     out << file << ":" << doubt->line << ": " << (doubt->is_refusal ? "refused: " : "error: ") << doubt->text << "\n";

@@ -8,6 +8,7 @@
 #include "checker/cli/events_around.h"
 #include "checker/cli/mapping_loading.h"
 #include "checker/cli/order_pass.h"
+#include "checker/cli/search_options.h"
 #include "checker/cli/spec_choice.h"
 #include "checker/cli/spec_side.h"
 #include "checker/observe/group_joiner.h"
@@ -325,7 +326,7 @@ class TraceCheck {
     if (!checkpoints_->is_stopped() || options_.following) return false;
     r.verdict = Verdict::kInconclusive;
     r.is_complete = false;
-    r.limit = refine::LimitReached{"interrupted", event_count_, "--resume " + options_.checkpoint.file};
+    r.limit = refine::LimitReached{"interrupted", event_count_, "--resume " + QuotePathForShell(options_.checkpoint.file)};
     return true;
   }
 

@@ -4,6 +4,7 @@
 
 #include "checker/observe/state_terms.h"
 #include "checker/refine/checker.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::refine {
 
@@ -15,7 +16,7 @@ std::string ScalarText(const trace::Value& value) {
   switch (value.kind()) {
     case Kind::kBool: return value.as_bool() ? "TRUE" : "FALSE";
     case Kind::kInt: return std::to_string(value.as_int());
-    case Kind::kString: return '"' + value.text() + '"';
+    case Kind::kString: return trace::QuotedString(value.text());
     case Kind::kBigInt:
     case Kind::kModelValue: return value.text();
     default: return "";

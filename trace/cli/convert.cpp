@@ -66,12 +66,6 @@ Result<std::set<std::string>> VariablesOf(const std::string& path, const file::R
 Status ConvertFile(const std::string& from, const std::string& to, const ReadOptions& options,
                    const WriteOptions& write, Copied& copied) {
   const file::ReaderOptions& reader_options = options.merge.lanes.reader;
-  std::error_code ignored;
-  if (fs::equivalent(from, to, ignored)) {
-    return Error{.kind = ErrorKind::kCannotWrite,
-                 .place = {.file = to},
-                 .message = "the new file would replace the one it is made from"};
-  }
   std::set<std::string> variables;
   const bool is_itf = FormatOf(write, to) == file::Format::kItf;
   if (is_itf) {
@@ -103,14 +97,6 @@ Status ConvertFile(const std::string& from, const std::string& to, const ReadOpt
   return output->Commit();
 }
 
-// The name of a file of a folder in its new format: the one asked for, or else the other one.
-fs::path NewName(const std::string& name, const WriteOptions& write) {
-  const bool is_binary = file::FormatOfName(name) == file::Format::kKtrace;
-  const bool to_binary = write.format.empty() ? !is_binary || write.zstd : write.format == "ktrace";
-  const char* extension = write.format == "itf" ? ".itf.json" : to_binary ? ".ktrace" : ".jsonl";
-  return fs::path(name).filename().replace_extension(extension);
-}
-
 Status ConvertAll(const ReadOptions& options, const WriteOptions& write, Copied& copied) {
   const std::string& from = options.paths[0];
   std::error_code error;
@@ -125,7 +111,7 @@ Status ConvertAll(const ReadOptions& options, const WriteOptions& write, Copied&
                  .found = error.message()};
   }
   for (const std::string& name : *files) {
-    Status converted = ConvertFile(name, (fs::path(write.to) / NewName(name, write)).string(), options, write, copied);
+    Status converted = ConvertFile(name, ConvertedPath(name, write), options, write, copied);
     if (!converted.ok()) return converted;
   }
   return Status();
@@ -149,28 +135,11 @@ Result<std::vector<order::FileFacts>> ReadMerged(const ReadOptions& options, Beg
   return trace->files();
 }
 
-Status RefuseOwnOutput(const ReadOptions& options, const WriteOptions& write, bool is_itf) {
-  std::error_code ignored;
-  for (const std::string& path : options.paths) {
-    if (path == "-" && is_itf) {
-      Result<std::set<std::string>> refused = VariablesOf(path, {});
-      return refused.TakeError();
-    }
-    Result<std::vector<std::string>> files = file::OpenRun(path);
-    for (const std::string& name : files.ok() ? *files : std::vector<std::string>()) {
-      if (!fs::equivalent(name, write.to, ignored)) continue;
-      return Error{.kind = ErrorKind::kCannotWrite,
-                   .place = {.file = write.to},
-                   .message = "the new file would replace one that it is made from"};
-    }
-  }
-  return Status();
-}
-
 Status MergeAll(const ReadOptions& options, const WriteOptions& write, Copied& copied) {
   copied.is_itf = FormatOf(write, write.to) == file::Format::kItf;
-  Status allowed = RefuseOwnOutput(options, write, copied.is_itf);
-  if (!allowed.ok()) return allowed;
+  for (const std::string& path : options.paths) {
+    if (path == "-" && copied.is_itf) return VariablesOf(path, {}).TakeError();
+  }
   std::set<std::string> variables;
   if (copied.is_itf) {
     auto first = ReadMerged(

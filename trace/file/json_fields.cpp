@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "trace/value/printable.h"
+
 namespace kelpie::trace::file {
 
 namespace {
@@ -38,7 +40,7 @@ bool FieldReader::FailUnknown(std::string_view key, std::span<const std::string_
   return cursor_.Fail({.kind = ErrorKind::kUnknownField,
                        .position = cursor_.token_position(),
                        .message = "a field that does not exist here",
-                       .found = "\"" + std::string(key.substr(0, 80)) + "\"",
+                       .found = QuotedString(Utf8Prefix(key, 80)),
                        .expected = std::move(expected),
                        .hint = is_near ? "did you mean \"" + std::string(nearest) + "\"?" : ""});
 }
@@ -61,7 +63,7 @@ bool FieldReader::FailName(std::string_view found, std::string_view expected) {
   return cursor_.Fail({.kind = ErrorKind::kWrongType,
                        .position = cursor_.token_position(),
                        .message = "a name that the field does not have",
-                       .found = "\"" + std::string(found.substr(0, 80)) + "\"",
+                       .found = QuotedString(Utf8Prefix(found, 80)),
                        .expected = std::string(expected)});
 }
 

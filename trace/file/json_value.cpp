@@ -4,6 +4,7 @@
 #include <charconv>
 #include <utility>
 
+#include "trace/value/printable.h"
 #include "trace/value/refill.h"
 
 namespace kelpie::trace::file {
@@ -147,7 +148,7 @@ bool JsonValueReader::FailIfRepeated(std::vector<std::string_view> names, std::s
   cursor_.Fail({.kind = ErrorKind::kDuplicateKey,
                 .position = start,
                 .message = "an object has a key twice",
-                .found = "\"" + std::string(*twice) + "\""});
+                .found = QuotedString(*twice)});
   return true;
 }
 
@@ -155,7 +156,7 @@ bool JsonValueReader::FailDuplicate(std::string_view name) {
   return cursor_.Fail({.kind = ErrorKind::kDuplicateKey,
                        .position = cursor_.token_position(),
                        .message = "an object has a key twice",
-                       .found = "\"" + std::string(name) + "\"",
+                       .found = QuotedString(name),
                        .expected = "each key once",
                        .hint = "JSON readers differ in which one they keep, so neither is taken"});
 }
@@ -209,7 +210,7 @@ bool JsonValueReader::ReadTagged(std::string_view tag, Value& out, int depth) {
     return cursor_.Fail({.kind = ErrorKind::kUnknownTag,
                          .position = tag_position,
                          .message = "a tag that values do not have",
-                         .found = "\"" + std::string(tag) + "\"",
+                         .found = QuotedString(tag),
                          .expected = "#bigint, #set, #map, #tup, #model or #unknown",
                          .hint = "a function with such a key is written as {\"#map\":[[key,value],..]}"});
   }
@@ -219,7 +220,7 @@ bool JsonValueReader::ReadTagged(std::string_view tag, Value& out, int depth) {
   return cursor_.Fail({.kind = ErrorKind::kUnknownTag,
                        .position = cursor_.token_position(),
                        .message = "a tagged value has a second key",
-                       .found = "\"" + std::string(next) + "\"",
+                       .found = QuotedString(next),
                        .expected = "the tag alone"});
 }
 
@@ -230,7 +231,7 @@ bool JsonValueReader::ReadBigInt(Value& out) {
     return cursor_.Fail({.kind = ErrorKind::kWrongType,
                          .position = cursor_.token_position(),
                          .message = "a big integer is written in decimal digits",
-                         .found = "\"" + std::string(digits.substr(0, 40)) + "\"",
+                         .found = QuotedString(Utf8Prefix(digits, 40)),
                          .expected = "digits with an optional leading `-`"});
   }
   out = Value::BigInt(std::string(digits));

@@ -2,6 +2,8 @@
 
 #include <array>
 
+#include "trace/value/printable.h"
+
 namespace kelpie::trace {
 
 namespace {
@@ -26,7 +28,7 @@ ErrorClass ClassOf(ErrorKind kind) { return kFacts[static_cast<std::size_t>(kind
 std::string Error::Render() const {
   std::string text;
   if (!place.file.empty()) {
-    text += place.file;
+    text += PrintableLine(place.file);
     if (place.line != 0) {
       text += ":" + std::to_string(place.line);
       if (place.column != 0) text += ":" + std::to_string(place.column);
@@ -35,13 +37,13 @@ std::string Error::Render() const {
   }
   text += "error[";
   text += CodeOf(kind);
-  text += "]: " + message;
+  text += "]: " + PrintableLine(message);
   const bool has_offset = ClassOf(kind) == ErrorClass::kDamage || place.offset != 0;
   if (has_offset && !place.file.empty()) text += " (byte " + std::to_string(place.offset) + ")";
   text += "\n";
-  if (!found.empty()) text += "  found:    " + found + "\n";
-  if (!expected.empty()) text += "  expected: " + expected + "\n";
-  if (!hint.empty()) text += "  hint:     " + hint + "\n";
+  if (!found.empty()) text += "  found:    " + PrintableLine(found) + "\n";
+  if (!expected.empty()) text += "  expected: " + PrintableLine(expected) + "\n";
+  if (!hint.empty()) text += "  hint:     " + PrintableLine(hint) + "\n";
   return text;
 }
 
