@@ -4,6 +4,7 @@
 #include <map>
 
 #include "checker/cli/at_least_one.h"
+#include "checker/cli/interrupt.h"
 
 namespace kelpie::cli {
 
@@ -27,6 +28,7 @@ std::string ReadEngine(std::string& text) {
 }  // namespace
 
 void AddGuardOptions(CLI::App& app, refine::GuardOptions& options) {
+  options.limits.solver.is_interrupted = &Interrupt::is_met;
   app.add_option(
          "--guards", options.engine,
          "who decides steps: concrete searches, auto asks the solver where a set has no end, z3 always, both compares")
@@ -56,7 +58,8 @@ void AddGuardOptions(CLI::App& app, refine::GuardOptions& options) {
   app.add_option("--solver-resources", options.limits.solver.resource_max,
                  "Z3's resource units for one query; 0: no limit")
       ->capture_default_str();
-  app.add_option("--solver-timeout", options.limits.solver.timeout_ms, "milliseconds for one query; 0: no limit")
+  app.add_option("--solver-timeout", options.limits.solver.timeout_ms,
+                 "milliseconds for one query; 0: only a nonlinear query has a limit, of 5000 ms of processor time")
       ->capture_default_str();
 }
 

@@ -7,6 +7,6 @@ kelpie_room(checker/symbolic
 add_library(kelpie_z3 MODULE z3_solver.cpp)
 set_target_properties(kelpie_z3 PROPERTIES PREFIX "" OUTPUT_NAME kelpie-z3 LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 target_include_directories(kelpie_z3 PRIVATE ${PROJECT_SOURCE_DIR})
-target_link_libraries(kelpie_z3 PRIVATE z3 kelpie_warnings)
+target_link_libraries(kelpie_z3 PRIVATE z3 Threads::Threads kelpie_warnings)
 target_compile_definitions(kelpie_checker_symbolic PRIVATE KELPIE_Z3_MODULE="kelpie-z3.so")
 add_dependencies(kelpie_checker_symbolic kelpie_z3)

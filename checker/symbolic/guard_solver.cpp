@@ -9,6 +9,19 @@ namespace kelpie::symbolic {
 
 using eval::State;
 
+Incomplete WhyUnanswered(const Solver& solver, Answer answer, const SolverLimits& limits, const std::string& what) {
+  if (answer == Answer::kSat) return {"solver", 0, "", what + ": numbers beyond 64 bits"};
+  const std::string reason = what + ": " + solver.reason();
+  switch (solver.cause()) {
+    case StopCause::kResources: return {"solver", limits.resource_max, "--solver-resources", reason};
+    case StopCause::kTime:
+      return {"solver", limits.timeout_ms > 0 ? limits.timeout_ms : limits.nonlinear_ms, "--solver-timeout", reason};
+    case StopCause::kInterrupted: return {"interrupted", 0, "the same command", reason};
+    case StopCause::kUndecided: break;
+  }
+  return {"solver", 0, "", reason};
+}
+
 class GuardSolver::Impl {
  public:
   Impl(std::shared_ptr<const program::Program> program, const eval::ConstantValues& constants,
@@ -141,9 +154,10 @@ void GuardSolver::Impl::SolveWay(const Way& way, const GuardRequest& request, Gu
       if (result == Answer::kUnsat) break;
       const std::optional<Assignment> found = result == Answer::kSat ? solver_->Model() : std::nullopt;
       if (!found) {
-        stop("solver", limits_.solver.resource_max, "--solver-resources",
-             request.name + ": the solver answered unknown: " +
-                 (result == Answer::kSat ? "numbers beyond 64 bits" : solver_->reason()));
+        if (!answer.incomplete) {
+          answer.incomplete =
+              WhyUnanswered(*solver_, result, limits_.solver, request.name + ": the solver answered unknown");
+        }
         break;
       }
       model = *found;
@@ -204,8 +218,8 @@ void GuardSolver::Impl::CheckErrors(const GuardRequest& request, GuardAnswer& an
       result == Answer::kSat && !pool().is_constant(any) ? solver_->Model() : std::optional(Assignment{});
   if (result == Answer::kUnknown || !model) {
     if (answer.incomplete) return;
-    answer.incomplete = Incomplete{"solver", limits_.solver.resource_max, "--solver-resources",
-                                   request.name + ": whether an error can occur is unknown: " + solver_->reason()};
+    answer.incomplete =
+        WhyUnanswered(*solver_, result, limits_.solver, request.name + ": whether an error can occur is unknown");
     return;
   }
   const Valuation valuation = pool().EvaluateAll(*model);
@@ -229,8 +243,9 @@ std::vector<GuardCore> GuardSolver::Impl::Explain(const GuardRequest& request) {
   }
   if (!Start(unused)) return cores;
   constexpr std::size_t kCoresMax = 64;  // of more ways nobody reads the reasons
+  const std::uint64_t unknown_count = counts_.unknown;  // one query that reaches a limit is enough to wait for
   for (const Way& way : walker.ways()) {
-    if (cores.size() >= kCoresMax) break;
+    if (cores.size() >= kCoresMax || counts_.unknown > unknown_count) break;
     std::vector<Term> terms;
     for (const WayConjunct& conjunct : way.conjuncts) terms.push_back(conjunct.term);
     const std::string name = request.name + ": core";

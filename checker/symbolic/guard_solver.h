@@ -64,6 +64,7 @@ struct GuardLimits {
 struct FoundStep {
   eval::State next;
   eval::DefinitionId action;  // of the disjunct; invalid: unnamed
+  eval::ActionInstance instance = {};  // with the arguments that the solver chose
 };
 
 // Why the steps may not be all.
@@ -73,6 +74,10 @@ struct Incomplete {
   std::string option;  // that raises it; else empty
   std::string reason;
 };
+
+// The limit that kept the solver from giving a model after `answer`, which is not kUnsat. `what` begins the reason.
+[[nodiscard]] Incomplete WhyUnanswered(const Solver& solver, Answer answer, const SolverLimits& limits,
+                                       const std::string& what);
 
 // The two domains see different steps.
 struct Disagreement {

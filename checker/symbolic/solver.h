@@ -8,8 +8,9 @@
 // Z3 is loaded with the first solver that is started, from a module that stands beside the program
 // (z3_solver.cpp is all of it), so that what never asks pays nothing. Its headers, its types and
 // its exceptions stay in that module.
-// Answers are deterministic: a fixed seed, and a budget in Z3's own resource units. A wall-clock
-// budget is an option, off unless asked for, and can only turn an answer into unknown.
+// Answers are deterministic: a fixed seed, and a budget in Z3's own resource units. The units do not
+// bound the time of nonlinear arithmetic, so such a query has a limit on processor time as well. A
+// limit on time can only turn an answer into unknown. Z3 handles no signal.
 // Threads: one solver, one thread.
 #pragma once
 
@@ -32,8 +33,13 @@ enum class Answer : std::uint8_t { kSat, kUnsat, kUnknown };
 struct SolverLimits {
   std::uint64_t resource_max = 20'000'000;  // --solver-resources: Z3's units for one query; 0: none
   std::uint64_t timeout_ms = 0;             // --solver-timeout: for one query; 0: none
+  std::uint64_t nonlinear_ms = 5'000;       // without timeout_ms: processor time for one nonlinear query
   std::uint32_t seed = 1;
+  bool (*is_interrupted)() = nullptr;  // asked from another thread while a long query runs; true stops it
 };
+
+// Why an answer is unknown.
+enum class StopCause : std::uint8_t { kResources, kTime, kInterrupted, kUndecided };
 
 // What all solvers of a run did.
 struct SolverCounts {
@@ -41,6 +47,7 @@ struct SolverCounts {
   std::uint64_t unknown = 0;
   double ms = 0;
   std::string unknown_reason;  // of the first unknown answer: the query's name and why
+  bool is_interrupted = false;  // a query was interrupted; all later ones are unknown at once
 };
 
 class Solver {
@@ -61,6 +68,7 @@ class Solver {
   [[nodiscard]] virtual std::vector<std::size_t> Core() = 0;
   // After kUnknown: why, in Z3's words.
   [[nodiscard]] virtual const std::string& reason() const = 0;
+  [[nodiscard]] virtual StopCause cause() const = 0;
 };
 
 struct SolverStart {

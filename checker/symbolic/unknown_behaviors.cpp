@@ -222,9 +222,8 @@ FoundBehaviors UnknownStates::Impl::Find(std::size_t count_max, const std::vecto
         if (answer == Answer::kUnsat) break;
         const std::optional<Assignment> values = answer == Answer::kSat ? solver_->Model() : std::nullopt;
         if (!values) {
-          Stop("solver", limits_.solver.resource_max, "--solver-resources",
-               "the solver answered unknown: " +
-                   (answer == Answer::kSat ? std::string("numbers beyond 64 bits") : solver_->reason()));
+          if (!incomplete_)
+            incomplete_ = WhyUnanswered(*solver_, answer, limits_.solver, "the solver answered unknown");
           break;
         }
         model = *values;

@@ -3,9 +3,11 @@
 #include <z3++.h>
 
 #include <chrono>
+#include <system_error>
 #include <unordered_map>
 #include <unordered_set>
 
+#include "checker/symbolic/query_watchdog.h"
 #include "checker/symbolic/solver.h"
 
 namespace kelpie::symbolic {
@@ -18,16 +20,27 @@ z3::context& ThreadContext() {
   return context;
 }
 
+QueryWatchdog& ThreadWatchdog() {
+  thread_local QueryWatchdog watchdog;
+  return watchdog;
+}
+
 class Z3Solver final : public Solver {
  public:
   Z3Solver(const TermPool& pool, const SolverLimits& limits, SolverCounts& counts)
-      : pool_(&pool), counts_(counts), context_(ThreadContext()), solver_(context_) {
+      : pool_(&pool),
+        limits_(limits),
+        counts_(counts),
+        context_(ThreadContext()),
+        watchdog_(ThreadWatchdog()),
+        solver_(context_) {
     z3::params params(context_);
     params.set("random_seed", limits.seed);
     if (limits.resource_max > 0)
       params.set("rlimit", static_cast<unsigned>(std::min<std::uint64_t>(limits.resource_max, UINT32_MAX)));
-    if (limits.timeout_ms > 0)
-      params.set("timeout", static_cast<unsigned>(std::min<std::uint64_t>(limits.timeout_ms, UINT32_MAX)));
+    params.set("ctrl_c", false);
+    // Z3's procedure for nonlinear reals does not count its work in resource units.
+    params.set("smt.arith.nl.nra", false);
     solver_.set(params);
     solver_.push();  // so that the first use is as all others
   }
@@ -45,6 +58,7 @@ class Z3Solver final : public Solver {
     core_.clear();
     reason_.clear();
     failure_.clear();
+    is_nonlinear_ = false;
   }
 
   void Push() override {
@@ -106,12 +120,14 @@ class Z3Solver final : public Solver {
 
   std::vector<std::size_t> Core() override { return core_; }
   const std::string& reason() const override { return reason_; }
+  StopCause cause() const override { return cause_; }
 
  private:
   Answer CheckAll(std::span<const Term> assumptions) {
     core_.clear();
     reason_ = failure_;
-    if (!failure_.empty()) return Answer::kUnknown;
+    cause_ = counts_.is_interrupted ? StopCause::kInterrupted : StopCause::kUndecided;
+    if (!failure_.empty() || counts_.is_interrupted) return Answer::kUnknown;
     try {
       HoldLifted();
       z3::expr_vector literals(context_);
@@ -120,7 +136,10 @@ class Z3Solver final : public Solver {
         const z3::expr literal = Literal(assumptions[i]);
         if (position.emplace(literal.id(), i).second) literals.push_back(literal);
       }
-      switch (solver_.check(literals)) {
+      watchdog_.Begin(limits_, is_nonlinear_, [this] { Z3_solver_interrupt(context_, solver_); });
+      const z3::check_result result = solver_.check(literals);
+      if (result != z3::unknown) (void)watchdog_.End();
+      switch (result) {
         case z3::sat: return Answer::kSat;
         case z3::unsat:
           for (const z3::expr& literal : solver_.unsat_core()) core_.push_back(position.at(literal.id()));
@@ -131,6 +150,14 @@ class Z3Solver final : public Solver {
     } catch (const z3::exception& error) {
       reason_ = error.msg();
     }
+    // Z3 says "canceled" whatever stopped it.
+    const bool is_spent =
+        reason_.find("canceled") != std::string::npos || reason_.find("resource") != std::string::npos;
+    cause_ = watchdog_.End().value_or(is_spent ? StopCause::kResources : StopCause::kUndecided);
+    if (cause_ == StopCause::kResources) reason_ = "its resources are used up";
+    if (cause_ == StopCause::kTime) reason_ = "its time is up";
+    if (cause_ == StopCause::kInterrupted) reason_ = "it was interrupted";
+    counts_.is_interrupted = cause_ == StopCause::kInterrupted;
     return Answer::kUnknown;
   }
 
@@ -182,8 +209,15 @@ class Z3Solver final : public Solver {
       if (!is_ready) continue;
       open.pop_back();
       translated_.emplace(term.index, TranslateNode(node));
+      is_nonlinear_ = is_nonlinear_ || IsNonlinear(node);
     }
     return translated_.at(root.index);
+  }
+
+  bool IsNonlinear(const TermNode& node) const {
+    const auto is_open = [&](std::size_t i) { return !pool_->node(node.parts[i]).is_known; };
+    if (node.kind == TermKind::kMultiply) return is_open(0) && is_open(1);
+    return (node.kind == TermKind::kDivide || node.kind == TermKind::kModulo) && is_open(1);
   }
 
   z3::expr Part(const TermNode& node, std::size_t i) const { return translated_.at(node.parts[i].index); }
@@ -228,8 +262,10 @@ class Z3Solver final : public Solver {
   }
 
   const TermPool* pool_;
+  SolverLimits limits_;
   SolverCounts& counts_;
   z3::context& context_;
+  QueryWatchdog& watchdog_;
   z3::solver solver_;
   std::unordered_map<std::uint32_t, z3::expr> translated_;
   std::unordered_map<std::uint32_t, z3::expr> literals_;
@@ -239,6 +275,8 @@ class Z3Solver final : public Solver {
   std::unordered_set<std::uint32_t> is_asserted_;
   std::vector<std::size_t> core_;
   std::string reason_;
+  StopCause cause_ = StopCause::kUndecided;
+  bool is_nonlinear_ = false;  // some term since the last restart is
   std::string failure_;  // of a term that could not be asserted: no answer can be trusted
 };
 
@@ -252,5 +290,7 @@ extern "C" kelpie::symbolic::Solver* kelpie_make_solver(const kelpie::symbolic::
     return new kelpie::symbolic::Z3Solver(*pool, *limits, *counts);
   } catch (const z3::exception&) {
     return nullptr;
+  } catch (const std::system_error&) {
+    return nullptr;  // no thread for the watchdog
   }
 }

@@ -1,0 +1,102 @@
+// Stops a solver query from another thread when its time is up or the user interrupts. Part of the Z3 module.
+//
+//   watchdog.Begin(limits, is_nonlinear, [&] { Z3_solver_interrupt(context, solver); });
+//   solver.check();
+//   if (const std::optional<StopCause> cause = watchdog.End()) ...
+//
+// Threads: Begin and End are called by the thread that made the object and runs the queries.
+#pragma once
+
+#include <pthread.h>
+
+#include <chrono>
+#include <condition_variable>
+#include <ctime>
+#include <functional>
+#include <mutex>
+#include <optional>
+#include <thread>
+#include <utility>
+
+#include "checker/symbolic/solver.h"
+
+namespace kelpie::symbolic {
+
+class QueryWatchdog {
+ public:
+  QueryWatchdog() {
+    if (pthread_getcpuclockid(pthread_self(), &cpu_clock_) != 0) cpu_clock_ = CLOCK_MONOTONIC;
+    thread_ = std::thread([this] { Watch(); });
+  }
+  ~QueryWatchdog() {
+    {
+      const std::lock_guard lock(mutex_);
+      is_closed_ = true;
+    }
+    closed_.notify_one();
+    thread_.join();
+  }
+  QueryWatchdog(const QueryWatchdog&) = delete;
+  QueryWatchdog& operator=(const QueryWatchdog&) = delete;
+
+  // `stop` may be called several times, and never after End has returned.
+  void Begin(const SolverLimits& limits, bool is_nonlinear, std::function<void()> stop) {
+    const std::lock_guard lock(mutex_);
+    query_ = Query{limits, is_nonlinear, std::move(stop), Now(CLOCK_MONOTONIC), is_nonlinear ? Now(cpu_clock_) : 0};
+  }
+  // Why the query was stopped; nothing: it ended by itself.
+  [[nodiscard]] std::optional<StopCause> End() {
+    const std::lock_guard lock(mutex_);
+    query_.reset();
+    return std::exchange(cause_, std::nullopt);
+  }
+
+ private:
+  struct Query {
+    SolverLimits limits;
+    bool is_nonlinear = false;
+    std::function<void()> stop;
+    std::uint64_t begin_ms = 0;
+    std::uint64_t begin_cpu_ms = 0;
+  };
+
+  static std::uint64_t Now(clockid_t clock) {
+    timespec now{};
+    clock_gettime(clock, &now);
+    return static_cast<std::uint64_t>(now.tv_sec) * 1'000 + static_cast<std::uint64_t>(now.tv_nsec) / 1'000'000;
+  }
+
+  [[nodiscard]] std::optional<StopCause> FindCause(const Query& query) const {
+    // Short queries finish, so that an interrupted check can still reach a checkpoint.
+    constexpr std::uint64_t kGraceMs = 500;
+    const SolverLimits& limits = query.limits;
+    const std::uint64_t elapsed_ms = Now(CLOCK_MONOTONIC) - query.begin_ms;
+    if (limits.is_interrupted != nullptr && elapsed_ms >= kGraceMs && limits.is_interrupted()) {
+      return StopCause::kInterrupted;
+    }
+    const bool is_late = limits.timeout_ms > 0
+                             ? elapsed_ms >= limits.timeout_ms
+                             : query.is_nonlinear && Now(cpu_clock_) - query.begin_cpu_ms >= limits.nonlinear_ms;
+    return is_late ? std::optional(StopCause::kTime) : std::nullopt;
+  }
+
+  void Watch() {
+    constexpr std::chrono::milliseconds kTick(20);
+    std::unique_lock lock(mutex_);
+    while (!closed_.wait_for(lock, kTick, [this] { return is_closed_; })) {
+      if (!query_) continue;
+      if (!cause_) cause_ = FindCause(*query_);
+      if (cause_) query_->stop();
+    }
+  }
+
+  clockid_t cpu_clock_ = CLOCK_MONOTONIC;  // of the thread that runs the queries
+  std::mutex mutex_;
+  std::condition_variable closed_;
+  bool is_closed_ = false;
+  std::optional<Query> query_;
+  std::optional<StopCause> cause_;
+  std::thread thread_;
+};
+
+}  // namespace kelpie::symbolic
