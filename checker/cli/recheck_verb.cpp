@@ -8,6 +8,7 @@
 #include "checker/cli/verbs.h"
 #include "checker/cli/witness_trace.h"
 #include "checker/eval/value_order.h"
+#include "checker/refine/state_edits.h"
 #include "checker/report/json.h"
 
 namespace kelpie::cli {
@@ -81,7 +82,8 @@ class Reader {
       const auto found = header.find(name);
       return found != header.end() && found->is_string() ? found->get<std::string>() : std::string();
     };
-    if (field("format") != "kelpie.witness/1") return Bad("the witness is of a format that is not known");
+    if (field("format") != "kelpie.witness/1" && field("format") != "kelpie.witness/2")
+      return Bad("the witness is of a format that is not known");
     std::string error;
     trace_ = WitnessTrace::Read(options_.trace.empty() ? field("trace") : options_.trace,
                                 header.value("salvage", false), error);
@@ -122,6 +124,31 @@ class Reader {
     return state_.empty() && named < state.size() ? std::optional(Bad("a variable has no value")) : std::nullopt;
   }
 
+  std::optional<Doubt> ReadEdit(const Json& json, eval::State& state) const {
+    constexpr std::size_t kPathMax = 200;  // as deep as a value may be
+    const Json& path = json.at("path");
+    if (!path.is_array() || path.empty() || path.size() > kPathMax) return Bad("the path of an edit cannot be read");
+    const std::string name = path.front();
+    const auto variable = program_->spec->FindVariable(name);
+    const auto kind = refine::FindEditKind(json.value("op", ""));
+    if (!variable) return Bad("the specification has no variable " + name);
+    if (!kind) return Bad("the op of an edit is none of set, delete, add, remove, splice");
+    refine::StateEdit edit{
+        *kind, variable->index, {}, {}, json.value("at", std::uint64_t{0}), json.value("count", std::uint64_t{0})};
+    for (std::size_t i = 1; i < path.size(); ++i) {
+      auto key = values_.Read(path[i]);
+      if (!key) return Bad("a key in an edit of " + name + " cannot be read");
+      edit.path.push_back(std::move(*key));
+    }
+    if (*kind != refine::EditKind::kDelete) {
+      auto value = values_.Read(json.value("value", Json()));
+      if (!value) return Bad("the value in an edit of " + name + " cannot be read");
+      edit.value = std::move(*value);
+    }
+    if (!refine::ApplyEdit(edit, state)) return Bad("an edit does not fit the value that " + name + " has");
+    return std::nullopt;
+  }
+
   std::optional<Doubt> Look(const Json& json) {
     if (!recheck_) return Bad("a line of a behavior stands before its witness line");
     const std::string kind = json.value("kind", "");
@@ -129,6 +156,9 @@ class Reader {
     if (is_initial != state_.empty()) return Refuse("a behavior begins with one initial state");
     eval::State next = is_initial ? eval::State(program_->spec->variables.size()) : state_;
     if (auto doubt = ReadState(json.value(is_initial ? "state" : "changed", Json()), next)) return doubt;
+    for (const Json& edit : json.value("edits", Json::array())) {
+      if (auto doubt = ReadEdit(edit, next)) return doubt;
+    }
     const eval::State before = std::exchange(state_, std::move(next));
     if (is_initial) {
       auto refusal = recheck_->Begin(state_);

@@ -1,5 +1,6 @@
 // Why there was no successor: the way that came furthest, conjunct by conjunct.
 #include "checker/eval/scopes.h"
+#include "checker/eval/work_limit.h"
 
 namespace kelpie::eval {
 
@@ -78,7 +79,7 @@ void Machine::AddRemaining(std::vector<ConjunctValue>& conjuncts) {
         try {
           truth = Test(operand, frame->frame) ? ConjunctValue::Truth::kTrue : ConjunctValue::Truth::kFalse;
         } catch (const EvalFailure&) {
-          truth = ConjunctValue::Truth::kError;
+          if (!WorkLimit::is_reached()) truth = ConjunctValue::Truth::kError;
         }
       }
       conjuncts.push_back(Describe(operand, frame->frame, truth));

@@ -7,7 +7,7 @@ namespace kelpie::refine {
 using eval::Value;
 
 ActionPairs::ActionPairs(const program::Program& program, eval::Evaluator& evaluator)
-    : program_(program), footprints_(program, evaluator), places_(program.spec->variables.size()) {}
+    : program_(program), footprints_(program, evaluator) {}
 
 bool ActionPairs::KeyEqual::operator()(const Value& a, const Value& b) const { return eval::Same(a, b); }
 
@@ -45,25 +45,28 @@ observe::ObservedStep ActionPairs::AnyStepOf(resolve::DefinitionId action) {
 }
 
 void ActionPairs::Note(resolve::DefinitionId taken, const observe::ObservedStep& step, const eval::State& before,
-                       const eval::State& after) {
+                       const eval::State& after, History& history) {
+  std::vector<Place>& places = history.places;
+  places.resize(before.size());
   const std::string& action = program_.spec->definition(taken).name;
   std::set<std::string> first;
   const auto read = [&](const Written& written) {
     if (written.at > 0) first.insert(written.action);
   };
   const Footprint footprint = footprints_.Of(step.action ? step : AnyStepOf(taken));
-  for (std::size_t slot = 0; footprint.is_all && slot < places_.size(); ++slot) read(places_[slot].whole);
+  for (std::size_t slot = 0; footprint.is_all && slot < places.size(); ++slot) read(places[slot].whole);
   for (const Access& access : footprint.accesses) {
     if (access.is_write) continue;
-    const Place& place = places_[access.slot];
+    const Place& place = places[access.slot];
     const auto part = access.key ? place.parts.find(*access.key) : place.parts.end();
     if (part != place.parts.end()) read(part->second);
     if (!access.key) read(place.whole);
   }
-  for (const std::string& earlier : first) ++seen_[{earlier, action}];
-  ++steps_;
-  for (std::size_t slot = 0; slot < places_.size(); ++slot) {
-    if (!eval::Same(before[slot], after[slot])) NoteChange(before[slot], after[slot], {steps_, action}, places_[slot]);
+  for (const std::string& earlier : first) ++history.seen[{earlier, action}];
+  ++history.steps;
+  for (std::size_t slot = 0; slot < places.size(); ++slot) {
+    if (eval::Same(before[slot], after[slot])) continue;
+    NoteChange(before[slot], after[slot], {history.steps, action}, places[slot]);
   }
 }
 
@@ -77,7 +80,7 @@ std::set<ActionPairs::Pair> ActionPairs::possible() {
     if (!action.is_leaf) continue;
     const Footprint footprint = footprints_.Of(AnyStepOf(action.definition));
     Slots& slots = by_action[action.name];
-    for (std::uint32_t slot = 0; footprint.is_all && slot < places_.size(); ++slot) {
+    for (std::uint32_t slot = 0; footprint.is_all && slot < program_.spec->variables.size(); ++slot) {
       slots.read.insert(slot);
       slots.written.insert(slot);
     }

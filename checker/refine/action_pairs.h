@@ -1,8 +1,8 @@
 // Which actions of a trace had to do with one another: the second read what the first had written last.
 //
 //   ActionPairs pairs(program, evaluator);
-//   pairs.Note(commit, observed_step, before, after);            // for each step, with the action that it was
-//   pairs.seen()                                                 // {"Grant", "Commit"}: 12 events
+//   pairs.Note(commit, observed_step, before, after, history);   // for each step, with the action that it was
+//   history.seen                                                 // {"Grant", "Commit"}: 12 events
 //   pairs.possible()                                             // by their text: what there is to be seen
 //
 // Two events one after the other say little of a run of many nodes: clocks tick between them, and others act. What a
@@ -27,16 +27,6 @@ class ActionPairs {
  public:
   using Pair = std::pair<std::string, std::string>;
 
-  // The evaluator outlives the object.
-  ActionPairs(const program::Program& program, eval::Evaluator& evaluator);
-
-  void Note(resolve::DefinitionId action, const observe::ObservedStep& step, const eval::State& before,
-            const eval::State& after);
-  [[nodiscard]] const std::map<Pair, std::uint64_t>& seen() const { return seen_; }
-  // Pairs of which the second may read a variable that the first may write.
-  [[nodiscard]] std::set<Pair> possible();
-
- private:
   struct Written {
     std::uint64_t at = 0;  // step; 0: never
     std::string action;
@@ -52,7 +42,22 @@ class ActionPairs {
     Written whole;
     std::unordered_map<eval::Value, Written, KeyHash, KeyEqual> parts;
   };
+  // Of one behavior.
+  struct History {
+    std::vector<Place> places;  // by variable; empty before the first step
+    std::uint64_t steps = 0;
+    std::map<Pair, std::uint64_t> seen;
+  };
 
+  // The evaluator outlives the object.
+  ActionPairs(const program::Program& program, eval::Evaluator& evaluator);
+
+  void Note(resolve::DefinitionId action, const observe::ObservedStep& step, const eval::State& before,
+            const eval::State& after, History& history);
+  // Pairs of which the second may read a variable that the first may write.
+  [[nodiscard]] std::set<Pair> possible();
+
+ private:
   // Any step of the action, whatever its arguments.
   [[nodiscard]] observe::ObservedStep AnyStepOf(resolve::DefinitionId action);
   void NoteChange(const eval::Value& before, const eval::Value& after, const Written& by, Place& place);
@@ -60,9 +65,6 @@ class ActionPairs {
   const program::Program& program_;
   FootprintFinder footprints_;
   std::map<std::uint32_t, program::ClaimPaths> paths_;  // by definition; addresses are stable
-  std::vector<Place> places_;                           // by variable
-  std::uint64_t steps_ = 0;
-  std::map<Pair, std::uint64_t> seen_;
 };
 
 }  // namespace kelpie::refine

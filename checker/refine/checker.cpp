@@ -7,6 +7,7 @@
 #include "checker/eval/comparisons.h"
 #include "checker/eval/step_changes.h"
 #include "checker/program/formula_parts.h"
+#include "checker/refine/impossible_path.h"
 
 namespace kelpie::refine {
 
@@ -31,6 +32,7 @@ Checker::Checker(std::shared_ptr<const program::Program> program, const trace::H
       constants_(constants),
       evaluator_(std::make_unique<eval::Evaluator>(program, constants, eval::AlongBehaviors(std::move(options)))),
       inversion_(*program_),
+      coverage_(program, constants, *evaluator_),
       guard_options_(guards),
       observer_(program, header, evaluator_.get()),
       invariant_parts_(program::SplitInvariants(*program)),
@@ -56,11 +58,7 @@ Checker::Checker(std::shared_ptr<const program::Program> program, const trace::H
   result_.spec = program_->spec->name;
   result_.claimed_spec = observer_.claimed_spec();
   antecedent_met_.assign(program_->invariants.size(), !budget_.is_vacuity_wanted);
-  if (evaluator_->counts_truths()) BeginCoverage();
   if (budget_.is_sensitivity_wanted) probe_.emplace(*program_);
-  for (const auto& action : program_->actions) {
-    if (action.is_leaf) result_.coverage.emplace(action.name, 0);
-  }
   PrepareHidden();
 }
 
@@ -82,6 +80,8 @@ void Checker::FeedEvent(const trace::Event& event, const EventReference& where, 
     ++result_.event_count;
     for (std::size_t i = 0; i < terms.size(); ++i) observation_.steps[i].terms = terms[i];
     Advance(observation_, where);
+    if (guards_ && guards_->counts().is_interrupted && (!is_final_ || result_.verdict == Verdict::kInconclusive))
+      FailAtLimit("interrupted", where.index - 1, "the same command", where);
   }
   if (!is_final_) NoteCut(where.id);
 }
@@ -106,6 +106,7 @@ void Checker::Advance(observe::Observation& observation, const EventReference& w
       StartAnywhere(observation, where);
     } else {
       Start(&observation.steps.front());
+      if (result_.check == Check::kCompletion) ExplainStart(observation.steps.front(), where);
     }
     if (is_final_) result_.failed_at = where;
     Count(observation);
@@ -172,24 +173,26 @@ std::shared_ptr<const Writing> Checker::WritingOf(const ObservedStep& step, cons
 }
 
 bool Checker::Step(const ObservedStep& step, const EventReference& where) {
+  if (unsettled_ || frontier_.size() > 1) coverage_.NoteBranching();
   if (unsettled_) return GoOnHeld(step, where, false);
   Probe(reported_ != nullptr ? *reported_ : step, false);
   observe::FindPinnedValues(step, pinned_);
   Frontier next = std::move(spare_frontier_);
   impossible_.reset();
-  is_break_seen_ = false;
-  taken_ = {};
+  furthest_failed_.reset();
   present_.index = where.index;
   present_.id = where.id;
-  const Candidate* first = nullptr;  // that leads to the first of the next ones
   may_hold_ = MayHold() && !step.terms && !step.formulas;
   is_endless_ = false;
-  for (const Candidate& candidate : frontier_) {
+  for (std::uint32_t parent = 0; parent < frontier_.size(); ++parent) {
+    const Candidate& candidate = frontier_[parent];
     const std::size_t known = next.size();
     ExpandCandidate(candidate.state, step, pinned_, next);
     if (is_endless_) break;
-    for (std::size_t i = known; i < next.size(); ++i) GoOn(candidate, step_kind_, step.action, where, next[i]);
-    if (known == 0 && !next.empty()) first = &candidate;
+    for (std::size_t i = known; i < next.size(); ++i) {
+      next[i].parent = parent;
+      GoOn(candidate, step_kind_, step.action, where, next[i]);
+    }
     if (next.size() > budget_.frontier_max) MergeEqual(next);
     if (next.size() > budget_.frontier_max) {
       FailAtLimit("max-frontier", budget_.frontier_max, "--max-frontier", where);
@@ -201,12 +204,6 @@ bool Checker::Step(const ObservedStep& step, const EventReference& where) {
     HoldSteps(std::exchange(frontier_, {}), step, where);
     return !is_final_;
   }
-  if (next.empty() && impossible_) {
-    Fail({"impossible-path", "a path leads into a value that has no parts",
-          observe::PathText(*program_, impossible_->path), "a path through functions, records and sequences", ""},
-         where);
-    return false;
-  }
   if (next.empty() && step_error_) {
     FailWithError(where);
     return false;
@@ -215,20 +212,22 @@ bool Checker::Step(const ObservedStep& step, const EventReference& where) {
     FailAtLimit(lost_->name, lost_->value, lost_->option, where);
     return false;
   }
+  if (next.empty() && impossible_ && !met_error_ && !IsPathPossible(impossible_->path, frontier_, step, *evaluator_)) {
+    Fail(ImpossiblePathError(*program_, impossible_->path), where);
+    return false;
+  }
   if (next.empty()) {
     Violate(step, where, false);
     return false;
   }
   WarnOfError(&where);
-  if (is_break_seen_) {
-    result_.warnings.push_back("event " + std::to_string(where.index) +
-                               ": the spec itself reaches a state or step here that breaks an invariant or property");
-  }
+  if (furthest_failed_ >= Check::kInvariant) WarnOfBreak(where);
   MergeEqual(next);
-  const State& before = (first != nullptr ? *first : frontier_.front()).state;
-  NoteTaken(step, before, next.front().state);
-  if (first != nullptr) SettleHidden(*first, where);
-  writers_.Note(before, next.front().state, WritingOf(step, where), &evaluator_->step_changes());
+  const Candidate& first = frontier_[next.front().parent];
+  taken_ = next.front().action;
+  coverage_.Advance(frontier_, step, next, true);
+  SettleHidden(first, where);
+  writers_.Note(first.state, next.front().state, WritingOf(step, where), &evaluator_->step_changes());
   MoveOn(next);
   result_.frontier_max = std::max<std::uint64_t>(result_.frontier_max, frontier_.size());
   return true;
@@ -244,6 +243,7 @@ void Checker::MoveOn(Frontier& next) {
 }
 
 void Checker::Stutter(const ObservedStep& step, const EventReference& where) {
+  furthest_failed_.reset();
   if (unsettled_) return (void)GoOnHeld(step, where, true);
   Probe(reported_ != nullptr ? *reported_ : step, true);
   Frontier next;
@@ -280,18 +280,22 @@ void Checker::ExpandCandidate(const State& state, const ObservedStep& step,
   const bool is_any_pinned =
       std::any_of(pinned.begin(), pinned.end(), [](const auto& value) { return value.has_value(); });
   if (is_any_pinned) request.pinned = &pinned;
+  const std::size_t found_before = next.size();
   const auto visit = [&](const eval::Successor& successor) {
     if (!next.empty()) ShareEqual(next.back().state, successor.shared_state());
     const auto failed = JudgeSuccessor(state, step, successor.state);
-    if (!failed && next.empty()) taken_ = successor.definition;
-    if (!failed) {
-      eval::CopyChanged(successor.state, spare_state_);
-      next.emplace_back().state.swap(spare_state_);
+    if (failed) {
+      furthest_failed_ = std::max(furthest_failed_, failed);
+      return true;
     }
-    is_break_seen_ = is_break_seen_ || (failed && *failed >= Check::kInvariant);
-    return next.size() <= 2 * budget_.frontier_max;
+    eval::CopyChanged(successor.state, spare_state_);
+    next.emplace_back().state.swap(spare_state_);
+    next.back().action = successor.definition;
+    if ((next.size() - found_before) / 2 <= budget_.frontier_max) return true;
+    // Only distinct states count against the limit: the caller sees that it was reached by their number.
+    MergeEqual(next, found_before);
+    return next.size() - found_before <= budget_.frontier_max;
   };
-  const std::size_t found_before = next.size();
   auto status = evaluator_->Successors(state, request, std::cref(visit));
   // An error that only a pushed-in value provoked is none: text order decides.
   if (status && is_any_pinned) {
@@ -343,6 +347,7 @@ CheckResult Checker::Finish() {
          {});
     result_.failed_at.reset();
   }
+  if (guards_) result_.solver = guards_->counts();  // without the queries for repairs
   if (result_.verdict == Verdict::kConforms) {
     if (!frontier_.empty()) NoteTriviality(frontier_.front().state);
     if (probe_) probe_->Settle();
@@ -353,8 +358,7 @@ CheckResult Checker::Finish() {
   }
   is_final_ = true;
   result_.cut = cut_;
-  TellCoverage();
-  if (guards_) result_.solver = guards_->counts();
+  coverage_.Report(BestCandidate(), result_);
   if (probe_) result_.sensitivity = probe_->Counts();
   AddVacuity();
   return result_;

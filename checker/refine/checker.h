@@ -9,7 +9,7 @@
 // Invariants: every state of the frontier explains all events fed so far; a candidate dies
 // with the number of a check; the frontier's death is a violation only while no candidate was
 // dropped for a limit or an error. Equal candidates are merged by comparing states.
-// Cost: O(frontier x ways through Next) an event; memory O(frontier + one state), and the hidden steps on its ways.
+// Cost: O(frontier x ways through Next) an event; memory O(frontier + one state), and its first hidden steps.
 // Source: Abadi & Lamport, The Existence of Refinement Mappings (1991).
 #pragma once
 
@@ -21,8 +21,8 @@
 #include "checker/eval/comparisons.h"
 #include "checker/eval/evaluator.h"
 #include "checker/observe/observer.h"
-#include "checker/refine/action_pairs.h"
 #include "checker/refine/checkpoint.h"
+#include "checker/refine/coverage_tracker.h"
 #include "checker/refine/frontier.h"
 #include "checker/refine/guards.h"
 #include "checker/refine/hidden.h"
@@ -36,7 +36,6 @@
 namespace kelpie::refine {
 
 class Antecedents;
-class FalseGuards;
 
 // Of the search over orders (order_check.h); reaching a limit is inconclusive.
 struct OrderBudget {
@@ -52,6 +51,8 @@ struct Budget {
   std::uint64_t frontier_max = 10'000;  // --max-frontier: candidates; reached: inconclusive
   HiddenOptions hidden;                 // --hidden, --max-hidden
   std::uint64_t repairs_max = 10'000;   // --repairs: states looked at for them; 0: none is tried
+  // --max-explain: work (eval/work_limit.h) for an explanation, and again for the repairs; reached: a warning
+  std::uint64_t explain_work_max = 20'000'000;
   bool is_sensitivity_wanted = false;   // --sensitivity
   bool is_witness_wanted = false;       // --witness: memory grows with the trace then
   bool is_vacuity_wanted = true;        // false: nobody asks which invariants say something of the trace
@@ -124,6 +125,8 @@ class Checker {
                                                            const observe::Observation& awaited);
   static void NoteHiddenWriting(const Candidate& candidate, const EventReference& where, Writers& writers);
   void SettleHidden(const Candidate& first, const EventReference& where);
+  // The candidate whose behavior is reported: the first with the fewest hidden steps. Null: there is none.
+  [[nodiscard]] const Candidate* BestCandidate() const;
   void ReportHidden();
   // The candidate `to` was reached from another one: it has that one's hidden steps, and its way with one step more.
   void GoOn(const Candidate& from, WitnessKind kind, const std::optional<eval::ClaimedAction>& claim,
@@ -135,10 +138,6 @@ class Checker {
   // Leaves an earlier step in the place of the one that it keeps.
   void Advance(observe::Observation& observation, const EventReference& where);
   bool Step(const observe::ObservedStep& step, const EventReference& where);
-  // taken.cpp
-  void BeginCoverage();
-  void NoteTaken(const observe::ObservedStep& step, const eval::State& before, const eval::State& after);
-  void TellCoverage();
   void Stutter(const observe::ObservedStep& step, const EventReference& where);
   void ExpandCandidate(const eval::State& state, const observe::ObservedStep& step,
                        const std::vector<std::optional<eval::Value>>& pinned, Frontier& next);
@@ -155,8 +154,7 @@ class Checker {
   void HoldSteps(Frontier from, const observe::ObservedStep& step, const EventReference& where);
   bool GoOnHeld(const observe::ObservedStep& step, const EventReference& where, bool is_observation);
   [[nodiscard]] bool Follow();
-  [[nodiscard]] Frontier FollowAll(const observe::ObservedStep& step, const EventReference& where, bool is_observation,
-                                   std::size_t& first);
+  [[nodiscard]] Frontier FollowAll(const observe::ObservedStep& step, const EventReference& where, bool is_observation);
   [[nodiscard]] std::optional<observe::ObservedStep> Choose(const observe::ObservedStep& step);
   symbolic::FoundBehaviors FindAny(std::size_t place, bool is_one);
   [[nodiscard]] bool Reconsider();
@@ -187,10 +185,15 @@ class Checker {
   const PartsToJudge& PartsReading(std::uint64_t changed);
   [[nodiscard]] static bool IsKnown(const KnownStep& known, const eval::State& state, const eval::State& next);
   void WarnOfError(const EventReference* where);
+  [[gnu::cold]] void WarnOfBreak(const EventReference& where);
+  [[gnu::cold]] void WarnOfWorkLimit(const std::string& consequence);
   bool FailWithEarlierError(const EventReference& where);  // false: there was none
   void Violate(const observe::ObservedStep& step, const EventReference& where, bool is_stutter);
+  // Adds to the explanation of a start that failed where the nearest initial state differs from the init event.
+  void ExplainStart(const observe::ObservedStep& initial, const EventReference& where);
   class Explainer;
   class Repairs;
+  class TrialSteps;
   // A loss or an operation that takes time: this walk ends.
   bool IsLeftToOrders(const trace::Event& event, const EventReference& where);
   // The candidates that an event leads to, from one state; counts nothing.
@@ -219,6 +222,7 @@ class Checker {
   eval::ConstantValues constants_;
   std::unique_ptr<eval::Evaluator> evaluator_;
   Inversion inversion_;
+  CoverageTracker coverage_;
   GuardOptions guard_options_;
   std::unique_ptr<Guards> guards_;                   // null: the concrete search alone, so far
   std::shared_ptr<Unsettled> unsettled_;             // null: frontier_ has all states that explain the events
@@ -248,8 +252,6 @@ class Checker {
   RecentEvents recent_;
   RefusedEvent refused_;
   std::optional<SensitivityProbe> probe_;
-  std::unique_ptr<ActionPairs> pairs_;              // null: without --coverage
-  std::shared_ptr<FalseGuards> false_guards_;       // .. too
   std::vector<std::optional<eval::Value>> pinned_;  // by slot, of the present step
   Writers writers_;
   CheckResult result_;
@@ -270,9 +272,8 @@ class Checker {
   std::array<bool, kUnreadCount> is_unread_present_ = {};
   std::vector<bool> antecedent_met_;          // by invariant
   std::shared_ptr<Antecedents> antecedents_;  // null: all are met
-  std::vector<std::uint64_t*> taken_counts_;  // in result_.coverage, by definition; null: not asked for yet
   resolve::DefinitionId taken_;               // the action of the first candidate of the present step
-  bool is_break_seen_ = false;                // a candidate of the present step broke check 6 or 7
+  std::optional<Check> furthest_failed_;      // the highest check that a successor of the present step failed
   // Of several candidates the one that was judged last, which satisfies all invariants; empty: there is but one.
   eval::State judged_;
 };

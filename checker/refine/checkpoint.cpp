@@ -14,7 +14,7 @@ Checkpoint Checker::Remember() const {
   known.event_count = result_.event_count;
   known.ignored_count = result_.ignored_count;
   known.frontier_max = result_.frontier_max;
-  known.coverage = result_.coverage;
+  known.coverage = coverage_.CountsOf(BestCandidate());
   known.cut = cut_;
   known.warnings = result_.warnings;
   known.warned_errors = warned_errors_;
@@ -23,6 +23,10 @@ Checkpoint Checker::Remember() const {
   known.assumed_start = result_.assumed_start;
   known.lost = lost_;
   known.frontier = frontier_;
+  auto& counts = known.coverage_by_candidate;
+  for (const Candidate& candidate : frontier_) counts.push_back(coverage_.CountsOf(&candidate));
+  if (std::ranges::all_of(counts, [&](const auto& one) { return one == known.coverage; })) counts.clear();
+  for (Candidate& candidate : known.frontier) candidate.pending.reset();
   known.written = writers_.All();
   return known;
 }
@@ -34,8 +38,7 @@ void Checker::GoOnFrom(Checkpoint known) {
   result_.event_count = known.event_count;
   result_.ignored_count = known.ignored_count;
   result_.frontier_max = known.frontier_max;
-  result_.coverage = std::move(known.coverage);
-  taken_counts_.clear();
+  coverage_.Restore(known.coverage, nullptr);
   cut_ = std::move(known.cut);
   cut_of_node_ = {};
   result_.warnings = std::move(known.warnings);
@@ -49,6 +52,8 @@ void Checker::GoOnFrom(Checkpoint known) {
   result_.assumed_start = std::move(known.assumed_start);
   lost_ = std::move(known.lost);
   frontier_ = std::move(known.frontier);
+  for (std::size_t i = 0; i < known.coverage_by_candidate.size() && i < frontier_.size(); ++i)
+    coverage_.Restore(known.coverage_by_candidate[i], &frontier_[i]);
   for (const WrittenPlace& place : known.written) writers_.Put(place);
 }
 

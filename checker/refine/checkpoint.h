@@ -45,6 +45,8 @@ struct Checkpoint {
   std::optional<std::string> assumed_start;
   std::optional<LimitReached> lost;
   Frontier frontier;
+  // By candidate, where their behaviors took different actions. Empty: `coverage` is that of all.
+  std::vector<std::map<std::string, std::uint64_t>> coverage_by_candidate;
   std::vector<WrittenPlace> written;  // first what contains others
 };
 

@@ -113,4 +113,20 @@ std::vector<Mismatch> PlacesOf(const Mismatch& mismatch, std::size_t places_max)
   return places;
 }
 
+void GoToDifference(observe::StatePath& path, eval::Value& shown, eval::Value& real) {
+  while (shown.is_function() && real.is_function() && eval::Same(shown.Domain(), real.Domain())) {
+    const eval::Value domain = shown.Domain();
+    std::optional<eval::Value> key;
+    for (const eval::Value& one : domain.items()) {
+      if (eval::Same(*shown.Apply(one), *real.Apply(one))) continue;
+      if (key) return;
+      key = one;
+    }
+    if (!key) return;
+    path.steps.push_back(*key);
+    shown = eval::Value(*shown.Apply(*key));
+    real = eval::Value(*real.Apply(*key));
+  }
+}
+
 }  // namespace kelpie::refine

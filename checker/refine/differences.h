@@ -4,7 +4,9 @@
 //   std::sort(.., [&](const Value& a, const Value& b) { return Distance(a, real) < Distance(b, real); });
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
+#include <utility>
 #include <vector>
 
 #include "checker/observe/observation.h"
@@ -18,5 +20,22 @@ namespace kelpie::refine {
 // The same mismatch, told of the deepest places that differ: the first ones, at most `places_max`.
 // Requires: places_max > 0.
 [[nodiscard]] std::vector<observe::Mismatch> PlacesOf(const observe::Mismatch& mismatch, std::size_t places_max);
+
+// What is shown of a whole function differs in one entry, mostly: that is the place to name.
+void GoToDifference(observe::StatePath& path, eval::Value& shown, eval::Value& real);
+
+// By text a value is met; the smallest change is tried first, and stays unless another one explains more.
+template <typename Reached, typename ValueOf>
+std::vector<typename Reached::mapped_type*> ByDistance(Reached& reached, const eval::Value& shown, ValueOf value_of) {
+  std::vector<std::pair<std::uint64_t, typename Reached::mapped_type*>> order;
+  for (auto& [text, one] : reached) {
+    const eval::Value* value = value_of(one);
+    order.emplace_back(value != nullptr ? Distance(shown, *value) : UINT64_MAX, &one);
+  }
+  std::stable_sort(order.begin(), order.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
+  std::vector<typename Reached::mapped_type*> sorted;
+  for (const auto& [distance, one] : order) sorted.push_back(one);
+  return sorted;
+}
 
 }  // namespace kelpie::refine

@@ -41,6 +41,21 @@ void Checker::WarnOfError(const EventReference* where) {
   step_error_.reset();
 }
 
+// A candidate died by an invariant or property, and others live.
+void Checker::WarnOfBreak(const EventReference& where) {
+  constexpr std::size_t kWarningsMax = 100;  // a long trace may have one at every event
+  std::vector<std::string>& warnings = result_.warnings;
+  if (warnings.size() > kWarningsMax) return;
+  warnings.push_back("event " + std::to_string(where.index) +
+                     ": the spec itself reaches a state or step here that breaks an invariant or property" +
+                     (warnings.size() == kWarningsMax ? "; later events of this kind are not listed" : ""));
+}
+
+void Checker::WarnOfWorkLimit(const std::string& consequence) {
+  result_.warnings.push_back(consequence + ": the limit max-explain (" + std::to_string(budget_.explain_work_max) +
+                             ") was reached; raise it with --max-explain");
+}
+
 // Nobody knows which states are behind an error: so the death of all others refutes nothing.
 bool Checker::FailWithEarlierError(const EventReference& where) {
   if (!met_error_) return false;

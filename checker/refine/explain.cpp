@@ -3,6 +3,7 @@
 #include <tuple>
 
 #include "checker/eval/value_order.h"
+#include "checker/eval/work_limit.h"
 #include "checker/observe/state_terms.h"
 #include "checker/refine/clause.h"
 #include "checker/refine/differences.h"
@@ -23,15 +24,26 @@ void Checker::Violate(const ObservedStep& step, const EventReference& where, boo
   result_.refused_reads = step.reads;
   is_final_ = true;
   result_.truths = evaluator_->TruthCounts();  // what explains and mends is not the trace's
+  const eval::WorkLimit limit(budget_.explain_work_max);
   Explainer explainer(*this, step, where, is_stutter);
   result_.explanations = explainer.Explain();
   result_.open_arguments = explainer.OpenArguments();
+  if (eval::WorkLimit::is_reached()) {
+    result_.open_arguments.clear();
+    WarnOfWorkLimit("the explanation is incomplete");
+  }
   result_.check = result_.explanations.front().check;
   // Who is broken has said something.
   for (std::size_t i = 0; i < program_->invariants.size(); ++i) {
     if (program_->invariants[i].name == result_.explanations.front().name) antecedent_met_[i] = true;
   }
   Refuse(step, where, is_stutter);
+}
+
+void Checker::ExplainStart(const ObservedStep& initial, const EventReference& where) {
+  const eval::WorkLimit limit(budget_.explain_work_max);
+  Explainer(*this, initial, where, true).ExplainInitial(result_.explanations.front());
+  if (eval::WorkLimit::is_reached()) WarnOfWorkLimit("the explanation is incomplete");
 }
 
 std::vector<Explanation> Checker::Explainer::Explain() {
@@ -44,6 +56,13 @@ std::vector<Explanation> Checker::Explainer::Explain() {
     const ObservedStep& said = here != nullptr ? *here : step_;
     if (i == 0) checker_.result_.refused_updates = said.updates;
     explanations.push_back(ExplainCandidate(state, said));
+    if (eval::WorkLimit::is_reached()) {
+      // A search that was cut short may not have come as far as the check itself did.
+      if (i > 0) explanations.pop_back();
+      if (i == 0 && checker_.furthest_failed_ > explanations.front().check)
+        explanations.front() = {.check = *checker_.furthest_failed_, .action = said.action_name, .before = state};
+      break;
+    }
     if (!checker_.guards_ || checker_.guard_options_.engine == GuardEngine::kAuto || is_stutter_) continue;
     const auto pinned = observe::PinnedValues(said, checker_.program_->spec->variables.size());
     checker_.guards_->AddCore(state, said, pinned, checker_.EventName(step_), explanations.back());
@@ -166,6 +185,7 @@ void Checker::Explainer::Look(const State& state, const ObservedStep& said, cons
   request.nearest = nearest;
   std::size_t seen = 0;
   const auto visit = [&](const eval::Successor& successor) {
+    const eval::WorkLimit as_in_the_check(eval::WorkLimit::kNone);
     const auto check = checker_.JudgeSuccessor(state, said, successor.state);
     if (!check || (best.check && *best.check > *check)) return ++seen < kSeenMax;
     std::uint64_t distance = 0;
@@ -284,8 +304,11 @@ void Checker::Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMis
   explanation.arguments = nearest.action.arguments;
   explanation.span = nearest.action.span;
   explanation.check = nearest.is_guard ? Check::kGuard : Check::kEffect;
-  if (nearest.conjuncts.empty() && said.action)
+  if (nearest.conjuncts.empty() && nearest.error) {
+    explanation.remark = "no step agrees with the event; no conjunct is shown, because " + nearest.error->message;
+  } else if (nearest.conjuncts.empty() && said.action) {
     explanation.remark = "no instance of " + said.action_name + " has the claimed arguments";
+  }
   const eval::ConjunctValue* const conjunct = FirstFalseOf(nearest.conjuncts);
   if (conjunct != nullptr && conjunct->slot && !nearest.is_guard) {
     Mismatch mismatch;

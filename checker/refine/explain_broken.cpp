@@ -1,7 +1,9 @@
 // What of a broken invariant or action property is false, and of which values.
 #include <algorithm>
 
+#include "checker/eval/work_limit.h"
 #include "checker/program/formula_parts.h"
+#include "checker/refine/differences.h"
 #include "checker/refine/explainer.h"
 
 namespace kelpie::refine {
@@ -39,7 +41,7 @@ void Checker::Explainer::ExplainBroken(const State& before, const State& after, 
   const program::Program& program = *checker_.program_;
   const bool is_invariant = explanation.check == Check::kInvariant;
   resolve::ExprId formula;
-  if (is_invariant) {
+  if (const eval::WorkLimit as_in_the_check(eval::WorkLimit::kNone); is_invariant) {
     explanation.name = checker_.BrokenInvariant(after, nullptr).value_or("");
     const auto named = std::find_if(program.invariants.begin(), program.invariants.end(),
                                     [&](const auto& one) { return one.name == explanation.name; });
@@ -64,6 +66,47 @@ void Checker::Explainer::ExplainBroken(const State& before, const State& after, 
     eval::ConjunctValue& passed = explanation.conjuncts.emplace_back();
     passed.expr = conjunct;
     passed.truth = Truth::kTrue;
+  }
+}
+
+// The places where the nearest initial state differs. Where Init lists none, its first false conjunct.
+void Checker::Explainer::ExplainInitial(Explanation& explanation) {
+  constexpr std::size_t kSeenMax = 10'000;  // initial states; enough to name a near one
+  const program::Program& program = *checker_.program_;
+  observe::ObservedStep shown;
+  shown.updates = step_.reads;
+  shown.updates.insert(shown.updates.end(), step_.updates.begin(), step_.updates.end());
+  std::optional<std::pair<std::size_t, std::uint64_t>> least;  // places that differ, and by how much
+  std::size_t seen = 0;
+  const auto visit = [&](const State& state) {
+    Explanation one = explanation;
+    one.mismatch.reset();
+    SetMismatches(shown, state, state, one);
+    if (!one.mismatch) return ++seen < kSeenMax;
+    const observe::Mismatch& first = *one.mismatch;
+    const std::pair difference(one.also.size(),
+                               first.found_value && first.expected ? Distance(*first.found_value, *first.expected) : 0);
+    if (!least || difference < *least) {
+      least = difference;
+      explanation = std::move(one);
+    }
+    return ++seen < kSeenMax;
+  };
+  (void)checker_.evaluator_->InitialStates(visit);
+  if (least) return;
+  State state;
+  for (const auto& value : observe::PinnedValues(shown, program.spec->variables.size())) {
+    if (!value) return;
+    state.push_back(*value);
+  }
+  for (const resolve::ExprId init : program.init) {
+    for (const resolve::ExprId conjunct : program::ConjunctsOf(program, init)) {
+      const auto holds = checker_.evaluator_->Holds(conjunct, &state);
+      if (!holds.ok()) return;
+      if (holds.value()) continue;
+      explanation.conjuncts.push_back(DescribeFalse(program, checker_.constants_, conjunct, state, state));
+      return;
+    }
   }
 }
 

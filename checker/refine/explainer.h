@@ -8,7 +8,8 @@
 
 namespace kelpie::refine {
 
-// Looks at states by the checker's judgement, in front of the refused event. Cost: that of a few steps.
+// Looks at states by the checker's judgement, in front of the refused event. Cost: that of a few steps, and
+// at most Budget::explain_work_max.
 class Checker::Explainer {
  public:
   Explainer(Checker& checker, const observe::ObservedStep& step, const EventReference& where, bool is_stutter)
@@ -16,6 +17,8 @@ class Checker::Explainer {
 
   // Of candidates that died in the same way the nearest stands for all.
   [[nodiscard]] std::vector<Explanation> Explain();
+  // explain_broken.cpp. The step is what an init event shows, and no initial state agrees with it.
+  void ExplainInitial(Explanation& explanation);
   // Of the events before, as far as they are kept. Nothing where one state alone explains them.
   [[nodiscard]] std::vector<OpenArgument> OpenArguments();
 

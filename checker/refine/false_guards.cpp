@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checker/eval/value_order.h"
+#include "checker/eval/work_limit.h"
 
 namespace kelpie::refine {
 
@@ -130,17 +131,33 @@ void FalseGuards::Know(const std::string& parameter, const Value& value) {
   if (std::none_of(known.items.begin(), known.items.end(), is_same)) KeepLatest(known, value);
 }
 
-void FalseGuards::Note(DefinitionId taken, const observe::ObservedStep& step, const State& before, const State& after) {
-  if (!finder_) return;
+namespace {
+
+constexpr std::uint64_t kGuardTryWorkMax = 1'000'000;
+
+bool HasAllArguments(const observe::ObservedStep& step) {
   const auto is_given = [](const std::optional<Value>& value) { return value.has_value(); };
-  const bool is_told =
-      step.action && std::all_of(step.action->parameters.begin(), step.action->parameters.end(), is_given);
+  return step.action && std::all_of(step.action->parameters.begin(), step.action->parameters.end(), is_given);
+}
+
+}  // namespace
+
+bool FalseGuards::Schedule::IsDue(DefinitionId action, const observe::ObservedStep& step) {
+  constexpr std::uint64_t kSpread = 4;
+  Turn& turn = turns_[HasAllArguments(step) ? step.action->paths->definition : action];
+  if (++turn.steps < turn.next) return false;
+  turn.next = turn.steps + 1 + turn.steps / kSpread;
+  return true;
+}
+
+void FalseGuards::TryAround(DefinitionId taken, const observe::ObservedStep& step, const State& before,
+                            const State& after) {
+  if (!finder_) return;
+  const bool is_told = HasAllArguments(step);
   const auto entry = actions_.find(is_told ? step.action->paths->definition : taken);
   if (entry == actions_.end()) return;
   auto& [definition, action] = *entry;
-  if (++action.steps < action.next) return;
-  constexpr std::uint64_t kSpread = 4;
-  action.next = action.steps + 1 + action.steps / kSpread;
+  const eval::WorkLimit limit(kGuardTryWorkMax);
   const std::optional<Arguments> arguments =
       is_told ? Arguments{step.action->parameters, step.action->bound} : Find(taken, step, before, after);
   if (!arguments) return;
@@ -190,6 +207,7 @@ void FalseGuards::TryAny(const Action& action, const State& state) {
 // Every variable keeps its value, so that effects are compared, not listed, and the first one that differs ends the way
 // behind all guards that hold.
 void FalseGuards::Try(const Action& action, const Arguments& arguments, const State& state) {
+  const eval::WorkLimit limit(kGuardTryWorkMax);
   const eval::ClaimedAction claim{&action.paths, arguments.parameters, arguments.bound};
   const std::vector<std::optional<Value>> pinned(state.begin(), state.end());
   eval::NearestMiss nearest;

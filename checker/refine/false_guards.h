@@ -1,7 +1,7 @@
 // Which guards of the specification's actions were false in some state of a trace, for arguments that it knows.
 //
 //   FalseGuards guards(program, constants, options);
-//   guards.Note(commit, observed_step, before, after);            // for each step, with the action that it was
+//   if (schedule.IsDue(commit, observed_step)) guards.TryAround(commit, observed_step, before, after);
 //   guards.Counts()                                               // {Commit, `token = newest'}: 40 tries, 12 times
 //   false
 //
@@ -32,12 +32,27 @@ namespace kelpie::refine {
 
 class FalseGuards {
  public:
+  // Which steps of one behavior are looked at.
+  class Schedule {
+   public:
+    // Called for each step, with the action that it was.
+    [[nodiscard]] bool IsDue(resolve::DefinitionId action, const observe::ObservedStep& step);
+
+   private:
+    struct Turn {
+      std::uint64_t steps = 0;
+      std::uint64_t next = 1;  // the step that is looked at next
+    };
+    std::map<resolve::DefinitionId, Turn> turns_;
+  };
+
   // Of a specification that prints, draws or sets registers nothing is tried: it would be seen.
   FalseGuards(const std::shared_ptr<const program::Program>& program, const eval::ConstantValues& constants,
               eval::EvalOptions options);
 
-  void Note(resolve::DefinitionId action, const observe::ObservedStep& step, const eval::State& before,
-            const eval::State& after);
+  // A try that takes more than a million units of work (eval/work_limit.h) is cut short.
+  void TryAround(resolve::DefinitionId action, const observe::ObservedStep& step, const eval::State& before,
+                 const eval::State& after);
   // By action; those that had a value at least once.
   [[nodiscard]] std::vector<GuardCount> Counts() const;
 
@@ -57,8 +72,6 @@ class FalseGuards {
     std::vector<resolve::ExprId> domains;  // by parameter: what Next binds for it; invalid: that depends on others
     bool is_tried = false;                 // false: a group of others, as far as is known
     Latest<Arguments> known;               // of steps that were looked at
-    std::uint64_t steps = 0;
-    std::uint64_t next = 1;  // the step that is looked at next
   };
 
   void AllowAllArguments(const program::Program& program);

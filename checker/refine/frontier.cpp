@@ -24,21 +24,21 @@ void ShareEqual(const eval::State& known, eval::State& state) {
   }
 }
 
-void MergeEqual(Frontier& frontier) {
-  if (frontier.size() < 2) return;
+void MergeEqual(Frontier& frontier, std::size_t begin) {
+  if (frontier.size() < begin + 2) return;
   // Of a few, comparing all costs less than hashes: what they have in common is one object mostly.
   constexpr std::size_t kFew = 8;
-  const bool is_few = frontier.size() <= kFew;
+  const bool is_few = frontier.size() - begin <= kFew;
   std::unordered_multimap<std::uint64_t, std::size_t> seen;
-  std::size_t kept = 0;
-  for (std::size_t i = 0; i < frontier.size(); ++i) {
+  std::size_t kept = begin;
+  for (std::size_t i = begin; i < frontier.size(); ++i) {
     Candidate& candidate = frontier[i];
     const std::uint64_t hash = is_few ? 0 : eval::HashState(candidate.state);
     const auto is_equal = [&](std::size_t at) {
       return eval::SameState(frontier[at].state, candidate.state) &&
              liveness::IsSame(frontier[at].owed, candidate.owed);
     };
-    std::size_t known = 0;
+    std::size_t known = begin;
     if (is_few) {
       while (known < kept && !is_equal(known)) ++known;
     } else {

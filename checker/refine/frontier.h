@@ -19,7 +19,7 @@ struct HiddenStep {
   trace::EventId before_id;
   std::string action;
   std::vector<std::pair<std::string, eval::Value>> arguments;
-  std::uint64_t count = 1;   // of the chain
+  std::uint64_t count = 1;   // its position among the hidden steps of the behavior; the chain may skip some
   mutable eval::State from;  // the state before it, until the event that it came before is explained
   mutable std::shared_ptr<const HiddenStep> earlier;
 
@@ -35,11 +35,17 @@ using HiddenTrail = std::shared_ptr<const HiddenStep>;
 // Fewer hidden steps, or as many and the last one later: people look for a step near the event that needs it.
 [[nodiscard]] bool IsBetter(const HiddenTrail& a, const HiddenTrail& b);
 
+struct PendingStep;  // coverage_tracker.h
+
 struct Candidate {
   eval::State state;
   HiddenTrail hidden;             // null: every step was an event
   Way way;                        // null: nobody wants a witness, or nothing happened yet
   liveness::Owed owed = nullptr;  // null: the model has no liveness property
+  std::shared_ptr<PendingStep> pending = nullptr;  // null: all its steps are counted in the coverage
+  // Of the step that led here, while the frontier is being made.
+  resolve::DefinitionId action = {};  // invalid: an unnamed disjunct
+  std::uint32_t parent = 0;           // index in the frontier before
 };
 using Frontier = std::vector<Candidate>;
 
@@ -47,7 +53,7 @@ using Frontier = std::vector<Candidate>;
 void ShareEqual(const eval::State& known, eval::State& state);
 
 // Of equal states that owe the same one is kept, in the place of the first: the one with the fewest hidden steps, and
-// those latest.
-void MergeEqual(Frontier& frontier);
+// those latest. The candidates before `begin` take no part.
+void MergeEqual(Frontier& frontier, std::size_t begin = 0);
 
 }  // namespace kelpie::refine

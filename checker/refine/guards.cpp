@@ -83,6 +83,13 @@ bool Has(const std::vector<State>& states, const State& state) {
   return std::any_of(states.begin(), states.end(), [&](const State& s) { return eval::SameState(s, state); });
 }
 
+// Errors that come from how the concrete search works, not from the specification: the solver need not meet them.
+bool IsLimitOfEnumeration(eval::ErrorKind kind) {
+  using eval::ErrorKind;
+  return kind == ErrorKind::kNotEnumerable || kind == ErrorKind::kSize || kind == ErrorKind::kDepth ||
+         kind == ErrorKind::kOverflow || kind == ErrorKind::kUnassigned || kind == ErrorKind::kUnsupported;
+}
+
 // Variables in which a state differs from another, with the values of both.
 std::string Difference(const program::Program& program, const State& before, const State& after) {
   std::string text;
@@ -137,8 +144,7 @@ void Guards::Compare(const State& state, const ObservedStep& step, const Pinned&
     disagree("the concrete search", conjunct, next);
   }
   (void)pinned;
-  // A set that cannot be listed is no error of the spec: the solver need not meet it.
-  const bool is_error = concrete_status && concrete_status->kind != eval::ErrorKind::kNotEnumerable;
+  const bool is_error = concrete_status && !IsLimitOfEnumeration(concrete_status->kind);
   if (is_error && !answer.error) {
     throw Disagreement("the two guard engines disagree at " + event +
                        ": only the concrete search errs: " + concrete_status->message +

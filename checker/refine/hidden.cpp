@@ -62,6 +62,12 @@ class ReachedStates {
   std::unordered_multimap<std::uint64_t, std::size_t> by_hash_;
 };
 
+// Of the steps before earlier events a chain needs those that the result lists, and the last one for its count.
+void DropUnlisted(const HiddenTrail& trail, std::uint64_t listed_max) {
+  if (!trail || !trail->from.empty()) return;
+  while (trail->earlier && trail->earlier->count > listed_max) trail->earlier = HiddenTrail(trail->earlier->earlier);
+}
+
 }  // namespace
 
 void HiddenOptions::Allow(const HiddenAction& action) {
@@ -159,9 +165,12 @@ std::vector<symbolic::Behavior> Checker::HiddenWays(const State& from, const eva
 void Checker::TakeHidden(const EventReference& where) {
   const observe::Observation* const awaited = std::exchange(awaited_, nullptr);
   if (hidden_claims_.empty() || is_final_) return;
+  coverage_.NoteBranching();
   ReachedStates reached;
-  for (Candidate& candidate : frontier_)
+  for (Candidate& candidate : frontier_) {
+    DropUnlisted(candidate.hidden, budget_.hidden.listed_max);
     reached.Add({std::move(candidate), std::vector<std::uint32_t>(hidden_claims_.size()), 0});
+  }
   const std::size_t told_count = reached.size();             // that need no hidden step
   bool is_any_ready = false;                                 // the event can follow on one of them
   const std::size_t reached_max = 2 * budget_.frontier_max;  // before equal states are merged
@@ -257,13 +266,21 @@ bool IsSameStep(const HiddenUse& use, const HiddenStep& step) {
 
 }  // namespace
 
-void Checker::ReportHidden() {
-  if (frontier_.empty()) return;
+const Candidate* Checker::BestCandidate() const {
   const auto fewest = std::min_element(frontier_.begin(), frontier_.end(), [](const Candidate& a, const Candidate& b) {
     return LengthOf(a.hidden) < LengthOf(b.hidden);
   });
-  TellWitness(*fewest);
-  for (const HiddenStep* step = fewest->hidden.get(); step != nullptr; step = step->earlier.get()) {
+  return fewest != frontier_.end() ? &*fewest : nullptr;
+}
+
+void Checker::ReportHidden() {
+  const Candidate* const best = BestCandidate();
+  if (best == nullptr) return;
+  TellWitness(*best);
+  result_.hidden_unlisted = LengthOf(best->hidden);
+  for (const HiddenStep* step = best->hidden.get(); step != nullptr; step = step->earlier.get()) {
+    if (step->count > budget_.hidden.listed_max) continue;
+    --result_.hidden_unlisted;
     const bool is_same = !result_.hidden.empty() && IsSameStep(result_.hidden.back(), *step);
     if (!is_same) result_.hidden.push_back({step->before, step->before_id, step->action, step->arguments, 0});
     ++result_.hidden.back().count;

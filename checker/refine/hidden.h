@@ -30,6 +30,7 @@ struct HiddenOptions {
 
   std::vector<HiddenAction> actions;  // each once
   std::uint64_t steps_max = 10;       // --max-hidden
+  std::uint64_t listed_max = 1'000;   // --list-hidden: the result names the first so many, and counts the rest
 };
 
 // What was taken on the way that explains the trace; equal steps in a row are one entry.

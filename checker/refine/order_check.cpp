@@ -309,6 +309,8 @@ CheckResult OrderCheck::Result(const OrderAnswer& answer) {
     result.verdict = Verdict::kInconclusive;
     result.limit = LimitReached{"orders", 1, option};
   }
+  // The walk has only one of the states that the events allow, and a repair may help in another.
+  if (is_any_pinned_) std::erase_if(result.repairs, [](const Repair& repair) { return !repair.helps; });
   if (result.verdict == Verdict::kViolates && !answer.is_largest) {
     result.warnings.push_back("another order may explain more events than these, but none explains all");
   }

@@ -28,37 +28,6 @@ std::string ListOf(const std::set<std::string>& names) {
   return text;
 }
 
-// What is shown of a whole function differs in one entry, mostly: that is the place to name.
-void GoToDifference(observe::StatePath& path, eval::Value& shown, eval::Value& real) {
-  while (shown.is_function() && real.is_function() && eval::Same(shown.Domain(), real.Domain())) {
-    const eval::Value domain = shown.Domain();
-    std::optional<eval::Value> key;
-    for (const eval::Value& one : domain.items()) {
-      if (eval::Same(*shown.Apply(one), *real.Apply(one))) continue;
-      if (key) return;
-      key = one;
-    }
-    if (!key) return;
-    path.steps.push_back(*key);
-    shown = eval::Value(*shown.Apply(*key));
-    real = eval::Value(*real.Apply(*key));
-  }
-}
-
-// By text a value is met; the smallest change is tried first, and stays unless another one explains more.
-template <typename Reached, typename ValueOf>
-std::vector<typename Reached::mapped_type*> ByDistance(Reached& reached, const eval::Value& shown, ValueOf value_of) {
-  std::vector<std::pair<std::uint64_t, typename Reached::mapped_type*>> order;
-  for (auto& [text, one] : reached) {
-    const eval::Value* value = value_of(one);
-    order.emplace_back(value != nullptr ? Distance(shown, *value) : UINT64_MAX, &one);
-  }
-  std::stable_sort(order.begin(), order.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
-  std::vector<typename Reached::mapped_type*> sorted;
-  for (const auto& [distance, one] : order) sorted.push_back(one);
-  return sorted;
-}
-
 }  // namespace
 
 std::string Checker::Repairs::NameOfEvent(std::size_t at) const {
@@ -70,8 +39,9 @@ std::vector<Repair> Checker::Repairs::Find() {
   TryHiddenBounds();
   TryOtherAction(refused_);
   if (found_.empty()) TryThen(refused_);
-  is_cut_off_ = seen_ > checker_.budget_.repairs_max;
-  for (std::size_t at = refused_; at > 0 && seen_ <= checker_.budget_.repairs_max; --at) TryEvent(at - 1);
+  is_cut_off_ = steps_.is_out_of_states();
+  steps_.StopSolving();
+  for (std::size_t at = refused_; at > 0 && !steps_.is_spent(); --at) TryEvent(at - 1);
   return InOrder();
 }
 
@@ -89,12 +59,19 @@ void Checker::Repairs::TryValues(std::size_t at) {
   const MetEvent& event = *line_[at];
   const Frontier& from = at == refused_ ? frontier_ : event.frontier;
   const std::size_t read_count = event.step.reads.size();
+  const std::uint64_t gaps_before = steps_.gap_count();
   for (std::size_t i = 0; i < read_count + event.step.updates.size(); ++i) {
     MetEvent less{event.index, event.is_observation, event.step, {}, event.id};
     const bool is_read = i < read_count;
     auto& facts = is_read ? less.step.reads : less.step.updates;
     const observe::Fact fact = facts[is_read ? i : i - read_count];
     facts.erase(facts.begin() + static_cast<std::ptrdiff_t>(is_read ? i : i - read_count));
+    // Under a closed frame a place that is not listed could only keep its value.
+    if (!is_read && std::ranges::count(event.step.closed_slots, fact.path.slot) > 0) {
+      const bool is_set = fact.op == trace::UpdateOp::kSet;
+      if (is_set) facts.push_back({fact.path, fact.op, observe::Pattern::Unknown()});
+      if (!is_set) steps_.NoteGap();
+    }
     // By the value that is at the place then.
     std::map<std::string, std::pair<Frontier, std::optional<eval::Value>>> reached;
     const auto add = [&](const State& told, const State& next) {
@@ -107,9 +84,9 @@ void Checker::Repairs::TryValues(std::size_t at) {
     for (const Candidate& candidate : from) {
       const State& before = candidate.state;
       if (event.is_observation) {
-        if (MaySeeMore() && checker_.IsObservedIn(before, less.step)) add(before, before);
+        if (steps_.IsObserved(before, less.step)) add(before, before);
       } else {
-        Steps(before, less.step, [&](const eval::Successor& successor) {
+        steps_.ForEach(before, less.step, [&](const eval::Successor& successor) {
           return add(is_read ? before : successor.state, successor.state);
         });
       }
@@ -135,57 +112,83 @@ void Checker::Repairs::TryValues(std::size_t at) {
     }
   }
   const bool is_any = !event.step.reads.empty() || !event.step.updates.empty();
-  if (at == refused_ && is_any) NoteInVain(RepairKind::kValue, "another value of one place that it shows");
+  if (at == refused_ && is_any) NoteInVain(RepairKind::kValue, "another value of one place that it shows", gaps_before);
 }
 
-void Checker::Repairs::TryArgument(std::size_t at, const ObservedStep& open, const std::string& name,
-                                   const eval::Value& claimed) {
+void Checker::Repairs::TryArgument(std::size_t at, const Argument& argument) {
+  const MetEvent& event = *line_[at];
+  const Frontier& from = at == refused_ ? frontier_ : event.frontier;
+  const ObservedStep open = argument.step_with(std::nullopt);
   std::map<std::string, std::pair<Frontier, eval::Value>> reached;
-  for (const Candidate& candidate : at == refused_ ? frontier_ : line_[at]->frontier) {
-    Steps(candidate.state, open, [&](const eval::Successor& successor) {
-      for (const auto& [argument, found] : successor.action().arguments) {
-        if (argument != name || eval::Same(found, claimed)) continue;
+  Frontier unnamed;  // by steps that do not report the argument: it is bound, or that of an operator around theirs
+  std::set<eval::Value, eval::ValueLess> guesses;
+  for (const Candidate& candidate : from) {
+    steps_.ForEach(candidate.state, open, [&](const eval::Successor& successor) {
+      const bool is_own = argument.is_parameter && successor.definition == open.action->paths->definition;
+      bool is_named = false;
+      for (const auto& [name, found] : successor.action().arguments) {
+        if (!is_own) guesses.insert(found);
+        if (!is_own || name != argument.name) continue;
+        is_named = true;
+        if (eval::Same(found, argument.claimed)) continue;
         auto& one = reached[eval::ToString(found)];
         one.first.push_back({successor.state, nullptr});
         one.second = found;
       }
+      if (!is_named) unnamed.push_back({successor.state, nullptr});
       return true;
     });
+    const auto shown = unnamed.empty() ? std::nullopt
+                                       : checker_.inversion_.Complete(*open.action, candidate.state, open.updates);
+    for (std::size_t i = 0; shown && i < shown->bound.size(); ++i) guesses.insert(shown->bound[i].second);
   }
-  for (auto* const reached_one : ByDistance(reached, claimed, [](const auto& one) { return &one.second; })) {
-    auto& one = *reached_one;
+  guesses.erase(argument.claimed);
+  for (const eval::Value& guess : guesses) {
+    if (guess.kind() != argument.claimed.kind()) continue;
+    Frontier behind = Behind(from, {event.index, false, argument.step_with(guess), {}});
+    if (!behind.empty()) reached[eval::ToString(guess)] = {std::move(behind), guess};
+  }
+  const auto note = [&](const std::string& value, Frontier behind) {
     const std::string of = at == refused_ ? "" : " of " + NameOfEvent(at);
-    Note({RepairKind::kArgument,
-          true,
-          "the argument " + name + of + " were " + ShortText(one.second) + " instead of " + ShortText(claimed),
-          line_[at]->index,
-          name,
-          {},
-          0,
-          0},
-         Walk(std::move(one.first), at + 1));
-  }
+    Note({RepairKind::kArgument, true, "the argument " + argument.name + of + " were " + value, event.index,
+          argument.name},
+         Walk(std::move(behind), at + 1));
+  };
+  const std::string claimed = ShortText(argument.claimed);
+  for (auto* const one : ByDistance(reached, argument.claimed, [](const auto& entry) { return &entry.second; }))
+    note(ShortText(one->second) + " instead of " + claimed, std::move(one->first));
+  if (reached.empty() && !unnamed.empty()) note("another value than " + claimed, std::move(unnamed));
 }
 
 void Checker::Repairs::TryArguments(std::size_t at) {
   const ObservedStep& step = line_[at]->step;
   if (line_[at]->is_observation || !step.action) return;
   std::set<std::string> tried;
+  const auto try_one = [&](const Argument& argument) {
+    const std::uint64_t gaps_before = steps_.gap_count();
+    TryArgument(at, argument);
+    if (steps_.gap_count() == gaps_before) tried.insert(argument.name);
+  };
   const auto& parameters = checker_.program_->spec->definition(step.action->paths->definition).parameters;
   for (std::size_t i = 0; i < step.action->parameters.size(); ++i) {
     if (!step.action->parameters[i]) continue;
-    ObservedStep open = step;
-    open.action->parameters[i].reset();
-    tried.insert(parameters[i].name);
-    TryArgument(at, open, parameters[i].name, *step.action->parameters[i]);
+    try_one({parameters[i].name, *step.action->parameters[i], true, [&](const std::optional<eval::Value>& value) {
+               ObservedStep other = step;
+               other.action->parameters[i] = value;
+               return other;
+             }});
   }
   for (std::size_t i = 0; i < step.action->bound.size(); ++i) {
-    ObservedStep open = step;
-    open.action->bound.erase(open.action->bound.begin() + static_cast<std::ptrdiff_t>(i));
-    tried.insert(step.action->bound[i].first);
-    TryArgument(at, open, step.action->bound[i].first, step.action->bound[i].second);
+    const auto& bound = step.action->bound[i];
+    try_one({bound.first, bound.second, false, [&](const std::optional<eval::Value>& value) {
+               ObservedStep other = step;
+               other.action->bound.erase(other.action->bound.begin() + static_cast<std::ptrdiff_t>(i));
+               if (value) other.action->bound.emplace_back(bound.first, *value);
+               return other;
+             }});
   }
-  if (at == refused_ && !tried.empty()) NoteInVain(RepairKind::kArgument, "another value of " + ListOf(tried));
+  if (at == refused_ && !tried.empty())
+    NoteInVain(RepairKind::kArgument, "another value of " + ListOf(tried), steps_.gap_count());
 }
 
 void Checker::Repairs::TrySwap(std::size_t at) {
@@ -194,20 +197,22 @@ void Checker::Repairs::TrySwap(std::size_t at) {
   const MetEvent& second = *line_[at];
   const std::string events =
       "events " + EventNumber(first.index, first.id) + " and " + EventNumber(second.index, second.id);
-  const Frontier between = Behind(at - 1 == refused_ ? frontier_ : first.frontier, second);
-  Frontier behind = Behind(between, first);
+  const std::uint64_t gaps_before = steps_.gap_count();
+  Frontier between = Behind(at - 1 == refused_ ? frontier_ : first.frontier, second);
+  Frontier behind = Behind(steps_.WithHidden(std::move(between), first.index), first);
   if (!behind.empty()) {
     Note({RepairKind::kSwap, true, events + " were swapped", second.index, "", {}, 0, 0},
          Walk(std::move(behind), at + 1));
   }
-  if (at == refused_) NoteInVain(RepairKind::kSwap, "swapping " + events);
+  if (at == refused_) NoteInVain(RepairKind::kSwap, "swapping " + events, gaps_before);
 }
 
 void Checker::Repairs::TryWithout(std::size_t at) {
   const MetEvent& event = *line_[at];
-  const std::size_t end = Walk(at == refused_ ? frontier_ : event.frontier, at + 1);
+  const std::uint64_t gaps_before = steps_.gap_count();
+  const WalkEnd end = WalkAfterHidden(at == refused_ ? frontier_ : event.frontier, at + 1);
   // Without the refused event itself nothing is refused there: that says something only of those behind it.
-  if (at == refused_ && (end < line_.size() || at + 1 == line_.size())) return;
+  if (at == refused_ && (end.at < line_.size() || at + 1 == line_.size())) return;
   const std::string name = event.step.action_name.empty() ? "" : ", " + event.step.action_name + ",";
   Note({RepairKind::kWithout,
         true,
@@ -218,7 +223,7 @@ void Checker::Repairs::TryWithout(std::size_t at) {
         0,
         0},
        end);
-  if (at + 1 == refused_) NoteInVain(RepairKind::kWithout, "leaving out " + NameOfEvent(at));
+  if (at + 1 == refused_) NoteInVain(RepairKind::kWithout, "leaving out " + NameOfEvent(at), gaps_before);
 }
 
 // One step of Next that nobody reported. Of each action the instance that explains the most is named.
@@ -229,23 +234,25 @@ void Checker::Repairs::TryHidden(std::size_t at) {
     hidden.action.emplace();
     hidden.action->paths = &action.paths;
     hidden.action->parameters.resize(checker_.program_->spec->definition(action.paths.definition).parameters.size());
+    const std::uint64_t gaps_before = steps_.gap_count();
     std::vector<std::pair<State, std::vector<std::pair<std::string, eval::Value>>>> reached;
     for (const Candidate& candidate : at == refused_ ? frontier_ : line_[at]->frontier) {
-      Steps(candidate.state, hidden, [&](const eval::Successor& successor) {
-        reached.emplace_back(successor.state, successor.action().arguments);
-        return true;
-      });
+      steps_.ForEachBefore(at == refused_ ? line_[at] : nullptr, candidate.state, hidden,
+                           [&](const eval::Successor& successor) {
+                             reached.emplace_back(successor.state, successor.action().arguments);
+                             return true;
+                           });
     }
-    if (!reached.empty()) tried.insert(action.name);
     for (const auto& [state, arguments] : reached) {
       Note({RepairKind::kHidden, true,
             ActionText(action.name, arguments) + " had happened before " + NameOfEvent(at) + ", unreported",
             line_[at]->index, action.name, arguments, 0, 0},
-           Walk({Candidate{state, nullptr}}, at));
+           WalkAfterHidden({Candidate{state, nullptr}}, at));
     }
+    if (!reached.empty() && steps_.gap_count() == gaps_before) tried.insert(action.name);
   }
   if (at == refused_ && !tried.empty())
-    NoteInVain(RepairKind::kHidden, "one unreported step before it (" + ListOf(tried) + ")");
+    NoteInVain(RepairKind::kHidden, "one unreported step before it (" + ListOf(tried) + ")", steps_.gap_count());
 }
 
 namespace {
@@ -262,6 +269,7 @@ struct HiddenWay {
 void Checker::Repairs::TryHiddenBounds() {
   const std::vector<HiddenAction>& declared = checker_.budget_.hidden.actions;
   if (declared.empty()) return;
+  const std::uint64_t gaps_before = steps_.gap_count();
   std::vector<HiddenWay> ways;
   std::unordered_multimap<std::uint64_t, std::size_t> known;
   const auto add = [&](const State& state, std::vector<std::uint64_t> taken) {
@@ -282,28 +290,29 @@ void Checker::Repairs::TryHiddenBounds() {
     add(candidate.state, std::move(taken));
   }
   const std::size_t explained = ways.size();
-  for (std::size_t i = 0; i < ways.size() && seen_ <= checker_.budget_.repairs_max; ++i) {
+  for (std::size_t i = 0; i < ways.size() && !steps_.is_spent(); ++i) {
     const HiddenWay way = ways[i];
     if (i >= explained) {
-      const std::size_t end = Walk({Candidate{way.state, nullptr}}, refused_);
-      if (end > refused_) return NoteBounds(way.taken, end);
+      const WalkEnd end = WalkAfterHidden({Candidate{way.state, nullptr}}, refused_);
+      if (end.at > refused_) return NoteBounds(way.taken, end);
     }
     for (std::size_t action = 0; action < declared.size(); ++action) {
       ObservedStep hidden;
       hidden.action = checker_.hidden_claims_[action];
       std::vector<std::uint64_t> taken = way.taken;
       ++taken[action];
-      Steps(way.state, hidden, [&](const eval::Successor& successor) {
+      steps_.ForEachBefore(nullptr, way.state, hidden, [&](const eval::Successor& successor) {
         add(successor.state, taken);
         return true;
       });
     }
   }
+  if (steps_.gap_count() > gaps_before || steps_.is_spent() || !checker_.refused_.is_alone) return;
   in_vain_.push_back(
       {RepairKind::kHidden, false, "any larger bound of hidden steps", line_[refused_]->index, "", {}, 0, 0});
 }
 
-void Checker::Repairs::NoteBounds(const std::vector<std::uint64_t>& taken, std::size_t end) {
+void Checker::Repairs::NoteBounds(const std::vector<std::uint64_t>& taken, WalkEnd end) {
   const std::vector<HiddenAction>& declared = checker_.budget_.hidden.actions;
   std::string text;
   for (std::size_t i = 0; i < declared.size(); ++i) {
@@ -334,7 +343,7 @@ void Checker::Repairs::TryThen(std::size_t at) {
   const Frontier between = Behind(frontier_, {event.index, false, std::move(first), {}});
   std::map<std::string, Frontier> reached;  // by the second action
   for (const Candidate& candidate : between) {
-    Steps(candidate.state, second, [&](const eval::Successor& successor) {
+    steps_.ForEach(candidate.state, second, [&](const eval::Successor& successor) {
       const eval::ActionInstance action = successor.action();
       if (!action.definition.is_valid()) return true;
       const std::string& name = checker_.program_->spec->definition(action.definition).name;
@@ -365,9 +374,10 @@ void Checker::Repairs::TryOtherAction(std::size_t at) {
     std::vector<std::pair<std::string, eval::Value>> arguments;
     State state;
   };
+  const std::uint64_t gaps_before = steps_.gap_count();
   std::vector<Instance> reached;
   for (const Candidate& candidate : frontier_) {
-    Steps(candidate.state, open, [&](const eval::Successor& successor) {
+    steps_.ForEach(candidate.state, open, [&](const eval::Successor& successor) {
       const eval::ActionInstance action = successor.action();
       if (!action.definition.is_valid()) return true;
       const std::string& name = checker_.program_->spec->definition(action.definition).name;
@@ -380,7 +390,7 @@ void Checker::Repairs::TryOtherAction(std::size_t at) {
           one.arguments, 0, 0},
          Walk({Candidate{one.state, nullptr}}, at + 1));
   }
-  NoteInVain(RepairKind::kOtherAction, "reading it as another action");
+  NoteInVain(RepairKind::kOtherAction, "reading it as another action", gaps_before);
 }
 
 }  // namespace kelpie::refine

@@ -10,7 +10,11 @@ constexpr std::size_t kStatesMax = 100;  // in front of one event: enough to tel
 }
 
 Checker::Repairs::Repairs(Checker& checker)
-    : checker_(checker), frontier_(checker.frontier_), line_(checker.recent_.all()), refused_(line_.size()) {
+    : checker_(checker),
+      steps_(checker),
+      frontier_(checker.frontier_),
+      line_(checker.recent_.all()),
+      refused_(line_.size()) {
   line_.push_back(&checker.refused_.event);
   for (const MetEvent& event : checker.refused_.ahead) line_.push_back(&event);
   for (const auto& action : checker.program_->actions) {
@@ -24,42 +28,43 @@ Frontier Checker::Repairs::Behind(const Frontier& from, const MetEvent& event) {
   for (const Candidate& candidate : from) {
     if (reached.size() > kStatesMax) break;
     if (event.is_observation) {
-      if (MaySeeMore() && checker_.IsObservedIn(candidate.state, event.step)) reached.push_back(candidate);
+      if (steps_.IsObserved(candidate.state, event.step)) reached.push_back(candidate);
       continue;
     }
-    Steps(candidate.state, event.step, [&](const eval::Successor& successor) {
+    steps_.ForEach(candidate.state, event.step, [&](const eval::Successor& successor) {
       reached.push_back({successor.state, nullptr});
       return reached.size() <= kStatesMax;
     });
   }
+  if (reached.size() > kStatesMax) steps_.NoteGap();
   MergeEqual(reached);
   return reached;
 }
 
-std::size_t Checker::Repairs::Walk(Frontier from, std::size_t at) {
-  for (bool is_first = true; at < line_.size() && !from.empty(); ++at, is_first = false) {
-    if (!is_first && !checker_.hidden_claims_.empty()) {
-      checker_.frontier_ = std::move(from);
-      EventReference where;
-      where.index = line_[at]->index;
-      checker_.TakeHidden(where);
-      checker_.is_final_ = false;
-      from = std::move(checker_.frontier_);
-    }
-    Frontier next = Behind(from, *line_[at]);
-    if (next.empty()) return at;
-    from = std::move(next);
-  }
-  return at;
+Checker::Repairs::WalkEnd Checker::Repairs::Walk(Frontier from, std::size_t at) {
+  if (at == line_.size()) return {at};
+  const std::uint64_t gaps_before = steps_.gap_count();
+  WalkEnd end = WalkAfterHidden(steps_.WithHidden(std::move(from), line_[at]->index), at);
+  end.is_certain = steps_.gap_count() == gaps_before;
+  return end;
 }
 
-void Checker::Repairs::Note(Repair repair, std::size_t end) {
-  if (end <= refused_) return;
+Checker::Repairs::WalkEnd Checker::Repairs::WalkAfterHidden(Frontier from, std::size_t at) {
+  if (at == line_.size()) return {at};
+  const std::uint64_t gaps_before = steps_.gap_count();
+  from = Behind(from, *line_[at]);
+  WalkEnd end = from.empty() ? WalkEnd{at} : Walk(std::move(from), at + 1);
+  end.is_certain = steps_.gap_count() == gaps_before;
+  return end;
+}
+
+void Checker::Repairs::Note(Repair repair, WalkEnd end) {
+  if (end.at <= refused_) return;
   repair.helps = true;
-  repair.behind = end - refused_ - 1;
-  if (end < line_.size()) {
-    repair.refused_then = line_[end]->index;
-    repair.refused_then_id = line_[end]->id;
+  repair.behind = end.at - refused_ - 1;
+  if (end.at < line_.size() && end.is_certain) {
+    repair.refused_then = line_[end.at]->index;
+    repair.refused_then_id = line_[end.at]->id;
   }
   const auto changed =
       std::find_if(line_.begin(), line_.end(), [&](const MetEvent* e) { return e->index == repair.event; });
@@ -71,8 +76,9 @@ void Checker::Repairs::Note(Repair repair, std::size_t end) {
   if (!is_new && known->second.behind < repair.behind) known->second = std::move(repair);
 }
 
-void Checker::Repairs::NoteInVain(RepairKind kind, std::string text) {
-  if (seen_ > checker_.budget_.repairs_max || Helped(kind)) return;
+void Checker::Repairs::NoteInVain(RepairKind kind, std::string text, std::uint64_t gaps_before) {
+  // An event that is not alone is one of several steps, or was refused in a sample of the states before it.
+  if (steps_.gap_count() > gaps_before || steps_.is_spent() || !checker_.refused_.is_alone || Helped(kind)) return;
   in_vain_.push_back({kind, false, std::move(text), line_[refused_]->index, "", {}, 0, 0, line_[refused_]->id});
 }
 

@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "checker/eval/work_limit.h"
 #include "checker/refine/repair_search.h"
 
 namespace kelpie::refine {
@@ -54,6 +55,7 @@ void Checker::TryRepairs() {
   const CheckResult told = result_;
   const Frontier refused_in = frontier_;
   is_final_ = false;
+  const eval::WorkLimit limit(budget_.explain_work_max);
   Repairs search(*this);
   std::vector<Repair> repairs = search.Find();
   is_final_ = true;
@@ -61,6 +63,11 @@ void Checker::TryRepairs() {
   frontier_ = refused_in;
   result_.repairs = std::move(repairs);
   step_error_.reset();
+  if (eval::WorkLimit::is_reached()) WarnOfWorkLimit("not all repairs were tried");
+  if (search.is_out_of_queries()) {
+    result_.warnings.push_back("not all repairs were tried: the solver is asked at most " +
+                               std::to_string(TrialSteps::kQueriesMax) + " times for them");
+  }
   if (!search.is_cut_off()) return;
   result_.warnings.push_back("not all repairs were tried: the limit repairs (" + std::to_string(budget_.repairs_max) +
                              ") was reached; raise it with --repairs");

@@ -7,7 +7,8 @@
 // are kept for that: a value that it shows, an argument, two events in turn, an event left out, one step of Next that
 // nobody reported, another action. Then the events are walked again, and on over a few behind the refused one: what
 // explains those, too, comes first, since most mistakes can be mended in many ways and one of them is what happened.
-// `repairs_max` bounds the states that are looked at for all of them.
+// `repairs_max` bounds the states that are looked at for all of them, and `explain_work_max` the evaluation.
+// A kind of repair is said not to help only where its search was complete.
 #pragma once
 
 #include <array>

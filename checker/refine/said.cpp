@@ -30,17 +30,26 @@ std::string ArgumentText(const trace::Value& value) {
   return text.empty() ? "..." : text;
 }
 
+std::string ParameterName(const program::Program& program, const std::string& name, std::size_t index) {
+  const program::ActionOperator* const action = program.FindAction(name);
+  const auto definition = action != nullptr ? std::optional(action->definition) : program.spec->FindDefinition(name);
+  if (definition && index < program.spec->definition(*definition).parameters.size())
+    return program.spec->definition(*definition).parameters[index].name;
+  return "argument " + std::to_string(index + 1);
+}
+
 }  // namespace
 
 // What the event claims, as its reference shows it.
 void Checker::DescribeClaim(const trace::Event& event, EventReference& where) const {
+  where.kind = event.kind;
   for (const trace::Claim& claim : event.claims) {
     if (!claim.spec.empty() && claim.spec != observer_.claimed_spec()) continue;
     where.action = claim.action;
     where.arguments.clear();
     for (const auto& [name, value] : claim.args.named) where.arguments.emplace_back(name, ArgumentText(value));
     for (std::size_t i = 0; i < claim.args.positional.size(); ++i) {
-      where.arguments.emplace_back(std::to_string(i + 1), ArgumentText(claim.args.positional[i]));
+      where.arguments.emplace_back(ParameterName(*program_, claim.action, i), ArgumentText(claim.args.positional[i]));
     }
   }
 }

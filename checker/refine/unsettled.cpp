@@ -22,7 +22,7 @@ struct Checker::Unsettled {
     ObservedStep step;
     EventReference where;
     bool is_observation = false;
-    bool is_counted = false;  // in the coverage
+    bool is_noted = false;  // in the writers and the vacuity
     // Of an event that may be more steps than can be listed: the one that is followed.
     std::optional<eval::ClaimedAction> chosen = std::nullopt;
   };
@@ -63,6 +63,7 @@ Guards& Checker::Solving() {
 }
 
 void Checker::BeginUnsettled() {
+  coverage_.NoteBranching();
   const eval::EvalLimits eval_limits = evaluator_->options().limits;
   symbolic::GuardLimits few = guard_options_.limits;
   few.sequence_length_max = std::min<std::size_t>(few.sequence_length_max, 1);
@@ -211,9 +212,10 @@ void Checker::Settle(const symbolic::FoundBehaviors& found, std::size_t place) {
         if (i > begin) places.push_back({{at}, i});
       }
       GoOn(at, WitnessKind::kStep, is_named ? std::optional(claim) : std::nullopt, event.where, next);
-      if (!std::exchange(event.is_counted, true)) {
-        taken_ = is_named ? claim.paths->definition : resolve::DefinitionId{};
-        NoteTaken(event.step, at.state, next.state);
+      next.action = is_named ? claim.paths->definition : resolve::DefinitionId{};
+      coverage_.Extend(at, event.step, next);
+      if (!std::exchange(event.is_noted, true)) {
+        taken_ = next.action;
         NoteTriviality(next.state);
         writers_.Note(at.state, next.state, WritingOf(event.step, event.where));
       }
@@ -233,19 +235,15 @@ void Checker::Settle(const symbolic::FoundBehaviors& found, std::size_t place) {
   unsettled_->places.push_back({{frontier_.front()}, unsettled_->events.size()});
 }
 
-// The states behind those that are followed; `first`: the one that leads to the first of them. Where one of them leads
-// to more states than can be listed, is_endless_.
-Frontier Checker::FollowAll(const ObservedStep& step, const EventReference& where, bool is_observation,
-                            std::size_t& first) {
+// The states behind those that are followed. Where one of them leads to more states than can be listed, is_endless_.
+Frontier Checker::FollowAll(const ObservedStep& step, const EventReference& where, bool is_observation) {
   const auto pinned = observe::PinnedValues(step, program_->spec->variables.size());
   Frontier next;
-  taken_ = {};
   is_endless_ = false;
   may_hold_ = !step.terms && !step.formulas;
-  for (std::size_t from = 0; from < frontier_.size() && !is_endless_; ++from) {
+  for (std::uint32_t from = 0; from < frontier_.size() && !is_endless_; ++from) {
     const Candidate& candidate = frontier_[from];
     const std::size_t known = next.size();
-    if (known == 0) first = from;
     if (!is_observation) {
       ExpandCandidate(candidate.state, step, pinned, next);
     } else if (IsObservedIn(candidate.state, step)) {
@@ -253,8 +251,10 @@ Frontier Checker::FollowAll(const ObservedStep& step, const EventReference& wher
     }
     is_endless_ = is_endless_ || next.size() - known > kListedMax;
     const WitnessKind kind = is_observation ? WitnessKind::kObserve : step_kind_;
-    for (std::size_t i = known; i < next.size(); ++i)
+    for (std::size_t i = known; i < next.size(); ++i) {
+      next[i].parent = from;
       GoOn(candidate, kind, is_observation ? std::nullopt : step.action, where, next[i]);
+    }
   }
   may_hold_ = false;
   step_error_.reset();  // of some of the states
@@ -287,12 +287,11 @@ std::optional<ObservedStep> Checker::Choose(const ObservedStep& step) {
 // The last event from the states that are followed. False: it refuses them all.
 bool Checker::Follow() {
   Unsettled::Event& event = unsettled_->events.back();
-  std::size_t first = 0;
-  Frontier next = FollowAll(event.step, event.where, event.is_observation, first);
+  Frontier next = FollowAll(event.step, event.where, event.is_observation);
   if (std::exchange(is_endless_, false)) {
     next.clear();
     const std::optional<ObservedStep> chosen = Choose(event.step);
-    if (chosen) next = FollowAll(*chosen, event.where, false, first);
+    if (chosen) next = FollowAll(*chosen, event.where, false);
     is_endless_ = false;
   }
   if (next.empty()) return false;
@@ -304,12 +303,13 @@ bool Checker::Follow() {
   }
   if (next.size() > kFollowedMax) next.resize(kFollowedMax);
   if (!event.is_observation) {
-    const State& before = frontier_[first].state;
-    NoteTaken(event.step, before, next.front().state);
+    const State& before = frontier_[next.front().parent].state;
+    taken_ = next.front().action;
+    coverage_.Advance(frontier_, event.step, next, false);
     NoteTriviality(next.front().state);
     writers_.Note(before, next.front().state, WritingOf(event.step, event.where));
   }
-  event.is_counted = true;
+  event.is_noted = true;
   frontier_ = std::move(next);
   result_.frontier_max = std::max<std::uint64_t>(result_.frontier_max, frontier_.size());
   return true;

@@ -47,6 +47,7 @@ struct EventReference {
   std::uint64_t line = 0;
   std::string action;  // what it claimed
   std::vector<std::pair<std::string, std::string>> arguments;
+  trace::EventKind kind = trace::EventKind::kStep;
 };
 
 // Who wrote a place in the state last.
@@ -153,6 +154,7 @@ struct CheckResult {
   std::vector<GuardCount> guards;
   std::uint64_t frontier_max = 0;
   std::vector<HiddenUse> hidden;      // of a trace that conforms: on the way with the fewest that was kept
+  std::uint64_t hidden_unlisted = 0;  // further hidden steps, beyond HiddenOptions::listed_max
   std::vector<WitnessStep> witness;   // of a trace that conforms, when it was asked for
   std::optional<OrderReport> orders;  // when more orders than that of the trace were looked at
   symbolic::SolverCounts solver;
@@ -162,5 +164,8 @@ struct CheckResult {
   std::optional<observe::BadInput> bad_input;  // kBadInput
   std::vector<std::string> warnings;
 };
+
+// Whether the walk ended at an event that another order of the events might explain.
+[[nodiscard]] bool DependsOnOrder(const CheckResult& result);
 
 }  // namespace kelpie::refine

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "checker/eval/value_order.h"
 #include "checker/refine/checker.h"
+#include "checker/refine/replay.h"
 
 namespace kelpie::refine {
 
@@ -20,6 +20,16 @@ const char* NameOf(WitnessKind kind) {
   return "?";
 }
 
+namespace {
+
+std::vector<StateEdit> WholeStateEdits(const eval::State& state) {
+  std::vector<StateEdit> edits;
+  for (std::uint32_t slot = 0; slot < state.size(); ++slot) edits.push_back({EditKind::kSet, slot, {}, state[slot]});
+  return edits;
+}
+
+}  // namespace
+
 WayStep::~WayStep() {
   Way next = std::move(earlier);
   while (next && next.use_count() == 1) next = std::exchange(next->earlier, nullptr);
@@ -28,6 +38,7 @@ WayStep::~WayStep() {
 void Checker::GoOn(const Candidate& from, WitnessKind kind, const std::optional<eval::ClaimedAction>& claim,
                    const EventReference& where, Candidate& to) const {
   if (kind != WitnessKind::kHidden) to.hidden = from.hidden;
+  to.pending = from.pending;
   if (from.owed && kind != WitnessKind::kObserve && kind != WitnessKind::kPlace)
     to.owed = progress_->After(from.owed, from.state, to.state, where.index);
   if (!budget_.is_witness_wanted) return;
@@ -36,11 +47,11 @@ void Checker::GoOn(const Candidate& from, WitnessKind kind, const std::optional<
   step->index = where.index;
   step->event = where.id;
   if (claim) step->claim = std::make_shared<const eval::ClaimedAction>(*claim);
-  step->state = to.state;
+  step->edits = DiffStates(from.state, to.state);
   step->earlier = from.way;
   if (!step->earlier) {
     auto initial = std::make_shared<WayStep>();
-    initial->state = from.state;
+    initial->edits = WholeStateEdits(from.state);
     step->earlier = std::move(initial);
   }
   to.way = std::move(step);
@@ -64,29 +75,19 @@ std::vector<eval::State> Checker::States() const {
 void Checker::TellWitness(const Candidate& end) {
   if (!budget_.is_witness_wanted) return;
   std::vector<WitnessStep>& steps = result_.witness;
-  if (!end.way) steps.push_back({.state = end.state});
+  if (!end.way) steps.push_back({.edits = WholeStateEdits(end.state)});
   std::vector<const WayStep*> way;
   for (const WayStep* step = end.way.get(); step != nullptr; step = step->earlier.get()) way.push_back(step);
   std::reverse(way.begin(), way.end());
+  eval::State state(end.state.size());
   for (const WayStep* step : way) {
-    WitnessStep told{.kind = step->kind, .index = step->index, .event = step->event, .state = step->state};
+    WitnessStep told{.kind = step->kind, .index = step->index, .event = step->event, .edits = step->edits};
+    const eval::State before = state;
+    for (const StateEdit& edit : step->edits) ApplyEdit(edit, state);
     const bool is_still =
         step->kind == WitnessKind::kInitial || step->kind == WitnessKind::kObserve || step->kind == WitnessKind::kPlace;
     if (!is_still) {
-      std::vector<std::optional<eval::Value>> pinned(step->state.begin(), step->state.end());
-      eval::SuccessorRequest request;
-      std::vector<observe::Fact> reached;  // all of the next state, which tells arguments that nobody gave
-      for (std::uint32_t slot = 0; slot < step->state.size(); ++slot)
-        reached.push_back({{slot, {}}, trace::UpdateOp::kSet, observe::Pattern::Exact(step->state[slot])});
-      const auto whole = step->claim && step->claim->paths
-                             ? inversion_.Complete(*step->claim, steps.back().state, reached)
-                             : std::nullopt;
-      request.claim = whole ? &*whole : step->claim.get();
-      request.pinned = &pinned;
-      eval::Status passed_over;
-      request.passed_over = &passed_over;
-      (void)evaluator_->Successors(steps.back().state, request, [&](const eval::Successor& successor) {
-        if (!eval::SameState(successor.state, step->state)) return true;
+      ReplayStep(*evaluator_, inversion_, step->claim.get(), before, state, [&](const eval::Successor& successor) {
         eval::ActionInstance action = successor.action();
         if (action.definition.is_valid()) told.action = program_->spec->definition(action.definition).name;
         told.arguments = std::move(action.arguments);

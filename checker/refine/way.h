@@ -3,7 +3,7 @@
 //   Budget budget{.is_witness_wanted = true};
 //   for (const WitnessStep& step : result.witness) ...        // of a trace that conforms, from the initial state on
 //
-// Chains share their beginnings, and states their values. Memory: O(events x frontier) while a check runs.
+// Chains share their beginnings, and a step holds only what it changed. Memory: O(changes x frontier).
 #pragma once
 
 #include <cstdint>
@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "checker/eval/evaluator.h"
+#include "checker/refine/state_edits.h"
 #include "trace/value/event.h"
 
 namespace kelpie::refine {
@@ -36,7 +37,7 @@ struct WitnessStep {
   trace::EventId event;     // of a step or an observation
   std::string action;       // empty: an unnamed disjunct of Next
   std::vector<std::pair<std::string, eval::Value>> arguments;
-  eval::State state;
+  std::vector<StateEdit> edits;  // that make the state of the one before; of the initial state: every variable
 };
 
 struct WayStep {
@@ -44,7 +45,7 @@ struct WayStep {
   std::uint64_t index = 0;
   trace::EventId event;
   std::shared_ptr<const eval::ClaimedAction> claim;  // null: any step of Next
-  eval::State state;
+  std::vector<StateEdit> edits;
   mutable std::shared_ptr<const WayStep> earlier;
 
   WayStep() = default;

@@ -1,6 +1,6 @@
 #include "checker/report/witness.h"
 
-#include "checker/eval/value_order.h"
+#include <algorithm>
 
 namespace kelpie::report {
 
@@ -8,14 +8,34 @@ namespace {
 
 std::string Line(const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n"; }
 
-Json StepToJson(const refine::WitnessStep& step, const eval::State* before, const program::Program& program) {
+Json EditToJson(const refine::StateEdit& edit, const program::Program& program) {
+  Json path = Json::array({program.spec->variables[edit.slot].name});
+  for (const eval::Value& key : edit.path) path.push_back(ToItf(key));
+  Json json{{"path", std::move(path)}, {"op", NameOf(edit.kind)}};
+  if (edit.kind == refine::EditKind::kSplice) {
+    json["at"] = edit.at;
+    json["count"] = edit.count;
+  }
+  if (edit.kind != refine::EditKind::kDelete) json["value"] = ToItf(edit.value);
+  return json;
+}
+
+bool HasPartialEdits(const refine::WitnessStep& step) {
+  return !std::ranges::all_of(step.edits, &refine::StateEdit::is_whole_variable);
+}
+
+Json StepToJson(const refine::WitnessStep& step, const program::Program& program) {
   Json values = Json::object();
-  for (std::size_t slot = 0; slot < step.state.size(); ++slot) {
-    if (before != nullptr && eval::Same((*before)[slot], step.state[slot])) continue;
-    values[program.spec->variables[slot].name] = ToItf(step.state[slot]);
+  Json edits = Json::array();
+  for (const refine::StateEdit& edit : step.edits) {
+    if (edit.is_whole_variable()) {
+      values[program.spec->variables[edit.slot].name] = ToItf(edit.value);
+    } else {
+      edits.push_back(EditToJson(edit, program));
+    }
   }
   Json json{{"kind", NameOf(step.kind)}};
-  if (before == nullptr) {
+  if (step.kind == refine::WitnessKind::kInitial) {
     json["state"] = std::move(values);
     return json;
   }
@@ -30,6 +50,7 @@ Json StepToJson(const refine::WitnessStep& step, const eval::State* before, cons
     json["args"] = std::move(args);
   }
   json["changed"] = std::move(values);
+  if (!edits.empty()) json["edits"] = std::move(edits);
   return json;
 }
 
@@ -42,19 +63,16 @@ std::string WitnessLines(const std::vector<CheckCase>& cases, const std::string&
   std::string text;
   for (const CheckCase& c : cases) {
     if (c.result.witness.empty() || !c.program) continue;
+    const bool has_edits = std::ranges::any_of(c.result.witness, HasPartialEdits);
     text += Line({{"witness",
-                   {{"format", "kelpie.witness/1"},
+                   {{"format", has_edits ? "kelpie.witness/2" : "kelpie.witness/1"},
                     {"trace", c.trace},
                     {"spec", c.result.spec},
                     {"spec_file", c.spec_file},
                     {"config", config.empty() ? Json(nullptr) : Json(config)},
                     {"hidden", bounds},
                     {"salvage", is_salvaged}}}});
-    const eval::State* before = nullptr;
-    for (const refine::WitnessStep& step : c.result.witness) {
-      text += Line(StepToJson(step, before, *c.program));
-      before = &step.state;
-    }
+    for (const refine::WitnessStep& step : c.result.witness) text += Line(StepToJson(step, *c.program));
   }
   return text;
 }

@@ -5,6 +5,8 @@
 // "action","args","changed":{var:value}} for each step, hidden step and observation, `changed` with the variables that
 // differ from the state before. Where events may have happened in several orders, those that are no step have a line,
 // too. Values are ITF.
+// A large variable that changed in part is not in `changed` but in "edits":[{"path":[var,key..],"op","value"}], applied
+// in order (refine/state_edits.h; a splice has "at" and "count"). A witness with edits has the format kelpie.witness/2.
 #pragma once
 
 #include <string>

@@ -1,0 +1,57 @@
+// The steps that a search for repairs tries, within its limits, and whether any may have been missed.
+//
+//   const std::uint64_t gaps_before = steps.gap_count();
+//   steps.ForEach(state, step, visit);
+//   const bool is_complete = steps.gap_count() == gaps_before;
+//
+// A gap is an evaluation error, a limit, or an infinite set that the solver did not exhaust.
+#pragma once
+
+#include <cstdint>
+
+#include "checker/refine/checker.h"
+
+namespace kelpie::refine {
+
+// Uses the checker's frontier and errors as scratch space.
+class Checker::TrialSteps {
+ public:
+  using Visitor = eval::Evaluator::SuccessorVisitor;
+  static constexpr std::uint64_t kQueriesMax = 500;  // no new question is put to the solver after so many queries
+
+  explicit TrialSteps(Checker& checker);
+
+  // The steps from a state that agree with what was observed and break no invariant or property.
+  void ForEach(const eval::State& state, const observe::ObservedStep& step, const Visitor& visit);
+  // The same of an unreported action. Of infinitely many steps it visits a few that enable `event`; null: none.
+  void ForEachBefore(const MetEvent* event, const eval::State& state, const observe::ObservedStep& step,
+                     const Visitor& visit);
+  [[nodiscard]] bool IsObserved(const eval::State& state, const observe::ObservedStep& observation);
+  // The states, and those that declared hidden steps lead to before an event.
+  [[nodiscard]] Frontier WithHidden(Frontier from, std::uint64_t event);
+
+  void NoteGap() { ++gap_count_; }
+  // From here on an infinite set is a gap.
+  void StopSolving() { may_solve_ = false; }
+  [[nodiscard]] std::uint64_t gap_count() const { return gap_count_; }
+  [[nodiscard]] bool is_out_of_states() const { return seen_count_ > checker_.budget_.repairs_max; }
+  [[nodiscard]] bool is_out_of_queries() const { return is_out_of_queries_; }
+  // No further search can find anything.
+  [[nodiscard]] bool is_spent() const;
+
+ private:
+  [[nodiscard]] bool MaySeeMore();
+  [[nodiscard]] bool MaySolve();
+  [[nodiscard]] Visitor Checked(const eval::State& state, const observe::ObservedStep& step, const Visitor& visit);
+  // False: an infinite set ended the search.
+  [[nodiscard]] bool Enumerate(const eval::State& state, const observe::ObservedStep& step, const Visitor& visit);
+
+  Checker& checker_;
+  std::uint64_t seen_count_ = 0;
+  std::uint64_t gap_count_ = 0;
+  symbolic::SolverCounts counts_before_;
+  bool may_solve_;
+  bool is_out_of_queries_ = false;
+};
+
+}  // namespace kelpie::refine
