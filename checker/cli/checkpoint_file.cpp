@@ -64,7 +64,8 @@ Json AddTrail(const HiddenTrail& trail, Numbers<HiddenStep>& steps) {
               one.action,
               std::move(arguments),
               steps.Of(one.earlier.get(), [](const auto&) { return 0; }),
-              {id.node, id.incarnation, id.seq}};
+              {id.node, id.incarnation, id.seq},
+              one.count};
     });
   }
   return steps.Of(trail.get(), [](const auto&) { return 0; });
@@ -90,6 +91,7 @@ Json ToJson(const Checkpoint& known) {
               {"ignored", known.ignored_count},
               {"frontier_max", known.frontier_max},
               {"coverage", known.coverage},
+              {"coverage_by_candidate", known.coverage_by_candidate},
               {"cut", known.cut},
               {"warnings", known.warnings},
               {"warned_errors", known.warned_errors},
@@ -117,6 +119,7 @@ class CheckpointReader {
     json.at("ignored").get_to(known.ignored_count);
     json.at("frontier_max").get_to(known.frontier_max);
     json.at("coverage").get_to(known.coverage);
+    if (json.contains("coverage_by_candidate")) json.at("coverage_by_candidate").get_to(known.coverage_by_candidate);
     json.at("cut").get_to(known.cut);
     json.at("warnings").get_to(known.warnings);
     json.at("warned_errors").get_to(known.warned_errors);
@@ -161,7 +164,8 @@ class CheckpointReader {
     step->earlier = ReadNumber(json.at(3), earlier);
     const Json& id = json.at(4);
     step->before_id = {id.at(0).get<std::string>(), id.at(1).get<std::uint64_t>(), id.at(2).get<std::uint64_t>()};
-    step->count = refine::LengthOf(step->earlier) + 1;
+    // Without a count the chain has all steps.
+    step->count = json.size() > 5 ? json.at(5).get<std::uint64_t>() : refine::LengthOf(step->earlier) + 1;
     return step;
   }
   std::shared_ptr<const Writing> ReadWriting(const Json& json) const {

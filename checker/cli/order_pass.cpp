@@ -88,8 +88,7 @@ std::uint64_t NextLook(std::uint64_t index, std::uint64_t refused, bool is_still
 }  // namespace
 
 bool NeedsOrders(const refine::Checker& checker, const refine::CheckResult& result, bool is_total) {
-  const bool is_refused = result.verdict == Verdict::kViolates || result.verdict == Verdict::kEvaluation;
-  return checker.needs_orders() || (is_refused && !is_total);
+  return checker.needs_orders() || (refine::DependsOnOrder(result) && !is_total);
 }
 
 std::optional<refine::CheckResult> CheckOrders(const std::string& path,
@@ -99,6 +98,7 @@ std::optional<refine::CheckResult> CheckOrders(const std::string& path,
                                                refine::CheckResult first, std::vector<eval::State>& states) {
   if (path == "-") {  // a pipe cannot be read again
     first.verdict = Verdict::kInconclusive;
+    first.bad_input.reset();
     first.is_complete = false;
     first.limit = refine::LimitReached{"orders", 0, "a file in place of -"};
     return first;

@@ -66,6 +66,12 @@ SearchOptions::SearchOptions(CLI::App& app, CheckOptions& options) : options_(op
   app.add_option("--repairs", options.budget.repairs_max,
                  "states to look at, of a trace that violates, for what would make it acceptable; 0: none")
       ->capture_default_str();
+  app.add_option("--max-explain", options.budget.explain_work_max,
+                 "bindings and calls to evaluate for the explanation of a violation, and again for its repairs")
+      ->capture_default_str();
+  app.add_option("--list-hidden", options.budget.hidden.listed_max,
+                 "hidden steps that the result lists, from the first on; the others are counted")
+      ->capture_default_str();
   start_ = app.add_option("--start", start_predicate_,
                           "the trace begins in any state that satisfies P; without P: all invariants of the model")
                ->type_name("P")

@@ -282,8 +282,7 @@ class TraceCheck {
       return;
     if (refused_ && !was_final) return FailAt(refused_at_, *refused_, r);
     if (checkpoints_ && !was_final && CloseCheckpoints(r)) return;
-    const bool is_refused = r.verdict == Verdict::kViolates || r.verdict == Verdict::kEvaluation;
-    const auto unordered = is_refused ? ReadOnWhileTotal(trace) : std::nullopt;
+    const auto unordered = refine::DependsOnOrder(r) ? ReadOnWhileTotal(trace) : std::nullopt;
     if (unordered) return FailAt(PlaceOfError(*unordered), FromTraceError(*unordered), r);
     if (trace_error_ && !was_final) return FailAt(PlaceOfError(*trace_error_), FromTraceError(*trace_error_), r);
     const bool is_one_order = IsOneOrder(trace);

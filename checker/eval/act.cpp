@@ -1,6 +1,8 @@
 // The ways through a formula, each ending in its continuation.
 #include <algorithm>
 #include <bit>
+#include <tuple>
+#include <utility>
 
 #include "checker/eval/scopes.h"
 
@@ -86,6 +88,20 @@ bool Machine::IsSettled() const {
          std::find(now_.assigned, now_.assigned + spec_.variables.size(), 0) == now_.assigned + spec_.variables.size();
 }
 
+// Branches of a conjunct that assign nothing are all alike to what follows, so only the first of them goes on.
+// Otherwise n such conjuncts, as in \A i : \E j : P(x'), would multiply their numbers of branches.
+bool Machine::ActConjunct(NodeId id, Value* f, Continuation k, bool is_named) {
+  const bool counts_ways = now_.is_init || (now_.request != nullptr && now_.request->count_ways);
+  if (is_named || counts_ways) return Act(id, f, k, is_named);
+  const auto progress = [&] {
+    return std::tuple(std::count(now_.assigned, now_.assigned + spec_.variables.size(), 0), now_.is_entered);
+  };
+  const auto before = progress();
+  bool has_gone_on = false;
+  return Act(
+      id, f, [&] { return (progress() == before && std::exchange(has_gone_on, true)) || k(); }, is_named);
+}
+
 // Conjuncts that have one way at most are taken in a loop, and only one that may have several continues
 // into what is left. Where a miss has to be named, every conjunct is met one inside the other.
 bool Machine::ActAnd(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k, bool is_named) {
@@ -119,8 +135,8 @@ bool Machine::ActAndFrom(NodeId id, const Node& node, std::size_t index, Value* 
       }
       break;
     }
-    if (index + 1 == node.list_size) return Act(operand, f, k, is_named_here);
-    return Act(
+    if (index + 1 == node.list_size) return ActConjunct(operand, f, k, is_named_here);
+    return ActConjunct(
         operand, f, [&] { return ActAnd(id, node, index + 1, f, k, is_named); }, is_named_here);
   }
   return k();
@@ -138,7 +154,7 @@ bool Machine::ActAndNamingMisses(NodeId id, const Node& node, std::size_t index,
   }
   const AndFrame frame{id, index, f, now_.and_top};
   now_.and_top = &frame;
-  const bool goes_on = Act(
+  const bool goes_on = ActConjunct(
       code_->lists[node.list + index], f,
       [&] {
         now_.and_top = frame.outer;
@@ -236,7 +252,7 @@ bool Machine::ActForAll(NodeId id, const Node& node, Value* f, Continuation k) {
       for (const SlotId slot : binder.slots) f[slot] = bindings[index][at++];
     }
     if (index > 0 && IsSettled()) return !Test(node.a, f) || self(self, index + 1);
-    return Act(
+    return ActConjunct(
         node.a, f,
         [&] {
           const std::vector<Value> saved(f + first, f + last);

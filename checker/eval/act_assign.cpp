@@ -54,6 +54,7 @@ bool Machine::IsInSet(std::uint32_t slot, const Node& node, Value* f, NodeId at)
 }
 
 bool Machine::Assign(std::uint32_t slot, Value value, Continuation k) {
+  WorkLimit::Spend();
   now_.next[slot] = std::move(value);
   now_.assigned[slot] = 1;
   const bool goes_on = k();

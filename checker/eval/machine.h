@@ -16,6 +16,7 @@
 #include "checker/eval/machine_parts.h"
 #include "checker/eval/margins.h"
 #include "checker/eval/value_order.h"
+#include "checker/eval/work_limit.h"
 
 namespace kelpie::eval {
 
@@ -69,6 +70,7 @@ class Machine {
   bool ForEachBinding(std::span<const Binder> binders, Value* f, NodeId at, FunctionRef<bool()> visit);
   void Bind(const Binder& binder, std::size_t slot, const Value& element, Value* f) const {
     ++asked_count_;
+    WorkLimit::Spend();
     if (binder.is_tuple) return BindTuple(binder, element, f);
     f[binder.slots[slot]] = element;
   }
@@ -244,6 +246,7 @@ class Machine {
   // --- act.cpp
   bool Act(NodeId id, Value* f, Continuation k, bool is_named);
   bool IsSettled() const;
+  [[gnu::noinline]] bool ActConjunct(NodeId id, Value* f, Continuation k, bool is_named);
   [[gnu::noinline]] bool ActAnd(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k,
                                 bool is_named);
   bool ActAndFrom(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k, bool is_named,

@@ -103,6 +103,7 @@ class Machine::FrameScope {
 class Machine::CallScope {
  public:
   CallScope(Machine& machine, NodeId at, const std::string& name) : machine_(machine) {
+    WorkLimit::Spend();
     constexpr std::ptrdiff_t kStackMax = 6 << 20;  // of the usual 8 MiB
     const std::ptrdiff_t used = machine.stack_base_ - static_cast<const char*>(__builtin_frame_address(0));
     const std::size_t limit = machine.options_.limits.depth_max;

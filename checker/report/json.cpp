@@ -276,6 +276,7 @@ Json CaseToJson(const CheckCase& c) {
               {"frontier_max", r.frontier_max},
               {"hidden_steps", HiddenCount(r)},
               {"hidden", HiddenToJson(r)},
+              {"hidden_unlisted", r.hidden_unlisted},
               {"liveness", LivenessToJson(c)},
               {"sensitivity", SensitivityToJson(r)},
               {"cuts", r.orders ? Json(r.orders->cuts) : Json(nullptr)},

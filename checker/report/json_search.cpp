@@ -15,7 +15,7 @@ Json IdToJson(const trace::EventId& id) { return id.node.empty() ? Json() : Json
 }  // namespace
 
 std::uint64_t HiddenCount(const refine::CheckResult& r) {
-  std::uint64_t count = 0;
+  std::uint64_t count = r.hidden_unlisted;
   for (const refine::HiddenUse& use : r.hidden) count += use.count;
   return count;
 }

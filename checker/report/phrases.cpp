@@ -58,6 +58,8 @@ std::string EventText(const refine::EventReference& event) {
 }
 
 std::string EventName(const refine::EventReference& event) {
+  if (event.kind == trace::EventKind::kInit) return "the initial state (an init event)";
+  if (event.kind == trace::EventKind::kObserve) return "a state and no step (an observe event)";
   std::string text = event.action.empty() ? "a step" : event.action + "(";
   if (event.action.empty()) return text;
   bool is_first = true;
@@ -83,7 +85,11 @@ std::string WritingHint(const observe::Mismatch& mismatch, const program::Progra
   const eval::Value& found = *mismatch.found_value;
   const eval::Value& expected = *mismatch.expected;
   if (!found.is_function()) return "";
-  if (expected.is_set()) return R"(an array is a sequence; a set is written {"#set": [..]})";
+  if (expected.is_set()) {
+    // Of an update that adds or removes, which has a remark, `found` is one element.
+    const bool is_array_for_set = found.is_sequence() && mismatch.remark.empty();
+    return is_array_for_set ? R"(an array is a sequence; a set is written {"#set": [..]})" : "";
+  }
   const bool is_part = expected.is_function() && found.size() > 0 && found.size() < expected.size();
   if (!is_part || !mismatch.path.steps.empty()) return "";
   for (std::size_t i = 0; i < found.size(); ++i) {

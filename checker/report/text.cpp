@@ -165,7 +165,11 @@ void WriteHidden(const refine::CheckResult& r, std::string& out) {
     }
     out += use.count > 1 ? ") x" + std::to_string(use.count) + "\n" : ")\n";
   }
-  if (r.hidden.size() > kShownMax) {
+  if (r.hidden_unlisted > 0) {
+    std::uint64_t more = r.hidden_unlisted;
+    for (std::size_t i = kShownMax; i < r.hidden.size(); ++i) more += r.hidden[i].count;
+    out += "  and " + std::to_string(more) + " more steps; --json lists as many as --list-hidden says\n";
+  } else if (r.hidden.size() > kShownMax) {
     out += "  and " + std::to_string(r.hidden.size() - kShownMax) + " more; --json lists all\n";
   }
 }

@@ -52,10 +52,18 @@ void Confirmer::Confirm(const Way& way, const eval::ClaimedAction& claim, const 
   std::optional<FoundStep> found;
   const auto visit = [&](const eval::Successor& successor) {
     if (!eval::SameState(successor.state, predicted)) return true;
-    found = FoundStep{successor.state, way.action};
+    found = FoundStep{successor.state, way.action, successor.action()};
     return false;
   };
   eval::Status status = concrete_.Successors(*request.state, again, visit);
+  if (!found && !status) {
+    // The witness's values only guide the evaluator. Any other values that lead to the state confirm it as well.
+    eval::SuccessorRequest unguided = again;
+    eval::Status unlisted;
+    unguided.claim = request.claim;
+    unguided.passed_over = &unlisted;
+    (void)concrete_.Successors(*request.state, unguided, visit);
+  }
   if (!status) status = passed_over;
   if (found) {
     const bool is_known = std::any_of(answer.steps.begin(), answer.steps.end(),
