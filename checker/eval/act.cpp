@@ -1,6 +1,8 @@
 // The ways through a formula, each ending in its continuation.
 #include <algorithm>
 #include <bit>
+#include <tuple>
+#include <utility>
 
 #include "checker/eval/scopes.h"
 
@@ -99,6 +101,20 @@ bool Machine::IsRestTested(const Node& node, std::size_t index, Role role) const
   return std::any_of(before.begin(), before.end(), [&](NodeId operand) { return nodes_[operand].is_step(); });
 }
 
+// Branches of a conjunct that assign nothing are all alike to what follows, so only the first of them goes on.
+// Otherwise n such conjuncts, as in \A i : \E j : P(x'), would multiply their numbers of branches.
+bool Machine::ActConjunct(NodeId id, Value* f, Continuation k, Role role) {
+  const bool counts_ways = now_.is_init || (now_.request != nullptr && now_.request->count_ways);
+  if (role.is_named || role.has_claim || counts_ways) return Act(id, f, k, role);
+  const auto progress = [&] {
+    return std::tuple(std::count(now_.assigned, now_.assigned + spec_.variables.size(), 0), now_.unbound);
+  };
+  const auto before = progress();
+  bool has_gone_on = false;
+  return Act(
+      id, f, [&] { return (progress() == before && std::exchange(has_gone_on, true)) || k(); }, role);
+}
+
 // Conjuncts that have one way at most are taken in a loop, and only one that may have several continues
 // into what is left. Where a miss has to be named, every conjunct is met one inside the other.
 bool Machine::ActAnd(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k, Role role) {
@@ -132,8 +148,8 @@ bool Machine::ActAndFrom(NodeId id, const Node& node, std::size_t index, Value* 
       }
       break;
     }
-    if (index + 1 == node.list_size) return Act(operand, f, k, here);
-    return Act(
+    if (index + 1 == node.list_size) return ActConjunct(operand, f, k, here);
+    return ActConjunct(
         operand, f, [&] { return ActAnd(id, node, index + 1, f, k, role); }, here);
   }
   return k();
@@ -150,7 +166,7 @@ bool Machine::ActAndNamingMisses(NodeId id, const Node& node, std::size_t index,
   }
   const AndFrame frame{id, index, f, now_.and_top};
   now_.and_top = &frame;
-  const bool goes_on = Act(
+  const bool goes_on = ActConjunct(
       code_->lists[node.list + index], f,
       [&] {
         now_.and_top = frame.outer;
@@ -223,7 +239,7 @@ bool Machine::ActForAll(NodeId id, const Node& node, Value* f, Continuation k, R
     }
     const Role here{.has_claim = role.has_claim && index == claim_index};
     if (index > 0 && !here.has_claim && IsSettled()) return !Test(node.a, f) || self(self, index + 1);
-    return Act(
+    return ActConjunct(
         node.a, f,
         [&] {
           const std::vector<Value> saved(f + first, f + last);
