@@ -11,6 +11,7 @@
 #include "checker/cli/at_least_one.h"
 #include "checker/cli/spec_loading.h"
 #include "checker/report/text.h"
+#include "trace/file/run.h"
 #include "trace/order/merged_trace.h"
 
 namespace kelpie::cli {
@@ -76,8 +77,11 @@ class Expression {
 
  private:
   void Load(const report::CheckCase& c, const CheckOptions& options) {
-    auto trace = trace::order::MergedTrace::Open({c.trace}, options.reading);
-    const trace::Header header = trace.ok() ? trace->header() : trace::Header();
+    trace::Header header;
+    if (!trace::file::IsReadOnce(c.trace)) {
+      const auto trace = trace::order::MergedTrace::Open({c.trace}, options.reading);
+      if (trace.ok()) header = trace->header();
+    }
     resolve::ModelOptions model_options;
     for (const auto& [name, value] : header.constants) model_options.constants_supplied.insert(name);
     tla::Diagnostics diagnostics;

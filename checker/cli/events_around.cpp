@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "trace/file/run.h"
 #include "trace/order/merged_trace.h"
 
 namespace kelpie::cli {
@@ -10,7 +11,7 @@ std::vector<report::PlacedEvent> EventsAround(const std::string& trace, std::uin
                                               const trace::order::MergeOptions& reading, std::uint64_t before) {
   constexpr std::uint64_t kBehind = 20;
   std::vector<report::PlacedEvent> events;
-  if (trace == "-" || index == 0) return events;
+  if (trace::file::IsReadOnce(trace) || index == 0) return events;
   auto merged = trace::order::MergedTrace::Open({trace}, reading);
   if (!merged.ok()) return events;
   trace::file::LocatedEvent located;
@@ -30,7 +31,7 @@ std::vector<refine::EventReference> OwedEvents(const report::CheckCase& c, const
   }
   wanted.erase(0);  // the beginning
   std::vector<refine::EventReference> events;
-  if (c.trace == "-" || wanted.empty()) return events;
+  if (wanted.empty() || trace::file::IsReadOnce(c.trace)) return events;
   auto merged = trace::order::MergedTrace::Open({c.trace}, reading);
   if (!merged.ok()) return events;
   trace::file::LocatedEvent located;

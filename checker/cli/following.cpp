@@ -46,6 +46,7 @@ bool HasAllNodes(const std::vector<std::string>& files) {
   std::set<std::string> listed;
   std::set<std::string> here;
   for (const std::string& file : files) {
+    if (trace::file::IsReadOnce(file)) return true;
     auto reader = trace::file::TraceReader::Open(file);
     if (!reader.ok()) return true;  // who reads it says why
     const trace::Header& header = reader->header();

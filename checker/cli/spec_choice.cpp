@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "checker/cli/spec_loading.h"
+#include "trace/file/run.h"
 #include "trace/order/merged_trace.h"
 
 namespace kelpie::cli {
@@ -110,7 +111,7 @@ SpecChoice ChooseSpecs(const std::string& trace_path, const trace::Header& heade
   std::set<std::string> names;
   for (const auto& spec : header.specs) names.insert(spec.name);
   const std::set<std::string> in_header = names;
-  if (names.empty() && (mapped.empty() || is_any_folder) && trace_path != "-") {
+  if (names.empty() && (mapped.empty() || is_any_folder) && !trace::file::IsReadOnce(trace_path)) {
     auto named = NamedSpecs(trace_path, wanted.reading);
     if (!named.ok()) {
       choice.trace_error = named.TakeError();

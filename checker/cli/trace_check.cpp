@@ -2,15 +2,15 @@
 
 #include <algorithm>
 #include <chrono>
-#include <filesystem>
-#include <set>
 
 #include "checker/cli/events_around.h"
 #include "checker/cli/mapping_loading.h"
 #include "checker/cli/order_pass.h"
+#include "checker/cli/read_warnings.h"
 #include "checker/cli/spec_choice.h"
 #include "checker/cli/spec_side.h"
 #include "checker/observe/group_joiner.h"
+#include "trace/file/run.h"
 #include "trace/order/merged_trace.h"
 
 namespace kelpie::cli {
@@ -42,10 +42,20 @@ class TraceCheck {
     if (options_.following) (void)options_.following->WaitForStart(path_);  // else the error says what is missing
     auto trace = MergedTrace::Open({path_}, ReadingOptions());
     if (!trace.ok()) return BadTrace(trace.error());
+    std::vector<CheckCase> cases = Check(*trace, begin);
+    // The search over orders reads a copy of its own, and may leave this one anywhere.
+    const auto conforms = [](const CheckCase& c) { return c.result.verdict == Verdict::kConforms; };
+    if (!options_.following && options_.at == 0 && std::any_of(cases.begin(), cases.end(), conforms)) ReadToEnd(*trace);
+    for (CheckCase& c : cases) AddReadWarnings(trace->Warnings(), c.result);
+    return cases;
+  }
+
+ private:
+  std::vector<CheckCase> Check(MergedTrace& trace, std::chrono::steady_clock::time_point begin) {
     if (!options_.following && !options_.reading.adds_lost_nodes) {
-      if (auto bad = WithoutNode(*trace)) return {std::move(*bad)};
+      if (auto bad = WithoutNode(trace)) return {std::move(*bad)};
     }
-    if (options_.following) watermark_.emplace(*trace);
+    if (options_.following) watermark_.emplace(trace);
     std::unique_lock<std::mutex> loading;
     if (options_.loading != nullptr) loading = std::unique_lock(*options_.loading);
     tla::Diagnostics diagnostics;
@@ -57,30 +67,29 @@ class TraceCheck {
       bad_->diagnostics = diagnostics.list();
       return {std::move(*bad_)};
     }
-    SpecChoice choice = ChooseSpecs(path_, trace->header(), {options_.specs, options_.is_all_specs, options_.reading},
+    SpecChoice choice = ChooseSpecs(path_, trace.header(), {options_.specs, options_.is_all_specs, options_.reading},
                                     mappings_->SpecFiles(), sources_);
     if (choice.trace_error) return BadTrace(*choice.trace_error);
     if (choice.bad) return {BadCase(path_, sources_, std::move(*choice.bad))};
     for (const std::string& file : choice.files)
-      sides_.push_back(SpecSide::Load(file, path_, trace->header(), options_, *mappings_, sources_));
-    RefuseStrayConstants(trace->header());
+      sides_.push_back(SpecSide::Load(file, path_, trace.header(), options_, *mappings_, sources_));
+    RefuseStrayConstants(trace.header());
     RefuseStrayHidden();
-    if (!bad_) BeginCheckpoints(trace->header());
+    if (!bad_) BeginCheckpoints(trace.header());
     if (bad_) return {std::move(*bad_)};
     if (loading) loading.unlock();
-    if (!options_.is_depth_first) Feed(*trace);
+    if (!options_.is_depth_first) Feed(trace);
     std::vector<CheckCase> cases;
     for (SpecSide& side : sides_) {
-      Close(side, *trace);
+      Close(side, trace);
       side.c.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
       cases.push_back(std::move(side.c));
     }
-    if (options_.following && Following::HasNewFiles(path_, trace->files())) return {};
+    if (options_.following && Following::HasNewFiles(path_, trace.files())) return {};
     cases.back().unseen_specs = std::move(choice.unseen);
     return cases;
   }
 
- private:
   std::vector<CheckCase> BadTrace(const trace::Error& error) {
     CheckCase c = BadCase(path_, sources_, FromTraceError(error));
     c.result.failed_at = PlaceOfError(error);
@@ -227,7 +236,7 @@ class TraceCheck {
   // Which event of a group is the last is known at the end of the trace: it is read twice, if it has groups.
   bool CountGroups() {
     observe::GroupSizes sizes;
-    if (path_ != "-" && !options_.following) {
+    if (!trace::file::IsReadOnce(path_) && !options_.following) {
       auto trace = MergedTrace::Open({path_}, ReadingOptions());
       trace::file::LocatedEvent located;
       while (trace.ok()) {
@@ -295,23 +304,12 @@ class TraceCheck {
     }
     if (options_.following && r.verdict == Verdict::kConforms && !is_whole_)
       r.warnings.push_back("the trace goes on: this is about its first " + std::to_string(event_count_) + " events");
-    if (trace.missing_causes() > 0) {
-      r.warnings.push_back(std::to_string(trace.missing_causes()) +
-                           " times an event names an earlier one that no file holds: its node lost it");
-    }
+    WarnOfMissingCauses(trace, r);
     side.ListIgnored();
     if (!options_.following) side.c.owed_since = OwedEvents(side.c, *side.checker, ReadingOptions());
-    if (is_clock_idle_ && !is_order_told_ && (r.orders || !trace.is_total()) && r.verdict != Verdict::kBadInput) {
-      std::vector<std::string>& unread = r.vacuity.unread_fields;
-      if (std::find(unread.begin(), unread.end(), "hybrid_ns") == unread.end()) unread.emplace_back("hybrid_ns");
-      r.warnings.emplace_back(
-          "hybrid_ns orders no events of different nodes, for no header says `clock_error_ns`: events of two nodes "
-          "were "
-          "taken in any order");
-    }
-    for (const auto& spec : trace.header().specs) {
-      if (spec.name == r.spec && !spec.digest.empty()) r.vacuity.unread_fields.emplace_back("header.specs.digest");
-    }
+    if (is_clock_idle_ && !is_order_told_ && (r.orders || !trace.is_total()) && r.verdict != Verdict::kBadInput)
+      WarnOfUnusedClock(r);
+    ListUnreadDigest(trace.header(), r);
   }
 
   // True: there is no verdict about the whole trace.
@@ -355,8 +353,8 @@ class TraceCheck {
         return observe::BadInput{"bad-mapping", "the mapping cannot read an operation", "", "", ""};
       };
     }
-    auto result = CheckOrders(path_, side.loaded.program, options_, side.budget, read, ReadingOptions(), side.c.result,
-                              side.c.frontier);
+    auto result = CheckOrders(trace::file::IsReadOnce(path_) ? "-" : path_, side.loaded.program, options_, side.budget,
+                              read, ReadingOptions(), side.c.result, side.c.frontier);
     if (result) side.c.result = std::move(*result);
     if (result && side.mapping_error && side.c.result.failed_at) side.erred_at = *side.c.result.failed_at;
     if (result && side.mapping && side.CloseMapping(!trace_error_ && !refused_, sources_)) return false;

@@ -7,6 +7,7 @@
 
 #include "checker/eval/value_order.h"
 #include "trace/value/event_names.h"
+#include "trace/value/reserved_names.h"
 
 namespace kelpie::observe {
 
@@ -187,7 +188,7 @@ Result<Value> EventValues::Arguments(const trace::Arguments& args) const {
 
 Result<Value> EventValues::Field(std::size_t field, const trace::Event& event, const trace::Claim& claim) const {
   switch (field) {
-    case kAction: return Value::String(claim.action);
+    case kAction: return Value::String(trace::WithoutStutter(claim.action).value_or(claim.action));
     case kArgs: return Arguments(claim.args);
     case kGroup: return Value::String(event.group);
     case kHybridNs: return Value::Int(*event.hybrid_ns);

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "checker/observe/observer.h"
+#include "trace/value/reserved_names.h"
 
 namespace kelpie::observe {
 
@@ -205,6 +206,11 @@ eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event) {
     result.terms.resize(rule->steps.size());
     const std::shared_ptr<const RuleTerms> terms(rules_, &step.terms);
     result.terms[i] = std::make_shared<const StateTerms>(states_, terms, state_[event_slot_]);
+  }
+  const auto allows_stutter = [](const trace::Claim& own) { return trace::WithoutStutter(own.action).has_value(); };
+  if (is_one && said.kind == Kind::kStep &&
+      (rule->may_stutter || std::any_of(event.claims.begin(), event.claims.end(), allows_stutter))) {
+    claim.action = trace::WithStutter(claim.action);
   }
   return result;
 }

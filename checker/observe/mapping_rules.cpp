@@ -62,8 +62,23 @@ class RuleReader {
                   "a rule claims an action or shows variables; events that no rule takes are ignored anyway");
     }
     rule.is_observation = !is_claimed && (is_stutter_ || !is_next_said_);
+    const std::vector<RuleTerms::Formula>& formulas = rule.steps.front().terms.formulas;
+    rule.may_stutter = !is_claimed && std::any_of(formulas.begin(), formulas.end(), [&](const RuleTerms::Formula& one) {
+      return NamesStutter(one.expr, 0);
+    });
     for (RuleStep& step : rule.steps) NoteSlotsRead(step.terms);
     rules_.push_back(std::move(rule));
+  }
+
+  // [A]_v, or a disjunction with UNCHANGED of all variables, also under \E.
+  bool NamesStutter(ExprId id, std::size_t depth) {
+    const Expr& e = mapping_.expr(id);
+    if (const auto* own = OwnDefinition(e, depth)) return NamesStutter(own->body, depth + 1);
+    if (e.kind == ExprKind::kExists) return NamesStutter(e.operands[0], depth);
+    if (e.kind == ExprKind::kOr) {
+      return std::any_of(e.operands.begin(), e.operands.end(), [&](ExprId one) { return NamesStutter(one, depth); });
+    }
+    return e.kind == ExprKind::kSquareAction || (e.kind == ExprKind::kUnchanged && ReadsAll(e.operands[0]));
   }
 
   // An operator of the spec that stands for the whole step is a claim also where Next does not have it: check 2 says

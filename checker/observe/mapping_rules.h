@@ -66,6 +66,7 @@ struct Rule {
   std::vector<ExprId> event_conditions;  // in text order
   std::vector<RuleStep> steps;           // several: in order, no hidden step between
   bool is_observation = false;           // it says nothing of a next state: the event is no step
+  bool may_stutter = false;              // its formula is [A]_v, or A \/ UNCHANGED vars
   tla::Span span;
 };
 

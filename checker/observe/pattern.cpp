@@ -34,10 +34,19 @@ Pattern Pattern::Function(std::vector<std::pair<Value, Pattern>> entries) {
   return pattern;
 }
 
+Pattern Pattern::Either(Pattern one, Pattern other) {
+  Pattern pattern;
+  pattern.kind_ = Kind::kEither;
+  pattern.entries_.emplace_back(Value(), std::move(one));
+  pattern.entries_.emplace_back(Value(), std::move(other));
+  return pattern;
+}
+
 bool Pattern::Agrees(const Value& value) const {
   switch (kind_) {
     case Kind::kUnknown: return true;
     case Kind::kExact: return eval::Same(value_, value);
+    case Kind::kEither: return entries_[0].second.Agrees(value) || entries_[1].second.Agrees(value);
     case Kind::kFunction: break;
   }
   if (!value.is_function() || value.size() != entries_.size()) return false;
@@ -51,6 +60,7 @@ bool Pattern::Agrees(const Value& value) const {
 std::string Pattern::ToString() const {
   if (kind_ == Kind::kUnknown) return "?";
   if (kind_ == Kind::kExact) return eval::ToString(value_);
+  if (kind_ == Kind::kEither) return entries_[0].second.ToString() + " or " + entries_[1].second.ToString();
   std::string out = "(";
   for (const auto& [key, pattern] : entries_) {
     if (out.size() > 1) out += " @@ ";

@@ -8,6 +8,7 @@
 // equal DOMAIN and entry by entry. Agreement never errs.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -20,6 +21,8 @@
 #include "trace/value/value.h"
 
 namespace kelpie::observe {
+
+class VariantTags;
 
 // Why a trace cannot be about this spec, or is no trace: exit 3.
 struct BadInput {
@@ -46,12 +49,14 @@ class [[nodiscard]] Result {
 
 class Pattern {
  public:
-  enum class Kind : std::uint8_t { kUnknown, kExact, kFunction };
+  enum class Kind : std::uint8_t { kUnknown, kExact, kFunction, kEither };
 
   [[nodiscard]] static Pattern Unknown() { return Pattern(); }
   [[nodiscard]] static Pattern Exact(eval::Value value);
   // Requires: keys are distinct. Entries with unknown parts; exact ones are folded to kExact.
   [[nodiscard]] static Pattern Function(std::vector<std::pair<eval::Value, Pattern>> entries);
+  // Agrees with what one of the two agrees with.
+  [[nodiscard]] static Pattern Either(Pattern one, Pattern other);
 
   void AssignExact(eval::Value value) {
     kind_ = Kind::kExact;
@@ -70,7 +75,7 @@ class Pattern {
  private:
   Kind kind_ = Kind::kUnknown;
   eval::Value value_;
-  std::vector<std::pair<eval::Value, Pattern>> entries_;  // kFunction; sorted by key
+  std::vector<std::pair<eval::Value, Pattern>> entries_;  // kFunction: sorted by key. kEither: the two, without keys
 };
 
 // Turns trace values into the evaluator's. A string stands for a model value of its name only
@@ -78,8 +83,10 @@ class Pattern {
 class ValueReader {
  public:
   // `evaluator`: that will compare the values with its own, which is faster then; it must outlive this. Null: anybody.
-  explicit ValueReader(std::set<std::string> model_values, eval::Evaluator* evaluator = nullptr)
-      : model_values_(std::move(model_values)), evaluator_(evaluator) {}
+  // `variants`: which records stand for variants (variants.h). Null: none does.
+  explicit ValueReader(std::set<std::string> model_values, eval::Evaluator* evaluator = nullptr,
+                       std::shared_ptr<const VariantTags> variants = nullptr)
+      : model_values_(std::move(model_values)), evaluator_(evaluator), variants_(std::move(variants)) {}
 
   [[nodiscard]] Result<Pattern> Read(const trace::Value& value) const;
   // Requires all of it to be known; `what` and `name` name it in the error.
@@ -111,8 +118,10 @@ class ValueReader {
   [[nodiscard]] Shape& ShapeAt(std::uint64_t hash) const;
   [[gnu::noinline]] const Shape* MakeShape(Shape written, Shape& place) const;
   Result<Pattern> ReadEntries(std::vector<std::pair<eval::Value, const trace::Value*>> entries) const;
+  Result<Pattern> ReadRecord(const trace::Value& value) const;
   std::set<std::string> model_values_;
   eval::Evaluator* evaluator_;
+  std::shared_ptr<const VariantTags> variants_;
   mutable NameTable<eval::Value> names_;  // each text met, as what it stands for
   mutable std::vector<Shape> shapes_;     // what falls on one place replaces the other
 };

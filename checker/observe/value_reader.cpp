@@ -3,10 +3,31 @@
 
 #include "checker/eval/value_order.h"
 #include "checker/observe/pattern.h"
+#include "checker/observe/variants.h"
 
 namespace kelpie::observe {
 
 using eval::Value;
+
+namespace {
+
+// How deep values are nested in `value` that may be a variant as well as a record.
+int AmbiguousDepth(const VariantTags& variants, const trace::Value& value) {
+  int depth = 0;
+  for (const trace::Value& element : value.elements()) depth = std::max(depth, AmbiguousDepth(variants, element));
+  for (const auto& [name, field] : value.fields()) depth = std::max(depth, AmbiguousDepth(variants, field));
+  for (const auto& [key, item] : value.entries())
+    depth = std::max({depth, AmbiguousDepth(variants, key), AmbiguousDepth(variants, item)});
+  return depth + (variants.ReadingOf(value) == VariantTags::Reading::kEither ? 1 : 0);
+}
+
+BadInput AmbiguousVariant(std::string found) {
+  return {"ambiguous-variant", "the spec builds both variants and records that are written {\"tag\":..,\"value\":..}",
+          std::move(found), "a value that is known to be one or the other",
+          R"(write the variant as {"TAG":v} and the record as {"#map":[["tag","TAG"],["value",v]]})"};
+}
+
+}  // namespace
 
 Value ValueReader::ReadName(const std::string& text) const {
   const Value* const known = names_.Find(text);
@@ -57,7 +78,13 @@ Value ValueReader::TryFunction(const std::vector<Entry>& entries) const {
 Value ValueReader::TryOther(const trace::Value& value) const {
   using Kind = trace::ValueKind;
   switch (value.kind()) {
-    case Kind::kRecord: return TryFunction(value.fields());
+    case Kind::kRecord:
+      if (variants_) [[unlikely]] {
+        const VariantTags::Reading reading = variants_->ReadingOf(value);
+        if (reading == VariantTags::Reading::kEither) return Value::Unset();
+        if (reading == VariantTags::Reading::kVariant) return TryFunction(variants_->AsVariant(value).fields());
+      }
+      return TryFunction(value.fields());
     case Kind::kMap: return TryFunction(value.entries());
     case Kind::kSet:
     case Kind::kSequence: return TryList(value);
@@ -156,6 +183,23 @@ Result<Pattern> ValueReader::ReadEntries(std::vector<std::pair<Value, const trac
   return Pattern::Function(std::move(read));
 }
 
+Result<Pattern> ValueReader::ReadRecord(const trace::Value& value) const {
+  using Reading = VariantTags::Reading;
+  const Reading reading = variants_ ? variants_->ReadingOf(value) : Reading::kRecord;
+  if (reading == Reading::kVariant) return Read(variants_->AsVariant(value));
+  std::vector<std::pair<Value, const trace::Value*>> entries;
+  for (const auto& [name, field] : value.fields()) entries.emplace_back(ReadName(name), &field);
+  Result<Pattern> record = ReadEntries(std::move(entries));
+  if (reading == Reading::kRecord || !record.ok()) return record;
+  // The payload is read once for each reading.
+  constexpr int kNestingMax = 8;
+  if (AmbiguousDepth(*variants_, value) > kNestingMax)
+    return AmbiguousVariant("a value that nests more than 8 of them");
+  Result<Pattern> variant = Read(variants_->AsVariant(value));
+  if (!variant.ok()) return variant;
+  return Pattern::Either(std::move(variant.value()), std::move(record.value()));
+}
+
 Result<Pattern> ValueReader::Read(const trace::Value& value) const {
   using Kind = trace::ValueKind;
   if (Value exact = TryExact(value); !exact.is_unset()) return Pattern::Exact(std::move(exact));
@@ -186,11 +230,7 @@ Result<Pattern> ValueReader::Read(const trace::Value& value) const {
       }
       return ReadEntries(std::move(entries));
     }
-    case Kind::kRecord: {
-      std::vector<std::pair<Value, const trace::Value*>> entries;
-      for (const auto& [name, field] : value.fields()) entries.emplace_back(ReadName(name), &field);
-      return ReadEntries(std::move(entries));
-    }
+    case Kind::kRecord: return ReadRecord(value);
     case Kind::kMap: {
       std::vector<std::pair<Value, const trace::Value*>> entries;
       for (const auto& [key, item] : value.entries()) {
@@ -209,6 +249,7 @@ Result<Value> ValueReader::ReadExact(const trace::Value& value, std::string_view
   Result<Pattern> pattern = Read(value);
   if (!pattern.ok()) return pattern.error();
   if (!pattern.value().is_exact()) {
+    if (variants_ && AmbiguousDepth(*variants_, value) > 0) return AmbiguousVariant(std::string(what).append(name));
     return BadInput{"unknown-part", std::string(what).append(name) + " must be known completely", "#unknown", "a value",
                     "leave the whole fact out"};
   }

@@ -40,6 +40,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   }
 
   memory.Write(text);
+  // Offsets in a UTF-16 file count its UTF-8 form, which has at most three bytes for two.
+  const std::string_view head = text.substr(0, 2);
+  if (head == "\xFF\xFE" || head == "\xFE\xFF" || head.find('\0') != std::string_view::npos) size += size / 2;
   const file::ReaderOptions options{
       .depth_max = kDepth, .line_bytes_max = 1U << 16U, .frame_bytes_max = 1U << 16U, .buffer_bytes = 4096};
   auto reader = file::TraceReader::Open(memory.path(), options);

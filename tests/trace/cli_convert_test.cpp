@@ -123,9 +123,9 @@ TEST(ConvertFormats, ItfSaysHowMuchIsUnknown) {
   const std::string path = dir.Write("t.jsonl", "{\"updates\":{\"x\":1}}\n{\"updates\":{\"y\":1}}\n");
   const Outcome outcome = Trace({"convert", "--json", path, dir.File("t.itf.json")});
   EXPECT_EQ(outcome.exit, 0);
-  EXPECT_EQ(json::parse(outcome.out)["unknown_values"], 1);  // y of the first state
-  EXPECT_TRUE(Contains(outcome.err, "1 values of states are unknown"));
-  EXPECT_EQ(json::parse(test::BytesOf(dir.File("t.itf.json")))["states"].size(), 2U);
+  EXPECT_EQ(json::parse(outcome.out)["unknown_values"], 4);  // both of the initial state, and one of each step
+  EXPECT_TRUE(Contains(outcome.err, "4 values of states are unknown"));
+  EXPECT_EQ(json::parse(test::BytesOf(dir.File("t.itf.json")))["states"].size(), 3U);
   EXPECT_EQ(Trace({"convert", "-", dir.File("u.itf.json")}).exit, 3);
   EXPECT_EQ(Trace({"merge", "-", "--out", dir.File("u.itf.json")}).exit, 3);
 }

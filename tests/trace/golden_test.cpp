@@ -122,5 +122,8 @@ TEST(GoldenFile, Itf) {
   ExpectReads("golden.itf.json");
 }
 
+// Written before states were marked, with values carried forward: such files stay readable.
+TEST(GoldenFile, ItfWithoutVersion) { ExpectReads("golden-unversioned.itf.json"); }
+
 }  // namespace
 }  // namespace kelpie::trace::file

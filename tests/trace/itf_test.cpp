@@ -84,8 +84,12 @@ TEST(Itf, EachErrorAtItsPlace) {
       {"{\"states\":[\n {\"x\":1}", ErrorKind::kJsonSyntax, 2, 9},
       {"{\"states\":[]} x", ErrorKind::kJsonSyntax, 1, 15},
       {R"({"vars":3,"states":[]})", ErrorKind::kWrongType, 1, 9},
-      {R"({"#meta":{"header":"{\"header\":{\"run\":1}}"},"states":[]})", ErrorKind::kWrongType, 1, 20},
-      {R"({"states":[{"#meta":{"event":"nonsense"},"x":1}]})", ErrorKind::kJsonSyntax, 1, 12},
+      {R"({"#meta":{"header":"{\"header\":{\"format\":\"kelpie.trace/1\",\"run\":1}}"},"states":[]})",
+       ErrorKind::kWrongType, 1, 20},
+      {R"({"states":[{"#meta":{"event":"nonsense"},"x":1}],"#meta":{"kelpie-format":"kelpie.itf/2"}})",
+       ErrorKind::kJsonSyntax, 1, 12},
+      {R"({"#meta":{"kelpie-format":"kelpie.itf/3"},"states":[]})", ErrorKind::kNewerFormat, 1, 27},
+      {"{\"params\":[\"N\"],\"states\":[{\"N\":1},\n {\"N\":2}]}", ErrorKind::kMixedForms, 2, 2},
   };
   TempDir dir;
   for (const ItfRefusal& refusal : refusals) {
@@ -131,46 +135,48 @@ json StatesOf(const std::vector<Event>& events, const Header& header = {}) {
   return json::parse(test::BytesOf(dir.File("t")));
 }
 
-TEST(Itf, StatesAreWhatTheEventsSaySoFar) {
+json Int(int number) { return {{"#bigint", std::to_string(number)}}; }
+
+TEST(Itf, AStateHasWhatItsOwnEventGives) {
   const Value key = Value::Model("n1");
-  const Value row = Value::Record({{"token", Value::Int(1)}});
-  const json itf = StatesOf({
+  const Value rows = Value::Map({{key, Value::Record({{"token", Value::Int(1)}})}});
+  const std::vector<Update> parts = {
+      {.location = {"rows", {Value::String("n1"), Value::String("token")}}, .value = Value::Int(2)},
+      {.location = {"seen", {}}, .op = UpdateOp::kAdd, .value = Value::Int(2)}};
+  std::vector<Event> events = {
       Step(1, {{.location = {"x", {}}, .value = Value::Int(5)},
-               {.location = {"rows", {}}, .value = Value::Map({{key, row}})},
-               {.location = {"log", {}}, .value = Value::Sequence({})},
-               {.location = {"seen", {}}, .value = Value::Set({Value::Int(1)})}}),
-      Step(2, {{.location = {"rows", {Value::String("n1"), Value::String("token")}}, .value = Value::Int(2)},
-               {.location = {"log", {}}, .op = UpdateOp::kAppend, .value = Value::String("a")},
-               {.location = {"seen", {}}, .op = UpdateOp::kAdd, .value = Value::Int(2)}}),
-      Step(3, {{.location = {"seen", {}}, .op = UpdateOp::kRemove, .value = Value::Int(1)},
-               {.location = {"log", {Value::Int(1)}}, .value = Value::String("b")},
-               {.location = {"rows", {key}}, .op = UpdateOp::kRemove}}),
-      Step(4, {{.location = {"rows", {key}}, .value = row}}),  // outside the DOMAIN
-  });
-  EXPECT_EQ(itf["vars"], json::parse(R"(["log","rows","seen","x"])"));
+               {.location = {"rows", {}}, .value = rows},
+               {.location = {"seen", {}}, .value = Value::Set({})}}),
+      Step(2, parts), Step(3, parts), Step(4, {{.location = {"x", {}}, .value = Value::Int(6)}})};
+  events[2].claims[0].reads = {{{"rows", {}}, rows}, {{"seen", {}}, Value::Set({})}, {{"x", {}}, Value::Int(5)}};
+  events[2].claims[0].frame_closed = {{"rows", true}, {"seen", true}};
+  events[3].group = "g";
+  const json itf = StatesOf(events);
+  EXPECT_EQ(itf["vars"], json::parse(R"(["rows","seen","x"])"));
   const auto state = [&itf](std::size_t i) {
     json values = itf["states"][i];
     EXPECT_EQ(values["#meta"]["index"], i);
     values.erase("#meta");
     return values;
   };
-  EXPECT_EQ(state(0), json::parse(R"({"x":5,"rows":{"#map":[["n1",{"token":1}]]},"log":[],"seen":{"#set":[1]}})"));
-  EXPECT_EQ(state(1), json::parse(R"({"x":5,"rows":{"#map":[["n1",{"token":2}]]},"log":["a"],"seen":{"#set":[1,2]}})"));
-  EXPECT_EQ(state(2), json::parse(R"({"x":5,"rows":{"#map":[]},"log":["b"],"seen":{"#set":[2]}})"));
-  EXPECT_EQ(state(3)["rows"], json::parse(R"({"#unserializable":"unknown"})"));
+  const auto rows_with = [](int token) {
+    return json{{"#map", json::array({json::array({"n1", {{"token", Int(token)}}})})}};
+  };
+  const json unknown = {{"#unserializable", "unknown"}};
+  const json nothing = {{"rows", unknown}, {"seen", unknown}, {"x", unknown}};
+  EXPECT_EQ(state(0), nothing);
+  EXPECT_EQ(state(1), (json{{"rows", rows_with(1)}, {"seen", {{"#set", json::array()}}}, {"x", Int(5)}}));
+  EXPECT_EQ(state(2), nothing);
+  EXPECT_EQ(state(3), (json{{"rows", rows_with(2)}, {"seen", {{"#set", json::array({Int(2)})}}}, {"x", unknown}}));
+  EXPECT_EQ(state(4), nothing);
 }
 
-TEST(Itf, NothingIsKnownBehindALossOrBeforeItIsTold) {
-  Event lost;
-  lost.id = {"", 0, 2};
-  lost.kind = EventKind::kLost;
-  const json itf = StatesOf({Step(1, {{.location = {"x", {}}, .value = Value::Int(5)}}), lost,
-                             Step(3, {{.location = {"y", {Value::Int(1)}}, .value = Value::Int(5)}})});
-  const json unknown = json::parse(R"({"#unserializable":"unknown"})");
-  EXPECT_EQ(itf["states"][0]["x"], 5);
-  EXPECT_EQ(itf["states"][0]["y"], unknown);
-  EXPECT_EQ(itf["states"][1]["x"], unknown);
-  EXPECT_EQ(itf["states"][2]["y"], unknown);
+TEST(Itf, AnInitEventIsTheFirstState) {
+  Event init = Step(1, {{.location = {"x", {}}, .value = Value::Int(5)}});
+  init.kind = EventKind::kInit;
+  const json itf = StatesOf({init});
+  ASSERT_EQ(itf["states"].size(), 1U);
+  EXPECT_EQ(itf["states"][0]["x"], Int(5));
 }
 
 TEST(Itf, ConstantsAreParametersAndMustNotBeVariables) {

@@ -217,8 +217,8 @@ TEST(Proto, LimitsHold) {
 }
 
 // Changed bytes: our reader and the generated classes agree on what is a message, and on what
-// it says. Ours is narrower in two things that no writer makes: two messages where one
-// belongs, which others merge, and field numbers beyond 29 bits, which others cut.
+// it says. Ours is narrower in two things that no writer makes: a malformed member of a
+// oneof that a later one replaces, and field numbers beyond 29 bits, which others cut.
 TEST(Proto, AgreesWithTheGeneratedClassesOnChangedBytes) {
   Rng rng(3);
   int accepted = 0;
@@ -244,7 +244,7 @@ TEST(Proto, AgreesWithTheGeneratedClassesOnChangedBytes) {
       } else if (theirs.ok()) {
         ++narrower;
         const std::string& message = ours.error().message;
-        ASSERT_TRUE(Contains(message, "two of its") || Contains(message, "no message")) << message;
+        ASSERT_TRUE(Contains(message, "of no kind") || Contains(message, "no message")) << message;
       }
     }
   }
@@ -265,9 +265,42 @@ TEST(Proto, AgreesWithTheGeneratedClassesOnHeaders) {
       ASSERT_TRUE(theirs.ok()) << theirs.error().Render();
       ASSERT_EQ(*ours, *theirs);
     } else if (theirs.ok()) {
-      ASSERT_TRUE(Contains(ours.error().message, "two of its")) << ours.error().Render();
+      ASSERT_TRUE(Contains(ours.error().message, "of no kind")) << ours.error().Render();
     }
   }
+}
+
+std::string WireField(int number, const std::string& bytes) {
+  return std::string{static_cast<char>(number << 3 | 2), static_cast<char>(bytes.size())} + bytes;
+}
+
+TEST(Proto, AMessageFieldThatOccursTwiceIsMerged) {
+  const std::string one = "\x10\x02";  // Value.integer, zigzag
+  const std::string two = "\x10\x04";
+  const auto list = [](int kind, const std::string& element) { return WireField(kind, WireField(1, element)); };
+  const auto event_with = [](const std::string& values) {
+    return WireField(1, WireField(1, "n")) + WireField(1, "\x18\x07") + "\x10\x01" +
+           WireField(3, WireField(5, WireField(1, "x") + values));
+  };
+  const Value both = Value::Sequence({Value::Int(1), Value::Int(2)});
+  const std::string split = WireField(2, list(6, one)) + WireField(2, list(6, two));
+  const std::vector<std::pair<std::string, Value>> cases = {
+      {WireField(3, one) + WireField(3, two), Value::Int(2)},
+      {WireField(3, "") + WireField(3, one), Value::Int(1)},
+      {WireField(3, list(6, one)) + WireField(3, list(6, two)), both},
+      {WireField(3, list(6, one) + list(8, two)), Value::Set({Value::Int(2)})},
+      {WireField(3, list(6, one) + one + list(6, two)), Value::Sequence({Value::Int(2)})},
+      {WireField(3, list(7, WireField(1, "f") + split)), Value::Record({{"f", both}})},
+      {WireField(3, list(9, WireField(1, one) + split + WireField(1, two))), Value::Map({{Value::Int(2), both}})},
+  };
+  for (const auto& [values, expected] : cases) {
+    const Result<Event> ours = DecodeEvent(event_with(values));
+    ASSERT_TRUE(ours.ok()) << ours.error().Render();
+    EXPECT_EQ(ours->id, (EventId{"n", 0, 7}));
+    EXPECT_EQ(ours->claims.at(0).updates.at(0).value, expected);
+    EXPECT_EQ(*ours, *test::ReferenceDecodeEvent(event_with(values)));
+  }
+  EXPECT_FALSE(DecodeEvent(event_with(WireField(3, "\x10") + WireField(3, "\x02"))).ok());
 }
 
 TEST(Errors, RenderNamesPlaceAndCure) {

@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <filesystem>
 #include <ostream>
 #include <set>
@@ -19,11 +20,12 @@ struct Copied {
   std::uint64_t unknown_count = 0;  // values that ITF states lack
   bool is_itf = false;
   std::vector<order::FileFacts> files;
+  file::ReadWarnings warnings;
 };
 
-// Calls `take` with each event of the file; the facts of the file once it was read.
+// Calls `take` with each event of the file.
 template <typename Take>
-Result<order::FileFacts> ReadFile(const std::string& path, const file::ReaderOptions& options, Take take) {
+Status ReadFile(const std::string& path, const file::ReaderOptions& options, Take take) {
   Result<file::TraceReader> reader = file::TraceReader::Open(path, options);
   if (!reader.ok()) return reader.TakeError();
   file::LocatedEvent event;
@@ -34,28 +36,19 @@ Result<order::FileFacts> ReadFile(const std::string& path, const file::ReaderOpt
     Status taken = take(event.event);
     if (!taken.ok()) return taken.TakeError();
   }
-  return order::FileFacts{.path = path,
-                          .header = reader->header(),
-                          .has_header = reader->has_header(),
-                          .is_read_to_end = true,
-                          .torn_tail = reader->torn_tail(),
-                          .torn_offset = reader->torn_offset(),
-                          .event_count = reader->event_count(),
-                          .damage = reader->damage(),
-                          .damage_count = reader->damage_count(),
-                          .dropped_bytes = reader->dropped_bytes()};
+  return Status();
 }
 
 // Of all events: a first reading, which ITF needs because each of its states shows them all.
 Result<std::set<std::string>> VariablesOf(const std::string& path, const file::ReaderOptions& options) {
   std::set<std::string> variables;
-  if (path == "-") {
+  if (file::IsReadOnce(path)) {
     return Error{.kind = ErrorKind::kCannotRead,
                  .place = {.file = path},
-                 .message = "a trace is read twice to become ITF, and standard input cannot be",
+                 .message = "a trace is read twice to become ITF, and standard input or a pipe cannot be",
                  .expected = "a file"};
   }
-  Result<order::FileFacts> read = ReadFile(path, options, [&variables](const Event& event) {
+  Status read = ReadFile(path, options, [&variables](const Event& event) {
     file::CollectVariables(event, variables);
     return Status();
   });
@@ -94,12 +87,8 @@ Status ConvertFile(const std::string& from, const std::string& to, const ReadOpt
   }
   copied.is_itf = copied.is_itf || is_itf;
   copied.unknown_count += output->unknown_count();
-  copied.files.push_back({.path = from,
-                          .torn_tail = opened->torn_tail(),
-                          .torn_offset = opened->torn_offset(),
-                          .damage = opened->damage(),
-                          .damage_count = opened->damage_count(),
-                          .dropped_bytes = opened->dropped_bytes()});
+  order::NoteEnd(*opened, copied.files.emplace_back(order::FileFacts{.path = from}));
+  for (const file::ReadWarning& warning : copied.files.back().warnings) copied.warnings.push_back(warning);
   return output->Commit();
 }
 
@@ -117,6 +106,7 @@ Status ConvertAll(const ReadOptions& options, const WriteOptions& write, Copied&
   if (from == "-" || !fs::is_directory(from, error)) return ConvertFile(from, write.to, options, write, copied);
   Result<std::vector<std::string>> files = file::OpenRun(from);
   if (!files.ok()) return files.TakeError();
+  copied.warnings = file::UnreadEntries({from});
   fs::create_directories(write.to, error);
   if (error) {
     return Error{.kind = ErrorKind::kCannotWrite,
@@ -133,7 +123,7 @@ Status ConvertAll(const ReadOptions& options, const WriteOptions& write, Copied&
 
 // Calls `take` with each event of the run in canonical order, behind `begin` with its header.
 template <typename Begin, typename Take>
-Result<std::vector<order::FileFacts>> ReadMerged(const ReadOptions& options, Begin begin, Take take) {
+Result<order::MergedTrace> ReadMerged(const ReadOptions& options, Begin begin, Take take) {
   Result<order::MergedTrace> trace = order::MergedTrace::Open(options.paths, options.merge);
   if (!trace.ok()) return trace.TakeError();
   Status begun = begin(trace->header());
@@ -146,7 +136,7 @@ Result<std::vector<order::FileFacts>> ReadMerged(const ReadOptions& options, Beg
     Status taken = take(event.event);
     if (!taken.ok()) return taken.TakeError();
   }
-  return trace->files();
+  return trace;
 }
 
 Status RefuseOwnOutput(const ReadOptions& options, const WriteOptions& write, bool is_itf) {
@@ -173,6 +163,8 @@ Status MergeAll(const ReadOptions& options, const WriteOptions& write, Copied& c
   if (!allowed.ok()) return allowed;
   std::set<std::string> variables;
   if (copied.is_itf) {
+    const auto pipe = std::find_if(options.paths.begin(), options.paths.end(), file::IsReadOnce);
+    if (pipe != options.paths.end()) return VariablesOf(*pipe, {}).TakeError();
     auto first = ReadMerged(
         options, [](const Header&) { return Status(); },
         [&variables](const Event& event) {
@@ -195,14 +187,16 @@ Status MergeAll(const ReadOptions& options, const WriteOptions& write, Copied& c
         return output->Append(event);
       });
   if (!read.ok()) return read.TakeError();
-  copied.files = std::move(*read);
+  copied.files = read->files();
+  copied.warnings = read->Warnings();
   copied.unknown_count = output->unknown_count();
   return output->Commit();
 }
 
-int Report(std::string_view format, const Copied& copied, const WriteOptions& write, std::ostream& out,
-           std::ostream& err) {
-  ReportDamage(copied.files, err);
+int Report(std::string_view format, const Copied& copied, const ReadOptions& options, const WriteOptions& write,
+           std::ostream& out, std::ostream& err) {
+  err << file::RenderWarnings(copied.warnings);
+  const int exit = file::ExitWithWarnings(kExitOk, copied.warnings, options.merge.lanes.is_strict);
   if (copied.is_itf && copied.unknown_count != 0) {
     err << copied.unknown_count << " values of states are unknown, since no event gives them; they are written "
         << "{\"#unserializable\":\"unknown\"}\n";
@@ -210,16 +204,18 @@ int Report(std::string_view format, const Copied& copied, const WriteOptions& wr
   std::ostream& people = write.to == "-" ? err : out;
   if (!write.json) {
     people << copied.event_count << " events of " << copied.files.size() << " files written to " << write.to << "\n";
-    return kExitOk;
+    return exit;
   }
   file::JsonBuilder json;
-  json.Object().Key("format").Text(format).Key("result").Text("ok").Key("exit").Number(kExitOk);
+  json.Object().Key("format").Text(format).Key("result").Text(exit == kExitOk ? "ok" : "inconclusive");
+  json.Key("exit").Number(exit);
   json.Key("events").Number(copied.event_count).Key("files").Number(copied.files.size()).Key("to").Text(write.to);
   json.Key("unknown_values").Number(copied.unknown_count);
   AppendDamage(copied.files, json);
+  file::AppendWarnings(copied.warnings, json.Key("warnings"));
   json.Key("error").Null().End();
   people << json.text() << "\n";
-  return kExitOk;
+  return exit;
 }
 
 }  // namespace
@@ -229,7 +225,7 @@ int Convert(const ReadOptions& options, const WriteOptions& write, std::ostream&
   Copied copied;
   const Status status = ConvertAll(options, write, copied);
   if (!status.ok()) return FailVerb(kFormat, status.error(), write.json, out, err);
-  return Report(kFormat, copied, write, out, err);
+  return Report(kFormat, copied, options, write, out, err);
 }
 
 int Merge(const ReadOptions& options, const WriteOptions& write, std::ostream& out, std::ostream& err) {
@@ -237,7 +233,7 @@ int Merge(const ReadOptions& options, const WriteOptions& write, std::ostream& o
   Copied copied;
   const Status status = MergeAll(options, write, copied);
   if (!status.ok()) return FailVerb(kFormat, status.error(), write.json, out, err);
-  return Report(kFormat, copied, write, out, err);
+  return Report(kFormat, copied, options, write, out, err);
 }
 
 }  // namespace kelpie::trace::cli

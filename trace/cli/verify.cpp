@@ -22,6 +22,7 @@ struct FileReport {
   std::uint64_t damage_count = 0;
   std::uint64_t dropped_bytes = 0;
   std::uint64_t salvaged_count = 0;  // events in the whole of the file, `lost` ones among them
+  file::ReadWarnings warnings;
 };
 
 struct RunReport {
@@ -30,6 +31,7 @@ struct RunReport {
   bool is_ordered = false;       // the order was looked at
   std::uint64_t unordered_pairs = 0;
   std::uint64_t missing_causes = 0;
+  file::ReadWarnings warnings;
   int exit = kExitOk;
 };
 
@@ -46,6 +48,7 @@ void FindAllDamage(const std::string& path, file::ReaderOptions options, FileRep
     Result<bool> more = reader->Next(event);
     if (!more.ok() || !*more) break;
   }
+  report.warnings = reader->Warnings();
   report.damage = reader->damage();
   report.damage_count = reader->damage_count();
   report.dropped_bytes = reader->dropped_bytes();
@@ -70,8 +73,9 @@ FileReport VerifyFile(const std::string& path, const file::ReaderOptions& option
   report.event_count = reader->event_count();
   report.torn = reader->torn_tail();
   report.torn_offset = reader->torn_offset();
+  report.warnings = reader->Warnings();
   const bool is_damaged = report.error && ClassOf(report.error->kind) == ErrorClass::kDamage;
-  if (is_damaged && path != "-") FindAllDamage(path, options, report);
+  if (is_damaged && !file::IsReadOnce(path)) FindAllDamage(path, options, report);
   return report;
 }
 
@@ -94,9 +98,9 @@ Status VerifyOrder(const ReadOptions& options, RunReport& run) {
 
 RunReport VerifyRun(const ReadOptions& options) {
   RunReport run;
-  bool has_stdin = false;
+  run.warnings = file::UnreadEntries(options.paths);
+  bool has_pipe = false;
   for (const std::string& path : options.paths) {
-    has_stdin = has_stdin || path == "-";
     Result<std::vector<std::string>> files = file::OpenRun(path);
     if (!files.ok()) {
       run.error = std::make_unique<Error>(files.TakeError());
@@ -105,10 +109,13 @@ RunReport VerifyRun(const ReadOptions& options) {
     }
     for (const std::string& name : *files) {
       run.files.push_back(VerifyFile(name, options.merge.lanes.reader));
-      if (run.files.back().error) Weigh(*run.files.back().error, run);
+      const FileReport& report = run.files.back();
+      if (report.error) Weigh(*report.error, run);
+      run.warnings.insert(run.warnings.end(), report.warnings.begin(), report.warnings.end());
+      has_pipe = has_pipe || file::IsReadOnce(name);
     }
   }
-  if (run.exit != kExitOk || has_stdin) return run;
+  if (run.exit != kExitOk || has_pipe) return run;
   Status ordered = VerifyOrder(options, run);
   if (!ordered.ok()) {
     run.error = std::make_unique<Error>(ordered.TakeError());
@@ -118,7 +125,18 @@ RunReport VerifyRun(const ReadOptions& options) {
 }
 
 std::string_view ResultName(int exit) {
-  return exit == kExitOk ? "ok" : exit == kExitDiffers ? "damaged" : "unreadable";
+  if (exit == kExitBadInput) return "unreadable";
+  return exit == kExitOk ? "ok" : exit == kExitDiffers ? "damaged" : "inconclusive";
+}
+
+std::string_view FormatName(file::Format format) {
+  switch (format) {
+    case file::Format::kKtrace: return "ktrace";
+    case file::Format::kItf: return "itf";
+    case file::Format::kDelimited: return "protobuf";
+    case file::Format::kJsonLines: break;
+  }
+  return "jsonl";
 }
 
 std::string FindingsJson(const RunReport& run) {
@@ -128,7 +146,7 @@ std::string FindingsJson(const RunReport& run) {
   for (const FileReport& file : run.files) {
     json.Object().Key("file").Text(file.path).Key("format");
     if (file.is_open) {
-      json.Text(file.format == file::Format::kKtrace ? "ktrace" : file.format == file::Format::kItf ? "itf" : "jsonl");
+      json.Text(FormatName(file.format));
     } else {
       json.Null();
     }
@@ -149,6 +167,7 @@ std::string FindingsJson(const RunReport& run) {
   } else {
     json.Null();
   }
+  file::AppendWarnings(run.warnings, json.Key("warnings"));
   json.Key("error");
   AppendError(run.error.get(), json);
   json.End();
@@ -163,16 +182,12 @@ void PrintFindings(const RunReport& run, std::ostream& out, std::ostream& err) {
     if (file.torn) out << ", cut off at byte " << file.torn_offset << " (the history ends there)";
     out << "\n";
     if (file.error) err << file.error->Render();
-    ReportDamage({{.path = file.path,
-                   .damage = file.damage,
-                   .damage_count = file.damage_count,
-                   .dropped_bytes = file.dropped_bytes}},
-                 err);
     if (file.damage_count != 0) {
       out << "  " << file.dropped_bytes << " bytes damaged in " << file.damage_count << " places; with --salvage "
           << file.salvaged_count << " events can be read, those that say what is lost included\n";
     }
   }
+  err << file::RenderWarnings(run.warnings);
   if (run.error) err << run.error->Render();
   if (run.is_ordered) {
     out << "order: "
@@ -186,7 +201,8 @@ void PrintFindings(const RunReport& run, std::ostream& out, std::ostream& err) {
 }  // namespace
 
 int Verify(const ReadOptions& options, std::ostream& out, std::ostream& err) {
-  const RunReport run = VerifyRun(options);
+  RunReport run = VerifyRun(options);
+  run.exit = file::ExitWithWarnings(run.exit, run.warnings, options.merge.lanes.is_strict);
   if (options.json) {
     out << FindingsJson(run) << "\n";
   } else {

@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "trace/file/run.h"
 #include "trace/order/merged_trace.h"
 
 namespace kelpie::trace::diff {
@@ -12,7 +13,7 @@ namespace {
 
 // A run in canonical order; nothing when it cannot be read again or has no order.
 std::optional<order::MergedTrace> OpenOrdered(const std::vector<std::string>& paths, const DiffOptions& options) {
-  if (std::count(paths.begin(), paths.end(), "-") > 0) return std::nullopt;
+  if (std::any_of(paths.begin(), paths.end(), file::IsReadOnce)) return std::nullopt;
   order::MergeOptions merge{.lanes = options.lanes, .allow_missing_causes = true};
   Result<order::MergedTrace> trace = order::MergedTrace::Open(paths, merge);
   if (!trace.ok()) return std::nullopt;

@@ -201,6 +201,9 @@ Result<RunDifference> CompareRuns(const std::vector<std::string>& left, const st
   if (!out.equal) FindFirst(left, right, options, out);
   AddTorn(*left_lanes, out.torn);
   AddTorn(*right_lanes, out.torn);
+  out.warnings = left_lanes->Warnings();
+  for (file::ReadWarning& warning : right_lanes->Warnings()) out.warnings.push_back(std::move(warning));
+  out.exit = file::ExitWithWarnings(out.equal ? 0 : 1, out.warnings, options.lanes.is_strict);
   return out;
 }
 

@@ -80,6 +80,8 @@ struct RunDifference {
   SideContext first_right;
   std::vector<std::string> ignored;  // fields that were left out
   std::vector<std::string> torn;     // files whose last frame or line was cut off
+  file::ReadWarnings warnings;       // what was not compared, of both sides
+  int exit = 0;                      // 0 equal, 1 different, 2 equal with a warning under --strict
 };
 
 // Each side: files, directories, "-". Errors are those of reading; runs that cannot be

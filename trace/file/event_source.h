@@ -9,10 +9,13 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <string>
 #include <string_view>
 
 #include "trace/file/located_event.h"
+#include "trace/file/read_warning.h"
 #include "trace/value/event.h"
 #include "trace/value/result.h"
 
@@ -49,11 +52,27 @@ class EventSource {
   [[nodiscard]] bool has_header() const { return has_header_; }
   // Where the last frame or line begins that is cut off.
   [[nodiscard]] const std::optional<std::uint64_t>& torn_offset() const { return torn_offset_; }
+  [[nodiscard]] std::uint64_t torn_line() const { return torn_line_; }  // 0: the format has no lines
+  [[nodiscard]] const std::optional<std::uint64_t>& loop() const { return loop_; }
+  // Of what was read so far, a torn tail aside.
+  [[nodiscard]] ReadWarnings Warnings() const;
 
  protected:
+  // Keeps the first 20 of each code, and counts the rest.
+  void Warn(ReadWarning warning);
+  // Of a protobuf message; once a file.
+  void WarnOfUnknownFields(Place place);
+
   Header header_;
   bool has_header_ = false;
   std::optional<std::uint64_t> torn_offset_;
+  std::uint64_t torn_line_ = 0;
+  std::optional<std::uint64_t> loop_;
+
+ private:
+  ReadWarnings warnings_;
+  std::map<std::string, std::uint64_t> warning_counts_;  // by code
+  bool has_unknown_fields_ = false;
 };
 
 // Whether this version reads files whose header states `format`, and as which minor version of

@@ -35,7 +35,8 @@ Error FrameSource::FrameError(ErrorKind kind, std::uint64_t offset, std::string 
 
 Error FrameSource::NewerFrame(std::uint64_t offset, const FrameHead& head) const {
   return FrameError(ErrorKind::kNewerFormat, offset, "a frame that this reader does not know and may not pass over",
-                    "type " + std::to_string(head.type) + ", flags " + std::to_string(head.flags));
+                    "type " + std::to_string(head.type) + ", flags 0x" +
+                        HexOf(std::string(1, static_cast<char>(head.flags))));
 }
 
 Error FrameSource::AtFrame(Error error, std::uint64_t offset) const {
@@ -60,7 +61,9 @@ Status FrameSource::Start() {
     return FrameError(ErrorKind::kMisplacedHeader, offset, "the first frame is no header", std::to_string(head.type));
   }
   if (!HasKnownFlags(head)) return NewerFrame(offset, head);
-  Result<Header> header = DecodeHeader(payload, limits_);
+  bool has_unknown_fields = false;
+  Result<Header> header = DecodeHeader(payload, limits_, &has_unknown_fields);
+  if (has_unknown_fields) WarnOfUnknownFields({.file = input_.path(), .offset = offset});
   if (!header.ok()) return AtFrame(header.TakeError(), offset);
   header_ = std::move(*header);
   has_header_ = true;
@@ -134,7 +137,9 @@ Result<bool> FrameSource::ReadFrame(FrameHead& head, std::string_view& payload) 
 Result<bool> FrameSource::ReadEvent(std::string_view bytes, std::uint64_t offset, LocatedEvent& out) {
   out.offset = offset;
   out.line = 0;
-  Status decoded = DecodeEvent(bytes, limits_, out.event);
+  bool has_unknown_fields = false;
+  Status decoded = DecodeEvent(bytes, limits_, out.event, &has_unknown_fields);
+  if (has_unknown_fields && decoded.ok()) WarnOfUnknownFields({.file = input_.path(), .offset = offset});
   if (decoded.ok()) return true;
   return Damaged(AtFrame(decoded.TakeError(), offset), Way::kAlreadyBehind, offset, input_.offset(), true);
 }

@@ -30,7 +30,8 @@ Result<Input> Input::Open(const std::string& path, std::size_t buffer_bytes, Wai
   }
   Input input(path, descriptor, buffer_bytes, true, std::move(wait));
   struct stat facts {};
-  if (fstat(descriptor, &facts) == 0 && S_ISDIR(facts.st_mode)) {
+  if (fstat(descriptor, &facts) == 0 && !S_ISREG(facts.st_mode)) input.StopWaiting();  // the end of a pipe is final
+  if (S_ISDIR(facts.st_mode)) {
     return Error{.kind = ErrorKind::kCannotOpen,
                  .place = {.file = path},
                  .message = "the trace is a directory where one file belongs",
@@ -48,7 +49,9 @@ Input::Input(Input&& other) noexcept
       begin_(other.begin_),
       end_(other.end_),
       offset_(other.offset_),
-      ended_(other.ended_) {}
+      file_offset_(other.file_offset_),
+      ended_(other.ended_),
+      utf16_(other.utf16_) {}
 
 Input& Input::operator=(Input&& other) noexcept {
   if (this == &other) return *this;
@@ -61,7 +64,9 @@ Input& Input::operator=(Input&& other) noexcept {
   begin_ = other.begin_;
   end_ = other.end_;
   offset_ = other.offset_;
+  file_offset_ = other.file_offset_;
   ended_ = other.ended_;
+  utf16_ = other.utf16_;
   return *this;
 }
 
@@ -79,14 +84,30 @@ Result<bool> Input::Ensure(std::size_t count) {
     if (count > buffer_.size()) buffer_.resize(std::max(count, 2 * buffer_.size()));
     const ssize_t got = read(descriptor_, buffer_.data() + end_, buffer_.size() - end_);
     if (got < 0 && errno == EINTR) continue;
-    if (got < 0) return ReadError(offset_ + (end_ - begin_));
+    if (got < 0) return ReadError(file_offset_);
     if (got == 0) {
       ended_ = !wait_ || !wait_(path_);
-      if (!ended_ && SeekableBytes() < offset_ + (end_ - begin_)) return ShrunkError();
+      if (!ended_ && SeekableBytes() < file_offset_) return ShrunkError();
     }
-    end_ += static_cast<std::size_t>(got);
+    const auto size = static_cast<std::size_t>(got);
+    end_ += size;
+    file_offset_ += size;
+    if (utf16_) Transcode(end_ - size);
   }
   return end_ - begin_ >= count;
+}
+
+void Input::DecodeUtf16(bool is_big_endian) {
+  utf16_.emplace(is_big_endian);
+  Transcode(begin_);
+}
+
+void Input::Transcode(std::size_t from) {
+  std::string text;
+  utf16_->Append({buffer_.data() + from, end_ - from}, text);
+  end_ = from + text.size();
+  if (end_ > buffer_.size()) buffer_.resize(std::max(end_, 2 * buffer_.size()));
+  std::copy(text.begin(), text.end(), buffer_.begin() + static_cast<std::ptrdiff_t>(from));
 }
 
 std::uint64_t Input::SeekableBytes() const {
@@ -113,6 +134,7 @@ Status Input::SeekTo(std::uint64_t offset) {
   begin_ = 0;
   end_ = 0;
   offset_ = offset;
+  file_offset_ = offset;
   ended_ = false;
   return Status();
 }

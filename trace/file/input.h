@@ -10,10 +10,12 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "trace/file/utf16.h"
 #include "trace/value/result.h"
 
 namespace kelpie::trace::file {
@@ -38,6 +40,9 @@ class Input {
   // Reads until data() has `count` bytes; false when the file ends before. One read at least
   // unless they are there already, so a reader sees a pipe's bytes as they come.
   [[nodiscard]] Result<bool> Ensure(std::size_t count);
+  // The bytes from offset() on are UTF-16. From now on data() is their UTF-8 form, and offset() counts its bytes.
+  void DecodeUtf16(bool is_big_endian);
+  [[nodiscard]] bool ends_inside_character() const { return ended_ && utf16_ && utf16_->is_inside_character(); }
   // Nothing will be written behind what is there.
   void StopWaiting() { wait_ = nullptr; }
   // Size of a file that can be read at any byte; 0 for pipes and for standard input.
@@ -55,6 +60,8 @@ class Input {
   }
 
  private:
+  // Replaces the bytes of the buffer from `from` on by their UTF-8 form.
+  void Transcode(std::size_t from);
   [[nodiscard]] Error ReadError(std::uint64_t offset) const;
   [[nodiscard]] Error ShrunkError() const;
   Input(std::string path, int descriptor, std::size_t buffer_bytes, bool is_named, Wait wait)
@@ -72,7 +79,9 @@ class Input {
   std::size_t begin_ = 0;
   std::size_t end_ = 0;
   std::uint64_t offset_ = 0;
+  std::uint64_t file_offset_ = 0;  // of the next read
   bool ended_ = false;
+  std::optional<Utf16Decoder> utf16_;
 };
 
 }  // namespace kelpie::trace::file

@@ -1,37 +1,38 @@
 #include "trace/file/itf_source.h"
 
 #include <algorithm>
-#include <array>
 #include <utility>
+
+#include "trace/file/itf_values.h"
+#include "trace/file/json_write.h"
+#include "trace/value/reserved_names.h"
 
 namespace kelpie::trace::file {
 
 namespace {
 
-constexpr std::array<std::string_view, 5> kTopKeys = {"#meta", "params", "vars", "states", "loop"};
-
 // Brackets around the deepest value: a state's, and three for a level of a map.
 int ItfBracketsMax(int depth_max) { return 5 * depth_max + 16; }
 
+void AddToList(const std::string& name, std::string& list) { list.append(list.empty() ? "" : ", ").append(name); }
+
+const Value* FindField(const std::vector<Value::Field>& fields, const std::string& name) {
+  const auto found =
+      std::find_if(fields.begin(), fields.end(), [&name](const Value::Field& field) { return field.first == name; });
+  return found == fields.end() ? nullptr : &found->second;
+}
+
 }  // namespace
 
-Result<bool> LooksLikeItf(Input& input) {
-  constexpr std::size_t kLookedAtMax = 4096;
-  while (true) {
-    const std::string_view data = input.data().substr(0, kLookedAtMax);
-    const std::size_t brace = data.find_first_not_of(" \t\r\n");
-    if (brace != std::string_view::npos && data[brace] != '{') return false;
-    const std::size_t quote = brace == std::string_view::npos ? brace : data.find_first_not_of(" \t\r\n", brace + 1);
-    if (quote != std::string_view::npos && data[quote] != '"') return false;
-    const std::size_t end = quote == std::string_view::npos ? quote : data.find('"', quote + 1);
-    if (end != std::string_view::npos) {
-      const std::string_view key = data.substr(quote + 1, end - quote - 1);
-      return std::find(kTopKeys.begin(), kTopKeys.end(), key) != kTopKeys.end();
-    }
-    if (data.size() == kLookedAtMax || input.at_end()) return false;
-    Result<bool> more = input.Ensure(data.size() + 1);
-    if (!more.ok()) return more;
+Place ItfSource::PlaceAt(std::size_t position) {
+  if (position < counted_) {
+    counted_ = 0;
+    line_number_ = 1;
   }
+  const std::string_view passed = text_.substr(counted_, position - counted_);
+  line_number_ += static_cast<std::uint64_t>(std::count(passed.begin(), passed.end(), '\n'));
+  counted_ = position;
+  return {.file = input_.path(), .line = line_number_, .column = 0, .offset = input_.offset() + position};
 }
 
 Error ItfSource::Refuse() const {
@@ -42,7 +43,7 @@ Error ItfSource::Refuse() const {
           .place = {.file = input_.path(),
                     .line = static_cast<std::uint64_t>(std::count(before.begin(), before.end(), '\n')) + 1,
                     .column = ColumnOf(text_.substr(line_start), failure.position - line_start),
-                    .offset = failure.position},
+                    .offset = input_.offset() + failure.position},
           .message = failure.at_end ? "the file ends inside its JSON text" : failure.message,
           .found = failure.at_end ? "end of file" : failure.found,
           .expected = failure.expected,
@@ -62,22 +63,23 @@ Status ItfSource::ReadAll() {
                           " bytes, the limit itf_bytes_max"};
 }
 
+void ItfSource::Restart(std::size_t at) {
+  cursor_ = std::make_unique<JsonCursor>(text_, ItfBracketsMax(options_.depth_max), at);
+  values_ = std::make_unique<JsonValueReader>(*cursor_, options_.depth_max);
+  values_->AllowUnserializable();
+}
+
 // Reads all but the states first, since the names of parameters may stand behind them, then the
 // parameters out of the first state, and stops before it.
 Status ItfSource::Start() {
   Status read = ReadAll();
   if (!read.ok()) return read;
-  const auto restart = [this](std::size_t at) {
-    cursor_ = std::make_unique<JsonCursor>(text_, ItfBracketsMax(options_.depth_max), at);
-    values_ = std::make_unique<JsonValueReader>(*cursor_, options_.depth_max);
-    values_->AllowUnserializable();
-  };
-  restart(0);
+  Restart(0);
   if (!ReadTop()) return Refuse();
-  restart(states_at_);
+  Restart(states_at_);
   if (!parameters_.empty()) {
-    if (!ReadFirstState()) return Refuse();
-    restart(states_at_);
+    if (!ReadParameters()) return Refuse();
+    Restart(states_at_);
   }
   if (!cursor_->EnterArray()) return Refuse();
   Result<std::uint64_t> minor = MinorVersionOf(header_.format);
@@ -113,8 +115,29 @@ bool ItfSource::ReadTopField(std::string_view key) {
   if (key == "states") {
     if (cursor_->Peek() != JsonCursor::Kind::kArray) return cursor_->FailType("an array of states");
     states_at_ = cursor_->position();
+  } else if (key == "loop") {
+    return ReadLoop();
+  } else if (!key.starts_with('#')) {
+    Warn({"itf-unknown-field", PlaceAt(cursor_->token_position()),
+          "ITF has no field " + JsonString(key) + "; it was not read"});
   }
   return cursor_->SkipAny();
+}
+
+bool ItfSource::ReadLoop() {
+  const Place place = PlaceAt(cursor_->token_position());
+  if (cursor_->Peek() == JsonCursor::Kind::kNull) return cursor_->SkipAny();
+  const std::size_t begin = cursor_->position();
+  if (!cursor_->SkipAny()) return false;
+  Value index;
+  JsonFailure failure;
+  if (ReadJsonValue(text_.substr(begin, cursor_->position() - begin), options_.depth_max, index, failure) &&
+      index.kind() == ValueKind::kInt && index.as_int() >= 0) {
+    loop_ = static_cast<std::uint64_t>(index.as_int());
+  }
+  Warn({"itf-loop", place,
+        "`loop` is not followed: the states are read as a finite trace, without the step back to the loop's start"});
+  return true;
 }
 
 bool ItfSource::ReadNames(std::set<std::string>& names) {
@@ -127,23 +150,37 @@ bool ItfSource::ReadNames(std::set<std::string>& names) {
   return !cursor_->failed();
 }
 
+// Other tools may put anything into #meta, also under the keys that ItfWriter uses.
 bool ItfSource::ReadHeaderMeta() {
   if (cursor_->Peek() != JsonCursor::Kind::kObject) return cursor_->SkipAny();
   if (!cursor_->EnterObject()) return false;
+  bool has_version = false;
   std::string_view key;
   while (cursor_->NextKey(key)) {
-    if (key != "header") {
+    const bool is_version = key == kItfVersionKey;
+    if ((!is_version && key != "header") || cursor_->Peek() != JsonCursor::Kind::kString) {
       if (!cursor_->SkipAny()) return false;
       continue;
     }
     std::string_view text;
     if (!cursor_->ReadString(text)) return false;
     const std::size_t position = cursor_->token_position();
+    if (is_version && text != kItfVersion) {
+      return cursor_->Fail({.kind = ErrorKind::kNewerFormat,
+                            .position = position,
+                            .message = "the file states a format that this reader does not know",
+                            .found = std::string(text),
+                            .expected = std::string(kItfVersion)});
+    }
+    has_version = has_version || is_version;
+    if (!text.starts_with("{\"header\":") || text.find("kelpie.trace/") == std::string_view::npos) continue;
     ParsedLine line;
     if (!ReadLineOf(std::string(text), position, line)) return false;
     header_ = std::move(line.header);
     has_header_ = true;
   }
+  if (has_version || has_header_)
+    events_ = ItfEvents(has_version ? ItfEvents::Origin::kObserved : ItfEvents::Origin::kCarriedForward);
   return !cursor_->failed();
 }
 
@@ -155,75 +192,62 @@ bool ItfSource::ReadLineOf(std::string_view text, std::size_t position, ParsedLi
   return cursor_->Fail(std::move(failure));
 }
 
-bool ItfSource::ReadFirstState() {
+bool ItfSource::ReadParameters() {
   if (!cursor_->EnterArray()) return false;
   if (!cursor_->NextElement()) return !cursor_->failed();
-  if (!cursor_->EnterObject()) return false;
-  const bool is_told = has_header_;  // by the text of the header itself
-  std::string_view key;
-  while (cursor_->NextKey(key)) {
-    const std::string name(key);
-    Value value;
-    const bool is_parameter = parameters_.contains(name);
-    if (!(is_parameter ? values_->Read(value) : cursor_->SkipAny())) return false;
-    if (is_parameter && !is_told && !value.is_unknown()) header_.constants.emplace_back(name, std::move(value));
+  State state;
+  if (!ReadState(state)) return false;
+  for (auto& [name, value] : state.members) {
+    if (parameters_.contains(name) && !value.is_unknown() && FindField(header_.constants, name) == nullptr)
+      header_.constants.emplace_back(name, std::move(value));
   }
   if (!header_.constants.empty()) has_header_ = true;
-  return !cursor_->failed();
-}
-
-Result<bool> ItfSource::Next(LocatedEvent& out, LeftOut& left_out) {
-  if (!cursor_->NextElement()) {
-    if (cursor_->failed()) return Refuse();
-    return false;
+  for (const std::string& name : parameters_) {
+    if (FindField(header_.constants, name) != nullptr) continue;
+    Warn({"itf-missing-parameter", PlaceAt(state.position),
+          "state 0 has no value of the parameter " + name + "; the model file's is used"});
   }
-  cursor_->Peek();
-  out.offset = cursor_->token_position();
-  const std::string_view passed = text_.substr(counted_, out.offset - counted_);
-  line_number_ += static_cast<std::uint64_t>(std::count(passed.begin(), passed.end(), '\n'));
-  counted_ = out.offset;
-  out.line = line_number_;
-  if (!ReadState(out, left_out)) return Refuse();
-  ++state_count_;
   return true;
 }
 
-bool ItfSource::ReadState(LocatedEvent& out, LeftOut& left_out) {
-  const std::size_t position = cursor_->token_position();
+Result<bool> ItfSource::Next(LocatedEvent& out, LeftOut& left_out) {
+  for (bool is_event = false; !is_event; ++state_count_) {
+    if (!cursor_->NextElement()) {
+      if (cursor_->failed()) return Refuse();
+      if (loop_ >= state_count_) loop_.reset();
+      return false;
+    }
+    State state;
+    const std::uint64_t unserializable_count = values_->unserializable_count();
+    if (!ReadState(state) || !KeepVariables(state) || !MakeEvent(state, out.event, left_out, is_event)) return Refuse();
+    const Place place = PlaceAt(state.position);
+    out.offset = place.offset;
+    out.line = place.line;
+    if (values_->unserializable_count() != unserializable_count) {
+      Warn({"itf-unserializable", place,
+            "state " + std::to_string(state_count_) + " has an #unserializable value, which is taken as unobserved"});
+    }
+  }
+  return true;
+}
+
+bool ItfSource::ReadState(State& state) {
+  cursor_->Peek();
+  state.position = cursor_->token_position();
   if (!cursor_->EnterObject()) return false;
-  Event event;
-  event.kind = state_count_ == 0 ? EventKind::kInit : EventKind::kStep;
-  event.claims.resize(1);
-  std::string event_text;
   std::set<std::string> seen;
   std::string_view key;
   while (cursor_->NextKey(key)) {
     if (!seen.emplace(key).second) return values_->FailDuplicate(key);
-    if (key == "#meta") {
-      if (!ReadStateMeta(event_text)) return false;
-      continue;
-    }
-    Update update{.location = {.variable = std::string(key), .path = {}}};
-    if (!values_->Read(update.value)) return false;
-    const bool is_variable = has_variables_ ? variables_.contains(update.location.variable)
-                                            : !parameters_.contains(update.location.variable);
-    if (is_variable && !update.value.is_unknown()) event.claims[0].updates.push_back(std::move(update));
+    if (key == "#meta" ? !ReadStateMeta(state) : !values_->Read(state.members.emplace_back(key, Value()).second))
+      return false;
   }
-  if (cursor_->failed()) return false;
-  left_out = {.node = true, .incarnation = true, .seq = true};
-  if (event_text.empty()) {
-    out.event = std::move(event);
-    return true;
-  }
-  ParsedLine line;
-  if (!ReadLineOf(event_text, position, line)) return false;
-  left_out = {.node = !line.has_node, .incarnation = !line.has_incarnation, .seq = !line.has_seq};
-  out.event = std::move(line.event);
-  return true;
+  return !cursor_->failed();
 }
 
-bool ItfSource::ReadStateMeta(std::string& event_text) {
-  if (cursor_->Peek() != JsonCursor::Kind::kObject) return cursor_->SkipAny();
+bool ItfSource::ReadStateMeta(State& state) {
+  if (events_.origin() == ItfEvents::Origin::kOtherTool || cursor_->Peek() != JsonCursor::Kind::kObject)
+    return cursor_->SkipAny();
   if (!cursor_->EnterObject()) return false;
   std::string_view key;
   while (cursor_->NextKey(key)) {
@@ -233,9 +257,82 @@ bool ItfSource::ReadStateMeta(std::string& event_text) {
     }
     std::string_view text;
     if (!cursor_->ReadString(text)) return false;
-    event_text = text;
+    if (!text.empty()) state.event_text = text;
   }
   return !cursor_->failed();
+}
+
+bool ItfSource::CheckParameter(const Value::Field& parameter, std::size_t position) {
+  const Value* constant = FindField(header_.constants, parameter.first);
+  if (parameter.second.is_unknown() || (constant != nullptr && IsSameInItf(*constant, parameter.second))) return true;
+  return cursor_->Fail(
+      {.kind = ErrorKind::kMixedForms,
+       .position = position,
+       .message = "state " + std::to_string(state_count_) + " changes the parameter " + parameter.first,
+       .expected = "the value that the trace begins with",
+       .hint = "parameters are constants; list what changes under `vars`"});
+}
+
+bool ItfSource::KeepVariables(State& state) {
+  std::vector<Value::Field> kept;
+  std::size_t listed_count = 0;
+  std::string unlisted;
+  for (Value::Field& member : state.members) {
+    const bool is_listed = variables_.contains(member.first);
+    listed_count += is_listed ? 1 : 0;
+    if (!is_listed && parameters_.contains(member.first)) {
+      if (!CheckParameter(member, state.position)) return false;
+    } else if (is_listed || !has_variables_ || IsToolNote(member.first)) {
+      kept.push_back(std::move(member));
+    } else {
+      AddToList(member.first, unlisted);
+    }
+  }
+  state.members = std::move(kept);
+  std::string missing;
+  if (listed_count < variables_.size()) {
+    std::set<std::string_view> present;
+    for (const Value::Field& member : state.members) present.insert(member.first);
+    for (const std::string& name : variables_) {
+      if (!present.contains(name) && !IsToolNote(name)) AddToList(name, missing);
+    }
+  }
+  const std::string subject = "state " + std::to_string(state_count_);
+  if (!missing.empty()) {
+    Warn({"itf-missing-variable", PlaceAt(state.position),
+          subject + " lacks " + missing + "; what a state lacks is taken as unobserved"});
+  }
+  if (!unlisted.empty()) {
+    Warn({"itf-unlisted-variable", PlaceAt(state.position),
+          subject + " has " + unlisted + ", which `vars` does not list; such values are not read"});
+  }
+  return true;
+}
+
+bool ItfSource::MakeEvent(State& state, Event& event, LeftOut& left_out, bool& is_event) {
+  if (!state.event_text) {
+    std::optional<Event> made = events_.FromState(std::move(state.members));
+    is_event = made.has_value();
+    has_plain_states_ = has_plain_states_ || is_event;
+    if (made) event = std::move(*made);
+    left_out = {.node = true, .incarnation = true, .seq = true};
+    return true;
+  }
+  ParsedLine line;
+  if (!ReadLineOf(*state.event_text, state.position, line)) return false;
+  std::optional<JsonFailure> failure =
+      line.is_header ? JsonFailure{.kind = ErrorKind::kMisplacedHeader, .message = "the event of a state is a header"}
+                     : events_.AddState(std::move(state.members), line.event);
+  if (failure) {
+    failure->position = state.position;
+    return cursor_->Fail(std::move(*failure));
+  }
+  // Behind a state that was added by hand, the numbers of a trace without nodes are no longer its places.
+  const bool is_renumbered = has_plain_states_ && !line.has_node && header_.node.empty();
+  left_out = {.node = !line.has_node, .incarnation = !line.has_incarnation, .seq = !line.has_seq || is_renumbered};
+  event = std::move(line.event);
+  is_event = true;
+  return true;
 }
 
 Result<Resumed> ItfSource::Resume() { return Refuse(); }

@@ -1,36 +1,33 @@
 // Events of an ITF file, the JSON form in which Apalache and others give traces of states
 // (Apalache's ADR-015). Private to this room.
 //
-//   Result<bool> is_itf = LooksLikeItf(input);
 //   ItfSource source(input, options);
 //
-// The first state is an `init` event and every further one a `step` of no named action, with
-// all variables as updates; parameters are the header's constants. A state that a converter of
-// ours wrote carries the event it was made of (itf_write.h), and that is what is given back.
-// A `loop` is not followed. Invariants: those of EventSource, but the file is held whole.
+// This class reads the JSON text; itf_events.h makes events of the states. Parameters are the header's constants.
+// `#meta` is read only where ItfWriter wrote it. Whatever else the file holds and no event carries is a warning.
+// Invariants: those of EventSource, but the file is held whole.
 #pragma once
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "trace/file/event_source.h"
 #include "trace/file/input.h"
+#include "trace/file/itf_events.h"
 #include "trace/file/json_cursor.h"
 #include "trace/file/json_read.h"
 #include "trace/file/json_value.h"
 
 namespace kelpie::trace::file {
 
-// Whether the file begins with an object whose first key is one of ITF's. Reads no further than
-// that key, so that a pipe of JSON lines is not waited for.
-[[nodiscard]] Result<bool> LooksLikeItf(Input& input);
-
 class ItfSource final : public EventSource {
  public:
-  // `input` must outlive the source and stand at the beginning.
+  // `input` must outlive the source and stand at the beginning of the text.
   ItfSource(Input& input, const ReaderOptions& options) : input_(input), options_(options) {}
 
   [[nodiscard]] Status Start() override;
@@ -39,16 +36,32 @@ class ItfSource final : public EventSource {
   [[nodiscard]] Result<Resumed> Resume() override;
 
  private:
+  // A state as it is written.
+  struct State {
+    std::size_t position = 0;
+    std::optional<std::string> event_text;
+    std::vector<Value::Field> members;
+  };
+
   [[nodiscard]] Status ReadAll();
+  void Restart(std::size_t at);
   bool ReadTop();
   bool ReadTopField(std::string_view key);
+  bool ReadLoop();
   bool ReadNames(std::set<std::string>& names);
   bool ReadHeaderMeta();
-  bool ReadFirstState();
-  bool ReadState(LocatedEvent& out, LeftOut& left_out);
-  bool ReadStateMeta(std::string& event_text);
+  bool ReadParameters();
+  bool ReadState(State& state);
+  bool ReadStateMeta(State& state);
+  // Leaves the variables in `state.members`, and warns of what is missing or surplus.
+  bool KeepVariables(State& state);
+  bool CheckParameter(const Value::Field& parameter, std::size_t position);
+  // `is_event` is false for a state that stands for no event.
+  bool MakeEvent(State& state, Event& event, LeftOut& left_out, bool& is_event);
   // A text of ours within the file: what is wrong in it is wrong at the text's place.
   bool ReadLineOf(std::string_view text, std::size_t position, ParsedLine& line);
+  // O(distance from the position that was asked for last).
+  [[nodiscard]] Place PlaceAt(std::size_t position);
   [[nodiscard]] Error Refuse() const;
 
   Input& input_;
@@ -56,10 +69,12 @@ class ItfSource final : public EventSource {
   std::string_view text_;
   std::unique_ptr<JsonCursor> cursor_;
   std::unique_ptr<JsonValueReader> values_;
+  ItfEvents events_{ItfEvents::Origin::kOtherTool};
   std::set<std::string> parameters_;
   std::set<std::string> variables_;
   bool has_variables_ = false;
-  std::size_t states_at_ = 0;  // of the array; 0: none
+  bool has_plain_states_ = false;  // a state without an event of its own became one
+  std::size_t states_at_ = 0;      // of the array; 0: none
   std::uint64_t state_count_ = 0;
   std::uint64_t line_number_ = 1;
   std::size_t counted_ = 0;  // bytes whose line feeds are in line_number_

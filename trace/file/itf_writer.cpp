@@ -1,9 +1,12 @@
 #include "trace/file/itf_writer.h"
 
+#include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "trace/file/json_parts.h"
 #include "trace/file/json_write.h"
+#include "trace/file/observed_state.h"
 #include "trace/file/output.h"
 #include "trace/value/event_names.h"
 
@@ -13,13 +16,13 @@ namespace {
 
 constexpr std::size_t kBufferBytes = 64U << 10U;
 
+}  // namespace
+
 void CollectVariables(const Claim& claim, std::set<std::string>& variables) {
   for (const Read& read : claim.reads) variables.insert(read.location.variable);
   for (const Update& update : claim.updates) variables.insert(update.location.variable);
   for (const Claim& step : claim.steps) CollectVariables(step, variables);
 }
-
-}  // namespace
 
 void CollectVariables(const Event& event, std::set<std::string>& variables) {
   for (const Claim& claim : event.claims) CollectVariables(claim, variables);
@@ -36,7 +39,7 @@ class ItfWriter::Impl {
         "{\"#meta\":{\"format\":\"ITF\",\"format-description\":"
         "\"https://apalache-mc.org/docs/adr/015adr-trace.html\",\"header\":";
     AppendJsonString(line, out);
-    out += '}';
+    out += "," + JsonString(kItfVersionKey) + ":" + JsonString(kItfVersion) + "}";
     if (!constants_.empty()) {
       out += ",\n\"params\":[";
       Commas names(out);
@@ -58,37 +61,47 @@ class ItfWriter::Impl {
   Status Append(const Event& event) {
     Status writable = CheckWritable(event);
     if (!writable.ok()) return writable;
-    state_.Apply(event);
-    std::string& out = output_.buffer();
-    out += state_count_ == 0 ? "\n{\"#meta\":{\"index\":" : ",\n{\"#meta\":{\"index\":";
-    AppendInteger(state_count_++, out);
-    std::string line;
-    AppendJson(event, line);
-    out += ",\"event\":";
-    AppendJsonString(line, out);
-    out += '}';
-    // Parameters belong into the first state; further ones have them, too, so that each state
-    // can be looked at alone.
-    for (const auto& [name, value] : constants_) AppendMember(name, value);
-    for (const std::string& variable : variables_) {
-      const auto known = state_.variables().find(variable);
-      const Value& value = known == state_.variables().end() ? unknown_ : known->second;
-      if (value.is_unknown()) ++unknown_count_;
-      AppendMember(variable, value);
-    }
-    out += '}';
+    if (state_count_ == 0 && event.kind != EventKind::kInit) AppendState(nullptr);
+    AppendState(&event);
     return output_.FlushIfFull();
   }
 
   Status Close() {
     if (!output_.is_open()) return Status();
-    output_.buffer() += "\n]}\n";
+    output_.buffer() += "\n]";
+    if (loop_ && *loop_ < state_count_) output_.buffer() += ",\n\"loop\":" + std::to_string(*loop_);
+    output_.buffer() += "}\n";
     return output_.Close();
   }
 
   std::uint64_t unknown_count_ = 0;
+  std::optional<std::uint64_t> loop_;
 
  private:
+  // Null: the initial state of a trace that does not show it.
+  void AppendState(const Event* event) {
+    std::string& out = output_.buffer();
+    out += state_count_ == 0 ? "\n{\"#meta\":{\"index\":" : ",\n{\"#meta\":{\"index\":";
+    AppendInteger(state_count_++, out);
+    if (event != nullptr) {
+      std::string line;
+      AppendJson(*event, line);
+      out += ",\"event\":";
+      AppendJsonString(line, out);
+    }
+    out += '}';
+    // Parameters belong into the first state; further ones have them, too, so that each state
+    // can be looked at alone.
+    for (const auto& [name, value] : constants_) AppendMember(name, value);
+    const ItfState state = event != nullptr ? StateGivenBy(*event) : ItfState();
+    for (const std::string& variable : variables_) {
+      const Value& value = ValueIn(state, variable);
+      if (value.is_unknown()) ++unknown_count_;
+      AppendMember(variable, value);
+    }
+    out += '}';
+  }
+
   void AppendMember(const std::string& name, const Value& value) {
     std::string& out = output_.buffer();
     out += ',';
@@ -100,8 +113,6 @@ class ItfWriter::Impl {
   Output output_;
   std::set<std::string> variables_;
   std::vector<Value::Field> constants_;
-  const Value unknown_;
-  ObservedState state_;
   std::uint64_t state_count_ = 0;
 };
 
@@ -119,6 +130,10 @@ Result<ItfWriter> ItfWriter::Create(const std::string& path, const Header& heade
                      .message = "a constant of the header and a variable have one name, and ITF keeps them together",
                      .found = name};
   }
+  const auto is_meta = [](const Value::Field& constant) { return constant.first == "#meta"; };
+  if (variables.contains("#meta") || std::any_of(header.constants.begin(), header.constants.end(), is_meta)) {
+    writable = Error{.kind = ErrorKind::kUnwritable, .message = "ITF reserves the name #meta", .found = "#meta"};
+  }
   if (!writable.ok()) {
     Error error = writable.TakeError();
     error.place.file = path;
@@ -130,6 +145,7 @@ Result<ItfWriter> ItfWriter::Create(const std::string& path, const Header& heade
 }
 
 Status ItfWriter::Append(const Event& event) { return impl_->Append(event); }
+void ItfWriter::set_loop(std::uint64_t index) { impl_->loop_ = index; }
 std::uint64_t ItfWriter::unknown_count() const { return impl_->unknown_count_; }
 Status ItfWriter::Close() { return impl_->Close(); }
 

@@ -4,19 +4,18 @@
 //   Status status = writer->Append(event);
 //   status = writer->Close();
 //
-// The state of an event is what the events so far say of the variables (observed_state.h); the
-// event itself goes into the state's `#meta` as a text, and the header into the file's, so that
-// itf_source.h gives back the same events. For everyone else this is lost: actions, arguments,
-// reads, order and clocks, and all events that change no variable are states that are equal to
-// the one before. Model values become strings of their name, and what is unknown becomes
-// {"#unserializable":"unknown"}. Without Close the file is cut off and no ITF.
+// State 0 is the initial state: that of a first event of kind init, or else one in which nothing is known. The state of
+// an event has the values that the event itself gives (observed_state.h), and {"#unserializable":"unknown"} for all
+// others. The event goes into the state's `#meta` as a text, and the header into the file's, so that itf_source.h gives
+// back the same events. Other tools do not see actions, arguments, reads, updates of parts, order and clocks. Integers
+// are written as #bigint, and model values as strings of their name. Without Close the file is cut off and no ITF.
 #pragma once
 
+#include <cstdint>
 #include <memory>
 #include <set>
 #include <string>
 
-#include "trace/file/observed_state.h"
 #include "trace/value/event.h"
 #include "trace/value/result.h"
 
@@ -33,6 +32,8 @@ class ItfWriter {
   ~ItfWriter();
 
   [[nodiscard]] Status Append(const Event& event);
+  // The index of the state at which the trace's loop begins. Requires: before Close.
+  void set_loop(std::uint64_t index);
   // How many variables of the states so far were unknown, each counted once a state.
   [[nodiscard]] std::uint64_t unknown_count() const;
   [[nodiscard]] Status Close();
@@ -43,7 +44,8 @@ class ItfWriter {
   std::unique_ptr<Impl> impl_;
 };
 
-// The variables that an event reads or updates.
+// The variables that an event or a claim reads or updates.
+void CollectVariables(const Claim& claim, std::set<std::string>& variables);
 void CollectVariables(const Event& event, std::set<std::string>& variables);
 
 }  // namespace kelpie::trace::file

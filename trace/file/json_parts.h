@@ -44,8 +44,8 @@ class Commas {
   bool any_ = false;
 };
 
-// JSON lines have tags that ITF has not: there, model values are strings of their name, and
-// unknown values {"#unserializable":"unknown"}.
+// JSON lines have tags that ITF has not: there, model values are strings of their name, all
+// integers #bigint, and unknown values {"#unserializable":"unknown"}.
 enum class Tags : std::uint8_t { kAll, kItf };
 
 void AppendList(const std::vector<Value>& values, std::string& out, Tags tags = Tags::kAll);

@@ -204,6 +204,7 @@ bool JsonValueReader::ReadTagged(std::string_view tag, Value& out, int depth) {
     read = ReadUnknown(out);
   } else if (tag == "#unserializable" && allows_unserializable_) {
     read = cursor_.ReadString(text);
+    if (text != "unknown") ++unserializable_count_;
     out.AssignUnknown();
   } else {
     return cursor_.Fail({.kind = ErrorKind::kUnknownTag,

@@ -25,6 +25,8 @@ class JsonValueReader {
   bool ReadText(std::string& out);
   // In ITF files {"#unserializable":".."} stands where a value could not be written: unknown.
   void AllowUnserializable() { allows_unserializable_ = true; }
+  // How many of them so far stood for something else than "unknown".
+  [[nodiscard]] std::uint64_t unserializable_count() const { return unserializable_count_; }
   // Of a log that was not written for us: a number with a fraction or an exponent is the string of its digits, and null
   // is unknown.
   void set_foreign(bool is_foreign) { is_foreign_ = is_foreign; }
@@ -52,6 +54,7 @@ class JsonValueReader {
   int depth_max_;
   bool allows_unserializable_ = false;
   bool is_foreign_ = false;
+  std::uint64_t unserializable_count_ = 0;
 };
 
 }  // namespace kelpie::trace::file

@@ -87,12 +87,13 @@ std::string JsonString(std::string_view text) {
 void AppendJson(const Value& value, std::string& out) { AppendValue(value, Tags::kAll, out); }
 
 void AppendValue(const Value& value, Tags tags, std::string& out) {
-  // Beyond this, readers that keep numbers as doubles lose digits; ITF asks for the tag.
+  // Beyond this, readers that keep numbers as doubles lose digits. ITF asks for the tag on every integer.
   constexpr std::int64_t kPlainMax = (std::int64_t{1} << 53) - 1;
   switch (value.kind()) {
     case ValueKind::kBool: out += value.as_bool() ? "true" : "false"; return;
     case ValueKind::kInt:
-      if (value.as_int() <= kPlainMax && value.as_int() >= -kPlainMax) return AppendInteger(value.as_int(), out);
+      if (tags != Tags::kItf && value.as_int() <= kPlainMax && value.as_int() >= -kPlainMax)
+        return AppendInteger(value.as_int(), out);
       out += "{\"#bigint\":\"";
       AppendInteger(value.as_int(), out);
       out += "\"}";

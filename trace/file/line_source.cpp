@@ -3,6 +3,8 @@
 #include <cstring>
 #include <utility>
 
+#include "trace/file/sniff.h"
+
 namespace kelpie::trace::file {
 
 namespace {
@@ -38,6 +40,11 @@ Status LineSource::Start() {
     return error;
   }
   line_options_.skip_unknown = *minor > 0;
+  if (line_options_.skip_unknown) {
+    Warn({"unknown-fields", PlaceOf(0, line_offset_),
+          "the file is of the newer format " + header_.format +
+              "; fields that this version does not know are not read"});
+  }
   return Status();
 }
 
@@ -84,10 +91,13 @@ Result<bool> LineSource::FindLine() {
     line_bytes_ = size + (is_terminated_ ? 1 : 0);
     ++line_number_;
     text_ = input_.data().substr(0, size);
+    if (text_.starts_with(kUtf8Mark)) text_.remove_prefix(kUtf8Mark.size());  // of files that were concatenated
     if (!is_terminated_) {
+      torn_line_ = line_number_;
       // Space that the file system had set aside and the writer did not reach.
       const std::size_t last = text_.find_last_not_of('\0');
-      if (last == std::string_view::npos && !text_.empty()) torn_offset_ = line_offset_;
+      const bool is_cut = !text_.empty() || input_.ends_inside_character();
+      if (last == std::string_view::npos && is_cut) torn_offset_ = line_offset_;
       text_ = text_.substr(0, last == std::string_view::npos ? 0 : last + 1);
     }
     if (!IsBlank(text_)) return true;
@@ -130,6 +140,9 @@ Result<bool> LineSource::Refuse(JsonFailure failure) {
               .found = std::move(failure.found),
               .expected = std::move(failure.expected),
               .hint = std::move(failure.hint)};
+  if (error.hint.empty() && text_.substr(0, failure.position).ends_with('\r') && !failure.at_end) {
+    error.hint = "a carriage return alone ends no line; save the file with LF or CRLF line ends";
+  }
   if (failure.at_end && line_number_ == 1) {
     error.hint = "JSON lines have one whole object a line; this looks like JSON spread over several";
   }

@@ -11,7 +11,7 @@
 
 namespace kelpie::trace::file {
 
-enum class Format : std::uint8_t { kJsonLines, kKtrace, kItf };
+enum class Format : std::uint8_t { kJsonLines, kKtrace, kItf, kDelimited };  // kDelimited is only read
 
 struct ReaderOptions {
   int depth_max = 200;                       // of values, and of `steps`; deeper: kTooDeep

@@ -1,8 +1,11 @@
 #include "trace/file/observed_state.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 #include <vector>
+
+#include "trace/file/itf_values.h"
 
 namespace kelpie::trace::file {
 
@@ -10,7 +13,8 @@ namespace {
 
 bool IsName(const Value& value) { return value.kind() == ValueKind::kString || value.kind() == ValueKind::kModelValue; }
 
-bool IsSame(const Value& a, const Value& b) { return a == b || (IsName(a) && IsName(b) && a.text() == b.text()); }
+// `value` after an update at a path into it. False: it does not fit, and `value` is of no meaning.
+bool ApplyUpdate(std::span<const Value> path, UpdateOp op, const Value& operand, Value& value);
 
 // Replaces, or removes, the part of `parts` at `at`.
 template <typename Part, typename GetValue>
@@ -43,7 +47,7 @@ bool ApplyInside(std::span<const Value> path, UpdateOp op, const Value& operand,
     }
     case ValueKind::kMap: {
       std::vector<Value::Entry> entries = value.entries();
-      const std::size_t at = Find(entries, [&step](const Value::Entry& e) { return IsSame(e.first, step); });
+      const std::size_t at = Find(entries, [&step](const Value::Entry& e) { return IsSameInItf(e.first, step); });
       const auto get = [](Value::Entry& entry) -> Value& { return entry.second; };
       if (at == entries.size() || !ApplyAt(entries, at, get, rest, op, operand)) return false;
       value = Value::Map(std::move(entries));
@@ -65,8 +69,6 @@ bool ApplyInside(std::span<const Value> path, UpdateOp op, const Value& operand,
   }
 }
 
-}  // namespace
-
 bool ApplyUpdate(std::span<const Value> path, UpdateOp op, const Value& operand, Value& value) {
   if (!path.empty()) return ApplyInside(path, op, operand, value);
   if (op == UpdateOp::kSet) {
@@ -82,7 +84,7 @@ bool ApplyUpdate(std::span<const Value> path, UpdateOp op, const Value& operand,
   }
   if (value.kind() != ValueKind::kSet) return false;
   std::vector<Value> elements = value.elements();
-  const std::size_t at = Find(elements, [&operand](const Value& e) { return IsSame(e, operand); });
+  const std::size_t at = Find(elements, [&operand](const Value& e) { return IsSameInItf(e, operand); });
   if (op == UpdateOp::kAdd) {
     if (at == elements.size()) elements.push_back(operand);
   } else {
@@ -93,37 +95,75 @@ bool ApplyUpdate(std::span<const Value> path, UpdateOp op, const Value& operand,
   return true;
 }
 
-void ObservedState::Apply(const Event& event) {
-  switch (event.kind) {
-    case EventKind::kStep:
-    case EventKind::kInit:
-    case EventKind::kObserve:
-      for (const Claim& claim : event.claims) Apply(claim);
-      return;
-    case EventKind::kLost:
-      for (auto& [variable, value] : variables_) value = Value::Unknown();
-      return;
-    case EventKind::kCall:
-    case EventKind::kReturn:
-    case EventKind::kMark:
-    case EventKind::kEnd: return;
-  }
+void ApplyOrForget(const Update& update, Value& value) {
+  if (!ApplyUpdate(update.location.path, update.op, update.value, value)) value = Value::Unknown();
 }
 
-void ObservedState::Apply(const Claim& claim) {
-  for (const Claim& step : claim.steps) Apply(step);
+void CarryForward(const Claim& claim, ItfState& state) {
+  for (const Claim& step : claim.steps) CarryForward(step, state);
   for (const Read& read : claim.reads) {
-    Value& value = variables_[read.location.variable];
+    Value& value = state[read.location.variable];
     if (read.location.path.empty() && value.is_unknown()) value = read.value;
   }
-  for (const Update& update : claim.updates) {
-    Value& value = variables_[update.location.variable];
-    if (update.op != UpdateOp::kSet && value.is_unknown()) continue;
-    if (!update.location.path.empty() && value.is_unknown()) continue;
-    Value changed = value;
-    const bool fits = ApplyUpdate(update.location.path, update.op, update.value, changed);
-    value = fits ? std::move(changed) : Value::Unknown();
+  for (const Update& update : claim.updates) ApplyOrForget(update, state[update.location.variable]);
+}
+
+// What one claim gives: variables that it sets whole, and those that it reads whole and then leaves or changes in a
+// way that it lists completely.
+ItfState StateGivenByClaim(const Claim& claim, bool is_step) {
+  if (!claim.steps.empty()) return StateGivenByClaim(claim.steps.back(), true);
+  ItfState state;
+  for (const Read& read : claim.reads) {
+    const auto frame = claim.frame_closed.find(read.location.variable);
+    const bool is_closed = !is_step || (frame != claim.frame_closed.end() && frame->second);
+    if (read.location.path.empty() && is_closed) state[read.location.variable] = read.value;
   }
+  const auto is_whole = [](const Update& update) {
+    return update.location.path.empty() && update.op == UpdateOp::kSet;
+  };
+  for (const Update& update : claim.updates) {
+    if (!is_whole(update) && state.contains(update.location.variable))
+      ApplyOrForget(update, state[update.location.variable]);
+  }
+  for (const Update& update : claim.updates) {
+    if (is_whole(update)) state[update.location.variable] = update.value;
+  }
+  return state;
+}
+
+}  // namespace
+
+const Value& ValueIn(const ItfState& state, const std::string& variable) {
+  static const Value kUnknownValue;
+  const auto found = state.find(variable);
+  return found == state.end() ? kUnknownValue : found->second;
+}
+
+bool ShowsState(const Event& event) {
+  // The step of a group is at its last event, which one event does not show.
+  return event.group.empty() &&
+         (event.kind == EventKind::kStep || event.kind == EventKind::kInit || event.kind == EventKind::kObserve);
+}
+
+ItfState StateGivenBy(const Event& event) {
+  ItfState state;
+  if (!ShowsState(event)) return state;
+  for (const Claim& claim : event.claims) {
+    for (auto& [variable, value] : StateGivenByClaim(claim, event.kind == EventKind::kStep)) {
+      // Two specifications may each have a variable of one name.
+      const auto [entry, is_new] = state.try_emplace(variable, value);
+      if (!is_new && !IsSameInItf(entry->second, value)) entry->second = Value::Unknown();
+    }
+  }
+  return state;
+}
+
+ItfState StateCarriedForward(ItfState before, const Event& event) {
+  if (event.kind == EventKind::kLost) return {};
+  if (event.kind == EventKind::kStep || event.kind == EventKind::kInit || event.kind == EventKind::kObserve) {
+    for (const Claim& claim : event.claims) CarryForward(claim, before);
+  }
+  return before;
 }
 
 }  // namespace kelpie::trace::file

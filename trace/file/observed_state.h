@@ -1,36 +1,36 @@
-// What the events so far say that the variables are: the state an ITF file shows for an event.
+// The state that an ITF file shows for an event. Private to this library.
 //
-//   ObservedState state;
-//   state.Apply(event);
-//   for (const auto& [variable, value] : state.variables()) ...      // unknown where nothing says
+//   ItfState state = StateGivenBy(event);
+//   const Value& x = ValueIn(state, "x");       // unknown where the event does not give it
 //
-// Nothing is guessed: a variable is unknown until an event gives all of it, and again after an
-// update that does not fit its value (a key outside its DOMAIN) and after lost events. Values
-// are compared as written, but a string and a model value of one name are the same key.
+// Nothing is carried over from earlier events: an open frame says nothing about what it does not list, and even a
+// closed one speaks of the event's own step, before which hidden steps and steps of other nodes may have happened.
 #pragma once
 
 #include <map>
-#include <span>
 #include <string>
+#include <string_view>
 
 #include "trace/value/event.h"
 
 namespace kelpie::trace::file {
 
-class ObservedState {
- public:
-  // A step, `init` and `observe` show the state after them; others leave it as it is.
-  // O(size of the variables that change).
-  void Apply(const Event& event);
-  [[nodiscard]] const std::map<std::string, Value>& variables() const { return variables_; }
+// Under this key of its `#meta` a file states that its states are those of StateGivenBy.
+inline constexpr std::string_view kItfVersionKey = "kelpie-format";
+inline constexpr std::string_view kItfVersion = "kelpie.itf/2";
 
- private:
-  void Apply(const Claim& claim);
-  std::map<std::string, Value> variables_;
-};
+using ItfState = std::map<std::string, Value>;  // by variable; one that is missing is unknown
 
-// `value` after an update at a path into it. False: it does not fit, and `value` is of no
-// meaning.
-[[nodiscard]] bool ApplyUpdate(std::span<const Value> path, UpdateOp op, const Value& operand, Value& value);
+[[nodiscard]] const Value& ValueIn(const ItfState& state, const std::string& variable);
+
+// Whether the event's claims describe the state that follows it.
+[[nodiscard]] bool ShowsState(const Event& event);
+
+// The variables whose whole value behind the event follows from the event alone. O(size of the event).
+[[nodiscard]] ItfState StateGivenBy(const Event& event);
+
+// The state that a file without the version has for the event: the one before, stale values included, with the event's
+// updates applied.
+[[nodiscard]] ItfState StateCarriedForward(ItfState before, const Event& event);
 
 }  // namespace kelpie::trace::file

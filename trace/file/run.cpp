@@ -2,11 +2,44 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 #include <system_error>
 
 namespace kelpie::trace::file {
 
 namespace fs = std::filesystem;
+
+namespace {
+
+bool HasTraceName(const fs::path& path) {
+  const fs::path extension = path.extension();
+  return extension == ".ktrace" || extension == ".jsonl" || extension == ".ndjson";
+}
+
+bool BelongsBesideTrace(const fs::path& path) {
+  if (path.extension() == ".tla" || path.extension() == ".cfg") return true;
+  if (path.filename() != "run.json" || IsReadOnce(path.string())) return false;
+  constexpr std::string_view kSummary = R"({"format":"kelpie.simulate/)";
+  std::string head(kSummary.size(), ' ');
+  std::ifstream(path, std::ios::binary).read(head.data(), static_cast<std::streamsize>(head.size()));
+  return head == kSummary;
+}
+
+ReadWarning UnreadEntry(const fs::path& path) {
+  std::error_code ignored;
+  const Place place{.file = path.string()};
+  if (!fs::is_directory(path, ignored)) {
+    return {"unread-file", place, "the file was not read; of a folder only *.ktrace, *.jsonl and *.ndjson are"};
+  }
+  if (path.filename() == "rings" && fs::exists(path / "control", ignored)) {
+    return {
+        "unread-folder", place,
+        "the recorder's rings were not read; if it was killed, `kelpie trace recover` adds their events to the run"};
+  }
+  return {"unread-folder", place, "the subfolder was not read"};
+}
+
+}  // namespace
 
 Result<std::vector<std::string>> OpenRun(const std::string& path) {
   std::error_code error;
@@ -14,8 +47,7 @@ Result<std::vector<std::string>> OpenRun(const std::string& path) {
   std::vector<std::string> files;
   fs::directory_iterator entry(path, error);
   for (; !error && entry != fs::directory_iterator(); entry.increment(error)) {
-    const std::string extension = entry->path().extension().string();
-    if (extension != ".ktrace" && extension != ".jsonl" && extension != ".ndjson") continue;
+    if (!HasTraceName(entry->path())) continue;
     std::error_code ignored;
     if (!entry->is_directory(ignored)) files.push_back(entry->path().string());
   }
@@ -26,13 +58,47 @@ Result<std::vector<std::string>> OpenRun(const std::string& path) {
                  .found = error.message()};
   }
   if (files.empty()) {
+    const ReadWarnings others = UnreadEntries({path});
     return Error{.kind = ErrorKind::kEmptyRun,
                  .place = {.file = path},
                  .message = "the directory holds no trace",
-                 .expected = "files named *.ktrace, *.jsonl or *.ndjson"};
+                 .found = others.empty() ? "" : others.front().place.file + (others.size() > 1 ? " and others" : ""),
+                 .expected = "files named *.ktrace, *.jsonl or *.ndjson",
+                 .hint = others.empty() ? "" : "give a trace with another name, or a subfolder, by its own path"};
   }
   std::sort(files.begin(), files.end());
   return files;
+}
+
+ReadWarnings UnreadEntries(const std::vector<std::string>& paths) {
+  constexpr std::size_t kNamedMax = 100;  // of one folder; further ones are counted
+  ReadWarnings warnings;
+  for (const std::string& path : paths) {
+    std::error_code error;
+    if (path == "-" || !fs::is_directory(path, error)) continue;
+    std::vector<fs::path> unread;
+    for (fs::directory_iterator entry(path, error); !error && entry != fs::directory_iterator();
+         entry.increment(error)) {
+      std::error_code ignored;
+      const fs::path& name = entry->path();
+      if (!entry->is_directory(ignored) && (HasTraceName(name) || BelongsBesideTrace(name))) continue;
+      const auto is_it = [&](const std::string& named) { return fs::equivalent(named, name, ignored); };
+      if (std::none_of(paths.begin(), paths.end(), is_it)) unread.push_back(name);
+    }
+    std::sort(unread.begin(), unread.end());
+    for (std::size_t i = 0; i < std::min(unread.size(), kNamedMax); ++i) warnings.push_back(UnreadEntry(unread[i]));
+    if (unread.size() > kNamedMax) {
+      warnings.push_back({"unread-file",
+                          {.file = path},
+                          std::to_string(unread.size() - kNamedMax) + " more files and subfolders were not read"});
+    }
+  }
+  return warnings;
+}
+
+bool IsReadOnce(const std::string& path) {
+  std::error_code ignored;
+  return path == "-" || fs::is_other(path, ignored);
 }
 
 std::string FileNameOf(const std::string& node, std::uint64_t incarnation, bool json_lines) {

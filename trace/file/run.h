@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "trace/file/read_warning.h"
 #include "trace/value/event.h"
 #include "trace/value/result.h"
 
@@ -14,6 +15,13 @@ namespace kelpie::trace::file {
 // A file and "-" stand for themselves. Of a directory: its *.ktrace, *.jsonl and *.ndjson,
 // sorted by name; other files and sub-directories are not looked at. None of them: kEmptyRun.
 [[nodiscard]] Result<std::vector<std::string>> OpenRun(const std::string& path);
+
+// A warning for each file and subfolder of the folders among `paths` that OpenRun leaves out and `paths` does not name.
+// Specifications, model files and the run.json of `simulate` belong beside a trace and have none.
+[[nodiscard]] ReadWarnings UnreadEntries(const std::vector<std::string>& paths);
+
+// Whether a second reader would find the bytes gone: standard input, a pipe, a device.
+[[nodiscard]] bool IsReadOnce(const std::string& path);
 
 // Name of the file of one incarnation: "n1.1.ktrace". Bytes of the node's name other than
 // letters, digits, `-` and `_` are written %XX, so that names stay apart and inside the folder.

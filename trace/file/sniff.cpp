@@ -1,6 +1,126 @@
 #include "trace/file/sniff.h"
 
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "trace/file/delimited_source.h"
+#include "trace/file/json_cursor.h"
+
 namespace kelpie::trace::file {
+
+namespace {
+
+constexpr std::string_view kJsonSpace = " \t\r\n";
+constexpr std::array<std::string_view, 5> kItfKeys = {"#meta", "params", "vars", "states", "loop"};
+
+bool IsUtf32(std::string_view bytes) {
+  using namespace std::string_view_literals;
+  return bytes.starts_with("\xFF\xFE\0\0"sv) || bytes.starts_with("\0\0\xFE\xFF"sv) || bytes.starts_with("{\0\0\0"sv) ||
+         bytes.starts_with("\0\0\0{"sv);
+}
+
+Error NoTrace(const std::string& path, std::string_view first_bytes) {
+  std::string hint = "trace/file/FORMAT.md describes the binary formats";
+  if (IsUtf32(first_bytes)) hint = "the file is UTF-32; save it as UTF-8";
+  if (first_bytes.starts_with("\x1F\x8B") || first_bytes.starts_with("\x28\xB5\x2F\xFD"))
+    hint = "decompress the file first";
+  if (first_bytes.starts_with("#") || first_bytes.starts_with("/")) hint = "JSON has no comments; remove them";
+  if (first_bytes.starts_with("```")) hint = "remove the Markdown code fence around the trace";
+  if (first_bytes.starts_with("[")) hint = "JSON lines have one object a line and no array around them";
+  return {.kind = ErrorKind::kUnknownFormat,
+          .place = {.file = path},
+          .message = "the file is no trace",
+          .found = "first bytes " + HexOf(first_bytes),
+          .expected = "JSON lines or ITF, beginning with `{`, a .ktrace file, or length-delimited protobuf messages",
+          .hint = std::move(hint)};
+}
+
+// UTF-16 shows by its mark, or by the zero byte beside the first character of JSON text.
+void SelectEncoding(Input& input) {
+  const std::string_view head = input.data().substr(0, 4);
+  if (head.starts_with(kUtf8Mark)) return input.Consume(kUtf8Mark.size());
+  if (head.size() < 2 || IsUtf32(head)) return;
+  const auto begins_json = [](char c) { return c == '{' || kJsonSpace.find(c) != std::string_view::npos; };
+  if (head.starts_with("\xFF\xFE") || head.starts_with("\xFE\xFF")) {
+    const bool is_big_endian = head[0] == '\xFE';
+    input.Consume(2);
+    input.DecodeUtf16(is_big_endian);
+  } else if (head[0] == '\0' && begins_json(head[1])) {
+    input.DecodeUtf16(true);
+  } else if (begins_json(head[0]) && head[1] == '\0' && head.size() > 2 && head[2] != '\0') {
+    input.DecodeUtf16(false);
+  }
+}
+
+// Reads on until `find` gives a position in the bytes from `from` on; npos at the end of the file or beyond
+// `bytes_max`.
+template <typename Find>
+Result<std::size_t> ReadUntil(Input& input, std::size_t from, std::size_t bytes_max, Find find) {
+  while (true) {
+    const std::size_t size = input.data().size();
+    const std::size_t at = find(input.data(), from);
+    if (at != std::string_view::npos || input.at_end() || size > bytes_max) return at;
+    from = std::max(from, size);
+    Result<bool> more = input.Ensure(size + 1);
+    if (!more.ok()) return more.TakeError();
+  }
+}
+
+std::size_t FindNonSpace(std::string_view text, std::size_t from) { return text.find_first_not_of(kJsonSpace, from); }
+std::size_t FindLineFeed(std::string_view text, std::size_t from) { return text.find('\n', from); }
+std::size_t FindNothing(std::string_view /*text*/, std::size_t /*from*/) { return std::string_view::npos; }
+
+// The top level of the JSON object with which a text begins, as far as it is well formed.
+struct Outline {
+  bool has_keys = false;
+  bool begins_as_itf = false;  // by its first key
+  bool has_other_keys = false;
+  bool has_vars = false;
+  bool has_states = false;  // an array
+  bool is_closed = false;
+};
+
+Outline OutlineOf(std::string_view text, int depth_max) {
+  Outline outline;
+  JsonCursor cursor(text, 5 * depth_max + 16);
+  std::string_view key;
+  if (!cursor.EnterObject()) return outline;
+  while (cursor.NextKey(key)) {
+    const bool is_itf_key = std::find(kItfKeys.begin(), kItfKeys.end(), key) != kItfKeys.end();
+    if (!std::exchange(outline.has_keys, true)) outline.begins_as_itf = is_itf_key;
+    outline.has_other_keys = outline.has_other_keys || !is_itf_key;
+    outline.has_vars = outline.has_vars || key == "vars";
+    outline.has_states = outline.has_states || (key == "states" && cursor.Peek() == JsonCursor::Kind::kArray);
+    if (!cursor.SkipAny()) break;
+  }
+  outline.is_closed = !cursor.failed();
+  return outline;
+}
+
+// ITF is one object with `states`; JSON lines are one object a line, and under a mapping may have any keys.
+Result<bool> IsItf(Input& input, std::size_t brace, const ReaderOptions& options) {
+  Result<std::size_t> end = ReadUntil(input, brace, options.line_bytes_max, FindLineFeed);
+  if (!end.ok()) return end.TakeError();
+  const Outline line = OutlineOf(input.data().substr(0, *end), options.depth_max);
+  if (!line.is_closed) {
+    if (line.has_keys || FindNonSpace(input.data().substr(0, *end), brace + 1) != std::string_view::npos)
+      return line.begins_as_itf || (line.has_vars && line.has_states);
+    // The brace stands alone on its line: this is no stream of lines, whatever else it is.
+    Result<std::size_t> all = ReadUntil(input, 0, options.itf_bytes_max, FindNothing);
+    if (!all.ok()) return all.TakeError();
+    const Outline whole = OutlineOf(input.data(), options.depth_max);
+    return whole.begins_as_itf || whole.has_states;
+  }
+  if (!options.is_foreign) return line.has_states || (line.has_keys && !line.has_other_keys);
+  if (!line.has_states || (line.has_other_keys && !line.has_vars)) return false;
+  if (*end == std::string_view::npos) return true;
+  Result<std::size_t> next = ReadUntil(input, *end, options.itf_bytes_max, FindNonSpace);
+  if (!next.ok()) return next.TakeError();
+  return *next == std::string_view::npos;
+}
+
+}  // namespace
 
 std::string HexOf(std::string_view bytes) {
   constexpr char kHex[] = "0123456789abcdef";
@@ -13,18 +133,19 @@ std::string HexOf(std::string_view bytes) {
   return text;
 }
 
-Error NoTrace(const std::string& path, std::string_view first_bytes) {
-  std::string hint;
-  if (first_bytes.starts_with("\xEF\xBB\xBF")) hint = "save the file as UTF-8 without a byte order mark";
-  if (first_bytes.starts_with("\x1F\x8B") || first_bytes.starts_with("\x28\xB5\x2F\xFD"))
-    hint = "decompress the file first";
-  if (first_bytes.starts_with("[")) hint = "JSON lines have one object a line and no array around them";
-  return {.kind = ErrorKind::kUnknownFormat,
-          .place = {.file = path},
-          .message = "the file is no trace",
-          .found = "first bytes " + HexOf(first_bytes),
-          .expected = "JSON lines, beginning with `{`, or a .ktrace file",
-          .hint = std::move(hint)};
+Result<Format> SniffFormat(Input& input, const ReaderOptions& options) {
+  // First, since the length of a message may be any byte, `{` and those of a byte order mark included.
+  Result<bool> is_delimited = LooksDelimited(input);
+  if (!is_delimited.ok()) return is_delimited.TakeError();
+  if (*is_delimited) return Format::kDelimited;
+  SelectEncoding(input);
+  Result<std::size_t> first = ReadUntil(input, 0, options.line_bytes_max, FindNonSpace);
+  if (!first.ok()) return first.TakeError();
+  if (*first == std::string_view::npos) return Format::kJsonLines;
+  if (input.data()[*first] != '{') return NoTrace(input.path(), input.data().substr(*first));
+  Result<bool> is_itf = IsItf(input, *first, options);
+  if (!is_itf.ok()) return is_itf.TakeError();
+  return *is_itf ? Format::kItf : Format::kJsonLines;
 }
 
 }  // namespace kelpie::trace::file

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "trace/file/delimited_source.h"
 #include "trace/file/frame_source.h"
 #include "trace/file/input.h"
 #include "trace/file/itf_source.h"
@@ -127,15 +128,13 @@ class TraceReader::Impl {
       torn_magic_ = 0;
       return Status();
     }
-    Result<bool> is_itf = LooksLikeItf(input_);
-    if (!is_itf.ok()) return is_itf.TakeError();
-    const std::size_t first = input_.data().find_first_not_of(" \t\r\n");
-    if (first != std::string_view::npos && input_.data()[first] != '{') {
-      return NoTrace(input_.path(), input_.data().substr(0, kMagic.size()));
-    }
-    if (*is_itf) {
-      format_ = Format::kItf;
+    Result<Format> format = SniffFormat(input_, options_);
+    if (!format.ok()) return format.TakeError();
+    format_ = *format;
+    if (format_ == Format::kItf) {
       source_ = std::make_unique<ItfSource>(input_, options_);
+    } else if (format_ == Format::kDelimited) {
+      source_ = std::make_unique<DelimitedSource>(input_, options_);
     } else {
       source_ = std::make_unique<LineSource>(input_, options_);
     }
@@ -311,5 +310,36 @@ std::uint64_t TraceReader::torn_offset() const {
 const std::vector<Damage>& TraceReader::damage() const { return impl_->damage_; }
 std::uint64_t TraceReader::damage_count() const { return impl_->damage_count_; }
 std::uint64_t TraceReader::dropped_bytes() const { return impl_->dropped_bytes_; }
+
+ReadWarnings TraceReader::Warnings() const {
+  ReadWarnings warnings = impl_->source_ ? impl_->source_->Warnings() : ReadWarnings();
+  for (const Damage& one : damage()) {
+    warnings.push_back({"salvaged", one.error.place,
+                        "bytes " + std::to_string(one.begin) + " to " + std::to_string(one.end) + " passed over (" +
+                            std::to_string(one.end - one.begin) + " bytes): " + std::string(CodeOf(one.error.kind)) +
+                            ", " + one.error.message});
+  }
+  if (damage_count() > damage().size()) {
+    warnings.push_back({"salvaged",
+                        {.file = file()},
+                        std::to_string(damage_count() - damage().size()) + " more places passed over; " +
+                            std::to_string(dropped_bytes()) + " bytes in all"});
+  }
+  if (torn_tail()) {
+    const std::string unit = format() == Format::kJsonLines ? "line"
+                             : format() == Format::kKtrace  ? "frame"
+                                                            : "message";
+    warnings.push_back(
+        {"cut-off",
+         {.file = file(), .line = impl_->source_ ? impl_->source_->torn_line() : 0, .offset = torn_offset()},
+         "the last " + unit + " is cut off and was not read; the history ends at byte " +
+             std::to_string(torn_offset())});
+  }
+  return warnings;
+}
+
+std::optional<std::uint64_t> TraceReader::loop() const {
+  return impl_->source_ ? impl_->source_->loop() : std::nullopt;
+}
 
 }  // namespace kelpie::trace::file

@@ -27,6 +27,7 @@
 #include <vector>
 
 #include "trace/file/located_event.h"
+#include "trace/file/read_warning.h"
 #include "trace/value/event.h"
 #include "trace/value/result.h"
 
@@ -69,6 +70,11 @@ class TraceReader {
   [[nodiscard]] const std::vector<Damage>& damage() const;
   [[nodiscard]] std::uint64_t damage_count() const;
   [[nodiscard]] std::uint64_t dropped_bytes() const;
+
+  // All that the file holds, as far as it was read, and no event carries: the torn tail and salvaged damage included.
+  [[nodiscard]] ReadWarnings Warnings() const;
+  // Of an ITF file: the index of the state at which its loop begins.
+  [[nodiscard]] std::optional<std::uint64_t> loop() const;
 
  private:
   class Impl;

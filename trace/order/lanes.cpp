@@ -17,6 +17,26 @@ std::string WhereIs(const file::LocatedEvent& event) {
 
 }  // namespace
 
+void NoteEnd(const file::TraceReader& reader, FileFacts& facts) {
+  facts.is_read_to_end = true;
+  facts.torn_tail = reader.torn_tail();
+  facts.torn_offset = reader.torn_offset();
+  facts.damage = reader.damage();
+  facts.damage_count = reader.damage_count();
+  facts.dropped_bytes = reader.dropped_bytes();
+  facts.warnings = reader.Warnings();
+}
+
+file::ReadWarnings Lanes::Warnings() const {
+  // The folder of a run that is still written changes while it is read.
+  file::ReadWarnings all = options_.reader.wait ? file::UnreadEntries(paths_) : unread_entries_;
+  for (std::size_t i = 0; i < facts_.size(); ++i) {
+    const file::ReadWarnings own = sources_[i].reader ? sources_[i].reader->Warnings() : facts_[i].warnings;
+    all.insert(all.end(), own.begin(), own.end());
+  }
+  return all;
+}
+
 Result<Lanes> Lanes::Open(const std::vector<std::string>& paths, const LaneOptions& options) {
   Lanes lanes(paths, options);
   for (const std::string& path : paths) {
@@ -33,6 +53,7 @@ Result<Lanes> Lanes::Open(const std::vector<std::string>& paths, const LaneOptio
   }
   Status sorted = lanes.SortOwnFiles();
   if (!sorted.ok()) return sorted.TakeError();
+  lanes.unread_entries_ = file::UnreadEntries(paths);
   return lanes;
 }
 
@@ -50,9 +71,9 @@ Status Lanes::AddFile(const std::string& path) {
     return Status();
   }
   // The usual few files stay open. A run of very many incarnations would use up buffers and
-  // descriptors, so the rest are opened again in their turn; standard input cannot be.
+  // descriptors, so the rest are opened again in their turn; a pipe cannot be.
   constexpr std::size_t kKeptOpen = 64;
-  if (path == "-" || index < kKeptOpen) source.reader = std::move(*reader);
+  if (index < kKeptOpen || file::IsReadOnce(path)) source.reader = std::move(*reader);
   lanes_[LaneOf(node)].own_files.push_back(index);
   return Status();
 }
@@ -157,12 +178,7 @@ Result<bool> Lanes::NextOf(std::size_t file, file::LocatedEvent& out) {
     facts.event_count = source.reader->event_count();
     return next;
   }
-  facts.is_read_to_end = true;
-  facts.torn_tail = source.reader->torn_tail();
-  facts.torn_offset = source.reader->torn_offset();
-  facts.damage = source.reader->damage();
-  facts.damage_count = source.reader->damage_count();
-  facts.dropped_bytes = source.reader->dropped_bytes();
+  NoteEnd(*source.reader, facts);
   source.reader.reset();
   return next;
 }

@@ -32,6 +32,7 @@ struct LaneOptions {
   file::ReaderOptions reader;
   // Events read ahead and not yet taken, of all lanes; more is kTooManyBuffered.
   std::size_t buffered_events_max = 200'000;
+  bool is_strict = false;  // --strict, for file::ExitWithWarnings
 };
 
 // What is known of one file of the run.
@@ -47,7 +48,11 @@ struct FileFacts {
   std::vector<file::Damage> damage;
   std::uint64_t damage_count = 0;
   std::uint64_t dropped_bytes = 0;
+  file::ReadWarnings warnings;  // once read to its end
 };
+
+// Copies into `facts` what a reader knows at the end of its file.
+void NoteEnd(const file::TraceReader& reader, FileFacts& facts);
 
 class Lanes {
  public:
@@ -62,6 +67,8 @@ class Lanes {
   [[nodiscard]] const std::string& NodeOf(std::size_t lane) const { return lanes_[lane].node; }
   [[nodiscard]] std::optional<std::size_t> Find(const std::string& node) const;
   [[nodiscard]] const std::vector<FileFacts>& files() const { return facts_; }
+  // Of the folders, and of the files as far as they were read.
+  [[nodiscard]] file::ReadWarnings Warnings() const;
 
   // An event stays where it was read.
   struct Held {
@@ -144,6 +151,7 @@ class Lanes {
   std::map<std::string, std::size_t> lane_by_node_;
   std::vector<Source> sources_;
   std::vector<FileFacts> facts_;
+  file::ReadWarnings unread_entries_;  // when the run was opened
   std::vector<std::size_t> unread_shared_;
   std::vector<std::unique_ptr<file::LocatedEvent>> spares_;
   std::size_t buffered_ = 0;

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "trace/file/run.h"
 #include "trace/order/happens_before.h"
 #include "trace/order/run_header.h"
 #include "trace/value/event_names.h"
@@ -196,7 +197,7 @@ namespace {
 // The node that the events of a file name, or its first event alone. Nothing: they name none or several, as those of a
 // run that was joined do, or they cannot be read, of which whoever reads the trace tells.
 std::optional<std::string> NodeOfEvents(const std::string& path, const file::ReaderOptions& options, bool is_first) {
-  const bool is_read_once = static_cast<bool>(options.wait) || path == "-";
+  const bool is_read_once = static_cast<bool>(options.wait) || file::IsReadOnce(path);
   if (is_read_once) return std::nullopt;
   auto reader = file::TraceReader::Open(path, options);
   std::string node;
@@ -279,6 +280,7 @@ Result<std::optional<file::LocatedEvent>> MergedTrace::Next() {
 
 const Header& MergedTrace::header() const { return impl_->header_; }
 const std::vector<FileFacts>& MergedTrace::files() const { return impl_->lanes_.files(); }
+file::ReadWarnings MergedTrace::Warnings() const { return impl_->lanes_.Warnings(); }
 std::uint64_t MergedTrace::unordered_pairs() const { return impl_->order_.unordered_pairs(); }
 std::uint64_t MergedTrace::event_count() const { return impl_->order_.event_count(); }
 std::uint64_t MergedTrace::missing_causes() const { return impl_->order_.missing_causes(); }

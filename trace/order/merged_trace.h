@@ -71,6 +71,8 @@ class MergedTrace {
   [[nodiscard]] const Header& header() const;
   // Each file with its own header and, once read to its end, whether it was torn.
   [[nodiscard]] const std::vector<FileFacts>& files() const;
+  // What the folders, and the files as far as they were read, hold and no event carries.
+  [[nodiscard]] file::ReadWarnings Warnings() const;
 
   // Nodes that a header of a directory's files lists and no file is of, each with the number of the file that lists it.
   // None where a file is of several nodes, which may be any.

@@ -7,6 +7,7 @@
 // Same event, same bytes, on every machine. Decoding skips fields it does not know, and
 // reports (kBadMessage, kTooDeep, kTooLong) everything that is not a message of this version:
 // a value of no kind, an enumerator it does not know, a repeated key, text that is not UTF-8.
+// A message field that occurs twice is merged, and of a oneof the last member counts, as protobuf specifies.
 #pragma once
 
 #include <string>
@@ -32,8 +33,10 @@ void AppendEvent(const Event& event, std::string& out);
 // Places of errors are the caller's to fill in.
 [[nodiscard]] Result<Event> DecodeEvent(std::string_view bytes, const DecodeLimits& limits = {});
 // The same into an event that is there already; its memory is used again. After a failure it
-// is valid, and of no meaning.
-[[nodiscard]] Status DecodeEvent(std::string_view bytes, const DecodeLimits& limits, Event& out);
-[[nodiscard]] Result<Header> DecodeHeader(std::string_view bytes, const DecodeLimits& limits = {});
+// is valid, and of no meaning. `has_unknown_fields`, unless null, is set to whether a field was skipped.
+[[nodiscard]] Status DecodeEvent(std::string_view bytes, const DecodeLimits& limits, Event& out,
+                                 bool* has_unknown_fields = nullptr);
+[[nodiscard]] Result<Header> DecodeHeader(std::string_view bytes, const DecodeLimits& limits = {},
+                                          bool* has_unknown_fields = nullptr);
 
 }  // namespace kelpie::trace

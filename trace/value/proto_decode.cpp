@@ -33,7 +33,6 @@ class Decoder : public ValueDecoder {
   void ReadEvent(std::string_view bytes, Event& event) {
     ResetScalars(event);
     bool has_kind = false;
-    bool has_id = false;
     Refill<Claim> claims(event.claims);
     Refill<EventId> causes(event.causes);
     RefillMap vclock(event.vclock);
@@ -41,10 +40,7 @@ class Decoder : public ValueDecoder {
     WireReader in(bytes);
     while (!failed() && in.Next()) {
       switch (in.tag()) {
-        case BytesTag(v1::Event::kIdFieldNumber):
-          Once(has_id, "id");
-          ReadId(in.Bytes(), event.id);
-          break;
+        case BytesTag(v1::Event::kIdFieldNumber): MergeId(in.Bytes(), event.id); break;
         case NumberTag(v1::Event::kKindFieldNumber):
           has_kind = true;
           event.kind = ReadEnum<EventKind>(in.Varint() - 1, static_cast<int>(EventKind::kEnd), "kind of event");
@@ -81,7 +77,7 @@ class Decoder : public ValueDecoder {
         case NumberTag(v1::Header::kClockErrorNsFieldNumber):
           header.clock_error_ns = static_cast<std::int64_t>(in.Varint());
           break;
-        default: in.Skip();
+        default: SkipUnknown(in);
       }
     }
     Check(in);
@@ -103,7 +99,7 @@ class Decoder : public ValueDecoder {
         if (number != 0) event.outcome = ReadEnum<Outcome>(number - 1, static_cast<int>(Outcome::kUnknown), "outcome");
         return;
       }
-      default: in.Skip();
+      default: SkipUnknown(in);
     }
   }
 
@@ -137,7 +133,7 @@ class Decoder : public ValueDecoder {
         }
         case BytesTag(v1::Claim::kFrameFieldNumber): ReadFrame(in.Bytes(), frame); break;
         case BytesTag(v1::Claim::kStepsFieldNumber): ReadClaim(in.Bytes(), steps.Add(), depth + 1); break;
-        default: in.Skip();
+        default: SkipUnknown(in);
       }
     }
     Check(in);
@@ -150,7 +146,7 @@ class Decoder : public ValueDecoder {
   void ReadFact(std::string_view bytes, Location& location, Value& value, UpdateOp* op) {
     location.variable.clear();
     Refill<Value> path(location.path);
-    bool has_value = false;
+    MessageField given;
     WireReader in(bytes);
     while (!failed() && in.Next()) {
       if (in.tag() == BytesTag(Message::kVariableFieldNumber)) {
@@ -158,16 +154,15 @@ class Decoder : public ValueDecoder {
       } else if (in.tag() == BytesTag(Message::kPathFieldNumber)) {
         ReadValue(in.Bytes(), path.Add(), 1);
       } else if (in.tag() == BytesTag(Message::kValueFieldNumber)) {
-        Once(has_value, "value");
-        ReadValue(in.Bytes(), value, 1);
+        Gather(in, given);
       } else if (op != nullptr && in.tag() == NumberTag(v1::Update::kOpFieldNumber)) {
         *op = ReadEnum<UpdateOp>(in.Varint(), static_cast<int>(UpdateOp::kAppend), "op of an update");
       } else {
-        in.Skip();
+        SkipUnknown(in);
       }
     }
     Check(in);
-    if (!has_value) NoKind();
+    ReadValue(given, value, 1);
   }
 
   void ReadFrame(std::string_view bytes, RefillMap<std::map<std::string, bool>>& frame) {
@@ -180,7 +175,7 @@ class Decoder : public ValueDecoder {
       } else if (in.tag() == NumberTag(v1::FrameEntry::kClosedFieldNumber)) {
         closed = in.Varint() != 0;
       } else {
-        in.Skip();
+        SkipUnknown(in);
       }
     }
     Check(in);
@@ -199,7 +194,7 @@ class Decoder : public ValueDecoder {
       } else if (in.tag() == NumberTag(v1::ObjectVersion::kVersionFieldNumber)) {
         version = in.Varint();
       } else {
-        in.Skip();
+        SkipUnknown(in);
       }
     }
     Check(in);
@@ -221,13 +216,17 @@ class Decoder : public ValueDecoder {
     id.node.clear();
     id.incarnation = 0;
     id.seq = 0;
+    MergeId(bytes, id);
+  }
+
+  void MergeId(std::string_view bytes, EventId& id) {
     WireReader in(bytes);
     while (!failed() && in.Next()) {
       switch (in.tag()) {
         case BytesTag(v1::EventId::kNodeFieldNumber): Text(in, id.node); break;
         case NumberTag(v1::EventId::kIncarnationFieldNumber): id.incarnation = in.Varint(); break;
         case NumberTag(v1::EventId::kSeqFieldNumber): id.seq = in.Varint(); break;
-        default: in.Skip();
+        default: SkipUnknown(in);
       }
     }
     Check(in);
@@ -241,7 +240,7 @@ class Decoder : public ValueDecoder {
       } else if (in.tag() == BytesTag(v1::SpecReference::kDigestFieldNumber)) {
         Text(in, spec.digest);
       } else {
-        in.Skip();
+        SkipUnknown(in);
       }
     }
     Check(in);
@@ -265,12 +264,13 @@ Status CheckSize(std::string_view bytes, const DecodeLimits& limits) {
 
 }  // namespace
 
-Status DecodeEvent(std::string_view bytes, const DecodeLimits& limits, Event& out) {
+Status DecodeEvent(std::string_view bytes, const DecodeLimits& limits, Event& out, bool* has_unknown_fields) {
   Status size = CheckSize(bytes, limits);
   if (!size.ok()) return size;
   Decoder decoder(limits);
   decoder.ReadEvent(bytes, out);
   if (decoder.failed()) return decoder.TakeError();
+  if (has_unknown_fields != nullptr) *has_unknown_fields = decoder.has_unknown_fields();
   return Status();
 }
 
@@ -281,12 +281,13 @@ Result<Event> DecodeEvent(std::string_view bytes, const DecodeLimits& limits) {
   return event;
 }
 
-Result<Header> DecodeHeader(std::string_view bytes, const DecodeLimits& limits) {
+Result<Header> DecodeHeader(std::string_view bytes, const DecodeLimits& limits, bool* has_unknown_fields) {
   Status size = CheckSize(bytes, limits);
   if (!size.ok()) return size.TakeError();
   Decoder decoder(limits);
   Header header = decoder.ReadHeader(bytes);
   if (decoder.failed()) return decoder.TakeError();
+  if (has_unknown_fields != nullptr) *has_unknown_fields = decoder.has_unknown_fields();
   return header;
 }
 

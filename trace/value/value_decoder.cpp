@@ -69,22 +69,21 @@ void ValueDecoder::ReadNamed(std::string_view bytes, Refill<Value::Field>& out, 
 
 void ValueDecoder::ReadLongNamed(std::string_view bytes, std::string& name, Value& value, int depth) {
   bool has_name = false;
-  bool has_value = false;
+  MessageField given;
   WireReader in(bytes);
   while (!failed() && in.Next()) {
     if (in.tag() == BytesTag(v1::NamedValue::kNameFieldNumber)) {
       Text(in, name);
       has_name = true;
     } else if (in.tag() == BytesTag(v1::NamedValue::kValueFieldNumber)) {
-      Once(has_value, "value");
-      ReadValue(in.Bytes(), value, depth);
+      Gather(in, given);
     } else {
-      in.Skip();
+      SkipUnknown(in);
     }
   }
   Check(in);
   if (!has_name) name.clear();
-  if (!has_value) NoKind();
+  ReadValue(given, value, depth);
 }
 
 // Most values are one short field and nothing else: a number, or a text without anything to decode. False: it is
@@ -118,7 +117,12 @@ void ValueDecoder::ReadValue(std::string_view bytes, Value& out, int depth) {
 }
 
 void ValueDecoder::ReadLong(std::string_view bytes, Value& out, int depth) {
-  bool has_kind = false;
+  std::uint64_t kind = 0;  // the tag of the last member of the oneof
+  MessageField member;     // its bytes, when it is a message
+  const auto read_member = [&] {
+    if (member.is_present && !failed()) ReadMessageKind(kind, member.bytes, out, depth);
+    member = MessageField();
+  };
   WireReader in(bytes);
   while (!failed() && in.Next()) {
     switch (in.tag()) {
@@ -127,35 +131,50 @@ void ValueDecoder::ReadLong(std::string_view bytes, Value& out, int depth) {
       case BytesTag(v1::Value::kBigIntegerFieldNumber):
       case BytesTag(v1::Value::kTextFieldNumber):
       case BytesTag(v1::Value::kModelValueFieldNumber):
+        if (member.is_present) read_member();
+        kind = in.tag();
+        ReadScalarKind(in, out);
+        break;
       case BytesTag(v1::Value::kSequenceFieldNumber):
       case BytesTag(v1::Value::kRecordFieldNumber):
       case BytesTag(v1::Value::kSetFieldNumber):
       case BytesTag(v1::Value::kMapFieldNumber):
       case BytesTag(v1::Value::kUnknownFieldNumber):
-        Once(has_kind, "kind");
-        ReadKind(in, out, depth);
+        if (member.is_present && in.tag() != kind) read_member();
+        kind = in.tag();
+        Gather(in, member);
         break;
-      default: in.Skip();
+      default: SkipUnknown(in);
     }
   }
   Check(in);
-  if (!has_kind) NoKind();
+  if (kind == 0) return NoKind();
+  if (member.is_present && !failed()) ReadMessageKind(kind, member.bytes, out, depth);
 }
 
-void ValueDecoder::ReadKind(WireReader& in, Value& out, int depth) {
+void ValueDecoder::ReadScalarKind(WireReader& in, Value& out) {
   switch (in.tag()) {
     case NumberTag(v1::Value::kBooleanFieldNumber): return out.AssignBool(in.Varint() != 0);
     case NumberTag(v1::Value::kIntegerFieldNumber): return out.AssignInt(in.ZigZag());
     case BytesTag(v1::Value::kBigIntegerFieldNumber): return ReadBigInt(in, out);
     case BytesTag(v1::Value::kTextFieldNumber): return out.AssignText(ValueKind::kString, TextView(in));
-    case BytesTag(v1::Value::kModelValueFieldNumber): return out.AssignText(ValueKind::kModelValue, TextView(in));
+    default: return out.AssignText(ValueKind::kModelValue, TextView(in));
+  }
+}
+
+void ValueDecoder::ReadMessageKind(std::uint64_t tag, std::string_view bytes, Value& out, int depth) {
+  switch (tag) {
     case BytesTag(v1::Value::kSequenceFieldNumber):
-      return ReadValues(in.Bytes(), out.AssignElements(ValueKind::kSequence), depth + 1);
-    case BytesTag(v1::Value::kSetFieldNumber):
-      return ReadValues(in.Bytes(), out.AssignElements(ValueKind::kSet), depth + 1);
-    case BytesTag(v1::Value::kRecordFieldNumber): return ReadRecord(in.Bytes(), out, depth + 1);
-    case BytesTag(v1::Value::kMapFieldNumber): return ReadMap(in.Bytes(), out, depth + 1);
-    default: in.Skip(); return out.AssignUnknown();
+      return ReadValues(bytes, out.AssignElements(ValueKind::kSequence), depth + 1);
+    case BytesTag(v1::Value::kSetFieldNumber): return ReadValues(bytes, out.AssignElements(ValueKind::kSet), depth + 1);
+    case BytesTag(v1::Value::kRecordFieldNumber): return ReadRecord(bytes, out, depth + 1);
+    case BytesTag(v1::Value::kMapFieldNumber): return ReadMap(bytes, out, depth + 1);
+    default: {
+      WireReader in(bytes);
+      while (in.Next()) SkipUnknown(in);
+      Check(in);
+      return out.AssignUnknown();
+    }
   }
 }
 
@@ -166,7 +185,7 @@ void ValueDecoder::ReadValues(std::string_view bytes, std::vector<Value>& out, i
     if (in.tag() == BytesTag(v1::Values::kElementsFieldNumber)) {
       ReadValue(in.Bytes(), elements.Add(), depth);
     } else {
-      in.Skip();
+      SkipUnknown(in);
     }
   }
   Check(in);
@@ -181,7 +200,7 @@ void ValueDecoder::ReadRecord(std::string_view bytes, Value& out, int depth) {
       if (in.tag() == BytesTag(v1::Fields::kFieldsFieldNumber)) {
         ReadNamed(in.Bytes(), refill, depth, nullptr);
       } else {
-        in.Skip();
+        SkipUnknown(in);
       }
     }
     Check(in);
@@ -201,7 +220,7 @@ void ValueDecoder::ReadMap(std::string_view bytes, Value& out, int depth) {
     if (in.tag() == BytesTag(v1::Entries::kEntriesFieldNumber)) {
       ReadEntry(in.Bytes(), entries.Add(), depth);
     } else {
-      in.Skip();
+      SkipUnknown(in);
     }
   }
   Check(in);
@@ -215,22 +234,21 @@ void ValueDecoder::ReadEntry(std::string_view bytes, Value::Entry& entry, int de
     if (!failed()) ReadValue(value, entry.second, depth);
     return;
   }
-  bool has_key = false;
-  bool has_value = false;
+  MessageField given_key;
+  MessageField given_value;
   WireReader in(bytes);
   while (!failed() && in.Next()) {
     if (in.tag() == BytesTag(v1::Entry::kKeyFieldNumber)) {
-      Once(has_key, "key");
-      ReadValue(in.Bytes(), entry.first, depth);
+      Gather(in, given_key);
     } else if (in.tag() == BytesTag(v1::Entry::kValueFieldNumber)) {
-      Once(has_value, "value");
-      ReadValue(in.Bytes(), entry.second, depth);
+      Gather(in, given_value);
     } else {
-      in.Skip();
+      SkipUnknown(in);
     }
   }
   Check(in);
-  if (!has_key || !has_value) NoKind();
+  ReadValue(given_key, entry.first, depth);
+  ReadValue(given_value, entry.second, depth);
 }
 
 void ValueDecoder::ReadBigInt(WireReader& in, Value& out) {
@@ -251,7 +269,21 @@ std::string_view ValueDecoder::TextView(WireReader& in) {
   return {};
 }
 
-void ValueDecoder::Twice(const char* what) { Bad(std::string("a message has two of its ") + what, ""); }
+void ValueDecoder::Join(std::string_view more, MessageField& field) {
+  // Each occurrence is a message by itself: no field may begin in one and end in the next.
+  const auto append = [&](std::string_view part) {
+    WireReader in(part);
+    while (in.Next()) in.Skip();
+    Check(in);
+    field.joined->append(part);
+  };
+  if (!field.joined) {
+    field.joined = std::make_unique<std::string>();
+    append(field.bytes);
+  }
+  append(more);
+  field.bytes = *field.joined;
+}
 
 void ValueDecoder::NoMessage() { Bad("the bytes are no message of trace.proto", ""); }
 

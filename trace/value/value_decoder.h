@@ -24,6 +24,7 @@ class ValueDecoder {
   explicit ValueDecoder(const DecodeLimits& limits) : depth_max_(limits.depth_max) {}
 
   [[nodiscard]] bool failed() const { return error_ != nullptr; }
+  [[nodiscard]] bool has_unknown_fields() const { return has_unknown_fields_; }
   // Requires: failed().
   [[nodiscard]] Error&& TakeError() { return std::move(*error_); }
 
@@ -37,10 +38,25 @@ class ValueDecoder {
   // Into the bytes; empty when it is not UTF-8.
   [[nodiscard]] std::string_view TextView(WireReader& in);
 
-  // Other readers would merge two of them into one; no writer of ours makes that.
-  void Once(bool& has, const char* what) {
-    if (has) Twice(what);
-    has = true;
+  // A message field that is not repeated. Protobuf merges its occurrences, which is to read them concatenated.
+  struct MessageField {
+    bool is_present = false;
+    std::string_view bytes;
+    std::unique_ptr<std::string> joined;  // holds `bytes` of several occurrences
+  };
+  void Gather(WireReader& in, MessageField& field) {
+    if (field.is_present) return Join(in.Bytes(), field);
+    field.is_present = true;
+    field.bytes = in.Bytes();
+  }
+  // The Value that a field holds; one that is absent is of no kind.
+  void ReadValue(const MessageField& field, Value& out, int depth) {
+    if (!field.is_present) return NoKind();
+    if (!failed()) ReadValue(field.bytes, out, depth);
+  }
+  void SkipUnknown(WireReader& in) {
+    has_unknown_fields_ = true;
+    in.Skip();
   }
   void Check(const WireReader& in) {
     if (in.failed()) NoMessage();
@@ -55,17 +71,19 @@ class ValueDecoder {
   static bool ReadShort(std::string_view bytes, Value& out);
   [[gnu::noinline]] void ReadLong(std::string_view bytes, Value& out, int depth);
   void ReadLongNamed(std::string_view bytes, std::string& name, Value& value, int depth);
-  void ReadKind(WireReader& in, Value& out, int depth);
+  void ReadScalarKind(WireReader& in, Value& out);
+  void ReadMessageKind(std::uint64_t tag, std::string_view bytes, Value& out, int depth);
   void ReadValues(std::string_view bytes, std::vector<Value>& out, int depth);
   void ReadRecord(std::string_view bytes, Value& out, int depth);
   void ReadMap(std::string_view bytes, Value& out, int depth);
   void ReadEntry(std::string_view bytes, Value::Entry& entry, int depth);
   void ReadBigInt(WireReader& in, Value& out);
   [[gnu::cold]] void NoMessage();
-  [[gnu::cold]] void Twice(const char* what);
+  [[gnu::cold]] void Join(std::string_view more, MessageField& field);
   void Fail(Error error);
 
   int depth_max_;
+  bool has_unknown_fields_ = false;
   std::unique_ptr<Error> error_;  // the first one
 };
 

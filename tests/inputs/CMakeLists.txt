@@ -1,0 +1,3 @@
+kelpie_test(inputs_test SANITIZED
+  SOURCES itf_verdicts_test.cpp unread_test.cpp encodings_test.cpp
+  DEPENDS checker/cli trace/cli)

@@ -1,0 +1,37 @@
+#include "trace/file/read_warning.h"
+
+#include "trace/file/json_builder.h"
+
+namespace kelpie::trace::file {
+
+std::string ReadWarning::PlaceText() const {
+  return place.line == 0 ? place.file : place.file + ":" + std::to_string(place.line);
+}
+
+std::string ReadWarning::Text() const { return PlaceText() + ": " + message + " [" + code + "]"; }
+
+std::string RenderWarnings(const ReadWarnings& warnings) {
+  std::string text;
+  for (const ReadWarning& warning : warnings) text.append("warning: ").append(warning.Text()).append("\n");
+  return text;
+}
+
+void AppendWarnings(const ReadWarnings& warnings, JsonBuilder& json) {
+  json.Array();
+  for (const ReadWarning& warning : warnings) {
+    const Place& place = warning.place;
+    json.Object().Key("code").Text(warning.code).Key("severity").Text("warning");
+    json.Key("place").Object().Key("file").Text(place.file);
+    json.Key("line").Raw(place.line == 0 ? "null" : std::to_string(place.line));
+    json.Key("column").Null().Key("end_line").Null().Key("end_column").Null().Key("offset").Number(place.offset).End();
+    json.Key("message").Text(warning.message).Key("found").Null().Key("expected").Null().Key("hint").Null().End();
+  }
+  json.End();
+}
+
+int ExitWithWarnings(int exit, const ReadWarnings& warnings, bool is_strict) {
+  constexpr int kExitInconclusive = 2;
+  return exit == 0 && is_strict && !warnings.empty() ? kExitInconclusive : exit;
+}
+
+}  // namespace kelpie::trace::file
