@@ -52,6 +52,9 @@ Next == IncX \/ \E n \in 1..2 : IncY(n)
   void CopyRelease() {
     std::filesystem::copy(std::filesystem::path(kSourceDir) / "tests/inputs/testdata/release", folder_,
                           std::filesystem::copy_options::recursive);
+    // Every file of the repository has an extension; the recorder gives these two none.
+    for (const std::string name : {"killed-recorder/rings/control", "killed-recorder/rings/definitions"})
+      std::filesystem::rename(Path(name + ".bin"), Path(name));
   }
 };
 

@@ -164,7 +164,8 @@ TEST_F(ItfVerdicts, ALogMayBeginWithAKeyOfItf) {
     const std::string line = "{\"" + key + R"(":[1],"n":)";
     const std::string first = line + "1}\n";
     EXPECT_TRUE(Exits(CheckText(first, {"--map", map}), 0)) << key;
-    EXPECT_TRUE(Exits(CheckText(first + (line + "3}\n"), {"--map", map}), 1, "at event 2")) << key;
+    EXPECT_TRUE(Exits(CheckText(std::string(first).append(line).append("3}\n"), {"--map", map}), 1, "at event 2"))
+        << key;
   }
   EXPECT_TRUE(Exits(CheckText(R"({"params":{},"n":1})"), 3, "--map"));
 }

@@ -305,7 +305,7 @@ TEST(Lines, AnErrorStays) {
 TEST(Sniff, WhatIsNoTraceIsRefused) {
   TempDir dir;
   for (const std::string text :
-       {"[1]\n", "hello", "\xEF\xBB\xBF{}\n", "\x1F\x8B\x08 gz", "\x89PNG\r\n\x1A\n", "null"}) {
+       {"[1]\n", "hello", "\xEF\xBB\xBF[]\n", "\x1F\x8B\x08 gz", "\x89PNG\r\n\x1A\n", "null"}) {
     ExpectError(ReadAll(dir.Write("t", text)), ErrorKind::kUnknownFormat);
   }
   EXPECT_FALSE(ReadAll(dir.Write("t", "")).error);
