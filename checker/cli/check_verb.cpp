@@ -45,7 +45,8 @@ int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream&
   SearchOptions search(app, options);
   const auto outside = AddEvalOptions(app, options.eval);
   app.add_flag("--strict", is_strict,
-               "fields, actions or invariants that the trace does not exercise are inconclusive");
+               "fields, actions or invariants that the trace does not exercise, and parts of it that were not read, "
+               "are inconclusive");
   std::vector<std::string> explored_files;
   app.add_option("--explored", explored_files,
                  "with --coverage: what `explore --coverage --json` printed; pairs of actions that it met and no trace")

@@ -9,6 +9,7 @@
 #include "checker/cli/witness_trace.h"
 #include "checker/eval/value_order.h"
 #include "checker/report/json.h"
+#include "trace/file/json_builder.h"
 
 namespace kelpie::cli {
 
@@ -46,6 +47,7 @@ class Reader {
   }
 
   [[nodiscard]] std::uint64_t steps() const { return steps_; }
+  [[nodiscard]] const trace::file::ReadWarnings& warnings() const { return warnings_; }
   // Steps that no formula could decide.
   [[nodiscard]] std::uint64_t unjudged() const { return unjudged_ + (recheck_ ? recheck_->unjudged_count() : 0); }
 
@@ -86,6 +88,7 @@ class Reader {
     trace_ = WitnessTrace::Read(options_.trace.empty() ? field("trace") : options_.trace,
                                 header.value("salvage", false), error);
     if (!trace_) return Bad("the trace cannot be read: " + error);
+    warnings_.insert(warnings_.end(), trace_->warnings().begin(), trace_->warnings().end());
     std::set<std::string> supplied;
     for (const auto& [name, value] : trace_->header().constants) supplied.insert(name);
     tla::Diagnostics diagnostics;
@@ -188,6 +191,7 @@ class Reader {
   tla::SourceMap& sources_;
   std::ostream& err_;
   ItfReader values_;
+  trace::file::ReadWarnings warnings_;
   std::uint64_t line_ = 0;
   std::uint64_t steps_ = 0;
   std::uint64_t unjudged_ = 0;
@@ -205,6 +209,7 @@ int RunRecheck(int argc, const char* const* argv, std::ostream& out, std::ostrea
   CLI::App app{"Judges behaviors that `check --witness` wrote, step by step and without its search.", "kelpie recheck"};
   std::string file;
   bool is_json = false;
+  bool is_strict = false;
   RecheckOptions options;
   app.add_option("WITNESS", file, "what check --witness wrote")->required();
   app.add_option("--trace", options.trace, "the trace that it explains; default: the one that it names");
@@ -212,6 +217,7 @@ int RunRecheck(int argc, const char* const* argv, std::ostream& out, std::ostrea
   app.add_option("--config", options.config, "model file; default: as for check");
   AddLibraryOption(app, options.library);
   const auto outside = AddEvalOptions(app, options.eval);
+  app.add_flag("--strict", is_strict, "a part of the trace that was not read is inconclusive");
   app.add_flag("--json", is_json, "one JSON object on standard output");
   try {
     app.parse(argc, argv);
@@ -224,13 +230,18 @@ int RunRecheck(int argc, const char* const* argv, std::ostream& out, std::ostrea
   Reader reader(options, sources, err);
   const std::optional<Doubt> doubt =
       in ? reader.Run(in) : Doubt{false, 0, "there is no such file, or it cannot be read"};
-  const int exit = !doubt ? (reader.unjudged() > 0 ? 2 : 0) : doubt->is_refusal ? 1 : 3;
+  const int judged = !doubt ? (reader.unjudged() > 0 ? 2 : 0) : doubt->is_refusal ? 1 : 3;
+  const int exit = trace::file::ExitWithWarnings(judged, reader.warnings(), is_strict);
+  err << trace::file::RenderWarnings(reader.warnings());
   if (is_json) {
+    trace::file::JsonBuilder warnings;
+    trace::file::AppendWarnings(reader.warnings(), warnings);
     const char* const result = exit == 0 ? "holds" : exit == 1 ? "refused" : exit == 2 ? "inconclusive" : "bad_input";
     out << Json{{"format", "kelpie.recheck/1"},
                 {"result", result},
                 {"exit", exit},
                 {"steps", reader.steps()},
+                {"warnings", Json::parse(warnings.text(), nullptr, false)},
                 {"unjudged", reader.unjudged()},
                 {"line", doubt ? Json(doubt->line) : Json(nullptr)},
                 {"message", doubt ? Json(doubt->text) : Json(nullptr)}}
@@ -240,7 +251,7 @@ int RunRecheck(int argc, const char* const* argv, std::ostream& out, std::ostrea
     out << file << ":" << doubt->line << ": " << (doubt->is_refusal ? "refused: " : "error: ") << doubt->text << "\n";
   } else {
     out << file << (exit == 0 ? ": holds, " : ": inconclusive, ") << reader.steps() << " steps";
-    if (exit != 0) out << ", " << reader.unjudged() << " of them bind a variable in a set without end";
+    if (judged != 0) out << ", " << reader.unjudged() << " of them bind a variable in a set without end";
     out << "\n";
   }
   return exit;

@@ -29,6 +29,7 @@ std::unique_ptr<WitnessTrace> WitnessTrace::Read(const std::string& path, bool i
     }
     if (!next->has_value()) {
       trace->header_ = merged->header();
+      trace->warnings_ = merged->Warnings();
       if (auto bad = trace->JoinGroups(order)) {
         error = *bad;
         return nullptr;
@@ -136,7 +137,9 @@ std::optional<std::string> WitnessTrace::Take(const trace::EventId& id, Role rol
   if (!seen.ok()) return seen.error().message;
   const observe::Observation& observation = seen.value();
   const bool is_init = observation.kind == trace::EventKind::kInit;
-  if (is_init || (role == Role::kObserve) != (observation.kind == trace::EventKind::kObserve))
+  const bool may_stutter = observation.is_seen && entry.taken < observation.steps.size() &&
+                           observation.steps[entry.taken].may_stutter;
+  if (is_init || (!may_stutter && (role == Role::kObserve) != (observation.kind == trace::EventKind::kObserve)))
     return NameOf(id) + " is of another kind";
   if (!observation.is_seen || entry.taken >= observation.steps.size())
     return NameOf(id) + " was no step, or is taken once too often";

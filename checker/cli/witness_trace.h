@@ -17,6 +17,7 @@
 
 #include "checker/observe/observer.h"
 #include "checker/recheck/recheck.h"
+#include "trace/file/read_warning.h"
 #include "trace/value/event.h"
 
 namespace kelpie::cli {
@@ -29,6 +30,7 @@ class WitnessTrace {
   [[nodiscard]] static std::unique_ptr<WitnessTrace> Read(const std::string& path, bool is_salvaged,
                                                           std::string& error);
   [[nodiscard]] const trace::Header& header() const { return header_; }
+  [[nodiscard]] const trace::file::ReadWarnings& warnings() const { return warnings_; }
   // Requires, before what follows: a program loaded with the header's constants.
   void Use(std::shared_ptr<const program::Program> program);
 
@@ -78,6 +80,7 @@ class WitnessTrace {
 
   std::shared_ptr<const program::Program> program_;
   trace::Header header_;
+  trace::file::ReadWarnings warnings_;
   std::map<trace::EventId, Entry> events_;
   std::optional<observe::Observer> observer_;
   std::multimap<std::string, const Entry*> returns_;  // by operation, in the order of the events

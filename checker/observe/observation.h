@@ -39,6 +39,7 @@ struct ObservedStep {
   std::optional<eval::ClaimedAction> action;  // absent: any step of Next
   std::string action_name;
   bool is_disjunct = true;  // the claimed operator names a disjunct of Next
+  bool may_stutter = false;  // [A]_vars: a stuttering step explains it, too
   std::vector<Fact> reads;
   std::vector<Fact> updates;
   std::vector<std::uint32_t> closed_slots;
@@ -51,6 +52,7 @@ struct ObservedStep {
     std::swap(a.action, b.action);
     a.action_name.swap(b.action_name);
     std::swap(a.is_disjunct, b.is_disjunct);
+    std::swap(a.may_stutter, b.may_stutter);
     a.reads.swap(b.reads);
     a.updates.swap(b.updates);
     a.closed_slots.swap(b.closed_slots);

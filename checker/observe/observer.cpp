@@ -4,7 +4,9 @@
 #include <span>
 
 #include "checker/eval/value_order.h"
+#include "checker/observe/variants.h"
 #include "trace/value/refill.h"
+#include "trace/value/reserved_names.h"
 
 namespace kelpie::observe {
 
@@ -76,7 +78,7 @@ std::set<std::string> ModelValueNames(const program::Program& program, const tra
 }
 
 Result<eval::ConstantValues> ReadConstants(const program::Program& program, const trace::Header& header) {
-  const ValueReader reader(ModelValueNames(program, header));
+  const ValueReader reader(ModelValueNames(program, header), nullptr, VariantTags::Of(*program.spec));
   eval::ConstantValues constants;
   for (const auto& [name, value] : header.constants) {
     const auto id = program.spec->FindConstant(name);
@@ -109,7 +111,7 @@ Observer::Observer(std::shared_ptr<const program::Program> program, const trace:
                    eval::Evaluator* evaluator)
     : program_(std::move(program)),
       claimed_spec_(ClaimedSpec(*program_, header)),
-      values_(ModelValueNames(*program_, header), evaluator) {
+      values_(ModelValueNames(*program_, header), evaluator, VariantTags::Of(*program_->spec)) {
   for (const auto& variable : program_->spec->variables) {
     const auto named = program_->spec->FindVariable(variable.name);
     if (named && slots_.Find(variable.name) == nullptr) slots_.Add(variable.name, named->index);
@@ -205,8 +207,10 @@ bool Observer::ReadFacts(const trace::Claim& claim, ObservedStep& step) {
   }
   fact = step.updates.data();
   for (const trace::Update& update : claim.updates) {
+    if (trace::IsToolNote(update.location.variable) && slots_.Find(update.location.variable) == nullptr) continue;
     if (!ReadFact(update.location, update.op, update.value, *fact++)) return false;
   }
+  if (fact != step.updates.data() + step.updates.size()) Resize(step.updates, fact - step.updates.data());
   step.closed_slots.clear();
   for (const auto& [variable, is_closed] : claim.frame_closed) {
     const std::uint32_t* const slot = SlotOf(variable);
@@ -268,6 +272,12 @@ const Observer::ClaimedOperator* Observer::AddOperator(const std::string& name) 
 }
 
 bool Observer::ReadClaim(const trace::Claim& claim, ObservedStep& step) {
+  if (const auto inner = trace::WithoutStutter(claim.action)) [[unlikely]] {
+    trace::Claim plain = claim;
+    plain.action = *inner;
+    return step.may_stutter = ReadClaim(plain, step);
+  }
+  step.may_stutter = false;
   FetchParts(claim);
   trace::RefillText(step.action_name, claim.action);
   step.terms.reset();
@@ -325,7 +335,8 @@ bool Observer::ReadEvent(const trace::Event& event, Observation& observation) {
     observation.steps.resize(1);
     return ReadClaim(*mine, observation.steps.front());
   }
-  if (!mine->action.empty() || !mine->updates.empty() || !mine->reads.empty() || !mine->args.empty()) {
+  if (!mine->action.empty() || !mine->updates.empty() || !mine->reads.empty() || !mine->args.empty() ||
+      !mine->frame_closed.empty()) {
     return Refuse({"mixed-steps", "a claim with `steps` says everything inside them", "", "", ""});
   }
   trace::Refill<ObservedStep> steps(observation.steps);

@@ -182,13 +182,16 @@ bool Checker::Step(const ObservedStep& step, const EventReference& where) {
   present_.index = where.index;
   present_.id = where.id;
   const Candidate* first = nullptr;  // that leads to the first of the next ones
-  may_hold_ = MayHold() && !step.terms && !step.formulas;
+  may_hold_ = MayHold() && !step.terms && !step.formulas && !step.may_stutter;
   is_endless_ = false;
   for (const Candidate& candidate : frontier_) {
     const std::size_t known = next.size();
     ExpandCandidate(candidate.state, step, pinned_, next);
     if (is_endless_) break;
-    for (std::size_t i = known; i < next.size(); ++i) GoOn(candidate, step_kind_, step.action, where, next[i]);
+    for (std::size_t i = known; i < next.size(); ++i) {
+      const bool is_stutter = step.may_stutter && eval::SameState(candidate.state, next[i].state);
+      GoOn(candidate, is_stutter ? WitnessKind::kObserve : step_kind_, step.action, where, next[i]);
+    }
     if (known == 0 && !next.empty()) first = &candidate;
     if (next.size() > budget_.frontier_max) MergeEqual(next);
     if (next.size() > budget_.frontier_max) {
@@ -270,6 +273,10 @@ void Checker::ExpandCandidate(const State& state, const ObservedStep& step,
   if (SaidIn(state, step, computed) == nullptr) return;
   if (computed) {
     return ExpandCandidate(state, *computed, observe::PinnedValues(*computed, program_->spec->variables.size()), next);
+  }
+  if (step.may_stutter && !JudgeSuccessor(state, step, state)) {
+    next.emplace_back().state = state;
+    if (std::all_of(pinned.begin(), pinned.end(), [](const auto& value) { return value.has_value(); })) return;
   }
   if (guard_options_.engine == GuardEngine::kZ3) return SolveCandidate(state, step, pinned, next);
   if (guard_options_.engine == GuardEngine::kBoth) CompareEngines(state, step, pinned);

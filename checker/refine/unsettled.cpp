@@ -252,9 +252,11 @@ Frontier Checker::FollowAll(const ObservedStep& step, const EventReference& wher
       next.push_back(candidate);
     }
     is_endless_ = is_endless_ || next.size() - known > kListedMax;
-    const WitnessKind kind = is_observation ? WitnessKind::kObserve : step_kind_;
-    for (std::size_t i = known; i < next.size(); ++i)
-      GoOn(candidate, kind, is_observation ? std::nullopt : step.action, where, next[i]);
+    for (std::size_t i = known; i < next.size(); ++i) {
+      const bool is_same = is_observation || (step.may_stutter && eval::SameState(candidate.state, next[i].state));
+      GoOn(candidate, is_same ? WitnessKind::kObserve : step_kind_, is_same ? std::nullopt : step.action, where,
+           next[i]);
+    }
   }
   may_hold_ = false;
   step_error_.reset();  // of some of the states
@@ -366,6 +368,7 @@ bool Checker::GoOnHeld(const ObservedStep& step, const EventReference& where, bo
   ForgetEarly();
   unsettled_->queries_end = Solving().counts().queries + std::min(guard_options_.queries_max, UINT64_MAX / 2);
   unsettled_->events.push_back({step, where, is_observation});
+  unsettled_->is_forgetful |= step.may_stutter;  // the solver looks for steps alone, so it refutes nothing
   return Follow() || Reconsider();
 }
 

@@ -9,6 +9,7 @@
 
 #include "tla/resolve/builtins.h"
 #include "tla/resolve/text_modules.h"
+#include "tla/source/utf16_text.h"
 #include "tla/syntax/parse.h"
 
 namespace kelpie::resolve {
@@ -79,6 +80,7 @@ std::optional<std::string> ReadFile(const std::string& path, std::size_t size_by
   }
   if (std::ferror(file.get()) != 0) return fail("reading stopped with an error");
   if (text.starts_with("\xEF\xBB\xBF")) text.erase(0, 3);
+  if (auto utf8 = tla::DecodeUtf16Text(text)) return utf8;
   return text;
 }
 

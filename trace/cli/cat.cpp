@@ -98,7 +98,7 @@ class Printer {
 
 // Events of one file in its own order, from a place that its index finds.
 Status CatFile(const std::string& path, const ReadOptions& options, bool with_header, Range& range, Printer& printer,
-               std::ostream& err) {
+               file::ReadWarnings& warnings) {
   Result<file::TraceReader> reader = file::TraceReader::Open(path, options.merge.lanes.reader);
   if (!reader.ok()) return reader.TakeError();
   if (with_header && reader->has_header()) printer.Print(reader->header());
@@ -114,21 +114,16 @@ Status CatFile(const std::string& path, const ReadOptions& options, bool with_he
     if (range.Shows(event, reader->event_count())) printer.Print(event.event);
     if (range.EndsWith(event, reader->event_count())) break;
   }
-  ReportDamage({{.path = path,
-                 .torn_tail = reader->torn_tail(),
-                 .torn_offset = reader->torn_offset(),
-                 .damage = reader->damage(),
-                 .damage_count = reader->damage_count(),
-                 .dropped_bytes = reader->dropped_bytes()}},
-               err);
+  for (file::ReadWarning& warning : reader->Warnings()) warnings.push_back(std::move(warning));
   return Status();
 }
 
 Status CatFiles(const std::vector<std::string>& files, const ReadOptions& options, bool with_header, Range& range,
-                std::ostream& out, std::ostream& err) {
+                std::ostream& out, file::ReadWarnings& warnings) {
+  warnings = file::UnreadEntries(options.paths);
   Printer printer(out);
   for (const std::string& path : files) {
-    Status done = CatFile(path, options, with_header, range, printer, err);
+    Status done = CatFile(path, options, with_header, range, printer, warnings);
     if (!done.ok()) return done;
   }
   return range.CheckMet(options);
@@ -141,7 +136,7 @@ bool AnyHeader(const std::vector<order::FileFacts>& files) {
   return false;
 }
 
-Status CatMerged(const ReadOptions& options, Range& range, std::ostream& out, std::ostream& err) {
+Status CatMerged(const ReadOptions& options, Range& range, std::ostream& out, file::ReadWarnings& warnings) {
   Result<order::MergedTrace> trace = order::MergedTrace::Open(options.paths, options.merge);
   if (!trace.ok()) return trace.TakeError();
   Printer printer(out);
@@ -154,11 +149,11 @@ Status CatMerged(const ReadOptions& options, Range& range, std::ostream& out, st
     if (range.Shows(event, trace->event_count())) printer.Print(event.event);
     if (range.EndsWith(event, trace->event_count())) break;
   }
-  ReportDamage(trace->files(), err);
+  warnings = trace->Warnings();
   return range.CheckMet(options);
 }
 
-Status CatAll(const ReadOptions& options, std::ostream& out, std::ostream& err) {
+Status CatAll(const ReadOptions& options, std::ostream& out, file::ReadWarnings& warnings) {
   Result<Range> range = Range::Parse(options);
   if (!range.ok()) return range.TakeError();
   std::vector<std::string> files;
@@ -173,15 +168,15 @@ Status CatAll(const ReadOptions& options, std::ostream& out, std::ostream& err) 
                  .message = "a byte says where to begin or to end in one file, and there are several",
                  .found = std::to_string(files.size()) + " files"};
   }
-  if (options.by_file) return CatFiles(files, options, false, *range, out, err);
-  if (has_range && files.size() == 1) {
+  if (options.by_file) return CatFiles(files, options, false, *range, out, warnings);
+  if (range->has_offsets()) return CatFiles(files, options, options.with_header, *range, out, warnings);
+  if (has_range && files.size() == 1 && !file::IsReadOnce(files[0])) {
     // A file of one node is in canonical order as it is, and need not be read from its beginning.
     Result<file::TraceReader> reader = file::TraceReader::Open(files[0], options.merge.lanes.reader);
     if (!reader.ok()) return reader.TakeError();
-    const bool is_in_order = files[0] != "-" && !reader->header().node.empty();
-    if (is_in_order || range->has_offsets()) return CatFiles(files, options, options.with_header, *range, out, err);
+    if (!reader->header().node.empty()) return CatFiles(files, options, options.with_header, *range, out, warnings);
   }
-  return CatMerged(options, *range, out, err);
+  return CatMerged(options, *range, out, warnings);
 }
 
 }  // namespace
@@ -209,8 +204,10 @@ Result<file::Position> ParsePosition(const std::string& text) {
 }
 
 int Cat(const ReadOptions& options, std::ostream& out, std::ostream& err) {
-  const Status status = CatAll(options, out, err);
-  if (status.ok()) return kExitOk;
+  file::ReadWarnings warnings;
+  const Status status = CatAll(options, out, warnings);
+  err << file::RenderWarnings(warnings);
+  if (status.ok()) return file::ExitWithWarnings(kExitOk, warnings, options.merge.lanes.is_strict);
   err << status.error().Render();
   return kExitBadInput;
 }

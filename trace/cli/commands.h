@@ -60,8 +60,6 @@ struct RecoverOptions {
 // "7" is an event's number, "n1/1/7" an id as messages write it, "@4711" a byte of a file.
 [[nodiscard]] Result<file::Position> ParsePosition(const std::string& text);
 
-// One line for each cut-off end, and, with salvage, for each stretch of bytes passed over.
-void ReportDamage(const std::vector<order::FileFacts>& files, std::ostream& err);
 // "damage":[{"file","begin","end","dropped_bytes","code"},..],"torn":[{"file","offset"},..]
 void AppendDamage(const std::vector<order::FileFacts>& files, file::JsonBuilder& json);
 void AppendDamage(const std::vector<file::Damage>& damage, file::JsonBuilder& json);

@@ -88,7 +88,10 @@ Status ConvertFile(const std::string& from, const std::string& to, const ReadOpt
   copied.is_itf = copied.is_itf || is_itf;
   copied.unknown_count += output->unknown_count();
   order::NoteEnd(*opened, copied.files.emplace_back(order::FileFacts{.path = from}));
-  for (const file::ReadWarning& warning : copied.files.back().warnings) copied.warnings.push_back(warning);
+  const bool is_loop_kept = opened->loop() && output->SetLoop(*opened->loop());
+  for (const file::ReadWarning& warning : copied.files.back().warnings) {
+    if (!is_loop_kept || warning.code != "itf-loop") copied.warnings.push_back(warning);
+  }
   return output->Commit();
 }
 

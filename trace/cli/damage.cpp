@@ -1,25 +1,6 @@
-#include <ostream>
-
 #include "trace/cli/commands.h"
 
 namespace kelpie::trace::cli {
-
-void ReportDamage(const std::vector<order::FileFacts>& files, std::ostream& err) {
-  for (const order::FileFacts& file : files) {
-    for (const file::Damage& damage : file.damage) {
-      err << file.path << ": bytes " << damage.begin << " to " << damage.end << " passed over ("
-          << damage.end - damage.begin << " bytes): " << CodeOf(damage.error.kind) << ", " << damage.error.message
-          << "\n";
-    }
-    if (file.damage_count > file.damage.size()) {
-      err << file.path << ": and " << file.damage_count - file.damage.size() << " more such places; "
-          << file.dropped_bytes << " bytes in all\n";
-    }
-    if (file.torn_tail) {
-      err << "cut off: " << file.path << " at byte " << file.torn_offset << "; the history ends there\n";
-    }
-  }
-}
 
 void AppendDamage(const std::vector<file::Damage>& all, file::JsonBuilder& json) {
   json.Array();

@@ -61,9 +61,10 @@ void JsonCounts(const Counts& counts, file::JsonBuilder& json) {
   JsonTime("hybrid_ns_last", counts.hybrid_last, json);
 }
 
-std::string StatsJson(const Totals& totals, const order::MergedTrace& trace) {
+std::string StatsJson(const Totals& totals, const order::MergedTrace& trace, int exit) {
   file::JsonBuilder json;
-  json.Object().Key("format").Text("kelpie.trace.stats/1").Key("result").Text("ok").Key("exit").Number(kExitOk);
+  json.Object().Key("format").Text("kelpie.trace.stats/1").Key("result").Text(exit == kExitOk ? "ok" : "inconclusive");
+  json.Key("exit").Number(exit);
   JsonCounts(totals.all, json);
   json.Key("nodes").Array();
   for (const auto& [key, counts] : totals.nodes) {
@@ -94,7 +95,8 @@ std::string StatsJson(const Totals& totals, const order::MergedTrace& trace) {
     json.Raw(file.torn_tail ? std::to_string(file.torn_offset) : "null");
     json.Key("dropped_bytes").Number(file.dropped_bytes).End();
   }
-  json.End().Key("error").Null().End();
+  file::AppendWarnings(trace.Warnings(), json.End().Key("warnings"));
+  json.Key("error").Null().End();
   return json.text();
 }
 
@@ -127,7 +129,7 @@ void PrintStats(const Totals& totals, const order::MergedTrace& trace, std::ostr
     Line(out, trace.unordered_pairs(), "neighbours that nothing orders; shown in canonical order");
   }
   if (trace.missing_causes() != 0) Line(out, trace.missing_causes(), "causes that no file holds");
-  ReportDamage(trace.files(), out);
+  out << file::RenderWarnings(trace.Warnings());
 }
 
 }  // namespace
@@ -143,12 +145,13 @@ int Stats(const ReadOptions& options, std::ostream& out, std::ostream& err) {
     if (!next->has_value()) break;
     Add((*next)->event, totals);
   }
+  const int exit = file::ExitWithWarnings(kExitOk, trace->Warnings(), options.merge.lanes.is_strict);
   if (options.json) {
-    out << StatsJson(totals, *trace) << "\n";
+    out << StatsJson(totals, *trace, exit) << "\n";
   } else {
     PrintStats(totals, *trace, out);
   }
-  return kExitOk;
+  return exit;
 }
 
 }  // namespace kelpie::trace::cli

@@ -30,6 +30,11 @@ class TraceOutput {
 
   [[nodiscard]] Status Append(const Event& event);
   [[nodiscard]] Status Commit();
+  // False: the format has no loop.
+  bool SetLoop(std::uint64_t index) {
+    if (itf_) itf_->set_loop(index);
+    return itf_.has_value();
+  }
   // ITF: values in states that no event gives.
   [[nodiscard]] std::uint64_t unknown_count() const { return itf_ ? itf_->unknown_count() : 0; }
 

@@ -19,8 +19,13 @@ void AddPaths(CLI::App& verb, ReadOptions& options) {
       ->type_name("");
 }
 
+void AddStrict(CLI::App& verb, order::LaneOptions& lanes) {
+  verb.add_flag("--strict", lanes.is_strict, "exit 2 when a part of a trace or of its folder was not read");
+}
+
 void AddLimits(CLI::App& verb, ReadOptions& options) {
   order::LaneOptions& lanes = options.merge.lanes;
+  AddStrict(verb, lanes);
   verb.add_flag("--any-first-seq", lanes.reader.any_first_seq,
                 "a trace cut out of a longer one: seq may begin anywhere");
   verb.add_option("--depth-max", lanes.reader.depth_max, "nesting of values")->capture_default_str();
@@ -163,6 +168,7 @@ int RunDiff(int argc, const char* const* argv, std::ostream& out, std::ostream& 
   app.add_flag("--any-first-seq", options.lanes.reader.any_first_seq, "traces cut out of longer ones");
   app.add_option("--buffered-events-max", options.lanes.buffered_events_max, "events read ahead")
       ->capture_default_str();
+  AddStrict(app, options.lanes);
   AddJson(app, json);
   return ParseAndRun(app, argc, argv, out, err, [&] {
     Result<diff::RunDifference> difference = diff::CompareRuns({left}, {right}, options);
@@ -172,7 +178,7 @@ int RunDiff(int argc, const char* const* argv, std::ostream& out, std::ostream& 
     } else {
       out << RenderText(*difference);
     }
-    return difference->equal ? kExitOk : kExitDiffers;
+    return difference->exit;
   });
 }
 

@@ -205,7 +205,7 @@ std::string RenderText(const RunDifference& difference) {
     out += "\n";
     AppendNode(node, out);
   }
-  for (const std::string& torn : difference.torn) out += "\ncut off: " + torn + "\n";
+  if (!difference.warnings.empty()) out += "\n" + file::RenderWarnings(difference.warnings);
   return out;
 }
 
@@ -213,7 +213,7 @@ std::string RenderJson(const RunDifference& difference) {
   file::JsonBuilder json;
   json.Object().Key("format").Text("kelpie.diff/1");
   json.Key("result").Text(difference.equal ? "equal" : "differs");
-  json.Key("exit").Number(difference.equal ? 0 : 1);
+  json.Key("exit").Number(difference.exit);
   JsonFirst(difference, json);
   json.Key("nodes").Array();
   for (const NodeDifference& node : difference.nodes) JsonNode(node, json);
@@ -223,7 +223,8 @@ std::string RenderJson(const RunDifference& difference) {
   for (const std::string& torn : difference.torn) json.Text(torn);
   json.End().Key("ignored").Array();
   for (const std::string& field : difference.ignored) json.Text(field);
-  json.End().Key("error").Null().End();
+  file::AppendWarnings(difference.warnings, json.End().Key("warnings"));
+  json.Key("error").Null().End();
   return json.text();
 }
 
