@@ -64,6 +64,11 @@ std::optional<ExprId> ArgumentGivenBack(const resolve::ResolvedSpec& spec, const
   return std::nullopt;
 }
 
+// The bodies of operators with parameters that UNCHANGED looks into.
+bool ListsVariables(ExprKind kind) {
+  return kind == ExprKind::kTuple || kind == ExprKind::kVariable || kind == ExprKind::kApply;
+}
+
 // [x \in S |-> e] and what EXCEPT, :> and @@ make, also behind a name.
 bool IsWrittenAsFunction(const Code& code, NodeId id) {
   const Node* node = &code.node(id);
@@ -279,10 +284,19 @@ NodeId Compiler::CompileUnchanged(ExprId id, ExprId what, const Scope* scope, Mo
       }
       // A function or set of the state keeps its name, under which it is remembered.
       if (const DefinitionId effective = program_.Effective(e.definition);
-          e.operands.empty() && !program_.overrides.contains(effective.index) &&
+          e.operands.size() == spec_.definition(effective).parameters.size() &&
+          (e.operands.empty() || ListsVariables(program_.expr(program_.Body(effective)).kind)) &&
+          !program_.overrides.contains(effective.index) &&
           !program_.model->unreplaced.contains(effective) && !spec_.definition(effective).is_recursive &&
-          ReadsOfState(effective, mode).empty()) {
-        return CompileUnchanged(id, spec_.definition(effective).body, ScopeOf(effective, scope), mode);
+          (!e.operands.empty() || ReadsOfState(effective, mode).empty())) {
+        const Scope* inner = ScopeOf(effective, scope);
+        for (std::size_t i = 0; i < e.operands.size(); ++i) {
+          const resolve::Parameter& parameter = spec_.definition(effective).parameters[i];
+          Scope& binding = Push(inner, parameter.arity > 0 ? BindingKind::kOperator : BindingKind::kArgument, parameter.local);
+          binding.argument = {.expr = e.operands[i], .scope = scope, .mode = mode};
+          inner = &binding;
+        }
+        return CompileUnchanged(id, spec_.definition(effective).body, inner, mode);
       }
       break;
     case ExprKind::kLocal: {

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "checker/program/compiler.h"
+#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::program {
 
@@ -284,6 +285,35 @@ const Scope* Compiler::BindParameter(DefinitionId definition, std::size_t index,
   return &binding;
 }
 
+// A recursive operator gets values, except where a value cannot stand for the argument: an action that it hands on
+// unchanged, or a parameter of an INSTANCE, which it may prime.
+bool Compiler::IsPassedByName(DefinitionId effective, std::size_t index, const Argument& argument) {
+  const resolve::Definition& definition = spec_.definition(effective);
+  const resolve::Parameter& parameter = definition.parameters[index];
+  if (!definition.is_recursive || !argument.expr.is_valid()) return false;
+  if (parameter.is_of_instance) return definition.level >= resolve::Level::kAction;
+  if (!ReadsNext(facts_.Of(argument.expr), argument.scope)) return false;
+  const Expr& e = program_.expr(argument.expr);
+  const bool is_formula =
+      e.kind == ExprKind::kAnd || e.kind == ExprKind::kOr || e.kind == ExprKind::kExists || e.kind == ExprKind::kForAll ||
+      e.kind == ExprKind::kIf || e.kind == ExprKind::kUnchanged || e.kind == ExprKind::kApplyLocal ||
+      (e.kind == ExprKind::kApply && facts_.OfDefinition(program_.Effective(e.definition)).reads_next) ||
+      (e.kind == ExprKind::kBuiltin && (e.builtin == Builtin::kEqual || e.builtin == Builtin::kIn));
+  if (!is_formula) return false;
+  for (std::vector<ExprId> open{definition.body}; !open.empty();) {
+    const Expr& part = program_.expr(open.back());
+    open.pop_back();
+    if (part.kind == ExprKind::kApply && spec_.definition(part.definition).is_recursive) {
+      if (part.definition != effective) return false;
+      const Expr& passed = program_.expr(part.operands[index]);
+      if (passed.kind != ExprKind::kLocal || passed.local != parameter.local) return false;
+    }
+    resolve::ForEachPart(part, [&](ExprId inner) { open.push_back(inner); });
+    for (const DefinitionId inner : part.definitions) open.push_back(spec_.definition(inner).body);
+  }
+  return true;
+}
+
 // A unit inherits the slots that were live where its operator was met: what the operator and its
 // operator arguments may name. Calls from anywhere in their scope have those slots in front.
 NodeId Compiler::CallUnit(ExprId id, DefinitionId named, const std::vector<Argument>& args, const Scope* outer,
@@ -294,10 +324,17 @@ NodeId Compiler::CallUnit(ExprId id, DefinitionId named, const std::vector<Argum
   UnitKey key{effective.index, {0, mode, std::get<std::string_view>(KeyOf(mode))}, outer, {}};
   bool has_surroundings = outer != nullptr;
   std::vector<Argument> operators(args.size());
+  std::vector<bool> is_by_name(args.size(), false);
   for (std::size_t i = 0; i < args.size(); ++i) {
-    if (definition.parameters[i].arity == 0) continue;
     // F(Op) inside F itself: the operator is what F was given.
     operators[i] = args[i];
+    while (operators[i].expr.is_valid() && program_.expr(operators[i].expr).kind == ExprKind::kLocal) {
+      const Scope* binding = Find(operators[i].scope, program_.expr(operators[i].expr).local);
+      if (binding == nullptr || binding->kind != BindingKind::kArgument || !binding->argument.expr.is_valid()) break;
+      operators[i] = binding->argument;
+    }
+    is_by_name[i] = definition.parameters[i].arity > 0 || (IsStepMode(mode) && IsPassedByName(effective, i, operators[i]));
+    if (!is_by_name[i]) continue;
     while (program_.expr(operators[i].expr).kind == ExprKind::kOperatorRef &&
            !program_.expr(operators[i].expr).definition.is_valid()) {
       const Scope* binding = Find(operators[i].scope, program_.expr(operators[i].expr).local);
@@ -323,9 +360,11 @@ NodeId Compiler::CallUnit(ExprId id, DefinitionId named, const std::vector<Argum
     std::vector<SlotId> parameters;
     for (std::size_t i = 0; i < args.size(); ++i) {
       const bool is_operator = definition.parameters[i].arity > 0;
-      Scope& binding =
-          Push(inner, is_operator ? BindingKind::kOperator : BindingKind::kSlot, definition.parameters[i].local);
-      if (is_operator) {
+      const BindingKind kind = is_operator     ? BindingKind::kOperator
+                               : is_by_name[i] ? BindingKind::kArgument
+                                               : BindingKind::kSlot;
+      Scope& binding = Push(inner, kind, definition.parameters[i].local);
+      if (is_by_name[i]) {
         binding.argument = operators[i];
       } else {
         binding.slot = NewSlot();
@@ -340,16 +379,19 @@ NodeId Compiler::CallUnit(ExprId id, DefinitionId named, const std::vector<Argum
     is_in_once_ = saved_once;
   }
   Nodes values;
+  bool has_step_argument = false;
   Call application{.definition = named, .effective = effective};
   for (std::size_t i = 0; i < args.size(); ++i) {
     const bool is_value = definition.parameters[i].arity == 0;
-    application.parameters.push_back(is_value ? values.emplace_back(CompileArgument(args[i], mode)) : kNoNode);
+    application.parameters.push_back(is_value ? CompileArgument(args[i], mode) : kNoNode);
+    if (!is_by_name[i]) values.push_back(application.parameters.back());
+    has_step_argument = has_step_argument || (is_value && node(application.parameters.back()).is_step());
   }
   const NodeId call = EmitList(Opcode::kCall, id, values, known->second);
   code_.nodes[call].b = static_cast<std::uint32_t>(code_.calls.size());
   code_.calls.push_back(std::move(application));
   const Facts& facts = facts_.OfDefinition(effective);
-  if (ReadsNext(facts, outer) || (mode == Mode::kInit && facts.reads_state)) {
+  if (has_step_argument || ReadsNext(facts, outer) || (mode == Mode::kInit && facts.reads_state)) {
     code_.nodes[call].flags |= kFlagStep;
   }
   return call;

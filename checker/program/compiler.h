@@ -159,6 +159,7 @@ class Compiler {
   const Scope* BindParameter(DefinitionId definition, std::size_t index, const Argument& argument, const Scope* outer,
                              Mode mode, Call& call);
   NodeId CallUnit(ExprId id, DefinitionId named, const std::vector<Argument>& args, const Scope* outer, Mode mode);
+  bool IsPassedByName(DefinitionId effective, std::size_t index, const Argument& argument);
   bool ReadsNext(const Facts& facts, const Scope* scope);
   bool TakesValues(DefinitionId effective, const Call& call);
   bool IsShared(DefinitionId effective);

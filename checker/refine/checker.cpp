@@ -182,7 +182,7 @@ bool Checker::Step(const ObservedStep& step, const EventReference& where) {
   furthest_failed_.reset();
   present_.index = where.index;
   present_.id = where.id;
-  may_hold_ = MayHold() && !step.terms && !step.formulas;
+  may_hold_ = MayHold() && !step.terms && !step.formulas && !step.may_stutter;
   is_endless_ = false;
   for (std::uint32_t parent = 0; parent < frontier_.size(); ++parent) {
     const Candidate& candidate = frontier_[parent];
@@ -191,7 +191,8 @@ bool Checker::Step(const ObservedStep& step, const EventReference& where) {
     if (is_endless_) break;
     for (std::size_t i = known; i < next.size(); ++i) {
       next[i].parent = parent;
-      GoOn(candidate, step_kind_, step.action, where, next[i]);
+      const bool is_stutter = step.may_stutter && eval::SameState(candidate.state, next[i].state);
+      GoOn(candidate, is_stutter ? WitnessKind::kObserve : step_kind_, step.action, where, next[i]);
     }
     if (next.size() > budget_.frontier_max) MergeEqual(next);
     if (next.size() > budget_.frontier_max) {
@@ -270,6 +271,10 @@ void Checker::ExpandCandidate(const State& state, const ObservedStep& step,
   if (SaidIn(state, step, computed) == nullptr) return;
   if (computed) {
     return ExpandCandidate(state, *computed, observe::PinnedValues(*computed, program_->spec->variables.size()), next);
+  }
+  if (step.may_stutter && !JudgeSuccessor(state, step, state)) {
+    next.emplace_back().state = state;
+    if (std::all_of(pinned.begin(), pinned.end(), [](const auto& value) { return value.has_value(); })) return;
   }
   if (guard_options_.engine == GuardEngine::kZ3) return SolveCandidate(state, step, pinned, next);
   if (guard_options_.engine == GuardEngine::kBoth) CompareEngines(state, step, pinned);

@@ -216,6 +216,11 @@ void WriteCoverage(const CheckCase& c, std::string& out) {
   const auto& r = c.result;
   std::size_t taken = 0;
   for (const auto& [name, count] : r.coverage) taken += count > 0 ? 1 : 0;
+  if (!r.config_ignored.empty()) {
+    out += "  not checked:";
+    for (const std::string& name : r.config_ignored) out += (&name == &r.config_ignored.front() ? " " : ", ") + name;
+    out += "\n";
+  }
   out += "  checked " + std::to_string(r.event_count) + " events (" + std::to_string(r.ignored_count) +
          " ignored) in " + Seconds(c.seconds) + "; " + std::to_string(taken) + " of " +
          std::to_string(r.coverage.size()) + " actions seen";

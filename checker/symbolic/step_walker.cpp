@@ -284,6 +284,11 @@ void StepWalker::ActFunction(NodeId id, const Node& n, Role role, Continuation k
   while (function->op == Opcode::kInline && e_.code().calls[function->b].memo_slots.empty()) function = &node(function->a);
   const Binder* binder = function->op == Opcode::kFunction && function->c == 1 ? &e_.code().bound(*function)[0] : nullptr;
   if (binder == nullptr || binder->is_tuple || binder->slots.size() != 1) {
+    const bool has_rule =
+        function->op == Opcode::kFunction || function->op == Opcode::kRecursiveFunction || function->op == Opcode::kCall;
+    for (std::uint32_t slot = 0; has_rule && function->is_step() && slot < request_.state->size(); ++slot) {
+      if (!e_.next(slot)) return NoteGap({"an action that is the value of a function", e_.SpanOf(id)});
+    }
     return role.has_claim ? ActUnfollowed(id) : ActLeaf(id, k);
   }
   const auto argument = [&] {

@@ -265,7 +265,7 @@ class LevelPass {
         definition.body.is_valid() && spec_.expr(definition.body).kind == ExprKind::kRecursiveFunction;
     if (!definition.is_recursive || is_function) return;
     for (const Parameter& parameter : definition.parameters) {
-      if (limit_[parameter.local.index] >= Level::kAction) continue;
+      if (parameter.is_of_instance || limit_[parameter.local.index] >= Level::kAction) continue;
       diagnostics_.Add(
           DiagnosticKind::kLevel, definition.name_span,
           {.found = "`" + definition.name + "` is recursive and primes its parameter `" + parameter.name + "`",

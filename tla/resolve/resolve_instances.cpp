@@ -70,6 +70,7 @@ void Resolver::Instantiate(NodeId instance, const std::vector<Parameter>& parame
             .prefix = prefix,
             .used = {}};
   site.prototypes.insert(site.prototypes.end(), parameters.begin(), parameters.end());
+  for (Parameter& prototype : site.prototypes) prototype.is_of_instance = true;
   if (++instance_count_ > kInstanceCountMax) {
     Report(DiagnosticKind::kTooManyModules, span, {.expected = std::to_string(kInstanceCountMax) + " instances"});
     return;

@@ -122,6 +122,7 @@ struct Parameter {
   LocalId local;
   std::uint32_t arity = 0;  // 0: an expression; n: an operator of n arguments
   Span span;
+  bool is_of_instance = false;  // `p` of I(p) == INSTANCE M, which every definition of M gets in front of its own
 };
 
 struct Definition {
