@@ -32,7 +32,7 @@ std::string ArgumentText(const trace::Value& value) {
 }
 
 std::string ParameterName(const program::Program& program, const std::string& name, std::size_t index) {
-  const program::ActionOperator* const action = program.FindAction(name);
+  const program::ActionOperator* const action = program.FindClaimable(name);
   const auto definition = action != nullptr ? std::optional(action->definition) : program.spec->FindDefinition(name);
   if (definition && index < program.spec->definition(*definition).parameters.size())
     return program.spec->definition(*definition).parameters[index].name;

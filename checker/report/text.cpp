@@ -95,7 +95,9 @@ void WriteDifference(const observe::Mismatch& m, const refine::Explanation& expl
 }
 
 void WriteExplanation(const refine::Explanation& explanation, const CheckCase& c, std::string& out) {
-  out += std::string("  ") + Question(explanation.check);
+  const bool is_initial = explanation.check == refine::Check::kActionProperty && explanation.before.empty();
+  out += std::string("  ") +
+         (is_initial ? "check 7: the initial condition of a property does not hold" : Question(explanation.check));
   if (!explanation.name.empty()) out += ": " + explanation.name;
   const std::string place = PlaceText(*c.sources, explanation.span);
   if (!place.empty()) out += "   " + place;
@@ -216,11 +218,14 @@ void WriteCoverage(const CheckCase& c, std::string& out) {
   const auto& r = c.result;
   std::size_t taken = 0;
   for (const auto& [name, count] : r.coverage) taken += count > 0 ? 1 : 0;
-  if (!r.config_ignored.empty()) {
-    out += "  not checked:";
-    for (const std::string& name : r.config_ignored) out += (&name == &r.config_ignored.front() ? " " : ", ") + name;
-    out += "\n";
+  std::string unchecked;
+  for (const std::string& name : r.config_ignored) {
+    // These only shape an exploration; they state nothing that a trace could break.
+    const bool is_setting = name == "SYMMETRY" || name == "VIEW" || name == "ALIAS" ||
+                            (name == "CHECK_DEADLOCK" && c.program && !c.program->check_deadlock());
+    if (!is_setting) unchecked += (unchecked.empty() ? "" : ", ") + name;
   }
+  if (!unchecked.empty()) out += "  not checked: " + unchecked + "\n";
   out += "  checked " + std::to_string(r.event_count) + " events (" + std::to_string(r.ignored_count) +
          " ignored) in " + Seconds(c.seconds) + "; " + std::to_string(taken) + " of " +
          std::to_string(r.coverage.size()) + " actions seen";
