@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "checker/eval/reading_order.h"
+#include "checker/program/safety_parts.h"
 
 namespace kelpie::cli {
 
@@ -59,6 +60,7 @@ LoadedSpec LoadProgram(const std::string& spec_file, const std::string& config, 
   auto program = std::make_shared<program::Program>(*built);
   program->words_as_read = eval::WordsAsRead(*program);
   program->draws_are_choices = for_trace;
+  if (for_trace) program::ExtractSafetyParts(*program);
   loaded.program = std::move(program);
   return loaded;
 }

@@ -21,7 +21,18 @@ NodeId Machine::ConstructorBehind(NodeId id) const {
 // f[x] of an f given by a rule is the rule's formula about x: in it, variables may get their values, and there may be
 // several ways. A table has its truth values.
 bool Machine::ActApply(NodeId id, const Node& node, Value* f, Continuation k, Role role) {
-  const auto as_value = [&] { return role.has_claim ? ActUnfollowed(id, f) : ActLeaf(id, f, k); };
+  const auto as_value = [&] {
+    if (role.has_claim) return ActUnfollowed(id, f);
+    // A table of truth values does not say how its entries bound the variables that a claim names.
+    const Node& table = nodes_[node.a];
+    const bool may_bind = now_.unbound != 0 && now_.request != nullptr && now_.request->claim != nullptr &&
+                          table.is_step() && !table.is_place();
+    if (may_bind && Test(id, f)) {
+      Fail(ErrorKind::kUnsupported, "cannot decide whether this formula binds the variables that the event names", id,
+           "leave them out of the event's arguments");
+    }
+    return ActLeaf(id, f, k);
+  };
   if (!node.is_step() && node.is_single_way()) return as_value();
   const NodeId constructor = ConstructorBehind(node.a);
   if (constructor != kNoNode) return ActRule(constructor, Finite(node.b, f), f, SpanOf(id), k, role);

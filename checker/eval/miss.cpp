@@ -1,4 +1,6 @@
 // Why there was no successor: the way that came furthest, conjunct by conjunct.
+#include <algorithm>
+
 #include "checker/eval/scopes.h"
 #include "checker/eval/work_limit.h"
 
@@ -47,7 +49,10 @@ void Machine::Miss(NodeId id, Value* f, std::optional<std::uint32_t> slot, std::
   if (!is_first && passed_.size() <= best.passed_count) return;
   best = NearestMiss{};
   best.passed_count = passed_.size();
-  best.is_guard = !nodes_[id].is_step();
+  // An \E is missed when its set has no element that the claim allows, whatever its body says of the next state.
+  const auto is_of_state = [&](const Binder& binder) { return binder.set == kNoNode || !nodes_[binder.set].is_step(); };
+  best.is_guard = !nodes_[id].is_step() ||
+                  (nodes_[id].op == Opcode::kExists && std::ranges::all_of(code_->bound(nodes_[id]), is_of_state));
   best.action = CurrentAction();
   // Describing evaluates; it must not be described itself.
   const SuccessorRequest* saved = now_.request;

@@ -84,7 +84,7 @@ class PathFinder {
     for (const LocalId local : BoundAt(node)) scope_.push_back({{index, local}, is_hidden});
     for (const Index child : node.children) {
       if (reaches_[child]) {
-        FollowPath(child, is_hidden || node.kind == Kind::kOpaque || node.kind == Kind::kFunction);
+        FollowPath(child, is_hidden || node.kind == Kind::kOpaque);
       } else if (node.kind == Kind::kConjunction) {
         conjoined_.push_back(child);
       }
@@ -127,7 +127,7 @@ class PathFinder {
   // The names that a formula binds in its own text, outside of the operators that it applies.
   void AddOwnNames(Index index, Names& names) const {
     const ActionTree::Node& node = tree_.nodes[index];
-    if (node.kind == Kind::kApplication || node.kind == Kind::kOpaque || node.kind == Kind::kFunction) return;
+    if (node.kind == Kind::kApplication || node.kind == Kind::kOpaque) return;
     for (const LocalId local : BoundAt(node)) names.insert(NameOfLocal(local));
     for (const Index child : node.children) AddOwnNames(child, names);
   }
@@ -135,7 +135,7 @@ class PathFinder {
   // An operator's own bound variables shadow those of the same name in the operators that it applies on that branch.
   void NameInside(Index index, Names on_branch, const Names& shadowed) {
     const ActionTree::Node& node = tree_.nodes[index];
-    if (node.kind == Kind::kOpaque || node.kind == Kind::kFunction) return;
+    if (node.kind == Kind::kOpaque) return;
     for (const LocalId local : BoundAt(node)) {
       if (!shadowed.contains(NameOfLocal(local))) paths_.bound_names.emplace(local.index, NameOfLocal(local));
       on_branch.insert(NameOfLocal(local));

@@ -114,6 +114,11 @@ void StepWalker::ActUnfollowed(NodeId id) {
 }
 
 void StepWalker::Act(NodeId id, Role role, Continuation k) {
+  constexpr std::size_t kBranchesMax = 20'000;  // each is a solver query
+  if (ways_.size() >= kBranchesMax) {
+    if (!incomplete_) incomplete_ = Incomplete{"max-forks", kBranchesMax, "", "Next has too many branches for the solver"};
+    return;
+  }
   const Node& n = node(id);
   if (!n.is_step()) return role.has_claim ? ActUnfollowed(id) : ActLeaf(id, k);
   switch (n.op) {
@@ -287,7 +292,8 @@ void StepWalker::ActFunction(NodeId id, const Node& n, Role role, Continuation k
     const bool has_rule =
         function->op == Opcode::kFunction || function->op == Opcode::kRecursiveFunction || function->op == Opcode::kCall;
     for (std::uint32_t slot = 0; has_rule && function->is_step() && slot < request_.state->size(); ++slot) {
-      if (!e_.next(slot)) return NoteGap({"an action that is the value of a function", e_.SpanOf(id)});
+      const bool has_names = request_.claim != nullptr && !request_.claim->bound.empty();
+      if (has_names || !e_.next(slot)) return NoteGap({"an action that is the value of a function", e_.SpanOf(id)});
     }
     return role.has_claim ? ActUnfollowed(id) : ActLeaf(id, k);
   }

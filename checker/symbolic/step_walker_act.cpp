@@ -79,6 +79,8 @@ Term StepWalker::HasClaimedNames() {
 
 // What comes after the call is evaluated in the caller's frame.
 void StepWalker::ActCall(NodeId id, const Node& n, Role role, Continuation k) {
+  // Where unknowns decide how deep a recursion goes, only the solver sees that it has ended.
+  if (call_depth_ > 0 && !pool().is_constant(way_.condition) && !e_.IsFeasible({way_.condition})) return;
   const program::Unit& unit = e_.code().units[n.a];
   const std::shared_ptr<Frame> caller = e_.frame();
   auto callee = std::make_shared<Frame>();

@@ -28,7 +28,7 @@ TEST_F(Claims, AnActionIsFoundWhereverItStands) {
       R"(Next == Reset \/ \E <<n, m>> \in {<<1, 7>>, <<2, 8>>} : LET Do == Put(n) IN Do)",
       R"(Next == [\E n \in 1..2 : Put(n)]_x \/ <<Reset>>_x)",
       R"(RECURSIVE Upto(_)  Upto(n) == IF n = 0 THEN Reset ELSE Put(n) \/ Upto(n - 1)  Next == \E k \in {2} : Upto(k))",
-      R"(Any(A(_)) == LET RECURSIVE R(_) R(n) == n > 0 /\ (A(n) \/ R(n - 1)) IN R(2)  Next == Reset \/ Any(Put))",
+      R"(Each(A(_)) == LET RECURSIVE R(_) R(n) == n > 0 /\ (A(n) \/ R(n - 1)) IN R(2)  Next == Reset \/ Each(Put))",
       R"(Hook(n) == FALSE  Next == Reset \/ \E n \in 1..2 : Hook(n))",
   };
   for (const std::string& form : forms) {
@@ -115,6 +115,7 @@ Next == Move)");
   ExpectExit(0, R"({"action":"Move","args":{"from":1,"to":4}})");
   ExpectExit(0, R"({"action":"Move","args":{"to":4},"updates":{"at":4}})");
   ExpectExit(1, R"({"action":"Move","args":{"from":7,"to":9}})");
+  EXPECT_EQ(Run(R"({"action":"Move","args":{"from":7,"to":9}})", {"--json"}).json()["check"], 3);
   ExpectExit(1, R"({"action":"Move","args":{"to":3}})");
   ExpectExit(1, R"({"action":"Move","args":{"to":2},"updates":{"at":4}})");
 }

@@ -145,8 +145,12 @@ std::string ActionWriter::ClockStep(const Actions& actions, const Spelling& spel
   const std::string clock = Print(Variable(kClock), spelling);
   std::string text =
       actions.front()->advances_clock ? clock + "' = " + Print(NextClock(), spelling) : Unchanged({clock});
-  if (!is_in_next_ || !draft_.Applies("clock", "an action of its own")) return text;
-  std::string name = draft_.Fresh("Tick");
+  if (!is_in_next_) return text;
+  const bool is_own = draft_.Applies("clock", "an action of its own");
+  std::string name = is_own ? draft_.Fresh("Tick") : text;
+  // An unrolled quantifier asks once for each element. All steps of an action must pass the same operator.
+  const auto [known, is_first] = clock_steps_.try_emplace(actions.front()->name, name);
+  if (!is_first || !is_own) return known->second;
   definitions_ += name + " == " + text + "\n";
   for (const Action* action : actions) names_[action->name].operators.push_back({claim_prefix_ + name, false, false});
   return name;

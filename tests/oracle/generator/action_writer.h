@@ -5,6 +5,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -55,6 +56,7 @@ class ActionWriter {
   std::string call_prefix_;
   std::string claim_prefix_;
   bool is_in_next_ = false;
+  std::map<std::string, std::string> clock_steps_;  // in Next, by action
 };
 
 }  // namespace kelpie::oracle
