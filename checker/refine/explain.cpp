@@ -307,7 +307,8 @@ void Checker::Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMis
   if (nearest.conjuncts.empty() && nearest.error) {
     explanation.remark = "no step agrees with the event; no conjunct is shown, because " + nearest.error->message;
   } else if (nearest.conjuncts.empty() && said.action) {
-    explanation.remark = "no instance of " + said.action_name + " has the claimed arguments";
+    explanation.remark = "no instance of " + said.action_name +
+                         " has the claimed arguments and passes the conditions around it in Next";
   }
   const eval::ConjunctValue* const conjunct = FirstFalseOf(nearest.conjuncts);
   if (conjunct != nullptr && conjunct->slot && !nearest.is_guard) {
