@@ -268,7 +268,8 @@ const Observer::ClaimedOperator* Observer::AddOperator(const std::string& name) 
             "an operator of the spec", NearestName(name, names)});
     return nullptr;
   }
-  if (claimable == nullptr && program::MayApply(*program_, program_->next, *named)) {
+  const bool is_action = program_->spec->definition(program_->Effective(*named)).level >= resolve::Level::kAction;
+  if (claimable == nullptr && is_action && program::MayApply(*program_, program_->next, *named)) {
     Refuse({"unclaimable-action",
             "Next uses " + name + " only as a value, a condition or a part of \\cdot, so no step is a step of it", name,
             "an operator that Next applies as an action", "claim the action around it, or no action"});

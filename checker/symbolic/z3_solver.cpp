@@ -151,8 +151,8 @@ class Z3Solver final : public Solver {
       reason_ = error.msg();
     }
     // Z3 says "canceled" whatever stopped it.
-    const bool is_spent =
-        reason_.find("canceled") != std::string::npos || reason_.find("resource") != std::string::npos;
+    const bool is_spent = reason_ == "unknown" ||  // it was stopped before the search began
+                          reason_.find("canceled") != std::string::npos || reason_.find("resource") != std::string::npos;
     cause_ = watchdog_.End().value_or(is_spent ? StopCause::kResources : StopCause::kUndecided);
     if (cause_ == StopCause::kResources) reason_ = "its resources are used up";
     if (cause_ == StopCause::kTime) reason_ = "its time is up";

@@ -256,6 +256,15 @@ void CompareModel(const std::shared_ptr<const program::Program>& program, const 
       if (c) {
         EXPECT_EQ(c->kind, d->kind) << name << "\n" << c->message << "\n" << d->message;
       }
+      // How often a step is found is fixed only where ways are counted.
+      for (auto* steps : {&found, &wanted}) {
+        for (auto step = steps->begin(); !count_ways && step != steps->end(); ++step) {
+          const auto is_same = [&](const auto& other) {
+            return other.second == step->second && eval::SameState(other.first, step->first);
+          };
+          steps->erase(std::remove_if(step + 1, steps->end(), is_same), steps->end());
+        }
+      }
       ASSERT_EQ(found.size(), wanted.size()) << name << ", state " << i;
       for (std::size_t j = 0; j < found.size(); ++j) {
         EXPECT_TRUE(eval::SameState(found[j].first, wanted[j].first)) << name << ", state " << i << ", successor " << j;

@@ -162,7 +162,7 @@ TEST(Guards, FindStringsByWhatTheyEqual) {
 }
 
 TEST(Guards, LeaveOutNoGapOnAWayThatNothingTakes) {
-  Engines e("VARIABLE x\nInit == x = 0\nNext == \\/ x > 9 /\\ (\\E who \\in STRING : x' = 1)\n        \\/ x' = 2");
+  Engines e("VARIABLE x\nInit == x = 0\nNext == \\/ x > 9 /\\ (\\E who \\in STRING : x' = Len(who))\n        \\/ x' = 2");
   EXPECT_FALSE(e.Solve(Ints({7})).incomplete);
   EXPECT_TRUE(e.Solve(Ints({17})).incomplete);
 }

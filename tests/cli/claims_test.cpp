@@ -91,12 +91,13 @@ TEST_F(Claims, NextItselfIsAnAction) {
 
 TEST_F(Claims, AnOperatorThatNextOnlyEvaluatesCannotBeClaimed) {
   Specify(std::string(kPut) + R"(Low == x < 5  Unused == x' = 7  Next == Low /\ (Put(1) \cdot Reset))");
-  for (const char* name : {"Low", "Put"}) {
+  for (const char* name : {"Reset", "Put"}) {
     const VerbRun run = Run(std::string(R"({"action":")") + name + "\"}");
     EXPECT_EQ(run.exit, 3);
     EXPECT_THAT(run.out + run.err, HasSubstr("unclaimable-action"));
   }
   EXPECT_EQ(Run(R"({"action":"Unused"})", {"--json"}).json()["check"], 2);
+  EXPECT_EQ(Run(R"({"action":"Low"})", {"--json"}).json()["check"], 2);
 }
 
 TEST_F(Claims, AnApplicationInsideAValueIsNoViolation) {

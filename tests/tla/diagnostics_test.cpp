@@ -31,7 +31,7 @@ const std::vector<Case>& Cases() {
       {"Missing", {}, "file-unreadable 0:0"},
       {"MissingModel", {{"M.tla", kSpec}, {"M.cfg/x", ""}}, "file-unreadable 0:0"},
       {"NotUtf8", {{"M.tla", "---- MODULE M ----\nx == \"\xC3\x28\"\n===="}}, "invalid-utf8 2:7"},
-      {"Utf16", {{"M.tla", std::string("\xFF\xFE-\0-\0", 6)}}, "invalid-utf8 1:1"},
+      {"HalfOfUtf16", {{"M.tla", std::string("\xFF\xFE-\0-", 5)}}, "invalid-utf8 1:2"},
       {"ModelNotUtf8", {{"M.tla", kSpec}, {"M.cfg", "INIT \xFF"}}, "invalid-utf8 1:6"},
       // --- tokens
       {"Stray", {{"M.tla", Module("x == 1 ; 2")}}, "unexpected-character 3:8"},

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # Runs clang-format and clang-tidy on C++ files, and shellcheck on shell scripts. Any finding fails.
-# usage: .ci/lint [FILE...]   Without arguments: every file that .ci/lint-exempt does not list.
+# usage: .ci/lint.sh [FILE...]   Without arguments: every file that .ci/lint-exempt.txt does not list.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 export LC_ALL=C
-exempt=.ci/lint-exempt
+exempt=.ci/lint-exempt.txt
 build=build/lint
 failed=0
 
