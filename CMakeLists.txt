@@ -46,6 +46,7 @@ if(KELPIE_FUZZ)
   # Only the libraries that the harnesses link need coverage feedback.
   foreach(library tla_source tla_ast tla_grammar tla_syntax tla_resolve trace_proto trace_value trace_file)
     target_compile_options(kelpie_${library} PRIVATE -fsanitize=fuzzer-no-link)
+    set_target_properties(kelpie_${library} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # they have other flags
   endforeach()
 endif()
 add_custom_target(generated_headers DEPENDS kelpie_tla_grammar_sources kelpie_trace_proto_sources)
@@ -55,6 +56,7 @@ if(KELPIE_FUZZ)
   # The tests spend little time in these libraries, and optimising their instrumented code takes minutes.
   foreach(library checker_report checker_cli)
     target_compile_options(kelpie_${library} PRIVATE -O0)
+    set_target_properties(kelpie_${library} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # they have other flags
   endforeach()
 endif()
 if(KELPIE_TESTS)

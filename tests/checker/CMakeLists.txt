@@ -54,3 +54,7 @@ kelpie_test(register_history_test SOURCES register_history_test.cpp DEPENDS chec
 add_test(NAME register_history_nightly_test COMMAND register_history_test --gtest_filter=*IsBlamed)
 set_tests_properties(register_history_nightly_test PROPERTIES LABELS nightly TIMEOUT 3600 ENVIRONMENT KELPIE_HISTORIES=20000)
 kelpie_test(symbolic_guard_test SOURCES symbolic_guard_test.cpp DEPENDS checker/refine tla/resolve)
+if(KELPIE_SANITIZE)
+  # A case takes about ten times as long under sanitizers. The release build runs the usual numbers.
+  set_property(TEST law_test name_law_test APPEND PROPERTY ENVIRONMENT KELPIE_LAW_CASES=60 KELPIE_ORDER_CASES=100)
+endif()

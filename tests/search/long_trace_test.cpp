@@ -142,7 +142,7 @@ Value RandomCollection(std::mt19937& random, std::size_t kind, int depth) {
     items.push_back(is_nested ? RandomCollection(random, random() % 3, depth - 1)
                               : Value::Int(random() % 50 == 0 ? 0 : number));
   }
-  const Value domain = Value::SetFromSorted(std::move(keys));
+  Value domain = Value::SetFromSorted(std::move(keys));
   if (kind == 0) return domain;
   return kind == 1 ? Value::Sequence(std::move(items)) : Value::Function(domain, std::move(items));
 }

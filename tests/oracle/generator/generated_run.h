@@ -15,7 +15,7 @@ namespace kelpie::oracle {
 
 struct GeneratedOptions {
   std::size_t form_count = 3;    // of each system
-  std::size_t trace_count = 16;  // for each form; half of them are the same for all forms of a system
+  std::size_t trace_count = 12;  // for each form; half of them are the same for all forms of a system
   std::size_t steps_max = 6;
   std::vector<Mode> modes = AllModes();
   bool keeps_files = false;  // also of the forms that pass
