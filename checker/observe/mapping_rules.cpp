@@ -85,11 +85,18 @@ class RuleReader {
   // so.
   void ClaimWhatNextLacks(RuleStep& step) {
     if (!step.action.empty() || is_any_step_) return;
-    for (const RuleTerms::Formula& formula : step.terms.formulas) {
-      const Expr& e = mapping_.expr(formula.expr);
-      if (formula.is_guard || e.kind != ExprKind::kApply) continue;
+    std::vector<RuleTerms::Formula>& formulas = step.terms.formulas;
+    for (auto formula = formulas.begin(); formula != formulas.end(); ++formula) {
+      const Expr& e = mapping_.expr(formula->expr);
+      if (formula->is_guard || e.kind != ExprKind::kApply) continue;
       const std::string& name = mapping_.spec->definition(e.definition).name;
       if (!spec_.spec->FindDefinition(name)) continue;
+      // Next applies it inside another action. Arguments that a claim cannot carry stay checked by the formula.
+      if (spec_.FindClaimable(name) != nullptr) {
+        if (ReadClaim(e, name, step)) formulas.erase(formula);
+        step.action = name;
+        return;
+      }
       step = {.action = name, .arguments = {}, .facts = {}, .terms = {}};
       return;
     }
@@ -244,8 +251,11 @@ class RuleReader {
       is_any_step_ = true;
       return true;
     }
-    if (spec_.FindAction(name) == nullptr) return false;
-    const auto& parameters = spec_.spec->definition(spec_.Effective(*named)).parameters;
+    return spec_.FindAction(name) != nullptr && ReadClaim(e, name, step);
+  }
+
+  bool ReadClaim(const Expr& e, const std::string& name, RuleStep& step) {
+    const auto& parameters = spec_.spec->definition(spec_.Effective(*spec_.spec->FindDefinition(name))).parameters;
     std::vector<std::pair<std::string, ExprId>> arguments;
     std::vector<std::pair<std::uint32_t, ExprId>> computed;
     for (std::uint32_t i = 0; i < e.operands.size(); ++i) {

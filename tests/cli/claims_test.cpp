@@ -173,6 +173,22 @@ Next == Inc /\ \E d \in Nat : d > 0 /\ clock' = clock + 2 * d)");
   EXPECT_EQ(Run(R"({"action":"Inc","updates":{"clock":13}})").exit, 1);
 }
 
+TEST_F(Claims, AMappingClaimsAnInnerActionWithAllThatTheRuleSays) {
+  Specify(R"(VARIABLES x, y
+Init == x = 0 /\ y = 0
+Add(n) == x' = x + (n % 2)
+KeepY(A) == A /\ UNCHANGED y
+Next == \E n \in 1..2 : KeepY(Add(n)))");
+  const std::string map = Write("M.tla", R"(---- MODULE M ----
+EXTENDS T
+VARIABLE event
+Mapping == event.op = "add" /\ Add(event.n) /\ y' = event.y
+====)");
+  EXPECT_EQ(Run(R"({"op":"add","n":1,"y":0})", {"--map", map}).exit, 0);
+  EXPECT_EQ(Run(R"({"op":"add","n":3,"y":0})", {"--map", map}).exit, 1);
+  EXPECT_EQ(Run(R"({"op":"add","n":1,"y":1})", {"--map", map}).exit, 1);
+}
+
 TEST_F(Claims, AConjoinedActionMayBeHiddenAndItsWitnessHolds) {
   Specify(R"(VARIABLES x, y
 Init == x = 0 /\ y = 0
