@@ -26,26 +26,30 @@ void Checker::Start(const ObservedStep* initial) {
   std::optional<std::string> broken;
   std::optional<Explanation> broken_property;  // by the first state that breaks the initial condition of one
   bool is_over = false;
-  auto status = evaluator_->InitialStates(
-      [&](const State& state) {
-        if (initial != nullptr && !IsObservedIn(state, *initial)) return true;
-        if (auto name = BrokenInvariant(state, nullptr)) {
-          broken = std::move(name);
-          return true;
-        }
-        if (!program_->initial_property_exprs.empty()) {
-          const auto first = evaluator_->FirstFalse(program_->initial_property_exprs, state);
-          if (!first.ok()) step_error_ = first.error();
-          if (first.ok() && first.value() && !broken_property) {
-            broken_property = ExplainInitialProperty(*evaluator_, constants_, *first.value(), state);
-          }
-          if (!first.ok() || first.value()) return true;
-        }
-        frontier_.push_back({state, nullptr, nullptr});
-        is_over = frontier_.size() > budget_.frontier_max;
-        return !is_over;
-      },
-      request);
+  const auto visit = [&](const State& state) {
+    if (initial != nullptr && !IsObservedIn(state, *initial)) return true;
+    if (auto name = BrokenInvariant(state, nullptr)) {
+      broken = std::move(name);
+      return true;
+    }
+    if (!program_->initial_property_exprs.empty()) {
+      const auto first = evaluator_->FirstFalse(program_->initial_property_exprs, state);
+      if (!first.ok()) step_error_ = first.error();
+      if (first.ok() && first.value() && !broken_property) {
+        broken_property = ExplainInitialProperty(*evaluator_, constants_, *first.value(), state);
+      }
+      if (!first.ok() || first.value()) return true;
+    }
+    frontier_.push_back({state, nullptr, nullptr});
+    is_over = frontier_.size() > budget_.frontier_max;
+    return !is_over;
+  };
+  auto status = evaluator_->InitialStates(visit, request);
+  // An observed value of another kind disagrees; it is no error of the specification. Text order decides.
+  if (status && status->kind == eval::ErrorKind::kIncomparable && initial != nullptr) {
+    frontier_.clear();
+    status = evaluator_->InitialStates(visit, {});
+  }
   const bool is_endless = is_over || (status && status->kind == eval::ErrorKind::kNotEnumerable);
   std::vector<observe::Fact> known;
   if (initial != nullptr) {

@@ -162,6 +162,8 @@ TEST_F(Claims, AValueOfAnotherKindDisagrees) {
   Specify(std::string(kPut) + R"(Next == \E n \in 1..3 : Put(n))");
   ExpectExit(1, R"({"action":"Put","updates":{"x":"2"}})");
   ExpectExit(1, R"({"action":"Put","args":["2"]})");
+  Specify("VARIABLES x, y\nInit == y = 0 /\\ x \\in {0, 1}\nNext == UNCHANGED <<x, y>>");
+  ExpectExit(1, R"({"kind":"init","updates":{"x":"1","y":0}})");
 }
 
 TEST_F(Claims, TheSolverConfirmsWhatAnotherConjunctBinds) {
