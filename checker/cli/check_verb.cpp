@@ -66,7 +66,7 @@ int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream&
   app.add_option("--config", options.config, "model file; default: F.trace.cfg, else F.cfg beside the specification");
   AddLibraryOption(app, options.library);
   app.add_option("--map", options.maps,
-                 "mapping module: extends a specification and says which action each event is (docs/MAPPINGS.md)")
+                 "mapping module: extends a specification and says which action each event is (docs/mappings.md)")
       ->type_name("M.tla");
   SearchOptions search(app, options);
   const auto outside = AddEvalOptions(app, options.eval);

@@ -14,7 +14,7 @@ using refine::Verdict;
 observe::BadInput FromTraceError(const trace::Error& error) {
   std::string hint = error.hint;
   if (error.kind == trace::ErrorKind::kUnknownField && hint.empty())
-    hint = "a log with fields of its own is read by a mapping: --map M.tla (docs/MAPPINGS.md)";
+    hint = "a log with fields of its own is read by a mapping: --map M.tla (docs/mappings.md)";
   return {std::string(trace::CodeOf(error.kind)), error.message, error.found, error.expected, std::move(hint)};
 }
 

@@ -1,4 +1,4 @@
-// The verbs check, recheck, explore and parse. Each returns its exit code (docs/SEMANTICS.md, part 3);
+// The verbs check, recheck, explore and parse. Each returns its exit code (docs/cli.md);
 // with --json one object goes to `out` and nothing else, people's text goes to `err`.
 #pragma once
 

@@ -1,5 +1,5 @@
-// Events that are one step: what they say together, and where the step may stand among the others (docs/SEMANTICS.md,
-// part 1, Traces).
+// Events that are one step: what they say together, and where the step may stand among the others (docs/semantics.md,
+// "Order").
 #include <algorithm>
 
 #include "checker/cli/witness_trace.h"

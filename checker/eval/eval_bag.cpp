@@ -140,7 +140,7 @@ Value Machine::EvalBagOperator(NodeId id, const Node& node, Value* f) {
     }
     default:
       Fail(ErrorKind::kUnsupported, std::string(resolve::InfoOf(builtin).text) + " cannot be evaluated yet", id,
-           "docs/SEMANTICS.md, part 5, lists what is not done");
+           "docs/limits.md lists what is not done");
   }
 }
 

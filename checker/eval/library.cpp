@@ -215,7 +215,7 @@ Value Machine::EvalLibrary(NodeId id, const Node& node, Value* f) {
     const resolve::BuiltinInfo& info = resolve::InfoOf(builtin);
     Fail(ErrorKind::kUnsupported,
          std::string(info.text) + " of module " + std::string(info.module) + " cannot be evaluated", id,
-         "checker/eval/README.md lists the operators of community modules that cannot, and why");
+         "docs/tlc-compatibility.md lists the operators of community modules that cannot be evaluated");
   }
   Operands operands(*this, id, node, f);
   return function(operands);

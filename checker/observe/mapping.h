@@ -3,7 +3,7 @@
 //   auto mapping = Mapping::Make(spec, module, header, options, diagnostics);
 //   eval::Result<SaidEvent> said = mapping->Translate(event);
 //
-// The module extends the spec and declares `VARIABLE event`; docs/MAPPINGS.md is for those who write one,
+// The module extends the spec and declares `VARIABLE event`; docs/mappings.md is for those who write one,
 // mapping_rules.h says how its formula `Mapping` is read. `Hidden == [Renew |-> 3]` names actions that may happen
 // unreported, and how often between two events. Invariants: an event is taken by one rule at most; what comes out is an
 // event as Observer reads it by name, and beside it what can only be said of a state. Cost: the conditions of all

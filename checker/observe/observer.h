@@ -21,7 +21,7 @@ namespace kelpie::observe {
 // Values that a trace's header gives constants, made the evaluator's.
 [[nodiscard]] Result<eval::ConstantValues> ReadConstants(const program::Program& program, const trace::Header& header);
 
-// Names that stand for model values in this trace (docs/SEMANTICS.md, part 2, "By name").
+// Names that stand for model values in this trace (docs/trace-format.md, "By name").
 [[nodiscard]] std::set<std::string> ModelValueNames(const program::Program& program, const trace::Header& header);
 
 // The spec whose claims this one reads: itself; or a module that it extends, when the header names that one alone.

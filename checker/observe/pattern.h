@@ -3,7 +3,7 @@
 //   Result<Pattern> p = reader.Read(trace_value);
 //   if (!p->Agrees(state_value)) ...
 //
-// Agreement is docs/SEMANTICS.md part 2: unknown agrees with everything; scalars and sets by
+// Agreement is docs/semantics.md: unknown agrees with everything; scalars and sets by
 // equality, where what TLC refuses to compare disagrees; records, functions and sequences by
 // equal DOMAIN and entry by entry. Agreement never errs.
 #pragma once

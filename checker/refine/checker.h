@@ -4,7 +4,7 @@
 //   while (event = trace.Next()) if (!checker.Feed(event)) break;
 //   CheckResult result = checker.Finish();
 //
-// Definition: docs/SEMANTICS.md, part 1. This form takes the events in canonical order; what is not observed is
+// Definition: docs/semantics.md. This form takes the events in canonical order; what is not observed is
 // searched for among the successors, and between two events among the steps of actions that are declared hidden.
 // Invariants: every state of the frontier explains all events fed so far; a candidate dies
 // with the number of a check; the frontier's death is a violation only while no candidate was

@@ -7,7 +7,7 @@
 // Found in the text of the action, with the arguments that the event claims: x' = [x EXCEPT ![k] = e] writes x at k
 // alone, s' = s \cup {m} writes m's membership in s alone. What is observed is read. Whatever is not understood is
 // taken for all of a variable, or for everything: a footprint may be too large and is never too small. Definition of
-// independence: docs/SEMANTICS.md, part 1.
+// independence: docs/semantics.md.
 #pragma once
 
 #include <cstdint>

@@ -3,7 +3,7 @@
 //   HiddenOptions hidden{.actions = {{"Restock", 3}}};
 //   Checker checker(program, header, constants, {.hidden = hidden}, {});
 //
-// docs/SEMANTICS.md, part 1: between two adjacent events each declared action may be taken up to its bound; the bound
+// docs/semantics.md: between two adjacent events each declared action may be taken up to its bound; the bound
 // is part of what is claimed, so that a trace that needs more violates. `steps_max` is a budget for all of them
 // together: a search that reaches it is no longer complete. A hidden step keeps the invariants and action properties,
 // as any step.

@@ -4,7 +4,7 @@
 //   while (event = trace.Next()) if (!check.Feed(event, where)) break;      // in canonical order, all of them
 //   CheckResult result = check.Finish();
 //
-// Definition: docs/SEMANTICS.md, part 1. `Checker` walks one order in flat memory; this one holds all events, looks for
+// Definition: docs/semantics.md. `Checker` walks one order in flat memory; this one holds all events, looks for
 // an order that the spec explains (order_search.h), and lets a Checker walk what it found. So what conforms was walked
 // step by step, whoever proposed the order, and a violation is told by the same words. A walk that does not end as the
 // search said is a mistake of ours (Disagreement, exit 70).

@@ -6,7 +6,7 @@
 //   for (const OrderItem& item : items.all()) ...
 //
 // An operation is a call, a return and its effect, an item of its own that comes behind the call and before the return
-// (docs/SEMANTICS.md, part 1). Where it is open whether there was an effect the item may be left out: no return, or one
+// (docs/semantics.md). Where it is open whether there was an effect the item may be left out: no return, or one
 // of unknown outcome, after which the effect may still come. A loss is as many such items, each any step of Next, that
 // may happen until the node's next event.
 // Invariants: an item's predecessors have smaller numbers; items of one chain are totally ordered; `clock` says of each

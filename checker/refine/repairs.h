@@ -3,7 +3,7 @@
 //   Budget budget{.repairs_max = 10'000};
 //   for (const Repair& repair : result.repairs) if (repair.helps) Print(repair.text);
 //
-// docs/SEMANTICS.md, part 5. One thing is changed at the refused event, or at one of the few before it, whose frontiers
+// docs/violations.md. One thing is changed at the refused event, or at one of the few before it, whose frontiers
 // are kept for that: a value that it shows, an argument, two events in turn, an event left out, one step of Next that
 // nobody reported, another action. Then the events are walked again, and on over a few behind the refused one: what
 // explains those, too, comes first, since most mistakes can be mended in many ways and one of them is what happened.

@@ -24,7 +24,7 @@ enum class Verdict : std::uint8_t { kConforms, kViolates, kInconclusive, kEvalua
 
 [[nodiscard]] const char* NameOf(Verdict verdict);
 
-// The numbered questions of docs/SEMANTICS.md, part 1. A candidate dies at one of them.
+// The numbered questions of docs/semantics.md. A candidate dies at one of them.
 enum class Check : std::uint8_t {
   kWellFormed = 1,  // is the event about this spec at all?
   kDisjunct = 2,    // is the claimed operator a disjunct of Next?

@@ -1,4 +1,4 @@
-// Results as JSON: the contract of docs/SEMANTICS.md, part 3. All fields are always there,
+// Results as JSON: the contract of docs/json-output.md. All fields are always there,
 // null when not known. Values are ITF.
 #pragma once
 

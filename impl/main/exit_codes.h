@@ -1,4 +1,4 @@
-// What the programs of the reference implementation end with; docs/SEMANTICS.md, part 3.
+// What the programs of the reference implementation end with; docs/cli.md.
 #pragma once
 
 namespace kelpie::cluster {

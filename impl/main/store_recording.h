@@ -1,5 +1,5 @@
 // A store that a process uses from many threads, with all that is asked of it, heard from it and committed by it in
-// rings that outlive the process (docs/RULES.md, R1 to R5).
+// rings that outlive the process (docs/instrumenting.md, R1 to R5).
 //
 //   auto recording = StoreRecording::Open({.directory = "run-7", .node = "n1", .incarnation = 2});
 //   RocksOptions options{.path = "store", .commits_seen = recording.value()->commits_seen()};

@@ -7,7 +7,7 @@
 //   emitter.Executed(message, answer, 1, 2);    // a tool, for the first time; it will answer twice
 //   emitter.Ended(answer);                      // one of the answers has arrived, or is lost
 //
-// RULES (docs/RULES.md). R1, R2: a call is recorded before its transaction leaves, a return before what depends on it;
+// docs/instrumenting.md: R1, R2: a call is recorded before its transaction leaves, a return before what depends on it;
 // a message to a tool before it leaves, what the tool did before it answers. R7: EventWriter. R8: a commit shows the
 // rows as they stand in the store before and after it; what an incarnation knows is shown when it has learned it. The
 // emitter does not know which bug is planted, judges nothing, and repeats no guard of the spec. Memory: O(what is under

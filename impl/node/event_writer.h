@@ -5,7 +5,7 @@
 //   AddUpdate(claim, Place("synced"), Value::Int(3));
 //   writer.Step({"n1", 1}, std::move(claim));
 //
-// docs/RULES.md, R7: the order of a simulated run is the object `world`, and every event carries its next version.
+// docs/instrumenting.md, R7: a simulated run is ordered by the object `world`; every event carries its next version.
 // What takes effect at one place and is told by another that hears of it later, or never, has a place kept in the
 // order; events behind it wait until it is told or given up. Memory: O(processes that ever wrote, events that wait).
 #pragma once

@@ -6,7 +6,7 @@
 //   emitter.Answered(answer);                    // the owner, before the answer leaves
 //   emitter.Crash();                             // the world, after the disk lost what it loses
 //
-// RULES (docs/RULES.md). R2: a machine's facts are handed over before its messages and answers. R6: a crash is told by
+// docs/instrumenting.md: R2: a machine's facts are handed over before its messages and answers. R6: a crash is told by
 // the world. R7: EventWriter. R8: what is durable is read from the disk, a window from the owner's row; a scan
 // shows what the machine read. The emitter does not know which bug is planted, judges nothing, and repeats no
 // guard of the spec. It remembers the log to name a record of which a crash left half, and messages to tell when the

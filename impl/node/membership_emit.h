@@ -5,7 +5,7 @@
 //   emitter.BeforeDecision(transaction);        // the store, around each decision
 //   emitter.AfterDecision(transaction, reply);
 //
-// RULES (docs/RULES.md). R1, R2: a call is recorded before its transaction leaves, a return before what depends on it.
+// docs/instrumenting.md: R1, R2: a call is recorded before its transaction leaves, a return before what depends on it.
 // R6: a process that dies is no event: its successor's opening of the session is. R7: EventWriter. R8: a commit shows
 // the rows as they stand in the store before and after it; a node's step shows what the machine holds. The emitter does
 // not know which bug is planted, judges nothing, and repeats no guard of the spec. It remembers what the transactions

@@ -5,7 +5,7 @@
 //   emitter.BeforeDecision(transaction);        // the store, around each decision
 //   emitter.AfterDecision(transaction, reply);
 //
-// RULES (docs/RULES.md). R1, R2: a call is recorded before its transaction leaves, a return before what depends on it.
+// docs/instrumenting.md: R1, R2: a call is recorded before its transaction leaves, a return before what depends on it.
 // R7: EventWriter. R8: a commit shows the rows as they stand in the store before and after it; what a process holds is
 // shown when it has learned it. A process that dies is no event: KelpieMigration has its successor's opening. The
 // emitter does not know which bug is planted, judges nothing, and repeats no guard of the spec. It remembers what the

@@ -7,7 +7,7 @@
 //
 // What is a step of membership MembershipEmitter tells; what it is for ownership, too, follows as an event of its own.
 // Who is given an actor is also for KelpieSingleActivation to judge (placement_claims.h).
-// RULES (docs/RULES.md). R1, R2, R6: as there. R7: a belief starts when its node has heard of the session; that it is
+// docs/instrumenting.md: R1, R2, R6: as there. R7: a belief starts when its node has heard of the session; that it is
 // over follows from the node's clock, and is told before whatever comes next. Until then a start that was asked for
 // under it may take effect: nobody can say which of the two was first, before somebody takes an actor from the node,
 // after which the start lands no more. R8: a commit shows the rows as they stand in the store after it. Processes and

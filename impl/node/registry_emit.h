@@ -7,7 +7,7 @@
 //   emitter.BeforeDecision(transaction);        // the store, around each decision
 //   emitter.AfterDecision(transaction, reply);
 //
-// RULES (docs/RULES.md). R1, R2: a call is recorded before its transaction leaves, a return before what depends on it.
+// docs/instrumenting.md: R1, R2: a call is recorded before its transaction leaves, a return before what depends on it.
 // R7: EventWriter. R8: a commit shows the rows as they stand in the store before and after it.
 // What is the world's in the specifications is kept here: true time, which sessions have lapsed (their processes said
 // until when they believe in them, and their clocks went on), and which are known to have. An end of an activation that

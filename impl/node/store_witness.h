@@ -5,7 +5,7 @@
 //   witness.Committed(record);                       // the store, of each commit, before it answers
 //   witness.Heard(reply);  witness.Return({"n1", 1}, operation, store::Outcome::kOk);
 //
-// KelpieStoreWitness judges that the two agree (docs/RULES.md, R1 to R4). The events of commits have a file of their
+// KelpieStoreWitness judges that the two agree (docs/instrumenting.md, R1 to R4). Commit events have a file of their
 // own: nothing in them comes from a process, or from who makes the events of the protocol.
 #pragma once
 

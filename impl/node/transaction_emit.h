@@ -5,7 +5,7 @@
 //   emitter.Fact(fact);                   // the client heard of it, and says what it learned
 //   emitter.Over(read);                   // nobody says more of this read
 //
-// RULES (docs/RULES.md). R2: facts are handed over before what follows from them leaves. R7: EventWriter. R8: rows and
+// docs/instrumenting.md: R2: facts are handed over before what follows from them leaves. R7: EventWriter. R8: rows and
 // versions are those that the store showed. A read takes effect where it is answered and is told by whoever hears the
 // answer, so its place in the order is kept free until then; what nobody heard was no read. The emitter does not know
 // which bug is planted, judges nothing, and repeats no guard of the spec. Memory: O(reads under way, and what happened

@@ -1,4 +1,4 @@
-// A store's own account of a commit (docs/RULES.md, R4).
+// A store's own account of a commit (docs/instrumenting.md, R4).
 #pragma once
 
 #include <cstdint>

@@ -5,7 +5,7 @@
 //   Events less = Hide(all, rng);                  // some of it taken away
 //   Events wrong = Alter(all, rng);                // one thing replaced by what was true elsewhere
 //
-// Events are JSON as docs/SEMANTICS.md part 2 has them, so that laws change what a trace says
+// Events are JSON as docs/trace-format.md has them, so that laws change what a trace says
 // and not what some structure holds.
 #pragma once
 

@@ -1,4 +1,4 @@
-// The laws of docs/SEMANTICS.md part 1, as functions of a case and of whoever judges traces.
+// The laws of docs/semantics.md, as functions of a case and of whoever judges traces.
 //
 //   Judge judge = JudgeInMemory;
 //   if (auto complaint = Prefix({spec, behavior, seed}, judge)) ... the law is broken ...

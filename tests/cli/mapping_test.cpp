@@ -82,7 +82,7 @@ TEST_F(MappingTest, ChoosesWhatTheSpecificationChooses) {
 // --- the documented example
 
 TEST_F(MappingTest, TheDocumentedExampleConforms) {
-  const std::string page = TextOf(Documented("MAPPINGS.md"));
+  const std::string page = TextOf(Documented("mappings.md"));
   EXPECT_NE(page.find(TextOf(Documented("mapping/BoxOffice.tla"))), std::string::npos)
       << "the page shows another module";
   EXPECT_NE(page.find(TextOf(Documented("mapping/box-office.jsonl"))), std::string::npos)

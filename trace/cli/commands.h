@@ -66,7 +66,7 @@ void AppendDamage(const std::vector<file::Damage>& damage, file::JsonBuilder& js
 
 // 1 for damage and contradictions, 3 for what is no readable trace.
 [[nodiscard]] int ExitOf(const Error& error);
-// {"code","severity","place",..} as a diagnostic of SEMANTICS part 3, with the byte offset.
+// {"code","severity","place",..} as a diagnostic of docs/json-output.md, with the byte offset.
 void AppendError(const Error* error, file::JsonBuilder& json);
 // The failure of a whole verb: one object with "result":"bad_input", or text on `err`.
 [[nodiscard]] int FailVerb(std::string_view format, const Error& error, bool json, std::ostream& out,

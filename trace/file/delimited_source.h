@@ -1,4 +1,4 @@
-// Events of a stream of protobuf messages, each behind its length as a varint; FORMAT.md has the rules. Private to this
+// Events of a stream of protobuf messages, each behind its length as a varint (docs/ktrace-format.md). Private to this
 // library.
 //
 //   Result<bool> is_stream = LooksDelimited(input);

@@ -1,4 +1,4 @@
-// One line of JSON to one header or event, as docs/SEMANTICS.md part 2 has it.
+// One line of JSON to one header or event, as docs/trace-format.md has it.
 //
 //   ParsedLine line;
 //   if (!ReadJsonLine(text, depth_max, line, failure)) ...failure says what and where...

@@ -1,4 +1,4 @@
-// Events of a file of JSON lines; docs/SEMANTICS.md part 2 is the format. Private to this room.
+// Events of a file of JSON lines; docs/trace-format.md is the format. Private to this room.
 //
 //   LineSource source(input, options);
 //

@@ -21,7 +21,7 @@ bool IsUtf32(std::string_view bytes) {
 }
 
 Error NoTrace(const std::string& path, std::string_view first_bytes) {
-  std::string hint = "trace/file/FORMAT.md describes the binary formats";
+  std::string hint = "docs/ktrace-format.md describes the binary formats";
   if (IsUtf32(first_bytes)) hint = "the file is UTF-32; save it as UTF-8";
   if (first_bytes.starts_with("\x1F\x8B") || first_bytes.starts_with("\x28\xB5\x2F\xFD"))
     hint = "decompress the file first";

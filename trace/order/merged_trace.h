@@ -4,7 +4,7 @@
 //   Result<std::optional<file::LocatedEvent>> next = trace->Next();   // nullopt at the end
 //   if (!trace->is_total()) ... concurrent events were put in canonical order ...
 //
-// Causal order (SEMANTICS part 1): same node by (incarnation, seq); causes; vector clocks;
+// Causal order (docs/semantics.md): same node by (incarnation, seq); causes; vector clocks;
 // versions of one object; hybrid time beyond the header's clock_error_ns. Canonical order is
 // the causal order, ties by (hybrid time, node, incarnation, seq); no hybrid time comes first.
 // A lone file without nodes is in file order.
@@ -40,7 +40,7 @@ struct MergeOptions {
   std::size_t shared_window = 16'384;  // see above
   std::size_t versioned_after = 1'024;
   // A cause, or an entry of a vector clock, that no file holds: counted in missing_causes()
-  // instead of kMissingCause. SEMANTICS: such an event was lost by its node. Reading with salvage
+  // instead of kMissingCause. docs/semantics.md: such an event was lost by its node. Reading with salvage
   // implies it.
   bool allow_missing_causes = false;
   // Of nodes without a file (MissingNodes) there is an event that says that theirs were lost.

@@ -3,7 +3,7 @@
 //   Event e{.id = {"n1", 1, 7}, .kind = EventKind::kStep};
 //   e.claims.push_back({.spec = "KelpieLease", .action = "CommitWrite", .args = ...});
 //
-// The meaning of every field is docs/SEMANTICS.md, part 2; trace.proto and the JSON lines
+// The meaning of every field is docs/trace-format.md; trace.proto and the JSON lines
 // carry exactly these fields under the same names.
 #pragma once
 

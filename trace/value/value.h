@@ -25,7 +25,7 @@ enum class ValueKind : std::uint8_t {
   kBool,
   kInt,         // fits 64 bits
   kBigInt,      // decimal digits with an optional leading '-'; does not fit 64 bits
-  kString,      // may stand for a model value of that name, see SEMANTICS part 2
+  kString,      // may stand for a model value of that name, see docs/trace-format.md
   kModelValue,  // {"#model":"n1"}
   kSequence,    // [..] and {"#tup":[..]}
   kRecord,      // {"f": v, ..}
