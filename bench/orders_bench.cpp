@@ -3,7 +3,7 @@
 
 #include "bench/loading.h"
 #include "bench/register_histories.h"
-#include "checker/refine/order_check.h"
+#include "checker/refine/order/order_check.h"
 
 namespace kelpie::bench {
 namespace {

@@ -1,5 +1,6 @@
 # The libraries of checker/, bottom up; docs/ROOMS.md has the table. Each folder lists its own sources.
 add_subdirectory(program)
+add_subdirectory(value)
 add_subdirectory(eval)
 add_subdirectory(symbolic)
 add_subdirectory(liveness)

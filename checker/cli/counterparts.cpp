@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "checker/eval/function_changes.h"
-#include "checker/eval/object_hash.h"
-#include "checker/eval/value_order.h"
+#include "checker/value/function_changes.h"
+#include "checker/value/object_hash.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::cli {
 

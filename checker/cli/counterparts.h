@@ -15,8 +15,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "checker/eval/value.h"
 #include "checker/program/program.h"
+#include "checker/value/value.h"
 
 namespace kelpie::cli {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "checker/refine/guards.h"
+#include "checker/refine/solver/guards.h"
 
 namespace CLI {
 class App;

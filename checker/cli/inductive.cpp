@@ -5,11 +5,11 @@
 #include <ostream>
 #include <vector>
 
-#include "checker/eval/value_order.h"
 #include "checker/program/formula_parts.h"
 #include "checker/report/json.h"
 #include "checker/report/text.h"
 #include "checker/symbolic/induction.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::cli {
 

@@ -11,7 +11,7 @@
 
 #include "checker/cli/trace_check.h"
 #include "checker/refine/checker.h"
-#include "checker/refine/order_check.h"
+#include "checker/refine/order/order_check.h"
 
 namespace kelpie::cli {
 

@@ -7,9 +7,9 @@
 #include "checker/cli/spec_loading.h"
 #include "checker/cli/verbs.h"
 #include "checker/cli/witness_trace.h"
-#include "checker/eval/value_order.h"
-#include "checker/refine/state_edits.h"
+#include "checker/refine/explain/state_edits.h"
 #include "checker/report/json.h"
+#include "checker/value/value_order.h"
 #include "trace/file/json_builder.h"
 
 namespace kelpie::cli {

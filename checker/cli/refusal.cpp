@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "checker/refine/order_check.h"
+#include "checker/refine/order/order_check.h"
 
 namespace kelpie::cli {
 

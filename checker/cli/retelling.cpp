@@ -4,8 +4,8 @@
 #include <iterator>
 #include <utility>
 
-#include "checker/eval/value_order.h"
 #include "checker/observe/event_value.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::cli {
 

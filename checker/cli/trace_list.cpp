@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "checker/cli/worker_pool.h"
-#include "checker/eval/symbol.h"
+#include "checker/value/symbol.h"
 
 namespace kelpie::cli {
 

@@ -10,8 +10,8 @@
 
 #include <cstdint>
 
-#include "checker/eval/draw_enumerator.h"
-#include "checker/eval/value.h"
+#include "checker/eval/action/draw_enumerator.h"
+#include "checker/value/value.h"
 
 namespace kelpie::eval {
 

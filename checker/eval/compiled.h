@@ -8,16 +8,16 @@
 #include <utility>
 #include <vector>
 
-#include "checker/eval/changed_bindings.h"
-#include "checker/eval/comparisons.h"
-#include "checker/eval/flat_formula.h"
-#include "checker/eval/flat_type.h"
-#include "checker/eval/frame_conditions.h"
-#include "checker/eval/increment.h"
-#include "checker/eval/last_value.h"
-#include "checker/eval/straight_parts.h"
-#include "checker/eval/value_order.h"
+#include "checker/eval/analysis/comparisons.h"
+#include "checker/eval/analysis/frame_conditions.h"
+#include "checker/eval/analysis/increment.h"
+#include "checker/eval/analysis/straight_parts.h"
+#include "checker/eval/cache/last_value.h"
+#include "checker/eval/expr/flat_formula.h"
+#include "checker/eval/expr/flat_type.h"
+#include "checker/eval/incremental/changed_bindings.h"
 #include "checker/program/code.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::eval {
 

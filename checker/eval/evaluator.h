@@ -23,15 +23,15 @@
 #include <utility>
 #include <vector>
 
-#include "checker/eval/claimed_action.h"
+#include "checker/eval/action/claimed_action.h"
+#include "checker/eval/action/reads.h"
 #include "checker/eval/eval_error.h"
 #include "checker/eval/outside.h"
-#include "checker/eval/reads.h"
 #include "checker/eval/temporal.h"
-#include "checker/eval/value.h"
 #include "checker/program/code.h"
 #include "checker/program/compile.h"
 #include "checker/program/program.h"
+#include "checker/value/value.h"
 
 namespace kelpie::eval {
 

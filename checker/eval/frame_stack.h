@@ -10,7 +10,7 @@
 #include <memory>
 #include <vector>
 
-#include "checker/eval/value.h"
+#include "checker/value/value.h"
 
 namespace kelpie::eval {
 

@@ -12,11 +12,11 @@
 
 #include "checker/eval/chance.h"
 #include "checker/eval/frame_stack.h"
-#include "checker/eval/function_ref.h"
+#include "checker/eval/incremental/margins.h"
 #include "checker/eval/machine_parts.h"
-#include "checker/eval/margins.h"
-#include "checker/eval/value_order.h"
 #include "checker/eval/work_limit.h"
+#include "checker/value/function_ref.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::eval {
 

@@ -6,18 +6,18 @@
 #include <utility>
 #include <vector>
 
-#include "checker/eval/call_memory.h"
-#include "checker/eval/changed_bindings.h"
+#include "checker/eval/action/draw_enumerator.h"
+#include "checker/eval/action/reads.h"
+#include "checker/eval/cache/call_memory.h"
+#include "checker/eval/cache/filtered_sets.h"
+#include "checker/eval/cache/sequence_elements.h"
+#include "checker/eval/cache/state_values.h"
 #include "checker/eval/compiled.h"
-#include "checker/eval/draw_enumerator.h"
 #include "checker/eval/evaluator.h"
-#include "checker/eval/filtered_sets.h"
+#include "checker/eval/incremental/changed_bindings.h"
+#include "checker/eval/incremental/step_changes.h"
 #include "checker/eval/reading_order.h"
-#include "checker/eval/reads.h"
-#include "checker/eval/sequence_elements.h"
-#include "checker/eval/state_values.h"
-#include "checker/eval/step_changes.h"
-#include "checker/eval/value.h"
+#include "checker/value/value.h"
 
 namespace kelpie::eval {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <unordered_map>
 
-#include "checker/eval/value_order.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::eval {
 namespace {

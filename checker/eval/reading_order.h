@@ -16,8 +16,8 @@
 #include <span>
 #include <vector>
 
-#include "checker/eval/value.h"
 #include "checker/program/program.h"
+#include "checker/value/value.h"
 
 namespace kelpie::eval {
 

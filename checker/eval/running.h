@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-#include "checker/eval/value.h"
+#include "checker/value/value.h"
 
 namespace kelpie::eval {
 

@@ -1,8 +1,11 @@
 kelpie_room(checker/explore
-  SOURCES explorer.cpp outcome.cpp found_behaviors.cpp liveness_judge.cpp expander.cpp expander_groups.cpp
-          changed_value.cpp step_answers.cpp step_cache.cpp step_plans.cpp place_numbers.cpp place_tree.cpp
-          workers.cpp action_of_step.cpp graph_maker.cpp simulator.cpp walked_graph.cpp predicate_judge.cpp
-          predicate_memo.cpp predicate_trees.cpp member_memo.cpp state_key.cpp state_store.cpp value_table.cpp
-          memory_watch.cpp alias.cpp assumptions.cpp large_memory.cpp spec_record.cpp postcondition.cpp possible.cpp
-          constraints.cpp trace_spec.cpp left_out_steps.cpp
+  SOURCES
+    action_of_step.cpp constraints.cpp expander.cpp expander_groups.cpp explorer.cpp found_behaviors.cpp
+    graph_maker.cpp liveness_judge.cpp outcome.cpp predicate_judge.cpp simulator.cpp walked_graph.cpp workers.cpp
+    cache/changed_value.cpp cache/member_memo.cpp cache/place_numbers.cpp cache/place_tree.cpp
+    cache/predicate_memo.cpp cache/predicate_trees.cpp cache/step_answers.cpp cache/step_cache.cpp
+    cache/step_plans.cpp
+    store/large_memory.cpp store/memory_watch.cpp store/state_key.cpp store/state_store.cpp store/value_table.cpp
+    tlc/alias.cpp tlc/assumptions.cpp tlc/left_out_steps.cpp tlc/possible.cpp tlc/postcondition.cpp
+    tlc/spec_record.cpp tlc/trace_spec.cpp
   DEPENDS checker/liveness)

@@ -1,6 +1,6 @@
 #include "checker/explore/action_of_step.h"
 
-#include "checker/eval/value_order.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::explore {
 

@@ -16,12 +16,12 @@
 
 #include "checker/eval/evaluator.h"
 #include "checker/eval/running.h"
-#include "checker/explore/changed_value.h"
+#include "checker/explore/cache/changed_value.h"
+#include "checker/explore/cache/step_plans.h"
 #include "checker/explore/expansion.h"
 #include "checker/explore/predicate_judge.h"
-#include "checker/explore/state_key.h"
-#include "checker/explore/state_store.h"
-#include "checker/explore/step_plans.h"
+#include "checker/explore/store/state_key.h"
+#include "checker/explore/store/state_store.h"
 
 namespace kelpie::explore {
 

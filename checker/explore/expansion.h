@@ -16,7 +16,7 @@
 
 #include "checker/eval/evaluator.h"
 #include "checker/explore/reused_list.h"
-#include "checker/explore/state_order.h"
+#include "checker/explore/store/state_order.h"
 
 namespace kelpie::explore {
 

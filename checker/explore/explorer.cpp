@@ -3,19 +3,19 @@
 #include <algorithm>
 #include <utility>
 
-#include "checker/eval/value_order.h"
-#include "checker/explore/alias.h"
-#include "checker/explore/assumptions.h"
 #include "checker/explore/found_behaviors.h"
 #include "checker/explore/kept_steps.h"
-#include "checker/explore/left_out_steps.h"
 #include "checker/explore/liveness_judge.h"
-#include "checker/explore/memory_watch.h"
 #include "checker/explore/outcome.h"
-#include "checker/explore/possible.h"
-#include "checker/explore/postcondition.h"
-#include "checker/explore/spec_record.h"
+#include "checker/explore/store/memory_watch.h"
+#include "checker/explore/tlc/alias.h"
+#include "checker/explore/tlc/assumptions.h"
+#include "checker/explore/tlc/left_out_steps.h"
+#include "checker/explore/tlc/possible.h"
+#include "checker/explore/tlc/postcondition.h"
+#include "checker/explore/tlc/spec_record.h"
 #include "checker/explore/workers.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::explore {
 

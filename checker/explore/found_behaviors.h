@@ -10,7 +10,7 @@
 
 #include "checker/eval/running.h"
 #include "checker/explore/explorer.h"
-#include "checker/explore/state_store.h"
+#include "checker/explore/store/state_store.h"
 
 namespace kelpie::explore {
 

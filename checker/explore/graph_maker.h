@@ -11,8 +11,8 @@
 #include "checker/eval/evaluator.h"
 #include "checker/explore/constraints.h"
 #include "checker/explore/kept_steps.h"
-#include "checker/explore/state_key.h"
-#include "checker/explore/state_store.h"
+#include "checker/explore/store/state_key.h"
+#include "checker/explore/store/state_store.h"
 #include "checker/liveness/behavior_graph.h"
 
 namespace kelpie::explore {

@@ -16,7 +16,7 @@
 
 #include "checker/explore/action_pairs.h"
 #include "checker/explore/state_graph.h"
-#include "checker/explore/state_store.h"
+#include "checker/explore/store/state_store.h"
 #include "checker/liveness/behavior_graph.h"
 
 namespace kelpie::explore {

@@ -13,9 +13,9 @@
 #include <vector>
 
 #include "checker/eval/evaluator.h"
-#include "checker/explore/member_memo.h"
-#include "checker/explore/predicate_memo.h"
-#include "checker/explore/predicate_trees.h"
+#include "checker/explore/cache/member_memo.h"
+#include "checker/explore/cache/predicate_memo.h"
+#include "checker/explore/cache/predicate_trees.h"
 
 namespace kelpie::explore {
 

@@ -4,12 +4,12 @@
 #include <utility>
 
 #include "checker/explore/action_of_step.h"
-#include "checker/explore/alias.h"
-#include "checker/explore/assumptions.h"
 #include "checker/explore/outcome.h"
-#include "checker/explore/possible.h"
-#include "checker/explore/postcondition.h"
-#include "checker/explore/spec_record.h"
+#include "checker/explore/tlc/alias.h"
+#include "checker/explore/tlc/assumptions.h"
+#include "checker/explore/tlc/possible.h"
+#include "checker/explore/tlc/postcondition.h"
+#include "checker/explore/tlc/spec_record.h"
 #include "checker/explore/walked_graph.h"
 #include "checker/liveness/liveness_checker.h"
 

@@ -10,7 +10,7 @@
 #include <functional>
 #include <vector>
 
-#include "checker/eval/value.h"
+#include "checker/value/value.h"
 
 namespace kelpie::liveness {
 

@@ -5,7 +5,7 @@
 #include <map>
 #include <utility>
 
-#include "checker/eval/value_order.h"
+#include "checker/value/value_order.h"
 #include "trace/value/event_names.h"
 #include "trace/value/reserved_names.h"
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <span>
 
-#include "checker/eval/value_order.h"
 #include "checker/observe/variants.h"
 #include "checker/program/formula_parts.h"
+#include "checker/value/value_order.h"
 #include "trace/value/refill.h"
 #include "trace/value/reserved_names.h"
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "checker/eval/value_order.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::observe {
 

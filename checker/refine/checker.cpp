@@ -4,10 +4,10 @@
 #include <functional>
 #include <utility>
 
-#include "checker/eval/comparisons.h"
-#include "checker/eval/step_changes.h"
+#include "checker/eval/analysis/comparisons.h"
+#include "checker/eval/incremental/step_changes.h"
 #include "checker/program/formula_parts.h"
-#include "checker/refine/impossible_path.h"
+#include "checker/refine/explain/impossible_path.h"
 
 namespace kelpie::refine {
 

@@ -18,19 +18,19 @@
 #include <set>
 #include <string>
 
-#include "checker/eval/comparisons.h"
+#include "checker/eval/analysis/comparisons.h"
 #include "checker/eval/evaluator.h"
 #include "checker/observe/observer.h"
 #include "checker/refine/checkpoint.h"
-#include "checker/refine/coverage_tracker.h"
+#include "checker/refine/coverage/coverage_tracker.h"
+#include "checker/refine/coverage/sensitivity.h"
+#include "checker/refine/explain/repairs.h"
+#include "checker/refine/explain/writers.h"
 #include "checker/refine/frontier.h"
-#include "checker/refine/guards.h"
 #include "checker/refine/hidden.h"
 #include "checker/refine/inversion.h"
-#include "checker/refine/repairs.h"
-#include "checker/refine/sensitivity.h"
+#include "checker/refine/solver/guards.h"
 #include "checker/refine/verdict.h"
-#include "checker/refine/writers.h"
 #include "checker/symbolic/unknown_states.h"
 
 namespace kelpie::refine {

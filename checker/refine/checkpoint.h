@@ -18,10 +18,10 @@
 #include <vector>
 
 #include "checker/program/program.h"
+#include "checker/refine/explain/repairs.h"
+#include "checker/refine/explain/writers.h"
 #include "checker/refine/frontier.h"
-#include "checker/refine/repairs.h"
 #include "checker/refine/verdict.h"
-#include "checker/refine/writers.h"
 
 namespace kelpie::refine {
 

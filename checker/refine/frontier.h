@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "checker/eval/value.h"
 #include "checker/liveness/progress.h"
 #include "checker/refine/way.h"
+#include "checker/value/value.h"
 
 namespace kelpie::refine {
 

@@ -5,9 +5,9 @@
 #include <unordered_map>
 #include <utility>
 
-#include "checker/eval/value_order.h"
 #include "checker/refine/checker.h"
-#include "checker/refine/known_places.h"
+#include "checker/refine/solver/known_places.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::refine {
 

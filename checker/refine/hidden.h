@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-#include "checker/eval/value.h"
+#include "checker/value/value.h"
 #include "trace/value/event.h"
 
 namespace kelpie::refine {

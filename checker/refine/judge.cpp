@@ -2,10 +2,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "checker/eval/comparisons.h"
-#include "checker/eval/draw_enumerator.h"
-#include "checker/refine/antecedents.h"
+#include "checker/eval/action/draw_enumerator.h"
+#include "checker/eval/analysis/comparisons.h"
 #include "checker/refine/checker.h"
+#include "checker/refine/coverage/antecedents.h"
 
 namespace kelpie::refine {
 

@@ -3,7 +3,7 @@
 
 #include "checker/program/formula_parts.h"
 #include "checker/refine/checker.h"
-#include "checker/refine/explainer.h"
+#include "checker/refine/explain/explainer.h"
 
 namespace kelpie::refine {
 

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "checker/eval/evaluator.h"
-#include "checker/refine/state_edits.h"
+#include "checker/refine/explain/state_edits.h"
 #include "trace/value/event.h"
 
 namespace kelpie::refine {

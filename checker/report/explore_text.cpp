@@ -1,8 +1,8 @@
 #include <algorithm>
 
-#include "checker/eval/value_order.h"
 #include "checker/report/phrases.h"
 #include "checker/report/text.h"
+#include "checker/value/value_order.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::report {

@@ -1,6 +1,6 @@
 #include "checker/report/graph.h"
 
-#include "checker/explore/state_store.h"
+#include "checker/explore/store/state_store.h"
 #include "checker/report/json.h"
 #include "trace/value/printable.h"
 

@@ -1,9 +1,9 @@
 // The states around a refused step, as HTML.
 #include <algorithm>
 
-#include "checker/eval/value_order.h"
 #include "checker/report/html_parts.h"
 #include "checker/report/phrases.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::report {
 

@@ -4,8 +4,8 @@
 #include <cstdio>
 #include <functional>
 
-#include "checker/eval/value_order.h"
 #include "checker/refine/event_number.h"
+#include "checker/value/value_order.h"
 #include "tla/source/text.h"
 #include "trace/value/printable.h"
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "checker/eval/value_order.h"
 #include "checker/symbolic/confirm.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::symbolic {
 

@@ -1,7 +1,7 @@
 // From Next to its disjuncts.
 #include "checker/symbolic/step_walker.h"
 
-#include "checker/eval/value_order.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::symbolic {
 

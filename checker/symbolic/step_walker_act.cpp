@@ -1,7 +1,7 @@
 // Operators on the way, next values, the end of a way.
 #include "checker/eval/scoped_value.h"
-#include "checker/eval/value_order.h"
 #include "checker/symbolic/step_walker.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::symbolic {
 

@@ -17,10 +17,10 @@
 #include <memory>
 
 #include "checker/eval/evaluator.h"
-#include "checker/eval/value_order.h"
 #include "checker/program/compile.h"
 #include "checker/symbolic/solver.h"
 #include "checker/symbolic/sym_value.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::symbolic {
 

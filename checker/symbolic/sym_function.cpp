@@ -1,8 +1,8 @@
 // Functions: by rule, applied, changed at a place; records.
 #include <algorithm>
 
-#include "checker/eval/value_order.h"
 #include "checker/symbolic/sym_evaluator.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::symbolic {
 

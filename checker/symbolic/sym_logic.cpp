@@ -2,8 +2,8 @@
 #include <algorithm>
 
 #include "checker/eval/reading_order.h"
-#include "checker/eval/value_order.h"
 #include "checker/symbolic/sym_evaluator.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::symbolic {
 

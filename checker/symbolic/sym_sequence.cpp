@@ -1,8 +1,8 @@
 // Sequences, and the operators of other modules.
 #include <algorithm>
 
-#include "checker/eval/value_order.h"
 #include "checker/symbolic/sym_evaluator.h"
+#include "checker/value/value_order.h"
 #include "tla/resolve/builtins.h"
 
 namespace kelpie::symbolic {

@@ -1,8 +1,8 @@
 // Sets: as lists of candidates, and described by rules.
 #include <algorithm>
 
-#include "checker/eval/value_order.h"
 #include "checker/symbolic/sym_evaluator.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::symbolic {
 

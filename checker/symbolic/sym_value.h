@@ -22,10 +22,10 @@
 #include <optional>
 #include <vector>
 
-#include "checker/eval/value.h"
-#include "checker/eval/value_order.h"
 #include "checker/program/code.h"
 #include "checker/symbolic/term.h"
+#include "checker/value/value.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::symbolic {
 

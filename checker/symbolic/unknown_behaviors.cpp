@@ -1,9 +1,9 @@
 // Where states that nobody can list begin, and behaviors through them.
 #include <algorithm>
 
-#include "checker/eval/value_order.h"
 #include "checker/program/formula_parts.h"
 #include "checker/symbolic/unknown_parts.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::symbolic {
 

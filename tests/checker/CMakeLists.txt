@@ -33,8 +33,9 @@ kelpie_test(large_table_test SOURCES large_table_test.cpp DEPENDS checker/explor
 if(NOT KELPIE_SANITIZE)
   # What threads share when they explore, under the thread sanitizer: few files, compiled once more.
   add_executable(store_races_test state_store_test.cpp large_table_test.cpp)
-  foreach(source explore/state_store explore/value_table explore/large_memory eval/value eval/frozen_values eval/value_order eval/value_tree eval/value_set eval/value_changed_set eval/value_text eval/symbol
-          eval/block_pool eval/name_index)
+  foreach(source explore/store/state_store explore/store/value_table explore/store/large_memory value/value value/frozen_values
+          value/value_order value/value_tree value/value_set value/value_changed_set value/value_text value/symbol
+          value/block_pool value/name_index)
     target_sources(store_races_test PRIVATE ${PROJECT_SOURCE_DIR}/checker/${source}.cpp)
   endforeach()
   target_include_directories(store_races_test PRIVATE ${PROJECT_SOURCE_DIR})

@@ -1,5 +1,5 @@
 // Recursive operators give what they give when nothing is remembered.
-#include "checker/eval/call_memory.h"
+#include "checker/eval/cache/call_memory.h"
 
 #include <gtest/gtest.h>
 #include <unistd.h>

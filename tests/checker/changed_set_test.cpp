@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <set>
 
-#include "checker/eval/set_operations.h"
-#include "checker/eval/value.h"
-#include "checker/eval/value_order.h"
+#include "checker/eval/expr/set_operations.h"
+#include "checker/value/value.h"
+#include "checker/value/value_order.h"
 #include "tests/support/chance.h"
 
 namespace kelpie::eval {

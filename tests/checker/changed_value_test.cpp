@@ -1,11 +1,11 @@
 // What changes make of a value, told before it is made, is what making it gives: over random values and changes.
-#include "checker/explore/changed_value.h"
+#include "checker/explore/cache/changed_value.h"
 
 #include <gtest/gtest.h>
 
 #include <random>
 
-#include "checker/eval/value_order.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::explore {
 namespace {

@@ -13,7 +13,7 @@
 
 #include "checker/eval/evaluator.h"
 #include "checker/explore/explorer.h"
-#include "checker/explore/state_store.h"
+#include "checker/explore/store/state_store.h"
 #include "load_program.h"
 #include "tests/support/places.h"
 #include "tests/support/temp_dir.h"

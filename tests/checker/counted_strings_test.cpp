@@ -1,7 +1,7 @@
 // Strings that go with the last value that holds them: until then they are as any other.
 #include <gtest/gtest.h>
 
-#include "checker/eval/value_order.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::eval {
 namespace {

@@ -7,7 +7,7 @@
 #include <fstream>
 #include <set>
 
-#include "checker/eval/value_order.h"
+#include "checker/value/value_order.h"
 #include "tests/checker/random_expressions.h"
 #include "tests/naive/evaluator.h"
 #include "tests/support/places.h"

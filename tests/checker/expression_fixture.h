@@ -9,7 +9,7 @@
 #include <string>
 
 #include "checker/eval/evaluator.h"
-#include "checker/eval/value_order.h"
+#include "checker/value/value_order.h"
 #include "tla/resolve/load.h"
 
 namespace kelpie::eval {

@@ -1,13 +1,13 @@
 // A formula about a step is looked at with what the step cannot satisfy passed over: the answer is what enumerating
 // says.
-#include "checker/eval/frame_conditions.h"
+#include "checker/eval/analysis/frame_conditions.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
 #include "checker/eval/evaluator.h"
-#include "checker/eval/value_order.h"
+#include "checker/value/value_order.h"
 #include "load_program.h"
 #include "tests/support/places.h"
 

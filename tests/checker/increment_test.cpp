@@ -6,7 +6,7 @@
 #include <map>
 
 #include "checker/eval/evaluator.h"
-#include "checker/eval/step_changes.h"
+#include "checker/eval/incremental/step_changes.h"
 #include "tests/checker/increments.h"
 #include "tests/checker/random_models.h"
 #include "tests/support/places.h"

@@ -1,9 +1,9 @@
 // JSON text as values: what has none is refused where it stands.
-#include "checker/eval/json_text.h"
+#include "checker/eval/modules/json_text.h"
 
 #include <gtest/gtest.h>
 
-#include "checker/eval/value_order.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::eval {
 namespace {

@@ -1,5 +1,5 @@
 // Tables that grow where they lie, in memory and in files, and numbers that several jobs put into a larger table.
-#include "checker/explore/large_table.h"
+#include "checker/explore/store/large_table.h"
 
 #include <gtest/gtest.h>
 
@@ -7,8 +7,8 @@
 #include <thread>
 #include <vector>
 
-#include "checker/eval/value.h"
-#include "checker/explore/number_table.h"
+#include "checker/explore/store/number_table.h"
+#include "checker/value/value.h"
 
 namespace kelpie::explore {
 namespace {

@@ -1,5 +1,5 @@
 // Formulas in which two names may change places, and those that nearly are.
-#include "checker/eval/mirrored.h"
+#include "checker/eval/analysis/mirrored.h"
 
 #include <gtest/gtest.h>
 

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/refine/order_split.h"
+#include "checker/refine/order/order_split.h"
 #include "tests/checker/laws.h"
 
 namespace kelpie::laws {

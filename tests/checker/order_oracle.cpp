@@ -3,8 +3,8 @@
 #include <map>
 #include <unordered_set>
 
-#include "checker/eval/value_order.h"
 #include "checker/report/json.h"
+#include "checker/value/value_order.h"
 #include "tests/checker/order_case.h"
 
 namespace kelpie::laws {

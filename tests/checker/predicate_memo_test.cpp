@@ -1,5 +1,5 @@
 // A memo answers only for what it was told, and gives up where it is of no use.
-#include "checker/explore/predicate_memo.h"
+#include "checker/explore/cache/predicate_memo.h"
 
 #include <gtest/gtest.h>
 

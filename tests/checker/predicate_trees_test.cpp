@@ -1,5 +1,5 @@
 // Truths that are remembered are those of the state that is asked, whatever others had in common with it.
-#include "checker/explore/predicate_trees.h"
+#include "checker/explore/cache/predicate_trees.h"
 
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -8,9 +8,9 @@
 #include <fstream>
 #include <random>
 
+#include "checker/explore/cache/member_memo.h"
 #include "checker/explore/explorer.h"
-#include "checker/explore/member_memo.h"
-#include "checker/explore/value_table.h"
+#include "checker/explore/store/value_table.h"
 #include "load_program.h"
 
 namespace kelpie::explore {

@@ -7,7 +7,7 @@
 #include <array>
 #include <vector>
 
-#include "checker/eval/value_order.h"
+#include "checker/value/value_order.h"
 #include "tests/support/chance.h"
 
 namespace kelpie::eval {

@@ -1,11 +1,11 @@
 // The elements of sequences that grow are those of the sequence, whatever was asked before.
-#include "checker/eval/sequence_elements.h"
+#include "checker/eval/cache/sequence_elements.h"
 
 #include <gtest/gtest.h>
 
 #include <vector>
 
-#include "checker/eval/value_order.h"
+#include "checker/value/value_order.h"
 #include "tests/support/chance.h"
 
 namespace kelpie::eval {

@@ -1,6 +1,6 @@
 // Values and states have one number each, however they are looked for; equal values become one object, and so do
 // their parts.
-#include "checker/explore/state_store.h"
+#include "checker/explore/store/state_store.h"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 #include <functional>
 #include <thread>
 
-#include "checker/eval/value_order.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::explore {
 namespace {

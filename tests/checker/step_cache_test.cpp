@@ -1,5 +1,5 @@
 // The cache of steps gives the answers it was given, and no others.
-#include "checker/explore/step_cache.h"
+#include "checker/explore/cache/step_cache.h"
 
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -10,7 +10,7 @@
 #include <random>
 
 #include "checker/explore/explorer.h"
-#include "checker/explore/value_table.h"
+#include "checker/explore/store/value_table.h"
 #include "load_program.h"
 
 namespace kelpie::explore {

@@ -8,7 +8,7 @@
 #include <map>
 
 #include "checker/eval/evaluator.h"
-#include "checker/eval/value_order.h"
+#include "checker/value/value_order.h"
 #include "load_program.h"
 #include "tests/support/places.h"
 

@@ -5,7 +5,7 @@
 #include <cctype>
 #include <map>
 
-#include "checker/eval/value_order.h"
+#include "checker/value/value_order.h"
 #include "tests/checker/symbolic_random.h"
 #include "tests/checker/symbolic_support.h"
 #include "tests/support/places.h"

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "checker/refine/guards.h"
+#include "checker/refine/solver/guards.h"
 #include "tests/checker/symbolic_random.h"
 #include "tests/checker/symbolic_support.h"
 

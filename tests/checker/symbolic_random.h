@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/eval/value_order.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::symbolic {
 

@@ -5,8 +5,8 @@
 #include <random>
 #include <thread>
 
-#include "checker/eval/value.h"
-#include "checker/eval/value_order.h"
+#include "checker/value/value.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::eval {
 namespace {

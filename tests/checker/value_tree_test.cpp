@@ -3,8 +3,8 @@
 
 #include <random>
 
-#include "checker/eval/value.h"
-#include "checker/eval/value_order.h"
+#include "checker/value/value.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::eval {
 namespace {

@@ -11,7 +11,7 @@
 #include <memory>
 #include <vector>
 
-#include "checker/eval/value.h"
+#include "checker/value/value.h"
 #include "tla/resolve/resolved_module.h"
 
 namespace kelpie::naive {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/eval/function_ref.h"
+#include "checker/value/function_ref.h"
 #include "tests/naive/environment.h"
 #include "tests/naive/evaluator.h"
 #include "tests/naive/lazy.h"

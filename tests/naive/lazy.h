@@ -10,8 +10,8 @@
 #include <variant>
 #include <vector>
 
-#include "checker/eval/value.h"
-#include "checker/eval/value_order.h"
+#include "checker/value/value.h"
+#include "checker/value/value_order.h"
 #include "tests/naive/environment.h"
 
 namespace kelpie::naive {

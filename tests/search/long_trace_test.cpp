@@ -4,8 +4,8 @@
 #include <random>
 #include <set>
 
-#include "checker/eval/value_order.h"
-#include "checker/refine/state_edits.h"
+#include "checker/refine/explain/state_edits.h"
+#include "checker/value/value_order.h"
 #include "tests/search/search_fixture.h"
 
 namespace kelpie::cli {

@@ -56,7 +56,7 @@ TEST_F(RulesTest, UpIsNot) {
 }
 
 TEST_F(RulesTest, TheJudgedDoesNotSeeTheJudge) {
-  EXPECT_THAT(Include("impl/node", "\"checker/eval/value.h\""), HasSubstr("may not include checker/eval"));
+  EXPECT_THAT(Include("impl/node", "\"checker/value/value.h\""), HasSubstr("may not include checker/eval"));
 }
 TEST_F(RulesTest, ATreeDoesNotSeeAnother) {
   EXPECT_THAT(Include("trace/value", "\"tla/source/source.h\""), HasSubstr("may not include tla/source"));

@@ -53,7 +53,7 @@ class SourceTree {
   std::vector<std::string> paths_;
 };
 
-// "checker/eval" for "checker/eval/value.h"; empty outside the four trees of rooms.
+// "checker/eval" for "checker/value/value.h"; empty outside the four trees of rooms.
 [[nodiscard]] std::string RoomOf(std::string_view path);
 
 [[nodiscard]] std::string Trim(std::string_view text);

@@ -1,0 +1,52 @@
+#include "checker/eval/analysis/code_footprint.h"
+
+#include "tla/resolve/builtins.h"
+
+namespace kelpie::eval {
+
+using program::Binder;
+using program::Node;
+using program::Opcode;
+using resolve::Builtin;
+
+void CodeFootprint::Walk(NodeId id, bool is_in_unit) {
+  if (!is_clean_ || !seen_.insert(id).second) return;
+  const Node& node = code_.node(id);
+  is_step_ = is_step_ || node.is_step();
+  switch (node.op) {
+    case Opcode::kConstant:
+      if (node.c == 1) return;
+      break;
+    case Opcode::kLiteral:
+    case Opcode::kOnce: return;
+    case Opcode::kVariable: variables_.insert(node.a); return;
+    case Opcode::kLocal:
+      if (!is_in_unit) locals_.insert(node.a);
+      return;
+    case Opcode::kUnchanged: variables_.insert(node.a); return;
+    case Opcode::kCompose:  // gives values to variables of the state between, too
+    case Opcode::kCount: is_clean_ = false; return;
+    case Opcode::kEnabled: is_clean_ = node.b == 0; break;
+    case Opcode::kCall: {
+      const program::Unit& unit = code_.units[node.a];
+      is_clean_ = unit.inherited_count == 0;
+      Walk(unit.body, true);
+      break;
+    }
+    case Opcode::kModuleOperator: is_clean_ = !resolve::HasEffects(code_.builtins[node.a]); break;
+    default: break;
+  }
+  for (const char field : program::ChildrenOf(node.op)) {
+    if (field != 'B' || is_in_unit) continue;
+    for (const Binder& binder : code_.bound(node)) bound_.insert(binder.slots.begin(), binder.slots.end());
+  }
+  for (std::uint32_t i = 0; node.op == Opcode::kExcept && !is_in_unit && i < node.c; ++i) {
+    bound_.insert(code_.updates[node.b + i].at);
+  }
+  if (node.op == Opcode::kLambda || node.op == Opcode::kRecursiveFunction) {
+    for (const NodeId slot : code_.list(node)) bound_.insert(slot);
+  }
+  program::ForEachChild(code_, node, [&](NodeId child) { Walk(child, is_in_unit); });
+}
+
+}  // namespace kelpie::eval

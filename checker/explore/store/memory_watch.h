@@ -1,0 +1,62 @@
+// Keeps what an exploration remembers within --max-memory: values that no state needs are given back, then tables go to
+// files, if they may; then it ends.
+//
+//   MemoryWatch memory(options, store, result, true);
+//   if (!memory.Fits(let_go)) return false;             // between two states; the result tells why
+//
+// Values are of no use any more when their states were cut off by constraints, or judged and not kept. They are looked
+// for when half of the memory is taken, and then each time when half of what was left is; less than one in sixteen
+// is not worth it, since all that workers have learnt is forgotten with them. By sizes, not the clock: the result is
+// the same in every run, and but for the memory the same as if nothing had been given back.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+
+#include "checker/explore/executor.h"
+#include "checker/explore/explorer.h"
+#include "checker/explore/store/state_store.h"
+
+namespace kelpie::explore {
+
+class MemoryWatch {
+ public:
+  MemoryWatch(const ExploreOptions& options, StateStore& store, ExploreResult& result, bool may_collect)
+      : options_(options),
+        store_(store),
+        result_(result),
+        // A value is a state, where there is one variable.
+        may_collect_(may_collect && !store.states_are_values()),
+        collect_at_bytes_(options.memory_max / 2),
+        collect_at_count_(options.collect_every) {}
+
+  // Looked at from time to time, while no thread is at work. False: the exploration ends. `let_go`: whoever has numbers
+  // or values of the store lets go of them; absent: something that was found waits to be merged, and nothing is given
+  // back yet.
+  bool Fits(const std::function<void()>& let_go);
+  // The same, and nothing is ever given back.
+  bool FitsWhole() { return !IsTimeToLook() || IsWithinLimit(); }
+  // All that was found is to be merged now, and Fits to be asked again.
+  [[nodiscard]] bool is_due() const { return is_due_; }
+
+ private:
+  bool IsTimeToLook();
+  [[nodiscard]] bool IsTimeToCollect() const;
+  bool IsWithinLimit();
+  void Collect(const std::function<void()>& let_go);
+
+  const ExploreOptions& options_;
+  StateStore& store_;
+  ExploreResult& result_;
+  const bool may_collect_;
+  std::size_t next_look_ = 0;  // when there are so many states
+  std::uint64_t collect_at_bytes_;
+  std::uint64_t collect_at_count_;  // of values
+  bool is_due_ = false;
+};
+
+// Does any expression, of assumptions and the POSTCONDITION too, use registers, the clock or files? An evaluator that
+// begins anew knows nothing of them.
+[[nodiscard]] bool RemembersMore(const program::Program& program);
+
+}  // namespace kelpie::explore

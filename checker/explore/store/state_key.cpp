@@ -1,0 +1,247 @@
+#include "checker/explore/store/state_key.h"
+
+#include <algorithm>
+#include <numeric>
+
+#include "checker/explore/cache/predicate_memo.h"
+#include "checker/value/value_order.h"
+
+namespace kelpie::explore {
+
+using eval::State;
+
+namespace {
+
+eval::Value PermuteName(const eval::Value& value, const eval::Value& permutation) {
+  const eval::Value* image = permutation.is_function() ? permutation.Apply(value) : nullptr;
+  return image != nullptr ? *image : value;
+}
+
+eval::Value Compose(const eval::Value& first, const eval::Value& second) {
+  const eval::Value first_domain = first.Domain();
+  const eval::Value second_domain = second.Domain();
+  std::vector<eval::Value> keys(first_domain.items().begin(), first_domain.items().end());
+  keys.insert(keys.end(), second_domain.items().begin(), second_domain.items().end());
+  const eval::Value domain = *eval::MakeSet(std::move(keys));
+  std::vector<eval::Value> values;
+  for (const eval::Value& key : domain.items()) values.push_back(PermuteName(PermuteName(key, first), second));
+  return eval::Value::Function(domain, std::move(values));
+}
+
+}  // namespace
+
+StateKey::StateKey(eval::Evaluator& evaluator, bool with_symmetry)
+    : evaluator_(evaluator), program_(evaluator.program()), with_symmetry_(with_symmetry) {
+  if (program_.model->view) AddParts(program_.Body(*program_.model->view), 0);
+  for (std::uint32_t slot = 0; !program_.model->view && slot < program_.spec->variables.size(); ++slot)
+    parts_.push_back({.slot = slot});
+}
+
+// Tuples of one length are equal when their parts are.
+void StateKey::AddParts(resolve::ExprId view, std::size_t depth) {
+  constexpr std::size_t kDepthMax = 20;
+  const resolve::Expr& e = program_.expr(view);
+  if (e.kind == resolve::ExprKind::kVariable) return parts_.push_back({.slot = e.variable.index});
+  if (e.kind == resolve::ExprKind::kTuple && !e.operands.empty() && depth < kDepthMax) {
+    for (const resolve::ExprId part : e.operands) AddParts(part, depth + 1);
+    return;
+  }
+  const bool is_name = e.kind == resolve::ExprKind::kApply && e.operands.empty() && depth < kDepthMax &&
+                       !program_.overrides.contains(program_.Effective(e.definition).index) &&
+                       !program_.let_of.contains(program_.Effective(e.definition).index);
+  if (is_name && program_.expr(program_.Body(e.definition)).kind == resolve::ExprKind::kTuple)
+    return AddParts(program_.Body(e.definition), depth + 1);
+  parts_.push_back({.expr = view});
+}
+
+eval::Status StateKey::Prepare() {
+  if (!with_symmetry_ || !program_.model->symmetry) return std::nullopt;
+  const auto set = evaluator_.Evaluate(program_.Body(*program_.model->symmetry));
+  if (!set.ok()) return set.error();
+  for (const eval::Value& permutation : set.value().items()) permutations_.push_back(permutation);
+  CloseUnderComposition();
+  LookAtPermutations();
+  return std::nullopt;
+}
+
+void StateKey::PrepareAs(const StateKey& other) {
+  for (const eval::Value& permutation : other.permutations_) permutations_.push_back(permutation.Copied());
+  LookAtPermutations();
+}
+
+void StateKey::LookAtPermutations() {
+  all_.resize(permutations_.size());
+  std::iota(all_.begin(), all_.end(), 0U);
+  FindMoved();
+}
+
+std::uint32_t StateKey::NumberOf(const eval::Value& value, std::uint32_t store_number) {
+  if (store_number == kNoNumber) return values_.Intern(value);
+  if (store_number >= of_store_.size()) of_store_.resize(std::size_t{store_number} * 3 / 2 + 1, kNoNumber);
+  std::uint32_t& known = of_store_[store_number];
+  if (known == kNoNumber) known = values_.Intern(value);
+  return known;
+}
+
+eval::Result<State> StateKey::Of(const State& state, std::span<const std::uint32_t> row) {
+  State key;
+  key.reserve(parts_.size());
+  for (const Part& part : parts_) {
+    if (part.slot != kNoNumber) {
+      key.push_back(state[part.slot]);
+      continue;
+    }
+    auto value = evaluator_.Evaluate(part.expr, &state);
+    if (!value.ok()) return value.error();
+    key.push_back(std::move(value.value()));
+  }
+  if (permutations_.empty()) return key;
+  numbers_.clear();
+  order_.clear();
+  for (std::uint32_t i = 0; i < key.size(); ++i) {
+    const bool is_in_row = parts_[i].slot < row.size();
+    const std::uint32_t number = NumberOf(key[i], is_in_row ? row[parts_[i].slot] : kNoNumber);
+    numbers_.push_back(number);
+    if (shapes_.size() < values_.size()) shapes_.resize(values_.size());
+    if (shapes_[number].part_count == 0) shapes_[number] = ShapeOf(key[i]);
+    if (shapes_[number].is_moved) order_.push_back(i);
+  }
+  // Images have as many parts, so that all images of a state are looked at in the same order.
+  std::stable_sort(order_.begin(), order_.end(), [this](std::uint32_t a, std::uint32_t b) {
+    return shapes_[numbers_[a]].part_count < shapes_[numbers_[b]].part_count;
+  });
+  const Least* least = nullptr;
+  for (const std::uint32_t i : order_) {
+    if (least == nullptr) {
+      const auto [known, is_new] = least_of_all_.try_emplace(numbers_[i]);
+      if (is_new) FindLeast(numbers_[i], all_, known->second);
+      least = &known->second;
+    } else {
+      FindLeast(numbers_[i], least->by, next_least_);
+      std::swap(least_, next_least_);
+      least = &least_;
+    }
+    key[i] = values_.value(numbers_[i] = least->image);
+  }
+  return key;
+}
+
+void StateKey::NumbersOfKey(std::span<const std::uint32_t> row, std::vector<std::uint32_t>& key_row) const {
+  key_row.assign(parts_.size(), kNoNumber);
+  for (std::size_t i = 0; i < parts_.size(); ++i) {
+    if (!permutations_.empty()) {
+      if (numbers_[i] < in_store_.size()) key_row[i] = in_store_[numbers_[i]];
+    } else if (parts_[i].slot < row.size()) {
+      key_row[i] = row[parts_[i].slot];
+    }
+  }
+}
+
+void StateKey::Learn(std::span<const std::uint32_t> key_row) {
+  if (permutations_.empty()) return;
+  if (in_store_.size() < values_.size()) in_store_.resize(values_.size() * 3 / 2, kNoNumber);
+  for (std::size_t i = 0; i < key_row.size(); ++i) in_store_[numbers_[i]] = key_row[i];
+}
+
+void StateKey::FindMoved() {
+  for (const eval::Value& permutation : permutations_) {
+    const eval::Value domain = permutation.Domain();
+    for (const eval::Value& name : domain.items()) {
+      if (!eval::Same(PermuteName(name, permutation), name)) moved_.insert(name.ScalarBits());
+    }
+  }
+}
+
+StateKey::Shape StateKey::ShapeOf(const eval::Value& value) const {
+  if (value.kind() == eval::ValueKind::kModelValue) return {1, moved_.contains(value.ScalarBits())};
+  Shape shape{1, false};
+  const auto add = [&](const eval::Value& part) {
+    const Shape of_part = ShapeOf(part);
+    shape.part_count += of_part.part_count;
+    shape.is_moved = shape.is_moved || of_part.is_moved;
+  };
+  for (const eval::Value& item : value.items()) add(item);
+  if (value.is_function() && !value.is_sequence() && !value.items().empty()) add(value.domain_ref());
+  return shape;
+}
+
+// Any order of images does, as long as it is the same for all who look: that of hashes, which are of the values alone.
+void StateKey::FindLeast(std::uint32_t number, std::span<const std::uint32_t> permutations, Least& least) {
+  least.by.clear();
+  for (const std::uint32_t permutation : permutations) {
+    const std::uint32_t image = ImageOf(number, permutation);
+    const bool is_first = least.by.empty();
+    if (!is_first && image == least.image) {
+      least.by.push_back(permutation);
+    } else if (is_first || IsBefore(image, least.image)) {
+      least.image = image;
+      least.by.assign(1, permutation);
+    }
+  }
+}
+
+bool StateKey::IsBefore(std::uint32_t a, std::uint32_t b) const {
+  const std::uint64_t hash = values_.value(a).hash();
+  const std::uint64_t other = values_.value(b).hash();
+  if (hash != other) return hash < other;
+  return eval::Compare(values_.value(a), values_.value(b)) < 0;
+}
+
+std::uint32_t StateKey::ImageOf(std::uint32_t number, std::size_t permutation) {
+  const std::uint64_t name = std::uint64_t{number} * permutations_.size() + permutation;
+  if (const auto known = images_.find(name); known != images_.end()) return known->second;
+  const std::uint32_t image = values_.Intern(MakeImage(eval::Value(values_.value(number)), permutation));
+  images_.emplace(name, image);
+  return image;
+}
+
+eval::Value StateKey::Image(const eval::Value& value, std::size_t permutation) {
+  if (value.kind() == eval::ValueKind::kModelValue) return PermuteName(value, permutations_[permutation]);
+  if (value.items().empty()) return value;
+  return values_.value(ImageOf(values_.Intern(value), permutation));
+}
+
+eval::Value StateKey::MakeImage(const eval::Value& value, std::size_t permutation) {
+  using eval::Value;
+  if (value.kind() == eval::ValueKind::kModelValue) return PermuteName(value, permutations_[permutation]);
+  if (value.items().empty()) return value;
+  std::vector<Value> items;
+  bool is_moved = false;
+  for (const Value& item : value.items()) {
+    items.push_back(Image(item, permutation));
+    is_moved = is_moved || !items.back().is_same_object(item);
+  }
+  if (value.is_sequence()) return is_moved ? Value::Sequence(std::move(items)) : value;
+  if (value.is_set()) return is_moved ? *eval::MakeSet(std::move(items)) : value;
+  const Value domain = Image(value.domain_ref(), permutation);
+  // Where no key moves, the values stay in their places; records are the usual case.
+  std::vector<std::pair<Value, Value>> entries;
+  bool is_key_moved = false;
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    const Value key = value.Key(i);
+    entries.emplace_back(Image(key, permutation), std::move(items[i]));
+    is_key_moved = is_key_moved || !entries.back().first.is_same_object(key);
+  }
+  if (!is_moved && !is_key_moved) return value;
+  if (is_key_moved) {
+    std::sort(entries.begin(), entries.end(),
+              [](const auto& a, const auto& b) { return eval::Compare(a.first, b.first) < 0; });
+  }
+  std::vector<Value> values;
+  for (auto& [key, item] : entries) values.push_back(std::move(item));
+  return Value::Function(domain, std::move(values));
+}
+
+// Permutations(A) \cup Permutations(B) means every product of them, as for TLC.
+void StateKey::CloseUnderComposition() {
+  for (std::size_t i = 0; i < permutations_.size(); ++i) {
+    for (std::size_t j = 0; j < permutations_.size(); ++j) {
+      const eval::Value product = Compose(permutations_[i], permutations_[j]);
+      const bool is_known = std::any_of(permutations_.begin(), permutations_.end(),
+                                        [&](const eval::Value& known) { return eval::Same(known, product); });
+      if (!is_known) permutations_.push_back(product);
+    }
+  }
+}
+
+}  // namespace kelpie::explore

@@ -1,0 +1,162 @@
+#include "checker/refine/coverage/antecedents.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/program/formula_parts.h"
+#include "checker/value/value_order.h"
+
+namespace kelpie::refine {
+
+using resolve::Builtin;
+using resolve::Definition;
+using resolve::DefinitionId;
+using resolve::Expr;
+using resolve::ExprId;
+using resolve::ExprKind;
+
+namespace {
+
+// Writes formulas anew with FALSE in the place of their conclusions. The specification is copied for the first one.
+class Emptier {
+ public:
+  explicit Emptier(const program::Program& program) : program_(std::make_shared<program::Program>(program)) {}
+
+  // Invalid: the formula has no antecedent.
+  ExprId Empty(ExprId id, std::size_t depth = 0) {
+    constexpr std::size_t kDepthMax = 50;  // what is nested deeper is taken to say something
+    const Expr e = program_->expr(id);
+    if (depth > kDepthMax) return {};
+    switch (e.kind) {
+      case ExprKind::kAnd: return WithParts(e, 0, e.operands.size(), depth);
+      case ExprKind::kIf: return WithParts(e, 1, 3, depth);
+      case ExprKind::kForAll: return Conclude(e, 0, depth);
+      case ExprKind::kLet:
+      case ExprKind::kLabel: return WithParts(e, 0, 1, depth);
+      case ExprKind::kBuiltin:
+        if (e.builtin == Builtin::kImplies) return Conclude(e, 1, depth);
+        return e.builtin == Builtin::kNot ? EmptyNot(e) : ExprId();
+      case ExprKind::kApply: return EmptyApplication(e, depth);
+      default: return {};
+    }
+  }
+
+  [[nodiscard]] std::shared_ptr<const program::Program> program() const { return program_; }
+
+ private:
+  resolve::ResolvedSpec& Own() {
+    if (!spec_) {
+      spec_ = std::make_shared<resolve::ResolvedSpec>(*program_->spec);
+      program_->spec = spec_;
+    }
+    return *spec_;
+  }
+  ExprId Add(Expr e) {
+    Own().exprs.push_back(std::move(e));
+    return ExprId{static_cast<std::uint32_t>(spec_->exprs.size() - 1)};
+  }
+  ExprId False(const Expr& at) {
+    Expr e{.kind = ExprKind::kBool};
+    e.span = at.span;
+    return Add(std::move(e));
+  }
+
+  // A part that concludes something at once is FALSE; when all do, so does the whole.
+  ExprId WithParts(Expr e, std::size_t first, std::size_t end, std::size_t depth) {
+    bool is_any = false;
+    std::vector<ExprId> parts;
+    for (std::size_t i = first; i < end; ++i) {
+      const Expr& part = program_->expr(e.operands[i]);
+      const bool is_true = part.kind == ExprKind::kBool && part.integer == 1;  // IF c THEN TRUE says nothing there
+      parts.push_back(is_true ? e.operands[i] : Empty(e.operands[i], depth + 1));
+      is_any = is_any || parts.back().is_valid();
+    }
+    if (!is_any) return {};
+    for (std::size_t i = first; i < end; ++i) e.operands[i] = parts[i - first].is_valid() ? parts[i - first] : False(e);
+    const std::vector<DefinitionId> of_let = e.definitions;
+    const ExprId made = Add(std::move(e));
+    for (const DefinitionId definition : of_let) program_->let_of[definition.index] = made;
+    return made;
+  }
+
+  ExprId Conclude(Expr e, std::size_t conclusion, std::size_t depth) {
+    const ExprId emptied = Empty(e.operands[conclusion], depth + 1);
+    e.operands[conclusion] = emptied.is_valid() ? emptied : False(e);
+    return Add(std::move(e));
+  }
+
+  // ~\E x \in S : P is \A x \in S : ~P.
+  ExprId EmptyNot(const Expr& e) {
+    Expr exists = program_->expr(e.operands[0]);
+    if (exists.kind != ExprKind::kExists) return {};
+    exists.kind = ExprKind::kForAll;
+    exists.operands[0] = False(e);
+    return Add(std::move(exists));
+  }
+
+  ExprId EmptyApplication(Expr e, std::size_t depth) {
+    const DefinitionId effective = program_->Effective(e.definition);
+    const bool is_plain = !program_->overrides.contains(effective.index) && !program_->let_of.contains(effective.index);
+    Definition definition = program_->spec->definition(effective);
+    if (!is_plain || definition.is_recursive || !definition.body.is_valid()) return {};
+    definition.body = Empty(definition.body, depth + 1);
+    if (!definition.body.is_valid()) return {};
+    Own().definitions.push_back(std::move(definition));
+    e.definition = DefinitionId{static_cast<std::uint32_t>(spec_->definitions.size() - 1)};
+    return Add(std::move(e));
+  }
+
+  std::shared_ptr<program::Program> program_;
+  std::shared_ptr<resolve::ResolvedSpec> spec_;  // null: nothing was written anew
+};
+
+}  // namespace
+
+Antecedents::Antecedents(const program::Program& program, const eval::ConstantValues& constants) {
+  Emptier emptier(program);
+  bool is_any = false;
+  for (const program::Invariant& invariant : program.invariants) {
+    emptied_.push_back(emptier.Empty(invariant.expr));
+    is_any = is_any || emptied_.back().is_valid();
+  }
+  for (const ExprId emptied : emptied_) {
+    reads_.push_back(emptied.is_valid() ? program::VariablesRead(*emptier.program(), emptied) : std::vector<bool>());
+  }
+  const eval::EvalOptions options = eval::AlongBehaviors({});
+  if (is_any) evaluator_ = std::make_unique<eval::Evaluator>(emptier.program(), constants, options);
+}
+
+void Antecedents::FindLeft(std::vector<bool>& is_met) {
+  left_.clear();
+  questions_.clear();
+  for (std::size_t i = 0; i < emptied_.size(); ++i) {
+    if (!emptied_[i].is_valid()) is_met[i] = true;
+    if (is_met[i]) continue;
+    left_.push_back(i);
+    questions_.push_back(emptied_[i]);
+  }
+  watched_.clear();
+  for (std::uint32_t slot = 0; !left_.empty() && slot < reads_[left_.front()].size(); ++slot) {
+    if (std::any_of(left_.begin(), left_.end(), [&](std::size_t i) { return reads_[i][slot]; }))
+      watched_.push_back(slot);
+  }
+}
+
+void Antecedents::Note(const eval::State& state, std::vector<bool>& is_met) {
+  const auto is_as_it_was = [&](std::uint32_t slot) { return state[slot].is_same_object(known_[slot]); };
+  if (known_.empty()) {
+    FindLeft(is_met);
+  } else if (std::all_of(watched_.begin(), watched_.end(), is_as_it_was)) {
+    return;
+  }
+  while (!left_.empty()) {
+    const auto met = evaluator_->FirstFalse(questions_, state, known_.empty() ? nullptr : &known_);
+    if (met.ok() && !met.value()) break;
+    // What has no value may say something: nothing is claimed of it.
+    is_met[left_[met.ok() ? *met.value() : 0]] = true;
+    FindLeft(is_met);
+  }
+  eval::CopyChanged(state, known_);
+}
+
+}  // namespace kelpie::refine

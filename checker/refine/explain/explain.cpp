@@ -1,0 +1,367 @@
+// Why no candidate survived a step: each is looked at once more, the nearest comes first.
+#include <algorithm>
+#include <tuple>
+
+#include "checker/eval/work_limit.h"
+#include "checker/observe/state_terms.h"
+#include "checker/refine/explain/clause.h"
+#include "checker/refine/explain/differences.h"
+#include "checker/refine/explain/explainer.h"
+#include "checker/value/value_order.h"
+
+namespace kelpie::refine {
+
+using eval::State;
+using eval::Value;
+using observe::Mismatch;
+using observe::ObservedStep;
+using Truth = eval::ConjunctValue::Truth;
+
+void Checker::Violate(const ObservedStep& step, const EventReference& where, bool is_stutter) {
+  if (FailWithEarlierError(where)) return;
+  result_.verdict = Verdict::kViolates;
+  result_.failed_at = where;
+  result_.refused_reads = step.reads;
+  is_final_ = true;
+  result_.truths = evaluator_->TruthCounts();  // what explains and mends is not the trace's
+  const eval::WorkLimit limit(budget_.explain_work_max);
+  Explainer explainer(*this, step, where, is_stutter);
+  result_.explanations = explainer.Explain();
+  result_.open_arguments = explainer.OpenArguments();
+  if (eval::WorkLimit::is_reached()) {
+    result_.open_arguments.clear();
+    WarnOfWorkLimit("the explanation is incomplete");
+  }
+  result_.check = result_.explanations.front().check;
+  // Who is broken has said something.
+  for (std::size_t i = 0; i < program_->invariants.size(); ++i) {
+    if (program_->invariants[i].name == result_.explanations.front().name) antecedent_met_[i] = true;
+  }
+  Refuse(step, where, is_stutter);
+}
+
+void Checker::ExplainStart(const ObservedStep& initial, const EventReference& where) {
+  const eval::WorkLimit limit(budget_.explain_work_max);
+  Explainer(*this, initial, where, true).ExplainInitial(result_.explanations.front());
+  if (eval::WorkLimit::is_reached()) WarnOfWorkLimit("the explanation is incomplete");
+}
+
+std::vector<Explanation> Checker::Explainer::Explain() {
+  constexpr std::size_t kExplainedMax = 16;  // more candidates of one frontier say the same
+  std::vector<Explanation> explanations;
+  for (std::size_t i = 0; i < checker_.frontier_.size() && i < kExplainedMax; ++i) {
+    const State& state = checker_.frontier_[i].state;
+    std::optional<ObservedStep> computed;
+    const ObservedStep* const here = checker_.SaidIn(state, step_, computed);
+    const ObservedStep& said = here != nullptr ? *here : step_;
+    if (i == 0) checker_.result_.refused_updates = said.updates;
+    explanations.push_back(ExplainCandidate(state, said));
+    if (eval::WorkLimit::is_reached()) {
+      // A search that was cut short may not have come as far as the check itself did.
+      if (i > 0) explanations.pop_back();
+      if (i == 0 && checker_.furthest_failed_ > explanations.front().check)
+        explanations.front() = {.check = *checker_.furthest_failed_, .action = said.action_name, .before = state};
+      break;
+    }
+    if (!checker_.guards_ || checker_.guard_options_.engine == GuardEngine::kAuto || is_stutter_) continue;
+    const auto pinned = observe::PinnedValues(said, checker_.program_->spec->variables.size());
+    checker_.guards_->AddCore(state, said, pinned, checker_.EventName(step_), explanations.back());
+  }
+  explanations = MergeAlike(std::move(explanations));
+  constexpr std::size_t kReportedMax = 3;
+  if (explanations.size() > kReportedMax) explanations.resize(kReportedMax);
+  for (Explanation& explanation : explanations) AddWriters(explanation);
+  return explanations;
+}
+
+namespace {
+
+std::uint64_t DistanceOf(const Explanation& explanation) {
+  std::uint64_t distance = 0;
+  const auto add = [&](const Mismatch& m) {
+    if (m.found_value && m.expected) distance += Distance(*m.found_value, *m.expected);
+  };
+  if (explanation.mismatch) add(*explanation.mismatch);
+  for (const Mismatch& more : explanation.also) add(more);
+  return distance;
+}
+
+const eval::ConjunctValue* FirstFalseOf(const std::vector<eval::ConjunctValue>& conjuncts) {
+  const auto found =
+      std::find_if(conjuncts.begin(), conjuncts.end(), [](const auto& one) { return one.truth == Truth::kFalse; });
+  return found != conjuncts.end() ? &*found : nullptr;
+}
+
+// What people would read twice: the values may be others.
+bool IsAlike(const Explanation& a, const Explanation& b) {
+  const auto of = [](const Explanation& e) {
+    const eval::ConjunctValue* conjunct = FirstFalseOf(e.conjuncts);
+    return std::tuple(e.check, e.name, e.remark, conjunct != nullptr ? conjunct->expr : resolve::ExprId(),
+                      e.mismatch ? observe::PathText("", e.mismatch->path.steps) : std::string());
+  };
+  return of(a) == of(b) && a.clause == b.clause && a.formula.has_value() == b.formula.has_value() &&
+         (!a.formula || a.formula->span == b.formula->span) &&
+         (!a.mismatch || !b.mismatch || a.mismatch->path.slot == b.mismatch->path.slot);
+}
+
+}  // namespace
+
+// The candidate that came furthest is the nearest, and of those the one with the smallest difference.
+std::vector<Explanation> Checker::Explainer::MergeAlike(std::vector<Explanation> explanations) const {
+  std::stable_sort(explanations.begin(), explanations.end(), [](const Explanation& a, const Explanation& b) {
+    return a.check != b.check ? a.check > b.check : DistanceOf(a) < DistanceOf(b);
+  });
+  std::vector<Explanation> kept;
+  for (Explanation& explanation : explanations) {
+    const auto known =
+        std::find_if(kept.begin(), kept.end(), [&](const Explanation& one) { return IsAlike(one, explanation); });
+    if (known != kept.end()) {
+      ++known->alike_count;
+    } else {
+      kept.push_back(std::move(explanation));
+    }
+  }
+  return kept;
+}
+
+namespace {
+constexpr std::size_t kPlacesMax = 5;  // that differ; more of them are one mistake, mostly
+}  // namespace
+
+// Every fact for itself: what an event shows of two places may be wrong in both.
+void Checker::Explainer::SetMismatches(const ObservedStep& said, const State& before, const State& after,
+                                       Explanation& explanation) const {
+  std::vector<Mismatch> all;
+  const auto add = [&](const std::optional<Mismatch>& found) {
+    if (!found || all.size() >= kPlacesMax) return;
+    for (Mismatch& place : PlacesOf(*found, kPlacesMax - all.size())) all.push_back(std::move(place));
+  };
+  for (const observe::Fact& fact : said.updates) {
+    ObservedStep one;
+    one.updates.push_back(fact);
+    add(observe::FirstUpdateMismatch(one, before, after));
+  }
+  if (all.empty()) add(observe::FirstUpdateMismatch(said, before, after));
+  if (all.empty()) return;
+  explanation.mismatch = std::move(all.front());
+  explanation.also.assign(std::make_move_iterator(all.begin() + 1), std::make_move_iterator(all.end()));
+}
+
+Explanation Checker::Explainer::ExplainCandidate(const State& state, const ObservedStep& said) {
+  Explanation explanation;
+  explanation.action = said.action_name;
+  explanation.before = state;
+  if (const auto mismatch = observe::FirstReadMismatch(said.reads, state)) {
+    std::vector<Mismatch> places = PlacesOf(*mismatch, kPlacesMax);
+    explanation.check = is_stutter_ ? Check::kEffect : Check::kGuard;
+    explanation.mismatch = std::move(places.front());
+    explanation.also.assign(std::make_move_iterator(places.begin() + 1), std::make_move_iterator(places.end()));
+    explanation.remark = "the state before the step is not what the event read";
+    return explanation;
+  }
+  if (said.terms) {
+    explanation.check = is_stutter_ ? Check::kEffect : Check::kGuard;
+    explanation.formula = said.terms->FirstFalse(state, nullptr);
+    explanation.remark = "the state before the step is not what the mapping says";
+    return explanation;
+  }
+  if (is_stutter_) {
+    explanation.check = Check::kEffect;
+    SetMismatches(said, state, state, explanation);
+    if (!explanation.mismatch && said.formulas) explanation.formula = said.formulas->FirstFalse(state, &state);
+    explanation.remark = "the state is not what the event observed";
+    return explanation;
+  }
+  ExplainMiss(state, said, explanation);
+  return explanation;
+}
+
+void Checker::Explainer::Look(const State& state, const ObservedStep& said, const Pinned* pinned,
+                              eval::NearestMiss* nearest, Refused& best) {
+  constexpr std::size_t kSeenMax = 10'000;  // successors; enough to name a near one
+  eval::SuccessorRequest request;
+  request.claim = said.action ? &*said.action : nullptr;
+  request.pinned = pinned;
+  request.nearest = nearest;
+  std::size_t seen = 0;
+  const auto visit = [&](const eval::Successor& successor) {
+    const eval::WorkLimit as_in_the_check(eval::WorkLimit::kNone);
+    const auto check = checker_.JudgeSuccessor(state, said, successor.state);
+    if (!check || (best.check && *best.check > *check)) return ++seen < kSeenMax;
+    std::uint64_t distance = 0;
+    for (const observe::Fact& fact : said.updates) {
+      const Value* real = observe::ValueAt(successor.state, fact.path);
+      if (fact.op == trace::UpdateOp::kSet && fact.pattern.is_exact() && real != nullptr)
+        distance += Distance(fact.pattern.value(), *real);
+    }
+    if (best.check && *best.check == *check && best.distance <= distance) return ++seen < kSeenMax;
+    best = {check, distance, successor.state, successor.action()};
+    return ++seen < kSeenMax;
+  };
+  const eval::Status status = checker_.evaluator_->Successors(state, request, visit);
+  // An argument of a set without end may be told by what the event shows.
+  const bool is_endless = status && status->kind == eval::ErrorKind::kNotEnumerable && said.action;
+  const auto told = is_endless ? checker_.inversion_.Complete(*said.action, state, said.updates) : std::nullopt;
+  if (!told) return;
+  if (nearest != nullptr) *nearest = {};
+  request.claim = &*told;
+  (void)checker_.evaluator_->Successors(state, request, visit);
+}
+
+// With all that was observed of whole variables the search ends at the conjunct that says otherwise. If that is one of
+// the effect, the action is enabled: what it would have led to is looked for, and the nearest is told.
+void Checker::Explainer::ExplainMiss(const State& state, const ObservedStep& said, Explanation& explanation) {
+  const Pinned pinned = observe::PinnedValues(said, checker_.program_->spec->variables.size());
+  eval::NearestMiss nearest;
+  Refused best;
+  Look(state, said, &pinned, &nearest, best);
+  const bool is_any_pinned = std::any_of(pinned.begin(), pinned.end(), [](const auto& one) { return one.has_value(); });
+  if (!best.check && is_any_pinned) Look(state, said, nullptr, nullptr, best);
+  const bool is_effect = best.check ? *best.check == Check::kEffect : !nearest.is_guard;
+  if (!said.action && (is_effect || !best.check) && ExplainUnclaimed(state, said, explanation)) return;
+  if (!best.check) return ExplainGuard(said, std::move(nearest), pinned, explanation);
+  explanation.check = *best.check;
+  explanation.after = best.state;
+  explanation.arguments = best.action.arguments;
+  explanation.span = best.action.span;
+  if (*best.check == Check::kEffect) {
+    ExplainEffect(state, said, best, explanation);
+  } else {
+    ExplainBroken(state, best.state, explanation);
+  }
+}
+
+eval::NearestMiss Checker::Explainer::Miss(const State& state, const eval::ActionInstance& action, const Pinned& next) {
+  eval::NearestMiss nearest;
+  if (!action.definition.is_valid()) return nearest;
+  const program::ClaimPaths paths = program::FindClaimPaths(*checker_.program_, action.definition);
+  eval::ClaimedAction claim{&paths, {}, {}};
+  for (const auto& parameter : checker_.program_->spec->definition(paths.definition).parameters) {
+    const auto given = std::find_if(action.arguments.begin(), action.arguments.end(),
+                                    [&](const auto& argument) { return argument.first == parameter.name; });
+    claim.parameters.push_back(given != action.arguments.end() ? std::optional(given->second) : std::nullopt);
+  }
+  // Names that are bound inside the action are part of what was claimed.
+  if (step_.action && step_.action->paths->definition == paths.definition) claim.bound = step_.action->bound;
+  eval::SuccessorRequest request;
+  request.claim = &claim;
+  request.pinned = &next;
+  request.nearest = &nearest;
+  (void)checker_.evaluator_->Successors(state, request, [](const eval::Successor&) { return true; });
+  return nearest;
+}
+
+namespace {
+
+// `value` with another one at a place below it, if there is that place.
+Value PutAt(const Value& value, const std::vector<Value>& steps, std::size_t at, const Value& item) {
+  if (at == steps.size()) return item;
+  const Value* inner = value.is_function() ? value.Apply(steps[at]) : nullptr;
+  return inner != nullptr ? value.With(steps[at], PutAt(*inner, steps, at + 1, item)) : value;
+}
+
+}  // namespace
+
+void Checker::Explainer::ExplainEffect(const State& state, const ObservedStep& said, const Refused& refused,
+                                       Explanation& explanation) {
+  SetMismatches(said, state, refused.state, explanation);
+  if (!explanation.mismatch) {
+    if (said.formulas) explanation.formula = said.formulas->FirstFalse(state, &refused.state);
+    explanation.remark = "the step is not what the mapping says";
+    return;
+  }
+  const Mismatch& mismatch = *explanation.mismatch;
+  const std::uint32_t slot = mismatch.path.slot;
+  // The same step with what was observed there: one conjunct says that this is wrong, and by which values.
+  Pinned next(refused.state.begin(), refused.state.end());
+  next[slot] = mismatch.found_value && mismatch.remark.empty()
+                   ? PutAt(refused.state[slot], mismatch.path.steps, 0, *mismatch.found_value)
+                   : state[slot];
+  eval::NearestMiss nearest;
+  if (!eval::Same(*next[slot], refused.state[slot])) nearest = Miss(state, refused.action, next);
+  const eval::ConjunctValue* wrong = FirstFalseOf(nearest.conjuncts);
+  if (wrong != nullptr && wrong->slot != slot) wrong = nullptr;
+  const bool is_whole = std::any_of(said.updates.begin(), said.updates.end(), [&](const observe::Fact& fact) {
+    return fact.path.slot == slot && fact.path.steps.empty() && fact.op == trace::UpdateOp::kSet;
+  });
+  if (wrong != nullptr && is_whole) {
+    explanation.conjuncts = std::move(nearest.conjuncts);
+    for (auto& conjunct : explanation.conjuncts) conjunct.expected.reset();  // the mismatch tells it
+    return;
+  }
+  const auto named = checker_.program_->spec->FindDefinition(step_.action_name);
+  const auto body = named ? checker_.program_->Body(*named) : checker_.program_->next;
+  const program::Program& program = *checker_.program_;
+  const bool is_own = wrong != nullptr && IsWithin(program.expr(wrong->expr).span, program.expr(body).span);
+  Clause clause = FindClause(program, mismatch.path, is_own ? wrong->expr : body,
+                             wrong != nullptr ? wrong->parts : std::vector<eval::ConjunctValue::Part>());
+  explanation.clause = clause.span;
+  explanation.clause_parts = std::move(clause.parts);
+}
+
+void Checker::Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMiss nearest, const Pinned& pinned,
+                                      Explanation& explanation) {
+  explanation.arguments = nearest.action.arguments;
+  explanation.span = nearest.action.span;
+  explanation.check = nearest.is_guard ? Check::kGuard : Check::kEffect;
+  if (nearest.conjuncts.empty() && nearest.error) {
+    explanation.remark = "no step agrees with the event; no conjunct is shown, because " + nearest.error->message;
+  } else if (nearest.conjuncts.empty() && said.action) {
+    explanation.remark = "no instance of " + said.action_name +
+                         " has the claimed arguments and passes the conditions around it in Next";
+  }
+  const eval::ConjunctValue* const conjunct = FirstFalseOf(nearest.conjuncts);
+  if (conjunct != nullptr && conjunct->slot && !nearest.is_guard) {
+    Mismatch mismatch;
+    mismatch.path.slot = *conjunct->slot;
+    mismatch.expected = conjunct->expected;
+    mismatch.found_value = pinned[*conjunct->slot];
+    mismatch.found = mismatch.found_value ? eval::ToString(*mismatch.found_value) : "?";
+    std::vector<Mismatch> places = PlacesOf(mismatch, kPlacesMax);
+    explanation.mismatch = std::move(places.front());
+    explanation.also.assign(std::make_move_iterator(places.begin() + 1), std::make_move_iterator(places.end()));
+  }
+  explanation.conjuncts = std::move(nearest.conjuncts);
+}
+
+// What a broken invariant reads may have been written by the refused event itself.
+void Checker::Explainer::AddWriters(Explanation& explanation) {
+  Writers present(checker_.program_->spec->variables.size());
+  const auto candidate = std::ranges::find_if(
+      checker_.frontier_, [&](const Candidate& one) { return eval::SameState(one.state, explanation.before); });
+  if (candidate != checker_.frontier_.end()) NoteHiddenWriting(*candidate, where_, present);
+  if (explanation.check == Check::kInvariant && explanation.after) {
+    auto event = checker_.WritingOf(step_, where_);
+    present.Note(explanation.before, *explanation.after, event);
+  }
+  const auto add = [&](const std::string& variable, const std::vector<Value>& path) {
+    const auto slot = checker_.program_->spec->FindVariable(variable);
+    if (!slot) return;
+    const std::string location = observe::PathText(variable, path);
+    for (const Writer& known : explanation.written_by) {
+      if (known.location == location) return;
+    }
+    std::optional<EventReference> event = present.Find(slot->index, path);
+    if (!event) event = checker_.writers_.Find(slot->index, path);
+    if (event) explanation.written_by.push_back({location, std::move(*event)});
+  };
+  const auto add_parts = [&](const std::vector<eval::ConjunctValue::Part>& parts) {
+    for (const auto& part : parts) {
+      if (!part.variable.empty() && !part.is_primed) add(part.variable, part.path);
+    }
+  };
+  for (const auto& conjunct : explanation.conjuncts) {
+    if (conjunct.truth != Truth::kFalse) continue;
+    add_parts(conjunct.parts);
+    for (const auto& cause : conjunct.causes) add_parts(cause.parts);
+  }
+  if (explanation.formula) add_parts(explanation.formula->parts);
+  add_parts(explanation.clause_parts);
+  const auto add_place = [&](const Mismatch& m) {
+    add(checker_.program_->spec->variables[m.path.slot].name, m.path.steps);
+  };
+  if (explanation.mismatch) add_place(*explanation.mismatch);
+  for (const Mismatch& more : explanation.also) add_place(more);
+}
+
+}  // namespace kelpie::refine

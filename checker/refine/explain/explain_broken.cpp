@@ -1,0 +1,132 @@
+// What of a broken invariant or action property is false, and of which values.
+#include <algorithm>
+
+#include "checker/eval/work_limit.h"
+#include "checker/program/formula_parts.h"
+#include "checker/refine/explain/differences.h"
+#include "checker/refine/explain/explainer.h"
+
+namespace kelpie::refine {
+
+using eval::State;
+using Truth = eval::ConjunctValue::Truth;
+
+namespace {
+
+// The explanation of a false guard is that of any formula which stands in the place of Next.
+eval::ConjunctValue DescribeFalse(const program::Program& program, const eval::ConstantValues& constants,
+                                  resolve::ExprId formula, const State& before, const State& after) {
+  auto judged = std::make_shared<program::Program>(program);
+  judged->next = formula;
+  eval::Evaluator evaluator(judged, constants, {});
+  const std::vector<std::optional<eval::Value>> next(after.begin(), after.end());
+  eval::NearestMiss nearest;
+  eval::SuccessorRequest request;
+  request.pinned = &next;
+  request.nearest = &nearest;
+  (void)evaluator.Successors(before, request, [](const eval::Successor&) { return true; });
+  for (eval::ConjunctValue& conjunct : nearest.conjuncts) {
+    if (conjunct.truth == Truth::kFalse) return std::move(conjunct);
+  }
+  eval::ConjunctValue plain;
+  plain.expr = formula;
+  plain.truth = Truth::kFalse;
+  return plain;
+}
+
+}  // namespace
+
+Explanation ExplainInitialProperty(eval::Evaluator& evaluator, const eval::ConstantValues& constants, std::size_t index,
+                                   const State& state) {
+  const program::Program& program = evaluator.program();
+  Explanation explanation;
+  explanation.check = Check::kActionProperty;
+  explanation.name = program.initial_properties[index];
+  explanation.remark = "the first state breaks the initial condition of this property";
+  if (const auto named = program.spec->FindDefinition(explanation.name)) {
+    explanation.span = program.spec->definition(*named).name_span;
+  }
+  for (const resolve::ExprId conjunct : program::ConjunctsOf(program, program.initial_property_exprs[index])) {
+    const auto holds = evaluator.Holds(conjunct, &state);
+    if (holds.ok() && holds.value()) continue;
+    explanation.conjuncts.push_back(DescribeFalse(program, constants, conjunct, state, state));
+    break;
+  }
+  return explanation;
+}
+
+// The conjuncts up to the first that is false, as for a guard.
+void Checker::Explainer::ExplainBroken(const State& before, const State& after, Explanation& explanation) {
+  const program::Program& program = *checker_.program_;
+  const bool is_invariant = explanation.check == Check::kInvariant;
+  resolve::ExprId formula;
+  if (const eval::WorkLimit as_in_the_check(eval::WorkLimit::kNone); is_invariant) {
+    explanation.name = checker_.BrokenInvariant(after, nullptr).value_or("");
+    const auto named = std::find_if(program.invariants.begin(), program.invariants.end(),
+                                    [&](const auto& one) { return one.name == explanation.name; });
+    if (named != program.invariants.end()) formula = named->expr;
+  } else {
+    explanation.name = checker_.BrokenProperty(before, after, eval::ChangedBits(before, after)).value_or("");
+    const auto named = std::find_if(program.action_properties.begin(), program.action_properties.end(),
+                                    [&](const auto& one) { return one.name == explanation.name; });
+    if (named != program.action_properties.end()) formula = named->action;
+  }
+  if (const auto named = program.spec->FindDefinition(explanation.name))
+    explanation.span = program.spec->definition(*named).name_span;
+  if (!formula.is_valid()) return;
+  for (const resolve::ExprId conjunct : program::ConjunctsOf(program, formula)) {
+    const auto holds = checker_.evaluator_->Holds(conjunct, is_invariant ? &after : &before, &after);
+    if (!holds.ok()) return;
+    if (!holds.value()) {
+      explanation.conjuncts.push_back(
+          DescribeFalse(program, checker_.constants_, conjunct, is_invariant ? after : before, after));
+      return;
+    }
+    eval::ConjunctValue& passed = explanation.conjuncts.emplace_back();
+    passed.expr = conjunct;
+    passed.truth = Truth::kTrue;
+  }
+}
+
+// The places where the nearest initial state differs. Where Init lists none, its first false conjunct.
+void Checker::Explainer::ExplainInitial(Explanation& explanation) {
+  constexpr std::size_t kSeenMax = 10'000;  // initial states; enough to name a near one
+  const program::Program& program = *checker_.program_;
+  observe::ObservedStep shown;
+  shown.updates = step_.reads;
+  shown.updates.insert(shown.updates.end(), step_.updates.begin(), step_.updates.end());
+  std::optional<std::pair<std::size_t, std::uint64_t>> least;  // places that differ, and by how much
+  std::size_t seen = 0;
+  const auto visit = [&](const State& state) {
+    Explanation one = explanation;
+    one.mismatch.reset();
+    SetMismatches(shown, state, state, one);
+    if (!one.mismatch) return ++seen < kSeenMax;
+    const observe::Mismatch& first = *one.mismatch;
+    const std::pair difference(one.also.size(),
+                               first.found_value && first.expected ? Distance(*first.found_value, *first.expected) : 0);
+    if (!least || difference < *least) {
+      least = difference;
+      explanation = std::move(one);
+    }
+    return ++seen < kSeenMax;
+  };
+  (void)checker_.evaluator_->InitialStates(visit);
+  if (least) return;
+  State state;
+  for (const auto& value : observe::PinnedValues(shown, program.spec->variables.size())) {
+    if (!value) return;
+    state.push_back(*value);
+  }
+  for (const resolve::ExprId init : program.init) {
+    for (const resolve::ExprId conjunct : program::ConjunctsOf(program, init)) {
+      const auto holds = checker_.evaluator_->Holds(conjunct, &state);
+      if (!holds.ok()) return;
+      if (holds.value()) continue;
+      explanation.conjuncts.push_back(DescribeFalse(program, checker_.constants_, conjunct, state, state));
+      return;
+    }
+  }
+}
+
+}  // namespace kelpie::refine

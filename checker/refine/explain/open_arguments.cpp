@@ -1,0 +1,61 @@
+// Earlier choices that lead to the refused event: what the events before it do not say.
+#include <algorithm>
+#include <map>
+
+#include "checker/refine/explain/explainer.h"
+#include "checker/value/value_order.h"
+
+namespace kelpie::refine {
+
+using eval::State;
+using eval::Value;
+
+// Backwards over the frontiers that are kept for repairs, along the steps that end in a state which was refused.
+std::vector<OpenArgument> Checker::Explainer::OpenArguments() {
+  constexpr std::size_t kStatesMax = 200;  // in front of one event
+  constexpr std::size_t kValuesMax = 20;   // of one argument
+  std::vector<OpenArgument> open;
+  if (checker_.frontier_.size() < 2) return open;
+  std::vector<State> behind;
+  for (const Candidate& candidate : checker_.frontier_) behind.push_back(candidate.state);
+  const std::vector<const MetEvent*> events = checker_.recent_.all();
+  for (auto event = events.rbegin(); event != events.rend() && !behind.empty(); ++event) {
+    const observe::ObservedStep& step = (**event).step;
+    if ((**event).is_observation) continue;
+    if (behind.size() > kStatesMax || (**event).frontier.size() > kStatesMax) break;
+    std::map<std::string, std::vector<Value>> values;
+    std::vector<State> before;
+    for (const Candidate& candidate : (**event).frontier) {
+      bool leads_on = false;
+      const auto pinned = observe::PinnedValues(step, checker_.program_->spec->variables.size());
+      eval::SuccessorRequest request;
+      request.claim = step.action ? &*step.action : nullptr;
+      request.pinned = &pinned;
+      (void)checker_.evaluator_->Successors(candidate.state, request, [&](const eval::Successor& successor) {
+        const bool is_refused = std::any_of(
+            behind.begin(), behind.end(), [&](const State& state) { return eval::SameState(state, successor.state); });
+        if (!is_refused) return true;
+        leads_on = true;
+        for (auto& [name, value] : successor.action().arguments) {
+          std::vector<Value>& known = values[name];
+          const bool is_known = std::any_of(known.begin(), known.end(),
+                                            [&, &one = value](const Value& other) { return eval::Same(other, one); });
+          if (!is_known && known.size() < kValuesMax) known.push_back(value);
+        }
+        return true;
+      });
+      if (leads_on) before.push_back(candidate.state);
+    }
+    for (auto& [name, found] : values) {
+      if (found.size() < 2 || !step.action) continue;  // said, or the only one that will do
+      std::sort(found.begin(), found.end(), [](const Value& a, const Value& b) { return eval::Compare(a, b) < 0; });
+      open.push_back({(**event).index, (**event).id, step.action_name, name, std::move(found)});
+    }
+    behind = std::move(before);  // none: hidden steps lie between, which are not followed back
+  }
+  std::stable_sort(open.begin(), open.end(),
+                   [](const OpenArgument& a, const OpenArgument& b) { return a.event < b.event; });
+  return open;
+}
+
+}  // namespace kelpie::refine

@@ -1,0 +1,396 @@
+#include "checker/refine/explain/repair_search.h"
+
+#include <algorithm>
+#include <unordered_map>
+#include <utility>
+
+#include "checker/refine/event_number.h"
+#include "checker/refine/explain/differences.h"
+#include "checker/value/value_order.h"
+
+namespace kelpie::refine {
+
+using eval::State;
+using observe::ObservedStep;
+
+namespace {
+
+std::string ActionText(const std::string& name, const std::vector<std::pair<std::string, eval::Value>>& arguments) {
+  std::string text = name;
+  for (std::size_t i = 0; i < arguments.size(); ++i)
+    text += (i == 0 ? "(" : ", ") + arguments[i].first + " = " + ShortText(arguments[i].second);
+  return arguments.empty() ? text : text + ")";
+}
+
+std::string ListOf(const std::set<std::string>& names) {
+  std::string text;
+  for (const std::string& name : names) text += (text.empty() ? "" : ", ") + name;
+  return text;
+}
+
+}  // namespace
+
+std::string Checker::Repairs::NameOfEvent(std::size_t at) const {
+  return at == refused_ ? "it" : "event " + EventNumber(line_[at]->index, line_[at]->id);
+}
+
+std::vector<Repair> Checker::Repairs::Find() {
+  TryEvent(refused_);
+  TryHiddenBounds();
+  TryOtherAction(refused_);
+  if (found_.empty()) TryThen(refused_);
+  is_cut_off_ = steps_.is_out_of_states();
+  steps_.StopSolving();
+  for (std::size_t at = refused_; at > 0 && !steps_.is_spent(); --at) TryEvent(at - 1);
+  return InOrder();
+}
+
+void Checker::Repairs::TryEvent(std::size_t at) {
+  TryValues(at);
+  TryArguments(at);
+  TrySwap(at);
+  if (at == refused_ && at + 1 < line_.size()) TrySwap(at + 1);
+  if (at + 1 != refused_) TryWithout(at);
+  if (at == refused_ && at > 0) TryWithout(at - 1);  // before anything else about that event
+  TryHidden(at);
+}
+
+void Checker::Repairs::TryValues(std::size_t at) {
+  const MetEvent& event = *line_[at];
+  const Frontier& from = at == refused_ ? frontier_ : event.frontier;
+  const std::size_t read_count = event.step.reads.size();
+  const std::uint64_t gaps_before = steps_.gap_count();
+  for (std::size_t i = 0; i < read_count + event.step.updates.size(); ++i) {
+    MetEvent less{event.index, event.is_observation, event.step, {}, event.id};
+    const bool is_read = i < read_count;
+    auto& facts = is_read ? less.step.reads : less.step.updates;
+    const observe::Fact fact = facts[is_read ? i : i - read_count];
+    facts.erase(facts.begin() + static_cast<std::ptrdiff_t>(is_read ? i : i - read_count));
+    // Under a closed frame a place that is not listed could only keep its value.
+    if (!is_read && std::ranges::count(event.step.closed_slots, fact.path.slot) > 0) {
+      const bool is_set = fact.op == trace::UpdateOp::kSet;
+      if (is_set) facts.push_back({fact.path, fact.op, observe::Pattern::Unknown()});
+      if (!is_set) steps_.NoteGap();
+    }
+    // By the value that is at the place then.
+    std::map<std::string, std::pair<Frontier, std::optional<eval::Value>>> reached;
+    const auto add = [&](const State& told, const State& next) {
+      const eval::Value* value = observe::ValueAt(told, fact.path);
+      auto& [frontier, real] = reached[value != nullptr ? eval::ToString(*value) : ""];
+      if (value != nullptr) real = *value;
+      frontier.push_back({next, nullptr});
+      return true;
+    };
+    for (const Candidate& candidate : from) {
+      const State& before = candidate.state;
+      if (event.is_observation) {
+        if (steps_.IsObserved(before, less.step)) add(before, before);
+      } else {
+        steps_.ForEach(before, less.step, [&](const eval::Successor& successor) {
+          return add(is_read ? before : successor.state, successor.state);
+        });
+      }
+    }
+    const eval::Value said = fact.pattern.is_exact() ? fact.pattern.value() : eval::Value();
+    for (auto* const reached_one :
+         ByDistance(reached, said, [](const auto& one) { return one.second ? &*one.second : nullptr; })) {
+      auto& one = *reached_one;
+      observe::StatePath path = fact.path;
+      const bool is_set = fact.op == trace::UpdateOp::kSet && fact.pattern.is_exact() && one.second;
+      std::string place = observe::PathText(*checker_.program_, path);
+      std::string what = "what " + NameOfEvent(at) + (is_read ? " read of " : " shows of ") + place + " were ignored";
+      if (is_set) {
+        eval::Value shown = fact.pattern.value();
+        eval::Value real = *one.second;
+        GoToDifference(path, shown, real);
+        what = NameOfEvent(at) + (is_read ? " had read " : (at == refused_ ? " showed " : " had shown ")) +
+               observe::PathText(*checker_.program_, path) + " = " + ShortText(real) + " instead of " +
+               ShortText(shown);
+      }
+      Note({RepairKind::kValue, true, std::move(what), event.index, place, {}, 0, 0},
+           Walk(std::move(one.first), at + 1));
+    }
+  }
+  const bool is_any = !event.step.reads.empty() || !event.step.updates.empty();
+  if (at == refused_ && is_any) NoteInVain(RepairKind::kValue, "another value of one place that it shows", gaps_before);
+}
+
+void Checker::Repairs::TryArgument(std::size_t at, const Argument& argument) {
+  const MetEvent& event = *line_[at];
+  const Frontier& from = at == refused_ ? frontier_ : event.frontier;
+  const ObservedStep open = argument.step_with(std::nullopt);
+  std::map<std::string, std::pair<Frontier, eval::Value>> reached;
+  Frontier unnamed;  // by steps that do not report the argument: it is bound, or that of an operator around theirs
+  std::set<eval::Value, eval::ValueLess> guesses;
+  for (const Candidate& candidate : from) {
+    steps_.ForEach(candidate.state, open, [&](const eval::Successor& successor) {
+      const bool is_own = argument.is_parameter && successor.definition == open.action->paths->definition;
+      bool is_named = false;
+      for (const auto& [name, found] : successor.action().arguments) {
+        if (!is_own) guesses.insert(found);
+        if (!is_own || name != argument.name) continue;
+        is_named = true;
+        if (eval::Same(found, argument.claimed)) continue;
+        auto& one = reached[eval::ToString(found)];
+        one.first.push_back({successor.state, nullptr});
+        one.second = found;
+      }
+      if (!is_named) unnamed.push_back({successor.state, nullptr});
+      return true;
+    });
+    const auto shown = unnamed.empty() ? std::nullopt
+                                       : checker_.inversion_.Complete(*open.action, candidate.state, open.updates);
+    for (std::size_t i = 0; shown && i < shown->bound.size(); ++i) guesses.insert(shown->bound[i].second);
+  }
+  guesses.erase(argument.claimed);
+  for (const eval::Value& guess : guesses) {
+    if (guess.kind() != argument.claimed.kind()) continue;
+    Frontier behind = Behind(from, {event.index, false, argument.step_with(guess), {}});
+    if (!behind.empty()) reached[eval::ToString(guess)] = {std::move(behind), guess};
+  }
+  const auto note = [&](const std::string& value, Frontier behind) {
+    const std::string of = at == refused_ ? "" : " of " + NameOfEvent(at);
+    Note({RepairKind::kArgument, true, "the argument " + argument.name + of + " were " + value, event.index,
+          argument.name},
+         Walk(std::move(behind), at + 1));
+  };
+  const std::string claimed = ShortText(argument.claimed);
+  for (auto* const one : ByDistance(reached, argument.claimed, [](const auto& entry) { return &entry.second; }))
+    note(ShortText(one->second) + " instead of " + claimed, std::move(one->first));
+  if (reached.empty() && !unnamed.empty()) note("another value than " + claimed, std::move(unnamed));
+}
+
+void Checker::Repairs::TryArguments(std::size_t at) {
+  const ObservedStep& step = line_[at]->step;
+  if (line_[at]->is_observation || !step.action) return;
+  std::set<std::string> tried;
+  const auto try_one = [&](const Argument& argument) {
+    const std::uint64_t gaps_before = steps_.gap_count();
+    TryArgument(at, argument);
+    if (steps_.gap_count() == gaps_before) tried.insert(argument.name);
+  };
+  const auto& parameters = checker_.program_->spec->definition(step.action->paths->definition).parameters;
+  for (std::size_t i = 0; i < step.action->parameters.size(); ++i) {
+    if (!step.action->parameters[i]) continue;
+    try_one({parameters[i].name, *step.action->parameters[i], true, [&](const std::optional<eval::Value>& value) {
+               ObservedStep other = step;
+               other.action->parameters[i] = value;
+               return other;
+             }});
+  }
+  for (std::size_t i = 0; i < step.action->bound.size(); ++i) {
+    const auto& bound = step.action->bound[i];
+    try_one({bound.first, bound.second, false, [&](const std::optional<eval::Value>& value) {
+               ObservedStep other = step;
+               other.action->bound.erase(other.action->bound.begin() + static_cast<std::ptrdiff_t>(i));
+               if (value) other.action->bound.emplace_back(bound.first, *value);
+               return other;
+             }});
+  }
+  if (at == refused_ && !tried.empty())
+    NoteInVain(RepairKind::kArgument, "another value of " + ListOf(tried), steps_.gap_count());
+}
+
+void Checker::Repairs::TrySwap(std::size_t at) {
+  if (at == 0) return;
+  const MetEvent& first = *line_[at - 1];
+  const MetEvent& second = *line_[at];
+  const std::string events =
+      "events " + EventNumber(first.index, first.id) + " and " + EventNumber(second.index, second.id);
+  const std::uint64_t gaps_before = steps_.gap_count();
+  Frontier between = Behind(at - 1 == refused_ ? frontier_ : first.frontier, second);
+  Frontier behind = Behind(steps_.WithHidden(std::move(between), first.index), first);
+  if (!behind.empty()) {
+    Note({RepairKind::kSwap, true, events + " were swapped", second.index, "", {}, 0, 0},
+         Walk(std::move(behind), at + 1));
+  }
+  if (at == refused_) NoteInVain(RepairKind::kSwap, "swapping " + events, gaps_before);
+}
+
+void Checker::Repairs::TryWithout(std::size_t at) {
+  const MetEvent& event = *line_[at];
+  const std::uint64_t gaps_before = steps_.gap_count();
+  const WalkEnd end = WalkAfterHidden(at == refused_ ? frontier_ : event.frontier, at + 1);
+  // Without the refused event itself nothing is refused there: that says something only of those behind it.
+  if (at == refused_ && (end.at < line_.size() || at + 1 == line_.size())) return;
+  const std::string name = event.step.action_name.empty() ? "" : ", " + event.step.action_name + ",";
+  Note({RepairKind::kWithout,
+        true,
+        (at == refused_ ? "it" : NameOfEvent(at) + name) + " had not happened",
+        event.index,
+        event.step.action_name,
+        {},
+        0,
+        0},
+       end);
+  if (at + 1 == refused_) NoteInVain(RepairKind::kWithout, "leaving out " + NameOfEvent(at), gaps_before);
+}
+
+// One step of Next that nobody reported. Of each action the instance that explains the most is named.
+void Checker::Repairs::TryHidden(std::size_t at) {
+  std::set<std::string> tried;
+  for (const Unreported& action : unreported_) {
+    ObservedStep hidden;
+    hidden.action.emplace();
+    hidden.action->paths = &action.paths;
+    hidden.action->parameters.resize(checker_.program_->spec->definition(action.paths.definition).parameters.size());
+    const std::uint64_t gaps_before = steps_.gap_count();
+    std::vector<std::pair<State, std::vector<std::pair<std::string, eval::Value>>>> reached;
+    for (const Candidate& candidate : at == refused_ ? frontier_ : line_[at]->frontier) {
+      steps_.ForEachBefore(at == refused_ ? line_[at] : nullptr, candidate.state, hidden,
+                           [&](const eval::Successor& successor) {
+                             reached.emplace_back(successor.state, successor.action().arguments);
+                             return true;
+                           });
+    }
+    for (const auto& [state, arguments] : reached) {
+      Note({RepairKind::kHidden, true,
+            ActionText(action.name, arguments) + " had happened before " + NameOfEvent(at) + ", unreported",
+            line_[at]->index, action.name, arguments, 0, 0},
+           WalkAfterHidden({Candidate{state, nullptr}}, at));
+    }
+    if (!reached.empty() && steps_.gap_count() == gaps_before) tried.insert(action.name);
+  }
+  if (at == refused_ && !tried.empty())
+    NoteInVain(RepairKind::kHidden, "one unreported step before it (" + ListOf(tried) + ")", steps_.gap_count());
+}
+
+namespace {
+
+// A state behind hidden steps, and how often each declared action was taken since the event before.
+struct HiddenWay {
+  State state;
+  std::vector<std::uint64_t> taken;
+};
+
+}  // namespace
+
+// Breadth first, so that the bounds that are named exceed the declared ones by as little as possible.
+void Checker::Repairs::TryHiddenBounds() {
+  const std::vector<HiddenAction>& declared = checker_.budget_.hidden.actions;
+  if (declared.empty()) return;
+  const std::uint64_t gaps_before = steps_.gap_count();
+  std::vector<HiddenWay> ways;
+  std::unordered_multimap<std::uint64_t, std::size_t> known;
+  const auto add = [&](const State& state, std::vector<std::uint64_t> taken) {
+    const std::uint64_t hash = eval::HashState(state);
+    const auto [first, last] = known.equal_range(hash);
+    const bool is_known =
+        std::any_of(first, last, [&](const auto& entry) { return eval::SameState(ways[entry.second].state, state); });
+    if (is_known) return;
+    known.emplace(hash, ways.size());
+    ways.push_back({state, std::move(taken)});
+  };
+  for (const Candidate& candidate : frontier_) {
+    std::vector<std::uint64_t> taken(declared.size());
+    for (const HiddenStep* hidden = candidate.hidden.get();
+         hidden != nullptr && hidden->before == line_[refused_]->index; hidden = hidden->earlier.get()) {
+      for (std::size_t i = 0; i < declared.size(); ++i) taken[i] += declared[i].name == hidden->action ? 1 : 0;
+    }
+    add(candidate.state, std::move(taken));
+  }
+  const std::size_t explained = ways.size();
+  for (std::size_t i = 0; i < ways.size() && !steps_.is_spent(); ++i) {
+    const HiddenWay way = ways[i];
+    if (i >= explained) {
+      const WalkEnd end = WalkAfterHidden({Candidate{way.state, nullptr}}, refused_);
+      if (end.at > refused_) return NoteBounds(way.taken, end);
+    }
+    for (std::size_t action = 0; action < declared.size(); ++action) {
+      ObservedStep hidden;
+      hidden.action = checker_.hidden_claims_[action];
+      std::vector<std::uint64_t> taken = way.taken;
+      ++taken[action];
+      steps_.ForEachBefore(nullptr, way.state, hidden, [&](const eval::Successor& successor) {
+        add(successor.state, taken);
+        return true;
+      });
+    }
+  }
+  if (steps_.gap_count() > gaps_before || steps_.is_spent() || !checker_.refused_.is_alone) return;
+  in_vain_.push_back(
+      {RepairKind::kHidden, false, "any larger bound of hidden steps", line_[refused_]->index, "", {}, 0, 0});
+}
+
+void Checker::Repairs::NoteBounds(const std::vector<std::uint64_t>& taken, WalkEnd end) {
+  const std::vector<HiddenAction>& declared = checker_.budget_.hidden.actions;
+  std::string text;
+  for (std::size_t i = 0; i < declared.size(); ++i) {
+    if (taken[i] <= declared[i].times_max) continue;
+    text += (text.empty() ? "" : " and ") + declared[i].name + " up to " + std::to_string(taken[i]) + " times (now " +
+            std::to_string(declared[i].times_max) + ")";
+  }
+  Note({RepairKind::kHidden,
+        true,
+        "there might be unreported, between two events, " + text,
+        line_[refused_]->index,
+        "bounds",
+        {},
+        0,
+        0},
+       end);
+}
+
+// The claimed action, and another one behind it that nobody claimed: what is shown is so behind both.
+void Checker::Repairs::TryThen(std::size_t at) {
+  const MetEvent& event = *line_[at];
+  if (event.is_observation || !event.step.action || event.step.terms || event.step.updates.empty()) return;
+  ObservedStep first = event.step;
+  first.updates.clear();
+  first.closed_slots.clear();
+  ObservedStep second;
+  second.updates = event.step.updates;
+  const Frontier between = Behind(frontier_, {event.index, false, std::move(first), {}});
+  std::map<std::string, Frontier> reached;  // by the second action
+  for (const Candidate& candidate : between) {
+    steps_.ForEach(candidate.state, second, [&](const eval::Successor& successor) {
+      const eval::ActionInstance action = successor.action();
+      if (!action.definition.is_valid()) return true;
+      const std::string& name = checker_.program_->spec->definition(action.definition).name;
+      reached[ActionText(name, action.arguments)].push_back({successor.state, nullptr});
+      return true;
+    });
+  }
+  for (auto& [name, behind] : reached) {
+    Note({RepairKind::kOtherAction,
+          true,
+          "it were " + event.step.action_name + ", then " + name,
+          event.index,
+          event.step.action_name + ", " + name,
+          {},
+          0,
+          0},
+         Walk(std::move(behind), at + 1));
+  }
+}
+
+void Checker::Repairs::TryOtherAction(std::size_t at) {
+  const MetEvent& event = *line_[at];
+  if (event.is_observation || !event.step.action) return;
+  ObservedStep open = event.step;
+  open.action.reset();
+  struct Instance {
+    std::string name;
+    std::vector<std::pair<std::string, eval::Value>> arguments;
+    State state;
+  };
+  const std::uint64_t gaps_before = steps_.gap_count();
+  std::vector<Instance> reached;
+  for (const Candidate& candidate : frontier_) {
+    steps_.ForEach(candidate.state, open, [&](const eval::Successor& successor) {
+      const eval::ActionInstance action = successor.action();
+      if (!action.definition.is_valid()) return true;
+      const std::string& name = checker_.program_->spec->definition(action.definition).name;
+      if (name != event.step.action_name) reached.push_back({name, action.arguments, successor.state});
+      return true;
+    });
+  }
+  for (const Instance& one : reached) {
+    Note({RepairKind::kOtherAction, true, "it were " + ActionText(one.name, one.arguments), event.index, one.name,
+          one.arguments, 0, 0},
+         Walk({Candidate{one.state, nullptr}}, at + 1));
+  }
+  NoteInVain(RepairKind::kOtherAction, "reading it as another action", gaps_before);
+}
+
+}  // namespace kelpie::refine

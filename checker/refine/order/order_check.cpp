@@ -1,0 +1,378 @@
+#include "checker/refine/order/order_check.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace kelpie::refine {
+
+using eval::State;
+using observe::Observation;
+
+OrderCheck::OrderCheck(std::shared_ptr<const program::Program> program, const trace::Header& header,
+                       const eval::ConstantValues& constants, const Budget& budget, const eval::EvalOptions& options,
+                       const GuardOptions& guards, OverlookedDependence overlooked)
+    : program_(program),
+      budget_(budget),
+      overlooked_(overlooked),
+      judge_(program, header, constants, OfSteps(budget), options, guards),
+      walk_(program, header, constants, budget, options, guards),
+      items_(
+          judge_.observer_.claimed_spec(), [this](const trace::Event& event) { return Observe(event); },
+          header.clock_error_ns, budget.orders.lost_max, budget.orders.is_order_assumed),
+      is_clock_read_(header.clock_error_ns.has_value()) {
+  if (budget.start) items_.set_begins_anywhere();
+}
+
+// Of one step from one state each candidate is a cut, and counts there.
+Budget OrderCheck::OfSteps(Budget budget) {
+  budget.frontier_max = std::max(budget.frontier_max, budget.orders.cuts_max);
+  return budget;
+}
+
+void OrderCheck::Fail(observe::BadInput error, const EventReference& where) {
+  walk_.Fail(std::move(error), where);
+  is_over_ = true;
+}
+
+void OrderCheck::set_read_operation(ReadOperation read) {
+  items_.set_reword(
+      [this, read = std::move(read)](trace::Event& effect, EventReference& where) -> std::optional<observe::BadInput> {
+        auto said = read(effect);
+        if (!said.ok()) return said.error();
+        effect = std::move(said.value().event);
+        operation_terms_ = std::move(said.value().terms);
+        terms_ = &operation_terms_;
+        judge_.DescribeClaim(effect, where);
+        return std::nullopt;
+      });
+}
+
+bool Checker::IsLeftToOrders(const trace::Event& event, const EventReference& where) {
+  needs_orders_ = IsBeyondOneOrder(event, observer_.claimed_spec());
+  if (needs_orders_) FailAtLimit("orders", 0, "a file in place of -", where);
+  return needs_orders_;
+}
+
+// An init event is no step: it says where to begin.
+observe::Result<Observation> OrderCheck::Observe(const trace::Event& event) {
+  auto observation = judge_.observer_.Observe(event);
+  if (!observation.ok() || !observation.value().is_seen) return observation;
+  for (std::size_t i = 0; terms_ != nullptr && i < terms_->size(); ++i)
+    observation.value().steps[i].terms = (*terms_)[i];
+  if (observation.value().kind != trace::EventKind::kInit) {
+    is_any_seen_ = true;
+    return observation;
+  }
+  if (is_any_seen_ || initial_) {
+    return observe::BadInput{"late-init", "an init event comes after the first step or observation", "", "", ""};
+  }
+  initial_ = std::move(observation.value());
+  initial_where_ = present_;
+  return Observation();
+}
+
+bool OrderCheck::Feed(const trace::Event& event, const EventReference& where, const observe::EventTerms& terms,
+                      const std::string& group) {
+  if (is_over_ || walk_.is_final()) return false;
+  present_ = where;
+  judge_.DescribeClaim(event, present_);
+  walk_.NoteClosing(event, present_);
+  const bool is_of_operation = event.kind == trace::EventKind::kCall || event.kind == trace::EventKind::kReturn;
+  walk_.NoteUnread(event, is_clock_read_, is_of_operation);
+  if (items_.all().size() >= budget_.orders.events_max) {
+    // Nobody waits for the end of a trace that is still written only to hear that there was no room.
+    if (budget_.orders.is_still_written) {
+      walk_.FailAtLimit("max-open", budget_.orders.events_max, "--max-open", present_);
+      return false;
+    }
+    terms_ = &terms;
+    NoteLater(event);
+    terms_ = nullptr;
+    return true;
+  }
+  terms_ = &terms;
+  if (auto bad = items_.Add(event, present_, group)) Fail(std::move(*bad), present_);
+  terms_ = nullptr;
+  return !is_over_;
+}
+
+Footprint OrderCheck::FootprintOf(const OrderItem& item, FootprintFinder& finder) const {
+  Footprint all;
+  // Hidden steps may come before every event, in a number that counts events.
+  all.is_all = item.is_lost || item.is_closing || !budget_.hidden.actions.empty();
+  for (const observe::ObservedStep& step : item.observation.steps) {
+    if (all.is_all) break;
+    const bool is_step = item.observation.kind != trace::EventKind::kObserve;
+    Footprint one = is_step ? finder.Of(step) : finder.OfFacts(step);
+    all.is_all = one.is_all;
+    all.accesses.insert(all.accesses.end(), std::make_move_iterator(one.accesses.begin()),
+                        std::make_move_iterator(one.accesses.end()));
+  }
+  return all;
+}
+
+namespace {
+
+// Numbers and strings, in the order of their first meeting.
+class Supposed {
+ public:
+  void Add(const eval::Value& value) {
+    constexpr std::size_t kMax = 32;  // of each kind
+    const bool is_string = value.kind() == eval::ValueKind::kString;
+    if ((value.is_int() && numbers_.size() < kMax) || (is_string && strings_.size() < kMax))
+      (is_string ? strings_ : numbers_).insert(value);
+    if (!value.is_set() && !value.is_function()) return;
+    for (const eval::Value& item : value.items()) Add(item);
+  }
+  [[nodiscard]] std::vector<eval::Value> Get() const {
+    std::vector<eval::Value> all(numbers_.begin(), numbers_.end());
+    all.insert(all.end(), strings_.begin(), strings_.end());
+    return all;
+  }
+
+ private:
+  std::set<eval::Value, eval::ValueLess> numbers_;
+  std::set<eval::Value, eval::ValueLess> strings_;
+};
+
+}  // namespace
+
+// An argument of a set without end that nobody reported: of all that it may be, what other events show will do mostly.
+void OrderCheck::Suppose() {
+  if (judge_.guard_options_.engine == GuardEngine::kConcrete) return;
+  Supposed supposed;
+  for (const OrderItem& item : items_.all()) {
+    for (const observe::ObservedStep& step : item.observation.steps) {
+      for (const auto* facts : {&step.reads, &step.updates}) {
+        for (const observe::Fact& fact : *facts) {
+          if (fact.pattern.is_exact()) supposed.Add(fact.pattern.value());
+        }
+      }
+      if (!step.action) continue;
+      for (const auto& [name, value] : step.action->bound) {
+        if (value.kind() == eval::ValueKind::kString) supposed.Add(value);
+      }
+    }
+  }
+  judge_.likely_ = supposed.Get();
+  if (judge_.guards_) judge_.guards_->Suppose(judge_.likely_);
+}
+
+OrderAnswer OrderCheck::Search(const std::vector<OrderItem>& items, std::uint64_t cuts_max, bool is_refutation) {
+  Suppose();
+  std::vector<State> initial_states;
+  for (const Candidate& candidate : walk_.frontier_) initial_states.push_back(candidate.state);
+  FootprintFinder finder(*program_, *judge_.evaluator_);
+  std::vector<Footprint> footprints;
+  std::vector<bool> is_quiet;
+  for (const OrderItem& item : items) {
+    footprints.push_back(item.is_chosen() ? FootprintOf(item, finder) : Footprint());
+    const Footprint& footprint = footprints.back();
+    is_quiet.push_back(!footprint.is_all && !item.is_optional &&
+                       std::none_of(footprint.accesses.begin(), footprint.accesses.end(),
+                                    [](const Access& access) { return access.is_write; }));
+  }
+  const auto parts = SplitItems(items, footprints, finder.Judged(), overlooked_);
+  const PartSearch::FindSteps find_steps = [&](const State& state, ItemId item) {
+    return judge_.After(state, items[item].observation, items[item].where);
+  };
+  OrderSearch search(items, parts, is_quiet, find_steps, cuts_max);
+  return is_refutation ? search.Refute(initial_states) : search.Run(initial_states);
+}
+
+void OrderCheck::WalkItem(const PlacedItem& placed) {
+  const OrderItem& item = items_.all()[placed.item];
+  is_done_[placed.item] = true;
+  if (item.observation.is_seen) {
+    const bool is_pinned =
+        placed.state && (item.is_lost || (budget_.orders.is_one_way && item.observation.steps.size() == 1));
+    Observation observation = is_pinned ? item.observation : items_.TakeObservation(placed.item);
+    if (is_pinned) {
+      is_any_pinned_ = true;
+      walk_.reported_ = &item.observation.steps.front();
+      for (std::uint32_t slot = 0; slot < placed.state->size(); ++slot) {
+        observation.steps.front().updates.push_back(
+            {{slot, {}}, trace::UpdateOp::kSet, observe::Pattern::Exact((*placed.state)[slot])});
+      }
+    }
+    walk_.step_kind_ = item.is_lost ? WitnessKind::kLost : item.is_effect ? WitnessKind::kEffect : WitnessKind::kStep;
+    walk_.Advance(observation, item.where);
+    walk_.reported_ = nullptr;
+    if (is_pinned) walk_.recent_.Forget();  // what it shows nobody said
+    if (walk_.is_final()) return;
+  }
+  if (!item.observation.is_seen) walk_.NotePlace(item.where);
+  if (item.is_lost) NoteLost(item);
+  const bool is_event = !item.is_effect && !item.is_lost;
+  const EventReference& where = item.where;
+  if (is_event) walk_.NoteCut(where.id);
+  order_.push_back(placed.item);
+}
+
+// What somebody did without a report is told as hidden steps are, by the event of the loss.
+void OrderCheck::NoteLost(const OrderItem& item) {
+  const std::string action = walk_.taken_.is_valid() ? program_->spec->definition(walk_.taken_).name : "Next";
+  if (!lost_.empty() && lost_.back().before == item.where.index && lost_.back().action == action) {
+    ++lost_.back().count;
+  } else {
+    lost_.push_back({item.where.index, item.where.id, action, {}, 1, true});
+  }
+}
+
+bool OrderCheck::IsReady(ItemId id) const {
+  const auto& after = items_.all()[id].after;
+  return !is_done_[id] && std::all_of(after.begin(), after.end(), [&](ItemId before) { return is_done_[before]; });
+}
+
+void OrderCheck::WalkPlaces() {
+  for (ItemId id = 0; id < items_.all().size(); ++id) {
+    if (!items_.all()[id].is_chosen() && IsReady(id)) WalkItem({id, std::nullopt});
+  }
+}
+
+void OrderCheck::Walk(const std::vector<PlacedItem>& order) {
+  const std::vector<OrderItem>& items = items_.all();
+  std::vector<ItemId> path;
+  for (const PlacedItem& placed : order) {
+    // Events without an effect that come before it are no part of the order that was found.
+    path.assign(1, placed.item);
+    while (!path.empty() && !walk_.is_final()) {
+      const ItemId id = path.back();
+      const auto& after = items[id].after;
+      const auto before = std::find_if(after.begin(), after.end(), [&](ItemId one) { return !is_done_[one]; });
+      if (before != after.end()) {
+        path.push_back(*before);
+        continue;
+      }
+      path.pop_back();
+      if (!is_done_[id]) WalkItem(id == placed.item ? placed : PlacedItem{id, std::nullopt});
+    }
+    if (walk_.is_final()) return;
+  }
+}
+
+// No order explains all: the first event outside the largest cut is refused once more, with reasons.
+void OrderCheck::Blame(const OrderAnswer& answer) {
+  const std::vector<OrderItem>& items = items_.all();
+  while (!walk_.is_final()) {
+    WalkPlaces();
+    ItemId open = 0;
+    while (open < items.size() && (is_done_[open] || items[open].is_optional)) ++open;
+    if (open == items.size() && answer.kind == OrderAnswer::Kind::kSpent) return;  // the last of the budget found it
+    if (open == items.size()) throw Disagreement("the search found no order of the events, and a walk finds one");
+    const EventReference where = items[open].where;
+    if (answer.kind == OrderAnswer::Kind::kSpent && !is_refuted_) {
+      walk_.FailAtLimit("max-cuts", budget_.orders.cuts_max, "--max-cuts", where);
+    } else if (judge_.lost_) {
+      walk_.FailAtLimit(judge_.lost_->name, judge_.lost_->value, judge_.lost_->option, where);
+    } else if (items_.is_loss_cut_off()) {
+      walk_.FailAtLimit("max-lost", budget_.orders.lost_max, "--max-lost", where);
+    } else if (judge_.met_error_) {
+      walk_.step_error_ = judge_.met_error_;
+      walk_.FailWithError(where);
+    } else {
+      WalkItem({open, std::nullopt});
+    }
+  }
+}
+
+std::vector<OrderedEvent> OrderCheck::TakeOrder() {
+  using Kind = OrderedEvent::Kind;
+  std::vector<OrderedEvent> order;
+  order.reserve(order_.size());
+  for (const ItemId id : order_) {
+    const OrderItem& item = items_.all()[id];
+    order.push_back({items_.TakeWhere(id), item.is_lost ? Kind::kLost : item.is_effect ? Kind::kEffect : Kind::kEvent});
+  }
+  return order;
+}
+
+CheckResult OrderCheck::Result(const OrderAnswer& answer) {
+  for (ItemId id = 0; id < is_done_.size() && walk_.is_final() && walk_.wants_more(); ++id) {
+    const OrderItem& item = items_.all()[id];
+    if (!is_done_[id] && !item.is_optional) walk_.Foresee(item.observation, item.where);
+  }
+  walk_.result_.event_count = items_.seen_count() + (initial_ ? 1 : 0);
+  walk_.result_.ignored_count = items_.ignored_count() - (initial_ ? 1 : 0);
+  CheckResult result = walk_.Finish();
+  result.hidden.insert(result.hidden.end(), lost_.begin(), lost_.end());
+  result.orders = OrderReport{cuts_before_ + answer.cuts, TakeOrder()};
+  const bool is_owed_only = result.verdict == Verdict::kViolates && result.explanations.empty();
+  // What this way owes another one may have done.
+  const bool is_order_assumed = budget_.orders.is_order_assumed;
+  const bool is_any_open = is_any_pinned_ || std::any_of(items_.all().begin(), items_.all().end(),
+                                                         [](const OrderItem& item) { return item.is_optional; });
+  if (is_owed_only && (is_any_open || !is_order_assumed || !items_.is_one_order())) {
+    const char* option = is_any_open || is_order_assumed ? "events that show what happened" : "--assume-order";
+    if (budget_.orders.is_one_way) option = "a check without --depth-first";
+    result.verdict = Verdict::kInconclusive;
+    result.limit = LimitReached{"orders", 1, option};
+  }
+  // The walk has only one of the states that the events allow, and a repair may help in another.
+  if (is_any_pinned_) std::erase_if(result.repairs, [](const Repair& repair) { return !repair.helps; });
+  if (result.verdict == Verdict::kViolates && !answer.is_largest) {
+    result.warnings.push_back("another order may explain more events than these, but none explains all");
+  }
+  return result;
+}
+
+// What an event says that comes before all others: what it read is known of the first state. Else nothing.
+Observation OrderCheck::First() const {
+  const std::vector<OrderItem>& items = items_.all();
+  const auto is_chosen = [](const OrderItem& item) { return item.is_chosen(); };
+  const auto first = std::find_if(items.begin(), items.end(), is_chosen);
+  const bool is_before_all = std::all_of(items.begin(), items.end(), [&](const OrderItem& item) {
+    const bool is_behind = first->chain < item.clock.size() && item.clock[first->chain] > first->position;
+    return !item.is_chosen() || &item == &*first || is_behind;
+  });
+  if (is_before_all && first->observation.is_seen && !first->is_optional) return first->observation;
+  Observation nothing;
+  nothing.steps.emplace_back();
+  return nothing;
+}
+
+// The initial states, once.
+void OrderCheck::Begin() {
+  if (std::exchange(is_begun_, true)) return;
+  if (initial_) {
+    walk_.Advance(*initial_, initial_where_);
+  } else if (is_any_seen_) {
+    if (budget_.start) {
+      walk_.StartAnywhere(First(), present_);
+    } else {
+      walk_.Start(nullptr);
+    }
+    if (walk_.is_final() && !items_.all().empty()) walk_.result_.failed_at = items_.all().front().where;
+  }
+}
+
+CheckResult OrderCheck::Finish() {
+  OrderAnswer answer;
+  if (!is_over_ && !walk_.is_final() && !later_.nodes.empty()) DecideWithoutLater();
+  if (!is_over_ && !walk_.is_final() && !is_refuted_) {
+    if (auto bad = items_.Finish(present_)) Fail(std::move(*bad), present_);
+  }
+  if (walk_.is_final()) return Result(answer);
+  is_done_.assign(items_.all().size(), false);
+  Begin();
+  if (walk_.is_final() || !is_any_seen_) return Result(answer);
+  const bool is_sampled = walk_.unsettled_ != nullptr;  // there are more first states than are tried
+  answer = Search(items_.all(), budget_.orders.cuts_max, false);
+  if (is_sampled && answer.kind != OrderAnswer::Kind::kFound) {
+    walk_.FailAtLimit("start", 0, "an event that shows the first state", items_.all().front().where);
+    return Result(answer);
+  }
+  Walk(answer.order);
+  if (answer.kind != OrderAnswer::Kind::kFound) {
+    Blame(answer);
+  } else if (walk_.result_.verdict == Verdict::kViolates) {
+    throw Disagreement("the search over orders found one that the walk refuses at event " +
+                       std::to_string(walk_.result_.failed_at->index));
+  } else {
+    WalkPlaces();
+  }
+  return Result(answer);
+}
+
+}  // namespace kelpie::refine

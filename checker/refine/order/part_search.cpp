@@ -1,0 +1,283 @@
+#include "checker/refine/order/part_search.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "checker/value/value_order.h"
+
+namespace kelpie::refine {
+
+namespace {
+
+// The same action with the same arguments, and nothing else: as a call is whose result nobody saw.
+bool AreOneClaim(const observe::Observation& a, const observe::Observation& b) {
+  const auto claim_of = [](const observe::Observation& one) -> const eval::ClaimedAction* {
+    if (one.steps.size() != 1) return nullptr;
+    const observe::ObservedStep& step = one.steps.front();
+    const bool says_more =
+        !step.reads.empty() || !step.updates.empty() || !step.closed_slots.empty() || step.terms || step.formulas;
+    return step.action && !says_more ? &*step.action : nullptr;
+  };
+  const eval::ClaimedAction* const x = claim_of(a);
+  const eval::ClaimedAction* const y = claim_of(b);
+  const auto is_one_parameter = [](const auto& p, const auto& q) { return p && q ? eval::Same(*p, *q) : !p && !q; };
+  const auto is_one_bound = [](const auto& p, const auto& q) {
+    return p.first == q.first && eval::Same(p.second, q.second);
+  };
+  return x != nullptr && y != nullptr && x->paths == y->paths &&
+         std::ranges::equal(x->parameters, y->parameters, is_one_parameter) &&
+         std::ranges::equal(x->bound, y->bound, is_one_bound);
+}
+
+}  // namespace
+
+PartSearch::PartSearch(const std::vector<OrderItem>& items, const std::vector<ItemId>& ids, const Clocks* clocks,
+                       const std::vector<bool>& is_quiet, const FindSteps& find_steps, CutBudget& budget)
+    : items_(items), clocks_(clocks), is_quiet_(is_quiet), find_steps_(find_steps), budget_(budget) {
+  std::vector<std::pair<std::uint64_t, LocalId>> by_rank;
+  locals_.reserve(ids.size());
+  by_rank.reserve(ids.size());
+  for (const ItemId id : ids) {
+    by_rank.emplace_back(items_[id].rank, static_cast<LocalId>(locals_.size()));
+    const OrderItem& item = items_[id];
+    const bool is_effect = item.is_effect && !item.is_optional;
+    has_effects_ = has_effects_ || is_effect;
+    locals_.push_back({.item = id, .early_rank = is_effect ? items_[item.after.front()].rank : item.rank});
+  }
+  for (LocalId local = 0; local < locals_.size(); ++local) {
+    PutInLane(local);
+    const ItemId closing = items_[locals_[local].item].closed_by;
+    if (closing != kNoItem) locals_[local].closed_by = LocalOf(closing);
+  }
+  std::sort(by_rank.begin(), by_rank.end());
+  for (std::size_t i = 0; i < by_rank.size(); ++i) locals_[by_rank[i].second].place = static_cast<std::uint32_t>(i);
+  needs_.assign(locals_.size() * lanes_.size(), 0);
+  for (const Lane& own : lanes_) {
+    const std::uint32_t* earlier = nullptr;  // what the one before it needs it needs, too
+    for (const LocalId local : own.locals) {
+      std::uint32_t* needs = needs_.data() + local * lanes_.size();
+      if (earlier != nullptr) std::copy_n(earlier, lanes_.size(), needs);
+      for (std::size_t lane = 0; lane < lanes_.size(); ++lane) {
+        const std::vector<LocalId>& others = lanes_[lane].locals;
+        while (needs[lane] < others.size() && IsBefore(others[needs[lane]], locals_[local].item)) ++needs[lane];
+      }
+      earlier = needs;
+    }
+  }
+  FindSpareLanes();
+}
+
+void PartSearch::FindSpareLanes() {
+  for (std::size_t at = 0; at < lanes_.size(); ++at) {
+    Lane& lane = lanes_[at];
+    lane.is_spare = lane.is_optional && lane.locals.size() == 1 &&
+                    items_[locals_[lane.locals.front()].item].is_effect &&
+                    std::all_of(lanes_.begin(), lanes_.end(),
+                                [&](const Lane& other) { return NeedsOf(other.locals.back())[at] == 0; });
+    if (!lane.is_spare) continue;
+    has_spares_ = true;
+    const auto said = [&](const Lane& one) -> const auto& {
+      return items_[locals_[one.locals.front()].item].observation;
+    };
+    while (lane.twin < at && !(lanes_[lane.twin].is_spare && AreOneClaim(said(lanes_[lane.twin]), said(lane))))
+      ++lane.twin;
+  }
+}
+
+bool PartSearch::IsBefore(LocalId first, ItemId second) const {
+  const OrderItem& one = items_[locals_[first].item];
+  const std::vector<std::uint32_t>& clock = clocks_ != nullptr ? (*clocks_)[second] : items_[second].clock;
+  return one.chain < clock.size() && clock[one.chain] > one.position;
+}
+
+PartSearch::LocalId PartSearch::LocalOf(ItemId item) const {
+  const auto found =
+      std::partition_point(locals_.begin(), locals_.end(), [item](const Local& local) { return local.item < item; });
+  return static_cast<LocalId>(found - locals_.begin());
+}
+
+void PartSearch::PutInLane(LocalId local) {
+  const ItemId item = locals_[local].item;
+  const bool is_optional = items_[item].is_optional;
+  auto lane = std::find_if(lanes_.begin(), lanes_.end(), [&](const Lane& one) {
+    return one.is_optional == is_optional && IsBefore(one.locals.back(), item);
+  });
+  if (lane == lanes_.end()) lane = lanes_.insert(lane, Lane{.is_optional = is_optional});
+  locals_[local].lane = static_cast<std::uint32_t>(lane - lanes_.begin());
+  locals_[local].position = static_cast<std::uint32_t>(lane->locals.size());
+  lane->locals.push_back(local);
+}
+
+// --- configurations
+
+PartSearch::StateId PartSearch::InternState(eval::State state) {
+  const auto is_it = [&](StateId known) { return eval::SameState(states_[known], state); };
+  return state_table_.IdOf(eval::HashState(state), is_it, [&] { states_.push_back(std::move(state)); });
+}
+
+ConfigId PartSearch::Intern(const std::vector<std::uint32_t>& cut, StateId state, ConfigId before, ItemId item) {
+  std::uint64_t hash = state;
+  for (const std::uint32_t happened : cut) hash = hash * 0x9e3779b97f4a7c15ULL + happened;
+  const auto is_it = [&](ConfigId known) {
+    return configs_[known].state == state && std::equal(cut.begin(), cut.end(), CutOf(known));
+  };
+  return table_.IdOf(eval::MixHash(0, hash), is_it, [&] {
+    Config config;
+    config.state = state;
+    for (std::size_t lane = 0; lane < cut.size(); ++lane) config.count += lanes_[lane].is_spare ? 0 : cut[lane];
+    config.before = before;
+    config.root = before == kAll ? static_cast<ConfigId>(configs_.size()) : configs_[before].root;
+    config.item = item;
+    configs_.push_back(config);
+    cuts_.insert(cuts_.end(), cut.begin(), cut.end());
+    ++budget_.cuts;
+  });
+}
+
+ConfigId PartSearch::Root(const eval::State& initial) {
+  return Intern(std::vector<std::uint32_t>(lanes_.size()), InternState(initial), kAll, kNoItem);
+}
+
+bool PartSearch::IsDone(ConfigId config) const {
+  const std::uint32_t* cut = CutOf(config);
+  for (std::size_t lane = 0; lane < lanes_.size(); ++lane) {
+    if (!lanes_[lane].is_optional && cut[lane] < lanes_[lane].locals.size()) return false;
+  }
+  return true;
+}
+
+bool PartSearch::IsBehind(ConfigId config, ItemId item) const {
+  const std::uint32_t* cut = CutOf(config);
+  for (std::size_t lane = 0; lane < lanes_.size(); ++lane) {
+    const std::vector<LocalId>& locals = lanes_[lane].locals;
+    if (cut[lane] < locals.size() && IsBefore(locals[cut[lane]], item)) return false;
+  }
+  return true;
+}
+
+void PartSearch::FindAvailable(ConfigId config) {
+  available_.clear();
+  const std::uint32_t* cut = CutOf(config);
+  for (std::size_t lane = 0; lane < lanes_.size(); ++lane) {
+    if (cut[lane] == lanes_[lane].locals.size()) continue;
+    const LocalId local = lanes_[lane].locals[cut[lane]];
+    const std::uint32_t* needs = NeedsOf(local);
+    bool is_next = true;
+    for (std::size_t other = 0; other < lanes_.size() && is_next; ++other) is_next = needs[other] <= cut[other];
+    if (is_next && locals_[local].closed_by != kAll) {
+      const Local& closing = locals_[locals_[local].closed_by];
+      is_next = cut[closing.lane] <= closing.position;
+    }
+    if (!is_next) continue;
+    const auto later = std::find_if(available_.begin(), available_.end(),
+                                    [&](LocalId other) { return locals_[other].place > locals_[local].place; });
+    available_.insert(later, local);
+  }
+}
+
+std::vector<ItemId> PartSearch::Available(ConfigId config) {
+  FindAvailable(config);
+  std::vector<ItemId> ids;
+  for (const LocalId local : available_) ids.push_back(locals_[local].item);
+  return ids;
+}
+
+PartSearch::StateRange PartSearch::StatesBehind(StateId state, ItemId item) {
+  // Most of what is asked in vain is a read of what is not there: seen sooner than it is remembered. No hidden step
+  // comes before what is quiet.
+  const std::vector<observe::ObservedStep>& steps = items_[item].observation.steps;
+  bool is_impossible = false;
+  if (is_quiet_[item] && !steps.empty() && !observe::ReadsAgree(steps.front().reads, states_[state], is_impossible))
+    return {};
+  constexpr std::size_t kRememberedMax = 1'000'000;
+  if (behind_.size() > kRememberedMax) {
+    behind_.clear();
+    behind_table_ = {};
+    behind_states_.clear();
+  }
+  const auto is_it = [&](std::uint32_t known) { return behind_[known].state == state && behind_[known].item == item; };
+  const auto add = [&] { behind_.push_back({state, item, FindStatesBehind(state, item)}); };
+  return behind_[behind_table_.IdOf(eval::MixHash(state, item), is_it, add)].states;
+}
+
+PartSearch::StateRange PartSearch::FindStatesBehind(StateId state, ItemId item) {
+  StateRange range;
+  range.first = static_cast<std::uint32_t>(behind_states_.size());
+  if (items_[item].observation.is_seen) {
+    for (Candidate& candidate : find_steps_(states_[state], item))
+      behind_states_.push_back(InternState(std::move(candidate.state)));
+  } else {
+    behind_states_.push_back(state);
+  }
+  range.count = static_cast<std::uint32_t>(behind_states_.size()) - range.first;
+  // Finding out that an item is refused takes as long as following it.
+  if (range.count == 0) ++budget_.cuts;
+  return range;
+}
+
+void PartSearch::TakeNext(ConfigId config, LocalId local) {
+  const StateRange states = StatesBehind(configs_[config].state, locals_[local].item);
+  if (states.count == 0) return;
+  cut_.assign(CutOf(config), CutOf(config) + lanes_.size());
+  ++cut_[locals_[local].lane];
+  const std::size_t known = nexts_.size();
+  for (std::uint32_t i = 0; i < states.count; ++i)
+    nexts_.push_back(Intern(cut_, behind_states_[states.first + i], config, locals_[local].item));
+  std::reverse(nexts_.begin() + static_cast<std::ptrdiff_t>(known), nexts_.end());
+}
+
+std::vector<ConfigId> PartSearch::Take(ConfigId config, ItemId item) {
+  const auto known = static_cast<std::ptrdiff_t>(nexts_.size());
+  TakeNext(config, LocalOf(item));
+  std::vector<ConfigId> nexts(std::make_reverse_iterator(nexts_.end()),
+                              std::make_reverse_iterator(nexts_.begin() + known));
+  nexts_.resize(static_cast<std::size_t>(known));
+  return nexts;
+}
+
+std::optional<PartSearch::Step> PartSearch::NextOf(ConfigId config) const {
+  const Step& next = configs_[config].next;
+  return next.item != kNoItem ? std::optional(next) : std::nullopt;
+}
+
+ItemId PartSearch::FirstOutside(ConfigId config) const {
+  const std::uint32_t* cut = CutOf(config);
+  LocalId first = kAll;
+  for (std::size_t lane = 0; lane < lanes_.size(); ++lane) {
+    const std::vector<LocalId>& locals = lanes_[lane].locals;
+    if (!lanes_[lane].is_optional && cut[lane] < locals.size()) first = std::min(first, locals[cut[lane]]);
+  }
+  return first == kAll ? kNoItem : locals_[first].item;
+}
+
+ConfigId PartSearch::Furthest(ConfigId root, Measure measure) const {
+  ConfigId end = root;
+  std::pair<ItemId, std::uint32_t> furthest;
+  for (ConfigId id = 0; id < configs_.size(); ++id) {
+    if (configs_[id].root != root) continue;
+    const std::pair how_far(measure == Measure::kFirstOutside ? FirstOutside(id) : 0, configs_[id].count);
+    if (how_far <= furthest) continue;
+    furthest = how_far;
+    end = id;
+  }
+  return end;
+}
+
+ItemId PartSearch::ReachFrom(ConfigId root) const {
+  return configs_[root].is_viable ? kNoItem : FirstOutside(Furthest(root, Measure::kFirstOutside));
+}
+
+std::vector<PartSearch::Step> PartSearch::LongestFrom(ConfigId root, Measure measure) const {
+  std::vector<Step> steps;
+  if (configs_[root].is_viable) {
+    for (auto step = NextOf(root); step; step = NextOf(step->next)) steps.push_back(*step);
+    return steps;
+  }
+  for (ConfigId end = Furthest(root, measure); end != root; end = configs_[end].before)
+    steps.push_back({configs_[end].item, end});
+  std::reverse(steps.begin(), steps.end());
+  return steps;
+}
+
+}  // namespace kelpie::refine

@@ -1,0 +1,22 @@
+// Where two functions differ whose DOMAINs may differ, too: a map that gained a key, or lost one.
+//
+//   ForEachEntryChange(before, after, [&](const Value& key, const Value* was, const Value* is) { ...; return true; });
+//
+// `was` and `is` are null outside a DOMAIN. What is the same object is no change; an equal value that was made anew may
+// be one. In the order of the keys, until the visitor returns false, which is returned then.
+// Requires: functions that are no sequences. Cost: a look at each key of both.
+#pragma once
+
+#include "checker/value/function_ref.h"
+#include "checker/value/value.h"
+
+namespace kelpie::eval {
+
+// Are they functions that can be compared place by place: of one DOMAIN, or sequences of one length?
+[[nodiscard]] bool HaveOneDomain(const Value& before, const Value& after);
+
+using EntryVisitor = FunctionRef<bool(const Value& key, const Value* was, const Value* is)>;
+
+bool ForEachEntryChange(const Value& before, const Value& after, EntryVisitor visit);
+
+}  // namespace kelpie::eval

@@ -1,0 +1,42 @@
+#include "checker/value/name_index.h"
+
+#include <bit>
+
+namespace kelpie::eval {
+
+NameIndex::NameIndex(std::span<const Value> elements)
+    : places_(std::bit_ceil(elements.size() * 2)), shift_(64 - std::countr_zero(places_.size())) {
+  destroy = [](const LazyObject* object) { delete static_cast<const NameIndex*>(object); };
+  for (std::size_t i = 0; i < elements.size(); ++i) {
+    places_[SlotOf(elements, elements[i])] = static_cast<std::uint32_t>(i + 1);
+  }
+}
+
+std::size_t NameIndex::SlotOf(std::span<const Value> elements, const Value& name) const {
+  constexpr std::uint64_t kMultiplier = 0x9e3779b97f4a7c15ULL;
+  std::size_t slot = (name.ScalarBits() * kMultiplier) >> shift_;
+  while (places_[slot] != 0 && !elements[places_[slot] - 1].is_same_object(name)) {
+    slot = (slot + 1) & (places_.size() - 1);
+  }
+  return slot;
+}
+
+bool NameIndex::IsWorthAsking(const Value& set) {
+  constexpr std::size_t kElementsPerSearch = 16;
+  Value& kept = const_cast<Value&>(set.rep().domain);
+  if (kept.is_lazy()) return true;
+  if (set.is_frozen()) return false;
+  kept = Value::Int(kept.as_int() + 1);
+  return static_cast<std::size_t>(kept.as_int()) * kElementsPerSearch > set.size();
+}
+
+std::size_t NameIndex::Find(const Value& set, const Value& name) {
+  // A set has no DOMAIN: there is room for it.
+  Value& kept = const_cast<Value&>(set.rep().domain);
+  if (!kept.is_lazy()) kept = Value::Lazy(new NameIndex(set.items()));
+  const auto& index = *static_cast<const NameIndex*>(kept.lazy());
+  const std::uint32_t place = index.places_[index.SlotOf(set.items(), name)];
+  return place == 0 ? Value::kNowhere : place - 1;
+}
+
+}  // namespace kelpie::eval
