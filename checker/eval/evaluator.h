@@ -54,6 +54,9 @@ struct EvalOptions {
   std::shared_ptr<Outside> outside;               // environment, files, programs; absent: there are none
   std::shared_ptr<RunningExploration> running;    // what TLCGet tells; absent: nothing is being explored
   bool counts_truths = false;                     // --coverage: Evaluator::TruthCounts
+  // False: no result of an earlier evaluation is reused, by the evaluator or by the searches that run on it. Results
+  // are the same either way.
+  bool use_caches = true;
   // Functions of more items become trees when they are changed. Who follows one behavior looks at what changed, and has
   // small ones, too; who compares and stores all states reads all items.
   std::size_t function_block_max = Value::kBlockMax;
@@ -202,6 +205,7 @@ class Evaluator {
 
   [[nodiscard]] const program::Program& program() const { return *program_; }
   [[nodiscard]] const EvalOptions& options() const { return options_; }
+  [[nodiscard]] bool uses_caches() const { return options_.use_caches; }
 
   // A value of any expression without free locals. `next` is what primed variables read.
   [[nodiscard]] Result<Value> Evaluate(ExprId expr, const State* state = nullptr, const State* next = nullptr);
