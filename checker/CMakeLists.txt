@@ -1,4 +1,4 @@
-# The libraries of checker/, bottom up; docs/ROOMS.md has the table. Each folder lists its own sources.
+# The libraries of checker/, bottom up; docs/architecture.md has the table. Each folder lists its own sources.
 add_subdirectory(program)
 add_subdirectory(value)
 add_subdirectory(eval)

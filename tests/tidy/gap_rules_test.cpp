@@ -24,7 +24,7 @@ class GapRulesTest : public testing::Test {
         "| number | gap | closed by | spec | invariant or property | planted bug |\n|---|---|---|---|---|---|\n" + row;
     for (int number = 2; number <= 17; ++number)
       page += "| " + std::to_string(number) + " | a gap | open | Stock | NoDebt | none |\n";
-    sample_.Write("docs/GAPS.md", page);
+    sample_.Write("docs/reference-system.md", page);
     return ToText(CheckGaps(sample_.Read()));
   }
   Sample sample_;
@@ -70,7 +70,7 @@ class GapVerdictsTest : public testing::Test {
     sample_.Write("impl/machines/stock/shop.cpp",
                   "if (Has(Bug::blind_sale)) Sell();\nif (Has(Bug::double_sale)) Sell();\n");
     sample_.Write(
-        "docs/GAPS.md",
+        "docs/reference-system.md",
         "| number | gap | closed by | spec | invariant or property | planted bug |\n|---|---|---|---|---|---|\n"
         "| 1 | debts | impl/a.h, impl/b.h | Stock | NoDebt, Sold | blind_sale |\n"
         "| 2 | doubles | impl/a.h | Stock | Sold | double_sale |\n\n"
@@ -101,13 +101,12 @@ TEST_F(GapVerdictsTest, EachNaiveTraceNeedsItsBug) {
   EXPECT_THAT(findings, Not(HasSubstr("no row tells trace 1.1")));
 }
 
-TEST_F(GapVerdictsTest, TheReadmeHasTheTableAsItIs) {
-  Write("[a |-> b]");
-  sample_.Write("README.md", "# Shop\n\n| gap | caught at |\n|---|---|\n| 7: what was | nowhere |\n\nMore.\n");
-  EXPECT_EQ(ReadmeWithGaps(sample_.Read()),
-            "# Shop\n\n| gap | caught at |\n|---|---|\n"
-            "| 1: debts | `impl/a.h` | Stock: NoDebt | `blind_sale` | check 3, Sell: `n \\in stock` |\n"
-            "| 2: doubles | `impl/a.h` | Stock: Sold | `double_sale` | check 4, Sell: `[a \\|-> b]` |\n\nMore.\n");
+TEST_F(GapVerdictsTest, TheTableOfVerdictsIsRegenerated) {
+  const std::string head = "\n| number | bug | caught at |\n|---|---|---|\n";
+  Write("[a |-> b]", head + "| 7 | stale | nowhere |\n\nMore.\n");
+  EXPECT_THAT(GapPageWithVerdicts(sample_.Read()),
+              testing::EndsWith(head + "| 1 | `blind_sale` | check 3, Sell: `n \\in stock` |\n"
+                                       "| 2 | `double_sale` | check 4, Sell: `[a \\|-> b]` |\n\nMore.\n"));
 }
 
 }  // namespace

@@ -1,5 +1,5 @@
-// What the planted bugs of docs/GAPS.md show: each row a violation that no other row has, each naive trace of the audit
-// a bug of its own; and the README's short table of the gaps, which is made of that page and of impl/machines/bugs.def.
+// What the planted bugs of docs/reference-system.md show: each row a violation that no other row has, each naive trace of the audit
+// a bug of its own; and that page's table of where they are caught, which is made of impl/machines/bugs.def.
 #include <algorithm>
 #include <array>
 #include <map>
@@ -41,23 +41,16 @@ std::string CellText(const std::string& text) {
   return cell;
 }
 
-// One a line, of the gaps that the audit found.
+// One row for each gap that has a planted bug: where its first bug is caught.
 std::string SummaryRows(const SourceTree& tree) {
   std::string text;
   const std::map<std::string, PlantedBug> bugs = PlantedBugs(tree);
   for (const MarkdownTable::Row& row : TableWith(tree, kGapPage, "gap").rows) {
     const std::vector<std::string> names = BugsOf(row);
-    if (names.empty() || std::stoi(row.cells[0]) > kGapsOfTheAudit) continue;
-    text += "| " + row.cells[0] + ": " + row.cells[1] + " | `" + Split(row.cells[2], ',').front() + "` | ";
-    const auto bug = bugs.find(names.front());
-    if (bug == bugs.end()) {
-      text += "what a decision names is there | a dangling name | refused by `" + names.front() + "` |\n";
-      continue;
-    }
-    text += row.cells[3] + ": " + Split(row.cells[4], ',').front() + " | `" + bug->first + "`";
-    if (names.size() > 1) text += " and " + std::to_string(names.size() - 1) + " more";
-    text +=
-        " | check " + bug->second.check + ", " + bug->second.action + ": `" + CellText(bug->second.conjunct) + "` |\n";
+    const auto bug = names.empty() ? bugs.end() : bugs.find(names.front());
+    if (bug == bugs.end()) continue;
+    text += "| " + row.cells[0] + " | `" + bug->first + "` | check " + bug->second.check + ", " + bug->second.action +
+            ": `" + CellText(bug->second.conjunct) + "` |\n";
   }
   return text;
 }
@@ -111,10 +104,10 @@ Findings CheckTraces(const SourceTree& tree) {
   return findings;
 }
 
-std::string ReadmeWithGaps(const SourceTree& tree) {
-  const SourceFile* page = tree.Find("README.md");
+std::string GapPageWithVerdicts(const SourceTree& tree) {
+  const SourceFile* page = tree.Find(kGapPage);
   if (page == nullptr) return "";
-  const MarkdownTable table = TableWith(tree, "README.md", "gap");
+  const MarkdownTable table = TableWith(tree, kGapPage, "caught at");
   std::string text;
   for (std::size_t i = 0; i < page->lines.size(); ++i) {
     const bool is_first_row = i == table.line + 1;  // behind the header and its rule

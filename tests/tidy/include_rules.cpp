@@ -1,4 +1,4 @@
-// Directions and doors: #include lines, DEPENDS lists and READMEs against docs/ROOMS.md.
+// Directions and doors: #include lines, DEPENDS lists and READMEs against docs/architecture.md.
 #include <algorithm>
 #include <cctype>
 #include <regex>
@@ -10,12 +10,12 @@ namespace kelpie::tidy {
 
 namespace {
 
-constexpr const char* kPage = "docs/ROOMS.md";
+constexpr const char* kPage = "docs/architecture.md";
 
 std::optional<RoomTable> ReadTable(const SourceTree& tree, Findings& findings) {
   const SourceFile* page = tree.Find(kPage);
   if (page == nullptr) {
-    findings.push_back({kPage, 0, "is missing; the directions of rooms stand there"});
+    findings.push_back({kPage, 0, "is missing; it holds the library table"});
     return std::nullopt;
   }
   return RoomTable::Parse(*page, findings);
@@ -25,16 +25,16 @@ std::optional<RoomTable> ReadTable(const SourceTree& tree, Findings& findings) {
 std::string JudgeInclude(const RoomTable& table, const std::string& room, const std::string& header, bool is_quoted) {
   const std::string target = RoomOf(header);
   if (is_quoted && !target.empty()) {
-    if (!table.HasRoom(target)) return "includes " + target + ", which is no room of the table";
+    if (!table.HasRoom(target)) return "includes " + target + ", which is not in the library table";
     if (!table.MayInclude(room, target)) return room + " may not include " + target + " (" + header + ")";
     return "";
   }
   if (const Door* door = table.FindDoor(header)) {
-    return door->rooms.contains(room) ? "" : room + " is no door of " + door->library + " (" + header + ")";
+    return door->rooms.contains(room) ? "" : room + " may not use " + door->library + " (" + header + ")";
   }
-  if (is_quoted) return "`" + header + "` is neither a room's header by its full path nor a generated one with a door";
+  if (is_quoted) return "`" + header + "` is neither a library's header by its full path nor in the dependency table";
   const bool is_standard = header.find_first_of("./") == std::string::npos;
-  return is_standard ? "" : "`" + header + "` is a foreign header without a row in the table of doors";
+  return is_standard ? "" : "`" + header + "` is a third-party header without a row in the dependency table";
 }
 
 std::string Normal(std::string text) {
@@ -70,7 +70,7 @@ Findings CheckIncludes(const SourceTree& tree) {
     const std::string room = RoomOf(file.path);
     if (room.empty() || (!file.IsCode() && file.Extension() != ".def")) continue;
     if (!table->HasRoom(room)) {
-      findings.push_back({file.path, 0, room + " is no room of the table"});
+      findings.push_back({file.path, 0, room + " is not in the library table"});
       continue;
     }
     for (std::size_t i = 0; i < file.lines.size(); ++i) {
@@ -106,18 +106,28 @@ Findings CheckDependencies(const SourceTree& tree) {
   return findings;
 }
 
+Findings CheckLibrariesExist(const SourceTree& tree) {
+  Findings findings;
+  const auto table = ReadTable(tree, findings);
+  if (!table) return findings;
+  for (const auto& [library, purpose] : table->sentences()) {
+    if (!tree.Exists(library)) findings.push_back({kPage, 0, library + " is listed and does not exist"});
+  }
+  return findings;
+}
+
 Findings CheckReadmes(const SourceTree& tree) {
   Findings findings;
   const auto table = ReadTable(tree, findings);
   if (!table) return findings;
   for (const auto& [room, sentence] : table->sentences()) {
-    if (!tree.Exists(room)) continue;  // to be built later
+    if (!tree.Exists(room)) continue;  // CheckLibrariesExist reports it
     const SourceFile* readme = tree.Find(room + "/README.md");
     if (readme == nullptr || readme->lines.empty()) {
       findings.push_back({room + "/README.md", 0, "is missing; it begins `# " + room + " \u2014 " + sentence + "`"});
     } else if (Normal(SentenceOf(readme->lines.front(), room)) != Normal(sentence)) {
       findings.push_back(
-          {readme->path, 1, "must begin with the room's sentence: `# " + room + " \u2014 " + sentence + "`"});
+          {readme->path, 1, "must begin with the library's purpose: `# " + room + " \u2014 " + sentence + "`"});
     }
   }
   return findings;

@@ -68,12 +68,12 @@ std::vector<MarkdownTable> ReadTables(const std::vector<std::string>& lines) {
 
 void RoomTable::AddRoom(const MarkdownTable::Row& row, const std::string& page, Findings& findings) {
   if (row.cells.size() != 3) {
-    findings.push_back({page, row.line, "a row of the room table needs three cells"});
+    findings.push_back({page, row.line, "a row of the library table needs three cells"});
     return;
   }
   const std::string& room = row.cells[0];
   if (!IsTree(TreeOf(room)) || HasRoom(room)) {
-    findings.push_back({page, row.line, "`" + room + "` is no room of the four trees, or stands here twice"});
+    findings.push_back({page, row.line, "`" + room + "` is in none of the four trees, or is listed twice"});
     return;
   }
   std::set<std::string> may;
@@ -104,13 +104,13 @@ void RoomTable::AddRoom(const MarkdownTable::Row& row, const std::string& page, 
 
 void RoomTable::AddDoor(const MarkdownTable::Row& row, const std::string& page, Findings& findings) {
   if (row.cells.size() != 3) {
-    findings.push_back({page, row.line, "a row of the table of doors needs three cells"});
+    findings.push_back({page, row.line, "a row of the dependency table needs three cells"});
     return;
   }
   Door door{row.cells[0], Split(row.cells[1], ','), {}};
   for (const std::string& room : Split(row.cells[2], ',')) {
     if (room == "-") continue;
-    if (!HasRoom(room)) findings.push_back({page, row.line, "`" + room + "` is no room of the table"});
+    if (!HasRoom(room)) findings.push_back({page, row.line, "`" + room + "` is not in the library table"});
     door.rooms.insert(room);
   }
   doors_.push_back(std::move(door));
@@ -120,15 +120,15 @@ std::optional<RoomTable> RoomTable::Parse(const SourceFile& page, Findings& find
   RoomTable table;
   bool has_doors = false;
   for (const MarkdownTable& markdown : ReadTables(page.lines)) {
-    if (markdown.Column("room") == 0) {
+    if (markdown.Column("library") == 0) {
       for (const auto& row : markdown.rows) table.AddRoom(row, page.path, findings);
-    } else if (markdown.Column("library") == 0) {
+    } else if (markdown.Column("dependency") == 0) {
       has_doors = true;
       for (const auto& row : markdown.rows) table.AddDoor(row, page.path, findings);
     }
   }
   if (!table.order_.empty() && has_doors) return table;
-  findings.push_back({page.path, 0, "needs a table of rooms (room | sentence | may include) and one of doors"});
+  findings.push_back({page.path, 0, "needs a table of libraries and one of dependencies"});
   return std::nullopt;
 }
 

@@ -10,10 +10,11 @@
 
 namespace kelpie::tidy {
 
-// --- against docs/ROOMS.md
+// --- against docs/architecture.md
 [[nodiscard]] Findings CheckIncludes(const SourceTree& tree);      // directions and doors
 [[nodiscard]] Findings CheckDependencies(const SourceTree& tree);  // kelpie_room(... DEPENDS ...)
 [[nodiscard]] Findings CheckReadmes(const SourceTree& tree);       // every room's, first line
+[[nodiscard]] Findings CheckLibrariesExist(const SourceTree& tree);
 
 // --- names
 [[nodiscard]] Findings CheckHelpers(const SourceTree& tree);    // of one file, in its room
@@ -32,13 +33,13 @@ namespace kelpie::tidy {
 
 // --- decisions: tables `guarantee | spec | invariant or property | configuration | test` in docs/adr
 [[nodiscard]] Findings CheckAdrs(const SourceTree& tree);
-// --- gaps: docs/GAPS.md names what closes each, and every planted bug
-inline constexpr const char* kGapPage = "docs/GAPS.md";
+// --- gaps: docs/reference-system.md names what closes each, and every planted bug
+inline constexpr const char* kGapPage = "docs/reference-system.md";
 inline constexpr int kGapsOfTheAudit = 17;
 [[nodiscard]] Findings CheckGaps(const SourceTree& tree);
 [[nodiscard]] Findings CheckVerdicts(const SourceTree& tree);  // what the bugs violate, row by row
 [[nodiscard]] Findings CheckTraces(const SourceTree& tree);    // every naive trace has its bug
-// The README with its table of the gaps as docs/GAPS.md and the planted bugs have them.
-[[nodiscard]] std::string ReadmeWithGaps(const SourceTree& tree);
+// The same page with its table "caught at" regenerated from the table of gaps and impl/machines/bugs.def.
+[[nodiscard]] std::string GapPageWithVerdicts(const SourceTree& tree);
 
 }  // namespace kelpie::tidy

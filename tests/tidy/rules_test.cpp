@@ -11,7 +11,7 @@ namespace {
 using testing::HasSubstr;
 
 constexpr const char* kRooms = R"(# Rooms
-| room | sentence | may include |
+| library | purpose | may include |
 | --- | --- | --- |
 | tla/source | text with positions | - |
 | tla/ast | syntax as data -> trees | below |
@@ -23,7 +23,7 @@ constexpr const char* kRooms = R"(# Rooms
 | checker/eval | values | below, tla |
 | checker/observe | observations | checker/eval, trace |
 
-| library | header prefix | allowed rooms |
+| dependency | header prefix | allowed in |
 | --- | --- | --- |
 | protobuf | google/protobuf/, trace.pb.h | trace/value |
 | clocks | chrono | - |
@@ -31,7 +31,7 @@ constexpr const char* kRooms = R"(# Rooms
 
 class RulesTest : public testing::Test {
  protected:
-  RulesTest() { sample_.Write("docs/ROOMS.md", kRooms); }
+  RulesTest() { sample_.Write("docs/architecture.md", kRooms); }
   // The findings of an include of `what` in a file of `room`.
   std::string Include(const std::string& room, const std::string& what) {
     sample_.Write(room + "/file.cpp", "// Text.\n#include " + what + "\n");
@@ -56,7 +56,7 @@ TEST_F(RulesTest, UpIsNot) {
 }
 
 TEST_F(RulesTest, TheJudgedDoesNotSeeTheJudge) {
-  EXPECT_THAT(Include("impl/node", "\"checker/value/value.h\""), HasSubstr("may not include checker/eval"));
+  EXPECT_THAT(Include("impl/node", "\"checker/eval/evaluator.h\""), HasSubstr("may not include checker/eval"));
 }
 TEST_F(RulesTest, ATreeDoesNotSeeAnother) {
   EXPECT_THAT(Include("trace/value", "\"tla/source/source.h\""), HasSubstr("may not include tla/source"));
@@ -70,10 +70,10 @@ TEST_F(RulesTest, SpacesDoNotHideAnInclude) {
   EXPECT_THAT(ToText(CheckIncludes(sample_.Read())), HasSubstr("tla/source may not include trace/value"));
 }
 TEST_F(RulesTest, DoorsAreKept) {
-  EXPECT_THAT(Include("impl/node", "<google/protobuf/arena.h>"), HasSubstr("impl/node is no door of protobuf"));
+  EXPECT_THAT(Include("impl/node", "<google/protobuf/arena.h>"), HasSubstr("impl/node may not use protobuf"));
 }
 TEST_F(RulesTest, AStandardHeaderCanHaveADoor) {
-  EXPECT_THAT(Include("impl/sim", "<chrono>"), HasSubstr("impl/sim is no door of clocks"));
+  EXPECT_THAT(Include("impl/sim", "<chrono>"), HasSubstr("impl/sim may not use clocks"));
 }
 TEST_F(RulesTest, AnUnknownLibraryNeedsARow) {
   EXPECT_THAT(Include("impl/sim", "<boost/asio.hpp>"), HasSubstr("without a row"));
@@ -85,22 +85,22 @@ TEST_F(RulesTest, RoomsSeeNoTests) {
   EXPECT_THAT(Include("impl/sim", "\"tests/tidy/rules.h\""), HasSubstr("full path"));
 }
 TEST_F(RulesTest, AFolderThatIsNoRoom) {
-  EXPECT_THAT(Include("impl/extra", "<vector>"), HasSubstr("impl/extra is no room of the table"));
+  EXPECT_THAT(Include("impl/extra", "<vector>"), HasSubstr("impl/extra is not in the library table"));
 }
 TEST_F(RulesTest, ATableThatBreaksTheTreesDirections) {
   std::string page = kRooms;
   page.replace(page.find("| trace/value | events | - |"), 28, "| trace/value | events | tla |");
-  sample_.Write("docs/ROOMS.md", page);
+  sample_.Write("docs/architecture.md", page);
   EXPECT_THAT(ToText(CheckIncludes(sample_.Read())), HasSubstr("directions forbid it"));
 }
 TEST_F(RulesTest, ATableThatNamesWhatComesLater) {
   std::string page = kRooms;
   page.replace(page.find("| impl/env | the seam | - |"), 27, "| impl/env | the seam | impl/sim |");
-  sample_.Write("docs/ROOMS.md", page);
+  sample_.Write("docs/architecture.md", page);
   EXPECT_THAT(ToText(CheckIncludes(sample_.Read())), HasSubstr("does not stand above it"));
 }
 TEST_F(RulesTest, NoTableNoPass) {
-  sample_.Write("docs/ROOMS.md", "# Rooms\n");
+  sample_.Write("docs/architecture.md", "# Rooms\n");
   EXPECT_FALSE(CheckIncludes(sample_.Read()).empty());
   EXPECT_FALSE(CheckReadmes(sample_.Read()).empty());
 }
@@ -121,9 +121,15 @@ TEST_F(RulesTest, AReadmeBeginsWithTheSentence) {
   sample_.Write("tla/ast/README.md", "Syntax as data -> trees.\n\nMore.\n");
   EXPECT_EQ(ToText(CheckReadmes(sample_.Read())), "");
   sample_.Write("tla/ast/README.md", "# tla/ast \u2014 something else\n");
-  EXPECT_THAT(ToText(CheckReadmes(sample_.Read())), HasSubstr("must begin with the room's sentence"));
+  EXPECT_THAT(ToText(CheckReadmes(sample_.Read())), HasSubstr("must begin with the library's purpose"));
   sample_.Write("tla/ast/README.md", "# tla/source \u2014 syntax as data -> trees\n");
   EXPECT_FALSE(CheckReadmes(sample_.Read()).empty());
+}
+
+TEST_F(RulesTest, AListedLibraryMustExist) {
+  EXPECT_THAT(ToText(CheckLibrariesExist(sample_.Read())), HasSubstr("tla/ast is listed and does not exist"));
+  sample_.Write("tla/ast/ast.h", "");
+  EXPECT_THAT(ToText(CheckLibrariesExist(sample_.Read())), testing::Not(HasSubstr("tla/ast")));
 }
 
 TEST_F(RulesTest, NamesWithoutSubject) {
@@ -159,7 +165,7 @@ TEST_F(RulesTest, PathsOfOneMachine) {
 }
 
 TEST_F(RulesTest, PagesThatDoNotExist) {
-  sample_.Write("impl/sim/world.h", "// docs/ROOMS.md says so, ROOMS.md too, and ROOMS section 2.\n");
+  sample_.Write("impl/sim/world.h", "// docs/architecture.md says so, architecture.md too.\n");
   EXPECT_EQ(ToText(CheckPages(sample_.Read())), "");
   sample_.Write("impl/sim/world.h", "// As elsewhere/PAGE.md has it.\n");
   EXPECT_THAT(ToText(CheckPages(sample_.Read())), HasSubstr("`elsewhere/PAGE.md` is mentioned"));

@@ -29,6 +29,7 @@ TEST(TidyTest, TheRepositoryIsSeen) {
 TEST(TidyTest, IncludesGoDownAndThroughDoors) { ExpectNone(CheckIncludes(Repository())); }
 TEST(TidyTest, LibrariesDependDown) { ExpectNone(CheckDependencies(Repository())); }
 TEST(TidyTest, EveryRoomSaysWhatItIs) { ExpectNone(CheckReadmes(Repository())); }
+TEST(TidyTest, EveryListedLibraryExists) { ExpectNone(CheckLibrariesExist(Repository())); }
 TEST(TidyTest, FilesAreNamedForTheirSubject) { ExpectNone(CheckNames(Repository())); }
 TEST(TidyTest, HelpersHaveNamesOfTheirOwn) { ExpectNone(CheckHelpers(Repository())); }
 TEST(TidyTest, TheCheckerNamesNoSpecification) { ExpectNone(CheckSpecNames(Repository())); }
@@ -42,10 +43,10 @@ TEST(TidyTest, DecisionsNameWhatHoldsThemUp) { ExpectNone(CheckAdrs(Repository()
 TEST(TidyTest, GapsNameWhatClosesThem) { ExpectNone(CheckGaps(Repository())); }
 TEST(TidyTest, EveryGapHasAViolationOfItsOwn) { ExpectNone(CheckVerdicts(Repository())); }
 TEST(TidyTest, EveryNaiveTraceHasItsBug) { ExpectNone(CheckTraces(Repository())); }
-TEST(TidyTest, TheReadmeTellsTheGapsAsTheyAre) {
-  const std::string text = ReadmeWithGaps(Repository());
-  EXPECT_NE(text.find("heartbeat_ownership` and"), std::string::npos) << "there is no table of the gaps";
-  EXPECT_TRUE(test::CompareGolden(std::string(kSourceDir) + "/README.md", text));
+TEST(TidyTest, TheGapPageSaysWhereBugsAreCaught) {
+  const std::string text = GapPageWithVerdicts(Repository());
+  EXPECT_NE(text.find("`heartbeat_ownership` | check"), std::string::npos) << "the page has no table `caught at`";
+  EXPECT_TRUE(test::CompareGolden(std::string(kSourceDir) + "/" + kGapPage, text));
 }
 
 }  // namespace
