@@ -1,4 +1,9 @@
 cmake_minimum_required(VERSION 3.25)
+if(NOT CMAKE_SOURCE_DIR STREQUAL CMAKE_CURRENT_SOURCE_DIR)
+  project(kelpie LANGUAGES CXX)  # no VERSION: it would become that of a parent project that has none
+  include(cmake/subproject.cmake)
+  return()
+endif()
 project(kelpie VERSION 0.1.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_STANDARD 20)
@@ -59,6 +64,7 @@ if(KELPIE_FUZZ)
     set_target_properties(kelpie_${library} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # they have other flags
   endforeach()
 endif()
+include(cmake/install.cmake)
 if(KELPIE_TESTS)
   enable_testing()
   find_package(GTest REQUIRED)

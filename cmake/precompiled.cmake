@@ -16,10 +16,12 @@ if(KELPIE_PRECOMPILED)
   add_library(kelpie_precompiled OBJECT ${CMAKE_BINARY_DIR}/precompiled/empty.cpp)
   target_link_libraries(kelpie_precompiled PRIVATE kelpie_warnings)  # a flag of difference, and it is refused
   target_precompile_headers(kelpie_precompiled PRIVATE ${headers})
-  add_library(kelpie_precompiled_test OBJECT ${CMAKE_BINARY_DIR}/precompiled/empty.cpp)
-  target_link_libraries(kelpie_precompiled_test PRIVATE kelpie_warnings GTest::gtest GTest::gmock)
-  target_compile_options(kelpie_precompiled_test PRIVATE ${kelpie_test_optimisation})
-  target_precompile_headers(kelpie_precompiled_test PRIVATE ${headers} <gtest/gtest.h> <gmock/gmock.h>)
+  if(KELPIE_TESTS)
+    add_library(kelpie_precompiled_test OBJECT ${CMAKE_BINARY_DIR}/precompiled/empty.cpp)
+    target_link_libraries(kelpie_precompiled_test PRIVATE kelpie_warnings GTest::gtest GTest::gmock)
+    target_compile_options(kelpie_precompiled_test PRIVATE ${kelpie_test_optimisation})
+    target_precompile_headers(kelpie_precompiled_test PRIVATE ${headers} <gtest/gtest.h> <gmock/gmock.h>)
+  endif()
 endif()
 
 # Eight files of a room compiled as one: what they include is read, and what they instantiate is made, once. On its own each

@@ -10,13 +10,15 @@ kelpie_room(impl/sim
 kelpie_room(impl/store
   SOURCES transaction.cpp ranges.cpp memory_store.cpp comparisons.cpp sim_store.cpp
   DEPENDS impl/sim impl/env)
-# A library of its own, so that what does without RocksDB does not load it.
-find_path(ROCKSDB_INCLUDE_DIR rocksdb/db.h REQUIRED)
-find_library(ROCKSDB_LIBRARY rocksdb REQUIRED)
-kelpie_room(impl/rocks
-  SOURCES row_bytes.cpp log_mark.cpp entries.cpp rocks_store.cpp
-  DEPENDS impl/store
-  LINKS ${ROCKSDB_LIBRARY})
+# A library of its own, so that what does without RocksDB does not load it. No program links it.
+if(KELPIE_TESTS OR KELPIE_BENCH)
+  find_path(ROCKSDB_INCLUDE_DIR rocksdb/db.h REQUIRED)
+  find_library(ROCKSDB_LIBRARY rocksdb REQUIRED)
+  kelpie_room(impl/rocks
+    SOURCES row_bytes.cpp log_mark.cpp entries.cpp rocks_store.cpp
+    DEPENDS impl/store
+    LINKS ${ROCKSDB_LIBRARY})
+endif()
 kelpie_room(impl/machines
   SOURCES bugs.cpp lease/lease_rows.cpp lease/lease_machine.cpp lease/lease_session.cpp lease/lease_actor.cpp
           row_text.cpp wal/operation.cpp wal/window_row.cpp wal/wal_machine.cpp wal/owner_machine.cpp

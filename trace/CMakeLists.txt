@@ -23,6 +23,16 @@ kelpie_room(trace/value
 
 add_subdirectory(file)
 
+kelpie_room(trace/record
+  SOURCES recorder.cpp emitter.cpp definitions.cpp ring_files.cpp record_decode.cpp drain.cpp recover.cpp
+          live_recorder.cpp
+  DEPENDS trace/file trace/value)
+
+# Another project that adds this one gets the recorder only (cmake/subproject.cmake).
+if(NOT PROJECT_IS_TOP_LEVEL)
+  return()
+endif()
+
 kelpie_room(trace/io
   SOURCES destination.cpp temporary_path.cpp output_file.cpp output_folder.cpp file_content.cpp output_plan.cpp
           program.cpp
@@ -36,11 +46,6 @@ kelpie_room(trace/order
 kelpie_room(trace/diff
   SOURCES ignored_fields.cpp event_diff.cpp divergence.cpp run_diff.cpp first_divergence.cpp render.cpp
   DEPENDS trace/order trace/file trace/value)
-
-kelpie_room(trace/record
-  SOURCES recorder.cpp emitter.cpp definitions.cpp ring_files.cpp record_decode.cpp drain.cpp recover.cpp
-          live_recorder.cpp
-  DEPENDS trace/file trace/value)
 
 kelpie_room(trace/cli
   SOURCES trace_verbs.cpp cat.cpp convert.cpp damage.cpp trace_output.cpp stats.cpp verify.cpp recover.cpp failure.cpp
