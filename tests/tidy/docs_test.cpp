@@ -1,0 +1,410 @@
+// Holds README.md and the pages of docs/ to the programs and files that they show.
+//
+//   ```console   The lines that begin with `$ ` are run by one bash for each page, in a scratch copy of docs/. The
+//                lines below a command are its output; `...` stands for any lines, and durations are not compared. A
+//                command that exits with another code than 0 must be followed by `$ echo $?`.
+//   ```sh        Not run. The options of its kelpie commands must be in the verb's --help.
+//   `path`:      A paragraph of this form says that the next block is the text of that file.
+//
+// A kelpie command in any other kind of block is a mistake, because nothing would check it.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <cctype>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <set>
+#include <span>
+#include <sstream>
+#include <string>
+#include <vector>
+
+#include "tests/support/places.h"
+#include "tests/support/temp_dir.h"
+
+namespace kelpie::tidy {
+namespace {
+
+namespace fs = std::filesystem;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+
+using Lines = std::vector<std::string>;
+using Problems = std::vector<std::string>;
+
+std::string ReadFile(const fs::path& path) {
+  std::ostringstream text;
+  text << std::ifstream(path, std::ios::binary).rdbuf();
+  return text.str();
+}
+
+Lines SplitAt(const std::string& text, char separator) {
+  Lines parts;
+  std::istringstream in(text);
+  for (std::string part; std::getline(in, part, separator);) parts.push_back(part);
+  return parts;
+}
+
+bool IsDigit(char c) { return std::isdigit(static_cast<unsigned char>(c)) != 0; }
+bool IsAlphanumeric(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; }
+
+// --- pages
+
+struct Block {
+  std::string where;  // "docs/cli.md:12: "
+  std::string language;
+  std::string file;  // whose text it shows; empty: none
+  Lines lines;
+};
+
+struct Page {
+  std::string path;  // from the root of the repository
+  Lines prose;       // the lines outside blocks
+  std::vector<Block> blocks;
+};
+
+// "a/b.tla" for the paragraph "`a/b.tla`:" at the end of `prose`; empty for any other paragraph.
+std::string CaptionOf(const Lines& prose) {
+  const std::size_t count = prose.size();
+  if (count < 3 || !prose[count - 1].empty() || !prose[count - 3].empty()) return "";
+  const std::string& line = prose[count - 2];
+  const bool is_caption = line.starts_with('`') && line.ends_with("`:") && line.find(' ') == std::string::npos;
+  return is_caption ? line.substr(1, line.size() - 3) : "";
+}
+
+Page ParsePage(const std::string& path, const std::string& text) {
+  Page page{path, {}, {}};
+  bool is_inside = false;
+  int number = 0;
+  for (const std::string& line : SplitAt(text, '\n')) {
+    ++number;
+    if (!line.starts_with("```")) {
+      (is_inside ? page.blocks.back().lines : page.prose).push_back(line);
+      continue;
+    }
+    is_inside = !is_inside;
+    if (!is_inside) continue;
+    page.blocks.push_back({path + ":" + std::to_string(number) + ": ", line.substr(3), CaptionOf(page.prose), {}});
+  }
+  return page;
+}
+
+Page ReadPage(const std::string& path) { return ParsePage(path, ReadFile(fs::path(kSourceDir) / path)); }
+
+Lines PagePaths() {
+  Lines paths = {"README.md"};
+  for (const fs::directory_entry& entry : fs::directory_iterator(fs::path(kSourceDir) / "docs")) {
+    if (entry.path().extension() == ".md") paths.push_back("docs/" + entry.path().filename().string());
+  }
+  std::sort(paths.begin(), paths.end());
+  return paths;
+}
+
+// --- running commands
+
+struct CommandResult {
+  int exit = 0;
+  Lines output;  // standard output and standard error
+};
+
+// The verbs that the launcher hands to a program. Calling the launcher itself could start a build.
+constexpr const char* kLauncher = R"(#!/bin/sh
+case $1 in
+  check | recheck | explore | parse) exec "$KELPIE_BIN/kelpie-checker" "$@" ;;
+  trace | diff) exec "$KELPIE_BIN/kelpie-trace" "$@" ;;
+  simulate | wal) verb=$1; shift; exec "$KELPIE_BIN/kelpie-$verb" "$@" ;;
+  *) echo "no verb $1"; exit 3 ;;
+esac
+)";
+
+// Runs the commands in one shell, in a folder that looks like the root of a checkout. The result is shorter than
+// `commands` if the shell ends early.
+std::vector<CommandResult> RunInShell(const Lines& commands) {
+  const test::TempDir scratch;
+  fs::permissions(scratch.Write("root/kelpie", kLauncher), fs::perms::owner_all);
+  fs::copy(fs::path(kSourceDir) / "docs", scratch.File("root/docs"), fs::copy_options::recursive);
+  fs::create_directory_symlink(fs::path(kSourceDir) / "tla", scratch.File("root/tla"));
+
+  std::ostringstream script;
+  script << "cd '" << scratch.File("root") << "' || exit\n"
+         << "export LC_ALL=C PATH=\"$PWD:$PATH\" KELPIE_SPECS=\"$PWD/tla/specs\" KELPIE_BIN='" << kBinaryDir
+         << "/bin'\n";
+  for (const std::string& command : commands) {
+    // Writes the exit code between two separators, and restores it for a following `echo $?`.
+    script << command << "\nstatus=$?; printf '\\036%d\\036' $status; (exit $status)\n";
+  }
+  const std::string shell = "bash '" + scratch.Write("script.sh", script.str()) + "' < '" + scratch.Write("input", "") +
+                            "' > '" + scratch.File("output") + "' 2>&1";
+  if (std::system(shell.c_str()) == -1) return {};
+
+  const Lines parts = SplitAt(ReadFile(scratch.File("output")), '\036');
+  std::vector<CommandResult> results;
+  for (std::size_t i = 0; i + 1 < parts.size(); i += 2) {
+    results.push_back({std::stoi(parts[i + 1]), SplitAt(parts[i], '\n')});
+  }
+  return results;
+}
+
+// The line without trailing blanks, and with "TIME" in place of "12 ms" or "0.3 s".
+std::string WithoutDurations(const std::string& line) {
+  std::string result;
+  for (std::size_t at = 0; at < line.size();) {
+    if (!IsDigit(line[at])) {
+      result += line[at++];
+      continue;
+    }
+    const std::size_t end = std::min(line.find_first_not_of("0123456789.", at), line.size());
+    const std::string_view rest = std::string_view(line).substr(end);
+    const std::size_t unit = rest.starts_with(" ms") ? 3 : rest.starts_with(" s") ? 2 : 0;
+    const bool is_duration = unit > 0 && (rest.size() == unit || !IsAlphanumeric(rest[unit]));
+    result += is_duration ? "TIME" : line.substr(at, end - at);
+    at = is_duration ? end + unit : end;
+  }
+  result.erase(result.find_last_not_of(' ') + 1);
+  return result;
+}
+
+bool Matches(std::span<const std::string> shown, std::span<const std::string> printed) {
+  for (; !shown.empty() && shown.front() != "..."; shown = shown.subspan(1), printed = printed.subspan(1)) {
+    if (printed.empty() || WithoutDurations(shown.front()) != WithoutDurations(printed.front())) return false;
+  }
+  if (shown.empty()) return printed.empty();
+  for (std::size_t skipped = 0; skipped <= printed.size(); ++skipped) {
+    if (Matches(shown.subspan(1), printed.subspan(skipped))) return true;
+  }
+  return false;
+}
+
+Problems CheckTranscripts(const Page& page) {
+  Problems problems;
+  Lines commands;
+  Lines places;
+  std::vector<Lines> shown;
+  for (const Block& block : page.blocks) {
+    if (block.language != "console") continue;
+    if (block.lines.empty() || !block.lines.front().starts_with("$ ")) {
+      problems.push_back(block.where + "a console block must begin with `$ `");
+      continue;
+    }
+    for (const std::string& line : block.lines) {
+      if (line.starts_with("$ ")) {
+        commands.push_back(line.substr(2));
+        places.push_back(block.where + line);
+        shown.emplace_back();
+      } else {
+        shown.back().push_back(line);
+      }
+    }
+  }
+  if (commands.empty()) return problems;
+
+  const std::vector<CommandResult> results = RunInShell(commands);
+  if (results.size() != commands.size()) return {page.path + ": the shell did not run all commands"};
+  for (std::size_t i = 0; i < commands.size(); ++i) {
+    if (!Matches(shown[i], results[i].output)) {
+      problems.push_back(places[i] + "\nprints something else:\n");
+      for (const std::string& line : results[i].output) problems.back().append(line).append("\n");
+    }
+    const bool is_exit_shown = i + 1 < commands.size() && commands[i + 1] == "echo $?";
+    if (results[i].exit != 0 && !is_exit_shown) {
+      problems.push_back(places[i] + "\nexits with " + std::to_string(results[i].exit));
+    }
+  }
+  return problems;
+}
+
+// --- commands that are not run
+
+// The options in a text: "--max-set" and "--json" in "`--max-set=5` [--json]".
+std::set<std::string> OptionsIn(const std::string& text) {
+  std::set<std::string> options;
+  for (std::size_t at = text.find("--"); at != std::string::npos; at = text.find("--", at)) {
+    std::size_t end = at + 2;
+    while (end < text.size() && (IsAlphanumeric(text[end]) || text[end] == '-')) ++end;
+    if (end > at + 2 && IsAlphanumeric(text[at + 2])) options.insert(text.substr(at, end - at));
+    at = end;
+  }
+  return options;
+}
+
+// By verb, such as "check" or "trace cat".
+const std::map<std::string, std::set<std::string>>& OptionsByVerb() {
+  static const auto options = [] {
+    const Lines verbs = {"check",         "recheck",     "explore",     "parse",        "diff",
+                         "simulate",      "trace cat",   "trace stats", "trace verify", "trace convert",
+                         "trace recover", "trace merge", "wal verify",  "wal dump",     "wal repair"};
+    Lines commands;
+    for (const std::string& verb : verbs) commands.push_back("kelpie " + verb + " --help");
+    const std::vector<CommandResult> results = RunInShell(commands);
+    std::map<std::string, std::set<std::string>> found;
+    for (std::size_t i = 0; i < verbs.size(); ++i) {
+      for (const std::string& line : results.at(i).output) found[verbs[i]].merge(OptionsIn(line));
+    }
+    return found;
+  }();
+  return options;
+}
+
+// What follows the word `kelpie` in a command line, up to a pipe, a second command or a comment; empty if none does.
+std::string KelpieArguments(const std::string& line) {
+  const std::string padded = " " + line;
+  for (const std::string_view word : {" kelpie ", " ./kelpie "}) {
+    const std::size_t at = padded.find(word);
+    if (at == std::string::npos || at > padded.find('#')) continue;
+    const std::string rest = padded.substr(at + word.size());
+    return rest.substr(0, rest.find_first_of("|&;#")) + " ";
+  }
+  return "";
+}
+
+Problems CheckOtherBlocks(const Page& page) {
+  Problems problems;
+  for (const Block& block : page.blocks) {
+    if (!block.file.empty() && block.lines != SplitAt(ReadFile(fs::path(kSourceDir) / block.file), '\n')) {
+      problems.push_back(block.where + "is not the text of " + block.file);
+    }
+    if (block.language == "console") continue;
+    for (const std::string& line : block.lines) {
+      const bool is_command = line.starts_with("kelpie ") || line.starts_with("./kelpie ");
+      if (line.starts_with("$ ") || (is_command && block.language != "sh")) {
+        problems.push_back(block.where + "nothing checks this command; use a console or sh block: " + line);
+      }
+      const std::string arguments = block.language == "sh" ? KelpieArguments(line) : "";
+      for (const auto& [verb, known] : OptionsByVerb()) {
+        if (!arguments.starts_with(verb + " ")) continue;
+        for (const std::string& option : OptionsIn(arguments)) {
+          if (!known.contains(option))
+            problems.push_back((block.where + verb).append(" has no option ").append(option));
+        }
+      }
+    }
+  }
+  return problems;
+}
+
+// --- links
+
+// The anchors that GitHub gives the headings of a page.
+std::set<std::string> AnchorsOf(const Page& page) {
+  std::set<std::string> anchors;
+  for (const std::string& line : page.prose) {
+    if (!line.starts_with('#')) continue;
+    std::string anchor;
+    for (const char c : line.substr(line.find(' ') + 1)) {
+      if (IsAlphanumeric(c) || c == '_') anchor += static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+      if (c == ' ' || c == '-') anchor += '-';
+    }
+    anchors.insert(anchor);
+  }
+  return anchors;
+}
+
+Problems CheckLinks(const Page& page) {
+  Problems problems;
+  for (const std::string& line : page.prose) {
+    for (std::size_t at = line.find("]("); at != std::string::npos; at = line.find("](", at + 1)) {
+      const bool is_code = std::count(line.begin(), line.begin() + static_cast<std::ptrdiff_t>(at), '`') % 2 == 1;
+      const std::string target = line.substr(at + 2, line.find(')', at) - at - 2);
+      if (is_code || target.find("://") != std::string::npos) continue;
+      const std::size_t mark = target.find('#');
+      const fs::path file = fs::path(page.path).parent_path() / target.substr(0, mark);
+      const bool exists = mark == std::string::npos
+                              ? fs::exists(kSourceDir / file)
+                              : AnchorsOf(mark == 0 ? page : ReadPage(file)).contains(target.substr(mark + 1));
+      if (!exists) problems.push_back(page.path + ": the link to " + target + " leads nowhere");
+    }
+  }
+  return problems;
+}
+
+// --- the pages of the repository
+
+class DocsPageTest : public testing::TestWithParam<std::string> {
+ protected:
+  static void ExpectNone(const Problems& problems) {
+    for (const std::string& problem : problems) ADD_FAILURE() << problem;
+  }
+};
+
+TEST_P(DocsPageTest, CommandsPrintWhatIsShown) { ExpectNone(CheckTranscripts(ReadPage(GetParam()))); }
+TEST_P(DocsPageTest, FilesAndOptionsAreReal) { ExpectNone(CheckOtherBlocks(ReadPage(GetParam()))); }
+TEST_P(DocsPageTest, LinksLeadSomewhere) { ExpectNone(CheckLinks(ReadPage(GetParam()))); }
+
+INSTANTIATE_TEST_SUITE_P(All, DocsPageTest, testing::ValuesIn(PagePaths()), [](const auto& page) {
+  std::string name = fs::path(page.param).stem().string();
+  std::replace(name.begin(), name.end(), '-', '_');
+  return name;
+});
+
+TEST(DocsTest, TheReadmeNamesTheDemoTheTestsAndEveryPage) {
+  const std::string readme = ReadFile(fs::path(kSourceDir) / "README.md");
+  EXPECT_THAT(readme, HasSubstr("./kelpie demo"));
+  EXPECT_THAT(readme, HasSubstr("./kelpie test"));
+  for (const std::string& path : PagePaths()) {
+    EXPECT_TRUE(path == "README.md" || readme.find("](" + path + ")") != std::string::npos) << path;
+  }
+}
+
+// Guards against a change of the markup that would leave nothing to run.
+TEST(DocsTest, TheReadmeAndTheTutorialHaveTranscripts) {
+  for (const char* path : {"README.md", "docs/tutorial.md"}) {
+    EXPECT_THAT(ReadPage(path).blocks, testing::Contains(testing::Field(&Block::language, "console"))) << path;
+  }
+}
+
+TEST(DocsTest, TheLimitsPageHasEveryLimitOption) {
+  const std::set<std::string> documented = OptionsIn(ReadFile(fs::path(kSourceDir) / "docs/limits.md"));
+  ASSERT_TRUE(OptionsByVerb().at("check").contains("--max-frontier"));
+  for (const auto& [verb, options] : OptionsByVerb()) {
+    for (const std::string& option : options) {
+      const bool is_limit = option.starts_with("--max-") || option.ends_with("-max");
+      EXPECT_TRUE(!is_limit || documented.contains(option)) << verb << " " << option;
+    }
+  }
+}
+
+// --- the checks themselves, on pages with mistakes
+
+Problems CheckTranscript(const std::string& lines) {
+  return CheckTranscripts(ParsePage("docs/sample.md", "```console\n" + lines + "```\n"));
+}
+
+TEST(DocsChecksTest, AcceptOmittedLinesOtherDurationsAndShownExitCodes) {
+  EXPECT_THAT(CheckTranscript("$ seq 4\n1\n...\n4\n$ echo in 1.5 s\nin 12 ms\n$ false\n$ echo $?\n1\n"), IsEmpty());
+}
+
+TEST(DocsChecksTest, RejectOtherOutput) {
+  for (const char* lines : {"$ seq 2\n1\n3\n", "$ seq 2\n1\n", "$ seq 1\n1\n2\n", "$ seq 3\n...\n2\n",
+                            "$ echo 5 states\n6 states\n", "$ kelpie parse docs/ten-minutes/Tickets.tla\n"}) {
+    EXPECT_THAT(CheckTranscript(lines), ElementsAre(HasSubstr("prints something else"))) << lines;
+  }
+}
+
+TEST(DocsChecksTest, RejectAFailureThatIsNotShown) {
+  EXPECT_THAT(CheckTranscript("$ kelpie parse Missing.tla\n...\n"), ElementsAre(HasSubstr("exits with 3")));
+  EXPECT_THAT(CheckTranscript("$ exit\n$ true\n"), ElementsAre(HasSubstr("did not run all commands")));
+  EXPECT_THAT(CheckTranscript("kelpie parse\n"), ElementsAre(HasSubstr("must begin with")));
+}
+
+TEST(DocsChecksTest, RejectUncheckedCommandsUnknownOptionsAndStaleFiles) {
+  const Page page = ParsePage("docs/sample.md",
+                              "```\nkelpie check run\n```\n"
+                              "```sh\nA=1 ./kelpie check run --json --workers 2 | sort --reverse\n```\n"
+                              "\n`docs/ten-minutes/Tickets.cfg`:\n\n```\nCONSTANTS\n```\n");
+  EXPECT_THAT(CheckOtherBlocks(page),
+              ElementsAre(HasSubstr("nothing checks this command"), HasSubstr("check has no option --workers"),
+                          HasSubstr("is not the text of")));
+}
+
+TEST(DocsChecksTest, RejectBrokenLinks) {
+  const Page page = ParsePage(
+      "docs/sample.md", "# A title\n[a](#a-title) [b](cli.md#exit-codes) `[c](x)` [d](cli.md#none) [e](none.md)\n");
+  EXPECT_THAT(CheckLinks(page), ElementsAre(HasSubstr("cli.md#none"), HasSubstr("none.md")));
+}
+
+}  // namespace
+}  // namespace kelpie::tidy
