@@ -59,7 +59,7 @@ add_subdirectory(impl)
 add_subdirectory(checker)
 if(KELPIE_FUZZ)
   # The tests spend little time in these libraries, and optimising their instrumented code takes minutes.
-  foreach(library checker_report checker_cli)
+  foreach(library checker_report checker_load checker_minimize checker_cli)
     target_compile_options(kelpie_${library} PRIVATE -O0)
     set_target_properties(kelpie_${library} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # they have other flags
   endforeach()

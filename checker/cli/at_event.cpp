@@ -7,7 +7,7 @@
 #include <ostream>
 
 #include "checker/cli/at_least_one.h"
-#include "checker/cli/spec_loading.h"
+#include "checker/load/spec_loading.h"
 #include "checker/report/text.h"
 #include "trace/file/run.h"
 #include "trace/io/temporary_path.h"
@@ -44,7 +44,7 @@ std::string AboutExpression(std::string text, const std::string& file) {
 class Expression {
  public:
   // Null program(): it cannot be read, and error() says why.
-  Expression(const report::CheckCase& c, const std::string& text, const CheckOptions& options, tla::SourceMap& sources)
+  Expression(const report::CheckCase& c, const std::string& text, const driver::CheckOptions& options, tla::SourceMap& sources)
       : sources_(sources) {
     std::error_code ignored;
     const auto folder = trace::io::TemporaryPath::Create(fs::temp_directory_path(ignored).string(),
@@ -78,7 +78,7 @@ class Expression {
   }
 
  private:
-  void Load(const report::CheckCase& c, const CheckOptions& options) {
+  void Load(const report::CheckCase& c, const driver::CheckOptions& options) {
     trace::Header header;
     if (!trace::file::IsReadOnce(c.trace)) {
       const auto trace = trace::order::MergedTrace::Open({c.trace}, options.reading);
@@ -151,7 +151,7 @@ std::string OtherOrder(const refine::CheckResult& result) {
 
 }  // namespace
 
-AtEvent::AtEvent(CLI::App& app, CheckOptions& options) : options_(options) {
+AtEvent::AtEvent(CLI::App& app, driver::CheckOptions& options) : options_(options) {
   app.add_option("--at", options.at, "show the states that explain the trace up to this event, and stop there")
       ->check(AtLeastOne())
       ->type_name("N");

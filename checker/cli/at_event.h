@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/cli/trace_check.h"
+#include "checker/driver/trace_check.h"
 
 namespace CLI {
 class App;
@@ -22,7 +22,7 @@ namespace kelpie::cli {
 class AtEvent {
  public:
   // Both outlive the parsing.
-  AtEvent(CLI::App& app, CheckOptions& options);
+  AtEvent(CLI::App& app, driver::CheckOptions& options);
   [[nodiscard]] bool is_wanted() const { return options_.at > 0; }
   // False: something was said on `err`.
   [[nodiscard]] bool Finish(std::ostream& err) const;
@@ -31,7 +31,7 @@ class AtEvent {
                          std::ostream& out, std::ostream& err) const;
 
  private:
-  CheckOptions& options_;
+  driver::CheckOptions& options_;
   std::string expression_;
 };
 

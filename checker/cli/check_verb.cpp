@@ -4,13 +4,15 @@
 #include "checker/cli/at_event.h"
 #include "checker/cli/eval_options.h"
 #include "checker/cli/explored_pairs.h"
-#include "checker/cli/minimize.h"
 #include "checker/cli/planned_files.h"
 #include "checker/cli/report_files.h"
 #include "checker/cli/search_options.h"
-#include "checker/cli/spec_loading.h"
 #include "checker/cli/trace_list.h"
 #include "checker/cli/verbs.h"
+#include "checker/load/spec_loading.h"
+#include "checker/minimize/minimize.h"
+#include "checker/os/result_folder.h"
+#include "checker/os/shell_quote.h"
 #include "checker/report/merged_coverage.h"
 #include "checker/report/text.h"
 
@@ -23,15 +25,15 @@ bool IsVacuous(const refine::CheckResult& r) {
 }
 
 // The modules and default model files are not known yet; the plan recognizes them by their content.
-void PlanCheckFiles(const std::vector<std::string>& traces, const CheckOptions& options, const ReportFiles& reports,
-                    const MinimizeOptions& minimize, trace::io::OutputPlan& plan) {
+void PlanCheckFiles(const std::vector<std::string>& traces, const driver::CheckOptions& options, const ReportFiles& reports,
+                    const minimize::MinimizeOptions& minimize, trace::io::OutputPlan& plan) {
   using Kind = trace::io::PlannedOutput::Kind;
   for (const std::string& trace : traces) plan.AddTraceInput(trace);
   for (const auto* paths : {&options.specs, &options.maps, &options.library}) {
     for (const std::string& path : *paths) plan.AddInput(path);
   }
   plan.AddInput(options.config);
-  const CheckpointOptions& checkpoint = options.checkpoint;
+  const driver::CheckpointOptions& checkpoint = options.checkpoint;
   if (checkpoint.file.empty()) plan.AddInput(checkpoint.resume);
   plan.AddOutput({"--checkpoint", checkpoint.file, Kind::kReport, checkpoint.resume});
   plan.AddOutput({"--minimize", minimize.folder, Kind::kFolder});
@@ -42,16 +44,47 @@ void PlanCheckFiles(const std::vector<std::string>& traces, const CheckOptions& 
 std::string EvalCommand(const CLI::App& app) {
   std::string command = app.count("--allow-exec") > 0 ? " --allow-exec" : "";
   for (const std::string name : {"--max-depth", "--max-set", "--max-text", "--max-exec", "--allow-write"}) {
-    if (app.count(name) > 0) command += " " + name + " " + QuotePathForShell(app.get_option(name)->results().back());
+    if (app.count(name) > 0) command += " " + name + " " + os::QuotePathForShell(app.get_option(name)->results().back());
   }
   return command;
+}
+
+void AddMinimizeOptions(CLI::App& app, minimize::MinimizeOptions& options) {
+  app.add_option("--minimize", options.folder,
+                 "a folder for the smallest trace found that is refused for the same reason as the first that violates")
+      ->type_name("DIR");
+  app.add_option("--minimize-events", options.events_max, "events up to the refused one that are held in memory")
+      ->check(CLI::PositiveNumber)
+      ->capture_default_str();
+  app.add_option("--minimize-tries", options.tries_max, "smaller traces to check; then the smallest so far is taken")
+      ->check(CLI::PositiveNumber)
+      ->capture_default_str();
+}
+
+bool MayMinimize(const minimize::MinimizeOptions& options, std::ostream& err) {
+  if (options.folder.empty()) return true;
+  const std::string why = os::WhyNotWritten(options.folder);
+  if (!why.empty()) err << "--minimize: " << why << "; name a folder that is new or empty\n";
+  return why.empty();
+}
+
+void MinimizeFirst(const std::vector<report::CheckCase>& cases, const driver::CheckOptions& check,
+                   const minimize::MinimizeOptions& options, tla::SourceMap& sources, std::ostream& err) {
+  for (const report::CheckCase& c : cases) {
+    const bool is_refused = c.result.verdict == refine::Verdict::kViolates && c.result.failed_at &&
+                            c.result.failed_at->index > 0 && c.trace != "-";
+    if (!is_refused) continue;
+    err << "minimized: " << minimize::Minimize(c, check, options, sources) << "\n";
+    return;
+  }
+  err << "--minimize: no trace that can be read again is refused at an event\n";
 }
 
 }  // namespace
 
 int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
   CLI::App app{"Decides whether traces are behaviors of their specifications.", "kelpie check"};
-  CheckOptions options;
+  driver::CheckOptions options;
   bool is_json = false;
   bool is_strict = false;
   TraceList traces(app, options);
@@ -86,7 +119,7 @@ int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream&
   app.add_flag("--json", is_json, "one JSON object on standard output");
   ReportFiles files(app, options);
   const AtEvent at(app, options);
-  MinimizeOptions small;
+  minimize::MinimizeOptions small;
   AddMinimizeOptions(app, small);
   try {
     app.parse(argc, argv);
@@ -100,17 +133,17 @@ int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream&
   for (const std::string& file : covered_files) plan.AddInput(file);
   if (!Succeeded(plan.Check(), err) || !MayMinimize(small, err)) return 3;
   if (!traces.Finish(err) || !search.Finish(err) || !at.Finish(err)) return 3;
-  options.eval.outside = std::make_shared<ProcessOutside>(*outside);
+  options.eval.outside = std::make_shared<os::ProcessOutside>(*outside);
   const auto explored = ReadExploredPairs(explored_files, err);
   const auto covered = ReadCovered(covered_files, err);
   if (!explored || !covered || !files.Open(err)) return 3;
   const auto command_of = [&](const std::string& trace) {
-    std::string command = "kelpie check " + QuotePathForShell(trace);
-    for (const std::string& spec : options.specs) command += " --spec " + QuotePathForShell(spec);
+    std::string command = "kelpie check " + os::QuotePathForShell(trace);
+    for (const std::string& spec : options.specs) command += " --spec " + os::QuotePathForShell(spec);
     if (options.is_all_specs) command += " --all-specs";
-    if (!options.config.empty()) command += " --config " + QuotePathForShell(options.config);
-    for (const std::string& folder : options.library) command += " --library " + QuotePathForShell(folder);
-    for (const std::string& map : options.maps) command += " --map " + QuotePathForShell(map);
+    if (!options.config.empty()) command += " --config " + os::QuotePathForShell(options.config);
+    for (const std::string& folder : options.library) command += " --library " + os::QuotePathForShell(folder);
+    for (const std::string& map : options.maps) command += " --map " + os::QuotePathForShell(map);
     return command + search.Command() + EvalCommand(app);
   };
   std::vector<report::CheckCase> cases = traces.Check(command_of);

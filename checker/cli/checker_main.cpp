@@ -4,8 +4,8 @@
 #include <ostream>
 #include <string_view>
 
-#include "checker/cli/stack.h"
 #include "checker/cli/verbs.h"
+#include "checker/os/stack.h"
 #include "trace/io/program.h"
 
 namespace {
@@ -24,7 +24,7 @@ template <typename Body>
 int ExitCodeOf(std::ostream& err, const Body& body) {
   try {
     return body();
-  } catch (const kelpie::cli::ThreadStartError& error) {
+  } catch (const kelpie::os::ThreadStartError& error) {
     err << "kelpie: " << error.what() << "\n  hint: lower --workers or --jobs, or raise `ulimit -v` or `ulimit -u`\n";
     return 3;
   } catch (const std::exception& error) {
@@ -40,7 +40,7 @@ int main(int argc, char** argv) {
     return ExitCodeOf(err, [&] {
       int exit = 70;
       {
-        const kelpie::cli::LargeStackThread thread(
+        const kelpie::os::LargeStackThread thread(
             [&] { exit = ExitCodeOf(err, [&] { return Dispatch(argc, argv, out, err); }); }, 1);
       }
       return exit;

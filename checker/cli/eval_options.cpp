@@ -6,8 +6,8 @@
 
 namespace kelpie::cli {
 
-std::shared_ptr<OutsideOptions> AddEvalOptions(CLI::App& app, eval::EvalOptions& options) {
-  auto outside = std::make_shared<OutsideOptions>();
+std::shared_ptr<os::OutsideOptions> AddEvalOptions(CLI::App& app, eval::EvalOptions& options) {
+  auto outside = std::make_shared<os::OutsideOptions>();
   app.add_option("--max-depth", options.limits.depth_max, "nested operator applications")
       ->check(CLI::Range(std::size_t{1}, std::size_t{20'000}))
       ->capture_default_str();
@@ -25,6 +25,12 @@ std::shared_ptr<OutsideOptions> AddEvalOptions(CLI::App& app, eval::EvalOptions&
       ->type_name("DIR");
   app.add_flag("--allow-exec", outside->may_execute, "the specification may run programs (IOExec)");
   return outside;
+}
+
+void AddLibraryOption(CLI::App& app, std::vector<std::string>& library) {
+  app.add_option("--library", library, "where to look for modules that are not beside the specification")
+      ->type_name("DIR")
+      ->check(CLI::ExistingDirectory);
 }
 
 }  // namespace kelpie::cli

@@ -3,8 +3,8 @@
 
 #include <memory>
 
-#include "checker/cli/outside.h"
 #include "checker/eval/evaluator.h"
+#include "checker/os/outside.h"
 
 namespace CLI {
 class App;
@@ -13,6 +13,9 @@ class App;
 namespace kelpie::cli {
 
 // The options write into `options` and what is returned, both of which outlive the parsing.
-[[nodiscard]] std::shared_ptr<OutsideOptions> AddEvalOptions(CLI::App& app, eval::EvalOptions& options);
+[[nodiscard]] std::shared_ptr<os::OutsideOptions> AddEvalOptions(CLI::App& app, eval::EvalOptions& options);
+
+// --library DIR, which may be given several times; `library` outlives the parsing.
+void AddLibraryOption(CLI::App& app, std::vector<std::string>& library);
 
 }  // namespace kelpie::cli

@@ -11,14 +11,14 @@
 #include "checker/cli/eval_options.h"
 #include "checker/cli/inductive.h"
 #include "checker/cli/planned_files.h"
-#include "checker/cli/spec_loading.h"
-#include "checker/cli/stack.h"
 #include "checker/cli/tlc_options.h"
 #include "checker/cli/verbs.h"
-#include "checker/cli/worker_pool.h"
 #include "checker/eval/running.h"
 #include "checker/explore/explorer.h"
 #include "checker/explore/simulator.h"
+#include "checker/load/spec_loading.h"
+#include "checker/os/stack.h"
+#include "checker/os/worker_pool.h"
 #include "checker/report/coverage.h"
 #include "checker/report/graph.h"
 #include "checker/report/junit.h"
@@ -60,7 +60,7 @@ int ReportBadSpec(const tla::SourceMap& sources, const tla::Diagnostics& diagnos
 
 // An algorithm in a comment is nothing until it was translated, and exploring nothing finds no error. What is explored
 // has variables, wherever they are declared; where there is no program, the text tells.
-void ReportUntranslated(const LoadedSpec& loaded, const tla::SourceMap& sources, tla::Diagnostics& diagnostics) {
+void ReportUntranslated(const load::LoadedSpec& loaded, const tla::SourceMap& sources, tla::Diagnostics& diagnostics) {
   constexpr tla::FileId kSpecification{0};
   const std::string_view text = sources.text(kSpecification);
   const std::size_t at = std::min(text.find("--algorithm"), text.find("--fair algorithm"));
@@ -123,7 +123,7 @@ struct VerbOptions {
   explore::ExploreOptions explore;
   explore::SimulateOptions simulate;
   eval::EvalOptions eval;
-  std::shared_ptr<OutsideOptions> outside;
+  std::shared_ptr<os::OutsideOptions> outside;
 };
 
 void AddOptions(CLI::App& app, VerbOptions& o) {
@@ -214,7 +214,7 @@ explore::ExploreResult Run(VerbOptions& o, eval::Evaluator& evaluator) {
   }
   o.explore.worker_count = WorkerCount(o.workers);
   if (o.explore.worker_count == 1) return explore::Explore(evaluator, o.explore);
-  WorkerPool pool(o.explore.worker_count);
+  os::WorkerPool pool(o.explore.worker_count);
   o.explore.execute = [&pool](std::size_t count, const std::function<void(std::size_t)>& job) { pool.Run(count, job); };
   return explore::Explore(evaluator, o.explore);
 }
@@ -242,10 +242,10 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
   }
   if (!o.deadlock.empty()) o.explore.check_deadlock = o.deadlock == "on";
   o.outside->plan = std::make_shared<trace::io::OutputPlan>();
-  o.eval.outside = std::make_shared<ProcessOutside>(*o.outside);
+  o.eval.outside = std::make_shared<os::ProcessOutside>(*o.outside);
   tla::SourceMap sources;
   tla::Diagnostics diagnostics;
-  const LoadedSpec loaded = LoadProgram(o.file, o.config, false, {}, sources, diagnostics, o.library);
+  const load::LoadedSpec loaded = load::LoadProgram(o.file, o.config, false, {}, sources, diagnostics, o.library);
   ReportUntranslated(loaded, sources, diagnostics);
   trace::io::OutputPlan& plan = *o.outside->plan;
   plan.AddInput(o.file);
@@ -273,7 +273,7 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
   o.explore.check_liveness = !o.skip_liveness;
   o.explore.states_max = o.states_max > 0 ? o.states_max : UINT64_MAX;
   o.explore.memory_max =
-      o.memory_mib > 0 ? o.memory_mib << 20 : std::min(MemoryOfMachine(), AddressSpaceBytesMax()) / 2;
+      o.memory_mib > 0 ? o.memory_mib << 20 : std::min(MemoryOfMachine(), os::AddressSpaceBytesMax()) / 2;
   o.eval.counts_truths = o.with_coverage;
   o.eval.print = [&err](const std::string& text) { err << text << "\n"; };
   if (isatty(STDERR_FILENO) != 0) {

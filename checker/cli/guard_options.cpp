@@ -4,7 +4,7 @@
 #include <map>
 
 #include "checker/cli/at_least_one.h"
-#include "checker/cli/interrupt.h"
+#include "checker/os/interrupt.h"
 
 namespace kelpie::cli {
 
@@ -28,7 +28,7 @@ std::string ReadEngine(std::string& text) {
 }  // namespace
 
 void AddGuardOptions(CLI::App& app, refine::GuardOptions& options) {
-  options.limits.solver.is_interrupted = &Interrupt::is_met;
+  options.limits.solver.is_interrupted = &os::Interrupt::is_met;
   app.add_option(
          "--guards", options.engine,
          "who decides steps: concrete searches, auto asks the solver where a set has no end, z3 always, both compares")

@@ -20,7 +20,7 @@ std::uint64_t ExplainedEventCount(const refine::CheckResult& result) {
   return has_prefix ? std::max<std::uint64_t>(result.failed_at->index, 1) - 1 : 0;
 }
 
-trace::Status AppendCanonicalOrder(const report::CheckCase& c, const CheckOptions& options,
+trace::Status AppendCanonicalOrder(const report::CheckCase& c, const driver::CheckOptions& options,
                                    trace::io::OutputFile& file) {
   constexpr std::size_t kBufferSizeBytes = std::size_t{1} << 16U;
   auto trace = trace::order::MergedTrace::Open({c.trace}, options.reading);
@@ -34,7 +34,7 @@ trace::Status AppendCanonicalOrder(const report::CheckCase& c, const CheckOption
     auto more = trace->Next(located);
     if (!more.ok()) return more.TakeError();
     if (!*more) break;
-    Locate(located, index, ordered.event);
+    driver::Locate(located, index, ordered.event);
     ordered.event.action.clear();
     for (const trace::Claim& claim : located.event.claims) {
       if (claim.spec.empty() || claim.spec == claimed_spec) ordered.event.action = claim.action;
@@ -54,7 +54,7 @@ bool CanBeReadAgain(const std::string& trace_path) {
   return trace_path != "-" && !std::filesystem::is_other(trace_path, error);
 }
 
-trace::Status WriteOrders(const std::vector<report::CheckCase>& cases, const CheckOptions& options,
+trace::Status WriteOrders(const std::vector<report::CheckCase>& cases, const driver::CheckOptions& options,
                           trace::io::OutputFile& file, std::ostream& err) {
   for (const report::CheckCase& c : cases) {
     const auto report_none = [&](const char* reason) {

@@ -10,13 +10,13 @@
 #include <string>
 #include <vector>
 
-#include "checker/cli/trace_check.h"
+#include "checker/driver/trace_check.h"
 #include "trace/io/output_file.h"
 
 namespace kelpie::cli {
 
 // Writes the explained events of each check, and a line on `err` for each check that has no order to write.
-[[nodiscard]] trace::Status WriteOrders(const std::vector<report::CheckCase>& cases, const CheckOptions& options,
+[[nodiscard]] trace::Status WriteOrders(const std::vector<report::CheckCase>& cases, const driver::CheckOptions& options,
                                         trace::io::OutputFile& file, std::ostream& err);
 
 // False for standard input and pipes.

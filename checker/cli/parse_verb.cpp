@@ -3,8 +3,9 @@
 #include <iostream>
 #include <sstream>
 
-#include "checker/cli/spec_loading.h"
+#include "checker/cli/eval_options.h"
 #include "checker/cli/verbs.h"
+#include "checker/load/spec_loading.h"
 #include "checker/program/compile.h"
 #include "checker/report/json.h"
 #include "tla/resolve/dump.h"
@@ -28,7 +29,7 @@ std::optional<std::string> ReadFile(const std::string& path) {
 std::string DumpStage(const std::string& file, const std::string& stage, const std::string& config,
                       const std::vector<std::string>& library, tla::SourceMap& sources, tla::Diagnostics& diagnostics) {
   if (stage == "program") {
-    const LoadedSpec loaded = LoadProgram(file, config, false, {}, sources, diagnostics, library);
+    const load::LoadedSpec loaded = load::LoadProgram(file, config, false, {}, sources, diagnostics, library);
     return loaded.program ? program::DumpProgram(*loaded.program) : "";
   }
   if (stage == "resolved") {

@@ -3,10 +3,10 @@
 #include <iostream>
 
 #include "checker/cli/eval_options.h"
-#include "checker/cli/itf_value.h"
-#include "checker/cli/spec_loading.h"
 #include "checker/cli/verbs.h"
-#include "checker/cli/witness_trace.h"
+#include "checker/driver/itf_value.h"
+#include "checker/driver/witness_trace.h"
+#include "checker/load/spec_loading.h"
 #include "checker/refine/explain/state_edits.h"
 #include "checker/report/json.h"
 #include "checker/value/value_order.h"
@@ -87,7 +87,7 @@ class Reader {
     if (field("format") != "kelpie.witness/1" && field("format") != "kelpie.witness/2")
       return Bad("the witness is of a format that is not known");
     std::string error;
-    trace_ = WitnessTrace::Read(options_.trace.empty() ? field("trace") : options_.trace,
+    trace_ = driver::WitnessTrace::Read(options_.trace.empty() ? field("trace") : options_.trace,
                                 header.value("salvage", false), error);
     if (!trace_) return Bad("the trace cannot be read: " + error);
     warnings_.insert(warnings_.end(), trace_->warnings().begin(), trace_->warnings().end());
@@ -95,7 +95,7 @@ class Reader {
     for (const auto& [name, value] : trace_->header().constants) supplied.insert(name);
     tla::Diagnostics diagnostics;
     const std::string config = options_.config.empty() ? field("config") : options_.config;
-    program_ = LoadProgram(options_.spec.empty() ? field("spec_file") : options_.spec, config, true, supplied, sources_,
+    program_ = load::LoadProgram(options_.spec.empty() ? field("spec_file") : options_.spec, config, true, supplied, sources_,
                            diagnostics, options_.library)
                    .program;
     err_ << tla::Render(sources_, diagnostics.list());
@@ -188,10 +188,10 @@ class Reader {
       const Json event = json.value("event", Json::object());
       const trace::EventId id{event.value("node", ""), event.value("incarnation", std::uint64_t{0}),
                               event.value("seq", std::uint64_t{0})};
-      const auto role = WitnessTrace::RoleOf(kind);
+      const auto role = driver::WitnessTrace::RoleOf(kind);
       if (!role) return Bad("this kind of line is not known: " + kind);
       if (auto refusal = trace_->Take(id, *role, before, state_, claimed)) return Refuse(*refusal);
-      if (*role != WitnessTrace::Role::kPlace) hidden_.clear();
+      if (*role != driver::WitnessTrace::Role::kPlace) hidden_.clear();
     }
     if (kind == "observe" || kind == "place") {
       const bool is_same = std::equal(before.begin(), before.end(), state_.begin(),
@@ -220,13 +220,13 @@ class Reader {
   const RecheckOptions& options_;
   tla::SourceMap& sources_;
   std::ostream& err_;
-  ItfReader values_;
+  driver::ItfReader values_;
   trace::file::ReadWarnings warnings_;
   std::uint64_t line_ = 0;
   std::uint64_t steps_ = 0;
   std::uint64_t unjudged_ = 0;
   std::shared_ptr<const program::Program> program_;
-  std::unique_ptr<WitnessTrace> trace_;
+  std::unique_ptr<driver::WitnessTrace> trace_;
   std::map<std::string, std::uint64_t> hidden_max_;  // by action
   std::map<std::string, std::uint64_t> hidden_;      // since the last event
   std::unique_ptr<recheck::Recheck> recheck_;
@@ -254,7 +254,7 @@ int RunRecheck(int argc, const char* const* argv, std::ostream& out, std::ostrea
   } catch (const CLI::ParseError& error) {
     return app.exit(error, out, err) == 0 ? 0 : 3;
   }
-  options.eval.outside = std::make_shared<ProcessOutside>(*outside);
+  options.eval.outside = std::make_shared<os::ProcessOutside>(*outside);
   std::ifstream in(file, std::ios::binary);
   tla::SourceMap sources;
   Reader reader(options, sources, err);

@@ -3,16 +3,16 @@
 #include <CLI/CLI.hpp>
 #include <ostream>
 
-#include "checker/cli/events_around.h"
 #include "checker/cli/order_file.h"
 #include "checker/cli/planned_files.h"
+#include "checker/driver/events_around.h"
 #include "checker/report/html.h"
 #include "checker/report/junit.h"
 #include "checker/report/witness.h"
 
 namespace kelpie::cli {
 
-ReportFiles::ReportFiles(CLI::App& app, CheckOptions& options) : options_(options) {
+ReportFiles::ReportFiles(CLI::App& app, driver::CheckOptions& options) : options_(options) {
   app.add_option("--junit", junit_, "a file to write the results to as JUnit XML as well")->type_name("FILE");
   app.add_option("--html", html_, "a file to write the results to as one HTML page as well")->type_name("FILE");
   app.add_option("--write-order", order_,
@@ -55,7 +55,7 @@ bool ReportFiles::Write(std::vector<report::CheckCase>& cases, std::ostream& err
     for (report::CheckCase& c : cases) {
       const bool is_refused = c.result.verdict == refine::Verdict::kViolates && c.result.failed_at;
       if (is_refused && CanBeReadAgain(c.trace))
-        c.around = EventsAround(c.trace, c.result.failed_at->index, options_.reading);
+        c.around = driver::EventsAround(c.trace, c.result.failed_at->index, options_.reading);
     }
     is_written &= Succeeded(html_file_->Write(report::CheckHtml(cases, title_)), err);
   }

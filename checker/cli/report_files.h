@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/cli/trace_check.h"
+#include "checker/driver/trace_check.h"
 #include "checker/report/json.h"
 #include "trace/io/output_file.h"
 #include "trace/io/output_plan.h"
@@ -23,7 +23,7 @@ namespace kelpie::cli {
 
 class ReportFiles {
  public:
-  ReportFiles(CLI::App& app, CheckOptions& options);  // both outlive the parsing
+  ReportFiles(CLI::App& app, driver::CheckOptions& options);  // both outlive the parsing
   // Those that were asked for. The caller checks them with an OutputPlan before Open.
   [[nodiscard]] std::vector<trace::io::PlannedOutput> outputs() const;
   [[nodiscard]] bool Open(std::ostream& err);
@@ -31,7 +31,7 @@ class ReportFiles {
   [[nodiscard]] bool Write(std::vector<report::CheckCase>& cases, std::ostream& err);
 
  private:
-  CheckOptions& options_;
+  driver::CheckOptions& options_;
   std::string junit_;
   std::string html_;
   std::string order_;

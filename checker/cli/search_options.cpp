@@ -6,7 +6,7 @@
 
 #include "checker/cli/at_least_one.h"
 #include "checker/cli/guard_options.h"
-#include "trace/value/printable.h"
+#include "checker/os/shell_quote.h"
 
 namespace kelpie::cli {
 
@@ -24,45 +24,9 @@ std::optional<refine::HiddenAction> ReadHidden(const std::string& text) {
   return is_number ? std::optional(action) : std::nullopt;
 }
 
-// A word with control characters or bytes that are not UTF-8, in printable ASCII. Every POSIX shell has printf, while
-// dash has no $'..'; that form is needed only for final line feeds, which a command substitution drops.
-std::string QuoteWithPrintf(std::string_view word) {
-  std::string line_feeds;
-  for (; word.ends_with('\n'); word.remove_suffix(1)) line_feeds += "$'\\n'";
-  std::string format;
-  for (const char c : word) {
-    const auto byte = static_cast<unsigned char>(c);
-    const bool is_special =
-        std::string_view("%\\'\"!").find(c) != std::string_view::npos || (c == '-' && format.empty());
-    if (byte >= ' ' && byte <= '~' && !is_special) {
-      format += c;
-      continue;
-    }
-    format += '\\';
-    for (const unsigned shift : {6U, 3U, 0U}) format += static_cast<char>('0' + ((byte >> shift) & 7U));
-  }
-  return "\"$(printf '" + format + "')\"" + line_feeds;
-}
-
 }  // namespace
 
-std::string QuoteForShell(const std::string& word) {
-  const bool is_plain =
-      !word.empty() && !word.starts_with('=') &&  // zsh expands =name
-      word.find_first_not_of("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./=,:+@%") ==
-          std::string::npos;
-  if (is_plain) return word;
-  if (trace::PrintableLine(word) != word) return QuoteWithPrintf(word);
-  std::string quoted = "'";
-  for (const char c : word) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return quoted + "'";
-}
-
-std::string QuotePathForShell(const std::string& path) {
-  return QuoteForShell(path.starts_with('-') && path != "-" ? "./" + path : path);
-}
-
-SearchOptions::SearchOptions(CLI::App& app, CheckOptions& options) : options_(options) {
+SearchOptions::SearchOptions(CLI::App& app, driver::CheckOptions& options) : options_(options) {
   app.add_option("--max-frontier", options.budget.frontier_max,
                  "candidate states at a time; reaching it is inconclusive")
       ->check(AtLeastOne())
@@ -142,14 +106,14 @@ bool SearchOptions::Finish(std::ostream& err) {
 
 std::string SearchOptions::Command() const {
   std::string command;
-  for (const std::string& text : hidden_) command += " --hidden " + QuoteForShell(text);
+  for (const std::string& text : hidden_) command += " --hidden " + os::QuoteForShell(text);
   if (options_.budget.start)
-    command += " --start" + (start_predicate_.empty() ? "" : "=" + QuoteForShell(start_predicate_));
+    command += " --start" + (start_predicate_.empty() ? "" : "=" + os::QuoteForShell(start_predicate_));
   if (options_.reading.lanes.reader.salvage) command += " --salvage";
   if (options_.assume_order) command += " --assume-order";
   if (options_.is_depth_first) command += " --depth-first";
   for (const CLI::Option* const limit : limits_) {
-    if (limit->count() > 0) command += " " + limit->get_name() + " " + QuoteForShell(limit->results().back());
+    if (limit->count() > 0) command += " " + limit->get_name() + " " + os::QuoteForShell(limit->results().back());
   }
   return command + GuardCommand(options_.guards);
 }

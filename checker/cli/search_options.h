@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/cli/trace_check.h"
+#include "checker/driver/trace_check.h"
 
 namespace CLI {
 class App;
@@ -21,7 +21,7 @@ namespace kelpie::cli {
 class SearchOptions {
  public:
   // Both outlive the parsing; the options write into `options`.
-  SearchOptions(CLI::App& app, CheckOptions& options);
+  SearchOptions(CLI::App& app, driver::CheckOptions& options);
 
   // Reads what has a form of its own. False: something was said on `err`.
   [[nodiscard]] bool Finish(std::ostream& err);
@@ -29,17 +29,12 @@ class SearchOptions {
   [[nodiscard]] std::string Command() const;
 
  private:
-  CheckOptions& options_;
+  driver::CheckOptions& options_;
   std::vector<std::string> hidden_;
   CLI::Option* start_ = nullptr;
   CLI::Option* max_hidden_ = nullptr;
   std::vector<const CLI::Option*> limits_;  // that a verdict may hang on
   std::string start_predicate_;
 };
-
-// A word as a shell reads it back.
-[[nodiscard]] std::string QuoteForShell(const std::string& word);
-// The same for a file name, which must not be taken for an option.
-[[nodiscard]] std::string QuotePathForShell(const std::string& path);
 
 }  // namespace kelpie::cli

@@ -9,7 +9,7 @@
 #include <ostream>
 #include <utility>
 
-#include "checker/cli/worker_pool.h"
+#include "checker/os/worker_pool.h"
 #include "checker/value/symbol.h"
 
 namespace kelpie::cli {
@@ -27,7 +27,7 @@ bool ReadShard(const std::string& text, std::size_t& which, std::size_t& count) 
 
 }  // namespace
 
-TraceList::TraceList(CLI::App& app, CheckOptions& options) : options_(options) {
+TraceList::TraceList(CLI::App& app, driver::CheckOptions& options) : options_(options) {
   app.add_option("TRACE", traces_, "a trace file, a directory of per-node files, or - for standard input")->required();
   app.add_option("--jobs", jobs_, "traces to check at a time; the result is the same")
       ->check(CLI::Range(1, 1024))
@@ -60,7 +60,7 @@ bool TraceList::Finish(std::ostream& err) {
     err << "--checkpoint and --resume: one trace at a time\n";
     return false;
   }
-  if (is_followed_) options_.following = std::make_shared<Following>();
+  if (is_followed_) options_.following = std::make_shared<driver::Following>();
   if (shard_.empty()) return true;
   std::size_t which = 0;
   std::size_t count = 0;
@@ -87,16 +87,16 @@ std::vector<report::CheckCase> TraceList::Check(const std::function<std::string(
   std::atomic<std::size_t> next = 0;
   const auto work = [&](std::size_t) {
     for (std::size_t i = next++; i < count; i = next++) {
-      CheckOptions options = options_;
+      driver::CheckOptions options = options_;
       options.command = command_of(traces_[i]);
       options.loading = &loading;
-      by_trace[i] = CheckTrace(traces_[i], options, *sources_[i]);
+      by_trace[i] = driver::CheckTrace(traces_[i], options, *sources_[i]);
     }
   };
   const std::size_t jobs = std::min(jobs_, count);
   std::optional<eval::CountedStrings> strings;
   if (jobs == 1) strings.emplace();
-  WorkerPool(jobs).Run(jobs, work);
+  os::WorkerPool(jobs).Run(jobs, work);
   std::vector<report::CheckCase> cases;
   for (std::vector<report::CheckCase>& of_trace : by_trace) {
     cases.insert(cases.end(), std::make_move_iterator(of_trace.begin()), std::make_move_iterator(of_trace.end()));

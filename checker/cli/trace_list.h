@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/cli/trace_check.h"
+#include "checker/driver/trace_check.h"
 
 namespace CLI {
 class App;
@@ -25,7 +25,7 @@ namespace kelpie::cli {
 
 class TraceList {
  public:
-  TraceList(CLI::App& app, CheckOptions& options);  // both outlive the object
+  TraceList(CLI::App& app, driver::CheckOptions& options);  // both outlive the object
 
   [[nodiscard]] const std::vector<std::string>& all() const { return traces_; }
   // Reads what has a form of its own. False: something was said on `err`.
@@ -34,7 +34,7 @@ class TraceList {
   [[nodiscard]] std::vector<report::CheckCase> Check(const std::function<std::string(const std::string&)>& command_of);
 
  private:
-  CheckOptions& options_;
+  driver::CheckOptions& options_;
   std::vector<std::string> traces_;
   std::size_t jobs_ = 1;
   std::string shard_;

@@ -6,7 +6,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "checker/cli/spec_loading.h"
+#include "checker/load/spec_loading.h"
 #include "tests/support/places.h"
 #include "tests/trace/support.h"
 
@@ -236,7 +236,7 @@ LawSpec LoadLawSpec(const SpecText& text) {
   const std::string file = folder.Write(text.name + ".tla", text.module);
   const std::string config = folder.Write(text.name + ".cfg", text.config);
   tla::Diagnostics diagnostics;
-  spec.program = cli::LoadProgram(file, config, false, {}, *spec.sources, diagnostics).program;
+  spec.program = load::LoadProgram(file, config, false, {}, *spec.sources, diagnostics).program;
   spec.diagnostics = tla::Render(*spec.sources, diagnostics.list());
   return spec;
 }

@@ -1,7 +1,7 @@
 // Files, programs and the environment: reached only as far as options allow.
 #include <fstream>
 
-#include "checker/cli/outside.h"
+#include "checker/os/outside.h"
 #include "expression_fixture.h"
 
 namespace kelpie::eval {
@@ -10,10 +10,10 @@ namespace {
 class OutsideTest : public ExpressionTest {
  protected:
   Answer Evaluate(const std::string& expression) {
-    options_.outside = std::make_shared<cli::ProcessOutside>(allowed_);
+    options_.outside = std::make_shared<os::ProcessOutside>(allowed_);
     return ExpressionTest::Evaluate(expression);
   }
-  cli::OutsideOptions allowed_;
+  os::OutsideOptions allowed_;
 };
 
 TEST_F(OutsideTest, FilesAreWrittenOnlyInsideTheFolder) {

@@ -4,7 +4,7 @@
 
 #include <filesystem>
 
-#include "checker/cli/spec_loading.h"
+#include "checker/load/spec_loading.h"
 #include "checker/program/compile.h"
 #include "tests/support/golden.h"
 #include "tests/support/places.h"
@@ -15,7 +15,7 @@ namespace {
 std::string Dump(const std::string& spec_file) {
   tla::SourceMap sources;
   tla::Diagnostics diagnostics;
-  const cli::LoadedSpec loaded = cli::LoadProgram(spec_file, "", false, {}, sources, diagnostics);
+  const load::LoadedSpec loaded = load::LoadProgram(spec_file, "", false, {}, sources, diagnostics);
   return loaded.program ? program::DumpProgram(*loaded.program) : tla::Render(sources, diagnostics.list());
 }
 
@@ -38,7 +38,7 @@ TEST(Compile, RefusesWhatGrowsBeyondTheLimit) {
   tla::SourceMap sources;
   tla::Diagnostics diagnostics;
   const std::string file = std::string(kSourceDir) + "/tests/checker/testdata/Calls.tla";
-  const cli::LoadedSpec loaded = cli::LoadProgram(file, "", false, {}, sources, diagnostics);
+  const load::LoadedSpec loaded = load::LoadProgram(file, "", false, {}, sources, diagnostics);
   ASSERT_NE(loaded.program, nullptr);
   const program::CompileResult made =
       program::Compile(*loaded.program, loaded.program->next, program::Mode::kStep, {.nodes_max = 5});

@@ -3,7 +3,7 @@
 #include <functional>
 #include <thread>
 
-#include "checker/cli/following.h"
+#include "checker/driver/following.h"
 #include "tests/cli/cli_fixture.h"
 #include "trace/file/trace_reader.h"
 

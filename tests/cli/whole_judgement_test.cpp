@@ -2,7 +2,7 @@
 // evaluator that remembers nothing of the walk: the answers are the same, in good runs and in those with planted bugs.
 #include <gtest/gtest.h>
 
-#include "checker/cli/spec_loading.h"
+#include "checker/load/spec_loading.h"
 #include "checker/refine/checker.h"
 #include "impl/machines/bugs.h"
 #include "impl/main/run_directory.h"
@@ -52,7 +52,7 @@ void Walk(const std::string& folder, const std::string& spec, Tally& tally) {
   std::set<std::string> supplied;
   for (const auto& [name, value] : trace->header().constants) supplied.insert(name);
   const std::string file = std::string(kSourceDir) + "/tla/specs/" + spec + ".tla";
-  const auto program = LoadProgram(file, "", true, supplied, sources, diagnostics).program;
+  const auto program = load::LoadProgram(file, "", true, supplied, sources, diagnostics).program;
   ASSERT_NE(program, nullptr) << spec;
   const auto constants = observe::ReadConstants(*program, trace->header());
   ASSERT_TRUE(constants.ok());

@@ -3,7 +3,7 @@
 #include <atomic>
 #include <stdexcept>
 
-#include "checker/cli/worker_pool.h"
+#include "checker/os/worker_pool.h"
 #include "tests/cli/cli_fixture.h"
 #include "tests/support/places.h"
 
@@ -185,7 +185,7 @@ TEST_F(Workers, ANumberIsExpected) {
 // --- the threads themselves
 
 TEST(WorkerPoolTest, EachJobRunsOnceARound) {
-  WorkerPool pool(4);
+  os::WorkerPool pool(4);
   std::vector<std::atomic<int>> runs(4);
   for (std::size_t round = 1; round <= 2'000; ++round) {
     const std::size_t count = 1 + round % 4;
@@ -201,7 +201,7 @@ TEST(WorkerPoolTest, EachJobRunsOnceARound) {
 }
 
 TEST(WorkerPoolTest, AnExceptionIsThrownToTheCaller) {
-  WorkerPool pool(3);
+  os::WorkerPool pool(3);
   for (const std::size_t thrower : {0U, 1U, 2U}) {
     EXPECT_THROW(pool.Run(3,
                           [&](std::size_t worker) {
@@ -222,7 +222,7 @@ TEST(WorkerPoolTest, AnExceptionIsThrownToTheCaller) {
 }
 
 TEST(WorkerPoolTest, ThreadsHaveALargeStack) {
-  WorkerPool pool(2);
+  os::WorkerPool pool(2);
   std::atomic<std::size_t> sum = 0;
   pool.Run(2, [&](std::size_t worker) {
     if (worker == 1) sum += UseLargeFrame();

@@ -3,7 +3,7 @@
 
 #include <csignal>
 
-#include "checker/cli/interrupt.h"
+#include "checker/os/interrupt.h"
 #include "checker/symbolic/guard_solver.h"
 #include "tests/search/search_fixture.h"
 
@@ -60,11 +60,11 @@ TEST_F(SolverLimitsTest, ATimeoutIsNamedWhenItStopsTheQuery) {
 TEST_F(SolverLimitsTest, AnInterruptIsNoLimitOfTheSolver) {
   nlohmann::json result;
   {
-    const Interrupt interrupt;
+    const os::Interrupt interrupt;
     ASSERT_EQ(std::raise(SIGINT), 0);
     result = CheckCubes({"--solver-resources", "0", "--solver-timeout", "600000"});
   }
-  const Interrupt forget_the_signal;
+  const os::Interrupt forget_the_signal;
   EXPECT_EQ(result["exit"], 2);
   EXPECT_EQ(result["limit"]["name"], "interrupted");
 }

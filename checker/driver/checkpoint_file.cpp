@@ -1,0 +1,242 @@
+#include "checker/driver/checkpoint_file.h"
+
+#include <unordered_map>
+
+#include "checker/driver/itf_value.h"
+
+namespace kelpie::driver {
+
+using refine::Checkpoint;
+using refine::HiddenStep;
+using refine::HiddenTrail;
+using refine::Writing;
+using report::Json;
+using report::ToItf;
+
+namespace {
+
+constexpr const char* kFormat = "kelpie.checkpoint/1";
+
+// Objects that many share are written once, in front of what has them; a number says which.
+template <typename Object>
+class Numbers {
+ public:
+  // Nothing for null. `write` makes the object's JSON.
+  template <typename Write>
+  Json Of(const Object* object, const Write& write) {
+    if (object == nullptr) return nullptr;
+    const auto [known, is_new] = numbers_.try_emplace(object, numbers_.size());
+    if (is_new) all_.push_back(write(*object));
+    return known->second;
+  }
+  [[nodiscard]] bool Has(const Object* object) const { return numbers_.contains(object); }
+  Json TakeAll() { return std::move(all_); }
+
+ private:
+  std::unordered_map<const Object*, std::size_t> numbers_;
+  Json all_ = Json::array();
+};
+
+Json ToJson(const Writing& writing) {
+  Json arguments = Json::array();
+  for (const auto& [name, value] : writing.arguments) arguments.push_back({name.text(), ToItf(value)});
+  return {writing.index,       writing.incarnation, writing.seq,           writing.offset,      writing.line,
+          writing.node.text(), writing.file.text(), writing.action.text(), std::move(arguments)};
+}
+
+Json ToJson(const std::vector<eval::Value>& values) {
+  Json json = Json::array();
+  for (const eval::Value& value : values) json.push_back(ToItf(value));
+  return json;
+}
+
+// First the oldest, so that each names one that is there. Chains are long: no recursion.
+Json AddTrail(const HiddenTrail& trail, Numbers<HiddenStep>& steps) {
+  std::vector<const HiddenStep*> fresh;
+  for (const HiddenStep* step = trail.get(); step != nullptr && !steps.Has(step); step = step->earlier.get())
+    fresh.push_back(step);
+  for (auto step = fresh.rbegin(); step != fresh.rend(); ++step) {
+    (void)steps.Of(*step, [&](const HiddenStep& one) -> Json {
+      Json arguments = Json::array();
+      for (const auto& [name, value] : one.arguments) arguments.push_back({name, ToItf(value)});
+      const trace::EventId& id = one.before_id;
+      return {one.before,
+              one.action,
+              std::move(arguments),
+              steps.Of(one.earlier.get(), [](const auto&) { return 0; }),
+              {id.node, id.incarnation, id.seq},
+              one.count};
+    });
+  }
+  return steps.Of(trail.get(), [](const auto&) { return 0; });
+}
+
+Json ToJson(const Checkpoint& known) {
+  Numbers<HiddenStep> steps;
+  Json frontier = Json::array();
+  for (const refine::Candidate& candidate : known.frontier)
+    frontier.push_back({ToJson(candidate.state), AddTrail(candidate.hidden, steps)});
+  Numbers<Writing> writings;
+  Json written = Json::array();
+  for (const refine::WrittenPlace& place : known.written) {
+    written.push_back({place.slot, ToJson(place.path),
+                       writings.Of(place.writing.get(), [](const Writing& writing) { return ToJson(writing); })});
+  }
+  Json lost = nullptr;
+  if (known.lost) lost = {known.lost->name, known.lost->value, known.lost->option};
+  return Json{{"is_started", known.is_started},
+              {"has_observed", known.has_observed},
+              {"is_complete", known.is_complete},
+              {"events", known.event_count},
+              {"ignored", known.ignored_count},
+              {"frontier_max", known.frontier_max},
+              {"coverage", known.coverage},
+              {"coverage_by_candidate", known.coverage_by_candidate},
+              {"cut", known.cut},
+              {"warnings", known.warnings},
+              {"warned_errors", known.warned_errors},
+              {"unread", known.are_unread_present},
+              {"antecedents", known.are_antecedents_met},
+              {"start", known.assumed_start ? Json(*known.assumed_start) : Json()},
+              {"lost", std::move(lost)},
+              {"hidden", steps.TakeAll()},
+              {"frontier", std::move(frontier)},
+              {"writings", writings.TakeAll()},
+              {"written", std::move(written)}};
+}
+
+// Throws what nlohmann throws where a field is of another kind, and NoValue.
+struct NoValue {};
+
+class CheckpointReader {
+ public:
+  Checkpoint Read(const Json& json) {
+    Checkpoint known;
+    json.at("is_started").get_to(known.is_started);
+    json.at("has_observed").get_to(known.has_observed);
+    json.at("is_complete").get_to(known.is_complete);
+    json.at("events").get_to(known.event_count);
+    json.at("ignored").get_to(known.ignored_count);
+    json.at("frontier_max").get_to(known.frontier_max);
+    json.at("coverage").get_to(known.coverage);
+    if (json.contains("coverage_by_candidate")) json.at("coverage_by_candidate").get_to(known.coverage_by_candidate);
+    json.at("cut").get_to(known.cut);
+    json.at("warnings").get_to(known.warnings);
+    json.at("warned_errors").get_to(known.warned_errors);
+    json.at("unread").get_to(known.are_unread_present);
+    json.at("antecedents").get_to(known.are_antecedents_met);
+    if (!json.at("start").is_null()) known.assumed_start = json.at("start").get<std::string>();
+    if (const Json& lost = json.at("lost"); !lost.is_null()) {
+      known.lost = refine::LimitReached{lost.at(0).get<std::string>(), lost.at(1).get<std::uint64_t>(),
+                                        lost.at(2).get<std::string>()};
+    }
+    std::vector<HiddenTrail> steps;
+    for (const Json& one : json.at("hidden")) steps.push_back(ReadHidden(one, steps));
+    for (const Json& one : json.at("frontier"))
+      known.frontier.push_back({ReadAll(one.at(0)), ReadNumber(one.at(1), steps)});
+    std::vector<std::shared_ptr<const Writing>> writings;
+    for (const Json& one : json.at("writings")) writings.push_back(ReadWriting(one));
+    for (const Json& one : json.at("written"))
+      known.written.push_back({one.at(0).get<std::uint32_t>(), ReadAll(one.at(1)), ReadNumber(one.at(2), writings)});
+    return known;
+  }
+
+ private:
+  eval::Value ReadValue(const Json& json) const {
+    auto value = values_.Read(json);
+    if (!value) throw NoValue();
+    return std::move(*value);
+  }
+  std::vector<eval::Value> ReadAll(const Json& json) const {
+    std::vector<eval::Value> values;
+    for (const Json& one : json) values.push_back(ReadValue(one));
+    return values;
+  }
+  template <typename Object>
+  static Object ReadNumber(const Json& json, const std::vector<Object>& objects) {
+    return json.is_null() ? Object() : objects.at(json.get<std::size_t>());
+  }
+  HiddenTrail ReadHidden(const Json& json, const std::vector<HiddenTrail>& earlier) const {
+    auto step = std::make_shared<HiddenStep>();
+    json.at(0).get_to(step->before);
+    json.at(1).get_to(step->action);
+    for (const Json& one : json.at(2)) step->arguments.emplace_back(one.at(0).get<std::string>(), ReadValue(one.at(1)));
+    step->earlier = ReadNumber(json.at(3), earlier);
+    const Json& id = json.at(4);
+    step->before_id = {id.at(0).get<std::string>(), id.at(1).get<std::uint64_t>(), id.at(2).get<std::uint64_t>()};
+    // Without a count the chain has all steps.
+    step->count = json.size() > 5 ? json.at(5).get<std::uint64_t>() : refine::LengthOf(step->earlier) + 1;
+    return step;
+  }
+  std::shared_ptr<const Writing> ReadWriting(const Json& json) const {
+    const auto symbol = [](const Json& text) { return eval::Intern(text.get<std::string>()); };
+    auto writing = std::make_shared<Writing>();
+    json.at(0).get_to(writing->index);
+    json.at(1).get_to(writing->incarnation);
+    json.at(2).get_to(writing->seq);
+    json.at(3).get_to(writing->offset);
+    json.at(4).get_to(writing->line);
+    writing->node = symbol(json.at(5));
+    writing->file = symbol(json.at(6));
+    writing->action = symbol(json.at(7));
+    for (const Json& one : json.at(8)) writing->arguments.emplace_back(symbol(one.at(0)), ReadValue(one.at(1)));
+    return writing;
+  }
+
+  ItfReader values_;
+};
+
+}  // namespace
+
+std::string Digest::Text() const {
+  std::string text(16, '0');
+  for (std::size_t i = 0; i < text.size(); ++i) text[i] = "0123456789abcdef"[(bits_ >> (60 - 4 * i)) & 15U];
+  return text;
+}
+
+std::string CheckpointText(const TraceCheckpoint& checkpoint) {
+  Json sides = Json::array();
+  for (const SideCheckpoint& side : checkpoint.sides) {
+    sides.push_back({{"spec", side.by.spec},
+                     {"modules", side.by.modules},
+                     {"model", side.by.model},
+                     {"mapping", side.by.mapping},
+                     {"rules_taken", side.rules_taken},
+                     {"known", ToJson(side.known)}});
+  }
+  const Json json = {{"format", kFormat},
+                     {"events", checkpoint.events},
+                     {"trace", checkpoint.trace},
+                     {"options", checkpoint.options},
+                     {"specs", std::move(sides)}};
+  return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+std::optional<TraceCheckpoint> ReadCheckpoint(const std::string& text) {
+  try {
+    const Json json = Json::parse(text);
+    if (json.at("format") != kFormat) return std::nullopt;
+    TraceCheckpoint checkpoint;
+    json.at("events").get_to(checkpoint.events);
+    json.at("trace").get_to(checkpoint.trace);
+    json.at("options").get_to(checkpoint.options);
+    for (const Json& one : json.at("specs")) {
+      SideCheckpoint& side = checkpoint.sides.emplace_back();
+      one.at("spec").get_to(side.by.spec);
+      one.at("modules").get_to(side.by.modules);
+      one.at("model").get_to(side.by.model);
+      one.at("mapping").get_to(side.by.mapping);
+      one.at("rules_taken").get_to(side.rules_taken);
+      side.known = CheckpointReader().Read(one.at("known"));
+    }
+    return checkpoint;
+  } catch (const Json::exception&) {
+    return std::nullopt;
+  } catch (const std::out_of_range&) {
+    return std::nullopt;
+  } catch (const NoValue&) {
+    return std::nullopt;
+  }
+}
+
+}  // namespace kelpie::driver

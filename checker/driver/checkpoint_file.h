@@ -1,0 +1,54 @@
+// A checkpoint as a file: one JSON object (kelpie.checkpoint/1), for the same release alone.
+//
+//   std::string text = CheckpointText(checkpoint);
+//   std::optional<TraceCheckpoint> back = ReadCheckpoint(text);     // nothing: it is none
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "checker/refine/checkpoint.h"
+
+namespace kelpie::driver {
+
+// Of text that is to be the same later on; no defence against somebody who wants it to look so. FNV-1a of 64 bits.
+class Digest {
+ public:
+  void Add(std::string_view text) {
+    for (const char c : text) bits_ = (bits_ ^ static_cast<unsigned char>(c)) * 1'099'511'628'211U;
+  }
+  [[nodiscard]] std::string Text() const;
+
+ private:
+  std::uint64_t bits_ = 14'695'981'039'346'656'037U;
+};
+
+// What the verdict hangs on besides the trace.
+struct CheckedBy {
+  std::string spec;     // name
+  std::string modules;  // digests
+  std::string model;    // of the model file and the constants of the trace
+  std::string mapping;  // empty: none
+  bool operator==(const CheckedBy&) const = default;
+};
+
+struct SideCheckpoint {
+  CheckedBy by;
+  refine::Checkpoint known;
+  std::vector<std::uint64_t> rules_taken;  // of the mapping
+};
+
+struct TraceCheckpoint {
+  std::uint64_t events = 0;  // of the trace that are behind it
+  std::string trace;         // digest of them
+  std::string options;       // those that say which behaviors explain a trace
+  std::vector<SideCheckpoint> sides;
+};
+
+[[nodiscard]] std::string CheckpointText(const TraceCheckpoint& checkpoint);
+[[nodiscard]] std::optional<TraceCheckpoint> ReadCheckpoint(const std::string& text);
+
+}  // namespace kelpie::driver

@@ -1,0 +1,24 @@
+// The events around one of them, read again from the trace: only who wants to see them pays for them.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "checker/refine/checker.h"
+#include "checker/report/json.h"
+#include "trace/order/merged_trace.h"
+
+namespace kelpie::driver {
+
+// Up to `before` events that stand before `index` in the canonical order, itself, and a few behind it. None where the
+// trace cannot be read twice.
+[[nodiscard]] std::vector<report::PlacedEvent> EventsAround(const std::string& trace, std::uint64_t index,
+                                                            const trace::order::MergeOptions& reading,
+                                                            std::uint64_t before = 5'000);
+
+// What the events were since which liveness properties are owed something, by index. None where the trace cannot be
+// read twice. Cost: reads the trace up to the last of them, if there is one.
+[[nodiscard]] std::vector<refine::EventReference> OwedEvents(const report::CheckCase& c, const refine::Checker& checker,
+                                                             const trace::order::MergeOptions& reading);
+
+}  // namespace kelpie::driver

@@ -1,0 +1,54 @@
+// Traces that are still written (`check --follow`): waits at their ends, and knows when a verdict can be told.
+//
+//   auto following = std::make_shared<Following>();                 // SIGINT and SIGTERM end the waiting
+//   if (!following->WaitForStart("run")) ...
+//   options.lanes.reader.wait = [following](const std::string& file) { return following->Wait(file); };
+//
+// A file ends when it says so (`end`, the trailer of a .ktrace file), when a process was started in the place of the
+// one that wrote it, or with a signal: then what is there is read, and judged.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "checker/os/interrupt.h"
+#include "trace/order/merged_trace.h"
+
+namespace kelpie::driver {
+
+class Following {
+ public:
+  // Until there is a trace at that path, with a file of every node that its headers list; false: a signal came first.
+  [[nodiscard]] bool WaitForStart(const std::string& path) const;
+  // Has the run files more than those? What was said of it without them is not sure.
+  [[nodiscard]] static bool HasNewFiles(const std::string& path, const std::vector<trace::order::FileFacts>& known);
+  // Blocks for a moment at the end of a file. True: there may be more.
+  [[nodiscard]] bool Wait(const std::string& file);
+
+ private:
+  os::Interrupt interrupt_;
+  std::set<std::string> replaced_;  // files whose successor was seen
+};
+
+// Whether every node of a run has spoken since a certain event. While the order is total, nothing that is still to be
+// written can then have come before that event.
+class Watermark {
+ public:
+  explicit Watermark(const trace::order::MergedTrace& trace);
+
+  void Note(const trace::file::LocatedEvent& located);
+  // From the event that was noted last on. Its own node's later events come later anyway.
+  void Begin();
+  [[nodiscard]] bool is_passed() const { return awaited_.empty() && silent_files_.empty(); }
+
+ private:
+  std::map<std::string, bool> is_open_;               // by node; false: its last process said `end`
+  std::map<std::string, std::uint64_t> incarnation_;  // of the last process that has a file, by node
+  std::string last_;                                  // node of the event that was noted last
+  std::set<std::string> awaited_;
+  std::set<std::string> silent_files_;  // whose node nobody knows yet: no header names it, and no event was noted
+};
+
+}  // namespace kelpie::driver

@@ -1,0 +1,28 @@
+// Adds to the result of a check what the trace holds and the check did not look at.
+//
+//   AddReadWarnings(trace.Warnings(), result);
+//
+// Each ReadWarning becomes a warning and an entry of `vacuity.unread_fields`, which `check --strict` turns into exit 2.
+#pragma once
+
+#include "checker/refine/verdict.h"
+#include "trace/file/read_warning.h"
+#include "trace/order/merged_trace.h"
+
+namespace kelpie::driver {
+
+void AddReadWarnings(const trace::file::ReadWarnings& warnings, refine::CheckResult& result);
+
+// Reads the rest of a trace, up to its first error, so that its warnings are complete.
+void ReadToEnd(trace::order::MergedTrace& trace);
+
+// Events that others name as their cause and no file holds.
+void WarnOfMissingCauses(const trace::order::MergedTrace& trace, refine::CheckResult& result);
+
+// The digest of the specification in a header is not compared.
+void ListUnreadDigest(const trace::Header& header, refine::CheckResult& result);
+
+// Of a trace whose hybrid times were the only thing that could have ordered its nodes.
+void WarnOfUnusedClock(refine::CheckResult& result);
+
+}  // namespace kelpie::driver

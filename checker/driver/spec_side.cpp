@@ -1,0 +1,172 @@
+#include "checker/driver/spec_side.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <set>
+#include <sstream>
+
+#include "checker/program/formula_parts.h"
+#include "trace/file/json_write.h"
+
+namespace kelpie::driver {
+
+namespace {
+
+std::string DigestOf(const std::vector<std::string>& files, const std::string& more = "") {
+  Digest digest;
+  for (const std::string& file : files) {
+    std::ostringstream text;
+    text << std::ifstream(file, std::ios::binary).rdbuf();
+    digest.Add(text.str());
+  }
+  digest.Add(more);
+  return digest.Text();
+}
+
+}  // namespace
+
+SpecSide SpecSide::Load(const std::string& file, const std::string& trace_path, const trace::Header& header,
+                        const CheckOptions& options, const load::MappingFiles& mappings, tla::SourceMap& sources) {
+  SpecSide side;
+  tla::Diagnostics diagnostics;
+  std::set<std::string> supplied;
+  for (const auto& [name, value] : header.constants) supplied.insert(name);
+  side.loaded = load::LoadProgram(file, options.config, true, supplied, sources, diagnostics, options.library);
+  side.c.trace = trace_path;
+  side.c.spec_file = file;
+  side.c.config_file = side.loaded.config_file;
+  side.c.sources = &sources;
+  side.c.diagnostics = diagnostics.list();
+  side.c.replay = options.command;
+  if (!side.loaded.program) {
+    side.Fail({"bad-spec", "the specification cannot be read", "", "", "see the diagnostics"});
+  } else {
+    side.c.program = side.loaded.program;
+    side.StartChecker(header, options, mappings, sources);
+  }
+  return side;
+}
+
+void SpecSide::Fail(observe::BadInput bad) {
+  c.result.verdict = refine::Verdict::kBadInput;
+  c.result.check = refine::Check::kWellFormed;
+  c.result.bad_input = std::move(bad);
+  if (loaded.program) c.result.spec = loaded.program->spec->name;
+}
+
+void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& options, const load::MappingFiles& mappings,
+                            tla::SourceMap& sources) {
+  const program::Program& program = *loaded.program;
+  auto constants = observe::ReadConstants(program, header);
+  if (!constants.ok()) return Fail(constants.error());
+  eval::Evaluator probe(loaded.program, constants.value(), options.eval);
+  for (const auto& assumption : program.spec->assumptions) {
+    const auto holds = probe.Holds(assumption.body);
+    if (holds.ok() && holds.value()) continue;
+    const tla::Place place = sources.PlaceOf(program.expr(assumption.body).span);
+    return Fail({"assumption-false",
+                 "the constants of this trace break an assumption of the spec" +
+                     (holds.ok() ? std::string() : ": " + holds.error().message),
+                 place.file + ":" + std::to_string(place.line), "constants for which every ASSUME holds",
+                 "see the trace's header and " + loaded.config_file});
+  }
+  tla::Diagnostics diagnostics;
+  mapping = mappings.Bind(loaded, header, options.eval, sources, diagnostics);
+  if (diagnostics.has_errors()) {
+    c.diagnostics = diagnostics.list();
+    return Fail({"bad-mapping", "the mapping cannot be used", "", "", "see the diagnostics"});
+  }
+  budget = options.budget;
+  budget.holds_unknown = !options.checkpoint.is_wanted();
+  // An action of another one of the run's specifications; that one has it is seen to where all are known.
+  std::erase_if(budget.hidden.actions,
+                [&](const refine::HiddenAction& hidden) { return program.FindClaimable(hidden.name) == nullptr; });
+  if (mapping) {
+    for (const auto& [name, times] : mapping->hidden()) budget.hidden.Allow({name, times});
+  }
+  for (const refine::HiddenAction& hidden : budget.hidden.actions) {
+    if (!options.is_hidden_limited)
+      budget.hidden.steps_max = std::max<std::uint64_t>(budget.hidden.steps_max, hidden.times_max);
+  }
+  checker = std::make_unique<refine::Checker>(loaded.program, header, std::move(constants.value()), budget,
+                                              options.eval, options.guards);
+}
+
+void SpecSide::Feed(const trace::Event& event, const refine::EventReference& where) {
+  if (!mapping) return (void)checker->Feed(event, where);
+  const eval::Result<observe::SaidEvent> said = mapping->Translate(event);
+  if (said.ok()) return (void)checker->Feed(said.value().event, where, said.value().terms);
+  if (checker->is_final()) return;  // it was only to say more of a refused one
+  mapping_error = said.error();
+  erred_at = where;
+}
+
+void SpecSide::ListIgnored() {
+  const resolve::Model& model = *loaded.program->model;
+  std::vector<std::string>& ignored = c.result.config_ignored;
+  if (!model.constraints.empty()) ignored.emplace_back("CONSTRAINT");
+  if (!model.action_constraints.empty()) ignored.emplace_back("ACTION_CONSTRAINT");
+  if (model.symmetry) ignored.emplace_back("SYMMETRY");
+  if (model.view) ignored.emplace_back("VIEW");
+  if (model.alias) ignored.emplace_back("ALIAS");
+  if (model.check_deadlock) ignored.emplace_back("CHECK_DEADLOCK");
+  if (!model.postconditions.empty()) ignored.emplace_back("POSTCONDITION");
+  if (!model.possible.empty()) ignored.emplace_back("_POSSIBLE");
+  if (model.periodic) ignored.emplace_back("_PERIODIC");
+  const program::Program& program = *loaded.program;
+  const auto is_fairness = [&](resolve::ExprId conjunct) { return program::IsFairness(program, conjunct); };
+  if (std::any_of(program.fairness.begin(), program.fairness.end(), is_fairness)) ignored.emplace_back("fairness");
+  for (const resolve::ExprId conjunct : program.fairness) {
+    if (is_fairness(conjunct)) continue;
+    c.result.warnings.push_back("the temporal conjunct of the SPECIFICATION at line " +
+                                std::to_string(program.expr(conjunct).span.line) +
+                                " is not checked; list it as a PROPERTY");
+  }
+}
+
+bool SpecSide::CloseMapping(bool is_read_whole, const tla::SourceMap& sources) {
+  refine::CheckResult& r = c.result;
+  if (mapping_error) {
+    r = refine::CheckResult();
+    r.spec = loaded.program->spec->name;
+    r.verdict = refine::Verdict::kEvaluation;
+    r.is_complete = false;
+    r.error = mapping_error;
+    r.failed_at = erred_at;
+    return true;
+  }
+  const std::vector<tla::Span> unused = mapping->UnusedRules();
+  const bool has_events = r.verdict != refine::Verdict::kViolates && is_read_whole;
+  if (unused.size() == mapping->rule_count() && has_events) {
+    const tla::Place place = sources.PlaceOf(mapping->span());
+    Fail({"unused-mapping", "no rule of the mapping takes any event of the trace", "", "",
+          "compare the conditions about `event` with an event: kelpie trace cat TRACE"});
+    r.failed_at.emplace();
+    r.failed_at->file = place.file;
+    r.failed_at->line = place.line;
+    return true;
+  }
+  if (r.verdict != refine::Verdict::kConforms) return false;  // what the rest of the trace would have met is not known
+  for (const tla::Span& rule : unused) {
+    const tla::Place place = sources.PlaceOf(rule);
+    const std::string name = std::filesystem::path(place.file).filename().string() + ":" + std::to_string(place.line);
+    r.vacuity.unread_fields.push_back("mapping rule " + name);
+    r.warnings.push_back("no event met the mapping's rule " + name);
+  }
+  return false;
+}
+
+CheckedBy SpecSide::JudgedBy(const trace::Header& header, const load::MappingFiles& mappings) const {
+  const resolve::ResolvedSpec& spec = *loaded.program->spec;
+  std::string constants;
+  for (const auto& [name, value] : header.constants) {
+    constants += name + " ";
+    trace::file::AppendJson(value, constants);
+  }
+  CheckedBy by{spec.name, DigestOf(spec.module_files), DigestOf({loaded.config_file}, constants), ""};
+  if (mapping) by.mapping = DigestOf(mappings.ModulesFor(spec.name));
+  return by;
+}
+
+}  // namespace kelpie::driver

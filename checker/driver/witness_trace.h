@@ -1,0 +1,94 @@
+// The events that a witness has to explain, each of them once and in an order that their causes allow.
+//
+//   auto trace = WitnessTrace::Read("run-7", false, error);        // null: with a sentence in `error`
+//   if (auto unknown = trace->Use(program)) ...                    // it cannot be judged
+//   if (auto refusal = trace->Take(id, Role::kStep, before, after, claim)) ...
+//   if (auto refusal = trace->Finish()) ...
+//
+// What an event shows is compared with the states here; whether the states are a step is recheck's to say.
+// Memory: O(trace).
+#pragma once
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checker/observe/observer.h"
+#include "checker/recheck/recheck.h"
+#include "trace/file/read_warning.h"
+#include "trace/value/event.h"
+
+namespace kelpie::driver {
+
+class WitnessTrace {
+ public:
+  enum class Role : std::uint8_t { kStep, kObserve, kPlace, kEffect, kLost };  // what a line says an event is
+  [[nodiscard]] static std::optional<Role> RoleOf(const std::string& kind);
+  // Null with an error. `is_salvaged`: what is damaged or missing was lost, as for check --salvage.
+  [[nodiscard]] static std::unique_ptr<WitnessTrace> Read(const std::string& path, bool is_salvaged,
+                                                          std::string& error);
+  [[nodiscard]] const trace::Header& header() const { return header_; }
+  [[nodiscard]] const trace::file::ReadWarnings& warnings() const { return warnings_; }
+  // Requires, before what follows: a program loaded with the header's constants.
+  void Use(std::shared_ptr<const program::Program> program);
+
+  // Events of kind init agree with the first state.
+  [[nodiscard]] std::optional<std::string> Begin(const eval::State& state);
+  // The event agrees with the states around its step; of one with several steps, the next. `claim`: what it says it
+  // was.
+  [[nodiscard]] std::optional<std::string> Take(const trace::EventId& id, Role role, const eval::State& before,
+                                                const eval::State& after, recheck::ClaimedStep& claim);
+  // Nothing was left out.
+  [[nodiscard]] std::optional<std::string> Finish();
+
+ private:
+  using Position = std::pair<std::uint64_t, std::uint64_t>;  // incarnation, seq
+  // Another event of the same step.
+  struct Joined {
+    const trace::Event* event = nullptr;
+    bool could_be_last = false;  // none of them comes behind it
+  };
+  struct Entry {
+    trace::Event event;
+    std::size_t taken = 0;  // steps of it
+    std::vector<Joined> joined;
+  };
+  // Between call and return; once.
+  struct Operation {
+    const trace::Event* call = nullptr;
+    const trace::Event* result = nullptr;  // null: nobody knows what came of it
+    bool is_effective = false;
+    bool is_over = false;
+  };
+  void AddUnrecorded();
+  std::optional<std::string> KeepOrder(const trace::Event& event);
+  // What the event knows of cannot come any more.
+  void Hear(const trace::Event& event);
+  // witness_groups.cpp. `order`: canonical. An error: a group is no one step.
+  std::optional<std::string> JoinGroups(const std::vector<trace::EventId>& order);
+  std::optional<std::string> KeepOrderOfGroup(const Entry& step);
+  std::optional<std::string> TakePlace(const trace::Event& event);
+  std::optional<std::string> JudgeEffect(const trace::Event& event, const eval::State& before, const eval::State& after,
+                                         recheck::ClaimedStep& claim);
+  std::optional<std::string> TakeLost(const trace::Event& event);
+  std::optional<std::string> Agree(const trace::Event& event, const observe::ObservedStep& step,
+                                   const eval::State& before, const eval::State& after, recheck::ClaimedStep& claim);
+  // What it says as the step that a call and its return stand for; nothing: this spec does not see it.
+  std::optional<observe::ObservedStep> SaidBy(const trace::Event& event);
+
+  std::shared_ptr<const program::Program> program_;
+  trace::Header header_;
+  trace::file::ReadWarnings warnings_;
+  std::map<trace::EventId, Entry> events_;
+  std::optional<observe::Observer> observer_;
+  std::multimap<std::string, const Entry*> returns_;  // by operation, in the order of the events
+  std::map<std::string, Operation> operations_;
+  std::map<std::string, std::uint64_t> lost_;      // by node: steps that may still be in the place of its last event
+  std::map<std::string, Position> last_;           // by node: taken
+  std::map<std::string, Position> heard_;          // by node: what somebody knew of already
+  std::map<std::string, std::uint64_t> versions_;  // by object
+};
+
+}  // namespace kelpie::driver

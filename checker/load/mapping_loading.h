@@ -1,0 +1,42 @@
+// Mapping modules (`--map M.tla`): found, read and bound to the spec that they extend.
+//
+//   MappingFiles mappings(options.maps, options.specs, trace, sources, diagnostics);
+//   auto mapping = mappings.Bind(loaded, header, eval_options, sources, diagnostics);   // null: none is for this spec
+//
+// The spec of a mapping is the module of the user that it extends; of several, the one that --spec names.
+#pragma once
+
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "checker/load/spec_loading.h"
+#include "checker/observe/mapping.h"
+
+namespace kelpie::load {
+
+class MappingFiles {
+ public:
+  MappingFiles(const std::vector<std::string>& files, const std::vector<std::string>& spec_files,
+               const std::string& trace_path, tla::SourceMap& sources, tla::Diagnostics& diagnostics);
+
+  // Files of the specs that the mappings are about, in the order of the mappings.
+  [[nodiscard]] std::vector<std::string> SpecFiles() const;
+  // Modules of the mapping for this spec, its own among them; none: there is no mapping.
+  [[nodiscard]] std::vector<std::string> ModulesFor(const std::string& spec_name) const;
+  // The mapping for this spec. Null with an error in `diagnostics` where it cannot be used.
+  [[nodiscard]] std::unique_ptr<observe::Mapping> Bind(const LoadedSpec& loaded, const trace::Header& header,
+                                                       const eval::EvalOptions& options, tla::SourceMap& sources,
+                                                       tla::Diagnostics& diagnostics) const;
+
+ private:
+  struct Module {
+    std::shared_ptr<const resolve::ResolvedSpec> module;
+    std::string spec_name;
+    std::string spec_file;
+  };
+  std::vector<Module> modules_;
+};
+
+}  // namespace kelpie::load

@@ -1,0 +1,162 @@
+#include "checker/load/spec_choice.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <set>
+#include <sstream>
+
+#include "checker/load/spec_loading.h"
+#include "trace/file/run.h"
+#include "trace/order/merged_trace.h"
+
+namespace kelpie::load {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+// Names of the specs that claims mention, for traces whose header does not list them.
+trace::Result<std::set<std::string>> NamedSpecs(const std::string& path, const trace::order::MergeOptions& reading) {
+  auto trace = trace::order::MergedTrace::Open({path}, reading);
+  if (!trace.ok()) return trace.TakeError();
+  std::set<std::string> names;
+  while (true) {
+    auto next = trace->Next();
+    if (!next.ok()) return next.TakeError();
+    if (!next->has_value()) return names;
+    for (const trace::Claim& claim : (**next).event.claims) {
+      if (!claim.spec.empty()) names.insert(claim.spec);
+    }
+  }
+}
+
+std::string TextOf(const fs::path& path) {
+  std::ostringstream text;
+  text << std::ifstream(path, std::ios::binary).rdbuf();
+  return text.str();
+}
+
+class Folder {
+ public:
+  // `named`: by claims; `in_header`: by the header, which says for what claims stand. `is_first_wanted`: of several
+  // modules of one name the first folder's alone.
+  Folder(const std::set<std::string>& named, const std::set<std::string>& in_header, bool is_first_wanted,
+         tla::SourceMap& sources)
+      : named_(named), in_header_(in_header), is_first_wanted_(is_first_wanted), sources_(sources) {}
+
+  void Add(const std::string& folder, SpecChoice& choice) {
+    std::vector<fs::path> files;
+    std::error_code error;
+    for (const auto& entry : fs::directory_iterator(folder, error)) {
+      if (entry.path().extension() == ".tla") files.push_back(entry.path());
+    }
+    std::sort(files.begin(), files.end());
+    for (const fs::path& file : files) {
+      const bool has_trace_model = fs::exists(fs::path(file).replace_extension(".trace.cfg"), error);
+      if (!has_trace_model && !fs::exists(fs::path(file).replace_extension(".cfg"), error)) continue;
+      const std::string name = file.stem().string();
+      if (is_first_wanted_ && !met_.insert(name).second) continue;
+      if (named_.contains(name) || (has_trace_model && ExtendsNamed(file))) {
+        choice.files.push_back(file.string());
+      } else {
+        choice.unseen.push_back(name);
+      }
+    }
+  }
+
+ private:
+  // Most modules do not even mention one, and are not read further.
+  bool ExtendsNamed(const fs::path& file) {
+    const std::string text = TextOf(file);
+    const bool is_mentioned = std::any_of(in_header_.begin(), in_header_.end(), [&](const std::string& name) {
+      return text.find(name) != std::string::npos;
+    });
+    if (!is_mentioned) return false;
+    tla::Diagnostics diagnostics;  // who checks against it says what is wrong with it
+    const auto spec = resolve::LoadSpec(file.string(), {}, sources_, diagnostics);
+    if (!spec) return true;
+    std::vector<std::string> modules = {spec->name};
+    for (std::size_t i = 0; i < modules.size(); ++i) {
+      if (in_header_.contains(modules[i])) return true;
+      const auto extended = spec->imports.find(modules[i]);
+      if (extended == spec->imports.end()) continue;
+      for (const std::string& module : extended->second) {
+        if (std::find(modules.begin(), modules.end(), module) == modules.end()) modules.push_back(module);
+      }
+    }
+    return false;
+  }
+
+  const std::set<std::string>& named_;
+  const std::set<std::string>& in_header_;
+  bool is_first_wanted_;
+  std::set<std::string> met_;
+  tla::SourceMap& sources_;
+};
+
+}  // namespace
+
+SpecChoice ChooseSpecs(const std::string& trace_path, const trace::Header& header, const WantedSpecs& wanted,
+                       const std::vector<std::string>& mapped, tla::SourceMap& sources) {
+  SpecChoice choice;
+  std::error_code error;
+  const std::vector<std::string> given = wanted.is_all ? SpecFolders(trace_path) : wanted.files;
+  const auto is_folder = [&](const std::string& path) { return fs::is_directory(path, error); };
+  const bool is_any_folder = std::any_of(given.begin(), given.end(), is_folder);
+  if (!given.empty() && !is_any_folder) {
+    choice.files = given;
+    return choice;
+  }
+  std::set<std::string> names;
+  for (const auto& spec : header.specs) names.insert(spec.name);
+  const std::set<std::string> in_header = names;
+  if (names.empty() && (mapped.empty() || is_any_folder) && !trace::file::IsReadOnce(trace_path)) {
+    auto named = NamedSpecs(trace_path, wanted.reading);
+    if (!named.ok()) {
+      choice.trace_error = named.TakeError();
+      return choice;
+    }
+    names = std::move(*named);
+  }
+  Folder folder(names, in_header, wanted.is_all, sources);
+  for (const std::string& one : given) {
+    if (is_folder(one)) {
+      folder.Add(one, choice);
+    } else {
+      choice.files.push_back(one);
+    }
+  }
+  for (const std::string& file : mapped) {
+    if (std::find(choice.files.begin(), choice.files.end(), file) == choice.files.end()) choice.files.push_back(file);
+    std::erase(choice.unseen, fs::path(file).stem().string());
+    names.erase(fs::path(file).stem().string());
+  }
+  for (const std::string& file : choice.files) names.erase(fs::path(file).stem().string());
+  const bool is_any_missing = wanted.is_all && !names.empty();
+  if (is_any_folder && choice.files.empty() && !is_any_missing) {
+    std::string list;
+    for (const std::string& name : choice.unseen) list += (list.empty() ? "" : ", ") + name;
+    choice.bad = {"no-spec", "no specification of the folder sees any event of the trace",
+                  list.empty() ? "no module with a model file" : list, "one that claims of the trace name",
+                  "compare the claims' `spec`: kelpie trace cat TRACE"};
+    return choice;
+  }
+  if (is_any_folder && !is_any_missing) return choice;
+  if (names.empty() && choice.files.empty()) {
+    choice.bad = {"no-spec", "the trace names no spec", "", "a spec to check against", "give one with --spec FILE.tla"};
+  }
+  for (const std::string& name : names) {
+    const std::string file = FindSpecFile(name, trace_path);
+    if (!file.empty()) {
+      choice.files.push_back(file);
+      continue;
+    }
+    choice.bad = {"spec-not-found", "the spec " + name + " is neither beside the trace nor among the shipped ones",
+                  name, name + ".tla", "give its file with --spec"};
+    break;
+  }
+  return choice;
+}
+
+}  // namespace kelpie::load

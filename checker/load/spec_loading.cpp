@@ -1,0 +1,99 @@
+#include "checker/load/spec_loading.h"
+
+#include <cstdlib>
+#include <filesystem>
+
+#include "checker/eval/reading_order.h"
+#include "checker/program/safety_parts.h"
+
+namespace kelpie::load {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+std::string DefaultConfig(const std::string& spec_file, bool for_trace) {
+  fs::path base(spec_file);
+  std::error_code error;
+  if (for_trace) {
+    const fs::path trace_config = fs::path(base).replace_extension(".trace.cfg");
+    if (fs::exists(trace_config, error)) return trace_config.string();
+  }
+  const fs::path config = fs::path(base).replace_extension(".cfg");
+  return fs::exists(config, error) ? config.string() : std::string();
+}
+
+// Who misses a constant's value is told which model file was looked for.
+std::shared_ptr<const resolve::Model> ModelWithoutFile(const std::string& spec_file, const resolve::ResolvedSpec& spec,
+                                                       const resolve::ModelOptions& options, tla::SourceMap& sources,
+                                                       tla::Diagnostics& diagnostics) {
+  tla::Diagnostics met;
+  auto model = resolve::DefaultModel(spec, options, sources, met);
+  const std::string config = fs::path(spec_file).replace_extension(".cfg").string();
+  for (const tla::Diagnostic& one : met.list()) {
+    const bool is_missing = one.kind == tla::DiagnosticKind::kModelConstantMissing;
+    const std::string where = is_missing ? " in " + config + ", which is not there; another model file: --config" : "";
+    diagnostics.Add(one.kind, one.span, {.found = one.found, .expected = one.expected, .hint = one.hint + where});
+  }
+  return model;
+}
+
+}  // namespace
+
+LoadedSpec LoadProgram(const std::string& spec_file, const std::string& config, bool for_trace,
+                       const std::set<std::string>& constants_supplied, tla::SourceMap& sources,
+                       tla::Diagnostics& diagnostics, const std::vector<std::string>& library) {
+  LoadedSpec loaded;
+  loaded.spec_file = spec_file;
+  loaded.config_file = config.empty() ? DefaultConfig(spec_file, for_trace) : config;
+  const auto spec = resolve::LoadSpec(spec_file, {.library_paths = library}, sources, diagnostics);
+  if (!spec) return loaded;
+  resolve::ModelOptions options;
+  options.constants_supplied = constants_supplied;
+  const auto model = loaded.config_file.empty()
+                         ? ModelWithoutFile(spec_file, *spec, options, sources, diagnostics)
+                         : resolve::LoadModel(loaded.config_file, *spec, options, sources, diagnostics);
+  if (!model) return loaded;
+  const auto built = program::BuildProgram(spec, model, diagnostics);
+  if (!built) return loaded;
+  auto program = std::make_shared<program::Program>(*built);
+  program->words_as_read = eval::WordsAsRead(*program);
+  program->draws_are_choices = for_trace;
+  if (for_trace) program::ExtractSafetyParts(*program);
+  loaded.program = std::move(program);
+  return loaded;
+}
+
+std::vector<std::string> ShippedSpecFolders() {
+  std::vector<std::string> folders;
+  if (const char* given = std::getenv("KELPIE_SPECS")) folders.emplace_back(given);
+  std::error_code error;
+  const fs::path program = fs::read_symlink("/proc/self/exe", error);
+  if (error) return folders;
+  for (const char* relative :
+       {"../../../../tla/specs", "../../../tla/specs", "../../tla/specs", "../share/kelpie/specs"}) {
+    const fs::path folder = fs::weakly_canonical(program.parent_path() / relative, error);
+    if (!error && fs::is_directory(folder, error)) folders.push_back(folder.string());
+  }
+  return folders;
+}
+
+std::vector<std::string> SpecFolders(const std::string& trace_path) {
+  std::error_code error;
+  const fs::path trace(trace_path);
+  const fs::path own = fs::is_directory(trace, error) ? trace : trace.parent_path();
+  std::vector<std::string> folders = {own.empty() ? "." : own.string()};
+  for (std::string& folder : ShippedSpecFolders()) folders.push_back(std::move(folder));
+  return folders;
+}
+
+std::string FindSpecFile(const std::string& module, const std::string& trace_path) {
+  std::error_code error;
+  for (const std::string& folder : SpecFolders(trace_path)) {
+    const fs::path file = fs::path(folder) / (module + ".tla");
+    if (fs::exists(file, error)) return file.string();
+  }
+  return "";
+}
+
+}  // namespace kelpie::load

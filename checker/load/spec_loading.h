@@ -1,0 +1,39 @@
+// From file names to a program: what check and explore do before they start.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "checker/program/program.h"
+#include "tla/resolve/load.h"
+
+namespace kelpie::load {
+
+// A loaded specification, or diagnostics that say why there is none.
+struct LoadedSpec {
+  std::string spec_file;
+  std::string config_file;  // empty: no model file, the default behavior
+  std::shared_ptr<const program::Program> program;
+};
+
+// `config`: empty for the default beside the module: F.trace.cfg (only when `for_trace`), then
+// F.cfg, then none. `library`: folders of modules that are not beside it. Returns no program exactly when `diagnostics`
+// has errors.
+[[nodiscard]] LoadedSpec LoadProgram(const std::string& spec_file, const std::string& config, bool for_trace,
+                                     const std::set<std::string>& constants_supplied, tla::SourceMap& sources,
+                                     tla::Diagnostics& diagnostics, const std::vector<std::string>& library = {});
+
+// Folders that specs of a trace are looked for in, most wanted first: its own, then those of the shipped ones.
+[[nodiscard]] std::vector<std::string> SpecFolders(const std::string& trace_path);
+
+// The file of a module: beside the trace, else among the shipped specs; empty when nowhere.
+[[nodiscard]] std::string FindSpecFile(const std::string& module, const std::string& trace_path);
+
+// Folders that shipped specs are looked for in, most wanted first: $KELPIE_SPECS, then beside
+// the program's own place in a build tree or an installation.
+[[nodiscard]] std::vector<std::string> ShippedSpecFolders();
+
+}  // namespace kelpie::load

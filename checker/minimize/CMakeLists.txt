@@ -1,0 +1,3 @@
+kelpie_room(checker/minimize
+  SOURCES counterparts.cpp kept_events.cpp minimize.cpp needed_events.cpp refusal.cpp retelling.cpp smaller_trace.cpp
+  DEPENDS checker/driver)

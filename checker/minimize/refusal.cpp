@@ -1,0 +1,66 @@
+#include "checker/minimize/refusal.h"
+
+#include <utility>
+
+#include "checker/refine/order/order_check.h"
+
+namespace kelpie::minimize {
+
+Refusal RefusalOf(const report::CheckCase& c, const refine::CheckResult& result) {
+  Refusal refusal;
+  if (result.verdict != refine::Verdict::kViolates || result.explanations.empty()) return refusal;
+  const refine::Explanation& explanation = result.explanations.front();
+  refusal.check = static_cast<int>(explanation.check);
+  refusal.action = explanation.action;
+  refusal.name = explanation.name;
+  if (explanation.mismatch) refusal.places.push_back(observe::PathText(*c.program, explanation.mismatch->path));
+  for (const observe::Mismatch& more : explanation.also)
+    refusal.places.push_back(observe::PathText(*c.program, more.path));
+  for (const auto& conjunct : explanation.conjuncts) {
+    if (conjunct.truth != eval::ConjunctValue::Truth::kFalse) continue;
+    refusal.conjunct = conjunct.expr.index;
+    if (!conjunct.causes.empty()) refusal.cause = conjunct.causes.back().expr.index;
+    break;
+  }
+  return refusal;
+}
+
+EventJudge::Outcome EventJudge::Judge(const std::vector<trace::Event>& events, const std::vector<bool>& is_kept,
+                                      std::vector<eval::State>* states) const {
+  Outcome outcome;
+  auto constants = observe::ReadConstants(*case_.program, header_);
+  if (!constants.ok()) return outcome;
+  refine::Checker checker(case_.program, header_, std::move(constants.value()), check_.budget, check_.eval,
+                          check_.guards);
+  if (states != nullptr) states->assign(events.size(), {});
+  refine::EventReference where;
+  for (std::size_t i = 0; i < events.size(); ++i) {
+    if (!is_kept[i]) continue;
+    where.id = events[i].id;
+    where.index = i + 1;
+    outcome.last = i;
+    if (!checker.Feed(events[i], where)) break;
+    if (states == nullptr) continue;
+    std::vector<eval::State> now = checker.States();
+    if (!now.empty()) (*states)[i] = std::move(now.front());
+  }
+  outcome.result = checker.Finish();
+  return outcome;
+}
+
+refine::CheckResult EventJudge::JudgeOrders(const std::vector<trace::Event>& events,
+                                            const std::vector<bool>& is_kept) const {
+  auto constants = observe::ReadConstants(*case_.program, header_);
+  if (!constants.ok()) return {};
+  refine::OrderCheck check(case_.program, header_, constants.value(), check_.budget, check_.eval, check_.guards);
+  refine::EventReference where;
+  for (std::size_t i = 0; i < events.size(); ++i) {
+    if (!is_kept[i]) continue;
+    where.id = events[i].id;
+    where.index = i + 1;
+    if (!check.Feed(events[i], where)) break;
+  }
+  return check.Finish();
+}
+
+}  // namespace kelpie::minimize

@@ -1,0 +1,4 @@
+kelpie_room(checker/os
+  SOURCES interrupt.cpp outside.cpp process.cpp result_folder.cpp shell_quote.cpp stack.cpp worker_pool.cpp
+  DEPENDS checker/eval trace/io
+  LINKS Threads::Threads)

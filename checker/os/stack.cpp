@@ -1,0 +1,120 @@
+#include "checker/os/stack.h"
+
+#include <malloc.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <csignal>
+#include <cstdint>
+#include <mutex>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "trace/io/destination.h"
+#include "trace/io/temporary_path.h"
+
+namespace kelpie::os {
+
+namespace {
+
+constexpr std::size_t kMebibyte = std::size_t{1} << 20U;
+constexpr std::size_t kStackBytesMin = 16 * kMebibyte;
+// Symbolic evaluation takes 2 to 6 KiB for each of at most 20,000 nested operators.
+constexpr std::size_t kStackBytesDefault = 256 * kMebibyte;
+constexpr std::size_t kGuardBytes = kMebibyte;  // larger than any frame, so that no frame skips it
+
+thread_local std::uintptr_t stack_end = 0;  // the lowest address of this thread's stack
+struct sigaction earlier_fault_action;
+
+// The limit of `ulimit -s` raises the size; that of `ulimit -v` lowers it, so that the stacks take an eighth.
+std::size_t StackBytesFor(std::size_t thread_count) {
+  const std::size_t share = AddressSpaceBytesMax() / 8 / thread_count / kMebibyte * kMebibyte;
+  const std::size_t size = std::clamp(share, kStackBytesMin, kStackBytesDefault);
+  rlimit limit{};
+  const bool is_limited = getrlimit(RLIMIT_STACK, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY;
+  return is_limited ? std::max<std::size_t>(size, limit.rlim_cur) : size;
+}
+
+void OnSegmentationFault(int signal, siginfo_t* info, void* /*context*/) {
+  const auto address = reinterpret_cast<std::uintptr_t>(info->si_addr);
+  const bool is_fault = info->si_code > 0;  // not sent by another process
+  if (!is_fault || stack_end == 0 || address >= stack_end || address < stack_end - kGuardBytes) {
+    sigaction(signal, &earlier_fault_action, nullptr);  // the instruction runs again, and faults again
+    if (!is_fault) std::raise(signal);
+    return;
+  }
+  constexpr std::string_view kMessage =
+      "error[evaluation-max-depth]: the stack is used up by a recursion or by a deeply nested value\n"
+      "  hint: lower --max-depth to see where, or raise the size of the stack, as with `ulimit -s 1000000`\n";
+  trace::io::RemoveTemporaryPaths();
+  (void)trace::io::WriteAll(STDERR_FILENO, kMessage);
+  _exit(3);
+}
+
+void PrepareProcess() {
+  struct sigaction action {};
+  action.sa_sigaction = OnSegmentationFault;
+  action.sa_flags = SA_SIGINFO | SA_ONSTACK;
+  sigaction(SIGSEGV, &action, &earlier_fault_action);
+  // malloc reserves 64 MiB of address space for the arena of each thread.
+  if (const std::size_t limit = AddressSpaceBytesMax(); limit != SIZE_MAX) {
+    mallopt(M_ARENA_MAX, static_cast<int>(std::clamp<std::size_t>(limit / (512 * kMebibyte), 1, 256)));
+  }
+}
+
+// Returns 0 or an errno value.
+int StartThread(pthread_t& thread, std::size_t stack_bytes, void* (*run)(void*), void* argument) {
+  pthread_attr_t attributes;
+  pthread_attr_init(&attributes);
+  pthread_attr_setguardsize(&attributes, kGuardBytes);
+  int reason = pthread_attr_setstacksize(&attributes, stack_bytes);
+  if (reason == 0) reason = pthread_create(&thread, &attributes, run, argument);
+  pthread_attr_destroy(&attributes);
+  return reason;
+}
+
+std::uintptr_t EndOfOwnStack() {
+  pthread_attr_t attributes;
+  if (pthread_getattr_np(pthread_self(), &attributes) != 0) return 0;
+  void* end = nullptr;
+  std::size_t size = 0;
+  pthread_attr_getstack(&attributes, &end, &size);
+  pthread_attr_destroy(&attributes);
+  return reinterpret_cast<std::uintptr_t>(end);
+}
+
+}  // namespace
+
+std::size_t AddressSpaceBytesMax() {
+  rlimit limit{};
+  return getrlimit(RLIMIT_AS, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY ? limit.rlim_cur : SIZE_MAX;
+}
+
+LargeStackThread::LargeStackThread(std::function<void()> body, std::size_t thread_count) : body_(std::move(body)) {
+  static std::once_flag once;
+  std::call_once(once, PrepareProcess);
+  int reason = 0;
+  for (std::size_t size = StackBytesFor(thread_count); size >= kStackBytesMin; size /= 2) {
+    reason = StartThread(thread_, size, Run, this);
+    if (reason == 0) return;
+  }
+  throw ThreadStartError(reason);
+}
+
+LargeStackThread::~LargeStackThread() { pthread_join(thread_, nullptr); }
+
+void* LargeStackThread::Run(void* self) {
+  // The handler of an overflow needs a stack of its own.
+  std::vector<char> signal_stack(std::size_t{64} << 10U);
+  const stack_t own{.ss_sp = signal_stack.data(), .ss_flags = 0, .ss_size = signal_stack.size()};
+  stack_t earlier{};
+  sigaltstack(&own, &earlier);
+  stack_end = EndOfOwnStack();
+  static_cast<LargeStackThread*>(self)->body_();
+  sigaltstack(&earlier, nullptr);
+  return nullptr;
+}
+
+}  // namespace kelpie::os

@@ -1,0 +1,42 @@
+// Threads whose stacks are large enough to evaluate specifications.
+//
+//   LargeStackThread thread([&] { exit = RunVerb(); }, 1);     // the destructor waits for it
+//
+// The evaluator ends a recursion with its own error after 6 MiB. The rest of the stack is for code that recurses over
+// deeply nested values and terms. A thread that still overflows its stack ends the process with an error message and
+// exit code 3.
+#pragma once
+
+#include <pthread.h>
+
+#include <cstddef>
+#include <functional>
+#include <system_error>
+
+namespace kelpie::os {
+
+// The system has no room for another thread.
+class ThreadStartError : public std::system_error {
+ public:
+  explicit ThreadStartError(int reason) : std::system_error(reason, std::generic_category(), "cannot start a thread") {}
+};
+
+class LargeStackThread {
+ public:
+  // `thread_count`: the number of threads that share the address space. Throws ThreadStartError.
+  LargeStackThread(std::function<void()> body, std::size_t thread_count);
+  LargeStackThread(const LargeStackThread&) = delete;
+  LargeStackThread& operator=(const LargeStackThread&) = delete;
+  ~LargeStackThread();
+
+ private:
+  static void* Run(void* self);
+
+  std::function<void()> body_;
+  pthread_t thread_{};
+};
+
+// The limit of `ulimit -v`; SIZE_MAX if there is none.
+[[nodiscard]] std::size_t AddressSpaceBytesMax();
+
+}  // namespace kelpie::os
