@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# ./kelpie bench [FILTER]: runs the benchmarks, keeps their results, compares with the newest kept.
+# ./kelpie bench [FILTER]: runs the benchmarks, compares them with the kept results, and replaces those.
 # Exit 0; 1 when a benchmark became slower than the stated factor; 3 for a bad option; 70 when one fails.
 set -u
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -13,7 +13,7 @@ usage() {
   cat <<'TEXT'
 usage: ./kelpie bench [FILTER] [--json]
   FILTER   a regular expression for names such as CheckLease/1000_events; nothing is kept then
-  Results go to bench/results/<bench>-<date>-<commit>.json and are compared with the newest there:
+  Each result is compared with bench/results/<bench>.json and then replaces it. A ratio of
   1 is as fast as before, 2 takes twice as long. Over KELPIE_BENCH_FACTOR (2) the exit is 1, when
   both were measured on a machine with the same number and speed of processors.
 TEXT
@@ -59,14 +59,6 @@ best() {
 # machine FILE: what must be equal for times to be comparable.
 machine() { awk '/^ *"(num_cpus|mhz_per_cpu)":/ { gsub(/[ ,]/, ""); printf "%s ", $0 }' "$1"; }
 
-# newest BENCH: the kept result that was measured last.
-newest() {
-  local file
-  for file in "$results/$1"-*.json; do
-    [ -f "$file" ] && printf '%s %s\n' "$(awk -F'"' '/^ *"date":/ { print $4; exit }' "$file")" "$file"
-  done | sort | tail -n 1 | cut -d' ' -f2-
-}
-
 worse=0
 ran=0
 : >"$work/rows"
@@ -82,7 +74,8 @@ for program in "${programs[@]}"; do
     { cat "$work/log" >&2; echo "kelpie bench: $program failed" >&2; exit 70; }
   # What is kept names no machine and no folder of it.
   grep -vE '^ *"(host_name|executable)":' "$work/raw.json" >"$work/new.json"
-  old=$(newest "$program")
+  old=$results/$program.json
+  [ -f "$old" ] || old=''
   comparable=no
   [ -n "$old" ] && [ "$(machine "$old")" = "$(machine "$work/new.json")" ] && comparable=yes
   { [ -n "$old" ] && best "$old" | sed 's/^/old /'; best "$work/new.json" | sed 's/^/new /'; } |
@@ -101,16 +94,12 @@ for program in "${programs[@]}"; do
   grep -q ' slower$' "$work/compared" && worse=1
   if [ -z "$filter" ]; then
     mkdir -p "$results"
-    cp "$work/new.json" "$results/$program-$(date -u +%F)-$commit.json"
+    cp "$work/new.json" "$results/$program.json"
   fi
 done
 [ $ran -gt 0 ] || { echo "kelpie bench: no benchmark is named like '$filter'" >&2; exit 3; }
 
-# The two figures that the project promises.
-awk '
-  $2 ~ /^CheckLease\/20000_events/ { printf "events checked a second: %.0f of processor time, %.0f of wall time (wanted: 20000)\n", 20000 / ($3 / 1e9), $4 }
-  $2 ~ /^CheckLease\/1000_events/ { printf "a check of 1,000 events, process start included: %.0f ms of processor time, %.0f ms of wall time (wanted: 100 ms)\n", $3 / 1e6, ($4 > 0 ? 1e6 / $4 : 0) }' "$work/rows"
-[ -n "$filter" ] || echo "kept in ${results#"$root"/}; commit those that a comparison should start from"
+[ -n "$filter" ] || echo "kept in ${results#"$root"/}; commit them and update docs/performance.md"
 [ $worse -eq 0 ] || echo "slower than $factor times the kept result: see SLOWER above"
 if [ -n "$is_json" ]; then
   awk -v exit_code=$worse 'BEGIN { printf "{\"format\":\"kelpie.bench/1\",\"exit\":%d,\"results\":[", exit_code }

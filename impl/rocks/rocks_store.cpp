@@ -112,7 +112,7 @@ OpenedStore RocksStore::Open(const RocksOptions& options) {
   db_options.paranoid_checks = true;
   db_options.info_log_level = rocksdb::InfoLogLevel::WARN_LEVEL;
   db_options.keep_log_file_num = 4;
-  // Rows are read by their whole key, one by one: bench/README.md.
+  // Rows are read by their whole key, one by one: README.md.
   rocksdb::BlockBasedTableOptions table_options;
   table_options.filter_policy.reset(rocksdb::NewBloomFilterPolicy(kFilterBitsAKey));
   table_options.block_cache = rocksdb::NewLRUCache(kCacheBytes);
