@@ -8,7 +8,7 @@ namespace {
 
 using Op = eval::TemporalFormula::Op;
 
-// Formulas put together by hand: atoms 0, 1, ... about states, 10, 11, ... about steps.
+// Formulas built directly: atoms 0, 1, ... about states, 10, 11, ... about steps.
 class FormulaMaker {
  public:
   std::uint32_t Atom(eval::AtomId atom) { return Add({.op = Op::kAtom, .atom = atom, .is_step = atom >= 10}); }

@@ -12,13 +12,13 @@ namespace kelpie::guards {
 struct Row {
   std::string condition;
   std::string takes = "-";
-  // refused, noticed, burdens, falls, allowed; `-`: no step depends on it, and nobody was seen to miss it; `model', by
-  // hand: it stands for what users, their code or chance do, and decides nothing for the protocol
+  // refused, noticed, burdens, falls, allowed; `-`: no step depends on it, and nobody was seen to miss it; `model', which is
+  // model-labelled: it stands for what users, their code or chance do, and decides nothing for the protocol
   std::string verdict = "-";
   std::uint64_t seed = 0;
   std::uint32_t from = 0;
   bool is_alone = false;
-  std::string reason;  // of what is refused and falls: what was broken; of the others: why the condition stays
+  std::string reason;  // of what is refused and falls: what was broken; of the others, model-labelled: why it stays
   [[nodiscard]] bool decides_step() const { return takes != "-"; }
   // A specification, clients, operators or the program itself say that something is wrong without it.
   [[nodiscard]] bool is_missed() const {

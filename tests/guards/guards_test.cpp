@@ -212,9 +212,9 @@ TEST(GuardSweepTest, MostGuardsAreMissed) {
   }
   const std::size_t seen = guards - counts["allowed"];
   std::ostringstream told;
-  told << "Of " << guards << " guards " << seen << " are missed (" << 100 * seen / guards
+  told << "Of " << guards << " guards, removal is detected for " << seen << " (" << 100 * seen / guards
        << " %): " << counts["refused"] << " by specifications, " << counts["noticed"] << " by clients, "
-       << counts["burdens"] << " by operators, and without " << counts["falls"] << " the program falls.";
+       << counts["burdens"] << " by extra load and " << counts["falls"] << " by a failure of the program.";
   std::cout << "  " << told.str() << "\n  " << later << " conditions decide no step at once, and are missed later\n";
   EXPECT_GE(100 * seen, 85 * guards);
   std::ifstream page(std::string(kSourceDir) + "/tests/guards/README.md");

@@ -1,4 +1,4 @@
-// A second opinion on lease traces: replays the events of one run by hand-written rules.
+// A second opinion on lease traces: replays the events of one run by rules written in C++.
 //
 //   LeaseReplay replay(names);
 //   for (const trace::Event& event : events) {

@@ -1,4 +1,4 @@
-// The judge of histories, on histories made by hand: what each anomaly is called, and what is said of it.
+// The judge of histories, on small fixed histories: what each anomaly is called, and what is said of it.
 #include "tests/serial/judge.h"
 
 #include <gtest/gtest.h>

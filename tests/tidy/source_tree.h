@@ -3,7 +3,7 @@
 //   SourceTree tree = SourceTree::Read(root);
 //   for (const SourceFile& file : tree.files()) ...
 //
-// Only what is written by hand: the trees of code, tests, bench, docs and the files at the root;
+// Only source files: the trees of code, tests, bench, docs and the files at the root;
 // never build/, out/ or kept results. Paths are relative to the root, with `/`.
 #pragma once
 
