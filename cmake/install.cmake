@@ -1,2 +1,38 @@
-# What `cmake --install` installs.
-install(TARGETS kelpie-checker kelpie-trace kelpie-simulate kelpie-wal kelpie_z3 DESTINATION libexec/kelpie)
+# What `cmake --install` installs; docs/install.md shows the layout. The folders are fixed relative to the prefix and
+# every part finds the others from its own location, so an installation can be moved.
+
+set(kelpie_programs kelpie-checker kelpie-trace kelpie-simulate kelpie-wal)
+set(kelpie_command_dir ${PROJECT_BINARY_DIR}/command)
+
+# The programs of a build tree find the shipped specifications as installed ones do: under share/.
+file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/kelpie)
+file(REAL_PATH ${PROJECT_BINARY_DIR}/share/kelpie from)
+file(REAL_PATH ${PROJECT_SOURCE_DIR}/tla/specs to)
+file(RELATIVE_PATH specs_link ${from} ${to})
+file(CREATE_LINK ${specs_link} ${from}/specs SYMBOLIC)
+
+configure_file(command/kelpie.sh ${kelpie_command_dir}/kelpie @ONLY)
+add_custom_command(
+  OUTPUT ${kelpie_command_dir}/kelpie.1.gz
+  BYPRODUCTS ${kelpie_command_dir}/completion.bash ${kelpie_command_dir}/completion.zsh ${kelpie_command_dir}/completion.fish
+  COMMAND bash ${PROJECT_SOURCE_DIR}/command/generate.sh ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${PROJECT_VERSION} ${kelpie_command_dir}
+  DEPENDS ${kelpie_programs} command/generate.sh command/dispatch.sh command/completion.sh command/demo.sh
+  COMMENT "Generating the man page and the completion scripts"
+  VERBATIM)
+# Everything that is installed, and nothing else.
+add_custom_target(kelpie_installed ALL DEPENDS ${kelpie_command_dir}/kelpie.1.gz)
+
+set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME command)
+install(PROGRAMS ${kelpie_command_dir}/kelpie DESTINATION bin)
+install(TARGETS ${kelpie_programs} kelpie_z3 DESTINATION libexec/kelpie)
+install(PROGRAMS command/demo.sh DESTINATION libexec/kelpie)
+install(FILES command/dispatch.sh command/completion.sh command/demo_html.sh command/demo_json.sh DESTINATION libexec/kelpie)
+install(DIRECTORY tla/specs docs DESTINATION share/kelpie)
+install(FILES README.md trace/value/trace.proto DESTINATION share/kelpie)
+install(FILES ${kelpie_command_dir}/kelpie.1.gz DESTINATION share/man/man1)
+install(FILES ${kelpie_command_dir}/completion.bash DESTINATION share/bash-completion/completions RENAME kelpie)
+install(FILES ${kelpie_command_dir}/completion.zsh DESTINATION share/zsh/vendor-completions RENAME _kelpie)
+install(FILES ${kelpie_command_dir}/completion.fish DESTINATION share/fish/vendor_completions.d RENAME kelpie.fish)
+
+include(${CMAKE_CURRENT_LIST_DIR}/export.cmake)
+include(${CMAKE_CURRENT_LIST_DIR}/debian.cmake)

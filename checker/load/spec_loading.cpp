@@ -6,6 +6,9 @@
 #include "checker/eval/reading_order.h"
 #include "checker/program/safety_parts.h"
 
+// Defined only in a program that links kelpie::checker of an installation (cmake/kelpie-config.cmake.in).
+extern "C" __attribute__((weak)) const char* kelpie_installed_specs();
+
 namespace kelpie::load {
 
 namespace fs = std::filesystem;
@@ -67,11 +70,11 @@ LoadedSpec LoadProgram(const std::string& spec_file, const std::string& config, 
 std::vector<std::string> ShippedSpecFolders() {
   std::vector<std::string> folders;
   if (const char* given = std::getenv("KELPIE_SPECS")) folders.emplace_back(given);
+  if (kelpie_installed_specs != nullptr) folders.emplace_back(kelpie_installed_specs());
   std::error_code error;
   const fs::path program = fs::read_symlink("/proc/self/exe", error);
   if (error) return folders;
-  for (const char* relative :
-       {"../../../../tla/specs", "../../../tla/specs", "../../tla/specs", "../share/kelpie/specs"}) {
+  for (const char* relative : {"../share/kelpie/specs", "../../share/kelpie/specs"}) {  // from bin, libexec/kelpie
     const fs::path folder = fs::weakly_canonical(program.parent_path() / relative, error);
     if (!error && fs::is_directory(folder, error)) folders.push_back(folder.string());
   }

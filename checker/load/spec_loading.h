@@ -32,8 +32,8 @@ struct LoadedSpec {
 // The file of a module: beside the trace, else among the shipped specs; empty when nowhere.
 [[nodiscard]] std::string FindSpecFile(const std::string& module, const std::string& trace_path);
 
-// Folders that shipped specs are looked for in, most wanted first: $KELPIE_SPECS, then beside
-// the program's own place in a build tree or an installation.
+// Folders of shipped specifications, in search order: $KELPIE_SPECS, those of the installation that an embedding
+// program was built with, then share/kelpie/specs of the build tree or installation that holds the program.
 [[nodiscard]] std::vector<std::string> ShippedSpecFolders();
 
 }  // namespace kelpie::load

@@ -11,7 +11,7 @@ kelpie_test(tidy_test
 # The examples of the README and of docs, and the demo itself, run as a reader would run them.
 kelpie_test(docs_test SOURCES docs_test.cpp LABELS tidy)
 add_dependencies(docs_test kelpie-checker kelpie-trace kelpie-simulate kelpie-wal)
-add_test(NAME demo COMMAND bash ${PROJECT_SOURCE_DIR}/cmake/demo.sh --out ${CMAKE_BINARY_DIR}/demo)
+add_test(NAME demo COMMAND bash ${PROJECT_SOURCE_DIR}/command/demo.sh --out ${CMAKE_BINARY_DIR}/demo)
 set_tests_properties(demo PROPERTIES LABELS demo TIMEOUT 300
   ENVIRONMENT "KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};KELPIE_SPECS=${PROJECT_SOURCE_DIR}/tla/specs")
 

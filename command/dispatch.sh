@@ -1,0 +1,73 @@
+# shellcheck shell=bash disable=SC2154
+# The table of verbs and the dispatcher. The installed `kelpie`, ./kelpie and the generator of the man page source it.
+#
+# The caller sets `name` (the command as the user types it) and `version`, defines `run_program PROGRAM ARGUMENT...`,
+# which does not return, and calls `dispatch "$@"`.
+
+# VERB|PROGRAM AND ITS FIRST ARGUMENTS|SUMMARY
+verbs=(
+  'check|kelpie-checker check|check that traces conform to their TLA+ specifications'
+  'recheck|kelpie-checker recheck|verify a behavior that check --witness wrote, without the search'
+  'explore|kelpie-checker explore|model-check a specification, breadth first'
+  'parse|kelpie-checker parse|report syntax and name errors in specifications'
+  'trace|kelpie-trace trace|print, verify, convert, merge and recover traces'
+  'diff|kelpie-trace diff|show the first difference between two traces'
+  'demo|demo.sh|check simulated clusters and catch the bugs planted in them'
+  'simulate|kelpie-simulate|record a deterministic run of the reference cluster'
+  'wal|kelpie-wal|verify, print and repair the write-ahead log of a stopped node'
+  'completion|completion|print the completion script for bash, zsh or fish'
+)
+
+usage() {
+  local row
+  printf 'Checks that recorded executions of a system conform to its TLA+ specification.\n'
+  printf 'Usage: %s VERB [OPTIONS]\n\nVerbs:\n' "$name"
+  for row in "${verbs[@]}"; do printf '  %-12s%s\n' "${row%%|*}" "${row##*|}"; done
+  cat <<TEXT
+  help        print the options of a verb: $name help check
+
+Options:
+  -h,--help   print this help
+  --version   print the version
+
+Exit status:
+  0           the trace conforms, or the verb succeeded
+  1           a violation or a difference was found
+  2           inconclusive, for example because a limit was reached
+  3           bad input or bad options
+  70          internal error
+TEXT
+}
+
+dispatch() {
+  local verb=${1:-help} row program
+  shift $(($# > 0))
+  case $verb in
+    --version) echo "kelpie $version"; exit ;;
+    --help | -h) usage; exit ;;
+    help)
+      case ${1:-help} in help | -*) usage; exit ;; esac
+      dispatch "$@" --help
+      ;;
+  esac
+  for row in "${verbs[@]}"; do
+    [ "${row%%|*}" = "$verb" ] || continue
+    row=${row#*|}
+    # shellcheck disable=SC2206  # split into words
+    program=(${row%|*})
+    [ "${program[0]}" = completion ] || run_program "${program[@]}" "$@"
+    # shellcheck source=/dev/null
+    source "${BASH_SOURCE[0]%/*}/completion.sh"
+    completion "$@"
+    exit
+  done
+  echo "kelpie: no verb '$verb'" >&2
+  usage >&2
+  exit 3
+}
+
+# help_of WORD...: the help text of `kelpie WORD...`.
+help_of() { (dispatch "$@" --help) 2>/dev/null </dev/null; }
+
+# Reads a help text and prints the verbs or subcommands that it lists.
+subcommands() { awk '/^[^ ]/ { is_listed = /^(Verbs|Subcommands):/ } is_listed && /^  [a-z]/ { print $1 }'; }
