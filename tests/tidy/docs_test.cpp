@@ -111,14 +111,15 @@ struct CommandResult {
   Lines output;  // standard output and standard error
 };
 
-// The verbs that the launcher hands to a program. Calling the launcher itself could start a build.
-constexpr const char* kLauncher = R"(#!/bin/sh
-case $1 in
-  check | recheck | explore | parse) exec "$KELPIE_BIN/kelpie-checker" "$@" ;;
-  trace | diff) exec "$KELPIE_BIN/kelpie-trace" "$@" ;;
-  simulate | wal) verb=$1; shift; exec "$KELPIE_BIN/kelpie-$verb" "$@" ;;
-  *) echo "no verb $1"; exit 3 ;;
-esac
+// Stands in for ./kelpie, which could start a build.
+constexpr const char* kLauncher = R"(#!/usr/bin/env bash
+source "$KELPIE_SOURCE/command/dispatch.sh"
+name=kelpie version=0
+run_program() {
+  [[ $1 == *.sh ]] && exec bash "$KELPIE_SOURCE/command/$1" "${@:2}"
+  exec "$KELPIE_BIN/$1" "${@:2}"
+}
+dispatch "$@"
 )";
 
 // Runs the commands in one shell, in a folder that looks like the root of a checkout. The result is shorter than
@@ -132,7 +133,7 @@ std::vector<CommandResult> RunInShell(const Lines& commands) {
   std::ostringstream script;
   script << "cd '" << scratch.File("root") << "' || exit\n"
          << "export LC_ALL=C PATH=\"$PWD:$PATH\" KELPIE_SPECS=\"$PWD/tla/specs\" KELPIE_BIN='" << kBinaryDir
-         << "/bin'\n";
+         << "/bin' KELPIE_SOURCE='" << kSourceDir << "'\n";
   for (const std::string& command : commands) {
     // Writes the exit code between two separators, and restores it for a following `echo $?`.
     script << command << "\nstatus=$?; printf '\\036%d\\036' $status; (exit $status)\n";
@@ -234,9 +235,9 @@ std::set<std::string> OptionsIn(const std::string& text) {
 // By verb, such as "check" or "trace cat".
 const std::map<std::string, std::set<std::string>>& OptionsByVerb() {
   static const auto options = [] {
-    const Lines verbs = {"check",         "recheck",     "explore",     "parse",        "diff",
-                         "simulate",      "trace cat",   "trace stats", "trace verify", "trace convert",
-                         "trace recover", "trace merge", "wal verify",  "wal dump",     "wal repair"};
+    const Lines verbs = {"check",      "recheck",     "explore",      "parse",         "diff",          "simulate",
+                         "trace cat",  "trace stats", "trace verify", "trace convert", "trace recover", "trace merge",
+                         "wal verify", "wal dump",    "wal repair",   "demo"};
     Lines commands;
     for (const std::string& verb : verbs) commands.push_back("kelpie " + verb + " --help");
     const std::vector<CommandResult> results = RunInShell(commands);
