@@ -1,4 +1,6 @@
 # The libraries of checker/, bottom up; docs/architecture.md has the table. Each folder lists its own sources.
+find_path(TL_EXPECTED_INCLUDE_DIR tl/expected.hpp REQUIRED)
+
 add_subdirectory(program)
 add_subdirectory(value)
 add_subdirectory(eval)
@@ -13,4 +15,10 @@ add_subdirectory(os)
 add_subdirectory(load)
 add_subdirectory(driver)
 add_subdirectory(minimize)
+
+# The public interface, checker/kelpie.h.
+add_library(kelpie_checker STATIC kelpie.cpp)
+target_link_libraries(kelpie_checker PUBLIC kelpie_checker_minimize PRIVATE kelpie_warnings)
+kelpie_precompile(kelpie_checker)
+
 add_subdirectory(cli)

@@ -49,7 +49,7 @@ kelpie_room(impl/cluster
   DEPENDS impl/node impl/machines impl/store impl/sim impl/wal impl/env)
 kelpie_room(impl/main
   SOURCES run_directory.cpp system.cpp steering.cpp simulate_verb.cpp wal_verb.cpp store_recording.cpp
-  DEPENDS impl/cluster impl/node impl/machines impl/store impl/env impl/wal trace/record trace/io trace/file trace/value)
+  DEPENDS impl/cluster impl/node impl/machines impl/store impl/env impl/wal trace/options trace/record trace/io trace/file trace/value)
 add_executable(kelpie-simulate main/kelpie_simulate_main.cpp)
 target_link_libraries(kelpie-simulate PRIVATE kelpie_impl_main kelpie_warnings)
 add_executable(kelpie-wal main/kelpie_wal_main.cpp)

@@ -39,6 +39,8 @@ kelpie_room(trace/io
   DEPENDS trace/file trace/value
   LINKS Threads::Threads)
 
+kelpie_room(trace/options SOURCES command.cpp)
+
 kelpie_room(trace/order
   SOURCES lanes.cpp happens_before.cpp merged_trace.cpp precedence.cpp run_header.cpp
   DEPENDS trace/file trace/value)
@@ -49,7 +51,7 @@ kelpie_room(trace/diff
 
 kelpie_room(trace/cli
   SOURCES trace_verbs.cpp cat.cpp convert.cpp damage.cpp trace_output.cpp stats.cpp verify.cpp recover.cpp failure.cpp
-  DEPENDS trace/record trace/diff trace/order trace/io trace/file trace/value)
+  DEPENDS trace/options trace/record trace/diff trace/order trace/io trace/file trace/value)
 
 add_executable(kelpie-trace cli/kelpie_trace_main.cpp)
 target_link_libraries(kelpie-trace PRIVATE kelpie_trace_cli kelpie_warnings)

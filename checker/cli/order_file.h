@@ -1,6 +1,6 @@
 // The file of `check --write-order`.
 //
-//   trace::Status status = WriteOrders(cases, options, file, err);
+//   trace::Status status = WriteOrders(cases, reading, file, err);
 //
 // A check that searched other orders has its order in its result. Any other check took the events in canonical order
 // and did not keep them, so its trace is read again.
@@ -16,8 +16,9 @@
 namespace kelpie::cli {
 
 // Writes the explained events of each check, and a line on `err` for each check that has no order to write.
-[[nodiscard]] trace::Status WriteOrders(const std::vector<report::CheckCase>& cases, const driver::CheckOptions& options,
-                                        trace::io::OutputFile& file, std::ostream& err);
+[[nodiscard]] trace::Status WriteOrders(const std::vector<report::CheckCase>& cases,
+                                        const trace::order::MergeOptions& reading, trace::io::OutputFile& file,
+                                        std::ostream& err);
 
 // False for standard input and pipes.
 [[nodiscard]] bool CanBeReadAgain(const std::string& trace_path);

@@ -1,11 +1,11 @@
-#include <CLI/CLI.hpp>
 #include <fstream>
-#include <iostream>
+#include <ostream>
 #include <sstream>
 
-#include "checker/cli/eval_options.h"
+#include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
 #include "checker/load/spec_loading.h"
+#include "checker/os/stack.h"
 #include "checker/program/compile.h"
 #include "checker/report/json.h"
 #include "tla/resolve/dump.h"
@@ -50,26 +50,24 @@ std::string DumpStage(const std::string& file, const std::string& stage, const s
 }  // namespace
 
 int RunParse(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
-  CLI::App app{"Reads specifications and says what is wrong with them.", "kelpie parse"};
+  os::ExitOnStackOverflow();
+  trace::options::Command command(
+      "kelpie parse", "Checks the syntax, names and levels of TLA+ modules. Exit code: 0 no error, 3 errors.");
   std::vector<std::string> files;
   std::string stage;
   std::string config;
   std::vector<std::string> library;
   bool is_json = false;
-  app.add_option("SPEC", files, "specification files")->required();
-  app.add_option("--dump", stage, "print a stage: tokens, ast, resolved or program")
-      ->check(CLI::IsMember({"tokens", "ast", "resolved", "program"}));
-  app.add_option("--config", config, "model file of --dump program; F.cfg beside the module by default");
-  AddLibraryOption(app, library);
-  app.add_flag("--json", is_json, "one JSON object on standard output");
-  try {
-    app.parse(argc, argv);
-  } catch (const CLI::ParseError& error) {
-    return app.exit(error, out, err) == 0 ? 0 : 3;
-  }
+  command.Add("SPEC", files, "the modules").ValueName("FILE").Required();
+  command.Add("--dump", stage, "print the output of a stage of the front end")
+      .OneOf({"tokens", "ast", "resolved", "program"});
+  command.Add("--config", config, "the model file for --dump program (default: F.cfg beside F.tla)").ValueName("FILE");
+  AddLibraryOption(command, library);
+  AddJsonOption(command, is_json);
+  if (const auto exit = command.Parse(argc, argv, out, err)) return *exit;
   tla::SourceMap sources;
   bool has_errors = false;
-  report::Json modules = report::Json::array();
+  std::vector<report::ParsedModule> modules;
   for (const std::string& file : files) {
     tla::Diagnostics diagnostics;
     std::string dump;
@@ -80,12 +78,8 @@ int RunParse(int argc, const char* const* argv, std::ostream& out, std::ostream&
     }
     has_errors = has_errors || diagnostics.has_errors();
     if (is_json) {
-      report::Json list = report::Json::array();
-      for (const auto& diagnostic : diagnostics.list()) list.push_back(report::ToJson(diagnostic, sources));
-      modules.push_back({{"file", file},
-                         {"ok", !diagnostics.has_errors()},
-                         {"dump", stage.empty() ? report::Json(nullptr) : report::Json(dump)},
-                         {"diagnostics", std::move(list)}});
+      modules.push_back(
+          {file, !diagnostics.has_errors(), stage.empty() ? std::nullopt : std::optional(dump), diagnostics.list()});
       continue;
     }
     err << tla::Render(sources, diagnostics.list());
@@ -95,12 +89,9 @@ int RunParse(int argc, const char* const* argv, std::ostream& out, std::ostream&
       out << file << ": ok\n";
     }
   }
-  if (is_json) {
-    out << report::Json{{"format", "kelpie.parse/1"}, {"exit", has_errors ? 3 : 0}, {"modules", std::move(modules)}}
-               .dump(2, ' ', false, report::Json::error_handler_t::replace)
-        << "\n";
-  }
-  return has_errors ? 3 : 0;
+  const int exit = has_errors ? 3 : 0;
+  if (is_json) out << report::ParseJson(modules, sources, exit);
+  return exit;
 }
 
 }  // namespace kelpie::cli

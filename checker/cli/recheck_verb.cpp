@@ -1,290 +1,37 @@
-#include <CLI/CLI.hpp>
-#include <fstream>
-#include <iostream>
+#include <ostream>
 
-#include "checker/cli/eval_options.h"
+#include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
-#include "checker/driver/itf_value.h"
-#include "checker/driver/witness_trace.h"
-#include "checker/load/spec_loading.h"
-#include "checker/refine/explain/state_edits.h"
+#include "checker/os/stack.h"
 #include "checker/report/json.h"
-#include "checker/value/value_order.h"
-#include "trace/file/json_builder.h"
+#include "checker/report/text.h"
 
 namespace kelpie::cli {
 
-using report::Json;
-
-namespace {
-
-struct RecheckOptions {
-  std::string trace;  // empty: those that the witness names
-  std::string spec;
-  std::string config;
-  std::vector<std::string> library;
-  eval::EvalOptions eval;
-};
-
-// Why a witness is not believed. A refusal is about the behavior, any other about what was given.
-struct Doubt {
-  bool is_refusal = false;
-  std::uint64_t line = 0;
-  std::string text;
-};
-
-// Judges a file of witnesses line by line.
-class Reader {
- public:
-  Reader(const RecheckOptions& options, tla::SourceMap& sources, std::ostream& err)
-      : options_(options), sources_(sources), err_(err) {}
-
-  std::optional<Doubt> Run(std::istream& in) {
-    try {
-      return ReadLines(in);
-    } catch (const Json::exception&) {
-      return Bad("a field of this line is of another kind than a witness has it");
-    }
-  }
-
-  [[nodiscard]] std::uint64_t steps() const { return steps_; }
-  [[nodiscard]] const trace::file::ReadWarnings& warnings() const { return warnings_; }
-  // Steps that no formula could decide.
-  [[nodiscard]] std::uint64_t unjudged() const { return unjudged_ + (recheck_ ? recheck_->unjudged_count() : 0); }
-
- private:
-  std::optional<Doubt> ReadLines(std::istream& in) {
-    std::string text;
-    while (std::getline(in, text)) {
-      ++line_;
-      const Json json = Json::parse(text, nullptr, false);
-      if (!json.is_object()) return Bad("this is no line of a witness");
-      auto doubt = json.contains("witness") ? Open(json["witness"]) : Look(json);
-      if (doubt) return doubt;
-    }
-    if (!recheck_) return Bad("the file holds no witness");
-    return Close();
-  }
-
-  Doubt Bad(std::string text) const { return {false, line_, std::move(text)}; }
-  Doubt Refuse(std::string text) const { return {true, line_, std::move(text)}; }
-
-  std::optional<Doubt> Close() {
-    if (!recheck_) return std::nullopt;
-    unjudged_ += recheck_->unjudged_count();
-    recheck_.reset();
-    if (state_.empty()) return Refuse("the behavior has no state");
-    if (auto refusal = trace_->Finish()) return Refuse(*refusal);
-    return std::nullopt;
-  }
-
-  std::optional<Doubt> Open(const Json& header) {
-    if (auto doubt = Close()) return doubt;
-    const auto field = [&](const char* name) {
-      const auto found = header.find(name);
-      return found != header.end() && found->is_string() ? found->get<std::string>() : std::string();
-    };
-    if (field("format") != "kelpie.witness/1" && field("format") != "kelpie.witness/2")
-      return Bad("the witness is of a format that is not known");
-    std::string error;
-    trace_ = driver::WitnessTrace::Read(options_.trace.empty() ? field("trace") : options_.trace,
-                                header.value("salvage", false), error);
-    if (!trace_) return Bad("the trace cannot be read: " + error);
-    warnings_.insert(warnings_.end(), trace_->warnings().begin(), trace_->warnings().end());
-    std::set<std::string> supplied;
-    for (const auto& [name, value] : trace_->header().constants) supplied.insert(name);
-    tla::Diagnostics diagnostics;
-    const std::string config = options_.config.empty() ? field("config") : options_.config;
-    program_ = load::LoadProgram(options_.spec.empty() ? field("spec_file") : options_.spec, config, true, supplied, sources_,
-                           diagnostics, options_.library)
-                   .program;
-    err_ << tla::Render(sources_, diagnostics.list());
-    if (!program_) return Bad("the specification cannot be read");
-    auto constants = observe::ReadConstants(*program_, trace_->header());
-    if (!constants.ok()) return Bad(constants.error().message);
-    trace_->Use(program_);
-    hidden_max_.clear();
-    const Json hidden = header.value("hidden", Json::object());
-    for (const auto& [action, times] : hidden.items()) hidden_max_[action] = times.get<std::uint64_t>();
-    hidden_.clear();
-    recheck_ = std::make_unique<recheck::Recheck>(program_, std::move(constants.value()), options_.eval);
-    state_.clear();
-    return std::nullopt;
-  }
-
-  // Variables by name; what is not named keeps its value.
-  std::optional<Doubt> ReadState(const Json& values, eval::State& state) const {
-    if (!values.is_object()) return Bad("the line has no values");
-    std::size_t named = 0;
-    for (const auto& [name, json] : values.items()) {
-      const auto variable = program_->spec->FindVariable(name);
-      auto value = values_.Read(json);
-      if (!variable) return Bad("the specification has no variable " + name);
-      if (!value) return Bad("the value of " + name + " cannot be read");
-      state[variable->index] = std::move(*value);
-      ++named;
-    }
-    return state_.empty() && named < state.size() ? std::optional(Bad("a variable has no value")) : std::nullopt;
-  }
-
-  std::optional<Doubt> ReadEdit(const Json& json, eval::State& state) const {
-    constexpr std::size_t kPathMax = 200;  // as deep as a value may be
-    const Json& path = json.at("path");
-    if (!path.is_array() || path.empty() || path.size() > kPathMax) return Bad("the path of an edit cannot be read");
-    const std::string name = path.front();
-    const auto variable = program_->spec->FindVariable(name);
-    const auto kind = refine::FindEditKind(json.value("op", ""));
-    if (!variable) return Bad("the specification has no variable " + name);
-    if (!kind) return Bad("the op of an edit is none of set, delete, add, remove, splice");
-    refine::StateEdit edit{
-        *kind, variable->index, {}, {}, json.value("at", std::uint64_t{0}), json.value("count", std::uint64_t{0})};
-    for (std::size_t i = 1; i < path.size(); ++i) {
-      auto key = values_.Read(path[i]);
-      if (!key) return Bad("a key in an edit of " + name + " cannot be read");
-      edit.path.push_back(std::move(*key));
-    }
-    if (*kind != refine::EditKind::kDelete) {
-      auto value = values_.Read(json.value("value", Json()));
-      if (!value) return Bad("the value in an edit of " + name + " cannot be read");
-      edit.value = std::move(*value);
-    }
-    if (!refine::ApplyEdit(edit, state)) return Bad("an edit does not fit the value that " + name + " has");
-    return std::nullopt;
-  }
-
-  std::optional<Doubt> Look(const Json& json) {
-    if (!recheck_) return Bad("a line of a behavior stands before its witness line");
-    const std::string kind = json.value("kind", "");
-    const bool is_initial = kind == "initial";
-    if (is_initial != state_.empty()) return Refuse("a behavior begins with one initial state");
-    eval::State next = is_initial ? eval::State(program_->spec->variables.size()) : state_;
-    if (auto doubt = ReadState(json.value(is_initial ? "state" : "changed", Json()), next)) return doubt;
-    for (const Json& edit : json.value("edits", Json::array())) {
-      if (auto doubt = ReadEdit(edit, next)) return doubt;
-    }
-    const eval::State before = std::exchange(state_, std::move(next));
-    if (is_initial) {
-      auto refusal = recheck_->Begin(state_);
-      if (!refusal) refusal = trace_->Begin(state_);
-      return refusal ? std::optional(Refuse(*refusal)) : std::nullopt;
-    }
-    return LookAtStep(kind, json, before);
-  }
-
-  std::optional<Doubt> LookAtStep(const std::string& kind, const Json& json, const eval::State& before) {
-    recheck::ClaimedStep shown;
-    if (const auto action = json.find("action"); action != json.end() && action->is_string()) shown.action = *action;
-    const Json arguments = json.value("args", Json::object());  // items() refers to it
-    for (const auto& [name, argument] : arguments.items()) {
-      auto value = values_.Read(argument);
-      if (!value) return Bad("the argument " + name + " cannot be read");
-      shown.arguments.emplace_back(name, std::move(*value));
-    }
-    recheck::ClaimedStep claimed;
-    if (kind == "hidden") {
-      if (++hidden_[shown.action] > hidden_max_[shown.action])
-        return Refuse(shown.action + " may not happen unreported so often between two events");
-    } else {
-      const Json event = json.value("event", Json::object());
-      const trace::EventId id{event.value("node", ""), event.value("incarnation", std::uint64_t{0}),
-                              event.value("seq", std::uint64_t{0})};
-      const auto role = driver::WitnessTrace::RoleOf(kind);
-      if (!role) return Bad("this kind of line is not known: " + kind);
-      if (auto refusal = trace_->Take(id, *role, before, state_, claimed)) return Refuse(*refusal);
-      if (*role != driver::WitnessTrace::Role::kPlace) hidden_.clear();
-    }
-    if (kind == "observe" || kind == "place") {
-      const bool is_same = std::equal(before.begin(), before.end(), state_.begin(),
-                                      [](const eval::Value& a, const eval::Value& b) { return eval::Same(a, b); });
-      return is_same ? std::nullopt : std::optional(Refuse("an event that is no step changes nothing"));
-    }
-    ++steps_;
-    auto refusal = recheck_->Step(before, state_, shown);
-    if (!refusal && !claimed.action.empty()) refusal = Agree(claimed, shown, before);
-    return refusal ? std::optional(Refuse(*refusal)) : std::nullopt;
-  }
-
-  // What the event says it was: the same action with some of the arguments, or an operator around it.
-  std::optional<std::string> Agree(const recheck::ClaimedStep& claimed, const recheck::ClaimedStep& shown,
-                                   const eval::State& before) {
-    const auto is_shown = [&](const auto& argument) {
-      return std::any_of(shown.arguments.begin(), shown.arguments.end(), [&](const auto& one) {
-        return one.first == argument.first && eval::Same(one.second, argument.second);
-      });
-    };
-    const bool is_less =
-        claimed.action == shown.action && std::all_of(claimed.arguments.begin(), claimed.arguments.end(), is_shown);
-    return is_less ? std::nullopt : recheck_->Takes(before, state_, claimed);
-  }
-
-  const RecheckOptions& options_;
-  tla::SourceMap& sources_;
-  std::ostream& err_;
-  driver::ItfReader values_;
-  trace::file::ReadWarnings warnings_;
-  std::uint64_t line_ = 0;
-  std::uint64_t steps_ = 0;
-  std::uint64_t unjudged_ = 0;
-  std::shared_ptr<const program::Program> program_;
-  std::unique_ptr<driver::WitnessTrace> trace_;
-  std::map<std::string, std::uint64_t> hidden_max_;  // by action
-  std::map<std::string, std::uint64_t> hidden_;      // since the last event
-  std::unique_ptr<recheck::Recheck> recheck_;
-  eval::State state_;  // empty: none yet
-};
-
-}  // namespace
-
 int RunRecheck(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
-  CLI::App app{"Judges behaviors that `check --witness` wrote, step by step and without its search.", "kelpie recheck"};
+  os::ExitOnStackOverflow();
+  trace::options::Command command(
+      "kelpie recheck",
+      "Validates a behavior that `kelpie check --witness` wrote, step by step, without the search and without caches. "
+      "Exit code: 0 valid, 1 rejected, 2 inconclusive, 3 bad input.");
   std::string file;
   bool is_json = false;
-  bool is_strict = false;
   RecheckOptions options;
-  app.add_option("WITNESS", file, "what check --witness wrote")->required();
-  app.add_option("--trace", options.trace, "the trace that it explains; default: the one that it names");
-  app.add_option("--spec", options.spec, "specification file; default: the one that it names");
-  app.add_option("--config", options.config, "model file; default: as for check");
-  AddLibraryOption(app, options.library);
-  const auto outside = AddEvalOptions(app, options.eval);
-  app.add_flag("--strict", is_strict, "a part of the trace that was not read is inconclusive");
-  app.add_flag("--json", is_json, "one JSON object on standard output");
-  try {
-    app.parse(argc, argv);
-  } catch (const CLI::ParseError& error) {
-    return app.exit(error, out, err) == 0 ? 0 : 3;
-  }
-  options.eval.outside = std::make_shared<os::ProcessOutside>(*outside);
-  std::ifstream in(file, std::ios::binary);
-  tla::SourceMap sources;
-  Reader reader(options, sources, err);
-  const std::optional<Doubt> doubt =
-      in ? reader.Run(in) : Doubt{false, 0, "there is no such file, or it cannot be read"};
-  const int judged = !doubt ? (reader.unjudged() > 0 ? 2 : 0) : doubt->is_refusal ? 1 : 3;
-  const int exit = trace::file::ExitWithWarnings(judged, reader.warnings(), is_strict);
-  err << trace::file::RenderWarnings(reader.warnings());
-  if (is_json) {
-    trace::file::JsonBuilder warnings;
-    trace::file::AppendWarnings(reader.warnings(), warnings);
-    const char* const result = exit == 0 ? "holds" : exit == 1 ? "refused" : exit == 2 ? "inconclusive" : "bad_input";
-    out << Json{{"format", "kelpie.recheck/1"},
-                {"result", result},
-                {"exit", exit},
-                {"steps", reader.steps()},
-                {"warnings", Json::parse(warnings.text(), nullptr, false)},
-                {"unjudged", reader.unjudged()},
-                {"line", doubt ? Json(doubt->line) : Json(nullptr)},
-                {"message", doubt ? Json(doubt->text) : Json(nullptr)}}
-               .dump(2, ' ', false, Json::error_handler_t::replace)
-        << "\n";
-  } else if (doubt) {
-    out << file << ":" << doubt->line << ": " << (doubt->is_refusal ? "refused: " : "error: ") << doubt->text << "\n";
-  } else {
-    out << file << (exit == 0 ? ": holds, " : ": inconclusive, ") << reader.steps() << " steps";
-    if (judged != 0) out << ", " << reader.unjudged() << " of them bind a variable in a set without end";
-    out << "\n";
-  }
-  return exit;
+  command.Add("WITNESS", file, "the file that `kelpie check --witness` wrote").ValueName("FILE").Required();
+  command.Add("--trace", options.trace, "the trace (default: the one that the witness names)").ValueName("PATH");
+  command.Add("--spec", options.spec, "the specification (default: the one that the witness names)").ValueName("FILE");
+  command.Add("--config", options.config, "the model file (default: the one that the check used)").ValueName("FILE");
+  AddLibraryOption(command, options.library);
+  command.AddFlag("--strict", options.is_strict, "report inconclusive if a part of the trace was not read");
+  AddJsonOption(command, is_json);
+  AddEvaluationOptions(command, options.evaluation);
+  command.BeginGroup("Options");
+  if (const auto exit = command.Parse(argc, argv, out, err)) return *exit;
+  const Result<RecheckResult> result = Recheck(file, options);
+  if (!result) return ReportError(result.error(), err);
+  err << result->diagnostics << trace::file::RenderWarnings(result->warnings);
+  out << (is_json ? report::RecheckJson(*result) : report::RecheckText(file, *result));
+  return report::ExitOf(result->outcome);
 }
 
 }  // namespace kelpie::cli

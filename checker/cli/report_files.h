@@ -1,42 +1,43 @@
 // Files that `check` writes its results to, beside what it prints: --junit, --html, --witness, --write-order.
 //
-//   ReportFiles files(app);                              // before parsing
+//   ReportFiles files(paths);
 //   if (!files.Open(err)) return 3;                      // before the work: a bad path shows at once
-//   if (!files.Write(cases, err)) ...
+//   if (!files.Write(cases, options, err)) ...
 #pragma once
 
 #include <iosfwd>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
-#include "checker/driver/trace_check.h"
-#include "checker/report/json.h"
+#include "checker/kelpie.h"
 #include "trace/io/output_file.h"
 #include "trace/io/output_plan.h"
 
-namespace CLI {
-class App;
-}
-
 namespace kelpie::cli {
+
+// An empty path stands for a file that was not asked for.
+struct ReportPaths {
+  std::string junit;
+  std::string html;
+  std::string html_title = "Kelpie check";
+  std::string witness;
+  std::string order;
+
+  // Those that were asked for. The caller checks them with an OutputPlan before Open.
+  [[nodiscard]] std::vector<trace::io::PlannedOutput> outputs() const;
+};
 
 class ReportFiles {
  public:
-  ReportFiles(CLI::App& app, driver::CheckOptions& options);  // both outlive the parsing
-  // Those that were asked for. The caller checks them with an OutputPlan before Open.
-  [[nodiscard]] std::vector<trace::io::PlannedOutput> outputs() const;
+  explicit ReportFiles(ReportPaths paths) : paths_(std::move(paths)) {}
   [[nodiscard]] bool Open(std::ostream& err);
   // Reads what a page shows of a trace beyond its result, too.
-  [[nodiscard]] bool Write(std::vector<report::CheckCase>& cases, std::ostream& err);
+  [[nodiscard]] bool Write(std::vector<TraceResult>& cases, const CheckOptions& options, std::ostream& err);
 
  private:
-  driver::CheckOptions& options_;
-  std::string junit_;
-  std::string html_;
-  std::string order_;
-  std::string title_ = "Kelpie check";
-  std::string witness_;
+  ReportPaths paths_;
   std::optional<trace::io::OutputFile> junit_file_;
   std::optional<trace::io::OutputFile> witness_file_;
   std::optional<trace::io::OutputFile> html_file_;

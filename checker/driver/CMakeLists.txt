@@ -1,4 +1,6 @@
+# The two files that include nlohmann come first, so that a unity build compiles it once.
 kelpie_room(checker/driver
-  SOURCES checkpoint_file.cpp checkpoints.cpp events_around.cpp following.cpp itf_value.cpp order_pass.cpp
-          read_warnings.cpp spec_side.cpp trace_check.cpp witness_groups.cpp witness_trace.cpp
+  SOURCES checkpoint_file.cpp witness_reader.cpp at_event.cpp checkpoints.cpp event_stream.cpp events_around.cpp
+          following.cpp order_pass.cpp read_warnings.cpp spec_side.cpp trace_check.cpp witness_groups.cpp
+          witness_trace.cpp
   DEPENDS checker/load checker/os checker/report checker/recheck trace/order trace/io)

@@ -18,18 +18,12 @@
 #include <vector>
 
 #include "checker/driver/checkpoint_file.h"
+#include "checker/driver/checkpoint_options.h"
 #include "checker/observe/mapping.h"
 #include "checker/refine/checker.h"
 #include "trace/io/output_file.h"
 
 namespace kelpie::driver {
-
-struct CheckpointOptions {
-  std::string file;     // --checkpoint; empty: none is written
-  std::string resume;   // --resume; empty: from the beginning
-  double seconds = 30;  // --checkpoint-every: between two of them; 0: as often as it can be
-  [[nodiscard]] bool is_wanted() const { return !file.empty() || !resume.empty(); }
-};
 
 class Checkpoints {
  public:

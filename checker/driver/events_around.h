@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "checker/refine/checker.h"
-#include "checker/report/json.h"
+#include "checker/report/results.h"
 #include "trace/order/merged_trace.h"
 
 namespace kelpie::driver {

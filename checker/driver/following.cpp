@@ -86,6 +86,10 @@ bool Following::WaitForStart(const std::string& path) const {
 }
 
 bool Following::Wait(const std::string& file) {
+  if (wait_) {
+    wait_();
+    return true;
+  }
   if (os::Interrupt::is_met()) return false;
   // What it wrote last may have come after its end was met, and before the other file was: it is looked at once more.
   if (replaced_.contains(file)) return false;

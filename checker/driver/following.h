@@ -8,7 +8,9 @@
 // one that wrote it, or with a signal: then what is there is read, and judged.
 #pragma once
 
+#include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -20,6 +22,10 @@ namespace kelpie::driver {
 
 class Following {
  public:
+  Following() : interrupt_(std::in_place) {}
+  // For a file that this process writes: `wait` returns when the file has grown. No signal is handled.
+  explicit Following(std::function<void()> wait) : wait_(std::move(wait)) {}
+
   // Until there is a trace at that path, with a file of every node that its headers list; false: a signal came first.
   [[nodiscard]] bool WaitForStart(const std::string& path) const;
   // Has the run files more than those? What was said of it without them is not sure.
@@ -28,7 +34,8 @@ class Following {
   [[nodiscard]] bool Wait(const std::string& file);
 
  private:
-  os::Interrupt interrupt_;
+  std::optional<os::Interrupt> interrupt_;
+  std::function<void()> wait_;
   std::set<std::string> replaced_;  // files whose successor was seen
 };
 

@@ -36,9 +36,7 @@ SpecSide SpecSide::Load(const std::string& file, const std::string& trace_path, 
   side.c.trace = trace_path;
   side.c.spec_file = file;
   side.c.config_file = side.loaded.config_file;
-  side.c.sources = &sources;
   side.c.diagnostics = diagnostics.list();
-  side.c.replay = options.command;
   if (!side.loaded.program) {
     side.Fail({"bad-spec", "the specification cannot be read", "", "", "see the diagnostics"});
   } else {
@@ -55,8 +53,8 @@ void SpecSide::Fail(observe::BadInput bad) {
   if (loaded.program) c.result.spec = loaded.program->spec->name;
 }
 
-void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& options, const load::MappingFiles& mappings,
-                            tla::SourceMap& sources) {
+void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& options,
+                            const load::MappingFiles& mappings, tla::SourceMap& sources) {
   const program::Program& program = *loaded.program;
   auto constants = observe::ReadConstants(program, header);
   if (!constants.ok()) return Fail(constants.error());

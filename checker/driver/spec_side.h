@@ -15,7 +15,7 @@
 #include "checker/load/spec_loading.h"
 #include "checker/observe/mapping.h"
 #include "checker/refine/checker.h"
-#include "checker/report/json.h"
+#include "checker/report/results.h"
 
 namespace kelpie::driver {
 

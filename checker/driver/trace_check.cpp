@@ -22,10 +22,10 @@ using trace::order::MergedTrace;
 
 namespace {
 
-CheckCase BadCase(const std::string& path, const tla::SourceMap& sources, observe::BadInput bad) {
+CheckCase BadCase(const std::string& path, std::shared_ptr<const tla::SourceMap> sources, observe::BadInput bad) {
   CheckCase c;
   c.trace = path;
-  c.sources = &sources;
+  c.sources = std::move(sources);
   c.result.verdict = Verdict::kBadInput;
   c.result.check = refine::Check::kWellFormed;
   c.result.bad_input = std::move(bad);
@@ -34,8 +34,7 @@ CheckCase BadCase(const std::string& path, const tla::SourceMap& sources, observ
 
 class TraceCheck {
  public:
-  TraceCheck(const std::string& path, const CheckOptions& options, tla::SourceMap& sources)
-      : path_(path), options_(options), sources_(sources) {}
+  TraceCheck(const std::string& path, const CheckOptions& options) : path_(path), options_(options) {}
 
   // Nothing: files have come since it began, and it has to be done again with them.
   std::vector<CheckCase> Run() {
@@ -57,33 +56,34 @@ class TraceCheck {
       if (auto bad = WithoutNode(trace)) return {std::move(*bad)};
     }
     if (options_.following) watermark_.emplace(trace);
-    std::unique_lock<std::mutex> loading;
-    if (options_.loading != nullptr) loading = std::unique_lock(*options_.loading);
+    std::unique_lock loading(load::LoadingMutex());
     tla::Diagnostics diagnostics;
     std::vector<std::string> places = options_.specs;
     places.insert(places.end(), options_.library.begin(), options_.library.end());
-    mappings_.emplace(options_.maps, places, path_, sources_, diagnostics);
+    mappings_.emplace(options_.maps, places, path_, *sources_, diagnostics);
     if (diagnostics.has_errors()) {
       Refuse({"bad-mapping", "the mapping cannot be read", "", "", "see the diagnostics"});
       bad_->diagnostics = diagnostics.list();
       return {std::move(*bad_)};
     }
-    load::SpecChoice choice = load::ChooseSpecs(path_, trace.header(), {options_.specs, options_.is_all_specs, options_.reading},
-                                    mappings_->SpecFiles(), sources_);
+    load::SpecChoice choice =
+        load::ChooseSpecs(path_, trace.header(), {options_.specs, options_.is_all_specs, options_.reading},
+                          mappings_->SpecFiles(), *sources_);
     if (choice.trace_error) return BadTrace(*choice.trace_error);
     if (choice.bad) return {BadCase(path_, sources_, std::move(*choice.bad))};
     for (const std::string& file : choice.files)
-      sides_.push_back(SpecSide::Load(file, path_, trace.header(), options_, *mappings_, sources_));
+      sides_.push_back(SpecSide::Load(file, path_, trace.header(), options_, *mappings_, *sources_));
     RefuseStrayConstants(trace.header());
     RefuseStrayHidden();
     if (!bad_) BeginCheckpoints(trace.header());
     if (bad_) return {std::move(*bad_)};
-    if (loading) loading.unlock();
+    loading.unlock();
     if (!options_.is_depth_first) Feed(trace);
     std::vector<CheckCase> cases;
     for (SpecSide& side : sides_) {
       Close(side, trace);
       side.c.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
+      side.c.sources = sources_;
       cases.push_back(std::move(side.c));
     }
     if (options_.following && Following::HasNewFiles(path_, trace.files())) return {};
@@ -288,7 +288,7 @@ class TraceCheck {
     refine::CheckResult& r = side.c.result;
     const bool is_undecided = side.checker->needs_orders() || options_.is_depth_first;
     if (side.mapping && (side.mapping_error || !is_undecided) &&
-        side.CloseMapping(!trace_error_ && !refused_, sources_))
+        side.CloseMapping(!trace_error_ && !refused_, *sources_))
       return;
     if (refused_ && !was_final) return FailAt(refused_at_, *refused_, r);
     if (checkpoints_ && !was_final && CloseCheckpoints(r)) return;
@@ -323,7 +323,8 @@ class TraceCheck {
     if (!checkpoints_->is_stopped() || options_.following) return false;
     r.verdict = Verdict::kInconclusive;
     r.is_complete = false;
-    r.limit = refine::LimitReached{"interrupted", event_count_, "--resume " + os::QuotePathForShell(options_.checkpoint.file)};
+    r.limit = refine::LimitReached{"interrupted", event_count_,
+                                   "--resume " + os::QuotePathForShell(options_.checkpoint.file)};
     return true;
   }
 
@@ -357,15 +358,15 @@ class TraceCheck {
                               read, ReadingOptions(), side.c.result, side.c.frontier);
     if (result) side.c.result = std::move(*result);
     if (result && side.mapping_error && side.c.result.failed_at) side.erred_at = *side.c.result.failed_at;
-    if (result && side.mapping && side.CloseMapping(!trace_error_ && !refused_, sources_)) return false;
+    if (result && side.mapping && side.CloseMapping(!trace_error_ && !refused_, *sources_)) return false;
     if (!result && refused_) FailAt(refused_at_, *refused_, side.c.result);
-    if (!result && side.mapping_error) (void)side.CloseMapping(!trace_error_ && !refused_, sources_);
+    if (!result && side.mapping_error) (void)side.CloseMapping(!trace_error_ && !refused_, *sources_);
     return result.has_value();
   }
 
   const std::string& path_;
   const CheckOptions& options_;
-  tla::SourceMap& sources_;
+  const std::shared_ptr<tla::SourceMap> sources_ = std::make_shared<tla::SourceMap>();
   std::optional<load::MappingFiles> mappings_;
   std::vector<SpecSide> sides_;
   std::optional<os::Interrupt> interrupt_;
@@ -386,9 +387,9 @@ class TraceCheck {
 
 }  // namespace
 
-std::vector<CheckCase> CheckTrace(const std::string& path, const CheckOptions& options, tla::SourceMap& sources) {
+std::vector<CheckCase> CheckTrace(const std::string& path, const CheckOptions& options) {
   std::vector<CheckCase> cases;
-  while (cases.empty()) cases = TraceCheck(path, options, sources).Run();
+  while (cases.empty()) cases = TraceCheck(path, options).Run();
   return cases;
 }
 

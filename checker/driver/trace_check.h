@@ -2,14 +2,13 @@
 #pragma once
 
 #include <memory>
-#include <mutex>
 #include <string>
 #include <vector>
 
 #include "checker/driver/checkpoints.h"
 #include "checker/driver/following.h"
 #include "checker/refine/checker.h"
-#include "checker/report/json.h"
+#include "checker/report/results.h"
 #include "trace/order/merged_trace.h"
 
 namespace kelpie::driver {
@@ -30,8 +29,6 @@ struct CheckOptions {
   std::uint64_t at = 0;                  // the event to stop behind; 0: none
   std::shared_ptr<Following> following;  // --follow: the trace is still written
   CheckpointOptions checkpoint;
-  std::string command;            // how to run this check again
-  std::mutex* loading = nullptr;  // held while specifications are read; null: nobody else does
 };
 
 // What reports say of an error in a trace, and of an event's place.
@@ -41,7 +38,6 @@ struct CheckOptions {
 void Locate(const trace::file::LocatedEvent& located, std::uint64_t index, refine::EventReference& where);
 
 // One case per spec; one without a program when the trace or the specs cannot be read.
-[[nodiscard]] std::vector<report::CheckCase> CheckTrace(const std::string& path, const CheckOptions& options,
-                                                        tla::SourceMap& sources);
+[[nodiscard]] std::vector<report::CheckCase> CheckTrace(const std::string& path, const CheckOptions& options);
 
 }  // namespace kelpie::driver

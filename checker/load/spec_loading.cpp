@@ -1,5 +1,6 @@
 #include "checker/load/spec_loading.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 
@@ -65,6 +66,36 @@ LoadedSpec LoadProgram(const std::string& spec_file, const std::string& config, 
   if (for_trace) program::ExtractSafetyParts(*program);
   loaded.program = std::move(program);
   return loaded;
+}
+
+// An algorithm in a comment is nothing until it was translated, and exploring nothing finds no error. What is explored
+// has variables, wherever they are declared; where there is no program, the text tells.
+void ReportUntranslated(const LoadedSpec& loaded, const tla::SourceMap& sources, tla::Diagnostics& diagnostics) {
+  constexpr tla::FileId kSpecification{0};
+  const std::string_view text = sources.text(kSpecification);
+  const std::size_t at = std::min(text.find("--algorithm"), text.find("--fair algorithm"));
+  const bool is_translated = loaded.program ? !loaded.program->spec->variables.empty()
+                                            : text.find("BEGIN TRANSLATION") != std::string_view::npos ||
+                                                  text.find("\nVARIABLE") != std::string_view::npos;
+  if (at == std::string_view::npos || is_translated) return;
+  const auto line =
+      static_cast<std::uint32_t>(std::count(text.begin(), text.begin() + static_cast<long>(at), '\n') + 1);
+  diagnostics.Add(
+      tla::DiagnosticKind::kModelIncomplete, {kSpecification, line, 1, line, 2},
+      {.found = "the PlusCal algorithm was not translated",
+       .expected = "translate it first: `java -cp tla2tools.jar pcal.trans FILE` writes it behind the comment",
+       .hint = ""});
+}
+
+std::string JavaOverrideOf(const std::string& module_file) {
+  const fs::path java = fs::path(module_file).replace_extension(".class");
+  std::error_code error;
+  return fs::exists(java, error) ? java.string() : "";
+}
+
+std::mutex& LoadingMutex() {
+  static std::mutex mutex;
+  return mutex;
 }
 
 std::vector<std::string> ShippedSpecFolders() {

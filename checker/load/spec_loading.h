@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <set>
 #include <string>
@@ -25,6 +26,15 @@ struct LoadedSpec {
 [[nodiscard]] LoadedSpec LoadProgram(const std::string& spec_file, const std::string& config, bool for_trace,
                                      const std::set<std::string>& constants_supplied, tla::SourceMap& sources,
                                      tla::Diagnostics& diagnostics, const std::vector<std::string>& library = {});
+
+// Adds an error if the specification has a PlusCal algorithm and no translation of it.
+void ReportUntranslated(const LoadedSpec& loaded, const tla::SourceMap& sources, tla::Diagnostics& diagnostics);
+
+// The .class file beside a module, whose operators TLC would use in place of the module's; empty: there is none.
+[[nodiscard]] std::string JavaOverrideOf(const std::string& module_file);
+
+// Specifications are loaded by one thread at a time, which holds this mutex.
+[[nodiscard]] std::mutex& LoadingMutex();
 
 // Folders that specs of a trace are looked for in, most wanted first: its own, then those of the shipped ones.
 [[nodiscard]] std::vector<std::string> SpecFolders(const std::string& trace_path);

@@ -1,6 +1,6 @@
 // A small trace that fails for the same reason as a large one.
 //
-//   err << Minimize(refused_case, options, {.folder = "small"}, sources);
+//   const auto small = Minimize(refused_case, options, {.folder = "small"});
 //
 // What is left is refused by its last event, by the same check, action, conjunct and places, and no single event can go
 // (smaller_trace.h); of a history of operations it is refused by all orders. Arguments are those that the events have
@@ -9,21 +9,17 @@
 // tries_max times that the smaller trace is checked.
 #pragma once
 
-#include <cstdint>
 #include <string>
+#include <tl/expected.hpp>
 
 #include "checker/driver/trace_check.h"
+#include "checker/minimize/minimize_options.h"
 
 namespace kelpie::minimize {
 
-struct MinimizeOptions {
-  std::string folder;                  // --minimize; empty: nothing is to be done
-  std::uint64_t events_max = 200'000;  // --minimize-events; more: inconclusive
-  std::uint64_t tries_max = 3'000;     // --minimize-tries; reached: the smallest so far
-};
-
-// What came of it, for people.
-[[nodiscard]] std::string Minimize(const report::CheckCase& refused, const driver::CheckOptions& check,
-                                   const MinimizeOptions& options, tla::SourceMap& sources);
+// The error says why no small trace was written.
+[[nodiscard]] tl::expected<MinimizeResult, std::string> Minimize(const report::CheckCase& refused,
+                                                                 const driver::CheckOptions& check,
+                                                                 const MinimizeOptions& options);
 
 }  // namespace kelpie::minimize

@@ -39,7 +39,8 @@ std::set<std::string> NamesOf(const trace::Event& event) {
 
 }  // namespace
 
-SmallerTrace::SmallerTrace(const report::CheckCase& refused, const driver::CheckOptions& check, const MinimizeOptions& options)
+SmallerTrace::SmallerTrace(const report::CheckCase& refused, const driver::CheckOptions& check,
+                           const MinimizeOptions& options)
     : case_(refused),
       check_(check),
       options_(options),

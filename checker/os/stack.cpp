@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <csignal>
 #include <cstdint>
+#include <exception>
+#include <fstream>
 #include <mutex>
 #include <string_view>
 #include <utility>
@@ -25,8 +27,15 @@ constexpr std::size_t kStackBytesMin = 16 * kMebibyte;
 constexpr std::size_t kStackBytesDefault = 256 * kMebibyte;
 constexpr std::size_t kGuardBytes = kMebibyte;  // larger than any frame, so that no frame skips it
 
+thread_local bool has_large_stack = false;
 thread_local std::uintptr_t stack_end = 0;  // the lowest address of this thread's stack
 struct sigaction earlier_fault_action;
+
+// The limit of `ulimit -v`; SIZE_MAX if there is none.
+std::size_t AddressSpaceBytesMax() {
+  rlimit limit{};
+  return getrlimit(RLIMIT_AS, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY ? limit.rlim_cur : SIZE_MAX;
+}
 
 // The limit of `ulimit -s` raises the size; that of `ulimit -v` lowers it, so that the stacks take an eighth.
 std::size_t StackBytesFor(std::size_t thread_count) {
@@ -53,11 +62,7 @@ void OnSegmentationFault(int signal, siginfo_t* info, void* /*context*/) {
   _exit(3);
 }
 
-void PrepareProcess() {
-  struct sigaction action {};
-  action.sa_sigaction = OnSegmentationFault;
-  action.sa_flags = SA_SIGINFO | SA_ONSTACK;
-  sigaction(SIGSEGV, &action, &earlier_fault_action);
+void LimitArenas() {
   // malloc reserves 64 MiB of address space for the arena of each thread.
   if (const std::size_t limit = AddressSpaceBytesMax(); limit != SIZE_MAX) {
     mallopt(M_ARENA_MAX, static_cast<int>(std::clamp<std::size_t>(limit / (512 * kMebibyte), 1, 256)));
@@ -85,16 +90,21 @@ std::uintptr_t EndOfOwnStack() {
   return reinterpret_cast<std::uintptr_t>(end);
 }
 
-}  // namespace
-
-std::size_t AddressSpaceBytesMax() {
-  rlimit limit{};
-  return getrlimit(RLIMIT_AS, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY ? limit.rlim_cur : SIZE_MAX;
+// Of the machine, or of the container that this runs in.
+std::uint64_t MemoryOfMachine() {
+  std::uint64_t container_max = UINT64_MAX;  // the file may say "max", which is no number
+  if (!(std::ifstream("/sys/fs/cgroup/memory.max") >> container_max)) container_max = UINT64_MAX;
+  const long pages = sysconf(_SC_PHYS_PAGES);
+  const long page_bytes = sysconf(_SC_PAGESIZE);
+  if (pages <= 0 || page_bytes <= 0) return container_max;
+  return std::min(container_max, static_cast<std::uint64_t>(pages) * static_cast<std::uint64_t>(page_bytes));
 }
+
+}  // namespace
 
 LargeStackThread::LargeStackThread(std::function<void()> body, std::size_t thread_count) : body_(std::move(body)) {
   static std::once_flag once;
-  std::call_once(once, PrepareProcess);
+  std::call_once(once, LimitArenas);
   int reason = 0;
   for (std::size_t size = StackBytesFor(thread_count); size >= kStackBytesMin; size /= 2) {
     reason = StartThread(thread_, size, Run, this);
@@ -111,10 +121,37 @@ void* LargeStackThread::Run(void* self) {
   const stack_t own{.ss_sp = signal_stack.data(), .ss_flags = 0, .ss_size = signal_stack.size()};
   stack_t earlier{};
   sigaltstack(&own, &earlier);
+  has_large_stack = true;
   stack_end = EndOfOwnStack();
   static_cast<LargeStackThread*>(self)->body_();
   sigaltstack(&earlier, nullptr);
   return nullptr;
 }
+
+void RunOnLargeStack(const std::function<void()>& body) {
+  if (has_large_stack) return body();
+  std::exception_ptr thrown;
+  const auto run = [&] {
+    try {
+      body();
+    } catch (...) {
+      thrown = std::current_exception();
+    }
+  };
+  { const LargeStackThread thread(run, 1); }
+  if (thrown) std::rethrow_exception(thrown);
+}
+
+void ExitOnStackOverflow() {
+  static std::once_flag once;
+  std::call_once(once, [] {
+    struct sigaction action {};
+    action.sa_sigaction = OnSegmentationFault;
+    action.sa_flags = SA_SIGINFO | SA_ONSTACK;
+    sigaction(SIGSEGV, &action, &earlier_fault_action);
+  });
+}
+
+std::uint64_t MemoryBytesMax() { return std::min<std::uint64_t>(MemoryOfMachine(), AddressSpaceBytesMax()); }
 
 }  // namespace kelpie::os

@@ -3,13 +3,13 @@
 //   LargeStackThread thread([&] { exit = RunVerb(); }, 1);     // the destructor waits for it
 //
 // The evaluator ends a recursion with its own error after 6 MiB. The rest of the stack is for code that recurses over
-// deeply nested values and terms. A thread that still overflows its stack ends the process with an error message and
-// exit code 3.
+// deeply nested values and terms. A thread that still overflows its stack ends the process.
 #pragma once
 
 #include <pthread.h>
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <system_error>
 
@@ -36,7 +36,15 @@ class LargeStackThread {
   pthread_t thread_{};
 };
 
-// The limit of `ulimit -v`; SIZE_MAX if there is none.
-[[nodiscard]] std::size_t AddressSpaceBytesMax();
+// Runs `body` on this thread if it is a LargeStackThread, else on a new one. Throws what `body` throws, and
+// ThreadStartError.
+void RunOnLargeStack(const std::function<void()>& body);
+
+// From now on, a stack overflow in a LargeStackThread prints an error and ends the process with exit code 3. Installs a
+// handler of SIGSEGV, so it is for programs to call, not for libraries.
+void ExitOnStackOverflow();
+
+// The memory of the machine or its container, or the limit of `ulimit -v` if that is lower.
+[[nodiscard]] std::uint64_t MemoryBytesMax();
 
 }  // namespace kelpie::os

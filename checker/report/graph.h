@@ -8,6 +8,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "checker/explore/state_graph.h"
 
@@ -15,5 +16,9 @@ namespace kelpie::report {
 
 [[nodiscard]] std::string GraphToDot(const explore::StateGraph& graph, const program::Program& program);
 [[nodiscard]] std::string GraphToJson(const explore::StateGraph& graph, const program::Program& program);
+
+// For both forms: the name of a step's action, empty if it has none; and, by state, whether it is initial.
+[[nodiscard]] std::string NameOf(const explore::GraphStep& step, const program::Program& program);
+[[nodiscard]] std::vector<bool> InitialOf(const explore::StateGraph& graph);
 
 }  // namespace kelpie::report

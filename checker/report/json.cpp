@@ -2,7 +2,14 @@
 
 #include <algorithm>
 
-#include "checker/report/json_search.h"
+#include "checker/report/coverage.h"
+#include "checker/report/json_value.h"
+#include "checker/report/merged_coverage.h"
+#include "checker/report/phrases.h"
+#include "checker/report/text.h"
+#include "tla/resolve/expr_parts.h"
+#include "trace/file/json_builder.h"
+#include "trace/value/event_names.h"
 
 namespace kelpie::report {
 
@@ -24,6 +31,24 @@ int ExitOf(explore::Outcome outcome) {
     case explore::Outcome::kLimit: return 2;
     case explore::Outcome::kEvaluation: return 3;
     default: return 1;
+  }
+}
+
+int ExitOf(symbolic::InductionResult::Kind kind) {
+  switch (kind) {
+    case symbolic::InductionResult::Kind::kInductive: return 0;
+    case symbolic::InductionResult::Kind::kInconclusive: return 2;
+    case symbolic::InductionResult::Kind::kError: return 3;
+    default: return 1;
+  }
+}
+
+int ExitOf(WitnessVerdict::Outcome outcome) {
+  switch (outcome) {
+    case WitnessVerdict::Outcome::kHolds: return 0;
+    case WitnessVerdict::Outcome::kRejected: return 1;
+    case WitnessVerdict::Outcome::kInconclusive: return 2;
+    default: return 3;
   }
 }
 
@@ -70,6 +95,16 @@ Json ToItf(const Value& value) {
   return Json{{"#map", std::move(entries)}};
 }
 
+Json StateToJson(const eval::State& state, const program::Program& program) {
+  Json json = Json::object();
+  for (std::size_t slot = 0; slot < state.size(); ++slot) json[program.spec->variables[slot].name] = ToItf(state[slot]);
+  return json;
+}
+
+namespace {
+
+std::string JsonDocument(const Json& json) { return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n"; }
+
 Json ToJson(const tla::Place& place) {
   if (place.line == 0) return nullptr;
   return Json{{"file", place.file},
@@ -110,7 +145,113 @@ Json ErrorDiagnostic(const eval::EvalError& error, const tla::SourceMap& sources
               {"frames", std::move(frames)}};
 }
 
-namespace {
+Json ToJson(const tla::Diagnostic& diagnostic, const tla::SourceMap& sources) {
+  return Json{{"code", tla::CodeOf(diagnostic.kind)},
+              {"severity", diagnostic.severity == tla::Severity::kError ? "error" : "warning"},
+              {"place", PlaceOrNull(sources, diagnostic.span)},
+              {"message", diagnostic.message},
+              {"found", TextOrNull(diagnostic.found)},
+              {"expected", TextOrNull(diagnostic.expected)},
+              {"hint", TextOrNull(diagnostic.hint)}};
+}
+
+Json DiagnosticsToJson(const std::vector<tla::Diagnostic>& diagnostics, const tla::SourceMap& sources) {
+  Json list = Json::array();
+  for (const tla::Diagnostic& diagnostic : diagnostics) list.push_back(ToJson(diagnostic, sources));
+  return list;
+}
+
+// --- check
+
+// "n1/1/7", as `trace cat --from` takes it; null where events have no node.
+Json IdToJson(const trace::EventId& id) { return id.node.empty() ? Json() : Json(trace::ToText(id)); }
+
+std::uint64_t HiddenCount(const refine::CheckResult& r) {
+  std::uint64_t count = r.hidden_unlisted;
+  for (const refine::HiddenUse& use : r.hidden) count += use.count;
+  return count;
+}
+
+Json HiddenToJson(const refine::CheckResult& r) {
+  Json uses = Json::array();
+  for (const refine::HiddenUse& use : r.hidden) {
+    Json args = Json::object();
+    for (const auto& [name, value] : use.arguments) args[name] = ToItf(value);
+    uses.push_back(Json{{"before", use.before},
+                        {"before_id", IdToJson(use.before_id)},
+                        {"action", use.action},
+                        {"args", args},
+                        {"count", use.count}});
+  }
+  return uses;
+}
+
+Json RepairsToJson(const refine::CheckResult& r) {
+  Json repairs = Json::array();
+  for (const refine::Repair& repair : r.repairs) {
+    repairs.push_back({{"kind", NameOf(repair.kind)},
+                       {"tried", true},
+                       {"helps", repair.helps},
+                       {"text", repair.text},
+                       {"event", repair.event},
+                       {"event_id", IdToJson(repair.event_id)},
+                       {"refused_then", repair.refused_then == 0 ? Json() : Json(repair.refused_then)},
+                       {"refused_then_id", IdToJson(repair.refused_then_id)}});
+  }
+  return repairs;
+}
+
+Json OpenArgumentsToJson(const refine::CheckResult& r) {
+  Json all = Json::array();
+  for (const refine::OpenArgument& open : r.open_arguments) {
+    Json values = Json::array();
+    for (const eval::Value& value : open.values) values.push_back(ToItf(value));
+    all.push_back({{"event", open.event},
+                   {"event_id", IdToJson(open.event_id)},
+                   {"action", open.action},
+                   {"name", open.name},
+                   {"values", std::move(values)}});
+  }
+  return all;
+}
+
+Json SensitivityToJson(const refine::CheckResult& r) {
+  if (!r.sensitivity) return nullptr;
+  Json counts = Json::array();
+  for (const refine::SensitivityCount& c : *r.sensitivity) {
+    counts.push_back({{"place", c.place},
+                      {"tried", c.tried},
+                      {"rejected", c.rejected},
+                      {"late", c.late},
+                      {"undecided", c.undecided}});
+  }
+  return counts;
+}
+
+Json LivenessToJson(const CheckCase& c) {
+  Json properties = Json::array();
+  for (const liveness::PropertyProgress& property : c.result.liveness) {
+    Json owed = Json::array();
+    for (const liveness::Obligation& one : property.owed) {
+      Json bound = Json::object();
+      for (const auto& [name, value] : one.bound) bound[name] = ToItf(value);
+      const auto event = std::find_if(c.owed_since.begin(), c.owed_since.end(),
+                                      [&](const refine::EventReference& known) { return known.index == one.since; });
+      owed.push_back({{"text", one.span.is_known() ? Json(c.sources->TextOf(one.span)) : Json(nullptr)},
+                      {"place", one.span.is_known() ? ToJson(c.sources->PlaceOf(one.span)) : Json(nullptr)},
+                      {"bound", std::move(bound)},
+                      {"since", one.since},
+                      {"since_id", event == c.owed_since.end() ? Json(nullptr) : IdToJson(event->id)},
+                      {"since_event", event == c.owed_since.end() ? Json(nullptr) : Json(EventName(*event))}});
+    }
+    properties.push_back({{"name", property.name},
+                          {"result", liveness::NameOf(property.status)},
+                          {"settled_at", property.at > 0 ? Json(property.at) : Json(nullptr)},
+                          {"owed", std::move(owed)},
+                          {"reason", property.reason.empty() ? Json(nullptr) : Json(property.reason)}});
+  }
+  return properties;
+}
 
 Json BadInputDiagnostic(const CheckCase& c) {
   const observe::BadInput& bad = *c.result.bad_input;
@@ -249,8 +390,7 @@ Json CaseToJson(const CheckCase& c) {
   if (r.limit) limit = Json{{"name", r.limit->name}, {"value", r.limit->value}, {"option", r.limit->option}};
   Json explanations = Json::array();
   for (const auto& explanation : r.explanations) explanations.push_back(ExplanationToJson(explanation, c));
-  Json diagnostics = Json::array();
-  for (const auto& diagnostic : c.diagnostics) diagnostics.push_back(ToJson(diagnostic, *c.sources));
+  Json diagnostics = DiagnosticsToJson(c.diagnostics, *c.sources);
   if (r.error) diagnostics.push_back(ErrorDiagnostic(*r.error, *c.sources));
   if (r.bad_input) diagnostics.push_back(BadInputDiagnostic(c));
   for (const std::string& warning : r.warnings) diagnostics.push_back(WarningDiagnostic("warning", warning));
@@ -287,19 +427,144 @@ Json CaseToJson(const CheckCase& c) {
               {"diagnostics", std::move(diagnostics)}};
 }
 
-}  // namespace
+// --- coverage
 
-Json ToJson(const tla::Diagnostic& diagnostic, const tla::SourceMap& sources) {
-  return Json{{"code", tla::CodeOf(diagnostic.kind)},
-              {"severity", diagnostic.severity == tla::Severity::kError ? "error" : "warning"},
-              {"place", PlaceOrNull(sources, diagnostic.span)},
-              {"message", diagnostic.message},
-              {"found", TextOrNull(diagnostic.found)},
-              {"expected", TextOrNull(diagnostic.expected)},
-              {"hint", TextOrNull(diagnostic.hint)}};
+Json PairsToJson(const std::set<ActionPair>& pairs) {
+  Json all = Json::array();
+  for (const auto& [first, second] : pairs) all.push_back({{"first", first}, {"second", second}});
+  return all;
 }
 
-Json CheckToJson(const std::vector<CheckCase>& cases, Json exercised) {
+// By expression: the actions in whose text it stands, or in that of an operator that they use.
+std::vector<std::set<std::string>> ActionsByExpr(const program::Program& program) {
+  std::vector<std::set<std::string>> actions(program.spec->exprs.size());
+  for (const program::ActionOperator& action : program.actions) {
+    if (!action.is_leaf) continue;
+    std::vector<resolve::ExprId> open = {program.Body(action.definition)};
+    while (!open.empty()) {
+      const resolve::ExprId id = open.back();
+      open.pop_back();
+      if (!id.is_valid() || !actions[id.index].insert(action.name).second) continue;
+      const resolve::Expr& e = program.expr(id);
+      resolve::ForEachPart(e, [&](resolve::ExprId part) { open.push_back(part); });
+      if (e.definition.is_valid()) open.push_back(program.Body(e.definition));
+    }
+  }
+  return actions;
+}
+
+Json CoverageToJson(const MergedCoverage& coverage) {
+  Json conditions = Json::array();
+  for (const eval::TruthCount& truth : coverage.truths) {
+    const tla::Span& span = coverage.program->expr(truth.expr).span;
+    conditions.push_back({{"place", span.is_known() ? ToJson(coverage.sources->PlaceOf(span)) : Json(nullptr)},
+                          {"evaluated", truth.evaluated_count},
+                          {"true", truth.held_count}});
+  }
+  const auto actions = ActionsByExpr(*coverage.program);
+  Json never = Json::array();
+  for (const DeadPlace& dead : DeadPlaces(coverage.truths, *coverage.program)) {
+    const tla::Span& span = coverage.program->expr(dead.expr).span;
+    never.push_back({{"text", coverage.sources->TextOf(span)},
+                     {"place", ToJson(coverage.sources->PlaceOf(span))},
+                     {"reached", dead.is_reached},
+                     {"actions", actions[dead.expr.index]}});
+  }
+  Json guards = Json::array();
+  Json never_false = Json::array();
+  for (const refine::GuardCount& guard : coverage.guards) {
+    const tla::Span& span = coverage.program->expr(guard.expr).span;
+    const Json place = span.is_known() ? ToJson(coverage.sources->PlaceOf(span)) : Json(nullptr);
+    guards.push_back({{"action", guard.action},
+                      {"place", place},
+                      {"evaluated", guard.evaluated_count},
+                      {"false", guard.false_count}});
+    if (guard.false_count == 0)
+      never_false.push_back({{"action", guard.action}, {"text", coverage.sources->TextOf(span)}, {"place", place}});
+  }
+  Json pairs = Json::array();
+  for (const auto& [pair, count] : coverage.pairs) {
+    pairs.push_back({{"first", pair.first}, {"second", pair.second}, {"events", count}});
+  }
+  Json unseen = nullptr;
+  if (coverage.unseen_pairs) unseen = PairsToJson(*coverage.unseen_pairs);
+  return Json{
+      {"spec", coverage.spec},          {"traces", coverage.trace_count},    {"actions", coverage.actions},
+      {"pairs", std::move(pairs)},      {"unseen_pairs", std::move(unseen)}, {"conditions", std::move(conditions)},
+      {"never_true", std::move(never)}, {"guards", std::move(guards)},       {"never_false", std::move(never_false)}};
+}
+
+tla::Place ReadPlace(const Json& json) {
+  tla::Place place;
+  if (json.is_null()) return place;
+  json.at("file").get_to(place.file);
+  json.at("line").get_to(place.line);
+  json.at("column").get_to(place.column);
+  json.at("end_line").get_to(place.end_line);
+  json.at("end_column").get_to(place.end_column);
+  return place;
+}
+
+// Throws Json::exception.
+EarlierCoverage ReadEarlierCoverage(const Json& json) {
+  const auto text = [](const Json& object, const char* name) { return object.at(name).get<std::string>(); };
+  const auto number = [](const Json& object, const char* name) { return object.at(name).get<std::uint64_t>(); };
+  EarlierCoverage earlier{.spec = json.value("spec", ""), .trace_count = json.value("traces", std::uint64_t{0})};
+  for (const auto& [action, count] : json.at("actions").items()) earlier.actions[action] += count.get<std::uint64_t>();
+  for (const Json& pair : json.at("pairs"))
+    earlier.pairs[{text(pair, "first"), text(pair, "second")}] += number(pair, "events");
+  for (const Json& one : json.at("conditions"))
+    earlier.conditions.push_back({ReadPlace(one.at("place")), number(one, "evaluated"), number(one, "true")});
+  for (const Json& one : json.value("guards", Json::array())) {
+    earlier.guards.push_back(
+        {text(one, "action"), ReadPlace(one.at("place")), number(one, "evaluated"), number(one, "false")});
+  }
+  return earlier;
+}
+
+// --- explore
+
+Json TraceToJson(const std::vector<explore::TraceState>& states, const program::Program& program,
+                 const tla::SourceMap& sources) {
+  Json trace = Json::array();
+  for (std::size_t i = 0; i < states.size(); ++i) {
+    const auto& entry = states[i];
+    Json action = nullptr;
+    if (entry.action && entry.action->definition.is_valid()) {
+      Json args = Json::object();
+      for (const auto& [name, value] : entry.action->arguments) args[name] = ToItf(value);
+      action = Json{{"name", program.spec->definition(entry.action->definition).name},
+                    {"args", std::move(args)},
+                    {"place", PlaceOrNull(sources, entry.action->span)}};
+    }
+    trace.push_back({{"index", i + 1},
+                     {"action", std::move(action)},
+                     {"state", StateToJson(entry.state, program)},
+                     {"alias", entry.alias ? ToItf(*entry.alias) : Json(nullptr)}});
+  }
+  return trace;
+}
+
+const char* InductionName(symbolic::InductionResult::Kind kind) {
+  using Kind = symbolic::InductionResult::Kind;
+  switch (kind) {
+    case Kind::kInductive: return "inductive";
+    case Kind::kInitial: return "initial";
+    case Kind::kStep: return "step";
+    case Kind::kInconclusive: return "inconclusive";
+    case Kind::kError: return "evaluation";
+  }
+  return "?";
+}
+
+}  // namespace
+
+std::string CheckJson(const std::vector<CheckCase>& cases, const std::vector<MergedCoverage>* coverage) {
+  Json exercised;
+  if (coverage != nullptr) {
+    exercised = Json::array();
+    for (const MergedCoverage& of_spec : *coverage) exercised.push_back(CoverageToJson(of_spec));
+  }
   std::vector<int> exits;
   for (const CheckCase& c : cases) exits.push_back(ExitOf(c.result.verdict));
   const int exit = cases.empty() ? 3 : WorstExit(exits);
@@ -323,7 +588,174 @@ Json CheckToJson(const std::vector<CheckCase>& cases, Json exercised) {
       if (key != "verdict") root[key] = value;
     }
   }
-  return root;
+  return JsonDocument(root);
+}
+
+std::string StatesAtJson(const std::vector<StatesAt>& checks, int exit) {
+  Json all = Json::array();
+  for (const StatesAt& at : checks) {
+    const CheckCase& c = *at.check;
+    Json items = Json::array();
+    for (std::size_t i = 0; i < c.frontier.size(); ++i)
+      items.push_back(at.values ? ToItf((*at.values)[i]) : StateToJson(c.frontier[i], *c.program));
+    all.push_back({{"trace", c.trace},
+                   {"spec", c.result.spec},
+                   {"event", at.event_index()},
+                   {"refused", at.is_rejected()},
+                   {"order", c.result.orders ? Json(OrderTaken(c.result)) : Json(nullptr)},
+                   {"states", at.values ? Json(nullptr) : items},
+                   {"values", at.values ? items : Json(nullptr)}});
+  }
+  return JsonDocument({{"format", "kelpie.at/1"}, {"exit", exit}, {"checks", std::move(all)}});
+}
+
+std::string RecheckJson(const WitnessVerdict& verdict) {
+  static constexpr const char* kResultOfExit[] = {"holds", "refused", "inconclusive", "bad_input"};
+  const int exit = ExitOf(verdict.outcome);
+  trace::file::JsonBuilder warnings;
+  trace::file::AppendWarnings(verdict.warnings, warnings);
+  return JsonDocument({{"format", "kelpie.recheck/1"},
+                       {"result", kResultOfExit[exit]},
+                       {"exit", exit},
+                       {"steps", verdict.step_count},
+                       {"warnings", Json::parse(warnings.text(), nullptr, false)},
+                       {"unjudged", verdict.undecided_count},
+                       {"line", verdict.has_message() ? Json(verdict.line) : Json(nullptr)},
+                       {"message", verdict.has_message() ? Json(verdict.message) : Json(nullptr)}});
+}
+
+std::string ExploreJson(const Exploration& explored, const program::Program& program, const tla::SourceMap& sources,
+                        const std::vector<tla::Diagnostic>& diagnostics) {
+  const explore::ExploreResult& result = explored.result;
+  Json violations = Json::array();
+  for (const explore::Violation& violation : result.violations) {
+    violations.push_back({{"result", explore::NameOf(violation.outcome)},
+                          {"violated", TextOrNull(violation.violated)},
+                          {"count", violation.count},
+                          {"trace", TraceToJson(violation.trace, program, sources)}});
+  }
+  Json remarks = DiagnosticsToJson(diagnostics, sources);
+  if (result.error) remarks.push_back(ErrorDiagnostic(*result.error, sources));
+  for (const Warning& warning : explored.warnings) remarks.push_back(WarningDiagnostic(warning.code, warning.text));
+  Json actions = Json::array();
+  for (const explore::ActionCount& action : result.actions) {
+    actions.push_back(
+        {{"name", action.name}, {"generated", action.generated_count}, {"distinct", action.distinct_count}});
+  }
+  Json conditions = Json::array();
+  for (const eval::TruthCount& truth : result.truths) {
+    conditions.push_back({{"place", PlaceOrNull(sources, program.expr(truth.expr).span)},
+                          {"evaluated", truth.evaluated_count},
+                          {"true", truth.held_count}});
+  }
+  Json limit = nullptr;
+  if (!result.limit_name.empty()) {
+    limit = Json{{"name", result.limit_name.substr(2)}, {"value", result.limit_value}, {"option", result.limit_name}};
+  }
+  Json undecided = Json::array();
+  for (const std::string& name : result.unmet_at_first) undecided.push_back("the initial predicate of " + name);
+  for (const std::string& name : result.undecided) undecided.push_back(name);
+  const Json root{
+      {"format", "kelpie.explore/1"},
+      {"spec", program.spec->name},
+      {"result", explore::NameOf(result.outcome)},
+      {"violated", TextOrNull(result.violated)},
+      {"states_generated", result.generated_count},
+      {"states_distinct", result.distinct_count},
+      {"memory_bytes", result.memory_bytes},
+      {"spilled_bytes", result.spilled_bytes},
+      {"values",
+       {{"count", result.value_count},
+        {"bytes", result.value_bytes},
+        {"collected", result.collected_count},
+        {"collections", result.collection_count}}},
+      {"depth", result.depth},
+      {"seconds", explored.seconds},
+      {"trace", TraceToJson(result.trace, program, sources)},
+      {"loop_to", result.loop_to ? Json(*result.loop_to + 1) : Json(nullptr)},
+      {"counts_partial", (result.outcome != explore::Outcome::kOk || result.is_stopped) && !result.is_complete},
+      {"stopped", result.is_stopped},
+      {"limit", std::move(limit)},
+      {"violations", std::move(violations)},
+      {"steps_left_out", result.left_out_count},
+      {"behaviors", result.behavior_count},
+      {"seed", result.seed ? Json(*result.seed) : Json(nullptr)},
+      {"actions", std::move(actions)},
+      {"conditions", std::move(conditions)},
+      {"pairs", PairsToJson(result.pairs)},
+      {"properties_undecided", std::move(undecided)},
+      {"config_ignored", Json::array()},
+      {"diagnostics", std::move(remarks)}};
+  return JsonDocument(root);
+}
+
+std::string BadSpecJson(const std::vector<tla::Diagnostic>& diagnostics, const tla::SourceMap& sources) {
+  return JsonDocument({{"format", "kelpie.explore/1"},
+                       {"result", "bad_input"},
+                       {"violated", nullptr},
+                       {"states_generated", 0},
+                       {"states_distinct", 0},
+                       {"depth", 0},
+                       {"seconds", 0},
+                       {"trace", Json::array()},
+                       {"loop_to", nullptr},
+                       {"counts_partial", true},
+                       {"diagnostics", DiagnosticsToJson(diagnostics, sources)}});
+}
+
+std::string InductionJson(const Induction& induction, const program::Program& program, const tla::SourceMap& sources) {
+  const symbolic::InductionResult& result = induction.result;
+  const bool is_step = result.kind == symbolic::InductionResult::Kind::kStep;
+  Json states = Json::array();
+  for (const eval::State& state : result.states) states.push_back(StateToJson(state, program));
+  return JsonDocument(
+      {{"format", "kelpie.inductive/1"},
+       {"result", InductionName(result.kind)},
+       {"predicate", induction.predicate},
+       {"states", std::move(states)},
+       {"action", is_step ? Json(InductionStepText(result.action, program)) : Json(nullptr)},
+       {"broken", result.broken ? Json(sources.TextOf(program.expr(*result.broken).span)) : Json(nullptr)},
+       {"reason", result.incomplete ? Json(result.incomplete->reason)
+                                    : (result.error ? Json(result.error->message) : Json(nullptr))},
+       {"queries", induction.query_count}});
+}
+
+std::string ParseJson(const std::vector<ParsedModule>& modules, const tla::SourceMap& sources, int exit) {
+  Json all = Json::array();
+  for (const ParsedModule& module : modules) {
+    all.push_back({{"file", module.file},
+                   {"ok", module.is_ok},
+                   {"dump", module.dump ? Json(*module.dump) : Json(nullptr)},
+                   {"diagnostics", DiagnosticsToJson(module.diagnostics, sources)}});
+  }
+  return JsonDocument({{"format", "kelpie.parse/1"}, {"exit", exit}, {"modules", std::move(all)}});
+}
+
+std::string AddExploredPairs(const std::string& text, OtherCoverage& other) {
+  constexpr const char* kProblem = "is no result of an exploration";
+  try {
+    const Json result = Json::parse(text);
+    if (result.at("format") != "kelpie.explore/1") return kProblem;
+    const std::string spec = result.at("spec");
+    if (result.at("pairs").empty()) return "has no pairs of actions";
+    for (const Json& pair : result.at("pairs"))
+      other.explored[spec].emplace(pair.value("first", ""), pair.value("second", ""));
+    return "";
+  } catch (const Json::exception&) {
+    return kProblem;
+  }
+}
+
+std::string AddCovered(const std::string& text, OtherCoverage& other) {
+  constexpr const char* kProblem = "is no result with coverage";
+  try {
+    const Json result = Json::parse(text);
+    if (result.at("format") != "kelpie.check/1" || !result.at("exercised").is_array()) return kProblem;
+    for (const Json& of_spec : result.at("exercised")) other.earlier.push_back(ReadEarlierCoverage(of_spec));
+    return "";
+  } catch (const Json::exception&) {
+    return kProblem;
+  }
 }
 
 }  // namespace kelpie::report

@@ -77,9 +77,9 @@ CaseResult ResultOf(refine::Verdict verdict) {
 }
 
 // What of an exploration is decided, one case each.
-class Exploration {
+class ExplorationCases {
  public:
-  Exploration(const explore::ExploreResult& result, const program::Program& program, std::string text)
+  ExplorationCases(const explore::ExploreResult& result, const program::Program& program, std::string text)
       : result_(result), class_name_(program.spec->name), text_(std::move(text)) {}
 
   // `is_decider`: its violation is this outcome. `name` is what a violation calls it.
@@ -154,7 +154,7 @@ std::string CheckJUnit(const std::vector<CheckCase>& cases) {
 std::string ExploreJUnit(const explore::ExploreResult& result, const program::Program& program,
                          const tla::SourceMap& sources, double seconds, bool is_deadlock_checked) {
   using explore::Outcome;
-  Exploration all(result, program, ExploreText(result, program, sources, seconds));
+  ExplorationCases all(result, program, ExploreText(result, program, sources, seconds));
   if (!program.spec->assumptions.empty()) all.Add("ASSUME", Outcome::kAssumption, "");
   for (const auto& invariant : program.invariants)
     all.Add("INVARIANT " + invariant.name, Outcome::kInvariant, invariant.name);

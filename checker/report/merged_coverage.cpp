@@ -59,41 +59,33 @@ std::map<std::pair<std::string, PlaceKey>, std::uint32_t> ConditionsByPlace(cons
   return found;
 }
 
-void AddEarlier(const Json& earlier, MergedCoverage& all) {
-  all.trace_count += earlier.value("traces", std::uint64_t{0});
-  for (const auto& [action, count] : earlier.at("actions").items()) all.actions[action] += count.get<std::uint64_t>();
-  for (const Json& pair : earlier.at("pairs"))
-    all.pairs[{pair.at("first").get<std::string>(), pair.at("second").get<std::string>()}] +=
-        pair.at("events").get<std::uint64_t>();
+void AddEarlier(const EarlierCoverage& earlier, MergedCoverage& all) {
+  all.trace_count += earlier.trace_count;
+  for (const auto& [action, count] : earlier.actions) all.actions[action] += count;
+  for (const auto& [pair, count] : earlier.pairs) all.pairs[pair] += count;
   const auto conditions = ConditionsByPlace(all);
-  const auto expr_at = [&conditions](const Json& place) -> std::optional<resolve::ExprId> {
-    if (place.is_null()) return std::nullopt;
-    const std::string file = FileNameIn(place.at("file").get<std::string>());
-    const auto number = [&place](const char* name) { return place.at(name).get<std::uint64_t>(); };
+  const auto expr_at = [&conditions](const tla::Place& place) -> std::optional<resolve::ExprId> {
     const auto known =
-        conditions.find({file, PlaceKey{number("line"), number("column"), number("end_line"), number("end_column")}});
+        conditions.find({FileNameIn(place.file), PlaceKey{place.line, place.column, place.end_line, place.end_column}});
     return known != conditions.end() ? std::optional(resolve::ExprId{known->second}) : std::nullopt;
   };
   std::vector<eval::TruthCount> truths;
-  for (const Json& condition : earlier.at("conditions")) {
-    if (const auto expr = expr_at(condition.at("place")))
-      truths.push_back(
-          {*expr, condition.at("evaluated").get<std::uint64_t>(), condition.at("true").get<std::uint64_t>()});
+  for (const EarlierCoverage::Condition& condition : earlier.conditions) {
+    if (const auto expr = expr_at(condition.place))
+      truths.push_back({*expr, condition.evaluated_count, condition.true_count});
   }
   Add(all.truths, truths);
   std::vector<refine::GuardCount> guards;
-  for (const Json& guard : earlier.value("guards", Json::array())) {
-    if (const auto expr = expr_at(guard.at("place")))
-      guards.push_back({guard.at("action").get<std::string>(), *expr, guard.at("evaluated").get<std::uint64_t>(),
-                        guard.at("false").get<std::uint64_t>()});
+  for (const EarlierCoverage::Guard& guard : earlier.guards) {
+    if (const auto expr = expr_at(guard.place))
+      guards.push_back({guard.action, *expr, guard.evaluated_count, guard.false_count});
   }
   Add(all.guards, guards);
 }
 
 }  // namespace
 
-std::vector<MergedCoverage> MergeCoverage(const std::vector<CheckCase>& cases, const ExploredPairs& explored,
-                                          const std::vector<Json>& earlier) {
+std::vector<MergedCoverage> MergeCoverage(const std::vector<CheckCase>& cases, const OtherCoverage& other) {
   std::vector<MergedCoverage> merged;
   for (const CheckCase& c : cases) {
     if (!c.program || c.result.verdict == refine::Verdict::kBadInput) continue;
@@ -114,13 +106,13 @@ std::vector<MergedCoverage> MergeCoverage(const std::vector<CheckCase>& cases, c
     Add(same->guards, c.result.guards);
   }
   for (MergedCoverage& one : merged) {
-    for (const Json& other : earlier) {
-      if (other.value("spec", "") == one.spec) AddEarlier(other, one);
+    for (const EarlierCoverage& earlier : other.earlier) {
+      if (earlier.spec == one.spec) AddEarlier(earlier, one);
     }
     SortByText(one.truths, *one.program);
     SortByText(one.guards, *one.program);
-    const auto known = explored.find(one.spec);
-    if (known == explored.end()) continue;
+    const auto known = other.explored.find(one.spec);
+    if (known == other.explored.end()) continue;
     one.unseen_pairs.emplace();
     for (const ActionPair& pair : known->second) {
       if (one.possible_pairs.contains(pair) && !one.pairs.contains(pair)) one.unseen_pairs->insert(pair);
@@ -168,83 +160,6 @@ std::string MergedCoverageText(const MergedCoverage& coverage) {
   }
   return out + UnseenPairsText(coverage) + DeadPlacesText(coverage.truths, *coverage.program, *coverage.sources) +
          FalseGuardsText(coverage);
-}
-
-namespace {
-
-// By expression: the actions in whose text it stands, or in that of an operator that they use.
-std::vector<std::set<std::string>> ActionsByExpr(const program::Program& program) {
-  std::vector<std::set<std::string>> actions(program.spec->exprs.size());
-  for (const program::ActionOperator& action : program.actions) {
-    if (!action.is_leaf) continue;
-    std::vector<resolve::ExprId> open = {program.Body(action.definition)};
-    while (!open.empty()) {
-      const resolve::ExprId id = open.back();
-      open.pop_back();
-      if (!id.is_valid() || !actions[id.index].insert(action.name).second) continue;
-      const resolve::Expr& e = program.expr(id);
-      resolve::ForEachPart(e, [&](resolve::ExprId part) { open.push_back(part); });
-      if (e.definition.is_valid()) open.push_back(program.Body(e.definition));
-    }
-  }
-  return actions;
-}
-
-Json CoverageToJson(const MergedCoverage& coverage) {
-  Json conditions = Json::array();
-  for (const eval::TruthCount& truth : coverage.truths) {
-    const tla::Span& span = coverage.program->expr(truth.expr).span;
-    conditions.push_back({{"place", span.is_known() ? ToJson(coverage.sources->PlaceOf(span)) : Json(nullptr)},
-                          {"evaluated", truth.evaluated_count},
-                          {"true", truth.held_count}});
-  }
-  const auto actions = ActionsByExpr(*coverage.program);
-  Json never = Json::array();
-  for (const DeadPlace& dead : DeadPlaces(coverage.truths, *coverage.program)) {
-    const tla::Span& span = coverage.program->expr(dead.expr).span;
-    never.push_back({{"text", coverage.sources->TextOf(span)},
-                     {"place", ToJson(coverage.sources->PlaceOf(span))},
-                     {"reached", dead.is_reached},
-                     {"actions", actions[dead.expr.index]}});
-  }
-  Json guards = Json::array();
-  Json never_false = Json::array();
-  for (const refine::GuardCount& guard : coverage.guards) {
-    const tla::Span& span = coverage.program->expr(guard.expr).span;
-    const Json place = span.is_known() ? ToJson(coverage.sources->PlaceOf(span)) : Json(nullptr);
-    guards.push_back({{"action", guard.action},
-                      {"place", place},
-                      {"evaluated", guard.evaluated_count},
-                      {"false", guard.false_count}});
-    if (guard.false_count == 0)
-      never_false.push_back({{"action", guard.action}, {"text", coverage.sources->TextOf(span)}, {"place", place}});
-  }
-  Json pairs = Json::array();
-  for (const auto& [pair, count] : coverage.pairs) {
-    pairs.push_back({{"first", pair.first}, {"second", pair.second}, {"events", count}});
-  }
-  Json unseen = nullptr;
-  if (coverage.unseen_pairs) unseen = PairsToJson(*coverage.unseen_pairs);
-  return Json{
-      {"spec", coverage.spec},          {"traces", coverage.trace_count},    {"actions", coverage.actions},
-      {"pairs", std::move(pairs)},      {"unseen_pairs", std::move(unseen)}, {"conditions", std::move(conditions)},
-      {"never_true", std::move(never)}, {"guards", std::move(guards)},       {"never_false", std::move(never_false)}};
-}
-
-}  // namespace
-
-Json PairsToJson(const std::set<ActionPair>& pairs) {
-  Json all = Json::array();
-  for (const auto& [first, second] : pairs) all.push_back({{"first", first}, {"second", second}});
-  return all;
-}
-
-Json CoverageToJson(const std::vector<CheckCase>& cases, const ExploredPairs& explored,
-                    const std::vector<Json>& earlier) {
-  Json all = Json::array();
-  for (const MergedCoverage& coverage : MergeCoverage(cases, explored, earlier))
-    all.push_back(CoverageToJson(coverage));
-  return all;
 }
 
 }  // namespace kelpie::report

@@ -1,6 +1,6 @@
 // What many runs together exercised of a specification (`check --coverage`), and what none of them did.
 //
-//   for (const MergedCoverage& c : MergeCoverage(cases, explored)) out << MergedCoverageText(c);
+//   for (const MergedCoverage& c : MergeCoverage(cases, {})) out << MergedCoverageText(c);
 //
 // One entry a specification, in the order of the cases. Invariants: the order of the traces changes nothing; a trace
 // that could not be read counts for nothing, and one that violates as far as it went.
@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-#include "checker/report/json.h"
+#include "checker/report/results.h"
 
 namespace kelpie::report {
 
@@ -34,17 +34,40 @@ struct MergedCoverage {
   std::vector<eval::TruthCount> truths;
   std::vector<refine::GuardCount> guards;  // in the order of the text
   std::shared_ptr<const program::Program> program;
-  const tla::SourceMap* sources = nullptr;
+  std::shared_ptr<const tla::SourceMap> sources;
 };
 
-// `earlier`: `exercised` of other calls' results, of the same specifications by name; places are compared by file name,
-// line and column, and those that the text does not have any more are left out.
+// What the traces of another call exercised of one specification (--covered).
+struct EarlierCoverage {
+  struct Condition {
+    tla::Place place;
+    std::uint64_t evaluated_count = 0;
+    std::uint64_t true_count = 0;
+  };
+  struct Guard {
+    std::string action;
+    tla::Place place;
+    std::uint64_t evaluated_count = 0;
+    std::uint64_t false_count = 0;
+  };
+  std::string spec;
+  std::uint64_t trace_count = 0;
+  std::map<std::string, std::uint64_t> actions;
+  std::map<ActionPair, std::uint64_t> pairs;
+  std::vector<Condition> conditions;
+  std::vector<Guard> guards;
+};
+
+// Results of other calls; json.h reads them.
+struct OtherCoverage {
+  ExploredPairs explored;
+  std::vector<EarlierCoverage> earlier;
+};
+
+// Earlier coverage counts for the specification of the same name; places are compared by file name, line and column,
+// and those that the text does not have any more are left out.
 [[nodiscard]] std::vector<MergedCoverage> MergeCoverage(const std::vector<CheckCase>& cases,
-                                                        const ExploredPairs& explored,
-                                                        const std::vector<Json>& earlier);
+                                                        const OtherCoverage& other);
 [[nodiscard]] std::string MergedCoverageText(const MergedCoverage& coverage);
-[[nodiscard]] Json PairsToJson(const std::set<ActionPair>& pairs);
-[[nodiscard]] Json CoverageToJson(const std::vector<CheckCase>& cases, const ExploredPairs& explored,
-                                  const std::vector<Json>& earlier);
 
 }  // namespace kelpie::report

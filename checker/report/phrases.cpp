@@ -120,10 +120,30 @@ std::string SinceText(const liveness::Obligation& owed, const std::vector<refine
   return EventText(*event) + (event->action.empty() ? "" : ", " + EventName(*event));
 }
 
+namespace {
+
+std::string StrictText(const refine::Vacuity& vacuity) {
+  std::string found;
+  const auto add = [&found](const std::vector<std::string>& names, const char* what) {
+    constexpr std::size_t kShownMax = 3;
+    if (names.empty()) return;
+    found.append(found.empty() ? "" : "; ").append(what).append(": ");
+    for (std::size_t i = 0; i < std::min(names.size(), kShownMax); ++i)
+      found.append(i > 0 ? ", " : "").append(names[i]);
+    if (names.size() > kShownMax) found += " and " + std::to_string(names.size() - kShownMax) + " more";
+  };
+  add(vacuity.unread_fields, "input that was not checked");
+  add(vacuity.never_taken, "actions that were never taken");
+  add(vacuity.trivial_invariants, "invariants that held only vacuously");
+  return "no violation, but --strict found " + found;
+}
+
+}  // namespace
+
 std::string LimitText(const refine::CheckResult& result) {
   if (!result.limit) return "the search did not end";
   const refine::LimitReached& limit = *result.limit;
-  if (limit.name == "vacuity") return "the trace exercises too little of it for --strict";
+  if (limit.name == "vacuity") return StrictText(result.vacuity);
   std::string out = "the limit " + limit.name;
   if (limit.value > 0) out += " (" + std::to_string(limit.value) + ")";
   out += " was reached";

@@ -361,4 +361,53 @@ std::string CheckText(const CheckCase& c) {
   return out;
 }
 
+std::vector<std::uint64_t> OrderTaken(const refine::CheckResult& result) {
+  std::vector<std::uint64_t> order;
+  if (!result.orders) return order;
+  for (const refine::OrderedEvent& one : result.orders->order) {
+    if (one.kind == refine::OrderedEvent::Kind::kEvent) order.push_back(one.event.index);
+  }
+  return order;
+}
+
+std::string StatesAtText(const StatesAt& at) {
+  constexpr std::size_t kShownMax = 20;
+  const CheckCase& c = *at.check;
+  std::string text = c.trace + ": " + c.result.spec + (at.is_rejected() ? " before event " : " after event ") +
+                     std::to_string(at.event_index());
+  if (at.is_rejected()) text += ", which is refused";
+  // Later events of other nodes may come before it, and are not looked at.
+  if (at.is_rejected() && c.result.orders) text += " among the first " + std::to_string(c.at) + " events";
+  text += ": " + std::to_string(c.frontier.size()) + (c.frontier.size() == 1 ? " state" : " states");
+  if (const auto order = OrderTaken(c.result); !std::is_sorted(order.begin(), order.end())) {
+    text += ", of the events in the order";
+    for (std::size_t i = 0; i < std::min(order.size(), kShownMax); ++i) text += " " + std::to_string(order[i]);
+    if (order.size() > kShownMax) text += " ...";
+  }
+  text += "\n";
+  for (std::size_t i = 0; i < c.frontier.size(); ++i) {
+    if (at.values) {
+      text += "  " + eval::ToString((*at.values)[i]) + "\n";
+      continue;
+    }
+    if (i > 0) text += "\n";
+    for (std::size_t slot = 0; slot < c.frontier[i].size(); ++slot)
+      text += "  /\\ " + c.program->spec->variables[slot].name + " = " + eval::ToString(c.frontier[i][slot]) + "\n";
+  }
+  return text;
+}
+
+std::string RecheckText(const std::string& witness_file, const WitnessVerdict& verdict) {
+  using Outcome = WitnessVerdict::Outcome;
+  if (verdict.has_message()) {
+    return witness_file + ":" + std::to_string(verdict.line) +
+           (verdict.outcome == Outcome::kRejected ? ": refused: " : ": error: ") + verdict.message + "\n";
+  }
+  std::string text = witness_file + (verdict.outcome == Outcome::kHolds ? ": holds, " : ": inconclusive, ") +
+                     std::to_string(verdict.step_count) + " steps";
+  if (verdict.undecided_count > 0)
+    text += ", " + std::to_string(verdict.undecided_count) + " of them bind a variable in a set without end";
+  return text + "\n";
+}
+
 }  // namespace kelpie::report

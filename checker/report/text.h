@@ -13,6 +13,15 @@ namespace kelpie::report {
 [[nodiscard]] std::string UnseenText(const CheckCase& c);
 // A line for each specification that judged a trace, where there were several and not all are content; else empty.
 [[nodiscard]] std::string VerdictsText(const std::vector<CheckCase>& cases);
+// The states, or the values in them (--at, --eval).
+[[nodiscard]] std::string StatesAtText(const StatesAt& at);
+// The numbers of the events in the order that the search over orders found; empty if there was no such search.
+[[nodiscard]] std::vector<std::uint64_t> OrderTaken(const refine::CheckResult& result);
+[[nodiscard]] std::string RecheckText(const std::string& witness_file, const WitnessVerdict& verdict);
+[[nodiscard]] std::string InductionText(const Induction& induction, const program::Program& program,
+                                        const tla::SourceMap& sources);
+// "Send(m = 1)"
+[[nodiscard]] std::string InductionStepText(const eval::ActionInstance& action, const program::Program& program);
 // `only_changes`: states of a trace show the variables that changed (--difftrace).
 [[nodiscard]] std::string ExploreText(const explore::ExploreResult& result, const program::Program& program,
                                       const tla::SourceMap& sources, double seconds, bool only_changes = false);

@@ -1,6 +1,5 @@
 #include "impl/main/simulate_verb.h"
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <exception>
 #include <filesystem>
@@ -18,6 +17,7 @@
 #include "impl/main/steering.h"
 #include "impl/main/system.h"
 #include "trace/file/json_write.h"
+#include "trace/options/command.h"
 
 namespace kelpie::cluster {
 namespace {
@@ -28,7 +28,7 @@ struct SimulateOptions {
   std::string format = "jsonl";
   RunDirectoryOptions directory;
   std::vector<std::string> kept_faults;
-  std::optional<std::uint64_t> runs;  // none: one run, and --out is its folder
+  std::uint64_t runs = 0;  // 0: one run, and --out is its folder
   std::uint64_t jobs = 1;
   std::string steered_by;  // a coverage file; empty: seeds are taken as they come
   std::uint64_t tries = 8;
@@ -37,69 +37,72 @@ struct SimulateOptions {
   bool json = false;
 };
 
-void Declare(CLI::App& app, SimulateOptions& o) {
-  app.add_option(
-         "--system", o.run.system,
-         "lease: nodes and actors; log: a node's log and its clients; migration: actors that move between nodes; "
-         "membership: nodes that join, leave and are elected; ownership: both at once, with sessions that lapse; "
-         "registry: actors that are found, placed and "
-         "served; agent: agents that call tools; store: transactions of the store itself (default: lease, or the "
-         "bug's)")
-      ->check(CLI::IsMember({"lease", "log", "migration", "membership", "ownership", "registry", "agent", "store"}));
-  app.add_option("--seed", o.run.lease.seed, "source of all randomness of the run")->capture_default_str();
-  app.add_option("--steps", o.run.lease.steps, "inputs to machines and faults, all together")
-      ->capture_default_str()
-      ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{100'000'000}));
-  app.add_option("--nodes", o.run.lease.nodes, "nodes, n1 and so on")
-      ->capture_default_str()
-      ->check(CLI::Range(std::size_t{1}, std::size_t{64}));
-  app.add_option("--actors", o.run.lease.actors, "actors, a1 and so on")
-      ->capture_default_str()
-      ->check(CLI::Range(std::size_t{1}, std::size_t{10'000}));
-  app.add_option("--clients", o.run.clients, "clients, c1 and so on: of the log (default: 2) or of the store (4)")
-      ->check(CLI::Range(std::size_t{1}, std::size_t{100}));
-  app.add_option("--ttl-ms", o.run.lease.ttl_ms, "how long a session lives without renewal")
-      ->capture_default_str()
-      ->check(CLI::Range(std::int64_t{50}, std::int64_t{3'600'000}));
-  app.add_option("--rho", o.run.lease.rho_per_thousand, "bound on clock rate errors, per thousand")
-      ->capture_default_str()
-      ->check(CLI::Range(std::int64_t{0}, std::int64_t{500}));
-  app.add_flag("--clock-fault", o.run.lease.clock_fault,
-               "of the system lease: let clocks leave the envelope, stand still, run at twice the rate");
-  app.add_option("--bug", o.bug, "plant this bug (see --list-bugs)");
-  app.add_option("--without", o.run.left_out,
-                 "leave this comparison out of all transactions (--details names them): who must be missed?");
-  CLI::Option* kept =
-      app.add_option(
-             "--keep-faults", o.kept_faults,
-             "of the run's faults only these happen, separated by commas (--details names them; none: no fault at all)")
-          ->delimiter(',');
-  CLI::Option* runs = app.add_option("--runs", o.runs, "so many runs, each of a seed of its own: DIR/seed-N")
-                          ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{100'000}))
-                          ->excludes(kept);
-  CLI::Option* steer =
-      app.add_option("--steer", o.steered_by,
-                     "what `check --coverage --json` printed of earlier runs: choose runs whose faults lead to what "
-                     "none of them exercised")
-          ->type_name("FILE")
-          ->needs(runs);
-  app.add_option("--tries", o.tries, "seeds that each run is chosen from; all are simulated, one is written")
-      ->capture_default_str()
-      ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{10'000}))
-      ->needs(steer);
-  app.add_option("--jobs", o.jobs, "runs to simulate at a time; the result is the same")
-      ->capture_default_str()
-      ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1024}))
-      ->needs(runs)
-      ->excludes(steer);
-  app.add_flag("--details", o.details, "name the faults that happened and the comparisons that transactions made");
-  app.add_option("--format", o.format, "jsonl or ktrace")
-      ->capture_default_str()
-      ->check(CLI::IsMember({"jsonl", "ktrace"}));
-  app.add_option("--out", o.directory.path, "directory for the run; must be empty or absent");
-  app.add_flag("--force", o.directory.force, "replace an older run in that directory");
-  app.add_flag("--list-bugs", o.list_bugs, "print the planted bugs, one a line, and stop");
-  app.add_flag("--json", o.json, "print one JSON object");
+void Declare(trace::options::Command& command, SimulateOptions& o) {
+  command.BeginGroup("Common options");
+  command.Add("--out", o.directory.path, "the folder for the trace; it must be empty or absent").ValueName("DIR");
+  command.AddFlag("--force", o.directory.force, "replace an earlier run in that folder");
+  command
+      .Add("--system", o.run.system,
+           "the protocol to run: actor leases (lease), the write-ahead log (log), actor migration (migration), "
+           "membership and election (membership), those two together (ownership), actor lookup and placement "
+           "(registry), agents that call tools (agent), or transactions (store). Default: lease, or that of --bug")
+      .ValueName("NAME")
+      .OneOf({"lease", "log", "migration", "membership", "ownership", "registry", "agent", "store"});
+  command.Add("--seed", o.run.lease.seed, "the random seed; the same seed gives the same trace").ShowDefault();
+  command.Add("--steps", o.run.lease.steps, "the length of the run, counted in inputs and faults")
+      .Range(1, 100'000'000)
+      .ShowDefault();
+  command.Add("--bug", o.bug, "turn on this planted bug").ValueName("NAME");
+  command.AddFlag("--list-bugs", o.list_bugs, "list the planted bugs and exit");
+  command.AddFlag("--json", o.json, "print the result as one JSON object");
+
+  command.BeginGroup("Cluster");
+  command.Add("--nodes", o.run.lease.nodes, "the number of nodes").Range(1, 64).ShowDefault();
+  command.Add("--actors", o.run.lease.actors, "the number of actors").Range(1, 10'000).ShowDefault();
+  command.Add("--clients", o.run.clients, "the number of clients (default: 2 for log, 4 for store)").Range(1, 100);
+  command.Add("--ttl-ms", o.run.lease.ttl_ms, "milliseconds that a session lasts without renewal")
+      .Range(50, 3'600'000)
+      .ShowDefault();
+  command.Add("--rho", o.run.lease.rho_per_thousand, "the bound on clock drift, in parts per thousand")
+      .Range(0, 500)
+      .ShowDefault();
+
+  command.BeginGroup("Faults");
+  command.AddFlag("--clock-fault", o.run.lease.clock_fault,
+                  "for the system lease: let clocks exceed the drift bound, stop or run at double speed");
+  command.Add("--keep-faults", o.kept_faults, "inject only these faults, separated by commas, or `none`")
+      .ValueName("NAMES")
+      .CommaSeparated();
+  command.Add("--without", o.run.left_out, "remove this comparison from all transactions, to test whether it is needed")
+      .ValueName("NAME");
+  command.AddFlag("--details", o.details, "list the faults and comparisons of the run, with their names");
+
+  command.BeginGroup("Many runs");
+  command.Add("--runs", o.runs, "write this many runs with consecutive seeds, each to DIR/seed-N")
+      .Range(1, 100'000)
+      .Excludes("--keep-faults");
+  command
+      .Add("--steer", o.steered_by,
+           "output of `check --coverage --json`; choose seeds that exercise what the checked traces did not")
+      .ValueName("FILE")
+      .Needs("--runs");
+  command.Add("--tries", o.tries, "seeds to simulate for each run; the best one is written")
+      .Range(1, 10'000)
+      .ShowDefault()
+      .Needs("--steer");
+  command.Add("--jobs", o.jobs, "runs to simulate in parallel; the results are the same")
+      .Range(1, 1024)
+      .ShowDefault()
+      .Needs("--runs")
+      .Excludes("--steer");
+
+  command.BeginGroup("Other options");
+  command.Add("--format", o.format, "the format of the trace files").OneOf({"jsonl", "ktrace"}).ShowDefault();
+  command.SetExamples({
+      {"kelpie simulate --seed 7 --out run-7", "Write a trace of the lease protocol, for `kelpie check run-7`."},
+      {"kelpie simulate --bug heartbeat_ownership --out buggy", "Write a trace of a run with a planted bug."},
+      {"kelpie simulate --system log --runs 20 --jobs 4 --out runs", "Write 20 traces of the write-ahead log."},
+  });
 }
 
 void ListBugs(bool json, std::ostream& out) {
@@ -160,7 +163,7 @@ void PrintSummary(const SimulateOptions& o, const SystemRun& run, std::ostream& 
   const std::map<std::string, std::uint64_t> counts(summary.begin(), summary.end());
   out << "seed " << o.run.lease.seed << ": " << counts.at("steps") << " steps, " << counts.at("events") << " events, "
       << counts.at("true_ms") << " ms of simulated time -> " << o.directory.path << "\n";
-  if (o.runs && !o.details) return;
+  if (o.runs > 0 && !o.details) return;
   for (const auto& [name, count] : summary) {
     if (name != "steps" && name != "events" && name != "true_ms") out << "  " << name << " " << count << "\n";
   }
@@ -273,7 +276,7 @@ int Sweep(SimulateOptions o, std::ostream& out, std::ostream& err) {
   }
   const std::string folder = o.directory.path;
   std::string runs;
-  for (std::uint64_t left = *o.runs; left > 0;) {
+  for (std::uint64_t left = o.runs; left > 0;) {
     std::vector<std::string> shown;
     std::uint64_t next = o.run.lease.seed + std::min(o.jobs, left);
     if (!o.steered_by.empty()) {
@@ -325,7 +328,7 @@ int Simulate(SimulateOptions& o, std::ostream& out, std::ostream& err) {
   }
   o.directory.json_lines = o.format == "jsonl";
   o.directory.input_file = o.steered_by;
-  if (o.runs) return Sweep(o, out, err);
+  if (o.runs > 0) return Sweep(o, out, err);
   Written written;
   if (const int exit = Write(o, written, err); exit != kExitOk) return exit;
   if (o.json) {
@@ -340,18 +343,16 @@ int Simulate(SimulateOptions& o, std::ostream& out, std::ostream& err) {
 
 int RunSimulate(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
   SimulateOptions options;
-  CLI::App app("Runs the reference cluster in a simulated world and writes its trace.", "simulate");
-  Declare(app, options);
+  trace::options::Command command(
+      "kelpie simulate", "Runs the reference system in a deterministic simulation with faults, and writes its trace.");
+  Declare(command, options);
+  if (const auto exit = command.Parse(argc, argv, out, err)) return *exit;
   try {
-    app.parse(argc, argv);
     if (options.list_bugs) {
       ListBugs(options.json, out);
       return kExitOk;
     }
     return Simulate(options, out, err);
-  } catch (const CLI::ParseError& error) {
-    const int code = app.exit(error, out, err);
-    return code == 0 ? kExitOk : kExitBadInput;
   } catch (const std::exception& error) {
     err << "simulate: internal error: " << error.what() << "\n";
     return kExitInternal;

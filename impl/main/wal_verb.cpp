@@ -1,6 +1,5 @@
 #include "impl/main/wal_verb.h"
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <exception>
 #include <filesystem>
@@ -13,6 +12,7 @@
 #include "impl/wal/repair.h"
 #include "impl/wal/segment_names.h"
 #include "trace/file/json_write.h"
+#include "trace/options/command.h"
 
 namespace kelpie::cluster {
 namespace {
@@ -159,25 +159,20 @@ int RepairLog(const WalVerbOptions& options, std::ostream& out, std::ostream& er
 
 int RunWal(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
   WalVerbOptions options;
-  CLI::App app("Reads the log of accepted operations of a node that is stopped, and cuts off a damaged end.", "wal");
-  app.require_subcommand(1);
-  CLI::App* verify =
-      app.add_subcommand("verify", "says whether all that was confirmed is there, as far as can be told");
-  CLI::App* dump = app.add_subcommand("dump", "prints an operation a line: number, size, payload");
-  CLI::App* repair =
-      app.add_subcommand("repair", "says what is lost when a damaged end is cut off, and does it if told to");
-  repair->add_flag("--apply", options.applies, "cut it off, and keep the files as they are under other names");
-  for (CLI::App* verb : {verify, dump, repair}) {
-    verb->add_option("folder", options.path, "the folder of the log")->required();
-    verb->add_option("--cluster", options.cluster, "name of the cluster that it is of")->capture_default_str();
-    verb->add_flag("--json", options.json, "print JSON: one object, or one a line");
+  using trace::options::Command;
+  Command app("kelpie wal", "Verifies, prints or repairs the write-ahead log of a stopped node.");
+  Command verify = app.AddSubcommand("verify", "check that every acknowledged operation is in the log");
+  Command dump = app.AddSubcommand("dump", "print one line for each operation: number, size, payload");
+  Command repair = app.AddSubcommand("repair", "report what truncating a damaged end would lose");
+  repair.AddFlag("--apply", options.applies, "truncate the log, and keep the original files under other names");
+  for (Command verb : {verify, dump, repair}) {
+    verb.Add("folder", options.path, "the folder of the log").Required();
+    verb.Add("--cluster", options.cluster, "the name of the cluster").ShowDefault();
+    verb.AddFlag("--json", options.json, "print JSON; dump prints one object for each line");
   }
+  if (const auto exit = app.Parse(argc, argv, out, err)) return *exit;
   try {
-    app.parse(argc, argv);
-    return repair->parsed() ? RepairLog(options, out, err) : ReadLog(options, dump->parsed(), out, err);
-  } catch (const CLI::ParseError& error) {
-    const int code = app.exit(error, out, err);
-    return code == 0 ? kExitOk : kExitBadInput;
+    return repair.is_chosen() ? RepairLog(options, out, err) : ReadLog(options, dump.is_chosen(), out, err);
   } catch (const std::exception& error) {
     err << "wal: internal error: " << error.what() << "\n";
     return kExitInternal;

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "checker/refine/checker.h"
-#include "checker/report/json.h"
+#include "checker/report/json_value.h"
 #include "tests/checker/laws.h"
 #include "tests/naive/evaluator.h"
 #include "trace/file/json_read.h"

@@ -9,7 +9,7 @@
 #include "checker/cli/verbs.h"
 #include "checker/explore/explorer.h"
 #include "checker/refine/checker.h"
-#include "checker/report/json.h"
+#include "checker/report/json_value.h"
 #include "trace/file/json_read.h"
 
 namespace kelpie::laws {

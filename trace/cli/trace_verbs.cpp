@@ -1,6 +1,5 @@
 #include "trace/cli/trace_verbs.h"
 
-#include <CLI/CLI.hpp>
 #include <exception>
 #include <ostream>
 #include <string>
@@ -9,69 +8,60 @@
 #include "trace/cli/commands.h"
 #include "trace/cli/trace_output.h"
 #include "trace/diff/run_diff.h"
+#include "trace/options/command.h"
 
 namespace kelpie::trace::cli {
 
 namespace {
 
-void AddPaths(CLI::App& verb, ReadOptions& options) {
-  verb.add_option("TRACE", options.paths, "trace files, directories of per-node files, or - for standard input")
-      ->required()
-      ->type_name("");
+using options::Command;
+
+void AddPaths(Command& verb, ReadOptions& options) {
+  verb.Add("TRACE", options.paths, "trace files, folders with one file per node, or - for standard input")
+      .Required()
+      .ValueName("");
 }
 
-void AddStrict(CLI::App& verb, order::LaneOptions& lanes) {
-  verb.add_flag("--strict", lanes.is_strict, "exit 2 when a part of a trace or of its folder was not read");
+void AddStrict(Command& verb, order::LaneOptions& lanes) {
+  verb.AddFlag("--strict", lanes.is_strict, "exit with 2 if a part of a trace or of its folder was not read");
 }
 
-void AddLimits(CLI::App& verb, ReadOptions& options) {
+void AddLimits(Command& verb, ReadOptions& options) {
   order::LaneOptions& lanes = options.merge.lanes;
   AddStrict(verb, lanes);
-  verb.add_flag("--any-first-seq", lanes.reader.any_first_seq,
-                "a trace cut out of a longer one: seq may begin anywhere");
-  verb.add_option("--depth-max", lanes.reader.depth_max, "nesting of values")->capture_default_str();
-  verb.add_option("--line-bytes-max", lanes.reader.line_bytes_max, "length of a line")->capture_default_str();
-  verb.add_option("--frame-bytes-max", lanes.reader.frame_bytes_max, "length of a frame")->capture_default_str();
-  verb.add_option("--block-bytes-max", lanes.reader.block_bytes_max, "length of a compressed block, unpacked")
-      ->capture_default_str();
-  verb.add_option("--itf-bytes-max", lanes.reader.itf_bytes_max, "length of an ITF file")->capture_default_str();
-  verb.add_option("--buffered-events-max", lanes.buffered_events_max, "events read ahead to find the order")
-      ->capture_default_str();
+  verb.AddFlag("--any-first-seq", lanes.reader.any_first_seq,
+               "let seq begin at any number, for a part of a longer trace");
+  verb.Add("--depth-max", lanes.reader.depth_max, "maximum nesting of a value").ShowDefault();
+  verb.Add("--line-bytes-max", lanes.reader.line_bytes_max, "maximum length of a JSON line").ShowDefault();
+  verb.Add("--frame-bytes-max", lanes.reader.frame_bytes_max, "maximum length of a .ktrace frame").ShowDefault();
+  verb.Add("--block-bytes-max", lanes.reader.block_bytes_max, "maximum length of a block after decompression")
+      .ShowDefault();
+  verb.Add("--itf-bytes-max", lanes.reader.itf_bytes_max, "maximum length of an ITF file").ShowDefault();
+  verb.Add("--buffered-events-max", lanes.buffered_events_max, "events that may be read ahead to find the causal order")
+      .ShowDefault();
 }
 
-void AddSalvage(CLI::App& verb, ReadOptions& options) {
+void AddSalvage(Command& verb, ReadOptions& options) {
   file::ReaderOptions& reader = options.merge.lanes.reader;
-  verb.add_flag("--salvage", reader.salvage,
-                "go on behind damage: what it may have cost becomes an event of kind lost");
-  verb.add_option("--damage-reports-max", reader.damage_reports_max, "places told apart in each file")
-      ->capture_default_str();
+  verb.AddFlag("--salvage", reader.salvage, "skip damaged data and put a `lost` event in its place");
+  verb.Add("--damage-reports-max", reader.damage_reports_max, "damaged regions to report for each file").ShowDefault();
 }
 
-void AddWriting(CLI::App& verb, WriteOptions& write) {
-  verb.add_option("--format", write.format, "ktrace, jsonl or itf; default: by the name")
-      ->check(CLI::IsMember({"ktrace", "jsonl", "itf"}));
-  verb.add_flag("--zstd", write.zstd, "compressed blocks in .ktrace files");
-  verb.add_option("--zstd-level", write.zstd_level, "how hard to compress")
-      ->check(CLI::Range(1, 19))
-      ->capture_default_str();
-  verb.add_option("--block-bytes", write.block_bytes, "of events in a block, before compression")
-      ->check(CLI::Range(1U, 32U << 20U))
-      ->capture_default_str();
-  verb.add_option("--index-interval", write.index_interval, "events between entries of the index; 0: no index")
-      ->capture_default_str();
+void AddWriting(Command& verb, WriteOptions& write) {
+  verb.Add("--format", write.format, "the output format (default: by the file name)").OneOf({"ktrace", "jsonl", "itf"});
+  verb.AddFlag("--zstd", write.zstd, "compress .ktrace files");
+  verb.Add("--zstd-level", write.zstd_level, "the compression level").Range(1, 19).ShowDefault();
+  verb.Add("--block-bytes", write.block_bytes, "size of a block before compression")
+      .Range(1U, 32U << 20U)
+      .ShowDefault();
+  verb.Add("--index-interval", write.index_interval, "events between two index entries; 0: no index").ShowDefault();
 }
 
-void AddJson(CLI::App& verb, bool& json) { verb.add_flag("--json", json, "one JSON object on standard output"); }
+void AddJson(Command& verb, bool& json) { verb.AddFlag("--json", json, "print the result as one JSON object"); }
 
-// Parses and runs; help is a success, everything else that CLI11 throws is a bad option.
 template <typename Run>
-int ParseAndRun(CLI::App& app, int argc, const char* const* argv, std::ostream& out, std::ostream& err, Run run) {
-  try {
-    app.parse(argc, argv);
-  } catch (const CLI::ParseError& error) {
-    const int code = app.exit(error, out, err);
-    return code == 0 ? kExitOk : kExitBadInput;
-  }
+int ParseAndRun(Command& app, int argc, const char* const* argv, std::ostream& out, std::ostream& err, Run run) {
+  if (const auto exit = app.Parse(argc, argv, out, err)) return *exit;
   try {
     return run();
   } catch (const std::exception& error) {
@@ -83,60 +73,60 @@ int ParseAndRun(CLI::App& app, int argc, const char* const* argv, std::ostream& 
 }  // namespace
 
 int RunTrace(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
-  CLI::App app("Reads, checks and converts traces", "trace");
-  app.require_subcommand(1);
+  Command app("kelpie trace", "Prints, verifies, converts and recovers trace files.");
   ReadOptions read;
   WriteOptions write;
 
-  CLI::App* cat = app.add_subcommand("cat", "all events as JSON lines, in canonical order");
-  AddPaths(*cat, read);
-  AddLimits(*cat, read);
-  cat->add_flag("--json", read.json, "the same: JSON lines are its only form");
-  cat->add_flag("--by-file", read.by_file, "file after file as recorded, without a header line");
-  cat->add_flag("!--no-header", read.with_header, "leave out the header line");
-  cat->add_option("--from", read.from, "first event shown: its number, an id as n1/1/7, or a byte as @4711");
-  cat->add_option("--to", read.to, "last event shown, in the same forms");
-  AddSalvage(*cat, read);
+  Command cat = app.AddSubcommand("cat", "print all events as JSON lines, in canonical order");
+  AddPaths(cat, read);
+  AddLimits(cat, read);
+  cat.AddFlag("--json", read.json, "has no effect; the output is always JSON lines");
+  cat.AddFlag("--by-file", read.by_file, "print file after file as recorded, without a header line");
+  cat.AddOffFlag("--no-header", read.with_header, "omit the header line");
+  cat.Add("--from", read.from,
+          "the first event to print: a number, an id such as n1/1/7, or a byte offset such as @4711");
+  cat.Add("--to", read.to, "the last event to print, in the same forms");
+  AddSalvage(cat, read);
 
-  CLI::App* stats = app.add_subcommand("stats", "events by node, kind, spec and action; first and last");
-  CLI::App* verify = app.add_subcommand("verify", "checks the structure: exit 0 ok, 1 damaged, 3 unreadable");
-  for (CLI::App* verb : {stats, verify}) {
-    AddPaths(*verb, read);
-    AddLimits(*verb, read);
-    AddJson(*verb, read.json);
+  Command stats = app.AddSubcommand("stats", "count the events by node, kind, specification and action");
+  Command verify = app.AddSubcommand("verify", "check the structure; exit code 0 intact, 1 damaged, 3 unreadable");
+  for (Command verb : {stats, verify}) {
+    AddPaths(verb, read);
+    AddLimits(verb, read);
+    AddJson(verb, read.json);
   }
-  AddSalvage(*stats, read);
+  AddSalvage(stats, read);
 
-  CLI::App* convert = app.add_subcommand("convert", "one file or directory to another format");
+  Command convert = app.AddSubcommand("convert", "convert a file or folder to another format");
   std::string from;
-  convert->add_option("IN", from, "a trace file, a directory of them, or -")->required()->type_name("");
+  convert.Add("IN", from, "a trace file, a folder of them, or - for standard input").Required().ValueName("");
   convert
-      ->add_option("OUT", write.to,
-                   "the file to write (.ktrace: frames, .itf.json: ITF, else JSON lines), a directory, or -")
-      ->required()
-      ->type_name("");
-  CLI::App* merge = app.add_subcommand("merge", "all files into one, in canonical order");
-  AddPaths(*merge, read);
-  merge->add_option("-o,--out", write.to, "the file to write (.ktrace: frames, .itf.json: ITF, else JSON lines), or -")
-      ->required();
-  for (CLI::App* verb : {convert, merge}) {
-    AddLimits(*verb, read);
-    AddSalvage(*verb, read);
-    AddWriting(*verb, write);
-    AddJson(*verb, write.json);
+      .Add("OUT", write.to,
+           "a file (.ktrace: binary, .itf.json: ITF, else JSON lines), a folder, or - for standard output")
+      .Required()
+      .ValueName("");
+  Command merge = app.AddSubcommand("merge", "merge all files into one, in canonical order");
+  AddPaths(merge, read);
+  merge.Add("-o,--out", write.to, "a file (.ktrace: binary, .itf.json: ITF, else JSON lines), or - for standard output")
+      .Required();
+  for (Command verb : {convert, merge}) {
+    AddLimits(verb, read);
+    AddSalvage(verb, read);
+    AddWriting(verb, write);
+    AddJson(verb, write.json);
   }
 
-  CLI::App* recover = app.add_subcommand("recover", "finishes the traces of a recorder that was killed");
+  Command recover = app.AddSubcommand("recover", "complete the trace files of a recorder that was killed");
   RecoverOptions recovery;
-  recover->add_option("DIR", recovery.directory, "the directory of its run")->required()->type_name("");
-  AddJson(*recover, recovery.json);
+  recover.Add("DIR", recovery.directory, "the folder of the run").Required().ValueName("");
+  AddJson(recover, recovery.json);
 
   return ParseAndRun(app, argc, argv, out, err, [&] {
-    if (recover->parsed()) return RecoverRun(recovery, out, err);
-    if (cat->parsed()) return Cat(read, out, err);
-    if (stats->parsed()) return Stats(read, out, err);
-    if (verify->parsed()) return Verify(read, out, err);
-    const bool is_merge = merge->parsed();
+    if (recover.is_chosen()) return RecoverRun(recovery, out, err);
+    if (cat.is_chosen()) return Cat(read, out, err);
+    if (stats.is_chosen()) return Stats(read, out, err);
+    if (verify.is_chosen()) return Verify(read, out, err);
+    const bool is_merge = merge.is_chosen();
     if (!is_merge) read.paths = {from};
     if (const Status safe = CheckTraceOutputs(read, write, is_merge); !safe.ok()) {
       return FailVerb(is_merge ? "kelpie.trace.merge/1" : "kelpie.trace.convert/1", safe.error(), write.json, out, err);
@@ -147,32 +137,29 @@ int RunTrace(int argc, const char* const* argv, std::ostream& out, std::ostream&
 }
 
 int RunDiff(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
-  CLI::App app("Compares two runs node by node, clocks aside: exit 0 equal, 1 different", "diff");
+  Command app("kelpie diff",
+              "Compares two traces node by node, ignoring timestamps. Exit code: 0 equal, 1 different, 3 bad input.");
   std::string left;
   std::string right;
   bool json = false;
   diff::DiffOptions options;
-  app.add_option("A", left, "a trace file or directory")->required()->type_name("");
-  app.add_option("B", right, "the one to compare it with")->required()->type_name("");
-  app.add_option("--context", options.context_count, "events shown before and behind a divergence")
-      ->capture_default_str();
-  app.add_option("--lookahead", options.lookahead_count,
-                 "events behind a divergence that are looked at to tell a change from an insertion or another order")
-      ->check(CLI::Range(0, 1'000))
-      ->capture_default_str();
+  app.Add("A", left, "a trace file or folder").Required().ValueName("");
+  app.Add("B", right, "the trace to compare it with").Required().ValueName("");
+  app.Add("--context", options.context_count, "events to print before and after a difference").ShowDefault();
+  app.Add("--lookahead", options.lookahead_count,
+          "events to read after a difference, to classify it as a change, an insertion or a reordering")
+      .Range(0, 1'000)
+      .ShowDefault();
   std::vector<std::string> ignored;
-  app.add_option("--ignore", ignored, "a field that is not compared, several times: " + diff::IgnoredFields::Choices())
-      ->type_name("FIELD")
-      ->allow_extra_args(false)
-      ->each([&options](const std::string& name) {
-        if (!options.ignored.Add(name)) {
-          throw CLI::ValidationError("--ignore",
-                                     "no such field: " + name + "; one of " + diff::IgnoredFields::Choices());
-        }
+  app.Add("--ignore", ignored, "do not compare this field; may be repeated. One of " + diff::IgnoredFields::Choices())
+      .ValueName("FIELD")
+      .SingleValue()
+      .Check([&options](const std::string& name) {
+        return options.ignored.Add(name) ? "" : "no such field: " + name + "; one of " + diff::IgnoredFields::Choices();
       });
-  app.add_flag("--any-first-seq", options.lanes.reader.any_first_seq, "traces cut out of longer ones");
-  app.add_option("--buffered-events-max", options.lanes.buffered_events_max, "events read ahead")
-      ->capture_default_str();
+  app.AddFlag("--any-first-seq", options.lanes.reader.any_first_seq,
+              "let seq begin at any number, for parts of longer traces");
+  app.Add("--buffered-events-max", options.lanes.buffered_events_max, "events that may be read ahead").ShowDefault();
   AddStrict(app, options.lanes);
   AddJson(app, json);
   return ParseAndRun(app, argc, argv, out, err, [&] {

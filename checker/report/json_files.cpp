@@ -1,6 +1,11 @@
-#include "checker/report/witness.h"
-
+// The files in JSON or JSON lines: witnesses, orders and state graphs.
 #include <algorithm>
+
+#include "checker/explore/store/state_store.h"
+#include "checker/report/graph.h"
+#include "checker/report/json_value.h"
+#include "checker/report/order.h"
+#include "checker/report/witness.h"
 
 namespace kelpie::report {
 
@@ -75,6 +80,42 @@ std::string WitnessLines(const std::vector<CheckCase>& cases, const std::string&
     for (const refine::WitnessStep& step : c.result.witness) text += Line(StepToJson(step, *c.program));
   }
   return text;
+}
+
+std::string OrderLine(const CheckCase& c, const refine::OrderedEvent& one) {
+  static constexpr const char* kKinds[] = {"event", "effect", "lost"};
+  const Json line = {{"spec", c.result.spec},
+                     {"trace", c.trace},
+                     {"index", one.event.index},
+                     {"node", one.event.id.node},
+                     {"incarnation", one.event.id.incarnation},
+                     {"seq", one.event.id.seq},
+                     {"kind", kKinds[static_cast<std::size_t>(one.kind)]},
+                     {"action", one.event.action.empty() ? Json(nullptr) : Json(one.event.action)}};
+  return Line(line);
+}
+
+std::string GraphToJson(const explore::StateGraph& graph, const program::Program& program) {
+  const auto line = [](const Json& value) { return value.dump(-1, ' ', false, Json::error_handler_t::replace); };
+  std::string out = "{\"format\":\"kelpie.graph/1\",\"spec\":" + line(program.spec->name) +
+                    ",\"complete\":" + (graph.is_complete ? "true" : "false") + ",\"states\":[";
+  const std::vector<bool> is_initial = InitialOf(graph);
+  for (std::uint32_t i = 0; i < graph.store.size(); ++i) {
+    out += i > 0 ? ",\n" : "\n";
+    out += line({{"index", i + 1},
+                 {"level", graph.store.level(i)},
+                 {"initial", bool(is_initial[i])},
+                 {"state", StateToJson(graph.store.state(i), program)}});
+  }
+  out += "\n],\"steps\":[";
+  bool is_first = true;
+  for (const explore::GraphStep& step : graph.steps) {
+    out += is_first ? "\n" : ",\n";
+    is_first = false;
+    const std::string name = NameOf(step, program);
+    out += line({{"from", step.from + 1}, {"to", step.to + 1}, {"action", name.empty() ? Json(nullptr) : Json(name)}});
+  }
+  return out + "\n]}\n";
 }
 
 }  // namespace kelpie::report

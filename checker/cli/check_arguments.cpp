@@ -1,0 +1,295 @@
+#include "checker/cli/check_arguments.h"
+
+#include <charconv>
+#include <initializer_list>
+#include <ostream>
+#include <utility>
+
+#include "checker/cli/verb_support.h"
+#include "checker/os/shell_quote.h"
+
+namespace kelpie::cli {
+
+namespace {
+
+std::optional<refine::GuardEngine> FindEngine(const std::string& name) {
+  if (name == "auto") return refine::GuardEngine::kAuto;
+  if (name == "concrete") return refine::GuardEngine::kConcrete;
+  if (name == "z3") return refine::GuardEngine::kZ3;
+  if (name == "both") return refine::GuardEngine::kBoth;
+  return std::nullopt;
+}
+
+std::optional<refine::HiddenAction> ReadHidden(const std::string& text) {
+  constexpr std::uint32_t kTimesMax = 1000;
+  const std::size_t colon = text.find(':');
+  refine::HiddenAction action{text.substr(0, colon), 1};
+  if (action.name.empty()) return std::nullopt;
+  if (colon == std::string::npos) return action;
+  const char* const end = text.data() + text.size();
+  const auto [last, error] = std::from_chars(text.data() + colon + 1, end, action.times_max);
+  const bool is_number = error == std::errc() && last == end && action.times_max > 0 && action.times_max <= kTimesMax;
+  return is_number ? std::optional(action) : std::nullopt;
+}
+
+// "2/8" -> 2 and 8.
+bool ReadShard(const std::string& text, std::size_t& which, std::size_t& count) {
+  const char* const end = text.data() + text.size();
+  const auto [slash, first_error] = std::from_chars(text.data(), end, which);
+  if (first_error != std::errc() || slash == end || *slash != '/') return false;
+  const auto [last, error] = std::from_chars(slash + 1, end, count);
+  return error == std::errc() && last == end && which >= 1 && which <= count;
+}
+
+}  // namespace
+
+CheckArguments::CheckArguments()
+    : command_("kelpie check",
+               "Checks whether recorded traces are behaviors of their TLA+ specifications. Exit code: 0 conforms, 1 "
+               "violates, 2 inconclusive, 3 bad input.") {
+  AddCommonOptions();
+  AddInputOptions();
+  AddReportOptions();
+  AddSearchOptions();
+  AddSolverOptions();
+  AddEvaluationOptions(command_, check.evaluation);
+  AddNoCachesOption(command_, check.evaluation);
+  command_.BeginGroup("Help");
+  command_.SetExamples({
+      {"kelpie check run-7", "Check a folder of trace files against the specifications that they name."},
+      {"kelpie check app.jsonl --spec Queue.tla --hidden Timeout:2",
+       "Allow up to two unlogged Timeout steps between two events."},
+      {"kelpie check server.jsonl --map ServerLog.tla", "Check an existing JSON log through a mapping module."},
+      {"kelpie check app.jsonl --spec Queue.tla --html report.html --minimize small",
+       "Write a report and, for a violation, a minimized trace."},
+      {"kelpie check app.jsonl --spec Queue.tla --at 40 --eval 'Len(queue)'",
+       "Evaluate an expression in the states after event 40."},
+  });
+}
+
+void CheckArguments::AddCommonOptions() {
+  command_.BeginGroup("Common options");
+  command_.Add("TRACE", traces, "a trace file, a folder with one file per node, or - for standard input")
+      .ValueName("PATH")
+      .Required();
+  command_
+      .Add("--spec", check.specs,
+           "the specification, or a folder of them (default: those that the trace names, found beside it or among the "
+           "shipped ones)")
+      .ValueName("FILE");
+  command_.Add("--config", check.config, "the model file (default: F.trace.cfg or else F.cfg, beside F.tla)")
+      .ValueName("FILE");
+  command_.Add("--map", check.maps, "a TLA+ module that maps the lines of an existing log to actions")
+      .ValueName("FILE");
+  command_.Add("--hidden", hidden_, "allow up to N unlogged steps of this action between two events (default: N = 1)")
+      .ValueName("ACTION[:N]");
+  command_.AddFlag("--strict", check.is_strict,
+                   "report inconclusive if a part of the trace was not checked, an action was never taken, or an "
+                   "invariant held only vacuously");
+  AddJsonOption(command_, is_json);
+  command_.Add("--html", reports.html, "also write an HTML report").ValueName("FILE");
+  command_.Add("--minimize", minimize.folder, "shrink the first violating trace and write the result to this folder")
+      .ValueName("DIR");
+}
+
+void CheckArguments::AddInputOptions() {
+  command_.BeginGroup("Specifications");
+  command_
+      .AddFlag("--all-specs", check.is_all_specs,
+               "also check the specifications, beside the trace or shipped, that extend one that the trace names")
+      .Excludes("--spec");
+  AddLibraryOption(command_, check.library);
+  command_
+      .Add("--start", start_predicate_,
+           "begin in any state that satisfies the predicate P instead of Init (default: P is all invariants)")
+      .ValueName("P")
+      .OptionalValue();
+
+  command_.BeginGroup("Traces");
+  command_.AddFlag("--follow", check.follow,
+                   "check a trace while it is being written, until its last `end` event, a violation or SIGINT");
+  command_.AddFlag("--salvage", check.salvage, "treat damaged data and missing node files as lost events");
+  command_.AddFlag("--assume-order", check.assume_order, "check only the canonical order of concurrent events");
+  command_.Add("--jobs", check.jobs, "traces to check in parallel; the results are the same")
+      .Range(1, 1024)
+      .ShowDefault();
+  command_.Add("--shard", shard_, "check only every N-th trace, beginning with the I-th").ValueName("I/N");
+  command_.Add("--checkpoint", check.checkpoint.file, "save the progress periodically, and on SIGINT before exiting")
+      .ValueName("FILE");
+  command_.Add("--checkpoint-every", check.checkpoint.seconds, "minimum number of seconds between two checkpoints")
+      .Needs("--checkpoint")
+      .NonNegative()
+      .ShowDefault();
+  command_.Add("--resume", check.checkpoint.resume, "continue from a checkpoint; the trace may have grown since")
+      .ValueName("FILE");
+}
+
+void CheckArguments::AddReportOptions() {
+  command_.BeginGroup("Reports");
+  command_.Add("--junit", reports.junit, "also write the results as JUnit XML").ValueName("FILE");
+  command_.Add("--html-title", reports.html_title, "the title of the HTML report");
+  command_.Add("--witness", reports.witness, "write the behavior that matches the trace, for `kelpie recheck`")
+      .ValueName("FILE");
+  command_.Add("--write-order", reports.order, "write the accepted order of the events as JSON lines")
+      .ValueName("FILE");
+  command_.Add("--list-hidden", check.budget.hidden.listed_max, "hidden steps to list; further ones are only counted")
+      .ShowDefault();
+
+  command_.BeginGroup("Debugging a violation");
+  command_.Add("--at", check.at, "stop after event N and print the possible states").ValueName("N").AtLeastOne();
+  command_.Add("--eval", expression, "with --at: print the value of a TLA+ expression in each state").ValueName("EXPR");
+  command_.Add("--repairs", check.budget.repairs_max, "states to search for a change that repairs the trace; 0: none")
+      .ShowDefault();
+  command_
+      .Add("--max-explain", check.budget.explain_work_max,
+           "evaluation steps for explaining a violation, and again for its repairs")
+      .ShowDefault();
+  command_.Add("--minimize-events", minimize.events_max, "events that --minimize may hold in memory")
+      .AtLeastOne()
+      .ShowDefault();
+  command_.Add("--minimize-tries", minimize.tries_max, "candidate traces that --minimize may check")
+      .AtLeastOne()
+      .ShowDefault();
+
+  command_.BeginGroup("Coverage");
+  command_.AddFlag("--coverage", check.with_coverage, "list the actions, guards and branches that no trace exercised");
+  command_
+      .Add("--explored", explored_files,
+           "output of `explore --coverage --json`; list the pairs of actions that the model has and no trace has")
+      .ValueName("FILE")
+      .Needs("--coverage");
+  command_.Add("--covered", covered_files, "output of an earlier `check --coverage --json`; add its counts")
+      .ValueName("FILE")
+      .Needs("--coverage");
+  command_.AddFlag("--sensitivity", check.budget.is_sensitivity_wanted,
+                   "alter each logged value and count the changes that the specification rejects");
+}
+
+void CheckArguments::AddSearchOptions() {
+  refine::Budget& budget = check.budget;
+  command_.BeginGroup("Search");
+  command_.AddFlag("--depth-first", check.is_depth_first,
+                   "follow one behavior and backtrack, instead of tracking all possible states; for traces that leave "
+                   "many values unlogged");
+  command_
+      .Add("--max-frontier", budget.frontier_max,
+           "possible states to track at a time; beyond this or the next limits the verdict is inconclusive")
+      .AtLeastOne()
+      .ShowDefault();
+  command_
+      .Add("--max-hidden", budget.hidden.steps_max,
+           "hidden steps of all actions between two events (default: the largest N of --hidden, at least 10)")
+      .AtLeastOne();
+  command_.Add("--max-cuts", budget.orders.cuts_max, "pairs of a cut and a state that the search over orders may visit")
+      .AtLeastOne()
+      .ShowDefault();
+  command_.Add("--max-open", budget.orders.events_max, "events that the search over orders may hold in memory")
+      .AtLeastOne()
+      .ShowDefault();
+  command_.Add("--max-lost", budget.orders.lost_max, "steps to try in place of one `lost` event").ShowDefault();
+}
+
+void CheckArguments::AddSolverOptions() {
+  refine::GuardOptions& guards = check.guards;
+  command_.BeginGroup("Solver");
+  command_
+      .Add("--guards", engine_,
+           "how steps are decided: by enumeration (concrete), by Z3 (z3), by Z3 only for infinite sets (auto), or by "
+           "both with a comparison (both)")
+      .Check(
+          [](const std::string& name) { return FindEngine(name) ? "" : name + " is none of auto, concrete, z3, both"; })
+      .ValueName("auto|concrete|z3|both")
+      .ShowDefault();
+  const auto add_limit = [this](const char* name, std::uint64_t& limit, const char* help) {
+    command_.Add(name, limit, help).AtLeastOne().ShowDefault();
+  };
+  add_limit("--max-witnesses", guards.limits.witnesses_max, "successors of one state, with --guards z3 or both");
+  add_limit("--max-forks", guards.limits.paths_max, "branches of one expression with unknown values");
+  command_.Add("--max-unknown-sequence", guards.limits.sequence_length_max, "length of an unknown sequence")
+      .Range(0, 64)
+      .ShowDefault();
+  add_limit("--max-terms", guards.limits.terms_max, "terms in the queries for one step");
+  add_limit("--max-queries", guards.queries_max, "queries for one event when the possible states cannot be listed");
+  add_limit("--max-back", guards.back_max, "events to backtrack over in that case");
+  command_.Add("--solver-resources", guards.limits.solver.resource_max, "Z3 resource units for one query; 0: no limit")
+      .ShowDefault();
+  command_
+      .Add("--solver-timeout", guards.limits.solver.timeout_ms,
+           "milliseconds for one query; 0: only nonlinear queries are limited, to 5000 ms of processor time")
+      .ShowDefault();
+}
+
+bool CheckArguments::Finish(std::ostream& err) {
+  const auto fail = [&err](const std::string& message) {
+    err << message << "\n";
+    return false;
+  };
+  if (check.follow && traces.size() != 1)
+    return fail("--follow: one trace at a time; each of several needs a call of its own");
+  if (check.checkpoint.is_wanted() && traces.size() != 1) return fail("--checkpoint and --resume: one trace at a time");
+  if (!shard_.empty() && !KeepShard(err)) return false;
+  for (const std::string& text : hidden_) {
+    const auto action = ReadHidden(text);
+    if (!action) return fail("--hidden " + text + ": expected ACTION or ACTION:N, where N is a number from 1 to 1000");
+    check.budget.hidden.Allow(*action);
+  }
+  if (!expression.empty() && check.at == 0) return fail("--eval: at which event? Say so with --at N");
+  if (command_.IsGiven("--start")) check.budget.start = start_predicate_;
+  check.budget.is_witness_wanted = !reports.witness.empty();
+  if (check.budget.is_witness_wanted && check.budget.start)
+    return fail("--witness: a behavior begins in an initial state, and with --start nobody knows one");
+  if (check.budget.is_witness_wanted && !check.maps.empty())
+    return fail("--witness: recheck does not know the events of a mapping yet; leave out --witness or --map");
+  check.is_hidden_limited = command_.IsGiven("--max-hidden");
+  check.guards.engine = FindEngine(engine_).value_or(refine::GuardEngine::kAuto);
+  check.is_sole_user = true;
+  return true;
+}
+
+bool CheckArguments::KeepShard(std::ostream& err) {
+  std::size_t which = 0;
+  std::size_t count = 0;
+  if (!ReadShard(shard_, which, count)) {
+    err << "--shard " << shard_ << ": expected I/N, where I is a number from 1 to N\n";
+    return false;
+  }
+  std::vector<std::string> kept;
+  for (std::size_t i = which - 1; i < traces.size(); i += count) kept.push_back(traces[i]);
+  if (kept.empty()) {
+    err << "--shard " << shard_ << ": there is none of the " << traces.size()
+        << " traces in it, and nothing checked is no pass; use at most " << traces.size() << " shards\n";
+    return false;
+  }
+  traces = std::move(kept);
+  return true;
+}
+
+std::string CheckArguments::ReplayCommand(const std::string& trace) const {
+  std::string text = "kelpie check " + os::QuotePathForShell(trace);
+  const auto add_values = [&](std::initializer_list<const char*> names) {
+    for (const char* name : names) {
+      if (command_.IsGiven(name)) text += std::string(" ") + name + " " + os::QuotePathForShell(command_.TextOf(name));
+    }
+  };
+  for (const std::string& spec : check.specs) text += " --spec " + os::QuotePathForShell(spec);
+  if (check.is_all_specs) text += " --all-specs";
+  if (!check.config.empty()) add_values({"--config"});
+  for (const std::string& folder : check.library) text += " --library " + os::QuotePathForShell(folder);
+  for (const std::string& map : check.maps) text += " --map " + os::QuotePathForShell(map);
+  for (const std::string& action : hidden_) text += " --hidden " + os::QuoteForShell(action);
+  if (check.budget.start)
+    text += " --start" + (start_predicate_.empty() ? "" : "=" + os::QuoteForShell(start_predicate_));
+  if (check.salvage) text += " --salvage";
+  if (check.assume_order) text += " --assume-order";
+  if (check.is_depth_first) text += " --depth-first";
+  add_values({"--max-frontier", "--max-hidden", "--max-cuts", "--max-open", "--max-lost", "--max-witnesses",
+              "--max-forks", "--max-unknown-sequence", "--max-terms", "--max-queries", "--max-back",
+              "--solver-resources", "--solver-timeout"});
+  if (engine_ != "auto") add_values({"--guards"});
+  if (check.evaluation.outside.may_execute) text += " --allow-exec";
+  add_values({"--max-depth", "--max-set", "--max-text", "--max-exec", "--allow-write"});
+  if (!check.evaluation.use_caches) text += " --no-caches";
+  return text;
+}
+
+}  // namespace kelpie::cli

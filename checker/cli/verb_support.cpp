@@ -1,0 +1,60 @@
+#include "checker/cli/verb_support.h"
+
+#include <ostream>
+
+namespace kelpie::cli {
+
+void AddJsonOption(trace::options::Command& command, bool& is_json) {
+  command.AddFlag("--json", is_json, "print the result as one JSON object");
+}
+
+void AddLibraryOption(trace::options::Command& command, std::vector<std::string>& library) {
+  command.Add("--library", library, "a further folder to search for modules").ValueName("DIR").ExistingDirectory();
+}
+
+void AddEvaluationOptions(trace::options::Command& command, EvaluationOptions& options) {
+  os::OutsideOptions& outside = options.outside;
+  command.BeginGroup("Evaluation");
+  command.Add("--max-depth", options.limits.depth_max, "nesting of operator applications")
+      .Range(1, 20'000)
+      .ShowDefault();
+  command.Add("--max-set", options.limits.set_size_max, "elements of one set or function").AtLeastOne().ShowDefault();
+  command.Add("--max-text", outside.limits.bytes_max, "bytes that the specification may read from one file or program")
+      .AtLeastOne()
+      .ShowDefault();
+  command.Add("--max-exec", outside.limits.seconds_max, "seconds that a program started by IOExec may run")
+      .AtLeastOne()
+      .ShowDefault();
+  command.Add("--allow-write", outside.write_folder, "let the specification write files in this folder")
+      .ValueName("DIR");
+  command.AddFlag("--allow-exec", outside.may_execute, "let the specification run programs (IOExec)");
+}
+
+void AddNoCachesOption(trace::options::Command& command, EvaluationOptions& options) {
+  command.AddOffFlag("--no-caches", options.use_caches, "turn off all caches; slower, with the same result");
+}
+
+int ReportError(const Error& error, std::ostream& err) {
+  switch (error.kind) {
+    case Error::Kind::kBadInput: err << error.message << "\n"; return 3;
+    case Error::Kind::kNoThread:
+      err << "kelpie: " << error.message
+          << "\n  hint: lower --workers or --jobs, or raise `ulimit -v` or `ulimit -u`\n";
+      return 3;
+    case Error::Kind::kInternal: break;
+  }
+  err << "kelpie: internal error: " << error.message << "\n";
+  return 70;
+}
+
+bool Succeeded(const trace::Status& status, std::ostream& err) {
+  if (!status.ok()) err << status.error().Render();
+  return status.ok();
+}
+
+void AddSpecInputs(const program::Program& program, const std::string& config_file, trace::io::OutputPlan& plan) {
+  for (const std::string& module : program.spec->module_files) plan.AddInput(module);
+  plan.AddInput(config_file);
+}
+
+}  // namespace kelpie::cli

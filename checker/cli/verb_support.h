@@ -1,0 +1,28 @@
+// What several verbs share: options, the reporting of errors, and their use of trace::io::OutputPlan.
+#pragma once
+
+#include <iosfwd>
+#include <string>
+#include <vector>
+
+#include "checker/kelpie.h"
+#include "trace/io/output_plan.h"
+#include "trace/options/command.h"
+
+namespace kelpie::cli {
+
+void AddJsonOption(trace::options::Command& command, bool& is_json);
+void AddLibraryOption(trace::options::Command& command, std::vector<std::string>& library);
+// Begins the group "Evaluation".
+void AddEvaluationOptions(trace::options::Command& command, EvaluationOptions& options);
+void AddNoCachesOption(trace::options::Command& command, EvaluationOptions& options);
+
+// Prints the error and returns its exit code.
+[[nodiscard]] int ReportError(const Error& error, std::ostream& err);
+// Prints the error of a failed `status`.
+[[nodiscard]] bool Succeeded(const trace::Status& status, std::ostream& err);
+
+// Adds the modules and the model file of a loaded specification.
+void AddSpecInputs(const program::Program& program, const std::string& config_file, trace::io::OutputPlan& plan);
+
+}  // namespace kelpie::cli

@@ -1,0 +1,130 @@
+#include "checker/driver/at_event.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+
+#include "checker/load/spec_loading.h"
+#include "checker/report/text.h"
+#include "trace/file/run.h"
+#include "trace/io/temporary_path.h"
+#include "trace/order/merged_trace.h"
+
+namespace kelpie::driver {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr const char* kModule = "KelpieAtEvent";
+constexpr std::uint32_t kLinesBefore = 3;  // of the module in front of the expression
+
+// Texts of the front end speak of a file that the user never wrote.
+std::string AboutExpression(std::string text, const std::string& file) {
+  for (std::size_t at = text.find(file); at != std::string::npos; at = text.find(file, at)) {
+    std::size_t end = at + file.size();
+    std::string name = "--eval";
+    if (end < text.size() && text[end] == ':') {
+      const std::size_t digits = text.find_first_not_of("0123456789", end + 1);
+      const unsigned long line = std::strtoul(text.c_str() + end + 1, nullptr, 10);
+      name += ":" + std::to_string(line > kLinesBefore ? line - kLinesBefore : 1);
+      end = std::min(digits, text.size());
+    }
+    text.replace(at, end - at, name);
+    at += name.size();
+  }
+  return text;
+}
+
+// An expression in the words of a specification.
+class Expression {
+ public:
+  // Null program(): it cannot be read, and error() says why.
+  Expression(const report::CheckCase& c, const std::string& text, const CheckOptions& options) {
+    std::error_code ignored;
+    const auto folder = trace::io::TemporaryPath::Create(fs::temp_directory_path(ignored).string(),
+                                                         trace::io::TemporaryPath::Kind::kFolder);
+    if (!folder.ok()) {
+      error_ = folder.error().Render();
+      return;
+    }
+    file_ = (fs::path(folder->path()) / (std::string(kModule) + ".tla")).string();
+    const std::string spec = fs::path(c.spec_file).stem().string();
+    std::ofstream(file_, std::ios::binary)
+        << "---- MODULE " << kModule << " ----\nEXTENDS " << spec << "\nKelpieValue ==\n"
+        << text << "\n====\n";
+    Load(c, options);
+  }
+
+  [[nodiscard]] bool is_ready() const { return evaluator_ != nullptr; }
+  [[nodiscard]] const std::string& error() const { return error_; }
+
+  // Nothing: error() says why.
+  std::optional<eval::Value> In(const eval::State& state, const program::Program& of) {
+    eval::State here(program_->spec->variables.size());
+    for (std::size_t slot = 0; slot < state.size(); ++slot) {
+      if (const auto variable = program_->spec->FindVariable(of.spec->variables[slot].name))
+        here[variable->index] = state[slot];
+    }
+    const auto value = evaluator_->Evaluate(program_->Body(*program_->spec->FindDefinition("KelpieValue")), &here);
+    if (value.ok()) return value.value();
+    error_ = AboutExpression(report::ErrorText(value.error(), sources_), file_);
+    return std::nullopt;
+  }
+
+ private:
+  void Load(const report::CheckCase& c, const CheckOptions& options) {
+    trace::Header header;
+    if (!trace::file::IsReadOnce(c.trace)) {
+      const auto trace = trace::order::MergedTrace::Open({c.trace}, options.reading);
+      if (trace.ok()) header = trace->header();
+    }
+    resolve::ModelOptions model_options;
+    for (const auto& [name, value] : header.constants) model_options.constants_supplied.insert(name);
+    const std::lock_guard loading(load::LoadingMutex());
+    tla::Diagnostics diagnostics;
+    const fs::path beside = fs::path(c.spec_file).parent_path();
+    resolve::LoadOptions load{.library_paths = {beside.empty() ? "." : beside.string()}};
+    load.library_paths.insert(load.library_paths.end(), options.library.begin(), options.library.end());
+    const auto spec = resolve::LoadSpec(file_, load, sources_, diagnostics);
+    const auto model = !spec ? nullptr
+                       : c.config_file.empty()
+                           ? resolve::DefaultModel(*spec, model_options, sources_, diagnostics)
+                           : resolve::LoadModel(c.config_file, *spec, model_options, sources_, diagnostics);
+    const auto built = model ? program::BuildProgram(spec, model, diagnostics) : nullptr;
+    error_ = AboutExpression(tla::Render(sources_, diagnostics.list()), file_);
+    if (!built) return;
+    auto program = std::make_shared<program::Program>(*built);
+    if (c.program) program->words_as_read = c.program->words_as_read;  // CHOOSE takes what it takes there
+    program_ = std::move(program);
+    auto constants = observe::ReadConstants(*program_, header);
+    if (!constants.ok()) {
+      error_ = constants.error().message + "\n";
+      return;
+    }
+    evaluator_ = std::make_unique<eval::Evaluator>(program_, std::move(constants.value()), options.eval);
+  }
+
+  tla::SourceMap sources_;
+  std::string file_;
+  std::string error_;
+  std::shared_ptr<const program::Program> program_;
+  std::unique_ptr<eval::Evaluator> evaluator_;
+};
+
+}  // namespace
+
+tl::expected<std::vector<eval::Value>, std::string> EvaluateInFrontier(const report::CheckCase& c,
+                                                                       const std::string& expression,
+                                                                       const CheckOptions& options) {
+  Expression compiled(c, expression, options);
+  std::vector<eval::Value> values;
+  for (const eval::State& state : c.frontier) {
+    auto value = compiled.is_ready() ? compiled.In(state, *c.program) : std::nullopt;
+    if (!value) return tl::make_unexpected(compiled.error());
+    values.push_back(std::move(*value));
+  }
+  return values;
+}
+
+}  // namespace kelpie::driver

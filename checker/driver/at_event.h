@@ -1,0 +1,19 @@
+// The value of an expression in the states that explain a trace up to an event (--at N --eval EXPR).
+//
+// The expression is TLA+ over the names of the specification: it is read as a definition of a module that extends it.
+#pragma once
+
+#include <string>
+#include <tl/expected.hpp>
+#include <vector>
+
+#include "checker/driver/trace_check.h"
+
+namespace kelpie::driver {
+
+// One value for each state of `c.frontier`, or the text of an error with its place in the expression.
+[[nodiscard]] tl::expected<std::vector<eval::Value>, std::string> EvaluateInFrontier(const report::CheckCase& c,
+                                                                                     const std::string& expression,
+                                                                                     const CheckOptions& options);
+
+}  // namespace kelpie::driver

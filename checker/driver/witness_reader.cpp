@@ -1,0 +1,248 @@
+#include "checker/driver/witness_reader.h"
+
+#include <algorithm>
+#include <fstream>
+#include <utility>
+
+#include "checker/driver/itf_value.h"
+#include "checker/driver/witness_trace.h"
+#include "checker/load/spec_loading.h"
+#include "checker/refine/explain/state_edits.h"
+#include "checker/value/value_order.h"
+
+namespace kelpie::driver {
+
+using report::Json;
+
+namespace {
+
+// Why a witness is not believed. A refusal is about the behavior, any other about what was given.
+struct Doubt {
+  bool is_refusal = false;
+  std::uint64_t line = 0;
+  std::string text;
+};
+
+// Judges a file of witnesses line by line.
+class Reader {
+ public:
+  explicit Reader(const WitnessOptions& options) : options_(options) {}
+
+  std::optional<Doubt> Run(std::istream& in) {
+    try {
+      return ReadLines(in);
+    } catch (const Json::exception&) {
+      return Bad("a field of this line is of another kind than a witness has it");
+    }
+  }
+
+  [[nodiscard]] std::uint64_t steps() const { return steps_; }
+  [[nodiscard]] const trace::file::ReadWarnings& warnings() const { return warnings_; }
+  [[nodiscard]] const std::string& diagnostics() const { return diagnostics_; }
+  // Steps that no formula could decide.
+  [[nodiscard]] std::uint64_t unjudged() const { return unjudged_ + (recheck_ ? recheck_->unjudged_count() : 0); }
+
+ private:
+  std::optional<Doubt> ReadLines(std::istream& in) {
+    std::string text;
+    while (std::getline(in, text)) {
+      ++line_;
+      const Json json = Json::parse(text, nullptr, false);
+      if (!json.is_object()) return Bad("this is no line of a witness");
+      auto doubt = json.contains("witness") ? Open(json["witness"]) : Look(json);
+      if (doubt) return doubt;
+    }
+    if (!recheck_) return Bad("the file holds no witness");
+    return Close();
+  }
+
+  Doubt Bad(std::string text) const { return {false, line_, std::move(text)}; }
+  Doubt Refuse(std::string text) const { return {true, line_, std::move(text)}; }
+
+  std::optional<Doubt> Close() {
+    if (!recheck_) return std::nullopt;
+    unjudged_ += recheck_->unjudged_count();
+    recheck_.reset();
+    if (state_.empty()) return Refuse("the behavior has no state");
+    if (auto refusal = trace_->Finish()) return Refuse(*refusal);
+    return std::nullopt;
+  }
+
+  std::optional<Doubt> Open(const Json& header) {
+    if (auto doubt = Close()) return doubt;
+    const auto field = [&](const char* name) {
+      const auto found = header.find(name);
+      return found != header.end() && found->is_string() ? found->get<std::string>() : std::string();
+    };
+    if (field("format") != "kelpie.witness/1" && field("format") != "kelpie.witness/2")
+      return Bad("the witness is of a format that is not known");
+    std::string error;
+    trace_ = WitnessTrace::Read(options_.trace.empty() ? field("trace") : options_.trace,
+                                header.value("salvage", false), error);
+    if (!trace_) return Bad("the trace cannot be read: " + error);
+    warnings_.insert(warnings_.end(), trace_->warnings().begin(), trace_->warnings().end());
+    std::set<std::string> supplied;
+    for (const auto& [name, value] : trace_->header().constants) supplied.insert(name);
+    tla::Diagnostics diagnostics;
+    const std::string config = options_.config.empty() ? field("config") : options_.config;
+    std::unique_lock loading(load::LoadingMutex());
+    program_ = load::LoadProgram(options_.spec.empty() ? field("spec_file") : options_.spec, config, true, supplied,
+                                 sources_, diagnostics, options_.library)
+                   .program;
+    loading.unlock();
+    diagnostics_ += tla::Render(sources_, diagnostics.list());
+    if (!program_) return Bad("the specification cannot be read");
+    auto constants = observe::ReadConstants(*program_, trace_->header());
+    if (!constants.ok()) return Bad(constants.error().message);
+    trace_->Use(program_);
+    hidden_max_.clear();
+    const Json hidden = header.value("hidden", Json::object());
+    for (const auto& [action, times] : hidden.items()) hidden_max_[action] = times.get<std::uint64_t>();
+    hidden_.clear();
+    recheck_ = std::make_unique<recheck::Recheck>(program_, std::move(constants.value()), options_.eval);
+    state_.clear();
+    return std::nullopt;
+  }
+
+  // Variables by name; what is not named keeps its value.
+  std::optional<Doubt> ReadState(const Json& values, eval::State& state) const {
+    if (!values.is_object()) return Bad("the line has no values");
+    std::size_t named = 0;
+    for (const auto& [name, json] : values.items()) {
+      const auto variable = program_->spec->FindVariable(name);
+      auto value = values_.Read(json);
+      if (!variable) return Bad("the specification has no variable " + name);
+      if (!value) return Bad("the value of " + name + " cannot be read");
+      state[variable->index] = std::move(*value);
+      ++named;
+    }
+    return state_.empty() && named < state.size() ? std::optional(Bad("a variable has no value")) : std::nullopt;
+  }
+
+  std::optional<Doubt> ReadEdit(const Json& json, eval::State& state) const {
+    constexpr std::size_t kPathMax = 200;  // as deep as a value may be
+    const Json& path = json.at("path");
+    if (!path.is_array() || path.empty() || path.size() > kPathMax) return Bad("the path of an edit cannot be read");
+    const std::string name = path.front();
+    const auto variable = program_->spec->FindVariable(name);
+    const auto kind = refine::FindEditKind(json.value("op", ""));
+    if (!variable) return Bad("the specification has no variable " + name);
+    if (!kind) return Bad("the op of an edit is none of set, delete, add, remove, splice");
+    refine::StateEdit edit{
+        *kind, variable->index, {}, {}, json.value("at", std::uint64_t{0}), json.value("count", std::uint64_t{0})};
+    for (std::size_t i = 1; i < path.size(); ++i) {
+      auto key = values_.Read(path[i]);
+      if (!key) return Bad("a key in an edit of " + name + " cannot be read");
+      edit.path.push_back(std::move(*key));
+    }
+    if (*kind != refine::EditKind::kDelete) {
+      auto value = values_.Read(json.value("value", Json()));
+      if (!value) return Bad("the value in an edit of " + name + " cannot be read");
+      edit.value = std::move(*value);
+    }
+    if (!refine::ApplyEdit(edit, state)) return Bad("an edit does not fit the value that " + name + " has");
+    return std::nullopt;
+  }
+
+  std::optional<Doubt> Look(const Json& json) {
+    if (!recheck_) return Bad("a line of a behavior stands before its witness line");
+    const std::string kind = json.value("kind", "");
+    const bool is_initial = kind == "initial";
+    if (is_initial != state_.empty()) return Refuse("a behavior begins with one initial state");
+    eval::State next = is_initial ? eval::State(program_->spec->variables.size()) : state_;
+    if (auto doubt = ReadState(json.value(is_initial ? "state" : "changed", Json()), next)) return doubt;
+    for (const Json& edit : json.value("edits", Json::array())) {
+      if (auto doubt = ReadEdit(edit, next)) return doubt;
+    }
+    const eval::State before = std::exchange(state_, std::move(next));
+    if (is_initial) {
+      auto refusal = recheck_->Begin(state_);
+      if (!refusal) refusal = trace_->Begin(state_);
+      return refusal ? std::optional(Refuse(*refusal)) : std::nullopt;
+    }
+    return LookAtStep(kind, json, before);
+  }
+
+  std::optional<Doubt> LookAtStep(const std::string& kind, const Json& json, const eval::State& before) {
+    recheck::ClaimedStep shown;
+    if (const auto action = json.find("action"); action != json.end() && action->is_string()) shown.action = *action;
+    const Json arguments = json.value("args", Json::object());  // items() refers to it
+    for (const auto& [name, argument] : arguments.items()) {
+      auto value = values_.Read(argument);
+      if (!value) return Bad("the argument " + name + " cannot be read");
+      shown.arguments.emplace_back(name, std::move(*value));
+    }
+    recheck::ClaimedStep claimed;
+    if (kind == "hidden") {
+      if (++hidden_[shown.action] > hidden_max_[shown.action])
+        return Refuse(shown.action + " may not happen unreported so often between two events");
+    } else {
+      const Json event = json.value("event", Json::object());
+      const trace::EventId id{event.value("node", ""), event.value("incarnation", std::uint64_t{0}),
+                              event.value("seq", std::uint64_t{0})};
+      const auto role = WitnessTrace::RoleOf(kind);
+      if (!role) return Bad("this kind of line is not known: " + kind);
+      if (auto refusal = trace_->Take(id, *role, before, state_, claimed)) return Refuse(*refusal);
+      if (*role != WitnessTrace::Role::kPlace) hidden_.clear();
+    }
+    if (kind == "observe" || kind == "place") {
+      const bool is_same = std::equal(before.begin(), before.end(), state_.begin(),
+                                      [](const eval::Value& a, const eval::Value& b) { return eval::Same(a, b); });
+      return is_same ? std::nullopt : std::optional(Refuse("an event that is no step changes nothing"));
+    }
+    ++steps_;
+    auto refusal = recheck_->Step(before, state_, shown);
+    if (!refusal && !claimed.action.empty()) refusal = Agree(claimed, shown, before);
+    return refusal ? std::optional(Refuse(*refusal)) : std::nullopt;
+  }
+
+  // What the event says it was: the same action with some of the arguments, or an operator around it.
+  std::optional<std::string> Agree(const recheck::ClaimedStep& claimed, const recheck::ClaimedStep& shown,
+                                   const eval::State& before) {
+    const auto is_shown = [&](const auto& argument) {
+      return std::any_of(shown.arguments.begin(), shown.arguments.end(), [&](const auto& one) {
+        return one.first == argument.first && eval::Same(one.second, argument.second);
+      });
+    };
+    const bool is_less =
+        claimed.action == shown.action && std::all_of(claimed.arguments.begin(), claimed.arguments.end(), is_shown);
+    return is_less ? std::nullopt : recheck_->Takes(before, state_, claimed);
+  }
+
+  const WitnessOptions& options_;
+  tla::SourceMap sources_;
+  std::string diagnostics_;
+  ItfReader values_;
+  trace::file::ReadWarnings warnings_;
+  std::uint64_t line_ = 0;
+  std::uint64_t steps_ = 0;
+  std::uint64_t unjudged_ = 0;
+  std::shared_ptr<const program::Program> program_;
+  std::unique_ptr<WitnessTrace> trace_;
+  std::map<std::string, std::uint64_t> hidden_max_;  // by action
+  std::map<std::string, std::uint64_t> hidden_;      // since the last event
+  std::unique_ptr<recheck::Recheck> recheck_;
+  eval::State state_;  // empty: none yet
+};
+
+}  // namespace
+
+report::WitnessVerdict RecheckWitness(const std::string& file, const WitnessOptions& options) {
+  using Outcome = report::WitnessVerdict::Outcome;
+  std::ifstream in(file, std::ios::binary);
+  Reader reader(options);
+  const std::optional<Doubt> doubt =
+      in ? reader.Run(in) : Doubt{false, 0, "there is no such file, or it cannot be read"};
+  report::WitnessVerdict verdict{.outcome = reader.unjudged() > 0 ? Outcome::kInconclusive : Outcome::kHolds,
+                                 .step_count = reader.steps(),
+                                 .undecided_count = reader.unjudged(),
+                                 .warnings = reader.warnings(),
+                                 .diagnostics = reader.diagnostics()};
+  if (!doubt) return verdict;
+  verdict.outcome = doubt->is_refusal ? Outcome::kRejected : Outcome::kBadInput;
+  verdict.line = doubt->line;
+  verdict.message = doubt->text;
+  return verdict;
+}
+
+}  // namespace kelpie::driver

@@ -1,0 +1,326 @@
+#include "checker/kelpie.h"
+
+#include <algorithm>
+#include <atomic>
+#include <chrono>
+#include <exception>
+#include <iterator>
+#include <mutex>
+#include <thread>
+#include <utility>
+
+#include "checker/driver/at_event.h"
+#include "checker/driver/event_stream.h"
+#include "checker/driver/trace_check.h"
+#include "checker/driver/witness_reader.h"
+#include "checker/eval/running.h"
+#include "checker/explore/simulator.h"
+#include "checker/load/spec_loading.h"
+#include "checker/minimize/minimize.h"
+#include "checker/os/stack.h"
+#include "checker/os/worker_pool.h"
+#include "checker/program/formula_parts.h"
+#include "checker/value/symbol.h"
+
+namespace kelpie {
+
+namespace {
+
+using TraceResults = std::vector<TraceResult>;
+
+tl::unexpected<Error> Failure(std::string message, Error::Kind kind = Error::Kind::kBadInput) {
+  if (message.ends_with('\n')) message.pop_back();
+  return tl::unexpected<Error>({.kind = kind, .message = std::move(message)});
+}
+
+// Runs `body` on a large stack and turns its exceptions into errors.
+template <typename T, typename Body>
+Result<T> RunGuarded(const Body& body) {
+  try {
+    std::optional<Result<T>> result;
+    os::RunOnLargeStack([&] { result.emplace(body()); });
+    return std::move(*result);
+  } catch (const os::ThreadStartError& error) {
+    return Failure(error.what(), Error::Kind::kNoThread);
+  } catch (const std::exception& error) {
+    return Failure(error.what(), Error::Kind::kInternal);
+  }
+}
+
+template <typename T>
+Result<T> WithError(tl::expected<T, std::string> result) {
+  if (!result) return Failure(std::move(result.error()));
+  return std::move(*result);
+}
+
+eval::EvalOptions EvalOptionsOf(const EvaluationOptions& options, bool with_coverage = false) {
+  eval::EvalOptions converted;
+  converted.limits = options.limits;
+  converted.print = options.print;
+  converted.outside = std::make_shared<os::ProcessOutside>(options.outside);
+  converted.counts_truths = with_coverage;
+  converted.use_caches = options.use_caches;
+  return converted;
+}
+
+driver::CheckOptions DriverOptionsOf(const CheckOptions& options) {
+  driver::CheckOptions converted{.specs = options.specs,
+                                 .is_all_specs = options.is_all_specs,
+                                 .config = options.config,
+                                 .library = options.library,
+                                 .maps = options.maps,
+                                 .budget = options.budget,
+                                 .eval = EvalOptionsOf(options.evaluation, options.with_coverage),
+                                 .guards = options.guards,
+                                 .reading = ReadingOptionsOf(options),
+                                 .is_hidden_limited = options.is_hidden_limited,
+                                 .is_depth_first = options.is_depth_first,
+                                 .assume_order = options.assume_order,
+                                 .at = options.at,
+                                 .checkpoint = options.checkpoint};
+  auto& is_interrupted = converted.guards.limits.solver.is_interrupted;
+  if (!is_interrupted) is_interrupted = &os::Interrupt::is_met;
+  return converted;
+}
+
+void ApplyStrict(refine::CheckResult& result) {
+  const refine::Vacuity& vacuity = result.vacuity;
+  const bool is_vacuous =
+      !vacuity.unread_fields.empty() || !vacuity.never_taken.empty() || !vacuity.trivial_invariants.empty();
+  if (result.verdict != Verdict::kConforms || !is_vacuous) return;
+  result.verdict = Verdict::kInconclusive;
+  result.limit = refine::LimitReached{"vacuity", 0, "without --strict"};
+}
+
+// The results are in the order of the traces, whichever thread finishes first.
+TraceResults CheckInParallel(const std::vector<std::string>& traces, const CheckOptions& options) {
+  driver::CheckOptions shared = DriverOptionsOf(options);
+  if (options.follow) shared.following = std::make_shared<driver::Following>();
+  const std::size_t jobs = std::clamp<std::size_t>(options.jobs, 1, traces.size());
+  std::optional<eval::CountedStrings> strings;
+  if (jobs == 1 && options.is_sole_user) strings.emplace();
+  std::vector<TraceResults> by_trace(traces.size());
+  std::atomic<std::size_t> next = 0;
+  os::WorkerPool(jobs).Run(jobs, [&](std::size_t) {
+    for (std::size_t i = next++; i < traces.size(); i = next++) by_trace[i] = driver::CheckTrace(traces[i], shared);
+  });
+  TraceResults results;
+  for (TraceResults& of_trace : by_trace) std::move(of_trace.begin(), of_trace.end(), std::back_inserter(results));
+  return results;
+}
+
+explore::ExploreResult SimulateBehaviors(eval::Evaluator& evaluator, const ExploreOptions& options) {
+  constexpr std::uint64_t kInitialMax = 20'000'000;  // they are listed before one of them is chosen
+  explore::SimulateOptions simulate;
+  simulate.behavior_count = options.behavior_count;
+  simulate.seed = options.seed;
+  if (options.depth_max > 0) simulate.depth_max = options.depth_max;
+  simulate.initial_max = options.states_max > 0 ? options.states_max : kInitialMax;
+  simulate.check_deadlock = options.check_deadlock;
+  simulate.check_liveness = options.check_liveness;
+  simulate.liveness = options.liveness;
+  simulate.is_called_generate = options.is_called_generate;
+  return explore::Simulate(evaluator, simulate);
+}
+
+explore::ExploreResult ExploreStates(eval::Evaluator& evaluator, const ExploreOptions& options) {
+  explore::ExploreOptions search;
+  search.states_max = options.states_max > 0 ? options.states_max : UINT64_MAX;
+  search.depth_max = options.depth_max > 0 ? options.depth_max : UINT64_MAX;
+  search.memory_max = options.memory_bytes_max > 0 ? options.memory_bytes_max : os::MemoryBytesMax() / 2;
+  search.spill_directory = options.spill_directory;
+  search.check_deadlock = options.check_deadlock;
+  search.check_liveness = options.check_liveness;
+  search.continues = options.continues;
+  search.refine_all = options.refine_all;
+  search.liveness = options.liveness;
+  search.progress = options.progress;
+  search.show_graph = options.show_graph;
+  search.worker_count =
+      options.worker_count > 0 ? options.worker_count : std::max(1U, std::thread::hardware_concurrency());
+  if (search.worker_count == 1) return explore::Explore(evaluator, search);
+  os::WorkerPool pool(search.worker_count);
+  search.execute = [&pool](std::size_t count, const std::function<void(std::size_t)>& job) { pool.Run(count, job); };
+  return explore::Explore(evaluator, search);
+}
+
+// What the user should know about the model beside its result.
+std::vector<report::Warning> WarningsOf(const program::Program& program, bool checks_liveness) {
+  std::vector<report::Warning> warnings;
+  // TLC's answer may be wrong there; ours is not, at a price.
+  if (checks_liveness && program.model->symmetry && !program.liveness.empty()) {
+    warnings.push_back({"model-symmetry", "SYMMETRY is not used for the liveness property " +
+                                              program.liveness.front().name +
+                                              ": it is judged on all states, which takes time and memory as without "
+                                              "SYMMETRY"});
+  }
+  for (const std::string& module : program.spec->module_files) {
+    std::string text = load::JavaOverrideOf(module);
+    if (text.empty()) continue;
+    text.append(" is not read: the operators of ")
+        .append(module)
+        .append(" have the meaning that their text gives them");
+    warnings.push_back({"module-class", std::move(text)});
+  }
+  return warnings;
+}
+
+}  // namespace
+
+trace::order::MergeOptions ReadingOptionsOf(const CheckOptions& options) {
+  trace::order::MergeOptions reading;
+  reading.allow_lost_causes = true;
+  reading.lanes.reader.is_foreign = !options.maps.empty();
+  reading.adds_lost_nodes = reading.lanes.reader.salvage = options.salvage;
+  // What was cut out of a longer trace begins at any seq, and names causes that were cut off.
+  reading.allow_missing_causes = reading.lanes.reader.any_first_seq = options.budget.start.has_value();
+  return reading;
+}
+
+Result<TraceResults> CheckTraces(const std::vector<std::string>& traces, const CheckOptions& options) {
+  if (traces.empty()) return Failure("there is no trace to check");
+  if (traces.size() > 1 && (options.follow || options.checkpoint.is_wanted()))
+    return Failure("following and checkpoints take one trace at a time");
+  return RunGuarded<TraceResults>([&] {
+    TraceResults results = CheckInParallel(traces, options);
+    for (TraceResult& checked : results) {
+      if (options.is_strict && options.at == 0) ApplyStrict(checked.result);
+    }
+    return results;
+  });
+}
+
+struct TraceChecker::State {
+  CheckOptions options;
+  driver::EventStream stream;
+};
+
+TraceChecker::TraceChecker(std::unique_ptr<State> state) : state_(std::move(state)) {}
+TraceChecker::TraceChecker(TraceChecker&&) noexcept = default;
+TraceChecker& TraceChecker::operator=(TraceChecker&&) noexcept = default;
+TraceChecker::~TraceChecker() = default;
+
+Result<TraceChecker> TraceChecker::Start(const trace::Header& header, const CheckOptions& options) {
+  if (options.follow || options.checkpoint.is_wanted())
+    return Failure("a TraceChecker can neither follow a file nor use checkpoints");
+  return RunGuarded<TraceChecker>([&]() -> Result<TraceChecker> {
+    auto state = std::make_unique<State>();
+    state->options = options;
+    const trace::Status opened = state->stream.Open(header, DriverOptionsOf(options));
+    if (!opened.ok()) return Failure(opened.error().Render());
+    return TraceChecker(std::move(state));
+  });
+}
+
+bool TraceChecker::Feed(const trace::Event& event) { return state_->stream.Append(event); }
+
+Result<TraceResults> TraceChecker::Finish() {
+  if (const trace::Status& closed = state_->stream.Close(); !closed.ok()) return Failure(closed.error().Render());
+  return CheckTraces({state_->stream.path()}, state_->options);
+}
+
+Result<std::vector<eval::Value>> Evaluate(const TraceResult& checked, const std::string& expression,
+                                          const CheckOptions& options) {
+  if (!checked.program || checked.frontier.empty()) return Failure("the result has no states; set CheckOptions::at");
+  return RunGuarded<std::vector<eval::Value>>(
+      [&] { return WithError(driver::EvaluateInFrontier(checked, expression, DriverOptionsOf(options))); });
+}
+
+bool CanMinimize(const TraceResult& checked) {
+  const refine::CheckResult& result = checked.result;
+  return result.verdict == Verdict::kViolates && result.failed_at && result.failed_at->index > 0 &&
+         checked.trace != "-";
+}
+
+Result<MinimizeResult> Minimize(const TraceResult& violation, const CheckOptions& options,
+                                const MinimizeOptions& minimize_options) {
+  if (!CanMinimize(violation)) return Failure("only a trace file with a rejected event can be minimized");
+  if (minimize_options.folder.empty()) return Failure("the minimized trace needs a folder");
+  return RunGuarded<MinimizeResult>(
+      [&] { return WithError(minimize::Minimize(violation, DriverOptionsOf(options), minimize_options)); });
+}
+
+Result<RecheckResult> Recheck(const std::string& witness_file, const RecheckOptions& options) {
+  return RunGuarded<RecheckResult>([&] {
+    eval::EvalOptions uncached = EvalOptionsOf(options.evaluation);
+    uncached.use_caches = false;
+    RecheckResult result =
+        driver::RecheckWitness(witness_file, {options.trace, options.spec, options.config, options.library, uncached});
+    if (options.is_strict && result.outcome == RecheckResult::Outcome::kHolds && !result.warnings.empty())
+      result.outcome = RecheckResult::Outcome::kInconclusive;
+    return result;
+  });
+}
+
+Result<Spec> LoadSpec(const SpecOptions& options) {
+  return RunGuarded<Spec>([&]() -> Result<Spec> {
+    const std::lock_guard loading(load::LoadingMutex());
+    const auto sources = std::make_shared<tla::SourceMap>();
+    tla::Diagnostics diagnostics;
+    const load::LoadedSpec loaded =
+        load::LoadProgram(options.file, options.config, false, {}, *sources, diagnostics, options.library);
+    load::ReportUntranslated(loaded, *sources, diagnostics);
+    if (loaded.program && !diagnostics.has_errors())
+      return Spec{loaded.config_file, loaded.program, sources, diagnostics.list()};
+    tl::unexpected<Error> failure = Failure(tla::Render(*sources, diagnostics.list()));
+    failure.value().diagnostics = diagnostics.list();
+    failure.value().sources = sources;
+    return failure;
+  });
+}
+
+Result<ExploreResult> Explore(const Spec& spec, const ExploreOptions& options) {
+  using Clock = std::chrono::steady_clock;
+  if (!spec.program) return Failure("no specification is loaded");
+  return RunGuarded<ExploreResult>([&] {
+    eval::EvalOptions eval_options = EvalOptionsOf(options.evaluation, options.with_coverage);
+    eval_options.running = std::make_shared<eval::RunningExploration>();
+    eval_options.running->seed = options.seed;
+    eval_options.running->seconds = [start = Clock::now()] {
+      return std::chrono::duration_cast<std::chrono::seconds>(Clock::now() - start).count();
+    };
+    eval::Evaluator evaluator(spec.program, {}, eval_options);
+    const bool is_simulation = options.behavior_count > 0;
+    const Clock::time_point begin = Clock::now();
+    ExploreResult explored;
+    explored.result = is_simulation ? SimulateBehaviors(evaluator, options) : ExploreStates(evaluator, options);
+    explored.seconds = std::chrono::duration<double>(Clock::now() - begin).count();
+    explored.warnings = WarningsOf(*spec.program, options.check_liveness && !is_simulation);
+    return explored;
+  });
+}
+
+Result<InductionResult> CheckInductive(const Spec& spec, const InductionOptions& options) {
+  if (!spec.program) return Failure("no specification is loaded");
+  return RunGuarded<InductionResult>([&]() -> Result<InductionResult> {
+    const program::Program& program = *spec.program;
+    InductionResult induction;
+    std::vector<program::ExprId> conjuncts;
+    const auto add = [&](const std::string& name, program::ExprId expr) {
+      induction.predicate += (induction.predicate.empty() ? "" : " /\\ ") + name;
+      for (const program::ExprId conjunct : program::ConjunctsOf(program, expr)) conjuncts.push_back(conjunct);
+    };
+    for (const std::string& name : options.predicates) {
+      const auto definition = program.spec->FindDefinition(name);
+      const bool is_predicate = definition && program.spec->definition(*definition).parameters.empty() &&
+                                program.expr(program.Body(*definition)).level <= resolve::Level::kState;
+      if (!is_predicate) {
+        return Failure("--inductive " + name + ": " + program.spec->name +
+                       " has no predicate of this name about states");
+      }
+      add(name, program.Body(*definition));
+    }
+    if (options.predicates.empty()) {
+      for (const program::Invariant& invariant : program.invariants) add(invariant.name, invariant.expr);
+      if (conjuncts.empty())
+        return Failure("--inductive: the model has no invariant; name a predicate: --inductive TypeOK");
+    }
+    eval::Evaluator evaluator(spec.program, {}, EvalOptionsOf(options.evaluation));
+    symbolic::SolverCounts counts;
+    induction.result = symbolic::CheckInductive(spec.program, evaluator, conjuncts, {}, counts);
+    induction.query_count = counts.queries;
+    return induction;
+  });
+}
+
+}  // namespace kelpie

@@ -1,0 +1,211 @@
+// The checker as a C++ library. The verbs check, explore and recheck are clients of this interface.
+//
+//   const auto results = kelpie::CheckTraces({"run-7"}, {.specs = {"Stock.tla"}});
+//   if (!results) std::cerr << results.error().message << "\n";
+//   else if (results->front().result.verdict == kelpie::Verdict::kConforms) ...
+//
+// With default options a function gives the result that its verb gives without flags. Nothing here prints or throws.
+// The work runs on a thread with a large stack, and so do the callbacks in the options. docs/embedding.md has a whole
+// program.
+// Threads: calls may run at the same time if they share no Spec, result or TraceChecker.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <tl/expected.hpp>
+#include <vector>
+
+#include "checker/driver/checkpoint_options.h"
+#include "checker/minimize/minimize_options.h"
+#include "checker/os/outside.h"
+#include "checker/refine/checker.h"
+#include "checker/report/results.h"
+#include "trace/order/merged_trace.h"
+
+namespace kelpie {
+
+// Why a call has no result. A violation, a reached limit and an unreadable trace are results, not errors.
+struct Error {
+  enum class Kind : std::uint8_t {
+    kBadInput,  // a specification, an expression or an option cannot be used
+    kNoThread,  // the system refused to start a thread
+    kInternal,  // a bug in Kelpie, or no memory is left
+  };
+  Kind kind = Kind::kBadInput;
+  std::string message;                            // without a final line break
+  std::vector<tla::Diagnostic> diagnostics;       // of LoadSpec; `message` is their text
+  std::shared_ptr<const tla::SourceMap> sources;  // the files that they point into
+};
+
+template <typename T>
+using Result = tl::expected<T, Error>;
+
+// Options of every call that evaluates a specification.
+struct EvaluationOptions {
+  eval::EvalLimits limits;
+  os::OutsideOptions outside;                     // by default a specification may read files and nothing else
+  bool use_caches = true;                         // --no-caches: false
+  std::function<void(const std::string&)> print;  // receives the output of Print and PrintT
+};
+
+// --- Trace checking
+
+using Verdict = refine::Verdict;
+// The result for one trace and one specification. checker/report renders it as text, JSON, JUnit or HTML.
+using TraceResult = report::CheckCase;
+
+struct CheckOptions {
+  std::vector<std::string> specs;    // --spec: files or folders; empty: the specifications that the trace names
+  bool is_all_specs = false;         // --all-specs
+  std::string config;                // --config; empty: F.trace.cfg or F.cfg beside each specification
+  std::vector<std::string> library;  // --library
+  std::vector<std::string> maps;     // --map
+  bool is_strict = false;            // --strict
+  bool salvage = false;              // --salvage
+  bool assume_order = false;         // --assume-order
+  bool is_depth_first = false;       // --depth-first
+  bool with_coverage = false;        // --coverage
+  std::uint64_t at = 0;              // --at: stop after this event and fill TraceResult::frontier; 0: check all events
+  std::size_t jobs = 1;              // --jobs
+  refine::Budget budget;             // hidden actions, --start and the limits of the search
+  // --max-hidden. If false, budget.hidden.steps_max is raised to the bound of each hidden action.
+  bool is_hidden_limited = false;
+  refine::GuardOptions guards = {.engine = refine::GuardEngine::kAuto};  // --guards and the limits of the solver
+  EvaluationOptions evaluation;
+  // These two take one trace at a time. With `follow` or a checkpoint file the call handles SIGINT and SIGTERM.
+  bool follow = false;  // --follow
+  driver::CheckpointOptions checkpoint;
+  // True promises that no other thread uses the checker during the call or while its results live. With one job the
+  // strings of a trace are then freed after use. Otherwise each distinct string is kept until the process ends.
+  bool is_sole_user = false;
+};
+
+// Returns a result for each trace and each of its specifications, in the order of `traces`, and at least one for each
+// trace. A trace is a file, a folder of files, or "-" for standard input. If the canonical order of its events is
+// rejected, the other orders are searched.
+[[nodiscard]] Result<std::vector<TraceResult>> CheckTraces(const std::vector<std::string>& traces,
+                                                           const CheckOptions& options = {});
+
+// Checks the events that a program produces, while it runs.
+//
+//   auto checker = TraceChecker::Start(header, options);
+//   while (checker->Feed(NextEvent())) ...
+//   const auto results = checker->Finish();
+//
+// The search over orders reads a trace twice, so the events are stored in a temporary file. TraceResult::trace names
+// that file, which is removed with this object. Cost: Feed writes the event and waits for a second thread to check it;
+// Finish checks all events again.
+class TraceChecker {
+ public:
+  // Requires: `options` has neither `follow` nor a checkpoint.
+  [[nodiscard]] static Result<TraceChecker> Start(const trace::Header& header, const CheckOptions& options = {});
+  TraceChecker(TraceChecker&&) noexcept;
+  TraceChecker& operator=(TraceChecker&&) noexcept;
+  ~TraceChecker();
+
+  // The events of one node come in the order of their `seq`. Returns false once there is a violation that no later
+  // event can undo, or an event could not be stored; Finish reports which. With several nodes a violation is certain
+  // only after each of them has sent a later event.
+  bool Feed(const trace::Event& event);
+  // Ends the trace. Returns what CheckTraces returns for a file with the events that were fed.
+  [[nodiscard]] Result<std::vector<TraceResult>> Finish();
+
+ private:
+  struct State;
+  explicit TraceChecker(std::unique_ptr<State> state);
+  std::unique_ptr<State> state_;
+};
+
+// The next three functions take the options that the trace was checked with.
+
+// The value of a TLA+ expression in each state of `checked.frontier` (--eval).
+[[nodiscard]] Result<std::vector<eval::Value>> Evaluate(const TraceResult& checked, const std::string& expression,
+                                                        const CheckOptions& options);
+
+using MinimizeOptions = minimize::MinimizeOptions;
+using MinimizeResult = minimize::MinimizeResult;
+
+// Writes a small trace that is rejected for the same reason as `violation`. Fails unless CanMinimize(violation).
+[[nodiscard]] Result<MinimizeResult> Minimize(const TraceResult& violation, const CheckOptions& options,
+                                              const MinimizeOptions& minimize_options);
+// Is an event of the trace rejected, and can the trace be read again?
+[[nodiscard]] bool CanMinimize(const TraceResult& checked);
+
+// How a check reads its trace, for callers that want to see the same events.
+[[nodiscard]] trace::order::MergeOptions ReadingOptionsOf(const CheckOptions& options);
+
+// --- Witnesses
+
+struct RecheckOptions {
+  std::string trace;                 // --trace; empty: the one that the witness names
+  std::string spec;                  // --spec; empty: the one that the witness names
+  std::string config;                // --config
+  std::vector<std::string> library;  // --library
+  bool is_strict = false;            // --strict
+  EvaluationOptions evaluation;      // use_caches is ignored
+};
+
+using RecheckResult = report::WitnessVerdict;
+
+// Validates the file of `check --witness` step by step, without the search and without caches.
+[[nodiscard]] Result<RecheckResult> Recheck(const std::string& witness_file, const RecheckOptions& options = {});
+
+// --- Model checking
+
+struct SpecOptions {
+  std::string file;
+  std::string config;                // --config; empty: F.cfg beside the specification
+  std::vector<std::string> library;  // --library
+};
+
+// A specification with its model, compiled.
+struct Spec {
+  std::string config_file;  // empty: there is none
+  std::shared_ptr<const program::Program> program;
+  std::shared_ptr<const tla::SourceMap> sources;
+  std::vector<tla::Diagnostic> warnings;
+};
+
+[[nodiscard]] Result<Spec> LoadSpec(const SpecOptions& options);
+
+struct ExploreOptions {
+  std::size_t worker_count = 1;        // --workers; 0: one for each processor
+  std::optional<bool> check_deadlock;  // --deadlock; absent: as the model file says
+  bool check_liveness = true;          // --skip-liveness: false
+  bool continues = false;              // --continue
+  bool refine_all = false;             // --refine-all
+  bool with_coverage = false;          // --coverage
+  std::uint64_t behavior_count = 0;    // --simulate: the number of random behaviors; 0: explore all states
+  bool is_called_generate = false;     // --generate in place of --simulate
+  std::uint64_t seed = 1;              // --seed
+  // Reaching a limit ends the exploration with Outcome::kLimit.
+  std::uint64_t depth_max = 0;         // --depth; 0: none, or behaviors of 100 states
+  std::uint64_t states_max = 0;        // --max-states; 0: none
+  std::uint64_t memory_bytes_max = 0;  // --max-memory; 0: half of the machine's memory
+  std::string spill_directory;         // --spill
+  liveness::LivenessOptions liveness;  // --max-tableau
+  EvaluationOptions evaluation;
+  std::function<void(const explore::Progress&)> progress;      // called every 65,536 distinct states
+  std::function<void(const explore::StateGraph&)> show_graph;  // called at the end; the graph lives during that call
+};
+
+using ExploreResult = report::Exploration;
+
+// Checks the invariants and properties of the model on all reachable states, or on random behaviors.
+[[nodiscard]] Result<ExploreResult> Explore(const Spec& spec, const ExploreOptions& options = {});
+
+struct InductionOptions {
+  std::vector<std::string> predicates;  // names of state predicates; empty: the invariants of the model
+  EvaluationOptions evaluation;
+};
+
+using InductionResult = report::Induction;
+
+// Does the conjunction of the predicates hold initially, and does every step preserve it?
+[[nodiscard]] Result<InductionResult> CheckInductive(const Spec& spec, const InductionOptions& options = {});
+
+}  // namespace kelpie

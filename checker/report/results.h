@@ -1,0 +1,79 @@
+// The results of the checker's calls, with what the reports need to show them.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checker/explore/explorer.h"
+#include "checker/refine/verdict.h"
+#include "checker/report/story.h"
+#include "checker/symbolic/induction.h"
+#include "tla/source/diagnostic.h"
+#include "trace/file/read_warning.h"
+
+namespace kelpie::report {
+
+// One checked pair of trace and spec, with what is needed to show places and names.
+struct CheckCase {
+  std::string trace;
+  std::string spec_file;
+  std::string config_file;  // empty: none
+  std::string replay;       // the command that runs this check again
+  std::shared_ptr<const tla::SourceMap> sources;
+  std::shared_ptr<const program::Program> program;  // null when the spec could not be loaded
+  refine::CheckResult result;
+  double seconds = 0;
+  std::vector<tla::Diagnostic> diagnostics;
+  std::vector<std::string> unseen_specs;  // in the last case of a trace: those of a folder that see no event of it
+  std::uint64_t at = 0;                   // --at: the last event that was looked at
+  std::vector<eval::State> frontier;      // --at: the states that explain the events up to there
+  std::vector<PlacedEvent> around;        // the refused event, where somebody wants to see them (--html)
+  std::vector<refine::EventReference> owed_since;  // events since which liveness properties are owed something
+};
+
+// The frontier of a check with --at.
+struct StatesAt {
+  const CheckCase* check = nullptr;
+  std::optional<std::vector<eval::Value>> values;  // --eval: one for each state
+
+  [[nodiscard]] bool is_rejected() const { return check->result.verdict == refine::Verdict::kViolates; }
+  // The states are those before this event if it is rejected, else those after it.
+  [[nodiscard]] std::uint64_t event_index() const {
+    return is_rejected() && check->result.failed_at ? check->result.failed_at->index : check->at;
+  }
+};
+
+struct WitnessVerdict {
+  enum class Outcome : std::uint8_t { kHolds, kRejected, kInconclusive, kBadInput };
+  Outcome outcome = Outcome::kHolds;
+  std::uint64_t line = 0;  // of kRejected and kBadInput: the line of the witness, 1-based; 0: the whole file
+  std::string message;     // what is wrong there
+  std::uint64_t step_count = 0;
+  std::uint64_t undecided_count = 0;   // steps that bind a variable in an infinite set
+  trace::file::ReadWarnings warnings;  // parts of the trace that were not read
+  std::string diagnostics;             // the errors and warnings of the specification, as text
+
+  [[nodiscard]] bool has_message() const { return outcome == Outcome::kRejected || outcome == Outcome::kBadInput; }
+};
+
+struct Warning {
+  std::string code;
+  std::string text;
+};
+
+struct Exploration {
+  explore::ExploreResult result;
+  double seconds = 0;
+  std::vector<Warning> warnings;  // about the model
+};
+
+struct Induction {
+  symbolic::InductionResult result;
+  std::string predicate;  // "TypeOK /\ Safe"
+  std::uint64_t query_count = 0;
+};
+
+}  // namespace kelpie::report
