@@ -27,9 +27,6 @@ struct FixedElements {
   Value set = Value::Unset();  // of them, once it was asked for
 };
 
-// Values of files by operator and path, as they were when an evaluator first read them.
-using FileValues = std::map<std::pair<resolve::Builtin, std::string>, Value>;
-
 inline constexpr std::int8_t kNotLooked = -1;
 
 // What it takes to make a function or set of the state of what it was (derived_since.cpp).

@@ -2,7 +2,7 @@
 //
 //   Value* frame = frames.Push(unit.frame_size);  ...  frames.Pop(unit.frame_size);
 //
-// Slots are not cleared by Pop: see machine.h. Cost: O(1); memory: the deepest stack so far.
+// Slots are not cleared by Pop: see interpreter.h. Cost: O(1); memory: the deepest stack so far.
 #pragma once
 
 #include <algorithm>

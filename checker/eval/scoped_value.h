@@ -11,9 +11,13 @@ template <typename T>
 class ScopedValue {
  public:
   ScopedValue(T& variable, T value) : variable_(variable), saved_(std::exchange(variable, std::move(value))) {}
+  // Leaves the value as it is for now.
+  explicit ScopedValue(T& variable) : variable_(variable), saved_(variable) {}
   ~ScopedValue() { variable_ = std::move(saved_); }
   ScopedValue(const ScopedValue&) = delete;
   ScopedValue& operator=(const ScopedValue&) = delete;
+
+  [[nodiscard]] const T& saved() const { return saved_; }
 
  private:
   T& variable_;

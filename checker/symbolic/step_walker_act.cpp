@@ -5,7 +5,7 @@
 
 namespace kelpie::symbolic {
 
-// As Machine::ActApplication and Machine::ActClaimed.
+// As ActApplication and ActClaimed of eval::SuccessorGenerator.
 void StepWalker::ActApplication(NodeId id, const Node& n, Role role, Continuation k) {
   const program::Call& call = e_.code().calls[n.b];
   for (const auto slot : call.memo_slots) e_.frame()->slots[slot].value.reset();

@@ -1,12 +1,18 @@
-// Why there was no successor: the way that came furthest, conjunct by conjunct.
-#include <algorithm>
+#include "checker/eval/action/miss.h"
 
-#include "checker/eval/scopes.h"
+#include <algorithm>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "checker/eval/interpreter.h"
 #include "checker/eval/work_limit.h"
 
 namespace kelpie::eval {
 
 namespace {
+
+void CollectParts(Interpreter& in, NodeId id, Value* f, std::vector<ConjunctValue::Part>& parts, std::size_t depth);
 
 // May a described set be made to be shown? Not where it is put together of subsets, functions or products.
 bool IsListed(const Code& code, NodeId id) {
@@ -37,185 +43,68 @@ bool IsListed(const Code& code, NodeId id) {
   }
 }
 
-}  // namespace
-
-// Keeps the way that passed the most conjuncts below the claimed operator; ties keep the
-// first, which is the first in text order.
-void Machine::Miss(NodeId id, Value* f, std::optional<std::uint32_t> slot, std::optional<Value> expected) {
-  if (now_.request == nullptr || now_.request->nearest == nullptr) return;
-  if (now_.request->claim != nullptr && !now_.is_entered) return;
-  NearestMiss& best = *now_.request->nearest;
-  const bool is_first = best.conjuncts.empty() && !best.error;
-  if (!is_first && passed_.size() <= best.passed_count) return;
-  best = NearestMiss{};
-  best.passed_count = passed_.size();
-  // An \E is missed when its set has no element that the claim allows, whatever its body says of the next state.
-  const auto is_of_state = [&](const Binder& binder) { return binder.set == kNoNode || !nodes_[binder.set].is_step(); };
-  best.is_guard = !nodes_[id].is_step() ||
-                  (nodes_[id].op == Opcode::kExists && std::ranges::all_of(code_->bound(nodes_[id]), is_of_state));
-  best.action = CurrentAction();
-  // Describing evaluates; it must not be described itself.
-  const SuccessorRequest* saved = now_.request;
-  now_.request = nullptr;
-  std::vector<ConjunctValue> conjuncts;
-  for (const PassedLeaf& leaf : passed_) {
-    // UNCHANGED <<x, y>> is one conjunct of the text.
-    const bool repeats = !conjuncts.empty() && conjuncts.back().expr == nodes_[leaf.node].origin;
-    if (!repeats) conjuncts.push_back(Describe(leaf.node, leaf.frame, ConjunctValue::Truth::kTrue));
-  }
-  if (!conjuncts.empty() && conjuncts.back().expr == nodes_[id].origin) conjuncts.pop_back();
-  ConjunctValue missed = Describe(id, f, ConjunctValue::Truth::kFalse);
-  missed.slot = slot;
-  missed.expected = std::move(expected);
-  conjuncts.push_back(std::move(missed));
-  AddRemaining(conjuncts);
-  now_.request = saved;
-  best.conjuncts = std::move(conjuncts);
-}
-
-void Machine::AddRemaining(std::vector<ConjunctValue>& conjuncts) {
-  for (const AndFrame* frame = now_.and_top; frame != nullptr; frame = frame->outer) {
-    const Node& node = nodes_[frame->node];
-    if (program_.expr(node.origin).kind == resolve::ExprKind::kUnchanged) continue;
-    for (std::size_t i = frame->index + 1; i < node.list_size; ++i) {
-      const NodeId operand = code_->lists[node.list + i];
-      ConjunctValue::Truth truth = ConjunctValue::Truth::kUnknown;
-      if (!nodes_[operand].is_step()) {
-        try {
-          truth = Test(operand, frame->frame) ? ConjunctValue::Truth::kTrue : ConjunctValue::Truth::kFalse;
-        } catch (const EvalFailure&) {
-          if (!WorkLimit::is_reached()) truth = ConjunctValue::Truth::kError;
-        }
-      }
-      conjuncts.push_back(Describe(operand, frame->frame, truth));
-    }
-  }
-}
-
-void Machine::MissError(const EvalError& error) {
-  if (now_.request == nullptr || now_.request->nearest == nullptr) return;
-  now_.request->nearest->error = error;
-}
-
-ConjunctValue Machine::Describe(NodeId id, Value* f, ConjunctValue::Truth truth) {
-  ConjunctValue conjunct;
-  conjunct.expr = nodes_[id].origin;
-  conjunct.truth = truth;
-  CollectParts(id, f, conjunct.parts, 0);
-  if (truth == ConjunctValue::Truth::kFalse && !nodes_[id].is_step()) CollectCauses(id, f, conjunct.causes);
-  return conjunct;
-}
-
-// Follows a false state predicate inwards to the first part of it that is false: through
-// conjunctions, the conclusion of an implication, LET and the operators that it applies.
-void Machine::CollectCauses(NodeId id, Value* f, std::vector<ConjunctValue::Cause>& causes) {
-  constexpr std::size_t kCausesMax = 6;
-  const Node& node = nodes_[id];
-  const auto follow = [&](NodeId part) {
-    if (causes.size() >= kCausesMax) return;
-    ConjunctValue::Cause cause{nodes_[part].origin, {}};
-    CollectParts(part, f, cause.parts, 0);
-    causes.push_back(std::move(cause));
-    CollectCauses(part, f, causes);
-  };
-  try {
-    if (node.op == Opcode::kAnd) {
-      for (const NodeId operand : code_->list(node)) {
-        if (Test(operand, f)) continue;
-        follow(operand);
-        return;
-      }
-    } else if (node.op == Opcode::kImplies) {
-      follow(node.b);
-    } else if (node.op == Opcode::kForAll) {
-      // The frame keeps the binding that decided: it is the one to name.
-      if (HasDecisive(node, 0, 0, f, false)) follow(node.a);
-    } else if (node.op == Opcode::kNot) {
-      NodeId exists = node.a;
-      while (nodes_[exists].op == Opcode::kInline || nodes_[exists].op == Opcode::kCount) exists = nodes_[exists].a;
-      if (nodes_[exists].op != Opcode::kExists || !HasDecisive(nodes_[exists], 0, 0, f, true)) return;
-      ConjunctValue::Cause cause{node.origin, {}};
-      CollectParts(nodes_[exists].a, f, cause.parts, 0);
-      causes.push_back(std::move(cause));
-    } else if (node.op == Opcode::kCount) {
-      CollectCauses(node.a, f, causes);
-    } else if (node.op == Opcode::kInline) {
-      const program::Call& call = code_->calls[node.b];
-      for (const SlotId slot : call.memo_slots) f[slot] = Value::Unset();
-      const Opcode body = nodes_[node.a].op;
-      if (!call.definition.is_valid() || body == Opcode::kAnd || body == Opcode::kInline) {
-        CollectCauses(node.a, f, causes);
-      } else {
-        follow(node.a);
-      }
-    }
-  } catch (const EvalFailure&) {
-    return;  // the causes found so far are still right
-  }
-}
-
 // A variable, or f[i].g... over one: its value and its place in the state.
-bool Machine::AddPlace(NodeId id, Value* f, std::vector<ConjunctValue::Part>& parts) {
+bool AddPlace(Interpreter& in, NodeId id, Value* f, std::vector<ConjunctValue::Part>& parts) {
   std::vector<NodeId> steps;
   NodeId root = id;
-  while (nodes_[root].op == Opcode::kApply) {
+  while (in.node(root).op == Opcode::kApply) {
     steps.push_back(root);
-    root = nodes_[root].a;
+    root = in.node(root).a;
   }
-  const Node& base = nodes_[root];
+  const Node& base = in.node(root);
   if (base.op != Opcode::kVariable && base.op != Opcode::kNextVariable) return false;
   ConjunctValue::Part part;
-  part.span = SpanOf(id);
-  part.is_primed = base.op == Opcode::kNextVariable && !now_.is_init;
-  part.variable = program_.SlotName(base.a);
-  for (auto step = steps.rbegin(); step != steps.rend(); ++step) part.path.push_back(Finite(nodes_[*step].b, f));
-  part.value = Finite(id, f);
+  part.span = in.SpanOf(id);
+  part.is_primed = base.op == Opcode::kNextVariable && !in.now().is_init;
+  part.variable = in.program().SlotName(base.a);
+  for (auto step = steps.rbegin(); step != steps.rend(); ++step) part.path.push_back(in.Finite(in.node(*step).b, f));
+  part.value = in.Finite(id, f);
   parts.push_back(std::move(part));
   for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
-    if (nodes_[nodes_[*step].b].op != Opcode::kLiteral) CollectParts(nodes_[*step].b, f, parts, 1);
+    if (in.node(in.node(*step).b).op != Opcode::kLiteral) CollectParts(in, in.node(*step).b, f, parts, 1);
   }
   return true;
 }
 
-void Machine::CollectParts(NodeId id, Value* f, std::vector<ConjunctValue::Part>& parts, std::size_t depth) {
+void CollectParts(Interpreter& in, NodeId id, Value* f, std::vector<ConjunctValue::Part>& parts, std::size_t depth) {
   constexpr std::size_t kDepthMax = 12;  // deeper parts help nobody read a report
   constexpr std::size_t kPartsMax = 24;
   if (depth > kDepthMax || parts.size() >= kPartsMax) return;
-  const Node& node = nodes_[id];
+  const Node& node = in.node(id);
   try {
     if ((node.flags & program::kFlagName) != 0) {
-      ConjunctValue::Part part{.span = SpanOf(id), .value = Finite(id, f)};
+      ConjunctValue::Part part{.span = in.SpanOf(id), .value = in.Finite(id, f)};
       part.is_local = true;
       parts.push_back(std::move(part));
       return;
     }
-    const resolve::ExprKind kind = program_.expr(node.origin).kind;
+    const resolve::ExprKind kind = in.program().expr(node.origin).kind;
     // What a LET calls a set that is described.
     const bool is_let_set = kind == resolve::ExprKind::kApply && node.is_described() && node.op != Opcode::kInline;
-    if (is_let_set && !node.is_step() && IsListed(*code_, id))
-      parts.push_back({.span = SpanOf(id), .value = Finite(id, f)});
+    if (is_let_set && !node.is_step() && IsListed(in.code(), id))
+      parts.push_back({.span = in.SpanOf(id), .value = in.Finite(id, f)});
     switch (node.op) {
       case Opcode::kVariable:
       case Opcode::kNextVariable:
       case Opcode::kApply:
-        if (AddPlace(id, f, parts)) return;
-        if (node.op == Opcode::kApply) parts.push_back({.span = SpanOf(id), .value = Finite(id, f)});
+        if (AddPlace(in, id, f, parts)) return;
+        if (node.op == Opcode::kApply) parts.push_back({.span = in.SpanOf(id), .value = in.Finite(id, f)});
         break;
       case Opcode::kMemo:  // of a LET: where it comes from is told, too
         if (kind == resolve::ExprKind::kApply && !node.is_step())
-          parts.push_back({.span = SpanOf(id), .value = Finite(id, f)});
+          parts.push_back({.span = in.SpanOf(id), .value = in.Finite(id, f)});
         break;
       case Opcode::kOnce:
       case Opcode::kConstant:
       case Opcode::kCall:
       case Opcode::kInline: {
-        if (node.op == Opcode::kInline && !code_->calls[node.b].definition.is_valid()) return;
+        if (node.op == Opcode::kInline && !in.code().calls[node.b].definition.is_valid()) return;
         const bool is_name = kind == resolve::ExprKind::kConstant || kind == resolve::ExprKind::kApply;
-        if (is_name && !node.is_step() && (!node.is_described() || IsListed(*code_, id)))
-          parts.push_back({.span = SpanOf(id), .value = Finite(id, f)});
+        if (is_name && !node.is_step() && (!node.is_described() || IsListed(in.code(), id)))
+          parts.push_back({.span = in.SpanOf(id), .value = in.Finite(id, f)});
         if (node.op == Opcode::kInline) {
-          for (const NodeId argument : code_->calls[node.b].parameters) {
-            if (argument != kNoNode) CollectParts(argument, f, parts, depth + 1);
+          for (const NodeId argument : in.code().calls[node.b].parameters) {
+            if (argument != kNoNode) CollectParts(in, argument, f, parts, depth + 1);
           }
           return;
         }
@@ -230,8 +119,8 @@ void Machine::CollectParts(NodeId id, Value* f, std::vector<ConjunctValue::Part>
       case Opcode::kFunction:
       case Opcode::kRecursiveFunction:
         // The bodies are about names that have no value here.
-        for (const Binder& binder : code_->bound(node)) {
-          if (binder.set != kNoNode) CollectParts(binder.set, f, parts, depth + 1);
+        for (const Binder& binder : in.code().bound(node)) {
+          if (binder.set != kNoNode) CollectParts(in, binder.set, f, parts, depth + 1);
         }
         return;
       case Opcode::kLambda: return;
@@ -240,7 +129,144 @@ void Machine::CollectParts(NodeId id, Value* f, std::vector<ConjunctValue::Part>
   } catch (const EvalFailure&) {
     return;  // a part without a value is left out
   }
-  program::ForEachChild(*code_, node, [&](NodeId child) { CollectParts(child, f, parts, depth + 1); });
+  program::ForEachChild(in.code(), node, [&](NodeId child) { CollectParts(in, child, f, parts, depth + 1); });
+}
+
+// Follows a false state predicate inwards to the first part of it that is false: through
+// conjunctions, the conclusion of an implication, LET and the operators that it applies.
+void CollectCauses(Interpreter& in, NodeId id, Value* f, std::vector<ConjunctValue::Cause>& causes) {
+  constexpr std::size_t kCausesMax = 6;
+  const Node& node = in.node(id);
+  const auto follow = [&](NodeId part) {
+    if (causes.size() >= kCausesMax) return;
+    ConjunctValue::Cause cause{in.node(part).origin, {}};
+    CollectParts(in, part, f, cause.parts, 0);
+    causes.push_back(std::move(cause));
+    CollectCauses(in, part, f, causes);
+  };
+  try {
+    if (node.op == Opcode::kAnd) {
+      for (const NodeId operand : in.code().list(node)) {
+        if (in.Test(operand, f)) continue;
+        follow(operand);
+        return;
+      }
+    } else if (node.op == Opcode::kImplies) {
+      follow(node.b);
+    } else if (node.op == Opcode::kForAll) {
+      // The frame keeps the binding that decided: it is the one to name.
+      if (in.HasDecisive(node, 0, 0, f, false)) follow(node.a);
+    } else if (node.op == Opcode::kNot) {
+      NodeId exists = node.a;
+      while (in.node(exists).op == Opcode::kInline || in.node(exists).op == Opcode::kCount) exists = in.node(exists).a;
+      if (in.node(exists).op != Opcode::kExists || !in.HasDecisive(in.node(exists), 0, 0, f, true)) return;
+      ConjunctValue::Cause cause{node.origin, {}};
+      CollectParts(in, in.node(exists).a, f, cause.parts, 0);
+      causes.push_back(std::move(cause));
+    } else if (node.op == Opcode::kCount) {
+      CollectCauses(in, node.a, f, causes);
+    } else if (node.op == Opcode::kInline) {
+      const program::Call& call = in.code().calls[node.b];
+      for (const SlotId slot : call.memo_slots) f[slot] = Value::Unset();
+      const Opcode body = in.node(node.a).op;
+      if (!call.definition.is_valid() || body == Opcode::kAnd || body == Opcode::kInline) {
+        CollectCauses(in, node.a, f, causes);
+      } else {
+        follow(node.a);
+      }
+    }
+  } catch (const EvalFailure&) {
+    return;  // the causes found so far are still right
+  }
+}
+
+ConjunctValue Describe(Interpreter& in, NodeId id, Value* f, ConjunctValue::Truth truth) {
+  ConjunctValue conjunct;
+  conjunct.expr = in.node(id).origin;
+  conjunct.truth = truth;
+  CollectParts(in, id, f, conjunct.parts, 0);
+  if (truth == ConjunctValue::Truth::kFalse && !in.node(id).is_step()) CollectCauses(in, id, f, conjunct.causes);
+  return conjunct;
+}
+
+void AddRemaining(Interpreter& in, std::vector<ConjunctValue>& conjuncts) {
+  for (const AndFrame* frame = in.now().and_top; frame != nullptr; frame = frame->outer) {
+    const Node& node = in.node(frame->node);
+    if (in.program().expr(node.origin).kind == resolve::ExprKind::kUnchanged) continue;
+    for (std::size_t i = frame->index + 1; i < node.list_size; ++i) {
+      const NodeId operand = in.code().lists[node.list + i];
+      ConjunctValue::Truth truth = ConjunctValue::Truth::kUnknown;
+      if (!in.node(operand).is_step()) {
+        try {
+          truth = in.Test(operand, frame->frame) ? ConjunctValue::Truth::kTrue : ConjunctValue::Truth::kFalse;
+        } catch (const EvalFailure&) {
+          if (!WorkLimit::is_reached()) truth = ConjunctValue::Truth::kError;
+        }
+      }
+      conjuncts.push_back(Describe(in, operand, frame->frame, truth));
+    }
+  }
+}
+
+}  // namespace
+
+ActionInstance CurrentAction(Interpreter& in) {
+  ActionInstance action;
+  const bool is_claimed = in.now().claimed != kNoNode;
+  if (!is_claimed && in.now().action == kNoNode) return action;
+  Value* const frame = is_claimed ? in.now().claimed_frame : in.now().action_frame;
+  const program::Call& call = in.code().calls[in.node(is_claimed ? in.now().claimed : in.now().action).b];
+  const resolve::Definition& definition = in.spec().definition(call.effective);
+  action.definition = call.definition;
+  action.span = in.spec().definition(call.definition).name_span;
+  for (std::size_t i = 0; i < call.parameters.size(); ++i) {
+    if (call.parameters[i] == kNoNode || in.node(call.parameters[i]).is_step()) continue;
+    try {
+      action.arguments.emplace_back(definition.parameters[i].name, in.Finite(call.parameters[i], frame));
+    } catch (const EvalFailure&) {
+      // An argument that nobody evaluated and that has no value: the action goes without it.
+    }
+  }
+  return action;
+}
+
+// Keeps the way that passed the most conjuncts below the claimed operator; ties keep the
+// first, which is the first in text order.
+void MissRecorder::Record(NodeId id, Value* f, std::optional<std::uint32_t> slot, std::optional<Value> expected) {
+  if (in_.now().request->claim != nullptr && !in_.now().is_entered) return;
+  NearestMiss& best = *in_.now().request->nearest;
+  const bool is_first = best.conjuncts.empty() && !best.error;
+  if (!is_first && passed_.size() <= best.passed_count) return;
+  best = NearestMiss{};
+  best.passed_count = passed_.size();
+  // An \E is missed when its set has no element that the claim allows, whatever its body says of the next state.
+  const auto is_of_state = [&](const Binder& binder) {
+    return binder.set == kNoNode || !in_.node(binder.set).is_step();
+  };
+  best.is_guard = !in_.node(id).is_step() || (in_.node(id).op == Opcode::kExists &&
+                                              std::ranges::all_of(in_.code().bound(in_.node(id)), is_of_state));
+  best.action = CurrentAction(in_);
+  // Describing evaluates; it must not be described itself.
+  const SuccessorRequest* saved = in_.now().request;
+  in_.now().request = nullptr;
+  std::vector<ConjunctValue> conjuncts;
+  for (const PassedLeaf& leaf : passed_) {
+    // UNCHANGED <<x, y>> is one conjunct of the text.
+    const bool repeats = !conjuncts.empty() && conjuncts.back().expr == in_.node(leaf.node).origin;
+    if (!repeats) conjuncts.push_back(Describe(in_, leaf.node, leaf.frame, ConjunctValue::Truth::kTrue));
+  }
+  if (!conjuncts.empty() && conjuncts.back().expr == in_.node(id).origin) conjuncts.pop_back();
+  ConjunctValue missed = Describe(in_, id, f, ConjunctValue::Truth::kFalse);
+  missed.slot = slot;
+  missed.expected = std::move(expected);
+  conjuncts.push_back(std::move(missed));
+  AddRemaining(in_, conjuncts);
+  in_.now().request = saved;
+  best.conjuncts = std::move(conjuncts);
+}
+
+void MissRecorder::MissError(const EvalError& error) {
+  if (is_wanted()) in_.now().request->nearest->error = error;
 }
 
 }  // namespace kelpie::eval

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "checker/eval/machine_parts.h"
+#include "checker/eval/context.h"
 
 namespace kelpie::eval {
 

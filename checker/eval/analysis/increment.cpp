@@ -3,8 +3,9 @@
 #include <algorithm>
 
 #include "checker/eval/analysis/code_places.h"
+#include "checker/eval/analysis/comparisons.h"
 #include "checker/eval/analysis/mirrored.h"
-#include "checker/eval/scopes.h"
+#include "checker/eval/context.h"
 
 namespace kelpie::eval {
 

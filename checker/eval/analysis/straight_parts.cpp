@@ -1,15 +1,15 @@
 #include "checker/eval/analysis/straight_parts.h"
 
-#include <bit>
-
-#include "checker/eval/scopes.h"
+#include <vector>
 
 namespace kelpie::eval {
 
-std::vector<StraightPart> FindStraightParts(const Code& code) {
+std::vector<StraightPart> FindStraightParts(const program::Code& code) {
+  using program::NodeId;
+  using program::Opcode;
   std::vector<StraightPart> parts(code.nodes.size());
   for (NodeId id = 0; id < parts.size(); ++id) {
-    const Node& node = code.node(id);
+    const program::Node& node = code.node(id);
     StraightPart& part = parts[id];
     if (node.op == Opcode::kUnchanged && node.a < StraightPart::kSlotsMax) {
       part = {true, std::uint64_t{1} << node.a};
@@ -31,44 +31,6 @@ std::vector<StraightPart> FindStraightParts(const Code& code) {
     }
   }
   return parts;
-}
-
-// Does it hold? Variables that get their next value are added to `given`, also where it does not.
-bool Machine::ActStraight(NodeId id, Value* f, std::uint64_t& given) {
-  const Node& node = nodes_[id];
-  if (!node.is_step()) return TestWhole(id, f);
-  if (std::uint64_t left = now_.compiled->straight[id].unchanged; left != 0) {
-    const std::uint64_t all = left;
-    const Value* const state = now_.state;
-    Value* const next = now_.next;
-    std::uint8_t* const assigned = now_.assigned;
-    for (; left != 0; left &= left - 1) {
-      const auto slot = static_cast<std::uint32_t>(std::countr_zero(left));
-      if (assigned[slot] != 0) break;  // to be compared, which may fail: in text order, below
-      if (!next[slot].is_same_object(state[slot])) next[slot] = state[slot];
-    }
-    if (left == 0) {
-      given |= all;
-      for (left = all; left != 0; left &= left - 1) assigned[std::countr_zero(left)] = 1;
-      for (left = now_.reads != nullptr ? all : 0; left != 0; left &= left - 1) NoteUnchanged(std::countr_zero(left));
-      return true;
-    }
-  }
-  switch (node.op) {
-    case Opcode::kUnchanged: return AgreesWith(node.a, now_.state[node.a], id);
-    case Opcode::kAssign:
-      if (now_.assigned[node.a] != 0) return AgreesWith(node.a, Finite(node.b, f), id);
-      now_.next[node.a] = GivenValue(node.a, node.b, f);
-      now_.assigned[node.a] = 1;
-      given |= std::uint64_t{1} << node.a;
-      return true;
-    case Opcode::kInline: return InCall(node, f, [&](NodeId body) { return ActStraight(body, f, given); });
-    default: break;
-  }
-  for (const NodeId conjunct : code_->list(node)) {
-    if (!ActStraight(conjunct, f, given)) return false;
-  }
-  return true;
 }
 
 }  // namespace kelpie::eval

@@ -1,9 +1,12 @@
 #include "checker/eval/expr/flat_formula.h"
 
 #include <algorithm>
+#include <array>
 #include <optional>
+#include <utility>
+#include <vector>
 
-#include "checker/eval/scopes.h"
+#include "checker/eval/interpreter.h"
 
 namespace kelpie::eval {
 
@@ -21,7 +24,7 @@ bool IsMade(const Value* value) { return value != nullptr && value->kind() < Val
 bool ArePlainScalars(const Value& a, const Value& b) {
   return a.kind() == b.kind() && a.is_scalar() && (a.Identity() | b.Identity()) >> 32U == 0;
 }
-// What takes long to compare is the machine's, which remembers what operators were.
+// What takes long to compare is the interpreter's, which remembers what operators were.
 bool IsSoonCompared(const Value& value) {
   constexpr std::size_t kItemsMax = 16;
   if (value.size() > kItemsMax) return false;
@@ -303,25 +306,24 @@ class Flattener {
   std::vector<SlotId> inner_;  // memories of operators that are put in place here
 };
 
+[[gnu::noinline]] const Value* FirstFlatValue(Interpreter& in, NodeId id, Value* f) {
+  Compiled& compiled = *in.now().compiled;
+  std::vector<FlatPart> parts = in.options().use_caches ? MakeFlatFormula(in.code(), id) : std::vector<FlatPart>();
+  compiled.flats[id] = parts.empty() ? &kNotFlat : &compiled.flat_parts.emplace_back(std::move(parts)).back();
+  return FlatValue(in, id, f);
+}
+
 }  // namespace
 
 std::vector<FlatPart> MakeFlatFormula(const Code& code, NodeId formula) { return Flattener(code).Make(formula); }
 
-const Value* Machine::FirstFlatValue(NodeId id, Value* f) {
-  Compiled& compiled = *now_.compiled;
-  std::vector<FlatPart> parts = MakeFlatFormula(*code_, id);
-  compiled.flats[id] = parts.empty() ? &kNotFlat : &compiled.flat_parts.emplace_back(std::move(parts)).back();
-  return FlatValue(id, f);
-}
-
-const Value* Machine::FlatValue(NodeId id, Value* f) {
-  const FlatPart* const flat = now_.compiled->flats[id];
-  // Who wants to know what is read is told by the machine.
-  if (flat == &kNotFlat || now_.reads != nullptr || now_.state == nullptr) return nullptr;
+const Value* FlatValue(Interpreter& in, NodeId id, Value* f) {
+  const FlatPart* const flat = in.now().compiled->flats[id];
+  // Who wants to know what is read is told by the interpreter.
+  if (flat == &kNotFlat || in.now().reads != nullptr || in.now().state == nullptr) return nullptr;
   if (flat == nullptr) [[unlikely]]
-    return FirstFlatValue(id, f);
-  const Value* const value =
-      flat->In({{literals_, f, now_.state, once_.data(), constants_.data()}, now_.next, now_.assigned});
+    return FirstFlatValue(in, id, f);
+  const Value* const value = flat->In(in.SceneOf(f));
   return IsMade(value) ? value : nullptr;
 }
 

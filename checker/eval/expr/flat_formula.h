@@ -2,19 +2,18 @@
 // holder = n /\ clock[n] \div 1000 < deadline[n].
 //
 //   const std::vector<FlatPart> flat = MakeFlatFormula(code, node);     // empty: it has other parts
-//   const Value* value = flat.back().In(scene);                         // null: ask the machine
+//   const Value* value = flat.back().In(scene);                         // null: ask the interpreter
 //
 // Operators are put in place and nothing is remembered. Whatever is not as it mostly is, a place that is not there, a
-// value of another kind, a name that has no value yet, is left to the machine, which begins anew and meets all errors
-// in text order. That is right since nothing here has an effect. Threads: one.
+// value of another kind, a name that has no value yet, is left to the interpreter, which begins anew and meets all
+// errors in text order. That is right since nothing here has an effect. Threads: one.
 #pragma once
 
 #include <array>
 #include <cstdint>
 #include <vector>
 
-#include "checker/program/code.h"
-#include "checker/value/value.h"
+#include "checker/eval/context.h"
 
 namespace kelpie::eval {
 
@@ -35,7 +34,7 @@ struct FlatPart {
   };
   static constexpr std::size_t kOperandsMax = 5;
 
-  // Good until the next question. Null, unset and a rule all say: ask the machine.
+  // Good until the next question. Null, unset and a rule all say: ask the interpreter.
   [[nodiscard]] const Value* In(const FlatScene& scene) const { return run(*this, scene); }
   [[nodiscard]] const Value* Name(std::size_t i, const FlatScene& scene) const {
     return scene.rows[operands[i].row] + operands[i].index;
@@ -52,5 +51,8 @@ struct FlatPart {
 
 // The whole is the last part. Cost: O(size), which is small: what is large is not flat.
 [[nodiscard]] std::vector<FlatPart> MakeFlatFormula(const program::Code& code, program::NodeId formula);
+
+// The value of a node by its flat formula, which is made at the first call. Null: the node has to be evaluated.
+[[nodiscard]] const Value* FlatValue(Interpreter& in, NodeId id, Value* f);
 
 }  // namespace kelpie::eval

@@ -1,6 +1,11 @@
 #include "checker/eval/expr/flat_type.h"
 
-#include "checker/eval/scopes.h"
+#include <algorithm>
+#include <memory>
+#include <vector>
+
+#include "checker/eval/expr/membership.h"
+#include "checker/eval/interpreter.h"
 
 namespace kelpie::eval {
 
@@ -28,6 +33,35 @@ InType HasRecord(const FlatType& type, const Value& value) {
   return InType::kYes;
 }
 
+// Requires: a fixed set whose parts have been made without an error.
+FlatType MakeFlatType(Interpreter& in, NodeId set, Value* f) {
+  const NodeId id = SetBehind(in.code(), set);
+  const Node& node = in.node(id);
+  FlatType type;
+  switch (node.op) {
+    case Opcode::kNatSet: return {.kind = TypeKind::kNumbers, .low = 0};
+    case Opcode::kIntSet: return {.kind = TypeKind::kNumbers};
+    case Opcode::kInterval: return {.kind = TypeKind::kNumbers, .low = in.Int(node.a, f), .high = in.Int(node.b, f)};
+    case Opcode::kBooleanSet: return {.kind = TypeKind::kBooleans};
+    case Opcode::kStringSet: return {.kind = TypeKind::kStrings};
+    case Opcode::kRecordSet:
+      type.kind = TypeKind::kRecords;
+      type.set =
+          in.SharedDomain(Value::SetFromSorted({in.literals() + node.a, in.literals() + node.a + node.list_size}));
+      for (const NodeId field : in.code().list(node)) type.parts.push_back(MakeFlatType(in, field, f));
+      return type;
+    default: break;
+  }
+  if (!node.is_described()) {
+    type.set = in.Eval(set, f);
+    if (type.set.is_set() && type.set.size() > 0) type.kind = TypeKind::kListed;
+  } else if (node.op == Opcode::kUnion) {
+    type.kind = TypeKind::kUnion;
+    type.parts = {MakeFlatType(in, node.a, f), MakeFlatType(in, node.b, f)};
+  }
+  return type;
+}
+
 }  // namespace
 
 InType FlatType::Has(const Value& value) const {
@@ -47,45 +81,18 @@ InType FlatType::Has(const Value& value) const {
   return InType::kAsk;
 }
 
-// Requires: a fixed set whose parts have been made without an error.
-FlatType Machine::MakeFlatType(NodeId set, Value* f) {
-  const NodeId id = SetBehind(*code_, set);
-  const Node& node = nodes_[id];
-  FlatType type;
-  switch (node.op) {
-    case Opcode::kNatSet: return {.kind = TypeKind::kNumbers, .low = 0};
-    case Opcode::kIntSet: return {.kind = TypeKind::kNumbers};
-    case Opcode::kInterval: return {.kind = TypeKind::kNumbers, .low = Int(node.a, f), .high = Int(node.b, f)};
-    case Opcode::kBooleanSet: return {.kind = TypeKind::kBooleans};
-    case Opcode::kStringSet: return {.kind = TypeKind::kStrings};
-    case Opcode::kRecordSet:
-      type.kind = TypeKind::kRecords;
-      type.set = SharedDomain(Value::SetFromSorted({literals_ + node.a, literals_ + node.a + node.list_size}));
-      for (const NodeId field : code_->list(node)) type.parts.push_back(MakeFlatType(field, f));
-      return type;
-    default: break;
-  }
-  if (!node.is_described()) {
-    type.set = Eval(set, f);
-    if (type.set.is_set() && type.set.size() > 0) type.kind = TypeKind::kListed;
-  } else if (node.op == Opcode::kUnion) {
-    type.kind = TypeKind::kUnion;
-    type.parts = {MakeFlatType(node.a, f), MakeFlatType(node.b, f)};
-  }
-  return type;
-}
-
-const FlatType& Machine::FlatTypeOf(NodeId set, Value* f) {
-  std::vector<std::unique_ptr<FlatType>>& all = now_.compiled->flat_types;
-  if (all.empty()) all.resize(code_->nodes.size());
+const FlatType& FlatTypeOf(Interpreter& in, NodeId set, Value* f) {
+  std::vector<std::unique_ptr<FlatType>>& all = in.now().compiled->flat_types;
+  if (all.empty()) all.resize(in.code().nodes.size());
   if (all[set] != nullptr) [[likely]]
     return *all[set];
   all[set] = std::make_unique<FlatType>();
+  if (!in.options().use_caches) return *all[set];
   try {
-    Touch(set, f);
-    *all[set] = MakeFlatType(set, f);
+    Touch(in, set, f);
+    *all[set] = MakeFlatType(in, set, f);
   } catch (const EvalFailure&) {
-    // Met again where the machine is asked.
+    // Met again where the interpreter is asked.
   }
   return *all[set];
 }

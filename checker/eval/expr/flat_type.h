@@ -1,16 +1,16 @@
-// Sets of records that are the same in the whole run, as types of messages are: asked without the machine.
+// Sets of records that are the same in the whole run, as types of messages are: asked without the interpreter.
 //
-//   const FlatType& type = machine.FlatTypeOf(set, f);
-//   if (type.Has(message) == InType::kYes) ...          // else: ask the machine
+//   const FlatType& type = FlatTypeOf(interpreter, set, f);
+//   if (type.Has(message) == InType::kYes) ...          // else: ask the interpreter
 //
-// As flat formulas do, it leaves to the machine whatever is not as it mostly is: so errors are those of the text.
+// As flat formulas do, it leaves to the interpreter whatever is not as it mostly is: so errors are those of the text.
 // Cost of Has: O(fields x alternatives with those fields).
 #pragma once
 
 #include <cstdint>
 #include <vector>
 
-#include "checker/value/value.h"
+#include "checker/eval/context.h"
 
 namespace kelpie::eval {
 
@@ -26,5 +26,8 @@ struct FlatType {
   Value set;                    // kListed; of kRecords the names of the fields
   std::vector<FlatType> parts;  // kRecords, kUnion
 };
+
+// Made at the first call. Requires: a described set that is the same in every state.
+const FlatType& FlatTypeOf(Interpreter& in, NodeId set, Value* f);
 
 }  // namespace kelpie::eval

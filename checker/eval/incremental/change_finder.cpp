@@ -1,17 +1,23 @@
 #include "checker/eval/incremental/change_finder.h"
 
 #include <algorithm>
+#include <optional>
+#include <utility>
+#include <vector>
 
+#include "checker/eval/interpreter.h"
 #include "checker/value/function_changes.h"
 
 namespace kelpie::eval {
 
 namespace {
-constexpr std::size_t kElementChangesMax = 64;  // of one set; where more came and went, all is looked at
-}
 
-bool Machine::ChangeFinder::AddChanges(const Increment::Read& read, ThroughCount& through, std::uint32_t slot,
-                                       const Value& before, const Value& after) {
+constexpr std::size_t kElementChangesMax = 64;  // of one set; where more came and went, all is looked at
+
+}  // namespace
+
+bool ChangeFinder::AddChanges(const Increment::Read& read, ThroughCount& through, std::uint32_t slot,
+                              const Value& before, const Value& after) {
   read_ = &read;
   through_ = &through;
   binding_.count = 0;
@@ -24,28 +30,28 @@ bool Machine::ChangeFinder::AddChanges(const Increment::Read& read, ThroughCount
   return true;
 }
 
-bool Machine::ChangeFinder::AddDerived(const Increment::Read& read, ThroughCount& through) {
-  const Node& node = machine_.nodes_[read.derived];
+bool ChangeFinder::AddDerived(const Increment::Read& read, ThroughCount& through) {
+  const Node& node = in_.node(read.derived);
   const auto is_same = [&](std::uint32_t slot) {
     const Variable variable = VariableAt(node.is_step() ? slot + variable_count_ : slot);
     return variable.after.is_same_object(variable.before);
   };
-  if (std::ranges::all_of(machine_.code_->calls[node.b].reads, is_same)) return true;
+  if (std::ranges::all_of(in_.code().calls[node.b].reads, is_same)) return true;
   binding_.count = 0;
   const auto values = ValuesThenAndNow(read.derived);
   return values && AddChanges(read, through, 0, values->first, values->second);
 }
 
 // Is it a place that is read, within one, or on the way there?
-bool Machine::ChangeFinder::IsRead(const ChangedPlace& place) const {
+bool ChangeFinder::IsRead(const ChangedPlace& place) const {
   for (std::size_t i = std::min(read_->place.size(), place.depth); i-- > 0;) {
     const Increment::Access& access = read_->place[i];
-    if (access.is_literal && !place.steps[i].IsAt(machine_.literals_[access.index])) return false;
+    if (access.is_literal && !place.steps[i].IsAt(in_.literals()[access.index])) return false;
   }
   return true;
 }
 
-bool Machine::ChangeFinder::AddAt(const ChangedPlace& place) {
+bool ChangeFinder::AddAt(const ChangedPlace& place) {
   binding_.count = 0;
   double binding_count = 1;
   const std::size_t depth = std::min(read_->place.size(), place.depth);
@@ -63,13 +69,13 @@ bool Machine::ChangeFinder::AddAt(const ChangedPlace& place) {
 }
 
 // `part`: of all bindings, those that have the keys that lead here.
-bool Machine::ChangeFinder::Walk(const Value& before, const Value& after, std::size_t depth, double part) {
+bool ChangeFinder::Walk(const Value& before, const Value& after, std::size_t depth, double part) {
   if (before.is_same_object(after)) return true;
   if (depth == read_->place.size())
     return read_->selection ? NoteSelected(before, after, part) : IsCovered() || Note(part);
   const Increment::Access& access = read_->place[depth];
   if (access.is_literal) {
-    const Value& key = machine_.literals_[access.index];
+    const Value& key = in_.literals()[access.index];
     const Value* was = before.is_function() ? before.Apply(key) : nullptr;
     const Value* is = after.is_function() ? after.Apply(key) : nullptr;
     return was != nullptr && is != nullptr ? Walk(*was, *is, depth + 1, part) : WalkOtherShape(depth, part);
@@ -92,8 +98,8 @@ bool Machine::ChangeFinder::Walk(const Value& before, const Value& after, std::s
 }
 
 // `was`, `is`: null outside a DOMAIN.
-bool Machine::ChangeFinder::WalkEntry(const Value& key, const Value* domain, const Value* was, const Value* is,
-                                      std::size_t depth, double part) {
+bool ChangeFinder::WalkEntry(const Value& key, const Value* domain, const Value* was, const Value* is,
+                             std::size_t depth, double part) {
   const Increment::Access& access = read_->place[depth];
   const std::size_t count = binding_.count;
   if (!access.is_inner) {
@@ -107,12 +113,12 @@ bool Machine::ChangeFinder::WalkEntry(const Value& key, const Value* domain, con
 }
 
 // Two values that cannot be compared key by key. Behind an inner step the keys so far still say whom that concerns.
-bool Machine::ChangeFinder::WalkOtherShape(std::size_t depth, double part) {
+bool ChangeFinder::WalkOtherShape(std::size_t depth, double part) {
   return std::ranges::any_of(std::span(read_->place).first(depth + 1), &Increment::Access::is_inner) && Keep(part);
 }
 
 // Requires: the binding is not covered.
-bool Machine::ChangeFinder::Note(double part) {
+bool ChangeFinder::Note(double part) {
   if (read_->member) return NoteMembers();
   if (read_->through != kNoNode) {
     const bool is_asked = through_->is_worth_asking();
@@ -125,7 +131,7 @@ bool Machine::ChangeFinder::Note(double part) {
   return KeepNew(part);
 }
 
-bool Machine::ChangeFinder::KeepNew(double part) {
+bool ChangeFinder::KeepNew(double part) {
   share_ += part;
   if (share_ > 0.5) return false;
   found_.Add(binding_);
@@ -133,14 +139,14 @@ bool Machine::ChangeFinder::KeepNew(double part) {
 }
 
 // The operator in between does not let the change through: its value for these keys is what it was.
-bool Machine::ChangeFinder::IsAsItWas() {
+bool ChangeFinder::IsAsItWas() {
   const auto values = ValuesThenAndNow(read_->through);
   return values && Same(values->first, values->second);
 }
 
 // What is in one of the two sets only, or where the two functions differ. False: they are neither, or differ in too
 // much.
-bool Machine::ChangeFinder::NoteMembers() {
+bool ChangeFinder::NoteMembers() {
   // A set made of several variables is looked at once for each element that is asked for.
   const std::pair asked(read_->through, *read_->member);
   if (binding_.count == 0 && std::exchange(last_asked_, asked) == asked) return true;
@@ -165,7 +171,7 @@ bool Machine::ChangeFinder::NoteMembers() {
 }
 
 // Each element that came or went says whom it concerns.
-bool Machine::ChangeFinder::NoteSelected(const Value& before, const Value& after, double part) {
+bool ChangeFinder::NoteSelected(const Value& before, const Value& after, double part) {
   if (!before.is_set() || !after.is_set()) return Keep(part);
   const std::size_t count = binding_.count;
   std::size_t change_count = 0;
@@ -175,8 +181,8 @@ bool Machine::ChangeFinder::NoteSelected(const Value& before, const Value& after
     binding_.count = count;
     for (const Increment::Selection::Test& test : read_->selection->tests) {
       if (test.name != Increment::kNoSlot) {
-        binding_.keys[binding_.count++] = {test.name, nullptr, machine_.Finite(test.node, f_)};
-      } else if (!machine_.TestWhole(test.node, f_)) {
+        binding_.keys[binding_.count++] = {test.name, nullptr, in_.Finite(test.node, f_)};
+      } else if (!in_.TestWhole(test.node, f_)) {
         return;
       }
     }
@@ -195,7 +201,7 @@ bool Machine::ChangeFinder::NoteSelected(const Value& before, const Value& after
 }
 
 // Of a part of the formula, for these keys: in the known state, and now. Nothing: it has no value.
-std::optional<std::pair<Value, Value>> Machine::ChangeFinder::ValuesThenAndNow(NodeId id) {
+std::optional<std::pair<Value, Value>> ChangeFinder::ValuesThenAndNow(NodeId id) {
   struct Restore {
     Context& now;
     const Value* state;
@@ -208,14 +214,14 @@ std::optional<std::pair<Value, Value>> Machine::ChangeFinder::ValuesThenAndNow(N
     }
   };
   for (std::size_t i = 0; i < binding_.count; ++i) f_[binding_.keys[i].slot] = binding_.keys[i].value;
-  Context& now = machine_.now_;
+  Context& now = in_.now();
   const Restore restore{now, now.state, now.next, now.generation};
   try {
-    const Value is = machine_.Eval(id, f_);
+    const Value is = in_.Eval(id, f_);
     now.state = known_.state;
     now.next = const_cast<Value*>(known_.next);  // only read, as in BeginEvaluation
     now.generation = known_.generation;
-    const Value was = machine_.Eval(id, f_);
+    const Value was = in_.Eval(id, f_);
     if (was.is_lazy() || is.is_lazy()) return std::nullopt;
     return std::pair(was, is);
   } catch (const EvalFailure&) {

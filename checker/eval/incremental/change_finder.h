@@ -1,9 +1,9 @@
 // Finds the bindings of a \A, of a function or of a filter for which it reads something else than in a known state.
 //
-//   ChangeFinder finder(machine, known, f, found, open, &steps);
+//   ChangeFinder finder(interpreter, known, f, found, open, &steps);
 //   if (finder.AddAll(increment.reads, counts)) ...        // found.all(): values of some of the bound names, each
 //
-// Cost: O(what changed x the reads of it), and what operators in between cost for those keys. Threads: the machine's.
+// Cost: O(what changed x the reads of it), and what operators in between cost for those keys. Threads: one.
 #pragma once
 
 #include <algorithm>
@@ -11,16 +11,26 @@
 #include <span>
 #include <utility>
 
-#include "checker/eval/scopes.h"
+#include "checker/eval/incremental/changed_bindings.h"
+#include "checker/eval/incremental/step_changes.h"
+#include "checker/eval/interpreter.h"
 
 namespace kelpie::eval {
 
-class Machine::ChangeFinder {
+// A state, or the two of a step, of which a formula is known to hold.
+struct KnownPair {
+  const Value* state = nullptr;
+  const Value* next = nullptr;
+  std::uint64_t generation = 0;        // of `state`
+  std::uint64_t changed = UINT64_MAX;  // variables that may be other objects now, as VariableBit has them
+};
+
+class ChangeFinder {
  public:
   // `open` is room to work in. `steps`: who compares variables for all who ask about this step, or null.
-  ChangeFinder(Machine& machine, const KnownPair& known, Value* f, ChangedBindings& found, ChangedBinding& open,
+  ChangeFinder(Interpreter& in, const KnownPair& known, Value* f, ChangedBindings& found, ChangedBinding& open,
                StepChanges* steps)
-      : machine_(machine), known_(known), f_(f), found_(found), binding_(open), steps_(steps) {
+      : in_(in), known_(known), f_(f), found_(found), binding_(open), steps_(steps) {
     found_.Clear();
   }
 
@@ -53,7 +63,7 @@ class Machine::ChangeFinder {
   [[nodiscard, gnu::always_inline]] Variable VariableAt(std::uint32_t number) const {
     const bool is_next = number >= variable_count_;
     const std::uint32_t slot = is_next ? number - variable_count_ : number;
-    const Context& now = machine_.now_;
+    const Context& now = in_.now();
     return {slot, (is_next ? known_.next : known_.state)[slot], (is_next ? now.next : now.state)[slot]};
   }
 
@@ -80,13 +90,13 @@ class Machine::ChangeFinder {
   [[gnu::noinline]] bool NoteSelected(const Value& before, const Value& after, double part);
   std::optional<std::pair<Value, Value>> ValuesThenAndNow(NodeId id);
 
-  Machine& machine_;
+  Interpreter& in_;
   const KnownPair& known_;
   Value* f_;
   ChangedBindings& found_;
   ChangedBinding& binding_;
   StepChanges* steps_;
-  const std::uint32_t variable_count_ = static_cast<std::uint32_t>(machine_.spec_.variables.size());
+  const std::uint32_t variable_count_ = static_cast<std::uint32_t>(in_.spec().variables.size());
   const Increment::Read* read_ = nullptr;
   ThroughCount* through_ = nullptr;
   std::pair<NodeId, SlotId> last_asked_{kNoNode, 0};  // a set, and whose element, that were looked at for all keys

@@ -1,8 +1,12 @@
 #include "checker/eval/incremental/margins.h"
 
 #include <algorithm>
+#include <utility>
+#include <vector>
 
-#include "checker/eval/scopes.h"
+#include "checker/eval/analysis/code_places.h"
+#include "checker/eval/expr/enumeration.h"
+#include "checker/eval/interpreter.h"
 #include "checker/value/function_changes.h"
 
 namespace kelpie::eval {
@@ -36,6 +40,101 @@ bool IsNumbers(const Value& value) {
   std::size_t count = 0;
   while (count < value.size() && value.item(count).is_int()) ++count;
   return count == value.size();
+}
+
+// The value of a node may become so much lower and higher: what does that leave to what moves in it?
+void NarrowBelow(Interpreter& in, Margins& margins, NodeId id, const Room& room, Value* f) {
+  const std::vector<bool>& moves = in.now().compiled->comparisons->moves;
+  if (!moves[id]) return;
+  const Node& node = in.node(id);
+  switch (node.op) {
+    case Opcode::kInline:
+      for (const SlotId slot : in.code().calls[node.b].memo_slots) f[slot] = Value::Unset();
+      return NarrowBelow(in, margins, node.a, room, f);
+    case Opcode::kMemo: return NarrowBelow(in, margins, node.b, room, f);
+    case Opcode::kNegate: return NarrowBelow(in, margins, node.a, {room.up, room.down}, f);
+    case Opcode::kPlus:
+    case Opcode::kMinus: {
+      // Of two that move each has half of it.
+      const std::uint64_t parts = moves[node.a] && moves[node.b] ? 2 : 1;
+      const Room half{room.down / parts, room.up / parts};
+      NarrowBelow(in, margins, node.a, half, f);
+      return NarrowBelow(in, margins, node.b, node.op == Opcode::kPlus ? half : Room{half.up, half.down}, f);
+    }
+    case Opcode::kTimes: {
+      const std::int64_t factor = in.Int(moves[node.a] ? node.b : node.a, f);
+      const std::uint64_t size = factor < 0 ? Distance(factor, 0) : Distance(0, factor);
+      const Room each = size == 0 ? Room{kAnywhere, kAnywhere} : Room{room.down / size, room.up / size};
+      return NarrowBelow(in, margins, moves[node.a] ? node.a : node.b, factor < 0 ? Room{each.up, each.down} : each, f);
+    }
+    case Opcode::kDiv: {
+      const std::int64_t divisor = in.Int(node.b, f);
+      if (divisor <= 0) return NarrowBelow(in, margins, node.a, {}, f);
+      const auto size = static_cast<std::uint64_t>(divisor);
+      const auto rest = static_cast<std::uint64_t>(in.ArithmeticOn(Opcode::kMod, in.Int(node.a, f), divisor, id));
+      return NarrowBelow(
+          in, margins, node.a,
+          {AddUpTo(MultiplyUpTo(room.down, size), rest), AddUpTo(MultiplyUpTo(room.up, size), size - 1 - rest)}, f);
+    }
+    default: break;
+  }
+  // A variable that moves, or its value for an argument.
+  const bool is_item = node.op == Opcode::kApply;
+  const std::uint32_t slot = in.node(is_item ? node.a : id).a;
+  const Value& variable = in.now().state[slot];
+  std::vector<Margin>& of_slot = margins.Of(slot);
+  const std::size_t at = is_item ? variable.IndexOf(in.Finite(node.b, f)) : 0;
+  if (at >= of_slot.size()) return;  // no numbers now: never within a margin
+  Narrow(of_slot[at], is_item ? variable.item(at).as_int() : variable.as_int(), room);
+}
+
+// How far a value may go without getting into a range, or out of it.
+Room RoomIn(Interpreter& in, NodeId range, std::int64_t value, Value* f) {
+  const Node& node = in.node(range);
+  if (node.op == Opcode::kIntSet) return {Below(value), Above(value)};
+  const std::int64_t low = node.op == Opcode::kInterval ? in.Int(node.a, f) : 0;
+  const std::int64_t high = node.op == Opcode::kInterval ? in.Int(node.b, f) : INT64_MAX;
+  if (low > high) return {Below(value), Above(value)};
+  if (value < low) return {Below(value), Distance(value, low) - 1};
+  if (value > high) return {Distance(high, value) - 1, Above(value)};
+  return {Distance(low, value), Distance(value, high)};
+}
+
+void NarrowIn(Interpreter& in, Margins& margins, const Node& node, Value* f) {
+  const NodeId range = RangeOf(in.code(), node.b);
+  if (range != kNoNode) return NarrowBelow(in, margins, node.a, RoomIn(in, range, in.Int(node.a, f), f), f);
+  // A function of numbers, each of which is asked by itself.
+  const std::uint32_t slot = in.node(node.a).a;
+  std::vector<Margin>& of_slot = margins.Of(slot);
+  const NodeId items = RangeOf(in.code(), in.node(SetBehind(in.code(), node.b)).b);
+  for (std::size_t i = 0; i < of_slot.size(); ++i) {
+    const std::int64_t value = in.now().state[slot].item(i).as_int();
+    Narrow(of_slot[i], value, RoomIn(in, items, value, f));
+  }
+}
+
+void NarrowBy(Interpreter& in, Margins& margins, const Comparison& comparison, Value* f) {
+  for (const SlotId slot : comparison.cleared) f[slot] = Value::Unset();
+  const Node& node = in.node(comparison.node);
+  if (node.op == Opcode::kIn) return NarrowIn(in, margins, node, f);
+  const bool is_swapped = node.op == Opcode::kGreater || node.op == Opcode::kGreaterEqual;
+  const bool is_strict = node.op == Opcode::kLess || node.op == Opcode::kGreater;
+  NodeId lower = is_swapped ? node.b : node.a;
+  NodeId upper = is_swapped ? node.a : node.b;
+  std::int64_t low = in.Int(lower, f);
+  std::int64_t high = in.Int(upper, f);
+  // One of these holds: lower + gap <= upper, or the opposite with the other gap.
+  const bool holds = is_strict ? low < high : low <= high;
+  const std::uint64_t gap = holds == is_strict ? 1 : 0;
+  if (!holds) {
+    std::swap(lower, upper);
+    std::swap(low, high);
+  }
+  const std::uint64_t slack = Distance(low, high) - gap;
+  const std::vector<bool>& moves = in.now().compiled->comparisons->moves;
+  const std::uint64_t up = !moves[lower] ? 0 : !moves[upper] ? slack : slack / 2;
+  NarrowBelow(in, margins, lower, {Below(low), up}, f);
+  NarrowBelow(in, margins, upper, {slack - up, Above(high)}, f);
 }
 
 }  // namespace
@@ -133,157 +232,25 @@ void Margins::Open(const State& state) {
   made_count_ = 0;
 }
 
-// --- what the comparisons of a predicate leave of the margins
-
-// The value of a node may become so much lower and higher: what does that leave to what moves in it?
-void Machine::NarrowBelow(NodeId id, const Room& room, Value* f) {
-  const std::vector<bool>& moves = now_.compiled->comparisons->moves;
-  if (!moves[id]) return;
-  const Node& node = nodes_[id];
-  switch (node.op) {
-    case Opcode::kInline:
-      for (const SlotId slot : code_->calls[node.b].memo_slots) f[slot] = Value::Unset();
-      return NarrowBelow(node.a, room, f);
-    case Opcode::kMemo: return NarrowBelow(node.b, room, f);
-    case Opcode::kNegate: return NarrowBelow(node.a, {room.up, room.down}, f);
-    case Opcode::kPlus:
-    case Opcode::kMinus: {
-      // Of two that move each has half of it.
-      const std::uint64_t parts = moves[node.a] && moves[node.b] ? 2 : 1;
-      const Room half{room.down / parts, room.up / parts};
-      NarrowBelow(node.a, half, f);
-      return NarrowBelow(node.b, node.op == Opcode::kPlus ? half : Room{half.up, half.down}, f);
-    }
-    case Opcode::kTimes: {
-      const std::int64_t factor = Int(moves[node.a] ? node.b : node.a, f);
-      const std::uint64_t size = factor < 0 ? Distance(factor, 0) : Distance(0, factor);
-      const Room each = size == 0 ? Room{kAnywhere, kAnywhere} : Room{room.down / size, room.up / size};
-      return NarrowBelow(moves[node.a] ? node.a : node.b, factor < 0 ? Room{each.up, each.down} : each, f);
-    }
-    case Opcode::kDiv: {
-      const std::int64_t divisor = Int(node.b, f);
-      if (divisor <= 0) return NarrowBelow(node.a, {}, f);
-      const auto size = static_cast<std::uint64_t>(divisor);
-      const auto rest = static_cast<std::uint64_t>(ArithmeticOn(Opcode::kMod, Int(node.a, f), divisor, id));
-      return NarrowBelow(
-          node.a, {AddUpTo(MultiplyUpTo(room.down, size), rest), AddUpTo(MultiplyUpTo(room.up, size), size - 1 - rest)},
-          f);
-    }
-    default: break;
-  }
-  // A variable that moves, or its value for an argument.
-  const bool is_item = node.op == Opcode::kApply;
-  const std::uint32_t slot = nodes_[is_item ? node.a : id].a;
-  const Value& variable = now_.state[slot];
-  std::vector<Margin>& margins = margins_.Of(slot);
-  const std::size_t at = is_item ? variable.IndexOf(Finite(node.b, f)) : 0;
-  if (at >= margins.size()) return;  // no numbers now: never within a margin
-  Narrow(margins[at], is_item ? variable.item(at).as_int() : variable.as_int(), room);
-}
-
-// How far a value may go without getting into a range, or out of it.
-Room Machine::RoomIn(NodeId range, std::int64_t value, Value* f) {
-  const Node& node = nodes_[range];
-  if (node.op == Opcode::kIntSet) return {Below(value), Above(value)};
-  const std::int64_t low = node.op == Opcode::kInterval ? Int(node.a, f) : 0;
-  const std::int64_t high = node.op == Opcode::kInterval ? Int(node.b, f) : INT64_MAX;
-  if (low > high) return {Below(value), Above(value)};
-  if (value < low) return {Below(value), Distance(value, low) - 1};
-  if (value > high) return {Distance(high, value) - 1, Above(value)};
-  return {Distance(low, value), Distance(value, high)};
-}
-
-void Machine::NarrowIn(const Node& node, Value* f) {
-  const NodeId range = RangeOf(*code_, node.b);
-  if (range != kNoNode) return NarrowBelow(node.a, RoomIn(range, Int(node.a, f), f), f);
-  // A function of numbers, each of which is asked by itself.
-  const std::uint32_t slot = nodes_[node.a].a;
-  std::vector<Margin>& margins = margins_.Of(slot);
-  const NodeId items = RangeOf(*code_, nodes_[SetBehind(*code_, node.b)].b);
-  for (std::size_t i = 0; i < margins.size(); ++i) {
-    const std::int64_t value = now_.state[slot].item(i).as_int();
-    Narrow(margins[i], value, RoomIn(items, value, f));
-  }
-}
-
-void Machine::NarrowBy(const Comparison& comparison, Value* f) {
-  for (const SlotId slot : comparison.cleared) f[slot] = Value::Unset();
-  const Node& node = nodes_[comparison.node];
-  if (node.op == Opcode::kIn) return NarrowIn(node, f);
-  const bool is_swapped = node.op == Opcode::kGreater || node.op == Opcode::kGreaterEqual;
-  const bool is_strict = node.op == Opcode::kLess || node.op == Opcode::kGreater;
-  NodeId lower = is_swapped ? node.b : node.a;
-  NodeId upper = is_swapped ? node.a : node.b;
-  std::int64_t low = Int(lower, f);
-  std::int64_t high = Int(upper, f);
-  // One of these holds: lower + gap <= upper, or the opposite with the other gap.
-  const bool holds = is_strict ? low < high : low <= high;
-  const std::uint64_t gap = holds == is_strict ? 1 : 0;
-  if (!holds) {
-    std::swap(lower, upper);
-    std::swap(low, high);
-  }
-  const std::uint64_t slack = Distance(low, high) - gap;
-  const std::vector<bool>& moves = now_.compiled->comparisons->moves;
-  const std::uint64_t up = !moves[lower] ? 0 : !moves[upper] ? slack : slack / 2;
-  NarrowBelow(lower, {Below(low), up}, f);
-  NarrowBelow(upper, {slack - up, Above(high)}, f);
-}
-
 // For all values of the names that the comparison reads, or those that have the values of `fixed`.
-void Machine::NarrowFor(const Comparison& comparison, std::size_t index, const ChangedBinding* fixed, Value* f) {
+void NarrowFor(Interpreter& in, Margins& margins, const Comparison& comparison, std::size_t index,
+               const ChangedBinding* fixed, Value* f) {
   if (index < comparison.names.size()) {
     const Comparison::Name& name = comparison.names[index];
     const ChangedBinding::Key* key = fixed != nullptr ? fixed->Find(name.slot) : nullptr;
     const auto go = [&](const Value& element) {
       f[name.slot] = element;
-      NarrowFor(comparison, index + 1, fixed, f);
+      NarrowFor(in, margins, comparison, index + 1, fixed, f);
       return true;
     };
-    return (void)(key != nullptr ? go(key->value) : ForEach(name.set, f, go));
+    return (void)(key != nullptr ? go(key->value) : ForEach(in, name.set, f, go));
   }
   try {
-    NarrowBy(comparison, f);
+    NarrowBy(in, margins, comparison, f);
   } catch (const EvalFailure& failure) {
     // What is no number, or not there, is not asked as long as it stays so: the predicate holds.
     const ErrorKind kind = failure.error.kind;
     if (kind != ErrorKind::kType && kind != ErrorKind::kOutsideDomain) throw;
-  }
-}
-
-void Machine::KeepMargins(Entry& entry, std::span<const ExprId> exprs, const State& known, const State& state,
-                          Moves moves) {
-  if (margins_.Follow(known, state)) {
-    for (Compiled* compiled : margins_.judged) compiled->comparisons.reset();
-    margins_.judged.clear();
-  }
-  if (!margins_.is_wanted()) return;
-  bool is_whole = !margins_.is_made() || moves.has_left;
-  for (const ExprId expr : exprs) {
-    Compiled& compiled = CompiledFor(expr, Mode::kStep);
-    if (compiled.comparisons != nullptr) continue;
-    compiled.comparisons = std::make_unique<Comparisons>(FindComparisons(*compiled.code, margins_.IsMoving()));
-    margins_.judged.push_back(&compiled);
-    is_whole = true;
-  }
-  if (is_whole) margins_.Open(state);
-  if (!margins_.is_made()) return;
-  const KnownPair pair{known.data(), nullptr, 0};
-  try {
-    for (Compiled* compiled : margins_.judged) {
-      for (const Comparison& comparison : compiled->comparisons->all) {
-        if (!is_whole && (comparison.variables & moves.outside) == 0) continue;
-        Value* f = entry.Start(*compiled);
-        now_.state = state.data();
-        if (is_whole || !FindChanges(comparison.reads, pair, f)) {
-          NarrowFor(comparison, 0, nullptr, f);
-          continue;
-        }
-        for (const ChangedBinding& changed : changes_.found.all()) NarrowFor(comparison, 0, &changed, f);
-      }
-    }
-  } catch (const EvalFailure&) {
-    margins_.Interrupt();  // such as what is too large: whoever judges the predicate next may meet it
   }
 }
 

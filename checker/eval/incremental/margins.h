@@ -17,11 +17,10 @@
 #include <vector>
 
 #include "checker/eval/analysis/comparisons.h"
-#include "checker/value/value.h"
+#include "checker/eval/context.h"
+#include "checker/eval/incremental/changed_bindings.h"
 
 namespace kelpie::eval {
-
-struct Compiled;
 
 struct Margin {
   std::int64_t low = std::numeric_limits<std::int64_t>::min();
@@ -84,5 +83,9 @@ class Margins {
   std::uint64_t rest_ = 64;          // steps
   bool is_made_ = false;
 };
+
+// Narrows the margins to where the comparison keeps its truth, for all values of its names from `index` on.
+void NarrowFor(Interpreter& in, Margins& margins, const Comparison& comparison, std::size_t index,
+               const ChangedBinding* fixed, Value* f);
 
 }  // namespace kelpie::eval

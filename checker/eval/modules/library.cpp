@@ -1,33 +1,42 @@
 #include "checker/eval/modules/library.h"
 
-#include "checker/eval/scopes.h"
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "checker/eval/expr/enumeration.h"
+#include "checker/eval/expr/functions.h"
+#include "checker/eval/expr/membership.h"
+#include "checker/eval/expr/rules.h"
+#include "checker/eval/expr/sets.h"
+#include "checker/eval/interpreter.h"
+#include "checker/eval/modules/standard.h"
+#include "checker/eval/reading_order.h"
 #include "checker/value/model_value.h"
 #include "tla/resolve/builtins.h"
 
 namespace kelpie::eval {
 
-Operands::Operands(Machine& machine, NodeId at, const Node& node, Value* frame)
-    : machine_(machine),
-      at_(at),
-      builtin_(machine.code_->builtins[node.a]),
-      nodes_(machine.code_->list(node)),
-      frame_(frame) {}
+Operands::Operands(Interpreter& in, NodeId at, const Node& node, Value* frame)
+    : in_(in), at_(at), builtin_(in.code().builtins[node.a]), nodes_(in.code().list(node)), frame_(frame) {}
 
 std::string_view Operands::name() const { return resolve::InfoOf(builtin_).text; }
 
-const EvalOptions& Operands::options() const { return machine_.options_; }
+const EvalOptions& Operands::options() const { return in_.options(); }
 
-FileValues& Operands::files() { return machine_.files_; }
+FileValues& Operands::files() { return in_.runtime().files(); }
 
 void Operands::Fail(ErrorKind kind, std::string message, std::string hint) {
-  machine_.Fail(kind, std::move(message), at_, std::move(hint));
+  in_.Fail(kind, std::move(message), at_, std::move(hint));
 }
 
 void Operands::Expected(std::size_t i, const char* what, const Value& found) {
-  machine_.Fail(ErrorKind::kType, std::string(name()) + " expects " + what + ", found " + ToString(found), nodes_[i]);
+  in_.Fail(ErrorKind::kType, std::string(name()) + " expects " + what + ", found " + ToString(found), nodes_[i]);
 }
 
-Value Operands::Any(std::size_t i) { return machine_.Finite(nodes_[i], frame_); }
+Value Operands::Any(std::size_t i) { return in_.Finite(nodes_[i], frame_); }
 
 Value Operands::Set(std::size_t i) {
   Value value = Any(i);
@@ -42,7 +51,7 @@ Value Operands::Function(std::size_t i) {
 }
 
 Value Operands::Applicable(std::size_t i) {
-  Value value = machine_.Eval(nodes_[i], frame_);
+  Value value = in_.Eval(nodes_[i], frame_);
   if (!value.is_function() && !value.is_lazy()) Expected(i, "a function", value);
   return value;
 }
@@ -85,7 +94,7 @@ bool Operands::Bool(std::size_t i) {
 }
 
 Value Operands::Call(std::size_t i, std::initializer_list<const Value*> args) {
-  return machine_.CallLambda(nodes_[i], frame_, args);
+  return eval::CallLambda(in_, nodes_[i], frame_, args);
 }
 
 bool Operands::Test(std::size_t i, std::initializer_list<const Value*> args) {
@@ -94,33 +103,33 @@ bool Operands::Test(std::size_t i, std::initializer_list<const Value*> args) {
   return value.as_bool();
 }
 
-bool Operands::Each(std::size_t i, ElementVisitor visit) { return machine_.ForEach(nodes_[i], frame_, visit); }
+bool Operands::Each(std::size_t i, ElementVisitor visit) { return eval::ForEach(in_, nodes_[i], frame_, visit); }
 
 bool Operands::IsIn(std::size_t i, const Value& element) {
-  return machine_.Contains(nodes_[i], frame_, element, nodes_[i]);
+  return eval::Contains(in_, nodes_[i], frame_, element, nodes_[i]);
 }
 
-bool Operands::Equal(const Value& a, const Value& b) { return machine_.EqualValues(a, b, at_); }
+bool Operands::Equal(const Value& a, const Value& b) { return in_.EqualValues(a, b, at_); }
 
-bool Operands::Contains(const Value& set, const Value& element) { return machine_.ContainsValue(set, element, at_); }
+bool Operands::Contains(const Value& set, const Value& element) { return eval::ContainsValue(in_, set, element, at_); }
 
 Value Operands::Apply(const Value& function, const Value& argument) {
-  if (function.is_lazy()) return machine_.ApplyRule(function, argument, at_);
-  return machine_.ApplyTo(function, argument, at_);
+  if (function.is_lazy()) return eval::ApplyRule(in_, function, argument, at_);
+  return eval::ApplyTo(in_, function, argument, at_);
 }
 
 bool Operands::Refuse(const Value& value, const char* what) {
-  if (!IsUntypedModelValue(value)) machine_.FailMember(value, what, at_);
+  if (!IsUntypedModelValue(value)) eval::FailMember(in_, value, what, at_);
   return false;
 }
 
 Value Operands::MakeSet(std::vector<Value> elements) {
   CheckSize(elements.size());
-  return machine_.SetOf(std::move(elements), at_);
+  return eval::SetOf(in_, std::move(elements), at_);
 }
 
 std::vector<std::size_t> Operands::OrderAsRead(std::span<const Value> elements) {
-  return machine_.memory_.orders.Of(machine_.program_.words_as_read, elements);
+  return in_.cache().OrderOf(elements);
 }
 
 Value Operands::MakeFunction(std::vector<std::pair<Value, Value>> entries) {
@@ -146,13 +155,11 @@ bool Operands::BoolOf(const Value& value) {
   return value.as_bool();
 }
 
-std::int64_t Operands::Plus(std::int64_t a, std::int64_t b) { return machine_.ArithmeticOn(Opcode::kPlus, a, b, at_); }
+std::int64_t Operands::Plus(std::int64_t a, std::int64_t b) { return in_.ArithmeticOn(Opcode::kPlus, a, b, at_); }
 
-std::int64_t Operands::Times(std::int64_t a, std::int64_t b) {
-  return machine_.ArithmeticOn(Opcode::kTimes, a, b, at_);
-}
+std::int64_t Operands::Times(std::int64_t a, std::int64_t b) { return in_.ArithmeticOn(Opcode::kTimes, a, b, at_); }
 
-void Operands::CheckSize(std::size_t size) { machine_.CheckSize(size, at_); }
+void Operands::CheckSize(std::size_t size) { eval::CheckSize(in_, size, at_); }
 
 std::int64_t LengthOf(const Value& value) {
   return static_cast<std::int64_t>(value.kind() == ValueKind::kString ? value.symbol().text().size() : value.size());
@@ -208,36 +215,38 @@ const LibraryTable& Library() {
   return table;
 }
 
-Value Machine::EvalLibrary(NodeId id, const Node& node, Value* f) {
-  const Builtin builtin = code_->builtins[node.a];
+Value EvalLibrary(Interpreter& in, NodeId id, const Node& node, Value* f) {
+  const Builtin builtin = in.code().builtins[node.a];
   const LibraryFunction function = Library().Function(builtin);
   if (function == nullptr) {
     const resolve::BuiltinInfo& info = resolve::InfoOf(builtin);
-    Fail(ErrorKind::kUnsupported,
-         std::string(info.text) + " of module " + std::string(info.module) + " cannot be evaluated", id,
-         "docs/tlc-compatibility.md lists the operators of community modules that cannot be evaluated");
+    in.Fail(ErrorKind::kUnsupported,
+            std::string(info.text) + " of module " + std::string(info.module) + " cannot be evaluated", id,
+            "docs/tlc-compatibility.md lists the operators of community modules that cannot be evaluated");
   }
-  Operands operands(*this, id, node, f);
+  Operands operands(in, id, node, f);
   return function(operands);
 }
 
 // Requires: a described set.
-bool Machine::IsFiniteLibrarySet(const Node& node, Value* f) {
-  const Builtin builtin = code_->builtins[node.a];
+bool IsFiniteLibrarySet(Interpreter& in, const Node& node, Value* f) {
+  const Builtin builtin = in.code().builtins[node.a];
   if (builtin == Builtin::kGraphPath || builtin == Builtin::kUndirectedPath) return false;
-  for (const NodeId part : code_->list(node)) {
-    if (nodes_[part].is_described() && !IsFinite(part, f)) return false;
+  for (const NodeId part : in.code().list(node)) {
+    if (in.node(part).is_described() && !IsFinite(in, part, f)) return false;
   }
   return true;
 }
 
-bool Machine::IsAskedLibrarySet(const Node& node) const { return Library().Member(code_->builtins[node.a]) != nullptr; }
+bool IsAskedLibrarySet(const Interpreter& in, const Node& node) {
+  return Library().Member(in.code().builtins[node.a]) != nullptr;
+}
 
 // Asked where the module says how; listed otherwise.
-bool Machine::InLibrarySet(NodeId id, const Node& node, Value* f, const Value& value, NodeId at) {
-  const LibraryMember member = Library().Member(code_->builtins[node.a]);
-  if (member == nullptr) return ContainsValue(Eval(id, f), value, at);
-  Operands operands(*this, id, node, f);
+bool InLibrarySet(Interpreter& in, NodeId id, const Node& node, Value* f, const Value& value, NodeId at) {
+  const LibraryMember member = Library().Member(in.code().builtins[node.a]);
+  if (member == nullptr) return ContainsValue(in, in.Eval(id, f), value, at);
+  Operands operands(in, id, node, f);
   return member(operands, value);
 }
 

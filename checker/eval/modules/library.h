@@ -13,7 +13,8 @@
 #include <string>
 #include <vector>
 
-#include "checker/eval/machine.h"
+#include "checker/eval/context.h"
+#include "checker/eval/modules/tlc_runtime.h"
 
 namespace kelpie::eval {
 
@@ -21,7 +22,7 @@ namespace kelpie::eval {
 // was asked for. An argument is evaluated once for every call.
 class Operands {
  public:
-  Operands(Machine& machine, NodeId at, const Node& node, Value* frame);
+  Operands(Interpreter& in, NodeId at, const Node& node, Value* frame);
 
   [[nodiscard]] std::size_t count() const { return nodes_.size(); }
   [[nodiscard]] std::string_view name() const;  // of the operator, for messages
@@ -70,7 +71,7 @@ class Operands {
   [[nodiscard]] FileValues& files();
 
  private:
-  Machine& machine_;
+  Interpreter& in_;
   NodeId at_;
   Builtin builtin_;
   std::span<const NodeId> nodes_;

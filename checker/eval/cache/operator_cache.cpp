@@ -1,0 +1,248 @@
+#include "checker/eval/cache/operator_cache.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "checker/eval/expr/enumeration.h"
+#include "checker/eval/incremental/derived_since.h"
+#include "checker/eval/interpreter.h"
+#include "checker/eval/reading_order.h"
+#include "tla/resolve/builtins.h"
+
+namespace kelpie::eval {
+
+namespace {
+
+// What a unit's value depends on: no more than its arguments, the state at hand as well, or anything.
+enum Purity : std::int8_t { kOfAnything = 0, kOfArguments = 1, kOfState = 2 };
+
+// Of one unit, but for what it calls, which is added to `reached`.
+Purity PurityOfBody(const Code& code, UnitId id, std::vector<UnitId>& reached) {
+  const program::Unit& unit = code.units[id];
+  if (unit.inherited_count != 0) return kOfAnything;
+  Purity purity = kOfArguments;
+  std::vector<NodeId> open{unit.body};
+  while (!open.empty()) {
+    const Node& node = code.node(open.back());
+    open.pop_back();
+    switch (node.op) {
+      case Opcode::kVariable: purity = kOfState; break;
+      case Opcode::kNextVariable:
+      case Opcode::kUnchanged:
+      case Opcode::kAssign:
+      case Opcode::kAssignIn:
+      case Opcode::kAssignSubset:
+      case Opcode::kEnabled:
+      case Opcode::kCompose:
+      case Opcode::kCount: return kOfAnything;
+      case Opcode::kModuleOperator:
+        if (resolve::HasEffects(code.builtins[node.a])) return kOfAnything;
+        break;
+      case Opcode::kCall:
+        if (std::find(reached.begin(), reached.end(), node.a) == reached.end()) reached.push_back(node.a);
+        break;
+      default: break;
+    }
+    program::ForEachChild(code, node, [&](NodeId child) { open.push_back(child); });
+  }
+  return purity;
+}
+
+// Does a unit's value depend on its arguments alone? So must be all that it may call, itself among them.
+bool IsPure(Interpreter& in, UnitId id) {
+  std::vector<std::int8_t>& known = in.now().compiled->is_pure;
+  if (known.empty()) known.assign(in.code().units.size(), kNotLooked);
+  if (known[id] != kNotLooked) return known[id] == kOfArguments;
+  std::vector<UnitId> reached{id};
+  Purity purity = in.code().units[id].parameters.size() <= CallMemory::kArgumentsMax ? kOfArguments : kOfAnything;
+  for (std::size_t i = 0; purity != kOfAnything && i < reached.size(); ++i) {
+    const Purity found = PurityOfBody(in.code(), reached[i], reached);
+    if (found != kOfArguments) purity = found;
+  }
+  known[id] = purity;
+  return purity == kOfArguments;
+}
+
+// Where the variables have their values. Nothing: one of them has no value yet, or caches are off.
+std::optional<StateValues::Reading> ReadingOf(const Interpreter& in, const Node& node) {
+  const program::Call& call = in.code().calls[node.b];
+  const Value* values = node.is_step() ? in.now().next : in.now().state;
+  if (values == nullptr || !in.options().use_caches) return std::nullopt;
+  for (const std::uint32_t slot : call.reads) {
+    if (node.is_step() && in.now().assigned[slot] == 0) return std::nullopt;
+    if (values[slot].is_lazy() || values[slot].is_unset()) return std::nullopt;
+  }
+  return StateValues::Reading{call.effective, values, call.reads};
+}
+
+}  // namespace
+
+OperatorCache::OperatorCache(Interpreter& in) : in_(in), shared_(std::size_t{1} << kSharedBits) {}
+
+std::vector<std::size_t> OperatorCache::OrderOf(std::span<const Value> elements) {
+  const WordPlaces& words = in_.program().words_as_read;
+  return in_.options().use_caches ? orders_.Of(words, elements) : OrderAsRead(words, elements);
+}
+
+// Looks an operator's value up by its arguments, when those are at hand and cheap to compare.
+const Value& OperatorCache::SharedRef(const Node& node, Value* f, Value& scratch) {
+  const auto evaluate = [&]() -> const Value& {
+    return scratch = in_.InCall(node, f, [&](NodeId body) { return in_.Eval(body, f); });
+  };
+  if (!in_.options().use_caches) return evaluate();
+  const program::Call& call = in_.code().calls[node.b];
+  // Until the call begins, its memories hold what the arguments of an earlier one were.
+  for (const SlotId slot : call.memo_slots) f[slot] = Value::Unset();
+  const Value* arguments[2] = {nullptr, nullptr};
+  // Multiplicative hashing is enough for a memory that only ever forgets.
+  constexpr std::uint64_t kMultiplier = 0x9e3779b97f4a7c15ULL;
+  std::uint64_t hash = call.effective.index + in_.now().generation * 2;
+  for (std::size_t i = 0; i < call.parameters.size(); ++i) {
+    NodeId parameter = call.parameters[i];
+    const Node& given = in_.node(parameter);
+    if (given.op == Opcode::kMemo && f[given.a].is_unset()) parameter = given.b;
+    arguments[i] = in_.node(parameter).is_place() ? in_.Place(parameter, f) : nullptr;
+    if (arguments[i] == nullptr || arguments[i]->kind() >= ValueKind::kSet) return evaluate();
+    hash = hash * kMultiplier + arguments[i]->ScalarBits();
+  }
+  SharedValue& entry = shared_[(hash * kMultiplier) >> (64 - kSharedBits)];
+  if (entry.generation == in_.now().generation && entry.definition == call.effective) {
+    bool is_same = true;
+    for (std::size_t i = 0; i < call.parameters.size(); ++i)
+      is_same = is_same && entry.arguments[i].is_same_object(*arguments[i]);
+    if (is_same) return entry.value;
+  }
+  Value kept[2];
+  for (std::size_t i = 0; i < call.parameters.size(); ++i) kept[i] = *arguments[i];
+  if (evaluate().is_lazy()) return scratch;
+  entry.generation = in_.now().generation;
+  entry.definition = call.effective;
+  entry.arguments[0] = std::move(kept[0]);
+  entry.arguments[1] = std::move(kept[1]);
+  entry.value = scratch;
+  return scratch;
+}
+
+Value OperatorCache::EvalCall(NodeId id, const Node& node, Value* f) {
+  const program::Unit& unit = in_.code().units[node.a];
+  const Interpreter::CallScope scope(in_, id, unit.name);
+  const std::size_t caller_size = in_.frame_size();
+  const Interpreter::FrameScope frame(in_, unit.frame_size);
+  in_.set_frame_size(caller_size);
+  in_.PassArguments(unit, node, f, frame.get());
+  in_.set_frame_size(unit.frame_size);
+  const auto evaluate = [&] {
+    try {
+      return in_.Eval(unit.body, frame.get());
+    } catch (EvalFailure& failure) {
+      in_.AddErrorFrame(failure.error, id, frame.get());
+      throw;
+    }
+  };
+  if (!in_.options().use_caches) return evaluate();
+  if (!IsPure(in_, node.a)) {
+    // A function of the state without parameters is made once for all who apply it to the state; one that is given by a
+    // rule remembers the values that it had.
+    const bool is_of_state = unit.parameters.empty() && in_.now().compiled->is_pure[node.a] == kOfState;
+    if (!is_of_state) return evaluate();
+    const auto place = reinterpret_cast<std::uintptr_t>(&unit);
+    SharedValue& known = shared_[MixHash(in_.now().generation, place) >> (64 - kSharedBits)];
+    const Value name = Value::Int(static_cast<std::int64_t>(place));
+    if (known.generation == in_.now().generation && !known.definition.is_valid() &&
+        known.arguments[0].is_same_object(name))
+      return known.value;
+    Value value = evaluate();
+    known = {in_.now().generation, DefinitionId{}, {name, Value()}, value};
+    return value;
+  }
+  CallMemory::Question question{in_.now().compiled, node.a, {}, 0, 0};
+  for (const SlotId slot : unit.parameters) {
+    if (frame.get()[slot].is_lazy()) return evaluate();
+    question.Add(frame.get()[slot]);
+  }
+  // What is known was found so many operators deep: where that would be too deep, the error is met.
+  if (const CallMemory::Entry* known = calls_.Find(question);
+      known != nullptr && in_.now().depth + known->depth < in_.options().limits.depth_max) {
+    deepest_ = std::max(deepest_, in_.now().depth + known->depth);
+    return known->value;
+  }
+  const std::size_t outer_deepest = deepest_;
+  deepest_ = in_.now().depth;
+  Value value = evaluate();
+  if (!value.is_lazy()) calls_.Keep(std::move(question), value, deepest_ - in_.now().depth);
+  deepest_ = std::max(outer_deepest, deepest_);
+  return value;
+}
+
+// What is known was found so many operators deep: where that would be too deep, the error is met.
+StateValues::Entry* OperatorCache::KnownOfState(const Node& node, const StateValues::Reading& reading) {
+  StateValues::Entry* known = of_state_.Find(reading);
+  if (known == nullptr || in_.now().depth + known->depth >= in_.options().limits.depth_max) return nullptr;
+  deepest_ = std::max(deepest_, in_.now().depth + known->depth);
+  for (const std::uint32_t slot : in_.code().calls[node.b].reads) {
+    if (node.is_step()) {
+      in_.WatchNext(slot);
+    } else {
+      in_.Watch(slot);
+    }
+  }
+  return known;
+}
+
+Value OperatorCache::EvalOfState(const Node& node, Value* f) {
+  const auto evaluate = [&] { return in_.InCall(node, f, [&](NodeId body) { return in_.Eval(body, f); }); };
+  const std::optional<StateValues::Reading> reading = ReadingOf(in_, node);
+  if (!reading) return evaluate();
+  if (const StateValues::Entry* known = KnownOfState(node, *reading); known != nullptr && !known->value.is_unset())
+    return known->value;
+  const std::size_t outer_deepest = std::exchange(deepest_, in_.now().depth);
+  const bool is_followed = in_.options().follows_changes() && in_.now().reads == nullptr;
+  const StateValues::Entry* const newest = is_followed ? of_state_.Newest(reading->definition) : nullptr;
+  Value value = Value::Unset();
+  if (newest != nullptr && !newest->value.is_unset()) {
+    deepest_ += newest->depth;
+    value = DerivedSince(in_, node, *newest, f);
+  }
+  if (value.is_unset()) value = evaluate();
+  if (!value.is_lazy()) {
+    StateValues::Entry& entry = of_state_.Keep(*reading);
+    entry.value = value;
+    entry.depth = std::max(entry.depth, deepest_ - in_.now().depth);
+  }
+  deepest_ = std::max(outer_deepest, deepest_);
+  return value;
+}
+
+// A set that was gone through to its end need not be looked for again; one whose first elements were enough is never
+// made for that.
+bool OperatorCache::ForEachOfState(const Node& node, Value* f, ElementVisitor visit) {
+  constexpr std::size_t kElementsMax = 4096;
+  const auto go = [&](ElementVisitor take) {
+    return in_.InCall(node, f, [&](NodeId body) { return ForEach(in_, body, f, take); });
+  };
+  const std::optional<StateValues::Reading> reading = ReadingOf(in_, node);
+  if (!reading) return go(visit);
+  if (const StateValues::Entry* known = KnownOfState(node, *reading); known != nullptr && !known->elements.is_unset()) {
+    const Value held = known->elements;  // what the visitor asks may take the entry's place
+    return std::all_of(held.items().begin(), held.items().end(), visit);
+  }
+  const std::size_t outer_deepest = std::exchange(deepest_, in_.now().depth);
+  std::vector<Value> elements;
+  bool is_kept = true;
+  const bool goes_on = go([&](const Value& element) {
+    is_kept = is_kept && elements.size() < kElementsMax && !element.is_lazy();
+    if (is_kept) elements.push_back(element);
+    return visit(element);
+  });
+  if (goes_on && is_kept) {
+    StateValues::Entry& entry = of_state_.Keep(*reading);
+    entry.elements = Value::Sequence(std::move(elements));
+    entry.depth = std::max(entry.depth, deepest_ - in_.now().depth);
+  }
+  deepest_ = std::max(outer_deepest, deepest_);
+  return goes_on;
+}
+
+}  // namespace kelpie::eval

@@ -1,0 +1,63 @@
+// Evaluates applications of defined operators, and reuses their earlier results.
+//
+//   const Value value = in.cache().EvalCall(id, node, f);      // evaluated, or found
+//
+// A result is stored with the depth of calls that it needed. It is not reused where that depth would exceed
+// EvalLimits::depth_max, so a hit never hides the error. Without EvalOptions::use_caches nothing is stored.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <span>
+#include <vector>
+
+#include "checker/eval/cache/call_memory.h"
+#include "checker/eval/cache/filtered_sets.h"
+#include "checker/eval/cache/sequence_elements.h"
+#include "checker/eval/cache/state_values.h"
+#include "checker/eval/context.h"
+#include "checker/eval/reading_order.h"
+
+namespace kelpie::eval {
+
+class OperatorCache {
+ public:
+  explicit OperatorCache(Interpreter& in);
+
+  // An inlined operator with program::kFlagShared: by its scalar arguments, within one state.
+  const Value& SharedRef(const Node& node, Value* f, Value& scratch);
+  // An operator that is called, not inlined: by its arguments, if it reads nothing else.
+  Value EvalCall(NodeId id, const Node& node, Value* f);
+  // An operator of the state without parameters: by the values of the variables that it reads.
+  [[gnu::noinline]] Value EvalOfState(const Node& node, Value* f);
+  [[gnu::noinline]] bool ForEachOfState(const Node& node, Value* f, ElementVisitor visit);
+  // As OrderAsRead in reading_order.h.
+  [[nodiscard]] std::vector<std::size_t> OrderOf(std::span<const Value> elements);
+
+  [[nodiscard]] FilteredSets& filters() { return filters_; }
+  [[nodiscard]] SequenceElements& sequences() { return sequences_; }
+  void NoteDepth(std::size_t depth) { deepest_ = std::max(deepest_, depth); }
+
+ private:
+  static constexpr int kSharedBits = 10;  // what falls on one place replaces the other
+  // A value of an operator in the present state, by its arguments.
+  struct SharedValue {
+    std::uint64_t generation = 0;
+    DefinitionId definition;
+    Value arguments[2];
+    Value value;
+  };
+
+  StateValues::Entry* KnownOfState(const Node& node, const StateValues::Reading& reading);
+
+  Interpreter& in_;
+  std::size_t deepest_ = 0;  // the greatest call depth since the evaluation of the innermost cached result began
+  std::vector<SharedValue> shared_;
+  StateValues of_state_;
+  CallMemory calls_;
+  SequenceElements sequences_;
+  FilteredSets filters_;
+  KnownOrders orders_;
+};
+
+}  // namespace kelpie::eval

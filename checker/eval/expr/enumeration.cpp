@@ -1,0 +1,391 @@
+#include "checker/eval/expr/enumeration.h"
+
+#include <algorithm>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "checker/eval/expr/membership.h"
+#include "checker/eval/expr/rules.h"
+#include "checker/eval/expr/sets.h"
+#include "checker/eval/interpreter.h"
+#include "checker/eval/modules/standard.h"
+#include "checker/eval/reading_order.h"
+
+namespace kelpie::eval {
+
+namespace {
+
+// An odometer over lists of choices; the last place turns fastest.
+bool ForEachChoice(const std::vector<std::span<const Value>>& choices,
+                   FunctionRef<bool(const std::vector<std::size_t>&)> visit) {
+  for (const auto& list : choices) {
+    if (list.empty()) return true;
+  }
+  std::vector<std::size_t> at(choices.size(), 0);
+  while (true) {
+    if (!visit(at)) return false;
+    std::size_t i = choices.size();
+    while (i > 0 && at[i - 1] + 1 == choices[i - 1].size()) at[--i] = 0;
+    if (i == 0) return true;
+    ++at[i - 1];
+  }
+}
+
+bool ForEachFunction(Interpreter& in, NodeId id, const Node& node, Value* f, ElementVisitor visit) {
+  const Value domain = in.Finite(node.a, f);
+  if (!domain.is_set()) in.Fail(ErrorKind::kType, "expected a set, found " + ToString(domain), node.a);
+  if (domain.size() == 0) return visit(Value::Sequence({}));
+  if (!IsFinite(in, node.b, f)) {
+    in.Fail(ErrorKind::kNotEnumerable, "an infinite set would have to be listed", id,
+            "choose from a finite set, or let the event say which element it is");
+  }
+  const Value range = in.Finite(node.b, f);
+  if (!range.is_set()) in.Fail(ErrorKind::kType, "expected a set, found " + ToString(range), node.b);
+  const std::vector<std::span<const Value>> choices(domain.size(), range.items());
+  return ForEachChoice(choices, [&](const std::vector<std::size_t>& at) {
+    ValueBuilder values(at.size());
+    for (const std::size_t i : at) values.Add(range.items()[i]);
+    return visit(values.TakeFunction(domain));
+  });
+}
+
+bool ForEachProduct(Interpreter& in, NodeId, const Node& node, Value* f, ElementVisitor visit) {
+  std::vector<Value> sets;
+  std::vector<std::span<const Value>> choices;
+  for (const NodeId part : in.code().list(node)) {
+    sets.push_back(in.Finite(part, f));
+    if (!sets.back().is_set()) in.Fail(ErrorKind::kType, "expected a set, found " + ToString(sets.back()), part);
+  }
+  for (const Value& set : sets) choices.push_back(set.items());
+  Value domain;
+  if (node.op == Opcode::kRecordSet) {
+    ValueBuilder names(node.list_size);
+    for (std::uint32_t i = 0; i < node.list_size; ++i) names.Add(in.literals()[node.a + i]);
+    domain = names.TakeSet();
+  }
+  return ForEachChoice(choices, [&](const std::vector<std::size_t>& at) {
+    ValueBuilder values(at.size());
+    for (std::size_t i = 0; i < at.size(); ++i) values.Add(choices[i][at[i]]);
+    return visit(node.op == Opcode::kCross ? values.TakeSequence() : values.TakeFunction(domain));
+  });
+}
+
+bool ForEachMade(Interpreter& in, NodeId id, const Node& node, Value* f, ElementVisitor visit) {
+  switch (node.op) {
+    case Opcode::kPowerSet: return ForEachSubset(in, id, node.a, f, visit);
+    case Opcode::kFunctionSet: return ForEachFunction(in, id, node, f, visit);
+    default: return ForEachProduct(in, id, node, f, visit);
+  }
+}
+
+// The elements of a described set that is the same in every state, if there are not too many: made once.
+const FixedElements& FixedElementsOf(Interpreter& in, NodeId id, Value* f) {
+  constexpr std::size_t kElementsMax = 1024;
+  std::vector<std::unique_ptr<FixedElements>>& all = in.now().compiled->fixed_elements;
+  if (all.empty()) all.resize(in.code().nodes.size());
+  if (all[id] != nullptr) return *all[id];
+  auto made = std::make_unique<FixedElements>();
+  try {
+    made->is_kept = in.options().use_caches && ForEachMade(in, id, in.node(id), f, [&](const Value& element) {
+                      made->elements.push_back(element);
+                      return made->elements.size() <= kElementsMax;
+                    });
+  } catch (const EvalFailure&) {
+    made->is_kept = false;  // met again where somebody visits so far
+  }
+  if (!made->is_kept) made->elements = {};
+  return *(all[id] = std::move(made));
+}
+
+// A described set that is the same in every state as a value, so that S \ {x} takes one element out of it. Null: it has
+// too many elements, or is no such set.
+const Value* FixedSet(Interpreter& in, NodeId id, Value* f) {
+  const Node& node = in.node(id);
+  switch (node.op) {
+    case Opcode::kOnce: return in.once(node.a).is_set() ? &in.once(node.a) : FixedSet(in, node.b, f);
+    case Opcode::kInline: return in.code().calls[node.b].memo_slots.empty() ? FixedSet(in, node.a, f) : nullptr;
+    case Opcode::kPowerSet:
+    case Opcode::kFunctionSet:
+    case Opcode::kRecordSet:
+    case Opcode::kCross: break;
+    default: return nullptr;
+  }
+  if (!node.is_fixed_set() || !FixedElementsOf(in, id, f).is_kept) return nullptr;
+  FixedElements& fixed = *in.now().compiled->fixed_elements[id];
+  if (fixed.set.is_unset()) fixed.set = SetOf(in, fixed.elements, id);
+  return &fixed.set;
+}
+
+bool ForEachInterval(Interpreter& in, NodeId id, const Node& node, Value* f, ElementVisitor visit) {
+  const std::int64_t low = in.Int(node.a, f);
+  const std::int64_t high = in.Int(node.b, f);
+  if (low > high) return true;
+  CheckSize(in, static_cast<std::size_t>(static_cast<std::uint64_t>(high) - static_cast<std::uint64_t>(low)), id);
+  for (std::int64_t i = low;; ++i) {
+    if (!visit(Value::Int(i))) return false;
+    if (i == high) return true;
+  }
+}
+
+// Collected first: the elements come in the order of the set, not of its parts.
+[[gnu::noinline]] bool ForEachOfTwo(Interpreter& in, NodeId id, const Node& node, Value* f, ElementVisitor visit) {
+  std::vector<Value> elements;
+  const auto take = [&](const Value& element) {
+    elements.push_back(Force(in, element));
+    CheckSize(in, elements.size(), id);
+    return true;
+  };
+  Value made = Value::Unset();
+  const auto take_if = [&](NodeId other, bool is_wanted) {
+    const bool is_made = IsMadeToBeAsked(in.code(), other);
+    return [&, other, is_wanted, is_made](const Value& element) {
+      if (is_made && made.is_unset()) made = in.Eval(other, f);
+      const bool is_in = is_made ? ContainsValue(in, made, element, id) : Contains(in, other, f, element, id);
+      return is_in != is_wanted || take(element);
+    };
+  };
+  switch (node.op) {
+    case Opcode::kUnion:
+      (void)ForEach(in, node.a, f, take);
+      (void)ForEach(in, node.b, f, take);
+      break;
+    case Opcode::kIntersect:
+      // The side that is listed already is gone through, and the other one asked.
+      if (IsFinite(in, node.a, f) && (!in.node(node.a).is_described() || in.node(node.b).is_described())) {
+        (void)ForEach(in, node.a, f, take_if(node.b, true));
+      } else {
+        (void)ForEach(in, node.b, f, take_if(node.a, true));
+      }
+      break;
+    default: (void)ForEach(in, node.a, f, take_if(node.b, false)); break;
+  }
+  return ForEachValue(in, SetOf(in, std::move(elements), id), id, visit);
+}
+
+// The names in an expression that are bound around it, each once. Those that it binds itself count as `seen`.
+void CollectNames(const Code& code, const resolve::ResolvedSpec& spec, NodeId id, std::vector<LocalId>& seen,
+                  std::vector<NodeId>& names) {
+  const Node& node = code.node(id);
+  const resolve::Expr& origin = spec.expr(node.origin);
+  if ((node.flags & program::kFlagName) != 0 && node.is_place() && origin.kind == resolve::ExprKind::kLocal) {
+    if (std::find(seen.begin(), seen.end(), origin.local) != seen.end()) return;
+    seen.push_back(origin.local);
+    names.push_back(id);
+    return;
+  }
+  const auto collect = [&](NodeId part) {
+    if (part != kNoNode) CollectNames(code, spec, part, seen, names);
+  };
+  if (node.op == Opcode::kInline) {  // the names in its body are its own
+    for (const NodeId argument : code.calls[node.b].parameters) collect(argument);
+    return;
+  }
+  if (program::ChildrenOf(node.op).ends_with('B')) {
+    for (const Binder& binder : code.bound(node)) seen.insert(seen.end(), binder.locals.begin(), binder.locals.end());
+  }
+  program::ForEachChild(code, node, collect);
+}
+
+}  // namespace
+
+bool ForEachBinding(Interpreter& in, std::span<const Binder> binders, Value* f, NodeId at, FunctionRef<bool()> visit) {
+  if (binders.empty()) return visit();
+  const Binder& binder = binders.front();
+  if (binder.set == kNoNode) {
+    in.FailAt(ErrorKind::kNotEnumerable, "an unbounded quantifier cannot be evaluated", binder.span, "give it a set");
+  }
+  const std::span<const Binder> rest = binders.subspan(1);
+  const std::size_t count = binder.is_tuple ? 1 : binder.slots.size();
+  if (count == 1) {
+    return ForEach(in, binder.set, f, [&](const Value& element) {
+      in.Bind(binder, 0, element, f);
+      return rest.empty() ? visit() : ForEachBinding(in, rest, f, at, visit);
+    });
+  }
+  // `x, y \in S` is one set and several variables.
+  const Value set = in.node(binder.set).is_described() ? Value::Unset() : in.Eval(binder.set, f);
+  const auto each = [&](ElementVisitor go) {
+    return set.is_unset() ? ForEach(in, binder.set, f, go) : ForEachValue(in, set, binder.set, go);
+  };
+  const auto bind = [&](const auto& self, std::size_t i) -> bool {
+    if (i == count) return ForEachBinding(in, rest, f, at, visit);
+    return each([&](const Value& element) {
+      f[binder.slots[i]] = element;
+      return self(self, i + 1);
+    });
+  };
+  return bind(bind, 0);
+}
+
+bool ForEachValue(Interpreter& in, const Value& set, NodeId at, ElementVisitor visit) {
+  if (set.is_lazy()) {
+    Compiled& outside = *in.now().compiled;
+    const std::size_t outside_size = in.frame_size();
+    return AskLazy(in, set, [&](NodeId rule, Value* f) {
+      Compiled& inside = *in.now().compiled;
+      const std::size_t inside_size = in.frame_size();
+      if (IsFunctionNode(in.node(rule).op)) in.Fail(ErrorKind::kType, "expected a set, found a function", rule);
+      return ForEachDescribed(in, rule, f, [&](const Value& element) {
+        // The visitor belongs to the code outside.
+        in.Enter(outside);
+        in.set_frame_size(outside_size);
+        const bool goes_on = visit(element);
+        in.Enter(inside);
+        in.set_frame_size(inside_size);
+        return goes_on;
+      });
+    });
+  }
+  if (!set.is_set()) in.Fail(ErrorKind::kType, "expected a set, found " + ToString(set), at);
+  for (const Value& element : set.items()) {
+    if (!visit(element)) return false;
+  }
+  return true;
+}
+
+bool ForEach(Interpreter& in, NodeId id, Value* f, ElementVisitor visit) {
+  if (in.node(id).is_described() || in.node(id).op == Opcode::kInterval) return ForEachDescribed(in, id, f, visit);
+  // A copy: what the visitor does may replace the place where the set is kept.
+  const Value set = in.Eval(id, f);
+  return ForEachValue(in, set, id, visit);
+}
+
+// By its description, whether or not the set could be made.
+bool ForEachDescribed(Interpreter& in, NodeId id, Value* f, ElementVisitor visit) {
+  const Node& node = in.node(id);
+  switch (node.op) {
+    case Opcode::kInterval: return ForEachInterval(in, id, node, f, visit);
+    case Opcode::kSetEnumeration: {  // of a rule: {Nat, Int} is gone through as it is written
+      std::vector<Value> parts;
+      for (const NodeId part : in.code().list(node)) parts.push_back(PartOf(in, part, f));
+      return std::all_of(parts.begin(), parts.end(), visit);
+    }
+    case Opcode::kPowerSet:
+    case Opcode::kFunctionSet:
+    case Opcode::kRecordSet:
+    case Opcode::kCross: {
+      if (!node.is_fixed_set()) return ForEachMade(in, id, node, f, visit);
+      const FixedElements& fixed = FixedElementsOf(in, id, f);
+      if (!fixed.is_kept) return ForEachMade(in, id, node, f, visit);
+      return std::all_of(fixed.elements.begin(), fixed.elements.end(), visit);
+    }
+    case Opcode::kSetFilter: {
+      const Binder& binder = in.code().bound(node)[0];
+      return ForEach(in, binder.set, f, [&](const Value& element) {
+        in.Bind(binder, 0, element, f);
+        return !in.Test(node.a, f) || visit(element);
+      });
+    }
+    case Opcode::kUnion:
+    case Opcode::kIntersect:
+    case Opcode::kSetMinus: {
+      const Value* fixed = in.node(node.b).is_described() ? nullptr : FixedSet(in, node.a, f);
+      if (fixed != nullptr) {
+        Value scratch;
+        const Value& other = SetRef(in, node.b, f, scratch);
+        if (!other.is_lazy()) return ForEachValue(in, CombineSets(in, id, node.op, *fixed, other), id, visit);
+      }
+      Touch(in, id, f);
+      return ForEachOfTwo(in, id, node, f, visit);
+    }
+    case Opcode::kOnce:
+      if (!in.once(node.a).is_unset()) return ForEachValue(in, Value(in.once(node.a)), id, visit);
+      return ForEach(in, node.b, f, visit);
+    case Opcode::kConstant:
+      if (!in.constant(node.a).is_unset()) break;
+      return ForEach(in, node.b, f, visit);
+    case Opcode::kInline:
+      if (node.is_of_state()) return in.cache().ForEachOfState(node, f, visit);
+      return in.InCall(node, f, [&](NodeId body) { return ForEach(in, body, f, visit); });
+    case Opcode::kIf: return ForEach(in, in.Test(node.a, f) ? node.b : node.c, f, visit);
+    case Opcode::kModuleOperator:
+      if (!node.is_described()) break;
+      return ForEachValue(in, EvalLibrary(in, id, node, f), id, visit);
+    case Opcode::kBigUnion:
+      if (IsFinite(in, id, f)) break;
+      [[fallthrough]];
+    case Opcode::kNatSet:
+    case Opcode::kIntSet:
+    case Opcode::kStringSet:
+    case Opcode::kAnySet:
+    case Opcode::kSeqSet:
+      in.Fail(ErrorKind::kNotEnumerable, "an infinite set would have to be listed", id,
+              "choose from a finite set, or let the event say which element it is");
+    default: break;
+  }
+  return ForEachValue(in, in.Eval(id, f), id, visit);
+}
+
+// Subsets in the order of size, and by elements within one size: TLC's order for CHOOSE.
+bool ForEachSubset(Interpreter& in, NodeId id, NodeId of, Value* f, ElementVisitor visit) {
+  const Value base = in.Finite(of, f);
+  if (!base.is_set()) in.Fail(ErrorKind::kType, "expected a set, found " + ToString(base), of);
+  const std::span<const Value> items = base.items();
+  constexpr std::size_t kBaseMax = 40;  // 2^40 subsets are beyond every limit
+  if (items.size() > kBaseMax) CheckSize(in, SIZE_MAX, id);
+  std::vector<std::size_t> picked;
+  for (std::size_t size = 0; size <= items.size(); ++size) {
+    picked.resize(size);
+    for (std::size_t i = 0; i < size; ++i) picked[i] = i;
+    while (true) {
+      ValueBuilder subset(size);
+      for (const std::size_t i : picked) subset.Add(items[i]);
+      if (!visit(subset.TakeSet())) return false;
+      std::size_t i = size;
+      while (i > 0 && picked[i - 1] == items.size() - size + i - 1) --i;
+      if (i == 0) break;
+      ++picked[i - 1];
+      for (std::size_t j = i; j < size; ++j) picked[j] = picked[j - 1] + 1;
+    }
+  }
+  return true;
+}
+
+Value EvalChoose(Interpreter& in, NodeId id, const Node& node, Value* f) {
+  const Binder& binder = in.code().bound(node)[0];
+  if (binder.set == kNoNode) {
+    in.Fail(ErrorKind::kNotEnumerable, "an unbounded CHOOSE cannot be evaluated", id,
+            "give it a set, or override the definition by a model value");
+  }
+  Value chosen = Value::Unset();
+  const auto choose = [&](const Value& element) {
+    in.Bind(binder, 0, element, f);
+    if (in.Test(node.a, f)) chosen = element;
+    return chosen.is_unset();
+  };
+  std::vector<Value> words;
+  ForEach(in, binder.set, f, [&](const Value& element) {
+    if (words.empty() && !IsOrderedAsRead(in.program().words_as_read, element)) return choose(element);
+    words.push_back(element);
+    return words.size() <= kOrderedAsReadMax;
+  });
+  if (words.size() > kOrderedAsReadMax) {
+    ForEach(in, binder.set, f, choose);
+  } else if (!words.empty()) {
+    for (const std::size_t place : in.cache().OrderOf(words)) {
+      if (!choose(words[place])) break;
+    }
+  }
+  if (!chosen.is_unset()) return chosen;
+  constexpr std::size_t kToldBytes = 60;
+  std::string set;
+  ForEach(in, binder.set, f, [&](const Value& element) {
+    const bool is_full = set.size() > kToldBytes;
+    set += (set.empty() ? "" : ", ") + (is_full ? "..." : ShortText(element));
+    return !is_full;
+  });
+  std::vector<LocalId> seen = binder.locals;
+  std::vector<NodeId> names;
+  for (const NodeId part : {binder.set, node.a}) CollectNames(in.code(), in.spec(), part, seen, names);
+  std::string told;
+  for (const NodeId name : names) {
+    const Value* value = in.Place(name, f);  // evaluating it could fail in the same way
+    if (value == nullptr || value->is_unset() || value->is_lazy()) continue;
+    told += ", " + in.spec().local_names[in.spec().expr(in.node(name).origin).local.index] + " = " + ShortText(*value);
+  }
+  in.Fail(ErrorKind::kNoWitness, "CHOOSE found no element of {" + set + "} with the property" + told, id);
+}
+
+}  // namespace kelpie::eval
