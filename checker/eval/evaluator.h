@@ -45,7 +45,7 @@ struct RunningExploration;
 struct EvalLimits {
   std::size_t depth_max = 2'000;          // --max-depth: nested operator applications
   std::size_t set_size_max = 2'000'000;   // --max-set: elements of one set or function
-  std::size_t code_size_max = 4'000'000;  // --max-code: nodes of one compiled expression
+  std::size_t code_size_max = 4'000'000;  // nodes of one compiled expression; no option raises it
 };
 
 struct EvalOptions {

@@ -365,7 +365,10 @@ Compiled& Interpreter::MakeCompiled(ExprId expr, Mode mode) {
   limits.depth_max = options_.limits.depth_max;
   limits.with_counts = options_.counts_truths;
   program::CompileResult made = program::Compile(program_, expr, mode, limits);
-  if (made.code == nullptr) FailAt(ErrorKind::kSize, made.message, made.span, "raise " + made.option);
+  if (made.code == nullptr) {
+    FailAt(ErrorKind::kSize, made.message, made.span,
+           made.option.empty() ? "this limit is fixed: apply large operators in fewer places" : "raise " + made.option);
+  }
   if (options_.planted_fault) {
     Code wrong = *made.code;
     for (Node& node : wrong.nodes) {

@@ -235,7 +235,7 @@ NodeId Compiler::Emit(Opcode op, ExprId origin, std::uint32_t a, std::uint32_t b
   if (code_.nodes.size() >= limits_.nodes_max) {
     throw CompileFailure{"the specification has more than " + std::to_string(limits_.nodes_max) +
                              " nodes when its operators are put in place of one another",
-                         "--max-code", program_.expr(origin).span};
+                         "", program_.expr(origin).span};
   }
   code_.nodes.push_back({.op = op, .origin = origin, .a = a, .b = b, .c = c});
   const auto id = static_cast<NodeId>(code_.nodes.size() - 1);

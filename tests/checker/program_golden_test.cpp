@@ -43,7 +43,8 @@ TEST(Compile, RefusesWhatGrowsBeyondTheLimit) {
   const program::CompileResult made =
       program::Compile(*loaded.program, loaded.program->next, program::Mode::kStep, {.nodes_max = 5});
   EXPECT_EQ(made.code, nullptr);
-  EXPECT_EQ(made.option, "--max-code");
+  EXPECT_EQ(made.option, "");
+  EXPECT_NE(made.message.find("more than 5 nodes"), std::string::npos);
   const program::CompileResult deep =
       program::Compile(*loaded.program, loaded.program->next, program::Mode::kStep, {.depth_max = 3});
   EXPECT_EQ(deep.code, nullptr);
