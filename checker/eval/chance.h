@@ -11,6 +11,7 @@
 #include <cstdint>
 
 #include "checker/eval/action/draw_enumerator.h"
+#include "checker/value/hash_multiplier.h"
 #include "checker/value/value.h"
 
 namespace kelpie::eval {
@@ -55,7 +56,7 @@ class Chance {
     if (now_.enumerator != nullptr) return now_.enumerator->Below(count);
     const std::uint64_t beyond = UINT64_MAX - UINT64_MAX % count;
     while (true) {
-      const std::uint64_t drawn = MixHash(MixHash(now_.seed, ++now_.count), 0x9e3779b97f4a7c15U);
+      const std::uint64_t drawn = MixHash(MixHash(now_.seed, ++now_.count), kHashMultiplier);
       if (drawn < beyond) return drawn % count;
     }
   }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "checker/value/value.h"
+
 namespace kelpie::symbolic {
 
 std::optional<std::int64_t> FloorDivide(std::int64_t a, std::int64_t b) {
@@ -17,12 +19,6 @@ std::optional<std::int64_t> FloorModulo(std::int64_t a, std::int64_t b) {
 }
 
 namespace {
-
-std::uint64_t Mix(std::uint64_t seed, std::uint64_t value) {
-  std::uint64_t z = seed * 0x9e3779b97f4a7c15ULL + value + 0x632be59bd9b4e019ULL;
-  z = (z ^ (z >> 30)) * 0xbf58476d1ce4e5b9ULL;
-  return z ^ (z >> 27);
-}
 
 std::optional<std::int64_t> Arithmetic(TermKind kind, std::int64_t a, std::int64_t b) {
   std::int64_t result = 0;
@@ -78,7 +74,7 @@ TermPool::TermPool() {
 }
 
 Term TermPool::Int(std::int64_t value) {
-  const std::uint64_t hash = Mix(1, static_cast<std::uint64_t>(value));
+  const std::uint64_t hash = eval::MixHash(1, static_cast<std::uint64_t>(value));
   const auto [first, last] = index_.equal_range(hash);
   for (auto it = first; it != last; ++it) {
     const TermNode& known = nodes_[it->second];
@@ -120,10 +116,10 @@ void TermPool::SetKnown(TermNode& made) const {
 }
 
 Term TermPool::Make(TermKind kind, bool is_bool, std::vector<Term> parts) {
-  std::uint64_t hash = Mix(2, static_cast<std::uint64_t>(kind));
+  std::uint64_t hash = eval::MixHash(2, static_cast<std::uint64_t>(kind));
   bool is_all_constant = true;
   for (const Term part : parts) {
-    hash = Mix(hash, part.index);
+    hash = eval::MixHash(hash, part.index);
     is_all_constant = is_all_constant && is_constant(part);
   }
   TermNode made{.kind = kind, .is_bool = is_bool, .parts = std::move(parts)};

@@ -2,6 +2,8 @@
 
 #include <bit>
 
+#include "checker/value/hash_multiplier.h"
+
 namespace kelpie::eval {
 
 NameIndex::NameIndex(std::span<const Value> elements)
@@ -13,8 +15,7 @@ NameIndex::NameIndex(std::span<const Value> elements)
 }
 
 std::size_t NameIndex::SlotOf(std::span<const Value> elements, const Value& name) const {
-  constexpr std::uint64_t kMultiplier = 0x9e3779b97f4a7c15ULL;
-  std::size_t slot = (name.ScalarBits() * kMultiplier) >> shift_;
+  std::size_t slot = (name.ScalarBits() * kHashMultiplier) >> shift_;
   while (places_[slot] != 0 && !elements[places_[slot] - 1].is_same_object(name)) {
     slot = (slot + 1) & (places_.size() - 1);
   }

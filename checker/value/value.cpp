@@ -4,6 +4,7 @@
 #include <new>
 
 #include "checker/value/block_pool.h"
+#include "checker/value/hash_multiplier.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::eval {
@@ -151,7 +152,7 @@ std::size_t LowerBound(std::span<const Value> sorted, const Value& element, bool
 
 std::uint64_t MixHash(std::uint64_t seed, std::uint64_t value) {
   // splitmix64's finaliser over the combination.
-  std::uint64_t z = seed * 0x9e3779b97f4a7c15ULL + value + 0x632be59bd9b4e019ULL;
+  std::uint64_t z = seed * kHashMultiplier + value + 0x632be59bd9b4e019ULL;
   z = (z ^ (z >> 30)) * 0xbf58476d1ce4e5b9ULL;
   z = (z ^ (z >> 27)) * 0x94d049bb133111ebULL;
   return z ^ (z >> 31);

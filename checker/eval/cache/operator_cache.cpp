@@ -9,6 +9,7 @@
 #include "checker/eval/incremental/derived_since.h"
 #include "checker/eval/interpreter.h"
 #include "checker/eval/reading_order.h"
+#include "checker/value/hash_multiplier.h"
 #include "tla/resolve/builtins.h"
 
 namespace kelpie::eval {
@@ -97,7 +98,6 @@ const Value& OperatorCache::SharedRef(const Node& node, Value* f, Value& scratch
   for (const SlotId slot : call.memo_slots) f[slot] = Value::Unset();
   const Value* arguments[2] = {nullptr, nullptr};
   // Multiplicative hashing is enough for a memory that only ever forgets.
-  constexpr std::uint64_t kMultiplier = 0x9e3779b97f4a7c15ULL;
   std::uint64_t hash = call.effective.index + in_.now().generation * 2;
   for (std::size_t i = 0; i < call.parameters.size(); ++i) {
     NodeId parameter = call.parameters[i];
@@ -105,9 +105,9 @@ const Value& OperatorCache::SharedRef(const Node& node, Value* f, Value& scratch
     if (given.op == Opcode::kMemo && f[given.a].is_unset()) parameter = given.b;
     arguments[i] = in_.node(parameter).is_place() ? in_.Place(parameter, f) : nullptr;
     if (arguments[i] == nullptr || arguments[i]->kind() >= ValueKind::kSet) return evaluate();
-    hash = hash * kMultiplier + arguments[i]->ScalarBits();
+    hash = hash * kHashMultiplier + arguments[i]->ScalarBits();
   }
-  SharedValue& entry = shared_[(hash * kMultiplier) >> (64 - kSharedBits)];
+  SharedValue& entry = shared_[(hash * kHashMultiplier) >> (64 - kSharedBits)];
   if (entry.generation == in_.now().generation && entry.definition == call.effective) {
     bool is_same = true;
     for (std::size_t i = 0; i < call.parameters.size(); ++i)
