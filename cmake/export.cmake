@@ -63,10 +63,8 @@ endfunction()
 
 include(${CMAKE_CURRENT_LIST_DIR}/record.cmake)
 kelpie_export(record)
-if(TARGET kelpie_checker)
-  kelpie_export(checker)
-  install(FILES checker/kelpie.h DESTINATION include/kelpie/checker COMPONENT checker)
-endif()
+kelpie_export(checker)
+install(FILES checker/kelpie.h DESTINATION include/kelpie/checker COMPONENT checker)
 
 include(CMakePackageConfigHelpers)
 configure_file(${CMAKE_CURRENT_LIST_DIR}/kelpie-config.cmake.in ${PROJECT_BINARY_DIR}/package/kelpie-config.cmake @ONLY)

@@ -18,13 +18,13 @@ TEXT
 
 # candidates WORD...: what may replace the last word. Prints nothing where a file name belongs.
 candidates() {
-  local current=${*: -1} previous='' path=() word help
+  local current=${*: -1} previous='' path=() word help has_arguments=''
   [ $# -lt 2 ] || previous=${*: -2:1}
   help=$(usage)
   # Only listed verbs and subcommands are run, and only with --help.
   for word in "${@:1:$#-1}"; do
     [ "$word" != help ] || [ ${#path[@]} -gt 0 ] || continue
-    subcommands <<<"$help" | grep -qxF -- "$word" || break
+    subcommands <<<"$help" | grep -qxF -- "$word" || { has_arguments=yes; break; }
     path+=("$word")
     help=$(help_of "${path[@]}")
   done
@@ -36,7 +36,7 @@ candidates() {
       sub(/.*[{]/, "", $2); sub(/[}=].*/, "", $2); gsub(/[,|]/, "\n", $2); print $2 }' <<<"$help"
   elif [ "$previous" = completion ]; then
     printf '%s\n' bash zsh fish
-  else
+  elif [ -z "$has_arguments" ]; then
     subcommands <<<"$help"
   fi | while IFS= read -r word; do
     if [[ $word == "$current"* ]]; then printf '%s\n' "$word"; fi

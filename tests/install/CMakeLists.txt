@@ -1,0 +1,14 @@
+# Kelpie as others get it; install_test.sh describes the variants.
+
+# Built here too, so that the linters know how to compile it.
+add_library(install_recorder_program OBJECT EXCLUDE_FROM_ALL recorder_program.cpp)
+target_link_libraries(install_recorder_program PRIVATE kelpie::record)
+
+if(KELPIE_SANITIZE)
+  return()  # a user's program would need the sanitizers' libraries
+endif()
+foreach(variant package prefix fetch clone)
+  add_test(NAME install_${variant}_test COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/install_test.sh ${variant} ${PROJECT_BINARY_DIR})
+  set_tests_properties(install_${variant}_test PROPERTIES LABELS install TIMEOUT 900 ENVIRONMENT CXX=${CMAKE_CXX_COMPILER})
+endforeach()
+set_tests_properties(install_clone_test PROPERTIES LABELS "install;nightly" TIMEOUT 7200)

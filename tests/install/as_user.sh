@@ -1,0 +1,176 @@
+#!/usr/bin/env bash
+# What a user does with an installation. install_test.sh runs it in a temporary folder.
+# usage: as_user.sh VARIANT PREFIX SOURCE BUILD [DEMO OPTION...]
+set -euo pipefail
+variant=$1 prefix=$2 source=$3 build=$4 demo=("${@:5}")
+share=$prefix/share/kelpie
+tutorial=$share/docs/ten-minutes
+mkdir path
+ln -s "$prefix/bin/kelpie" path/kelpie
+PATH=$PWD/path:$PATH
+
+fail() {
+  echo "FAILED: $*"
+  exit 1
+}
+
+# expect EXIT PATTERN COMMAND...: the command exits with EXIT and prints a line that matches; its output stays in `output`.
+expect() {
+  local code=0
+  "${@:3}" >output 2>&1 || code=$?
+  if [ $code != "$1" ] || ! grep -qE -- "$2" output; then
+    cat output
+    fail "${*:3}: exit code $code; expected $1 and a line with '$2'"
+  fi
+}
+
+# configure PROJECT FOLDER OPTION...
+configure() { cmake -S "$1" -B "$2" -G Ninja "${@:3}"; }
+
+# compile FOLDER: builds a user's project, and checks that no header or library came from the checkout or its build.
+compile() {
+  ninja -C "$1"
+  { ninja -C "$1" -t deps && ninja -C "$1" -t commands; } >"$1/inputs"
+  if grep -F -e "$source/" -e "$build/" "$1/inputs"; then fail "$1 uses the checkout"; fi
+}
+
+test_tutorial() {
+  expect 0 'conforms to Tickets' kelpie check "$tutorial/tickets.jsonl" --spec "$tutorial/Tickets.tla"
+  expect 1 'violated at event 10' kelpie check "$tutorial/tickets-broken.jsonl" --spec "$tutorial/Tickets.tla"
+  [ -s "$share/trace.proto" ] || fail "trace.proto is not installed"
+}
+
+test_demo() {
+  local page
+  expect 0 '^([0-9]+) of \1 planted bugs caught, ([0-9]+) of \2 correct runs conform' kelpie demo "${demo[@]}"
+  grep -qE 'fencingTokens\[a\] = [0-9]+ +set by event' output || fail "the demo shows no example: $(cat output)"
+  grep -q '<b>11\.</b>.*href="bug-no_fencing.html"' out/demo/report.html || fail "the report does not name the gap"
+  while read -r page; do
+    [ -s "out/demo/$page" ] || fail "the report links to $page, which does not exist"
+  done < <(grep -o 'href="[^"#]*"' out/demo/report.html | cut -d'"' -f2)
+  # The command that the demo prints finds the shipped specification by itself.
+  expect 1 'KelpieLease violated' bash -c "$(sed -n 's/^Explanation: *//p' output)"
+}
+
+# test_recorder PROGRAM
+test_recorder() {
+  "$1"
+  expect 0 . kelpie trace recover killed-recorder
+  expect 0 'checked 2 events' kelpie check killed-recorder --spec "$tutorial/Tickets.tla"
+}
+
+# test_lookup COMMAND...: COMMAND TRACE [SPEC] uses the installed specifications and solver, and no others.
+test_lookup() {
+  local solver=(counter.jsonl Counter.tla)
+  [ "$1" != kelpie ] || solver=(counter.jsonl --spec Counter.tla)
+  expect 0 conforms "$@" out/demo/seed-1
+  expect 0 conforms "$@" "${solver[@]}"
+  mkdir removed
+  mv "$share/specs" "$prefix/libexec/kelpie/kelpie-z3.so" removed
+  if "$@" out/demo/seed-1 >output 2>&1; then fail "$1 finds specifications outside the installation"; fi
+  if "$@" "${solver[@]}" >output 2>&1; then fail "$1 finds a solver outside the installation"; fi
+  mv removed/specs "$share"
+  mv removed/kelpie-z3.so "$prefix/libexec/kelpie"
+  rmdir removed
+}
+
+test_cmake_package() {
+  configure packaged both -DCMAKE_PREFIX_PATH="$prefix"
+  compile both
+  test_recorder both/recorder_program
+  test_lookup kelpie check
+  test_lookup both/embedding_example
+}
+
+test_components() {
+  local without_antlr=(-DCMAKE_PREFIX_PATH="$prefix" -Dkelpie_antlr4-runtime_LIBRARY=OFF)
+  expect 0 'kelpie::checker is not defined' configure packaged parts "${without_antlr[@]}"
+  expect 1 'kelpie::checker needs the library antlr4-runtime' configure packaged parts '-DCOMPONENTS=COMPONENTS;checker'
+  expect 1 'no component nothing' configure packaged parts '-DCOMPONENTS=COMPONENTS;nothing'
+  expect 0 'Generating done' configure packaged parts '-DCOMPONENTS=COMPONENTS;record' -U 'kelpie_antlr*'
+  if grep -iE 'antlr|z3|rocksdb' parts/build.ninja parts/CMakeCache.txt; then fail "the recorder needs too much"; fi
+}
+
+# completes 'WORD...' EXPECTED: the installed script for bash offers exactly these words.
+completes() {
+  local COMP_WORDS COMP_CWORD COMPREPLY
+  read -ra COMP_WORDS <<<"kelpie $1"
+  [[ $1 != *' ' ]] || COMP_WORDS+=('')
+  COMP_CWORD=$((${#COMP_WORDS[@]} - 1))
+  _kelpie kelpie
+  [ "${COMPREPLY[*]}" = "$2" ] || fail "'kelpie $1' completes to '${COMPREPLY[*]}', not to '$2'"
+}
+
+test_command() {
+  local verb option
+  expect 0 '^kelpie [0-9]+\.[0-9]+\.[0-9]+$' kelpie --version
+  expect 3 "no verb 'test'" kelpie test
+  expect 3 "no verb 'nothing'" kelpie help nothing
+  expect 0 '--no-header' kelpie help trace cat
+  expect 3 "no planted bug 'nothing'" kelpie demo --bug nothing
+  expect 1 'FAILED: the bug no_fencing was not caught' kelpie demo --bug no_fencing --steps 5 --out short
+  expect 0 'Not caught' cat short/report.html
+
+  gzip -dc "$prefix/share/man/man1/kelpie.1.gz" | sed 's/\\-/-/g' >manual
+  for verb in check recheck explore parse trace 'trace cat' diff demo simulate wal 'wal repair' completion; do
+    # shellcheck disable=SC2086  # a verb may be two words
+    expect 0 Usage kelpie help $verb
+    sed -n "/^\.SH KELPIE ${verb^^}\$/,/^\.SH/p" manual >section
+    [ -s section ] || fail "the man page has no section for $verb"
+    while read -r option; do
+      grep -qF -- "$option" section || fail "the man page lacks $verb $option"
+    done < <(grep -oE -- '--[a-z-]+' output)
+  done
+
+  # shellcheck source=/dev/null
+  source "$prefix/share/bash-completion/completions/kelpie"
+  completes 'ch' check
+  completes 'help ex' explore
+  completes 'trace co' convert
+  completes 'trace cat --no-h' --no-header
+  completes 'check a.jsonl --html' '--html --html-title'
+  completes 'check --guards ' 'auto concrete z3 both'
+  completes 'simulate --format k' ktrace
+  completes 'check --spec ' ''
+  completes 'nothing ' ''
+}
+
+# declares FIELD LIBRARY...: the package's FIELD names the Debian package of each of these system libraries.
+declares() {
+  local field files=("${@:2}") owners owner
+  field=$(dpkg-deb --field debian/kelpie_*.deb "$1")
+  owners=$(dpkg-query --search "${files[@]/#/*/$(dpkg-architecture -qDEB_HOST_MULTIARCH)/}" | cut -d: -f1 | sort -u)
+  for owner in $owners; do
+    [[ ", $field," =~ ,\ "$owner"[\ ,] ]] || fail "$1 lacks $owner: $field"
+  done
+}
+
+test_dependencies() {
+  local files
+  mapfile -t files < <(readelf -d "$prefix"/libexec/kelpie/kelpie-* | sed -n 's/.*(NEEDED).*\[\(.*\)\]/\1/p' | sort -u)
+  declares Depends "${files[@]}"
+  mapfile -t files < <(grep -oE ' /usr/lib/[^ ]+\.(so|a)\b' both/inputs | sed 's|.*/||' | sort -u)
+  declares Recommends "${files[@]}"
+}
+
+test_fetch() {
+  configure fetched fetch -DKELPIE_URL="file://$PWD/repository"
+  compile fetch
+  if grep -E -- '-Werror' fetch/inputs; then fail "the parent project gets -Werror"; fi
+  if grep -iE '^(antlr|z3|rocksdb|gtest|benchmark|cpack|kelpie_(tests|werror))' fetch/CMakeCache.txt; then
+    fail "more than the recorder was configured"
+  fi
+  expect 0 '^libkelpie_trace_file.a libkelpie_trace_proto.a libkelpie_trace_record.a libkelpie_trace_value.a $' \
+    bash -c "find fetch -name '*.a' -printf '%f\n' | sort | tr '\n' ' '"
+  test_recorder fetch/recorder_program
+}
+
+case $variant in
+  package) tests=(tutorial demo cmake_package dependencies) ;;
+  prefix | clone) tests=(tutorial demo cmake_package components command) ;;
+  fetch) tests=(fetch) ;;
+esac
+for test in "${tests[@]}"; do
+  "test_$test"
+  echo "passed: $test"
+done
