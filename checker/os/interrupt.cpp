@@ -28,6 +28,7 @@ Interrupt::Interrupt() {
 Interrupt::~Interrupt() {
   std::signal(SIGINT, earlier_int_);
   std::signal(SIGTERM, earlier_term_);
+  interrupted = false;
 }
 
 bool Interrupt::is_met() { return interrupted; }

@@ -11,7 +11,7 @@ namespace kelpie::os {
 class Interrupt {
  public:
   Interrupt();   // forgets what was met before
-  ~Interrupt();  // puts the earlier handlers back
+  ~Interrupt();  // puts the earlier handlers back; later work is not interrupted
   Interrupt(const Interrupt&) = delete;
   Interrupt& operator=(const Interrupt&) = delete;
 

@@ -7,9 +7,11 @@
 #include <filesystem>
 #include <sstream>
 #include <thread>
+#include <utility>
 
 #include "checker/cli/verbs.h"
 #include "checker/kelpie.h"
+#include "checker/os/interrupt.h"
 #include "checker/os/process.h"
 #include "checker/report/text.h"
 #include "checker/report/witness.h"
@@ -329,6 +331,23 @@ TEST_F(Facade, ATraceCheckerLeavesNothingBehind) {
     EXPECT_TRUE(std::filesystem::exists(file));
   }
   EXPECT_FALSE(std::filesystem::exists(std::filesystem::path(file).parent_path()));
+}
+
+TEST_F(Facade, ASignalEndsOnlyTheCallThatHandlesIt) {
+  Write("Stop.tla", R"(---- MODULE Stop ----
+EXTENDS Naturals, TLC
+ASSUME PrintT("loaded")
+VARIABLE x
+Init == x = 0
+Next == x' = x + 1000
+====)");
+  const std::string trace = Write("open.jsonl", "{\"updates\":{\"x\":1000}}\n");
+  CheckOptions options{.specs = {Path("Stop.tla")}, .follow = true};
+  options.evaluation.print = [is_raised = std::make_shared<bool>()](const std::string&) {
+    if (!std::exchange(*is_raised, true)) std::raise(SIGINT);
+  };
+  EXPECT_THAT(Only(CheckTraces({trace}, options)).result.warnings, testing::Contains(HasSubstr("the trace goes on")));
+  EXPECT_FALSE(os::Interrupt::is_met());  // the solver would cancel its queries
 }
 
 TEST_F(Facade, TheVerbsTakeNoCaches) {
