@@ -323,7 +323,7 @@ std::string ArgumentText(const Value* value) {
 
 }  // namespace
 
-Interpreter::Interpreter(const program::Program& program, ConstantValues constants, EvalOptions options,
+Interpreter::Interpreter(const program::Program& program, const ConstantValues& constants, EvalOptions options,
                          SuccessorGenerator& successors)
     : program_(program),
       spec_(*program.spec),
@@ -333,7 +333,7 @@ Interpreter::Interpreter(const program::Program& program, ConstantValues constan
       runtime_(*this),
       truths_(options_.counts_truths ? spec_.exprs.size() : 0) {
   constants_.assign(spec_.constants.size(), Value::Unset());
-  for (auto& [id, value] : constants) constants_[id] = std::move(value);
+  for (const auto& [id, value] : constants) constants_[id] = value;
   // Functions that a trace shows are mostly over one of these.
   std::copy_if(constants_.begin(), constants_.end(), std::back_inserter(record_domains_),
                [](const Value& value) { return value.is_set(); });
@@ -495,14 +495,16 @@ Value Interpreter::Eval(NodeId id, Value* f) {
       }
       Value scratch;
       const Value& value = Ref(id, f, scratch);
-      return &value == &scratch ? std::move(scratch) : value;
+      if (&value == &scratch) return scratch;
+      return value;
     }
     case Opcode::kInline:
       if (const Value* flat = FlatValue(*this, id, f)) return *flat;
       if ((node.flags & program::kFlagShared) != 0) {
         Value scratch;
         const Value& value = cache_.SharedRef(node, f, scratch);
-        return &value == &scratch ? std::move(scratch) : value;
+        if (&value == &scratch) return scratch;
+        return value;
       }
       if (node.is_of_state()) return cache_.EvalOfState(node, f);
       return InCall(node, f, [&](NodeId body) { return Eval(body, f); });

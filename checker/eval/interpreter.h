@@ -39,7 +39,7 @@ class Interpreter {
   class CallScope;
 
   // `successors` evaluates ENABLED and A \cdot B; the constructor does not use it.
-  Interpreter(const program::Program& program, ConstantValues constants, EvalOptions options,
+  Interpreter(const program::Program& program, const ConstantValues& constants, EvalOptions options,
               SuccessorGenerator& successors);
   Interpreter(const Interpreter&) = delete;
   Interpreter& operator=(const Interpreter&) = delete;

@@ -246,9 +246,7 @@ Status SuccessorGenerator::GroupSuccessors(const GroupPlace& place, const State&
       (void)ActExists(place.node, node, is_last ? 1 : 0, is_last ? 0 : 1, f, finish, {.is_named = true});
     }
   } catch (EvalFailure& failure) {
-    for (auto inlined = place.inlines.rbegin(); inlined != place.inlines.rend(); ++inlined) {
-      in_.AddErrorFrame(failure.error, *inlined, f);
-    }
+    for (std::size_t i = place.inlines.size(); i-- > 0;) in_.AddErrorFrame(failure.error, place.inlines[i], f);
     return std::move(failure.error);
   }
   return std::nullopt;

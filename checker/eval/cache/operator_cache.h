@@ -7,6 +7,7 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <span>
 #include <vector>
@@ -44,7 +45,7 @@ class OperatorCache {
   struct SharedValue {
     std::uint64_t generation = 0;
     DefinitionId definition;
-    Value arguments[2];
+    std::array<Value, 2> arguments;
     Value value;
   };
 

@@ -215,7 +215,7 @@ Value DefinitionNamed(Interpreter& in, const Value& name, NodeId id) {
       if (!TlcRuntime::IsRegister(key))
         in.Fail(ErrorKind::kType, "TLCGetAndSet expects a register, found " + ToString(key), id);
       const Value* known = in.runtime().Register(key);
-      const Value old = known != nullptr ? *known : in.Finite(args[3], f);
+      Value old = known != nullptr ? *known : in.Finite(args[3], f);
       const Value given = in.Finite(args[2], f);
       in.runtime().SetRegister(key, CallLambda(in, args[1], f, {&old, &given}));
       return old;
