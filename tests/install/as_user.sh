@@ -31,7 +31,7 @@ configure() { cmake -S "$1" -B "$2" -G Ninja "${@:3}"; }
 compile() {
   ninja -C "$1"
   { ninja -C "$1" -t deps && ninja -C "$1" -t commands; } >"$1/inputs"
-  if grep -F -e "$source/" -e "$build/" "$1/inputs"; then fail "$1 uses the checkout"; fi
+  if grep -F -e " $source/" -e "-I$source" -e " $build/" "$1/inputs"; then fail "$1 uses the checkout"; fi
 }
 
 test_tutorial() {
