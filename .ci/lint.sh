@@ -49,7 +49,7 @@ run_clang_tidy() {
   done
   filter="/($(IFS='|' && echo "${headers[*]}"))\$"
   mkdir -p "$build"
-  if ! { cmake -S . -B "$build" -G Ninja -DCMAKE_CXX_COMPILER=clang++ -DKELPIE_UNITY=OFF -DKELPIE_PRECOMPILED=OFF \
+  if ! { cmake -S . -B "$build" -G Ninja -DCMAKE_CXX_COMPILER=clang++ -DKELPIE_UNITY=OFF \
     -DKELPIE_WERROR=OFF && ninja -C "$build" generated_headers; } >"$build/build.log" 2>&1; then
     tail -n 40 "$build/build.log" >&2
     return 1

@@ -4,8 +4,6 @@
 # Variables of these names take the place of the options, which therefore stay out of the parent's cache.
 set(KELPIE_WERROR OFF)
 set(KELPIE_TESTS OFF)
-set(KELPIE_SANITIZE_ALL OFF)
-set(KELPIE_PRECOMPILED OFF)
 set(KELPIE_UNITY ON)
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
 set(CMAKE_CXX_STANDARD 20)

@@ -31,8 +31,6 @@ kelpie_room(impl/machines
           registry/actor_server_rows.cpp registry/handled_row.cpp
           transaction/transaction_client.cpp transaction/committer.cpp
   DEPENDS impl/store impl/env)
-# tests/guards puts copies in the place of some of its files.
-set_target_properties(kelpie_impl_machines PROPERTIES UNITY_BUILD OFF)
 kelpie_room(impl/node
   SOURCES event_writer.cpp store_witness.cpp lease_terms.cpp emit.cpp lease_node.cpp log_emit.cpp log_node.cpp
           migration_terms.cpp migration_emit.cpp membership_emit.cpp membership_node.cpp

@@ -1,3 +1,4 @@
+kelpie_test_program(checker_tests OPTIMISED)
 kelpie_test(value_test SOURCES value_test.cpp counted_strings_test.cpp value_tree_test.cpp sequence_elements_test.cpp changed_set_test.cpp reading_order_test.cpp DEPENDS checker/eval)
 kelpie_test(json_test SOURCES json_test.cpp DEPENDS checker/eval)
 kelpie_test(tableau_test SOURCES tableau_test.cpp DEPENDS checker/liveness)
@@ -9,24 +10,21 @@ kelpie_test(law_test
   SOURCES law_test.cpp hidden_law_test.cpp last_cut_test.cpp order_law_test.cpp mutation_test.cpp mutation_specs.cpp order_case.cpp order_judge.cpp order_spec.cpp order_oracle.cpp laws.cpp law_case.cpp law_spec.cpp random_models.cpp ../trace/support.cpp
   DEPENDS checker/cli LINKS kelpie_naive LABELS laws)
 kelpie_test(name_law_test SOURCES name_law_test.cpp laws.cpp law_case.cpp law_spec.cpp ../trace/support.cpp DEPENDS checker/cli LABELS laws)
-add_test(NAME law_nightly_test COMMAND law_test --gtest_filter=Laws.*)
-set_tests_properties(law_nightly_test PROPERTIES LABELS nightly TIMEOUT 7200 ENVIRONMENT KELPIE_LAW_CASES=5000)
+kelpie_nightly(law_nightly_test OF law_test FILTER Laws.* TIMEOUT 7200 ENVIRONMENT KELPIE_LAW_CASES=5000)
 
-add_test(NAME order_law_nightly_test COMMAND law_test --gtest_filter=OrderLaws.*)
-set_tests_properties(order_law_nightly_test PROPERTIES LABELS nightly TIMEOUT 14400 ENVIRONMENT KELPIE_ORDER_CASES=100000)
+kelpie_nightly(order_law_nightly_test OF law_test FILTER OrderLaws.*
+  TIMEOUT 14400 ENVIRONMENT KELPIE_ORDER_CASES=100000)
 
 # A thousand single faults in traces; results as JSON where KELPIE_MUTATION_RESULTS says.
-add_test(NAME mutation_nightly_test COMMAND law_test --gtest_filter=Mutations.*)
-set_tests_properties(mutation_nightly_test PROPERTIES LABELS nightly TIMEOUT 7200 ENVIRONMENT KELPIE_MUTATIONS=1000)
+kelpie_nightly(mutation_nightly_test OF law_test FILTER Mutations.* TIMEOUT 7200 ENVIRONMENT KELPIE_MUTATIONS=1000)
 
 kelpie_test(differential_test SOURCES differential_test.cpp random_expressions.cpp DEPENDS checker/eval LINKS kelpie_naive)
 kelpie_test(increment_test SOURCES increment_test.cpp increments.cpp random_models.cpp DEPENDS checker/eval tla/resolve)
-add_test(NAME differential_nightly_test COMMAND differential_test)
-set_tests_properties(differential_nightly_test PROPERTIES LABELS nightly TIMEOUT 3600 ENVIRONMENT KELPIE_RANDOM_SEEDS=400)
+kelpie_nightly(differential_nightly_test OF differential_test TIMEOUT 3600 ENVIRONMENT KELPIE_RANDOM_SEEDS=400)
 kelpie_test(random_models_test SOURCES random_models_test.cpp random_liveness_test.cpp random_clocks_test.cpp random_models.cpp random_symmetric_model.cpp DEPENDS checker/explore tla/resolve LINKS kelpie_naive)
-add_test(NAME random_models_nightly_test COMMAND random_models_test)
-add_test(NAME increment_nightly_test COMMAND increment_test --gtest_filter=*RandomModels)
-set_tests_properties(random_models_nightly_test increment_nightly_test PROPERTIES LABELS nightly TIMEOUT 3600 ENVIRONMENT KELPIE_RANDOM_SEEDS=10000)
+kelpie_nightly(random_models_nightly_test OF random_models_test TIMEOUT 3600 ENVIRONMENT KELPIE_RANDOM_SEEDS=10000)
+kelpie_nightly(increment_nightly_test OF increment_test FILTER *RandomModels
+  TIMEOUT 3600 ENVIRONMENT KELPIE_RANDOM_SEEDS=10000)
 kelpie_test(state_store_test SOURCES state_store_test.cpp DEPENDS checker/explore)
 kelpie_test(collection_test SOURCES collection_test.cpp DEPENDS checker/explore)
 kelpie_test(large_table_test SOURCES large_table_test.cpp DEPENDS checker/explore)
@@ -52,8 +50,8 @@ kelpie_test(symbolic_agreement_test SOURCES symbolic_agreement_test.cpp DEPENDS 
 kelpie_test(symbolic_term_test SOURCES symbolic_term_test.cpp DEPENDS checker/symbolic)
 kelpie_test(growth_test SOURCES growth_test.cpp DEPENDS checker/refine tla/resolve)
 kelpie_test(register_history_test SOURCES register_history_test.cpp DEPENDS checker/refine tla/resolve)
-add_test(NAME register_history_nightly_test COMMAND register_history_test --gtest_filter=*IsBlamed)
-set_tests_properties(register_history_nightly_test PROPERTIES LABELS nightly TIMEOUT 3600 ENVIRONMENT KELPIE_HISTORIES=20000)
+kelpie_nightly(register_history_nightly_test OF register_history_test FILTER *IsBlamed
+  TIMEOUT 3600 ENVIRONMENT KELPIE_HISTORIES=20000)
 kelpie_test(symbolic_guard_test SOURCES symbolic_guard_test.cpp DEPENDS checker/refine tla/resolve)
 if(KELPIE_SANITIZE AND NOT KELPIE_SANITIZE_ALL)
   # A case takes over ten times as long under sanitizers, so the longest sweeps are shortened there. The release build

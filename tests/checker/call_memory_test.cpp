@@ -10,7 +10,7 @@
 #include "checker/explore/explorer.h"
 #include "load_program.h"
 
-namespace kelpie::explore {
+namespace kelpie::explore::call_memory_test {
 namespace {
 
 using eval::CallMemory;
@@ -92,4 +92,4 @@ TEST(CallMemoryTest, TellsQuestionsOfOneHashApart) {
 }
 
 }  // namespace
-}  // namespace kelpie::explore
+}  // namespace kelpie::explore::call_memory_test

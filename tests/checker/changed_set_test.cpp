@@ -9,7 +9,7 @@
 #include "checker/value/value_order.h"
 #include "tests/support/chance.h"
 
-namespace kelpie::eval {
+namespace kelpie::eval::changed_set_test {
 namespace {
 
 Value Element(std::int64_t n) { return Value::Sequence({Value::Int(n % 7), Value::Int(n)}); }
@@ -160,4 +160,4 @@ TEST(ChangedSetTest, MayBeADomainAndFrozen) {
 }
 
 }  // namespace
-}  // namespace kelpie::eval
+}  // namespace kelpie::eval::changed_set_test

@@ -7,7 +7,7 @@
 
 #include "checker/value/value_order.h"
 
-namespace kelpie::explore {
+namespace kelpie::explore::changed_value_test {
 namespace {
 
 using eval::Reads;
@@ -106,4 +106,4 @@ TEST(ChangedValue, WhatEvaluationMightRefuseIsRefused) {
 }
 
 }  // namespace
-}  // namespace kelpie::explore
+}  // namespace kelpie::explore::changed_value_test

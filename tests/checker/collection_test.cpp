@@ -18,7 +18,7 @@
 #include "tests/support/places.h"
 #include "tests/support/temp_dir.h"
 
-namespace kelpie::explore {
+namespace kelpie::explore::collection_test {
 namespace {
 
 std::vector<std::filesystem::path> ModelFiles() {
@@ -157,4 +157,4 @@ TEST(Collection, LeavesRegistersAlone) {
 }
 
 }  // namespace
-}  // namespace kelpie::explore
+}  // namespace kelpie::explore::collection_test

@@ -3,7 +3,7 @@
 
 #include "checker/value/value_order.h"
 
-namespace kelpie::eval {
+namespace kelpie::eval::counted_strings_test {
 namespace {
 
 class CountedStringsTest : public ::testing::Test {
@@ -77,4 +77,4 @@ TEST_F(CountedStringsTest, OneOutlivesWhatAllowedIt) {
 }
 
 }  // namespace
-}  // namespace kelpie::eval
+}  // namespace kelpie::eval::counted_strings_test

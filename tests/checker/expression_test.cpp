@@ -8,7 +8,7 @@
 #include "tests/support/places.h"
 #include "tla/resolve/builtins.h"
 
-namespace kelpie::eval {
+namespace kelpie::eval::expression_test {
 namespace {
 
 struct Row {
@@ -354,4 +354,4 @@ TEST(OperatorRows, EachIsTriedWithAGoodAndABadArgument) {
 }
 
 }  // namespace
-}  // namespace kelpie::eval
+}  // namespace kelpie::eval::expression_test

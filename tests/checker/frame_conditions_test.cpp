@@ -11,7 +11,7 @@
 #include "load_program.h"
 #include "tests/support/places.h"
 
-namespace kelpie::explore {
+namespace kelpie::explore::frame_conditions_test {
 namespace {
 
 using eval::State;
@@ -72,4 +72,4 @@ TEST(FrameConditions, OfTheLease) {
 }
 
 }  // namespace
-}  // namespace kelpie::explore
+}  // namespace kelpie::explore::frame_conditions_test

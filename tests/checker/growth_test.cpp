@@ -22,7 +22,7 @@ extern "C" void* malloc(std::size_t size) {
 }
 #endif
 
-namespace kelpie {
+namespace kelpie::growth_test {
 namespace {
 
 struct Work {
@@ -126,4 +126,4 @@ TEST(Growth, NothingStaysOfIdsThatLeftTheState) {
 }
 
 }  // namespace
-}  // namespace kelpie
+}  // namespace kelpie::growth_test

@@ -6,7 +6,7 @@
 
 #include "tests/checker/laws.h"
 
-namespace kelpie::laws {
+namespace kelpie::laws::hidden_law_test {
 namespace {
 
 using refine::HiddenOptions;
@@ -114,4 +114,4 @@ TEST(HiddenLaws, ABoundIsPartOfTheClaimAndABudgetIsNot) {
 }
 
 }  // namespace
-}  // namespace kelpie::laws
+}  // namespace kelpie::laws::hidden_law_test

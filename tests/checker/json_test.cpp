@@ -5,7 +5,7 @@
 
 #include "checker/value/value_order.h"
 
-namespace kelpie::eval {
+namespace kelpie::eval::json_test {
 namespace {
 
 struct Outcome {
@@ -116,4 +116,4 @@ TEST(Json, Lines) {
 }
 
 }  // namespace
-}  // namespace kelpie::eval
+}  // namespace kelpie::eval::json_test

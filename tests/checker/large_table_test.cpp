@@ -10,7 +10,7 @@
 #include "checker/explore/store/number_table.h"
 #include "checker/value/value.h"
 
-namespace kelpie::explore {
+namespace kelpie::explore::large_table_test {
 namespace {
 
 constexpr std::size_t kCount = 3'000'000;  // 24 MB: beyond what malloc gives
@@ -95,4 +95,4 @@ TEST(NumberTableTest, SeveralJobsMakeTheSameRoomAsOne) {
 }
 
 }  // namespace
-}  // namespace kelpie::explore
+}  // namespace kelpie::explore::large_table_test

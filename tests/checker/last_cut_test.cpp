@@ -10,7 +10,7 @@
 #include "tests/naive/evaluator.h"
 #include "trace/file/json_read.h"
 
-namespace kelpie::laws {
+namespace kelpie::laws::last_cut_test {
 namespace {
 
 trace::Event Parse(const Json& event, std::size_t index) {
@@ -108,4 +108,4 @@ TEST(LastCut, NoStateOfItExplainsTheRefusedEvent) {
 }
 
 }  // namespace
-}  // namespace kelpie::laws
+}  // namespace kelpie::laws::last_cut_test

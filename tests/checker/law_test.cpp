@@ -9,7 +9,7 @@
 #include "tests/checker/laws.h"
 #include "tests/checker/random_models.h"
 
-namespace kelpie::laws {
+namespace kelpie::laws::law_test {
 namespace {
 
 using refine::Verdict;
@@ -242,4 +242,4 @@ TEST(WrongJudge, AnExplorationOfAnotherSpecIsNoticed) {
 }
 
 }  // namespace
-}  // namespace kelpie::laws
+}  // namespace kelpie::laws::law_test

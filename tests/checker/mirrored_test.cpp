@@ -7,7 +7,7 @@
 #include "load_program.h"
 #include "tests/support/places.h"
 
-namespace kelpie::explore {
+namespace kelpie::explore::mirrored_test {
 namespace {
 
 TEST(Mirrored, FormulasAboutPairs) {
@@ -29,4 +29,4 @@ TEST(Mirrored, FormulasAboutPairs) {
 }
 
 }  // namespace
-}  // namespace kelpie::explore
+}  // namespace kelpie::explore::mirrored_test

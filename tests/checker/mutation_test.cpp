@@ -16,7 +16,7 @@
 #include "tests/checker/mutations.h"
 #include "tests/support/places.h"
 
-namespace kelpie::laws {
+namespace kelpie::laws::mutation_test {
 namespace {
 
 using refine::Repair;
@@ -254,4 +254,4 @@ TEST(Mutations, OfSpecificationsShowInATrace) {
 }
 
 }  // namespace
-}  // namespace kelpie::laws
+}  // namespace kelpie::laws::mutation_test

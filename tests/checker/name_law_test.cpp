@@ -9,7 +9,7 @@
 
 #include "tests/checker/laws.h"
 
-namespace kelpie::laws {
+namespace kelpie::laws::name_law_test {
 namespace {
 
 using refine::Verdict;
@@ -115,4 +115,4 @@ TEST(NameLaws, WhatIsLeftOutOfAnEndlessSetIsDecidedAsTheOracleDoes) {
 }
 
 }  // namespace
-}  // namespace kelpie::laws
+}  // namespace kelpie::laws::name_law_test

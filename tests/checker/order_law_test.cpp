@@ -8,7 +8,7 @@
 
 #include "tests/checker/order_case.h"
 
-namespace kelpie::laws {
+namespace kelpie::laws::order_law_test {
 namespace {
 
 using refine::OverlookedDependence;
@@ -118,4 +118,4 @@ TEST(OrderLaws, AnOverlookedReadIsNoticed) { ExpectCaught(OverlookedDependence::
 TEST(OrderLaws, AnOverlookedWriteIsNoticed) { ExpectCaught(OverlookedDependence::kWrites); }
 
 }  // namespace
-}  // namespace kelpie::laws
+}  // namespace kelpie::laws::order_law_test

@@ -4,7 +4,7 @@
 #include "checker/os/outside.h"
 #include "expression_fixture.h"
 
-namespace kelpie::eval {
+namespace kelpie::eval::outside_test {
 namespace {
 
 class OutsideTest : public ExpressionTest {
@@ -160,4 +160,4 @@ TEST_F(OutsideTest, ThereMayBeNone) {
 }
 
 }  // namespace
-}  // namespace kelpie::eval
+}  // namespace kelpie::eval::outside_test

@@ -5,7 +5,7 @@
 
 #include <random>
 
-namespace kelpie::explore {
+namespace kelpie::explore::predicate_memo_test {
 namespace {
 
 using Numbers = std::vector<std::uint32_t>;
@@ -82,4 +82,4 @@ TEST(PredicateMemo, GivesUpWhereNothingComesUpAgain) {
 }
 
 }  // namespace
-}  // namespace kelpie::explore
+}  // namespace kelpie::explore::predicate_memo_test

@@ -13,7 +13,7 @@
 #include "checker/explore/store/value_table.h"
 #include "load_program.h"
 
-namespace kelpie::explore {
+namespace kelpie::explore::predicate_trees_test {
 namespace {
 
 using eval::State;
@@ -99,4 +99,4 @@ TEST(PredicateTreesTest, ErrorsAreTheEvaluators) {
 }
 
 }  // namespace
-}  // namespace kelpie::explore
+}  // namespace kelpie::explore::predicate_trees_test

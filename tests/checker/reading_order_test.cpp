@@ -10,7 +10,7 @@
 #include "checker/value/value_order.h"
 #include "tests/support/chance.h"
 
-namespace kelpie::eval {
+namespace kelpie::eval::reading_order_test {
 namespace {
 
 constexpr std::array kReadingWords = {"to", "mango", "from", "apple", "kind", "zebra"};
@@ -58,4 +58,4 @@ TEST(KnownOrdersTest, AreThoseOfSorting) {
 }
 
 }  // namespace
-}  // namespace kelpie::eval
+}  // namespace kelpie::eval::reading_order_test

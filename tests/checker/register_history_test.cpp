@@ -8,7 +8,7 @@
 #include "checker/refine/order/order_check.h"
 #include "tests/support/chance.h"
 
-namespace kelpie {
+namespace kelpie::register_history_test {
 namespace {
 
 using serial::RegisterOperation;
@@ -125,4 +125,4 @@ TEST_F(RegisterHistories, NotEverySetOfOperationsThatTimedOutIsTried) {
 }
 
 }  // namespace
-}  // namespace kelpie
+}  // namespace kelpie::register_history_test

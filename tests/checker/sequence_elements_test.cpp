@@ -8,7 +8,7 @@
 #include "checker/value/value_order.h"
 #include "tests/support/chance.h"
 
-namespace kelpie::eval {
+namespace kelpie::eval::sequence_elements_test {
 namespace {
 
 std::optional<Value> Elements(const Value& sequence) {
@@ -51,4 +51,4 @@ TEST(SequenceElementsTest, RefusesWhatCannotBeCompared) {
 }
 
 }  // namespace
-}  // namespace kelpie::eval
+}  // namespace kelpie::eval::sequence_elements_test

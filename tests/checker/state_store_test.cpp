@@ -11,7 +11,7 @@
 
 #include "checker/value/value_order.h"
 
-namespace kelpie::explore {
+namespace kelpie::explore::state_store_test {
 namespace {
 
 using eval::State;
@@ -331,4 +331,4 @@ TEST(StateStoreTest, SeveralThreadsAddTheSameStatesOfOneVariable) {
 }
 
 }  // namespace
-}  // namespace kelpie::explore
+}  // namespace kelpie::explore::state_store_test

@@ -13,7 +13,7 @@
 #include "checker/explore/store/value_table.h"
 #include "load_program.h"
 
-namespace kelpie::explore {
+namespace kelpie::explore::step_cache_test {
 namespace {
 
 using eval::State;
@@ -251,4 +251,4 @@ TEST(StepCacheTest, AChangeThatDoesNotFitIsEvaluated) {
 }
 
 }  // namespace
-}  // namespace kelpie::explore
+}  // namespace kelpie::explore::step_cache_test

@@ -12,7 +12,7 @@
 #include "load_program.h"
 #include "tests/support/places.h"
 
-namespace kelpie::explore {
+namespace kelpie::explore::step_groups_test {
 namespace {
 
 using eval::State;
@@ -305,4 +305,4 @@ TEST(StepGroups, WhatPrintsIsAskedEveryTime) {
 }
 
 }  // namespace
-}  // namespace kelpie::explore
+}  // namespace kelpie::explore::step_groups_test

@@ -10,7 +10,7 @@
 #include "tests/checker/symbolic_support.h"
 #include "tests/support/places.h"
 
-namespace kelpie::symbolic {
+namespace kelpie::symbolic::symbolic_agreement_test {
 namespace {
 
 struct Row {
@@ -209,4 +209,4 @@ TEST_P(RandomAgreement, BothDomainsAgree) {
 INSTANTIATE_TEST_SUITE_P(Seeds, RandomAgreement, ::testing::Range<std::uint64_t>(1, 13));
 
 }  // namespace
-}  // namespace kelpie::symbolic
+}  // namespace kelpie::symbolic::symbolic_agreement_test

@@ -8,7 +8,7 @@
 #include "tests/checker/symbolic_random.h"
 #include "tests/checker/symbolic_support.h"
 
-namespace kelpie::symbolic {
+namespace kelpie::symbolic::symbolic_guard_test {
 namespace {
 
 using eval::Value;
@@ -337,4 +337,4 @@ TEST_P(RandomGuards, HaveTheStepsThatEnumerationFinds) {
 INSTANTIATE_TEST_SUITE_P(Seeds, RandomGuards, ::testing::Range<std::uint64_t>(100, 106));
 
 }  // namespace
-}  // namespace kelpie::symbolic
+}  // namespace kelpie::symbolic::symbolic_guard_test

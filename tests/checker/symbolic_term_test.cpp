@@ -3,7 +3,7 @@
 
 #include "checker/symbolic/solver.h"
 
-namespace kelpie::symbolic {
+namespace kelpie::symbolic::symbolic_term_test {
 namespace {
 
 TEST(Terms, FoldConstantsAndShareEqualTerms) {
@@ -133,4 +133,4 @@ TEST(SolverDoor, AnswersUnknownWithAReasonWhenItsResourcesEnd) {
 }
 
 }  // namespace
-}  // namespace kelpie::symbolic
+}  // namespace kelpie::symbolic::symbolic_term_test

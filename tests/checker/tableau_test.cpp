@@ -3,7 +3,7 @@
 
 #include "checker/liveness/tableau.h"
 
-namespace kelpie::liveness {
+namespace kelpie::liveness::tableau_test {
 namespace {
 
 using Op = eval::TemporalFormula::Op;
@@ -111,4 +111,4 @@ TEST(Tableau, TooLargeIsNothing) {
 }
 
 }  // namespace
-}  // namespace kelpie::liveness
+}  // namespace kelpie::liveness::tableau_test

@@ -8,7 +8,7 @@
 #include "checker/value/value.h"
 #include "checker/value/value_order.h"
 
-namespace kelpie::eval {
+namespace kelpie::eval::value_test {
 namespace {
 
 Value Set(std::vector<Value> elements) { return *MakeSet(std::move(elements)); }
@@ -212,4 +212,4 @@ TEST(SymbolTable, ThreadsInternAndCompareAtOnce) {
 }
 
 }  // namespace
-}  // namespace kelpie::eval
+}  // namespace kelpie::eval::value_test

@@ -6,7 +6,7 @@
 #include "checker/value/value.h"
 #include "checker/value/value_order.h"
 
-namespace kelpie::eval {
+namespace kelpie::eval::value_tree_test {
 namespace {
 
 Value Name(std::size_t i) { return Value::ModelValue("actor" + std::to_string(i * 7919 % 10007)); }
@@ -146,4 +146,4 @@ TEST(NameIndexTest, FindsNamesOfALargeSetAndNoOthers) {
 }
 
 }  // namespace
-}  // namespace kelpie::eval
+}  // namespace kelpie::eval::value_tree_test

@@ -1,3 +1,4 @@
+kelpie_test_program(cli_tests)
 kelpie_test(cli_conformance_test SANITIZED SOURCES conformance_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_configurations_test SOURCES configurations_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_liveness_test SANITIZED SOURCES liveness_test.cpp endless_liveness_test.cpp owed_test.cpp DEPENDS checker/cli)
@@ -18,12 +19,10 @@ kelpie_test(cli_explanations_test SOURCES explanations_test.cpp reasons_test.cpp
 kelpie_test(cli_junit_test SOURCES junit_test.cpp html_test.cpp minimize_test.cpp first_trace_test.cpp DEPENDS checker/cli LINKS kelpie_test_xml)
 # 50 seeds in CI; the same program over 500 seeds is for the night.
 kelpie_test(sweep_test SOURCES sweep_test.cpp comparisons_test.cpp shrink_test.cpp judged_run.cpp shrink.cpp DEPENDS checker/cli impl/main TIMEOUT 1200)
-add_test(NAME sweep_500_test COMMAND sweep_test --gtest_filter=Sweep.*)
-add_test(NAME shrink_all_test COMMAND sweep_test --gtest_filter=ShrinkTest.*)
-set_tests_properties(shrink_all_test PROPERTIES LABELS nightly TIMEOUT 7200 ENVIRONMENT KELPIE_SHRINK_ALL=1)
-set_tests_properties(sweep_500_test PROPERTIES LABELS nightly TIMEOUT 7200 ENVIRONMENT KELPIE_SWEEP_SEEDS=500)
-add_test(NAME comparisons_all_test COMMAND sweep_test --gtest_filter=*Comparisons*)
-set_tests_properties(comparisons_all_test PROPERTIES LABELS nightly TIMEOUT 7200 ENVIRONMENT KELPIE_COMPARISONS_ALL=1)
+kelpie_nightly(sweep_500_test OF sweep_test FILTER Sweep.* TIMEOUT 7200 ENVIRONMENT KELPIE_SWEEP_SEEDS=500)
+kelpie_nightly(shrink_all_test OF sweep_test FILTER ShrinkTest.* TIMEOUT 7200 ENVIRONMENT KELPIE_SHRINK_ALL=1)
+kelpie_nightly(comparisons_all_test OF sweep_test FILTER *Comparisons*
+  TIMEOUT 7200 ENVIRONMENT KELPIE_COMPARISONS_ALL=1)
 kelpie_test(cli_whole_judgement_test SOURCES whole_judgement_test.cpp DEPENDS checker/cli impl/main)
 kelpie_test(cli_left_out_test SOURCES left_out_test.cpp DEPENDS checker/cli impl/main TIMEOUT 600)
 kelpie_test(cli_store_witness_test SOURCES store_witness_test.cpp DEPENDS checker/cli impl/main)
@@ -48,14 +47,13 @@ endif()
 if(NOT KELPIE_SANITIZE)
   # Workers that explore small models, under the thread sanitizer: a build of its own, which takes long the first time.
   add_test(NAME explore_races_test COMMAND ${CMAKE_CTEST_COMMAND} --build-and-test ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/races
-    --build-generator Ninja --build-target cli_workers_test
+    --build-generator Ninja --build-target cli_tests
     --build-options -DCMAKE_BUILD_TYPE=RelWithDebInfo -DKELPIE_SANITIZE=thread -DKELPIE_BENCH=OFF -DKELPIE_UNITY=ON
-    --test-command ${PROJECT_BINARY_DIR}/races/bin/cli_workers_test --gtest_filter=Workers.*-*Recursion*)
+    --test-command ${PROJECT_BINARY_DIR}/races/bin/cli_tests --sources=workers_test.cpp --gtest_filter=Workers.*-*Recursion*)
   set_tests_properties(explore_races_test PROPERTIES LABELS nightly TIMEOUT 14400 ENVIRONMENT KELPIE_EXPLORE_GENERATED_MAX=20000)
 endif()
-add_test(NAME explore_large_test COMMAND explore_test --gtest_filter=Tlc/ExploreLarge.*)
-set_tests_properties(explore_large_test PROPERTIES LABELS nightly TIMEOUT 7200 ENVIRONMENT KELPIE_EXPLORE_ALL=1)
+kelpie_nightly(explore_large_test OF explore_test FILTER Tlc/ExploreLarge.*
+  TIMEOUT 7200 ENVIRONMENT KELPIE_EXPLORE_ALL=1)
 kelpie_test(broken_models_test SOURCES broken_models_test.cpp DEPENDS checker/cli)
-add_test(NAME broken_models_whole_test COMMAND broken_models_test)
-set_tests_properties(broken_models_whole_test PROPERTIES LABELS nightly TIMEOUT 7200 ENVIRONMENT KELPIE_EXPLORE_ALL=1)
+kelpie_nightly(broken_models_whole_test OF broken_models_test TIMEOUT 7200 ENVIRONMENT KELPIE_EXPLORE_ALL=1)
 kelpie_test(cli_epoch_test SOURCES epoch_test.cpp DEPENDS checker/cli impl/rocks impl/store)

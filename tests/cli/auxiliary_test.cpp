@@ -7,7 +7,7 @@
 #include <regex>
 #include <set>
 
-namespace kelpie::cli {
+namespace kelpie::cli::auxiliary_test {
 namespace {
 
 using nlohmann::json;
@@ -125,4 +125,4 @@ INSTANTIATE_TEST_SUITE_P(Ownership, Auxiliary,
                          [](const auto& tested) { return tested.param.spec; });
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::auxiliary_test

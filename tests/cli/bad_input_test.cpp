@@ -1,7 +1,7 @@
 // Bad input gives exit 3 and says what and where; never a pass.
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::bad_input_test {
 namespace {
 
 constexpr char kStep[] = "{\"spec\":\"Stock\",\"action\":\"Sell\",\"args\":{\"i\":\"apple\",\"q\":1}}\n";
@@ -164,4 +164,4 @@ TEST_F(BadInput, AnEvaluationErrorIsNoVerdict) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::bad_input_test

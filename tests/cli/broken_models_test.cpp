@@ -3,7 +3,7 @@
 
 #include <regex>
 
-namespace kelpie::cli {
+namespace kelpie::cli::broken_models_test {
 namespace {
 
 using nlohmann::json;
@@ -61,4 +61,4 @@ INSTANTIATE_TEST_SUITE_P(Specs, WithoutTheNamedOne, ::testing::ValuesIn(BrokenMo
 TEST(BrokenModelsItself, IsWorthTheName) { EXPECT_GE(BrokenModels().size(), 120U); }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::broken_models_test

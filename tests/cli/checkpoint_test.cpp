@@ -4,7 +4,7 @@
 #include <csignal>
 #include <thread>
 
-namespace kelpie::cli {
+namespace kelpie::cli::checkpoint_test {
 namespace {
 
 using nlohmann::json;
@@ -198,4 +198,4 @@ TEST_F(CheckpointTest, WhatItDoesNotHoldIsSaidAtOnce) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::checkpoint_test

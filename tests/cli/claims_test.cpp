@@ -3,7 +3,7 @@
 
 #include "tests/cli/small_spec_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::claims_test {
 namespace {
 
 using ::testing::HasSubstr;
@@ -205,4 +205,4 @@ Next == IncY /\ \E n \in 1..2 : IncX(n))");
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::claims_test

@@ -4,7 +4,7 @@
 #include "tests/cli/cli_fixture.h"
 #include "tests/support/places.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::clock_fault_test {
 namespace {
 
 using nlohmann::json;
@@ -44,4 +44,4 @@ TEST_F(ClockFault, AWriteThatIsNotFencedIsCaught) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::clock_fault_test

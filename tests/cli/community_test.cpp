@@ -5,7 +5,7 @@
 
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::community_test {
 namespace {
 
 std::string ReadAll(const std::string& path) {
@@ -162,4 +162,4 @@ TEST_F(CommunityVerb, LargeSetsAreAsked) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::community_test

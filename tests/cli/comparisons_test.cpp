@@ -9,7 +9,7 @@
 #include "tests/cli/cli_fixture.h"
 #include "tests/cli/shrink.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::comparisons_test {
 namespace {
 
 struct Spare {
@@ -103,4 +103,4 @@ INSTANTIATE_TEST_SUITE_P(All, Comparisons, ::testing::ValuesIn(Systems()),
                          [](const auto& tested) { return tested.param; });
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::comparisons_test

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <regex>
 
-namespace kelpie::cli {
+namespace kelpie::cli::configurations_test {
 namespace {
 
 struct Row {
@@ -110,4 +110,4 @@ INSTANTIATE_TEST_SUITE_P(Tlc, Configurations, ::testing::ValuesIn(Rows()),
 TEST(ConfigurationTable, IsThere) { EXPECT_GE(Rows().size(), 110U); }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::configurations_test

@@ -2,7 +2,7 @@
 // event, that altering this field alone is noticed there.
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::conformance_test {
 namespace {
 
 using nlohmann::json;
@@ -228,4 +228,4 @@ TEST_F(Conformance, TheTextNamesTheConjunctAndItsValues) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::conformance_test

@@ -4,7 +4,7 @@
 
 #include <regex>
 
-namespace kelpie::cli {
+namespace kelpie::cli::coverage_test {
 namespace {
 
 using nlohmann::json;
@@ -302,4 +302,4 @@ INSTANTIATE_TEST_SUITE_P(
     [](const auto& tested) { return tested.param.spec + "_" + tested.param.abstract; });
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::coverage_test

@@ -2,7 +2,7 @@
 // module they are two, and free; outside they are what stands for them (Specifying Systems, section 17.8).
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::enabled_test {
 namespace {
 
 class EnabledInstance : public CliTest {
@@ -51,4 +51,4 @@ TEST_F(EnabledInstance, TwoVariablesStayTwoEverywhere) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::enabled_test

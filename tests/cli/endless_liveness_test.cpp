@@ -2,7 +2,7 @@
 // several workers as by one; what the others may still put right is not reported.
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::endless_liveness_test {
 namespace {
 
 using nlohmann::json;
@@ -69,4 +69,4 @@ TEST_F(EndlessLiveness, HoldsWhenAllWasExplored) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::endless_liveness_test

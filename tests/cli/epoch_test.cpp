@@ -8,7 +8,7 @@
 #include "tests/cli/cli_fixture.h"
 #include "tests/support/places.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::epoch_test {
 namespace {
 
 using store::Outcome;
@@ -105,4 +105,4 @@ TEST_F(EpochTest, ACounterAloneFencesNobody) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::epoch_test

@@ -5,7 +5,7 @@
 #include "tests/cli/cli_fixture.h"
 #include "tests/support/golden.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::explanations_test {
 namespace {
 
 using nlohmann::json;
@@ -71,4 +71,4 @@ INSTANTIATE_TEST_SUITE_P(
     [](const auto& refused) { return std::string(refused.param.trace); });
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::explanations_test

@@ -1,7 +1,7 @@
 // What `explore` shows when it is asked: all violations, the graph, the changes alone.
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::explore_options_test {
 namespace {
 
 using nlohmann::json;
@@ -166,4 +166,4 @@ TEST_F(ExploreOptionsTest, TwoResultsOnOneStreamAreRefused) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::explore_options_test

@@ -3,7 +3,7 @@
 #include "tests/cli/cli_fixture.h"
 #include "tests/support/places.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::explore_test {
 namespace {
 
 using nlohmann::json;
@@ -375,4 +375,4 @@ TEST_F(ExploreLimits, TheTextShowsActionsAndChanges) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::explore_test

@@ -1,7 +1,7 @@
 // `check --coverage`: guards that were never false for what the traces know of. Nobody could have seen them missing.
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::false_guards_test {
 namespace {
 
 using nlohmann::json;
@@ -119,4 +119,4 @@ TEST_F(FalseGuards, NothingIsTriedOfASpecificationThatPrints) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::false_guards_test

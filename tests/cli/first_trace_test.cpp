@@ -1,7 +1,7 @@
 // What somebody writes who has not read all of it: a wrong trace is told how to write what was meant.
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::first_trace_test {
 namespace {
 
 class FirstTrace : public CliTest {
@@ -54,4 +54,4 @@ TEST_F(FirstTrace, ARunThatHadBegunBefore) {
 TEST_F(FirstTrace, ALogWithFieldsOfItsOwn) { Expect("--map M.tla", R"({"msg":"picked","worker":"w1"})"); }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::first_trace_test

@@ -2,7 +2,7 @@
 #include "tests/cli/cli_fixture.h"
 #include "tests/support/places.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::following_test {
 namespace {
 
 class FollowingTest : public CliTest {};
@@ -161,4 +161,4 @@ TEST_F(FollowingTest, RefineAllJudgesEveryPath) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::following_test

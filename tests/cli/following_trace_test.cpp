@@ -7,7 +7,7 @@
 #include "tests/cli/cli_fixture.h"
 #include "trace/file/trace_reader.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::following_trace_test {
 namespace {
 
 using nlohmann::json;
@@ -291,4 +291,4 @@ TEST_F(TracesTest, OneTraceIsFollowedAtATime) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::following_trace_test

@@ -2,7 +2,7 @@
 #include "tests/cli/cli_fixture.h"
 #include "tests/support/places.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::foreign_log_test {
 namespace {
 
 class ForeignLogTest : public CliTest {
@@ -90,4 +90,4 @@ TEST_F(ForeignLogTest, AnOperatorThatNextLacksIsNoStep) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::foreign_log_test

@@ -4,7 +4,7 @@
 #include "tests/cli/cli_fixture.h"
 #include "tests/support/places.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::guard_sweep_test {
 namespace {
 
 using nlohmann::json;
@@ -53,4 +53,4 @@ TEST_F(GuardSweep, PlantedBugsViolateTheSameWayAndHaveACore) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::guard_sweep_test

@@ -5,7 +5,7 @@
 #include "checker/refine/checker.h"
 #include "tla/resolve/load.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::guards_test {
 namespace {
 
 using nlohmann::json;
@@ -194,4 +194,4 @@ TEST_F(GuardsVerb, ThrowWhenTheEnginesDisagree) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::guards_test

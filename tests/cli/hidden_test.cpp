@@ -1,7 +1,7 @@
 // `check --hidden`: steps that nobody reported are found, named and counted; what needs more of them violates.
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::hidden_test {
 namespace {
 
 using nlohmann::json;
@@ -142,4 +142,4 @@ TEST_F(HiddenTest, BadOptions) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::hidden_test

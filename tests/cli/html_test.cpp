@@ -5,7 +5,7 @@
 #include "tests/cli/stock_fixture.h"
 #include "tests/support/xml_tree.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::html_test {
 namespace {
 
 using nlohmann::json;
@@ -236,4 +236,4 @@ TEST_F(Html, APathThatCannotBeWrittenEndsTheRunBeforeItBegins) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::html_test

@@ -8,7 +8,7 @@
 #include "tests/cli/stock_fixture.h"
 #include "tests/support/xml_tree.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::junit_test {
 namespace {
 
 using nlohmann::json;
@@ -331,4 +331,4 @@ TEST_F(JUnit, BadOptionsLeaveTheOldFile) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::junit_test

@@ -1,7 +1,7 @@
 // Large values have other forms inside when they were changed: no specification can tell.
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::large_values_test {
 namespace {
 
 class LargeValuesTest : public CliTest {
@@ -63,4 +63,4 @@ TEST_F(LargeValuesTest, ABeginningOfOtherValuesIsAnError) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::large_values_test

@@ -8,7 +8,7 @@
 #include "tests/cli/cli_fixture.h"
 #include "tests/support/chance.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::left_out_test {
 namespace {
 
 using nlohmann::ordered_json;
@@ -85,4 +85,4 @@ TEST_F(LeftOutTest, OneArgumentOfEachClaim) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::left_out_test

@@ -8,7 +8,7 @@
 
 #include "tests/support/chance.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::liveness_random_test {
 namespace {
 
 constexpr int kStates = 3;
@@ -256,4 +256,4 @@ TEST_F(LivenessRandom, AgreesWithTheDefinition) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::liveness_random_test

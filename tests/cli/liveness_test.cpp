@@ -7,7 +7,7 @@
 #include <map>
 #include <set>
 
-namespace kelpie::cli {
+namespace kelpie::cli::liveness_test {
 namespace {
 
 struct Row {
@@ -194,4 +194,4 @@ TEST_F(Liveness, ManyRecurrencesAreConditionsOnCycles) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::liveness_test

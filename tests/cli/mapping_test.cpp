@@ -3,7 +3,7 @@
 #include "tests/cli/cli_fixture.h"
 #include "tests/support/places.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::mapping_test {
 namespace {
 
 using nlohmann::json;
@@ -382,4 +382,4 @@ TEST_F(MappingTest, AStartThatCannotBeListedNamesTheVariable) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::mapping_test

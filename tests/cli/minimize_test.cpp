@@ -1,7 +1,7 @@
 // --minimize of check: a small trace that is refused for the reason of the large one.
 #include "tests/cli/stock_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::minimize_test {
 namespace {
 
 using nlohmann::json;
@@ -190,4 +190,4 @@ TEST_F(Minimize, ReachesItsLimitsByName) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::minimize_test

@@ -3,7 +3,7 @@
 
 #include "tests/cli/small_spec_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::model_meaning_test {
 namespace {
 
 using ::testing::HasSubstr;
@@ -151,4 +151,4 @@ TEST_F(ModelMeaning, DrawsThatAreNotAllTriedRefuteNothing) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::model_meaning_test

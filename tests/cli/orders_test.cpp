@@ -6,7 +6,7 @@
 #include "tests/cli/cli_fixture.h"
 #include "tests/support/places.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::orders_test {
 namespace {
 
 using nlohmann::json;
@@ -354,4 +354,4 @@ TEST_F(TextHistories, AHardKeyNeitherHidesTheViolationOfAnotherNorHasAThirdBlame
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::orders_test

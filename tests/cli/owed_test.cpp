@@ -1,7 +1,7 @@
 // Liveness of a finite trace: satisfied, pending or violated, with what is owed and since which event.
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::owed_test {
 namespace {
 
 using nlohmann::json;
@@ -127,4 +127,4 @@ TEST_F(OwedTest, WhatOneOfSeveralWaysOwesIsNoViolation) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::owed_test

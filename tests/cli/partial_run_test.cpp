@@ -1,7 +1,7 @@
 // Runs of which a part is missing: a node's file, the beginning, what a call was; and clocks that order nothing.
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::partial_run_test {
 namespace {
 
 using nlohmann::json;
@@ -187,4 +187,4 @@ TEST_F(PartialRunTest, AnEventThatIsNotThereHasNoStates) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::partial_run_test

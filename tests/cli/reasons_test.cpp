@@ -2,7 +2,7 @@
 // what would have been nearest.
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::reasons_test {
 namespace {
 
 using nlohmann::json;
@@ -179,4 +179,4 @@ Always == \A s \in Shelf : weight[s] < 100
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::reasons_test

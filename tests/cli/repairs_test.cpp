@@ -2,7 +2,7 @@
 // it to the trace, and is reported as tried in vain where it does not.
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::repairs_test {
 namespace {
 
 using nlohmann::json;
@@ -167,4 +167,4 @@ TEST_F(RepairsTest, AnEventThatIsTwoActions) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::repairs_test

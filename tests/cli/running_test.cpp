@@ -4,7 +4,7 @@
 #include "tests/cli/cli_fixture.h"
 #include "tests/support/places.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::running_test {
 namespace {
 
 using nlohmann::json;
@@ -389,4 +389,4 @@ TEST_F(RunningTest, RunsAreTheSame) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::running_test

@@ -2,7 +2,7 @@
 // taken as well, and which end in an error. The rest of the result is what it is without the option.
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::sensitivity_test {
 namespace {
 
 using nlohmann::json;
@@ -153,4 +153,4 @@ TEST_F(SensitivityTest, PeopleSeeFirstWhatTheTraceSaysNothingAbout) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::sensitivity_test

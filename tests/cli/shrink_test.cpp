@@ -9,7 +9,7 @@
 #include "tests/cli/shrink.h"
 #include "tests/support/places.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::shrink_test {
 namespace {
 
 class ShrinkTest : public CliTest {
@@ -68,4 +68,4 @@ TEST_F(ShrinkTest, RunsWithPlantedBugsBecomeSmall) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::shrink_test

@@ -5,7 +5,7 @@
 #include "tests/cli/cli_fixture.h"
 #include "tests/support/places.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::simulate_test {
 namespace {
 
 using nlohmann::json;
@@ -285,4 +285,4 @@ TEST_F(Simulate, TakenStepsAddUpToTheLengths) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::simulate_test

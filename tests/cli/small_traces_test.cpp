@@ -5,7 +5,7 @@
 #include "tests/cli/cli_fixture.h"
 #include "tests/support/places.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::small_traces_test {
 namespace {
 
 using nlohmann::json;
@@ -60,4 +60,4 @@ INSTANTIATE_TEST_SUITE_P(EachSystem, SmallTraces,
                          [](const auto& one) { return std::string(one.param.bug); });
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::small_traces_test

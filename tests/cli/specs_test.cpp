@@ -1,7 +1,7 @@
 // `check --spec FOLDER`: one run judged by every specification that sees it, and the others named.
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::specs_test {
 namespace {
 
 using nlohmann::json;
@@ -126,4 +126,4 @@ TEST_F(SpecsTest, ANamedSpecificationThatIsNowhereIsNoPass) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::specs_test

@@ -4,7 +4,7 @@
 #include "impl/main/simulate_verb.h"
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::steering_test {
 namespace {
 
 using nlohmann::json;
@@ -91,4 +91,4 @@ TEST_F(Steering, AFileThatSaysNothingOfTheSystemIsRefused) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::steering_test

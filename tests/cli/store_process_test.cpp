@@ -11,7 +11,7 @@
 #include "impl/rocks/rocks_store.h"
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::store_process_test {
 namespace {
 
 using cluster::StoreRecording;
@@ -105,4 +105,4 @@ TEST_F(StoreProcessTest, ACommitThatNobodyToldIsMissed) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::store_process_test

@@ -11,7 +11,7 @@
 #include "impl/rocks/rocks_store.h"
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::store_trace_test {
 namespace {
 
 using machines::ClientFact;
@@ -223,4 +223,4 @@ TEST_F(StoreTrace, AComparisonLessIsRefused) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::store_trace_test

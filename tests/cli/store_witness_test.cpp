@@ -7,7 +7,7 @@
 #include "impl/node/store_witness.h"
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::store_witness_test {
 namespace {
 
 using cluster::SystemOptions;
@@ -196,4 +196,4 @@ TEST_F(StoreWitnessTest, ARowChangedBehindTheProcessesShows) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::store_witness_test

@@ -4,7 +4,7 @@
 
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::sure_verdicts_test {
 namespace {
 
 using ::testing::HasSubstr;
@@ -187,4 +187,4 @@ Mapping == event.action = "add" /\ x' = event.sum /\ \E a : \E b : Add(a, b)
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::sure_verdicts_test

@@ -8,7 +8,7 @@
 #include "tests/cli/shrink.h"
 #include "tests/support/places.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::sweep_test {
 namespace {
 
 using nlohmann::json;
@@ -322,4 +322,4 @@ INSTANTIATE_TEST_SUITE_P(All, SweepBug, ::testing::ValuesIn(kBugs),
                          [](const auto& tested) { return tested.param.name; });
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::sweep_test

@@ -1,7 +1,7 @@
 // What a trace does not say, from sets without an end: arguments, first states; and predicates that no step breaks.
 #include "tests/cli/cli_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::unknown_test {
 namespace {
 
 using nlohmann::json;
@@ -307,4 +307,4 @@ Step == UNCHANGED hidden /\ )" +
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::unknown_test

@@ -11,7 +11,7 @@
 #include "tests/support/temp_dir.h"
 #include "trace/order/merged_trace.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::whole_judgement_test {
 namespace {
 
 struct Tally {
@@ -137,4 +137,4 @@ TEST(WholeJudgement, IsThatOfWhatChangedInRunsWithPlantedBugs) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::whole_judgement_test

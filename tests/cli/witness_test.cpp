@@ -1,7 +1,7 @@
 // What lets a reader believe a verdict: witnesses judged without the search, states shown, failures made small.
 #include "tests/cli/stock_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::witness_test {
 namespace {
 
 using nlohmann::json;
@@ -223,4 +223,4 @@ TEST_F(AtEvent, ABadExpressionIsNamedWithItsPlace) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::witness_test

@@ -7,7 +7,7 @@
 #include "tests/cli/cli_fixture.h"
 #include "tests/support/places.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::workers_test {
 namespace {
 
 using nlohmann::json;
@@ -231,4 +231,4 @@ TEST(WorkerPoolTest, ThreadsHaveALargeStack) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::workers_test

@@ -21,12 +21,19 @@ add_custom_command(OUTPUT ${copies} ${rewritten}/conditions.inc
   COMMAND guard_rewriter ${folder} ${rewritten} ${machines}
   DEPENDS guard_rewriter ${sources} VERBATIM)
 
-# The objects come before the libraries, so that the linker takes these machines from no library.
+# The program defines all of impl/machines itself, so that the linker takes nothing from that library.
+get_target_property(unchanged kelpie_impl_machines SOURCES)
+list(REMOVE_ITEM unchanged ${sources})
+add_library(kelpie_test_machines OBJECT ${copies} ${unchanged})
+target_include_directories(kelpie_test_machines PUBLIC ${PROJECT_SOURCE_DIR} ${rewritten})
+target_link_libraries(kelpie_test_machines PRIVATE kelpie_warnings)
+target_compile_options(kelpie_test_machines PRIVATE ${kelpie_test_optimisation})
+kelpie_unity(kelpie_test_machines)
+
+kelpie_test_program(guards_test)
 kelpie_test(guards_test
   SOURCES guards_test.cpp guard_runs.cpp guard_table.cpp guard_table_test.cpp conditions_test.cpp conditions.cpp
-          ../cli/judged_run.cpp ${copies}
+          ../cli/judged_run.cpp
   DEPENDS checker/cli impl/main
-  LINKS kelpie_test_complaints)
-target_include_directories(guards_test PRIVATE ${rewritten})
-add_test(NAME guards_all_test COMMAND guards_test --gtest_filter=*GuardsAreMissed*)
-set_tests_properties(guards_all_test PROPERTIES LABELS nightly TIMEOUT 7200 ENVIRONMENT KELPIE_GUARDS_ALL=1)
+  LINKS kelpie_test_machines kelpie_test_complaints)
+kelpie_nightly(guards_all_test OF guards_test FILTER *GuardsAreMissed* TIMEOUT 7200 ENVIRONMENT KELPIE_GUARDS_ALL=1)

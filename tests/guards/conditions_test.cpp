@@ -11,7 +11,7 @@
 
 #include "tests/support/places.h"
 
-namespace kelpie::guards {
+namespace kelpie::guards::conditions_test {
 namespace {
 
 using testing::ElementsAre;
@@ -76,4 +76,4 @@ TEST(ConditionsTest, TheRestStaysAsItWas) {
 }
 
 }  // namespace
-}  // namespace kelpie::guards
+}  // namespace kelpie::guards::conditions_test

@@ -5,7 +5,7 @@
 
 #include <fstream>
 
-namespace kelpie::guards {
+namespace kelpie::guards::guard_table_test {
 namespace {
 
 TEST(GuardTableTest, WhatDecidesAStepIsAGuardUnlessItStandsForTheWorld) {
@@ -33,4 +33,4 @@ TEST(GuardTableTest, WhatIsWrittenIsRead) {
 }
 
 }  // namespace
-}  // namespace kelpie::guards
+}  // namespace kelpie::guards::guard_table_test

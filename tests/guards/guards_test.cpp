@@ -19,7 +19,7 @@
 #include "tests/guards/guard_table.h"
 #include "tests/support/places.h"
 
-namespace kelpie::guards {
+namespace kelpie::guards::guards_test {
 namespace {
 
 constexpr std::uint64_t kSeeds = 6;         // of runs that say what decides a step
@@ -223,4 +223,4 @@ TEST(GuardSweepTest, MostGuardsAreMissed) {
 }
 
 }  // namespace
-}  // namespace kelpie::guards
+}  // namespace kelpie::guards::guards_test

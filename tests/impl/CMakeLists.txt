@@ -4,7 +4,10 @@ add_library(kelpie_test_complaints STATIC
   complaints/membership_complaints.cpp complaints/agent_complaints.cpp complaints/registry_complaints.cpp
   complaints/store_complaints.cpp complaints/ownership_complaints.cpp)
 target_link_libraries(kelpie_test_complaints PUBLIC kelpie_impl_cluster kelpie_test_serial PRIVATE kelpie_warnings)
-kelpie_precompile(kelpie_test_complaints)
+target_compile_options(kelpie_test_complaints PRIVATE ${kelpie_test_optimisation})
+kelpie_unity(kelpie_test_complaints)
+
+kelpie_test_program(impl_tests)
 kelpie_test(impl_sim_test SOURCES sim_test.cpp partition_test.cpp DEPENDS impl/sim impl/env)
 kelpie_test(impl_store_test SOURCES store_test.cpp store_range_test.cpp DEPENDS impl/rocks impl/store impl/sim impl/env)
 kelpie_test(impl_rocks_store_test
@@ -12,8 +15,8 @@ kelpie_test(impl_rocks_store_test
           lossy_files.cpp lossy_names.cpp
   DEPENDS impl/rocks impl/store
   LINKS ${ROCKSDB_LIBRARY})
-add_test(NAME power_failures_nightly_test COMMAND impl_rocks_store_test --gtest_filter=*NoPowerFailureLosesACommit)
-set_tests_properties(power_failures_nightly_test PROPERTIES LABELS nightly TIMEOUT 3600 ENVIRONMENT KELPIE_POWER_FAILURES_ALL=1)
+kelpie_nightly(power_failures_nightly_test OF impl_rocks_store_test FILTER *NoPowerFailureLosesACommit
+  TIMEOUT 3600 ENVIRONMENT KELPIE_POWER_FAILURES_ALL=1)
 kelpie_test(impl_rocks_epoch_test
   SOURCES rocks_epoch_test.cpp lossy_files.cpp lossy_names.cpp
   DEPENDS impl/rocks impl/store

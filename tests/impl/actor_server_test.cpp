@@ -12,7 +12,7 @@
 
 #include "impl/store/store.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::actor_server_test {
 namespace {
 
 using machines::AnswerKind;
@@ -139,4 +139,4 @@ TEST_F(ActorServerTest, AFailureIsCountedOnceThoughItIsPardonedBeforeItsProcessK
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::actor_server_test

@@ -14,7 +14,7 @@
 #include "tests/impl/complaints/complaints.h"
 #include "tests/impl/event_digest.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::agent_cluster_test {
 namespace {
 
 using cluster::AgentCluster;
@@ -93,4 +93,4 @@ TEST(AgentClusterTest, UsersNoticeMostBugsToo) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::agent_cluster_test

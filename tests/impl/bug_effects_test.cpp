@@ -13,7 +13,7 @@
 #include "impl/machines/bugs.h"
 #include "impl/main/system.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::bug_effects_test {
 namespace {
 
 constexpr std::uint64_t kEffectSeeds = 16;
@@ -58,4 +58,4 @@ TEST(BugEffectsTest, EveryBugChangesRowsOrMessages) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::bug_effects_test

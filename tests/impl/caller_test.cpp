@@ -8,7 +8,7 @@
 #include <string>
 #include <variant>
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::caller_test {
 namespace {
 
 using machines::PlacementStrategy;
@@ -86,4 +86,4 @@ TEST(CallerTest, WhereNobodyHasRoomNobodyIsAsked) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::caller_test

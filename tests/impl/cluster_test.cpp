@@ -12,7 +12,7 @@
 #include "tests/impl/lease_replay.h"
 #include "tests/support/places.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::cluster_test {
 namespace {
 
 using cluster::Cluster;
@@ -302,4 +302,4 @@ TEST(ClusterTest, ARowChangedBehindTheMachinesShows) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::cluster_test

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::counter_history_test {
 namespace {
 
 // Tries whatever may be executed next, until all answers are explained. `count`: calls that were executed.
@@ -82,4 +82,4 @@ TEST(CounterHistoryTest, AgreesWithASearchThroughAllOrders) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::counter_history_test

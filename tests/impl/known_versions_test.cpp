@@ -6,7 +6,7 @@
 #include "impl/rocks/rocks_store.h"
 #include "tests/support/temp_dir.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::known_versions_test {
 namespace {
 
 constexpr std::uint64_t kKeys = 7;
@@ -48,4 +48,4 @@ TEST(KnownVersionsTest, WhoCameFirstGoesFirst) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::known_versions_test

@@ -3,7 +3,7 @@
 
 #include "tests/impl/lease_script.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::lease_actor_test {
 namespace {
 
 using Facts = std::vector<FactKind>;
@@ -250,4 +250,4 @@ TEST_F(DoubtTest, ItsLateSuccessTeachesNothing) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::lease_actor_test

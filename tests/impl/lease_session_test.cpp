@@ -3,7 +3,7 @@
 
 #include "tests/impl/lease_script.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::lease_session_test {
 namespace {
 
 using Facts = std::vector<FactKind>;
@@ -156,4 +156,4 @@ TEST(LeaseSessionTest, TheStepIsAFunctionOfStateInputAndMoment) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::lease_session_test

@@ -13,7 +13,7 @@
 #include "tests/impl/complaints/complaints.h"
 #include "tests/impl/event_digest.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::log_cluster_test {
 namespace {
 
 using cluster::LogCluster;
@@ -148,4 +148,4 @@ TEST(LogClusterTest, ClientsNoticeMostBugsToo) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::log_cluster_test

@@ -14,7 +14,7 @@
 
 #include "tests/impl/complaints/complaints.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::membership_cluster_test {
 namespace {
 
 using cluster::MembershipCluster;
@@ -82,4 +82,4 @@ TEST(MembershipClusterTest, OperatorsNoticeMostBugsToo) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::membership_cluster_test

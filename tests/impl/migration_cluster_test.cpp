@@ -13,7 +13,7 @@
 #include "tests/impl/complaints/complaints.h"
 #include "tests/impl/event_digest.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::migration_cluster_test {
 namespace {
 
 using cluster::ActorCall;
@@ -116,4 +116,4 @@ TEST(MigrationClusterTest, ClientsNoticeSomeBugsToo) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::migration_cluster_test

@@ -14,7 +14,7 @@
 #include "impl/machines/registry/registry_rows.h"
 #include "tests/impl/complaints/complaints.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::ownership_cluster_test {
 namespace {
 
 using cluster::OwnershipCluster;
@@ -132,4 +132,4 @@ TEST(OwnershipClusterTest, ClientsCanRelyOnWhatTheyAreTold) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::ownership_cluster_test

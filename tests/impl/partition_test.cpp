@@ -11,7 +11,7 @@
 
 #include "impl/sim/network.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::partition_test {
 namespace {
 
 struct Ping final : env::Message {
@@ -123,4 +123,4 @@ TEST(PartitionTest, WithoutThemEverythingArrives) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::partition_test

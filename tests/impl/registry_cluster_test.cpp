@@ -15,7 +15,7 @@
 #include "tests/impl/complaints/complaints.h"
 #include "tests/impl/event_digest.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::registry_cluster_test {
 namespace {
 
 using cluster::RegistryCluster;
@@ -103,4 +103,4 @@ TEST(RegistryClusterTest, ClientsNoticeSomeBugsToo) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::registry_cluster_test

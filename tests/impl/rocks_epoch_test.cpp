@@ -8,7 +8,7 @@
 #include "tests/impl/lossy_files.h"
 #include "tests/support/temp_dir.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::rocks_epoch_test {
 namespace {
 
 using store::OpenedStore;
@@ -131,4 +131,4 @@ TEST_F(RocksEpochTest, BehindTheLastEpochThereIsNone) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::rocks_epoch_test

@@ -9,7 +9,7 @@
 
 #include "tests/impl/rocks_steps.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::rocks_opening_test {
 namespace {
 
 // Nor does one while a store is opened again, which replaces its log.
@@ -203,4 +203,4 @@ TEST_F(RocksStoreTest, AStoreWithoutItsNewestLogIsOpenedOnDemand) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::rocks_opening_test

@@ -8,7 +8,7 @@
 
 #include "tests/impl/rocks_steps.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::rocks_store_test {
 namespace {
 
 TEST_F(RocksStoreTest, WhatWasCommittedIsThereAfterReopening) {
@@ -246,4 +246,4 @@ TEST_F(RocksStoreTest, OneSyncServesAllThatWait) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::rocks_store_test

@@ -7,7 +7,7 @@
 #include "tests/impl/lossy_files.h"
 #include "tests/support/temp_dir.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::rocks_witness_test {
 namespace {
 
 using store::CommitRecord;
@@ -134,4 +134,4 @@ TEST(CommitBytesTest, RoundTripsAndRefusesEveryCut) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::rocks_witness_test

@@ -5,7 +5,7 @@
 
 #include <vector>
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::row_bytes_test {
 namespace {
 
 using store::Row;
@@ -27,4 +27,4 @@ TEST(RowBytesTest, RoundTripsAndRefusesEveryCut) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::row_bytes_test

@@ -14,7 +14,7 @@
 #include "impl/sim/random.h"
 #include "impl/sim/world.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::sim_test {
 namespace {
 
 using sim::Clock;
@@ -344,4 +344,4 @@ TEST(SwarmTest, EveryFaultIsOffInSomeSeedsAndOnInMost) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::sim_test

@@ -14,7 +14,7 @@
 #include "trace/file/run.h"
 #include "trace/file/trace_reader.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::simulate_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -237,4 +237,4 @@ TEST_F(SimulateTest, AnEmptyDirectoryIsUsedAndNothingPartialStays) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::simulate_test

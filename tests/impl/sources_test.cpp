@@ -10,7 +10,7 @@
 
 #include "tests/support/places.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::sources_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -98,4 +98,4 @@ TEST(SourcesTest, FilesStayShort) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::sources_test

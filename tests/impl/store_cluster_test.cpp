@@ -14,7 +14,7 @@
 
 #include "tests/impl/complaints/complaints.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::store_cluster_test {
 namespace {
 
 using cluster::StoreCluster;
@@ -133,4 +133,4 @@ TEST_F(CommitterTest, WhoIsRefusedAloneNeedsNoSync) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::store_cluster_test

@@ -21,7 +21,7 @@
 #include "tests/serial/judge.h"
 #include "tests/support/temp_dir.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::store_history_test {
 namespace {
 
 using serial::Anomaly;
@@ -269,4 +269,4 @@ TEST(SimHistoryTest, AComparisonLessIsSeen) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::store_history_test

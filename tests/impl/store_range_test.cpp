@@ -8,7 +8,7 @@
 #include "tests/impl/store_forms.h"
 #include "tests/support/temp_dir.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::store_range_test {
 namespace {
 
 using store::Outcome;
@@ -158,4 +158,4 @@ TEST(RocksRangeTest, WhatWasReadBeforeAnOpeningConflictsAfterIt) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::store_range_test

@@ -13,7 +13,7 @@
 #include "impl/store/sim_store.h"
 #include "tests/impl/store_forms.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::store_test {
 namespace {
 
 using store::Outcome;
@@ -206,4 +206,4 @@ TEST(SimStoreTest, TheWitnessSeesTheTableBeforeAndAfter) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::store_test

@@ -4,7 +4,7 @@
 #include "impl/wal/segment_names.h"
 #include "tests/impl/wal_script.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::wal_damage_test {
 namespace {
 
 LogOptions OneSegment() {
@@ -304,4 +304,4 @@ TEST(WalDamageTest, AnInnerSegmentThatIsCutShortIsAnError) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::wal_damage_test

@@ -11,7 +11,7 @@
 #include "impl/wal/posix_folder.h"
 #include "tests/support/temp_dir.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::wal_files_test {
 namespace {
 
 using wal::Log;
@@ -123,4 +123,4 @@ TEST(WalFilesTest, RefusalsOfTheSystemNameTheFile) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::wal_files_test

@@ -4,7 +4,7 @@
 #include "impl/wal/segment_names.h"
 #include "tests/impl/wal_script.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::wal_log_test {
 namespace {
 
 TEST(WalLogTest, WhatWasSyncedIsFoundAgain) {
@@ -157,4 +157,4 @@ TEST(WalLogTest, TheFormatStaysAsItIs) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::wal_log_test

@@ -3,7 +3,7 @@
 
 #include "tests/impl/wal_script.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::wal_recovery_test {
 namespace {
 
 TEST(WalRecoveryTest, ACheckpointBoundsTheLog) {
@@ -178,4 +178,4 @@ TEST(WalRecoveryTest, APowerFailureAtEveryChangeLosesNothingConfirmed) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::wal_recovery_test

@@ -5,7 +5,7 @@
 #include "impl/wal/segment_names.h"
 #include "tests/impl/wal_script.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::wal_repair_test {
 namespace {
 
 using wal::RepairPlan;
@@ -198,4 +198,4 @@ TEST(WalRepairTest, ACrashLeavesALogThatCanBeRepaired) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::wal_repair_test

@@ -10,7 +10,7 @@
 #include "tests/impl/synced_files.h"
 #include "tests/support/temp_dir.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::wal_synced_test {
 namespace {
 
 TEST(WalSyncedTest, WhatTheSyncsSawHasAllThatWasConfirmed) {
@@ -44,4 +44,4 @@ TEST(WalSyncedTest, WhatTheSyncsSawHasAllThatWasConfirmed) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::wal_synced_test

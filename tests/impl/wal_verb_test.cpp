@@ -12,7 +12,7 @@
 #include "impl/wal/posix_folder.h"
 #include "tests/support/temp_dir.h"
 
-namespace kelpie::impl_test {
+namespace kelpie::impl_test::wal_verb_test {
 namespace {
 
 struct Ran {
@@ -178,4 +178,4 @@ TEST_F(WalVerbTest, DamageAndWrongFoldersExitWithThree) {
 }
 
 }  // namespace
-}  // namespace kelpie::impl_test
+}  // namespace kelpie::impl_test::wal_verb_test

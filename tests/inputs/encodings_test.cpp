@@ -7,7 +7,7 @@
 #include "trace/file/trace_reader.h"
 #include "trace/value/proto.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::encodings_test {
 namespace {
 
 class Encodings : public InputsTest {
@@ -133,4 +133,4 @@ TEST_F(Encodings, APipeIsReadOnce) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::encodings_test

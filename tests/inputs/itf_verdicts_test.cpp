@@ -1,7 +1,7 @@
 // Verdicts on ITF files: those of other tools, those that `trace convert` writes, and both after an edit.
 #include "tests/inputs/inputs_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::itf_verdicts_test {
 namespace {
 
 using nlohmann::json;
@@ -171,4 +171,4 @@ TEST_F(ItfVerdicts, ALogMayBeginWithAKeyOfItf) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::itf_verdicts_test

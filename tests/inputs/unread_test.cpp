@@ -2,7 +2,7 @@
 // opens.
 #include "tests/inputs/inputs_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::unread_test {
 namespace {
 
 using ::testing::HasSubstr;
@@ -123,4 +123,4 @@ TEST_F(Unread, WhatTheReleaseStoredOpensWhole) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::unread_test

@@ -8,7 +8,7 @@ add_library(kelpie_test_oracle STATIC
 target_include_directories(kelpie_test_oracle PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(kelpie_test_oracle PRIVATE kelpie_places kelpie_warnings nlohmann_json::nlohmann_json)
 target_compile_options(kelpie_test_oracle PRIVATE ${kelpie_test_optimisation})
-set_target_properties(kelpie_test_oracle PROPERTIES UNITY_BUILD ${KELPIE_UNITY} UNITY_BUILD_BATCH_SIZE 10)
+kelpie_unity(kelpie_test_oracle)
 
 add_executable(graph_oracle oracle_main.cpp)
 target_link_libraries(graph_oracle PRIVATE kelpie_test_oracle kelpie_warnings)

@@ -1,7 +1,7 @@
 // No output destroys a file, and special files stay what they are.
 #include "tests/outputs/shell_fixture.h"
 
-namespace kelpie::outputs_test {
+namespace kelpie::outputs_test::overwrite_test {
 namespace {
 
 class Overwrite : public ShellTest {
@@ -173,4 +173,4 @@ TEST_F(Overwrite, TheCanonicalOrderIsWrittenOrItsAbsenceIsReported) {
 }
 
 }  // namespace
-}  // namespace kelpie::outputs_test
+}  // namespace kelpie::outputs_test::overwrite_test

@@ -1,7 +1,7 @@
 // Failed writes, signals and resource limits.
 #include "tests/outputs/shell_fixture.h"
 
-namespace kelpie::outputs_test {
+namespace kelpie::outputs_test::process_test {
 namespace {
 
 using Process = ShellTest;
@@ -105,4 +105,4 @@ Next == x' = x
 #endif
 
 }  // namespace
-}  // namespace kelpie::outputs_test
+}  // namespace kelpie::outputs_test::process_test

@@ -3,7 +3,7 @@
 #include "trace/value/event_names.h"
 #include "trace/value/printable.h"
 
-namespace kelpie::outputs_test {
+namespace kelpie::outputs_test::text_test {
 namespace {
 
 using Text = ShellTest;
@@ -91,4 +91,4 @@ TEST_F(Text, TheReplayLineRunsTheSameCheck) {
 }
 
 }  // namespace
-}  // namespace kelpie::outputs_test
+}  // namespace kelpie::outputs_test::text_test

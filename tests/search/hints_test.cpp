@@ -3,7 +3,7 @@
 
 #include "tests/search/search_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::hints_test {
 namespace {
 
 using ::testing::HasSubstr;
@@ -152,4 +152,4 @@ TEST_F(HintsTest, AnInitEventIsCalledSoWithThePlaceThatDiffers) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::hints_test

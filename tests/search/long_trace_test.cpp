@@ -8,7 +8,7 @@
 #include "checker/value/value_order.h"
 #include "tests/search/search_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::long_trace_test {
 namespace {
 
 using eval::Value;
@@ -163,4 +163,4 @@ TEST(StateEdits, MakeTheSecondStateOfTheFirst) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::long_trace_test

@@ -7,7 +7,7 @@
 #include "checker/symbolic/guard_solver.h"
 #include "tests/search/search_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::solver_limits_test {
 namespace {
 
 class SolverLimitsTest : public SearchTest {
@@ -125,4 +125,4 @@ Next == Fill \/ Take)",
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::solver_limits_test

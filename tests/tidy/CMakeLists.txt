@@ -1,4 +1,5 @@
 # The repository held to its own rules, and the rules held to samples that break them.
+kelpie_test_program(tidy_test OPTIMISED)
 kelpie_test(tidy_test
   SOURCES tidy_test.cpp rules_test.cpp adr_rules_test.cpp gap_rules_test.cpp spec_rules_test.cpp
           source_tree.cpp room_table.cpp include_rules.cpp text_rules.cpp list_rules.cpp helper_rules.cpp adr_rules.cpp gap_rules.cpp
@@ -9,7 +10,7 @@ kelpie_test(tidy_test
   LABELS tidy)
 
 # The examples of the README and of docs, and the demo itself, run as a reader would run them.
-kelpie_test(docs_test SOURCES docs_test.cpp LABELS tidy)
+kelpie_test(docs_test ALONE SOURCES docs_test.cpp LABELS tidy)
 add_dependencies(docs_test kelpie-checker kelpie-trace kelpie-simulate kelpie-wal)
 add_test(NAME demo COMMAND bash ${PROJECT_SOURCE_DIR}/command/demo.sh --out ${CMAKE_BINARY_DIR}/demo)
 set_tests_properties(demo PROPERTIES LABELS demo TIMEOUT 300

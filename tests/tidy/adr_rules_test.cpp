@@ -5,7 +5,7 @@
 #include "tests/tidy/rules.h"
 #include "tests/tidy/sample.h"
 
-namespace kelpie::tidy {
+namespace kelpie::tidy::adr_rules_test {
 namespace {
 
 using testing::HasSubstr;
@@ -100,4 +100,4 @@ TEST_F(AdrRulesTest, OtherTablesAreFreeAndNoGuarantee) {
 }
 
 }  // namespace
-}  // namespace kelpie::tidy
+}  // namespace kelpie::tidy::adr_rules_test

@@ -5,7 +5,7 @@
 #include "tests/tidy/rules.h"
 #include "tests/tidy/sample.h"
 
-namespace kelpie::tidy {
+namespace kelpie::tidy::gap_rules_test {
 namespace {
 
 using testing::HasSubstr;
@@ -110,4 +110,4 @@ TEST_F(GapVerdictsTest, TheTableOfVerdictsIsRegenerated) {
 }
 
 }  // namespace
-}  // namespace kelpie::tidy
+}  // namespace kelpie::tidy::gap_rules_test

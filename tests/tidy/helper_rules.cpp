@@ -1,5 +1,5 @@
 // Helpers of a file have names of their own in their room: its files may be compiled together
-// (cmake/precompiled.cmake), and what two of them need stands in one place.
+// (cmake/build_time.cmake), and what two of them need stands in one place.
 #include <map>
 #include <optional>
 #include <regex>

@@ -6,7 +6,7 @@
 #include "tests/tidy/model_rules.h"
 #include "tests/tidy/sample.h"
 
-namespace kelpie::tidy {
+namespace kelpie::tidy::model_rules_test {
 namespace {
 
 using testing::HasSubstr;
@@ -70,4 +70,4 @@ TEST(ModelRules, MistakesLeaveAloneWhatIsAsked) { EXPECT_EQ(ToText(CheckMistakes
 TEST(ModelRules, GuardsReadWhatCanBeKnown) { EXPECT_EQ(ToText(CheckGuards(kSourceDir)), ""); }
 
 }  // namespace
-}  // namespace kelpie::tidy
+}  // namespace kelpie::tidy::model_rules_test

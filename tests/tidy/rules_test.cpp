@@ -5,7 +5,7 @@
 #include "tests/tidy/rules.h"
 #include "tests/tidy/sample.h"
 
-namespace kelpie::tidy {
+namespace kelpie::tidy::rules_test {
 namespace {
 
 using testing::HasSubstr;
@@ -240,4 +240,4 @@ TEST_F(RulesTest, TheCheckerNamesNoSpecification) {
 }
 
 }  // namespace
-}  // namespace kelpie::tidy
+}  // namespace kelpie::tidy::rules_test

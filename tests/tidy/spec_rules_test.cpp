@@ -6,7 +6,7 @@
 #include "tests/tidy/sample.h"
 #include "tests/tidy/spec_rules.h"
 
-namespace kelpie::tidy {
+namespace kelpie::tidy::spec_rules_test {
 namespace {
 
 using testing::HasSubstr;
@@ -77,4 +77,4 @@ TEST_F(SpecRulesTest, WhatIsLeftOutHasAReason) {
 TEST(TidyTest, SpecificationsCanFail) { EXPECT_EQ(ToText(CheckSpecs(SourceTree::Read(kSourceDir))), ""); }
 
 }  // namespace
-}  // namespace kelpie::tidy
+}  // namespace kelpie::tidy::spec_rules_test

@@ -5,7 +5,7 @@
 #include "tests/support/places.h"
 #include "tests/tidy/rules.h"
 
-namespace kelpie::tidy {
+namespace kelpie::tidy::tidy_test {
 namespace {
 
 const SourceTree& Repository() {
@@ -50,4 +50,4 @@ TEST(TidyTest, TheGapPageSaysWhereBugsAreCaught) {
 }
 
 }  // namespace
-}  // namespace kelpie::tidy
+}  // namespace kelpie::tidy::tidy_test

@@ -1,3 +1,4 @@
+kelpie_test_program(tla_tests)
 kelpie_test(tla_golden_test SOURCES golden_test.cpp DEPENDS tla/resolve tla/syntax LINKS kelpie_test_golden LABELS tla)
 kelpie_test(tla_diagnostics_test SOURCES diagnostics_test.cpp DEPENDS tla/resolve LABELS tla)
 kelpie_test(tla_resolve_test SOURCES resolve_test.cpp DEPENDS tla/resolve LABELS tla)

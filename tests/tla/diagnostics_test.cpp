@@ -3,7 +3,7 @@
 
 #include "front_end.h"
 
-namespace kelpie {
+namespace kelpie::diagnostics_test {
 namespace {
 
 using test::FrontEnd;
@@ -247,4 +247,4 @@ TEST(NegativeCoverage, CodesAreUnique) {
 }
 
 }  // namespace
-}  // namespace kelpie
+}  // namespace kelpie::diagnostics_test

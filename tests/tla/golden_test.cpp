@@ -9,7 +9,7 @@
 #include "tla/syntax/dump.h"
 #include "tla/syntax/parse.h"
 
-namespace kelpie {
+namespace kelpie::golden_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -125,4 +125,4 @@ TEST(GoldenCoverage, EveryFileHasItsModule) {
 }
 
 }  // namespace
-}  // namespace kelpie
+}  // namespace kelpie::golden_test

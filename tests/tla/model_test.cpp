@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace kelpie {
+namespace kelpie::model_test {
 namespace {
 
 using test::FrontEnd;
@@ -178,4 +178,4 @@ TEST(Model, TooLargeFile) {
 }
 
 }  // namespace
-}  // namespace kelpie
+}  // namespace kelpie::model_test

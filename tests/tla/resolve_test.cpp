@@ -2,7 +2,7 @@
 #include "front_end.h"
 #include "tests/support/places.h"
 
-namespace kelpie {
+namespace kelpie::resolve_test {
 namespace {
 
 using resolve::ExprKind;
@@ -301,4 +301,4 @@ TEST(Resolve, ShippedSpecificationLoads) {
 }
 
 }  // namespace
-}  // namespace kelpie
+}  // namespace kelpie::resolve_test

@@ -7,7 +7,7 @@
 #include "tla/syntax/model_file.h"
 #include "tla/syntax/parse.h"
 
-namespace kelpie {
+namespace kelpie::robustness_test {
 namespace {
 
 namespace fs = std::filesystem;
@@ -233,4 +233,4 @@ TEST(Robustness, PathsThatAreNoFiles) {
 }
 
 }  // namespace
-}  // namespace kelpie
+}  // namespace kelpie::robustness_test

@@ -5,7 +5,7 @@
 #include "front_end.h"
 #include "sany_corpus.h"
 
-namespace kelpie {
+namespace kelpie::sany_test {
 namespace {
 
 // What is different on purpose, with the reason. A row that agrees again is reported.
@@ -94,4 +94,4 @@ TEST(Sany, MutationsDoWhatTheySay) {
 }
 
 }  // namespace
-}  // namespace kelpie
+}  // namespace kelpie::sany_test

@@ -3,7 +3,7 @@
 #include "gtest/gtest.h"
 #include "tla/source/diagnostic.h"
 
-namespace kelpie::tla {
+namespace kelpie::tla::source_test {
 namespace {
 
 Span At(FileId file, std::uint32_t line, std::uint32_t column, std::uint32_t end_line, std::uint32_t end_column) {
@@ -122,4 +122,4 @@ TEST(Diagnostics, DetailsAreNotTemplates) {
 }
 
 }  // namespace
-}  // namespace kelpie::tla
+}  // namespace kelpie::tla::source_test

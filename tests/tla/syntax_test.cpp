@@ -4,7 +4,7 @@
 #include "tla/syntax/parse.h"
 #include "tla/syntax/token.h"
 
-namespace kelpie {
+namespace kelpie::syntax_test {
 namespace {
 
 using syntax::Operator;
@@ -155,4 +155,4 @@ TEST(Errors, NeverNameTheGrammar) {
 }
 
 }  // namespace
-}  // namespace kelpie
+}  // namespace kelpie::syntax_test

@@ -1,4 +1,4 @@
-# One program a room of trace/; the random events and temporary files are shared.
+kelpie_test_program(trace_tests OPTIMISED)
 kelpie_test(trace_value_test
   SOURCES value_test.cpp reference_decode.cpp support.cpp
   DEPENDS trace/file trace/value
@@ -21,7 +21,7 @@ kelpie_test(trace_record_test
   DEPENDS trace/cli trace/record trace/order trace/file trace/value
   LINKS nlohmann_json::nlohmann_json)
 # Stands in front of malloc and mutexes, so it is a program of its own.
-kelpie_test(trace_record_cost_test
+kelpie_test(trace_record_cost_test ALONE
   SOURCES record_cost_test.cpp record_support.cpp support.cpp
   DEPENDS trace/record trace/file trace/value
   LINKS ${CMAKE_DL_LIBS})

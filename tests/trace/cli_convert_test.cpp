@@ -9,7 +9,7 @@
 #include "support.h"
 #include "trace/file/frame.h"
 
-namespace kelpie::trace::cli {
+namespace kelpie::trace::cli::cli_convert_test {
 namespace {
 
 using nlohmann::json;
@@ -186,4 +186,4 @@ TEST(WriteOptions, NonsenseIsRefused) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace::cli
+}  // namespace kelpie::trace::cli::cli_convert_test

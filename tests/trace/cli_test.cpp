@@ -8,7 +8,7 @@
 #include "support.h"
 #include "trace/file/frame.h"
 
-namespace kelpie::trace::cli {
+namespace kelpie::trace::cli::cli_test {
 namespace {
 
 using nlohmann::json;
@@ -209,4 +209,4 @@ TEST(Options, LimitsReachTheReader) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace::cli
+}  // namespace kelpie::trace::cli::cli_test

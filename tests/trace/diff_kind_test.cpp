@@ -11,7 +11,7 @@
 #include "trace/cli/trace_verbs.h"
 #include "trace/value/event_names.h"
 
-namespace kelpie::trace::diff {
+namespace kelpie::trace::diff::diff_kind_test {
 namespace {
 
 using test::Runs;
@@ -297,4 +297,4 @@ TEST(DiffOptions, IgnoreAndContextReachTheComparison) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace::diff
+}  // namespace kelpie::trace::diff::diff_kind_test

@@ -9,7 +9,7 @@
 #include "trace/file/json_write.h"
 #include "trace/value/event_names.h"
 
-namespace kelpie::trace::diff {
+namespace kelpie::trace::diff::diff_test {
 namespace {
 
 using test::Rng;
@@ -222,4 +222,4 @@ TEST(Render, TextAndJsonSayTheSame) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace::diff
+}  // namespace kelpie::trace::diff::diff_test

@@ -9,7 +9,7 @@
 #include "support.h"
 #include "tests/support/places.h"
 
-namespace kelpie::trace {
+namespace kelpie::trace::error_kinds_test {
 namespace {
 
 TEST(ErrorKinds, EachIsExpectedSomewhere) {
@@ -40,4 +40,4 @@ TEST(ErrorKinds, CodesAreDistinct) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace
+}  // namespace kelpie::trace::error_kinds_test

@@ -7,7 +7,7 @@
 #include "trace/file/itf_writer.h"
 #include "trace/value/proto.h"
 
-namespace kelpie::trace::file {
+namespace kelpie::trace::file::evolution_test {
 namespace {
 
 using test::ReadAll;
@@ -162,4 +162,4 @@ TEST(RoundTrip, ReadingIntoOneEventLeavesNothingBehind) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace::file
+}  // namespace kelpie::trace::file::evolution_test

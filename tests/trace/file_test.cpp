@@ -10,7 +10,7 @@
 #include "trace/file/run.h"
 #include "trace/value/proto.h"
 
-namespace kelpie::trace::file {
+namespace kelpie::trace::file::file_test {
 namespace {
 
 using test::ReadAll;
@@ -395,4 +395,4 @@ TEST(Writer, TellsWhatTheDiskSays) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace::file
+}  // namespace kelpie::trace::file::file_test

@@ -7,7 +7,7 @@
 #include "trace/file/frame_block.h"
 #include "trace/file/little_endian.h"
 
-namespace kelpie::trace::file {
+namespace kelpie::trace::file::frame_damage_test {
 namespace {
 
 using test::ReadAll;
@@ -296,4 +296,4 @@ TEST(Frame, LargeLengths) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace::file
+}  // namespace kelpie::trace::file::frame_damage_test

@@ -10,7 +10,7 @@
 #include "tests/support/places.h"
 #include "trace/file/itf_writer.h"
 
-namespace kelpie::trace::file {
+namespace kelpie::trace::file::golden_test {
 namespace {
 
 const std::string kFolder = std::string(kSourceDir) + "/tests/trace/testdata/";
@@ -126,4 +126,4 @@ TEST(GoldenFile, Itf) {
 TEST(GoldenFile, ItfWithoutVersion) { ExpectReads("golden-unversioned.itf.json"); }
 
 }  // namespace
-}  // namespace kelpie::trace::file
+}  // namespace kelpie::trace::file::golden_test

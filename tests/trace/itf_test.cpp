@@ -6,7 +6,7 @@
 #include "support.h"
 #include "trace/file/itf_writer.h"
 
-namespace kelpie::trace::file {
+namespace kelpie::trace::file::itf_test {
 namespace {
 
 using nlohmann::json;
@@ -192,4 +192,4 @@ TEST(Itf, ConstantsAreParametersAndMustNotBeVariables) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace::file
+}  // namespace kelpie::trace::file::itf_test

@@ -9,7 +9,7 @@
 #include "trace/file/json_write.h"
 #include "trace/value/event_names.h"
 
-namespace kelpie::trace::file {
+namespace kelpie::trace::file::json_test {
 namespace {
 
 using test::Rng;
@@ -368,4 +368,4 @@ TEST(JsonRefusal, HintsNameTheNearestField) {
 TEST(JsonColumn, CountsCharactersNotBytes) { EXPECT_EQ(ColumnOf("\xC3\xA4\xC3\xA4x", 4), 3U); }
 
 }  // namespace
-}  // namespace kelpie::trace::file
+}  // namespace kelpie::trace::file::json_test

@@ -10,7 +10,7 @@
 #include "trace/file/json_write.h"
 #include "trace/order/precedence.h"
 
-namespace kelpie::trace::order {
+namespace kelpie::trace::order::order_law_test {
 namespace {
 
 using test::Rng;
@@ -203,4 +203,4 @@ TEST(Law, AgreesWithTheDefinitionOnPartlyOrderedRuns) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace::order
+}  // namespace kelpie::trace::order::order_law_test

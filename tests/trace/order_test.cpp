@@ -7,7 +7,7 @@
 #include "trace/order/merged_trace.h"
 #include "trace/value/event_names.h"
 
-namespace kelpie::trace::order {
+namespace kelpie::trace::order::order_test {
 namespace {
 
 using test::Rng;
@@ -262,4 +262,4 @@ TEST(Limit, DamageIsPassedOn) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace::order
+}  // namespace kelpie::trace::order::order_test

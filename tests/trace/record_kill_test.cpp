@@ -12,7 +12,7 @@
 
 #include "record_support.h"
 
-namespace kelpie::trace::record {
+namespace kelpie::trace::record::record_kill_test {
 namespace {
 
 using test::CopyRun;
@@ -281,4 +281,4 @@ TEST(Drain, AFullDiskIsAnErrorAndLosesNothing) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace::record
+}  // namespace kelpie::trace::record::record_kill_test

@@ -5,7 +5,7 @@
 
 #include "record_support.h"
 
-namespace kelpie::trace::record {
+namespace kelpie::trace::record::record_live_test {
 namespace {
 
 using test::ExpectNumbered;
@@ -310,4 +310,4 @@ TEST(Live, OptionsThatCannotBeAreErrors) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace::record
+}  // namespace kelpie::trace::record::record_live_test

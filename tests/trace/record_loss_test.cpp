@@ -9,7 +9,7 @@
 
 #include "record_support.h"
 
-namespace kelpie::trace::record {
+namespace kelpie::trace::record::record_loss_test {
 namespace {
 
 using test::InChild;
@@ -175,4 +175,4 @@ TEST(Kill, FromOutside) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace::record
+}  // namespace kelpie::trace::record::record_loss_test

@@ -13,7 +13,7 @@
 #include "record_support.h"
 #include "trace/cli/trace_verbs.h"
 
-namespace kelpie::trace::record {
+namespace kelpie::trace::record::record_recover_test {
 namespace {
 
 using test::CopyRun;
@@ -244,4 +244,4 @@ TEST(Recover, AFolderThatIsNotThere) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace::record
+}  // namespace kelpie::trace::record::record_recover_test

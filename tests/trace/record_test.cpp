@@ -8,7 +8,7 @@
 #include "trace/order/merged_trace.h"
 #include "trace/record/recorder.h"
 
-namespace kelpie::trace::record {
+namespace kelpie::trace::record::record_test {
 namespace {
 
 using test::Rng;
@@ -94,4 +94,4 @@ TEST(Recorder, AFolderThatCannotBeIsAnError) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace::record
+}  // namespace kelpie::trace::record::record_test

@@ -9,7 +9,7 @@
 #include "record_support.h"
 #include "trace/file/run.h"
 
-namespace kelpie::trace::record {
+namespace kelpie::trace::record::record_threads_test {
 namespace {
 
 using test::ExpectNumbered;
@@ -123,4 +123,4 @@ TEST(Threads, RingsOfEndedThreadsAreUsedAgain) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace::record
+}  // namespace kelpie::trace::record::record_threads_test

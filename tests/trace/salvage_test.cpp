@@ -7,7 +7,7 @@
 #include "trace/value/event_names.h"
 #include "trace/value/proto.h"
 
-namespace kelpie::trace::file {
+namespace kelpie::trace::file::salvage_test {
 namespace {
 
 using test::ReadAll;
@@ -194,4 +194,4 @@ TEST(Salvage, MergesWithTheOtherNodes) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace::file
+}  // namespace kelpie::trace::file::salvage_test

@@ -6,7 +6,7 @@
 #include "trace/file/frame.h"
 #include "trace/file/frame_index.h"
 
-namespace kelpie::trace::file {
+namespace kelpie::trace::file::seek_test {
 namespace {
 
 using test::Rng;
@@ -210,4 +210,4 @@ TEST(Index, ReadsBackAndRefusesTheRest) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace::file
+}  // namespace kelpie::trace::file::seek_test

@@ -8,7 +8,7 @@
 #include "trace/value/event_names.h"
 #include "trace/value/proto.h"
 
-namespace kelpie::trace {
+namespace kelpie::trace::value_test {
 namespace {
 
 using test::Rng;
@@ -328,4 +328,4 @@ TEST(Refill, ATextOfAnyLengthIsWrittenOverAnyOther) {
 }
 
 }  // namespace
-}  // namespace kelpie::trace
+}  // namespace kelpie::trace::value_test

@@ -1,0 +1,86 @@
+# How tests are declared. A folder of tests/ has one program, because compiling and linking cost more than most tests
+# take to run. ctest runs the program once per kelpie_test, each time on that test's source files.
+#
+#   kelpie_test_program(cli_tests)
+#   kelpie_test(cli_hidden_test SOURCES hidden_test.cpp orders_test.cpp DEPENDS checker/cli)
+#   kelpie_nightly(hidden_long_test OF cli_hidden_test TIMEOUT 3600 ENVIRONMENT KELPIE_CASES=1000)
+
+# clang 14's LeakSanitizer takes a thread's block of a loaded library (Z3 has some) for one of an older glibc when it
+# begins 16 bytes behind a page, reads its place where there is none, and dies at the end of a test that passed. Blocks
+# are found without it: glibc allocates them, and they hang from what is searched.
+set(kelpie_sanitizer_environment ASAN_OPTIONS=intercept_tls_get_addr=0)
+
+# Programs of these folders of tests/ are built and run by the preset fuzz too (label sanitized), and those that say
+# SANITIZED.
+option(KELPIE_SANITIZE_ALL "Preset fuzz: also the tests of tests/cli that say SANITIZED, for the night" OFF)
+set(kelpie_sanitized_folders support tla trace checker)
+
+# For test code that computes much itself, such as oracles and generators. Other test code is not optimised.
+set(kelpie_test_optimisation $<IF:$<BOOL:${KELPIE_FUZZ}>,-O0,-O1>)
+
+function(kelpie_add_test_executable program is_optimised)
+  add_executable(${program})
+  target_include_directories(${program} PRIVATE ${PROJECT_SOURCE_DIR})
+  target_link_libraries(${program} PRIVATE kelpie_test_main kelpie_warnings kelpie_places GTest::gtest GTest::gmock)
+  target_compile_options(${program} PRIVATE $<IF:$<BOOL:${is_optimised}>,${kelpie_test_optimisation},-O0>)
+endfunction()
+
+# kelpie_test_program(name [OPTIMISED]): the program of the kelpie_test calls that follow in this folder. Its files are
+# compiled together, so each *_test.cpp puts its tests in a namespace named after the file.
+function(kelpie_test_program program)
+  cmake_parse_arguments(ARG "OPTIMISED" "" "" ${ARGN})
+  kelpie_add_test_executable(${program} ${ARG_OPTIMISED})
+  kelpie_unity(${program})
+  set_target_properties(${program} PROPERTIES UNITY_BUILD_BATCH_SIZE 32)
+  set(kelpie_folder_program ${program} PARENT_SCOPE)
+endfunction()
+
+# kelpie_test(name [SANITIZED] [ALONE] SOURCES ... DEPENDS libraries... LINKS ... LABELS ... TIMEOUT seconds): one ctest
+# entry. With ALONE, or in a folder without a program, the test is a program of its own with the same name.
+function(kelpie_test name)
+  cmake_parse_arguments(ARG "SANITIZED;ALONE" "TIMEOUT" "SOURCES;DEPENDS;LINKS;LABELS" ${ARGN})
+  if(ARG_ALONE OR NOT kelpie_folder_program)
+    set(program ${name})
+    kelpie_add_test_executable(${program} OFF)
+  else()
+    set(program ${kelpie_folder_program})
+  endif()
+  get_property(sources TARGET ${program} PROPERTY SOURCES)
+  list(APPEND sources ${ARG_SOURCES})
+  list(REMOVE_DUPLICATES sources)
+  set_property(TARGET ${program} PROPERTY SOURCES ${sources})
+  list(TRANSFORM ARG_DEPENDS REPLACE "/" "_")
+  list(TRANSFORM ARG_DEPENDS PREPEND "kelpie_")
+  target_link_libraries(${program} PRIVATE ${ARG_DEPENDS} ${ARG_LINKS})
+
+  list(FILTER ARG_SOURCES INCLUDE REGEX "_test\\.cpp$")
+  list(JOIN ARG_SOURCES "," files)
+  set_property(GLOBAL PROPERTY KELPIE_COMMAND_OF_${name} ${program} --sources=${files})
+  add_test(NAME ${name} COMMAND ${program} --sources=${files})
+  if(NOT ARG_TIMEOUT)
+    set(ARG_TIMEOUT 600)
+  endif()
+  if(KELPIE_SANITIZE)
+    math(EXPR ARG_TIMEOUT "4 * ${ARG_TIMEOUT}")  # against hangs alone: a busy machine is no failure
+  endif()
+  get_filename_component(folder ${CMAKE_CURRENT_SOURCE_DIR} NAME)
+  if((ARG_SANITIZED AND KELPIE_SANITIZE_ALL) OR folder IN_LIST kelpie_sanitized_folders)
+    list(APPEND ARG_LABELS sanitized)
+    set_property(GLOBAL APPEND PROPERTY KELPIE_SANITIZED_TESTS ${program})
+  endif()
+  set_tests_properties(${name} PROPERTIES LABELS "${ARG_LABELS}" TIMEOUT ${ARG_TIMEOUT})
+  if(KELPIE_SANITIZE)
+    set_tests_properties(${name} PROPERTIES ENVIRONMENT "${kelpie_sanitizer_environment}")
+  endif()
+endfunction()
+
+# kelpie_nightly(name OF test [FILTER gtest-filter] TIMEOUT seconds ENVIRONMENT VAR=value...): a longer run of a test.
+function(kelpie_nightly name)
+  cmake_parse_arguments(ARG "" "OF;FILTER;TIMEOUT" "ENVIRONMENT" ${ARGN})
+  get_property(command GLOBAL PROPERTY KELPIE_COMMAND_OF_${ARG_OF})
+  if(ARG_FILTER)
+    list(APPEND command --gtest_filter=${ARG_FILTER})
+  endif()
+  add_test(NAME ${name} COMMAND ${command})
+  set_tests_properties(${name} PROPERTIES LABELS nightly TIMEOUT ${ARG_TIMEOUT} ENVIRONMENT "${ARG_ENVIRONMENT}")
+endfunction()
