@@ -41,21 +41,39 @@ for file in "${files[@]}"; do
   esac
 done
 
-# clang-tidy checks a header with a source file that includes it, and by itself where none of them does.
+# Prints one line of clang-tidy arguments per translation unit. Most of clang-tidy's time goes into headers, so the
+# files that the build compiles together are checked together. A file that defines main is checked alone.
+list_units() {
+  local file group
+  local -A arguments=()
+  for file in "$@"; do
+    group=$(cut -d/ -f1,2 <<<"$file")
+    if [[ $file = *.h ]] || grep -qE '^(int main|extern "C")' "$file"; then group=$file; fi
+    if [ -z "${arguments[$group]:-}" ]; then
+      arguments[$group]=$file
+    else
+      arguments[$group]+=" --extra-arg=-include --extra-arg=$file"
+    fi
+  done
+  printf '%s\n' "${arguments[@]}" | sort
+}
+
+# clang-tidy checks a header with a file that includes it, and by itself where none of them does.
 run_clang_tidy() {
   local header units=("${sources[@]}") filter
   for header in "${headers[@]}"; do
-    grep -qsF "#include \"$header\"" "${sources[@]}" </dev/null || units+=("$header")
+    grep -qsF "#include \"$header\"" "${sources[@]}" "${headers[@]}" || units+=("$header")
   done
-  filter="/($(IFS='|' && echo "${headers[*]}"))\$"
+  filter="/($(IFS='|' && echo "${files[*]}"))\$"
   mkdir -p "$build"
   if ! { cmake -S . -B "$build" -G Ninja -DCMAKE_CXX_COMPILER=clang++ -DKELPIE_UNITY=OFF \
     -DKELPIE_WERROR=OFF && ninja -C "$build" generated_headers; } >"$build/build.log" 2>&1; then
     tail -n 40 "$build/build.log" >&2
     return 1
   fi
-  printf '%s\0' "${units[@]}" |
-    xargs -0 -n 1 -P "$(nproc)" clang-tidy -p "$build" --quiet --warnings-as-errors='*' --header-filter="$filter" 2>&1 |
+  list_units "${units[@]}" |
+    xargs -L 1 -P "$(nproc)" clang-tidy -p "$build" --quiet --warnings-as-errors='*' --header-filter="$filter" \
+      --checks=-bugprone-suspicious-include 2>&1 |
     sed '/^[0-9]* warnings\? generated\.$/d'
 }
 

@@ -74,7 +74,7 @@ std::optional<std::string> ReadFile(const std::string& path, std::size_t size_by
       diagnostics.Add(DiagnosticKind::kFileTooLarge, span,
                       {.found = std::to_string(error ? text.size() : size),
                        .expected = std::to_string(size_bytes_max),
-                       .hint = "--max-file-bytes raises the limit for " + path});
+                       .hint = "split " + path + " into several modules"});
       return std::nullopt;
     }
   }

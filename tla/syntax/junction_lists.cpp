@@ -69,7 +69,8 @@ class ListInserter {
       if (stack_.size() + outer_depth_ > nesting_depth_max_) {
         layout_.is_too_deep = true;
         diagnostics_.Add(DiagnosticKind::kNestingTooDeep, token.span,
-                         {.expected = std::to_string(nesting_depth_max_), .hint = "--max-nesting raises the limit"});
+                         {.expected = std::to_string(nesting_depth_max_),
+                          .hint = "move inner expressions into definitions"});
         break;
       }
     }

@@ -156,8 +156,7 @@ bool HeightIsAllowed(const ast::Module& module, std::size_t height_max, std::siz
     const ast::Node& node = module.node(ast::NodeId{i});
     if (node.height <= height_max) continue;
     diagnostics.Add(DiagnosticKind::kNestingTooDeep, node.span,
-                    {.expected = std::to_string(height_max),
-                     .hint = "--max-nesting (now " + std::to_string(nesting_depth_max) + ") raises the limit"});
+                    {.expected = std::to_string(height_max), .hint = "move inner expressions into definitions"});
     return false;
   }
   return false;
