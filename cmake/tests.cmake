@@ -16,7 +16,7 @@ option(KELPIE_SANITIZE_ALL "Preset fuzz: also the tests of tests/cli that say SA
 set(kelpie_sanitized_folders support tla trace checker)
 
 # For test code that computes much itself, such as oracles and generators. Other test code is not optimised.
-set(kelpie_test_optimisation $<IF:$<BOOL:${KELPIE_FUZZ}>,-O0,-O1>)
+set(kelpie_test_optimisation $<IF:$<AND:$<CONFIG:Release,RelWithDebInfo>,$<NOT:$<BOOL:${KELPIE_FUZZ}>>>,-O1,-O0>)
 
 function(kelpie_add_test_executable program is_optimised)
   add_executable(${program})

@@ -13,7 +13,7 @@
 #include "tests/support/places.h"
 #include "tla/resolve/load.h"
 
-namespace kelpie::testing::differential_test {
+namespace kelpie::test::differential_test {
 namespace {
 
 using eval::State;
@@ -311,4 +311,4 @@ TEST_F(Differential, ZEveryOpcodeIsCompared) {
 }
 
 }  // namespace
-}  // namespace kelpie::testing::differential_test
+}  // namespace kelpie::test::differential_test

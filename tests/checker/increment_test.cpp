@@ -11,7 +11,7 @@
 #include "tests/checker/random_models.h"
 #include "tests/support/places.h"
 
-namespace kelpie::testing::increment_test {
+namespace kelpie::test::increment_test {
 namespace {
 
 using eval::State;
@@ -268,4 +268,4 @@ TEST_F(NestedChange, PlacesAreFoundAnewWhenPartsMayHaveBeenReplaced) {
 }
 
 }  // namespace
-}  // namespace kelpie::testing::increment_test
+}  // namespace kelpie::test::increment_test

@@ -4,7 +4,7 @@
 
 #include "tla/resolve/load.h"
 
-namespace kelpie::testing {
+namespace kelpie::test {
 
 using eval::State;
 
@@ -154,4 +154,4 @@ void CompareStepIncrements(const std::shared_ptr<const program::Program>& progra
   }
 }
 
-}  // namespace kelpie::testing
+}  // namespace kelpie::test

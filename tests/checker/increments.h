@@ -10,7 +10,7 @@
 
 #include "checker/eval/evaluator.h"
 
-namespace kelpie::testing {
+namespace kelpie::test {
 
 // With the model file beside it. Null: it cannot be evaluated here, as some recorded models cannot.
 std::shared_ptr<const program::Program> Load(const std::filesystem::path& spec_file);
@@ -32,4 +32,4 @@ struct StepTally {
 void CompareStepIncrements(const std::shared_ptr<const program::Program>& program, const std::string& name,
                            std::map<std::string, StepTally>& tallies);
 
-}  // namespace kelpie::testing
+}  // namespace kelpie::test

@@ -80,7 +80,7 @@ void Hold(Law law, const Judge& judge) {
 TEST(Laws, AgreementOnRandomModels) {
   std::size_t broken = 0;
   for (std::uint64_t seed = FirstSeed(); seed < FirstSeed() + CaseCount() && !::testing::Test::HasFailure(); ++seed) {
-    kelpie::testing::RandomModel model = kelpie::testing::MakeRandomModel(seed);
+    kelpie::test::RandomModel model = kelpie::test::MakeRandomModel(seed);
     model.config.erase(model.config.find("CONSTRAINT"), sizeof("CONSTRAINT Constraint"));
     const LawSpec spec = LoadLawSpec({"R", model.module, model.config});
     ASSERT_NE(spec.program, nullptr) << spec.diagnostics;

@@ -9,7 +9,7 @@
 #include "tests/support/golden.h"
 #include "tests/support/places.h"
 
-namespace kelpie::testing::program_golden_test {
+namespace kelpie::test::program_golden_test {
 namespace {
 
 std::string Dump(const std::string& spec_file) {
@@ -52,4 +52,4 @@ TEST(Compile, RefusesWhatGrowsBeyondTheLimit) {
 }
 
 }  // namespace
-}  // namespace kelpie::testing::program_golden_test
+}  // namespace kelpie::test::program_golden_test

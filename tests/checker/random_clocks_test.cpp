@@ -11,7 +11,7 @@
 #include "tests/checker/random_models.h"
 #include "tests/support/chance.h"
 
-namespace kelpie::testing::random_clocks_test {
+namespace kelpie::test::random_clocks_test {
 namespace {
 
 using eval::State;
@@ -139,4 +139,4 @@ TEST(RandomClocks, AreLookedAtAgainInTime) {
 }
 
 }  // namespace
-}  // namespace kelpie::testing::random_clocks_test
+}  // namespace kelpie::test::random_clocks_test

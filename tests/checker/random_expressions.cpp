@@ -1,6 +1,6 @@
 #include "tests/checker/random_expressions.h"
 
-namespace kelpie::testing {
+namespace kelpie::test {
 
 std::string RandomExpressions::Make(Type type, int depth) {
   if (wrong_one_in_ > 0 && Below(wrong_one_in_) == 0) type = static_cast<Type>(Below(6));
@@ -244,4 +244,4 @@ std::string RandomExpressions::Record(int depth) {
   return Fill(Pick(kForms), depth);
 }
 
-}  // namespace kelpie::testing
+}  // namespace kelpie::test

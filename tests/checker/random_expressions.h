@@ -15,7 +15,7 @@
 
 #include "tests/support/chance.h"
 
-namespace kelpie::testing {
+namespace kelpie::test {
 
 enum class Type : std::uint8_t { kBool, kInt, kSet, kFunction, kSequence, kRecord };
 
@@ -41,4 +41,4 @@ class RandomExpressions : private test::Choices {
   int name_count_ = 0;
 };
 
-}  // namespace kelpie::testing
+}  // namespace kelpie::test

@@ -13,7 +13,7 @@
 #include "tests/checker/random_models.h"
 #include "tests/naive/evaluator.h"
 
-namespace kelpie::testing::random_liveness_test {
+namespace kelpie::test::random_liveness_test {
 namespace {
 
 using eval::State;
@@ -164,4 +164,4 @@ TEST(RandomLiveness, IsJudgedAsAPlainSearchDoes) {
 }
 
 }  // namespace
-}  // namespace kelpie::testing::random_liveness_test
+}  // namespace kelpie::test::random_liveness_test

@@ -5,7 +5,7 @@
 
 #include "tests/support/chance.h"
 
-namespace kelpie::testing {
+namespace kelpie::test {
 
 namespace {
 
@@ -329,4 +329,4 @@ std::string Replay(std::uint64_t seed, const RandomModel& model) {
   return "KELPIE_RANDOM_SEEDS=1 KELPIE_RANDOM_FIRST=" + std::to_string(seed) + "\n" + model.module;
 }
 
-}  // namespace kelpie::testing
+}  // namespace kelpie::test

@@ -15,7 +15,7 @@
 
 #include "tests/support/temp_dir.h"
 
-namespace kelpie::testing {
+namespace kelpie::test {
 
 // What has to happen in the end, of the state predicates P and Q of the module.
 enum class Liveness : std::uint8_t { kAgainAndAgain, kForGood, kOnce, kLeadsTo };
@@ -53,4 +53,4 @@ struct Seeds {
 // What repeats one seed of a test alone, and its model.
 [[nodiscard]] std::string Replay(std::uint64_t seed, const RandomModel& model);
 
-}  // namespace kelpie::testing
+}  // namespace kelpie::test

@@ -13,7 +13,7 @@
 #include "tests/checker/random_models.h"
 #include "tests/naive/evaluator.h"
 
-namespace kelpie::testing::random_models_test {
+namespace kelpie::test::random_models_test {
 namespace {
 
 using eval::State;
@@ -150,4 +150,4 @@ TEST(RandomModels, AreExploredAsAPlainSearchDoes) { CompareModels(MakeRandomMode
 TEST(RandomModels, AreAsManyStatesAsThereAreUpToSymmetry) { CompareModels(MakeSymmetricModel, 80); }
 
 }  // namespace
-}  // namespace kelpie::testing::random_models_test
+}  // namespace kelpie::test::random_models_test

@@ -1,7 +1,7 @@
 #include "tests/checker/random_models.h"
 #include "tests/support/chance.h"
 
-namespace kelpie::testing {
+namespace kelpie::test {
 
 namespace {
 
@@ -109,4 +109,4 @@ Init == x = 0 /\ s \in {{}, Nodes} /\ f = [i \in Nodes |-> 0] /\ g = [i \in Node
 
 RandomModel MakeSymmetricModel(std::uint64_t seed) { return SymmetricMaker(seed).Make(); }
 
-}  // namespace kelpie::testing
+}  // namespace kelpie::test
