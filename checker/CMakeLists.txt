@@ -19,6 +19,6 @@ add_subdirectory(minimize)
 # The public interface, checker/kelpie.h.
 add_library(kelpie_checker STATIC kelpie.cpp)
 target_link_libraries(kelpie_checker PUBLIC kelpie_checker_minimize PRIVATE kelpie_warnings)
-kelpie_precompile(kelpie_checker)
+kelpie_optimise(kelpie_checker checker)
 
 add_subdirectory(cli)

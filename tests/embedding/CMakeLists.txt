@@ -1,6 +1,6 @@
 add_executable(embedding_example embedding_example.cpp)
 target_link_libraries(embedding_example PRIVATE kelpie_checker kelpie_warnings)
-target_compile_options(embedding_example PRIVATE ${kelpie_test_optimisation})
+target_compile_options(embedding_example PRIVATE -O0)
 
 kelpie_test(facade_test SANITIZED SOURCES facade_test.cpp DEPENDS checker/cli)
 add_dependencies(facade_test embedding_example)

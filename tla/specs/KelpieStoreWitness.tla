@@ -1,7 +1,7 @@
 ------------------------- MODULE KelpieStoreWitness -------------------------
 (***************************************************************************)
 (* What processes ask of the store and hear from it, against the store's   *)
-(* own record of its commits (docs/instrumenting.md, R1 to R4).            *)
+(* own record of its commits (docs/RULES.md, R1 to R4).                    *)
 (*                                                                         *)
 (* A call is a licence.  The store commits the transaction once, behind    *)
 (* the call and with its arguments, or never; and not when a key that it   *)
