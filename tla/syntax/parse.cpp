@@ -149,8 +149,7 @@ std::vector<std::unique_ptr<antlr4::Token>> GrammarTokens(const Layout& layout) 
   return tokens;
 }
 
-bool HeightIsAllowed(const ast::Module& module, std::size_t height_max, std::size_t nesting_depth_max,
-                     tla::Diagnostics& diagnostics) {
+bool HeightIsAllowed(const ast::Module& module, std::size_t height_max, tla::Diagnostics& diagnostics) {
   if (module.node(module.root()).height <= height_max) return true;
   for (std::uint32_t i = 0; i < module.node_count(); ++i) {
     const ast::Node& node = module.node(ast::NodeId{i});
@@ -215,7 +214,7 @@ std::optional<ast::Module> ParseModule(tla::FileId file, const tla::SourceMap& s
   try {
     std::optional<ast::Module> module = ParseLayout(layout, own);
     const std::size_t height_max = 2 * limits.nesting_depth_max + 16;
-    if (module && !HeightIsAllowed(*module, height_max, limits.nesting_depth_max, own)) module.reset();
+    if (module && !HeightIsAllowed(*module, height_max, own)) module.reset();
     return finish(std::move(module));
   } catch (const std::exception& error) {
     // The runtime's exceptions stay behind this door.
