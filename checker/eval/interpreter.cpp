@@ -246,11 +246,7 @@ const char* HintFor(const Value& value) {
 
 [[gnu::noinline]] bool TestInline(Interpreter& in, NodeId id, const Node& node, Value* f) {
   if (const Value* flat = FlatValue(in, id, f); flat != nullptr && flat->is_bool()) return flat->as_bool();
-  if ((node.flags & program::kFlagShared) == 0)
-    return in.InCall(node, f, [&](NodeId body) { return in.Test(body, f); });
-  Value scratch;
-  const Value& value = in.cache().SharedRef(node, f, scratch);
-  return value.is_bool() ? value.as_bool() : TestOther(in, id, node, f);
+  return in.InCall(node, f, [&](NodeId body) { return in.Test(body, f); });
 }
 
 [[gnu::noinline]] bool TestQuantifier(Interpreter& in, NodeId, const Node& node, Value* f) {
@@ -274,9 +270,7 @@ std::int64_t Arithmetic(Interpreter& in, NodeId id, const Node& node, Value* f) 
     case Opcode::kPower:
     case Opcode::kDiv:
     case Opcode::kMod: return Arithmetic(in, id, node, f);
-    case Opcode::kInline:
-      if ((node.flags & program::kFlagShared) != 0) break;
-      return in.InCall(node, f, [&](NodeId body) { return in.Int(body, f); });
+    case Opcode::kInline: return in.InCall(node, f, [&](NodeId body) { return in.Int(body, f); });
     default: break;
   }
   Value scratch;
@@ -500,12 +494,6 @@ Value Interpreter::Eval(NodeId id, Value* f) {
     }
     case Opcode::kInline:
       if (const Value* flat = FlatValue(*this, id, f)) return *flat;
-      if ((node.flags & program::kFlagShared) != 0) {
-        Value scratch;
-        const Value& value = cache_.SharedRef(node, f, scratch);
-        if (&value == &scratch) return scratch;
-        return value;
-      }
       if (node.is_of_state()) return cache_.EvalOfState(node, f);
       return InCall(node, f, [&](NodeId body) { return Eval(body, f); });
     case Opcode::kIf: return Eval(TestWhole(node.a, f) ? node.b : node.c, f);

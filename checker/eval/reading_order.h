@@ -36,30 +36,4 @@ constexpr std::size_t kOrderedAsReadMax = 1000;
 // comparisons.
 [[nodiscard]] std::vector<std::size_t> OrderAsRead(const WordPlaces& places, std::span<const Value> elements);
 
-// The same for who asks again: guards choose from the messages in every state, and few of these are new.
-//
-//   for (const std::size_t place : orders.Of(program.words_as_read, elements)) ...
-//
-// Cost: O(n) for elements that were met before, O(log n) comparisons for each one that joined them; else as
-// OrderAsRead. Memory: kEntries lists of elements; what falls on one place replaces the other. One program, one thread.
-class KnownOrders {
- public:
-  [[nodiscard]] std::vector<std::size_t> Of(const WordPlaces& places, std::span<const Value> elements);
-
- private:
-  static constexpr std::size_t kEntries = 256;
-  static constexpr std::size_t kGrownMin = 32;  // smaller sets are sorted sooner than compared
-  static constexpr std::size_t kGrownPart = 8;  // of the elements at most may have joined
-
-  struct Known {
-    std::vector<Value> elements;
-    std::vector<std::size_t> order;  // their places
-  };
-  [[nodiscard]] Known& PlaceOf(std::span<const Value> elements);
-  [[nodiscard]] static std::vector<std::size_t> OrderFrom(const Known& known, const WordPlaces& words,
-                                                          std::span<const Value> elements);
-
-  std::vector<Known> known_;  // none before the first is kept
-};
-
 }  // namespace kelpie::eval

@@ -52,7 +52,6 @@ enum NodeFlag : std::uint8_t {
   kFlagPlace = 8,       // a name, or f[x] over names: it need not be made, only found
   kFlagSingleWay = 32,  // as a guard true in one way or not at all, as TLC counts ways
   kFlagFixedSet = 64,   // a set put together of constants only: it is the same whenever it is made
-  kFlagShared = 16,     // kInline of an operator of the state whose value depends on its arguments only
   kFlagOfState = 128,   // kInline of a set or function without parameters: Call::reads
 };
 

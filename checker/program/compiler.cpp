@@ -314,16 +314,6 @@ bool Compiler::ReadsNext(const Facts& facts, const Scope* scope) {
          });
 }
 
-// Under ENABLED a primed argument has the next value: given variables of one value, Can(v) == ENABLED (v' = 1) differs.
-bool Compiler::TakesValues(DefinitionId effective, const Call& call) {
-  const auto is_value = [&](NodeId argument) {
-    const Opcode op = node(argument).op;
-    return op == Opcode::kLocal || op == Opcode::kLiteral || op == Opcode::kOnce || op == Opcode::kConstant;
-  };
-  return !facts_.OfDefinition(effective).has_enabled ||
-         std::all_of(call.parameters.begin(), call.parameters.end(), is_value);
-}
-
 const std::vector<std::uint32_t>& Compiler::ReadsOfState(DefinitionId effective, Mode mode) {
   static const std::vector<std::uint32_t> kNone;
   constexpr std::uint32_t kSizeMin = 8;  // smaller ones are evaluated faster than looked up

@@ -161,8 +161,6 @@ class Compiler {
   NodeId CallUnit(ExprId id, DefinitionId named, const std::vector<Argument>& args, const Scope* outer, Mode mode);
   bool IsPassedByName(DefinitionId effective, std::size_t index, const Argument& argument);
   bool ReadsNext(const Facts& facts, const Scope* scope);
-  bool TakesValues(DefinitionId effective, const Call& call);
-  bool IsShared(DefinitionId effective);
   bool MustCall(DefinitionId effective, const std::vector<Argument>& args);
   std::vector<Argument> Arguments(const std::vector<ExprId>& ids, const Scope* scope, Mode mode) const;
 

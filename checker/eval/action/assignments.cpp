@@ -48,9 +48,7 @@ std::optional<Value> ChangedValue(Interpreter& in, std::uint32_t slot, NodeId id
       if (node.a != slot) return std::nullopt;
       return in.now().state[slot];
     case Opcode::kIf: return ChangedValue(in, slot, in.Test(node.a, f) ? node.b : node.c, f);
-    case Opcode::kInline:
-      if ((node.flags & program::kFlagShared) != 0) return std::nullopt;
-      return in.InCall(node, f, [&](NodeId body) { return ChangedValue(in, slot, body, f); });
+    case Opcode::kInline: return in.InCall(node, f, [&](NodeId body) { return ChangedValue(in, slot, body, f); });
     case Opcode::kMemo: return ChangedValue(in, slot, node.b, f);
     case Opcode::kExcept: {
       const std::optional<Value> own = ChangedValue(in, slot, node.a, f);

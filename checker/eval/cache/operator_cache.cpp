@@ -8,7 +8,6 @@
 #include "checker/eval/expr/enumeration.h"
 #include "checker/eval/incremental/derived_since.h"
 #include "checker/eval/interpreter.h"
-#include "checker/eval/reading_order.h"
 #include "checker/value/hash_multiplier.h"
 #include "tla/resolve/builtins.h"
 
@@ -82,49 +81,6 @@ std::optional<StateValues::Reading> ReadingOf(const Interpreter& in, const Node&
 
 OperatorCache::OperatorCache(Interpreter& in) : in_(in), shared_(std::size_t{1} << kSharedBits) {}
 
-std::vector<std::size_t> OperatorCache::OrderOf(std::span<const Value> elements) {
-  const WordPlaces& words = in_.program().words_as_read;
-  return in_.options().use_caches ? orders_.Of(words, elements) : OrderAsRead(words, elements);
-}
-
-// Looks an operator's value up by its arguments, when those are at hand and cheap to compare.
-const Value& OperatorCache::SharedRef(const Node& node, Value* f, Value& scratch) {
-  const auto evaluate = [&]() -> const Value& {
-    return scratch = in_.InCall(node, f, [&](NodeId body) { return in_.Eval(body, f); });
-  };
-  if (!in_.options().use_caches) return evaluate();
-  const program::Call& call = in_.code().calls[node.b];
-  // Until the call begins, its memories hold what the arguments of an earlier one were.
-  for (const SlotId slot : call.memo_slots) f[slot] = Value::Unset();
-  const Value* arguments[2] = {nullptr, nullptr};
-  // Multiplicative hashing is enough for a memory that only ever forgets.
-  std::uint64_t hash = call.effective.index + in_.now().generation * 2;
-  for (std::size_t i = 0; i < call.parameters.size(); ++i) {
-    NodeId parameter = call.parameters[i];
-    const Node& given = in_.node(parameter);
-    if (given.op == Opcode::kMemo && f[given.a].is_unset()) parameter = given.b;
-    arguments[i] = in_.node(parameter).is_place() ? in_.Place(parameter, f) : nullptr;
-    if (arguments[i] == nullptr || arguments[i]->kind() >= ValueKind::kSet) return evaluate();
-    hash = hash * kHashMultiplier + arguments[i]->ScalarBits();
-  }
-  SharedValue& entry = shared_[(hash * kHashMultiplier) >> (64 - kSharedBits)];
-  if (entry.generation == in_.now().generation && entry.definition == call.effective) {
-    bool is_same = true;
-    for (std::size_t i = 0; i < call.parameters.size(); ++i)
-      is_same = is_same && entry.arguments[i].is_same_object(*arguments[i]);
-    if (is_same) return entry.value;
-  }
-  Value kept[2];
-  for (std::size_t i = 0; i < call.parameters.size(); ++i) kept[i] = *arguments[i];
-  if (evaluate().is_lazy()) return scratch;
-  entry.generation = in_.now().generation;
-  entry.definition = call.effective;
-  entry.arguments[0] = std::move(kept[0]);
-  entry.arguments[1] = std::move(kept[1]);
-  entry.value = scratch;
-  return scratch;
-}
-
 Value OperatorCache::EvalCall(NodeId id, const Node& node, Value* f) {
   const program::Unit& unit = in_.code().units[node.a];
   const Interpreter::CallScope scope(in_, id, unit.name);
@@ -149,12 +105,9 @@ Value OperatorCache::EvalCall(NodeId id, const Node& node, Value* f) {
     if (!is_of_state) return evaluate();
     const auto place = reinterpret_cast<std::uintptr_t>(&unit);
     SharedValue& known = shared_[MixHash(in_.now().generation, place) >> (64 - kSharedBits)];
-    const Value name = Value::Int(static_cast<std::int64_t>(place));
-    if (known.generation == in_.now().generation && !known.definition.is_valid() &&
-        known.arguments[0].is_same_object(name))
-      return known.value;
+    if (known.generation == in_.now().generation && known.unit == &unit) return known.value;
     Value value = evaluate();
-    known = {in_.now().generation, DefinitionId{}, {name, Value()}, value};
+    known = {in_.now().generation, &unit, value};
     return value;
   }
   CallMemory::Question question{in_.now().compiled, node.a, {}, 0, 0};

@@ -9,7 +9,6 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
-#include <span>
 #include <vector>
 
 #include "checker/eval/cache/call_memory.h"
@@ -17,7 +16,6 @@
 #include "checker/eval/cache/sequence_elements.h"
 #include "checker/eval/cache/state_values.h"
 #include "checker/eval/context.h"
-#include "checker/eval/reading_order.h"
 
 namespace kelpie::eval {
 
@@ -25,15 +23,11 @@ class OperatorCache {
  public:
   explicit OperatorCache(Interpreter& in);
 
-  // An inlined operator with program::kFlagShared: by its scalar arguments, within one state.
-  const Value& SharedRef(const Node& node, Value* f, Value& scratch);
   // An operator that is called, not inlined: by its arguments, if it reads nothing else.
   Value EvalCall(NodeId id, const Node& node, Value* f);
   // An operator of the state without parameters: by the values of the variables that it reads.
   [[gnu::noinline]] Value EvalOfState(const Node& node, Value* f);
   [[gnu::noinline]] bool ForEachOfState(const Node& node, Value* f, ElementVisitor visit);
-  // As OrderAsRead in reading_order.h.
-  [[nodiscard]] std::vector<std::size_t> OrderOf(std::span<const Value> elements);
 
   [[nodiscard]] FilteredSets& filters() { return filters_; }
   [[nodiscard]] SequenceElements& sequences() { return sequences_; }
@@ -41,11 +35,10 @@ class OperatorCache {
 
  private:
   static constexpr int kSharedBits = 10;  // what falls on one place replaces the other
-  // A value of an operator in the present state, by its arguments.
+  // The value of a called operator without parameters in the present state.
   struct SharedValue {
     std::uint64_t generation = 0;
-    DefinitionId definition;
-    std::array<Value, 2> arguments;
+    const program::Unit* unit = nullptr;
     Value value;
   };
 
@@ -58,7 +51,6 @@ class OperatorCache {
   CallMemory calls_;
   SequenceElements sequences_;
   FilteredSets filters_;
-  KnownOrders orders_;
 };
 
 }  // namespace kelpie::eval

@@ -364,7 +364,7 @@ Value EvalChoose(Interpreter& in, NodeId id, const Node& node, Value* f) {
   if (words.size() > kOrderedAsReadMax) {
     ForEach(in, binder.set, f, choose);
   } else if (!words.empty()) {
-    for (const std::size_t place : in.cache().OrderOf(words)) {
+    for (const std::size_t place : OrderAsRead(in.program().words_as_read, words)) {
       if (!choose(words[place])) break;
     }
   }

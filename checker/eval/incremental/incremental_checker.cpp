@@ -153,9 +153,8 @@ Result<std::optional<std::size_t>> IncrementalChecker::FirstFalse(std::span<cons
   try {
     steps_.BeginQuestion();
     if (!in_.options().use_caches) known = nullptr;
-    // Operators remember what they are in a state: the one that was judged last is mostly the next one's known state.
     const bool is_walk = known != nullptr && IsLastJudged(*known);
-    const std::uint64_t generation = is_walk ? last_judged_.generation : known != nullptr ? in_.NewGeneration() : 0;
+    const std::uint64_t generation = known != nullptr ? in_.NewGeneration() : 0;
     const std::uint64_t changed = known != nullptr ? ChangedBits(*known, state) : 0;
     const Moves moves = is_walk ? margins_.Since(*known, state, changed) : Moves();
     const KnownPair pair{known != nullptr ? known->data() : nullptr, nullptr, generation, changed};
@@ -171,12 +170,11 @@ Result<std::optional<std::size_t>> IncrementalChecker::FirstFalse(std::span<cons
     if (known != nullptr) {
       if (is_walk) {
         KeepMargins(entry, exprs, *known, state, moves);
-        ForEachVariable(changed, state.size(), [&](std::uint32_t slot) { last_judged_.state[slot] = state[slot]; });
+        ForEachVariable(changed, state.size(), [&](std::uint32_t slot) { last_judged_[slot] = state[slot]; });
       } else {
         margins_.Interrupt();
-        CopyChanged(state, last_judged_.state);
+        CopyChanged(state, last_judged_);
       }
-      last_judged_.generation = in_.now().generation;
     }
     return std::optional<std::size_t>();
   } catch (EvalFailure& failure) {
@@ -269,7 +267,7 @@ bool IncrementalChecker::FindChanges(std::span<const Increment::Read> reads, con
 
 // Is it the state that FirstFalse judged last? A walk goes on from there.
 bool IncrementalChecker::IsLastJudged(const State& state) const {
-  const State& last = last_judged_.state;
+  const State& last = last_judged_;
   return !in_.options().counts_truths && std::equal(state.begin(), state.end(), last.begin(), last.end(),
                                                     [](const Value& a, const Value& b) { return a.is_same_object(b); });
 }

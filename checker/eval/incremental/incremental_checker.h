@@ -28,12 +28,6 @@ class IncrementalChecker {
   [[nodiscard]] StepChanges& step_changes() { return steps_; }
 
  private:
-  // Under which number operators remember what they are in a state.
-  struct StateNumber {
-    State state;
-    std::uint64_t generation = 0;
-  };
-
   bool HoldsSince(const Increment& increment, const KnownPair& known, Value* f);
   bool ForAllHoldsSince(const Increment& increment, const KnownPair& known, Value* f);
   bool IsTypedSince(const Increment& increment, const KnownPair& known, Value* f);
@@ -43,9 +37,9 @@ class IncrementalChecker {
                    Moves moves);
 
   Interpreter& in_;
-  StateNumber last_judged_;  // by FirstFalse
-  ChangedBindings found_;    // reused from one call to the next
-  ChangedBinding open_;      // that is being made
+  State last_judged_;      // by FirstFalse
+  ChangedBindings found_;  // reused from one call to the next
+  ChangedBinding open_;    // that is being made
   StepChanges steps_;
   Margins margins_;  // of the walk that FirstFalse follows
 };

@@ -129,7 +129,7 @@ Value Operands::MakeSet(std::vector<Value> elements) {
 }
 
 std::vector<std::size_t> Operands::OrderAsRead(std::span<const Value> elements) {
-  return in_.cache().OrderOf(elements);
+  return eval::OrderAsRead(in_.program().words_as_read, elements);
 }
 
 Value Operands::MakeFunction(std::vector<std::pair<Value, Value>> entries) {
