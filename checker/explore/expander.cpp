@@ -1,9 +1,5 @@
 #include "checker/explore/expander.h"
 
-#include <algorithm>
-#include <numeric>
-#include <utility>
-
 namespace kelpie::explore {
 
 using eval::State;
@@ -12,31 +8,14 @@ Expander::Expander(eval::Evaluator& evaluator, StateStore& store, Options option
     : evaluator_(evaluator),
       program_(evaluator.program()),
       store_(store),
-      options_(options),
-      key_(evaluator),
-      constraints_(evaluator, program::SplitConstraints(program_)),
-      invariants_(evaluator, program::SplitInvariants(program_)),
-      properties_(evaluator) {
-  probe_.thread = options.thread;
-}
+      running_(options.running),
+      checker_(evaluator, store, options) {}
 
 eval::Status Expander::Prepare(const Expander* before) {
-  if (before != nullptr) {
-    key_.PrepareAs(before->key_);
-  } else if (auto error = key_.Prepare()) {
-    return error;
-  }
-  // What tells how far it is, is asked one step after the other.
-  if (program_.next.is_valid() && options_.running == nullptr)
+  if (auto error = checker_.Prepare(before != nullptr ? &before->checker_ : nullptr)) return error;
+  // A specification with effects sees the order of its steps, so none of them may be replayed.
+  if (program_.next.is_valid() && running_ == nullptr && evaluator_.uses_caches())
     plans_.emplace(evaluator_.StepGroups(), store_, program_.spec->variables.size());
-  is_known_enough_ = constraints_.is_pure() && !options_.keeps_known && program_.action_constraints.empty() &&
-                     !options_.leaves_out_broken;
-  const std::size_t variable_count = program_.spec->variables.size();
-  numbers_new_ = options_.running == nullptr && is_plain() && variable_count > 1 && constraints_.is_pure() &&
-                 program_.action_constraints.empty() && !options_.leaves_out_broken;
-  std::vector<std::uint32_t> slots(variable_count);
-  std::iota(slots.begin(), slots.end(), 0U);
-  cut_off_ = PredicateMemo(std::move(slots), PredicateMemo::Over::kState, numbers_new_ && !constraints_.is_empty());
   return std::nullopt;
 }
 
@@ -56,181 +35,91 @@ Expansion Expander::Expand(std::uint32_t index, std::uint32_t end, ExpansionLog&
 void Expander::FindAllSteps(std::uint32_t index, const State& state, ExpansionLog& log) {
   bool goes_on = true;
   const auto look_at_state = [&] {
-    LookAt(store_.level(index));
-    if (options_.running != nullptr) options_.running->queue_count = store_.size() - index - 1;
+    if (running_ == nullptr) return;
+    running_->LookAt(store_.level(index));
+    running_->queue_count = store_.size() - index - 1;
   };
   look_at_state();
   const auto status = evaluator_.Successors(state, {.count_ways = true}, [&](const eval::Successor& next) {
-    if (options_.running != nullptr) ++options_.running->generated_count;
-    goes_on = Take(index, state, next.shared_state(), next.definition, log);
+    if (running_ != nullptr) ++running_->generated_count;
+    goes_on = checker_.Take(index, state, next.shared_state(), next.definition, false, log);
     look_at_state();
     return goes_on;
   });
   if (goes_on && status) log.Fail(*status, false);
 }
 
-bool Expander::Take(std::uint32_t index, const State& state, State& next, resolve::DefinitionId definition,
-                    ExpansionLog& log) {
-  JudgedStep& step = step_;
-  step.definition = definition;
-  log.Count(definition);
-  const bool goes_on = Judge(index, state, next, step);
-  const bool is_new = step.known == kNoParent && step.kept == kNoParent && step.waiting == kNoParent;
-  // Where there are several threads, everybody who finds a broken state has to tell. Which of the states of one key is
-  // kept is for who merges to say.
-  const bool is_kept =
-      is_new && step.is_in_model && !error_ && is_plain() && !(store_.is_shared() && step.broken_invariant);
-  if (is_kept) Keep(next, index, step);
-  const bool is_broken = !goes_on || step.broken_invariant || step.broken_property;
-  const bool is_wanted = step.is_in_model && (is_new ? !is_kept : step.is_other && options_.keeps_known);
-  if (step.waiting != kNoParent && !is_broken) {
-    // The first state that leads there is merged first, and tells.
-    const bool is_told = !options_.keeps_known && store_.waiting().from(step.waiting) < index;
-    if (step.is_in_model && !is_told) log.AddWaiting(definition, step.waiting);
-  } else if (is_wanted && !is_broken && store_.is_at_work()) {
-    store_.NumberKeyed(probe_, next, step.key);
-    key_.Learn(probe_.key_row);
-    log.AddWaiting(definition, store_.Wait(probe_, index));
-  } else if (is_broken || is_wanted) {
-    if (step.waiting != kNoParent) LoadKey(step);
-    step.next = next;
-    log.AddJudged(step);
-  } else if (step.is_in_model && (step.known == kNoParent || options_.keeps_known)) {
-    const bool is_known = step.known != kNoParent;
-    log.AddFound(definition, is_known ? step.known : step.kept, is_known);
+// The steps from a state, group by group: those that are remembered are made of what they change.
+void Expander::FindGroups(std::uint32_t index, std::uint32_t end, ExpansionLog& log) {
+  StepPlan& plan = plans_->Of(index, end);
+  next_.clear();
+  for (std::size_t i = 0; i < plan.questions.size(); ++i) {
+    const bool goes_on = plans_->IsAnswered(plan, i) ? ReplaySteps(plan, i, log) : FindSteps(plan, i, log);
+    if (!goes_on) return;
   }
-  if (error_) {
-    log.Fail(*error_, true);
-    error_.reset();
+}
+
+bool Expander::FindSteps(const StepPlan& plan, std::size_t index, ExpansionLog& log) {
+  const StepCache::Question& question = plan.questions[index];
+  StepCache& cache = plans_->cache();
+  bool goes_on = true;
+  const auto visit = [&](const eval::Successor& next) {
+    goes_on = checker_.Take(plan.index, plan.state, next.shared_state(), next.definition, false, log);
+    if (goes_on && question.is_wanted) cache.AddStep(next.definition, next.state, checker_.row());
+    return goes_on;
+  };
+  eval::Reads* reads = question.is_wanted ? cache.Begin(question) : nullptr;
+  const auto status =
+      evaluator_.GroupSuccessors(question.group, plan.state, {.count_ways = true}, visit, reads, question.element);
+  if (goes_on && status) log.Fail(*status, false);
+  if (goes_on && !status && question.is_wanted) cache.End();
+  return goes_on && !status;
+}
+
+bool Expander::ReplaySteps(StepPlan& plan, std::size_t question, ExpansionLog& log) {
+  const bool has_properties = !program_.action_properties.empty();
+  for (PlannedStep& step : plan.StepsOf(question)) {
+    const bool is_numbered = plans_->IsNumbered(plan, question, step);
+    const bool is_looked_for = is_numbered && checker_.is_known_enough();
+    const bool is_found = is_looked_for && checker_.FindRow(plan.RowOf(step), step.tag);
+    const bool is_known = is_found && store_.is_numbered(checker_.found());
+    if (is_found && !has_properties) {
+      log.Count(step.definition);
+      if (!is_known) log.AddFound(step.definition, checker_.found(), false);
+      continue;
+    }
+    MakeNext(plan, question, step);
+    const auto restore = [&] {
+      for (const StepChange& change : plan.ChangesOf(question, step)) next_[change.slot] = plan.state[change.slot];
+    };
+    if (is_known && checker_.SatisfiesProperties(plan.state, plan.row, next_, plan.RowOf(step))) {
+      log.Count(step.definition);
+      restore();
+      continue;
+    }
+    const bool goes_on = checker_.Take(plan.index, plan.state, next_, step.definition, is_looked_for && !is_found, log);
+    restore();
+    if (!goes_on) return false;
   }
-  return goes_on;
-}
-
-void Expander::LoadKey(JudgedStep& step) const {
-  step.key.clear();
-  for (const std::uint32_t number : store_.waiting().row(step.waiting).last(key_.width()))
-    step.key.push_back(store_.value(number));
-}
-
-// A state that is known satisfies the constraints and the invariants, whose truth is then not asked for. States
-// that the constraints cut off are checked, as TLC does, and not kept.
-bool Expander::Judge(std::uint32_t index, const State& state, State& next, JudgedStep& step) {
-  step.broken_property.reset();
-  if (!JudgeState(index, &state, next, step)) return false;
-  if (program_.action_properties.empty() || options_.leaves_out_broken) return true;
-  LookAt(store_.level(index));
-  return JudgeProperties(index, state, next, step) && (!step.broken_property || options_.continues);
-}
-
-bool Expander::JudgeProperties(std::uint32_t index, const State& state, const State& next, JudgedStep& step) {
-  const auto broken = properties_.FirstBroken(state, store_.row(index), next, probe_.row);
-  if (!broken.ok()) return FailWith(broken.error());
-  if (!broken.value()) return true;
-  step.broken_property = static_cast<std::uint32_t>(*broken.value());
-  step.next = next;
   return true;
 }
 
-bool Expander::JudgeState(std::uint32_t parent, const State* parent_state, State& next, JudgedStep& step) {
-  step.broken_invariant.reset();
-  step.kept = kNoParent;
-  step.waiting = kNoParent;
-  step.is_other = false;
-  const bool is_found = !std::exchange(is_looked_for_, false) && store_.FindShared(probe_, next, parent, parent_state);
-  // The key of a known state may be another one by now, where a VIEW reads how far the exploration is.
-  step.known = is_found && (is_plain() || options_.running == nullptr) ? probe_.found : kNoParent;
-  if (step.known != kNoParent && !store_.is_numbered(step.known)) {
-    // Judged by who has added it, but for this step.
-    step.kept = std::exchange(step.known, kNoParent);
-    return JudgeModel(parent, parent_state, next, true, step);
-  }
-  if (step.known == kNoParent && !is_plain() && store_.is_at_work() && probe_.is_located) {
-    step.waiting = store_.waiting().Find(probe_.row, probe_.tag);
-    if (step.waiting != kNoParent) return JudgeModel(parent, parent_state, next, true, step);
-  }
-  if (step.known == kNoParent && parent != kNoParent && numbers_new_) {
-    store_.NumberNew(probe_, next);
-    if (cut_off_.Find(probe_.row, {}).value_or(false)) {
-      step.is_in_model = false;
-      return true;
+// Requires: next_ is the state but for what the last step changed, which was put back.
+void Expander::MakeNext(StepPlan& plan, std::size_t question, const PlannedStep& step) {
+  if (next_.empty()) next_ = plan.state;
+  StepAnswer& answer = *plan.questions[question].answer;
+  const std::span<const std::uint32_t> row = plan.RowOf(step);
+  for (const StepChange& change : plan.ChangesOf(question, step)) {
+    const std::uint32_t number = row[change.slot];
+    if (number != kNoNumber) {
+      next_[change.slot] = store_.value(number);
+    } else if (change.is_whole) {
+      next_[change.slot] = answer.PartsOf(change).front().value;
+    } else {
+      (void)changed_.Begin(plan.state[change.slot], answer.PartsOf(change));
+      next_[change.slot] = changed_.Make();
     }
   }
-  LookAt(LevelAfter(parent));
-  if (!JudgeModel(parent, parent_state, next, step.known != kNoParent, step)) return false;
-  LookAt(LevelAfter(parent));
-  if (!is_plain() && step.is_in_model && step.known == kNoParent) {
-    auto key = key_.Of(next, probe_.row);
-    if (!key.ok()) return FailWith(key.error());
-    step.key = std::move(key.value());
-    key_.NumbersOfKey(probe_.row, probe_.key_row);
-    if (store_.FindKey(probe_, step.key)) {
-      step.known = probe_.found;
-      key_.Learn(probe_.key_row);
-    }
-    step.is_other = step.known != kNoParent && probe_.is_other;
-  }
-  if (step.known != kNoParent) return true;
-  const bool is_kept_now = options_.running != nullptr || (!is_plain() && !store_.is_at_work());
-  if (is_kept_now && step.is_in_model) Keep(next, parent, step);
-  if (!JudgeInvariants(next, parent_state, step)) return false;
-  if (!step.is_in_model && parent != kNoParent && numbers_new_ && !step.broken_invariant) cut_off_.Keep(true);
-  return true;
-}
-
-bool Expander::JudgeModel(std::uint32_t parent, const State* from, const State& next, bool is_stored,
-                          JudgedStep& step) {
-  step.is_in_model = true;
-  if (!is_stored || !constraints_.is_pure()) {
-    const auto first = constraints_.FirstFalse(next, probe_.row, nullptr);
-    if (!first.ok()) return FailWith(first.error());
-    step.is_in_model = !first.value().has_value();
-  }
-  if (from == nullptr) return true;
-  if (options_.running != nullptr) LookAt(static_cast<std::uint32_t>(*options_.running->level - 1));
-  for (std::size_t i = 0; step.is_in_model && i < program_.action_constraints.size(); ++i) {
-    const auto holds = evaluator_.Holds(program_.Body(program_.action_constraints[i]), from, &next);
-    if (!holds.ok()) return FailWith(holds.error());
-    step.is_in_model = holds.value();
-  }
-  if (!step.is_in_model || !options_.leaves_out_broken || program_.action_properties.empty()) return true;
-  if (!JudgeProperties(parent, *from, next, step)) return false;
-  step.is_in_model = !step.broken_property;
-  return true;
-}
-
-// Requires: the probe has looked for the state.
-void Expander::Keep(const State& next, std::uint32_t parent, JudgedStep& step) {
-  const std::uint32_t level = LevelAfter(parent);
-  if (is_plain()) {
-    store_.Add(probe_, next, parent, level);
-  } else {
-    store_.NumberKeyed(probe_, next, step.key);
-    key_.Learn(probe_.key_row);
-    (void)store_.PutKeyedRow(probe_, parent, level);
-  }
-  step.kept = probe_.found;
-  if (options_.running == nullptr) return;
-  eval::RunningExploration& running = *options_.running;
-  running.distinct_count = store_.size();
-  running.diameter = std::max<std::uint64_t>(running.diameter, level);
-  if (parent == kNoParent) running.queue_count = running.initial_count = store_.size();
-}
-
-// `known` satisfies every invariant: only what reads a slot that differs is looked at.
-bool Expander::JudgeInvariants(const State& next, const State* known, JudgedStep& step) {
-  const auto first = invariants_.FirstFalse(next, probe_.row, options_.continues ? nullptr : known);
-  if (!first.ok()) return FailWith(first.error());
-  if (first.value()) step.broken_invariant = static_cast<std::uint32_t>(*first.value());
-  return !step.broken_invariant || options_.continues;
-}
-
-void Expander::JudgeInitial(const State& state, JudgedStep& step, std::optional<eval::EvalError>& error) {
-  step = {};
-  step.next = state;
-  State judged = state;
-  (void)JudgeState(kNoParent, nullptr, judged, step);
-  error = std::move(error_);
-  error_.reset();
 }
 
 }  // namespace kelpie::explore

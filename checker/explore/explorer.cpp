@@ -41,7 +41,7 @@ class Exploration {
         main_(workers_.evaluator()),
         actions_(program_) {
     probe_.row.resize(program_.spec->variables.size());
-    probe_.key_row.resize(workers_.expander().key_width());
+    probe_.key_row.resize(workers_.checker().key_width());
   }
 
   ExploreResult Run() {
@@ -150,7 +150,7 @@ class Exploration {
   bool AddInitial(const State& state) {
     JudgedStep step;
     std::optional<eval::EvalError> error;
-    workers_.expander().JudgeInitial(state, step, error);
+    workers_.checker().JudgeInitial(state, step, error);
     if (error) {
       result_.trace.push_back({state, {}, {}});
       return FailWithError(result_, *error);
@@ -179,7 +179,7 @@ class Exploration {
   // The same of any state that a step leads to.
   std::pair<bool, std::uint32_t> Keep(const JudgedStep& step, std::uint32_t parent) {
     if (step.kept != kNoParent) return NumberOf(step.kept, parent);
-    const State* key = workers_.expander().is_plain() ? nullptr : &step.key;
+    const State* key = workers_.checker().is_plain() ? nullptr : &step.key;
     if (parent != merged_) store_.Load(merged_ = parent, merged_state_);
     const State* parent_state = parent == kNoParent ? nullptr : &merged_state_;
     const bool is_new = store_.Put(probe_, step.next, key, parent, parent_state, LevelAfter(parent));
@@ -244,7 +244,7 @@ class Exploration {
   }
   bool MergeOne(std::uint32_t index, const Expansion& expansion) {
     // What ended it may be of a state whose key is known by now, and which nobody asks about then.
-    const bool is_expanded_again = workers_.size() > 1 && !workers_.expander().is_plain() && expansion.is_cut_off();
+    const bool is_expanded_again = workers_.size() > 1 && !workers_.checker().is_plain() && expansion.is_cut_off();
     if (!Merge(index, is_expanded_again ? workers_.ExpandAlone(index) : expansion)) return false;
     expanded_count_ = index + 1;
     return !IsStopped() && IsWithinStates() && (!judges_on_the_way_ || liveness_judge_.JudgeSoFar(kept_.behavior()));

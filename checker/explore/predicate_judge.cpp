@@ -22,7 +22,7 @@ PredicateJudge::PredicateJudge(eval::Evaluator& evaluator, std::vector<program::
     if (parts_[i].is_pure) members_[i] = MemberMemo::Of(evaluator.program(), parts_[i].expr);
   }
   for (const program::PredicatePart& part : parts_) {
-    memos_.emplace_back(part.slots, PredicateMemo::Over::kState, part.is_pure);
+    memos_.emplace_back(part.slots, part.is_pure);
     is_pure_ = is_pure_ && part.is_pure;
   }
 }
@@ -33,12 +33,14 @@ Result<std::optional<std::size_t>> PredicateJudge::FirstFalse(const State& state
   asked_parts_.clear();
   std::optional<std::size_t> first_false;  // a part known to be false; what stands before it is asked first
   has_trees_ = false;
+  const bool uses_caches = evaluator_.uses_caches();
+  if (!uses_caches) known = nullptr;
   for (std::size_t i = 0; i < parts_.size() && !first_false; ++i) {
     const program::PredicatePart& part = parts_[i];
     bool must_look = known == nullptr || !part.is_pure;
     for (const std::uint32_t slot : part.slots) must_look = must_look || !state[slot].is_same_object((*known)[slot]);
     if (!must_look) continue;
-    const std::optional<bool> truth = Known(i, state, row);
+    const std::optional<bool> truth = uses_caches ? Known(i, state, row) : std::nullopt;
     if (!truth) {
       asked_.push_back(part.expr);
       asked_parts_.push_back(i);
@@ -62,7 +64,7 @@ Result<std::optional<std::size_t>> PredicateJudge::FirstFalse(const State& state
 
 // Whole variables are told apart fastest; where they are new, their parts may not be.
 std::optional<bool> PredicateJudge::Known(std::size_t part, const State& state, Row row) {
-  if (const std::optional<bool> truth = memos_[part].Find(row, {})) return truth;
+  if (const std::optional<bool> truth = memos_[part].Find(row)) return truth;
   if (!has_trees_) {
     if (!IsNumbered(row)) return std::nullopt;
     trees_.Begin(state, row);
@@ -82,21 +84,12 @@ void PredicateJudge::Keep(std::size_t part, const State& state, bool truth) {
 
 StepJudge::StepJudge(eval::Evaluator& evaluator)
     : evaluator_(evaluator),
-      parts_(program::PropertyActions(evaluator.program())),
-      trees_(evaluator, parts_, PlaceNumbers::Of::kSteps) {
-  const program::Program& program = evaluator.program();
-  for (const program::PredicatePart& part : parts_) {
-    // Most steps change nothing of what a refinement maps to: the subscript is the cheap half then, and asked first.
-    const bool is_remembered =
-        part.is_pure && program::IsVariables(program, program.action_properties[part.source].subscript);
-    memos_.emplace_back(part.slots, PredicateMemo::Over::kStep, is_remembered);
-  }
-}
+      trees_(evaluator, program::PropertyActions(evaluator.program()), PlaceNumbers::Of::kSteps) {}
 
 Result<std::optional<std::size_t>> StepJudge::FirstBroken(const State& state, Row row, const State& next,
                                                           Row next_row) {
   const std::vector<program::ActionProperty>& properties = evaluator_.program().action_properties;
-  const bool is_numbered = IsNumbered(next_row);
+  const bool is_numbered = evaluator_.uses_caches() && IsNumbered(next_row);
   if (is_numbered) {
     trees_.Begin(state, row);
     trees_.BeginNext(next, next_row);
@@ -105,16 +98,8 @@ Result<std::optional<std::size_t>> StepJudge::FirstBroken(const State& state, Ro
   for (std::size_t i = 0; i < properties.size(); ++i) {
     if (!is_numbered || !trees_.Holds(i).value_or(false)) asked_.push_back(i);
   }
-  const bool is_any_in_use = std::any_of(memos_.begin(), memos_.end(), [](const auto& m) { return m.is_in_use(); });
-  if (!is_any_in_use && asked_.size() == properties.size()) return evaluator_.FirstBroken(properties, state, next);
+  if (asked_.size() == properties.size()) return evaluator_.FirstBroken(properties, state, next);
   for (const std::size_t i : asked_) {
-    if (memos_[i].Find(row, next_row).value_or(false)) continue;
-    if (memos_[i].is_in_use()) {
-      // Where the action is false, or has no value, the subscript decides.
-      const auto is_true = evaluator_.Holds(properties[i].action, &state, &next);
-      if (is_true.ok()) memos_[i].Keep(is_true.value());
-      if (is_true.ok() && is_true.value()) continue;
-    }
     const auto broken = evaluator_.FirstBroken({&properties[i], 1}, state, next);
     if (!broken.ok()) return broken.error();
     if (broken.value()) return std::optional<std::size_t>(i);

@@ -59,10 +59,8 @@ class StepJudge {
 
  private:
   eval::Evaluator& evaluator_;
-  std::vector<program::PredicatePart> parts_;  // by property
-  std::vector<PredicateMemo> memos_;           // by property: is its action true?
-  PredicateTrees trees_;                       // the same
-  std::vector<std::size_t> asked_;             // properties of the step being judged; kept for its memory
+  PredicateTrees trees_;            // by property: is its action true?
+  std::vector<std::size_t> asked_;  // properties of the step being judged; kept for its memory
 };
 
 }  // namespace kelpie::explore

@@ -54,7 +54,7 @@ class Workers {
 
   // Of the first worker, for what is evaluated while the others wait.
   [[nodiscard]] eval::Evaluator& evaluator() { return *main_; }
-  [[nodiscard]] Expander& expander() { return workers_.front()->expander; }
+  [[nodiscard]] SuccessorChecker& checker() { return workers_.front()->expander.checker(); }
 
  private:
   struct Worker {

@@ -5,12 +5,10 @@
 
 namespace kelpie::explore {
 
-PredicateMemo::PredicateMemo(std::vector<std::uint32_t> slots, Over over, bool is_pure)
-    : slots_(std::move(slots)), over_(over), is_in_use_(is_pure) {
-  wanted_.resize(slots_.size() * (over_ == Over::kStep ? 2 : 1));
-}
+PredicateMemo::PredicateMemo(std::vector<std::uint32_t> slots, bool is_pure)
+    : slots_(std::move(slots)), is_in_use_(is_pure), wanted_(slots_.size()) {}
 
-std::optional<bool> PredicateMemo::Find(std::span<const std::uint32_t> row, std::span<const std::uint32_t> next) {
+std::optional<bool> PredicateMemo::Find(std::span<const std::uint32_t> row) {
   can_keep_ = false;
   if (!is_in_use_) return std::nullopt;
   // A sample of this size shows whether choices of numbers come up again.
@@ -23,15 +21,12 @@ std::optional<bool> PredicateMemo::Find(std::span<const std::uint32_t> row, std:
   }
   std::uint64_t hash = 0;
   std::size_t count = 0;
-  const auto add = [&](std::uint32_t number) {
+  for (const std::uint32_t slot : slots_) {
+    const std::uint32_t number = row[slot];
+    if (number == kNoNumber) return std::nullopt;
     wanted_[count++] = number;
     hash = (hash ^ number) * 0x9e3779b97f4a7c15ULL;
     hash ^= hash >> 32;
-    return number != kNoNumber;
-  };
-  for (const std::uint32_t slot : slots_) {
-    if (!add(row[slot])) return std::nullopt;
-    if (over_ == Over::kStep && !add(next[slot])) return std::nullopt;
   }
   const std::size_t width = wanted_.size() + 1;
   if (table_.empty()) table_.assign(kEntries * width, kEmpty);

@@ -76,7 +76,7 @@ void StateKey::LookAtPermutations() {
 }
 
 std::uint32_t StateKey::NumberOf(const eval::Value& value, std::uint32_t store_number) {
-  if (store_number == kNoNumber) return values_.Intern(value);
+  if (store_number == kNoNumber || !evaluator_.uses_caches()) return values_.Intern(value);
   if (store_number >= of_store_.size()) of_store_.resize(std::size_t{store_number} * 3 / 2 + 1, kNoNumber);
   std::uint32_t& known = of_store_[store_number];
   if (known == kNoNumber) known = values_.Intern(value);
@@ -110,18 +110,12 @@ eval::Result<State> StateKey::Of(const State& state, std::span<const std::uint32
   std::stable_sort(order_.begin(), order_.end(), [this](std::uint32_t a, std::uint32_t b) {
     return shapes_[numbers_[a]].part_count < shapes_[numbers_[b]].part_count;
   });
-  const Least* least = nullptr;
+  std::span<const std::uint32_t> left = all_;
   for (const std::uint32_t i : order_) {
-    if (least == nullptr) {
-      const auto [known, is_new] = least_of_all_.try_emplace(numbers_[i]);
-      if (is_new) FindLeast(numbers_[i], all_, known->second);
-      least = &known->second;
-    } else {
-      FindLeast(numbers_[i], least->by, next_least_);
-      std::swap(least_, next_least_);
-      least = &least_;
-    }
-    key[i] = values_.value(numbers_[i] = least->image);
+    FindLeast(numbers_[i], left, next_least_);
+    std::swap(least_, next_least_);
+    left = least_.by;
+    key[i] = values_.value(numbers_[i] = least_.image);
   }
   return key;
 }
@@ -138,7 +132,7 @@ void StateKey::NumbersOfKey(std::span<const std::uint32_t> row, std::vector<std:
 }
 
 void StateKey::Learn(std::span<const std::uint32_t> key_row) {
-  if (permutations_.empty()) return;
+  if (permutations_.empty() || !evaluator_.uses_caches()) return;
   if (in_store_.size() < values_.size()) in_store_.resize(values_.size() * 3 / 2, kNoNumber);
   for (std::size_t i = 0; i < key_row.size(); ++i) in_store_[numbers_[i]] = key_row[i];
 }
@@ -188,6 +182,7 @@ bool StateKey::IsBefore(std::uint32_t a, std::uint32_t b) const {
 }
 
 std::uint32_t StateKey::ImageOf(std::uint32_t number, std::size_t permutation) {
+  if (!evaluator_.uses_caches()) return values_.Intern(MakeImage(eval::Value(values_.value(number)), permutation));
   const std::uint64_t name = std::uint64_t{number} * permutations_.size() + permutation;
   if (const auto known = images_.find(name); known != images_.end()) return known->second;
   const std::uint32_t image = values_.Intern(MakeImage(eval::Value(values_.value(number)), permutation));

@@ -89,7 +89,6 @@ class StateKey {
   std::vector<std::uint32_t> in_store_;  // the other way round
   std::vector<Shape> shapes_;            // by number
   std::unordered_map<std::uint64_t, std::uint32_t> images_;  // by number x permutation
-  std::unordered_map<std::uint32_t, Least> least_of_all_;    // by number: under all permutations
   // Of the state being looked at; kept for their memory.
   std::vector<std::uint32_t> numbers_;  // of its values, then of their images
   std::vector<std::uint32_t> order_;

@@ -117,8 +117,8 @@ class StateStore {
     return is_numbered && FindKeyRow(probe);
   }
   // Gives numbers to the values of a new state before it is judged, so that it is known what stands where: most of what
-  // new states have was met before, and most states that the constraints cut off. The values of those are kept for
-  // nothing else, so that there may be only so many. They become the store's objects. Requires: the probe found it not
+  // new states have was met before. The values of states that the constraints cut off are kept for nothing
+  // else, so that there may be only so many. They become the store's objects. Requires: the probe found it not
   // to be known.
   void NumberNew(Probe& probe, eval::State& state) {
     constexpr std::size_t kSpareValues = std::size_t{1} << 16;
