@@ -21,7 +21,7 @@ kelpie_nightly(mutation_nightly_test OF law_test FILTER Mutations.* TIMEOUT 7200
 kelpie_test(differential_test SOURCES differential_test.cpp random_expressions.cpp DEPENDS checker/eval LINKS kelpie_naive)
 kelpie_test(increment_test SOURCES increment_test.cpp increments.cpp random_models.cpp DEPENDS checker/eval tla/resolve)
 kelpie_nightly(differential_nightly_test OF differential_test TIMEOUT 3600 ENVIRONMENT KELPIE_RANDOM_SEEDS=400)
-kelpie_test(random_models_test SOURCES random_models_test.cpp random_liveness_test.cpp random_clocks_test.cpp random_models.cpp random_symmetric_model.cpp DEPENDS checker/explore tla/resolve LINKS kelpie_naive)
+kelpie_test(random_models_test SOURCES random_models_test.cpp random_liveness_test.cpp random_clocks_test.cpp caches_test.cpp random_models.cpp random_symmetric_model.cpp DEPENDS checker/explore tla/resolve LINKS kelpie_naive)
 kelpie_nightly(random_models_nightly_test OF random_models_test TIMEOUT 3600 ENVIRONMENT KELPIE_RANDOM_SEEDS=10000)
 kelpie_nightly(increment_nightly_test OF increment_test FILTER *RandomModels
   TIMEOUT 3600 ENVIRONMENT KELPIE_RANDOM_SEEDS=10000)
