@@ -18,6 +18,12 @@ bool IsBetter(const HiddenTrail& a, const HiddenTrail& b) {
   return a != nullptr && a->before > b->before;
 }
 
+std::vector<eval::State> StatesOf(const Frontier& frontier) {
+  std::vector<eval::State> states;
+  for (const Candidate& candidate : frontier) states.push_back(candidate.state);
+  return states;
+}
+
 void ShareEqual(const eval::State& known, eval::State& state) {
   for (std::size_t slot = 0; slot < state.size(); ++slot) {
     if (!state[slot].is_same_object(known[slot]) && eval::Same(state[slot], known[slot])) state[slot] = known[slot];

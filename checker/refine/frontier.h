@@ -39,15 +39,17 @@ struct PendingStep;  // coverage_tracker.h
 
 struct Candidate {
   eval::State state;
-  HiddenTrail hidden;             // null: every step was an event
-  Way way;                        // null: nobody wants a witness, or nothing happened yet
-  liveness::Owed owed = nullptr;  // null: the model has no liveness property
+  HiddenTrail hidden;                              // null: every step was an event
+  Way way;                                         // null: nobody wants a witness, or nothing happened yet
+  liveness::Owed owed = nullptr;                   // null: the model has no liveness property
   std::shared_ptr<PendingStep> pending = nullptr;  // null: all its steps are counted in the coverage
   // Of the step that led here, while the frontier is being made.
   resolve::DefinitionId action = {};  // invalid: an unnamed disjunct
   std::uint32_t parent = 0;           // index in the frontier before
 };
 using Frontier = std::vector<Candidate>;
+
+[[nodiscard]] std::vector<eval::State> StatesOf(const Frontier& frontier);
 
 // Values that are equal in both become those of the first one, so that nobody compares them again.
 void ShareEqual(const eval::State& known, eval::State& state);

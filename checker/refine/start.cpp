@@ -1,8 +1,11 @@
-// Where a trace begins: in an initial state of the spec, or in any that satisfies a predicate.
-#include <algorithm>
+#include "checker/refine/start.h"
 
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "checker/eval/work_limit.h"
 #include "checker/program/formula_parts.h"
-#include "checker/refine/checker.h"
 #include "checker/refine/explain/explainer.h"
 
 namespace kelpie::refine {
@@ -14,84 +17,104 @@ using resolve::Expr;
 using resolve::ExprId;
 using resolve::ExprKind;
 
-void Checker::Start(const ObservedStep* initial) {
-  is_started_ = true;
+Frontier StartSearch::FromInit(const ObservedStep* initial) {
+  SearchInit(initial);
+  CheckResult& report = verdict_.report();
+  if (initial != nullptr && report.check == Check::kCompletion) {
+    const eval::WorkLimit limit(stepper_.budget().explain_work_max);
+    ExplainInitial(stepper_.evaluator(), stepper_.constants(), *initial, report.explanations.front());
+    if (eval::WorkLimit::is_reached())
+      verdict_.Warn(WorkLimitWarning("the explanation is incomplete", stepper_.budget()));
+  }
+  return std::move(frontier_);
+}
+
+Frontier StartSearch::FromPredicate(const observe::Observation& first, const EventReference& where) {
+  SearchPredicate(first, where);
+  return std::move(frontier_);
+}
+
+bool StartSearch::Add(const State& state) {
+  frontier_.push_back({state, nullptr, nullptr});
+  return frontier_.size() <= stepper_.budget().frontier_max;
+}
+
+bool StartSearch::Complete(const std::vector<ExprId>& conjuncts, const std::vector<observe::Fact>& known,
+                           const EventReference& where, eval::Status& status) {
+  const bool is_over = frontier_.size() > stepper_.budget().frontier_max;
+  const bool is_unbounded = is_over || (status && status->kind == eval::ErrorKind::kNotEnumerable);
+  const bool is_solved = is_unbounded && symbolic_.BeginWhere(conjuncts, known, where, frontier_, result_);
+  verdict_.NoteGap(result_.gap);
+  if (is_over && !is_solved) {
+    verdict_.HitLimit(FrontierLimit(stepper_.budget()), where);
+    return false;
+  }
+  MergeEqual(frontier_);
+  verdict_.NoteFrontierSize(frontier_.size());
+  if (const liveness::Progress* const progress = stepper_.progress()) {
+    for (Candidate& candidate : frontier_) candidate.owed = progress->Begin();
+  }
+  if (is_solved) status.reset();
+  if (status) result_.error = status;
+  return !is_solved || frontier_.empty();
+}
+
+void StartSearch::SearchInit(const ObservedStep* initial) {
+  eval::Evaluator& evaluator = stepper_.evaluator();
   const EventReference nowhere;
   std::vector<std::optional<Value>> pinned;
   eval::SuccessorRequest request;
   if (initial != nullptr) {
-    pinned = observe::PinnedValues(*initial, program_->spec->variables.size());
+    pinned = observe::PinnedValues(*initial, program_.spec->variables.size());
     request.pinned = &pinned;
   }
   std::optional<std::string> broken;
   std::optional<Explanation> broken_property;  // by the first state that breaks the initial condition of one
-  bool is_over = false;
   const auto visit = [&](const State& state) {
-    if (initial != nullptr && !IsObservedIn(state, *initial)) return true;
-    if (auto name = BrokenInvariant(state, nullptr)) {
+    if (initial != nullptr && !Stepper::IsObservedIn(state, *initial, result_)) return true;
+    if (auto name = stepper_.properties().BrokenInvariant(state, result_.error)) {
       broken = std::move(name);
       return true;
     }
-    if (!program_->initial_property_exprs.empty()) {
-      const auto first = evaluator_->FirstFalse(program_->initial_property_exprs, state);
-      if (!first.ok()) step_error_ = first.error();
+    if (!program_.initial_property_exprs.empty()) {
+      const auto first = evaluator.FirstFalse(program_.initial_property_exprs, state);
+      if (!first.ok()) result_.error = first.error();
       if (first.ok() && first.value() && !broken_property) {
-        broken_property = ExplainInitialProperty(*evaluator_, constants_, *first.value(), state);
+        broken_property = ExplainInitialProperty(evaluator, stepper_.constants(), *first.value(), state);
       }
       if (!first.ok() || first.value()) return true;
     }
-    frontier_.push_back({state, nullptr, nullptr});
-    is_over = frontier_.size() > budget_.frontier_max;
-    return !is_over;
+    return Add(state);
   };
-  auto status = evaluator_->InitialStates(visit, request);
+  auto status = evaluator.InitialStates(visit, request);
   // An observed value of another kind disagrees; it is no error of the specification. Text order decides.
   if (status && status->kind == eval::ErrorKind::kIncomparable && initial != nullptr) {
     frontier_.clear();
-    status = evaluator_->InitialStates(visit, {});
+    status = evaluator.InitialStates(visit, {});
   }
-  const bool is_endless = is_over || (status && status->kind == eval::ErrorKind::kNotEnumerable);
   std::vector<observe::Fact> known;
   if (initial != nullptr) {
     known = initial->reads;
     known.insert(known.end(), initial->updates.begin(), initial->updates.end());
   }
-  NoteSampledDraw();
-  std::vector<ExprId> conditions = program_->init;
-  conditions.insert(conditions.end(), program_->initial_property_exprs.begin(), program_->initial_property_exprs.end());
-  if (is_endless && HoldStart(conditions, known, nowhere)) {
-    if (!frontier_.empty()) return;
-    is_over = false;
-    status.reset();
-  }
-  if (is_over) {
-    FailAtLimit("max-frontier", budget_.frontier_max, "--max-frontier", nowhere);
-    return;
-  }
-  MergeEqual(frontier_);
-  BeginOwing();
-  if (status) step_error_ = status;
-  if (frontier_.empty() && step_error_) {
-    FailWithError(nowhere);
-  } else if (frontier_.empty() && lost_) {
-    FailAtLimit(lost_->name, lost_->value, lost_->option, nowhere);
-  } else if (frontier_.empty()) {
-    result_.verdict = Verdict::kViolates;
+  stepper_.NoteSampledDraw(nowhere, result_);
+  std::vector<ExprId> conditions = program_.init;
+  conditions.insert(conditions.end(), program_.initial_property_exprs.begin(), program_.initial_property_exprs.end());
+  if (!Complete(conditions, known, nowhere, status)) return;
+  if (frontier_.empty()) {
+    if (verdict_.StopIfIncomplete(result_.error, nowhere)) return;
     Explanation explanation;
     explanation.check = broken ? Check::kInvariant : Check::kCompletion;
     explanation.name = broken.value_or("");
     explanation.remark = broken ? "every initial state breaks it" : "no initial state of the spec agrees";
     if (broken_property) explanation = std::move(*broken_property);
-    result_.check = explanation.check;
-    result_.explanations.push_back(std::move(explanation));
-    is_final_ = true;
-  } else if (broken_property || (broken && !broken->empty())) {
-    result_.warnings.push_back("an initial state of the spec breaks " +
-                               (broken_property ? broken_property->name : *broken) +
-                               "; the trace is checked from the other ones");
+    return verdict_.Violate(std::move(explanation), std::nullopt);
   }
-  result_.frontier_max = std::max<std::uint64_t>(result_.frontier_max, frontier_.size());
-  if (!is_final_) WarnOfError(nullptr);
+  if (broken_property || (broken && !broken->empty())) {
+    verdict_.Warn("an initial state of the spec breaks " + (broken_property ? broken_property->name : *broken) +
+                  "; the trace is checked from the other ones");
+  }
+  verdict_.NoteError(result_.error, nullptr);
 }
 
 namespace {
@@ -109,102 +132,90 @@ std::optional<std::uint32_t> GivenVariable(const program::Program& program, Expr
 }  // namespace
 
 // The predicate takes the place of Init: what gives variables values comes first, as in a type invariant.
-void Checker::StartAnywhere(const observe::Observation& first, const EventReference& where) {
-  is_started_ = true;
-  auto anywhere = std::make_shared<program::Program>(*program_);
+void StartSearch::SearchPredicate(const observe::Observation& first, const EventReference& where) {
+  const std::string& start = *stepper_.budget().start;
+  CheckResult& report = verdict_.report();
+  auto anywhere = std::make_shared<program::Program>(program_);
   std::vector<ExprId> conjuncts;
-  if (budget_.start->empty()) {
-    for (const program::PredicatePart& part : invariant_parts_) conjuncts.push_back(part.expr);
-  } else if (const auto named = program_->spec->FindDefinition(*budget_.start)) {
-    conjuncts = program::ConjunctsOf(*program_, program_->Body(*named));
+  if (start.empty()) {
+    conjuncts = stepper_.properties().InvariantConjuncts();
+  } else if (const auto named = program_.spec->FindDefinition(start)) {
+    conjuncts = program::ConjunctsOf(program_, program_.Body(*named));
   }
-  result_.assumed_start = budget_.start->empty() ? "all invariants" : *budget_.start;
-  for (const std::string& name : std::set(program_->initial_properties.begin(), program_->initial_properties.end())) {
-    result_.warnings.push_back("the initial condition of " + name + " is not checked, because of --start");
+  report.assumed_start = start.empty() ? "all invariants" : start;
+  for (const std::string& name : std::set(program_.initial_properties.begin(), program_.initial_properties.end())) {
+    verdict_.Warn("the initial condition of " + name + " is not checked, because of --start");
   }
   const bool is_state = std::all_of(conjuncts.begin(), conjuncts.end(),
-                                    [&](ExprId id) { return program_->expr(id).level <= resolve::Level::kState; });
+                                    [&](ExprId id) { return program_.expr(id).level <= resolve::Level::kState; });
   if (conjuncts.empty() || !is_state) {
-    const bool is_named = !budget_.start->empty();
-    return Fail(
-        {"bad-start", is_named ? *budget_.start + " is no predicate about states" : "the model has no invariant",
-         *budget_.start, "a definition of " + program_->spec->name + " without parameters and primes",
-         "name one: --start TypeOK"},
-        {});
+    const bool is_named = !start.empty();
+    return verdict_.RejectInput(
+        {"bad-start", is_named ? start + " is no predicate about states" : "the model has no invariant", start,
+         "a definition of " + program_.spec->name + " without parameters and primes", "name one: --start TypeOK"},
+        where);
   }
   std::stable_partition(conjuncts.begin(), conjuncts.end(),
-                        [&](ExprId id) { return GivenVariable(*program_, id).has_value(); });
+                        [&](ExprId id) { return GivenVariable(program_, id).has_value(); });
   anywhere->init = conjuncts;
   // What the first event read is known of the state before it, unless hidden steps come between. An init event shows
   // the first state itself.
   const ObservedStep& step = first.steps.front();
   const bool is_initial = first.kind == trace::EventKind::kInit;
-  const bool is_read = is_initial || hidden_claims_.empty();
+  const bool is_read = is_initial || stepper_.budget().hidden.actions.empty();
   ObservedStep known;
   if (is_read) known.updates = step.reads;
   if (is_read && (is_initial || first.kind == trace::EventKind::kObserve)) {
     known.updates.insert(known.updates.end(), step.updates.begin(), step.updates.end());
   }
-  const auto pinned = observe::PinnedValues(known, program_->spec->variables.size());
+  const auto pinned = observe::PinnedValues(known, program_.spec->variables.size());
   eval::SuccessorRequest request;
   request.pinned = &pinned;
-  eval::Evaluator evaluator(anywhere, constants_, evaluator_->options());
+  eval::Evaluator evaluator(anywhere, stepper_.constants(), stepper_.evaluator().options());
   auto status = evaluator.InitialStates(
       [&](const State& state) {
-        if (observe::FirstReadMismatch(known.updates, state) || BrokenInvariant(state, nullptr)) return true;
-        if (is_initial && !IsObservedIn(state, step)) return true;  // what a mapping computes from the state
-        frontier_.push_back({state, nullptr, nullptr});
-        return frontier_.size() <= budget_.frontier_max;
+        if (observe::FirstReadMismatch(known.updates, state) ||
+            stepper_.properties().BrokenInvariant(state, result_.error))
+          return true;
+        if (is_initial && !Stepper::IsObservedIn(state, step, result_))
+          return true;  // what a mapping computes from the state
+        return Add(state);
       },
       request);
-  bool is_over = frontier_.size() > budget_.frontier_max;
-  const bool is_endless = is_over || (status && status->kind == eval::ErrorKind::kNotEnumerable);
-  if (is_endless && HoldStart(conjuncts, known.updates, where)) {
-    if (!frontier_.empty()) return;
-    is_over = false;
-    status.reset();
-  }
-  if (is_over) return FailAtLimit("max-frontier", budget_.frontier_max, "--max-frontier", where);
-  MergeEqual(frontier_);
-  BeginOwing();
-  result_.frontier_max = std::max<std::uint64_t>(result_.frontier_max, frontier_.size());
+  if (!Complete(conjuncts, known.updates, where, status)) return;
   if (status && status->kind == eval::ErrorKind::kNotEnumerable) return FailAtInfinite(conjuncts, *status, where);
-  if (status) step_error_ = status;
-  if (step_error_ && step_error_->kind == eval::ErrorKind::kUnassigned)
-    step_error_->hint = "a predicate for --start says first of each variable in which set it is, as a TypeOK does";
-  if (frontier_.empty() && step_error_) return FailWithError(where);
-  WarnOfError(nullptr);
+  if (result_.error && result_.error->kind == eval::ErrorKind::kUnassigned)
+    result_.error->hint = "a predicate for --start says first of each variable in which set it is, as a TypeOK does";
+  if (frontier_.empty() && result_.error) return verdict_.Fail(*result_.error, where);
+  verdict_.NoteError(result_.error, nullptr);
   if (!frontier_.empty()) return;
-  result_.verdict = Verdict::kViolates;
-  result_.check = Check::kCompletion;
   Explanation explanation;
   explanation.check = Check::kCompletion;
   explanation.remark =
-      "no state that satisfies " + *result_.assumed_start + " is what the event " + (is_initial ? "shows" : "read");
-  result_.explanations.push_back(std::move(explanation));
-  is_final_ = true;
+      "no state that satisfies " + *report.assumed_start + " is what the event " + (is_initial ? "shows" : "read");
+  verdict_.Violate(std::move(explanation), where);
 }
 
 // States that cannot be listed: the variable whose set has no end is named.
-void Checker::FailAtInfinite(const std::vector<ExprId>& conjuncts, const eval::EvalError& error,
-                             const EventReference& where) {
+void StartSearch::FailAtInfinite(const std::vector<ExprId>& conjuncts, const eval::EvalError& error,
+                                 const EventReference& where) {
   std::string variable;
   for (const ExprId id : conjuncts) {
-    const tla::Span& span = program_->expr(id).span;
+    const tla::Span& span = program_.expr(id).span;
     const auto begin = [](const tla::Span& s) { return std::pair(s.line, s.column); };
     const auto end = [](const tla::Span& s) { return std::pair(s.end_line, s.end_column); };
     const bool holds_it =
         span.file == error.span.file && begin(span) <= begin(error.span) && end(error.span) <= end(span);
-    const auto given = GivenVariable(*program_, id);
-    if (holds_it && given) variable = program_->spec->variables[*given].name;
+    const auto given = GivenVariable(program_, id);
+    if (holds_it && given) variable = program_.spec->variables[*given].name;
   }
   frontier_.clear();
-  FailAtLimit("start", 0,
-              "an event that shows " + (variable.empty() ? "all variables" : variable) +
-                  " first, or a predicate --start that bounds it",
-              where);
-  result_.warnings.push_back("the states that satisfy " + *result_.assumed_start +
-                             " cannot be listed: " + (variable.empty() ? "" : variable + ": ") + error.message);
+  verdict_.HitLimit({"start", 0,
+                     "an event that shows " + (variable.empty() ? "all variables" : variable) +
+                         " first, or a predicate --start that bounds it"},
+                    where);
+  verdict_.Warn("the states that satisfy " + *verdict_.report().assumed_start +
+                " cannot be listed: " + (variable.empty() ? "" : variable + ": ") + error.message);
 }
 
 }  // namespace kelpie::refine

@@ -50,6 +50,10 @@ struct EventReference {
   trace::EventKind kind = trace::EventKind::kStep;
 };
 
+// Into `where`: the kind of the event, and the action and arguments that it claims for `claimed_spec`.
+void DescribeClaim(const program::Program& program, const std::string& claimed_spec, const trace::Event& event,
+                   EventReference& where);
+
 // Who wrote a place in the state last.
 struct Writer {
   std::string location;
@@ -94,6 +98,13 @@ struct LimitReached {
   std::string name;
   std::uint64_t value = 0;
   std::string option;
+};
+
+// Why a search may have missed states. It goes on, but can no longer refute the trace.
+struct Gap {
+  LimitReached limit;
+  std::string warning = {};  // empty: none is printed
+  bool overrides = false;    // its limit is reported in place of an earlier gap's
 };
 
 struct Vacuity {
@@ -164,6 +175,8 @@ struct CheckResult {
   std::optional<observe::BadInput> bad_input;  // kBadInput
   std::vector<std::string> warnings;
 };
+
+[[nodiscard]] observe::BadInput LateInitError();
 
 // Whether the walk ended at an event that another order of the events might explain.
 [[nodiscard]] bool DependsOnOrder(const CheckResult& result);

@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -54,5 +55,15 @@ struct WayStep {
   ~WayStep();  // a long chain without a deep stack
 };
 using Way = std::shared_ptr<const WayStep>;
+
+class Inversion;
+
+// `way`, which ends in `before`, and one more step. Null: `before` is the initial state.
+[[nodiscard]] Way ExtendWay(const Way& way, const eval::State& before, const eval::State& after, WitnessKind kind,
+                            const std::optional<eval::ClaimedAction>& claim, std::uint64_t index,
+                            const trace::EventId& event);
+// The behavior that ends in the state `last`. Cost: each step is evaluated once more, for its action and arguments.
+[[nodiscard]] std::vector<WitnessStep> WitnessOf(const Way& end, const eval::State& last, eval::Evaluator& evaluator,
+                                                 Inversion& inversion);
 
 }  // namespace kelpie::refine

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "checker/refine/checker.h"
+#include "checker/refine/hidden_steps.h"
 #include "checker/value/value_order.h"
 #include "trace/value/event_names.h"
 
@@ -166,67 +166,57 @@ std::vector<SensitivityCount> SensitivityProbe::Counts() const {
 }
 
 namespace {
-constexpr std::size_t kBehindMax = 16;  // states that are followed; where there are more, nothing is refused for sure
-}  // namespace
 
-Frontier Checker::Behind(const Frontier& from, const ObservedStep& step, bool is_stutter) {
+constexpr std::size_t kBehindMax = 16;  // states that are followed; where there are more, nothing is refused for sure
+
+// The states that a step leads to from these, no more than a few.
+Frontier FewSuccessors(Stepper& stepper, const Frontier& from, const ObservedStep& step, const StepContext& context,
+                       StepResult& result) {
   Frontier behind;
   for (const Candidate& candidate : from) {
     if (behind.size() > kBehindMax) break;
     const eval::State& state = candidate.state;
-    if (is_stutter) {
-      if (IsObservedIn(state, step)) behind.push_back({state, nullptr});
+    if (context.is_observation()) {
+      if (Stepper::IsObservedIn(state, step, result)) behind.push_back({state, nullptr});
       continue;
     }
     std::optional<ObservedStep> computed;
-    const ObservedStep* said = SaidIn(state, step, computed);
+    const ObservedStep* said = Stepper::Bind(state, step, computed, result);
     if (said == nullptr) continue;
-    const auto pinned = observe::PinnedValues(*said, program_->spec->variables.size());
+    const auto pinned = observe::PinnedValues(*said, state.size());
     eval::SuccessorRequest request;
     request.claim = said->action ? &*said->action : nullptr;
     request.pinned = &pinned;
-    const auto status = evaluator_->Successors(state, request, [&](const eval::Successor& successor) {
-      const std::optional<eval::EvalError> met = std::exchange(step_error_, std::nullopt);
-      const bool is_accepted = !JudgeSuccessor(state, *said, successor.state) && !step_error_;
-      if (is_accepted) behind.push_back({successor.state, nullptr});
-      if (met) step_error_ = met;
+    const auto status = stepper.evaluator().Successors(state, request, [&](const eval::Successor& successor) {
+      if (!stepper.CheckSuccessor(state, *said, successor.state, context.is_one_of_many, result))
+        behind.push_back({successor.state, nullptr});
       return behind.size() <= kBehindMax;
     });
-    if (status) step_error_ = status;
+    if (status) result.error = status;
   }
   return behind;
 }
 
-void Checker::Probe(const ObservedStep& step, bool is_stutter) {
-  if (!probe_) return;
-  const std::optional<eval::EvalError> step_error = step_error_;
-  const auto with_hidden = [&](const Frontier& from) -> std::optional<Frontier> {
-    if (hidden_claims_.empty()) return from;
-    const CheckResult told = result_;
-    Frontier real = std::exchange(frontier_, from);
-    TakeHidden(present_);
-    result_ = told;
-    Frontier reached = std::exchange(frontier_, std::move(real));
-    if (std::exchange(is_final_, false)) return std::nullopt;
-    return reached;
-  };
-  probe_->Follow(frontier_, [&](const Frontier& from) -> std::optional<Frontier> {
-    step_error_.reset();
-    const std::optional<Frontier> reached = with_hidden(from);
-    if (!reached) return std::nullopt;
-    Frontier behind = Behind(*reached, step, is_stutter);
-    if (step_error_ || behind.size() > kBehindMax) return std::nullopt;
+}  // namespace
+
+void ProbeStep(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier, const ObservedStep& step,
+               const StepContext& context, SensitivityProbe& probe) {
+  probe.Follow(frontier, [&](Frontier from) -> std::optional<Frontier> {
+    StepResult result;
+    if (!hidden.empty()) hidden.Closure(from, context.where, nullptr, result);
+    if (result.limit) return std::nullopt;
+    Frontier behind = FewSuccessors(stepper, from, step, context, result);
+    if (result.error || behind.size() > kBehindMax) return std::nullopt;
     return behind;
   });
-  probe_->Try(step, [&](const ObservedStep& altered, Frontier& behind) {
-    step_error_.reset();
-    behind = Behind(frontier_, altered, is_stutter);
+  probe.Try(step, [&](const ObservedStep& altered, Frontier& behind) {
+    StepResult result;
+    behind = FewSuccessors(stepper, frontier, altered, context, result);
     const bool is_accepted = !behind.empty();
-    if (step_error_ || behind.size() > kBehindMax) behind.clear();
+    if (result.error || behind.size() > kBehindMax) behind.clear();
     if (is_accepted) return SensitivityProbe::Answer::kAccepted;
-    return step_error_ ? SensitivityProbe::Answer::kUndecided : SensitivityProbe::Answer::kRejected;
+    return result.error ? SensitivityProbe::Answer::kUndecided : SensitivityProbe::Answer::kRejected;
   });
-  step_error_ = step_error;
 }
 
 }  // namespace kelpie::refine

@@ -78,4 +78,12 @@ class SensitivityProbe {
   std::vector<Followed> followed_;
 };
 
+class HiddenSteps;
+class Stepper;
+struct StepContext;
+
+// Before a step is taken from the frontier: follows the earlier alterations over it, and tries its own.
+void ProbeStep(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier, const observe::ObservedStep& step,
+               const StepContext& context, SensitivityProbe& probe);
+
 }  // namespace kelpie::refine

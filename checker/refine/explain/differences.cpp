@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::uint64_t kOtherKind = 1'000'000;  // farther than values of one kind mostly are
 
-std::uint64_t Gap(std::int64_t a, std::int64_t b) {
+std::uint64_t NumberDistance(std::int64_t a, std::int64_t b) {
   const auto [low, high] = std::minmax(a, b);
   const std::uint64_t gap = static_cast<std::uint64_t>(high) - static_cast<std::uint64_t>(low);
   return std::min(gap, kOtherKind);
@@ -93,11 +93,11 @@ void AddPlaces(const Mismatch& mismatch, std::size_t places_max, std::vector<Mis
 
 std::uint64_t Distance(const Value& a, const Value& b) {
   if (eval::Same(a, b)) return 0;
-  if (a.is_int() && b.is_int()) return Gap(a.as_int(), b.as_int());
+  if (a.is_int() && b.is_int()) return NumberDistance(a.as_int(), b.as_int());
   if (a.is_set() && b.is_set()) return Without(a, b).size() + Without(b, a).size();
   if (a.is_function() && b.is_function()) {
     if (!HaveOneDomain(a, b))
-      return kOtherKind / 2 + Gap(static_cast<std::int64_t>(a.size()), static_cast<std::int64_t>(b.size()));
+      return kOtherKind / 2 + NumberDistance(static_cast<std::int64_t>(a.size()), static_cast<std::int64_t>(b.size()));
     std::uint64_t sum = 0;
     for (std::size_t i = 0; i < a.size(); ++i) sum += Distance(a.item(i), *b.Apply(a.Key(i)));
     return sum;

@@ -56,17 +56,18 @@ Explanation ExplainInitialProperty(eval::Evaluator& evaluator, const eval::Const
 }
 
 // The conjuncts up to the first that is false, as for a guard.
-void Checker::Explainer::ExplainBroken(const State& before, const State& after, Explanation& explanation) {
-  const program::Program& program = *checker_.program_;
+void ExplainBroken(Stepper& stepper, const State& before, const State& after, Explanation& explanation) {
+  const program::Program& program = stepper.program();
+  eval::Status ignored;
   const bool is_invariant = explanation.check == Check::kInvariant;
   resolve::ExprId formula;
   if (const eval::WorkLimit as_in_the_check(eval::WorkLimit::kNone); is_invariant) {
-    explanation.name = checker_.BrokenInvariant(after, nullptr).value_or("");
+    explanation.name = stepper.properties().BrokenInvariant(after, ignored).value_or("");
     const auto named = std::find_if(program.invariants.begin(), program.invariants.end(),
                                     [&](const auto& one) { return one.name == explanation.name; });
     if (named != program.invariants.end()) formula = named->expr;
   } else {
-    explanation.name = checker_.BrokenProperty(before, after, eval::ChangedBits(before, after)).value_or("");
+    explanation.name = stepper.properties().BrokenProperty(before, after, ignored).value_or("");
     const auto named = std::find_if(program.action_properties.begin(), program.action_properties.end(),
                                     [&](const auto& one) { return one.name == explanation.name; });
     if (named != program.action_properties.end()) formula = named->action;
@@ -75,11 +76,11 @@ void Checker::Explainer::ExplainBroken(const State& before, const State& after, 
     explanation.span = program.spec->definition(*named).name_span;
   if (!formula.is_valid()) return;
   for (const resolve::ExprId conjunct : program::ConjunctsOf(program, formula)) {
-    const auto holds = checker_.evaluator_->Holds(conjunct, is_invariant ? &after : &before, &after);
+    const auto holds = stepper.evaluator().Holds(conjunct, is_invariant ? &after : &before, &after);
     if (!holds.ok()) return;
     if (!holds.value()) {
       explanation.conjuncts.push_back(
-          DescribeFalse(program, checker_.constants_, conjunct, is_invariant ? after : before, after));
+          DescribeFalse(program, stepper.constants(), conjunct, is_invariant ? after : before, after));
       return;
     }
     eval::ConjunctValue& passed = explanation.conjuncts.emplace_back();
@@ -89,12 +90,13 @@ void Checker::Explainer::ExplainBroken(const State& before, const State& after, 
 }
 
 // The places where the nearest initial state differs. Where Init lists none, its first false conjunct.
-void Checker::Explainer::ExplainInitial(Explanation& explanation) {
+void ExplainInitial(eval::Evaluator& evaluator, const eval::ConstantValues& constants,
+                    const observe::ObservedStep& initial, Explanation& explanation) {
   constexpr std::size_t kSeenMax = 10'000;  // initial states; enough to name a near one
-  const program::Program& program = *checker_.program_;
+  const program::Program& program = evaluator.program();
   observe::ObservedStep shown;
-  shown.updates = step_.reads;
-  shown.updates.insert(shown.updates.end(), step_.updates.begin(), step_.updates.end());
+  shown.updates = initial.reads;
+  shown.updates.insert(shown.updates.end(), initial.updates.begin(), initial.updates.end());
   std::optional<std::pair<std::size_t, std::uint64_t>> least;  // places that differ, and by how much
   std::size_t seen = 0;
   const auto visit = [&](const State& state) {
@@ -111,7 +113,7 @@ void Checker::Explainer::ExplainInitial(Explanation& explanation) {
     }
     return ++seen < kSeenMax;
   };
-  (void)checker_.evaluator_->InitialStates(visit);
+  (void)evaluator.InitialStates(visit);
   if (least) return;
   State state;
   for (const auto& value : observe::PinnedValues(shown, program.spec->variables.size())) {
@@ -120,10 +122,10 @@ void Checker::Explainer::ExplainInitial(Explanation& explanation) {
   }
   for (const resolve::ExprId init : program.init) {
     for (const resolve::ExprId conjunct : program::ConjunctsOf(program, init)) {
-      const auto holds = checker_.evaluator_->Holds(conjunct, &state);
+      const auto holds = evaluator.Holds(conjunct, &state);
       if (!holds.ok()) return;
       if (holds.value()) continue;
-      explanation.conjuncts.push_back(DescribeFalse(program, checker_.constants_, conjunct, state, state));
+      explanation.conjuncts.push_back(DescribeFalse(program, constants, conjunct, state, state));
       return;
     }
   }

@@ -4,23 +4,29 @@
 #include <string>
 #include <vector>
 
-#include "checker/refine/checker.h"
+#include "checker/refine/explain/repairs.h"
+#include "checker/refine/explain/writers.h"
+#include "checker/refine/stepper.h"
 
 namespace kelpie::refine {
 
-// Looks at states by the checker's judgement, in front of the refused event. Cost: that of a few steps, and
-// at most Budget::explain_work_max.
-class Checker::Explainer {
+// Cost: that of a few steps. The caller bounds it with an eval::WorkLimit.
+class Explainer {
  public:
-  Explainer(Checker& checker, const observe::ObservedStep& step, const EventReference& where, bool is_stutter)
-      : checker_(checker), step_(step), where_(where), is_stutter_(is_stutter) {}
+  // `frontier` and `writers`: before the rejected step. All references outlive the object.
+  Explainer(Stepper& stepper, const Frontier& frontier, const Writers& writers, const observe::ObservedStep& step,
+            const StepContext& context)
+      : stepper_(stepper),
+        program_(stepper.program()),
+        frontier_(frontier),
+        writers_(writers),
+        step_(step),
+        context_(context) {}
 
-  // Of candidates that died in the same way the nearest stands for all.
-  [[nodiscard]] std::vector<Explanation> Explain();
-  // explain_broken.cpp. The step is what an init event shows, and no initial state agrees with it.
-  void ExplainInitial(Explanation& explanation);
-  // Of the events before, as far as they are kept. Nothing where one state alone explains them.
-  [[nodiscard]] std::vector<OpenArgument> OpenArguments();
+  // Of candidates that died in the same way the nearest stands for all. `furthest_failed`: as the search found it.
+  // Into `updates`: what the step shows, as it is bound in the first candidate.
+  [[nodiscard]] std::vector<Explanation> Explain(std::optional<Check> furthest_failed,
+                                                 std::vector<observe::Fact>& updates);
 
  private:
   using State = eval::State;
@@ -44,23 +50,41 @@ class Checker::Explainer {
                     Explanation& explanation);
   // The conjuncts of an action as it was taken, with a next state that it does not lead to.
   [[nodiscard]] eval::NearestMiss Miss(const State& state, const eval::ActionInstance& action, const Pinned& next);
-  // explain_broken.cpp. What of the invariant or property is false, and of which values.
-  void ExplainBroken(const State& before, const State& after, Explanation& explanation);
-  // unclaimed_action.cpp. Of a step without a claimed action: the one that would show this, if only it were enabled.
+  // Of a step without a claimed action: the one that would show this, if only it were enabled.
   // False: there is none.
   bool ExplainUnclaimed(const State& state, const observe::ObservedStep& said, Explanation& explanation);
 
-  void SetMismatches(const observe::ObservedStep& said, const State& before, const State& after,
-                     Explanation& explanation) const;
   void AddWriters(Explanation& explanation);
   [[nodiscard]] std::vector<Explanation> MergeAlike(std::vector<Explanation> explanations) const;
 
-  Checker& checker_;
+  Stepper& stepper_;
+  const program::Program& program_;
+  const Frontier& frontier_;
+  const Writers& writers_;
   const observe::ObservedStep& step_;
-  const EventReference& where_;
-  bool is_stutter_;
+  const StepContext& context_;
+  StepResult ignored_;  // the search has reported its errors already
 };
 
+// Sets `mismatch` and `also`: the first few places where the step differs from what the event shows.
+void SetMismatches(const observe::ObservedStep& said, const eval::State& before, const eval::State& after,
+                   Explanation& explanation);
+// "<consequence>: the limit max-explain ... was reached".
+[[nodiscard]] std::string WorkLimitWarning(const std::string& consequence, const Budget& budget);
+
+// --- open_arguments.cpp
+
+// Of the events before, as far as they are kept. Nothing where one state alone explains them.
+[[nodiscard]] std::vector<OpenArgument> FindOpenArguments(eval::Evaluator& evaluator, const Frontier& frontier,
+                                                          const RecentEvents& recent);
+
+// --- explain_broken.cpp
+
+// What of the invariant or property is false, and of which values. Requires: `explanation.check` says which it is.
+void ExplainBroken(Stepper& stepper, const eval::State& before, const eval::State& after, Explanation& explanation);
+// No initial state agrees with what an init event shows.
+void ExplainInitial(eval::Evaluator& evaluator, const eval::ConstantValues& constants,
+                    const observe::ObservedStep& initial, Explanation& explanation);
 // Why a state breaks Program::initial_property_exprs[index].
 [[nodiscard]] Explanation ExplainInitialProperty(eval::Evaluator& evaluator, const eval::ConstantValues& constants,
                                                  std::size_t index, const eval::State& state);

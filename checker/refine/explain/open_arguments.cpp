@@ -11,14 +11,14 @@ using eval::State;
 using eval::Value;
 
 // Backwards over the frontiers that are kept for repairs, along the steps that end in a state which was refused.
-std::vector<OpenArgument> Checker::Explainer::OpenArguments() {
+std::vector<OpenArgument> FindOpenArguments(eval::Evaluator& evaluator, const Frontier& frontier,
+                                            const RecentEvents& recent) {
   constexpr std::size_t kStatesMax = 200;  // in front of one event
   constexpr std::size_t kValuesMax = 20;   // of one argument
   std::vector<OpenArgument> open;
-  if (checker_.frontier_.size() < 2) return open;
-  std::vector<State> behind;
-  for (const Candidate& candidate : checker_.frontier_) behind.push_back(candidate.state);
-  const std::vector<const MetEvent*> events = checker_.recent_.all();
+  if (frontier.size() < 2) return open;
+  std::vector<State> behind = StatesOf(frontier);
+  const std::vector<const MetEvent*> events = recent.all();
   for (auto event = events.rbegin(); event != events.rend() && !behind.empty(); ++event) {
     const observe::ObservedStep& step = (**event).step;
     if ((**event).is_observation) continue;
@@ -27,11 +27,11 @@ std::vector<OpenArgument> Checker::Explainer::OpenArguments() {
     std::vector<State> before;
     for (const Candidate& candidate : (**event).frontier) {
       bool leads_on = false;
-      const auto pinned = observe::PinnedValues(step, checker_.program_->spec->variables.size());
+      const auto pinned = observe::PinnedValues(step, candidate.state.size());
       eval::SuccessorRequest request;
       request.claim = step.action ? &*step.action : nullptr;
       request.pinned = &pinned;
-      (void)checker_.evaluator_->Successors(candidate.state, request, [&](const eval::Successor& successor) {
+      (void)evaluator.Successors(candidate.state, request, [&](const eval::Successor& successor) {
         const bool is_refused = std::any_of(
             behind.begin(), behind.end(), [&](const State& state) { return eval::SameState(state, successor.state); });
         if (!is_refused) return true;

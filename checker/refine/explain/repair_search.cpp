@@ -1,11 +1,19 @@
 #include "checker/refine/explain/repair_search.h"
 
 #include <algorithm>
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
 #include <unordered_map>
 #include <utility>
+#include <vector>
 
+#include "checker/eval/work_limit.h"
 #include "checker/refine/event_number.h"
 #include "checker/refine/explain/differences.h"
+#include "checker/refine/explain/explainer.h"
+#include "checker/refine/explain/trial_steps.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -13,7 +21,21 @@ namespace kelpie::refine {
 using eval::State;
 using observe::ObservedStep;
 
+const char* NameOf(RepairKind kind) {
+  switch (kind) {
+    case RepairKind::kValue: return "value";
+    case RepairKind::kArgument: return "argument";
+    case RepairKind::kSwap: return "swap";
+    case RepairKind::kWithout: return "without";
+    case RepairKind::kHidden: return "hidden";
+    case RepairKind::kOtherAction: return "other_action";
+  }
+  return "";
+}
+
 namespace {
+
+constexpr std::size_t kRepairStatesMax = 100;  // in front of one event: enough to tell how far a repair goes
 
 std::string ActionText(const std::string& name, const std::vector<std::pair<std::string, eval::Value>>& arguments) {
   std::string text = name;
@@ -28,13 +50,182 @@ std::string ListOf(const std::set<std::string>& names) {
   return text;
 }
 
-}  // namespace
+class Repairs {
+ public:
+  Repairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier, const History& history);
 
-std::string Checker::Repairs::NameOfEvent(std::size_t at) const {
+  // First those that help, the best first.
+  std::vector<Repair> Find();
+  [[nodiscard]] bool is_cut_off() const { return is_cut_off_; }
+  [[nodiscard]] bool is_out_of_queries() const { return steps_.is_out_of_queries(); }
+
+ private:
+  struct Unreported {
+    std::string name;
+    program::ClaimPaths paths;
+  };
+  struct WalkEnd {
+    std::size_t at = 0;      // the first event that is not explained; the end of the line: all are
+    bool is_certain = true;  // false: the search was incomplete, and may have missed a step for that event
+  };
+  // An argument of a claim.
+  struct Argument {
+    std::string name;
+    eval::Value claimed;
+    bool is_parameter = false;  // else it is a bound variable
+    // The step with another value for it, or with none.
+    std::function<observe::ObservedStep(const std::optional<eval::Value>&)> step_with;
+  };
+
+  [[nodiscard]] Frontier Behind(const Frontier& from, const MetEvent& event);
+  // How far the events from `at` on are explained. `from` is behind an event: hidden steps may come first.
+  [[nodiscard]] WalkEnd Walk(Frontier from, std::size_t at);
+  // The same where `from` has the hidden steps before that event already.
+  [[nodiscard]] WalkEnd WalkAfterHidden(Frontier from, std::size_t at);
+  void Note(Repair repair, WalkEnd end);
+  // Only if every search since steps_.gap_count() was `gaps_before` has been complete.
+  void NoteInVain(RepairKind kind, std::string text, std::uint64_t gaps_before);
+  [[nodiscard]] std::vector<Repair> InOrder();
+
+  void TryEvent(std::size_t at);
+  void TryValues(std::size_t at);
+  void TryArguments(std::size_t at);
+  // With one argument left open: what would do in its place?
+  void TryArgument(std::size_t at, const Argument& argument);
+  void TrySwap(std::size_t at);  // with the one before it
+  void TryWithout(std::size_t at);
+  void TryHidden(std::size_t at);
+  void TryHiddenBounds();
+  void NoteBounds(const std::vector<std::uint64_t>& taken, WalkEnd end);
+  void TryOtherAction(std::size_t at);
+  void TryThen(std::size_t at);
+
+  [[nodiscard]] std::string NameOfEvent(std::size_t at) const;
+  [[nodiscard]] bool Helped(RepairKind kind) const;
+
+  Stepper& stepper_;
+  const program::Program& program_;
+  const HiddenSteps& hidden_;
+  bool is_alone_;  // RefusedEvent::is_alone
+  TrialSteps steps_;
+  const Frontier& frontier_;           // in front of the refused event
+  std::vector<const MetEvent*> line_;  // explained ones, the refused one, those behind it
+  std::size_t refused_ = 0;            // in the line
+  std::vector<Unreported> unreported_;
+  std::map<std::string, Repair> found_;  // by what is changed
+  std::vector<Repair> in_vain_;
+  bool is_cut_off_ = false;  // the refused event itself was not looked at in all ways
+};
+
+// --- how far the line is explained when one event is changed, and which changes come first
+
+Repairs::Repairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier, const History& history)
+    : stepper_(stepper),
+      program_(stepper.program()),
+      hidden_(hidden),
+      is_alone_(history.refused().is_alone),
+      steps_(stepper, hidden, frontier.size() > 1),
+      frontier_(frontier),
+      line_(history.recent().all()),
+      refused_(line_.size()) {
+  line_.push_back(&history.refused().event);
+  for (const MetEvent& event : history.refused().ahead) line_.push_back(&event);
+  for (const auto& action : program_.actions) {
+    if (action.is_leaf) unreported_.push_back({action.name, program::FindClaimPaths(program_, action.definition)});
+  }
+}
+
+Frontier Repairs::Behind(const Frontier& from, const MetEvent& event) {
+  Frontier reached;
+  for (const Candidate& candidate : from) {
+    if (reached.size() > kRepairStatesMax) break;
+    if (event.is_observation) {
+      if (steps_.IsObserved(candidate.state, event.step)) reached.push_back(candidate);
+      continue;
+    }
+    steps_.ForEach(candidate.state, event.step, [&](const eval::Successor& successor) {
+      reached.push_back({successor.state, nullptr});
+      return reached.size() <= kRepairStatesMax;
+    });
+  }
+  if (reached.size() > kRepairStatesMax) steps_.NoteGap();
+  MergeEqual(reached);
+  return reached;
+}
+
+Repairs::WalkEnd Repairs::Walk(Frontier from, std::size_t at) {
+  if (at == line_.size()) return {at};
+  const std::uint64_t gaps_before = steps_.gap_count();
+  WalkEnd end = WalkAfterHidden(steps_.WithHidden(std::move(from), line_[at]->index), at);
+  end.is_certain = steps_.gap_count() == gaps_before;
+  return end;
+}
+
+Repairs::WalkEnd Repairs::WalkAfterHidden(Frontier from, std::size_t at) {
+  if (at == line_.size()) return {at};
+  const std::uint64_t gaps_before = steps_.gap_count();
+  from = Behind(from, *line_[at]);
+  WalkEnd end = from.empty() ? WalkEnd{at} : Walk(std::move(from), at + 1);
+  end.is_certain = steps_.gap_count() == gaps_before;
+  return end;
+}
+
+void Repairs::Note(Repair repair, WalkEnd end) {
+  if (end.at <= refused_) return;
+  repair.helps = true;
+  repair.behind = end.at - refused_ - 1;
+  if (end.at < line_.size() && end.is_certain) {
+    repair.refused_then = line_[end.at]->index;
+    repair.refused_then_id = line_[end.at]->id;
+  }
+  const auto changed =
+      std::find_if(line_.begin(), line_.end(), [&](const MetEvent* e) { return e->index == repair.event; });
+  if (changed != line_.end()) repair.event_id = (**changed).id;
+  // The same step unreported in front of one event or another one is one repair.
+  const std::string where = repair.kind == RepairKind::kHidden ? "" : std::to_string(repair.event);
+  const std::string key = std::string(NameOf(repair.kind)) + " " + where + " " + repair.subject;
+  const auto [known, is_new] = found_.try_emplace(key, repair);
+  if (!is_new && known->second.behind < repair.behind) known->second = std::move(repair);
+}
+
+void Repairs::NoteInVain(RepairKind kind, std::string text, std::uint64_t gaps_before) {
+  // An event that is not alone is one of several steps, or was refused in a sample of the states before it.
+  if (steps_.gap_count() > gaps_before || steps_.is_spent() || !is_alone_ || Helped(kind)) return;
+  in_vain_.push_back({kind, false, std::move(text), line_[refused_]->index, "", {}, 0, 0, line_[refused_]->id});
+}
+
+bool Repairs::Helped(RepairKind kind) const {
+  return std::any_of(found_.begin(), found_.end(), [&](const auto& one) { return one.second.kind == kind; });
+}
+
+// What explains the most; then what is near to the refused event; then the plainer change.
+std::vector<Repair> Repairs::InOrder() {
+  std::vector<Repair> repairs;
+  std::uint64_t furthest = 0;
+  for (const auto& [key, repair] : found_) furthest = std::max(furthest, repair.behind);
+  const std::uint64_t refused = line_[refused_]->index;
+  for (auto& [key, repair] : found_) {
+    // Of an earlier event only what explains the line as far as anything does.
+    const bool is_near = repair.event >= refused || repair.kind == RepairKind::kSwap ||
+                         (repair.kind == RepairKind::kWithout && repair.event + 1 == refused);
+    if (is_near || repair.behind == furthest) repairs.push_back(std::move(repair));
+  }
+  std::stable_sort(repairs.begin(), repairs.end(), [](const Repair& a, const Repair& b) {
+    if (a.behind != b.behind) return a.behind > b.behind;
+    if (a.event != b.event) return a.event > b.event;
+    return a.kind < b.kind;
+  });
+  repairs.insert(repairs.end(), in_vain_.begin(), in_vain_.end());
+  return repairs;
+}
+
+// --- the changes
+
+std::string Repairs::NameOfEvent(std::size_t at) const {
   return at == refused_ ? "it" : "event " + EventNumber(line_[at]->index, line_[at]->id);
 }
 
-std::vector<Repair> Checker::Repairs::Find() {
+std::vector<Repair> Repairs::Find() {
   TryEvent(refused_);
   TryHiddenBounds();
   TryOtherAction(refused_);
@@ -45,7 +236,7 @@ std::vector<Repair> Checker::Repairs::Find() {
   return InOrder();
 }
 
-void Checker::Repairs::TryEvent(std::size_t at) {
+void Repairs::TryEvent(std::size_t at) {
   TryValues(at);
   TryArguments(at);
   TrySwap(at);
@@ -55,7 +246,7 @@ void Checker::Repairs::TryEvent(std::size_t at) {
   TryHidden(at);
 }
 
-void Checker::Repairs::TryValues(std::size_t at) {
+void Repairs::TryValues(std::size_t at) {
   const MetEvent& event = *line_[at];
   const Frontier& from = at == refused_ ? frontier_ : event.frontier;
   const std::size_t read_count = event.step.reads.size();
@@ -97,15 +288,14 @@ void Checker::Repairs::TryValues(std::size_t at) {
       auto& one = *reached_one;
       observe::StatePath path = fact.path;
       const bool is_set = fact.op == trace::UpdateOp::kSet && fact.pattern.is_exact() && one.second;
-      std::string place = observe::PathText(*checker_.program_, path);
+      std::string place = observe::PathText(program_, path);
       std::string what = "what " + NameOfEvent(at) + (is_read ? " read of " : " shows of ") + place + " were ignored";
       if (is_set) {
         eval::Value shown = fact.pattern.value();
         eval::Value real = *one.second;
         GoToDifference(path, shown, real);
         what = NameOfEvent(at) + (is_read ? " had read " : (at == refused_ ? " showed " : " had shown ")) +
-               observe::PathText(*checker_.program_, path) + " = " + ShortText(real) + " instead of " +
-               ShortText(shown);
+               observe::PathText(program_, path) + " = " + ShortText(real) + " instead of " + ShortText(shown);
       }
       Note({RepairKind::kValue, true, std::move(what), event.index, place, {}, 0, 0},
            Walk(std::move(one.first), at + 1));
@@ -115,7 +305,7 @@ void Checker::Repairs::TryValues(std::size_t at) {
   if (at == refused_ && is_any) NoteInVain(RepairKind::kValue, "another value of one place that it shows", gaps_before);
 }
 
-void Checker::Repairs::TryArgument(std::size_t at, const Argument& argument) {
+void Repairs::TryArgument(std::size_t at, const Argument& argument) {
   const MetEvent& event = *line_[at];
   const Frontier& from = at == refused_ ? frontier_ : event.frontier;
   const ObservedStep open = argument.step_with(std::nullopt);
@@ -138,8 +328,8 @@ void Checker::Repairs::TryArgument(std::size_t at, const Argument& argument) {
       if (!is_named) unnamed.push_back({successor.state, nullptr});
       return true;
     });
-    const auto shown = unnamed.empty() ? std::nullopt
-                                       : checker_.inversion_.Complete(*open.action, candidate.state, open.updates);
+    const auto shown =
+        unnamed.empty() ? std::nullopt : stepper_.inversion().Complete(*open.action, candidate.state, open.updates);
     for (std::size_t i = 0; shown && i < shown->bound.size(); ++i) guesses.insert(shown->bound[i].second);
   }
   guesses.erase(argument.claimed);
@@ -160,7 +350,7 @@ void Checker::Repairs::TryArgument(std::size_t at, const Argument& argument) {
   if (reached.empty() && !unnamed.empty()) note("another value than " + claimed, std::move(unnamed));
 }
 
-void Checker::Repairs::TryArguments(std::size_t at) {
+void Repairs::TryArguments(std::size_t at) {
   const ObservedStep& step = line_[at]->step;
   if (line_[at]->is_observation || !step.action) return;
   std::set<std::string> tried;
@@ -169,7 +359,7 @@ void Checker::Repairs::TryArguments(std::size_t at) {
     TryArgument(at, argument);
     if (steps_.gap_count() == gaps_before) tried.insert(argument.name);
   };
-  const auto& parameters = checker_.program_->spec->definition(step.action->paths->definition).parameters;
+  const auto& parameters = program_.spec->definition(step.action->paths->definition).parameters;
   for (std::size_t i = 0; i < step.action->parameters.size(); ++i) {
     if (!step.action->parameters[i]) continue;
     try_one({parameters[i].name, *step.action->parameters[i], true, [&](const std::optional<eval::Value>& value) {
@@ -191,7 +381,7 @@ void Checker::Repairs::TryArguments(std::size_t at) {
     NoteInVain(RepairKind::kArgument, "another value of " + ListOf(tried), steps_.gap_count());
 }
 
-void Checker::Repairs::TrySwap(std::size_t at) {
+void Repairs::TrySwap(std::size_t at) {
   if (at == 0) return;
   const MetEvent& first = *line_[at - 1];
   const MetEvent& second = *line_[at];
@@ -207,7 +397,7 @@ void Checker::Repairs::TrySwap(std::size_t at) {
   if (at == refused_) NoteInVain(RepairKind::kSwap, "swapping " + events, gaps_before);
 }
 
-void Checker::Repairs::TryWithout(std::size_t at) {
+void Repairs::TryWithout(std::size_t at) {
   const MetEvent& event = *line_[at];
   const std::uint64_t gaps_before = steps_.gap_count();
   const WalkEnd end = WalkAfterHidden(at == refused_ ? frontier_ : event.frontier, at + 1);
@@ -227,13 +417,13 @@ void Checker::Repairs::TryWithout(std::size_t at) {
 }
 
 // One step of Next that nobody reported. Of each action the instance that explains the most is named.
-void Checker::Repairs::TryHidden(std::size_t at) {
+void Repairs::TryHidden(std::size_t at) {
   std::set<std::string> tried;
   for (const Unreported& action : unreported_) {
     ObservedStep hidden;
     hidden.action.emplace();
     hidden.action->paths = &action.paths;
-    hidden.action->parameters.resize(checker_.program_->spec->definition(action.paths.definition).parameters.size());
+    hidden.action->parameters.resize(program_.spec->definition(action.paths.definition).parameters.size());
     const std::uint64_t gaps_before = steps_.gap_count();
     std::vector<std::pair<State, std::vector<std::pair<std::string, eval::Value>>>> reached;
     for (const Candidate& candidate : at == refused_ ? frontier_ : line_[at]->frontier) {
@@ -255,19 +445,15 @@ void Checker::Repairs::TryHidden(std::size_t at) {
     NoteInVain(RepairKind::kHidden, "one unreported step before it (" + ListOf(tried) + ")", steps_.gap_count());
 }
 
-namespace {
-
 // A state behind hidden steps, and how often each declared action was taken since the event before.
 struct HiddenWay {
   State state;
   std::vector<std::uint64_t> taken;
 };
 
-}  // namespace
-
 // Breadth first, so that the bounds that are named exceed the declared ones by as little as possible.
-void Checker::Repairs::TryHiddenBounds() {
-  const std::vector<HiddenAction>& declared = checker_.budget_.hidden.actions;
+void Repairs::TryHiddenBounds() {
+  const std::vector<HiddenAction>& declared = stepper_.budget().hidden.actions;
   if (declared.empty()) return;
   const std::uint64_t gaps_before = steps_.gap_count();
   std::vector<HiddenWay> ways;
@@ -298,7 +484,7 @@ void Checker::Repairs::TryHiddenBounds() {
     }
     for (std::size_t action = 0; action < declared.size(); ++action) {
       ObservedStep hidden;
-      hidden.action = checker_.hidden_claims_[action];
+      hidden.action = hidden_.claims()[action];
       std::vector<std::uint64_t> taken = way.taken;
       ++taken[action];
       steps_.ForEachBefore(nullptr, way.state, hidden, [&](const eval::Successor& successor) {
@@ -307,13 +493,13 @@ void Checker::Repairs::TryHiddenBounds() {
       });
     }
   }
-  if (steps_.gap_count() > gaps_before || steps_.is_spent() || !checker_.refused_.is_alone) return;
+  if (steps_.gap_count() > gaps_before || steps_.is_spent() || !is_alone_) return;
   in_vain_.push_back(
       {RepairKind::kHidden, false, "any larger bound of hidden steps", line_[refused_]->index, "", {}, 0, 0});
 }
 
-void Checker::Repairs::NoteBounds(const std::vector<std::uint64_t>& taken, WalkEnd end) {
-  const std::vector<HiddenAction>& declared = checker_.budget_.hidden.actions;
+void Repairs::NoteBounds(const std::vector<std::uint64_t>& taken, WalkEnd end) {
+  const std::vector<HiddenAction>& declared = stepper_.budget().hidden.actions;
   std::string text;
   for (std::size_t i = 0; i < declared.size(); ++i) {
     if (taken[i] <= declared[i].times_max) continue;
@@ -332,7 +518,7 @@ void Checker::Repairs::NoteBounds(const std::vector<std::uint64_t>& taken, WalkE
 }
 
 // The claimed action, and another one behind it that nobody claimed: what is shown is so behind both.
-void Checker::Repairs::TryThen(std::size_t at) {
+void Repairs::TryThen(std::size_t at) {
   const MetEvent& event = *line_[at];
   if (event.is_observation || !event.step.action || event.step.terms || event.step.updates.empty()) return;
   ObservedStep first = event.step;
@@ -346,7 +532,7 @@ void Checker::Repairs::TryThen(std::size_t at) {
     steps_.ForEach(candidate.state, second, [&](const eval::Successor& successor) {
       const eval::ActionInstance action = successor.action();
       if (!action.definition.is_valid()) return true;
-      const std::string& name = checker_.program_->spec->definition(action.definition).name;
+      const std::string& name = program_.spec->definition(action.definition).name;
       reached[ActionText(name, action.arguments)].push_back({successor.state, nullptr});
       return true;
     });
@@ -364,7 +550,7 @@ void Checker::Repairs::TryThen(std::size_t at) {
   }
 }
 
-void Checker::Repairs::TryOtherAction(std::size_t at) {
+void Repairs::TryOtherAction(std::size_t at) {
   const MetEvent& event = *line_[at];
   if (event.is_observation || !event.step.action) return;
   ObservedStep open = event.step;
@@ -380,7 +566,7 @@ void Checker::Repairs::TryOtherAction(std::size_t at) {
     steps_.ForEach(candidate.state, open, [&](const eval::Successor& successor) {
       const eval::ActionInstance action = successor.action();
       if (!action.definition.is_valid()) return true;
-      const std::string& name = checker_.program_->spec->definition(action.definition).name;
+      const std::string& name = program_.spec->definition(action.definition).name;
       if (name != event.step.action_name) reached.push_back({name, action.arguments, successor.state});
       return true;
     });
@@ -391,6 +577,25 @@ void Checker::Repairs::TryOtherAction(std::size_t at) {
          Walk({Candidate{one.state, nullptr}}, at + 1));
   }
   NoteInVain(RepairKind::kOtherAction, "reading it as another action", gaps_before);
+}
+
+}  // namespace
+
+void FindRepairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier, const History& history,
+                 CheckResult& report) {
+  if (history.refused().event.index == 0 || frontier.empty()) return;
+  const Budget& budget = stepper.budget();
+  const eval::WorkLimit limit(budget.explain_work_max);
+  Repairs search(stepper, hidden, frontier, history);
+  report.repairs = search.Find();
+  if (eval::WorkLimit::is_reached()) report.warnings.push_back(WorkLimitWarning("not all repairs were tried", budget));
+  if (search.is_out_of_queries()) {
+    report.warnings.push_back("not all repairs were tried: the solver is asked at most " +
+                              std::to_string(TrialSteps::kQueriesMax) + " times for them");
+  }
+  if (!search.is_cut_off()) return;
+  report.warnings.push_back("not all repairs were tried: the limit repairs (" + std::to_string(budget.repairs_max) +
+                            ") was reached; raise it with --repairs");
 }
 
 }  // namespace kelpie::refine

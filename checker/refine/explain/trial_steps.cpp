@@ -12,59 +12,60 @@ namespace kelpie::refine {
 using eval::State;
 using observe::ObservedStep;
 
-Checker::TrialSteps::TrialSteps(Checker& checker)
-    : checker_(checker),
-      counts_before_(checker.guards_ ? checker.guards_->counts() : symbolic::SolverCounts()),
-      may_solve_(checker.guard_options_.engine != GuardEngine::kConcrete) {}
+TrialSteps::TrialSteps(Stepper& stepper, HiddenSteps& hidden, bool is_one_of_many)
+    : stepper_(stepper),
+      hidden_(hidden),
+      is_one_of_many_(is_one_of_many),
+      counts_before_(stepper.solver_counts()),
+      may_solve_(stepper.may_solve()) {}
 
-bool Checker::TrialSteps::is_spent() const { return is_out_of_states() || eval::WorkLimit::is_reached(); }
+bool TrialSteps::is_spent() const { return is_out_of_states() || eval::WorkLimit::is_reached(); }
 
-bool Checker::TrialSteps::MaySeeMore() {
+bool TrialSteps::MaySeeMore() {
   ++seen_count_;
   if (is_spent()) NoteGap();
   return !is_spent();
 }
 
 // An unknown answer has taken a whole limit's time, which a hint is not worth twice.
-bool Checker::TrialSteps::MaySolve() {
+bool TrialSteps::MaySolve() {
   if (!may_solve_ || is_spent()) return false;
-  const symbolic::SolverCounts& counts = checker_.Solving().counts();
+  const symbolic::SolverCounts& counts = stepper_.Solver().counts();
   is_out_of_queries_ = counts.queries - counts_before_.queries >= kQueriesMax;
   return !is_out_of_queries_ && counts.unknown == counts_before_.unknown;
 }
 
-Checker::TrialSteps::Visitor Checker::TrialSteps::Checked(const State& state, const ObservedStep& step,
-                                                          const Visitor& visit) {
+TrialSteps::Visitor TrialSteps::Checked(const State& state, const ObservedStep& step, const Visitor& visit) {
   return [this, &state, &step, &visit](const eval::Successor& successor) {
     if (!MaySeeMore()) return false;
-    checker_.step_error_.reset();
-    const bool is_rejected = checker_.JudgeSuccessor(state, step, successor.state).has_value();
-    if (checker_.step_error_) NoteGap();
-    return is_rejected || checker_.step_error_ || visit(successor);
+    StepResult result;
+    const bool is_rejected = stepper_.CheckSuccessor(state, step, successor.state, is_one_of_many_, result).has_value();
+    if (result.error) NoteGap();
+    return is_rejected || result.error || visit(successor);
   };
 }
 
-bool Checker::TrialSteps::Enumerate(const State& state, const ObservedStep& step, const Visitor& visit) {
+bool TrialSteps::Enumerate(const State& state, const ObservedStep& step, const Visitor& visit) {
   const auto pinned = observe::PinnedValues(step, state.size());
-  const auto completed = step.action ? checker_.inversion_.Complete(*step.action, state, step.updates) : std::nullopt;
+  const auto completed = step.action ? stepper_.inversion().Complete(*step.action, state, step.updates) : std::nullopt;
   eval::SuccessorRequest request;
   if (step.action) request.claim = completed ? &*completed : &*step.action;
   request.pinned = &pinned;
-  const eval::Status status = checker_.evaluator_->Successors(state, request, Checked(state, step, visit));
+  const eval::Status status = stepper_.evaluator().Successors(state, request, Checked(state, step, visit));
   if (status && status->kind == eval::ErrorKind::kNotEnumerable) return false;
   if (status) NoteGap();
   return true;
 }
 
-void Checker::TrialSteps::ForEach(const State& state, const ObservedStep& step, const Visitor& visit) {
+void TrialSteps::ForEach(const State& state, const ObservedStep& step, const Visitor& visit) {
   std::optional<ObservedStep> computed;
-  checker_.step_error_.reset();
-  const ObservedStep* const said = checker_.SaidIn(state, step, computed);
-  if (checker_.step_error_) NoteGap();
+  StepResult result;
+  const ObservedStep* const said = Stepper::Bind(state, step, computed, result);
+  if (result.error) NoteGap();
   if (said == nullptr || Enumerate(state, *said, visit)) return;
   if (!MaySolve()) return NoteGap();
   const auto pinned = observe::PinnedValues(*said, state.size());
-  symbolic::GuardAnswer answer = checker_.Solving().Solve(state, *said, pinned, "a repair", true);
+  symbolic::GuardAnswer answer = stepper_.Solver().Solve(state, *said, pinned, "a repair", true);
   if (answer.incomplete || answer.error) NoteGap();
   const Visitor checked = Checked(state, *said, visit);
   for (symbolic::FoundStep& found : answer.steps) {
@@ -73,8 +74,8 @@ void Checker::TrialSteps::ForEach(const State& state, const ObservedStep& step, 
   }
 }
 
-void Checker::TrialSteps::ForEachBefore(const MetEvent* event, const State& state, const ObservedStep& step,
-                                        const Visitor& visit) {
+void TrialSteps::ForEachBefore(const MetEvent* event, const State& state, const ObservedStep& step,
+                               const Visitor& visit) {
   if (Enumerate(state, step, visit)) return;
   NoteGap();
   if (event == nullptr || !step.action || !MaySolve()) return;
@@ -82,29 +83,24 @@ void Checker::TrialSteps::ForEachBefore(const MetEvent* event, const State& stat
   awaited.kind = event->is_observation ? trace::EventKind::kObserve : trace::EventKind::kStep;
   awaited.steps.push_back(event->step);
   const Visitor checked = Checked(state, step, visit);
-  for (const symbolic::Behavior& found : checker_.HiddenWays(state, *step.action, awaited)) {
-    ReplayStep(*checker_.evaluator_, checker_.inversion_, &found.steps.front(), state, found.states[1], checked);
+  for (const symbolic::Behavior& found : hidden_.StepsEnabling(state, *step.action, awaited, {.index = event->index})) {
+    ReplayStep(stepper_.evaluator(), stepper_.inversion(), &found.steps.front(), state, found.states[1], checked);
   }
 }
 
-bool Checker::TrialSteps::IsObserved(const State& state, const ObservedStep& observation) {
-  checker_.step_error_.reset();
-  const bool is_observed = MaySeeMore() && checker_.IsObservedIn(state, observation);
-  if (checker_.step_error_) NoteGap();
+bool TrialSteps::IsObserved(const State& state, const ObservedStep& observation) {
+  StepResult result;
+  const bool is_observed = MaySeeMore() && Stepper::IsObservedIn(state, observation, result);
+  if (result.error) NoteGap();
   return is_observed;
 }
 
-Frontier Checker::TrialSteps::WithHidden(Frontier from, std::uint64_t event) {
-  if (checker_.hidden_claims_.empty() || from.empty()) return from;
-  checker_.frontier_ = std::move(from);
-  checker_.lost_.reset();
-  checker_.step_error_.reset();
-  EventReference where;
-  where.index = event;
-  checker_.TakeHidden(where);
-  const bool is_cut_off = std::exchange(checker_.is_final_, false);
-  if (is_cut_off || checker_.lost_ || checker_.step_error_) NoteGap();
-  return std::exchange(checker_.frontier_, {});
+Frontier TrialSteps::WithHidden(Frontier from, std::uint64_t event) {
+  if (hidden_.empty() || from.empty()) return from;
+  StepResult result;
+  hidden_.Closure(from, {.index = event}, nullptr, result);
+  if (result.limit || result.gap || result.error) NoteGap();
+  return from;
 }
 
 }  // namespace kelpie::refine

@@ -9,17 +9,19 @@
 
 #include <cstdint>
 
-#include "checker/refine/checker.h"
+#include "checker/refine/explain/repairs.h"
+#include "checker/refine/hidden_steps.h"
+#include "checker/refine/stepper.h"
 
 namespace kelpie::refine {
 
-// Uses the checker's frontier and errors as scratch space.
-class Checker::TrialSteps {
+class TrialSteps {
  public:
   using Visitor = eval::Evaluator::SuccessorVisitor;
   static constexpr std::uint64_t kQueriesMax = 500;  // no new question is put to the solver after so many queries
 
-  explicit TrialSteps(Checker& checker);
+  // The references outlive the object. `is_one_of_many`: as StepContext has it.
+  TrialSteps(Stepper& stepper, HiddenSteps& hidden, bool is_one_of_many);
 
   // The steps from a state that agree with what was observed and break no invariant or property.
   void ForEach(const eval::State& state, const observe::ObservedStep& step, const Visitor& visit);
@@ -34,7 +36,7 @@ class Checker::TrialSteps {
   // From here on an infinite set is a gap.
   void StopSolving() { may_solve_ = false; }
   [[nodiscard]] std::uint64_t gap_count() const { return gap_count_; }
-  [[nodiscard]] bool is_out_of_states() const { return seen_count_ > checker_.budget_.repairs_max; }
+  [[nodiscard]] bool is_out_of_states() const { return seen_count_ > stepper_.budget().repairs_max; }
   [[nodiscard]] bool is_out_of_queries() const { return is_out_of_queries_; }
   // No further search can find anything.
   [[nodiscard]] bool is_spent() const;
@@ -46,7 +48,9 @@ class Checker::TrialSteps {
   // False: an infinite set ended the search.
   [[nodiscard]] bool Enumerate(const eval::State& state, const observe::ObservedStep& step, const Visitor& visit);
 
-  Checker& checker_;
+  Stepper& stepper_;
+  HiddenSteps& hidden_;
+  bool is_one_of_many_;
   std::uint64_t seen_count_ = 0;
   std::uint64_t gap_count_ = 0;
   symbolic::SolverCounts counts_before_;

@@ -15,11 +15,15 @@ OrderCheck::OrderCheck(std::shared_ptr<const program::Program> program, const tr
     : program_(program),
       budget_(budget),
       overlooked_(overlooked),
-      judge_(program, header, constants, OfSteps(budget), options, guards),
-      walk_(program, header, constants, budget, options, guards),
+      search_stepper_(program, constants, OfSteps(budget), options, guards),
+      steps_(search_stepper_),
+      observer_(program, header, &search_stepper_.evaluator()),
+      walk_stepper_(program, constants, budget, options, guards),
+      walk_(walk_stepper_, observer_.claimed_spec()),
+      verdict_(walk_.verdict()),
       items_(
-          judge_.observer_.claimed_spec(), [this](const trace::Event& event) { return Observe(event); },
-          header.clock_error_ns, budget.orders.lost_max, budget.orders.is_order_assumed),
+          observer_.claimed_spec(), [this](const trace::Event& event) { return Observe(event); }, header.clock_error_ns,
+          budget.orders.lost_max, budget.orders.is_order_assumed),
       is_clock_read_(header.clock_error_ns.has_value()) {
   if (budget.start) items_.set_begins_anywhere();
 }
@@ -30,11 +34,6 @@ Budget OrderCheck::OfSteps(Budget budget) {
   return budget;
 }
 
-void OrderCheck::Fail(observe::BadInput error, const EventReference& where) {
-  walk_.Fail(std::move(error), where);
-  is_over_ = true;
-}
-
 void OrderCheck::set_read_operation(ReadOperation read) {
   items_.set_reword(
       [this, read = std::move(read)](trace::Event& effect, EventReference& where) -> std::optional<observe::BadInput> {
@@ -43,20 +42,14 @@ void OrderCheck::set_read_operation(ReadOperation read) {
         effect = std::move(said.value().event);
         operation_terms_ = std::move(said.value().terms);
         terms_ = &operation_terms_;
-        judge_.DescribeClaim(effect, where);
+        DescribeClaim(*program_, observer_.claimed_spec(), effect, where);
         return std::nullopt;
       });
 }
 
-bool Checker::IsLeftToOrders(const trace::Event& event, const EventReference& where) {
-  needs_orders_ = IsBeyondOneOrder(event, observer_.claimed_spec());
-  if (needs_orders_) FailAtLimit("orders", 0, "a file in place of -", where);
-  return needs_orders_;
-}
-
 // An init event is no step: it says where to begin.
 observe::Result<Observation> OrderCheck::Observe(const trace::Event& event) {
-  auto observation = judge_.observer_.Observe(event);
+  auto observation = observer_.Observe(event);
   if (!observation.ok() || !observation.value().is_seen) return observation;
   for (std::size_t i = 0; terms_ != nullptr && i < terms_->size(); ++i)
     observation.value().steps[i].terms = (*terms_)[i];
@@ -64,9 +57,7 @@ observe::Result<Observation> OrderCheck::Observe(const trace::Event& event) {
     is_any_seen_ = true;
     return observation;
   }
-  if (is_any_seen_ || initial_) {
-    return observe::BadInput{"late-init", "an init event comes after the first step or observation", "", "", ""};
-  }
+  if (is_any_seen_ || initial_) return LateInitError();
   initial_ = std::move(observation.value());
   initial_where_ = present_;
   return Observation();
@@ -74,16 +65,15 @@ observe::Result<Observation> OrderCheck::Observe(const trace::Event& event) {
 
 bool OrderCheck::Feed(const trace::Event& event, const EventReference& where, const observe::EventTerms& terms,
                       const std::string& group) {
-  if (is_over_ || walk_.is_final()) return false;
+  if (verdict_.is_final()) return false;
   present_ = where;
-  judge_.DescribeClaim(event, present_);
-  walk_.NoteClosing(event, present_);
+  DescribeClaim(*program_, observer_.claimed_spec(), event, present_);
   const bool is_of_operation = event.kind == trace::EventKind::kCall || event.kind == trace::EventKind::kReturn;
-  walk_.NoteUnread(event, is_clock_read_, is_of_operation);
+  walk_.NoteEvent(event, present_, is_clock_read_, is_of_operation);
   if (items_.all().size() >= budget_.orders.events_max) {
     // Nobody waits for the end of a trace that is still written only to hear that there was no room.
     if (budget_.orders.is_still_written) {
-      walk_.FailAtLimit("max-open", budget_.orders.events_max, "--max-open", present_);
+      verdict_.HitLimit({"max-open", budget_.orders.events_max, "--max-open"}, present_);
       return false;
     }
     terms_ = &terms;
@@ -92,9 +82,9 @@ bool OrderCheck::Feed(const trace::Event& event, const EventReference& where, co
     return true;
   }
   terms_ = &terms;
-  if (auto bad = items_.Add(event, present_, group)) Fail(std::move(*bad), present_);
+  if (auto bad = items_.Add(event, present_, group)) verdict_.RejectInput(std::move(*bad), present_);
   terms_ = nullptr;
-  return !is_over_;
+  return !verdict_.is_final();
 }
 
 Footprint OrderCheck::FootprintOf(const OrderItem& item, FootprintFinder& finder) const {
@@ -140,7 +130,7 @@ class Supposed {
 
 // An argument of a set without end that nobody reported: of all that it may be, what other events show will do mostly.
 void OrderCheck::Suppose() {
-  if (judge_.guard_options_.engine == GuardEngine::kConcrete) return;
+  if (!search_stepper_.may_solve()) return;
   Supposed supposed;
   for (const OrderItem& item : items_.all()) {
     for (const observe::ObservedStep& step : item.observation.steps) {
@@ -155,15 +145,13 @@ void OrderCheck::Suppose() {
       }
     }
   }
-  judge_.likely_ = supposed.Get();
-  if (judge_.guards_) judge_.guards_->Suppose(judge_.likely_);
+  search_stepper_.Suppose(supposed.Get());
 }
 
 OrderAnswer OrderCheck::Search(const std::vector<OrderItem>& items, std::uint64_t cuts_max, bool is_refutation) {
   Suppose();
-  std::vector<State> initial_states;
-  for (const Candidate& candidate : walk_.frontier_) initial_states.push_back(candidate.state);
-  FootprintFinder finder(*program_, *judge_.evaluator_);
+  const std::vector<State> initial_states = States();
+  FootprintFinder finder(*program_, search_stepper_.evaluator());
   std::vector<Footprint> footprints;
   std::vector<bool> is_quiet;
   for (const OrderItem& item : items) {
@@ -175,7 +163,7 @@ OrderAnswer OrderCheck::Search(const std::vector<OrderItem>& items, std::uint64_
   }
   const auto parts = SplitItems(items, footprints, finder.Judged(), overlooked_);
   const PartSearch::FindSteps find_steps = [&](const State& state, ItemId item) {
-    return judge_.After(state, items[item].observation, items[item].where);
+    return steps_.After(state, items[item].observation, items[item].where);
   };
   OrderSearch search(items, parts, is_quiet, find_steps, cuts_max);
   return is_refutation ? search.Refute(initial_states) : search.Run(initial_states);
@@ -190,17 +178,17 @@ void OrderCheck::WalkItem(const PlacedItem& placed) {
     Observation observation = is_pinned ? item.observation : items_.TakeObservation(placed.item);
     if (is_pinned) {
       is_any_pinned_ = true;
-      walk_.reported_ = &item.observation.steps.front();
       for (std::uint32_t slot = 0; slot < placed.state->size(); ++slot) {
         observation.steps.front().updates.push_back(
             {{slot, {}}, trace::UpdateOp::kSet, observe::Pattern::Exact((*placed.state)[slot])});
       }
     }
-    walk_.step_kind_ = item.is_lost ? WitnessKind::kLost : item.is_effect ? WitnessKind::kEffect : WitnessKind::kStep;
-    walk_.Advance(observation, item.where);
-    walk_.reported_ = nullptr;
-    if (is_pinned) walk_.recent_.Forget();  // what it shows nobody said
-    if (walk_.is_final()) return;
+    const WitnessKind kind = item.is_lost     ? WitnessKind::kLost
+                             : item.is_effect ? WitnessKind::kEffect
+                                              : WitnessKind::kStep;
+    walk_.Advance(observation, item.where, kind, is_pinned ? &item.observation.steps.front() : nullptr);
+    if (is_pinned) walk_.history().ForgetEvents();  // what it shows nobody said
+    if (verdict_.is_final()) return;
   }
   if (!item.observation.is_seen) walk_.NotePlace(item.where);
   if (item.is_lost) NoteLost(item);
@@ -212,7 +200,8 @@ void OrderCheck::WalkItem(const PlacedItem& placed) {
 
 // What somebody did without a report is told as hidden steps are, by the event of the loss.
 void OrderCheck::NoteLost(const OrderItem& item) {
-  const std::string action = walk_.taken_.is_valid() ? program_->spec->definition(walk_.taken_).name : "Next";
+  const resolve::DefinitionId taken = walk_.frontier().front().action;
+  const std::string action = taken.is_valid() ? program_->spec->definition(taken).name : "Next";
   if (!lost_.empty() && lost_.back().before == item.where.index && lost_.back().action == action) {
     ++lost_.back().count;
   } else {
@@ -237,7 +226,7 @@ void OrderCheck::Walk(const std::vector<PlacedItem>& order) {
   for (const PlacedItem& placed : order) {
     // Events without an effect that come before it are no part of the order that was found.
     path.assign(1, placed.item);
-    while (!path.empty() && !walk_.is_final()) {
+    while (!path.empty() && !verdict_.is_final()) {
       const ItemId id = path.back();
       const auto& after = items[id].after;
       const auto before = std::find_if(after.begin(), after.end(), [&](ItemId one) { return !is_done_[one]; });
@@ -248,14 +237,14 @@ void OrderCheck::Walk(const std::vector<PlacedItem>& order) {
       path.pop_back();
       if (!is_done_[id]) WalkItem(id == placed.item ? placed : PlacedItem{id, std::nullopt});
     }
-    if (walk_.is_final()) return;
+    if (verdict_.is_final()) return;
   }
 }
 
 // No order explains all: the first event outside the largest cut is refused once more, with reasons.
 void OrderCheck::Blame(const OrderAnswer& answer) {
   const std::vector<OrderItem>& items = items_.all();
-  while (!walk_.is_final()) {
+  while (!verdict_.is_final()) {
     WalkPlaces();
     ItemId open = 0;
     while (open < items.size() && (is_done_[open] || items[open].is_optional)) ++open;
@@ -263,14 +252,13 @@ void OrderCheck::Blame(const OrderAnswer& answer) {
     if (open == items.size()) throw Disagreement("the search found no order of the events, and a walk finds one");
     const EventReference where = items[open].where;
     if (answer.kind == OrderAnswer::Kind::kSpent && !is_refuted_) {
-      walk_.FailAtLimit("max-cuts", budget_.orders.cuts_max, "--max-cuts", where);
-    } else if (judge_.lost_) {
-      walk_.FailAtLimit(judge_.lost_->name, judge_.lost_->value, judge_.lost_->option, where);
+      verdict_.HitLimit({"max-cuts", budget_.orders.cuts_max, "--max-cuts"}, where);
+    } else if (steps_.incomplete() != nullptr) {
+      verdict_.HitLimit(*steps_.incomplete(), where);
     } else if (items_.is_loss_cut_off()) {
-      walk_.FailAtLimit("max-lost", budget_.orders.lost_max, "--max-lost", where);
-    } else if (judge_.met_error_) {
-      walk_.step_error_ = judge_.met_error_;
-      walk_.FailWithError(where);
+      verdict_.HitLimit({"max-lost", budget_.orders.lost_max, "--max-lost"}, where);
+    } else if (steps_.error()) {
+      verdict_.Fail(*steps_.error(), where);
     } else {
       WalkItem({open, std::nullopt});
     }
@@ -289,16 +277,17 @@ std::vector<OrderedEvent> OrderCheck::TakeOrder() {
 }
 
 CheckResult OrderCheck::Result(const OrderAnswer& answer) {
-  for (ItemId id = 0; id < is_done_.size() && walk_.is_final() && walk_.wants_more(); ++id) {
+  for (ItemId id = 0; id < is_done_.size() && walk_.history().wants_look_ahead(); ++id) {
     const OrderItem& item = items_.all()[id];
-    if (!is_done_[id] && !item.is_optional) walk_.Foresee(item.observation, item.where);
+    if (!is_done_[id] && !item.is_optional) walk_.history().LookAhead(item.observation, item.where);
   }
-  walk_.result_.event_count = items_.seen_count() + (initial_ ? 1 : 0);
-  walk_.result_.ignored_count = items_.ignored_count() - (initial_ ? 1 : 0);
-  CheckResult result = walk_.Finish();
+  CheckResult& result = verdict_.report();
+  result.event_count = items_.seen_count() + (initial_ ? 1 : 0);
+  result.ignored_count = items_.ignored_count() - (initial_ ? 1 : 0);
+  walk_.Finish();
   result.hidden.insert(result.hidden.end(), lost_.begin(), lost_.end());
   result.orders = OrderReport{cuts_before_ + answer.cuts, TakeOrder()};
-  const bool is_owed_only = result.verdict == Verdict::kViolates && result.explanations.empty();
+  const bool is_owed_only = verdict_.kind() == Verdict::kViolates && result.explanations.empty();
   // What this way owes another one may have done.
   const bool is_order_assumed = budget_.orders.is_order_assumed;
   const bool is_any_open = is_any_pinned_ || std::any_of(items_.all().begin(), items_.all().end(),
@@ -306,15 +295,14 @@ CheckResult OrderCheck::Result(const OrderAnswer& answer) {
   if (is_owed_only && (is_any_open || !is_order_assumed || !items_.is_one_order())) {
     const char* option = is_any_open || is_order_assumed ? "events that show what happened" : "--assume-order";
     if (budget_.orders.is_one_way) option = "a check without --depth-first";
-    result.verdict = Verdict::kInconclusive;
-    result.limit = LimitReached{"orders", 1, option};
+    verdict_.LeaveUndecided(LimitReached{"orders", 1, option});
   }
   // The walk has only one of the states that the events allow, and a repair may help in another.
   if (is_any_pinned_) std::erase_if(result.repairs, [](const Repair& repair) { return !repair.helps; });
-  if (result.verdict == Verdict::kViolates && !answer.is_largest) {
+  if (verdict_.kind() == Verdict::kViolates && !answer.is_largest) {
     result.warnings.push_back("another order may explain more events than these, but none explains all");
   }
-  return result;
+  return verdict_.Build();
 }
 
 // What an event says that comes before all others: what it read is known of the first state. Else nothing.
@@ -338,37 +326,33 @@ void OrderCheck::Begin() {
   if (initial_) {
     walk_.Advance(*initial_, initial_where_);
   } else if (is_any_seen_) {
-    if (budget_.start) {
-      walk_.StartAnywhere(First(), present_);
-    } else {
-      walk_.Start(nullptr);
-    }
-    if (walk_.is_final() && !items_.all().empty()) walk_.result_.failed_at = items_.all().front().where;
+    walk_.Start(budget_.start ? First() : Observation(), present_);
+    if (verdict_.is_final() && !items_.all().empty()) verdict_.report().failed_at = items_.all().front().where;
   }
 }
 
 CheckResult OrderCheck::Finish() {
   OrderAnswer answer;
-  if (!is_over_ && !walk_.is_final() && !later_.nodes.empty()) DecideWithoutLater();
-  if (!is_over_ && !walk_.is_final() && !is_refuted_) {
-    if (auto bad = items_.Finish(present_)) Fail(std::move(*bad), present_);
+  if (!verdict_.is_final() && !later_.nodes.empty()) DecideWithoutLater();
+  if (!verdict_.is_final() && !is_refuted_) {
+    if (auto bad = items_.Finish(present_)) verdict_.RejectInput(std::move(*bad), present_);
   }
-  if (walk_.is_final()) return Result(answer);
+  if (verdict_.is_final()) return Result(answer);
   is_done_.assign(items_.all().size(), false);
   Begin();
-  if (walk_.is_final() || !is_any_seen_) return Result(answer);
-  const bool is_sampled = walk_.unsettled_ != nullptr;  // there are more first states than are tried
+  if (verdict_.is_final() || !is_any_seen_) return Result(answer);
+  const bool is_sampled = walk_.is_sample();  // there are more first states than are tried
   answer = Search(items_.all(), budget_.orders.cuts_max, false);
   if (is_sampled && answer.kind != OrderAnswer::Kind::kFound) {
-    walk_.FailAtLimit("start", 0, "an event that shows the first state", items_.all().front().where);
+    verdict_.HitLimit({"start", 0, "an event that shows the first state"}, items_.all().front().where);
     return Result(answer);
   }
   Walk(answer.order);
   if (answer.kind != OrderAnswer::Kind::kFound) {
     Blame(answer);
-  } else if (walk_.result_.verdict == Verdict::kViolates) {
+  } else if (verdict_.kind() == Verdict::kViolates) {
     throw Disagreement("the search over orders found one that the walk refuses at event " +
-                       std::to_string(walk_.result_.failed_at->index));
+                       std::to_string(verdict_.report().failed_at->index));
   } else {
     WalkPlaces();
   }

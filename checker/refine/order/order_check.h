@@ -5,9 +5,9 @@
 //   CheckResult result = check.Finish();
 //
 // Definition: docs/semantics.md. `Checker` walks one order in flat memory; this one holds all events, looks for
-// an order that the spec explains (order_search.h), and lets a Checker walk what it found. So what conforms was walked
-// step by step, whoever proposed the order, and a violation is told by the same words. A walk that does not end as the
-// search said is a mistake of ours (Disagreement, exit 70).
+// an order that the spec explains (order_search.h), and lets a FrontierSearch walk what it found. So what conforms was
+// walked step by step, whoever proposed the order, and a violation is told by the same words. A walk that does not end
+// as the search said is a mistake of ours (Disagreement, exit 70).
 #pragma once
 
 #include <functional>
@@ -20,7 +20,8 @@
 #include <vector>
 
 #include "checker/observe/mapping.h"
-#include "checker/refine/checker.h"
+#include "checker/refine/event_stepper.h"
+#include "checker/refine/frontier_search.h"
 #include "checker/refine/order/order_items.h"
 #include "checker/refine/order/order_search.h"
 #include "checker/refine/order/order_split.h"
@@ -44,7 +45,7 @@ class OrderCheck {
             const std::string& group = "");
   [[nodiscard]] CheckResult Finish();
   // After Finish, as Checker has it: those that the order leads to which was found.
-  [[nodiscard]] std::vector<eval::State> States() const { return walk_.States(); }
+  [[nodiscard]] std::vector<eval::State> States() const { return StatesOf(walk_.frontier()); }
   // Of a trace that goes on, with events of these nodes: is it a violation already? `index`: of the first event that
   // the canonical order had refused. After true only Finish() is called. Cost: a search, with a small budget.
   [[nodiscard]] bool IsRefuted(const std::set<std::string>& nodes, std::uint64_t index);
@@ -65,7 +66,6 @@ class OrderCheck {
   };
   observe::Result<observe::Observation> Observe(const trace::Event& event);
   void Suppose();
-  void Fail(observe::BadInput error, const EventReference& where);
   [[nodiscard]] static Budget OfSteps(Budget budget);
   void Begin();
   // `is_refutation`: whether there is one, kSpent when there may be.
@@ -91,8 +91,13 @@ class OrderCheck {
   std::shared_ptr<const program::Program> program_;
   Budget budget_;
   OverlookedDependence overlooked_;
-  Checker judge_;  // of single steps
-  Checker walk_;
+  // The search has a stepper of its own, so that its steps count neither for coverage nor for the solver's statistics.
+  Stepper search_stepper_;
+  EventStepper steps_;
+  observe::Observer observer_;
+  Stepper walk_stepper_;
+  FrontierSearch walk_;
+  VerdictBuilder& verdict_;  // of the walk
   OrderItems items_;
   EventReference present_;
   const observe::EventTerms* terms_ = nullptr;   // of the event that is being added
@@ -101,7 +106,6 @@ class OrderCheck {
   EventReference initial_where_;
   bool is_clock_read_ = false;  // hybrid times order events of different nodes
   bool is_any_seen_ = false;
-  bool is_over_ = false;        // bad input
   bool is_begun_ = false;       // the walk has its initial states
   bool is_any_pinned_ = false;  // the walk has but one of several states
   bool is_refuted_ = false;     // and the items are those that say so

@@ -76,7 +76,7 @@ void OrderCheck::NoteLater(const trace::Event& event) {
   if (later_.is_anything || !observation.value().is_seen) return;
   OrderItem item;
   item.observation = std::move(observation.value());
-  if (!finder_) finder_.emplace(*program_, *judge_.evaluator_);
+  if (!finder_) finder_.emplace(*program_, search_stepper_.evaluator());
   Footprint footprint = FootprintOf(item, *finder_);
   later_.is_anything = footprint.is_all;
   for (Access& access : footprint.accesses) {
@@ -104,11 +104,11 @@ bool OrderCheck::Refute(const std::vector<std::uint32_t>& settled, bool is_all_k
   if (open.Finish(where)) return false;
   Begin();
   // Nothing began where only losses are held.
-  if (walk_.is_final() || walk_.unsettled_ || walk_.frontier_.empty()) return false;
+  if (verdict_.is_final() || walk_.is_sample() || walk_.frontier().empty()) return false;
   std::vector<bool> is_complete(open.all().size(), false);
   if (is_all_known) {
     std::vector<OrderItem> items = open.all();
-    FootprintFinder finder(*program_, *judge_.evaluator_);
+    FootprintFinder finder(*program_, search_stepper_.evaluator());
     std::vector<Footprint> footprints;
     for (const OrderItem& item : items)
       footprints.push_back(item.is_chosen() ? FootprintOf(item, finder) : Footprint());
@@ -123,11 +123,10 @@ bool OrderCheck::Refute(const std::vector<std::uint32_t>& settled, bool is_all_k
     }
   }
   open.LeaveOpen(settled, is_complete);
-  judge_.lost_.reset();
-  judge_.met_error_.reset();
+  steps_.Reset();
   const OrderAnswer answer = Search(open.all(), cuts_max, true);
   cuts_before_ += answer.cuts;
-  const bool is_sure = !judge_.lost_ && !judge_.met_error_ && !open.is_loss_cut_off();
+  const bool is_sure = steps_.incomplete() == nullptr && !steps_.error() && !open.is_loss_cut_off();
   if (answer.kind != OrderAnswer::Kind::kNone || !is_sure) return false;
   items_ = std::move(open);
   is_refuted_ = true;
@@ -136,7 +135,7 @@ bool OrderCheck::Refute(const std::vector<std::uint32_t>& settled, bool is_all_k
 
 bool OrderCheck::IsRefuted(const std::set<std::string>& nodes, std::uint64_t index) {
   constexpr std::uint64_t kCutsMax = 100'000;
-  if (is_over_ || walk_.is_final() || !is_any_seen_ || !later_.nodes.empty()) return false;
+  if (verdict_.is_final() || !is_any_seen_ || !later_.nodes.empty()) return false;
   const auto settled = items_.SettledBy(nodes);
   if (!settled || !items_.IsAnySettled(*settled, index)) return false;
   return Refute(*settled, false, std::min(kCutsMax, budget_.orders.cuts_max));
@@ -148,8 +147,8 @@ void OrderCheck::DecideWithoutLater() {
   if (!settled || later_.is_any_lost) settled.emplace();
   // The last event of a group, which is its step, may be one that is not here.
   if (!items_.has_open_groups() && Refute(*settled, true, budget_.orders.cuts_max)) return;
-  if (walk_.is_final()) return;
-  walk_.FailAtLimit("max-open", budget_.orders.events_max, "--max-open", later_.first);
+  if (verdict_.is_final()) return;
+  verdict_.HitLimit({"max-open", budget_.orders.events_max, "--max-open"}, later_.first);
 }
 
 }  // namespace kelpie::refine

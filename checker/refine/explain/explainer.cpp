@@ -1,4 +1,5 @@
-// Why no candidate survived a step: each is looked at once more, the nearest comes first.
+#include "checker/refine/explain/explainer.h"
+
 #include <algorithm>
 #include <tuple>
 
@@ -6,7 +7,7 @@
 #include "checker/observe/state_terms.h"
 #include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/differences.h"
-#include "checker/refine/explain/explainer.h"
+#include "checker/refine/explain/history.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -15,57 +16,38 @@ using eval::State;
 using eval::Value;
 using observe::Mismatch;
 using observe::ObservedStep;
+using resolve::Expr;
+using resolve::ExprId;
+using resolve::ExprKind;
+using resolve::Level;
 using Truth = eval::ConjunctValue::Truth;
 
-void Checker::Violate(const ObservedStep& step, const EventReference& where, bool is_stutter) {
-  if (FailWithEarlierError(where)) return;
-  result_.verdict = Verdict::kViolates;
-  result_.failed_at = where;
-  result_.refused_reads = step.reads;
-  is_final_ = true;
-  result_.truths = evaluator_->TruthCounts();  // what explains and mends is not the trace's
-  const eval::WorkLimit limit(budget_.explain_work_max);
-  Explainer explainer(*this, step, where, is_stutter);
-  result_.explanations = explainer.Explain();
-  result_.open_arguments = explainer.OpenArguments();
-  if (eval::WorkLimit::is_reached()) {
-    result_.open_arguments.clear();
-    WarnOfWorkLimit("the explanation is incomplete");
-  }
-  result_.check = result_.explanations.front().check;
-  // Who is broken has said something.
-  for (std::size_t i = 0; i < program_->invariants.size(); ++i) {
-    if (program_->invariants[i].name == result_.explanations.front().name) antecedent_met_[i] = true;
-  }
-  Refuse(step, where, is_stutter);
+std::string WorkLimitWarning(const std::string& consequence, const Budget& budget) {
+  return consequence + ": the limit max-explain (" + std::to_string(budget.explain_work_max) +
+         ") was reached; raise it with --max-explain";
 }
 
-void Checker::ExplainStart(const ObservedStep& initial, const EventReference& where) {
-  const eval::WorkLimit limit(budget_.explain_work_max);
-  Explainer(*this, initial, where, true).ExplainInitial(result_.explanations.front());
-  if (eval::WorkLimit::is_reached()) WarnOfWorkLimit("the explanation is incomplete");
-}
-
-std::vector<Explanation> Checker::Explainer::Explain() {
+std::vector<Explanation> Explainer::Explain(std::optional<Check> furthest_failed, std::vector<observe::Fact>& updates) {
   constexpr std::size_t kExplainedMax = 16;  // more candidates of one frontier say the same
   std::vector<Explanation> explanations;
-  for (std::size_t i = 0; i < checker_.frontier_.size() && i < kExplainedMax; ++i) {
-    const State& state = checker_.frontier_[i].state;
+  for (std::size_t i = 0; i < frontier_.size() && i < kExplainedMax; ++i) {
+    const State& state = frontier_[i].state;
     std::optional<ObservedStep> computed;
-    const ObservedStep* const here = checker_.SaidIn(state, step_, computed);
+    const ObservedStep* const here = Stepper::Bind(state, step_, computed, ignored_);
     const ObservedStep& said = here != nullptr ? *here : step_;
-    if (i == 0) checker_.result_.refused_updates = said.updates;
+    if (i == 0) updates = said.updates;
     explanations.push_back(ExplainCandidate(state, said));
     if (eval::WorkLimit::is_reached()) {
       // A search that was cut short may not have come as far as the check itself did.
       if (i > 0) explanations.pop_back();
-      if (i == 0 && checker_.furthest_failed_ > explanations.front().check)
-        explanations.front() = {.check = *checker_.furthest_failed_, .action = said.action_name, .before = state};
+      if (i == 0 && furthest_failed > explanations.front().check)
+        explanations.front() = {.check = *furthest_failed, .action = said.action_name, .before = state};
       break;
     }
-    if (!checker_.guards_ || checker_.guard_options_.engine == GuardEngine::kAuto || is_stutter_) continue;
-    const auto pinned = observe::PinnedValues(said, checker_.program_->spec->variables.size());
-    checker_.guards_->AddCore(state, said, pinned, checker_.EventName(step_), explanations.back());
+    if (!stepper_.may_solve() || stepper_.guard_options().engine == GuardEngine::kAuto || context_.is_observation())
+      continue;
+    const auto pinned = observe::PinnedValues(said, program_.spec->variables.size());
+    stepper_.Solver().AddCore(state, said, pinned, QueryName(context_.where, step_), explanations.back());
   }
   explanations = MergeAlike(std::move(explanations));
   constexpr std::size_t kReportedMax = 3;
@@ -107,7 +89,7 @@ bool IsAlike(const Explanation& a, const Explanation& b) {
 }  // namespace
 
 // The candidate that came furthest is the nearest, and of those the one with the smallest difference.
-std::vector<Explanation> Checker::Explainer::MergeAlike(std::vector<Explanation> explanations) const {
+std::vector<Explanation> Explainer::MergeAlike(std::vector<Explanation> explanations) const {
   std::stable_sort(explanations.begin(), explanations.end(), [](const Explanation& a, const Explanation& b) {
     return a.check != b.check ? a.check > b.check : DistanceOf(a) < DistanceOf(b);
   });
@@ -129,8 +111,7 @@ constexpr std::size_t kPlacesMax = 5;  // that differ; more of them are one mist
 }  // namespace
 
 // Every fact for itself: what an event shows of two places may be wrong in both.
-void Checker::Explainer::SetMismatches(const ObservedStep& said, const State& before, const State& after,
-                                       Explanation& explanation) const {
+void SetMismatches(const ObservedStep& said, const State& before, const State& after, Explanation& explanation) {
   std::vector<Mismatch> all;
   const auto add = [&](const std::optional<Mismatch>& found) {
     if (!found || all.size() >= kPlacesMax) return;
@@ -147,25 +128,25 @@ void Checker::Explainer::SetMismatches(const ObservedStep& said, const State& be
   explanation.also.assign(std::make_move_iterator(all.begin() + 1), std::make_move_iterator(all.end()));
 }
 
-Explanation Checker::Explainer::ExplainCandidate(const State& state, const ObservedStep& said) {
+Explanation Explainer::ExplainCandidate(const State& state, const ObservedStep& said) {
   Explanation explanation;
   explanation.action = said.action_name;
   explanation.before = state;
   if (const auto mismatch = observe::FirstReadMismatch(said.reads, state)) {
     std::vector<Mismatch> places = PlacesOf(*mismatch, kPlacesMax);
-    explanation.check = is_stutter_ ? Check::kEffect : Check::kGuard;
+    explanation.check = context_.is_observation() ? Check::kEffect : Check::kGuard;
     explanation.mismatch = std::move(places.front());
     explanation.also.assign(std::make_move_iterator(places.begin() + 1), std::make_move_iterator(places.end()));
     explanation.remark = "the state before the step is not what the event read";
     return explanation;
   }
   if (said.terms) {
-    explanation.check = is_stutter_ ? Check::kEffect : Check::kGuard;
+    explanation.check = context_.is_observation() ? Check::kEffect : Check::kGuard;
     explanation.formula = said.terms->FirstFalse(state, nullptr);
     explanation.remark = "the state before the step is not what the mapping says";
     return explanation;
   }
-  if (is_stutter_) {
+  if (context_.is_observation()) {
     explanation.check = Check::kEffect;
     SetMismatches(said, state, state, explanation);
     if (!explanation.mismatch && said.formulas) explanation.formula = said.formulas->FirstFalse(state, &state);
@@ -176,8 +157,8 @@ Explanation Checker::Explainer::ExplainCandidate(const State& state, const Obser
   return explanation;
 }
 
-void Checker::Explainer::Look(const State& state, const ObservedStep& said, const Pinned* pinned,
-                              eval::NearestMiss* nearest, Refused& best) {
+void Explainer::Look(const State& state, const ObservedStep& said, const Pinned* pinned, eval::NearestMiss* nearest,
+                     Refused& best) {
   constexpr std::size_t kSeenMax = 10'000;  // successors; enough to name a near one
   eval::SuccessorRequest request;
   request.claim = said.action ? &*said.action : nullptr;
@@ -186,7 +167,7 @@ void Checker::Explainer::Look(const State& state, const ObservedStep& said, cons
   std::size_t seen = 0;
   const auto visit = [&](const eval::Successor& successor) {
     const eval::WorkLimit as_in_the_check(eval::WorkLimit::kNone);
-    const auto check = checker_.JudgeSuccessor(state, said, successor.state);
+    const auto check = stepper_.CheckSuccessor(state, said, successor.state, context_.is_one_of_many, ignored_);
     if (!check || (best.check && *best.check > *check)) return ++seen < kSeenMax;
     std::uint64_t distance = 0;
     for (const observe::Fact& fact : said.updates) {
@@ -198,20 +179,20 @@ void Checker::Explainer::Look(const State& state, const ObservedStep& said, cons
     best = {check, distance, successor.state, successor.action()};
     return ++seen < kSeenMax;
   };
-  const eval::Status status = checker_.evaluator_->Successors(state, request, visit);
+  const eval::Status status = stepper_.evaluator().Successors(state, request, visit);
   // An argument of a set without end may be told by what the event shows.
   const bool is_endless = status && status->kind == eval::ErrorKind::kNotEnumerable && said.action;
-  const auto told = is_endless ? checker_.inversion_.Complete(*said.action, state, said.updates) : std::nullopt;
+  const auto told = is_endless ? stepper_.inversion().Complete(*said.action, state, said.updates) : std::nullopt;
   if (!told) return;
   if (nearest != nullptr) *nearest = {};
   request.claim = &*told;
-  (void)checker_.evaluator_->Successors(state, request, visit);
+  (void)stepper_.evaluator().Successors(state, request, visit);
 }
 
 // With all that was observed of whole variables the search ends at the conjunct that says otherwise. If that is one of
 // the effect, the action is enabled: what it would have led to is looked for, and the nearest is told.
-void Checker::Explainer::ExplainMiss(const State& state, const ObservedStep& said, Explanation& explanation) {
-  const Pinned pinned = observe::PinnedValues(said, checker_.program_->spec->variables.size());
+void Explainer::ExplainMiss(const State& state, const ObservedStep& said, Explanation& explanation) {
+  const Pinned pinned = observe::PinnedValues(said, program_.spec->variables.size());
   eval::NearestMiss nearest;
   Refused best;
   Look(state, said, &pinned, &nearest, best);
@@ -227,16 +208,16 @@ void Checker::Explainer::ExplainMiss(const State& state, const ObservedStep& sai
   if (*best.check == Check::kEffect) {
     ExplainEffect(state, said, best, explanation);
   } else {
-    ExplainBroken(state, best.state, explanation);
+    ExplainBroken(stepper_, state, best.state, explanation);
   }
 }
 
-eval::NearestMiss Checker::Explainer::Miss(const State& state, const eval::ActionInstance& action, const Pinned& next) {
+eval::NearestMiss Explainer::Miss(const State& state, const eval::ActionInstance& action, const Pinned& next) {
   eval::NearestMiss nearest;
   if (!action.definition.is_valid()) return nearest;
-  const program::ClaimPaths paths = program::FindClaimPaths(*checker_.program_, action.definition);
+  const program::ClaimPaths paths = program::FindClaimPaths(program_, action.definition);
   eval::ClaimedAction claim{&paths, {}, {}};
-  for (const auto& parameter : checker_.program_->spec->definition(paths.definition).parameters) {
+  for (const auto& parameter : program_.spec->definition(paths.definition).parameters) {
     const auto given = std::find_if(action.arguments.begin(), action.arguments.end(),
                                     [&](const auto& argument) { return argument.first == parameter.name; });
     claim.parameters.push_back(given != action.arguments.end() ? std::optional(given->second) : std::nullopt);
@@ -247,7 +228,7 @@ eval::NearestMiss Checker::Explainer::Miss(const State& state, const eval::Actio
   request.claim = &claim;
   request.pinned = &next;
   request.nearest = &nearest;
-  (void)checker_.evaluator_->Successors(state, request, [](const eval::Successor&) { return true; });
+  (void)stepper_.evaluator().Successors(state, request, [](const eval::Successor&) { return true; });
   return nearest;
 }
 
@@ -262,8 +243,8 @@ Value PutAt(const Value& value, const std::vector<Value>& steps, std::size_t at,
 
 }  // namespace
 
-void Checker::Explainer::ExplainEffect(const State& state, const ObservedStep& said, const Refused& refused,
-                                       Explanation& explanation) {
+void Explainer::ExplainEffect(const State& state, const ObservedStep& said, const Refused& refused,
+                              Explanation& explanation) {
   SetMismatches(said, state, refused.state, explanation);
   if (!explanation.mismatch) {
     if (said.formulas) explanation.formula = said.formulas->FirstFalse(state, &refused.state);
@@ -289,9 +270,9 @@ void Checker::Explainer::ExplainEffect(const State& state, const ObservedStep& s
     for (auto& conjunct : explanation.conjuncts) conjunct.expected.reset();  // the mismatch tells it
     return;
   }
-  const auto named = checker_.program_->spec->FindDefinition(step_.action_name);
-  const auto body = named ? checker_.program_->Body(*named) : checker_.program_->next;
-  const program::Program& program = *checker_.program_;
+  const auto named = program_.spec->FindDefinition(step_.action_name);
+  const auto body = named ? program_.Body(*named) : program_.next;
+  const program::Program& program = program_;
   const bool is_own = wrong != nullptr && IsWithin(program.expr(wrong->expr).span, program.expr(body).span);
   Clause clause = FindClause(program, mismatch.path, is_own ? wrong->expr : body,
                              wrong != nullptr ? wrong->parts : std::vector<eval::ConjunctValue::Part>());
@@ -299,16 +280,16 @@ void Checker::Explainer::ExplainEffect(const State& state, const ObservedStep& s
   explanation.clause_parts = std::move(clause.parts);
 }
 
-void Checker::Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMiss nearest, const Pinned& pinned,
-                                      Explanation& explanation) {
+void Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMiss nearest, const Pinned& pinned,
+                             Explanation& explanation) {
   explanation.arguments = nearest.action.arguments;
   explanation.span = nearest.action.span;
   explanation.check = nearest.is_guard ? Check::kGuard : Check::kEffect;
   if (nearest.conjuncts.empty() && nearest.error) {
     explanation.remark = "no step agrees with the event; no conjunct is shown, because " + nearest.error->message;
   } else if (nearest.conjuncts.empty() && said.action) {
-    explanation.remark = "no instance of " + said.action_name +
-                         " has the claimed arguments and passes the conditions around it in Next";
+    explanation.remark =
+        "no instance of " + said.action_name + " has the claimed arguments and passes the conditions around it in Next";
   }
   const eval::ConjunctValue* const conjunct = FirstFalseOf(nearest.conjuncts);
   if (conjunct != nullptr && conjunct->slot && !nearest.is_guard) {
@@ -324,25 +305,84 @@ void Checker::Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMis
   explanation.conjuncts = std::move(nearest.conjuncts);
 }
 
+namespace {
+
+// The specification with conjuncts of actions left out that are about the state before alone: its guards.
+std::shared_ptr<const program::Program> WithoutGuards(const program::Program& program) {
+  auto spec = std::make_shared<resolve::ResolvedSpec>(*program.spec);
+  for (Expr& e : spec->exprs) {
+    if (e.kind != ExprKind::kAnd || e.level != Level::kAction) continue;
+    std::erase_if(e.operands, [&](ExprId operand) { return program.expr(operand).level < Level::kAction; });
+  }
+  auto open = std::make_shared<program::Program>(program);
+  open->spec = std::move(spec);
+  return open;
+}
+
+std::string InstanceText(const std::string& name, const eval::ActionInstance& action) {
+  std::string text = name;
+  for (std::size_t i = 0; i < action.arguments.size(); ++i)
+    text += (i == 0 ? "(" : ", ") + action.arguments[i].first + " = " + eval::ShortText(action.arguments[i].second);
+  return action.arguments.empty() ? text : text + ")";
+}
+
+}  // namespace
+
+// Of several the one with the fewest false guards.
+bool Explainer::ExplainUnclaimed(const State& state, const ObservedStep& said, Explanation& explanation) {
+  constexpr std::size_t kTriedMax = 100;  // instances that would show it
+  constexpr std::size_t kSeenMax = 10'000;
+  if (said.updates.empty()) return false;
+  const program::Program& program = program_;
+  eval::Evaluator evaluator(WithoutGuards(program), stepper_.constants(), {});
+  const Pinned pinned = observe::PinnedValues(said, program.spec->variables.size());
+  eval::SuccessorRequest request;
+  request.pinned = &pinned;
+  std::size_t seen = 0;
+  std::size_t tried = 0;
+  std::size_t fewest = 0;
+  (void)evaluator.Successors(state, request, [&](const eval::Successor& successor) {
+    if (++seen > kSeenMax || tried == kTriedMax) return false;
+    if (!successor.definition.is_valid() || observe::FirstUpdateMismatch(said, state, successor.state)) return true;
+    ++tried;
+    eval::ActionInstance action = successor.action();
+    eval::NearestMiss nearest = Miss(state, action, Pinned(successor.state.begin(), successor.state.end()));
+    const auto false_count = static_cast<std::size_t>(
+        std::count_if(nearest.conjuncts.begin(), nearest.conjuncts.end(),
+                      [](const eval::ConjunctValue& conjunct) { return conjunct.truth == Truth::kFalse; }));
+    if (!nearest.is_guard || false_count == 0 || (fewest > 0 && fewest <= false_count)) return true;
+    fewest = false_count;
+    explanation.check = Check::kGuard;
+    explanation.conjuncts = std::move(nearest.conjuncts);
+    explanation.remark = "no action is claimed; it would be " +
+                         InstanceText(program.spec->definition(action.definition).name, action) +
+                         ", if that were enabled";
+    explanation.span = action.span;
+    explanation.arguments = std::move(action.arguments);
+    return true;
+  });
+  return fewest > 0;
+}
+
 // What a broken invariant reads may have been written by the refused event itself.
-void Checker::Explainer::AddWriters(Explanation& explanation) {
-  Writers present(checker_.program_->spec->variables.size());
+void Explainer::AddWriters(Explanation& explanation) {
+  Writers present(program_.spec->variables.size());
   const auto candidate = std::ranges::find_if(
-      checker_.frontier_, [&](const Candidate& one) { return eval::SameState(one.state, explanation.before); });
-  if (candidate != checker_.frontier_.end()) NoteHiddenWriting(*candidate, where_, present);
+      frontier_, [&](const Candidate& one) { return eval::SameState(one.state, explanation.before); });
+  if (candidate != frontier_.end()) NoteHiddenWriting(*candidate, context_.where, present);
   if (explanation.check == Check::kInvariant && explanation.after) {
-    auto event = checker_.WritingOf(step_, where_);
+    auto event = WritingOf(program_, step_, context_.where, present);
     present.Note(explanation.before, *explanation.after, event);
   }
   const auto add = [&](const std::string& variable, const std::vector<Value>& path) {
-    const auto slot = checker_.program_->spec->FindVariable(variable);
+    const auto slot = program_.spec->FindVariable(variable);
     if (!slot) return;
     const std::string location = observe::PathText(variable, path);
     for (const Writer& known : explanation.written_by) {
       if (known.location == location) return;
     }
     std::optional<EventReference> event = present.Find(slot->index, path);
-    if (!event) event = checker_.writers_.Find(slot->index, path);
+    if (!event) event = writers_.Find(slot->index, path);
     if (event) explanation.written_by.push_back({location, std::move(*event)});
   };
   const auto add_parts = [&](const std::vector<eval::ConjunctValue::Part>& parts) {
@@ -357,9 +397,7 @@ void Checker::Explainer::AddWriters(Explanation& explanation) {
   }
   if (explanation.formula) add_parts(explanation.formula->parts);
   add_parts(explanation.clause_parts);
-  const auto add_place = [&](const Mismatch& m) {
-    add(checker_.program_->spec->variables[m.path.slot].name, m.path.steps);
-  };
+  const auto add_place = [&](const Mismatch& m) { add(program_.spec->variables[m.path.slot].name, m.path.steps); };
   if (explanation.mismatch) add_place(*explanation.mismatch);
   for (const Mismatch& more : explanation.also) add_place(more);
 }

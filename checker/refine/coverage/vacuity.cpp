@@ -1,0 +1,75 @@
+#include "checker/refine/coverage/vacuity.h"
+
+#include <algorithm>
+
+namespace kelpie::refine {
+
+void VacuityTracker::NoteFields(const trace::Event& event, bool is_clock_read, bool is_operation_read) {
+  is_unread_present_[kGroup] |= !event.group.empty();
+  is_unread_present_[kHybridNs] |= event.hybrid_ns.has_value() && !is_clock_read;
+  is_unread_present_[kOperation] |= !event.operation.empty() && !is_operation_read;
+  is_unread_present_[kOutcome] |= event.outcome.has_value() && !is_operation_read;
+  is_unread_present_[kTrueNs] |= event.true_ns.has_value();
+  is_unread_present_[kWallNs] |= event.wall_ns.has_value();
+}
+
+// More than that there was a step: who claims Next itself claims no action.
+bool VacuityTracker::SaysAnything(const observe::ObservedStep& step) const {
+  if (!step.reads.empty() || !step.updates.empty() || !step.closed_slots.empty() || step.terms) return true;
+  if (!step.action) return false;
+  const auto& parameters = step.action->parameters;
+  const bool has_arguments =
+      !step.action->bound.empty() ||
+      std::any_of(parameters.begin(), parameters.end(), [](const auto& one) { return one.has_value(); });
+  if (has_arguments || !step.is_disjunct) return true;
+  // The name of all steps together is the model's NEXT, or what stands in [][Next]_v.
+  const resolve::DefinitionId claimed = step.action->paths->definition;
+  if (program_.model->next) return program_.Effective(*program_.model->next) != claimed;
+  const resolve::Expr& next = program_.expr(program_.next);
+  return next.kind != resolve::ExprKind::kApply || program_.Effective(next.definition) != claimed;
+}
+
+void VacuityTracker::NoteState(const eval::State& state) {
+  if (!antecedents_) {
+    if (std::find(antecedent_met_.begin(), antecedent_met_.end(), false) == antecedent_met_.end()) return;
+    antecedents_ = std::make_unique<Antecedents>(program_, constants_);
+  }
+  antecedents_->Note(state, antecedent_met_);
+}
+
+void VacuityTracker::NoteBroken(const std::string& name) {
+  for (std::size_t i = 0; i < program_.invariants.size(); ++i) {
+    if (program_.invariants[i].name == name) antecedent_met_[i] = true;
+  }
+}
+
+void VacuityTracker::Report(CheckResult& report) const {
+  static constexpr const char* kNames[kUnreadCount] = {"group",   "hybrid_ns", "operation",
+                                                       "outcome", "true_ns",   "wall_ns"};
+  for (std::size_t field = 0; field < kUnreadCount; ++field) {
+    if (is_unread_present_[field]) report.vacuity.unread_fields.emplace_back(kNames[field]);
+  }
+  for (const auto& [action, count] : report.coverage) {
+    if (count == 0) report.vacuity.never_taken.push_back(action);
+  }
+  if (report.event_count == 0 || antecedents_ == nullptr) return;  // no state was looked at, or all say something
+  for (std::size_t i = 0; i < program_.invariants.size(); ++i) {
+    if (!antecedent_met_[i]) report.vacuity.trivial_invariants.push_back(program_.invariants[i].name);
+  }
+}
+
+void VacuityTracker::Save(Checkpoint& checkpoint) const {
+  checkpoint.has_observed = has_observed_;
+  checkpoint.are_unread_present.assign(is_unread_present_.begin(), is_unread_present_.end());
+  checkpoint.are_antecedents_met = antecedent_met_;
+}
+
+void VacuityTracker::Restore(const Checkpoint& checkpoint) {
+  has_observed_ = checkpoint.has_observed;
+  const std::vector<bool>& are_present = checkpoint.are_unread_present;
+  std::copy_n(are_present.begin(), std::min(are_present.size(), is_unread_present_.size()), is_unread_present_.begin());
+  antecedent_met_ = checkpoint.are_antecedents_met;
+  antecedent_met_.resize(program_.invariants.size());
+}
+
+}  // namespace kelpie::refine

@@ -1,0 +1,55 @@
+// Finds what a check leaves untested: fields that nothing reads, actions never taken, invariants that hold trivially.
+//
+//   VacuityTracker vacuity(program, constants, true);
+//   vacuity.NoteState(state);           // for each state of one behavior
+//   vacuity.Report(result);
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "checker/observe/observation.h"
+#include "checker/refine/checkpoint.h"
+#include "checker/refine/coverage/antecedents.h"
+#include "checker/refine/verdict.h"
+
+namespace kelpie::refine {
+
+class VacuityTracker {
+ public:
+  // The references outlive the object. `checks_invariants` false: no invariant is reported as trivial.
+  VacuityTracker(const program::Program& program, const eval::ConstantValues& constants, bool checks_invariants)
+      : program_(program), constants_(constants), antecedent_met_(program.invariants.size(), !checks_invariants) {}
+
+  // Clocks and operations are read only by the search over orders.
+  void NoteFields(const trace::Event& event, bool is_clock_read, bool is_operation_read);
+  void NoteStep(const observe::ObservedStep& step) { has_observed_ = has_observed_ || SaysAnything(step); }
+  void NoteState(const eval::State& state);
+  // An invariant that was broken is not trivial.
+  void NoteBroken(const std::string& name);
+  // Whether some step showed a variable, an action or an argument.
+  [[nodiscard]] bool has_observed() const { return has_observed_; }
+
+  // Sets `vacuity`. Requires: `coverage` and `event_count` are set.
+  void Report(CheckResult& report) const;
+  void Save(Checkpoint& checkpoint) const;
+  void Restore(const Checkpoint& checkpoint);
+
+ private:
+  // Fields that no check reads, in the order of their names.
+  enum UnreadField : std::uint8_t { kGroup, kHybridNs, kOperation, kOutcome, kTrueNs, kWallNs, kUnreadCount };
+
+  [[nodiscard]] bool SaysAnything(const observe::ObservedStep& step) const;
+
+  const program::Program& program_;
+  const eval::ConstantValues& constants_;
+  std::array<bool, kUnreadCount> is_unread_present_ = {};
+  std::vector<bool> antecedent_met_;          // by invariant
+  std::unique_ptr<Antecedents> antecedents_;  // null: all are met
+  bool has_observed_ = false;
+};
+
+}  // namespace kelpie::refine

@@ -1,0 +1,42 @@
+// The successors of one state for a whole event: hidden steps first, then each step that the event claims.
+//
+//   EventStepper steps(stepper);
+//   for (Candidate& next : steps.After(state, observation, where)) ...
+//   const bool is_refuted = found_nothing && !steps.incomplete() && !steps.error();
+//
+// This is the interface for a search that picks states and events in an order of its own, as OrderSearch does.
+#pragma once
+
+#include <optional>
+
+#include "checker/refine/hidden_steps.h"
+#include "checker/refine/stepper.h"
+
+namespace kelpie::refine {
+
+class EventStepper {
+ public:
+  // The stepper outlives the object.
+  explicit EventStepper(Stepper& stepper)
+      : stepper_(stepper), hidden_(stepper), pinned_(stepper.program().spec->variables.size()) {}
+
+  // Distinct states.
+  [[nodiscard]] Frontier After(const eval::State& from, const observe::Observation& event, const EventReference& where);
+
+  // Why successors may have been missed since the last Reset(): a limit, and the first error.
+  [[nodiscard]] const LimitReached* incomplete() const { return result_.gap ? &result_.gap->limit : nullptr; }
+  [[nodiscard]] const eval::Status& error() const { return first_error_; }
+  void Reset() {
+    result_.gap.reset();
+    first_error_.reset();
+  }
+
+ private:
+  Stepper& stepper_;
+  HiddenSteps hidden_;
+  Stepper::Pinned pinned_;
+  StepResult result_;
+  eval::Status first_error_;
+};
+
+}  // namespace kelpie::refine

@@ -1,0 +1,278 @@
+#include "checker/refine/frontier_search.h"
+
+#include <algorithm>
+#include <functional>
+
+#include "checker/eval/work_limit.h"
+#include "checker/refine/explain/explainer.h"
+#include "checker/refine/explain/impossible_path.h"
+#include "checker/refine/explain/repair_search.h"
+#include "checker/refine/start.h"
+
+namespace kelpie::refine {
+
+using observe::ObservedStep;
+
+namespace {
+
+// The candidate whose behavior is reported: the first with the fewest hidden steps. Null: there is none.
+const Candidate* BestCandidate(const Frontier& frontier) {
+  const auto fewest = std::min_element(frontier.begin(), frontier.end(), [](const Candidate& a, const Candidate& b) {
+    return LengthOf(a.hidden) < LengthOf(b.hidden);
+  });
+  return fewest != frontier.end() ? &*fewest : nullptr;
+}
+
+[[gnu::cold]] Explanation ExplainNoDisjunct(const resolve::ResolvedSpec& spec, const std::string& action) {
+  Explanation explanation;
+  explanation.check = Check::kDisjunct;
+  explanation.action = action;
+  explanation.span = spec.definition(*spec.FindDefinition(action)).name_span;
+  explanation.remark = action + " is defined, but Next has no disjunct of that name";
+  return explanation;
+}
+
+}  // namespace
+
+FrontierSearch::FrontierSearch(Stepper& stepper, const std::string& claimed_spec)
+    : stepper_(stepper),
+      hidden_(stepper),
+      coverage_(stepper.shared_program(), stepper.constants(), stepper.evaluator()),
+      vacuity_(stepper.program(), stepper.constants(), stepper.budget().is_vacuity_wanted),
+      history_(stepper.program()),
+      liveness_(stepper.progress()),
+      symbolic_(stepper, coverage_, vacuity_, history_) {
+  verdict_.report().spec = stepper.program().spec->name;
+  verdict_.report().claimed_spec = claimed_spec;
+  if (stepper.budget().is_sensitivity_wanted) probe_.emplace(stepper.program());
+  if (hidden_.bad_input()) verdict_.RejectInput(*hidden_.bad_input(), std::nullopt);
+}
+
+// --- events
+
+void FrontierSearch::Start(const observe::Observation& first, const EventReference& where) {
+  is_started_ = true;
+  StartSearch start(stepper_, symbolic_, verdict_);
+  const ObservedStep* const initial = first.kind == trace::EventKind::kInit ? &first.steps.front() : nullptr;
+  frontier_ = stepper_.budget().start ? start.FromPredicate(first, where) : start.FromInit(initial);
+  if (verdict_.is_final()) verdict_.report().failed_at = where;
+}
+
+void FrontierSearch::Advance(observe::Observation& observation, const EventReference& where, WitnessKind kind,
+                             const ObservedStep* reported) {
+  if (observation.kind == trace::EventKind::kInit) [[unlikely]] {
+    if (is_started_) return verdict_.RejectInput(LateInitError(), where);
+    Start(observation, where);
+    return vacuity_.NoteStep(observation.steps.front());
+  }
+  if (!is_started_) [[unlikely]] {
+    Start(observation, where);
+    if (verdict_.is_final()) return;
+  }
+  vacuity_.NoteState(frontier_.front().state);
+  history_.BeginEvent(observation.steps.size() == 1);
+  StepResult result;
+  if (!hidden_.empty()) {
+    TakeHidden(where, &observation, result);
+    if (verdict_.is_final()) return;
+  }
+  if (observation.kind == trace::EventKind::kObserve) kind = WitnessKind::kObserve;
+  for (const ObservedStep& step : observation.steps) {
+    if (!step.is_disjunct)
+      return verdict_.Violate(ExplainNoDisjunct(*stepper_.program().spec, step.action_name), where);
+    Step(step, reported != nullptr ? *reported : step, {where, kind, frontier_.size() > 1}, result);
+    if (verdict_.is_final()) return;
+  }
+  for (const ObservedStep& step : observation.steps) vacuity_.NoteStep(reported != nullptr ? *reported : step);
+  history_.EndEvent(observation, where);
+}
+
+void FrontierSearch::TakeHidden(const EventReference& where, const observe::Observation* next_event,
+                                StepResult& result) {
+  coverage_.NoteBranching();
+  hidden_.Closure(frontier_, where, next_event, result);
+  verdict_.NoteGap(result.gap);
+  if (result.limit) verdict_.HitLimit(*result.limit, where);
+}
+
+void FrontierSearch::Step(const ObservedStep& step, const ObservedStep& reported, StepContext context,
+                          StepResult& result) {
+  const EventReference& where = context.where;
+  const bool is_step = !context.is_observation();
+  if (is_step && (symbolic_.is_active() || context.is_one_of_many)) coverage_.NoteBranching();
+  result.impossible.reset();
+  result.furthest_failed.reset();
+  if (symbolic_.is_active()) {
+    history_.BeginEvent(false);
+    return Conclude(symbolic_.Advance(frontier_, step, context, result), step, context, result);
+  }
+  if (probe_) ProbeStep(stepper_, hidden_, frontier_, reported, context, *probe_);
+  if (is_step) {
+    context.may_be_unbounded = symbolic_.is_available() && !step.terms && !step.formulas && !step.may_stutter;
+    stepper_.Step(frontier_, step, context, result, next_);
+  } else {
+    stepper_.Observe(frontier_, step, where, result, next_);
+  }
+  verdict_.NoteGap(result.gap);
+  if (result.limit) return verdict_.HitLimit(*result.limit, where);
+  if (result.is_unbounded) {
+    result.is_unbounded = false;
+    next_.clear();
+    return Conclude(symbolic_.BeginAtStep(frontier_, step, context, result), step, context, result);
+  }
+  if (next_.empty()) return Reject(step, context, result);
+  verdict_.NoteError(result.error, &where);
+  if (is_step) {
+    if (result.furthest_failed >= Check::kInvariant) verdict_.WarnOfBreak(where);
+    MergeEqual(next_);
+    const Candidate& first = frontier_[next_.front().parent];
+    coverage_.Advance(frontier_, step, next_, true);
+    if (!hidden_.empty()) history_.NoteHiddenSteps(first, frontier_, where);
+    history_.NoteStep(first.state, next_.front().state, step, where, &stepper_.evaluator().step_changes());
+    verdict_.NoteFrontierSize(next_.size());
+  } else if (!hidden_.empty()) {
+    history_.NoteHiddenSteps(next_.front(), frontier_, where);
+  }
+  MoveOn();
+}
+
+// The frontier is kept for repairs, and the oldest that was kept gives its memory to the next one.
+void FrontierSearch::MoveOn() {
+  next_.swap(frontier_);
+  history_.KeepFrontier(next_);
+  if (!next_.empty()) stepper_.Recycle(next_.front().state);
+  next_.clear();
+}
+
+void FrontierSearch::NotePlace(const EventReference& where) {
+  if (!stepper_.budget().is_witness_wanted) return;
+  for (Candidate& candidate : frontier_) {
+    const Candidate from = candidate;
+    stepper_.Link(from, WitnessKind::kPlace, std::nullopt, where, candidate);
+  }
+}
+
+void FrontierSearch::NoteCut(const trace::EventId& id) {
+  if (auto* const* known = cut_of_node_.Find(id.node)) {
+    **known = {id.incarnation, id.seq};
+  } else {
+    cut_of_node_.Add(id.node, &(cut_[id.node] = {id.incarnation, id.seq}));
+  }
+}
+
+// --- verdicts
+
+void FrontierSearch::Conclude(SymbolicFrontier::Outcome outcome, const ObservedStep& step, const StepContext& context,
+                              StepResult& result) {
+  verdict_.NoteGap(result.gap);
+  switch (outcome) {
+    case SymbolicFrontier::Outcome::kExplained: return verdict_.NoteFrontierSize(frontier_.size());
+    case SymbolicFrontier::Outcome::kRefuted: return Violate(step, context, result);
+    case SymbolicFrontier::Outcome::kError: return verdict_.Fail(*result.error, context.where);
+    case SymbolicFrontier::Outcome::kLimit: return verdict_.HitLimit(*result.limit, context.where);
+  }
+}
+
+void FrontierSearch::Reject(const ObservedStep& step, const StepContext& context, const StepResult& result) {
+  if (verdict_.StopIfIncomplete(result.error, context.where) || verdict_.FailWithEarlierError(context.where)) return;
+  if (result.impossible && !context.is_observation() &&
+      !IsPathPossible(result.impossible->path, frontier_, step, stepper_.evaluator())) {
+    return verdict_.RejectInput(ImpossiblePathError(stepper_.program(), result.impossible->path), context.where);
+  }
+  Violate(step, context, result);
+}
+
+void FrontierSearch::Violate(const ObservedStep& step, const StepContext& context, const StepResult& result) {
+  if (verdict_.FailWithEarlierError(context.where)) return;
+  CheckResult& report = verdict_.report();
+  report.refused_reads = step.reads;
+  report.truths = stepper_.evaluator().TruthCounts();  // without what explanations and repairs evaluate
+  const eval::WorkLimit limit(stepper_.budget().explain_work_max);
+  Explainer explainer(stepper_, frontier_, history_.writers(), step, context);
+  report.explanations = explainer.Explain(result.furthest_failed, report.refused_updates);
+  report.open_arguments = FindOpenArguments(stepper_.evaluator(), frontier_, history_.recent());
+  if (eval::WorkLimit::is_reached()) {
+    report.open_arguments.clear();
+    verdict_.Warn(WorkLimitWarning("the explanation is incomplete", stepper_.budget()));
+  }
+  verdict_.Violate(report.explanations.front().check, context.where);
+  vacuity_.NoteBroken(report.explanations.front().name);
+  if (stepper_.budget().repairs_max > 0) history_.Reject(step, context.where, context.is_observation());
+}
+
+void FrontierSearch::Finish() {
+  CheckResult& report = verdict_.report();
+  if (!verdict_.is_final() && !is_started_ && report.event_count > 0) {
+    is_started_ = true;
+    frontier_ = StartSearch(stepper_, symbolic_, verdict_).FromInit(nullptr);
+  }
+  if (!verdict_.is_final() && report.event_count == 0) {
+    verdict_.RejectInput({"no-event", "the spec " + report.spec + " sees none of the trace's events", "",
+                          "events whose claims name " + report.claimed_spec, "check the claims' `spec`"},
+                         std::nullopt);
+  } else if (!verdict_.is_final() && !vacuity_.has_observed()) {
+    verdict_.RejectInput({"nothing-observed", "no variable, action or argument of " + report.spec + " is ever observed",
+                          "", "at least one action name or update", ""},
+                         std::nullopt);
+  }
+  report.solver = stepper_.solver_counts();  // without the queries for repairs
+  if (verdict_.kind() == Verdict::kConforms) {
+    FinishConforming();
+  } else if (verdict_.kind() == Verdict::kViolates) {
+    FindRepairs(stepper_, hidden_, frontier_, history_, report);
+  }
+  verdict_.Close();
+  report.cut = cut_;
+  coverage_.Report(BestCandidate(frontier_), report);
+  if (probe_) report.sensitivity = probe_->Counts();
+  vacuity_.Report(report);
+}
+
+void FrontierSearch::FinishConforming() {
+  if (probe_) probe_->Settle();
+  if (frontier_.empty()) return;
+  vacuity_.NoteState(frontier_.front().state);
+  const Candidate& best = *BestCandidate(frontier_);
+  if (stepper_.budget().is_witness_wanted)
+    verdict_.report().witness = WitnessOf(best.way, best.state, stepper_.evaluator(), stepper_.inversion());
+  hidden_.Report(best, verdict_.report());
+  const std::function take_hidden = [this](const EventReference& where) {
+    StepResult result;
+    TakeHidden(where, nullptr, result);
+    if (!verdict_.is_final()) verdict_.NoteError(result.error, &where);
+  };
+  liveness_.Finish(frontier_, hidden_.empty() ? nullptr : take_hidden, verdict_);
+}
+
+// --- checkpoints
+
+Checkpoint FrontierSearch::Save() const {
+  Checkpoint checkpoint;
+  verdict_.Save(checkpoint);
+  vacuity_.Save(checkpoint);
+  checkpoint.is_started = is_started_;
+  checkpoint.cut = cut_;
+  checkpoint.frontier = frontier_;
+  checkpoint.coverage = coverage_.CountsOf(BestCandidate(frontier_));
+  auto& counts = checkpoint.coverage_by_candidate;
+  for (const Candidate& candidate : frontier_) counts.push_back(coverage_.CountsOf(&candidate));
+  if (std::ranges::all_of(counts, [&](const auto& one) { return one == checkpoint.coverage; })) counts.clear();
+  for (Candidate& candidate : checkpoint.frontier) candidate.pending.reset();
+  checkpoint.written = history_.writers().All();
+  return checkpoint;
+}
+
+void FrontierSearch::Restore(Checkpoint checkpoint) {
+  verdict_.Restore(checkpoint);
+  vacuity_.Restore(checkpoint);
+  is_started_ = checkpoint.is_started;
+  cut_ = std::move(checkpoint.cut);
+  cut_of_node_ = {};
+  frontier_ = std::move(checkpoint.frontier);
+  coverage_.Restore(checkpoint.coverage, nullptr);
+  for (std::size_t i = 0; i < checkpoint.coverage_by_candidate.size() && i < frontier_.size(); ++i)
+    coverage_.Restore(checkpoint.coverage_by_candidate[i], &frontier_[i]);
+  for (const WrittenPlace& place : checkpoint.written) history_.RestoreWriter(place);
+}
+
+}  // namespace kelpie::refine

@@ -1,0 +1,98 @@
+// Follows one order of events, breadth first: a frontier holds all states that explain the events so far.
+//
+//   FrontierSearch search(stepper, claimed_spec);
+//   for (...) search.Advance(observation, where);         // until search.verdict().is_final()
+//   search.Finish();
+//   CheckResult result = search.verdict().Build();
+//
+// Every verdict comes from here: another search strategy proposes an order, and this class follows it.
+// Invariants: every state of the frontier explains all events so far; equal candidates are merged; an empty frontier is
+// a violation only if no candidate was dropped for a limit or an error.
+// Cost: O(frontier x branches of Next) an event; memory O(frontier), and its first hidden steps.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "checker/observe/name_table.h"
+#include "checker/refine/checkpoint.h"
+#include "checker/refine/coverage/coverage_tracker.h"
+#include "checker/refine/coverage/sensitivity.h"
+#include "checker/refine/coverage/vacuity.h"
+#include "checker/refine/explain/history.h"
+#include "checker/refine/hidden_steps.h"
+#include "checker/refine/liveness_monitor.h"
+#include "checker/refine/solver/symbolic_frontier.h"
+#include "checker/refine/stepper.h"
+#include "checker/refine/verdict_builder.h"
+
+namespace kelpie::refine {
+
+class FrontierSearch {
+ public:
+  // The stepper outlives the object. The counts of its evaluator and solver become those of the result.
+  FrontierSearch(Stepper& stepper, const std::string& claimed_spec);
+
+  // For every event of the trace, in canonical order, also those that the spec does not see.
+  void NoteEvent(const trace::Event& event, const EventReference& where, bool is_clock_read, bool is_operation_read) {
+    vacuity_.NoteFields(event, is_clock_read, is_operation_read);
+    liveness_.NoteEvent(event, where);
+  }
+  // Finds the first frontier. Advance does this if nobody has.
+  [[gnu::cold]] void Start(const observe::Observation& first, const EventReference& where);
+  // Takes the hidden steps before an event, and its own. Leaves an earlier step in the place of the one that it keeps.
+  // `kind`: what a witness calls the steps. `reported`: the step as the trace has it, if the caller has added facts.
+  // Requires: the verdict is not final.
+  void Advance(observe::Observation& observation, const EventReference& where, WitnessKind kind = WitnessKind::kStep,
+               const observe::ObservedStep* reported = nullptr);
+  // Gives an event that is no step its position in the witness.
+  void NotePlace(const EventReference& where);
+  // The event is explained.
+  void NoteCut(const trace::EventId& id);
+  // Decides liveness or looks for repairs, and completes the report.
+  void Finish();
+
+  [[nodiscard]] Checkpoint Save() const;
+  void Restore(Checkpoint checkpoint);
+
+  // After a violation: the frontier before the rejected event.
+  [[nodiscard]] const Frontier& frontier() const { return frontier_; }
+  // The frontier is only a sample of the states that explain the events.
+  [[nodiscard]] bool is_sample() const { return symbolic_.is_active(); }
+  [[nodiscard]] VerdictBuilder& verdict() { return verdict_; }
+  [[nodiscard]] History& history() { return history_; }
+
+ private:
+  using Position = std::pair<std::uint64_t, std::uint64_t>;  // incarnation, seq
+
+  void TakeHidden(const EventReference& where, const observe::Observation* next_event, StepResult& result);
+  void Step(const observe::ObservedStep& step, const observe::ObservedStep& reported, StepContext context,
+            StepResult& result);
+  void MoveOn();
+  void Conclude(SymbolicFrontier::Outcome outcome, const observe::ObservedStep& step, const StepContext& context,
+                StepResult& result);
+  // The step has no successor.
+  [[gnu::cold]] void Reject(const observe::ObservedStep& step, const StepContext& context, const StepResult& result);
+  [[gnu::cold]] void Violate(const observe::ObservedStep& step, const StepContext& context, const StepResult& result);
+  void FinishConforming();
+
+  Stepper& stepper_;
+  HiddenSteps hidden_;
+  VerdictBuilder verdict_;
+  CoverageTracker coverage_;
+  VacuityTracker vacuity_;
+  History history_;
+  LivenessMonitor liveness_;
+  SymbolicFrontier symbolic_;
+  std::optional<SensitivityProbe> probe_;
+  Frontier frontier_;
+  Frontier next_;  // empty between steps; kept for its memory
+  bool is_started_ = false;
+  std::map<std::string, Position> cut_;        // by node: its last event that is explained
+  observe::NameTable<Position*> cut_of_node_;  // in cut_
+};
+
+}  // namespace kelpie::refine

@@ -1,0 +1,245 @@
+#include "checker/refine/hidden_steps.h"
+
+#include <algorithm>
+#include <unordered_map>
+#include <utility>
+
+#include "checker/refine/solver/known_places.h"
+#include "checker/value/value_order.h"
+
+namespace kelpie::refine {
+
+using eval::State;
+using eval::Value;
+
+namespace {
+
+// A candidate and how often each declared action was taken since the last event.
+struct Reached {
+  Candidate candidate;
+  std::vector<std::uint32_t> taken;
+  std::uint64_t depth = 0;
+};
+
+// States that were reached with no more of any action make others of the same state superfluous.
+class ReachedStates {
+ public:
+  void Add(Reached reached) {
+    const std::uint64_t hash = eval::HashState(reached.candidate.state);
+    const auto [first, last] = by_hash_.equal_range(hash);
+    const auto known_entry = std::find_if(first, last, [&](const auto& entry) {
+      const Reached& known = all_[entry.second];
+      return std::equal(known.taken.begin(), known.taken.end(), reached.taken.begin(),
+                        [](std::uint32_t a, std::uint32_t b) { return a <= b; }) &&
+             eval::SameState(known.candidate.state, reached.candidate.state) &&
+             liveness::IsSame(known.candidate.owed, reached.candidate.owed);
+    });
+    if (known_entry != last) {
+      // Nothing more follows from it, but it may be the better way to the state itself.
+      if (IsBetter(reached.candidate.hidden, all_[known_entry->second].candidate.hidden))
+        better_.push_back(std::move(reached.candidate));
+      return;
+    }
+    by_hash_.emplace(hash, all_.size());
+    all_.push_back(std::move(reached));
+  }
+  [[nodiscard]] std::size_t size() const { return all_.size(); }
+  // By value: adding moves them.
+  [[nodiscard]] Reached at(std::size_t i) const { return all_[i]; }
+  [[nodiscard]] Frontier Candidates() && {
+    Frontier frontier;
+    for (Reached& reached : all_) frontier.push_back(std::move(reached.candidate));
+    for (Candidate& candidate : better_) frontier.push_back(std::move(candidate));
+    MergeEqual(frontier);
+    return frontier;
+  }
+
+ private:
+  std::vector<Reached> all_;
+  Frontier better_;
+  std::unordered_multimap<std::uint64_t, std::size_t> by_hash_;
+};
+
+// Of the steps before earlier events a chain needs those that the result lists, and the last one for its count.
+void DropUnlisted(const HiddenTrail& trail, std::uint64_t listed_max) {
+  if (!trail || !trail->from.empty()) return;
+  while (trail->earlier && trail->earlier->count > listed_max) trail->earlier = HiddenTrail(trail->earlier->earlier);
+}
+
+}  // namespace
+
+void HiddenOptions::Allow(const HiddenAction& action) {
+  const auto known =
+      std::find_if(actions.begin(), actions.end(), [&](const HiddenAction& one) { return one.name == action.name; });
+  if (known == actions.end()) {
+    actions.push_back(action);
+  } else {
+    known->times_max = std::max(known->times_max, action.times_max);
+  }
+}
+
+HiddenSteps::HiddenSteps(Stepper& stepper) : stepper_(stepper), options_(stepper.budget().hidden) {
+  const program::Program& program = stepper.program();
+  for (const HiddenAction& hidden : options_.actions) {
+    const program::ActionOperator* const action = program.FindClaimable(hidden.name);
+    if (action == nullptr) {
+      bad_input_ = {"unknown-hidden-action", "an action that may be hidden is no disjunct of Next", hidden.name,
+                    "the name of an action of " + program.spec->name, "see --hidden"};
+      return;
+    }
+    paths_.push_back(std::make_unique<program::ClaimPaths>(program::FindClaimPaths(program, action->definition)));
+    eval::ClaimedAction claim;
+    claim.paths = paths_.back().get();
+    claim.parameters.resize(program.spec->definition(action->definition).parameters.size());
+    claims_.push_back(std::move(claim));
+  }
+}
+
+// Whether the event can come next; of several steps in one, the first.
+bool HiddenSteps::CanFollow(const State& state, const observe::Observation& event, const StepContext& context,
+                            StepResult& result) {
+  const observe::ObservedStep& step = event.steps.front();
+  if (event.kind == trace::EventKind::kObserve) return Stepper::IsObservedIn(state, step, result);
+  Frontier next;
+  stepper_.Expand(state, step, observe::PinnedValues(step, state.size()), context, result, next);
+  return !next.empty();
+}
+
+namespace {
+
+std::vector<std::pair<std::string, Value>> ArgumentsOf(const eval::ClaimedAction& claim,
+                                                       const resolve::ResolvedSpec& spec) {
+  std::vector<std::pair<std::string, Value>> arguments;
+  if (claim.paths == nullptr) return arguments;
+  const auto& parameters = spec.definition(claim.paths->definition).parameters;
+  for (std::size_t i = 0; i < claim.parameters.size(); ++i) {
+    if (claim.parameters[i]) arguments.emplace_back(parameters[i].name, *claim.parameters[i]);
+  }
+  for (const auto& [name, value] : claim.bound) {
+    const bool is_told =
+        std::any_of(arguments.begin(), arguments.end(), [&n = name](const auto& one) { return one.first == n; });
+    if (!is_told) arguments.emplace_back(name, value);
+  }
+  return arguments;
+}
+
+}  // namespace
+
+// An action whose arguments nobody can list, as the time that passes: some of its steps behind which the event can
+// come. The event says which do, by its guard, its effect and what it shows.
+std::vector<symbolic::Behavior> HiddenSteps::StepsEnabling(const State& from, const eval::ClaimedAction& action,
+                                                           const observe::Observation& event,
+                                                           const EventReference& where) {
+  constexpr std::size_t kWaysMax = 4;
+  const observe::ObservedStep& step = event.steps.front();
+  if (!step.is_disjunct || step.terms || step.formulas) return {};
+  symbolic::UnknownStates states = stepper_.MakeUnknownStates(stepper_.guard_options().limits);
+  const std::vector<std::optional<Value>> nothing(from.size());
+  states.BeginAt({from});
+  states.Take({.claim = &action, .pinned = &nothing, .name = "a hidden step"});
+  states.RequireSteps(stepper_.program().action_properties);
+  states.Require(stepper_.properties().InvariantConjuncts());
+  bool is_told = true;  // what is not is asked when the event comes
+  states.Agree(KnownPlaces(step.reads, false, is_told));
+  const std::vector<symbolic::PlaceFact> updates = KnownPlaces(step.updates, false, is_told);
+  if (event.kind == trace::EventKind::kObserve) {
+    states.Agree(updates);
+  } else {
+    const auto pinned = observe::PinnedValues(step, from.size());
+    symbolic::GuardRequest request{.claim = step.action ? &*step.action : nullptr, .pinned = &pinned};
+    for (const symbolic::PlaceFact& place : updates) {
+      if (!place.path.empty()) request.facts.push_back(place);
+    }
+    request.name = QueryName(where, step);
+    states.Take(request);
+  }
+  return states.Find(kWaysMax).behaviors;
+}
+
+void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const observe::Observation* next_event,
+                          StepResult& result) {
+  const Budget& budget = stepper_.budget();
+  const StepContext context{.where = where, .is_one_of_many = frontier.size() > 1};
+  ReachedStates reached;
+  for (Candidate& candidate : frontier) {
+    DropUnlisted(candidate.hidden, options_.listed_max);
+    reached.Add({std::move(candidate), std::vector<std::uint32_t>(claims_.size()), 0});
+  }
+  const std::size_t told_count = reached.size();            // that need no hidden step
+  bool is_any_ready = false;                                // the event can follow on one of them
+  const std::size_t reached_max = 2 * budget.frontier_max;  // before equal states are merged
+  for (std::size_t i = 0; i < reached.size() && reached.size() <= reached_max; ++i) {
+    const Reached from = reached.at(i);
+    for (std::size_t action = 0; action < claims_.size(); ++action) {
+      if (from.taken[action] == options_.actions[action].times_max) continue;
+      eval::SuccessorRequest request;
+      request.claim = &claims_[action];
+      const auto take = [&](const State& next, const eval::ClaimedAction& claim,
+                            std::vector<std::pair<std::string, Value>> arguments) {
+        if (eval::SameState(from.candidate.state, next)) return true;
+        const eval::State& state = from.candidate.state;
+        if (!stepper_.properties().Holds(state, next, result.error)) return true;
+        if (from.depth == options_.steps_max) {
+          result.AddGap({.limit = {"max-hidden", options_.steps_max, "--max-hidden"}, .overrides = true});
+          return false;
+        }
+        auto step = std::make_shared<HiddenStep>();
+        step->before = where.index;
+        step->before_id = where.id;
+        step->action = options_.actions[action].name;
+        step->arguments = std::move(arguments);
+        step->from = state;
+        step->earlier = from.candidate.hidden;
+        step->count = LengthOf(from.candidate.hidden) + 1;
+        Reached more{{next, std::move(step)}, from.taken, from.depth + 1};
+        stepper_.Link(from.candidate, WitnessKind::kHidden, claim, where, more.candidate);
+        ++more.taken[action];
+        reached.Add(std::move(more));
+        return reached.size() <= reached_max;
+      };
+      const auto visit = [&](const eval::Successor& successor) {
+        return take(successor.state, claims_[action], successor.action().arguments);
+      };
+      const auto status = stepper_.evaluator().Successors(from.candidate.state, request, visit);
+      const bool is_endless = status && status->kind == eval::ErrorKind::kNotEnumerable;
+      if (!is_endless || !stepper_.may_solve()) {
+        if (status) result.error = status;
+        continue;
+      }
+      result.AddGap({.limit = {"hidden", 0, "events that show what " + options_.actions[action].name + " did"}});
+      if (next_event == nullptr || CanFollow(from.candidate.state, *next_event, context, result)) continue;
+      for (std::size_t one = 0; !is_any_ready && one < told_count; ++one)
+        is_any_ready = CanFollow(reached.at(one).candidate.state, *next_event, context, result);
+      if (is_any_ready) continue;
+      for (const symbolic::Behavior& way : StepsEnabling(from.candidate.state, claims_[action], *next_event, where))
+        (void)take(way.states[1], way.steps.front(), ArgumentsOf(way.steps.front(), *stepper_.program().spec));
+    }
+  }
+  const bool is_cut_off = reached.size() > reached_max;
+  frontier = std::move(reached).Candidates();
+  if (is_cut_off || frontier.size() > budget.frontier_max) result.limit = FrontierLimit(budget);
+}
+
+namespace {
+
+bool IsSameStep(const HiddenUse& use, const HiddenStep& step) {
+  return use.before == step.before && use.action == step.action &&
+         std::equal(use.arguments.begin(), use.arguments.end(), step.arguments.begin(), step.arguments.end(),
+                    [](const auto& a, const auto& b) { return a.first == b.first && eval::Same(a.second, b.second); });
+}
+
+}  // namespace
+
+void HiddenSteps::Report(const Candidate& end, CheckResult& report) const {
+  report.hidden_unlisted = LengthOf(end.hidden);
+  for (const HiddenStep* step = end.hidden.get(); step != nullptr; step = step->earlier.get()) {
+    if (step->count > options_.listed_max) continue;
+    --report.hidden_unlisted;
+    const bool is_same = !report.hidden.empty() && IsSameStep(report.hidden.back(), *step);
+    if (!is_same) report.hidden.push_back({step->before, step->before_id, step->action, step->arguments, 0});
+    ++report.hidden.back().count;
+  }
+  std::reverse(report.hidden.begin(), report.hidden.end());
+}
+
+}  // namespace kelpie::refine

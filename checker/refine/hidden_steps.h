@@ -1,0 +1,51 @@
+// Takes the steps that no event reports: the actions that HiddenOptions (hidden.h) allows between two events.
+//
+//   HiddenSteps hidden(stepper);
+//   hidden.Closure(frontier, where, &observation, result);       // before each event
+//
+// Each candidate keeps the chain of its hidden steps, so that the result can list them.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "checker/refine/stepper.h"
+
+namespace kelpie::refine {
+
+class HiddenSteps {
+ public:
+  // The stepper outlives the object.
+  explicit HiddenSteps(Stepper& stepper);
+
+  // Set if a declared action is no disjunct of Next.
+  [[nodiscard]] const std::optional<observe::BadInput>& bad_input() const { return bad_input_; }
+  [[nodiscard]] bool empty() const { return claims_.empty(); }
+  // By declared action, without arguments.
+  [[nodiscard]] const std::vector<eval::ClaimedAction>& claims() const { return claims_; }
+
+  // Adds all states that hidden steps lead to before the event `where`. Of an action with infinitely many steps it adds
+  // a few that enable `next_event` (null: none), and a gap. Requires: !empty().
+  void Closure(Frontier& frontier, const EventReference& where, const observe::Observation* next_event,
+               StepResult& result);
+  // Asks the solver for a few steps of `action` after which the event can happen.
+  [[nodiscard]] std::vector<symbolic::Behavior> StepsEnabling(const eval::State& from,
+                                                              const eval::ClaimedAction& action,
+                                                              const observe::Observation& event,
+                                                              const EventReference& where);
+  // Sets `hidden` and `hidden_unlisted`.
+  void Report(const Candidate& end, CheckResult& report) const;
+
+ private:
+  [[nodiscard]] bool CanFollow(const eval::State& state, const observe::Observation& event, const StepContext& context,
+                               StepResult& result);
+
+  Stepper& stepper_;
+  const HiddenOptions& options_;
+  std::vector<std::unique_ptr<program::ClaimPaths>> paths_;  // by declared action
+  std::vector<eval::ClaimedAction> claims_;
+  std::optional<observe::BadInput> bad_input_;
+};
+
+}  // namespace kelpie::refine

@@ -1,0 +1,40 @@
+// Decides the liveness properties at the end of a trace, from the obligations that the candidates carry.
+//
+//   monitor.NoteEvent(event, where);                      // for each event
+//   monitor.Finish(frontier, take_hidden, verdict);       // if all events were explained
+//
+// A trace is closed when every node's last event is `end`; its behaviors then stay in their last state for ever.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+
+#include "checker/liveness/progress.h"
+#include "checker/refine/frontier.h"
+#include "checker/refine/verdict_builder.h"
+
+namespace kelpie::refine {
+
+class LivenessMonitor {
+ public:
+  // `progress` outlives the object. Null: the model has no liveness property, and the monitor does nothing.
+  explicit LivenessMonitor(liveness::Progress* progress) : progress_(progress) {}
+
+  void NoteEvent(const trace::Event& event, const EventReference& where) {
+    if (progress_ != nullptr) NoteLast(event, where);
+  }
+  // One candidate that meets all its obligations is enough. `take_hidden` adds to the frontier the states that hidden
+  // steps lead to; empty: there are no hidden actions.
+  void Finish(const Frontier& frontier, const std::function<void(const EventReference&)>& take_hidden,
+              VerdictBuilder& verdict);
+
+ private:
+  void NoteLast(const trace::Event& event, const EventReference& where);
+
+  liveness::Progress* progress_;
+  std::map<std::string, bool> is_node_open_;  // by node: its last event is not `end`
+  EventReference last_;
+};
+
+}  // namespace kelpie::refine

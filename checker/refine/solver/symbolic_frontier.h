@@ -1,0 +1,80 @@
+// Continues a check when the states that explain the events are too many to list.
+//
+//   if (result.is_unbounded) outcome = symbolic.BeginAtStep(frontier, step, context, result);
+//   while (symbolic.is_active()) outcome = symbolic.Advance(frontier, next_step, context, result);
+//
+// While it is active, the frontier is a sample of those states, and the events since it began are kept. When no state
+// of the sample explains an event, it backtracks: the solver looks for other behaviors, from ever earlier points. It
+// becomes inactive when the solver has listed all behaviors.
+// Invariant: kRefuted means that the solver found no behavior through all events since the frontier was complete.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "checker/refine/coverage/coverage_tracker.h"
+#include "checker/refine/coverage/vacuity.h"
+#include "checker/refine/explain/history.h"
+#include "checker/refine/stepper.h"
+
+namespace kelpie::refine {
+
+class SymbolicFrontier {
+ public:
+  enum class Outcome : std::uint8_t {
+    kExplained,
+    kRefuted,
+    kError,  // in StepResult::error
+    kLimit,  // in StepResult::limit
+  };
+
+  // The steps that are found are noted in the last three. All outlive the object.
+  SymbolicFrontier(Stepper& stepper, CoverageTracker& coverage, VacuityTracker& vacuity, History& history);
+  ~SymbolicFrontier();
+
+  // False with hidden actions, with liveness properties, and without the solver.
+  [[nodiscard]] bool is_available() const { return is_available_; }
+  [[nodiscard]] bool is_active() const { return window_ != nullptr; }
+
+  // Begins with all states that satisfy the conjuncts and agree with `known`. True with an empty frontier: there is
+  // none. False: the solver cannot decide that.
+  [[nodiscard]] bool BeginWhere(const std::vector<resolve::ExprId>& conjuncts, const std::vector<observe::Fact>& known,
+                                const EventReference& where, Frontier& frontier, StepResult& result);
+  // Begins with a step that has too many successors. Requires: is_available(), and the frontier is complete.
+  [[nodiscard]] Outcome BeginAtStep(Frontier& frontier, const observe::ObservedStep& step, const StepContext& context,
+                                    StepResult& result);
+  // Requires: is_active(). The frontier changes only with kExplained.
+  [[nodiscard]] Outcome Advance(Frontier& frontier, const observe::ObservedStep& step, const StepContext& context,
+                                StepResult& result);
+
+ private:
+  struct Window;
+
+  void Open();
+  [[nodiscard]] bool Follow(Frontier& frontier, const StepContext& context, StepResult& result);
+  [[nodiscard]] Frontier FollowAll(const Frontier& frontier, const observe::ObservedStep& step,
+                                   const StepContext& context, StepResult& result);
+  [[nodiscard]] std::optional<observe::ObservedStep> Choose(const Frontier& frontier, const StepContext& context,
+                                                            StepResult& result);
+  [[nodiscard]] Outcome Backtrack(Frontier& frontier, const StepContext& context, StepResult& result);
+  symbolic::FoundBehaviors FindAny(std::size_t place, bool is_one, const StepContext& context, StepResult& result);
+  symbolic::FoundBehaviors FindFrom(std::size_t place, symbolic::UnknownStates& states, bool is_one,
+                                    const StepContext& context, StepResult& result);
+  [[nodiscard]] bool Explains(const symbolic::Behavior& behavior, std::size_t event, const StepContext& context,
+                              StepResult& result);
+  [[nodiscard]] Frontier Settle(const symbolic::FoundBehaviors& found, std::size_t place);
+  void ForgetEarly(const Frontier& frontier);
+  [[nodiscard]] bool is_out_of_queries() const;
+  [[nodiscard]] symbolic::Incomplete WhyIncomplete() const;
+
+  Stepper& stepper_;
+  CoverageTracker& coverage_;
+  VacuityTracker& vacuity_;
+  History& history_;
+  bool is_available_;
+  std::unique_ptr<Window> window_;  // null: the frontier has all states that explain the events
+};
+
+}  // namespace kelpie::refine

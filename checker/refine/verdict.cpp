@@ -1,0 +1,66 @@
+#include "checker/refine/verdict.h"
+
+#include "trace/value/printable.h"
+
+namespace kelpie::refine {
+
+const char* NameOf(Verdict verdict) {
+  switch (verdict) {
+    case Verdict::kConforms: return "conforms";
+    case Verdict::kViolates: return "violates";
+    case Verdict::kInconclusive: return "inconclusive";
+    case Verdict::kEvaluation: return "evaluation";
+    case Verdict::kBadInput: return "bad_input";
+  }
+  return "?";
+}
+
+std::string ScalarText(const trace::Value& value) {
+  using Kind = trace::ValueKind;
+  switch (value.kind()) {
+    case Kind::kBool: return value.as_bool() ? "TRUE" : "FALSE";
+    case Kind::kInt: return std::to_string(value.as_int());
+    case Kind::kString: return trace::QuotedString(value.text());
+    case Kind::kBigInt:
+    case Kind::kModelValue: return value.text();
+    default: return "";
+  }
+}
+
+namespace {
+
+std::string ArgumentText(const trace::Value& value) {
+  if (value.kind() == trace::ValueKind::kUnknown) return "?";
+  const std::string text = ScalarText(value);
+  return text.empty() ? "..." : text;
+}
+
+std::string ParameterName(const program::Program& program, const std::string& name, std::size_t index) {
+  const program::ActionOperator* const action = program.FindClaimable(name);
+  const auto definition = action != nullptr ? std::optional(action->definition) : program.spec->FindDefinition(name);
+  if (definition && index < program.spec->definition(*definition).parameters.size())
+    return program.spec->definition(*definition).parameters[index].name;
+  return "argument " + std::to_string(index + 1);
+}
+
+}  // namespace
+
+void DescribeClaim(const program::Program& program, const std::string& claimed_spec, const trace::Event& event,
+                   EventReference& where) {
+  where.kind = event.kind;
+  for (const trace::Claim& claim : event.claims) {
+    if (!claim.spec.empty() && claim.spec != claimed_spec) continue;
+    where.action = claim.action;
+    where.arguments.clear();
+    for (const auto& [name, value] : claim.args.named) where.arguments.emplace_back(name, ArgumentText(value));
+    for (std::size_t i = 0; i < claim.args.positional.size(); ++i) {
+      where.arguments.emplace_back(ParameterName(program, claim.action, i), ArgumentText(claim.args.positional[i]));
+    }
+  }
+}
+
+observe::BadInput LateInitError() {
+  return {"late-init", "an init event comes after the first step or observation", "", "", ""};
+}
+
+}  // namespace kelpie::refine

@@ -1,0 +1,122 @@
+#include "checker/refine/verdict_builder.h"
+
+#include <utility>
+
+#include "checker/refine/checkpoint.h"
+
+namespace kelpie::refine {
+
+void VerdictBuilder::Conclude(Verdict kind, Where where) {
+  kind_ = kind;
+  is_final_ = true;
+  report_.failed_at = std::move(where);
+}
+
+CheckResult VerdictBuilder::Build() const {
+  CheckResult result = report_;
+  result.verdict = kind_;
+  return result;
+}
+
+void VerdictBuilder::Violate(std::optional<Check> check, Where where) {
+  report_.check = check;
+  Conclude(Verdict::kViolates, std::move(where));
+}
+
+void VerdictBuilder::Violate(Explanation explanation, Where where) {
+  Violate(explanation.check, std::move(where));
+  report_.explanations.push_back(std::move(explanation));
+}
+
+void VerdictBuilder::RejectInput(observe::BadInput error, Where where) {
+  report_.check = Check::kWellFormed;
+  report_.bad_input = std::move(error);
+  Conclude(Verdict::kBadInput, std::move(where));
+}
+
+void VerdictBuilder::HitLimit(LimitReached limit, const EventReference& where) {
+  report_.is_complete = false;
+  report_.limit = std::move(limit);
+  Conclude(Verdict::kInconclusive, where);
+}
+
+void VerdictBuilder::Fail(eval::EvalError error, const EventReference& where) {
+  report_.is_complete = false;
+  report_.error = std::move(error);
+  Conclude(Verdict::kEvaluation, where);
+}
+
+void VerdictBuilder::LeaveUndecided(std::optional<LimitReached> limit) {
+  report_.limit = std::move(limit);
+  Conclude(Verdict::kInconclusive, report_.failed_at);
+}
+
+bool VerdictBuilder::StopIfIncomplete(const eval::Status& error, const EventReference& where) {
+  if (error) {
+    Fail(*error, where);
+  } else if (incomplete_) {
+    HitLimit(*incomplete_, where);
+  }
+  return error || incomplete_;
+}
+
+bool VerdictBuilder::FailWithEarlierError(const EventReference& where) {
+  if (earlier_error_) Fail(*earlier_error_, where);
+  return earlier_error_.has_value();
+}
+
+void VerdictBuilder::AddGap(std::optional<Gap>& gap) {
+  report_.is_complete = false;
+  if (!incomplete_ || gap->overrides) {
+    incomplete_ = std::move(gap->limit);
+    if (!gap->warning.empty()) Warn(std::move(gap->warning));
+  }
+  gap.reset();
+}
+
+void VerdictBuilder::AddError(eval::Status& error, const EventReference* where) {
+  const std::string when = where != nullptr ? "event " + std::to_string(where->index) : "the start";
+  if (warned_errors_.insert(error->message).second)
+    Warn(when + ": a way that was not needed ends in an error: " + error->message);
+  if (!earlier_error_) {
+    earlier_error_ = error;
+    earlier_error_->hint =
+        "met at " + when + ", on a way that may explain the trace" + (error->hint.empty() ? "" : "; " + error->hint);
+  }
+  error.reset();
+}
+
+void VerdictBuilder::WarnOfBreak(const EventReference& where) {
+  constexpr std::size_t kWarningsMax = 100;  // a long trace may have one at every event
+  const std::size_t count = report_.warnings.size();
+  if (count > kWarningsMax) return;
+  Warn("event " + std::to_string(where.index) +
+       ": the spec itself reaches a state or step here that breaks an invariant or property" +
+       (count == kWarningsMax ? "; later events of this kind are not listed" : ""));
+}
+
+void VerdictBuilder::Save(Checkpoint& checkpoint) const {
+  checkpoint.is_complete = report_.is_complete;
+  checkpoint.event_count = report_.event_count;
+  checkpoint.ignored_count = report_.ignored_count;
+  checkpoint.frontier_max = report_.frontier_max;
+  checkpoint.warnings = report_.warnings;
+  checkpoint.assumed_start = report_.assumed_start;
+  checkpoint.warned_errors = warned_errors_;
+  checkpoint.lost = incomplete_;
+}
+
+void VerdictBuilder::Restore(const Checkpoint& checkpoint) {
+  report_.is_complete = checkpoint.is_complete;
+  report_.event_count = checkpoint.event_count;
+  report_.ignored_count = checkpoint.ignored_count;
+  report_.frontier_max = checkpoint.frontier_max;
+  report_.warnings = checkpoint.warnings;
+  report_.assumed_start = checkpoint.assumed_start;
+  warned_errors_ = checkpoint.warned_errors;
+  incomplete_ = checkpoint.lost;
+  if (!warned_errors_.empty())  // its place is not kept
+    earlier_error_ = {eval::ErrorKind::kUnsupported, *warned_errors_.begin(), {}, "met before the checkpoint", {}};
+}
+
+}  // namespace kelpie::refine
