@@ -7,11 +7,11 @@
 #include "checker/eval/work_limit.h"
 #include "checker/program/formula_parts.h"
 #include "checker/refine/explain/explainer.h"
+#include "checker/refine/pinned_search.h"
 
 namespace kelpie::refine {
 
 using eval::State;
-using eval::Value;
 using observe::ObservedStep;
 using resolve::Expr;
 using resolve::ExprId;
@@ -39,6 +39,23 @@ bool StartSearch::Add(const State& state) {
   return frontier_.size() <= stepper_.budget().frontier_max;
 }
 
+eval::Status StartSearch::Enumerate(eval::Evaluator& evaluator, const ObservedStep* shown,
+                                    const eval::Evaluator::StateVisitor& visit, std::uint64_t retry_work_max) {
+  Stepper::Pinned pinned;
+  eval::SuccessorRequest request;
+  if (shown != nullptr) {
+    pinned = observe::PinnedValues(*shown, program_.spec->variables.size());
+    request.pinned = &pinned;
+  }
+  std::optional<eval::WorkLimit> limit;
+  const auto search = [&] { return evaluator.InitialStates(visit, request); };
+  const SearchErrors errors = SearchPinned(request, RetryOn::kIncomparable, search, [&] {
+    frontier_.clear();
+    limit.emplace(retry_work_max);
+  });
+  return eval::WorkLimit::is_reached() ? errors.pinned : errors.last();
+}
+
 bool StartSearch::Complete(const std::vector<ExprId>& conjuncts, const std::vector<observe::Fact>& known,
                            const EventReference& where, eval::Status& status) {
   const bool is_over = frontier_.size() > stepper_.budget().frontier_max;
@@ -62,12 +79,6 @@ bool StartSearch::Complete(const std::vector<ExprId>& conjuncts, const std::vect
 void StartSearch::SearchInit(const ObservedStep* initial) {
   eval::Evaluator& evaluator = stepper_.evaluator();
   const EventReference nowhere;
-  std::vector<std::optional<Value>> pinned;
-  eval::SuccessorRequest request;
-  if (initial != nullptr) {
-    pinned = observe::PinnedValues(*initial, program_.spec->variables.size());
-    request.pinned = &pinned;
-  }
   std::optional<std::string> broken;
   std::optional<Explanation> broken_property;  // by the first state that breaks the initial condition of one
   const auto visit = [&](const State& state) {
@@ -86,12 +97,7 @@ void StartSearch::SearchInit(const ObservedStep* initial) {
     }
     return Add(state);
   };
-  auto status = evaluator.InitialStates(visit, request);
-  // An observed value of another kind disagrees; it is no error of the specification. Text order decides.
-  if (status && status->kind == eval::ErrorKind::kIncomparable && initial != nullptr) {
-    frontier_.clear();
-    status = evaluator.InitialStates(visit, {});
-  }
+  eval::Status status = Enumerate(evaluator, initial, visit, eval::WorkLimit::kNone);
   std::vector<observe::Fact> known;
   if (initial != nullptr) {
     known = initial->reads;
@@ -168,20 +174,17 @@ void StartSearch::SearchPredicate(const observe::Observation& first, const Event
   if (is_read && (is_initial || first.kind == trace::EventKind::kObserve)) {
     known.updates.insert(known.updates.end(), step.updates.begin(), step.updates.end());
   }
-  const auto pinned = observe::PinnedValues(known, program_.spec->variables.size());
-  eval::SuccessorRequest request;
-  request.pinned = &pinned;
   eval::Evaluator evaluator(anywhere, stepper_.constants(), stepper_.evaluator().options());
-  auto status = evaluator.InitialStates(
-      [&](const State& state) {
-        if (observe::FirstReadMismatch(known.updates, state) ||
-            stepper_.properties().BrokenInvariant(state, result_.error))
-          return true;
-        if (is_initial && !Stepper::IsObservedIn(state, step, result_))
-          return true;  // what a mapping computes from the state
-        return Add(state);
-      },
-      request);
+  const auto visit = [&](const State& state) {
+    if (observe::FirstReadMismatch(known.updates, state) || stepper_.properties().BrokenInvariant(state, result_.error))
+      return true;
+    if (is_initial && !Stepper::IsObservedIn(state, step, result_))
+      return true;  // what a mapping computes from the state
+    return Add(state);
+  };
+  // A type invariant may have more states than could ever be listed.
+  constexpr std::uint64_t kRetryWorkMax = 10'000'000;
+  eval::Status status = Enumerate(evaluator, &known, visit, kRetryWorkMax);
   if (!Complete(conjuncts, known.updates, where, status)) return;
   if (status && status->kind == eval::ErrorKind::kNotEnumerable) return FailAtInfinite(conjuncts, *status, where);
   if (result_.error && result_.error->kind == eval::ErrorKind::kUnassigned)

@@ -26,6 +26,9 @@ class StartSearch {
  private:
   void SearchInit(const observe::ObservedStep* initial);
   void SearchPredicate(const observe::Observation& first, const EventReference& where);
+  // Visits the evaluator's initial states, with the values of `shown` (null: none) pinned where that is possible.
+  eval::Status Enumerate(eval::Evaluator& evaluator, const observe::ObservedStep* shown,
+                         const eval::Evaluator::StateVisitor& visit, std::uint64_t retry_work_max);
   // False: the frontier is too large.
   bool Add(const eval::State& state);
   // Ends an enumeration that gave `status`, with the solver if it has too many states. False: nothing is left to do,

@@ -8,6 +8,7 @@
 #include "checker/eval/analysis/comparisons.h"
 #include "checker/eval/incremental/step_changes.h"
 #include "checker/observe/state_terms.h"
+#include "checker/refine/pinned_search.h"
 
 namespace kelpie::refine {
 
@@ -132,19 +133,14 @@ void Stepper::Expand(const State& state, const ObservedStep& step, const Pinned&
     MergeEqual(next, found_before);
     return next.size() - found_before <= budget_.frontier_max;
   };
-  auto status = evaluator_.Successors(state, request, std::cref(visit));
-  // An error that only a pushed-in value provoked is none: text order decides.
-  if (status && is_any_pinned) {
-    next.resize(found_before);
-    request.pinned = nullptr;
-    const auto unpinned = evaluator_.Successors(state, request, std::cref(visit));
-    if (!unpinned) status = std::nullopt;
-  }
+  const auto search = [&] { return evaluator_.Successors(state, request, std::cref(visit)); };
+  const SearchErrors errors = SearchPinned(request, RetryOn::kAnyError, search, [&] { next.resize(found_before); });
+  const eval::Status& status = errors.pinned;
   if (status && status->kind == eval::ErrorKind::kNotEnumerable && may_solve()) {
     next.resize(found_before);
     return Solve(state, step, pinned, context, result, next);
   }
-  if (status) result.error = std::move(status);
+  if (status) result.error = status;
   NoteSampledDraw(context.where, result);
 }
 
@@ -236,12 +232,8 @@ void Stepper::CompareEngines(const State& state, const ObservedStep& step, const
     if (!observe::FirstUpdateMismatch(step, state, successor.state)) states.push_back(successor.state);
     return true;
   };
-  eval::Status status = evaluator_.Successors(state, request, visit);
-  if (status) {
-    states.clear();
-    request.pinned = nullptr;
-    status = evaluator_.Successors(state, request, visit);
-  }
+  const auto search = [&] { return evaluator_.Successors(state, request, visit); };
+  const eval::Status status = SearchPinned(request, RetryOn::kAnyError, search, [&] { states.clear(); }).last();
   // What cannot be listed cannot be compared: the solver alone goes on then.
   if (status && status->kind == eval::ErrorKind::kNotEnumerable) return;
   const std::string event = QueryName(where, step);

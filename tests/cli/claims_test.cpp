@@ -166,6 +166,20 @@ TEST_F(Claims, AValueOfAnotherKindDisagrees) {
   ExpectExit(1, R"({"kind":"init","updates":{"x":"1","y":0}})");
 }
 
+TEST_F(Claims, AValueOfAnotherKindDisagreesWithTheStartPredicate) {
+  Specify(R"(VARIABLES x, y
+Init == x = 0 /\ y = 0
+Reset == x' = 0 /\ y' = y
+Next == Reset
+Small == y = 0 /\ x \in {0, 1})");
+  EXPECT_EQ(Run(R"({"action":"Reset","reads":{"x":1}})", {"--start", "Small"}).exit, 0);
+  for (const char* event : {R"({"action":"Reset","reads":{"x":"1"}})", R"({"kind":"init","updates":{"x":"1"}})"}) {
+    const VerbRun run = Run(event, {"--start", "Small"});
+    EXPECT_EQ(run.exit, 1) << run.out << run.err;
+    EXPECT_THAT(run.out, HasSubstr("no state that satisfies Small"));
+  }
+}
+
 TEST_F(Claims, TheSolverConfirmsWhatAnotherConjunctBinds) {
   Specify(R"(VARIABLES x, clock
 Init == x = 0 /\ clock = 0
