@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "checker/program/claim_arguments.h"
 #include "trace/order/merged_trace.h"
 #include "trace/value/event_names.h"
 
@@ -157,7 +158,10 @@ std::optional<std::string> WitnessTrace::Agree(const trace::Event& event, const 
   claim.action = step.action_name;
   const auto& parameters = program_->spec->definition(step.action->paths->definition).parameters;
   for (std::size_t i = 0; i < step.action->parameters.size(); ++i) {
-    if (step.action->parameters[i]) claim.arguments.emplace_back(parameters[i].name, *step.action->parameters[i]);
+    const auto& values = step.action->parameters;
+    const auto earlier = program::FindArgument(*program_, *step.action->paths, parameters[i].name, i);
+    if (values[i] || (earlier && *earlier < i && values[*earlier]))
+      claim.arguments.emplace_back(parameters[i].name, values[i].value_or(eval::Value::Unset()));
   }
   claim.arguments.insert(claim.arguments.end(), step.action->bound.begin(), step.action->bound.end());
   return std::nullopt;

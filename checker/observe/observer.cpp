@@ -4,6 +4,7 @@
 #include <span>
 
 #include "checker/observe/variants.h"
+#include "checker/program/claim_arguments.h"
 #include "checker/program/formula_parts.h"
 #include "checker/value/value_order.h"
 #include "trace/value/refill.h"
@@ -243,7 +244,7 @@ bool Observer::ReadArguments(const trace::Claim& claim, const ClaimedOperator& c
                      NearestName(name, {known.begin(), known.end()})});
     }
     if (given.is_unknown()) continue;
-    if (*parameter != ClaimedOperator::kBound && action.parameters[*parameter]) {
+    if (*parameter != program::kBoundArgument && action.parameters[*parameter]) {
       return Refuse({"surplus-argument", claim.action + " is given its parameter " + name + " twice", name,
                      "one value for each parameter", "give it by position or by name"});
     }
@@ -251,7 +252,7 @@ bool Observer::ReadArguments(const trace::Claim& claim, const ClaimedOperator& c
       return Refuse({"surplus-argument", "a claim names more bound variables than the limit", name,
                      "at most " + std::to_string(eval::ClaimedAction::kBoundMax), "leave some of them out"});
     }
-    Value& value = *parameter == ClaimedOperator::kBound ? action.bound.emplace_back(name, Value()).second
+    Value& value = *parameter == program::kBoundArgument ? action.bound.emplace_back(name, Value()).second
                                                          : action.parameters[*parameter].emplace();
     if (!ReadExact(given, "the argument ", name, value)) return false;
   }
@@ -276,13 +277,12 @@ const Observer::ClaimedOperator* Observer::AddOperator(const std::string& name) 
     return nullptr;
   }
   ClaimedOperator made{claimable != nullptr, program::FindClaimPaths(*program_, program_->Effective(*named))};
-  const auto add = [&](const std::string& argument, std::size_t parameter) {
-    if (made.arguments.Find(argument) == nullptr) made.arguments.Add(argument, parameter);
+  const auto add = [&](const std::string& argument) {
+    if (made.arguments.Find(argument) == nullptr)
+      made.arguments.Add(argument, *program::FindArgument(*program_, made.paths, argument));
   };
-  // From the end: those of an INSTANCE stand in front of the operator's own, and may have their names.
-  const auto& parameters = program_->spec->definition(made.paths.definition).parameters;
-  for (std::size_t i = parameters.size(); i-- > 0;) add(parameters[i].name, i);
-  for (const auto& [local, bound_name] : made.paths.bound_names) add(bound_name, ClaimedOperator::kBound);
+  for (const auto& parameter : program_->spec->definition(made.paths.definition).parameters) add(parameter.name);
+  for (const auto& [local, bound_name] : made.paths.bound_names) add(bound_name);
   operators_.Add(name, std::make_unique<ClaimedOperator>(std::move(made)));
   return operators_.Find(name)->get();
 }

@@ -41,10 +41,9 @@ class Observer {
 
  private:
   struct ClaimedOperator {
-    static constexpr std::size_t kBound = SIZE_MAX;
     bool is_disjunct = false;
     program::ClaimPaths paths;
-    NameTable<std::size_t> arguments = {};  // the parameter of each name, or kBound
+    NameTable<std::size_t> arguments = {};  // by name, as program::FindArgument answers
   };
 
   // False, or null: bad_ says why.

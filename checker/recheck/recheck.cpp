@@ -1,6 +1,6 @@
 #include "checker/recheck/recheck.h"
 
-#include <algorithm>
+#include "checker/program/claim_arguments.h"
 
 namespace kelpie::recheck {
 
@@ -48,16 +48,17 @@ std::optional<eval::ClaimedAction> Recheck::ClaimOf(const program::ActionOperato
   }
   const auto& parameters = program_->spec->definition(action.definition).parameters;
   eval::ClaimedAction claim{&paths->second, std::vector<std::optional<eval::Value>>(parameters.size()), {}};
-  const auto& names = paths->second.bound_names;
-  for (const auto& argument : arguments) {
-    // The parameters of an INSTANCE stand in front of the operator's own, and may have their names.
-    std::size_t i = 0;
-    while (i < parameters.size() && (parameters[i].name != argument.first || claim.parameters[i])) ++i;
-    const auto is_named = [&](const auto& one) { return one.second == argument.first; };
-    if (i < parameters.size()) {
-      claim.parameters[i] = argument.second;
-    } else if (std::any_of(names.begin(), names.end(), is_named) && claim.bound.size() < claim.kBoundMax) {
-      claim.bound.push_back(argument);
+  std::vector<bool> is_taken(parameters.size());
+  for (auto argument = arguments.rbegin(); argument != arguments.rend(); ++argument) {
+    const auto& [name, value] = *argument;
+    auto index = program::FindArgument(*program_, paths->second, name);
+    while (index && *index != program::kBoundArgument && is_taken[*index] && !value.is_unset())
+      index = program::FindArgument(*program_, paths->second, name, *index);
+    if (index && *index != program::kBoundArgument) {
+      is_taken[*index] = true;
+      if (!value.is_unset()) claim.parameters[*index] = value;
+    } else if (index && claim.bound.size() < claim.kBoundMax) {
+      claim.bound.insert(claim.bound.begin(), *argument);
     } else {
       return std::nullopt;
     }

@@ -24,6 +24,8 @@ using Arguments = std::vector<std::pair<std::string, eval::Value>>;
 
 struct ClaimedStep {
   std::string action;  // empty: any step of Next
+  // A name means what it means in a trace (checker/program/claim_arguments.h). Where it is repeated, the last entry is
+  // for the last parameter of that name, the one before it for the one before; an unset value leaves a parameter open.
   Arguments arguments;
 };
 

@@ -180,6 +180,23 @@ Small == y = 0 /\ x \in {0, 1})");
   }
 }
 
+TEST_F(Claims, RecheckReadsARepeatedParameterNameAsCheckDoes) {
+  Write("Cell.tla",
+        "---- MODULE Cell ----\nEXTENDS Integers\nCONSTANT k\nVARIABLE x\nPut(n) == x' = 10 * k + n\n====\n");
+  Specify(R"(VARIABLE x
+C(n) == INSTANCE Cell WITH k <- n
+Init == x = 0
+Next == \E a \in 1..2, b \in 3..4 : C(a)!Put(b))");
+  for (const std::string arguments : {R"({"n":3})", "[1,3]", "[1]"}) {
+    SCOPED_TRACE(arguments);
+    const VerbRun run =
+        Run(R"({"action":"C!Put","args":)" + arguments + R"(,"updates":{"x":13}})", {"--witness", Path("w.jsonl")});
+    ASSERT_EQ(run.exit, 0) << run.out << run.err;
+    const VerbRun again = Call(RunRecheck, {Path("w.jsonl")});
+    EXPECT_EQ(again.exit, 0) << again.out << again.err;
+  }
+}
+
 TEST_F(Claims, TheSolverConfirmsWhatAnotherConjunctBinds) {
   Specify(R"(VARIABLES x, clock
 Init == x = 0 /\ clock = 0
