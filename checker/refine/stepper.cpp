@@ -17,6 +17,10 @@ using observe::ObservedStep;
 
 namespace {
 
+std::string GapWarning(const EventReference& where, const std::string& reason) {
+  return "event " + std::to_string(where.index) + ": not all steps were found: " + reason;
+}
+
 bool FormulasHold(const ObservedStep& step, const State& before, const State& after, StepResult& result) {
   if (!step.formulas) return true;
   const eval::Result<bool> hold = step.formulas->Hold(before, after);
@@ -27,9 +31,8 @@ bool FormulasHold(const ObservedStep& step, const State& before, const State& af
 }  // namespace
 
 void StepResult::AddGap(const symbolic::Incomplete& incomplete, const EventReference& where) {
-  AddGap({ToLimit(incomplete), "event " + std::to_string(where.index) +
-                                   ": not all steps were found: " + incomplete.reason +
-                                   (incomplete.option.empty() ? "" : " (" + incomplete.option + ")")});
+  const std::string option = incomplete.option.empty() ? "" : " (" + incomplete.option + ")";
+  AddGap({ToLimit(incomplete), GapWarning(where, incomplete.reason + option)});
 }
 
 std::string QueryName(const EventReference& where, const ObservedStep& step) {
@@ -178,10 +181,9 @@ std::optional<Check> Stepper::CheckSuccessor(const State& state, const ObservedS
 void Stepper::NoteSampledDraw(const EventReference& where, StepResult& result) const {
   const std::optional<tla::Span>& draw = evaluator_.sampled_draw();
   if (!draw) return;
-  result.AddGap({"random", eval::DrawEnumerator::kRunsMax, "",
-                 "only some outcomes of the random choice at line " + std::to_string(draw->line) +
-                     " were tried; write it with \\E or \\in"},
-                where);
+  const std::string choice = "the random choice at line " + std::to_string(draw->line);
+  result.AddGap({{"random", eval::DrawEnumerator::kRunsMax, "\\E or \\in in place of " + choice},
+                 GapWarning(where, "only some outcomes of " + choice + " were tried; write it with \\E or \\in")});
 }
 
 // --- the solver

@@ -145,6 +145,7 @@ TEST_F(ModelMeaning, DrawsThatAreNotAllTriedRefuteNothing) {
     const nlohmann::json result = Run(R"({"updates":{"x":0}})", {"--json"}).json();
     EXPECT_EQ(result["verdict"], "inconclusive");
     EXPECT_EQ(result["limit"]["name"], "random");
+    EXPECT_TRUE(result["limit"]["option"].get<std::string>().starts_with("\\E or \\in in place of the random choice"));
   }
   Specify("VARIABLE x\nDrawn == RandomElement(1..100)\nInit == x = Drawn\nNext == x' = x");
   EXPECT_EQ(Run(R"({"kind":"init","updates":{"x":0}})").exit, 2);
