@@ -7,8 +7,7 @@ kelpie_room(checker/refine
     explain/clause.cpp explain/differences.cpp explain/explain_broken.cpp explain/explainer.cpp explain/history.cpp
     explain/impossible_path.cpp explain/open_arguments.cpp explain/repair_search.cpp explain/state_edits.cpp
     explain/trial_steps.cpp explain/writers.cpp
-    order/footprint.cpp order/footprint_visit.cpp order/largest_cut.cpp order/order_check.cpp order/order_early.cpp
-    order/order_groups.cpp order/order_in_turn.cpp order/order_items.cpp order/order_search.cpp order/order_split.cpp
-    order/part_depth_first.cpp order/part_search.cpp
+    order/footprint.cpp order/order_check.cpp order/order_items.cpp order/order_search.cpp order/order_split.cpp
+    order/part_search.cpp
     solver/guards.cpp solver/known_places.cpp solver/symbolic_frontier.cpp
   DEPENDS checker/observe checker/liveness checker/symbolic trace/order)

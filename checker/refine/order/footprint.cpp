@@ -1,9 +1,11 @@
 #include "checker/refine/order/footprint.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "checker/observe/state_terms.h"
+#include "checker/program/formula_parts.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -143,6 +145,266 @@ std::optional<Value> FootprintFinder::Resolve(ExprId id) {
   std::vector<std::pair<eval::Symbol, Value>> fields;
   for (std::size_t i = 0; i < parts.size(); ++i) fields.emplace_back(eval::Intern(e.fields[i]), std::move(parts[i]));
   return Value::Record(std::move(fields));
+}
+
+// --- the text of an action
+//
+// The walk through the text of an action: which expressions read what, and what `x' = ...` changes.
+
+namespace {
+constexpr std::size_t kNestingMax = 300;  // deeper, and larger actions are taken to do everything
+constexpr std::size_t kVisitedMax = 20'000;
+}  // namespace
+
+void FootprintFinder::Visit(ExprId id) {
+  if (!id.is_valid() || found_.is_all) return;
+  const Expr& e = program_.expr(id);
+  if (e.level == Level::kConstant) return;
+  if (++visited_ > kVisitedMax || depth_ > kNestingMax) {
+    found_.is_all = true;
+    return;
+  }
+  ++depth_;
+  switch (e.kind) {
+    case ExprKind::kVariable: AddPlace(e.variable.index, std::nullopt, is_primed_); break;
+    case ExprKind::kFunctionApply:
+      if (const Expr* variable = VariableAt(e.operands[0]); variable != nullptr && !is_primed_) {
+        AddPlace(variable->variable.index, Resolve(e.operands[1]), false);
+        Visit(e.operands[1]);
+      } else {
+        VisitParts(e);
+      }
+      break;
+    case ExprKind::kField:
+      if (const Expr* variable = VariableAt(e.operands[0]); variable != nullptr && !is_primed_) {
+        AddPlace(variable->variable.index, Value::String(e.text), false);
+      } else {
+        VisitParts(e);
+      }
+      break;
+    case ExprKind::kPrime: {
+      const bool was_primed = std::exchange(is_primed_, true);
+      VisitWithArguments(e.operands[0]);
+      is_primed_ = was_primed;
+      break;
+    }
+    case ExprKind::kUnchanged:
+      // Of variables themselves it neither reads nor writes.
+      if (!program::IsVariables(program_, e.operands[0])) found_.is_all = true;
+      break;
+    case ExprKind::kBuiltin: VisitBuiltin(e); break;
+    case ExprKind::kOr: VisitOr(e); break;
+    case ExprKind::kApply:
+      for (const ExprId operand : e.operands) Visit(operand);
+      Apply(e, [this](ExprId body) { Visit(body); });
+      break;
+    case ExprKind::kLet: Visit(e.operands[0]); break;  // its definitions are looked at where they are applied
+    case ExprKind::kOperatorRef:
+      if (e.definition.is_valid()) Apply(e, [this](ExprId body) { Visit(body); });
+      break;
+    case ExprKind::kLambda:
+      for (const auto& bound : e.bounds) {
+        for (const resolve::LocalId local : bound.locals) arguments_[local.index] = ExprId();
+      }
+      VisitParts(e);
+      break;
+    case ExprKind::kApplyLocal:
+      // The operator was looked at where it was passed, but not under this prime.
+      found_.is_all = found_.is_all || is_primed_;
+      VisitParts(e);
+      break;
+    case ExprKind::kEnabled:
+    case ExprKind::kCompose:
+    case ExprKind::kSquareAction:
+    case ExprKind::kAngleAction: found_.is_all = true; break;
+    default: found_.is_all = found_.is_all || e.level == Level::kTemporal; VisitParts(e);
+  }
+  --depth_;
+}
+
+// Under a prime a parameter stands for the text of its argument: Set(v, e) == v' = e writes what it is given.
+void FootprintFinder::VisitWithArguments(ExprId id) {
+  Visit(id);
+  const std::vector<std::uint32_t> locals = facts_.Of(id).free_locals;
+  for (const std::uint32_t local : locals) {
+    const auto argument = arguments_.find(local);
+    if (argument == arguments_.end()) continue;  // a bound name, which is a value
+    found_.is_all = found_.is_all || !argument->second.is_valid() || ++visited_ > kVisitedMax || depth_ > kNestingMax;
+    if (found_.is_all) return;
+    ++depth_;
+    VisitWithArguments(argument->second);
+    --depth_;
+  }
+}
+
+void FootprintFinder::VisitParts(const Expr& e) {
+  VisitBounds(e);
+  for (const ExprId operand : e.operands) Visit(operand);
+  for (const auto& arm : e.arms) {
+    Visit(arm.guard);
+    Visit(arm.value);
+  }
+  for (const auto& update : e.updates) {
+    for (const ExprId step : update.path) Visit(step);
+    Visit(update.value);
+  }
+}
+
+// An element that the event names is looked for in the set; else all of the set is read.
+void FootprintFinder::VisitBounds(const Expr& e) {
+  for (const auto& bound : e.bounds) {
+    const Expr* variable = bound.set.is_valid() && !is_primed_ ? VariableAt(bound.set) : nullptr;
+    bool is_any_open = bound.is_tuple;
+    for (const resolve::LocalId local : bound.locals) {
+      std::optional<Value> value = bound.is_tuple ? std::nullopt : ClaimedValue(local);
+      is_any_open = is_any_open || !value;
+      if (variable != nullptr && value) AddPlace(variable->variable.index, value, false);
+      locals_[local.index] = std::move(value);
+    }
+    if (variable == nullptr || is_any_open) Visit(bound.set);
+  }
+}
+
+// Of the disjuncts of Next only those are taken that lead to what the event claims.
+void FootprintFinder::VisitOr(const Expr& e) {
+  const auto leads_there = [&](ExprId id) { return claim_->paths->reaches[id.index]; };
+  const bool is_choice = is_above_claim_ && std::any_of(e.operands.begin(), e.operands.end(), leads_there);
+  for (const ExprId operand : e.operands) {
+    if (!is_choice || leads_there(operand)) Visit(operand);
+  }
+}
+
+void FootprintFinder::VisitBuiltin(const Expr& e) {
+  if (const resolve::Replacement* replaced = program_.Replaces(e.builtin, e.is_instanced);
+      replaced != nullptr && replaced->definition &&
+      program_.spec->definition(*replaced->definition).level > Level::kConstant) {
+    found_.is_all = true;
+    return;
+  }
+  const bool is_equal = e.builtin == Builtin::kEqual && !is_primed_;
+  if (is_equal && program_.expr(e.operands[0]).kind == ExprKind::kPrime) {
+    if (const Expr* variable = VariableAt(program_.expr(e.operands[0]).operands[0])) {
+      VisitAssigned(variable->variable.index, e.operands[1]);
+      return;
+    }
+  }
+  const bool is_member = (e.builtin == Builtin::kIn || e.builtin == Builtin::kNotIn) && !is_primed_;
+  if (const Expr* variable = is_member ? VariableAt(e.operands[1]) : nullptr) {
+    AddPlace(variable->variable.index, Resolve(e.operands[0]), false);
+    Visit(e.operands[0]);
+    return;
+  }
+  VisitParts(e);
+}
+
+template <typename VisitBody>
+void FootprintFinder::Apply(const Expr& e, VisitBody visit_body) {
+  const resolve::DefinitionId effective = program_.Effective(e.definition);
+  const resolve::Definition& definition = program_.spec->definition(effective);
+  if (definition.level == Level::kConstant && e.kind != ExprKind::kOperatorRef) return;
+  if (program_.IsReplacedByValue(effective)) return;
+  if (definition.is_recursive || !definition.body.is_valid()) {
+    found_.is_all = true;
+    return;
+  }
+  const bool is_claimed = is_above_claim_ && claim_->paths->definition == effective;
+  std::vector<std::tuple<std::uint32_t, std::optional<Value>, ExprId>> before;
+  std::vector<std::optional<Value>> values;
+  for (std::size_t i = 0; i < definition.parameters.size(); ++i) {
+    std::optional<Value> value;
+    if (i < e.operands.size()) value = Resolve(e.operands[i]);
+    if (!value && is_claimed && i < claim_->parameters.size()) value = claim_->parameters[i];
+    values.push_back(std::move(value));
+  }
+  for (std::size_t i = 0; i < definition.parameters.size(); ++i) {
+    const std::uint32_t local = definition.parameters[i].local.index;
+    before.emplace_back(local, std::exchange(locals_[local], std::move(values[i])),
+                        std::exchange(arguments_[local], i < e.operands.size() ? e.operands[i] : ExprId()));
+  }
+  is_above_claim_ = is_above_claim_ && !is_claimed;
+  visit_body(definition.body);
+  is_above_claim_ = is_above_claim_ || is_claimed;
+  for (auto& [local, value, argument] : before) {
+    locals_[local] = std::move(value);
+    arguments_[local] = argument;
+  }
+}
+
+void FootprintFinder::VisitAssigned(std::uint32_t slot, ExprId right) {
+  const Expr& e = program_.expr(right);
+  const auto is_it = [&](ExprId id) {
+    const Expr* variable = VariableAt(id);
+    return variable != nullptr && variable->variable.index == slot;
+  };
+  if (is_it(right) || VisitChangedSet(slot, e)) return;
+  if (e.kind == ExprKind::kIf) {
+    // Decided by an argument, such as whether it succeeded.
+    if (const std::optional<Value> condition = Resolve(e.operands[0]); condition && condition->is_bool())
+      return VisitAssigned(slot, e.operands[condition->as_bool() ? 1 : 2]);
+    Visit(e.operands[0]);
+    VisitAssigned(slot, e.operands[1]);
+    VisitAssigned(slot, e.operands[2]);
+    return;
+  }
+  if (e.kind == ExprKind::kLet) return VisitAssigned(slot, e.operands[0]);
+  if (e.kind != ExprKind::kExcept || !is_it(e.operands[0])) {
+    AddPlace(slot, std::nullopt, true);
+    Visit(right);
+    return;
+  }
+  for (const auto& update : e.updates) {
+    AddPlace(slot, Resolve(update.path.front()), true);
+    for (const ExprId step : update.path) Visit(step);
+    Visit(update.value);
+  }
+}
+
+// s \cup {a} and s \ {a} change whether a is in s, and nothing else of it.
+bool FootprintFinder::VisitChangedSet(std::uint32_t slot, const Expr& right) {
+  if (right.kind != ExprKind::kBuiltin) return false;
+  const bool is_union = right.builtin == Builtin::kUnion2;
+  if (!is_union && right.builtin != Builtin::kSetMinus) return false;
+  const auto is_it = [&](ExprId id) {
+    const Expr* variable = VariableAt(id);
+    return variable != nullptr && variable->variable.index == slot;
+  };
+  const bool is_second = is_union && is_it(right.operands[1]);
+  if (!is_second && !is_it(right.operands[0])) return false;
+  const Expr& changed = program_.expr(right.operands[is_second ? 0 : 1]);
+  if (changed.kind != ExprKind::kSetEnumeration) return false;
+  std::vector<Value> elements;
+  for (const ExprId id : changed.operands) {
+    std::optional<Value> element = Resolve(id);
+    if (!element) return false;
+    elements.push_back(std::move(*element));
+  }
+  for (Value& element : elements) AddPlace(slot, std::move(element), true);
+  for (const ExprId id : changed.operands) Visit(id);
+  return true;
+}
+
+void FootprintFinder::VisitEach(ExprId id) {
+  const Expr& e = program_.expr(id);
+  const auto is_constant = [&](ExprId part) { return program_.expr(part).level == Level::kConstant; };
+  if (e.kind == ExprKind::kApply && e.operands.empty() && ++visited_ < kVisitedMax) {
+    return Apply(e, [this](ExprId body) { VisitEach(body); });
+  }
+  const bool is_forall = e.kind == ExprKind::kForAll && e.bounds.size() == 1 && e.bounds[0].locals.size() == 1 &&
+                         !e.bounds[0].is_tuple && e.bounds[0].set.is_valid() && is_constant(e.bounds[0].set);
+  if (is_forall) {
+    locals_[e.bounds[0].locals[0].index] = each_;
+    return Visit(e.operands[0]);
+  }
+  // x \in [S -> T], r \in [a : S], s \in SUBSET S, s \subseteq S.
+  const Expr* variable = e.kind == ExprKind::kBuiltin && e.operands.size() == 2 ? VariableAt(e.operands[0]) : nullptr;
+  if (variable != nullptr && is_constant(e.operands[1])) {
+    const Expr& set = program_.expr(e.operands[1]);
+    const bool is_by_part = set.kind == ExprKind::kFunctionSet || set.kind == ExprKind::kRecordSet ||
+                            (set.kind == ExprKind::kBuiltin && set.builtin == Builtin::kPowerSet);
+    if (e.builtin == Builtin::kSubsetEq || (e.builtin == Builtin::kIn && is_by_part))
+      return AddPlace(variable->variable.index, each_, false);
+  }
+  Visit(id);
 }
 
 }  // namespace kelpie::refine

@@ -70,7 +70,6 @@ class OrderCheck {
   void Begin();
   // `is_refutation`: whether there is one, kSpent when there may be.
   [[nodiscard]] OrderAnswer Search(const std::vector<OrderItem>& items, std::uint64_t cuts_max, bool is_refutation);
-  // order_early.cpp
   void NoteLater(const trace::Event& event);
   [[nodiscard]] Footprint LaterFootprint() const;
   [[nodiscard]] bool Refute(const std::vector<std::uint32_t>& settled, bool is_all_known, std::uint64_t cuts_max);

@@ -79,7 +79,7 @@ class OrderItems {
   // After the last event: what was called and did not return, groups, chains, clocks and ranks. An error is `where`.
   [[nodiscard]] std::optional<observe::BadInput> Finish(EventReference& where);
 
-  // order_early.cpp. How many items of each chain come before whatever these nodes still say. Nothing: one of them has
+  // How many items of each chain come before whatever these nodes still say. Nothing: one of them has
   // said nothing yet, or what is here may still change.
   [[nodiscard]] std::optional<std::vector<std::uint32_t>> SettledBy(const std::set<std::string>& nodes) const;
   // Is an event from that index on among them?
@@ -119,7 +119,6 @@ class OrderItems {
   // The item that is the event itself.
   void PushEvent(const trace::Event& event, OrderItem&& item);
   void Place(OrderItem& item);
-  // order_groups.cpp
   [[nodiscard]] std::optional<observe::BadInput> JoinGroups(EventReference& where);
   [[nodiscard]] bool IsBefore(ItemId first, ItemId second) const;
   void Renumber(const std::vector<ItemId>& order);

@@ -79,7 +79,7 @@ class OrderSearch {
   [[nodiscard]] bool IsNext(const Group& group, const Configs& at, std::size_t part, ItemId item) const;
   [[nodiscard]] Frame Begin(const Group& group, Configs at) const;
   [[nodiscard]] std::optional<Step> NextHopeful(Frame& frame);
-  // order_in_turn.cpp: each part's order obeys those that were found before it. Nothing: that did not do.
+  // Each part's order obeys those that were found before it. Nothing: that did not do.
   [[nodiscard]] std::optional<std::vector<PlacedItem>> FindInTurn(const eval::State& initial);
   struct Turns;
   // All orders as one; or the groups that wait for each other in a circle.
@@ -93,7 +93,7 @@ class OrderSearch {
   }
   [[nodiscard]] PlacedItem Placed(const Step& step) const;
   [[nodiscard]] std::vector<PlacedItem> PlacedOrder(const std::vector<Step>& steps) const;
-  // largest_cut.cpp: how much can be explained when not all can.
+  // How much can be explained when not all can.
   using Extent = std::pair<std::size_t, ItemId>;  // events of the cut, the first item outside
   void FindLargest(const std::vector<eval::State>& initial_states, OrderAnswer& answer);
   [[nodiscard]] std::vector<Step> TakeWhatGoes(const eval::State& initial, PartSearch::Measure measure);
