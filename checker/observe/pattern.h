@@ -105,6 +105,7 @@ class ValueReader {
     eval::Value places;  // by element of the DOMAIN: where it is written; no sequence: in that order
   };
 
+  [[nodiscard]] bool uses_caches() const;
   [[gnu::noinline]] eval::Value ReadNewName(const std::string& text) const;
   [[nodiscard]] eval::Value TryItem(const trace::Value& value) const;
   [[nodiscard, gnu::noinline]] eval::Value TryOther(const trace::Value& value) const;

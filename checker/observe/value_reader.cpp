@@ -29,6 +29,8 @@ BadInput AmbiguousVariant(std::string found) {
 
 }  // namespace
 
+bool ValueReader::uses_caches() const { return evaluator_ == nullptr || evaluator_->uses_caches(); }
+
 Value ValueReader::ReadName(const std::string& text) const {
   const Value* const known = names_.Find(text);
   return known != nullptr ? *known : ReadNewName(text);
@@ -38,7 +40,8 @@ Value ValueReader::ReadNewName(const std::string& text) const {
   Value value = model_values_.contains(text) ? Value::ModelValue(text) : Value::String(text);
   // A trace has few distinct names; one that has many is not worth remembering, and a counted string would stay.
   constexpr std::size_t kNamesMax = std::size_t{1} << 17;
-  if (names_.size() < kNamesMax && value.symbol().index() != eval::Symbol::kNoIndex) names_.Add(text, value);
+  if (uses_caches() && names_.size() < kNamesMax && value.symbol().index() != eval::Symbol::kNoIndex)
+    names_.Add(text, value);
   return value;
 }
 
@@ -161,6 +164,7 @@ const ValueReader::Shape* ValueReader::MakeShape(Shape written, Shape& place) co
   }
   written.domain =
       evaluator_ != nullptr && written.keys.front().is_scalar() ? evaluator_->SharedDomain(*domain) : *domain;
+  if (!uses_caches()) written = {.domain = written.domain, .places = written.places};  // no keys match it
   place = std::move(written);
   return &place;
 }

@@ -38,7 +38,7 @@ FrontierSearch::FrontierSearch(Stepper& stepper, const std::string& claimed_spec
     : stepper_(stepper),
       hidden_(stepper),
       coverage_(stepper.shared_program(), stepper.constants(), stepper.evaluator()),
-      vacuity_(stepper.program(), stepper.constants(), stepper.budget().is_vacuity_wanted),
+      vacuity_(stepper),
       history_(stepper.program()),
       liveness_(stepper.progress()),
       symbolic_(stepper, coverage_, vacuity_, history_) {
@@ -128,7 +128,9 @@ void FrontierSearch::Step(const ObservedStep& step, const ObservedStep& reported
     const Candidate& first = frontier_[next_.front().parent];
     coverage_.Advance(frontier_, step, next_, true);
     if (!hidden_.empty()) history_.NoteHiddenSteps(first, frontier_, where);
-    history_.NoteStep(first.state, next_.front().state, step, where, &stepper_.evaluator().step_changes());
+    eval::Evaluator& evaluator = stepper_.evaluator();
+    history_.NoteStep(first.state, next_.front().state, step, where,
+                      evaluator.uses_caches() ? &evaluator.step_changes() : nullptr);
     verdict_.NoteFrontierSize(next_.size());
   } else if (!hidden_.empty()) {
     history_.NoteHiddenSteps(next_.front(), frontier_, where);

@@ -23,7 +23,8 @@ PropertyChecker::PropertyChecker(eval::Evaluator& evaluator)
     KnownStep& known = known_steps_.emplace_back();
     const resolve::ExprId subscript = program_.action_properties[part.source].subscript;
     const std::vector<bool> reads = program::VariablesRead(program_, subscript);
-    for (std::uint32_t slot = 0; program::IsVariables(program_, subscript) && slot < reads.size(); ++slot) {
+    const bool is_watched = evaluator.uses_caches() && program::IsVariables(program_, subscript);
+    for (std::uint32_t slot = 0; is_watched && slot < reads.size(); ++slot) {
       if (reads[slot]) known.watched_bits |= eval::VariableBit(slot);
     }
     known.part = std::move(part);
@@ -40,6 +41,7 @@ std::vector<resolve::ExprId> PropertyChecker::InvariantConjuncts() const {
 // Identity is enough to find what changed: a slot that was rebuilt to an equal value is merely looked at again.
 std::optional<Check> PropertyChecker::CheckStep(const State& before, const State& after, bool is_one_of_many,
                                                 eval::Status& error) {
+  if (!evaluator_.uses_caches()) return CheckWhole(before, after, error);
   if (!is_one_of_many) last_valid_.clear();
   const std::uint64_t changed = eval::ChangedBits(before, after);
   if (last_valid_.empty()) {
@@ -55,7 +57,14 @@ std::optional<Check> PropertyChecker::CheckStep(const State& before, const State
   return std::nullopt;
 }
 
+std::optional<Check> PropertyChecker::CheckWhole(const State& before, const State& after, eval::Status& error) {
+  if (BrokenInvariant(after, error)) return Check::kInvariant;
+  if (BrokenProperty(before, after, error)) return Check::kActionProperty;
+  return std::nullopt;
+}
+
 bool PropertyChecker::Holds(const State& before, const State& after, eval::Status& error) {
+  if (!evaluator_.uses_caches()) return !CheckWhole(before, after, error);
   const std::uint64_t changed = eval::ChangedBits(before, after);
   return !FirstFalse(PartsReading(changed), after, &before, error) && !FirstBroken(before, after, changed, error);
 }

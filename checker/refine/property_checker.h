@@ -3,7 +3,8 @@
 //   PropertyChecker properties(evaluator);
 //   if (const auto failed = properties.CheckStep(before, after, false, error)) ...
 //
-// The checks are incremental: a formula is evaluated only where a step changed what it reads.
+// The checks are incremental: a formula is evaluated only where a step changed what it reads. Without
+// EvalOptions::use_caches every formula is evaluated whole.
 // A formula that cannot be evaluated counts as broken, with an empty name, and its error is left in `error`.
 #pragma once
 
@@ -41,7 +42,7 @@ class PropertyChecker {
   struct KnownStep {
     program::PredicatePart part;
     // It holds of a step that changes none of these variables, as ChangedBits has them; 0: its subscript is more than
-    // variables.
+    // variables, or caches are off.
     std::uint64_t watched_bits = 0;
     eval::State before;  // what the action reads, the rest is unset; empty: nothing is known
     eval::State after;
@@ -55,6 +56,7 @@ class PropertyChecker {
     std::vector<std::size_t> sources;
   };
 
+  std::optional<Check> CheckWhole(const eval::State& before, const eval::State& after, eval::Status& error);
   // `changed`: as eval::ChangedBits has variables.
   const Parts& PartsReading(std::uint64_t changed);
   // `known`: a state that satisfies all invariants, or null.

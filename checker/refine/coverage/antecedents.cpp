@@ -112,7 +112,7 @@ class Emptier {
 
 }  // namespace
 
-Antecedents::Antecedents(const program::Program& program, const eval::ConstantValues& constants) {
+Antecedents::Antecedents(const program::Program& program, const eval::ConstantValues& constants, bool use_caches) {
   Emptier emptier(program);
   bool is_any = false;
   for (const program::Invariant& invariant : program.invariants) {
@@ -122,7 +122,7 @@ Antecedents::Antecedents(const program::Program& program, const eval::ConstantVa
   for (const ExprId emptied : emptied_) {
     reads_.push_back(emptied.is_valid() ? program::VariablesRead(*emptier.program(), emptied) : std::vector<bool>());
   }
-  const eval::EvalOptions options = eval::AlongBehaviors({});
+  const eval::EvalOptions options = eval::AlongBehaviors({.use_caches = use_caches});
   if (is_any) evaluator_ = std::make_unique<eval::Evaluator>(emptier.program(), constants, options);
 }
 
@@ -156,7 +156,7 @@ void Antecedents::Note(const eval::State& state, std::vector<bool>& is_met) {
     is_met[left_[met.ok() ? *met.value() : 0]] = true;
     FindLeft(is_met);
   }
-  eval::CopyChanged(state, known_);
+  if (evaluator_ == nullptr || evaluator_->uses_caches()) eval::CopyChanged(state, known_);
 }
 
 }  // namespace kelpie::refine

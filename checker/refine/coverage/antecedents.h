@@ -1,6 +1,6 @@
 // Which invariants say something of a trace, and which never come to a conclusion.
 //
-//   Antecedents antecedents(program, constants);
+//   Antecedents antecedents(program, constants, true);
 //   antecedents.Note(state, is_met);      // for each state; is_met: by invariant
 //
 // P => Q says nothing while P is false, and \A x \in S : P(x) => Q(x) while no x satisfies P. That is asked of the
@@ -18,7 +18,7 @@ namespace kelpie::refine {
 
 class Antecedents {
  public:
-  Antecedents(const program::Program& program, const eval::ConstantValues& constants);
+  Antecedents(const program::Program& program, const eval::ConstantValues& constants, bool use_caches);
 
   // Marks those that say something of this state. Requires: nobody else has marked any since the first call.
   void Note(const eval::State& state, std::vector<bool>& is_met);

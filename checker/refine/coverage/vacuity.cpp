@@ -32,7 +32,7 @@ bool VacuityTracker::SaysAnything(const observe::ObservedStep& step) const {
 void VacuityTracker::NoteState(const eval::State& state) {
   if (!antecedents_) {
     if (std::find(antecedent_met_.begin(), antecedent_met_.end(), false) == antecedent_met_.end()) return;
-    antecedents_ = std::make_unique<Antecedents>(program_, constants_);
+    antecedents_ = std::make_unique<Antecedents>(program_, stepper_.constants(), stepper_.evaluator().uses_caches());
   }
   antecedents_->Note(state, antecedent_met_);
 }

@@ -1,6 +1,6 @@
 // Finds what a check leaves untested: fields that nothing reads, actions never taken, invariants that hold trivially.
 //
-//   VacuityTracker vacuity(program, constants, true);
+//   VacuityTracker vacuity(stepper);
 //   vacuity.NoteState(state);           // for each state of one behavior
 //   vacuity.Report(result);
 #pragma once
@@ -14,15 +14,18 @@
 #include "checker/observe/observation.h"
 #include "checker/refine/checkpoint.h"
 #include "checker/refine/coverage/antecedents.h"
+#include "checker/refine/stepper.h"
 #include "checker/refine/verdict.h"
 
 namespace kelpie::refine {
 
 class VacuityTracker {
  public:
-  // The references outlive the object. `checks_invariants` false: no invariant is reported as trivial.
-  VacuityTracker(const program::Program& program, const eval::ConstantValues& constants, bool checks_invariants)
-      : program_(program), constants_(constants), antecedent_met_(program.invariants.size(), !checks_invariants) {}
+  // The stepper outlives the object. Without Budget::is_vacuity_wanted no invariant is reported as trivial.
+  explicit VacuityTracker(Stepper& stepper)
+      : stepper_(stepper),
+        program_(stepper.program()),
+        antecedent_met_(program_.invariants.size(), !stepper.budget().is_vacuity_wanted) {}
 
   // Clocks and operations are read only by the search over orders.
   void NoteFields(const trace::Event& event, bool is_clock_read, bool is_operation_read);
@@ -44,8 +47,8 @@ class VacuityTracker {
 
   [[nodiscard]] bool SaysAnything(const observe::ObservedStep& step) const;
 
+  Stepper& stepper_;
   const program::Program& program_;
-  const eval::ConstantValues& constants_;
   std::array<bool, kUnreadCount> is_unread_present_ = {};
   std::vector<bool> antecedent_met_;          // by invariant
   std::unique_ptr<Antecedents> antecedents_;  // null: all are met

@@ -14,11 +14,11 @@ using Truth = eval::ConjunctValue::Truth;
 namespace {
 
 // The explanation of a false guard is that of any formula which stands in the place of Next.
-eval::ConjunctValue DescribeFalse(const program::Program& program, const eval::ConstantValues& constants,
+eval::ConjunctValue DescribeFalse(const eval::Evaluator& search, const eval::ConstantValues& constants,
                                   resolve::ExprId formula, const State& before, const State& after) {
-  auto judged = std::make_shared<program::Program>(program);
+  auto judged = std::make_shared<program::Program>(search.program());
   judged->next = formula;
-  eval::Evaluator evaluator(judged, constants, {});
+  eval::Evaluator evaluator(judged, constants, {.use_caches = search.uses_caches()});
   const std::vector<std::optional<eval::Value>> next(after.begin(), after.end());
   eval::NearestMiss nearest;
   eval::SuccessorRequest request;
@@ -49,7 +49,7 @@ Explanation ExplainInitialProperty(eval::Evaluator& evaluator, const eval::Const
   for (const resolve::ExprId conjunct : program::ConjunctsOf(program, program.initial_property_exprs[index])) {
     const auto holds = evaluator.Holds(conjunct, &state);
     if (holds.ok() && holds.value()) continue;
-    explanation.conjuncts.push_back(DescribeFalse(program, constants, conjunct, state, state));
+    explanation.conjuncts.push_back(DescribeFalse(evaluator, constants, conjunct, state, state));
     break;
   }
   return explanation;
@@ -80,7 +80,7 @@ void ExplainBroken(Stepper& stepper, const State& before, const State& after, Ex
     if (!holds.ok()) return;
     if (!holds.value()) {
       explanation.conjuncts.push_back(
-          DescribeFalse(program, stepper.constants(), conjunct, is_invariant ? after : before, after));
+          DescribeFalse(stepper.evaluator(), stepper.constants(), conjunct, is_invariant ? after : before, after));
       return;
     }
     eval::ConjunctValue& passed = explanation.conjuncts.emplace_back();
@@ -125,7 +125,7 @@ void ExplainInitial(eval::Evaluator& evaluator, const eval::ConstantValues& cons
       const auto holds = evaluator.Holds(conjunct, &state);
       if (!holds.ok()) return;
       if (holds.value()) continue;
-      explanation.conjuncts.push_back(DescribeFalse(program, constants, conjunct, state, state));
+      explanation.conjuncts.push_back(DescribeFalse(evaluator, constants, conjunct, state, state));
       return;
     }
   }

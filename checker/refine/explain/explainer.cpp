@@ -334,7 +334,8 @@ bool Explainer::ExplainUnclaimed(const State& state, const ObservedStep& said, E
   constexpr std::size_t kSeenMax = 10'000;
   if (said.updates.empty()) return false;
   const program::Program& program = program_;
-  eval::Evaluator evaluator(WithoutGuards(program), stepper_.constants(), {});
+  eval::Evaluator evaluator(WithoutGuards(program), stepper_.constants(),
+                            {.use_caches = stepper_.evaluator().uses_caches()});
   const Pinned pinned = observe::PinnedValues(said, program.spec->variables.size());
   eval::SuccessorRequest request;
   request.pinned = &pinned;

@@ -165,7 +165,7 @@ OrderAnswer OrderCheck::Search(const std::vector<OrderItem>& items, std::uint64_
   const PartSearch::FindSteps find_steps = [&](const State& state, ItemId item) {
     return steps_.After(state, items[item].observation, items[item].where);
   };
-  OrderSearch search(items, parts, is_quiet, find_steps, cuts_max);
+  OrderSearch search(items, parts, is_quiet, find_steps, {cuts_max, 0, search_stepper_.evaluator().uses_caches()});
   return is_refutation ? search.Refute(initial_states) : search.Run(initial_states);
 }
 

@@ -11,12 +11,12 @@ namespace kelpie::refine {
 
 OrderSearch::OrderSearch(const std::vector<OrderItem>& items, const std::vector<std::vector<ItemId>>& parts,
                          const std::vector<bool>& is_quiet, const PartSearch::FindSteps& find_steps,
-                         std::uint64_t cuts_max)
+                         CutBudget budget)
     : items_(items),
       ids_(parts),
       is_quiet_(is_quiet),
       find_steps_(find_steps),
-      budget_{cuts_max, 0},
+      budget_(budget),
       part_of_(items.size()),
       behind_first_(items.size() + 2) {
   for (const std::vector<ItemId>& part : parts) {

@@ -1,6 +1,6 @@
 // Is there an order of a trace's items, one that respects their partial order, that the spec explains?
 //
-//   OrderSearch search(items, parts, is_quiet, find_steps, cuts_max);
+//   OrderSearch search(items, parts, is_quiet, find_steps, {cuts_max});
 //   OrderAnswer answer = search.Run(initial_states);
 //   if (answer.kind == OrderAnswer::Kind::kFound) ... answer.order ...
 //
@@ -42,7 +42,7 @@ class OrderSearch {
  public:
   // All references outlive the object.
   OrderSearch(const std::vector<OrderItem>& items, const std::vector<std::vector<ItemId>>& parts,
-              const std::vector<bool>& is_quiet, const PartSearch::FindSteps& find_steps, std::uint64_t cuts_max);
+              const std::vector<bool>& is_quiet, const PartSearch::FindSteps& find_steps, CutBudget budget);
 
   [[nodiscard]] OrderAnswer Run(const std::vector<eval::State>& initial_states);
   // kNone when a part has no order from any initial state; else kSpent, and whether there is one is not looked for.

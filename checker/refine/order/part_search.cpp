@@ -198,7 +198,14 @@ PartSearch::StateRange PartSearch::StatesBehind(StateId state, ItemId item) {
   }
   const auto is_it = [&](std::uint32_t known) { return behind_[known].state == state && behind_[known].item == item; };
   const auto add = [&] { behind_.push_back({state, item, FindStatesBehind(state, item)}); };
-  return behind_[behind_table_.IdOf(eval::MixHash(state, item), is_it, add)].states;
+  const std::size_t known_count = behind_.size();
+  const std::uint32_t id = behind_table_.IdOf(eval::MixHash(state, item), is_it, add);
+  if (id < known_count && !budget_.use_caches) {
+    const std::uint64_t cuts = budget_.cuts;
+    behind_[id].states = FindStatesBehind(state, item);
+    budget_.cuts = cuts;
+  }
+  return behind_[id].states;
 }
 
 PartSearch::StateRange PartSearch::FindStatesBehind(StateId state, ItemId item) {

@@ -37,6 +37,7 @@ using Clocks = std::vector<std::vector<std::uint32_t>>;
 struct CutBudget {
   std::uint64_t cuts_max = 0;  // --max-cuts; reached: inconclusive
   std::uint64_t cuts = 0;      // configurations looked at, and steps that were refused
+  bool use_caches = true;      // false: successors are computed again each time; the cuts are the same
   [[nodiscard]] bool is_spent() const { return cuts >= cuts_max; }
   [[nodiscard]] std::uint64_t left() const { return is_spent() ? 0 : cuts_max - cuts; }
 };
