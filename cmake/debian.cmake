@@ -13,7 +13,10 @@ set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXE
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 # Depends comes from the programs. Recommends is what a program that links the libraries needs.
-set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
+set(CPACK_PROJECT_CONFIG_FILE ${CMAKE_CURRENT_LIST_DIR}/debian_depends.cmake)
+set(CPACK_KELPIE_FOLDER ${PROJECT_BINARY_DIR}/package/depends)
+set(CPACK_KELPIE_BINARIES ${kelpie_programs} kelpie-z3.so)
+list(TRANSFORM CPACK_KELPIE_BINARIES PREPEND ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/)
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "libprotobuf-dev, libisal-dev, libzstd-dev, libantlr4-runtime-dev, libexpected-dev")
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "bash-completion, cmake, g++")
 include(CPack)
