@@ -112,7 +112,8 @@ case ${1:-}:$# in
     ;;
   mutations:1)
     filter='' kept=mutations
-    KELPIE_MUTATIONS=1000 KELPIE_MUTATION_RESULTS=$work/result "$bin/law_test" --gtest_filter='Mutations.*' >&2 ||
+    KELPIE_MUTATIONS=1000 KELPIE_MUTATION_RESULTS=$work/result \
+      "$bin/checker_tests" --gtest_filter='Mutations.*' >&2 ||
       fail "the mutation tests failed"
     ;;
   --help:1 | -h:1) usage; exit 0 ;;
