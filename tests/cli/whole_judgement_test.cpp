@@ -44,15 +44,19 @@ class WholeJudge {
   eval::Evaluator evaluator_;
 };
 
-void Walk(const std::string& folder, const std::string& spec, Tally& tally) {
-  auto trace = trace::order::MergedTrace::Open({folder});
-  ASSERT_TRUE(trace.ok());
+std::shared_ptr<const program::Program> ShippedProgram(const std::string& spec, const trace::Header& header) {
   tla::SourceMap sources;
   tla::Diagnostics diagnostics;
   std::set<std::string> supplied;
-  for (const auto& [name, value] : trace->header().constants) supplied.insert(name);
+  for (const auto& [name, value] : header.constants) supplied.insert(name);
   const std::string file = std::string(kSourceDir) + "/tla/specs/" + spec + ".tla";
-  const auto program = load::LoadProgram(file, "", true, supplied, sources, diagnostics).program;
+  return load::LoadProgram(file, "", true, supplied, sources, diagnostics).program;
+}
+
+void Walk(const std::string& folder, const std::string& spec, Tally& tally) {
+  auto trace = trace::order::MergedTrace::Open({folder});
+  ASSERT_TRUE(trace.ok());
+  const auto program = ShippedProgram(spec, trace->header());
   ASSERT_NE(program, nullptr) << spec;
   const auto constants = observe::ReadConstants(*program, trace->header());
   ASSERT_TRUE(constants.ok());
@@ -134,6 +138,85 @@ TEST(WholeJudgement, IsThatOfWhatChangedInRunsWithPlantedBugs) {
   }
   EXPECT_GT(tally.state_count, 1'000U);
   EXPECT_GT(tally.refused_count, machines::AllBugs().size() / 4);
+}
+
+struct CacheTally {
+  std::uint64_t work_on = 0;  // elements that the evaluator looked at
+  std::uint64_t work_off = 0;
+  std::size_t violation_count = 0;
+};
+
+// Checks a run twice, with caches and without, and compares the candidate states after every event.
+void CompareCachesOnAndOff(const std::string& folder, const std::string& spec, CacheTally& tally) {
+  SCOPED_TRACE(spec);
+  auto trace = trace::order::MergedTrace::Open({folder});
+  ASSERT_TRUE(trace.ok());
+  const auto program = ShippedProgram(spec, trace->header());
+  ASSERT_NE(program, nullptr);
+  const auto constants = observe::ReadConstants(*program, trace->header());
+  ASSERT_TRUE(constants.ok());
+  refine::Budget budget;
+  budget.repairs_max = 0;
+  refine::Checker on(program, trace->header(), constants.value(), budget, {});
+  refine::Checker off(program, trace->header(), constants.value(), budget, {.use_caches = false});
+  trace::file::LocatedEvent located;
+  refine::EventReference where;
+  while (!on.is_final()) {
+    const auto more = trace->Next(located);
+    ASSERT_TRUE(more.ok());
+    if (!*more) break;
+    where.id = located.event.id;
+    ++where.index;
+    (void)on.Feed(located.event, where);
+    (void)off.Feed(located.event, where);
+    ASSERT_EQ(on.is_final(), off.is_final()) << "at event " << where.index;
+    ASSERT_TRUE(std::ranges::equal(on.States(), off.States(), eval::SameState)) << "at event " << where.index;
+  }
+  tally.work_on += on.asked_count();
+  tally.work_off += off.asked_count();
+  const refine::CheckResult cached = on.Finish();
+  const refine::CheckResult plain = off.Finish();
+  ASSERT_EQ(cached.verdict, plain.verdict);
+  EXPECT_EQ(cached.check, plain.check);
+  EXPECT_EQ(cached.event_count, plain.event_count);
+  EXPECT_EQ(cached.failed_at.value_or(where).index, plain.failed_at.value_or(where).index);
+  EXPECT_TRUE(std::ranges::equal(cached.explanations, plain.explanations, [](const auto& a, const auto& b) {
+    return a.check == b.check && a.name == b.name && a.action == b.action;
+  }));
+  tally.violation_count += plain.verdict == refine::Verdict::kViolates ? 1 : 0;
+}
+
+TEST(Caches, ChangeNothingInGoodRunsButTheWork) {
+  const test::TempDir folder;
+  for (const char* system : {"lease", "log", "migration", "membership", "ownership", "registry", "agent", "store"}) {
+    SCOPED_TRACE(system);
+    cluster::SystemOptions options{.system = system};
+    options.lease.seed = 6;
+    options.lease.steps = 1'000;
+    Simulate(options, folder.File("run"));
+    CacheTally tally;
+    for (const auto& spec : cluster::HeaderOf(options).specs)
+      CompareCachesOnAndOff(folder.File("run"), spec.name, tally);
+    EXPECT_EQ(tally.violation_count, 0U);
+    EXPECT_GT(tally.work_off, 2 * tally.work_on);
+  }
+}
+
+TEST(Caches, ChangeNoVerdictOfRunsWithPlantedBugs) {
+  const test::TempDir folder;
+  CacheTally tally;
+  const auto& bugs = machines::AllBugs();
+  for (std::size_t i = 0; i < bugs.size(); i += 6) {
+    const machines::BugInfo& info = bugs[i];
+    SCOPED_TRACE(std::string(info.name));
+    cluster::SystemOptions options{.system = cluster::SystemOf(info)};
+    options.lease.seed = 1;
+    options.lease.steps = 800;
+    options.lease.bug = info.bug;
+    Simulate(options, folder.File("run"));
+    CompareCachesOnAndOff(folder.File("run"), std::string(info.spec), tally);
+  }
+  EXPECT_GT(tally.violation_count, 2U);
 }
 
 }  // namespace
