@@ -15,7 +15,7 @@ endfunction()
 
 # A release build gives -O3 to the libraries that run for every event or state, -O1 to those that run once per command,
 # and -O2 to the others.
-set(kelpie_hot_libraries checker/value checker/eval checker/explore checker/observe checker/refine
+set(kelpie_hot_libraries checker/value checker/eval checker/explore checker/observe checker/refine checker/driver
   trace/value trace/file trace/order trace/record)
 set(kelpie_cold_libraries checker/cli checker/load checker/minimize checker/os checker/report trace/cli
   trace/options impl/main)
@@ -24,7 +24,10 @@ function(kelpie_optimise target library)
   if(library IN_LIST kelpie_cold_libraries)
     # The sanitized tests spend less time running these libraries than the compiler needs to optimise them.
     target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1> $<$<BOOL:${KELPIE_FUZZ}>:-O0>)
-  elseif(NOT library IN_LIST kelpie_hot_libraries)
+  elseif(library IN_LIST kelpie_hot_libraries)
+    # g++ limits inlining per translation unit, and a unity build reaches the default limit before the hot loops.
+    target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=120>)
+  else()
     target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O2>)
   endif()
 endfunction()

@@ -4,6 +4,7 @@
 #include <thread>
 
 #include "checker/driver/following.h"
+#include "checker/os/interrupt.h"
 #include "tests/cli/cli_fixture.h"
 #include "trace/file/trace_reader.h"
 
@@ -68,7 +69,7 @@ TEST_F(TracesTest, ASignalEndsItWithTheVerdictSoFar) {
   Write("run.jsonl", Up(1) + Up(2) + R"({"action":"Up","upda)");
   std::signal(SIGTERM, SIG_IGN);  // one that comes before anybody waits
   std::thread interrupter([] {
-    while (!Interrupt::is_met()) {
+    while (!os::Interrupt::is_met()) {
       (void)std::raise(SIGTERM);
       std::this_thread::yield();
     }
