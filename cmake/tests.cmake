@@ -25,13 +25,15 @@ function(kelpie_add_test_executable program is_optimised)
   target_compile_options(${program} PRIVATE $<IF:$<BOOL:${is_optimised}>,${kelpie_test_optimisation},-O0>)
 endfunction()
 
-# kelpie_test_program(name [OPTIMISED]): the program of the kelpie_test calls that follow in this folder. Its files are
-# compiled together, so each *_test.cpp puts its tests in a namespace named after the file.
+# kelpie_test_program(name [OPTIMISED] [REPLACES target]): the program of the kelpie_test calls that follow in this
+# folder. Its files are compiled together, so each *_test.cpp puts its tests in a namespace named after the file.
+# REPLACES names a library whose code the program defines itself.
 function(kelpie_test_program program)
-  cmake_parse_arguments(ARG "OPTIMISED" "" "" ${ARGN})
+  cmake_parse_arguments(ARG "OPTIMISED" "REPLACES" "" ${ARGN})
   kelpie_add_test_executable(${program} ${ARG_OPTIMISED})
   kelpie_unity(${program})
   set_target_properties(${program} PROPERTIES UNITY_BUILD_BATCH_SIZE 32)
+  cmake_language(EVAL CODE "cmake_language(DEFER CALL kelpie_link_optimised_first ${program} ${ARG_REPLACES})")
   set(kelpie_folder_program ${program} PARENT_SCOPE)
 endfunction()
 

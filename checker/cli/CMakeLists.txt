@@ -5,3 +5,4 @@ kelpie_room(checker/cli
 target_link_libraries(kelpie_checker_cli PUBLIC kelpie_checker)
 add_executable(kelpie-checker checker_main.cpp)
 target_link_libraries(kelpie-checker PRIVATE kelpie_checker_cli kelpie_warnings)
+kelpie_link_optimised_first(kelpie-checker)

@@ -69,7 +69,7 @@ void Declare(trace::options::Command& command, SimulateOptions& o) {
 
   command.BeginGroup("Faults");
   command.AddFlag("--clock-fault", o.run.lease.clock_fault,
-                  "for the system lease: let clocks exceed the drift bound, stop or run at double speed");
+                  "for the system lease: let clocks exceed the drift bound, stop or run twice as fast");
   command.Add("--keep-faults", o.kept_faults, "inject only these faults, separated by commas, or `none`")
       .ValueName("NAMES")
       .CommaSeparated();

@@ -30,7 +30,7 @@ target_link_libraries(kelpie_test_machines PRIVATE kelpie_warnings)
 target_compile_options(kelpie_test_machines PRIVATE ${kelpie_test_optimisation})
 kelpie_unity(kelpie_test_machines)
 
-kelpie_test_program(guards_test)
+kelpie_test_program(guards_test OPTIMISED REPLACES kelpie_impl_machines)
 kelpie_test(guards_test
   SOURCES guards_test.cpp guard_runs.cpp guard_table.cpp guard_table_test.cpp conditions_test.cpp conditions.cpp
           ../cli/judged_run.cpp

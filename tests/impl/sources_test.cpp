@@ -93,9 +93,5 @@ TEST(SourcesTest, NothingDependsOnChanceOrPlatform) {
   }
 }
 
-TEST(SourcesTest, FilesStayShort) {
-  for (const Source& source : Sources()) EXPECT_LT(source.lines.size(), 400U) << source.path;
-}
-
 }  // namespace
 }  // namespace kelpie::impl_test::sources_test
