@@ -76,6 +76,7 @@ driver::CheckOptions DriverOptionsOf(const CheckOptions& options) {
                                  .is_hidden_limited = options.is_hidden_limited,
                                  .is_depth_first = options.is_depth_first,
                                  .assume_order = options.assume_order,
+                                 .order = options.order,
                                  .at = options.at,
                                  .checkpoint = options.checkpoint};
   auto& is_interrupted = converted.guards.limits.solver.is_interrupted;
@@ -171,6 +172,9 @@ trace::order::MergeOptions ReadingOptionsOf(const CheckOptions& options) {
   trace::order::MergeOptions reading;
   reading.allow_lost_causes = true;
   reading.lanes.reader.is_foreign = !options.maps.empty();
+  reading.lanes.reader.skip_text = options.skip_text;
+  reading.lanes.reader.unpacked_bytes_max = options.unpacked_bytes_max;
+  reading.lanes.is_file_order = options.order == driver::LineOrder::kFile;
   reading.adds_lost_nodes = reading.lanes.reader.salvage = options.salvage;
   // What was cut out of a longer trace begins at any seq, and names causes that were cut off.
   reading.allow_missing_causes = reading.lanes.reader.any_first_seq = options.budget.start.has_value();

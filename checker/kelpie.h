@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "checker/driver/checkpoint_options.h"
+#include "checker/driver/line_order.h"
 #include "checker/minimize/minimize_options.h"
 #include "checker/os/outside.h"
 #include "checker/refine/checker.h"
@@ -67,11 +68,14 @@ struct CheckOptions {
   bool is_strict = false;            // --strict
   bool salvage = false;              // --salvage
   bool assume_order = false;         // --assume-order
-  bool is_depth_first = false;       // --depth-first
-  bool with_coverage = false;        // --coverage
-  std::uint64_t at = 0;              // --at: stop after this event and fill TraceResult::frontier; 0: check all events
-  std::size_t jobs = 1;              // --jobs
-  refine::Budget budget;             // hidden actions, --start and the limits of the search
+  driver::LineOrder order = driver::LineOrder::kDefault;                               // --order
+  bool skip_text = false;                                                              // --skip-text
+  std::uint64_t unpacked_bytes_max = trace::file::ReaderOptions().unpacked_bytes_max;  // --unpacked-bytes-max
+  bool is_depth_first = false;                                                         // --depth-first
+  bool with_coverage = false;                                                          // --coverage
+  std::uint64_t at = 0;   // --at: stop after this event and fill TraceResult::frontier; 0: check all events
+  std::size_t jobs = 1;   // --jobs
+  refine::Budget budget;  // hidden actions, --start and the limits of the search
   // --max-hidden. If false, budget.hidden.steps_max is raised to the bound of each hidden action.
   bool is_hidden_limited = false;
   refine::GuardOptions guards = {.engine = refine::GuardEngine::kAuto};  // --guards and the limits of the solver
@@ -135,7 +139,8 @@ using MinimizeResult = minimize::MinimizeResult;
 // Is an event of the trace rejected, and can the trace be read again?
 [[nodiscard]] bool CanMinimize(const TraceResult& checked);
 
-// How a check reads its trace, for callers that want to see the same events.
+// How a check reads its trace, for callers that want to see the same events. TraceResult::reading adds what the check
+// took from a mapping and from the log itself.
 [[nodiscard]] trace::order::MergeOptions ReadingOptionsOf(const CheckOptions& options);
 
 // --- Witnesses

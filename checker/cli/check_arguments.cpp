@@ -109,6 +109,15 @@ void CheckArguments::AddInputOptions() {
   command_.AddFlag("--follow", check.follow,
                    "check a trace while it is being written, until its last `end` event, a violation or SIGINT");
   command_.AddFlag("--salvage", check.salvage, "treat damaged data and missing node files as lost events");
+  command_
+      .Add("--order", order_,
+           "file: each line follows the one before it; causal: lines of different nodes are concurrent unless their "
+           "fields order them (default: as LogFields says, or else causal)")
+      .OneOf({"file", "causal"})
+      .ValueName("file|causal");
+  command_.AddFlag("--skip-text", check.skip_text, "skip lines of text, and the text around the JSON of a line");
+  command_.Add("--unpacked-bytes-max", check.unpacked_bytes_max, "maximum content of a gzip or zstd file")
+      .ShowDefault();
   command_.AddFlag("--assume-order", check.assume_order, "check only the canonical order of concurrent events");
   command_.Add("--jobs", check.jobs, "traces to check in parallel; the results are the same")
       .Range(1, 1024)
@@ -240,6 +249,9 @@ bool CheckArguments::Finish(std::ostream& err) {
     return fail("--witness: a behavior begins in an initial state, and with --start nobody knows one");
   if (check.budget.is_witness_wanted && !check.maps.empty())
     return fail("--witness: recheck does not know the events of a mapping yet; leave out --witness or --map");
+  if (check.budget.is_witness_wanted && check.skip_text)
+    return fail("--witness: recheck reads no text; remove it first with `kelpie trace convert --skip-text`");
+  if (!order_.empty()) check.order = order_ == "file" ? driver::LineOrder::kFile : driver::LineOrder::kCausal;
   check.is_hidden_limited = command_.IsGiven("--max-hidden");
   check.guards.engine = FindEngine(engine_).value_or(refine::GuardEngine::kAuto);
   check.is_sole_user = true;
@@ -281,6 +293,8 @@ std::string CheckArguments::ReplayCommand(const std::string& trace) const {
     text += " --start" + (start_predicate_.empty() ? "" : "=" + os::QuoteForShell(start_predicate_));
   if (check.salvage) text += " --salvage";
   if (check.assume_order) text += " --assume-order";
+  if (check.skip_text) text += " --skip-text";
+  add_values({"--order", "--unpacked-bytes-max"});
   if (check.is_depth_first) text += " --depth-first";
   add_values({"--max-frontier", "--max-hidden", "--max-cuts", "--max-open", "--max-lost", "--max-witnesses",
               "--max-forks", "--max-unknown-sequence", "--max-terms", "--max-queries", "--max-back",

@@ -52,6 +52,7 @@ class CheckArguments {
   trace::options::Command command_;
   std::vector<std::string> hidden_;
   std::string start_predicate_;
+  std::string order_;
   std::string shard_;
   std::string engine_ = "auto";
 };

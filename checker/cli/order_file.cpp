@@ -20,10 +20,9 @@ std::uint64_t ExplainedEventCount(const refine::CheckResult& result) {
   return has_prefix ? std::max<std::uint64_t>(result.failed_at->index, 1) - 1 : 0;
 }
 
-trace::Status AppendCanonicalOrder(const report::CheckCase& c, const trace::order::MergeOptions& reading,
-                                   trace::io::OutputFile& file) {
+trace::Status AppendCanonicalOrder(const report::CheckCase& c, trace::io::OutputFile& file) {
   constexpr std::size_t kBufferSizeBytes = std::size_t{1} << 16U;
-  auto trace = trace::order::MergedTrace::Open({c.trace}, reading);
+  auto trace = trace::order::MergedTrace::Open({c.trace}, *c.reading);
   if (!trace.ok()) return trace.TakeError();
   const std::string claimed_spec = observe::ClaimedSpec(*c.program, trace->header());
   const std::uint64_t event_count = ExplainedEventCount(c.result);
@@ -54,8 +53,7 @@ bool CanBeReadAgain(const std::string& trace_path) {
   return trace_path != "-" && !std::filesystem::is_other(trace_path, error);
 }
 
-trace::Status WriteOrders(const std::vector<report::CheckCase>& cases, const trace::order::MergeOptions& reading,
-                          trace::io::OutputFile& file, std::ostream& err) {
+trace::Status WriteOrders(const std::vector<report::CheckCase>& cases, trace::io::OutputFile& file, std::ostream& err) {
   for (const report::CheckCase& c : cases) {
     const auto report_none = [&](const char* reason) {
       err << "--write-order: no order of " << trace::PrintableLine(c.trace) << " is written: " << reason << "\n";
@@ -68,7 +66,7 @@ trace::Status WriteOrders(const std::vector<report::CheckCase>& cases, const tra
       for (const refine::OrderedEvent& ordered : c.result.orders->order) lines += report::OrderLine(c, ordered);
       appended = file.Append(lines);
     } else if (CanBeReadAgain(c.trace)) {
-      appended = AppendCanonicalOrder(c, reading, file);
+      appended = AppendCanonicalOrder(c, file);
     } else {
       report_none("its events were taken in canonical order, and a pipe cannot be read again");
     }

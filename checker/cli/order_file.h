@@ -1,6 +1,6 @@
 // The file of `check --write-order`.
 //
-//   trace::Status status = WriteOrders(cases, reading, file, err);
+//   trace::Status status = WriteOrders(cases, file, err);
 //
 // A check that searched other orders has its order in its result. Any other check took the events in canonical order
 // and did not keep them, so its trace is read again.
@@ -16,8 +16,7 @@
 namespace kelpie::cli {
 
 // Writes the explained events of each check, and a line on `err` for each check that has no order to write.
-[[nodiscard]] trace::Status WriteOrders(const std::vector<report::CheckCase>& cases,
-                                        const trace::order::MergeOptions& reading, trace::io::OutputFile& file,
+[[nodiscard]] trace::Status WriteOrders(const std::vector<report::CheckCase>& cases, trace::io::OutputFile& file,
                                         std::ostream& err);
 
 // False for standard input and pipes.

@@ -27,14 +27,13 @@ bool ReportFiles::Open(std::ostream& err) {
 }
 
 bool ReportFiles::Write(std::vector<TraceResult>& cases, const CheckOptions& options, std::ostream& err) {
-  const trace::order::MergeOptions reading = ReadingOptionsOf(options);
   bool is_written = !junit_file_ || Succeeded(junit_file_->Write(report::CheckJUnit(cases)), err);
-  if (order_file_) is_written &= Succeeded(WriteOrders(cases, reading, *order_file_, err), err);
+  if (order_file_) is_written &= Succeeded(WriteOrders(cases, *order_file_, err), err);
   if (html_file_) {
     for (report::CheckCase& c : cases) {
       const bool is_refused = c.result.verdict == refine::Verdict::kViolates && c.result.failed_at;
       if (is_refused && CanBeReadAgain(c.trace))
-        c.around = driver::EventsAround(c.trace, c.result.failed_at->index, reading);
+        c.around = driver::EventsAround(c.trace, c.result.failed_at->index, *c.reading);
     }
     is_written &= Succeeded(html_file_->Write(report::CheckHtml(cases, paths_.html_title)), err);
   }

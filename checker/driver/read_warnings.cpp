@@ -38,12 +38,28 @@ void ListUnreadDigest(const trace::Header& header, refine::CheckResult& result) 
   }
 }
 
-void WarnOfUnusedClock(refine::CheckResult& result) {
+void WarnOfUnusedClock(bool has_log_fields, refine::CheckResult& result) {
   std::vector<std::string>& unread = result.vacuity.unread_fields;
   if (std::find(unread.begin(), unread.end(), "hybrid_ns") == unread.end()) unread.emplace_back("hybrid_ns");
-  result.warnings.emplace_back(
-      "hybrid_ns orders no events of different nodes, for no header says `clock_error_ns`: events of two nodes were "
-      "taken in any order");
+  const std::string cause = has_log_fields
+                                ? "`time` orders no lines of different nodes, for LogFields has no `clock_error`"
+                                : "hybrid_ns orders no events of different nodes, for no header says `clock_error_ns`";
+  result.warnings.push_back(cause + ": events of two nodes were taken in any order");
+}
+
+void WarnOfFileOrder(const std::string& path, const refine::CheckResult* in_file_order, refine::CheckResult& result) {
+  if (in_file_order != nullptr && in_file_order->verdict == refine::Verdict::kConforms) return;
+  const bool is_refused = in_file_order != nullptr && in_file_order->verdict == refine::Verdict::kViolates &&
+                          in_file_order->failed_at && in_file_order->failed_at->line != 0;
+  const trace::file::ReadWarning warning{
+      "file-order",
+      {.file = is_refused ? in_file_order->failed_at->file : path,
+       .line = is_refused ? in_file_order->failed_at->line : 0},
+      std::string(is_refused ? "this line is refused in the order of the file"
+                             : "the order of the file was not decided") +
+          "; the field `node` allowed another order, which conforms. Check the lines as written with --order file, or "
+          "confirm that nodes are concurrent with --order causal"};
+  result.warnings.push_back(warning.Text());
 }
 
 }  // namespace kelpie::driver

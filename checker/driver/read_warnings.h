@@ -23,6 +23,9 @@ void WarnOfMissingCauses(const trace::order::MergedTrace& trace, refine::CheckRe
 void ListUnreadDigest(const trace::Header& header, refine::CheckResult& result);
 
 // Of a trace whose hybrid times were the only thing that could have ordered its nodes.
-void WarnOfUnusedClock(refine::CheckResult& result);
+void WarnOfUnusedClock(bool has_log_fields, refine::CheckResult& result);
+
+// Of a trace that conforms in another order than its lines have. `in_file_order` is null if it cannot be read again.
+void WarnOfFileOrder(const std::string& path, const refine::CheckResult* in_file_order, refine::CheckResult& result);
 
 }  // namespace kelpie::driver

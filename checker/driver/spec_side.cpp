@@ -6,8 +6,10 @@
 #include <set>
 #include <sstream>
 
+#include "checker/driver/read_warnings.h"
 #include "checker/program/formula_parts.h"
 #include "trace/file/json_write.h"
+#include "trace/value/event_names.h"
 
 namespace kelpie::driver {
 
@@ -75,6 +77,11 @@ void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& opt
     c.diagnostics = diagnostics.list();
     return Fail({"bad-mapping", "the mapping cannot be used", "", "", "see the diagnostics"});
   }
+  bind_ = [spec = loaded, header, &options, &mappings, &sources] {
+    const std::lock_guard loading(load::LoadingMutex());
+    tla::Diagnostics reported_before;
+    return mappings.Bind(spec, header, options.eval, sources, reported_before);
+  };
   budget = options.budget;
   budget.holds_unknown = !options.checkpoint.is_wanted();
   // An action of another one of the run's specifications; that one has it is seen to where all are known.
@@ -93,11 +100,68 @@ void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& opt
 
 void SpecSide::Feed(const trace::Event& event, const refine::EventReference& where) {
   if (!mapping) return (void)checker->Feed(event, where);
-  const eval::Result<observe::SaidEvent> said = mapping->Translate(event);
+  const eval::Result<observe::SaidEvent> said = Translate(event, &where);
   if (said.ok()) return (void)checker->Feed(said.value().event, where, said.value().terms);
   if (checker->is_final()) return;  // it was only to say more of a refused one
   mapping_error = said.error();
   erred_at = where;
+}
+
+bool SpecSide::WouldTake(const trace::Event& event) {
+  if (!trial_mapping_) trial_mapping_ = bind_();
+  if (!trial_mapping_) return false;
+  const eval::Result<observe::SaidEvent> said = trial_mapping_->Translate(event);
+  return said.ok() && !said.value().event.claims.empty();
+}
+
+std::optional<std::string> SpecSide::FindReadDifference(const trace::Event& operation) {
+  const std::vector<std::string>& differing = operation.log->differing;
+  const auto would_take = [&](const trace::Value& end, std::size_t count) {
+    trace::Event filled = operation;
+    for (const trace::Value::Field& field : end.fields()) {
+      const auto found = std::find(differing.begin(), differing.end(), field.first);
+      if (static_cast<std::size_t>(found - differing.begin()) < count) filled.claims[0].args.named.push_back(field);
+    }
+    return WouldTake(filled);
+  };
+  for (std::size_t count = 1; count <= differing.size(); ++count) {
+    for (const auto& [name, end] : operation.log->parts) {
+      if (would_take(end, count)) return differing[count - 1];
+    }
+  }
+  return std::nullopt;
+}
+
+eval::Result<observe::SaidEvent> SpecSide::Translate(const trace::Event& event, const refine::EventReference* where) {
+  using Kind = trace::EventKind;
+  const bool is_kept_back = event.kind == Kind::kMark || event.kind == Kind::kEnd || event.kind == Kind::kLost;
+  if (is_kept_back && where != nullptr && !event.claims.empty() && !withheld_) {
+    trace::Event step = event;
+    step.kind = Kind::kStep;
+    if (WouldTake(step)) {
+      withheld_ = {"withheld-line",
+                   {.file = where->file, .line = where->line},
+                   "a rule would take this line, but its `kind` is \"" + std::string(trace::NameOf(event.kind)) +
+                       "\", so it was not checked; if the field is the log's own, define LogFields in the mapping"};
+    }
+  }
+  eval::Result<observe::SaidEvent> said = mapping->Translate(event);
+  if (!event.log) return said;
+  const auto refuse = [this](std::string message, std::string hint) {
+    return eval::EvalError{eval::ErrorKind::kOutsideDomain, std::move(message), mapping->span(), std::move(hint), {}};
+  };
+  const bool is_taken = said.ok() && !said.value().event.claims.empty();
+  if (is_taken && !event.log->lack.empty())
+    return refuse("a rule takes this line, but " + event.log->lack, "change LogFields, or let no rule take such lines");
+  if (const auto field = is_taken ? std::nullopt : FindReadDifference(event)) {
+    return refuse("a rule reads the field `" + *field + "`, on which the call and the return of this operation differ",
+                  "read event.call." + *field + " or event.return." + *field);
+  }
+  return said;
+}
+
+void SpecSide::WarnOfWithheld() {
+  if (withheld_) AddReadWarnings({*withheld_}, c.result);
 }
 
 void SpecSide::ListIgnored() {

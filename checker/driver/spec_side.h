@@ -6,6 +6,7 @@
 // A side without a checker has its result already: the specification, its model or its mapping cannot be used.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -35,6 +36,11 @@ struct SpecSide {
   [[nodiscard]] bool is_judged() const { return !checker || checker->is_final() || mapping_error; }
   [[nodiscard]] bool is_over() const { return !checker || !checker->wants_more() || mapping_error; }
   void Feed(const trace::Event& event, const refine::EventReference& where);
+  // Translates by the mapping, and refuses what would make a rule's reading of the line wrong. Requires: a mapping.
+  [[nodiscard]] eval::Result<observe::SaidEvent> Translate(const trace::Event& event,
+                                                           const refine::EventReference* where = nullptr);
+  // Warns if a rule would have taken a line that its `kind` kept from the mapping.
+  void WarnOfWithheld();
   void Fail(observe::BadInput bad);
   // Tells what the mapping did: one that is wrong is told apart from a violation. True: there is nothing more to say.
   // `is_read_whole`: the trace, as far as the verdict needs it.
@@ -47,6 +53,14 @@ struct SpecSide {
  private:
   void StartChecker(const trace::Header& header, const CheckOptions& options, const load::MappingFiles& mappings,
                     tla::SourceMap& sources);
+  // Whether a rule would take the event. The mapping does not count it.
+  [[nodiscard]] bool WouldTake(const trace::Event& event);
+  // The first field that differs between call and return, and without which no rule takes the operation.
+  [[nodiscard]] std::optional<std::string> FindReadDifference(const trace::Event& operation);
+
+  std::function<std::unique_ptr<observe::Mapping>()> bind_;
+  std::unique_ptr<observe::Mapping> trial_mapping_;  // bound when it is first needed
+  std::optional<trace::file::ReadWarning> withheld_;
 };
 
 }  // namespace kelpie::driver

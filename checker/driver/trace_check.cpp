@@ -2,8 +2,11 @@
 
 #include <algorithm>
 #include <chrono>
+#include <utility>
 
 #include "checker/driver/events_around.h"
+#include "checker/driver/log_fields.h"
+#include "checker/driver/operation_fields.h"
 #include "checker/driver/order_pass.h"
 #include "checker/driver/read_warnings.h"
 #include "checker/driver/spec_side.h"
@@ -36,65 +39,119 @@ class TraceCheck {
  public:
   TraceCheck(const std::string& path, const CheckOptions& options) : path_(path), options_(options) {}
 
-  // Nothing: files have come since it began, and it has to be done again with them.
+  // Nothing: it has to be done again, because files have come since it began or a field has turned out to be the log's
+  // own.
   std::vector<CheckCase> Run() {
     const auto begin = std::chrono::steady_clock::now();
     if (options_.following) (void)options_.following->WaitForStart(path_);  // else the error says what is missing
-    auto trace = MergedTrace::Open({path_}, ReadingOptions());
-    if (!trace.ok()) return BadTrace(trace.error());
-    std::vector<CheckCase> cases = Check(*trace, begin);
-    // The search over orders reads a copy of its own, and may leave this one anywhere.
-    const auto conforms = [](const CheckCase& c) { return c.result.verdict == Verdict::kConforms; };
-    if (!options_.following && options_.at == 0 && std::any_of(cases.begin(), cases.end(), conforms)) ReadToEnd(*trace);
-    for (CheckCase& c : cases) AddReadWarnings(trace->Warnings(), c.result);
+    const std::size_t own_count = own_fields().count();
+    std::vector<CheckCase> cases = OpenAndCheck(begin);
+    if (own_fields().count() > own_count && CanReadAgain()) return {};
+    for (CheckCase& c : cases) c.reading = std::make_shared<const trace::order::MergeOptions>(reading_);
     return cases;
   }
 
+  // After Run: whether only the field `node` of a file without a header allowed an order other than the file's.
+  [[nodiscard]] bool is_reordered_by_node() const { return is_reordered_by_node_; }
+  [[nodiscard]] bool CanReadAgain() const { return !options_.following && !trace::file::IsReadOnce(path_); }
+
  private:
-  std::vector<CheckCase> Check(MergedTrace& trace, std::chrono::steady_clock::time_point begin) {
-    if (!options_.following && !options_.reading.adds_lost_nodes) {
-      if (auto bad = WithoutNode(trace)) return {std::move(*bad)};
-    }
-    if (options_.following) watermark_.emplace(trace);
-    std::unique_lock loading(load::LoadingMutex());
+  [[nodiscard]] trace::file::OwnFields& own_fields() const { return *reading_.lanes.reader.own_fields; }
+
+  std::vector<CheckCase> OpenAndCheck(std::chrono::steady_clock::time_point begin) {
+    if (!LoadMappings()) return {std::move(*bad_)};
+    // LogFields says how to read the trace, which then has no header that the specifications could depend on.
+    const bool has_log_fields = mappings_->Defines("LogFields");
+    std::optional<CheckCase> bad = has_log_fields ? LoadSides({}) : std::nullopt;
+    if (has_log_fields && !bad) bad = UseLogFields();
+    if (bad) return {std::move(*bad)};
+    auto trace = MergedTrace::Open({path_}, ReadingOptions());
+    if (!trace.ok()) return {BadTrace(trace.error())};
+    if (!options_.following && !reading_.adds_lost_nodes) bad = WithoutNode(*trace);
+    if (!has_log_fields && !bad) bad = LoadSides(trace->header());
+    std::vector<CheckCase> cases;
+    if (bad) cases.push_back(std::move(*bad));
+    if (!bad) cases = Check(*trace, begin);
+    // The search over orders reads a copy of its own, and may leave this one anywhere. A later line of a log may show
+    // that a field was the log's own all along.
+    const auto conforms = [](const CheckCase& c) { return c.result.verdict == Verdict::kConforms; };
+    const bool is_headerless = std::ranges::none_of(trace->files(), &trace::order::FileFacts::has_header);
+    const bool may_disown = !bad && !options_.maps.empty() && !has_log_fields && is_headerless && CanReadAgain() &&
+                            !os::Interrupt::is_met();
+    if (may_disown || (!options_.following && options_.at == 0 && std::ranges::any_of(cases, conforms)))
+      ReadToEnd(*trace);
+    for (CheckCase& c : cases) AddReadWarnings(trace->Warnings(), c.result);
+    is_reordered_by_node_ = is_reordered_by_node_ && is_headerless && trace->files().size() == 1 && !has_log_fields &&
+                            !is_order_told_ && !trace->is_total() && options_.order == LineOrder::kDefault;
+    return cases;
+  }
+
+  bool LoadMappings() {
+    const std::lock_guard loading(load::LoadingMutex());
     tla::Diagnostics diagnostics;
     std::vector<std::string> places = options_.specs;
     places.insert(places.end(), options_.library.begin(), options_.library.end());
     mappings_.emplace(options_.maps, places, path_, *sources_, diagnostics);
-    if (diagnostics.has_errors()) {
-      Refuse({"bad-mapping", "the mapping cannot be read", "", "", "see the diagnostics"});
-      bad_->diagnostics = diagnostics.list();
-      return {std::move(*bad_)};
-    }
-    load::SpecChoice choice =
-        load::ChooseSpecs(path_, trace.header(), {options_.specs, options_.is_all_specs, options_.reading},
-                          mappings_->SpecFiles(), *sources_);
+    if (!diagnostics.has_errors()) return true;
+    Refuse({"bad-mapping", "the mapping cannot be read", "", "", "see the diagnostics"});
+    bad_->diagnostics = diagnostics.list();
+    return false;
+  }
+
+  std::optional<CheckCase> LoadSides(const trace::Header& header) {
+    const std::lock_guard loading(load::LoadingMutex());
+    load::SpecChoice choice = load::ChooseSpecs(path_, header, {options_.specs, options_.is_all_specs, reading_},
+                                                mappings_->SpecFiles(), *sources_);
     if (choice.trace_error) return BadTrace(*choice.trace_error);
-    if (choice.bad) return {BadCase(path_, sources_, std::move(*choice.bad))};
+    if (choice.bad) return BadCase(path_, sources_, std::move(*choice.bad));
+    unseen_specs_ = std::move(choice.unseen);
     for (const std::string& file : choice.files)
-      sides_.push_back(SpecSide::Load(file, path_, trace.header(), options_, *mappings_, *sources_));
-    RefuseStrayConstants(trace.header());
+      sides_.push_back(SpecSide::Load(file, path_, header, options_, *mappings_, *sources_));
+    RefuseStrayConstants(header);
     RefuseStrayHidden();
-    if (!bad_) BeginCheckpoints(trace.header());
-    if (bad_) return {std::move(*bad_)};
-    loading.unlock();
+    if (!bad_) BeginCheckpoints(header);
+    return std::move(bad_);
+  }
+
+  std::optional<CheckCase> UseLogFields() {
+    SpecSide& side = sides_.front();
+    side.c.sources = sources_;
+    if (!side.checker) return std::move(side.c);
+    if (sides_.size() > 1 || !side.mapping) {
+      return BadCase(
+          path_, sources_,
+          {"log-fields", "a mapping that defines LogFields decides how the log is read for all specifications",
+           std::to_string(sides_.size()) + " specifications", "the one that the mapping extends",
+           "check the log against each in a call of its own"});
+    }
+    const trace::Status bound =
+        BindLogFields(side.mapping->module(), *sources_, options_.eval, options_.order, path_, reading_);
+    return bound.ok() ? std::nullopt : std::optional(BadTrace(bound.error()));
+  }
+
+  std::vector<CheckCase> Check(MergedTrace& trace, std::chrono::steady_clock::time_point begin) {
+    if (options_.following) watermark_.emplace(trace);
+    for (const trace::order::FileFacts& file : trace.files()) {
+      if (!file.has_header) headerless_.push_back(file.path);
+    }
     if (!options_.is_depth_first) Feed(trace);
     std::vector<CheckCase> cases;
     for (SpecSide& side : sides_) {
       Close(side, trace);
+      side.WarnOfWithheld();
       side.c.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
       side.c.sources = sources_;
       cases.push_back(std::move(side.c));
     }
     if (options_.following && Following::HasNewFiles(path_, trace.files())) return {};
-    cases.back().unseen_specs = std::move(choice.unseen);
+    cases.back().unseen_specs = std::move(unseen_specs_);
     return cases;
   }
 
-  std::vector<CheckCase> BadTrace(const trace::Error& error) {
+  CheckCase BadTrace(const trace::Error& error) {
     CheckCase c = BadCase(path_, sources_, FromTraceError(error));
     c.result.failed_at = PlaceOfError(error);
-    return {std::move(c)};
+    return c;
   }
 
   // A run that lacks the file of a node that it lists.
@@ -169,7 +226,7 @@ class TraceCheck {
 
   // Events of a file that is still written are taken as they come.
   [[nodiscard]] trace::order::MergeOptions ReadingOptions() const {
-    trace::order::MergeOptions reading = options_.reading;
+    trace::order::MergeOptions reading = reading_;
     if (!options_.following) return reading;
     reading.adds_lost_nodes = false;  // their files may still come
     reading.shared_window = 1;
@@ -201,6 +258,7 @@ class TraceCheck {
       trace::file::LocatedEvent& located = **more;
       if (watermark_) watermark_->Note(located);
       const trace::Event& e = located.event;
+      is_reordered_by_node_ |= located.line < std::exchange(last_line_, located.line);
       is_clock_idle_ |= e.hybrid_ns && !trace.header().clock_error_ns && !e.id.node.empty();
       effects_.Note(e);
       is_order_told_ |= !e.causes.empty() || !e.vclock.empty() || !e.versions.empty();
@@ -225,13 +283,22 @@ class TraceCheck {
     if (!whole.ok()) {
       refused_ = whole.error();
       refused_at_ = where;
+      DisownGroup(event, where);
       return nullptr;
     }
     is_any_apart_ |= groups_->is_any_apart();
     if (whole.value() != nullptr) return whole.value();
     event.claims.clear();
     event.group.clear();
+    if (!options_.maps.empty()) event.kind = trace::EventKind::kMark;  // no rule is asked about it
     return &event;
+  }
+
+  // Lines of a log that cannot be one step show that its field `group` means something else.
+  void DisownGroup(const trace::Event& event, const refine::EventReference& where) {
+    const bool is_plain = event.claims.size() == 1 && event.claims[0].spec.empty();
+    if (options_.maps.empty() || reading_.lanes.reader.envelope || !is_plain) return;
+    for (const std::string& log : headerless_) own_fields().Add(log, "group", {.file = where.file, .line = where.line});
   }
 
   // Which event of a group is the last is known at the end of the trace: it is read twice, if it has groups.
@@ -254,6 +321,7 @@ class TraceCheck {
   // Whether an order is total shows only when the rest has been read: the event after the blamed one may be concurrent
   // with it. Of a trace that is still written it is enough that every node has said something later.
   std::optional<trace::Error> ReadOnWhileTotal(MergedTrace& trace) {
+    if (watermark_ && trace.is_as_written()) return std::nullopt;
     if (watermark_) watermark_->Begin();
     while ((trace.is_total() || IsOneOrder(trace)) && !(watermark_ && watermark_->is_passed())) {
       const auto next = trace.Next();
@@ -300,6 +368,7 @@ class TraceCheck {
     if (options_.is_depth_first || NeedsOrders(*side.checker, r, is_one_order) ||
         (is_any_apart_ && !options_.assume_order)) {
       if (!SearchOrders(side)) return;
+      is_reordered_by_node_ = true;
       is_whole_ = !os::Interrupt::is_met();
     }
     if (options_.following && r.verdict == Verdict::kConforms && !is_whole_)
@@ -308,7 +377,7 @@ class TraceCheck {
     side.ListIgnored();
     if (!options_.following) side.c.owed_since = OwedEvents(side.c, *side.checker, ReadingOptions());
     if (is_clock_idle_ && !is_order_told_ && (r.orders || !trace.is_total()) && r.verdict != Verdict::kBadInput)
-      WarnOfUnusedClock(r);
+      WarnOfUnusedClock(reading_.lanes.reader.envelope != nullptr, r);
     ListUnreadDigest(trace.header(), r);
   }
 
@@ -332,11 +401,13 @@ class TraceCheck {
   bool SearchOrders(SpecSide& side) {
     groups_.reset();
     observe::SaidEvent said;
+    OperationFields operations;
     const auto translate = [&](trace::Event& event, const refine::EventReference& where) -> ReadableEvent {
       const std::string group = event.group;
       const trace::Event* whole = group.empty() ? &event : Join(event, where);
       if (whole == nullptr || !side.mapping) return {whole, {}, group};
-      eval::Result<observe::SaidEvent> translated = side.mapping->Translate(*whole);
+      operations.Note(event);
+      eval::Result<observe::SaidEvent> translated = side.Translate(*whole, &where);
       if (translated.ok()) {
         said = std::move(translated.value());
         return {&said.event, said.terms, group};
@@ -347,8 +418,8 @@ class TraceCheck {
     };
     ReadEvent read{translate, nullptr};
     if (side.mapping) {
-      read.operation = [&side](const trace::Event& event) -> observe::Result<observe::SaidEvent> {
-        eval::Result<observe::SaidEvent> translated = side.mapping->Translate(event);
+      read.operation = [&](const trace::Event& event) -> observe::Result<observe::SaidEvent> {
+        eval::Result<observe::SaidEvent> translated = side.Translate(operations.Complete(event));
         if (translated.ok()) return std::move(translated.value());
         side.mapping_error = translated.error();
         return observe::BadInput{"bad-mapping", "the mapping cannot read an operation", "", "", ""};
@@ -358,7 +429,8 @@ class TraceCheck {
                               read, ReadingOptions(), side.c.result, side.c.frontier);
     if (result) side.c.result = std::move(*result);
     if (result && side.mapping_error && side.c.result.failed_at) side.erred_at = *side.c.result.failed_at;
-    if (result && side.mapping && side.CloseMapping(!trace_error_ && !refused_, *sources_)) return false;
+    const bool is_read_whole = !trace_error_ && !refused_ && !side.c.result.bad_input;
+    if (result && side.mapping && side.CloseMapping(is_read_whole, *sources_)) return false;
     if (!result && refused_) FailAt(refused_at_, *refused_, side.c.result);
     if (!result && side.mapping_error) (void)side.CloseMapping(!trace_error_ && !refused_, *sources_);
     return result.has_value();
@@ -366,9 +438,12 @@ class TraceCheck {
 
   const std::string& path_;
   const CheckOptions& options_;
+  trace::order::MergeOptions reading_ = options_.reading;  // with what LogFields says
   const std::shared_ptr<tla::SourceMap> sources_ = std::make_shared<tla::SourceMap>();
   std::optional<load::MappingFiles> mappings_;
   std::vector<SpecSide> sides_;
+  std::vector<std::string> unseen_specs_;
+  std::vector<std::string> headerless_;  // files
   std::optional<os::Interrupt> interrupt_;
   std::optional<Checkpoints> checkpoints_;
   std::optional<Watermark> watermark_;  // of a trace that is still written
@@ -376,6 +451,8 @@ class TraceCheck {
   bool is_whole_ = false;               // they saw all events, and there will be none
   bool is_clock_idle_ = false;          // events have hybrid times that order nothing between nodes
   bool is_order_told_ = false;          // .. and others say what came before them
+  bool is_reordered_by_node_ = false;
+  std::uint64_t last_line_ = 0;
   std::optional<CheckCase> bad_;
   std::optional<trace::Error> trace_error_;
   std::optional<observe::GroupJoiner> groups_;  // when an event had one
@@ -385,11 +462,43 @@ class TraceCheck {
   bool is_any_apart_ = false;  // a group whose place in one order says too little
 };
 
+// A log's own field `node` makes its lines concurrent, which may hide a violation in the order that they were written
+// in.
+void CompareWithFileOrder(const std::string& path, CheckOptions options, bool can_read_again,
+                          std::vector<CheckCase>& cases) {
+  const auto conforms = [](const CheckCase& c) { return c.result.verdict == Verdict::kConforms; };
+  if (options.at > 0 || std::ranges::none_of(cases, conforms)) return;
+  options.order = LineOrder::kFile;
+  options.reading.lanes.is_file_order = true;
+  // Only the verdict and its line are used.
+  options.checkpoint = {};
+  options.eval.print = nullptr;
+  options.eval.counts_truths = false;
+  options.budget.repairs_max = 0;
+  options.budget.is_witness_wanted = false;
+  options.budget.is_sensitivity_wanted = false;
+  const std::vector<CheckCase> written = can_read_again ? CheckTrace(path, options) : std::vector<CheckCase>();
+  for (std::size_t i = 0; i < cases.size(); ++i) {
+    if (conforms(cases[i])) WarnOfFileOrder(path, i < written.size() ? &written[i].result : nullptr, cases[i].result);
+  }
+}
+
 }  // namespace
 
 std::vector<CheckCase> CheckTrace(const std::string& path, const CheckOptions& options) {
+  CheckOptions own = options;
+  if (!own.reading.lanes.reader.own_fields)
+    own.reading.lanes.reader.own_fields = std::make_shared<trace::file::OwnFields>();
   std::vector<CheckCase> cases;
-  while (cases.empty()) cases = TraceCheck(path, options).Run();
+  bool is_reordered = false;
+  bool can_read_again = false;
+  while (cases.empty()) {
+    TraceCheck check(path, own);
+    cases = check.Run();
+    is_reordered = check.is_reordered_by_node();
+    can_read_again = check.CanReadAgain();
+  }
+  if (is_reordered) CompareWithFileOrder(path, std::move(own), can_read_again, cases);
   return cases;
 }
 

@@ -7,6 +7,7 @@
 
 #include "checker/driver/checkpoints.h"
 #include "checker/driver/following.h"
+#include "checker/driver/line_order.h"
 #include "checker/refine/checker.h"
 #include "checker/report/results.h"
 #include "trace/order/merged_trace.h"
@@ -26,6 +27,7 @@ struct CheckOptions {
   bool is_hidden_limited = false;        // by --max-hidden; else a declared bound can be reached
   bool is_depth_first = false;           // one way after another, by order_pass.h
   bool assume_order = false;             // take the canonical order of concurrent events as given
+  LineOrder order = LineOrder::kDefault;
   std::uint64_t at = 0;                  // the event to stop behind; 0: none
   std::shared_ptr<Following> following;  // --follow: the trace is still written
   CheckpointOptions checkpoint;

@@ -56,6 +56,13 @@ std::vector<std::string> MappingFiles::SpecFiles() const {
   return files;
 }
 
+bool MappingFiles::Defines(const std::string& name) const {
+  return std::any_of(modules_.begin(), modules_.end(), [&](const Module& one) {
+    const auto id = one.module->FindDefinition(name);
+    return id && one.module->definition(*id).module != one.spec_name;
+  });
+}
+
 std::vector<std::string> MappingFiles::ModulesFor(const std::string& spec_name) const {
   const auto found =
       std::find_if(modules_.begin(), modules_.end(), [&](const Module& one) { return one.spec_name == spec_name; });

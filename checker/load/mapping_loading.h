@@ -25,6 +25,8 @@ class MappingFiles {
   [[nodiscard]] std::vector<std::string> SpecFiles() const;
   // Modules of the mapping for this spec, its own among them; none: there is no mapping.
   [[nodiscard]] std::vector<std::string> ModulesFor(const std::string& spec_name) const;
+  // Whether a mapping has a definition of that name that its specification does not have.
+  [[nodiscard]] bool Defines(const std::string& name) const;
   // The mapping for this spec. Null with an error in `diagnostics` where it cannot be used.
   [[nodiscard]] std::unique_ptr<observe::Mapping> Bind(const LoadedSpec& loaded, const trace::Header& header,
                                                        const eval::EvalOptions& options, tla::SourceMap& sources,

@@ -227,7 +227,12 @@ Result<Value> EventValues::Field(std::size_t field, const trace::Event& event, c
 
 Result<std::optional<Value>> EventValues::Read(const Used& used, const trace::Event& event,
                                                const trace::Claim& claim) const {
-  if (used.field) {
+  if (event.log) {
+    for (const auto& [name, part] : event.log->parts) {
+      if (name == used.name) return Known(part);
+    }
+  }
+  if (used.field && !(event.log && event.log->IsOwn(used.name))) {
     if (!IsThere(*used.field, event)) return std::optional<Value>();
     Result<Value> value = Field(*used.field, event, claim);
     return value.ok() ? Result<std::optional<Value>>(std::optional(std::move(value.value()))) : value.error();
@@ -253,7 +258,12 @@ Result<Value> EventValues::MakeWhole(const trace::Event& event, const trace::Cla
     if (FieldOf(name)) continue;
     if (auto bad = add({name, std::nullopt})) return std::move(*bad);
   }
-  return Value::Record(std::move(fields));
+  for (std::size_t i = 0; event.log && i < event.log->parts.size(); ++i) {
+    const std::string& name = event.log->parts[i].first;
+    if (std::ranges::find(claim.args.named, name, &trace::Value::Field::first) != claim.args.named.end()) continue;
+    if (auto bad = add({name, std::nullopt})) return std::move(*bad);
+  }
+  return fields.empty() ? Value::Sequence({}) : Value::Record(std::move(fields));
 }
 
 Result<Value> EventValues::Make(const trace::Event& event, std::string_view spec) {

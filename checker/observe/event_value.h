@@ -8,7 +8,8 @@
 // of the only claim, if it is for another one. args is a record, or a sequence when they are given by position; reads
 // and updates are records by variable, partial functions where single places are shown. What is unknown is left out,
 // and so are updates that add, remove or append. Each argument with a name is a field of the event itself, too, unless
-// an event has a field of that name. Only fields that are used are made.
+// an event has a field of that name and Event::log does not make the name the log's own. Only fields that are used are
+// made.
 #pragma once
 
 #include <cstdint>

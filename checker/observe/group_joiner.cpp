@@ -8,7 +8,7 @@ namespace kelpie::observe {
 namespace {
 
 // What `more` says beside `all`; an error when the two cannot be one action.
-std::optional<BadInput> Unite(trace::Claim& all, const trace::Claim& more, const std::string& group) {
+std::optional<BadInput> Unite(trace::Claim& all, const trace::Claim& more, const std::string& group, bool is_verbatim) {
   const auto refuse = [&](std::string what, std::string found, std::string expected) {
     return BadInput{"group", "the events of group " + group + " " + std::move(what), std::move(found),
                     std::move(expected), "a group is one action; events of several actions need no group"};
@@ -27,6 +27,8 @@ std::optional<BadInput> Unite(trace::Claim& all, const trace::Claim& more, const
                                     [&argument = name](const auto& one) { return one.first == argument; });
     if (known == all.args.named.end()) {
       all.args.named.emplace_back(name, value);
+    } else if (!(known->second == value) && is_verbatim) {
+      known->second.AssignUnknown();  // lines differ in time stamps and the like; the group lacks such a field
     } else if (!(known->second == value)) {
       return refuse("give the argument " + name + " different values", "", "one value");
     }
@@ -61,7 +63,7 @@ Result<const trace::Event*> GroupJoiner::Join(const trace::Event& event, std::ui
         std::find_if(claims.begin(), claims.end(), [&](const trace::Claim& one) { return one.spec == claim.spec; });
     if (same == claims.end()) {
       claims.push_back(claim);
-    } else if (auto bad = Unite(*same, claim, event.group)) {
+    } else if (auto bad = Unite(*same, claim, event.group, event.log && event.log->is_verbatim)) {
       return std::move(*bad);
     }
   }

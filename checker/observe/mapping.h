@@ -48,6 +48,7 @@ class Mapping {
   [[nodiscard]] const std::vector<std::uint64_t>& taken() const { return taken_; }
   void GoOnFrom(std::vector<std::uint64_t> taken) { (taken_ = std::move(taken)).resize(rules_->size()); }
   [[nodiscard]] std::size_t rule_count() const { return rules_->size(); }
+  [[nodiscard]] const std::shared_ptr<const Program>& module() const { return module_; }
   [[nodiscard]] tla::Span span() const { return span_; }  // of the name `Mapping`
 
  private:

@@ -14,6 +14,10 @@
 #include "tla/source/diagnostic.h"
 #include "trace/file/read_warning.h"
 
+namespace kelpie::trace::order {
+struct MergeOptions;
+}
+
 namespace kelpie::report {
 
 // One checked pair of trace and spec, with what is needed to show places and names.
@@ -27,6 +31,7 @@ struct CheckCase {
   refine::CheckResult result;
   double seconds = 0;
   std::vector<tla::Diagnostic> diagnostics;
+  std::shared_ptr<const trace::order::MergeOptions> reading;  // opens the trace as the check did
   std::vector<std::string> unseen_specs;  // in the last case of a trace: those of a folder that see no event of it
   std::uint64_t at = 0;                   // --at: the last event that was looked at
   std::vector<eval::State> frontier;      // --at: the states that explain the events up to there

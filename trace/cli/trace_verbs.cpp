@@ -31,6 +31,9 @@ void AddLimits(Command& verb, ReadOptions& options) {
   AddStrict(verb, lanes);
   verb.AddFlag("--any-first-seq", lanes.reader.any_first_seq,
                "let seq begin at any number, for a part of a longer trace");
+  verb.AddFlag("--skip-text", lanes.reader.skip_text, "skip lines of text, and the text around the JSON of a line");
+  verb.Add("--unpacked-bytes-max", lanes.reader.unpacked_bytes_max, "maximum content of a gzip or zstd file")
+      .ShowDefault();
   verb.Add("--depth-max", lanes.reader.depth_max, "maximum nesting of a value").ShowDefault();
   verb.Add("--line-bytes-max", lanes.reader.line_bytes_max, "maximum length of a JSON line").ShowDefault();
   verb.Add("--frame-bytes-max", lanes.reader.frame_bytes_max, "maximum length of a .ktrace frame").ShowDefault();

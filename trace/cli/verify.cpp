@@ -55,7 +55,8 @@ void FindAllDamage(const std::string& path, file::ReaderOptions options, FileRep
   report.salvaged_count = reader->event_count();
 }
 
-FileReport VerifyFile(const std::string& path, const file::ReaderOptions& options) {
+FileReport VerifyFile(const std::string& path, file::ReaderOptions options) {
+  options.allows_plain_clocks = true;  // the merge checks them
   FileReport report{.path = path};
   Result<file::TraceReader> reader = file::TraceReader::Open(path, options);
   if (!reader.ok()) {

@@ -8,5 +8,6 @@ kelpie_room(trace/file
           itf_source.cpp itf_writer.cpp observed_state.cpp format_version.cpp input.cpp output.cpp sniff.cpp
           sequence_check.cpp trace_reader.cpp trace_writer.cpp run.cpp
           delimited_source.cpp event_source.cpp itf_events.cpp itf_values.cpp read_warning.cpp utf16.cpp
+          decompressor.cpp edn.cpp log_folder.cpp record_reader.cpp text_line.cpp
   DEPENDS trace/value
   LINKS ${ISAL_LIBRARY} ${ZSTD_LIBRARY})

@@ -53,9 +53,10 @@ class EventSource {
   // Where the last frame or line begins that is cut off.
   [[nodiscard]] const std::optional<std::uint64_t>& torn_offset() const { return torn_offset_; }
   [[nodiscard]] std::uint64_t torn_line() const { return torn_line_; }  // 0: the format has no lines
+  [[nodiscard]] const std::string& torn_file() const { return torn_file_; }  // empty: the one that is open
   [[nodiscard]] const std::optional<std::uint64_t>& loop() const { return loop_; }
   // Of what was read so far, a torn tail aside.
-  [[nodiscard]] ReadWarnings Warnings() const;
+  [[nodiscard]] virtual ReadWarnings Warnings() const;
 
  protected:
   // Keeps the first 20 of each code, and counts the rest.
@@ -67,6 +68,7 @@ class EventSource {
   bool has_header_ = false;
   std::optional<std::uint64_t> torn_offset_;
   std::uint64_t torn_line_ = 0;
+  std::string torn_file_;
   std::optional<std::uint64_t> loop_;
 
  private:

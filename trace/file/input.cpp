@@ -51,7 +51,8 @@ Input::Input(Input&& other) noexcept
       offset_(other.offset_),
       file_offset_(other.file_offset_),
       ended_(other.ended_),
-      utf16_(other.utf16_) {}
+      utf16_(other.utf16_),
+      packed_(std::move(other.packed_)) {}
 
 Input& Input::operator=(Input&& other) noexcept {
   if (this == &other) return *this;
@@ -67,6 +68,7 @@ Input& Input::operator=(Input&& other) noexcept {
   file_offset_ = other.file_offset_;
   ended_ = other.ended_;
   utf16_ = other.utf16_;
+  packed_ = std::move(other.packed_);
   return *this;
 }
 
@@ -82,19 +84,63 @@ Result<bool> Input::Ensure(std::size_t count) {
       begin_ = 0;
     }
     if (count > buffer_.size()) buffer_.resize(std::max(count, 2 * buffer_.size()));
-    const ssize_t got = read(descriptor_, buffer_.data() + end_, buffer_.size() - end_);
-    if (got < 0 && errno == EINTR) continue;
-    if (got < 0) return ReadError(file_offset_);
-    if (got == 0) {
-      ended_ = !wait_ || !wait_(path_);
-      if (!ended_ && SeekableBytes() < file_offset_) return ShrunkError();
-    }
-    const auto size = static_cast<std::size_t>(got);
-    end_ += size;
-    file_offset_ += size;
-    if (utf16_) Transcode(end_ - size);
+    char* const out = buffer_.data() + end_;
+    Result<std::size_t> size = packed_ ? ReadPacked(out, buffer_.size() - end_) : ReadFile(out, buffer_.size() - end_);
+    if (!size.ok()) return size.TakeError();
+    ended_ = *size == 0;
+    end_ += *size;
+    if (utf16_) Transcode(end_ - *size);
   }
   return end_ - begin_ >= count;
+}
+
+Result<std::size_t> Input::ReadFile(char* out, std::size_t size) {
+  while (true) {
+    const ssize_t got = read(descriptor_, out, size);
+    if (got < 0 && errno == EINTR) continue;
+    if (got < 0) return ReadError(file_offset_);
+    file_offset_ += static_cast<std::size_t>(got);
+    if (got > 0 || !wait_ || !wait_(path_)) return static_cast<std::size_t>(got);
+    if (FileBytes() < file_offset_) return ShrunkError();
+  }
+}
+
+Status Input::DetectCompression(std::uint64_t bytes_max) {
+  Result<bool> enough = Ensure(Decompressor::kMagicBytes);
+  if (!enough.ok()) return enough.TakeError();
+  std::unique_ptr<Decompressor> decompressor = Decompressor::For(data());
+  if (!decompressor) return Status();
+  packed_ = std::make_unique<Packed>(Packed{std::move(decompressor), bytes_max, buffer_});
+  packed_->unread = {packed_->buffer.data(), std::exchange(end_, 0)};
+  ended_ = false;
+  enough = Ensure(Decompressor::kMagicBytes);
+  return enough.ok() ? Status() : enough.TakeError();
+}
+
+Result<std::size_t> Input::ReadPacked(char* out, std::size_t size) {
+  Packed& packed = *packed_;
+  while (packed.problem.empty()) {
+    std::size_t written = 0;
+    packed.problem = packed.decompressor->Run(packed.unread, out, size, written);
+    packed.unpacked_bytes += written;
+    if (packed.unpacked_bytes > packed.bytes_max) {
+      return Error{.kind = ErrorKind::kTooLong,
+                   .place = {.file = path_, .offset = offset_},
+                   .message = "the compressed file holds more than " + std::to_string(packed.bytes_max) + " bytes",
+                   .hint = "raise the limit with --unpacked-bytes-max, or decompress the file first"};
+    }
+    if (written > 0) return written;
+    if (!packed.problem.empty() || !packed.unread.empty()) continue;
+    Result<std::size_t> got = ReadFile(packed.buffer.data(), packed.buffer.size());
+    if (!got.ok() || (*got == 0 && packed.decompressor->is_complete())) return got;
+    if (*got == 0) packed.problem = "the file ends inside the compressed data";
+    packed.unread = {packed.buffer.data(), *got};
+  }
+  return Error{.kind = packed.unpacked_bytes == 0 ? ErrorKind::kUnknownFormat : ErrorKind::kCannotRead,
+               .place = {.file = path_, .offset = offset_ + data().size()},
+               .message = "the file cannot be decompressed",
+               .found = packed.problem,
+               .hint = "copy the file again, or decompress what is left of it and check that"};
 }
 
 void Input::DecodeUtf16(bool is_big_endian) {
@@ -110,7 +156,9 @@ void Input::Transcode(std::size_t from) {
   std::copy(text.begin(), text.end(), buffer_.begin() + static_cast<std::ptrdiff_t>(from));
 }
 
-std::uint64_t Input::SeekableBytes() const {
+std::uint64_t Input::SeekableBytes() const { return packed_ ? 0 : FileBytes(); }
+
+std::uint64_t Input::FileBytes() const {
   struct stat facts {};
   if (!is_named_ || fstat(descriptor_, &facts) != 0 || !S_ISREG(facts.st_mode)) return 0;
   return static_cast<std::uint64_t>(facts.st_size);
@@ -143,7 +191,7 @@ Error Input::ShrunkError() const {
   return {.kind = ErrorKind::kCannotRead,
           .place = {.file = path_, .offset = offset_},
           .message = "the trace has become shorter while it was followed",
-          .found = std::to_string(SeekableBytes()) + " bytes",
+          .found = std::to_string(FileBytes()) + " bytes",
           .expected = "a file that only grows",
           .hint = "let each process write a file of its own, and rename none"};
 }

@@ -10,11 +10,13 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "trace/file/decompressor.h"
 #include "trace/file/utf16.h"
 #include "trace/value/result.h"
 
@@ -40,12 +42,15 @@ class Input {
   // Reads until data() has `count` bytes; false when the file ends before. One read at least
   // unless they are there already, so a reader sees a pipe's bytes as they come.
   [[nodiscard]] Result<bool> Ensure(std::size_t count);
+  // If the file is gzip or zstd, data() is its content from now on, and offset() counts in that. Content beyond
+  // `bytes_max` is kTooLong. Requires: nothing was consumed.
+  [[nodiscard]] Status DetectCompression(std::uint64_t bytes_max);
   // The bytes from offset() on are UTF-16. From now on data() is their UTF-8 form, and offset() counts its bytes.
   void DecodeUtf16(bool is_big_endian);
   [[nodiscard]] bool ends_inside_character() const { return ended_ && utf16_ && utf16_->is_inside_character(); }
   // Nothing will be written behind what is there.
   void StopWaiting() { wait_ = nullptr; }
-  // Size of a file that can be read at any byte; 0 for pipes and for standard input.
+  // Size of a file that can be read at any byte; 0 for pipes, standard input and compressed files.
   [[nodiscard]] std::uint64_t SeekableBytes() const;
   // `count` bytes at `offset`, whatever is buffered; false when there are not so many. Requires:
   // offset + count <= SeekableBytes().
@@ -60,6 +65,19 @@ class Input {
   }
 
  private:
+  struct Packed {
+    std::unique_ptr<Decompressor> decompressor;
+    std::uint64_t bytes_max = 0;
+    std::vector<char> buffer;
+    std::string_view unread;  // in the buffer
+    std::uint64_t unpacked_bytes = 0;
+    std::string problem;  // reported after the bytes before it
+  };
+
+  // Both return 0 at the end of the file only.
+  [[nodiscard]] Result<std::size_t> ReadFile(char* out, std::size_t size);
+  [[nodiscard]] Result<std::size_t> ReadPacked(char* out, std::size_t size);
+  [[nodiscard]] std::uint64_t FileBytes() const;
   // Replaces the bytes of the buffer from `from` on by their UTF-8 form.
   void Transcode(std::size_t from);
   [[nodiscard]] Error ReadError(std::uint64_t offset) const;
@@ -82,6 +100,7 @@ class Input {
   std::uint64_t file_offset_ = 0;  // of the next read
   bool ended_ = false;
   std::optional<Utf16Decoder> utf16_;
+  std::unique_ptr<Packed> packed_;
 };
 
 }  // namespace kelpie::trace::file

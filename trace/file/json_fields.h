@@ -13,6 +13,9 @@
 
 namespace kelpie::trace::file {
 
+// Bits of which fields an object had, by their place in its list of names.
+using Seen = std::uint32_t;
+
 struct LineOptions {
   int depth_max = 200;  // of values, and of `steps` in claims
   // Fields that this version does not know are passed over: the header states a newer minor
@@ -20,10 +23,11 @@ struct LineOptions {
   bool skip_unknown = false;
   // Fields that events do not have are arguments: the log speaks another language, which a mapping reads.
   bool is_foreign = false;
+  // A node may be a number, and a vclock {node: counter}.
+  bool is_lenient = false;
+  // With is_foreign: the fields of an event that are arguments all the same.
+  Seen own_fields = 0;
 };
-
-// Bits of which fields an object had, by their place in its list of names.
-using Seen = std::uint32_t;
 
 template <std::size_t N>
 constexpr std::size_t IndexOf(const std::array<std::string_view, N>& names, std::string_view name) {

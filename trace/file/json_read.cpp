@@ -31,29 +31,56 @@ class LineReader : public ClaimReader {
  public:
   using ClaimReader::ClaimReader;
 
+  bool ReadFields(ParsedLine& out) {
+    Reset(out);
+    out.has_node = out.has_incarnation = out.has_seq = false;
+    out.event.causes.clear();
+    out.event.vclock.clear();
+    out.event.versions.clear();
+    out.event.claims.resize(1);
+    Claim& claim = out.event.claims[0];
+    ResetUnseen(Bit(kClaimFields, "args"), claim);
+    claim.args.positional.clear();
+    values_.set_foreign(true);
+    return values_.ReadNamed(claim.args.named, 1) && cursor_.ExpectEnd();
+  }
+
   bool ReadLine(ParsedLine& out) {
-    out.is_header = false;
+    Reset(out);
     if (!cursor_.EnterObject()) return false;
     Event& event = out.event;
-    ResetScalars(event);
     Seen seen = 0;
     std::size_t field = 0;
     std::string name;
     std::vector<Value::Field> foreign;
     while (NextField(kEventFields, seen, field, options_.is_foreign ? &name : nullptr)) {
-      if (field == kEventFields.size() ? !ReadForeign(name, foreign) : !ReadEventField(field, out)) return false;
-      if (out.is_header && seen != (1U << field)) return FailMixed("a header shares its line with other fields");
+      if (options_.is_foreign && IsArgument(field)) {
+        if (field < kEventFields.size()) name = kEventFields[field];
+        seen &= ~(1U << field);
+        if (!ReadForeign(name, foreign)) return false;
+      } else if (!ReadEventField(field, out)) {
+        return BlameField(kEventFields[field], out);
+      }
+      if (out.is_header && seen != Bit(kEventFields, "header"))
+        return FailBeside("header", "a header shares its line with other fields", out);
     }
     if (cursor_.failed() || !cursor_.ExpectEnd()) return false;
-    if (out.is_header) return true;
+    if (out.is_header)
+      return foreign.empty() || FailBeside("header", "a header shares its line with other fields", out);
+    if (out.has_numeric_node) {
+      // A number is taken for the node of a foreign line only where a clock has a counter for it.
+      if (!out.has_plain_clock || !event.vclock.contains(event.id.node))
+        return FailBeside("node", "the node of an event is a number", out);
+      foreign.emplace_back("node", Value::BigInt(event.id.node));
+    }
     const bool is_short = (seen & kClaimMask) != 0 || !foreign.empty();
     if (is_short && (seen & Bit(kEventFields, "claims")) != 0) {
-      return FailMixed("an event has `claims` and the fields of a single claim beside it");
+      return FailBeside("claims", "an event has `claims` and the fields of a single claim beside it", out);
     }
     if (is_short) {
       event.claims.resize(1);
       ResetUnseen(seen & kClaimMask, event.claims[0]);
-      if (!foreign.empty() && !AddForeign(std::move(foreign), event.claims[0].args)) return false;
+      if (!foreign.empty() && !AddForeign(std::move(foreign), event.claims[0].args)) return BlameField("args", out);
     } else if ((seen & Bit(kEventFields, "claims")) == 0) {
       event.claims.clear();
     }
@@ -61,8 +88,9 @@ class LineReader : public ClaimReader {
     if ((seen & Bit(kEventFields, "vclock")) == 0) event.vclock.clear();
     if ((seen & Bit(kEventFields, "versions")) == 0) event.versions.clear();
     if (event.lost_count && event.kind != EventKind::kLost) {
-      return FailMixed("lost_count belongs to events of kind lost");
+      return FailBeside("lost_count", "lost_count belongs to events of kind lost", out);
     }
+    out.fields = seen;
     out.has_node = (seen & Bit(kEventFields, "node")) != 0;
     out.has_incarnation = (seen & Bit(kEventFields, "incarnation")) != 0;
     out.has_seq = (seen & Bit(kEventFields, "seq")) != 0;
@@ -70,6 +98,26 @@ class LineReader : public ClaimReader {
   }
 
  private:
+  // In a foreign line, null in a reserved field is an absent value like any other.
+  bool IsArgument(std::size_t field) {
+    return field == kEventFields.size() || (options_.own_fields >> field & 1U) != 0 ||
+           cursor_.Peek() == JsonCursor::Kind::kNull;
+  }
+
+  [[gnu::cold]] bool BlameField(std::string_view field, ParsedLine& out) {
+    const ErrorKind kind = cursor_.failure().kind;
+    const bool is_syntax = kind == ErrorKind::kJsonSyntax || kind == ErrorKind::kInvalidText ||
+                           kind == ErrorKind::kDuplicateKey || kind == ErrorKind::kTooDeep;
+    // A damaged header of Kelpie's own must not turn into a line that is ignored.
+    if (!is_syntax && !(out.is_header && has_known_header_field_)) out.misfit = field;
+    return false;
+  }
+
+  [[gnu::cold]] bool FailBeside(std::string_view field, const char* message, ParsedLine& out) {
+    FailMixed(message);
+    return BlameField(field, out);
+  }
+
   bool ReadForeign(const std::string& name, std::vector<Value::Field>& fields) {
     const bool is_known =
         std::any_of(fields.begin(), fields.end(), [&](const Value::Field& field) { return field.first == name; });
@@ -92,7 +140,10 @@ class LineReader : public ClaimReader {
     return true;
   }
 
-  static void ResetScalars(Event& event) {
+  static void Reset(ParsedLine& out) {
+    out.is_header = out.has_plain_clock = out.has_numeric_node = false;
+    out.misfit = {};
+    Event& event = out.event;
     event.id.node.clear();
     event.id.incarnation = 0;
     event.id.seq = 0;
@@ -116,7 +167,7 @@ class LineReader : public ClaimReader {
       return read;
     }
     switch (field) {
-      case IndexOf(kEventFields, "node"): return values_.ReadText(event.id.node);
+      case IndexOf(kEventFields, "node"): return ReadNode(out);
       case IndexOf(kEventFields, "incarnation"): return values_.ReadUnsigned(event.id.incarnation);
       case IndexOf(kEventFields, "seq"): return ReadSeq(event.id.seq);
       case IndexOf(kEventFields, "kind"): return ReadKind(event);
@@ -125,7 +176,7 @@ class LineReader : public ClaimReader {
       case IndexOf(kEventFields, "outcome"): return ReadOutcome(event.outcome);
       case IndexOf(kEventFields, "lost_count"): return values_.ReadUnsigned(event.lost_count.emplace());
       case IndexOf(kEventFields, "causes"): return ReadCauses(event.causes);
-      case IndexOf(kEventFields, "vclock"): return ReadVclock(event);
+      case IndexOf(kEventFields, "vclock"): return ReadVclock(out);
       case IndexOf(kEventFields, "versions"): return ReadVersions(event);
       case IndexOf(kEventFields, "hybrid_ns"): return values_.ReadSigned(event.hybrid_ns.emplace());
       case IndexOf(kEventFields, "wall_ns"): return values_.ReadSigned(event.wall_ns.emplace());
@@ -136,6 +187,15 @@ class LineReader : public ClaimReader {
         out.header = Header();
         return ReadHeader(out.header);
     }
+  }
+
+  bool ReadNode(ParsedLine& out) {
+    if (!options_.is_lenient || cursor_.Peek() != JsonCursor::Kind::kNumber) return values_.ReadText(out.event.id.node);
+    std::string_view digits;
+    if (!cursor_.ReadInteger(digits)) return false;
+    out.event.id.node = digits;
+    out.has_numeric_node = options_.is_foreign;
+    return true;
   }
 
   bool ReadSeq(std::uint64_t& seq) {
@@ -232,13 +292,19 @@ class LineReader : public ClaimReader {
                          .expected = std::string(form)});
   }
 
-  bool ReadVclock(Event& event) {
+  bool ReadVclock(ParsedLine& out) {
     if (!cursor_.EnterObject()) return false;
-    RefillMap vclock(event.vclock);
+    RefillMap vclock(out.event.vclock);
     std::string_view key;
-    while (cursor_.NextKey(key)) {
+    for (bool is_first = true; cursor_.NextKey(key); is_first = false) {
       const auto [position, is_new] = vclock.Add(key);
       if (!is_new) return values_.FailDuplicate(key);
+      if (is_first) out.has_plain_clock = options_.is_lenient && cursor_.Peek() == JsonCursor::Kind::kNumber;
+      if (out.has_plain_clock) {
+        position->first = 0;
+        if (!values_.ReadUnsigned(position->second)) return false;
+        continue;
+      }
       if (!cursor_.EnterArray()) return false;
       if (!ReadPosition(position->first, position->second, "[incarnation, seq]")) return false;
     }
@@ -262,9 +328,12 @@ class LineReader : public ClaimReader {
     Seen seen = 0;
     std::size_t field = 0;
     while (NextField(kHeaderFields, seen, field)) {
+      has_known_header_field_ = has_known_header_field_ || field == IndexOf(kHeaderFields, "specs") ||
+                                field == IndexOf(kHeaderFields, "constants");
       if (!ReadHeaderField(field, header)) return false;
       // Writers put the format first, so that what follows is read by its rules.
       if (field == IndexOf(kHeaderFields, "format")) {
+        has_known_header_field_ = has_known_header_field_ || header.format.starts_with("kelpie.");
         const Result<std::uint64_t> minor = MinorVersionOf(header.format);
         options_.skip_unknown = !minor.ok() || *minor > 0;  // others are refused once the header is read
       }
@@ -308,6 +377,8 @@ class LineReader : public ClaimReader {
     if (cursor_.failed()) return false;
     return (seen & 1U) != 0 ? true : FailMissing(start, "a spec in the header", "name");
   }
+
+  bool has_known_header_field_ = false;
 };
 
 // Brackets around the deepest value: those of the line, and three for a level of a map.
@@ -319,7 +390,30 @@ bool ReadJsonLine(std::string_view text, const LineOptions& options, ParsedLine&
   JsonCursor cursor(text, BracketsMax(options.depth_max));
   if (LineReader(cursor, options).ReadLine(out)) return true;
   failure = cursor.failure();
+  if (failure.kind == ErrorKind::kWrongType && !out.misfit.empty())
+    failure.message.append(", in `").append(out.misfit).append("`");
   return false;
+}
+
+bool ReadJsonFields(std::string_view text, int depth_max, ParsedLine& out, JsonFailure& failure) {
+  JsonCursor cursor(text, BracketsMax(depth_max));
+  if (LineReader(cursor, {.depth_max = depth_max}).ReadFields(out)) return true;
+  failure = cursor.failure();
+  return false;
+}
+
+Seen FieldsThatNeed(std::string_view field) {
+  constexpr Seen kOfNode = Bit(kEventFields, "incarnation") | Bit(kEventFields, "seq") | Bit(kEventFields, "causes") |
+                           Bit(kEventFields, "vclock");
+  return Bit(kEventFields, field) | (field == "node" ? kOfNode : 0);
+}
+
+std::vector<std::string> NamesOfFields(Seen fields) {
+  std::vector<std::string> names;
+  for (std::size_t i = 0; i < kEventFields.size(); ++i) {
+    if ((fields >> i & 1U) != 0) names.emplace_back(kEventFields[i]);
+  }
+  return names;
 }
 
 bool ReadJsonValue(std::string_view text, int depth_max, Value& out, JsonFailure& failure) {

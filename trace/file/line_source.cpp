@@ -1,47 +1,49 @@
 #include "trace/file/line_source.h"
 
-#include <cstring>
+#include <algorithm>
 #include <utility>
 
-#include "trace/file/sniff.h"
+#include "trace/file/json_write.h"
 
 namespace kelpie::trace::file {
 
-namespace {
+LineSource::LineSource(Input& input, ReaderOptions options) : input_(input), options_(std::move(options)) {
+  if (options_.log.is_node) header_.node = options_.log.name;
+  if (options_.envelope) header_.clock_error_ns = options_.envelope->clock_error_ns;
+  if (options_.is_verbatim) log_ = std::make_shared<const LogLine>(LogLine{.is_verbatim = true});
+  records_.set_reads_text(options_.is_foreign || options_.skip_text);
+  if (!options_.own_fields) return;
+  for (const auto& [field, place] : options_.own_fields->Of(path_)) AddOwnField(field, place);
+}
 
-bool IsBlank(std::string_view text) { return text.find_first_not_of(" \t\r\n") == std::string_view::npos; }
-
-}  // namespace
-
-Place LineSource::PlaceOf(std::uint64_t column, std::uint64_t offset) const {
-  return {.file = input_.path(), .line = line_number_, .column = column, .offset = offset};
+Place LineSource::PlaceOf(std::uint64_t column) const {
+  return {.file = input_.path(), .line = records_.line(), .column = column, .offset = records_.offset()};
 }
 
 Status LineSource::Start() {
-  Result<bool> found = FindLine();
+  Result<bool> found = ReadRecord();
   if (!found.ok()) return found.TakeError();
   if (!*found) return Status();
-  JsonFailure failure;
-  if (!ReadJsonLine(text_, line_options_, line_, failure)) {
-    Result<bool> torn = Refuse(std::move(failure));
-    return torn.ok() ? Status() : torn.TakeError();
-  }
+  // Text in a file of JSON lines is then the damage that salvage is about.
+  const Record& first = records_.record();
+  if (options_.salvage && !options_.skip_text && !options_.is_verbatim && first.form == Record::Form::kJson)
+    records_.set_reads_text(!first.prefix.empty());
   if (!line_.is_header) {
     is_first_pending_ = true;
     return Status();
   }
   header_ = std::move(line_.header);
   has_header_ = true;
-  ConsumeLine();
+  records_.Consume();
   Result<std::uint64_t> minor = MinorVersionOf(header_.format);
   if (!minor.ok()) {
     Error error = minor.TakeError();
-    error.place = PlaceOf(0, line_offset_);
+    error.place = PlaceOf(0);
     return error;
   }
   line_options_.skip_unknown = *minor > 0;
   if (line_options_.skip_unknown) {
-    Warn({"unknown-fields", PlaceOf(0, line_offset_),
+    Warn({"unknown-fields", PlaceOf(0),
           "the file is of the newer format " + header_.format +
               "; fields that this version does not know are not read"});
   }
@@ -49,104 +51,193 @@ Status LineSource::Start() {
 }
 
 Result<bool> LineSource::Next(LocatedEvent& out, LeftOut& left_out) {
-  if (ended_) return false;
   if (!is_first_pending_) {
-    Result<bool> found = FindLine();
-    if (!found.ok() || !*found) return found;
     std::swap(line_.event, out.event);  // for its memory
-    JsonFailure failure;
-    if (!ReadJsonLine(text_, line_options_, line_, failure)) return Refuse(std::move(failure));
+    Result<bool> found = ReadRecord();
+    if (!found.ok() || !*found) return found;
     if (line_.is_header) {
       return Error{.kind = ErrorKind::kMisplacedHeader,
-                   .place = PlaceOf(1, line_offset_),
+                   .place = PlaceOf(1),
                    .message = "a header behind the first line; a file has one, and it comes first"};
     }
   }
   is_first_pending_ = false;
   std::swap(line_.event, out.event);
-  out.offset = line_offset_;
-  out.line = line_number_;
+  out.offset = records_.offset();
+  out.line = records_.line();
+  out.has_plain_clock = line_.has_plain_clock;
   left_out = {.node = !line_.has_node, .incarnation = !line_.has_incarnation, .seq = !line_.has_seq};
-  ConsumeLine();
+  if (options_.is_foreign || out.has_plain_clock) {
+    Status finished = FinishLogEvent(out, left_out);
+    if (!finished.ok()) return finished.TakeError();
+  }
+  records_.Consume();
   return true;
 }
 
 Result<Resumed> LineSource::Resume() {
-  ConsumeLine();
-  return Resumed{.begin = line_offset_, .end = input_.offset(), .may_hold_events = !line_.is_header};
+  if (const std::optional<Error>& fatal = records_.fatal_error()) return Error(*fatal);
+  records_.Consume();
+  return Resumed{.begin = records_.offset(), .end = input_.offset(), .may_hold_events = !line_.is_header};
 }
 
-void LineSource::ConsumeLine() {
-  if (!is_terminated_) ended_ = true;
-  input_.Consume(line_bytes_);
-}
-
-Result<bool> LineSource::FindLine() {
-  while (true) {
-    std::size_t size = 0;
-    Result<bool> found = FindLineEnd(size);
-    if (!found.ok()) return found;
-    is_terminated_ = *found;
-    line_offset_ = input_.offset();
-    line_bytes_ = size + (is_terminated_ ? 1 : 0);
-    ++line_number_;
-    text_ = input_.data().substr(0, size);
-    if (text_.starts_with(kUtf8Mark)) text_.remove_prefix(kUtf8Mark.size());  // of files that were concatenated
-    if (!is_terminated_) {
-      torn_line_ = line_number_;
-      // Space that the file system had set aside and the writer did not reach.
-      const std::size_t last = text_.find_last_not_of('\0');
-      const bool is_cut = !text_.empty() || input_.ends_inside_character();
-      if (last == std::string_view::npos && is_cut) torn_offset_ = line_offset_;
-      text_ = text_.substr(0, last == std::string_view::npos ? 0 : last + 1);
-    }
-    if (!IsBlank(text_)) return true;
-    ConsumeLine();
-    if (!is_terminated_) return false;
+Result<bool> LineSource::ReadRecord() {
+  line_.is_header = false;
+  do {
+    Result<bool> found = records_.Next();
+    if (!found.ok() || !*found) return NoteCut(std::move(found));
+  } while (records_.record().form >= Record::Form::kLogfmt && SkipText());
+  JsonFailure failure;
+  while (!Parse(failure)) {
+    if (line_.misfit.empty() || !may_disown()) return NoteCut(records_.RefuseJson(std::move(failure)));
+    Status disowned = Disown(line_.misfit);
+    if (!disowned.ok()) return disowned.TakeError();
   }
+  return true;
 }
 
-// Bytes up to the next line feed, or up to the end of the file (false).
-Result<bool> LineSource::FindLineEnd(std::size_t& size) {
-  std::size_t searched = 0;
-  while (true) {
-    const std::string_view data = input_.data();
-    const void* feed =
-        data.size() > searched ? std::memchr(data.data() + searched, '\n', data.size() - searched) : nullptr;
-    size = feed != nullptr ? static_cast<std::size_t>(static_cast<const char*>(feed) - data.data()) : data.size();
-    if (size > options_.line_bytes_max) {
-      return Error{.kind = ErrorKind::kTooLong,
-                   .place = {.file = input_.path(), .line = line_number_ + 1, .column = 0, .offset = input_.offset()},
-                   .message = "a line is longer than " + std::to_string(options_.line_bytes_max) +
-                              " bytes, the limit line_bytes_max"};
-    }
-    if (feed != nullptr) return true;
-    if (input_.at_end()) return false;
-    searched = size;
-    Result<bool> more = input_.Ensure(size + 1);
-    if (!more.ok()) return more;
-  }
-}
-
-Result<bool> LineSource::Refuse(JsonFailure failure) {
-  if (failure.at_end && !is_terminated_) {
-    torn_offset_ = line_offset_;
-    ended_ = true;
+bool LineSource::Parse(JsonFailure& failure) {
+  const Record& record = records_.record();
+  if (!options_.is_foreign) return ReadJsonLine(record.json, line_options_, line_, failure);
+  if (options_.is_verbatim || record.form == Record::Form::kText)
+    return ReadJsonFields(record.json, options_.depth_max, line_, failure);
+  if (!ReadJsonLine(record.json, line_options_, line_, failure)) return false;
+  if (!may_disown() || line_.is_header) return true;
+  const bool has_node = !line_.event.id.node.empty();
+  if (!names_nodes_) names_nodes_ = has_node;
+  if (has_node != *names_nodes_) {
+    line_.misfit = "node";
     return false;
   }
-  Error error{.kind = failure.kind,
-              .place = PlaceOf(ColumnOf(text_, failure.position), line_offset_ + failure.position),
-              .message = std::move(failure.message),
-              .found = std::move(failure.found),
-              .expected = std::move(failure.expected),
-              .hint = std::move(failure.hint)};
-  if (error.hint.empty() && text_.substr(0, failure.position).ends_with('\r') && !failure.at_end) {
-    error.hint = "a carriage return alone ends no line; save the file with LF or CRLF line ends";
+  used_fields_ |= line_.fields;
+  names_events_ =
+      names_events_ || !line_.event.causes.empty() || (!line_.event.vclock.empty() && !line_.has_plain_clock);
+  return true;
+}
+
+bool LineSource::SkipText() {
+  const bool is_text = records_.record().form == Record::Form::kText && !records_.record().has_pairs;
+  if (options_.is_foreign && !has_header_ && !(is_text && options_.skip_text)) return false;
+  if (skipped_count_++ == 0) first_skipped_ = PlaceOf(0);
+  records_.Consume();
+  return true;
+}
+
+Result<bool> LineSource::NoteCut(Result<bool> found) {
+  if (const std::optional<Place>& cut = records_.cut()) {
+    torn_offset_ = cut->offset;
+    torn_line_ = cut->line;
+    torn_file_ = cut->file;
   }
-  if (failure.at_end && line_number_ == 1) {
-    error.hint = "JSON lines have one whole object a line; this looks like JSON spread over several";
+  return found;
+}
+
+Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
+  const Record& record = records_.record();
+  Event& event = out.event;
+  event.log = log_;
+  const bool is_text = record.form == Record::Form::kText;
+  if (options_.is_foreign && (is_text || !record.prefix.empty() || line_.has_numeric_node)) {
+    LogLine log = log_ ? *log_ : LogLine();
+    log.is_verbatim = log.is_verbatim || record.has_pairs;
+    log.is_text = is_text;
+    log.prefix = record.prefix;
+    if (line_.has_numeric_node) log.own_fields.emplace_back("node");
+    event.log = std::make_shared<const LogLine>(std::move(log));
   }
-  return error;
+  if (record.form == Record::Form::kEdn && may_disown()) ReadJepsenKind(event);
+  if (options_.envelope) {
+    out.file = input_.path();
+    Status read = options_.envelope->Read(out);
+    if (!read.ok()) return read;
+    left_out.node = event.id.node.empty();
+  }
+  if ((is_text || options_.is_verbatim) && event.id.node.empty()) event.id.node = options_.log.name;
+  if (out.has_plain_clock && !options_.allows_plain_clocks) {
+    return Error{.kind = ErrorKind::kMixedForms,
+                 .place = PlaceOf(0),
+                 .message = "a vclock of plain counters has a meaning only among all events of the run",
+                 .hint = "`kelpie trace merge` orders such a run and writes it as one file"};
+  }
+  return options_.envelope && !options_.envelope->is_causal ? CheckCounter(out) : Status();
+}
+
+void LineSource::ReadJepsenKind(Event& event) {
+  if (event.kind != EventKind::kStep || event.claims.size() != 1) return;
+  const std::vector<Value::Field>& fields = event.claims[0].args.named;
+  const auto process = std::ranges::find(fields, "process", &Value::Field::first);
+  const auto type_field = std::ranges::find(fields, "type", &Value::Field::first);
+  if (process == fields.end() || type_field == fields.end()) return;
+  const std::string& type = type_field->second.text();
+  if (type != "invoke" && type != "ok" && type != "fail" && type != "info") return;
+  std::string operation = "process ";
+  AppendJson(process->second, operation);
+  if (type == "invoke") {
+    calling_.insert(operation);
+    event.kind = EventKind::kCall;
+  } else if (calling_.erase(operation) > 0) {
+    event.kind = EventKind::kReturn;
+    event.outcome = type == "ok" ? Outcome::kOk : type == "fail" ? Outcome::kFailed : Outcome::kUnknown;
+  } else {
+    LogLine log = event.log ? *event.log : LogLine();
+    log.lack = "it is a return, and its process has no open call";
+    event.log = std::make_shared<const LogLine>(std::move(log));
+    return;
+  }
+  event.operation = std::move(operation);
+}
+
+Status LineSource::CheckCounter(const LocatedEvent& out) {
+  if (!out.counter) return Status();
+  const auto [last, is_new] = counters_.try_emplace(out.event.id.node, *out.counter);
+  const std::int64_t before = std::exchange(last->second, *out.counter);
+  if (is_new || before < *out.counter) return Status();
+  return Error{.kind = ErrorKind::kSequenceRepeat,
+               .place = PlaceOf(0),
+               .message = "the seq of LogFields does not increase, and the lines are read in the order of the file",
+               .found = std::to_string(*out.counter),
+               .expected = "more than " + std::to_string(before),
+               .hint = "with order |-> \"causal\" in LogFields, the lines of each node are sorted by seq"};
+}
+
+Status LineSource::Disown(std::string_view field) {
+  if ((used_fields_ & FieldsThatNeed(field)) == 0) {
+    AddOwnField(field, PlaceOf(0));
+    return Status();
+  }
+  if (options_.own_fields && !options_.salvage) options_.own_fields->Add(path_, std::string(field), PlaceOf(0));
+  return Error{.kind = ErrorKind::kWrongType,
+               .place = PlaceOf(0),
+               .message = "the field `" + std::string(field) +
+                          "` had its reserved meaning in earlier lines, and does not fit that meaning in this one",
+               .hint = "define LogFields in the mapping; then no field name is reserved"};
+}
+
+void LineSource::NoteIrregularSeq(Error& error) {
+  if (!may_disown() || names_events_ || options_.salvage || (line_options_.own_fields & FieldsThatNeed("seq")) != 0)
+    return;
+  if (options_.own_fields) options_.own_fields->Add(path_, "seq", error.place);
+  error.hint = "if `seq` is a field of the log's own, define LogFields in the mapping; then no field name is reserved";
+}
+
+void LineSource::AddOwnField(std::string_view field, const Place& place) {
+  line_options_.own_fields |= FieldsThatNeed(field);
+  if (field == "node") names_nodes_ = false;
+  log_ = std::make_shared<const LogLine>(LogLine{.own_fields = NamesOfFields(line_options_.own_fields)});
+  Warn({"own-field", place,
+        "the field `" + std::string(field) +
+            "` does not fit its reserved meaning here, so it is an ordinary field in " +
+            "the whole file; LogFields in the mapping says which fields give nodes and order"});
+}
+
+ReadWarnings LineSource::Warnings() const {
+  ReadWarnings warnings = EventSource::Warnings();
+  if (skipped_count_ == 0) return warnings;
+  warnings.push_back({"skipped-text", first_skipped_,
+                      skipped_count_ == 1
+                          ? "this line of text was skipped"
+                          : std::to_string(skipped_count_) + " lines of text were skipped; this is the first"});
+  return warnings;
 }
 
 }  // namespace kelpie::trace::file

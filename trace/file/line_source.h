@@ -1,51 +1,74 @@
-// Events of a file of JSON lines; docs/trace-format.md is the format. Private to this room.
+// Events of a text file: JSON lines as docs/trace-format.md has them, or a log as in docs/logs.md. Private to this
+// library.
 //
 //   LineSource source(input, options);
 //
-// Invariants: those of EventSource. What Resume passes over is one line. A line that is cut off
-// by the end of the file is torn when it is right as far as it goes, and damage otherwise.
+// Invariants: those of EventSource. What Resume passes over is one record. A record that is cut off by the end of the
+// file is torn when it is right as far as it goes, and damage otherwise.
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <memory>
 #include <optional>
+#include <set>
+#include <string>
 #include <string_view>
 
 #include "trace/file/event_source.h"
 #include "trace/file/input.h"
 #include "trace/file/json_read.h"
+#include "trace/file/record_reader.h"
 
 namespace kelpie::trace::file {
 
 class LineSource final : public EventSource {
  public:
   // `input` must outlive the source and stand at the first line.
-  LineSource(Input& input, const ReaderOptions& options) : input_(input), options_(options) {}
+  LineSource(Input& input, ReaderOptions options);
 
   [[nodiscard]] Status Start() override;
   [[nodiscard]] Result<bool> Next(LocatedEvent& out, LeftOut& left_out) override;
   [[nodiscard]] Result<Resumed> Resume() override;
+  [[nodiscard]] ReadWarnings Warnings() const override;
+
+  // The last event's seq does not follow the one before. In a log this shows that the field is the log's own.
+  void NoteIrregularSeq(Error& error);
 
  private:
-  // The next line that is not blank; it stays in the buffer until ConsumeLine. False: the file
-  // ends here.
-  [[nodiscard]] Result<bool> FindLine();
-  [[nodiscard]] Result<bool> FindLineEnd(std::size_t& size);
-  void ConsumeLine();
-  // What is wrong with the line, or that it is torn (false).
-  [[nodiscard]] Result<bool> Refuse(JsonFailure failure);
-  [[nodiscard]] Place PlaceOf(std::uint64_t column, std::uint64_t offset) const;
+  // Parses the next record that is not skipped into line_. False at the end of the log.
+  [[nodiscard]] Result<bool> ReadRecord();
+  [[nodiscard]] bool Parse(JsonFailure& failure);
+  [[nodiscard]] bool SkipText();
+  [[nodiscard]] Result<bool> NoteCut(Result<bool> found);
+  // Completes an event that does not come from a line of Kelpie's own.
+  [[nodiscard]] Status FinishLogEvent(LocatedEvent& out, LeftOut& left_out);
+  // Without LogFields, an EDN map with Jepsen's `process` and `type` is a call or a return.
+  void ReadJepsenKind(Event& event);
+  [[nodiscard]] Status CheckCounter(const LocatedEvent& out);
+
+  // Makes a reserved field the log's own. Fails if an earlier line has used it with its reserved meaning.
+  [[nodiscard]] Status Disown(std::string_view field);
+  void AddOwnField(std::string_view field, const Place& place);
+  [[nodiscard]] bool may_disown() const { return options_.is_foreign && !options_.is_verbatim && !has_header_; }
+  [[nodiscard]] Place PlaceOf(std::uint64_t column) const;
 
   Input& input_;
   ReaderOptions options_;
-  LineOptions line_options_{.depth_max = options_.depth_max, .skip_unknown = false, .is_foreign = options_.is_foreign};
-  std::string_view text_;
-  std::size_t line_bytes_ = 0;  // with its line feed
-  bool is_terminated_ = true;
-  std::uint64_t line_offset_ = 0;
-  std::uint64_t line_number_ = 0;
-  bool ended_ = false;
+  std::string path_ = input_.path();  // of the first part
+  RecordReader records_{input_, options_};
+  LineOptions line_options_{.depth_max = options_.depth_max, .is_foreign = options_.is_foreign, .is_lenient = true};
   bool is_first_pending_ = false;  // the first line is an event and was not handed out
   ParsedLine line_;
+
+  std::shared_ptr<const LogLine> log_;  // what all lines share; null: nothing
+  Seen used_fields_ = 0;                // that had their reserved meaning in a line so far
+  std::optional<bool> names_nodes_;
+  bool names_events_ = false;
+  std::map<std::string, std::int64_t> counters_;  // the last of each node
+  std::set<std::string> calling_;                 // processes of a Jepsen history
+  std::uint64_t skipped_count_ = 0;
+  Place first_skipped_;
 };
 
 }  // namespace kelpie::trace::file

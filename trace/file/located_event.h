@@ -4,7 +4,12 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
+#include <memory>
+#include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "trace/value/event.h"
 #include "trace/value/result.h"
@@ -12,6 +17,45 @@
 namespace kelpie::trace::file {
 
 enum class Format : std::uint8_t { kJsonLines, kKtrace, kItf, kDelimited };  // kDelimited is only read
+
+struct LocatedEvent;
+
+// Says what in a verbatim line of a log is its node, kind and order. The checker implements it with LogFields.
+class Envelope {
+ public:
+  virtual ~Envelope() = default;
+  // Fills in the event, whose only claim has the fields of the line.
+  [[nodiscard]] virtual Status Read(LocatedEvent& line) = 0;
+
+  bool names_node = false;
+  bool is_causal = false;  // the order of the lines in a file means nothing between nodes
+  std::optional<std::int64_t> clock_error_ns;
+};
+
+// Reserved fields that turned out to be a log's own after earlier lines had used them. The reader that finds one fails;
+// readers that are opened later take it for the log's own from the first line on.
+class OwnFields {
+ public:
+  void Add(const std::string& log, std::string field, Place place) {
+    count_ += by_log_[log].emplace(std::move(field), std::move(place)).second ? 1 : 0;
+  }
+  [[nodiscard]] std::map<std::string, Place> Of(const std::string& log) const {
+    const auto found = by_log_.find(log);
+    return found == by_log_.end() ? std::map<std::string, Place>() : found->second;
+  }
+  [[nodiscard]] std::size_t count() const { return count_; }
+
+ private:
+  std::map<std::string, std::map<std::string, Place>> by_log_;
+  std::size_t count_ = 0;
+};
+
+// A file as one of the logs in a folder.
+struct LogOptions {
+  std::vector<std::string> later_parts;  // of a rotated log, oldest first
+  std::string name;                      // the node of lines that name none
+  bool is_node = false;                  // no line names one
+};
 
 struct ReaderOptions {
   int depth_max = 200;                       // of values, and of `steps`; deeper: kTooDeep
@@ -27,6 +71,13 @@ struct ReaderOptions {
   // For files that are still written: called at the end of one, which is looked at again when it gives true. Not asked
   // once the file is closed: by `end` events of all its nodes, or by the trailer of a .ktrace file.
   std::function<bool(const std::string& file)> wait;
+  std::uint64_t unpacked_bytes_max = 4ULL << 30U;  // of a gzip or zstd file; more: kTooLong
+  bool skip_text = false;                          // skip lines of text, and the text around a line's JSON
+  bool is_verbatim = false;                        // with is_foreign: no field name is reserved
+  bool allows_plain_clocks = false;                // the caller handles LocatedEvent::has_plain_clock
+  std::shared_ptr<Envelope> envelope;              // with is_verbatim; may be null
+  std::shared_ptr<OwnFields> own_fields;           // may be null
+  LogOptions log;
 };
 
 struct LocatedEvent {
@@ -34,6 +85,8 @@ struct LocatedEvent {
   std::string file;
   std::uint64_t offset = 0;  // of the event's line or frame; of the block it lies in
   std::uint64_t line = 0;    // 1-based; 0 in a .ktrace file
+  bool has_plain_clock = false;         // event.vclock holds (0, counter), and a counter is no seq
+  std::optional<std::int64_t> counter;  // the seq that an Envelope gives; it may skip values
 };
 
 // Where reading shall begin: at the n-th event of the file, counted from 1; at the event with

@@ -29,7 +29,7 @@ ReadWarning UnreadEntry(const fs::path& path) {
   std::error_code ignored;
   const Place place{.file = path.string()};
   if (!fs::is_directory(path, ignored)) {
-    return {"unread-file", place, "the file was not read; of a folder only *.ktrace, *.jsonl and *.ndjson are"};
+    return {"unread-file", place, "the file was not read; its name is not like those of the run's trace files"};
   }
   if (path.filename() == "rings" && fs::exists(path / "control", ignored)) {
     return {
@@ -70,7 +70,7 @@ Result<std::vector<std::string>> OpenRun(const std::string& path) {
   return files;
 }
 
-ReadWarnings UnreadEntries(const std::vector<std::string>& paths) {
+ReadWarnings UnreadEntries(const std::vector<std::string>& paths, const std::set<std::string>& also_read) {
   constexpr std::size_t kNamedMax = 100;  // of one folder; further ones are counted
   ReadWarnings warnings;
   for (const std::string& path : paths) {
@@ -82,6 +82,7 @@ ReadWarnings UnreadEntries(const std::vector<std::string>& paths) {
       std::error_code ignored;
       const fs::path& name = entry->path();
       if (!entry->is_directory(ignored) && (HasTraceName(name) || BelongsBesideTrace(name))) continue;
+      if (also_read.contains(name.string())) continue;
       const auto is_it = [&](const std::string& named) { return fs::equivalent(named, name, ignored); };
       if (std::none_of(paths.begin(), paths.end(), is_it)) unread.push_back(name);
     }

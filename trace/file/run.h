@@ -3,6 +3,7 @@
 //   Result<std::vector<std::string>> files = OpenRun("run-7");   // {"run-7/n1.1.ktrace", ..}
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -18,7 +19,8 @@ namespace kelpie::trace::file {
 
 // A warning for each file and subfolder of the folders among `paths` that OpenRun leaves out and `paths` does not name.
 // Specifications, model files and the run.json of `simulate` belong beside a trace and have none.
-[[nodiscard]] ReadWarnings UnreadEntries(const std::vector<std::string>& paths);
+[[nodiscard]] ReadWarnings UnreadEntries(const std::vector<std::string>& paths,
+                                         const std::set<std::string>& also_read = {});
 
 // Whether a second reader would find the bytes gone: standard input, a pipe, a device.
 [[nodiscard]] bool IsReadOnce(const std::string& path);

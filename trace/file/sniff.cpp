@@ -6,6 +6,9 @@
 
 #include "trace/file/delimited_source.h"
 #include "trace/file/json_cursor.h"
+#include "trace/file/record_reader.h"
+#include "trace/value/event_names.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::trace::file {
 
@@ -20,37 +23,34 @@ bool IsUtf32(std::string_view bytes) {
          bytes.starts_with("\0\0\0{"sv);
 }
 
-Error NoTrace(const std::string& path, std::string_view first_bytes) {
-  std::string hint = "docs/ktrace-format.md describes the binary formats";
-  if (IsUtf32(first_bytes)) hint = "the file is UTF-32; save it as UTF-8";
-  if (first_bytes.starts_with("\x1F\x8B") || first_bytes.starts_with("\x28\xB5\x2F\xFD"))
-    hint = "decompress the file first";
-  if (first_bytes.starts_with("#") || first_bytes.starts_with("/")) hint = "JSON has no comments; remove them";
-  if (first_bytes.starts_with("```")) hint = "remove the Markdown code fence around the trace";
-  if (first_bytes.starts_with("[")) hint = "JSON lines have one object a line and no array around them";
-  return {.kind = ErrorKind::kUnknownFormat,
-          .place = {.file = path},
-          .message = "the file is no trace",
-          .found = "first bytes " + HexOf(first_bytes),
-          .expected = "JSON lines or ITF, beginning with `{`, a .ktrace file, or length-delimited protobuf messages",
-          .hint = std::move(hint)};
+// Whether the first line has no control characters but those that terminals use, and begins with UTF-8.
+bool BeginsWithText(std::string_view bytes) {
+  const std::string_view line = bytes.substr(0, std::min<std::size_t>(bytes.find('\n'), 256));
+  const auto is_binary = [](char c) {
+    return static_cast<unsigned char>(c) < ' ' && c != '\t' && c != '\r' && c != '\x1B';
+  };
+  return ValidUtf8Prefix(line) > 0 && std::none_of(line.begin(), line.end(), is_binary);
 }
 
-// UTF-16 shows by its mark, or by the zero byte beside the first character of JSON text.
-void SelectEncoding(Input& input) {
-  const std::string_view head = input.data().substr(0, 4);
-  if (head.starts_with(kUtf8Mark)) return input.Consume(kUtf8Mark.size());
-  if (head.size() < 2 || IsUtf32(head)) return;
-  const auto begins_json = [](char c) { return c == '{' || kJsonSpace.find(c) != std::string_view::npos; };
-  if (head.starts_with("\xFF\xFE") || head.starts_with("\xFE\xFF")) {
-    const bool is_big_endian = head[0] == '\xFE';
-    input.Consume(2);
-    input.DecodeUtf16(is_big_endian);
-  } else if (head[0] == '\0' && begins_json(head[1])) {
-    input.DecodeUtf16(true);
-  } else if (begins_json(head[0]) && head[1] == '\0' && head.size() > 2 && head[2] != '\0') {
-    input.DecodeUtf16(false);
-  }
+Error NoTrace(const std::string& path, std::string_view bytes, std::size_t first) {
+  const std::string_view first_bytes = bytes.substr(first);
+  const bool is_text = BeginsWithText(first_bytes);
+  std::string hint = is_text ? kSkipTextHint : "docs/ktrace-format.md describes the binary formats";
+  if (IsUtf32(first_bytes)) hint = "the file is UTF-32; save it as UTF-8";
+  if (Decompressor::For(first_bytes) || first_bytes.starts_with("\xFD\x37zXZ") || first_bytes.starts_with("PK\3\4"))
+    hint = "one layer of gzip or zstd is read; decompress the file first";
+  if (first_bytes.starts_with("#") || first_bytes.starts_with("/"))
+    hint = "JSON has no comments; remove them, or give --skip-text";
+  if (first_bytes.starts_with("```")) hint = "remove the Markdown code fence around the trace";
+  const auto line = static_cast<std::uint64_t>(std::count(bytes.begin(), bytes.begin() + first, '\n')) + 1;
+  return {
+      .kind = ErrorKind::kUnknownFormat,
+      .place = {.file = path, .line = is_text ? line : 0},
+      .message = "the file is no trace",
+      .found = is_text ? QuotedString(Utf8Prefix(first_bytes.substr(0, first_bytes.find('\n')), 80))
+                       : "first bytes " + HexOf(first_bytes),
+      .expected = "JSON lines, a JSON array of events, EDN, ITF, a .ktrace file, or length-delimited protobuf messages",
+      .hint = std::move(hint)};
 }
 
 // Reads on until `find` gives a position in the bytes from `from` on; npos at the end of the file or beyond
@@ -122,6 +122,23 @@ Result<bool> IsItf(Input& input, std::size_t brace, const ReaderOptions& options
 
 }  // namespace
 
+// UTF-16 shows by its mark, or by the zero byte beside the first character of JSON text.
+void SelectEncoding(Input& input) {
+  const std::string_view head = input.data().substr(0, 4);
+  if (head.starts_with(kUtf8Mark)) return input.Consume(kUtf8Mark.size());
+  if (head.size() < 2 || IsUtf32(head)) return;
+  const auto begins_json = [](char c) { return c == '{' || kJsonSpace.find(c) != std::string_view::npos; };
+  if (head.starts_with("\xFF\xFE") || head.starts_with("\xFE\xFF")) {
+    const bool is_big_endian = head[0] == '\xFE';
+    input.Consume(2);
+    input.DecodeUtf16(is_big_endian);
+  } else if (head[0] == '\0' && begins_json(head[1])) {
+    input.DecodeUtf16(true);
+  } else if (begins_json(head[0]) && head[1] == '\0' && head.size() > 2 && head[2] != '\0') {
+    input.DecodeUtf16(false);
+  }
+}
+
 std::string HexOf(std::string_view bytes) {
   constexpr char kHex[] = "0123456789abcdef";
   std::string text;
@@ -142,7 +159,14 @@ Result<Format> SniffFormat(Input& input, const ReaderOptions& options) {
   Result<std::size_t> first = ReadUntil(input, 0, options.line_bytes_max, FindNonSpace);
   if (!first.ok()) return first.TakeError();
   if (*first == std::string_view::npos) return Format::kJsonLines;
-  if (input.data()[*first] != '{') return NoTrace(input.path(), input.data().substr(*first));
+  Result<bool> is_list = RecordReader::BeginsListOrEdn(input, options);
+  if (!is_list.ok()) return is_list.TakeError();
+  if (*is_list) return Format::kJsonLines;
+  if (input.data()[*first] != '{') {
+    if ((options.is_foreign || options.skip_text) && BeginsWithText(input.data().substr(*first)))
+      return Format::kJsonLines;
+    return NoTrace(input.path(), input.data(), *first);
+  }
   Result<bool> is_itf = IsItf(input, *first, options);
   if (!is_itf.ok()) return is_itf.TakeError();
   return *is_itf ? Format::kItf : Format::kJsonLines;

@@ -15,6 +15,11 @@
 namespace kelpie::trace::file {
 
 inline constexpr std::string_view kUtf8Mark = "\xEF\xBB\xBF";
+inline constexpr const char* kSkipTextHint =
+    "--skip-text skips the text between events, and a mapping (--map) can read it";
+
+// Consumes a byte order mark, and has UTF-16 read as UTF-8. Requires: the first four bytes are buffered.
+void SelectEncoding(Input& input);
 
 // kUnknownFormat, with a guess at what the file is instead. Requires: the file is no .ktrace file, and nothing of it
 // was consumed. Ensures: a byte order mark is consumed, and text is read as UTF-8.

@@ -23,6 +23,14 @@ class TraceReader::Impl {
 
   Status Start() {
     Status sniffed = Sniff();
+    if (sniffed.ok() && format_ != Format::kJsonLines && (options_.is_verbatim || !options_.log.later_parts.empty())) {
+      return Error{.kind = ErrorKind::kUnknownFormat,
+                   .place = {.file = input_.path()},
+                   .message = options_.is_verbatim
+                                  ? "the mapping defines LogFields, but this file is no log of text lines"
+                                  : "a part of a rotated log is no log of text lines",
+                   .hint = "ITF and the binary formats state nodes and order themselves"};
+    }
     return sniffed.ok() && source_ ? source_->Start() : std::move(sniffed);
   }
 
@@ -110,6 +118,8 @@ class TraceReader::Impl {
   }
 
   Status Sniff() {
+    Status detected = input_.DetectCompression(options_.unpacked_bytes_max);
+    if (!detected.ok()) return detected;
     Result<bool> enough = input_.Ensure(kMagic.size());
     if (!enough.ok()) return enough.TakeError();
     const std::string_view head = input_.data().substr(0, kMagic.size());
@@ -121,7 +131,7 @@ class TraceReader::Impl {
       source_ = std::move(source);
       return Status();
     }
-    if (!*enough && kMagic.starts_with(head)) {
+    if (!*enough && kMagic.starts_with(head) && options_.log.later_parts.empty()) {
       ended_ = true;  // without a byte no event was written, which is a trace, if an empty one
       if (head.empty()) return Status();
       format_ = Format::kKtrace;
@@ -136,7 +146,9 @@ class TraceReader::Impl {
     } else if (format_ == Format::kDelimited) {
       source_ = std::make_unique<DelimitedSource>(input_, options_);
     } else {
-      source_ = std::make_unique<LineSource>(input_, options_);
+      auto source = std::make_unique<LineSource>(input_, options_);
+      lines_ = source.get();
+      source_ = std::move(source);
     }
     return Status();
   }
@@ -162,6 +174,7 @@ class TraceReader::Impl {
     if (status.ok()) return status;
     Error error = status.TakeError();
     error.place = PlaceOf(located);
+    if (lines_ != nullptr) lines_->NoteIrregularSeq(error);
     return error;
   }
 
@@ -248,6 +261,7 @@ class TraceReader::Impl {
   }
 
   FrameSource* frames_ = nullptr;  // source_, when it is one
+  LineSource* lines_ = nullptr;    // likewise
   SequenceCheck sequence_;
   LeftOut left_out_;
   std::unique_ptr<LocatedEvent> held_;  // an event that comes behind a loss
@@ -276,6 +290,7 @@ Result<TraceReader> TraceReader::Open(const std::string& path, const ReaderOptio
 Result<bool> TraceReader::Next(LocatedEvent& out) {
   Result<bool> more = impl_->NextSought(out);
   if (more.ok() && *more) out.file = impl_->input_.path();
+  if (impl_->format_ != Format::kJsonLines) out.event.log.reset();  // its memory may come from a log
   return more;
 }
 
@@ -329,11 +344,13 @@ ReadWarnings TraceReader::Warnings() const {
     const std::string unit = format() == Format::kJsonLines ? "line"
                              : format() == Format::kKtrace  ? "frame"
                                                             : "message";
-    warnings.push_back(
-        {"cut-off",
-         {.file = file(), .line = impl_->source_ ? impl_->source_->torn_line() : 0, .offset = torn_offset()},
-         "the last " + unit + " is cut off and was not read; the history ends at byte " +
-             std::to_string(torn_offset())});
+    const bool is_other_part = impl_->source_ && !impl_->source_->torn_file().empty();
+    warnings.push_back({"cut-off",
+                        {.file = is_other_part ? impl_->source_->torn_file() : file(),
+                         .line = impl_->source_ ? impl_->source_->torn_line() : 0,
+                         .offset = torn_offset()},
+                        "the last " + unit + " is cut off and was not read; the history ends at byte " +
+                            std::to_string(torn_offset())});
   }
   return warnings;
 }

@@ -6,7 +6,7 @@
 #include <system_error>
 #include <utility>
 
-#include "trace/file/run.h"
+#include "trace/file/log_folder.h"
 #include "trace/io/file_content.h"
 
 namespace kelpie::trace::io {
@@ -72,11 +72,7 @@ void OutputPlan::AddTraceInput(const std::string& path) {
     return;
   }
   AddInput(path);
-  const Result<std::vector<std::string>> files = file::OpenRun(path);
-  if (!files.ok()) return;  // the reader reports it
-  for (const std::string& file : *files) {
-    if (file != path) AddInput(file);
-  }
+  for (const std::string& file : file::LogNamedFiles(path)) AddInput(file);
 }
 
 void OutputPlan::AddOutput(PlannedOutput output) {

@@ -1,9 +1,13 @@
 #include "trace/order/lanes.h"
 
 #include <algorithm>
+#include <iterator>
+#include <set>
 #include <utility>
 
+#include "trace/file/log_folder.h"
 #include "trace/file/run.h"
+#include "trace/order/log_order.h"
 #include "trace/value/event_names.h"
 
 namespace kelpie::trace::order {
@@ -39,12 +43,17 @@ file::ReadWarnings Lanes::Warnings() const {
 
 Result<Lanes> Lanes::Open(const std::vector<std::string>& paths, const LaneOptions& options) {
   Lanes lanes(paths, options);
+  std::set<std::string> read;
+  file::ReadWarnings of_parts;
   for (const std::string& path : paths) {
-    Result<std::vector<std::string>> files = file::OpenRun(path);
-    if (!files.ok()) return files.TakeError();
-    for (const std::string& name : *files) {
-      Status added = lanes.AddFile(name);
+    Result<file::Logs> logs = file::ListLogs(path, options.reader);
+    if (!logs.ok()) return logs.TakeError();
+    of_parts.insert(of_parts.end(), logs->warnings.begin(), logs->warnings.end());
+    for (const file::Log& log : logs->all) {
+      Status added = lanes.AddFile(log.path, log.options.log);
       if (!added.ok()) return added.TakeError();
+      read.insert(log.path);
+      read.insert(log.options.log.later_parts.begin(), log.options.log.later_parts.end());
     }
   }
   if (lanes.sources_.empty()) {
@@ -53,16 +62,24 @@ Result<Lanes> Lanes::Open(const std::vector<std::string>& paths, const LaneOptio
   }
   Status sorted = lanes.SortOwnFiles();
   if (!sorted.ok()) return sorted.TakeError();
-  lanes.unread_entries_ = file::UnreadEntries(paths);
+  lanes.unread_entries_ = file::UnreadEntries(paths, read);
+  lanes.unread_entries_.insert(lanes.unread_entries_.end(), of_parts.begin(), of_parts.end());
   return lanes;
 }
 
-Status Lanes::AddFile(const std::string& path) {
-  Result<file::TraceReader> reader = file::TraceReader::Open(path, options_.reader);
+Result<file::TraceReader> Lanes::OpenReader(const std::string& path, const file::LogOptions& log) const {
+  file::ReaderOptions options = options_.reader;
+  options.log = log;
+  return file::TraceReader::Open(path, options);
+}
+
+Status Lanes::AddFile(const std::string& path, const file::LogOptions& log) {
+  Result<file::TraceReader> reader = OpenReader(path, log);
   if (!reader.ok()) return reader.TakeError();
   const std::size_t index = sources_.size();
   facts_.push_back({.path = path, .header = reader->header(), .has_header = reader->has_header()});
   Source& source = sources_.emplace_back();
+  source.log = log;
   const std::string& node = facts_.back().header.node;
   source.is_shared = node.empty();
   if (source.is_shared) {
@@ -168,7 +185,7 @@ Result<bool> Lanes::NextOf(std::size_t file, file::LocatedEvent& out) {
   Source& source = sources_[file];
   FileFacts& facts = facts_[file];
   if (!source.reader) {
-    Result<file::TraceReader> reader = file::TraceReader::Open(facts.path, options_.reader);
+    Result<file::TraceReader> reader = OpenReader(facts.path, source.log);
     if (!reader.ok()) return reader.TakeError();
     source.reader = std::move(*reader);
   }
@@ -176,6 +193,11 @@ Result<bool> Lanes::NextOf(std::size_t file, file::LocatedEvent& out) {
   if (!next.ok()) return next;
   if (*next) {
     facts.event_count = source.reader->event_count();
+    if (out.has_plain_clock || out.counter) [[unlikely]] {
+      const bool is_as_written = options_.is_file_order && (sources_.size() == 1 || !out.has_plain_clock);
+      if (is_as_written) out.event.vclock.clear();
+      if (!is_as_written && !unsorted_) unsorted_ = PlaceOf(out);
+    }
     return next;
   }
   NoteEnd(*source.reader, facts);
@@ -222,19 +244,82 @@ Status Lanes::ReadShared(std::size_t file) {
   }
   const std::string& node = event->event.id.node;
   Source& source = sources_[file];
-  if (source.read_count == 0) source.is_nodeless = node.empty();
   if (source.is_nodeless != node.empty()) {
-    return Error{
-        .kind = ErrorKind::kMixedForms,
-        .place = PlaceOf(*event),
-        .message = "of the events of one file, all name their node or none does",
-        .found = node.empty() ? "no node" : "node " + node,
-        .expected = source.is_nodeless ? "no node, as in the events before" : "a node, as in the events before"};
+    Status checked = CheckNodeForm(source, *event);
+    if (!checked.ok()) return checked;
   }
+  if (options_.is_file_order) FollowPrevious(source, event->event);
   NarrowCommon(source, event->event);
   ++source.read_count;
-  const std::size_t lane = LaneOf(node);
-  return Buffer(lane, file, std::move(event));
+  last_lane_ = LaneOf(node);
+  return Buffer(last_lane_, file, std::move(event));
+}
+
+Status Lanes::CheckNodeForm(Source& source, const file::LocatedEvent& located) const {
+  const Event& event = located.event;
+  if (options_.reader.is_verbatim || (event.log && event.log->is_text)) return Status();
+  const bool is_nodeless = event.id.node.empty();
+  if (!source.is_nodeless) source.is_nodeless = is_nodeless;
+  if (source.is_nodeless == is_nodeless) return Status();
+  return Error{.kind = ErrorKind::kMixedForms,
+               .place = PlaceOf(located),
+               .message = "of the events of one file, all name their node or none does",
+               .found = is_nodeless ? "no node" : "node " + event.id.node,
+               .expected = is_nodeless ? "a node, as in the events before" : "no node, as in the events before"};
+}
+
+// The order of the file becomes a cause, so that every user of the events sees it.
+void Lanes::FollowPrevious(Source& source, Event& event) const {
+  if (sources_.size() == 1) {
+    event.causes.clear();
+    event.vclock.clear();
+  }
+  const bool is_other = source.previous.node != event.id.node;
+  if (source.read_count > 0 && is_other && !unsorted_) event.causes.push_back(source.previous);
+  source.previous = event.id;
+}
+
+Status Lanes::Sort() {
+  const auto refuse = [this](ErrorKind kind, const std::string& why) {
+    return Error{.kind = kind,
+                 .place = unsorted_.value_or(Place()),
+                 .message = "the lines have to be sorted by their vclock or seq, but " + why,
+                 .hint = "--order file reads the lines of a file as they are written"};
+  };
+  if (options_.reader.wait) return refuse(ErrorKind::kMixedForms, "the trace is still being written");
+  std::vector<Held> all;
+  for (Lane& lane : lanes_) {
+    if (!lane.popped.empty()) return refuse(ErrorKind::kMixedForms, "the earlier lines have neither");
+    std::move(lane.buffer.begin(), lane.buffer.end(), std::back_inserter(all));
+    lane.buffer.clear();
+    lane.own_index = lane.own_files.size();
+  }
+  unread_shared_.clear();
+  buffered_ = 0;
+  for (std::size_t file = 0; file < sources_.size(); ++file) {
+    sources_[file].buffered = 0;
+    while (!facts_[file].is_read_to_end) {
+      if (all.size() > options_.sorted_events_max)
+        return refuse(ErrorKind::kTooManyBuffered, "there are more than " + std::to_string(options_.sorted_events_max));
+      auto event = std::make_unique<file::LocatedEvent>();
+      Result<bool> next = NextOf(file, *event);
+      if (!next.ok()) return next.TakeError();
+      if (*next) all.push_back({std::move(event), file});
+    }
+  }
+  std::vector<file::LocatedEvent*> lines;
+  for (const Held& held : all) lines.push_back(held.located.get());
+  Status status = SortByCounters(lines, unread_entries_);
+  if (!status.ok()) return status;
+  std::sort(all.begin(), all.end(),
+            [](const Held& a, const Held& b) { return a.located->event.id < b.located->event.id; });
+  options_.buffered_events_max = all.size();
+  for (std::size_t i = 0; i < all.size() && status.ok(); ++i) {
+    const std::size_t lane = LaneOf(all[i].located->event.id.node);
+    status = Buffer(lane, all[i].file, std::move(all[i].located));
+  }
+  unsorted_.reset();
+  return status;
 }
 
 void Lanes::NarrowCommon(Source& source, const Event& event) {

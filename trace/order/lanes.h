@@ -33,6 +33,10 @@ struct LaneOptions {
   // Events read ahead and not yet taken, of all lanes; more is kTooManyBuffered.
   std::size_t buffered_events_max = 200'000;
   bool is_strict = false;  // --strict, for file::ExitWithWarnings
+  // Each event follows the one before it in its file. In a run of one file nothing else orders events.
+  bool is_file_order = false;
+  // Events of a run with plain vector clocks, which is held whole; more is kTooManyBuffered.
+  std::size_t sorted_events_max = 2'000'000;
 };
 
 // What is known of one file of the run.
@@ -103,10 +107,18 @@ class Lanes {
   // How many events of a shared file are buffered.
   [[nodiscard]] std::size_t BufferedOf(std::size_t file) const { return sources_[file].buffered; }
   // Whether its events name no node, so that its order is the file's own.
-  [[nodiscard]] bool IsNodeless(std::size_t file) const { return sources_[file].is_nodeless; }
+  [[nodiscard]] bool IsNodeless(std::size_t file) const { return sources_[file].is_nodeless.value_or(false); }
   [[nodiscard]] std::uint64_t ReadCountOf(std::size_t file) const { return sources_[file].read_count; }
   // Objects that every event of that file named in its versions, so far.
   [[nodiscard]] const std::vector<std::string>& CommonObjects(std::size_t file) const { return sources_[file].common; }
+
+  // The lane of the event that was buffered last.
+  [[nodiscard]] std::size_t last_lane() const { return last_lane_; }
+
+  // An event was read whose place in its lane shows only among all events of the run.
+  [[nodiscard]] bool needs_sorting() const { return unsorted_.has_value(); }
+  // Buffers the whole run, as SortByCounters orders it. Fails if an event was popped. Requires: needs_sorting().
+  [[nodiscard]] Status Sort();
 
   // Called with each event as it is buffered.
   void set_on_read(std::function<void(const Event&)> on_read) { on_read_ = std::move(on_read); }
@@ -125,17 +137,22 @@ class Lanes {
   };
   struct Source {
     std::optional<file::TraceReader> reader;  // closed until needed
+    file::LogOptions log;
     bool is_shared = false;
-    bool is_nodeless = false;
+    std::optional<bool> is_nodeless;
+    EventId previous;  // with is_file_order
     std::size_t buffered = 0;
     std::uint64_t read_count = 0;
     std::vector<std::string> common;
   };
 
-  Lanes(std::vector<std::string> paths, const LaneOptions& options) : paths_(std::move(paths)), options_(options) {}
+  Lanes(std::vector<std::string> paths, const LaneOptions& options) : paths_(std::move(paths)), options_(options) {
+    options_.reader.allows_plain_clocks = true;
+  }
   // Of a run that is still written: files that have come since, of processes that were started again.
   [[nodiscard]] Status AddNewFiles();
-  [[nodiscard]] Status AddFile(const std::string& path);
+  [[nodiscard]] Status AddFile(const std::string& path, const file::LogOptions& log = {});
+  [[nodiscard]] Result<file::TraceReader> OpenReader(const std::string& path, const file::LogOptions& log) const;
   [[nodiscard]] Status SortOwnFiles();
   std::size_t LaneOf(const std::string& node);
   // The next event of a file, with its facts kept up; false at its end.
@@ -143,6 +160,8 @@ class Lanes {
   // An event to read into, with memory that the last one left: mostly of the same node, and so of a like shape.
   [[nodiscard]] std::unique_ptr<file::LocatedEvent> TakeSpare();
   [[nodiscard]] Status Buffer(std::size_t lane, std::size_t file, std::unique_ptr<file::LocatedEvent> located);
+  [[nodiscard]] Status CheckNodeForm(Source& source, const file::LocatedEvent& located) const;
+  void FollowPrevious(Source& source, Event& event) const;
   void NarrowCommon(Source& source, const Event& event);
 
   std::vector<std::string> paths_;
@@ -155,6 +174,8 @@ class Lanes {
   std::vector<std::size_t> unread_shared_;
   std::vector<std::unique_ptr<file::LocatedEvent>> spares_;
   std::size_t buffered_ = 0;
+  std::size_t last_lane_ = 0;
+  std::optional<Place> unsorted_;  // the event that needs sorting
   std::function<void(const Event&)> on_read_;
 };
 

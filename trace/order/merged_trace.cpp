@@ -7,6 +7,7 @@
 
 #include "trace/file/run.h"
 #include "trace/order/happens_before.h"
+#include "trace/order/log_order.h"
 #include "trace/order/run_header.h"
 #include "trace/value/event_names.h"
 
@@ -20,8 +21,12 @@ class MergedTrace::Impl {
         options_(options),
         order_(lanes_, header_.clock_error_ns, options.allow_missing_causes || options.lanes.reader.salvage,
                options.allow_lost_causes) {
+    if (options.lanes.reader.is_verbatim) {
+      const std::size_t share = options.lanes.buffered_events_max / 2 / lanes_.files().size();
+      options_.shared_window = std::min(options.shared_window, share);
+    }
     lanes_.set_on_read([this](const Event& event) {
-      order_.Buffered(event);
+      if (!is_as_written_) order_.Buffered(event);
       buffered_peak_ = std::max(buffered_peak_, ++buffered_);
     });
   }
@@ -30,7 +35,11 @@ class MergedTrace::Impl {
 
   Result<file::LocatedEvent*> Next() {
     if (failure_) return Error(*failure_);
-    Result<file::LocatedEvent*> next = FindNext();
+    Result<file::LocatedEvent*> next = is_as_written_ ? NextAsWritten() : FindNext();
+    if (options_.lanes.reader.envelope && next.ok() && *next != nullptr) {
+      Status paired = operations_.Pair(**next);
+      if (!paired.ok()) next = paired.TakeError();
+    }
     if (!next.ok()) failure_ = std::make_unique<Error>(next.error());
     return next;
   }
@@ -42,6 +51,8 @@ class MergedTrace::Impl {
   std::size_t buffered_ = 0;
   bool is_run_ = false;  // a directory is among the paths
   std::size_t buffered_peak_ = 0;
+  bool is_as_written_ = false;  // one shared file, in its own order
+  std::uint64_t written_count_ = 0;
 
  private:
   // What is known about the head of a lane, so that it is judged anew only when that changed.
@@ -51,9 +62,23 @@ class MergedTrace::Impl {
     Judgement judgement;
   };
 
+  Result<file::LocatedEvent*> NextAsWritten() {
+    Status read = lanes_.unread_shared().empty() ? Status() : lanes_.ReadShared(0);
+    if (!read.ok()) return read.TakeError();
+    if (lanes_.unread_shared().empty()) return nullptr;
+    --buffered_;
+    ++written_count_;
+    return &lanes_.Pop(lanes_.last_lane());
+  }
+
   Result<file::LocatedEvent*> FindNext() {
     while (true) {
       Status filled = lanes_.FillHeads();
+      if (filled.ok() && lanes_.needs_sorting()) {
+        heads_.clear();
+        buffered_ = 0;
+        filled = lanes_.Sort();
+      }
       if (!filled.ok()) return filled.TakeError();
       heads_.resize(lanes_.size());
       Result<std::optional<std::size_t>> first = First();
@@ -189,6 +214,7 @@ class MergedTrace::Impl {
   }
 
   std::vector<HeadState> heads_;
+  OperationPairs operations_;
   std::unique_ptr<Error> failure_;
 };
 
@@ -230,11 +256,14 @@ Result<MergedTrace> MergedTrace::Open(const std::vector<std::string>& paths, con
   trace.impl_->is_run_ = std::any_of(trace.files().begin(), trace.files().end(), [&](const FileFacts& file) {
     return std::find(paths.begin(), paths.end(), file.path) == paths.end();  // it was found in a directory
   });
-  if (!options.adds_lost_nodes) return trace;
-  for (const auto& [node, listed_by] : trace.MissingNodes()) {
-    Status added = trace.impl_->lanes_.AddLostNode(node, listed_by);
-    if (!added.ok()) return added.TakeError();
+  if (options.adds_lost_nodes) {
+    for (const auto& [node, listed_by] : trace.MissingNodes()) {
+      Status added = trace.impl_->lanes_.AddLostNode(node, listed_by);
+      if (!added.ok()) return added.TakeError();
+    }
   }
+  trace.impl_->is_as_written_ =
+      options.lanes.is_file_order && trace.files().size() == 1 && trace.impl_->lanes_.size() == 0;
   return trace;
 }
 
@@ -282,7 +311,8 @@ const Header& MergedTrace::header() const { return impl_->header_; }
 const std::vector<FileFacts>& MergedTrace::files() const { return impl_->lanes_.files(); }
 file::ReadWarnings MergedTrace::Warnings() const { return impl_->lanes_.Warnings(); }
 std::uint64_t MergedTrace::unordered_pairs() const { return impl_->order_.unordered_pairs(); }
-std::uint64_t MergedTrace::event_count() const { return impl_->order_.event_count(); }
+std::uint64_t MergedTrace::event_count() const { return impl_->order_.event_count() + impl_->written_count_; }
+bool MergedTrace::is_as_written() const { return impl_->is_as_written_; }
 std::uint64_t MergedTrace::missing_causes() const { return impl_->order_.missing_causes(); }
 std::size_t MergedTrace::buffered_peak() const { return impl_->buffered_peak_; }
 

@@ -82,6 +82,8 @@ class MergedTrace {
   // total, the only one the trace allows.
   [[nodiscard]] std::uint64_t unordered_pairs() const;
   [[nodiscard]] bool is_total() const { return unordered_pairs() == 0; }
+  // The events of one file come in its order, because LaneOptions::is_file_order asks for that.
+  [[nodiscard]] bool is_as_written() const;
   [[nodiscard]] std::uint64_t event_count() const;
   [[nodiscard]] std::uint64_t missing_causes() const;
   // Most events that were buffered at a time.

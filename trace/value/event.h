@@ -7,11 +7,14 @@
 // carry exactly these fields under the same names.
 #pragma once
 
+#include <algorithm>
 #include <compare>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "trace/value/value.h"
@@ -74,6 +77,23 @@ struct Claim {
   friend bool operator==(const Claim&, const Claim&) = default;
 };
 
+// What a mapping knows about a line of another program's log, besides its event (docs/logs.md). No format stores it.
+struct LogLine {
+  bool is_verbatim = false;             // no name is reserved: every field of the line is an argument
+  std::vector<std::string> own_fields;  // the reserved names that are arguments
+  bool is_text = false;                 // the argument `text` is the whole line
+  std::string prefix;                   // the text before the line's JSON or EDN
+  std::string lack;                     // why the line has no place in the order, so that no rule may take it
+  // Of an operation:
+  std::vector<Value::Field> parts;     // the records `call` and `return`
+  std::vector<std::string> differing;  // fields on which these differ; they are not among the arguments
+  bool is_result_unknown = false;      // it has no return, or one with an unknown outcome
+
+  [[nodiscard]] bool IsOwn(std::string_view name) const {
+    return is_verbatim || std::find(own_fields.begin(), own_fields.end(), name) != own_fields.end();
+  }
+};
+
 struct Event {
   EventId id;
   EventKind kind = EventKind::kStep;
@@ -88,6 +108,7 @@ struct Event {
   std::optional<std::int64_t> wall_ns;
   std::optional<std::int64_t> true_ns;
   std::string group;
+  std::shared_ptr<const LogLine> log;  // null for Kelpie's own events
   friend bool operator==(const Event&, const Event&) = default;
 };
 

@@ -1,0 +1,78 @@
+#include "checker/driver/operation_fields.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+namespace kelpie::driver {
+
+namespace {
+
+using LineFields = std::vector<trace::Value::Field>;
+
+// Whether `whole` is `part` with none or some of its nulls filled in, as [:r :x 3] is of [:r :x nil].
+bool IsFilledIn(const trace::Value& part, const trace::Value& whole) {
+  if (part.is_unknown() || part == whole) return true;
+  if (part.kind() != whole.kind()) return false;
+  if (part.kind() == trace::ValueKind::kSequence)
+    return std::ranges::equal(part.elements(), whole.elements(), IsFilledIn);
+  const auto is_filled_in = [](const auto& a, const auto& b) {
+    return a.first == b.first && IsFilledIn(a.second, b.second);
+  };
+  return part.kind() == trace::ValueKind::kRecord && std::ranges::equal(part.fields(), whole.fields(), is_filled_in);
+}
+
+// The arguments of an event that is written for a mapping and not for a specification.
+LineFields* LineFieldsOf(trace::Event& event) {
+  const bool is_plain = event.claims.size() == 1 && event.claims[0].spec.empty() && event.claims[0].steps.empty();
+  return is_plain ? &event.claims[0].args.named : nullptr;
+}
+
+}  // namespace
+
+void OperationFields::Note(trace::Event& event) {
+  if (returned_) open_.erase(*std::exchange(returned_, std::nullopt));
+  LineFields* const fields = LineFieldsOf(event);
+  if (event.kind == trace::EventKind::kCall) {
+    open_[event.operation] = {
+        event.log ? *event.log : trace::LogLine(), fields != nullptr ? *fields : LineFields(), {}};
+    return;
+  }
+  const auto open = event.kind == trace::EventKind::kReturn ? open_.find(event.operation) : open_.end();
+  if (open == open_.end()) return;
+  returned_ = event.operation;
+  Operation& operation = open->second;
+  if (event.outcome == trace::Outcome::kUnknown) return;
+  operation.result = fields != nullptr ? *fields : LineFields();
+  if (fields == nullptr) return;
+  std::erase_if(*fields, [&](const trace::Value::Field& field) {
+    return std::ranges::find(operation.call, field.first, &trace::Value::Field::first) != operation.call.end();
+  });
+}
+
+trace::Event OperationFields::Complete(trace::Event effect) const {
+  const auto open = open_.find(effect.operation);
+  LineFields* const fields = LineFieldsOf(effect);
+  if (open == open_.end() || fields == nullptr) return effect;
+  const Operation& operation = open->second;
+  trace::LogLine log = operation.log;
+  log.parts.emplace_back("call", trace::Value::Record(operation.call));
+  log.is_result_unknown = !operation.result;
+  if (operation.result) {
+    log.parts.emplace_back("return", trace::Value::Record(*operation.result));
+    for (const auto& [name, value] : *operation.result) {
+      const auto joined = std::ranges::find(*fields, name, &trace::Value::Field::first);
+      if (joined == fields->end() || IsFilledIn(value, joined->second)) continue;
+      if (IsFilledIn(joined->second, value)) {
+        joined->second = value;
+      } else {
+        log.differing.push_back(name);
+        fields->erase(joined);
+      }
+    }
+  }
+  effect.log = std::make_shared<const trace::LogLine>(std::move(log));
+  return effect;
+}
+
+}  // namespace kelpie::driver
