@@ -32,7 +32,9 @@ node::AgentNames NamesOf(const AgentClusterOptions& options) {
 AgentCluster::AgentCluster(AgentClusterOptions options, node::EventSink& sink)
     : options_(std::move(options)),
       names_(NamesOf(options_)),
-      stage_(options_.seed, options_.faults ? *options_.faults : AgentFaults(sim::Random(options_.seed).Split("swarm")),
+      stage_(options_.seed,
+             sim::With(options_.faults ? *options_.faults : AgentFaults(sim::Random(options_.seed).Split("swarm")),
+                       options_.extra_faults),
              names_.nodes),
       emitter_(*this, sink),
       tools_(stage_.world, stage_.network, stage_.random.Split("tools"), emitter_),

@@ -29,6 +29,7 @@ struct AgentClusterOptions {
   std::size_t agents = 3;
   machines::Bug bug = machines::Bug::kNone;
   std::optional<sim::FaultOptions> faults;  // none: drawn from the seed (sim::Swarm)
+  sim::ExtraFaults extra_faults;            // in addition to those
 };
 
 struct AgentSummary : WorldSummary {

@@ -16,7 +16,8 @@ std::optional<store::OperationId> OperationOf(const env::MessagePtr& message) {
     return request->body.operation;
   }
   if (const auto* reply = dynamic_cast<const store::TransactionReplyMessage*>(message.get())) {
-    return reply->body.operation;
+    // An error is not the reply of the specification: the request may still be on its way.
+    if (!IsStoreError(reply->body)) return reply->body.operation;
   }
   return std::nullopt;
 }
@@ -46,9 +47,10 @@ Cluster::Cluster(ClusterOptions options, node::EventSink& sink)
     : options_(std::move(options)),
       names_(NamesOf(options_)),
       stage_(options_.seed,
-             options_.faults ? *options_.faults
-                             : sim::Swarm(sim::Random(options_.seed).Split("swarm"), options_.ttl_ms,
-                                          options_.rho_per_thousand, options_.clock_fault),
+             sim::With(options_.faults ? *options_.faults
+                                       : sim::Swarm(sim::Random(options_.seed).Split("swarm"), options_.ttl_ms,
+                                                    options_.rho_per_thousand, options_.clock_fault),
+                       options_.extra_faults),
              names_.nodes),
       emitter_(names_, *this, sink),
       workload_(stage_.world, stage_.random.Split("workload"), WorkloadFor(names_), Doors()) {
@@ -135,7 +137,8 @@ RunSummary Cluster::Run() {
     StartProcess(host);
     workload_.Restarted(host.node());
   };
-  stage_.DriveHosts(crashed, restart);
+  stage_.DriveHosts(crashed, restart,
+                    [](env::Process& process) { return AsLeaseNode(process).machine().belief().session > 0; });
   while (stage_.world.steps() < options_.steps && stage_.world.RunNext()) {
     if (observer_) observer_(*this);
   }

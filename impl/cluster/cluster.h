@@ -32,6 +32,7 @@ struct ClusterOptions {
   bool clock_fault = false;  // clocks leave the envelope (sim::FaultOptions)
   machines::Bug bug = machines::Bug::kNone;
   std::optional<sim::FaultOptions> faults;  // none: drawn from the seed (sim::Swarm)
+  sim::ExtraFaults extra_faults;            // in addition to those
 };
 
 // n1.., a1..: the names of the run's nodes and actors.

@@ -35,6 +35,7 @@ struct LogClusterOptions {
   std::uint64_t log_bytes_max = 16'000;
   machines::Bug bug = machines::Bug::kNone;
   std::optional<sim::FaultOptions> faults;  // none: drawn from the seed (sim::Swarm)
+  sim::ExtraFaults extra_faults;            // in addition to those
 };
 
 struct LogSummary : WorldSummary {

@@ -50,7 +50,9 @@ MembershipCluster::MembershipCluster(MembershipClusterOptions options, node::Eve
     : options_(std::move(options)),
       names_(NamesOf(options_)),
       stage_(options_.seed,
-             options_.faults ? *options_.faults : MembershipFaults(sim::Random(options_.seed).Split("swarm"), options_),
+             sim::With(options_.faults ? *options_.faults
+                                       : MembershipFaults(sim::Random(options_.seed).Split("swarm"), options_),
+                       options_.extra_faults),
              names_),
       emitter_(names_, *this, sink),
       workload_(stage_.world, stage_.random.Split("workload"), MembershipWorkloadFor(options_), Doors()) {
@@ -70,7 +72,9 @@ MembershipCluster::~MembershipCluster() = default;
 
 void MembershipCluster::StartProcess(sim::Host& host) {
   host.Start([this, &host](env::Env& env, std::uint64_t incarnation) {
-    machines::MembershipOptions machine = machines::MembershipOptionsFor(options_.ttl_ms, options_.rho_per_thousand);
+    const auto own_ttl = options_.node_ttls_ms.find(host.node());
+    const std::int64_t ttl_ms = own_ttl == options_.node_ttls_ms.end() ? options_.ttl_ms : own_ttl->second;
+    machines::MembershipOptions machine = machines::MembershipOptionsFor(ttl_ms, options_.rho_per_thousand);
     machine.node = host.node();
     machine.nodes = names_;
     machine.process = incarnation;
@@ -127,7 +131,9 @@ void MembershipCluster::Count(const machines::MembershipOutputs& outputs) {
 MembershipSummary MembershipCluster::Run() {
   workload_.Start();
   for (auto& [node, host] : stage_.hosts) StartProcess(*host);
-  stage_.DriveHosts(nullptr, [this](sim::Host& host) { StartProcess(host); });
+  stage_.DriveHosts(
+      nullptr, [this](sim::Host& host) { StartProcess(host); },
+      [](env::Process& process) { return AsMembershipNode(process).has_session(); });
   stage_.world.RunSteps(options_.steps);
   static_cast<WorldSummary&>(summary_) = SummaryOf(stage_.world, emitter_.events());
   summary_.answers = workload_.answers().size();

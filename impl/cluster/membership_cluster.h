@@ -29,6 +29,9 @@ struct MembershipClusterOptions {
   std::int64_t rho_per_thousand = 50;
   machines::Bug bug = machines::Bug::kNone;
   std::optional<sim::FaultOptions> faults;  // none: drawn from the seed (sim::Swarm)
+  sim::ExtraFaults extra_faults;            // in addition to those
+  // Nodes with a TTL of their own. The specification has one TTL, so it does not accept the trace of such a run.
+  std::map<std::string, std::int64_t> node_ttls_ms;
 };
 
 struct MembershipSummary : WorldSummary {

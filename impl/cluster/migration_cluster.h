@@ -28,6 +28,7 @@ struct MigrationClusterOptions {
   std::size_t actors = 3;
   machines::Bug bug = machines::Bug::kNone;
   std::optional<sim::FaultOptions> faults;  // none: drawn from the seed (sim::Swarm)
+  sim::ExtraFaults extra_faults;            // in addition to those
 };
 
 struct MigrationSummary : ActorSummary {

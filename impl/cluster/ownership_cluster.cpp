@@ -52,7 +52,9 @@ OwnershipCluster::OwnershipCluster(OwnershipClusterOptions options, node::EventS
     : options_(std::move(options)),
       names_(NamesOf(options_)),
       stage_(options_.seed,
-             options_.faults ? *options_.faults : OwnershipFaults(sim::Random(options_.seed).Split("swarm"), options_),
+             sim::With(options_.faults ? *options_.faults
+                                       : OwnershipFaults(sim::Random(options_.seed).Split("swarm"), options_),
+                       options_.extra_faults),
              names_.nodes),
       emitter_(names_, *this, sink),
       calls_(stage_.world, stage_.random.Split("calls"), CallsFor(options_), DoorsOfClients()),
@@ -190,11 +192,12 @@ void OwnershipCluster::Crashed(const std::string& node) {
 }
 
 OwnershipSummary OwnershipCluster::Run() {
+  emitter_.Begin();
   members_.Start();
   calls_.Start();
   for (auto& [node, host] : stage_.hosts) StartProcess(*host);
-  stage_.DriveHosts([this](const std::string& node) { Crashed(node); },
-                    [this](sim::Host& host) { StartProcess(host); });
+  stage_.DriveHosts([this](const std::string& node) { Crashed(node); }, [this](sim::Host& host) { StartProcess(host); },
+                    [](env::Process& process) { return AsOwnershipNode(process).has_session(); });
   stage_.world.RunSteps(options_.steps);
   Conclude(stage_.world, emitter_.events(), outcomes_, calls_, summary_);
   return summary_;

@@ -31,6 +31,7 @@ struct OwnershipClusterOptions {
   std::int64_t rho_per_thousand = 50;
   machines::Bug bug = machines::Bug::kNone;
   std::optional<sim::FaultOptions> faults;  // none: drawn from the seed (sim::Swarm)
+  sim::ExtraFaults extra_faults;            // in addition to those
   std::map<std::string, std::string> data;  // the cluster that a node's disk is of, from before the run
 };
 

@@ -23,6 +23,22 @@ sim::FaultOptions RegistryFaults(const sim::Random& random, const machines::Regi
   return faults;
 }
 
+// `ms` is the duration at the default TTL.
+std::int64_t ScaledToTtl(std::int64_t ms, const RegistryClusterOptions& options) {
+  return std::max<std::int64_t>(1, ms * options.ttl_ms / machines::RegistryOptions{}.ttl_ms);
+}
+
+RegistryWorkloadOptions RegistryWorkloadFor(const RegistryClusterOptions& options,
+                                            const machines::RegistryOptions& machine) {
+  RegistryWorkloadOptions workload{.nodes = machine.nodes, .actors = machine.actors};
+  for (std::int64_t* ms : {&workload.call_gap_ms, &workload.drain_gap_ms, &workload.pardon_gap_ms}) {
+    *ms = ScaledToTtl(*ms, options);
+  }
+  // Some runs have clients with a long memory.
+  if (options.seed % 16 == 15) workload.again_gap_ms = ScaledToTtl(200, options);
+  return workload;
+}
+
 }  // namespace
 
 machines::RegistryOptions MachineOptions(const RegistryClusterOptions& options) {
@@ -32,6 +48,11 @@ machines::RegistryOptions MachineOptions(const RegistryClusterOptions& options) 
   machine.capacity = std::max<std::size_t>(2, (2 * options.actors + options.nodes - 1) / options.nodes);
   if (options.seed % 2 == 1) machine.mailbox_size = 1;  // it is full more often, and never has an order
   machine.bug = options.bug;
+  machine.rho_per_thousand = options.rho_per_thousand;
+  for (std::int64_t* ms : {&machine.ttl_ms, &machine.reply_timeout_ms, &machine.call_timeout_ms, &machine.retry_ms,
+                           &machine.work_ms, &machine.idle_ms}) {
+    *ms = ScaledToTtl(*ms, options);
+  }
   return machine;
 }
 
@@ -39,14 +60,12 @@ RegistryCluster::RegistryCluster(RegistryClusterOptions options, node::EventSink
     : options_(std::move(options)),
       machine_(MachineOptions(options_)),
       stage_(options_.seed,
-             options_.faults ? *options_.faults : RegistryFaults(sim::Random(options_.seed).Split("swarm"), machine_),
+             sim::With(options_.faults ? *options_.faults
+                                       : RegistryFaults(sim::Random(options_.seed).Split("swarm"), machine_),
+                       options_.extra_faults),
              machine_.nodes),
       emitter_(machine_, *this, sink),
-      workload_(stage_.world, stage_.random.Split("workload"),
-                {.nodes = machine_.nodes,
-                 .actors = machine_.actors,
-                 .again_gap_ms = options_.seed % 16 == 15 ? 200 : 0},  // some runs have clients with a long memory
-                Doors()) {
+      workload_(stage_.world, stage_.random.Split("workload"), RegistryWorkloadFor(options_, machine_), Doors()) {
   IMPL_CHECK(options_.nodes > 0 && options_.actors > 0, "a cluster needs nodes and actors");
   stage_.network.OnLost([this](const env::MessagePtr& message) {
     if (const auto* request = dynamic_cast<const store::TransactionMessage*>(message.get())) {
@@ -104,7 +123,7 @@ void RegistryCluster::Drain(const std::string& node) {
 }
 
 void RegistryCluster::ReplaceSoon(sim::Host& host, std::uint64_t incarnation) {
-  stage_.world.Schedule(stage_.world.now_ms() + 200, [this, &host, incarnation] {
+  stage_.world.Schedule(stage_.world.now_ms() + ScaledToTtl(200, options_), [this, &host, incarnation] {
     if (host.incarnation() != incarnation || !host.alive()) return;  // it has died by itself
     if (host.paused()) return ReplaceSoon(host, incarnation);
     host.Crash();

@@ -27,6 +27,9 @@ struct RegistryClusterOptions {
   std::size_t actors = 4;
   machines::Bug bug = machines::Bug::kNone;
   std::optional<sim::FaultOptions> faults;  // none: drawn from the seed (sim::Swarm)
+  sim::ExtraFaults extra_faults;            // in addition to those
+  std::int64_t ttl_ms = machines::RegistryOptions{}.ttl_ms;  // timeouts and the workload keep their proportion to it
+  std::int64_t rho_per_thousand = sim::kRhoPerThousand;
 };
 
 struct RegistrySummary : WorldSummary {

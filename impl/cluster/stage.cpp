@@ -18,11 +18,13 @@ Stage::Stage(std::uint64_t seed, const sim::FaultOptions& fault_options, const s
 std::int64_t Stage::NodeClock(const std::string& node) const { return hosts.at(node)->clock().At(world.now_ms()); }
 
 void Stage::DriveHosts(const std::function<void(const std::string&)>& crashed,
-                       const std::function<void(sim::Host&)>& restart) {
+                       const std::function<void(sim::Host&)>& restart,
+                       const std::function<bool(env::Process&)>& has_session) {
   for (auto& [node, host] : hosts) {
     sim::ProcessHooks hooks;
     if (crashed) hooks.crashed = [crashed, name = node] { crashed(name); };
     hooks.restart = [restart, &place = *host] { restart(place); };
+    if (has_session) hooks.has_session = [has_session, &place = *host] { return has_session(*place.process()); };
     driver.Drive(*host, std::move(hooks));
   }
 }

@@ -29,9 +29,11 @@ struct Stage {
   [[nodiscard]] std::int64_t NodeClock(const std::string& node) const;
   // An input from outside the network; ignored while no process runs there.
   void Post(const std::string& node, sim::Host::Input input) { hosts.at(node)->Post(std::move(input)); }
-  // From now on every process is paused, killed and restarted as the fault options say. `crashed' may be empty.
+  // From now on every process is paused, killed and restarted as the fault options say. `crashed' may be empty. So may
+  // `has_session' (sim::ProcessHooks).
   void DriveHosts(const std::function<void(const std::string& node)>& crashed,
-                  const std::function<void(sim::Host& host)>& restart);
+                  const std::function<void(sim::Host& host)>& restart,
+                  const std::function<bool(env::Process& process)>& has_session = {});
   // No more faults of processes and partitions, and the world goes on for so long.
   void Settle(std::int64_t ms);
 

@@ -7,17 +7,23 @@ WorldSummary SummaryOf(const sim::World& world, std::uint64_t events) {
 }
 
 NamedCounts Named(const WorldSummary& s) {
-  return {{"steps", s.steps},
-          {"events", s.events},
-          {"true_ms", s.true_ms},
-          {"crashes", s.faults.crashes},
-          {"pauses", s.faults.pauses},
-          {"requests_lost", s.faults.requests_lost},
-          {"replies_lost", s.faults.replies_lost},
-          {"late", s.faults.late},
-          {"overtaken", s.faults.overtaken},
-          {"partitions", s.faults.cuts},
-          {"cut_off", s.faults.cut_off}};
+  return WithExtraFaults(s.faults, {{"steps", s.steps},
+                                    {"events", s.events},
+                                    {"true_ms", s.true_ms},
+                                    {"crashes", s.faults.crashes},
+                                    {"pauses", s.faults.pauses},
+                                    {"requests_lost", s.faults.requests_lost},
+                                    {"replies_lost", s.faults.replies_lost},
+                                    {"late", s.faults.late},
+                                    {"overtaken", s.faults.overtaken},
+                                    {"partitions", s.faults.cuts},
+                                    {"cut_off", s.faults.cut_off}});
+}
+
+NamedCounts WithExtraFaults(const sim::FaultCounts& faults, NamedCounts named) {
+  if (faults.successors > 0) named.emplace_back("successors", faults.successors);
+  if (faults.store_errors > 0) named.emplace_back("store_errors", faults.store_errors);
+  return named;
 }
 
 }  // namespace kelpie::cluster

@@ -28,6 +28,9 @@ using NamedCounts = std::vector<std::pair<std::string, std::uint64_t>>;
 // The counts that a system's own come behind.
 [[nodiscard]] NamedCounts Named(const WorldSummary& summary);
 
+// Appends the counts of the sim::ExtraFaults that happened.
+[[nodiscard]] NamedCounts WithExtraFaults(const sim::FaultCounts& faults, NamedCounts named);
+
 // A count for each action from the first to `last`, also of those that did not happen.
 template <typename Action>
 void AddCommits(const std::map<std::string, std::uint64_t>& commits, Action last, NamedCounts& named) {

@@ -43,7 +43,7 @@ class Env {
   // Never fails visibly: a message that cannot be delivered is lost.
   virtual void Send(const std::string& to, MessagePtr message) = 0;
   // Asks for one OnWake() once the own clock reads at least `reading_ms`. A later call
-  // replaces an earlier one. May come late (a paused process), never early.
+  // replaces an earlier one. May come late (a paused process), never early. The largest value means never.
   virtual void WakeAt(std::int64_t reading_ms) = 0;
 };
 

@@ -60,9 +60,10 @@ void Declare(trace::options::Command& command, SimulateOptions& o) {
   command.Add("--nodes", o.run.lease.nodes, "the number of nodes").Range(1, 64).ShowDefault();
   command.Add("--actors", o.run.lease.actors, "the number of actors").Range(1, 10'000).ShowDefault();
   command.Add("--clients", o.run.clients, "the number of clients (default: 2 for log, 4 for store)").Range(1, 100);
-  command.Add("--ttl-ms", o.run.lease.ttl_ms, "milliseconds that a session lasts without renewal")
-      .Range(50, 3'600'000)
-      .ShowDefault();
+  command
+      .Add("--ttl-ms", o.run.lease.ttl_ms,
+           "milliseconds that a session lasts without renewal (default: 1000; 400 for registry)")
+      .Range(50, 3'600'000);
   command.Add("--rho", o.run.lease.rho_per_thousand, "the bound on clock drift, in parts per thousand")
       .Range(0, 500)
       .ShowDefault();
@@ -70,6 +71,11 @@ void Declare(trace::options::Command& command, SimulateOptions& o) {
   command.BeginGroup("Faults");
   command.AddFlag("--clock-fault", o.run.lease.clock_fault,
                   "for the system lease: let clocks exceed the drift bound, stop or run twice as fast");
+  command.AddFlag(
+      "--successors", o.run.lease.extra_faults.successors,
+      "for lease, membership and ownership: start a node's next process beside a paused one, which then runs again");
+  command.AddFlag("--store-errors", o.run.lease.extra_faults.store_errors,
+                  "let the store answer some reads and transactions with an error");
   command.Add("--keep-faults", o.kept_faults, "inject only these faults, separated by commas, or `none`")
       .ValueName("NAMES")
       .CommaSeparated();
@@ -142,6 +148,8 @@ std::string RunJson(const SimulateOptions& o, const SystemRun& run) {
   field("system", trace::file::JsonString(o.run.system));
   for (const auto& [name, size] : SizesOf(o.run)) field(name, std::to_string(size));
   field("clock_fault", o.run.lease.clock_fault ? "true" : "false");
+  if (o.run.lease.extra_faults.successors) field("successors", "true");
+  if (o.run.lease.extra_faults.store_errors) field("store_errors", "true");
   field("bug", o.bug.empty() ? "null" : trace::file::JsonString(o.bug));
   field("without", o.run.left_out.empty() ? "null" : trace::file::JsonString(o.run.left_out));
   field("kept_faults", o.run.kept_faults ? QuotedList(*o.run.kept_faults) : "null");
@@ -307,7 +315,22 @@ int Sweep(SimulateOptions o, std::ostream& out, std::ostream& err) {
   return kExitOk;
 }
 
-int Simulate(SimulateOptions& o, std::ostream& out, std::ostream& err) {
+// A run without a fault that was asked for would be mistaken for a test of it, so that is an error. False: there is
+// one.
+bool ReportUnusedOptions(const trace::options::Command& command, const std::string& system, std::ostream& err) {
+  for (const char* fault : {"--successors", "--store-errors"}) {
+    if (!command.IsGiven(fault) || HasOption(system, fault)) continue;
+    err << "simulate: the system " << system << " cannot be run with " << fault << "\n";
+    return false;
+  }
+  for (const char* option : {"--nodes", "--actors", "--clients", "--ttl-ms", "--rho"}) {
+    if (!command.IsGiven(option) || HasOption(system, option)) continue;
+    err << "simulate: warning: " << option << " has no effect on the system " << system << "\n";
+  }
+  return true;
+}
+
+int Simulate(const trace::options::Command& command, SimulateOptions& o, std::ostream& out, std::ostream& err) {
   if (!o.bug.empty()) {
     if (const std::string problem = PlantBug(o); !problem.empty()) {
       err << "simulate: " << problem << "; there are:\n";
@@ -321,6 +344,8 @@ int Simulate(SimulateOptions& o, std::ostream& out, std::ostream& err) {
         << " never leave the envelope\n";
     return kExitBadInput;
   }
+  if (!ReportUnusedOptions(command, o.run.system, err)) return kExitBadInput;
+  if (command.IsGiven("--ttl-ms")) o.run.registry_ttl_ms = o.run.lease.ttl_ms;
   o.run.lists_faults = o.details;
   if (!o.kept_faults.empty()) {
     o.run.kept_faults.emplace(o.kept_faults.begin(), o.kept_faults.end());
@@ -349,10 +374,11 @@ int RunSimulate(int argc, const char* const* argv, std::ostream& out, std::ostre
   if (const auto exit = command.Parse(argc, argv, out, err)) return *exit;
   try {
     if (options.list_bugs) {
+      if (argc > (options.json ? 3 : 2)) err << "simulate: warning: --list-bugs ignores every option but --json\n";
       ListBugs(options.json, out);
       return kExitOk;
     }
-    return Simulate(options, out, err);
+    return Simulate(command, options, out, err);
   } catch (const std::exception& error) {
     err << "simulate: internal error: " << error.what() << "\n";
     return kExitInternal;

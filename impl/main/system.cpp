@@ -16,6 +16,7 @@ Options OptionsFrom(const ClusterOptions& lease) {
   options.seed = lease.seed;
   options.steps = lease.steps;
   options.bug = lease.bug;
+  if constexpr (requires { options.extra_faults; }) options.extra_faults = lease.extra_faults;
   if constexpr (requires { options.nodes; }) options.nodes = lease.nodes;
   if constexpr (requires { options.actors; }) options.actors = lease.actors;
   return options;
@@ -81,7 +82,24 @@ AgentClusterOptions SystemOptions::agent() const {
   return options;
 }
 
-RegistryClusterOptions SystemOptions::registry() const { return OptionsFrom<RegistryClusterOptions>(lease); }
+RegistryClusterOptions SystemOptions::registry() const {
+  auto options = OptionsFrom<RegistryClusterOptions>(lease);
+  options.ttl_ms = registry_ttl_ms.value_or(options.ttl_ms);
+  options.rho_per_thousand = lease.rho_per_thousand;
+  return options;
+}
+
+bool HasOption(std::string_view system, std::string_view option) {
+  const bool has_clients = system == "log" || system == "store";
+  const bool has_session_rows = system == "lease" || system == "membership" || system == "ownership";
+  if (option == "--clients") return has_clients;
+  if (option == "--nodes") return !has_clients;
+  if (option == "--actors") return !has_clients && system != "membership";
+  if (option == "--ttl-ms" || option == "--rho") return has_session_rows || system == "registry";
+  if (option == "--successors") return has_session_rows;
+  if (option == "--store-errors") return system != "store";
+  return true;
+}
 
 std::string SystemOf(const machines::BugInfo& bug) {
   // Of membership, those at the end of bugs.def show only where there are actors, too.
@@ -201,13 +219,16 @@ Summary SizesOf(const SystemOptions& options) {
   if (options.system == "log") return {{"clients", options.log().clients}};
   if (options.system == "store") return {{"clients", options.store().clients}};
   if (options.system == "agent") return {{"nodes", options.lease.nodes}, {"agents", options.lease.actors}};
-  if (options.system == "migration" || options.system == "registry") {
+  const bool is_registry = options.system == "registry";
+  const bool has_default_times = !options.registry_ttl_ms && options.lease.rho_per_thousand == sim::kRhoPerThousand;
+  if (options.system == "migration" || (is_registry && has_default_times)) {
     return {{"nodes", options.lease.nodes}, {"actors", options.lease.actors}};
   }
-  Summary sizes = {{"nodes", options.lease.nodes},
-                   {"actors", options.lease.actors},
-                   {"ttl_ms", static_cast<std::uint64_t>(options.lease.ttl_ms)},
-                   {"rho_per_thousand", static_cast<std::uint64_t>(options.lease.rho_per_thousand)}};
+  Summary sizes = {
+      {"nodes", options.lease.nodes},
+      {"actors", options.lease.actors},
+      {"ttl_ms", static_cast<std::uint64_t>(is_registry ? options.registry().ttl_ms : options.lease.ttl_ms)},
+      {"rho_per_thousand", static_cast<std::uint64_t>(options.lease.rho_per_thousand)}};
   if (options.system == "membership") sizes.erase(sizes.begin() + 1);
   return sizes;
 }

@@ -32,8 +32,10 @@ struct Meddling {
 
 struct SystemOptions {
   std::string system;       // lease, log, migration, membership, ownership, agent, registry or store
-  ClusterOptions lease;     // its seed, steps and bug are those of every system
+  ClusterOptions lease;     // its seed, steps, bug and extra faults are those of every system
   std::size_t clients = 0;  // of the log or of the store; 0: as many as these have by default
+  // Of the registry, whose default differs from that of the other systems; none: its default.
+  std::optional<std::int64_t> registry_ttl_ms;
   // To find out what a run needs to be what it is.
   std::string left_out;                              // a comparison (store::SimStore::LeaveOut); empty: none
   std::optional<std::set<std::string>> kept_faults;  // none: all happen (sim::World::KeepFaults)
@@ -55,6 +57,8 @@ using Summary = std::vector<std::pair<std::string, std::uint64_t>>;
 [[nodiscard]] std::string SystemOf(std::string_view spec);
 // The one that can have the bug.
 [[nodiscard]] std::string SystemOf(const machines::BugInfo& bug);
+// Of the options that only some systems have, named as on the command line: whether this one has it.
+[[nodiscard]] bool HasOption(std::string_view system, std::string_view option);
 [[nodiscard]] trace::Header HeaderOf(const SystemOptions& options);
 // What the system was made of, as fields of JSON.
 [[nodiscard]] Summary SizesOf(const SystemOptions& options);

@@ -64,6 +64,7 @@ void Emitter::AddBelief(Claim& claim, const std::string& node, const LeaseFact& 
 
 void Emitter::Fact(const std::string& node, const LeaseFact& fact) {
   const Tag tag = {node, fact.belief.incarnation};
+  if (writer_.IsReplaced(tag)) return FactOfReplaced(tag, fact);
   switch (fact.kind) {
     case FactKind::kRequest:
       AdvanceClock();
@@ -87,6 +88,17 @@ void Emitter::Fact(const std::string& node, const LeaseFact& fact) {
     case FactKind::kLearnLease: LearnStep(tag, fact, "LearnLease"); break;
     case FactKind::kLearnFenced: LearnStep(tag, fact, "LearnFenced"); break;
     case FactKind::kDismiss: Drop(tag, fact.operation); break;
+  }
+}
+
+// For the specification the process has crashed: replies to it are lost, and it sends nothing. A request that the store
+// refuses is therefore left out, and one that the store accepts is a step that the specification does not allow.
+void Emitter::FactOfReplaced(const Tag& tag, const LeaseFact& fact) {
+  if (fact.kind == FactKind::kRequest) {
+    witness_.Call(tag, fact.operation);
+    requests_.emplace(fact.operation, UnderWay{tag.first, fact.request, "sent", true});
+  } else if (fact.kind != FactKind::kReturn && fact.kind != FactKind::kObserveSession) {
+    Lost(fact.operation);
   }
 }
 
@@ -150,7 +162,7 @@ void Emitter::Drop(const Tag& tag, const store::OperationId& operation) {
   Claim claim = writer_.MakeClaim("DropMessage", {{"n", NodeTerm(under_way.node)}, {"request", request}});
   AddUpdate(claim, Place("requests", {}), request, UpdateOp::kRemove);
   requests_.erase(operation);
-  WriteStep(tag, std::move(claim));
+  if (!under_way.is_hidden) WriteStep(tag, std::move(claim));
 }
 
 void Emitter::Lost(const store::OperationId& operation) { Drop(kWorldTag, operation); }
@@ -200,6 +212,7 @@ Claim Emitter::StoreClaim(const UnderWay& under_way, bool incarnation_changed) c
 
 void Emitter::AfterDecision(const store::Transaction& transaction, const store::TransactionReply& reply) {
   UnderWay& under_way = Find(transaction.operation);
+  if (under_way.is_hidden && reply.outcome != store::Outcome::kOk) return Lost(transaction.operation);
   const std::vector<trace::Read> after = RowsNow(under_way);
   const Value sent = RequestTerm(under_way.node, under_way.request, under_way.status);
   Claim claim;

@@ -73,9 +73,11 @@ class Emitter {
     std::string node;
     machines::LeaseRequest request;
     std::string status;
+    bool is_hidden = false;  // sent by a replaced process, so not in the specification's set
   };
   void AdvanceClock();
   void WriteStep(const Tag& tag, trace::Claim claim);
+  void FactOfReplaced(const Tag& tag, const machines::LeaseFact& fact);
   void RequestStep(const Tag& tag, const machines::LeaseFact& fact);
   void Forget(trace::Claim& claim, const Tag& tag, const std::string& actor);
   void LearnStep(const Tag& tag, const machines::LeaseFact& fact, const char* action);

@@ -34,6 +34,11 @@ void EventWriter::WriteNow(const Tag& tag, Event event) {
   sink_.Write(event);
 }
 
+bool EventWriter::IsReplaced(const Tag& tag) const {
+  const auto next = sequence_.upper_bound(tag);
+  return next != sequence_.end() && next->first.first == tag.first;
+}
+
 EventWriter::PlaceId EventWriter::KeepPlace() {
   waiting_.push_back({{}, time_.TrueMs() * 1'000'000, std::nullopt, true});
   return first_waiting_ + waiting_.size() - 1;

@@ -55,6 +55,9 @@ class EventWriter {
   void Observe(const Tag& tag, trace::Claim claim);
   // An event of any kind. It gets its id, its place in the order and its time here.
   void Write(const Tag& tag, trace::Event event);
+  // A later process of the node has written an event. A trace orders the processes of a node one after the other, and
+  // the specifications have one process per node, so this one can write no more events.
+  [[nodiscard]] bool IsReplaced(const Tag& tag) const;
   [[nodiscard]] std::uint64_t events() const { return world_version_; }
 
   using PlaceId = std::uint64_t;

@@ -74,6 +74,8 @@ void MembershipEmitter::Step(const Tag& tag, Claim claim) {
 }
 
 void MembershipEmitter::Fact(const Tag& tag, const MembershipFact& fact) {
+  // The memory of a replaced process is in no variable. Whatever the store accepts from it is a step, and is checked.
+  if (fact.kind != MembershipFactKind::kRequest && writer_.IsReplaced(tag)) return;
   const Value node = NodeTerm(tag.first);
   const auto make = [&](const char* action) { return writer_.MakeClaim(action, {{"n", node}}); };
   const auto show_term = [&](Claim& claim) { AddUpdate(claim, Place("primaryTerm", {node}), Count(fact.term)); };
@@ -112,6 +114,7 @@ void MembershipEmitter::Request(const Tag& tag, const MembershipFact& fact) {
   const MembershipRequest& request = fact.request;
   requests_[fact.operation] = {tag.first, request};
   witness_.Call(tag, fact.operation);
+  if (writer_.IsReplaced(tag)) return;
   const Value node = NodeTerm(tag.first);
   if (request.action == MembershipAction::kElectPrimary) {
     return Step(tag, writer_.MakeClaim("AskToLead", {{"n", node}}));

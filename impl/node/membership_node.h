@@ -26,6 +26,7 @@ class MembershipNode final : public env::Process {
   void Wish(bool is_wanted) { Step(machines::MemberWishInput{is_wanted}); }
   void Resign() { Step(machines::ResignInput{}); }
   [[nodiscard]] machines::MembershipStatus Ask() { return machine_.StatusAt(env_.Now().reading_ms); }
+  [[nodiscard]] bool has_session() const { return machine_.incarnation() != 0; }
 
  private:
   void Step(const machines::MembershipInput& input);

@@ -65,6 +65,16 @@ Claim OwnershipEmitter::MakeClaim(const char* action, std::vector<std::pair<std:
   return claim;
 }
 
+// Init allows any two disjoint sets of nodes, which are too many to enumerate in a large cluster.
+void OwnershipEmitter::Begin() {
+  trace::Event event;
+  event.kind = trace::EventKind::kInit;
+  Claim& claim = event.claims.emplace_back(MakeClaim("", {}));
+  AddUpdate(claim, Place("believing"), Value::Set({}));
+  AddUpdate(claim, Place("expired"), Value::Set({}));
+  writer_.Write(kWorldTag, std::move(event));
+}
+
 void OwnershipEmitter::Asks(const std::vector<store::Transaction>& transactions) {
   witness().Asks(transactions);
   asked_.clear();
@@ -155,7 +165,7 @@ void OwnershipEmitter::CatchUp() {
 
 void OwnershipEmitter::Fact(const Tag& tag, const MembershipFact& fact) {
   membership_.Fact(tag, fact);
-  if (fact.kind != MembershipFactKind::kLearnSession) return;
+  if (fact.kind != MembershipFactKind::kLearnSession || writer_.IsReplaced(tag)) return;
   const std::string& node = tag.first;
   CatchUp();
   deadlines_[node] = fact.reading_ms;
@@ -166,6 +176,7 @@ void OwnershipEmitter::Fact(const Tag& tag, const MembershipFact& fact) {
 }
 
 void OwnershipEmitter::Fact(const Tag& tag, const MigrationFact& fact) {
+  if (fact.kind != MigrationFactKind::kRequest && writer_.IsReplaced(tag)) return;
   CatchUp();
   switch (fact.kind) {
     case MigrationFactKind::kRequest:
@@ -270,6 +281,10 @@ void OwnershipEmitter::AfterDecision(const store::Transaction& transaction, cons
   if (action == MigrationAction::kReleaseActor) {
     claims.push_back(placements_.GivenBack(place.first, place.second, transaction));
   }
+  if (IsStart(action)) {
+    if (auto activated = placements_.Activated(place.first, place.second)) claims.push_back(std::move(*activated));
+  }
+  if (action == MigrationAction::kWriteState) claims.push_back(placements_.Written(place.first, place.second));
   writer_.Step(kStoreTag, std::move(claims));
   if (is_given && lease) ShowHost(lease->holder);
 }

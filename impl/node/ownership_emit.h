@@ -6,7 +6,7 @@
 //   emitter.AfterDecision(transaction, reply);
 //
 // What is a step of membership MembershipEmitter tells; what it is for ownership, too, follows as an event of its own.
-// Who is given an actor is also for KelpieSingleActivation to judge (placement_claims.h).
+// Grants, activations and commits are also steps of KelpieSingleActivation (placement_claims.h).
 // docs/instrumenting.md: R1, R2, R6: as there. R7: a belief starts when its node has heard of the session; that it is
 // over follows from the node's clock, and is told before whatever comes next. Until then a start that was asked for
 // under it may take effect: nobody can say which of the two was first, before somebody takes an actor from the node,
@@ -36,6 +36,8 @@ class OwnershipEmitter {
   // Requires: view and sink outlive the emitter.
   OwnershipEmitter(MigrationNames names, const WorldView& view, EventSink& sink);
 
+  // Shows the initial state. Requires: no event was written yet.
+  void Begin();
   // Transactions that are about to leave, before the facts about them.
   void Asks(const std::vector<store::Transaction>& transactions);
   void Fact(const Tag& tag, const machines::MembershipFact& fact);

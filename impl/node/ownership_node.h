@@ -29,6 +29,7 @@ class OwnershipNode final
   void Wish(bool is_wanted) { StepKeeper(machines::MemberWishInput{is_wanted}); }
   void Resign() { StepKeeper(machines::ResignInput{}); }
   [[nodiscard]] machines::MembershipStatus Ask() { return keeper().StatusAt(env().Now().reading_ms); }
+  [[nodiscard]] bool has_session() const { return keeper().incarnation() != 0; }
 
  private:
   void WakeKeeper() override { StepKeeper(machines::MemberLookInput{}); }

@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "impl/machines/lease/lease_rows.h"
+#include "impl/machines/migration/migration_rows.h"
 #include "impl/machines/registry/registry_rows.h"
 #include "impl/node/lease_terms.h"
 
@@ -75,13 +76,26 @@ void PlacementClaims::ShowRows(Claim& claim, const std::string& actor, const sto
   }
 }
 
+Claim PlacementClaims::Learned(const std::string& node, const std::string& actor) const {
+  Claim claim = PlacementStep("", {});
+  const auto last = last_.find({node, actor});
+  if (last == last_.end()) return claim;
+  const auto learn = [&](const char* action) { claim.steps.push_back(PlacementStep(action, PlaceOf(node, actor))); };
+  switch (last->second) {
+    case Last::kGiven: learn("LearnClaim"); break;
+    case Last::kWritten: learn("LearnWrite"); break;
+    case Last::kGivenBack: learn("LearnRelease"); break;
+    case Last::kActivated: break;
+  }
+  return claim;
+}
+
 // What comes before a step of the store is an event of its own: first the node learns what became of its last step.
 void PlacementClaims::Prepare(const std::string& node, const std::string& actor, bool is_claim) {
   const Args place = PlaceOf(node, actor);
-  Claim claim = PlacementStep("", {});
+  Claim claim = Learned(node, actor);
   const auto last = last_.find({node, actor});
-  const bool has_had = last != last_.end() && last->second == Last::kGiven;
-  if (last != last_.end()) claim.steps.push_back(PlacementStep(has_had ? "LearnClaim" : "LearnRelease", place));
+  const bool has_had = last != last_.end() && last->second != Last::kGivenBack;
   if (has_had || !is_claim) claim.steps.push_back(PlacementStep("Release", place));
   if (is_claim) {
     // Who lost the actor, or claims it anew, has given it up, and hears no answer.
@@ -105,6 +119,30 @@ Claim PlacementClaims::GivenBack(const std::string& node, const std::string& act
   Prepare(node, actor, false);
   Claim claim = PlacementStep("CommitRelease", PlaceOf(node, actor));
   ShowRows(claim, actor, transaction);
+  return claim;
+}
+
+std::optional<Claim> PlacementClaims::Activated(const std::string& node, const std::string& actor) {
+  Claim claim = Learned(node, actor);
+  const auto last = last_.find({node, actor});
+  const bool is_active = last != last_.end() && (last->second == Last::kActivated || last->second == Last::kWritten);
+  // A node that starts the actor again without a new grant is still active for the specification.
+  if (!is_active) claim.steps.push_back(PlacementStep("ActivateActor", PlaceOf(node, actor)));
+  if (claim.steps.empty()) return std::nullopt;
+  const auto row = machines::DecodeActivation(row_at_(machines::ActivationKey(actor)));
+  AddUpdate(claim.steps.back(), Place("actor_activation", {NodeTerm(node), ActorTerm(actor), Value::String("version")}),
+            Count(row.value_or(machines::ActivationRow{}).version));
+  last_[{node, actor}] = Last::kActivated;
+  return claim;
+}
+
+Claim PlacementClaims::Written(const std::string& node, const std::string& actor) {
+  Claim claim = Learned(node, actor);
+  claim.steps.push_back(PlacementStep("RequestWrite", PlaceOf(node, actor)));
+  claim.steps.push_back(PlacementStep("CommitWrite", PlaceOf(node, actor)));
+  AddUpdate(claim.steps.back(), Place("actor_state", {ActorTerm(actor), Value::String("version")}),
+            Count(machines::DecodeActorState(row_at_(machines::StateKey(actor))).version));
+  last_[{node, actor}] = Last::kWritten;
   return claim;
 }
 

@@ -1,18 +1,22 @@
-// Who is given actors, and how many: what the events of ownership are for KelpieSingleActivation.
+// Who is given actors, runs them and commits: what the events of ownership are for KelpieSingleActivation.
 //
 //   PlacementClaims placements(names.nodes, row_at, writer);
 //   placements.ShowMembers(transaction);                                  // after a commit about members
 //   claims.push_back(placements.Given("n1", "a1", transaction));          // by a claim, or by a migration
 //   claims.push_back(placements.GivenBack("n1", "a1", transaction));
+//   if (auto claim = placements.Activated("n1", "a1")) claims.push_back(*claim);
+//   claims.push_back(placements.Written("n1", "a1"));
 //
 // Of that specification a run of ownership shows the grants: that they go to members, into room that is there, and that
 // the counts say what the leases say. A migration is a claim by its target. A process is there what a node does for an
 // actor from one grant to the next, so that restarts are no steps (docs/adr/0012-ownership-in-one-state.md).
-// Activations and commits are KelpieOwnership's. Memory: O(nodes * actors).
+// It also shows each activation with the state that it loaded, and each commit. An activation lasts until the next
+// grant there, however often its node stops and starts the actor in between. Memory: O(nodes * actors).
 #pragma once
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -36,9 +40,14 @@ class PlacementClaims {
                                    const store::Transaction& transaction);
   [[nodiscard]] trace::Claim GivenBack(const std::string& node, const std::string& actor,
                                        const store::Transaction& transaction);
+  // The store has just committed the node's activation row, or the actor's state. None: that is no step.
+  [[nodiscard]] std::optional<trace::Claim> Activated(const std::string& node, const std::string& actor);
+  [[nodiscard]] trace::Claim Written(const std::string& node, const std::string& actor);
 
  private:
-  enum class Last : std::uint8_t { kGiven, kGivenBack };
+  enum class Last : std::uint8_t { kGiven, kActivated, kWritten, kGivenBack };
+  // The steps by which the node learns the outcome of its last transaction.
+  [[nodiscard]] trace::Claim Learned(const std::string& node, const std::string& actor) const;
   void Prepare(const std::string& node, const std::string& actor, bool is_claim);
   void ShowRows(trace::Claim& claim, const std::string& actor, const store::Transaction& transaction) const;
 

@@ -94,10 +94,12 @@ void StoreWitness::Asks(const std::vector<store::Transaction>& transactions) {
 void StoreWitness::Call(const Tag& tag, const store::OperationId& operation) {
   auto asked = asked_.extract(operation);
   IMPL_CHECK(!asked.empty(), "no transaction is about to leave as " + store::ToString(operation));
-  writer_.Write(tag, std::move(asked.mapped()));
+  // The calls of a replaced process are recorded by the simulator and stay open, like those of a dead process.
+  writer_.Write(writer_.IsReplaced(tag) ? kWorldTag : tag, std::move(asked.mapped()));
 }
 
 void StoreWitness::Return(const Tag& tag, const store::OperationId& operation, store::Outcome outcome) {
+  if (writer_.IsReplaced(tag)) return;
   writer_.Write(tag, ReturnOf(operation, outcome, heard_.first == operation ? heard_.second : 0));
 }
 

@@ -39,10 +39,43 @@ void FaultDriver::PauseNow(Driven& driven) {
     driven.host->Pause();
   }
   const std::uint64_t pause = ++driven.pause_count;
+  if (happens && GetsSuccessor(driven)) {
+    // The pivot is the TTL, so the session has lapsed by then.
+    world_.Schedule(world_.now_ms() + faults_.pivot_ms + 1 + DrawPauseMs(driven.random), [this, &driven, pause] {
+      if (pause == driven.pause_count) StartSuccessor(driven);
+      PlanPause(driven);
+    });
+    return;
+  }
   world_.Schedule(world_.now_ms() + DrawPauseMs(driven.random), [this, &driven, pause] {
     if (pause == driven.pause_count && driven.host->alive() && driven.host->paused()) driven.host->Resume();
     PlanPause(driven);
   });
+}
+
+bool FaultDriver::GetsSuccessor(Driven& driven) {
+  if (faults_.successor_per_thousand == 0 || !driven.hooks.has_session) return false;
+  const std::string name = "successor:" + driven.host->node() + ":" + std::to_string(driven.pauses_drawn);
+  return random_.Split(name).Chance(faults_.successor_per_thousand) && !driven.host->has_abandoned() &&
+         driven.hooks.has_session() && world_.Strikes(name);
+}
+
+void FaultDriver::StartSuccessor(Driven& driven) {
+  ++world_.faults().successors;
+  if (driven.hooks.crashed) driven.hooks.crashed();
+  driven.host->Abandon();
+  driven.hooks.restart();
+  ResumeBesideSuccessor(driven);
+}
+
+// The old process runs again once a later one has the session, and long enough for several renewals.
+void FaultDriver::ResumeBesideSuccessor(Driven& driven) {
+  if (!driven.host->alive() || !driven.hooks.has_session()) {
+    world_.Schedule(world_.now_ms() + faults_.pivot_ms / 4 + 1, [this, &driven] { ResumeBesideSuccessor(driven); });
+    return;
+  }
+  driven.host->ResumeAbandoned();
+  world_.Schedule(world_.now_ms() + 3 * faults_.pivot_ms, [&driven] { driven.host->CrashAbandoned(); });
 }
 
 void FaultDriver::PlanCrash(Driven& driven) {

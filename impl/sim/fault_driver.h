@@ -21,6 +21,8 @@ struct ProcessHooks {
   std::function<void()> restart;  // starts the next incarnation on the host
   // May be empty. Most kills wait a while for a moment in which something is cut short.
   std::function<bool()> is_at_work = {};
+  // May be empty; then no process gets a successor while it lives. True: the host's process has opened its session.
+  std::function<bool()> has_session = {};
 };
 
 class FaultDriver {
@@ -46,6 +48,9 @@ class FaultDriver {
   void PlanCrash(Driven& driven);
   void PauseNow(Driven& driven);
   void CrashNow(Driven& driven);
+  [[nodiscard]] bool GetsSuccessor(Driven& driven);
+  void StartSuccessor(Driven& driven);
+  void ResumeBesideSuccessor(Driven& driven);
   [[nodiscard]] std::int64_t DrawPauseMs(Random& random) const;
 
   World& world_;

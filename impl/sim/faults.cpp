@@ -40,6 +40,15 @@ FaultOptions Swarm(Random random, std::int64_t ttl_ms, std::int64_t rho_per_thou
   return faults;
 }
 
+FaultOptions With(FaultOptions faults, const ExtraFaults& extra) {
+  if (extra.successors) {
+    faults.successor_per_thousand = 500;
+    if (faults.pause_gap_ms == 0) faults.pause_gap_ms = 4 * faults.pivot_ms;
+  }
+  if (extra.store_errors) faults.store_error_per_thousand = 40;
+  return faults;
+}
+
 FaultOptions NoFaults(std::int64_t rho_per_thousand) {
   FaultOptions faults;
   faults.rho_per_thousand = rho_per_thousand;

@@ -14,16 +14,17 @@
 //   partitions  some places do not reach the others, or the store, or in one direction only, for a
 //               while; what was on its way is lost, or arrives when the cut is healed;
 //   processes   pause for any time with inputs held, crash with all memory lost, and restart
-//               as a new incarnation, at most one process of a node at a time;
-//   the store   is one linearizable service that loses nothing;
+//               as a new incarnation; one that is paused for longer than its session lasts may get
+//               a successor, and run again when that has opened the node's session;
+//   the store   is one linearizable service that loses nothing; it may answer a request with an error;
 //   disks       keep what was synced; of the rest, bytes and names, a loss of power takes any
 //               part; syncs fail and lose what they covered;
 //               they are full for a while.
-// OUTSIDE: a rate beyond rho, a jump of a monotonic clock, two processes of one node, a store that
-// forgets, a second copy of a request to the store or to a tool (their paths are connections: a
-// transaction that comes twice is refused the second time, by its own change, and the refusal may
-// be heard first; a client that sends one again knows that, see TransactionClient), and disks that
-// change what was synced. Only two produce one of those, and only when they are asked for:
+// OUTSIDE: a rate beyond rho, a jump of a monotonic clock, a successor beside a process whose session
+// is still live, a store that forgets, a second copy of a request to the store or to a tool (their paths are
+// connections: a transaction that comes twice is refused the second time, by its own change, and the refusal may be
+// heard first; a client that sends one again knows that, see TransactionClient), and disks that change what was synced.
+// Only two produce one of those, and only when they are asked for:
 //   clock_fault  then two nodes may believe at once, and fencing must hold all the same;
 //   decay        then what was accepted may be lost, and nobody may be told anything wrong: the
 //                node says what is damaged, and serves no more.
@@ -70,6 +71,10 @@ struct FaultOptions {
   std::int64_t pause_ms_max = 2500;
   std::int64_t crash_gap_ms = 6000;
   std::int64_t down_ms_max = 2500;
+  // Of pauses: the supervisor takes the process for dead and starts the next one (ProcessHooks::has_session).
+  std::int64_t successor_per_thousand = 0;
+  // Of requests to the store: the reply is an error (store::SimStore).
+  std::int64_t store_error_per_thousand = 0;
   // Disks.
   std::int64_t sync_failure_per_thousand = 15;
   std::int64_t power_failure_per_thousand = 600;  // of crashes: the machine's power is gone, too
@@ -86,6 +91,13 @@ inline constexpr std::int64_t kRhoPerThousand = 50;
 // of their own, so that rare combinations and long quiet stretches both occur.
 [[nodiscard]] FaultOptions Swarm(Random random, std::int64_t ttl_ms, std::int64_t rho_per_thousand,
                                  bool clock_fault = false);
+
+// Faults that Swarm never draws. A run has them only if it asks for them.
+struct ExtraFaults {
+  bool successors = false;
+  bool store_errors = false;
+};
+[[nodiscard]] FaultOptions With(FaultOptions faults, const ExtraFaults& extra);
 
 // Nothing goes wrong: exact clocks, one millisecond each way.
 [[nodiscard]] FaultOptions NoFaults(std::int64_t rho_per_thousand);

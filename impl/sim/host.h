@@ -5,11 +5,15 @@
 //   host.Pause(); host.Resume();  // inputs wait, the clock does not
 //   host.Crash();                 // the process is gone with all it knew
 //
-// Implements env::Env for the process. Incarnations count from 1.
+// Gives each process its env::Env. Incarnations count from 1. A supervisor that takes a paused process for dead starts
+// the next one beside it:
+//
+//   host.Pause(); host.Abandon(); host.Start(factory);
+//   host.ResumeAbandoned();       // two processes of the node run
+//   host.CrashAbandoned();
 #pragma once
 
 #include <cstdint>
-#include <deque>
 #include <functional>
 #include <memory>
 #include <string>
@@ -21,13 +25,13 @@
 
 namespace kelpie::sim {
 
-class Host final : public env::Env {
+class Host final {
  public:
   using Factory = std::function<std::unique_ptr<env::Process>(env::Env&, std::uint64_t incarnation)>;
   using Input = std::function<void(env::Process&)>;
 
   Host(World& world, Network& network, std::string node, Clock clock, Random random);
-  ~Host() override;
+  ~Host();
   Host(const Host&) = delete;
   Host& operator=(const Host&) = delete;
 
@@ -42,42 +46,36 @@ class Host final : public env::Env {
   // timers first or at its connections first.
   void Resume();
 
+  // Requires: alive and paused, and no abandoned process. The host is then not alive. The paused process keeps its
+  // endpoint and its held inputs, but gets no further input from Post.
+  void Abandon();
+  // Require: an abandoned process.
+  void ResumeAbandoned();
+  void CrashAbandoned();
+  [[nodiscard]] bool has_abandoned() const { return abandoned_ != nullptr; }
+
   // An input from outside the network (a client at this node). Ignored while no process runs.
   void Post(Input input);
 
   [[nodiscard]] const std::string& node() const { return node_; }
-  [[nodiscard]] bool alive() const { return process_ != nullptr; }
-  [[nodiscard]] bool paused() const { return paused_; }
+  [[nodiscard]] bool alive() const { return current_ != nullptr; }
+  [[nodiscard]] bool paused() const;
   [[nodiscard]] std::uint64_t incarnation() const { return incarnation_; }
   [[nodiscard]] Clock& clock() { return clock_; }
-  [[nodiscard]] env::Process* process() const { return process_.get(); }
-
-  // env::Env, for the process.
-  env::Moment Now() override;
-  void Send(const std::string& to, env::MessagePtr message) override;
-  void WakeAt(std::int64_t reading_ms) override;
+  [[nodiscard]] env::Process* process() const;
 
  private:
-  // What waits for the end of a pause; `message` is null for anything but a message.
-  struct Held {
-    Input input;
-    env::MessagePtr message;
-    bool is_wake = false;
-  };
-  void Take(Held held);
-  void GiveToProcess(const Input& input);
-  [[nodiscard]] std::string endpoint() const;
+  class Slot;  // one process, with its endpoint, wake-up and held inputs
 
   World& world_;
   Network& network_;
   std::string node_;
   Clock clock_;
   Random random_;
-  std::unique_ptr<env::Process> process_;
   std::uint64_t incarnation_ = 0;
-  std::uint64_t wake_order_ = 0;  // only the last wake-up asked for counts
-  bool paused_ = false;
-  std::deque<Held> held_;
+  std::uint64_t wake_count_ = 0;  // numbers the wake-ups of all processes
+  std::unique_ptr<Slot> current_;
+  std::unique_ptr<Slot> abandoned_;
 };
 
 }  // namespace kelpie::sim

@@ -31,6 +31,8 @@ struct FaultCounts {
   std::uint64_t held = 0;  // inputs that waited for the end of a pause
   std::uint64_t crashes = 0;
   std::uint64_t restarts = 0;
+  std::uint64_t successors = 0;    // processes that were started beside a paused one
+  std::uint64_t store_errors = 0;  // requests that the store answered with an error
   std::uint64_t to_the_dead = 0;  // messages that found no process, or a newer one
   std::uint64_t copied = 0;      // messages that came twice
   std::uint64_t cuts = 0;         // of the network (Partitions)

@@ -38,7 +38,7 @@ void SimStore::EndWaiting() {
 }
 
 void SimStore::Receive(const std::string& from, const env::MessagePtr& message) {
-  if (Waits(from, message)) return;
+  if (AnswersWithError(from, message) || Waits(from, message)) return;
   Answer(from, message);
   LetOvertakenGo();
 }
@@ -117,12 +117,48 @@ void SimStore::LetOvertakenGo() {
   }
 }
 
+bool SimStore::AnswersWithError(const std::string& from, const env::MessagePtr& message) {
+  const std::int64_t per_thousand = network_.faults().store_error_per_thousand;
+  if (per_thousand == 0) return false;
+  const auto* read = dynamic_cast<const ReadMessage*>(message.get());
+  const auto* request = dynamic_cast<const TransactionMessage*>(message.get());
+  if (read == nullptr && request == nullptr) return false;
+  const OperationId& operation = read != nullptr ? read->body.operation : request->body.operation;
+  const std::string name = "error:" + ToString(operation);
+  sim::Random random = random_.Split(name);
+  sim::World& world = network_.world();
+  if (!random.Chance(per_thousand) || !world.Strikes(name)) return false;
+  ++world.faults().store_errors;
+  const Outcome outcome = random.Chance(300) ? Outcome::kFailed : Outcome::kUnknown;
+  if (read != nullptr) {
+    network_.Send(env::kStoreEndpoint, from, std::make_shared<ReadReplyMessage>(ReadReply{operation, outcome, {}}));
+    return true;
+  }
+  TransactionReply error{.operation = operation, .outcome = outcome};
+  if (outcome == Outcome::kFailed) error.refusal = Refusal::kUnavailable;
+  if (outcome == Outcome::kFailed || random.Chance(300)) {
+    network_.Lose(message);
+  } else {
+    const std::int64_t delay_ms = random.Chance(500) ? 0 : random.Between(1, network_.faults().late_ms_max);
+    world.Schedule(world.now_ms() + delay_ms, [this, message, request] {
+      network_.Lose(Decide(request->body));
+      LetOvertakenGo();
+    });
+  }
+  network_.Send(env::kStoreEndpoint, from, std::make_shared<TransactionReplyMessage>(std::move(error)));
+  return true;
+}
+
+env::MessagePtr SimStore::Decide(const Transaction& transaction) {
+  if (before_) before_(transaction);
+  TransactionReply reply = table_.Commit(comparisons_.Kept(transaction));
+  if (after_) after_({transaction, reply});
+  return std::make_shared<TransactionReplyMessage>(std::move(reply));
+}
+
 void SimStore::Answer(const std::string& from, const env::MessagePtr& message) {
   if (const auto* transaction = dynamic_cast<const TransactionMessage*>(message.get())) {
-    if (before_) before_(transaction->body);
-    TransactionReply reply = table_.Commit(comparisons_.Kept(transaction->body));
-    if (after_) after_({transaction->body, reply});
-    network_.Send(env::kStoreEndpoint, from, std::make_shared<TransactionReplyMessage>(std::move(reply)));
+    network_.Send(env::kStoreEndpoint, from, Decide(transaction->body));
     return;
   }
   if (const auto* range = dynamic_cast<const RangeMessage*>(message.get())) {

@@ -8,6 +8,10 @@
 // or done with the reply lost. A request that is overtaken (sim::FaultOptions) waits at the door
 // until something that it compares has changed, or half of the time something that was read
 // for it, and is decided in the same moment: that is when a comparison that was forgotten does harm.
+//
+// With FaultOptions::store_error_per_thousand the store also answers with errors, as a real one does: a read fails and
+// has no rows; a transaction is refused as kUnavailable; or its outcome is kUnknown, and it has been decided, is
+// decided later or never is.
 #pragma once
 
 #include <cstdint>
@@ -71,6 +75,9 @@ class SimStore {
   void LetGo(std::uint64_t number);
   void LetOvertakenGo();
   void Answer(const std::string& from, const env::MessagePtr& message);
+  // False: the request gets no error, and nothing was done.
+  [[nodiscard]] bool AnswersWithError(const std::string& from, const env::MessagePtr& message);
+  [[nodiscard]] env::MessagePtr Decide(const Transaction& transaction);
   // What a process was shown, for requests that are overtaken.
   void Remember(const std::string& from, const Rows& rows);
 

@@ -103,6 +103,10 @@ struct TransactionReply {
   std::vector<Key> conflicts;             // compared keys with another version, in the order given
   std::map<Key, std::uint64_t> versions;  // of one that is ok: of the keys it wrote, and of witnesses that it raised
 };
+// The store failed, and did not look at the comparisons: the reply says nothing about any row.
+[[nodiscard]] inline bool IsStoreError(const TransactionReply& reply) {
+  return reply.outcome == Outcome::kUnknown || reply.refusal == Refusal::kUnavailable;
+}
 
 // Point reads, all answered at one point of the order of commits.
 struct ReadRequest {

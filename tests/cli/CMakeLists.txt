@@ -17,6 +17,7 @@ kelpie_test(cli_unknown_test SANITIZED SOURCES unknown_test.cpp partial_run_test
 kelpie_test(cli_guard_sweep_test SOURCES guard_sweep_test.cpp clock_fault_test.cpp DEPENDS checker/cli impl/main)
 kelpie_test(cli_explanations_test SOURCES explanations_test.cpp reasons_test.cpp DEPENDS checker/cli LINKS kelpie_test_golden)
 kelpie_test(cli_junit_test SOURCES junit_test.cpp html_test.cpp minimize_test.cpp first_trace_test.cpp DEPENDS checker/cli LINKS kelpie_test_xml)
+kelpie_test(cli_simulate_options_test SOURCES simulate_options_test.cpp DEPENDS checker/cli impl/main)
 # 50 seeds in CI; the same program over 500 seeds is for the night.
 kelpie_test(sweep_test SOURCES sweep_test.cpp comparisons_test.cpp shrink_test.cpp judged_run.cpp shrink.cpp DEPENDS checker/cli impl/main TIMEOUT 1200)
 kelpie_nightly(sweep_500_test OF sweep_test FILTER Sweep.* TIMEOUT 7200 ENVIRONMENT KELPIE_SWEEP_SEEDS=500)

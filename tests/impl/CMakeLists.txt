@@ -28,6 +28,7 @@ kelpie_test(impl_store_history_test
 kelpie_test(impl_lease_test
   SOURCES lease_session_test.cpp lease_actor_test.cpp
   DEPENDS impl/machines impl/store impl/env)
+kelpie_test(impl_session_test SOURCES session_test.cpp DEPENDS impl/machines impl/store impl/env)
 kelpie_test(impl_cluster_test
   SOURCES cluster_test.cpp lease_replay.cpp event_digest.cpp
   DEPENDS impl/cluster trace/value)

@@ -154,6 +154,19 @@ TEST(LeaseActorTest, AFencedWriteDropsTheActor) {
   EXPECT_TRUE(s.out().refused);
 }
 
+TEST(LeaseActorTest, AStoreErrorDoesNotFence) {
+  LeaseScript s;
+  s.OpenAndOwn();
+  s.At(30);
+  s.Invoke("a1");
+  s.At(40);
+  s.Answer(s.last(), Outcome::kUnknown);
+  s.Give(store::ReadReply{{"n1", 1, 2}, Outcome::kFailed, {}});
+  EXPECT_EQ(s.machine().Token("a1"), 1);
+  s.Wake(231);
+  EXPECT_TRUE(s.Reads("state/a1")) << "the write may have landed";
+}
+
 TEST(LeaseActorTest, AReleaseEndsTheBeliefBeforeItIsSent) {
   LeaseScript s;
   s.OpenAndOwn();

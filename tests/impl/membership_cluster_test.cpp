@@ -66,6 +66,22 @@ TEST(MembershipClusterTest, OperatorsCanRelyOnWhatTheyAreTold) {
     EXPECT_EQ(ComplaintAboutMembership(seed, machines::Bug::kNone), "") << seed;
 }
 
+TEST(MembershipClusterTest, OperatorsCanRelyOnNodesWhoseTtlsDiffer) {
+  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+    MembershipClusterOptions options = Options(seed);
+    options.node_ttls_ms = {{"n2", 3000}};
+    EXPECT_EQ(ComplaintAboutMembership(options), "") << seed;
+  }
+}
+
+TEST(MembershipClusterTest, OperatorsCanRelyOnNodesWithTwoProcesses) {
+  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+    MembershipClusterOptions options = Options(seed);
+    options.extra_faults = {.successors = true, .store_errors = true};
+    EXPECT_EQ(ComplaintAboutMembership(options), "") << seed;
+  }
+}
+
 // Some mistakes are kept from doing harm by what is still compared; those that are not are noticed.
 TEST(MembershipClusterTest, OperatorsNoticeMostBugsToo) {
   std::set<std::string> noticed;

@@ -266,6 +266,24 @@ class HostTest : public testing::Test {
   Host host_;
 };
 
+TEST_F(HostTest, AnAbandonedProcessRunsBesideItsSuccessor) {
+  Start();
+  host_.Pause();
+  At(20, [this] {
+    host_.Abandon();
+    Start();
+  });
+  At(25, [this] { host_.ResumeAbandoned(); });
+  At(40, [this] {
+    host_.CrashAbandoned();
+    SendTo("n1/1");
+  });
+  Finish();
+  EXPECT_EQ(log_, (std::vector<std::string>{"start 0", "start 20", "wake 25", "wake 30"}));
+  EXPECT_EQ(lost_, 1);
+  EXPECT_TRUE(host_.alive());
+}
+
 TEST_F(HostTest, WakesOnItsOwnClock) {
   Start();
   Finish();

@@ -180,6 +180,32 @@ TEST_F(SimulateTest, AComparisonCanBeLeftOut) {
   EXPECT_NE(unknown.err.find("no transaction of this run compares write:weather"), std::string::npos) << unknown.err;
 }
 
+TEST_F(SimulateTest, AnOptionChangesTheTraceOrIsReported) {
+  const std::map<std::string, std::string> options = {
+      {"--nodes", "2"}, {"--actors", "2"}, {"--clients", "3"}, {"--ttl-ms", "700"}, {"--rho", "300"}};
+  for (const std::string system :
+       {"lease", "log", "migration", "membership", "ownership", "registry", "agent", "store"}) {
+    const std::vector<std::string> plain = {"--system", system, "--steps", "200", "--force", "--out", In("run")};
+    const auto trace = [&] {
+      auto files = Contents(In("run"));
+      files.erase("run.json");
+      return files;
+    };
+    ASSERT_EQ(Simulate(plain).err, "");
+    const auto usual = trace();
+    for (const auto& [option, value] : options) {
+      std::vector<std::string> args = plain;
+      args.insert(args.end(), {option, value});
+      const Result result = Simulate(args);
+      EXPECT_EQ(result.exit, 0);
+      const std::string warning = "simulate: warning: " + option + " has no effect on the system " + system + "\n";
+      EXPECT_EQ(result.err, trace() == usual ? warning : "") << system << " " << option;
+    }
+  }
+  EXPECT_EQ(Simulate({"--list-bugs", "--json"}).err, "");
+  EXPECT_NE(Simulate({"--list-bugs", "--system", "log"}).err.find("warning"), std::string::npos);
+}
+
 TEST_F(SimulateTest, BadOptionsExitWithThree) {
   const std::vector<std::vector<std::string>> bad = {
       {},
@@ -191,6 +217,8 @@ TEST_F(SimulateTest, BadOptionsExitWithThree) {
       {"--system", "log", "--clients", "0", "--out", In("run")},
       {"--system", "registry", "--clock-fault", "--out", In("run")},
       {"--bug", "hasty_eviction", "--clock-fault", "--out", In("run")},
+      {"--system", "registry", "--successors", "--out", In("run")},
+      {"--system", "store", "--store-errors", "--out", In("run")},
       {"--no-such-option", "--out", In("run")},
   };
   for (const std::vector<std::string>& args : bad) {

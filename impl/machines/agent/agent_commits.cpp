@@ -28,6 +28,8 @@ void AgentHost::Open(Context& c, const store::ReadReply& reply) {
     }
     return;
   }
+  is_superseded_ = has_landed_;
+  if (is_superseded_) return;
   opening_ = Phase::kCommitting;
   opening_number_ = ++operations_;
   opening_due_ms_ = c.now.reading_ms + options_.reply_timeout_ms;

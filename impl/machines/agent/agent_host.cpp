@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <limits>
 #include <utility>
 
 #include "impl/env/check.h"
@@ -33,8 +34,9 @@ AgentHost::AgentHost(AgentOptions options) : options_(std::move(options)) {
 
 AgentOutputs AgentHost::Step(const env::Moment& now, const AgentHostInput& input) {
   Context c{now, {}};
-  std::visit([&](const auto& one) { Take(c, one); }, input);
-  c.out.wake_at_ms = std::max(incarnation_ == 0 ? opening_due_ms_ : book_.NextDue(), now.reading_ms + 1);
+  if (!is_superseded_) std::visit([&](const auto& one) { Take(c, one); }, input);
+  const std::int64_t due_ms = incarnation_ == 0 ? opening_due_ms_ : book_.NextDue();
+  c.out.wake_at_ms = is_superseded_ ? std::numeric_limits<std::int64_t>::max() : std::max(due_ms, now.reading_ms + 1);
   return std::move(c.out);
 }
 
@@ -134,6 +136,10 @@ void AgentHost::Take(Context& c, const store::ReadReply& reply) {
   auto* found = WorkOf(reply.operation.number, Phase::kReading);
   if (found == nullptr) return;
   auto& [agent, work] = *found;
+  // Otherwise the two processes would take the agent from each other for ever.
+  const LeaseRow lease = DecodeLease(reply.rows.at(LeaseKey(agent))).value_or(LeaseRow{});
+  is_superseded_ = lease.holder == options_.node && lease.incarnation > incarnation_;
+  if (is_superseded_) return;
   work.rows = reply.rows;
   Learn(c, agent, work);
   Decide(c, agent, work);
@@ -145,6 +151,7 @@ void AgentHost::Take(Context& c, const store::TransactionReply& reply) {
   if (incarnation_ == 0) {
     if (opening_ != Phase::kCommitting || reply.operation.number != opening_number_) return;
     c.out.facts.push_back(fact);
+    has_landed_ = reply.outcome == store::Outcome::kOk;
     return ReadProcess(c);  // what was opened is read back, as after an outcome that is unknown
   }
   auto* found = WorkOf(reply.operation.number, Phase::kCommitting);

@@ -124,6 +124,8 @@ class AgentHost {
   AgentOptions options_;
   std::uint64_t incarnation_ = 0;  // 0: not open
   std::uint64_t process_version_ = 0;
+  bool has_landed_ = false;     // the store confirmed an opening of this process
+  bool is_superseded_ = false;  // a later process of the node has opened; this one takes no further step
   Phase opening_ = Phase::kIdle;
   std::uint64_t opening_number_ = 0;
   std::int64_t opening_due_ms_ = 0;

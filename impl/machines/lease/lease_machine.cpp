@@ -1,6 +1,7 @@
 #include "impl/machines/lease/lease_machine.h"
 
 #include <algorithm>
+#include <limits>
 #include <type_traits>
 
 #include "impl/env/check.h"
@@ -46,7 +47,12 @@ bool LeaseMachine::MayServe(const std::string& actor, std::int64_t reading_ms) c
 
 LeaseOutputs LeaseMachine::Step(const env::Moment& now, const LeaseInput& input) {
   Context c{now, {}};
-  Take(c, input);
+  if (!is_superseded_) Take(c, input);
+  if (is_superseded_) {
+    c.out.refused = std::holds_alternative<InvokeInput>(input);
+    c.out.wake_at_ms = std::numeric_limits<std::int64_t>::max();
+    return std::move(c.out);
+  }
   Pursue(c);
   c.out.wake_at_ms = NextWake(now.reading_ms);
   return std::move(c.out);
@@ -74,6 +80,8 @@ void LeaseMachine::Take(Context& c, const LeaseInput& input) {
 void LeaseMachine::TakeTransactionReply(Context& c, const store::TransactionReply& reply) {
   IMPL_CHECK(reply.operation.client == options_.node && reply.operation.incarnation == options_.incarnation,
              "reply for another process: " + store::ToString(reply.operation));
+  // An error is handled like silence, by the timeout. In particular it does not show that a token is superseded.
+  if (IsStoreError(reply)) return;
   const std::uint64_t number = reply.operation.number;
   if (session_.phase == SessionPhase::kSending && session_.operation == number) {
     TakeSessionReply(c, reply);
@@ -90,7 +98,7 @@ void LeaseMachine::TakeTransactionReply(Context& c, const store::TransactionRepl
 
 void LeaseMachine::TakeReadReply(Context& c, const store::ReadReply& reply) {
   const std::uint64_t number = reply.operation.number;
-  IMPL_CHECK(reply.outcome == store::Outcome::kOk, "a read within the limits failed");
+  if (reply.outcome != store::Outcome::kOk) return;
   if (session_.phase == SessionPhase::kReading && session_.operation == number) {
     TakeOwnRows(c, reply);
     return;

@@ -125,6 +125,7 @@ class LeaseMachine {
   std::uint64_t observe_operation_ = 0;  // 0: none under way
   std::int64_t observe_due_ms_ = 0;
   bool last_exchange_ok_ = false;
+  bool is_superseded_ = false;  // a later process of the node has the session; this one takes no further step
   std::uint64_t operations_ = 0;
   std::map<std::string, ActorWork> actors_;
   // The last write of each actor that was returned as unknown: operation -> actor.

@@ -36,6 +36,10 @@ void LeaseMachine::TakeOwnRows(Context& c, const store::ReadReply& reply) {
   session_.key_version = reply.rows.at(SessionIncarnationKey(options_.node)).version;
   session_.phase = SessionPhase::kReady;
   session_.due_ms = c.now.reading_ms;
+  if (session_.row_incarnation > belief_.incarnation) {
+    is_superseded_ = true;
+    belief_.deadline_ms = 0;
+  }
 }
 
 void LeaseMachine::SendSession(Context& c) {

@@ -14,6 +14,7 @@ MemberMachine::MemberMachine(MembershipOptions options)
 MembershipOutputs MemberMachine::Step(const env::Moment& now, const MembershipInput& input) {
   Context c{now, {}};
   if (refusal_.empty()) std::visit([&](const auto& one) { Take(c, one); }, input);
+  if (session_.is_superseded()) refusal_ = "a later process of " + options_.node + " has taken over the node's session";
   c.out.wake_at_ms = refusal_.empty() ? session_.NextDue() : std::numeric_limits<std::int64_t>::max();
   if (!refusal_.empty()) return std::move(c.out);
   if (session_.is_open()) c.out.wake_at_ms = std::min(c.out.wake_at_ms, due_ms_);
@@ -91,6 +92,9 @@ void MemberMachine::Take(Context& c, const store::ReadReply& reply) {
   if (session_.Take(c.now, reply, c.out) != SessionNews::kNotMine) return;
   if (reply.operation != operation_ || phase_ != Phase::kReading) return;
   const Picture picture = PictureOf(reply.rows, c.now.reading_ms);
+  // Otherwise this process would free the row that its successor has won.
+  if (picture.primary.holder == options_.node) session_.NoteIncarnation(picture.primary.incarnation);
+  if (session_.is_superseded()) return;
   Rest(c, options_.poll_ms);
   self_ = picture.self;
   hosts_.clear();

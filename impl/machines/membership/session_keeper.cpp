@@ -18,12 +18,19 @@ SessionKeeper::Seen SessionKeeper::SeenOf(const std::string& peer) const {
 
 bool SessionKeeper::HasWaited(const std::string& peer, std::int64_t reading_ms) const {
   const Seen seen = SeenOf(peer);
-  return seen.version > 0 && reading_ms - seen.at_ms > ClaimerMs(options_.ttl_ms, options_.rho_per_thousand);
+  return seen.version > 0 && reading_ms - seen.at_ms > ClaimerMs(seen.ttl_ms, options_.rho_per_thousand);
 }
 
 bool SessionKeeper::IsSuspected(const std::string& peer, std::int64_t reading_ms) const {
   const Seen seen = SeenOf(peer);
   return seen.version > 0 && reading_ms - seen.at_ms > 2 * options_.renew_every_ms;
+}
+
+void SessionKeeper::NoteIncarnation(std::uint64_t incarnation) {
+  if (is_open() && incarnation > incarnation_) {
+    is_superseded_ = true;
+    deadline_ms_ = 0;
+  }
 }
 
 void SessionKeeper::Pursue(const env::Moment& now, MembershipOutputs& out) {
@@ -103,7 +110,8 @@ SessionNews SessionKeeper::Take(const env::Moment& now, const store::ReadReply& 
     row_incarnation_ = session ? session->incarnation : 0;
     phase_ = Phase::kReady;
     due_ms_ = now.reading_ms;
-    Pursue(now, out);
+    NoteIncarnation(row_incarnation_);
+    if (!is_superseded_) Pursue(now, out);
     return SessionNews::kNone;
   }
   if (reply.operation != watch_) return SessionNews::kNotMine;
@@ -126,8 +134,8 @@ void SessionKeeper::TakePeers(const env::Moment& now, const store::Rows& rows, M
   for (const std::string& peer : options_.nodes) {
     const auto found = rows.find(SessionKey(peer));
     if (found == rows.end() || found->second.version <= SeenOf(peer).version) continue;
-    const auto session = DecodeSession(found->second);
-    seen_[peer] = {found->second.version, session ? session->incarnation : 0, now.reading_ms};
+    const SessionRow session = DecodeSession(found->second).value_or(SessionRow{0, options_.ttl_ms});
+    seen_[peer] = {found->second.version, session.incarnation, now.reading_ms, session.ttl_ms};
     out.facts.push_back({.kind = MembershipFactKind::kObserveSession,
                          .peer = peer,
                          .version = found->second.version,

@@ -8,6 +8,8 @@
 // The part of KelpieLease's protocol that membership needs: deadlines count from the send, waits from the answer, and
 // the margins of lease_rules.h lie between. INVARIANT: one transaction of the session is under way, unless an earlier
 // one is unknown; each compares the row's version, so that of those one lands.
+// The row's incarnation never decreases: a process that has opened the session and finds a later incarnation there is
+// superseded, and its owner must not step the keeper again.
 #pragma once
 
 #include <algorithm>
@@ -33,6 +35,7 @@ class SessionKeeper {
     std::uint64_t version = 0;
     std::uint64_t incarnation = 0;
     std::int64_t at_ms = 0;
+    std::int64_t ttl_ms = 0;  // the peer's own, from its row
   };
 
   explicit SessionKeeper(const MembershipOptions& options) : options_(options) {}
@@ -42,6 +45,9 @@ class SessionKeeper {
   [[nodiscard]] SessionNews Take(const env::Moment& now, const store::ReadReply& reply, MembershipOutputs& out);
 
   [[nodiscard]] bool is_open() const { return incarnation_ != 0; }
+  [[nodiscard]] bool is_superseded() const { return is_superseded_; }
+  // A row shows this incarnation of the own node. If it is a later one, the session is over for good.
+  void NoteIncarnation(std::uint64_t incarnation);
   [[nodiscard]] std::uint64_t incarnation() const { return incarnation_; }
   // Every transaction of the process compares it, so that none of a dead one lands once the next has opened. That of a
   // host has another version, too, when it is back after its session lapsed.
@@ -78,6 +84,7 @@ class SessionKeeper {
   std::uint64_t row_incarnation_ = 0;
   std::uint64_t identity_version_ = 0;
   std::uint64_t incarnation_ = 0;  // 0: not open
+  bool is_superseded_ = false;
   std::int64_t deadline_ms_ = 0;
   std::int64_t since_ms_ = 0;
   store::OperationId watch_;

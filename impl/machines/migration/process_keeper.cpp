@@ -65,6 +65,10 @@ void ProcessKeeper::Open(Context& c, const store::Row& row) {
     process_version_ = row.version;
     return;
   }
+  if (has_landed_) {  // a later process has taken the place since: this one never opens
+    opening_.phase = Phase::kIdle;
+    return;
+  }
   Commit(c, opening_, MigrationAction::kNodeRestart, ProcessKey(options_.node), row.version,
          Encode(ProcessRow{process.incarnation + 1, options_.address}));
 }
@@ -97,6 +101,7 @@ void ProcessKeeper::Take(Context& c, const store::TransactionReply& reply) {
   for (Exchange* exchange : {&opening_, &election_}) {
     if (exchange->phase != Phase::kCommitting || exchange->number != reply.operation.number) continue;
     c.out.facts.push_back({.kind = MigrationFactKind::kReturn, .operation = reply.operation, .outcome = reply.outcome});
+    if (exchange == &opening_) has_landed_ = reply.outcome == store::Outcome::kOk;
     const bool is_lost = exchange == &election_ && reply.outcome != store::Outcome::kOk;
     if (is_lost) {
       exchange->phase = Phase::kIdle;  // another one was elected

@@ -62,6 +62,7 @@ class ProcessKeeper final : public Standing {
   std::uint64_t process_version_ = 0;
   std::uint64_t term_ = 0;  // that it won last; 0: none
   std::uint64_t primary_version_ = 0;
+  bool has_landed_ = false;  // the store confirmed an opening of this process
   Exchange opening_;
   Exchange election_;
   std::uint64_t operations_ = 0;

@@ -117,6 +117,8 @@ void ActorServer::Take(Context& c, const store::TransactionReply& reply) {
   const std::string actor = *found;
   Work& work = works_.at(actor);
   if (work.phase != Phase::kCommitting) return;
+  // An error settles neither this attempt nor an earlier one, so it is handled like silence, by the timeout.
+  if (IsStoreError(reply)) return;
   c.out.facts.push_back({.kind = RegistryFactKind::kReturn, .operation = reply.operation, .outcome = reply.outcome});
   IMPL_CHECK(reply.refusal != store::Refusal::kTooLarge, "the store never takes the state of " + actor);
   work.phase = Phase::kIdle;

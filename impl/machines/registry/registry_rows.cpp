@@ -20,6 +20,8 @@ std::string Encode(const PlacementRow& row) {
          " seat=" + std::to_string(row.seat) + " token=" + std::to_string(row.token);
 }
 
+std::string EncodeBeat(std::int64_t ttl_ms) { return "1 ttl=" + std::to_string(ttl_ms); }
+
 std::string EncodeCount(std::uint64_t count) { return "1 count=" + std::to_string(count); }
 
 std::string EncodeCrashes(std::uint64_t count, const store::OperationId& failure) {
@@ -37,6 +39,11 @@ PlacementRow DecodePlacement(const store::Row& row) {
   if (!row.value) return {};
   return {std::string(FieldIn(*row.value, "node")), NumberIn<std::uint64_t>(*row.value, "incarnation"),
           NumberIn<std::uint64_t>(*row.value, "seat"), NumberIn<std::int64_t>(*row.value, "token")};
+}
+
+std::optional<std::int64_t> DecodeBeat(const store::Row& row) {
+  if (!row.value) return std::nullopt;
+  return NumberIn<std::int64_t>(*row.value, "ttl");
 }
 
 std::uint64_t DecodeCount(const store::Row& row) {

@@ -1,7 +1,7 @@
 // The rows that places of actors are made of, and their keys.
 //
 //   seat/<node>       is the node a member, and which process has it   written when a process enters, and by eviction
-//   beat/<node>       nothing but its version                          written by each renewal of the session
+//   beat/<node>       the TTL of the node's process                    written by each renewal of the session
 //   load/<node>       how many actors it has                           written by claims and releases
 //   placement/<actor> node, process, token                             written by claims and releases
 //   handled/<actor>   handled_row.h                                   written by each commit
@@ -13,6 +13,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "impl/store/transaction.h"
@@ -40,6 +41,7 @@ struct PlacementRow {
 
 [[nodiscard]] std::string Encode(const SeatRow& row);
 [[nodiscard]] std::string Encode(const PlacementRow& row);
+[[nodiscard]] std::string EncodeBeat(std::int64_t ttl_ms);
 [[nodiscard]] std::string EncodeCount(std::uint64_t count);
 // A count, and the transaction that counted the last failure. A pardon keeps that: who sent it may not have been
 // answered, and would count the failure again.
@@ -47,6 +49,8 @@ struct PlacementRow {
 
 [[nodiscard]] SeatRow DecodeSeat(const store::Row& row);
 [[nodiscard]] PlacementRow DecodePlacement(const store::Row& row);
+// The TTL; none: the row was never written.
+[[nodiscard]] std::optional<std::int64_t> DecodeBeat(const store::Row& row);
 [[nodiscard]] std::uint64_t DecodeCount(const store::Row& row);
 [[nodiscard]] store::OperationId DecodeFailure(const store::Row& crashes);
 

@@ -1,6 +1,7 @@
 #include "impl/machines/registry/seat_keeper.h"
 
 #include <algorithm>
+#include <limits>
 
 #include "impl/machines/lease/lease_rules.h"
 
@@ -24,23 +25,25 @@ const char* ToString(RegistryAction action) {
 }
 
 SeatKeeper::SeatKeeper(RegistryOptions options) : options_(std::move(options)) {
-  // So many looks last longer than any belief in the session that they found.
-  const std::int64_t wait_ms =
-      Has(Bug::hasty_eviction) ? options_.ttl_ms / 2 : ClaimerMs(options_.ttl_ms, options_.rho_per_thousand);
-  look_gap_ms_ = wait_ms / static_cast<std::int64_t>(options_.misses_max) + 1;
   const auto own = std::find(options_.nodes.begin(), options_.nodes.end(), options_.node);
   const std::size_t place = static_cast<std::size_t>(own - options_.nodes.begin());
   const std::size_t count = std::min(options_.peers_max, options_.nodes.size() - 1);
   for (std::size_t i = 1; i <= count; ++i) peers_[options_.nodes[(place + i) % options_.nodes.size()]];
 }
 
+// So many looks last longer than any belief in the session that they found.
+std::int64_t SeatKeeper::LookGapMs(std::int64_t ttl_ms) const {
+  const std::int64_t wait_ms = Has(Bug::hasty_eviction) ? ttl_ms / 2 : ClaimerMs(ttl_ms, options_.rho_per_thousand);
+  return wait_ms / static_cast<std::int64_t>(options_.misses_max) + 1;
+}
+
 RegistryOutputs SeatKeeper::Step(const env::Moment& now, const SeatInput& input) {
   Context c{now, {}};
-  std::visit([&](const auto& one) { Take(c, one); }, input);
+  if (!is_superseded_) std::visit([&](const auto& one) { Take(c, one); }, input);
   const bool is_live = seat_.IsLive(now.reading_ms);
   std::int64_t wake_ms = is_live ? std::min(beat_due_ms_, seat_.deadline_ms) : enter_due_ms_;
   if (seat_.version != 0) wake_ms = std::min(wake_ms, look_due_ms_);
-  c.out.wake_at_ms = std::max(wake_ms, now.reading_ms + 1);
+  c.out.wake_at_ms = is_superseded_ ? std::numeric_limits<std::int64_t>::max() : std::max(wake_ms, now.reading_ms + 1);
   return std::move(c.out);
 }
 
@@ -73,6 +76,8 @@ void SeatKeeper::LookAtOwn(Context& c) {
 void SeatKeeper::Enter(Context& c, const store::Row& row) {
   const SeatRow seat = DecodeSeat(row);
   const bool is_mine = seat.address == options_.address;
+  is_superseded_ = seat_.version != 0 && !is_mine;
+  if (is_superseded_) return;
   const auto landed = entries_.find(row.writer.number);
   if (is_mine && !seat.is_evicted && row.version != seat_.version && landed != entries_.end()) {
     const Entry entry = landed->second;
@@ -89,7 +94,7 @@ void SeatKeeper::Enter(Context& c, const store::Row& row) {
   enter_due_ms_ = sent_ms + options_.reply_timeout_ms;
   transaction.compares = {{SeatKey(options_.node), row.version}};
   transaction.writes = {{SeatKey(options_.node), Encode(SeatRow{false, incarnation_, options_.address})},
-                        {BeatKey(options_.node), "1"}};
+                        {BeatKey(options_.node), EncodeBeat(options_.ttl_ms)}};
   c.out.transactions.push_back(std::move(transaction));
 }
 
@@ -112,7 +117,7 @@ void SeatKeeper::Beat(Context& c) {
   beat_ = {operations_, c.now.reading_ms};
   beat_due_ms_ = c.now.reading_ms + options_.ttl_ms / 4;
   transaction.compares = {{SeatKey(options_.node), seat_.version}};
-  transaction.writes = {{BeatKey(options_.node), "1"}};
+  transaction.writes = {{BeatKey(options_.node), EncodeBeat(options_.ttl_ms)}};
   c.out.transactions.push_back(std::move(transaction));
 }
 
@@ -140,7 +145,7 @@ void SeatKeeper::Take(Context& c, const store::ReadReply& reply) {
   if (number == entering_) return Enter(c, reply.rows.at(SeatKey(options_.node)));
   if (number != look_) return;
   look_ = 0;
-  look_due_ms_ = c.now.reading_ms + look_gap_ms_;
+  look_due_ms_ = c.now.reading_ms + LookGapMs(options_.ttl_ms);
   for (auto& [name, peer] : peers_) Judge(c, name, peer, reply.rows);
 }
 
@@ -162,14 +167,17 @@ void SeatKeeper::LookAtPeers(Context& c) {
 void SeatKeeper::Judge(Context& c, const std::string& name, Peer& peer, const store::Rows& rows) {
   peer.seat = rows.at(SeatKey(name));
   const std::uint64_t beat = rows.at(BeatKey(name)).version;
+  const std::int64_t gap_ms = LookGapMs(DecodeBeat(rows.at(BeatKey(name))).value_or(options_.ttl_ms));
   if (peer.beat != beat) {
     peer.beat = beat;
+    peer.miss_from_ms = c.now.reading_ms + gap_ms;
     peer.misses = 0;
     c.out.facts.push_back({.kind = RegistryFactKind::kObserved, .peer = name, .count = beat});
     return;
   }
   if (DecodeSeat(peer.seat).is_evicted) return;
-  if (peer.misses < options_.misses_max) {
+  if (peer.misses < options_.misses_max && c.now.reading_ms >= peer.miss_from_ms) {
+    peer.miss_from_ms = c.now.reading_ms + gap_ms;
     c.out.facts.push_back({.kind = RegistryFactKind::kMissed, .peer = name, .count = ++peer.misses});
   }
 }

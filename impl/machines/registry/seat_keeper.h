@@ -7,8 +7,9 @@
 //
 // The half of KelpieRegistry that is about sessions. A session is believed in until its TTL, counted from the sending
 // of the last renewal on the own clock (lease_rules.h). Whoever finds a peer's session unchanged in so many looks, over
-// more than the TTL as the fastest clock has it, evicts it; the transaction compares the session. A process whose
-// session lapsed takes a new version of its seat, evicted or not: what it sent under the old one lands no more.
+// more than the peer's TTL as the fastest clock has it, evicts it; the transaction compares the session. A process
+// whose session lapsed takes a new version of its seat, evicted or not: what it sent under the old one lands no more.
+// A process that has had the seat and finds another process there takes no further step.
 // Cost: O(peers) a look.
 #pragma once
 
@@ -39,6 +40,7 @@ class SeatKeeper {
   struct Peer {
     std::optional<std::uint64_t> beat;  // version of the session when the counting began
     std::uint64_t misses = 0;
+    std::int64_t miss_from_ms = 0;  // an earlier look is too soon to count as a miss
     store::Row seat;  // at the last look
   };
   struct Entry {
@@ -63,14 +65,15 @@ class SeatKeeper {
   void Evict(Context& c, const std::string& name, const Peer& peer);
   [[nodiscard]] store::Transaction Begin(Context& c, const RegistryRequest& request);
 
+  [[nodiscard]] std::int64_t LookGapMs(std::int64_t ttl_ms) const;
   [[nodiscard]] store::OperationId Operation(std::uint64_t number) const {
     return {options_.node + ".seat", options_.process, number};
   }
   [[nodiscard]] bool Has(Bug bug) const { return options_.bug == bug; }
 
   RegistryOptions options_;
-  std::int64_t look_gap_ms_;
   Seat seat_;
+  bool is_superseded_ = false;
   std::map<std::string, Peer> peers_;
   std::uint64_t operations_ = 0;
   std::uint64_t entering_ = 0;  // the read or transaction that is under way; 0: none

@@ -13,7 +13,8 @@
 
 namespace kelpie::cluster {
 class LogCluster;
-}
+struct MembershipClusterOptions;
+}  // namespace kelpie::cluster
 
 namespace kelpie::impl_test {
 
@@ -31,6 +32,7 @@ template <typename Options>
 [[nodiscard]] std::string ComplaintAboutLog(std::uint64_t seed, machines::Bug bug);
 [[nodiscard]] std::string ComplaintAboutMigration(std::uint64_t seed, machines::Bug bug);
 [[nodiscard]] std::string ComplaintAboutMembership(std::uint64_t seed, machines::Bug bug);
+[[nodiscard]] std::string ComplaintAboutMembership(const cluster::MembershipClusterOptions& options);
 [[nodiscard]] std::string ComplaintAboutOwnership(std::uint64_t seed, machines::Bug bug);
 [[nodiscard]] std::string ComplaintAboutAgents(std::uint64_t seed, machines::Bug bug);
 [[nodiscard]] std::string ComplaintAboutRegistry(std::uint64_t seed, machines::Bug bug);

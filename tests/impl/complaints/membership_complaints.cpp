@@ -68,8 +68,12 @@ std::string ComplaintAboutTheEnd(MembershipCluster& cluster) {
 }  // namespace
 
 std::string ComplaintAboutMembership(std::uint64_t seed, machines::Bug bug) {
+  return ComplaintAboutMembership(OptionsFor<cluster::MembershipClusterOptions>(seed, bug));
+}
+
+std::string ComplaintAboutMembership(const cluster::MembershipClusterOptions& options) {
   node::VectorSink sink;
-  MembershipCluster cluster(OptionsFor<cluster::MembershipClusterOptions>(seed, bug), sink);
+  MembershipCluster cluster(options, sink);
   cluster.Run();
   std::string at_end = ComplaintAboutTheEnd(cluster);
   Ledger ledger;
