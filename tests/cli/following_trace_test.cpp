@@ -1,4 +1,5 @@
 // `check` of traces that are still written, and of many traces: --follow, --jobs, --shard.
+#include <atomic>
 #include <csignal>
 #include <functional>
 #include <thread>
@@ -68,13 +69,15 @@ TEST_F(TracesTest, AViolationEndsTheWaiting) {
 TEST_F(TracesTest, ASignalEndsItWithTheVerdictSoFar) {
   Write("run.jsonl", Up(1) + Up(2) + R"({"action":"Up","upda)");
   std::signal(SIGTERM, SIG_IGN);  // one that comes before anybody waits
-  std::thread interrupter([] {
-    while (!os::Interrupt::is_met()) {
+  std::atomic<bool> has_returned = false;
+  std::thread interrupter([&] {
+    while (!os::Interrupt::is_met() && !has_returned) {
       (void)std::raise(SIGTERM);
       std::this_thread::yield();
     }
   });
   const VerbRun run = Check({Path("run.jsonl"), "--spec", Path("Count.tla"), "--follow", "--json"});
+  has_returned = true;
   interrupter.join();
   EXPECT_EQ(run.exit, 0) << run.out << run.err;
   EXPECT_EQ(run.json()["events"], 2);
