@@ -20,6 +20,7 @@ kelpie_test(cli_junit_test SOURCES junit_test.cpp html_test.cpp minimize_test.cp
 kelpie_test(cli_simulate_options_test SOURCES simulate_options_test.cpp DEPENDS checker/cli impl/main)
 # 50 seeds in CI; the same program over 500 seeds is for the night.
 kelpie_test(sweep_test SOURCES sweep_test.cpp comparisons_test.cpp shrink_test.cpp judged_run.cpp shrink.cpp DEPENDS checker/cli impl/main TIMEOUT 1200)
+set_tests_properties(sweep_test PROPERTIES COST 200)  # the longest test starts first
 kelpie_nightly(sweep_500_test OF sweep_test FILTER Sweep.* TIMEOUT 7200 ENVIRONMENT KELPIE_SWEEP_SEEDS=500)
 kelpie_nightly(shrink_all_test OF sweep_test FILTER ShrinkTest.* TIMEOUT 7200 ENVIRONMENT KELPIE_SHRINK_ALL=1)
 kelpie_nightly(comparisons_all_test OF sweep_test FILTER *Comparisons*

@@ -44,6 +44,7 @@ TEST_P(SmallTraces, AreRefusedForTheSameReason) {
   ASSERT_NE(whole.err.find("refused for the same reason"), std::string::npos) << whole.err;
   const VerbRun small = Check({Path("small"), "--spec", SpecFile(), "--repairs", "0", "--json"});
   ASSERT_EQ(small.exit, 1) << small.out << small.err;
+  EXPECT_EQ(small.out.find("unread-file"), std::string::npos) << small.out;
   EXPECT_EQ(ReasonOf(small.json()), ReasonOf(whole.json()));
   EXPECT_LE(small.json()["events"], GetParam().events_max) << whole.err;
 }

@@ -18,6 +18,7 @@ bool HasTraceName(const fs::path& path) {
 
 bool BelongsBesideTrace(const fs::path& path) {
   if (path.extension() == ".tla" || path.extension() == ".cfg") return true;
+  if (path.filename() == "written-by-check.txt") return true;
   if (path.filename() != "run.json" || IsReadOnce(path.string())) return false;
   constexpr std::string_view kSummary = R"({"format":"kelpie.simulate/)";
   std::string head(kSummary.size(), ' ');

@@ -18,7 +18,8 @@ namespace kelpie::trace::file {
 [[nodiscard]] Result<std::vector<std::string>> OpenRun(const std::string& path);
 
 // A warning for each file and subfolder of the folders among `paths` that OpenRun leaves out and `paths` does not name.
-// Specifications, model files and the run.json of `simulate` belong beside a trace and have none.
+// Specifications, model files, the run.json of `simulate` and the file list of `check --minimize` belong beside a
+// trace and have none.
 [[nodiscard]] ReadWarnings UnreadEntries(const std::vector<std::string>& paths,
                                          const std::set<std::string>& also_read = {});
 
