@@ -173,7 +173,7 @@ TEST_F(Logs, ARuleMayTakeALineOfText) {
 class Histories : public Logs {
  protected:
   void SetUp() override {
-    InputsTest::SetUp();
+    InputsTest::SetUp();  // NOLINT(bugprone-parent-virtual-call): this fixture has a specification of its own
     UseSpec(R"(VARIABLE cell
 Init == cell = 0
 Get(v) == cell = v /\ UNCHANGED cell
