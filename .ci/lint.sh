@@ -42,16 +42,18 @@ for file in "${files[@]}"; do
 done
 
 # Prints one line of clang-tidy arguments per translation unit. Most of clang-tidy's time goes into headers, so the
-# files that the build compiles together are checked together. A file that defines main is checked alone.
+# files that the build compiles together are checked together. A file is checked alone if it defines main, or if
+# it has a using-declaration or includes a source file: the checks of those two do not work on a group.
 list_units() {
-  local file group
+  local file group alone='^(int main|extern "C"|\s*using [A-Za-z0-9_:]+::\w+;|#include .*\.c(c|pp|xx)?[">])'
   local -A arguments=()
   for file in "$@"; do
     group=$(cut -d/ -f1,2 <<<"$file")
-    if [[ $file = *.h ]] || grep -qE '^(int main|extern "C")' "$file"; then group=$file; fi
+    if [[ $file = *.h ]] || grep -qE "$alone" "$file"; then group=$file; fi
     if [ -z "${arguments[$group]:-}" ]; then
       arguments[$group]=$file
     else
+      [[ ${arguments[$group]} = *' '* ]] || arguments[$group]+=" --checks=-bugprone-suspicious-include"
       arguments[$group]+=" --extra-arg=-include --extra-arg=$file"
     fi
   done
@@ -72,8 +74,7 @@ run_clang_tidy() {
     return 1
   fi
   list_units "${units[@]}" |
-    xargs -L 1 -P "$(nproc)" clang-tidy -p "$build" --quiet --warnings-as-errors='*' --header-filter="$filter" \
-      --checks=-bugprone-suspicious-include 2>&1 |
+    xargs -L 1 -P "$(nproc)" clang-tidy -p "$build" --quiet --warnings-as-errors='*' --header-filter="$filter" 2>&1 |
     sed '/^[0-9]* warnings\? generated\.$/d'
 }
 
