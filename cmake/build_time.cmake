@@ -1,13 +1,9 @@
 # What keeps a build from nothing short: unity builds, and optimisation only where the programs spend their time.
 
 # A source file spends most of its compile time on headers and on the templates that it instantiates, so the files of a
-# library are compiled together. tests/tidy checks that their file-local names differ. A build with ccache compiles each
-# file alone, which suits small changes and finds missing includes.
-if(CCACHE)
-  option(KELPIE_UNITY "Compile the files of a library together" OFF)
-else()
-  option(KELPIE_UNITY "Compile the files of a library together" ON)
-endif()
+# library are compiled together. tests/tidy checks that their file-local names differ. The default does not depend on
+# what is installed, so every machine builds the same translation units.
+option(KELPIE_UNITY "Compile the files of a library together" ON)
 
 function(kelpie_unity target)
   set_target_properties(${target} PROPERTIES UNITY_BUILD ${KELPIE_UNITY} UNITY_BUILD_BATCH_SIZE 40)

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "checker/observe/group_joiner.h"
+#include "checker/refine/checker.h"
 #include "checker/refine/order/order_check.h"
 #include "tests/checker/order_case.h"
 #include "trace/file/json_read.h"
