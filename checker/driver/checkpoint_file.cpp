@@ -203,6 +203,8 @@ std::string CheckpointText(const TraceCheckpoint& checkpoint) {
                      {"mapping", side.by.mapping},
                      {"rules_taken", side.rules_taken},
                      {"known", ToJson(side.known)}});
+    for (const observe::IgnoredLines& lines : side.ignored)
+      sides.back()["ignored_kinds"].push_back(Json::array({lines.kind, lines.count, lines.file, lines.line}));
   }
   const Json json = {{"format", kFormat},
                      {"events", checkpoint.events},
@@ -227,6 +229,13 @@ std::optional<TraceCheckpoint> ReadCheckpoint(const std::string& text) {
       one.at("model").get_to(side.by.model);
       one.at("mapping").get_to(side.by.mapping);
       one.at("rules_taken").get_to(side.rules_taken);
+      for (const Json& lines : one.value("ignored_kinds", Json::array())) {
+        observe::IgnoredLines& read = side.ignored.emplace_back();
+        lines.at(0).get_to(read.kind);
+        lines.at(1).get_to(read.count);
+        lines.at(2).get_to(read.file);
+        lines.at(3).get_to(read.line);
+      }
       side.known = CheckpointReader().Read(one.at("known"));
     }
     return checkpoint;

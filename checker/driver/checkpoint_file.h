@@ -39,6 +39,7 @@ struct SideCheckpoint {
   CheckedBy by;
   refine::Checkpoint known;
   std::vector<std::uint64_t> rules_taken;  // of the mapping
+  std::vector<observe::IgnoredLines> ignored;
 };
 
 struct TraceCheckpoint {

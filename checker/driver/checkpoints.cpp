@@ -70,7 +70,9 @@ std::optional<BadInput> Checkpoints::Resume() {
   for (std::size_t i = 0; i < parts_.size(); ++i) {
     SideCheckpoint& side = checkpoint->sides[i];
     parts_[i].checker->GoOnFrom(std::move(side.known));
-    if (parts_[i].mapping != nullptr) parts_[i].mapping->GoOnFrom(std::move(side.rules_taken));
+    if (parts_[i].mapping == nullptr) continue;
+    parts_[i].mapping->GoOnFrom(std::move(side.rules_taken));
+    parts_[i].mapping->ignored() = std::move(side.ignored);
   }
   known_events_ = checkpoint->events;
   known_digest_ = std::move(checkpoint->trace);
@@ -112,7 +114,9 @@ void Checkpoints::Take() {
     SideCheckpoint& side = taken_->sides.emplace_back();
     side.by = part.by;
     side.known = part.checker->Remember();
-    if (part.mapping != nullptr) side.rules_taken = part.mapping->taken();
+    if (part.mapping == nullptr) continue;
+    side.rules_taken = part.mapping->taken();
+    side.ignored = part.mapping->ignored();
   }
 }
 

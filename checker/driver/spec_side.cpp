@@ -34,10 +34,11 @@ SpecSide SpecSide::Load(const std::string& file, const std::string& trace_path, 
   tla::Diagnostics diagnostics;
   std::set<std::string> supplied;
   for (const auto& [name, value] : header.constants) supplied.insert(name);
-  side.loaded = load::LoadProgram(file, options.config, true, supplied, sources, diagnostics, options.library);
+  side.loaded = mappings.LoadProgram(file, options.config, supplied, sources, diagnostics, options.library);
   side.c.trace = trace_path;
   side.c.spec_file = file;
   side.c.config_file = side.loaded.config_file;
+  side.c.is_config_of_mapping = !side.c.config_file.empty() && side.c.config_file == side.loaded.mapping_config;
   side.c.diagnostics = diagnostics.list();
   if (!side.loaded.program) {
     side.Fail({"bad-spec", "the specification cannot be read", "", "", "see the diagnostics"});
@@ -89,6 +90,16 @@ void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& opt
                 [&](const refine::HiddenAction& hidden) { return program.FindClaimable(hidden.name) == nullptr; });
   if (mapping) {
     for (const auto& [name, times] : mapping->hidden()) budget.hidden.Allow({name, times});
+    budget.hidden.last_rule = mapping->last_hidden_step();
+    budget.log_start = mapping->start();
+  }
+  if (budget.hidden.last_rule && budget.hidden.actions.empty()) {
+    return Fail({"bad-mapping", "the mapping defines HiddenStep, but no action may be hidden", "",
+                 "a bound for each hidden action", "define Hidden == [Action |-> 1], or use --hidden"});
+  }
+  if (budget.start && (budget.log_start || program.carried_count > 0)) {
+    return Fail({"bad-start", "--start cannot be used with a mapping that has LogInit or variables of its own", "", "",
+                 "describe the first state in LogInit"});
   }
   for (const refine::HiddenAction& hidden : budget.hidden.actions) {
     if (!options.is_hidden_limited)
@@ -101,6 +112,7 @@ void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& opt
 void SpecSide::Feed(const trace::Event& event, const refine::EventReference& where) {
   if (!mapping) return (void)checker->Feed(event, where);
   const eval::Result<observe::SaidEvent> said = Translate(event, &where);
+  if (said.ok() && !checker->is_final()) mapping->NoteIgnored(said.value().ignored_kind, where.file, where.line);
   if (said.ok()) return (void)checker->Feed(said.value().event, where, said.value().terms);
   if (checker->is_final()) return;  // it was only to say more of a refused one
   mapping_error = said.error();
@@ -197,6 +209,11 @@ bool SpecSide::CloseMapping(bool is_read_whole, const tla::SourceMap& sources) {
     r.error = mapping_error;
     r.failed_at = erred_at;
     return true;
+  }
+  c.ignored = mapping->ignored();
+  if (!loaded.mapping_config.empty() && !c.is_config_of_mapping) {
+    r.warnings.push_back(loaded.mapping_config + " was not used, because the specification has the model file " +
+                         loaded.config_file + "; choose one with --config");
   }
   const std::vector<tla::Span> unused = mapping->UnusedRules();
   const bool has_events = r.verdict != refine::Verdict::kViolates && is_read_whole;

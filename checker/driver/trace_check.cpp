@@ -410,6 +410,7 @@ class TraceCheck {
       eval::Result<observe::SaidEvent> translated = side.Translate(*whole, &where);
       if (translated.ok()) {
         said = std::move(translated.value());
+        side.mapping->NoteIgnored(said.ignored_kind, where.file, where.line);
         return {&said.event, said.terms, group};
       }
       side.mapping_error = translated.error();
@@ -418,8 +419,10 @@ class TraceCheck {
     };
     ReadEvent read{translate, nullptr};
     if (side.mapping) {
+      side.mapping->ignored().clear();
       read.operation = [&](const trace::Event& event) -> observe::Result<observe::SaidEvent> {
         eval::Result<observe::SaidEvent> translated = side.Translate(operations.Complete(event));
+        if (translated.ok()) side.mapping->NoteIgnored(translated.value().ignored_kind, "", 0);
         if (translated.ok()) return std::move(translated.value());
         side.mapping_error = translated.error();
         return observe::BadInput{"bad-mapping", "the mapping cannot read an operation", "", "", ""};

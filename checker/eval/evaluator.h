@@ -141,6 +141,12 @@ struct NearestMiss {
   std::optional<EvalError> error;  // the way ended in an error instead
 };
 
+// The arguments with which Next applies the claimed operator.
+struct ArgumentListing {
+  std::vector<std::uint32_t> positions;  // of the parameters that are asked for
+  std::vector<Value> tuples;             // their values, for each application that agrees with the claim
+};
+
 struct SuccessorRequest {
   const ClaimedAction* claim = nullptr;
   // Values that the next state is known to have, by slot; null entries are free. They act
@@ -155,6 +161,8 @@ struct SuccessorRequest {
   // Who looks for one step that is known: a disjunct that would have to list a set without end is passed over, and its
   // error left here. Requires: all variables are pinned.
   std::optional<EvalError>* passed_over = nullptr;
+  // The search lists the arguments of the claimed operator in place of its steps, and visits no successor.
+  ArgumentListing* listing = nullptr;
 };
 
 // How often an expression that is a truth value by its place was evaluated, and held: in an action, for some way on.

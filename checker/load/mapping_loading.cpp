@@ -3,10 +3,74 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "checker/program/expr_editor.h"
+#include "tla/resolve/expr_parts.h"
+
 namespace kelpie::load {
 
 namespace fs = std::filesystem;
 using tla::DiagnosticKind;
+
+namespace {
+
+// `spec` with the definitions of a mapping module that extends it, under the ids that they have there, but with the
+// names and variables of `spec` alone. A variable of the mapping becomes a name without a value.
+std::shared_ptr<const resolve::ResolvedSpec> WithDefinitionsOf(const resolve::ResolvedSpec& module,
+                                                               const resolve::ResolvedSpec& spec) {
+  auto merged = std::make_shared<resolve::ResolvedSpec>(module);
+  merged->name = spec.name;
+  merged->file = spec.file;
+  merged->module_files = spec.module_files;
+  merged->variables = spec.variables;
+  std::erase_if(merged->top_level, [&](const auto& named) { return !spec.FindDefinition(named.first); });
+  for (resolve::Expr& e : merged->exprs) {
+    if (e.kind != resolve::ExprKind::kVariable) continue;
+    const std::string& name = module.variables[e.variable.index].name;
+    if (const auto in_spec = spec.FindVariable(name)) {
+      e.variable = *in_spec;
+      continue;
+    }
+    e.kind = resolve::ExprKind::kLocal;
+    e.local = {static_cast<std::uint32_t>(merged->local_names.size())};
+    merged->local_names.push_back(name);
+  }
+  // A string of a rule must not keep the same word in a log from standing for a model value.
+  for (const resolve::Definition& definition : module.definitions) {
+    if (definition.module != module.name || definition.is_local || definition.level == resolve::Level::kConstant) continue;
+    std::vector<resolve::ExprId> open = {definition.body};
+    std::vector<resolve::ExprId> strings;
+    bool reads_line = false;
+    while (!open.empty()) {
+      const resolve::ExprId id = open.back();
+      open.pop_back();
+      const resolve::Expr& e = module.expr(id);
+      if (e.kind == resolve::ExprKind::kString) strings.push_back(id);
+      reads_line = reads_line || e.kind != merged->expr(id).kind;
+      resolve::ForEachPart(e, [&](resolve::ExprId part) { open.push_back(part); });
+    }
+    for (const resolve::ExprId id : strings) {
+      if (reads_line) merged->exprs[id.index].text.clear();
+    }
+  }
+  return merged;
+}
+
+// `program` with the variables that only the mapping declares, but for `event`.
+std::shared_ptr<const program::Program> Carrying(std::shared_ptr<const program::Program> program,
+                                                 const resolve::ResolvedSpec& module) {
+  std::optional<program::ExprEditor> editor;
+  for (const resolve::Variable& variable : module.variables) {
+    if (variable.name == "event" || program->spec->FindVariable(variable.name)) continue;
+    if (!editor) editor.emplace(*program);
+    const resolve::ExprId name = editor->Variable(editor->AddVariable(variable.name, variable.span), variable.span);
+    const resolve::ExprId none = editor->Add({.kind = resolve::ExprKind::kString, .text = observe::kNoValueYet});
+    editor->program()->init.push_back(editor->Add(resolve::Builtin::kEqual, {name, none}, variable.span));
+    ++editor->program()->carried_count;
+  }
+  return editor ? editor->program() : std::move(program);
+}
+
+}  // namespace
 
 MappingFiles::MappingFiles(const std::vector<std::string>& files, const std::vector<std::string>& spec_files,
                            const std::string& trace_path, tla::SourceMap& sources, tla::Diagnostics& diagnostics) {
@@ -67,6 +131,35 @@ std::vector<std::string> MappingFiles::ModulesFor(const std::string& spec_name) 
   const auto found =
       std::find_if(modules_.begin(), modules_.end(), [&](const Module& one) { return one.spec_name == spec_name; });
   return found == modules_.end() ? std::vector<std::string>() : found->module->module_files;
+}
+
+LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::string& config,
+                                     const std::set<std::string>& constants_supplied, tla::SourceMap& sources,
+                                     tla::Diagnostics& diagnostics, const std::vector<std::string>& library) const {
+  const auto mapping = std::ranges::find(modules_, fs::path(spec_file).stem().string(), &Module::spec_name);
+  if (mapping == modules_.end())
+    return load::LoadProgram(spec_file, config, true, constants_supplied, sources, diagnostics, library);
+  const resolve::ResolvedSpec& module = *mapping->module;
+  const std::string own_config = config.empty() ? DefaultConfig(module.file, true) : "";
+  const bool is_own_used =
+      !own_config.empty() && (DefaultConfig(spec_file, true).empty() || module.FindDefinition("LogFields"));
+  const tla::Diagnostics before = diagnostics;
+  LoadedSpec loaded = load::LoadProgram(spec_file, is_own_used ? own_config : config, true, constants_supplied, sources,
+                                        diagnostics, library);
+  loaded.mapping_config = own_config;
+  if (!loaded.program && !loaded.config_file.empty()) {
+    // The model file may name definitions of the mapping.
+    tla::Diagnostics second = before;
+    resolve::ModelOptions options;
+    options.constants_supplied = constants_supplied;
+    const auto spec = resolve::LoadSpec(spec_file, {.library_paths = library}, sources, second);
+    if (!spec) return loaded;
+    const auto model = resolve::LoadModel(loaded.config_file, module, options, sources, second);
+    if (model) loaded.program = MakeProgram(WithDefinitionsOf(module, *spec), model, true, second);
+    diagnostics = std::move(second);
+  }
+  if (loaded.program) loaded.program = Carrying(std::move(loaded.program), module);
+  return loaded;
 }
 
 std::unique_ptr<observe::Mapping> MappingFiles::Bind(const LoadedSpec& loaded, const trace::Header& header,

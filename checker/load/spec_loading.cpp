@@ -14,8 +14,6 @@ namespace kelpie::load {
 
 namespace fs = std::filesystem;
 
-namespace {
-
 std::string DefaultConfig(const std::string& spec_file, bool for_trace) {
   fs::path base(spec_file);
   std::error_code error;
@@ -26,6 +24,8 @@ std::string DefaultConfig(const std::string& spec_file, bool for_trace) {
   const fs::path config = fs::path(base).replace_extension(".cfg");
   return fs::exists(config, error) ? config.string() : std::string();
 }
+
+namespace {
 
 // Who misses a constant's value is told which model file was looked for.
 std::shared_ptr<const resolve::Model> ModelWithoutFile(const std::string& spec_file, const resolve::ResolvedSpec& spec,
@@ -57,15 +57,20 @@ LoadedSpec LoadProgram(const std::string& spec_file, const std::string& config, 
   const auto model = loaded.config_file.empty()
                          ? ModelWithoutFile(spec_file, *spec, options, sources, diagnostics)
                          : resolve::LoadModel(loaded.config_file, *spec, options, sources, diagnostics);
-  if (!model) return loaded;
-  const auto built = program::BuildProgram(spec, model, diagnostics);
-  if (!built) return loaded;
+  if (model) loaded.program = MakeProgram(spec, model, for_trace, diagnostics);
+  return loaded;
+}
+
+std::shared_ptr<const program::Program> MakeProgram(std::shared_ptr<const resolve::ResolvedSpec> spec,
+                                                    std::shared_ptr<const resolve::Model> model, bool for_trace,
+                                                    tla::Diagnostics& diagnostics) {
+  const auto built = program::BuildProgram(std::move(spec), std::move(model), diagnostics);
+  if (!built) return nullptr;
   auto program = std::make_shared<program::Program>(*built);
   program->words_as_read = eval::WordsAsRead(*program);
   program->draws_are_choices = for_trace;
   if (for_trace) program::ExtractSafetyParts(*program);
-  loaded.program = std::move(program);
-  return loaded;
+  return program;
 }
 
 // An algorithm in a comment is nothing until it was translated, and exploring nothing finds no error. What is explored

@@ -18,6 +18,7 @@ struct LoadedSpec {
   std::string spec_file;
   std::string config_file;  // empty: no model file, the default behavior
   std::shared_ptr<const program::Program> program;
+  std::string mapping_config = {};  // the model file beside a mapping, used or not; empty: none was looked for or found
 };
 
 // `config`: empty for the default beside the module: F.trace.cfg (only when `for_trace`), then
@@ -26,6 +27,14 @@ struct LoadedSpec {
 [[nodiscard]] LoadedSpec LoadProgram(const std::string& spec_file, const std::string& config, bool for_trace,
                                      const std::set<std::string>& constants_supplied, tla::SourceMap& sources,
                                      tla::Diagnostics& diagnostics, const std::vector<std::string>& library = {});
+
+// The model file beside a module, as LoadProgram finds it; empty: there is none.
+[[nodiscard]] std::string DefaultConfig(const std::string& spec_file, bool for_trace);
+
+// The last part of LoadProgram.
+[[nodiscard]] std::shared_ptr<const program::Program> MakeProgram(std::shared_ptr<const resolve::ResolvedSpec> spec,
+                                                                  std::shared_ptr<const resolve::Model> model,
+                                                                  bool for_trace, tla::Diagnostics& diagnostics);
 
 // Adds an error if the specification has a PlusCal algorithm and no translation of it.
 void ReportUntranslated(const LoadedSpec& loaded, const tla::SourceMap& sources, tla::Diagnostics& diagnostics);

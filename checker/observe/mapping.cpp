@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "checker/observe/observer.h"
+#include "checker/observe/log_init.h"
 #include "trace/value/reserved_names.h"
 
 namespace kelpie::observe {
@@ -13,10 +13,32 @@ using resolve::Expr;
 using resolve::ExprKind;
 using tla::DiagnosticKind;
 
+// `Mapping` or `HiddenStep`.
+struct Mapping::Action {
+  Action(MappingFormula expanded, MappedStates& states) : formula(std::move(expanded)), selector(formula, states) {}
+
+  MappingFormula formula;
+  BranchSelector selector;
+  std::map<Branch, std::shared_ptr<const BranchPlan>> plans;
+};
+
 namespace {
 
-eval::EvalError Refuse(std::string message, const tla::Span& span, std::string hint = {}) {
-  return {eval::ErrorKind::kUnsupported, std::move(message), span, std::move(hint), {}};
+// Null: the mapping module itself does not define it.
+const resolve::Definition* OptionalDefinition(const Program& module, std::string_view name) {
+  const auto id = module.spec->FindDefinition(name);
+  return id && module.spec->definition(*id).module == module.spec->name ? &module.spec->definition(*id) : nullptr;
+}
+
+// Adds to "the line has no field x" the fields that it has.
+eval::EvalError WithFieldsOf(const trace::Event& event, eval::EvalError error) {
+  constexpr std::size_t kNamesMax = 12;
+  if (!error.message.starts_with("the line has no field") || event.claims.size() != 1) return error;
+  const auto& fields = event.claims.front().args.named;
+  for (std::size_t i = 0; i < std::min(fields.size(), kNamesMax); ++i)
+    error.message += (i == 0 ? "; it has " : ", ") + fields[i].first;
+  if (fields.size() > kNamesMax) error.message += ", ...";
+  return error;
 }
 
 }  // namespace
@@ -24,64 +46,83 @@ eval::EvalError Refuse(std::string message, const tla::Span& span, std::string h
 std::unique_ptr<Mapping> Mapping::Make(std::shared_ptr<const Program> spec, std::shared_ptr<const Program> module,
                                        const trace::Header& header, const eval::EvalOptions& options,
                                        tla::Diagnostics& diagnostics) {
+  const auto event = module->spec->FindVariable("event");
+  if (!event) {
+    diagnostics.Add(DiagnosticKind::kUndefinedName, {},
+                    {.found = "event", .hint = "a mapping module declares VARIABLE event: the event at hand"});
+    return nullptr;
+  }
+  if (!module->spec->FindDefinition("Mapping")) {
+    diagnostics.Add(DiagnosticKind::kUndefinedName, module->spec->variables[event->index].span,
+                    {.found = "Mapping", .hint = "its disjuncts say which action each event is"});
+    return nullptr;
+  }
   auto constants = ReadConstants(*module, header);
-  std::unique_ptr<Mapping> mapping(new Mapping(std::move(spec), std::move(module), header,
-                                               constants.ok() ? std::move(constants.value()) : eval::ConstantValues(),
-                                               options));
-  if (!mapping->CheckModule(diagnostics)) return nullptr;
-  mapping->rules_ =
-      std::make_shared<const std::vector<Rule>>(ReadRules(*mapping->spec_, *mapping->module_, diagnostics));
-  mapping->taken_.assign(mapping->rules_->size(), 0);
-  mapping->ReadHidden(diagnostics);
-  mapping->FindUsedFields();
+  std::unique_ptr<Mapping> mapping(new Mapping(std::move(spec), std::move(module), header));
+  mapping->Compile(constants.ok() ? std::move(constants.value()) : eval::ConstantValues(), options, diagnostics);
   return diagnostics.has_errors() ? nullptr : std::move(mapping);
 }
 
 Mapping::Mapping(std::shared_ptr<const Program> spec, std::shared_ptr<const Program> module,
-                 const trace::Header& header, eval::ConstantValues constants, const eval::EvalOptions& options)
+                 const trace::Header& header)
     : spec_(std::move(spec)),
-      claimed_spec_(ClaimedSpec(*spec_, header)),
       module_(std::move(module)),
-      states_(std::make_shared<MappedStates>(*spec_, module_, std::move(constants), options)),
-      evaluator_(states_->evaluator()),
+      observer_(spec_, header),
       names_(ModelValueNames(*spec_, header)) {
-  state_.resize(module_->spec->variables.size());
+  FindUsedFields();
 }
 
-bool Mapping::CheckModule(tla::Diagnostics& diagnostics) {
-  const resolve::ResolvedSpec& module = *module_->spec;
-  const auto event = module.FindVariable("event");
-  if (!event) {
-    diagnostics.Add(DiagnosticKind::kUndefinedName, {},
-                    {.found = "event", .hint = "a mapping module declares VARIABLE event: the event at hand"});
-    return false;
+Mapping::~Mapping() = default;
+
+void Mapping::Compile(eval::ConstantValues constants, const eval::EvalOptions& options, tla::Diagnostics& diagnostics) {
+  const auto fail = [&](const tla::Span& span, std::string found, std::string rule) {
+    diagnostics.Add(DiagnosticKind::kLevel, span, {.found = std::move(found), .expected = std::move(rule)});
+  };
+  const resolve::Definition& mapping = module_->spec->definition(*module_->spec->FindDefinition("Mapping"));
+  const resolve::Definition* const hidden_step = OptionalDefinition(*module_, "HiddenStep");
+  const resolve::Definition* const log_init = OptionalDefinition(*module_, "LogInit");
+  for (const resolve::Definition* definition : {&mapping, hidden_step, log_init}) {
+    if (definition == nullptr || definition->parameters.empty()) continue;
+    return fail(definition->name_span, definition->name + " has parameters", "it reads the line from `event`");
   }
-  event_slot_ = event->index;
-  for (std::uint32_t slot = 0; slot < module.variables.size(); ++slot) {
-    if (slot == event_slot_ || spec_->spec->FindVariable(module.variables[slot].name)) continue;
-    diagnostics.Add(DiagnosticKind::kLevel, module.variables[slot].span,
-                    {.found = module.variables[slot].name + " is a variable of the mapping module alone",
-                     .expected = "a mapping has no state of its own; its one variable more is `event`"});
+  span_ = mapping.name_span;
+  program::ExprEditor editor(*module_);
+  UseFinder uses(*spec_, *editor.program());
+  MappingFormula rules = ExpandMapping(*spec_, editor, uses, mapping.body, diagnostics);
+  std::optional<MappingFormula> hidden;
+  if (hidden_step != nullptr) hidden = ExpandMapping(*spec_, editor, uses, hidden_step->body, diagnostics);
+  if (!diagnostics.has_errors() && uses.Of(mapping.body).state.empty()) {
+    fail(module_->expr(mapping.body).span, "this rule says nothing of " + spec_->spec->name,
+         "a rule claims an action or shows variables; events that no rule takes are ignored anyway");
   }
-  const auto mapping = module.FindDefinition("Mapping");
-  if (mapping) {
-    span_ = module.definition(*mapping).name_span;
-  } else {
-    diagnostics.Add(DiagnosticKind::kUndefinedName, module.variables[event_slot_].span,
-                    {.found = "Mapping", .hint = "its disjuncts say which action each event is"});
+  if (log_init != nullptr && log_init->level > resolve::Level::kState)
+    fail(log_init->name_span, "LogInit is no predicate about one state", "write it without primes, as Init is");
+  if (diagnostics.has_errors()) return;
+  constants_ = constants;
+  states_ = std::make_shared<MappedStates>(editor.program(), std::move(uses), std::move(constants), options);
+  taken_.assign(rules.rules.size(), 0);
+  rules_ = std::make_unique<Action>(std::move(rules), *states_);
+  ReadHidden(diagnostics);
+  if (log_init != nullptr) {
+    log_init_ = log_init->body;
+    start_ = std::make_shared<LogStart>();
   }
-  return !diagnostics.has_errors();
+  frame_ = states_->Frame(Value::Sequence({}));
+  if (!hidden) return;
+  hidden_step_ = std::make_unique<Action>(std::move(*hidden), *states_);
+  auto last = SayHiddenStep();
+  if (!last.ok()) return fail(last.error().span, last.error().message, last.error().hint);
+  last_hidden_step_ = std::move(last.value());
 }
 
 // Hidden == [Renew |-> 3, Tick |-> 1]
 void Mapping::ReadHidden(tla::Diagnostics& diagnostics) {
-  const auto id = module_->spec->FindDefinition("Hidden");
-  if (!id || module_->spec->definition(*id).module != module_->spec->name) return;
-  const auto& definition = module_->spec->definition(*id);
+  const resolve::Definition* const definition = OptionalDefinition(*module_, "Hidden");
+  if (definition == nullptr) return;
   const auto fail = [&](const tla::Span& span, std::string found, std::string rule) {
     diagnostics.Add(DiagnosticKind::kLevel, span, {.found = std::move(found), .expected = std::move(rule)});
   };
-  const Expr& e = module_->expr(definition.body);
+  const Expr& e = module_->expr(definition->body);
   if (e.kind != ExprKind::kRecord) {
     return fail(e.span, "Hidden is no record",
                 "it names actions and how often each may happen unreported between two events: [Renew |-> 3]");
@@ -93,7 +134,7 @@ void Mapping::ReadHidden(tla::Diagnostics& diagnostics) {
       continue;
     }
     constexpr std::int64_t kTimesMax = 1000;
-    const auto times = evaluator_.Evaluate(e.operands[i]);
+    const auto times = states_->evaluator().Evaluate(e.operands[i]);
     const bool is_number =
         times.ok() && times.value().is_int() && times.value().as_int() > 0 && times.value().as_int() <= kTimesMax;
     if (!is_number) {
@@ -107,7 +148,9 @@ void Mapping::ReadHidden(tla::Diagnostics& diagnostics) {
 
 void Mapping::FindUsedFields() {
   const resolve::ResolvedSpec& module = *module_->spec;
-  const auto is_event = [&](const Expr& e) { return e.kind == ExprKind::kVariable && e.variable.index == event_slot_; };
+  const auto is_event = [&](const Expr& e) {
+    return e.kind == ExprKind::kVariable && module.variables[e.variable.index].name == "event";
+  };
   std::set<std::string> used;
   std::ptrdiff_t others = std::count_if(module.exprs.begin(), module.exprs.end(), is_event);
   for (const Expr& e : module.exprs) {
@@ -118,107 +161,177 @@ void Mapping::FindUsedFields() {
   events_.emplace(others == 0 ? std::optional(std::move(used)) : std::nullopt, names_);
 }
 
-eval::Result<const Rule*> Mapping::FindRule() {
-  const Rule* found = nullptr;
-  for (std::size_t i = 0; i < rules_->size(); ++i) {
-    const Rule& rule = (*rules_)[i];
-    bool is_taken = true;
-    for (std::size_t c = 0; c < rule.event_conditions.size() && is_taken; ++c) {
-      const eval::Result<bool> holds = evaluator_.Holds(rule.event_conditions[c], &state_, &state_);
-      if (!holds.ok()) return holds.error();
-      is_taken = holds.value();
-    }
-    if (!is_taken) continue;
-    if (found != nullptr) {
-      return Refuse("two rules take this event: this one and that of line " + std::to_string(found->span.line),
-                    rule.span, "make their conditions about `event` exclude each other");
-    }
-    found = &rule;
-    ++taken_[i];
-  }
-  return found;
+eval::Status Mapping::ReadLine(const trace::Event& event) {
+  Result<Value> value = events_->Make(event, observer_.claimed_spec());
+  if (!value.ok())
+    return UnsupportedForm("the event has no value: " + value.error().message, span_, value.error().hint);
+  states_->SetEvent(frame_, std::move(value.value()));
+  if (!start_ || !start_->states.empty()) return std::nullopt;
+  return FindLogStart(*states_, constants_, log_init_, frame_, *start_);
 }
 
-eval::Result<trace::Value> Mapping::Evaluate(ExprId expr) {
-  const eval::Result<Value> value = evaluator_.Evaluate(expr, &state_, &state_);
-  return value.ok() ? eval::Result<trace::Value>(ToTrace(value.value())) : value.error();
-}
-
-eval::Status Mapping::Say(const RuleStep& rule, trace::Claim& claim) {
-  claim.action = rule.action;
-  for (const auto& [parameter, argument] : rule.arguments) {
-    eval::Result<trace::Value> value = Evaluate(argument);
-    if (!value.ok()) return value.error();
-    claim.args.named.emplace_back(parameter, std::move(value.value()));
-  }
-  for (const RuleFact& fact : rule.facts) {
-    trace::Location place{fact.path.variable, {}};
-    for (const RulePath::Step& step : fact.path.steps) {
-      eval::Result<trace::Value> at = step.expr.is_valid() ? Evaluate(step.expr) : trace::Value::String(step.field);
-      if (!at.ok()) return at.error();
-      place.path.push_back(std::move(at.value()));
+eval::Status Mapping::Select(Action& action) {
+  constexpr std::size_t kPlansMax = 2 * BranchSelector::kBranchesMax;  // memory stays flat whatever lines come
+  plans_.clear();
+  if (eval::Status error = action.selector.Select(frame_)) return error;
+  if (action.plans.size() > kPlansMax) action.plans.clear();
+  for (const Branch& branch : action.selector.branches()) {
+    auto known = action.plans.find(branch);
+    if (known == action.plans.end()) {
+      eval::Result<BranchPlan> plan = PlanBranch(*spec_, *states_, action.formula, branch);
+      if (!plan.ok()) return plan.error();
+      known = action.plans.emplace(branch, std::make_shared<const BranchPlan>(std::move(plan.value()))).first;
     }
-    eval::Result<trace::Value> value = Evaluate(fact.value);
-    if (!value.ok()) return value.error();
-    if (fact.path.is_after) {
-      claim.updates.push_back({std::move(place), trace::UpdateOp::kSet, std::move(value.value())});
-    } else {
-      claim.reads.push_back({std::move(place), std::move(value.value())});
-    }
+    plans_.push_back(known->second);
   }
   return std::nullopt;
 }
 
-eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event) {
-  using Kind = trace::EventKind;
-  const std::string& name = claimed_spec_;
-  const Rule* rule = nullptr;
-  if (event.kind == Kind::kStep || event.kind == Kind::kObserve || event.kind == Kind::kInit) {
-    Result<Value> value = events_->Make(event, name);
-    if (!value.ok()) return Refuse("the event has no value: " + value.error().message, span_, value.error().hint);
-    state_[event_slot_] = std::move(value.value());
-    const eval::Result<const Rule*> found = FindRule();
-    if (!found.ok()) return found.error();
-    rule = found.value();
+// Leaves out what has no value, and returns the first such failure.
+std::optional<StateTerms::Failure> Mapping::Claim(const PlannedStep& step, trace::Claim& claim) {
+  std::optional<StateTerms::Failure> failure;
+  bool is_whole = true;
+  const auto evaluate = [&](ExprId expr) {
+    const eval::Result<Value> value = states_->Evaluate(expr, frame_, frame_);
+    if (value.ok()) return ToTrace(value.value());
+    is_whole = false;
+    if (!failure) failure = {value.error(), expr};
+    return trace::Value::Unknown();
+  };
+  claim.action = step.action;
+  for (const auto& [parameter, argument] : step.arguments) claim.args.named.emplace_back(parameter, evaluate(argument));
+  for (const RuleFact& fact : step.facts) {
+    is_whole = true;
+    trace::Location place{module_->spec->variables[fact.path.slot].name, {}};
+    for (const RulePath::Step& index : fact.path.steps)
+      place.path.push_back(index.expr.is_valid() ? evaluate(index.expr) : trace::Value::String(index.field));
+    trace::Value value = evaluate(fact.value);
+    if (!is_whole) continue;
+    if (fact.path.is_after) {
+      claim.updates.push_back({std::move(place), trace::UpdateOp::kSet, std::move(value)});
+    } else {
+      claim.reads.push_back({std::move(place), std::move(value)});
+    }
   }
-  SaidEvent result{event, {}};
-  trace::Event& said = result.event;
-  if (rule == nullptr) {
-    // An operation is read when it is whole: until then nobody knows which rule takes it.
-    const bool is_part = event.kind == Kind::kCall || event.kind == Kind::kReturn;
-    std::erase_if(said.claims, [&](const trace::Claim& claim) {
-      return claim.spec != name && !(is_part && claim.spec.empty() && claim.steps.empty());
-    });
-    return result;
+  return failure;
+}
+
+eval::Status Mapping::SayClaim(const std::shared_ptr<const BranchPlan>& plan, bool may_stutter, SaidEvent& said) {
+  trace::Claim& claim = said.event.claims.front();
+  const bool is_one = plan->steps.size() == 1;
+  for (std::size_t i = 0; i < plan->steps.size(); ++i) {
+    const PlannedStep& step = plan->steps[i];
+    std::optional<StateTerms::Failure> failure = Claim(step, is_one ? claim : claim.steps.emplace_back());
+    if (failure && !states_->IsEmptyChoice(failure->error)) return std::move(failure->error);
+    if (!failure && !step.is_computed()) continue;
+    said.terms.steps.resize(plan->steps.size());
+    said.terms.steps[i] = std::make_shared<const StateTerms>(states_, std::shared_ptr<const PlannedStep>(plan, &step),
+                                                             frame_, std::move(failure));
   }
-  if (event.kind == Kind::kInit && !rule->is_observation) {
-    return Refuse("an event of kind init is taken for a step", rule->span, "it shows the initial state: x = event...");
-  }
-  if (event.kind != Kind::kInit) said.kind = rule->is_observation ? Kind::kObserve : Kind::kStep;
-  said.claims.assign(1, trace::Claim{});
-  trace::Claim& claim = said.claims.front();
-  claim.spec = name;
-  const bool is_one = rule->steps.size() == 1;
-  for (std::size_t i = 0; i < rule->steps.size(); ++i) {
-    const RuleStep& step = rule->steps[i];
-    if (const eval::Status status = Say(step, is_one ? claim : claim.steps.emplace_back())) return *status;
-    if (step.terms.empty()) continue;
-    result.terms.resize(rule->steps.size());
-    const std::shared_ptr<const RuleTerms> terms(rules_, &step.terms);
-    result.terms[i] = std::make_shared<const StateTerms>(states_, terms, state_[event_slot_]);
-  }
-  const auto allows_stutter = [](const trace::Claim& own) { return trace::WithoutStutter(own.action).has_value(); };
-  if (is_one && said.kind == Kind::kStep &&
-      (rule->may_stutter || std::any_of(event.claims.begin(), event.claims.end(), allows_stutter))) {
+  if (plan->steps.front().is_observation) {
+    if (said.event.kind != trace::EventKind::kInit) said.event.kind = trace::EventKind::kObserve;
+  } else if (is_one && may_stutter) {
     claim.action = trace::WithStutter(claim.action);
   }
-  return result;
+  return std::nullopt;
+}
+
+eval::Result<std::shared_ptr<const StateTerms>> Mapping::SayBranches(bool may_stutter) {
+  StateTerms::Branches branches;
+  for (const std::shared_ptr<const BranchPlan>& plan : plans_) {
+    std::vector<ObservedStep>& steps = branches.emplace_back();
+    for (const PlannedStep& planned : plan->steps) {
+      trace::Claim claim;
+      std::optional<StateTerms::Failure> failure = Claim(planned, claim);
+      ObservedStep& step = steps.emplace_back();
+      if (const std::optional<BadInput> bad = observer_.ObserveMapped(claim, step))
+        return UnsupportedForm(bad->message, span_, bad->hint);
+      step.may_stutter = may_stutter && plan->steps.size() == 1;
+      step.terms = std::make_shared<const StateTerms>(states_, std::shared_ptr<const PlannedStep>(plan, &planned),
+                                                      frame_, std::move(failure));
+    }
+  }
+  return std::make_shared<const StateTerms>(std::move(branches));
+}
+
+eval::Result<std::shared_ptr<const ObservedStep>> Mapping::SayHiddenStep() {
+  if (eval::Status error = Select(*hidden_step_)) return std::move(*error);
+  if (std::ranges::any_of(plans_, [](const auto& plan) { return plan->steps.size() > 1 || plan->assigns; })) {
+    return UnsupportedForm("HiddenStep uses \\cdot, or primes a variable of the mapping",
+                           module_->spec->definition(*module_->spec->FindDefinition("HiddenStep")).name_span,
+                           "it says which single steps of Next may go unreported");
+  }
+  auto terms = SayBranches(false);
+  if (!terms.ok()) return terms.error();
+  return std::make_shared<const ObservedStep>(ObservedStep{.terms = std::move(terms.value())});
+}
+
+eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event) {
+  using Kind = trace::EventKind;
+  const std::string& name = observer_.claimed_spec();
+  const bool is_read = event.kind == Kind::kStep || event.kind == Kind::kObserve || event.kind == Kind::kInit;
+  // An operation is read when it is whole: until then nobody knows which rule takes it.
+  const bool is_part = event.kind == Kind::kCall || event.kind == Kind::kReturn;
+  SaidEvent said{event, {}};
+  plans_.clear();
+  if (is_read || (start_ && start_->states.empty())) {
+    if (eval::Status error = ReadLine(event)) return WithFieldsOf(event, std::move(*error));
+  }
+  if (is_read && hidden_step_) {
+    auto hidden = SayHiddenStep();
+    if (!hidden.ok()) return WithFieldsOf(event, hidden.error());
+    said.terms.hidden = std::move(hidden.value());
+  }
+  if (eval::Status error = is_read ? Select(*rules_) : std::nullopt) return WithFieldsOf(event, std::move(*error));
+  if (plans_.empty()) {
+    std::erase_if(said.event.claims, [&](const trace::Claim& claim) {
+      return claim.spec != name && !(is_part && claim.spec.empty() && claim.steps.empty());
+    });
+    if (is_read && said.event.claims.empty()) said.ignored_kind = rules_->selector.KindOfLine();
+    return said;
+  }
+  for (std::size_t i = 0; i < taken_.size(); ++i) taken_[i] += rules_->selector.Takes(rules_->formula.rules[i]) ? 1 : 0;
+  if (event.kind == Kind::kInit) {
+    const auto is_shown = [](const auto& plan) {
+      return plan->steps.size() == 1 && plan->steps.front().is_observation && !plan->assigns;
+    };
+    if (!std::ranges::all_of(plans_, is_shown))
+      return UnsupportedForm("an event of kind init is taken for a step", span_,
+                             "it shows the initial state: x = event...");
+  } else {
+    said.event.kind = Kind::kStep;
+  }
+  said.terms.is_mapped = true;
+  said.event.claims.assign(1, trace::Claim{});
+  said.event.claims.front().spec = name;
+  const bool may_stutter =
+      std::ranges::any_of(event.claims, [](const auto& own) { return trace::WithoutStutter(own.action).has_value(); });
+  if (plans_.size() == 1 && plans_.front()->is_claim) {
+    if (eval::Status error = SayClaim(plans_.front(), may_stutter, said)) return WithFieldsOf(event, std::move(*error));
+    return said;
+  }
+  auto branches = SayBranches(may_stutter);
+  if (!branches.ok()) return branches.error();
+  said.terms.steps.push_back(std::move(branches.value()));
+  return said;
+}
+
+void Mapping::NoteIgnored(const std::string& kind, const std::string& file, std::uint64_t line) {
+  constexpr std::size_t kKindsMax = 20;
+  if (kind.empty()) return;
+  auto known = std::ranges::find(ignored_, kind, &IgnoredLines::kind);
+  if (known == ignored_.end()) {
+    if (ignored_.size() <= kKindsMax)
+      ignored_.push_back({ignored_.size() < kKindsMax ? kind : "other values", 0, file, line});
+    known = ignored_.end() - 1;
+  }
+  ++known->count;
 }
 
 std::vector<tla::Span> Mapping::UnusedRules() const {
   std::vector<tla::Span> unused;
   for (std::size_t i = 0; i < taken_.size(); ++i) {
-    if (taken_[i] == 0) unused.push_back((*rules_)[i].span);
+    if (taken_[i] == 0) unused.push_back(rules_->formula.rules[i].span);
   }
   return unused;
 }

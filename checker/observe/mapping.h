@@ -3,13 +3,13 @@
 //   auto mapping = Mapping::Make(spec, module, header, options, diagnostics);
 //   eval::Result<SaidEvent> said = mapping->Translate(event);
 //
-// The module extends the spec and declares `VARIABLE event`; docs/mappings.md is for those who write one,
-// mapping_rules.h says how its formula `Mapping` is read. `Hidden == [Renew |-> 3]` names actions that may happen
-// unreported, and how often between two events. Invariants: an event is taken by one rule at most; what comes out is an
-// event as Observer reads it by name, and beside it what can only be said of a state. Cost: the conditions of all
-// rules.
+// The module extends the spec and declares `VARIABLE event`; docs/mappings.md is for those who write one. Its action
+// `Mapping` is expanded once (mapping_formula.h). For each line the conditions select branches (branch_selector.h),
+// and each distinct branch is planned once (branch_plan.h). What comes out is an event as Observer reads it by name,
+// and beside it what can only be said of a state (state_terms.h).
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -18,7 +18,7 @@
 
 #include "checker/eval/evaluator.h"
 #include "checker/observe/event_value.h"
-#include "checker/observe/mapping_rules.h"
+#include "checker/observe/observer.h"
 #include "checker/observe/state_terms.h"
 
 namespace kelpie::observe {
@@ -26,55 +26,78 @@ namespace kelpie::observe {
 struct SaidEvent {
   trace::Event event;
   EventTerms terms;
+  std::string ignored_kind = {};  // of a line that the mapping ignores: what set it apart
 };
 
 class Mapping {
  public:
-  // Nothing exactly when it added an error.
+  // Nothing exactly when it added an error. Requires: `spec` carries the mapping's own variables.
   [[nodiscard]] static std::unique_ptr<Mapping> Make(std::shared_ptr<const Program> spec,
                                                      std::shared_ptr<const Program> module, const trace::Header& header,
                                                      const eval::EvalOptions& options, tla::Diagnostics& diagnostics);
+  ~Mapping();
 
   // The event with one claim, by the names of the spec; where no rule takes it, with the claims that name the spec.
   // A call and its return stay as they are: what is translated is the operation, a step with what both say.
-  // An error of evaluation, or of an event that two rules take, has its place in the mapping module.
+  // An error has its place in the mapping module.
   [[nodiscard]] eval::Result<SaidEvent> Translate(const trace::Event& event);
 
   // Actions that may happen unreported, and how often between two events.
   [[nodiscard]] const std::vector<std::pair<std::string, std::uint32_t>>& hidden() const { return hidden_; }
+  // HiddenStep after the last line. Null: the module does not define it.
+  [[nodiscard]] const std::shared_ptr<const ObservedStep>& last_hidden_step() const { return last_hidden_step_; }
+  // The states of LogInit, which the first call of Translate fills in. Null: the module does not define it.
+  [[nodiscard]] std::shared_ptr<const LogStart> start() const { return start_; }
   // Places of rules that took no event so far.
   [[nodiscard]] std::vector<tla::Span> UnusedRules() const;
   // How many events each rule took, and that it did in a part of the trace that was checked before.
   [[nodiscard]] const std::vector<std::uint64_t>& taken() const { return taken_; }
-  void GoOnFrom(std::vector<std::uint64_t> taken) { (taken_ = std::move(taken)).resize(rules_->size()); }
-  [[nodiscard]] std::size_t rule_count() const { return rules_->size(); }
-  [[nodiscard]] const std::shared_ptr<const Program>& module() const { return module_; }
+  void GoOnFrom(std::vector<std::uint64_t> taken) {
+    taken.resize(taken_.size());
+    taken_ = std::move(taken);
+  }
+  // Counts a line by its SaidEvent::ignored_kind, unless that is empty.
+  void NoteIgnored(const std::string& kind, const std::string& file, std::uint64_t line);
+  // In the order of their first lines. Kinds beyond the first 20 are counted together.
+  [[nodiscard]] std::vector<IgnoredLines>& ignored() { return ignored_; }
+  [[nodiscard]] std::size_t rule_count() const { return taken_.size(); }
   [[nodiscard]] tla::Span span() const { return span_; }  // of the name `Mapping`
+  [[nodiscard]] const std::shared_ptr<const Program>& module() const { return module_; }
 
  private:
-  Mapping(std::shared_ptr<const Program> spec, std::shared_ptr<const Program> module, const trace::Header& header,
-          eval::ConstantValues constants, const eval::EvalOptions& options);
-  bool CheckModule(tla::Diagnostics& diagnostics);
+  struct Action;
+  using Plans = std::vector<std::shared_ptr<const BranchPlan>>;
+
+  Mapping(std::shared_ptr<const Program> spec, std::shared_ptr<const Program> module, const trace::Header& header);
+  void Compile(eval::ConstantValues constants, const eval::EvalOptions& options, tla::Diagnostics& diagnostics);
   void ReadHidden(tla::Diagnostics& diagnostics);
   void FindUsedFields();
-  // The rule that takes the event in state_; nullptr: none does.
-  eval::Result<const Rule*> FindRule();
-  eval::Status Say(const RuleStep& rule, trace::Claim& claim);
-  eval::Result<trace::Value> Evaluate(ExprId expr);
+  eval::Status ReadLine(const trace::Event& event);
+  // Into plans_: the branches that take the line in frame_.
+  eval::Status Select(Action& action);
+  std::optional<StateTerms::Failure> Claim(const PlannedStep& step, trace::Claim& claim);
+  eval::Status SayClaim(const std::shared_ptr<const BranchPlan>& plan, bool may_stutter, SaidEvent& said);
+  eval::Result<std::shared_ptr<const StateTerms>> SayBranches(bool may_stutter);
+  eval::Result<std::shared_ptr<const ObservedStep>> SayHiddenStep();
 
   std::shared_ptr<const Program> spec_;
-  std::string claimed_spec_;  // what claims for it name
   std::shared_ptr<const Program> module_;
-  std::shared_ptr<MappedStates> states_;
-  eval::Evaluator& evaluator_;  // of states_
+  Observer observer_;  // for the steps of branches, which point into it
   ValueReader names_;
-  std::shared_ptr<const std::vector<Rule>> rules_;  // what they say of states outlives this object
-  std::vector<std::uint64_t> taken_;                // by rule
   tla::Span span_;
-  std::uint32_t event_slot_ = 0;
-  std::optional<EventValues> events_;
-  eval::State state_;  // of the module: the event at hand, and nothing of the spec
+  std::shared_ptr<MappedStates> states_;
+  std::unique_ptr<Action> rules_;
+  std::unique_ptr<Action> hidden_step_;  // null: not defined
+  std::shared_ptr<const ObservedStep> last_hidden_step_;
   std::vector<std::pair<std::string, std::uint32_t>> hidden_;
+  ExprId log_init_;
+  eval::ConstantValues constants_;
+  std::shared_ptr<LogStart> start_;
+  std::vector<std::uint64_t> taken_;  // by rule
+  std::vector<IgnoredLines> ignored_;
+  std::optional<EventValues> events_;
+  eval::State frame_;  // with the line at hand
+  Plans plans_;
 };
 
 }  // namespace kelpie::observe

@@ -19,8 +19,28 @@
 namespace kelpie::observe {
 
 class StateTerms;
-// Of one event, by step; empty: the event tells all by itself.
-using EventTerms = std::vector<std::shared_ptr<const StateTerms>>;
+struct ObservedStep;
+
+// What a mapping adds to the claim of one event.
+struct EventTerms {
+  bool is_mapped = false;                                // a rule made the claim
+  std::vector<std::shared_ptr<const StateTerms>> steps;  // by step; empty: the claim has all
+  std::shared_ptr<const ObservedStep> hidden;            // HiddenStep before the event; null: not defined
+};
+
+// Lines of one kind that no rule of a mapping takes.
+struct IgnoredLines {
+  std::string kind;  // op = "tick"
+  std::uint64_t count = 0;
+  std::string file;  // of the first one; empty: it is an operation of several lines
+  std::uint64_t line = 0;
+};
+
+// The first states that a mapping's LogInit gives.
+struct LogStart {
+  std::vector<eval::State> states;  // empty until the first line is read
+  bool is_assumed = false;          // LogInit replaces a conjunct of Init
+};
 
 // A place in the state: a slot, and function arguments or fields below it.
 struct StatePath {
@@ -66,6 +86,7 @@ struct Observation {
   // One for a plain claim, several for `steps`; one without an action for an observation.
   std::vector<ObservedStep> steps;
   bool is_seen = false;  // false: the spec does not look at this event
+  std::shared_ptr<const ObservedStep> hidden;  // as in EventTerms
 };
 
 // A formula of a mapping that a step does not satisfy, with the values in it.

@@ -219,7 +219,7 @@ bool Observer::ReadFacts(const trace::Claim& claim, ObservedStep& step) {
     if (slot == nullptr) return false;
     if (is_closed) step.closed_slots.push_back(*slot);
   }
-  return CheckContradictions(step.reads) && CheckContradictions(step.updates);
+  return is_mapped_ || (CheckContradictions(step.reads) && CheckContradictions(step.updates));
 }
 
 bool Observer::ReadArguments(const trace::Claim& claim, const ClaimedOperator& claimed, eval::ClaimedAction& action) {
@@ -366,6 +366,24 @@ bool Observer::ReadEvent(const trace::Event& event, Observation& observation) {
 
 std::optional<BadInput> Observer::Observe(const trace::Event& event, Observation& out) {
   if (ReadEvent(event, out)) return std::nullopt;
+  return std::move(bad_);
+}
+
+std::optional<BadInput> Observer::Observe(const trace::Event& event, const EventTerms& terms, Observation& out) {
+  is_mapped_ = terms.is_mapped;
+  const bool is_read = ReadEvent(event, out);
+  is_mapped_ = false;
+  if (!is_read) return std::move(bad_);
+  for (std::size_t i = 0; i < terms.steps.size(); ++i) out.steps[i].terms = terms.steps[i];
+  out.hidden = terms.hidden;
+  return std::nullopt;
+}
+
+std::optional<BadInput> Observer::ObserveMapped(const trace::Claim& claim, ObservedStep& out) {
+  is_mapped_ = true;
+  const bool is_read = ReadClaim(claim, out);
+  is_mapped_ = false;
+  if (is_read) return std::nullopt;
   return std::move(bad_);
 }
 

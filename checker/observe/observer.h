@@ -37,6 +37,10 @@ class Observer {
   // The same into one that is there already, whose memory is used again. After an error, and of an event that is not
   // seen, its steps mean nothing.
   [[nodiscard]] std::optional<BadInput> Observe(const trace::Event& event, Observation& out);
+  // The same with what a mapping adds. Facts of a rule that contradict each other are no bad input: the rule is false.
+  [[nodiscard]] std::optional<BadInput> Observe(const trace::Event& event, const EventTerms& terms, Observation& out);
+  // One step of a mapping's branch.
+  [[nodiscard]] std::optional<BadInput> ObserveMapped(const trace::Claim& claim, ObservedStep& out);
   [[nodiscard]] const std::string& claimed_spec() const { return claimed_spec_; }
 
  private:
@@ -66,6 +70,7 @@ class Observer {
   NameTable<std::uint32_t> slots_;
   NameTable<std::unique_ptr<ClaimedOperator>> operators_;  // by the name that events use
   std::vector<std::vector<eval::Value>> spare_paths_;      // for their memory
+  bool is_mapped_ = false;                                 // the claim being read
   BadInput bad_;
 };
 

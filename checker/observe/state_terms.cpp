@@ -6,140 +6,97 @@ namespace kelpie::observe {
 
 using eval::State;
 using eval::Value;
-using resolve::Expr;
-using resolve::ExprKind;
 
-MappedStates::MappedStates(const Program& spec, std::shared_ptr<const Program> module, eval::ConstantValues constants,
-                           const eval::EvalOptions& options)
-    : module_(std::move(module)), evaluator_(module_, std::move(constants), options), event_slot_(0) {
-  const auto& variables = module_->spec->variables;
-  for (std::uint32_t slot = 0; slot < variables.size(); ++slot) {
-    const auto in_spec = spec.spec->FindVariable(variables[slot].name);
-    spec_slots_.push_back(in_spec ? std::optional(in_spec->index) : std::nullopt);
-    if (variables[slot].name == "event") event_slot_ = slot;
-  }
+StateTerms::StateTerms(std::shared_ptr<MappedStates> states, std::shared_ptr<const PlannedStep> plan, State frame,
+                       std::optional<Failure> failure)
+    : states_(std::move(states)), plan_(std::move(plan)), frame_(std::move(frame)), failure_(std::move(failure)) {}
+
+std::shared_ptr<const StateTerms> StateTerms::Solved(State frame) const {
+  auto solved = std::make_shared<StateTerms>(states_, plan_, std::move(frame), failure_);
+  solved->is_solved_ = true;
+  return solved;
 }
 
-State MappedStates::Make(const State& state, const Value& event) const {
-  State made(spec_slots_.size());
-  for (std::size_t slot = 0; slot < made.size(); ++slot) {
-    if (spec_slots_[slot]) made[slot] = state[*spec_slots_[slot]];
+eval::Status StateTerms::AddComputed(const State& state, ObservedStep& step, ExprId& culprit) const {
+  if (failure_) {
+    culprit = failure_->expr;
+    return failure_->error;
   }
-  made[event_slot_] = event;
-  return made;
+  eval::Status error;
+  const auto compute = [&](ExprId expr) {
+    if (error) return Value();
+    eval::Result<Value> value = states_->Evaluate(culprit = expr, state, state);
+    if (value.ok()) return std::move(value.value());
+    error = value.error();
+    return Value();
+  };
+  for (const RuleArgument& argument : plan_->computed_arguments) {
+    Value value = compute(argument.value);
+    // Repairs ask what else the event might have been, without its action.
+    if (step.action) step.action->parameters[argument.position] = std::move(value);
+  }
+  for (const RuleFact& fact : plan_->computed_facts) {
+    Fact& computed = step.updates.emplace_back();
+    computed.path.slot = states_->uses().SpecSlot(fact.path.slot);
+    for (const RulePath::Step& index : fact.path.steps)
+      computed.path.steps.push_back(index.expr.is_valid() ? compute(index.expr) : Value::String(index.field));
+    computed.pattern = Pattern::Exact(compute(fact.value));
+  }
+  return error;
 }
 
-StateTerms::StateTerms(std::shared_ptr<MappedStates> states, std::shared_ptr<const RuleTerms> terms, Value event)
-    : states_(std::move(states)), terms_(std::move(terms)), event_(std::move(event)) {}
-
-eval::Result<Fact> StateTerms::Compute(const RuleFact& fact, const State& before) const {
-  eval::Evaluator& evaluator = states_->evaluator();
-  Fact computed;
-  const auto slot = states_->module().spec->FindVariable(fact.path.variable);
-  computed.path.slot = *states_->spec_slots()[slot->index];
-  for (const RulePath::Step& step : fact.path.steps) {
-    eval::Result<Value> at =
-        step.expr.is_valid() ? evaluator.Evaluate(step.expr, &before, &before) : Value::String(step.field);
-    if (!at.ok()) return at.error();
-    computed.path.steps.push_back(std::move(at.value()));
+eval::Result<bool> StateTerms::Bind(const State& state, ObservedStep& step, ExprId& culprit) const {
+  eval::Status error;
+  for (std::size_t i = 0; !is_solved_ && i < plan_->goals.size(); ++i) {
+    const eval::Result<bool> holds = states_->Holds(culprit = plan_->goals[i].expr, state, state);
+    if (holds.ok() && !holds.value()) return false;
+    if (!holds.ok() && !error) error = holds.error();
   }
-  eval::Result<Value> value = evaluator.Evaluate(fact.value, &before, &before);
-  if (!value.ok()) return value.error();
-  computed.pattern = Pattern::Exact(std::move(value.value()));
-  return computed;
+  if (!error) error = AddComputed(state, step, culprit);
+  if (!error) return true;
+  if (states_->IsEmptyChoice(*error)) return false;
+  return std::move(*error);
 }
 
 eval::Result<std::optional<ObservedStep>> StateTerms::In(const State& before, const ObservedStep& step) const {
-  const State state = states_->Make(before, event_);
-  bool is_open = false;
-  for (const RuleTerms::Formula& formula : terms_->formulas) {
-    is_open = is_open || !formula.is_guard;
-    if (!formula.is_guard) continue;
-    const eval::Result<bool> holds = states_->evaluator().Holds(formula.expr, &state, &state);
-    if (!holds.ok()) return holds.error();
-    if (!holds.value()) return std::optional<ObservedStep>();
-  }
+  if (branches_) return UnsupportedForm("the line has several branches, and one was expected", {}, "");
   ObservedStep said = step;
-  said.formulas = is_open ? step.terms : nullptr;
+  said.formulas = plan_->formulas.empty() ? nullptr : step.terms;
   said.terms = nullptr;
-  for (const auto& [parameter, argument] : terms_->arguments) {
-    if (!said.action) break;  // somebody asks what else the event might have been
-    eval::Result<Value> value = states_->evaluator().Evaluate(argument, &state, &state);
-    if (!value.ok()) return value.error();
-    said.action->parameters[parameter] = std::move(value.value());
-  }
-  for (const RuleFact& fact : terms_->facts) {
-    eval::Result<Fact> computed = Compute(fact, state);
-    if (!computed.ok()) return computed.error();
-    said.updates.push_back(std::move(computed.value()));
-  }
-  return std::optional<ObservedStep>(std::move(said));
+  ExprId culprit;
+  const eval::Result<bool> is_bound = Bind(states_->Make(before, frame_), said, culprit);
+  if (!is_bound.ok()) return is_bound.error();
+  return is_bound.value() ? std::optional(std::move(said)) : std::nullopt;
 }
 
 eval::Result<bool> StateTerms::Hold(const State& before, const State& after) const {
-  const State from = states_->Make(before, event_);
-  const State to = states_->Make(after, event_);
-  for (const RuleTerms::Formula& formula : terms_->formulas) {
-    if (formula.is_guard) continue;
-    eval::Result<bool> holds = states_->evaluator().Holds(formula.expr, &from, &to);
-    if (!holds.ok() || !holds.value()) return holds;
+  const State from = states_->Make(before, frame_);
+  const State to = states_->Make(after, frame_);
+  eval::Result<bool> all = true;
+  for (const ExprId formula : plan_->formulas) {
+    eval::Result<bool> holds = states_->Holds(formula, from, to);
+    if (holds.ok() && !holds.value()) return false;
+    if (all.ok()) all = std::move(holds);
   }
-  return true;
+  return all;
 }
 
 std::optional<FalseFormula> StateTerms::FirstFalse(const State& before, const State* after) const {
-  const State from = states_->Make(before, event_);
-  const State to = states_->Make(after != nullptr ? *after : before, event_);
-  for (const RuleTerms::Formula& formula : terms_->formulas) {
-    if (after == nullptr && !formula.is_guard) continue;
-    const eval::Result<bool> holds = states_->evaluator().Holds(formula.expr, &from, &to);
-    if (!holds.ok() || holds.value()) continue;
-    FalseFormula found{states_->module().expr(formula.expr).span, formula.is_guard, {}};
-    AddParts(formula.expr, from, to, found.parts);
-    return found;
+  if (branches_) return std::nullopt;
+  const State from = states_->Make(before, frame_);
+  if (after == nullptr) {
+    ObservedStep unused;
+    ExprId culprit;
+    const eval::Result<bool> is_bound = Bind(from, unused, culprit);
+    if (!is_bound.ok() || is_bound.value()) return std::nullopt;
+    return states_->Explain(culprit, from, from);
+  }
+  const State to = states_->Make(*after, frame_);
+  for (const ExprId formula : plan_->formulas) {
+    const eval::Result<bool> holds = states_->Holds(formula, from, to);
+    if (holds.ok() && !holds.value()) return states_->Explain(formula, from, to);
   }
   return std::nullopt;
-}
-
-bool StateTerms::FindPlace(resolve::ExprId id, const State& before, const State& after,
-                           eval::ConjunctValue::Part& part) const {
-  const Expr& e = states_->module().expr(id);
-  if (e.kind == ExprKind::kVariable) {
-    part.variable = states_->module().spec->variables[e.variable.index].name;
-    return e.variable.index != states_->event_slot();
-  }
-  if (e.kind != ExprKind::kField && e.kind != ExprKind::kFunctionApply) return false;
-  if (!FindPlace(e.operands[0], before, after, part)) return false;
-  if (e.kind == ExprKind::kField) {
-    part.path.push_back(Value::String(e.text));
-    return true;
-  }
-  eval::Result<Value> argument = states_->evaluator().Evaluate(e.operands[1], &before, &after);
-  if (argument.ok()) part.path.push_back(std::move(argument.value()));
-  return argument.ok();
-}
-
-// Places of the states and fields of the event, outermost first; not below quantifiers, whose names have no value here.
-void StateTerms::AddParts(resolve::ExprId id, const State& before, const State& after,
-                          std::vector<eval::ConjunctValue::Part>& parts) const {
-  constexpr std::size_t kPartsMax = 24;  // more of them help nobody read a report
-  const Expr& e = states_->module().expr(id);
-  if (parts.size() >= kPartsMax || !e.bounds.empty()) return;
-  const bool is_place = e.kind == ExprKind::kVariable || e.kind == ExprKind::kPrime || e.kind == ExprKind::kField ||
-                        e.kind == ExprKind::kFunctionApply || e.kind == ExprKind::kConstant;
-  const bool is_event = e.kind == ExprKind::kVariable && e.variable.index == states_->event_slot();
-  if (is_place && !is_event) {
-    eval::Result<Value> value = states_->evaluator().Evaluate(id, &before, &after);
-    if (value.ok()) {
-      eval::ConjunctValue::Part part{.span = e.span, .value = std::move(value.value())};
-      part.is_primed = e.kind == ExprKind::kPrime;
-      if (!FindPlace(id, before, after, part)) part.variable.clear();
-      parts.push_back(std::move(part));
-    }
-    if (e.kind != ExprKind::kFunctionApply) return;
-    return AddParts(e.operands[1], before, after, parts);
-  }
-  for (const resolve::ExprId operand : e.operands) AddParts(operand, before, after, parts);
 }
 
 }  // namespace kelpie::observe

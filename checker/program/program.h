@@ -75,6 +75,8 @@ class Program {
   std::set<ExprId> named_conjuncts;           // see IsNamedOperand
   // Set for checking traces: a random draw may have any outcome, so a search tries them all.
   bool draws_are_choices = false;
+  // The last variables are those of a mapping. Next does not mention them, and each of its steps leaves them unchanged.
+  std::size_t carried_count = 0;
 
   // By word, as the evaluator numbers them: how early it was read (checker/eval/reading_order.h). Empty: not asked for.
   std::vector<std::uint32_t> words_as_read;
@@ -102,6 +104,7 @@ class Program {
   [[nodiscard]] const ActionOperator* FindClaimable(std::string_view name) const;
   // Variables, and what stands for variables.
   [[nodiscard]] std::size_t slot_count() const { return spec->variables.size() + abstract_slots.size(); }
+  [[nodiscard]] bool IsCarried(std::size_t slot) const { return slot + carried_count >= spec->variables.size(); }
   [[nodiscard]] std::string SlotName(std::uint32_t slot) const;
   [[nodiscard]] bool check_deadlock() const { return model->check_deadlock.value_or(true); }
 };

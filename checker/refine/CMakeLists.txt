@@ -1,7 +1,7 @@
 kelpie_room(checker/refine
   SOURCES
-    checker.cpp event_stepper.cpp frontier.cpp frontier_search.cpp hidden_steps.cpp inversion.cpp liveness_monitor.cpp
-    property_checker.cpp replay.cpp start.cpp stepper.cpp verdict.cpp verdict_builder.cpp way.cpp
+    branch_search.cpp checker.cpp event_stepper.cpp frontier.cpp frontier_search.cpp hidden_steps.cpp inversion.cpp
+    liveness_monitor.cpp property_checker.cpp replay.cpp start.cpp stepper.cpp verdict.cpp verdict_builder.cpp way.cpp
     coverage/action_pairs.cpp coverage/antecedents.cpp coverage/condition_counts.cpp coverage/coverage_tracker.cpp
     coverage/false_guards.cpp coverage/sensitivity.cpp coverage/vacuity.cpp
     explain/clause.cpp explain/differences.cpp explain/explain_broken.cpp explain/explainer.cpp explain/history.cpp

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -31,6 +32,7 @@ struct Budget {
   bool holds_unknown = true;           // states that cannot be listed are held by the solver
   // --start: the trace begins in any state that satisfies this predicate; empty: all invariants of the model.
   std::optional<std::string> start;
+  std::shared_ptr<const observe::LogStart> log_start;  // of a mapping with LogInit, in place of Init
   OrderBudget orders;
 };
 

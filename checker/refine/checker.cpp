@@ -2,11 +2,20 @@
 
 #include <utility>
 
+#include "checker/observe/state_terms.h"
 #include "checker/refine/frontier_search.h"
 #include "checker/refine/order/order_items.h"
 #include "checker/refine/stepper.h"
 
 namespace kelpie::refine {
+
+namespace {
+
+bool HasBranches(const observe::EventTerms& terms) {
+  return terms.steps.size() == 1 && terms.steps.front()->branches() != nullptr;
+}
+
+}  // namespace
 
 Checker::Checker(std::shared_ptr<const program::Program> program, const trace::Header& header,
                  eval::ConstantValues constants, Budget budget, eval::EvalOptions options, GuardOptions guards)
@@ -22,7 +31,8 @@ bool Checker::Feed(const trace::Event& event, const EventReference& where, const
   } else {
     FeedEvent(event, where, terms);
     std::optional<EventReference>& failed_at = search_->verdict().report().failed_at;
-    if (failed_at && failed_at->index == where.index) DescribeClaim(event, *failed_at);
+    // Of a line with branches the search has named the action.
+    if (failed_at && failed_at->index == where.index && !HasBranches(terms)) DescribeClaim(event, *failed_at);
   }
   return wants_more();
 }
@@ -33,12 +43,11 @@ void Checker::FeedEvent(const trace::Event& event, const EventReference& where, 
   search.NoteEvent(event, where, false, false);
   needs_orders_ = IsBeyondOneOrder(event, observer_.claimed_spec());
   if (needs_orders_) return verdict.HitLimit({"orders", 0, "a file in place of -"}, where);
-  if (auto bad = observer_.Observe(event, observation_)) return verdict.RejectInput(std::move(*bad), where);
+  if (auto bad = observer_.Observe(event, terms, observation_)) return verdict.RejectInput(std::move(*bad), where);
   if (!observation_.is_seen) {
     ++verdict.report().ignored_count;
   } else {
     ++verdict.report().event_count;
-    for (std::size_t i = 0; i < terms.size(); ++i) observation_.steps[i].terms = terms[i];
     search.Advance(observation_, where);
     if (stepper_->is_interrupted() && (!verdict.is_final() || verdict.kind() == Verdict::kInconclusive))
       verdict.HitLimit({"interrupted", where.index - 1, "the same command"}, where);
@@ -48,10 +57,9 @@ void Checker::FeedEvent(const trace::Event& event, const EventReference& where, 
 
 void Checker::LookAhead(const trace::Event& event, const EventReference& where, const observe::EventTerms& terms) {
   if (!wants_more()) return;
-  auto observation = observer_.Observe(event);
-  if (!observation.ok()) return search_->history().StopLookAhead();
-  for (std::size_t i = 0; i < terms.size(); ++i) observation.value().steps[i].terms = terms[i];
-  search_->history().LookAhead(std::move(observation.value()), where);
+  observe::Observation observation;
+  if (observer_.Observe(event, terms, observation)) return search_->history().StopLookAhead();
+  search_->history().LookAhead(std::move(observation), where);
 }
 
 CheckResult Checker::Finish() {

@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "checker/eval/work_limit.h"
+#include "checker/refine/branch_search.h"
 #include "checker/refine/explain/explainer.h"
 #include "checker/refine/explain/impossible_path.h"
 #include "checker/refine/explain/repair_search.h"
@@ -70,7 +71,8 @@ void FrontierSearch::Advance(observe::Observation& observation, const EventRefer
     if (verdict_.is_final()) return;
   }
   vacuity_.NoteState(frontier_.front().state);
-  history_.BeginEvent(observation.steps.size() == 1);
+  const bool has_branches = observe::BranchesOf(observation.steps.front()) != nullptr;
+  history_.BeginEvent(observation.steps.size() == 1 && !has_branches);
   StepResult result;
   if (!hidden_.empty()) {
     TakeHidden(where, &observation, result);
@@ -80,7 +82,12 @@ void FrontierSearch::Advance(observe::Observation& observation, const EventRefer
   for (const ObservedStep& step : observation.steps) {
     if (!step.is_disjunct)
       return verdict_.Violate(ExplainNoDisjunct(*stepper_.program().spec, step.action_name), where);
-    Step(step, reported != nullptr ? *reported : step, {where, kind, frontier_.size() > 1}, result);
+    const StepContext context{where, kind, frontier_.size() > 1};
+    if (has_branches) {
+      StepBranches(step, reported != nullptr ? *reported : step, context, result);
+    } else {
+      Step(step, reported != nullptr ? *reported : step, context, result);
+    }
     if (verdict_.is_final()) return;
   }
   for (const ObservedStep& step : observation.steps) vacuity_.NoteStep(reported != nullptr ? *reported : step);
@@ -138,6 +145,82 @@ void FrontierSearch::Step(const ObservedStep& step, const ObservedStep& reported
   MoveOn();
 }
 
+void FrontierSearch::StepBranches(const ObservedStep& line, const ObservedStep& reported, const StepContext& context,
+                                  StepResult& result) {
+  const EventReference& where = context.where;
+  coverage_.NoteBranching();
+  result.furthest_failed.reset();
+  if (symbolic_.is_active()) {
+    symbolic_.Abandon();
+    result.AddGap({{"mapping-branches", 0, "events that show the variables before a rule with several branches"}});
+  }
+  if (probe_) ProbeStep(stepper_, hidden_, frontier_, reported, context, *probe_);
+  std::optional<ObservedStep> named;  // the last step that leads to the first successor
+  BranchSearch search(&stepper_, line, context, result);
+  search.set_linker([&](const Candidate& from, const ObservedStep* step, Candidate& to) {
+    to.parent = from.parent;
+    to.owed = from.owed;
+    stepper_.Link(from, step != nullptr ? context.kind : WitnessKind::kObserve,
+                  step != nullptr ? step->action : std::nullopt, where, to);
+    if (step != nullptr) coverage_.Extend(from, *step, to);
+    if (step != nullptr && next_.empty()) named = *step;
+  });
+  for (std::uint32_t parent = 0; parent < frontier_.size() && !result.limit; ++parent) {
+    frontier_[parent].parent = parent;
+    search.Run(frontier_[parent], next_);
+    if (next_.size() > stepper_.budget().frontier_max) MergeEqual(next_);
+    if (next_.size() > stepper_.budget().frontier_max) result.limit = FrontierLimit(stepper_.budget());
+  }
+  verdict_.NoteGap(result.gap);
+  if (result.limit) return verdict_.HitLimit(*result.limit, where);
+  if (next_.empty()) return RejectBranches(line, context, result);
+  verdict_.NoteError(result.error, &where);
+  if (result.furthest_failed >= Check::kInvariant) verdict_.WarnOfBreak(where);
+  MergeEqual(next_);
+  const Candidate& first = frontier_[next_.front().parent];
+  coverage_.EndEvent(next_);
+  if (!hidden_.empty()) history_.NoteHiddenSteps(first, frontier_, where);
+  history_.NoteStep(first.state, next_.front().state, named ? *named : line, where);
+  verdict_.NoteFrontierSize(next_.size());
+  MoveOn();
+}
+
+// The branch that came furthest is explained, as a claim of its own would be.
+void FrontierSearch::RejectBranches(const ObservedStep& line, const StepContext& context, const StepResult& result) {
+  if (verdict_.StopIfIncomplete(result.error, context.where) || verdict_.FailWithEarlierError(context.where)) return;
+  std::optional<BranchSearch::Miss> miss;
+  StepResult again;
+  BranchSearch search(&stepper_, line, context, again);
+  search.set_nearest(&miss);
+  for (const Candidate& candidate : frontier_) search.Run(candidate, next_);
+  if (!miss) return verdict_.Violate({.check = Check::kEffect, .before = frontier_.front().state}, context.where);
+  const ObservedStep& step = miss->step;
+  const Frontier from = {miss->from};
+  EventReference where = context.where;
+  where.action = step.action_name;
+  where.kind = miss->is_observation ? trace::EventKind::kObserve : where.kind;
+  for (std::size_t i = 0; step.action && i < step.action->parameters.size(); ++i) {
+    const auto& parameters = stepper_.program().spec->definition(step.action->paths->definition).parameters;
+    if (const auto& value = step.action->parameters[i])
+      where.arguments.emplace_back(parameters[i].name, ShortText(*value));
+  }
+  if (!step.is_disjunct) return verdict_.Violate(ExplainNoDisjunct(*stepper_.program().spec, step.action_name), where);
+  if (miss->impossible && !miss->is_observation &&
+      !IsPathPossible(miss->impossible->path, from, step, stepper_.evaluator()))
+    return verdict_.RejectInput(ImpossiblePathError(stepper_.program(), miss->impossible->path), where);
+  const StepContext own{where, miss->is_observation ? WitnessKind::kObserve : context.kind};
+  if (!miss->formula) return Explain(from, step, own, miss->furthest_failed);
+  const bool is_guard = !miss->after && !miss->is_observation;
+  Explanation explanation{.check = is_guard ? Check::kGuard : Check::kEffect, .action = step.action_name};
+  explanation.formula = std::move(miss->formula);
+  explanation.remark =
+      miss->after ? "the step is not what the mapping says" : "the state before the step is not what the mapping says";
+  explanation.before = miss->from.state;
+  explanation.after = std::move(miss->after);
+  Explainer(stepper_, from, history_.writers(), step, own).AddWriters(explanation);
+  verdict_.Violate(std::move(explanation), where);
+}
+
 // The frontier is kept for repairs, and the oldest that was kept gives its memory to the next one.
 void FrontierSearch::MoveOn() {
   next_.swap(frontier_);
@@ -186,12 +269,18 @@ void FrontierSearch::Reject(const ObservedStep& step, const StepContext& context
 
 void FrontierSearch::Violate(const ObservedStep& step, const StepContext& context, const StepResult& result) {
   if (verdict_.FailWithEarlierError(context.where)) return;
+  Explain(frontier_, step, context, result.furthest_failed);
+  if (stepper_.budget().repairs_max > 0) history_.Reject(step, context.where, context.is_observation());
+}
+
+void FrontierSearch::Explain(const Frontier& from, const ObservedStep& step, const StepContext& context,
+                             std::optional<Check> furthest_failed) {
   CheckResult& report = verdict_.report();
   report.refused_reads = step.reads;
   report.truths = stepper_.evaluator().TruthCounts();  // without what explanations and repairs evaluate
   const eval::WorkLimit limit(stepper_.budget().explain_work_max);
-  Explainer explainer(stepper_, frontier_, history_.writers(), step, context);
-  report.explanations = explainer.Explain(result.furthest_failed, report.refused_updates);
+  Explainer explainer(stepper_, from, history_.writers(), step, context);
+  report.explanations = explainer.Explain(furthest_failed, report.refused_updates);
   report.open_arguments = FindOpenArguments(stepper_.evaluator(), frontier_, history_.recent());
   if (eval::WorkLimit::is_reached()) {
     report.open_arguments.clear();
@@ -199,7 +288,6 @@ void FrontierSearch::Violate(const ObservedStep& step, const StepContext& contex
   }
   verdict_.Violate(report.explanations.front().check, context.where);
   vacuity_.NoteBroken(report.explanations.front().name);
-  if (stepper_.budget().repairs_max > 0) history_.Reject(step, context.where, context.is_observation());
 }
 
 void FrontierSearch::Finish() {

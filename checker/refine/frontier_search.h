@@ -71,12 +71,20 @@ class FrontierSearch {
   void TakeHidden(const EventReference& where, const observe::Observation* next_event, StepResult& result);
   void Step(const observe::ObservedStep& step, const observe::ObservedStep& reported, StepContext context,
             StepResult& result);
+  // A line for which the mapping has branches.
+  void StepBranches(const observe::ObservedStep& line, const observe::ObservedStep& reported,
+                    const StepContext& context, StepResult& result);
+  [[gnu::cold]] void RejectBranches(const observe::ObservedStep& line, const StepContext& context,
+                                    const StepResult& result);
   void MoveOn();
   void Conclude(SymbolicFrontier::Outcome outcome, const observe::ObservedStep& step, const StepContext& context,
                 StepResult& result);
   // The step has no successor.
   [[gnu::cold]] void Reject(const observe::ObservedStep& step, const StepContext& context, const StepResult& result);
   [[gnu::cold]] void Violate(const observe::ObservedStep& step, const StepContext& context, const StepResult& result);
+  // `from`: the candidates that the explanation is about.
+  [[gnu::cold]] void Explain(const Frontier& from, const observe::ObservedStep& step, const StepContext& context,
+                             std::optional<Check> furthest_failed);
   void FinishConforming();
 
   Stepper& stepper_;

@@ -10,10 +10,12 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "checker/observe/observation.h"
 #include "checker/value/value.h"
 #include "trace/value/event.h"
 
@@ -31,6 +33,8 @@ struct HiddenOptions {
   std::vector<HiddenAction> actions;  // each once
   std::uint64_t steps_max = 10;       // --max-hidden
   std::uint64_t listed_max = 1'000;   // --list-hidden: the result names the first so many, and counts the rest
+  // A mapping's HiddenStep where no event follows. Null: every step of the actions may be hidden.
+  std::shared_ptr<const observe::ObservedStep> last_rule;
 };
 
 // What was taken on the way that explains the trace; equal steps in a row are one entry.

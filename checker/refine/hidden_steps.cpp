@@ -1,6 +1,8 @@
 #include "checker/refine/hidden_steps.h"
 
 #include <algorithm>
+#include <optional>
+#include <set>
 #include <unordered_map>
 #include <utility>
 
@@ -59,6 +61,21 @@ class ReachedStates {
   Frontier better_;
   std::unordered_multimap<std::uint64_t, std::size_t> by_hash_;
 };
+
+struct StateLess {
+  bool operator()(const State& a, const State& b) const {
+    return std::ranges::lexicographical_compare(a, b, eval::ValueLess());
+  }
+};
+
+std::set<State, StateLess> SuccessorsBy(Stepper& stepper, const observe::ObservedStep& rule, const State& state,
+                                        const StepContext& context, StepResult& result) {
+  Frontier successors;
+  stepper.Expand(state, rule, {}, context, result, successors);
+  std::set<State, StateLess> states;
+  for (Candidate& successor : successors) states.insert(std::move(successor.state));
+  return states;
+}
 
 // Of the steps before earlier events a chain needs those that the result lists, and the last one for its count.
 void DropUnlisted(const HiddenTrail& trail, std::uint64_t listed_max) {
@@ -168,8 +185,10 @@ void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const
   const std::size_t told_count = reached.size();            // that need no hidden step
   bool is_any_ready = false;                                // the event can follow on one of them
   const std::size_t reached_max = 2 * budget.frontier_max;  // before equal states are merged
+  const auto& rule = next_event != nullptr && next_event->hidden ? next_event->hidden : options_.last_rule;
   for (std::size_t i = 0; i < reached.size() && reached.size() <= reached_max; ++i) {
     const Reached from = reached.at(i);
+    std::optional<std::set<State, StateLess>> allowed;  // by the rule; found when a step needs it
     for (std::size_t action = 0; action < claims_.size(); ++action) {
       if (from.taken[action] == options_.actions[action].times_max) continue;
       eval::SuccessorRequest request;
@@ -178,6 +197,8 @@ void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const
                             std::vector<std::pair<std::string, Value>> arguments) {
         if (eval::SameState(from.candidate.state, next)) return true;
         const eval::State& state = from.candidate.state;
+        if (rule && !allowed) allowed = SuccessorsBy(stepper_, *rule, state, context, result);
+        if (allowed && !allowed->contains(next)) return true;
         if (!stepper_.properties().Holds(state, next, result.error)) return true;
         if (from.depth == options_.steps_max) {
           result.AddGap({.limit = {"max-hidden", options_.steps_max, "--max-hidden"}, .overrides = true});

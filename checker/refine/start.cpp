@@ -76,18 +76,29 @@ bool StartSearch::Complete(const std::vector<ExprId>& conjuncts, const std::vect
   return !is_solved || frontier_.empty();
 }
 
+void StartSearch::Assume(const std::string& predicate, const std::string& cause) {
+  verdict_.report().assumed_start = predicate;
+  const std::string reason = " is not checked, because of " + cause;
+  for (const std::string& name : std::set(program_.initial_properties.begin(), program_.initial_properties.end())) {
+    verdict_.Warn(("the initial condition of " + name).append(reason));
+  }
+}
+
 void StartSearch::SearchInit(const ObservedStep* initial) {
   eval::Evaluator& evaluator = stepper_.evaluator();
   const EventReference nowhere;
   std::optional<std::string> broken;
   std::optional<Explanation> broken_property;  // by the first state that breaks the initial condition of one
+  const observe::LogStart* const given = stepper_.budget().log_start.get();
+  const bool is_assumed = given != nullptr && given->is_assumed;
+  if (is_assumed) Assume("LogInit", "LogInit");
   const auto visit = [&](const State& state) {
     if (initial != nullptr && !Stepper::IsObservedIn(state, *initial, result_)) return true;
     if (auto name = stepper_.properties().BrokenInvariant(state, result_.error)) {
       broken = std::move(name);
       return true;
     }
-    if (!program_.initial_property_exprs.empty()) {
+    if (!is_assumed && !program_.initial_property_exprs.empty()) {
       const auto first = evaluator.FirstFalse(program_.initial_property_exprs, state);
       if (!first.ok()) result_.error = first.error();
       if (first.ok() && first.value() && !broken_property) {
@@ -97,7 +108,12 @@ void StartSearch::SearchInit(const ObservedStep* initial) {
     }
     return Add(state);
   };
-  eval::Status status = Enumerate(evaluator, initial, visit, eval::WorkLimit::kNone);
+  eval::Status status;
+  if (given != nullptr && !given->states.empty()) {
+    if (!std::ranges::all_of(given->states, visit)) return verdict_.HitLimit(FrontierLimit(stepper_.budget()), nowhere);
+  } else {
+    status = Enumerate(evaluator, initial, visit, eval::WorkLimit::kNone);
+  }
   std::vector<observe::Fact> known;
   if (initial != nullptr) {
     known = initial->reads;
@@ -140,7 +156,7 @@ std::optional<std::uint32_t> GivenVariable(const program::Program& program, Expr
 // The predicate takes the place of Init: what gives variables values comes first, as in a type invariant.
 void StartSearch::SearchPredicate(const observe::Observation& first, const EventReference& where) {
   const std::string& start = *stepper_.budget().start;
-  CheckResult& report = verdict_.report();
+  const CheckResult& report = verdict_.report();
   auto anywhere = std::make_shared<program::Program>(program_);
   std::vector<ExprId> conjuncts;
   if (start.empty()) {
@@ -148,10 +164,7 @@ void StartSearch::SearchPredicate(const observe::Observation& first, const Event
   } else if (const auto named = program_.spec->FindDefinition(start)) {
     conjuncts = program::ConjunctsOf(program_, program_.Body(*named));
   }
-  report.assumed_start = start.empty() ? "all invariants" : start;
-  for (const std::string& name : std::set(program_.initial_properties.begin(), program_.initial_properties.end())) {
-    verdict_.Warn("the initial condition of " + name + " is not checked, because of --start");
-  }
+  Assume(start.empty() ? "all invariants" : start, "--start");
   const bool is_state = std::all_of(conjuncts.begin(), conjuncts.end(),
                                     [&](ExprId id) { return program_.expr(id).level <= resolve::Level::kState; });
   if (conjuncts.empty() || !is_state) {

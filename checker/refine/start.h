@@ -24,6 +24,8 @@ class StartSearch {
   [[nodiscard]] Frontier FromPredicate(const observe::Observation& first, const EventReference& where);
 
  private:
+  // The run is taken to begin in a state that satisfies `predicate`.
+  void Assume(const std::string& predicate, const std::string& cause);
   void SearchInit(const observe::ObservedStep* initial);
   void SearchPredicate(const observe::Observation& first, const EventReference& where);
   // Visits the evaluator's initial states, with the values of `shown` (null: none) pinned where that is possible.

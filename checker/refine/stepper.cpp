@@ -8,6 +8,7 @@
 #include "checker/eval/analysis/comparisons.h"
 #include "checker/eval/incremental/step_changes.h"
 #include "checker/observe/state_terms.h"
+#include "checker/refine/branch_search.h"
 #include "checker/refine/pinned_search.h"
 
 namespace kelpie::refine {
@@ -50,7 +51,9 @@ Stepper::Stepper(std::shared_ptr<const program::Program> program, eval::Constant
       properties_(evaluator_),
       pinned_(program_->spec->variables.size()) {
   evaluator_.step_changes().set_parts_fixed();
-  if (guards.engine == GuardEngine::kZ3 || guards.engine == GuardEngine::kBoth) (void)Solver();
+  // The solver knows Next alone, which says nothing of the variables of a mapping.
+  if (program_->carried_count > 0) guard_options_.engine = GuardEngine::kConcrete;
+  if (guard_options_.engine == GuardEngine::kZ3 || guard_options_.engine == GuardEngine::kBoth) (void)Solver();
   if (!program_->liveness.empty()) progress_ = std::make_unique<liveness::Progress>(evaluator_);
 }
 
@@ -104,6 +107,7 @@ void Stepper::Link(const Candidate& from, WitnessKind kind, const std::optional<
 
 void Stepper::Expand(const State& state, const ObservedStep& step, const Pinned& pinned, const StepContext& context,
                      StepResult& result, Frontier& next) {
+  if (observe::BranchesOf(step) != nullptr) return BranchSearch(this, step, context, result).Run({state}, next);
   std::optional<ObservedStep> computed;
   if (Bind(state, step, computed, result) == nullptr) return;
   if (computed) return Expand(state, *computed, observe::PinnedValues(*computed, state.size()), context, result, next);
@@ -162,6 +166,12 @@ const ObservedStep* Stepper::Bind(const State& before, const ObservedStep& step,
 }
 
 bool Stepper::IsObservedIn(const State& state, const ObservedStep& step, StepResult& result) {
+  if (observe::BranchesOf(step) != nullptr) {  // of an init event, so all are observations
+    const EventReference nowhere;
+    Frontier agreeing;
+    BranchSearch(nullptr, step, {nowhere}, result).Run({state}, agreeing);
+    return !agreeing.empty();
+  }
   std::optional<ObservedStep> computed;
   const ObservedStep* const bound = Bind(state, step, computed, result);
   return bound != nullptr && !observe::FirstUpdateMismatch(*bound, state, state) &&

@@ -394,6 +394,13 @@ Json CaseToJson(const CheckCase& c) {
   if (r.error) diagnostics.push_back(ErrorDiagnostic(*r.error, *c.sources));
   if (r.bad_input) diagnostics.push_back(BadInputDiagnostic(c));
   for (const std::string& warning : r.warnings) diagnostics.push_back(WarningDiagnostic("warning", warning));
+  Json ignored = Json::array();
+  for (const observe::IgnoredLines& lines : c.ignored) {
+    ignored.push_back({{"kind", lines.kind},
+                       {"count", lines.count},
+                       {"file", TextOrNull(lines.file)},
+                       {"line", lines.line > 0 ? Json(lines.line) : Json(nullptr)}});
+  }
   return Json{{"trace", c.trace},
               {"spec", r.spec},
               {"verdict", refine::NameOf(r.verdict)},
@@ -402,6 +409,7 @@ Json CaseToJson(const CheckCase& c) {
               {"start_predicate", r.assumed_start ? Json(*r.assumed_start) : Json(nullptr)},
               {"events", r.event_count},
               {"ignored", r.ignored_count},
+              {"ignored_kinds", std::move(ignored)},
               {"failed_at", r.failed_at && r.failed_at->index > 0 ? Json(r.failed_at->index) : Json(nullptr)},
               {"event", EventToJson(r.failed_at)},
               {"cut", std::move(cut)},

@@ -32,10 +32,12 @@ struct CheckCase {
   double seconds = 0;
   std::vector<tla::Diagnostic> diagnostics;
   std::shared_ptr<const trace::order::MergeOptions> reading;  // opens the trace as the check did
-  std::vector<std::string> unseen_specs;  // in the last case of a trace: those of a folder that see no event of it
-  std::uint64_t at = 0;                   // --at: the last event that was looked at
-  std::vector<eval::State> frontier;      // --at: the states that explain the events up to there
-  std::vector<PlacedEvent> around;        // the refused event, where somebody wants to see them (--html)
+  std::vector<std::string> unseen_specs;       // in the last case of a trace: those of a folder that see no event of it
+  std::vector<observe::IgnoredLines> ignored;  // by the mapping
+  bool is_config_of_mapping = false;           // the model file was found beside the mapping
+  std::uint64_t at = 0;                        // --at: the last event that was looked at
+  std::vector<eval::State> frontier;           // --at: the states that explain the events up to there
+  std::vector<PlacedEvent> around;             // the refused event, where somebody wants to see them (--html)
   std::vector<refine::EventReference> owed_since;  // events since which liveness properties are owed something
 };
 

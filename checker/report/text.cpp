@@ -236,6 +236,17 @@ void WriteCoverage(const CheckCase& c, std::string& out) {
     out += ")";
   }
   out += "\n";
+  if (c.is_config_of_mapping) out += "  model file: " + PrintableLine(c.config_file) + "\n";
+  if (r.assumed_start == "LogInit" && r.verdict == refine::Verdict::kConforms)
+    out += "  the first state is assumed: it is the one that LogInit describes\n";
+  for (const observe::IgnoredLines& lines : c.ignored) {
+    const std::string unit = lines.file.empty() ? " operation" : " line";
+    out += "  ignored " + std::to_string(lines.count) + unit + (lines.count == 1 ? "" : "s") + " with " +
+           PrintableLine(lines.kind);
+    if (lines.line > 0)
+      out += ", first " + PrintableLine(lines.file.substr(lines.file.rfind('/') + 1)) + ":" + std::to_string(lines.line);
+    out += "\n";
+  }
   WriteHidden(r, out);
   WriteSensitivity(r, out);
   for (const std::string& name : r.vacuity.trivial_invariants) {

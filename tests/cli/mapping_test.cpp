@@ -217,8 +217,8 @@ TEST_F(MappingTest, AWrongChangeIsRefusedWithWhatTheStateHas) {
   ExpectText(Run({kMore1, kTook1, Line("next", R"("who":"c2")")}, kChanges), 3,
              {"cannot be evaluated at event 3", "outside its DOMAIN", "owner' = queue[1]"});
   ExpectText(Run({Line("done", "")}, kChanges), 1, {"check 3"});
-  ExpectText(Run({Line("either", R"("who":"c3")")}, kChanges), 1, {"Ask(event.who) \\/ Free(event.who)"});
-  ExpectText(Run({Line("one of", R"("who":"c3","or":"c4")")}, kChanges), 1, {"check 4"});
+  ExpectText(Run({Line("either", R"("who":"c3")")}, kChanges), 1, {"check 3", "Ask(c = \"c3\")"});
+  ExpectText(Run({Line("one of", R"("who":"c3","or":"c4")")}, kChanges), 1, {"check 3", "Ask(c = \"c3\")"});
 }
 
 // What is computed from the state is computed anew in each order that is tried.
@@ -272,13 +272,8 @@ INSTANTIATE_TEST_SUITE_P(
                      "LockLog.tla:4: ", "no rule of the mapping takes any event"},
         WrongMapping{"SaysNothing", R"(Mapping == event.action = "want")", "level", "LockLog.tla:4:12",
                      "this rule says nothing of Lock"},
-        WrongMapping{"TwoRules",
-                     "Mapping == (event.action = \"want\" /\\ Ask(event.args.who))\n  \\/ (event.seq = 1 /\\ Grant)",
-                     "evaluation-unsupported", "LockLog.tla:5:6", "two rules take this event"},
         WrongMapping{"NoFormula", R"(Mappings == event.action = "want" /\ Ask(event.args.who))", "undefined-name",
                      "LockLog.tla:3:10", "Mapping"},
-        WrongMapping{"OwnState", "VARIABLE seen\nMapping == event.action = \"want\" /\\ Ask(event.args.who)", "level",
-                     "LockLog.tla:4:10", "seen is a variable of the mapping module alone"},
         WrongMapping{"UnknownHidden",
                      "Mapping == event.action = \"want\" /\\ Ask(event.args.who)\nHidden == [Forget |-> 1]", "level",
                      "LockLog.tla:5:23", "Forget is no disjunct of Next"},
@@ -286,14 +281,8 @@ INSTANTIATE_TEST_SUITE_P(
                      "level", "LockLog.tla:5:20", "no number from 1 to 1000"},
         WrongMapping{"OfBehaviors", R"(Mapping == event.action = "want" /\ [](owner = None))", "level",
                      "LockLog.tla:4:37", "a formula about whole behaviors"},
-        WrongMapping{"ConditionInside", R"(Mapping == \E c \in Clients : event.action = "want" /\ Ask(c))", "level",
-                     "LockLog.tla:4:12", "where it chooses no events"},
         WrongMapping{"NoSuchPlace", R"(Mapping == event.action = "want" /\ queue' = <<queue[7]>>)",
-                     "evaluation-outside-domain", "LockLog.tla:4:", "7"},
-        WrongMapping{
-            "BesideComposition",
-            R"(Mapping == event.action = "want" /\ (Ask(event.args.who) \cdot Grant) /\ owner' = event.args.who)",
-            "level", "LockLog.tla:4", "stands beside `\\cdot`"}),
+                     "evaluation-outside-domain", "LockLog.tla:4:", "7"}),
     [](const auto& one) { return std::string(one.param.name); });
 
 TEST_F(MappingTest, ARuleThatNoEventMetIsVacuity) {

@@ -33,6 +33,10 @@ bool Finish(Interpreter& in, const Evaluator::SuccessorVisitor& visit) {
   const DefinitionId definition = named == kNoNode ? DefinitionId{} : in.code().calls[in.node(named).b].definition;
   for (std::size_t slot = 0; slot < in.spec().variables.size(); ++slot) {
     if (in.now().assigned[slot] != 0) continue;
+    if (in.program().IsCarried(slot)) {
+      in.now().next[slot] = in.now().state[slot];
+      continue;
+    }
     const Span& span =
         definition.is_valid() ? in.spec().definition(definition).name_span : in.program().expr(in.program().next).span;
     const std::string name = definition.is_valid() ? in.spec().definition(definition).name : "Next";
@@ -103,6 +107,15 @@ bool ClaimAgrees(Interpreter& in, const program::Call& call, Value* f, bool is_p
     if (!Same(in.Finite(call.parameters[i], f), *claim.parameters[i])) return false;
   }
   return true;
+}
+
+[[gnu::noinline]] void ListArguments(Interpreter& in, const program::Call& call, Value* f) {
+  ArgumentListing& listing = *in.now().request->listing;
+  if (!ClaimAgrees(in, call, f, false)) return;
+  std::vector<Value> arguments;
+  arguments.reserve(listing.positions.size());
+  for (const std::uint32_t position : listing.positions) arguments.push_back(in.Finite(call.parameters[position], f));
+  listing.tuples.push_back(Value::Sequence(std::move(arguments)));
 }
 
 // The claim has reached a formula that is evaluated as a whole.
@@ -659,7 +672,9 @@ bool SuccessorGenerator::ActUnchanged(NodeId id, const Node& node, Value* f, Con
 // An application of the claimed operator is the claimed one, or else that stands inside it.
 bool SuccessorGenerator::ActClaimed(NodeId id, const Node& node, Value* f, Continuation k, Role role) {
   const program::Call& call = in_.code().calls[node.b];
-  if (ClaimAgrees(in_, call, f, false)) {
+  if (in_.now().request->listing != nullptr) [[unlikely]] {
+    ListArguments(in_, call, f);
+  } else if (ClaimAgrees(in_, call, f, false)) {
     const bool is_named = in_.now().action == id && in_.now().action_frame == f;
     const ScopedValue claimed(in_.now().claimed, is_named ? kNoNode : id);
     const ScopedValue frame(in_.now().claimed_frame, f);

@@ -219,6 +219,17 @@ void CoverageTracker::Advance(const Frontier& frontier, const observe::ObservedS
   Fold(next, is_complete);
 }
 
+void CoverageTracker::EndEvent(Frontier& next) {
+  if (next.size() == 1) {
+    if (next.front().pending) counter_->Commit(*next.front().pending);
+    next.front().pending.reset();
+    unfolded_count_ = 0;
+  } else if (++unfolded_count_ >= kFoldInterval) {
+    unfolded_count_ = 0;
+    Fold(next, true);
+  }
+}
+
 void CoverageTracker::Extend(const Candidate& from, const observe::ObservedStep& step, Candidate& to) {
   to.pending = std::make_shared<PendingStep>(counter_->MakeStep(from, step, to));
   PendingStep* ancestor = to.pending.get();

@@ -43,6 +43,8 @@ class CoverageTracker {
   void Advance(const Frontier& frontier, const observe::ObservedStep& step, Frontier& next, bool is_complete);
   // The same for one candidate, of a search that may go back.
   void Extend(const Candidate& from, const observe::ObservedStep& step, Candidate& to);
+  // Ends an event whose steps were each added by Extend, of a search that never goes back.
+  void EndEvent(Frontier& next);
 
   // For checkpoints. Null: the steps that all candidates have in common.
   [[nodiscard]] ActionCounts CountsOf(const Candidate* candidate) const;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/observe/state_terms.h"
 #include "checker/refine/hidden_steps.h"
 #include "checker/value/value_order.h"
 #include "trace/value/event_names.h"
@@ -178,6 +179,10 @@ Frontier FewSuccessors(Stepper& stepper, const Frontier& from, const ObservedSte
     const eval::State& state = candidate.state;
     if (context.is_observation()) {
       if (Stepper::IsObservedIn(state, step, result)) behind.push_back({state, nullptr});
+      continue;
+    }
+    if (observe::BranchesOf(step) != nullptr) {
+      stepper.Expand(state, step, {}, context, result, behind);
       continue;
     }
     std::optional<ObservedStep> computed;

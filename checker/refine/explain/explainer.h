@@ -27,6 +27,8 @@ class Explainer {
   // Into `updates`: what the step shows, as it is bound in the first candidate.
   [[nodiscard]] std::vector<Explanation> Explain(std::optional<Check> furthest_failed,
                                                  std::vector<observe::Fact>& updates);
+  // Names the events that wrote the places which an explanation shows.
+  void AddWriters(Explanation& explanation);
 
  private:
   using State = eval::State;
@@ -54,7 +56,6 @@ class Explainer {
   // False: there is none.
   bool ExplainUnclaimed(const State& state, const observe::ObservedStep& said, Explanation& explanation);
 
-  void AddWriters(Explanation& explanation);
   [[nodiscard]] std::vector<Explanation> MergeAlike(std::vector<Explanation> explanations) const;
 
   Stepper& stepper_;

@@ -3,6 +3,8 @@
 #include <utility>
 #include <vector>
 
+#include "checker/observe/state_terms.h"
+
 namespace kelpie::refine {
 
 std::shared_ptr<const Writing> WritingOf(const program::Program& program, const observe::ObservedStep& step,
@@ -70,7 +72,8 @@ void History::LookAhead(observe::Observation observation, const EventReference& 
   if (!wants_look_ahead() || !observation.is_seen) return;
   const bool is_observation = observation.kind == trace::EventKind::kObserve;
   const bool is_step = observation.kind == trace::EventKind::kStep && observation.steps.front().is_disjunct;
-  refused_.is_closed = observation.steps.size() != 1 || (!is_step && !is_observation);
+  refused_.is_closed = observation.steps.size() != 1 || (!is_step && !is_observation) ||
+                       observe::BranchesOf(observation.steps.front()) != nullptr;
   if (refused_.is_closed) return;
   refused_.ahead.push_back({where.index, is_observation, std::move(observation.steps.front()), {}, where.id});
 }

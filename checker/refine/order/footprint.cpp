@@ -36,6 +36,7 @@ bool FootprintFinder::IsFarFetched() const {
 }
 
 Footprint FootprintFinder::Of(const observe::ObservedStep& step) {
+  if (const auto* const branches = observe::BranchesOf(step)) return OfBranches(*branches);
   (void)OfFacts(step);
   claim_ = step.action && step.action->paths->is_direct ? &*step.action : nullptr;
   is_above_claim_ = claim_ != nullptr;
@@ -46,14 +47,28 @@ Footprint FootprintFinder::Of(const observe::ObservedStep& step) {
   return std::move(found_);
 }
 
+Footprint FootprintFinder::OfBranches(const std::vector<std::vector<observe::ObservedStep>>& branches) {
+  Footprint all;
+  all.is_all = program_.carried_count > 0;  // the text of Next does not show who writes a variable of the mapping
+  for (const std::vector<observe::ObservedStep>& branch : branches) {
+    for (const observe::ObservedStep& step : branch) {
+      const Footprint one = step.terms->plan().is_observation ? OfFacts(step) : Of(step);
+      all.is_all = all.is_all || one.is_all;
+      all.accesses.insert(all.accesses.end(), one.accesses.begin(), one.accesses.end());
+    }
+  }
+  return all;
+}
+
 Footprint FootprintFinder::OfFacts(const observe::ObservedStep& step) {
+  if (const auto* const branches = observe::BranchesOf(step)) return OfBranches(*branches);
   found_ = {};
   found_.is_all = is_opaque_;
   AddFacts(step.reads);
   AddFacts(step.updates);
   for (const std::uint32_t slot : step.closed_slots) AddPlace(slot, std::nullopt, false);
   if (step.terms) {
-    for (const std::uint32_t slot : step.terms->slots_read()) AddPlace(slot, std::nullopt, false);
+    for (const std::uint32_t slot : step.terms->plan().slots_read) AddPlace(slot, std::nullopt, false);
   }
   return found_;
 }

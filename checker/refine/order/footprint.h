@@ -68,6 +68,7 @@ class FootprintFinder {
   void VisitEach(ExprId id);
 
   void AddPlace(std::uint32_t slot, std::optional<eval::Value> key, bool is_write);
+  Footprint OfBranches(const std::vector<std::vector<observe::ObservedStep>>& branches);
   void AddFacts(const std::vector<observe::Fact>& facts);
   [[nodiscard]] const Expr* VariableAt(ExprId id) const;
   [[nodiscard]] std::optional<eval::Value> Resolve(ExprId id);

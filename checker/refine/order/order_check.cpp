@@ -49,10 +49,10 @@ void OrderCheck::set_read_operation(ReadOperation read) {
 
 // An init event is no step: it says where to begin.
 observe::Result<Observation> OrderCheck::Observe(const trace::Event& event) {
-  auto observation = observer_.Observe(event);
-  if (!observation.ok() || !observation.value().is_seen) return observation;
-  for (std::size_t i = 0; terms_ != nullptr && i < terms_->size(); ++i)
-    observation.value().steps[i].terms = (*terms_)[i];
+  observe::Result<Observation> observation = Observation();
+  if (auto bad = observer_.Observe(event, terms_ != nullptr ? *terms_ : observe::EventTerms(), observation.value()))
+    return std::move(*bad);
+  if (!observation.value().is_seen) return observation;
   if (observation.value().kind != trace::EventKind::kInit) {
     is_any_seen_ = true;
     return observation;

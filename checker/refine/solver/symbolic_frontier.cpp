@@ -59,6 +59,11 @@ SymbolicFrontier::SymbolicFrontier(Stepper& stepper, CoverageTracker& coverage, 
 
 SymbolicFrontier::~SymbolicFrontier() = default;
 
+void SymbolicFrontier::Abandon() {
+  window_.reset();
+  is_available_ = false;
+}
+
 void SymbolicFrontier::Open() {
   coverage_.NoteBranching();
   const symbolic::GuardLimits& limits = stepper_.guard_options().limits;

@@ -37,6 +37,8 @@ class SymbolicFrontier {
   // False with hidden actions, with liveness properties, and without the solver.
   [[nodiscard]] bool is_available() const { return is_available_; }
   [[nodiscard]] bool is_active() const { return window_ != nullptr; }
+  // The search goes on with the sample alone, and can no longer refute the trace.
+  void Abandon();
 
   // Begins with all states that satisfy the conjuncts and agree with `known`. True with an empty frontier: there is
   // none. False: the solver cannot decide that.

@@ -1,0 +1,214 @@
+#include "checker/refine/branch_search.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "checker/value/value_order.h"
+
+namespace kelpie::refine {
+
+using eval::State;
+using eval::Value;
+using observe::Goal;
+using observe::ObservedStep;
+
+namespace {
+
+// How far a step of a branch came; a successor that fails a check counts as kTaken plus the number of the check.
+constexpr int kGuarded = 0;
+constexpr int kTaken = 1;
+constexpr int kConcluded = kTaken + static_cast<int>(Check::kEffect) + 1;
+
+}  // namespace
+
+void BranchSearch::Run(const Candidate& from, Frontier& next) {
+  next_ = &next;
+  first_found_ = next.size();
+  is_stopped_ = false;
+  for (const std::vector<ObservedStep>& branch : *observe::BranchesOf(line_)) {
+    steps_ = &branch;
+    mapped_ = &branch.front().terms->states();
+    frame_ = branch.front().terms->frame();
+    states_.resize(branch.size() + 1);
+    states_.front() = from.state;
+    Enter(0, from);
+  }
+}
+
+void BranchSearch::Enter(std::size_t at, const Candidate& from) {
+  if (is_stopped_) return;
+  if (at == steps_->size()) {
+    // The order search may have chosen the state.
+    if (observe::FirstUpdateMismatch(line_, states_.front(), from.state)) return;
+    next_->push_back(from);
+    if (stepper_ == nullptr || (next_->size() - first_found_) / 2 <= stepper_->budget().frontier_max) return;
+    MergeEqual(*next_, first_found_);
+    is_stopped_ = next_->size() - first_found_ > stepper_->budget().frontier_max;
+    if (is_stopped_) result_.AddGap({.limit = FrontierLimit(stepper_->budget()), .overrides = true});
+    return;
+  }
+  const ObservedStep& step = (*steps_)[at];
+  if (bool is_impossible = false; !observe::ReadsAgree(step.reads, from.state, is_impossible)) {
+    Miss* const miss = NoteMiss(at, from, kGuarded, 0);
+    if (miss != nullptr && is_impossible) miss->impossible = observe::FirstReadMismatch(step.reads, from.state);
+    return;
+  }
+  const auto take = [&] { Take(at, from); };
+  Solve({at, from, step.terms->plan().goals, false, take}, 0, nullptr);
+}
+
+void BranchSearch::Take(std::size_t at, const Candidate& from) {
+  ObservedStep solved = (*steps_)[at];
+  solved.terms = solved.terms->Solved(frame_);
+  StepResult own;
+  std::optional<ObservedStep> computed;
+  const ObservedStep* const step = Stepper::Bind(from.state, solved, computed, own);
+  Frontier successors;
+  if (step != nullptr && solved.terms->plan().is_observation) {
+    if (Stepper::IsObservedIn(from.state, *step, own)) successors.emplace_back().state = from.state;
+  } else if (step != nullptr && step->is_disjunct) {
+    const StepContext context{.where = context_.where, .is_one_of_many = context_.is_one_of_many};
+    stepper_->Expand(from.state, *step, observe::PinnedValues(*step, from.state.size()), context, own, successors);
+    if (successors.size() > 1) MergeEqual(successors);
+    if (successors.size() > stepper_->budget().frontier_max)
+      own.AddGap({.limit = FrontierLimit(stepper_->budget()), .overrides = true});
+  }
+  if (own.error) result_.error = std::move(own.error);
+  if (own.gap) result_.AddGap(std::move(*own.gap));
+  result_.furthest_failed = std::max(result_.furthest_failed, own.furthest_failed);
+  if (successors.empty()) {
+    const int phase =
+        step == nullptr ? kGuarded : kTaken + (own.furthest_failed ? static_cast<int>(*own.furthest_failed) : 0);
+    if (Miss* const miss = NoteMiss(at, from, phase, solved.terms->plan().goals.size() + 1)) {
+      miss->step = step != nullptr ? *step : solved;
+      miss->furthest_failed = own.furthest_failed;
+      miss->impossible = std::move(own.impossible);
+    }
+    return;
+  }
+  for (Candidate& to : successors) Leave(at, from, *step, std::move(to));
+}
+
+void BranchSearch::Leave(std::size_t at, const Candidate& from, const ObservedStep& step, Candidate to) {
+  const observe::PlannedStep& plan = (*steps_)[at].terms->plan();
+  const bool is_still = plan.is_observation || (step.may_stutter && eval::SameState(from.state, to.state));
+  states_[at + 1] = std::move(to.state);
+  const auto go_on = [&] {
+    Candidate reached{.state = states_[at + 1], .action = is_still ? from.action : to.action};
+    if (linker_) linker_(from, is_still ? nullptr : &step, reached);
+    Enter(at + 1, reached);
+  };
+  Solve({at, from, plan.late_goals, true, go_on}, 0, nullptr);
+}
+
+// `pending`: the error of an earlier test, which counts only if no later one is false.
+void BranchSearch::Solve(const Phase& phase, std::size_t index, const eval::EvalError* pending) {
+  if (is_stopped_) return;
+  if (index == phase.goals.size()) {
+    if (pending == nullptr) return phase.then();
+    result_.error = *pending;
+    return;
+  }
+  const Goal& goal = phase.goals[index];
+  if (goal.kind == Goal::Kind::kTest) {
+    const State before = ModuleState(goal.from);
+    const eval::Result<bool> holds =
+        mapped_->Holds(goal.expr, before, goal.to == goal.from ? before : ModuleState(goal.to));
+    if (holds.ok() && !holds.value()) return NoteFalseGoal(phase, index);
+    return Solve(phase, index + 1, pending != nullptr || holds.ok() ? pending : &holds.error());
+  }
+  const eval::Result<std::vector<Value>> values =
+      goal.kind == Goal::Kind::kArguments ? ArgumentsOf((*steps_)[phase.at], goal) : ValuesOf(goal);
+  if (!values.ok() && !mapped_->IsEmptyChoice(values.error())) {
+    result_.error = pending != nullptr ? *pending : values.error();
+  } else if (values.ok() && !values.value().empty()) {
+    for (const Value& value : values.value()) {
+      Assign(goal, value);
+      Solve(phase, index + 1, pending);
+    }
+  } else if (goal.kind == Goal::Kind::kArguments && values.ok()) {
+    // The action explains this best: Next applies it to nothing.
+    if (Miss* const miss = NoteMiss(phase.at, phase.from, kGuarded, index + 1)) miss->step.terms = nullptr;
+  } else {
+    NoteFalseGoal(phase, index);
+  }
+}
+
+eval::Result<std::vector<Value>> BranchSearch::ValuesOf(const Goal& goal) {
+  const State before = ModuleState(goal.from);
+  const resolve::Expr& source = mapped_->module().expr(goal.source);
+  // UNCHANGED of a variable of the mapping, which need not have a value yet.
+  if (goal.kind == Goal::Kind::kEqual && source.kind == resolve::ExprKind::kVariable &&
+      source.variable.index == goal.slot)
+    return std::vector{before[goal.slot]};
+  const eval::Result<Value> value = mapped_->Evaluate(goal.source, before, ModuleState(goal.to));
+  if (!value.ok()) return value.error();
+  if (goal.kind == Goal::Kind::kEqual) return std::vector{value.value()};
+  if (!value.value().is_set())
+    return eval::EvalError{
+        eval::ErrorKind::kType, "expected a set, found " + eval::ShortText(value.value()), source.span, "", {}};
+  const std::span<const Value> elements = value.value().items();
+  return std::vector(elements.begin(), elements.end());
+}
+
+// Each value is a tuple with an item for each of Goal::unknown.
+eval::Result<std::vector<Value>> BranchSearch::ArgumentsOf(const ObservedStep& step, const Goal& goal) {
+  if (step.terms->failure()) return step.terms->failure()->error;
+  eval::ClaimedAction claim = step.action.value_or(eval::ClaimedAction());
+  const State before = ModuleState(goal.from);
+  for (const observe::RuleArgument& known : goal.known) {
+    eval::Result<Value> value = mapped_->Evaluate(known.value, before, before);
+    if (!value.ok()) return value.error();
+    claim.parameters[known.position] = std::move(value.value());
+  }
+  eval::ArgumentListing listing;
+  for (const observe::RuleArgument& unknown : goal.unknown) listing.positions.push_back(unknown.position);
+  const eval::Status error = stepper_->evaluator().Successors(
+      states_[goal.from], {.claim = &claim, .listing = &listing}, [](const eval::Successor&) { return true; });
+  if (error) return *error;
+  stepper_->NoteSampledDraw(context_.where, result_);
+  const std::set<Value, eval::ValueLess> distinct(listing.tuples.begin(), listing.tuples.end());
+  std::vector<Value> tuples;
+  for (const Value& tuple : distinct) {
+    // A variable may stand for several arguments.
+    Assign(goal, tuple);
+    bool agrees = true;
+    for (std::size_t i = 0; i < goal.unknown.size(); ++i)
+      agrees =
+          agrees && eval::Same(frame_[mapped_->module().expr(goal.unknown[i].value).variable.index], tuple.item(i));
+    if (agrees) tuples.push_back(tuple);
+  }
+  return tuples;
+}
+
+void BranchSearch::Assign(const Goal& goal, const Value& value) {
+  if (goal.kind == Goal::Kind::kArguments) {
+    for (std::size_t i = 0; i < goal.unknown.size(); ++i)
+      frame_[mapped_->module().expr(goal.unknown[i].value).variable.index] = value.item(i);
+  } else if (mapped_->uses().KindOf(goal.slot) == observe::UseFinder::Slot::kOwn) {
+    states_[goal.to][mapped_->uses().SpecSlot(goal.slot)] = value;
+  } else {
+    frame_[goal.slot] = value;
+  }
+}
+
+BranchSearch::Miss* BranchSearch::NoteMiss(std::size_t at, const Candidate& from, int phase, std::size_t solved) {
+  const auto progress = std::tuple(at, phase, solved);
+  if (nearest_ == nullptr || (nearest_->has_value() && nearest_->value().progress >= progress)) return nullptr;
+  const ObservedStep& step = (*steps_)[at];
+  return &nearest_->emplace(Miss{progress, from, step, step.terms->plan().is_observation});
+}
+
+void BranchSearch::NoteFalseGoal(const Phase& phase, std::size_t index) {
+  Miss* const miss = NoteMiss(phase.at, phase.from, phase.is_late ? kConcluded : kGuarded, index + 1);
+  if (miss == nullptr) return;
+  const Goal& goal = phase.goals[index];
+  const bool has_source = goal.source.is_valid() && goal.kind != Goal::Kind::kTest;
+  // A variable that has found no value shows none.
+  miss->formula = mapped_->Explain(has_source ? goal.source : goal.expr, ModuleState(goal.from), ModuleState(goal.to));
+  miss->formula->span = mapped_->module().expr(goal.expr).span;
+  if (phase.is_late) miss->after = states_[phase.at + 1];
+}
+
+}  // namespace kelpie::refine

@@ -1,0 +1,88 @@
+// The successors of one candidate by a line for which a mapping has branches (observe/state_terms.h).
+//
+//   BranchSearch search(&stepper, line, context, result);
+//   search.Run(candidate, next);
+//
+// A depth-first search through each branch: it solves the goals of a step, lets the Stepper take the step as a claim,
+// and goes on from each successor. Every step of a branch is checked as a step of an event is.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <optional>
+#include <span>
+#include <tuple>
+#include <vector>
+
+#include "checker/observe/state_terms.h"
+#include "checker/refine/stepper.h"
+
+namespace kelpie::refine {
+
+class BranchSearch {
+ public:
+  // Where the branch ended that came furthest.
+  struct Miss {
+    std::tuple<std::size_t, int, std::size_t> progress;  // steps taken; the phase within a step; goals solved
+    Candidate from;
+    observe::ObservedStep step;
+    bool is_observation = false;
+    std::optional<observe::FalseFormula> formula;  // absent: the step itself was refused
+    std::optional<eval::State> after;
+    std::optional<Check> furthest_failed;
+    std::optional<observe::Mismatch> impossible;
+  };
+  // Completes the candidate `to`, which has its state and action. The step is null for an observation.
+  using Linker = std::function<void(const Candidate& from, const observe::ObservedStep* step, Candidate& to)>;
+
+  // `stepper`: may be null if all steps are observations. All arguments outlive the object.
+  BranchSearch(Stepper* stepper, const observe::ObservedStep& line, const StepContext& context, StepResult& result)
+      : stepper_(stepper), line_(line), context_(context), result_(result) {}
+
+  void set_linker(Linker linker) { linker_ = std::move(linker); }
+  // Keeps the nearest miss of all later runs there.
+  void set_nearest(std::optional<Miss>* nearest) { nearest_ = nearest; }
+
+  // Appends to `next`. Equal successors may remain. Stops with a gap if they are too many.
+  void Run(const Candidate& from, Frontier& next);
+
+ private:
+  // The goals of one step that are being solved.
+  struct Phase {
+    std::size_t at = 0;  // the step
+    const Candidate& from;
+    std::span<const observe::Goal> goals;
+    bool is_late = false;
+    eval::FunctionRef<void()> then;
+  };
+
+  void Enter(std::size_t at, const Candidate& from);
+  void Take(std::size_t at, const Candidate& from);
+  void Leave(std::size_t at, const Candidate& from, const observe::ObservedStep& step, Candidate to);
+  void Solve(const Phase& phase, std::size_t index, const eval::EvalError* pending);
+  eval::Result<std::vector<eval::Value>> ValuesOf(const observe::Goal& goal);
+  eval::Result<std::vector<eval::Value>> ArgumentsOf(const observe::ObservedStep& step, const observe::Goal& goal);
+  void Assign(const observe::Goal& goal, const eval::Value& value);
+  // Null: an earlier miss is at least as near.
+  Miss* NoteMiss(std::size_t at, const Candidate& from, int phase, std::size_t solved);
+  void NoteFalseGoal(const Phase& phase, std::size_t index);
+  [[nodiscard]] eval::State ModuleState(std::size_t at) const { return mapped_->Make(states_[at], frame_); }
+
+  Stepper* stepper_;
+  const observe::ObservedStep& line_;
+  const StepContext& context_;
+  StepResult& result_;
+  Linker linker_;
+  std::optional<Miss>* nearest_ = nullptr;
+  // Of the run.
+  Frontier* next_ = nullptr;
+  std::size_t first_found_ = 0;  // in next_
+  bool is_stopped_ = false;
+  // Of the branch.
+  const std::vector<observe::ObservedStep>* steps_ = nullptr;
+  observe::MappedStates* mapped_ = nullptr;
+  std::vector<eval::State> states_;  // before each step, and after the last
+  eval::State frame_;
+};
+
+}  // namespace kelpie::refine
