@@ -1,3 +1,5 @@
+find_path(RE2_INCLUDE_DIR re2/re2.h REQUIRED)
+find_library(RE2_LIBRARY re2 REQUIRED)
 kelpie_room(checker/eval
   SOURCES
     evaluator.cpp interpreter.cpp reading_order.cpp temporal_expander.cpp truth_counts.cpp
@@ -14,5 +16,6 @@ kelpie_room(checker/eval
     modules/lib_graphs.cpp modules/lib_io.cpp modules/lib_json.cpp modules/lib_numbers.cpp modules/lib_orders.cpp
     modules/lib_relations.cpp modules/lib_sequences.cpp modules/lib_sets.cpp modules/lib_subsequences.cpp
     modules/lib_svg.cpp modules/library.cpp modules/std_bags.cpp modules/std_random.cpp modules/std_sequences.cpp
-    modules/std_tlc.cpp modules/tlc_runtime.cpp
-  DEPENDS checker/value checker/program)
+    modules/std_tlc.cpp modules/tlc_runtime.cpp modules/lib_kelpie.cpp modules/text_pattern.cpp
+  DEPENDS checker/value checker/program
+  LINKS ${RE2_LIBRARY})

@@ -313,6 +313,13 @@ const std::map<std::string_view, const char*> kTriedElsewhere = {
     {"CSVWrite", "checker/outside_test.cpp"},
     {"NodesOfDirectedMultiGraph", "checker/outside_test.cpp"},
     {"SVGSerialize", "checker/outside_test.cpp"},
+    {"Matches", "inputs/kelpie_module_test.cpp"},
+    {"Captures", "inputs/kelpie_module_test.cpp"},
+    {"LinePrefix", "inputs/kelpie_module_test.cpp"},
+    {"LineFile", "inputs/kelpie_module_test.cpp"},
+    {"LineNumber", "inputs/kelpie_module_test.cpp"},
+    {"LogLines", "inputs/kelpie_module_test.cpp"},
+    {"Repeat", "inputs/kelpie_module_test.cpp"},
 };
 
 // They speak of all functions, or of all naturals, and have no value anywhere.

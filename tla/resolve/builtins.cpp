@@ -77,7 +77,8 @@ void Extend(ModuleTable& modules, const Extension& extension, bool is_weak) {
 ModuleTable MakeModules() {
   ModuleTable modules;
   for (const BuiltinInfo& info : kBuiltins) {
-    if (!info.module.empty()) modules[info.module].push_back({info.builtin});
+    // A mapping extends both Kelpie and a specification that may have its own `Matches`.
+    if (!info.module.empty()) modules[info.module].push_back({info.builtin, info.module == "Kelpie"});
   }
   for (const Extension& extension : kStandardExtensions) Extend(modules, extension, false);
   for (const Extension& extension : kLibraryExtensions) Extend(modules, extension, true);

@@ -26,6 +26,8 @@ std::string_view Operands::name() const { return resolve::InfoOf(builtin_).text;
 
 const EvalOptions& Operands::options() const { return in_.options(); }
 
+const program::Program& Operands::program() const { return in_.program(); }
+
 FileValues& Operands::files() { return in_.runtime().files(); }
 
 void Operands::Fail(ErrorKind kind, std::string message, std::string hint) {
@@ -210,6 +212,7 @@ const LibraryTable& Library() {
     AddJson(made);
     AddDiagrams(made);
     AddPictures(made);
+    AddKelpie(made);
     return made;
   }();
   return table;

@@ -67,6 +67,7 @@ class Operands {
   [[noreturn]] void Fail(ErrorKind kind, std::string message, std::string hint = {});
   [[noreturn]] void Expected(std::size_t i, const char* what, const Value& found);
   [[nodiscard]] const EvalOptions& options() const;
+  [[nodiscard]] const program::Program& program() const;
   // What this evaluator has read; a file that it writes is forgotten.
   [[nodiscard]] FileValues& files();
 
@@ -150,5 +151,6 @@ void AddFiles(LibraryTable& table);         // IOUtils, CSV
 void AddJson(LibraryTable& table);          // Json
 void AddDiagrams(LibraryTable& table);      // GraphViz, ShiViz
 void AddPictures(LibraryTable& table);      // SVG
+void AddKelpie(LibraryTable& table);        // Kelpie
 
 }  // namespace kelpie::eval

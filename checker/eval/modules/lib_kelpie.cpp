@@ -1,0 +1,78 @@
+// The module Kelpie, for mappings of logs. A mapping replaces LinePrefix, LineFile, LineNumber and Repeat before
+// anything is evaluated, so here they are errors.
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "checker/eval/modules/library.h"
+#include "checker/eval/modules/text_pattern.h"
+
+namespace kelpie::eval {
+
+namespace {
+
+// Nothing for a value without a text, which no pattern matches: a field may be a text in one line and a record in the
+// next.
+std::optional<std::string> SearchedText(const Value& value) {
+  if (value.kind() == ValueKind::kString || value.kind() == ValueKind::kModelValue) return value.symbol().text();
+  if (value.is_set() || value.is_function()) return std::nullopt;
+  return value.is_bool() ? (value.as_bool() ? "true" : "false") : ToString(value);
+}
+
+const TextPattern& PatternOperand(Operands& o) {
+  const TextPattern& pattern = TextPattern::Of(o.Text(1));
+  if (!pattern.error().empty())
+    o.Fail(ErrorKind::kType, "the pattern does not compile: " + pattern.error(), TextPattern::kHint);
+  return pattern;
+}
+
+Value MatchesPattern(Operands& o) {
+  const std::optional<std::string> text = SearchedText(o.Any(0));
+  const TextPattern& pattern = PatternOperand(o);
+  return Value::Bool(text && pattern.OccursIn(*text));
+}
+
+Value CapturesOfPattern(Operands& o) {
+  const std::optional<std::string> text = SearchedText(o.Any(0));
+  const TextPattern& pattern = PatternOperand(o);
+  std::vector<Value> groups;
+  if (text) {
+    for (const std::string_view group : pattern.Captures(*text)) groups.push_back(Value::String(std::string(group)));
+  }
+  return Value::Sequence(std::move(groups));
+}
+
+Value LinesOfLog(Operands& o) {
+  if (!o.options().log_lines) {
+    o.Fail(ErrorKind::kUnsupported, "LogLines has no value, because no log is being checked through a mapping",
+           "use it in a mapping module, with kelpie check LOG --map MODULE");
+  }
+  const Result<Value> lines = o.options().log_lines(o.program());
+  if (!lines.ok()) o.Fail(lines.error().kind, lines.error().message, lines.error().hint);
+  return lines.value();
+}
+
+Value OutsideOfLine(Operands& o) {
+  o.Fail(ErrorKind::kUnsupported, std::string(o.name()) + " has no value here, because there is no current line",
+         "it may stand wherever `event` may: in Mapping, LogFields, LogInit and HiddenStep");
+}
+
+Value OutsideOfRule(Operands& o) {
+  o.Fail(ErrorKind::kUnsupported, "Repeat cannot be evaluated here",
+         R"(it may stand in the action Mapping, wherever \cdot may)");
+}
+
+}  // namespace
+
+void AddKelpie(LibraryTable& table) {
+  table.Set(Builtin::kMatches, MatchesPattern);
+  table.Set(Builtin::kCaptures, CapturesOfPattern);
+  table.Set(Builtin::kLogLines, LinesOfLog);
+  for (const Builtin of_line : {Builtin::kLinePrefix, Builtin::kLineFile, Builtin::kLineNumber})
+    table.Set(of_line, OutsideOfLine);
+  table.Set(Builtin::kRepeat, OutsideOfRule);
+}
+
+}  // namespace kelpie::eval

@@ -1,0 +1,38 @@
+#include "checker/eval/modules/text_pattern.h"
+
+#include <re2/re2.h>
+
+#include <unordered_map>
+
+namespace kelpie::eval {
+
+const TextPattern& TextPattern::Of(const std::string& pattern) {
+  constexpr std::size_t kPatternsMax = 256;  // a mapping may compute a new pattern from each line
+  thread_local std::unordered_map<std::string, TextPattern> known;
+  if (const auto found = known.find(pattern); found != known.end()) return found->second;
+  if (known.size() >= kPatternsMax) known.clear();
+  return known.try_emplace(pattern, pattern).first->second;
+}
+
+TextPattern::TextPattern(const std::string& pattern)
+    : compiled_(std::make_unique<re2::RE2>(pattern, re2::RE2::Quiet)) {}
+
+TextPattern::~TextPattern() = default;
+
+const std::string& TextPattern::error() const { return compiled_->error(); }
+
+bool TextPattern::OccursIn(std::string_view text) const {
+  return compiled_->Match({text.data(), text.size()}, 0, text.size(), re2::RE2::UNANCHORED, nullptr, 0);
+}
+
+std::vector<std::string_view> TextPattern::Captures(std::string_view text) const {
+  const int count = compiled_->NumberOfCapturingGroups() + 1;  // the first is the whole match
+  std::vector<re2::StringPiece> match(static_cast<std::size_t>(count));
+  std::vector<std::string_view> groups;
+  if (!compiled_->Match({text.data(), text.size()}, 0, text.size(), re2::RE2::UNANCHORED, match.data(), count))
+    return groups;
+  for (std::size_t i = 1; i < match.size(); ++i) groups.emplace_back(match[i].data(), match[i].size());
+  return groups;
+}
+
+}  // namespace kelpie::eval

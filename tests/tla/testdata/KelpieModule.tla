@@ -1,0 +1,6 @@
+---- MODULE KelpieModule ----
+EXTENDS Kelpie
+VARIABLE x
+Texts == <<Matches(LinePrefix, "a"), Captures(LineFile, "(a)"), LineNumber, LogLines>>
+Steps == Repeat(x' = x, 1, 2)
+====
