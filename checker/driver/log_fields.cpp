@@ -11,6 +11,7 @@
 
 #include "checker/driver/log_time.h"
 #include "checker/observe/event_value.h"
+#include "checker/observe/line_variables.h"
 #include "checker/observe/observer.h"
 #include "checker/value/value_order.h"
 #include "trace/file/log_folder.h"
@@ -78,12 +79,13 @@ class LogFieldsForm {
   }
 
   [[nodiscard]] bool Has(std::string_view key) const { return !FindAll(key).empty(); }
+  [[nodiscard]] const observe::LineVariables& line_variables() const { return line_variables_; }
   [[nodiscard]] ExprId body() const { return body_; }
   [[nodiscard]] const std::vector<ExprId>& records() const { return records_; }
   [[nodiscard]] const std::optional<ExprId>& unsupported() const { return unsupported_; }
   // Nothing: the event is used as a whole.
   [[nodiscard]] const std::optional<std::set<std::string>>& used_fields() const { return used_fields_; }
-  // A variable other than `event`.
+  // A variable that does not describe the line.
   [[nodiscard]] const std::optional<ExprId>& other_variable() const { return other_variable_; }
 
  private:
@@ -114,7 +116,7 @@ class LogFieldsForm {
       return;
     }
     if (IsEvent(e)) used_fields_.reset();
-    if (e.kind == ExprKind::kVariable && !IsEvent(e)) other_variable_ = id;
+    if (e.kind == ExprKind::kVariable && !IsEvent(e) && !line_variables_.Contains(e.variable)) other_variable_ = id;
     std::vector<ExprId> parts = e.operands;
     if (e.definition.is_valid()) parts.push_back(module_.Body(e.definition));
     for (const resolve::Bound& bound : e.bounds) parts.push_back(bound.set);
@@ -128,6 +130,7 @@ class LogFieldsForm {
 
   const program::Program& module_;
   ExprId body_;
+  observe::LineVariables line_variables_{*module_.spec};
   std::vector<ExprId> records_;
   std::optional<ExprId> unsupported_;
   std::optional<ExprId> other_variable_;
@@ -149,8 +152,9 @@ class LogKeyEvaluator {
   }
 
   // Returns the record of LogFields that applies to the line.
-  eval::Result<ExprId> Begin(const trace::Event& event) {
-    observe::Result<eval::Value> value = events_.Make(event, "");
+  eval::Result<ExprId> Begin(const trace::file::LocatedEvent& line) {
+    form_.line_variables().Set(line.event, {line.file, line.line}, state_);
+    observe::Result<eval::Value> value = events_.Make(line.event, "");
     if (!value.ok()) return eval::EvalError{eval::ErrorKind::kType, value.error().message, {}, value.error().hint, {}};
     state_[event_slot_] = std::move(value.value());
     return Choose(form_.body());
@@ -267,7 +271,7 @@ class LogFields final : public trace::file::Envelope {
     line.counter.reset();
     lack_.clear();
     problem_.reset();
-    const eval::Result<ExprId> record = keys_.Begin(event);
+    const eval::Result<ExprId> record = keys_.Begin(line);
     if (record.ok()) {
       record_ = record.value();
       ReadOrder(line);

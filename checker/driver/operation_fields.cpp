@@ -30,12 +30,14 @@ LineFields* LineFieldsOf(trace::Event& event) {
 
 }  // namespace
 
-void OperationFields::Note(trace::Event& event) {
+void OperationFields::Note(trace::Event& event, const std::string& file, std::uint64_t line) {
   if (returned_) open_.erase(*std::exchange(returned_, std::nullopt));
   LineFields* const fields = LineFieldsOf(event);
   if (event.kind == trace::EventKind::kCall) {
-    open_[event.operation] = {
-        event.log ? *event.log : trace::LogLine(), fields != nullptr ? *fields : LineFields(), {}};
+    trace::LogLine log = event.log ? *event.log : trace::LogLine();
+    log.call_file = file;
+    log.call_line = line;
+    open_[event.operation] = {std::move(log), fields != nullptr ? *fields : LineFields(), {}};
     return;
   }
   const auto open = event.kind == trace::EventKind::kReturn ? open_.find(event.operation) : open_.end();

@@ -6,6 +6,7 @@
 #include <set>
 #include <sstream>
 
+#include "checker/driver/log_lines.h"
 #include "checker/driver/read_warnings.h"
 #include "checker/program/formula_parts.h"
 #include "trace/file/json_write.h"
@@ -43,6 +44,8 @@ SpecSide SpecSide::Load(const std::string& file, const std::string& trace_path, 
   if (!side.loaded.program) {
     side.Fail({"bad-spec", "the specification cannot be read", "", "", "see the diagnostics"});
   } else {
+    if (const resolve::ResolvedSpec* module = mappings.Find(side.loaded.program->spec->name))
+      side.loaded.program = WithLogLines(side.loaded.program, *module, trace_path, header, options);
     side.c.program = side.loaded.program;
     side.StartChecker(header, options, mappings, sources);
   }
@@ -119,14 +122,14 @@ void SpecSide::Feed(const trace::Event& event, const refine::EventReference& whe
   erred_at = where;
 }
 
-bool SpecSide::WouldTake(const trace::Event& event) {
+bool SpecSide::WouldTake(const trace::Event& event, observe::LinePlace place) {
   if (!trial_mapping_) trial_mapping_ = bind_();
   if (!trial_mapping_) return false;
-  const eval::Result<observe::SaidEvent> said = trial_mapping_->Translate(event);
+  const eval::Result<observe::SaidEvent> said = trial_mapping_->Translate(event, place);
   return said.ok() && !said.value().event.claims.empty();
 }
 
-std::optional<std::string> SpecSide::FindReadDifference(const trace::Event& operation) {
+std::optional<std::string> SpecSide::FindReadDifference(const trace::Event& operation, observe::LinePlace place) {
   const std::vector<std::string>& differing = operation.log->differing;
   const auto would_take = [&](const trace::Value& end, std::size_t count) {
     trace::Event filled = operation;
@@ -134,7 +137,7 @@ std::optional<std::string> SpecSide::FindReadDifference(const trace::Event& oper
       const auto found = std::find(differing.begin(), differing.end(), field.first);
       if (static_cast<std::size_t>(found - differing.begin()) < count) filled.claims[0].args.named.push_back(field);
     }
-    return WouldTake(filled);
+    return WouldTake(filled, place);
   };
   for (std::size_t count = 1; count <= differing.size(); ++count) {
     for (const auto& [name, end] : operation.log->parts) {
@@ -146,18 +149,21 @@ std::optional<std::string> SpecSide::FindReadDifference(const trace::Event& oper
 
 eval::Result<observe::SaidEvent> SpecSide::Translate(const trace::Event& event, const refine::EventReference* where) {
   using Kind = trace::EventKind;
+  observe::LinePlace place;
+  if (event.log) place = {event.log->call_file, event.log->call_line};
+  if (where != nullptr && place.line == 0) place = {where->file, where->line};
   const bool is_kept_back = event.kind == Kind::kMark || event.kind == Kind::kEnd || event.kind == Kind::kLost;
   if (is_kept_back && where != nullptr && !event.claims.empty() && !withheld_) {
     trace::Event step = event;
     step.kind = Kind::kStep;
-    if (WouldTake(step)) {
+    if (WouldTake(step, place)) {
       withheld_ = {"withheld-line",
                    {.file = where->file, .line = where->line},
                    "a rule would take this line, but its `kind` is \"" + std::string(trace::NameOf(event.kind)) +
                        "\", so it was not checked; if the field is the log's own, define LogFields in the mapping"};
     }
   }
-  eval::Result<observe::SaidEvent> said = mapping->Translate(event);
+  eval::Result<observe::SaidEvent> said = mapping->Translate(event, place);
   if (!event.log) return said;
   const auto refuse = [this](std::string message, std::string hint) {
     return eval::EvalError{eval::ErrorKind::kOutsideDomain, std::move(message), mapping->span(), std::move(hint), {}};
@@ -165,7 +171,7 @@ eval::Result<observe::SaidEvent> SpecSide::Translate(const trace::Event& event, 
   const bool is_taken = said.ok() && !said.value().event.claims.empty();
   if (is_taken && !event.log->lack.empty())
     return refuse("a rule takes this line, but " + event.log->lack, "change LogFields, or let no rule take such lines");
-  if (const auto field = is_taken ? std::nullopt : FindReadDifference(event)) {
+  if (const auto field = is_taken ? std::nullopt : FindReadDifference(event, place)) {
     return refuse("a rule reads the field `" + *field + "`, on which the call and the return of this operation differ",
                   "read event.call." + *field + " or event.return." + *field);
   }

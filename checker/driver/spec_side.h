@@ -54,9 +54,9 @@ struct SpecSide {
   void StartChecker(const trace::Header& header, const CheckOptions& options, const load::MappingFiles& mappings,
                     tla::SourceMap& sources);
   // Whether a rule would take the event. The mapping does not count it.
-  [[nodiscard]] bool WouldTake(const trace::Event& event);
+  [[nodiscard]] bool WouldTake(const trace::Event& event, observe::LinePlace place);
   // The first field that differs between call and return, and without which no rule takes the operation.
-  [[nodiscard]] std::optional<std::string> FindReadDifference(const trace::Event& operation);
+  [[nodiscard]] std::optional<std::string> FindReadDifference(const trace::Event& operation, observe::LinePlace place);
 
   std::function<std::unique_ptr<observe::Mapping>()> bind_;
   std::unique_ptr<observe::Mapping> trial_mapping_;  // bound when it is first needed

@@ -406,7 +406,7 @@ class TraceCheck {
       const std::string group = event.group;
       const trace::Event* whole = group.empty() ? &event : Join(event, where);
       if (whole == nullptr || !side.mapping) return {whole, {}, group};
-      operations.Note(event);
+      operations.Note(event, where.file, where.line);
       eval::Result<observe::SaidEvent> translated = side.Translate(*whole, &where);
       if (translated.ok()) {
         said = std::move(translated.value());

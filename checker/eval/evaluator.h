@@ -53,8 +53,6 @@ struct EvalOptions {
   std::function<void(const std::string&)> print;  // what Print and PrintT write; absent: dropped
   std::shared_ptr<Outside> outside;               // environment, files, programs; absent: there are none
   std::shared_ptr<RunningExploration> running;    // what TLCGet tells; absent: nothing is being explored
-  // LogLines of the module Kelpie, with the model values of the given program; absent: no log is being checked
-  std::function<Result<Value>(const program::Program&)> log_lines;
   bool counts_truths = false;                     // --coverage: Evaluator::TruthCounts
   // False: no result of an earlier evaluation is reused, by the evaluator or by the searches that run on it. Results
   // are the same either way.

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "checker/load/pattern_check.h"
+#include "checker/observe/line_variables.h"
 #include "checker/program/expr_editor.h"
 #include "tla/resolve/expr_parts.h"
 
@@ -93,6 +95,7 @@ MappingFiles::MappingFiles(const std::vector<std::string>& files, const std::vec
     Module mapping;
     mapping.module = resolve::LoadSpec(file, options, sources, diagnostics);
     if (!mapping.module) continue;
+    CheckPatterns(*mapping.module, diagnostics);
     const auto imports = mapping.module->imports.find(mapping.module->name);
     std::vector<std::pair<std::string, std::string>> extended;  // name, file
     for (const std::string& module_file : mapping.module->module_files) {
@@ -127,10 +130,14 @@ bool MappingFiles::Defines(const std::string& name) const {
   });
 }
 
+const resolve::ResolvedSpec* MappingFiles::Find(const std::string& spec_name) const {
+  const auto found = std::ranges::find(modules_, spec_name, &Module::spec_name);
+  return found == modules_.end() ? nullptr : found->module.get();
+}
+
 std::vector<std::string> MappingFiles::ModulesFor(const std::string& spec_name) const {
-  const auto found =
-      std::find_if(modules_.begin(), modules_.end(), [&](const Module& one) { return one.spec_name == spec_name; });
-  return found == modules_.end() ? std::vector<std::string>() : found->module->module_files;
+  const resolve::ResolvedSpec* const module = Find(spec_name);
+  return module == nullptr ? std::vector<std::string>() : module->module_files;
 }
 
 LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::string& config,
@@ -174,10 +181,11 @@ std::unique_ptr<observe::Mapping> MappingFiles::Bind(const LoadedSpec& loaded, c
                          ? resolve::DefaultModel(*found->module, model_options, sources, diagnostics)
                          : resolve::LoadModel(loaded.config_file, *found->module, model_options, sources, diagnostics);
   if (!model) return nullptr;
-  const auto built = program::BuildProgram(found->module, model, diagnostics);
+  const auto built = program::BuildProgram(observe::WithLineVariables(found->module), model, diagnostics);
   if (!built) return nullptr;
   auto module = std::make_shared<program::Program>(*built);
   module->words_as_read = loaded.program->words_as_read;  // CHOOSE takes what it takes in the specification
+  module->log = loaded.program->log;
   return observe::Mapping::Make(loaded.program, module, header, options, diagnostics);
 }
 

@@ -25,6 +25,8 @@ class MappingFiles {
   [[nodiscard]] std::vector<std::string> SpecFiles() const;
   // Modules of the mapping for this spec, its own among them; none: there is no mapping.
   [[nodiscard]] std::vector<std::string> ModulesFor(const std::string& spec_name) const;
+  // Null: no mapping extends that specification.
+  [[nodiscard]] const resolve::ResolvedSpec* Find(const std::string& spec_name) const;
   // Whether a mapping has a definition of that name that its specification does not have.
   [[nodiscard]] bool Defines(const std::string& name) const;
   // As load::LoadProgram for a trace. A spec that has a mapping carries that module's variables, and its model file may

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <iterator>
+#include <string_view>
 #include <utility>
 
 namespace kelpie::observe {
@@ -12,6 +13,29 @@ namespace {
 bool IsFieldOfEveryEvent(const std::string& name) {
   constexpr std::array kNames = {"action", "args", "incarnation", "kind", "node", "reads", "seq", "updates"};
   return std::ranges::find(kNames, name) != kNames.end();
+}
+
+// Time stamps and names of nodes would make each line of text a kind of its own. So only the beginning of such a text
+// counts, and a * stands for the words with digits.
+std::string KindOfField(const std::string& name, const eval::Value& value) {
+  constexpr int kWordsMax = 2;
+  const auto has = [](std::string_view text, std::string_view any) { return text.find_first_of(any) != text.npos; };
+  constexpr std::string_view kDigits = "0123456789";
+  std::string_view rest = value.kind() == eval::ValueKind::kString ? std::string_view(value.symbol().text()) : "";
+  if (!has(rest, " ") || !has(rest, kDigits)) return name + " = " + eval::ShortText(value);
+  std::string shape;
+  for (int words = 0; !rest.empty() && words < kWordsMax;) {
+    const std::string_view word = rest.substr(0, rest.find(' '));
+    rest.remove_prefix(std::min(word.size() + 1, rest.size()));
+    if (has(word, kDigits)) {
+      if (!shape.ends_with("* ")) shape += "* ";
+    } else if (!word.empty()) {
+      shape.append(word).append(" ");
+      words += word.size() > 1 ? 1 : 0;
+    }
+  }
+  shape = rest.empty() ? shape.substr(0, shape.size() - 1) : shape + "...";
+  return name + " like " + eval::ShortText(eval::Value::String(shape));
 }
 
 }  // namespace
@@ -163,7 +187,7 @@ std::string BranchSelector::KindOfLine() const {
       std::string name = field.Text();
       if (names.size() == kFieldsMax || std::ranges::find(names, name) != names.end()) continue;
       const eval::Value* const value = field.In(states_.EventOf(*frame_));
-      kind += (kind.empty() ? "" : ", ") + (value != nullptr ? name + " = " + eval::ShortText(*value) : "no " + name);
+      kind += (kind.empty() ? "" : ", ") + (value != nullptr ? KindOfField(name, *value) : "no " + name);
       names.push_back(std::move(name));
     }
   }

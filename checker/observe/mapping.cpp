@@ -108,6 +108,7 @@ void Mapping::Compile(eval::ConstantValues constants, const eval::EvalOptions& o
     start_ = std::make_shared<LogStart>();
   }
   frame_ = states_->Frame(Value::Sequence({}));
+  line_variables_.Set({}, {}, frame_);
   if (!hidden) return;
   hidden_step_ = std::make_unique<Action>(std::move(*hidden), *states_);
   auto last = SayHiddenStep();
@@ -161,11 +162,12 @@ void Mapping::FindUsedFields() {
   events_.emplace(others == 0 ? std::optional(std::move(used)) : std::nullopt, names_);
 }
 
-eval::Status Mapping::ReadLine(const trace::Event& event) {
+eval::Status Mapping::ReadLine(const trace::Event& event, LinePlace place) {
   Result<Value> value = events_->Make(event, observer_.claimed_spec());
   if (!value.ok())
     return UnsupportedForm("the event has no value: " + value.error().message, span_, value.error().hint);
   states_->SetEvent(frame_, std::move(value.value()));
+  line_variables_.Set(event, place, frame_);
   if (!start_ || !start_->states.empty()) return std::nullopt;
   return FindLogStart(*states_, constants_, log_init_, frame_, *start_);
 }
@@ -266,7 +268,7 @@ eval::Result<std::shared_ptr<const ObservedStep>> Mapping::SayHiddenStep() {
   return std::make_shared<const ObservedStep>(ObservedStep{.terms = std::move(terms.value())});
 }
 
-eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event) {
+eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event, LinePlace place) {
   using Kind = trace::EventKind;
   const std::string& name = observer_.claimed_spec();
   const bool is_read = event.kind == Kind::kStep || event.kind == Kind::kObserve || event.kind == Kind::kInit;
@@ -275,7 +277,7 @@ eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event) {
   SaidEvent said{event, {}};
   plans_.clear();
   if (is_read || (start_ && start_->states.empty())) {
-    if (eval::Status error = ReadLine(event)) return WithFieldsOf(event, std::move(*error));
+    if (eval::Status error = ReadLine(event, place)) return WithFieldsOf(event, std::move(*error));
   }
   if (is_read && hidden_step_) {
     auto hidden = SayHiddenStep();

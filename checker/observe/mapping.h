@@ -18,6 +18,7 @@
 
 #include "checker/eval/evaluator.h"
 #include "checker/observe/event_value.h"
+#include "checker/observe/line_variables.h"
 #include "checker/observe/observer.h"
 #include "checker/observe/state_terms.h"
 
@@ -40,7 +41,7 @@ class Mapping {
   // The event with one claim, by the names of the spec; where no rule takes it, with the claims that name the spec.
   // A call and its return stay as they are: what is translated is the operation, a step with what both say.
   // An error has its place in the mapping module.
-  [[nodiscard]] eval::Result<SaidEvent> Translate(const trace::Event& event);
+  [[nodiscard]] eval::Result<SaidEvent> Translate(const trace::Event& event, LinePlace place = {});
 
   // Actions that may happen unreported, and how often between two events.
   [[nodiscard]] const std::vector<std::pair<std::string, std::uint32_t>>& hidden() const { return hidden_; }
@@ -72,7 +73,7 @@ class Mapping {
   void Compile(eval::ConstantValues constants, const eval::EvalOptions& options, tla::Diagnostics& diagnostics);
   void ReadHidden(tla::Diagnostics& diagnostics);
   void FindUsedFields();
-  eval::Status ReadLine(const trace::Event& event);
+  eval::Status ReadLine(const trace::Event& event, LinePlace place);
   // Into plans_: the branches that take the line in frame_.
   eval::Status Select(Action& action);
   std::optional<StateTerms::Failure> Claim(const PlannedStep& step, trace::Claim& claim);
@@ -84,6 +85,7 @@ class Mapping {
   std::shared_ptr<const Program> module_;
   Observer observer_;  // for the steps of branches, which point into it
   ValueReader names_;
+  LineVariables line_variables_{*module_->spec};
   tla::Span span_;
   std::shared_ptr<MappedStates> states_;
   std::unique_ptr<Action> rules_;

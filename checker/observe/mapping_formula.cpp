@@ -97,6 +97,7 @@ class MappingExpander {
       return Expand(e.operands[0], place.Negated(e.span));
     if (is_builtin && e.builtin == Builtin::kImplies) return Implication(id, e, place);
     if (place.negation || place.is_test || (IsCondition(id) && !uses_.Of(id).composition)) return Leaf(id, place);
+    if (is_builtin && e.builtin == Builtin::kRepeat) return Repetition(id, e, place);
     switch (e.kind) {
       case ExprKind::kExists: return Exists(id, e, place);
       case ExprKind::kCompose: return Join(Kind::kCompose, id, ExpandEach(e.operands, place.Inner()));
@@ -198,6 +199,42 @@ class MappingExpander {
     return Simplest(all, id, place);
   }
 
+  // Repeat(A, low, high) is a disjunction over the counts: UNCHANGED, A, A \cdot A and so on. The compositions share
+  // their factors. Bounds that are no literals are asserted to be valid, so that they never cause a line to be ignored.
+  Index Repetition(ExprId id, const Expr& e, const Place& place) {
+    constexpr std::int64_t kCountMax = 64;
+    constexpr const char* kRule = "Repeat(A, low, high) needs 0 <= low <= high <= 64";
+    const auto number = [&](std::int64_t value) { return editor_.Add({.kind = ExprKind::kInt, .integer = value}); };
+    const auto within = [&](ExprId value, ExprId from, ExprId to) {
+      return editor_.Add(Builtin::kIn, {value, editor_.Add(Builtin::kInterval, {from, to}, e.span)}, e.span);
+    };
+    const ExprId low = e.operands[1];
+    const ExprId high = e.operands[2];
+    const bool is_fixed = editor_.expr(low).kind == ExprKind::kInt && editor_.expr(high).kind == ExprKind::kInt;
+    const std::int64_t first = is_fixed ? editor_.expr(low).integer : 0;
+    const std::int64_t last = is_fixed ? editor_.expr(high).integer : kCountMax;
+    if (first < 0 || first > last || last > kCountMax) return Fail(e.span, "these bounds cannot be used", kRule);
+    std::vector<Index> factors;
+    std::vector<Index> counts;
+    for (std::int64_t count = 0; count <= last; ++count) {
+      if (count > 0 && last > 1) factors.push_back(Expand(e.operands[0], place.Inner()));
+      if (count < first) continue;
+      const Index steps = count == 0   ? Leaf(UnchangedSlots(uses_.SlotsOf(UseFinder::Slot::kSpec), e.span), {})
+                          : count == 1 ? Expand(e.operands[0], place.Inner())
+                                       : Join(Kind::kCompose, id, factors);
+      counts.push_back(is_fixed ? steps : Join(Kind::kAll, id, {Leaf(within(number(count), low, high), {}), steps}));
+    }
+    const Index any = Join(Kind::kAny, id, std::move(counts));
+    formula_.nodes[any].must_split = true;
+    if (is_fixed) return any;
+    const ExprId is_valid =
+        editor_.Add(ExprKind::kAnd, {within(high, number(0), number(kCountMax)), within(low, number(0), high)}, e.span);
+    const ExprId rule = editor_.Add({.kind = ExprKind::kString, .text = kRule});
+    const Index asserted = Leaf(editor_.Add(Builtin::kAssert, {is_valid, rule}, e.span), {});
+    const Index invalid = Join(Kind::kAll, id, {Leaf(editor_.Add(Builtin::kNot, {is_valid}, e.span), {}), asserted});
+    return Join(Kind::kAny, id, {any, invalid});
+  }
+
   ExprId UnchangedSlots(const std::vector<std::uint32_t>& slots, const tla::Span& span) {
     std::vector<ExprId> variables;
     variables.reserve(slots.size());
@@ -267,7 +304,7 @@ class MappingExpander {
                   "a conjunct is about `event`, the state before the step and the state after it");
     }
     if (uses.composition) {
-      return Fail(*uses.composition, "`\\cdot` stands inside a formula that is evaluated as a whole",
+      return Fail(*uses.composition, "`\\cdot` or Repeat stands inside a formula that is evaluated as a whole",
                   "it may stand under /\\, \\/, \\E, THEN, ELSE, CASE, LET and definitions that are not recursive");
     }
     if (uses.is_of_event()) {

@@ -56,7 +56,8 @@ bool UseFinder::IsOwn(resolve::DefinitionId id) const {
 
 std::optional<FieldPath> UseFinder::PathOf(ExprId id) const {
   const Expr& e = module_.expr(id);
-  if (e.kind == ExprKind::kVariable && KindOf(e.variable.index) == Slot::kEvent) return FieldPath{{}, e.span};
+  if (e.kind == ExprKind::kVariable && module_.spec->variables[e.variable.index].name == "event")
+    return FieldPath{{}, e.span};
   const bool is_indexed = e.kind == ExprKind::kFunctionApply && module_.expr(e.operands[1]).kind == ExprKind::kString;
   if (e.kind != ExprKind::kField && !is_indexed) return std::nullopt;
   std::optional<FieldPath> path = PathOf(e.operands[0]);
@@ -116,6 +117,7 @@ void UseFinder::Visit(ExprId id, bool is_primed, Seen& seen, Uses& uses) const {
       break;
     case ExprKind::kBuiltin:
     case ExprKind::kBuiltinRef:
+      if (e.builtin == resolve::Builtin::kRepeat) uses.composition = e.span;
       if (const auto* replaced = module_.Replaces(e.builtin, e.is_instanced)) visit_body(replaced->definition);
       break;
     default:

@@ -42,7 +42,7 @@ struct Uses {
   bool reads_event = false;
   bool primes = false;                   // a variable of the specification
   bool has_choose = false;               // in the mapping's own text
-  std::optional<tla::Span> composition;  // a \cdot in the mapping's own text
+  std::optional<tla::Span> composition;  // a \cdot or Repeat in the mapping's own text
 
   [[nodiscard]] bool reads_state() const { return !state.empty() || !own.empty() || !own_primed.empty(); }
   [[nodiscard]] bool reads_next() const { return primes || !own_primed.empty(); }

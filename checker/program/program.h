@@ -23,6 +23,8 @@
 
 namespace kelpie::program {
 
+class LogSource;  // checker/eval/log_source.h
+
 using resolve::DefinitionId;
 using resolve::ExprId;
 using resolve::LocalId;
@@ -80,6 +82,8 @@ class Program {
 
   // By word, as the evaluator numbers them: how early it was read (checker/eval/reading_order.h). Empty: not asked for.
   std::vector<std::uint32_t> words_as_read;
+  // For LogLines of the module Kelpie. Null: no mapping uses it.
+  std::shared_ptr<LogSource> log;
 
   // By DefinitionId: what an overridden definition stands for.
   std::unordered_map<std::uint32_t, resolve::Replacement> overrides;

@@ -85,6 +85,8 @@ struct LogLine {
   std::string prefix;                   // the text before the line's JSON or EDN
   std::string lack;                     // why the line has no place in the order, so that no rule may take it
   // Of an operation:
+  std::string call_file;
+  std::uint64_t call_line = 0;
   std::vector<Value::Field> parts;     // the records `call` and `return`
   std::vector<std::string> differing;  // fields on which these differ; they are not among the arguments
   bool is_result_unknown = false;      // it has no return, or one with an unknown outcome

@@ -1,11 +1,13 @@
 // The module Kelpie, for mappings of logs. A mapping replaces LinePrefix, LineFile, LineNumber and Repeat before
 // anything is evaluated, so here they are errors.
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "checker/eval/log_source.h"
 #include "checker/eval/modules/library.h"
 #include "checker/eval/modules/text_pattern.h"
 
@@ -24,7 +26,7 @@ std::optional<std::string> SearchedText(const Value& value) {
 const TextPattern& PatternOperand(Operands& o) {
   const TextPattern& pattern = TextPattern::Of(o.Text(1));
   if (!pattern.error().empty())
-    o.Fail(ErrorKind::kType, "the pattern does not compile: " + pattern.error(), TextPattern::kHint);
+    o.Fail(ErrorKind::kUnsupported, "the pattern does not compile: " + pattern.error(), TextPattern::kHint);
   return pattern;
 }
 
@@ -34,22 +36,33 @@ Value MatchesPattern(Operands& o) {
   return Value::Bool(text && pattern.OccursIn(*text));
 }
 
+// Like a string in a field, a word stands for the model value of its name, unless the module has it as a string.
+Value WordOfLog(Operands& o, std::string_view word) {
+  const program::Program& program = o.program();
+  if (std::ranges::count(program.model->model_values, word) == 0) return Value::String(word);
+  const auto [known, is_new] = o.files().try_emplace({Builtin::kCaptures, std::string(word)});
+  const auto is_word = [&](const resolve::Expr& e) { return e.kind == resolve::ExprKind::kString && e.text == word; };
+  if (is_new)
+    known->second = std::ranges::any_of(program.spec->exprs, is_word) ? Value::String(word) : Value::ModelValue(word);
+  return known->second;
+}
+
 Value CapturesOfPattern(Operands& o) {
   const std::optional<std::string> text = SearchedText(o.Any(0));
   const TextPattern& pattern = PatternOperand(o);
   std::vector<Value> groups;
   if (text) {
-    for (const std::string_view group : pattern.Captures(*text)) groups.push_back(Value::String(std::string(group)));
+    for (const std::string_view group : pattern.Captures(*text)) groups.push_back(WordOfLog(o, group));
   }
   return Value::Sequence(std::move(groups));
 }
 
 Value LinesOfLog(Operands& o) {
-  if (!o.options().log_lines) {
+  if (!o.program().log) {
     o.Fail(ErrorKind::kUnsupported, "LogLines has no value, because no log is being checked through a mapping",
            "use it in a mapping module, with kelpie check LOG --map MODULE");
   }
-  const Result<Value> lines = o.options().log_lines(o.program());
+  const Result<Value> lines = o.program().log->Lines(o.options().limits.set_size_max);
   if (!lines.ok()) o.Fail(lines.error().kind, lines.error().message, lines.error().hint);
   return lines.value();
 }

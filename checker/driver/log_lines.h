@@ -1,0 +1,23 @@
+// LogLines of the module Kelpie: the lines of a log as they are written, file after file.
+//
+//   program = WithLogLines(program, module, "logs", header, options);
+//
+// The log is read apart from the check, when LogLines is first evaluated, and is then held in memory. A mapping that
+// uses only LogLines[1] or other literal indices holds only that many lines.
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "checker/driver/trace_check.h"
+#include "checker/program/program.h"
+
+namespace kelpie::driver {
+
+// `program` itself if the mapping `module` does not use LogLines.
+[[nodiscard]] std::shared_ptr<const program::Program> WithLogLines(std::shared_ptr<const program::Program> program,
+                                                                   const resolve::ResolvedSpec& module,
+                                                                   const std::string& path, const trace::Header& header,
+                                                                   const CheckOptions& options);
+
+}  // namespace kelpie::driver
