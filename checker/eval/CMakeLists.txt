@@ -3,7 +3,7 @@ find_library(RE2_LIBRARY re2 REQUIRED)
 kelpie_room(checker/eval
   SOURCES
     evaluator.cpp interpreter.cpp reading_order.cpp temporal_expander.cpp truth_counts.cpp
-    expr/enumeration.cpp expr/flat_formula.cpp expr/flat_type.cpp expr/functions.cpp expr/membership.cpp expr/rules.cpp
+    expr/enumeration.cpp expr/flat_formula.cpp expr/functions.cpp expr/membership.cpp expr/rules.cpp
     expr/set_operations.cpp expr/sets.cpp
     cache/filtered_sets.cpp cache/operator_cache.cpp cache/sequence_elements.cpp
     action/assignments.cpp action/claimed_action.cpp action/group_planner.cpp action/miss.cpp action/reads.cpp

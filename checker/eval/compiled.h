@@ -14,7 +14,6 @@
 #include "checker/eval/analysis/straight_parts.h"
 #include "checker/eval/cache/last_value.h"
 #include "checker/eval/expr/flat_formula.h"
-#include "checker/eval/expr/flat_type.h"
 #include "checker/eval/incremental/changed_bindings.h"
 #include "checker/program/code.h"
 #include "checker/value/value_order.h"
@@ -50,7 +49,6 @@ struct Compiled {
   std::vector<Value> domains;            // by node: the DOMAIN of a record constructor; unset until needed
   std::vector<std::uint8_t> is_touched;  // by node: a fixed set that has been made once without an error
   std::vector<std::vector<FlatPart>> flat_parts;
-  std::vector<std::unique_ptr<FlatType>> flat_types;  // by node; empty, null: nobody asked
   std::vector<StraightPart> straight;                 // by node
   std::vector<std::int8_t> is_pure;                   // by unit: its value depends on its arguments alone; kNotLooked
   std::map<program::NodeId, LastValue> assigned_values;  // with SuccessorRequest::is_one_of_many

@@ -79,20 +79,16 @@ std::optional<std::string> PropertyChecker::BrokenProperty(const State& before, 
   return FirstBroken(before, after, eval::ChangedBits(before, after), error);
 }
 
-// The parts that read a variable that changed, or all. Steps of few kinds make a trace.
+// The parts that read a variable that changed, or all.
 const PropertyChecker::Parts& PropertyChecker::PartsReading(std::uint64_t changed) {
-  for (const Parts& known : parts_) {
-    if (known.changed == changed) return known;
-  }
-  constexpr std::size_t kKnownMax = 128;
-  if (parts_.size() == kKnownMax) parts_.clear();
-  Parts& parts = parts_.emplace_back(Parts{changed, {}, {}});
+  parts_.exprs.clear();
+  parts_.sources.clear();
   for (std::size_t i = 0; i < invariant_parts_.size(); ++i) {
     if ((invariant_reads_[i] & changed) == 0 && changed != kAllChanged) continue;
-    parts.exprs.push_back(invariant_parts_[i].expr);
-    parts.sources.push_back(invariant_parts_[i].source);
+    parts_.exprs.push_back(invariant_parts_[i].expr);
+    parts_.sources.push_back(invariant_parts_[i].source);
   }
-  return parts;
+  return parts_;
 }
 
 std::optional<std::string> PropertyChecker::FirstFalse(const Parts& parts, const State& state, const State* known,

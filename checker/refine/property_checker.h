@@ -51,7 +51,6 @@ class PropertyChecker {
   };
   // Parts of invariants that read some of the variables that changed, and the invariants they are of.
   struct Parts {
-    std::uint64_t changed = 0;
     std::vector<resolve::ExprId> exprs;
     std::vector<std::size_t> sources;
   };
@@ -69,7 +68,7 @@ class PropertyChecker {
   const program::Program& program_;
   std::vector<program::PredicatePart> invariant_parts_;
   std::vector<std::uint64_t> invariant_reads_;  // by part, as ChangedBits has variables
-  std::vector<Parts> parts_;                    // by what changed
+  Parts parts_;                                 // the last result of PartsReading
   std::vector<KnownStep> known_steps_;          // by action property
   // The last successor that satisfied all invariants; empty while there is one candidate.
   eval::State last_valid_;

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "checker/eval/expr/enumeration.h"
-#include "checker/eval/expr/flat_type.h"
 #include "checker/eval/expr/rules.h"
 #include "checker/eval/expr/sets.h"
 #include "checker/eval/interpreter.h"
@@ -241,9 +240,6 @@ class ListSearch {
 
 [[gnu::noinline]] bool ContainsOther(Interpreter& in, NodeId id, Value* f, const Value& value, NodeId at) {
   const Node& node = in.node(id);
-  if (value.kind() == ValueKind::kFunction && node.is_fixed_set() && node.is_described() &&
-      FlatTypeOf(in, id, f).Has(value) == InType::kYes)
-    return true;
   switch (node.op) {
     case Opcode::kAnySet: return true;
     case Opcode::kNatSet:
