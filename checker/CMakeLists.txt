@@ -15,10 +15,11 @@ add_subdirectory(os)
 add_subdirectory(load)
 add_subdirectory(driver)
 add_subdirectory(minimize)
+add_subdirectory(init)
 
 # The public interface, checker/kelpie.h.
 add_library(kelpie_checker STATIC kelpie.cpp)
-target_link_libraries(kelpie_checker PUBLIC kelpie_checker_minimize PRIVATE kelpie_warnings)
+target_link_libraries(kelpie_checker PUBLIC kelpie_checker_init kelpie_checker_minimize PRIVATE kelpie_warnings)
 kelpie_optimise(kelpie_checker checker)
 
 add_subdirectory(cli)

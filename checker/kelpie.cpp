@@ -244,6 +244,10 @@ Result<MinimizeResult> Minimize(const TraceResult& violation, const CheckOptions
       [&] { return WithError(minimize::Minimize(violation, DriverOptionsOf(options), minimize_options)); });
 }
 
+Result<FirstMapping> ProposeMapping(const InitOptions& options) {
+  return RunGuarded<FirstMapping>([&] { return WithError(init::ProposeMapping(options)); });
+}
+
 Result<RecheckResult> Recheck(const std::string& witness_file, const RecheckOptions& options) {
   return RunGuarded<RecheckResult>([&] {
     eval::EvalOptions uncached = EvalOptionsOf(options.evaluation);

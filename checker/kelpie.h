@@ -1,4 +1,4 @@
-// The checker as a C++ library. The verbs check, explore and recheck are clients of this interface.
+// The checker as a C++ library. The verbs check, init, explore and recheck are clients of this interface.
 //
 //   const auto results = kelpie::CheckTraces({"run-7"}, {.specs = {"Stock.tla"}});
 //   if (!results) std::cerr << results.error().message << "\n";
@@ -21,6 +21,7 @@
 
 #include "checker/driver/checkpoint_options.h"
 #include "checker/driver/line_order.h"
+#include "checker/init/first_mapping.h"
 #include "checker/minimize/minimize_options.h"
 #include "checker/os/outside.h"
 #include "checker/refine/checker.h"
@@ -142,6 +143,14 @@ using MinimizeResult = minimize::MinimizeResult;
 // How a check reads its trace, for callers that want to see the same events. TraceResult::reading adds what the check
 // took from a mapping and from the log itself.
 [[nodiscard]] trace::order::MergeOptions ReadingOptionsOf(const CheckOptions& options);
+
+// --- Mappings
+
+using InitOptions = init::InitOptions;
+using FirstMapping = init::FirstMapping;
+
+// The text of the mapping that `init` would write for a log. Writes no file.
+[[nodiscard]] Result<FirstMapping> ProposeMapping(const InitOptions& options);
 
 // --- Witnesses
 

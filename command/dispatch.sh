@@ -7,6 +7,7 @@
 # VERB|PROGRAM AND ITS FIRST ARGUMENTS|SUMMARY
 verbs=(
   'check|kelpie-checker check|check that traces conform to their TLA+ specifications'
+  'init|kelpie-checker init|write a first mapping from the lines of a log to the actions of a specification'
   'recheck|kelpie-checker recheck|verify a behavior that check --witness wrote, without the search'
   'explore|kelpie-checker explore|model-check a specification, breadth first'
   'parse|kelpie-checker parse|report syntax and name errors in specifications'

@@ -10,6 +10,7 @@ kelpie_test(cli_mapping_test SANITIZED SOURCES mapping_test.cpp specs_test.cpp f
 kelpie_test(cli_mapping_action_test SANITIZED SOURCES mapping_action_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_mapping_random_test SOURCES mapping_random_test.cpp DEPENDS checker/cli)
 kelpie_nightly(mapping_random_long_test OF cli_mapping_random_test TIMEOUT 3600 ENVIRONMENT KELPIE_CASES=30000)
+kelpie_test(cli_init_test SANITIZED SOURCES init_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_early_test SANITIZED SOURCES early_test.cpp sure_verdicts_test.cpp foreign_log_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_claims_test SANITIZED SOURCES claims_test.cpp model_meaning_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_repairs_test SANITIZED SOURCES repairs_test.cpp DEPENDS checker/cli)

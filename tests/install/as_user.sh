@@ -112,7 +112,7 @@ test_command() {
   expect 0 'Not caught' cat short/report.html
 
   gzip -dc "$prefix/share/man/man1/kelpie.1.gz" | sed 's/\\-/-/g' >manual
-  for verb in check recheck explore parse trace 'trace cat' diff demo simulate wal 'wal repair' completion; do
+  for verb in check init recheck explore parse trace 'trace cat' diff demo simulate wal 'wal repair' completion; do
     # shellcheck disable=SC2086  # a verb may be two words
     expect 0 Usage kelpie help $verb
     sed -n "/^\.SH KELPIE ${verb^^}\$/,/^\.SH/p" manual >section

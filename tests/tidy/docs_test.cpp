@@ -235,9 +235,9 @@ std::set<std::string> OptionsIn(const std::string& text) {
 // By verb, such as "check" or "trace cat".
 const std::map<std::string, std::set<std::string>>& OptionsByVerb() {
   static const auto options = [] {
-    const Lines verbs = {"check",      "recheck",     "explore",      "parse",         "diff",          "simulate",
-                         "trace cat",  "trace stats", "trace verify", "trace convert", "trace recover", "trace merge",
-                         "wal verify", "wal dump",    "wal repair",   "demo"};
+    const Lines verbs = {"check",       "init",       "recheck",     "explore",      "parse",         "diff",
+                         "simulate",    "trace cat",  "trace stats", "trace verify", "trace convert", "trace recover",
+                         "trace merge", "wal verify", "wal dump",    "wal repair",   "demo"};
     Lines commands;
     for (const std::string& verb : verbs) commands.push_back("kelpie " + verb + " --help");
     const std::vector<CommandResult> results = RunInShell(commands);

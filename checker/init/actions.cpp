@@ -1,0 +1,175 @@
+#include "checker/init/actions.h"
+
+#include <algorithm>
+#include <map>
+
+#include "checker/init/log_sample.h"
+#include "tla/resolve/expr_parts.h"
+
+namespace kelpie::init {
+
+namespace {
+
+using resolve::Builtin;
+using resolve::Expr;
+using resolve::ExprId;
+using resolve::ExprKind;
+
+Domain::Type TypeOfElements(const std::set<std::string>& listed) {
+  const auto type_of = [](const std::string& text) {
+    if (text.front() == '"') return Domain::Type::kName;
+    return text == "TRUE" || text == "FALSE" ? Domain::Type::kBoolean : Domain::Type::kInteger;
+  };
+  if (listed.empty()) return Domain::Type::kUnknown;
+  const Domain::Type type = type_of(*listed.begin());
+  const bool is_uniform = std::ranges::all_of(listed, [&](const std::string& text) { return type_of(text) == type; });
+  return is_uniform ? type : Domain::Type::kUnknown;
+}
+
+std::set<std::string> ListedLiterals(const program::Program& program, const Expr& enumeration) {
+  std::set<std::string> listed;
+  for (const ExprId operand : enumeration.operands) {
+    const Expr& e = program.expr(operand);
+    std::optional<std::string> literal;
+    if (e.kind == ExprKind::kString) literal = LiteralOf(trace::Value::String(e.text));
+    if (e.kind == ExprKind::kInt && e.text.empty()) literal = std::to_string(e.integer);
+    if (!literal) return {};
+    listed.insert(*literal);
+  }
+  return listed;
+}
+
+// Follows definitions and set differences from the set of a bound variable to its elements.
+void DescribeSet(const program::Program& program, ExprId set, Parameter& parameter) {
+  constexpr int kStepsMax = 20;
+  Domain& domain = parameter.domain;
+  for (int step = 0; step < kStepsMax && set.is_valid(); ++step) {
+    const Expr& e = program.expr(set);
+    set = {};
+    if (e.kind == ExprKind::kApply && e.operands.empty() && !program.IsReplacedByValue(e.definition)) {
+      parameter.aliases.push_back(program.spec->definition(e.definition).name);
+      set = program.Body(e.definition);
+    } else if (e.kind == ExprKind::kConstant && e.operands.empty()) {
+      parameter.aliases.push_back(program.spec->constants[e.constant.index].name);
+      const resolve::Replacement* const model = ModelOf(program, e.constant);
+      if (model != nullptr && model->definition) set = program.Body(*model->definition);
+      if (model == nullptr || model->term) domain.constant = e.constant;
+      domain.listed = ListedElements(program, e.constant);
+    } else if (e.kind == ExprKind::kSetEnumeration) {
+      domain.listed = ListedLiterals(program, e);
+    } else if (e.kind == ExprKind::kSetFilter) {
+      set = e.bounds.front().set;
+    } else if (e.kind != ExprKind::kBuiltin) {
+      break;
+    } else if (e.builtin == Builtin::kSetMinus) {
+      set = e.operands.front();
+    } else if (e.builtin == Builtin::kBooleanSet) {
+      domain.type = Domain::Type::kBoolean;
+    } else if (e.builtin == Builtin::kStringSet) {
+      domain.type = Domain::Type::kName;
+    } else if (e.builtin == Builtin::kNat || e.builtin == Builtin::kIntSet) {
+      domain.type = Domain::Type::kInteger;
+    } else if (e.builtin == Builtin::kInterval) {
+      domain.type = Domain::Type::kInteger;
+      if (const Expr& high = program.expr(e.operands.back()); high.kind == ExprKind::kConstant) {
+        domain.upper_bound = high.constant;
+        parameter.aliases.push_back(program.spec->constants[high.constant.index].name);
+      }
+    }
+  }
+  if (!domain.listed.empty()) domain.type = TypeOfElements(domain.listed);
+}
+
+std::set<std::string> SelectedFields(const program::Program& program, ExprId body, resolve::LocalId parameter) {
+  std::set<std::string> fields;
+  for (std::vector<ExprId> open = {body}; !open.empty();) {
+    const Expr& e = program.expr(open.back());
+    open.pop_back();
+    if (e.kind == ExprKind::kField) {
+      const Expr& record = program.expr(e.operands.front());
+      if (record.kind == ExprKind::kLocal && record.local == parameter) fields.insert(e.text);
+    }
+    resolve::ForEachPart(e, [&](ExprId part) { open.push_back(part); });
+  }
+  return fields;
+}
+
+// The fields that every record with the selected ones has, among those that the specification builds.
+std::set<std::string> WithSiblingFields(const resolve::ResolvedSpec& spec, const std::set<std::string>& selected) {
+  std::optional<std::set<std::string>> common;
+  for (const Expr& e : spec.exprs) {
+    if (selected.empty() || e.kind != ExprKind::kRecord) continue;
+    const std::set<std::string> fields(e.fields.begin(), e.fields.end());
+    if (!std::ranges::includes(fields, selected)) continue;
+    if (!common) common = fields;
+    std::erase_if(*common, [&](const std::string& field) { return !fields.contains(field); });
+  }
+  return common.value_or(selected);
+}
+
+std::map<std::uint32_t, ExprId> SetsOfBoundVariables(const resolve::ResolvedSpec& spec) {
+  std::map<std::uint32_t, ExprId> sets;
+  for (const Expr& e : spec.exprs) {
+    for (const resolve::Bound& bound : e.bounds) {
+      for (const resolve::LocalId local : bound.locals) sets[local.index] = bound.is_tuple ? ExprId() : bound.set;
+    }
+  }
+  return sets;
+}
+
+}  // namespace
+
+const resolve::Replacement* ModelOf(const program::Program& program, resolve::ConstantId constant) {
+  const auto found = program.model->constants.find(constant);
+  if (found == program.model->constants.end()) return nullptr;
+  const resolve::Replacement& given = found->second;
+  return given.term || given.definition || given.builtin || !given.rows.empty() ? &given : nullptr;
+}
+
+std::set<std::string> ListedElements(const program::Program& program, resolve::ConstantId constant) {
+  using Kind = resolve::ModelTerm::Kind;
+  const resolve::Replacement* const model = ModelOf(program, constant);
+  std::set<std::string> listed;
+  if (model == nullptr || !model->term) return listed;
+  for (const resolve::ModelTerm& element : model->term->elements) {
+    std::optional<std::string> literal;
+    if (element.kind == Kind::kInt) literal = std::to_string(element.integer);
+    if (element.kind == Kind::kBool) literal = element.integer != 0 ? "TRUE" : "FALSE";
+    if (element.kind == Kind::kString || element.kind == Kind::kModelValue)
+      literal = LiteralOf(trace::Value::String(element.text));
+    if (!literal) return {};
+    listed.insert(*literal);
+  }
+  return listed;
+}
+
+std::vector<Action> ActionsOf(const program::Program& program) {
+  const resolve::ResolvedSpec& spec = *program.spec;
+  const std::map<std::uint32_t, ExprId> sets = SetsOfBoundVariables(spec);
+  std::vector<Action> actions;
+  for (const auto* const list : {&program.actions, &program.other_actions}) {
+    for (const program::ActionOperator& named : *list) {
+      if (!spec.FindDefinition(named.name)) continue;  // a mapping cannot name a LET or LOCAL definition
+      const resolve::Definition& definition = spec.definition(named.definition);
+      const auto is_plain = [](const resolve::Parameter& one) { return one.arity == 0 && !one.is_of_instance; };
+      if (!std::ranges::all_of(definition.parameters, is_plain)) continue;
+      Action action{named.name, {}, named.is_leaf && list == &program.actions};
+      for (const resolve::Parameter& one : definition.parameters)
+        action.parameters.push_back(
+            {one.name, {}, {}, WithSiblingFields(spec, SelectedFields(program, definition.body, one.local))});
+      const program::ClaimPaths paths = program::FindClaimPaths(program, named.definition);
+      const std::map<std::uint32_t, std::size_t> binders(paths.parameter_of_binder.begin(),
+                                                         paths.parameter_of_binder.end());
+      for (const auto& [local, index] : binders) {
+        const auto set = sets.find(local);
+        if (set == sets.end() || !action.parameters[index].aliases.empty()) continue;
+        action.parameters[index].aliases.push_back(spec.local_names[local]);
+        DescribeSet(program, set->second, action.parameters[index]);
+      }
+      actions.push_back(std::move(action));
+    }
+  }
+  return actions;
+}
+
+}  // namespace kelpie::init

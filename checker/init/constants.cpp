@@ -1,0 +1,241 @@
+#include "checker/init/constants.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+
+#include "checker/init/names.h"
+#include "tla/resolve/load.h"
+#include "tla/syntax/model_file.h"
+
+namespace kelpie::init {
+
+namespace {
+
+using Literals = std::map<std::string, trace::Value>;  // by their TLA+ text
+using TermKind = resolve::ModelTerm::Kind;
+
+// What the fields that are paired with parameters show of one constant.
+struct Sightings {
+  Literals elements;
+  std::optional<std::int64_t> greatest;
+  std::string field;
+};
+
+void AddLiteral(const trace::Value& value, Literals& literals) {
+  if (const std::optional<std::string> literal = LiteralOf(value)) literals.emplace(*literal, value);
+}
+
+trace::Value SetOf(const Literals& literals) {
+  std::vector<trace::Value> elements;
+  for (const auto& [literal, value] : literals) elements.push_back(value);
+  std::ranges::stable_sort(elements, {}, &trace::Value::as_int);
+  return trace::Value::Set(std::move(elements));
+}
+
+std::map<resolve::ConstantId, Sightings> SightingsOf(const std::vector<Rule>& rules) {
+  std::map<resolve::ConstantId, Sightings> all;
+  for (const Rule& rule : rules) {
+    for (std::size_t i = 0; rule.is_active() && i < rule.arguments.size(); ++i) {
+      const Domain& domain = rule.action->parameters[i].domain;
+      const Column* const column = rule.arguments[i].whole;
+      const std::optional<resolve::ConstantId> constant = domain.constant ? domain.constant : domain.upper_bound;
+      if (column == nullptr || !constant) continue;
+      Sightings& seen = all[*constant];
+      if (seen.field.empty()) seen.field = column->expression.starts_with("event") ? column->expression : "the text";
+      for (const auto& [line, value] : column->values) {
+        if (domain.constant) {
+          AddLiteral(value, seen.elements);
+        } else if (value.kind() == trace::ValueKind::kInt) {
+          seen.greatest = std::max(seen.greatest.value_or(value.as_int()), value.as_int());
+        }
+      }
+    }
+  }
+  return all;
+}
+
+// The value of a term, with the scalars that `renamed` has replaced.
+trace::Value ValueOf(const resolve::ModelTerm& term, const Literals& renamed = {}) {
+  if (term.kind == TermKind::kSet) {
+    std::vector<trace::Value> elements;
+    for (const resolve::ModelTerm& element : term.elements) {
+      trace::Value value = ValueOf(element, renamed);
+      if (std::ranges::count(elements, value) == 0) elements.push_back(std::move(value));
+    }
+    return trace::Value::Set(std::move(elements));
+  }
+  trace::Value value = trace::Value::String(term.text);
+  if (term.kind == TermKind::kInt) value = trace::Value::Int(term.integer);
+  if (term.kind == TermKind::kBool) value = trace::Value::Bool(term.integer != 0);
+  if (term.kind == TermKind::kModelValue) value = trace::Value::Model(term.text);
+  const auto found = renamed.find(LiteralOf(value).value_or(""));
+  return found == renamed.end() ? value : found->second;
+}
+
+std::optional<ConstantProposal> FromElements(const program::Program& program, resolve::ConstantId constant,
+                                             Sightings seen) {
+  const std::set<std::string> listed = ListedElements(program, constant);
+  const auto known = std::ranges::count_if(seen.elements, [&](const auto& one) { return listed.contains(one.first); });
+  if (static_cast<std::size_t>(known) == seen.elements.size()) return std::nullopt;
+  const std::string& name = program.spec->constants[constant.index].name;
+  if (known == 0) return ConstantProposal{name, SetOf(seen.elements), "the values of " + seen.field};
+  for (const resolve::ModelTerm& term : ModelOf(program, constant)->term->elements)
+    seen.elements.insert_or_assign(LiteralOf(ValueOf(term)).value_or(""), ValueOf(term));
+  return ConstantProposal{name, SetOf(seen.elements), "the model's values and those of " + seen.field};
+}
+
+// If a set of names got other elements, the constants that mention the former ones follow: first for first, and so on.
+void RenameInOtherConstants(const program::Program& program, std::vector<ConstantProposal>& proposals) {
+  Literals renamed;
+  for (const ConstantProposal& proposal : proposals) {
+    const std::optional<resolve::ConstantId> constant = program.spec->FindConstant(proposal.name);
+    const std::vector<trace::Value>& elements = proposal.value.elements();
+    if (!constant || elements.empty()) continue;
+    std::size_t index = 0;
+    for (const std::string& former : ListedElements(program, *constant)) {
+      const bool is_kept = std::ranges::any_of(elements, [&](const auto& one) { return LiteralOf(one) == former; });
+      if (!is_kept && former.front() == '"') renamed.emplace(former, elements[index++ % elements.size()]);
+    }
+  }
+  for (const auto& [constant, model] : program.model->constants) {
+    const std::string& name = program.spec->constants[constant.index].name;
+    if (!model.term || std::ranges::count(proposals, name, &ConstantProposal::name) > 0) continue;
+    if (trace::Value value = ValueOf(*model.term, renamed); !(value == ValueOf(*model.term)))
+      proposals.push_back({name, std::move(value), "the model's value with the log's names, taken in order"});
+  }
+}
+
+// A field with the constant's name and one value in the whole log, as a first line often has.
+std::optional<ConstantProposal> FromNamedField(const std::string& name, bool has_value,
+                                               const std::vector<Column>& columns) {
+  for (const Column& column : columns) {
+    if (column.position > 0 || (has_value ? column.name != name : Similarity(column.name, name) < kSameName)) continue;
+    const trace::Value& first = column.values.begin()->second;
+    if (!std::ranges::all_of(column.values, [&](const auto& entry) { return entry.second == first; })) continue;
+    if (first.kind() == trace::ValueKind::kInt || first.kind() == trace::ValueKind::kBool)
+      return ConstantProposal{name, first, column.expression};
+    Literals elements;
+    for (const trace::Value& element : first.elements()) AddLiteral(element, elements);
+    if (!elements.empty() && elements.size() == first.elements().size())
+      return ConstantProposal{name, SetOf(elements), column.expression};
+  }
+  return std::nullopt;
+}
+
+// Whether the specification only compares and stores the constant, so that a model value can stand for it.
+bool IsOnlyAName(const resolve::ResolvedSpec& spec, resolve::ConstantId constant) {
+  using resolve::ExprKind;
+  if (spec.constants[constant.index].arity > 0) return false;
+  return std::ranges::none_of(spec.exprs, [&](const resolve::Expr& e) {
+    const auto is_it = [&](resolve::ExprId id) {
+      return id.is_valid() && spec.expr(id).kind == ExprKind::kConstant && spec.expr(id).constant == constant;
+    };
+    if (std::ranges::any_of(e.bounds, is_it, &resolve::Bound::set)) return true;
+    if (e.operands.empty()) return false;
+    if (e.kind == ExprKind::kBuiltin) {
+      if (e.builtin == resolve::Builtin::kIn || e.builtin == resolve::Builtin::kNotIn) return is_it(e.operands[1]);
+      if (e.builtin == resolve::Builtin::kEqual || e.builtin == resolve::Builtin::kNotEqual) return false;
+    }
+    if (e.kind == ExprKind::kIf || e.kind == ExprKind::kFunctionApply) return is_it(e.operands[0]);
+    const bool stores = e.kind == ExprKind::kSetEnumeration || e.kind == ExprKind::kRecord ||
+                        e.kind == ExprKind::kTuple || e.kind == ExprKind::kFunction || e.kind == ExprKind::kApply;
+    return !stores && std::ranges::any_of(e.operands, is_it);
+  });
+}
+
+std::optional<ConstantProposal> ProposeConstant(const program::Program& program, resolve::ConstantId constant,
+                                                const Sightings& seen, const std::vector<Column>& columns) {
+  const std::string& name = program.spec->constants[constant.index].name;
+  const resolve::Replacement* const model = ModelOf(program, constant);
+  if (model != nullptr && !model->term) return std::nullopt;
+  if (program.spec->constants[constant.index].arity == 0) {
+    if (auto named = FromNamedField(name, model != nullptr, columns)) {
+      const bool is_same = model != nullptr && model->term->kind == TermKind::kInt &&
+                           named->value == trace::Value::Int(model->term->integer);
+      return is_same ? std::nullopt : named;
+    }
+  }
+  if (!seen.elements.empty()) return FromElements(program, constant, seen);
+  if (seen.greatest) {
+    // Only a bound that keeps the model small is raised. A log that exceeds another one may show a bug.
+    const bool is_too_low = model != nullptr && HasWord(name, {"max"}) && model->term->integer < *seen.greatest;
+    if (model == nullptr || is_too_low)
+      return ConstantProposal{name, trace::Value::Int(*seen.greatest), "the greatest value of " + seen.field};
+  }
+  if (model != nullptr) return std::nullopt;
+  if (IsOnlyAName(*program.spec, constant) && !HasWord(name, {"max", "min", "init", "initial", "limit"}))
+    return ConstantProposal{name, trace::Value::Model(name), "a model value"};
+  return ConstantProposal{name, {}, "the log does not show it"};
+}
+
+std::string BehaviorText(const program::Program& program) {
+  const resolve::Model& model = *program.model;
+  const auto line = [&](const std::string& keyword, std::optional<resolve::DefinitionId> definition) {
+    return definition ? keyword + " " + program.spec->definition(*definition).name + "\n" : "";
+  };
+  return line("SPECIFICATION", model.specification) + line("INIT", model.init) + line("NEXT", model.next);
+}
+
+}  // namespace
+
+std::vector<ConstantProposal> ProposeConstants(const program::Program& program, const std::vector<Line>& lines,
+                                               const std::vector<Rule>& rules) {
+  const std::vector<Column> columns = ColumnsOf(lines);
+  std::map<resolve::ConstantId, Sightings> sightings = SightingsOf(rules);
+  std::vector<ConstantProposal> proposals;
+  for (resolve::ConstantId id{0}; id.index < program.spec->constants.size(); ++id.index) {
+    std::optional<ConstantProposal> proposal = ProposeConstant(program, id, sightings[id], columns);
+    if (!proposal) continue;
+    if (ModelTextOf(proposal->value).find('\\') != std::string::npos)
+      proposal = {proposal->name, {}, "a model file has no escapes for " + proposal->reason + "; use a definition"};
+    proposals.push_back(std::move(*proposal));
+  }
+  RenameInOtherConstants(program, proposals);
+  return proposals;
+}
+
+std::string ModelTextOf(const trace::Value& value) {
+  if (value.kind() == trace::ValueKind::kModelValue) return value.text();
+  if (value.kind() != trace::ValueKind::kSet) return LiteralOf(value).value_or("");
+  std::string text;
+  for (const trace::Value& element : value.elements())
+    text.append(text.empty() ? "" : ", ").append(ModelTextOf(element));
+  return "{" + text + "}";
+}
+
+std::string ModelFileText(const program::Program& program, const std::string& config_file,
+                          const std::vector<ConstantProposal>& proposals) {
+  std::string text = BehaviorText(program);
+  std::set<std::string> replaced;
+  if (!config_file.empty()) {
+    // The loader decodes the file, which becomes the first one of `sources`.
+    tla::SourceMap sources;
+    tla::Diagnostics ignored;
+    resolve::ModelOptions options;
+    for (const ConstantProposal& proposal : proposals) options.constants_supplied.insert(proposal.name);
+    (void)resolve::LoadModel(config_file, *program.spec, options, sources, ignored);
+    const std::string_view original = sources.text({0});
+    text.clear();
+    std::size_t copied = 0;
+    for (const syntax::ModelAssignment& assignment : syntax::ParseModelFile({0}, sources, ignored).assignments) {
+      const auto proposal = std::ranges::find(proposals, assignment.name.text, &ConstantProposal::name);
+      if (proposal == proposals.end() || proposal->value.is_unknown() || !assignment.value) continue;
+      const std::string_view old = sources.TextOf(assignment.value->span);
+      const auto begin = static_cast<std::size_t>(old.data() - original.data());
+      text.append(original.substr(copied, begin - copied)).append(ModelTextOf(proposal->value));
+      copied = begin + old.size();
+      replaced.insert(proposal->name);
+    }
+    text.append(original.substr(copied));
+    if (!text.ends_with('\n')) text += '\n';
+  }
+  for (const ConstantProposal& proposal : proposals) {
+    if (replaced.contains(proposal.name)) continue;
+    text += proposal.value.is_unknown() ? "\\* Give this constant a value: CONSTANT " + proposal.name + " = ...\n"
+                                        : "CONSTANT " + proposal.name + " = " + ModelTextOf(proposal.value) + "\n";
+  }
+  return text;
+}
+
+}  // namespace kelpie::init

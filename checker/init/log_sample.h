@@ -1,0 +1,59 @@
+// The first lines of a log, as a mapping with LogFields sees them.
+//
+//   trace::Result<LogSample> sample = ReadSample("app.log", 20'000);
+//   for (const Column& column : ColumnsOf(sample->lines)) ...
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "trace/file/read_warning.h"
+#include "trace/value/result.h"
+#include "trace/value/value.h"
+
+namespace kelpie::init {
+
+struct Line {
+  trace::Value fields;  // a record
+  std::string place;    // FILE:LINE
+  std::size_t log = 0;  // which log of a folder it is from
+  // False for an operation that failed or has no result. It need not have the fields that a rule reads.
+  bool is_complete = true;
+};
+
+struct LogSample {
+  std::vector<Line> lines;
+  std::size_t log_count = 0;
+  bool is_whole = true;
+  trace::file::ReadWarnings warnings;
+};
+
+// `path` is a file or a folder. The logs of a folder share `lines_max` equally.
+[[nodiscard]] trace::Result<LogSample> ReadSample(const std::string& path, std::uint64_t lines_max);
+
+// A field, at any depth, across some lines.
+struct Column {
+  std::string name;        // the last field name of its path
+  std::string expression;  // such as event.message.from
+  std::size_t depth = 0;
+  std::size_t position = 0;                    // in an array, from 1; 0: it is no element of one
+  std::map<std::size_t, trace::Value> values;  // by the index of the line
+
+  // As TLA+ text. Records, arrays and sets are left out.
+  [[nodiscard]] std::set<std::string> DistinctScalars() const;
+  [[nodiscard]] bool HasOnly(trace::ValueKind kind) const;
+  [[nodiscard]] const trace::Value* At(std::size_t line) const;
+};
+
+// In the order of their expressions. Limits: 1,000 columns, 5 levels, and the elements of arrays of at most 6.
+[[nodiscard]] std::vector<Column> ColumnsOf(const std::vector<Line>& lines);
+
+// A Boolean, an integer or a string as TLA+ text. Nothing for other values, and for strings that TLA+ cannot write.
+[[nodiscard]] std::optional<std::string> LiteralOf(const trace::Value& value);
+
+}  // namespace kelpie::init

@@ -1,0 +1,208 @@
+#include "checker/init/pairing.h"
+
+#include <algorithm>
+#include <functional>
+#include <set>
+
+#include "checker/init/envelope.h"
+#include "checker/init/names.h"
+
+namespace kelpie::init {
+
+namespace {
+
+struct Match {
+  int score = 0;
+  std::size_t left = 0;
+  std::size_t right = 0;
+};
+
+// A one-to-one matching, best scores first. Candidates that tie for one side are dropped, and so is that side.
+std::vector<Match> MatchUniquely(std::vector<Match> candidates) {
+  std::ranges::stable_sort(candidates, std::greater<>(), &Match::score);
+  std::vector<Match> chosen;
+  while (!candidates.empty()) {
+    const Match best = candidates.front();
+    const auto ties = [&](std::size_t Match::*side) {
+      return std::ranges::count_if(
+                 candidates, [&](const Match& one) { return one.score == best.score && one.*side == best.*side; }) > 1;
+    };
+    const bool is_left_tied = ties(&Match::left);
+    const bool is_right_tied = ties(&Match::right);
+    const bool is_unique = !is_left_tied && !is_right_tied;
+    if (is_unique) chosen.push_back(best);
+    std::erase_if(candidates, [&](const Match& one) {
+      return (one.left == best.left && (is_unique || is_left_tied)) ||
+             (one.right == best.right && (is_unique || is_right_tied));
+    });
+  }
+  return chosen;
+}
+
+// How well the values fit the domain; 0 if they cannot be its elements.
+int ValueScore(const Column& column, const Domain& domain) {
+  using trace::ValueKind;
+  const std::set<std::string> distinct = column.DistinctScalars();
+  const auto known = std::ranges::count_if(distinct, [&](const auto& one) { return domain.listed.contains(one); });
+  const bool is_integer = column.HasOnly(ValueKind::kInt);
+  // Small integers are in many sets by chance.
+  if (known > 0 && !is_integer) return static_cast<std::size_t>(known) == distinct.size() ? 60 : 40;
+  if (known > 0 && static_cast<std::size_t>(known) == distinct.size()) return 30;
+  switch (domain.type) {
+    case Domain::Type::kBoolean: return column.HasOnly(ValueKind::kBool) ? 30 : 0;
+    case Domain::Type::kInteger:
+      if (is_integer) return IsNodeName(column) && !domain.upper_bound && !domain.constant ? 1 : 20;
+      break;
+    case Domain::Type::kName:
+    case Domain::Type::kUnknown: break;
+  }
+  // The elements of a constant can be replaced by those of the log. Names become numbers only if the field's name fits.
+  if (domain.constant) {
+    if (is_integer) return domain.listed.empty() ? 10 : 1;
+    return column.HasOnly(ValueKind::kString) ? 15 : 0;
+  }
+  if (domain.type == Domain::Type::kName) return domain.listed.empty() && column.HasOnly(ValueKind::kString) ? 15 : 0;
+  return domain.type == Domain::Type::kUnknown ? 1 : 0;
+}
+
+int NameScore(const Column& column, const Parameter& parameter, bool is_type_known) {
+  int score = Similarity(column.name, parameter.name);
+  for (const std::string& alias : parameter.aliases) score = std::max(score, Similarity(column.name, alias) * 9 / 10);
+  const bool is_initial =
+      parameter.name.size() == 1 && parameter.name != "i" && column.name.starts_with(parameter.name);
+  return is_initial && is_type_known ? std::max(score, 40) : score;
+}
+
+// The same array has this many elements in every line.
+std::size_t ArrayLength(const Kind& kind, const Column& element) {
+  const std::string array = element.expression.substr(0, element.expression.rfind('[') + 1);
+  return static_cast<std::size_t>(std::ranges::count_if(kind.columns, [&](const Column& one) {
+    return one.position > 0 && one.depth == element.depth && one.expression.starts_with(array);
+  }));
+}
+
+// Arrays of arguments keep the order of the parameters, and a sender usually comes before a receiver.
+int PositionScore(const Kind& kind, const Column& column, const Action& action, std::size_t index) {
+  const std::size_t count = action.parameters.size();
+  if (column.position > 0) {
+    const bool is_list = count > 1 || HasWord(column.name, {"args", "arguments", "params", "parameters"});
+    const bool is_in_place = is_list && ArrayLength(kind, column) == count && column.position == index + 1;
+    return is_in_place ? 60 - 5 * static_cast<int>(column.depth) : 0;
+  }
+  if (Similarity(column.name, "from") > 0) return static_cast<int>(count - index);
+  return Similarity(column.name, "to") > 0 ? static_cast<int>(index + 1) : 0;
+}
+
+void PairRecordFields(const Kind& kind, const Parameter& parameter, Argument& argument) {
+  const std::vector<std::string> fields(parameter.fields.begin(), parameter.fields.end());
+  std::vector<Match> candidates;
+  for (std::size_t f = 0; f < fields.size(); ++f) {
+    // The log and the specification rarely spell the types of messages alike.
+    if (HasWord(fields[f], {"type", "kind", "mtype"})) continue;
+    for (std::size_t c = 0; c < kind.columns.size(); ++c) {
+      const Column& column = kind.columns[c];
+      const int similarity = Similarity(column.name, fields[f]);
+      if (similarity >= 70 && column.position == 0 && !column.DistinctScalars().empty())
+        candidates.push_back({similarity, f, c});
+    }
+  }
+  std::vector<Match> matches = MatchUniquely(std::move(candidates));
+  std::ranges::sort(matches, {}, &Match::left);
+  for (const Match& match : matches) argument.parts.emplace_back(fields[match.left], &kind.columns[match.right]);
+}
+
+// Fields that are equal on every line make no tie: it does not matter which of them is read.
+void AddUnlessRepeated(const Match& match, const Kind& kind, std::vector<Match>& matches) {
+  const auto is_same = [&](const Match& one) {
+    return one.left == match.left && one.score == match.score &&
+           kind.columns[one.right].values == kind.columns[match.right].values;
+  };
+  const auto same = std::ranges::find_if(matches, is_same);
+  if (same == matches.end()) {
+    matches.push_back(match);
+  } else if (kind.columns[match.right].expression.size() < kind.columns[same->right].expression.size()) {
+    *same = match;
+  }
+}
+
+// The arguments support a similar name, or speak against it.
+int RuleScore(const Rule& rule) {
+  const int similarity = Similarity(rule.kind->label, rule.action->name);
+  const std::size_t known = rule.KnownArgumentCount();
+  if (rule.arguments.empty()) return similarity;
+  return similarity + (known == rule.arguments.size() ? 8 : known == 0 ? -8 : 0);
+}
+
+}  // namespace
+
+std::size_t Rule::KnownArgumentCount() const {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      arguments, [](const Argument& argument) { return argument.whole != nullptr || !argument.parts.empty(); }));
+}
+
+Rule PairArguments(const Kind& kind, const Action& action) {
+  constexpr int kConvincing = 40;  // a weaker match counts only if the parameter has no other
+  Rule rule{&kind, &action, std::vector<Argument>(action.parameters.size()), Rule::Evidence::kNone};
+  std::vector<Match> strong;
+  std::vector<Match> weak;
+  for (std::size_t p = 0; p < action.parameters.size(); ++p) {
+    const Parameter& parameter = action.parameters[p];
+    if (!parameter.fields.empty()) {
+      PairRecordFields(kind, parameter, rule.arguments[p]);
+      continue;
+    }
+    for (std::size_t c = 0; c < kind.columns.size(); ++c) {
+      const Column& column = kind.columns[c];
+      const int by_value = ValueScore(column, parameter.domain);
+      const int score = by_value + NameScore(column, parameter, by_value > 1) + PositionScore(kind, column, action, p);
+      if (by_value > 0 && score >= kConvincing) AddUnlessRepeated({score, p, c}, kind, strong);
+      if (by_value > 1) AddUnlessRepeated({score < kConvincing ? by_value : kConvincing, p, c}, kind, weak);
+    }
+  }
+  for (const Match& match : MatchUniquely(std::move(strong))) {
+    rule.arguments[match.left].whole = &kind.columns[match.right];
+    std::erase_if(weak, [&](const Match& one) { return one.left == match.left || one.right == match.right; });
+  }
+  for (const Match& match : MatchUniquely(std::move(weak)))
+    rule.arguments[match.left].whole = &kind.columns[match.right];
+  return rule;
+}
+
+std::vector<Rule> PairByName(const std::vector<Kind>& kinds, const std::vector<Action>& actions) {
+  constexpr int kSimilarEnough = 55;
+  std::vector<Rule> rules;
+  std::vector<Match> candidates;
+  std::set<std::size_t> named_exactly;
+  const auto leaf_count = std::ranges::count(actions, true, &Action::is_leaf);
+  for (std::size_t k = 0; k < kinds.size(); ++k) {
+    Rule& rule = rules.emplace_back(Rule{&kinds[k], nullptr, {}, Rule::Evidence::kNone});
+    if (kinds[k].condition.empty()) continue;
+    const auto same = std::ranges::find(actions, kinds[k].label, &Action::name);
+    if (same != actions.end()) {
+      rule = PairArguments(kinds[k], *same);
+      rule.evidence = Rule::Evidence::kName;
+      named_exactly.insert(static_cast<std::size_t>(same - actions.begin()));
+      continue;
+    }
+    int best = 0;
+    for (std::size_t a = 0; a < actions.size(); ++a) {
+      const int similarity = Similarity(kinds[k].label, actions[a].name);
+      const bool is_only_pair = kinds.size() == 1 && leaf_count == 1;
+      if (actions[a].is_leaf ? similarity == 0 && !is_only_pair : similarity < kSameName) continue;
+      Rule candidate = PairArguments(kinds[k], actions[a]);
+      const int score = is_only_pair ? kSameName : RuleScore(candidate);
+      if (score >= kSimilarEnough) candidates.push_back({score, k, a});
+      if (score <= best) continue;
+      best = score;
+      rule = std::move(candidate);
+    }
+  }
+  std::erase_if(candidates, [&](const Match& one) { return named_exactly.contains(one.right); });
+  for (const Match& match : MatchUniquely(std::move(candidates))) {
+    rules[match.left] = PairArguments(kinds[match.left], actions[match.right]);
+    rules[match.left].evidence = Rule::Evidence::kName;
+  }
+  return rules;
+}
+
+}  // namespace kelpie::init
