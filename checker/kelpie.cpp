@@ -252,8 +252,8 @@ Result<RecheckResult> Recheck(const std::string& witness_file, const RecheckOpti
   return RunGuarded<RecheckResult>([&] {
     eval::EvalOptions uncached = EvalOptionsOf(options.evaluation);
     uncached.use_caches = false;
-    RecheckResult result =
-        driver::RecheckWitness(witness_file, {options.trace, options.spec, options.config, options.library, uncached});
+    RecheckResult result = driver::RecheckWitness(
+        witness_file, {options.trace, options.spec, options.config, options.library, uncached, options.maps});
     if (options.is_strict && result.outcome == RecheckResult::Outcome::kHolds && !result.warnings.empty())
       result.outcome = RecheckResult::Outcome::kInconclusive;
     return result;

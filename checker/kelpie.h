@@ -157,6 +157,7 @@ using FirstMapping = init::FirstMapping;
 struct RecheckOptions {
   std::string trace;                 // --trace; empty: the one that the witness names
   std::string spec;                  // --spec; empty: the one that the witness names
+  std::vector<std::string> maps;     // --map; empty: those that the witness names
   std::string config;                // --config
   std::vector<std::string> library;  // --library
   bool is_strict = false;            // --strict

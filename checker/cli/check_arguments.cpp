@@ -247,10 +247,6 @@ bool CheckArguments::Finish(std::ostream& err) {
   check.budget.is_witness_wanted = !reports.witness.empty();
   if (check.budget.is_witness_wanted && check.budget.start)
     return fail("--witness: a behavior begins in an initial state, and with --start nobody knows one");
-  if (check.budget.is_witness_wanted && !check.maps.empty())
-    return fail("--witness: recheck does not know the events of a mapping yet; leave out --witness or --map");
-  if (check.budget.is_witness_wanted && check.skip_text)
-    return fail("--witness: recheck reads no text; remove it first with `kelpie trace convert --skip-text`");
   if (!order_.empty()) check.order = order_ == "file" ? driver::LineOrder::kFile : driver::LineOrder::kCausal;
   check.is_hidden_limited = command_.IsGiven("--max-hidden");
   check.guards.engine = FindEngine(engine_).value_or(refine::GuardEngine::kAuto);

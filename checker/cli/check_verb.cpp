@@ -118,9 +118,10 @@ int MinimizeFirst(const std::vector<TraceResult>& results, const CheckArguments&
     err << "minimized: " << small.error().message << "\n";
     return 0;
   }
-  err << "minimized: " << small->kept_count << " of " << small->event_count << " events, " << small->facts_left_out
-      << " observed places and " << small->arguments_left_out << " arguments left out, refused for the same reason, in "
-      << arguments.minimize.folder << " (" << small->tries << " tries)"
+  err << "minimized: " << small->kept_count << " of " << small->event_count << " events, ";
+  if (arguments.check.maps.empty())
+    err << small->facts_left_out << " observed places and " << small->arguments_left_out << " arguments left out, ";
+  err << "refused for the same reason, in " << arguments.minimize.folder << " (" << small->tries << " tries)"
       << (small->is_out_of_tries ? "; a higher --minimize-tries may leave out more\n" : "\n");
   return 0;
 }

@@ -21,6 +21,7 @@ int RunRecheck(int argc, const char* const* argv, std::ostream& out, std::ostrea
   command.Add("--trace", options.trace, "the trace (default: the one that the witness names)").ValueName("PATH");
   command.Add("--spec", options.spec, "the specification (default: the one that the witness names)").ValueName("FILE");
   command.Add("--config", options.config, "the model file (default: the one that the check used)").ValueName("FILE");
+  command.Add("--map", options.maps, "the mapping (default: the one that the witness names)").ValueName("FILE");
   AddLibraryOption(command, options.library);
   command.AddFlag("--strict", options.is_strict, "report inconclusive if a part of the trace was not read");
   AddJsonOption(command, is_json);

@@ -38,8 +38,11 @@ bool ReportFiles::Write(std::vector<TraceResult>& cases, const CheckOptions& opt
     is_written &= Succeeded(html_file_->Write(report::CheckHtml(cases, paths_.html_title)), err);
   }
   if (witness_file_) {
-    const std::string lines =
-        report::WitnessLines(cases, options.config, options.budget.hidden.actions, options.salvage);
+    const char* const order = options.order == driver::LineOrder::kFile     ? "file"
+                              : options.order == driver::LineOrder::kCausal ? "causal"
+                                                                            : "";
+    const std::string lines = report::WitnessLines(
+        cases, {options.config, options.budget.hidden.actions, options.salvage, options.skip_text, options.maps, order});
     if (lines.empty()) {
       err << "--witness: no trace conforms, so there is no behavior to write\n";
     } else {

@@ -203,8 +203,11 @@ std::string CheckpointText(const TraceCheckpoint& checkpoint) {
                      {"mapping", side.by.mapping},
                      {"rules_taken", side.rules_taken},
                      {"known", ToJson(side.known)}});
-    for (const observe::IgnoredLines& lines : side.ignored)
-      sides.back()["ignored_kinds"].push_back(Json::array({lines.kind, lines.count, lines.file, lines.line}));
+    for (const observe::IgnoredLines& lines : side.ignored) {
+      const tla::Span& at = lines.condition;
+      sides.back()["ignored_kinds"].push_back(Json::array({lines.kind, lines.count, lines.file, lines.line, at.file.index,
+                                                           at.line, at.column, at.end_line, at.end_column}));
+    }
   }
   const Json json = {{"format", kFormat},
                      {"events", checkpoint.events},
@@ -235,6 +238,8 @@ std::optional<TraceCheckpoint> ReadCheckpoint(const std::string& text) {
         lines.at(1).get_to(read.count);
         lines.at(2).get_to(read.file);
         lines.at(3).get_to(read.line);
+        const auto number = [&](std::size_t i) { return lines.at(i).get<std::uint32_t>(); };
+        read.condition = {{number(4)}, number(5), number(6), number(7), number(8)};
       }
       side.known = CheckpointReader().Read(one.at("known"));
     }

@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "checker/driver/log_lines.h"
+#include "checker/driver/mapped_lines.h"
 #include "checker/driver/read_warnings.h"
 #include "checker/program/formula_parts.h"
 #include "trace/file/json_write.h"
@@ -115,9 +116,12 @@ void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& opt
 void SpecSide::Feed(const trace::Event& event, const refine::EventReference& where) {
   if (!mapping) return (void)checker->Feed(event, where);
   const eval::Result<observe::SaidEvent> said = Translate(event, &where);
-  if (said.ok() && !checker->is_final()) mapping->NoteIgnored(said.value().ignored_kind, where.file, where.line);
-  if (said.ok()) return (void)checker->Feed(said.value().event, where, said.value().terms);
-  if (checker->is_final()) return;  // it was only to say more of a refused one
+  if (said.ok() && !checker->is_final()) mapping->NoteIgnored(said.value(), where.file, where.line);
+  const bool was_final = checker->is_final();  // then the event only serves to say more of a refused one
+  if (said.ok()) (void)checker->Feed(said.value().event, where, said.value().terms);
+  if (was_final || (said.ok() && !checker->is_final())) return;
+  c.line_text = FieldsText(event);
+  if (said.ok()) return;
   mapping_error = said.error();
   erred_at = where;
 }
@@ -125,6 +129,7 @@ void SpecSide::Feed(const trace::Event& event, const refine::EventReference& whe
 bool SpecSide::WouldTake(const trace::Event& event, observe::LinePlace place) {
   if (!trial_mapping_) trial_mapping_ = bind_();
   if (!trial_mapping_) return false;
+  trial_mapping_->SkipLogInit();
   const eval::Result<observe::SaidEvent> said = trial_mapping_->Translate(event, place);
   return said.ok() && !said.value().event.claims.empty();
 }

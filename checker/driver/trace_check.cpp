@@ -6,6 +6,7 @@
 
 #include "checker/driver/events_around.h"
 #include "checker/driver/log_fields.h"
+#include "checker/driver/mapped_lines.h"
 #include "checker/driver/operation_fields.h"
 #include "checker/driver/order_pass.h"
 #include "checker/driver/read_warnings.h"
@@ -139,6 +140,8 @@ class TraceCheck {
     for (SpecSide& side : sides_) {
       Close(side, trace);
       side.WarnOfWithheld();
+      WarnOfExcludedLines(side.c, *sources_);
+      if (side.mapping) QuoteFailedLine(side.c, reading_.lanes.reader);
       side.c.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
       side.c.sources = sources_;
       cases.push_back(std::move(side.c));
@@ -269,6 +272,8 @@ class TraceCheck {
       if (event == nullptr) return;
       for (SpecSide& side : sides_) {
         if (!is_known && !side.is_over()) side.Feed(*event, where);
+        // An error of LogInit would have ended the check that wrote the checkpoint.
+        if (is_known && index == 1 && side.mapping) (void)side.mapping->ReadFirstLine(*event, {where.file, where.line});
       }
       if (checkpoints_ && !is_known) checkpoints_->After();
       if (checkpoints_ && checkpoints_->is_over()) return;
@@ -410,7 +415,7 @@ class TraceCheck {
       eval::Result<observe::SaidEvent> translated = side.Translate(*whole, &where);
       if (translated.ok()) {
         said = std::move(translated.value());
-        side.mapping->NoteIgnored(said.ignored_kind, where.file, where.line);
+        side.mapping->NoteIgnored(said, where.file, where.line);
         return {&said.event, said.terms, group};
       }
       side.mapping_error = translated.error();
@@ -421,8 +426,10 @@ class TraceCheck {
     if (side.mapping) {
       side.mapping->ignored().clear();
       read.operation = [&](const trace::Event& event) -> observe::Result<observe::SaidEvent> {
-        eval::Result<observe::SaidEvent> translated = side.Translate(operations.Complete(event));
-        if (translated.ok()) side.mapping->NoteIgnored(translated.value().ignored_kind, "", 0);
+        const trace::Event whole = operations.Complete(event);
+        eval::Result<observe::SaidEvent> translated = side.Translate(whole);
+        if (translated.ok() && whole.log)
+          side.mapping->NoteIgnored(translated.value(), whole.log->call_file, whole.log->call_line, true);
         if (translated.ok()) return std::move(translated.value());
         side.mapping_error = translated.error();
         return observe::BadInput{"bad-mapping", "the mapping cannot read an operation", "", "", ""};

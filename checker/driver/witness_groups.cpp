@@ -51,6 +51,7 @@ std::optional<std::string> WitnessTrace::JoinGroups(const std::vector<trace::Eve
       entry.event.group.clear();  // who observes an event by itself refuses one of a group
       if (whole.value() != nullptr) {
         entry.event.claims = whole.value()->claims;
+        entry.event.log = whole.value()->log;
         continue;
       }
       entry.event.claims.clear();

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/driver/itf_value.h"
+#include "checker/driver/log_fields.h"
 #include "checker/driver/witness_trace.h"
 #include "checker/load/spec_loading.h"
 #include "checker/refine/explain/state_edits.h"
@@ -76,32 +77,115 @@ class Reader {
     };
     if (field("format") != "kelpie.witness/1" && field("format") != "kelpie.witness/2")
       return Bad("the witness is of a format that is not known");
-    std::string error;
-    trace_ = WitnessTrace::Read(options_.trace.empty() ? field("trace") : options_.trace,
-                                header.value("salvage", false), error);
-    if (!trace_) return Bad("the trace cannot be read: " + error);
+    trace_.reset();
+    mapping_.reset();
+    side_.reset();
+    check_ = ReadSettings(header);
+    check_.config = options_.config.empty() ? field("config") : options_.config;
+    check_.specs = {options_.spec.empty() ? field("spec_file") : options_.spec};
+    const std::string path = options_.trace.empty() ? field("trace") : options_.trace;
+    if (auto doubt = check_.maps.empty() ? LoadByName(path) : LoadMapped(path)) return doubt;
     warnings_.insert(warnings_.end(), trace_->warnings().begin(), trace_->warnings().end());
-    std::set<std::string> supplied;
-    for (const auto& [name, value] : trace_->header().constants) supplied.insert(name);
-    tla::Diagnostics diagnostics;
-    const std::string config = options_.config.empty() ? field("config") : options_.config;
-    std::unique_lock loading(load::LoadingMutex());
-    program_ = load::LoadProgram(options_.spec.empty() ? field("spec_file") : options_.spec, config, true, supplied,
-                                 sources_, diagnostics, options_.library)
-                   .program;
-    loading.unlock();
-    diagnostics_ += tla::Render(sources_, diagnostics.list());
-    if (!program_) return Bad("the specification cannot be read");
     auto constants = observe::ReadConstants(*program_, trace_->header());
     if (!constants.ok()) return Bad(constants.error().message);
     trace_->Use(program_);
     hidden_max_.clear();
     const Json hidden = header.value("hidden", Json::object());
     for (const auto& [action, times] : hidden.items()) hidden_max_[action] = times.get<std::uint64_t>();
+    if (side_ && side_->mapping) {
+      for (const auto& [action, times] : side_->mapping->hidden())
+        hidden_max_[action] = std::max<std::uint64_t>(hidden_max_[action], times);
+      mapping_ = std::make_unique<WitnessMapping>(*side_, constants.value(), check_);
+      if (auto error = trace_->UseMapping(*mapping_)) return Bad(*error);
+    }
     hidden_.clear();
     recheck_ = std::make_unique<recheck::Recheck>(program_, std::move(constants.value()), options_.eval);
     state_.clear();
     return std::nullopt;
+  }
+
+  // The options with which the check read its trace.
+  [[nodiscard]] CheckOptions ReadSettings(const Json& header) const {
+    CheckOptions check;
+    check.library = options_.library;
+    check.eval = options_.eval;
+    check.maps = options_.maps.empty() ? header.value("maps", std::vector<std::string>()) : options_.maps;
+    const std::string order = header.value("order", "");
+    check.order = order == "file" ? LineOrder::kFile : order == "causal" ? LineOrder::kCausal : LineOrder::kDefault;
+    check.reading.allow_lost_causes = true;
+    check.reading.lanes.is_file_order = check.order == LineOrder::kFile;
+    trace::file::ReaderOptions& reader = check.reading.lanes.reader;
+    check.reading.adds_lost_nodes = reader.salvage = header.value("salvage", false);
+    reader.skip_text = header.value("skip_text", false);
+    reader.is_foreign = !check.maps.empty();
+    reader.own_fields = std::make_shared<trace::file::OwnFields>();
+    return check;
+  }
+
+  // Begins again when a reserved field turns out to be the log's own.
+  std::optional<Doubt> ReadTrace(const std::string& path, const trace::order::MergeOptions& reading) {
+    const trace::file::OwnFields& own_fields = *reading.lanes.reader.own_fields;
+    std::string error;
+    std::size_t own_count = 0;
+    do {
+      own_count = own_fields.count();
+      trace_ = WitnessTrace::Read(path, reading, error);
+    } while (own_fields.count() > own_count);
+    return trace_ ? std::nullopt : std::optional(Bad("the trace cannot be read: " + error));
+  }
+
+  std::optional<Doubt> LoadByName(const std::string& path) {
+    if (auto doubt = ReadTrace(path, check_.reading)) return doubt;
+    std::set<std::string> supplied;
+    for (const auto& [name, value] : trace_->header().constants) supplied.insert(name);
+    tla::Diagnostics diagnostics;
+    const std::lock_guard loading(load::LoadingMutex());
+    program_ =
+        load::LoadProgram(check_.specs.front(), check_.config, true, supplied, sources_, diagnostics, check_.library)
+            .program;
+    diagnostics_ += tla::Render(sources_, diagnostics.list());
+    return program_ ? std::nullopt : std::optional(Bad("the specification cannot be read"));
+  }
+
+  std::optional<Doubt> LoadMapped(const std::string& path) {
+    tla::Diagnostics diagnostics;
+    std::vector<std::string> places = check_.specs;
+    places.insert(places.end(), check_.library.begin(), check_.library.end());
+    {
+      const std::lock_guard loading(load::LoadingMutex());
+      mappings_ = std::make_unique<load::MappingFiles>(check_.maps, places, path, sources_, diagnostics);
+    }
+    diagnostics_ += tla::Render(sources_, diagnostics.list());
+    if (diagnostics.has_errors()) return Bad("the mapping cannot be read");
+    if (!mappings_->Defines("LogFields")) {
+      if (auto doubt = ReadTrace(path, check_.reading)) return doubt;
+      return LoadSide(path, trace_->header());
+    }
+    if (auto doubt = LoadSide(path, {})) return doubt;
+    if (!side_->mapping) return Bad("the mapping does not extend the specification");
+    trace::order::MergeOptions reading = check_.reading;
+    const trace::Status bound = BindLogFields(side_->mapping->module(), sources_, check_.eval, check_.order, path, reading);
+    return bound.ok() ? ReadTrace(path, reading) : Bad(bound.error().message);
+  }
+
+  std::optional<Doubt> LoadSide(const std::string& path, const trace::Header& header) {
+    const std::lock_guard loading(load::LoadingMutex());
+    side_ = std::make_unique<SpecSide>(SpecSide::Load(check_.specs.front(), path, header, check_, *mappings_, sources_));
+    program_ = side_->loaded.program;
+    diagnostics_ += tla::Render(sources_, side_->c.diagnostics);
+    const std::optional<observe::BadInput>& bad = side_->c.result.bad_input;
+    return bad ? std::optional(Bad(bad->message)) : std::nullopt;
+  }
+
+  std::optional<std::string> Begin() {
+    if (!mapping_) return recheck_->Begin(state_);
+    if (auto refusal = mapping_->Begin(state_)) return refusal;
+    if (mapping_->is_start_assumed()) return recheck_->JudgeState(state_);
+    eval::State initial = state_;  // as Init has it, which gives the mapping's variables no value
+    for (std::uint32_t slot = 0; slot < initial.size(); ++slot) {
+      if (program_->IsCarried(slot)) initial[slot] = eval::Value::String(observe::kNoValueYet);
+    }
+    return recheck_->Begin(initial);
   }
 
   // Variables by name; what is not named keeps its value.
@@ -156,7 +240,7 @@ class Reader {
     }
     const eval::State before = std::exchange(state_, std::move(next));
     if (is_initial) {
-      auto refusal = recheck_->Begin(state_);
+      auto refusal = Begin();
       if (!refusal) refusal = trace_->Begin(state_);
       return refusal ? std::optional(Refuse(*refusal)) : std::nullopt;
     }
@@ -176,6 +260,7 @@ class Reader {
     if (kind == "hidden") {
       if (++hidden_[shown.action] > hidden_max_[shown.action])
         return Refuse(shown.action + " may not happen unreported so often between two events");
+      if (auto refusal = trace_->TakeHidden(before, state_)) return Refuse(*refusal);
     } else {
       const Json event = json.value("event", Json::object());
       const trace::EventId id{event.value("node", ""), event.value("incarnation", std::uint64_t{0}),
@@ -186,7 +271,7 @@ class Reader {
       if (*role != WitnessTrace::Role::kPlace) hidden_.clear();
     }
     if (kind == "observe" || kind == "place") {
-      const bool is_same = std::equal(before.begin(), before.end(), state_.begin(),
+      const bool is_same = std::equal(before.begin(), before.end() - program_->carried_count, state_.begin(),
                                       [](const eval::Value& a, const eval::Value& b) { return eval::Same(a, b); });
       return is_same ? std::nullopt : std::optional(Refuse("an event that is no step changes nothing"));
     }
@@ -218,6 +303,10 @@ class Reader {
   std::uint64_t steps_ = 0;
   std::uint64_t unjudged_ = 0;
   std::shared_ptr<const program::Program> program_;
+  CheckOptions check_;
+  std::unique_ptr<load::MappingFiles> mappings_;
+  std::unique_ptr<SpecSide> side_;
+  std::unique_ptr<WitnessMapping> mapping_;
   std::unique_ptr<WitnessTrace> trace_;
   std::map<std::string, std::uint64_t> hidden_max_;  // by action
   std::map<std::string, std::uint64_t> hidden_;      // since the last event

@@ -14,6 +14,7 @@ struct WitnessOptions {
   std::string config;
   std::vector<std::string> library;
   eval::EvalOptions eval;
+  std::vector<std::string> maps;
 };
 
 [[nodiscard]] report::WitnessVerdict RecheckWitness(const std::string& file, const WitnessOptions& options);

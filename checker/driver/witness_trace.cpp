@@ -14,14 +14,27 @@ namespace {
 // One without a node has the word already.
 std::string NameOf(const trace::EventId& id) { return (id.node.empty() ? "" : "event ") + ToText(id); }
 
+bool IsOfOperation(const trace::Event& event) {
+  return (event.kind == trace::EventKind::kCall || event.kind == trace::EventKind::kReturn) && !event.operation.empty();
+}
+
+void AddReturned(const trace::Claim& returned, trace::Claim& called) {
+  const auto append = [](auto& to, const auto& from) { to.insert(to.end(), from.begin(), from.end()); };
+  if (called.action.empty()) called.action = returned.action;
+  append(called.args.positional, returned.args.positional);
+  append(called.args.named, returned.args.named);
+  append(called.reads, returned.reads);
+  append(called.updates, returned.updates);
+  called.frame_closed.insert(returned.frame_closed.begin(), returned.frame_closed.end());
+}
+
 }  // namespace
 
-std::unique_ptr<WitnessTrace> WitnessTrace::Read(const std::string& path, bool is_salvaged, std::string& error) {
+std::unique_ptr<WitnessTrace> WitnessTrace::Read(const std::string& path, const trace::order::MergeOptions& reading,
+                                                 std::string& error) {
   auto trace = std::make_unique<WitnessTrace>();
-  trace::order::MergeOptions reading{.adds_lost_nodes = is_salvaged, .allow_lost_causes = true};
-  reading.lanes.reader.salvage = is_salvaged;
   auto merged = trace::order::MergedTrace::Open({path}, reading);
-  std::vector<trace::EventId> order;
+  std::vector<trace::EventId>& order = trace->order_;
   while (merged.ok()) {
     auto next = merged->Next();
     if (!next.ok()) {
@@ -31,6 +44,7 @@ std::unique_ptr<WitnessTrace> WitnessTrace::Read(const std::string& path, bool i
     if (!next->has_value()) {
       trace->header_ = merged->header();
       trace->warnings_ = merged->Warnings();
+      trace->is_total_ = merged->is_total() || merged->is_as_written();
       if (auto bad = trace->JoinGroups(order)) {
         error = *bad;
         return nullptr;
@@ -40,7 +54,9 @@ std::unique_ptr<WitnessTrace> WitnessTrace::Read(const std::string& path, bool i
     }
     trace::Event& event = (**next).event;
     order.push_back(event.id);
-    trace->events_.emplace(order.back(), Entry{std::move(event)});
+    refine::EventReference where;
+    Locate(**next, order.size(), where);
+    trace->events_.emplace(order.back(), Entry{std::move(event), std::move(where)});
   }
   error = merged.error().message;
   return nullptr;
@@ -74,9 +90,83 @@ void WitnessTrace::Use(std::shared_ptr<const program::Program> program) {
   }
 }
 
+std::optional<std::string> WitnessTrace::UseMapping(WitnessMapping& mapping) {
+  mapping_ = &mapping;
+  for (const auto& [id, entry] : events_) {
+    // No rule is asked about a line whose group goes on.
+    for (const Joined& one : entry.joined) events_.at(one.event->id).event.kind = trace::EventKind::kMark;
+  }
+  OperationFields fields;
+  std::map<std::string, Entry*> calls;  // that have not returned
+  for (const trace::EventId& id : order_) {
+    Entry& entry = events_.at(id);
+    fields.Note(entry.event, entry.where.file, entry.where.line);
+    entry.mapped = std::make_shared<WitnessMapping::Line>();
+    if (auto error = mapping.Translate(entry.event, entry.where, *entry.mapped)) return error;
+    if (entry.event.kind == trace::EventKind::kCall && !entry.event.operation.empty())
+      calls[entry.event.operation] = &entry;
+    const auto call = entry.event.kind == trace::EventKind::kReturn ? calls.find(entry.event.operation) : calls.end();
+    if (call == calls.end()) continue;
+    if (auto error = TranslateOperation(*call->second, &entry, fields)) return error;
+    calls.erase(call);
+  }
+  for (const auto& [name, call] : calls) {
+    if (auto error = TranslateOperation(*call, nullptr, fields)) return error;
+  }
+  return std::nullopt;
+}
+
+// Leaves the claims that are read by name with the call.
+std::optional<std::string> WitnessTrace::TranslateOperation(Entry& call, Entry* result, const OperationFields& fields) {
+  trace::Event effect;
+  effect.id = call.event.id;
+  effect.operation = call.event.operation;
+  effect.claims = std::exchange(call.event.claims, {});
+  if (result != nullptr) {
+    result->mapped = call.mapped;
+    const std::vector<trace::Claim> claims = std::exchange(result->event.claims, {});
+    if (result->event.outcome == trace::Outcome::kFailed) return std::nullopt;
+    if (effect.claims.empty()) {
+      effect.claims = claims;
+    } else if (!claims.empty() && result->event.outcome != trace::Outcome::kUnknown) {
+      AddReturned(claims.front(), effect.claims.front());
+    }
+  }
+  if (effect.claims.empty()) return std::nullopt;
+  effect = fields.Complete(std::move(effect));
+  std::optional<std::string> error = mapping_->Translate(effect, call.where, *call.mapped);
+  call.event.claims = std::move(effect.claims);
+  return error;
+}
+
+std::optional<std::string> WitnessTrace::FollowMapping(Entry& entry, Role role, const eval::State& before,
+                                                       const eval::State& after) {
+  if (auto refusal = mapping_->Close()) return refusal;
+  if (role != Role::kPlace) {
+    if (auto refusal = mapping_->CheckHidden(entry.mapped.get())) return refusal;
+  }
+  if (!entry.is_mapped() || role == Role::kPlace || role == Role::kLost)
+    return mapping_->KeepsOwnVariables(before, after);
+  mapping_->Open(*entry.mapped, NameOf(entry.event.id), before);
+  mapping_->Extend(after);
+  return std::nullopt;
+}
+
+std::optional<std::string> WitnessTrace::TakeHidden(const eval::State& before, const eval::State& after) {
+  if (mapping_ == nullptr) return std::nullopt;
+  if (auto refusal = mapping_->Close()) return refusal;
+  mapping_->NoteHidden(before, after);
+  return mapping_->KeepsOwnVariables(before, after);
+}
+
 std::optional<std::string> WitnessTrace::Begin(const eval::State& state) {
   for (auto& [id, entry] : events_) {
     if (entry.event.kind != trace::EventKind::kInit) continue;
+    if (entry.is_mapped()) {
+      ++entry.taken;
+      if (auto refusal = FollowMapping(entry, Role::kObserve, state, state)) return refusal;
+      if (auto refusal = mapping_->Close()) return refusal;
+    }
     const auto seen = observer_->Observe(entry.event);
     if (!seen.ok()) return seen.error().message;
     for (const observe::ObservedStep& step : seen.value().steps) {
@@ -124,15 +214,31 @@ std::optional<std::string> WitnessTrace::Take(const trace::EventId& id, Role rol
   const auto known = events_.find(id);
   if (known == events_.end()) return "the trace has no event " + ToText(id);
   Entry& entry = known->second;
+  if (mapping_ != nullptr) {
+    if (entry.is_mapped() && role != Role::kPlace && role != Role::kLost && mapping_->IsOpen(*entry.mapped)) {
+      mapping_->Extend(after);
+      return std::nullopt;
+    }
+    if (auto refusal = FollowMapping(entry, role, before, after)) return refusal;
+    // The effect of an operation may be an observation.
+    if (role == Role::kObserve && entry.is_mapped() && IsOfOperation(entry.event)) role = Role::kEffect;
+  }
   if (role == Role::kEffect) return JudgeEffect(entry.event, before, after, claim);
   if (role == Role::kLost) return TakeLost(entry.event);
   if (entry.taken == 0) {
     if (auto refusal = KeepOrderOfGroup(entry)) return refusal;
     if (auto refusal = KeepOrder(entry.event)) return refusal;
+    if (is_total_ && mapping_ != nullptr && entry.where.index < std::exchange(last_index_, entry.where.index))
+      return NameOf(id) + " comes after a later line of the log";
   }
   if (role == Role::kPlace) {
     if (entry.taken++ > 0) return NameOf(id) + " is taken once too often";
-    return TakePlace(entry.event);
+    if (entry.is_mapped() && !IsOfOperation(entry.event)) return NameOf(id) + " is not explained";
+    return TakePlace(entry);
+  }
+  if (entry.is_mapped()) {
+    if (IsOfOperation(entry.event)) return NameOf(id) + " is of another kind";
+    return entry.taken++ > 0 ? std::optional(NameOf(id) + " is taken once too often") : std::nullopt;
   }
   const auto seen = observer_->Observe(entry.event);
   if (!seen.ok()) return seen.error().message;
@@ -177,7 +283,8 @@ std::optional<observe::ObservedStep> WitnessTrace::SaidBy(const trace::Event& ev
   return seen.value().steps.front();
 }
 
-std::optional<std::string> WitnessTrace::TakePlace(const trace::Event& event) {
+std::optional<std::string> WitnessTrace::TakePlace(const Entry& entry) {
+  const trace::Event& event = entry.event;
   if (event.kind == trace::EventKind::kLost) lost_[event.id.node] = event.lost_count.value_or(UINT64_MAX);
   if (event.operation.empty()) return std::nullopt;
   Operation& operation = operations_[event.operation];
@@ -190,7 +297,7 @@ std::optional<std::string> WitnessTrace::TakePlace(const trace::Event& event) {
   } else if (event.kind == trace::EventKind::kReturn && operation.result == &event) {
     operation.is_over = true;
     const bool is_due = event.outcome.value_or(trace::Outcome::kOk) == trace::Outcome::kOk &&
-                        (SaidBy(event) || SaidBy(*operation.call));
+                        (entry.is_mapped() || SaidBy(event) || SaidBy(*operation.call));
     if (is_due && !operation.is_effective) return NameOf(event.id) + " returns, and the operation had no effect";
   }
   return std::nullopt;
@@ -224,12 +331,14 @@ std::optional<std::string> WitnessTrace::TakeLost(const trace::Event& event) {
 }
 
 std::optional<std::string> WitnessTrace::Finish() {
+  if (mapping_ != nullptr) {
+    if (auto refusal = mapping_->Close()) return refusal;
+    if (auto refusal = mapping_->CheckHidden(nullptr)) return refusal;
+  }
   const bool has_places = !operations_.empty();
   for (const auto& [id, entry] : events_) {
-    const bool is_part =
-        (entry.event.kind == trace::EventKind::kCall || entry.event.kind == trace::EventKind::kReturn) &&
-        !entry.event.operation.empty() && entry.taken == 0 && SaidBy(entry.event);
-    if (is_part) return NameOf(id) + " is not explained";
+    const bool is_part = IsOfOperation(entry.event) && entry.taken == 0 && SaidBy(entry.event);
+    if (is_part || (entry.is_mapped() && entry.taken == 0)) return NameOf(id) + " is not explained";
     if (has_places && !entry.event.operation.empty()) continue;
     const auto seen = observer_->Observe(entry.event);
     if (!seen.ok()) return seen.error().message;

@@ -1,6 +1,6 @@
 // The events that a witness has to explain, each of them once and in an order that their causes allow.
 //
-//   auto trace = WitnessTrace::Read("run-7", false, error);        // null: with a sentence in `error`
+//   auto trace = WitnessTrace::Read("run-7", reading, error);      // null: with a sentence in `error`
 //   if (auto unknown = trace->Use(program)) ...                    // it cannot be judged
 //   if (auto refusal = trace->Take(id, Role::kStep, before, after, claim)) ...
 //   if (auto refusal = trace->Finish()) ...
@@ -15,6 +15,8 @@
 #include <string>
 #include <vector>
 
+#include "checker/driver/operation_fields.h"
+#include "checker/driver/witness_mapping.h"
 #include "checker/observe/observer.h"
 #include "checker/recheck/recheck.h"
 #include "trace/file/read_warning.h"
@@ -26,13 +28,15 @@ class WitnessTrace {
  public:
   enum class Role : std::uint8_t { kStep, kObserve, kPlace, kEffect, kLost };  // what a line says an event is
   [[nodiscard]] static std::optional<Role> RoleOf(const std::string& kind);
-  // Null with an error. `is_salvaged`: what is damaged or missing was lost, as for check --salvage.
-  [[nodiscard]] static std::unique_ptr<WitnessTrace> Read(const std::string& path, bool is_salvaged,
-                                                          std::string& error);
+  // Null with an error.
+  [[nodiscard]] static std::unique_ptr<WitnessTrace> Read(const std::string& path,
+                                                          const trace::order::MergeOptions& reading, std::string& error);
   [[nodiscard]] const trace::Header& header() const { return header_; }
   [[nodiscard]] const trace::file::ReadWarnings& warnings() const { return warnings_; }
   // Requires, before what follows: a program loaded with the header's constants.
   void Use(std::shared_ptr<const program::Program> program);
+  // After Use. Translates all events, and returns an error or nothing. `mapping` outlives the object.
+  [[nodiscard]] std::optional<std::string> UseMapping(WitnessMapping& mapping);
 
   // Events of kind init agree with the first state.
   [[nodiscard]] std::optional<std::string> Begin(const eval::State& state);
@@ -40,6 +44,7 @@ class WitnessTrace {
   // was.
   [[nodiscard]] std::optional<std::string> Take(const trace::EventId& id, Role role, const eval::State& before,
                                                 const eval::State& after, recheck::ClaimedStep& claim);
+  [[nodiscard]] std::optional<std::string> TakeHidden(const eval::State& before, const eval::State& after);
   // Nothing was left out.
   [[nodiscard]] std::optional<std::string> Finish();
 
@@ -52,8 +57,12 @@ class WitnessTrace {
   };
   struct Entry {
     trace::Event event;
+    refine::EventReference where = {};
     std::size_t taken = 0;  // steps of it
-    std::vector<Joined> joined;
+    std::vector<Joined> joined = {};
+    std::shared_ptr<WitnessMapping::Line> mapped = {};  // a call and its return share that of their operation
+
+    [[nodiscard]] bool is_mapped() const { return mapped && mapped->branches; }
   };
   // Between call and return; once.
   struct Operation {
@@ -69,7 +78,10 @@ class WitnessTrace {
   // witness_groups.cpp. `order`: canonical. An error: a group is no one step.
   std::optional<std::string> JoinGroups(const std::vector<trace::EventId>& order);
   std::optional<std::string> KeepOrderOfGroup(const Entry& step);
-  std::optional<std::string> TakePlace(const trace::Event& event);
+  std::optional<std::string> TakePlace(const Entry& entry);
+  std::optional<std::string> TranslateOperation(Entry& call, Entry* result, const OperationFields& fields);
+  // What the mapping needs of each line of the witness; `entry` is the event that the line names.
+  std::optional<std::string> FollowMapping(Entry& entry, Role role, const eval::State& before, const eval::State& after);
   std::optional<std::string> JudgeEffect(const trace::Event& event, const eval::State& before, const eval::State& after,
                                          recheck::ClaimedStep& claim);
   std::optional<std::string> TakeLost(const trace::Event& event);
@@ -82,6 +94,10 @@ class WitnessTrace {
   trace::Header header_;
   trace::file::ReadWarnings warnings_;
   std::map<trace::EventId, Entry> events_;
+  std::vector<trace::EventId> order_;  // canonical
+  bool is_total_ = false;              // the trace allows no other order
+  std::uint64_t last_index_ = 0;       // of the last event that was taken
+  WitnessMapping* mapping_ = nullptr;
   std::optional<observe::Observer> observer_;
   std::multimap<std::string, const Entry*> returns_;  // by operation, in the order of the events
   std::map<std::string, Operation> operations_;

@@ -1,6 +1,7 @@
 #include "checker/minimize/minimize.h"
 
 #include "checker/minimize/refusal.h"
+#include "checker/minimize/smaller_log.h"
 #include "checker/minimize/smaller_trace.h"
 
 namespace kelpie::minimize {
@@ -8,11 +9,11 @@ namespace kelpie::minimize {
 tl::expected<MinimizeResult, std::string> Minimize(const report::CheckCase& refused, const driver::CheckOptions& check,
                                                    const MinimizeOptions& options) {
   using Failure = tl::unexpected<std::string>;
-  if (!check.maps.empty()) return Failure("not done: traces that a mapping reads are not made smaller yet");
   if (refused.result.failed_at->index > options.events_max) {
     return Failure("the limit of " + std::to_string(options.events_max) +
                    " events was reached; raise it with --minimize-events");
   }
+  if (!check.maps.empty()) return MinimizeLog(refused, check, options);
   SmallerTrace trace(refused, check, options);
   if (const std::string error = trace.Load(); !error.empty()) return Failure(error);
   if (!trace.FailsWithEnoughRoom(check))

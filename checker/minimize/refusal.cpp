@@ -13,6 +13,8 @@ Refusal RefusalOf(const report::CheckCase& c, const refine::CheckResult& result)
   refusal.check = static_cast<int>(explanation.check);
   refusal.action = explanation.action;
   refusal.name = explanation.name;
+  refusal.rule = explanation.rule;
+  if (explanation.formula && explanation.rule.is_known()) refusal.formula = explanation.formula->span;
   if (explanation.mismatch) refusal.places.push_back(observe::PathText(*c.program, explanation.mismatch->path));
   for (const observe::Mismatch& more : explanation.also)
     refusal.places.push_back(observe::PathText(*c.program, more.path));

@@ -23,6 +23,8 @@ struct Refusal {
   std::uint32_t cause = UINT32_MAX;
   std::vector<std::string> places;
   std::string name;
+  tla::Span rule = {};  // of a mapping, and its false formula
+  tla::Span formula = {};
   friend bool operator==(const Refusal&, const Refusal&) = default;
 };
 

@@ -43,19 +43,135 @@ std::string KindOfField(const std::string& name, const eval::Value& value) {
 BranchSelector::BranchSelector(const MappingFormula& formula, MappedStates& states)
     : formula_(formula), states_(states), outcomes_(formula.nodes.size()) {}
 
-eval::Status BranchSelector::Select(const eval::State& frame) {
+eval::Status BranchSelector::Select(const eval::State& frame, const trace::LogLine* log) {
   frame_ = &frame;
+  log_ = log;
+  is_result_open_ = states_.IsResultUnknown(frame);
+  if (is_result_open_) {
+    if (Decide(formula_.root).has_error) return ErrorOf(formula_.root);
+    if (eval::Status error = EmitRules()) return error;
+    KeepBranchesOfOperation();
+    if (!branches_.empty()) return std::nullopt;
+    is_result_open_ = false;
+  }
   untrue_.clear();
+  is_whole_event_read_ = false;
   const Outcome root = Decide(formula_.root);
-  branches_.resize(root.truth == Truth::kTrue ? 1 : 0);
   if (root.has_error) return ErrorOf(formula_.root);
   if (root.truth == Truth::kUnknown && ReadsLine(formula_.root)) return AbsentFieldError(*MissedField(formula_.root));
-  if (branches_.empty()) return std::nullopt;
-  branches_.front().clear();
-  if (Emit(formula_.root, branches_)) return std::nullopt;
-  return UnsupportedForm("more than " + std::to_string(kBranchesMax) + " branches of the mapping take this line",
-                         states_.module().expr(formula_.nodes[formula_.root].expr).span,
-                         "their number is the product over the conjuncts that are disjunctions");
+  if (eval::Status error = EmitRules()) return error;
+  lacked_ = FieldOfOtherLines();
+  if (lacked_ != nullptr) branches_.clear();
+  return std::nullopt;
+}
+
+eval::Status BranchSelector::EmitRules() {
+  std::size_t count = 0;
+  for (std::size_t i = 0; i < formula_.rules.size(); ++i) {
+    const MappingFormula::Rule& rule = formula_.rules[i];
+    if (outcomes_[rule.node].truth != Truth::kTrue) continue;
+    emitted_.resize(1);
+    emitted_.front().clear();
+    if (!Emit(rule.node, emitted_) || count + emitted_.size() > kBranchesMax) {
+      return UnsupportedForm("more than " + std::to_string(kBranchesMax) + " branches of the mapping take this line",
+                             rule.span, "their number is the product over the conjuncts that are disjunctions");
+    }
+    const tla::Span span = InnermostDisjunct(rule);
+    for (Branch& branch : emitted_) {
+      Selected& selected = count < branches_.size() ? branches_[count] : branches_.emplace_back();
+      selected.branch.swap(branch);
+      selected.rule = i;
+      selected.span = span;
+      ++count;
+    }
+  }
+  branches_.resize(count);
+  return std::nullopt;
+}
+
+// Follows the one part of the rule that takes the line; of conjuncts, the one with the action.
+tla::Span BranchSelector::InnermostDisjunct(const MappingFormula::Rule& rule) const {
+  tla::Span span = rule.span;
+  for (const MappingFormula::Node* node = &formula_.nodes[rule.node];;) {
+    const MappingFormula::Node* only = nullptr;
+    bool has_condition = false;
+    std::size_t count = 0;
+    for (const Index index : node->children) {
+      const MappingFormula::Node& child = formula_.nodes[index];
+      if (outcomes_[index].truth != Truth::kTrue) continue;
+      const bool is_condition = outcomes_[index].is_empty || child.kind == MappingFormula::Kind::kCondition;
+      has_condition = has_condition || is_condition;
+      const bool is_aside = node->kind == MappingFormula::Kind::kAll && node->has_action && !child.has_action;
+      if (is_condition || is_aside) continue;
+      only = &child;
+      ++count;
+    }
+    if (has_condition && node->disjunct.is_known()) span = node->disjunct;
+    if (count != 1) return span;
+    node = only;
+  }
+}
+
+// A rule for other kinds of lines reads absent fields too. So a branch with an open condition needs a true condition
+// about a field of the operation or, if no branch has one, at least to read such a field. Removes the conditions.
+void BranchSelector::KeepBranchesOfOperation() {
+  enum Fit : std::uint8_t { kNone, kReadsLine, kSelected };
+  std::vector<Fit> fits;
+  for (Selected& selected : branches_) {
+    Fit fit = kNone;
+    bool has_open = false;
+    bool reads_field = false;
+    std::erase_if(selected.branch, [&](std::uint32_t token) {
+      if (token >= kEndFactors) return false;
+      const MappingFormula::Node& leaf = formula_.nodes[token];
+      const bool is_condition = leaf.kind == MappingFormula::Kind::kCondition;
+      const bool is_true_condition = is_condition && !outcomes_[token].is_open;
+      has_open = has_open || outcomes_[token].is_open;
+      reads_field = reads_field || !leaf.uses->fields.empty();
+      if (HasField(*leaf.uses, is_true_condition)) fit = std::max(fit, is_true_condition ? kSelected : kReadsLine);
+      return is_condition || BindsToAbsentResult(leaf);
+    });
+    fits.push_back(!has_open && (fit != kNone || !reads_field) ? kSelected : fit);
+  }
+  const Fit needed = std::ranges::count(fits, kSelected) > 0 ? kSelected : kReadsLine;
+  std::vector<Selected> kept;
+  for (std::size_t i = 0; i < fits.size(); ++i) {
+    if (fits[i] >= needed) kept.push_back(std::move(branches_[i]));
+  }
+  branches_ = std::move(kept);
+}
+
+// v = event.result, or v \in event.results. Without the leaf, v takes its values from elsewhere.
+bool BranchSelector::BindsToAbsentResult(const MappingFormula::Node& leaf) const {
+  const resolve::Expr& e = states_.module().expr(leaf.expr);
+  const bool may_bind = e.kind == resolve::ExprKind::kBuiltin &&
+                        (e.builtin == resolve::Builtin::kEqual || e.builtin == resolve::Builtin::kIn);
+  const auto is_bound = [&](ExprId side) {
+    return states_.module().expr(side).kind == resolve::ExprKind::kVariable && !states_.uses().Of(side).bound.empty();
+  };
+  return may_bind && !leaf.uses->reads_next() && std::ranges::any_of(e.operands, is_bound) &&
+         states_.ReadsAbsentResult(leaf.expr, *frame_);
+}
+
+// If every branch that takes the line reads fields, and the line has none of them: one of these fields.
+const FieldPath* BranchSelector::FieldOfOtherLines() const {
+  if (branches_.empty() || is_whole_event_read_ || ReadsLine(formula_.root)) return nullptr;
+  const FieldPath* absent = nullptr;
+  for (const Selected& selected : branches_) {
+    absent = nullptr;
+    for (const std::uint32_t token : selected.branch) {
+      if (token >= kEndFactors) continue;
+      const Uses& uses = *formula_.nodes[token].uses;
+      if (uses.reads_whole_event || HasField(uses, true)) return nullptr;
+      if (absent == nullptr && !uses.fields.empty()) absent = &uses.fields.front();
+    }
+    if (absent == nullptr) break;
+  }
+  return absent;
+}
+
+bool BranchSelector::IsExpanded(const MappingFormula::Node& node) const {
+  return is_result_open_ && node.expansion && states_.ReadsAbsentResult(node.expr, *frame_);
 }
 
 BranchSelector::Outcome BranchSelector::Decide(Index index) {
@@ -68,7 +184,7 @@ BranchSelector::Outcome BranchSelector::Decide(Index index) {
       outcomes_[index] = DecideCondition(index);
       if (outcomes_[index].truth != Truth::kTrue) untrue_.push_back(index);
       return outcomes_[index];
-    default: return outcomes_[index] = {Truth::kTrue};
+    default: return outcomes_[index] = IsExpanded(node) ? Decide(node.expansion.value_or(0)) : Outcome{Truth::kTrue};
   }
 }
 
@@ -98,9 +214,13 @@ BranchSelector::Outcome BranchSelector::DecideAny(const MappingFormula::Node& no
 BranchSelector::Outcome BranchSelector::DecideCondition(Index index) {
   const MappingFormula::Node& node = formula_.nodes[index];
   const std::optional<eval::Result<bool>> holds = states_.Decide(node.expr, *frame_);
+  if (!holds && is_result_open_ && states_.ReadsAbsentResult(node.expr, *frame_))
+    return {.truth = Truth::kTrue, .is_open = true};
   if (!holds) return {Truth::kUnknown};
   if (!holds->ok()) return {Truth::kUnknown, false, true};
-  return holds->value() != node.is_negated ? Outcome{Truth::kTrue, true} : Outcome();
+  if (holds->value() == node.is_negated) return {};
+  is_whole_event_read_ = is_whole_event_read_ || node.uses->reads_whole_event;
+  return {Truth::kTrue, !is_result_open_};  // KeepBranchesOfOperation needs the conditions in the branches
 }
 
 // Appends each branch of a true node to each of `branches`. False: there are too many.
@@ -111,6 +231,7 @@ bool BranchSelector::Emit(Index index, std::vector<Branch>& branches) {
     if (node.kind != MappingFormula::Kind::kCompose) return;
     for (Branch& branch : branches) branch.push_back(token);
   };
+  if (IsExpanded(node)) return Emit(node.expansion.value_or(0), branches);
   if (node.uses != nullptr) {
     for (Branch& branch : branches) branch.push_back(index);
     return true;
@@ -136,8 +257,7 @@ bool BranchSelector::Emit(Index index, std::vector<Branch>& branches) {
   return true;
 }
 
-// Whether a branch without a false condition reads a field that the line has. A field that every event has counts only
-// in a true condition, because the line itself may lack it.
+// Whether a branch without a false condition reads a field that the line has.
 bool BranchSelector::ReadsLine(Index index) const {
   const MappingFormula::Node& node = formula_.nodes[index];
   if (outcomes_[index].truth == Truth::kFalse) return false;
@@ -149,9 +269,14 @@ bool BranchSelector::ReadsLine(Index index) const {
     }
     return false;
   }
-  const bool is_true_condition = outcomes_[index].is_empty;
-  return std::ranges::any_of(node.uses->fields, [&](const FieldPath& field) {
-    return field.In(states_.EventOf(*frame_)) != nullptr && (is_true_condition || !IsFieldOfEveryEvent(field.Text()));
+  return HasField(*node.uses, outcomes_[index].is_empty);
+}
+
+// A field that every event has counts only in a true condition, because the line itself may lack it.
+bool BranchSelector::HasField(const Uses& uses, bool is_true_condition) const {
+  return std::ranges::any_of(uses.fields, [&](const FieldPath& field) {
+    if (field.In(states_.EventOf(*frame_)) == nullptr) return false;
+    return is_true_condition || !IsFieldOfEveryEvent(field.Text()) || (log_ != nullptr && log_->IsOwn(field.Text()));
   });
 }
 
@@ -170,6 +295,7 @@ const FieldPath* BranchSelector::MissedField(Index index) const {
 
 eval::Status BranchSelector::ErrorOf(Index index) {
   const MappingFormula::Node& node = formula_.nodes[index];
+  if (IsExpanded(node)) return ErrorOf(node.expansion.value_or(0));
   for (const Index child : node.children) {
     if (outcomes_[child].has_error) return ErrorOf(child);
   }
@@ -180,6 +306,7 @@ eval::Status BranchSelector::ErrorOf(Index index) {
 
 std::string BranchSelector::KindOfLine() const {
   constexpr std::size_t kFieldsMax = 3;
+  if (lacked_ != nullptr) return "no " + lacked_->Text();
   std::vector<std::string> names;
   std::string kind;
   for (const Index index : untrue_) {
@@ -192,6 +319,38 @@ std::string BranchSelector::KindOfLine() const {
     }
   }
   return kind.empty() ? "no true condition" : kind;
+}
+
+tla::Span BranchSelector::ExcludingCondition() {
+  const auto is_true = [this](Index condition) { return Decide(condition).truth == Truth::kTrue; };
+  for (const MappingFormula::Rule& rule : formula_.rules) {
+    // Of several rules, one without outer conditions does not claim all lines.
+    if (outcomes_[rule.node].truth != Truth::kFalse || (rule.outer_conditions.empty() && formula_.rules.size() > 1))
+      continue;
+    if (!std::ranges::all_of(rule.outer_conditions, is_true)) continue;
+    const tla::Span span = FindFalseCondition(rule.node).span;
+    return span.is_known() ? span : rule.span;
+  }
+  return {};
+}
+
+// Requires: the node is false. Prefers a condition about the event, and then the branch that came furthest.
+BranchSelector::FalseCondition BranchSelector::FindFalseCondition(Index index) const {
+  const MappingFormula::Node& node = formula_.nodes[index];
+  if (node.uses != nullptr) return {node.uses->reads_event, 0, states_.module().expr(node.expr).span};
+  FalseCondition best;
+  std::size_t true_count = 0;
+  for (const Index child : node.children) {
+    true_count += outcomes_[child].is_empty ? 1 : 0;
+    if (outcomes_[child].truth != Truth::kFalse) continue;
+    FalseCondition found = FindFalseCondition(child);
+    found.true_count += true_count;
+    if (node.kind != MappingFormula::Kind::kAny) return found;
+    if (!best.span.is_known() ||
+        std::pair(found.reads_event, found.true_count) > std::pair(best.reads_event, best.true_count))
+      best = found;
+  }
+  return best;
 }
 
 }  // namespace kelpie::observe

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/observe/candidate_ranking.h"
 #include "checker/value/value_order.h"
 #include "tla/resolve/expr_parts.h"
 
@@ -30,12 +31,15 @@ eval::EvalError AbsentFieldError(const FieldPath& field) {
           {}};
 }
 
-MappedStates::MappedStates(std::shared_ptr<const Program> module, UseFinder uses, eval::ConstantValues constants,
+MappedStates::MappedStates(std::shared_ptr<const Program> module, UseFinder uses, std::uint32_t result_slot,
+                           std::vector<MappingFormula::Existential> existentials, eval::ConstantValues constants,
                            const eval::EvalOptions& options)
     : module_(std::move(module)),
       uses_(std::move(uses)),
       evaluator_(module_, std::move(constants), options),
       event_slot_(uses_.SlotsOf(UseFinder::Slot::kEvent).front()),
+      result_slot_(result_slot),
+      existentials_(std::move(existentials)),
       state_slots_(uses_.SlotsOf(UseFinder::Slot::kSpec)),
       known_(module_->spec->exprs.size()) {
   for (const std::uint32_t slot : uses_.SlotsOf(UseFinder::Slot::kOwn)) state_slots_.push_back(slot);
@@ -45,6 +49,28 @@ State MappedStates::Frame(Value event) const {
   State frame(module_->spec->variables.size());
   frame[event_slot_] = std::move(event);
   return frame;
+}
+
+void MappedStates::SetEvent(State& frame, Value event, const trace::LogLine* log) const {
+  frame[event_slot_] = std::move(event);
+  frame[result_slot_] = Value();
+  if (log == nullptr || !log->is_result_unknown) return;
+  std::vector<Value> others = {Value::String("call")};
+  for (const std::string& name : log->differing) others.push_back(Value::String(name));
+  frame[result_slot_] = Value::Sequence(std::move(others));
+}
+
+bool MappedStates::IsOfResult(const FieldPath& absent, const State& frame) const {
+  const auto is_field = [&](const Value& name) { return eval::Same(name, absent.names.front()); };
+  return IsResultUnknown(frame) && std::ranges::none_of(frame[result_slot_].items(), is_field);
+}
+
+bool MappedStates::ReadsAbsentResult(ExprId expr, const State& frame) {
+  const auto is_excused = [&](const FieldPath& field) {
+    return field.In(EventOf(frame)) != nullptr || IsOfResult(field, frame);
+  };
+  return IsResultUnknown(frame) && AbsentField(expr, frame) != nullptr &&
+         std::ranges::all_of(KnownOf(expr).uses->fields, is_excused);
 }
 
 State MappedStates::Make(const State& state, State frame) const {
@@ -89,15 +115,16 @@ eval::Status MappedStates::CheckOwnValues(ExprId expr, const State& state) {
   return std::nullopt;
 }
 
-// An error at the place of an absent field names that field.
-eval::EvalError MappedStates::Reworded(eval::EvalError error, ExprId expr, const State& frame) {
-  if (error.kind != eval::ErrorKind::kOutsideDomain) return error;
+const FieldPath* MappedStates::FieldOfError(const eval::EvalError& error, ExprId expr, const State& frame) {
+  if (error.kind != eval::ErrorKind::kOutsideDomain) return nullptr;
+  const auto is_there = [&](const tla::Span& span) {
+    return span.file == error.span.file && span.line == error.span.line && span.column == error.span.column;
+  };
   for (const FieldPath& field : KnownOf(expr).uses->fields) {
-    const bool is_there = field.span.file == error.span.file && field.span.line == error.span.line &&
-                          field.span.column == error.span.column;
-    if (is_there && field.In(EventOf(frame)) == nullptr) return AbsentFieldError(field);
+    if (field.In(EventOf(frame)) != nullptr) continue;
+    if (is_there(field.span) || std::ranges::any_of(field.inner_spans, is_there)) return &field;
   }
-  return error;
+  return nullptr;
 }
 
 eval::Result<Value> MappedStates::Evaluate(ExprId expr, const State& before, const State& after) {
@@ -105,7 +132,10 @@ eval::Result<Value> MappedStates::Evaluate(ExprId expr, const State& before, con
   if (eval::Status error = CheckOwnValues(expr, before)) return std::move(*error);
   eval::Result<Value> value = evaluator_.Evaluate(expr, &before, &after);
   if (value.ok()) return value;
-  return Reworded(value.error(), expr, before);
+  const FieldPath* const absent = FieldOfError(value.error(), expr, before);
+  if (absent == nullptr) return value;
+  if (IsOfResult(*absent, before)) return Value::Unset();
+  return AbsentFieldError(*absent);
 }
 
 eval::Result<bool> MappedStates::Holds(ExprId expr, const State& before, const State& after) {
@@ -114,7 +144,10 @@ eval::Result<bool> MappedStates::Holds(ExprId expr, const State& before, const S
   if (!holds.ok() && !KnownOf(expr).uses->reads_state()) holds = CompareAnyKinds(expr, before, holds.error());
   if (holds.ok()) return holds;
   if (IsEmptyChoice(holds.error())) return false;
-  return Reworded(holds.error(), expr, before);
+  const FieldPath* const absent = FieldOfError(holds.error(), expr, before);
+  if (absent == nullptr) return holds;
+  if (IsOfResult(*absent, before)) return true;
+  return AbsentFieldError(*absent);
 }
 
 // The truth of =, #, \in or \notin, also under ~, whose operands the evaluator has refused to compare.
@@ -170,7 +203,22 @@ std::optional<eval::Result<bool>> MappedStates::Decide(ExprId expr, const State&
 FalseFormula MappedStates::Explain(ExprId expr, const State& before, const State& after) {
   FalseFormula found{module_->expr(expr).span, !KnownOf(expr).uses->reads_next(), {}};
   AddParts(expr, before, after, false, found.parts);
+  const auto existential = std::ranges::find(existentials_, expr, &MappingFormula::Existential::leaf);
+  if (existential != existentials_.end()) found.candidates = RankValues(*existential, before, after);
   return found;
+}
+
+Candidates MappedStates::RankValues(const MappingFormula::Existential& formula, State before, State after) {
+  const Expr& membership = module_->expr(formula.membership);
+  const eval::Result<Value> set = Evaluate(membership.operands[1], before, after);
+  if (!set.ok() || !set.value().is_set()) return {};
+  CandidateRanking ranking(*this, membership.span);
+  for (const Value& element : set.value().items()) {
+    before[formula.slot] = after[formula.slot] = element;
+    for (const ExprId conjunct : formula.conjuncts) ranking.Test(conjunct, before, after);
+    ranking.Add(element);
+  }
+  return ranking.candidates();
 }
 
 bool MappedStates::FindPlace(ExprId id, const State& before, const State& after, eval::ConjunctValue::Part& part) {

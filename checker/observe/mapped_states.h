@@ -3,7 +3,8 @@
 //   eval::State frame = states.Frame(event);
 //   eval::Result<bool> holds = states.Holds(expr, states.Make(before, frame), states.Make(after, frame));
 //
-// A frame is a state of the module with values for `event` and the bound variables only.
+// A frame is a state of the module with values for `event` and the bound variables only. It also says whether the
+// event is an operation whose result is unknown; then a formula that reads the absent result is true.
 // Threads: one mapping, one thread.
 #pragma once
 
@@ -13,6 +14,7 @@
 #include <vector>
 
 #include "checker/eval/evaluator.h"
+#include "checker/observe/mapping_formula.h"
 #include "checker/observe/mapping_uses.h"
 #include "checker/observe/observation.h"
 
@@ -26,16 +28,19 @@ inline constexpr const char* kNoValueYet = "(no value yet)";
 
 class MappedStates {
  public:
-  // `uses`: of `module`.
-  MappedStates(std::shared_ptr<const Program> module, UseFinder uses, eval::ConstantValues constants,
+  // `uses`: of `module`. `result_slot`: a variable that was added to it, which no expression reads.
+  MappedStates(std::shared_ptr<const Program> module, UseFinder uses, std::uint32_t result_slot,
+               std::vector<MappingFormula::Existential> existentials, eval::ConstantValues constants,
                const eval::EvalOptions& options);
 
   [[nodiscard]] eval::State Frame(eval::Value event) const;
   [[nodiscard]] const eval::Value& EventOf(const eval::State& frame) const { return frame[event_slot_]; }
-  void SetEvent(eval::State& frame, eval::Value event) const { frame[event_slot_] = std::move(event); }
+  // `log`: may be null.
+  void SetEvent(eval::State& frame, eval::Value event, const trace::LogLine* log) const;
+  [[nodiscard]] bool IsResultUnknown(const eval::State& frame) const { return frame[result_slot_].is_function(); }
   [[nodiscard]] eval::State Make(const eval::State& state, eval::State frame) const;
 
-  // `before`, `after`: states of the module.
+  // `before`, `after`: states of the module. Unset: the expression reads an absent result.
   [[nodiscard]] eval::Result<eval::Value> Evaluate(ExprId expr, const eval::State& before, const eval::State& after);
   // False where a CHOOSE of the mapping finds nothing.
   [[nodiscard]] eval::Result<bool> Holds(ExprId expr, const eval::State& before, const eval::State& after);
@@ -47,6 +52,8 @@ class MappedStates {
   }
   // The first field that the expression reads and the event lacks; null: there is none.
   [[nodiscard]] const FieldPath* AbsentField(ExprId expr, const eval::State& frame);
+  // Whether the text of the expression reads absent fields, all of which may be parts of an unknown result.
+  [[nodiscard]] bool ReadsAbsentResult(ExprId expr, const eval::State& frame);
   // A false formula with the values in it.
   [[nodiscard]] FalseFormula Explain(ExprId expr, const eval::State& before, const eval::State& after);
 
@@ -65,7 +72,10 @@ class MappedStates {
   // The value of a literal or a field, without the evaluator. Null: it is neither, or the field is absent.
   const eval::Value* Lookup(ExprId expr, const eval::State& frame);
   eval::Status CheckOwnValues(ExprId expr, const eval::State& state);
-  eval::EvalError Reworded(eval::EvalError error, ExprId expr, const eval::State& frame);
+  // The absent field at which an evaluation failed; null: the error has another cause.
+  const FieldPath* FieldOfError(const eval::EvalError& error, ExprId expr, const eval::State& frame);
+  [[nodiscard]] bool IsOfResult(const FieldPath& absent, const eval::State& frame) const;
+  Candidates RankValues(const MappingFormula::Existential& formula, eval::State before, eval::State after);
   eval::Result<bool> CompareAnyKinds(ExprId expr, const eval::State& frame, eval::EvalError refusal);
   bool FindPlace(ExprId id, const eval::State& before, const eval::State& after, eval::ConjunctValue::Part& part);
   void AddParts(ExprId id, const eval::State& before, const eval::State& after, bool is_primed,
@@ -75,6 +85,8 @@ class MappedStates {
   UseFinder uses_;
   eval::Evaluator evaluator_;
   std::uint32_t event_slot_;
+  std::uint32_t result_slot_;  // if the result is unknown: the sequence of the fields that are no part of it
+  std::vector<MappingFormula::Existential> existentials_;
   std::vector<std::uint32_t> state_slots_;  // of the module: those that a state of the specification fills
   std::vector<Known> known_;                // by ExprId
 };

@@ -41,6 +41,14 @@ eval::EvalError WithFieldsOf(const trace::Event& event, eval::EvalError error) {
   return error;
 }
 
+// The claims are the line's own fields, and most of the cost of a copy.
+trace::Event WithoutClaims(const trace::Event& event) {
+  const auto& [id, kind, claims, operation, outcome, lost_count, causes, vclock, versions, hybrid_ns, wall_ns, true_ns,
+               group, log] = event;
+  return {id,     kind,     {},        operation, outcome, lost_count, causes,
+          vclock, versions, hybrid_ns, wall_ns,   true_ns, group,      log};
+}
+
 }  // namespace
 
 std::unique_ptr<Mapping> Mapping::Make(std::shared_ptr<const Program> spec, std::shared_ptr<const Program> module,
@@ -99,7 +107,9 @@ void Mapping::Compile(eval::ConstantValues constants, const eval::EvalOptions& o
     fail(log_init->name_span, "LogInit is no predicate about one state", "write it without primes, as Init is");
   if (diagnostics.has_errors()) return;
   constants_ = constants;
-  states_ = std::make_shared<MappedStates>(editor.program(), std::move(uses), std::move(constants), options);
+  const std::uint32_t result_slot = editor.AddVariable("(result)", span_);
+  states_ = std::make_shared<MappedStates>(editor.program(), std::move(uses), result_slot,
+                                           std::move(rules.existentials), std::move(constants), options);
   taken_.assign(rules.rules.size(), 0);
   rules_ = std::make_unique<Action>(std::move(rules), *states_);
   ReadHidden(diagnostics);
@@ -111,7 +121,7 @@ void Mapping::Compile(eval::ConstantValues constants, const eval::EvalOptions& o
   line_variables_.Set({}, {}, frame_);
   if (!hidden) return;
   hidden_step_ = std::make_unique<Action>(std::move(*hidden), *states_);
-  auto last = SayHiddenStep();
+  auto last = SayHiddenStep(nullptr);
   if (!last.ok()) return fail(last.error().span, last.error().message, last.error().hint);
   last_hidden_step_ = std::move(last.value());
 }
@@ -166,18 +176,19 @@ eval::Status Mapping::ReadLine(const trace::Event& event, LinePlace place) {
   Result<Value> value = events_->Make(event, observer_.claimed_spec());
   if (!value.ok())
     return UnsupportedForm("the event has no value: " + value.error().message, span_, value.error().hint);
-  states_->SetEvent(frame_, std::move(value.value()));
+  states_->SetEvent(frame_, std::move(value.value()), event.log.get());
   line_variables_.Set(event, place, frame_);
   if (!start_ || !start_->states.empty()) return std::nullopt;
   return FindLogStart(*states_, constants_, log_init_, frame_, *start_);
 }
 
-eval::Status Mapping::Select(Action& action) {
+eval::Status Mapping::Select(Action& action, const trace::LogLine* log) {
   constexpr std::size_t kPlansMax = 2 * BranchSelector::kBranchesMax;  // memory stays flat whatever lines come
   plans_.clear();
-  if (eval::Status error = action.selector.Select(frame_)) return error;
+  if (eval::Status error = action.selector.Select(frame_, log)) return error;
   if (action.plans.size() > kPlansMax) action.plans.clear();
-  for (const Branch& branch : action.selector.branches()) {
+  for (const BranchSelector::Selected& selected : action.selector.branches()) {
+    const Branch& branch = selected.branch;
     auto known = action.plans.find(branch);
     if (known == action.plans.end()) {
       eval::Result<BranchPlan> plan = PlanBranch(*spec_, *states_, action.formula, branch);
@@ -195,9 +206,9 @@ std::optional<StateTerms::Failure> Mapping::Claim(const PlannedStep& step, trace
   bool is_whole = true;
   const auto evaluate = [&](ExprId expr) {
     const eval::Result<Value> value = states_->Evaluate(expr, frame_, frame_);
-    if (value.ok()) return ToTrace(value.value());
+    if (value.ok() && !value.value().is_unset()) return ToTrace(value.value());
     is_whole = false;
-    if (!failure) failure = {value.error(), expr};
+    if (!value.ok() && !failure) failure = {value.error(), expr};
     return trace::Value::Unknown();
   };
   claim.action = step.action;
@@ -238,7 +249,7 @@ eval::Status Mapping::SayClaim(const std::shared_ptr<const BranchPlan>& plan, bo
   return std::nullopt;
 }
 
-eval::Result<std::shared_ptr<const StateTerms>> Mapping::SayBranches(bool may_stutter) {
+eval::Result<std::shared_ptr<const StateTerms>> Mapping::SayBranches(const Action& action, bool may_stutter) {
   StateTerms::Branches branches;
   for (const std::shared_ptr<const BranchPlan>& plan : plans_) {
     std::vector<ObservedStep>& steps = branches.emplace_back();
@@ -248,6 +259,7 @@ eval::Result<std::shared_ptr<const StateTerms>> Mapping::SayBranches(bool may_st
       ObservedStep& step = steps.emplace_back();
       if (const std::optional<BadInput> bad = observer_.ObserveMapped(claim, step))
         return UnsupportedForm(bad->message, span_, bad->hint);
+      step.rule = action.selector.branches()[branches.size() - 1].span;
       step.may_stutter = may_stutter && plan->steps.size() == 1;
       step.terms = std::make_shared<const StateTerms>(states_, std::shared_ptr<const PlannedStep>(plan, &planned),
                                                       frame_, std::move(failure));
@@ -256,14 +268,14 @@ eval::Result<std::shared_ptr<const StateTerms>> Mapping::SayBranches(bool may_st
   return std::make_shared<const StateTerms>(std::move(branches));
 }
 
-eval::Result<std::shared_ptr<const ObservedStep>> Mapping::SayHiddenStep() {
-  if (eval::Status error = Select(*hidden_step_)) return std::move(*error);
+eval::Result<std::shared_ptr<const ObservedStep>> Mapping::SayHiddenStep(const trace::LogLine* log) {
+  if (eval::Status error = Select(*hidden_step_, log)) return std::move(*error);
   if (std::ranges::any_of(plans_, [](const auto& plan) { return plan->steps.size() > 1 || plan->assigns; })) {
     return UnsupportedForm("HiddenStep uses \\cdot, or primes a variable of the mapping",
                            module_->spec->definition(*module_->spec->FindDefinition("HiddenStep")).name_span,
                            "it says which single steps of Next may go unreported");
   }
-  auto terms = SayBranches(false);
+  auto terms = SayBranches(*hidden_step_, false);
   if (!terms.ok()) return terms.error();
   return std::make_shared<const ObservedStep>(ObservedStep{.terms = std::move(terms.value())});
 }
@@ -274,25 +286,34 @@ eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event, LinePlace 
   const bool is_read = event.kind == Kind::kStep || event.kind == Kind::kObserve || event.kind == Kind::kInit;
   // An operation is read when it is whole: until then nobody knows which rule takes it.
   const bool is_part = event.kind == Kind::kCall || event.kind == Kind::kReturn;
-  SaidEvent said{event, {}};
+  SaidEvent said;
   plans_.clear();
   if (is_read || (start_ && start_->states.empty())) {
     if (eval::Status error = ReadLine(event, place)) return WithFieldsOf(event, std::move(*error));
   }
   if (is_read && hidden_step_) {
-    auto hidden = SayHiddenStep();
+    auto hidden = SayHiddenStep(event.log.get());
     if (!hidden.ok()) return WithFieldsOf(event, hidden.error());
     said.terms.hidden = std::move(hidden.value());
   }
-  if (eval::Status error = is_read ? Select(*rules_) : std::nullopt) return WithFieldsOf(event, std::move(*error));
+  if (eval::Status error = is_read ? Select(*rules_, event.log.get()) : std::nullopt)
+    return WithFieldsOf(event, std::move(*error));
   if (plans_.empty()) {
+    said.event = event;
     std::erase_if(said.event.claims, [&](const trace::Claim& claim) {
       return claim.spec != name && !(is_part && claim.spec.empty() && claim.steps.empty());
     });
-    if (is_read && said.event.claims.empty()) said.ignored_kind = rules_->selector.KindOfLine();
+    if (!is_read || !said.event.claims.empty()) return said;
+    said.ignored_kind = rules_->selector.KindOfLine();
+    said.excluded_by = rules_->selector.ExcludingCondition();
     return said;
   }
-  for (std::size_t i = 0; i < taken_.size(); ++i) taken_[i] += rules_->selector.Takes(rules_->formula.rules[i]) ? 1 : 0;
+  const std::vector<BranchSelector::Selected>& selected = rules_->selector.branches();
+  for (std::size_t i = 0; i < selected.size(); ++i) {
+    if (i == 0 || selected[i].rule != selected[i - 1].rule) ++taken_[selected[i].rule];
+  }
+  said.event = WithoutClaims(event);
+  said.terms.rule = selected.front().span;
   if (event.kind == Kind::kInit) {
     const auto is_shown = [](const auto& plan) {
       return plan->steps.size() == 1 && plan->steps.front().is_observation && !plan->assigns;
@@ -304,29 +325,33 @@ eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event, LinePlace 
     said.event.kind = Kind::kStep;
   }
   said.terms.is_mapped = true;
-  said.event.claims.assign(1, trace::Claim{});
-  said.event.claims.front().spec = name;
+  said.event.claims.emplace_back().spec = name;
   const bool may_stutter =
       std::ranges::any_of(event.claims, [](const auto& own) { return trace::WithoutStutter(own.action).has_value(); });
-  if (plans_.size() == 1 && plans_.front()->is_claim) {
+  if (plans_.size() == 1 && plans_.front()->is_claim && !keeps_branches_) {
     if (eval::Status error = SayClaim(plans_.front(), may_stutter, said)) return WithFieldsOf(event, std::move(*error));
     return said;
   }
-  auto branches = SayBranches(may_stutter);
+  auto branches = SayBranches(*rules_, may_stutter);
   if (!branches.ok()) return branches.error();
   said.terms.steps.push_back(std::move(branches.value()));
   return said;
 }
 
-void Mapping::NoteIgnored(const std::string& kind, const std::string& file, std::uint64_t line) {
-  constexpr std::size_t kKindsMax = 20;
-  if (kind.empty()) return;
-  auto known = std::ranges::find(ignored_, kind, &IgnoredLines::kind);
-  if (known == ignored_.end()) {
-    if (ignored_.size() <= kKindsMax)
-      ignored_.push_back({ignored_.size() < kKindsMax ? kind : "other values", 0, file, line});
-    known = ignored_.end() - 1;
-  }
+void Mapping::NoteIgnored(const SaidEvent& said, const std::string& file, std::uint64_t line, bool is_operation) {
+  constexpr std::size_t kKindsMax = 500;
+  if (said.ignored_kind.empty()) return;
+  const auto find = [&](std::string_view kind) {
+    return std::ranges::find_if(ignored_, [&](const IgnoredLines& lines) {
+      return lines.kind == kind && lines.is_operation == is_operation &&
+             lines.condition.is_known() == said.excluded_by.is_known();
+    });
+  };
+  std::string_view kind = said.ignored_kind;
+  auto known = find(kind);
+  if (known == ignored_.end() && ignored_.size() >= kKindsMax) known = find(kind = "other values");
+  if (known == ignored_.end())
+    known = ignored_.insert(known, {std::string(kind), 0, file, line, is_operation, said.excluded_by});
   ++known->count;
 }
 

@@ -28,6 +28,7 @@ struct SaidEvent {
   trace::Event event;
   EventTerms terms;
   std::string ignored_kind = {};  // of a line that the mapping ignores: what set it apart
+  tla::Span excluded_by = {};     // as IgnoredLines::condition
 };
 
 class Mapping {
@@ -49,6 +50,14 @@ class Mapping {
   [[nodiscard]] const std::shared_ptr<const ObservedStep>& last_hidden_step() const { return last_hidden_step_; }
   // The states of LogInit, which the first call of Translate fills in. Null: the module does not define it.
   [[nodiscard]] std::shared_ptr<const LogStart> start() const { return start_; }
+  // Evaluates LogInit for a first line that is not translated, because a checkpoint covers it.
+  [[nodiscard]] eval::Status ReadFirstLine(const trace::Event& event, LinePlace place) {
+    return ReadLine(event, place);
+  }
+  // For translations of single lines, of which none is the first of the log.
+  void SkipLogInit() { start_.reset(); }
+  // From now on each line that is taken gets branches (state_terms.h), even if it is one claim.
+  void KeepBranches() { keeps_branches_ = true; }
   // Places of rules that took no event so far.
   [[nodiscard]] std::vector<tla::Span> UnusedRules() const;
   // How many events each rule took, and that it did in a part of the trace that was checked before.
@@ -57,9 +66,9 @@ class Mapping {
     taken.resize(taken_.size());
     taken_ = std::move(taken);
   }
-  // Counts a line by its SaidEvent::ignored_kind, unless that is empty.
-  void NoteIgnored(const std::string& kind, const std::string& file, std::uint64_t line);
-  // In the order of their first lines. Kinds beyond the first 20 are counted together.
+  // Counts the line if the mapping ignores it.
+  void NoteIgnored(const SaidEvent& said, const std::string& file, std::uint64_t line, bool is_operation = false);
+  // In the order of their first lines. Kinds beyond the first 500 are counted together.
   [[nodiscard]] std::vector<IgnoredLines>& ignored() { return ignored_; }
   [[nodiscard]] std::size_t rule_count() const { return taken_.size(); }
   [[nodiscard]] tla::Span span() const { return span_; }  // of the name `Mapping`
@@ -75,11 +84,11 @@ class Mapping {
   void FindUsedFields();
   eval::Status ReadLine(const trace::Event& event, LinePlace place);
   // Into plans_: the branches that take the line in frame_.
-  eval::Status Select(Action& action);
+  eval::Status Select(Action& action, const trace::LogLine* log);
   std::optional<StateTerms::Failure> Claim(const PlannedStep& step, trace::Claim& claim);
   eval::Status SayClaim(const std::shared_ptr<const BranchPlan>& plan, bool may_stutter, SaidEvent& said);
-  eval::Result<std::shared_ptr<const StateTerms>> SayBranches(bool may_stutter);
-  eval::Result<std::shared_ptr<const ObservedStep>> SayHiddenStep();
+  eval::Result<std::shared_ptr<const StateTerms>> SayBranches(const Action& action, bool may_stutter);
+  eval::Result<std::shared_ptr<const ObservedStep>> SayHiddenStep(const trace::LogLine* log);
 
   std::shared_ptr<const Program> spec_;
   std::shared_ptr<const Program> module_;
@@ -100,6 +109,7 @@ class Mapping {
   std::optional<EventValues> events_;
   eval::State frame_;  // with the line at hand
   Plans plans_;
+  bool keeps_branches_ = false;
 };
 
 }  // namespace kelpie::observe

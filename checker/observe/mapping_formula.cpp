@@ -45,6 +45,7 @@ class MappingExpander {
     bool is_test = false;                    // inside the condition of an IF
     bool is_conjunct = false;                // only conjunctions lie between it and its rule
     std::size_t depth = 0;
+    bool is_outer = false;  // a condition here is one of Rule::outer_conditions
 
     [[nodiscard]] Place Inner() const { return {negation, is_test, false, depth + 1}; }
     [[nodiscard]] Place Negated(const tla::Span& by) const {
@@ -69,8 +70,8 @@ class MappingExpander {
     } else if (IsInlined(e) && e.operands.empty() && !IsCondition(id)) {
       AddRules(editor_.Inline(id), rules);
     } else {
-      rules.push_back(Expand(id, {.is_conjunct = true}));
-      formula_.rules.push_back({rules.back(), e.span});
+      rules.push_back(Expand(id, {.is_conjunct = true, .is_outer = true}));
+      formula_.rules.push_back({rules.back(), e.span, std::exchange(outer_conditions_, {})});
     }
   }
 
@@ -82,6 +83,11 @@ class MappingExpander {
     }
     Place same = place;
     ++same.depth;
+    same.is_outer = place.is_outer && e.kind == ExprKind::kApply && e.operands.empty() && !IsCondition(id);
+    if (place.is_outer && e.kind != ExprKind::kAnd && IsCondition(id)) {
+      const Index condition = Expand(id, same);
+      return outer_conditions_.emplace_back(condition);
+    }
     if (IsInlined(e)) return Expand(editor_.Inline(id), same);
     switch (e.kind) {
       case ExprKind::kLabel: return Expand(e.operands[0], same);
@@ -131,10 +137,15 @@ class MappingExpander {
     Place inner = place.Inner();
     if ((e.kind == ExprKind::kAnd) != place.negation.has_value()) {
       inner.is_conjunct = place.is_conjunct;
+      inner.is_outer = place.is_outer;
       return Join(Kind::kAll, id, ExpandEach(e.operands, inner));
     }
-    if (IsCondition(id) || !(place.negation || place.is_test))
-      return Simplest(Join(Kind::kAny, id, ExpandEach(e.operands, inner)), id, place);
+    if (IsCondition(id) || !(place.negation || place.is_test)) {
+      std::vector<Index> disjuncts = ExpandEach(e.operands, inner);
+      for (std::size_t i = 0; i < disjuncts.size(); ++i)
+        formula_.nodes[disjuncts[i]].disjunct = editor_.expr(e.operands[i]).span;
+      return Simplest(Join(Kind::kAny, id, std::move(disjuncts)), id, place);
+    }
     // An operand of a test is evaluated only where those before it have not decided.
     Index rest = Expand(e.operands.back(), inner);
     for (std::size_t i = e.operands.size() - 1; i-- > 0;) {
@@ -153,9 +164,20 @@ class MappingExpander {
     for (std::size_t i = arms.size() - (has_other ? 1 : 0); i-- > 0;) {
       const Place test = place.Test();
       const Index taken = Join(Kind::kAll, id, {Expand(arms[i].guard, test), Expand(arms[i].value, place.Inner())});
+      if (editor_.expr(id).kind == ExprKind::kCase) formula_.nodes[taken].disjunct = SpanOf(arms[i]);
       rest = Join(Kind::kAny, id, {taken, Join(Kind::kAll, id, {Expand(arms[i].guard, test.Negated(span)), rest})});
     }
     return Simplest(rest, id, place);
+  }
+
+  [[nodiscard]] tla::Span SpanOf(const resolve::CaseArm& arm) const {
+    const tla::Span& guard = editor_.expr(arm.guard).span;
+    const tla::Span& value = editor_.expr(arm.value).span;
+    // An argument that was substituted for either part stands elsewhere.
+    const bool is_in_order =
+        guard.file == value.file && std::pair(guard.line, guard.column) < std::pair(value.line, value.column);
+    return is_in_order ? tla::Span{guard.file, guard.line, guard.column, value.end_line, value.end_column}
+                       : tla::Span();
   }
 
   Index Implication(ExprId id, const Expr& e, const Place& place) {
@@ -196,7 +218,21 @@ class MappingExpander {
     const Index all = Join(Kind::kAll, id, std::move(parts));
     const auto has_set = [](const resolve::Bound& bound) { return bound.set.is_valid(); };
     formula_.nodes[all].must_split |= !std::ranges::all_of(e.bounds, has_set);
-    return Simplest(all, id, place);
+    const Index simplest = Simplest(all, id, place);
+    const std::vector<Index>& children = formula_.nodes[all].children;
+    if (simplest != all && children.size() == 2) {
+      const ExprId membership = formula_.nodes[children.front()].expr;
+      const std::uint32_t slot = editor_.expr(editor_.expr(membership).operands[0]).variable.index;
+      formula_.existentials.push_back({formula_.nodes[simplest].expr, slot, membership});
+      AddConjuncts(children.back(), formula_.existentials.back().conjuncts);
+    }
+    return simplest;
+  }
+
+  void AddConjuncts(Index index, std::vector<ExprId>& conjuncts) const {
+    const Node& node = formula_.nodes[index];
+    if (node.kind != Kind::kAll) return conjuncts.push_back(node.expr);
+    for (const Index child : node.children) AddConjuncts(child, conjuncts);
   }
 
   // Repeat(A, low, high) is a disjunction over the counts: UNCHANGED, A, A \cdot A and so on. The compositions share
@@ -366,7 +402,10 @@ class MappingExpander {
   // The expansion of a formula, or the formula itself where no branch would be treated in its own way.
   Index Simplest(Index expanded, ExprId id, const Place& place) {
     const Node& node = formula_.nodes[expanded];
-    return node.must_split || node.primes != node.always_primes ? expanded : Leaf(id, place);
+    if (node.must_split || node.primes != node.always_primes) return expanded;
+    const Index leaf = Leaf(id, place);
+    formula_.nodes[leaf].expansion = expanded;
+    return leaf;
   }
 
   void MarkBesideStep(Index index, bool is_beside) {
@@ -397,7 +436,8 @@ class MappingExpander {
   tla::Diagnostics& diagnostics_;
   std::size_t exprs_max_;
   MappingFormula formula_;
-  std::string last_failure_;  // an inlined definition repeats its error
+  std::vector<Index> outer_conditions_;  // of the rule that is being expanded
+  std::string last_failure_;             // an inlined definition repeats its error
 };
 
 }  // namespace

@@ -10,6 +10,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "checker/observe/mapping_uses.h"
@@ -37,6 +38,8 @@ struct MappingFormula {
     const Uses* uses = nullptr;  // of a leaf
     bool is_negated = false;     // of a kCondition
     bool is_test = false;        // of a kFormula: it decides an IF, so it is evaluated exactly as its negation is
+    std::optional<Index> expansion = {};  // of a kFormula that stands for several leaves: their tree
+    tla::Span disjunct = {};              // known: it is written as an operand of \/ or an arm of CASE
     // Of the whole subtree.
     bool has_action = false;      // or a composition, or a primed variable of the mapping
     bool primes = false;          // a variable of the specification
@@ -47,11 +50,20 @@ struct MappingFormula {
   struct Rule {
     Index node = 0;
     tla::Span span;
+    std::vector<Index> outer_conditions;  // conjuncts of the rule itself, also through definitions without parameters
+  };
+  // A leaf \E v \in S : P /\ Q, taken apart for its explanation.
+  struct Existential {
+    ExprId leaf;
+    std::uint32_t slot = 0;  // of v
+    ExprId membership;       // v \in S
+    std::vector<ExprId> conjuncts = {};
   };
 
   std::vector<Node> nodes;
   Index root = 0;
   std::vector<Rule> rules;  // the outermost disjuncts
+  std::vector<Existential> existentials;
 };
 
 // `uses`: of the editor's program. Adds an error for each form that is not supported.

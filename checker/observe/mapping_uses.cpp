@@ -58,12 +58,15 @@ std::optional<FieldPath> UseFinder::PathOf(ExprId id) const {
   const Expr& e = module_.expr(id);
   if (e.kind == ExprKind::kVariable && module_.spec->variables[e.variable.index].name == "event")
     return FieldPath{{}, e.span};
+  if (e.kind == ExprKind::kApply && e.operands.empty() && IsOwn(e.definition) &&
+      !module_.spec->definition(e.definition).is_recursive)
+    return PathOf(module_.Body(e.definition));
   const bool is_indexed = e.kind == ExprKind::kFunctionApply && module_.expr(e.operands[1]).kind == ExprKind::kString;
   if (e.kind != ExprKind::kField && !is_indexed) return std::nullopt;
   std::optional<FieldPath> path = PathOf(e.operands[0]);
   if (!path) return std::nullopt;
   path->names.push_back(Value::String(is_indexed ? module_.expr(e.operands[1]).text : e.text));
-  path->span = e.span;
+  path->inner_spans.push_back(std::exchange(path->span, e.span));
   return path;
 }
 
@@ -84,6 +87,7 @@ void UseFinder::Visit(ExprId id, bool is_primed, Seen& seen, Uses& uses) const {
   const Expr& e = module_.expr(id);
   if (std::optional<FieldPath> path = PathOf(id)) {
     uses.reads_event = true;
+    uses.reads_whole_event = uses.reads_whole_event || path->names.empty();
     if (!path->names.empty()) uses.fields.push_back(std::move(*path));
     return;
   }
@@ -105,6 +109,7 @@ void UseFinder::Visit(ExprId id, bool is_primed, Seen& seen, Uses& uses) const {
       uses.bound.merge(inner.bound);
       uses.fields.insert(uses.fields.end(), inner.fields.begin(), inner.fields.end());
       uses.reads_event = uses.reads_event || inner.reads_event;
+      uses.reads_whole_event = uses.reads_whole_event || inner.reads_whole_event;
       return;
     }
     case ExprKind::kChoose: uses.has_choose = uses.has_choose || IsOwnText(e.span); break;

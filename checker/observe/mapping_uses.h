@@ -25,6 +25,7 @@ using resolve::ExprId;
 struct FieldPath {
   std::vector<eval::Value> names;
   tla::Span span;
+  std::vector<tla::Span> inner_spans = {};  // of the shorter paths, which may stand in a definition
 
   // Null: the event lacks it.
   [[nodiscard]] const eval::Value* In(const eval::Value& event) const;
@@ -40,6 +41,7 @@ struct Uses {
   std::vector<FieldPath> fields;
   std::optional<FieldPath> path;  // the whole expression is a field of the event
   bool reads_event = false;
+  bool reads_whole_event = false;        // as in DOMAIN event
   bool primes = false;                   // a variable of the specification
   bool has_choose = false;               // in the mapping's own text
   std::optional<tla::Span> composition;  // a \cdot or Repeat in the mapping's own text

@@ -26,14 +26,17 @@ struct EventTerms {
   bool is_mapped = false;                                // a rule made the claim
   std::vector<std::shared_ptr<const StateTerms>> steps;  // by step; empty: the claim has all
   std::shared_ptr<const ObservedStep> hidden;            // HiddenStep before the event; null: not defined
+  tla::Span rule = {};                                   // that made the claim; branches carry their own
 };
 
 // Lines of one kind that no rule of a mapping takes.
 struct IgnoredLines {
   std::string kind;  // op = "tick"
   std::uint64_t count = 0;
-  std::string file;  // of the first one; empty: it is an operation of several lines
+  std::string file;  // of the first one
   std::uint64_t line = 0;
+  bool is_operation = false;  // a call and its return count as one
+  tla::Span condition = {};   // known: the outer conditions of a rule held, and this inner one excluded the lines
 };
 
 // The first states that a mapping's LogInit gives.
@@ -66,6 +69,7 @@ struct ObservedStep {
   // What a mapping says in terms of the state (state_terms.h); null: nothing.
   std::shared_ptr<const StateTerms> terms;     // what they say of the state before the step is still to be asked
   std::shared_ptr<const StateTerms> formulas;  // of both states, which a step must satisfy
+  tla::Span rule = {};                         // of the mapping; unknown: the event is read by name
 
   // Part by part, without a third one to make and destroy.
   friend void swap(ObservedStep& a, ObservedStep& b) noexcept {
@@ -78,6 +82,7 @@ struct ObservedStep {
     a.closed_slots.swap(b.closed_slots);
     a.terms.swap(b.terms);
     a.formulas.swap(b.formulas);
+    std::swap(a.rule, b.rule);
   }
 };
 
@@ -89,11 +94,32 @@ struct Observation {
   std::shared_ptr<const ObservedStep> hidden;  // as in EventTerms
 };
 
+// The values that an argument or a bound variable could take, none of which fits the event.
+struct Candidates {
+  struct Difference {
+    tla::Span span;                  // the compared part of the candidate, or else the false formula
+    std::string name = {};           // in place of `span`
+    std::optional<eval::Value> has;  // absent: the formula is no equation
+    eval::Value wanted = {};
+    bool is_of_event = false;  // `wanted` comes from the event alone
+  };
+  struct Candidate {
+    eval::Value value;
+    std::vector<Difference> differences;
+  };
+  static constexpr std::size_t kShownMax = 3;
+
+  tla::Span source;  // the formula that gives the values
+  std::size_t count = 0;
+  std::vector<Candidate> nearest = {};  // the nearest first
+};
+
 // A formula of a mapping that a step does not satisfy, with the values in it.
 struct FalseFormula {
   tla::Span span;
   bool is_guard = false;  // about the state before the step alone
   std::vector<eval::ConjunctValue::Part> parts;
+  Candidates candidates = {};
 };
 
 // A fact that a state or step does not agree with.

@@ -375,6 +375,7 @@ std::optional<BadInput> Observer::Observe(const trace::Event& event, const Event
   is_mapped_ = false;
   if (!is_read) return std::move(bad_);
   for (std::size_t i = 0; i < terms.steps.size(); ++i) out.steps[i].terms = terms.steps[i];
+  for (ObservedStep& step : out.steps) step.rule = terms.rule;
   out.hidden = terms.hidden;
   return std::nullopt;
 }

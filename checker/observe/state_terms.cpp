@@ -1,5 +1,6 @@
 #include "checker/observe/state_terms.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace kelpie::observe {
@@ -33,14 +34,17 @@ eval::Status StateTerms::AddComputed(const State& state, ObservedStep& step, Exp
   for (const RuleArgument& argument : plan_->computed_arguments) {
     Value value = compute(argument.value);
     // Repairs ask what else the event might have been, without its action.
-    if (step.action) step.action->parameters[argument.position] = std::move(value);
+    if (step.action && !value.is_unset()) step.action->parameters[argument.position] = std::move(value);
   }
   for (const RuleFact& fact : plan_->computed_facts) {
-    Fact& computed = step.updates.emplace_back();
+    Fact computed;
     computed.path.slot = states_->uses().SpecSlot(fact.path.slot);
     for (const RulePath::Step& index : fact.path.steps)
       computed.path.steps.push_back(index.expr.is_valid() ? compute(index.expr) : Value::String(index.field));
-    computed.pattern = Pattern::Exact(compute(fact.value));
+    Value value = compute(fact.value);
+    if (value.is_unset() || std::ranges::any_of(computed.path.steps, &Value::is_unset)) continue;
+    computed.pattern = Pattern::Exact(std::move(value));
+    step.updates.push_back(std::move(computed));
   }
   return error;
 }

@@ -37,6 +37,8 @@ class Recheck {
   [[nodiscard]] std::optional<std::string> Begin(const eval::State& state);
   [[nodiscard]] std::optional<std::string> Step(const eval::State& before, const eval::State& after,
                                                 const ClaimedStep& claim);
+  // The invariants alone, for a first state that is assumed.
+  [[nodiscard]] std::optional<std::string> JudgeState(const eval::State& state);
   // The claimed action alone. Step asks for it, too.
   [[nodiscard]] std::optional<std::string> Takes(const eval::State& before, const eval::State& after,
                                                  const ClaimedStep& claim);
@@ -44,7 +46,6 @@ class Recheck {
   [[nodiscard]] std::uint64_t unjudged_count() const { return unjudged_count_; }
 
  private:
-  std::optional<std::string> JudgeState(const eval::State& state);
   // Nothing: an argument has a name that the action lacks.
   std::optional<eval::ClaimedAction> ClaimOf(const program::ActionOperator& action, const Arguments& arguments);
 

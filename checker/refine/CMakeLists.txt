@@ -4,6 +4,7 @@ kelpie_room(checker/refine
     liveness_monitor.cpp property_checker.cpp replay.cpp start.cpp stepper.cpp verdict.cpp verdict_builder.cpp way.cpp
     coverage/action_pairs.cpp coverage/antecedents.cpp coverage/condition_counts.cpp coverage/coverage_tracker.cpp
     coverage/false_guards.cpp coverage/sensitivity.cpp coverage/vacuity.cpp
+    explain/argument_sets.cpp
     explain/clause.cpp explain/differences.cpp explain/explain_broken.cpp explain/explainer.cpp explain/history.cpp
     explain/impossible_path.cpp explain/open_arguments.cpp explain/repair_search.cpp explain/state_edits.cpp
     explain/trial_steps.cpp explain/writers.cpp

@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "checker/observe/candidate_ranking.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -27,6 +28,7 @@ void BranchSearch::Run(const Candidate& from, Frontier& next) {
   first_found_ = next.size();
   is_stopped_ = false;
   for (const std::vector<ObservedStep>& branch : *observe::BranchesOf(line_)) {
+    if (!path_.empty() && path_.size() != branch.size() + 1) continue;
     steps_ = &branch;
     mapped_ = &branch.front().terms->states();
     frame_ = branch.front().terms->frame();
@@ -37,7 +39,7 @@ void BranchSearch::Run(const Candidate& from, Frontier& next) {
 }
 
 void BranchSearch::Enter(std::size_t at, const Candidate& from) {
-  if (is_stopped_) return;
+  if (is_stopped_ || (!path_.empty() && !eval::SameState(from.state, path_[at]))) return;
   if (at == steps_->size()) {
     // The order search may have chosen the state.
     if (observe::FirstUpdateMismatch(line_, states_.front(), from.state)) return;
@@ -69,7 +71,9 @@ void BranchSearch::Take(std::size_t at, const Candidate& from) {
     if (Stepper::IsObservedIn(from.state, *step, own)) successors.emplace_back().state = from.state;
   } else if (step != nullptr && step->is_disjunct) {
     const StepContext context{.where = context_.where, .is_one_of_many = context_.is_one_of_many};
-    stepper_->Expand(from.state, *step, observe::PinnedValues(*step, from.state.size()), context, own, successors);
+    const auto pinned =
+        path_.empty() ? observe::PinnedValues(*step, from.state.size()) : PinToPath(at, computed.value());
+    stepper_->Expand(from.state, *step, pinned, context, own, successors);
     if (successors.size() > 1) MergeEqual(successors);
     if (successors.size() > stepper_->budget().frontier_max)
       own.AddGap({.limit = FrontierLimit(stepper_->budget()), .overrides = true});
@@ -88,6 +92,19 @@ void BranchSearch::Take(std::size_t at, const Candidate& from) {
     return;
   }
   for (Candidate& to : successors) Leave(at, from, *step, std::move(to));
+}
+
+// Next leaves the variables of the mapping alone; the late goals give them their values.
+std::vector<std::optional<Value>> BranchSearch::PinToPath(std::size_t at, ObservedStep& step) const {
+  std::vector<std::optional<Value>> pinned(path_[at + 1].begin(), path_[at + 1].end());
+  for (std::uint32_t slot = 0; slot < pinned.size(); ++slot) {
+    if (stepper_->program().IsCarried(slot)) {
+      pinned[slot] = path_[at][slot];
+    } else if (!eval::Same(path_[at][slot], path_[at + 1][slot])) {
+      step.may_stutter = false;
+    }
+  }
+  return pinned;
 }
 
 void BranchSearch::Leave(std::size_t at, const Candidate& from, const ObservedStep& step, Candidate to) {
@@ -123,6 +140,7 @@ void BranchSearch::Solve(const Phase& phase, std::size_t index, const eval::Eval
   if (!values.ok() && !mapped_->IsEmptyChoice(values.error())) {
     result_.error = pending != nullptr ? *pending : values.error();
   } else if (values.ok() && !values.value().empty()) {
+    if (nearest_ != nullptr && NoteNearestValue(phase, index, values.value())) return;
     for (const Value& value : values.value()) {
       Assign(goal, value);
       Solve(phase, index + 1, pending);
@@ -144,6 +162,7 @@ eval::Result<std::vector<Value>> BranchSearch::ValuesOf(const Goal& goal) {
     return std::vector{before[goal.slot]};
   const eval::Result<Value> value = mapped_->Evaluate(goal.source, before, ModuleState(goal.to));
   if (!value.ok()) return value.error();
+  if (value.value().is_unset()) return observe::AbsentFieldError(*mapped_->AbsentField(goal.source, before));
   if (goal.kind == Goal::Kind::kEqual) return std::vector{value.value()};
   if (!value.value().is_set())
     return eval::EvalError{
@@ -160,7 +179,7 @@ eval::Result<std::vector<Value>> BranchSearch::ArgumentsOf(const ObservedStep& s
   for (const observe::RuleArgument& known : goal.known) {
     eval::Result<Value> value = mapped_->Evaluate(known.value, before, before);
     if (!value.ok()) return value.error();
-    claim.parameters[known.position] = std::move(value.value());
+    if (!value.value().is_unset()) claim.parameters[known.position] = std::move(value.value());
   }
   eval::ArgumentListing listing;
   for (const observe::RuleArgument& unknown : goal.unknown) listing.positions.push_back(unknown.position);
@@ -198,6 +217,36 @@ BranchSearch::Miss* BranchSearch::NoteMiss(std::size_t at, const Candidate& from
   if (nearest_ == nullptr || (nearest_->has_value() && nearest_->value().progress >= progress)) return nullptr;
   const ObservedStep& step = (*steps_)[at];
   return &nearest_->emplace(Miss{progress, from, step, step.terms->plan().is_observation});
+}
+
+bool BranchSearch::NoteNearestValue(const Phase& phase, std::size_t index, const std::vector<Value>& values) {
+  const Goal& goal = phase.goals[index];
+  const std::span<const Goal> later = phase.goals.subspan(index + 1);
+  const auto is_test = [](const Goal& one) { return one.kind == Goal::Kind::kTest; };
+  const std::span<const Goal> tests(later.begin(), std::ranges::find_if_not(later, is_test));
+  if (goal.kind == Goal::Kind::kEqual || tests.empty()) return false;
+  observe::CandidateRanking ranking(*mapped_, mapped_->module().expr(goal.expr).span);
+  const Value* nearest = &values.front();
+  for (const Value& value : values) {
+    Assign(goal, value);
+    for (const Goal& test : tests) ranking.Test(test.expr, ModuleState(test.from), ModuleState(test.to));
+    const bool is_wrapped = goal.kind == Goal::Kind::kArguments && value.size() == 1;
+    if (ranking.Add(is_wrapped ? value.item(0) : value)) nearest = &value;
+    if (ranking.fewest_failed() == 0) return false;
+  }
+  Assign(goal, *nearest);
+  const auto first_false = std::ranges::find_if(tests, [&](const Goal& test) {
+    const eval::Result<bool> holds = mapped_->Holds(test.expr, ModuleState(test.from), ModuleState(test.to));
+    return holds.ok() && !holds.value();
+  });
+  if (first_false == tests.end()) return false;
+  const std::size_t solved = index + 2 + tests.size() - ranking.fewest_failed();
+  if (Miss* const miss = NoteMiss(phase.at, phase.from, phase.is_late ? kConcluded : kGuarded, solved)) {
+    miss->formula = mapped_->Explain(first_false->expr, ModuleState(first_false->from), ModuleState(first_false->to));
+    miss->formula->candidates = ranking.candidates();
+    if (phase.is_late) miss->after = states_[phase.at + 1];
+  }
+  return true;
 }
 
 void BranchSearch::NoteFalseGoal(const Phase& phase, std::size_t index) {

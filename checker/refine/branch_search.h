@@ -42,6 +42,8 @@ class BranchSearch {
   void set_linker(Linker linker) { linker_ = std::move(linker); }
   // Keeps the nearest miss of all later runs there.
   void set_nearest(std::optional<Miss>* nearest) { nearest_ = nearest; }
+  // Follows only these states, the first of which is the candidate's. They outlive the object.
+  void set_path(std::span<const eval::State> path) { path_ = path; }
 
   // Appends to `next`. Equal successors may remain. Stops with a gap if they are too many.
   void Run(const Candidate& from, Frontier& next);
@@ -65,6 +67,9 @@ class BranchSearch {
   void Assign(const observe::Goal& goal, const eval::Value& value);
   // Null: an earlier miss is at least as near.
   Miss* NoteMiss(std::size_t at, const Candidate& from, int phase, std::size_t solved);
+  // False: one of the values passes the tests that follow the goal, or there is no test.
+  bool NoteNearestValue(const Phase& phase, std::size_t index, const std::vector<eval::Value>& values);
+  std::vector<std::optional<eval::Value>> PinToPath(std::size_t at, observe::ObservedStep& step) const;
   void NoteFalseGoal(const Phase& phase, std::size_t index);
   [[nodiscard]] eval::State ModuleState(std::size_t at) const { return mapped_->Make(states_[at], frame_); }
 
@@ -74,6 +79,7 @@ class BranchSearch {
   StepResult& result_;
   Linker linker_;
   std::optional<Miss>* nearest_ = nullptr;
+  std::span<const eval::State> path_;  // empty: any states
   // Of the run.
   Frontier* next_ = nullptr;
   std::size_t first_found_ = 0;  // in next_

@@ -212,6 +212,7 @@ void FrontierSearch::RejectBranches(const ObservedStep& line, const StepContext&
   if (!miss->formula) return Explain(from, step, own, miss->furthest_failed);
   const bool is_guard = !miss->after && !miss->is_observation;
   Explanation explanation{.check = is_guard ? Check::kGuard : Check::kEffect, .action = step.action_name};
+  explanation.rule = step.rule;
   explanation.formula = std::move(miss->formula);
   explanation.remark =
       miss->after ? "the step is not what the mapping says" : "the state before the step is not what the mapping says";

@@ -67,6 +67,9 @@ struct Explanation {
   std::vector<std::pair<std::string, eval::Value>> arguments;
   tla::Span span;    // of the action, invariant or property
   std::string name;  // of the invariant or property
+  std::string nearest_action = {};  // where the event names no action: the one whose conjuncts are shown
+  tla::Span rule = {};              // of the mapping that took the event
+  std::string constant = {};        // of the model file, which lacks a claimed argument
   std::vector<eval::ConjunctValue> conjuncts;
   // By the solver, when it was asked: conjuncts that cannot hold together, none of them dispensable.
   bool has_core = false;

@@ -144,6 +144,10 @@ void WriteExercised(const CheckCase& c, HtmlWriter& html) {
   WriteList("Never taken:", r.vacuity.never_taken, html);
   WriteList("Invariants whose premise was never true, which say nothing here:", r.vacuity.trivial_invariants, html);
   WriteList("Fields that no check reads:", r.vacuity.unread_fields, html);
+  std::vector<std::string> ignored;
+  for (const observe::IgnoredLines& lines : c.ignored)
+    ignored.push_back(lines.kind + " (" + std::to_string(lines.count) + ")");
+  WriteList("Lines that the mapping ignores:", ignored, html);
   WriteList("Warnings:", r.warnings, html);
 }
 

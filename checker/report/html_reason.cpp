@@ -134,12 +134,25 @@ void AddConjunct(const eval::ConjunctValue& conjunct, const refine::Explanation&
   html.Close().Close().Close();
 }
 
+void AddCandidates(const observe::Candidates& candidates, const CheckCase& c, HtmlWriter& html) {
+  if (candidates.nearest.empty()) return;
+  html.Put("p", "", CandidatesText(candidates, *c.sources) + ":").Open("ul", "plain candidates");
+  for (const observe::Candidates::Candidate& candidate : candidates.nearest) {
+    html.Open("li").Put("code", "", Shorten(eval::ToString(candidate.value), 2'000));
+    for (const observe::Candidates::Difference& difference : candidate.differences)
+      html.Put("div", "cause", DifferenceText(difference, *c.sources));
+    html.Close();
+  }
+  html.Close();
+}
+
 void AddFormula(const refine::Explanation& explanation, const CheckCase& c, HtmlWriter& html) {
   const tla::Span& span = explanation.formula->span;
   html.Open("ol", "conjuncts").Open("li", "conjunct false").Open("details", "", {{"open", ""}}).Open("summary");
   html.Put("span", "truth", TruthName(Truth::kFalse)).Put("code", "", OneLine(c.sources->TextOf(span)));
   html.Put("span", "place", PlaceText(*c.sources, span)).Close().Open("div", "inside");
   WriteValues(explanation.formula->parts, span, explanation, c, html);
+  AddCandidates(explanation.formula->candidates, c, html);
   html.Close().Close().Close().Close();
 }
 
@@ -226,7 +239,8 @@ void WriteReason(const CheckCase& c, HtmlWriter& html) {
   const refine::Explanation& explanation = c.result.explanations.front();
   html.Open("p", "reason");
   const eval::ConjunctValue* const conjunct = FalseOne(explanation);
-  const std::string who = explanation.action.empty() ? "The step" : explanation.action;
+  std::string who = explanation.action.empty() ? explanation.nearest_action : explanation.action;
+  if (who.empty()) who = "The step";
   if (explanation.mismatch) {
     WriteMismatchSentence(explanation, c, html);
   } else if (conjunct != nullptr) {
@@ -242,7 +256,7 @@ void WriteReason(const CheckCase& c, HtmlWriter& html) {
     WriteDecidingValues(has_cause ? conjunct->causes.back().parts : conjunct->parts, span, explanation, c, html);
     html.Text(".");
   } else if (explanation.formula) {
-    html.Text("The mapping says of this event ");
+    html.Text(who + " needs ");
     html.Put("code", "", Shorten(OneLine(c.sources->TextOf(explanation.formula->span)), 160)).Text(", which is false.");
   } else if (!explanation.name.empty()) {
     WriteBroken(who, explanation, html);
@@ -258,10 +272,16 @@ void WriteExplanations(const CheckCase& c, HtmlWriter& html) {
   for (const refine::Explanation& explanation : c.result.explanations) {
     html.Open("section", "explanation")
         .Put("h3", "", is_first ? "Why it was refused" : "Another state that explained the events before");
+    if (is_first && !c.line_text.empty()) html.Put("pre", "line", c.line_text);
+    if (is_first && explanation.rule.is_known()) {
+      html.Open("p", "rule").Text("The rule ").Put("code", "", OneLine(c.sources->TextOf(explanation.rule)));
+      html.Text(" ").Put("span", "place", PlaceText(*c.sources, explanation.rule)).Close();
+    }
     is_first = false;
     html.Open("p", "question").Text(Question(explanation.check));
     if (!explanation.name.empty()) html.Text(": ").Put("code", "", explanation.name);
     if (!explanation.action.empty()) html.Text(" in ").Put("code", "", explanation.action);
+    if (!explanation.nearest_action.empty()) html.Text(" in ").Put("code", "", NearestActionText(explanation));
     html.Text(" ").Put("span", "place", PlaceText(*c.sources, explanation.span)).Close();
     if (!explanation.remark.empty()) html.Put("p", "soft", explanation.remark);
     if (!explanation.conjuncts.empty()) {

@@ -319,6 +319,21 @@ Json ConjunctToJson(const eval::ConjunctValue& conjunct, const refine::Explanati
               {"causes", std::move(causes)}};
 }
 
+Json CandidatesToJson(const refine::Explanation& explanation, const CheckCase& c) {
+  if (!explanation.formula || explanation.formula->candidates.nearest.empty()) return nullptr;
+  Json nearest = Json::array();
+  for (const observe::Candidates::Candidate& candidate : explanation.formula->candidates.nearest) {
+    Json differences = Json::array();
+    for (const observe::Candidates::Difference& one : candidate.differences) {
+      differences.push_back({{"text", one.span.is_known() ? std::string(c.sources->TextOf(one.span)) : one.name},
+                             {"has", one.has ? ToItf(*one.has) : Json(nullptr)},
+                             {"wanted", one.has ? ToItf(one.wanted) : Json(nullptr)}});
+    }
+    nearest.push_back({{"value", ToItf(candidate.value)}, {"differences", std::move(differences)}});
+  }
+  return Json{{"count", explanation.formula->candidates.count}, {"nearest", std::move(nearest)}};
+}
+
 Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& c) {
   Json conjuncts = Json::array();
   for (const auto& conjunct : explanation.conjuncts) conjuncts.push_back(ConjunctToJson(conjunct, explanation, c));
@@ -379,6 +394,9 @@ Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& 
               {"written_by", std::move(writers)},
               {"repairs", &explanation == &c.result.explanations.front() ? RepairsToJson(c.result) : Json::array()},
               {"alike", explanation.alike_count},
+              {"rule", PlaceOrNull(*c.sources, explanation.rule)},
+              {"nearest_action", TextOrNull(explanation.nearest_action)},
+              {"candidates", CandidatesToJson(explanation, c)},
               {"remark", TextOrNull(explanation.remark)}};
 }
 
@@ -399,7 +417,8 @@ Json CaseToJson(const CheckCase& c) {
     ignored.push_back({{"kind", lines.kind},
                        {"count", lines.count},
                        {"file", TextOrNull(lines.file)},
-                       {"line", lines.line > 0 ? Json(lines.line) : Json(nullptr)}});
+                       {"line", lines.line > 0 ? Json(lines.line) : Json(nullptr)},
+                       {"condition", PlaceOrNull(*c.sources, lines.condition)}});
   }
   return Json{{"trace", c.trace},
               {"spec", r.spec},
@@ -412,6 +431,7 @@ Json CaseToJson(const CheckCase& c) {
               {"ignored_kinds", std::move(ignored)},
               {"failed_at", r.failed_at && r.failed_at->index > 0 ? Json(r.failed_at->index) : Json(nullptr)},
               {"event", EventToJson(r.failed_at)},
+              {"line_text", TextOrNull(c.line_text)},
               {"cut", std::move(cut)},
               {"check", r.check ? Json(static_cast<int>(*r.check)) : Json(nullptr)},
               {"limit", std::move(limit)},

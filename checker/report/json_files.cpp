@@ -61,22 +61,24 @@ Json StepToJson(const refine::WitnessStep& step, const program::Program& program
 
 }  // namespace
 
-std::string WitnessLines(const std::vector<CheckCase>& cases, const std::string& config,
-                         const std::vector<refine::HiddenAction>& hidden, bool is_salvaged) {
+std::string WitnessLines(const std::vector<CheckCase>& cases, const WitnessSettings& settings) {
   Json bounds = Json::object();
-  for (const refine::HiddenAction& action : hidden) bounds[action.name] = action.times_max;
+  for (const refine::HiddenAction& action : settings.hidden) bounds[action.name] = action.times_max;
   std::string text;
   for (const CheckCase& c : cases) {
     if (c.result.witness.empty() || !c.program) continue;
     const bool has_edits = std::ranges::any_of(c.result.witness, HasPartialEdits);
-    text += Line({{"witness",
-                   {{"format", has_edits ? "kelpie.witness/2" : "kelpie.witness/1"},
-                    {"trace", c.trace},
-                    {"spec", c.result.spec},
-                    {"spec_file", c.spec_file},
-                    {"config", config.empty() ? Json(nullptr) : Json(config)},
-                    {"hidden", bounds},
-                    {"salvage", is_salvaged}}}});
+    Json header = {{"format", has_edits ? "kelpie.witness/2" : "kelpie.witness/1"},
+                   {"trace", c.trace},
+                   {"spec", c.result.spec},
+                   {"spec_file", c.spec_file},
+                   {"config", settings.config.empty() ? Json(nullptr) : Json(settings.config)},
+                   {"hidden", bounds},
+                   {"salvage", settings.is_salvaged}};
+    if (!settings.maps.empty()) header["maps"] = settings.maps;
+    if (!settings.order.empty()) header["order"] = settings.order;
+    if (settings.skips_text) header["skip_text"] = true;
+    text += Line({{"witness", std::move(header)}});
     for (const refine::WitnessStep& step : c.result.witness) text += Line(StepToJson(step, *c.program));
   }
   return text;

@@ -76,6 +76,33 @@ std::string EventName(const refine::EventReference& event) {
   return trace::PrintableLine(text + ")");
 }
 
+std::string NearestActionText(const refine::Explanation& explanation) {
+  std::string text = explanation.nearest_action;
+  if (text.empty() || explanation.arguments.empty()) return text;
+  const char* separator = "(";
+  for (const auto& [name, value] : explanation.arguments) {
+    text.append(separator).append(name).append(" = ").append(Shorten(eval::ToString(value), 40));
+    separator = ", ";
+  }
+  return text + ")";
+}
+
+std::string CandidatesText(const observe::Candidates& candidates, const tla::SourceMap& sources) {
+  const std::size_t shown = candidates.nearest.size();
+  return (shown < candidates.count ? "the nearest " + std::to_string(shown) + " of " : "") +
+         std::to_string(candidates.count) + (candidates.count == 1 ? " candidate for " : " candidates for ") +
+         Shorten(OneLine(sources.TextOf(candidates.source)), 64);
+}
+
+std::string DifferenceText(const observe::Candidates::Difference& difference, const tla::SourceMap& sources) {
+  const std::string name =
+      Shorten(difference.span.is_known() ? OneLine(sources.TextOf(difference.span)) : difference.name, 100);
+  if (!difference.has) return name + " is FALSE";
+  return name + " is " + Shorten(eval::ToString(*difference.has), 80) +
+         (difference.is_of_event ? ", the line says " : ", the rule needs ") +
+         Shorten(eval::ToString(difference.wanted), 80);
+}
+
 std::string Where(const refine::EventReference& event) {
   std::string text = "node " + event.id.node + ", incarnation " + std::to_string(event.id.incarnation) + ", seq " +
                      std::to_string(event.id.seq);

@@ -24,6 +24,13 @@ namespace kelpie::report {
 [[nodiscard]] std::string EventText(const refine::EventReference& event);
 // "Sell(item = apple, n = 2)"; "a step" where no action is claimed.
 [[nodiscard]] std::string EventName(const refine::EventReference& event);
+// "Sell(item = apple)": the action whose conjuncts are shown for an event that names none; else empty.
+[[nodiscard]] std::string NearestActionText(const refine::Explanation& explanation);
+// "the nearest 3 of 12 candidates for Take(m)".
+[[nodiscard]] std::string CandidatesText(const observe::Candidates& candidates, const tla::SourceMap& sources);
+// "m.n is 1, the line says 2".
+[[nodiscard]] std::string DifferenceText(const observe::Candidates::Difference& difference,
+                                         const tla::SourceMap& sources);
 // "node n1, incarnation 1, seq 41, n1.jsonl:42".
 [[nodiscard]] std::string Where(const refine::EventReference& event);
 // How to write what was meant, where an event shows a sequence for a set, or one entry for the whole function; else

@@ -34,6 +34,7 @@ struct CheckCase {
   std::shared_ptr<const trace::order::MergeOptions> reading;  // opens the trace as the check did
   std::vector<std::string> unseen_specs;       // in the last case of a trace: those of a folder that see no event of it
   std::vector<observe::IgnoredLines> ignored;  // by the mapping
+  std::string line_text;                       // under a mapping: the line at which the check ended, as it is written
   bool is_config_of_mapping = false;           // the model file was found beside the mapping
   std::uint64_t at = 0;                        // --at: the last event that was looked at
   std::vector<eval::State> frontier;           // --at: the states that explain the events up to there

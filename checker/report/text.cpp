@@ -69,6 +69,26 @@ void WriteFormula(const refine::Explanation& explanation, const CheckCase& c, st
          PlaceText(*c.sources, span) + "\n";
   std::vector<std::string> shown;
   WriteParts(explanation.formula->parts, span, explanation, c, shown, out);
+  if (!explanation.constant.empty() && !c.config_file.empty())
+    out += "        the model file " + PrintableLine(c.config_file) + " sets " + explanation.constant + "\n";
+  const observe::Candidates& candidates = explanation.formula->candidates;
+  if (candidates.nearest.empty()) return;
+  out += "    " + CandidatesText(candidates, *c.sources) + ":\n";
+  for (const observe::Candidates::Candidate& candidate : candidates.nearest) {
+    out += "      " + Shorten(eval::ToString(candidate.value), 300) + "\n";
+    for (const observe::Candidates::Difference& difference : candidate.differences)
+      out += "        " + DifferenceText(difference, *c.sources) + "\n";
+  }
+}
+
+void WriteLine(const CheckCase& c, std::string& out) {
+  if (!c.line_text.empty()) out += "  the line           " + Shorten(c.line_text, 600) + "\n";
+}
+
+void WriteRule(const tla::Span& rule, const CheckCase& c, std::string& out) {
+  if (!rule.is_known()) return;
+  out += "  the rule           " + Shorten(OneLine(c.sources->TextOf(rule)), 160) + "   " + PlaceText(*c.sources, rule) +
+         "\n";
 }
 
 // Conjuncts that cannot hold together, none of them dispensable: the reason, by the solver.
@@ -103,6 +123,8 @@ void WriteExplanation(const refine::Explanation& explanation, const CheckCase& c
   if (!place.empty()) out += "   " + place;
   out += "\n";
   if (!explanation.remark.empty()) out += "    " + PrintableLine(explanation.remark) + "\n";
+  if (!explanation.nearest_action.empty() && explanation.remark.find(explanation.nearest_action) == std::string::npos)
+    out += "    the nearest action is " + NearestActionText(explanation) + "\n";
   for (const auto& conjunct : explanation.conjuncts) WriteConjunct(conjunct, explanation, c, out);
   WriteFormula(explanation, c, out);
   WriteCore(explanation, c, out);
@@ -214,6 +236,26 @@ void WriteLiveness(const CheckCase& c, std::string& out) {
   }
 }
 
+// The most frequent kinds, and among equals the earliest.
+void WriteIgnored(std::vector<observe::IgnoredLines> kinds, std::string& out) {
+  constexpr std::size_t kShownMax = 20;
+  std::ranges::stable_sort(kinds, std::ranges::greater(), &observe::IgnoredLines::count);
+  std::uint64_t unlisted_count = 0;
+  for (std::size_t i = 0; i < kinds.size(); ++i) {
+    const observe::IgnoredLines& lines = kinds[i];
+    if (i >= kShownMax) {
+      unlisted_count += lines.count;
+      continue;
+    }
+    out += "  ignored " + std::to_string(lines.count) + (lines.is_operation ? " operation" : " line") +
+           (lines.count == 1 ? "" : "s") + " with " + PrintableLine(lines.kind);
+    if (lines.line > 0)
+      out += ", first " + PrintableLine(lines.file.substr(lines.file.rfind('/') + 1)) + ":" + std::to_string(lines.line);
+    out += "\n";
+  }
+  if (unlisted_count > 0) out += "  ignored " + std::to_string(unlisted_count) + " more, of rarer kinds; --json lists them\n";
+}
+
 void WriteCoverage(const CheckCase& c, std::string& out) {
   const auto& r = c.result;
   std::size_t taken = 0;
@@ -239,14 +281,7 @@ void WriteCoverage(const CheckCase& c, std::string& out) {
   if (c.is_config_of_mapping) out += "  model file: " + PrintableLine(c.config_file) + "\n";
   if (r.assumed_start == "LogInit" && r.verdict == refine::Verdict::kConforms)
     out += "  the first state is assumed: it is the one that LogInit describes\n";
-  for (const observe::IgnoredLines& lines : c.ignored) {
-    const std::string unit = lines.file.empty() ? " operation" : " line";
-    out += "  ignored " + std::to_string(lines.count) + unit + (lines.count == 1 ? "" : "s") + " with " +
-           PrintableLine(lines.kind);
-    if (lines.line > 0)
-      out += ", first " + PrintableLine(lines.file.substr(lines.file.rfind('/') + 1)) + ":" + std::to_string(lines.line);
-    out += "\n";
-  }
+  WriteIgnored(c.ignored, out);
   WriteHidden(r, out);
   WriteSensitivity(r, out);
   for (const std::string& name : r.vacuity.trivial_invariants) {
@@ -335,6 +370,8 @@ std::string CheckText(const CheckCase& c) {
       out += "\n\n";
       if (r.assumed_start)
         out += "  if the run was in a state that satisfies " + *r.assumed_start + " when the trace begins:\n";
+      WriteLine(c, out);
+      if (!r.explanations.empty()) WriteRule(r.explanations.front().rule, c, out);
       if (!r.explanations.empty() && r.failed_at && r.failed_at->id.seq > 0)
         out += "  the event claims   " + EventName(*r.failed_at) + "\n";
       for (const auto& explanation : r.explanations) WriteExplanation(explanation, c, out);
@@ -357,6 +394,7 @@ std::string CheckText(const CheckCase& c) {
       if (r.failed_at && r.failed_at->index > 0)
         out += " at event " + std::to_string(r.failed_at->index) + "   (" + Where(*r.failed_at) + ")";
       out += "\n";
+      WriteLine(c, out);
       if (r.error) out += ErrorText(*r.error, *c.sources);
       break;
     case refine::Verdict::kBadInput:

@@ -1,7 +1,8 @@
 // The behavior that explains a trace, as JSON lines that `kelpie recheck` judges without the search.
 //
 // The first line is {"witness":{"format":"kelpie.witness/1","trace","spec","spec_file","config","hidden":{action:n},
-// "salvage"}}; then a line for each state: {"kind":"initial","state":{var:value}}, and {"kind","index","event",
+// "salvage"}}, with "maps", "order" and "skip_text" if the check had them;
+// then a line for each state: {"kind":"initial","state":{var:value}}, and {"kind","index","event",
 // "action","args","changed":{var:value}} for each step, hidden step and observation, `changed` with the variables that
 // differ from the state before. Where events may have happened in several orders, those that are no step have a line,
 // too. Values are ITF.
@@ -16,9 +17,17 @@
 
 namespace kelpie::report {
 
-// Of every check that conforms; empty when none does. `config`: the model file that was asked for; `hidden`: which
-// steps nobody need have reported; `is_salvaged`: the trace was read around damage.
-[[nodiscard]] std::string WitnessLines(const std::vector<CheckCase>& cases, const std::string& config,
-                                       const std::vector<refine::HiddenAction>& hidden, bool is_salvaged);
+// The options of the check that recheck has to repeat.
+struct WitnessSettings {
+  std::string config;                        // the model file that was asked for
+  std::vector<refine::HiddenAction> hidden;  // by --hidden
+  bool is_salvaged = false;
+  bool skips_text = false;
+  std::vector<std::string> maps;
+  std::string order;  // "file", "causal" or empty
+};
+
+// Of every check that conforms; empty when none does.
+[[nodiscard]] std::string WitnessLines(const std::vector<CheckCase>& cases, const WitnessSettings& settings);
 
 }  // namespace kelpie::report

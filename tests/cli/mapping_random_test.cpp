@@ -1,5 +1,6 @@
 // Generated mappings and logs over a small specification, against a brute-force oracle that shares no code with the
-// checker. Each mapping is checked as it was generated, with definitions, LET and CASE, and fully distributed.
+// checker. Each mapping is checked as it was generated, reordered with definitions, LET and CASE, fully distributed,
+// and with its common conditions factored out. The witness of a log that conforms is rechecked.
 #include <cstdlib>
 #include <functional>
 #include <map>
@@ -58,6 +59,8 @@ struct Env {
   State after;
 };
 
+constexpr int kAbsent = -1;  // the value of a term that reads the result of an operation without a return
+
 struct Term {
   std::string text;
   std::function<std::optional<int>(const Env&)> value;  // nothing: a CHOOSE finds no element
@@ -69,6 +72,7 @@ struct Leaf {
   std::string text;
   std::function<std::optional<bool>(const Env&)> truth;  // nothing: a condition is unknown; any other leaf is false
   int unchanged = 0;                                     // 1: x, 2: s
+  std::function<bool(const Env&)> is_open = {};          // it reads an absent result, and so constrains nothing
 };
 
 struct Formula {
@@ -105,6 +109,13 @@ class Generator {
 
   int Below(std::size_t count) { return static_cast<int>(random_() % count); }
   [[nodiscard]] bool has_own() const { return has_own_; }
+
+  // A call that never returns. Its result would have had the field n, and perhaps k.
+  Line Call() {
+    Line line = {{"async", "true"}, {"op", Below(2) == 0 ? "\"a\"" : "\"b\""}};
+    if (Below(2) == 0) line["k"] = std::to_string(Below(2));
+    return line;
+  }
 
   Formula Rule() {
     bound_count_ = 0;
@@ -150,16 +161,19 @@ class Generator {
   }
 
   Term AnyTerm() {
-    const auto n = [](const Env& e) { return std::stoi(e.line.at("n")); };
+    const auto n = [](const Env& e) { return e.line.contains("n") ? std::stoi(e.line.at("n")) : kAbsent; };
     const int choice = Below(12);
     if (choice < 4 && !in_scope_.empty()) return Variable(in_scope_[Below(in_scope_.size())]);
     if (choice == 4) return {"x", [](const Env& e) { return e.before.x; }};
-    if (choice == 5) return {"((x + event.n) % 3)", [n](const Env& e) { return (e.before.x + n(e)) % 3; }};
+    if (choice == 5)
+      return {"((x + event.n) % 3)", [n](const Env& e) { return n(e) == kAbsent ? kAbsent : (e.before.x + n(e)) % 3; }};
     if (choice == 6) return {"2", [](const Env&) { return 2; }};
     if (choice == 7 && has_own_) return {"last", [](const Env& e) { return e.before.last; }};
     if (choice != 8) return {"event.n", n};
-    return {"(CHOOSE c \\in s : c = event.n)",
-            [n](const Env& e) { return e.before.Has(n(e)) ? std::optional(n(e)) : std::nullopt; }};
+    return {"(CHOOSE c \\in s : c = event.n)", [n](const Env& e) {
+              const bool is_found = n(e) == kAbsent ? e.before.s != 0 : e.before.Has(n(e));
+              return is_found ? std::optional(n(e)) : std::nullopt;
+            }};
   }
 
   Formula StateLeaf(bool is_primed) {
@@ -168,13 +182,14 @@ class Generator {
     const int form = Below(4);
     const std::vector<std::string> texts = {"x" + prime + " = " + t.text, "x" + prime + " # " + t.text,
                                             t.text + " \\in s" + prime, t.text + " \\notin s" + prime};
+    const auto is_open = [t](const Env& e) { return t.value(e) == kAbsent; };
     const auto truth = [=](const Env& e) -> std::optional<bool> {
       const std::optional<int> value = t.value(e);
       const State state = is_primed ? e.after : e.before;
       if (!value) return std::nullopt;
       return (form < 2 ? state.x == *value : state.Has(*value)) == (form % 2 == 0);
     };
-    return {.leaf = {is_primed ? Leaf::kEffect : Leaf::kGuard, texts[form], truth}};
+    return {.leaf = {is_primed ? Leaf::kEffect : Leaf::kGuard, texts[form], truth, 0, is_open}};
   }
 
   Formula Apply(const Term& t, bool needs_argument) {
@@ -184,7 +199,10 @@ class Generator {
       return {.leaf = {Leaf::kAction, name, [](const Env& e) { return IsStepOf("Inc", 0, e.before, e.after); }}};
     const auto truth = [=](const Env& e) {
       const std::optional<int> n = t.value(e);
-      return n && IsStepOf(name, *n, e.before, e.after);
+      const auto is_step = [&](int one) {
+        return (n == one || n == kAbsent) && IsStepOf(name, one, e.before, e.after);
+      };
+      return is_step(0) || is_step(1) || is_step(2);
     };
     return {.leaf = {Leaf::kAction, name + "(" + t.text + ")", truth}};
   }
@@ -267,7 +285,7 @@ Branches Distribute(const Formula& f, bool is_negated = false) {
         const std::optional<bool> value = positive(e);
         return value ? std::optional(!*value) : std::nullopt;
       };
-      return Only({f.leaf.kind, "~(" + f.leaf.text + ")", truth});
+      return Only({f.leaf.kind, "~(" + f.leaf.text + ")", truth, 0, f.leaf.is_open});
     }
     case Formula::kAnd:
     case Formula::kOr: {
@@ -308,7 +326,10 @@ States Successors(const Branch& branch, Env env) {
   for (const State& reached : Reachable(branch, env)) {
     for (int last = 0; last < 3; ++last) {
       env.after = {reached.x, reached.s, last};
-      const auto holds = [&](const Leaf& leaf) { return leaf.truth(env).value_or(false); };
+      const auto holds = [&](const Leaf& leaf) {
+        // An unknown condition gets here only for a call without a return.
+        return (leaf.is_open && leaf.is_open(env)) || leaf.truth(env).value_or(leaf.kind == Leaf::kCondition);
+      };
       if ((assigns || last == env.before.last) && std::ranges::all_of(branch.leaves, holds)) found.insert(env.after);
     }
   }
@@ -352,7 +373,7 @@ Outcome After(const Branches& branches, bool has_hidden, const States& states, c
       if (leaf.kind != Leaf::kCondition) return;
       const std::optional<bool> truth = leaf.truth({line, {}, {}, {}});
       is_false |= truth == false;
-      is_unknown |= !truth;
+      is_unknown |= !truth && !line.contains("async");
     });
     if (!is_false && !is_unknown) taking.push_back(&branch);
     lacks_field |= !is_false && is_unknown && reads_line;
@@ -376,7 +397,7 @@ Outcome After(const Branches& branches, bool has_hidden, const States& states, c
   return {next.empty() ? 1 : 0, next};
 }
 
-// --- three texts of one mapping
+// --- four texts of one mapping
 
 class Printer {
  public:
@@ -402,6 +423,22 @@ class Printer {
     std::vector<std::string> texts;
     for (const Branch& branch : branches) texts.push_back("(\\E v0, v1 : x < 3 /\\ " + Conjunction(branch) + ")");
     return Join(texts, "\n  \\/ ");
+  }
+
+  // Each rule is `event.op = ... /\ rest`.
+  std::string Factored(const Formula& rules) {
+    std::map<std::string, std::vector<std::string>> by_condition;
+    for (Formula rule : rules.parts) {
+      const std::string condition = rule.parts.front().leaf.text;
+      rule.parts.erase(rule.parts.begin());
+      by_condition[condition].push_back(Text(rule));
+    }
+    const bool is_case = generator_.Below(2) == 0;
+    std::vector<std::string> texts;
+    texts.reserve(by_condition.size());
+    for (const auto& [condition, rests] : by_condition)
+      texts.push_back(condition + (is_case ? " -> (" : " /\\ (") + Join(rests, " \\/ ") + ")");
+    return is_case ? "(CASE " + Join(texts, " [] ") + ")" : "((" + Join(texts, ") \\/ (") + "))";
   }
 
  private:
@@ -457,10 +494,19 @@ struct Case {
   Formula formula{Formula::kOr};
   Branches branches;
   bool has_hidden = false;
+  std::optional<Line> call;                   // the second line; it takes effect before any later line, or never
   std::string log = "{\"op\": \"start\"}\n";  // its rule observes Init, so that some line is always checked
   int exit = 0;
   int line_count = 1;
 };
+
+void Append(const Line& line, Case& c) {
+  std::string fields;
+  for (const auto& [name, value] : line)
+    fields.append(fields.empty() ? "\"" : ", \"").append(name).append("\": ").append(value);
+  c.log += "{" + fields + "}\n";
+  ++c.line_count;
+}
 
 Case MakeCase(Generator& generator) {
   Case c;
@@ -468,7 +514,13 @@ Case MakeCase(Generator& generator) {
   c.branches = Distribute(c.formula);
   c.has_hidden = generator.Below(5) == 0;
   States states = {{0, 0, 0}, {1, 0, 0}};
+  States waiting;  // those in which the call has not taken effect
+  if (!c.has_hidden && !generator.has_own() && generator.Below(2) == 0) {
+    Append(c.call.emplace(generator.Call()), c);
+    waiting = states;
+  }
   while (c.exit == 0 && c.line_count < 8) {
+    if (c.call) states.merge(After(c.branches, false, waiting, *c.call).states);
     Line line;
     Outcome outcome;
     // Mostly a line that conforms, so that a log gets past its beginning.
@@ -476,11 +528,8 @@ Case MakeCase(Generator& generator) {
       line = generator.AnyLine();
       outcome = After(c.branches, c.has_hidden, states, line);
     }
-    std::string fields;
-    for (const auto& [name, value] : line)
-      fields.append(fields.empty() ? "\"" : ", \"").append(name).append("\": ").append(value);
-    c.log += "{" + fields + "}\n";
-    ++c.line_count;
+    Append(line, c);
+    waiting = After(c.branches, false, waiting, line).states;
     c.exit = outcome.exit;
     states = std::move(outcome.states);
   }
@@ -489,9 +538,13 @@ Case MakeCase(Generator& generator) {
 
 std::string ModuleOf(const Case& c, Generator& generator, int variant) {
   Printer printer(generator, variant > 0);
-  const std::string rules = variant == 2 ? printer.Distributed(c.branches) : printer.Text(c.formula);
+  const std::string rules = variant == 3   ? printer.Distributed(c.branches)
+                            : variant == 2 ? printer.Factored(c.formula)
+                                           : printer.Text(c.formula);
   std::string text = "---- MODULE M ----\nEXTENDS S\nVARIABLE event\n";
   if (generator.has_own()) text += "VARIABLE last\nLogInit == last = 0\n";
+  if (c.call)
+    text += "LogFields == IF \"async\" \\in DOMAIN event THEN [node |-> 1, kind |-> \"call\"] ELSE [node |-> 0]\n";
   if (c.has_hidden) text += "Hidden == [Inc |-> 1]\nHiddenStep == x # 1 /\\ Inc\n";
   return text + printer.definitions() + "Mapping == (event.op = \"start\" /\\ x < 2)\n  \\/ " + rules + "\n====\n";
 }
@@ -510,16 +563,21 @@ TEST_F(MappingRandomTest, EveryRewritingHasTheVerdictOfTheOracle) {
     Generator generator(seed);
     const Case c = MakeCase(generator);
     ++exits[c.exit];
-    for (int variant = 0; variant < (c.branches.size() <= 100 ? 3 : 2); ++variant) {
+    for (int variant = 0; variant < (c.branches.size() <= 100 ? 4 : 3); ++variant) {
       const std::string module = ModuleOf(c, generator, variant);
       std::vector<std::string> args = {Write("log.jsonl", c.log), "--map", Write("M.tla", module), "--json"};
       const std::string& option = options[generator.Below(options.size())];
       if (!option.empty()) args.push_back(option);
+      const bool has_witness = c.exit == 0 && option.empty();
+      if (has_witness) args.insert(args.end(), {"--witness", Path("witness.jsonl")});
       const VerbRun run = Check(args);
       SCOPED_TRACE(::testing::Message() << "seed " << seed << " " << option << "\n"
                                         << module << c.log << run.out << run.err);
       ASSERT_EQ(run.exit, c.exit);
       ASSERT_EQ(run.json()["failed_at"], c.exit == 0 ? nlohmann::json() : nlohmann::json(c.line_count));
+      if (!has_witness) continue;
+      const VerbRun recheck = Call(RunRecheck, {Path("witness.jsonl")});
+      ASSERT_EQ(recheck.exit, 0) << recheck.out << recheck.err;
     }
   }
   EXPECT_GT(exits[0], count / 10);

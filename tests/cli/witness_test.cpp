@@ -87,12 +87,6 @@ TEST_F(Witness, WhatIsNoWitnessIsBadInput) {
   EXPECT_NE(run.out.find("old.jsonl:1: error: "), std::string::npos) << run.out;
 }
 
-TEST_F(Witness, IsRefusedWhereItCouldNotBeJudged) {
-  const VerbRun run = Check({Path("good.jsonl"), "--map", Path("Map.tla"), "--witness", Path("other.jsonl")});
-  EXPECT_EQ(run.exit, 3);
-  EXPECT_NE(run.err.find("--witness"), std::string::npos) << run.err;
-}
-
 TEST_F(Witness, ATraceThatViolatesHasNone) {
   const VerbRun run = Check({Trace("bad.jsonl", sell_ + sell_), "--witness", Path("witness.jsonl")});
   EXPECT_EQ(run.exit, 1);

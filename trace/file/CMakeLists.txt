@@ -7,7 +7,7 @@ kelpie_room(trace/file
           json_write_value.cpp frame.cpp frame_block.cpp frame_index.cpp frame_source.cpp line_source.cpp
           itf_source.cpp itf_writer.cpp observed_state.cpp format_version.cpp input.cpp output.cpp sniff.cpp
           sequence_check.cpp trace_reader.cpp trace_writer.cpp run.cpp
-          delimited_source.cpp event_source.cpp itf_events.cpp itf_values.cpp read_warning.cpp utf16.cpp
+          delimited_source.cpp event_source.cpp itf_events.cpp itf_values.cpp raw_text.cpp read_warning.cpp utf16.cpp
           decompressor.cpp edn.cpp log_folder.cpp record_reader.cpp text_line.cpp
   DEPENDS trace/value
   LINKS ${ISAL_LIBRARY} ${ZSTD_LIBRARY})

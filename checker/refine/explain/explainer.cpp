@@ -5,6 +5,7 @@
 
 #include "checker/eval/work_limit.h"
 #include "checker/observe/state_terms.h"
+#include "checker/refine/explain/argument_sets.h"
 #include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/differences.h"
 #include "checker/refine/explain/history.h"
@@ -52,7 +53,10 @@ std::vector<Explanation> Explainer::Explain(std::optional<Check> furthest_failed
   explanations = MergeAlike(std::move(explanations));
   constexpr std::size_t kReportedMax = 3;
   if (explanations.size() > kReportedMax) explanations.resize(kReportedMax);
-  for (Explanation& explanation : explanations) AddWriters(explanation);
+  for (Explanation& explanation : explanations) {
+    explanation.rule = step_.rule;
+    AddWriters(explanation);
+  }
   return explanations;
 }
 
@@ -78,7 +82,7 @@ const eval::ConjunctValue* FirstFalseOf(const std::vector<eval::ConjunctValue>& 
 bool IsAlike(const Explanation& a, const Explanation& b) {
   const auto of = [](const Explanation& e) {
     const eval::ConjunctValue* conjunct = FirstFalseOf(e.conjuncts);
-    return std::tuple(e.check, e.name, e.remark, conjunct != nullptr ? conjunct->expr : resolve::ExprId(),
+    return std::tuple(e.check, e.name, e.nearest_action, e.remark, conjunct != nullptr ? conjunct->expr : resolve::ExprId(),
                       e.mismatch ? observe::PathText("", e.mismatch->path.steps) : std::string());
   };
   return of(a) == of(b) && a.clause == b.clause && a.formula.has_value() == b.formula.has_value() &&
@@ -205,11 +209,18 @@ void Explainer::ExplainMiss(const State& state, const ObservedStep& said, Explan
   explanation.after = best.state;
   explanation.arguments = best.action.arguments;
   explanation.span = best.action.span;
+  NameNearestAction(said, best.action, explanation);
   if (*best.check == Check::kEffect) {
     ExplainEffect(state, said, best, explanation);
   } else {
     ExplainBroken(stepper_, state, best.state, explanation);
   }
+}
+
+void Explainer::NameNearestAction(const ObservedStep& said, const eval::ActionInstance& action,
+                                  Explanation& explanation) const {
+  if (!said.action && action.definition.is_valid())
+    explanation.nearest_action = program_.spec->definition(action.definition).name;
 }
 
 eval::NearestMiss Explainer::Miss(const State& state, const eval::ActionInstance& action, const Pinned& next) {
@@ -284,12 +295,14 @@ void Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMiss nearest
                              Explanation& explanation) {
   explanation.arguments = nearest.action.arguments;
   explanation.span = nearest.action.span;
+  NameNearestAction(said, nearest.action, explanation);
   explanation.check = nearest.is_guard ? Check::kGuard : Check::kEffect;
   if (nearest.conjuncts.empty() && nearest.error) {
     explanation.remark = "no step agrees with the event; no conjunct is shown, because " + nearest.error->message;
   } else if (nearest.conjuncts.empty() && said.action) {
     explanation.remark =
         "no instance of " + said.action_name + " has the claimed arguments and passes the conditions around it in Next";
+    ExplainArgumentSets(stepper_, *said.action, explanation.before, explanation);
   }
   const eval::ConjunctValue* const conjunct = FirstFalseOf(nearest.conjuncts);
   if (conjunct != nullptr && conjunct->slot && !nearest.is_guard) {
@@ -359,6 +372,7 @@ bool Explainer::ExplainUnclaimed(const State& state, const ObservedStep& said, E
                          InstanceText(program.spec->definition(action.definition).name, action) +
                          ", if that were enabled";
     explanation.span = action.span;
+    NameNearestAction(said, action, explanation);
     explanation.arguments = std::move(action.arguments);
     return true;
   });

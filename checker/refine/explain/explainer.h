@@ -50,6 +50,8 @@ class Explainer {
                      Explanation& explanation);
   void ExplainGuard(const observe::ObservedStep& said, eval::NearestMiss nearest, const Pinned& pinned,
                     Explanation& explanation);
+  void NameNearestAction(const observe::ObservedStep& said, const eval::ActionInstance& action,
+                         Explanation& explanation) const;
   // The conjuncts of an action as it was taken, with a next state that it does not lead to.
   [[nodiscard]] eval::NearestMiss Miss(const State& state, const eval::ActionInstance& action, const Pinned& next);
   // Of a step without a claimed action: the one that would show this, if only it were enabled.

@@ -190,7 +190,7 @@ void OrderCheck::WalkItem(const PlacedItem& placed) {
     if (is_pinned) walk_.history().ForgetEvents();  // what it shows nobody said
     if (verdict_.is_final()) return;
   }
-  if (!item.observation.is_seen) walk_.NotePlace(item.where);
+  if (!item.observation.is_seen && !item.is_effect) walk_.NotePlace(item.where);
   if (item.is_lost) NoteLost(item);
   const bool is_event = !item.is_effect && !item.is_lost;
   const EventReference& where = item.where;

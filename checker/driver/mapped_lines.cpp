@@ -1,0 +1,45 @@
+#include "checker/driver/mapped_lines.h"
+
+#include "checker/driver/read_warnings.h"
+#include "checker/report/phrases.h"
+#include "trace/file/json_write.h"
+#include "trace/file/raw_text.h"
+#include "trace/file/run.h"
+
+namespace kelpie::driver {
+
+std::string FieldsText(const trace::Event& event) {
+  std::string text;
+  if (event.claims.size() == 1) trace::file::AppendJson(trace::Value::Record(event.claims.front().args.named), text);
+  return text;
+}
+
+void QuoteFailedLine(report::CheckCase& c, const trace::file::ReaderOptions& options) {
+  constexpr std::size_t kLineBytesMax = 2'000;
+  const refine::CheckResult& r = c.result;
+  const bool has_failed = r.verdict == refine::Verdict::kViolates || r.verdict == refine::Verdict::kEvaluation;
+  if (has_failed && trace::file::IsReadOnce(c.trace)) return;
+  c.line_text.clear();
+  if (!has_failed || !r.failed_at || r.failed_at->line == 0) return;
+  const auto raw = trace::file::ReadRawText(r.failed_at->file, options, r.failed_at->offset, kLineBytesMax + 1);
+  if (raw.ok()) c.line_text = report::ShortenLines(raw->text.substr(0, raw->text.find_first_of("\r\n")), kLineBytesMax);
+}
+
+void WarnOfExcludedLines(report::CheckCase& c, const tla::SourceMap& sources) {
+  const observe::IgnoredLines* first = nullptr;
+  std::uint64_t count = 0;
+  for (const observe::IgnoredLines& lines : c.ignored) {
+    if (!lines.condition.is_known()) continue;
+    if (first == nullptr) first = &lines;
+    count += lines.count;
+  }
+  if (first == nullptr) return;
+  const std::string message = "the outer conditions of a rule hold for this line, but its inner condition `" +
+                              report::Shorten(report::OneLine(sources.TextOf(first->condition)), 80) + "` (" +
+                              report::PlaceText(sources, first->condition) + ") excludes it, so it was not checked" +
+                              (count > 1 ? " (" + std::to_string(count) + " such lines in all)" : "") +
+                              "; give such lines a branch, or exclude them by an outer condition";
+  AddReadWarnings({{"excluded-line", {.file = first->file, .line = first->line}, message}}, c.result);
+}
+
+}  // namespace kelpie::driver

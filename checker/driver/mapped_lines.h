@@ -1,0 +1,21 @@
+// What a report says about the lines of a log that a mapping reads: the text of the failed one, and those that an inner
+// condition excluded.
+#pragma once
+
+#include <string>
+
+#include "checker/report/results.h"
+#include "trace/file/located_event.h"
+
+namespace kelpie::driver {
+
+// The fields of a line as JSON, for a log that cannot be read again.
+[[nodiscard]] std::string FieldsText(const trace::Event& event);
+
+// Reads the line at which the check ended into `line_text`. Leaves that as it is for a pipe.
+void QuoteFailedLine(report::CheckCase& c, const trace::file::ReaderOptions& options);
+
+// Such a line looks as if a rule took it, so the user must learn that it was not checked.
+void WarnOfExcludedLines(report::CheckCase& c, const tla::SourceMap& sources);
+
+}  // namespace kelpie::driver
