@@ -152,7 +152,7 @@ std::vector<report::Warning> WarningsOf(const program::Program& program, bool ch
   if (checks_liveness && program.model->symmetry && !program.liveness.empty()) {
     warnings.push_back({"model-symmetry", "SYMMETRY is not used for the liveness property " +
                                               program.liveness.front().name +
-                                              ": it is judged on all states, which takes time and memory as without "
+                                              ": it is checked on all states, which takes time and memory as without "
                                               "SYMMETRY"});
   }
   for (const std::string& module : program.spec->module_files) {

@@ -5,17 +5,17 @@
 #include <fstream>
 #include <system_error>
 
+#include "trace/value/folder_list.h"
+
 namespace kelpie::os {
 
 namespace fs = std::filesystem;
 
 namespace {
 
-constexpr const char* kListName = "written-by-check.txt";
-
 std::vector<std::string> ListedIn(const fs::path& folder) {
-  std::vector<std::string> names{kListName};
-  std::ifstream list(folder / kListName);
+  std::vector<std::string> names{trace::kFolderListName};
+  std::ifstream list(folder / trace::kFolderListName);
   for (std::string line; std::getline(list, line);) names.push_back(line);
   return names;
 }
@@ -51,7 +51,7 @@ ResultFolder::ResultFolder(const std::string& folder) : folder_(folder) {
 
 std::string ResultFolder::Commit(const std::vector<std::string>& files) {
   if (!error_.empty()) return error_;
-  std::ofstream list(fs::path(fresh_) / kListName);
+  std::ofstream list(fs::path(fresh_) / trace::kFolderListName);
   for (const std::string& file : files) list << file << "\n";
   list.close();
   if (!list) return "cannot write to " + fresh_;

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <fstream>
 #include <system_error>
+#include "trace/value/folder_list.h"
 
 namespace kelpie::trace::file {
 
@@ -18,7 +19,7 @@ bool HasTraceName(const fs::path& path) {
 
 bool BelongsBesideTrace(const fs::path& path) {
   if (path.extension() == ".tla" || path.extension() == ".cfg") return true;
-  if (path.filename() == "written-by-check.txt") return true;
+  if (path.filename() == kFolderListName) return true;
   if (path.filename() != "run.json" || IsReadOnce(path.string())) return false;
   constexpr std::string_view kSummary = R"({"format":"kelpie.simulate/)";
   std::string head(kSummary.size(), ' ');
