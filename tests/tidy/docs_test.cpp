@@ -5,6 +5,10 @@
 //                command that exits with another code than 0 must be followed by `$ echo $?`.
 //   ```sh        Not run. The options of its kelpie commands must be in the verb's --help.
 //   `path`:      A paragraph of this form says that the next block is the text of that file.
+//   as `name`:   A paragraph that ends so says that the commands of the page find the next block in that file.
+//
+// On a page that says "Numbers differ from run to run", a word of the output that has a digit stands for any such word,
+// except for exit codes, and ` ...` at the end of a line stands for the rest of it.
 //
 // A kelpie command in any other kind of block is a mistake, because nothing would check it.
 #include <gmock/gmock.h>
@@ -59,6 +63,7 @@ struct Block {
   std::string language;
   std::string file;  // whose text it shows; empty: none
   Lines lines;
+  std::string saved_as;  // empty: the commands do not use it
 };
 
 struct Page {
@@ -76,6 +81,14 @@ std::string CaptionOf(const Lines& prose) {
   return is_caption ? line.substr(1, line.size() - 3) : "";
 }
 
+// "a.py" for a paragraph that ends with "as `a.py`:" at the end of `prose`; empty for any other paragraph.
+std::string SavedNameOf(const Lines& prose) {
+  if (prose.size() < 2 || !prose[prose.size() - 2].ends_with("`:")) return "";
+  const std::string& line = prose[prose.size() - 2];
+  const std::size_t at = line.rfind(" as `");
+  return at == std::string::npos ? "" : line.substr(at + 5, line.size() - at - 7);
+}
+
 Page ParsePage(const std::string& path, const std::string& text) {
   Page page{path, {}, {}};
   bool is_inside = false;
@@ -88,7 +101,11 @@ Page ParsePage(const std::string& path, const std::string& text) {
     }
     is_inside = !is_inside;
     if (!is_inside) continue;
-    page.blocks.push_back({path + ":" + std::to_string(number) + ": ", line.substr(3), CaptionOf(page.prose), {}});
+    page.blocks.push_back({path + ":" + std::to_string(number) + ": ",
+                           line.substr(3),
+                           CaptionOf(page.prose),
+                           {},
+                           SavedNameOf(page.prose)});
   }
   return page;
 }
@@ -124,11 +141,16 @@ dispatch "$@"
 
 // Runs the commands in one shell, in a folder that looks like the root of a checkout. The result is shorter than
 // `commands` if the shell ends early.
-std::vector<CommandResult> RunInShell(const Lines& commands) {
+std::vector<CommandResult> RunInShell(const Lines& commands, const std::vector<Block>& blocks = {}) {
   const test::TempDir scratch;
   fs::permissions(scratch.Write("root/kelpie", kLauncher), fs::perms::owner_all);
   fs::copy(fs::path(kSourceDir) / "docs", scratch.File("root/docs"), fs::copy_options::recursive);
   fs::create_directory_symlink(fs::path(kSourceDir) / "tla", scratch.File("root/tla"));
+  for (const Block& block : blocks) {
+    if (block.saved_as.empty()) continue;
+    std::ofstream file(scratch.File("root/" + block.saved_as));
+    for (const std::string& line : block.lines) file << line << '\n';
+  }
 
   std::ostringstream script;
   script << "cd '" << scratch.File("root") << "' || exit\n"
@@ -169,13 +191,31 @@ std::string WithoutDurations(const std::string& line) {
   return result;
 }
 
-bool Matches(std::span<const std::string> shown, std::span<const std::string> printed) {
+// The line with "0" in place of each word that has a digit, and with single blanks.
+std::string WithoutNumbers(const std::string& line) {
+  std::string result;
+  for (auto at = line.begin(); at != line.end();) {
+    const auto end = std::max(std::find_if_not(at, line.end(), IsAlphanumeric), at + 1);
+    if (*at != ' ' || !result.ends_with(' ')) result += std::any_of(at, end, IsDigit) ? "0" : std::string(at, end);
+    at = end;
+  }
+  return result;
+}
+
+bool MatchesLine(const std::string& shown, const std::string& printed, bool numbers_vary) {
+  if (!numbers_vary) return WithoutDurations(shown) == WithoutDurations(printed);
+  const std::string wanted = WithoutNumbers(WithoutDurations(shown));
+  const std::string found = WithoutNumbers(WithoutDurations(printed));
+  return wanted.ends_with(" ...") ? found.starts_with(wanted.substr(0, wanted.size() - 3)) : wanted == found;
+}
+
+bool Matches(std::span<const std::string> shown, std::span<const std::string> printed, bool numbers_vary) {
   for (; !shown.empty() && shown.front() != "..."; shown = shown.subspan(1), printed = printed.subspan(1)) {
-    if (printed.empty() || WithoutDurations(shown.front()) != WithoutDurations(printed.front())) return false;
+    if (printed.empty() || !MatchesLine(shown.front(), printed.front(), numbers_vary)) return false;
   }
   if (shown.empty()) return printed.empty();
   for (std::size_t skipped = 0; skipped <= printed.size(); ++skipped) {
-    if (Matches(shown.subspan(1), printed.subspan(skipped))) return true;
+    if (Matches(shown.subspan(1), printed.subspan(skipped), numbers_vary)) return true;
   }
   return false;
 }
@@ -203,10 +243,13 @@ Problems CheckTranscripts(const Page& page) {
   }
   if (commands.empty()) return problems;
 
-  const std::vector<CommandResult> results = RunInShell(commands);
+  const std::vector<CommandResult> results = RunInShell(commands, page.blocks);
   if (results.size() != commands.size()) return {page.path + ": the shell did not run all commands"};
+  const bool numbers_vary = std::ranges::any_of(page.prose, [](const std::string& line) {
+    return line.find("Numbers differ from run to run") != std::string::npos;
+  });
   for (std::size_t i = 0; i < commands.size(); ++i) {
-    if (!Matches(shown[i], results[i].output)) {
+    if (!Matches(shown[i], results[i].output, numbers_vary && commands[i] != "echo $?")) {
       problems.push_back(places[i] + "\nprints something else:\n");
       for (const std::string& line : results[i].output) problems.back().append(line).append("\n");
     }
@@ -384,6 +427,16 @@ TEST(DocsChecksTest, RejectOtherOutput) {
                             "$ echo 5 states\n6 states\n", "$ kelpie parse docs/ten-minutes/Tickets.tla\n"}) {
     EXPECT_THAT(CheckTranscript(lines), ElementsAre(HasSubstr("prints something else"))) << lines;
   }
+}
+
+TEST(DocsChecksTest, CompareWordsAndExitCodesWhereNumbersVary) {
+  const auto check = [](const std::string& lines) {
+    return CheckTranscripts(
+        ParsePage("docs/sample.md", "Numbers differ from run to run.\n```console\n" + lines + "```\n"));
+  };
+  EXPECT_THAT(check("$ echo m12 leads in term 3, a b\nm1 leads in term 10, ...\n"), IsEmpty());
+  for (const char* lines : {"$ echo m1 follows\nm1 leads\n", "$ echo a b\nb ...\n", "$ false\n$ echo $?\n3\n"})
+    EXPECT_THAT(check(lines), ElementsAre(HasSubstr("prints something else"))) << lines;
 }
 
 TEST(DocsChecksTest, RejectAFailureThatIsNotShown) {
