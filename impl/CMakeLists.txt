@@ -10,8 +10,8 @@ kelpie_room(impl/sim
 kelpie_room(impl/store
   SOURCES transaction.cpp ranges.cpp memory_store.cpp comparisons.cpp sim_store.cpp
   DEPENDS impl/sim impl/env)
-# A library of its own, so that what does without RocksDB does not load it. No program links it.
-if(KELPIE_TESTS OR KELPIE_BENCH)
+# A library of its own, so that what does without RocksDB does not load it.
+if(KELPIE_NODE OR KELPIE_TESTS OR KELPIE_BENCH)
   find_path(ROCKSDB_INCLUDE_DIR rocksdb/db.h REQUIRED)
   find_library(ROCKSDB_LIBRARY rocksdb REQUIRED)
   kelpie_room(impl/rocks
@@ -31,17 +31,38 @@ kelpie_room(impl/machines
           registry/actor_server_rows.cpp registry/handled_row.cpp
           transaction/transaction_client.cpp transaction/committer.cpp
   DEPENDS impl/store impl/env)
+# Generated code is not held to our warnings, and its headers are system headers to ours.
+set(kelpie_wire_proto_dir ${CMAKE_CURRENT_BINARY_DIR}/proto)
+file(MAKE_DIRECTORY ${kelpie_wire_proto_dir})
+find_package(Protobuf REQUIRED)
+add_custom_command(
+  OUTPUT ${kelpie_wire_proto_dir}/wire.pb.cc ${kelpie_wire_proto_dir}/wire.pb.h
+  COMMAND protobuf::protoc --cpp_out=${kelpie_wire_proto_dir}
+          --proto_path=${CMAKE_CURRENT_SOURCE_DIR}/wire ${CMAKE_CURRENT_SOURCE_DIR}/wire/wire.proto
+  DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/wire/wire.proto protobuf::protoc
+  VERBATIM)
+add_library(kelpie_impl_proto STATIC ${kelpie_wire_proto_dir}/wire.pb.cc ${kelpie_wire_proto_dir}/wire.pb.h)
+add_custom_target(kelpie_impl_proto_sources DEPENDS ${kelpie_wire_proto_dir}/wire.pb.h)
+add_dependencies(kelpie_impl_proto kelpie_impl_proto_sources)
+add_dependencies(generated_headers kelpie_impl_proto_sources)
+target_compile_options(kelpie_impl_proto PRIVATE $<$<CONFIG:Release>:-O1>)
+target_include_directories(kelpie_impl_proto SYSTEM PUBLIC ${kelpie_wire_proto_dir})
+target_link_libraries(kelpie_impl_proto PUBLIC protobuf::libprotobuf-lite)
+kelpie_room(impl/wire
+  SOURCES store_proto.cpp envelope.cpp record.cpp schema.cpp
+  DEPENDS impl/machines impl/store impl/env
+  LINKS kelpie_impl_proto ${ISAL_LIBRARY})
 kelpie_room(impl/node
   SOURCES event_writer.cpp store_witness.cpp lease_terms.cpp emit.cpp lease_node.cpp log_emit.cpp log_node.cpp
           migration_terms.cpp migration_emit.cpp membership_emit.cpp membership_node.cpp
-          placement_claims.cpp ownership_emit.cpp
+          placement_claims.cpp ownership_emit.cpp projector.cpp
           agent_emit.cpp agent_node.cpp
           activation_claims.cpp registry_emit.cpp registry_node.cpp transaction_emit.cpp
-  DEPENDS impl/machines impl/store impl/wal impl/env trace/value)
+  DEPENDS impl/wire impl/machines impl/store impl/wal impl/env trace/value)
 kelpie_room(impl/cluster
   SOURCES world_summary.cpp stage.cpp outcome_book.cpp run_summary.cpp counter.cpp workload.cpp cluster.cpp log_disk.cpp log_clients.cpp log_cluster.cpp
           migration_workload.cpp actor_summary.cpp migration_cluster.cpp membership_workload.cpp membership_cluster.cpp
-          ownership_cluster.cpp
+          run_recording.cpp ownership_cluster.cpp
           tool_service.cpp agent_workload.cpp agent_cluster.cpp
           registry_workload.cpp registry_cluster.cpp store_cluster.cpp
   DEPENDS impl/node impl/machines impl/store impl/sim impl/wal impl/env)

@@ -7,12 +7,20 @@
 #include "impl/env/check.h"
 #include "impl/machines/membership/membership_rows.h"
 #include "impl/machines/migration/migration_rows.h"
+#include "impl/wire/envelope.h"
 
 namespace kelpie::cluster {
 
 namespace {
 
 node::OwnershipNode& AsOwnershipNode(env::Process& process) { return static_cast<node::OwnershipNode&>(process); }
+
+// As between real processes.
+env::MessagePtr EncodeAndDecode(const env::Message& message) {
+  auto envelope = wire::Decode(wire::Encode({.body = wire::BodyOf(message)}));
+  IMPL_CHECK(envelope.has_value(), envelope.error());
+  return wire::MessageOf(std::move(envelope->body));
+}
 
 // Processes are away for about as long as a session lives, and many transactions land when their sender has lost it.
 sim::FaultOptions OwnershipFaults(const sim::Random& random, const OwnershipClusterOptions& options) {
@@ -68,6 +76,7 @@ OwnershipCluster::OwnershipCluster(OwnershipClusterOptions options, node::EventS
       emitter_.Lost(request->body.operation);
     }
   });
+  stage_.network.Transform(EncodeAndDecode);
   stage_.network.MayCopy([](const env::MessagePtr&) {});
   stage_.store.OnCommit([this](const store::CommitRecord& commit) { emitter_.witness().Committed(commit); });
   stage_.store.OnDecided([this](const store::Transaction& transaction) { BeforeDecision(transaction); },
@@ -112,7 +121,8 @@ node::OwnershipNode::Hooks OwnershipCluster::Hooks(const std::string& node) {
 
 void OwnershipCluster::StartProcess(sim::Host& host) {
   host.Start([this, &host](env::Env& env, std::uint64_t incarnation) {
-    return std::make_unique<node::OwnershipNode>(OptionsOf(host, incarnation), env, emitter_, Hooks(host.node()));
+    node::OwnershipObserver& observer = recording_ ? recording_->AddProcess(host.node()) : emitter_;
+    return std::make_unique<node::OwnershipNode>(OptionsOf(host, incarnation), env, observer, Hooks(host.node()));
   });
 }
 
@@ -201,6 +211,17 @@ OwnershipSummary OwnershipCluster::Run() {
   stage_.world.RunSteps(options_.steps);
   Conclude(stage_.world, emitter_.events(), outcomes_, calls_, summary_);
   return summary_;
+}
+
+std::vector<node::RecordFile> OwnershipCluster::Record() {
+  const wire::RecordStart start{.clock = "simulator",
+                                .cluster = {"c1", names_.nodes, names_.actors},
+                                .capacity = capacity(),
+                                .ttl_ms = options_.ttl_ms,
+                                .rho_per_thousand = options_.rho_per_thousand};
+  const RunRecording& recording = recording_.emplace(start, stage_);
+  Run();
+  return recording.files();
 }
 
 void OwnershipCluster::Settle(std::int64_t ms) {

@@ -12,12 +12,15 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "impl/cluster/actor_summary.h"
 #include "impl/cluster/membership_workload.h"
 #include "impl/cluster/migration_workload.h"
 #include "impl/cluster/outcome_book.h"
+#include "impl/cluster/run_recording.h"
 #include "impl/cluster/stage.h"
+#include "impl/node/ownership_emit.h"
 #include "impl/node/ownership_node.h"
 
 namespace kelpie::cluster {
@@ -56,6 +59,8 @@ class OwnershipCluster final : private node::WorldView {
   ~OwnershipCluster() override;
 
   OwnershipSummary Run();
+  // In place of Run: the same run, but its processes and its store write raw records, and the sink gets no steps.
+  [[nodiscard]] std::vector<node::RecordFile> Record();
   // Behind Run: no more faults of processes, and no wishes, and the world goes on for so long.
   void Settle(std::int64_t ms);
 
@@ -86,6 +91,7 @@ class OwnershipCluster final : private node::WorldView {
   node::MigrationNames names_;
   Stage stage_;
   node::OwnershipEmitter emitter_;
+  std::optional<RunRecording> recording_;
   MigrationWorkload calls_;
   MembershipWorkload members_;
   OwnershipSummary summary_;

@@ -160,17 +160,10 @@ trace::Header ProtocolHeaderOf(const SystemOptions& options) {
     return header;
   }
   if (options.system == "ownership") {
-    const node::MigrationNames names = NamesOf(options.ownership());
-    header.nodes = names.nodes;
-    header.nodes.insert(header.nodes.end(), {"store", "world"});
-    header.specs = {{node::kOwnershipSpec, ""}, {node::kMembershipSpec, ""}, {node::kActivationSpec, ""}};
-    header.constants = node::MigrationConstants(names);
-    header.constants.emplace_back("Capacity", node::Count(CapacityOf(options.ownership())));
-    for (auto& constant :
-         node::MembershipConstants(names.nodes, options.lease.ttl_ms, options.lease.rho_per_thousand)) {
-      if (constant.first != "Nodes") header.constants.push_back(std::move(constant));
-    }
-    return header;
+    trace::Header ownership = node::OwnershipHeader(NamesOf(options.ownership()), CapacityOf(options.ownership()),
+                                                    options.lease.ttl_ms, options.lease.rho_per_thousand);
+    ownership.run = header.run;
+    return ownership;
   }
   if (options.system == "agent") {
     const node::AgentNames names = NamesOf(options.agent());

@@ -48,7 +48,7 @@ class ActorProcess : public env::Process {
   void OnMessage(const std::string& from, const env::MessagePtr& message) final {
     if (const auto* order = dynamic_cast<const OrderMessage*>(message.get())) return StepHost(order->body);
     if (const auto* reply = dynamic_cast<const store::TransactionReplyMessage*>(message.get())) {
-      emitter_.witness().Heard(reply->body);
+      emitter_.Heard(reply->body);
       return Give(reply->body);
     }
     const auto* rows = dynamic_cast<const store::ReadReplyMessage*>(message.get());

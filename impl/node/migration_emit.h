@@ -45,6 +45,7 @@ class MigrationEmitter {
   // Requires: view and sink outlive the emitter.
   MigrationEmitter(const MigrationView& view, EventSink& sink) : view_(view), writer_(kMigrationSpec, view, sink) {}
 
+  void Heard(const store::TransactionReply& reply) { witness_.Heard(reply); }
   // Transactions that are about to leave, before the facts about them.
   void Asks(const std::vector<store::Transaction>& transactions) { witness_.Asks(transactions); }
   void Fact(const Tag& tag, const machines::MigrationFact& fact);

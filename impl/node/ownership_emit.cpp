@@ -51,6 +51,20 @@ bool IsOfPrimary(MigrationAction action) {
 
 }  // namespace
 
+trace::Header OwnershipHeader(const MigrationNames& names, std::uint64_t capacity, std::int64_t ttl_ms,
+                              std::int64_t rho_per_thousand) {
+  trace::Header header;
+  header.nodes = names.nodes;
+  header.nodes.insert(header.nodes.end(), {kStoreTag.first, kWorldTag.first});
+  header.specs = {{kOwnershipSpec, ""}, {kMembershipSpec, ""}, {kActivationSpec, ""}};
+  header.constants = MigrationConstants(names);
+  header.constants.emplace_back("Capacity", Count(capacity));
+  for (auto& constant : MembershipConstants(names.nodes, ttl_ms, rho_per_thousand)) {
+    if (constant.first != "Nodes") header.constants.push_back(std::move(constant));
+  }
+  return header;
+}
+
 OwnershipEmitter::OwnershipEmitter(MigrationNames names, const WorldView& view, EventSink& sink)
     : names_(std::move(names)),
       view_(view),

@@ -25,23 +25,28 @@
 #include "impl/machines/migration/migration_types.h"
 #include "impl/node/membership_emit.h"
 #include "impl/node/migration_emit.h"
+#include "impl/node/ownership_observer.h"
 #include "impl/node/placement_claims.h"
 
 namespace kelpie::node {
 
 inline constexpr const char* kOwnershipSpec = "KelpieOwnership";
 
-class OwnershipEmitter {
+// Of a run, without its name and without what KelpieStoreWitness adds.
+[[nodiscard]] trace::Header OwnershipHeader(const MigrationNames& names, std::uint64_t capacity, std::int64_t ttl_ms,
+                                            std::int64_t rho_per_thousand);
+
+class OwnershipEmitter final : public OwnershipObserver {
  public:
   // Requires: view and sink outlive the emitter.
   OwnershipEmitter(MigrationNames names, const WorldView& view, EventSink& sink);
 
   // Shows the initial state. Requires: no event was written yet.
   void Begin();
-  // Transactions that are about to leave, before the facts about them.
-  void Asks(const std::vector<store::Transaction>& transactions);
-  void Fact(const Tag& tag, const machines::MembershipFact& fact);
-  void Fact(const Tag& tag, const machines::MigrationFact& fact);
+  void Heard(const store::TransactionReply& reply) override { witness().Heard(reply); }
+  void Asks(const std::vector<store::Transaction>& transactions) override;
+  void Fact(const Tag& tag, const machines::MembershipFact& fact) override;
+  void Fact(const Tag& tag, const machines::MigrationFact& fact) override;
   void BeforeDecision(const store::Transaction& transaction);
   void AfterDecision(const store::Transaction& transaction, const store::TransactionReply& reply);
   // The transaction ended on its way. Nothing happens for one that was decided.

@@ -1,6 +1,6 @@
 // One process that is a member, hosts actors and may be the primary: all protocols of ownership under one session.
 //
-//   OwnershipNode node({member_options, actor_options}, env, emitter, hooks);
+//   OwnershipNode node({member_options, actor_options}, env, observer, hooks);
 //   node.Wish(true);  node.Call("a1", 17);  node.Move("a1", "n2");  node.Resign();  node.Ask();
 #pragma once
 
@@ -8,7 +8,7 @@
 
 #include "impl/machines/membership/member_machine.h"
 #include "impl/node/actor_process.h"
-#include "impl/node/ownership_emit.h"
+#include "impl/node/ownership_observer.h"
 
 namespace kelpie::node {
 
@@ -18,11 +18,11 @@ struct OwnershipOptions {
 };
 
 class OwnershipNode final
-    : public ActorProcess<machines::MemberMachine, machines::MembershipOutputs, OwnershipEmitter> {
+    : public ActorProcess<machines::MemberMachine, machines::MembershipOutputs, OwnershipObserver> {
  public:
-  // Requires: env and emitter outlive the node.
-  OwnershipNode(const OwnershipOptions& options, env::Env& env, OwnershipEmitter& emitter, Hooks hooks)
-      : ActorProcess(machines::MemberMachine(options.member), options.actors, env, emitter, std::move(hooks)) {}
+  // Requires: env and observer outlive the node.
+  OwnershipNode(const OwnershipOptions& options, env::Env& env, OwnershipObserver& observer, Hooks hooks)
+      : ActorProcess(machines::MemberMachine(options.member), options.actors, env, observer, std::move(hooks)) {}
 
   void OnStart() override { WakeKeeper(); }
 

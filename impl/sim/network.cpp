@@ -34,6 +34,7 @@ Network::Way& Network::WayOf(const std::string& from, const std::string& to) {
 }
 
 void Network::Send(const std::string& from, const std::string& to, env::MessagePtr message) {
+  if (transform_) message = transform_(*message);
   const bool to_store = to == env::kStoreEndpoint;
   Way& way = WayOf(from, to);
   // Everything is drawn for every message, so that a fault that is left out moves no other one.

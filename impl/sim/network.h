@@ -40,6 +40,8 @@ class Network {
   // From now on messages between nodes may arrive twice, and whoever counts them is told of each that will. Those to
   // and from the store never do.
   void MayCopy(Witness on_copied) { on_copied_ = std::move(on_copied); }
+  // From now on each message is replaced when it is sent, for example by what its encoding decodes to.
+  void Transform(std::function<env::MessagePtr(const env::Message&)> transform) { transform_ = std::move(transform); }
   void Send(const std::string& from, const std::string& to, env::MessagePtr message);
   // Everybody reaches everybody, from now on.
   void EndPartitions() { partitions_.End(); }
@@ -68,6 +70,7 @@ class Network {
   Partitions partitions_;
   Witness on_lost_;
   Witness on_copied_;
+  std::function<env::MessagePtr(const env::Message&)> transform_;
   std::map<std::string, Handler> handlers_;
   std::map<std::string, std::map<std::string, Way>> ways_;  // by sender, then receiver; who is dead does not send
 };

@@ -1,0 +1,39 @@
+#include "impl/cluster/run_recording.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace kelpie::cluster {
+
+RunRecording::RunRecording(wire::RecordStart start, Stage& stage) : start_(std::move(start)), stage_(stage) {
+  const std::size_t file = AddFile("");
+  stage_.store.OnCommit([this, file](const store::CommitRecord& commit) { Append(file, commit); });
+  stage_.store.OnDecided([this, file](const store::Transaction& request) { Append(file, wire::Received{request}); },
+                         {});
+}
+
+node::OwnershipObserver& RunRecording::AddProcess(const std::string& node) {
+  return recorders_.emplace_back(
+      [this, file = AddFile(node)](wire::RecordBody body) { Append(file, std::move(body)); });
+}
+
+std::size_t RunRecording::AddFile(const std::string& node) {
+  const std::size_t file = files_.size();
+  files_.push_back({(node.empty() ? "store" : node) + "." + std::to_string(file), ""});
+  start_.node = node;
+  Append(file, start_);
+  return file;
+}
+
+void RunRecording::Append(std::size_t file, wire::RecordBody body) {
+  if (std::exchange(clocks_ms_, stage_.world.now_ms()) != stage_.world.now_ms()) {
+    wire::Clocks clocks;
+    for (const std::string& node : start_.cluster.members) clocks.readings_us.push_back(stage_.NodeClock(node));
+    wire::AppendRecord({NextTimeNs(), std::move(clocks)}, files_.front().bytes);
+  }
+  wire::AppendRecord({NextTimeNs(), std::move(body)}, files_[file].bytes);
+}
+
+std::int64_t RunRecording::NextTimeNs() { return time_ns_ = std::max(time_ns_ + 1, stage_.world.now_ms() * 1'000'000); }
+
+}  // namespace kelpie::cluster

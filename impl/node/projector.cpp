@@ -1,0 +1,221 @@
+#include "impl/node/projector.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "impl/node/ownership_emit.h"
+#include "impl/wire/schema.h"
+
+namespace kelpie::node {
+namespace {
+
+constexpr std::int64_t kNsPerMs = 1'000'000;
+
+// What keeps two files from being parts of one run; empty: nothing.
+std::string DifferenceOf(const wire::RecordStart& first, const wire::RecordStart& other) {
+  if (first.cluster != other.cluster || first.capacity != other.capacity) return "is of another cluster than";
+  if (first.clock != other.clock) return "was written on another machine, or after another boot, than";
+  if (first.ttl_ms != other.ttl_ms || first.rho_per_thousand != other.rho_per_thousand) {
+    return "has another TTL or clock bound, of which the specifications have one each, than";
+  }
+  return "";
+}
+
+// The world as far as the records have been replayed. Each Apply returns what is wrong with its record.
+class Replay final : private WorldView {
+ public:
+  Replay(const wire::Cluster& cluster, const std::set<store::OperationId>& committed, EventSink& sink)
+      : cluster_(cluster), committed_(committed), emitter_({cluster.members, cluster.actors}, *this, sink) {
+    emitter_.Begin();
+  }
+
+  [[nodiscard]] std::string Apply(const Tag& process, const wire::Record& record) {
+    true_ms_ = record.time_ns / kNsPerMs;
+    process_ = process;
+    return std::visit([this](const auto& body) { return this->Apply(body); }, record.body);
+  }
+
+  [[nodiscard]] std::uint64_t events() const { return emitter_.events(); }
+
+ private:
+  [[nodiscard]] std::int64_t TrueMs() const override { return true_ms_; }
+  [[nodiscard]] std::int64_t NodeClock(const std::string& node) const override {
+    const auto found = clocks_us_.find(node);
+    return found == clocks_us_.end() ? true_ms_ * 1000 : found->second;
+  }
+  [[nodiscard]] store::Row RowAt(const store::Key& key) const override {
+    const auto found = rows_.find(key);
+    return found == rows_.end() ? store::Row{} : found->second;
+  }
+
+  static std::string Apply(const wire::RecordStart&) { return ""; }
+
+  std::string Apply(const wire::Clocks& clocks) {
+    if (clocks.readings_us.size() != cluster_.members.size()) return "a record does not have a clock for each member";
+    for (std::size_t i = 0; i < cluster_.members.size(); ++i) clocks_us_[cluster_.members[i]] = clocks.readings_us[i];
+    return "";
+  }
+
+  std::string Apply(const wire::Requests& requests) {
+    emitter_.Asks(requests.transactions);
+    announced_.clear();
+    for (const store::Transaction& transaction : requests.transactions) announced_.insert(transaction.operation);
+    return "";
+  }
+
+  std::string Apply(const store::TransactionReply& reply) {
+    // The trace would show a violation, although only the end of the store's records may be missing.
+    if (reply.outcome == store::Outcome::kOk && reply.commit_version > commit_version_) {
+      return "the store's records lack commit " + std::to_string(reply.commit_version) +
+             ", which this process heard of";
+    }
+    emitter_.Heard(reply);
+    return "";
+  }
+
+  template <typename Fact>
+  std::string Apply(const Fact& fact) {
+    if (process_.first.empty()) return "the file of the store has a record of a node";
+    const bool is_request = fact.kind == decltype(fact.kind)::kRequest;
+    if (is_request && announced_.erase(fact.operation) == 0) {
+      return "the request " + store::ToString(fact.operation) + " has no transaction";
+    }
+    emitter_.Fact(process_, fact);
+    if (!is_request) return "";
+    // The store's records show that the others never commit. When they were lost or rejected makes no difference.
+    if (committed_.contains(fact.operation)) {
+      in_flight_.insert(fact.operation);
+    } else {
+      emitter_.Lost(fact.operation);
+    }
+    return "";
+  }
+
+  std::string Apply(const wire::Received& received) {
+    const store::Transaction& transaction = received.transaction;
+    if (!committed_.contains(transaction.operation)) return "";
+    received_[transaction.operation] = transaction;
+    return wire::CheckTransaction(transaction);
+  }
+
+  std::string Apply(const store::CommitRecord& commit) {
+    const std::string name = "commit " + std::to_string(commit.commit_version);
+    if (commit.commit_version != commit_version_ + 1) {
+      return name + " follows commit " + std::to_string(commit_version_) +
+             "; the records must begin with the cluster's first start and have no gap";
+    }
+    const auto received = received_.extract(commit.operation);
+    if (received.empty()) return name + " has no transaction";
+    if (in_flight_.erase(commit.operation) == 0) {
+      return "no process recorded the request " + store::ToString(commit.operation) + " of " + name +
+             "; every node must record into this folder";
+    }
+    const store::Transaction& transaction = received.mapped();
+    emitter_.BeforeDecision(transaction);
+    for (const store::Write& write : transaction.writes) {
+      const auto version = commit.versions.find(write.key);
+      if (version == commit.versions.end()) return name + " has no version of " + write.key;
+      rows_[write.key] = {version->second, write.value, commit.operation};
+    }
+    commit_version_ = commit.commit_version;
+    emitter_.witness().Committed(commit);
+    emitter_.AfterDecision(transaction, {.operation = commit.operation, .outcome = store::Outcome::kOk});
+    return "";
+  }
+
+  const wire::Cluster& cluster_;
+  const std::set<store::OperationId>& committed_;
+  std::int64_t true_ms_ = 0;
+  Tag process_;  // of the record that is being applied
+  std::map<std::string, std::int64_t> clocks_us_;
+  store::Rows rows_;
+  std::uint64_t commit_version_ = 0;
+  std::set<store::OperationId> announced_;  // by the last Requests, and still without their fact
+  std::set<store::OperationId> in_flight_;
+  std::map<store::OperationId, store::Transaction> received_;
+  OwnershipEmitter emitter_;
+};
+
+}  // namespace
+
+tl::expected<Projector, std::string> Projector::Open(std::vector<RecordFile> files) {
+  Projector projector;
+  for (RecordFile& file : files) {
+    const std::string name = file.name;
+    if (const std::string problem = projector.Add(std::move(file)); !problem.empty()) {
+      return tl::make_unexpected(name + ": " + problem);
+    }
+  }
+  if (projector.sources_.empty()) return tl::make_unexpected("there are no records");
+  std::stable_sort(projector.sources_.begin(), projector.sources_.end(),
+                   [](const Source& a, const Source& b) { return a.start_ns < b.start_ns; });
+  std::map<std::string, std::uint64_t> processes;
+  for (Source& source : projector.sources_) source.process.second = ++processes[source.process.first];
+  return projector;
+}
+
+std::string Projector::Add(RecordFile file) {
+  wire::RecordReader reader(file.bytes);
+  const auto first = reader.Next();
+  if (!first) return first.error();
+  if (!first->has_value()) return "";  // its process died before it did anything
+  const auto* start = std::get_if<wire::RecordStart>(&(*first)->body);
+  if (start == nullptr) return "the first record is missing";
+  if (std::string problem = wire::CheckCluster(start->cluster); !problem.empty()) return problem;
+  if (sources_.empty()) {
+    run_ = *start;
+  } else if (const std::string difference = DifferenceOf(run_, *start); !difference.empty()) {
+    return "the file " + difference + " " + sources_.front().file.name;
+  }
+  while (start->node.empty()) {
+    const auto record = reader.Next();
+    if (!record) return record.error();
+    if (!record->has_value()) break;
+    if (const auto* commit = std::get_if<store::CommitRecord>(&(*record)->body)) committed_.insert(commit->operation);
+  }
+  sources_.push_back({std::move(file), (*first)->time_ns, {start->node, 0}});
+  return "";
+}
+
+trace::Header Projector::header() const {
+  trace::Header header =
+      OwnershipHeader({run_.cluster.members, run_.cluster.actors}, run_.capacity, run_.ttl_ms, run_.rho_per_thousand);
+  header.run = run_.cluster.id;
+  header.nodes.push_back(kCommitsTag.first);
+  header.specs.push_back({kStoreWitnessSpec, ""});
+  return header;
+}
+
+tl::expected<std::uint64_t, std::string> Projector::Project(EventSink& sink) const {
+  std::vector<wire::RecordReader> readers;
+  // The next record of each source. The records of one step have one time, so the index keeps them together.
+  std::map<std::pair<std::int64_t, std::size_t>, wire::Record> next;
+  const auto advance = [&](std::size_t index, std::int64_t from_ns) -> std::string {
+    auto record = readers[index].Next();
+    if (!record) return record.error();
+    if (!record->has_value()) return "";
+    const std::int64_t time_ns = (*record)->time_ns;
+    if (time_ns < from_ns) return "the time of a record is earlier than that of the one before";
+    next.emplace(std::pair(time_ns, index), std::move(**record));
+    return "";
+  };
+  for (std::size_t index = 0; index < sources_.size(); ++index) {
+    readers.emplace_back(sources_[index].file.bytes);
+    if (const std::string problem = advance(index, 0); !problem.empty()) {
+      return tl::make_unexpected(sources_[index].file.name + ": " + problem);
+    }
+  }
+  Replay replay(run_.cluster, committed_, sink);
+  while (!next.empty()) {
+    const auto first = next.extract(next.begin());
+    const auto [time_ns, index] = first.key();
+    std::string problem = replay.Apply(sources_[index].process, first.mapped());
+    if (problem.empty()) problem = advance(index, time_ns);
+    if (!problem.empty()) return tl::make_unexpected(sources_[index].file.name + ": " + problem);
+  }
+  return replay.events();
+}
+
+}  // namespace kelpie::node

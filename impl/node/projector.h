@@ -1,0 +1,54 @@
+// Turns the raw records of a run into its trace (docs/adr/0017-traces-of-real-processes.md).
+//
+//   const auto projector = Projector::Open(std::move(files));
+//   RunDirectory directory(options, projector->header());
+//   const auto events = projector->Project(directory);
+//
+// The projector merges the records by time, rebuilds the rows from the store's commits, and drives OwnershipEmitter as
+// the simulator does. It repeats no guard of a specification and does not know which bug is planted. Records that are
+// damaged, incomplete or of different runs are an error that names the file.
+// Memory: the files, and O(commits).
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <string>
+#include <tl/expected.hpp>
+#include <vector>
+
+#include "impl/node/event_sink.h"
+#include "impl/node/event_writer.h"
+#include "impl/wire/record.h"
+
+namespace kelpie::node {
+
+struct RecordFile {
+  std::string name;  // for messages
+  std::string bytes;
+};
+
+class Projector {
+ public:
+  // Requires: the files are all that the run's processes and its store wrote, since the store was created.
+  [[nodiscard]] static tl::expected<Projector, std::string> Open(std::vector<RecordFile> files);
+
+  [[nodiscard]] trace::Header header() const;
+  // Returns the number of events.
+  [[nodiscard]] tl::expected<std::uint64_t, std::string> Project(EventSink& sink) const;
+
+ private:
+  struct Source {
+    RecordFile file;
+    std::int64_t start_ns = 0;
+    Tag process;  // the processes of a node count from 1; no node: the store or the simulator
+  };
+
+  Projector() = default;
+  [[nodiscard]] std::string Add(RecordFile file);
+
+  std::vector<Source> sources_;  // in the order of their start
+  wire::RecordStart run_;
+  std::set<store::OperationId> committed_;
+};
+
+}  // namespace kelpie::node

@@ -1,0 +1,88 @@
+// The messages between the processes of a cluster and their clients, and their encoding (wire.proto).
+//
+//   const std::string bytes = Encode({.cluster = "c1", .body = CallRequest{"a1"}});
+//   const tl::expected<Envelope, std::string> envelope = Decode(bytes);
+//
+// Decode accepts any bytes: it returns an envelope or says what is wrong. It checks the form only, and not whether the
+// names in a message exist.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <tl/expected.hpp>
+#include <variant>
+#include <vector>
+
+#include "impl/env/env.h"
+#include "impl/machines/migration/migration_types.h"
+#include "impl/store/transaction.h"
+
+namespace kelpie::wire {
+
+inline constexpr std::uint32_t kProtocolVersion = 1;
+
+// What all nodes of a cluster agree on. It is fixed when the cluster is founded.
+struct Cluster {
+  std::string id;
+  std::vector<std::string> members;  // the nodes that may join
+  std::vector<std::string> actors;
+  friend bool operator==(const Cluster&, const Cluster&) = default;
+};
+
+// The only request that needs no cluster id.
+struct DescribeRequest {};
+
+struct Description {
+  Cluster cluster;
+  std::string node;
+  std::string store_address;  // empty: this node has the store
+};
+
+// Adds one to the actor's count. It gets no reply if the node does not know the outcome.
+struct CallRequest {
+  std::string actor;
+};
+
+struct CallReply {
+  bool is_committed = false;  // false: the call was not executed and never will be
+  std::uint64_t count = 0;    // after this call
+};
+
+// To the primary. The acknowledgement says that it arrived, and the store shows what became of it.
+struct MoveRequest {
+  std::string actor;
+  std::string target;
+};
+
+// The node shall hand over its actors and leave the cluster, or join it again. Acknowledged like a move.
+struct DrainRequest {
+  bool is_undone = false;
+};
+
+struct Acknowledgement {};
+
+// The last message of a connection: the receiver did not act on a message, and reads no further ones.
+struct Rejection {
+  std::string reason;
+};
+
+using Body = std::variant<store::Transaction, store::TransactionReply, store::ReadRequest, store::ReadReply,
+                          machines::MigrationOrder, DescribeRequest, Description, CallRequest, CallReply, MoveRequest,
+                          DrainRequest, Acknowledgement, Rejection>;
+
+struct Envelope {
+  std::string cluster;
+  std::uint64_t request = 0;  // chosen by a client, and repeated in the reply
+  Body body;
+};
+
+[[nodiscard]] std::string Encode(const Envelope& envelope);
+[[nodiscard]] tl::expected<Envelope, std::string> Decode(std::string_view bytes);
+
+// Requires: the message is one that the state machines of a node or the store send.
+[[nodiscard]] Body BodyOf(const env::Message& message);
+// Null for the requests of clients and their replies.
+[[nodiscard]] env::MessagePtr MessageOf(Body body);
+
+}  // namespace kelpie::wire

@@ -1,0 +1,194 @@
+#include "impl/wire/record.h"
+
+#include <isa-l/crc.h>
+
+#include <limits>
+
+#include "impl/wire/store_proto.h"
+
+namespace kelpie::wire {
+namespace {
+
+constexpr std::size_t kFrameHeaderBytes = 12;
+
+void AppendWord(std::uint32_t word, std::string& bytes) {
+  for (unsigned shift = 0; shift < 32; shift += 8) bytes += static_cast<char>((word >> shift) & 0xFFU);
+}
+
+std::uint32_t WordAt(std::string_view bytes, std::size_t offset) {
+  std::uint32_t word = 0;
+  for (unsigned i = 0; i < 4; ++i) word |= std::uint32_t{static_cast<unsigned char>(bytes[offset + i])} << (8 * i);
+  return word;
+}
+
+std::uint32_t ChecksumOf(std::string_view bytes) {
+  // ISA-L only reads the bytes, but its signature lacks the const.
+  auto* data = reinterpret_cast<unsigned char*>(const_cast<char*>(bytes.data()));
+  return ~crc32_iscsi(data, static_cast<int>(bytes.size()), ~0U);
+}
+
+struct RecordEncoder {
+  proto::Record& out;
+
+  void operator()(const RecordStart& body) const {
+    proto::RecordStart& start = *out.mutable_start();
+    start.set_format(kRecordFormat);
+    start.set_clock(body.clock);
+    ToProto(body.cluster, *start.mutable_cluster());
+    start.set_node(body.node);
+    start.set_capacity(body.capacity);
+    start.set_ttl_ms(body.ttl_ms);
+    start.set_rho_per_thousand(body.rho_per_thousand);
+  }
+  void operator()(const Requests& body) const {
+    proto::Requests& requests = *out.mutable_requests();
+    for (const store::Transaction& transaction : body.transactions) ToProto(transaction, *requests.add_transactions());
+  }
+  void operator()(const store::TransactionReply& body) const { ToProto(body, *out.mutable_reply()); }
+  void operator()(const machines::MembershipFact& body) const {
+    proto::MembershipFact& fact = *out.mutable_membership_fact();
+    fact.set_kind(NumberOf(body.kind));
+    ToProto(body.operation, *fact.mutable_operation());
+    fact.set_outcome(NumberOf(body.outcome));
+    fact.set_peer(body.peer);
+    fact.set_version(body.version);
+    fact.set_reading_ms(body.reading_ms);
+    fact.set_term(body.term);
+    fact.set_view_number(body.view.number);
+    for (const std::string& member : body.view.members) fact.add_view_members(member);
+    fact.set_request_action(NumberOf(body.request.action));
+    fact.set_request_sent_at_ms(body.request.sent_at_ms);
+    fact.set_request_term(body.request.term);
+    fact.set_request_subject(body.request.subject);
+    fact.set_request_version(body.request.version);
+    fact.set_request_from(body.request.from);
+    for (const std::string& member : body.request.members) fact.add_request_members(member);
+  }
+  void operator()(const machines::MigrationFact& body) const {
+    proto::MigrationFact& fact = *out.mutable_migration_fact();
+    fact.set_kind(NumberOf(body.kind));
+    ToProto(body.operation, *fact.mutable_operation());
+    fact.set_outcome(NumberOf(body.outcome));
+    fact.set_actor(body.actor);
+    fact.set_is_active(body.activation.is_active);
+    fact.set_token(body.activation.token);
+    fact.set_version(body.activation.version);
+    fact.set_request_action(NumberOf(body.request.action));
+    fact.set_request_actor(body.request.actor);
+    fact.set_request_target(body.request.target);
+    fact.set_request_token(body.request.token);
+    fact.set_request_id(body.request.id);
+    fact.set_request_term(body.request.term);
+  }
+  void operator()(const Received& body) const { ToProto(body.transaction, *out.mutable_received()); }
+  void operator()(const store::CommitRecord& body) const {
+    proto::Commit& commit = *out.mutable_commit();
+    commit.set_commit_version(body.commit_version);
+    ToProto(body.operation, *commit.mutable_operation());
+    ToProto(body.versions, *commit.mutable_versions());
+  }
+  void operator()(const Clocks& body) const {
+    out.mutable_clocks()->mutable_readings_us()->Assign(body.readings_us.begin(), body.readings_us.end());
+  }
+};
+
+RecordStart StartOf(const proto::RecordStart& start) {
+  if (start.format() != kRecordFormat) {
+    throw MalformedError("the records have format " + std::to_string(start.format()) +
+                         ", and this program reads format " + std::to_string(kRecordFormat));
+  }
+  return {start.clock(),  FromProto(start.cluster()), start.node(), start.capacity(),
+          start.ttl_ms(), start.rho_per_thousand()};
+}
+
+machines::MembershipFact FactOf(const proto::MembershipFact& fact) {
+  return {.kind = EnumOf(fact.kind(), machines::MembershipFactKind::kReadView),
+          .operation = FromProto(fact.operation()),
+          .request = {.action = EnumOf(fact.request_action(), machines::MembershipAction::kDrain),
+                      .sent_at_ms = fact.request_sent_at_ms(),
+                      .term = fact.request_term(),
+                      .subject = fact.request_subject(),
+                      .version = fact.request_version(),
+                      .from = fact.request_from(),
+                      .members = {fact.request_members().begin(), fact.request_members().end()}},
+          .outcome = EnumOf(fact.outcome(), store::Outcome::kUnknown),
+          .peer = fact.peer(),
+          .version = fact.version(),
+          .reading_ms = fact.reading_ms(),
+          .term = fact.term(),
+          .view = {fact.view_number(), {fact.view_members().begin(), fact.view_members().end()}}};
+}
+
+machines::MigrationFact FactOf(const proto::MigrationFact& fact) {
+  return {.kind = EnumOf(fact.kind(), machines::MigrationFactKind::kFenced),
+          .operation = FromProto(fact.operation()),
+          .request = {.action = EnumOf(fact.request_action(), machines::MigrationAction::kReleaseActor),
+                      .actor = fact.request_actor(),
+                      .target = fact.request_target(),
+                      .token = fact.request_token(),
+                      .id = fact.request_id(),
+                      .term = fact.request_term()},
+          .outcome = EnumOf(fact.outcome(), store::Outcome::kUnknown),
+          .actor = fact.actor(),
+          .activation = {fact.is_active(), fact.token(), fact.version()}};
+}
+
+RecordBody DecodeRecord(const proto::Record& in) {
+  switch (in.body_case()) {
+    case proto::Record::kStart: return StartOf(in.start());
+    case proto::Record::kRequests: {
+      Requests requests;
+      for (const proto::Transaction& one : in.requests().transactions())
+        requests.transactions.push_back(FromProto(one));
+      return requests;
+    }
+    case proto::Record::kReply: return FromProto(in.reply());
+    case proto::Record::kMembershipFact: return FactOf(in.membership_fact());
+    case proto::Record::kMigrationFact: return FactOf(in.migration_fact());
+    case proto::Record::kReceived: return Received{FromProto(in.received())};
+    case proto::Record::kCommit: {
+      const proto::Commit& commit = in.commit();
+      return store::CommitRecord{commit.commit_version(), FromProto(commit.operation()), VersionsOf(commit.versions())};
+    }
+    case proto::Record::kClocks: return Clocks{{in.clocks().readings_us().begin(), in.clocks().readings_us().end()}};
+    case proto::Record::BODY_NOT_SET: break;
+  }
+  throw MalformedError("the record is of no known kind");
+}
+
+}  // namespace
+
+void AppendRecord(const Record& record, std::string& bytes) {
+  proto::Record out;
+  out.set_time_ns(record.time_ns);
+  std::visit(RecordEncoder{out}, record.body);
+  const std::string payload = out.SerializeAsString();
+  const auto size = static_cast<std::uint32_t>(payload.size());
+  for (const std::uint32_t word : {size, ~size, ChecksumOf(payload)}) AppendWord(word, bytes);
+  bytes += payload;
+}
+
+tl::expected<std::optional<Record>, std::string> RecordReader::Next() {
+  const auto fail = [this](const std::string& problem) {
+    return tl::make_unexpected("byte " + std::to_string(offset_) + ": " + problem);
+  };
+  const std::string_view rest = bytes_.substr(offset_);
+  if (rest.size() < kFrameHeaderBytes) return std::nullopt;
+  const std::uint32_t size = WordAt(rest, 0);
+  if (WordAt(rest, 4) != ~size || size > std::numeric_limits<int>::max()) return fail("the record's size is damaged");
+  if (rest.size() - kFrameHeaderBytes < size) return std::nullopt;
+  const std::string_view payload = rest.substr(kFrameHeaderBytes, size);
+  proto::Record in;
+  if (WordAt(rest, 8) != ChecksumOf(payload) || !in.ParseFromArray(payload.data(), static_cast<int>(size))) {
+    return fail("the record is damaged");
+  }
+  try {
+    Record record{in.time_ns(), DecodeRecord(in)};
+    offset_ += kFrameHeaderBytes + size;
+    return record;
+  } catch (const MalformedError& error) {
+    return fail(error.what());
+  }
+}
+
+}  // namespace kelpie::wire
