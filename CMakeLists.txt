@@ -22,6 +22,7 @@ endif()
 option(KELPIE_WERROR "Treat warnings as errors" ON)
 option(KELPIE_TESTS "Build the tests" ON)
 option(KELPIE_BENCH "Build the benchmarks" ON)
+option(KELPIE_NODE "Build the real node, which needs gRPC and RocksDB; the tests always build it" OFF)
 option(KELPIE_FUZZ "Link the harnesses of tests/fuzz with libFuzzer; needs clang" OFF)
 set(KELPIE_SANITIZE "" CACHE STRING "Sanitizers for all our code, e.g. address,undefined or thread")
 

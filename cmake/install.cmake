@@ -2,6 +2,9 @@
 # every part finds the others from its own location, so an installation can be moved.
 
 set(kelpie_programs kelpie-checker kelpie-trace kelpie-simulate kelpie-wal)
+if(TARGET kelpie-node)
+  list(APPEND kelpie_programs kelpie-node)
+endif()
 set(kelpie_command_dir ${PROJECT_BINARY_DIR}/command)
 
 # The programs of a build tree find the shipped specifications as installed ones do: under share/.

@@ -16,6 +16,13 @@ verbs=(
   'demo|demo.sh|check simulated clusters and catch the bugs planted in them'
   'simulate|kelpie-simulate|record a deterministic run of the reference cluster'
   'wal|kelpie-wal|verify, print and repair the write-ahead log of a stopped node'
+  'node|kelpie-node node|run a node of the reference cluster'
+  'call|kelpie-node call|call an actor of a running cluster'
+  'status|kelpie-node status|print the members and actors of a running cluster'
+  'move|kelpie-node move|migrate an actor to another node'
+  'drain|kelpie-node drain|move all actors off a node, and let it leave'
+  'project|kelpie-node project|turn the records of real nodes into a trace'
+  'torture|kelpie-node torture|run real nodes under faults, and check the run'
   'completion|completion|print the completion script for bash, zsh or fish'
 )
 

@@ -8,6 +8,9 @@ programs=$1 version=$2 out=$3 name=kelpie
 # shellcheck source=/dev/null
 source "$here/dispatch.sh"
 
+# The node is an optional part of the build.
+if [ ! -x "$programs/kelpie-node" ]; then mapfile -t verbs < <(printf '%s\n' "${verbs[@]}" | grep -vF '|kelpie-node '); fi
+
 run_program() {
   [[ $1 != *.sh ]] || programs=$here
   exec "$programs/$1" "${@:2}"

@@ -11,7 +11,10 @@ programs=${self%/*}/../libexec/kelpie
 source "$programs/dispatch.sh" || exit 70
 
 run_program() {
-  if [ ! -x "$programs/$1" ]; then
+  if [ "$1" = kelpie-node ] && [ ! -x "$programs/$1" ]; then
+    echo "kelpie: this installation has no node; configure the build with -DKELPIE_NODE=ON" >&2
+    exit 3
+  elif [ ! -x "$programs/$1" ]; then
     echo "kelpie: the installation is incomplete: $programs/$1 is missing" >&2
     exit 70
   fi

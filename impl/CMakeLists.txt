@@ -73,3 +73,26 @@ add_executable(kelpie-simulate main/kelpie_simulate_main.cpp)
 target_link_libraries(kelpie-simulate PRIVATE kelpie_impl_main kelpie_warnings)
 add_executable(kelpie-wal main/kelpie_wal_main.cpp)
 target_link_libraries(kelpie-wal PRIVATE kelpie_impl_main kelpie_warnings)
+
+# The real node is a program of its own, so that no other one needs gRPC or RocksDB.
+if(KELPIE_NODE OR KELPIE_TESTS)
+  find_path(GRPC_INCLUDE_DIR grpcpp/grpcpp.h REQUIRED)
+  # gRPC's own CMake package needs the protoc plugins, which the generic API does without.
+  foreach(library grpc++ grpc gpr absl_synchronization)
+    find_library(GRPC_LIBRARY_${library} ${library} REQUIRED)
+    list(APPEND kelpie_grpc_libraries ${GRPC_LIBRARY_${library}})
+  endforeach()
+  kelpie_room(impl/rpc SOURCES address.cpp transport.cpp LINKS ${kelpie_grpc_libraries} Threads::Threads)
+  target_include_directories(kelpie_impl_rpc SYSTEM PRIVATE ${GRPC_INCLUDE_DIR})
+  kelpie_room(impl/server
+    SOURCES posix.cpp event_log.cpp data_directory.cpp record_files.cpp store_service.cpp peer_links.cpp node_loop.cpp
+            client.cpp cluster_client.cpp node_startup.cpp node_server.cpp node_verb.cpp client_verbs.cpp
+            project_verb.cpp tls_options.cpp
+    DEPENDS impl/rpc impl/main impl/node impl/wire impl/rocks impl/machines impl/sim trace/options trace/io trace/file)
+  kelpie_room(impl/torture
+    SOURCES proxy.cpp child_process.cpp history.cpp local_cluster.cpp workload.cpp nemesis.cpp torture_run.cpp
+            torture_verb.cpp
+    DEPENDS impl/server impl/main impl/sim trace/options trace/file)
+  add_executable(kelpie-node torture/kelpie_node_main.cpp)
+  target_link_libraries(kelpie-node PRIVATE kelpie_impl_torture kelpie_warnings)
+endif()

@@ -5,7 +5,7 @@
 //   env.WakeAt(now.reading_ms + 300);             // on the own clock
 //
 // A machine never sees true time, another node's clock, a thread, a socket or a file. The
-// simulated world (impl/sim) and the real one (a later room) implement this interface; a
+// simulated world (impl/sim) and the real one (impl/server) implement this interface; a
 // machine itself is handed a Moment with every input and returns what it wants done, so it
 // stays a pure step function.
 #pragma once

@@ -182,6 +182,26 @@ TransactionReply RocksStore::Commit(const Transaction& transaction) {
   return std::move(mine->reply);
 }
 
+std::vector<TransactionReply> RocksStore::CommitAll(const std::vector<Transaction>& transactions) {
+  Taken mine;
+  for (const Transaction& transaction : transactions) {
+    mine.push_back(std::make_shared<Waiting>());
+    mine.back()->transaction = &transaction;
+    mine.back()->reply.operation = transaction.operation;
+  }
+  {
+    const std::lock_guard lock(mutex_);
+    waiting_.insert(waiting_.end(), mine.begin(), mine.end());
+  }
+  work_.notify_one();
+  std::vector<TransactionReply> replies;
+  for (const auto& one : mine) {
+    one->is_done.wait(0);
+    replies.push_back(std::move(one->reply));
+  }
+  return replies;
+}
+
 ReadReply RocksStore::Read(const ReadRequest& request) {
   ReadReply reply{.operation = request.operation, .outcome = Outcome::kFailed};
   if (request.keys.size() > options_.limits.operations_max || !failure().empty()) return reply;

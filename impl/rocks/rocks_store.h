@@ -90,6 +90,9 @@ class RocksStore final : public Store {
   ReadReply Read(const ReadRequest& request) override;
   RangeReply ReadRange(const RangeRequest& request) override;
 
+  // Like a Commit of each, in this order, but they share their syncs.
+  [[nodiscard]] std::vector<TransactionReply> CommitAll(const std::vector<Transaction>& transactions);
+
   // What was told up to this place is not told again. Without it the records of commits are kept for ever. Empty, or
   // why not.
   [[nodiscard]] std::string ForgetCommits(std::uint64_t up_to);

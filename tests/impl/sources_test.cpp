@@ -48,7 +48,8 @@ TEST(SourcesTest, BugsAreReadInMachinesOnly) {
     }
     const bool is_cluster = source.path.starts_with("cluster/") && source.path.find("cluster.", 8) != std::string::npos;
     const bool may_name = source.path.starts_with("machines/") || is_cluster ||
-                          source.path.starts_with("main/system.") || source.path == "main/simulate_verb.cpp";
+                          source.path.starts_with("main/system.") || source.path == "main/simulate_verb.cpp" ||
+                          source.path.starts_with("server/") || source.path.starts_with("torture/");
     for (const std::string& line : source.lines) {
       const bool names = line.find("Bug") != std::string::npos || line.find("bug") != std::string::npos;
       const bool in_comment = line.find("//") != std::string::npos;
@@ -81,6 +82,10 @@ TEST(SourcesTest, NothingDependsOnChanceOrPlatform) {
   // What works in real time has threads, and looks many rows up; their order is nothing that it tells.
   const std::vector<std::string> allowed = {"std::thread", "<mutex>", "unordered_"};
   for (const Source& source : Sources()) {
+    // The simulator links none of these.
+    if (source.path.starts_with("rpc/") || source.path.starts_with("server/") || source.path.starts_with("torture/")) {
+      continue;
+    }
     const bool is_of_the_real_world = source.path.starts_with("rocks/") || source.path.starts_with("wal/") ||
                                       source.path.starts_with("main/store_recording");
     for (const std::string& line : source.lines) {

@@ -102,7 +102,7 @@ completes() {
 }
 
 test_command() {
-  local verb option
+  local verb option node_verbs=(node call status move drain project torture)
   expect 0 '^kelpie [0-9]+\.[0-9]+\.[0-9]+$' kelpie --version
   expect 3 "no verb 'test'" kelpie test
   expect 3 "no verb 'nothing'" kelpie help nothing
@@ -111,8 +111,18 @@ test_command() {
   expect 1 'FAILED: the bug no_fencing was not caught' kelpie demo --bug no_fencing --steps 5 --out short
   expect 0 'Not caught' cat short/report.html
 
+  if [ "$variant" = clone ]; then
+    node_verbs=()
+    expect 3 'this installation has no node' kelpie node
+  else
+    expect 3 'is not an address' kelpie node --listen 7400
+    # It finds the node and the checker, and then has no time for the cluster.
+    expect 2 '^stall: waited 1 ms' kelpie torture --wait-ms 1 --out tortured
+  fi
+
   gzip -dc "$prefix/share/man/man1/kelpie.1.gz" | sed 's/\\-/-/g' >manual
-  for verb in check init recheck explore parse trace 'trace cat' diff demo simulate wal 'wal repair' completion; do
+  for verb in check init recheck explore parse trace 'trace cat' diff demo simulate wal 'wal repair' completion \
+    "${node_verbs[@]}"; do
     # shellcheck disable=SC2086  # a verb may be two words
     expect 0 Usage kelpie help $verb
     sed -n "/^\.SH KELPIE ${verb^^}\$/,/^\.SH/p" manual >section

@@ -46,7 +46,7 @@ case $variant in
     git clone -q "file://$work/repository" clone
     read -ra demo <<<"${KELPIE_DEMO_OPTIONS:-}"
     cmake -S clone -B clone/build/release -G Ninja -DKELPIE_TESTS=OFF -DKELPIE_BENCH=OFF
-    if grep -iE '^(rocksdb|gtest|benchmark)_' clone/build/release/CMakeCache.txt; then
+    if grep -iE '^(rocksdb|grpc|gtest|benchmark)_' clone/build/release/CMakeCache.txt; then
       echo "FAILED: a build without tests looks for their libraries"
       exit 1
     fi

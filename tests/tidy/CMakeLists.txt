@@ -11,10 +11,12 @@ kelpie_test(tidy_test
 
 # The examples of the README and of docs, and the demo itself, run as a reader would run them.
 kelpie_test(docs_test ALONE SOURCES docs_test.cpp LABELS tidy)
-add_dependencies(docs_test kelpie-checker kelpie-trace kelpie-simulate kelpie-wal)
+add_dependencies(docs_test kelpie-checker kelpie-trace kelpie-simulate kelpie-wal kelpie-node)
 add_test(NAME demo COMMAND bash ${PROJECT_SOURCE_DIR}/command/demo.sh --out ${CMAKE_BINARY_DIR}/demo)
 set_tests_properties(demo PROPERTIES LABELS demo TIMEOUT 300
   ENVIRONMENT "KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};KELPIE_SPECS=${PROJECT_SOURCE_DIR}/tla/specs")
 
-add_test(NAME checker_libraries COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/checker_libraries.sh $<TARGET_FILE:kelpie-checker>)
-set_tests_properties(checker_libraries PROPERTIES LABELS tidy)
+foreach(program checker simulate)
+  add_test(NAME ${program}_libraries COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/checker_libraries.sh $<TARGET_FILE:kelpie-${program}>)
+  set_tests_properties(${program}_libraries PROPERTIES LABELS tidy)
+endforeach()

@@ -1,0 +1,362 @@
+#include "impl/rpc/transport.h"
+
+#include <grpc/support/log.h>
+#include <grpcpp/create_channel.h>
+#include <grpcpp/generic/async_generic_service.h>
+#include <grpcpp/generic/generic_stub.h>
+#include <grpcpp/security/credentials.h>
+#include <grpcpp/security/server_credentials.h>
+#include <grpcpp/server.h>
+#include <grpcpp/server_builder.h>
+
+#include <condition_variable>
+#include <deque>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <string_view>
+#include <thread>
+#include <utility>
+
+#include "impl/rpc/address.h"
+
+namespace kelpie::rpc {
+namespace {
+
+constexpr const char* kMethod = "/kelpie.wire.Node/Exchange";
+
+constexpr int kKeepaliveMs = 15'000;  // a connection breaks when a ping after so long is unanswered for so long
+
+struct HandshakeListener {
+  std::mutex mutex;
+  std::function<void(const std::string&)> handler;
+};
+
+// It is never destroyed, because gRPC's threads may log while the process exits.
+HandshakeListener& TheHandshakeListener() {
+  static auto* const listener = new HandshakeListener();
+  return *listener;
+}
+
+// gRPC reports a failed handshake only in its log. The callers report all other failures in their own words.
+void FilterLog(gpr_log_func_args* line) {
+  if (!std::string_view(line->message).starts_with("Handshake failed")) return;
+  HandshakeListener& listener = TheHandshakeListener();
+  const std::lock_guard lock(listener.mutex);
+  if (listener.handler) listener.handler(line->message);
+}
+
+std::shared_ptr<grpc::ServerCredentials> ServerCredentialsOf(const std::optional<Tls>& tls) {
+  if (!tls) return grpc::InsecureServerCredentials();
+  grpc::SslServerCredentialsOptions options(GRPC_SSL_REQUEST_AND_REQUIRE_CLIENT_CERTIFICATE_AND_VERIFY);
+  options.pem_root_certs = tls->authority;
+  options.pem_key_cert_pairs.push_back({tls->key, tls->certificate});
+  return grpc::SslServerCredentials(options);
+}
+
+std::shared_ptr<grpc::Channel> ChannelTo(const std::string& address, const std::optional<Tls>& tls) {
+  grpc::ChannelArguments arguments;
+  arguments.SetInt(GRPC_ARG_ENABLE_RETRIES, 0);  // the protocols assume that no request reaches the store twice
+  arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, 0);
+  arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);  // a new connection does not wait for an old back-off
+  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, kKeepaliveMs);
+  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kKeepaliveMs);
+  arguments.SetMaxReceiveMessageSize(static_cast<int>(kMessageBytesMax));
+  return grpc::CreateCustomChannel(
+      (address.starts_with('[') ? "ipv6:" : "ipv4:") + address,
+      tls ? grpc::SslCredentials({tls->authority, tls->key, tls->certificate}) : grpc::InsecureChannelCredentials(),
+      arguments);
+}
+
+}  // namespace
+
+enum class Operation : std::uint8_t { kStart, kRead, kWrite, kFinish };
+
+class Stream;
+
+// What the completion queue hands back.
+struct Completion {
+  Stream* stream;
+  Operation operation;
+};
+
+// One side of a connection. It has at most one operation of each kind in flight, and must outlive them.
+class Stream {
+ public:
+  explicit Stream(Connection connection) : connection_(connection) {}
+  virtual ~Stream() = default;
+
+  [[nodiscard]] Connection connection() const { return connection_; }
+  [[nodiscard]] bool is_open() const { return is_started_ && !is_closing_; }
+  [[nodiscard]] bool is_done() const { return is_finishing_ && in_flight_ == 0; }
+
+  void Send(std::string message) {
+    if (is_closing_ || queued_bytes_ + message.size() > kSendQueueBytesMax) return;
+    queued_bytes_ += message.size();
+    queue_.push_back(std::move(message));
+    Proceed();
+  }
+
+  void Close() {
+    is_closing_ = true;
+    if (!connection_.is_inbound) Abort();
+    Proceed();
+  }
+
+  void Abort() {
+    is_closing_ = true;
+    queue_.clear();
+    if (is_started_ || !connection_.is_inbound) Cancel();
+  }
+
+  // Returns the message of a read. The caller goes on with ReadNext and Proceed.
+  std::optional<std::string> Complete(Operation operation, bool is_ok) {
+    --in_flight_;
+    if (operation == Operation::kWrite) is_writing_ = false;
+    if (operation == Operation::kStart) {
+      is_started_ = is_ok || !connection_.is_inbound;
+      is_finishing_ = !is_started_;  // the server has shut down, and there is no call to finish
+    }
+    if (!is_ok || operation == Operation::kFinish) Abort();
+    if (operation != Operation::kRead || !is_open()) return std::nullopt;
+    grpc::Slice slice;
+    if (!incoming_.DumpToSingleSlice(&slice).ok()) return "";
+    return std::string(slice.begin(), slice.end());
+  }
+
+  void ReadNext() {
+    if (is_open()) Read(&incoming_, Begin(Operation::kRead));
+  }
+
+  void Proceed() {
+    if (!is_started_ || is_writing_ || is_finishing_) return;
+    if (!queue_.empty()) {
+      const grpc::Slice slice(queue_.front());
+      queued_bytes_ -= slice.size();
+      queue_.pop_front();
+      is_writing_ = true;
+      Write(grpc::ByteBuffer(&slice, 1), Begin(Operation::kWrite));
+    } else if (is_closing_) {
+      is_finishing_ = true;
+      Finish(Begin(Operation::kFinish));
+    }
+  }
+
+ protected:
+  void* Begin(Operation operation) {
+    ++in_flight_;
+    return &completions_[static_cast<std::size_t>(operation)];
+  }
+
+ private:
+  virtual void Read(grpc::ByteBuffer* buffer, void* tag) = 0;
+  virtual void Write(const grpc::ByteBuffer& buffer, void* tag) = 0;
+  virtual void Finish(void* tag) = 0;
+  virtual void Cancel() = 0;
+
+  Connection connection_;
+  Completion completions_[4] = {
+      {this, Operation::kStart}, {this, Operation::kRead}, {this, Operation::kWrite}, {this, Operation::kFinish}};
+  int in_flight_ = 0;
+  bool is_started_ = false;
+  bool is_writing_ = false;
+  bool is_closing_ = false;
+  bool is_finishing_ = false;
+  grpc::ByteBuffer incoming_;
+  std::deque<std::string> queue_;
+  std::size_t queued_bytes_ = 0;
+};
+
+class InboundStream final : public Stream {
+ public:
+  InboundStream(std::uint64_t id, grpc::AsyncGenericService& service, grpc::ServerCompletionQueue& queue)
+      : Stream({id, true}) {
+    service.RequestCall(&context_, &stream_, &queue, &queue, Begin(Operation::kStart));
+  }
+
+  [[nodiscard]] bool has_known_method() const { return context_.method() == kMethod; }
+
+ private:
+  void Read(grpc::ByteBuffer* buffer, void* tag) override { stream_.Read(buffer, tag); }
+  void Write(const grpc::ByteBuffer& buffer, void* tag) override { stream_.Write(buffer, tag); }
+  void Finish(void* tag) override {
+    stream_.Finish({has_known_method() ? grpc::StatusCode::UNAVAILABLE : grpc::StatusCode::UNIMPLEMENTED, ""}, tag);
+  }
+  void Cancel() override { context_.TryCancel(); }
+
+  grpc::GenericServerContext context_;
+  grpc::GenericServerAsyncReaderWriter stream_{&context_};
+};
+
+class OutboundStream final : public Stream {
+ public:
+  OutboundStream(std::uint64_t id, const std::shared_ptr<grpc::Channel>& channel, grpc::CompletionQueue& queue)
+      : Stream({id, false}), stub_(channel), stream_(stub_.PrepareCall(&context_, kMethod, &queue)) {
+    stream_->StartCall(Begin(Operation::kStart));
+  }
+
+ private:
+  void Read(grpc::ByteBuffer* buffer, void* tag) override { stream_->Read(buffer, tag); }
+  void Write(const grpc::ByteBuffer& buffer, void* tag) override { stream_->Write(buffer, tag); }
+  void Finish(void* tag) override { stream_->Finish(&status_, tag); }
+  void Cancel() override { context_.TryCancel(); }
+
+  grpc::GenericStub stub_;
+  grpc::ClientContext context_;
+  std::unique_ptr<grpc::GenericClientAsyncReaderWriter> stream_;
+  grpc::Status status_;
+};
+
+class Transport::Impl {
+ public:
+  Impl(TransportHandlers handlers, std::optional<Tls> tls) : handlers_(std::move(handlers)), tls_(std::move(tls)) {
+    static std::once_flag is_filtered;
+    std::call_once(is_filtered, [] {
+      gpr_set_log_function(FilterLog);
+      gpr_set_log_verbosity(GPR_LOG_SEVERITY_INFO);
+    });
+    queue_ = builder_.AddCompletionQueue();
+    thread_ = std::thread([this] { Poll(); });
+  }
+
+  void Shutdown() {
+    std::unique_lock lock(mutex_);
+    is_ending_ = true;
+    for (auto& [id, stream] : streams_) {
+      stream->Abort();
+      stream->Proceed();
+    }
+    lock.unlock();
+    if (server_) server_->Shutdown(gpr_now(GPR_CLOCK_MONOTONIC));
+    lock.lock();
+    stream_ended_.wait(lock, [this] { return streams_.empty(); });
+    lock.unlock();
+    queue_->Shutdown();
+    thread_.join();
+  }
+
+  tl::expected<std::string, std::string> Listen(const std::string& address) {
+    int port = 0;
+    builder_.AddListeningPort(address, ServerCredentialsOf(tls_), &port);
+    builder_.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIME_MS, kKeepaliveMs);
+    builder_.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kKeepaliveMs);
+    builder_.AddChannelArgument(GRPC_ARG_HTTP2_MIN_RECV_PING_INTERVAL_WITHOUT_DATA_MS, kKeepaliveMs / 2);
+    builder_.AddChannelArgument(GRPC_ARG_ALLOW_REUSEPORT, 0);
+    builder_.SetMaxReceiveMessageSize(static_cast<int>(kMessageBytesMax));
+    builder_.RegisterAsyncGenericService(&service_);
+    server_ = builder_.BuildAndStart();
+    if (!server_) {
+      return tl::make_unexpected("cannot listen on " + address +
+                                 ": the port is in use or the address is not available" +
+                                 (tls_ ? ", or the TLS key does not fit the certificate" : ""));
+    }
+    const std::lock_guard lock(mutex_);
+    AcceptNext();
+    return address.substr(0, address.rfind(':') + 1) + std::to_string(port);
+  }
+
+  tl::expected<Connection, std::string> Connect(const std::string& address) {
+    const std::lock_guard lock(mutex_);
+    if (is_ending_) return tl::make_unexpected("the process is shutting down");
+    const std::uint64_t id = ++last_id_;
+    return streams_.emplace(id, std::make_unique<OutboundStream>(id, ChannelTo(address, tls_), *queue_))
+        .first->second->connection();
+  }
+
+  [[nodiscard]] bool has_tls() const { return tls_.has_value(); }
+
+  template <typename Action>
+  void WithStream(Connection connection, const Action& action) {
+    const std::lock_guard lock(mutex_);
+    const auto found = streams_.find(connection.id);
+    if (found != streams_.end()) action(*found->second);
+  }
+
+ private:
+  void AcceptNext() {
+    if (is_ending_) return;
+    const std::uint64_t id = ++last_id_;
+    streams_.emplace(id, std::make_unique<InboundStream>(id, service_, *queue_));
+    ++inbound_count_;
+  }
+
+  void Poll() {
+    void* tag = nullptr;
+    bool is_ok = false;
+    while (queue_->Next(&tag, &is_ok)) Handle(*static_cast<Completion*>(tag), is_ok);
+  }
+
+  // Only this thread removes streams, so one stays valid while the lock is released.
+  void Handle(Completion completion, bool is_ok) {
+    Stream& stream = *completion.stream;
+    const Connection connection = stream.connection();
+    std::unique_lock lock(mutex_);
+    std::optional<std::string> message = stream.Complete(completion.operation, is_ok);
+    if (completion.operation == Operation::kStart && connection.is_inbound && is_ok) {
+      const bool is_welcome =
+          inbound_count_ <= kInboundConnectionsMax && static_cast<InboundStream&>(stream).has_known_method();
+      if (!is_welcome) stream.Close();
+      AcceptNext();
+    }
+    if (message) {
+      lock.unlock();
+      handlers_.on_message(connection, std::move(*message));
+      lock.lock();
+    }
+    if (completion.operation == Operation::kStart || completion.operation == Operation::kRead) stream.ReadNext();
+    stream.Proceed();
+    if (!stream.is_done()) return;
+    if (connection.is_inbound) --inbound_count_;
+    streams_.erase(connection.id);
+    lock.unlock();
+    stream_ended_.notify_all();
+    handlers_.on_closed(connection);
+  }
+
+  TransportHandlers handlers_;
+  std::optional<Tls> tls_;
+  grpc::ServerBuilder builder_;
+  grpc::AsyncGenericService service_;
+  std::unique_ptr<grpc::ServerCompletionQueue> queue_;
+  std::unique_ptr<grpc::Server> server_;
+  std::mutex mutex_;
+  std::condition_variable stream_ended_;
+  std::map<std::uint64_t, std::unique_ptr<Stream>> streams_;
+  std::uint64_t last_id_ = 0;
+  std::size_t inbound_count_ = 0;  // with the one that waits for the next client
+  bool is_ending_ = false;
+  std::thread thread_;
+};
+
+void OnHandshakeFailure(std::function<void(const std::string&)> handler) {
+  HandshakeListener& listener = TheHandshakeListener();
+  const std::lock_guard lock(listener.mutex);
+  listener.handler = std::move(handler);
+}
+
+Transport::Transport(TransportHandlers handlers, std::optional<Tls> tls)
+    : impl_(std::make_unique<Impl>(std::move(handlers), std::move(tls))) {}
+
+Transport::~Transport() { impl_->Shutdown(); }
+
+tl::expected<std::string, std::string> Transport::Listen(const std::string& address) {
+  return ParseAddress(address, impl_->has_tls()).and_then([this](const std::string& numeric) {
+    return impl_->Listen(numeric);
+  });
+}
+
+tl::expected<Connection, std::string> Transport::Connect(const std::string& address) {
+  return ParseAddress(address, impl_->has_tls()).and_then([this](const std::string& numeric) {
+    return impl_->Connect(numeric);
+  });
+}
+
+void Transport::Send(Connection connection, std::string message) {
+  impl_->WithStream(connection, [&message](Stream& stream) { stream.Send(std::move(message)); });
+}
+
+void Transport::Close(Connection connection) {
+  impl_->WithStream(connection, [](Stream& stream) { stream.Close(); });
+}
+
+}  // namespace kelpie::rpc

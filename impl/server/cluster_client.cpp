@@ -1,0 +1,178 @@
+#include "impl/server/cluster_client.h"
+
+#include <algorithm>
+
+#include "impl/server/posix.h"
+
+namespace kelpie::server {
+namespace {
+
+constexpr std::int64_t kAttemptMs = 2000;  // a node that is silent for longer may have been replaced
+constexpr std::int64_t kAttemptPauseMs = 25;
+
+std::int64_t AttemptMs(std::int64_t deadline_ms) { return std::min(kAttemptMs, deadline_ms - NowMs()); }
+
+auto NotYet(std::string message) {
+  return tl::make_unexpected(RequestError{RequestError::kNotSent, std::move(message)});
+}
+
+// Repeats an attempt that has no effect when it fails, or that does no harm when it is repeated.
+template <typename Attempt>
+auto Repeat(std::int64_t deadline_ms, const Attempt& attempt) {
+  auto result = attempt();
+  while (!result && result.error().kind != RequestError::kRejected && NowMs() + kAttemptPauseMs < deadline_ms) {
+    SleepMs(kAttemptPauseMs);
+    auto next = attempt();
+    // An attempt that the deadline cut short says less than the one before.
+    if (next || NowMs() < deadline_ms) result = std::move(next);
+  }
+  return result;
+}
+
+void AddKeysOf(const std::string& actor, std::vector<store::Key>& keys) {
+  keys.insert(keys.end(), {machines::LeaseKey(actor), machines::ActivationKey(actor), machines::StateKey(actor),
+                           machines::JournalKey(actor)});
+}
+
+ActorStatus ActorStatusIn(const store::Rows& rows, const std::string& actor) {
+  const machines::LeaseRow lease =
+      machines::DecodeLease(rows.at(machines::LeaseKey(actor))).value_or(machines::LeaseRow{});
+  const auto activation = machines::DecodeActivation(rows.at(machines::ActivationKey(actor)));
+  return {.name = actor,
+          .owner = lease.holder,
+          .is_active = activation && activation->node == lease.holder && activation->token == lease.token,
+          .count = machines::DecodeActorState(rows.at(machines::StateKey(actor))).version,
+          .migration = machines::DecodeJournal(rows.at(machines::JournalKey(actor)))};
+}
+
+}  // namespace
+
+RequestResult<wire::Cluster> ClusterClient::Open(std::int64_t deadline_ms) {
+  const auto description = Repeat(deadline_ms, [&] { return client_.Connect(address_, AttemptMs(deadline_ms)); });
+  if (!description) return tl::make_unexpected(description.error());
+  store_address_ = description->store_address.empty() ? address_ : description->store_address;
+  cluster_ = description->cluster;
+  return cluster_;
+}
+
+RequestResult<store::Rows> ClusterClient::Read(const std::vector<store::Key>& keys, std::int64_t deadline_ms) {
+  const auto group_size = static_cast<std::ptrdiff_t>(store::Limits{}.operations_max);
+  store::Rows rows;
+  for (auto first = keys.begin(); first != keys.end();) {
+    const auto last = first + std::min(group_size, keys.end() - first);
+    auto group = Repeat(deadline_ms, [&] {
+      return client_.Read(store_address_, {first, last}, AttemptMs(deadline_ms));
+    });
+    if (!group && group.error().kind == RequestError::kRejected) return tl::make_unexpected(group.error());
+    if (!group) return NotYet("the store is not available: " + group.error().message);
+    rows.merge(*group);
+    first = last;
+  }
+  return rows;
+}
+
+RequestResult<ClusterStatus> ClusterClient::Status(std::int64_t deadline_ms) {
+  std::vector<store::Key> keys;
+  for (const std::string& actor : cluster_.actors) AddKeysOf(actor, keys);
+  keys.insert(keys.end(), {machines::kElectionKey, machines::kViewKey});
+  for (const std::string& node : cluster_.members) {
+    keys.insert(keys.end(), {machines::MemberKey(node), machines::ProcessKey(node)});
+  }
+  return Read(keys, deadline_ms).map([this](const store::Rows& rows) {
+    ClusterStatus status{.id = cluster_.id,
+                         .primary = machines::DecodeElection(rows.at(machines::kElectionKey)),
+                         .view = machines::DecodeView(rows.at(machines::kViewKey)).view.number};
+    for (const std::string& node : cluster_.members) {
+      status.members.push_back({node, machines::DecodeMember(rows.at(machines::MemberKey(node))),
+                                machines::DecodeProcess(rows.at(machines::ProcessKey(node))).address});
+    }
+    for (const std::string& actor : cluster_.actors) status.actors.push_back(ActorStatusIn(rows, actor));
+    return status;
+  });
+}
+
+RequestResult<ActorStatus> ClusterClient::StatusOf(const std::string& actor, std::int64_t deadline_ms) {
+  std::vector<store::Key> keys;
+  AddKeysOf(actor, keys);
+  return Read(keys, deadline_ms).map([&actor](const store::Rows& rows) { return ActorStatusIn(rows, actor); });
+}
+
+RequestResult<std::string> ClusterClient::Reach(const std::string& node, std::int64_t deadline_ms) {
+  const auto rows = Read({machines::ProcessKey(node)}, deadline_ms);
+  if (!rows) return tl::make_unexpected(rows.error());
+  const std::string address = machines::DecodeProcess(rows->at(machines::ProcessKey(node))).address;
+  if (address.empty()) return NotYet(node + " has never run");
+  // Another server may have the port of a node that died.
+  const auto description = client_.Connect(address, AttemptMs(deadline_ms));
+  if (!description || description->node != node) return NotYet(node + " does not answer at " + address);
+  return address;
+}
+
+RequestResult<void> ClusterClient::Tell(const std::string& node, const wire::Body& request, std::int64_t deadline_ms) {
+  const auto address = Reach(node, deadline_ms);
+  if (!address) return tl::make_unexpected(address.error());
+  const auto reply = client_.Ask<wire::Acknowledgement>(*address, request, AttemptMs(deadline_ms));
+  if (!reply) return tl::make_unexpected(reply.error());
+  return {};
+}
+
+RequestResult<std::uint64_t> ClusterClient::Call(const std::string& actor, std::int64_t deadline_ms) {
+  std::optional<RequestError> unknown;
+  auto count = Repeat(deadline_ms, [&]() -> RequestResult<std::uint64_t> {
+    const auto status = StatusOf(actor, deadline_ms);
+    if (!status) return tl::make_unexpected(status.error());
+    if (status->owner.empty()) return NotYet("no node owns " + actor);
+    const auto address = Reach(status->owner, deadline_ms);
+    if (!address) return tl::make_unexpected(address.error());
+    if (NowMs() + kAttemptPauseMs > deadline_ms) return NotYet("the time is up");
+    const auto reply = client_.Ask<wire::CallReply>(*address, wire::CallRequest{actor}, deadline_ms - NowMs());
+    if (!reply && reply.error().kind == RequestError::kUnknown) {
+      unknown = reply.error();
+      return tl::make_unexpected(RequestError{RequestError::kRejected, ""});  // ends the attempts
+    }
+    if (!reply) return tl::make_unexpected(reply.error());
+    if (!reply->is_committed) return NotYet(status->owner + " does not serve " + actor + " now");
+    return reply->count;
+  });
+  if (unknown) return tl::make_unexpected(*unknown);
+  return count;
+}
+
+RequestResult<void> ClusterClient::RequestMove(const std::string& actor, const std::string& target,
+                                               std::int64_t deadline_ms) {
+  const auto rows = Read({machines::kElectionKey, machines::MemberKey(target)}, deadline_ms);
+  if (!rows) return tl::make_unexpected(rows.error());
+  if (!IsHost(machines::DecodeMember(rows->at(machines::MemberKey(target))))) {
+    return NotYet(target + " is not an active member");
+  }
+  const std::string primary = machines::DecodeElection(rows->at(machines::kElectionKey)).holder;
+  if (primary.empty()) return NotYet("the cluster has no primary");
+  return Tell(primary, wire::MoveRequest{actor, target}, deadline_ms);
+}
+
+RequestResult<void> ClusterClient::Move(const std::string& actor, const std::string& target, std::int64_t deadline_ms) {
+  return Repeat(deadline_ms, [&]() -> RequestResult<void> {
+    const auto status = StatusOf(actor, deadline_ms);
+    if (!status) return tl::make_unexpected(status.error());
+    if (IsOpen(status->migration)) return NotYet("a migration of " + actor + " is in progress");
+    if (status->owner == target && status->is_active) return {};
+    if (auto asked = RequestMove(actor, target, deadline_ms); !asked) return asked;
+    return NotYet(actor + " is not yet active on " + target);
+  });
+}
+
+RequestResult<void> ClusterClient::Drain(const std::string& node, bool is_undone, std::int64_t deadline_ms) {
+  return Repeat(deadline_ms, [&]() -> RequestResult<void> {
+    // Asked each time, because a restarted node has forgotten it.
+    if (auto asked = Tell(node, wire::DrainRequest{is_undone}, deadline_ms); !asked) return asked;
+    const auto rows = Read({machines::MemberKey(node)}, deadline_ms);
+    if (!rows) return tl::make_unexpected(rows.error());
+    const machines::MemberRow row = machines::DecodeMember(rows->at(machines::MemberKey(node)));
+    const bool is_out = row.state == machines::MemberState::kLeft || row.state == machines::MemberState::kFailed;
+    if (is_undone ? IsHost(row) : is_out) return {};
+    const bool may_be_last = !is_undone && row.state == machines::MemberState::kActive;
+    return NotYet(node + " is " + ToString(row.state) + (may_be_last ? "; the last active member cannot leave" : ""));
+  });
+}
+
+}  // namespace kelpie::server

@@ -1,0 +1,77 @@
+// What users and operators ask of a cluster, given the address of any one of its nodes.
+//
+//   ClusterClient cluster("127.0.0.1:7400");
+//   const auto count = cluster.Call("a1", NowMs() + 10'000);
+//
+// The client finds owners, the primary and addresses in the store's rows. Each function tries until its deadline, which
+// is a reading of NowMs. One thread at a time.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "impl/machines/membership/membership_rows.h"
+#include "impl/machines/migration/migration_rows.h"
+#include "impl/server/client.h"
+
+namespace kelpie::server {
+
+struct MemberStatus {
+  std::string name;
+  machines::MemberRow row;
+  std::string address;  // of its last process; empty: it never ran
+};
+
+struct ActorStatus {
+  std::string name;
+  std::string owner;       // empty: none. The row stays after the owner dies, until another node takes over.
+  bool is_active = false;  // the owner has activated it
+  std::uint64_t count = 0;
+  machines::JournalRow migration;  // the last one
+};
+
+struct ClusterStatus {
+  std::string id;
+  machines::ElectionRow primary;
+  std::uint64_t view = 0;
+  std::vector<MemberStatus> members;
+  std::vector<ActorStatus> actors;
+};
+
+class ClusterClient {
+ public:
+  explicit ClusterClient(std::string address, const std::optional<rpc::Tls>& tls = std::nullopt)
+      : address_(std::move(address)), client_(tls) {}
+
+  // Every other function requires that this one has succeeded.
+  [[nodiscard]] RequestResult<wire::Cluster> Open(std::int64_t deadline_ms);
+
+  [[nodiscard]] RequestResult<ClusterStatus> Status(std::int64_t deadline_ms);
+  [[nodiscard]] RequestResult<ActorStatus> StatusOf(const std::string& actor, std::int64_t deadline_ms);
+  // Returns the actor's count after the call. The call is repeated only while it is known not to have been executed.
+  [[nodiscard]] RequestResult<std::uint64_t> Call(const std::string& actor, std::int64_t deadline_ms);
+  // Asks the primary once, and does not wait for the migration.
+  [[nodiscard]] RequestResult<void> RequestMove(const std::string& actor, const std::string& target,
+                                                std::int64_t deadline_ms);
+  // Returns once the actor is active on the target.
+  [[nodiscard]] RequestResult<void> Move(const std::string& actor, const std::string& target, std::int64_t deadline_ms);
+  // Returns once the node has left the cluster, or with `is_undone` once it may have actors again.
+  [[nodiscard]] RequestResult<void> Drain(const std::string& node, bool is_undone, std::int64_t deadline_ms);
+
+ private:
+  // A key is read at the same point as the others in its group of 100.
+  [[nodiscard]] RequestResult<store::Rows> Read(const std::vector<store::Key>& keys, std::int64_t deadline_ms);
+  // Returns the address of the node's process, which has answered.
+  [[nodiscard]] RequestResult<std::string> Reach(const std::string& node, std::int64_t deadline_ms);
+  [[nodiscard]] RequestResult<void> Tell(const std::string& node, const wire::Body& request, std::int64_t deadline_ms);
+
+  std::string address_;
+  std::string store_address_;
+  wire::Cluster cluster_;
+  Client client_;
+};
+
+}  // namespace kelpie::server

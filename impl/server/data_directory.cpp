@@ -1,0 +1,117 @@
+#include "impl/server/data_directory.h"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <filesystem>
+#include <sstream>
+
+#include "impl/wire/schema.h"
+#include "trace/io/destination.h"
+
+namespace kelpie::server {
+namespace {
+
+constexpr const char* kIdentityFile = "identity";
+constexpr const char* kNextIdentityFile = "identity.new";
+constexpr const char* kDirectoryFormat = "kelpie.node/1";
+
+std::string IdentityText(const Identity& identity) {
+  std::ostringstream text;
+  text << "format " << kDirectoryFormat << "\nnode " << identity.node << "\ncluster " << identity.cluster.id
+       << "\nmembers " << JoinNames(identity.cluster.members) << "\nactors " << JoinNames(identity.cluster.actors)
+       << "\nstore " << (identity.has_store ? "embedded" : "remote") << "\nfirst-process " << identity.first_process
+       << "\nprocess " << identity.process << "\n";
+  return text.str();
+}
+
+std::vector<std::string> SplitNames(const std::string& list) {
+  std::vector<std::string> names;
+  std::istringstream text(list);
+  for (std::string name; std::getline(text, name, ',');) names.push_back(name);
+  return names;
+}
+
+tl::expected<Identity, std::string> ParseIdentity(const std::string& bytes) {
+  std::istringstream text(bytes);
+  std::string label;
+  std::string format;
+  text >> label >> format;
+  if (label == "format" && format.starts_with("kelpie.node/") && format != kDirectoryFormat) {
+    return tl::make_unexpected("has the format " + format + ", and this program reads " + kDirectoryFormat +
+                               "; use the program that wrote it");
+  }
+  Identity identity;
+  std::string members;
+  std::string actors;
+  std::string store;
+  text >> label >> identity.node >> label >> identity.cluster.id >> label >> members >> label >> actors >> label >>
+      store >> label >> identity.first_process >> label >> identity.process;
+  identity.cluster.members = SplitNames(members);
+  identity.cluster.actors = SplitNames(actors);
+  identity.has_store = store == "embedded";
+  if (IdentityText(identity) != bytes || !wire::CheckCluster(identity.cluster).empty()) {
+    return tl::make_unexpected("is damaged; restore it from a copy");
+  }
+  return identity;
+}
+
+}  // namespace
+
+std::string JoinNames(const std::vector<std::string>& names) {
+  std::string list;
+  for (const std::string& name : names) list += (list.empty() ? "" : ",") + name;
+  return list;
+}
+
+tl::expected<DataDirectory, std::string> DataDirectory::Open(const std::string& path) {
+  std::error_code error;
+  std::filesystem::create_directories(path, error);
+  if (error) return tl::make_unexpected("cannot create the data directory " + path + ": " + error.message());
+  Descriptor folder(open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  if (!folder.is_open() || access(path.c_str(), W_OK) != 0) {
+    return tl::make_unexpected(SystemError("cannot write to the data directory " + path));
+  }
+  if (flock(folder.number(), LOCK_EX | LOCK_NB) != 0) {
+    return tl::make_unexpected(errno == EWOULDBLOCK
+                                   ? "another process uses the data directory " + path + "; stop it first"
+                                   : SystemError("cannot lock the data directory " + path));
+  }
+  DataDirectory directory(path, std::move(folder));
+  const std::string file = path + "/" + kIdentityFile;
+  if (!std::filesystem::exists(file, error)) {
+    for (const auto& entry : std::filesystem::directory_iterator(path, error)) {
+      if (entry.path().filename() == kNextIdentityFile || entry.path().filename() == "lost+found") continue;
+      return tl::make_unexpected(path + " is not empty and is not a node's data directory; name another with --data");
+    }
+    return directory;
+  }
+  const auto bytes = ReadWholeFile(file);
+  if (!bytes) return tl::make_unexpected(bytes.error());
+  auto identity = ParseIdentity(*bytes);
+  if (!identity) return tl::make_unexpected(file + " " + identity.error());
+  directory.identity_ = std::move(*identity);
+  return directory;
+}
+
+std::string DataDirectory::Save(const Identity& identity) {
+  const int folder = folder_.number();
+  const std::string failure = "cannot write " + path_ + "/" + kIdentityFile;
+  const Descriptor file(openat(folder, kNextIdentityFile, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0644));
+  if (!file.is_open()) return SystemError(failure);
+  errno = trace::io::WriteAll(file.number(), IdentityText(identity));
+  if (errno != 0 || fsync(file.number()) != 0 || renameat(folder, kNextIdentityFile, folder, kIdentityFile) != 0 ||
+      fsync(folder) != 0) {
+    return SystemError(failure);
+  }
+  if (!identity_) {
+    const Descriptor parent(openat(folder, "..", O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    if (!parent.is_open() || fsync(parent.number()) != 0) return SystemError("cannot sync the parent of " + path_);
+  }
+  identity_ = identity;
+  return "";
+}
+
+}  // namespace kelpie::server

@@ -1,0 +1,59 @@
+// The folder that holds what a node keeps between its processes.
+//
+//   auto directory = DataDirectory::Open("data");
+//   Identity identity = directory->identity().value_or(NewIdentity());
+//   ++identity.process;
+//   const std::string problem = directory->Save(identity);
+//
+//   identity   text: the format, and then the fields of Identity, one on each line
+//   store/     the RocksDB store, if this node has it
+//
+// An open directory is locked until its process ends. A new process of a node does not wait for its predecessor's
+// session to expire, so the lock is what keeps two of them from running at once.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <tl/expected.hpp>
+#include <utility>
+#include <vector>
+
+#include "impl/server/posix.h"
+#include "impl/wire/envelope.h"
+
+namespace kelpie::server {
+
+struct Identity {
+  std::string node;
+  wire::Cluster cluster;
+  bool has_store = false;
+  // The processes of this directory have had the numbers first_process to process. A number is part of every operation
+  // id, so it must never be used twice.
+  std::uint64_t first_process = 1;
+  std::uint64_t process = 0;
+};
+
+[[nodiscard]] std::string JoinNames(const std::vector<std::string>& names);
+
+class DataDirectory {
+ public:
+  // Creates the folder if it is absent, and changes nothing in it. Errors: it is locked, holds something else, or has a
+  // damaged identity or another format.
+  [[nodiscard]] static tl::expected<DataDirectory, std::string> Open(const std::string& path);
+
+  // None: the directory is new.
+  [[nodiscard]] const std::optional<Identity>& identity() const { return identity_; }
+  [[nodiscard]] std::string store_path() const { return path_ + "/store"; }
+  // Replaces the identity atomically and durably. Returns what went wrong, or an empty string.
+  [[nodiscard]] std::string Save(const Identity& identity);
+
+ private:
+  DataDirectory(std::string path, Descriptor folder) : path_(std::move(path)), folder_(std::move(folder)) {}
+
+  std::string path_;
+  Descriptor folder_;  // holds the lock
+  std::optional<Identity> identity_;
+};
+
+}  // namespace kelpie::server

@@ -1,0 +1,21 @@
+// One real node: joins the transport, the node's loop and the embedded store.
+//
+//   const std::string problem = RunNodeServer(config, [] { return has_signal; }, log);
+//
+// A message that is malformed, of another cluster or about an unknown name is rejected before it reaches a state
+// machine or the store: the sender is told, the connection is closed, and the node goes on.
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "impl/server/event_log.h"
+#include "impl/server/node_startup.h"
+
+namespace kelpie::server {
+
+// Returns why the node could not start or go on, or an empty string once `should_stop` is true.
+[[nodiscard]] std::string RunNodeServer(const NodeConfig& config, const std::function<bool()>& should_stop,
+                                        EventLog& log);
+
+}  // namespace kelpie::server

@@ -1,0 +1,202 @@
+#include "impl/server/node_startup.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <sstream>
+#include <utility>
+
+#include "impl/machines/lease/lease_rows.h"
+#include "impl/machines/lease/lease_rules.h"
+#include "impl/server/client.h"
+#include "impl/wire/schema.h"
+
+namespace kelpie::server {
+namespace {
+
+constexpr std::int64_t kProbeTimeoutMs = 2000;
+constexpr std::int64_t kProbePauseMs = 50;
+
+wire::Cluster NewCluster(const NodeConfig& config) {
+  std::ostringstream id;
+  id << 'c' << std::hex << RandomBits();
+  wire::Cluster cluster{id.str(), config.members, config.actors};
+  if (cluster.members.empty()) cluster.members = {"n1", "n2", "n3"};
+  if (cluster.actors.empty()) cluster.actors = {"a1", "a2", "a3", "a4"};
+  return cluster;
+}
+
+// What is wrong with running these options on an existing directory.
+std::string CheckDirectory(const NodeConfig& config, const Identity& identity) {
+  if (!config.name.empty() && config.name != identity.node) {
+    return config.data + " belongs to the node " + identity.node + ", not to " + config.name +
+           "; name another directory with --data";
+  }
+  if (identity.has_store == config.join.empty()) return "";
+  return identity.has_store ? config.data + " holds its cluster's store; start this node without --join"
+                            : config.data + " belongs to a node that joined a cluster; start it with --join";
+}
+
+std::string CheckMembership(const NodeConfig& config, const Identity& identity) {
+  const wire::Cluster& cluster = identity.cluster;
+  if (std::string problem = wire::CheckCluster(cluster); !problem.empty()) return problem;
+  if ((!config.members.empty() && config.members != cluster.members) ||
+      (!config.actors.empty() && config.actors != cluster.actors)) {
+    return "the cluster was founded with --members " + JoinNames(cluster.members) + " --actors " +
+           JoinNames(cluster.actors) + ", and these lists cannot change";
+  }
+  if (std::find(cluster.members.begin(), cluster.members.end(), identity.node) != cluster.members.end()) return "";
+  return identity.node + " is not among the cluster's members, " + JoinNames(cluster.members) +
+         "; the first node names them with --members";
+}
+
+// Asks the store's node until it answers. An empty error: the process shall stop.
+class ClusterProbe {
+ public:
+  ClusterProbe(const NodeConfig& config, const std::function<bool()>& should_stop, EventLog& log)
+      : config_(config), should_stop_(should_stop), log_(log), client_(config.tls) {}
+
+  tl::expected<wire::Cluster, std::string> FindCluster() {
+    const auto description = Retry([this] { return client_.Connect(config_.join, kProbeTimeoutMs); });
+    if (!description) return tl::make_unexpected(description.error());
+    if (description->store_address.empty()) return description->cluster;
+    return tl::make_unexpected("the node at " + config_.join + " does not have the store; use --join " +
+                               description->store_address);
+  }
+
+  // The directory's lock says nothing about a process with the same name and another directory. If such a process
+  // wrote the session last, this waits until the session has expired, and fails if it is renewed.
+  tl::expected<void, std::string> AwaitExpiry(const Identity& identity) {
+    const store::Key key = machines::SessionKey(identity.node);
+    const auto read = [&] { return Retry([&] { return client_.Read(config_.join, {key}, kProbeTimeoutMs); }); };
+    const auto first = read();
+    if (!first) return tl::make_unexpected(first.error());
+    const store::Row& row = first->at(key);
+    const auto session = machines::DecodeSession(row);
+    const std::uint64_t writer = row.writer.incarnation;
+    if (!session || (writer >= identity.first_process && writer <= identity.process)) return {};
+    log_.Write("waiting_for_session", {{"ttl_ms", std::to_string(session->ttl_ms)}});
+    const std::int64_t expiry_ms = NowMs() + machines::ClaimerMs(session->ttl_ms, config_.rho_per_thousand);
+    for (bool has_expired = false; !has_expired;) {
+      SleepMs(kProbePauseMs);
+      has_expired = NowMs() > expiry_ms;
+      const auto again = read();
+      if (!again) return tl::make_unexpected(again.error());
+      if (again->at(key).version != row.version) {
+        return tl::make_unexpected("a node named " + identity.node +
+                                   " is running with another data directory; stop it, " + "or choose another --name");
+      }
+    }
+    return {};
+  }
+
+ private:
+  template <typename Request>
+  auto Retry(const Request& request) -> tl::expected<typename decltype(request())::value_type, std::string> {
+    for (bool is_first = true; !should_stop_(); is_first = false) {
+      auto reply = request();
+      if (reply) return std::move(*reply);
+      if (reply.error().kind == RequestError::kRejected) return tl::make_unexpected(reply.error().message);
+      if (is_first) log_.Write("waiting_for_store", {{"reason", reply.error().message}});
+      SleepMs(kProbePauseMs);
+    }
+    return tl::make_unexpected("");
+  }
+
+  const NodeConfig& config_;
+  const std::function<bool()>& should_stop_;
+  EventLog& log_;
+  Client client_;
+};
+
+tl::expected<Identity, std::string> FindIdentity(const NodeConfig& config, const std::optional<Identity>& stored,
+                                                 const std::function<bool()>& should_stop, EventLog& log) {
+  if (std::string problem = stored ? CheckDirectory(config, *stored) : ""; !problem.empty()) {
+    return tl::make_unexpected(problem);
+  }
+  Identity identity = stored.value_or(Identity{.node = config.name, .has_store = config.join.empty()});
+  if (identity.has_store) {
+    if (!stored) identity.cluster = NewCluster(config);
+    if (identity.node.empty()) identity.node = identity.cluster.members.front();
+    if (std::string problem = CheckMembership(config, identity); !problem.empty()) return tl::make_unexpected(problem);
+    return identity;
+  }
+  if (identity.node.empty()) return tl::make_unexpected("a new node that joins a cluster needs --name");
+  ClusterProbe probe(config, should_stop, log);
+  const auto cluster = probe.FindCluster();
+  if (!cluster) return tl::make_unexpected(cluster.error());
+  if (!stored) {
+    identity.cluster = *cluster;
+    // An earlier directory of this node may have been lost, and with it the numbers that it used.
+    identity.process = RandomBits() >> 16U;
+    identity.first_process = identity.process + 1;
+  } else if (identity.cluster != *cluster) {
+    return tl::make_unexpected(config.data + " belongs to the cluster " + identity.cluster.id + ", and the node at " +
+                               config.join + " to " + cluster->id);
+  }
+  if (std::string problem = CheckMembership(config, identity); !problem.empty()) return tl::make_unexpected(problem);
+  return probe.AwaitExpiry(identity).map([&identity] { return identity; });
+}
+
+std::string OpenStore(const NodeConfig& config, const wire::RecordStart& start, NodeStartup& startup) {
+  const Identity& identity = startup.identity;
+  StoreServiceOptions options{startup.directory.store_path(), identity.cluster.id, std::nullopt};
+  // RocksDB would create an empty store in place of a lost one.
+  if (std::error_code error; identity.process > 0 && !std::filesystem::exists(options.path + "/CURRENT", error)) {
+    return "the store " + options.path + " is missing; restore the data directory from a copy";
+  }
+  if (!config.record.empty()) {
+    const auto version = LastRecordedCommit(config.record, identity.process, start);
+    if (!version) return version.error();
+    options.last_recorded_commit = *version;
+  }
+  // A store is never without the identity that names its cluster.
+  if (std::string problem = startup.directory.identity() ? "" : startup.directory.Save(identity); !problem.empty()) {
+    return problem;
+  }
+  auto store = StoreService::Open(options);
+  if (store) {
+    startup.store = std::move(*store);
+    return "";
+  }
+  const bool may_be_unrecorded = !config.record.empty() && identity.process > 0;
+  return store.error() + (may_be_unrecorded ? "; --record needs the records of all earlier processes" : "");
+}
+
+std::string CreateRecords(const NodeConfig& config, wire::RecordStart start, NodeStartup& startup) {
+  if (startup.store) {
+    auto writer = RecordWriter::Create(config.record, startup.identity.process, start);
+    if (!writer) return writer.error();
+    startup.store_records = std::move(*writer);
+  }
+  start.node = startup.identity.node;
+  auto writer = RecordWriter::Create(config.record, startup.identity.process, start);
+  if (!writer) return writer.error();
+  startup.records = std::move(*writer);
+  return "";
+}
+
+}  // namespace
+
+tl::expected<NodeStartup, std::string> PrepareNode(const NodeConfig& config, const std::function<bool()>& should_stop,
+                                                   EventLog& log) {
+  const auto clock = config.record.empty() ? std::string() : ClockName();
+  if (!clock) return tl::make_unexpected(clock.error());
+  auto directory = DataDirectory::Open(config.data);
+  if (!directory) return tl::make_unexpected(directory.error());
+  const auto identity = FindIdentity(config, directory->identity(), should_stop, log);
+  if (!identity) return tl::make_unexpected(identity.error());
+  NodeStartup startup{std::move(*directory), *identity, std::nullopt, std::nullopt, nullptr};
+  const wire::RecordStart start{.clock = *clock,
+                                .cluster = identity->cluster,
+                                .capacity = identity->cluster.actors.size(),
+                                .ttl_ms = config.ttl_ms,
+                                .rho_per_thousand = config.rho_per_thousand};
+  std::string problem = identity->has_store ? OpenStore(config, start, startup) : "";
+  ++startup.identity.process;
+  if (problem.empty()) problem = startup.directory.Save(startup.identity);
+  if (problem.empty() && !config.record.empty()) problem = CreateRecords(config, start, startup);
+  if (!problem.empty()) return tl::make_unexpected(problem);
+  return startup;
+}
+
+}  // namespace kelpie::server

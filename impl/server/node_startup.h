@@ -1,0 +1,55 @@
+// What a process does before it runs its node: it finds out who it is, and opens its files.
+//
+//   auto startup = PrepareNode(config, should_stop, log);
+//
+// Nothing is written until the options, the data directory and the cluster are known to belong together.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <tl/expected.hpp>
+#include <vector>
+
+#include "impl/machines/bugs.h"
+#include "impl/rpc/transport.h"
+#include "impl/server/data_directory.h"
+#include "impl/server/event_log.h"
+#include "impl/server/record_files.h"
+#include "impl/server/store_service.h"
+
+namespace kelpie::server {
+
+inline constexpr const char* kDefaultAddress = "127.0.0.1:7400";
+
+struct NodeConfig {
+  std::string data = "kelpie-data";
+  std::string name;  // empty: that of the data directory, or n1
+  std::string listen = kDefaultAddress;
+  std::string advertise;             // empty: where it listens
+  std::string join;                  // of the store's node; empty: this one has the store
+  std::vector<std::string> members;  // empty: those of the cluster, or the default of a new one
+  std::vector<std::string> actors;   // likewise
+  std::int64_t ttl_ms = 2000;
+  std::int64_t rho_per_thousand = 10;
+  std::string record;  // empty: nothing is recorded
+  std::optional<rpc::Tls> tls;
+  machines::Bug bug = machines::Bug::kNone;
+};
+
+struct NodeStartup {
+  DataDirectory directory;
+  Identity identity;                    // with this process's number
+  std::optional<RecordWriter> records;  // of the node
+  std::optional<RecordWriter> store_records;
+  std::unique_ptr<StoreService> store;  // not started; null: another node has the store
+};
+
+// A node that joins waits here until the store's node answers. An empty error: `should_stop` became true meanwhile.
+[[nodiscard]] tl::expected<NodeStartup, std::string> PrepareNode(const NodeConfig& config,
+                                                                 const std::function<bool()>& should_stop,
+                                                                 EventLog& log);
+
+}  // namespace kelpie::server

@@ -1,0 +1,109 @@
+#include <atomic>
+#include <csignal>
+#include <ostream>
+
+#include "impl/main/exit_codes.h"
+#include "impl/node/ownership_emit.h"
+#include "impl/rpc/address.h"
+#include "impl/server/node_server.h"
+#include "impl/server/tls_options.h"
+#include "impl/server/verbs.h"
+#include "impl/wire/schema.h"
+#include "trace/options/command.h"
+
+namespace kelpie::server {
+namespace {
+
+std::atomic<bool> has_stop_signal = false;
+
+// Puts the addresses into their canonical form. Returns what is wrong with them, or an empty string.
+std::string ParseAddresses(NodeConfig& config) {
+  for (std::string* text : {&config.listen, &config.advertise, &config.join}) {
+    const bool is_own = text == &config.listen;
+    if (text->empty() && !is_own) continue;
+    const auto address = rpc::ParseAddress(*text, config.tls.has_value());
+    if (!address) return address.error();
+    if (!is_own && (address->ends_with(":0") || rpc::IsWildcard(*address))) return "nobody can connect to " + *address;
+    *text = *address;
+  }
+  const bool is_unreachable = rpc::IsWildcard(config.listen) && config.advertise.empty();
+  return is_unreachable ? "a node that listens on all interfaces needs --advertise" : "";
+}
+
+}  // namespace
+
+tl::expected<machines::Bug, std::string> FindNodeBug(const std::string& name) {
+  if (name.empty()) return machines::Bug::kNone;
+  const machines::BugInfo* info = machines::FindBug(name);
+  if (info == nullptr)
+    return tl::make_unexpected("no planted bug '" + name + "'; kelpie simulate --list-bugs lists them");
+  if (info->spec == node::kOwnershipSpec || info->spec == node::kMembershipSpec || info->spec == node::kMigrationSpec) {
+    return info->bug;
+  }
+  return tl::make_unexpected(name + " is a bug of " + std::string(info->spec) + ", which runs only in the simulator");
+}
+
+int RunNode(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
+  NodeConfig config;
+  std::string bug;
+  TlsOptions tls_options;
+  const auto check_name = [](const std::string& name) { return wire::CheckName(name); };
+  trace::options::Command command("kelpie node",
+                                  "Runs one node of the reference system until SIGINT or SIGTERM. Without --join it "
+                                  "holds the cluster's store. It logs JSON lines to standard error.");
+  command.Add("--data", config.data, "the node's data directory").ValueName("DIR").ShowDefault();
+  command.Add("--name", config.name, "the node's name (default: that in the data directory, or the first member)")
+      .ValueName("NAME")
+      .Check(check_name);
+  command.Add("--listen", config.listen, "without TLS a loopback address; port 0 picks a free port")
+      .ValueName("ADDRESS")
+      .ShowDefault();
+  command.Add("--advertise", config.advertise, "where peers and clients reach this node (default: where it listens)")
+      .ValueName("ADDRESS");
+  command.Add("--join", config.join, "join the cluster whose store is at the node with this address")
+      .ValueName("ADDRESS");
+  command.Add("--members", config.members, "the nodes that may join a new cluster (default: n1,n2,n3)")
+      .ValueName("LIST")
+      .CommaSeparated()
+      .Check(check_name);
+  command.Add("--actors", config.actors, "the counters of a new cluster (default: a1,a2,a3,a4)")
+      .ValueName("LIST")
+      .CommaSeparated()
+      .Check(check_name);
+  command.Add("--ttl-ms", config.ttl_ms, "the time to live of the node's session")
+      .Range(100, wire::kTtlMsMax)
+      .ShowDefault();
+  command.Add("--rho", config.rho_per_thousand, "the bound on the error of clock rates, per thousand")
+      .Range(0, 500)
+      .ShowDefault();
+  tls_options.AddTo(command);
+  command.Add("--record", config.record, "write raw records to this folder, for kelpie project").ValueName("DIR");
+  command.Add("--bug", bug, "plant a bug, to see it caught").ValueName("NAME").Check([](const std::string& name) {
+    const auto found = FindNodeBug(name);
+    return found ? "" : found.error();
+  });
+  command.SetExamples(
+      {{"kelpie node", "Starts a cluster of one node."},
+       {"kelpie node --name n2 --data n2 --listen 127.0.0.1:7402 --join 127.0.0.1:7400", "Adds a second node."}});
+  if (const auto exit = command.Parse(argc, argv, out, err)) return *exit;
+  config.bug = FindNodeBug(bug).value();
+  const auto tls = tls_options.Load();
+  config.tls = tls.value_or(std::nullopt);
+  if (const std::string problem = tls ? ParseAddresses(config) : tls.error(); !problem.empty()) {
+    err << "node: " << problem << "\n";
+    return cluster::kExitBadInput;
+  }
+
+  for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, [](int) { has_stop_signal = true; });
+  EventLog log(err);
+  const std::string problem = RunNodeServer(
+      config, [] { return has_stop_signal.load(); }, log);
+  if (!problem.empty()) {
+    log.Write("failed", {{"reason", problem}});
+    return cluster::kExitBadInput;
+  }
+  log.Write("stopped");
+  return cluster::kExitOk;
+}
+
+}  // namespace kelpie::server

@@ -1,0 +1,69 @@
+#include "impl/server/peer_links.h"
+
+#include "impl/server/posix.h"
+#include "impl/server/work_queue.h"
+#include "impl/wire/schema.h"
+
+namespace kelpie::server {
+namespace {
+
+constexpr std::int64_t kReconnectMs = 50;  // messages in this time after a break are lost
+
+}  // namespace
+
+void PeerLinks::Send(const std::string& address, wire::Body body) {
+  if (!links_.contains(address)) {
+    // Restarted peers may have new addresses.
+    std::erase_if(links_, [](const auto& entry) { return entry.second.connection.id == 0; });
+  }
+  Link& link = links_[address];
+  if (link.connection.id == 0) {
+    if (NowMs() < link.retry_at_ms) return;
+    const auto connection = transport_.Connect(address);
+    if (!connection) return log_.Write("cannot_connect", {{"reason", connection.error()}});
+    link.connection = *connection;
+  }
+  wire::Envelope envelope{cluster_, ++last_request_, std::move(body)};
+  transport_.Send(link.connection, wire::Encode(envelope));
+  if (std::holds_alternative<machines::MigrationOrder>(envelope.body)) return;
+  link.unanswered.emplace(envelope.request, std::move(envelope.body));
+  if (link.unanswered.size() > kQueueItemsMax) link.unanswered.erase(link.unanswered.begin());
+}
+
+env::MessagePtr PeerLinks::Accept(rpc::Connection connection, tl::expected<wire::Envelope, std::string> envelope) {
+  const std::string address = AddressOf(connection);
+  if (address.empty()) return nullptr;
+  Link& link = links_.at(address);
+  const auto fail = [&](const std::string& reason) {
+    log_.Write("bad_reply", {{"address", address}, {"reason", reason}});
+    transport_.Close(connection);
+    return nullptr;
+  };
+  if (!envelope) return fail(envelope.error());
+  if (const auto* rejection = std::get_if<wire::Rejection>(&envelope->body)) return fail(rejection->reason);
+  if (envelope->cluster != cluster_) return fail("the reply is of another cluster");
+  const auto request = link.unanswered.extract(envelope->request);
+  if (request.empty()) return nullptr;
+  if (const std::string problem = wire::CheckReply(request.mapped(), envelope->body); !problem.empty()) {
+    return fail(problem);
+  }
+  if (!std::exchange(link.has_replied, true)) log_.Write("connected", {{"address", address}});
+  return wire::MessageOf(std::move(envelope->body));
+}
+
+void PeerLinks::Closed(rpc::Connection connection) {
+  const std::string address = AddressOf(connection);
+  if (address.empty()) return;
+  Link& link = links_.at(address);
+  if (link.has_replied) log_.Write("disconnected", {{"address", address}});
+  link = {.retry_at_ms = NowMs() + kReconnectMs};
+}
+
+std::string PeerLinks::AddressOf(rpc::Connection connection) const {
+  for (const auto& [address, link] : links_) {
+    if (link.connection == connection) return address;
+  }
+  return "";
+}
+
+}  // namespace kelpie::server

@@ -1,0 +1,45 @@
+// The clock, random bits and file descriptors of a real process.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <tl/expected.hpp>
+#include <utility>
+
+namespace kelpie::server {
+
+inline constexpr std::int64_t kNsPerMs = 1'000'000;
+
+// CLOCK_BOOTTIME: it never jumps, goes on while the machine is suspended, and is the same for all of its processes.
+[[nodiscard]] std::int64_t NowNs();
+[[nodiscard]] inline std::int64_t NowMs() { return NowNs() / kNsPerMs; }
+void SleepMs(std::int64_t ms);
+// Two processes get the same name if their readings of NowNs order their steps. An error: the clock is too coarse.
+[[nodiscard]] tl::expected<std::string, std::string> ClockName();
+
+[[nodiscard]] std::uint64_t RandomBits();
+
+// "WHAT: " and the text of errno.
+[[nodiscard]] std::string SystemError(const std::string& what);
+// Of a regular file.
+[[nodiscard]] tl::expected<std::string, std::string> ReadWholeFile(const std::string& path);
+
+// Closes its descriptor.
+class Descriptor {
+ public:
+  explicit Descriptor(int number = -1) : number_(number) {}
+  Descriptor(Descriptor&& other) noexcept : number_(std::exchange(other.number_, -1)) {}
+  Descriptor& operator=(Descriptor&& other) noexcept {
+    std::swap(number_, other.number_);
+    return *this;
+  }
+  ~Descriptor();
+
+  [[nodiscard]] bool is_open() const { return number_ >= 0; }
+  [[nodiscard]] int number() const { return number_; }
+
+ private:
+  int number_;
+};
+
+}  // namespace kelpie::server

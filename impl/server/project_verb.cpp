@@ -1,0 +1,58 @@
+#include <ostream>
+#include <utility>
+
+#include "impl/main/exit_codes.h"
+#include "impl/main/run_directory.h"
+#include "impl/server/record_files.h"
+#include "impl/server/verbs.h"
+#include "trace/options/command.h"
+
+namespace kelpie::server {
+namespace {
+
+std::string ProjectionJson(std::uint64_t events) {
+  return R"({"format":"kelpie.project/1","events":)" + std::to_string(events) + "}\n";
+}
+
+}  // namespace
+
+tl::expected<std::uint64_t, std::string> ProjectRecords(const ProjectOptions& options) {
+  const auto projector = ReadRecordFiles(options.records).and_then(node::Projector::Open);
+  if (!projector) return tl::make_unexpected(projector.error());
+  cluster::RunDirectory directory({.path = options.out, .json_lines = options.is_json_lines, .force = options.force},
+                                  projector->header());
+  if (std::string problem = directory.Open(); !problem.empty()) return tl::make_unexpected(std::move(problem));
+  auto events = projector->Project(directory);
+  if (!events) {
+    directory.Discard();
+    return events;
+  }
+  if (std::string problem = directory.Publish(ProjectionJson(*events)); !problem.empty()) {
+    return tl::make_unexpected(std::move(problem));
+  }
+  return events;
+}
+
+int RunProject(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
+  ProjectOptions options;
+  std::string format = "jsonl";
+  bool json = false;
+  trace::options::Command command("kelpie project",
+                                  "Turns the raw records of stopped nodes into a trace that kelpie check reads.");
+  command.Add("records", options.records, "the folder that kelpie node --record wrote").Required();
+  command.Add("--out", options.out, "the folder of the trace").ValueName("DIR").Required();
+  command.Add("--format", format, "the format of the trace files").OneOf({"jsonl", "ktrace"}).ShowDefault();
+  command.AddFlag("--force", options.force, "replace an earlier trace");
+  command.AddFlag("--json", json, "print the result as one JSON object");
+  if (const auto exit = command.Parse(argc, argv, out, err)) return *exit;
+  options.is_json_lines = format == "jsonl";
+  const auto events = ProjectRecords(options);
+  if (!events) {
+    err << "project: " << events.error() << "\n";
+    return cluster::kExitBadInput;
+  }
+  out << (json ? ProjectionJson(*events) : options.out + ": " + std::to_string(*events) + " events\n");
+  return cluster::kExitOk;
+}
+
+}  // namespace kelpie::server

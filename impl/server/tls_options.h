@@ -1,0 +1,31 @@
+// The options of mutual TLS, which a node and its clients share.
+//
+//   TlsOptions options;
+//   options.AddTo(command);
+//   const auto tls = options.Load();   // after command.Parse
+#pragma once
+
+#include <optional>
+#include <string>
+#include <tl/expected.hpp>
+
+#include "impl/rpc/transport.h"
+#include "trace/options/command.h"
+
+namespace kelpie::server {
+
+class TlsOptions {
+ public:
+  // Requires: this outlives the command's Parse.
+  void AddTo(trace::options::Command& command);
+  // None: no option was given. It is an error to give only some.
+  [[nodiscard]] tl::expected<std::optional<rpc::Tls>, std::string> Load() const;
+
+ private:
+  std::optional<trace::options::Command> command_;
+  std::string authority_path_;
+  std::string certificate_path_;
+  std::string key_path_;
+};
+
+}  // namespace kelpie::server

@@ -1,0 +1,34 @@
+// The verbs that run and use real nodes (docs/node.md). Each takes its own name as argv[0], and returns its exit code.
+#pragma once
+
+#include <iosfwd>
+#include <string>
+#include <tl/expected.hpp>
+
+#include "impl/machines/bugs.h"
+
+namespace kelpie::server {
+
+inline constexpr int kExitFailed = 1;
+inline constexpr int kExitInconclusive = 2;
+
+int RunNode(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
+int RunCall(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
+int RunStatus(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
+int RunMove(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
+int RunDrain(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
+int RunProject(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
+
+// A bug of the state machines that a real node runs.
+[[nodiscard]] tl::expected<machines::Bug, std::string> FindNodeBug(const std::string& name);
+
+struct ProjectOptions {
+  std::string records;
+  std::string out;
+  bool is_json_lines = true;
+  bool force = false;
+};
+// Returns the number of events.
+[[nodiscard]] tl::expected<std::uint64_t, std::string> ProjectRecords(const ProjectOptions& options);
+
+}  // namespace kelpie::server

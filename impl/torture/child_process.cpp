@@ -1,0 +1,83 @@
+#include "impl/torture/child_process.h"
+
+#include <fcntl.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <csignal>
+#include <system_error>
+
+#include "impl/server/posix.h"
+
+namespace kelpie::torture {
+namespace {
+
+constexpr int kExitCannotExecute = 127;
+constexpr int kExitBySignal = 128;
+
+}  // namespace
+
+ChildProcess::ChildProcess(const std::vector<std::string>& command, const std::string& output_path) {
+  const server::Descriptor output(open(output_path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644));
+  if (!output.is_open()) throw std::system_error(errno, std::generic_category(), "cannot create " + output_path);
+  std::vector<char*> arguments;
+  arguments.reserve(command.size() + 1);
+  for (const std::string& word : command) arguments.push_back(const_cast<char*>(word.c_str()));
+  arguments.push_back(nullptr);
+  const pid_t parent = getpid();
+  pid_ = fork();
+  if (pid_ < 0) throw std::system_error(errno, std::generic_category(), "cannot start " + command.front());
+  if (pid_ > 0) return;
+  // Other threads may have held locks at the fork, so only system calls follow.
+  if (prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && getppid() == parent && dup2(output.number(), STDOUT_FILENO) >= 0 &&
+      dup2(output.number(), STDERR_FILENO) >= 0) {
+    execv(arguments.front(), arguments.data());
+  }
+  _exit(kExitCannotExecute);
+}
+
+std::optional<int> ChildProcess::Reap(int options) {
+  if (exit_) return std::nullopt;
+  int status = 0;
+  pid_t changed = 0;
+  do {
+    changed = waitpid(pid_, &status, options);
+  } while (changed < 0 && errno == EINTR);
+  if (changed < 0) exit_ = kExitCannotExecute;
+  if (changed <= 0) return std::nullopt;
+  if (WIFEXITED(status)) exit_ = WEXITSTATUS(status);
+  if (WIFSIGNALED(status)) exit_ = kExitBySignal + WTERMSIG(status);
+  return status;
+}
+
+bool ChildProcess::Kill() { return !exit_ && kill(pid_, SIGKILL) == 0 && Wait() == kExitBySignal + SIGKILL; }
+
+bool ChildProcess::Pause() {
+  if (exit_ || kill(pid_, SIGSTOP) != 0) return false;
+  const int status = Reap(WUNTRACED).value_or(0);
+  return WIFSTOPPED(status);
+}
+
+bool ChildProcess::Resume() {
+  if (exit_ || kill(pid_, SIGCONT) != 0) return false;
+  const int status = Reap(WCONTINUED | WNOHANG).value_or(0);
+  return WIFCONTINUED(status);
+}
+
+void ChildProcess::Terminate() {
+  if (!Poll()) kill(pid_, SIGTERM);
+}
+
+std::optional<int> ChildProcess::Poll() {
+  Reap(WNOHANG);
+  return exit_;
+}
+
+int ChildProcess::Wait() {
+  Reap(0);
+  return exit_.value_or(kExitCannotExecute);
+}
+
+}  // namespace kelpie::torture

@@ -1,0 +1,42 @@
+// A process that this one started, and that cannot outlive it.
+//
+//   ChildProcess child({"/usr/bin/sleep", "10"}, "sleep.log");
+//   child.Pause();  child.Resume();  child.Kill();
+//
+// The kernel kills the child when the thread that started it ends. A failed system call throws std::system_error.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace kelpie::torture {
+
+class ChildProcess {
+ public:
+  // Standard output and standard error go to a new file.
+  ChildProcess(const std::vector<std::string>& command, const std::string& output_path);
+  ~ChildProcess() { (void)Kill(); }
+  ChildProcess(const ChildProcess&) = delete;
+  ChildProcess& operator=(const ChildProcess&) = delete;
+
+  // Each returns whether the kernel reported that the signal had its effect.
+  bool Kill();
+  bool Pause();
+  bool Resume();
+
+  // Sends SIGTERM.
+  void Terminate();
+  // The exit code, or 128 plus the signal that ended the process. None: it has not ended.
+  [[nodiscard]] std::optional<int> Poll();
+  int Wait();
+
+ private:
+  // Returns the status of waitpid.
+  std::optional<int> Reap(int options);
+
+  int pid_ = 0;
+  std::optional<int> exit_;  // once it is set, the id may be another process's
+};
+
+}  // namespace kelpie::torture

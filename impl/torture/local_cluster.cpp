@@ -1,0 +1,125 @@
+#include "impl/torture/local_cluster.h"
+
+#include <charconv>
+#include <filesystem>
+#include <string_view>
+#include <utility>
+
+#include "impl/server/data_directory.h"
+
+namespace kelpie::torture {
+namespace {
+
+constexpr std::int64_t kAwaitPollMs = 10;
+
+// 0: the log does not name it yet.
+std::uint16_t PortInLog(const std::string& path) {
+  constexpr std::string_view kListening = R"("event":"listening","address":"127.0.0.1:)";
+  const std::string log = server::ReadWholeFile(path).value_or("");
+  const std::size_t at = log.find(kListening);
+  std::uint16_t port = 0;
+  if (at != std::string::npos && log.find('\n', at) != std::string::npos) {
+    std::from_chars(log.data() + at + kListening.size(), log.data() + log.size(), port);
+  }
+  return port;
+}
+
+}  // namespace
+
+LocalCluster::LocalCluster(LocalClusterOptions options) : options_(std::move(options)) {
+  std::filesystem::create_directories(options_.folder + "/logs");
+  for (const std::string& name : options_.members) {
+    nodes_[name] = {.from_clients = proxy_.AddLink(), .from_peers = proxy_.AddLink(), .to_store = proxy_.AddLink()};
+  }
+}
+
+std::string LocalCluster::ClientAddress(const std::string& node) const {
+  return proxy_.AddressOf(nodes_.at(node).from_clients);
+}
+
+void LocalCluster::Start(const std::string& node) {
+  Node& state = nodes_.at(node);
+  std::vector<std::string> command = {options_.program, "node"};
+  const auto add = [&command](const char* option, const std::string& value) {
+    command.insert(command.end(), {option, value});
+  };
+  add("--name", node);
+  add("--data", options_.folder + "/data/" + node);
+  add("--record", options_.folder + "/records");
+  add("--listen", "127.0.0.1:0");
+  add("--advertise", proxy_.AddressOf(state.from_peers));
+  add("--members", server::JoinNames(options_.members));
+  add("--actors", server::JoinNames(options_.actors));
+  add("--ttl-ms", std::to_string(options_.ttl_ms));
+  if (node != options_.members.front()) add("--join", proxy_.AddressOf(state.to_store));
+  if (!options_.bug.empty()) add("--bug", options_.bug);
+  state.log_path = options_.folder + "/logs/" + node + "." + std::to_string(++state.starts) + ".log";
+  state.process = std::make_unique<ChildProcess>(command, state.log_path);
+  std::uint16_t port = 0;
+  Await(node + " to listen", [&] {
+    port = PortInLog(state.log_path);
+    return port != 0;
+  });
+  SetPort(node, port);
+}
+
+void LocalCluster::SetPort(const std::string& node, std::uint16_t port) {
+  proxy_.SetTarget(nodes_.at(node).from_clients, port);
+  proxy_.SetTarget(nodes_.at(node).from_peers, port);
+  if (node != options_.members.front()) return;
+  for (const auto& [name, state] : nodes_) proxy_.SetTarget(state.to_store, port);
+}
+
+bool LocalCluster::Kill(const std::string& node) {
+  SetPort(node, 0);  // any other program may get the port next
+  const std::unique_ptr<ChildProcess> process = std::move(nodes_.at(node).process);
+  if (!process) return false;
+  if (!process->Kill()) ThrowCrashed(node, process->Wait());
+  return true;
+}
+
+std::uint64_t LocalCluster::SetFault(const std::string& node, LinkFault fault) {
+  return proxy_.SetFault(nodes_.at(node).to_store, fault) + proxy_.SetFault(nodes_.at(node).from_peers, fault);
+}
+
+std::uint64_t LocalCluster::ResetLinks(const std::string& node) {
+  return proxy_.Reset(nodes_.at(node).to_store) + proxy_.Reset(nodes_.at(node).from_peers);
+}
+
+void LocalCluster::Shutdown() {
+  for (auto& [name, state] : nodes_) {
+    SetPort(name, 0);
+    const std::unique_ptr<ChildProcess> process = std::move(state.process);
+    if (!process) continue;
+    process->Terminate();
+    Await(name + " to stop after SIGTERM", [&process] { return process->Poll().has_value(); });
+    if (process->Wait() != 0) ThrowCrashed(name, process->Wait());
+  }
+}
+
+void LocalCluster::KillAll() {
+  for (auto& [name, state] : nodes_) {
+    SetPort(name, 0);
+    state.process.reset();
+  }
+}
+
+void LocalCluster::Await(const std::string& what, const std::function<bool()>& is_done) {
+  const std::int64_t deadline_ms = server::NowMs() + options_.wait_ms_max;
+  for (;;) {
+    for (auto& [name, state] : nodes_) {
+      if (const auto exit = state.process ? state.process->Poll() : std::nullopt) ThrowCrashed(name, *exit);
+    }
+    if (is_done()) return;
+    if (server::NowMs() > deadline_ms) {
+      throw StalledError("waited " + std::to_string(options_.wait_ms_max) + " ms (--wait-ms) for " + what);
+    }
+    server::SleepMs(kAwaitPollMs);
+  }
+}
+
+void LocalCluster::ThrowCrashed(const std::string& node, int exit) const {
+  throw CrashedError(node + " ended with status " + std::to_string(exit) + "; see " + nodes_.at(node).log_path);
+}
+
+}  // namespace kelpie::torture

@@ -1,0 +1,87 @@
+// The processes of a cluster on this machine, with a proxy in every link.
+//
+//   LocalCluster cluster({.program = path, .folder = "run", .members = {"n1", "n2"}, .actors = {"a1"}});
+//   cluster.Start("n1");  cluster.Kill("n1");
+//   cluster.Await("n2 to take over", [&] { return ...; });
+//
+// The first member has the store. The folder gets data/NODE, logs/NODE.K.log for the K-th process, and records/.
+// One thread, except for ClientAddress.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <stdexcept>
+#include <string>
+#include <vector>
+
+#include "impl/torture/child_process.h"
+#include "impl/torture/proxy.h"
+
+namespace kelpie::torture {
+
+// The cluster did not do in time what a correct one does.
+struct StalledError : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
+// A process ended that nobody had killed.
+struct CrashedError : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
+struct LocalClusterOptions {
+  std::string program;  // kelpie-node
+  std::string folder;
+  std::vector<std::string> members;
+  std::vector<std::string> actors;
+  std::int64_t ttl_ms = 1000;
+  std::int64_t wait_ms_max = 60'000;  // for anything that the cluster has to do
+  std::string bug;                    // empty: none
+};
+
+class LocalCluster {
+ public:
+  explicit LocalCluster(LocalClusterOptions options);
+
+  [[nodiscard]] const LocalClusterOptions& options() const { return options_; }
+  // It stays the same when the node restarts, and no fault of a link applies to it.
+  [[nodiscard]] std::string ClientAddress(const std::string& node) const;
+
+  // Returns once the process listens. Requires: the node has no process.
+  void Start(const std::string& node);
+  // Returns whether the process died of SIGKILL.
+  bool Kill(const std::string& node);
+  // Requires: the node has a process.
+  [[nodiscard]] ChildProcess& ProcessOf(const std::string& node) { return *nodes_.at(node).process; }
+  // Of the node's link to the store and of its peers' links to it. They return what Proxy's functions return.
+  std::uint64_t SetFault(const std::string& node, LinkFault fault);
+  std::uint64_t ResetLinks(const std::string& node);
+
+  // Sends SIGTERM to every process, and requires exit code 0.
+  void Shutdown();
+  void KillAll();
+
+  // Polls. Throws StalledError after wait_ms_max, and CrashedError.
+  void Await(const std::string& what, const std::function<bool()>& is_done);
+
+ private:
+  struct Node {
+    Proxy::Link from_clients = 0;
+    Proxy::Link from_peers = 0;
+    Proxy::Link to_store = 0;
+    std::unique_ptr<ChildProcess> process;
+    int starts = 0;
+    std::string log_path;
+  };
+
+  void SetPort(const std::string& node, std::uint16_t port);
+  [[noreturn]] void ThrowCrashed(const std::string& node, int exit) const;
+
+  LocalClusterOptions options_;
+  Proxy proxy_;
+  std::map<std::string, Node> nodes_;
+};
+
+}  // namespace kelpie::torture

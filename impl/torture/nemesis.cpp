@@ -1,0 +1,231 @@
+#include "impl/torture/nemesis.h"
+
+#include <algorithm>
+#include <array>
+#include <vector>
+
+namespace kelpie::torture {
+
+using server::ActorStatus;
+using server::NowMs;
+using server::SleepMs;
+
+std::span<const Nemesis::Fault> Nemesis::Faults() {
+  static constexpr auto kFaults = std::to_array<Fault>({{"kill", &Nemesis::KillOwner},
+                                                        {"kill_primary", &Nemesis::KillPrimary},
+                                                        {"restart", &Nemesis::RestartAtOnce},
+                                                        {"kill_store", &Nemesis::KillStore},
+                                                        {"kill_in_migration", &Nemesis::KillInMigration},
+                                                        {"pause", &Nemesis::PauseOwner},
+                                                        {"pause_primary", &Nemesis::PausePrimary},
+                                                        {"short_pause", &Nemesis::PauseBriefly},
+                                                        {"cut", &Nemesis::CutOwner},
+                                                        {"short_cut", &Nemesis::CutBriefly},
+                                                        {"delay", &Nemesis::DelayLinks},
+                                                        {"reset", &Nemesis::ResetLinks},
+                                                        {"drain", &Nemesis::DrainAndRejoin}});
+  return kFaults;
+}
+
+Nemesis::Nemesis(LocalCluster& cluster, const sim::Random& random)
+    : cluster_(cluster),
+      options_(cluster.options()),
+      random_(random),
+      client_(cluster.ClientAddress(options_.members.front())) {
+  cluster_.Await("the first node to answer", [this] { return client_.Open(SoonMs()).has_value(); });
+}
+
+bool Nemesis::KillOwner() { return KillUntilTakeover(PrepareVictim()); }
+
+bool Nemesis::KillPrimary() {
+  const std::string victim = PreparePrimary();
+  const bool is_primary = status_.primary.holder == victim;
+  return KillUntilTakeover(victim) && is_primary;
+}
+
+bool Nemesis::KillUntilTakeover(const std::string& victim) {
+  const bool has_died = cluster_.Kill(victim);
+  AwaitTakeover(victim);
+  cluster_.Start(victim);
+  return has_died;
+}
+
+bool Nemesis::RestartAtOnce() {
+  const std::string victim = PrepareVictim();
+  const bool has_died = cluster_.Kill(victim);
+  cluster_.Start(victim);
+  return has_died;
+}
+
+bool Nemesis::KillStore() {
+  MoveActorsFor(DrawMs(5, 30));
+  const bool has_died = cluster_.Kill(options_.members.front());
+  SleepMs(DrawMs(0, 150));
+  cluster_.Start(options_.members.front());
+  return has_died;
+}
+
+bool Nemesis::KillInMigration() {
+  const std::string victim = PrepareVictim();
+  const std::size_t index = random_.Below(options_.actors.size());
+  const ActorStatus before = status_.actors[index];
+  const std::string& target = before.owner == victim ? options_.members.front() : victim;
+  // A slow victim widens the phases that wait for it.
+  cluster_.SetFault(victim, {.delay_ms = DrawMs(0, 5)});
+  AwaitStatus("a migration of " + before.name + " to start", [&] {
+    const ActorStatus& actor = status_.actors[index];
+    if (actor.migration.id != before.migration.id || actor.owner == target) return true;
+    (void)client_.RequestMove(actor.name, target, SoonMs());
+    return false;
+  });
+  SleepMs(DrawMs(0, 10));
+  const bool has_died = cluster_.Kill(victim);
+  cluster_.SetFault(victim, {});
+  AwaitStatus("the store to answer", [] { return true; });
+  const machines::JournalRow journal = status_.actors[index].migration;
+  SleepMs(DrawMs(0, 150));
+  cluster_.Start(victim);
+  return has_died && IsOpen(journal) && (journal.source == victim || journal.target == victim);
+}
+
+bool Nemesis::PauseOwner() { return PauseUntilTakeover(PrepareVictim()); }
+
+bool Nemesis::PausePrimary() {
+  const std::string victim = PreparePrimary();
+  const bool is_primary = status_.primary.holder == victim;
+  return PauseUntilTakeover(victim) && is_primary;
+}
+
+bool Nemesis::PauseUntilTakeover(const std::string& victim) {
+  const bool has_stopped = cluster_.ProcessOf(victim).Pause();
+  AwaitTakeover(victim);
+  SleepMs(DrawMs(0, 50));
+  return cluster_.ProcessOf(victim).Resume() && has_stopped;
+}
+
+bool Nemesis::PauseBriefly() {
+  MoveActorsFor(DrawMs(5, 30));
+  ChildProcess& process = cluster_.ProcessOf(DrawFrom(options_.members));
+  const bool has_stopped = process.Pause();
+  SleepMs(DrawMs(50, 130));
+  return process.Resume() && has_stopped;
+}
+
+bool Nemesis::CutOwner() {
+  const std::string victim = PrepareVictim();
+  cluster_.SetFault(victim, DrawCut());
+  AwaitTakeover(victim);
+  MoveActorsFor(DrawMs(0, 80));
+  return cluster_.SetFault(victim, {}) > 0;
+}
+
+bool Nemesis::CutBriefly() {
+  const std::string victim = PrepareVictim();
+  cluster_.SetFault(victim, DrawCut());
+  MoveActorsFor(DrawMs(50, 130));
+  return cluster_.SetFault(victim, {}) > 0;
+}
+
+bool Nemesis::DelayLinks() {
+  const std::string victim = PrepareVictim();
+  cluster_.SetFault(victim, {.delay_ms = DrawMs(2, 25)});
+  MoveActorsFor(DrawMs(100, 200));
+  return cluster_.SetFault(victim, {}) > 0;
+}
+
+bool Nemesis::ResetLinks() {
+  std::uint64_t count = 0;
+  for (int round = 0; round < 5; ++round) {
+    MoveActorsFor(DrawMs(5, 25));
+    for (const std::string& node : options_.members) count += cluster_.ResetLinks(node);
+  }
+  return count > 0;
+}
+
+bool Nemesis::DrainAndRejoin() {
+  LeaveAndRejoin(DrawFrom(options_.members));
+  return true;
+}
+
+void Nemesis::LeaveAndRejoin(const std::string& node) {
+  cluster_.Await(node + " to leave", [&] { return client_.Drain(node, false, SoonMs()).has_value(); });
+  cluster_.Await(node + " to join again", [&] { return client_.Drain(node, true, SoonMs()).has_value(); });
+}
+
+void Nemesis::AwaitHealth() {
+  AwaitStatus("all nodes to be active members, and one the primary", [this] {
+    return !status_.primary.holder.empty() &&
+           std::all_of(status_.members.begin(), status_.members.end(),
+                       [](const server::MemberStatus& member) { return IsHost(member.row); });
+  });
+}
+
+std::uint64_t Nemesis::MigrationCount() const {
+  std::uint64_t count = 0;
+  for (const ActorStatus& actor : status_.actors) count += actor.migration.id;
+  return count;
+}
+
+void Nemesis::AwaitStatus(const std::string& what, const std::function<bool()>& is_done) {
+  cluster_.Await(what, [&] {
+    auto status = client_.Status(SoonMs());
+    if (!status) return false;
+    status_ = std::move(*status);
+    return is_done();
+  });
+}
+
+std::string Nemesis::PrepareVictim() { return GiveActorTo(DrawFrom(std::span(options_.members).subspan(1))); }
+
+std::string Nemesis::PreparePrimary() {
+  const std::string& first = options_.members.front();
+  if (status_.primary.holder == first) {
+    LeaveAndRejoin(first);
+    AwaitHealth();
+  }
+  return status_.primary.holder == first ? PrepareVictim() : GiveActorTo(status_.primary.holder);
+}
+
+std::string Nemesis::GiveActorTo(std::string node) {
+  const std::string& actor = DrawFrom(options_.actors);
+  cluster_.Await(actor + " to move to " + node, [&] { return client_.Move(actor, node, SoonMs()).has_value(); });
+  AwaitStatus("the store to answer", [] { return true; });
+  return node;
+}
+
+void Nemesis::AwaitTakeover(const std::string& victim) {
+  const std::vector<ActorStatus> before = status_.actors;
+  AwaitStatus("the actors of " + victim + " to be taken over", [&] {
+    return status_.primary.holder != victim &&
+           std::none_of(status_.actors.begin(), status_.actors.end(),
+                        [&victim](const ActorStatus& actor) { return actor.owner == victim; });
+  });
+  for (std::size_t i = 0; i < before.size(); ++i) {
+    const bool has_migrated = IsOpen(before[i].migration) || before[i].migration.id != status_.actors[i].migration.id;
+    if (before[i].owner == victim && !has_migrated) ++takeover_count_;
+  }
+}
+
+void Nemesis::MoveActorsFor(std::int64_t ms) {
+  const std::int64_t end_ms = NowMs() + ms;
+  while (NowMs() < end_ms) {
+    const std::string& actor = DrawFrom(options_.actors);
+    (void)client_.RequestMove(actor, DrawFrom(options_.members), end_ms);
+    SleepMs(std::min(DrawMs(5, 30), end_ms - NowMs()));
+  }
+}
+
+LinkFault Nemesis::DrawCut() {
+  const std::uint64_t directions = random_.Below(3);
+  return {.holds_requests = directions != 0, .holds_replies = directions != 1};
+}
+
+std::int64_t Nemesis::DrawMs(std::int64_t ttl_percent_min, std::int64_t ttl_percent_max) {
+  return random_.Between(options_.ttl_ms * ttl_percent_min / 100, options_.ttl_ms * ttl_percent_max / 100);
+}
+
+const std::string& Nemesis::DrawFrom(std::span<const std::string> names) { return names[random_.Below(names.size())]; }
+
+std::int64_t Nemesis::SoonMs() const { return NowMs() + 2 * options_.ttl_ms; }
+
+}  // namespace kelpie::torture

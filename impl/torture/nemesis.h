@@ -1,0 +1,82 @@
+// The faults of a torture run.
+//
+//   Nemesis nemesis(cluster, random);
+//   for (const Fault& fault : Nemesis::Faults()) has_evidence = (nemesis.*fault.inject)();
+//
+// Each function injects one fault into a healthy cluster, heals it, and returns whether it left evidence: a signal that
+// the kernel confirmed, bytes that the proxy held, or rows of the store that changed. It throws what
+// LocalCluster::Await throws.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <span>
+#include <string>
+
+#include "impl/server/cluster_client.h"
+#include "impl/sim/random.h"
+#include "impl/torture/local_cluster.h"
+
+namespace kelpie::torture {
+
+class Nemesis {
+ public:
+  struct Fault {
+    const char* name;
+    bool (Nemesis::*inject)();
+  };
+  [[nodiscard]] static std::span<const Fault> Faults();
+
+  // Requires: the cluster has two members or more, and outlives the nemesis.
+  Nemesis(LocalCluster& cluster, const sim::Random& random);
+
+  // Waits until every node is an active member and there is a primary.
+  void AwaitHealth();
+  // Actors that another node claimed while their owner was dead, paused or cut off.
+  [[nodiscard]] std::uint64_t takeover_count() const { return takeover_count_; }
+  // Of all actors, as the store last showed them.
+  [[nodiscard]] std::uint64_t MigrationCount() const;
+
+ private:
+  bool KillOwner();
+  bool KillPrimary();
+  bool RestartAtOnce();
+  bool KillStore();
+  bool KillInMigration();
+  bool PauseOwner();
+  bool PausePrimary();
+  bool PauseBriefly();
+  bool CutOwner();
+  bool CutBriefly();
+  bool DelayLinks();
+  bool ResetLinks();
+  bool DrainAndRejoin();
+
+  bool KillUntilTakeover(const std::string& victim);
+  bool PauseUntilTakeover(const std::string& victim);
+  void LeaveAndRejoin(const std::string& node);
+
+  // Polls the store, and leaves the status that was accepted in status_.
+  void AwaitStatus(const std::string& what, const std::function<bool()>& is_done);
+  // Each returns a node without the store, which owns an actor by then.
+  [[nodiscard]] std::string PrepareVictim();
+  [[nodiscard]] std::string PreparePrimary();
+  [[nodiscard]] std::string GiveActorTo(std::string node);
+  // Waits until other nodes have the victim's actors, and its office if it was the primary.
+  void AwaitTakeover(const std::string& victim);
+  // Lets the time pass while actors are asked to move.
+  void MoveActorsFor(std::int64_t ms);
+  [[nodiscard]] LinkFault DrawCut();
+  [[nodiscard]] std::int64_t DrawMs(std::int64_t ttl_percent_min, std::int64_t ttl_percent_max);
+  [[nodiscard]] const std::string& DrawFrom(std::span<const std::string> names);
+  [[nodiscard]] std::int64_t SoonMs() const;
+
+  LocalCluster& cluster_;
+  const LocalClusterOptions& options_;
+  sim::Random random_;
+  server::ClusterClient client_;
+  server::ClusterStatus status_;
+  std::uint64_t takeover_count_ = 0;
+};
+
+}  // namespace kelpie::torture

@@ -1,0 +1,79 @@
+#include "impl/torture/torture_run.h"
+
+#include <algorithm>
+#include <numeric>
+#include <ostream>
+#include <utility>
+
+#include "impl/torture/nemesis.h"
+#include "impl/torture/workload.h"
+
+namespace kelpie::torture {
+namespace {
+
+constexpr std::uint64_t kAttemptsWithoutEvidenceMax = 20;
+
+std::vector<std::size_t> ShuffledIndices(std::size_t count, sim::Random& random) {
+  std::vector<std::size_t> indices(count);
+  std::iota(indices.begin(), indices.end(), 0);
+  for (std::size_t left = count; left > 1; --left) std::swap(indices[left - 1], indices[random.Below(left)]);
+  return indices;
+}
+
+void InjectFaults(const TortureOptions& options, LocalCluster& cluster, const Workload& workload, TortureRun& run,
+                  std::ostream& progress) {
+  const std::int64_t begin_ms = server::NowMs();
+  const auto has_time = [&] { return server::NowMs() - begin_ms < options.duration_ms; };
+  const auto lacks_evidence = [](const FaultCount& count) { return count.with_evidence == 0; };
+  for (const std::string& node : options.cluster.members) cluster.Start(node);
+  Nemesis nemesis(cluster, sim::Random(options.seed).Split("faults"));
+  const auto await_recovery = [&](const std::string& after) {
+    cluster.Await("every actor to commit a call after " + after,
+                  [&workload, healed_ns = server::NowNs()] { return workload.HasServedAllSince(healed_ns); });
+    nemesis.AwaitHealth();
+    run.takeovers = nemesis.takeover_count();
+    run.migrations = nemesis.MigrationCount();
+  };
+  await_recovery("the start");
+  sim::Random order = sim::Random(options.seed).Split("order");
+  while (has_time() || std::any_of(run.faults.begin(), run.faults.end(), lacks_evidence)) {
+    for (const std::size_t index : ShuffledIndices(run.faults.size(), order)) {
+      FaultCount& count = run.faults[index];
+      if (!has_time() && !lacks_evidence(count)) continue;
+      if (lacks_evidence(count) && count.injected == kAttemptsWithoutEvidenceMax) {
+        throw StalledError("the fault " + count.name + " left no evidence in " + std::to_string(count.injected) +
+                           " attempts");
+      }
+      progress << "torture: " << (server::NowMs() - begin_ms) / 1000 << " s: " << count.name << "\n" << std::flush;
+      ++count.injected;
+      if ((nemesis.*Nemesis::Faults()[index].inject)()) ++count.with_evidence;
+      await_recovery("the fault " + count.name);
+    }
+  }
+  for (const std::string& node : options.cluster.members) cluster.Kill(node);
+  for (const std::string& node : options.cluster.members) cluster.Start(node);
+  await_recovery("the restart of all nodes");
+  cluster.Shutdown();
+}
+
+}  // namespace
+
+TortureRun RunFaults(const TortureOptions& options, std::ostream& progress) {
+  TortureRun run;
+  for (const Nemesis::Fault& fault : Nemesis::Faults()) run.faults.push_back({fault.name});
+  LocalCluster cluster(options.cluster);
+  Workload workload(cluster, sim::Random(options.seed));
+  try {
+    InjectFaults(options, cluster, workload, run, progress);
+  } catch (const StalledError& error) {
+    run.stall = error.what();
+  } catch (const CrashedError& error) {
+    run.crash = error.what();
+  }
+  cluster.KillAll();
+  run.history = workload.Stop();
+  run.refused_calls = workload.refused_count();
+  return run;
+}
+
+}  // namespace kelpie::torture

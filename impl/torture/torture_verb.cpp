@@ -1,0 +1,191 @@
+#include "impl/torture/torture_verb.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <ostream>
+#include <system_error>
+
+#include "impl/main/exit_codes.h"
+#include "impl/server/verbs.h"
+#include "impl/torture/torture_run.h"
+#include "trace/file/json_write.h"
+#include "trace/options/command.h"
+
+namespace kelpie::torture {
+namespace {
+
+namespace fs = std::filesystem;
+
+// The run, and what the two checks say about it.
+struct TortureReport {
+  TortureRun run;
+  std::string anomaly;  // of the history
+  std::uint64_t events = 0;
+  int checker_exit = cluster::kExitBadInput;
+  std::string checker_output;  // or why there is no trace
+
+  [[nodiscard]] std::size_t CommittedCalls() const {
+    return static_cast<std::size_t>(std::count_if(run.history.begin(), run.history.end(),
+                                                  [](const ClientCall& call) { return call.count.has_value(); }));
+  }
+  [[nodiscard]] const char* TraceVerdict() const {
+    if (checker_exit == cluster::kExitOk) return "conforms";
+    if (checker_exit == server::kExitFailed) return "violates";
+    return checker_exit == server::kExitInconclusive ? "inconclusive" : "unchecked";
+  }
+  [[nodiscard]] int Exit() const {
+    if (checker_exit == server::kExitFailed || !anomaly.empty() || !run.crash.empty()) return server::kExitFailed;
+    return checker_exit == cluster::kExitOk && run.stall.empty() ? cluster::kExitOk : server::kExitInconclusive;
+  }
+  [[nodiscard]] const char* Verdict() const {
+    if (Exit() == cluster::kExitOk) return "passed";
+    return Exit() == server::kExitFailed ? "failed" : "inconclusive";
+  }
+};
+
+std::vector<std::string> NumberedNames(const std::string& prefix, std::uint32_t count) {
+  std::vector<std::string> names;
+  for (std::uint32_t number = 1; number <= count; ++number) names.push_back(prefix + std::to_string(number));
+  return names;
+}
+
+std::string CreateRunFolder(const std::string& wanted) {
+  if (wanted.empty()) {
+    std::string path = (fs::temp_directory_path() / "kelpie-torture-XXXXXX").string();
+    if (mkdtemp(path.data()) == nullptr)
+      throw std::system_error(errno, std::generic_category(), "cannot create " + path);
+    return path;
+  }
+  fs::create_directories(wanted);
+  if (fs::is_empty(wanted)) return wanted;
+  throw std::system_error(ENOTEMPTY, std::generic_category(), "cannot use " + wanted + " for --out");
+}
+
+void WriteHistory(const std::vector<ClientCall>& history, const std::string& path) {
+  std::ofstream file(path);
+  for (const ClientCall& call : history) {
+    file << R"({"actor":")" << call.actor << R"(","begin_ns":)" << call.begin_ns << R"(,"end_ns":)" << call.end_ns
+         << R"(,"count":)" << (call.count ? std::to_string(*call.count) : "null") << "}\n";
+  }
+  file.close();
+  if (!file) throw std::system_error(errno, std::generic_category(), "cannot write " + path);
+}
+
+void CheckTrace(const std::string& checker, const std::string& folder, TortureReport& report) {
+  const std::string trace = folder + "/trace";
+  const auto events = server::ProjectRecords({.records = folder + "/records", .out = trace, .is_json_lines = false});
+  if (!events) {
+    report.checker_output = events.error() + "\n";
+    return;
+  }
+  report.events = *events;
+  report.checker_exit = ChildProcess({checker, "check", "--all-specs", "--", trace}, folder + "/check.txt").Wait();
+  report.checker_output = server::ReadWholeFile(folder + "/check.txt").value_or("");
+}
+
+void PrintReportJson(const TortureReport& report, const std::string& kept, std::ostream& out) {
+  const auto or_null = [](const std::string& text) { return text.empty() ? "null" : trace::file::JsonString(text); };
+  const TortureRun& run = report.run;
+  out << R"({"format":"kelpie.torture/1","verdict":")" << report.Verdict() << R"(","trace":")" << report.TraceVerdict()
+      << R"(","events":)" << report.events << R"(,"anomaly":)" << or_null(report.anomaly) << R"(,"stall":)"
+      << or_null(run.stall) << R"(,"crash":)" << or_null(run.crash) << R"(,"calls":{"committed":)"
+      << report.CommittedCalls() << R"(,"unknown":)" << run.history.size() - report.CommittedCalls()
+      << R"(,"not_executed":)" << run.refused_calls << R"(},"takeovers":)" << run.takeovers << R"(,"migrations":)"
+      << run.migrations << R"(,"faults":{)";
+  for (const FaultCount& fault : run.faults) {
+    out << (&fault == run.faults.data() ? "\"" : ",\"") << fault.name << R"(":{"injected":)" << fault.injected
+        << R"(,"with_evidence":)" << fault.with_evidence << "}";
+  }
+  out << R"(},"folder":)" << or_null(kept) << "}\n";
+}
+
+void PrintReport(const TortureReport& report, const std::string& kept, std::ostream& out) {
+  const TortureRun& run = report.run;
+  if (report.checker_exit != cluster::kExitOk) out << report.checker_output << "\n";
+  out << "faults with evidence, of those injected:\n";
+  for (const FaultCount& fault : run.faults) {
+    out << "  " << fault.name << " " << fault.with_evidence << " of " << fault.injected << "\n";
+  }
+  out << "calls: " << report.CommittedCalls() << " committed, " << run.history.size() - report.CommittedCalls()
+      << " unknown, " << run.refused_calls << " not executed\n"
+      << "actors: " << run.takeovers << " takeovers, " << run.migrations << " migrations started\n"
+      << "history: " << (report.anomaly.empty() ? "linearizable" : "not linearizable; " + report.anomaly) << "\n"
+      << "trace: " << report.TraceVerdict() << ", " << report.events << " events\n";
+  if (!run.crash.empty()) out << "crash: " << run.crash << "\n";
+  if (!run.stall.empty()) out << "stall: " << run.stall << "\n";
+  if (!kept.empty()) out << "files: " << kept << "\n";
+  out << report.Verdict() << "\n";
+}
+
+int Torture(TortureOptions options, bool json, std::ostream& out, std::ostream& err) {
+  const fs::path program = fs::read_symlink("/proc/self/exe");
+  const fs::path checker = program.parent_path() / "kelpie-checker";
+  if (!fs::exists(checker)) throw std::system_error(ENOENT, std::generic_category(), "cannot run " + checker.string());
+  const bool is_temporary = options.cluster.folder.empty();
+  const std::string folder = CreateRunFolder(options.cluster.folder);
+  options.cluster.program = program;
+  options.cluster.folder = folder;
+  err << "torture: running in " << folder << "\n";
+  TortureReport report{.run = RunFaults(options, err)};
+  err << "torture: checking\n";
+  WriteHistory(report.run.history, folder + "/history.jsonl");
+  report.anomaly = FindAnomaly(report.run.history);
+  CheckTrace(checker, folder, report);
+  const bool is_kept = !is_temporary || report.Exit() != cluster::kExitOk;
+  if (!is_kept) fs::remove_all(folder);
+  if (json && report.checker_exit != cluster::kExitOk) err << report.checker_output;
+  (json ? PrintReportJson : PrintReport)(report, is_kept ? folder : "", out);
+  return report.Exit();
+}
+
+}  // namespace
+
+int RunTorture(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
+  TortureOptions options;
+  double minutes = 1;
+  std::uint32_t nodes = 3;
+  std::uint32_t actors = 4;
+  bool json = false;
+  trace::options::Command command(
+      "kelpie torture",
+      "Runs real nodes on this machine under kills, pauses and network faults, and checks their trace and their "
+      "clients' history. Exit code: 0 passed, 1 failed, 2 inconclusive, 3 bad input.");
+  command.Add("--minutes", minutes, "inject faults for this long, and until each kind has left evidence")
+      .Range(0, 120)
+      .ShowDefault();
+  command.Add("--nodes", nodes, "the number of nodes").Range(2, 16).ShowDefault();
+  command.Add("--actors", actors, "the number of actors").Range(1, 64).ShowDefault();
+  command.Add("--seed", options.seed, "selects the order of the faults and their random choices").ShowDefault();
+  command.Add("--ttl-ms", options.cluster.ttl_ms, "the time to live of sessions; faults last in proportion")
+      .Range(200, 60'000)
+      .ShowDefault();
+  command.Add("--wait-ms", options.cluster.wait_ms_max, "the run is inconclusive if a recovery takes longer")
+      .Range(1, 3'600'000)
+      .ShowDefault();
+  command.Add("--bug", options.cluster.bug, "plant a bug in all nodes")
+      .ValueName("NAME")
+      .Check([](const std::string& name) {
+        const auto found = server::FindNodeBug(name);
+        return found ? "" : found.error();
+      });
+  command.Add("--out", options.cluster.folder, "an empty folder for the files (default: kept only after a failure)")
+      .ValueName("DIR");
+  command.AddFlag("--json", json, "print the result as one JSON object");
+  if (const auto exit = command.Parse(argc, argv, out, err)) return *exit;
+  options.cluster.members = NumberedNames("n", nodes);
+  options.cluster.actors = NumberedNames("a", actors);
+  options.duration_ms = minutes > 0 ? static_cast<std::int64_t>(minutes * 60'000) : 0;
+  std::signal(SIGCHLD, SIG_DFL);  // if the caller ignores it, no exit status can be read
+  try {
+    return Torture(options, json, out, err);
+  } catch (const std::system_error& error) {
+    err << "torture: " << error.what() << "\n";
+    return cluster::kExitBadInput;
+  }
+}
+
+}  // namespace kelpie::torture

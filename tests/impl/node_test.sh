@@ -1,0 +1,278 @@
+#!/usr/bin/env bash
+# Real nodes as a user runs them, on free ports of the loopback interface.
+# usage: node_test.sh PROGRAMS CASE     CASE names a function test_CASE below
+set -euo pipefail
+programs=$(realpath "$1")
+here=$(realpath "${BASH_SOURCE[0]%/*}")
+work=$(mktemp -d)
+declare -A pid=() address=()
+
+finish() {
+  local name
+  for name in "${!pid[@]}"; do stop "$name" KILL || true; done
+  rm -rf "$work"
+}
+trap finish EXIT
+cd "$work"
+
+kelpie() {
+  if [ "$1" = check ]; then "$programs/kelpie-checker" "$@"; else "$programs/kelpie-node" "$@"; fi
+}
+
+fail() {
+  echo "FAILED: $*"
+  tail -n 60 output ./*.log 2>&1 || true
+  exit 1
+}
+
+# expect EXIT PATTERN ARGUMENT...: runs kelpie, and leaves what it printed in the file `output`.
+expect() {
+  local exit=0
+  kelpie "${@:3}" >output 2>&1 || exit=$?
+  [ "$exit" = "$1" ] || fail "kelpie ${*:3}: exit $exit, not $1"
+  grep -qE -- "$2" output || fail "kelpie ${*:3}: no '$2'"
+}
+
+# await NAME PATTERN: waits for a line in the node's log. The limit is against hangs only.
+await() {
+  local end=$((SECONDS + 120))
+  until grep -qE -- "$2" "$1.log"; do
+    [ $SECONDS -lt $end ] || fail "$1 did not log '$2'"
+    sleep 0.05
+  done
+}
+
+# start NAME OPTION...: the node's data directory is NAME.
+start() {
+  : >"$1.log"
+  "$programs/kelpie-node" node --data "$1" --listen 127.0.0.1:0 "${@:2}" 2>"$1.log" &
+  pid[$1]=$!
+  await "$1" '"listening".*}'
+  address[$1]=$(grep -m1 -oE '127\.0\.0\.1:[0-9]+' "$1.log")
+}
+
+# stop NAME SIGNAL: returns the node's exit code.
+stop() {
+  local process=${pid[$1]}
+  unset "pid[$1]"
+  kill "-$2" "$process"
+  wait "$process" 2>/dev/null
+}
+
+# ask EXIT PATTERN ARGUMENT...: a client of n1 that waits as long as a slow machine needs.
+ask() { expect "$@" --node "${address[n1]}" --timeout-ms 120000; }
+
+# call_above ACTOR COUNT: a committed call returns more than COUNT, which it leaves in `count`. On a slow machine a call
+# may have an unknown outcome first.
+call_above() {
+  for _ in {1..30}; do
+    count=$(kelpie call "$1" --node "${address[n1]}" --timeout-ms 4000 2>output) || continue
+    [ "$count" -gt "$2" ] || fail "$1 has the count $count after $2"
+    return
+  done
+  fail "no call of $1 was committed"
+}
+
+test_cluster() {
+  local options=(--record records --ttl-ms 1000) count
+  start n1 "${options[@]}"
+  start n2 --name n2 --join "${address[n1]}" "${options[@]}"
+  call_above a1 0
+  ask 0 '^a1 is active on n2$' move a1 n2
+  call_above a1 "$count"
+  expect 0 '^a1 +n[12] +[0-9]+$' status --node "${address[n2]}" --timeout-ms 120000
+  ask 0 "\"name\":\"n2\",\"state\":\"[A-Za-z]+\",\"address\":\"${address[n2]}\"" status --json
+  ask 3 'the cluster has no actor a9' call a9
+  ask 3 'the cluster has no member n9' move a1 n9
+  expect 2 '"outcome":"unfinished"' move a1 n3 --json --node "${address[n1]}" --timeout-ms 3000
+
+  ask 0 '^n2 has left$' drain n2
+  ask 0 '^a1 +n1 ' status
+  expect 2 'has not finished' drain n1 --node "${address[n1]}" --timeout-ms 3000
+  ask 0 '^n1 is active$' drain n1 --undo
+  ask 0 '^n2 is active$' drain n2 --undo
+
+  ask 0 'active on n2' move a1 n2
+  stop n2 KILL || true
+  call_above a1 "$count"
+  # A node whose disk is lost joins again under its name.
+  rm -r n2
+  start n2 --name n2 --join "${address[n1]}" "${options[@]}"
+  await n2 '"waiting_for_session"'
+  ask 0 'active on n2' move a1 n2
+  call_above a1 "$count"
+
+  stop n1 TERM || fail "n1 did not stop cleanly"
+  expect 1 'the call was not executed: the store is not available' call a1 --node "${address[n2]}" --timeout-ms 3000
+  stop n2 INT || fail "n2 did not stop cleanly"
+  expect 0 '^trace: [0-9]+ events$' project records --out trace
+  expect 0 'conforms to KelpieOwnership' check trace --all-specs
+  expect 3 'trace is not empty' project records --out trace
+  rm records/n1.1.rec
+  expect 3 'no process recorded the request n1' project records --out other
+  [ ! -e other ] || fail "a trace of incomplete records was left"
+}
+
+# refused PATTERN DIRECTORY OPTION...: the node does not start, and the directory's files stay as they are.
+refused() {
+  local before
+  before=$(find "$2" -type f -exec cksum {} + 2>/dev/null || true)
+  expect 3 "$1" node --data "$2" --listen 127.0.0.1:0 "${@:3}"
+  [ "$(find "$2" -type f -exec cksum {} + 2>/dev/null || true)" = "$before" ] || fail "'$1' changed $2"
+}
+
+test_refusals() {
+  local option count
+  expect 3 'not a loopback address' node --advertise 0.0.0.0:7400
+  for option in --listen --advertise --join; do expect 3 'is not an address' node "$option" 7400; done
+  expect 3 'is not an address' call a1 --node 7400
+  expect 3 'is not a name' node --name N1
+  expect 3 'runs only in the simulator' torture --bug no_fencing
+  refused 'occurs twice' new --members n1,a1
+  refused 'is not among' new --name n4
+  mkdir other && echo text >other/notes
+  refused "is not a node's data directory" other
+  refused 'cannot create the data directory' other/notes
+  expect 3 'cannot use other for --out' torture --out other
+  expect 3 'holds no .rec file' project other --out trace
+
+  start n1
+  start n2 --name n2 --join "${address[n1]}" --ttl-ms 6000
+  start foreign
+  call_above a1 0
+  await n2 '"serving"'
+  await foreign '"started"'
+  expect 3 'the port is in use' node --data new --listen "${address[n1]}"
+  refused 'another process uses the data directory' n2 --join "${address[n1]}"
+  refused 'a node named n2 is running' new --name n2 --join "${address[n1]}"
+  refused 'does not have the store' new --name n3 --join "${address[n2]}"
+  refused 'needs --name' new --join "${address[n1]}"
+  stop n2 TERM
+  refused 'belongs to the cluster' n2 --join "${address[foreign]}"
+  refused 'start it with --join' n2
+  stop n1 TERM
+  refused 'belongs to the node n1' n1 --name n2
+  refused 'without --join' n1 --join "${address[foreign]}"
+  refused 'these lists cannot change' n1 --actors b1
+  expect 3 'needs the records of all earlier processes' node --data n1 --listen 127.0.0.1:0 --record records
+  cp -r n1 newer && sed -i 's|kelpie.node/1|kelpie.node/2|' newer/identity
+  refused 'has the format kelpie.node/2' newer
+  cp -r n1 damaged && truncate -s -2 damaged/identity
+  refused 'is damaged' damaged
+  rm -r n1/store
+  refused 'the store n1/store is missing' n1
+
+  # A node waits for its store, and stops on request meanwhile.
+  kill -STOP "${pid[foreign]}"
+  expect 3 'no node answers' status --node "${address[foreign]}" --timeout-ms 200
+  start waiting --name n2 --join "${address[foreign]}"
+  await waiting '"waiting_for_store"'
+  stop waiting TERM || fail "a waiting node did not stop cleanly"
+
+  # A node that can write no more ends, and has lost nothing.
+  rm -r n1
+  start n1
+  call_above a1 0
+  prlimit --pid "${pid[n1]}" --fsize=2048
+  while kelpie call a1 --node "${address[n1]}" >last 2>&1; do count=$(<last); done
+  await n1 '"failed".*the store has failed'
+  stop n1 KILL 2>/dev/null || true
+  start n1
+  call_above a1 "$count"
+}
+
+# certify NAME AUTHORITY DAYS IP: writes NAME.pem and NAME.key. An authority signs its own certificate.
+certify() {
+  local key=(-newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout "$1.key" -subj "/CN=$1")
+  if [ "$1" = "$2" ]; then
+    openssl req -x509 "${key[@]}" -days "$3" -out "$1.pem"
+  else
+    openssl req "${key[@]}" |
+      openssl x509 -req -CA "$2.pem" -CAkey "$2.key" -days "$3" -extfile <(echo "subjectAltName=IP:$4") -out "$1.pem"
+  fi 2>output
+}
+
+# turned_away REASON OPTION...: a client with these options gets no answer from n1, which logs why.
+turned_away() {
+  local lines
+  lines=$(wc -l <n1.log)
+  expect 3 'no node answers' call a1 --node "${address[n1]}" --timeout-ms 2000 "${@:2}"
+  grep -qE "\"tls_failed\".*$1" <(tail -n "+$((lines + 1))" n1.log) || fail "n1 did not log $1"
+}
+
+test_tls() {
+  local trusted=(--tls-ca ca.pem --tls-cert good.pem --tls-key good.key)
+  certify ca ca 2
+  certify other other 2
+  certify good ca 2 127.0.0.1
+  certify expired ca -1 127.0.0.1
+  certify foreign other 2 127.0.0.1
+  certify misnamed ca 2 127.0.0.2
+  expect 3 'needs all of' node --tls-ca ca.pem
+  expect 3 'cannot read' node --listen 127.0.0.1:0 --tls-ca '' --tls-cert '' --tls-key ''
+  expect 3 'ca.pem has no PRIVATE KEY' node --listen 127.0.0.1:0 "${trusted[@]:0:4}" --tls-key ca.pem
+  expect 3 'does not fit the certificate' node --listen 127.0.0.1:0 "${trusted[@]:0:4}" --tls-key ca.key
+
+  start n1 "${trusted[@]}"
+  start n2 --name n2 --join "${address[n1]}" "${trusted[@]}"
+  ask 0 'active on n2' move a1 n2 "${trusted[@]}"
+  turned_away 'wrong version number'
+  turned_away 'certificate verify failed' --tls-ca ca.pem --tls-cert expired.pem --tls-key expired.key
+  turned_away 'certificate verify failed' --tls-ca ca.pem --tls-cert foreign.pem --tls-key foreign.key
+  openssl s_client -connect "${address[n1]}" -alpn h2 -CAfile ca.pem <<<'' >output 2>&1 || true
+  await n1 '"tls_failed".*peer did not return a certificate'
+  ask 0 '^a1 +n[12] +0$' status "${trusted[@]}"
+
+  # A client checks the node, too.
+  expect 3 'no node answers' status --node "${address[n1]}" --timeout-ms 2000 --tls-ca other.pem "${trusted[@]:2}"
+  start misnamed --tls-ca ca.pem --tls-cert misnamed.pem --tls-key misnamed.key
+  start plain
+  await misnamed '"started"'
+  await plain '"started"'
+  expect 3 'no node answers' status --node "${address[misnamed]}" --timeout-ms 2000 "${trusted[@]}"
+  expect 3 'no node answers' status --node "${address[plain]}" --timeout-ms 2000 "${trusted[@]}"
+}
+
+# The sample has the data directories and records of n1 and n2, in the first formats. a1 was called three times, and
+# moved to n2 before both nodes were killed.
+test_kept_sample() {
+  local count
+  tar -xzf "$here/testdata/node-format-1.tar.gz"
+  expect 0 events project records --out trace
+  expect 0 'conforms to KelpieOwnership' check trace --all-specs
+  start n1
+  start n2 --join "${address[n1]}"
+  ask 0 '^a1 +n[12] +3$' status
+  await n2 '"serving"'
+  call_above a1 3
+}
+
+# at_least FIELD NUMBER: of the JSON in `output`.
+at_least() {
+  [ "$(grep -oE "\"$1\":[0-9]+" output | cut -d: -f2)" -ge "$2" ] || fail "fewer than $2 $1"
+}
+
+# A run passes only if each kind of fault left evidence, and every actor committed a call after each fault.
+test_torture() {
+  expect 0 '"verdict":"passed","trace":"conforms"' torture --minutes 0 --wait-ms 120000 --out run --json
+  [ "$(grep -oE '"with_evidence":[1-9]' output | wc -l)" = 13 ] || fail "a fault left no evidence"
+  at_least committed 60
+  at_least takeovers 1
+  at_least migrations 1
+}
+
+test_torture_bug() {
+  expect 1 'KelpieOwnership violated' torture --minutes 0 --bug hasty_takeover --out run
+  grep -qF '> MayClaim(n, a)' output || fail "the bug was caught elsewhere"
+}
+
+test_torture_long() {
+  expect 0 '"verdict":"passed"' torture --minutes 10 --out run --json
+  at_least committed 10000
+  at_least takeovers 20
+  at_least unknown 5
+  grep -qE '"kill_in_migration":\{"injected":[0-9]+,"with_evidence":([5-9]|[0-9]{2})' output || fail "too few crashes"
+}
+
+"test_$2"
+echo "passed: $2"

@@ -1,0 +1,147 @@
+// The projector is trusted code. Here each simulated run is traced twice, by the simulator's emitter and from raw
+// records, and the checker must say the same about both traces.
+#include "impl/node/projector.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+#include <sys/wait.h>
+
+#include <cstdlib>
+#include <fstream>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "impl/main/run_directory.h"
+#include "impl/main/system.h"
+#include "tests/support/places.h"
+#include "tests/support/temp_dir.h"
+
+namespace kelpie::impl_test::projector_test {
+namespace {
+
+using testing::HasSubstr;
+using Files = std::vector<node::RecordFile>;
+
+std::uint64_t SeedsMin() {
+  const char* seeds = std::getenv("KELPIE_SWEEP_SEEDS");
+  return seeds == nullptr ? 1 : std::stoull(seeds);
+}
+
+cluster::SystemOptions OwnershipRun(std::uint64_t seed, machines::Bug bug = machines::Bug::kNone) {
+  cluster::SystemOptions options;
+  options.system = "ownership";
+  options.lease.seed = seed;
+  options.lease.bug = bug;
+  return options;
+}
+
+Files RecordsOf(const cluster::SystemOptions& options) {
+  node::VectorSink unused;
+  return cluster::OwnershipCluster(options.ownership(), unused).Record();
+}
+
+// The exit code, the verdict of each specification, and of a violation the action, its arguments and the false
+// conjunct.
+std::string VerdictOn(const trace::Header& header, const std::function<void(node::EventSink&)>& write) {
+  const test::TempDir folder;
+  cluster::RunDirectory directory({.path = folder.File("run"), .json_lines = false}, header);
+  EXPECT_EQ(directory.Open(), "");
+  write(directory);
+  EXPECT_EQ(directory.Publish("{}\n"), "");
+  const int status = std::system(
+      ("cd '" + folder.path() + "' && '" + kBinaryDir + "/bin/kelpie-checker' check run --repairs 0 >output 2>&1")
+          .c_str());
+  std::string verdict = "exit " + std::to_string(WEXITSTATUS(status)) + "\n";
+  std::ifstream output(folder.File("output"));
+  for (std::string line; std::getline(output, line);) {
+    if (line.starts_with("run: ") || line.starts_with("  the event claims") || line.starts_with("  > ")) {
+      verdict += line.substr(0, line.find(" at event")) + "\n";
+    }
+  }
+  return verdict;
+}
+
+std::string CommonVerdict(const cluster::SystemOptions& options) {
+  std::string direct = VerdictOn(HeaderOf(options), [&](node::EventSink& sink) { (void)RunSystem(options, sink); });
+  const auto projector = node::Projector::Open(RecordsOf(options));
+  if (!projector) return projector.error();
+  const std::string projected = VerdictOn(projector->header(), [&](node::EventSink& sink) {
+    const auto events = projector->Project(sink);
+    EXPECT_TRUE(events.has_value()) << events.error();
+  });
+  EXPECT_EQ(projected, direct) << "seed " << options.lease.seed;
+  return direct;
+}
+
+TEST(ProjectorTest, CleanRunsConformBothWays) {
+  for (std::uint64_t seed = 1; seed <= 8 * SeedsMin(); ++seed) {
+    cluster::SystemOptions options = OwnershipRun(seed);
+    options.lease.extra_faults = {seed % 2 == 0, seed % 4 >= 2};
+    EXPECT_EQ(CommonVerdict(options),
+              "exit 0\nrun: conforms to KelpieClusterMembership\nrun: conforms to KelpieOwnership\n"
+              "run: conforms to KelpieSingleActivation\nrun: conforms to KelpieStoreWitness\n")
+        << "seed " << seed;
+  }
+}
+
+// The node also runs the machines of the systems `membership` and `migration`, and so can have their bugs. Only those
+// of `ownership` are certain to show in its workload.
+TEST(ProjectorTest, EveryBugHasTheSameVerdictBothWays) {
+  int caught = 0;
+  for (const machines::BugInfo& info : machines::AllBugs()) {
+    const std::string system = cluster::SystemOf(info);
+    if (system != "ownership" && system != "membership" && system != "migration") continue;
+    SCOPED_TRACE(info.name);
+    const bool must_show = system == "ownership";
+    bool is_caught = false;
+    for (std::uint64_t seed = 1; seed <= SeedsMin() || (must_show && !is_caught && seed <= 8); ++seed) {
+      is_caught = CommonVerdict(OwnershipRun(seed, info.bug)).starts_with("exit 1") || is_caught;
+    }
+    EXPECT_TRUE(is_caught || !must_show);
+    caught += is_caught ? 1 : 0;
+  }
+  EXPECT_GE(caught, 15);
+  RecordProperty("caught", caught);
+}
+
+std::string ErrorOf(Files files) {
+  node::VectorSink sink;
+  const auto events =
+      node::Projector::Open(std::move(files)).and_then([&sink](const auto& opened) { return opened.Project(sink); });
+  return events ? "" : events.error();
+}
+
+TEST(ProjectorTest, IncompleteOrMixedRecordsAreAnError) {
+  cluster::SystemOptions options = OwnershipRun(1);
+  options.lease.steps = 500;
+  const Files files = RecordsOf(options);
+  EXPECT_EQ(ErrorOf(files), "");
+  EXPECT_EQ(ErrorOf({}), "there are no records");
+  EXPECT_THAT(ErrorOf({files.begin() + 1, files.end()}), HasSubstr("the store's records lack commit"));
+
+  Files altered = files;
+  altered.erase(altered.begin() + 1);
+  EXPECT_THAT(ErrorOf(altered), HasSubstr("no process recorded the request n1."));
+  altered = files;
+  altered[0].bytes.resize(altered[0].bytes.size() / 2);
+  EXPECT_THAT(ErrorOf(altered), HasSubstr("the store's records lack commit"));
+  altered = files;
+  altered.push_back(files[0]);
+  EXPECT_THAT(ErrorOf(altered), HasSubstr("commit 1 follows commit 1"));
+  altered = files;
+  altered[1].bytes[200] = static_cast<char>(~altered[1].bytes[200]);
+  EXPECT_THAT(ErrorOf(altered), HasSubstr(files[1].name + ": byte "));
+
+  options.lease.ttl_ms *= 2;
+  altered = files;
+  altered[1] = RecordsOf(options)[1];
+  EXPECT_THAT(ErrorOf(altered), HasSubstr("has another TTL"));
+  wire::RecordStart start{.clock = "other", .cluster = {"c1", {"n1", "n2", "n3"}, {"a1", "a2", "a3"}}, .capacity = 2};
+  altered[1].bytes.clear();
+  wire::AppendRecord({0, start}, altered[1].bytes);
+  EXPECT_THAT(ErrorOf(altered), HasSubstr("was written on another machine"));
+}
+
+}  // namespace
+}  // namespace kelpie::impl_test::projector_test
