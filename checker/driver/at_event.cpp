@@ -4,7 +4,9 @@
 #include <filesystem>
 #include <fstream>
 
+#include "checker/load/mapping_loading.h"
 #include "checker/load/spec_loading.h"
+#include "checker/observe/mapping_uses.h"
 #include "checker/report/text.h"
 #include "trace/file/run.h"
 #include "trace/io/temporary_path.h"
@@ -36,7 +38,20 @@ std::string AboutExpression(std::string text, const std::string& file) {
   return text;
 }
 
-// An expression in the words of a specification.
+// The file of the mapping that extends the specification, because the model file may name its definitions. Without
+// one, the file of the specification.
+std::string OutermostModule(const report::CheckCase& c, const CheckOptions& options) {
+  const std::lock_guard loading(load::LoadingMutex());
+  tla::SourceMap sources;
+  tla::Diagnostics reported_before;
+  std::vector<std::string> places = options.library;
+  places.push_back(c.spec_file);
+  const load::MappingFiles mappings(options.maps, places, c.trace, sources, reported_before);
+  const resolve::ResolvedSpec* const mapping = mappings.Find(fs::path(c.spec_file).stem().string());
+  return mapping != nullptr ? mapping->file : c.spec_file;
+}
+
+// An expression in the words of a specification and its mapping.
 class Expression {
  public:
   // Null program(): it cannot be read, and error() says why.
@@ -49,11 +64,11 @@ class Expression {
       return;
     }
     file_ = (fs::path(folder->path()) / (std::string(kModule) + ".tla")).string();
-    const std::string spec = fs::path(c.spec_file).stem().string();
+    const fs::path extended = OutermostModule(c, options);
     std::ofstream(file_, std::ios::binary)
-        << "---- MODULE " << kModule << " ----\nEXTENDS " << spec << "\nKelpieValue ==\n"
+        << "---- MODULE " << kModule << " ----\nEXTENDS " << extended.stem().string() << "\nKelpieValue ==\n"
         << text << "\n====\n";
-    Load(c, options);
+    Load(c, extended, options);
   }
 
   [[nodiscard]] bool is_ready() const { return evaluator_ != nullptr; }
@@ -73,7 +88,7 @@ class Expression {
   }
 
  private:
-  void Load(const report::CheckCase& c, const CheckOptions& options) {
+  void Load(const report::CheckCase& c, const fs::path& extended, const CheckOptions& options) {
     trace::Header header;
     if (!trace::file::IsReadOnce(c.trace)) {
       const auto trace = trace::order::MergedTrace::Open({c.trace}, options.reading);
@@ -83,8 +98,9 @@ class Expression {
     for (const auto& [name, value] : header.constants) model_options.constants_supplied.insert(name);
     const std::lock_guard loading(load::LoadingMutex());
     tla::Diagnostics diagnostics;
-    const fs::path beside = fs::path(c.spec_file).parent_path();
-    resolve::LoadOptions load{.library_paths = {beside.empty() ? "." : beside.string()}};
+    resolve::LoadOptions load;
+    for (const fs::path& beside : {extended.parent_path(), fs::path(c.spec_file).parent_path()})
+      load.library_paths.push_back(beside.empty() ? "." : beside.string());
     load.library_paths.insert(load.library_paths.end(), options.library.begin(), options.library.end());
     const auto spec = resolve::LoadSpec(file_, load, sources_, diagnostics);
     const auto model = !spec ? nullptr
@@ -96,7 +112,13 @@ class Expression {
     if (!built) return;
     auto program = std::make_shared<program::Program>(*built);
     if (c.program) program->words_as_read = c.program->words_as_read;  // CHOOSE takes what it takes there
+    if (c.program) program->log = c.program->log;
     program_ = std::move(program);
+    const resolve::ExprId body = program_->Body(*program_->spec->FindDefinition("KelpieValue"));
+    if (c.program && extended != c.spec_file && observe::UseFinder(*c.program, *program_).Of(body).reads_event) {
+      error_ = "--eval: the expression reads `event`, which has no value between two lines\n";
+      return;
+    }
     auto constants = observe::ReadConstants(*program_, header);
     if (!constants.ok()) {
       error_ = constants.error().message + "\n";

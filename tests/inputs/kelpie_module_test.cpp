@@ -186,6 +186,14 @@ TEST_F(KelpieLogLines, GiveConstants) {
                     0));
 }
 
+TEST_F(KelpieLogLines, AreKnownToAnExpressionAtAnEvent) {
+  const auto at_first = [&](const std::string& expression) {
+    return Constants(kAll, kLog, {"--at", "1", "--eval", expression});
+  };
+  EXPECT_TRUE(Exits(at_first("<<Named, Client \\ absent>>"), 0, R"(<<{"x", "y"}, {"x"}>>)"));
+  EXPECT_TRUE(Exits(at_first("event"), 3, "event"));
+}
+
 TEST_F(KelpieLogLines, AreAsWrittenFileAfterFile) {
   Write("logs/b.log", "{\"op\":\"join\",\"who\":\"x\",\"kind\":\"audit\"}\n");
   Write("logs/a.log.1", "old\n\n");

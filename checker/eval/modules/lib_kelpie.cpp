@@ -24,9 +24,13 @@ std::optional<std::string> SearchedText(const Value& value) {
 }
 
 const TextPattern& PatternOperand(Operands& o) {
-  const TextPattern& pattern = TextPattern::Of(o.Text(1));
-  if (!pattern.error().empty())
-    o.Fail(ErrorKind::kUnsupported, "the pattern does not compile: " + pattern.error(), TextPattern::kHint);
+  const std::string text = o.Text(1);
+  const TextPattern& pattern = TextPattern::Of(text);
+  if (!pattern.error().empty()) {
+    o.Fail(ErrorKind::kUnsupported,
+           "the pattern " + ShortText(Value::String(text)) + " does not compile: " + pattern.error(),
+           TextPattern::kHint);
+  }
   return pattern;
 }
 
