@@ -19,7 +19,9 @@ bool IsFieldOfEveryEvent(const std::string& name) {
 // counts, and a * stands for the words with digits.
 std::string KindOfField(const std::string& name, const eval::Value& value) {
   constexpr int kWordsMax = 2;
-  const auto has = [](std::string_view text, std::string_view any) { return text.find_first_of(any) != text.npos; };
+  const auto has = [](std::string_view text, std::string_view any) {
+    return text.find_first_of(any) != std::string_view::npos;
+  };
   constexpr std::string_view kDigits = "0123456789";
   std::string_view rest = value.kind() == eval::ValueKind::kString ? std::string_view(value.symbol().text()) : "";
   if (!has(rest, " ") || !has(rest, kDigits)) return name + " = " + eval::ShortText(value);
