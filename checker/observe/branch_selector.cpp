@@ -316,7 +316,8 @@ std::string BranchSelector::KindOfLine() const {
       std::string name = field.Text();
       if (names.size() == kFieldsMax || std::ranges::find(names, name) != names.end()) continue;
       const eval::Value* const value = field.In(states_.EventOf(*frame_));
-      kind += (kind.empty() ? "" : ", ") + (value != nullptr ? KindOfField(name, *value) : "no " + name);
+      const bool is_lacked = value == nullptr || (name == "action" && eval::Same(*value, eval::Value::String("")));
+      kind += (kind.empty() ? "" : ", ") + (!is_lacked ? KindOfField(name, *value) : "no " + name);
       names.push_back(std::move(name));
     }
   }

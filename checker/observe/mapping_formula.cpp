@@ -86,7 +86,9 @@ class MappingExpander {
     same.is_outer = place.is_outer && e.kind == ExprKind::kApply && e.operands.empty() && !IsCondition(id);
     if (place.is_outer && e.kind != ExprKind::kAnd && IsCondition(id)) {
       const Index condition = Expand(id, same);
-      return outer_conditions_.emplace_back(condition);
+      // In `event.op = "panic" /\ FALSE` the constant part looks like a refusal, so it counts as an inner condition.
+      if (uses_.Of(id).reads_event) outer_conditions_.push_back(condition);
+      return condition;
     }
     if (IsInlined(e)) return Expand(editor_.Inline(id), same);
     switch (e.kind) {

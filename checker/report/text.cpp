@@ -81,6 +81,15 @@ void WriteFormula(const refine::Explanation& explanation, const CheckCase& c, st
   }
 }
 
+// Where the event gives none of the action's arguments, their names show that it has some.
+std::string ClaimText(refine::EventReference event, const CheckCase& c) {
+  const auto action = c.program && event.arguments.empty() ? c.program->spec->FindDefinition(event.action) : std::nullopt;
+  if (!action) return EventName(event);
+  for (const resolve::Parameter& parameter : c.program->spec->definition(*action).parameters)
+    event.arguments.emplace_back(parameter.name, "?");
+  return EventName(event);
+}
+
 void WriteLine(const CheckCase& c, std::string& out) {
   if (!c.line_text.empty()) out += "  the line           " + Shorten(c.line_text, 600) + "\n";
 }
@@ -373,7 +382,7 @@ std::string CheckText(const CheckCase& c) {
       WriteLine(c, out);
       if (!r.explanations.empty()) WriteRule(r.explanations.front().rule, c, out);
       if (!r.explanations.empty() && r.failed_at && r.failed_at->id.seq > 0)
-        out += "  the event claims   " + EventName(*r.failed_at) + "\n";
+        out += "  the event claims   " + ClaimText(*r.failed_at, c) + "\n";
       for (const auto& explanation : r.explanations) WriteExplanation(explanation, c, out);
       WriteOpenArguments(r, out);
       WriteRepairs(r, out);

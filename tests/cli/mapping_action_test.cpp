@@ -74,7 +74,7 @@ TEST_F(MappingActionTest, APartlyKnownArgumentIsExplainedByTheNearestValue) {
                           kPartly);
   Expect(run, 1, {"violated at event 3", "claims   Take", "> m.n = event.n", R"([n |-> 1, to |-> "b"])"});
   EXPECT_THAT(run.out, Not(HasSubstr("Send(q")));
-  Expect(Run(Recv(2), kPartly), 1, {"violated at event 1", "claims   Take"});
+  Expect(Run(Recv(2), kPartly), 1, {"violated at event 1", "claims   Take(m = ?)"});
 }
 
 TEST_F(MappingActionTest, AChooseThatFindsNothingIsFalse) {
@@ -214,6 +214,8 @@ TEST_F(MappingActionTest, ALineThatAnInnerConditionExcludesIsAWarning) {
     Expect(Run(log, inner, "", options), 0,
            {"warning: ", "log.jsonl:3: ", "`event.n < 4` (Map.tla:7)", "2 such lines"});
   Expect(Run(log, inner, "", {"--strict"}), 2, {"[excluded-line]"});
+  Expect(Run(log, "FALSE"), 0, {"`FALSE` (Map.tla:7)"});
+  Expect(Run(log, "vars # vars"), 1, {"violated at event 3"});
   Expect(Run(log, "Little(event.n)", R"(Little(n) == n < 4 /\ \E m : Take(m))", {"--strict"}), 2, {"`n < 4`"});
   Expect(Run(log, R"(event.n < 4 /\ \E m : Take(m))", "", {"--strict"}), 0, {"(3 ignored)"});
 }
