@@ -74,11 +74,15 @@ driver::CheckOptions DriverOptionsOf(const CheckOptions& options) {
                                  .guards = options.guards,
                                  .reading = ReadingOptionsOf(options),
                                  .is_hidden_limited = options.is_hidden_limited,
-                                 .is_depth_first = options.is_depth_first,
                                  .assume_order = options.assume_order,
                                  .order = options.order,
                                  .at = options.at,
                                  .checkpoint = options.checkpoint};
+  // --at shows all states, and a checkpoint holds them.
+  const bool needs_frontier = options.is_frontier_only || options.at > 0 || options.checkpoint.is_wanted();
+  converted.budget.strategy = options.is_depth_first ? refine::Strategy::kDepthFirst
+                              : needs_frontier       ? refine::Strategy::kFrontier
+                                                     : refine::Strategy::kAdaptive;
   auto& is_interrupted = converted.guards.limits.solver.is_interrupted;
   if (!is_interrupted) is_interrupted = &os::Interrupt::is_met;
   return converted;
@@ -103,7 +107,12 @@ TraceResults CheckInParallel(const std::vector<std::string>& traces, const Check
   std::vector<TraceResults> by_trace(traces.size());
   std::atomic<std::size_t> next = 0;
   os::WorkerPool(jobs).Run(jobs, [&](std::size_t) {
-    for (std::size_t i = next++; i < traces.size(); i = next++) by_trace[i] = driver::CheckTrace(traces[i], shared);
+    driver::CheckOptions own = shared;
+    for (std::size_t i = next++; i < traces.size(); i = next++) {
+      own.budget.progress = i < options.progress.size() ? &options.progress[i] : nullptr;
+      by_trace[i] = driver::CheckTrace(traces[i], own);
+      if (own.budget.progress != nullptr) own.budget.progress->set_phase(refine::SearchProgress::Phase::kDone);
+    }
   });
   TraceResults results;
   for (TraceResults& of_trace : by_trace) std::move(of_trace.begin(), of_trace.end(), std::back_inserter(results));

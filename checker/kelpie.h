@@ -15,6 +15,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <tl/expected.hpp>
 #include <vector>
@@ -73,6 +74,8 @@ struct CheckOptions {
   bool skip_text = false;                                                              // --skip-text
   std::uint64_t unpacked_bytes_max = trace::file::ReaderOptions().unpacked_bytes_max;  // --unpacked-bytes-max
   bool is_depth_first = false;                                                         // --depth-first
+  // --max-frontier: reaching budget.frontier_max is inconclusive. If false, the search goes on depth first.
+  bool is_frontier_only = false;
   bool with_coverage = false;                                                          // --coverage
   std::uint64_t at = 0;   // --at: stop after this event and fill TraceResult::frontier; 0: check all events
   std::size_t jobs = 1;   // --jobs
@@ -84,6 +87,8 @@ struct CheckOptions {
   // These two take one trace at a time. With `follow` or a checkpoint file the call handles SIGINT and SIGTERM.
   bool follow = false;  // --follow
   driver::CheckpointOptions checkpoint;
+  // If there is one for each trace, the call keeps them up to date, and other threads may read them meanwhile.
+  std::span<refine::SearchProgress> progress;
   // True promises that no other thread uses the checker during the call or while its results live. With one job the
   // strings of a trace are then freed after use. Otherwise each distinct string is kept until the process ends.
   bool is_sole_user = false;

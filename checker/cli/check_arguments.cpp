@@ -178,18 +178,24 @@ void CheckArguments::AddSearchOptions() {
   refine::Budget& budget = check.budget;
   command_.BeginGroup("Search");
   command_.AddFlag("--depth-first", check.is_depth_first,
-                   "follow one behavior and backtrack, instead of tracking all possible states; for traces that leave "
-                   "many values unlogged");
+                   "follow one behavior and backtrack from the first event on (default: once there are many possible "
+                   "states)");
   command_
       .Add("--max-frontier", budget.frontier_max,
-           "possible states to track at a time; beyond this or the next limits the verdict is inconclusive")
+           "track all possible states, up to this many, and never go on depth first; beyond this or the next limits "
+           "the verdict is inconclusive")
+      .AtLeastOne()
+      .ShowDefault();
+  command_.Add("--max-backtrack", budget.backtrack_max, "events that the depth-first search can go back")
       .AtLeastOne()
       .ShowDefault();
   command_
       .Add("--max-hidden", budget.hidden.steps_max,
            "hidden steps of all actions between two events (default: the largest N of --hidden, at least 10)")
       .AtLeastOne();
-  command_.Add("--max-cuts", budget.orders.cuts_max, "pairs of a cut and a state that the search over orders may visit")
+  command_
+      .Add("--max-cuts", budget.orders.cuts_max,
+           "pairs of a position in the trace and a state that the depth-first search or the search over orders may hold")
       .AtLeastOne()
       .ShowDefault();
   command_.Add("--max-open", budget.orders.events_max, "events that the search over orders may hold in memory")
@@ -248,6 +254,7 @@ bool CheckArguments::Finish(std::ostream& err) {
   if (check.budget.is_witness_wanted && check.budget.start)
     return fail("--witness: a behavior begins in an initial state, and with --start nobody knows one");
   if (!order_.empty()) check.order = order_ == "file" ? driver::LineOrder::kFile : driver::LineOrder::kCausal;
+  check.is_frontier_only = command_.IsGiven("--max-frontier");
   check.is_hidden_limited = command_.IsGiven("--max-hidden");
   check.guards.engine = FindEngine(engine_).value_or(refine::GuardEngine::kAuto);
   check.is_sole_user = true;
@@ -294,7 +301,7 @@ std::string CheckArguments::ReplayCommand(const std::string& trace) const {
   if (check.is_depth_first) text += " --depth-first";
   add_values({"--max-frontier", "--max-hidden", "--max-cuts", "--max-open", "--max-lost", "--max-witnesses",
               "--max-forks", "--max-unknown-sequence", "--max-terms", "--max-queries", "--max-back",
-              "--solver-resources", "--solver-timeout"});
+              "--max-backtrack", "--solver-resources", "--solver-timeout"});
   if (engine_ != "auto") add_values({"--guards"});
   if (check.evaluation.outside.may_execute) text += " --allow-exec";
   add_values({"--max-depth", "--max-set", "--max-text", "--max-exec", "--allow-write"});

@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "checker/cli/check_arguments.h"
+#include "checker/cli/progress_display.h"
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
 #include "checker/os/result_folder.h"
@@ -56,6 +57,13 @@ std::optional<report::OtherCoverage> ReadOtherCoverage(const CheckArguments& arg
       read(arguments.explored_files, &report::AddExploredPairs, "kelpie explore SPEC --coverage --json");
   const bool has_covered = read(arguments.covered_files, &report::AddCovered, "kelpie check ... --coverage --json");
   return has_explored && has_covered ? std::optional(std::move(other)) : std::nullopt;
+}
+
+Result<std::vector<TraceResult>> CheckWithProgress(const std::vector<std::string>& traces, CheckOptions options) {
+  if (options.follow) return CheckTraces(traces, options);
+  ProgressDisplay display(traces);
+  options.progress = display.progress();
+  return CheckTraces(traces, options);
 }
 
 // --at and --eval.
@@ -139,7 +147,7 @@ int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream&
   ReportFiles files(arguments.reports);
   if (!other_coverage || !files.Open(err)) return 3;
 
-  auto results = CheckTraces(arguments.traces, arguments.check);
+  auto results = CheckWithProgress(arguments.traces, arguments.check);
   if (!results) return ReportError(results.error(), err);
 
   std::vector<int> exits;

@@ -109,7 +109,6 @@ std::optional<refine::CheckResult> CheckOrders(const std::string& path,
   auto constants = observe::ReadConstants(*program, trace->header());
   if (!constants.ok()) return first;
   budget.orders.is_order_assumed = options.assume_order;
-  budget.orders.is_one_way = options.is_depth_first;
   const bool is_still_written = budget.orders.is_still_written = options.following != nullptr;
   refine::OrderCheck check(program, trace->header(), constants.value(), budget, options.eval, options.guards);
   const auto finish = [&] {
@@ -122,7 +121,7 @@ std::optional<refine::CheckResult> CheckOrders(const std::string& path,
   refine::EventReference where;
   OpenNodes open(*trace);
   // Where nothing was walked yet, any event may be the first that is refused.
-  const std::uint64_t refused = first.failed_at ? first.failed_at->index : options.is_depth_first ? 0 : UINT64_MAX;
+  const std::uint64_t refused = first.failed_at ? first.failed_at->index : UINT64_MAX;
   std::uint64_t next_look = refused == UINT64_MAX ? refused : NextLook(refused, refused, is_still_written);
   for (std::uint64_t index = 1;; ++index) {
     const auto more = trace->Next(located);

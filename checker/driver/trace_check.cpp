@@ -135,7 +135,7 @@ class TraceCheck {
     for (const trace::order::FileFacts& file : trace.files()) {
       if (!file.has_header) headerless_.push_back(file.path);
     }
-    if (!options_.is_depth_first) Feed(trace);
+    Feed(trace);
     std::vector<CheckCase> cases;
     for (SpecSide& side : sides_) {
       Close(side, trace);
@@ -187,7 +187,7 @@ class TraceCheck {
       std::string against = refine::WhyNotRemembered(*side.loaded.program, side.budget);
       if (options_.eval.counts_truths) against = "--coverage";
       if (options_.at > 0) against = "--at";
-      if (options_.is_depth_first) against = "--depth-first";
+      if (options_.budget.strategy == refine::Strategy::kDepthFirst) against = "--depth-first";
       if (!against.empty())
         return Refuse({"no-checkpoint", "a checkpoint does not hold all that this needs", against, "", ""});
       parts.push_back({side.JudgedBy(header, *mappings_), side.checker.get(), side.mapping.get()});
@@ -359,7 +359,7 @@ class TraceCheck {
     side.c.at = options_.at;
     if (options_.at > 0) side.c.frontier = side.checker->States();
     refine::CheckResult& r = side.c.result;
-    const bool is_undecided = side.checker->needs_orders() || options_.is_depth_first;
+    const bool is_undecided = side.checker->needs_orders();
     if (side.mapping && (side.mapping_error || !is_undecided) &&
         side.CloseMapping(!trace_error_ && !refused_, *sources_))
       return;
@@ -369,9 +369,7 @@ class TraceCheck {
     if (unordered) return FailAt(PlaceOfError(*unordered), FromTraceError(*unordered), r);
     if (trace_error_ && !was_final) return FailAt(PlaceOfError(*trace_error_), FromTraceError(*trace_error_), r);
     const bool is_one_order = IsOneOrder(trace);
-    if (options_.is_depth_first) r.bad_input.reset();  // it was shown no event
-    if (options_.is_depth_first || NeedsOrders(*side.checker, r, is_one_order) ||
-        (is_any_apart_ && !options_.assume_order)) {
+    if (NeedsOrders(*side.checker, r, is_one_order) || (is_any_apart_ && !options_.assume_order)) {
       if (!SearchOrders(side)) return;
       is_reordered_by_node_ = true;
       is_whole_ = !os::Interrupt::is_met();

@@ -25,7 +25,6 @@ struct CheckOptions {
   refine::GuardOptions guards = {.engine = refine::GuardEngine::kAuto, .limits = {}};
   trace::order::MergeOptions reading;
   bool is_hidden_limited = false;        // by --max-hidden; else a declared bound can be reached
-  bool is_depth_first = false;           // one way after another, by order_pass.h
   bool assume_order = false;             // take the canonical order of concurrent events as given
   LineOrder order = LineOrder::kDefault;
   std::uint64_t at = 0;                  // the event to stop behind; 0: none

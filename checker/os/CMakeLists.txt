@@ -1,4 +1,5 @@
 kelpie_room(checker/os
-  SOURCES interrupt.cpp outside.cpp process.cpp result_folder.cpp shell_quote.cpp stack.cpp worker_pool.cpp
+  SOURCES interrupt.cpp outside.cpp process.cpp result_folder.cpp shell_quote.cpp stack.cpp ticker.cpp
+          worker_pool.cpp
   DEPENDS checker/eval trace/io
   LINKS Threads::Threads)

@@ -2,10 +2,13 @@ kelpie_room(checker/refine
   SOURCES
     branch_search.cpp checker.cpp event_stepper.cpp frontier.cpp frontier_search.cpp hidden_steps.cpp inversion.cpp
     liveness_monitor.cpp property_checker.cpp replay.cpp start.cpp stepper.cpp verdict.cpp verdict_builder.cpp way.cpp
+    backtrack/adaptive_search.cpp backtrack/name_classes.cpp backtrack/name_uses.cpp backtrack/orbit_frontier.cpp
+    backtrack/path_search.cpp backtrack/symmetry.cpp
     coverage/action_pairs.cpp coverage/antecedents.cpp coverage/condition_counts.cpp coverage/coverage_tracker.cpp
     coverage/false_guards.cpp coverage/sensitivity.cpp coverage/vacuity.cpp
     explain/argument_sets.cpp
-    explain/clause.cpp explain/differences.cpp explain/explain_broken.cpp explain/explainer.cpp explain/history.cpp
+    explain/branching.cpp explain/clause.cpp explain/differences.cpp explain/explain_broken.cpp
+    explain/explainer.cpp explain/history.cpp
     explain/impossible_path.cpp explain/open_arguments.cpp explain/repair_search.cpp explain/state_edits.cpp
     explain/trial_steps.cpp explain/writers.cpp
     order/footprint.cpp order/order_check.cpp order/order_items.cpp order/order_search.cpp order/order_split.cpp

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "checker/refine/hidden.h"
+#include "checker/refine/search_progress.h"
 
 namespace kelpie::refine {
 
@@ -17,10 +18,20 @@ struct OrderBudget {
   std::uint64_t lost_max = 4;          // --max-lost: steps in the place of one lost event
   bool is_order_assumed = false;       // --assume-order: events follow each other as the trace has them
   bool is_still_written = false;       // --follow
-  bool is_one_way = false;             // --depth-first: what was found is walked by the states that were found
+};
+
+// How one order of events is searched (backtrack/adaptive_search.h).
+enum class Strategy : std::uint8_t {
+  kFrontier,    // all states at once
+  kAdaptive,    // the frontier while it is small, then depth first
+  kDepthFirst,  // from the first event on
 };
 
 struct Budget {
+  Strategy strategy = Strategy::kFrontier;
+  std::uint64_t small_frontier_max = 128;  // beyond it, Strategy::kAdaptive goes on depth first
+  std::uint64_t orbit_work_min = 20'000;   // states at one dead end before backtrack/orbit_frontier.h is tried
+  std::uint64_t backtrack_max = 2'000;     // --max-backtrack: events that the depth-first search can go back at least
   std::uint64_t frontier_max = 10'000;  // --max-frontier: candidates; reached: inconclusive
   HiddenOptions hidden;                 // --hidden, --max-hidden
   std::uint64_t repairs_max = 10'000;   // --repairs: states looked at for them; 0: none is tried
@@ -34,6 +45,7 @@ struct Budget {
   std::optional<std::string> start;
   std::shared_ptr<const observe::LogStart> log_start;  // of a mapping with LogInit, in place of Init
   OrderBudget orders;
+  SearchProgress* progress = nullptr;  // null: nobody watches
 };
 
 }  // namespace kelpie::refine

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "checker/observe/state_terms.h"
+#include "checker/refine/backtrack/adaptive_search.h"
 #include "checker/refine/frontier_search.h"
 #include "checker/refine/order/order_items.h"
 #include "checker/refine/stepper.h"
@@ -21,7 +22,8 @@ Checker::Checker(std::shared_ptr<const program::Program> program, const trace::H
                  eval::ConstantValues constants, Budget budget, eval::EvalOptions options, GuardOptions guards)
     : stepper_(std::make_unique<Stepper>(program, std::move(constants), std::move(budget), std::move(options), guards)),
       observer_(std::move(program), header, &stepper_->evaluator()),
-      search_(std::make_unique<FrontierSearch>(*stepper_, observer_.claimed_spec())) {}
+      search_(std::make_unique<FrontierSearch>(*stepper_, observer_.claimed_spec())),
+      adaptive_(std::make_unique<AdaptiveSearch>(*stepper_, *search_)) {}
 
 Checker::~Checker() = default;
 
@@ -48,7 +50,7 @@ void Checker::FeedEvent(const trace::Event& event, const EventReference& where, 
     ++verdict.report().ignored_count;
   } else {
     ++verdict.report().event_count;
-    search.Advance(observation_, where);
+    adaptive_->Advance(observation_, where);
     if (stepper_->is_interrupted() && (!verdict.is_final() || verdict.kind() == Verdict::kInconclusive))
       verdict.HitLimit({"interrupted", where.index - 1, "the same command"}, where);
   }
@@ -63,7 +65,7 @@ void Checker::LookAhead(const trace::Event& event, const EventReference& where, 
 }
 
 CheckResult Checker::Finish() {
-  search_->Finish();
+  adaptive_->Finish();
   return search_->verdict().Build();
 }
 

@@ -21,6 +21,7 @@
 
 namespace kelpie::refine {
 
+class AdaptiveSearch;
 class FrontierSearch;
 class Stepper;
 
@@ -37,10 +38,11 @@ class Checker {
   [[nodiscard]] CheckResult Finish();
   [[nodiscard]] bool is_final() const;
   [[nodiscard]] bool wants_more() const;
-  // The states that explain the events so far; after a violation those in front of the refused one.
+  // The states that explain the events so far; after a violation those in front of the refused one. Unless the
+  // strategy is kFrontier they may be only some, and lag behind until Finish().
   [[nodiscard]] std::vector<eval::State> States() const;
   // Between two events, of a checker that has come to no verdict; checkpoint.h says what is in it. Cost: O(places of
-  // the state that were ever written).
+  // the state that were ever written). Requires: Strategy::kFrontier.
   [[nodiscard]] Checkpoint Remember() const;
   // Before the first event.
   void GoOnFrom(Checkpoint known);
@@ -59,6 +61,7 @@ class Checker {
   std::unique_ptr<Stepper> stepper_;
   observe::Observer observer_;
   std::unique_ptr<FrontierSearch> search_;
+  std::unique_ptr<AdaptiveSearch> adaptive_;  // decides when `search_` takes each event
   observe::Observation observation_;  // reused, so that a fully observed event allocates nothing but values
   bool needs_orders_ = false;
 };

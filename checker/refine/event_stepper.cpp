@@ -1,20 +1,46 @@
 #include "checker/refine/event_stepper.h"
 
+#include <algorithm>
 #include <utility>
+#include <vector>
+
+#include "checker/value/value_order.h"
 
 namespace kelpie::refine {
 
+namespace {
+
+// A step that changes nothing rules out the least of what may follow, and logs repeat such steps often.
+void SortByChange(const eval::State& from, Frontier& successors) {
+  if (successors.size() < 2) return;
+  std::vector<std::pair<std::size_t, std::size_t>> order;  // changed variables, position
+  for (const Candidate& successor : successors) {
+    std::size_t changed = 0;
+    for (std::size_t slot = 0; slot < from.size(); ++slot)
+      changed += eval::Same(from[slot], successor.state[slot]) ? 0U : 1U;
+    order.emplace_back(changed, order.size());
+  }
+  std::sort(order.begin(), order.end());
+  Frontier sorted;
+  sorted.reserve(order.size());
+  for (const auto& [changed, position] : order) sorted.push_back(std::move(successors[position]));
+  successors = std::move(sorted);
+}
+
+}  // namespace
+
 Frontier EventStepper::After(const eval::State& from, const observe::Observation& event, const EventReference& where) {
+  constexpr std::size_t kKeptMax = 64;  // of too many states; they may be enough to explain the trace
   Frontier frontier;
-  const auto give_up = [&] {
+  const auto keep_some = [&] {
     result_.AddGap({.limit = FrontierLimit(stepper_.budget()), .overrides = true});
     result_.limit.reset();
-    frontier.clear();
+    frontier.resize(std::min(frontier.size(), kKeptMax));
   };
   result_.error.reset();
   frontier.emplace_back().state = from;
   if (!hidden_.empty()) hidden_.Closure(frontier, where, &event, result_);
-  if (result_.limit) give_up();
+  if (result_.limit) keep_some();
   for (const observe::ObservedStep& step : event.steps) {
     const StepContext context{.where = where, .is_one_of_many = frontier.size() > 1};
     Frontier next;
@@ -28,9 +54,10 @@ Frontier EventStepper::After(const eval::State& from, const observe::Observation
     }
     MergeEqual(next);
     frontier = std::move(next);
-    if (frontier.size() > stepper_.budget().frontier_max) give_up();
+    if (frontier.size() > stepper_.budget().frontier_max) keep_some();
   }
   if (result_.error && !first_error_) first_error_ = result_.error;
+  SortByChange(from, frontier);
   return frontier;
 }
 

@@ -20,7 +20,7 @@ class EventStepper {
   explicit EventStepper(Stepper& stepper)
       : stepper_(stepper), hidden_(stepper), pinned_(stepper.program().spec->variables.size()) {}
 
-  // Distinct states.
+  // Distinct states, first those that differ from `from` in the fewest variables.
   [[nodiscard]] Frontier After(const eval::State& from, const observe::Observation& event, const EventReference& where);
 
   // Why successors may have been missed since the last Reset(): a limit, and the first error.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <utility>
 
 #include "checker/eval/work_limit.h"
 #include "checker/refine/branch_search.h"
@@ -9,6 +10,7 @@
 #include "checker/refine/explain/impossible_path.h"
 #include "checker/refine/explain/repair_search.h"
 #include "checker/refine/start.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::refine {
 
@@ -59,8 +61,55 @@ void FrontierSearch::Start(const observe::Observation& first, const EventReferen
   if (verdict_.is_final()) verdict_.report().failed_at = where;
 }
 
-void FrontierSearch::Advance(observe::Observation& observation, const EventReference& where, WitnessKind kind,
-                             const ObservedStep* reported) {
+bool FrontierSearch::TryAdvance(observe::Observation& observation, const EventReference& where, WitnessKind kind) {
+  // One step alone leaves the frontier as it is until it has succeeded.
+  const Frontier before = hidden_.empty() && observation.steps.size() == 1 ? Frontier() : frontier_;
+  // No other search can go on from a sample.
+  if (!is_sample()) overflow_ = Overflow::kIsAllowed;
+  Take(observation, where, kind, nullptr);
+  if (std::exchange(overflow_, Overflow::kIsLimit) != Overflow::kHasHappened) return true;
+  next_.clear();
+  if (!before.empty()) frontier_ = before;
+  return false;
+}
+
+void FrontierSearch::AdvanceTo(const eval::State& after, const observe::Observation& observation,
+                               const EventReference& where, WitnessKind kind) {
+  observe::Observation pinned = observation;
+  for (std::uint32_t slot = 0; slot < after.size(); ++slot)
+    pinned.steps.back().updates.push_back({{slot, {}}, trace::UpdateOp::kSet, observe::Pattern::Exact(after[slot])});
+  Take(pinned, where, kind, &observation.steps.back());
+  history_.ForgetEvents();  // a repair must not change what no event has shown
+}
+
+void FrontierSearch::Narrow(const eval::State& state) {
+  const auto is_other = [&](const Candidate& candidate) { return !eval::SameState(candidate.state, state); };
+  if (!std::ranges::all_of(frontier_, is_other)) std::erase_if(frontier_, is_other);
+}
+
+void FrontierSearch::AddCandidates(const std::vector<eval::State>& states) {
+  Candidate added = frontier_.front();
+  for (const eval::State& state : states) {
+    added.state = state;
+    frontier_.push_back(added);
+  }
+  MergeEqual(frontier_);
+}
+
+bool FrontierSearch::StopsAtLimit(StepResult& result, const EventReference& where) {
+  if (!result.limit && !result.gap) [[likely]]
+    return false;
+  if (overflow_ == Overflow::kIsAllowed && (result.limit ? *result.limit : result.gap->limit).name == "max-frontier") {
+    overflow_ = Overflow::kHasHappened;
+    return true;
+  }
+  verdict_.NoteGap(result.gap);
+  if (result.limit) verdict_.HitLimit(*result.limit, where);
+  return result.limit.has_value();
+}
+
+void FrontierSearch::Take(observe::Observation& observation, const EventReference& where, WitnessKind kind,
+                          const ObservedStep* reported) {
   if (observation.kind == trace::EventKind::kInit) [[unlikely]] {
     if (is_started_) return verdict_.RejectInput(LateInitError(), where);
     Start(observation, where);
@@ -76,21 +125,24 @@ void FrontierSearch::Advance(observe::Observation& observation, const EventRefer
   StepResult result;
   if (!hidden_.empty()) {
     TakeHidden(where, &observation, result);
-    if (verdict_.is_final()) return;
+    if (is_stopped()) return;
   }
+  const auto as_reported = [&](const ObservedStep& step) -> const ObservedStep& {
+    return reported != nullptr && &step == &observation.steps.back() ? *reported : step;
+  };
   if (observation.kind == trace::EventKind::kObserve) kind = WitnessKind::kObserve;
   for (const ObservedStep& step : observation.steps) {
     if (!step.is_disjunct)
       return verdict_.Violate(ExplainNoDisjunct(*stepper_.program().spec, step.action_name), where);
     const StepContext context{where, kind, frontier_.size() > 1};
     if (has_branches) {
-      StepBranches(step, reported != nullptr ? *reported : step, context, result);
+      StepBranches(step, as_reported(step), context, result);
     } else {
-      Step(step, reported != nullptr ? *reported : step, context, result);
+      Step(step, as_reported(step), context, result);
     }
-    if (verdict_.is_final()) return;
+    if (is_stopped()) return;
   }
-  for (const ObservedStep& step : observation.steps) vacuity_.NoteStep(reported != nullptr ? *reported : step);
+  for (const ObservedStep& step : observation.steps) vacuity_.NoteStep(as_reported(step));
   history_.EndEvent(observation, where);
 }
 
@@ -98,8 +150,7 @@ void FrontierSearch::TakeHidden(const EventReference& where, const observe::Obse
                                 StepResult& result) {
   coverage_.NoteBranching();
   hidden_.Closure(frontier_, where, next_event, result);
-  verdict_.NoteGap(result.gap);
-  if (result.limit) verdict_.HitLimit(*result.limit, where);
+  (void)StopsAtLimit(result, where);
 }
 
 void FrontierSearch::Step(const ObservedStep& step, const ObservedStep& reported, StepContext context,
@@ -120,8 +171,7 @@ void FrontierSearch::Step(const ObservedStep& step, const ObservedStep& reported
   } else {
     stepper_.Observe(frontier_, step, where, result, next_);
   }
-  verdict_.NoteGap(result.gap);
-  if (result.limit) return verdict_.HitLimit(*result.limit, where);
+  if (StopsAtLimit(result, where)) return;
   if (result.is_unbounded) {
     result.is_unbounded = false;
     next_.clear();
@@ -171,8 +221,7 @@ void FrontierSearch::StepBranches(const ObservedStep& line, const ObservedStep& 
     if (next_.size() > stepper_.budget().frontier_max) MergeEqual(next_);
     if (next_.size() > stepper_.budget().frontier_max) result.limit = FrontierLimit(stepper_.budget());
   }
-  verdict_.NoteGap(result.gap);
-  if (result.limit) return verdict_.HitLimit(*result.limit, where);
+  if (StopsAtLimit(result, where)) return;
   if (next_.empty()) return RejectBranches(line, context, result);
   verdict_.NoteError(result.error, &where);
   if (result.furthest_failed >= Check::kInvariant) verdict_.WarnOfBreak(where);

@@ -16,6 +16,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "checker/observe/name_table.h"
 #include "checker/refine/checkpoint.h"
@@ -44,10 +45,21 @@ class FrontierSearch {
   // Finds the first frontier. Advance does this if nobody has.
   [[gnu::cold]] void Start(const observe::Observation& first, const EventReference& where);
   // Takes the hidden steps before an event, and its own. Leaves an earlier step in the place of the one that it keeps.
-  // `kind`: what a witness calls the steps. `reported`: the step as the trace has it, if the caller has added facts.
+  // `kind`: what a witness calls the steps.
   // Requires: the verdict is not final.
-  void Advance(observe::Observation& observation, const EventReference& where, WitnessKind kind = WitnessKind::kStep,
-               const observe::ObservedStep* reported = nullptr);
+  void Advance(observe::Observation& observation, const EventReference& where, WitnessKind kind = WitnessKind::kStep) {
+    Take(observation, where, kind, nullptr);
+  }
+  // The same, unless the frontier would outgrow its limit: then it returns false, and the frontier stays as it was.
+  [[nodiscard]] bool TryAdvance(observe::Observation& observation, const EventReference& where,
+                                WitnessKind kind = WitnessKind::kStep);
+  // Advances to one state that another search has found after the event.
+  void AdvanceTo(const eval::State& after, const observe::Observation& observation, const EventReference& where,
+                 WitnessKind kind = WitnessKind::kStep);
+  // Drops the candidates with another state, if some candidate has this one.
+  void Narrow(const eval::State& state);
+  // Adds states that another search has found. They serve only to explain the next event, which all of them reject.
+  void AddCandidates(const std::vector<eval::State>& states);
   // Gives an event that is no step its position in the witness.
   void NotePlace(const EventReference& where);
   // The event is explained.
@@ -60,6 +72,7 @@ class FrontierSearch {
 
   // After a violation: the frontier before the rejected event.
   [[nodiscard]] const Frontier& frontier() const { return frontier_; }
+  [[nodiscard]] bool is_started() const { return is_started_; }
   // The frontier is only a sample of the states that explain the events.
   [[nodiscard]] bool is_sample() const { return symbolic_.is_active(); }
   [[nodiscard]] VerdictBuilder& verdict() { return verdict_; }
@@ -68,6 +81,14 @@ class FrontierSearch {
  private:
   using Position = std::pair<std::uint64_t, std::uint64_t>;  // incarnation, seq
 
+  enum class Overflow : std::uint8_t { kIsLimit, kIsAllowed, kHasHappened };
+
+  // `reported`: the last step as the trace has it, if the caller has added facts.
+  void Take(observe::Observation& observation, const EventReference& where, WitnessKind kind,
+            const observe::ObservedStep* reported);
+  // Hands the gap and the limit of a step to the verdict. True: the event cannot go on.
+  [[nodiscard]] bool StopsAtLimit(StepResult& result, const EventReference& where);
+  [[nodiscard]] bool is_stopped() const { return verdict_.is_final() || overflow_ == Overflow::kHasHappened; }
   void TakeHidden(const EventReference& where, const observe::Observation* next_event, StepResult& result);
   void Step(const observe::ObservedStep& step, const observe::ObservedStep& reported, StepContext context,
             StepResult& result);
@@ -99,6 +120,7 @@ class FrontierSearch {
   Frontier frontier_;
   Frontier next_;  // empty between steps; kept for its memory
   bool is_started_ = false;
+  Overflow overflow_ = Overflow::kIsLimit;
   std::map<std::string, Position> cut_;        // by node: its last event that is explained
   observe::NameTable<Position*> cut_of_node_;  // in cut_
 };

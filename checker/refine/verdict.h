@@ -101,6 +101,7 @@ struct LimitReached {
   std::string name;
   std::uint64_t value = 0;
   std::string option;
+  std::string cause = {};  // what multiplied the candidates, and what the log could show to prevent that; may be empty
 };
 
 // Why a search may have missed states. It goes on, but can no longer refute the trace.

@@ -406,6 +406,7 @@ Json CaseToJson(const CheckCase& c) {
   for (const auto& [node, position] : r.cut) cut[node] = Json::array({position.first, position.second});
   Json limit = nullptr;
   if (r.limit) limit = Json{{"name", r.limit->name}, {"value", r.limit->value}, {"option", r.limit->option}};
+  if (r.limit && !r.limit->cause.empty()) limit["cause"] = r.limit->cause;
   Json explanations = Json::array();
   for (const auto& explanation : r.explanations) explanations.push_back(ExplanationToJson(explanation, c));
   Json diagnostics = DiagnosticsToJson(c.diagnostics, *c.sources);

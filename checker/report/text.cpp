@@ -397,6 +397,7 @@ std::string CheckText(const CheckCase& c) {
         break;
       }
       out += "inconclusive about " + r.spec + ": " + LimitText(r) + "\n";
+      if (r.limit && !r.limit->cause.empty()) out += "  cause: " + r.limit->cause + "\n";
       break;
     case refine::Verdict::kEvaluation:
       out += r.spec + " cannot be evaluated";

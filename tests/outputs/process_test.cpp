@@ -58,6 +58,19 @@ TEST_F(Process, ASignalLeavesNoTemporaryFile) {
   }
 }
 
+TEST_F(Process, AnInterruptSaysHowFarTheCheckCame) {
+  std::string events;
+  for (int i = 0; i < 200'000; ++i) events += "{\"updates\":{\"x\":" + std::to_string(1 - i % 2) + "}}\n";
+  Write("long.jsonl", events);  // more than the pipe and the reader hold
+  const ShellRun run = Shell(
+      "mkfifo pipe; (exec 3>pipe; cat long.jsonl >&3; kill -INT $(cat ../pid); cat long.jsonl >&3) &\n"
+      "sh -c 'echo $$ >../pid; exec env --default-signal kelpie check pipe --spec Flip.tla'\n"
+      "code=$?; wait; exit $code");
+  EXPECT_EQ(run.exit, 130);
+  EXPECT_EQ(run.out, "");
+  EXPECT_THAT(run.err, ::testing::ContainsRegex("interrupted without a verdict: pipe: at event [1-9][0-9]+, 1 cand"));
+}
+
 #ifndef KELPIE_SANITIZED  // a sanitizer reserves terabytes of address space
 
 TEST_F(Process, RunsInASmallAddressSpace) {

@@ -4,6 +4,8 @@
 #include <set>
 #include <utility>
 
+#include "checker/refine/explain/branching.h"
+
 namespace kelpie::refine {
 
 using eval::State;
@@ -24,7 +26,8 @@ OrderCheck::OrderCheck(std::shared_ptr<const program::Program> program, const tr
       items_(
           observer_.claimed_spec(), [this](const trace::Event& event) { return Observe(event); }, header.clock_error_ns,
           budget.orders.lost_max, budget.orders.is_order_assumed),
-      is_clock_read_(header.clock_error_ns.has_value()) {
+      is_clock_read_(header.clock_error_ns.has_value()),
+      follows_states_(budget.strategy == Strategy::kDepthFirst) {
   if (budget.start) items_.set_begins_anywhere();
 }
 
@@ -162,32 +165,48 @@ OrderAnswer OrderCheck::Search(const std::vector<OrderItem>& items, std::uint64_
                                     [](const Access& access) { return access.is_write; }));
   }
   const auto parts = SplitItems(items, footprints, finder.Judged(), overlooked_);
+  SearchProgress* const progress = budget_.progress;
+  if (progress != nullptr) {
+    progress->set_phase(SearchProgress::Phase::kOrders);
+    progress->set_event(0);
+  }
   const PartSearch::FindSteps find_steps = [&](const State& state, ItemId item) {
-    return steps_.After(state, items[item].observation, items[item].where);
+    const EventReference& where = items[item].where;
+    if (progress != nullptr && where.index > progress->event()) progress->set_event(where.index);
+    Frontier successors = steps_.After(state, items[item].observation, where);
+    if (successors.size() > widest_.successor_count)
+      widest_ = {state, items[item].observation, where, successors.size()};
+    return successors;
   };
-  OrderSearch search(items, parts, is_quiet, find_steps, {cuts_max, 0, search_stepper_.evaluator().uses_caches()});
+  OrderSearch search(items, parts, is_quiet, find_steps,
+                     {cuts_max, 0, search_stepper_.evaluator().uses_caches(), progress});
   return is_refutation ? search.Refute(initial_states) : search.Run(initial_states);
+}
+
+// With the whole frontier, or else by the state that the search has found.
+void OrderCheck::WalkStep(const PlacedItem& placed) {
+  const OrderItem& item = items_.all()[placed.item];
+  const WitnessKind kind = item.is_lost     ? WitnessKind::kLost
+                           : item.is_effect ? WitnessKind::kEffect
+                                            : WitnessKind::kStep;
+  if (!placed.state || (!item.is_lost && !follows_states_)) {
+    Observation observation = items_.TakeObservation(placed.item);
+    if (!placed.state || budget_.strategy == Strategy::kFrontier) return walk_.Advance(observation, item.where, kind);
+    if (!walk_.TryAdvance(observation, item.where, kind)) {
+      follows_states_ = is_any_pinned_ = true;
+      walk_.AdvanceTo(*placed.state, observation, item.where, kind);
+    }
+    return;
+  }
+  is_any_pinned_ = true;
+  walk_.AdvanceTo(*placed.state, item.observation, item.where, kind);
 }
 
 void OrderCheck::WalkItem(const PlacedItem& placed) {
   const OrderItem& item = items_.all()[placed.item];
   is_done_[placed.item] = true;
   if (item.observation.is_seen) {
-    const bool is_pinned =
-        placed.state && (item.is_lost || (budget_.orders.is_one_way && item.observation.steps.size() == 1));
-    Observation observation = is_pinned ? item.observation : items_.TakeObservation(placed.item);
-    if (is_pinned) {
-      is_any_pinned_ = true;
-      for (std::uint32_t slot = 0; slot < placed.state->size(); ++slot) {
-        observation.steps.front().updates.push_back(
-            {{slot, {}}, trace::UpdateOp::kSet, observe::Pattern::Exact((*placed.state)[slot])});
-      }
-    }
-    const WitnessKind kind = item.is_lost     ? WitnessKind::kLost
-                             : item.is_effect ? WitnessKind::kEffect
-                                              : WitnessKind::kStep;
-    walk_.Advance(observation, item.where, kind, is_pinned ? &item.observation.steps.front() : nullptr);
-    if (is_pinned) walk_.history().ForgetEvents();  // what it shows nobody said
+    WalkStep(placed);
     if (verdict_.is_final()) return;
   }
   if (!item.observation.is_seen && !item.is_effect) walk_.NotePlace(item.where);
@@ -241,6 +260,13 @@ void OrderCheck::Walk(const std::vector<PlacedItem>& order) {
   }
 }
 
+std::string OrderCheck::DescribeCuts() {
+  std::string text = DescribeOrders(items_.all());
+  if (widest_.successor_count < 2) return text;
+  if (!text.empty()) text += "; ";
+  return text + DescribeBranching(search_stepper_, {widest_.state}, widest_.observation, widest_.where);
+}
+
 // No order explains all: the first event outside the largest cut is refused once more, with reasons.
 void OrderCheck::Blame(const OrderAnswer& answer) {
   const std::vector<OrderItem>& items = items_.all();
@@ -252,7 +278,7 @@ void OrderCheck::Blame(const OrderAnswer& answer) {
     if (open == items.size()) throw Disagreement("the search found no order of the events, and a walk finds one");
     const EventReference where = items[open].where;
     if (answer.kind == OrderAnswer::Kind::kSpent && !is_refuted_) {
-      verdict_.HitLimit({"max-cuts", budget_.orders.cuts_max, "--max-cuts"}, where);
+      verdict_.HitLimit({"max-cuts", budget_.orders.cuts_max, "--max-cuts", DescribeCuts()}, where);
     } else if (steps_.incomplete() != nullptr) {
       verdict_.HitLimit(*steps_.incomplete(), where);
     } else if (items_.is_loss_cut_off()) {
@@ -294,7 +320,7 @@ CheckResult OrderCheck::Result(const OrderAnswer& answer) {
                                                          [](const OrderItem& item) { return item.is_optional; });
   if (is_owed_only && (is_any_open || !is_order_assumed || !items_.is_one_order())) {
     const char* option = is_any_open || is_order_assumed ? "events that show what happened" : "--assume-order";
-    if (budget_.orders.is_one_way) option = "a check without --depth-first";
+    if (budget_.strategy == Strategy::kDepthFirst) option = "a check without --depth-first";
     verdict_.LeaveUndecided(LimitReached{"orders", 1, option});
   }
   // The walk has only one of the states that the events allow, and a repair may help in another.

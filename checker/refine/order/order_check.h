@@ -78,10 +78,12 @@ class OrderCheck {
   [[nodiscard]] observe::Observation First() const;
   void Walk(const std::vector<PlacedItem>& order);
   void WalkItem(const PlacedItem& placed);
+  void WalkStep(const PlacedItem& placed);
   // Events without an effect, as soon as all before them has happened.
   void WalkPlaces();
   [[nodiscard]] bool IsReady(ItemId id) const;
   void NoteLost(const OrderItem& item);
+  [[nodiscard]] std::string DescribeCuts();  // as LimitReached::cause
   void Blame(const OrderAnswer& answer);
   [[nodiscard]] CheckResult Result(const OrderAnswer& answer);
   // What was walked, at the end.
@@ -104,10 +106,19 @@ class OrderCheck {
   std::optional<observe::Observation> initial_;  // of an init event
   EventReference initial_where_;
   bool is_clock_read_ = false;  // hybrid times order events of different nodes
+  bool follows_states_ = false;  // the walk takes only the states that the search has found
   bool is_any_seen_ = false;
   bool is_begun_ = false;       // the walk has its initial states
   bool is_any_pinned_ = false;  // the walk has but one of several states
   bool is_refuted_ = false;     // and the items are those that say so
+  // The step of the search that had the most successors.
+  struct Widest {
+    eval::State state;
+    observe::Observation observation;
+    EventReference where;
+    std::size_t successor_count = 1;
+  };
+  Widest widest_;
   Later later_;
   std::optional<FootprintFinder> finder_;  // of later events
   std::uint64_t cuts_before_ = 0;          // of searches for a refutation

@@ -10,6 +10,8 @@ namespace kelpie::refine {
 
 namespace {
 
+constexpr std::array<std::uint32_t, 2> kBands = {16, 256};
+
 // The same action with the same arguments, and nothing else: as a call is whose result nobody saw.
 bool AreOneClaim(const observe::Observation& a, const observe::Observation& b) {
   const auto claim_of = [](const observe::Observation& one) -> const eval::ClaimedAction* {
@@ -294,7 +296,6 @@ PartSearch::Attempt PartSearch::AttemptFrom(ConfigId config, std::uint64_t effor
 }
 
 bool PartSearch::GoOn(Attempt& attempt) {
-  constexpr std::array<std::uint32_t, 2> kBands = {16, 256};
   const auto left = [&] { return std::min(budget_.left(), attempt.effort - std::min(attempt.spent, attempt.effort)); };
   // Each piece first walks again to where the last one was.
   std::uint64_t piece = std::min(left(), 4096 + 8 * locals_.size() + attempt.spent / 4);
@@ -303,8 +304,9 @@ bool PartSearch::GoOn(Attempt& attempt) {
   // takes long has its effect far from its return.
   const std::uint64_t share = attempt.effort / (has_effects_ ? 128 : 8);
   std::size_t band = is_early ? kBands.size() : 0;
-  while (band < kBands.size() && (kBands[band] >= locals_.size() || attempt.spent_in_band[band] >= share ||
-                                  configs_[attempt.config].failed_band >= kBands[band])) {
+  while (band < kBands.size() &&
+         ((kBands[band] >= locals_.size() && !has_spares_) || attempt.spent_in_band[band] >= share ||
+          configs_[attempt.config].failed_band >= kBands[band])) {
     ++band;
   }
   const bool is_narrow = band < kBands.size();
@@ -362,11 +364,56 @@ bool PartSearch::HasTwinAmong(std::span<const LocalId> choices, LocalId local) c
          });
 }
 
-// A spare effect that changes nothing.
-bool PartSearch::IsWasted(ConfigId config, LocalId local) {
-  if (!lanes_[locals_[local].lane].is_spare) return false;
-  const StateRange states = StatesBehind(configs_[config].state, locals_[local].item);
-  return states.count == 1 && behind_states_[states.first] == configs_[config].state;
+bool PartSearch::HasFailed(ConfigId config, std::uint32_t band, Frame& frame) {
+  if (has_spares_ && configs_[config].failed_band < band) InheritFailure(config);
+  const std::uint32_t failed_band = configs_[config].failed_band;
+  frame.is_cut_off = frame.is_cut_off || (failed_band >= band && failed_band != kAll);
+  return failed_band >= band;
+}
+
+void PartSearch::AddSpares(SpareClosure& closure, std::size_t member) {
+  const ConfigId config = closure.members()[member].config;
+  FindAvailable(config);
+  std::vector<LocalId> tried;
+  for (const LocalId local : available_) {
+    if (!lanes_[locals_[local].lane].is_spare || HasTwinAmong(tried, local)) continue;
+    tried.push_back(local);
+    const ItemId item = locals_[local].item;
+    const StateRange states = StatesBehind(configs_[config].state, item);
+    for (std::uint32_t i = 0; i < states.count; ++i) {
+      const StateId state = behind_states_[states.first + i];
+      closure.Add(member, item, state, [&] {
+        cut_.assign(CutOf(config), CutOf(config) + lanes_.size());
+        ++cut_[locals_[local].lane];
+        return Intern(cut_, state, config, item);
+      });
+    }
+  }
+}
+
+bool PartSearch::TrySpares(std::vector<Frame>& stack, std::uint32_t band, bool is_early) {
+  Frame& top = stack.back();
+  if (!top.may_take_spares || top.is_member) return false;
+  if (!top.spares) top.spares = std::make_unique<SpareClosure>(top.config, configs_[top.config].state);
+  SpareClosure& closure = *top.spares;
+  if (closure.tried_count < closure.members().size()) {
+    const ConfigId config = closure.members()[closure.tried_count++].config;
+    if (HasFailed(config, band, top)) return true;
+    stack.push_back(Begin(config, band, is_early));
+    stack.back().is_member = true;
+    return true;
+  }
+  if (closure.expanded_count == closure.members().size()) return false;
+  const std::size_t member = closure.expanded_count++;
+  // Effects that do not overwrite each other have all their permutations, so a narrow band takes only a few in a row.
+  const std::size_t used_max = band == kAll ? SIZE_MAX : band == kBands.front() ? 1 : 2;
+  if (HasFailed(closure.members()[member].config, band, top)) return true;
+  if (closure.members()[member].used.size() < used_max) {
+    AddSpares(closure, member);
+  } else {
+    top.is_cut_off = true;
+  }
+  return true;
 }
 
 // What may come next. One that is accepted and changes nothing comes alone.
@@ -390,8 +437,11 @@ PartSearch::Frame PartSearch::Begin(ConfigId config, std::uint32_t band, bool is
       choices_.resize(frame.choices);
       frame.taken = local;
       frame.is_cut_off = false;
+      frame.may_take_spares = false;
       return frame;
-    } else if (!HasTwinAmong(std::span(choices_).subspan(frame.choices), local)) {
+    } else if (lanes_[locals_[local].lane].is_spare) {
+      frame.may_take_spares = true;
+    } else {
       choices_.push_back(local);
     }
   }
@@ -407,12 +457,22 @@ PartSearch::Frame PartSearch::Begin(ConfigId config, std::uint32_t band, bool is
 // The configuration on top is viable, so are all below it.
 void PartSearch::Settle(std::vector<Frame>& stack) {
   Step step;
+  const auto settle = [&](ConfigId id) {
+    if (!std::exchange(configs_[id].is_viable, true)) configs_[id].next = step;
+  };
   for (; !stack.empty(); stack.pop_back()) {
-    Config& config = configs_[stack.back().config];
-    if (!config.is_viable) config.next = step;
-    config.is_viable = true;
-    const ConfigId next = stack.back().config;
-    if (stack.size() > 1) step = {locals_[stack[stack.size() - 2].taken].item, next};
+    settle(stack.back().config);
+    if (stack.size() == 1) continue;
+    const Frame& below = stack[stack.size() - 2];
+    if (!stack.back().is_member) {
+      step = {locals_[below.taken].item, stack.back().config};
+      continue;
+    }
+    const std::vector<SpareClosure::Member>& members = below.spares->members();
+    for (std::size_t at = below.spares->tried_count - 1; at != 0; at = members[at].parent) {
+      settle(members[at].config);
+      step = {members[at].item, members[at].config};
+    }
   }
 }
 
@@ -429,23 +489,23 @@ PartSearch::Answer PartSearch::Search(ConfigId root, std::uint32_t band, bool is
       return Answer::kViable;
     }
     if (budget_.cuts > cuts_max) return Answer::kSpent;
+    if (budget_.progress != nullptr) budget_.progress->set_state_count(budget_.cuts);
     Frame& top = stack.back();
     if (nexts_.size() > top.nexts) {
       const ConfigId next = nexts_.back();
       nexts_.pop_back();
-      if (has_spares_ && configs_[next].failed_band < band) InheritFailure(next);
-      if (configs_[next].failed_band >= band) {
-        top.is_cut_off = top.is_cut_off || configs_[next].failed_band != kAll;
-      } else {
-        stack.push_back(Begin(next, band, is_early));
-      }
+      if (!HasFailed(next, band, top)) stack.push_back(Begin(next, band, is_early));
     } else if (choices_.size() > top.choices) {
       top.taken = choices_.back();
       choices_.pop_back();
-      if (!IsWasted(top.config, top.taken)) TakeNext(top.config, top.taken);
-    } else {
+      TakeNext(top.config, top.taken);
+    } else if (!TrySpares(stack, band, is_early)) {
       const bool is_cut_off = top.is_cut_off;
-      NoteFailure(top.config, is_cut_off ? band : kAll);
+      // A member has failed only when its whole closure has.
+      if (!top.is_member || !top.may_take_spares) NoteFailure(top.config, is_cut_off ? band : kAll);
+      if (top.spares && !is_cut_off) {
+        for (const SpareClosure::Member& member : top.spares->members()) configs_[member.config].failed_band = kAll;
+      }
       stack.pop_back();
       if (!stack.empty()) stack.back().is_cut_off = stack.back().is_cut_off || is_cut_off;
     }

@@ -11,13 +11,15 @@
 // with it later explains it with it now. Items that follow each other share a lane, so that a cut is a few numbers.
 // Operations take effect as late as they can and as early as they can by turns, with one memory: each way has histories
 // on which it is lost for long. Of those that need not have happened any one will do among several that are the same,
-// and what fails with one left for later fails with it used up.
+// and what fails with one left for later fails with it used up. They are tried after all else, the fewest first
+// (spare_closure.h).
 // Threads: one. Cost: a search for steps for each configuration and chain; memory O(configurations).
 #pragma once
 
 #include <array>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <span>
 #include <unordered_map>
@@ -25,6 +27,8 @@
 
 #include "checker/refine/frontier.h"
 #include "checker/refine/order/order_items.h"
+#include "checker/refine/order/spare_closure.h"
+#include "checker/refine/search_progress.h"
 #include "checker/value/id_table.h"
 
 namespace kelpie::refine {
@@ -38,6 +42,7 @@ struct CutBudget {
   std::uint64_t cuts_max = 0;  // --max-cuts; reached: inconclusive
   std::uint64_t cuts = 0;      // configurations looked at, and steps that were refused
   bool use_caches = true;      // false: successors are computed again each time; the cuts are the same
+  SearchProgress* progress = nullptr;
   [[nodiscard]] bool is_spent() const { return cuts >= cuts_max; }
   [[nodiscard]] std::uint64_t left() const { return is_spent() ? 0 : cuts_max - cuts; }
 };
@@ -127,6 +132,10 @@ class PartSearch {
     std::size_t nexts = 0;
     LocalId taken = 0;        // that the nexts are behind
     bool is_cut_off = false;  // the band kept something out
+    // Spare effects may follow. For a member of a closure they are tried by the frame below, which owns the closure.
+    bool may_take_spares = false;
+    bool is_member = false;
+    std::unique_ptr<SpareClosure> spares = nullptr;
   };
   // Places in behind_states_.
   struct StateRange {
@@ -147,7 +156,11 @@ class PartSearch {
   void FindSpareLanes();
   [[nodiscard]] std::uint64_t HashWithoutSpares(ConfigId config) const;
   [[nodiscard]] bool HasTwinAmong(std::span<const LocalId> choices, LocalId local) const;
-  [[nodiscard]] bool IsWasted(ConfigId config, LocalId local);
+  // One piece of work on the spare effects of the frame on top. False: none is left.
+  bool TrySpares(std::vector<Frame>& stack, std::uint32_t band, bool is_early);
+  void AddSpares(SpareClosure& closure, std::size_t member);
+  // Whether it is known to fail in the band; tells `frame` if that is for the band alone.
+  [[nodiscard]] bool HasFailed(ConfigId config, std::uint32_t band, Frame& frame);
   void NoteFailure(ConfigId config, std::uint32_t band);
   void InheritFailure(ConfigId config);
   void Settle(std::vector<Frame>& stack);

@@ -1,0 +1,247 @@
+#include "checker/refine/backtrack/adaptive_search.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "checker/refine/explain/branching.h"
+
+namespace kelpie::refine {
+
+using Phase = SearchProgress::Phase;
+
+namespace {
+
+// The fewest hidden steps, liveness, coverage and sensitivity are about all states, and effects would be repeated.
+bool NeedsAllStates(Stepper& stepper) {
+  const program::Program& program = stepper.program();
+  return !stepper.budget().hidden.actions.empty() || !program.liveness.empty() ||
+         stepper.budget().is_sensitivity_wanted || stepper.evaluator().counts_truths() || program::HasEffects(program);
+}
+
+bool ShowsWholeState(const observe::Observation& observation, std::size_t slot_count) {
+  const auto pinned = observe::PinnedValues(observation.steps.back(), slot_count);
+  return std::ranges::all_of(pinned, [](const auto& value) { return value.has_value(); });
+}
+
+}  // namespace
+
+AdaptiveSearch::AdaptiveSearch(Stepper& stepper, FrontierSearch& search)
+    : stepper_(stepper),
+      search_(search),
+      budget_(stepper.budget()),
+      small_frontier_max_(budget_.strategy == Strategy::kDepthFirst ? 0
+                          : NeedsAllStates(stepper)                 ? budget_.frontier_max
+                                                                    : budget_.small_frontier_max) {}
+
+Stepper& AdaptiveSearch::path_stepper() {
+  if (!path_stepper_) {
+    Budget budget = budget_;
+    budget.frontier_max = std::max(budget.frontier_max, budget.orders.cuts_max / 10);  // successors of one state
+    eval::EvalOptions options = stepper_.evaluator().options();
+    options.print = nullptr;
+    options.counts_truths = false;
+    path_stepper_ = std::make_unique<Stepper>(stepper_.shared_program(), stepper_.constants(), std::move(budget),
+                                              std::move(options), stepper_.guard_options());
+  }
+  return *path_stepper_;
+}
+
+void AdaptiveSearch::Advance(observe::Observation& observation, const EventReference& where) {
+  if (budget_.progress != nullptr) {
+    budget_.progress->set_event(where.index);
+    budget_.progress->set_phase(path_ ? Phase::kBacktracking : Phase::kFrontier);
+    if (!path_) budget_.progress->set_state_count(search_.frontier().size());
+  }
+  if (budget_.strategy == Strategy::kFrontier || observation.kind == trace::EventKind::kInit) {
+    search_.Advance(observation, where);
+    if (is_final()) DescribeFrontierLimit(observation, where);
+  } else if (path_ || PrefersPath(observation, where)) {
+    AdvanceByPath(observation, where);
+  } else if (!is_final() && !search_.TryAdvance(observation, where)) {
+    is_overflow_known_ = true;
+    AdvanceByPath(observation, where);
+  }
+}
+
+bool AdaptiveSearch::PrefersPath(const observe::Observation& observation, const EventReference& where) {
+  if (!search_.is_started()) search_.Start(observation, where);
+  return search_.frontier().size() > small_frontier_max_ && !is_final() && !search_.is_sample();
+}
+
+void AdaptiveSearch::AdvanceByPath(const observe::Observation& observation, const EventReference& where) {
+  if (budget_.progress != nullptr) budget_.progress->set_phase(Phase::kBacktracking);
+  if (!std::ranges::all_of(observation.steps, &observe::ObservedStep::is_disjunct)) {  // no state helps
+    RecordPath();
+    FollowPath(0);
+    observe::Observation rejected = observation;
+    if (!is_final()) search_.Advance(rejected, where);
+    return;
+  }
+  pending_.push_back({observation, where});
+  // The FrontierSearch has a solver for infinite sets, so it gets a chance before all samples are tried.
+  const bool stops_at_gap = !is_narrowed_ && !is_overflow_known_;
+  PathSearch::Outcome outcome = path_ ? path_->Extend(stops_at_gap) : Restart(stops_at_gap);
+  if (outcome == PathSearch::Outcome::kIncomplete && stops_at_gap) {
+    RecordPath();
+    if (FollowFrontier(0)) return;
+    outcome = Restart(false);
+  }
+  if (outcome != PathSearch::Outcome::kFound) return Conclude(outcome);
+  if (ShowsWholeState(observation, stepper_.program().spec->variables.size())) {
+    RecordPath();
+    FollowPath(0);
+    is_narrowed_ = false;
+  } else if (pending_.size() / 2 >= budget_.backtrack_max ||
+             (pending_.size() > 1 && path_->state_count() > budget_.orders.cuts_max / 2)) {
+    Shrink();
+  }
+}
+
+PathSearch::Outcome AdaptiveSearch::Restart(bool stops_at_gap) {
+  std::vector<eval::State> roots = StatesOf(search_.frontier());
+  std::stable_partition(roots.begin(), roots.end(),
+                        [&](const eval::State& root) { return !root_.empty() && eval::SameState(root, root_); });
+  path_ = std::make_unique<PathSearch>(path_stepper(), pending_, roots);
+  return path_->Extend(stops_at_gap);
+}
+
+// Hands over the older half of the events, and the others too if the frontier has become small again.
+void AdaptiveSearch::Shrink() {
+  if (!is_narrowed_) narrowing_cause_ = DescribeWidest();
+  RecordPath();
+  const std::size_t kept_count = pending_.size() / 2;
+  if (!FollowFrontier(kept_count)) {
+    is_narrowed_ = true;
+    FollowPath(kept_count);
+  }
+  while (!pending_.empty() && !is_final() &&
+         (search_.frontier().size() <= small_frontier_max_ || search_.is_sample()) &&
+         FollowFrontier(pending_.size() - 1)) {
+  }
+  if (pending_.empty() || is_final()) return;
+  if (const PathSearch::Outcome outcome = Restart(false); outcome != PathSearch::Outcome::kFound) Conclude(outcome);
+}
+
+void AdaptiveSearch::RecordPath() {
+  if (!path_) return;
+  std::vector<eval::State> path = path_->Path();
+  root_ = std::move(path.front());
+  for (std::size_t i = 0; i < pending_.size(); ++i)
+    pending_[i].after = i + 1 < path.size() ? std::move(path[i + 1]) : eval::State();
+  path_.reset();
+}
+
+void AdaptiveSearch::FollowPath(std::size_t kept_count) {
+  for (; pending_.size() > kept_count && !is_final(); pending_.pop_front()) {
+    PendingEvent& event = pending_.front();
+    has_followed_path_ = true;
+    is_overflow_known_ = false;
+    search_.Narrow(root_);
+    search_.AdvanceTo(event.after, event.observation, event.where);
+    root_ = std::move(event.after);
+    if (is_final()) DescribeFrontierLimit(event.observation, event.where);
+    if (search_.verdict().kind() == Verdict::kViolates) {
+      throw Disagreement("the depth-first search found a path that is rejected at event " +
+                         std::to_string(event.where.index));
+    }
+  }
+}
+
+bool AdaptiveSearch::FollowFrontier(std::size_t kept_count) {
+  if (is_narrowed_ || is_overflow_known_) return false;
+  for (; pending_.size() > kept_count && !is_final(); pending_.pop_front()) {
+    PendingEvent& event = pending_.front();
+    is_overflow_known_ = !search_.TryAdvance(event.observation, event.where);
+    if (is_overflow_known_) return false;
+    root_ = std::move(event.after);
+  }
+  return true;
+}
+
+// --- verdicts
+
+std::optional<LimitReached> AdaptiveSearch::LimitOf(PathSearch::Outcome outcome) {
+  std::optional<LimitReached> limit;
+  const LimitReached* const gap = path_->gap();
+  const bool is_spent = outcome == PathSearch::Outcome::kSpent || (gap != nullptr && gap->name == "max-frontier");
+  if (is_spent) {
+    limit = {"max-cuts", budget_.orders.cuts_max, "--max-cuts"};
+  } else if (gap != nullptr) {
+    return *gap;
+  } else if (is_narrowed_) {
+    limit = {"max-backtrack", budget_.backtrack_max, "--max-backtrack"};
+  }
+  if (limit) limit->cause = is_spent ? DescribeWidest() : narrowing_cause_;
+  return limit;
+}
+
+std::string AdaptiveSearch::DescribeWidest() {
+  const PathSearch::Branching widest = path_->widest();
+  const std::string text =
+      DescribeBranching(path_stepper(), {*widest.state}, widest.event->observation, widest.event->where);
+  return text.empty() ? DescribeCandidates(stepper_.program(), StatesOf(search_.frontier())) : text;
+}
+
+void AdaptiveSearch::Conclude(PathSearch::Outcome outcome) {
+  constexpr std::size_t kExplainedMax = 64;
+  const std::optional<LimitReached> limit = LimitOf(outcome);
+  const eval::Status error = outcome == PathSearch::Outcome::kIncomplete ? path_->error() : std::nullopt;
+  const std::vector<eval::State>& furthest = path_->furthest_states();
+  const std::vector candidates(
+      furthest.begin(), furthest.begin() + static_cast<std::ptrdiff_t>(std::min(furthest.size(), kExplainedMax)));
+  // The whole frontier gives the better explanation, and may decide what the limit on states has left open.
+  const bool tries_frontier = outcome != PathSearch::Outcome::kRefuted || path_->FitsIn(budget_.frontier_max);
+  RecordPath();
+  if (tries_frontier && FollowFrontier(0)) return;
+  const auto is_open = [](const PendingEvent& event) { return event.after.empty(); };
+  FollowPath(static_cast<std::size_t>(std::ranges::count_if(pending_, is_open)));
+  if (is_final()) return;
+  if (error) return search_.verdict().Fail(*error, pending_.front().where);
+  if (limit) return search_.verdict().HitLimit(*limit, pending_.front().where);
+  Reject(candidates);
+}
+
+void AdaptiveSearch::Reject(const std::vector<eval::State>& candidates) {
+  PendingEvent& event = pending_.front();
+  is_rejected_by_path_ = true;
+  search_.Narrow(root_);
+  // The hidden steps of many candidates might overflow the frontier.
+  if (budget_.hidden.actions.empty()) search_.AddCandidates(candidates);
+  search_.Advance(event.observation, event.where);
+  if (!is_final()) {
+    throw Disagreement("the depth-first search found no path to event " + std::to_string(event.where.index) +
+                       ", and the frontier accepts it");
+  }
+}
+
+void AdaptiveSearch::DescribeFrontierLimit(const observe::Observation& observation, const EventReference& where) {
+  std::optional<LimitReached>& limit = search_.verdict().report().limit;
+  if (!limit || limit->name != "max-frontier") return;
+  const std::vector<eval::State> states = StatesOf(search_.frontier());
+  if (observation.kind != trace::EventKind::kInit && states.size() <= budget_.frontier_max)
+    limit->cause = DescribeBranching(path_stepper(), states, observation, where);
+  if (limit->cause.empty()) limit->cause = DescribeCandidates(stepper_.program(), states);
+}
+
+void AdaptiveSearch::Finish() {
+  if (!is_final()) {
+    RecordPath();
+    FollowPath(0);
+  }
+  search_.Finish();
+  VerdictBuilder& verdict = search_.verdict();
+  CheckResult& report = verdict.report();
+  if (verdict.kind() != Verdict::kViolates) return;
+  // Another path may satisfy the liveness property, and a repair may help in another state.
+  if (has_followed_path_ && report.explanations.empty()) {
+    verdict.LeaveUndecided(budget_.strategy == Strategy::kDepthFirst
+                               ? LimitReached{"orders", 1, "a check without --depth-first"}
+                               : FrontierLimit(budget_));
+  }
+  if (!is_rejected_by_path_) return;
+  std::erase_if(report.repairs, [](const Repair& repair) { return !repair.helps; });
+  verdict.Warn("many states explain the events before this one; none accepts it, and the report shows only some");
+}
+
+}  // namespace kelpie::refine

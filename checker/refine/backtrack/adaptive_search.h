@@ -1,0 +1,74 @@
+// Follows one order of events by the frontier while that is small, and depth first when it grows.
+//
+//   AdaptiveSearch search(stepper, frontier_search);
+//   for (...) search.Advance(observation, where);          // until the verdict is final
+//   search.Finish();
+//
+// The PathSearch only proposes states. The FrontierSearch lags behind it by the pending events, and takes each of them
+// later: with its whole frontier where that fits, or else along the path. So the verdict, the explanation and the
+// witness come from the FrontierSearch alone, and whatever it can decide by itself is still decided.
+// Invariant: unless `is_narrowed_`, the frontier holds all states before the first pending event.
+// Memory: twice Budget::backtrack_max events, and what the PathSearch holds.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checker/refine/backtrack/path_search.h"
+#include "checker/refine/backtrack/pending_event.h"
+#include "checker/refine/frontier_search.h"
+
+namespace kelpie::refine {
+
+class AdaptiveSearch {
+ public:
+  // `stepper`: that of `search`. Both outlive the object.
+  AdaptiveSearch(Stepper& stepper, FrontierSearch& search);
+
+  // As FrontierSearch::Advance. When it returns, the event is explained or the verdict is final.
+  void Advance(observe::Observation& observation, const EventReference& where);
+  void Finish();
+
+ private:
+  [[nodiscard]] bool PrefersPath(const observe::Observation& observation, const EventReference& where);
+  void AdvanceByPath(const observe::Observation& observation, const EventReference& where);
+  // Searches all pending events again, from the frontier.
+  [[nodiscard]] PathSearch::Outcome Restart(bool stops_at_gap);
+  void Shrink();
+  void Conclude(PathSearch::Outcome outcome);
+  void Reject(const std::vector<eval::State>& candidates);
+  [[nodiscard]] std::optional<LimitReached> LimitOf(PathSearch::Outcome outcome);
+  [[nodiscard]] std::string DescribeWidest();
+  [[gnu::cold]] void DescribeFrontierLimit(const observe::Observation& observation, const EventReference& where);
+
+  // Copies the path into the pending events and ends the PathSearch.
+  void RecordPath();
+  // These pass pending events to the FrontierSearch, until `kept_count` remain or the verdict is final.
+  void FollowPath(std::size_t kept_count);
+  // False: the frontier would overflow at the first pending event.
+  [[nodiscard]] bool FollowFrontier(std::size_t kept_count);
+
+  [[nodiscard]] Stepper& path_stepper();
+  [[nodiscard]] bool is_final() const { return search_.verdict().is_final(); }
+
+  Stepper& stepper_;
+  FrontierSearch& search_;
+  const Budget& budget_;
+  std::uint64_t small_frontier_max_;
+  // Its steps count neither for coverage nor for the solver's statistics. Made when it is first needed.
+  std::unique_ptr<Stepper> path_stepper_;
+  PendingEvents pending_;
+  std::unique_ptr<PathSearch> path_;  // null exactly when no event is pending, between calls
+  eval::State root_;                  // the state of the frontier in which the recorded path begins
+  std::string narrowing_cause_;       // as LimitReached::cause
+  bool is_narrowed_ = false;          // the frontier lacks states that nothing has refuted
+  bool is_overflow_known_ = false;    // the frontier cannot take the first pending event
+  bool has_followed_path_ = false;
+  bool is_rejected_by_path_ = false;
+};
+
+}  // namespace kelpie::refine
