@@ -339,7 +339,7 @@ class LogFields final : public trace::file::Envelope {
   void ReadOrder(trace::file::LocatedEvent& line) {
     trace::Event& event = line.event;
     if (const auto node = Get("node", has_concurrent_lines_)) {
-      if (!IsLogText(*node) && !node->is_int()) Refuse("node", *node, "a string or an integer");
+      if (!IsLogText(*node) && !node->is_integer()) Refuse("node", *node, "a string or an integer");
       event.id.node = LogTextOf(*node);
     }
     if (const auto seq = Get("seq", is_causal)) {

@@ -26,7 +26,7 @@ enum class ErrorKind : std::uint8_t {
   kNoCase,           // no guard of a CASE is true and there is no OTHER
   kUnassigned,       // a primed variable was read before it had a value
   kIncompleteState,  // a successor left a variable without a value
-  kOverflow,         // beyond 64-bit integers
+  kOverflow,         // an integer over the limit, or beyond 64 bits where it counts or indexes
   kArithmetic,       // division by zero, % by less than one, negative exponent
   kAssert,           // TLC's Assert was false
   kDepth,            // recursion deeper than the limit

@@ -1,6 +1,7 @@
 #include "checker/eval/interpreter.h"
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <memory>
 #include <optional>
@@ -19,6 +20,7 @@
 #include "checker/eval/expr/sets.h"
 #include "checker/eval/incremental/given_step.h"
 #include "checker/eval/modules/standard.h"
+#include "checker/value/integer.h"
 
 namespace kelpie::eval {
 
@@ -52,7 +54,7 @@ Opcode WrongFor(Opcode op) {
 Value LiteralValue(const program::Literal& literal) {
   switch (literal.kind) {
     case program::Literal::Kind::kBool: return Value::Bool(literal.integer != 0);
-    case program::Literal::Kind::kInt: return Value::Int(literal.integer);
+    case program::Literal::Kind::kInt: return literal.text.empty() ? Value::Int(literal.integer) : Value::BigInt(literal.text);
     case program::Literal::Kind::kString: return Value::String(literal.text);
     case program::Literal::Kind::kModelValue: break;
   }
@@ -70,6 +72,14 @@ const Value& NextRef(const Interpreter& in, NodeId id, const Node& node) {
   }
   in.WatchNext(node.a);
   return in.now().next[node.a];
+}
+
+// A range such as 0..2^256 can still be asked whether it has an element.
+bool IsTooLongToList(Interpreter& in, NodeId id, const Node& range, Value* f) {
+  const Value low = in.Integer(range.a, f);
+  const Value distance = in.ArithmeticOn(Opcode::kMinus, in.Integer(range.b, f), low, id);
+  return SignOf(distance) > 0 &&
+         (!distance.is_int() || static_cast<std::size_t>(distance.as_int()) > in.options().limits.set_size_max);
 }
 
 [[gnu::noinline]] Value EvalCollection(Interpreter& in, NodeId id, const Node& node, Value* f) {
@@ -97,8 +107,9 @@ const Value& NextRef(const Interpreter& in, NodeId id, const Node& node) {
     case Opcode::kPowerSet:
     case Opcode::kFunctionSet:
     case Opcode::kRecordSet:
-    case Opcode::kCross:
-    case Opcode::kInterval: return IsFinite(in, id, f) ? Listed(in, id, f) : MakeLazy(in, id, f);
+    case Opcode::kCross: return IsFinite(in, id, f) ? Listed(in, id, f) : MakeLazy(in, id, f);
+    case Opcode::kInterval:
+      return node.is_fixed_set() && IsTooLongToList(in, id, node, f) ? MakeLazy(in, id, f) : Listed(in, id, f);
     default: return Value::Bool(in.Test(id, f));
   }
 }
@@ -148,12 +159,12 @@ const Value& NextRef(const Interpreter& in, NodeId id, const Node& node) {
   }
 }
 
-// A number of a JSON file that is no integer of 64 bits.
+// A number of a JSON file that is no integer.
 const char* HintFor(const Value& value) {
   if (value.kind() != ValueKind::kModelValue) return "";
   const std::string& text = value.symbol().text();
   const bool is_number = text.find_first_of("0123456789") <= (text.starts_with('-') ? 1U : 0U);
-  return is_number ? "have the writer scale it to an integer of 64 bits (milliseconds, not seconds)" : "";
+  return is_number ? "have the writer scale it to an integer (milliseconds, not seconds)" : "";
 }
 
 [[gnu::noinline]] bool TestEqual(Interpreter& in, NodeId id, const Node& node, Value* f) {
@@ -254,12 +265,81 @@ const char* HintFor(const Value& value) {
   return in.HasDecisive(node, 0, 0, f, is_exists) == is_exists;
 }
 
-std::int64_t Arithmetic(Interpreter& in, NodeId id, const Node& node, Value* f) {
-  const std::int64_t a = in.Int(node.a, f);
-  const std::int64_t b = node.op == Opcode::kNegate ? 0 : in.Int(node.b, f);
-  return in.ArithmeticOn(node.op, a, b, id);
+// Division that floors, as TLA+ and TLC have it: 7 \div (-2) = -4.
+std::int64_t FloorDivide(std::int64_t a, std::int64_t b) {
+  const std::int64_t quotient = a / b;
+  return (a % b != 0 && (a < 0) != (b < 0)) ? quotient - 1 : quotient;
 }
 
+bool Power(std::int64_t base, std::int64_t exponent, std::int64_t* result) {
+  constexpr std::int64_t kExponentMax = 63;
+  if (exponent < 0 || exponent > kExponentMax || base == 0) return false;
+  *result = 1;
+  for (std::int64_t i = 0; i < exponent; ++i) {
+    if (__builtin_mul_overflow(*result, base, result)) return false;
+  }
+  return true;
+}
+
+// False: the result is left to Interpreter::ArithmeticOn, and may be an error. Requires: neither operand is kWide.
+[[gnu::always_inline]] inline bool SmallArithmetic(Opcode op, std::int64_t a, std::int64_t b, std::int64_t* result) {
+  switch (op) {
+    case Opcode::kPlus: return !__builtin_add_overflow(a, b, result);
+    case Opcode::kMinus: return !__builtin_sub_overflow(a, b, result);
+    case Opcode::kNegate: *result = -a; return true;
+    case Opcode::kTimes: return !__builtin_mul_overflow(a, b, result);
+    case Opcode::kPower: return Power(a, b, result);
+    case Opcode::kDiv:
+      if (b == 0) return false;
+      *result = FloorDivide(a, b);
+      return true;
+    default:  // kMod
+      if (b < 1) return false;
+      *result = a % b < 0 ? a % b + b : a % b;
+      return true;
+  }
+}
+
+// Both operands, from what IntOrWide returned. `b` is not evaluated yet where `a` is kWide.
+std::pair<Value, Value> WideOperands(Interpreter& in, const Node& node, Value* f, std::int64_t a, std::int64_t b) {
+  if (a != Interpreter::kWide) return {Value::Int(a), b == Interpreter::kWide ? in.TakeWide() : Value::Int(b)};
+  Value left = in.TakeWide();
+  return {std::move(left), node.op == Opcode::kNegate ? Value::Int(0) : in.Integer(node.b, f)};
+}
+
+[[gnu::noinline, gnu::cold]] std::int64_t WideArithmetic(Interpreter& in, NodeId id, Value* f, std::int64_t a,
+                                                         std::int64_t b) {
+  const auto [left, right] = WideOperands(in, in.node(id), f, a, b);
+  return in.Narrow(in.ArithmeticOn(in.node(id).op, left, right, id));
+}
+
+[[gnu::noinline, gnu::cold]] int WideOrder(Interpreter& in, const Node& node, Value* f, std::int64_t a) {
+  const auto [left, right] = WideOperands(in, node, f, a, Interpreter::kWide);
+  return CompareIntegers(left, right);
+}
+
+template <typename Order>
+[[gnu::always_inline]] inline bool TestOrder(Interpreter& in, const Node& node, Value* f) {
+  const std::int64_t a = in.IntOrWide(node.a, f);
+  if (a != Interpreter::kWide) [[likely]] {
+    const std::int64_t b = in.IntOrWide(node.b, f);
+    if (b != Interpreter::kWide) [[likely]]
+      return Order()(a, b);
+  }
+  return Order()(WideOrder(in, node, f, a), 0);
+}
+
+std::int64_t Arithmetic(Interpreter& in, NodeId id, const Node& node, Value* f) {
+  const std::int64_t a = in.IntOrWide(node.a, f);
+  if (a == Interpreter::kWide) return WideArithmetic(in, id, f, a, 0);
+  const std::int64_t b = node.op == Opcode::kNegate ? 0 : in.IntOrWide(node.b, f);
+  std::int64_t result = 0;
+  if (b != Interpreter::kWide && SmallArithmetic(node.op, a, b, &result)) [[likely]]
+    return result;
+  return WideArithmetic(in, id, f, a, b);
+}
+
+// As Interpreter::IntOrWide.
 [[gnu::noinline]] std::int64_t IntOther(Interpreter& in, NodeId id, const Node& node, Value* f) {
   if (const Value* flat = FlatValue(in, id, f); flat != nullptr && flat->is_int()) return flat->as_int();
   switch (node.op) {
@@ -270,34 +350,16 @@ std::int64_t Arithmetic(Interpreter& in, NodeId id, const Node& node, Value* f) 
     case Opcode::kPower:
     case Opcode::kDiv:
     case Opcode::kMod: return Arithmetic(in, id, node, f);
-    case Opcode::kInline: return in.InCall(node, f, [&](NodeId body) { return in.Int(body, f); });
+    case Opcode::kInline: return in.InCall(node, f, [&](NodeId body) { return in.IntOrWide(body, f); });
     default: break;
   }
   Value scratch;
   const Value& value = in.Ref(id, f, scratch);
-  if (!value.is_int() && value.is_lazy()) in.Fail(ErrorKind::kType, "expected an integer, found a set or function", id);
-  if (!value.is_int()) in.Fail(ErrorKind::kType, "expected an integer, found " + ToString(value), id, HintFor(value));
-  return value.as_int();
-}
-
-// Division that floors, as TLA+ and TLC have it: 7 \div (-2) = -4.
-std::int64_t FloorDivide(std::int64_t a, std::int64_t b) {
-  const std::int64_t quotient = a / b;
-  return (a % b != 0 && (a < 0) != (b < 0)) ? quotient - 1 : quotient;
-}
-
-bool Power(std::int64_t base, std::int64_t exponent, std::int64_t* result) {
-  *result = 1;
-  for (std::int64_t i = 0; i < exponent; ++i) {
-    if (__builtin_mul_overflow(*result, base, result)) return false;
-    // 0, 1 and -1 never overflow, however large the exponent is.
-    if (base == 0 || base == 1) return true;
-    if (base == -1) {
-      *result = exponent % 2 == 0 ? 1 : -1;
-      return true;
-    }
-  }
-  return true;
+  if (value.is_int()) return value.as_int();
+  if (value.is_lazy()) in.Fail(ErrorKind::kType, "expected an integer, found a set or function", id);
+  if (!value.is_integer())
+    in.Fail(ErrorKind::kType, "expected an integer, found " + ToString(value), id, HintFor(value));
+  return in.Narrow(value);
 }
 
 // Large values are neither counted to the end nor made text.
@@ -503,7 +565,10 @@ Value Interpreter::Eval(NodeId id, Value* f) {
     case Opcode::kTimes:
     case Opcode::kPower:
     case Opcode::kDiv:
-    case Opcode::kMod: return Value::Int(IntOther(*this, id, node, f));
+    case Opcode::kMod: {
+      const std::int64_t result = IntOther(*this, id, node, f);
+      return result != kWide ? Value::Int(result) : TakeWide();
+    }
     case Opcode::kAnd:
     case Opcode::kOr:
     case Opcode::kNot:
@@ -587,10 +652,10 @@ bool Interpreter::Test(NodeId id, Value* f) {
         id = node.b;
         continue;
       case Opcode::kIf: id = Test(node.a, f) ? node.b : node.c; continue;
-      case Opcode::kLess: return Int(node.a, f) < Int(node.b, f);
-      case Opcode::kLessEqual: return Int(node.a, f) <= Int(node.b, f);
-      case Opcode::kGreater: return Int(node.a, f) > Int(node.b, f);
-      case Opcode::kGreaterEqual: return Int(node.a, f) >= Int(node.b, f);
+      case Opcode::kLess: return TestOrder<std::less<>>(*this, node, f);
+      case Opcode::kLessEqual: return TestOrder<std::less_equal<>>(*this, node, f);
+      case Opcode::kGreater: return TestOrder<std::greater<>>(*this, node, f);
+      case Opcode::kGreaterEqual: return TestOrder<std::greater_equal<>>(*this, node, f);
       case Opcode::kEqual: return TestEqual(*this, id, node, f);
       case Opcode::kNotEqual: return !TestEqual(*this, id, node, f);
       case Opcode::kIn: return TestIn(*this, id, node, f);
@@ -641,7 +706,7 @@ bool Interpreter::HasDecisive(const Node& node, std::size_t index, std::size_t s
   return is_decided;
 }
 
-std::int64_t Interpreter::Int(NodeId id, Value* f) {
+std::int64_t Interpreter::IntOrWide(NodeId id, Value* f) {
   const Node& node = nodes_[id];
   if (node.is_place()) {
     const Value* place = Place(id, f);
@@ -650,31 +715,55 @@ std::int64_t Interpreter::Int(NodeId id, Value* f) {
   return IntOther(*this, id, node, f);
 }
 
-std::int64_t Interpreter::ArithmeticOn(Opcode op, std::int64_t a, std::int64_t b, NodeId id) const {
-  std::int64_t result = 0;
-  bool fits = true;
+std::int64_t Interpreter::Narrow(const Value& integer) {
+  if (integer.is_int()) return integer.as_int();
+  wide_ = integer;
+  return kWide;
+}
+
+Value Interpreter::Integer(NodeId id, Value* f) {
+  const std::int64_t result = IntOrWide(id, f);
+  return result != kWide ? Value::Int(result) : TakeWide();
+}
+
+std::int64_t Interpreter::Int(NodeId id, Value* f) {
+  const std::int64_t result = IntOrWide(id, f);
+  if (result != kWide) [[likely]]
+    return result;
+  return SmallInt(TakeWide(), id);
+}
+
+std::int64_t Interpreter::SmallInt(const Value& integer, NodeId at) const {
+  if (!integer.is_int()) {
+    Fail(ErrorKind::kOverflow, "the integer " + ShortText(integer) + " does not fit 64 bits", at,
+         "an index, a count and the bounds of a range that is enumerated have at most 64 bits");
+  }
+  return integer.as_int();
+}
+
+Value Interpreter::ArithmeticOn(Opcode op, const Value& a, const Value& b, NodeId id) const {
+  IntegerOp computed = IntegerOp::kModulo;
   switch (op) {
-    case Opcode::kPlus: fits = !__builtin_add_overflow(a, b, &result); break;
-    case Opcode::kMinus: fits = !__builtin_sub_overflow(a, b, &result); break;
-    case Opcode::kNegate: fits = !__builtin_sub_overflow(std::int64_t{0}, a, &result); break;
-    case Opcode::kTimes: fits = !__builtin_mul_overflow(a, b, &result); break;
+    case Opcode::kPlus: computed = IntegerOp::kAdd; break;
+    case Opcode::kMinus: computed = IntegerOp::kSubtract; break;
+    case Opcode::kNegate: return ArithmeticOn(Opcode::kMinus, b, a, id);
+    case Opcode::kTimes: computed = IntegerOp::kMultiply; break;
     case Opcode::kPower:
-      if (b < 0 || (a == 0 && b == 0))
+      if (SignOf(b) < 0 || (SignOf(a) == 0 && SignOf(b) == 0))
         Fail(ErrorKind::kArithmetic, "an exponent must be positive, or the base not zero", id);
-      fits = Power(a, b, &result);
+      computed = IntegerOp::kPower;
       break;
     case Opcode::kDiv:
-      if (b == 0) Fail(ErrorKind::kArithmetic, "division by zero", id);
-      fits = !(a == INT64_MIN && b == -1);
-      if (fits) result = FloorDivide(a, b);
+      if (SignOf(b) == 0) Fail(ErrorKind::kArithmetic, "division by zero", id);
+      computed = IntegerOp::kDivide;
       break;
-    default:  // kMod
-      if (b < 1) Fail(ErrorKind::kArithmetic, "the right side of % must be positive, it is " + std::to_string(b), id);
-      result = a - b * FloorDivide(a, b);
+    default:
+      if (SignOf(b) < 1) Fail(ErrorKind::kArithmetic, "the right side of % must be positive, it is " + ShortText(b), id);
       break;
   }
-  if (!fits) Fail(ErrorKind::kOverflow, "the result does not fit 64 bits", id);
-  return result;
+  std::optional<Value> result = ComputeInteger(computed, a, b);
+  if (!result) Fail(ErrorKind::kOverflow, IntegerLimitMessage(), id);
+  return std::move(*result);
 }
 
 // `f`: of a call the frame that was made for it.

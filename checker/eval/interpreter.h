@@ -60,14 +60,25 @@ class Interpreter {
     const Value* const truth = FlatValue(*this, id, f);
     return truth != nullptr && truth->is_bool() ? truth->as_bool() : Test(id, f);
   }
+  // An integer that counts or indexes: one beyond 64 bits is an error.
   std::int64_t Int(NodeId id, Value* f);
+  // An integer of any size.
+  Value Integer(NodeId id, Value* f);
+  // The same in a register, for arithmetic. After kWide, which is rare, the caller must call TakeWide for the value.
+  static constexpr std::int64_t kWide = INT64_MIN;
+  std::int64_t IntOrWide(NodeId id, Value* f);
+  Value TakeWide() { return std::exchange(wide_, Value::Int(kWide)); }
+  std::int64_t Narrow(const Value& integer);  // as IntOrWide returns it
   // The value of a place, when it is there already; null: it must be evaluated, or is an error.
   [[nodiscard]] const Value* Place(NodeId id, Value* f) const;
   [[nodiscard, gnu::always_inline]] inline const Value* Leaf(Opcode op, std::uint32_t index, Value* f) const;
   NodeId CaseArm(NodeId id, const Node& node, Value* f);
   bool HasDecisive(const Node& node, std::size_t index, std::size_t slot, Value* f, bool wanted);
   bool EqualValues(const Value& a, const Value& b, NodeId at);
-  std::int64_t ArithmeticOn(Opcode op, std::int64_t a, std::int64_t b, NodeId id) const;
+  // Requires: integers; `b` is 0 for kNegate.
+  Value ArithmeticOn(Opcode op, const Value& a, const Value& b, NodeId id) const;
+  // Requires: an integer. Fails where it is beyond 64 bits.
+  std::int64_t SmallInt(const Value& integer, NodeId at) const;
 
   // --- Bound names and operator applications.
   void Bind(const Binder& binder, std::size_t slot, const Value& element, Value* f) {
@@ -164,6 +175,7 @@ class Interpreter {
   const char* stack_base_ = nullptr;
   std::uint64_t generation_ = 0;
   std::uint64_t asked_count_ = 0;
+  Value wide_ = Value::Int(kWide);
 
   const program::Program& program_;
   const resolve::ResolvedSpec& spec_;

@@ -73,7 +73,7 @@ void Counterparts::Align(const Change& whole, const Change& few, const Place& pl
     AlignNew(Gained(whole.before, whole.after), Gained(few.before, few.after), place);
   } else if (whole.after.is_function() && few.after.is_function()) {
     AlignFunctions(whole, few, place);
-  } else if (whole.after.is_int() && few.after.is_int()) {
+  } else if (whole.after.is_integer() && few.after.is_integer()) {
     Add(whole.after, few.after, place);
   }
 }
@@ -135,7 +135,7 @@ std::vector<Value> Counterparts::Of(const Value& value, std::string_view name, c
         std::any_of(found.begin(), found.end(), [&](const Value& other) { return eval::Same(one, other); });
     if (!is_known) found.push_back(one);
   };
-  if (!value.is_int() && !value.is_function()) return {value};
+  if (!value.is_integer() && !value.is_function()) return {value};
   const auto known = pairs_.find(eval::ObjectHash(value));
   if (known != pairs_.end()) {
     std::vector<std::pair<int, const Value*>> by_fit;

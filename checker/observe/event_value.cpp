@@ -126,7 +126,9 @@ trace::Value WithoutUnknown(const trace::Value& value) {
   return has_unknown ? trace::Value::Unknown() : value;
 }
 
-Value Integer(std::uint64_t value) { return Value::Int(static_cast<std::int64_t>(value)); }
+Value Integer(std::uint64_t value) {
+  return value <= INT64_MAX ? Value::Int(static_cast<std::int64_t>(value)) : Value::BigInt(std::to_string(value));
+}
 
 }  // namespace
 
@@ -136,6 +138,7 @@ trace::Value ToTrace(const eval::Value& value) {
   switch (value.kind()) {
     case eval::ValueKind::kBool: return trace::Value::Bool(value.as_bool());
     case eval::ValueKind::kInt: return trace::Value::Int(value.as_int());
+    case eval::ValueKind::kBigInt: return trace::Value::BigInt(value.symbol().text());
     case eval::ValueKind::kString: return trace::Value::String(value.symbol().text());
     case eval::ValueKind::kModelValue: return trace::Value::Model(value.symbol().text());
     case eval::ValueKind::kSet: return trace::Value::Set(std::move(items));
@@ -203,7 +206,7 @@ Result<Value> EventValues::Field(std::size_t field, const trace::Event& event, c
     case kVersions: {
       ShownRecord shown(values_);
       for (const auto& [object, version] : event.versions) {
-        (void)shown.Add({object, {}}, trace::Value::Int(static_cast<std::int64_t>(version)));
+        (void)shown.Add({object, {}}, ToTrace(Integer(version)));
       }
       return shown.Take();
     }

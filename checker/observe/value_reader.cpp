@@ -3,6 +3,7 @@
 
 #include "checker/observe/pattern.h"
 #include "checker/observe/variants.h"
+#include "checker/value/integer.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::observe {
@@ -92,6 +93,7 @@ Value ValueReader::TryOther(const trace::Value& value) const {
     case Kind::kSet:
     case Kind::kSequence: return TryList(value);
     case Kind::kBool: return Value::Bool(value.as_bool());
+    case Kind::kBigInt: return eval::ParseInteger(value.text()).value_or(Value::Unset());
     case Kind::kString: return ReadName(value.text());
     case Kind::kModelValue: {
       const Value known = ReadName(value.text());  // which mostly is it, and is found faster from now on
@@ -212,8 +214,8 @@ Result<Pattern> ValueReader::Read(const trace::Value& value) const {
     case Kind::kBool: return Pattern::Exact(Value::Bool(value.as_bool()));
     case Kind::kInt: return Pattern::Exact(Value::Int(value.as_int()));
     case Kind::kBigInt:
-      return BadInput{"integer-too-large", "the integer " + value.text() + " does not fit 64 bits", value.text(),
-                      "an integer of at most 64 bits", "scale the unit, or leave the value out"};
+      return BadInput{"integer-too-large", "an integer has more digits than the limit", value.text().substr(0, 20) + "...",
+                      "at most " + std::to_string(eval::kIntegerDigitsMax) + " digits", "write it as a string"};
     case Kind::kString: return Pattern::Exact(ReadName(value.text()));
     case Kind::kModelValue: return Pattern::Exact(Value::ModelValue(value.text()));
     case Kind::kSet: {

@@ -83,7 +83,7 @@ struct Literal {
   enum class Kind : std::uint8_t { kBool, kInt, kString, kModelValue };
   Kind kind = Kind::kBool;
   std::int64_t integer = 0;
-  std::string text;
+  std::string text;  // of a kInt: its digits, where it does not fit 64 bits
 };
 
 // `x \in S`, `x, y \in S` or `<<x, y>> \in S`.

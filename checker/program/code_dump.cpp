@@ -101,7 +101,7 @@ class Dumper {
   static std::string Text(const Literal& literal) {
     switch (literal.kind) {
       case Literal::Kind::kBool: return literal.integer != 0 ? "TRUE" : "FALSE";
-      case Literal::Kind::kInt: return std::to_string(literal.integer);
+      case Literal::Kind::kInt: return literal.text.empty() ? std::to_string(literal.integer) : literal.text;
       case Literal::Kind::kString: return "\"" + literal.text + "\"";
       case Literal::Kind::kModelValue: return literal.text;
     }

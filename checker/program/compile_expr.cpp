@@ -45,9 +45,7 @@ Compiler::Nodes Compiler::CompileAll(const std::vector<ExprId>& ids, const Scope
 NodeId Compiler::CompileKind(ExprId id, const Expr& e, const Scope* scope, Mode mode) {
   switch (e.kind) {
     case ExprKind::kBool: return EmitLiteral(id, {.kind = Literal::Kind::kBool, .integer = e.integer});
-    case ExprKind::kInt:
-      if (!e.text.empty()) return EmitError(id, "the number " + e.text + " does not fit 64 bits");
-      return EmitLiteral(id, {.kind = Literal::Kind::kInt, .integer = e.integer});
+    case ExprKind::kInt: return EmitLiteral(id, {.kind = Literal::Kind::kInt, .integer = e.integer, .text = e.text});
     case ExprKind::kString: return EmitLiteral(id, {.kind = Literal::Kind::kString, .text = e.text});
     case ExprKind::kVariable:
       return Emit(IsStepMode(mode) ? Opcode::kVariable : Opcode::kNextVariable, id, e.variable.index);

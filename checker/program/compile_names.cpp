@@ -64,7 +64,7 @@ NodeId Compiler::CompileBinding(const Scope& binding, ExprId id, Mode mode) {
 NodeId Compiler::CompileTerm(ExprId id, const resolve::ModelTerm& term) {
   using Kind = resolve::ModelTerm::Kind;
   switch (term.kind) {
-    case Kind::kInt: return EmitLiteral(id, {.kind = Literal::Kind::kInt, .integer = term.integer});
+    case Kind::kInt: return EmitLiteral(id, {.kind = Literal::Kind::kInt, .integer = term.integer, .text = term.text});
     case Kind::kBool: return EmitLiteral(id, {.kind = Literal::Kind::kBool, .integer = term.integer});
     case Kind::kString: return EmitLiteral(id, {.kind = Literal::Kind::kString, .text = term.text});
     case Kind::kModelValue: return EmitLiteral(id, {.kind = Literal::Kind::kModelValue, .text = term.text});

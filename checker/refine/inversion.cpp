@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checker/value/integer.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -84,7 +85,7 @@ class Inversion::Telling {
   std::optional<Value> Known(ExprId id, const Value* old) const {
     const Expr& e = ExprOf(id);
     switch (e.kind) {
-      case ExprKind::kInt: return e.text.empty() ? std::optional(Value::Int(e.integer)) : std::nullopt;
+      case ExprKind::kInt: return e.text.empty() ? Value::Int(e.integer) : Value::BigInt(e.text);
       case ExprKind::kString: return Value::String(e.text);
       case ExprKind::kVariable: return before_[e.variable.index];
       case ExprKind::kAt: return old != nullptr ? std::optional(*old) : std::nullopt;
@@ -302,14 +303,13 @@ class Inversion::Telling {
       const bool is_left = IsMissing(a);
       if (!is_left && !IsMissing(b)) return;
       const std::optional<Value> other = Known(is_left ? b : a, old);
-      if (!other || !other->is_int() || !seen->is_int()) return;
-      std::int64_t result = 0;
+      if (!other || !other->is_integer() || !seen->is_integer()) return;
       const bool is_sum = e.builtin == Builtin::kPlus;
       // p + o = s, p - o = s, o - p = s
-      const bool overflows = is_left && !is_sum ? __builtin_add_overflow(seen->as_int(), other->as_int(), &result)
-                             : is_sum           ? __builtin_sub_overflow(seen->as_int(), other->as_int(), &result)
-                                                : __builtin_sub_overflow(other->as_int(), seen->as_int(), &result);
-      if (!overflows) Give(is_left ? a : b, Value::Int(result));
+      const std::optional<Value> result = is_sum    ? ComputeInteger(eval::IntegerOp::kSubtract, *seen, *other)
+                                          : is_left ? ComputeInteger(eval::IntegerOp::kAdd, *seen, *other)
+                                                    : ComputeInteger(eval::IntegerOp::kSubtract, *other, *seen);
+      if (result) Give(is_left ? a : b, *result);
     }
   }
 

@@ -63,6 +63,7 @@ Json ToItf(const Value& value) {
   switch (value.kind()) {
     case ValueKind::kBool: return value.as_bool();
     case ValueKind::kInt: return value.as_int();
+    case ValueKind::kBigInt: return Json{{"#bigint", value.symbol().text()}};
     case ValueKind::kString: return value.symbol().text();
     case ValueKind::kModelValue: return Json{{"#model", value.symbol().text()}};
     case ValueKind::kSet: {

@@ -10,7 +10,7 @@ namespace kelpie::symbolic {
 using eval::State;
 
 Incomplete WhyUnanswered(const Solver& solver, Answer answer, const SolverLimits& limits, const std::string& what) {
-  if (answer == Answer::kSat) return {"solver", 0, "", what + ": numbers beyond 64 bits"};
+  if (answer == Answer::kSat) return {"solver", 0, "", what + ": numbers with more digits than the limit"};
   const std::string reason = what + ": " + solver.reason();
   switch (solver.cause()) {
     case StopCause::kResources: return {"solver", limits.resource_max, "--solver-resources", reason};

@@ -62,7 +62,7 @@ class Solver {
   virtual void Assert(Term term) = 0;
   // Are the asserted terms and the assumptions together satisfiable?
   virtual Answer Check(std::string_view name, std::span<const Term> assumptions) = 0;
-  // After kSat: values of the pool's unknowns; nothing for those that do not fit 64 bits.
+  // After kSat: values of the pool's unknowns; nothing where one has more digits than an integer may.
   [[nodiscard]] virtual std::optional<Assignment> Model() = 0;
   // After kUnsat: which assumptions it takes, by position. Not yet shrunk.
   [[nodiscard]] virtual std::vector<std::size_t> Core() = 0;

@@ -1,6 +1,7 @@
-// Integers. A sum that leaves 64 bits is an error for numbers and no concern of formulas: every
+// Integers. A result with too many digits is an error for numbers and no concern of formulas: every
 // witness is evaluated again with numbers.
 #include "checker/symbolic/sym_evaluator.h"
+#include "checker/value/integer.h"
 
 namespace kelpie::symbolic {
 
@@ -11,7 +12,7 @@ SymValue SymEvaluator::EvalArithmetic(NodeId id, const Node& node) {
 }
 
 SymValue SymEvaluator::ArithmeticOn(Opcode op, Term a, Term b, const Span& span) {
-  const bool is_concrete = pool_->is_constant(a) && pool_->is_constant(b);
+  const bool is_concrete = pool_->IntegerOf(a) && pool_->IntegerOf(b);
   Term result;
   switch (op) {
     case Opcode::kLess: return SymValue::Bool(*pool_, pool_->Less(a, b));
@@ -31,7 +32,7 @@ SymValue SymEvaluator::ArithmeticOn(Opcode op, Term a, Term b, const Span& span)
       result = pool_->Modulo(a, b);
       break;
   }
-  if (is_concrete && !pool_->is_constant(result)) Fail(ErrorKind::kOverflow, "the result does not fit 64 bits", span);
+  if (is_concrete && !pool_->IntegerOf(result)) Fail(ErrorKind::kOverflow, eval::IntegerLimitMessage(), span);
   return SymValue::Int(*pool_, result);
 }
 
@@ -40,18 +41,18 @@ SymValue SymEvaluator::PowerOf(Term a, Term b, const Span& span) {
   MayErr(pool_->And(pool_->Equal(a, pool_->Int(0)), pool_->Bool(exponent == 0)), ErrorKind::kArithmetic,
          "an exponent must be positive, or the base not zero", span);
   if (exponent < 0) Fail(ErrorKind::kArithmetic, "an exponent must be positive, or the base not zero", span);
-  constexpr std::int64_t kExponentMax = 64;  // beyond it only 0, 1 and -1 fit
+  constexpr std::int64_t kExponentMax = 64;
   const auto base = pool_->known(a);
   if (base == 0 || base == 1) return Value::Int(exponent == 0 ? 1 : *base);
   if (base == -1) return Value::Int(exponent % 2 == 0 ? 1 : -1);
-  if (exponent > kExponentMax) {
-    if (base) Fail(ErrorKind::kOverflow, "the result does not fit 64 bits", span);
-    GiveUp("a power with an exponent of more than 64", span);
+  if (const std::optional<Value> fixed = base && exponent > kExponentMax ? Value::Int(*base) : pool_->IntegerOf(a)) {
+    const std::optional<Value> power = ComputeInteger(eval::IntegerOp::kPower, *fixed, Value::Int(exponent));
+    if (!power) Fail(ErrorKind::kOverflow, eval::IntegerLimitMessage(), span);
+    return *power;
   }
+  if (exponent > kExponentMax) GiveUp("a power with an exponent of more than 64", span);
   Term result = pool_->Int(1);
   for (std::int64_t i = 0; i < exponent; ++i) result = pool_->Multiply(result, a);
-  if (pool_->is_constant(a) && !pool_->is_constant(result))
-    Fail(ErrorKind::kOverflow, "the result does not fit 64 bits", span);
   return SymValue::Int(*pool_, result);
 }
 

@@ -50,7 +50,7 @@ Term SymEvaluator::Equals(const SymValue& a, const SymValue& b, const Span& span
     return v.kind() == SymKind::kBool || (v.is_concrete() && v.value().is_bool());
   };
   const auto is_int = [](const SymValue& v) {
-    return v.kind() == SymKind::kInt || (v.is_concrete() && v.value().is_int());
+    return v.kind() == SymKind::kInt || (v.is_concrete() && v.value().is_integer());
   };
   if (is_bool(a) && is_bool(b)) return pool_->Iff(ToBool(a, span), ToBool(b, span));
   if (is_int(a) && is_int(b)) return pool_->Equal(ToInt(a, span), ToInt(b, span));
@@ -226,7 +226,7 @@ Term SymEvaluator::InDescribed(const SymValue& given, const SymValue& set, const
     case Opcode::kNatSet:
     case Opcode::kIntSet:
     case Opcode::kInterval: {
-      const bool is_int = given.kind() == SymKind::kInt || (given.is_concrete() && given.value().is_int());
+      const bool is_int = given.kind() == SymKind::kInt || (given.is_concrete() && given.value().is_integer());
       if (parts.op == Opcode::kInterval) {
         const Term low = ToInt(parts.items[0], span);
         const Term high = ToInt(parts.items[1], span);

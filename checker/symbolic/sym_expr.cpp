@@ -165,7 +165,7 @@ SymValue SymEvaluator::LiteralValue(std::uint32_t index) const {
   const Literal& literal = code_->literals[index];
   switch (literal.kind) {
     case Literal::Kind::kBool: return Value::Bool(literal.integer != 0);
-    case Literal::Kind::kInt: return Value::Int(literal.integer);
+    case Literal::Kind::kInt: return literal.text.empty() ? Value::Int(literal.integer) : Value::BigInt(literal.text);
     case Literal::Kind::kString: return Value::String(literal.text);
     case Literal::Kind::kModelValue: return Value::ModelValue(literal.text);
   }
@@ -297,7 +297,7 @@ Term SymEvaluator::ToInt(const SymValue& value, const Span& span) {
   switch (value.kind()) {
     case SymKind::kInt: return value.term();
     case SymKind::kConcrete:
-      if (value.value().is_int()) return pool_->Int(value.value().as_int());
+      if (value.value().is_integer()) return pool_->Integer(value.value());
       break;
     case SymKind::kChoice: {
       const SymValue one = Spread(value, [&](const SymValue& v) { return SymValue::Int(*pool_, ToInt(v, span)); });

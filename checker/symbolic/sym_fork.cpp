@@ -98,6 +98,7 @@ bool SymEvaluator::Decide(Term term) {
 
 std::int64_t SymEvaluator::Concretize(Term term, const Span& span) {
   if (const auto known = pool_->known(term)) return *known;
+  if (pool_->IntegerOf(term)) GiveUp("an index or a bound beyond 64 bits", span);
   if (trail_ == nullptr) GiveUp("a decision outside of any expression", span);
   while (true) {
     if (trail_->at < trail_->decisions.size()) {

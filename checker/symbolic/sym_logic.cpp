@@ -194,7 +194,7 @@ SymValue SymEvaluator::EvalUnordered(const Node& node, const std::vector<Member>
 Term SymEvaluator::IsBefore(const SymValue& a, const SymValue& b) {
   if (a.is_concrete() && b.is_concrete()) return pool_->Bool(eval::Compare(a.value(), b.value()) < 0);
   const auto is_int = [](const SymValue& v) {
-    return v.kind() == SymKind::kInt || (v.is_concrete() && v.value().is_int());
+    return v.kind() == SymKind::kInt || (v.is_concrete() && v.value().is_integer());
   };
   return is_int(a) && is_int(b) ? pool_->Less(ToInt(a, {}), ToInt(b, {})) : pool_->False();
 }

@@ -28,7 +28,7 @@ std::vector<Case> SymEvaluator::UnknownOfListed(const SymValue& set, const std::
   if (members.empty()) return {};
   if (members.size() == 1) return {{members[0].when, members[0].value}};
   const bool is_all_int = set.is_concrete() && std::all_of(members.begin(), members.end(),
-                                                           [](const Member& m) { return m.value.value().is_int(); });
+                                                           [](const Member& m) { return m.value.value().is_integer(); });
   if (is_all_int) {
     const SymValue element = SymValue::Int(*pool_, UnknownInt(name));
     return {{In(element, set, span), element}};

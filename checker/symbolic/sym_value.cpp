@@ -16,7 +16,7 @@ SymValue SymValue::Bool(const TermPool& pool, Term term) {
 }
 
 SymValue SymValue::Int(const TermPool& pool, Term term) {
-  if (pool.is_constant(term)) return Value::Int(pool.node(term).value);
+  if (std::optional<Value> constant = pool.IntegerOf(term)) return std::move(*constant);
   SymValue made(SymKind::kInt);
   made.term_ = term;
   return made;
@@ -136,6 +136,7 @@ int ClassOf(const SymValue& v) {
     case SymKind::kChoice: return -1;
     case SymKind::kConcrete: break;
   }
+  if (v.value().is_integer()) return static_cast<int>(ValueKind::kInt);
   return static_cast<int>(v.value().is_function() ? ValueKind::kFunction : v.value().kind());
 }
 
@@ -160,7 +161,7 @@ std::vector<Member> MembersOf(const TermPool& pool, const SymValue& set) {
 namespace {
 
 bool IsBoolean(const SymValue& v) { return v.kind() == SymKind::kBool || (v.is_concrete() && v.value().is_bool()); }
-bool IsInteger(const SymValue& v) { return v.kind() == SymKind::kInt || (v.is_concrete() && v.value().is_int()); }
+bool IsInteger(const SymValue& v) { return v.kind() == SymKind::kInt || (v.is_concrete() && v.value().is_integer()); }
 bool IsText(const SymValue& v) {
   return v.kind() == SymKind::kString || (v.is_concrete() && v.value().kind() == ValueKind::kString);
 }
@@ -174,7 +175,7 @@ bool All(const std::vector<Case>& cases, const Test& test) {
 }
 
 Term BoolTerm(TermPool& pool, const SymValue& v) { return v.is_concrete() ? pool.Bool(v.value().as_bool()) : v.term(); }
-Term IntTerm(TermPool& pool, const SymValue& v) { return v.is_concrete() ? pool.Int(v.value().as_int()) : v.term(); }
+Term IntTerm(TermPool& pool, const SymValue& v) { return v.is_concrete() ? pool.Integer(v.value()) : v.term(); }
 
 SymValue MergeStrings(TermPool& pool, const std::vector<Case>& cases) {
   const auto unknown =
@@ -272,11 +273,10 @@ std::optional<SymValue> Merge(TermPool& pool, const std::vector<Case>& given) {
 std::optional<Value> ValueUnder(const SymValue& v, const Valuation& valuation) {
   switch (v.kind()) {
     case SymKind::kConcrete: return v.value();
-    case SymKind::kBool:
-    case SymKind::kInt: {
+    case SymKind::kInt: return valuation.IntegerAt(v.term().index);
+    case SymKind::kBool: {
       const auto number = valuation[v.term().index];
-      if (!number) return std::nullopt;
-      return v.kind() == SymKind::kBool ? Value::Bool(*number != 0) : Value::Int(*number);
+      return number ? std::optional(Value::Bool(*number != 0)) : std::nullopt;
     }
     case SymKind::kString: {
       const auto number = valuation[v.term().index];

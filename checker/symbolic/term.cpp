@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "checker/value/value.h"
+#include "checker/value/integer.h"
 
 namespace kelpie::symbolic {
 
@@ -66,7 +66,35 @@ std::optional<std::int64_t> Compute(const TermNode& node, const At& at) {
   }
 }
 
+// The same for operands or a result beyond 64 bits. A truth value is 0 or 1.
+template <typename At>
+std::optional<eval::Value> ComputeBig(const TermNode& node, const At& at) {
+  using eval::IntegerOp;
+  if (node.kind == TermKind::kIte) {
+    const std::optional<eval::Value> condition = at(node.parts[0]);
+    return condition ? at(node.parts[condition->as_int() != 0 ? 1 : 2]) : std::nullopt;
+  }
+  if (node.kind < TermKind::kEqual) return std::nullopt;
+  const std::optional<eval::Value> a = at(node.parts[0]);
+  const std::optional<eval::Value> b = at(node.parts[1]);
+  if (!a || !b) return std::nullopt;
+  switch (node.kind) {
+    case TermKind::kAdd: return ComputeInteger(IntegerOp::kAdd, *a, *b);
+    case TermKind::kSubtract: return ComputeInteger(IntegerOp::kSubtract, *a, *b);
+    case TermKind::kMultiply: return ComputeInteger(IntegerOp::kMultiply, *a, *b);
+    case TermKind::kDivide: return SignOf(*b) != 0 ? ComputeInteger(IntegerOp::kDivide, *a, *b) : std::nullopt;
+    case TermKind::kModulo: return SignOf(*b) > 0 ? ComputeInteger(IntegerOp::kModulo, *a, *b) : std::nullopt;
+    default: return eval::Value::Int(*Arithmetic(node.kind, CompareIntegers(*a, *b), 0));
+  }
+}
+
 }  // namespace
+
+std::optional<eval::Value> TermValues::IntegerAt(std::size_t index) const {
+  if (index < small.size() && small[index]) return eval::Value::Int(*small[index]);
+  const auto digits = big.find(index);
+  return digits != big.end() ? eval::ParseInteger(digits->second) : std::nullopt;
+}
 
 TermPool::TermPool() {
   nodes_.push_back({.kind = TermKind::kBoolConstant, .is_bool = true, .is_known = true, .value = 0, .known = 0});
@@ -85,6 +113,23 @@ Term TermPool::Int(std::int64_t value) {
   const Term made{static_cast<std::uint32_t>(nodes_.size() - 1)};
   index_.emplace(hash, made.index);
   return made;
+}
+
+Term TermPool::Integer(const eval::Value& integer) {
+  if (integer.is_int()) return Int(integer.as_int());
+  const Term next{static_cast<std::uint32_t>(nodes_.size())};
+  const auto [entry, is_new] = big_constants_.emplace(integer.symbol().text(), next);
+  if (is_new) {
+    nodes_.push_back({.kind = TermKind::kBigConstant, .is_bool = false, .value = std::ssize(digits_)});
+    digits_.push_back(entry->first);
+  }
+  return entry->second;
+}
+
+std::optional<eval::Value> TermPool::IntegerOf(Term term) const {
+  const TermNode& n = node(term);
+  if (n.kind == TermKind::kBigConstant) return eval::Value::BigInt(DigitsOf(n));
+  return n.kind == TermKind::kIntConstant ? std::optional(eval::Value::Int(n.value)) : std::nullopt;
 }
 
 Term TermPool::MakeUnknown(TermKind kind, std::string name, std::optional<std::int64_t> lifted) {
@@ -120,11 +165,15 @@ Term TermPool::Make(TermKind kind, bool is_bool, std::vector<Term> parts) {
   bool is_all_constant = true;
   for (const Term part : parts) {
     hash = eval::MixHash(hash, part.index);
-    is_all_constant = is_all_constant && is_constant(part);
+    is_all_constant = is_all_constant && (is_constant(part) || node(part).kind == TermKind::kBigConstant);
   }
   TermNode made{.kind = kind, .is_bool = is_bool, .parts = std::move(parts)};
   SetKnown(made);
   if (is_all_constant && made.is_known) return is_bool ? Bool(made.known != 0) : Int(made.known);
+  if (is_all_constant) {
+    if (const auto folded = ComputeBig(made, [this](Term part) { return IntegerOf(part); }))
+      return is_bool ? Bool(folded->as_int() != 0) : Integer(*folded);
+  }
   const auto [first, last] = index_.equal_range(hash);
   for (auto it = first; it != last; ++it) {
     const TermNode& known_node = nodes_[it->second];
@@ -232,18 +281,25 @@ bool TermPool::IsRuledOut(Term all, Term term) const {
 
 Valuation TermPool::EvaluateAll(const Assignment& values) const {
   // Parts have smaller numbers than what they are parts of.
-  Valuation results(nodes_.size());
+  Valuation results;
+  results.small.resize(nodes_.size());
   for (std::size_t i = 0; i < nodes_.size(); ++i) {
     const TermNode& n = nodes_[i];
+    std::optional<eval::Value> value;
     if (n.kind <= TermKind::kIntConstant) {
-      results[i] = n.value;
+      results.small[i] = n.value;
+    } else if (n.kind == TermKind::kBigConstant) {
+      results.big.emplace(i, DigitsOf(n));
     } else if (n.kind <= TermKind::kIntUnknown) {
       const auto unknown = static_cast<std::size_t>(n.value);
-      const std::int64_t otherwise = n.is_known ? n.known : 0;
-      results[i] = unknown < values.size() ? values[unknown].value_or(otherwise) : otherwise;
+      value = values.IntegerAt(unknown);
+      if (!value && !values.big.contains(unknown)) results.small[i] = n.is_known ? n.known : 0;
     } else {
-      results[i] = Compute(n, [&](Term part) { return results[part.index]; });
+      results.small[i] = Compute(n, [&](Term part) { return results[part.index]; });
+      if (!results[i]) value = ComputeBig(n, [&](Term part) { return results.IntegerAt(part.index); });
     }
+    if (value && value->is_int()) results.small[i] = value->as_int();
+    if (value && !value->is_int()) results.big.emplace(i, value->symbol().text());
   }
   return results;
 }
@@ -259,6 +315,7 @@ void TermPool::Print(Term term, std::size_t size_max, std::string& out) const {
   switch (n.kind) {
     case TermKind::kBoolConstant: out += n.value != 0 ? "true" : "false"; return;
     case TermKind::kIntConstant: out += std::to_string(n.value); return;
+    case TermKind::kBigConstant: out += DigitsOf(n); return;
     case TermKind::kBoolUnknown:
     case TermKind::kIntUnknown: out += names_[static_cast<std::size_t>(n.value)]; return;
     default: break;

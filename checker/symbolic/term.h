@@ -9,7 +9,8 @@
 // A *known* term is one whose value is fixed although it is no constant: it is made of leaves that
 // were lifted, unknowns that every query holds equal to a value. Decisions about shapes use known
 // values; formulas keep the terms, so that the solver decides them.
-// Integers are mathematical; a value that does not fit 64 bits is not known.
+// Integers are mathematical. A value beyond 64 bits is never *known*, and is_constant() is false for it: it decides no
+// shape. It is a kBigConstant where it is fixed, and is folded like any constant.
 // Division and remainder floor, as TLA+ and TLC have them; their divisors are the caller's care.
 // Threads: one pool, one thread. Cost: O(1) a term, and what is made stays until the pool goes.
 #pragma once
@@ -20,6 +21,8 @@
 #include <string>
 #include <unordered_map>
 #include <vector>
+
+#include "checker/value/value.h"
 
 namespace kelpie::symbolic {
 
@@ -41,6 +44,7 @@ enum class TermKind : std::uint8_t {
   kMultiply,
   kDivide,  // floors
   kModulo,  // of a positive divisor
+  kBigConstant,  // value: index of its digits in the pool
 };
 
 struct Term {
@@ -57,11 +61,19 @@ struct TermNode {
   std::vector<Term> parts;
 };
 
-// Values of unknowns, by the index of the unknown; absent: any will do.
-using Assignment = std::vector<std::optional<std::int64_t>>;
+// Integers and truth values by an index. One beyond 64 bits is absent from `small`, and has its digits in `big`.
+struct TermValues {
+  std::vector<std::optional<std::int64_t>> small;
+  std::unordered_map<std::size_t, std::string> big;
 
-// Values of terms, by their number.
-using Valuation = std::vector<std::optional<std::int64_t>>;
+  [[nodiscard]] std::optional<std::int64_t> operator[](std::size_t index) const { return small[index]; }
+  [[nodiscard]] std::optional<eval::Value> IntegerAt(std::size_t index) const;
+};
+
+// By the index of the unknown; absent: any will do.
+using Assignment = TermValues;
+// By the number of the term.
+using Valuation = TermValues;
 
 class TermPool {
  public:
@@ -71,6 +83,10 @@ class TermPool {
   [[nodiscard]] Term False() const { return Term{0}; }
   [[nodiscard]] Term Bool(bool value) const { return value ? True() : False(); }
   [[nodiscard]] Term Int(std::int64_t value);
+  [[nodiscard]] Term Integer(const eval::Value& integer);  // of any size
+  // The value of an integer constant of any size.
+  [[nodiscard]] std::optional<eval::Value> IntegerOf(Term term) const;
+  [[nodiscard]] const std::string& DigitsOf(const TermNode& big) const { return digits_[big.value]; }
   // A new unknown each time. `lifted`: the value that every query holds it to.
   [[nodiscard]] Term NewBool(std::string name, std::optional<bool> lifted = {});
   [[nodiscard]] Term NewInt(std::string name, std::optional<std::int64_t> lifted = {});
@@ -112,8 +128,8 @@ class TermPool {
   // Lifted unknowns, each with its value: what every query asserts.
   [[nodiscard]] std::span<const Term> lifted() const { return lifted_; }
 
-  // Every term's value when the unknowns have these, by the term's number; nothing when it does
-  // not fit 64 bits or a divisor is zero. Unknowns without a value are taken as 0, lifted ones as theirs.
+  // Every term's value when the unknowns have these, by the term's number; nothing when it has too
+  // many digits or a divisor is zero. Unknowns without a value are taken as 0, lifted ones as theirs.
   [[nodiscard]] Valuation EvaluateAll(const Assignment& values) const;
   // As an S-expression; for tests and reports. Cost: O(size as a tree), cut at `size_max` characters.
   [[nodiscard]] std::string ToString(Term term, std::size_t size_max = 400) const;
@@ -130,6 +146,8 @@ class TermPool {
   std::vector<Term> unknowns_;
   std::vector<std::string> names_;
   std::vector<Term> lifted_;
+  std::vector<std::string> digits_;
+  std::unordered_map<std::string, Term> big_constants_;
 };
 
 // Division that floors; nothing when it does not fit or the divisor is zero.

@@ -9,6 +9,7 @@
 
 #include "checker/symbolic/query_watchdog.h"
 #include "checker/symbolic/solver.h"
+#include "checker/value/integer.h"
 
 namespace kelpie::symbolic {
 namespace {
@@ -98,16 +99,19 @@ class Z3Solver final : public Solver {
   std::optional<Assignment> Model() override {
     try {
       const z3::model model = solver_.get_model();
-      Assignment values(pool_->unknowns().size());
-      for (std::size_t i = 0; i < values.size(); ++i) {
+      Assignment values;
+      values.small.resize(pool_->unknowns().size());
+      for (std::size_t i = 0; i < values.small.size(); ++i) {
         const auto known = translated_.find(pool_->unknowns()[i].index);
         if (known == translated_.end()) continue;
         const z3::expr value = model.eval(known->second, true);
         std::int64_t number = 0;
         if (value.is_bool()) {
-          values[i] = value.is_true() ? 1 : 0;
+          values.small[i] = value.is_true() ? 1 : 0;
         } else if (value.is_numeral_i64(number)) {
-          values[i] = number;
+          values.small[i] = number;
+        } else if (std::string digits; value.is_numeral(digits) && digits.size() <= eval::kIntegerDigitsMax) {
+          values.big.emplace(i, std::move(digits));
         } else {
           return std::nullopt;
         }
@@ -215,7 +219,10 @@ class Z3Solver final : public Solver {
   }
 
   bool IsNonlinear(const TermNode& node) const {
-    const auto is_open = [&](std::size_t i) { return !pool_->node(node.parts[i]).is_known; };
+    const auto is_open = [&](std::size_t i) {
+      const TermNode& part = pool_->node(node.parts[i]);
+      return !part.is_known && part.kind != TermKind::kBigConstant;
+    };
     if (node.kind == TermKind::kMultiply) return is_open(0) && is_open(1);
     return (node.kind == TermKind::kDivide || node.kind == TermKind::kModulo) && is_open(1);
   }
@@ -232,6 +239,7 @@ class Z3Solver final : public Solver {
     switch (node.kind) {
       case TermKind::kBoolConstant: return context_.bool_val(node.value != 0);
       case TermKind::kIntConstant: return context_.int_val(node.value);
+      case TermKind::kBigConstant: return context_.int_val(pool_->DigitsOf(node).c_str());
       case TermKind::kBoolUnknown: return context_.bool_const(UniqueName(node).c_str());
       case TermKind::kIntUnknown: return context_.int_const(UniqueName(node).c_str());
       case TermKind::kNot: return !Part(node, 0);

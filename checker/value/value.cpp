@@ -29,7 +29,7 @@ void Value::Rep::Free(Rep* rep) {
 void Value::Destroy() {
   if (kind() == ValueKind::kLazy) {
     lazy()->destroy(lazy());
-  } else if (kind() == ValueKind::kString) {
+  } else if (is_scalar()) {
     CountedStrings::Forget(payload_.object);
   } else {
     Rep::Free(const_cast<Rep*>(&rep()));
@@ -63,6 +63,11 @@ Value Value::String(Symbol symbol) {
   string.tag_.is_counted = symbol.is_address();
   string.Retain();
   return string;
+}
+Value Value::BigInt(std::string_view digits) {
+  Value integer = String(digits);
+  integer.tag_.kind = ValueKind::kBigInt;
+  return integer;
 }
 Value Value::ModelValue(std::string_view name) {
   Value v(ValueKind::kModelValue);
@@ -186,12 +191,11 @@ std::uint64_t Value::hash() const {
   const auto kind = static_cast<std::uint64_t>(tag_.kind);
   if (!is_boxed()) {
     // Strings are hashed by text, not by the order in which they were first met.
-    if (tag_.kind == ValueKind::kString || tag_.kind == ValueKind::kModelValue)
-      return MixHash(kind, TextHash(symbol()));
+    if (tag_.kind >= ValueKind::kString && is_scalar()) return MixHash(kind, TextHash(symbol()));
     return MixHash(kind, static_cast<std::uint64_t>(payload_.integer));
   }
   if (is_lazy()) return kind;
-  return MixHash(kind, EntrySum() + rep().count);
+  return HashOf(tag_.kind, EntrySum(), rep().count);
 }
 
 std::uint64_t HashState(const State& state) {
@@ -243,7 +247,9 @@ Value Value::WithItem(std::size_t index, Value value, std::size_t block_max) con
 std::uint64_t Value::TermOf(const Value& key, const Value& value) { return EntryTerm(key, value); }
 std::uint64_t Value::TermOf(const Value& element) { return ElementTerm(element); }
 std::uint64_t Value::HashOf(ValueKind kind, std::uint64_t term_sum, std::size_t size) {
-  return MixHash(static_cast<std::uint64_t>(kind), term_sum + size);
+  // TLCFP and the choices of RandomElement show hashes, so these seeds stay 4, 5 and 6.
+  static_assert(static_cast<int>(ValueKind::kSet) == 5);
+  return MixHash(static_cast<std::uint64_t>(kind) - 1, term_sum + size);
 }
 
 void Value::ReplaceItem(std::size_t index, Value value) {

@@ -32,7 +32,18 @@ namespace kelpie::eval {
 
 // The last two never stand in a state: kLazy is a set or function given by a rule (lazy.h), kUnset
 // the content of a slot that has no value yet.
-enum class ValueKind : std::uint8_t { kBool, kInt, kString, kModelValue, kSet, kSequence, kFunction, kLazy, kUnset };
+enum class ValueKind : std::uint8_t {
+  kBool,
+  kInt,  // fits 64 bits
+  kString,
+  kModelValue,
+  kBigInt,  // does not fit 64 bits (integer.h)
+  kSet,
+  kSequence,
+  kFunction,
+  kLazy,
+  kUnset
+};
 
 // A set or function described by a rule; concrete forms are the evaluator's own.
 struct LazyObject : Counted {
@@ -66,6 +77,8 @@ class Value {
 
   [[nodiscard]] static Value Bool(bool value) { return Value(ValueKind::kBool, std::int64_t{value ? 1 : 0}); }
   [[nodiscard]] static Value Int(std::int64_t value) { return Value(ValueKind::kInt, value); }
+  // Requires: the decimal text, without leading zeros, of an integer beyond 64 bits. ParseInteger takes any text.
+  [[nodiscard]] static Value BigInt(std::string_view digits);
   [[nodiscard]] static Value String(std::string_view text);
   // Requires: it is no model value's symbol.
   [[nodiscard]] static Value String(Symbol symbol);
@@ -82,6 +95,8 @@ class Value {
   [[nodiscard]] ValueKind kind() const { return tag_.kind; }
   [[nodiscard]] bool is_bool() const { return kind() == ValueKind::kBool; }
   [[nodiscard]] bool is_int() const { return kind() == ValueKind::kInt; }
+  // Of any size. as_int() requires is_int().
+  [[nodiscard]] bool is_integer() const { return is_int() || kind() == ValueKind::kBigInt; }
   [[nodiscard]] bool is_set() const { return kind() == ValueKind::kSet; }
   [[nodiscard]] bool is_sequence() const { return kind() == ValueKind::kSequence; }
   // Sequences and records are functions too.
@@ -92,7 +107,7 @@ class Value {
 
   [[nodiscard]] bool as_bool() const { return payload_.integer != 0; }
   [[nodiscard]] std::int64_t as_int() const { return payload_.integer; }
-  // Of a string or model value; good for as long as this value lives (CountedStrings).
+  // Of a string, model value or kBigInt; good for as long as this value lives (CountedStrings).
   [[nodiscard]] Symbol symbol() const { return Symbol(tag_.is_counted ? Identity() : Identity() & UINT32_MAX); }
 
   [[nodiscard]] bool is_lazy() const { return kind() == ValueKind::kLazy; }

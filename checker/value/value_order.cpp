@@ -2,13 +2,15 @@
 
 #include <algorithm>
 
+#include "checker/value/integer.h"
 #include "checker/value/model_value.h"
 
 namespace kelpie::eval {
 namespace {
 
-// Values of one class may be compared with one another: sequences and functions are one class.
+// Values of one class may be compared with one another: sequences and functions are one class, and all integers.
 int ClassOf(ValueKind kind) {
+  if (kind == ValueKind::kBigInt) return static_cast<int>(ValueKind::kInt);
   return kind == ValueKind::kSequence ? static_cast<int>(ValueKind::kFunction) : static_cast<int>(kind);
 }
 
@@ -74,8 +76,9 @@ int CompareFunctions(const Value& a, const Value& b, bool* refused) {
     return ClassOf(a.kind()) < ClassOf(b.kind()) ? -1 : 1;
   }
   switch (a.kind()) {
-    case ValueKind::kBool:
-    case ValueKind::kInt: return a.as_int() < b.as_int() ? -1 : (a.as_int() > b.as_int() ? 1 : 0);
+    case ValueKind::kBool: return static_cast<int>(a.as_int() - b.as_int());
+    case ValueKind::kInt:
+    case ValueKind::kBigInt: return CompareIntegers(a, b);
     case ValueKind::kModelValue:
       if (TypeOf(a) != TypeOf(b) && TypeOf(a) != '\0' && TypeOf(b) != '\0') *refused = true;
       return CompareText(a.symbol(), b.symbol());

@@ -52,6 +52,7 @@ void Write(const Value& value, std::string& out) {
     case ValueKind::kBool: out += value.as_bool() ? "TRUE" : "FALSE"; return;
     case ValueKind::kInt: out += std::to_string(value.as_int()); return;
     case ValueKind::kString: WriteString(value.symbol().text(), out); return;
+    case ValueKind::kBigInt:
     case ValueKind::kModelValue: out += value.symbol().text(); return;
     case ValueKind::kSet:
       out += "{";

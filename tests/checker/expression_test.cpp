@@ -80,7 +80,7 @@ class Expressions : public ExpressionTest {
 
 // Where we answer and TLC does not, on purpose; docs/tlc-compatibility.md has the reasons.
 bool IsDeliberate(const Row& row, const Answer& answer) {
-  if (row.value == "overflow") return answer.value.has_value();  // TLC stops at 32 bits, we at 64
+  if (row.value == "overflow") return answer.value.has_value();  // TLC stops at 32 bits
   // TLC's own class refuses what the definition allows (a record as a function), or makes the whole set to ask it.
   return row.value == "refused" && answer.value.has_value();
 }

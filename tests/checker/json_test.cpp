@@ -41,6 +41,14 @@ TEST(Json, IntegersInDisguise) {
   EXPECT_EQ(One("9223372036854775.807e3").text(), "9223372036854775807");
 }
 
+TEST(Json, IntegersBeyond64Bits) {
+  for (const char* text : {"9223372036854775808", "18446744073709551616", "-9223372036854775809"}) {
+    EXPECT_EQ(One(text).value->kind(), ValueKind::kBigInt) << text;
+    EXPECT_EQ(One(text).text(), text);
+  }
+  EXPECT_TRUE(Same(*One("12.5e30").value, *One("12500000000000000000000000000000").value));
+}
+
 // What is no value of TLA+ is kept as it is, under one text however it was written.
 TEST(Json, KeptExactly) {
   const auto kept = [](const char* text, const std::string& as) {
@@ -56,10 +64,6 @@ TEST(Json, KeptExactly) {
   kept("0.00001", "0.00001");
   kept("1e-300", "1e-300");
   kept("10.000000000000000000000001", "10.000000000000000000000001");
-  kept("9223372036854775808", "9223372036854775808");
-  kept("18446744073709551616", "18446744073709551616");
-  kept("-9223372036854775809", "-9223372036854775809");
-  kept("12.5e30", "125e29");
   EXPECT_TRUE(Same(*One("[null, 1.5]").value, *One("[null, 1.50]").value));
   EXPECT_FALSE(Same(*One("[null]").value, *One("[\"null\"]").value));
   EXPECT_FALSE(Same(*One("0.1").value, *One("0.10000000000000001").value));

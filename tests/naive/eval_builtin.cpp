@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "checker/value/integer.h"
 #include "tests/naive/evaluator_impl.h"
 
 namespace kelpie::naive {
@@ -68,45 +69,21 @@ Operand Evaluator::Impl::ApplyBuiltin(Builtin builtin, const std::vector<ExprId>
   }
 }
 
-namespace {
-
-// Division that floors, as TLA+ and TLC have it: 7 \div (-2) = -4.
-std::int64_t FloorDivide(std::int64_t a, std::int64_t b) {
-  const std::int64_t quotient = a / b;
-  return (a % b != 0 && (a < 0) != (b < 0)) ? quotient - 1 : quotient;
-}
-
-bool Power(std::int64_t base, std::int64_t exponent, std::int64_t* result) {
-  *result = 1;
-  for (std::int64_t i = 0; i < exponent; ++i) {
-    if (__builtin_mul_overflow(*result, base, result)) return false;
-    // 0, 1 and -1 never overflow, however large the exponent is.
-    if (base == 0 || base == 1) return true;
-    if (base == -1) {
-      *result = exponent % 2 == 0 ? 1 : -1;
-      return true;
-    }
-  }
-  return true;
-}
-
-}  // namespace
-
 Operand Evaluator::Impl::Arithmetic(Builtin builtin, const std::vector<ExprId>& args, const Expr& e,
                                     const Environment* env) {
-  const std::int64_t a = EvalInt(args[0], env);
-  const std::int64_t b = args.size() > 1 ? EvalInt(args[1], env) : 0;
+  const Value a = EvalInteger(args[0], env);
+  const Value b = args.size() > 1 ? EvalInteger(args[1], env) : Value::Int(0);
   return ArithmeticOn(builtin, a, b, e.span);
 }
 
-Operand Evaluator::Impl::ArithmeticOn(Builtin builtin, std::int64_t a, std::int64_t b, const Span& span) {
-  std::int64_t result = 0;
-  bool fits = true;
+Operand Evaluator::Impl::ArithmeticOn(Builtin builtin, const Value& a, const Value& b, const Span& span) {
+  using eval::IntegerOp;
+  std::optional<Value> result;
   switch (builtin) {
-    case Builtin::kLess: return Value::Bool(a < b);
-    case Builtin::kLessEqual: return Value::Bool(a <= b);
-    case Builtin::kGreater: return Value::Bool(a > b);
-    case Builtin::kGreaterEqual: return Value::Bool(a >= b);
+    case Builtin::kLess: return Value::Bool(CompareIntegers(a, b) < 0);
+    case Builtin::kLessEqual: return Value::Bool(CompareIntegers(a, b) <= 0);
+    case Builtin::kGreater: return Value::Bool(CompareIntegers(a, b) > 0);
+    case Builtin::kGreaterEqual: return Value::Bool(CompareIntegers(a, b) >= 0);
     case Builtin::kInterval: {
       auto set = std::make_shared<LazySet>();
       set->kind = LazySetKind::kInterval;
@@ -114,27 +91,26 @@ Operand Evaluator::Impl::ArithmeticOn(Builtin builtin, std::int64_t a, std::int6
       set->high = b;
       return set;
     }
-    case Builtin::kPlus: fits = !__builtin_add_overflow(a, b, &result); break;
-    case Builtin::kMinus: fits = !__builtin_sub_overflow(a, b, &result); break;
-    case Builtin::kNegate: fits = !__builtin_sub_overflow(std::int64_t{0}, a, &result); break;
-    case Builtin::kTimes: fits = !__builtin_mul_overflow(a, b, &result); break;
+    case Builtin::kPlus: result = ComputeInteger(IntegerOp::kAdd, a, b); break;
+    case Builtin::kMinus: result = ComputeInteger(IntegerOp::kSubtract, a, b); break;
+    case Builtin::kNegate: result = ComputeInteger(IntegerOp::kSubtract, b, a); break;
+    case Builtin::kTimes: result = ComputeInteger(IntegerOp::kMultiply, a, b); break;
     case Builtin::kPower:
-      if (b < 0 || (a == 0 && b == 0))
+      if (SignOf(b) < 0 || (SignOf(a) == 0 && SignOf(b) == 0))
         Fail(ErrorKind::kArithmetic, "an exponent must be positive, or the base not zero", span);
-      fits = Power(a, b, &result);
+      result = ComputeInteger(IntegerOp::kPower, a, b);
       break;
     case Builtin::kDiv:
-      if (b == 0) Fail(ErrorKind::kArithmetic, "division by zero", span);
-      fits = !(a == INT64_MIN && b == -1);
-      if (fits) result = FloorDivide(a, b);
+      if (SignOf(b) == 0) Fail(ErrorKind::kArithmetic, "division by zero", span);
+      result = ComputeInteger(IntegerOp::kDivide, a, b);
       break;
     default:  // kMod
-      if (b < 1) Fail(ErrorKind::kArithmetic, "the right side of % must be positive, it is " + std::to_string(b), span);
-      result = a - b * FloorDivide(a, b);
+      if (SignOf(b) < 1) Fail(ErrorKind::kArithmetic, "the right side of % must be positive, it is " + ShortText(b), span);
+      result = ComputeInteger(IntegerOp::kModulo, a, b);
       break;
   }
-  if (!fits) Fail(ErrorKind::kOverflow, "the result does not fit 64 bits", span);
-  return Value::Int(result);
+  if (!result) Fail(ErrorKind::kOverflow, eval::IntegerLimitMessage(), span);
+  return *result;
 }
 
 Operand Evaluator::Impl::SetOperation(Builtin builtin, const std::vector<ExprId>& args, const Expr& e,

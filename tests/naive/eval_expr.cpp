@@ -51,10 +51,16 @@ bool Evaluator::Impl::EvalBool(ExprId id, const Environment* env) {
   return value->as_bool();
 }
 
-std::int64_t Evaluator::Impl::EvalInt(ExprId id, const Environment* env) {
-  const Value value = Eval(id, env);
-  if (!value.is_int())
+Value Evaluator::Impl::EvalInteger(ExprId id, const Environment* env) {
+  Value value = Eval(id, env);
+  if (!value.is_integer())
     Fail(ErrorKind::kType, "expected an integer, found " + eval::ToString(value), program_.expr(id).span);
+  return value;
+}
+
+std::int64_t Evaluator::Impl::EvalInt(ExprId id, const Environment* env) {
+  const Value value = EvalInteger(id, env);
+  if (!value.is_int()) Fail(ErrorKind::kOverflow, "an index does not fit 64 bits", program_.expr(id).span);
   return value.as_int();
 }
 
@@ -110,7 +116,7 @@ Operand Evaluator::Impl::EvalLazy(ExprId id, const Environment* env) {
   switch (e.kind) {
     case ExprKind::kBool: return Value::Bool(e.integer != 0);
     case ExprKind::kInt:
-      if (!e.text.empty()) Fail(ErrorKind::kOverflow, "the number " + e.text + " does not fit 64 bits", e.span);
+      if (!e.text.empty()) return Value::BigInt(e.text);
       return Value::Int(e.integer);
     case ExprKind::kString: return literals_[id.index];
     case ExprKind::kConstant: return e.operands.empty() ? Constant(e.constant, e.span) : ApplyConstant(e, env);

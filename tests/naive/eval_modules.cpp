@@ -198,9 +198,9 @@ Operand Evaluator::Impl::CallBuiltin(Builtin builtin, const std::vector<Value>& 
     case Builtin::kGreater:
     case Builtin::kGreaterEqual:
       for (const Value& arg : args) {
-        if (!arg.is_int()) Fail(ErrorKind::kType, "expected an integer, found " + eval::ToString(arg), span);
+        if (!arg.is_integer()) Fail(ErrorKind::kType, "expected an integer, found " + eval::ToString(arg), span);
       }
-      return ArithmeticOn(builtin, args[0].as_int(), args.size() > 1 ? args[1].as_int() : 0, span);
+      return ArithmeticOn(builtin, args[0], args.size() > 1 ? args[1] : Value::Int(0), span);
     case Builtin::kUnion2:
     case Builtin::kIntersect:
     case Builtin::kSetMinus: {

@@ -186,7 +186,7 @@ Operand Evaluator::Impl::ApplyReplacement(const resolve::Replacement& replacemen
 Value Evaluator::Impl::TermValue(const resolve::ModelTerm& term, const Span& span) const {
   using Kind = resolve::ModelTerm::Kind;
   switch (term.kind) {
-    case Kind::kInt: return Value::Int(term.integer);
+    case Kind::kInt: return term.text.empty() ? Value::Int(term.integer) : Value::BigInt(term.text);
     case Kind::kBool: return Value::Bool(term.integer != 0);
     case Kind::kString: return Value::String(term.text);
     case Kind::kModelValue: return Value::ModelValue(term.text);

@@ -1,3 +1,4 @@
+#include "checker/value/integer.h"
 #include "tests/naive/evaluator_impl.h"
 
 namespace kelpie::naive {
@@ -79,12 +80,13 @@ bool Evaluator::Impl::IsFinite(const Operand& operand) const {
 
 // --- listing
 
-bool Evaluator::Impl::ForEachInterval(std::int64_t low, std::int64_t high, const Span& span, ElementVisitor visit) {
-  if (low > high) return true;
-  CheckSize(static_cast<std::size_t>(static_cast<std::uint64_t>(high) - static_cast<std::uint64_t>(low)), span);
-  for (std::int64_t i = low;; ++i) {
-    if (!visit(Value::Int(i))) return false;
-    if (i == high) return true;
+bool Evaluator::Impl::ForEachInterval(const Value& low, const Value& high, const Span& span, ElementVisitor visit) {
+  if (Compare(low, high) > 0) return true;
+  const std::optional<Value> distance = ComputeInteger(eval::IntegerOp::kSubtract, high, low);
+  CheckSize(distance && distance->is_int() ? static_cast<std::size_t>(distance->as_int()) : SIZE_MAX, span);
+  for (Value i = low;; i = *ComputeInteger(eval::IntegerOp::kAdd, i, Value::Int(1))) {
+    if (!visit(i)) return false;
+    if (Same(i, high)) return true;
   }
 }
 
@@ -241,12 +243,12 @@ bool Evaluator::Impl::LazyContains(const LazySet& set, const Value& value, const
     case LazySetKind::kNat:
     case LazySetKind::kInt:
     case LazySetKind::kInterval:
-      if (!value.is_int()) {
-        if (is_model_value || (set.kind == LazySetKind::kInterval && set.low > set.high)) return false;
+      if (!value.is_integer()) {
+        if (is_model_value || (set.kind == LazySetKind::kInterval && Compare(set.low, set.high) > 0)) return false;
         FailMember(value, "a set of integers", span);
       }
-      if (set.kind == LazySetKind::kInterval) return value.as_int() >= set.low && value.as_int() <= set.high;
-      return set.kind == LazySetKind::kInt || value.as_int() >= 0;
+      if (set.kind == LazySetKind::kInterval) return Compare(value, set.low) >= 0 && Compare(value, set.high) <= 0;
+      return set.kind == LazySetKind::kInt || SignOf(value) >= 0;
     case LazySetKind::kString:
       if (value.kind() == ValueKind::kString) return true;
       if (is_model_value) return false;

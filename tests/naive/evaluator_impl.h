@@ -35,6 +35,7 @@ class Evaluator::Impl {
   Value Eval(ExprId id, const Environment* env) { return Force(EvalLazy(id, env), program_.expr(id).span); }
   Operand EvalLazy(ExprId id, const Environment* env);
   bool EvalBool(ExprId id, const Environment* env);
+  Value EvalInteger(ExprId id, const Environment* env);
   std::int64_t EvalInt(ExprId id, const Environment* env);
   [[noreturn]] void Fail(ErrorKind kind, std::string message, const Span& span, std::string hint = {}) const;
   bool EqualValues(const Value& a, const Value& b, const Span& span) const;
@@ -124,7 +125,7 @@ class Evaluator::Impl {
   Operand EvalRecord(const Expr& e, const Environment* env);
   Operand EvalPrimed(ExprId id, const Environment* env, bool is_primed);
 
-  bool ForEachInterval(std::int64_t low, std::int64_t high, const Span& span, ElementVisitor visit);
+  bool ForEachInterval(const Value& low, const Value& high, const Span& span, ElementVisitor visit);
   bool ForEachSubset(const LazySet& set, const Span& span, ElementVisitor visit);
   bool ForEachFunction(const LazySet& set, const Span& span, ElementVisitor visit);
   bool ForEachProduct(const LazySet& set, const Span& span, ElementVisitor visit);
@@ -135,7 +136,7 @@ class Evaluator::Impl {
   void CheckSize(std::size_t size, const Span& span) const;
 
   Operand Arithmetic(Builtin builtin, const std::vector<ExprId>& args, const Expr& e, const Environment* env);
-  Operand ArithmeticOn(Builtin builtin, std::int64_t a, std::int64_t b, const Span& span);
+  Operand ArithmeticOn(Builtin builtin, const Value& a, const Value& b, const Span& span);
   Operand CallBuiltin(Builtin builtin, const std::vector<Value>& args, const Span& span);
   Operand SetOperation(Builtin builtin, const std::vector<ExprId>& args, const Expr& e, const Environment* env);
   Operand SequenceOperation(Builtin builtin, const std::vector<ExprId>& args, const Expr& e, const Environment* env);

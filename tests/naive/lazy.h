@@ -40,8 +40,8 @@ enum class LazySetKind : std::uint8_t {
 
 struct LazySet {
   LazySetKind kind = LazySetKind::kNat;
-  std::int64_t low = 0;
-  std::int64_t high = 0;
+  eval::Value low = eval::Value::Int(0);
+  eval::Value high = eval::Value::Int(0);
   std::vector<Operand> parts;
   std::vector<Symbol> fields;  // sorted by text
   resolve::ExprId expr;        // kFilter: the {x \in S : p} expression

@@ -263,7 +263,7 @@ TEST(JsonRefusal, EachErrorAtItsPlace) {
       {R"({"claims":null})", ErrorKind::kNullValue, 10},
       {R"({"seq":null})", ErrorKind::kNullValue, 7},
       {R"({"updates":{"x":1.5}})", ErrorKind::kFloatValue, 16},
-      {R"({"updates":{"x":-1e3}})", ErrorKind::kFloatValue, 16},
+      {R"({"updates":{"x":-1e-3}})", ErrorKind::kFloatValue, 16},
       {R"({"seq":1.0})", ErrorKind::kFloatValue, 7},
       {R"({"actoin":"A"})", ErrorKind::kUnknownField, 1},
       {R"({"claims":[{"node":"n"}]})", ErrorKind::kUnknownField, 12},

@@ -14,7 +14,7 @@ namespace {
 // Equal values have equal texts: {1, 2} is {2, 1}.
 std::string TextOfValue(const ModelValue& value) {
   switch (value.kind) {
-    case ModelValue::Kind::kInt: return std::to_string(value.integer);
+    case ModelValue::Kind::kInt: return value.text.empty() ? std::to_string(value.integer) : value.text;
     case ModelValue::Kind::kBool: return value.integer != 0 ? "TRUE" : "FALSE";
     case ModelValue::Kind::kString: return "\"" + value.text + "\"";
     case ModelValue::Kind::kName: return value.text;

@@ -171,7 +171,7 @@ class Dumper {
 
 std::string Term(const ModelTerm& term) {
   switch (term.kind) {
-    case ModelTerm::Kind::kInt: return std::to_string(term.integer);
+    case ModelTerm::Kind::kInt: return term.text.empty() ? std::to_string(term.integer) : term.text;
     case ModelTerm::Kind::kBool: return term.integer != 0 ? "TRUE" : "FALSE";
     case ModelTerm::Kind::kString: return Quote(term.text);
     case ModelTerm::Kind::kModelValue: return term.text;

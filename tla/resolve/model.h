@@ -23,7 +23,7 @@ struct ModelTerm {
   enum class Kind : std::uint8_t { kInt, kBool, kString, kModelValue, kSet };
   Kind kind = Kind::kInt;
   std::int64_t integer = 0;         // kInt; 0 or 1 for kBool
-  std::string text;                 // kString, kModelValue
+  std::string text;                 // kString, kModelValue; the digits of a kInt that does not fit 64 bits
   std::vector<ModelTerm> elements;  // kSet
 };
 

@@ -148,12 +148,11 @@ ExprId Resolver::ResolveNumber(NodeId id) {
   const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), number.integer, base);
   if (error != std::errc()) {
     number.integer = 0;
-    if (digits.size() > kDigitCountMax) {
+    if (digits.size() <= kDigitCountMax) number.text = ToDecimal(digits, base);
+    if (const std::size_t count = std::max(digits.size(), number.text.size()); count > kDigitCountMax) {
       Report(DiagnosticKind::kUnsupported, span,
-             {.found = "a number of " + std::to_string(digits.size()) + " digits",
+             {.found = "a number of " + std::to_string(count) + " digits",
               .expected = "at most " + std::to_string(kDigitCountMax) + " are read"});
-    } else {
-      number.text = ToDecimal(digits, base);
     }
   }
   return Add(std::move(number));

@@ -217,8 +217,11 @@ class ModelParser {
     const auto [end, error] =
         std::from_chars(token_.text.data(), token_.text.data() + token_.text.size(), value.integer);
     if (error != std::errc()) {
-      Expected("a number of 64 bits");
-      return false;
+      constexpr std::size_t kDigitsMax = 10'000;
+      const std::string_view digits = std::string_view(token_.text).substr(token_.text.find_first_not_of("-0"));
+      if (digits.size() > kDigitsMax) return Expected("a number of at most 10000 digits"), false;
+      value.integer = 0;
+      value.text = std::string(token_.text.starts_with('-') ? "-" : "").append(digits);
     }
     Take();
     return true;

@@ -26,7 +26,7 @@ struct ModelValue {
   enum class Kind : std::uint8_t { kInt, kBool, kString, kName, kSet };
   Kind kind = Kind::kName;
   std::int64_t integer = 0;  // kInt; 0 or 1 for kBool
-  std::string text;          // kString without quotes, kName
+  std::string text;          // kString without quotes, kName; the digits of a kInt that does not fit 64 bits
   std::vector<ModelValue> elements;
   tla::Span span;
 };

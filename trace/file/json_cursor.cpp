@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "trace/value/event_names.h"
+#include "trace/value/value.h"
 
 namespace kelpie::trace::file {
 
@@ -158,7 +159,7 @@ bool JsonCursor::ReadBool(bool& out) {
   return Literal(out ? "true" : "false");
 }
 
-bool JsonCursor::ReadInteger(std::string_view& digits) {
+bool JsonCursor::ReadInteger(std::string_view& digits, bool allows_whole) {
   if (Peek() != Kind::kNumber) return FailType("an integer");
   std::size_t end = at_;
   if (text_[end] == '-') ++end;
@@ -169,6 +170,10 @@ bool JsonCursor::ReadInteger(std::string_view& digits) {
     return Syntax("no number of JSON", "an integer without leading zeros");
   }
   if (end < text_.size() && (text_[end] == '.' || text_[end] == 'e' || text_[end] == 'E')) {
+    const std::size_t begin = at_;
+    if (allows_whole && !ReadNumber(digits)) return false;
+    if (allows_whole && !WholeNumber(digits).is_unknown()) return true;
+    at_ = begin;
     return Fail({.kind = ErrorKind::kFloatValue,
                  .position = at_,
                  .message = "a number with a fraction or an exponent is no value of TLA+",
@@ -235,7 +240,7 @@ bool JsonCursor::Skip() {
       }
       return !failed_;
     case Kind::kString: return ReadString(ignored);
-    case Kind::kNumber: return ReadInteger(ignored);
+    case Kind::kNumber: return ReadInteger(ignored, true);
     case Kind::kTrue:
     case Kind::kFalse: return ReadBool(flag);
     case Kind::kNull:

@@ -53,8 +53,9 @@ class JsonCursor {
   // The view is into the text, or into a buffer of the cursor until the next string is read.
   bool ReadString(std::string_view& out);
   bool ReadBool(bool& out);
-  // The digits as written, -?(0|[1-9][0-9]*). Fraction or exponent: kFloatValue.
-  bool ReadInteger(std::string_view& digits);
+  // The digits as written, -?(0|[1-9][0-9]*). Fraction or exponent: kFloatValue, unless the number is whole (3.0) and
+  // `allows_whole`.
+  bool ReadInteger(std::string_view& digits, bool allows_whole = false);
   // Any number of JSON, as written.
   bool ReadNumber(std::string_view& text);
   // Requires that nothing but white space is left.

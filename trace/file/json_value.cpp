@@ -60,16 +60,17 @@ bool JsonValueReader::Read(Value& out, int depth) {
 
 bool JsonValueReader::ReadNumber(Value& out) {
   std::string_view digits;
-  if (is_foreign_ ? !cursor_.ReadNumber(digits) : !cursor_.ReadInteger(digits)) return false;
-  if (is_foreign_ && !IsDecimal(digits)) {
-    out.AssignText(ValueKind::kString, digits);
-    return true;
-  }
-  std::int64_t small = 0;
-  if (FromDigits(digits, small)) {
+  if (is_foreign_ ? !cursor_.ReadNumber(digits) : !cursor_.ReadInteger(digits, true)) return false;
+  if (std::int64_t small = 0; FromDigits(digits, small)) [[likely]] {
     out.AssignInt(small);
-  } else {
+  } else if (IsDecimal(digits)) {
     out = Value::BigInt(std::string(digits));
+  } else if (!is_foreign_) {
+    out = WholeNumber(digits);
+  } else if (WholeNumber(digits).is_unknown()) {
+    out.AssignText(ValueKind::kString, digits);
+  } else {
+    out.AssignWholeFloat(digits);
   }
   return true;
 }

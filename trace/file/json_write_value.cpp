@@ -99,7 +99,10 @@ void AppendValue(const Value& value, Tags tags, std::string& out) {
       out += "\"}";
       return;
     case ValueKind::kBigInt: out += "{\"#bigint\":\"" + value.text() + "\"}"; return;
-    case ValueKind::kString: return AppendJsonString(value.text(), out);
+    case ValueKind::kString:
+      if (tags == Tags::kItf || !value.is_whole_float()) return AppendJsonString(value.text(), out);
+      out += value.text();
+      return;
     case ValueKind::kModelValue:
       if (tags == Tags::kItf) return AppendJsonString(value.text(), out);
       out += "{\"#model\":";

@@ -58,6 +58,30 @@ Value Value::BigInt(std::string digits) {
   return result;
 }
 
+Value WholeNumber(std::string_view json_number) {
+  constexpr std::int64_t kDigitsMax = 309;
+  const std::size_t mark = std::min(json_number.find_first_of("eE"), json_number.size());
+  const bool is_negative = json_number.starts_with('-');
+  std::string digits(json_number.substr(0, mark).substr(is_negative ? 1 : 0));
+  std::int64_t zeros = 0;  // to append
+  if (const std::size_t point = digits.find('.'); point != std::string::npos) {
+    digits.erase(point, 1);
+    zeros = -static_cast<std::int64_t>(digits.size() - point);
+  }
+  digits.erase(0, digits.find_first_not_of('0'));
+  if (digits.empty()) return Value::Int(0);
+  for (; digits.back() == '0'; digits.pop_back()) ++zeros;
+  if (mark < json_number.size()) {
+    std::string_view power = json_number.substr(mark + 1);
+    if (power.starts_with('+')) power.remove_prefix(1);
+    std::int32_t exponent = 0;
+    if (std::from_chars(power.data(), power.data() + power.size(), exponent).ec != std::errc()) return Value::Unknown();
+    zeros += exponent;
+  }
+  if (zeros < 0 || zeros + std::ssize(digits) > kDigitsMax) return Value::Unknown();
+  return Value::BigInt((is_negative ? "-" : "") + digits.append(static_cast<std::size_t>(zeros), '0'));
+}
+
 Value Value::String(std::string value) {
   Value result;
   result.kind_ = ValueKind::kString;
@@ -110,7 +134,8 @@ Value Value::Map(std::vector<Entry> entries) {
 Value Value::Unknown() { return Value(); }
 
 bool operator==(const Value& a, const Value& b) {
-  if (a.kind_ != b.kind_ || a.integer_ != b.integer_ || a.text_ != b.text_) return false;
+  if (a.kind_ != b.kind_ || a.text_ != b.text_) return false;
+  if (a.integer_ != b.integer_ && a.kind_ != ValueKind::kString) return false;
   if (!a.has_parts() && !b.has_parts()) return true;
   return a.elements() == b.elements() && a.fields() == b.fields() && a.entries() == b.entries();
 }

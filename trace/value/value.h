@@ -69,6 +69,14 @@ class Value {
   [[nodiscard]] const std::vector<Field>& fields() const;    // kRecord, sorted by name
   [[nodiscard]] const std::vector<Entry>& entries() const;   // kMap
 
+  // Is this kString a whole number that a log wrote with a fraction or an exponent, such as 3.0? The checker reads it as
+  // an integer where it meets one. Equality ignores the mark, and only JSON lines keep it.
+  [[nodiscard]] bool is_whole_float() const { return kind_ == ValueKind::kString && integer_ != 0; }
+  void AssignWholeFloat(std::string_view text) {
+    AssignText(ValueKind::kString, text);
+    integer_ = 1;
+  }
+
   void AssignUnknown() { AssignScalar(ValueKind::kUnknown, 0); }
   void AssignBool(bool value) { AssignScalar(ValueKind::kBool, value ? 1 : 0); }
   void AssignInt(std::int64_t value) { AssignScalar(ValueKind::kInt, value); }
@@ -106,6 +114,9 @@ class Value {
   std::string text_;
   std::unique_ptr<Parts> parts_;
 };
+
+// The integer that a number of JSON is: 3.0, 1.5e3. Unknown where it has a fraction, or more digits than a double.
+[[nodiscard]] Value WholeNumber(std::string_view json_number);
 
 struct Value::Parts {
   std::vector<Value> elements;

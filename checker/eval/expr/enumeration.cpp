@@ -12,6 +12,7 @@
 #include "checker/eval/interpreter.h"
 #include "checker/eval/modules/standard.h"
 #include "checker/eval/reading_order.h"
+#include "checker/value/integer.h"
 
 namespace kelpie::eval {
 
@@ -118,9 +119,25 @@ const Value* FixedSet(Interpreter& in, NodeId id, Value* f) {
   return &fixed.set;
 }
 
+[[gnu::noinline]] bool ForEachBigInterval(Interpreter& in, NodeId id, const Value& low, const Value& high,
+                                          ElementVisitor visit) {
+  if (CompareIntegers(low, high) > 0) return true;
+  const Value distance = in.ArithmeticOn(Opcode::kMinus, high, low, id);
+  // No option would help, so it counts as infinite, and a search asks the solver.
+  if (!distance.is_int()) in.Fail(ErrorKind::kNotEnumerable, "a range of more than 2^63 integers cannot be listed", id);
+  CheckSize(in, static_cast<std::size_t>(distance.as_int()), id);
+  for (Value element = low;; element = in.ArithmeticOn(Opcode::kPlus, element, Value::Int(1), id)) {
+    if (!visit(element)) return false;
+    if (element.is_same_object(high)) return true;
+  }
+}
+
 bool ForEachInterval(Interpreter& in, NodeId id, const Node& node, Value* f, ElementVisitor visit) {
-  const std::int64_t low = in.Int(node.a, f);
-  const std::int64_t high = in.Int(node.b, f);
+  const Value first = in.Integer(node.a, f);
+  const Value last = in.Integer(node.b, f);
+  if (!first.is_int() || !last.is_int()) return ForEachBigInterval(in, id, first, last, visit);
+  const std::int64_t low = first.as_int();
+  const std::int64_t high = last.as_int();
   if (low > high) return true;
   CheckSize(in, static_cast<std::size_t>(static_cast<std::uint64_t>(high) - static_cast<std::uint64_t>(low)), id);
   for (std::int64_t i = low;; ++i) {

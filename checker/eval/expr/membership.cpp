@@ -10,6 +10,7 @@
 #include "checker/eval/expr/sets.h"
 #include "checker/eval/interpreter.h"
 #include "checker/eval/modules/standard.h"
+#include "checker/value/integer.h"
 #include "checker/value/model_value.h"
 
 namespace kelpie::eval {
@@ -18,12 +19,14 @@ namespace {
 
 [[gnu::noinline]] bool InInteger(Interpreter& in, NodeId, const Node& node, Value* f, const Value& value, NodeId at) {
   if (node.op == Opcode::kInterval) {
-    const std::int64_t low = in.Int(node.a, f);
-    const std::int64_t high = in.Int(node.b, f);
-    if (value.is_int()) return value.as_int() >= low && value.as_int() <= high;
-    if (low > high) return false;
-  } else if (value.is_int()) {
-    return node.op == Opcode::kIntSet || value.as_int() >= 0;
+    const Value low = in.Integer(node.a, f);
+    const Value high = in.Integer(node.b, f);
+    if (value.is_int() && low.is_int() && high.is_int())
+      return value.as_int() >= low.as_int() && value.as_int() <= high.as_int();
+    if (value.is_integer()) return CompareIntegers(low, value) <= 0 && CompareIntegers(value, high) <= 0;
+    if (CompareIntegers(low, high) > 0) return false;
+  } else if (value.is_integer()) {
+    return node.op == Opcode::kIntSet || SignOf(value) >= 0;
   }
   if (IsUntypedModelValue(value)) return false;
   FailMember(in, value, "a set of integers", at);
@@ -32,8 +35,8 @@ namespace {
 void TouchOnce(Interpreter& in, NodeId id, const Node& node, Value* f) {
   switch (node.op) {
     case Opcode::kInterval:
-      (void)in.Int(node.a, f);
-      (void)in.Int(node.b, f);
+      (void)in.Integer(node.a, f);
+      (void)in.Integer(node.b, f);
       return;
     case Opcode::kPowerSet:
     case Opcode::kSeqSet: Touch(in, node.a, f); return;

@@ -71,7 +71,8 @@ void NarrowBelow(Interpreter& in, Margins& margins, NodeId id, const Room& room,
       const std::int64_t divisor = in.Int(node.b, f);
       if (divisor <= 0) return NarrowBelow(in, margins, node.a, {}, f);
       const auto size = static_cast<std::uint64_t>(divisor);
-      const auto rest = static_cast<std::uint64_t>(in.ArithmeticOn(Opcode::kMod, in.Int(node.a, f), divisor, id));
+      const std::int64_t signed_rest = in.Int(node.a, f) % divisor;
+      const auto rest = static_cast<std::uint64_t>(signed_rest < 0 ? signed_rest + divisor : signed_rest);
       return NarrowBelow(
           in, margins, node.a,
           {AddUpTo(MultiplyUpTo(room.down, size), rest), AddUpTo(MultiplyUpTo(room.up, size), size - 1 - rest)}, f);

@@ -9,6 +9,8 @@
 #include <utility>
 #include <vector>
 
+#include "checker/value/integer.h"
+
 namespace kelpie::eval {
 
 namespace {
@@ -80,15 +82,11 @@ std::optional<Decimal> DecimalOf(std::string_view text) {
   return decimal;
 }
 
-std::optional<std::int64_t> IntegerOf(const Decimal& decimal) {
-  constexpr std::int64_t kDigitsMax = 20;  // more are beyond 64 bits
-  if (decimal.digits.empty()) return 0;
-  if (decimal.exponent < 0 || decimal.exponent > kDigitsMax) return std::nullopt;
-  const std::string text =
-      (decimal.is_negative ? "-" : "") + decimal.digits + std::string(static_cast<std::size_t>(decimal.exponent), '0');
-  std::int64_t number = 0;
-  const auto [rest, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc() ? std::optional(number) : std::nullopt;
+std::optional<Value> IntegerOf(const Decimal& decimal) {
+  if (decimal.digits.empty()) return Value::Int(0);
+  if (decimal.exponent < 0 || decimal.exponent > static_cast<std::int64_t>(kIntegerDigitsMax)) return std::nullopt;
+  return ParseInteger((decimal.is_negative ? "-" : "") + decimal.digits +
+                      std::string(static_cast<std::size_t>(decimal.exponent), '0'));
 }
 
 // Equal numbers have one text, however they were written: 0.5, 5e-1, 0.50.
@@ -97,8 +95,6 @@ std::string TextOf(const Decimal& decimal) {
   const auto size = static_cast<std::int64_t>(decimal.digits.size());
   const std::string sign = decimal.is_negative ? "-" : "";
   const std::int64_t before_point = size + decimal.exponent;
-  if (decimal.exponent >= 0 && decimal.exponent <= kZerosMax)
-    return sign + decimal.digits + std::string(static_cast<std::size_t>(decimal.exponent), '0');
   if (decimal.exponent < 0 && before_point > 0) {
     return sign + decimal.digits.substr(0, static_cast<std::size_t>(before_point)) + "." +
            decimal.digits.substr(static_cast<std::size_t>(before_point));
@@ -128,13 +124,13 @@ class Reader : public nlohmann::json_sax<Json> {
   bool number_integer(number_integer_t value) override { return Add(Value::Int(value)); }
   bool number_unsigned(number_unsigned_t value) override {
     if (value <= static_cast<number_unsigned_t>(INT64_MAX)) return Add(Value::Int(static_cast<std::int64_t>(value)));
-    return Add(Value::ModelValue(std::to_string(value)));
+    return Add(Value::BigInt(std::to_string(value)));
   }
   bool number_float(number_float_t /*rounded*/, const string_t& text) override {
     const std::optional<Decimal> decimal = DecimalOf(text);
     if (!decimal) return RefuseLarge(text);
-    const std::optional<std::int64_t> number = IntegerOf(*decimal);
-    return Add(number ? Value::Int(*number) : Value::ModelValue(TextOf(*decimal)));
+    const std::optional<Value> number = IntegerOf(*decimal);
+    return Add(number ? *number : Value::ModelValue(TextOf(*decimal)));
   }
   bool string(string_t& text) override { return Add(Value::String(text)); }
   bool binary(binary_t& /*bytes*/) override { return Refuse(seen_, "bytes are no JSON text", ""); }

@@ -4,7 +4,7 @@
 //   std::optional<Value> log = ReadJsonLines(text, {}, fault);
 //   if (!log) Report(fault.line, fault.column, fault.message, fault.hint);
 //
-// Nothing is rounded, cut or dropped. `1.0` and `1e3` are integers. null, and numbers that are no integers of 64 bits,
+// Nothing is rounded, cut or dropped. `1.0` and `1e3` are integers. null, and numbers that are no integers,
 // are model values with that text: equal to themselves and to no other value, and refused where a number is needed. So
 // a log may have fields that its specification never asks for. Names that stand twice in one object are faults. Text is
 // UTF-8. Cost: O(text), and O(n log n) for the n names of one object. Source: RFC 8259.

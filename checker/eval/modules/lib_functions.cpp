@@ -165,19 +165,19 @@ Value FoldFunction(Operands& o) {
 
 Value SumFunctionOnSet(Operands& o) {
   const Value function = o.Applicable(0);
-  std::int64_t sum = 0;
+  Value sum = Value::Int(0);
   (void)o.Each(1, [&](const Value& key) {
-    sum = o.Plus(o.IntOf(o.Apply(function, key)), sum);
+    sum = o.Plus(o.IntegerOf(o.Apply(function, key)), sum);
     return true;
   });
-  return Value::Int(sum);
+  return sum;
 }
 
 Value SumFunction(Operands& o) {
   const Value function = o.Function(0);
-  std::int64_t sum = 0;
-  for (const Value& item : function.items()) sum = o.Plus(o.IntOf(item), sum);
-  return Value::Int(sum);
+  Value sum = Value::Int(0);
+  for (const Value& item : function.items()) sum = o.Plus(o.IntegerOf(item), sum);
+  return sum;
 }
 
 // --- bags
@@ -241,17 +241,17 @@ Value MapThenFoldBag(Operands& o) {
 
 Value SumOrProductOfBag(Operands& o, bool is_sum) {
   const Value bag = o.Function(0);
-  std::int64_t result = is_sum ? 0 : 1;
+  Value result = Value::Int(is_sum ? 0 : 1);
   for (std::size_t i = 0; i < bag.size(); ++i) {
-    const std::int64_t element = o.IntOf(bag.Key(i));
+    const Value element = o.IntegerOf(bag.Key(i));
     const std::int64_t copies = CopiesAt(o, bag, i);
     if (is_sum) {
-      result = o.Plus(result, o.Times(element, copies));
+      result = o.Plus(result, o.Times(element, Value::Int(copies)));
     } else {
       for (std::int64_t left = copies; left > 0; --left) result = o.Times(result, element);
     }
   }
-  return Value::Int(result);
+  return result;
 }
 
 }  // namespace

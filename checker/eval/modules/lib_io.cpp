@@ -5,6 +5,7 @@
 
 #include "checker/eval/modules/library.h"
 #include "checker/eval/outside.h"
+#include "checker/value/integer.h"
 
 namespace kelpie::eval {
 
@@ -177,7 +178,8 @@ void WriteCounted(char kind, std::size_t count, std::string& out) { out += kind 
 void WriteValue(const Value& value, std::string& out) {
   switch (value.kind()) {
     case ValueKind::kBool: out += value.as_bool() ? 'T' : 'F'; return;
-    case ValueKind::kInt: out += std::to_string(value.as_int()) + ";"; return;
+    case ValueKind::kInt:
+    case ValueKind::kBigInt: out += ToString(value) + ";"; return;
     case ValueKind::kString:
     case ValueKind::kModelValue: {
       const std::string& text = value.symbol().text();
@@ -219,16 +221,22 @@ class ValueReader {
   [[noreturn]] void Damaged() {
     o_.Fail(ErrorKind::kFile, std::string(o_.name()) + ": the value in `" + path_ + "` is damaged");
   }
-  template <typename Number>
-  Number Until(char end) {
-    Number number{};
+  Value Integer() {
+    const std::size_t end = rest_.find(';');
+    std::optional<Value> integer = ParseInteger(rest_.substr(0, end));
+    if (!integer || end == std::string_view::npos) Damaged();
+    rest_.remove_prefix(end + 1);
+    return std::move(*integer);
+  }
+  std::size_t Until(char end) {
+    std::size_t number = 0;
     const auto [at, error] = std::from_chars(rest_.data(), rest_.data() + rest_.size(), number);
     if (error != std::errc() || at == rest_.data() + rest_.size() || *at != end) Damaged();
     rest_.remove_prefix(static_cast<std::size_t>(at - rest_.data()) + 1);
     return number;
   }
   std::size_t Count() {
-    const auto count = Until<std::size_t>(':');
+    const std::size_t count = Until(':');
     if (count > rest_.size()) Damaged();
     return count;
   }
@@ -236,7 +244,7 @@ class ValueReader {
   Value Next(std::size_t depth) {
     if (rest_.empty() || depth > o_.options().limits.depth_max) Damaged();
     const char kind = rest_.front();
-    if (kind == '-' || (kind >= '0' && kind <= '9')) return Value::Int(Until<std::int64_t>(';'));
+    if (kind == '-' || (kind >= '0' && kind <= '9')) return Integer();
     rest_.remove_prefix(1);
     if (kind == 'T' || kind == 'F') return Value::Bool(kind == 'T');
     const std::size_t count = Count();

@@ -9,53 +9,60 @@ namespace kelpie::eval {
 
 namespace {
 
-using OrderedJson = nlohmann::ordered_json;
+// --- values to text. The library writes only strings, because it has no integers beyond 64 bits.
 
-// --- values to text
-
-OrderedJson NodeOf(const Value& value);
-
-OrderedJson ArrayOf(const Value& value) {
-  OrderedJson array = OrderedJson::array();
-  for (const Value& item : value.items()) array.push_back(NodeOf(item));
-  return array;
+void AppendJsonText(const std::string& text, std::string& out) {
+  out += nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);  // text in specs is UTF-8
 }
 
-OrderedJson ObjectOf(const Value& function) {
-  OrderedJson object = OrderedJson::object();
+void AppendJsonValue(const Value& value, std::string& out);
+
+// TLC's names for the places of a tuple begin with 0.
+void AppendJsonObject(const Value& function, std::string& out) {
+  out += '{';
   for (std::size_t i = 0; i < function.size(); ++i) {
-    const Value key = function.Key(i);
-    const bool is_text = key.kind() == ValueKind::kString;
-    object[is_text ? key.symbol().text() : ToString(key)] = NodeOf(function.items()[i]);
+    const Value key = function.is_sequence() ? Value::Int(static_cast<std::int64_t>(i)) : function.Key(i);
+    if (i > 0) out += ',';
+    AppendJsonText(key.kind() == ValueKind::kString ? key.symbol().text() : ToString(key), out);
+    out += ':';
+    AppendJsonValue(function.items()[i], out);
   }
-  return object;
+  out += '}';
 }
 
-OrderedJson NodeOf(const Value& value) {
+void AppendJsonValue(const Value& value, std::string& out) {
   switch (value.kind()) {
-    case ValueKind::kBool: return value.as_bool();
-    case ValueKind::kInt: return value.as_int();
+    case ValueKind::kBool: out += value.as_bool() ? "true" : "false"; return;
+    case ValueKind::kInt:
+    case ValueKind::kBigInt: out += ToString(value); return;
     case ValueKind::kString:
-    case ValueKind::kModelValue: return value.symbol().text();
-    case ValueKind::kSet:
-    case ValueKind::kSequence: return ArrayOf(value);
-    case ValueKind::kFunction: return ObjectOf(value);
+    case ValueKind::kModelValue: return AppendJsonText(value.symbol().text(), out);
+    case ValueKind::kFunction: return AppendJsonObject(value, out);
     case ValueKind::kLazy:
-    case ValueKind::kUnset: break;
+    case ValueKind::kUnset: out += "null"; return;
+    case ValueKind::kSet:
+    case ValueKind::kSequence: break;
   }
-  return nullptr;
+  out += '[';
+  for (std::size_t i = 0; i < value.size(); ++i) {
+    if (i > 0) out += ',';
+    AppendJsonValue(value.items()[i], out);
+  }
+  out += ']';
 }
 
-std::string Dump(const OrderedJson& json) {
-  return json.dump(-1, ' ', false, OrderedJson::error_handler_t::replace);  // text in specs is UTF-8
+std::string JsonTextOf(const Value& value) {
+  std::string text;
+  AppendJsonValue(value, text);
+  return text;
 }
 
-Value ToJson(Operands& o) { return Value::String(Dump(NodeOf(o.Any(0)))); }
+Value ToJson(Operands& o) { return Value::String(JsonTextOf(o.Any(0))); }
 
 Value ToJsonArray(Operands& o) {
   const Value value = o.Any(0);
   if (!value.is_set() && !value.is_function()) o.Expected(0, "a set, sequence or function", value);
-  return Value::String(Dump(NodeOf(value)));
+  return Value::String(JsonTextOf(value));
 }
 
 Value ToJsonObject(Operands& o) { return Value::String(JsonObjectText(o.Function(0))); }
@@ -86,14 +93,14 @@ Value Read(Operands& o, Builtin builtin) {
 Value WriteJson(Operands& o) {
   const Value value = o.Any(1);
   if (!value.is_sequence() && !value.is_record()) o.Expected(1, "a sequence or record", value);
-  WriteFile(o, o.Text(0), Dump(NodeOf(value)), false);
+  WriteFile(o, o.Text(0), JsonTextOf(value), false);
   return Value::Bool(true);
 }
 
 Value WriteLines(Operands& o) {
   std::string text;
   const Value sequence = o.Sequence(1);
-  for (const Value& item : sequence.items()) text += Dump(NodeOf(item)) + "\n";
+  for (const Value& item : sequence.items()) text += JsonTextOf(item) + "\n";
   WriteFile(o, o.Text(0), text, false);
   return Value::Bool(true);
 }
@@ -101,10 +108,9 @@ Value WriteLines(Operands& o) {
 }  // namespace
 
 std::string JsonObjectText(const Value& function) {
-  if (!function.is_sequence()) return Dump(NodeOf(function));
-  OrderedJson object = OrderedJson::object();  // TLC's names for the places of a tuple begin with 0
-  for (std::size_t i = 0; i < function.size(); ++i) object[std::to_string(i)] = NodeOf(function.items()[i]);
-  return Dump(object);
+  std::string text;
+  AppendJsonObject(function, text);
+  return text;
 }
 
 void AddJson(LibraryTable& table) {

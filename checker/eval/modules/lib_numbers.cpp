@@ -3,6 +3,7 @@
 #include <numeric>
 
 #include "checker/eval/modules/library.h"
+#include "checker/value/integer.h"
 
 namespace kelpie::eval {
 
@@ -35,9 +36,9 @@ Value Factorial(Operands& o) {
     o.Fail(ErrorKind::kNotEnumerable, "factorial is a function of all naturals and no value", "apply it: factorial[n]");
   const std::int64_t n = o.Int(0);
   if (n < 0) o.Fail(ErrorKind::kOutsideDomain, "factorial[" + std::to_string(n) + "]");
-  std::int64_t result = 1;
-  for (std::int64_t i = 2; i <= n; ++i) result = o.Times(result, i);
-  return Value::Int(result);
+  Value result = Value::Int(1);
+  for (std::int64_t i = 2; i <= n; ++i) result = o.Times(result, Value::Int(i));
+  return result;
 }
 
 Value BinomialChoose(Operands& o) {
@@ -47,13 +48,10 @@ Value BinomialChoose(Operands& o) {
     o.Fail(ErrorKind::kArithmetic, "choose of negative numbers: " + std::to_string(n) + ", " + std::to_string(k));
   if (k > n) return Value::Int(0);
   k = std::min(k, n - k);
-  std::int64_t result = 1;
-  for (std::int64_t i = 1; i <= k; ++i) {
-    // result * (n - k + i) / i without leaving the numbers that have a value.
-    const std::int64_t common = std::gcd(result, i);
-    result = o.Times(result / common, (n - k + i) / (i / common));
-  }
-  return Value::Int(result);
+  Value result = Value::Int(1);
+  for (std::int64_t i = 1; i <= k; ++i)
+    result = *ComputeInteger(IntegerOp::kDivide, o.Times(result, Value::Int(n - k + i)), Value::Int(i));
+  return result;
 }
 
 // --- Statistics

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "checker/eval/modules/library.h"
+#include "checker/value/integer.h"
 
 namespace kelpie::eval {
 
@@ -37,22 +38,22 @@ Value MapThenFoldSet(Operands& o) {
 }
 
 Value SumOrProduct(Operands& o, bool is_sum) {
-  std::int64_t result = is_sum ? 0 : 1;
+  Value result = Value::Int(is_sum ? 0 : 1);
   (void)o.Each(0, [&](const Value& element) {
-    const std::int64_t number = o.IntOf(element);
+    const Value number = o.IntegerOf(element);
     result = is_sum ? o.Plus(number, result) : o.Times(number, result);
     return true;
   });
-  return Value::Int(result);
+  return result;
 }
 
 Value MapThenSumSet(Operands& o) {
-  std::int64_t sum = 0;
+  Value sum = Value::Int(0);
   (void)o.Each(1, [&](const Value& element) {
-    sum = o.Plus(o.IntOf(o.Call(0, {&element})), sum);
+    sum = o.Plus(o.IntegerOf(o.Call(0, {&element})), sum);
     return true;
   });
-  return Value::Int(sum);
+  return sum;
 }
 
 Value SymDiff(Operands& o) {
@@ -108,14 +109,14 @@ bool InKSubset(Operands& o, const Value& value) {
 }
 
 Value Extreme(Operands& o, bool is_max) {
-  std::optional<std::int64_t> best;
+  std::optional<Value> best;
   (void)o.Each(0, [&](const Value& element) {
-    const std::int64_t number = o.IntOf(element);
-    best = !best ? number : is_max ? std::max(*best, number) : std::min(*best, number);
+    const Value number = o.IntegerOf(element);
+    if (!best || (CompareIntegers(number, *best) > 0) == is_max) best = number;
     return true;
   });
   if (!best) o.Fail(ErrorKind::kNoWitness, std::string(o.name()) + " of the empty set");
-  return Value::Int(*best);
+  return *best;
 }
 
 // The Range of each function that maps every set to one of its elements.

@@ -85,8 +85,8 @@ std::string Operands::Text(std::size_t i) {
 
 std::int64_t Operands::Int(std::size_t i) {
   const Value value = Any(i);
-  if (!value.is_int()) Expected(i, "an integer", value);
-  return value.as_int();
+  if (!value.is_integer()) Expected(i, "an integer", value);
+  return in_.SmallInt(value, at_);
 }
 
 bool Operands::Bool(std::size_t i) {
@@ -146,10 +146,12 @@ Value Operands::MakeFunction(std::vector<std::pair<Value, Value>> entries) {
   return values.TakeFunction(domain);
 }
 
-std::int64_t Operands::IntOf(const Value& value) {
-  if (!value.is_int()) Fail(ErrorKind::kType, std::string(name()) + " expects integers, found " + ToString(value));
-  return value.as_int();
+Value Operands::IntegerOf(const Value& value) {
+  if (!value.is_integer()) Fail(ErrorKind::kType, std::string(name()) + " expects integers, found " + ToString(value));
+  return value;
 }
+
+std::int64_t Operands::IntOf(const Value& value) { return in_.SmallInt(IntegerOf(value), at_); }
 
 bool Operands::BoolOf(const Value& value) {
   if (!value.is_bool())
@@ -157,9 +159,13 @@ bool Operands::BoolOf(const Value& value) {
   return value.as_bool();
 }
 
-std::int64_t Operands::Plus(std::int64_t a, std::int64_t b) { return in_.ArithmeticOn(Opcode::kPlus, a, b, at_); }
+std::int64_t Operands::Plus(std::int64_t a, std::int64_t b) { return IntOf(Plus(Value::Int(a), Value::Int(b))); }
 
-std::int64_t Operands::Times(std::int64_t a, std::int64_t b) { return in_.ArithmeticOn(Opcode::kTimes, a, b, at_); }
+Value Operands::Plus(const Value& a, const Value& b) { return in_.ArithmeticOn(Opcode::kPlus, a, b, at_); }
+
+std::int64_t Operands::Times(std::int64_t a, std::int64_t b) { return IntOf(Times(Value::Int(a), Value::Int(b))); }
+
+Value Operands::Times(const Value& a, const Value& b) { return in_.ArithmeticOn(Opcode::kTimes, a, b, at_); }
 
 void Operands::CheckSize(std::size_t size) { eval::CheckSize(in_, size, at_); }
 

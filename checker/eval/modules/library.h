@@ -56,9 +56,12 @@ class Operands {
   [[nodiscard]] std::vector<std::size_t> OrderAsRead(std::span<const Value> elements);
   [[nodiscard]] Value MakeFunction(std::vector<std::pair<Value, Value>> entries);  // distinct keys
   [[nodiscard]] std::int64_t IntOf(const Value& value);
+  [[nodiscard]] Value IntegerOf(const Value& value);  // of any size
   [[nodiscard]] bool BoolOf(const Value& value);
   [[nodiscard]] std::int64_t Plus(std::int64_t a, std::int64_t b);
   [[nodiscard]] std::int64_t Times(std::int64_t a, std::int64_t b);
+  [[nodiscard]] Value Plus(const Value& a, const Value& b);
+  [[nodiscard]] Value Times(const Value& a, const Value& b);
   // Is `value`, which has the wrong kind for it, in a set of `what`? A model value is not; others are refused.
   [[nodiscard]] bool Refuse(const Value& value, const char* what);
   // Fails when a set or function of that many elements is beyond the limit.

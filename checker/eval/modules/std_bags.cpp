@@ -141,7 +141,8 @@ Value EvalBagOperator(Interpreter& in, NodeId id, const Node& node, Value* f) {
     case Builtin::kBagCardinality: {
       const Value bag = BagArgument(in, args[0], f);
       std::int64_t sum = 0;
-      for (const Value& count : bag.items()) sum = in.ArithmeticOn(Opcode::kPlus, sum, count.as_int(), id);
+      for (const Value& count : bag.items())
+        sum = in.SmallInt(in.ArithmeticOn(Opcode::kPlus, Value::Int(sum), count, id), id);
       return Value::Int(sum);
     }
     default:

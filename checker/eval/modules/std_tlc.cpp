@@ -140,13 +140,13 @@ Value DefinitionNamed(Interpreter& in, const Value& name, NodeId id) {
   const Builtin builtin = in.code().builtins[node.a];
   switch (builtin) {
     case Builtin::kDivide: {
-      const std::int64_t a = in.Int(args[0], f);
-      const std::int64_t b = in.Int(args[1], f);
-      if (b == 0) in.Fail(ErrorKind::kArithmetic, "division by zero", id);
-      if (a % b != 0)
-        in.Fail(ErrorKind::kArithmetic, std::to_string(a) + " / " + std::to_string(b) + " is no integer", id,
+      const Value a = in.Integer(args[0], f);
+      const Value b = in.Integer(args[1], f);
+      Value quotient = in.ArithmeticOn(Opcode::kDiv, a, b, id);
+      if (!in.ArithmeticOn(Opcode::kTimes, quotient, b, id).is_same_object(a))
+        in.Fail(ErrorKind::kArithmetic, ShortText(a) + " / " + ShortText(b) + " is no integer", id,
                 "of the reals, only integers are values here");
-      return Value::Int(in.ArithmeticOn(Opcode::kDiv, a, b, id));
+      return quotient;
     }
     case Builtin::kInfinity:
       in.Fail(ErrorKind::kUnsupported, "Infinity is no value", id, "of the reals, only integers are values here");
@@ -243,9 +243,9 @@ Value EvalModuleOperator(Interpreter& in, NodeId id, const Node& node, Value* f)
       at = is_kept ? one.b : one.a;
     }
     if (in.node(at).op != Opcode::kInterval) return ToString(in.Finite(told, f));
-    const std::int64_t low = in.Int(in.node(at).a, f);
-    const std::int64_t high = in.Int(in.node(at).b, f);
-    return low > high ? "{}" : std::to_string(low) + ".." + std::to_string(high);
+    const Value low = in.Integer(in.node(at).a, f);
+    const Value high = in.Integer(in.node(at).b, f);
+    return Compare(low, high) > 0 ? "{}" : ToString(low) + ".." + ToString(high);
   };
   switch (in.code().builtins[node.a]) {
     case Builtin::kMakeFunction: {

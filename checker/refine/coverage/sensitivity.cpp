@@ -5,6 +5,7 @@
 
 #include "checker/observe/state_terms.h"
 #include "checker/refine/hidden_steps.h"
+#include "checker/value/integer.h"
 #include "checker/value/value_order.h"
 #include "trace/value/event_names.h"
 
@@ -74,8 +75,10 @@ void SensitivityProbe::Alter(const Value& value, const std::string& name, std::s
       if (place != nullptr) Ask(*place, judge, rebuild(Value::Bool(!value.as_bool())));
       return;
     case ValueKind::kInt:
+    case ValueKind::kBigInt:
       if (place == nullptr) return;
-      Ask(*place, judge, rebuild(Value::Int(value.as_int() + (place->sights % 2 == 0 ? 1 : -1))));
+      if (const auto other = ComputeInteger(eval::IntegerOp::kAdd, value, Value::Int(place->sights % 2 == 0 ? 1 : -1)))
+        Ask(*place, judge, rebuild(*other));
       return;
     case ValueKind::kString:
     case ValueKind::kModelValue: {

@@ -53,7 +53,7 @@ class ClauseFinder {
   std::optional<Value> ValueOf(ExprId id) const {
     const Expr& e = program_.expr(id);
     if (e.kind == ExprKind::kString) return Value::String(e.text);
-    if (e.kind == ExprKind::kInt && e.text.empty()) return Value::Int(e.integer);
+    if (e.kind == ExprKind::kInt) return e.text.empty() ? Value::Int(e.integer) : Value::BigInt(e.text);
     const auto met = std::find_if(parts_.begin(), parts_.end(), [&](const Part& part) { return part.span == e.span; });
     if (met != parts_.end()) return met->value;
     if (e.kind != ExprKind::kTuple) return std::nullopt;

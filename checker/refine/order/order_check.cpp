@@ -113,7 +113,7 @@ class Supposed {
   void Add(const eval::Value& value) {
     constexpr std::size_t kMax = 32;  // of each kind
     const bool is_string = value.kind() == eval::ValueKind::kString;
-    if ((value.is_int() && numbers_.size() < kMax) || (is_string && strings_.size() < kMax))
+    if ((value.is_integer() && numbers_.size() < kMax) || (is_string && strings_.size() < kMax))
       (is_string ? strings_ : numbers_).insert(value);
     if (!value.is_set() && !value.is_function()) return;
     for (const eval::Value& item : value.items()) Add(item);
