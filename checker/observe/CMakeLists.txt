@@ -2,4 +2,5 @@ kelpie_room(checker/observe
   SOURCES pattern.cpp value_reader.cpp observation.cpp observer.cpp group_joiner.cpp event_value.cpp mapping.cpp
           mapping_uses.cpp mapping_formula.cpp mapped_states.cpp branch_selector.cpp branch_plan.cpp log_init.cpp
           candidate_ranking.cpp line_variables.cpp state_terms.cpp variants.cpp
+          type_graph.cpp signatures.cpp type_inference.cpp conversion.cpp claim_conversion.cpp event_conversion.cpp
   DEPENDS checker/eval trace/value)

@@ -26,6 +26,7 @@ class BranchPlanner {
     for (std::uint32_t at = 0; at < plan_.steps.size() && !error_; ++at) PlanStep(at);
     for (const Conjunct& conjunct : conjuncts_) {
       if (!conjunct.is_done) FailUnbound(conjunct);
+      plan_.leaves.push_back(conjunct.node->expr);
     }
     if (error_) return std::move(*error_);
     plan_.is_claim = std::ranges::all_of(plan_.steps, [&](const PlannedStep& step) {

@@ -80,7 +80,8 @@ struct BranchPlan {
   std::vector<PlannedStep> steps;
   // It is one observation or a sequence of steps, and no step needs a value from another one or from a search.
   bool is_claim = false;
-  bool assigns = false;  // a variable of the mapping
+  bool assigns = false;        // a variable of the mapping
+  std::vector<ExprId> leaves;  // of the branch
 };
 
 // The error names a form that is not supported.

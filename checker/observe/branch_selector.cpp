@@ -42,8 +42,12 @@ std::string KindOfField(const std::string& name, const eval::Value& value) {
 
 }  // namespace
 
-BranchSelector::BranchSelector(const MappingFormula& formula, MappedStates& states)
-    : formula_(formula), states_(states), outcomes_(formula.nodes.size()) {}
+BranchSelector::BranchSelector(const MappingFormula& formula, MappedStates& states, EventConversion& conversion)
+    : formula_(formula), states_(states), conversion_(conversion), outcomes_(formula.nodes.size()) {
+  for (const MappingFormula::Node& node : formula.nodes) {
+    if (node.uses != nullptr) conversion.AddFormula(node.expr);
+  }
+}
 
 eval::Status BranchSelector::Select(const eval::State& frame, const trace::LogLine* log) {
   frame_ = &frame;
@@ -215,7 +219,7 @@ BranchSelector::Outcome BranchSelector::DecideAny(const MappingFormula::Node& no
 
 BranchSelector::Outcome BranchSelector::DecideCondition(Index index) {
   const MappingFormula::Node& node = formula_.nodes[index];
-  const std::optional<eval::Result<bool>> holds = states_.Decide(node.expr, *frame_);
+  const std::optional<eval::Result<bool>> holds = states_.Decide(node.expr, conversion_.FrameFor(node.expr, *frame_));
   if (!holds && is_result_open_ && states_.ReadsAbsentResult(node.expr, *frame_))
     return {.truth = Truth::kTrue, .is_open = true};
   if (!holds) return {Truth::kUnknown};
@@ -301,7 +305,7 @@ eval::Status BranchSelector::ErrorOf(Index index) {
   for (const Index child : node.children) {
     if (outcomes_[child].has_error) return ErrorOf(child);
   }
-  const std::optional<eval::Result<bool>> holds = states_.Decide(node.expr, *frame_);
+  const std::optional<eval::Result<bool>> holds = states_.Decide(node.expr, conversion_.FrameFor(node.expr, *frame_));
   if (holds && !holds->ok()) return holds->error();
   return UnsupportedForm("this condition has a value only at times", states_.module().expr(node.expr).span, "");
 }

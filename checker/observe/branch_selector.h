@@ -15,6 +15,7 @@
 #include <string>
 #include <vector>
 
+#include "checker/observe/event_conversion.h"
 #include "checker/observe/mapped_states.h"
 #include "checker/observe/mapping_formula.h"
 
@@ -36,8 +37,8 @@ class BranchSelector {
     tla::Span span;        // the innermost disjunct that selected the line
   };
 
-  // Both outlive the object.
-  BranchSelector(const MappingFormula& formula, MappedStates& states);
+  // All outlive the object.
+  BranchSelector(const MappingFormula& formula, MappedStates& states, EventConversion& conversion);
 
   // `frame`: a state of the module with the event. `log`: of the event; may be null.
   [[nodiscard]] eval::Status Select(const eval::State& frame, const trace::LogLine* log);
@@ -83,6 +84,7 @@ class BranchSelector {
 
   const MappingFormula& formula_;
   MappedStates& states_;
+  EventConversion& conversion_;
   const eval::State* frame_ = nullptr;
   const trace::LogLine* log_ = nullptr;
   bool is_result_open_ = false;       // conditions that read an absent result are true

@@ -162,7 +162,25 @@ EventValues::EventValues(std::optional<std::set<std::string>> used, const ValueR
   for (const std::string& name : *used) used_.push_back({name, FieldOf(name)});
 }
 
+void EventValues::NoteWritten(const trace::Value& value) const {
+  if (value.is_whole_float())
+    whole_floats_.emplace_back(values_.TryExact(value), values_.TryExact(trace::WholeNumber(value.text())));
+  if (value.kind() < trace::ValueKind::kSequence) return;
+  may_need_conversion_ = may_need_conversion_ || value.kind() == trace::ValueKind::kSequence ||
+                         (value.kind() == trace::ValueKind::kRecord && value.fields().empty());
+  for (const trace::Value& element : value.elements()) NoteWritten(element);
+  for (const auto& [name, field] : value.fields()) {
+    may_need_conversion_ = may_need_conversion_ || MayBeIntegerKey(name);
+    NoteWritten(field);
+  }
+  for (const auto& [key, item] : value.entries()) {
+    NoteWritten(key);
+    NoteWritten(item);
+  }
+}
+
 Result<std::optional<Value>> EventValues::Known(const trace::Value& value) const {
+  NoteWritten(value);
   Result<Pattern> pattern = values_.Read(value);
   if (pattern.ok() && !pattern.value().is_exact()) pattern = values_.Read(WithoutUnknown(value));
   if (!pattern.ok()) return pattern.error();
@@ -173,6 +191,7 @@ Result<Value> EventValues::Arguments(const trace::Arguments& args) const {
   if (!args.positional.empty()) {
     std::vector<Value> items;
     for (const trace::Value& argument : args.positional) {
+      NoteWritten(argument);
       Result<Value> item = values_.ReadExact(argument, "an argument");
       if (!item.ok()) return item;
       items.push_back(std::move(item.value()));
@@ -213,6 +232,7 @@ Result<Value> EventValues::Field(std::size_t field, const trace::Event& event, c
     case kReads: {
       ShownRecord shown(values_);
       for (const trace::Read& read : claim.reads) {
+        NoteWritten(read.value);
         if (auto bad = shown.Add(read.location, read.value)) return std::move(*bad);
       }
       return shown.Take();
@@ -221,6 +241,7 @@ Result<Value> EventValues::Field(std::size_t field, const trace::Event& event, c
       ShownRecord shown(values_);
       for (const trace::Update& update : claim.updates) {
         if (update.op != trace::UpdateOp::kSet) continue;
+        NoteWritten(update.value);
         if (auto bad = shown.Add(update.location, update.value)) return std::move(*bad);
       }
       return shown.Take();
@@ -271,6 +292,8 @@ Result<Value> EventValues::MakeWhole(const trace::Event& event, const trace::Cla
 
 Result<Value> EventValues::Make(const trace::Event& event, std::string_view spec) {
   const trace::Claim& claim = ClaimFor(event, spec);
+  may_need_conversion_ = false;
+  whole_floats_.clear();
   if (is_whole_) return MakeWhole(event, claim);
   std::uint64_t present = 0;
   eval::ValueBuilder items(used_.size());

@@ -20,6 +20,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "checker/observe/conversion.h"
 #include "checker/observe/pattern.h"
 #include "trace/value/event.h"
 
@@ -34,6 +35,9 @@ class EventValues {
   EventValues(std::optional<std::set<std::string>> used, const ValueReader& values);
 
   [[nodiscard]] Result<eval::Value> Make(const trace::Event& event, std::string_view spec);
+  // Of the last event: whether it has an array or a numeric key, and the strings that were written as whole numbers.
+  [[nodiscard]] bool may_need_conversion() const { return may_need_conversion_; }
+  [[nodiscard]] const std::vector<Conversion::WholeFloat>& whole_floats() const { return whole_floats_; }
 
  private:
   struct Used {
@@ -47,11 +51,14 @@ class EventValues {
   Result<eval::Value> Arguments(const trace::Arguments& args) const;
   // The known parts of what was observed; nothing where there is none.
   Result<std::optional<eval::Value>> Known(const trace::Value& value) const;
+  void NoteWritten(const trace::Value& value) const;
 
   bool is_whole_;
   std::vector<Used> used_;  // in the order of their names
   const ValueReader& values_;
   std::unordered_map<std::uint64_t, eval::Value> domains_;  // by which of used_ an event has
+  mutable bool may_need_conversion_ = false;
+  mutable std::vector<Conversion::WholeFloat> whole_floats_;
 };
 
 }  // namespace kelpie::observe

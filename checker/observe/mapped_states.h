@@ -37,6 +37,8 @@ class MappedStates {
   [[nodiscard]] const eval::Value& EventOf(const eval::State& frame) const { return frame[event_slot_]; }
   // `log`: may be null.
   void SetEvent(eval::State& frame, eval::Value event, const trace::LogLine* log) const;
+  // Another reading of the same line.
+  void ReplaceEvent(eval::State& frame, eval::Value event) const { frame[event_slot_] = std::move(event); }
   [[nodiscard]] bool IsResultUnknown(const eval::State& frame) const { return frame[result_slot_].is_function(); }
   [[nodiscard]] eval::State Make(const eval::State& state, eval::State frame) const;
 

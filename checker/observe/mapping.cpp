@@ -15,7 +15,8 @@ using tla::DiagnosticKind;
 
 // `Mapping` or `HiddenStep`.
 struct Mapping::Action {
-  Action(MappingFormula expanded, MappedStates& states) : formula(std::move(expanded)), selector(formula, states) {}
+  Action(MappingFormula expanded, MappedStates& states, EventConversion& conversion)
+      : formula(std::move(expanded)), selector(formula, states, conversion) {}
 
   MappingFormula formula;
   BranchSelector selector;
@@ -111,16 +112,18 @@ void Mapping::Compile(eval::ConstantValues constants, const eval::EvalOptions& o
   states_ = std::make_shared<MappedStates>(editor.program(), std::move(uses), result_slot,
                                            std::move(rules.existentials), std::move(constants), options);
   taken_.assign(rules.rules.size(), 0);
-  rules_ = std::make_unique<Action>(std::move(rules), *states_);
+  conversion_.emplace(*states_);
+  rules_ = std::make_unique<Action>(std::move(rules), *states_, *conversion_);
   ReadHidden(diagnostics);
   if (log_init != nullptr) {
     log_init_ = log_init->body;
+    conversion_->AddFormula(log_init_);
     start_ = std::make_shared<LogStart>();
   }
   frame_ = states_->Frame(Value::Sequence({}));
   line_variables_.Set({}, {}, frame_);
   if (!hidden) return;
-  hidden_step_ = std::make_unique<Action>(std::move(*hidden), *states_);
+  hidden_step_ = std::make_unique<Action>(std::move(*hidden), *states_, *conversion_);
   auto last = SayHiddenStep(nullptr);
   if (!last.ok()) return fail(last.error().span, last.error().message, last.error().hint);
   last_hidden_step_ = std::move(last.value());
@@ -176,9 +179,11 @@ eval::Status Mapping::ReadLine(const trace::Event& event, LinePlace place) {
   Result<Value> value = events_->Make(event, observer_.claimed_spec());
   if (!value.ok())
     return UnsupportedForm("the event has no value: " + value.error().message, span_, value.error().hint);
+  conversion_->SetLine(value.value(), *events_);
   states_->SetEvent(frame_, std::move(value.value()), event.log.get());
   line_variables_.Set(event, place, frame_);
   if (!start_ || !start_->states.empty()) return std::nullopt;
+  conversion_->SetEventFor({log_init_}, frame_);
   return FindLogStart(*states_, constants_, log_init_, frame_, *start_);
 }
 
@@ -232,6 +237,7 @@ std::optional<StateTerms::Failure> Mapping::Claim(const PlannedStep& step, trace
 eval::Status Mapping::SayClaim(const std::shared_ptr<const BranchPlan>& plan, bool may_stutter, SaidEvent& said) {
   trace::Claim& claim = said.event.claims.front();
   const bool is_one = plan->steps.size() == 1;
+  conversion_->SetEventFor(plan->leaves, frame_);
   for (std::size_t i = 0; i < plan->steps.size(); ++i) {
     const PlannedStep& step = plan->steps[i];
     std::optional<StateTerms::Failure> failure = Claim(step, is_one ? claim : claim.steps.emplace_back());
@@ -253,6 +259,7 @@ eval::Result<std::shared_ptr<const StateTerms>> Mapping::SayBranches(const Actio
   StateTerms::Branches branches;
   for (const std::shared_ptr<const BranchPlan>& plan : plans_) {
     std::vector<ObservedStep>& steps = branches.emplace_back();
+    conversion_->SetEventFor(plan->leaves, frame_);
     for (const PlannedStep& planned : plan->steps) {
       trace::Claim claim;
       std::optional<StateTerms::Failure> failure = Claim(planned, claim);
@@ -303,6 +310,7 @@ eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event, LinePlace 
     std::erase_if(said.event.claims, [&](const trace::Claim& claim) {
       return claim.spec != name && !(is_part && claim.spec.empty() && claim.steps.empty());
     });
+    std::ranges::for_each(said.event.claims, ReplaceWholeFloats);
     if (!is_read || !said.event.claims.empty()) return said;
     said.ignored_kind = rules_->selector.KindOfLine();
     said.excluded_by = rules_->selector.ExcludingCondition();
@@ -330,12 +338,27 @@ eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event, LinePlace 
       std::ranges::any_of(event.claims, [](const auto& own) { return trace::WithoutStutter(own.action).has_value(); });
   if (plans_.size() == 1 && plans_.front()->is_claim && !keeps_branches_) {
     if (eval::Status error = SayClaim(plans_.front(), may_stutter, said)) return WithFieldsOf(event, std::move(*error));
+    NoteGuess(said);
     return said;
   }
   auto branches = SayBranches(*rules_, may_stutter);
   if (!branches.ok()) return branches.error();
   said.terms.steps.push_back(std::move(branches.value()));
+  NoteGuess(said);
   return said;
+}
+
+// The collections of a plain claim are converted once more when it is read by name, where both readings can be tried.
+void Mapping::NoteGuess(SaidEvent& said) const {
+  const std::optional<Ambiguity>& found = conversion_->ambiguity();
+  const auto is_computed = [](const auto& plan) { return std::ranges::any_of(plan->steps, &PlannedStep::is_computed); };
+  if (!found || (!found->written.is_scalar() && std::ranges::none_of(plans_, is_computed))) return;
+  const char* const hint =
+      found->written.is_scalar()
+          ? "have the writer give it one form, or compare it with a literal in the rule"
+          : "in the rule, write {v[i] : i \\in DOMAIN v} for the set or [i \\in DOMAIN v |-> v[i]] for the sequence";
+  said.terms.guess = std::make_shared<const Guess>(
+      Guess{AmbiguousValue(PathText("event", found->path), found->Readings(), hint), std::nullopt});
 }
 
 void Mapping::NoteIgnored(const SaidEvent& said, const std::string& file, std::uint64_t line, bool is_operation) {

@@ -89,6 +89,7 @@ class Mapping {
   eval::Status SayClaim(const std::shared_ptr<const BranchPlan>& plan, bool may_stutter, SaidEvent& said);
   eval::Result<std::shared_ptr<const StateTerms>> SayBranches(const Action& action, bool may_stutter);
   eval::Result<std::shared_ptr<const ObservedStep>> SayHiddenStep(const trace::LogLine* log);
+  void NoteGuess(SaidEvent& said) const;
 
   std::shared_ptr<const Program> spec_;
   std::shared_ptr<const Program> module_;
@@ -97,6 +98,7 @@ class Mapping {
   LineVariables line_variables_{*module_->spec};
   tla::Span span_;
   std::shared_ptr<MappedStates> states_;
+  std::optional<EventConversion> conversion_;
   std::unique_ptr<Action> rules_;
   std::unique_ptr<Action> hidden_step_;  // null: not defined
   std::shared_ptr<const ObservedStep> last_hidden_step_;

@@ -19,6 +19,7 @@
 namespace kelpie::observe {
 
 class StateTerms;
+struct Guess;
 struct ObservedStep;
 
 // What a mapping adds to the claim of one event.
@@ -27,6 +28,7 @@ struct EventTerms {
   std::vector<std::shared_ptr<const StateTerms>> steps;  // by step; empty: the claim has all
   std::shared_ptr<const ObservedStep> hidden;            // HiddenStep before the event; null: not defined
   tla::Span rule = {};                                   // that made the claim; branches carry their own
+  std::shared_ptr<const Guess> guess;                    // null: the rules read the line in one way only
 };
 
 // Lines of one kind that no rule of a mapping takes.
@@ -70,6 +72,7 @@ struct ObservedStep {
   std::shared_ptr<const StateTerms> terms;     // what they say of the state before the step is still to be asked
   std::shared_ptr<const StateTerms> formulas;  // of both states, which a step must satisfy
   tla::Span rule = {};                         // of the mapping; unknown: the event is read by name
+  std::shared_ptr<const Guess> guess;          // null: each value has one reading
 
   // Part by part, without a third one to make and destroy.
   friend void swap(ObservedStep& a, ObservedStep& b) noexcept {
@@ -83,7 +86,14 @@ struct ObservedStep {
     a.terms.swap(b.terms);
     a.formulas.swap(b.formulas);
     std::swap(a.rule, b.rule);
+    a.guess.swap(b.guess);
   }
+};
+
+// A value was taken as written although it has another reading. If the step is refused, that is no violation yet.
+struct Guess {
+  BadInput error;
+  std::optional<ObservedStep> other;  // the step with the other readings; absent: it cannot be tried
 };
 
 struct Observation {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 
+#include "checker/observe/claim_conversion.h"
 #include "checker/observe/variants.h"
 #include "checker/program/claim_arguments.h"
 #include "checker/program/formula_parts.h"
@@ -82,11 +83,16 @@ std::set<std::string> ModelValueNames(const program::Program& program, const tra
 Result<eval::ConstantValues> ReadConstants(const program::Program& program, const trace::Header& header) {
   const ValueReader reader(ModelValueNames(program, header), nullptr, VariantTags::Of(*program.spec));
   eval::ConstantValues constants;
+  std::optional<TypeInference> types;
   for (const auto& [name, value] : header.constants) {
     const auto id = program.spec->FindConstant(name);
     if (!id) continue;  // of another spec of the same run; the caller knows whether nobody has it
     Result<Value> read = reader.ReadExact(value, "the constant ", name);
     if (!read.ok()) return read.error();
+    if (MayNeedConversion(value)) {
+      if (!types) types.emplace(program, nullptr);
+      read = Conversion().Apply(read.value(), types->OfConstant(*id));
+    }
     constants.emplace(id->index, std::move(read.value()));
   }
   return constants;
@@ -113,11 +119,20 @@ Observer::Observer(std::shared_ptr<const program::Program> program, const trace:
                    eval::Evaluator* evaluator)
     : program_(std::move(program)),
       claimed_spec_(ClaimedSpec(*program_, header)),
-      values_(ModelValueNames(*program_, header), evaluator, VariantTags::Of(*program_->spec)) {
+      values_(ModelValueNames(*program_, header), evaluator, VariantTags::Of(*program_->spec)),
+      evaluator_(evaluator) {
   for (const auto& variable : program_->spec->variables) {
     const auto named = program_->spec->FindVariable(variable.name);
     if (named && slots_.Find(variable.name) == nullptr) slots_.Add(variable.name, named->index);
   }
+}
+
+Observer::Observer(Observer&& other) noexcept = default;
+Observer::~Observer() = default;
+
+void Observer::Convert(ObservedStep& step) {
+  if (!conversion_) conversion_ = std::make_unique<ClaimConversion>(*program_, evaluator_);
+  conversion_->Apply(step);
 }
 
 bool Observer::Refuse(BadInput bad) {
@@ -128,6 +143,7 @@ bool Observer::Refuse(BadInput bad) {
 [[gnu::always_inline]] inline bool Observer::ReadExact(const trace::Value& given, const char* what,
                                                        std::string_view name, Value& value) {
   value = values_.TryExact(given);
+  if (!value.is_scalar()) needs_conversion_ = needs_conversion_ || MayNeedConversion(given);
   return !value.is_unset() || Refuse(values_.ReadExact(given, what, name).error());
 }
 
@@ -188,8 +204,11 @@ bool Observer::ReadFact(const trace::Location& location, trace::UpdateOp op, con
   fact.path.steps.clear();
   for (const trace::Value& step : location.path) {
     if (!ReadExact(step, "a step of a path", {}, fact.path.steps.emplace_back())) return false;
+    if (MayBeIntegerKey(step.text())) needs_conversion_ = true;
   }
   fact.pattern.AssignExact(values_.TryExact(value));
+  if (fact.pattern.value().is_scalar()) return true;
+  needs_conversion_ = needs_conversion_ || MayNeedConversion(value);
   return !fact.pattern.value().is_unset() || ReadPartly(location.variable, value, fact);
 }
 
@@ -219,6 +238,7 @@ bool Observer::ReadFacts(const trace::Claim& claim, ObservedStep& step) {
     if (slot == nullptr) return false;
     if (is_closed) step.closed_slots.push_back(*slot);
   }
+  if (needs_conversion_) Convert(step);
   return is_mapped_ || (CheckContradictions(step.reads) && CheckContradictions(step.updates));
 }
 
@@ -298,6 +318,8 @@ bool Observer::ReadClaim(const trace::Claim& claim, ObservedStep& step) {
   trace::RefillText(step.action_name, claim.action);
   step.terms.reset();
   step.formulas.reset();
+  step.guess.reset();
+  needs_conversion_ = false;
   if (claim.action.empty()) {
     step.is_disjunct = true;
     step.action.reset();
@@ -377,6 +399,7 @@ std::optional<BadInput> Observer::Observe(const trace::Event& event, const Event
   for (std::size_t i = 0; i < terms.steps.size(); ++i) out.steps[i].terms = terms.steps[i];
   for (ObservedStep& step : out.steps) step.rule = terms.rule;
   out.hidden = terms.hidden;
+  for (std::size_t i = 0; terms.guess && i < out.steps.size(); ++i) out.steps[i].guess = terms.guess;
   return std::nullopt;
 }
 

@@ -27,11 +27,15 @@ namespace kelpie::observe {
 // The spec whose claims this one reads: itself; or a module that it extends, when the header names that one alone.
 [[nodiscard]] std::string ClaimedSpec(const program::Program& program, const trace::Header& header);
 
+class ClaimConversion;
+
 class Observer {
  public:
   // `evaluator`: as ValueReader has it.
   Observer(std::shared_ptr<const program::Program> program, const trace::Header& header,
            eval::Evaluator* evaluator = nullptr);
+  Observer(Observer&& other) noexcept;
+  ~Observer();
 
   [[nodiscard]] Result<Observation> Observe(const trace::Event& event);
   // The same into one that is there already, whose memory is used again. After an error, and of an event that is not
@@ -60,6 +64,7 @@ class Observer {
   bool ReadFact(const trace::Location& location, trace::UpdateOp op, const trace::Value& value, Fact& fact);
   [[gnu::cold]] bool ReadPartly(const std::string& variable, const trace::Value& value, Fact& fact);
   bool ReadFacts(const trace::Claim& claim, ObservedStep& step);
+  [[gnu::noinline]] void Convert(ObservedStep& step);
   bool CheckContradictions(const std::vector<Fact>& facts);
   [[gnu::cold]] bool Refuse(BadInput bad);
   void Resize(std::vector<Fact>& facts, std::size_t count);
@@ -67,6 +72,9 @@ class Observer {
   std::shared_ptr<const program::Program> program_;
   std::string claimed_spec_;
   ValueReader values_;
+  eval::Evaluator* evaluator_;
+  std::unique_ptr<ClaimConversion> conversion_;  // made for the first claim that needs it
+  bool needs_conversion_ = false;                // of the claim at hand
   NameTable<std::uint32_t> slots_;
   NameTable<std::unique_ptr<ClaimedOperator>> operators_;  // by the name that events use
   std::vector<std::vector<eval::Value>> spare_paths_;      // for their memory

@@ -2,11 +2,18 @@
 
 #include <algorithm>
 
+#include "checker/observe/conversion.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::observe {
 
 using eval::Value;
+
+BadInput AmbiguousValue(const std::string& field, const std::string& readings, std::string hint) {
+  return {kAmbiguousValueCode,
+          field + " may mean " + readings + "; the specification has both kinds there, and refuses the first", readings,
+          "a value with one reading", std::move(hint)};
+}
 
 Pattern Pattern::Exact(Value value) {
   Pattern pattern;
@@ -42,24 +49,36 @@ Pattern Pattern::Either(Pattern one, Pattern other) {
   return pattern;
 }
 
+Pattern Pattern::AnyReading(Value written) {
+  Pattern pattern = Exact(std::move(written));
+  pattern.kind_ = Kind::kAnyReading;
+  return pattern;
+}
+
 bool Pattern::Agrees(const Value& value) const {
+  return kind_ == Kind::kExact ? eval::Same(value_, value) : AgreesInAnyReading(value);
+}
+
+bool Pattern::AgreesInAnyReading(const Value& value) const {
   switch (kind_) {
     case Kind::kUnknown: return true;
-    case Kind::kExact: return eval::Same(value_, value);
-    case Kind::kEither: return entries_[0].second.Agrees(value) || entries_[1].second.Agrees(value);
+    case Kind::kExact:
+    case Kind::kAnyReading: return IsReadingOf(value_, value);
+    case Kind::kEither:
+      return entries_[0].second.AgreesInAnyReading(value) || entries_[1].second.AgreesInAnyReading(value);
     case Kind::kFunction: break;
   }
   if (!value.is_function() || value.size() != entries_.size()) return false;
   for (const auto& [key, pattern] : entries_) {
-    const Value* item = value.Apply(key);
-    if (item == nullptr || !pattern.Agrees(*item)) return false;
+    const Value* item = ItemAtReadingOf(key, value);
+    if (item == nullptr || !pattern.AgreesInAnyReading(*item)) return false;
   }
   return true;
 }
 
 std::string Pattern::ToString() const {
   if (kind_ == Kind::kUnknown) return "?";
-  if (kind_ == Kind::kExact) return eval::ToString(value_);
+  if (kind_ == Kind::kExact || kind_ == Kind::kAnyReading) return eval::ToString(value_);
   if (kind_ == Kind::kEither) return entries_[0].second.ToString() + " or " + entries_[1].second.ToString();
   std::string out = "(";
   for (const auto& [key, pattern] : entries_) {

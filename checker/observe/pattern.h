@@ -33,6 +33,10 @@ struct BadInput {
   std::string hint;
 };
 
+inline constexpr const char* kAmbiguousValueCode = "ambiguous-value";
+// `field` has two `readings`, and the step is refused with the first.
+[[nodiscard]] BadInput AmbiguousValue(const std::string& field, const std::string& readings, std::string hint);
+
 template <typename T>
 class [[nodiscard]] Result {
  public:
@@ -49,7 +53,7 @@ class [[nodiscard]] Result {
 
 class Pattern {
  public:
-  enum class Kind : std::uint8_t { kUnknown, kExact, kFunction, kEither };
+  enum class Kind : std::uint8_t { kUnknown, kExact, kFunction, kEither, kAnyReading };
 
   [[nodiscard]] static Pattern Unknown() { return Pattern(); }
   [[nodiscard]] static Pattern Exact(eval::Value value);
@@ -57,6 +61,9 @@ class Pattern {
   [[nodiscard]] static Pattern Function(std::vector<std::pair<eval::Value, Pattern>> entries);
   // Agrees with what one of the two agrees with.
   [[nodiscard]] static Pattern Either(Pattern one, Pattern other);
+
+  // Agrees with each reading of a value that a log wrote (conversion.h), as the known parts of the two above do.
+  [[nodiscard]] static Pattern AnyReading(eval::Value written);
 
   void AssignExact(eval::Value value) {
     kind_ = Kind::kExact;
@@ -73,6 +80,8 @@ class Pattern {
   [[nodiscard]] std::string ToString() const;
 
  private:
+  [[nodiscard]] bool AgreesInAnyReading(const eval::Value& value) const;
+
   Kind kind_ = Kind::kUnknown;
   eval::Value value_;
   std::vector<std::pair<eval::Value, Pattern>> entries_;  // kFunction: sorted by key. kEither: the two, without keys

@@ -9,7 +9,7 @@ kelpie_room(checker/refine
     explain/argument_sets.cpp
     explain/branching.cpp explain/clause.cpp explain/differences.cpp explain/explain_broken.cpp
     explain/explainer.cpp explain/history.cpp
-    explain/impossible_path.cpp explain/open_arguments.cpp explain/repair_search.cpp explain/state_edits.cpp
+    explain/impossible_path.cpp explain/ambiguous_value.cpp explain/open_arguments.cpp explain/repair_search.cpp explain/state_edits.cpp
     explain/trial_steps.cpp explain/writers.cpp
     order/footprint.cpp order/order_check.cpp order/order_items.cpp order/order_search.cpp order/order_split.cpp
     order/part_search.cpp

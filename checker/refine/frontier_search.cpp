@@ -6,6 +6,7 @@
 
 #include "checker/eval/work_limit.h"
 #include "checker/refine/branch_search.h"
+#include "checker/refine/explain/ambiguous_value.h"
 #include "checker/refine/explain/explainer.h"
 #include "checker/refine/explain/impossible_path.h"
 #include "checker/refine/explain/repair_search.h"
@@ -237,6 +238,7 @@ void FrontierSearch::StepBranches(const ObservedStep& line, const ObservedStep& 
 // The branch that came furthest is explained, as a claim of its own would be.
 void FrontierSearch::RejectBranches(const ObservedStep& line, const StepContext& context, const StepResult& result) {
   if (verdict_.StopIfIncomplete(result.error, context.where) || verdict_.FailWithEarlierError(context.where)) return;
+  if (line.guess) return verdict_.RejectInput(line.guess->error, context.where);
   std::optional<BranchSearch::Miss> miss;
   StepResult again;
   BranchSearch search(&stepper_, line, context, again);
@@ -257,6 +259,7 @@ void FrontierSearch::RejectBranches(const ObservedStep& line, const StepContext&
   if (miss->impossible && !miss->is_observation &&
       !IsPathPossible(miss->impossible->path, from, step, stepper_.evaluator()))
     return verdict_.RejectInput(ImpossiblePathError(stepper_.program(), miss->impossible->path), where);
+  if (MayBeMisread(step, from, stepper_.evaluator())) return verdict_.RejectInput(step.guess->error, where);
   const StepContext own{where, miss->is_observation ? WitnessKind::kObserve : context.kind};
   if (!miss->formula) return Explain(from, step, own, miss->furthest_failed);
   const bool is_guard = !miss->after && !miss->is_observation;
@@ -314,6 +317,8 @@ void FrontierSearch::Reject(const ObservedStep& step, const StepContext& context
       !IsPathPossible(result.impossible->path, frontier_, step, stepper_.evaluator())) {
     return verdict_.RejectInput(ImpossiblePathError(stepper_.program(), result.impossible->path), context.where);
   }
+  if (MayBeMisread(step, frontier_, stepper_.evaluator()))
+    return verdict_.RejectInput(step.guess->error, context.where);
   Violate(step, context, result);
 }
 

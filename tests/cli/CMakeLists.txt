@@ -43,6 +43,7 @@ kelpie_test(cli_workers_test SANITIZED SOURCES workers_test.cpp DEPENDS checker/
 kelpie_test(cli_running_test SANITIZED SOURCES running_test.cpp following_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_memory_test SANITIZED SOURCES memory_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_large_values_test SANITIZED SOURCES large_values_test.cpp DEPENDS checker/cli)
+kelpie_test(cli_conversion_test SANITIZED SOURCES conversion_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_big_integers_test SANITIZED SOURCES big_integers_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_simulate_test SANITIZED SOURCES simulate_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_enabled_test SOURCES enabled_test.cpp DEPENDS checker/cli)

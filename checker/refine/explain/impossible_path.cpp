@@ -41,7 +41,10 @@ observe::BadInput ImpossiblePathError(const program::Program& program, const obs
 }
 
 bool DependsOnOrder(const CheckResult& result) {
-  if (result.verdict == Verdict::kBadInput) return result.bad_input && result.bad_input->code == kImpossiblePathCode;
+  if (result.verdict == Verdict::kBadInput) {
+    return result.bad_input &&
+           (result.bad_input->code == kImpossiblePathCode || result.bad_input->code == observe::kAmbiguousValueCode);
+  }
   return result.verdict == Verdict::kViolates || result.verdict == Verdict::kEvaluation;
 }
 

@@ -1,0 +1,164 @@
+#include "checker/observe/conversion.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "checker/value/integer.h"
+#include "checker/value/value_order.h"
+
+namespace kelpie::observe {
+
+using eval::Value;
+
+namespace {
+
+std::optional<Value> IntegerOfKey(const Value& key) {
+  return key.kind() == eval::ValueKind::kString ? eval::ParseInteger(key.symbol().text()) : std::nullopt;
+}
+
+bool AreReadingsOfElements(const Value& written, const Value& set) {
+  const std::span<const Value> elements = set.items();
+  std::vector<bool> is_met(elements.size());
+  for (const Value& one : written.items()) {
+    bool is_found = false;
+    const std::size_t place = set.PlaceOf(one, &is_found);
+    if (is_found) is_met[place] = true;
+    for (std::size_t i = 0; !one.is_scalar() && i < elements.size(); ++i) {
+      if (IsReadingOf(one, elements[i])) is_met[i] = is_found = true;
+    }
+    if (!is_found) return false;
+  }
+  return written.size() >= elements.size() && std::ranges::find(is_met, false) == is_met.end();
+}
+
+}  // namespace
+
+bool MayNeedConversion(const trace::Value& value) {
+  switch (value.kind()) {
+    case trace::ValueKind::kSequence: return true;
+    case trace::ValueKind::kSet: return std::ranges::any_of(value.elements(), MayNeedConversion);
+    case trace::ValueKind::kRecord:
+      for (const auto& [name, field] : value.fields()) {
+        if (MayBeIntegerKey(name) || (field.kind() >= trace::ValueKind::kSequence && MayNeedConversion(field)))
+          return true;
+      }
+      return value.fields().empty();
+    case trace::ValueKind::kMap:
+      for (const auto& [key, item] : value.entries()) {
+        if (MayNeedConversion(key) || MayNeedConversion(item)) return true;
+      }
+      return false;
+    default: return false;
+  }
+}
+
+const Value* ItemAtReadingOf(const Value& key, const Value& function) {
+  if (const Value* const item = function.Apply(key)) return item;
+  const std::optional<Value> integer = IntegerOfKey(key);
+  return integer && ToString(*integer) == key.symbol().text() ? function.Apply(*integer) : nullptr;
+}
+
+bool IsReadingOf(const Value& written, const Value& actual) {
+  if (eval::Same(written, actual)) return true;
+  if (actual.is_set()) return (written.is_sequence() || written.is_set()) && AreReadingsOfElements(written, actual);
+  if (!written.is_function() || !actual.is_function() || written.size() != actual.size()) return false;
+  for (std::size_t i = 0; i < written.size(); ++i) {
+    const Value* const item = ItemAtReadingOf(written.Key(i), actual);
+    if (item == nullptr || !IsReadingOf(written.item(i), *item)) return false;
+  }
+  return true;
+}
+
+Value Conversion::Apply(const Value& value, const ValueType* type) {
+  if (type == nullptr) return value;
+  switch (value.kind()) {
+    case eval::ValueKind::kString: return ConvertText(value, *type);
+    case eval::ValueKind::kSet: return ToSet(value, *type);
+    case eval::ValueKind::kSequence: return ConvertArray(value, *type);
+    case eval::ValueKind::kFunction: return ConvertFunction(value, *type);
+    default: return value;
+  }
+}
+
+Value Conversion::Choose(const Value& written, Value other) {
+  if (!ambiguity_ || (written.is_scalar() && !ambiguity_->written.is_scalar())) ambiguity_ = {path_, written, other};
+  return takes_other_ ? std::move(other) : written;
+}
+
+Value Conversion::ConvertText(const Value& text, const ValueType& type) {
+  if (!type.Has(ValueType::kInteger)) return text;
+  for (const auto& [written, integer] : whole_floats_) {
+    if (written.is_same_object(text)) return type.Has(ValueType::kNumberText) ? Choose(text, integer) : integer;
+  }
+  return text;
+}
+
+Value Conversion::ApplyToKey(const Value& key, const ValueType* function) {
+  const ValueType* const type = function != nullptr ? function->key : nullptr;
+  if (type == nullptr || !key.is_scalar()) return Apply(key, type);
+  const bool may_be_integer =
+      type->Has(ValueType::kInteger) || (type->Has(ValueType::kOpen) && !type->Has(ValueType::kNumberText));
+  std::optional<Value> integer = may_be_integer ? IntegerOfKey(key) : std::nullopt;
+  if (!integer) return key;
+  const bool is_certain =
+      type->Has(ValueType::kInteger) && !type->Has(ValueType::kNumberText) && ToString(*integer) == key.symbol().text();
+  return is_certain ? std::move(*integer) : Choose(key, std::move(*integer));
+}
+
+// An array whose elements cannot be compared is no set, and stays as it is.
+Value Conversion::ToSet(const Value& collection, const ValueType& type) {
+  std::vector<Value> elements;
+  elements.reserve(collection.size());
+  for (const Value& element : collection.items()) elements.push_back(Apply(element, type.element));
+  const std::size_t count = elements.size();
+  if (collection.is_set() && eval::FirstOtherObject(elements.data(), collection.items().data(), 0, count) == count)
+    return collection;
+  return eval::MakeSet(std::move(elements)).value_or(collection);
+}
+
+Value Conversion::ConvertArray(const Value& array, const ValueType& type) {
+  const bool is_set = type.Has(ValueType::kSet);
+  const bool is_function = type.Has(ValueType::kFunction);
+  if (is_set && !is_function) return ToSet(array, type);
+  if (is_set || (type.Has(ValueType::kOpen) && !is_function)) {
+    const Value set = Conversion(whole_floats_, takes_other_).ToSet(array, type);
+    if (set.is_set() && Choose(array, set).is_set()) return set;
+  }
+  return ConvertFunction(array, type);
+}
+
+Value Conversion::ConvertFunction(const Value& function, const ValueType& type) {
+  std::map<std::size_t, std::pair<Value, Value>> changed;  // by position
+  for (std::size_t i = 0; i < function.size(); ++i) {
+    const Value& item = function.item(i);
+    const bool is_plain = item.is_scalar() && whole_floats_.empty();
+    if (is_plain && (type.key == nullptr || function.is_sequence())) continue;
+    const Value written_key = function.Key(i);
+    Value key = ApplyToKey(written_key, &type);
+    Value converted = item;
+    if (!is_plain) {
+      path_.push_back(written_key);
+      converted = Apply(item, type.At(key));
+      path_.pop_back();
+    }
+    if (!key.is_same_object(written_key) || !converted.is_same_object(item))
+      changed.emplace(i, std::pair(std::move(key), std::move(converted)));
+  }
+  if (changed.empty()) return function;
+  std::map<Value, Value, eval::ValueLess> entries;
+  for (std::size_t i = 0; i < function.size(); ++i) {
+    const auto entry = changed.find(i);
+    entries.insert(entry != changed.end() ? entry->second : std::pair(function.Key(i), function.item(i)));
+  }
+  std::vector<Value> keys;
+  std::vector<Value> items;
+  for (const auto& [key, item] : entries) {
+    keys.push_back(key);
+    items.push_back(item);
+  }
+  const std::optional<Value> domain = eval::MakeSet(std::move(keys));
+  return domain && domain->size() == function.size() ? Value::Function(*domain, std::move(items)) : function;
+}
+
+}  // namespace kelpie::observe

@@ -1,0 +1,70 @@
+// Reads a log's value as what the specification has in its place.
+//
+//   Conversion conversion;
+//   eval::Value members = conversion.Apply(written, type);      // <<2, 1>> where `type` is a set: {1, 2}
+//   if (conversion.ambiguity()) ...
+//
+// Logs have no sets and no integer keys. An array becomes a set, the key "3" the key 3, and the number 3.0 the integer
+// 3 where the type has only that reading. Where it has both, the value stays as written and the ambiguity is noted.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "checker/observe/value_type.h"
+#include "trace/value/value.h"
+
+namespace kelpie::observe {
+
+// False: Conversion changes nothing in it, whatever the type. Whole floats are not looked for.
+[[nodiscard]] bool MayNeedConversion(const trace::Value& value);
+// The same of a key in a path.
+[[nodiscard]] inline bool MayBeIntegerKey(const std::string& text) { return text[0] >= '-' && text[0] <= '9'; }
+
+// Whether `actual` is one of the readings of `written`. Cost: O(size), and O(size^2) for sets of collections.
+[[nodiscard]] bool IsReadingOf(const eval::Value& written, const eval::Value& actual);
+// The item of `function` at a reading of the key; null: there is none.
+[[nodiscard]] const eval::Value* ItemAtReadingOf(const eval::Value& key, const eval::Value& function);
+
+struct Ambiguity {
+  std::vector<eval::Value> path;  // from the converted value down to the part
+  eval::Value written;
+  eval::Value other;
+
+  // "<<1, 2>> or {1, 2}"
+  [[nodiscard]] std::string Readings() const { return ShortText(written) + " or " + ShortText(other); }
+};
+
+class Conversion {
+ public:
+  // The text of a whole float, and its integer.
+  using WholeFloat = std::pair<eval::Value, eval::Value>;
+
+  // `whole_floats`: the strings that the log wrote as numbers. `takes_other`: each ambiguous part is converted, too.
+  explicit Conversion(std::span<const WholeFloat> whole_floats = {}, bool takes_other = false)
+      : whole_floats_(whole_floats), takes_other_(takes_other) {}
+
+  // The same object where nothing changes. Cost: O(size of the parts that have a type).
+  [[nodiscard]] eval::Value Apply(const eval::Value& value, const ValueType* type);
+  // The same of an argument of a function with that type.
+  [[nodiscard]] eval::Value ApplyToKey(const eval::Value& key, const ValueType* function);
+
+  // The first one; that of a number, if there is one.
+  [[nodiscard]] const std::optional<Ambiguity>& ambiguity() const { return ambiguity_; }
+
+ private:
+  eval::Value ConvertText(const eval::Value& text, const ValueType& type);
+  eval::Value ConvertArray(const eval::Value& array, const ValueType& type);
+  eval::Value ConvertFunction(const eval::Value& function, const ValueType& type);
+  eval::Value ToSet(const eval::Value& collection, const ValueType& type);
+  eval::Value Choose(const eval::Value& written, eval::Value other);
+
+  std::span<const WholeFloat> whole_floats_;
+  bool takes_other_;
+  std::vector<eval::Value> path_;
+  std::optional<Ambiguity> ambiguity_;
+};
+
+}  // namespace kelpie::observe

@@ -1,0 +1,20 @@
+// The types of the built-in operators, for type_inference.h.
+//
+//   SignatureOf(Builtin::kAppend) == "<a>a:<a>"
+//
+// A signature is the types of the arguments, a colon and the type of the result. A type is one of
+//   a to e   a type variable      I    an integer      T      a string that may look like a number
+//   _        anything else        {a}  a set           [ab]   a function from a to b
+//   <a>      a sequence           (ab:c)  an operator argument
+#pragma once
+
+#include <string_view>
+
+#include "tla/resolve/resolved_module.h"
+
+namespace kelpie::observe {
+
+// Empty: the operator has none, and its result may be anything.
+[[nodiscard]] std::string_view SignatureOf(resolve::Builtin builtin);
+
+}  // namespace kelpie::observe

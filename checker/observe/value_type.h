@@ -1,0 +1,41 @@
+// The kinds of value that a specification may have at one place, and at the places below it.
+//
+//   const ValueType* peers = inference.OfVariable(slot)->At(node);
+//   if (peers != nullptr && peers->Has(ValueType::kSet)) ...
+//
+// A type records only what decides how a log's value is read (conversion.h). Null is the type of a place about which
+// the specification says nothing. Types are immutable, may be cyclic, and belong to the TypeGraph that made them.
+#pragma once
+
+#include <cstdint>
+#include <utility>
+#include <vector>
+
+#include "checker/value/value.h"
+
+namespace kelpie::observe {
+
+struct ValueType {
+  static constexpr std::uint8_t kInteger = 1;
+  static constexpr std::uint8_t kNumberText = 2;  // a string that may look like a number
+  static constexpr std::uint8_t kSet = 4;
+  static constexpr std::uint8_t kFunction = 8;  // or a sequence
+  static constexpr std::uint8_t kRecord = 16;
+  static constexpr std::uint8_t kOpen = 32;  // the result of an operator without a signature: it may be anything
+
+  std::uint8_t kinds = 0;
+  const ValueType* element = nullptr;
+  const ValueType* key = nullptr;
+  const ValueType* item = nullptr;                               // at a key that `fields` lacks
+  std::vector<std::pair<eval::Value, const ValueType*>> fields;  // of records, and by position of tuples
+
+  [[nodiscard]] bool Has(unsigned any_of) const { return (kinds & any_of) != 0; }
+  [[nodiscard]] const ValueType* At(const eval::Value& argument) const {
+    for (const auto& [name, type] : fields) {
+      if (name.is_same_object(argument)) return type;
+    }
+    return item;
+  }
+};
+
+}  // namespace kelpie::observe
