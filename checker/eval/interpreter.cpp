@@ -54,7 +54,8 @@ Opcode WrongFor(Opcode op) {
 Value LiteralValue(const program::Literal& literal) {
   switch (literal.kind) {
     case program::Literal::Kind::kBool: return Value::Bool(literal.integer != 0);
-    case program::Literal::Kind::kInt: return literal.text.empty() ? Value::Int(literal.integer) : Value::BigInt(literal.text);
+    case program::Literal::Kind::kInt:
+      return literal.text.empty() ? Value::Int(literal.integer) : Value::BigInt(literal.text);
     case program::Literal::Kind::kString: return Value::String(literal.text);
     case program::Literal::Kind::kModelValue: break;
   }
@@ -758,7 +759,8 @@ Value Interpreter::ArithmeticOn(Opcode op, const Value& a, const Value& b, NodeI
       computed = IntegerOp::kDivide;
       break;
     default:
-      if (SignOf(b) < 1) Fail(ErrorKind::kArithmetic, "the right side of % must be positive, it is " + ShortText(b), id);
+      if (SignOf(b) < 1)
+        Fail(ErrorKind::kArithmetic, "the right side of % must be positive, it is " + ShortText(b), id);
       break;
   }
   std::optional<Value> result = ComputeInteger(computed, a, b);

@@ -32,7 +32,7 @@ std::set<std::string> ListedLiterals(const program::Program& program, const Expr
     const Expr& e = program.expr(operand);
     std::optional<std::string> literal;
     if (e.kind == ExprKind::kString) literal = LiteralOf(trace::Value::String(e.text));
-    if (e.kind == ExprKind::kInt && e.text.empty()) literal = std::to_string(e.integer);
+    if (e.kind == ExprKind::kInt) literal = e.text.empty() ? std::to_string(e.integer) : e.text;
     if (!literal) return {};
     listed.insert(*literal);
   }
@@ -133,7 +133,7 @@ std::set<std::string> ListedElements(const program::Program& program, resolve::C
   if (model == nullptr || !model->term) return listed;
   for (const resolve::ModelTerm& element : model->term->elements) {
     std::optional<std::string> literal;
-    if (element.kind == Kind::kInt) literal = std::to_string(element.integer);
+    if (element.kind == Kind::kInt) literal = element.text.empty() ? std::to_string(element.integer) : element.text;
     if (element.kind == Kind::kBool) literal = element.integer != 0 ? "TRUE" : "FALSE";
     if (element.kind == Kind::kString || element.kind == Kind::kModelValue)
       literal = LiteralOf(trace::Value::String(element.text));

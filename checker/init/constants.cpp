@@ -66,7 +66,8 @@ trace::Value ValueOf(const resolve::ModelTerm& term, const Literals& renamed = {
     return trace::Value::Set(std::move(elements));
   }
   trace::Value value = trace::Value::String(term.text);
-  if (term.kind == TermKind::kInt) value = trace::Value::Int(term.integer);
+  if (term.kind == TermKind::kInt)
+    value = term.text.empty() ? trace::Value::Int(term.integer) : trace::Value::BigInt(term.text);
   if (term.kind == TermKind::kBool) value = trace::Value::Bool(term.integer != 0);
   if (term.kind == TermKind::kModelValue) value = trace::Value::Model(term.text);
   const auto found = renamed.find(LiteralOf(value).value_or(""));
@@ -151,8 +152,8 @@ std::optional<ConstantProposal> ProposeConstant(const program::Program& program,
   if (model != nullptr && !model->term) return std::nullopt;
   if (program.spec->constants[constant.index].arity == 0) {
     if (auto named = FromNamedField(name, model != nullptr, columns)) {
-      const bool is_same = model != nullptr && model->term->kind == TermKind::kInt &&
-                           named->value == trace::Value::Int(model->term->integer);
+      const bool is_same =
+          model != nullptr && model->term->kind == TermKind::kInt && named->value == ValueOf(*model->term);
       return is_same ? std::nullopt : named;
     }
   }

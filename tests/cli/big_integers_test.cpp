@@ -138,9 +138,12 @@ TEST_F(BigIntegersTest, WitnessesAndCheckpointsKeepThem) {
                            "\n";
   Expect(Run(join, {"--witness", Path("witness.json")}), 0);
   Expect(Call(RunRecheck, {Path("witness.json"), "--spec", Path("Vault.tla")}), 0);
-  const std::string two = join + R"({"action":"Take","args":[1]})" + "\n";
-  Expect(Run(two, {"--checkpoint", Path("checkpoint.json"), "--checkpoint-every", "0"}), 0);
-  Expect(Run(two + join, {"--resume", Path("checkpoint.json")}), 1, "violated at event 3");
+  std::string log = join;
+  for (int i = 0; i < 29; ++i)
+    log += R"({"action":"Take","args":[1]})"
+           "\n";
+  Expect(Run(log, {"--checkpoint", Path("checkpoint.json"), "--checkpoint-every", "0"}), 0);
+  Expect(Run(log + join, {"--resume", Path("checkpoint.json")}), 1, "violated at event 31");
 }
 
 TEST_F(BigIntegersTest, EqualOnesAreOneState) {
