@@ -128,8 +128,8 @@ Value SimplePaths(Operands& o, Shape shape) {
     path.pop_back();
     is_met[at] = false;
   };
-  constexpr std::size_t kNodesMax = 10'000;  // the recursion's depth
-  if (arcs.size() > kNodesMax) o.CheckSize(SIZE_MAX);
+  constexpr std::size_t kGraphNodesMax = 10'000;  // the recursion's depth
+  if (arcs.size() > kGraphNodesMax) o.CheckSize(SIZE_MAX);
   for (std::size_t start = 0; start < arcs.size(); ++start) go(go, start);
   return o.MakeSet(std::move(all));
 }
