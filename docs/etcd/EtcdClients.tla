@@ -11,6 +11,5 @@ LogFields ==
 Mapping ==
   \/ event.op = "get"  /\ Read(event.key) /\ value[event.key] = event.value
   \/ event.op = "put"  /\ Write(event.key, event.value)
-  \/ event.op = "swap" /\ \E done \in IF "done" \in DOMAIN event THEN {event.done} ELSE BOOLEAN :
-                            CompareAndSet(event.key, event.old, event.new, done)
+  \/ event.op = "swap" /\ CompareAndSet(event.key, event.old, event.new, event.done)
 =============================================================================
