@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <stdexcept>
 #include <string>
 #include <vector>
 
@@ -38,6 +39,7 @@ std::string Condition(test::Choices& choices) {
       R"(\E n \in in : n \in DOMAIN [c |-> in])",
       R"(link.c \in in)",
       R"([link EXCEPT !.b = link[link.b]] # link)",
+      R"(\E sets \in {SUBSET {"a", "b"}} : in \in sets)",
       R"(Some(LAMBDA n : n = "c"))",
   });
 }
@@ -109,8 +111,8 @@ Mapping ==
 
   static refine::CheckResult Run(const std::string& trace, const CheckOptions& options) {
     const auto results = CheckTraces({trace}, options);
-    EXPECT_TRUE(results.has_value()) << results.error().message;
-    return results ? results->front().result : refine::CheckResult{.verdict = Verdict::kBadInput};
+    if (!results) throw std::runtime_error(results.error().message);
+    return results->front().result;
   }
 };
 

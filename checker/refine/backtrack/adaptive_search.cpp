@@ -82,7 +82,9 @@ void AdaptiveSearch::AdvanceByPath(const observe::Observation& observation, cons
   // The FrontierSearch has a solver for infinite sets, so it gets a chance before all samples are tried.
   const bool stops_at_gap = !is_narrowed_ && !is_overflow_known_;
   PathSearch::Outcome outcome = path_ ? path_->Extend(stops_at_gap) : Restart(stops_at_gap);
-  if (outcome == PathSearch::Outcome::kIncomplete && stops_at_gap) {
+  const bool follows_sample =
+      outcome == PathSearch::Outcome::kFound && path_->gap() != nullptr && budget_.strategy == Strategy::kAdaptive;
+  if (stops_at_gap && (outcome == PathSearch::Outcome::kIncomplete || follows_sample)) {
     RecordPath();
     if (FollowFrontier(0)) return;
     outcome = Restart(false);

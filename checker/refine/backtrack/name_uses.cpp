@@ -35,6 +35,12 @@ constexpr std::array kCommutingBuiltins = {
 
 bool Commutes(Builtin builtin) { return std::ranges::find(kCommutingBuiltins, builtin) != kCommutingBuiltins.end(); }
 
+// The names in a set that is given by a rule cannot be found.
+bool HasLazyPart(const eval::Value& value) {
+  return value.is_lazy() ||
+         ((value.is_set() || value.is_function()) && std::ranges::any_of(value.items(), HasLazyPart));
+}
+
 }  // namespace
 
 void NameUseFinder::Add(ExprId formula, NameUses& uses) {
@@ -67,7 +73,7 @@ bool NameUseFinder::AddConstant(ExprId id, NameUses& uses) {
   if (!is_worth_value || !facts_ || !facts_->IsFixed(id)) return false;
   const eval::WorkLimit limit(kWorkMax);
   const eval::Result<eval::Value> value = evaluator_.Evaluate(id);
-  if (!value.ok() || value.value().is_lazy()) return false;
+  if (!value.ok() || HasLazyPart(value.value())) return false;
   uses.constants.push_back(value.value());
   return true;
 }
