@@ -76,10 +76,10 @@ struct CheckOptions {
   bool is_depth_first = false;                                                         // --depth-first
   // --max-frontier: reaching budget.frontier_max is inconclusive. If false, the search goes on depth first.
   bool is_frontier_only = false;
-  bool with_coverage = false;                                                          // --coverage
-  std::uint64_t at = 0;   // --at: stop after this event and fill TraceResult::frontier; 0: check all events
-  std::size_t jobs = 1;   // --jobs
-  refine::Budget budget;  // hidden actions, --start and the limits of the search
+  bool with_coverage = false;  // --coverage
+  std::uint64_t at = 0;        // --at: stop after this event and fill TraceResult::frontier; 0: check all events
+  std::size_t jobs = 1;        // --jobs
+  refine::Budget budget;       // hidden actions, --start and the limits of the search
   // --max-hidden. If false, budget.hidden.steps_max is raised to the bound of each hidden action.
   bool is_hidden_limited = false;
   refine::GuardOptions guards = {.engine = refine::GuardEngine::kAuto};  // --guards and the limits of the solver

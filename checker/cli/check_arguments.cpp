@@ -194,8 +194,9 @@ void CheckArguments::AddSearchOptions() {
            "hidden steps of all actions between two events (default: the largest N of --hidden, at least 10)")
       .AtLeastOne();
   command_
-      .Add("--max-cuts", budget.orders.cuts_max,
-           "pairs of a position in the trace and a state that the depth-first search or the search over orders may hold")
+      .Add(
+          "--max-cuts", budget.orders.cuts_max,
+          "pairs of a position in the trace and a state that the depth-first search or the search over orders may hold")
       .AtLeastOne()
       .ShowDefault();
   command_.Add("--max-open", budget.orders.events_max, "events that the search over orders may hold in memory")
@@ -300,8 +301,8 @@ std::string CheckArguments::ReplayCommand(const std::string& trace) const {
   add_values({"--order", "--unpacked-bytes-max"});
   if (check.is_depth_first) text += " --depth-first";
   add_values({"--max-frontier", "--max-hidden", "--max-cuts", "--max-open", "--max-lost", "--max-witnesses",
-              "--max-forks", "--max-unknown-sequence", "--max-terms", "--max-queries", "--max-back",
-              "--max-backtrack", "--solver-resources", "--solver-timeout"});
+              "--max-forks", "--max-unknown-sequence", "--max-terms", "--max-queries", "--max-back", "--max-backtrack",
+              "--solver-resources", "--solver-timeout"});
   if (engine_ != "auto") add_values({"--guards"});
   if (check.evaluation.outside.may_execute) text += " --allow-exec";
   add_values({"--max-depth", "--max-set", "--max-text", "--max-exec", "--allow-write"});

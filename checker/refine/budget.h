@@ -32,9 +32,9 @@ struct Budget {
   std::uint64_t small_frontier_max = 128;  // beyond it, Strategy::kAdaptive goes on depth first
   std::uint64_t orbit_work_min = 20'000;   // states at one dead end before backtrack/orbit_frontier.h is tried
   std::uint64_t backtrack_max = 2'000;     // --max-backtrack: events that the depth-first search can go back at least
-  std::uint64_t frontier_max = 10'000;  // --max-frontier: candidates; reached: inconclusive
-  HiddenOptions hidden;                 // --hidden, --max-hidden
-  std::uint64_t repairs_max = 10'000;   // --repairs: states looked at for them; 0: none is tried
+  std::uint64_t frontier_max = 10'000;     // --max-frontier: candidates; reached: inconclusive
+  HiddenOptions hidden;                    // --hidden, --max-hidden
+  std::uint64_t repairs_max = 10'000;      // --repairs: states looked at for them; 0: none is tried
   // --max-explain: work (eval/work_limit.h) for an explanation, and again for the repairs; reached: a warning
   std::uint64_t explain_work_max = 20'000'000;
   bool is_sensitivity_wanted = false;  // --sensitivity
