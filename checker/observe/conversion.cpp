@@ -81,9 +81,9 @@ Value Conversion::Apply(const Value& value, const ValueType* type) {
   }
 }
 
-Value Conversion::Choose(const Value& written, Value other) {
+Value Conversion::Choose(const Value& written, const Value& other) {
   if (!ambiguity_ || (written.is_scalar() && !ambiguity_->written.is_scalar())) ambiguity_ = {path_, written, other};
-  return takes_other_ ? std::move(other) : written;
+  return takes_other_ ? other : written;
 }
 
 Value Conversion::ConvertText(const Value& text, const ValueType& type) {
@@ -99,11 +99,11 @@ Value Conversion::ApplyToKey(const Value& key, const ValueType* function) {
   if (type == nullptr || !key.is_scalar()) return Apply(key, type);
   const bool may_be_integer =
       type->Has(ValueType::kInteger) || (type->Has(ValueType::kOpen) && !type->Has(ValueType::kNumberText));
-  std::optional<Value> integer = may_be_integer ? IntegerOfKey(key) : std::nullopt;
+  const std::optional<Value> integer = may_be_integer ? IntegerOfKey(key) : std::nullopt;
   if (!integer) return key;
   const bool is_certain =
       type->Has(ValueType::kInteger) && !type->Has(ValueType::kNumberText) && ToString(*integer) == key.symbol().text();
-  return is_certain ? std::move(*integer) : Choose(key, std::move(*integer));
+  return is_certain ? *integer : Choose(key, *integer);
 }
 
 // An array whose elements cannot be compared is no set, and stays as it is.
@@ -122,7 +122,7 @@ Value Conversion::ConvertArray(const Value& array, const ValueType& type) {
   const bool is_function = type.Has(ValueType::kFunction);
   if (is_set && !is_function) return ToSet(array, type);
   if (is_set || (type.Has(ValueType::kOpen) && !is_function)) {
-    const Value set = Conversion(whole_floats_, takes_other_).ToSet(array, type);
+    Value set = Conversion(whole_floats_, takes_other_).ToSet(array, type);
     if (set.is_set() && Choose(array, set).is_set()) return set;
   }
   return ConvertFunction(array, type);

@@ -59,7 +59,7 @@ class Conversion {
   eval::Value ConvertArray(const eval::Value& array, const ValueType& type);
   eval::Value ConvertFunction(const eval::Value& function, const ValueType& type);
   eval::Value ToSet(const eval::Value& collection, const ValueType& type);
-  eval::Value Choose(const eval::Value& written, eval::Value other);
+  eval::Value Choose(const eval::Value& written, const eval::Value& other);
 
   std::span<const WholeFloat> whole_floats_;
   bool takes_other_;

@@ -248,7 +248,9 @@ class MappingExpander {
     };
     const ExprId low = e.operands[1];
     const ExprId high = e.operands[2];
-    const auto is_small = [&](ExprId bound) { return editor_.expr(bound).kind == ExprKind::kInt && editor_.expr(bound).text.empty(); };
+    const auto is_small = [&](ExprId bound) {
+      return editor_.expr(bound).kind == ExprKind::kInt && editor_.expr(bound).text.empty();
+    };
     const bool is_fixed = is_small(low) && is_small(high);
     const std::int64_t first = is_fixed ? editor_.expr(low).integer : 0;
     const std::int64_t last = is_fixed ? editor_.expr(high).integer : kCountMax;
