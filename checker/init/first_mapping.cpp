@@ -1,7 +1,6 @@
 #include "checker/init/first_mapping.h"
 
 #include <algorithm>
-#include <mutex>
 
 #include "checker/init/constants.h"
 #include "checker/init/module_text.h"
