@@ -165,6 +165,11 @@ TEST_F(Logs, TextBetweenOwnEventsIsAnErrorUnlessItIsSkipped) {
   EXPECT_TRUE(Exits(Map(Write("log", "up\nINFO " + Lines({"+a", "+b"})), "", {"--skip-text"}), 1, "log:3"));
 }
 
+TEST_F(Logs, ANumberThatJsonLacksGetsACure) {
+  for (const std::string number : {"NaN", "Infinity"})
+    EXPECT_TRUE(Exits(MapLines({"+a", R"(-a "load":)" + number}), 3, "write such a number as a string"));
+}
+
 TEST_F(Logs, ARuleMayTakeALineOfText) {
   rules_ = R"(event.text = "a has the lock" /\ Acquire("a"))";
   EXPECT_TRUE(Exits(Map(Write("log", "up\na has the lock\na has the lock\n"), ""), 1, "log:3"));

@@ -40,13 +40,17 @@ bool JsonCursor::Fail(JsonFailure failure) {
 bool JsonCursor::Syntax(std::string_view message, std::string_view expected) {
   if (failed_) return false;
   const bool at_end = at_ >= text_.size();
+  const std::string_view rest = text_.substr(std::min(at_, text_.size()));
+  const char* hint = at_end ? "one event is one line of JSON, without line breaks inside" : "";
+  if (rest.starts_with("NaN") || rest.starts_with("Infinity") || rest.starts_with("-Infinity"))
+    hint = "JSON has no NaN or Infinity; write such a number as a string or as null";
   return Fail({.kind = ErrorKind::kJsonSyntax,
                .position = std::min(at_, text_.size()),
                .at_end = at_end,
                .message = at_end ? "the line ends inside its JSON text" : std::string(message),
                .found = at_end ? "end of line" : Excerpt(),
                .expected = std::string(expected),
-               .hint = at_end ? "one event is one line of JSON, without line breaks inside" : ""});
+               .hint = hint});
 }
 
 bool JsonCursor::FailType(std::string_view expected) {
