@@ -78,7 +78,7 @@ class BranchPlanner {
       const bool is_step =
           kind == Kind::kAction ? spec_.FindClaimable(NameOf(conjunct)) != nullptr : kind == Kind::kNext;
       if (composition_count == 0 || !is_step) {
-        conjuncts_.push_back(std::move(conjunct));
+        conjuncts_.push_back(conjunct);
       } else {
         FailBesideComposition(conjunct.node->expr);
       }

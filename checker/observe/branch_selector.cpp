@@ -6,6 +6,8 @@
 #include <string_view>
 #include <utility>
 
+#include "checker/value/value_order.h"
+
 namespace kelpie::observe {
 
 namespace {

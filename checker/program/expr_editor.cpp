@@ -68,7 +68,7 @@ std::vector<DefinitionId> ExprEditor::CopyDefinitions(const std::vector<Definiti
 }
 
 // Makes `e`, an application of an operator parameter, one of the operator that was passed.
-void ExprEditor::ApplyOperator(ExprId op, Expr& e) {
+void ExprEditor::ApplyOperator(ExprId op, Expr& e) const {
   const Expr& given = expr(op);
   e.kind = given.kind == ExprKind::kBuiltinRef ? ExprKind::kBuiltin
            : given.kind == ExprKind::kConstant ? ExprKind::kConstant

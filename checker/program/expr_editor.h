@@ -46,7 +46,7 @@ class ExprEditor {
 
  private:
   std::vector<DefinitionId> CopyDefinitions(const std::vector<DefinitionId>& originals, Scope& scope);
-  void ApplyOperator(ExprId op, resolve::Expr& e);
+  void ApplyOperator(ExprId op, resolve::Expr& e) const;
   ExprId NameLambda(ExprId lambda);
 
   std::shared_ptr<resolve::ResolvedSpec> spec_;

@@ -7,6 +7,7 @@
 #include <optional>
 #include <random>
 #include <set>
+#include <tuple>
 
 #include "tests/cli/cli_fixture.h"
 
@@ -31,7 +32,7 @@ struct State {
   int s = 0;     // a bit for each element
   int last = 0;  // the mapping's own variable
   [[nodiscard]] bool Has(int n) const { return (s >> n & 1) != 0; }
-  auto operator<=>(const State&) const = default;
+  bool operator<(const State& other) const { return std::tie(x, s, last) < std::tie(other.x, other.s, other.last); }
 };
 using States = std::set<State>;
 
@@ -406,7 +407,7 @@ class Printer {
   [[nodiscard]] const std::string& definitions() const { return definitions_; }
 
   std::string Text(const Formula& f) {
-    const std::string plain = "(" + Plain(f) + ")";
+    std::string plain = "(" + Plain(f) + ")";
     const int choice = rewrites_ ? generator_.Below(8) : 7;
     if (choice > 2) return plain;
     const std::string name = "D" + std::to_string(++name_count_);
