@@ -31,27 +31,32 @@ kelpie_room(impl/machines
           registry/actor_server_rows.cpp registry/handled_row.cpp
           transaction/transaction_client.cpp transaction/committer.cpp
   DEPENDS impl/store impl/env)
-# Generated code is not held to our warnings, and its headers are system headers to ours.
-set(kelpie_wire_proto_dir ${CMAKE_CURRENT_BINARY_DIR}/proto)
-file(MAKE_DIRECTORY ${kelpie_wire_proto_dir})
 find_package(Protobuf REQUIRED)
-add_custom_command(
-  OUTPUT ${kelpie_wire_proto_dir}/wire.pb.cc ${kelpie_wire_proto_dir}/wire.pb.h
-  COMMAND protobuf::protoc --cpp_out=${kelpie_wire_proto_dir}
-          --proto_path=${CMAKE_CURRENT_SOURCE_DIR}/wire ${CMAKE_CURRENT_SOURCE_DIR}/wire/wire.proto
-  DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/wire/wire.proto protobuf::protoc
-  VERBATIM)
-add_library(kelpie_impl_proto STATIC ${kelpie_wire_proto_dir}/wire.pb.cc ${kelpie_wire_proto_dir}/wire.pb.h)
-add_custom_target(kelpie_impl_proto_sources DEPENDS ${kelpie_wire_proto_dir}/wire.pb.h)
-add_dependencies(kelpie_impl_proto kelpie_impl_proto_sources)
-add_dependencies(generated_headers kelpie_impl_proto_sources)
-target_compile_options(kelpie_impl_proto PRIVATE $<$<CONFIG:Release>:-O1>)
-target_include_directories(kelpie_impl_proto SYSTEM PUBLIC ${kelpie_wire_proto_dir})
-target_link_libraries(kelpie_impl_proto PUBLIC protobuf::libprotobuf-lite)
+# kelpie_impl_proto(wire): the library kelpie_impl_wire_proto, from wire/wire.proto. Generated code is not held to our
+# warnings, and its headers are system headers to ours.
+function(kelpie_impl_proto name)
+  set(target kelpie_impl_${name}_proto)
+  set(from ${CMAKE_CURRENT_SOURCE_DIR}/${name})
+  set(to ${CMAKE_CURRENT_BINARY_DIR}/proto)
+  file(MAKE_DIRECTORY ${to})
+  add_custom_command(
+    OUTPUT ${to}/${name}.pb.cc ${to}/${name}.pb.h
+    COMMAND protobuf::protoc --cpp_out=${to} --proto_path=${from} ${from}/${name}.proto
+    DEPENDS ${from}/${name}.proto protobuf::protoc
+    VERBATIM)
+  add_library(${target} STATIC ${to}/${name}.pb.cc ${to}/${name}.pb.h)
+  add_custom_target(${target}_sources DEPENDS ${to}/${name}.pb.h)
+  add_dependencies(${target} ${target}_sources)
+  add_dependencies(generated_headers ${target}_sources)
+  target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
+  target_include_directories(${target} SYSTEM PUBLIC ${to})
+  target_link_libraries(${target} PUBLIC protobuf::libprotobuf-lite)
+endfunction()
+kelpie_impl_proto(wire)
 kelpie_room(impl/wire
   SOURCES store_proto.cpp envelope.cpp record.cpp schema.cpp
   DEPENDS impl/machines impl/store impl/env
-  LINKS kelpie_impl_proto ${ISAL_LIBRARY})
+  LINKS kelpie_impl_wire_proto ${ISAL_LIBRARY})
 kelpie_room(impl/node
   SOURCES event_writer.cpp store_witness.cpp lease_terms.cpp emit.cpp lease_node.cpp log_emit.cpp log_node.cpp
           migration_terms.cpp migration_emit.cpp membership_emit.cpp membership_node.cpp
@@ -82,16 +87,19 @@ if(KELPIE_NODE OR KELPIE_TESTS)
     find_library(GRPC_LIBRARY_${library} ${library} REQUIRED)
     list(APPEND kelpie_grpc_libraries ${GRPC_LIBRARY_${library}})
   endforeach()
-  kelpie_room(impl/rpc SOURCES address.cpp transport.cpp LINKS ${kelpie_grpc_libraries} Threads::Threads)
+  kelpie_room(impl/rpc SOURCES address.cpp channel.cpp transport.cpp unary_client.cpp
+    LINKS ${kelpie_grpc_libraries} Threads::Threads)
   target_include_directories(kelpie_impl_rpc SYSTEM PRIVATE ${GRPC_INCLUDE_DIR})
+  kelpie_impl_proto(etcd)
+  kelpie_room(impl/etcd SOURCES etcd_store.cpp DEPENDS impl/rpc impl/store LINKS kelpie_impl_etcd_proto)
   kelpie_room(impl/server
     SOURCES posix.cpp event_log.cpp data_directory.cpp record_files.cpp store_service.cpp peer_links.cpp node_loop.cpp
             client.cpp cluster_client.cpp node_startup.cpp node_server.cpp node_verb.cpp client_verbs.cpp
-            project_verb.cpp tls_options.cpp
-    DEPENDS impl/rpc impl/main impl/node impl/wire impl/rocks impl/machines impl/sim trace/options trace/io trace/file)
+            project_verb.cpp tls_options.cpp etcd_service.cpp etcd_records.cpp
+    DEPENDS impl/etcd impl/rpc impl/main impl/node impl/wire impl/rocks impl/machines impl/sim trace/options trace/io trace/file)
   kelpie_room(impl/torture
     SOURCES proxy.cpp child_process.cpp history.cpp local_cluster.cpp workload.cpp nemesis.cpp torture_run.cpp
-            torture_verb.cpp
+            torture_verb.cpp etcd_cluster.cpp
     DEPENDS impl/server impl/main impl/sim trace/options trace/file)
   add_executable(kelpie-node torture/kelpie_node_main.cpp)
   target_link_libraries(kelpie-node PRIVATE kelpie_impl_torture kelpie_warnings)

@@ -52,6 +52,11 @@ class Replay final : private WorldView {
 
   static std::string Apply(const wire::RecordStart&) { return ""; }
 
+  [[nodiscard]] std::string Apply(const wire::Seen& seen) const {
+    if (seen.commit_version <= commit_version_) return "";
+    return "the records lack commit " + std::to_string(seen.commit_version) + ", which is in etcd; name it with --etcd";
+  }
+
   std::string Apply(const wire::Clocks& clocks) {
     if (clocks.readings_us.size() != cluster_.members.size()) return "a record does not have a clock for each member";
     for (std::size_t i = 0; i < cluster_.members.size(); ++i) clocks_us_[cluster_.members[i]] = clocks.readings_us[i];
@@ -75,8 +80,11 @@ class Replay final : private WorldView {
     return "";
   }
 
+  std::string Apply(const machines::MembershipFact& fact) { return ApplyFact(fact); }
+  std::string Apply(const machines::MigrationFact& fact) { return ApplyFact(fact); }
+
   template <typename Fact>
-  std::string Apply(const Fact& fact) {
+  std::string ApplyFact(const Fact& fact) {
     if (process_.first.empty()) return "the file of the store has a record of a node";
     const bool is_request = fact.kind == decltype(fact.kind)::kRequest;
     if (is_request && announced_.erase(fact.operation) == 0) {
@@ -116,7 +124,7 @@ class Replay final : private WorldView {
     emitter_.BeforeDecision(transaction);
     for (const store::Write& write : transaction.writes) {
       const auto version = commit.versions.find(write.key);
-      if (version == commit.versions.end()) return name + " has no version of " + write.key;
+      if (version == commit.versions.end()) return name + " lacks the version of a row that it wrote";
       rows_[write.key] = {version->second, write.value, commit.operation};
     }
     commit_version_ = commit.commit_version;
@@ -143,9 +151,9 @@ class Replay final : private WorldView {
 tl::expected<Projector, std::string> Projector::Open(std::vector<RecordFile> files) {
   Projector projector;
   for (RecordFile& file : files) {
-    const std::string name = file.name;
+    const std::string place = file.name + ": ";
     if (const std::string problem = projector.Add(std::move(file)); !problem.empty()) {
-      return tl::make_unexpected(name + ": " + problem);
+      return tl::make_unexpected(place + problem);
     }
   }
   if (projector.sources_.empty()) return tl::make_unexpected("there are no records");

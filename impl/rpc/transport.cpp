@@ -1,10 +1,7 @@
 #include "impl/rpc/transport.h"
 
-#include <grpc/support/log.h>
-#include <grpcpp/create_channel.h>
 #include <grpcpp/generic/async_generic_service.h>
 #include <grpcpp/generic/generic_stub.h>
-#include <grpcpp/security/credentials.h>
 #include <grpcpp/security/server_credentials.h>
 #include <grpcpp/server.h>
 #include <grpcpp/server_builder.h>
@@ -14,37 +11,16 @@
 #include <map>
 #include <mutex>
 #include <optional>
-#include <string_view>
 #include <thread>
 #include <utility>
 
 #include "impl/rpc/address.h"
+#include "impl/rpc/channel.h"
 
 namespace kelpie::rpc {
 namespace {
 
 constexpr const char* kMethod = "/kelpie.wire.Node/Exchange";
-
-constexpr int kKeepaliveMs = 15'000;  // a connection breaks when a ping after so long is unanswered for so long
-
-struct HandshakeListener {
-  std::mutex mutex;
-  std::function<void(const std::string&)> handler;
-};
-
-// It is never destroyed, because gRPC's threads may log while the process exits.
-HandshakeListener& TheHandshakeListener() {
-  static auto* const listener = new HandshakeListener();
-  return *listener;
-}
-
-// gRPC reports a failed handshake only in its log. The callers report all other failures in their own words.
-void FilterLog(gpr_log_func_args* line) {
-  if (!std::string_view(line->message).starts_with("Handshake failed")) return;
-  HandshakeListener& listener = TheHandshakeListener();
-  const std::lock_guard lock(listener.mutex);
-  if (listener.handler) listener.handler(line->message);
-}
 
 std::shared_ptr<grpc::ServerCredentials> ServerCredentialsOf(const std::optional<Tls>& tls) {
   if (!tls) return grpc::InsecureServerCredentials();
@@ -52,20 +28,6 @@ std::shared_ptr<grpc::ServerCredentials> ServerCredentialsOf(const std::optional
   options.pem_root_certs = tls->authority;
   options.pem_key_cert_pairs.push_back({tls->key, tls->certificate});
   return grpc::SslServerCredentials(options);
-}
-
-std::shared_ptr<grpc::Channel> ChannelTo(const std::string& address, const std::optional<Tls>& tls) {
-  grpc::ChannelArguments arguments;
-  arguments.SetInt(GRPC_ARG_ENABLE_RETRIES, 0);  // the protocols assume that no request reaches the store twice
-  arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, 0);
-  arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);  // a new connection does not wait for an old back-off
-  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, kKeepaliveMs);
-  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kKeepaliveMs);
-  arguments.SetMaxReceiveMessageSize(static_cast<int>(kMessageBytesMax));
-  return grpc::CreateCustomChannel(
-      (address.starts_with('[') ? "ipv6:" : "ipv4:") + address,
-      tls ? grpc::SslCredentials({tls->authority, tls->key, tls->certificate}) : grpc::InsecureChannelCredentials(),
-      arguments);
 }
 
 }  // namespace
@@ -210,11 +172,7 @@ class OutboundStream final : public Stream {
 class Transport::Impl {
  public:
   Impl(TransportHandlers handlers, std::optional<Tls> tls) : handlers_(std::move(handlers)), tls_(std::move(tls)) {
-    static std::once_flag is_filtered;
-    std::call_once(is_filtered, [] {
-      gpr_set_log_function(FilterLog);
-      gpr_set_log_verbosity(GPR_LOG_SEVERITY_INFO);
-    });
+    FilterGrpcLog();
     queue_ = builder_.AddCompletionQueue();
     thread_ = std::thread([this] { Poll(); });
   }
@@ -259,7 +217,8 @@ class Transport::Impl {
     const std::lock_guard lock(mutex_);
     if (is_ending_) return tl::make_unexpected("the process is shutting down");
     const std::uint64_t id = ++last_id_;
-    return streams_.emplace(id, std::make_unique<OutboundStream>(id, ChannelTo(address, tls_), *queue_))
+    return streams_
+        .emplace(id, std::make_unique<OutboundStream>(id, ChannelTo(address, tls_, kMessageBytesMax), *queue_))
         .first->second->connection();
   }
 
@@ -327,12 +286,6 @@ class Transport::Impl {
   bool is_ending_ = false;
   std::thread thread_;
 };
-
-void OnHandshakeFailure(std::function<void(const std::string&)> handler) {
-  HandshakeListener& listener = TheHandshakeListener();
-  const std::lock_guard lock(listener.mutex);
-  listener.handler = std::move(handler);
-}
 
 Transport::Transport(TransportHandlers handlers, std::optional<Tls> tls)
     : impl_(std::make_unique<Impl>(std::move(handlers), std::move(tls))) {}

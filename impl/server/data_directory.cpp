@@ -4,6 +4,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include <array>
 #include <cerrno>
 #include <filesystem>
 #include <sstream>
@@ -17,21 +18,15 @@ namespace {
 constexpr const char* kIdentityFile = "identity";
 constexpr const char* kNextIdentityFile = "identity.new";
 constexpr const char* kDirectoryFormat = "kelpie.node/1";
+constexpr std::array<const char*, 3> kStoreNames = {"embedded", "remote", "etcd"};
 
 std::string IdentityText(const Identity& identity) {
   std::ostringstream text;
   text << "format " << kDirectoryFormat << "\nnode " << identity.node << "\ncluster " << identity.cluster.id
        << "\nmembers " << JoinNames(identity.cluster.members) << "\nactors " << JoinNames(identity.cluster.actors)
-       << "\nstore " << (identity.has_store ? "embedded" : "remote") << "\nfirst-process " << identity.first_process
-       << "\nprocess " << identity.process << "\n";
+       << "\nstore " << kStoreNames.at(static_cast<std::size_t>(identity.store)) << "\nfirst-process "
+       << identity.first_process << "\nprocess " << identity.process << "\n";
   return text.str();
-}
-
-std::vector<std::string> SplitNames(const std::string& list) {
-  std::vector<std::string> names;
-  std::istringstream text(list);
-  for (std::string name; std::getline(text, name, ',');) names.push_back(name);
-  return names;
 }
 
 tl::expected<Identity, std::string> ParseIdentity(const std::string& bytes) {
@@ -51,7 +46,9 @@ tl::expected<Identity, std::string> ParseIdentity(const std::string& bytes) {
       store >> label >> identity.first_process >> label >> identity.process;
   identity.cluster.members = SplitNames(members);
   identity.cluster.actors = SplitNames(actors);
-  identity.has_store = store == "embedded";
+  for (const StoreKind kind : {StoreKind::kRemote, StoreKind::kEtcd}) {
+    if (store == kStoreNames.at(static_cast<std::size_t>(kind))) identity.store = kind;
+  }
   if (IdentityText(identity) != bytes || !wire::CheckCluster(identity.cluster).empty()) {
     return tl::make_unexpected("is damaged; restore it from a copy");
   }
@@ -64,6 +61,13 @@ std::string JoinNames(const std::vector<std::string>& names) {
   std::string list;
   for (const std::string& name : names) list += (list.empty() ? "" : ",") + name;
   return list;
+}
+
+std::vector<std::string> SplitNames(const std::string& list) {
+  std::vector<std::string> names;
+  std::istringstream text(list);
+  for (std::string name; std::getline(text, name, ',');) names.push_back(name);
+  return names;
 }
 
 tl::expected<DataDirectory, std::string> DataDirectory::Open(const std::string& path) {

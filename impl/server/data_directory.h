@@ -24,10 +24,16 @@
 
 namespace kelpie::server {
 
+enum class StoreKind : std::uint8_t {
+  kEmbedded,  // this node has it
+  kRemote,    // another node has it
+  kEtcd,
+};
+
 struct Identity {
   std::string node;
   wire::Cluster cluster;
-  bool has_store = false;
+  StoreKind store = StoreKind::kEmbedded;
   // The processes of this directory have had the numbers first_process to process. A number is part of every operation
   // id, so it must never be used twice.
   std::uint64_t first_process = 1;
@@ -35,6 +41,7 @@ struct Identity {
 };
 
 [[nodiscard]] std::string JoinNames(const std::vector<std::string>& names);
+[[nodiscard]] std::vector<std::string> SplitNames(const std::string& list);
 
 class DataDirectory {
  public:

@@ -19,9 +19,7 @@ NodeLoop::NodeLoop(const node::OwnershipOptions& options, std::optional<RecordWr
       send_(std::move(send)),
       log_(log),
       random_(RandomBits()),
-      recorder_([this](wire::RecordBody record) {
-        if (records_) records_->Append(now_ns_, std::move(record));
-      }),
+      recorder_([this](wire::RecordBody record) { Record(std::move(record)); }),
       node_(options, *this, recorder_, MakeHooks()) {}
 
 node::OwnershipNode::Hooks NodeLoop::MakeHooks() {
@@ -34,6 +32,10 @@ node::OwnershipNode::Hooks NodeLoop::MakeHooks() {
   hooks.keeper_stepped = [](const machines::MembershipOutputs&) {};
   hooks.actors_stepped = [](const machines::MigrationOutputs&) {};
   return hooks;
+}
+
+void NodeLoop::Record(wire::RecordBody record) {
+  if (records_) records_->Append(now_ns_, std::move(record));
 }
 
 void NodeLoop::Call(const std::string& actor, std::function<void(wire::CallReply)> reply) {

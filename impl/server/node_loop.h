@@ -43,6 +43,8 @@ class NodeLoop final : private env::Env {
   [[nodiscard]] node::OwnershipNode& node() { return node_; }
   // `reply` is never called if the node does not learn the outcome.
   void Call(const std::string& actor, std::function<void(wire::CallReply)> reply);
+  // Adds a record to the present step, if the node records.
+  void Record(wire::RecordBody record);
   void Fail(const std::string& problem) { problem_ = problem; }
 
  private:

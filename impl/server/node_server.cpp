@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "impl/rpc/transport.h"
+#include "impl/server/etcd_service.h"
 #include "impl/server/node_loop.h"
 #include "impl/server/peer_links.h"
 #include "impl/wire/schema.h"
@@ -22,7 +23,7 @@ node::OwnershipOptions MachineOptions(const NodeConfig& config, const Identity& 
   member.address = address;
   member.is_host = true;
   member.cluster = identity.cluster.id;
-  member.is_founder = identity.has_store;
+  member.is_founder = identity.store != StoreKind::kRemote;
   member.is_wanted = true;
   member.bug = config.bug;
   const machines::MigrationOptions actors{.node = identity.node,
@@ -61,17 +62,12 @@ class NodeServer {
     if (!startup) return startup.error();
     directory_.emplace(std::move(startup->directory));
     identity_ = startup->identity;
-    store_ = std::move(startup->store);
     links_ = std::make_unique<PeerLinks>(identity_.cluster.id, transport_, log_);
     loop_ = std::make_unique<NodeLoop>(
         MachineOptions(config_, identity_, config_.advertise.empty() ? *address : config_.advertise),
         std::move(startup->records), [this](const std::string& to, wire::Body body) { Route(to, std::move(body)); },
         log_);
-    if (store_) {
-      store_->Start(std::move(startup->store_records), [this](const std::string& problem) {
-        loop_->PostAlways([this, problem] { loop_->Fail(problem); });
-      });
-    }
+    StartStore(*startup);
     is_ready_ = true;
     log_.Write(
         "started",
@@ -80,6 +76,20 @@ class NodeServer {
   }
 
  private:
+  void StartStore(NodeStartup& startup) {
+    const auto on_failure = [this](const std::string& problem) {
+      loop_->PostAlways([this, problem] { loop_->Fail(problem); });
+    };
+    if (startup.store) {
+      startup.store->Start(std::move(startup.store_records), on_failure);
+      store_ = std::move(startup.store);
+    } else if (startup.etcd) {
+      auto service = std::make_unique<EtcdService>(std::move(startup.etcd), EtcdTimeoutMs(config_), log_, on_failure);
+      etcd_ = service.get();
+      store_ = std::move(service);
+    }
+  }
+
   // Of the node's own messages, on the loop's thread.
   void Route(const std::string& to, wire::Body body) {
     if (to != env::kStoreEndpoint) return links_->Send(to, std::move(body));
@@ -88,8 +98,14 @@ class NodeServer {
   }
 
   void Deliver(wire::Body body, std::size_t size_bytes) {
-    loop_->Post([this, message = wire::MessageOf(std::move(body))] { loop_->node().OnMessage("", message); },
-                size_bytes);
+    // It is read here, and not by the loop, so that it is certain to precede the time of the step.
+    const std::uint64_t seen = etcd_ == nullptr ? 0 : etcd_->seen_version();
+    loop_->Post(
+        [this, seen, message = wire::MessageOf(std::move(body))] {
+          if (seen > recorded_version_) loop_->Record(wire::Seen{recorded_version_ = seen});
+          loop_->node().OnMessage("", message);
+        },
+        size_bytes);
   }
 
   // On the loop's thread.
@@ -161,6 +177,7 @@ class NodeServer {
   }
 
   std::string Serve(const Origin& origin, const store::Transaction& transaction) {
+    if (etcd_ != nullptr) return "the cluster is on etcd, and each node commits there itself";
     const std::string problem = wire::CheckTransaction(transaction);
     return problem.empty() ? ServeByStore(origin, transaction) : problem;
   }
@@ -174,7 +191,7 @@ class NodeServer {
   }
 
   std::string Serve(const Origin& origin, const wire::DescribeRequest&) {
-    Reply(origin, wire::Description{identity_.cluster, identity_.node, config_.join});
+    Reply(origin, wire::Description{identity_.cluster, identity_.node, config_.join, etcd_ != nullptr});
     return "";
   }
 
@@ -212,9 +229,11 @@ class NodeServer {
   Identity identity_;
   std::unique_ptr<NodeLoop> loop_;
   std::unique_ptr<PeerLinks> links_;
-  std::unique_ptr<StoreService> store_;
-  std::atomic<bool> is_ready_ = false;  // the members above are set
-  rpc::Transport transport_;            // last, because its handlers use the others
+  std::unique_ptr<StoreBackend> store_;  // null: another node has the store
+  const EtcdService* etcd_ = nullptr;    // store_, if that is etcd
+  std::uint64_t recorded_version_ = 0;   // of the last wire::Seen; the loop's
+  std::atomic<bool> is_ready_ = false;   // the members above are set
+  rpc::Transport transport_;             // last, because its handlers use the others
 };
 
 }  // namespace

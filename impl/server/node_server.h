@@ -1,4 +1,4 @@
-// One real node: joins the transport, the node's loop and the embedded store.
+// One real node: joins the transport, the node's loop and the store.
 //
 //   const std::string problem = RunNodeServer(config, [] { return has_signal; }, log);
 //

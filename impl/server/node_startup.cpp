@@ -8,6 +8,7 @@
 #include "impl/machines/lease/lease_rows.h"
 #include "impl/machines/lease/lease_rules.h"
 #include "impl/server/client.h"
+#include "impl/server/etcd_records.h"
 #include "impl/wire/schema.h"
 
 namespace kelpie::server {
@@ -25,15 +26,24 @@ wire::Cluster NewCluster(const NodeConfig& config) {
   return cluster;
 }
 
+StoreKind StoreKindOf(const NodeConfig& config) {
+  if (!config.etcd.empty()) return StoreKind::kEtcd;
+  return config.join.empty() ? StoreKind::kEmbedded : StoreKind::kRemote;
+}
+
 // What is wrong with running these options on an existing directory.
 std::string CheckDirectory(const NodeConfig& config, const Identity& identity) {
   if (!config.name.empty() && config.name != identity.node) {
     return config.data + " belongs to the node " + identity.node + ", not to " + config.name +
            "; name another directory with --data";
   }
-  if (identity.has_store == config.join.empty()) return "";
-  return identity.has_store ? config.data + " holds its cluster's store; start this node without --join"
-                            : config.data + " belongs to a node that joined a cluster; start it with --join";
+  if (identity.store == StoreKindOf(config)) return "";
+  switch (identity.store) {
+    case StoreKind::kEmbedded: return config.data + " holds its cluster's store; start it without --join and --etcd";
+    case StoreKind::kRemote: return config.data + " belongs to a node that joined another; start it with --join";
+    case StoreKind::kEtcd: break;
+  }
+  return config.data + " belongs to a cluster on etcd; start it with --etcd";
 }
 
 std::string CheckMembership(const NodeConfig& config, const Identity& identity) {
@@ -49,25 +59,34 @@ std::string CheckMembership(const NodeConfig& config, const Identity& identity) 
          "; the first node names them with --members";
 }
 
-// Asks the store's node until it answers. An empty error: the process shall stop.
+// Asks the store's node, or etcd, until it answers. An empty error: the process shall stop.
 class ClusterProbe {
  public:
-  ClusterProbe(const NodeConfig& config, const std::function<bool()>& should_stop, EventLog& log)
-      : config_(config), should_stop_(should_stop), log_(log), client_(config.tls) {}
+  // `etcd` is null if the store is a node's.
+  ClusterProbe(const NodeConfig& config, etcd::EtcdStore* etcd, const std::function<bool()>& should_stop, EventLog& log)
+      : config_(config), etcd_(etcd), should_stop_(should_stop), log_(log), client_(config.tls) {}
 
-  tl::expected<wire::Cluster, std::string> FindCluster() {
+  // An etcd that holds no cluster gets `founded`, if there is one.
+  tl::expected<wire::Cluster, std::string> FindCluster(const tl::expected<wire::Cluster, std::string>& founded) {
+    if (etcd_ != nullptr) {
+      const auto initial = founded ? std::optional(DescriptorOf(*founded)) : std::nullopt;
+      const auto found = Retry([&] { return etcd_->Attach(initial).map_error(Unavailable); });
+      if (!found) return tl::make_unexpected(found.error());
+      const std::optional<std::string>& descriptor = *found;
+      return descriptor ? ParseDescriptor(*descriptor) : founded;
+    }
     const auto description = Retry([this] { return client_.Connect(config_.join, kProbeTimeoutMs); });
     if (!description) return tl::make_unexpected(description.error());
-    if (description->store_address.empty()) return description->cluster;
-    return tl::make_unexpected("the node at " + config_.join + " does not have the store; use --join " +
-                               description->store_address);
+    if (description->store_address.empty() && !description->uses_etcd) return description->cluster;
+    return tl::make_unexpected("the node at " + config_.join + " does not have the store; use " +
+                               (description->uses_etcd ? "--etcd" : "--join " + description->store_address));
   }
 
   // The directory's lock says nothing about a process with the same name and another directory. If such a process
   // wrote the session last, this waits until the session has expired, and fails if it is renewed.
   tl::expected<void, std::string> AwaitExpiry(const Identity& identity) {
     const store::Key key = machines::SessionKey(identity.node);
-    const auto read = [&] { return Retry([&] { return client_.Read(config_.join, {key}, kProbeTimeoutMs); }); };
+    const auto read = [&] { return Retry([&] { return Read(key); }); };
     const auto first = read();
     if (!first) return tl::make_unexpected(first.error());
     const store::Row& row = first->at(key);
@@ -83,13 +102,26 @@ class ClusterProbe {
       if (!again) return tl::make_unexpected(again.error());
       if (again->at(key).version != row.version) {
         return tl::make_unexpected("a node named " + identity.node +
-                                   " is running with another data directory; stop it, " + "or choose another --name");
+                                   " is running with another data directory; stop it, or choose another --name");
       }
     }
     return {};
   }
 
  private:
+  static RequestError Unavailable(const std::string& message) { return {RequestError::kNotSent, message}; }
+
+  RequestResult<store::Rows> Read(const store::Key& key) {
+    if (etcd_ == nullptr) return client_.Read(config_.join, {key}, kProbeTimeoutMs);
+    const store::ReadRequest request{{}, {key}};
+    const store::ReadReply reply = etcd_->Read(request);
+    const std::string problem =
+        etcd_->is_detached() ? "it no longer holds the cluster" : wire::CheckReply(request, reply);
+    if (!problem.empty()) return tl::make_unexpected(RequestError{RequestError::kRejected, "etcd: " + problem});
+    if (reply.outcome != store::Outcome::kOk) return tl::make_unexpected(Unavailable(etcd_->last_error()));
+    return reply.rows;
+  }
+
   template <typename Request>
   auto Retry(const Request& request) -> tl::expected<typename decltype(request())::value_type, std::string> {
     for (bool is_first = true; !should_stop_(); is_first = false) {
@@ -103,26 +135,38 @@ class ClusterProbe {
   }
 
   const NodeConfig& config_;
+  etcd::EtcdStore* etcd_;
   const std::function<bool()>& should_stop_;
   EventLog& log_;
   Client client_;
 };
 
+// The cluster that this node founds in an empty etcd, or why it founds none.
+tl::expected<wire::Cluster, std::string> ClusterToFound(const NodeConfig& config,
+                                                        const std::optional<Identity>& stored) {
+  if (stored)
+    return tl::make_unexpected(config.data + " belongs to the cluster " + stored->cluster.id + ", and etcd holds none");
+  const Identity founder{.node = config.name, .cluster = NewCluster(config)};
+  if (std::string problem = CheckMembership(config, founder); !problem.empty()) return tl::make_unexpected(problem);
+  return founder.cluster;
+}
+
 tl::expected<Identity, std::string> FindIdentity(const NodeConfig& config, const std::optional<Identity>& stored,
-                                                 const std::function<bool()>& should_stop, EventLog& log) {
+                                                 etcd::EtcdStore* etcd, const std::function<bool()>& should_stop,
+                                                 EventLog& log) {
   if (std::string problem = stored ? CheckDirectory(config, *stored) : ""; !problem.empty()) {
     return tl::make_unexpected(problem);
   }
-  Identity identity = stored.value_or(Identity{.node = config.name, .has_store = config.join.empty()});
-  if (identity.has_store) {
+  Identity identity = stored.value_or(Identity{.node = config.name, .store = StoreKindOf(config)});
+  if (identity.store == StoreKind::kEmbedded) {
     if (!stored) identity.cluster = NewCluster(config);
     if (identity.node.empty()) identity.node = identity.cluster.members.front();
     if (std::string problem = CheckMembership(config, identity); !problem.empty()) return tl::make_unexpected(problem);
     return identity;
   }
   if (identity.node.empty()) return tl::make_unexpected("a new node that joins a cluster needs --name");
-  ClusterProbe probe(config, should_stop, log);
-  const auto cluster = probe.FindCluster();
+  ClusterProbe probe(config, etcd, should_stop, log);
+  const auto cluster = probe.FindCluster(ClusterToFound(config, stored));
   if (!cluster) return tl::make_unexpected(cluster.error());
   if (!stored) {
     identity.cluster = *cluster;
@@ -130,8 +174,8 @@ tl::expected<Identity, std::string> FindIdentity(const NodeConfig& config, const
     identity.process = RandomBits() >> 16U;
     identity.first_process = identity.process + 1;
   } else if (identity.cluster != *cluster) {
-    return tl::make_unexpected(config.data + " belongs to the cluster " + identity.cluster.id + ", and the node at " +
-                               config.join + " to " + cluster->id);
+    return tl::make_unexpected(config.data + " belongs to the cluster " + identity.cluster.id + ", and the store to " +
+                               cluster->id);
   }
   if (std::string problem = CheckMembership(config, identity); !problem.empty()) return tl::make_unexpected(problem);
   return probe.AwaitExpiry(identity).map([&identity] { return identity; });
@@ -177,21 +221,28 @@ std::string CreateRecords(const NodeConfig& config, wire::RecordStart start, Nod
 
 }  // namespace
 
+std::int64_t EtcdTimeoutMs(const NodeConfig& config) { return std::min(config.ttl_ms / 2, kProbeTimeoutMs); }
+
 tl::expected<NodeStartup, std::string> PrepareNode(const NodeConfig& config, const std::function<bool()>& should_stop,
                                                    EventLog& log) {
   const auto clock = config.record.empty() ? std::string() : ClockName();
   if (!clock) return tl::make_unexpected(clock.error());
   auto directory = DataDirectory::Open(config.data);
   if (!directory) return tl::make_unexpected(directory.error());
-  const auto identity = FindIdentity(config, directory->identity(), should_stop, log);
+  std::unique_ptr<etcd::EtcdStore> etcd;
+  if (!config.etcd.empty()) {
+    etcd = std::make_unique<etcd::EtcdStore>(
+        etcd::EtcdOptions{.endpoints = config.etcd, .timeout_ms = EtcdTimeoutMs(config)});
+  }
+  const auto identity = FindIdentity(config, directory->identity(), etcd.get(), should_stop, log);
   if (!identity) return tl::make_unexpected(identity.error());
-  NodeStartup startup{std::move(*directory), *identity, std::nullopt, std::nullopt, nullptr};
+  NodeStartup startup{std::move(*directory), *identity, std::nullopt, std::nullopt, nullptr, std::move(etcd)};
   const wire::RecordStart start{.clock = *clock,
                                 .cluster = identity->cluster,
                                 .capacity = identity->cluster.actors.size(),
                                 .ttl_ms = config.ttl_ms,
                                 .rho_per_thousand = config.rho_per_thousand};
-  std::string problem = identity->has_store ? OpenStore(config, start, startup) : "";
+  std::string problem = identity->store == StoreKind::kEmbedded ? OpenStore(config, start, startup) : "";
   ++startup.identity.process;
   if (problem.empty()) problem = startup.directory.Save(startup.identity);
   if (problem.empty() && !config.record.empty()) problem = CreateRecords(config, start, startup);

@@ -13,6 +13,7 @@
 #include <tl/expected.hpp>
 #include <vector>
 
+#include "impl/etcd/etcd_store.h"
 #include "impl/machines/bugs.h"
 #include "impl/rpc/transport.h"
 #include "impl/server/data_directory.h"
@@ -29,7 +30,8 @@ struct NodeConfig {
   std::string name;  // empty: that of the data directory, or n1
   std::string listen = kDefaultAddress;
   std::string advertise;             // empty: where it listens
-  std::string join;                  // of the store's node; empty: this one has the store
+  std::string join;                  // of the store's node
+  std::vector<std::string> etcd;     // endpoints; with neither these nor `join`, this node has the store
   std::vector<std::string> members;  // empty: those of the cluster, or the default of a new one
   std::vector<std::string> actors;   // likewise
   std::int64_t ttl_ms = 2000;
@@ -44,10 +46,15 @@ struct NodeStartup {
   Identity identity;                    // with this process's number
   std::optional<RecordWriter> records;  // of the node
   std::optional<RecordWriter> store_records;
-  std::unique_ptr<StoreService> store;  // not started; null: another node has the store
+  std::unique_ptr<StoreService> store;    // if this node has it; not started
+  std::unique_ptr<etcd::EtcdStore> etcd;  // if the cluster is on etcd; attached
 };
 
-// A node that joins waits here until the store's node answers. An empty error: `should_stop` became true meanwhile.
+// How long one request to etcd may take.
+[[nodiscard]] std::int64_t EtcdTimeoutMs(const NodeConfig& config);
+
+// A node without a store of its own waits here until the store answers. An empty error: `should_stop` became true
+// meanwhile.
 [[nodiscard]] tl::expected<NodeStartup, std::string> PrepareNode(const NodeConfig& config,
                                                                  const std::function<bool()>& should_stop,
                                                                  EventLog& log);

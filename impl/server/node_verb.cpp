@@ -43,14 +43,21 @@ tl::expected<machines::Bug, std::string> FindNodeBug(const std::string& name) {
   return tl::make_unexpected(name + " is a bug of " + std::string(info->spec) + ", which runs only in the simulator");
 }
 
+std::string CheckEtcdEndpoint(const std::string& text) {
+  const auto address = rpc::ParseAddress(text, true);
+  if (!address) return address.error();
+  return rpc::ParseAddress(text, false) ? "" : "etcd is reached without TLS, so it must have a loopback address";
+}
+
 int RunNode(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
   NodeConfig config;
   std::string bug;
   TlsOptions tls_options;
   const auto check_name = [](const std::string& name) { return wire::CheckName(name); };
-  trace::options::Command command("kelpie node",
-                                  "Runs one node of the reference system until SIGINT or SIGTERM. Without --join it "
-                                  "holds the cluster's store. It logs JSON lines to standard error.");
+  trace::options::Command command(
+      "kelpie node",
+      "Runs one node of the reference system until SIGINT or SIGTERM. Without --join and --etcd it "
+      "holds the cluster's store. It logs JSON lines to standard error.");
   command.Add("--data", config.data, "the node's data directory").ValueName("DIR").ShowDefault();
   command.Add("--name", config.name, "the node's name (default: that in the data directory, or the first member)")
       .ValueName("NAME")
@@ -62,6 +69,11 @@ int RunNode(int argc, const char* const* argv, std::ostream& out, std::ostream& 
       .ValueName("ADDRESS");
   command.Add("--join", config.join, "join the cluster whose store is at the node with this address")
       .ValueName("ADDRESS");
+  command.Add("--etcd", config.etcd, "join or found the cluster whose store is the etcd at these addresses")
+      .ValueName("LIST")
+      .CommaSeparated()
+      .Excludes("--join")
+      .Check(CheckEtcdEndpoint);
   command.Add("--members", config.members, "the nodes that may join a new cluster (default: n1,n2,n3)")
       .ValueName("LIST")
       .CommaSeparated()

@@ -3,6 +3,7 @@
 
 #include "impl/main/exit_codes.h"
 #include "impl/main/run_directory.h"
+#include "impl/server/etcd_records.h"
 #include "impl/server/record_files.h"
 #include "impl/server/verbs.h"
 #include "trace/options/command.h"
@@ -17,7 +18,14 @@ std::string ProjectionJson(std::uint64_t events) {
 }  // namespace
 
 tl::expected<std::uint64_t, std::string> ProjectRecords(const ProjectOptions& options) {
-  const auto projector = ReadRecordFiles(options.records).and_then(node::Projector::Open);
+  auto files = ReadRecordFiles(options.records);
+  if (!files) return tl::make_unexpected(files.error());
+  if (!options.etcd.empty()) {
+    auto commits = ReadEtcdCommits(*files, options.etcd);
+    if (!commits) return tl::make_unexpected(commits.error());
+    files->push_back(std::move(*commits));
+  }
+  const auto projector = node::Projector::Open(std::move(*files));
   if (!projector) return tl::make_unexpected(projector.error());
   cluster::RunDirectory directory({.path = options.out, .json_lines = options.is_json_lines, .force = options.force},
                                   projector->header());
@@ -42,6 +50,11 @@ int RunProject(int argc, const char* const* argv, std::ostream& out, std::ostrea
   command.Add("records", options.records, "the folder that kelpie node --record wrote").Required();
   command.Add("--out", options.out, "the folder of the trace").ValueName("DIR").Required();
   command.Add("--format", format, "the format of the trace files").OneOf({"jsonl", "ktrace"}).ShowDefault();
+  command.Add("--etcd", options.etcd, "the addresses of the nodes' etcd, whose history has the commits")
+      .ValueName("LIST")
+      .CommaSeparated()
+      .SingleValue()
+      .Check(CheckEtcdEndpoint);
   command.AddFlag("--force", options.force, "replace an earlier trace");
   command.AddFlag("--json", json, "print the result as one JSON object");
   if (const auto exit = command.Parse(argc, argv, out, err)) return *exit;

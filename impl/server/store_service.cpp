@@ -27,7 +27,7 @@ tl::expected<std::unique_ptr<StoreService>, std::string> StoreService::Open(cons
 
 StoreService::~StoreService() { Stop(); }
 
-void StoreService::Start(std::optional<RecordWriter> records, std::function<void(const std::string&)> on_failure) {
+void StoreService::Start(std::optional<RecordWriter> records, StoreFailureHandler on_failure) {
   records_ = std::move(records);
   thread_ = std::thread([this, on_failure = std::move(on_failure)] {
     // What the previous process committed and did not record was shown to nobody, so it counts as committed now.

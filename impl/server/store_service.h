@@ -21,6 +21,7 @@
 
 #include "impl/rocks/rocks_store.h"
 #include "impl/server/record_files.h"
+#include "impl/server/store_backend.h"
 #include "impl/server/work_queue.h"
 
 namespace kelpie::server {
@@ -31,24 +32,19 @@ struct StoreServiceOptions {
   std::optional<std::uint64_t> last_recorded_commit;  // none: nothing is recorded
 };
 
-struct StoreRequest {
-  wire::Body body;                              // a transaction or a read
-  std::function<void(wire::Body reply)> reply;  // called by the service's thread
-};
-
-class StoreService {
+class StoreService final : public StoreBackend {
  public:
   [[nodiscard]] static tl::expected<std::unique_ptr<StoreService>, std::string> Open(
       const StoreServiceOptions& options);
-  ~StoreService();
+  ~StoreService() override;
 
   // `on_failure` is called by the service's thread, at most once; the service then answers nothing more.
   // Requires: `records` is present if and only if last_recorded_commit was.
-  void Start(std::optional<RecordWriter> records, std::function<void(const std::string& problem)> on_failure);
-  // From any thread. The request is lost if too many wait.
-  void Submit(StoreRequest request, std::size_t size_bytes) { (void)requests_.Push(std::move(request), size_bytes); }
-  // Returns once no callback runs or will run.
-  void Stop();
+  void Start(std::optional<RecordWriter> records, StoreFailureHandler on_failure);
+  void Submit(StoreRequest request, std::size_t size_bytes) override {
+    (void)requests_.Push(std::move(request), size_bytes);
+  }
+  void Stop() override;
 
  private:
   StoreService() = default;

@@ -1,9 +1,11 @@
 // The verbs that run and use real nodes (docs/node.md). Each takes its own name as argv[0], and returns its exit code.
 #pragma once
 
+#include <cstdint>
 #include <iosfwd>
 #include <string>
 #include <tl/expected.hpp>
+#include <vector>
 
 #include "impl/machines/bugs.h"
 
@@ -22,11 +24,15 @@ int RunProject(int argc, const char* const* argv, std::ostream& out, std::ostrea
 // A bug of the state machines that a real node runs.
 [[nodiscard]] tl::expected<machines::Bug, std::string> FindNodeBug(const std::string& name);
 
+// What is wrong with a value of --etcd, or an empty string.
+[[nodiscard]] std::string CheckEtcdEndpoint(const std::string& text);
+
 struct ProjectOptions {
   std::string records;
   std::string out;
   bool is_json_lines = true;
   bool force = false;
+  std::vector<std::string> etcd;  // endpoints, if the commits are in its history
 };
 // Returns the number of events.
 [[nodiscard]] tl::expected<std::uint64_t, std::string> ProjectRecords(const ProjectOptions& options);

@@ -31,8 +31,10 @@ ChildProcess::ChildProcess(const std::vector<std::string>& command, const std::s
   if (pid_ < 0) throw std::system_error(errno, std::generic_category(), "cannot start " + command.front());
   if (pid_ > 0) return;
   // Other threads may have held locks at the fork, so only system calls follow.
-  if (prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && getppid() == parent && dup2(output.number(), STDOUT_FILENO) >= 0 &&
-      dup2(output.number(), STDERR_FILENO) >= 0) {
+  // The child gets its own process group: the kernel sends SIGHUP to a group that is orphaned while a member is
+  // stopped.
+  if (setpgid(0, 0) == 0 && prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && getppid() == parent &&
+      dup2(output.number(), STDOUT_FILENO) >= 0 && dup2(output.number(), STDERR_FILENO) >= 0) {
     execv(arguments.front(), arguments.data());
   }
   _exit(kExitCannotExecute);

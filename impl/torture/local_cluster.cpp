@@ -11,6 +11,7 @@ namespace kelpie::torture {
 namespace {
 
 constexpr std::int64_t kAwaitPollMs = 10;
+constexpr std::size_t kEtcdMembers = 3;
 
 // 0: the log does not name it yet.
 std::uint16_t PortInLog(const std::string& path) {
@@ -28,9 +29,15 @@ std::uint16_t PortInLog(const std::string& path) {
 
 LocalCluster::LocalCluster(LocalClusterOptions options) : options_(std::move(options)) {
   std::filesystem::create_directories(options_.folder + "/logs");
+  if (options_.uses_etcd) etcd_ = std::make_unique<EtcdCluster>(options_.folder, kEtcdMembers);
   for (const std::string& name : options_.members) {
-    nodes_[name] = {.from_clients = proxy_.AddLink(), .from_peers = proxy_.AddLink(), .to_store = proxy_.AddLink()};
+    Node& node = nodes_[name] = {.from_clients = proxy_.AddLink(), .from_peers = proxy_.AddLink()};
+    for (std::size_t member = 0; member < (etcd_ ? kEtcdMembers : 1); ++member) {
+      node.to_store.push_back(proxy_.AddLink());
+      if (etcd_) proxy_.SetTarget(node.to_store.back(), etcd_->ClientPort(member), etcd_->host());
+    }
   }
+  if (etcd_) etcd_->StartAll();
 }
 
 std::string LocalCluster::ClientAddress(const std::string& node) const {
@@ -51,7 +58,9 @@ void LocalCluster::Start(const std::string& node) {
   add("--members", server::JoinNames(options_.members));
   add("--actors", server::JoinNames(options_.actors));
   add("--ttl-ms", std::to_string(options_.ttl_ms));
-  if (node != options_.members.front()) add("--join", proxy_.AddressOf(state.to_store));
+  if (etcd_ || node != options_.members.front()) {
+    for (const Proxy::Link link : state.to_store) add(etcd_ ? "--etcd" : "--join", proxy_.AddressOf(link));
+  }
   if (!options_.bug.empty()) add("--bug", options_.bug);
   state.log_path = options_.folder + "/logs/" + node + "." + std::to_string(++state.starts) + ".log";
   state.process = std::make_unique<ChildProcess>(command, state.log_path);
@@ -66,8 +75,8 @@ void LocalCluster::Start(const std::string& node) {
 void LocalCluster::SetPort(const std::string& node, std::uint16_t port) {
   proxy_.SetTarget(nodes_.at(node).from_clients, port);
   proxy_.SetTarget(nodes_.at(node).from_peers, port);
-  if (node != options_.members.front()) return;
-  for (const auto& [name, state] : nodes_) proxy_.SetTarget(state.to_store, port);
+  if (etcd_ || node != options_.members.front()) return;
+  for (const auto& [name, state] : nodes_) proxy_.SetTarget(state.to_store.front(), port);
 }
 
 bool LocalCluster::Kill(const std::string& node) {
@@ -79,11 +88,15 @@ bool LocalCluster::Kill(const std::string& node) {
 }
 
 std::uint64_t LocalCluster::SetFault(const std::string& node, LinkFault fault) {
-  return proxy_.SetFault(nodes_.at(node).to_store, fault) + proxy_.SetFault(nodes_.at(node).from_peers, fault);
+  std::uint64_t bytes = proxy_.SetFault(nodes_.at(node).from_peers, fault);
+  for (const Proxy::Link link : nodes_.at(node).to_store) bytes += proxy_.SetFault(link, fault);
+  return bytes;
 }
 
 std::uint64_t LocalCluster::ResetLinks(const std::string& node) {
-  return proxy_.Reset(nodes_.at(node).to_store) + proxy_.Reset(nodes_.at(node).from_peers);
+  std::uint64_t count = proxy_.Reset(nodes_.at(node).from_peers);
+  for (const Proxy::Link link : nodes_.at(node).to_store) count += proxy_.Reset(link);
+  return count;
 }
 
 void LocalCluster::Shutdown() {
@@ -110,6 +123,8 @@ void LocalCluster::Await(const std::string& what, const std::function<bool()>& i
     for (auto& [name, state] : nodes_) {
       if (const auto exit = state.process ? state.process->Poll() : std::nullopt) ThrowCrashed(name, *exit);
     }
+    if (const std::string log = etcd_ ? etcd_->FindCrash() : ""; !log.empty())
+      throw StalledError("etcd ended; see " + log);
     if (is_done()) return;
     if (server::NowMs() > deadline_ms) {
       throw StalledError("waited " + std::to_string(options_.wait_ms_max) + " ms (--wait-ms) for " + what);

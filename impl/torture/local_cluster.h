@@ -4,8 +4,8 @@
 //   cluster.Start("n1");  cluster.Kill("n1");
 //   cluster.Await("n2 to take over", [&] { return ...; });
 //
-// The first member has the store. The folder gets data/NODE, logs/NODE.K.log for the K-th process, and records/.
-// One thread, except for ClientAddress.
+// The store is on three members of etcd, or else at the first node. The folder gets data/NODE, logs/NODE.K.log for the
+// K-th process, and records/. One thread, except for ClientAddress.
 #pragma once
 
 #include <cstdint>
@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "impl/torture/child_process.h"
+#include "impl/torture/etcd_cluster.h"
 #include "impl/torture/proxy.h"
 
 namespace kelpie::torture {
@@ -36,6 +37,7 @@ struct LocalClusterOptions {
   std::string folder;
   std::vector<std::string> members;
   std::vector<std::string> actors;
+  bool uses_etcd = false;
   std::int64_t ttl_ms = 1000;
   std::int64_t wait_ms_max = 60'000;  // for anything that the cluster has to do
   std::string bug;                    // empty: none
@@ -49,6 +51,9 @@ class LocalCluster {
   // It stays the same when the node restarts, and no fault of a link applies to it.
   [[nodiscard]] std::string ClientAddress(const std::string& node) const;
 
+  // Null if the store is embedded.
+  [[nodiscard]] EtcdCluster* etcd() { return etcd_.get(); }
+
   // Returns once the process listens. Requires: the node has no process.
   void Start(const std::string& node);
   // Returns whether the process died of SIGKILL.
@@ -59,7 +64,7 @@ class LocalCluster {
   std::uint64_t SetFault(const std::string& node, LinkFault fault);
   std::uint64_t ResetLinks(const std::string& node);
 
-  // Sends SIGTERM to every process, and requires exit code 0.
+  // Sends SIGTERM to every node, and requires exit code 0.
   void Shutdown();
   void KillAll();
 
@@ -70,7 +75,7 @@ class LocalCluster {
   struct Node {
     Proxy::Link from_clients = 0;
     Proxy::Link from_peers = 0;
-    Proxy::Link to_store = 0;
+    std::vector<Proxy::Link> to_store;  // one for each member of etcd
     std::unique_ptr<ChildProcess> process;
     int starts = 0;
     std::string log_path;
@@ -80,6 +85,7 @@ class LocalCluster {
   [[noreturn]] void ThrowCrashed(const std::string& node, int exit) const;
 
   LocalClusterOptions options_;
+  std::unique_ptr<EtcdCluster> etcd_;
   Proxy proxy_;
   std::map<std::string, Node> nodes_;
 };

@@ -1,7 +1,6 @@
 #include "impl/torture/nemesis.h"
 
 #include <algorithm>
-#include <array>
 #include <vector>
 
 namespace kelpie::torture {
@@ -10,21 +9,21 @@ using server::ActorStatus;
 using server::NowMs;
 using server::SleepMs;
 
-std::span<const Nemesis::Fault> Nemesis::Faults() {
-  static constexpr auto kFaults = std::to_array<Fault>({{"kill", &Nemesis::KillOwner},
-                                                        {"kill_primary", &Nemesis::KillPrimary},
-                                                        {"restart", &Nemesis::RestartAtOnce},
-                                                        {"kill_store", &Nemesis::KillStore},
-                                                        {"kill_in_migration", &Nemesis::KillInMigration},
-                                                        {"pause", &Nemesis::PauseOwner},
-                                                        {"pause_primary", &Nemesis::PausePrimary},
-                                                        {"short_pause", &Nemesis::PauseBriefly},
-                                                        {"cut", &Nemesis::CutOwner},
-                                                        {"short_cut", &Nemesis::CutBriefly},
-                                                        {"delay", &Nemesis::DelayLinks},
-                                                        {"reset", &Nemesis::ResetLinks},
-                                                        {"drain", &Nemesis::DrainAndRejoin}});
-  return kFaults;
+std::vector<Nemesis::Fault> Nemesis::Faults(bool uses_etcd) {
+  std::vector<Fault> faults = {
+      {"kill", &Nemesis::KillOwner},           {"kill_primary", &Nemesis::KillPrimary},
+      {"restart", &Nemesis::RestartAtOnce},    {"kill_in_migration", &Nemesis::KillInMigration},
+      {"pause", &Nemesis::PauseOwner},         {"pause_primary", &Nemesis::PausePrimary},
+      {"short_pause", &Nemesis::PauseBriefly}, {"cut", &Nemesis::CutOwner},
+      {"short_cut", &Nemesis::CutBriefly},     {"delay", &Nemesis::DelayLinks},
+      {"reset", &Nemesis::ResetLinks},         {"drain", &Nemesis::DrainAndRejoin}};
+  if (uses_etcd) {
+    faults.push_back({"kill_etcd_leader", &Nemesis::KillEtcdLeader});
+    faults.push_back({"lose_quorum", &Nemesis::LoseQuorum});
+  } else {
+    faults.push_back({"kill_store", &Nemesis::KillStore});
+  }
+  return faults;
 }
 
 Nemesis::Nemesis(LocalCluster& cluster, const sim::Random& random)
@@ -63,6 +62,38 @@ bool Nemesis::KillStore() {
   SleepMs(DrawMs(0, 150));
   cluster_.Start(options_.members.front());
   return has_died;
+}
+
+bool Nemesis::KillEtcdLeader() {
+  EtcdCluster& etcd = *cluster_.etcd();
+  MoveActorsFor(DrawMs(5, 30));
+  const bool has_died = etcd.Kill(AwaitEtcdLeader());
+  (void)AwaitEtcdLeader();
+  MoveActorsFor(DrawMs(20, 100));
+  etcd.StartAll();
+  return has_died;
+}
+
+bool Nemesis::LoseQuorum() {
+  EtcdCluster& etcd = *cluster_.etcd();
+  MoveActorsFor(DrawMs(5, 30));
+  const std::size_t survivor = random_.Below(etcd.size());
+  bool have_died = true;
+  for (std::size_t member = 0; member < etcd.size(); ++member) {
+    if (member != survivor) have_died = etcd.Kill(member) && have_died;
+  }
+  const bool is_unavailable = !client_.Status(SoonMs());
+  etcd.StartAll();
+  return have_died && is_unavailable;
+}
+
+std::size_t Nemesis::AwaitEtcdLeader() {
+  std::optional<std::size_t> leader;
+  cluster_.Await("etcd to elect a leader", [&] {
+    leader = cluster_.etcd()->FindLeader();
+    return leader.has_value();
+  });
+  return leader.value_or(0);
 }
 
 bool Nemesis::KillInMigration() {

@@ -1,7 +1,7 @@
 // The faults of a torture run.
 //
 //   Nemesis nemesis(cluster, random);
-//   for (const Fault& fault : Nemesis::Faults()) has_evidence = (nemesis.*fault.inject)();
+//   for (const Fault& fault : Nemesis::Faults(false)) has_evidence = (nemesis.*fault.inject)();
 //
 // Each function injects one fault into a healthy cluster, heals it, and returns whether it left evidence: a signal that
 // the kernel confirmed, bytes that the proxy held, or rows of the store that changed. It throws what
@@ -12,6 +12,7 @@
 #include <functional>
 #include <span>
 #include <string>
+#include <vector>
 
 #include "impl/server/cluster_client.h"
 #include "impl/sim/random.h"
@@ -25,7 +26,7 @@ class Nemesis {
     const char* name;
     bool (Nemesis::*inject)();
   };
-  [[nodiscard]] static std::span<const Fault> Faults();
+  [[nodiscard]] static std::vector<Fault> Faults(bool uses_etcd);
 
   // Requires: the cluster has two members or more, and outlives the nemesis.
   Nemesis(LocalCluster& cluster, const sim::Random& random);
@@ -42,6 +43,8 @@ class Nemesis {
   bool KillPrimary();
   bool RestartAtOnce();
   bool KillStore();
+  bool KillEtcdLeader();
+  bool LoseQuorum();
   bool KillInMigration();
   bool PauseOwner();
   bool PausePrimary();
@@ -58,12 +61,13 @@ class Nemesis {
 
   // Polls the store, and leaves the status that was accepted in status_.
   void AwaitStatus(const std::string& what, const std::function<bool()>& is_done);
-  // Each returns a node without the store, which owns an actor by then.
+  // Each returns a node other than the first, which owns an actor by then.
   [[nodiscard]] std::string PrepareVictim();
   [[nodiscard]] std::string PreparePrimary();
   [[nodiscard]] std::string GiveActorTo(std::string node);
   // Waits until other nodes have the victim's actors, and its office if it was the primary.
   void AwaitTakeover(const std::string& victim);
+  [[nodiscard]] std::size_t AwaitEtcdLeader();
   // Lets the time pass while actors are asked to move.
   void MoveActorsFor(std::int64_t ms);
   [[nodiscard]] LinkFault DrawCut();

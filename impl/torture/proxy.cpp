@@ -21,11 +21,11 @@ server::Descriptor NewSocket() {
   return server::Descriptor(socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
 }
 
-sockaddr_in LoopbackPort(std::uint16_t port) {
+sockaddr_in SocketAddress(const std::string& host, std::uint16_t port) {
   sockaddr_in address{};
   address.sin_family = AF_INET;
   address.sin_port = htons(port);
-  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  address.sin_addr.s_addr = inet_addr(host.c_str());
   return address;
 }
 
@@ -48,27 +48,33 @@ Proxy::~Proxy() {
   thread_.join();
 }
 
-Proxy::Link Proxy::AddLink() {
+Listener ListenOnFreePort(const std::string& host) {
   server::Descriptor listener = NewSocket();
-  sockaddr_in address = LoopbackPort(0);
+  sockaddr_in address = SocketAddress(host, 0);
   auto* generic = reinterpret_cast<sockaddr*>(&address);
   socklen_t size = sizeof address;
   if (bind(listener.number(), generic, size) != 0 || listen(listener.number(), SOMAXCONN) != 0 ||
       getsockname(listener.number(), generic, &size) != 0) {
-    throw std::system_error(errno, std::generic_category(), "cannot listen on 127.0.0.1");
+    throw std::system_error(errno, std::generic_category(), "cannot listen on " + host);
   }
+  return {std::move(listener), ntohs(address.sin_port)};
+}
+
+Proxy::Link Proxy::AddLink() {
+  Listener listener = ListenOnFreePort("127.0.0.1");
   const std::lock_guard lock(mutex_);
-  links_.push_back({.listener = std::move(listener), .port = ntohs(address.sin_port)});
+  links_.push_back({.listener = std::move(listener)});
   return links_.size() - 1;
 }
 
 std::string Proxy::AddressOf(Link link) const {
   const std::lock_guard lock(mutex_);
-  return "127.0.0.1:" + std::to_string(links_[link].port);
+  return "127.0.0.1:" + std::to_string(links_[link].listener.port);
 }
 
-void Proxy::SetTarget(Link link, std::uint16_t port) {
+void Proxy::SetTarget(Link link, std::uint16_t port, const std::string& host) {
   const std::lock_guard lock(mutex_);
+  links_[link].target_host = host;
   links_[link].target_port = port;
 }
 
@@ -96,7 +102,7 @@ void Proxy::Poll() {
       sockets.push_back({may_read ? side->socket.number() : -1, POLLIN, 0});
     }
   }
-  for (const LinkState& link : links_) sockets.push_back({link.listener.number(), POLLIN, 0});
+  for (const LinkState& link : links_) sockets.push_back({link.listener.socket.number(), POLLIN, 0});
   lock.unlock();
   poll(sockets.data(), sockets.size(), kProxyTickMs);
   lock.lock();
@@ -116,10 +122,11 @@ void Proxy::Poll() {
 }
 
 void Proxy::Accept(Link link) {
-  server::Descriptor client(accept4(links_[link].listener.number(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC));
+  server::Descriptor client(
+      accept4(links_[link].listener.socket.number(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC));
   if (!client.is_open() || links_[link].target_port == 0) return;
   server::Descriptor target = NewSocket();
-  const sockaddr_in address = LoopbackPort(links_[link].target_port);
+  const sockaddr_in address = SocketAddress(links_[link].target_host, links_[link].target_port);
   if (connect(target.number(), reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 &&
       errno != EINPROGRESS) {
     return;

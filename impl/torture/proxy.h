@@ -28,6 +28,13 @@ struct LinkFault {
   std::int64_t delay_ms = 0;  // in each direction
 };
 
+struct Listener {
+  server::Descriptor socket;
+  std::uint16_t port = 0;
+};
+// Requires: the host is an IPv4 address.
+[[nodiscard]] Listener ListenOnFreePort(const std::string& host);
+
 class Proxy {
  public:
   using Link = std::size_t;
@@ -38,7 +45,7 @@ class Proxy {
   [[nodiscard]] Link AddLink();
   [[nodiscard]] std::string AddressOf(Link link) const;
   // For new connections. With port 0 they are closed at once.
-  void SetTarget(Link link, std::uint16_t port);
+  void SetTarget(Link link, std::uint16_t port, const std::string& host = "127.0.0.1");
   // Returns the number of bytes that the previous fault held back or delayed.
   std::uint64_t SetFault(Link link, LinkFault fault);
   // Closes the link's connections, drops what they hold, and returns their number.
@@ -63,8 +70,8 @@ class Proxy {
     bool is_broken = false;
   };
   struct LinkState {
-    server::Descriptor listener;
-    std::uint16_t port = 0;
+    Listener listener;
+    std::string target_host;
     std::uint16_t target_port = 0;
     LinkFault fault;
     std::uint64_t affected_bytes = 0;

@@ -1,10 +1,13 @@
 #include "impl/torture/torture_run.h"
 
 #include <algorithm>
+#include <fstream>
 #include <numeric>
 #include <ostream>
 #include <utility>
 
+#include "impl/server/etcd_records.h"
+#include "impl/server/record_files.h"
 #include "impl/torture/nemesis.h"
 #include "impl/torture/workload.h"
 
@@ -46,21 +49,37 @@ void InjectFaults(const TortureOptions& options, LocalCluster& cluster, const Wo
       }
       progress << "torture: " << (server::NowMs() - begin_ms) / 1000 << " s: " << count.name << "\n" << std::flush;
       ++count.injected;
-      if ((nemesis.*Nemesis::Faults()[index].inject)()) ++count.with_evidence;
+      if ((nemesis.*Nemesis::Faults(options.cluster.uses_etcd)[index].inject)()) ++count.with_evidence;
       await_recovery("the fault " + count.name);
     }
   }
   for (const std::string& node : options.cluster.members) cluster.Kill(node);
+  if (EtcdCluster* etcd = cluster.etcd()) {
+    for (std::size_t member = 0; member < etcd->size(); ++member) etcd->Kill(member);
+    etcd->StartAll();
+  }
   for (const std::string& node : options.cluster.members) cluster.Start(node);
   await_recovery("the restart of all nodes");
   cluster.Shutdown();
+}
+
+// Puts them beside the nodes' records, so that the folder can be projected without etcd.
+void SaveEtcdCommits(LocalCluster& cluster) {
+  const std::string records = cluster.options().folder + "/records";
+  cluster.etcd()->StartAll();
+  cluster.Await("etcd to elect a leader", [&cluster] { return cluster.etcd()->FindLeader().has_value(); });
+  const auto commits = server::ReadRecordFiles(records).and_then(
+      [&cluster](const auto& files) { return server::ReadEtcdCommits(files, cluster.etcd()->Endpoints()); });
+  if (!commits) throw StalledError(commits.error());
+  std::ofstream file(records + "/store.1.rec", std::ios::binary);
+  if (!(file << commits->bytes << std::flush)) throw StalledError("cannot write " + records + "/store.1.rec");
 }
 
 }  // namespace
 
 TortureRun RunFaults(const TortureOptions& options, std::ostream& progress) {
   TortureRun run;
-  for (const Nemesis::Fault& fault : Nemesis::Faults()) run.faults.push_back({fault.name});
+  for (const Nemesis::Fault& fault : Nemesis::Faults(options.cluster.uses_etcd)) run.faults.push_back({fault.name});
   LocalCluster cluster(options.cluster);
   Workload workload(cluster, sim::Random(options.seed));
   try {
@@ -73,6 +92,11 @@ TortureRun RunFaults(const TortureOptions& options, std::ostream& progress) {
   cluster.KillAll();
   run.history = workload.Stop();
   run.refused_calls = workload.refused_count();
+  try {
+    if (cluster.etcd() != nullptr) SaveEtcdCommits(cluster);
+  } catch (const StalledError& error) {
+    if (run.stall.empty()) run.stall = error.what();
+  }
   return run;
 }
 

@@ -149,6 +149,7 @@ int RunTorture(int argc, const char* const* argv, std::ostream& out, std::ostrea
   double minutes = 1;
   std::uint32_t nodes = 3;
   std::uint32_t actors = 4;
+  std::string store = "embedded";
   bool json = false;
   trace::options::Command command(
       "kelpie torture",
@@ -159,6 +160,9 @@ int RunTorture(int argc, const char* const* argv, std::ostream& out, std::ostrea
       .ShowDefault();
   command.Add("--nodes", nodes, "the number of nodes").Range(2, 16).ShowDefault();
   command.Add("--actors", actors, "the number of actors").Range(1, 64).ShowDefault();
+  command.Add("--store", store, "etcd: start three members of the etcd in PATH")
+      .OneOf({"embedded", "etcd"})
+      .ShowDefault();
   command.Add("--seed", options.seed, "selects the order of the faults and their random choices").ShowDefault();
   command.Add("--ttl-ms", options.cluster.ttl_ms, "the time to live of sessions; faults last in proportion")
       .Range(200, 60'000)
@@ -176,6 +180,7 @@ int RunTorture(int argc, const char* const* argv, std::ostream& out, std::ostrea
       .ValueName("DIR");
   command.AddFlag("--json", json, "print the result as one JSON object");
   if (const auto exit = command.Parse(argc, argv, out, err)) return *exit;
+  options.cluster.uses_etcd = store == "etcd";
   options.cluster.members = NumberedNames("n", nodes);
   options.cluster.actors = NumberedNames("a", actors);
   options.duration_ms = minutes > 0 ? static_cast<std::int64_t>(minutes * 60'000) : 0;

@@ -47,6 +47,7 @@ struct BodyEncoder {
     ToProto(body.cluster, *description.mutable_cluster());
     description.set_node(body.node);
     description.set_store_address(body.store_address);
+    description.set_uses_etcd(body.uses_etcd);
   }
   void operator()(const CallRequest& body) const { out.mutable_call_request()->set_actor(body.actor); }
   void operator()(const CallReply& body) const {
@@ -88,7 +89,8 @@ Body DecodeBody(const proto::Envelope& in) {
     case proto::Envelope::kDescribeRequest: return DescribeRequest{};
     case proto::Envelope::kDescription: {
       const proto::Description& description = in.description();
-      return Description{FromProto(description.cluster()), description.node(), description.store_address()};
+      return Description{FromProto(description.cluster()), description.node(), description.store_address(),
+                         description.uses_etcd()};
     }
     case proto::Envelope::kCallRequest: return CallRequest{in.call_request().actor()};
     case proto::Envelope::kCallReply: return CallReply{in.call_reply().is_committed(), in.call_reply().count()};

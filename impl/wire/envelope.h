@@ -36,7 +36,8 @@ struct DescribeRequest {};
 struct Description {
   Cluster cluster;
   std::string node;
-  std::string store_address;  // empty: this node has the store
+  std::string store_address;  // where rows can be read; empty: at this node
+  bool uses_etcd = false;
 };
 
 // Adds one to the actor's count. It gets no reply if the node does not know the outcome.

@@ -87,6 +87,7 @@ struct RecordEncoder {
     ToProto(body.operation, *commit.mutable_operation());
     ToProto(body.versions, *commit.mutable_versions());
   }
+  void operator()(const Seen& body) const { out.set_seen_commit_version(body.commit_version); }
   void operator()(const Clocks& body) const {
     out.mutable_clocks()->mutable_readings_us()->Assign(body.readings_us.begin(), body.readings_us.end());
   }
@@ -151,6 +152,7 @@ RecordBody DecodeRecord(const proto::Record& in) {
       return store::CommitRecord{commit.commit_version(), FromProto(commit.operation()), VersionsOf(commit.versions())};
     }
     case proto::Record::kClocks: return Clocks{{in.clocks().readings_us().begin(), in.clocks().readings_us().end()}};
+    case proto::Record::kSeenCommitVersion: return Seen{in.seen_commit_version()};
     case proto::Record::BODY_NOT_SET: break;
   }
   throw MalformedError("the record is of no known kind");

@@ -46,13 +46,18 @@ struct Received {
   store::Transaction transaction;
 };
 
+// Of a node on etcd: this commit has happened, and no reply that the node has had so far shows a later one.
+struct Seen {
+  std::uint64_t commit_version = 0;
+};
+
 // Of the simulator: the clock of each member at this time. Without such records every node reads the true time.
 struct Clocks {
   std::vector<std::int64_t> readings_us;
 };
 
 using RecordBody = std::variant<RecordStart, Requests, store::TransactionReply, machines::MembershipFact,
-                                machines::MigrationFact, Received, store::CommitRecord, Clocks>;
+                                machines::MigrationFact, Received, store::CommitRecord, Clocks, Seen>;
 
 struct Record {
   std::int64_t time_ns = 0;

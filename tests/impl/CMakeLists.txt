@@ -9,7 +9,8 @@ kelpie_unity(kelpie_test_complaints)
 
 kelpie_test_program(impl_tests)
 kelpie_test(impl_sim_test SOURCES sim_test.cpp partition_test.cpp DEPENDS impl/sim impl/env)
-kelpie_test(impl_store_test SOURCES store_test.cpp store_range_test.cpp DEPENDS impl/rocks impl/store impl/sim impl/env)
+kelpie_test(impl_store_test SOURCES store_test.cpp store_range_test.cpp
+  DEPENDS impl/torture impl/etcd impl/rocks impl/store impl/sim impl/env)
 kelpie_test(impl_rocks_store_test
   SOURCES rocks_store_test.cpp rocks_opening_test.cpp rocks_witness_test.cpp known_versions_test.cpp row_bytes_test.cpp
           lossy_files.cpp lossy_names.cpp
@@ -83,7 +84,11 @@ function(kelpie_node_test name)
     COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/node_test.sh ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${name})
   set_tests_properties(node_${name}_test PROPERTIES TIMEOUT 900 ${ARGN})
 endfunction()
-foreach(name cluster refusals tls kept_sample torture torture_bug)
+foreach(name cluster refusals tls kept_sample)
   kelpie_node_test(${name})
 endforeach()
-kelpie_node_test(torture_long TIMEOUT 3600 LABELS nightly)
+# One at a time: clusters that starve each other of processor time lose their sessions.
+foreach(name torture torture_etcd torture_bug)
+  kelpie_node_test(${name} RESOURCE_LOCK torture)
+endforeach()
+kelpie_node_test(torture_long RESOURCE_LOCK torture TIMEOUT 7200 LABELS nightly)

@@ -253,13 +253,17 @@ at_least() {
 }
 
 # A run passes only if each kind of fault left evidence, and every actor committed a call after each fault.
-test_torture() {
-  expect 0 '"verdict":"passed","trace":"conforms"' torture --minutes 0 --wait-ms 120000 --out run --json
-  [ "$(grep -oE '"with_evidence":[1-9]' output | wc -l)" = 13 ] || fail "a fault left no evidence"
+# tortured STORE KINDS_OF_FAULTS
+tortured() {
+  expect 0 '"verdict":"passed","trace":"conforms"' torture --store "$1" --minutes 0 --wait-ms 120000 --out run --json
+  [ "$(grep -oE '"with_evidence":[1-9]' output | wc -l)" = "$2" ] || fail "a fault left no evidence"
   at_least committed 60
   at_least takeovers 1
   at_least migrations 1
 }
+
+test_torture() { tortured embedded 13; }
+test_torture_etcd() { tortured etcd 14; }
 
 test_torture_bug() {
   expect 1 'KelpieOwnership violated' torture --minutes 0 --bug hasty_takeover --out run
@@ -267,11 +271,14 @@ test_torture_bug() {
 }
 
 test_torture_long() {
-  expect 0 '"verdict":"passed"' torture --minutes 10 --out run --json
-  at_least committed 10000
-  at_least takeovers 20
-  at_least unknown 5
-  grep -qE '"kill_in_migration":\{"injected":[0-9]+,"with_evidence":([5-9]|[0-9]{2})' output || fail "too few crashes"
+  local store
+  for store in embedded etcd; do
+    expect 0 '"verdict":"passed"' torture --minutes 10 --store "$store" --out "$store" --json
+    at_least committed 10000
+    at_least takeovers 20
+    at_least unknown 5
+    grep -qE '"kill_in_migration":\{"injected":[0-9]+,"with_evidence":([5-9]|[0-9]{2})' output || fail "too few crashes"
+  done
 }
 
 "test_$2"

@@ -12,8 +12,11 @@
 
 #include "impl/rpc/address.h"
 #include "impl/server/cluster_client.h"
+#include "impl/server/etcd_records.h"
 #include "impl/server/node_server.h"
 #include "impl/server/store_service.h"
+#include "impl/server/verbs.h"
+#include "impl/torture/etcd_cluster.h"
 #include "tests/support/temp_dir.h"
 
 namespace kelpie::impl_test::server_test {
@@ -34,15 +37,19 @@ bool Eventually(const Condition& holds) {
 
 class RunningNode {
  public:
-  explicit RunningNode(const std::string& join = "")
-      : config_{.data = folder_.File("data"), .name = "n1", .listen = "127.0.0.1:0", .join = join}, thread_([this] {
-          problem_ = server::RunNodeServer(
-              config_, [this] { return is_stopping_.load(); }, log_);
-        }) {}
+  explicit RunningNode(server::NodeConfig config = {}) : config_(std::move(config)) {
+    config_.name = "n1";
+    config_.listen = "127.0.0.1:0";
+    if (config_.data == server::NodeConfig().data) config_.data = folder_.File("data");
+    thread_ = std::thread([this] {
+      const std::string problem = server::RunNodeServer(
+          config_, [this] { return is_stopping_.load(); }, log_);
+      if (!problem.empty()) log_.Write("failed", {{"reason", problem}});
+    });
+  }
   ~RunningNode() {
     is_stopping_ = true;
     thread_.join();
-    EXPECT_EQ(problem_, "");
   }
 
   [[nodiscard]] std::string Log() const { return server::ReadWholeFile(folder_.File("log")).value_or(""); }
@@ -62,7 +69,6 @@ class RunningNode {
   server::EventLog log_{file_};
   server::NodeConfig config_;
   std::atomic<bool> is_stopping_ = false;
-  std::string problem_;
   std::thread thread_;
 };
 
@@ -182,10 +188,51 @@ class BadStore {
 
 TEST(ServerTest, ABadReplyOfTheStoreIsLoggedAndTheNodeGoesOn) {
   BadStore store;
-  const RunningNode node(store.Listen());
+  const RunningNode node({.join = store.Listen()});
   for (const char* reason : {"is not a protobuf envelope", "does not answer its request",
                              "the row session/n1 is malformed", "the reply lacks the row"}) {
     EXPECT_TRUE(node.Logs(reason)) << reason;
+  }
+}
+
+TEST(ServerTest, ANodeWaitsForEtcdAndEndsWhenEtcdHasLostItsCluster) {
+  const test::TempDir folder;
+  torture::EtcdCluster etcd(folder.path(), 1);
+  const server::NodeConfig config{
+      .data = folder.File("n1"), .etcd = etcd.Endpoints(), .record = folder.File("records")};
+  server::ProjectOptions project{.records = config.record, .out = folder.File("trace")};
+  {
+    const RunningNode node(config);
+    ASSERT_TRUE(node.Logs("waiting_for_store"));
+    etcd.StartAll();
+    server::ClusterClient client(node.Address());
+    ASSERT_TRUE(client.Open(NowMs() + kHangMs).has_value());
+    ASSERT_TRUE(Serves(client));
+    EXPECT_TRUE(RunningNode({.join = node.Address()}).Logs("does not have the store; use --etcd"));
+  }
+  EXPECT_THAT(server::ProjectRecords(project).error(), HasSubstr("name it with --etcd"));
+  project.etcd = config.etcd;
+  EXPECT_GT(server::ProjectRecords(project).value_or(0), 20U);
+  EXPECT_TRUE(RunningNode({.data = config.data}).Logs("start it with --etcd"));
+  {
+    const RunningNode node(config);
+    ASSERT_TRUE(node.Logs(R"("serving")"));
+    etcd.Kill(0);
+    EXPECT_TRUE(node.Logs("etcd_unavailable"));
+    std::filesystem::remove_all(folder.File("data/etcd1"));
+    etcd.StartAll();
+    EXPECT_TRUE(node.Logs("etcd no longer holds this node's cluster"));
+  }
+  EXPECT_TRUE(RunningNode(config).Logs("and etcd holds none"));
+  EXPECT_EQ(server::ProjectRecords(project).error(), "etcd does not hold the records' cluster");
+  EXPECT_TRUE(RunningNode({.etcd = config.etcd}).Logs(R"("serving")"));
+  EXPECT_TRUE(RunningNode(config).Logs("and the store to c"));
+}
+
+TEST(ServerTest, TheDescriptorInEtcdHasAFormat) {
+  EXPECT_EQ(server::ParseDescriptor("kelpie.etcd/1 c7 n1,n2 a1").value(), (wire::Cluster{"c7", {"n1", "n2"}, {"a1"}}));
+  for (const char* text : {"", "kelpie.etcd/2 c7 n1 a1", "kelpie.etcd/1 c7 n1", "kelpie.etcd/1 c7 n1 n1"}) {
+    EXPECT_FALSE(server::ParseDescriptor(text).has_value()) << text;
   }
 }
 

@@ -9,10 +9,13 @@
 #include <utility>
 #include <vector>
 
+#include "impl/etcd/etcd_store.h"
 #include "impl/rocks/rocks_store.h"
+#include "impl/server/posix.h"
 #include "impl/sim/network.h"
 #include "impl/store/messages.h"
 #include "impl/store/sim_store.h"
+#include "impl/torture/etcd_cluster.h"
 #include "tests/support/temp_dir.h"
 
 namespace kelpie::impl_test {
@@ -87,6 +90,21 @@ class InFolder final : public store::Store {
   std::unique_ptr<store::RocksStore> store_;
 };
 
+// All stores of a test program share one server, and each has its own prefix.
+inline std::unique_ptr<store::Store> InEtcd(store::Limits limits, std::vector<store::Key> ranges) {
+  constexpr std::int64_t kHangMs = 120'000;
+  static const test::TempDir folder;
+  static torture::EtcdCluster cluster(folder.path(), 1);
+  static int count = 0;
+  cluster.StartAll();
+  auto made = std::make_unique<etcd::EtcdStore>(
+      etcd::EtcdOptions{cluster.Endpoints(), std::to_string(++count) + "/", kHangMs, limits, std::move(ranges)});
+  const std::int64_t deadline_ms = server::NowMs() + kHangMs;
+  while (!made->Attach("test") && server::NowMs() < deadline_ms) server::SleepMs(20);
+  EXPECT_EQ(made->last_error(), "");
+  return made;
+}
+
 struct Form {
   const char* name;
   std::function<std::unique_ptr<store::Store>(store::Limits, std::vector<store::Key> ranges)> make;
@@ -101,6 +119,7 @@ inline std::vector<Form> Forms() {
            [](store::Limits limits, std::vector<store::Key> ranges) {
              return std::make_unique<ByMessages>(sim::NoFaults(50), limits, std::move(ranges));
            }},
+          {"etcd", InEtcd},
           {"rocks", [](store::Limits limits, std::vector<store::Key> ranges) {
              return std::make_unique<InFolder>(limits, std::move(ranges));
            }}};

@@ -1,0 +1,55 @@
+// The processes of an etcd cluster on this machine. The program `etcd` must be in PATH.
+//
+//   EtcdCluster etcd("run", 3);
+//   etcd.StartAll();  etcd.Kill(0);
+//
+// The folder gets data/etcdI and logs/etcdI.K.log. A member keeps its ports when it restarts. To keep other programs
+// from taking them meanwhile, the cluster has a loopback address of its own. Errors throw std::system_error.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "impl/torture/child_process.h"
+
+namespace kelpie::torture {
+
+class EtcdCluster {
+ public:
+  EtcdCluster(std::string folder, std::size_t size);
+
+  [[nodiscard]] std::size_t size() const { return members_.size(); }
+  [[nodiscard]] const std::string& host() const { return host_; }
+  [[nodiscard]] std::uint16_t ClientPort(std::size_t member) const { return members_[member].client_port; }
+  [[nodiscard]] std::vector<std::string> Endpoints() const;
+
+  // Starts the members that have no process, and does not wait for them.
+  void StartAll();
+  // Returns whether it died of SIGKILL.
+  bool Kill(std::size_t member);
+  [[nodiscard]] std::optional<std::size_t> FindLeader() const;
+  // The log of a member that ended by itself; empty: none did.
+  [[nodiscard]] std::string FindCrash();
+
+ private:
+  struct Member {
+    std::string name;
+    std::uint16_t client_port = 0;
+    std::uint16_t peer_port = 0;
+    std::unique_ptr<ChildProcess> process;
+    int starts = 0;
+    std::string log_path;
+  };
+  [[nodiscard]] std::string UrlOf(std::uint16_t port) const { return "http://" + host_ + ":" + std::to_string(port); }
+
+  std::string folder_;
+  std::string program_;
+  std::string host_;
+  std::vector<Member> members_;
+};
+
+}  // namespace kelpie::torture
