@@ -42,7 +42,7 @@ bool SymEvaluator::IsFeasible(const std::vector<Term>& all) {
   if (terms.empty()) return true;
   if (!pruner_) {
     SolverStart start = StartSolver(*pool_, options_.solver, counts_);
-    if (!start.solver) GiveUp(start.error, {});
+    if (!start.solver) return true;  // nothing is pruned; the query for the step reports the missing solver
     pruner_ = std::move(start.solver);
   } else if (!is_pruner_ready_) {
     pruner_->Restart(*pool_);

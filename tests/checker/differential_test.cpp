@@ -152,6 +152,25 @@ TEST_F(RandomDifferential, IllTypedExpressions) {
   EXPECT_LE(tally.one_sided_count * 200, tally.value_count + tally.error_count);
 }
 
+// The compiler defers this error to the evaluation, which may never reach it.
+TEST_F(Differential, DecimalNumbers) {
+  std::ofstream(folder_ / "R.tla") << "---- MODULE R ----\n"
+                                   << kPrelude << "Reached == 1.5\nSkipped == IF N > 0 THEN N ELSE 1.5\n====\n";
+  std::ofstream(folder_ / "R.cfg") << "INIT Init\nNEXT Next\n";
+  std::string why;
+  const auto program = Load((folder_ / "R.tla").string(), (folder_ / "R.cfg").string(), &why);
+  ASSERT_NE(program, nullptr) << why;
+  eval::Evaluator compiled(program, {}, {});
+  naive::Evaluator naive(program, {}, {});
+  for (const std::string name : {"Reached", "Skipped"}) {
+    const auto body = program->Body(*program->spec->FindDefinition(name));
+    const auto value = compiled.Evaluate(body);
+    EXPECT_EQ(value.ok(), name == "Skipped");
+    ExpectSame(value, naive.Evaluate(body), name);
+    NoteOpcodes(*program, body, program::Mode::kStep);
+  }
+}
+
 // Each operator that may be flat (flat_formula.h), of each two operands: also those that it must leave to the machine.
 TEST_F(Differential, FlatFormulas) {
   const std::vector<std::string> operands = {

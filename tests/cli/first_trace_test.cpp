@@ -35,7 +35,8 @@ TypeOK == taken \in [{"w1", "w2"} -> {"j1", "j2", "none"}] /\ done \in SUBSET {"
 };
 
 TEST_F(FirstTrace, AnArrayForASet) {
-  Expect(R"(hint: an array is a sequence; a set is written {"#set": [..]})", take_ + R"(,"updates":{"done":[]}})");
+  Expect("conforms", take_ + R"(,"updates":{"done":[]}})");
+  Expect(R"(the event says  {"j1"})", take_ + R"(,"updates":{"done":["j1"]}})");
 }
 
 TEST_F(FirstTrace, OnePlaceForTheWholeFunction) {

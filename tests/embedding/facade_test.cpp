@@ -204,7 +204,7 @@ TEST_F(Facade, MinimizesAViolation) {
 TEST_F(Facade, RechecksAWitness) {
   using Outcome = RecheckResult::Outcome;
   options_.budget.is_witness_wanted = true;
-  std::string lines = report::WitnessLines({Check(std::string(kTake) + kGive)}, "", {}, false);
+  std::string lines = report::WitnessLines({Check(std::string(kTake) + kGive)}, {});
   const RecheckResult valid = ValueOf(Recheck(Write("witness.jsonl", lines)));
   EXPECT_EQ(valid.outcome, Outcome::kHolds);
   EXPECT_EQ(valid.step_count, 2U);

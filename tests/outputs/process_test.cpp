@@ -71,6 +71,23 @@ TEST_F(Process, AnInterruptSaysHowFarTheCheckCame) {
   EXPECT_THAT(run.err, ::testing::ContainsRegex("interrupted without a verdict: pipe: at event [1-9][0-9]+, 1 cand"));
 }
 
+// The violation needs no solver, but the search for a repair asks it.
+TEST_F(Process, ReportsAViolationWithoutTheSolversModule) {
+  Write("Cell.tla", R"(---- MODULE Cell ----
+EXTENDS Naturals
+VARIABLE x
+Init == x = 0
+Set(v) == v > x /\ x' = v
+Get(r) == x = r /\ UNCHANGED x
+Next == \E v \in Nat : Set(v) \/ Get(v)
+====)");
+  Write("get.jsonl", R"({"action":"Get","args":{"r":5}})");
+  const ShellRun run =
+      Shell("cp '" + std::string(kBinaryDir) + "/bin/kelpie-checker' alone && ./alone check get.jsonl --spec Cell.tla");
+  EXPECT_EQ(run.exit, 1) << run.err;
+  EXPECT_THAT(run.out, HasSubstr("violated at event 1"));
+}
+
 #ifndef KELPIE_SANITIZED  // a sanitizer reserves terabytes of address space
 
 TEST_F(Process, RunsInASmallAddressSpace) {

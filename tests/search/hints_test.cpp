@@ -139,7 +139,7 @@ TEST_F(HintsTest, PositionalArgumentsHaveTheNamesOfTheParameters) {
       Text(R"({"action":"Send","args":[1],"updates":[{"path":["inbox"],"op":"add","value":{"from":2}}]})").out;
   EXPECT_THAT(out, HasSubstr("the event claims   Send(n = 1)"));
   EXPECT_THAT(out, Not(HasSubstr("#set")));
-  EXPECT_THAT(Text(R"({"action":"Send","updates":{"inbox":[{"from":1}]}})").out, HasSubstr("#set"));
+  EXPECT_THAT(Text(R"({"action":"Send","updates":{"inbox":[{"from":1}]}})").out, HasSubstr("conforms"));
 }
 
 TEST_F(HintsTest, AnInitEventIsCalledSoWithThePlaceThatDiffers) {
