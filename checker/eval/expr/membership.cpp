@@ -356,6 +356,8 @@ bool Contains(Interpreter& in, NodeId id, Value* f, const Value& value, NodeId a
     const Value& set = node->op == Opcode::kOnce ? in.once(node->a) : in.constant(node->a);
     if (set.is_set() && value.is_scalar() && set.size() > 0 && set.SomeElement().kind() == value.kind())
       return set.Contains(value);
+    if (set.is_unset() && node->is_described() && in.node(node->b).op != Opcode::kSetEnumeration)
+      return Contains(in, node->b, f, value, at);
     if (node->op == Opcode::kOnce) node = &in.node(node->b);
   }
   if (value.is_int() && (node->op == Opcode::kNatSet || node->op == Opcode::kIntSet))
