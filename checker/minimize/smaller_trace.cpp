@@ -50,6 +50,8 @@ SmallerTrace::SmallerTrace(const report::CheckCase& refused, const driver::Check
   const std::uint64_t frontier_max = 2 * std::max<std::uint64_t>(refused.result.frontier_max, 2);
   check_.budget.repairs_max = 0;
   check_.budget.frontier_max = std::min(check_.budget.frontier_max, frontier_max);
+  // The limit ends a try only if the search does not go on depth first.
+  if (check_.budget.strategy == refine::Strategy::kAdaptive) check_.budget.strategy = refine::Strategy::kFrontier;
   check_.budget.is_sensitivity_wanted = false;
   check_.budget.is_vacuity_wanted = false;
   // Nor is one that leaves so much open that it has to be solved for.
@@ -110,7 +112,8 @@ bool SmallerTrace::FailsWithEnoughRoom(const driver::CheckOptions& whole) {
     const bool has_more_states = raise(check_.budget.frontier_max, whole.budget.frontier_max);
     const bool has_more_cuts = raise(check_.budget.orders.cuts_max, whole.budget.orders.cuts_max);
     if (has_more_states || has_more_cuts) continue;
-    if (std::exchange(check_.guards.engine, whole.guards.engine) == whole.guards.engine) return false;
+    if (std::exchange(check_.guards.engine, whole.guards.engine) != whole.guards.engine) continue;
+    if (std::exchange(check_.budget.strategy, whole.budget.strategy) == whole.budget.strategy) return false;
   }
   return true;
 }
