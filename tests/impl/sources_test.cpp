@@ -87,6 +87,7 @@ TEST(SourcesTest, NothingDependsOnChanceOrPlatform) {
       continue;
     }
     const bool is_of_the_real_world = source.path.starts_with("rocks/") || source.path.starts_with("wal/") ||
+                                      source.path.starts_with("etcd/") ||
                                       source.path.starts_with("main/store_recording");
     for (const std::string& line : source.lines) {
       const std::string code = line.substr(0, line.find("//"));
