@@ -1,4 +1,5 @@
 # Rooms of impl/, bottom up; docs/architecture.md has the table.
+kelpie_room(impl/actors SOURCES execute.cpp registry.cpp counter.cpp account.cpp agent.cpp)
 kelpie_room(impl/env SOURCES check.cpp)
 kelpie_room(impl/wal
   SOURCES record_bytes.cpp segment_names.cpp log.cpp log_scan.cpp repair.cpp group_log.cpp posix_folder.cpp
