@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs clang-format and clang-tidy on C++ files, and shellcheck on shell scripts. Any finding fails.
+# Runs clang-format and clang-tidy on C++ files, shellcheck on shell scripts, and flake8 and mypy on Python. Any finding fails.
 # usage: .ci/lint.sh [FILE...]   Without arguments: every file that .ci/lint-exempt.txt does not list.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -13,7 +13,7 @@ list_sources() {
   find . \( -path ./build -o -path ./out -o -path ./.git -o -path ./.cache \) -prune -o -type f -printf '%P\n' |
     while IFS= read -r file; do
       case ${file##*/} in
-        *.cpp | *.h | *.sh) echo "$file" ;;
+        *.cpp | *.h | *.sh | *.py) echo "$file" ;;
         *.*) ;;
         *) if [ "$(head -c 19 "$file" | tr -d '\0')" = '#!/usr/bin/env bash' ]; then echo "$file"; fi ;;
       esac
@@ -32,11 +32,12 @@ else
   mapfile -t files < <(comm -23 <(list_sources) <(list_exempt))
 fi
 
-sources=() headers=() scripts=()
+sources=() headers=() scripts=() python=()
 for file in "${files[@]}"; do
   case $file in
     *.cpp) sources+=("$file") ;;
     *.h) headers+=("$file") ;;
+    *.py) python+=("$file") ;;
     *) scripts+=("$file") ;;
   esac
 done
@@ -78,11 +79,20 @@ run_clang_tidy() {
     sed '/^[0-9]* warnings\? generated\.$/d'
 }
 
+# Tests need no type annotations.
+run_python_linters() {
+  local typed
+  mapfile -t typed < <(printf '%s\n' "${python[@]}" | grep -v '^tests/')
+  flake8 --max-line-length=120 "${python[@]}" || return 1
+  [ ${#typed[@]} = 0 ] || mypy --strict --no-error-summary --cache-dir="$build/mypy" "${typed[@]}"
+}
+
+if [ ${#python[@]} -gt 0 ]; then run_python_linters || failed=1; fi
 if [ ${#scripts[@]} -gt 0 ]; then shellcheck "${scripts[@]}" || failed=1; fi
 if [ $((${#sources[@]} + ${#headers[@]})) -gt 0 ]; then
   clang-format --dry-run --Werror "${sources[@]}" "${headers[@]}" || failed=1
   run_clang_tidy || failed=1
 fi
 if [ $failed = 0 ]; then result=clean; else result="FAILED (clang-format -i FILE fixes the layout)"; fi
-echo "lint: ${#sources[@]} source files, ${#headers[@]} headers, ${#scripts[@]} scripts: $result"
+echo "lint: ${#sources[@]} source files, ${#headers[@]} headers, $((${#scripts[@]} + ${#python[@]})) scripts: $result"
 exit $failed

@@ -13,6 +13,7 @@ verbs=(
   'parse|kelpie-checker parse|report syntax and name errors in specifications'
   'trace|kelpie-trace trace|print, verify, convert, merge and recover traces'
   'diff|kelpie-trace diff|show the first difference between two traces'
+  'bench|bench.sh|compare the hot paths of a project with another revision or a baseline'
   'demo|demo.sh|check simulated clusters and catch the bugs planted in them'
   'simulate|kelpie-simulate|record a deterministic run of the reference cluster'
   'wal|kelpie-wal|verify, print and repair the write-ahead log of a stopped node'

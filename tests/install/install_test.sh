@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs Kelpie in a temporary folder and runs as_user.sh on it, with the checkout and the build folder hidden.
 # usage: install_test.sh VARIANT BUILD
-#   package   the Debian package of BUILD, unpacked
+#   package   the Debian package of BUILD, unpacked; it also runs the commands of four pages of the manual
 #   prefix    `cmake --install BUILD`, moved to another folder afterwards
 #   fetch     FetchContent of the recorder from a git URL
 #   clone     a clone of that URL, built, installed and deleted; runs the whole demo
@@ -19,7 +19,7 @@ demo=(--bug no_fencing)
 # The files as they are now, whether committed or not.
 make_repository() {
   mkdir repository
-  (cd "$source" && cp -r .gitignore CMakeLists.txt README.md kelpie bench checker cmake command docs impl tests tla trace "$work/repository")
+  (cd "$source" && cp -r .gitignore CMakeLists.txt README.md bench.toml kelpie bench checker cmake command docs impl tests tla trace "$work/repository")
   git -C repository init -q -b main
   git -C repository add -A
   git -C repository -c user.name=test -c user.email=test@example.invalid -c commit.gpgsign=false commit -qnm snapshot
@@ -30,6 +30,10 @@ case $variant in
     cpack --config "$build/CPackConfig.cmake" -B debian
     dpkg-deb --extract debian/kelpie_*.deb root
     prefix=$work/root/usr
+    for page in benchmarks ci diff tlc; do
+      KELPIE_INSTALLED=$prefix/bin/kelpie "$build/bin/docs_test" --gtest_filter="*CommandsPrintWhatIsShown/$page" | tee page.log
+      grep -qF '[  PASSED  ] 1 test' page.log
+    done
     ;;
   prefix)
     cmake --install "$build" --prefix first >install.log

@@ -128,8 +128,9 @@ struct CommandResult {
   Lines output;  // standard output and standard error
 };
 
-// Stands in for ./kelpie, which could start a build.
+// Stands in for ./kelpie, which could start a build. tests/install sets KELPIE_INSTALLED to the command of a package.
 constexpr const char* kLauncher = R"(#!/usr/bin/env bash
+[ -z "${KELPIE_INSTALLED:-}" ] || exec env -u KELPIE_BIN -u KELPIE_SPECS "$KELPIE_INSTALLED" "$@"
 source "$KELPIE_SOURCE/command/dispatch.sh"
 name=kelpie version=0
 run_program() {

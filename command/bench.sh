@@ -1,0 +1,35 @@
+#!/usr/bin/env bash
+# The verb `bench`. The help text is here so that building the man page needs no Python.
+set -u
+
+usage() {
+  cat <<'TEXT'
+Compares the hot paths of a project with another revision, or with a baseline of instruction counts.
+Usage: kelpie bench [OPTIONS] [FILTER]
+
+Positionals:
+  FILTER                a regular expression for the names of the paths to measure
+
+Options:
+  -h,--help             print this help
+  --against REV         build this git revision, and compare instruction counts and times
+  --baseline FILE       compare instruction counts with this file
+  --save-baseline FILE  write the instruction counts to this file
+  --config FILE         the file that lists the hot paths (default: bench.toml)
+  --build-dir DIR       measure this existing build of the working tree
+  --quick               measure only the paths that are marked quick
+  --tolerance PERCENT   the change that is accepted (default: 3)
+  --rounds N            timed runs of each side; 0 compares instruction counts only (default: 20)
+  --html FILE           write a page with plots
+  --json                print the result as JSON
+TEXT
+}
+
+for argument in "$@"; do
+  case $argument in --help | -h) usage; exit 0 ;; esac
+done
+if ! python3 -c 'import tomllib' 2>/dev/null; then
+  echo "kelpie bench: Python 3.11 or later is needed; install the package python3" >&2
+  exit 3
+fi
+exec python3 -B "${BASH_SOURCE[0]%/*}/bench" "$@"

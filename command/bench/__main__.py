@@ -1,0 +1,148 @@
+"""The verb `bench`: parses the options, and prints the result. ../bench.sh has the help text."""
+import argparse
+import os
+import re
+import signal
+import sys
+import traceback
+from pathlib import Path
+from typing import NoReturn
+
+import baseline
+import gate
+import measure
+import page
+import processes
+import report
+import trees
+from comparison import Comparison
+from config import Config, HotPath, read_config
+from errors import InputError
+from files import OutputFile
+
+ROUNDS_MAX = 200
+
+
+class _Parser(argparse.ArgumentParser):
+    def error(self, message: str) -> NoReturn:
+        raise InputError(f"{message}; see --help")
+
+
+def _parse_options() -> argparse.Namespace:
+    parser = _Parser(add_help=False, allow_abbrev=False)
+    mode = parser.add_mutually_exclusive_group(required=True)
+    mode.add_argument("--against")
+    mode.add_argument("--baseline", type=Path)
+    mode.add_argument("--save-baseline", type=Path)
+    parser.add_argument("filter", nargs="?", default="")
+    parser.add_argument("--config", type=Path, default=Path("bench.toml"))
+    parser.add_argument("--build-dir", type=Path)
+    parser.add_argument("--quick", action="store_true")
+    parser.add_argument("--tolerance", type=float, default=3.0)
+    parser.add_argument("--rounds", type=int, default=20)
+    parser.add_argument("--html", type=Path)
+    parser.add_argument("--json", action="store_true")
+    options = parser.parse_args()
+    if not 0 <= options.tolerance < 100:
+        parser.error("--tolerance must be at least 0 and less than 100")
+    if not 0 <= options.rounds <= ROUNDS_MAX:
+        parser.error(f"--rounds must be between 0 and {ROUNDS_MAX}")
+    if options.save_baseline and (options.html or options.json or options.filter):
+        parser.error("--save-baseline writes a whole baseline, and takes no FILTER, --html or --json")
+    return options
+
+
+def _select_paths(config: Config, options: argparse.Namespace) -> list[HotPath]:
+    try:
+        pattern = re.compile(options.filter)
+    except re.error as error:
+        raise InputError(f"'{options.filter}' is not a regular expression: {error}") from error
+    paths = [path for path in config.paths if pattern.search(path.name) and (path.is_quick or not options.quick)]
+    if not paths:
+        raise InputError(f"no path of {options.config} is selected; it has {', '.join(p.name for p in config.paths)}")
+    return paths
+
+
+def _show_progress(text: str) -> None:
+    if sys.stderr.isatty():
+        print(f"kelpie bench: {report.printable(text)}", file=sys.stderr)
+
+
+def _build(config: Config, tree: trees.Tree) -> None:
+    _show_progress(f"building {tree.name}")
+    trees.build(config, tree)
+
+
+def _built_head(config: Config, options: argparse.Namespace) -> trees.Tree:
+    head = trees.working_tree(config, options.build_dir)
+    if not options.build_dir:
+        _build(config, head)
+    _show_progress("measuring")
+    return head
+
+
+def _compare(config: Config, paths: list[HotPath], options: argparse.Namespace) -> Comparison:
+    tolerance = options.tolerance / 100
+    if options.against is not None:
+        gate.check_rounds(options.rounds, len(paths))
+        base = trees.check_out(config, options.against)
+        _build(config, base)
+        return gate.compare_trees(paths, base, _built_head(config, options), tolerance, options.rounds)
+    kept = baseline.read_baseline(options.baseline)
+    toolchain = baseline.current_toolchain(config)
+    if kept.toolchain != toolchain:
+        raise InputError(f"{options.baseline}: was counted with the toolchain '{kept.toolchain}', and this machine has "
+                         f"'{toolchain}'; use --against, or write a baseline here with --save-baseline")
+    rows = gate.count_head(paths, _built_head(config, options))
+    return gate.compare_with_baseline(rows, kept, "the baseline", tolerance)
+
+
+def _print(text: str) -> None:
+    try:
+        with open(sys.stdout.fileno(), "w", encoding="utf-8", errors="replace", closefd=False) as output:
+            output.write(text)
+    except OSError as error:
+        raise InputError(f"cannot write to standard output: {error.strerror}") from error
+
+
+def _run_verb() -> int:
+    options = _parse_options()
+    config = read_config(options.config)
+    paths = _select_paths(config, options)
+    measure.require_valgrind()
+    if options.save_baseline:
+        file = OutputFile(options.save_baseline, baseline.FORMAT)
+        counts = {row.name: row.head_instructions for row in gate.count_head(paths, _built_head(config, options))}
+        file.write(baseline.Baseline(baseline.current_toolchain(config), counts).to_text())
+        _print(report.printable(f"wrote {options.save_baseline}\n"))
+        return 0
+    html = OutputFile(options.html, page.FORMAT) if options.html else None
+    comparison = _compare(config, paths, options)
+    _print(report.to_json(comparison) if options.json else report.to_text(comparison))
+    if html:
+        html.write(page.to_html(comparison))
+    return comparison.exit_code
+
+
+def _interrupt(number: int, _frame: object) -> NoReturn:
+    processes.stop_all()
+    sys.exit(128 + number)
+
+
+def main() -> int:
+    # A git hook sets these for its own repository, and they would redirect the checkout of the base.
+    for name in ("GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE"):
+        os.environ.pop(name, None)
+    for number in (signal.SIGINT, signal.SIGTERM):
+        signal.signal(number, _interrupt)
+    try:
+        return _run_verb()
+    except InputError as error:
+        print(f"kelpie bench: {report.printable(str(error))}", file=sys.stderr)
+        return 3
+    except Exception:
+        traceback.print_exc()
+        return 70
+
+
+sys.exit(main())

@@ -1,0 +1,52 @@
+"""Runs programs with a time limit, and ends them when the verb is interrupted."""
+import contextlib
+import os
+import signal
+import subprocess
+import threading
+from dataclasses import dataclass
+from pathlib import Path
+
+TIMEOUT_SECONDS = 3600
+
+_running: set[int] = set()  # process groups
+_stopped = threading.Event()
+
+
+@dataclass(frozen=True)
+class Finished:
+    failure: str  # empty: the exit code was 0
+    output: str  # standard output and standard error
+
+
+def _kill(group: int) -> None:
+    with contextlib.suppress(ProcessLookupError):
+        os.killpg(group, signal.SIGKILL)
+
+
+def stop_all() -> None:
+    """Ends the programs of all threads, and any that they start later."""
+    _stopped.set()
+    for group in list(_running):
+        _kill(group)
+
+
+def run(command: list[str], folder: Path) -> Finished:
+    try:
+        process = subprocess.Popen(command, cwd=folder, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                                   stderr=subprocess.STDOUT, text=True, errors="replace", start_new_session=True)
+    except OSError as error:
+        return Finished(f"could not be started: {error.strerror}", "")
+    with process:
+        _running.add(process.pid)
+        if _stopped.is_set():
+            _kill(process.pid)
+        try:
+            output, _ = process.communicate(timeout=TIMEOUT_SECONDS)
+        except subprocess.TimeoutExpired:
+            _kill(process.pid)
+            return Finished(f"did not end within {TIMEOUT_SECONDS} s", "")
+        finally:
+            _running.discard(process.pid)
+    code = process.returncode
+    return Finished("" if code == 0 else f"exited with {code}" if code > 0 else f"ended by signal {-code}", output)

@@ -1,0 +1,9 @@
+# The verb bench on a small project in git, with real builds and valgrind.
+add_test(NAME bench_gate_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/gate_test.py)
+set_tests_properties(bench_gate_test PROPERTIES TIMEOUT 900)
+
+if(KELPIE_BENCH AND CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT KELPIE_SANITIZE)
+  add_test(NAME bench_baseline_test WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
+    COMMAND bash command/bench.sh --quick --baseline bench/baseline.json --build-dir ${PROJECT_BINARY_DIR})
+  set_tests_properties(bench_baseline_test PROPERTIES TIMEOUT 900 SKIP_REGULAR_EXPRESSION "was counted with the toolchain")
+endif()

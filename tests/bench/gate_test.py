@@ -1,0 +1,211 @@
+"""Runs the verb bench on a small project in git, with real builds and valgrind."""
+import html.parser
+import json
+import os
+import random
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+COMMAND = Path(__file__).resolve().parents[2] / "command"
+sys.path.insert(0, str(COMMAND / "bench"))
+import intervals  # noqa: E402
+
+PROGRAM = """#include <unistd.h>
+int main(void) {
+  volatile long sum = 0;
+  for (long i = 0; i < %d; ++i) sum += i;
+  return usleep(%d);
+}
+"""
+CONFIG = """build = "mkdir -p {build} && gcc -O2 -static -o {build}/sum sum.c"
+toolchain = "echo one"
+
+[[path]]
+name = "sum"
+command = ["{build}/sum"]
+"""
+# The set-up and the paused part each take ten times the instructions of the timed part.
+BENCHMARK = """#include <benchmark/benchmark.h>
+void Spin(long count) { for (long i = 0; i < count; ++i) benchmark::DoNotOptimize(i); }
+void Timed(benchmark::State& state) {
+  Spin(1000000);
+  for (auto _ : state) {
+    state.PauseTiming();
+    Spin(1000000);
+    state.ResumeTiming();
+    Spin(100000);
+  }
+}
+BENCHMARK(Timed)->Name("Timed/once");
+BENCHMARK(Timed)->Name("Timed/once_more")->Iterations(3);
+BENCHMARK_MAIN();
+"""
+
+
+class ProjectTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(tempfile.mkdtemp(prefix="a project "))
+        self.addCleanup(shutil.rmtree, self.folder)
+        self.environment = {name: value for name, value in os.environ.items() if not name.startswith("GIT_")}
+        self.git("init", "-q", "-b", "main")
+        self.write("bench.toml", CONFIG)
+        self.set_program()
+        self.commit()
+
+    def write(self, name, text):
+        (self.folder / name).write_text(text)
+
+    def set_program(self, count=500000, sleep_us=0):
+        self.write("sum.c", PROGRAM % (count, sleep_us))
+
+    def git(self, *arguments):
+        subprocess.run(["git", "-c", "user.name=test", "-c", "user.email=test@example.invalid", *arguments],
+                       cwd=self.folder, env=self.environment, check=True)
+
+    def commit(self):
+        self.git("add", "sum.c", "bench.toml")
+        self.git("commit", "-qn", "--no-gpg-sign", "-m", "change")
+
+    def bench(self, exit_code, *arguments):
+        result = subprocess.run(["bash", COMMAND / "bench.sh", *arguments], cwd=self.folder, env=self.environment,
+                                capture_output=True, text=True)
+        self.assertEqual(result.returncode, exit_code, result.stdout + result.stderr)
+        return result.stdout + result.stderr
+
+    def paths(self, exit_code, *arguments):
+        return json.loads(self.bench(exit_code, "--json", *arguments))["paths"]
+
+    def test_a_tenth_more_is_slower_and_a_fiftieth_is_not(self):
+        for count, exit_code, verdict in ((550000, 1, "slower"), (510000, 0, "unchanged"), (450000, 0, "faster")):
+            self.set_program(count)
+            [path] = self.paths(exit_code, "--against", "main", "--rounds", "0")
+            self.assertEqual(path["instruction_verdict"], verdict)
+
+    def test_ten_runs_without_a_change_raise_no_alarm(self):
+        self.bench(0, "--save-baseline", "kept.json")
+        for _ in range(10):
+            self.bench(0, "--baseline", "kept.json", "--tolerance", "0.1", "--build-dir", "build")
+
+    def test_a_baseline_holds_in_both_directions(self):
+        self.bench(0, "--save-baseline", "kept.json")
+        for count, word in ((550000, "Slower"), (450000, "Faster")):
+            self.set_program(count)
+            self.assertIn(f"{word} than the baseline by more than 3%: sum.", self.bench(1, "--baseline", "kept.json"))
+
+    def test_waiting_shows_in_the_times_only(self):
+        self.set_program(sleep_us=400000)
+        [path] = self.paths(1, "--against", "main", "--rounds", "12")
+        self.assertEqual((path["instruction_verdict"], path["time_verdict"]), ("unchanged", "slower"))
+
+    def test_a_path_that_the_base_lacks_is_inconclusive(self):
+        self.bench(0, "--save-baseline", "kept.json")
+        self.write("new.txt", "")
+        self.write("bench.toml", CONFIG + '[[path]]\nname = "new"\ncommand = ["cat", "new.txt"]\n')
+        self.assertIn("new: in main, cat exited with 1", self.bench(2, "--against", "main", "--rounds", "0"))
+        self.assertIn("Not compared: new.", self.bench(2, "--baseline", "kept.json"))
+
+    def test_only_the_timed_part_of_a_benchmark_counts(self):
+        self.write("timed.cpp", BENCHMARK)
+        self.write("bench.toml", 'build = "g++ -O1 -o timed timed.cpp -lbenchmark"\n' + "".join(
+            f'[[path]]\nname = "{name}"\ncommand = ["./timed"]\nbenchmark = "Timed/{name}"\n'
+            for name in ("once", "once_more")))
+        self.bench(0, "--save-baseline", "kept.json")
+        counts = json.loads((self.folder / "kept.json").read_text())["instructions"]
+        self.assertEqual(len(counts), 2)
+        for count in counts.values():
+            self.assertTrue(200000 < count < 900000, count)
+
+    def test_names_stay_text(self):
+        name = '<script>x</script>"\x1b[2J'
+        self.write("bench.toml", CONFIG.replace('"sum"', json.dumps(name)))
+        self.set_program(550000)
+        self.assertNotIn("\x1b", self.bench(1, "--against", "main", "--rounds", "8", "--html", "page.html"))
+        tags, texts = [], []
+        parser = html.parser.HTMLParser()
+        parser.handle_starttag = lambda tag, _: tags.append(tag)
+        parser.handle_data = texts.append
+        parser.feed((self.folder / "page.html").read_text())
+        self.assertNotIn("script", tags)
+        self.assertEqual((tags.count("svg"), texts.count(name)), (3, 3))
+
+    def test_bad_revisions(self):
+        self.assertIn("'nothing' is not a revision", self.bench(3, "--against", "nothing"))
+        self.assertIn("use --rounds 8 or more", self.bench(3, "--against", "main", "--rounds", "7"))
+        self.write("sum.c", "not C")
+        self.commit()
+        self.set_program()
+        self.assertRegex(self.bench(3, "--against", "main"), r"main does not build[^$]*sum\.c:1")
+
+    def test_bad_configurations(self):
+        for text, message in ((CONFIG + "qick = true\n", "bench.toml:7: unknown key 'qick'; did you mean 'quick'?"),
+                              (CONFIG + "quick = 1\n", "bench.toml:7: 'quick' must be true or false"),
+                              (CONFIG + '[[path]]\nname = "x"\n', "bench.toml:7: this [[path]] needs a 'command'"),
+                              (CONFIG + CONFIG.split("\n\n")[1], "bench.toml:8: two paths have the name 'sum'"),
+                              (CONFIG + "= 1\n", "line 7"),
+                              ("", "lists no hot path"),
+                              (CONFIG.replace('["{build}/sum"]', '["false"]'), "false exited with 1")):
+            self.write("bench.toml", text)
+            self.assertIn(message, self.bench(3, "--save-baseline", "kept.json"))
+        self.assertFalse((self.folder / "kept.json").exists())
+
+    def test_bad_baselines(self):
+        self.bench(0, "--save-baseline", "kept.json")
+        kept = (self.folder / "kept.json").read_text()
+        for text, message in ((kept.replace("/1", "/2"), 'has the format "kelpie.bench_baseline/2"'),
+                              (kept.replace("one", "two"), "was counted with the toolchain"),
+                              (kept.replace('"sum": ', '"sum": -'), "not a positive integer"),
+                              (kept[:60], "kept.json:3: is not JSON")):
+            self.write("kept.json", text)
+            self.assertIn(message, self.bench(3, "--baseline", "kept.json"))
+
+    def test_files_as_editors_save_them(self):
+        self.bench(0, "--save-baseline", "kept.json")
+        texts = {name: (self.folder / name).read_text() for name in ("kept.json", "bench.toml")}
+        for encoding in ("utf-8-sig", "utf-16"):
+            for name, text in texts.items():
+                (self.folder / name).write_text(text, encoding=encoding, newline="\r\n")
+            self.bench(0, "--baseline", "kept.json")
+
+    def test_an_output_replaces_only_its_own_format(self):
+        self.bench(0, "--save-baseline", "kept.json")
+        self.bench(0, "--save-baseline", "kept.json")
+        for arguments in (["--save-baseline", "bench.toml"], ["--baseline", "kept.json", "--html", "kept.json"]):
+            before = (self.folder / arguments[-1]).read_bytes()
+            self.assertIn("exists and is not in the format", self.bench(3, *arguments))
+            self.assertEqual((self.folder / arguments[-1]).read_bytes(), before)
+
+    def test_an_interrupt_ends_the_measured_program_and_leaves_no_file(self):
+        self.write("bench.toml", '[[path]]\nname = "wait"\ncommand = ["sh", "-c", "echo $$ >pid; exec sleep 600"]\n')
+        (self.folder / "tmp").mkdir()
+        pid = self.folder / "pid"
+        with subprocess.Popen(["bash", COMMAND / "bench.sh", "--save-baseline", "kept.json"], cwd=self.folder,
+                              env=self.environment | {"TMPDIR": str(self.folder / "tmp")}) as verb:
+            while verb.poll() is None and not (pid.exists() and pid.read_text()):
+                time.sleep(0.02)
+            verb.send_signal(signal.SIGINT)
+            self.assertEqual(verb.wait(120), 130)
+        self.assertRaises(ProcessLookupError, os.kill, int(pid.read_text()), 0)
+        self.assertEqual(list((self.folder / "tmp").iterdir()), [])
+
+
+class IntervalTest(unittest.TestCase):
+    def test_the_interval_misses_the_true_ratio_at_the_stated_rate(self):
+        numbers = random.Random(1)
+        misses = 0
+        for _ in range(2000):
+            # The machine drifts from pair to pair, and single runs have a long tail.
+            speeds = [numbers.uniform(1, 2) for _ in range(15)]
+            base, head = ([ratio * speed * numbers.paretovariate(8) for speed in speeds] for ratio in (1, 1.1))
+            interval = intervals.ratio_interval(base, head, 0.05)
+            misses += not interval.low <= 1.1 <= interval.high
+        self.assertTrue(65 < misses < 130, misses)
+
+
+if __name__ == "__main__":
+    unittest.main()
