@@ -34,7 +34,7 @@ systems=(
 usage() {
   cat <<'TEXT'
 Simulates clusters under faults and checks their traces. Correct runs must conform and every planted bug must be
-caught; otherwise the exit code is 1.
+caught; otherwise the exit code is 1. If the node is built, it also kills one of three real processes and checks that run.
 Usage: kelpie demo [OPTIONS]
 
 Options:
@@ -110,6 +110,25 @@ clean_run() {
   join_fields "$run" "$system" "$seed" "$(json_root "$out/$run.check.json" verdict)" "${events:-0}" "${seconds:-0}" "$text"
 }
 
+# Runs three real processes, kills one, and checks the run. Sets real_verdict and real_text.
+real_run() {
+  local result=$out/real.json field
+  local -A real=()
+  real_verdict=skipped
+  if [ ! -x "$bin/kelpie-node" ]; then
+    real_text="skipped, because the node is not built; see docs/node.md"
+    return
+  fi
+  real_text='skipped with --bug'
+  [ ${#wanted[@]} = 0 ] || return
+  rm -rf "${out:?}"/real/{data,logs,records,trace,check.txt,history.jsonl}
+  "$bin/kelpie-node" torture --minutes 0 --faults kill --ttl-ms 2000 --out "$out/real" --json >"$result" 2>"$out/real.log"
+  [ $? -le 2 ] || stop 70 "the real nodes did not run; see $out/real.log"
+  for field in verdict trace takeovers committed; do real[$field]=$(json_of_run "$result" "$field"); done
+  real_verdict=${real[verdict]}
+  real_text="3 processes, 1 killed; actors taken over: ${real[takeovers]}, calls: ${real[committed]}; the trace ${real[trace]}"
+}
+
 # run_all ROWS LABEL FUNCTION ARGUMENT...: calls FUNCTION with each argument, $jobs at a time, and stores the lines that
 # it prints in the array ROWS, in the order of the arguments.
 run_all() {
@@ -151,6 +170,7 @@ tally() {
     [ "$caught" = true ] || { problems+=("bug-$bug$sep""the bug $bug was not caught in $bug_seeds runs"); continue; }
     caught_of[$system]=$((${caught_of[$system]:-0} + 1)) caught_count=$((caught_count + 1))
   done
+  case $real_verdict in passed | skipped) ;; *) problems+=("$sep""the run of real nodes is $real_verdict; see $out/real.json") ;; esac
 }
 
 print_systems() {
@@ -237,11 +257,13 @@ for row in "${systems[@]}"; do
   for ((seed = 1; seed <= count; seed++)); do clean+=("$seed|$row"); done
 done
 run_all clean_rows 'correct runs' clean_run "${clean[@]}"
+real_run
 tally
 write_html >"$out/report.html" || stop 70 "the report cannot be written"
 
 echo
 print_systems
+printf '  %-12s%s\n' 'real nodes' "$real_text"
 echo
 if [ ${#problems[@]} = 0 ]; then print_example; else print_problems; fi
 echo

@@ -76,6 +76,7 @@ td p { margin: 0; color: var(--soft); font-size: .9rem; }
 $conforming of ${#clean_rows[@]} <a href="#correct">correct runs</a> conform.</b></p>
 HTML
   for problem in "${problems[@]}"; do
+    [[ $problem != "$sep"* ]] || continue  # that of the real nodes has no page
     printf '<p class="bad">Failed: <a href="%s.html">%s</a></p>\n' "${problem%%"$sep"*}" "${problem#*"$sep"}"
   done
   cat <<HTML
@@ -89,6 +90,8 @@ $(bug_table_rows)
 <table><thead><tr><th>Run</th><th>Verdict</th><th>Events checked</th><th>What happened</th></tr></thead><tbody>
 $(clean_table_rows)
 </tbody></table>
+<h2>Real nodes</h2>
+<p>$(escaped <<<"${real_text^}"). Verdict: $real_verdict.</p>
 </main></body></html>
 HTML
 }

@@ -91,5 +91,5 @@ write_json() {
       "$bug" "$caught" "$seed" "$event" "$check" "$action" "$(json_text "$conjunct")"
     separator=,
   done
-  printf ']}\n'
+  printf '],"real":"%s"}\n' "$real_verdict"
 }

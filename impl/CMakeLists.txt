@@ -93,11 +93,13 @@ if(KELPIE_NODE OR KELPIE_TESTS)
   target_include_directories(kelpie_impl_rpc SYSTEM PRIVATE ${GRPC_INCLUDE_DIR})
   kelpie_impl_proto(etcd)
   kelpie_room(impl/etcd SOURCES etcd_store.cpp DEPENDS impl/rpc impl/store LINKS kelpie_impl_etcd_proto)
+  find_library(MICROHTTPD_LIBRARY microhttpd REQUIRED)
   kelpie_room(impl/server
     SOURCES posix.cpp event_log.cpp data_directory.cpp record_files.cpp store_service.cpp peer_links.cpp node_loop.cpp
             client.cpp cluster_client.cpp node_startup.cpp node_server.cpp node_verb.cpp client_verbs.cpp
-            project_verb.cpp tls_options.cpp etcd_service.cpp etcd_records.cpp
-    DEPENDS impl/etcd impl/rpc impl/main impl/node impl/wire impl/rocks impl/machines impl/sim trace/options trace/io trace/file)
+            project_verb.cpp tls_options.cpp etcd_service.cpp etcd_records.cpp http_server.cpp metrics.cpp
+    DEPENDS impl/actors impl/etcd impl/rpc impl/main impl/node impl/wire impl/rocks impl/machines impl/sim trace/options trace/io trace/file
+    LINKS ${MICROHTTPD_LIBRARY})
   kelpie_room(impl/torture
     SOURCES proxy.cpp child_process.cpp history.cpp local_cluster.cpp workload.cpp nemesis.cpp torture_run.cpp
             torture_verb.cpp etcd_cluster.cpp

@@ -14,10 +14,11 @@ constexpr std::int64_t kLoopIdleMs = 100;  // a request to stop is noticed withi
 }  // namespace
 
 NodeLoop::NodeLoop(const node::OwnershipOptions& options, std::optional<RecordWriter> records, Sender send,
-                   EventLog& log)
+                   EventLog& log, Metrics& metrics)
     : records_(std::move(records)),
       send_(std::move(send)),
       log_(log),
+      metrics_(metrics),
       random_(RandomBits()),
       recorder_([this](wire::RecordBody record) { Record(std::move(record)); }),
       node_(options, *this, recorder_, MakeHooks()) {}
@@ -27,6 +28,7 @@ node::OwnershipNode::Hooks NodeLoop::MakeHooks() {
   hooks.served = [this](const machines::Served& served) {
     auto call = calls_.extract(served.call);
     if (call.empty()) return;
+    if (served.is_committed) ++metrics_.calls_committed;
     outputs_.emplace_back([reply = std::move(call.mapped()), served] { reply({served.is_committed, served.version}); });
   };
   hooks.keeper_stepped = [](const machines::MembershipOutputs&) {};
@@ -39,6 +41,7 @@ void NodeLoop::Record(wire::RecordBody record) {
 }
 
 void NodeLoop::Call(const std::string& actor, std::function<void(wire::CallReply)> reply) {
+  ++metrics_.calls;
   calls_.emplace(++last_call_, std::move(reply));
   if (calls_.size() > 2 * kQueueItemsMax) calls_.erase(calls_.begin());  // those with an unknown outcome accumulate
   node_.Call(actor, last_call_);
@@ -52,7 +55,7 @@ std::string NodeLoop::Run(const std::function<bool()>& should_stop) {
   Step([this] { node_.OnStart(); });
   for (;;) {
     ReleaseOutputs();
-    LogChanges();
+    PublishStatus();
     if (!problem_.empty() || should_stop()) return problem_;
     for (const Task& task : tasks_.TakeAll(std::clamp<std::int64_t>(wake_ms_ - NowMs(), 0, kLoopIdleMs))) Step(task);
     if (NowMs() >= wake_ms_) {
@@ -73,7 +76,7 @@ void NodeLoop::ReleaseOutputs() {
   for (const Task& output : std::exchange(outputs_, {})) output();
 }
 
-void NodeLoop::LogChanges() {
+void NodeLoop::PublishStatus() {
   machines::MembershipStatus status = node_.Ask();
   if (status.view != status_.view) {
     log_.Write("view", {{"number", std::to_string(status.view.number)},
@@ -85,6 +88,11 @@ void NodeLoop::LogChanges() {
   }
   if (status.is_serving != status_.is_serving) log_.Write(status.is_serving ? "serving" : "not_serving");
   if (!status.refusal.empty()) problem_ = status.refusal;
+  metrics_.serving = status.is_serving ? 1 : 0;
+  metrics_.primary = status.term != 0 ? 1 : 0;
+  metrics_.view_number = status.view.number;
+  metrics_.view_members = status.view.members.size();
+  metrics_.stepped_ms = NowMs();
   status_ = std::move(status);
 }
 

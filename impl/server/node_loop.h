@@ -18,6 +18,7 @@
 
 #include "impl/node/ownership_node.h"
 #include "impl/server/event_log.h"
+#include "impl/server/metrics.h"
 #include "impl/server/record_files.h"
 #include "impl/server/work_queue.h"
 #include "impl/sim/random.h"
@@ -30,11 +31,14 @@ class NodeLoop final : private env::Env {
   // Sends a message to env::kStoreEndpoint or to an address.
   using Sender = std::function<void(const std::string& to, wire::Body body)>;
 
-  // Requires: the log outlives the loop.
-  NodeLoop(const node::OwnershipOptions& options, std::optional<RecordWriter> records, Sender send, EventLog& log);
+  // Requires: the log and the metrics outlive the loop.
+  NodeLoop(const node::OwnershipOptions& options, std::optional<RecordWriter> records, Sender send, EventLog& log,
+           Metrics& metrics);
 
   // From any thread. The task is lost if too many wait.
-  void Post(Task task, std::size_t size_bytes) { (void)tasks_.Push(std::move(task), size_bytes); }
+  void Post(Task task, std::size_t size_bytes) {
+    if (!tasks_.Push(std::move(task), size_bytes)) ++metrics_.messages_dropped;
+  }
   void PostAlways(Task task) { tasks_.PushAlways(std::move(task)); }
   // Returns why the node cannot go on, or an empty string once `should_stop` is true.
   [[nodiscard]] std::string Run(const std::function<bool()>& should_stop);
@@ -55,11 +59,12 @@ class NodeLoop final : private env::Env {
   [[nodiscard]] node::OwnershipNode::Hooks MakeHooks();
   void Step(const Task& task);
   void ReleaseOutputs();
-  void LogChanges();
+  void PublishStatus();
 
   std::optional<RecordWriter> records_;
   Sender send_;
   EventLog& log_;
+  Metrics& metrics_;
   sim::Random random_;
   WorkQueue<Task> tasks_;
   std::int64_t now_ns_ = 0;

@@ -37,6 +37,17 @@ node::OwnershipOptions MachineOptions(const NodeConfig& config, const Identity& 
   return {member, actors};
 }
 
+void CountStoreReply(const wire::Body& body, Metrics& metrics) {
+  if (std::holds_alternative<store::ReadReply>(body)) ++metrics.store_reads;
+  const auto* reply = std::get_if<store::TransactionReply>(&body);
+  if (reply == nullptr) return;
+  switch (reply->outcome) {
+    case store::Outcome::kOk: ++metrics.store_commits; break;
+    case store::Outcome::kFailed: ++metrics.store_refusals; break;
+    case store::Outcome::kUnknown: ++metrics.store_unknown; break;
+  }
+}
+
 class NodeServer {
  public:
   NodeServer(const NodeConfig& config, EventLog& log)
@@ -58,6 +69,13 @@ class NodeServer {
     const auto address = transport_.Listen(config_.listen);
     if (!address) return address.error();
     log_.Write("listening", {{"address", *address}});
+    if (!config_.http.empty()) {
+      auto http = HttpServer::Start(config_.http,
+                                    [this](std::string_view path) { return PageOf(metrics_, path, config_.ttl_ms); });
+      if (!http) return http.error();
+      http_ = std::move(*http);
+      log_.Write("http", {{"address", http_->address()}});
+    }
     auto startup = PrepareNode(config_, should_stop, log_);
     if (!startup) return startup.error();
     directory_.emplace(std::move(startup->directory));
@@ -66,7 +84,7 @@ class NodeServer {
     loop_ = std::make_unique<NodeLoop>(
         MachineOptions(config_, identity_, config_.advertise.empty() ? *address : config_.advertise),
         std::move(startup->records), [this](const std::string& to, wire::Body body) { Route(to, std::move(body)); },
-        log_);
+        log_, metrics_);
     StartStore(*startup);
     is_ready_ = true;
     log_.Write(
@@ -98,6 +116,7 @@ class NodeServer {
   }
 
   void Deliver(wire::Body body, std::size_t size_bytes) {
+    CountStoreReply(body, metrics_);
     // It is read here, and not by the loop, so that it is certain to precede the time of the step.
     const std::uint64_t seen = etcd_ == nullptr ? 0 : etcd_->seen_version();
     loop_->Post(
@@ -110,6 +129,7 @@ class NodeServer {
 
   // On the loop's thread.
   void TakeReply(rpc::Connection from, const tl::expected<wire::Envelope, std::string>& envelope) {
+    if (envelope) CountStoreReply(envelope->body, metrics_);
     if (const env::MessagePtr reply = links_->Accept(from, envelope)) loop_->node().OnMessage("", reply);
   }
 
@@ -136,6 +156,7 @@ class NodeServer {
       problem = std::visit([&](const auto& body) { return Serve(origin, body); }, envelope->body);
     }
     if (problem.empty()) return;
+    ++metrics_.messages_rejected;
     log_.Write("rejected", {{"reason", problem}});
     Reply(origin, wire::Rejection{problem});
     transport_.Close(from);
@@ -225,6 +246,8 @@ class NodeServer {
 
   const NodeConfig& config_;
   EventLog& log_;
+  Metrics metrics_;
+  std::unique_ptr<HttpServer> http_;
   std::optional<DataDirectory> directory_;  // stays locked until the store is closed
   Identity identity_;
   std::unique_ptr<NodeLoop> loop_;

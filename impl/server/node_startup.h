@@ -30,6 +30,7 @@ struct NodeConfig {
   std::string name;  // empty: that of the data directory, or n1
   std::string listen = kDefaultAddress;
   std::string advertise;             // empty: where it listens
+  std::string http;                  // of health and metrics; empty: none
   std::string join;                  // of the store's node
   std::vector<std::string> etcd;     // endpoints; with neither these nor `join`, this node has the store
   std::vector<std::string> members;  // empty: those of the cluster, or the default of a new one

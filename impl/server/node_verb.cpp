@@ -30,6 +30,12 @@ std::string ParseAddresses(NodeConfig& config) {
   return is_unreachable ? "a node that listens on all interfaces needs --advertise" : "";
 }
 
+std::string CheckPlainAddress(const std::string& text, const std::string& use) {
+  const auto address = rpc::ParseAddress(text, true);
+  if (!address) return address.error();
+  return rpc::ParseAddress(text, false) ? "" : use + " without TLS, so it must have a loopback address";
+}
+
 }  // namespace
 
 tl::expected<machines::Bug, std::string> FindNodeBug(const std::string& name) {
@@ -43,11 +49,7 @@ tl::expected<machines::Bug, std::string> FindNodeBug(const std::string& name) {
   return tl::make_unexpected(name + " is a bug of " + std::string(info->spec) + ", which runs only in the simulator");
 }
 
-std::string CheckEtcdEndpoint(const std::string& text) {
-  const auto address = rpc::ParseAddress(text, true);
-  if (!address) return address.error();
-  return rpc::ParseAddress(text, false) ? "" : "etcd is reached without TLS, so it must have a loopback address";
-}
+std::string CheckEtcdEndpoint(const std::string& text) { return CheckPlainAddress(text, "etcd is reached"); }
 
 int RunNode(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
   NodeConfig config;
@@ -67,6 +69,9 @@ int RunNode(int argc, const char* const* argv, std::ostream& out, std::ostream& 
       .ShowDefault();
   command.Add("--advertise", config.advertise, "where peers and clients reach this node (default: where it listens)")
       .ValueName("ADDRESS");
+  command.Add("--http", config.http, "serve /health and /metrics at this loopback address")
+      .ValueName("ADDRESS")
+      .Check([](const std::string& text) { return CheckPlainAddress(text, "HTTP is served"); });
   command.Add("--join", config.join, "join the cluster whose store is at the node with this address")
       .ValueName("ADDRESS");
   command.Add("--etcd", config.etcd, "join or found the cluster whose store is the etcd at these addresses")

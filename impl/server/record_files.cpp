@@ -1,18 +1,34 @@
 #include "impl/server/record_files.h"
 
 #include <fcntl.h>
+#include <unistd.h>
 
 #include <cerrno>
 #include <filesystem>
 #include <set>
-
-#include "trace/io/destination.h"
 
 namespace kelpie::server {
 namespace {
 
 std::string RecordPath(const std::string& folder, const std::string& node, std::uint64_t process) {
   return folder + "/" + (node.empty() ? "store" : node) + "." + std::to_string(process) + ".rec";
+}
+
+std::string PartPath(const std::string& path, int part) { return path + "." + std::to_string(part); }
+
+Descriptor CreateRecordFile(const std::string& path) {
+  return Descriptor(open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644));
+}
+
+tl::expected<std::string, std::string> ReadAllParts(const std::string& path) {
+  auto bytes = ReadWholeFile(path);
+  std::error_code error;
+  for (int part = 1; bytes && std::filesystem::exists(PartPath(path, part), error); ++part) {
+    auto more = ReadWholeFile(PartPath(path, part));
+    if (!more) return more;
+    *bytes += *more;
+  }
+  return bytes;
 }
 
 tl::expected<std::uint64_t, std::string> LastCommitIn(const std::string& bytes, const wire::RecordStart& start) {
@@ -38,7 +54,7 @@ tl::expected<RecordWriter, std::string> RecordWriter::Create(const std::string& 
   std::filesystem::create_directories(folder, error);
   if (error) return tl::make_unexpected("cannot create " + folder + ": " + error.message());
   const std::string path = RecordPath(folder, start.node, process);
-  Descriptor file(open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644));
+  Descriptor file = CreateRecordFile(path);
   if (!file.is_open()) return tl::make_unexpected(SystemError("cannot create " + path));
   RecordWriter writer(path, std::move(file));
   writer.Append(NowNs(), start);
@@ -47,9 +63,17 @@ tl::expected<RecordWriter, std::string> RecordWriter::Create(const std::string& 
 }
 
 std::string RecordWriter::Flush() {
-  errno = trace::io::WriteAll(file_.number(), buffer_);
-  if (errno != 0) return SystemError("cannot write " + path_);
-  buffer_.clear();
+  while (!buffer_.empty()) {
+    const ssize_t count = write(file_.number(), buffer_.data(), buffer_.size());
+    if (count >= 0) {
+      buffer_.erase(0, static_cast<std::size_t>(count));
+    } else if (errno == EFBIG && lseek(file_.number(), 0, SEEK_CUR) > 0) {
+      file_ = CreateRecordFile(PartPath(path_, ++part_));
+      if (!file_.is_open()) return SystemError("cannot create " + PartPath(path_, part_));
+    } else if (errno != EINTR) {
+      return SystemError("cannot write " + path_);
+    }
+  }
   return "";
 }
 
@@ -59,7 +83,7 @@ tl::expected<std::uint64_t, std::string> LastRecordedCommit(const std::string& f
   for (std::uint64_t process = last_process; process > 0; --process) {
     const std::string path = RecordPath(folder, "", process);
     if (std::error_code error; !std::filesystem::exists(path, error)) continue;
-    const auto bytes = ReadWholeFile(path);
+    const auto bytes = ReadAllParts(path);
     if (!bytes) return tl::make_unexpected(bytes.error());
     const auto version = LastCommitIn(*bytes, start);
     if (!version) return tl::make_unexpected(path + ": " + version.error());
@@ -78,7 +102,7 @@ tl::expected<std::vector<node::RecordFile>, std::string> ReadRecordFiles(const s
   if (paths.empty()) return tl::make_unexpected(folder + " holds no .rec file; name the folder that --record named");
   std::vector<node::RecordFile> files;
   for (const std::string& path : paths) {
-    auto bytes = ReadWholeFile(path);
+    auto bytes = ReadAllParts(path);
     if (!bytes) return tl::make_unexpected(bytes.error());
     files.push_back({path, std::move(*bytes)});
   }

@@ -4,7 +4,9 @@
 //   writer->Append(now_ns, fact);
 //   if (writer->Flush().empty()) Send(message);
 //
-// A flushed record survives the death of its process, but not that of the machine. One thread for each writer.
+// A file that reaches the process's limit on file sizes continues in NAME.rec.1, NAME.rec.2 and so on, so that the
+// full-disk fault of `torture` hits the data directory and not the records. A flushed record survives the death of its
+// process, but not that of the machine. One thread for each writer.
 #pragma once
 
 #include <cstdint>
@@ -34,6 +36,7 @@ class RecordWriter {
 
   std::string path_;
   Descriptor file_;
+  int part_ = 0;
   std::string buffer_;
 };
 

@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -66,6 +67,11 @@ bool ChildProcess::Resume() {
   if (exit_ || kill(pid_, SIGCONT) != 0) return false;
   const int status = Reap(WCONTINUED | WNOHANG).value_or(0);
   return WIFCONTINUED(status);
+}
+
+bool ChildProcess::LimitFileSize(std::uint64_t size_bytes) {
+  const rlimit limit{size_bytes, size_bytes};
+  return !exit_ && prlimit(pid_, RLIMIT_FSIZE, &limit, nullptr) == 0;
 }
 
 void ChildProcess::Terminate() {

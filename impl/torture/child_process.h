@@ -6,6 +6,7 @@
 // The kernel kills the child when the thread that started it ends. A failed system call throws std::system_error.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -25,6 +26,8 @@ class ChildProcess {
   bool Pause();
   bool Resume();
 
+  // Any later write of the process beyond this offset of a file fails.
+  bool LimitFileSize(std::uint64_t size_bytes);
   // Sends SIGTERM.
   void Terminate();
   // The exit code, or 128 plus the signal that ended the process. None: it has not ended.

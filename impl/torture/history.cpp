@@ -1,59 +1,139 @@
 #include "impl/torture/history.h"
 
 #include <algorithm>
-#include <limits>
 #include <map>
+#include <set>
+#include <string_view>
+#include <tuple>
 #include <utility>
+
+#include "impl/actors/execute.h"
 
 namespace kelpie::torture {
 namespace {
 
-struct CounterHistory {
-  std::multimap<std::uint64_t, const ClientCall*> committed;  // by count
-  std::vector<std::int64_t> unknown_begins_ns;                // ascending
-};
-
-// Gives each increment the earliest time that is possible. A gap in the counts takes the earliest unknown calls.
-std::string FindAnomalyOf(const CounterHistory& history) {
-  std::uint64_t last_count = 0;
-  std::int64_t earliest_ns = std::numeric_limits<std::int64_t>::min();
-  std::size_t unknown_used = 0;
-  for (const auto& [count, call] : history.committed) {
-    const std::string name = "the count " + std::to_string(count);
-    if (count == last_count) return count == 0 ? "a call returned the count 0" : "two calls returned " + name;
-    if (std::max(earliest_ns, call->begin_ns) > call->end_ns) {
-      return "a call returned " + name + " before a call with a lower count began";
-    }
-    const std::uint64_t gap = count - last_count - 1;
-    if (gap > history.unknown_begins_ns.size() - unknown_used ||
-        (gap > 0 && history.unknown_begins_ns[unknown_used + gap - 1] > call->end_ns)) {
-      return "a call returned " + name + " before so many calls had been made";
-    }
-    unknown_used += gap;
-    if (gap > 0) earliest_ns = std::max(earliest_ns, history.unknown_begins_ns[unknown_used - 1]);
-    earliest_ns = std::max(earliest_ns, call->begin_ns);
-    last_count = count;
-  }
-  return "";
+std::string DescribeCall(const ClientCall& call) {
+  return "the call '" + call.message + "'" + (call.id.empty() ? "" : " (" + call.id + ")");
 }
+
+// Searches the orders of one actor's calls. It applies a call only when some call's end requires it.
+class OrderSearch {
+ public:
+  // Requires: the calls are sorted by their begin.
+  OrderSearch(const actors::ActorType& type, const std::vector<ClientCall>& calls, std::size_t candidates_max)
+      : type_(type), calls_(calls), candidates_max_(candidates_max) {}
+
+  HistoryVerdict Run() {
+    std::vector<std::size_t> ends;
+    for (std::size_t index = 0; index < calls_.size(); ++index) {
+      if (calls_[index].end_ns != kNeverNs) ends.push_back(index);
+    }
+    std::sort(ends.begin(), ends.end(), [this](std::size_t a, std::size_t b) { return KeyOf(a) < KeyOf(b); });
+    std::size_t begun = 0;
+    for (const std::size_t index : ends) {
+      const ClientCall& call = calls_[index];
+      for (; begun < calls_.size() && calls_[begun].begin_ns <= call.end_ns; ++begun) open_.insert(KeyOf(begun));
+      if (!Complete(index)) return {.anomaly = "", .undecided = call.actor};
+      if (candidates_.empty()) {
+        return {.anomaly = call.actor + ": no order of the calls explains that " + DescribeCall(call) + " returned '" +
+                           call.reply.value_or("") + "'",
+                .undecided = ""};
+      }
+      open_.erase(KeyOf(index));
+    }
+    return {};
+  }
+
+ private:
+  using Key = std::pair<std::int64_t, std::size_t>;  // a call's end and index
+
+  struct Candidate {
+    std::string state;
+    std::vector<std::size_t> applied;  // of the open calls; sorted
+    friend bool operator<(const Candidate& a, const Candidate& b) {
+      return std::tie(a.state, a.applied) < std::tie(b.state, b.applied);
+    }
+  };
+
+  [[nodiscard]] Key KeyOf(std::size_t index) const { return {calls_[index].end_ns, index}; }
+
+  // Replaces the candidates with those that have applied the call. Returns false at the limit.
+  bool Complete(std::size_t index) {
+    std::set<Candidate> seen = std::exchange(candidates_, {});
+    std::vector<const Candidate*> pending;
+    pending.reserve(seen.size());
+    for (const Candidate& candidate : seen) pending.push_back(&candidate);
+    while (!pending.empty() && seen.size() <= candidates_max_) {
+      Candidate candidate = *pending.back();
+      pending.pop_back();
+      if (std::erase(candidate.applied, index) > 0) {
+        candidates_.insert(std::move(candidate));
+        continue;
+      }
+      for (Candidate& next : Successors(candidate)) {
+        if (const auto [at, is_new] = seen.insert(std::move(next)); is_new) pending.push_back(&*at);
+      }
+    }
+    return pending.empty();
+  }
+
+  [[nodiscard]] std::vector<Candidate> Successors(const Candidate& from) const {
+    std::vector<Candidate> successors;
+    // Equal messages without a reply are interchangeable, so only the one that ends first is tried.
+    std::set<std::string_view> tried;
+    for (const auto& [end_ns, index] : open_) {
+      const ClientCall& call = calls_[index];
+      const auto position = std::lower_bound(from.applied.begin(), from.applied.end(), index);
+      if (position != from.applied.end() && *position == index) continue;
+      if (!call.reply && !tried.insert(call.message).second) continue;
+      actors::Step step = actors::Execute(type_, from.state, call.message);
+      if (call.reply && *call.reply != step.reply) continue;
+      Candidate& next = successors.emplace_back(Candidate{std::move(step.state), from.applied});
+      next.applied.insert(next.applied.begin() + (position - from.applied.begin()), index);
+    }
+    return successors;
+  }
+
+  const actors::ActorType& type_;
+  const std::vector<ClientCall>& calls_;
+  std::size_t candidates_max_;
+  std::set<Key> open_;
+  std::set<Candidate> candidates_ = {Candidate{}};
+};
 
 }  // namespace
 
-std::string FindAnomaly(std::vector<ClientCall> calls) {
-  std::sort(calls.begin(), calls.end(),
-            [](const ClientCall& a, const ClientCall& b) { return a.begin_ns < b.begin_ns; });
-  std::map<std::string, CounterHistory> histories;
-  for (const ClientCall& call : calls) {
-    if (call.count) {
-      histories[call.actor].committed.emplace(*call.count, &call);
-    } else {
-      histories[call.actor].unknown_begins_ns.push_back(call.begin_ns);
+HistoryVerdict CheckHistory(std::vector<ClientCall> attempts, const actors::Registry& types,
+                            std::size_t candidates_max) {
+  std::stable_sort(attempts.begin(), attempts.end(),
+                   [](const ClientCall& a, const ClientCall& b) { return a.begin_ns < b.begin_ns; });
+  // The attempts of a call become one call, from the first begin to the first end.
+  std::map<std::string, std::vector<ClientCall>> calls_of;
+  std::map<std::pair<std::string, std::string>, std::size_t> index_of;  // by actor and id
+  for (const ClientCall& attempt : attempts) {
+    if (!attempt.reply && types.TypeOf(attempt.actor)->IsReadOnly(attempt.message)) continue;
+    std::vector<ClientCall>& calls = calls_of[attempt.actor];
+    const auto [known, is_first] = index_of.try_emplace({attempt.actor, attempt.id}, calls.size());
+    if (is_first || attempt.id.empty()) {
+      calls.push_back(attempt);
+      continue;
     }
+    ClientCall& call = calls[known->second];
+    if (call.reply && attempt.reply && call.reply != attempt.reply) {
+      return {.anomaly = call.actor + ": " + DescribeCall(call) + " returned both '" + *call.reply + "' and '" +
+                         *attempt.reply + "'",
+              .undecided = ""};
+    }
+    if (attempt.reply) call.reply = attempt.reply;
+    call.end_ns = std::min(call.end_ns, attempt.end_ns);
   }
-  for (const auto& [actor, history] : histories) {
-    if (const std::string anomaly = FindAnomalyOf(history); !anomaly.empty()) return (actor + ": ").append(anomaly);
+  HistoryVerdict result;
+  for (const auto& [actor, calls] : calls_of) {
+    HistoryVerdict verdict = OrderSearch(*types.TypeOf(actor), calls, candidates_max).Run();
+    if (!verdict.anomaly.empty()) return verdict;
+    if (!verdict.undecided.empty()) result = std::move(verdict);
   }
-  return "";
+  return result;
 }
 
 }  // namespace kelpie::torture

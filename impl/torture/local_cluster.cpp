@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "impl/main/exit_codes.h"
 #include "impl/server/data_directory.h"
 
 namespace kelpie::torture {
@@ -85,6 +86,21 @@ bool LocalCluster::Kill(const std::string& node) {
   if (!process) return false;
   if (!process->Kill()) ThrowCrashed(node, process->Wait());
   return true;
+}
+
+bool LocalCluster::FillDisk(const std::string& node, std::uint64_t slack_bytes) {
+  Node& state = nodes_.at(node);
+  const std::unique_ptr<ChildProcess> process = std::move(state.process);
+  // The limit applies to the log too, which must still take the node's last line.
+  const bool is_limited = process->LimitFileSize(std::filesystem::file_size(state.log_path) + slack_bytes);
+  if (is_limited) Await(node + " to stop on its full disk", [&process] { return process->Poll().has_value(); });
+  SetPort(node, 0);
+  if (!is_limited) return false;
+  if (process->Wait() != cluster::kExitBadInput) ThrowCrashed(node, process->Wait());
+  const std::string log = server::ReadWholeFile(state.log_path).value_or("");
+  const std::size_t failure = log.find(R"("event":"failed")");
+  return log.find("/data/" + node + "/", failure) != std::string::npos &&
+         log.find("File too large", failure) != std::string::npos;
 }
 
 std::uint64_t LocalCluster::SetFault(const std::string& node, LinkFault fault) {

@@ -58,6 +58,9 @@ class LocalCluster {
   void Start(const std::string& node);
   // Returns whether the process died of SIGKILL.
   bool Kill(const std::string& node);
+  // Makes the node's writes fail once its files exceed the size of its log by `slack_bytes`, and waits until the
+  // process has ended. Returns whether it reported a failed write to its data directory.
+  bool FillDisk(const std::string& node, std::uint64_t slack_bytes);
   // Requires: the node has a process.
   [[nodiscard]] ChildProcess& ProcessOf(const std::string& node) { return *nodes_.at(node).process; }
   // Of the node's link to the store and of its peers' links to it. They return what Proxy's functions return.

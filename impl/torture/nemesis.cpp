@@ -22,6 +22,7 @@ std::vector<Nemesis::Fault> Nemesis::Faults(bool uses_etcd) {
     faults.push_back({"lose_quorum", &Nemesis::LoseQuorum});
   } else {
     faults.push_back({"kill_store", &Nemesis::KillStore});
+    faults.push_back({"full_disk", &Nemesis::FillDisk});
   }
   return faults;
 }
@@ -62,6 +63,15 @@ bool Nemesis::KillStore() {
   SleepMs(DrawMs(0, 150));
   cluster_.Start(options_.members.front());
   return has_died;
+}
+
+bool Nemesis::FillDisk() {
+  const std::string& victim = options_.members.front();
+  MoveActorsFor(DrawMs(5, 30));
+  const bool has_failed = cluster_.FillDisk(victim, 4096 + random_.Below(32768));
+  SleepMs(DrawMs(0, 150));
+  cluster_.Start(victim);
+  return has_failed;
 }
 
 bool Nemesis::KillEtcdLeader() {

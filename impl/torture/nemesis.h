@@ -43,6 +43,7 @@ class Nemesis {
   bool KillPrimary();
   bool RestartAtOnce();
   bool KillStore();
+  bool FillDisk();
   bool KillEtcdLeader();
   bool LoseQuorum();
   bool KillInMigration();

@@ -8,7 +8,6 @@
 
 #include "impl/server/etcd_records.h"
 #include "impl/server/record_files.h"
-#include "impl/torture/nemesis.h"
 #include "impl/torture/workload.h"
 
 namespace kelpie::torture {
@@ -49,7 +48,7 @@ void InjectFaults(const TortureOptions& options, LocalCluster& cluster, const Wo
       }
       progress << "torture: " << (server::NowMs() - begin_ms) / 1000 << " s: " << count.name << "\n" << std::flush;
       ++count.injected;
-      if ((nemesis.*Nemesis::Faults(options.cluster.uses_etcd)[index].inject)()) ++count.with_evidence;
+      if ((nemesis.*options.faults[index].inject)()) ++count.with_evidence;
       await_recovery("the fault " + count.name);
     }
   }
@@ -79,7 +78,7 @@ void SaveEtcdCommits(LocalCluster& cluster) {
 
 TortureRun RunFaults(const TortureOptions& options, std::ostream& progress) {
   TortureRun run;
-  for (const Nemesis::Fault& fault : Nemesis::Faults(options.cluster.uses_etcd)) run.faults.push_back({fault.name});
+  for (const Nemesis::Fault& fault : options.faults) run.faults.push_back({fault.name});
   LocalCluster cluster(options.cluster);
   Workload workload(cluster, sim::Random(options.seed));
   try {

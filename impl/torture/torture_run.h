@@ -14,11 +14,13 @@
 
 #include "impl/torture/history.h"
 #include "impl/torture/local_cluster.h"
+#include "impl/torture/nemesis.h"
 
 namespace kelpie::torture {
 
 struct TortureOptions {
   LocalClusterOptions cluster;
+  std::vector<Nemesis::Fault> faults;
   std::uint64_t seed = 1;
   std::int64_t duration_ms = 0;  // the run goes on beyond it until each kind of fault has left evidence
 };

@@ -10,6 +10,7 @@
 #include <system_error>
 
 #include "impl/main/exit_codes.h"
+#include "impl/server/data_directory.h"
 #include "impl/server/verbs.h"
 #include "impl/torture/torture_run.h"
 #include "trace/file/json_write.h"
@@ -23,23 +24,29 @@ namespace fs = std::filesystem;
 // The run, and what the two checks say about it.
 struct TortureReport {
   TortureRun run;
-  std::string anomaly;  // of the history
+  HistoryVerdict history;
   std::uint64_t events = 0;
   int checker_exit = cluster::kExitBadInput;
   std::string checker_output;  // or why there is no trace
 
   [[nodiscard]] std::size_t CommittedCalls() const {
     return static_cast<std::size_t>(std::count_if(run.history.begin(), run.history.end(),
-                                                  [](const ClientCall& call) { return call.count.has_value(); }));
+                                                  [](const ClientCall& call) { return call.reply.has_value(); }));
   }
   [[nodiscard]] const char* TraceVerdict() const {
     if (checker_exit == cluster::kExitOk) return "conforms";
     if (checker_exit == server::kExitFailed) return "violates";
     return checker_exit == server::kExitInconclusive ? "inconclusive" : "unchecked";
   }
+  [[nodiscard]] const char* HistoryResult() const {
+    if (!history.anomaly.empty()) return "not linearizable";
+    return history.undecided.empty() ? "linearizable" : "inconclusive";
+  }
   [[nodiscard]] int Exit() const {
-    if (checker_exit == server::kExitFailed || !anomaly.empty() || !run.crash.empty()) return server::kExitFailed;
-    return checker_exit == cluster::kExitOk && run.stall.empty() ? cluster::kExitOk : server::kExitInconclusive;
+    if (checker_exit == server::kExitFailed || !history.anomaly.empty() || !run.crash.empty())
+      return server::kExitFailed;
+    const bool is_decided = checker_exit == cluster::kExitOk && history.undecided.empty() && run.stall.empty();
+    return is_decided ? cluster::kExitOk : server::kExitInconclusive;
   }
   [[nodiscard]] const char* Verdict() const {
     if (Exit() == cluster::kExitOk) return "passed";
@@ -51,6 +58,20 @@ std::vector<std::string> NumberedNames(const std::string& prefix, std::uint32_t 
   std::vector<std::string> names;
   for (std::uint32_t number = 1; number <= count; ++number) names.push_back(prefix + std::to_string(number));
   return names;
+}
+
+// Returns what is wrong with the names, or an empty string. Without names it selects all faults.
+std::string SelectFaults(const std::vector<std::string>& names, TortureOptions& options) {
+  std::vector<std::string> known;
+  for (const Nemesis::Fault& fault : Nemesis::Faults(options.cluster.uses_etcd)) {
+    known.emplace_back(fault.name);
+    if (names.empty() || std::count(names.begin(), names.end(), fault.name) > 0) options.faults.push_back(fault);
+  }
+  for (const std::string& name : names) {
+    if (std::count(known.begin(), known.end(), name) > 0) continue;
+    return "this store has no fault '" + name + "'; --faults takes " + server::JoinNames(known);
+  }
+  return "";
 }
 
 std::string CreateRunFolder(const std::string& wanted) {
@@ -68,8 +89,9 @@ std::string CreateRunFolder(const std::string& wanted) {
 void WriteHistory(const std::vector<ClientCall>& history, const std::string& path) {
   std::ofstream file(path);
   for (const ClientCall& call : history) {
-    file << R"({"actor":")" << call.actor << R"(","begin_ns":)" << call.begin_ns << R"(,"end_ns":)" << call.end_ns
-         << R"(,"count":)" << (call.count ? std::to_string(*call.count) : "null") << "}\n";
+    file << R"({"actor":")" << call.actor << R"(","begin_ns":)" << call.begin_ns << R"(,"end_ns":)"
+         << (call.end_ns == kNeverNs ? "null" : std::to_string(call.end_ns)) << R"(,"count":)"
+         << call.reply.value_or("null") << "}\n";
   }
   file.close();
   if (!file) throw std::system_error(errno, std::generic_category(), "cannot write " + path);
@@ -91,11 +113,11 @@ void PrintReportJson(const TortureReport& report, const std::string& kept, std::
   const auto or_null = [](const std::string& text) { return text.empty() ? "null" : trace::file::JsonString(text); };
   const TortureRun& run = report.run;
   out << R"({"format":"kelpie.torture/1","verdict":")" << report.Verdict() << R"(","trace":")" << report.TraceVerdict()
-      << R"(","events":)" << report.events << R"(,"anomaly":)" << or_null(report.anomaly) << R"(,"stall":)"
-      << or_null(run.stall) << R"(,"crash":)" << or_null(run.crash) << R"(,"calls":{"committed":)"
-      << report.CommittedCalls() << R"(,"unknown":)" << run.history.size() - report.CommittedCalls()
-      << R"(,"not_executed":)" << run.refused_calls << R"(},"takeovers":)" << run.takeovers << R"(,"migrations":)"
-      << run.migrations << R"(,"faults":{)";
+      << R"(","events":)" << report.events << R"(,"history":")" << report.HistoryResult() << R"(","anomaly":)"
+      << or_null(report.history.anomaly) << R"(,"stall":)" << or_null(run.stall) << R"(,"crash":)" << or_null(run.crash)
+      << R"(,"calls":{"committed":)" << report.CommittedCalls() << R"(,"unknown":)"
+      << run.history.size() - report.CommittedCalls() << R"(,"not_executed":)" << run.refused_calls
+      << R"(},"takeovers":)" << run.takeovers << R"(,"migrations":)" << run.migrations << R"(,"faults":{)";
   for (const FaultCount& fault : run.faults) {
     out << (&fault == run.faults.data() ? "\"" : ",\"") << fault.name << R"(":{"injected":)" << fault.injected
         << R"(,"with_evidence":)" << fault.with_evidence << "}";
@@ -113,7 +135,8 @@ void PrintReport(const TortureReport& report, const std::string& kept, std::ostr
   out << "calls: " << report.CommittedCalls() << " committed, " << run.history.size() - report.CommittedCalls()
       << " unknown, " << run.refused_calls << " not executed\n"
       << "actors: " << run.takeovers << " takeovers, " << run.migrations << " migrations started\n"
-      << "history: " << (report.anomaly.empty() ? "linearizable" : "not linearizable; " + report.anomaly) << "\n"
+      << "history: " << report.HistoryResult() << (report.history.anomaly.empty() ? "" : "; ") << report.history.anomaly
+      << "\n"
       << "trace: " << report.TraceVerdict() << ", " << report.events << " events\n";
   if (!run.crash.empty()) out << "crash: " << run.crash << "\n";
   if (!run.stall.empty()) out << "stall: " << run.stall << "\n";
@@ -133,7 +156,7 @@ int Torture(TortureOptions options, bool json, std::ostream& out, std::ostream& 
   TortureReport report{.run = RunFaults(options, err)};
   err << "torture: checking\n";
   WriteHistory(report.run.history, folder + "/history.jsonl");
-  report.anomaly = FindAnomaly(report.run.history);
+  report.history = CheckHistory(report.run.history, actors::SampleTypes());
   CheckTrace(checker, folder, report);
   const bool is_kept = !is_temporary || report.Exit() != cluster::kExitOk;
   if (!is_kept) fs::remove_all(folder);
@@ -150,19 +173,24 @@ int RunTorture(int argc, const char* const* argv, std::ostream& out, std::ostrea
   std::uint32_t nodes = 3;
   std::uint32_t actors = 4;
   std::string store = "embedded";
+  std::vector<std::string> faults;
   bool json = false;
   trace::options::Command command(
       "kelpie torture",
       "Runs real nodes on this machine under kills, pauses and network faults, and checks their trace and their "
       "clients' history. Exit code: 0 passed, 1 failed, 2 inconclusive, 3 bad input.");
   command.Add("--minutes", minutes, "inject faults for this long, and until each kind has left evidence")
-      .Range(0, 120)
+      .Check([](const std::string& text) {
+        const double value = std::strtod(text.c_str(), nullptr);
+        return std::string(value >= 0 && value <= 120 ? "" : "must be from 0 to 120");
+      })
       .ShowDefault();
   command.Add("--nodes", nodes, "the number of nodes").Range(2, 16).ShowDefault();
   command.Add("--actors", actors, "the number of actors").Range(1, 64).ShowDefault();
   command.Add("--store", store, "etcd: start three members of the etcd in PATH")
       .OneOf({"embedded", "etcd"})
       .ShowDefault();
+  command.Add("--faults", faults, "only these kinds of fault (default: all)").ValueName("LIST").CommaSeparated();
   command.Add("--seed", options.seed, "selects the order of the faults and their random choices").ShowDefault();
   command.Add("--ttl-ms", options.cluster.ttl_ms, "the time to live of sessions; faults last in proportion")
       .Range(200, 60'000)
@@ -181,6 +209,10 @@ int RunTorture(int argc, const char* const* argv, std::ostream& out, std::ostrea
   command.AddFlag("--json", json, "print the result as one JSON object");
   if (const auto exit = command.Parse(argc, argv, out, err)) return *exit;
   options.cluster.uses_etcd = store == "etcd";
+  if (const std::string problem = SelectFaults(faults, options); !problem.empty()) {
+    err << "torture: " << problem << "\n";
+    return cluster::kExitBadInput;
+  }
   options.cluster.members = NumberedNames("n", nodes);
   options.cluster.actors = NumberedNames("a", actors);
   options.duration_ms = minutes > 0 ? static_cast<std::int64_t>(minutes * 60'000) : 0;

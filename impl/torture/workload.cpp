@@ -33,11 +33,11 @@ void Workload::RunClient(sim::Random random, std::int64_t timeout_ms) {
     const auto known = served_by.find(actor);
     const bool is_stray = known == served_by.end() || random.Chance(kStrayPerThousand);
     const std::size_t node = is_stray ? random.Below(addresses_.size()) : known->second;
-    ClientCall call{.actor = actor, .begin_ns = server::NowNs()};
+    ClientCall call{.actor = actor, .message = "add", .begin_ns = server::NowNs()};
     const auto reply = client.Ask<wire::CallReply>(addresses_[node], wire::CallRequest{actor}, timeout_ms);
-    call.end_ns = server::NowNs();
     if (reply && reply->is_committed) {
-      call.count = reply->count;
+      call.end_ns = server::NowNs();
+      call.reply = std::to_string(reply->count);
       served_by[actor] = node;
     } else {
       if (!is_stray) served_by.erase(actor);
@@ -47,7 +47,7 @@ void Workload::RunClient(sim::Random random, std::int64_t timeout_ms) {
       }
     }
     const std::lock_guard lock(mutex_);
-    if (call.count) served_ns_[actor] = std::max(served_ns_[actor], call.begin_ns);
+    if (call.reply) served_ns_[actor] = std::max(served_ns_[actor], call.begin_ns);
     history_.push_back(std::move(call));
   }
 }

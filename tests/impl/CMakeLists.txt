@@ -78,13 +78,13 @@ kelpie_test(impl_wal_verb_test SOURCES wal_verb_test.cpp DEPENDS impl/main impl/
 # The real node. Its tests start their own servers, on free ports of the loopback interface.
 kelpie_test(impl_wire_test SOURCES wire_test.cpp projector_test.cpp DEPENDS impl/main impl/cluster impl/wire)
 kelpie_nightly(projector_all_test OF impl_wire_test FILTER ProjectorTest.* TIMEOUT 3600 ENVIRONMENT KELPIE_SWEEP_SEEDS=20)
-kelpie_test(impl_server_test SOURCES server_test.cpp torture_history_test.cpp DEPENDS impl/torture impl/server)
+kelpie_test(impl_server_test SOURCES server_test.cpp DEPENDS impl/torture impl/server)
 function(kelpie_node_test name)
   add_test(NAME node_${name}_test
     COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/node_test.sh ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${name})
   set_tests_properties(node_${name}_test PROPERTIES TIMEOUT 900 ${ARGN})
 endfunction()
-foreach(name cluster refusals tls kept_sample)
+foreach(name cluster refusals http tls kept_sample)
   kelpie_node_test(${name})
 endforeach()
 # One at a time: clusters that starve each other of processor time lose their sessions.

@@ -128,6 +128,8 @@ test_refusals() {
   expect 3 'is not an address' call a1 --node 7400
   expect 3 'is not a name' node --name N1
   expect 3 'runs only in the simulator' torture --bug no_fencing
+  expect 3 'HTTP is served without TLS' node --http 0.0.0.0:9400
+  expect 3 "has no fault 'lose_quorum'" torture --faults kill,lose_quorum
   refused 'occurs twice' new --members n1,a1
   refused 'is not among' new --name n4
   mkdir other && echo text >other/notes
@@ -179,6 +181,41 @@ test_refusals() {
   stop n1 KILL 2>/dev/null || true
   start n1
   call_above a1 "$count"
+}
+
+# http_get METHOD PATH: leaves the response of the node whose port is in `http_port` in the file `output`.
+http_get() {
+  local socket
+  exec {socket}<>"/dev/tcp/127.0.0.1/$http_port"
+  printf '%s %s HTTP/1.0\r\n\r\n' "$1" "$2" >&"$socket"
+  cat <&"$socket" >output || true
+  exec {socket}>&-
+}
+
+# http_shows METHOD PATH PATTERN: waits until the response has the pattern.
+http_shows() {
+  local end=$((SECONDS + 120))
+  until http_get "$1" "$2" && grep -qE -- "$3" output; do
+    [ $SECONDS -lt $end ] || fail "$1 $2 did not show '$3'"
+    sleep 0.1
+  done
+}
+
+test_http() {
+  local http_port count
+  start n1 --ttl-ms 1000
+  start n2 --name n2 --join "${address[n1]}" --http 127.0.0.1:0 --ttl-ms 1000
+  await n2 '"http".*}'
+  http_port=$(sed -nE 's/.*"http".*:([0-9]+)"}/\1/p' n2.log)
+  refused 'cannot serve HTTP' new --http "127.0.0.1:$http_port"
+  http_shows GET /health '^HTTP/1.1 200'
+  http_shows GET /metrics '^kelpie_serving 1$'
+  http_shows GET /metrics '^kelpie_store_commits_total [1-9]'
+  http_shows GET /other '^HTTP/1.1 404'
+  http_shows POST /health '^HTTP/1.1 405'
+  stop n1 TERM
+  http_shows GET /health '^not serving$'
+  grep -q '^HTTP/1.1 503' output || fail "a node without a session is healthy"
 }
 
 # certify NAME AUTHORITY DAYS IP: writes NAME.pem and NAME.key. An authority signs its own certificate.
@@ -262,7 +299,7 @@ tortured() {
   at_least migrations 1
 }
 
-test_torture() { tortured embedded 13; }
+test_torture() { tortured embedded 14; }
 test_torture_etcd() { tortured etcd 14; }
 
 test_torture_bug() {
