@@ -91,6 +91,7 @@ void Cluster::StartProcess(sim::Host& host) {
         machines::LeaseOptionsFor(host.node(), std::move(peers), options_.ttl_ms, options_.rho_per_thousand);
     lease.incarnation = incarnation;
     lease.bug = options_.bug;
+    lease.regression = options_.regression;
     node::LeaseNodeHooks hooks;
     hooks.stepped = [this](const std::string&, const machines::LeaseOutputs& outputs) {
       counter_.NodeStepped(outputs);

@@ -31,6 +31,7 @@ struct ClusterOptions {
   std::int64_t rho_per_thousand = 50;
   bool clock_fault = false;  // clocks leave the envelope (sim::FaultOptions)
   machines::Bug bug = machines::Bug::kNone;
+  machines::LeaseRegression regression = machines::LeaseRegression::kNone;
   std::optional<sim::FaultOptions> faults;  // none: drawn from the seed (sim::Swarm)
   sim::ExtraFaults extra_faults;            // in addition to those
 };

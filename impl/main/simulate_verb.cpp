@@ -25,6 +25,7 @@ namespace {
 struct SimulateOptions {
   SystemOptions run;
   std::string bug;
+  std::string regression;
   std::string format = "jsonl";
   RunDirectoryOptions directory;
   std::vector<std::string> kept_faults;
@@ -53,6 +54,10 @@ void Declare(trace::options::Command& command, SimulateOptions& o) {
       .Range(1, 100'000'000)
       .ShowDefault();
   command.Add("--bug", o.bug, "turn on this planted bug").ValueName("NAME");
+  command
+      .Add("--regression", o.regression,
+           "for the system lease: turn on a change for the worse that conforms, for `kelpie diff` to find")
+      .OneOf({"retry_storm", "slow_takeover", "no_release"});
   command.AddFlag("--list-bugs", o.list_bugs, "list the planted bugs and exit");
   command.AddFlag("--json", o.json, "print the result as one JSON object");
 
@@ -151,6 +156,7 @@ std::string RunJson(const SimulateOptions& o, const SystemRun& run) {
   if (o.run.lease.extra_faults.successors) field("successors", "true");
   if (o.run.lease.extra_faults.store_errors) field("store_errors", "true");
   field("bug", o.bug.empty() ? "null" : trace::file::JsonString(o.bug));
+  if (!o.regression.empty()) field("regression", trace::file::JsonString(o.regression));
   field("without", o.run.left_out.empty() ? "null" : trace::file::JsonString(o.run.left_out));
   field("kept_faults", o.run.kept_faults ? QuotedList(*o.run.kept_faults) : "null");
   field("trace_format", trace::file::JsonString(o.format));
@@ -344,6 +350,13 @@ int Simulate(const trace::options::Command& command, SimulateOptions& o, std::os
         << " never leave the envelope\n";
     return kExitBadInput;
   }
+  if (!o.regression.empty() && o.run.system != "lease") {
+    err << "simulate: only the system lease has --regression, and this run is of the system " << o.run.system << "\n";
+    return kExitBadInput;
+  }
+  if (o.regression == "retry_storm") o.run.lease.regression = machines::LeaseRegression::kRetryStorm;
+  if (o.regression == "slow_takeover") o.run.lease.regression = machines::LeaseRegression::kSlowTakeover;
+  if (o.regression == "no_release") o.run.lease.regression = machines::LeaseRegression::kNoRelease;
   if (!ReportUnusedOptions(command, o.run.system, err)) return kExitBadInput;
   if (command.IsGiven("--ttl-ms")) o.run.registry_ttl_ms = o.run.lease.ttl_ms;
   o.run.lists_faults = o.details;

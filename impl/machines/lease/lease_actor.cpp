@@ -94,7 +94,8 @@ void LeaseMachine::ReadForClaim(Context& c, const std::string& actor, ActorWork&
 std::int64_t LeaseMachine::WaitMs(const ObservedSession& seen) const {
   if (Has(Bug::no_rate_margin)) return seen.ttl_ms;
   // One more than the bound: both readings were rounded down.
-  return ClaimerMs(seen.ttl_ms, options_.rho_per_thousand) + 1;
+  return ClaimerMs(seen.ttl_ms, options_.rho_per_thousand) + 1 +
+         (options_.regression == LeaseRegression::kSlowTakeover ? seen.ttl_ms : 0);
 }
 
 bool LeaseMachine::WaitedLongEnough(const ObservedSession& seen, std::int64_t reading_ms) const {
@@ -172,6 +173,7 @@ void LeaseMachine::SendWrite(Context& c, const std::string& actor, ActorWork& wo
 }
 
 void LeaseMachine::SendRelease(Context& c, const std::string& actor, ActorWork& work) {
+  if (options_.regression == LeaseRegression::kNoRelease) return;
   LeaseRequest request;
   request.kind = RequestKind::kRelease;
   request.incarnation = belief_.incarnation;

@@ -70,7 +70,8 @@ void LeaseMachine::SendSession(Context& c) {
   }
   session_.phase = SessionPhase::kSending;
   session_.operation = ++operations_;
-  session_.due_ms = reading_ms + options_.reply_timeout_ms + 1;
+  const bool is_impatient = options_.regression == LeaseRegression::kRetryStorm;
+  session_.due_ms = reading_ms + options_.reply_timeout_ms / (is_impatient ? 8 : 1) + 1;
   session_.request = request;
   session_.row_incarnation = written;
   AddRequest(c, session_.operation, request, std::move(transaction));

@@ -16,6 +16,14 @@
 
 namespace kelpie::machines {
 
+// A change for the worse that the specification allows, so that only `kelpie diff` finds it.
+enum class LeaseRegression : std::uint8_t {
+  kNone,
+  kRetryStorm,    // a renewal is given up and sent again after an eighth of the usual time
+  kSlowTakeover,  // a claimer waits one TTL longer than it has to
+  kNoRelease,     // a lease is never given back
+};
+
 struct LeaseOptions {
   std::string node;
   std::vector<std::string> peers;  // the other nodes, at most store::Limits::operations_max - 3
@@ -28,6 +36,7 @@ struct LeaseOptions {
   std::int64_t reply_timeout_ms = 200;  // without a reply for longer, the outcome is unknown
   std::int64_t retry_ms = 40;           // pause after a refusal or an unknown outcome
   Bug bug = Bug::kNone;
+  LeaseRegression regression = LeaseRegression::kNone;
 };
 
 // Intervals in proportion to the TTL.
