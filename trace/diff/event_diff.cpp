@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "trace/file/json_write.h"
@@ -51,6 +52,21 @@ Value Normal(const Value& value) {
   }
 }
 
+// One text for all forms of a TLA+ value: records and sequences are functions, and a set has each element once.
+std::string CanonicalText(const Value& value) {
+  const bool is_set = value.kind() == ValueKind::kSet;
+  std::set<std::string> parts;
+  std::size_t index = 0;
+  for (const Value& element : value.elements())
+    parts.insert((is_set ? "" : std::to_string(++index) + ":") + CanonicalText(element));
+  for (const auto& [name, field] : value.fields()) parts.insert(file::JsonString(name) + ":" + CanonicalText(field));
+  for (const auto& [key, entry] : value.entries()) parts.insert(CanonicalText(key) + ":" + CanonicalText(entry));
+  if (value.kind() < ValueKind::kSequence || value.is_unknown()) return JsonOf(value);
+  std::string text = is_set ? "set(" : "function(";
+  for (const std::string& part : parts) text.append(part).append(",");
+  return text + ")";
+}
+
 class Comparison {
  public:
   explicit Comparison(const IgnoredFields& without) : ignored(without) {}
@@ -78,7 +94,7 @@ class Comparison {
     if (left == right) return;
     const Value a = Normal(left);
     const Value b = Normal(right);
-    if (a == b) return;
+    if (a == b || CanonicalText(a) == CanonicalText(b)) return;
     if (a.kind() == ValueKind::kRecord && b.kind() == ValueKind::kRecord) {
       for (const auto& [key, both] : ByName(a.fields(), b.fields())) Maybe(name + "." + key, both.first, both.second);
       return;
