@@ -19,6 +19,9 @@ namespace kelpie::actors {
 
 using Bytes = std::string;
 
+// Every actor replies "pong" to this message, and its type does not see it.
+inline constexpr std::string_view kPing = "ping";
+
 // What a node may do with a tool call whose outcome it does not know.
 enum class ToolClass : std::uint8_t {
   kIdempotent,  // repeats the call with the same call id
@@ -62,7 +65,9 @@ class ActorType {
   virtual ~ActorType() = default;
 
   // A node answers a read-only message from committed state, and neither logs nor commits it.
-  [[nodiscard]] virtual bool IsReadOnly(std::string_view /*message*/) const { return false; }
+  [[nodiscard]] bool IsReadOnly(std::string_view message) const { return message == kPing || IsQuery(message); }
+  // Override it to declare the type's own read-only messages.
+  [[nodiscard]] virtual bool IsQuery(std::string_view /*message*/) const { return false; }
 
   // `message` is any bytes that a client sent. Throw an exception to reject it: the state then stays as it is.
   [[nodiscard]] virtual Step Receive(std::string_view state, std::string_view message) const = 0;

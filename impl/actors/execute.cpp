@@ -39,6 +39,7 @@ Step CheckedStep(const ActorType& type, std::string_view state, const Function& 
 }  // namespace
 
 Step Execute(const ActorType& type, std::string_view state, std::string_view message) {
+  if (message == kPing) return {.state = Bytes(state), .reply = "pong"};
   return CheckedStep(type, state, [&] {
     RequireSize("the message", message, kMessageBytesMax);
     Step step = type.Receive(state, message);

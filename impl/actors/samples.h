@@ -11,7 +11,7 @@ namespace kelpie::actors {
 // "add", or an empty message, adds one; "get" is read-only. The reply and the state are the count in decimal.
 class Counter : public ActorType {
  public:
-  [[nodiscard]] bool IsReadOnly(std::string_view message) const override { return message == "get"; }
+  [[nodiscard]] bool IsQuery(std::string_view message) const override { return message == "get"; }
   [[nodiscard]] Step Receive(std::string_view state, std::string_view message) const override;
 };
 
@@ -19,7 +19,7 @@ class Counter : public ActorType {
 // "declined entry=E balance=B" if the balance would become negative or overflow.
 class Account : public ActorType {
  public:
-  [[nodiscard]] bool IsReadOnly(std::string_view message) const override { return message == "balance"; }
+  [[nodiscard]] bool IsQuery(std::string_view message) const override { return message == "balance"; }
   [[nodiscard]] Step Receive(std::string_view state, std::string_view message) const override;
 };
 
@@ -28,7 +28,7 @@ class Account : public ActorType {
 // "task=1 running search=done".
 class Agent : public ActorType {
  public:
-  [[nodiscard]] bool IsReadOnly(std::string_view message) const override { return message == "status"; }
+  [[nodiscard]] bool IsQuery(std::string_view message) const override { return message == "status"; }
   [[nodiscard]] Step Receive(std::string_view state, std::string_view message) const override;
   [[nodiscard]] Step Resume(std::string_view state, const ToolResult& result) const override;
   [[nodiscard]] std::vector<Tool> tools() const override {

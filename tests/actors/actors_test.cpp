@@ -76,7 +76,7 @@ TEST(ActorsTest, AnAgentStopsAtACallThatIsNotDone) {
 
 class RuleBreaker : public actors::ActorType {
  public:
-  [[nodiscard]] bool IsReadOnly(std::string_view message) const override { return message == "read"; }
+  [[nodiscard]] bool IsQuery(std::string_view message) const override { return message == "read"; }
   [[nodiscard]] Step Receive(std::string_view /*state*/, std::string_view message) const override {
     if (message == "throw") throw 1;
     if (message == "state") return {.state = std::string(actors::kStateBytesMax + 1, 'x')};
@@ -89,6 +89,8 @@ class RuleBreaker : public actors::ActorType {
 TEST(ActorsTest, AStepThatBreaksARuleChangesNothing) {
   const RuleBreaker type;
   EXPECT_EQ(actors::Execute(type, "old", "write").state, "changed");
+  EXPECT_TRUE(type.IsReadOnly("ping"));
+  EXPECT_EQ(actors::Execute(type, "old", "ping"), (Step{"old", "pong"}));
   const std::string too_long(actors::kMessageBytesMax + 1, 'x');
   for (const char* message : {"read", "throw", "state", "reply", "tool", too_long.c_str()}) {
     const Step step = actors::Execute(type, "old", message);
