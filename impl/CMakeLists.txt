@@ -31,7 +31,9 @@ kelpie_room(impl/machines
           registry/registry_rows.cpp registry/seat_keeper.cpp registry/caller.cpp registry/actor_server.cpp
           registry/actor_server_rows.cpp registry/handled_row.cpp
           transaction/transaction_client.cpp transaction/committer.cpp
-  DEPENDS impl/store impl/env)
+          node/node_types.cpp node/node_rows.cpp node/tool_call.cpp node/actor_runtime.cpp node/on_demand_host.cpp
+          node/on_demand_primary.cpp node/lease_scan.cpp node/roster.cpp node/router.cpp node/call_log.cpp
+  DEPENDS impl/actors impl/store impl/env)
 find_package(Protobuf REQUIRED)
 # kelpie_impl_proto(wire): the library kelpie_impl_wire_proto, from wire/wire.proto. Generated code is not held to our
 # warnings, and its headers are system headers to ours.
@@ -61,14 +63,15 @@ kelpie_room(impl/wire
 kelpie_room(impl/node
   SOURCES event_writer.cpp store_witness.cpp lease_terms.cpp emit.cpp lease_node.cpp log_emit.cpp log_node.cpp
           migration_terms.cpp migration_emit.cpp membership_emit.cpp membership_node.cpp
-          placement_claims.cpp ownership_emit.cpp projector.cpp
+          placement_claims.cpp ownership_emit.cpp projector.cpp node.cpp log_worker.cpp
+          node_lease_emit.cpp node_log_emit.cpp node_agent_emit.cpp node_emit.cpp
           agent_emit.cpp agent_node.cpp
           activation_claims.cpp registry_emit.cpp registry_node.cpp transaction_emit.cpp
   DEPENDS impl/wire impl/machines impl/store impl/wal impl/env trace/value)
 kelpie_room(impl/cluster
   SOURCES world_summary.cpp stage.cpp outcome_book.cpp run_summary.cpp counter.cpp workload.cpp cluster.cpp log_disk.cpp log_clients.cpp log_cluster.cpp
           migration_workload.cpp actor_summary.cpp migration_cluster.cpp membership_workload.cpp membership_cluster.cpp
-          run_recording.cpp ownership_cluster.cpp
+          run_recording.cpp ownership_cluster.cpp node_workload.cpp node_cluster.cpp
           tool_service.cpp agent_workload.cpp agent_cluster.cpp
           registry_workload.cpp registry_cluster.cpp store_cluster.cpp
   DEPENDS impl/node impl/machines impl/store impl/sim impl/wal impl/env)

@@ -37,7 +37,8 @@ void MigrationWorkload::MoveAgainAndAgain() {
   world_.Schedule(world_.now_ms() + random_.Between(1, 2 * options_.move_gap_ms), [this] {
     if (is_finishing_) return;
     const std::string& actor = Any(options_.actors);
-    doors_.move(random_.Chance(200) ? Any(options_.nodes) : primary_, actor, Any(options_.nodes));
+    const std::string& target = Any(options_.nodes);  // drawn first, whatever order the compiler gives arguments
+    doors_.move(random_.Chance(200) ? Any(options_.nodes) : primary_, actor, target);
     if (random_.Chance(options_.regret_per_thousand)) RegretSoon(actor);
     MoveAgainAndAgain();
   });

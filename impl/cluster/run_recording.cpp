@@ -9,12 +9,18 @@ RunRecording::RunRecording(wire::RecordStart start, Stage& stage) : start_(std::
   const std::size_t file = AddFile("");
   stage_.store.OnCommit([this, file](const store::CommitRecord& commit) { Append(file, commit); });
   stage_.store.OnDecided([this, file](const store::Transaction& request) { Append(file, wire::Received{request}); },
-                         {});
+                         [this](const store::Decision& decision) {
+                           commits_[decision.transaction.label] +=
+                               decision.reply.outcome == store::Outcome::kOk ? 1 : 0;
+                         });
 }
 
 node::OwnershipObserver& RunRecording::AddProcess(const std::string& node) {
-  return recorders_.emplace_back(
-      [this, file = AddFile(node)](wire::RecordBody body) { Append(file, std::move(body)); });
+  return recorders_.emplace_back(AddFileOf(node));
+}
+
+node::StepRecorder::Sink RunRecording::AddFileOf(const std::string& node) {
+  return [this, file = AddFile(node)](wire::RecordBody body) { Append(file, std::move(body)); };
 }
 
 std::size_t RunRecording::AddFile(const std::string& node) {

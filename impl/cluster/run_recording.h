@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -24,7 +25,11 @@ class RunRecording {
 
   // The observer lives as long as the recording.
   [[nodiscard]] node::OwnershipObserver& AddProcess(const std::string& node);
+  // The same for a process that writes records itself.
+  [[nodiscard]] node::StepRecorder::Sink AddFileOf(const std::string& node);
   [[nodiscard]] const std::vector<node::RecordFile>& files() const { return files_; }
+  // How many transactions the store has committed, by label.
+  [[nodiscard]] const std::map<std::string, std::uint64_t>& commits() const { return commits_; }
 
  private:
   std::size_t AddFile(const std::string& node);
@@ -36,6 +41,7 @@ class RunRecording {
   Stage& stage_;
   std::vector<node::RecordFile> files_;  // the first has the store's records and the clocks
   std::deque<node::StepRecorder> recorders_;
+  std::map<std::string, std::uint64_t> commits_;
   std::int64_t clocks_ms_ = 0;  // when the clocks were last recorded
   std::int64_t time_ns_ = 0;
 };

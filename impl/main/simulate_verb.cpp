@@ -44,11 +44,12 @@ void Declare(trace::options::Command& command, SimulateOptions& o) {
   command.AddFlag("--force", o.directory.force, "replace an earlier run in that folder");
   command
       .Add("--system", o.run.system,
-           "the protocol to run: actor leases (lease), the write-ahead log (log), actor migration (migration), "
+           "what to run: the whole node (node), or one protocol: "
+           "actor leases (lease), the write-ahead log (log), actor migration (migration), "
            "membership and election (membership), those two together (ownership), actor lookup and placement "
            "(registry), agents that call tools (agent), or transactions (store). Default: lease, or that of --bug")
       .ValueName("NAME")
-      .OneOf({"lease", "log", "migration", "membership", "ownership", "registry", "agent", "store"});
+      .OneOf({"node", "lease", "log", "migration", "membership", "ownership", "registry", "agent", "store"});
   command.Add("--seed", o.run.lease.seed, "the random seed; the same seed gives the same trace").ShowDefault();
   command.Add("--steps", o.run.lease.steps, "the length of the run, counted in inputs and faults")
       .Range(1, 100'000'000)
@@ -64,7 +65,8 @@ void Declare(trace::options::Command& command, SimulateOptions& o) {
   command.BeginGroup("Cluster");
   command.Add("--nodes", o.run.lease.nodes, "the number of nodes").Range(1, 64).ShowDefault();
   command.Add("--actors", o.run.lease.actors, "the number of actors").Range(1, 10'000).ShowDefault();
-  command.Add("--clients", o.run.clients, "the number of clients (default: 2 for log, 4 for store)").Range(1, 100);
+  command.Add("--clients", o.run.clients, "the number of clients (default: 3 for node, 2 for log, 4 for store)")
+      .Range(1, 100);
   command
       .Add("--ttl-ms", o.run.lease.ttl_ms,
            "milliseconds that a session lasts without renewal (default: 1000; 400 for registry)")
@@ -78,7 +80,8 @@ void Declare(trace::options::Command& command, SimulateOptions& o) {
                   "for the system lease: let clocks exceed the drift bound, stop or run twice as fast");
   command.AddFlag(
       "--successors", o.run.lease.extra_faults.successors,
-      "for lease, membership and ownership: start a node's next process beside a paused one, which then runs again");
+      "for node, lease, membership and ownership: "
+      "start a node's next process beside a paused one, which then runs again");
   command.AddFlag("--store-errors", o.run.lease.extra_faults.store_errors,
                   "let the store answer some reads and transactions with an error");
   command.Add("--keep-faults", o.kept_faults, "inject only these faults, separated by commas, or `none`")
@@ -207,9 +210,9 @@ std::string PlantBug(SimulateOptions& o) {
   const machines::BugInfo* info = machines::FindBug(o.bug);
   if (info == nullptr) return "no bug is named " + o.bug;
   const std::string system = SystemOf(*info);
-  if (!o.run.system.empty() && o.run.system != system)
+  if (!o.run.system.empty() && !HasBug(o.run.system, *info))
     return "the bug " + o.bug + " is one of the system " + system + "; leave --system out";
-  o.run.system = system;
+  if (o.run.system.empty()) o.run.system = system;
   o.run.lease.bug = info->bug;
   return "";
 }

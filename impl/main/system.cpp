@@ -1,7 +1,10 @@
 #include "impl/main/system.h"
 
+#include <algorithm>
+#include <array>
 #include <utility>
 
+#include "impl/env/check.h"
 #include "impl/node/log_emit.h"
 #include "impl/node/store_witness.h"
 
@@ -22,12 +25,37 @@ Options OptionsFrom(const ClusterOptions& lease) {
   return options;
 }
 
-template <typename SomeCluster, typename Options>
-SystemRun Run(const SystemOptions& options, Options own, node::EventSink& sink) {
-  SomeCluster cluster(std::move(own), sink);
+template <typename SomeCluster>
+void Prepare(const SystemOptions& options, SomeCluster& cluster) {
   cluster.store().LeaveOut(options.left_out);
   if (options.kept_faults) cluster.world().KeepFaults(*options.kept_faults);
   if (options.lists_faults || options.kept_faults) cluster.world().ListFaults();
+}
+
+// The system `node` is traced as real processes are: it runs to its end, and its records are then projected.
+node::Projector RunNodes(const SystemOptions& options, SystemRun& run) {
+  NodeCluster cluster(options.whole());
+  Prepare(options, cluster);
+  run = {cluster.Run(), cluster.store().comparisons(), cluster.world().fault_list(), cluster.store().table().rows()};
+  auto projector = node::Projector::Open(cluster.files());
+  IMPL_CHECK(projector.has_value(), projector.error());
+  return std::move(*projector);
+}
+
+SystemRun TraceNodes(const SystemOptions& options, node::EventSink& sink) {
+  SystemRun run;
+  const auto events = RunNodes(options, run).Project(sink);
+  IMPL_CHECK(events.has_value(), events.error());
+  for (auto& [name, count] : run.summary) {
+    if (name == "events") count = *events;
+  }
+  return run;
+}
+
+template <typename SomeCluster, typename Options>
+SystemRun Run(const SystemOptions& options, Options own, node::EventSink& sink) {
+  SomeCluster cluster(std::move(own), sink);
+  Prepare(options, cluster);
   if constexpr (requires { cluster.store().table(); }) {
     if (options.meddling) {
       cluster.world().Schedule(options.meddling->at_ms, [&cluster, &writes = options.meddling->writes] {
@@ -47,6 +75,14 @@ SystemRun Run(const SystemOptions& options, Options own, node::EventSink& sink) 
 }
 
 }  // namespace
+
+NodeClusterOptions SystemOptions::whole() const {
+  auto options = OptionsFrom<NodeClusterOptions>(lease);
+  if (clients != 0) options.clients = clients;
+  options.ttl_ms = lease.ttl_ms;
+  options.rho_per_thousand = lease.rho_per_thousand;
+  return options;
+}
 
 LogClusterOptions SystemOptions::log() const {
   auto options = OptionsFrom<LogClusterOptions>(lease);
@@ -90,6 +126,7 @@ RegistryClusterOptions SystemOptions::registry() const {
 }
 
 bool HasOption(std::string_view system, std::string_view option) {
+  if (system == "node") return true;
   const bool has_clients = system == "log" || system == "store";
   const bool has_session_rows = system == "lease" || system == "membership" || system == "ownership";
   if (option == "--clients") return has_clients;
@@ -105,6 +142,25 @@ std::string SystemOf(const machines::BugInfo& bug) {
   // Of membership, those at the end of bugs.def show only where there are actors, too.
   const bool needs_actors = bug.spec == node::kMembershipSpec && bug.bug >= machines::Bug::hasty_takeover;
   return needs_actors ? "ownership" : SystemOf(bug.spec);
+}
+
+bool HasBug(std::string_view system, const machines::BugInfo& bug) {
+  if (system != "node") return system == SystemOf(bug);
+  using machines::Bug;
+  // These have a second site in impl/machines/node or in SessionKeeper.
+  constexpr std::array kAdded = {Bug::heartbeat_ownership,   Bug::deadline_from_reply, Bug::serves_what_it_was_given,
+                                 Bug::runs_each_delivery,    Bug::answers_before_commit, Bug::call_before_intent,
+                                 Bug::call_for_predecessor,  Bug::call_until_answered, Bug::adopt_any_tool};
+  // The node does not run OwnerMachine or the polling parts of ActorHost, and its trace does not show what a failed
+  // sync leaves on the disk.
+  constexpr std::array kAbsent = {Bug::executes_each_delivery, Bug::late_replay,       Bug::no_low_water,
+                                  Bug::committed_by_key,       Bug::activate_in_move,  Bug::claim_of_the_living,
+                                  Bug::serves_without_session, Bug::append_to_poisoned, Bug::retried_sync,
+                                  Bug::sync_in_place,          Bug::no_checksum};
+  const auto is_in = [&bug](const auto& bugs) { return std::find(bugs.begin(), bugs.end(), bug.bug) != bugs.end(); };
+  const std::string own = SystemOf(bug);
+  const bool is_shared = own == "membership" || own == "migration" || own == "ownership" || own == "log";
+  return is_in(kAdded) || (is_shared && !is_in(kAbsent));
 }
 
 std::string SystemOf(std::string_view spec) {
@@ -202,6 +258,12 @@ trace::Header ProtocolHeaderOf(const SystemOptions& options) {
 }  // namespace
 
 trace::Header HeaderOf(const SystemOptions& options) {
+  if (options.system == "node") {
+    SystemRun run;  // only the run shows which actors and clients the trace has
+    trace::Header projected = RunNodes(options, run).header();
+    projected.run = "seed-" + std::to_string(options.lease.seed);
+    return projected;
+  }
   trace::Header header = ProtocolHeaderOf(options);
   header.nodes.emplace_back(node::kCommitsTag.first);
   header.specs.push_back({node::kStoreWitnessSpec, ""});
@@ -223,10 +285,12 @@ Summary SizesOf(const SystemOptions& options) {
       {"ttl_ms", static_cast<std::uint64_t>(is_registry ? options.registry().ttl_ms : options.lease.ttl_ms)},
       {"rho_per_thousand", static_cast<std::uint64_t>(options.lease.rho_per_thousand)}};
   if (options.system == "membership") sizes.erase(sizes.begin() + 1);
+  if (options.system == "node") sizes.emplace_back("clients", options.whole().clients);
   return sizes;
 }
 
 SystemRun RunSystem(const SystemOptions& options, node::EventSink& sink) {
+  if (options.system == "node") return TraceNodes(options, sink);
   if (options.system == "log") return Run<LogCluster>(options, options.log(), sink);
   if (options.system == "migration") return Run<MigrationCluster>(options, options.migration(), sink);
   if (options.system == "membership") return Run<MembershipCluster>(options, options.membership(), sink);

@@ -17,6 +17,7 @@
 #include "impl/cluster/log_cluster.h"
 #include "impl/cluster/membership_cluster.h"
 #include "impl/cluster/migration_cluster.h"
+#include "impl/cluster/node_cluster.h"
 #include "impl/cluster/ownership_cluster.h"
 #include "impl/cluster/registry_cluster.h"
 #include "impl/cluster/store_cluster.h"
@@ -31,9 +32,9 @@ struct Meddling {
 };
 
 struct SystemOptions {
-  std::string system;       // lease, log, migration, membership, ownership, agent, registry or store
+  std::string system;       // node, lease, log, migration, membership, ownership, agent, registry or store
   ClusterOptions lease;     // its seed, steps, bug and extra faults are those of every system
-  std::size_t clients = 0;  // of the log or of the store; 0: as many as these have by default
+  std::size_t clients = 0;  // of the node, the log or the store; 0: as many as these have by default
   // Of the registry, whose default differs from that of the other systems; none: its default.
   std::optional<std::int64_t> registry_ttl_ms;
   // To find out what a run needs to be what it is.
@@ -42,6 +43,7 @@ struct SystemOptions {
   bool lists_faults = false;
   // For tests: what the trace then shows must not be taken for a run. Not for the system `store`.
   std::optional<Meddling> meddling;
+  [[nodiscard]] NodeClusterOptions whole() const;
   [[nodiscard]] LogClusterOptions log() const;
   [[nodiscard]] MigrationClusterOptions migration() const;
   [[nodiscard]] MembershipClusterOptions membership() const;
@@ -55,8 +57,10 @@ using Summary = std::vector<std::pair<std::string, std::uint64_t>>;
 
 // The system that a specification judges; empty: none.
 [[nodiscard]] std::string SystemOf(std::string_view spec);
-// The one that can have the bug.
+// The one that the bug selects.
 [[nodiscard]] std::string SystemOf(const machines::BugInfo& bug);
+// The bug has a site in the system's machines. Many bugs of other systems have one in the system `node`.
+[[nodiscard]] bool HasBug(std::string_view system, const machines::BugInfo& bug);
 // Of the options that only some systems have, named as on the command line: whether this one has it.
 [[nodiscard]] bool HasOption(std::string_view system, std::string_view option);
 [[nodiscard]] trace::Header HeaderOf(const SystemOptions& options);

@@ -52,6 +52,8 @@ class OwnershipEmitter final : public OwnershipObserver {
   // The transaction ended on its way. Nothing happens for one that was decided.
   void Lost(const store::OperationId& operation);
   [[nodiscard]] StoreWitness& witness() { return membership_.witness(); }
+  // For emitters of further specifications in the same run.
+  [[nodiscard]] EventWriter& writer() { return writer_; }
   [[nodiscard]] std::uint64_t events() const { return membership_.events(); }
 
  private:

@@ -13,9 +13,22 @@ namespace {
 
 constexpr std::int64_t kNsPerMs = 1'000'000;
 
+constexpr const char* kMisplacedRecord = "the file has a record that its kind of process does not write";
+
+std::string LacksTransaction(const store::OperationId& operation) {
+  return "the request " + store::ToString(operation) + " has no transaction";
+}
+
+std::vector<std::string> WithFound(std::vector<std::string> listed, std::set<std::string> found) {
+  for (const std::string& name : listed) found.erase(name);
+  listed.insert(listed.end(), found.begin(), found.end());
+  return listed;
+}
+
 // What keeps two files from being parts of one run; empty: nothing.
 std::string DifferenceOf(const wire::RecordStart& first, const wire::RecordStart& other) {
   if (first.cluster != other.cluster || first.capacity != other.capacity) return "is of another cluster than";
+  if (first.window != other.window) return "is of another kind of node, or has another window of results, than";
   if (first.clock != other.clock) return "was written on another machine, or after another boot, than";
   if (first.ttl_ms != other.ttl_ms || first.rho_per_thousand != other.rho_per_thousand) {
     return "has another TTL or clock bound, of which the specifications have one each, than";
@@ -26,9 +39,11 @@ std::string DifferenceOf(const wire::RecordStart& first, const wire::RecordStart
 // The world as far as the records have been replayed. Each Apply returns what is wrong with its record.
 class Replay final : private WorldView {
  public:
-  Replay(const wire::Cluster& cluster, const std::set<store::OperationId>& committed, EventSink& sink)
-      : cluster_(cluster), committed_(committed), emitter_({cluster.members, cluster.actors}, *this, sink) {
+  Replay(const wire::RecordStart& run, const MigrationNames& names, const NodeRunNames& found,
+         const std::set<store::OperationId>& committed, EventSink& sink)
+      : cluster_(run.cluster), committed_(committed), emitter_(names, *this, sink) {
     emitter_.Begin();
+    if (run.window != 0) whole_.emplace(names.nodes, found, static_cast<const WorldView&>(*this), emitter_.writer());
   }
 
   [[nodiscard]] std::string Apply(const Tag& process, const wire::Record& record) {
@@ -66,7 +81,10 @@ class Replay final : private WorldView {
   std::string Apply(const wire::Requests& requests) {
     emitter_.Asks(requests.transactions);
     announced_.clear();
-    for (const store::Transaction& transaction : requests.transactions) announced_.insert(transaction.operation);
+    for (const store::Transaction& transaction : requests.transactions) {
+      if (std::string problem = wire::CheckTransaction(transaction); whole_ && !problem.empty()) return problem;
+      announced_[transaction.operation] = transaction;
+    }
     return "";
   }
 
@@ -83,18 +101,43 @@ class Replay final : private WorldView {
   std::string Apply(const machines::MembershipFact& fact) { return ApplyFact(fact); }
   std::string Apply(const machines::MigrationFact& fact) { return ApplyFact(fact); }
 
+  std::string Apply(const machines::WalFact& fact) {
+    if (!whole_ || process_.first.empty()) return kMisplacedRecord;
+    whole_->Fact(process_, fact);
+    return "";
+  }
+
+  // The roster is in no specification but the store's own.
+  std::string Apply(const machines::CallFact& fact) {
+    if (!whole_ || process_.first.empty()) return kMisplacedRecord;
+    if (fact.kind == machines::CallFactKind::kRosterRequest) {
+      if (announced_.erase(fact.operation) == 0) return LacksTransaction(fact.operation);
+      emitter_.witness().Call(process_, fact.operation);
+      if (committed_.contains(fact.operation)) in_flight_.emplace(fact.operation, false);
+    } else if (fact.kind == machines::CallFactKind::kRosterReturn) {
+      emitter_.witness().Return(process_, fact.operation, fact.outcome);
+    } else {
+      whole_->Fact(process_, fact);
+    }
+    return "";
+  }
+
   template <typename Fact>
   std::string ApplyFact(const Fact& fact) {
     if (process_.first.empty()) return "the file of the store has a record of a node";
     const bool is_request = fact.kind == decltype(fact.kind)::kRequest;
-    if (is_request && announced_.erase(fact.operation) == 0) {
-      return "the request " + store::ToString(fact.operation) + " has no transaction";
-    }
+    if (is_request && !announced_.contains(fact.operation)) return LacksTransaction(fact.operation);
     emitter_.Fact(process_, fact);
-    if (!is_request) return "";
+    if (!is_request) {
+      if (whole_) whole_->Fact(process_, fact);
+      return "";
+    }
+    const auto announced = announced_.extract(fact.operation);
+    const bool commits = committed_.contains(fact.operation);
+    if (whole_) whole_->Request(process_, fact, announced.mapped(), commits);
     // The store's records show that the others never commit. When they were lost or rejected makes no difference.
-    if (committed_.contains(fact.operation)) {
-      in_flight_.insert(fact.operation);
+    if (commits) {
+      in_flight_.emplace(fact.operation, true);
     } else {
       emitter_.Lost(fact.operation);
     }
@@ -116,12 +159,14 @@ class Replay final : private WorldView {
     }
     const auto received = received_.extract(commit.operation);
     if (received.empty()) return name + " has no transaction";
-    if (in_flight_.erase(commit.operation) == 0) {
+    const auto requested = in_flight_.extract(commit.operation);
+    if (requested.empty()) {
       return "no process recorded the request " + store::ToString(commit.operation) + " of " + name +
              "; every node must record into this folder";
     }
     const store::Transaction& transaction = received.mapped();
-    emitter_.BeforeDecision(transaction);
+    const bool is_step = requested.mapped();
+    if (is_step) emitter_.BeforeDecision(transaction);
     for (const store::Write& write : transaction.writes) {
       const auto version = commit.versions.find(write.key);
       if (version == commit.versions.end()) return name + " lacks the version of a row that it wrote";
@@ -129,7 +174,8 @@ class Replay final : private WorldView {
     }
     commit_version_ = commit.commit_version;
     emitter_.witness().Committed(commit);
-    emitter_.AfterDecision(transaction, {.operation = commit.operation, .outcome = store::Outcome::kOk});
+    if (is_step) emitter_.AfterDecision(transaction, {.operation = commit.operation, .outcome = store::Outcome::kOk});
+    if (whole_) whole_->Committed(transaction);
     return "";
   }
 
@@ -140,10 +186,11 @@ class Replay final : private WorldView {
   std::map<std::string, std::int64_t> clocks_us_;
   store::Rows rows_;
   std::uint64_t commit_version_ = 0;
-  std::set<store::OperationId> announced_;  // by the last Requests, and still without their fact
-  std::set<store::OperationId> in_flight_;
+  std::map<store::OperationId, store::Transaction> announced_;  // by the last Requests, and still without their fact
+  std::map<store::OperationId, bool> in_flight_;                // true: its commit is a step of a protocol
   std::map<store::OperationId, store::Transaction> received_;
   OwnershipEmitter emitter_;
+  std::optional<NodeEmitter> whole_;  // none: the processes are OwnershipNodes
 };
 
 }  // namespace
@@ -177,19 +224,25 @@ std::string Projector::Add(RecordFile file) {
   } else if (const std::string difference = DifferenceOf(run_, *start); !difference.empty()) {
     return "the file " + difference + " " + sources_.front().file.name;
   }
-  while (start->node.empty()) {
+  found_.Add(*start);
+  while (start->node.empty() || start->window != 0) {
     const auto record = reader.Next();
     if (!record) return record.error();
     if (!record->has_value()) break;
     if (const auto* commit = std::get_if<store::CommitRecord>(&(*record)->body)) committed_.insert(commit->operation);
+    found_.Add((*record)->body);
   }
   sources_.push_back({std::move(file), (*first)->time_ns, {start->node, 0}});
   return "";
 }
 
+MigrationNames Projector::Names() const {
+  return {WithFound(run_.cluster.members, found_.nodes), WithFound(run_.cluster.actors, found_.actors)};
+}
+
 trace::Header Projector::header() const {
-  trace::Header header =
-      OwnershipHeader({run_.cluster.members, run_.cluster.actors}, run_.capacity, run_.ttl_ms, run_.rho_per_thousand);
+  trace::Header header = OwnershipHeader(Names(), run_.capacity, run_.ttl_ms, run_.rho_per_thousand);
+  if (run_.window != 0) found_.Extend(header, run_.window);
   header.run = run_.cluster.id;
   header.nodes.push_back(kCommitsTag.first);
   header.specs.push_back({kStoreWitnessSpec, ""});
@@ -215,7 +268,7 @@ tl::expected<std::uint64_t, std::string> Projector::Project(EventSink& sink) con
       return tl::make_unexpected(sources_[index].file.name + ": " + problem);
     }
   }
-  Replay replay(run_.cluster, committed_, sink);
+  Replay replay(run_, Names(), found_, committed_, sink);
   while (!next.empty()) {
     const auto first = next.extract(next.begin());
     const auto [time_ns, index] = first.key();

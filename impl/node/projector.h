@@ -4,8 +4,8 @@
 //   RunDirectory directory(options, projector->header());
 //   const auto events = projector->Project(directory);
 //
-// The projector merges the records by time, rebuilds the rows from the store's commits, and drives OwnershipEmitter as
-// the simulator does. It repeats no guard of a specification and does not know which bug is planted. Records that are
+// The projector merges the records by time, rebuilds the rows from the store's commits, and drives the emitters. It
+// repeats no guard of a specification and does not know which bug is planted. Records that are
 // damaged, incomplete or of different runs are an error that names the file.
 // Memory: the files, and O(commits).
 #pragma once
@@ -18,6 +18,8 @@
 
 #include "impl/node/event_sink.h"
 #include "impl/node/event_writer.h"
+#include "impl/node/migration_emit.h"
+#include "impl/node/node_emit.h"
 #include "impl/wire/record.h"
 
 namespace kelpie::node {
@@ -45,9 +47,12 @@ class Projector {
 
   Projector() = default;
   [[nodiscard]] std::string Add(RecordFile file);
+  // Those that the cluster was founded with, and then those that the records have.
+  [[nodiscard]] MigrationNames Names() const;
 
   std::vector<Source> sources_;  // in the order of their start
   wire::RecordStart run_;
+  NodeRunNames found_;
   std::set<store::OperationId> committed_;
 };
 

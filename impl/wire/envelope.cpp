@@ -11,6 +11,27 @@
 namespace kelpie::wire {
 namespace {
 
+void EncodeCall(const machines::ClientCall& call, proto::ClientCall& out) {
+  out.set_actor(call.actor);
+  out.set_client(call.client);
+  out.set_sequence(call.sequence);
+  out.set_message(call.message);
+  out.set_is_logged(call.is_logged);
+}
+
+void EncodeResult(const machines::CallResult& result, proto::CallResult& out) {
+  out.set_outcome(NumberOf(result.outcome));
+  out.set_reply(result.reply);
+}
+
+machines::ClientCall DecodeCall(const proto::ClientCall& call) {
+  return {call.actor(), call.client(), call.sequence(), call.message(), call.is_logged()};
+}
+
+machines::CallResult DecodeResult(const proto::CallResult& result) {
+  return {EnumOf(result.outcome(), machines::CallOutcome::kRejected), result.reply()};
+}
+
 struct BodyEncoder {
   proto::Envelope& out;
 
@@ -61,6 +82,28 @@ struct BodyEncoder {
   void operator()(const DrainRequest& body) const { out.mutable_drain_request()->set_is_undone(body.is_undone); }
   void operator()(const Acknowledgement&) const { out.mutable_acknowledgement(); }
   void operator()(const Rejection& body) const { out.mutable_rejection()->set_reason(body.reason); }
+  void operator()(const machines::ClientCall& body) const { EncodeCall(body, *out.mutable_client_call()); }
+  void operator()(const machines::CallResult& body) const { EncodeResult(body, *out.mutable_call_result()); }
+  void operator()(const machines::PeerCall& body) const {
+    proto::ClientCall& call = *out.mutable_peer_call();
+    EncodeCall(body.call, call);
+    call.set_reply_to(body.reply_to);
+    call.set_process(body.id.process);
+    call.set_number(body.id.number);
+    call.set_attempt(body.attempt);
+  }
+  void operator()(const machines::PeerAnswer& body) const {
+    proto::CallResult& answer = *out.mutable_peer_answer();
+    EncodeResult(body.result, answer);
+    answer.set_owner(body.owner);
+    answer.set_process(body.id.process);
+    answer.set_number(body.id.number);
+    answer.set_attempt(body.attempt);
+  }
+  void operator()(const machines::MoveInput& body) const {
+    out.mutable_peer_move()->set_actor(body.actor);
+    out.mutable_peer_move()->set_target(body.target);
+  }
 };
 
 store::ReadReply ReadReplyOf(const proto::ReadReply& reply) {
@@ -98,6 +141,18 @@ Body DecodeBody(const proto::Envelope& in) {
     case proto::Envelope::kDrainRequest: return DrainRequest{in.drain_request().is_undone()};
     case proto::Envelope::kAcknowledgement: return Acknowledgement{};
     case proto::Envelope::kRejection: return Rejection{in.rejection().reason()};
+    case proto::Envelope::kClientCall: return DecodeCall(in.client_call());
+    case proto::Envelope::kCallResult: return DecodeResult(in.call_result());
+    case proto::Envelope::kPeerCall: {
+      const proto::ClientCall& call = in.peer_call();
+      return machines::PeerCall{call.reply_to(), {call.process(), call.number()}, call.attempt(), DecodeCall(call)};
+    }
+    case proto::Envelope::kPeerAnswer: {
+      const proto::CallResult& answer = in.peer_answer();
+      return machines::PeerAnswer{
+          {answer.process(), answer.number()}, answer.attempt(), DecodeResult(answer), answer.owner()};
+    }
+    case proto::Envelope::kPeerMove: return machines::MoveInput{in.peer_move().actor(), in.peer_move().target()};
     case proto::Envelope::BODY_NOT_SET: break;
   }
   throw MalformedError("the message is of no known kind");
@@ -123,8 +178,9 @@ struct MessageKinds {
     return message;
   }
 };
-using MachineMessages = MessageKinds<store::Transaction, store::TransactionReply, store::ReadRequest, store::ReadReply,
-                                     machines::MigrationOrder>;
+using MachineMessages =
+    MessageKinds<store::Transaction, store::TransactionReply, store::ReadRequest, store::ReadReply,
+                 machines::MigrationOrder, machines::PeerCall, machines::PeerAnswer, machines::MoveInput>;
 
 }  // namespace
 

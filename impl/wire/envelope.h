@@ -16,6 +16,7 @@
 
 #include "impl/env/env.h"
 #include "impl/machines/migration/migration_types.h"
+#include "impl/machines/node/node_types.h"
 #include "impl/store/transaction.h"
 
 namespace kelpie::wire {
@@ -25,7 +26,7 @@ inline constexpr std::uint32_t kProtocolVersion = 1;
 // What all nodes of a cluster agree on. It is fixed when the cluster is founded.
 struct Cluster {
   std::string id;
-  std::vector<std::string> members;  // the nodes that may join
+  std::vector<std::string> members;  // both lists are empty in a cluster that was founded without them
   std::vector<std::string> actors;
   friend bool operator==(const Cluster&, const Cluster&) = default;
 };
@@ -70,7 +71,8 @@ struct Rejection {
 
 using Body = std::variant<store::Transaction, store::TransactionReply, store::ReadRequest, store::ReadReply,
                           machines::MigrationOrder, DescribeRequest, Description, CallRequest, CallReply, MoveRequest,
-                          DrainRequest, Acknowledgement, Rejection>;
+                          DrainRequest, Acknowledgement, Rejection, machines::ClientCall, machines::CallResult,
+                          machines::PeerCall, machines::PeerAnswer, machines::MoveInput>;
 
 struct Envelope {
   std::string cluster;

@@ -27,6 +27,16 @@ std::uint32_t ChecksumOf(std::string_view bytes) {
   return ~crc32_iscsi(data, static_cast<int>(bytes.size()), ~0U);
 }
 
+void EncodeOperation(const machines::Operation& operation, proto::Operation& out) {
+  out.set_client(operation.client);
+  out.set_key(operation.key);
+  out.set_data(operation.data);
+}
+
+machines::Operation DecodeOperation(const proto::Operation& operation) {
+  return {operation.client(), operation.key(), operation.data()};
+}
+
 struct RecordEncoder {
   proto::Record& out;
 
@@ -39,6 +49,29 @@ struct RecordEncoder {
     start.set_capacity(body.capacity);
     start.set_ttl_ms(body.ttl_ms);
     start.set_rho_per_thousand(body.rho_per_thousand);
+    start.set_window(body.window);
+  }
+  void operator()(const machines::CallFact& body) const {
+    proto::CallFact& fact = *out.mutable_call_fact();
+    fact.set_kind(NumberOf(body.kind));
+    fact.set_actor(body.actor);
+    ToProto(body.operation, *fact.mutable_operation());
+    EncodeOperation(body.call, *fact.mutable_call());
+    fact.set_verdict(NumberOf(body.verdict));
+    fact.set_tool(NumberOf(body.tool));
+    fact.set_is_known(body.is_known);
+    fact.set_attempt(body.attempt);
+    fact.set_outcome(NumberOf(body.outcome));
+  }
+  void operator()(const machines::WalFact& body) const {
+    proto::WalFact& fact = *out.mutable_wal_fact();
+    fact.set_kind(NumberOf(body.kind));
+    EncodeOperation(body.operation, *fact.mutable_operation());
+    fact.set_verdict(NumberOf(body.verdict));
+    for (const machines::Operation& operation : body.log) EncodeOperation(operation, *fact.add_log());
+    for (const machines::Operation& operation : body.index) EncodeOperation(operation, *fact.add_index());
+    fact.set_synced_count(body.synced_count);
+    fact.set_is_poisoned(body.is_poisoned);
   }
   void operator()(const Requests& body) const {
     proto::Requests& requests = *out.mutable_requests();
@@ -98,8 +131,31 @@ RecordStart StartOf(const proto::RecordStart& start) {
     throw MalformedError("the records have format " + std::to_string(start.format()) +
                          ", and this program reads format " + std::to_string(kRecordFormat));
   }
-  return {start.clock(),  FromProto(start.cluster()), start.node(), start.capacity(),
-          start.ttl_ms(), start.rho_per_thousand()};
+  return {start.clock(),  FromProto(start.cluster()), start.node(),  start.capacity(),
+          start.ttl_ms(), start.rho_per_thousand(),   start.window()};
+}
+
+machines::CallFact FactOf(const proto::CallFact& fact) {
+  return {.kind = EnumOf(fact.kind(), machines::CallFactKind::kRosterReturn),
+          .actor = fact.actor(),
+          .operation = FromProto(fact.operation()),
+          .call = DecodeOperation(fact.call()),
+          .verdict = EnumOf(fact.verdict(), machines::Verdict::kConflict),
+          .tool = EnumOf(fact.tool(), actors::ToolClass::kOnce),
+          .is_known = fact.is_known(),
+          .attempt = fact.attempt(),
+          .outcome = EnumOf(fact.outcome(), store::Outcome::kUnknown)};
+}
+
+machines::WalFact FactOf(const proto::WalFact& fact) {
+  machines::WalFact out{.kind = EnumOf(fact.kind(), machines::WalFactKind::kCleanup),
+                        .operation = DecodeOperation(fact.operation()),
+                        .verdict = EnumOf(fact.verdict(), machines::Verdict::kConflict),
+                        .synced_count = fact.synced_count(),
+                        .is_poisoned = fact.is_poisoned()};
+  for (const proto::Operation& operation : fact.log()) out.log.push_back(DecodeOperation(operation));
+  for (const proto::Operation& operation : fact.index()) out.index.push_back(DecodeOperation(operation));
+  return out;
 }
 
 machines::MembershipFact FactOf(const proto::MembershipFact& fact) {
@@ -146,6 +202,8 @@ RecordBody DecodeRecord(const proto::Record& in) {
     case proto::Record::kReply: return FromProto(in.reply());
     case proto::Record::kMembershipFact: return FactOf(in.membership_fact());
     case proto::Record::kMigrationFact: return FactOf(in.migration_fact());
+    case proto::Record::kCallFact: return FactOf(in.call_fact());
+    case proto::Record::kWalFact: return FactOf(in.wal_fact());
     case proto::Record::kReceived: return Received{FromProto(in.received())};
     case proto::Record::kCommit: {
       const proto::Commit& commit = in.commit();

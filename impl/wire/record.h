@@ -34,6 +34,7 @@ struct RecordStart {
   std::uint64_t capacity = 0;  // actors that a node may have
   std::int64_t ttl_ms = 0;
   std::int64_t rho_per_thousand = 0;
+  std::uint64_t window = 0;  // machines::NodeOptions::window; 0: the process is an OwnershipNode
 };
 
 // Of a node: the transactions that the following facts are about.
@@ -56,8 +57,9 @@ struct Clocks {
   std::vector<std::int64_t> readings_us;
 };
 
-using RecordBody = std::variant<RecordStart, Requests, store::TransactionReply, machines::MembershipFact,
-                                machines::MigrationFact, Received, store::CommitRecord, Clocks, Seen>;
+using RecordBody =
+    std::variant<RecordStart, Requests, store::TransactionReply, machines::MembershipFact, machines::MigrationFact,
+                 Received, store::CommitRecord, Clocks, Seen, machines::CallFact, machines::WalFact>;
 
 struct Record {
   std::int64_t time_ns = 0;

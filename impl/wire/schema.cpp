@@ -5,6 +5,9 @@
 #include <charconv>
 #include <set>
 
+#include "impl/actors/execute.h"
+#include "impl/machines/node/node_rows.h"
+
 namespace kelpie::wire {
 namespace {
 
@@ -76,6 +79,35 @@ std::string Quoted(std::string_view text) {
   return "'" + quoted + "'";
 }
 
+bool IsId(std::string_view id) {
+  constexpr std::string_view kIdBytes = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.";
+  return !id.empty() && id.size() <= kIdBytesMax && id.find_first_not_of(kIdBytes) == std::string_view::npos;
+}
+
+std::string NotAnId(std::string_view id) {
+  return Quoted(id) + " is not an id; an id has 1 to " + std::to_string(kIdBytesMax) +
+         " letters, digits, underscores, hyphens and dots";
+}
+
+bool NamesFit(std::string_view value, std::size_t count_max, std::string (*check)(std::string_view)) {
+  const auto names = machines::ParseNames(value);
+  return names && names->size() <= count_max &&
+         std::all_of(names->begin(), names->end(), [check](const std::string& name) { return check(name).empty(); });
+}
+
+// Returns nothing if the key is not one of node_rows.h.
+std::optional<bool> NodeRowFits(std::string_view key, const std::optional<std::string>& value) {
+  if (key == machines::kRosterKey) return !value || NamesFit(*value, kMembersMax, CheckName);
+  const std::string_view kind = TakeUntil(key, '/');
+  if (kind == "data" && CheckActorName(key).empty()) return !value || machines::ParseData(*value);
+  const std::string_view name = TakeUntil(key, '/');
+  if (kind == "window" && CheckActorName(name).empty() && IsId(key)) return !value || machines::ParseStream(*value);
+  if (kind == "grant" && CheckName(name).empty() && FieldFits(key, "#")) {
+    return !value || NamesFit(*value, 1, CheckActorName);
+  }
+  return std::nullopt;
+}
+
 std::string CheckRows(const store::ReadRequest& request, const store::ReadReply& reply) {
   if (reply.outcome != store::Outcome::kOk) return "";
   for (const store::Key& key : request.keys) {
@@ -108,13 +140,44 @@ std::string CheckName(std::string_view name) {
   return "";
 }
 
+std::string CheckActorName(std::string_view name) {
+  const std::size_t colon = name.find(actors::kTypeSeparator);
+  if (std::string problem = CheckName(name.substr(0, colon)); !problem.empty()) return problem;
+  return colon == std::string_view::npos || IsId(name.substr(colon + 1)) ? "" : NotAnId(name.substr(colon + 1));
+}
+
+std::string CheckCall(const machines::ClientCall& call) {
+  if (std::string problem = CheckActorName(call.actor); !problem.empty()) return problem;
+  if (!call.client.empty() && !IsId(call.client)) return NotAnId(call.client);
+  if (call.sequence > std::uint64_t{1} << 62U) return "a call's sequence is at most 2^62";
+  if (call.message.size() <= actors::kMessageBytesMax) return "";
+  return "a message has at most " + std::to_string(actors::kMessageBytesMax) + " bytes";
+}
+
+std::string CheckPeerMessage(const Body& body) {
+  constexpr std::size_t kAddressBytesMax = 128;
+  const auto check_address = [](const std::string& address) -> std::string {
+    return address.size() <= kAddressBytesMax && address != env::kStoreEndpoint ? "" : "an address is malformed";
+  };
+  if (const auto* order = std::get_if<machines::MigrationOrder>(&body)) return CheckActorName(order->actor);
+  if (const auto* answer = std::get_if<machines::PeerAnswer>(&body)) return check_address(answer->owner);
+  if (const auto* call = std::get_if<machines::PeerCall>(&body)) {
+    const std::string problem = CheckCall(call->call);
+    return problem.empty() ? check_address(call->reply_to) : problem;
+  }
+  const auto* move = std::get_if<machines::MoveInput>(&body);
+  if (move == nullptr) return "the message is not one that nodes send each other";
+  const std::string problem = CheckActorName(move->actor);
+  return !problem.empty() || move->target.empty() ? problem : CheckName(move->target);
+}
+
 std::string CheckCluster(const Cluster& cluster) {
   if (!CheckName(cluster.id).empty()) return Quoted(cluster.id) + " is not a cluster id";
-  if (cluster.members.empty() || cluster.members.size() > kMembersMax) {
-    return "a cluster has 1 to " + std::to_string(kMembersMax) + " members";
+  if (cluster.members.size() > kMembersMax) {
+    return "a cluster has up to " + std::to_string(kMembersMax) + " members";
   }
-  if (cluster.actors.empty() || cluster.actors.size() > kActorsMax) {
-    return "a cluster has 1 to " + std::to_string(kActorsMax) + " actors";
+  if (cluster.actors.size() > kActorsMax) {
+    return "a cluster is founded with up to " + std::to_string(kActorsMax) + " actors";
   }
   std::set<std::string_view> seen;
   for (const auto* names : {&cluster.members, &cluster.actors}) {
@@ -128,9 +191,10 @@ std::string CheckCluster(const Cluster& cluster) {
 
 std::string CheckRow(const store::Key& key, const std::optional<std::string>& value) {
   if (key == "cluster/id") return !value || CheckName(*value).empty() ? "" : "the row cluster/id is malformed";
+  if (const std::optional<bool> fits = NodeRowFits(key, value)) return *fits ? "" : "the row " + key + " is malformed";
   for (const RowLayout& layout : kLayouts) {
     const bool is_match = layout.key.ends_with('/')
-                              ? key.starts_with(layout.key) && CheckName(key.substr(layout.key.size())).empty()
+                              ? key.starts_with(layout.key) && CheckActorName(key.substr(layout.key.size())).empty()
                               : key == layout.key;
     if (is_match) return !value || ValueFits(*value, layout.fields) ? "" : "the row " + key + " is malformed";
   }

@@ -18,14 +18,21 @@
 namespace kelpie::wire {
 
 inline constexpr std::size_t kNameBytesMax = 32;
-inline constexpr std::size_t kMembersMax = 64;  // one read names all members, and a read has at most 100 keys
+inline constexpr std::size_t kIdBytesMax = 64;  // of a client, and of an actor after the colon
+inline constexpr std::size_t kMembersMax = machines::kNodeNamesMax;
 inline constexpr std::size_t kActorsMax = 1024;
 inline constexpr std::int64_t kTtlMsMax = 3'600'000;
 
-// Of a node or an actor.
+// Of a node, a cluster or an actor type.
 [[nodiscard]] std::string CheckName(std::string_view name);
+// A name, or a type's name, a colon and an id.
+[[nodiscard]] std::string CheckActorName(std::string_view name);
+[[nodiscard]] std::string CheckCall(const machines::ClientCall& call);
+// The body is one of the messages that nodes send each other without a reply, and has valid fields.
+[[nodiscard]] std::string CheckPeerMessage(const Body& body);
 [[nodiscard]] std::string CheckCluster(const Cluster& cluster);
-// The key is one of those in membership_rows.h and migration_rows.h, and the value, if there is one, has its fields.
+// The key is one of those in membership_rows.h, migration_rows.h and node_rows.h, and its value, if any, has its
+// fields.
 [[nodiscard]] std::string CheckRow(const store::Key& key, const std::optional<std::string>& value);
 [[nodiscard]] std::string CheckTransaction(const store::Transaction& transaction);
 // The reply is a store's answer to this request, and has the rows or versions that it asked for.

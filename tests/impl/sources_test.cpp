@@ -59,7 +59,8 @@ TEST(SourcesTest, BugsAreReadInMachinesOnly) {
   EXPECT_GE(read, 40);
 }
 
-TEST(SourcesTest, EveryBugIsReadExactlyOnce) {
+// Some bugs have a second site in machines/node/, or in the session that the node uses.
+TEST(SourcesTest, EveryBugIsReadOnceInItsSystem) {
   std::ifstream list(fs::path(kSourceDir) / "impl/machines/bugs.def");
   int bugs = 0;
   for (std::string line; std::getline(list, line);) {
@@ -67,10 +68,15 @@ TEST(SourcesTest, EveryBugIsReadExactlyOnce) {
     ++bugs;
     const std::string name = line.substr(11, line.find(',') - 11);
     int reads = 0;
+    int reads_in_node = 0;
     for (const Source& source : Sources()) {
-      for (const std::string& l : source.lines) reads += l.find("Has(Bug::" + name + ")") != std::string::npos ? 1 : 0;
+      const bool is_of_node = source.path.starts_with("machines/node/") ||
+                              source.path == "machines/membership/session_keeper.cpp";
+      int& count = is_of_node ? reads_in_node : reads;
+      for (const std::string& l : source.lines) count += l.find("Has(Bug::" + name + ")") != std::string::npos ? 1 : 0;
     }
     EXPECT_EQ(reads, 1) << name;
+    EXPECT_LE(reads_in_node, 1) << name;
   }
   EXPECT_GE(bugs, 76);
 }

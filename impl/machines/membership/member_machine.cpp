@@ -110,6 +110,7 @@ void MemberMachine::Look(Context& c) {
   phase_ = Phase::kReading;
   operation_ = session_.NextOperation();
   due_ms_ = c.now.reading_ms + options_.reply_timeout_ms;
+  options_.nodes = nodes_;
   store::ReadRequest read{operation_, {kClusterKey, kElectionKey, kViewKey}};
   for (const std::string& node : options_.nodes) read.keys.push_back(MemberKey(node));
   if (options_.is_host) read.keys.push_back(LoadKey(options_.node));

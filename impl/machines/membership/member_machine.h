@@ -38,6 +38,14 @@ class MemberMachine final : public Standing {
 
   [[nodiscard]] MembershipStatus StatusAt(std::int64_t reading_ms) const;
 
+  // Replaces the options' list of nodes, from the next read on. Requires: the list has this node.
+  void SetNodes(const std::vector<std::string>& nodes) {
+    nodes_ = nodes;
+    session_.SetNodes(nodes);
+  }
+  [[nodiscard]] bool is_leaving() const { return self_.state == MemberState::kLeaving; }
+  [[nodiscard]] const MemberView& view() const { return view_; }
+
   [[nodiscard]] std::uint64_t incarnation() const override { return session_.incarnation(); }
   [[nodiscard]] store::Compare Identity() const override { return session_.Identity(); }
   [[nodiscard]] bool IsLive(std::int64_t reading_ms) const override { return session_.IsLive(reading_ms); }
@@ -109,6 +117,7 @@ class MemberMachine final : public Standing {
   [[nodiscard]] bool Has(Bug bug) const { return options_.bug == bug; }
 
   MembershipOptions options_;
+  std::vector<std::string> nodes_ = options_.nodes;  // for the next read; the options have those of the last one
   SessionKeeper session_;
   Phase phase_ = Phase::kIdle;
   store::OperationId operation_;  // of the exchange about rows

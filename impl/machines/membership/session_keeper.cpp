@@ -98,7 +98,8 @@ SessionNews SessionKeeper::Take(const env::Moment& now, const store::Transaction
     return SessionNews::kNone;
   }
   if (has_lapsed) since_ms_ = now.reading_ms;
-  deadline_ms_ = sent_at_ms_ + HolderMs(options_.ttl_ms, options_.rho_per_thousand);
+  const std::int64_t from_ms = Has(Bug::deadline_from_reply) ? now.reading_ms : sent_at_ms_;
+  deadline_ms_ = from_ms + HolderMs(options_.ttl_ms, options_.rho_per_thousand);
   return has_lapsed ? SessionNews::kLapsed : SessionNews::kConfirmed;
 }
 

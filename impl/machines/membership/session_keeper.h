@@ -40,6 +40,7 @@ class SessionKeeper {
 
   explicit SessionKeeper(const MembershipOptions& options) : options_(options) {}
 
+  void SetNodes(const std::vector<std::string>& nodes) { options_.nodes = nodes; }
   void Pursue(const env::Moment& now, MembershipOutputs& out);
   [[nodiscard]] SessionNews Take(const env::Moment& now, const store::TransactionReply& reply, MembershipOutputs& out);
   [[nodiscard]] SessionNews Take(const env::Moment& now, const store::ReadReply& reply, MembershipOutputs& out);
@@ -73,6 +74,7 @@ class SessionKeeper {
   void Commit(const env::Moment& now, MembershipOutputs& out);
   void Watch(const env::Moment& now, MembershipOutputs& out);
   void TakePeers(const env::Moment& now, const store::Rows& rows, MembershipOutputs& out);
+  [[nodiscard]] bool Has(Bug bug) const { return options_.bug == bug; }
 
   MembershipOptions options_;
   std::uint64_t operations_ = 0;

@@ -15,7 +15,7 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
+#include <list>
 #include <map>
 #include <optional>
 #include <set>
@@ -33,10 +33,11 @@ namespace kelpie::machines {
 class ActorHost {
  public:
   explicit ActorHost(MigrationOptions options);
+  virtual ~ActorHost() = default;
 
   MigrationOutputs Step(const env::Moment& now, const Standing& standing, const ActorHostInput& input);
 
- private:
+ protected:  // OnDemandHost takes the same steps, and overrides when it takes them
   using Phase = ExchangePhase;
   struct Call {
     std::uint64_t number = 0;
@@ -48,7 +49,7 @@ class ActorHost {
     store::Rows rows;              // as last read or written
     bool rows_are_current = false;
     std::string last_holder;  // whose process row is read together with the lease
-    std::deque<Call> calls;
+    std::list<Call> calls;
     MigrationOrder order;  // the last one that was not too late to be heard
     bool is_ordered = false;
     std::uint64_t version_at_order = 0;
@@ -78,15 +79,15 @@ class ActorHost {
   void Take(Context& c, const store::TransactionReply& reply);
   void Take(Context& c, const store::ReadReply& reply);
 
-  void Look(Context& c, const std::string& actor, Work& work);
+  virtual void Look(Context& c, const std::string& actor, Work& work);
   void LookAgain(Context& c, const std::string& actor, Work& work);
   [[nodiscard]] View ViewOf(const Context& c, const std::string& actor, const Work& work) const;
   void Learn(Context& c, const std::string& actor, Work& work, const View& view);
-  void Decide(Context& c, const std::string& actor, Work& work);
+  virtual void Decide(Context& c, const std::string& actor, Work& work);
   bool StopOrStart(Context& c, const std::string& actor, Work& work, const View& view);
   static void Rest(Context& c, Work& work, std::int64_t pause_ms);
   static void RefuseCalls(Context& c, Work& work);
-  void Accepted(Context& c, const std::string& actor, Work& work, const store::TransactionReply& reply);
+  virtual void Accepted(Context& c, const std::string& actor, Work& work, const store::TransactionReply& reply);
   static void Fence(Context& c, const std::string& actor, Work& work);
   static void SetHeld(Context& c, const std::string& actor, Work& work, Activation held);
   // Nothing is served, and nothing sent, under a session that ran out.
@@ -97,6 +98,8 @@ class ActorHost {
   void Release(Context& c, const std::string& actor, Work& work, const View& view);
   void Activate(Context& c, const std::string& actor, Work& work, const View& view);
   void Write(Context& c, const std::string& actor, Work& work);
+  // Adds a commit of the next version of the state to the outputs.
+  void WriteState(Context& c, const std::string& actor, Work& work);
   void StopSource(Context& c, const std::string& actor, Work& work, const View& view);
   void StartTarget(Context& c, const std::string& actor, Work& work, const View& view, std::uint64_t id);
   [[nodiscard]] store::Transaction Begin(Context& c, Exchange& exchange, const MigrationRequest& request);

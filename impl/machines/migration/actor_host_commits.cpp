@@ -70,9 +70,13 @@ void ActorHost::Activate(Context& c, const std::string& actor, Work& work, const
 }
 
 void ActorHost::Write(Context& c, const std::string& actor, Work& work) {
+  WriteState(c, actor, work);
+  work.calls.front().attempts.insert(work.number);
+}
+
+void ActorHost::WriteState(Context& c, const std::string& actor, Work& work) {
   store::Transaction transaction =
       Begin(c, work, {.action = MigrationAction::kWriteState, .actor = actor, .token = work.held.token});
-  work.calls.front().attempts.insert(work.number);
   if (!Has(Bug::write_of_the_dead)) transaction.compares.push_back(c.standing.Identity());
   if (!Has(Bug::commit_by_state)) {
     if (!Has(Bug::write_under_old_token)) Compare(transaction, work, LeaseKey(actor));

@@ -40,6 +40,12 @@ class ExchangeBook {
     actors_[number] = actor;
     agenda_.insert({due_ms, actor});
   }
+  void Forget(const std::string& actor) {
+    const auto entry = entries_.extract(actor);
+    if (entry.empty()) return;
+    actors_.erase(entry.mapped().number);
+    agenda_.erase({entry.mapped().due_ms, actor});
+  }
   // Null: nobody's any more.
   [[nodiscard]] const std::string* ActorOf(std::uint64_t number) const {
     const auto found = actors_.find(number);

@@ -33,7 +33,7 @@ class MigrationPrimary {
   // As far as it knows.
   [[nodiscard]] bool is_primary() const { return term_ != 0; }
 
- private:
+ protected:  // OnDemandPrimary adds and removes the actors that are looked at
   using Phase = ExchangePhase;
   struct Work : Exchange {
     std::optional<std::string> wish;  // where the actor shall go

@@ -12,9 +12,11 @@
 // the log) an input.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -30,6 +32,12 @@ class WalMachine {
   WalOutputs Step(const env::Moment& now, const WalInput& input);
 
   [[nodiscard]] WalPolicy Policy() const;
+  // Operations in the log without a verdict. Nothing while the log is being recovered.
+  [[nodiscard]] std::optional<std::size_t> CountUndecided() const {
+    if (phase_ != Phase::kServing) return std::nullopt;
+    return static_cast<std::size_t>(
+        std::count_if(log_.begin(), log_.end(), [](const auto& entry) { return !entry.second.is_completed; }));
+  }
 
  private:
   enum class Phase : std::uint8_t { kDown, kScanning, kBeginning, kServing };

@@ -1,0 +1,102 @@
+// The clients and tools of a simulated cluster of nodes.
+//
+//   NodeClients clients(world, random, options, doors);
+//   clients.Start();
+//   clients.history();   // every result that a client got
+//
+// A client calls any node, and repeats a call at another one until it has a verdict. Some calls are sent twice at once,
+// again long after their verdict, or with another message under the same sequence.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "impl/machines/node/node_types.h"
+#include "impl/sim/random.h"
+#include "impl/sim/world.h"
+
+namespace kelpie::cluster {
+
+struct NodeClientsOptions {
+  std::vector<std::string> nodes;
+  std::vector<std::string> actors;
+  std::size_t clients = 3;
+  std::int64_t ttl_ms = 1000;  // all pauses are in proportion to it
+};
+
+struct NodeDoors {
+  // `done` is never called if the node is down or dies.
+  std::function<void(const std::string& node, const machines::ClientCall& call, machines::CallDone done)> call;
+  std::function<void(const std::string& node, const std::string& actor, const std::string& target)> move;
+};
+
+struct CallRecord {
+  machines::ClientCall call;  // its sequence is 0 if it is read-only
+  machines::CallResult result;
+  std::int64_t sent_ms = 0;
+  std::int64_t ended_ms = 0;
+};
+
+class NodeClients {
+ public:
+  NodeClients(sim::World& world, sim::Random random, NodeClientsOptions options, NodeDoors doors)
+      : world_(world), random_(random), options_(std::move(options)), doors_(std::move(doors)) {}
+
+  void Start();
+  // No further calls, repetitions or moves.
+  void Finish() { is_finished_ = true; }
+  [[nodiscard]] const std::vector<CallRecord>& history() const { return history_; }
+
+ private:
+  static constexpr int kAttemptsMax = 4;
+
+  void CallAgainAndAgain(const std::string& client);
+  void MoveAgainAndAgain();
+  [[nodiscard]] machines::ClientCall NextCall(const std::string& client);
+  [[nodiscard]] std::string MessageFor(const std::string& actor);
+  void Send(const machines::ClientCall& call, int attempts);
+  [[nodiscard]] const std::string& Any(const std::vector<std::string>& names) {
+    return names[random_.Below(names.size())];
+  }
+
+  sim::World& world_;
+  sim::Random random_;
+  NodeClientsOptions options_;
+  NodeDoors doors_;
+  std::map<std::string, std::vector<machines::ClientCall>> sent_;  // by stream, in the order of sequences
+  std::vector<CallRecord> history_;
+  bool is_finished_ = false;
+};
+
+// Tools that execute every call that reaches them, and reply late, twice or never.
+class NodeTools {
+ public:
+  using Reply = std::function<void(const machines::ToolReply& reply)>;
+  struct Runs {
+    std::string tool;
+    std::uint64_t count = 0;
+  };
+
+  NodeTools(sim::World& world, sim::Random random, std::int64_t ttl_ms)
+      : world_(world), random_(random), ttl_ms_(ttl_ms) {}
+
+  void Request(const machines::ToolRequest& request, const Reply& reply);
+  // By actor and call number.
+  [[nodiscard]] const std::map<std::pair<std::string, std::uint64_t>, Runs>& runs() const { return runs_; }
+
+ private:
+  void Execute(const machines::ToolRequest& request, const Reply& reply);
+  [[nodiscard]] std::int64_t DrawArrivalMs();
+
+  sim::World& world_;
+  sim::Random random_;
+  std::int64_t ttl_ms_;
+  std::map<std::pair<std::string, std::uint64_t>, Runs> runs_;
+};
+
+}  // namespace kelpie::cluster

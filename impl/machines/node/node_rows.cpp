@@ -1,0 +1,186 @@
+#include "impl/machines/node/node_rows.h"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+#include "impl/env/check.h"
+#include "impl/machines/migration/migration_rows.h"
+#include "impl/machines/registry/registry_rows.h"
+
+namespace kelpie::machines {
+namespace {
+
+constexpr std::string_view kFieldsVersion = "1 ";
+constexpr std::string_view kHexDigits = "0123456789abcdef";
+
+void PutField(std::string& value, std::string_view field) {
+  value.append(std::to_string(field.size())).append(":").append(field);
+}
+void PutField(std::string& value, std::uint64_t number) { PutField(value, std::to_string(number)); }
+
+// After the first malformed field all fields are empty, and is_valid() is false.
+class FieldReader {
+ public:
+  explicit FieldReader(std::string_view value) : is_valid_(value.starts_with(kFieldsVersion)) {
+    if (is_valid_) rest_ = value.substr(kFieldsVersion.size());
+  }
+
+  std::string Bytes() {
+    const std::size_t colon = rest_.find(':');
+    const std::uint64_t size = Parse(rest_.substr(0, colon));
+    is_valid_ = is_valid_ && colon != std::string_view::npos && size < rest_.size() - colon;
+    if (!is_valid_) return "";
+    std::string field(rest_.substr(colon + 1, size));
+    rest_.remove_prefix(colon + 1 + size);
+    return field;
+  }
+  std::uint64_t Number() { return Parse(Bytes()); }
+  [[nodiscard]] bool has_more() const { return is_valid_ && !rest_.empty(); }
+  [[nodiscard]] bool is_valid() const { return is_valid_; }
+
+ private:
+  std::uint64_t Parse(std::string_view digits) {
+    std::uint64_t number = 0;
+    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), number);
+    is_valid_ = is_valid_ && error == std::errc() && end == digits.data() + digits.size();
+    return number;
+  }
+
+  bool is_valid_;
+  std::string_view rest_;
+};
+
+template <typename Row>
+Row Required(std::optional<Row> row) {
+  IMPL_CHECK(row.has_value(), "a row of the node is malformed");
+  return std::move(*row);
+}
+
+}  // namespace
+
+store::Key DataKey(const std::string& actor) { return "data/" + actor; }
+std::string StreamOf(const ClientCall& call) { return call.actor + "/" + call.client; }
+store::Key StreamKey(const std::string& stream) { return "window/" + stream; }
+store::Key GrantKey(const std::string& node, std::uint64_t number) {
+  return "grant/" + node + "/" + std::to_string(number);
+}
+
+std::string Encode(const DataRow& row) {
+  std::string value(kFieldsVersion);
+  PutField(value, row.state);
+  PutField(value, row.tool_calls);
+  if (!row.open) return value;
+  PutField(value, row.open->intent.tool);
+  PutField(value, row.open->intent.argument);
+  PutField(value, row.open->token);
+  PutField(value, row.open->first_token);
+  return value;
+}
+
+std::string Encode(const StreamRow& row) {
+  std::string value(kFieldsVersion);
+  PutField(value, row.low_water);
+  for (const auto& [sequence, result] : row.results) {
+    PutField(value, sequence);
+    PutField(value, result.digest);
+    PutField(value, result.reply);
+  }
+  return value;
+}
+
+std::string EncodeNames(const std::set<std::string>& names) {
+  std::string value(kFieldsVersion);
+  for (const std::string& name : names) PutField(value, name);
+  return value;
+}
+
+std::optional<DataRow> ParseData(std::string_view value) {
+  FieldReader fields(value);
+  DataRow row{fields.Bytes(), fields.Number(), std::nullopt};
+  if (fields.has_more()) row.open = OpenIntent{{fields.Bytes(), fields.Bytes()}, fields.Number(), fields.Number()};
+  if (!fields.is_valid() || fields.has_more()) return std::nullopt;
+  return row;
+}
+
+std::optional<StreamRow> ParseStream(std::string_view value) {
+  FieldReader fields(value);
+  StreamRow row{fields.Number(), {}};
+  while (fields.has_more()) {
+    const std::uint64_t sequence = fields.Number();
+    row.results[sequence] = {fields.Bytes(), fields.Bytes()};
+  }
+  if (!fields.is_valid()) return std::nullopt;
+  return row;
+}
+
+std::optional<std::set<std::string>> ParseNames(std::string_view value) {
+  FieldReader fields(value);
+  std::set<std::string> names;
+  while (fields.has_more()) names.insert(fields.Bytes());
+  if (!fields.is_valid()) return std::nullopt;
+  return names;
+}
+
+DataRow DataOf(const store::Rows& rows, const std::string& actor) {
+  if (const auto& value = rows.at(DataKey(actor)).value) return Required(ParseData(*value));
+  const std::uint64_t count = DecodeActorState(rows.at(StateKey(actor))).version;
+  return {.state = count == 0 ? "" : std::to_string(count)};
+}
+
+StreamRow DecodeStream(const store::Row& row) { return row.value ? Required(ParseStream(*row.value)) : StreamRow{}; }
+
+std::set<std::string> DecodeRoster(const store::Row& row) {
+  return row.value ? Required(ParseNames(*row.value)) : std::set<std::string>{};
+}
+
+std::string DigestOf(std::string_view message) {
+  std::uint64_t hash = 0xcbf29ce484222325U;
+  for (const char byte : message) hash = (hash ^ static_cast<unsigned char>(byte)) * 0x100000001b3U;
+  return std::to_string(hash);
+}
+
+// The log's text has no room for blanks and zero bytes, so these, and all that is not printable, become %xx.
+Operation LogOperationOf(const ClientCall& call) {
+  std::string data;
+  for (const char byte : call.message) {
+    const auto code = static_cast<unsigned char>(byte);
+    if (code > ' ' && code <= '~' && byte != '%') {
+      data += byte;
+    } else {
+      data += {'%', kHexDigits[code / 16], kHexDigits[code % 16]};
+    }
+  }
+  return {StreamOf(call), call.sequence, std::move(data)};
+}
+
+ClientCall LoggedCallOf(const Operation& operation) {
+  const std::size_t slash = operation.client.find('/');
+  ClientCall call{operation.client.substr(0, slash), operation.client.substr(slash + 1), operation.key, ""};
+  const std::string& data = operation.data;
+  for (std::size_t at = 0; at < data.size(); ++at) {
+    if (data[at] == '%' && at + 2 < data.size()) {
+      call.message += static_cast<char>(16 * kHexDigits.find(data[at + 1]) + kHexDigits.find(data[at + 2]));
+      at += 2;
+    } else {
+      call.message += data[at];
+    }
+  }
+  return call;
+}
+
+// The grant's number is the version that the transaction gives to load/<node>, so no two grants share one.
+void IndexGrant(store::Transaction& transaction) {
+  const store::Key prefix = LeaseKey("");
+  const auto write = std::find_if(transaction.writes.begin(), transaction.writes.end(),
+                                  [&](const store::Write& one) { return one.key.starts_with(prefix); });
+  if (write == transaction.writes.end()) return;
+  const std::string actor = write->key.substr(prefix.size());
+  const std::string holder = DecodeLease({.value = write->value}).value_or(LeaseRow{}).holder;
+  for (const store::Compare& compare : transaction.compares) {
+    if (compare.key != LoadKey(holder)) continue;
+    transaction.writes.push_back({GrantKey(holder, store::CounterOf(compare.version) + 1), EncodeNames({actor})});
+  }
+}
+
+}  // namespace kelpie::machines

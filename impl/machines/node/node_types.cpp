@@ -1,0 +1,41 @@
+#include "impl/machines/node/node_types.h"
+
+#include <algorithm>
+#include <array>
+
+namespace kelpie::machines {
+
+MembershipOptions MemberOptionsOf(const NodeOptions& options) {
+  MembershipOptions member = MembershipOptionsFor(options.ttl_ms, options.rho_per_thousand);
+  member.node = options.node;
+  member.nodes = {options.node};
+  member.process = options.process;
+  member.address = options.address;
+  member.is_host = true;
+  member.cluster = options.cluster;
+  member.is_founder = options.is_founder;
+  member.is_wanted = options.is_wanted;
+  member.bug = options.bug;
+  return member;
+}
+
+MigrationOptions HostOptionsOf(const NodeOptions& options) {
+  const MembershipOptions member = MemberOptionsOf(options);
+  return {.node = options.node,
+          .address = options.address,
+          .process = options.process,
+          .reply_timeout_ms = member.reply_timeout_ms,
+          .poll_ms = member.renew_every_ms,
+          .retry_ms = std::min<std::int64_t>(member.retry_ms, 30),
+          .capacity = options.capacity,
+          .bug = options.bug};
+}
+
+WalOptions WalOptionsOf(const NodeOptions& options) { return {.resubmit_ms = options.ttl_ms / 2, .bug = options.bug}; }
+
+const char* ToString(CallOutcome outcome) {
+  constexpr std::array kOutcomes = {"unknown", "committed", "accepted", "expired", "mismatch", "conflict", "rejected"};
+  return kOutcomes.at(static_cast<std::size_t>(outcome));
+}
+
+}  // namespace kelpie::machines

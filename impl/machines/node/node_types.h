@@ -1,0 +1,171 @@
+// The options, messages and outputs of the state machines that only the whole node has (impl/node/node.h).
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <limits>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "impl/actors/actor_type.h"
+#include "impl/actors/registry.h"
+#include "impl/machines/bugs.h"
+#include "impl/machines/membership/membership_types.h"
+#include "impl/machines/migration/migration_types.h"
+#include "impl/machines/wal/wal_types.h"
+
+namespace kelpie::machines {
+
+inline constexpr std::int64_t kNeverMs = std::numeric_limits<std::int64_t>::max();
+// One read names a row of every node, and a read has at most 100 keys.
+inline constexpr std::size_t kNodeNamesMax = 64;
+
+struct NodeOptions {
+  std::string node;
+  std::string address;        // where peers reach this process
+  std::uint64_t process = 1;  // differs from that of every earlier process of the node
+  std::string cluster;        // empty: the node adopts the store's
+  bool is_founder = false;    // it founds the cluster if the store has none
+  bool is_wanted = true;      // it joins the cluster
+  // The fixed lists of a cluster that was founded with them. Such a store has no roster and no index of leases.
+  std::vector<std::string> founding_nodes;
+  std::vector<std::string> founding_actors;
+  std::int64_t ttl_ms = 2000;
+  std::int64_t rho_per_thousand = 10;
+  std::int64_t call_timeout_ms = 5000;  // then the outcome of a call is kUnknown
+  std::int64_t tool_timeout_ms = 5000;  // then the tool's class decides whether the call is repeated
+  std::uint64_t tool_attempts_max = 4;  // requests of one activation for one tool call; then its outcome is unknown
+  std::uint64_t capacity = 1'000'000;   // leases of one node; further actors are placed elsewhere
+  std::size_t window = 16;              // results that an actor keeps for each client; older calls are kExpired
+  std::size_t mailbox_max = 256;        // calls that wait at one actor; further ones are retried by their senders
+  std::size_t calls_max = 16'384;       // open calls of this node; further ones end at once as kUnknown
+  const actors::Registry* types = &actors::SampleTypes();
+  Bug bug = Bug::kNone;
+};
+
+[[nodiscard]] MembershipOptions MemberOptionsOf(const NodeOptions& options);
+[[nodiscard]] MigrationOptions HostOptionsOf(const NodeOptions& options);
+[[nodiscard]] WalOptions WalOptionsOf(const NodeOptions& options);
+
+// A call is identified by actor, client and sequence. A read-only message needs neither client nor sequence.
+struct ClientCall {
+  std::string actor;
+  std::string client;
+  std::uint64_t sequence = 0;  // from 1
+  std::string message;
+  bool is_logged = false;  // the call ends as kAccepted once it is in this node's write-ahead log
+};
+
+enum class CallOutcome : std::uint8_t {
+  kUnknown,    // it may be executed or not; the client can repeat it, at any node
+  kCommitted,  // it was executed once, or was read-only; the reply is the actor's
+  kAccepted,   // it is synced to the node's log, and the node submits it until the actor's owner has decided it
+  kExpired,    // its sequence has left the actor's window; it may have been executed, and will not be now
+  kMismatch,   // another message was executed under its sequence; this one never is
+  kConflict,   // the node's log has another message under its sequence
+  kRejected,   // the node does not know the actor's type, or the call needs a client and a sequence
+};
+[[nodiscard]] const char* ToString(CallOutcome outcome);
+
+struct CallResult {
+  CallOutcome outcome = CallOutcome::kUnknown;
+  std::string reply;
+};
+using CallDone = std::function<void(const CallResult& result)>;
+
+struct RouteId {
+  std::uint64_t process = 0;  // the next process of a node may have the same address
+  std::uint64_t number = 0;
+  friend bool operator==(const RouteId&, const RouteId&) = default;
+};
+
+struct PeerCall {
+  std::string reply_to;
+  RouteId id;
+  std::uint64_t attempt = 0;
+  ClientCall call;
+};
+
+struct PeerAnswer {
+  RouteId id;
+  std::uint64_t attempt = 0;
+  CallResult result;  // kUnknown: the receiver does not serve the actor now
+  std::string owner;  // the address of the actor's owner, if the receiver knows one
+};
+
+// A tool knows a call by actor and call number.
+struct ToolRequest {
+  std::string actor;
+  std::uint64_t call = 0;
+  std::uint64_t token = 0;  // a fencing token: the version of the actor's activation row
+  std::uint64_t attempt = 0;
+  bool is_query = false;  // the tool must not execute the call, and only say whether it has
+  std::string tool;
+  std::string argument;
+};
+
+// Repeats the first four fields of its request.
+struct ToolReply {
+  std::string actor;
+  std::uint64_t call = 0;
+  std::uint64_t token = 0;
+  std::uint64_t attempt = 0;
+  bool is_absent = false;  // of a query: the tool has not executed the call
+  std::string value;
+};
+
+// The first four kinds are the steps of a transaction, and take effect only if it commits.
+enum class CallFactKind : std::uint8_t {
+  kExecute,
+  kResume,  // the actor gets a tool's result
+  kIntend,  // the preceding step asks for a tool
+  kAdopt,   // the activation takes over a predecessor's intent
+  kAnswer,  // the owner sends a verdict
+  kRead,    // the owner answers a read-only message
+  kCallTool,
+  kQueryTool,
+  kToolDone,
+  kToolAbsent,
+  kRosterRequest,  // a transaction of the roster is about to leave
+  kRosterReturn,
+};
+
+struct CallFact {
+  CallFactKind kind = CallFactKind::kExecute;
+  std::string actor;
+  store::OperationId operation;
+  Operation call;                                     // of kExecute and kAnswer; its data is the message's digest
+  Verdict verdict = Verdict::kCommitted;              // of kAnswer
+  actors::ToolClass tool = actors::ToolClass::kOnce;  // of kIntend
+  bool is_known = false;                              // of kResume: the tool has replied
+  std::uint64_t attempt = 0;                          // of kToolDone and kToolAbsent
+  store::Outcome outcome = store::Outcome::kUnknown;  // of kRosterReturn
+};
+
+struct NodeCounts {
+  std::uint64_t executed = 0;  // steps of actors, including those whose commit was rejected
+  std::uint64_t reads = 0;
+  std::uint64_t forwarded = 0;  // attempts that went to another node
+  std::uint64_t accepted = 0;
+  std::uint64_t tool_requests = 0;
+};
+
+// What the machines want done. The node records the facts before it acts on the rest.
+struct Outbox {
+  std::vector<CallFact> facts;  // about the transactions below
+  std::vector<CallFact> actor_facts;
+  std::vector<WalFact> log_facts;
+  std::vector<store::Transaction> transactions;
+  std::vector<store::ReadRequest> reads;
+  std::vector<std::pair<std::string, PeerCall>> calls;  // by address
+  std::vector<std::pair<std::string, PeerAnswer>> answers;
+  std::vector<MoveInput> moves;          // for the primary; without a target: it shall finish the actor's migration
+  std::vector<std::string> inspections;  // actors whose rows the host shall read
+  std::vector<ToolRequest> tools;
+  std::vector<DiskCommand> disk;
+  std::vector<std::pair<CallDone, CallResult>> results;
+};
+
+}  // namespace kelpie::machines

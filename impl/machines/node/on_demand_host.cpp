@@ -1,0 +1,211 @@
+#include "impl/machines/node/on_demand_host.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "impl/machines/membership/membership_rows.h"
+#include "impl/machines/registry/registry_rows.h"
+
+namespace kelpie::machines {
+
+MigrationOutputs OnDemandHost::Step(const env::Moment& now, const Standing& standing, const OnDemandInput& input) {
+  Context c{now, standing, {}};
+  std::visit([&](const auto& one) { this->Take(c, one); }, input);
+  while (!queued_.empty() && WorkOf(counting_, Phase::kCommitting) == nullptr) {
+    const std::string actor = std::move(queued_.extract(queued_.begin()).value());
+    Work& work = works_.at(actor);
+    if (work.phase != Phase::kIdle || !work.rows_are_current) continue;  // it decides again after its next read
+    Decide(c, actor, work);
+    Note(actor, work);
+  }
+  c.out.wake_at_ms = std::max(book_.NextDue(), now.reading_ms + 1);
+  return std::move(c.out);
+}
+
+std::size_t OnDemandHost::CountActive() const {
+  return static_cast<std::size_t>(
+      std::count_if(works_.begin(), works_.end(), [](const auto& entry) { return entry.second.held.is_active; }));
+}
+
+bool OnDemandHost::MayServe(const Context& c) const {
+  return MayAct(c) || (Has(Bug::heartbeat_ownership) && c.standing.incarnation() != 0);
+}
+
+// Every activation has ended. An actor that was asleep starts again when it is called.
+void OnDemandHost::Take(Context& c, const StandingInput&) {
+  for (auto entry = works_.begin(); entry != works_.end();) {
+    auto& [actor, work] = *entry;
+    SetHeld(c, actor, work, {});
+    runtime_.Deactivate(actor);
+    work.ended_token = 0;
+    const bool is_asleep = work.due_ms == kNeverMs;
+    if (!is_asleep) LookAgain(c, actor, work);
+    entry = is_asleep ? works_.erase(entry) : std::next(entry);
+  }
+}
+
+void OnDemandHost::Take(Context& c, const LookInput&) {
+  for (const std::string& actor : book_.Due(c.now.reading_ms)) {
+    Work& work = works_.at(actor);
+    const bool is_wanted = runtime_.HasWork(actor) || queued_.contains(actor) || inspected_.contains(actor);
+    if (work.phase == Phase::kIdle && work.rows_are_current && !is_wanted) {
+      Sleep(actor, work);
+    } else {
+      LookAgain(c, actor, work);
+    }
+  }
+}
+
+// An ended activation is remembered, because its row may still name this process.
+void OnDemandHost::Sleep(const std::string& actor, Work& work) {
+  book_.Forget(actor);
+  writes_.erase(actor);
+  work.rows.clear();
+  work.rows_are_current = false;
+  work.due_ms = kNeverMs;
+  if (!work.held.is_active && work.ended_token == 0) works_.erase(actor);
+}
+
+void OnDemandHost::Take(Context& c, const InspectInput& input) {
+  if (!MayAct(c)) return;
+  inspected_.insert(input.actor);
+  Wake(c, input.actor, works_[input.actor]);
+}
+
+void OnDemandHost::Take(Context& c, const PeerCall& call) {
+  const std::string& actor = call.call.actor;
+  const auto known = works_.find(actor);
+  if (Has(Bug::serves_what_it_was_given) && known != works_.end()) {
+    Work& work = known->second;
+    if (work.held.is_active && work.rows_are_current && work.phase == Phase::kIdle && !MayAct(c)) {
+      if (runtime_.Add(call)) Serve(c, actor, work);
+      return Note(actor, work);
+    }
+  }
+  if (!MayServe(c)) return runtime_.Refuse(call, "");
+  if (runtime_.Add(call)) Wake(c, actor, works_[actor]);
+}
+
+void OnDemandHost::Take(Context& c, const ToolReply& reply) {
+  if (runtime_.Take(reply)) Wake(c, reply.actor, works_.at(reply.actor));
+}
+
+void OnDemandHost::Take(Context& c, const MigrationOrder& order) {
+  if (order.term < heard_term_ || c.standing.incarnation() == 0) return;
+  works_.try_emplace(order.actor);
+  ActorHost::Take(c, order);
+}
+
+void OnDemandHost::Wake(Context& c, const std::string& actor, Work& work) {
+  if (work.phase != Phase::kIdle) return;
+  const bool needs_read = !work.held.is_active || !work.rows_are_current || inspected_.contains(actor);
+  needs_read ? Look(c, actor, work) : Decide(c, actor, work);
+  Note(actor, work);
+}
+
+void OnDemandHost::Look(Context& c, const std::string& actor, Work& work) {
+  ActorHost::Look(c, actor, work);
+  runtime_.AddKeys(actor, work.rows, c.out.reads.back().keys);
+  inspected_.erase(actor);
+}
+
+void OnDemandHost::Decide(Context& c, const std::string& actor, Work& work) {
+  if (!MayServe(c)) {
+    Lapse(c, actor, work);
+    return runtime_.RefuseAll(actor, "");
+  }
+  ExchangeLoads(work.rows);
+  const View view = ViewOf(c, actor, work);
+  Learn(c, actor, work, view);
+  if (!work.held.is_active) runtime_.Deactivate(actor);
+  if (!view.knows_holder) {
+    work.last_holder = view.lease.holder;
+    return Look(c, actor, work);
+  }
+  if (StopOrStart(c, actor, work, view)) return;
+  Place(c, actor, work, view);
+  // The primary keeps no list of migrations. A source that lives needs no help to stop.
+  const bool is_up_to_source =
+      view.journal.phase == MigrationPhase::kPreparing && !view.orphaned && !IsSuperseded(view.journal, view.lease);
+  if (IsOpen(view.journal) && !is_up_to_source) out_.moves.push_back({actor, ""});
+}
+
+void OnDemandHost::Place(Context& c, const std::string& actor, Work& work, const View& view) {
+  const MemberState state = DecodeMember(work.rows.at(MemberKey(options_.node))).state;
+  if (view.is_misplaced || (view.holds && state == MemberState::kLeaving)) {
+    if (TakesTurn(actor)) ReleaseActive(c, actor, work, view);
+    return;
+  }
+  if (work.held.is_active) return Serve(c, actor, work);
+  if (view.holds) {
+    if (IsInMove(view.journal, view.lease)) return runtime_.RefuseAll(actor, "");
+    return Activate(c, actor, work, view);
+  }
+  if (!view.orphaned && !view.silence) {
+    return runtime_.RefuseAll(actor, DecodeProcess(work.rows.at(ProcessKey(view.lease.holder))).address);
+  }
+  if (!view.has_room) return runtime_.RefuseAll(actor, "");
+  if (!runtime_.HasWork(actor) || !TakesTurn(actor)) return;
+  Claim(c, actor, work, view);
+  IndexGrant(c.out.transactions.back());
+  BeganCounting(c, actor, work);
+}
+
+void OnDemandHost::Serve(Context& c, const std::string& actor, Work& work) {
+  const Turn turn = runtime_.Run(c.now, actor, work.rows, Operation(operations_ + 1));
+  if (turn.needs_rows) return Look(c, actor, work);
+  if (turn.writes.empty()) return;
+  WriteState(c, actor, work);
+  std::vector<store::Write>& writes = c.out.transactions.back().writes;
+  writes.insert(writes.end(), turn.writes.begin(), turn.writes.end());
+  writes_[actor] = writes;
+}
+
+// The activation ends with the release, and a commit of it that is still in flight conflicts with the release.
+void OnDemandHost::ReleaseActive(Context& c, const std::string& actor, Work& work, const View& view) {
+  Release(c, actor, work, view);
+  store::Transaction& transaction = c.out.transactions.back();
+  Compare(transaction, work, StateKey(actor));
+  Compare(transaction, work, ActivationKey(actor));
+  transaction.writes.push_back({ActivationKey(actor), std::nullopt});
+  BeganCounting(c, actor, work);
+}
+
+bool OnDemandHost::TakesTurn(const std::string& actor) {
+  if (WorkOf(counting_, Phase::kCommitting) == nullptr) return true;
+  queued_.insert(actor);
+  return false;
+}
+
+void OnDemandHost::BeganCounting(Context& c, const std::string& actor, const Work& work) {
+  counting_ = work.number;
+  writes_[actor] = c.out.transactions.back().writes;
+}
+
+// A transaction compares the load rows that it uses, so they need not be from the same read as the other rows.
+void OnDemandHost::ExchangeLoads(store::Rows& rows) {
+  const store::Key prefix = LoadKey("");
+  for (auto row = rows.lower_bound(prefix); row != rows.end() && row->first.starts_with(prefix); ++row) {
+    store::Row& newest = loads_[row->first];
+    if (row->second.version > newest.version) newest = row->second;
+    row->second = newest;
+  }
+}
+
+void OnDemandHost::Accepted(Context& c, const std::string& actor, Work& work, const store::TransactionReply& reply) {
+  Rest(c, work, options_.poll_ms);
+  const MigrationAction action = work.request.action;
+  const bool is_write = action == MigrationAction::kWriteState;
+  if (is_write || action == MigrationAction::kClaimActor || action == MigrationAction::kReleaseActor) {
+    for (store::Write& write : writes_.at(actor)) {
+      work.rows[write.key] = {reply.versions.at(write.key), std::move(write.value), reply.operation};
+    }
+    ExchangeLoads(work.rows);
+  }
+  // After a commit of the state, the rows that it compared are known to be as they were read.
+  if (!is_write || work.is_ordered || inspected_.contains(actor)) return Look(c, actor, work);
+  work.rows_are_current = true;
+  Decide(c, actor, work);
+}
+
+}  // namespace kelpie::machines

@@ -1,0 +1,76 @@
+// An ActorHost without a list of actors. It reads an actor's rows when a call, an order or a drain concerns the actor,
+// claims it when it is called, and commits what its ActorRuntime computes.
+//
+//   OnDemandHost host(options, outbox, counts);
+//   MigrationOutputs out = host.Step(now, standing, PeerCall{...});
+//
+// An actor with nothing to do for poll_ms is put to sleep: it keeps its activation, and has no rows and no timer.
+// Grants and releases all write load/<node>, so they take turns instead of conflicting. Cost: O(log actors) an input,
+// and O(actors) when the process's identity changes.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "impl/machines/migration/actor_host.h"
+#include "impl/machines/node/actor_runtime.h"
+
+namespace kelpie::machines {
+
+// The host shall read the actor's rows and act on them.
+struct InspectInput {
+  std::string actor;
+};
+
+using OnDemandInput = std::variant<StandingInput, LookInput, InspectInput, PeerCall, ToolReply, MigrationOrder,
+                                   store::TransactionReply, store::ReadReply>;
+
+class OnDemandHost final : private ActorHost {
+ public:
+  // Requires: all three outlive the host.
+  OnDemandHost(const NodeOptions& options, Outbox& out, NodeCounts& counts)
+      : ActorHost(HostOptionsOf(options)), out_(out), runtime_(options, out, counts) {}
+
+  MigrationOutputs Step(const env::Moment& now, const Standing& standing, const OnDemandInput& input);
+  [[nodiscard]] std::size_t CountActive() const;
+
+ private:
+  using ActorHost::Take;
+  void Take(Context& c, const StandingInput& input);
+  void Take(Context& c, const LookInput& input);
+  void Take(Context& c, const InspectInput& input);
+  void Take(Context& c, const PeerCall& call);
+  void Take(Context& c, const ToolReply& reply);
+  void Take(Context& c, const MigrationOrder& order);
+
+  void Look(Context& c, const std::string& actor, Work& work) override;
+  void Decide(Context& c, const std::string& actor, Work& work) override;
+  void Accepted(Context& c, const std::string& actor, Work& work, const store::TransactionReply& reply) override;
+
+  // The actor has new work.
+  void Wake(Context& c, const std::string& actor, Work& work);
+  void Sleep(const std::string& actor, Work& work);
+  void Place(Context& c, const std::string& actor, Work& work, const View& view);
+  void Serve(Context& c, const std::string& actor, Work& work);
+  void ReleaseActive(Context& c, const std::string& actor, Work& work, const View& view);
+  // False: another grant or release is in flight, and the actor waits for its turn.
+  bool TakesTurn(const std::string& actor);
+  void BeganCounting(Context& c, const std::string& actor, const Work& work);
+  void ExchangeLoads(store::Rows& rows);
+  [[nodiscard]] bool MayServe(const Context& c) const;
+
+  Outbox& out_;
+  ActorRuntime runtime_;
+  std::map<std::string, std::vector<store::Write>> writes_;  // of each actor's last commit of state or load
+  std::set<std::string> inspected_;                          // actors that must be read again before they go on
+  store::Rows loads_;                                        // the newest known load/<node> rows
+  std::uint64_t counting_ = 0;                               // the number of the last grant or release
+  std::set<std::string> queued_;                             // actors that wait for their turn
+};
+
+}  // namespace kelpie::machines

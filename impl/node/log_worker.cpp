@@ -1,0 +1,69 @@
+#include "impl/node/log_worker.h"
+
+#include "impl/machines/wal/wal_machine.h"
+
+namespace kelpie::node {
+namespace {
+
+wal::LogOptions LogOptionsOf(const machines::NodeOptions& node, const std::string& cluster,
+                             std::uint64_t segment_bytes) {
+  const machines::WalPolicy policy = machines::WalMachine(WalOptionsOf(node)).Policy();
+  return {.cluster = cluster,
+          .segment_bytes = segment_bytes,
+          .policy = {policy.verifies_checksums ? wal::Checksums::kVerified : wal::Checksums::kIgnored, policy.poisons,
+                     policy.rewrites_tail}};
+}
+
+}  // namespace
+
+LogWorker::LogWorker(const machines::NodeOptions& options, env::Folder& folder, const std::string& cluster,
+                     std::uint64_t segment_bytes)
+    : log_(folder, LogOptionsOf(options, cluster, segment_bytes)) {}
+
+machines::WalInput LogWorker::Execute(const machines::DiskCommand& command) {
+  switch (command.kind) {
+    case machines::DiskCommandKind::kScan: return Scan();
+    case machines::DiskCommandKind::kBegin: return machines::BegunInput{Opens(log_.Begin())};
+    case machines::DiskCommandKind::kAppend: return Append(command);
+    case machines::DiskCommandKind::kSync: break;
+  }
+  return Sync(command);
+}
+
+// A full disk and an error of the system may pass, and the machine tries again.
+bool LogWorker::Opens(const wal::Status& status) {
+  if (!status.ok() && status.trouble != wal::Trouble::kNoSpace && status.trouble != wal::Trouble::kFile) {
+    failure_ = status.text;
+  }
+  return status.ok();
+}
+
+machines::ScannedInput LogWorker::Scan() {
+  machines::ScannedInput scanned;
+  scanned.ok = Opens(log_.Scan([&scanned](const wal::Entry& entry) {
+    scanned.entries.push_back({entry.number, machines::OperationOf(entry.payload)});
+  }));
+  std::erase_if(scanned.entries, [this](const machines::LogEntry& entry) { return entry.number <= log_.checkpoint(); });
+  return scanned;
+}
+
+machines::AppendedInput LogWorker::Append(const machines::DiskCommand& command) {
+  machines::AppendedInput appended;
+  for (const machines::Operation& operation : command.operations) {
+    const wal::Appended one = log_.Append(ToText(operation));
+    if (!one.status.ok()) break;
+    appended.entries.push_back({one.number, operation});
+  }
+  (void)log_.Write();  // a failure poisons the log, and the sync reports that
+  appended.checkpoint = log_.checkpoint();
+  return appended;
+}
+
+machines::SyncedInput LogWorker::Sync(const machines::DiskCommand& command) {
+  log_.Checkpoint(command.settled);
+  const bool ok = log_.Sync().ok();
+  if (ok && command.cleans_up && log_.checkpoint() < command.settled) (void)log_.StartSegment();
+  return {ok, log_.checkpoint()};
+}
+
+}  // namespace kelpie::node

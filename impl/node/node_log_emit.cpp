@@ -1,0 +1,158 @@
+#include "impl/node/node_log_emit.h"
+
+#include <algorithm>
+
+#include "impl/machines/node/node_rows.h"
+#include "impl/node/lease_terms.h"
+
+namespace kelpie::node {
+namespace {
+
+// The log has the message where the owner has its digest.
+machines::Operation WithDigest(const machines::Operation& logged) {
+  return {logged.client, logged.key, machines::DigestOf(machines::LoggedCallOf(logged).message)};
+}
+
+trace::Value PayloadName(std::size_t index) { return trace::Value::String("d" + std::to_string(index + 1)); }
+
+}  // namespace
+
+void CallNames::Add(const machines::Operation& call) {
+  std::vector<std::string>& digests = digests_[{call.client, call.key}];
+  if (std::find(digests.begin(), digests.end(), call.data) == digests.end()) digests.push_back(call.data);
+  payloads_ = std::max(payloads_, digests.size());
+}
+
+void CallNames::Add(const machines::WalFact& fact) {
+  if (!fact.operation.client.empty()) Add(WithDigest(fact.operation));
+  for (const machines::Operation& logged : fact.log) Add(WithDigest(logged));
+}
+
+NamedValues CallNames::Constants(std::uint64_t window) const {
+  std::set<std::string> streams;
+  for (const auto& [key, digests] : digests_) streams.insert(key.first);
+  std::vector<trace::Value> clients;
+  for (const std::string& stream : streams) clients.push_back(trace::Value::String(stream));
+  std::vector<trace::Value> payloads;
+  for (std::size_t i = 0; i < payloads_; ++i) payloads.push_back(PayloadName(i));
+  return {{"Clients", trace::Value::Set(std::move(clients))},
+          {"Payloads", trace::Value::Set(std::move(payloads))},
+          {"WindowSize", Count(window)}};
+}
+
+// A digest that no fact has is not among Payloads.
+trace::Value CallNames::PayloadOf(const machines::Operation& call) const {
+  const auto found = digests_.find({call.client, call.key});
+  if (found == digests_.end()) return trace::Value::String(call.data);
+  const auto digest = std::find(found->second.begin(), found->second.end(), call.data);
+  if (digest == found->second.end()) return trace::Value::String(call.data);
+  return PayloadName(static_cast<std::size_t>(digest - found->second.begin()));
+}
+
+trace::Value NodeLogEmitter::TermOf(const machines::Operation& call) const {
+  return trace::Value::Record({{"client", trace::Value::String(call.client)},
+                               {"idempotencyKey", Count(call.key)},
+                               {"data", names_.PayloadOf(call)}});
+}
+
+NamedValues NodeLogEmitter::ArgumentsOf(const machines::Operation& call) const {
+  return {{"c", trace::Value::String(call.client)}, {"key", Count(call.key)}, {"data", names_.PayloadOf(call)}};
+}
+
+void NodeLogEmitter::Fact(const Tag& tag, const machines::WalFact& fact) {
+  using Kind = machines::WalFactKind;
+  const bool is_shown_by_scan =
+      fact.kind == Kind::kStartRecovery || fact.kind == Kind::kSyncFails || fact.kind == Kind::kReopen;
+  if (is_shown_by_scan || writer_.IsReplaced(tag)) return;
+  StepList steps(kNodeLogsSpec);
+  if (std::exchange(focus_, tag.first) != tag.first) steps.Add("Switch", {{"n", NodeTerm(tag.first)}});
+  Log& log = logs_[tag.first];
+  const machines::Operation call = WithDigest(fact.operation);
+  switch (fact.kind) {
+    case Kind::kScan: Recover(steps, log, fact); break;
+    case Kind::kRewrite: steps.Add("RewriteTail"); break;
+    case Kind::kCompleteRecovery: steps.Add("CompleteRecovery"); break;
+    case Kind::kSync: steps.Add("SyncLog"); break;
+    case Kind::kRefuseMismatch: steps.Add("RefuseMismatch", ArgumentsOf(call)); break;
+    case Kind::kSayAccepted: steps.Add("SayAccepted", ArgumentsOf(call)); break;
+    case Kind::kComplete: Answer(steps, call, fact.verdict, true); break;
+    case Kind::kAppend:
+      steps.Add("AppendToWal", ArgumentsOf(call));
+      log.calls.push_back(call);
+      break;
+    case Kind::kSubmit:
+      steps.Add("SubmitOperation", {{"op", TermOf(call)}});
+      steps.Add("DropMessage", {{"op", TermOf(call)}});
+      break;
+    default:
+      AddUpdate(steps.Add("Cleanup"), Place("keyIndex"), TermOf(call), trace::UpdateOp::kRemove);
+      if (!log.calls.empty()) log.calls.pop_front();
+      break;
+  }
+  AddUpdate(steps.last(), Place("synced"), Count(fact.synced_count));
+  if (fact.kind != Kind::kScan) log.synced = fact.synced_count;
+  steps.Write(writer_, tag);
+}
+
+// The disk may have done a last checkpoint or append that the process did not live to hear of.
+void NodeLogEmitter::Recover(StepList& steps, Log& log, const machines::WalFact& scan) const {
+  std::deque<machines::Operation> found;
+  std::vector<trace::Value> records;
+  for (const machines::Operation& logged : scan.log) records.push_back(TermOf(found.emplace_back(WithDigest(logged))));
+  for (; log.synced > 0 && !log.calls.empty() && (found.empty() || log.calls.front() != found.front()); --log.synced) {
+    steps.Add("Cleanup");
+    log.calls.pop_front();
+  }
+  for (std::size_t i = log.calls.size(); i < found.size(); ++i) steps.Add("AppendToWal", ArgumentsOf(found[i]));
+  log.calls = std::move(found);
+  trace::Claim& crash = steps.Add("Crash", {{"kept", Count(records.size())}});
+  AddUpdate(crash, Place("wal"), trace::Value::Sequence(std::move(records)));
+  AddUpdate(crash, Place("tornAt"), Count(0));
+  steps.Add("StartRecovery");
+  std::vector<trace::Value> index;
+  for (const machines::Operation& logged : scan.index) index.push_back(TermOf(WithDigest(logged)));
+  AddUpdate(steps.Add("ScanLog"), Place("keyIndex"), trace::Value::Set(std::move(index)));
+}
+
+void NodeLogEmitter::Answer(StepList& steps, const machines::Operation& call, machines::Verdict verdict,
+                            bool completes) const {
+  const trace::Value op = TermOf(call);
+  const trace::Value said = trace::Value::String(ToString(verdict));
+  steps.Add("RouteOperation", ArgumentsOf(call));
+  steps.Add("AnswerOperation", {{"op", op}, {"said", said}});
+  if (completes) steps.Add("CompleteOperation", {{"op", op}, {"said", said}});
+  steps.Add("DropAnswer", {{"answer", trace::Value::Record({{"op", op}, {"said", said}})}});
+  steps.Add("DropMessage", {{"op", op}});
+}
+
+// A verdict that was true stays true, so it is shown once.
+void NodeLogEmitter::Answered(const Tag& tag, const machines::CallFact& fact) {
+  if (!answered_.emplace(fact.call, fact.verdict).second) return;
+  StepList steps(kNodeLogsSpec);
+  Answer(steps, fact.call, fact.verdict, false);
+  steps.Write(writer_, writer_.IsReplaced(tag) ? kWorldTag : tag);
+}
+
+void NodeLogEmitter::Executed(const std::vector<machines::CallFact>& facts, const store::Transaction& transaction) {
+  StepList steps(kNodeLogsSpec);
+  for (const machines::CallFact& fact : facts) {
+    if (fact.kind != machines::CallFactKind::kExecute) continue;
+    steps.Add("RouteOperation", ArgumentsOf(fact.call));
+    steps.Add("ExecuteOperation", {{"op", TermOf(fact.call)}});
+    steps.Add("DropMessage", {{"op", TermOf(fact.call)}});
+  }
+  const store::Key prefix = machines::StreamKey("");
+  for (const store::Write& write : transaction.writes) {
+    if (steps.empty() || !write.key.starts_with(prefix)) continue;
+    const std::string stream = write.key.substr(prefix.size());
+    const machines::StreamRow row = machines::DecodeStream({.value = write.value});
+    std::vector<trace::Value> window;
+    for (const auto& [sequence, result] : row.results) window.push_back(TermOf({stream, sequence, result.digest}));
+    AddUpdate(
+        steps.last(), Place("storage", {trace::Value::String(stream)}),
+        trace::Value::Record({{"window", trace::Value::Set(std::move(window))}, {"lowWater", Count(row.low_water)}}));
+  }
+  steps.Write(writer_, kStoreTag);
+}
+
+}  // namespace kelpie::node

@@ -1,0 +1,70 @@
+// The events of KelpieNodeLogs in a run of nodes: each node's log, and what the owners execute and answer.
+//
+//   emitter.Fact(tag, wal_fact);
+//   emitter.Executed(steps_of_the_commit, transaction);
+//
+// Nobody records a crash. When a log is scanned, the emitter shows the crash that left what the scan found; a failed
+// sync counts as such a crash. Messages are shown only at the moment when they have an effect.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "impl/machines/node/node_types.h"
+#include "impl/node/step_list.h"
+
+namespace kelpie::node {
+
+inline constexpr const char* kNodeLogsSpec = "KelpieNodeLogs";
+
+// The clients and payloads of a run. The specification compares payloads under one key only and enumerates Payloads, so
+// they are numbered for each key: "d1" is the first digest that the key was used with.
+class CallNames {
+ public:
+  // The data of the operation is a digest.
+  void Add(const machines::Operation& call);
+  void Add(const machines::WalFact& fact);
+
+  [[nodiscard]] NamedValues Constants(std::uint64_t window) const;
+  [[nodiscard]] trace::Value PayloadOf(const machines::Operation& call) const;
+
+ private:
+  std::map<std::pair<std::string, std::uint64_t>, std::vector<std::string>> digests_;
+  std::size_t payloads_ = 1;
+};
+
+class NodeLogEmitter {
+ public:
+  // Requires: names and writer outlive the emitter.
+  NodeLogEmitter(const CallNames& names, EventWriter& writer) : names_(names), writer_(writer) {}
+
+  void Fact(const Tag& tag, const machines::WalFact& fact);
+  // Requires: the transaction has committed, and its rows are well formed.
+  void Executed(const std::vector<machines::CallFact>& facts, const store::Transaction& transaction);
+  void Answered(const Tag& tag, const machines::CallFact& fact);
+
+ private:
+  struct Log {
+    std::deque<machines::Operation> calls;
+    std::size_t synced = 0;
+  };
+
+  [[nodiscard]] trace::Value TermOf(const machines::Operation& call) const;
+  [[nodiscard]] NamedValues ArgumentsOf(const machines::Operation& call) const;
+  void Recover(StepList& steps, Log& log, const machines::WalFact& scan) const;
+  void Answer(StepList& steps, const machines::Operation& call, machines::Verdict verdict, bool completes) const;
+
+  const CallNames& names_;
+  EventWriter& writer_;
+  std::string focus_;
+  std::map<std::string, Log> logs_;  // by node
+  std::set<std::pair<machines::Operation, machines::Verdict>> answered_;
+};
+
+}  // namespace kelpie::node

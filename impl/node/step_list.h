@@ -1,0 +1,43 @@
+// Several actions of one specification that one event stands for.
+//
+//   StepList steps("KelpieLease");
+//   AddUpdate(steps.Add("CommitWrite", {{"n", node}}), Place("writes"), value);
+//   steps.Write(writer, tag);
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "impl/node/event_writer.h"
+
+namespace kelpie::node {
+
+using NamedValues = std::vector<std::pair<std::string, trace::Value>>;
+
+class StepList {
+ public:
+  explicit StepList(const char* spec) { claim_.spec = spec; }
+
+  // The reference is valid until the next Add.
+  trace::Claim& Add(const char* action, NamedValues args = {}) {
+    trace::Claim& step = claim_.steps.emplace_back();
+    step.spec = claim_.spec;
+    step.action = action;
+    step.args.named = std::move(args);
+    return step;
+  }
+  // Requires: the list is not empty.
+  [[nodiscard]] trace::Claim& last() { return claim_.steps.back(); }
+  [[nodiscard]] bool empty() const { return claim_.steps.empty(); }
+
+  // An empty list writes no event.
+  void Write(EventWriter& writer, const Tag& tag) {
+    if (!empty()) writer.Step(tag, std::move(claim_.steps.size() == 1 ? claim_.steps.front() : claim_));
+  }
+
+ private:
+  trace::Claim claim_;
+};
+
+}  // namespace kelpie::node

@@ -1,0 +1,58 @@
+-------------------------- MODULE KelpieNodeAgents --------------------------
+(***************************************************************************)
+(* KelpieAgentActor as the records of nodes show it.                       *)
+(*                                                                         *)
+(* An incarnation is an activation, and a node may end one and start the   *)
+(* next without a crash.  Tools record nothing, so what a tool did is      *)
+(* known only from its reply.  A message is answered for KelpieAgentActor  *)
+(* when the actor asks for no further tool.                                *)
+(***************************************************************************)
+EXTENDS Integers, Sequences, FiniteSets
+
+CONSTANTS Nodes, Agents, NoHolder, NoTool, IdempotentTools, QueryableTools, OnceTools, CallsMax
+
+VARIABLES agentState, nodeBeliefs, leases, fdbCheckpoint, transcript, messageQueue, toolCalls, effects, intents, replies
+
+INSTANCE KelpieAgentActor
+
+\* For a migration, a release or a lapse of the session.
+StopAgent(n, a) ==
+    /\ agentState' = [agentState EXCEPT ![n][a] = "Inactive"]
+    /\ nodeBeliefs' = [nodeBeliefs EXCEPT ![n][a] = NoBelief]
+    /\ UNCHANGED <<leases, fdbCheckpoint, transcript, messageQueue, toolCalls, effects, intents, replies>>
+
+\* The tool has executed this message, or says that it executed an earlier one.
+ToolIsDone(n, a, attempt) ==
+    /\ \E message \in {Message(n, a, attempt, "sent"), Message(n, a, attempt, "asked")} \cap toolCalls :
+          /\ ~IsFirst(n, a)
+          /\ Answer(message, "done")
+          /\ effects' = effects \cup
+                {Effect(a, message.call, message.tool, message.status = "sent" /\ HasExecuted(message))}
+    /\ UNCHANGED <<agentState, nodeBeliefs, leases, fdbCheckpoint, transcript, messageQueue, intents, replies>>
+
+\* That was so when the tool was asked, which may be long ago.
+ToolHasNone(n, a, attempt) ==
+    /\ Message(n, a, attempt, "asked") \in toolCalls
+    /\ Answer(Message(n, a, attempt, "asked"), "absent")
+    /\ UNCHANGED <<agentState, nodeBeliefs, leases, fdbCheckpoint, transcript, messageQueue, effects, intents, replies>>
+
+DropReply(n, a, attempt) == \E status \in {"done", "absent"} : DropMessage(Message(n, a, attempt, status))
+
+NextOfNodes ==
+    \/ Next
+    \/ \E n \in Nodes, a \in Agents :
+          \/ StopAgent(n, a)
+          \/ \E attempt \in 1..Belief(n, a).attempt :
+                ToolIsDone(n, a, attempt) \/ ToolHasNone(n, a, attempt) \/ DropReply(n, a, attempt)
+
+SpecOfNodes == Init /\ [][NextOfNodes]_vars
+
+-----------------------------------------------------------------------------
+AgentInvariants == TypeOK /\ AtMostOnceEffect /\ IntentBeforeCall /\ CheckpointIntegrity /\ MessageProcessingOrder
+
+\* However often an agent is stopped and moved, it is told what became of each call.
+IntentEndsWithResult ==
+    [][\A a \in Agents :
+          HasIntent(fdbCheckpoint[a]) /\ fdbCheckpoint'[a].intent.call # fdbCheckpoint[a].intent.call
+          => Len(transcript'[a]) > Len(transcript[a])]_vars
+=============================================================================
