@@ -14,6 +14,7 @@ add_subdirectory(report)
 add_subdirectory(os)
 add_subdirectory(load)
 add_subdirectory(driver)
+add_subdirectory(diff)
 add_subdirectory(minimize)
 add_subdirectory(init)
 

@@ -12,7 +12,7 @@ verbs=(
   'explore|kelpie-checker explore|model-check a specification, breadth first'
   'parse|kelpie-checker parse|report syntax and name errors in specifications'
   'trace|kelpie-trace trace|print, verify, convert, merge and recover traces'
-  'diff|kelpie-trace diff|show the first difference between two traces'
+  'diff|kelpie-checker diff|compare two runs, two sets of runs, or two revisions of a specification'
   'bench|bench.sh|compare the hot paths of a project with another revision or a baseline'
   'demo|demo.sh|check simulated clusters and catch the bugs planted in them'
   'simulate|kelpie-simulate|record a deterministic run of the reference cluster'

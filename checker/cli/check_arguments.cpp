@@ -20,18 +20,6 @@ std::optional<refine::GuardEngine> FindEngine(const std::string& name) {
   return std::nullopt;
 }
 
-std::optional<refine::HiddenAction> ReadHidden(const std::string& text) {
-  constexpr std::uint32_t kTimesMax = 1000;
-  const std::size_t colon = text.find(':');
-  refine::HiddenAction action{text.substr(0, colon), 1};
-  if (action.name.empty()) return std::nullopt;
-  if (colon == std::string::npos) return action;
-  const char* const end = text.data() + text.size();
-  const auto [last, error] = std::from_chars(text.data() + colon + 1, end, action.times_max);
-  const bool is_number = error == std::errc() && last == end && action.times_max > 0 && action.times_max <= kTimesMax;
-  return is_number ? std::optional(action) : std::nullopt;
-}
-
 // "2/8" -> 2 and 8.
 bool ReadShard(const std::string& text, std::size_t& which, std::size_t& count) {
   const char* const end = text.data() + text.size();

@@ -14,6 +14,7 @@ int Dispatch(int argc, const char* const* argv, std::ostream& out, std::ostream&
   const std::string_view verb = argc > 1 ? argv[1] : "";
   if (verb == "check") return kelpie::cli::RunCheck(argc - 1, argv + 1, out, err);
   if (verb == "init") return kelpie::cli::RunInit(argc - 1, argv + 1, out, err);
+  if (verb == "diff") return kelpie::cli::RunDiff(argc - 1, argv + 1, out, err);
   if (verb == "recheck") return kelpie::cli::RunRecheck(argc - 1, argv + 1, out, err);
   if (verb == "explore") return kelpie::cli::RunExplore(argc - 1, argv + 1, out, err);
   if (verb == "parse") return kelpie::cli::RunParse(argc - 1, argv + 1, out, err);

@@ -1,5 +1,6 @@
 #include "checker/cli/verb_support.h"
 
+#include <charconv>
 #include <ostream>
 
 namespace kelpie::cli {
@@ -32,6 +33,18 @@ void AddEvaluationOptions(trace::options::Command& command, EvaluationOptions& o
 
 void AddNoCachesOption(trace::options::Command& command, EvaluationOptions& options) {
   command.AddOffFlag("--no-caches", options.use_caches, "turn off all caches; slower, with the same result");
+}
+
+std::optional<refine::HiddenAction> ReadHidden(const std::string& text) {
+  constexpr std::uint32_t kTimesMax = 1000;
+  const std::size_t colon = text.find(':');
+  refine::HiddenAction action{text.substr(0, colon), 1};
+  if (action.name.empty()) return std::nullopt;
+  if (colon == std::string::npos) return action;
+  const char* const end = text.data() + text.size();
+  const auto [last, error] = std::from_chars(text.data() + colon + 1, end, action.times_max);
+  const bool is_number = error == std::errc() && last == end && action.times_max > 0 && action.times_max <= kTimesMax;
+  return is_number ? std::optional(action) : std::nullopt;
 }
 
 int ReportError(const Error& error, std::ostream& err) {

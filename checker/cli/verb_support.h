@@ -16,6 +16,8 @@ void AddLibraryOption(trace::options::Command& command, std::vector<std::string>
 // Begins the group "Evaluation".
 void AddEvaluationOptions(trace::options::Command& command, EvaluationOptions& options);
 void AddNoCachesOption(trace::options::Command& command, EvaluationOptions& options);
+// A value of --hidden; nothing if it is malformed.
+[[nodiscard]] std::optional<refine::HiddenAction> ReadHidden(const std::string& text);
 
 // Prints the error and returns its exit code.
 [[nodiscard]] int ReportError(const Error& error, std::ostream& err);

@@ -9,6 +9,7 @@ namespace kelpie::cli {
 // argv[0] is the verb.
 int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
 int RunInit(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
+int RunDiff(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
 int RunRecheck(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
 int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
 int RunParse(int argc, const char* const* argv, std::ostream& out, std::ostream& err);

@@ -41,7 +41,7 @@ class ShellTest : public ::testing::Test {
     root_ = pattern;
     Write("../bin/kelpie", "#!/bin/sh\nbin='" + std::string(kBinaryDir) + R"(/bin'
 case $1 in
-  trace | diff) exec "$bin/kelpie-trace" "$@" ;;
+  trace) exec "$bin/kelpie-trace" "$@" ;;
   simulate | wal) verb=$1; shift; exec "$bin/kelpie-$verb" "$@" ;;
   *) exec "$bin/kelpie-checker" "$@" ;;
 esac

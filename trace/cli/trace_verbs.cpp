@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "trace/cli/commands.h"
+#include "trace/cli/literal_diff.h"
 #include "trace/cli/trace_output.h"
-#include "trace/diff/run_diff.h"
 #include "trace/options/command.h"
 
 namespace kelpie::trace::cli {
@@ -144,37 +144,12 @@ int RunDiff(int argc, const char* const* argv, std::ostream& out, std::ostream& 
               "Compares two traces node by node, ignoring timestamps. Exit code: 0 equal, 1 different, 3 bad input.");
   std::string left;
   std::string right;
-  bool json = false;
-  diff::DiffOptions options;
   app.Add("A", left, "a trace file or folder").Required().ValueName("");
   app.Add("B", right, "the trace to compare it with").Required().ValueName("");
-  app.Add("--context", options.context_count, "events to print before and after a difference").ShowDefault();
-  app.Add("--lookahead", options.lookahead_count,
-          "events to read after a difference, to classify it as a change, an insertion or a reordering")
-      .Range(0, 1'000)
-      .ShowDefault();
-  std::vector<std::string> ignored;
-  app.Add("--ignore", ignored, "do not compare this field; may be repeated. One of " + diff::IgnoredFields::Choices())
-      .ValueName("FIELD")
-      .SingleValue()
-      .Check([&options](const std::string& name) {
-        return options.ignored.Add(name) ? "" : "no such field: " + name + "; one of " + diff::IgnoredFields::Choices();
-      });
-  app.AddFlag("--any-first-seq", options.lanes.reader.any_first_seq,
-              "let seq begin at any number, for parts of longer traces");
-  app.Add("--buffered-events-max", options.lanes.buffered_events_max, "events that may be read ahead").ShowDefault();
-  AddStrict(app, options.lanes);
-  AddJson(app, json);
-  return ParseAndRun(app, argc, argv, out, err, [&] {
-    Result<diff::RunDifference> difference = diff::CompareRuns({left}, {right}, options);
-    if (!difference.ok()) return FailVerb("kelpie.diff/1", difference.error(), json, out, err);
-    if (json) {
-      out << RenderJson(*difference) << "\n";
-    } else {
-      out << RenderText(*difference);
-    }
-    return difference->exit;
-  });
+  LiteralDiff literal;
+  literal.DeclareOwn(app);
+  literal.DeclareShared(app);
+  return ParseAndRun(app, argc, argv, out, err, [&] { return literal.Run(left, right, out, err); });
 }
 
 }  // namespace kelpie::trace::cli

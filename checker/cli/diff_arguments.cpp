@@ -1,0 +1,196 @@
+#include "checker/cli/diff_arguments.h"
+
+#include <algorithm>
+#include <ostream>
+
+#include "checker/cli/verb_support.h"
+#include "checker/diff/sets/baseline.h"
+
+namespace kelpie::cli {
+
+namespace {
+
+std::optional<diff::NamedLatency> ReadLatency(const std::string& text) {
+  std::vector<std::string> words(1);
+  for (const char c : text) {
+    if (c == ':') {
+      words.emplace_back();
+    } else {
+      words.back() += c;
+    }
+  }
+  if (words.size() < 2 || words.size() > 3 || std::ranges::count(words, "") > 0) return std::nullopt;
+  words.resize(3);
+  return diff::NamedLatency{words[0], words[1], words[2]};
+}
+
+}  // namespace
+
+DiffArguments::DiffArguments()
+    : command_("kelpie diff",
+               "Compares two runs as they are written, two runs by their meaning under a specification, two sets of "
+               "runs, or the verdicts of two revisions of a specification. Exit code: 0 equal, 1 different, 2 "
+               "inconclusive, 3 bad input.") {
+  command_.BeginGroup("Common options");
+  command_.Add("TRACE", traces, "the two runs, each a trace file or folder; with --base-spec, the traces to check")
+      .ValueName("PATH");
+  literal.DeclareShared(command_);
+  command_.Add("--html", html, "also write an HTML report; not for runs as they are written").ValueName("FILE");
+  command_.BeginGroup("Two runs as they are written");
+  literal.DeclareOwn(command_);
+  command_.BeginGroup("Two runs by meaning (--spec, --map or --by-meaning)");
+  command_.AddFlag("--by-meaning", is_by_meaning_, "use the specifications that the runs name");
+  command_.AddOffFlag("--no-ids", pair.renames, "compare strings and model values literally, except those of --id");
+  command_.Add("--max-reorder", pair.window_max, "steps that are read ahead to find a step's partner")
+      .Range(16, 10'000'000)
+      .ShowDefault();
+  AddSetOptions();
+  command_.BeginGroup("Two revisions of a specification");
+  command_.Add("--base-spec", revisions[0], "the specification before the change").ValueName("FILE");
+  command_.Add("--head-spec", revisions[1], "the specification after it").ValueName("FILE");
+  AddSpecOptions();
+  command_.BeginGroup("Help");
+  command_.SetExamples({
+      {"kelpie diff run-7 replay-7", "Find the first event that a replay wrote differently."},
+      {"kelpie diff --spec Queue.tla a.jsonl b.jsonl", "Find the first step that differs, apart from ids and order."},
+      {"kelpie diff --base before/* --head after/*", "Find what a nondeterministic system does differently now."},
+      {"kelpie diff --base before/* --save-baseline baseline.jsonl", "Keep a summary of the base, for --baseline."},
+      {"kelpie diff --base-spec old/Queue.tla --head-spec Queue.tla runs/*", "List the verdicts that a change alters."},
+  });
+}
+
+void DiffArguments::AddSetOptions() {
+  command_.BeginGroup("Two sets of runs");
+  command_.Add("--base", base, "the runs before the change; a folder of run folders stands for them").ValueName("PATH");
+  command_.Add("--head", head, "the runs after it").ValueName("PATH");
+  command_.Add("--save-baseline", saved_baseline, "write a summary of the base runs").ValueName("FILE");
+  command_.Add("--baseline", baseline, "such a summary, in place of --base").ValueName("FILE").Excludes("--base");
+  command_
+      .Add("--false-alarm-rate", sets.false_alarm_rate,
+           "the probability of any finding for an unchanged system, from 0.0001 to 0.5")
+      .ShowDefault();
+  command_.Add("--min-change", sets.change_min_percent, "percent by which a latency or a number must change")
+      .NonNegative()
+      .ShowDefault();
+  command_
+      .Add("--latency", latencies_,
+           "also compare the time from a step of the action FROM to the next one of TO with the same argument ARG")
+      .ValueName("FROM:TO[:ARG]")
+      .SingleValue();
+  command_.AddOffFlag("--no-guards", profile.has_guards, "do not evaluate the specification's conditions; faster");
+  command_.Add("--top", top, "findings to print").ShowDefault();
+}
+
+void DiffArguments::AddSpecOptions() {
+  command_.BeginGroup("Reading runs under a specification");
+  command_.Add("--spec", check_.specs, "the specification (default: those that the runs name)")
+      .ValueName("FILE")
+      .SingleValue();
+  command_.Add("--map", check_.maps, "a TLA+ module that maps the lines of a log to actions")
+      .ValueName("FILE")
+      .SingleValue();
+  command_.Add("--config", check_.config, "the model file (default: as for check)").ValueName("FILE");
+  command_.Add("--library", check_.library, "a further folder to search for modules")
+      .ValueName("DIR")
+      .SingleValue()
+      .ExistingDirectory();
+  command_.Add("--id", id_names_, "the values of this argument or record field are ids, also if they are integers")
+      .ValueName("NAME")
+      .SingleValue();
+  command_.Add("--hidden", hidden_, "allow up to N unlogged steps of this action between two events")
+      .ValueName("ACTION[:N]")
+      .SingleValue();
+  command_.Add("--order", order_, "how the lines of a log are ordered, as for check")
+      .OneOf({"file", "causal"})
+      .ValueName("file|causal");
+  command_.AddFlag("--skip-text", check_.skip_text, "skip lines of text, and the text around the JSON of a line");
+  command_.Add("--jobs", profile.jobs, "runs to read in parallel; the results are the same")
+      .Range(1, 1024)
+      .ShowDefault();
+}
+
+std::optional<int> DiffArguments::Parse(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
+  if (const auto exit = command_.Parse(argc, argv, out, err)) return exit;
+  std::string problem = ChooseMode();
+  if (problem.empty()) problem = FindUnusedOption();
+  if (problem.empty()) problem = FillReadOptions();
+  if (problem.empty()) return std::nullopt;
+  err << problem << "\nRun with --help for more information.\n";
+  return 3;
+}
+
+std::string DiffArguments::ChooseMode() {
+  if (!revisions[0].empty() || !revisions[1].empty()) {
+    mode = Mode::kRevisions;
+    if (revisions[0].empty() || revisions[1].empty()) return "--base-spec and --head-spec are both required";
+    return traces.empty() ? "TRACE is required: the traces that both revisions check" : "";
+  }
+  if (!base.empty() || !head.empty() || !baseline.empty() || !saved_baseline.empty()) {
+    mode = Mode::kSets;
+    if (base.size() == 1 && diff::IsBaseline(base.front())) baseline = std::exchange(base, {}).front();
+    if (!traces.empty()) return traces.front() + " follows neither --base nor --head";
+    if (base.empty() && !saved_baseline.empty()) return "--save-baseline needs the runs of --base";
+    if (base.empty() && baseline.empty()) return "--base or --baseline is required";
+    if (head.empty() && (saved_baseline.empty() || !html.empty())) return "--head is required";
+    const bool is_rate = sets.false_alarm_rate >= 0.0001 && sets.false_alarm_rate <= 0.5;
+    return is_rate ? "" : "--false-alarm-rate: expected a probability from 0.0001 to 0.5";
+  }
+  if (is_by_meaning_ || !check_.specs.empty() || !check_.maps.empty()) mode = Mode::kRuns;
+  if (traces.size() > 2)
+    return "diff compares two runs, and there are " + std::to_string(traces.size()) +
+           "; for sets of runs use --base and --head";
+  return traces.empty() ? "A is required" : traces.size() == 1 ? "B is required" : "";
+}
+
+std::string DiffArguments::FindUnusedOption() const {
+  // By mode: literal, runs, sets, revisions.
+  const std::vector<std::pair<std::string_view, std::vector<const char*>>> uses = {
+      {"y---", {"--context", "--lookahead", "--any-first-seq", "--buffered-events-max"}},
+      {"yyy-", {"--ignore", "--strict"}},
+      {"-y--", {"--by-meaning", "--no-ids", "--max-reorder"}},
+      {"-yy-", {"--spec", "--id"}},
+      {"-yyy", {"--html", "--map", "--config", "--library", "--hidden", "--order", "--skip-text"}},
+      {"--yy", {"--jobs"}},
+      {"--y-",
+       {"--base", "--head", "--baseline", "--save-baseline", "--false-alarm-rate", "--min-change", "--latency",
+        "--no-guards", "--top"}},
+  };
+  constexpr std::array<const char*, 4> kModes = {"two runs as they are written, without --spec, --map or --by-meaning",
+                                                 "two runs by meaning", "two sets of runs", "two revisions"};
+  const auto index = static_cast<std::size_t>(mode);
+  for (const auto& [modes, options] : uses) {
+    for (const char* option : options) {
+      if (modes[index] != 'y' && command_.IsGiven(option))
+        return std::string(option) + " does not apply to a comparison of " + kModes[index];
+    }
+  }
+  return "";
+}
+
+std::string DiffArguments::FillReadOptions() {
+  for (const std::string& text : hidden_) {
+    const auto action = ReadHidden(text);
+    if (!action) return "--hidden " + text + ": expected ACTION or ACTION:N, where N is a number from 1 to 1000";
+    check_.budget.hidden.Allow(*action);
+  }
+  for (const std::string& text : latencies_) {
+    const auto latency = ReadLatency(text);
+    if (!latency) return "--latency " + text + ": expected FROM:TO or FROM:TO:ARG, with the names of two actions";
+    profile.latencies.push_back(*latency);
+  }
+  if (!order_.empty()) check_.order = order_ == "file" ? driver::LineOrder::kFile : driver::LineOrder::kCausal;
+  check_.evaluation.outside.plan = plan;
+  profile.read.check = {.specs = check_.specs,
+                        .config = check_.config,
+                        .library = check_.library,
+                        .maps = check_.maps,
+                        .budget = check_.budget,
+                        .eval = {.outside = std::make_shared<os::ProcessOutside>(check_.evaluation.outside)},
+                        .reading = ReadingOptionsOf(check_),
+                        .order = check_.order};
+  profile.read.ignored = literal.options().ignored;
+  profile.read.id_names = {id_names_.begin(), id_names_.end()};
+  return "";
+}
+
+}  // namespace kelpie::cli

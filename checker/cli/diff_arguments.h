@@ -1,0 +1,65 @@
+// The command line of `kelpie diff`, whose options select one of four comparisons.
+//
+//   DiffArguments arguments;
+//   if (const auto exit = arguments.Parse(argc, argv, out, err)) return *exit;
+//   switch (arguments.mode) ...
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <iosfwd>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checker/diff/pair/run_comparison.h"
+#include "checker/diff/sets/set_comparison.h"
+#include "checker/kelpie.h"
+#include "trace/cli/literal_diff.h"
+
+namespace kelpie::cli {
+
+class DiffArguments {
+ public:
+  enum class Mode : std::uint8_t { kLiteral, kRuns, kSets, kRevisions };
+
+  DiffArguments();
+  DiffArguments(const DiffArguments&) = delete;
+  DiffArguments& operator=(const DiffArguments&) = delete;
+
+  // As Command::Parse. An option that the comparison does not use is an error.
+  [[nodiscard]] std::optional<int> Parse(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
+
+  Mode mode = Mode::kLiteral;
+  std::vector<std::string> traces;
+  trace::cli::LiteralDiff literal;
+  diff::ProfileOptions profile;  // `read` and `jobs` are for the other comparisons, too
+  diff::PairOptions pair;
+  diff::SetOptions sets;
+  std::vector<std::string> base;
+  std::vector<std::string> head;
+  std::string baseline;
+  std::string saved_baseline;
+  std::array<std::string, 2> revisions;
+  std::string html;
+  std::size_t top = 10;
+  const std::shared_ptr<trace::io::OutputPlan> plan = std::make_shared<trace::io::OutputPlan>();
+
+ private:
+  void AddSpecOptions();
+  void AddSetOptions();
+  // Each of these returns what is wrong, or an empty string.
+  [[nodiscard]] std::string ChooseMode();
+  [[nodiscard]] std::string FindUnusedOption() const;
+  [[nodiscard]] std::string FillReadOptions();
+
+  trace::options::Command command_;
+  CheckOptions check_;
+  std::vector<std::string> hidden_;
+  std::vector<std::string> id_names_;
+  std::vector<std::string> latencies_;
+  std::string order_;
+  bool is_by_meaning_ = false;
+};
+
+}  // namespace kelpie::cli

@@ -1,0 +1,18 @@
+// Numbers in sentences.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+namespace kelpie::diff {
+
+// "1 run", "2 runs".
+[[nodiscard]] std::string CountText(std::uint64_t count, const std::string& noun);
+// Three significant digits, and all digits before the point: "0.0123", "12.3", "12346".
+[[nodiscard]] std::string NumberText(double number);
+// "12.3 %" for 0.123.
+[[nodiscard]] std::string PercentText(double fraction);
+// "850 ms", "1.2 s".
+[[nodiscard]] std::string DurationText(double time_ns);
+
+}  // namespace kelpie::diff

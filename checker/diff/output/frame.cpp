@@ -1,0 +1,112 @@
+#include "checker/diff/output/frame.h"
+
+#include "checker/diff/number_text.h"
+#include "checker/diff/output/output.h"
+#include "checker/report/html_parts.h"
+#include "trace/value/printable.h"
+
+namespace kelpie::diff {
+
+namespace {
+
+// Added to the style of the check's page, whose colors it uses.
+constexpr std::string_view kDiffStyle = R"css(
+.plot { display: block; width: 100%; max-width: 34rem; height: auto; font: 11px system-ui, sans-serif; }
+.plot text { fill: var(--soft); } .plot .axis { stroke: var(--line); } .plot .center { stroke: var(--text); stroke-width: 2; }
+.plot .base { fill: var(--link); fill-opacity: .55; } .plot .head { fill: var(--open); fill-opacity: .65; }
+.plot .pair { fill: var(--link); } .plot .stop { fill: var(--bad); }
+.plot .accepted { stroke: var(--good); stroke-width: 6; } .plot .undecided { stroke: var(--open); stroke-width: 6; }
+.finding { display: grid; grid-template-columns: minmax(0, 1fr) 24rem; gap: .25rem 1.25rem; padding: .7rem 0; border-top: 1px solid var(--line); align-items: center; }
+.finding p, h2, .tally, li { overflow-wrap: anywhere; } .finding .soft { font-size: .85rem; }
+.steps th:first-child { width: 4rem; }
+@media (max-width: 48rem) { .finding { grid-template-columns: minmax(0, 1fr); } }
+)css";
+
+}  // namespace
+
+std::string NotesText(const Notes& notes, const trace::file::ReadWarnings& warnings) {
+  std::string text;
+  for (const std::string& note : notes) text.append("note: ").append(trace::PrintableLine(note)).append("\n");
+  return text + trace::file::RenderWarnings(warnings);
+}
+
+trace::file::JsonBuilder BeginJson(const char* format, const char* result, int exit) {
+  trace::file::JsonBuilder json;
+  json.Object().Key("format").Text(format).Key("result").Text(result).Key("exit").Raw(std::to_string(exit));
+  return json;
+}
+
+std::string EndJson(const Notes& notes, const trace::file::ReadWarnings& warnings, trace::file::JsonBuilder& json) {
+  json.Key("notes").Array();
+  for (const std::string& note : notes) json.Text(note);
+  trace::file::AppendWarnings(warnings, json.End().Key("warnings"));
+  return json.Key("error").Null().End().text() + "\n";
+}
+
+std::string FailureJson(const char* format, const Failure& failure) {
+  trace::file::JsonBuilder json = BeginJson(format, "bad_input", 3);
+  json.Key("error").Object().Key("code").Text(failure.code).Key("message").Text(failure.text).End();
+  return json.End().text() + "\n";
+}
+
+void WriteTextOrNull(const std::string& text, trace::file::JsonBuilder& json) {
+  if (text.empty()) {
+    json.Null();
+  } else {
+    json.Text(text);
+  }
+}
+
+void WriteEventPlace(const refine::EventReference& where, trace::file::JsonBuilder& json) {
+  json.Key("index").Number(where.index).Key("node").Text(where.id.node);
+  json.Key("incarnation").Number(where.id.incarnation).Key("seq").Number(where.id.seq).Key("file").Text(where.file);
+  json.Key("line").Raw(where.line > 0 ? std::to_string(where.line) : "null");
+}
+
+report::HtmlWriter BeginPage(const std::string& headline, bool is_bad, const std::string& subtitle) {
+  report::HtmlWriter html;
+  html.Open("main").Open("header").Put("h1", "", "Kelpie diff").Put("h2", is_bad ? "bad" : "good", headline);
+  html.Put("p", "tally", subtitle).Close();
+  return html;
+}
+
+std::string EndPage(const Notes& notes, const trace::file::ReadWarnings& warnings, report::HtmlWriter& html) {
+  if (!notes.empty() || !warnings.empty()) {
+    html.Put("h3", "", "Notes").Open("ul", "plain");
+    for (const std::string& note : notes) html.Put("li", "", note);
+    for (const trace::file::ReadWarning& warning : warnings) html.Put("li", "", warning.Text());
+    html.Close();
+  }
+  return "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"/>"
+         "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"/><title>Kelpie diff</title><style>" +
+         std::string(report::PageStyle()) + std::string(kDiffStyle) + "</style></head>\n<body>" + html.Close().text() +
+         "</body></html>\n";
+}
+
+void BeginPlot(int width, int height, const std::string& label, report::HtmlWriter& html) {
+  html.Open("svg", "plot",
+            {{"viewBox", "0 0 " + std::to_string(width) + " " + std::to_string(height)},
+             {"role", "img"},
+             {"aria-label", label}});
+}
+
+void PlotText(double x, double y, const char* anchor, const std::string& text, report::HtmlWriter& html) {
+  html.Put("text", "", text, {{"x", NumberText(x)}, {"y", NumberText(y)}, {"text-anchor", anchor}});
+}
+
+void PlotLine(double x1, double y1, double x2, double y2, const char* classes, report::HtmlWriter& html) {
+  html.Put("line", classes, "",
+           {{"x1", NumberText(x1)}, {"y1", NumberText(y1)}, {"x2", NumberText(x2)}, {"y2", NumberText(y2)}});
+}
+
+void PlotDot(double x, double y, const char* classes, report::HtmlWriter& html) {
+  const std::string_view kind = classes;
+  html.Put("circle", classes, "",
+           {{"cx", NumberText(x)},
+            {"cy", NumberText(y)},
+            {"r", kind == "pair"   ? "2"
+                  : kind == "stop" ? "5"
+                                   : "3.5"}});
+}
+
+}  // namespace kelpie::diff

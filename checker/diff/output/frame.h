@@ -1,0 +1,35 @@
+// What the outputs of all three comparisons begin and end with.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "checker/refine/verdict.h"
+#include "checker/report/html_writer.h"
+#include "trace/file/json_builder.h"
+#include "trace/file/read_warning.h"
+
+namespace kelpie::diff {
+
+using Notes = std::vector<std::string>;
+
+[[nodiscard]] std::string NotesText(const Notes& notes, const trace::file::ReadWarnings& warnings);
+
+[[nodiscard]] trace::file::JsonBuilder BeginJson(const char* format, const char* result, int exit);
+[[nodiscard]] std::string EndJson(const Notes& notes, const trace::file::ReadWarnings& warnings,
+                                  trace::file::JsonBuilder& json);
+// The fields of the open object.
+void WriteEventPlace(const refine::EventReference& where, trace::file::JsonBuilder& json);
+void WriteTextOrNull(const std::string& text, trace::file::JsonBuilder& json);
+
+[[nodiscard]] report::HtmlWriter BeginPage(const std::string& headline, bool is_bad, const std::string& subtitle);
+[[nodiscard]] std::string EndPage(const Notes& notes, const trace::file::ReadWarnings& warnings,
+                                  report::HtmlWriter& html);
+// Opens an svg element that scales to its container. `label` is for screen readers.
+void BeginPlot(int width, int height, const std::string& label, report::HtmlWriter& html);
+// `anchor`: start, middle or end.
+void PlotText(double x, double y, const char* anchor, const std::string& text, report::HtmlWriter& html);
+void PlotLine(double x1, double y1, double x2, double y2, const char* classes, report::HtmlWriter& html);
+void PlotDot(double x, double y, const char* classes, report::HtmlWriter& html);
+
+}  // namespace kelpie::diff

@@ -1,0 +1,233 @@
+// The outputs of a comparison of two sets of runs.
+#include <algorithm>
+#include <cmath>
+#include <map>
+
+#include "checker/diff/number_text.h"
+#include "checker/diff/output/frame.h"
+#include "checker/diff/output/output.h"
+#include "checker/report/phrases.h"
+#include "trace/value/printable.h"
+
+namespace kelpie::diff {
+
+namespace {
+
+constexpr std::array<const char*, 2> kSetSides = {"base", "head"};
+constexpr std::array<const char*, 4> kFindingChanges = {"lost", "gained", "higher", "lower"};
+
+const char* ChangeWord(const Finding& finding) {
+  const bool is_higher = finding.change == Finding::Change::kHigher;
+  if (finding.change <= Finding::Change::kGained || finding.measure.kind == MeasureKind::kNumber)
+    return kFindingChanges[static_cast<std::size_t>(finding.change)];
+  if (finding.measure.kind == MeasureKind::kLatency) return is_higher ? "slower" : "faster";
+  return is_higher ? "more" : "fewer";
+}
+
+std::string FindingTitle(const Finding& finding, const SetComparison& comparison) {
+  const MeasureKey& measure = finding.measure;
+  std::string title = measure.title;
+  if (measure.kind == MeasureKind::kAction) {
+    title += " " + finding.outcome;
+  } else if (IsLevel(measure.kind)) {
+    if (finding.outcome != "count")
+      title = finding.outcome + (measure.kind == MeasureKind::kNumber ? " of " : " ") + title;
+  } else {
+    title += ": " + finding.outcome;
+  }
+  return comparison.specs.size() > 1 ? title + " (" + measure.spec + ")" : title;
+}
+
+std::string AmountText(MeasureKind kind, double amount) {
+  if (kind == MeasureKind::kRelation) return amount > 0 ? "occurs" : "never";
+  return kind == MeasureKind::kLatency ? DurationText(amount)
+         : IsLevel(kind)               ? NumberText(amount)
+                                       : PercentText(amount);
+}
+
+std::string AmountsText(const Finding& finding) {
+  const MeasureKind kind = finding.measure.kind;
+  std::string text;
+  for (std::size_t i = 0; i < 2; ++i) {
+    const Finding::Side& side = finding.sides[i];
+    text.append(i > 0 ? ", " : "").append(kSetSides[i]).append(" ");
+    const std::string runs = std::to_string(side.occurrence_count) + " of " + CountText(side.values.size(), "run");
+    if (side.occurrence_count == 0) {
+      text += "never in " + CountText(side.values.size(), "run");
+    } else if (kind == MeasureKind::kRelation) {
+      text += "in " + runs;
+    } else {
+      text += AmountText(kind, side.center);
+      if (kind == MeasureKind::kAction && i == 0) text += " of the steps";
+      if (side.occurrence_count < side.values.size() || finding.change <= Finding::Change::kGained)
+        text += " (in " + runs + ")";
+    }
+  }
+  return text;
+}
+
+std::string ExampleText(const Example& example) {
+  return example.place + ", event " + std::to_string(example.event) + ": " + example.text;
+}
+
+std::string SetsHeadline(const SetComparison& comparison) {
+  return comparison.findings.empty()
+             ? "no difference between the head and the base was found"
+             : "the head differs from the base: " + CountText(comparison.findings.size(), "finding");
+}
+
+std::string SetsScope(const SetComparison& comparison) {
+  return CountText(comparison.run_counts[0], "base run") + ", " + CountText(comparison.run_counts[1], "head run") +
+         "; " + CountText(comparison.feature_count, "feature") + " tested; " +
+         CountText(comparison.noise_count, "field") + " taken for ids or counters";
+}
+
+std::string FalseAlarmText(const SetComparison& comparison) {
+  return "if the system is unchanged, at most " + PercentText(comparison.options.false_alarm_rate) +
+         " of such comparisons have any finding";
+}
+
+// One change shows in many measures of one kind, so the best of each kind are chosen first. They keep their order.
+std::vector<const Finding*> ChooseFindings(const std::vector<Finding>& findings, std::size_t count_max) {
+  std::vector<const Finding*> chosen;
+  std::vector<bool> is_chosen(findings.size());
+  for (const std::size_t kind_max : {std::size_t{2}, std::size_t{4}, SIZE_MAX}) {
+    std::map<std::pair<MeasureKind, bool>, std::size_t> counts;
+    for (std::size_t i = 0; i < findings.size() && chosen.size() < count_max; ++i) {
+      const Finding& finding = findings[i];
+      if (++counts[{finding.measure.kind, finding.change <= Finding::Change::kGained}] > kind_max || is_chosen[i])
+        continue;
+      is_chosen[i] = true;
+      chosen.push_back(&finding);
+    }
+  }
+  std::sort(chosen.begin(), chosen.end());
+  return chosen;
+}
+
+// A dot for each run, and a bar at each side's center.
+void PlotRuns(const Finding& finding, report::HtmlWriter& html) {
+  constexpr double kLeft = 45;
+  constexpr double kWidth = 325;
+  constexpr std::size_t kDotsMax = 200;
+  double low = 0;
+  double high = 0;
+  for (const Finding::Side& side : finding.sides) {
+    for (const double value : side.values) {
+      low = std::min(low, value);
+      high = std::max(high, value);
+    }
+  }
+  const auto x_of = [&](double value) { return kLeft + (high > low ? kWidth * (value - low) / (high - low) : 0); };
+  BeginPlot(384, 72, AmountsText(finding), html);
+  for (std::size_t i = 0; i < 2; ++i) {
+    const Finding::Side& side = finding.sides[i];
+    const double y = 14 + 26 * static_cast<double>(i);
+    PlotText(0, y + 4, "start", kSetSides[i], html);
+    PlotLine(kLeft, y, kLeft + kWidth, y, "axis", html);
+    for (std::size_t run = 0; run < side.values.size(); run += 1 + side.values.size() / kDotsMax)
+      PlotDot(x_of(side.values[run]), y + 3 * (static_cast<double>(run % 5) - 2), kSetSides[i], html);
+    if (!side.values.empty()) PlotLine(x_of(side.center), y - 11, x_of(side.center), y + 11, "center", html);
+  }
+  PlotText(kLeft, 68, "start", AmountText(finding.measure.kind, low), html);
+  PlotText(kLeft + kWidth, 68, "end", AmountText(finding.measure.kind, high), html);
+  html.Close();
+}
+
+void WriteFinding(const Finding& finding, const SetComparison& comparison, bool is_significant,
+                  report::HtmlWriter& html) {
+  html.Open("section", "finding").Open("div").Open("p");
+  if (is_significant) html.Put("b", "bad", ChangeWord(finding)).Text(" ");
+  html.Text(FindingTitle(finding, comparison)).Close();
+  html.Put("p", "soft", AmountsText(finding) + "; p = " + NumberText(finding.p_value));
+  if (is_significant && finding.example) html.Open("p", "soft").Put("code", "", ExampleText(*finding.example)).Close();
+  html.Close();
+  PlotRuns(finding, html);
+  html.Close();
+}
+
+}  // namespace
+
+std::string SetsText(const SetComparison& comparison, std::size_t shown_max) {
+  std::string text =
+      SetsHeadline(comparison) + "\n  " + SetsScope(comparison) + "\n  " + FalseAlarmText(comparison) + "\n";
+  const std::vector<const Finding*> shown = ChooseFindings(comparison.findings, shown_max);
+  if (!shown.empty()) text += "\n";
+  for (const Finding* const finding : shown) {
+    text +=
+        "  " + report::Pad(ChangeWord(*finding), 8) + trace::PrintableLine(FindingTitle(*finding, comparison)) + "\n";
+    text += "          " + AmountsText(*finding) + "; p = " + NumberText(finding->p_value) + "\n";
+    if (finding->example)
+      text +=
+          "          " + report::Shorten(ExampleText(*finding->example), 80 + finding->example->place.size()) + "\n";
+  }
+  if (shown.size() < comparison.findings.size())
+    text += "  and " + std::to_string(comparison.findings.size() - shown.size()) +
+            " more; --top N, --json and --html have them\n";
+  return text + NotesText(comparison.notes, comparison.warnings);
+}
+
+std::string SetsJson(const SetComparison& comparison, int exit) {
+  trace::file::JsonBuilder json = BeginJson(kSetsFormat, comparison.findings.empty() ? "equal" : "differs", exit);
+  json.Key("base_runs").Number(comparison.run_counts[0]).Key("head_runs").Number(comparison.run_counts[1]);
+  json.Key("false_alarm_rate").Raw(NumberText(comparison.options.false_alarm_rate));
+  json.Key("features").Number(comparison.feature_count).Key("noise_fields").Number(comparison.noise_count);
+  json.Key("findings").Array();
+  for (const Finding& finding : comparison.findings) {
+    json.Object().Key("kind").Text(NameOf(finding.measure.kind));
+    json.Key("change").Text(kFindingChanges[static_cast<std::size_t>(finding.change)]);
+    WriteTextOrNull(finding.measure.spec, json.Key("spec"));
+    json.Key("measure").Text(finding.measure.title).Key("outcome").Text(finding.outcome);
+    json.Key("p").Raw(NumberText(finding.p_value)).Key("correlation").Raw(NumberText(finding.correlation));
+    for (std::size_t i = 0; i < 2; ++i) {
+      const Finding::Side& side = finding.sides[i];
+      json.Key(kSetSides[i]).Object().Key("center").Raw(NumberText(side.center));
+      json.Key("occurs_in").Number(side.occurrence_count).Key("values").Array();
+      for (const double value : side.values) json.Raw(NumberText(value));
+      json.End().End();
+    }
+    json.Key("example");
+    if (const Example* const example = finding.example.get()) {
+      json.Object()
+          .Key("place")
+          .Text(example->place)
+          .Key("index")
+          .Number(example->event)
+          .Key("text")
+          .Text(example->text)
+          .End();
+    } else {
+      json.Null();
+    }
+    json.End();
+  }
+  return EndJson(comparison.notes, comparison.warnings, json.End());
+}
+
+std::string SavedJson(const RunSet& base, int exit) {
+  trace::file::JsonBuilder json = BeginJson(kSetsFormat, "saved", exit);
+  return EndJson({}, base.warnings, json.Key("base_runs").Number(base.run_count));
+}
+
+std::string SetsHtml(const SetComparison& comparison) {
+  constexpr std::size_t kFirstCount = 12;
+  constexpr std::size_t kPlotsMax = 500;
+  report::HtmlWriter html =
+      BeginPage(SetsHeadline(comparison), !comparison.findings.empty(),
+                SetsScope(comparison) + "; " + FalseAlarmText(comparison) + ". Each dot is a run.");
+  const std::vector<const Finding*> first = ChooseFindings(comparison.findings, kFirstCount);
+  for (const Finding* const finding : first) WriteFinding(*finding, comparison, true, html);
+  if (first.size() < comparison.findings.size()) {
+    html.Open("details").Put("summary", "", CountText(comparison.findings.size() - first.size(), "more finding"));
+    for (const Finding* const finding : ChooseFindings(comparison.findings, kPlotsMax)) {
+      if (!std::binary_search(first.begin(), first.end(), finding)) WriteFinding(*finding, comparison, true, html);
+    }
+    if (comparison.findings.size() > kPlotsMax) html.Put("p", "soft", "--json has the rest.");
+    html.Close();
+  }
+  html.Put("h3", "", "The share of each action");
+  for (const Finding& action : comparison.actions) WriteFinding(action, comparison, false, html);
+  return EndPage(comparison.notes, comparison.warnings, html);
+}
+
+}  // namespace kelpie::diff

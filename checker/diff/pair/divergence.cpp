@@ -1,0 +1,116 @@
+#include "checker/diff/pair/divergence.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/diff/rejection.h"
+#include "checker/value/value_order.h"
+
+namespace kelpie::diff {
+
+namespace {
+
+// The states that a check of the run finds after an event. That search also tries other orders, and operations.
+States CheckUpTo(RunSide& side, std::uint64_t index) {
+  const RunInput& input = side.reader().input();
+  driver::CheckOptions options = input.options().check;
+  options.specs = {side.reader().side()->c.spec_file};
+  options.at = index;
+  options.budget.frontier_max = refine::Budget().frontier_max;
+  report::CheckCase checked = std::move(driver::CheckTrace(input.path(), options).front());
+  return checked.result.verdict == refine::Verdict::kConforms ? std::move(checked.frontier) : States();
+}
+
+StateChange StatesAround(RunSide& side, const Slot* slot, std::string& remark) {
+  driver::SpecSide& spec = *side.reader().side();
+  StateChange change;
+  if (side.has_states()) change.before = side.PresentStates();
+  if (slot == nullptr) return change;
+  const std::uint64_t index = slot->step.where.index;
+  if (side.has_states() && Follow(side.reader(), slot->step)) {
+    change.after = side.PresentStates();
+  } else {
+    change.after = CheckUpTo(side, index);
+    if (!change.after.empty()) change.before = index > 1 ? CheckUpTo(side, index - 1) : States();
+  }
+  if (change.after.size() > 1)
+    remark = "the log leaves " + std::to_string(change.after.size()) + " states possible; ? marks what differs in them";
+  if (!change.after.empty()) return change;
+  spec.c.result = spec.checker->Finish();
+  const refine::CheckResult& result = spec.c.result;
+  if (result.verdict != refine::Verdict::kViolates || !result.failed_at) {
+    remark = "its state is not known; `kelpie check` says why";
+  } else if (result.failed_at->index == index) {
+    remark = "the specification rejects this step: " + RejectionOf(spec.c).Text();
+  } else {
+    remark = "its state is not known, because the specification rejects event " +
+             std::to_string(result.failed_at->index) + " before it";
+  }
+  return change;
+}
+
+std::vector<Divergence::Difference> FindDifferences(const Step& left, const Step& right, Renaming& renaming) {
+  std::array<std::vector<std::size_t>, 2> unequal;
+  renaming.FindUnequalFields(left, right, unequal[0], unequal[1]);
+  if (unequal[0].empty() && unequal[1].empty()) {
+    // The steps differ only in a name that is new, and that turned out to be no id.
+    for (std::size_t i = 0; i < left.fields.size(); ++i) {
+      const Field& a = left.fields[i];
+      const Field& b = right.fields[i];
+      if (FieldName(a) == FieldName(b) && eval::Same(a.value, b.value)) continue;
+      unequal[0].push_back(i);
+      unequal[1].push_back(i);
+    }
+  }
+  std::vector<Divergence::Difference> differences;
+  for (std::size_t side = 0; side < 2; ++side) {
+    for (const std::size_t i : unequal[side]) {
+      const Field& field = (side == 0 ? left : right).fields[i];
+      auto row = std::ranges::find_if(differences, [&](const Divergence::Difference& one) {
+        return one.field == FieldName(field) && one.values[side].empty();
+      });
+      if (row == differences.end()) row = differences.insert(row, {FieldName(field), {}, ""});
+      row->values[side] = FieldValueText(field);
+      if (const std::uint64_t step = renaming.RenamedAt(field.value, side == 0); step > 0 && row->remark.empty()) {
+        row->remark = eval::ShortText(field.value) + " has stood for another id since step " + std::to_string(step) +
+                      " of the left run";
+      }
+    }
+  }
+  return differences;
+}
+
+}  // namespace
+
+Divergence Describe(const MatchPoint& point, RunSide& left, RunSide& right, Matcher& matcher) {
+  constexpr std::size_t kStepBytesMax = 2'000;
+  const std::array<RunSide*, 2> sides = {&left, &right};
+  const std::array<const Slot*, 2> slots = {left.window().Find(point.left), right.window().Find(point.right)};
+  Divergence divergence;
+  if (slots[0] == nullptr || slots[1] == nullptr) {
+    divergence.kind = slots[0] != nullptr ? Divergence::Kind::kOnlyLeft : Divergence::Kind::kOnlyRight;
+    divergence.is_window_cut = !matcher.IsIsolated(point) && !sides[slots[0] != nullptr ? 1 : 0]->window().is_at_end();
+  } else {
+    const auto is_postponed = [&](std::size_t i) {
+      Slot* const twin = matcher.FindTwin(*slots[i], i == 0);
+      return twin != nullptr && sides[1 - i]->FindBlocker(*twin) != nullptr;
+    };
+    if (!matcher.IsIsolated(point) && is_postponed(0) && is_postponed(1)) {
+      divergence.kind = Divergence::Kind::kReordered;
+    } else if (slots[0]->step.action == slots[1]->step.action) {
+      divergence.differences = FindDifferences(slots[0]->step, slots[1]->step, matcher.renaming());
+    }
+  }
+  std::array<StateChange, 2> changes;
+  for (std::size_t i = 0; i < 2; ++i) {
+    Divergence::Side& side = divergence.sides[i];
+    if (slots[i] != nullptr)
+      side.step = {slots[i]->step.where, slots[i]->step.action, StepText(slots[i]->step, kStepBytesMax)};
+    side.has_ended = sides[i]->window().head() == nullptr;
+    changes[i] = StatesAround(*sides[i], slots[i], side.remark);
+  }
+  divergence.states = CompareChanges(*left.reader().side()->loaded.program, changes);
+  return divergence;
+}
+
+}  // namespace kelpie::diff

@@ -1,0 +1,281 @@
+#include "checker/diff/pair/matcher.h"
+
+#include <algorithm>
+
+namespace kelpie::diff {
+
+namespace {
+
+constexpr std::size_t kCandidatesMax = 256;  // steps that are tried as the partner of one step
+constexpr std::size_t kAgreementCount = 8;   // steps that show that two sequences go on alike
+
+// The shapes of the first unmatched slots.
+std::vector<std::uint64_t> NextShapes(const SlotList& slots, std::size_t count) {
+  std::vector<std::uint64_t> shapes;
+  for (auto slot = slots.begin(); slot != slots.end() && shapes.size() < count; ++slot) {
+    if (!(*slot)->is_matched) shapes.push_back((*slot)->shape.hash);
+  }
+  return shapes;
+}
+
+bool AgreeAfter(const Lane& left, std::size_t left_skipped, const Lane& right, std::size_t right_skipped) {
+  const std::vector<std::uint64_t> a = NextShapes(left.slots, left_skipped + kAgreementCount);
+  const std::vector<std::uint64_t> b = NextShapes(right.slots, right_skipped + kAgreementCount);
+  return a.size() >= left_skipped && b.size() >= right_skipped &&
+         std::equal(a.begin() + static_cast<std::ptrdiff_t>(left_skipped), a.end(),
+                    b.begin() + static_cast<std::ptrdiff_t>(right_skipped), b.end());
+}
+
+const std::string& NodeOf(const Slot& slot) { return slot.step.where.id.node; }
+
+}  // namespace
+
+Result<void> Matcher::Fill(std::size_t count) {
+  return side(true).window().Fill(count).and_then([&] { return side(false).window().Fill(count); });
+}
+
+Result<std::optional<MatchPoint>> Matcher::Run() {
+  while (true) {
+    const bool is_stopped = options_.stop_at && options_.stop_at->matched_count == matched_count_;
+    if (Result<void> read = Fill(1); !read) return tl::unexpected<Failure>(read.error());
+    if (renaming_.pair_count() > options_.ids_max) {
+      return Fail("too-many-ids", "", "the runs have more than " + std::to_string(options_.ids_max) + " distinct ids",
+                  "compare them literally with --no-ids, or leave the field out with --ignore");
+    }
+    if (!is_stopped && MatchHeads()) continue;
+    if (Result<void> read = Fill(options_.window_max); !read) return tl::unexpected<Failure>(read.error());
+    if (is_stopped) return options_.stop_at;
+    Slot* const left = side(true).window().head();
+    Slot* const right = side(false).window().head();
+    if (left == nullptr && right == nullptr) return std::nullopt;
+    // The older head goes first, so that a step without a partner is noticed in either run.
+    const bool is_left = right == nullptr || (left != nullptr && left->step.number <= right->step.number);
+    if (!MatchOutOfOrder(is_left)) return WithCounterpart(is_left ? *left : *right, is_left);
+  }
+}
+
+bool Matcher::MatchHeads() {
+  Slot* const left = side(true).window().head();
+  Slot* const right = side(false).window().head();
+  if (left == nullptr || right == nullptr || left->shape.hash != right->shape.hash || NodeOf(*left) != NodeOf(*right))
+    return false;
+  if (renaming_.Unify(left->step, right->step) && (options_.takes_first || !renaming_.FirstNewRename())) {
+    Pair(*left, *right);
+    return true;
+  }
+  renaming_.Undo();
+  return false;
+}
+
+bool Matcher::MatchOutOfOrder(bool is_left) {
+  Slot& head = *side(is_left).window().head();
+  if (Match(head, is_left)) return true;
+  if (FindTwin(head, is_left) == nullptr) return false;
+  // The twin waits for other steps, whose own twins this run may have concurrently with its head.
+  const StepWindow& other = side(!is_left).window();
+  for (std::size_t i = 0; i < kCandidatesMax; ++i) {
+    Slot* const slot = other.Find(other.head()->step.number + i);
+    if (slot == nullptr) break;
+    if (slot->is_matched || side(!is_left).FindBlocker(*slot) != nullptr) continue;
+    if (Match(*slot, !is_left)) return true;
+    if (FindTwin(*slot, !is_left) == nullptr) break;
+  }
+  return false;
+}
+
+bool Matcher::Match(Slot& slot, bool is_left) {
+  const auto is_new = [&](std::uint64_t id) { return !renaming_.PartnerOf(id, is_left); };
+  const bool has_new_id = std::ranges::any_of(slot.shape.ids, is_new);
+  Slot* partner = has_new_id && options_.takes_first ? nullptr : FindPartnerWithSameIds(slot, is_left);
+  if (partner == nullptr) partner = FindPartnerWithNewIds(slot, is_left);
+  if (partner == nullptr) return false;
+  const std::string& node = NodeOf(slot);
+  const bool is_next_of_node = NodeOf(*partner) == node && partner == partner->lane->slots.front();
+  if (!is_next_of_node && IsInStep(node)) {
+    if (const auto edit = FindEdit(node)) edits_[node] = *edit;
+  }
+  if (partner != side(!is_left).window().head()) {
+    ++moved_count_;
+    has_chosen_ = has_chosen_ || has_new_id;
+  }
+  Slot& left = is_left ? slot : *partner;
+  Slot& right = is_left ? *partner : slot;
+  (void)renaming_.Unify(left.step, right.step);  // it succeeded on trial
+  Pair(left, right);
+  return true;
+}
+
+Matcher::Trial Matcher::Try(const Slot& slot, bool is_left, const Slot& other) {
+  if (other.is_matched || other.shape.hash != slot.shape.hash) return {};
+  Trial trial;
+  trial.is_equal = is_left ? renaming_.Unify(slot.step, other.step) : renaming_.Unify(other.step, slot.step);
+  trial.rename = renaming_.FirstNewRename();
+  renaming_.Undo();
+  return trial;
+}
+
+Slot* Matcher::FindPartnerWithSameIds(const Slot& slot, bool is_left) {
+  constexpr std::size_t kBlockedMax = 4;
+  RunSide& other = side(!is_left);
+  const SlotList* candidates = &other.window().WithShape(slot.shape.hash);
+  // A twin has the partners of all these ids, unless a list was cut short.
+  if (!slot.shape.ids.empty() && slot.shape.ids.size() < StepShape::kIdsMax) {
+    for (const std::uint64_t id : slot.shape.ids) {
+      const SlotList& with_id = other.window().WithId(renaming_.PartnerOf(id, is_left).value_or(id));
+      if (with_id.size() < candidates->size()) candidates = &with_id;
+    }
+  }
+  for (const bool wants_same_node : {true, false}) {
+    if (wants_same_node && other.window().FindLane(NodeOf(slot)) == nullptr) continue;
+    std::size_t blocked_count = 0;
+    for (Slot* const candidate : *candidates) {
+      if ((NodeOf(*candidate) == NodeOf(slot)) != wants_same_node) continue;
+      const Trial trial = Try(slot, is_left, *candidate);
+      if (!trial.is_equal || trial.rename) continue;
+      if (other.FindBlocker(*candidate) == nullptr) return candidate;
+      if (wants_same_node || ++blocked_count == kBlockedMax) break;
+    }
+  }
+  return nullptr;
+}
+
+Slot* Matcher::FindPartnerWithNewIds(const Slot& slot, bool is_left) {
+  RunSide& other = side(!is_left);
+  std::vector<std::pair<std::size_t, Slot*>> ranked;
+  for (Slot* const candidate : other.window().WithShape(slot.shape.hash)) {
+    const Trial trial = Try(slot, is_left, *candidate);
+    if (!trial.is_equal || (!trial.rename && !options_.takes_first)) continue;
+    const bool is_other_node = NodeOf(*candidate) != NodeOf(slot) && other.window().FindLane(NodeOf(slot)) != nullptr;
+    const std::size_t distance =
+        (options_.takes_first ? 0 : 2 * FutureDistance(*trial.rename)) + (is_other_node ? 1 : 0);
+    if (distance > 0) {
+      ranked.emplace_back(distance, candidate);
+    } else if (other.FindBlocker(*candidate) == nullptr) {
+      return candidate;
+    } else {
+      ranked.emplace_back(SIZE_MAX, nullptr);
+    }
+    if (ranked.size() == kCandidatesMax) break;
+  }
+  std::stable_sort(ranked.begin(), ranked.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
+  for (const auto& [distance, candidate] : ranked) {
+    if (candidate != nullptr && other.FindBlocker(*candidate) == nullptr) return candidate;
+  }
+  return nullptr;
+}
+
+// How many of the next uses of the left id have no use of the right id with the same shape, and the other way round.
+std::size_t Matcher::FutureDistance(const Renaming::NewPair& ids) {
+  const std::vector<std::uint64_t> left = NextShapes(side(true).window().WithId(ids.left), kAgreementCount);
+  std::vector<std::uint64_t> right = NextShapes(side(false).window().WithId(ids.right), kAgreementCount);
+  std::size_t distance = 0;
+  for (const std::uint64_t shape : left) {
+    const auto same = std::ranges::find(right, shape);
+    if (same == right.end()) {
+      ++distance;
+    } else {
+      right.erase(same);
+    }
+  }
+  return distance + right.size();
+}
+
+void Matcher::Pair(Slot& left, Slot& right) {
+  constexpr std::size_t kAlignmentMax = 512;
+  renaming_.Commit({matched_count_, left.step.number, right.step.number});
+  if (matched_count_ % alignment_stride_ == 0) alignment_.emplace_back(left.step.where.index, right.step.where.index);
+  if (alignment_.size() == kAlignmentMax) {
+    for (std::size_t i = 0; i < kAlignmentMax / 2; ++i) alignment_[i] = alignment_[2 * i];
+    alignment_.resize(kAlignmentMax / 2);
+    alignment_stride_ *= 2;
+  }
+  ++matched_count_;
+  const auto edit = edits_.find(NodeOf(left));
+  side(true).Take(left);
+  side(false).Take(right);
+  if (edit != edits_.end() && IsInStep(edit->first)) edits_.erase(edit);
+}
+
+bool Matcher::IsInStep(const std::string& node) const {
+  const Lane* const left = side(true).window().FindLane(node);
+  const Lane* const right = side(false).window().FindLane(node);
+  return left != nullptr && right != nullptr && left->hole_count == 0 && right->hole_count == 0 &&
+         left->removed_count == right->removed_count;
+}
+
+std::optional<MatchPoint> Matcher::FindEdit(const std::string& node) const {
+  const Lane* const left = side(true).window().FindLane(node);
+  const Lane* const right = side(false).window().FindLane(node);
+  if (left == nullptr || right == nullptr) return std::nullopt;
+  const auto first = [](const Lane* lane) { return lane->slots.front()->step.number; };
+  if (AgreeAfter(*left, 1, *right, 1)) return MatchPoint{matched_count_, first(left), first(right)};
+  if (AgreeAfter(*left, 1, *right, 0)) return MatchPoint{matched_count_, first(left), 0};
+  if (AgreeAfter(*left, 0, *right, 1)) return MatchPoint{matched_count_, 0, first(right)};
+  return std::nullopt;
+}
+
+bool Matcher::IsIsolated(const MatchPoint& point) const {
+  const Slot* const slot = side(point.left > 0).window().Find(point.left > 0 ? point.left : point.right);
+  return FindEdit(NodeOf(*slot)).has_value();
+}
+
+Slot* Matcher::FindTwin(const Slot& slot, bool is_left) {
+  for (Slot* const candidate : side(!is_left).window().WithShape(slot.shape.hash)) {
+    if (Try(slot, is_left, *candidate).is_equal) return candidate;
+  }
+  return nullptr;
+}
+
+MatchPoint Matcher::WithCounterpart(Slot& slot, bool is_left) {
+  RunSide& other = side(!is_left);
+  const auto with = [&](const Slot* counterpart) {
+    const std::uint64_t number = counterpart != nullptr ? counterpart->step.number : 0;
+    return is_left ? MatchPoint{matched_count_, slot.step.number, number}
+                   : MatchPoint{matched_count_, number, slot.step.number};
+  };
+  Slot* const head = other.window().head();
+  if (head == nullptr) return with(nullptr);
+  const Slot* const twin = FindTwin(slot, is_left);
+  if (const auto edit = FindEdit(NodeOf(slot));
+      edit && ((edit->left > 0 && edit->right > 0) || twin == nullptr || FindTwin(*head, !is_left) == nullptr)) {
+    return *edit;
+  }
+  // The same action with the fewest other values, among the steps that could come next and have no twin either.
+  const Slot* nearest = nullptr;
+  std::size_t unequal_min = SIZE_MAX;
+  std::size_t tried_count = 0;
+  for (Slot* one = head; one != nullptr && tried_count < kCandidatesMax;
+       one = other.window().Find(one->step.number + 1)) {
+    if (one->is_matched || one->step.action != slot.step.action) continue;
+    ++tried_count;
+    if (other.FindBlocker(*one) != nullptr) continue;
+    std::vector<std::size_t> unequal;
+    renaming_.FindUnequalFields(is_left ? slot.step : one->step, is_left ? one->step : slot.step, unequal, unequal);
+    const bool has_twin = FindTwin(*one, !is_left) != nullptr;
+    if (has_twin && (twin != nullptr || NodeOf(*one) != NodeOf(slot) || one != one->lane->slots.front())) continue;
+    const std::size_t unequal_count = unequal.size() + (NodeOf(*one) == NodeOf(slot) ? 0 : 100) + (has_twin ? 10 : 0);
+    if (unequal_count < unequal_min) nearest = one;
+    unequal_min = std::min(unequal_min, unequal_count);
+  }
+  if (nearest != nullptr) return with(nearest);
+  return with(twin != nullptr || FindTwin(*head, !is_left) == nullptr ? head : nullptr);
+}
+
+std::optional<MatchPoint> Matcher::FindEarlierCause(const std::optional<MatchPoint>& stop) const {
+  std::vector<std::uint64_t> unmatched_ids;
+  for (const bool is_left : {true, false}) {
+    const Slot* const slot = stop ? side(is_left).window().Find(is_left ? stop->left : stop->right) : nullptr;
+    if (slot != nullptr) unmatched_ids.insert(unmatched_ids.end(), slot->shape.ids.begin(), slot->shape.ids.end());
+  }
+  std::optional<MatchPoint> cause = renaming_.FindChangedValue(unmatched_ids);
+  if (!stop) return cause;
+  // Of the nodes that were never in step again, only those of the unmatched steps are known to have a real edit.
+  for (const bool is_left : {true, false}) {
+    const Slot* const slot = side(is_left).window().Find(is_left ? stop->left : stop->right);
+    const auto edit = slot != nullptr ? edits_.find(NodeOf(*slot)) : edits_.end();
+    if (edit != edits_.end() && (!cause || edit->second.matched_count < cause->matched_count)) cause = edit->second;
+  }
+  return cause;
+}
+
+}  // namespace kelpie::diff

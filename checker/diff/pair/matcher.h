@@ -1,0 +1,89 @@
+// Pairs the steps of two runs until both end or one step has no partner.
+//
+//   Matcher matcher(left, right, {});
+//   Result<std::optional<MatchPoint>> stop = matcher.Run();      // nothing: every step has a partner
+//
+// Two steps are paired if they are equal under the renaming and each can be moved to the front of its run. The search
+// is greedy: it never takes a pair back. So "equal" has a proof, and a difference may be due to an unlucky choice among
+// steps that look the same. The same inputs and options give the same pairs, so a second run can stop at any of them.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "checker/diff/pair/renaming.h"
+#include "checker/diff/pair/run_side.h"
+
+namespace kelpie::diff {
+
+struct MatchOptions {
+  std::size_t window_max = 10'000;  // --max-reorder: steps that are read ahead to find a partner
+  std::size_t ids_max = 2'000'000;  // more distinct ids are bad input
+  // True: a step with a new id takes the first partner that fits. False: it prefers a partner with the same id, and
+  // then one whose id is used in the same way later.
+  bool takes_first = false;
+  std::optional<MatchPoint> stop_at;  // Run returns it when it has made that many pairs
+};
+
+class Matcher {
+ public:
+  Matcher(RunSide& left, RunSide& right, const MatchOptions& options)
+      : sides_{&left, &right}, options_(options), renaming_(left.rules(), right.rules()) {}
+
+  // Returns the step that has no partner, with the step of the other run that stands in its place.
+  [[nodiscard]] Result<std::optional<MatchPoint>> Run();
+
+  // After Run: an earlier point that is more likely the cause than `stop`. A changed step may have been paired with a
+  // later one that looks the same, or a changed name may have been taken for an id.
+  [[nodiscard]] std::optional<MatchPoint> FindEarlierCause(const std::optional<MatchPoint>& stop) const;
+  // Whether the next steps of the node agree, apart from their ids, after the two steps of the point.
+  [[nodiscard]] bool IsIsolated(const MatchPoint& point) const;
+  // An unmatched step of the other run that equals this one; null if the window has none.
+  [[nodiscard]] Slot* FindTwin(const Slot& slot, bool is_left);
+
+  [[nodiscard]] Renaming& renaming() { return renaming_; }
+  [[nodiscard]] std::uint64_t matched_count() const { return matched_count_; }
+  [[nodiscard]] std::uint64_t moved_count() const { return moved_count_; }
+  // Whether MatchOptions::takes_first might have made other pairs.
+  [[nodiscard]] bool has_chosen() const { return has_chosen_; }
+  // The event numbers of evenly spaced pairs.
+  [[nodiscard]] const std::vector<std::pair<std::uint64_t, std::uint64_t>>& alignment() const { return alignment_; }
+
+ private:
+  struct Trial {
+    bool is_equal = false;
+    std::optional<Renaming::NewPair> rename;
+  };
+
+  [[nodiscard]] RunSide& side(bool is_left) const { return *sides_[is_left ? 0 : 1]; }
+  [[nodiscard]] Result<void> Fill(std::size_t count);
+  [[nodiscard]] bool MatchHeads();
+  [[nodiscard]] bool MatchOutOfOrder(bool is_left);
+  [[nodiscard]] bool Match(Slot& slot, bool is_left);
+  [[nodiscard]] Slot* FindPartnerWithSameIds(const Slot& slot, bool is_left);
+  [[nodiscard]] Slot* FindPartnerWithNewIds(const Slot& slot, bool is_left);
+  [[nodiscard]] Trial Try(const Slot& slot, bool is_left, const Slot& other);
+  [[nodiscard]] std::size_t FutureDistance(const Renaming::NewPair& ids);
+  void Pair(Slot& left, Slot& right);
+  // The first steps of the node in both runs, if all that follows agrees without one of them or without both.
+  [[nodiscard]] std::optional<MatchPoint> FindEdit(const std::string& node) const;
+  [[nodiscard]] bool IsInStep(const std::string& node) const;
+  [[nodiscard]] MatchPoint WithCounterpart(Slot& slot, bool is_left);
+
+  std::array<RunSide*, 2> sides_;
+  MatchOptions options_;
+  Renaming renaming_;
+  std::uint64_t matched_count_ = 0;
+  std::uint64_t moved_count_ = 0;
+  bool has_chosen_ = false;
+  std::map<std::string, MatchPoint> edits_;  // by node: where its two sequences left each other and did not meet again
+  std::vector<std::pair<std::uint64_t, std::uint64_t>> alignment_;
+  std::uint64_t alignment_stride_ = 1;
+};
+
+}  // namespace kelpie::diff

@@ -1,0 +1,139 @@
+#include "checker/diff/pair/run_comparison.h"
+
+#include <algorithm>
+#include <memory>
+#include <set>
+
+#include "checker/report/phrases.h"
+#include "trace/diff/event_diff.h"
+
+namespace kelpie::diff {
+
+namespace {
+
+struct Pass {
+  SpecComparison result;
+  std::optional<MatchPoint> earlier_cause;
+  bool has_chosen = false;
+  bool is_isolated = false;
+  trace::file::ReadWarnings warnings;
+};
+
+class PairComparer {
+ public:
+  PairComparer(RunInput& left, RunInput& right, std::string spec_file, const PairOptions& options)
+      : inputs_{&left, &right}, spec_file_(std::move(spec_file)), options_(options) {}
+
+  Result<Pass> Compare() {
+    MatchOptions match{.window_max = options_.window_max};
+    Result<Pass> pass = RunPass(match);
+    if (pass && pass->result.divergence && pass->has_chosen) {
+      MatchOptions in_order = match;
+      in_order.takes_first = true;
+      // Runs that use the same ids for the same things are better served by the first pass.
+      Result<Pass> other = RunPass(in_order);
+      const bool is_equal = other && !other->result.divergence && !other->earlier_cause;
+      if (!other || is_equal || (other->is_isolated && pass->result.renamed_count > 1)) {
+        pass = std::move(other);
+        match = in_order;
+      }
+    }
+    if (!pass || !pass->earlier_cause) return pass;
+    match.stop_at = pass->earlier_cause;
+    return RunPass(match);
+  }
+
+ private:
+  Result<Pass> RunPass(const MatchOptions& match) {
+    Result<Pass> pass = TryPass(match);
+    while (!pass && (inputs_[0]->MustRestart() || inputs_[1]->MustRestart())) pass = TryPass(match);
+    return pass;
+  }
+
+  Result<Pass> TryPass(const MatchOptions& match) {
+    std::array<std::unique_ptr<RunSide>, 2> sides;
+    for (std::size_t i = 0; i < 2; ++i) {
+      auto reader = StepReader::Open(*inputs_[i], spec_file_, match.window_max);
+      if (!reader) return tl::unexpected<Failure>(reader.error());
+      sides[i] = std::make_unique<RunSide>(std::move(*reader), options_.renames);
+    }
+    Matcher matcher(*sides[0], *sides[1], match);
+    const Result<std::optional<MatchPoint>> stop = matcher.Run();
+    if (!stop) return tl::unexpected<Failure>(stop.error());
+    Pass pass;
+    pass.result = {sides[0]->reader().side()->loaded.program->spec->name,
+                   matcher.matched_count(),
+                   matcher.moved_count(),
+                   matcher.renaming().renamed_count(),
+                   matcher.renaming().first_renamed(),
+                   matcher.alignment(),
+                   std::nullopt};
+    pass.has_chosen = matcher.has_chosen();
+    if (!match.stop_at) pass.earlier_cause = matcher.FindEarlierCause(*stop);
+    if (*stop) {
+      pass.is_isolated = matcher.IsIsolated(**stop);
+      // The pass that stops at the cause describes it.
+      pass.result.divergence = pass.earlier_cause ? Divergence() : Describe(**stop, *sides[0], *sides[1], matcher);
+    }
+    for (const auto& side : sides) {
+      for (trace::file::ReadWarning& warning : side->reader().Warnings()) pass.warnings.push_back(std::move(warning));
+    }
+    return pass;
+  }
+
+  std::array<RunInput*, 2> inputs_;
+  std::string spec_file_;
+  const PairOptions& options_;
+};
+
+std::vector<std::string> ConstantNotes(const RunInput& left, const RunInput& right) {
+  std::vector<std::string> notes;
+  trace::diff::IgnoredFields ignored = left.options().ignored;
+  (void)ignored.Add("specs");  // there is such a field
+  for (const auto& field : trace::diff::CompareHeaders(left.header(), right.header(), ignored)) {
+    const auto text = [](const std::string& value) { return value.empty() ? "nothing" : report::Shorten(value, 40); };
+    notes.push_back("the headers differ in " + field.field + ": " + text(field.left) + " on the left, " +
+                    text(field.right) + " on the right");
+  }
+  return notes;
+}
+
+}  // namespace
+
+Result<RunComparison> CompareRuns(const std::string& left, const std::string& right, ReadOptions read,
+                                  const PairOptions& options) {
+  read.check.budget.strategy = refine::Strategy::kFrontier;
+  read.check.budget.frontier_max = 1'000;  // beyond it the comparison goes on without states
+  read.check.budget.repairs_max = 0;
+  read.check.budget.is_vacuity_wanted = false;
+  RunInput left_input(left, read);
+  RunInput right_input(right, read);
+  if (Result<void> opened = left_input.Open().and_then([&] { return right_input.Open(); }); !opened)
+    return tl::unexpected<Failure>(opened.error());
+  RunComparison comparison{.runs = {left, right}, .notes = ConstantNotes(left_input, right_input)};
+  std::set<std::string> warned;
+  for (const std::string& file : left_input.spec_files()) {
+    Result<Pass> pass = PairComparer(left_input, right_input, file, options).Compare();
+    if (!pass) return tl::unexpected<Failure>(pass.error());
+    for (trace::file::ReadWarning& warning : pass->warnings) {
+      if (warned.insert(warning.Text()).second) comparison.warnings.push_back(std::move(warning));
+    }
+    if (pass->result.matched_count > 0 || pass->result.divergence) comparison.specs.push_back(std::move(pass->result));
+  }
+  if (left_input.spec_files().empty())
+    return Fail("no-spec", left, "the run names no specification", "give one with --spec FILE.tla");
+  if (comparison.specs.empty()) {
+    return Fail("no-steps", left, "neither run has an event for the specification, so nothing was compared",
+                "compare the events with the specification or the mapping: kelpie trace cat TRACE");
+  }
+  const auto position = [](const SpecComparison& one) {
+    if (!one.divergence) return UINT64_MAX;
+    const auto& sides = one.divergence->sides;
+    return sides[sides[0].step ? 0 : 1].step->where.index;
+  };
+  std::stable_sort(comparison.specs.begin(), comparison.specs.end(),
+                   [&](const SpecComparison& a, const SpecComparison& b) { return position(a) < position(b); });
+  return comparison;
+}
+
+}  // namespace kelpie::diff

@@ -1,0 +1,125 @@
+#include "checker/diff/revisions.h"
+
+#include <algorithm>
+#include <atomic>
+#include <filesystem>
+#include <set>
+
+#include "checker/diff/run_input.h"
+#include "checker/os/worker_pool.h"
+#include "checker/report/phrases.h"
+#include "trace/file/run.h"
+
+namespace kelpie::diff {
+
+namespace {
+
+Result<driver::CheckOptions> OptionsOfRevision(const std::string& spec_file, driver::CheckOptions options) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  const fs::path spec(spec_file);
+  if (!fs::is_regular_file(spec, error)) return Fail("cannot-open", spec_file, "there is no such file", "");
+  options.specs = {spec_file};
+  options.budget.strategy = refine::Strategy::kAdaptive;
+  options.budget.repairs_max = 0;
+  for (std::string& map : options.maps) {
+    const fs::path own = spec.parent_path() / fs::path(map).filename();
+    if (fs::is_regular_file(own, error)) map = own.string();
+    // A module is looked for beside the one that extends it first, so the mapping would extend the other revision.
+    const fs::path extended = fs::path(map).parent_path() / spec.filename();
+    if (fs::exists(extended, error) && !fs::equivalent(extended, spec, error)) {
+      return Fail("other-revision", map, "this mapping extends " + extended.string() + ", not " + spec_file,
+                  "copy the mapping to " + own.string());
+    }
+  }
+  return options;
+}
+
+struct CheckedTrace {
+  TraceVerdicts verdicts;
+  std::vector<std::string> warnings;
+};
+
+Result<CheckedTrace> CheckWithBoth(const std::string& trace, const std::array<driver::CheckOptions, 2>& options) {
+  using Change = TraceVerdicts::Change;
+  using refine::Verdict;
+  if (trace::file::IsReadOnce(trace))
+    return Fail("not-a-file", trace, "each revision reads the trace anew", "save the stream in a file");
+  CheckedTrace checked{.verdicts = {.trace = trace}};
+  std::array<RevisionVerdict, 2>& sides = checked.verdicts.sides;
+  for (std::size_t i = 0; i < 2; ++i) {
+    const report::CheckCase c = std::move(driver::CheckTrace(trace, options[i]).front());
+    const refine::CheckResult& result = c.result;
+    if (result.verdict == Verdict::kBadInput || result.verdict == Verdict::kEvaluation) {
+      tl::unexpected<Failure> failure = Fail(c);
+      failure.value().text += "  revision: " + options[i].specs.front() + "\n";
+      return failure;
+    }
+    if (result.verdict == Verdict::kConforms && result.event_count == 0) {
+      return Fail("no-steps", trace, "the trace has no event for " + options[i].specs.front(),
+                  "both revisions need the module name that the events give");
+    }
+    sides[i] = {.verdict = result.verdict, .event_count = result.event_count + result.ignored_count};
+    if (result.verdict == Verdict::kInconclusive) sides[i].limit = report::LimitText(result);
+    if (result.verdict == Verdict::kViolates) {
+      sides[i].event = result.failed_at;
+      sides[i].rejection = RejectionOf(c);
+    }
+    for (const std::string& warning : result.warnings) checked.warnings.push_back(trace + ": " + warning);
+  }
+  const auto reason = [](const RevisionVerdict& side) {
+    return std::tuple(side.event ? side.event->index : 0, side.rejection->kind, side.rejection->conjunct);
+  };
+  Change& change = checked.verdicts.change;
+  if (sides[0].verdict == Verdict::kInconclusive || sides[1].verdict == Verdict::kInconclusive) {
+    change = Change::kUnknown;
+  } else if (sides[0].verdict != sides[1].verdict) {
+    change = sides[1].rejection ? Change::kNewlyRejected : Change::kNewlyAccepted;
+  } else if (sides[0].rejection && reason(sides[0]) != reason(sides[1])) {
+    change = Change::kOtherReason;
+  }
+  return checked;
+}
+
+}  // namespace
+
+std::size_t RevisionComparison::CountOf(TraceVerdicts::Change change) const {
+  return static_cast<std::size_t>(std::ranges::count(traces, change, &TraceVerdicts::change));
+}
+
+std::size_t RevisionComparison::changed_count() const {
+  return traces.size() - CountOf(TraceVerdicts::Change::kNone) - CountOf(TraceVerdicts::Change::kUnknown);
+}
+
+Result<RevisionComparison> CompareRevisions(const std::array<std::string, 2>& spec_files,
+                                            const std::vector<std::string>& traces, const driver::CheckOptions& options,
+                                            std::size_t jobs) {
+  RevisionComparison comparison{.spec_files = spec_files};
+  std::array<driver::CheckOptions, 2> revisions;
+  for (std::size_t i = 0; i < 2; ++i) {
+    Result<driver::CheckOptions> own = OptionsOfRevision(spec_files[i], options);
+    if (!own) return tl::unexpected<Failure>(own.error());
+    revisions[i] = std::move(*own);
+  }
+  if (options.config.empty() && load::DefaultConfig(spec_files[0], true).empty())
+    revisions[0].config = load::DefaultConfig(spec_files[1], true);
+  std::vector<Result<CheckedTrace>> results(traces.size());
+  std::atomic<std::size_t> next = 0;
+  jobs = std::clamp<std::size_t>(jobs, 1, traces.size());
+  os::WorkerPool(jobs).Run(jobs, [&](std::size_t) {
+    for (std::size_t i = next++; i < traces.size(); i = next++) results[i] = CheckWithBoth(traces[i], revisions);
+  });
+  std::set<std::string> warned;
+  for (Result<CheckedTrace>& checked : results) {
+    if (!checked) return tl::unexpected<Failure>(checked.error());
+    comparison.traces.push_back(std::move(checked->verdicts));
+    for (std::string& warning : checked->warnings) {
+      if (warned.insert(warning).second) comparison.notes.push_back(std::move(warning));
+    }
+  }
+  std::stable_sort(comparison.traces.begin(), comparison.traces.end(),
+                   [](const TraceVerdicts& a, const TraceVerdicts& b) { return a.change < b.change; });
+  return comparison;
+}
+
+}  // namespace kelpie::diff

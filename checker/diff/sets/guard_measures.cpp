@@ -1,0 +1,70 @@
+#include "checker/diff/sets/guard_measures.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "checker/report/phrases.h"
+
+namespace kelpie::diff {
+
+void GuardMeasures::Add(std::span<const Step> steps) {
+  std::vector<States> before;
+  for (const Step& step : steps) {
+    if (!is_followed_) return;
+    States& states = before.emplace_back(reader_.side()->checker->States());
+    if (states.size() > 1) states.resize(1);
+    (void)counter_.After(states, step);
+    is_followed_ = Follow(reader_, step);
+  }
+  if (!FindNewOutcomes(counter_, nullptr)) return;
+  for (std::size_t i = 0; i < steps.size(); ++i) {
+    (void)locator_.After(before[i], steps[i]);
+    LazyExample example(steps[i]);
+    FindNewOutcomes(locator_, &example);
+  }
+}
+
+bool GuardMeasures::FindNewOutcomes(StepRunner& runner, LazyExample* step) {
+  bool is_any_new = false;
+  for (const eval::TruthCount& count : runner.evaluator().TruthCounts()) {
+    for (const bool truth : {true, false}) {
+      const bool occurs = truth ? count.held_count > 0 : count.held_count < count.evaluated_count;
+      if (!occurs || examples_.contains({count.expr.index, truth})) continue;
+      is_any_new = true;
+      if (step != nullptr) examples_[{count.expr.index, truth}] = step->Get();
+    }
+  }
+  return is_any_new;
+}
+
+bool GuardMeasures::AddTo(const std::string& spec, Profile& profile) {
+  constexpr std::size_t kTextBytesMax = 100;
+  if (!is_followed_) return false;
+  const program::Program& program = counter_.evaluator().program();
+  // A condition is named by its text and its definition, which stay the same when other lines of the file change.
+  std::map<MeasureKey, std::map<std::string, Tally>> conditions;
+  for (const eval::TruthCount& count : counter_.evaluator().TruthCounts()) {
+    const resolve::Expr& expr = program.expr(count.expr);
+    if (count.evaluated_count == 0 || expr.level > resolve::Level::kState || !expr.span.is_known()) continue;
+    const auto definition = std::ranges::find_if(program.spec->definitions, [&](const resolve::Definition& one) {
+      return !one.is_local && one.span.file == expr.span.file && one.span.line <= expr.span.line &&
+             expr.span.line <= one.span.end_line;
+    });
+    const std::string name = definition != program.spec->definitions.end() ? definition->name : "";
+    const std::string text =
+        report::Shorten(report::OneLine(reader_.side()->c.sources->TextOf(expr.span)), kTextBytesMax);
+    std::string title = "`" + text + "`";
+    if (!name.empty()) title.append(" in ").append(name);
+    std::map<std::string, Tally>& tallies = conditions[{spec, MeasureKind::kGuard, name, title}];
+    for (const bool truth : {true, false}) {
+      Tally& tally = tallies[truth ? "TRUE" : "FALSE"];
+      tally.count +=
+          truth ? count.held_count : count.evaluated_count - std::min(count.held_count, count.evaluated_count);
+      if (!tally.example) tally.example = examples_[{count.expr.index, truth}];
+    }
+  }
+  for (const auto& [key, tallies] : conditions) profile.AddShares(key, tallies);
+  return true;
+}
+
+}  // namespace kelpie::diff

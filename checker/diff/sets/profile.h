@@ -1,0 +1,113 @@
+// The profile of a run: a few hundred numbers that do not depend on its ids, its clocks' origin or its length.
+//
+// A measure is a question about the run, such as "which step follows Pay for the same b?". It has a number for each
+// outcome. A run lacks a measure if the question does not arise in it, and then says nothing about it. An outcome that
+// a run lacks while it has the measure is 0.
+#pragma once
+
+#include <compare>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "checker/diff/step.h"
+
+namespace kelpie::diff {
+
+// In the order in which equally significant findings are listed.
+enum class MeasureKind : std::uint8_t {
+  kAction,    // share of the run's steps
+  kLatency,   // nanoseconds
+  kSequence,  // share of the steps that follow an action
+  kGuard,     // share of the evaluations of a condition
+  kValue,     // share of a field's values
+  kNumber,    // a count or a median
+  kRelation,  // 1 if the outcome occurs, else 0
+};
+
+[[nodiscard]] std::string_view NameOf(MeasureKind kind);
+[[nodiscard]] std::optional<MeasureKind> FindMeasureKind(std::string_view name);
+[[nodiscard]] inline bool IsLevel(MeasureKind kind) {
+  return kind == MeasureKind::kLatency || kind == MeasureKind::kNumber;
+}
+
+inline constexpr std::int64_t kWholeShare = 1'000'000;  // a share is in millionths
+
+struct MeasureKey {
+  std::string spec;
+  MeasureKind kind = MeasureKind::kAction;
+  std::string action;  // that the measure is about; may be empty
+  std::string title;
+
+  friend auto operator<=>(const MeasureKey&, const MeasureKey&) = default;
+};
+
+struct Example {
+  std::string place;  // the file, and the line if it has lines
+  std::uint64_t event = 0;
+  std::string text;
+
+  friend auto operator<=>(const Example&, const Example&) = default;
+};
+using ExamplePointer = std::shared_ptr<const Example>;
+
+// Makes the example of a step when the first outcome asks for it.
+class LazyExample {
+ public:
+  explicit LazyExample(const Step& step) : step_(step) {}
+  [[nodiscard]] const ExamplePointer& Get();
+
+ private:
+  const Step& step_;
+  ExamplePointer example_;
+};
+
+struct Tally {
+  std::uint64_t count = 0;
+  ExamplePointer example;  // the first
+
+  void Add(LazyExample& step) {
+    if (count++ == 0) example = step.Get();
+  }
+};
+
+struct Outcome {
+  std::int64_t value = 0;  // three significant digits
+  ExamplePointer example;  // may be null
+};
+
+struct Profile {
+  std::map<MeasureKey, std::map<std::string, Outcome>> measures;
+  std::set<MeasureKey> overflowed;  // fields with too many values to be a measure
+
+  // Each outcome gets its share of the total. Adds nothing if the total is 0.
+  void AddShares(const MeasureKey& key, const std::map<std::string, Tally>& tallies);
+  void AddLevel(const MeasureKey& key, const std::string& outcome, std::int64_t value, ExamplePointer example);
+};
+
+// An evenly spaced sample of a stream of numbers, at most kSizeMax of them.
+class Sample {
+ public:
+  static constexpr std::size_t kSizeMax = 512;
+
+  void Add(std::int64_t value, LazyExample& step);
+  [[nodiscard]] bool empty() const { return values_.empty(); }
+  // Requires: not empty.
+  [[nodiscard]] std::int64_t Percentile(int percent) const;
+  // Of the first few values, the one that is nearest to `value`.
+  [[nodiscard]] ExamplePointer ExampleNear(std::int64_t value) const;
+  // Whether the second half is mostly above the first, as of a counter or a clock.
+  [[nodiscard]] bool is_growing() const;
+
+ private:
+  std::vector<std::int64_t> values_;
+  std::vector<std::pair<std::int64_t, ExamplePointer>> examples_;
+  std::uint64_t count_ = 0;
+  std::uint64_t stride_ = 1;
+};
+
+}  // namespace kelpie::diff

@@ -1,0 +1,132 @@
+#include "checker/diff/sets/sequence_measures.h"
+
+#include <algorithm>
+
+namespace kelpie::diff {
+
+namespace {
+
+constexpr std::size_t kActionsMax = 1'000;  // further ones are counted together
+
+void AddTimeBetween(std::optional<std::int64_t> from_ns, std::optional<std::int64_t> to_ns, LazyExample& example,
+                    Sample& sample) {
+  std::int64_t time_ns = 0;
+  if (from_ns && to_ns && !__builtin_sub_overflow(*to_ns, *from_ns, &time_ns)) sample.Add(time_ns, example);
+}
+
+void AddPercentile(const MeasureKey& key, const Sample& sample, int percent, Profile& profile) {
+  if (sample.empty()) return;
+  const std::int64_t value = sample.Percentile(percent);
+  profile.AddLevel(key, percent == 50 ? "median" : std::to_string(percent) + "th percentile", value,
+                   sample.ExampleNear(value));
+}
+
+}  // namespace
+
+std::string NamedLatency::Title() const {
+  return "time from " + from + " to the next " + to + (argument.empty() ? "" : " with the same " + argument);
+}
+
+std::optional<std::uint32_t> SequenceMeasures::RoleOf(const std::string& action, const std::string& argument) {
+  const std::uint64_t hash = eval::MixHash(TextHash(action), TextHash(argument));
+  if (const auto found = role_by_hash_.find(hash); found != role_by_hash_.end()) return found->second;
+  if (roles_.size() == kRolesMax) return std::nullopt;
+  roles_.push_back({action, argument, {}});
+  return role_by_hash_[hash] = static_cast<std::uint32_t>(roles_.size() - 1);
+}
+
+void SequenceMeasures::Add(const Step& step, LazyExample& example) {
+  ++step_count_;
+  const bool is_listed = actions_.size() < kActionsMax || actions_.contains(step.action);
+  actions_[is_listed ? step.action : "(other actions)"].Add(example);
+  if (step.duration_ns && is_listed) durations_[step.action].Add(*step.duration_ns, example);
+  arguments_.clear();
+  for (const Field& field : step.fields) {
+    const bool is_subject = IsName(field.value) || (field.value.is_scalar() && id_names_.contains(field.name));
+    if (field.kind != Field::Kind::kArgument || !is_subject) continue;
+    if (const auto role = RoleOf(step.action, field.name)) arguments_.push_back({*role, ScalarHash(field.value)});
+  }
+  for (const NamedArgument& argument : arguments_) AddMention(step, argument, example);
+  if (const auto role = RoleOf(step.action, "")) AddMention(step, {*role, TextHash(step.where.id.node)}, example);
+  AddNamed(step, example);
+}
+
+void SequenceMeasures::AddMention(const Step& step, const NamedArgument& mention, LazyExample& example) {
+  Subject& subject = subjects_[mention.value];
+  std::vector<Mention>& mentions = subject.mentions;
+  if (!mentions.empty() && mentions.back().step == step.number) return;  // two arguments have this value
+  if (!mentions.empty()) roles_[mentions.back().role].followers[FollowerName(subject, mention.role)].Add(example);
+  // This is the first step in its role after each of the mentions since the last one in its role.
+  const bool is_node = roles_[mention.role].argument.empty();
+  for (auto earlier = mentions.rbegin(); step.time_ns && earlier != mentions.rend(); ++earlier) {
+    AddTimeBetween(earlier->time_ns, step.time_ns, example, latencies_[earlier->role * kRolesMax + mention.role]);
+    if (earlier->role == mention.role || is_node) break;
+  }
+  std::erase_if(mentions, [&](const Mention& one) { return one.role == mention.role; });
+  mentions.push_back({mention.role, step.number, step.time_ns});
+  subject.arguments = arguments_;
+}
+
+std::string SequenceMeasures::FollowerName(const Subject& subject, std::uint32_t role) const {
+  const Role& follower = roles_[role];
+  std::string name = follower.action;
+  if (follower.argument.empty()) return name;
+  if (follower.argument != roles_[subject.mentions.back().role].argument) return name + " as its " + follower.argument;
+  for (const NamedArgument& now : arguments_) {
+    const std::string& argument = roles_[now.role].argument;
+    for (const NamedArgument& before : subject.arguments) {
+      if (before.value != now.value && roles_[before.role].argument == argument)
+        return name.append(" with another ").append(argument);
+    }
+  }
+  return name;
+}
+
+void SequenceMeasures::AddNamed(const Step& step, LazyExample& example) {
+  for (std::size_t i = 0; i < named_.size(); ++i) {
+    const NamedLatency& named = named_[i];
+    if (step.action != named.from && step.action != named.to) continue;
+    const auto field = std::ranges::find_if(
+        step.fields, [&](const Field& one) { return one.is_argument() && one.name == named.argument; });
+    if (!named.argument.empty() && field == step.fields.end()) continue;
+    std::optional<std::int64_t>& start_ns =
+        named_starts_[eval::MixHash(i + 1, named.argument.empty() ? 0 : ValueHash(field->value))];
+    if (step.action == named.to) {
+      AddTimeBetween(start_ns, step.time_ns, example, named_samples_[i]);
+      start_ns.reset();
+    }
+    if (step.action == named.from && !start_ns) start_ns = step.time_ns;
+  }
+}
+
+std::string SequenceMeasures::SubjectText(const Role& first, const Role& second) {
+  if (first.argument.empty()) return " on the same node";
+  if (first.argument == second.argument) return " for the same " + first.argument;
+  return " whose " + second.argument + " is that " + first.argument;
+}
+
+void SequenceMeasures::AddTo(const std::string& spec, Profile& profile) const {
+  profile.AddLevel({spec, MeasureKind::kNumber, "", "steps in a run"}, "count", static_cast<std::int64_t>(step_count_),
+                   nullptr);
+  profile.AddShares({spec, MeasureKind::kAction, "", "action"}, actions_);
+  for (const Role& role : roles_) {
+    profile.AddShares(
+        {spec, MeasureKind::kSequence, role.action, "step after " + role.action + SubjectText(role, role)},
+        role.followers);
+  }
+  for (const auto& [roles, sample] : latencies_) {
+    const Role& first = roles_[roles / kRolesMax];
+    const Role& second = roles_[roles % kRolesMax];
+    const std::string title = "time from " + first.action + " to " + second.action + SubjectText(first, second);
+    AddPercentile({spec, MeasureKind::kLatency, second.action, title}, sample, 50, profile);
+  }
+  for (const int percent : {50, 95}) {
+    for (const auto& [action, sample] : durations_)
+      AddPercentile({spec, MeasureKind::kLatency, action, "time from call to return of " + action}, sample, percent,
+                    profile);
+    for (std::size_t i = 0; i < named_.size(); ++i)
+      AddPercentile({spec, MeasureKind::kLatency, "", named_[i].Title()}, named_samples_[i], percent, profile);
+  }
+}
+
+}  // namespace kelpie::diff

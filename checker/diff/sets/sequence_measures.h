@@ -1,0 +1,81 @@
+// Measures of the order and the timing of steps: how often each action occurs, what follows it, and how soon.
+//
+// Steps of different clients interleave at random, so steps are related only through a subject: a name that both have
+// as an argument, or their node. Memory: the last 20,000 subjects at least, and kRolesMax^2 samples.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+#include "checker/diff/sets/profile.h"
+#include "checker/diff/sets/recent_table.h"
+
+namespace kelpie::diff {
+
+// --latency FROM:TO[:ARGUMENT]: the time from a step of FROM to the next step of TO with the same ARGUMENT.
+struct NamedLatency {
+  std::string from;
+  std::string to;
+  std::string argument;  // empty: any step of TO
+
+  [[nodiscard]] std::string Title() const;
+};
+
+class SequenceMeasures {
+ public:
+  static constexpr std::size_t kRolesMax = 256;  // pairs of an action and an argument; further ones are not followed
+
+  // `id_names`: integer arguments that are subjects, too. Both outlive this object.
+  SequenceMeasures(const std::set<std::string>& id_names, const std::vector<NamedLatency>& named)
+      : id_names_(id_names), named_(named), named_samples_(named.size()) {}
+
+  void Add(const Step& step, LazyExample& example);
+  void AddTo(const std::string& spec, Profile& profile) const;
+
+ private:
+  // How a step names a subject.
+  struct Role {
+    std::string action;
+    std::string argument;  // empty: the subject is the node
+    std::map<std::string, Tally> followers;
+  };
+  struct Mention {
+    std::uint32_t role = 0;
+    std::uint64_t step = 0;
+    std::optional<std::int64_t> time_ns;
+  };
+  struct NamedArgument {
+    std::uint32_t role = 0;
+    std::uint64_t value = 0;
+  };
+  struct Subject {
+    std::vector<Mention> mentions;         // the latest of each role, oldest first
+    std::vector<NamedArgument> arguments;  // of the latest step
+  };
+
+  [[nodiscard]] std::optional<std::uint32_t> RoleOf(const std::string& action, const std::string& argument);
+  void AddMention(const Step& step, const NamedArgument& mention, LazyExample& example);
+  [[nodiscard]] std::string FollowerName(const Subject& subject, std::uint32_t role) const;
+  void AddNamed(const Step& step, LazyExample& example);
+  [[nodiscard]] static std::string SubjectText(const Role& first, const Role& second);
+
+  const std::set<std::string>& id_names_;
+  const std::vector<NamedLatency>& named_;
+  std::map<std::string, Tally> actions_;
+  std::map<std::string, Sample> durations_;  // of operations, by action
+  std::vector<Role> roles_;
+  std::unordered_map<std::uint64_t, std::uint32_t> role_by_hash_;
+  RecentTable<Subject> subjects_{20'000};
+  std::unordered_map<std::uint32_t, Sample> latencies_;  // by first role * kRolesMax + second role
+  std::vector<Sample> named_samples_;
+  RecentTable<std::optional<std::int64_t>> named_starts_{100'000};
+  std::vector<NamedArgument> arguments_;  // of the step at hand
+  std::uint64_t step_count_ = 0;
+};
+
+}  // namespace kelpie::diff

@@ -1,0 +1,180 @@
+#include "checker/diff/sets/set_comparison.h"
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+#include <tuple>
+
+#include "checker/diff/number_text.h"
+#include "checker/diff/sets/max_statistic.h"
+
+namespace kelpie::diff {
+
+namespace {
+
+// One outcome of one measure in both sets. Pointers are null where a set does not have it.
+struct Feature {
+  const MeasureKey* key = nullptr;
+  const std::string* outcome = nullptr;
+  std::array<const Measure*, 2> measures{};
+  std::array<const Series*, 2> series{};
+};
+
+template <typename Map, typename Key>
+const typename Map::mapped_type* FindIn(const Map* map, const Key& key) {
+  if (map == nullptr) return nullptr;
+  const auto found = map->find(key);
+  return found == map->end() ? nullptr : &found->second;
+}
+
+std::vector<Feature> ListFeatures(const RunSet& base, const RunSet& head) {
+  std::vector<Feature> features;
+  for (const RunSet* const set : {&base, &head}) {
+    for (const auto& [key, measure] : set->measures) {
+      Feature feature{&key, nullptr, {FindIn(&base.measures, key), FindIn(&head.measures, key)}};
+      for (const auto& [outcome, series] : measure.outcomes) {
+        feature.outcome = &outcome;
+        for (std::size_t side = 0; side < 2; ++side)
+          feature.series[side] =
+              FindIn(feature.measures[side] != nullptr ? &feature.measures[side]->outcomes : nullptr, outcome);
+        if (set == &base || feature.series[0] == nullptr) features.push_back(feature);
+      }
+    }
+  }
+  return features;
+}
+
+Finding::Side SideOf(MeasureKind kind, const Measure* measure, const Series* series) {
+  Finding::Side side;
+  const double unit = IsLevel(kind) || kind == MeasureKind::kRelation ? 1 : kWholeShare;
+  for (std::size_t run = 0; measure != nullptr && run < measure->is_present.size(); ++run) {
+    if (!measure->is_present[run]) continue;
+    side.values.push_back(series != nullptr ? static_cast<double>(series->values[run]) / unit : 0);
+    side.occurrence_count += IsLevel(kind) || side.values.back() != 0 ? 1 : 0;
+  }
+  if (side.values.empty()) return side;
+  std::vector<double> sorted = side.values;
+  std::sort(sorted.begin(), sorted.end());
+  side.center = IsLevel(kind) ? (sorted[(sorted.size() - 1) / 2] + sorted[sorted.size() / 2]) / 2
+                              : std::accumulate(sorted.begin(), sorted.end(), 0.0) / static_cast<double>(sorted.size());
+  return side;
+}
+
+Finding FindingOf(const Feature& feature, double correlation, double p_value) {
+  Finding finding{.measure = *feature.key, .outcome = *feature.outcome, .correlation = correlation, .p_value = p_value};
+  for (std::size_t i = 0; i < 2; ++i)
+    finding.sides[i] = SideOf(feature.key->kind, feature.measures[i], feature.series[i]);
+  finding.change = finding.sides[1].occurrence_count == 0   ? Finding::Change::kLost
+                   : finding.sides[0].occurrence_count == 0 ? Finding::Change::kGained
+                   : correlation > 0                        ? Finding::Change::kHigher
+                                                            : Finding::Change::kLower;
+  finding.example = feature.series[feature.series[1] != nullptr ? 1 : 0]->example;
+  return finding;
+}
+
+bool IsLargeEnough(const Finding& finding, const SetOptions& options) {
+  const double base = finding.sides[0].center;
+  return !IsLevel(finding.measure.kind) ||
+         std::abs(finding.sides[1].center - base) * 100 >= options.change_min_percent * std::abs(base);
+}
+
+// With many runs the p-values of all clear findings are the smallest possible one.
+auto RankOf(const Finding& finding) {
+  const bool is_all_or_nothing =
+      finding.change <= Finding::Change::kGained && finding.measure.kind < MeasureKind::kValue;
+  return std::tuple(finding.p_value, !is_all_or_nothing, finding.measure.kind, -std::abs(finding.correlation));
+}
+
+std::string ListText(const std::set<std::string>& specs) {
+  std::string text;
+  for (const std::string& spec : specs) text.append(text.empty() ? "" : ", ").append(spec.empty() ? "none" : spec);
+  return text;
+}
+
+std::string CountsText(std::size_t base_count, std::size_t head_count, double rate) {
+  return CountText(base_count, "base run") + " and " + CountText(head_count, "head run") +
+         " are too few for a false-alarm rate of " + PercentText(rate);
+}
+
+}  // namespace
+
+Result<void> CheckRunCounts(std::size_t base_count, std::size_t head_count, double false_alarm_rate) {
+  if (SmallestPValue(base_count, head_count) <= false_alarm_rate) return {};
+  std::size_t needed = 2;
+  while (SmallestPValue(needed, needed) > false_alarm_rate) ++needed;
+  return Fail(
+      "too-few-runs", "", CountsText(base_count, head_count, false_alarm_rate),
+      "give at least " + std::to_string(needed) + " runs a side, better 20, or raise --false-alarm-rate" +
+          (std::min(base_count, head_count) == 1 ? "; a folder of trace files is one run, and DIR/* names each file"
+                                                 : ""));
+}
+
+Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const SetOptions& options) {
+  if (base.specs != head.specs) {
+    return Fail(
+        "other-spec", "",
+        "the base is of the specification " + ListText(base.specs) + ", and the head of " + ListText(head.specs),
+        "compare runs of one system, with the same --spec");
+  }
+  if (base.settings != head.settings) {
+    const auto text = [](const std::string& settings) {
+      return settings.empty() ? "no options" : "`" + settings + "`";
+    };
+    return Fail("other-settings", "",
+                "the baseline was saved with " + text(base.settings) + ", and this command has " + text(head.settings),
+                "give the same options, or save the baseline again");
+  }
+  if (Result<void> enough = CheckRunCounts(base.run_count, head.run_count, options.false_alarm_rate); !enough)
+    return tl::unexpected<Failure>(enough.error());
+  const std::vector<Feature> features = ListFeatures(base, head);
+  PermutationTest test(base.run_count, head.run_count);
+  for (const Feature& feature : features) {
+    std::vector<std::int64_t> values(base.run_count + head.run_count);
+    std::vector<bool> is_present(values.size());
+    for (std::size_t side = 0; side < 2; ++side) {
+      const auto offset = static_cast<std::ptrdiff_t>(side * base.run_count);
+      if (const Measure* const measure = feature.measures[side])
+        std::copy(measure->is_present.begin(), measure->is_present.end(), is_present.begin() + offset);
+      if (const Series* const series = feature.series[side])
+        std::copy(series->values.begin(), series->values.end(), values.begin() + offset);
+    }
+    test.AddFeature(values, is_present);
+  }
+  test.Run(options.false_alarm_rate);
+  if (test.PValueOf(1) > options.false_alarm_rate) {
+    return Fail("too-few-runs", "",
+                CountsText(base.run_count, head.run_count, options.false_alarm_rate) + ": with " +
+                    std::to_string(test.varying_count()) +
+                    " features, chance alone separates two such groups completely in " + PercentText(test.PValueOf(1)) +
+                    " of the cases",
+                "give more runs, such as 20 a side, or raise --false-alarm-rate");
+  }
+  SetComparison comparison{.run_counts = {base.run_count, head.run_count},
+                           .specs = {base.specs.begin(), base.specs.end()},
+                           .options = options,
+                           .feature_count = test.varying_count(),
+                           .noise_count = base.noise_count,
+                           .warnings = base.warnings};
+  std::erase(comparison.specs, "");
+  comparison.warnings.insert(comparison.warnings.end(), head.warnings.begin(), head.warnings.end());
+  for (std::size_t i = 0; i < features.size(); ++i) {
+    const double p_value = test.PValueOf(test.CorrelationOf(i));
+    const bool is_action = features[i].key->kind == MeasureKind::kAction;
+    if (p_value > options.false_alarm_rate && !is_action) continue;
+    Finding finding = FindingOf(features[i], test.CorrelationOf(i), p_value);
+    if (is_action) comparison.actions.push_back(finding);
+    if (p_value <= options.false_alarm_rate && IsLargeEnough(finding, options))
+      comparison.findings.push_back(std::move(finding));
+  }
+  std::stable_sort(comparison.findings.begin(), comparison.findings.end(),
+                   [](const Finding& a, const Finding& b) { return RankOf(a) < RankOf(b); });
+  if (base.unfollowed_count + head.unfollowed_count > 0) {
+    comparison.notes.push_back("the guards of " + CountText(base.unfollowed_count, "base run") + " and " +
+                               CountText(head.unfollowed_count, "head run") +
+                               " were not compared, because the specification does not follow them in canonical order; "
+                               "`kelpie check` says whether they conform");
+  }
+  return comparison;
+}
+
+}  // namespace kelpie::diff
