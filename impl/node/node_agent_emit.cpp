@@ -20,7 +20,8 @@ trace::Value ToolClassTerm(actors::ToolClass kind) {
 void NodeAgentEmitter::Activated(const std::string& node, const std::string& actor) {
   if (!agents_.contains(actor)) return;
   StepList steps(kNodeAgentsSpec);
-  for (const char* action : {"StopAgent", "StartAgent", "CompleteStartup"}) steps.Add(action, AgentAt(node, actor));
+  for (const char* action : {"StopAgent", "Agent!StartAgent", "Agent!CompleteStartup"})
+    steps.Add(action, AgentAt(node, actor));
   steps.Write(writer_, kStoreTag);
 }
 
@@ -30,15 +31,15 @@ void NodeAgentEmitter::Committed(const std::string& node, const std::vector<mach
   for (auto fact = facts.begin(); fact != facts.end() && agents_.contains(fact->actor); ++fact) {
     const std::string& actor = fact->actor;
     if (fact->kind == Kind::kAdopt) {
-      steps.Add("AdoptIntent", AgentAt(node, actor));
+      steps.Add("Agent!AdoptIntent", AgentAt(node, actor));
     } else if (fact->kind == Kind::kIntend) {
-      steps.Add("CommitIntent", AgentAt(node, actor, {{"tool", ToolClassTerm(fact->tool)}}));
+      steps.Add("Agent!CommitIntent", AgentAt(node, actor, {{"tool", ToolClassTerm(fact->tool)}}));
     } else {
       const trace::Value result = trace::Value::String(fact->is_known ? "done" : "unknown");
-      if (fact->kind == Kind::kResume) steps.Add("CommitResult", AgentAt(node, actor, {{"result", result}}));
-      if (fact->kind == Kind::kExecute) steps.Add("EnqueueMessage", {{"a", ActorTerm(actor)}});
+      if (fact->kind == Kind::kResume) steps.Add("Agent!CommitResult", AgentAt(node, actor, {{"result", result}}));
+      if (fact->kind == Kind::kExecute) steps.Add("Agent!EnqueueMessage", {{"a", ActorTerm(actor)}});
       const auto next = std::next(fact);
-      if (next == facts.end() || next->kind != Kind::kIntend) steps.Add("CommitAnswer", AgentAt(node, actor));
+      if (next == facts.end() || next->kind != Kind::kIntend) steps.Add("Agent!CommitAnswer", AgentAt(node, actor));
     }
   }
   steps.Write(writer_, kStoreTag);
@@ -49,12 +50,12 @@ void NodeAgentEmitter::Fact(const Tag& tag, const machines::CallFact& fact) {
   if (writer_.IsReplaced(tag)) return;
   StepList steps(kNodeAgentsSpec);
   if (fact.kind == Kind::kCallTool || fact.kind == Kind::kQueryTool) {
-    steps.Add(fact.kind == Kind::kCallTool ? "CallTool" : "QueryTool", AgentAt(tag.first, fact.actor));
+    steps.Add(fact.kind == Kind::kCallTool ? "Agent!CallTool" : "Agent!QueryTool", AgentAt(tag.first, fact.actor));
   } else {
     const NamedValues reply = AgentAt(tag.first, fact.actor, {{"attempt", Count(fact.attempt)}});
     const bool is_done = fact.kind == Kind::kToolDone;
     steps.Add(is_done ? "ToolIsDone" : "ToolHasNone", reply);
-    steps.Add(is_done ? "ReceiveResult" : "ReceiveAbsence", reply);
+    steps.Add(is_done ? "Agent!ReceiveResult" : "Agent!ReceiveAbsence", reply);
     steps.Add("DropReply", reply);
   }
   steps.Write(writer_, tag);

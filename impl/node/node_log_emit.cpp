@@ -70,22 +70,22 @@ void NodeLogEmitter::Fact(const Tag& tag, const machines::WalFact& fact) {
   const machines::Operation call = WithDigest(fact.operation);
   switch (fact.kind) {
     case Kind::kScan: Recover(steps, log, fact); break;
-    case Kind::kRewrite: steps.Add("RewriteTail"); break;
-    case Kind::kCompleteRecovery: steps.Add("CompleteRecovery"); break;
-    case Kind::kSync: steps.Add("SyncLog"); break;
-    case Kind::kRefuseMismatch: steps.Add("RefuseMismatch", ArgumentsOf(call)); break;
-    case Kind::kSayAccepted: steps.Add("SayAccepted", ArgumentsOf(call)); break;
+    case Kind::kRewrite: steps.Add("WAL!RewriteTail"); break;
+    case Kind::kCompleteRecovery: steps.Add("WAL!CompleteRecovery"); break;
+    case Kind::kSync: steps.Add("WAL!SyncLog"); break;
+    case Kind::kRefuseMismatch: steps.Add("WAL!RefuseMismatch", ArgumentsOf(call)); break;
+    case Kind::kSayAccepted: steps.Add("WAL!SayAccepted", ArgumentsOf(call)); break;
     case Kind::kComplete: Answer(steps, call, fact.verdict, true); break;
     case Kind::kAppend:
-      steps.Add("AppendToWal", ArgumentsOf(call));
+      steps.Add("WAL!AppendToWal", ArgumentsOf(call));
       log.calls.push_back(call);
       break;
     case Kind::kSubmit:
-      steps.Add("SubmitOperation", {{"op", TermOf(call)}});
-      steps.Add("DropMessage", {{"op", TermOf(call)}});
+      steps.Add("WAL!SubmitOperation", {{"op", TermOf(call)}});
+      steps.Add("WAL!DropMessage", {{"op", TermOf(call)}});
       break;
     default:
-      AddUpdate(steps.Add("Cleanup"), Place("keyIndex"), TermOf(call), trace::UpdateOp::kRemove);
+      AddUpdate(steps.Add("WAL!Cleanup"), Place("keyIndex"), TermOf(call), trace::UpdateOp::kRemove);
       if (!log.calls.empty()) log.calls.pop_front();
       break;
   }
@@ -100,18 +100,18 @@ void NodeLogEmitter::Recover(StepList& steps, Log& log, const machines::WalFact&
   std::vector<trace::Value> records;
   for (const machines::Operation& logged : scan.log) records.push_back(TermOf(found.emplace_back(WithDigest(logged))));
   for (; log.synced > 0 && !log.calls.empty() && (found.empty() || log.calls.front() != found.front()); --log.synced) {
-    steps.Add("Cleanup");
+    steps.Add("WAL!Cleanup");
     log.calls.pop_front();
   }
-  for (std::size_t i = log.calls.size(); i < found.size(); ++i) steps.Add("AppendToWal", ArgumentsOf(found[i]));
+  for (std::size_t i = log.calls.size(); i < found.size(); ++i) steps.Add("WAL!AppendToWal", ArgumentsOf(found[i]));
   log.calls = std::move(found);
-  trace::Claim& crash = steps.Add("Crash", {{"kept", Count(records.size())}});
+  trace::Claim& crash = steps.Add("WAL!Crash", {{"kept", Count(records.size())}});
   AddUpdate(crash, Place("wal"), trace::Value::Sequence(std::move(records)));
   AddUpdate(crash, Place("tornAt"), Count(0));
-  steps.Add("StartRecovery");
+  steps.Add("WAL!StartRecovery");
   std::vector<trace::Value> index;
   for (const machines::Operation& logged : scan.index) index.push_back(TermOf(WithDigest(logged)));
-  AddUpdate(steps.Add("ScanLog"), Place("keyIndex"), trace::Value::Set(std::move(index)));
+  AddUpdate(steps.Add("WAL!ScanLog"), Place("keyIndex"), trace::Value::Set(std::move(index)));
 }
 
 void NodeLogEmitter::Answer(StepList& steps, const machines::Operation& call, machines::Verdict verdict,
@@ -119,10 +119,10 @@ void NodeLogEmitter::Answer(StepList& steps, const machines::Operation& call, ma
   const trace::Value op = TermOf(call);
   const trace::Value said = trace::Value::String(ToString(verdict));
   steps.Add("RouteOperation", ArgumentsOf(call));
-  steps.Add("AnswerOperation", {{"op", op}, {"said", said}});
-  if (completes) steps.Add("CompleteOperation", {{"op", op}, {"said", said}});
-  steps.Add("DropAnswer", {{"answer", trace::Value::Record({{"op", op}, {"said", said}})}});
-  steps.Add("DropMessage", {{"op", op}});
+  steps.Add("WAL!AnswerOperation", {{"op", op}, {"said", said}});
+  if (completes) steps.Add("WAL!CompleteOperation", {{"op", op}, {"said", said}});
+  steps.Add("WAL!DropAnswer", {{"answer", trace::Value::Record({{"op", op}, {"said", said}})}});
+  steps.Add("WAL!DropMessage", {{"op", op}});
 }
 
 // A verdict that was true stays true, so it is shown once.
@@ -138,8 +138,8 @@ void NodeLogEmitter::Executed(const std::vector<machines::CallFact>& facts, cons
   for (const machines::CallFact& fact : facts) {
     if (fact.kind != machines::CallFactKind::kExecute) continue;
     steps.Add("RouteOperation", ArgumentsOf(fact.call));
-    steps.Add("ExecuteOperation", {{"op", TermOf(fact.call)}});
-    steps.Add("DropMessage", {{"op", TermOf(fact.call)}});
+    steps.Add("WAL!ExecuteOperation", {{"op", TermOf(fact.call)}});
+    steps.Add("WAL!DropMessage", {{"op", TermOf(fact.call)}});
   }
   const store::Key prefix = machines::StreamKey("");
   for (const store::Write& write : transaction.writes) {

@@ -13,46 +13,54 @@ CONSTANTS Nodes, Agents, NoHolder, NoTool, IdempotentTools, QueryableTools, Once
 
 VARIABLES agentState, nodeBeliefs, leases, fdbCheckpoint, transcript, messageQueue, toolCalls, effects, intents, replies
 
-INSTANCE KelpieAgentActor
+Agent == INSTANCE KelpieAgentActor
+
+vars == <<agentState, nodeBeliefs, leases, fdbCheckpoint, transcript, messageQueue,
+          toolCalls, effects, intents, replies>>
 
 \* For a migration, a release or a lapse of the session.
 StopAgent(n, a) ==
     /\ agentState' = [agentState EXCEPT ![n][a] = "Inactive"]
-    /\ nodeBeliefs' = [nodeBeliefs EXCEPT ![n][a] = NoBelief]
+    /\ nodeBeliefs' = [nodeBeliefs EXCEPT ![n][a] = Agent!NoBelief]
     /\ UNCHANGED <<leases, fdbCheckpoint, transcript, messageQueue, toolCalls, effects, intents, replies>>
 
 \* The tool has executed this message, or says that it executed an earlier one.
 ToolIsDone(n, a, attempt) ==
-    /\ \E message \in {Message(n, a, attempt, "sent"), Message(n, a, attempt, "asked")} \cap toolCalls :
-          /\ ~IsFirst(n, a)
-          /\ Answer(message, "done")
+    /\ \E message \in {Agent!Message(n, a, attempt, "sent"), Agent!Message(n, a, attempt, "asked")} \cap toolCalls :
+          /\ ~Agent!IsFirst(n, a)
+          /\ Agent!Answer(message, "done")
           /\ effects' = effects \cup
-                {Effect(a, message.call, message.tool, message.status = "sent" /\ HasExecuted(message))}
+                {Agent!Effect(a, message.call, message.tool, message.status = "sent" /\ Agent!HasExecuted(message))}
     /\ UNCHANGED <<agentState, nodeBeliefs, leases, fdbCheckpoint, transcript, messageQueue, intents, replies>>
 
 \* That was so when the tool was asked, which may be long ago.
 ToolHasNone(n, a, attempt) ==
-    /\ Message(n, a, attempt, "asked") \in toolCalls
-    /\ Answer(Message(n, a, attempt, "asked"), "absent")
+    /\ Agent!Message(n, a, attempt, "asked") \in toolCalls
+    /\ Agent!Answer(Agent!Message(n, a, attempt, "asked"), "absent")
     /\ UNCHANGED <<agentState, nodeBeliefs, leases, fdbCheckpoint, transcript, messageQueue, effects, intents, replies>>
 
-DropReply(n, a, attempt) == \E status \in {"done", "absent"} : DropMessage(Message(n, a, attempt, status))
+DropReply(n, a, attempt) == \E status \in {"done", "absent"} : Agent!DropMessage(Agent!Message(n, a, attempt, status))
 
 NextOfNodes ==
-    \/ Next
+    \/ Agent!Next
     \/ \E n \in Nodes, a \in Agents :
           \/ StopAgent(n, a)
-          \/ \E attempt \in 1..Belief(n, a).attempt :
+          \/ \E attempt \in 1..Agent!Belief(n, a).attempt :
                 ToolIsDone(n, a, attempt) \/ ToolHasNone(n, a, attempt) \/ DropReply(n, a, attempt)
 
-SpecOfNodes == Init /\ [][NextOfNodes]_vars
+SpecOfNodes == Agent!Init /\ [][NextOfNodes]_vars
 
 -----------------------------------------------------------------------------
-AgentInvariants == TypeOK /\ AtMostOnceEffect /\ IntentBeforeCall /\ CheckpointIntegrity /\ MessageProcessingOrder
+AgentInvariants ==
+    /\ Agent!TypeOK /\ Agent!AtMostOnceEffect /\ Agent!IntentBeforeCall
+    /\ Agent!CheckpointIntegrity /\ Agent!MessageProcessingOrder
 
 \* However often an agent is stopped and moved, it is told what became of each call.
 IntentEndsWithResult ==
     [][\A a \in Agents :
-          HasIntent(fdbCheckpoint[a]) /\ fdbCheckpoint'[a].intent.call # fdbCheckpoint[a].intent.call
+          Agent!HasIntent(fdbCheckpoint[a]) /\ fdbCheckpoint'[a].intent.call # fdbCheckpoint[a].intent.call
           => Len(transcript'[a]) > Len(transcript[a])]_vars
+
+\* For exploration only.
+ConstraintOfNodes == Agent!StateConstraint
 =============================================================================

@@ -6,12 +6,12 @@ RestartInPlace ==
     /\ \E n \in Nodes, a \in Agents : nodeBeliefs' = [nodeBeliefs EXCEPT ![n][a].called = FALSE]
     /\ UNCHANGED <<agentState, leases, fdbCheckpoint, transcript, messageQueue, toolCalls, effects, intents, replies>>
 
-RestartWithoutToken == Init /\ [][NextOfNodes \/ RestartInPlace]_vars
+RestartWithoutToken == Agent!Init /\ [][NextOfNodes \/ RestartInPlace]_vars
 
 \* A node that stops an agent drops its intent from the row.
 DropIntent ==
-    /\ \E a \in Agents : fdbCheckpoint' = [fdbCheckpoint EXCEPT ![a].intent = NoIntent]
+    /\ \E a \in Agents : fdbCheckpoint' = [fdbCheckpoint EXCEPT ![a].intent = Agent!NoIntent]
     /\ UNCHANGED <<agentState, nodeBeliefs, leases, transcript, messageQueue, toolCalls, effects, intents, replies>>
 
-StopWithoutResult == Init /\ [][NextOfNodes \/ DropIntent]_vars
+StopWithoutResult == Agent!Init /\ [][NextOfNodes \/ DropIntent]_vars
 =============================================================================

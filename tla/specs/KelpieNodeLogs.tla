@@ -18,7 +18,7 @@ VARIABLES
     focus,             \* world: the node whose log is in the variables of KelpieWAL
     parked             \* world: the logs of the other nodes
 
-INSTANCE KelpieWAL
+WAL == INSTANCE KelpieWAL
 
 logVars == <<wal, tornAt, durable, stale, crashed, recovering, scanned, keyIndex, synced, poisoned, completed>>
 varsOfAll == <<logVars, submissions, answers, storage, effects, replies, focus, parked>>
@@ -32,7 +32,7 @@ NewLog ==
     [wal |-> <<>>, tornAt |-> 0, durable |-> 0, stale |-> FALSE, crashed |-> FALSE, recovering |-> FALSE,
      scanned |-> TRUE, keyIndex |-> {}, synced |-> 0, poisoned |-> FALSE, completed |-> {}]
 
-InitOfAll == Init /\ focus = (CHOOSE n \in Nodes : TRUE) /\ parked = [n \in Nodes |-> NewLog]
+InitOfAll == WAL!Init /\ focus = (CHOOSE n \in Nodes : TRUE) /\ parked = [n \in Nodes |-> NewLog]
 
 Switch(n) ==
     /\ focus' = n
@@ -46,12 +46,12 @@ Switch(n) ==
 
 \* Any node may route any call to the owner.
 RouteOperation(c, key, data) ==
-    /\ submissions' = submissions \cup {Op(c, key, data)}
+    /\ submissions' = submissions \cup {WAL!Op(c, key, data)}
     /\ UNCHANGED <<logVars, answers, storage, effects, replies, focus, parked>>
 
 NextOfAll ==
-    \/ Next /\ UNCHANGED <<focus, parked>>
-    \/ \E c \in Clients, key \in Keys, data \in Payloads : RouteOperation(c, key, data)
+    \/ WAL!Next /\ UNCHANGED <<focus, parked>>
+    \/ \E c \in Clients, key \in WAL!Keys, data \in Payloads : RouteOperation(c, key, data)
     \/ \E n \in Nodes : Switch(n)
 
 SpecOfAll == InitOfAll /\ [][NextOfAll]_varsOfAll
@@ -59,19 +59,19 @@ SpecOfAll == InitOfAll /\ [][NextOfAll]_varsOfAll
 -----------------------------------------------------------------------------
 \* A parked log does not change, so it is enough to ask about the one in focus.
 LogInvariants ==
-    /\ TypeOK /\ Idempotency /\ AtMostOnceEffect /\ CommittedIsExecuted /\ MismatchIsFinal
-    /\ OnlyWholeRecords /\ DedupWindowBounded
+    /\ WAL!TypeOK /\ WAL!Idempotency /\ WAL!AtMostOnceEffect /\ WAL!CommittedIsExecuted /\ WAL!MismatchIsFinal
+    /\ WAL!OnlyWholeRecords /\ WAL!DedupWindowBounded
 
 \* Durability of KelpieWAL, for the steps of one log.
 EachLogIsDurable ==
     [][focus' = focus =>
-         /\ \A op \in replies'["accepted"] \ replies["accepted"] : Decided(op)' \/ op \in Survivors'
-         /\ \A op \in Survivors \ Survivors' : op \in replies["accepted"] => Decided(op)']_varsOfAll
+         /\ \A op \in replies'["accepted"] \ replies["accepted"] : WAL!Decided(op)' \/ op \in WAL!Survivors'
+         /\ \A op \in WAL!Survivors \ WAL!Survivors' : op \in replies["accepted"] => WAL!Decided(op)']_varsOfAll
 
 -----------------------------------------------------------------------------
 \* For exploration only: one key, and no faults but crashes that tear no record.
 
 ModelOneKey == {1}
 
-ConstraintOfAll == StateConstraint /\ ~poisoned /\ tornAt = 0 /\ (crashed \/ recovering => wal # <<>>)
+ConstraintOfAll == WAL!StateConstraint /\ ~poisoned /\ tornAt = 0 /\ (crashed \/ recovering => wal # <<>>)
 =============================================================================

@@ -11,7 +11,7 @@ WindowOfEachLog == InitOfAll /\ [][NextOfAll \/ ForgetOnSwitch]_varsOfAll
 
 \* A node accepts an operation because another node's log has it.
 AcceptForOther ==
-    /\ \E n \in Nodes : \E op \in parked[n].keyIndex : Tell(op, "accepted")
+    /\ \E n \in Nodes : \E op \in parked[n].keyIndex : WAL!Tell(op, "accepted")
     /\ UNCHANGED <<logVars, submissions, answers, storage, effects, focus, parked>>
 
 TrustInOtherLog == InitOfAll /\ [][NextOfAll \/ AcceptForOther]_varsOfAll
