@@ -121,7 +121,7 @@ real_run() {
   fi
   real_text='skipped with --bug'
   [ ${#wanted[@]} = 0 ] || return
-  rm -rf "${out:?}"/real/{data,logs,records,trace,check.txt,history.jsonl}
+  rm -rf "${out:?}"/real/{data,logs,records,tools,trace,check.txt,history.jsonl}
   "$bin/kelpie-node" torture --minutes 0 --faults kill --ttl-ms 2000 --out "$out/real" --json >"$result" 2>"$out/real.log"
   [ $? -le 2 ] || stop 70 "the real nodes did not run; see $out/real.log"
   for field in verdict trace takeovers committed; do real[$field]=$(json_of_run "$result" "$field"); done

@@ -101,11 +101,12 @@ if(KELPIE_NODE OR KELPIE_TESTS)
     SOURCES posix.cpp event_log.cpp data_directory.cpp record_files.cpp store_service.cpp peer_links.cpp node_loop.cpp
             client.cpp cluster_client.cpp node_startup.cpp node_server.cpp node_verb.cpp client_verbs.cpp
             project_verb.cpp tls_options.cpp etcd_service.cpp etcd_records.cpp http_server.cpp metrics.cpp
-    DEPENDS impl/actors impl/etcd impl/rpc impl/main impl/node impl/wire impl/rocks impl/machines impl/sim trace/options trace/io trace/file
+            log_service.cpp tool_runner.cpp run_command.cpp
+    DEPENDS impl/actors impl/wal impl/etcd impl/rpc impl/main impl/node impl/wire impl/rocks impl/machines impl/sim trace/options trace/io trace/file
     LINKS ${MICROHTTPD_LIBRARY})
   kelpie_room(impl/torture
     SOURCES proxy.cpp child_process.cpp history.cpp local_cluster.cpp workload.cpp nemesis.cpp torture_run.cpp
-            torture_verb.cpp etcd_cluster.cpp
+            torture_verb.cpp etcd_cluster.cpp tool_ledger.cpp
     DEPENDS impl/server impl/main impl/sim trace/options trace/file)
   add_executable(kelpie-node torture/kelpie_node_main.cpp)
   target_link_libraries(kelpie-node PRIVATE kelpie_impl_torture kelpie_warnings)

@@ -18,8 +18,8 @@
 
 namespace kelpie::rpc {
 
-inline constexpr std::size_t kMessageBytesMax = std::size_t{1} << 20U;    // a larger one closes its connection
-inline constexpr std::size_t kSendQueueBytesMax = std::size_t{4} << 20U;  // of a connection; further messages are lost
+inline constexpr std::size_t kMessageBytesMax = std::size_t{4} << 20U;    // a larger one closes its connection
+inline constexpr std::size_t kSendQueueBytesMax = std::size_t{8} << 20U;  // of a connection; further messages are lost
 inline constexpr std::size_t kInboundConnectionsMax = 512;                // further ones are closed at once
 
 // Mutual TLS, as PEM texts. Both sides must have a valid certificate from the authority, and that of the side that

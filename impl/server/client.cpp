@@ -23,7 +23,7 @@ Client::Client(const std::optional<rpc::Tls>& tls)
                  tls) {}
 
 RequestResult<wire::Description> Client::Connect(const std::string& address, std::int64_t timeout_ms) {
-  (void)Receive({}, 0);
+  while (Receive(0)) continue;
   if (const auto known = peers_.find(address); known != peers_.end()) return known->second.description;
   const auto connection = transport_.Connect(address);
   if (!connection) return RequestFailure(RequestError::kRejected, connection.error());
@@ -48,6 +48,13 @@ RequestResult<wire::Body> Client::Request(const std::string& address, const wire
   return Exchange(address, peers_.at(address).connection, request, deadline_ms);
 }
 
+bool Client::Post(const std::string& address, const wire::Body& request) {
+  const auto peer = peers_.find(address);
+  if (peer == peers_.end()) return false;
+  transport_.Send(peer->second.connection, wire::Encode({cluster_, ++last_request_, request}));
+  return true;
+}
+
 RequestResult<store::Rows> Client::Read(const std::string& address, std::vector<store::Key> keys,
                                         std::int64_t timeout_ms) {
   const wire::Body request = store::ReadRequest{{}, std::move(keys)};
@@ -70,8 +77,8 @@ RequestResult<wire::Body> Client::Exchange(const std::string& address, rpc::Conn
   };
   transport_.Send(connection, wire::Encode({cluster_, ++last_request_, request}));
   while (NowMs() < deadline_ms) {
-    const std::optional<Arrival> arrival = Receive(connection, deadline_ms - NowMs());
-    if (!arrival) continue;
+    const std::optional<Arrival> arrival = Receive(deadline_ms - NowMs());
+    if (!arrival || arrival->connection != connection) continue;
     if (!arrival->message) return fail(RequestError::kUnknown, "the connection broke");
     auto envelope = wire::Decode(*arrival->message);
     const bool is_harmless = std::holds_alternative<wire::DescribeRequest>(request);
@@ -84,15 +91,12 @@ RequestResult<wire::Body> Client::Exchange(const std::string& address, rpc::Conn
   return fail(RequestError::kUnknown, "no reply came in time");
 }
 
-std::optional<Client::Arrival> Client::Receive(rpc::Connection connection, std::int64_t wait_ms) {
-  std::optional<Arrival> first;
-  for (Arrival& arrival : arrivals_.TakeAll(wait_ms)) {
-    if (!arrival.message) {
-      std::erase_if(peers_, [&arrival](const auto& peer) { return peer.second.connection == arrival.connection; });
-    }
-    if (arrival.connection == connection && !first) first = std::move(arrival);
+std::optional<Client::Arrival> Client::Receive(std::int64_t wait_ms) {
+  std::optional<Arrival> arrival = arrivals_.TakeOne(wait_ms);
+  if (arrival && !arrival->message) {
+    std::erase_if(peers_, [&arrival](const auto& peer) { return peer.second.connection == arrival->connection; });
   }
-  return first;
+  return arrival;
 }
 
 }  // namespace kelpie::server

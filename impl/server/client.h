@@ -1,7 +1,7 @@
 // Blocking requests to single nodes.
 //
 //   Client client;
-//   const auto reply = client.Ask<wire::CallReply>("127.0.0.1:7400", wire::CallRequest{"a1"}, 1000);
+//   const auto reply = client.Ask<machines::CallResult>("127.0.0.1:7400", call, 1000);
 //
 // A request is sent at most once, and only on a connection whose node has described itself. The first node that does so
 // determines the client's cluster. One thread at a time.
@@ -50,6 +50,9 @@ class Client {
     return tl::make_unexpected(RequestError{RequestError::kUnknown, address + " sent a reply of another kind"});
   }
 
+  // Sends a request if the connection is open, and ignores its reply. Returns whether it was sent.
+  bool Post(const std::string& address, const wire::Body& request);
+
   // Well-formed rows from the store's node, at one point in the order of commits.
   [[nodiscard]] RequestResult<store::Rows> Read(const std::string& address, std::vector<store::Key> keys,
                                                 std::int64_t timeout_ms);
@@ -69,8 +72,8 @@ class Client {
   // Closes the connection after any error.
   [[nodiscard]] RequestResult<wire::Body> Exchange(const std::string& address, rpc::Connection connection,
                                                    const wire::Body& request, std::int64_t deadline_ms);
-  // The first arrival on this connection, if one comes in time. Closed connections are forgotten.
-  [[nodiscard]] std::optional<Arrival> Receive(rpc::Connection connection, std::int64_t wait_ms);
+  // The next arrival, if one comes in time. A closed connection is forgotten.
+  [[nodiscard]] std::optional<Arrival> Receive(std::int64_t wait_ms);
 
   std::string cluster_;
   std::map<std::string, Peer> peers_;  // by address

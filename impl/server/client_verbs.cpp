@@ -3,11 +3,13 @@
 #include <optional>
 #include <ostream>
 
+#include "impl/actors/execute.h"
 #include "impl/main/exit_codes.h"
 #include "impl/server/cluster_client.h"
 #include "impl/server/node_startup.h"
 #include "impl/server/tls_options.h"
 #include "impl/server/verbs.h"
+#include "impl/wire/schema.h"
 #include "trace/file/json_write.h"
 #include "trace/options/command.h"
 
@@ -25,11 +27,11 @@ class ClientVerb {
   [[nodiscard]] trace::options::Command& command() { return command_; }
   [[nodiscard]] ClusterClient& client() { return *client_; }
   [[nodiscard]] std::int64_t deadline_ms() const { return deadline_ms_; }
+  [[nodiscard]] const std::vector<std::string>& listed_actors() const { return listed_actors_; }
   [[nodiscard]] bool json() const { return json_; }
 
-  // Returns an exit code if the verb cannot go on. The actor and the member, if given, must be the cluster's.
-  [[nodiscard]] std::optional<int> Start(int argc, const char* const* argv, const std::string* actor,
-                                         const std::string* member) {
+  // Returns an exit code if the verb cannot go on. The member, if given, must be the cluster's.
+  [[nodiscard]] std::optional<int> Start(int argc, const char* const* argv, const std::string* member = nullptr) {
     command_.Add("--node", address_, "the address of any node of the cluster").ValueName("ADDRESS").ShowDefault();
     command_.Add("--timeout-ms", timeout_ms_, "give up after this time").Range(100, 86'400'000).ShowDefault();
     command_.AddFlag("--json", json_, "print the result as one JSON object");
@@ -44,8 +46,12 @@ class ClientVerb {
       const bool is_silent = cluster.error().kind == RequestError::kNotSent;
       return BadInput(cluster.error().message + (is_silent ? ", or it does not accept these TLS options" : ""));
     }
-    if (!IsListed(actor, cluster->actors)) return BadInput("the cluster has no actor " + *actor);
-    if (!IsListed(member, cluster->members)) return BadInput("the cluster has no member " + *member);
+    listed_actors_ = cluster->actors;
+    if (member == nullptr) return std::nullopt;
+    const auto members = client_->Members(deadline_ms_);
+    if (members && std::count(members->begin(), members->end(), *member) == 0) {
+      return BadInput("the cluster has no member " + *member);
+    }
     return std::nullopt;
   }
 
@@ -54,9 +60,10 @@ class ClientVerb {
     return cluster::kExitOk;
   }
 
-  [[nodiscard]] int Fail(int exit, const std::string& outcome, const std::string& summary, const RequestError& error) {
+  [[nodiscard]] int Fail(int exit, const std::string& outcome, const std::string& summary, const RequestError& error,
+                         const std::string& fields = "") {
     if (error.kind == RequestError::kRejected) return BadInput(error.message);
-    if (json_) out_ << JsonOf(outcome, R"(,"reason":)" + JsonString(error.message)) << "\n";
+    if (json_) out_ << JsonOf(outcome, R"(,"reason":)" + JsonString(error.message) + fields) << "\n";
     err_ << name_ << ": " << summary << ": " << error.message << "\n";
     return exit;
   }
@@ -67,10 +74,6 @@ class ClientVerb {
   }
 
  private:
-  static bool IsListed(const std::string* name, const std::vector<std::string>& names) {
-    return name == nullptr || std::find(names.begin(), names.end(), *name) != names.end();
-  }
-
   [[nodiscard]] std::string JsonOf(const std::string& outcome, const std::string& fields) const {
     return R"({"format":"kelpie.)" + name_ + R"(/1","outcome":")" + outcome + "\"" + fields + "}";
   }
@@ -84,10 +87,60 @@ class ClientVerb {
   bool json_ = false;
   TlsOptions tls_options_;
   std::int64_t deadline_ms_ = 0;
+  std::vector<std::string> listed_actors_;
   std::unique_ptr<ClusterClient> client_;
 };
 
 std::string JsonOrNull(const std::string& text) { return text.empty() ? "null" : JsonString(text); }
+
+bool IsCounter(const std::string& actor) { return actors::TypeNameOf(actor) == "counter"; }
+
+// Returns JSON: the count in a counter's state or reply, and null for anything else.
+std::string CountOf(const std::string& actor, const std::string& text) {
+  if (!IsCounter(actor) || text.find_first_not_of("0123456789") != std::string::npos) return "null";
+  return text.empty() ? "0" : text;
+}
+
+std::string CheckActor(const std::string& actor) {
+  if (std::string problem = wire::CheckActorName(actor); !problem.empty()) return problem;
+  if (actors::SampleTypes().TypeOf(actor) != nullptr) return "";
+  return "there is no actor type '" + std::string(actors::TypeNameOf(actor)) + "'; the types are " +
+         JoinNames(actors::SampleTypes().names());
+}
+
+int ReportCall(ClientVerb& verb, const machines::ClientCall& call, const RequestResult<machines::CallResult>& result) {
+  const std::string sequence = std::to_string(call.sequence);
+  const std::string id = R"(,"client":)" + JsonString(call.client) + R"(,"sequence":)" + sequence;
+  const auto not_executed = [&](const RequestError& error) {
+    return verb.Fail(kExitFailed, "not_executed", "the call was not executed", error, id);
+  };
+  if (!result && result.error().kind != RequestError::kUnknown) return not_executed(result.error());
+  switch (result ? result->outcome : machines::CallOutcome::kUnknown) {
+    case machines::CallOutcome::kCommitted:
+      if (result->reply.starts_with(actors::kErrorPrefix)) {
+        return verb.BadInput(call.actor +
+                             " rejected the message: " + result->reply.substr(actors::kErrorPrefix.size()));
+      }
+      return verb.Succeed(
+          "committed", result->reply,
+          R"(,"count":)" + CountOf(call.actor, result->reply) + R"(,"reply":)" + JsonString(result->reply) + id);
+    case machines::CallOutcome::kAccepted:
+      return verb.Succeed("accepted", "accepted as --client " + call.client + " --sequence " + sequence, id);
+    case machines::CallOutcome::kExpired:
+      return verb.Fail(kExitInconclusive, "expired", "the call may have been executed earlier, and will not be now",
+                       {RequestError::kUnknown, "the actor no longer keeps the result of this sequence"}, id);
+    case machines::CallOutcome::kMismatch:
+      return not_executed({RequestError::kNotSent, "another message was executed under this client and sequence"});
+    case machines::CallOutcome::kConflict:
+      return verb.BadInput("the node has accepted another message under this client and sequence");
+    case machines::CallOutcome::kRejected: return verb.BadInput("the node does not know the type of " + call.actor);
+    case machines::CallOutcome::kUnknown: break;
+  }
+  return verb.Fail(
+      kExitInconclusive, "unknown",
+      "the call may or may not be executed; repeat it with --client " + call.client + " --sequence " + sequence,
+      result ? RequestError() : result.error(), id);
+}
 
 std::string MigrationTarget(const ActorStatus& actor) { return IsOpen(actor.migration) ? actor.migration.target : ""; }
 
@@ -102,8 +155,8 @@ void PrintStatusJson(const ClusterStatus& status, std::ostream& out) {
   out << R"(],"actors":[)";
   for (const ActorStatus& actor : status.actors) {
     out << (&actor == status.actors.data() ? "" : ",") << R"({"name":)" << JsonString(actor.name) << R"(,"owner":)"
-        << JsonOrNull(actor.owner) << R"(,"count":)" << actor.count << R"(,"moving_to":)"
-        << JsonOrNull(MigrationTarget(actor)) << "}";
+        << JsonOrNull(actor.owner) << R"(,"count":)" << CountOf(actor.name, actor.state) << R"(,"state":)"
+        << JsonString(actor.state) << R"(,"moving_to":)" << JsonOrNull(MigrationTarget(actor)) << "}";
   }
   out << "]}\n";
 }
@@ -118,36 +171,65 @@ void PrintStatus(const ClusterStatus& status, std::ostream& out) {
     cell(ToString(member.row.state));
     out << or_dash(member.address) << "\n";
   }
-  out << "\nactor      owner      count\n";
+  out << "\nactor      owner      state\n";
   for (const ActorStatus& actor : status.actors) {
     cell(actor.name);
     cell(or_dash(actor.owner));
-    out << actor.count << (IsOpen(actor.migration) ? "  moving to " : "") << MigrationTarget(actor) << "\n";
+    out << (IsCounter(actor.name) ? CountOf(actor.name, actor.state) : JsonString(actor.state))
+        << (IsOpen(actor.migration) ? "  moving to " : "") << MigrationTarget(actor) << "\n";
   }
 }
 
 }  // namespace
 
 int RunCall(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
-  std::string actor;
+  machines::ClientCall call;
+  std::vector<std::string> words;
+  std::string wait = "committed";
   ClientVerb verb("call",
-                  "Adds one to an actor's count, and prints the new count. Exit code: 0 committed, 1 not executed, 2 "
-                  "unknown outcome, 3 bad input or no node.",
+                  "Sends a message to an actor, and prints its reply. Exit code: 0 committed or accepted, 1 not "
+                  "executed, 2 unknown outcome, 3 bad input or no node.",
                   out, err);
-  verb.command().Add("actor", actor, "the actor's name").Required();
-  if (const auto exit = verb.Start(argc, argv, &actor, nullptr)) return *exit;
-  const auto count = verb.client().Call(actor, verb.deadline_ms());
-  if (count) return verb.Succeed("committed", std::to_string(*count), R"(,"count":)" + std::to_string(*count));
-  if (count.error().kind == RequestError::kUnknown) {
-    return verb.Fail(kExitInconclusive, "unknown", "the call may or may not be executed", count.error());
+  trace::options::Command& command = verb.command();
+  command.Add("actor", call.actor, "TYPE:NAME, or the NAME of a counter").Required().Check(CheckActor);
+  command.Add("message", words, "the words of the message; without any, a counter adds one");
+  command.Add("--wait", wait, "accepted: return once the call is in the node's write-ahead log")
+      .OneOf({"committed", "accepted"})
+      .ShowDefault();
+  command.Add("--client", call.client, "with --sequence, the call's id; an actor executes each id once")
+      .ValueName("NAME")
+      .Check([](const std::string& name) { return wire::CheckName(name); });
+  command.Add("--sequence", call.sequence, "the number of the call among those of its client, from 1")
+      .Needs("--client");
+  command.SetExamples({{"kelpie call a1", "Adds one to the counter a1."},
+                       {"kelpie call account:ann deposit 5 --client shop --sequence 1", "May be repeated safely."}});
+  if (const auto exit = verb.Start(argc, argv)) return *exit;
+  for (const std::string& word : words) call.message.append(&word == words.data() ? "" : " ").append(word);
+  call.is_logged = wait == "accepted";
+  const bool is_new = call.client.empty();
+  if (is_new) {
+    call.client = "c" + std::to_string(RandomBits());
+    call.sequence = 1;
   }
-  return verb.Fail(kExitFailed, "not_executed", "the call was not executed", count.error());
+  if (call.sequence == 0) return verb.BadInput("--client needs a --sequence of 1 or more");
+  if (const std::string problem = wire::CheckCall(call); !problem.empty()) return verb.BadInput(problem);
+  // A new call that is not sent while the store is down has a definite outcome.
+  if (is_new && !call.is_logged) {
+    const auto members = verb.client().Members(verb.deadline_ms());
+    if (!members) return ReportCall(verb, call, tl::make_unexpected(members.error()));
+  }
+  auto result = verb.client().Call(call, verb.deadline_ms());
+  // An earlier run may have sent a call with the same id.
+  if (!is_new && !result && result.error().kind == RequestError::kNotSent) result.error().kind = RequestError::kUnknown;
+  return ReportCall(verb, call, result);
 }
 
 int RunStatus(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
+  std::vector<std::string> actors;
   ClientVerb verb("status", "Prints the members and actors of a cluster, as its store has them.", out, err);
-  if (const auto exit = verb.Start(argc, argv, nullptr, nullptr)) return *exit;
-  const auto status = verb.client().Status(verb.deadline_ms());
+  verb.command().Add("actors", actors, "the actors to show (default: those of node --actors)").Check(CheckActor);
+  if (const auto exit = verb.Start(argc, argv)) return *exit;
+  const auto status = verb.client().Status(actors.empty() ? verb.listed_actors() : actors, verb.deadline_ms());
   if (!status) return verb.BadInput(status.error().message);
   (verb.json() ? PrintStatusJson : PrintStatus)(*status, out);
   return cluster::kExitOk;
@@ -160,9 +242,9 @@ int RunMove(int argc, const char* const* argv, std::ostream& out, std::ostream& 
                   "Migrates an actor, and waits until it is active on the target. Exit code: 0 done, 2 not done in "
                   "time, 3 bad input or no node.",
                   out, err);
-  verb.command().Add("actor", actor, "the actor's name").Required();
+  verb.command().Add("actor", actor, "the actor's name").Required().Check(CheckActor);
   verb.command().Add("target", target, "the name of the node that shall own it").Required();
-  if (const auto exit = verb.Start(argc, argv, &actor, &target)) return *exit;
+  if (const auto exit = verb.Start(argc, argv, &target)) return *exit;
   const auto moved = verb.client().Move(actor, target, verb.deadline_ms());
   if (!moved) return verb.Fail(kExitInconclusive, "unfinished", "the move has not finished", moved.error());
   return verb.Succeed("done", actor + " is active on " + target);
@@ -177,7 +259,7 @@ int RunDrain(int argc, const char* const* argv, std::ostream& out, std::ostream&
                   out, err);
   verb.command().Add("member", member, "the node's name").Required();
   verb.command().AddFlag("--undo", is_undone, "let the node join again");
-  if (const auto exit = verb.Start(argc, argv, nullptr, &member)) return *exit;
+  if (const auto exit = verb.Start(argc, argv, &member)) return *exit;
   const auto drained = verb.client().Drain(member, is_undone, verb.deadline_ms());
   if (!drained) return verb.Fail(kExitInconclusive, "unfinished", "the change has not finished", drained.error());
   return verb.Succeed("done", member + (is_undone ? " is active" : " has left"));

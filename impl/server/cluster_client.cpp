@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "impl/machines/node/node_rows.h"
 #include "impl/server/posix.h"
 
 namespace kelpie::server {
@@ -31,7 +32,7 @@ auto Repeat(std::int64_t deadline_ms, const Attempt& attempt) {
 
 void AddKeysOf(const std::string& actor, std::vector<store::Key>& keys) {
   keys.insert(keys.end(), {machines::LeaseKey(actor), machines::ActivationKey(actor), machines::StateKey(actor),
-                           machines::JournalKey(actor)});
+                           machines::JournalKey(actor), machines::DataKey(actor)});
 }
 
 ActorStatus ActorStatusIn(const store::Rows& rows, const std::string& actor) {
@@ -41,7 +42,7 @@ ActorStatus ActorStatusIn(const store::Rows& rows, const std::string& actor) {
   return {.name = actor,
           .owner = lease.holder,
           .is_active = activation && activation->node == lease.holder && activation->token == lease.token,
-          .count = machines::DecodeActorState(rows.at(machines::StateKey(actor))).version,
+          .state = machines::DataOf(rows, actor).state,
           .migration = machines::DecodeJournal(rows.at(machines::JournalKey(actor)))};
 }
 
@@ -71,22 +72,34 @@ RequestResult<store::Rows> ClusterClient::Read(const std::vector<store::Key>& ke
   return rows;
 }
 
-RequestResult<ClusterStatus> ClusterClient::Status(std::int64_t deadline_ms) {
+RequestResult<std::vector<std::string>> ClusterClient::Members(std::int64_t deadline_ms) {
+  return Read({machines::kRosterKey}, deadline_ms).map([this](const store::Rows& rows) {
+    std::vector<std::string> members = cluster_.members;
+    for (const std::string& node : machines::DecodeRoster(rows.at(machines::kRosterKey))) {
+      if (std::find(members.begin(), members.end(), node) == members.end()) members.push_back(node);
+    }
+    return members;
+  });
+}
+
+RequestResult<ClusterStatus> ClusterClient::Status(const std::vector<std::string>& actors, std::int64_t deadline_ms) {
+  const auto members = Members(deadline_ms);
+  if (!members) return tl::make_unexpected(members.error());
   std::vector<store::Key> keys;
-  for (const std::string& actor : cluster_.actors) AddKeysOf(actor, keys);
+  for (const std::string& actor : actors) AddKeysOf(actor, keys);
   keys.insert(keys.end(), {machines::kElectionKey, machines::kViewKey});
-  for (const std::string& node : cluster_.members) {
+  for (const std::string& node : *members) {
     keys.insert(keys.end(), {machines::MemberKey(node), machines::ProcessKey(node)});
   }
-  return Read(keys, deadline_ms).map([this](const store::Rows& rows) {
+  return Read(keys, deadline_ms).map([&](const store::Rows& rows) {
     ClusterStatus status{.id = cluster_.id,
                          .primary = machines::DecodeElection(rows.at(machines::kElectionKey)),
                          .view = machines::DecodeView(rows.at(machines::kViewKey)).view.number};
-    for (const std::string& node : cluster_.members) {
+    for (const std::string& node : *members) {
       status.members.push_back({node, machines::DecodeMember(rows.at(machines::MemberKey(node))),
                                 machines::DecodeProcess(rows.at(machines::ProcessKey(node))).address});
     }
-    for (const std::string& actor : cluster_.actors) status.actors.push_back(ActorStatusIn(rows, actor));
+    for (const std::string& actor : actors) status.actors.push_back(ActorStatusIn(rows, actor));
     return status;
   });
 }
@@ -116,26 +129,19 @@ RequestResult<void> ClusterClient::Tell(const std::string& node, const wire::Bod
   return {};
 }
 
-RequestResult<std::uint64_t> ClusterClient::Call(const std::string& actor, std::int64_t deadline_ms) {
-  std::optional<RequestError> unknown;
-  auto count = Repeat(deadline_ms, [&]() -> RequestResult<std::uint64_t> {
-    const auto status = StatusOf(actor, deadline_ms);
-    if (!status) return tl::make_unexpected(status.error());
-    if (status->owner.empty()) return NotYet("no node owns " + actor);
-    const auto address = Reach(status->owner, deadline_ms);
-    if (!address) return tl::make_unexpected(address.error());
-    if (NowMs() + kAttemptPauseMs > deadline_ms) return NotYet("the time is up");
-    const auto reply = client_.Ask<wire::CallReply>(*address, wire::CallRequest{actor}, deadline_ms - NowMs());
-    if (!reply && reply.error().kind == RequestError::kUnknown) {
-      unknown = reply.error();
-      return tl::make_unexpected(RequestError{RequestError::kRejected, ""});  // ends the attempts
+RequestResult<machines::CallResult> ClusterClient::Call(const machines::ClientCall& call, std::int64_t deadline_ms) {
+  bool may_have_arrived = false;
+  auto result = Repeat(deadline_ms, [&]() -> RequestResult<machines::CallResult> {
+    auto reply = client_.Ask<machines::CallResult>(address_, call, deadline_ms - NowMs());
+    if (reply && reply->outcome == machines::CallOutcome::kUnknown) {
+      reply =
+          tl::make_unexpected(RequestError{RequestError::kUnknown, "no owner of " + call.actor + " answered in time"});
     }
-    if (!reply) return tl::make_unexpected(reply.error());
-    if (!reply->is_committed) return NotYet(status->owner + " does not serve " + actor + " now");
-    return reply->count;
+    if (!reply && reply.error().kind == RequestError::kUnknown) may_have_arrived = true;
+    return reply;
   });
-  if (unknown) return tl::make_unexpected(*unknown);
-  return count;
+  if (!result && may_have_arrived) result.error().kind = RequestError::kUnknown;
+  return result;
 }
 
 RequestResult<void> ClusterClient::RequestMove(const std::string& actor, const std::string& target,
@@ -150,12 +156,19 @@ RequestResult<void> ClusterClient::RequestMove(const std::string& actor, const s
   return Tell(primary, wire::MoveRequest{actor, target}, deadline_ms);
 }
 
+void ClusterClient::Place(const std::string& actor, std::int64_t deadline_ms) {
+  const machines::ClientCall ping{actor, "", 0, actors::Bytes(actors::kPing)};
+  (void)client_.Ask<machines::CallResult>(address_, ping, AttemptMs(deadline_ms));
+}
+
 RequestResult<void> ClusterClient::Move(const std::string& actor, const std::string& target, std::int64_t deadline_ms) {
   return Repeat(deadline_ms, [&]() -> RequestResult<void> {
     const auto status = StatusOf(actor, deadline_ms);
     if (!status) return tl::make_unexpected(status.error());
     if (IsOpen(status->migration)) return NotYet("a migration of " + actor + " is in progress");
     if (status->owner == target && status->is_active) return {};
+    // Only an actor that has a live owner can migrate, and a call gives it one.
+    Place(actor, deadline_ms);
     if (auto asked = RequestMove(actor, target, deadline_ms); !asked) return asked;
     return NotYet(actor + " is not yet active on " + target);
   });

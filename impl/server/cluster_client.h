@@ -1,10 +1,10 @@
 // What users and operators ask of a cluster, given the address of any one of its nodes.
 //
 //   ClusterClient cluster("127.0.0.1:7400");
-//   const auto count = cluster.Call("a1", NowMs() + 10'000);
+//   const auto result = cluster.Call({"a1", "c1", 1, "add"}, NowMs() + 10'000);
 //
-// The client finds owners, the primary and addresses in the store's rows. Each function tries until its deadline, which
-// is a reading of NowMs. One thread at a time.
+// Calls go to that node, which routes them. The rest comes from the store's rows. Each function tries until its
+// deadline, which is a reading of NowMs. One thread at a time.
 #pragma once
 
 #include <cstdint>
@@ -29,7 +29,7 @@ struct ActorStatus {
   std::string name;
   std::string owner;       // empty: none. The row stays after the owner dies, until another node takes over.
   bool is_active = false;  // the owner has activated it
-  std::uint64_t count = 0;
+  std::string state;
   machines::JournalRow migration;  // the last one
 };
 
@@ -49,10 +49,12 @@ class ClusterClient {
   // Every other function requires that this one has succeeded.
   [[nodiscard]] RequestResult<wire::Cluster> Open(std::int64_t deadline_ms);
 
-  [[nodiscard]] RequestResult<ClusterStatus> Status(std::int64_t deadline_ms);
+  [[nodiscard]] RequestResult<ClusterStatus> Status(const std::vector<std::string>& actors, std::int64_t deadline_ms);
+  // The nodes that were listed at the founding, or have joined since.
+  [[nodiscard]] RequestResult<std::vector<std::string>> Members(std::int64_t deadline_ms);
   [[nodiscard]] RequestResult<ActorStatus> StatusOf(const std::string& actor, std::int64_t deadline_ms);
-  // Returns the actor's count after the call. The call is repeated only while it is known not to have been executed.
-  [[nodiscard]] RequestResult<std::uint64_t> Call(const std::string& actor, std::int64_t deadline_ms);
+  // Repeats the call until it has an outcome other than kUnknown. The error is kNotSent only if no attempt left.
+  [[nodiscard]] RequestResult<machines::CallResult> Call(const machines::ClientCall& call, std::int64_t deadline_ms);
   // Asks the primary once, and does not wait for the migration.
   [[nodiscard]] RequestResult<void> RequestMove(const std::string& actor, const std::string& target,
                                                 std::int64_t deadline_ms);
@@ -64,6 +66,7 @@ class ClusterClient {
  private:
   // A key is read at the same point as the others in its group of 100.
   [[nodiscard]] RequestResult<store::Rows> Read(const std::vector<store::Key>& keys, std::int64_t deadline_ms);
+  void Place(const std::string& actor, std::int64_t deadline_ms);
   // Returns the address of the node's process, which has answered.
   [[nodiscard]] RequestResult<std::string> Reach(const std::string& node, std::int64_t deadline_ms);
   [[nodiscard]] RequestResult<void> Tell(const std::string& node, const wire::Body& request, std::int64_t deadline_ms);

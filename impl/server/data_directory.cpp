@@ -17,15 +17,18 @@ namespace {
 
 constexpr const char* kIdentityFile = "identity";
 constexpr const char* kNextIdentityFile = "identity.new";
-constexpr const char* kDirectoryFormat = "kelpie.node/1";
+// The first format differs only in having no write-ahead log. A program that does not know the log must not open a
+// directory that has one.
+constexpr const char* kFirstDirectoryFormat = "kelpie.node/1";
+constexpr const char* kDirectoryFormat = "kelpie.node/2";
 constexpr std::array<const char*, 3> kStoreNames = {"embedded", "remote", "etcd"};
 
-std::string IdentityText(const Identity& identity) {
+std::string IdentityText(const Identity& identity, const std::string& format = kDirectoryFormat) {
   std::ostringstream text;
-  text << "format " << kDirectoryFormat << "\nnode " << identity.node << "\ncluster " << identity.cluster.id
-       << "\nmembers " << JoinNames(identity.cluster.members) << "\nactors " << JoinNames(identity.cluster.actors)
-       << "\nstore " << kStoreNames.at(static_cast<std::size_t>(identity.store)) << "\nfirst-process "
-       << identity.first_process << "\nprocess " << identity.process << "\n";
+  text << "format " << format << "\nnode " << identity.node << "\ncluster " << identity.cluster.id << "\nmembers "
+       << JoinNames(identity.cluster.members) << "\nactors " << JoinNames(identity.cluster.actors) << "\nstore "
+       << kStoreNames.at(static_cast<std::size_t>(identity.store)) << "\nfirst-process " << identity.first_process
+       << "\nprocess " << identity.process << "\n";
   return text.str();
 }
 
@@ -34,7 +37,8 @@ tl::expected<Identity, std::string> ParseIdentity(const std::string& bytes) {
   std::string label;
   std::string format;
   text >> label >> format;
-  if (label == "format" && format.starts_with("kelpie.node/") && format != kDirectoryFormat) {
+  const bool is_known = format == kDirectoryFormat || format == kFirstDirectoryFormat;
+  if (label == "format" && format.starts_with("kelpie.node/") && !is_known) {
     return tl::make_unexpected("has the format " + format + ", and this program reads " + kDirectoryFormat +
                                "; use the program that wrote it");
   }
@@ -49,7 +53,7 @@ tl::expected<Identity, std::string> ParseIdentity(const std::string& bytes) {
   for (const StoreKind kind : {StoreKind::kRemote, StoreKind::kEtcd}) {
     if (store == kStoreNames.at(static_cast<std::size_t>(kind))) identity.store = kind;
   }
-  if (IdentityText(identity) != bytes || !wire::CheckCluster(identity.cluster).empty()) {
+  if (!is_known || IdentityText(identity, format) != bytes || !wire::CheckCluster(identity.cluster).empty()) {
     return tl::make_unexpected("is damaged; restore it from a copy");
   }
   return identity;

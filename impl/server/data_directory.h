@@ -6,6 +6,7 @@
 //   const std::string problem = directory->Save(identity);
 //
 //   identity   text: the format, and then the fields of Identity, one on each line
+//   wal/       the write-ahead log of accepted calls
 //   store/     the RocksDB store, if this node has it
 //
 // An open directory is locked until its process ends. A new process of a node does not wait for its predecessor's
@@ -52,7 +53,8 @@ class DataDirectory {
   // None: the directory is new.
   [[nodiscard]] const std::optional<Identity>& identity() const { return identity_; }
   [[nodiscard]] std::string store_path() const { return path_ + "/store"; }
-  // Replaces the identity atomically and durably. Returns what went wrong, or an empty string.
+  [[nodiscard]] std::string wal_path() const { return path_ + "/wal"; }
+  // Replaces the identity atomically and durably, in the newest format. Returns what went wrong, or an empty string.
   [[nodiscard]] std::string Save(const Identity& identity);
 
  private:

@@ -22,6 +22,12 @@ struct Metrics {
   Value view_members = 0;
   Value calls = 0;
   Value calls_committed = 0;
+  Value calls_accepted = 0;
+  Value calls_unknown = 0;
+  Value calls_open = 0;
+  Value calls_forwarded = 0;
+  Value wal_undecided = 0;
+  Value tool_requests = 0;
   Value store_reads = 0;
   Value store_commits = 0;
   Value store_refusals = 0;

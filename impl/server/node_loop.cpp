@@ -10,29 +10,28 @@ namespace kelpie::server {
 namespace {
 
 constexpr std::int64_t kLoopIdleMs = 100;  // a request to stop is noticed within this time
+constexpr std::int64_t kMetricsIntervalMs = 20;
 
 }  // namespace
 
-NodeLoop::NodeLoop(const node::OwnershipOptions& options, std::optional<RecordWriter> records, Sender send,
+NodeLoop::NodeLoop(const machines::NodeOptions& options, std::optional<RecordWriter> records, NodeOutputs outputs,
                    EventLog& log, Metrics& metrics)
     : records_(std::move(records)),
-      send_(std::move(send)),
+      outputs_(std::move(outputs)),
       log_(log),
       metrics_(metrics),
       random_(RandomBits()),
-      recorder_([this](wire::RecordBody record) { Record(std::move(record)); }),
-      node_(options, *this, recorder_, MakeHooks()) {}
+      node_(options, *this, MakeHooks()) {}
 
-node::OwnershipNode::Hooks NodeLoop::MakeHooks() {
-  node::OwnershipNode::Hooks hooks;
-  hooks.served = [this](const machines::Served& served) {
-    auto call = calls_.extract(served.call);
-    if (call.empty()) return;
-    if (served.is_committed) ++metrics_.calls_committed;
-    outputs_.emplace_back([reply = std::move(call.mapped()), served] { reply({served.is_committed, served.version}); });
+node::NodeHooks NodeLoop::MakeHooks() {
+  node::NodeHooks hooks;
+  if (records_) hooks.record = [this](wire::RecordBody record) { Record(std::move(record)); };
+  hooks.disk = [this](machines::DiskCommand command) {
+    held_outputs_.emplace_back([this, held = std::move(command)] { outputs_.disk(held); });
   };
-  hooks.keeper_stepped = [](const machines::MembershipOutputs&) {};
-  hooks.actors_stepped = [](const machines::MigrationOutputs&) {};
+  hooks.tool = [this](machines::ToolRequest request) {
+    held_outputs_.emplace_back([this, held = std::move(request)] { outputs_.tool(held); });
+  };
   return hooks;
 }
 
@@ -40,22 +39,26 @@ void NodeLoop::Record(wire::RecordBody record) {
   if (records_) records_->Append(now_ns_, std::move(record));
 }
 
-void NodeLoop::Call(const std::string& actor, std::function<void(wire::CallReply)> reply) {
+void NodeLoop::Call(machines::ClientCall call, machines::CallDone done) {
   ++metrics_.calls;
-  calls_.emplace(++last_call_, std::move(reply));
-  if (calls_.size() > 2 * kQueueItemsMax) calls_.erase(calls_.begin());  // those with an unknown outcome accumulate
-  node_.Call(actor, last_call_);
+  node_.Call(std::move(call), [this, done = std::move(done)](const machines::CallResult& result) {
+    if (result.outcome == machines::CallOutcome::kCommitted) ++metrics_.calls_committed;
+    if (result.outcome == machines::CallOutcome::kAccepted) ++metrics_.calls_accepted;
+    if (result.outcome == machines::CallOutcome::kUnknown) ++metrics_.calls_unknown;
+    held_outputs_.emplace_back([done, result] { done(result); });
+  });
 }
 
 void NodeLoop::Send(const std::string& to, env::MessagePtr message) {
-  outputs_.emplace_back([this, to, message = std::move(message)] { send_(to, wire::BodyOf(*message)); });
+  held_outputs_.emplace_back([this, to, message = std::move(message)] { outputs_.send(to, wire::BodyOf(*message)); });
 }
 
 std::string NodeLoop::Run(const std::function<bool()>& should_stop) {
   Step([this] { node_.OnStart(); });
   for (;;) {
     ReleaseOutputs();
-    PublishStatus();
+    LogChanges();
+    if (NowMs() >= metrics_.stepped_ms + kMetricsIntervalMs) UpdateMetrics();
     if (!problem_.empty() || should_stop()) return problem_;
     for (const Task& task : tasks_.TakeAll(std::clamp<std::int64_t>(wake_ms_ - NowMs(), 0, kLoopIdleMs))) Step(task);
     if (NowMs() >= wake_ms_) {
@@ -73,10 +76,10 @@ void NodeLoop::Step(const Task& task) {
 void NodeLoop::ReleaseOutputs() {
   if (problem_.empty() && records_) problem_ = records_->Flush();
   if (!problem_.empty()) return;
-  for (const Task& output : std::exchange(outputs_, {})) output();
+  for (const Task& output : std::exchange(held_outputs_, {})) output();
 }
 
-void NodeLoop::PublishStatus() {
+void NodeLoop::LogChanges() {
   machines::MembershipStatus status = node_.Ask();
   if (status.view != status_.view) {
     log_.Write("view", {{"number", std::to_string(status.view.number)},
@@ -88,12 +91,21 @@ void NodeLoop::PublishStatus() {
   }
   if (status.is_serving != status_.is_serving) log_.Write(status.is_serving ? "serving" : "not_serving");
   if (!status.refusal.empty()) problem_ = status.refusal;
-  metrics_.serving = status.is_serving ? 1 : 0;
-  metrics_.primary = status.term != 0 ? 1 : 0;
-  metrics_.view_number = status.view.number;
-  metrics_.view_members = status.view.members.size();
-  metrics_.stepped_ms = NowMs();
   status_ = std::move(status);
+}
+
+void NodeLoop::UpdateMetrics() {
+  metrics_.serving = status_.is_serving ? 1 : 0;
+  metrics_.primary = status_.term != 0 ? 1 : 0;
+  metrics_.view_number = status_.view.number;
+  metrics_.view_members = status_.view.members.size();
+  metrics_.calls_open = node_.open_calls();
+  metrics_.calls_forwarded = node_.counts().forwarded;
+  metrics_.tool_requests = node_.counts().tool_requests;
+  const std::optional<std::size_t> undecided = node_.undecided_in_log();
+  metrics_.wal_undecided = undecided.value_or(0);
+  if (undecided == std::size_t{0} && !std::exchange(has_replayed_, true)) log_.Write("wal_replayed");
+  metrics_.stepped_ms = NowMs();
 }
 
 }  // namespace kelpie::server

@@ -1,6 +1,6 @@
 // The thread that owns a node: the real env::Env.
 //
-//   NodeLoop loop(options, std::move(records), send);
+//   NodeLoop loop(options, std::move(records), outputs, log, metrics);
 //   loop.Post([&] { loop.node().Move("a1", "n2"); }, size_bytes);   // from any thread
 //   const std::string problem = loop.Run(should_stop);
 //
@@ -11,12 +11,11 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "impl/node/ownership_node.h"
+#include "impl/node/node.h"
 #include "impl/server/event_log.h"
 #include "impl/server/metrics.h"
 #include "impl/server/record_files.h"
@@ -25,15 +24,20 @@
 
 namespace kelpie::server {
 
+// The loop's thread calls them, so they must not block.
+struct NodeOutputs {
+  std::function<void(const std::string& to, wire::Body body)> send;  // to env::kStoreEndpoint or to an address
+  std::function<void(machines::DiskCommand command)> disk;
+  std::function<void(machines::ToolRequest request)> tool;
+};
+
 class NodeLoop final : private env::Env {
  public:
   using Task = std::function<void()>;
-  // Sends a message to env::kStoreEndpoint or to an address.
-  using Sender = std::function<void(const std::string& to, wire::Body body)>;
 
   // Requires: the log and the metrics outlive the loop.
-  NodeLoop(const node::OwnershipOptions& options, std::optional<RecordWriter> records, Sender send, EventLog& log,
-           Metrics& metrics);
+  NodeLoop(const machines::NodeOptions& options, std::optional<RecordWriter> records, NodeOutputs outputs,
+           EventLog& log, Metrics& metrics);
 
   // From any thread. The task is lost if too many wait.
   void Post(Task task, std::size_t size_bytes) {
@@ -44,9 +48,8 @@ class NodeLoop final : private env::Env {
   [[nodiscard]] std::string Run(const std::function<bool()>& should_stop);
 
   // For tasks only.
-  [[nodiscard]] node::OwnershipNode& node() { return node_; }
-  // `reply` is never called if the node does not learn the outcome.
-  void Call(const std::string& actor, std::function<void(wire::CallReply)> reply);
+  [[nodiscard]] node::Node& node() { return node_; }
+  void Call(machines::ClientCall call, machines::CallDone done);
   // Adds a record to the present step, if the node records.
   void Record(wire::RecordBody record);
   void Fail(const std::string& problem) { problem_ = problem; }
@@ -56,26 +59,25 @@ class NodeLoop final : private env::Env {
   void Send(const std::string& to, env::MessagePtr message) override;
   void WakeAt(std::int64_t reading_ms) override { wake_ms_ = reading_ms; }
 
-  [[nodiscard]] node::OwnershipNode::Hooks MakeHooks();
+  [[nodiscard]] node::NodeHooks MakeHooks();
   void Step(const Task& task);
   void ReleaseOutputs();
-  void PublishStatus();
+  void LogChanges();
+  void UpdateMetrics();
 
   std::optional<RecordWriter> records_;
-  Sender send_;
+  NodeOutputs outputs_;
   EventLog& log_;
   Metrics& metrics_;
   sim::Random random_;
   WorkQueue<Task> tasks_;
   std::int64_t now_ns_ = 0;
   std::int64_t wake_ms_ = 0;
-  std::vector<Task> outputs_;
-  std::map<std::uint64_t, std::function<void(wire::CallReply)>> calls_;
-  std::uint64_t last_call_ = 0;
+  std::vector<Task> held_outputs_;
   machines::MembershipStatus status_;  // as last logged
+  bool has_replayed_ = false;          // the write-ahead log has been without undecided calls
   std::string problem_;
-  node::StepRecorder recorder_;
-  node::OwnershipNode node_;
+  node::Node node_;
 };
 
 }  // namespace kelpie::server

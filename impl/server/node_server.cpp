@@ -8,33 +8,31 @@
 
 #include "impl/rpc/transport.h"
 #include "impl/server/etcd_service.h"
+#include "impl/server/log_service.h"
 #include "impl/server/node_loop.h"
 #include "impl/server/peer_links.h"
+#include "impl/server/tool_runner.h"
 #include "impl/wire/schema.h"
 
 namespace kelpie::server {
 namespace {
 
-node::OwnershipOptions MachineOptions(const NodeConfig& config, const Identity& identity, const std::string& address) {
-  machines::MembershipOptions member = machines::MembershipOptionsFor(config.ttl_ms, config.rho_per_thousand);
-  member.node = identity.node;
-  member.nodes = identity.cluster.members;
-  member.process = identity.process;
-  member.address = address;
-  member.is_host = true;
-  member.cluster = identity.cluster.id;
-  member.is_founder = identity.store != StoreKind::kRemote;
-  member.is_wanted = true;
-  member.bug = config.bug;
-  const machines::MigrationOptions actors{.node = identity.node,
-                                          .address = address,
-                                          .process = identity.process,
-                                          .actors = identity.cluster.actors,
-                                          .reply_timeout_ms = member.reply_timeout_ms,
-                                          .poll_ms = config.ttl_ms / 3,
-                                          .capacity = identity.cluster.actors.size(),
-                                          .bug = config.bug};
-  return {member, actors};
+constexpr std::int64_t kStallMsMin = 1000;  // an idle loop runs only ten times a second
+
+machines::NodeOptions MachineOptions(const NodeConfig& config, const Identity& identity, const std::string& address) {
+  machines::NodeOptions options;
+  options.node = identity.node;
+  options.address = address;
+  options.process = identity.process;
+  options.cluster = identity.cluster.id;
+  options.is_founder = identity.store != StoreKind::kRemote;
+  options.founding_nodes = identity.cluster.members;
+  options.founding_actors = identity.cluster.actors;
+  options.ttl_ms = config.ttl_ms;
+  options.rho_per_thousand = config.rho_per_thousand;
+  options.tool_timeout_ms = config.tool_timeout_ms;
+  options.bug = config.bug;
+  return options;
 }
 
 void CountStoreReply(const wire::Body& body, Metrics& metrics) {
@@ -70,8 +68,9 @@ class NodeServer {
     if (!address) return address.error();
     log_.Write("listening", {{"address", *address}});
     if (!config_.http.empty()) {
-      auto http = HttpServer::Start(config_.http,
-                                    [this](std::string_view path) { return PageOf(metrics_, path, config_.ttl_ms); });
+      auto http = HttpServer::Start(config_.http, [this](std::string_view path) {
+        return PageOf(metrics_, path, std::max(config_.ttl_ms, kStallMsMin));
+      });
       if (!http) return http.error();
       http_ = std::move(*http);
       log_.Write("http", {{"address", http_->address()}});
@@ -81,11 +80,13 @@ class NodeServer {
     directory_.emplace(std::move(startup->directory));
     identity_ = startup->identity;
     links_ = std::make_unique<PeerLinks>(identity_.cluster.id, transport_, log_);
-    loop_ = std::make_unique<NodeLoop>(
-        MachineOptions(config_, identity_, config_.advertise.empty() ? *address : config_.advertise),
-        std::move(startup->records), [this](const std::string& to, wire::Body body) { Route(to, std::move(body)); },
-        log_, metrics_);
-    StartStore(*startup);
+    const machines::NodeOptions options =
+        MachineOptions(config_, identity_, config_.advertise.empty() ? *address : config_.advertise);
+    NodeOutputs outputs{[this](const std::string& to, wire::Body body) { Route(to, std::move(body)); },
+                        [this](machines::DiskCommand command) { wal_->Submit(std::move(command)); },
+                        [this](machines::ToolRequest request) { tools_->Submit(std::move(request)); }};
+    loop_ = std::make_unique<NodeLoop>(options, std::move(startup->records), std::move(outputs), log_, metrics_);
+    StartServices(*startup, options);
     is_ready_ = true;
     log_.Write(
         "started",
@@ -94,10 +95,23 @@ class NodeServer {
   }
 
  private:
-  void StartStore(NodeStartup& startup) {
+  void StartServices(NodeStartup& startup, const machines::NodeOptions& options) {
     const auto on_failure = [this](const std::string& problem) {
       loop_->PostAlways([this, problem] { loop_->Fail(problem); });
     };
+    const auto on_disk = [this](machines::WalInput result) {
+      loop_->PostAlways([this, held = std::move(result)] { loop_->node().OnDisk(held); });
+    };
+    const auto on_damage = [on_failure, path = directory_->wal_path()](const std::string& problem) {
+      on_failure("the write-ahead log " + path + " cannot be opened: " + problem);
+    };
+    wal_ =
+        std::make_unique<LogService>(std::move(startup.wal), options, LogService::Handlers{on_disk, on_damage}, log_);
+    const auto on_tool = [this](machines::ToolReply reply) {
+      const std::size_t size_bytes = reply.value.size();
+      loop_->Post([this, held = std::move(reply)] { loop_->node().OnTool(held); }, size_bytes);
+    };
+    tools_ = std::make_unique<ToolRunner>(config_.tools, config_.tool_timeout_ms, on_tool, log_);
     if (startup.store) {
       startup.store->Start(std::move(startup.store_records), on_failure);
       store_ = std::move(startup.store);
@@ -152,6 +166,9 @@ class NodeServer {
     } else if (envelope->cluster != identity_.cluster.id &&
                !std::holds_alternative<wire::DescribeRequest>(envelope->body)) {
       problem = "the message is of another cluster than " + identity_.cluster.id;
+    } else if (IsOneWay(envelope->body)) {
+      problem = wire::CheckPeerMessage(envelope->body);
+      if (problem.empty()) Deliver(std::move(envelope->body), bytes.size());
     } else {
       problem = std::visit([&](const auto& body) { return Serve(origin, body); }, envelope->body);
     }
@@ -171,16 +188,6 @@ class NodeServer {
   // From any thread.
   void Reply(const Origin& origin, wire::Body body) {
     transport_.Send(origin.connection, wire::Encode({identity_.cluster.id, origin.request, std::move(body)}));
-  }
-
-  static std::string CheckListed(const std::string& name, const std::vector<std::string>& names, const char* kind) {
-    if (std::string problem = wire::CheckName(name); !problem.empty()) return problem;
-    if (std::find(names.begin(), names.end(), name) != names.end()) return "";
-    return std::string("the cluster has no ") + kind + " " + name;
-  }
-
-  [[nodiscard]] std::string CheckActor(const std::string& actor) const {
-    return CheckListed(actor, identity_.cluster.actors, "actor");
   }
 
   // Each Serve returns why it rejects the request, or an empty string.
@@ -205,27 +212,21 @@ class NodeServer {
 
   std::string Serve(const Origin& origin, const store::ReadRequest& read) { return ServeByStore(origin, read); }
 
-  std::string Serve(const Origin& origin, const machines::MigrationOrder& order) {
-    std::string problem = CheckActor(order.actor);
-    if (problem.empty()) Deliver(order, origin.size_bytes);
-    return problem;
-  }
-
   std::string Serve(const Origin& origin, const wire::DescribeRequest&) {
     Reply(origin, wire::Description{identity_.cluster, identity_.node, config_.join, etcd_ != nullptr});
     return "";
   }
 
-  std::string Serve(const Origin& origin, const wire::CallRequest& call) {
-    if (std::string problem = CheckActor(call.actor); !problem.empty()) return problem;
-    const auto reply = [this, origin](wire::CallReply outcome) { Reply(origin, outcome); };
-    loop_->Post([this, call, reply] { loop_->Call(call.actor, reply); }, origin.size_bytes);
+  std::string Serve(const Origin& origin, const machines::ClientCall& call) {
+    if (std::string problem = wire::CheckCall(call); !problem.empty()) return problem;
+    const auto reply = [this, origin](const machines::CallResult& result) { Reply(origin, result); };
+    loop_->Post([this, call, reply] { loop_->Call(call, reply); }, origin.size_bytes);
     return "";
   }
 
   std::string Serve(const Origin& origin, const wire::MoveRequest& move) {
-    std::string problem = CheckActor(move.actor);
-    if (problem.empty()) problem = CheckListed(move.target, identity_.cluster.members, "member");
+    std::string problem = wire::CheckActorName(move.actor);
+    if (problem.empty()) problem = wire::CheckName(move.target);
     if (problem.empty()) Acknowledge(origin, [this, move] { loop_->node().Move(move.actor, move.target); });
     return problem;
   }
@@ -252,6 +253,8 @@ class NodeServer {
   Identity identity_;
   std::unique_ptr<NodeLoop> loop_;
   std::unique_ptr<PeerLinks> links_;
+  std::unique_ptr<LogService> wal_;
+  std::unique_ptr<ToolRunner> tools_;
   std::unique_ptr<StoreBackend> store_;  // null: another node has the store
   const EtcdService* etcd_ = nullptr;    // store_, if that is etcd
   std::uint64_t recorded_version_ = 0;   // of the last wire::Seen; the loop's

@@ -2,7 +2,7 @@
 //
 //   const std::string problem = RunNodeServer(config, [] { return has_signal; }, log);
 //
-// A message that is malformed, of another cluster or about an unknown name is rejected before it reaches a state
+// A message that is malformed, or of another cluster is rejected before it reaches a state
 // machine or the store: the sender is told, the connection is closed, and the node goes on.
 #pragma once
 

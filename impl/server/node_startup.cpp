@@ -7,8 +7,10 @@
 
 #include "impl/machines/lease/lease_rows.h"
 #include "impl/machines/lease/lease_rules.h"
+#include "impl/machines/node/node_types.h"
 #include "impl/server/client.h"
 #include "impl/server/etcd_records.h"
+#include "impl/wal/posix_folder.h"
 #include "impl/wire/schema.h"
 
 namespace kelpie::server {
@@ -22,6 +24,10 @@ wire::Cluster NewCluster(const NodeConfig& config) {
   id << 'c' << std::hex << RandomBits();
   wire::Cluster cluster{id.str(), config.members, config.actors};
   if (cluster.members.empty()) cluster.members = {"n1", "n2", "n3"};
+  if (config.members.empty() && !config.name.empty() &&
+      std::count(cluster.members.begin(), cluster.members.end(), config.name) == 0) {
+    cluster.members = {config.name};
+  }
   if (cluster.actors.empty()) cluster.actors = {"a1", "a2", "a3", "a4"};
   return cluster;
 }
@@ -46,17 +52,15 @@ std::string CheckDirectory(const NodeConfig& config, const Identity& identity) {
   return config.data + " belongs to a cluster on etcd; start it with --etcd";
 }
 
-std::string CheckMembership(const NodeConfig& config, const Identity& identity) {
+std::string CheckLists(const NodeConfig& config, const Identity& identity) {
   const wire::Cluster& cluster = identity.cluster;
   if (std::string problem = wire::CheckCluster(cluster); !problem.empty()) return problem;
   if ((!config.members.empty() && config.members != cluster.members) ||
       (!config.actors.empty() && config.actors != cluster.actors)) {
     return "the cluster was founded with --members " + JoinNames(cluster.members) + " --actors " +
-           JoinNames(cluster.actors) + ", and these lists cannot change";
+           JoinNames(cluster.actors) + ", and these lists cannot change; other nodes and actors need not be listed";
   }
-  if (std::find(cluster.members.begin(), cluster.members.end(), identity.node) != cluster.members.end()) return "";
-  return identity.node + " is not among the cluster's members, " + JoinNames(cluster.members) +
-         "; the first node names them with --members";
+  return "";
 }
 
 // Asks the store's node, or etcd, until it answers. An empty error: the process shall stop.
@@ -147,7 +151,7 @@ tl::expected<wire::Cluster, std::string> ClusterToFound(const NodeConfig& config
   if (stored)
     return tl::make_unexpected(config.data + " belongs to the cluster " + stored->cluster.id + ", and etcd holds none");
   const Identity founder{.node = config.name, .cluster = NewCluster(config)};
-  if (std::string problem = CheckMembership(config, founder); !problem.empty()) return tl::make_unexpected(problem);
+  if (std::string problem = CheckLists(config, founder); !problem.empty()) return tl::make_unexpected(problem);
   return founder.cluster;
 }
 
@@ -161,7 +165,7 @@ tl::expected<Identity, std::string> FindIdentity(const NodeConfig& config, const
   if (identity.store == StoreKind::kEmbedded) {
     if (!stored) identity.cluster = NewCluster(config);
     if (identity.node.empty()) identity.node = identity.cluster.members.front();
-    if (std::string problem = CheckMembership(config, identity); !problem.empty()) return tl::make_unexpected(problem);
+    if (std::string problem = CheckLists(config, identity); !problem.empty()) return tl::make_unexpected(problem);
     return identity;
   }
   if (identity.node.empty()) return tl::make_unexpected("a new node that joins a cluster needs --name");
@@ -177,7 +181,7 @@ tl::expected<Identity, std::string> FindIdentity(const NodeConfig& config, const
     return tl::make_unexpected(config.data + " belongs to the cluster " + identity.cluster.id + ", and the store to " +
                                cluster->id);
   }
-  if (std::string problem = CheckMembership(config, identity); !problem.empty()) return tl::make_unexpected(problem);
+  if (std::string problem = CheckLists(config, identity); !problem.empty()) return tl::make_unexpected(problem);
   return probe.AwaitExpiry(identity).map([&identity] { return identity; });
 }
 
@@ -204,6 +208,12 @@ std::string OpenStore(const NodeConfig& config, const wire::RecordStart& start, 
   }
   const bool may_be_unrecorded = !config.record.empty() && identity.process > 0;
   return store.error() + (may_be_unrecorded ? "; --record needs the records of all earlier processes" : "");
+}
+
+std::string OpenWal(NodeStartup& startup) {
+  wal::OpenedFolder opened = wal::OpenFolder(startup.directory.wal_path());
+  startup.wal = std::move(opened.folder);
+  return startup.wal ? "" : opened.error;
 }
 
 std::string CreateRecords(const NodeConfig& config, wire::RecordStart start, NodeStartup& startup) {
@@ -237,14 +247,16 @@ tl::expected<NodeStartup, std::string> PrepareNode(const NodeConfig& config, con
   const auto identity = FindIdentity(config, directory->identity(), etcd.get(), should_stop, log);
   if (!identity) return tl::make_unexpected(identity.error());
   NodeStartup startup{std::move(*directory), *identity, std::nullopt, std::nullopt, nullptr, std::move(etcd)};
-  const wire::RecordStart start{.clock = *clock,
-                                .cluster = identity->cluster,
-                                .capacity = identity->cluster.actors.size(),
-                                .ttl_ms = config.ttl_ms,
-                                .rho_per_thousand = config.rho_per_thousand};
+  wire::RecordStart start{.clock = *clock,
+                          .cluster = identity->cluster,
+                          .capacity = machines::NodeOptions().capacity,
+                          .ttl_ms = config.ttl_ms,
+                          .rho_per_thousand = config.rho_per_thousand};
+  start.window = machines::NodeOptions().window;
   std::string problem = identity->store == StoreKind::kEmbedded ? OpenStore(config, start, startup) : "";
   ++startup.identity.process;
   if (problem.empty()) problem = startup.directory.Save(startup.identity);
+  if (problem.empty()) problem = OpenWal(startup);
   if (problem.empty() && !config.record.empty()) problem = CreateRecords(config, start, startup);
   if (!problem.empty()) return tl::make_unexpected(problem);
   return startup;

@@ -13,6 +13,7 @@
 #include <tl/expected.hpp>
 #include <vector>
 
+#include "impl/env/files.h"
 #include "impl/etcd/etcd_store.h"
 #include "impl/machines/bugs.h"
 #include "impl/rpc/transport.h"
@@ -33,8 +34,10 @@ struct NodeConfig {
   std::string http;                  // of health and metrics; empty: none
   std::string join;                  // of the store's node
   std::vector<std::string> etcd;     // endpoints; with neither these nor `join`, this node has the store
-  std::vector<std::string> members;  // empty: those of the cluster, or the default of a new one
+  std::vector<std::string> members;  // listed at the founding; empty: those of the cluster, or the default
   std::vector<std::string> actors;   // likewise
+  std::string tools;                 // the program that carries out tool calls; empty: none
+  std::int64_t tool_timeout_ms = 5000;
   std::int64_t ttl_ms = 2000;
   std::int64_t rho_per_thousand = 10;
   std::string record;  // empty: nothing is recorded
@@ -49,6 +52,7 @@ struct NodeStartup {
   std::optional<RecordWriter> store_records;
   std::unique_ptr<StoreService> store;    // if this node has it; not started
   std::unique_ptr<etcd::EtcdStore> etcd;  // if the cluster is on etcd; attached
+  std::unique_ptr<env::Folder> wal = nullptr;
 };
 
 // How long one request to etcd may take.

@@ -1,9 +1,12 @@
+#include <unistd.h>
+
 #include <atomic>
 #include <csignal>
+#include <filesystem>
 #include <ostream>
 
 #include "impl/main/exit_codes.h"
-#include "impl/node/ownership_emit.h"
+#include "impl/main/system.h"
 #include "impl/rpc/address.h"
 #include "impl/server/node_server.h"
 #include "impl/server/tls_options.h"
@@ -43,10 +46,8 @@ tl::expected<machines::Bug, std::string> FindNodeBug(const std::string& name) {
   const machines::BugInfo* info = machines::FindBug(name);
   if (info == nullptr)
     return tl::make_unexpected("no planted bug '" + name + "'; kelpie simulate --list-bugs lists them");
-  if (info->spec == node::kOwnershipSpec || info->spec == node::kMembershipSpec || info->spec == node::kMigrationSpec) {
-    return info->bug;
-  }
-  return tl::make_unexpected(name + " is a bug of " + std::string(info->spec) + ", which runs only in the simulator");
+  if (cluster::HasBug("node", *info)) return info->bug;
+  return tl::make_unexpected(name + " is planted in a system that runs only in the simulator");
 }
 
 std::string CheckEtcdEndpoint(const std::string& text) { return CheckPlainAddress(text, "etcd is reached"); }
@@ -79,14 +80,27 @@ int RunNode(int argc, const char* const* argv, std::ostream& out, std::ostream& 
       .CommaSeparated()
       .Excludes("--join")
       .Check(CheckEtcdEndpoint);
-  command.Add("--members", config.members, "the nodes that may join a new cluster (default: n1,n2,n3)")
+  command
+      .Add("--members", config.members,
+           "nodes that status lists before they join; any other may join too (default: n1,n2,n3)")
       .ValueName("LIST")
       .CommaSeparated()
       .Check(check_name);
-  command.Add("--actors", config.actors, "the counters of a new cluster (default: a1,a2,a3,a4)")
+  command
+      .Add("--actors", config.actors, "counters that status lists; any other actor exists too (default: a1,a2,a3,a4)")
       .ValueName("LIST")
       .CommaSeparated()
       .Check(check_name);
+  command.Add("--tools", config.tools, "the program that carries out the tool calls of actors")
+      .ValueName("FILE")
+      .Check([](const std::string& path) {
+        std::error_code error;
+        const bool is_program = std::filesystem::is_regular_file(path, error) && access(path.c_str(), X_OK) == 0;
+        return is_program ? "" : path + " is not an executable file";
+      });
+  command.Add("--tool-timeout-ms", config.tool_timeout_ms, "a tool call that takes longer has an unknown outcome")
+      .Range(10, wire::kTtlMsMax)
+      .ShowDefault();
   command.Add("--ttl-ms", config.ttl_ms, "the time to live of the node's session")
       .Range(100, wire::kTtlMsMax)
       .ShowDefault();

@@ -11,6 +11,11 @@ constexpr std::int64_t kReconnectMs = 50;  // messages in this time after a brea
 
 }  // namespace
 
+bool IsOneWay(const wire::Body& body) {
+  return std::holds_alternative<machines::MigrationOrder>(body) || std::holds_alternative<machines::PeerCall>(body) ||
+         std::holds_alternative<machines::PeerAnswer>(body) || std::holds_alternative<machines::MoveInput>(body);
+}
+
 void PeerLinks::Send(const std::string& address, wire::Body body) {
   if (!links_.contains(address)) {
     // Restarted peers may have new addresses.
@@ -25,7 +30,7 @@ void PeerLinks::Send(const std::string& address, wire::Body body) {
   }
   wire::Envelope envelope{cluster_, ++last_request_, std::move(body)};
   transport_.Send(link.connection, wire::Encode(envelope));
-  if (std::holds_alternative<machines::MigrationOrder>(envelope.body)) return;
+  if (IsOneWay(envelope.body)) return;
   link.unanswered.emplace(envelope.request, std::move(envelope.body));
   if (link.unanswered.size() > kQueueItemsMax) link.unanswered.erase(link.unanswered.begin());
 }

@@ -1,4 +1,4 @@
-// The connections that a node opens: to the store's node, and as the primary to its peers.
+// The connections that a node opens: to the store's node, and to its peers.
 //
 //   links.Send(address, transaction);
 //   if (const env::MessagePtr reply = links.Accept(connection, envelope)) node.OnMessage(address, reply);
@@ -17,6 +17,9 @@
 #include "impl/wire/envelope.h"
 
 namespace kelpie::server {
+
+// A message between peers that gets no reply on its connection.
+[[nodiscard]] bool IsOneWay(const wire::Body& body);
 
 class PeerLinks {
  public:

@@ -69,9 +69,11 @@ bool ChildProcess::Resume() {
   return WIFCONTINUED(status);
 }
 
-bool ChildProcess::LimitFileSize(std::uint64_t size_bytes) {
-  const rlimit limit{size_bytes, size_bytes};
-  return !exit_ && prlimit(pid_, RLIMIT_FSIZE, &limit, nullptr) == 0;
+bool ChildProcess::LimitFileSize(std::optional<std::uint64_t> size_bytes) {
+  rlimit limit{};
+  if (exit_ || prlimit(pid_, RLIMIT_FSIZE, nullptr, &limit) != 0) return false;
+  limit.rlim_cur = size_bytes.value_or(limit.rlim_max);
+  return prlimit(pid_, RLIMIT_FSIZE, &limit, nullptr) == 0;
 }
 
 void ChildProcess::Terminate() {

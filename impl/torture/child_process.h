@@ -21,13 +21,15 @@ class ChildProcess {
   ChildProcess(const ChildProcess&) = delete;
   ChildProcess& operator=(const ChildProcess&) = delete;
 
+  [[nodiscard]] int pid() const { return pid_; }
+
   // Each returns whether the kernel reported that the signal had its effect.
   bool Kill();
   bool Pause();
   bool Resume();
 
-  // Any later write of the process beyond this offset of a file fails.
-  bool LimitFileSize(std::uint64_t size_bytes);
+  // Any later write of the process beyond this offset of a file fails. None: the limit is lifted.
+  bool LimitFileSize(std::optional<std::uint64_t> size_bytes);
   // Sends SIGTERM.
   void Terminate();
   // The exit code, or 128 plus the signal that ended the process. None: it has not ended.

@@ -42,7 +42,16 @@ LocalCluster::LocalCluster(LocalClusterOptions options) : options_(std::move(opt
 }
 
 std::string LocalCluster::ClientAddress(const std::string& node) const {
-  return proxy_.AddressOf(nodes_.at(node).from_clients);
+  const Node& state = nodes_.at(node);
+  return options_.is_bare ? "127.0.0.1:" + std::to_string(state.port) : proxy_.AddressOf(state.from_clients);
+}
+
+std::size_t LocalCluster::CountLogged(const std::string& node, const std::string& event) const {
+  const std::string log = server::ReadWholeFile(nodes_.at(node).log_path).value_or("");
+  const std::string text = R"("event":")" + event + "\"";
+  std::size_t count = 0;
+  for (std::size_t at = log.find(text); at != std::string::npos; at = log.find(text, at + 1)) ++count;
+  return count;
 }
 
 void LocalCluster::Start(const std::string& node) {
@@ -53,13 +62,17 @@ void LocalCluster::Start(const std::string& node) {
   };
   add("--name", node);
   add("--data", options_.folder + "/data/" + node);
-  add("--record", options_.folder + "/records");
+  if (!options_.is_bare) add("--record", options_.folder + "/records");
   add("--listen", "127.0.0.1:0");
-  add("--advertise", proxy_.AddressOf(state.from_peers));
-  add("--members", server::JoinNames(options_.members));
-  add("--actors", server::JoinNames(options_.actors));
+  if (!options_.is_bare) add("--advertise", proxy_.AddressOf(state.from_peers));
+  add("--members", options_.members.front());
+  if (!options_.tools.empty()) add("--tools", options_.tools);
+  add("--tool-timeout-ms", std::to_string(options_.ttl_ms));
   add("--ttl-ms", std::to_string(options_.ttl_ms));
-  if (etcd_ || node != options_.members.front()) {
+  if (options_.is_bare) {
+    if (etcd_) add("--etcd", server::JoinNames(etcd_->Endpoints()));
+    if (!etcd_ && node != options_.members.front()) add("--join", ClientAddress(options_.members.front()));
+  } else if (etcd_ || node != options_.members.front()) {
     for (const Proxy::Link link : state.to_store) add(etcd_ ? "--etcd" : "--join", proxy_.AddressOf(link));
   }
   if (!options_.bug.empty()) add("--bug", options_.bug);
@@ -74,6 +87,7 @@ void LocalCluster::Start(const std::string& node) {
 }
 
 void LocalCluster::SetPort(const std::string& node, std::uint16_t port) {
+  nodes_.at(node).port = port;
   proxy_.SetTarget(nodes_.at(node).from_clients, port);
   proxy_.SetTarget(nodes_.at(node).from_peers, port);
   if (etcd_ || node != options_.members.front()) return;
@@ -88,11 +102,15 @@ bool LocalCluster::Kill(const std::string& node) {
   return true;
 }
 
+bool LocalCluster::LimitFiles(const std::string& node, std::uint64_t slack_bytes) {
+  // The limit applies to the node's standard error too, which must still take some lines.
+  return ProcessOf(node).LimitFileSize(std::filesystem::file_size(nodes_.at(node).log_path) + slack_bytes);
+}
+
 bool LocalCluster::FillDisk(const std::string& node, std::uint64_t slack_bytes) {
+  const bool is_limited = LimitFiles(node, slack_bytes);
   Node& state = nodes_.at(node);
   const std::unique_ptr<ChildProcess> process = std::move(state.process);
-  // The limit applies to the log too, which must still take the node's last line.
-  const bool is_limited = process->LimitFileSize(std::filesystem::file_size(state.log_path) + slack_bytes);
   if (is_limited) Await(node + " to stop on its full disk", [&process] { return process->Poll().has_value(); });
   SetPort(node, 0);
   if (!is_limited) return false;

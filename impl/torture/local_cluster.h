@@ -40,7 +40,9 @@ struct LocalClusterOptions {
   bool uses_etcd = false;
   std::int64_t ttl_ms = 1000;
   std::int64_t wait_ms_max = 60'000;  // for anything that the cluster has to do
-  std::string bug;                    // empty: none
+  std::string tools = {};             // the program for --tools; empty: none
+  bool is_bare = false;               // for benchmarks: nothing is recorded, and no link passes through the proxy
+  std::string bug = {};               // empty: none
 };
 
 class LocalCluster {
@@ -50,6 +52,9 @@ class LocalCluster {
   [[nodiscard]] const LocalClusterOptions& options() const { return options_; }
   // It stays the same when the node restarts, and no fault of a link applies to it.
   [[nodiscard]] std::string ClientAddress(const std::string& node) const;
+
+  // Returns how often the node's present process has logged the event.
+  [[nodiscard]] std::size_t CountLogged(const std::string& node, const std::string& event) const;
 
   // Null if the store is embedded.
   [[nodiscard]] EtcdCluster* etcd() { return etcd_.get(); }
@@ -61,6 +66,8 @@ class LocalCluster {
   // Makes the node's writes fail once its files exceed the size of its log by `slack_bytes`, and waits until the
   // process has ended. Returns whether it reported a failed write to its data directory.
   bool FillDisk(const std::string& node, std::uint64_t slack_bytes);
+  // Like FillDisk, but it does not wait. ChildProcess::LimitFileSize lifts the limit.
+  bool LimitFiles(const std::string& node, std::uint64_t slack_bytes);
   // Requires: the node has a process.
   [[nodiscard]] ChildProcess& ProcessOf(const std::string& node) { return *nodes_.at(node).process; }
   // Of the node's link to the store and of its peers' links to it. They return what Proxy's functions return.
@@ -81,6 +88,7 @@ class LocalCluster {
     std::vector<Proxy::Link> to_store;  // one for each member of etcd
     std::unique_ptr<ChildProcess> process;
     int starts = 0;
+    std::uint16_t port = 0;
     std::string log_path;
   };
 

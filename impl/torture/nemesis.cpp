@@ -16,7 +16,8 @@ std::vector<Nemesis::Fault> Nemesis::Faults(bool uses_etcd) {
       {"pause", &Nemesis::PauseOwner},         {"pause_primary", &Nemesis::PausePrimary},
       {"short_pause", &Nemesis::PauseBriefly}, {"cut", &Nemesis::CutOwner},
       {"short_cut", &Nemesis::CutBriefly},     {"delay", &Nemesis::DelayLinks},
-      {"reset", &Nemesis::ResetLinks},         {"drain", &Nemesis::DrainAndRejoin}};
+      {"reset", &Nemesis::ResetLinks},         {"drain", &Nemesis::DrainAndRejoin},
+      {"full_wal", &Nemesis::FillWal},         {"kill_with_backlog", &Nemesis::KillWithBacklog}};
   if (uses_etcd) {
     faults.push_back({"kill_etcd_leader", &Nemesis::KillEtcdLeader});
     faults.push_back({"lose_quorum", &Nemesis::LoseQuorum});
@@ -27,8 +28,9 @@ std::vector<Nemesis::Fault> Nemesis::Faults(bool uses_etcd) {
   return faults;
 }
 
-Nemesis::Nemesis(LocalCluster& cluster, const sim::Random& random)
+Nemesis::Nemesis(LocalCluster& cluster, const Workload& workload, const sim::Random& random)
     : cluster_(cluster),
+      workload_(workload),
       options_(cluster.options()),
       random_(random),
       client_(cluster.ClientAddress(options_.members.front())) {
@@ -57,6 +59,20 @@ bool Nemesis::RestartAtOnce() {
   return has_died;
 }
 
+// The victim owns the account, so it neither commits nor forwards what it accepts while its session lasts.
+bool Nemesis::KillWithBacklog() {
+  const std::string victim = PrepareVictim();
+  Move(kLoggedAccount, victim);
+  cluster_.SetFault(victim, {.holds_requests = true, .holds_replies = true});
+  const auto accepted = [&] { return workload_.AcceptedAt(cluster_.ClientAddress(victim)); };
+  cluster_.Await(victim + " to accept a call", [&, before = accepted()] { return accepted() > before; });
+  const bool has_died = cluster_.Kill(victim);
+  cluster_.ResetLinks(victim);
+  cluster_.SetFault(victim, {});
+  cluster_.Start(victim);
+  return has_died;
+}
+
 bool Nemesis::KillStore() {
   MoveActorsFor(DrawMs(5, 30));
   const bool has_died = cluster_.Kill(options_.members.front());
@@ -72,6 +88,27 @@ bool Nemesis::FillDisk() {
   SleepMs(DrawMs(0, 150));
   cluster_.Start(victim);
   return has_failed;
+}
+
+bool Nemesis::FillWal() {
+  const std::string victim = PrepareVictim();
+  const std::size_t failures = cluster_.CountLogged(victim, "wal_unavailable");
+  if (!cluster_.LimitFiles(victim, 8192 + random_.Below(8192))) return false;
+  // The counter rejects these messages, which only fill the log.
+  server::Client client;
+  cluster_.Await("the log of " + victim + " to fail", [&] {
+    const machines::ClientCall call{"filler", "nemesis", ++filler_count_, std::string(4096, 'x'), true};
+    (void)client.Ask<machines::CallResult>(cluster_.ClientAddress(victim), call, options_.ttl_ms / 4);
+    return cluster_.CountLogged(victim, "wal_unavailable") > failures;
+  });
+  SleepMs(DrawMs(10, 50));
+  const bool is_lifted = cluster_.ProcessOf(victim).LimitFileSize(std::nullopt);
+  cluster_.Await("the log of " + victim + " to accept a call", [&] {
+    const machines::ClientCall call{"filler", "nemesis", ++filler_count_, "", true};
+    const auto result = client.Ask<machines::CallResult>(cluster_.ClientAddress(victim), call, options_.ttl_ms);
+    return result && result->outcome == machines::CallOutcome::kAccepted;
+  });
+  return is_lifted;
 }
 
 bool Nemesis::KillEtcdLeader() {
@@ -92,7 +129,7 @@ bool Nemesis::LoseQuorum() {
   for (std::size_t member = 0; member < etcd.size(); ++member) {
     if (member != survivor) have_died = etcd.Kill(member) && have_died;
   }
-  const bool is_unavailable = !client_.Status(SoonMs());
+  const bool is_unavailable = !client_.Status(options_.actors, SoonMs());
   etcd.StartAll();
   return have_died && is_unavailable;
 }
@@ -195,7 +232,7 @@ void Nemesis::LeaveAndRejoin(const std::string& node) {
 
 void Nemesis::AwaitHealth() {
   AwaitStatus("all nodes to be active members, and one the primary", [this] {
-    return !status_.primary.holder.empty() &&
+    return !status_.primary.holder.empty() && status_.members.size() == options_.members.size() &&
            std::all_of(status_.members.begin(), status_.members.end(),
                        [](const server::MemberStatus& member) { return IsHost(member.row); });
   });
@@ -209,7 +246,7 @@ std::uint64_t Nemesis::MigrationCount() const {
 
 void Nemesis::AwaitStatus(const std::string& what, const std::function<bool()>& is_done) {
   cluster_.Await(what, [&] {
-    auto status = client_.Status(SoonMs());
+    auto status = client_.Status(options_.actors, SoonMs());
     if (!status) return false;
     status_ = std::move(*status);
     return is_done();
@@ -228,10 +265,13 @@ std::string Nemesis::PreparePrimary() {
 }
 
 std::string Nemesis::GiveActorTo(std::string node) {
-  const std::string& actor = DrawFrom(options_.actors);
+  Move(DrawFrom(options_.actors), node);
+  return node;
+}
+
+void Nemesis::Move(const std::string& actor, const std::string& node) {
   cluster_.Await(actor + " to move to " + node, [&] { return client_.Move(actor, node, SoonMs()).has_value(); });
   AwaitStatus("the store to answer", [] { return true; });
-  return node;
 }
 
 void Nemesis::AwaitTakeover(const std::string& victim) {

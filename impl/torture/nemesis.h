@@ -1,6 +1,6 @@
 // The faults of a torture run.
 //
-//   Nemesis nemesis(cluster, random);
+//   Nemesis nemesis(cluster, workload, random);
 //   for (const Fault& fault : Nemesis::Faults(false)) has_evidence = (nemesis.*fault.inject)();
 //
 // Each function injects one fault into a healthy cluster, heals it, and returns whether it left evidence: a signal that
@@ -17,6 +17,7 @@
 #include "impl/server/cluster_client.h"
 #include "impl/sim/random.h"
 #include "impl/torture/local_cluster.h"
+#include "impl/torture/workload.h"
 
 namespace kelpie::torture {
 
@@ -28,8 +29,8 @@ class Nemesis {
   };
   [[nodiscard]] static std::vector<Fault> Faults(bool uses_etcd);
 
-  // Requires: the cluster has two members or more, and outlives the nemesis.
-  Nemesis(LocalCluster& cluster, const sim::Random& random);
+  // Requires: the cluster has two members or more, and it and the workload outlive the nemesis.
+  Nemesis(LocalCluster& cluster, const Workload& workload, const sim::Random& random);
 
   // Waits until every node is an active member and there is a primary.
   void AwaitHealth();
@@ -42,8 +43,10 @@ class Nemesis {
   bool KillOwner();
   bool KillPrimary();
   bool RestartAtOnce();
+  bool KillWithBacklog();
   bool KillStore();
   bool FillDisk();
+  bool FillWal();
   bool KillEtcdLeader();
   bool LoseQuorum();
   bool KillInMigration();
@@ -66,6 +69,7 @@ class Nemesis {
   [[nodiscard]] std::string PrepareVictim();
   [[nodiscard]] std::string PreparePrimary();
   [[nodiscard]] std::string GiveActorTo(std::string node);
+  void Move(const std::string& actor, const std::string& node);
   // Waits until other nodes have the victim's actors, and its office if it was the primary.
   void AwaitTakeover(const std::string& victim);
   [[nodiscard]] std::size_t AwaitEtcdLeader();
@@ -77,11 +81,13 @@ class Nemesis {
   [[nodiscard]] std::int64_t SoonMs() const;
 
   LocalCluster& cluster_;
+  const Workload& workload_;
   const LocalClusterOptions& options_;
   sim::Random random_;
   server::ClusterClient client_;
   server::ClusterStatus status_;
   std::uint64_t takeover_count_ = 0;
+  std::uint64_t filler_count_ = 0;
 };
 
 }  // namespace kelpie::torture

@@ -8,7 +8,6 @@
 
 #include "impl/server/etcd_records.h"
 #include "impl/server/record_files.h"
-#include "impl/torture/workload.h"
 
 namespace kelpie::torture {
 namespace {
@@ -22,13 +21,13 @@ std::vector<std::size_t> ShuffledIndices(std::size_t count, sim::Random& random)
   return indices;
 }
 
-void InjectFaults(const TortureOptions& options, LocalCluster& cluster, const Workload& workload, TortureRun& run,
+void InjectFaults(const TortureOptions& options, LocalCluster& cluster, Workload& workload, TortureRun& run,
                   std::ostream& progress) {
   const std::int64_t begin_ms = server::NowMs();
   const auto has_time = [&] { return server::NowMs() - begin_ms < options.duration_ms; };
   const auto lacks_evidence = [](const FaultCount& count) { return count.with_evidence == 0; };
   for (const std::string& node : options.cluster.members) cluster.Start(node);
-  Nemesis nemesis(cluster, sim::Random(options.seed).Split("faults"));
+  Nemesis nemesis(cluster, workload, sim::Random(options.seed).Split("faults"));
   const auto await_recovery = [&](const std::string& after) {
     cluster.Await("every actor to commit a call after " + after,
                   [&workload, healed_ns = server::NowNs()] { return workload.HasServedAllSince(healed_ns); });
@@ -52,12 +51,17 @@ void InjectFaults(const TortureOptions& options, LocalCluster& cluster, const Wo
       await_recovery("the fault " + count.name);
     }
   }
+  workload.StopLoggedCalls();
   for (const std::string& node : options.cluster.members) cluster.Kill(node);
   if (EtcdCluster* etcd = cluster.etcd()) {
     for (std::size_t member = 0; member < etcd->size(); ++member) etcd->Kill(member);
     etcd->StartAll();
   }
   for (const std::string& node : options.cluster.members) cluster.Start(node);
+  for (const std::string& node : options.cluster.members) {
+    cluster.Await(node + " to replay its log", [&] { return cluster.CountLogged(node, "wal_replayed") > 0; });
+  }
+  workload.NoteReplayed();
   await_recovery("the restart of all nodes");
   cluster.Shutdown();
 }
@@ -90,7 +94,7 @@ TortureRun RunFaults(const TortureOptions& options, std::ostream& progress) {
   }
   cluster.KillAll();
   run.history = workload.Stop();
-  run.refused_calls = workload.refused_count();
+  run.calls = workload.counts();
   try {
     if (cluster.etcd() != nullptr) SaveEtcdCommits(cluster);
   } catch (const StalledError& error) {

@@ -3,8 +3,8 @@
 //   const TortureRun run = RunFaults(options, progress);
 //
 // The faults come one at a time, in rounds that have each kind once. After each fault the cluster must become healthy,
-// and every actor must commit a call. At the end all nodes are killed and restarted, so that a lost commit shows in the
-// history. No process is left when the function returns.
+// and every actor must commit a call. At the end all nodes are killed and restarted, so that a lost commit, or a lost
+// accepted call, shows in the history. No process is left when the function returns.
 #pragma once
 
 #include <cstdint>
@@ -15,6 +15,7 @@
 #include "impl/torture/history.h"
 #include "impl/torture/local_cluster.h"
 #include "impl/torture/nemesis.h"
+#include "impl/torture/workload.h"
 
 namespace kelpie::torture {
 
@@ -34,7 +35,7 @@ struct FaultCount {
 struct TortureRun {
   std::vector<FaultCount> faults;
   std::vector<ClientCall> history;
-  std::uint64_t refused_calls = 0;
+  CallCounts calls;
   std::uint64_t takeovers = 0;
   std::uint64_t migrations = 0;
   std::string stall;  // what did not happen in time, or which fault never left evidence; empty: nothing

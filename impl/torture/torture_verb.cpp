@@ -12,6 +12,7 @@
 #include "impl/main/exit_codes.h"
 #include "impl/server/data_directory.h"
 #include "impl/server/verbs.h"
+#include "impl/torture/tool_ledger.h"
 #include "impl/torture/torture_run.h"
 #include "trace/file/json_write.h"
 #include "trace/options/command.h"
@@ -25,22 +26,19 @@ namespace fs = std::filesystem;
 struct TortureReport {
   TortureRun run;
   HistoryVerdict history;
+  std::size_t tool_effects = 0;
   std::uint64_t events = 0;
   int checker_exit = cluster::kExitBadInput;
   std::string checker_output;  // or why there is no trace
 
-  [[nodiscard]] std::size_t CommittedCalls() const {
-    return static_cast<std::size_t>(std::count_if(run.history.begin(), run.history.end(),
-                                                  [](const ClientCall& call) { return call.reply.has_value(); }));
-  }
   [[nodiscard]] const char* TraceVerdict() const {
     if (checker_exit == cluster::kExitOk) return "conforms";
     if (checker_exit == server::kExitFailed) return "violates";
     return checker_exit == server::kExitInconclusive ? "inconclusive" : "unchecked";
   }
   [[nodiscard]] const char* HistoryResult() const {
-    if (!history.anomaly.empty()) return "not linearizable";
-    return history.undecided.empty() ? "linearizable" : "inconclusive";
+    if (!history.anomaly.empty()) return "violates";
+    return history.undecided.empty() ? "conforms" : "inconclusive";
   }
   [[nodiscard]] int Exit() const {
     if (checker_exit == server::kExitFailed || !history.anomaly.empty() || !run.crash.empty())
@@ -86,12 +84,30 @@ std::string CreateRunFolder(const std::string& wanted) {
   throw std::system_error(ENOTEMPTY, std::generic_category(), "cannot use " + wanted + " for --out");
 }
 
+// Counters and accounts alternate.
+std::vector<std::string> ActorNames(std::uint32_t count) {
+  std::vector<std::string> names = NumberedNames("a", count);
+  for (std::size_t index = 1; index < names.size(); index += 2) names[index].insert(0, "account:");
+  names.insert(names.end(), {kLoggedAccount, kAgent});
+  return names;
+}
+
+HistoryVerdict CheckClients(std::vector<ClientCall> history, const std::vector<ToolEffect>& effects) {
+  const std::string anomaly = CheckAgents(history, effects);
+  std::erase_if(history, [](const ClientCall& call) { return call.actor == kAgent; });
+  HistoryVerdict verdict = CheckHistory(std::move(history), actors::SampleTypes());
+  if (verdict.anomaly.empty()) verdict.anomaly = anomaly;
+  return verdict;
+}
+
 void WriteHistory(const std::vector<ClientCall>& history, const std::string& path) {
+  using trace::file::JsonString;
   std::ofstream file(path);
   for (const ClientCall& call : history) {
-    file << R"({"actor":")" << call.actor << R"(","begin_ns":)" << call.begin_ns << R"(,"end_ns":)"
-         << (call.end_ns == kNeverNs ? "null" : std::to_string(call.end_ns)) << R"(,"count":)"
-         << call.reply.value_or("null") << "}\n";
+    file << R"({"actor":)" << JsonString(call.actor) << R"(,"message":)" << JsonString(call.message) << R"(,"id":)"
+         << JsonString(call.id) << R"(,"begin_ns":)" << call.begin_ns << R"(,"end_ns":)"
+         << (call.end_ns == kNeverNs ? "null" : std::to_string(call.end_ns)) << R"(,"reply":)"
+         << (call.reply ? JsonString(*call.reply) : "null") << "}\n";
   }
   file.close();
   if (!file) throw std::system_error(errno, std::generic_category(), "cannot write " + path);
@@ -115,9 +131,10 @@ void PrintReportJson(const TortureReport& report, const std::string& kept, std::
   out << R"({"format":"kelpie.torture/1","verdict":")" << report.Verdict() << R"(","trace":")" << report.TraceVerdict()
       << R"(","events":)" << report.events << R"(,"history":")" << report.HistoryResult() << R"(","anomaly":)"
       << or_null(report.history.anomaly) << R"(,"stall":)" << or_null(run.stall) << R"(,"crash":)" << or_null(run.crash)
-      << R"(,"calls":{"committed":)" << report.CommittedCalls() << R"(,"unknown":)"
-      << run.history.size() - report.CommittedCalls() << R"(,"not_executed":)" << run.refused_calls
-      << R"(},"takeovers":)" << run.takeovers << R"(,"migrations":)" << run.migrations << R"(,"faults":{)";
+      << R"(,"calls":{"committed":)" << run.calls.committed << R"(,"accepted":)" << run.calls.accepted
+      << R"(,"unknown":)" << run.calls.unknown << R"(,"not_executed":)" << run.calls.not_executed << R"(},"takeovers":)"
+      << run.takeovers << R"(,"tool_effects":)" << report.tool_effects << R"(,"migrations":)" << run.migrations
+      << R"(,"faults":{)";
   for (const FaultCount& fault : run.faults) {
     out << (&fault == run.faults.data() ? "\"" : ",\"") << fault.name << R"(":{"injected":)" << fault.injected
         << R"(,"with_evidence":)" << fault.with_evidence << "}";
@@ -132,9 +149,10 @@ void PrintReport(const TortureReport& report, const std::string& kept, std::ostr
   for (const FaultCount& fault : run.faults) {
     out << "  " << fault.name << " " << fault.with_evidence << " of " << fault.injected << "\n";
   }
-  out << "calls: " << report.CommittedCalls() << " committed, " << run.history.size() - report.CommittedCalls()
-      << " unknown, " << run.refused_calls << " not executed\n"
-      << "actors: " << run.takeovers << " takeovers, " << run.migrations << " migrations started\n"
+  out << "calls: " << run.calls.committed << " committed, " << run.calls.accepted << " accepted, " << run.calls.unknown
+      << " unknown, " << run.calls.not_executed << " not executed\n"
+      << "actors: " << run.takeovers << " takeovers, " << run.migrations << " migrations started, "
+      << report.tool_effects << " effects of tools\n"
       << "history: " << report.HistoryResult() << (report.history.anomaly.empty() ? "" : "; ") << report.history.anomaly
       << "\n"
       << "trace: " << report.TraceVerdict() << ", " << report.events << " events\n";
@@ -152,11 +170,14 @@ int Torture(TortureOptions options, bool json, std::ostream& out, std::ostream& 
   const std::string folder = CreateRunFolder(options.cluster.folder);
   options.cluster.program = program;
   options.cluster.folder = folder;
+  options.cluster.tools = CreateTools(folder);
   err << "torture: running in " << folder << "\n";
   TortureReport report{.run = RunFaults(options, err)};
   err << "torture: checking\n";
   WriteHistory(report.run.history, folder + "/history.jsonl");
-  report.history = CheckHistory(report.run.history, actors::SampleTypes());
+  const std::vector<ToolEffect> effects = ReadToolEffects(folder);
+  report.tool_effects = effects.size();
+  report.history = CheckClients(report.run.history, effects);
   CheckTrace(checker, folder, report);
   const bool is_kept = !is_temporary || report.Exit() != cluster::kExitOk;
   if (!is_kept) fs::remove_all(folder);
@@ -186,7 +207,9 @@ int RunTorture(int argc, const char* const* argv, std::ostream& out, std::ostrea
       })
       .ShowDefault();
   command.Add("--nodes", nodes, "the number of nodes").Range(2, 16).ShowDefault();
-  command.Add("--actors", actors, "the number of actors").Range(1, 64).ShowDefault();
+  command.Add("--actors", actors, "the number of counters and accounts that all clients share")
+      .Range(1, 64)
+      .ShowDefault();
   command.Add("--store", store, "etcd: start three members of the etcd in PATH")
       .OneOf({"embedded", "etcd"})
       .ShowDefault();
@@ -214,7 +237,7 @@ int RunTorture(int argc, const char* const* argv, std::ostream& out, std::ostrea
     return cluster::kExitBadInput;
   }
   options.cluster.members = NumberedNames("n", nodes);
-  options.cluster.actors = NumberedNames("a", actors);
+  options.cluster.actors = ActorNames(actors);
   options.duration_ms = minutes > 0 ? static_cast<std::int64_t>(minutes * 60'000) : 0;
   std::signal(SIGCHLD, SIG_DFL);  // if the caller ignores it, no exit status can be read
   try {

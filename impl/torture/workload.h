@@ -1,49 +1,88 @@
-// Clients that call the counters of a cluster, each on a thread of its own, and keep what they see.
+// Clients that call the actors of a cluster, each on a thread of its own, and keep what they see.
 //
 //   Workload workload(cluster, random);
 //   cluster.Await("progress", [&] { return workload.HasServedAllSince(begin_ns); });
 //   const std::vector<ClientCall> history = workload.Stop();
 //
-// A client does not ask the store who owns an actor. It stays with the node that served it last, and sometimes tries
-// another, so nodes that have lost an actor still get calls for it.
+// Six clients read and write counters and accounts. One gives tasks to an agent. One makes deposits that wait only for
+// the write-ahead log, and never asks for their replies, so that nothing but the log can bring them to the account.
+// Each attempt goes to a random node, and a client repeats a call under the same id until it has an outcome.
 #pragma once
 
 #include <atomic>
 #include <cstdint>
 #include <map>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <thread>
 #include <vector>
 
+#include "impl/server/client.h"
 #include "impl/sim/random.h"
 #include "impl/torture/history.h"
 #include "impl/torture/local_cluster.h"
 
 namespace kelpie::torture {
 
+inline constexpr const char* kLoggedAccount = "account:logged";
+inline constexpr const char* kAgent = "agent:tasks";
+
+struct CallCounts {
+  std::uint64_t committed = 0;  // attempts, including those of reads
+  std::uint64_t accepted = 0;
+  std::uint64_t unknown = 0;
+  std::uint64_t not_executed = 0;
+};
+
 class Workload {
  public:
+  // Requires: the cluster's actors are counters, accounts, kLoggedAccount and kAgent.
   Workload(const LocalCluster& cluster, const sim::Random& random);
   ~Workload() { Join(); }
 
-  // Every actor has committed a call that began after this reading of NowNs.
+  // Every actor has answered a call that began after this reading of NowNs, and a log has accepted one unless
+  // StopLoggedCalls was called.
   [[nodiscard]] bool HasServedAllSince(std::int64_t time_ns) const;
-  [[nodiscard]] std::uint64_t refused_count() const { return refused_count_; }
+  // Returns how many calls the log of the node with this client address has accepted.
+  [[nodiscard]] std::uint64_t AcceptedAt(const std::string& address) const;
+  void StopLoggedCalls();
+  // The logs have replayed all that they accepted, so each accepted call must have taken effect by now.
+  void NoteReplayed();
   [[nodiscard]] std::vector<ClientCall> Stop();
+  [[nodiscard]] CallCounts counts() const;
 
  private:
-  void RunClient(sim::Random random, std::int64_t timeout_ms);
+  struct Session {
+    std::string name;
+    sim::Random random;
+    std::int64_t timeout_ms = 0;
+    server::Client client = server::Client();
+  };
+
+  void RunClient(Session& session);
+  void RunAgentClient(Session& session);
+  void RunLoggingClient(Session& session);
+  // Returns the reply, or nothing if the call was not committed or accepted.
+  std::optional<std::string> Attempt(Session& session, const machines::ClientCall& call);
+  // Sends the calls to one node at once, and ignores the outcomes.
+  void Burst(Session& session, const std::vector<machines::ClientCall>& calls);
+  void Complete(Session& session, const machines::ClientCall& call, const std::atomic<bool>& is_stopping);
   void Join();
 
   std::vector<std::string> actors_;
   std::vector<std::string> addresses_;
   mutable std::mutex mutex_;
   std::vector<ClientCall> history_;
-  std::map<std::string, std::int64_t> served_ns_;  // by actor: the latest begin of a committed call
-  std::atomic<std::uint64_t> refused_count_ = 0;
+  std::vector<std::size_t> accepted_;                 // indices into the history
+  std::map<std::string, std::int64_t> served_ns_;     // by actor: the latest begin of a committed call
+  std::int64_t accepted_ns_ = 0;                      // the latest begin of an accepted call
+  std::map<std::string, std::uint64_t> accepted_at_;  // by address
+  CallCounts counts_;
   std::atomic<bool> is_stopping_ = false;
+  std::atomic<bool> is_logging_stopped_ = false;
   std::vector<std::thread> threads_;
+  std::thread logging_thread_;
 };
 
 }  // namespace kelpie::torture

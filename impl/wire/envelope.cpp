@@ -70,11 +70,6 @@ struct BodyEncoder {
     description.set_store_address(body.store_address);
     description.set_uses_etcd(body.uses_etcd);
   }
-  void operator()(const CallRequest& body) const { out.mutable_call_request()->set_actor(body.actor); }
-  void operator()(const CallReply& body) const {
-    out.mutable_call_reply()->set_is_committed(body.is_committed);
-    out.mutable_call_reply()->set_count(body.count);
-  }
   void operator()(const MoveRequest& body) const {
     out.mutable_move_request()->set_actor(body.actor);
     out.mutable_move_request()->set_target(body.target);
@@ -135,8 +130,6 @@ Body DecodeBody(const proto::Envelope& in) {
       return Description{FromProto(description.cluster()), description.node(), description.store_address(),
                          description.uses_etcd()};
     }
-    case proto::Envelope::kCallRequest: return CallRequest{in.call_request().actor()};
-    case proto::Envelope::kCallReply: return CallReply{in.call_reply().is_committed(), in.call_reply().count()};
     case proto::Envelope::kMoveRequest: return MoveRequest{in.move_request().actor(), in.move_request().target()};
     case proto::Envelope::kDrainRequest: return DrainRequest{in.drain_request().is_undone()};
     case proto::Envelope::kAcknowledgement: return Acknowledgement{};

@@ -1,6 +1,6 @@
 // The messages between the processes of a cluster and their clients, and their encoding (wire.proto).
 //
-//   const std::string bytes = Encode({.cluster = "c1", .body = CallRequest{"a1"}});
+//   const std::string bytes = Encode({.cluster = "c1", .body = MoveRequest{"a1", "n2"}});
 //   const tl::expected<Envelope, std::string> envelope = Decode(bytes);
 //
 // Decode accepts any bytes: it returns an envelope or says what is wrong. It checks the form only, and not whether the
@@ -21,7 +21,7 @@
 
 namespace kelpie::wire {
 
-inline constexpr std::uint32_t kProtocolVersion = 1;
+inline constexpr std::uint32_t kProtocolVersion = 2;
 
 // What all nodes of a cluster agree on. It is fixed when the cluster is founded.
 struct Cluster {
@@ -39,16 +39,6 @@ struct Description {
   std::string node;
   std::string store_address;  // where rows can be read; empty: at this node
   bool uses_etcd = false;
-};
-
-// Adds one to the actor's count. It gets no reply if the node does not know the outcome.
-struct CallRequest {
-  std::string actor;
-};
-
-struct CallReply {
-  bool is_committed = false;  // false: the call was not executed and never will be
-  std::uint64_t count = 0;    // after this call
 };
 
 // To the primary. The acknowledgement says that it arrived, and the store shows what became of it.
@@ -70,9 +60,9 @@ struct Rejection {
 };
 
 using Body = std::variant<store::Transaction, store::TransactionReply, store::ReadRequest, store::ReadReply,
-                          machines::MigrationOrder, DescribeRequest, Description, CallRequest, CallReply, MoveRequest,
-                          DrainRequest, Acknowledgement, Rejection, machines::ClientCall, machines::CallResult,
-                          machines::PeerCall, machines::PeerAnswer, machines::MoveInput>;
+                          machines::MigrationOrder, DescribeRequest, Description, MoveRequest, DrainRequest,
+                          Acknowledgement, Rejection, machines::ClientCall, machines::CallResult, machines::PeerCall,
+                          machines::PeerAnswer, machines::MoveInput>;
 
 struct Envelope {
   std::string cluster;

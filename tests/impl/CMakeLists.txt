@@ -84,7 +84,7 @@ function(kelpie_node_test name)
     COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/node_test.sh ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${name})
   set_tests_properties(node_${name}_test PROPERTIES TIMEOUT 900 ${ARGN})
 endfunction()
-foreach(name cluster refusals http tls kept_sample)
+foreach(name cluster calls refusals http tls kept_sample)
   kelpie_node_test(${name})
 endforeach()
 # One at a time: clusters that starve each other of processor time lose their sessions.

@@ -82,11 +82,11 @@ test_cluster() {
   call_above a1 "$count"
   expect 0 '^a1 +n[12] +[0-9]+$' status --node "${address[n2]}" --timeout-ms 120000
   ask 0 "\"name\":\"n2\",\"state\":\"[A-Za-z]+\",\"address\":\"${address[n2]}\"" status --json
-  ask 3 'the cluster has no actor a9' call a9
   ask 3 'the cluster has no member n9' move a1 n9
   expect 2 '"outcome":"unfinished"' move a1 n3 --json --node "${address[n1]}" --timeout-ms 3000
 
   ask 0 '^n2 has left$' drain n2
+  call_above a1 "$count"
   ask 0 '^a1 +n1 ' status
   expect 2 'has not finished' drain n1 --node "${address[n1]}" --timeout-ms 3000
   ask 0 '^n1 is active$' drain n1 --undo
@@ -113,6 +113,57 @@ test_cluster() {
   [ ! -e other ] || fail "a trace of incomplete records was left"
 }
 
+# shows PATTERN ARGUMENT...: repeats a read-only call until its reply has the pattern.
+shows() {
+  local end=$((SECONDS + 120))
+  until ask 0 . call "${@:2}" && grep -qE -- "$1" output; do
+    [ $SECONDS -lt $end ] || fail "call ${*:2} did not show '$1'"
+    sleep 0.1
+  done
+}
+
+test_calls() {
+  local id=(--client shop --sequence) sequence
+  cat >tools.sh <<'TOOLS'
+#!/bin/sh
+echo "$1 $2 $3 $(cat)" >>tools.txt
+[ "$2" != email ]
+TOOLS
+  chmod +x tools.sh
+  start n1 --tools tools.sh --tool-timeout-ms 2000
+  start edge --name edge --join "${address[n1]}"
+  ask 0 '^ok entry=1 balance=5$' call account:ann deposit 5 "${id[@]}" 1
+  expect 0 '"outcome":"committed","count":null,"reply":"ok entry=1 balance=5"' call account:ann deposit 5 "${id[@]}" 1 \
+    --json --node "${address[edge]}" --timeout-ms 120000
+  ask 1 'another message was executed' call account:ann deposit 6 "${id[@]}" 1
+  ask 3 'account:ann rejected the message: an account takes' call account:ann borrow 5
+  ask 3 'needs a --sequence' call account:ann deposit 1 --client shop
+  ask 0 '^account:ann +[a-z0-9]+ +"1 5"$' status account:ann
+  ask 0 '^account:new is active on edge$' move account:new edge
+  for sequence in {1..17}; do ask 0 "^$sequence\$" call hits "${id[@]}" "$sequence"; done
+  ask 2 '"outcome":"expired"' call hits "${id[@]}" 1 --json
+
+  ask 0 '^task=1$' call agent:bob run search=tea email=hello order=tea
+  shows '^task=1 idle search=done email=unknown$' agent:bob status
+  [ "$(grep -c '^call email agent:bob hello$' tools.txt)" = 1 ] || fail "the email was not sent once: $(cat tools.txt)"
+
+  # A call that is accepted while the store is down survives the death of the node that accepted it.
+  stop n1 TERM
+  expect 0 '^accepted as --client shop --sequence 2$' call account:ann deposit 2 "${id[@]}" 2 --wait accepted \
+    --node "${address[edge]}" --timeout-ms 120000
+  stop edge KILL || true
+  start n1
+  shows 'entry=1 balance=5' account:ann balance
+  start edge --join "${address[n1]}"
+  await edge '"wal_replayed"'
+  ask 0 '^ok entry=2 balance=7$' call account:ann balance
+  ask 0 '^ok entry=2 balance=7$' call account:ann deposit 2 "${id[@]}" 2
+
+  stop edge TERM
+  rm edge/wal/*.wal
+  expect 3 '"failed".*edge/wal' node --data edge --listen 127.0.0.1:0 --join "${address[n1]}"
+}
+
 # refused PATTERN DIRECTORY OPTION...: the node does not start, and the directory's files stay as they are.
 refused() {
   local before
@@ -127,11 +178,12 @@ test_refusals() {
   for option in --listen --advertise --join; do expect 3 'is not an address' node "$option" 7400; done
   expect 3 'is not an address' call a1 --node 7400
   expect 3 'is not a name' node --name N1
-  expect 3 'runs only in the simulator' torture --bug no_fencing
+  expect 3 'runs only in the simulator' torture --bug blind_writes
+  expect 3 'is not an executable file' node --tools absent
+  expect 3 "there is no actor type 'acount'" call acount:ann
   expect 3 'HTTP is served without TLS' node --http 0.0.0.0:9400
   expect 3 "has no fault 'lose_quorum'" torture --faults kill,lose_quorum
   refused 'occurs twice' new --members n1,a1
-  refused 'is not among' new --name n4
   mkdir other && echo text >other/notes
   refused "is not a node's data directory" other
   refused 'cannot create the data directory' other/notes
@@ -157,8 +209,8 @@ test_refusals() {
   refused 'without --join' n1 --join "${address[foreign]}"
   refused 'these lists cannot change' n1 --actors b1
   expect 3 'needs the records of all earlier processes' node --data n1 --listen 127.0.0.1:0 --record records
-  cp -r n1 newer && sed -i 's|kelpie.node/1|kelpie.node/2|' newer/identity
-  refused 'has the format kelpie.node/2' newer
+  cp -r n1 newer && sed -i 's|kelpie.node/2|kelpie.node/3|' newer/identity
+  refused 'has the format kelpie.node/3' newer
   cp -r n1 damaged && truncate -s -2 damaged/identity
   refused 'is damaged' damaged
   rm -r n1/store
@@ -282,6 +334,7 @@ test_kept_sample() {
   ask 0 '^a1 +n[12] +3$' status
   await n2 '"serving"'
   call_above a1 3
+  grep -qx 'format kelpie.node/2' n1/identity || fail 'the directory kept its old format'
 }
 
 # at_least FIELD NUMBER: of the JSON in `output`.
@@ -295,12 +348,14 @@ tortured() {
   expect 0 '"verdict":"passed","trace":"conforms"' torture --store "$1" --minutes 0 --wait-ms 120000 --out run --json
   [ "$(grep -oE '"with_evidence":[1-9]' output | wc -l)" = "$2" ] || fail "a fault left no evidence"
   at_least committed 60
+  at_least accepted 5
+  at_least tool_effects 3
   at_least takeovers 1
   at_least migrations 1
 }
 
-test_torture() { tortured embedded 14; }
-test_torture_etcd() { tortured etcd 14; }
+test_torture() { tortured embedded 16; }
+test_torture_etcd() { tortured etcd 16; }
 
 test_torture_bug() {
   expect 1 'KelpieOwnership violated' torture --minutes 0 --bug hasty_takeover --out run

@@ -87,7 +87,7 @@ std::vector<std::string> RepliesTo(const std::string& address, const std::string
 
 // A call with an unknown outcome is possible on a slow machine.
 bool Serves(server::ClusterClient& client) {
-  return Eventually([&] { return client.Call("a1", NowMs() + 5000).has_value(); });
+  return Eventually([&] { return client.Call({"a1", "test", 1, "add"}, NowMs() + 5000).has_value(); });
 }
 
 TEST(ServerTest, WithoutTlsOnlyLoopbackAddressesAreAccepted) {
@@ -111,13 +111,12 @@ TEST(ServerTest, ABadMessageIsRejectedAndLoggedAndTheNodeGoesOn) {
   const auto of_cluster = [&id](wire::Body body) { return wire::Encode({id, 1, std::move(body)}); };
   const std::vector<std::pair<std::string, std::string>> cases = {
       {"\xff\xff", "is not a protobuf envelope"},
-      {"\x08\x02", "has protocol version 2"},
-      {"\x08\x01", "is of no known kind"},
-      {wire::Encode({"other", 1, wire::CallRequest{"a1"}}), "is of another cluster"},
-      {of_cluster(wire::CallRequest{"a9"}), "the cluster has no actor a9"},
-      {of_cluster(wire::CallRequest{"\n\xff"}), "is not a name"},
-      {of_cluster(machines::MigrationOrder{.actor = "a8"}), "the cluster has no actor a8"},
-      {of_cluster(wire::MoveRequest{"a1", "n9"}), "the cluster has no member n9"},
+      {"\x08\x01", "has protocol version 1"},
+      {"\x08\x02", "is of no known kind"},
+      {wire::Encode({"other", 1, machines::ClientCall{"a1", "c", 1, "add"}}), "is of another cluster"},
+      {of_cluster(machines::ClientCall{"\n\xff", "c", 1, "add"}), "is not a name"},
+      {of_cluster(machines::MigrationOrder{.actor = "A8"}), "'A8' is not"},
+      {of_cluster(wire::MoveRequest{"a1", "N9"}), "'N9' is not a name"},
       {of_cluster(store::ReadReply{}), "is a reply"},
       {of_cluster(store::Transaction{.writes = {{"lease/a1", "x"}}}), "the row lease/a1 is malformed"}};
   for (const auto& [bytes, reason] : cases) {

@@ -26,8 +26,6 @@ std::vector<wire::Body> Bodies() {
           machines::MigrationOrder{"a1", 8, 9, machines::OrderKind::kStart, 10},
           wire::DescribeRequest{},
           wire::Description{{"c1", {"n1"}, {"a1"}}, "n1", "s", true},
-          wire::CallRequest{"a1"},
-          wire::CallReply{true, 11},
           wire::MoveRequest{"a1", "n2"},
           wire::DrainRequest{true},
           wire::Acknowledgement{},
@@ -72,9 +70,9 @@ TEST(WireTest, EveryKindOfMessageKeepsItsBytes) {
 TEST(WireTest, TheDecoderSaysWhatIsWrong) {
   EXPECT_EQ(wire::Decode("\xff").error(), "the message is not a protobuf envelope");
   EXPECT_THAT(wire::Decode("").error(), HasSubstr("protocol version 0"));
-  EXPECT_THAT(wire::Decode("\x08\x02").error(), HasSubstr("protocol version 2"));
-  EXPECT_EQ(wire::Decode("\x08\x01").error(), "the message is of no known kind");
-  EXPECT_EQ(wire::Decode("\x08\x01\x2a\x02\x10\x03").error(), "an enumeration has the unknown value 3");
+  EXPECT_THAT(wire::Decode("\x08\x01").error(), HasSubstr("protocol version 1"));
+  EXPECT_EQ(wire::Decode("\x08\x02").error(), "the message is of no known kind");
+  EXPECT_EQ(wire::Decode("\x08\x02\x2a\x02\x10\x03").error(), "an enumeration has the unknown value 3");
 }
 
 TEST(WireTest, AlteredBytesAreDecodedOrRejected) {

@@ -1,0 +1,89 @@
+#include "impl/torture/tool_ledger.h"
+
+#include <cerrno>
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <set>
+#include <sstream>
+#include <system_error>
+#include <tuple>
+
+#include "impl/actors/execute.h"
+#include "impl/actors/words.h"
+
+namespace kelpie::torture {
+namespace {
+
+// The files are empty, so the limit of the full-disk fault, which the program inherits, does not affect them.
+constexpr const char* kToolScript = R"(#!/bin/sh
+read -r argument
+name="${0%/*}/effects/$2 $3 $4"
+if [ "$1" = call ]; then : >"$name $argument $$"; exit; fi
+set -- "$name "*
+[ -e "$1" ]
+)";
+
+using ToolCallKey = std::tuple<std::string, std::string, std::string>;  // actor, tool, task
+
+std::string CheckAgentReply(const ClientCall& call, const std::string& reply, const std::set<ToolCallKey>& executed) {
+  const auto words = actors::Words(reply);
+  if (words.empty() || !words[0].starts_with("task=")) return "it replied '" + reply + "'";
+  const std::string task(words[0].substr(words[0].find('=') + 1));
+  if (call.message != "status") {
+    return call.message == TaskMessage(actors::Number(task)) ? "" : "'" + call.message + "' started task " + task;
+  }
+  for (const std::string_view word : words) {
+    const std::string tool(word.substr(0, word.find('=')));
+    if (word.ends_with("=done") && !executed.contains({call.actor, tool, task})) {
+      return ("it reports an effect of " + tool).append(" that did not happen, in task ").append(task);
+    }
+  }
+  return "";
+}
+
+}  // namespace
+
+std::string TaskMessage(std::uint64_t task) {
+  const std::string argument = std::to_string(task);
+  return "run search=" + argument + " order=" + argument + " email=" + argument;
+}
+
+std::string CreateTools(const std::string& folder) {
+  std::filesystem::create_directories(folder + "/tools/effects");
+  std::string path = folder + "/tools/tools.sh";
+  std::ofstream file(path);
+  if (!(file << kToolScript << std::flush)) throw std::system_error(errno, std::generic_category(), path);
+  std::filesystem::permissions(path, std::filesystem::perms::owner_exec, std::filesystem::perm_options::add);
+  return path;
+}
+
+std::vector<ToolEffect> ReadToolEffects(const std::string& folder) {
+  std::vector<ToolEffect> effects;
+  for (const auto& entry : std::filesystem::directory_iterator(folder + "/tools/effects")) {
+    ToolEffect& effect = effects.emplace_back();
+    std::istringstream(entry.path().filename()) >> effect.tool >> effect.actor >> effect.call >> effect.argument;
+  }
+  return effects;
+}
+
+std::string CheckAgents(const std::vector<ClientCall>& history, const std::vector<ToolEffect>& effects) {
+  std::set<ToolCallKey> executed;
+  std::map<ToolCallKey, std::string> call_ids;
+  for (const ToolEffect& effect : effects) {
+    const ToolCallKey key{effect.actor, effect.tool, effect.argument};
+    const std::string what = effect.actor + ": in task " + effect.argument + ", the tool " + effect.tool;
+    const actors::ActorType* type = actors::SampleTypes().TypeOf(effect.actor);
+    const bool is_once = type != nullptr && actors::ClassOf(*type, effect.tool) == actors::ToolClass::kOnce;
+    if (!executed.insert(key).second && is_once) return what + " ran twice";
+    if (call_ids.try_emplace(key, effect.call).first->second != effect.call) return what + " got two call ids";
+  }
+  for (const ClientCall& call : history) {
+    if (!call.reply || actors::TypeNameOf(call.actor) != "agent") continue;
+    const std::string anomaly = CheckAgentReply(call, *call.reply, executed);
+    if (!anomaly.empty()) return call.actor + ": " + anomaly;
+  }
+  return "";
+}
+
+}  // namespace kelpie::torture
