@@ -12,6 +12,7 @@ add_subdirectory(refine)
 add_subdirectory(recheck)
 add_subdirectory(report)
 add_subdirectory(os)
+add_subdirectory(monitor)
 add_subdirectory(load)
 add_subdirectory(driver)
 add_subdirectory(diff)
@@ -20,7 +21,8 @@ add_subdirectory(init)
 
 # The public interface, checker/kelpie.h.
 add_library(kelpie_checker STATIC kelpie.cpp)
-target_link_libraries(kelpie_checker PUBLIC kelpie_checker_init kelpie_checker_minimize PRIVATE kelpie_warnings)
+target_link_libraries(kelpie_checker PUBLIC kelpie_checker_init kelpie_checker_minimize kelpie_checker_monitor PRIVATE kelpie_warnings)
 kelpie_optimise(kelpie_checker checker)
 
+add_subdirectory(tlc)
 add_subdirectory(cli)

@@ -15,8 +15,10 @@
 #include "checker/driver/witness_reader.h"
 #include "checker/eval/running.h"
 #include "checker/explore/simulator.h"
+#include "checker/explore/tlc/trace_spec.h"
 #include "checker/load/spec_loading.h"
 #include "checker/minimize/minimize.h"
+#include "checker/monitor/clock_monitor.h"
 #include "checker/os/stack.h"
 #include "checker/os/worker_pool.h"
 #include "checker/program/formula_parts.h"
@@ -119,7 +121,23 @@ TraceResults CheckInParallel(const std::vector<std::string>& traces, const Check
   return results;
 }
 
-explore::ExploreResult SimulateBehaviors(eval::Evaluator& evaluator, const ExploreOptions& options) {
+std::size_t WorkerCountOf(const ExploreOptions& options) {
+  return options.worker_count > 0 ? options.worker_count : std::max(1U, std::thread::hardware_concurrency());
+}
+
+// The options that decide which states a search finds and what it keeps of them.
+std::string SearchOptionsText(const program::Program& program, const ExploreOptions& options) {
+  std::string text = options.check_deadlock.value_or(program.check_deadlock()) ? "--deadlock on" : "--deadlock off";
+  text += " --seed " + std::to_string(options.seed);
+  if (!options.check_liveness) text += " --skip-liveness";
+  if (options.continues) text += " --continue";
+  if (options.refine_all && explore::LookForLog(program).follows_log) text += " --refine-all";
+  if (options.show_graph) text += " --dump-graph";
+  return text;
+}
+
+explore::ExploreResult SimulateBehaviors(eval::Evaluator& evaluator, const ExploreOptions& options,
+                                         explore::Monitor* monitor) {
   constexpr std::uint64_t kInitialMax = 20'000'000;  // they are listed before one of them is chosen
   explore::SimulateOptions simulate;
   simulate.behavior_count = options.behavior_count;
@@ -130,10 +148,16 @@ explore::ExploreResult SimulateBehaviors(eval::Evaluator& evaluator, const Explo
   simulate.check_liveness = options.check_liveness;
   simulate.liveness = options.liveness;
   simulate.is_called_generate = options.is_called_generate;
-  return explore::Simulate(evaluator, simulate);
+  simulate.is_depth_in_steps = options.is_depth_in_steps;
+  simulate.worker_count = WorkerCountOf(options);
+  simulate.show_behavior = options.show_behavior;
+  simulate.monitor = monitor;
+  return options.replay ? explore::Replay(evaluator, *options.replay, simulate)
+                        : explore::Simulate(evaluator, simulate);
 }
 
-explore::ExploreResult ExploreStates(eval::Evaluator& evaluator, const ExploreOptions& options) {
+explore::ExploreResult ExploreStates(eval::Evaluator& evaluator, const ExploreOptions& options,
+                                     explore::Monitor* monitor) {
   explore::ExploreOptions search;
   search.states_max = options.states_max > 0 ? options.states_max : UINT64_MAX;
   search.depth_max = options.depth_max > 0 ? options.depth_max : UINT64_MAX;
@@ -146,8 +170,8 @@ explore::ExploreResult ExploreStates(eval::Evaluator& evaluator, const ExploreOp
   search.liveness = options.liveness;
   search.progress = options.progress;
   search.show_graph = options.show_graph;
-  search.worker_count =
-      options.worker_count > 0 ? options.worker_count : std::max(1U, std::thread::hardware_concurrency());
+  search.monitor = monitor;
+  search.worker_count = WorkerCountOf(options);
   if (search.worker_count == 1) return explore::Explore(evaluator, search);
   os::WorkerPool pool(search.worker_count);
   search.execute = [&pool](std::size_t count, const std::function<void(std::size_t)>& job) { pool.Run(count, job); };
@@ -289,18 +313,36 @@ Result<Spec> LoadSpec(const SpecOptions& options) {
 Result<ExploreResult> Explore(const Spec& spec, const ExploreOptions& options) {
   using Clock = std::chrono::steady_clock;
   if (!spec.program) return Failure("no specification is loaded");
-  return RunGuarded<ExploreResult>([&] {
+  const bool is_simulation = options.behavior_count > 0 || options.replay;
+  if (options.checkpoint.is_wanted() && (is_simulation || options.with_coverage))
+    return Failure("--checkpoint and --resume cannot be used with a simulation, --load-trace or --coverage");
+  return RunGuarded<ExploreResult>([&]() -> Result<ExploreResult> {
     eval::EvalOptions eval_options = EvalOptionsOf(options.evaluation, options.with_coverage);
+    std::optional<monitor::CheckpointFiles> checkpoints;
+    if (options.checkpoint.is_wanted()) {
+      checkpoints.emplace(options.checkpoint.file, options.checkpoint.resume, *spec.program, *spec.sources,
+                          SearchOptionsText(*spec.program, options), eval_options.outside);
+      if (!checkpoints->error().empty()) return Failure(checkpoints->error());
+      eval_options.outside = checkpoints->outside();
+    }
+    std::optional<monitor::ClockMonitor> monitor;
+    if (options.observe || checkpoints) {
+      monitor.emplace(monitor::MonitorOptions{.observe = options.observe,
+                                              .progress_seconds = options.progress_seconds,
+                                              .checkpoints = checkpoints ? &*checkpoints : nullptr,
+                                              .checkpoint_seconds = options.checkpoint.seconds,
+                                              .handles_signals = options.handles_signals});
+    }
     eval_options.running = std::make_shared<eval::RunningExploration>();
     eval_options.running->seed = options.seed;
     eval_options.running->seconds = [start = Clock::now()] {
       return std::chrono::duration_cast<std::chrono::seconds>(Clock::now() - start).count();
     };
     eval::Evaluator evaluator(spec.program, {}, eval_options);
-    const bool is_simulation = options.behavior_count > 0;
     const Clock::time_point begin = Clock::now();
     ExploreResult explored;
-    explored.result = is_simulation ? SimulateBehaviors(evaluator, options) : ExploreStates(evaluator, options);
+    explored.result = (is_simulation ? SimulateBehaviors : ExploreStates)(evaluator, options, monitor ? &*monitor : nullptr);
+    if (checkpoints && !checkpoints->error().empty()) return Failure(checkpoints->error());
     explored.seconds = std::chrono::duration<double>(Clock::now() - begin).count();
     explored.warnings = WarningsOf(*spec.program, options.check_liveness && !is_simulation);
     return explored;

@@ -211,6 +211,18 @@ struct ExploreOptions {
   EvaluationOptions evaluation;
   std::function<void(const explore::Progress&)> progress;      // called every 65,536 distinct states
   std::function<void(const explore::StateGraph&)> show_graph;  // called at the end; the graph lives during that call
+  // Called at each event of explore::Progress, and periodically.
+  std::function<void(const explore::Progress&)> observe;
+  double progress_seconds = 10;  // --progress: between two periodic calls of `observe`; 0: there are none
+  // A checkpoint is also written when the search reaches a limit. Not with simulation or coverage.
+  driver::CheckpointOptions checkpoint = {.file = {}, .resume = {}, .seconds = 300};
+  // With a checkpoint file: SIGINT and SIGTERM end the search with the limit "interrupted".
+  bool handles_signals = true;
+  // Of a simulation: called with each behavior that has ended or failed.
+  std::function<void(const std::vector<explore::TraceState>&)> show_behavior;
+  bool is_depth_in_steps = false;  // as in TLC: a random behavior has up to depth_max + 1 states
+  // --load-trace: checks only this behavior. ExploreResult::depth is the number of its states that were checked.
+  std::optional<explore::RecordedBehavior> replay;
 };
 
 using ExploreResult = report::Exploration;

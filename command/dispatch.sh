@@ -10,6 +10,7 @@ verbs=(
   'init|kelpie-checker init|write a first mapping from the lines of a log to the actions of a specification'
   'recheck|kelpie-checker recheck|verify a behavior that check --witness wrote, without the search'
   'explore|kelpie-checker explore|model-check a specification, breadth first'
+  'tlc|kelpie-checker tlc|model-check with the command line, output and exit codes of TLC'
   'parse|kelpie-checker parse|report syntax and name errors in specifications'
   'trace|kelpie-trace trace|print, verify, convert, merge and recover traces'
   'diff|kelpie-checker diff|compare two runs, two sets of runs, or two revisions of a specification'

@@ -40,8 +40,10 @@ kelpie_room(tla/syntax
   DEPENDS tla/ast tla/source
   LINKS kelpie_tla_grammar)
 
+kelpie_room(tla/pluscal SOURCES stale_translation.cpp algorithm.cpp words.cpp DEPENDS tla/source)
+
 kelpie_room(tla/resolve
   SOURCES resolved_module.cpp builtins.cpp scope.cpp modules.cpp text_modules.cpp resolver.cpp resolve_definitions.cpp
           resolve_instances.cpp resolve_expressions.cpp resolve_labels.cpp resolve_selection.cpp resolve_binders.cpp resolve_names.cpp resolve_qualified.cpp levels.cpp shown_parameters.cpp load.cpp
           model.cpp counting_assignments.cpp copied_replacements.cpp depends_on_state.cpp dump.cpp
-  DEPENDS tla/syntax tla/ast tla/source)
+  DEPENDS tla/pluscal tla/syntax tla/ast tla/source)

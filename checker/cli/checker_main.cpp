@@ -6,6 +6,7 @@
 
 #include "checker/cli/verbs.h"
 #include "checker/os/stack.h"
+#include "checker/tlc/tlc_verb.h"
 #include "trace/io/program.h"
 
 namespace {
@@ -17,8 +18,9 @@ int Dispatch(int argc, const char* const* argv, std::ostream& out, std::ostream&
   if (verb == "diff") return kelpie::cli::RunDiff(argc - 1, argv + 1, out, err);
   if (verb == "recheck") return kelpie::cli::RunRecheck(argc - 1, argv + 1, out, err);
   if (verb == "explore") return kelpie::cli::RunExplore(argc - 1, argv + 1, out, err);
+  if (verb == "tlc") return kelpie::tlc::RunTlc(argc - 1, argv + 1, out, err);
   if (verb == "parse") return kelpie::cli::RunParse(argc - 1, argv + 1, out, err);
-  err << "usage: kelpie check|init|recheck|explore|parse ... (each has --help)\n";
+  err << "usage: kelpie check|init|recheck|explore|tlc|parse ... (each has --help)\n";
   return 3;
 }
 

@@ -13,6 +13,7 @@
 #include "checker/report/json.h"
 #include "checker/report/junit.h"
 #include "checker/report/text.h"
+#include "checker/tlc/trace_files.h"
 #include "trace/io/output_file.h"
 
 namespace kelpie::cli {
@@ -29,6 +30,9 @@ struct ExploreArguments {
   std::string graph_form;
   std::string graph_file;
   std::string junit;
+  tlc::TraceFileOptions traces;
+  std::string dumped_trace;
+  bool has_run_folder = false;  // the checkpoint goes to a folder that is made when it is needed
   bool is_json = false;
   bool only_changes = false;
 
@@ -89,6 +93,10 @@ void AddExploreOptions(trace::options::Command& command, ExploreArguments& o) {
       .ValueName("N")
       .AtLeastOne()
       .Excludes("--simulate");
+  command.Add("--load-trace", o.traces.loaded.path, "check only the behavior in this file of --dump-trace or of TLC")
+      .ValueName("FILE")
+      .Excludes("--simulate")
+      .Excludes("--generate");
   command.Add("--seed", o.explore.seed, "seed of the first random behavior and of random operators").ShowDefault();
 
   command.BeginGroup("Reports");
@@ -98,6 +106,22 @@ void AddExploreOptions(trace::options::Command& command, ExploreArguments& o) {
       .OneOf({"dot", "json"})
       .Excludes("--simulate");
   command.Add("--out", o.graph_file, "the file for --dump-graph").ValueName("FILE").Needs("--dump-graph");
+
+  command.Add("--dump-trace", o.dumped_trace, "write the counterexample in TLC's JSON").ValueName("FILE");
+
+  command.BeginGroup("Long runs");
+  command
+      .Add("--progress", o.explore.progress_seconds,
+           "seconds between two lines of progress on standard error; 0: none (default: 2 on a terminal, else 60)")
+      .ValueName("SECONDS")
+      .NonNegative();
+  command.Add("--checkpoint", o.explore.checkpoint.file, "save the search periodically, at a limit, and on SIGINT")
+      .ValueName("FILE");
+  command.Add("--checkpoint-every", o.explore.checkpoint.seconds, "seconds between two checkpoints")
+      .Needs("--checkpoint")
+      .NonNegative()
+      .ShowDefault();
+  command.Add("--resume", o.explore.checkpoint.resume, "continue from a checkpoint").ValueName("FILE");
 
   command.BeginGroup("Limits");
   command.Add("--max-states", o.explore.states_max, "distinct states; beyond a limit the result is inconclusive")
@@ -126,13 +150,37 @@ void AddExploreOptions(trace::options::Command& command, ExploreArguments& o) {
   });
 }
 
+// The options of TLC that have no flag of their own. Requires: the flags were parsed.
+void ApplyTlcOptions(TlcOptions& translated, ExploreArguments& o) {
+  const tlc::CommandLine& line = translated.line;
+  o.spec.file = tlc::CompleteFileName(o.spec.file, ".tla");
+  if (!o.spec.config.empty()) o.spec.config = tlc::CompleteFileName(o.spec.config, ".cfg");
+  for (std::string& folder : tlc::LibraryOf(line)) o.spec.library.push_back(std::move(folder));
+  if (!o.dumped_trace.empty()) o.traces.dumped.push_back({"json", o.dumped_trace});
+  const bool is_search = o.explore.behavior_count == 0 && o.traces.loaded.path.empty() && !o.explore.with_coverage;
+  if (line.Has("-recover") || (line.Has("-checkpoint") && is_search)) {
+    o.explore.checkpoint = tlc::CheckpointsOf(line);
+    o.has_run_folder = true;
+  } else if (line.Has("-checkpoint")) {
+    translated.ignored.emplace_back("-checkpoint");
+  }
+}
+
 std::optional<int> ParseExploreArguments(trace::options::Command& command, int argc, const char* const* argv,
                                          ExploreArguments& o, std::ostream& out, std::ostream& err) {
   AddExploreOptions(command, o);
-  const TlcOptions translated = TlcOptions::From({argv + 1, argv + argc});
+  TlcOptions translated = TlcOptions::From({argv + 1, argv + argc});
+  o.traces = tlc::TraceFilesOf(translated.line);
+  const std::string error = translated.line.error.empty() ? tlc::UnsupportedFormat(o.traces) : translated.line.error;
+  if (!error.empty()) {
+    err << error << "\n";
+    return 3;
+  }
+  o.explore.progress_seconds = isatty(STDERR_FILENO) != 0 ? 2 : 60;
   std::vector<const char*> words = {argv[0]};
   for (const std::string& word : translated.arguments) words.push_back(word.c_str());
   if (const auto exit = command.Parse(static_cast<int>(words.size()), words.data(), out, err)) return exit;
+  ApplyTlcOptions(translated, o);
   for (const std::string& option : translated.ignored) err << option << " has no meaning here and is ignored\n";
   if (o.is_graph_on_out() && o.is_json) {
     err << "--json and --dump-graph both want standard output; give --out FILE for the graph\n";
@@ -164,6 +212,25 @@ int PrintInduction(const Spec& spec, const ExploreArguments& o, std::ostream& ou
   if (!induction) return ReportError(induction.error(), err);
   out << (o.is_json ? report::InductionJson : report::InductionText)(*induction, *spec.program, *spec.sources);
   return report::ExitOf(induction->result.kind);
+}
+
+void PrintProgress(const explore::Progress& p, const ExploreOptions& options, std::ostream& err) {
+  using Event = explore::Progress::Event;
+  const auto whole = [](double number) { return std::to_string(static_cast<std::uint64_t>(number)); };
+  const std::string counts = std::to_string(p.distinct_count) + " distinct states, " + std::to_string(p.queue_count) +
+                             " left on the queue\n";
+  if (p.event == Event::kResumed) err << "resumed from " + options.checkpoint.resume + ": " + counts;
+  if (p.event == Event::kCheckpoint) err << "checkpoint written to " + options.checkpoint.file + ": " + counts;
+  if (p.event == Event::kCheckpointFailed) err << "warning: " + p.failure + "\n";
+  if (p.event != Event::kPeriodic) return;
+  err << whole(p.seconds) << " s: " << p.generated_count << " states generated (" << whole(p.generated_per_second)
+      << "/s), ";
+  if (p.behavior_count > 0) {
+    err << p.behavior_count << " behaviors\n";
+  } else {
+    err << p.distinct_count << " distinct (" << whole(p.distinct_per_second) << "/s), " << p.queue_count
+        << " queued, depth " << p.depth << "\n";
+  }
 }
 
 void PrintExploration(const ExploreResult& explored, const Spec& spec, const ExploreArguments& o, std::ostream& out,
@@ -198,6 +265,12 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
   if (spec) AddSpecInputs(*spec->program, spec->config_file, *plan);
   plan->AddOutput({"--junit", o.junit});
   plan->AddOutput({"--out", o.graph_file});
+  const driver::CheckpointOptions& checkpoint = o.explore.checkpoint;
+  if (checkpoint.file.empty()) plan->AddInput(checkpoint.resume);
+  if (!checkpoint.file.empty() && !o.has_run_folder) {
+    plan->AddOutput({.option = "--checkpoint", .path = checkpoint.file, .updated_input = checkpoint.resume});
+    if (!Succeeded(plan->Check(), err) || !Succeeded(trace::io::OutputFile(checkpoint.file).Prepare(), err)) return 3;
+  }
   std::optional<trace::io::OutputFile> junit_file;
   std::optional<trace::io::OutputFile> graph_file;
   if (!Succeeded(plan->Check(), err) || (!o.junit.empty() && !Succeeded(junit_file.emplace(o.junit).Prepare(), err)) ||
@@ -214,12 +287,10 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
 
   const program::Program& program = *spec->program;
   o.explore.evaluation.print = [&err](const std::string& text) { err << text << "\n"; };
-  if (isatty(STDERR_FILENO) != 0) {
-    o.explore.progress = [&err](const explore::Progress& p) {
-      err << p.generated_count << " states generated, " << p.distinct_count << " distinct, " << p.queue_count
-          << " queued, depth " << p.depth << "\n";
-    };
-  }
+  o.explore.observe = [&](const explore::Progress& progress) { PrintProgress(progress, o.explore, err); };
+  tlc::TraceFiles traces(o.traces, *spec, *plan);
+  if (!traces.Prepare(o.explore)) return ReportError({.message = traces.error()}, err);
+  for (const std::string& warning : traces.warnings()) err << "warning: " << warning << "\n";
   std::string graph;
   if (!o.graph_form.empty()) {
     o.explore.show_graph = [&](const explore::StateGraph& found) {
@@ -228,6 +299,8 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
   }
   const Result<ExploreResult> explored = Explore(*spec, o.explore);
   if (!explored) return ReportError(explored.error(), err);
+  if (const std::string mismatch = traces.ReplayMismatch(explored->result); !mismatch.empty())
+    return ReportError({.message = mismatch}, err);
 
   if (o.is_graph_on_out()) out << graph;
   PrintExploration(*explored, *spec, o, out, err);
@@ -237,7 +310,10 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
     err << "warning: --dump-graph is not written: this run built no graph of states\n";
     graph_file.reset();
   }
-  const int exit = CommitFile(graph_file, graph, report::ExitOf(explored->result.outcome), err);
+  for (const std::string& path : traces.WriteCounterexample(explored->result))
+    err << "counterexample written to " << path << "\n";
+  int exit = CommitFile(graph_file, graph, report::ExitOf(explored->result.outcome), err);
+  if (!traces.error().empty()) exit = report::WorstExit({exit, ReportError({.message = traces.error()}, err)});
   if (!junit_file) return exit;
   const bool is_deadlock_checked = o.explore.check_deadlock.value_or(program.check_deadlock());
   return CommitFile(

@@ -1,5 +1,6 @@
 #include <fstream>
 #include <ostream>
+#include <span>
 #include <sstream>
 
 #include "checker/cli/verb_support.h"
@@ -8,6 +9,7 @@
 #include "checker/os/stack.h"
 #include "checker/program/compile.h"
 #include "checker/report/json.h"
+#include "checker/tlc/command_line.h"
 #include "tla/resolve/dump.h"
 #include "tla/resolve/load.h"
 #include "tla/syntax/dump.h"
@@ -64,7 +66,18 @@ int RunParse(int argc, const char* const* argv, std::ostream& out, std::ostream&
   command.Add("--config", config, "the model file for --dump program (default: F.cfg beside F.tla)").ValueName("FILE");
   AddLibraryOption(command, library);
   AddJsonOption(command, is_json);
-  if (const auto exit = command.Parse(argc, argv, out, err)) return *exit;
+  std::vector<const char*> words;
+  std::vector<std::string> java_options;
+  for (const char* word : std::span(argv, static_cast<std::size_t>(argc))) {
+    if (std::string_view(word).starts_with("-DTLA-Library=")) {
+      java_options.emplace_back(word);
+    } else {
+      words.push_back(word);
+    }
+  }
+  if (const auto exit = command.Parse(static_cast<int>(words.size()), words.data(), out, err)) return *exit;
+  for (std::string& folder : tlc::LibraryOf(tlc::SplitCommandLine(java_options))) library.push_back(std::move(folder));
+  for (std::string& file : files) file = tlc::CompleteFileName(file, ".tla");
   tla::SourceMap sources;
   bool has_errors = false;
   std::vector<report::ParsedModule> modules;

@@ -1,19 +1,20 @@
-// Options of `explore` as TLC has them, so that a command that runs TLC needs another program's name and nothing else.
+// Translates TLC's options for `explore`.
 //
-//   TlcOptions::From({"-workers", "4", "-deadlock", "-metadir", "/tmp/x", "Spec"})
-//   // arguments: --workers 4 --deadlock off Spec; ignored: -metadir
-//
-// Words that begin with two dashes, or with none, stay as they are, but for a specification without its `.tla`.
+//   TlcOptions::From({"-workers", "4", "-deadlock", "Spec"}).arguments      // Spec --workers 4 --deadlock off
 #pragma once
 
 #include <string>
 #include <vector>
 
+#include "checker/tlc/command_line.h"
+
 namespace kelpie::cli {
 
 struct TlcOptions {
+  // The options that have a counterpart, and all other words.
   std::vector<std::string> arguments;
-  std::vector<std::string> ignored;  // about TLC's files, memory and messages
+  std::vector<std::string> ignored;
+  tlc::CommandLine line;  // for the options about modules, trace files and checkpoints
 
   [[nodiscard]] static TlcOptions From(const std::vector<std::string>& given);
 };

@@ -60,6 +60,11 @@ void Evaluator::SetRegister(const Value& key, Value value) {
   machine_->interpreter.runtime().SetRegister(key, std::move(value));
 }
 
+std::vector<std::pair<Value, Value>> Evaluator::Registers() const {
+  const auto& registers = machine_->interpreter.runtime().registers();
+  return {registers.begin(), registers.end()};
+}
+
 std::vector<TruthCount> Evaluator::TruthCounts() const { return machine_->interpreter.truths().TruthCounts(*program_); }
 
 Result<Value> Evaluator::Evaluate(ExprId expr, const State* state, const State* next) {

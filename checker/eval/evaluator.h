@@ -240,6 +240,8 @@ class Evaluator {
   [[nodiscard]] StepChanges& step_changes();
   // As TLCSet(key, value) in the specification. Requires: a key that TLCSet takes for a register.
   void SetRegister(const Value& key, Value value);
+  // Keys and values.
+  [[nodiscard]] std::vector<std::pair<Value, Value>> Registers() const;
 
   // A temporal formula without free locals, taken apart: temporal.h.
   [[nodiscard]] Result<TemporalFormula> Temporal(ExprId expr);

@@ -35,6 +35,7 @@ struct TemporalFormula {
     Op op = Op::kAtom;
     AtomId atom = 0;                   // of kAtom
     bool is_step = false;              // kAtom: it is about a step, not about a state
+    bool may_omit_variable = false;    // WF_v(A), SF_v(A): the text of A does not show that it assigns all of v
     std::vector<std::uint32_t> parts;  // indices of nodes
     tla::Span span;
   };

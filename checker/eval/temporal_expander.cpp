@@ -1,6 +1,7 @@
 #include "checker/eval/temporal_expander.h"
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -17,6 +18,43 @@ using Op = TemporalFormula::Op;
 bool IsTemporal(Opcode op) { return op >= Opcode::kAlways && op <= Opcode::kStrongFairness; }
 
 constexpr std::size_t kNodesMax = 1'000'000;  // of one formula, written out
+
+// The slots that every branch of an action assigns, as far as its text shows.
+std::set<std::uint32_t> AlwaysAssigned(const Code& code, NodeId id) {
+  const Node& node = code.node(id);
+  std::vector<NodeId> branches;
+  switch (node.op) {
+    case Opcode::kAssign:
+    case Opcode::kAssignIn:
+    case Opcode::kAssignSubset:
+    case Opcode::kUnchanged: return {node.a};
+    case Opcode::kInline:
+    case Opcode::kCount:
+    case Opcode::kExists: return AlwaysAssigned(code, node.a);
+    case Opcode::kMemo: return AlwaysAssigned(code, node.b);
+    case Opcode::kAnd: {
+      std::set<std::uint32_t> all;
+      for (const NodeId part : code.list(node)) {
+        if (code.node(part).is_step()) all.merge(AlwaysAssigned(code, part));
+      }
+      return all;
+    }
+    case Opcode::kOr: branches.assign(code.list(node).begin(), code.list(node).end()); break;
+    case Opcode::kIf: branches = {node.b, node.c}; break;
+    case Opcode::kCase:
+      for (std::size_t i = 1; i < code.list(node).size(); i += 2) branches.push_back(code.list(node)[i]);
+      if (node.a != kNoNode) branches.push_back(node.a);
+      break;
+    default: break;
+  }
+  std::set<std::uint32_t> common;
+  for (std::size_t i = 0; i < branches.size(); ++i) {
+    const std::set<std::uint32_t> assigned = AlwaysAssigned(code, branches[i]);
+    if (i == 0) common = assigned;
+    std::erase_if(common, [&](std::uint32_t slot) { return !assigned.contains(slot); });
+  }
+  return common;
+}
 
 // Walks the code of one formula. The frame holds what quantifiers and operators around the present place have bound.
 class TemporalWalker {
@@ -71,8 +109,8 @@ class TemporalWalker {
       case Opcode::kLeadsTo: return Binary(Op::kLeadsTo, id, node);
       case Opcode::kImplies: return Binary(Op::kImplies, id, node);
       case Opcode::kEquivalent: return Binary(Op::kEquivalent, id, node);
-      case Opcode::kWeakFairness: return Make(Op::kWeakFairness, id, {Atom(node.a), Atom(node.b)});
-      case Opcode::kStrongFairness: return Make(Op::kStrongFairness, id, {Atom(node.a), Atom(node.b)});
+      case Opcode::kWeakFairness: return Fairness(Op::kWeakFairness, id, node);
+      case Opcode::kStrongFairness: return Fairness(Op::kStrongFairness, id, node);
       case Opcode::kAnd:
       case Opcode::kOr: {
         std::vector<std::uint32_t> parts;
@@ -98,6 +136,16 @@ class TemporalWalker {
         in_.Fail(ErrorKind::kUnsupported, "a temporal formula stands where only a state or a step can be judged", id,
                  "temporal operators may be combined by /\\, \\/, ~, =>, <=>, IF, CASE with OTHER, \\A and \\E");
     }
+  }
+
+  std::uint32_t Fairness(Op op, NodeId id, const Node& node) {
+    const std::uint32_t made = Make(op, id, {Atom(node.a), Atom(node.b)});
+    const Node& angle = code_.node(node.a);
+    const std::set<std::uint32_t> assigned = AlwaysAssigned(code_, angle.a);
+    const std::set<std::uint32_t> subscript = AlwaysAssigned(code_, angle.b);
+    made_.nodes[made].may_omit_variable =
+        !std::includes(assigned.begin(), assigned.end(), subscript.begin(), subscript.end());
+    return made;
   }
 
   std::uint32_t Binary(Op op, NodeId id, const Node& node) {

@@ -2,7 +2,8 @@ kelpie_room(checker/explore
   SOURCES
     action_of_step.cpp constraints.cpp expander.cpp explorer.cpp found_behaviors.cpp
     graph_maker.cpp liveness_judge.cpp outcome.cpp predicate_judge.cpp simulator.cpp successor_checker.cpp
-    walked_graph.cpp workers.cpp
+    recorded_path.cpp walked_graph.cpp workers.cpp
+    checkpoint/search_snapshot.cpp checkpoint/value_stream.cpp
     cache/changed_value.cpp cache/member_memo.cpp cache/place_numbers.cpp cache/place_tree.cpp
     cache/predicate_memo.cpp cache/predicate_trees.cpp cache/step_answers.cpp cache/step_cache.cpp
     cache/step_plans.cpp

@@ -47,11 +47,14 @@ class ActionCounter {
     return all;
   }
 
- private:
   struct Numbers {
     std::uint64_t generated = 0;
     std::uint64_t distinct = 0;
   };
+  // For checkpoints.
+  [[nodiscard]] std::vector<Numbers>& by_definition() { return counts_; }
+
+ private:
   Numbers* Of(resolve::DefinitionId definition) {
     return definition.is_valid() ? &counts_[effective_[definition.index]] : nullptr;
   }

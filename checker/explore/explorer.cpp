@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/explore/checkpoint/search_snapshot.h"
 #include "checker/explore/found_behaviors.h"
 #include "checker/explore/kept_steps.h"
 #include "checker/explore/liveness_judge.h"
+#include "checker/explore/monitor.h"
 #include "checker/explore/outcome.h"
 #include "checker/explore/store/memory_watch.h"
 #include "checker/explore/tlc/alias.h"
@@ -45,7 +47,8 @@ class Exploration {
   }
 
   ExploreResult Run() {
-    result_.is_complete = CheckAssumptions() && Prepare() && (program_.init.empty() || FindAll());
+    result_.is_complete = CheckAssumptions() && Notify(Progress::Event::kAssumptionsHold) && Prepare() &&
+                          (program_.init.empty() || FindAll());
     if (!result_.violations.empty() && result_.outcome == Outcome::kOk) TellFirstViolation(result_);
     const bool holds = result_.outcome == Outcome::kOk && (result_.is_stopped || CheckLiveness());
     Tell(0);
@@ -109,7 +112,7 @@ class Exploration {
   }
 
   bool CheckAssumptions() {
-    running_.config = ConfigRecord(options_.check_deadlock.value_or(program_.check_deadlock()), worker_count_);
+    running_.config = ConfigRecord(options_.check_deadlock.value_or(program_.check_deadlock()), options_.worker_count);
     running_.spec = [this] { return SpecRecord(program_); };
     if (has_effects_) running_.behavior = [this](std::uint64_t level) { return store_.BehaviorTo(expanding_, level); };
     return Accept(FindBrokenAssumption(main_));
@@ -192,10 +195,74 @@ class Exploration {
   // True: all states were expanded.
   bool FindAll() {
     try {
-      return Start() && ExpandAll();
+      const bool resumes = monitor_ != nullptr && !monitor_->resumed_search().empty();
+      if (!(resumes ? Resume() : Start())) return false;
+      if (Notify(resumes ? Progress::Event::kResumed : Progress::Event::kInitialStates) && ExpandAll() &&
+          Notify(Progress::Event::kSearchEnded)) {
+        return true;
+      }
+      if (result_.outcome == Outcome::kLimit && monitor_ != nullptr) SaveCheckpoint();
+      return false;
     } catch (const SpillFailure& failure) {
       return FailWithError(result_, ErrorOf(failure));
     }
+  }
+
+  [[nodiscard]] Progress ProgressAt(Progress::Event event) const {
+    return {.generated_count = result_.generated_count,
+            .distinct_count = store_.size(),
+            .queue_count = store_.size() - expanded_count_,
+            .depth = result_.depth,
+            .event = event};
+  }
+
+  // False: the search was interrupted.
+  bool Notify(Progress::Event event) {
+    return monitor_ == nullptr || monitor_->Report(ProgressAt(event)) || FailAtLimit(result_, kInterrupted, store_.size());
+  }
+
+  [[nodiscard]] bool IsPauseDue() const { return monitor_ != nullptr && monitor_->is_due(); }
+
+  // Requires: no worker is at work.
+  bool Pause() {
+    if (!Notify(Progress::Event::kPeriodic)) return false;
+    if (monitor_->IsCheckpointDue()) SaveCheckpoint();
+    return true;
+  }
+
+  SearchSnapshot Snapshot() {
+    return {main_, store_, result_, actions_, kept_, left_out_, behaviors_, liveness_judge_.next_size(), expanded_count_};
+  }
+
+  void SaveCheckpoint() {
+    monitor_->SaveCheckpoint(ProgressAt(Progress::Event::kCheckpoint), [this](ValueWriter& out) { Snapshot().Save(out); });
+  }
+
+  bool Resume() {
+    StateKey keys(main_);
+    keys.PrepareAs(workers_.checker().key());
+    const auto add = [&](State state, std::uint32_t parent) {
+      JudgedStep step{.next = std::move(state)};
+      if (!keys.is_plain()) {
+        running_.LookAt(LevelAfter(parent));
+        auto key = keys.Of(step.next);
+        if (!key.ok()) throw BadCheckpoint{"its VIEW has no value: " + key.error().message};
+        step.key = std::move(key.value());
+      }
+      const auto [is_new, index] = Keep(step, parent);
+      if (!is_new) throw BadCheckpoint{"two of its states are equal, or have the same VIEW"};
+      if (parent == kNoParent) initial_.push_back(index);
+      return memory_.FitsWhole();
+    };
+    try {
+      ValueReader in(monitor_->resumed_search());
+      if (!Snapshot().Restore(in, add)) return false;
+    } catch (const BadCheckpoint& bad) {
+      monitor_->RejectCheckpoint(bad.reason);
+      return FailWithError(result_, {eval::ErrorKind::kFile, bad.reason, {}, {}, {}});
+    }
+    Tell(0);
+    return true;
   }
 
   bool ExpandAll() {
@@ -203,9 +270,11 @@ class Exploration {
     kept_.behavior().state = [this](std::uint32_t i) { return store_.state(i); };
     // Where effects are seen, properties are evaluated at the end only, and violations that are gone past come first.
     judges_on_the_way_ = has_liveness_ && !has_effects_ && !options_.continues && !program_.model->symmetry;
+    // A resumed search may have stopped just before this was due.
+    if (judges_on_the_way_ && !liveness_judge_.JudgeSoFar(kept_.behavior())) return false;
     if (workers_.size() > 1) return ExpandTogether();
-    for (std::uint32_t i = 0; i < store_.size(); ++i) {
-      if (!IsWithinDepth(i)) return false;
+    for (auto i = static_cast<std::uint32_t>(expanded_count_); i < store_.size(); ++i) {
+      if (!IsWithinDepth(i) || (IsPauseDue() && !Pause())) return false;
       expanding_ = i;
       if (!MergeOne(i, workers_.ExpandAlone(i)) || !memory_.Fits(let_go_)) return false;
     }
@@ -215,18 +284,19 @@ class Exploration {
   // While the next states are expanded, this thread merges what the last ones led to, where there are enough.
   bool ExpandTogether() {
     const Batch* found = nullptr;  // not merged yet
-    std::uint32_t first = 0;
+    auto first = static_cast<std::uint32_t>(expanded_count_);
     while (found != nullptr || first < store_.size()) {
       const std::uint32_t at_once = workers_.states_at_once();
       const auto last = static_cast<std::uint32_t>(std::min<std::size_t>(store_.size(), std::size_t{first} + at_once));
       const bool merges_first =
-          found != nullptr && (memory_.is_due() || found->has_values || last - first < at_once / 4 ||
+          found != nullptr && (memory_.is_due() || IsPauseDue() || found->has_values || last - first < at_once / 4 ||
                                store_.level(first) >= options_.depth_max);
       if (merges_first) {
         if (!MergeAll(*std::exchange(found, nullptr))) return false;
         continue;
       }
       if (!IsWithinDepth(first) || (found == nullptr && !memory_.Fits(let_go_))) return false;
+      if (found == nullptr && IsPauseDue() && !Pause()) return false;
       bool goes_on = true;
       const Batch& next = workers_.Expand(first, last, [&] { goes_on = found == nullptr || MergeAll(*found); });
       if (!goes_on || !memory_.Fits({})) return false;
@@ -360,6 +430,7 @@ class Exploration {
 
   const program::Program& program_;
   const ExploreOptions& options_;
+  Monitor* const monitor_ = options_.monitor;
   const bool has_effects_;  // that can be seen: one state after the other
   const bool has_liveness_ = options_.check_liveness && !program_.liveness.empty();
   const TraceSpec trace_spec_ = LookForLog(program_);

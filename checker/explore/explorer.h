@@ -42,11 +42,36 @@ enum class Outcome : std::uint8_t {
 
 [[nodiscard]] const char* NameOf(Outcome outcome);
 
+class Monitor;
+
 struct Progress {
+  // The occasion of a report to a Monitor.
+  enum class Event : std::uint8_t {
+    kPeriodic,
+    kAssumptionsHold,   // the initial states are next
+    kInitialStates,     // all of them were found
+    kResumed,           // in place of kInitialStates: a checkpoint was read
+    kCheckpoint,        // one was written
+    kCheckpointFailed,  // the search goes on without it
+    kSearchEnded,       // every state was expanded; liveness and the postcondition are next
+  };
   std::uint64_t generated_count = 0;
   std::uint64_t distinct_count = 0;
   std::uint64_t queue_count = 0;
   std::uint64_t depth = 0;
+  std::uint64_t behavior_count = 0;  // of a simulation
+  Event event = Event::kPeriodic;
+  double seconds = 0;  // since this run began
+  // Since the previous periodic report.
+  double generated_per_second = 0;
+  double distinct_per_second = 0;
+  std::string failure = {};  // kCheckpointFailed: why
+};
+
+// A behavior of which only a test of each state is known, such as a counterexample in a file.
+struct RecordedBehavior {
+  std::size_t state_count = 0;
+  std::function<bool(std::size_t index, const eval::State& state)> matches;
 };
 
 struct ExploreOptions {
@@ -64,6 +89,7 @@ struct ExploreOptions {
   Executor execute;              // with several workers; absent: one after the other, with the same result
   liveness::LivenessOptions liveness;
   std::function<void(const Progress&)> progress;  // called every 65,536 distinct states
+  Monitor* monitor = nullptr;                     // progress by the clock, and checkpoints; may be null
   // For tests: values that nothing needs are given back each time when so many are new, not when memory is short.
   std::uint64_t collect_every = UINT64_MAX;
   // Shown the graph at the end, as far as it was found; absent: no steps are kept.
@@ -89,6 +115,7 @@ struct ExploreResult {
   std::string violated;                     // invariant, property, assumption or postcondition
   std::vector<TraceState> trace;            // of a failure
   std::optional<std::size_t> loop_to;       // after the last state of the trace comes this one again
+  std::optional<eval::ActionInstance> loop_action;  // of that step; absent where it stutters
   std::vector<std::string> undecided;       // liveness properties that were not checked to the end
   std::vector<std::string> unmet_at_first;  // of a simulation: properties whose initial predicate did not hold
   std::optional<eval::EvalError> error;     // kAssert, kEvaluation

@@ -52,6 +52,21 @@ class KeptSteps {
     if (arrivals_) arrivals_->values().VisitValues(eval::FrozenValues::Mark);
   }
 
+  // For checkpoints. States that are no targets, by their numbers in BehaviorGraph::arrivals.
+  [[nodiscard]] std::size_t arrival_count() const { return arrivals_ ? arrivals_->size() : 0; }
+  std::uint32_t AddArrival(const eval::State& state) {
+    if (!arrivals_) {
+      arrivals_.emplace(state.size());
+      behavior_.arrival = [this](std::uint32_t i) { return arrivals_->state(i); };
+    }
+    (void)arrivals_->Put(probe_, state, nullptr, kNoParent, nullptr, 1);
+    return probe_.found;
+  }
+  void RestoreSteps(std::vector<GraphStep> steps) {
+    steps_ = std::move(steps);
+    state_begin_ = steps_.size();
+  }
+
   [[nodiscard]] std::span<const GraphStep> steps() const { return steps_; }
   [[nodiscard]] const ActionPairs& pairs() const { return pairs_; }
   [[nodiscard]] liveness::BehaviorGraph& behavior() { return behavior_; }
@@ -60,15 +75,10 @@ class KeptSteps {
  private:
   void AddForLiveness(std::uint32_t to, const eval::State* elsewhere) {
     std::vector<std::uint32_t>& arrivals = behavior_.arrivals;
-    if (elsewhere != nullptr && !arrivals_) {
-      arrivals_.emplace(elsewhere->size());
-      behavior_.arrival = [this](std::uint32_t i) { return arrivals_->state(i); };
-      arrivals.assign(behavior_.targets.size(), liveness::BehaviorGraph::kAtTarget);
-    }
+    if (elsewhere != nullptr && !arrivals_) arrivals.assign(behavior_.targets.size(), liveness::BehaviorGraph::kAtTarget);
     behavior_.targets.push_back(to);
-    if (!arrivals_) return;
-    if (elsewhere != nullptr) (void)arrivals_->Put(probe_, *elsewhere, nullptr, kNoParent, nullptr, 1);
-    arrivals.push_back(elsewhere != nullptr ? probe_.found : liveness::BehaviorGraph::kAtTarget);
+    if (elsewhere == nullptr && !arrivals_) return;
+    arrivals.push_back(elsewhere != nullptr ? AddArrival(*elsewhere) : liveness::BehaviorGraph::kAtTarget);
   }
   void SortArrivals(std::uint64_t first) {
     std::vector<std::uint32_t>& targets = behavior_.targets;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checker/explore/action_of_step.h"
 #include "checker/explore/graph_maker.h"
 #include "checker/explore/outcome.h"
 
@@ -73,6 +74,7 @@ bool LivenessJudge::TellViolation(const liveness::BehaviorGraph& graph, const li
   is_decided_ = true;
   for (const std::uint32_t index : found.lasso.states) behaviors_.Add(graph.state(index), result_.trace);
   result_.loop_to = found.lasso.loop_to;
+  result_.loop_action = ActionOfStep(evaluator_, result_.trace.back().state, result_.trace[*result_.loop_to].state);
   return Fail(result_, Outcome::kProperty, found.violated);
 }
 

@@ -29,6 +29,8 @@ class LivenessJudge {
   // false) the graph is made again: without the steps that break an action property, if those are left out. False: a
   // property is violated, or was not decided.
   bool JudgeAll(const liveness::BehaviorGraph& graph, bool is_whole, bool leaves_out_broken);
+  // The size at which JudgeSoFar looks next; for checkpoints.
+  [[nodiscard]] std::uint64_t& next_size() { return next_size_; }
   // Every property was decided.
   [[nodiscard]] bool is_decided() const { return is_decided_; }
 

@@ -48,6 +48,9 @@ void CopyValues(ExploreResult& result) {
     }
   };
   copy(result.trace);
+  if (result.loop_action) {
+    for (auto& argument : result.loop_action->arguments) argument.second = argument.second.Copied();
+  }
   for (Violation& violation : result.violations) copy(violation.trace);
 }
 

@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "checker/explore/action_of_step.h"
+#include "checker/explore/monitor.h"
 #include "checker/explore/outcome.h"
+#include "checker/explore/recorded_path.h"
 #include "checker/explore/tlc/alias.h"
 #include "checker/explore/tlc/assumptions.h"
 #include "checker/explore/tlc/possible.h"
@@ -33,22 +35,18 @@ class Simulation {
   }
 
   ExploreResult Run() {
-    running_.behavior_count = 0;
-    running_.seed = 0;  // until a behavior begins: one that is repeated alone begins as it did
-    running_.config = ConfigRecord(options_.check_deadlock.value_or(program_.check_deadlock()), options_);
-    running_.spec = [this] { return SpecRecord(program_); };
-    running_.behavior = [this](std::uint64_t level) {
-      return std::vector<State>(behavior_.begin(), behavior_.begin() + static_cast<std::ptrdiff_t>(level));
-    };
-    running_.action = [this] { return ActionToState(); };
-    if (!CheckAssumptions() || !FindInitial()) return Leave();
+    if (!Begin() || !FindInitial()) return Leave();
+    Notify(Progress::Event::kInitialStates);
     for (std::uint64_t i = 0; i < options_.behavior_count && !initial_.empty() && !running_.is_exit_wanted; ++i) {
       ++result_.behavior_count;
-      if (!Walk(options_.seed + i)) {
+      const bool holds = Walk(options_.seed + i);
+      if (options_.show_behavior) options_.show_behavior(holds ? WithActions() : result_.trace);
+      if (!holds) {
         result_.seed = options_.seed + i;
         break;
       }
       if (++*running_.behavior_count % kBehaviorsBetweenLooks == 0 && !HoldsPeriodically()) break;
+      if (options_.monitor != nullptr && options_.monitor->is_due()) Notify(Progress::Event::kPeriodic);
     }
     result_.is_stopped = running_.is_exit_wanted;
     JudgePossible(possible_, result_);
@@ -58,7 +56,65 @@ class Simulation {
     return Leave();
   }
 
+  ExploreResult Replay(const RecordedBehavior& recorded) {
+    if (!Begin()) return Leave();
+    const RecordedPath path = FindRecordedPath(evaluator_, running_, recorded);
+    result_.distinct_count = path.states.empty() ? 0 : 1;
+    Notify(Progress::Event::kInitialStates);
+    const bool holds = Follow(path, path.states.size() == recorded.state_count);
+    result_.generated_count = result_.distinct_count = result_.depth = behavior_.size();
+    if (!holds || (judges_liveness_ && !behavior_.empty() && !JudgeLiveness())) {
+      if (result_.trace.empty()) Tell();
+      JudgePostconditions(evaluator_, running_, result_);
+    }
+    return Leave();
+  }
+
  private:
+  // `is_whole`: the path has all recorded states, so that its end may be a deadlock.
+  bool Follow(const RecordedPath& path, bool is_whole) {
+    for (const State& state : path.states) {
+      behavior_.push_back(state);
+      running_.LookAt(behavior_.size());
+      if (!CheckState(state)) return false;
+      if (behavior_.size() == 1) {
+        NoteInitialProperties();
+        if (result_.unmet_at_first.empty()) continue;
+        return Fail(result_, Outcome::kProperty, std::exchange(result_.unmet_at_first, {}).front());
+      }
+      running_.LookAt(behavior_.size() - 1);
+      if (!CheckStep(behavior_[behavior_.size() - 2], state)) return false;
+    }
+    if (path.error) return FailWithError(result_, *path.error);
+    const bool is_deadlock = is_whole && path.is_end && options_.check_deadlock.value_or(program_.check_deadlock());
+    return !is_deadlock || Fail(result_, Outcome::kDeadlock, "");
+  }
+
+  void Notify(Progress::Event event) {
+    if (options_.monitor == nullptr) return;
+    const bool is_first = event == Progress::Event::kInitialStates;
+    const std::uint64_t initial_count = std::max<std::uint64_t>(initial_.size(), result_.distinct_count);
+    (void)options_.monitor->Report({.generated_count = is_first ? initial_count : result_.generated_count,
+                                    .distinct_count = is_first ? initial_count : 0,
+                                    .depth = result_.depth,
+                                    .behavior_count = result_.behavior_count,
+                                    .event = event});
+  }
+
+  bool Begin() {
+    running_.behavior_count = 0;
+    running_.seed = 0;  // until a behavior begins: one that is repeated alone begins as it did
+    running_.config = ConfigRecord(options_.check_deadlock.value_or(program_.check_deadlock()), options_);
+    running_.spec = [this] { return SpecRecord(program_); };
+    running_.behavior = [this](std::uint64_t level) {
+      return std::vector<State>(behavior_.begin(), behavior_.begin() + static_cast<std::ptrdiff_t>(level));
+    };
+    running_.action = [this] { return ActionToState(); };
+    if (!CheckAssumptions()) return false;
+    Notify(Progress::Event::kAssumptionsHold);
+    return true;
+  }
+
   bool CheckAssumptions() { return Accept(FindBrokenAssumption(evaluator_)); }
   bool HoldsPeriodically() {
     running_.LookAt(0);
@@ -116,7 +172,8 @@ class Simulation {
     NoteInitialProperties();
     const auto outside = evaluator_.FirstFalse(constraints_, behavior_.back());
     if (!outside.ok()) return FailWithError(result_, outside.error()) || Tell();
-    while (!outside.value() && behavior_.size() < options_.depth_max && !running_.is_exit_wanted) {
+    const std::size_t uncounted = options_.is_depth_in_steps ? 1 : 0;
+    while (!outside.value() && behavior_.size() - uncounted < options_.depth_max && !running_.is_exit_wanted) {
       const std::optional<bool> goes_on = Step();
       if (!goes_on) return Tell();
       if (!*goes_on) break;
@@ -157,6 +214,7 @@ class Simulation {
     behavior_ = std::move(states);
     if (found.error) return FailWithError(result_, *found.error) || Tell();
     result_.loop_to = found.lasso.loop_to;
+    result_.loop_action = ActionOfStep(evaluator_, behavior_.back(), behavior_[*result_.loop_to]);
     return Fail(result_, Outcome::kProperty, found.violated) || Tell();
   }
 
@@ -242,16 +300,23 @@ class Simulation {
     return !error || FailWithError(result_, *error);
   }
 
-  // The behavior so far becomes the trace; the actions between are found again. Always false.
-  bool Tell() {
+  // The behavior so far; the actions between its states are found again.
+  std::vector<TraceState> WithActions() {
+    std::vector<TraceState> trace;
     for (std::size_t i = 0; i < behavior_.size(); ++i) {
       TraceState entry{behavior_[i], {}, {}};
       running_.LookAt(i);
       if (i > 0) {
         entry.action = ActionOfStep(evaluator_, behavior_[i - 1], behavior_[i]);
       }
-      result_.trace.push_back(std::move(entry));
+      trace.push_back(std::move(entry));
     }
+    return trace;
+  }
+
+  // The behavior so far becomes the trace. Always false.
+  bool Tell() {
+    result_.trace = WithActions();
     AddAliases(evaluator_, running_, result_.trace, result_.loop_to);
     return false;
   }
@@ -280,6 +345,10 @@ class Simulation {
 
 ExploreResult Simulate(eval::Evaluator& evaluator, const SimulateOptions& options) {
   return Simulation(evaluator, options).Run();
+}
+
+ExploreResult Replay(eval::Evaluator& evaluator, const RecordedBehavior& recorded, const SimulateOptions& options) {
+  return Simulation(evaluator, options).Replay(recorded);
 }
 
 }  // namespace kelpie::explore

@@ -25,8 +25,17 @@ struct SimulateOptions {
   bool check_liveness = true;             // --skip-liveness: false
   liveness::LivenessOptions liveness;
   bool is_called_generate = false;  // TLCGet("config").mode: else "simulate"
+  bool is_depth_in_steps = false;   // a behavior has up to depth_max + 1 states
+  std::size_t worker_count = 1;     // TLCGet("config").worker; one thread does the work
+  Monitor* monitor = nullptr;       // may be null
+  std::function<void(const std::vector<TraceState>&)> show_behavior;  // each one that has ended or failed
 };
 
 [[nodiscard]] ExploreResult Simulate(eval::Evaluator& evaluator, const SimulateOptions& options);
+
+// Checks the recorded behavior as Simulate checks a random one. The result's depth is the number of its states that are
+// steps of the specification, up to a failure.
+[[nodiscard]] ExploreResult Replay(eval::Evaluator& evaluator, const RecordedBehavior& recorded,
+                                   const SimulateOptions& options);
 
 }  // namespace kelpie::explore

@@ -53,6 +53,7 @@ class SuccessorChecker {
   }
 
   [[nodiscard]] bool is_plain() const { return key_.is_plain(); }
+  [[nodiscard]] const StateKey& key() const { return key_; }
   [[nodiscard]] std::size_t key_width() const { return key_.width(); }
 
  private:

@@ -23,6 +23,10 @@ LivenessResult LivenessChecker::Check(const BehaviorGraph& graph) {
   AtomTruth truth(evaluator_, graph, options_.look_at);
   try {
     if (!TakeFairness(result)) return result;
+    // The omission is an error in each state that enables the action, also outside of the cycles that are examined.
+    for (std::uint32_t state = 0; !doubtful_.empty() && state < graph.size(); ++state) {
+      for (const eval::AtomId enabled : doubtful_) (void)truth.OfState(enabled, state);
+    }
     const std::vector<program::LivenessProperty>& properties = evaluator_.program().liveness;
     for (std::size_t i = 0; i < properties.size(); ++i) {
       if (i == broken_.size() && !Prepare(properties[i], result)) return result;
@@ -69,6 +73,7 @@ void LivenessChecker::Take(const TemporalFormula& formula, std::uint32_t index) 
       constraints_.push_back({.is_strong = node.op == TemporalFormula::Op::kStrongFairness,
                               .angle = formula.nodes[node.parts[0]].atom,
                               .enabled = formula.nodes[node.parts[1]].atom});
+      if (node.may_omit_variable) doubtful_.push_back(constraints_.back().enabled);
       return;
     default: assumed_ = table_.And(assumed_, table_.Add(formula, index, false));
   }

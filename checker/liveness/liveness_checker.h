@@ -39,6 +39,7 @@ class LivenessChecker {
   bool has_fairness_ = false;  // taken
   FormulaId assumed_ = FormulaTable::kTrueId;
   std::vector<FairnessConstraint> constraints_;
+  std::vector<eval::AtomId> doubtful_;  // ENABLED of the constraints whose action may omit a variable of the subscript
   std::vector<Broken> broken_;  // by property, as far as they were needed
 };
 

@@ -215,10 +215,18 @@ std::optional<SlotId> Compiler::AbstractSlot(const Expr& e, Mode mode, std::stri
   return is_of_home ? std::optional(found->second) : std::nullopt;
 }
 
-// An argument that was given outside of the ENABLED says what it says there.
+// An argument that was given outside of the ENABLED says what it says there. Where an INSTANCE puts one variable in
+// place of two, TLC has substituted in such an argument before ENABLED sees it, so that the two are one.
 std::string_view Compiler::HomeIn(const Argument& argument, std::string_view home) const {
   if (homes_.empty() || IsEnabledMode(argument.mode) || !argument.expr.is_valid()) return home;
-  return CommonHome(home, homes_[argument.expr.index]);
+  home = CommonHome(home, homes_[argument.expr.index]);
+  for (const auto& [index, slot] : program_.abstract_slots) {
+    const resolve::Definition& stand_in = spec_.definitions[index];
+    const std::string_view own = HomeOf(stand_in.name);
+    if (!own.empty() && home.starts_with(own) && program_.expr(stand_in.body).kind == ExprKind::kVariable)
+      home = HomeOf(own.substr(0, own.size() - 1));
+  }
+  return home;
 }
 
 NodeId Compiler::CompileArgument(const Argument& argument, Mode mode) {

@@ -386,6 +386,7 @@ NodeId Compiler::CallUnit(ExprId id, DefinitionId named, const std::vector<Argum
 NodeId Compiler::CompileLet(ExprId id, const Expr& e, const Scope* scope, Mode mode) {
   Scope& let = Push(scope, BindingKind::kLet, LocalId{});
   let.let = id;
+  let.argument = {.expr = id, .scope = scope, .mode = mode};  // for HomeIn
   Call call;
   for (const DefinitionId definition : e.definitions) {
     const resolve::Definition& d = spec_.definition(definition);
@@ -407,7 +408,9 @@ NodeId Compiler::ApplyLetValue(DefinitionId effective, const Scope& let, ExprId 
   const auto key = std::make_pair(KeyOf(mode), effective.index);
   auto known = let.compiled_lets.find(key);
   if (known == let.compiled_lets.end()) {
+    const std::string_view home = std::exchange(home_, IsEnabledMode(mode) ? HomeIn(let.argument, home_) : home_);
     NodeId value = CompileExpr(spec_.definition(effective).body, &let, mode);
+    home_ = home;
     const Expr& e = program_.expr(let.let);
     for (std::size_t i = 0; i < e.definitions.size() && i < let.let_slots.size(); ++i) {
       if (program_.Effective(e.definitions[i]) != effective || let.let_slots[i] == kNoNode) continue;

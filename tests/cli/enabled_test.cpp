@@ -30,9 +30,11 @@ class EnabledInstance : public CliTest {
 
 TEST_F(EnabledInstance, InsideTheyAreTwo) {
   EXPECT_TRUE(Holds("Same!CanPart"));
-  EXPECT_TRUE(Holds("Same!CanOwn"));
   EXPECT_TRUE(Holds("Same!Deep!CanStep"));
 }
+
+// TLC substitutes in the argument of Can before it meets the ENABLED.
+TEST_F(EnabledInstance, InAnArgumentTheyAreOne) { EXPECT_FALSE(Holds("Same!CanOwn")); }
 
 TEST_F(EnabledInstance, OutsideTheyAreOne) {
   EXPECT_TRUE(Holds("~ENABLED Same!Part"));

@@ -173,7 +173,7 @@ TEST_F(ExploreLimits, TakesTheOptionsOfTlc) {
   std::vector<std::string> unchecked = given;
   unchecked.insert(unchecked.begin(), "-deadlock");
   EXPECT_EQ(Explore(unchecked).json()["result"], "ok");
-  unchecked.insert(unchecked.begin(), {"-simulate", "num=7,file=unused", "-depth", "5"});
+  unchecked.insert(unchecked.begin(), {"-simulate", "num=7,file=" + Path("behavior"), "-depth", "5"});
   EXPECT_EQ(Explore(unchecked).json()["behaviors"], 7);
   EXPECT_EQ(Explore({"-deadlock", "-view", "-generate", "num=3", "--json", Path("Ends.tla"), "-config", Path("Model")})
                 .json()["behaviors"],

@@ -99,6 +99,9 @@ Value Evaluator::Impl::UpdateAt(const Value& base, const resolve::ExceptUpdate& 
   const Value key = Eval(update.path[step], env);
   const Value* old = base.Apply(key);
   // TLC leaves the function as it is and warns; so do the semantics of TLA+.
+  for (std::size_t i = 0; old == nullptr && !base.is_sequence() && i < base.size(); ++i) {
+    if (!eval::Equal(base.Key(i), key)) Fail(ErrorKind::kIncomparable, "EXCEPT at an incomparable key", update.span);
+  }
   if (old == nullptr) return base;
   Value changed = UpdateAt(*old, update, step + 1, env, span);
   return base.With(key, std::move(changed));

@@ -231,7 +231,8 @@ TEST(NegativeOptions, NestingLimitIsAnOption) {
 }
 
 TEST(NegativeCoverage, EveryKindHasACase) {
-  std::string all = "file-too-large too-many-modules repeated-definition";
+  // tests/tlc has the cases of the last two.
+  std::string all = "file-too-large too-many-modules repeated-definition shadowed-module stale-translation";
   for (const Case& c : Cases()) all += std::string(" ") + c.summary;
 #define KELPIE_DIAGNOSTIC(name, severity, code, message) \
   EXPECT_NE(all.find(code), std::string::npos) << "no negative test for " #name;

@@ -44,7 +44,7 @@ TEST(Tokens, LongestOperatorWins) {
   EXPECT_EQ(KindsOf("x == a--b"), "Definition Identifier Defines Identifier InfixOperator Identifier");
   EXPECT_EQ(KindsOf("x == s \\o1"), "Definition Identifier Defines Identifier Number");
   EXPECT_EQ(KindsOf("x == WF_v(a)"),
-            "Definition Identifier Defines Fairness Identifier Arguments Identifier ParenthesisEnd");
+            "Definition Identifier Defines Fairness Identifier Parenthesis Identifier ParenthesisEnd");
 }
 
 TEST(Tokens, CommentsAreNothing) {

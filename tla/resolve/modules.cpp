@@ -2,11 +2,14 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <cstdlib>
 #include <filesystem>
 #include <set>
+#include <sstream>
 #include <string_view>
 #include <system_error>
 
+#include "tla/pluscal/stale_translation.h"
 #include "tla/resolve/builtins.h"
 #include "tla/resolve/text_modules.h"
 #include "tla/source/utf16_text.h"
@@ -103,20 +106,93 @@ bool IsCopy(const ast::Module& module, const std::vector<OfferedBuiltin>& builti
   return missing.empty();
 }
 
+// What the published text of a community module takes from another one.
+struct LibraryUse {
+  std::string_view user;
+  std::string_view module;
+  std::string_view name;
+};
+
+constexpr LibraryUse kLibraryUses[] = {{"BagsExt", "Folds", "MapThenFoldSet"},
+                                       {"DyadicRationals", "FiniteSetsExt", "Max"},
+                                       {"FiniteSetsExt", "Folds", "MapThenFoldSet"},
+                                       {"FiniteSetsExt", "Functions", "Range"},
+                                       {"Functions", "Folds", "MapThenFoldSet"},
+                                       {"Graphs", "SequencesExt", "SeqOf"},
+                                       {"HTML", "SequencesExt", "FoldLeft"},
+                                       {"HTML", "SequencesExt", "ReplaceFirstSubSeq"},
+                                       {"SequencesExt", "FiniteSetsExt", "Max"},
+                                       {"SequencesExt", "FiniteSetsExt", "Min"},
+                                       {"SequencesExt", "Folds", "MapThenFoldSet"},
+                                       {"SequencesExt", "Functions", "FoldFunction"},
+                                       {"SequencesExt", "Functions", "IsInjective"},
+                                       {"SequencesExt", "Functions", "Range"},
+                                       {"ShiViz", "Json", "ToJsonObject"},
+                                       {"UndirectedGraphs", "Folds", "MapThenFoldSet"},
+                                       {"UndirectedGraphs", "SequencesExt", "SeqOf"},
+                                       {"VectorClocks", "Functions", "Range"}};
+
+// True also where the name may come from a module that is not built in.
+bool MayDefine(const ast::Module& module, std::string_view name) {
+  const auto may_offer = [&](ast::NodeId named) {
+    const std::vector<OfferedBuiltin>* builtins = FindStandardModule(module.text(named));
+    return builtins == nullptr || std::any_of(builtins->begin(), builtins->end(), [&](const OfferedBuiltin& offered) {
+             return InfoOf(offered.builtin).text == name;
+           });
+  };
+  const auto units = module.children(module.root());
+  return std::any_of(units.begin(), units.end(), [&](ast::NodeId id) {
+    const ast::Node& unit = module.node(id);
+    if (unit.is_local) return false;
+    if (unit.kind == ast::NodeKind::kInstance) return may_offer(id);
+    if (unit.kind != ast::NodeKind::kExtends) return module.text(id) == name;
+    return std::any_of(module.children(id).begin(), module.children(id).end(), may_offer);
+  });
+}
+
 }  // namespace
 
 const LoadedModule* ModuleLibrary::LoadRoot(const std::string& path) {
+  folders_ = options_.library_paths;
+  folders_.push_back(DirectoryOf(path));
+  folders_.emplace_back();
+  if (const char* listed = std::getenv("TLA_PATH")) {
+    std::istringstream list(listed);
+    for (std::string folder; std::getline(list, folder, ':');) folders_.push_back(folder);
+  }
   return Load(path, fs::path(path).stem().string(), {});
+}
+
+std::string ModuleLibrary::FindFile(std::string_view name, const std::string& directory) const {
+  if (std::string path = InDirectory(directory, name); IsFile(path)) return path;
+  for (const std::string& folder : folders_) {
+    if (std::string path = InDirectory(folder, name); IsFile(path)) return path;
+  }
+  return "";
+}
+
+void ModuleLibrary::CheckShadowed(std::string_view name, const std::string& directory, const tla::Span& span) {
+  if (!checked_builtins_.emplace(name).second) return;
+  for (const LibraryUse& use : kLibraryUses) {
+    if (use.user != name) continue;
+    const std::string path = FindFile(use.module, directory);
+    if (path.empty()) {
+      CheckShadowed(use.module, directory, span);
+      continue;
+    }
+    const LoadedModule* module = Load(path, use.module, span);
+    if (module == nullptr || MayDefine(*module->syntax, use.name)) continue;
+    diagnostics_.Add(DiagnosticKind::kShadowedModule, span,
+                     {.found = path,
+                      .expected = std::string(name) + " needs its `" + std::string(use.name) + "`",
+                      .hint = "rename the file and its module, or define the operator there"});
+  }
 }
 
 const LoadedModule* ModuleLibrary::Find(std::string_view name, const std::string& directory, const tla::Span& span,
                                         bool& was_found) {
-  std::string path = InDirectory(directory, name);
-  was_found = IsFile(path);
-  for (std::size_t i = 0; !was_found && i < options_.library_paths.size(); ++i) {
-    path = InDirectory(options_.library_paths[i], name);
-    was_found = IsFile(path);
-  }
+  const std::string path = FindFile(name, directory);
+  was_found = !path.empty();
   const bool is_standard = FindStandardModule(name) != nullptr && !IsLibraryModule(name);
   if (was_found) {
     const LoadedModule* module = Load(path, name, span);
@@ -124,7 +200,9 @@ const LoadedModule* ModuleLibrary::Find(std::string_view name, const std::string
     was_found = false;
     return nullptr;
   }
-  return is_standard ? nullptr : FindBehindRoot(name, span, was_found);
+  const LoadedModule* behind = is_standard ? nullptr : FindBehindRoot(name, span, was_found);
+  if (!was_found) CheckShadowed(name, directory, span);
+  return behind;
 }
 
 const LoadedModule* ModuleLibrary::FindBehindRoot(std::string_view name, const tla::Span& span, bool& was_found) {
@@ -153,7 +231,11 @@ const LoadedModule* ModuleLibrary::FindBehindRoot(std::string_view name, const t
 
 const LoadedModule* ModuleLibrary::Load(const std::string& path, std::string_view expected_name,
                                         const tla::Span& span) {
-  const auto known = by_path_.find(path);
+  // Several folders may lead to one file.
+  std::error_code error;
+  const fs::path folder = fs::weakly_canonical(fs::absolute(path, error).parent_path(), error);
+  const std::string key = error ? path : (folder / fs::path(path).filename()).string();
+  const auto known = by_path_.find(key);
   if (known != by_path_.end()) return known->second->syntax ? known->second.get() : nullptr;
   if (by_path_.size() >= options_.module_count_max) {
     diagnostics_.Add(DiagnosticKind::kTooManyModules, span, {.expected = std::to_string(options_.module_count_max)});
@@ -162,7 +244,7 @@ const LoadedModule* ModuleLibrary::Load(const std::string& path, std::string_vie
   auto module = std::make_unique<LoadedModule>();
   module->path = path;
   module->directory = DirectoryOf(path);
-  LoadedModule& loaded = *by_path_.emplace(path, std::move(module)).first->second;
+  LoadedModule& loaded = *by_path_.emplace(key, std::move(module)).first->second;
   std::optional<std::string> text = ReadFile(path, options_.file_size_bytes_max, span, diagnostics_);
   if (!text) return nullptr;
   const tla::FileId file = sources_.Add(path, std::move(*text));
@@ -181,6 +263,7 @@ const LoadedModule* ModuleLibrary::Load(const std::string& path, std::string_vie
     loaded.syntax.reset();
     return nullptr;
   }
+  pluscal::WarnIfStale(file, sources_, diagnostics_);
   return &loaded;
 }
 

@@ -3,13 +3,14 @@
 //   ModuleLibrary library({"specs"}, options, sources, diagnostics);
 //   const LoadedModule* m = library.Find("Counter", directory);
 //
-// A module beside the one that names it wins over the library paths, and any file wins over a
-// standard module of the same name. Each file is read once.
+// The order of search is: the folder of the module that names it, the library paths, the root's folder, the working
+// folder, the folders of $TLA_PATH. Any file wins over a standard module of the same name. Each file is read once.
 #pragma once
 
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -41,7 +42,7 @@ class ModuleLibrary {
   // The root. Null after reporting.
   const LoadedModule* LoadRoot(const std::string& path);
 
-  // The module `name` as seen from `directory`: a file there, a file on the library paths, or, unless it
+  // The module `name` as seen from `directory`: a file there, a file in the other folders, or, unless it
   // is a standard module, a module behind the root in the root's file. Null when there is none, or after
   // reporting; `was_found` tells the two apart.
   const LoadedModule* Find(std::string_view name, const std::string& directory, const tla::Span& span, bool& was_found);
@@ -49,6 +50,10 @@ class ModuleLibrary {
   [[nodiscard]] const std::vector<std::string>& paths() const { return paths_; }
 
  private:
+  // Empty: there is none.
+  [[nodiscard]] std::string FindFile(std::string_view name, const std::string& directory) const;
+  // Reports the files that take the place of a module which the built-in `name` is written with, and lack what it uses.
+  void CheckShadowed(std::string_view name, const std::string& directory, const tla::Span& span);
   const LoadedModule* Load(const std::string& path, std::string_view expected_name, const tla::Span& span);
   const LoadedModule* FindBehindRoot(std::string_view name, const tla::Span& span, bool& was_found);
 
@@ -57,6 +62,8 @@ class ModuleLibrary {
   tla::Diagnostics& diagnostics_;
   std::map<std::string, std::unique_ptr<LoadedModule>, std::less<>> by_path_;
   std::vector<std::string> paths_;
+  std::vector<std::string> folders_;  // searched after the module's own
+  std::set<std::string, std::less<>> checked_builtins_;
   std::optional<tla::FileId> root_;
 };
 

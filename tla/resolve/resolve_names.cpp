@@ -233,6 +233,7 @@ ExprId Resolver::ResolveOperatorArgument(NodeId id, std::uint32_t arity) {
                               argument.span);
     }
     case NodeKind::kQualified: {
+      if (OmitsInstanceArguments(id)) return ResolveOpenQualified(id, arity);
       ExprIds context;
       std::size_t step_count = 0;
       const Symbol* found = FindQualified(id, context, step_count);

@@ -205,7 +205,12 @@ class Resolver {
   // Follows M!N! of a qualified name. Null after reporting.
   [[nodiscard]] std::span<const NodeId> StepsOf(NodeId qualified) const;
   // `step_count`: how many steps led to the symbol; those behind it select a part of a definition.
-  const Symbol* FindQualified(NodeId node, ExprIds& context_arguments, std::size_t& step_count);
+  // `spare`: instances that are named without their arguments take them from its front.
+  const Symbol* FindQualified(NodeId node, ExprIds& context_arguments, std::size_t& step_count,
+                              ExprIds* spare = nullptr);
+  [[nodiscard]] bool OmitsInstanceArguments(NodeId qualified) const;
+  // I!Op as an operator, for I(p) == INSTANCE M: it takes the arguments of I, then those of Op.
+  ExprId ResolveOpenQualified(NodeId qualified, std::uint32_t arity);
   // --- parts of definitions: resolve_selection.cpp
   struct Selection;
   ExprId ResolveSelection(NodeId qualified, const Symbol& symbol, ExprIds context, std::size_t step_count,

@@ -50,6 +50,7 @@ class SourceMap {
   // Takes a file's whole text. Cost: O(text) for the line index.
   FileId Add(std::string name, std::string text);
 
+  [[nodiscard]] std::size_t file_count() const { return files_.size(); }
   [[nodiscard]] const std::string& name(FileId file) const;
   [[nodiscard]] std::string_view text(FileId file) const;
   // A line without its end-of-line characters; empty when out of range. `line` is 1-based.

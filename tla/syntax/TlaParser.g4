@@ -143,8 +143,8 @@ update : BANG (application | field)+ EQUALS expression ;
 squareAction : LBRACKET_ACTION expression RBRACKET_SUB subscript ;
 tuple : LANGLE (expression (COMMA expression)*)? (RANGLE | RANGLE_SUB subscript) ;
 plainTuple : LANGLE (expression (COMMA expression)*)? RANGLE ;
-subscript : name | parentheses | plainTuple ;
-fairness : FAIRNESS fairSubscript (LPAREN | LPAREN_ARGS) expression RPAREN ;
-fairSubscript : IDENTIFIER (BANG IDENTIFIER)* | parentheses | plainTuple ;
+subscript : name | parentheses | plainTuple | setEnumeration | setFilter | setMap
+          | function | functionSet | record | recordSet | except ;
+fairness : FAIRNESS subscript LPAREN expression RPAREN ;
 
 junctionList : LIST_BEGIN (BULLET expression)+ LIST_END ;

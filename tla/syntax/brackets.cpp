@@ -1,6 +1,7 @@
 #include "tla/syntax/brackets.h"
 
 #include <cstddef>
+#include <cstdint>
 
 namespace kelpie::syntax {
 namespace {
@@ -8,6 +9,7 @@ namespace {
 struct Open {
   std::size_t index;
   bool has_role = false;
+  bool follows_fairness = false;  // it is a part of WF_v(A), behind a name of the subscript
   bool has_case = false;
   int arrows_owed = 0;  // `->` that belong to CASE arms
   int colons_owed = 0;  // `:` that belong to quantifiers, CHOOSE and LAMBDA
@@ -21,10 +23,14 @@ class RoleAssigner {
     for (std::size_t i = 0; i < tokens_.size(); ++i) {
       Token& token = tokens_[i];
       if (i > 0 && tokens_[i - 1].kind == TokenKind::kBang) NamePart(token);
+      const bool is_name_part = token.kind == TokenKind::kIdentifier || token.kind == TokenKind::kBang;
+      if (token.kind == TokenKind::kFairness || (is_name_part && i == subscript_end_)) subscript_end_ = i + 1;
       if (IsOpening(token.kind)) {
-        open_.push_back({.index = i, .has_role = AssignFromLeft(i)});
+        open_.push_back({.index = i, .has_role = AssignFromLeft(i), .follows_fairness = i == subscript_end_});
+        // The parentheses hold the action, until Close finds that something follows them.
+        if (open_.back().follows_fairness && token.kind == TokenKind::kArguments) token.kind = TokenKind::kParenthesis;
       } else if (IsClosing(token.kind)) {
-        if (!open_.empty()) open_.pop_back();
+        Close(i);
       } else if (BeginsUnit(token.kind)) {
         open_.clear();
       } else if (!open_.empty()) {
@@ -36,6 +42,20 @@ class RoleAssigner {
 
  private:
   [[nodiscard]] TokenKind KindAt(std::size_t i) const { return i < tokens_.size() ? tokens_[i].kind : TokenKind::kEnd; }
+
+  // In WF_Op(a)(A) and WF_I(a)!v(A), only the last parentheses hold the action.
+  void Close(std::size_t i) {
+    if (open_.empty()) return;
+    const Open open = open_.back();
+    open_.pop_back();
+    const bool is_continued = KindAt(i + 1) == TokenKind::kParenthesis || KindAt(i + 1) == TokenKind::kBang;
+    if (!open.follows_fairness || !is_continued || tokens_[open.index].kind != TokenKind::kParenthesis ||
+        tokens_[open.index - 1].kind != TokenKind::kIdentifier) {
+      return;
+    }
+    tokens_[open.index].kind = TokenKind::kArguments;
+    subscript_end_ = i + 1;
+  }
 
   // `Op!:` is the definition without its name, `Op!<<` and `Op!>>` are the operands of an operator: names like others.
   static void NamePart(Token& token) {
@@ -141,6 +161,7 @@ class RoleAssigner {
 
   std::vector<Token> tokens_;
   std::vector<Open> open_;
+  std::size_t subscript_end_ = SIZE_MAX;  // behind the last token so far of the name that follows WF_ or SF_
 };
 
 }  // namespace

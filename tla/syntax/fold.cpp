@@ -75,8 +75,9 @@ class Folder {
   NodeId OperatorSymbol(const FoldItem& item) {
     const Token& token = *std::get<const Token*>(item);
     if (token.op == nullptr) return Fail(token.span, Describe(token), "an expression");
-    // `S \X T \X U` is one construct of three sets, so \X is no operator of two arguments.
-    if (token.symbol() == "\\X") return Fail(token.span, Describe(token), "an operator that can be passed");
+    // `S \X T \X U` is one construct of three sets, so \X is no operator of two arguments. SANY still takes the Unicode
+    // sign as one.
+    if (token.text == "\\X" || token.text == "\\times") return Fail(token.span, Describe(token), "an operator that can be passed");
     return builder_.Add(NodeKind::kOperatorSymbol, token.span, {}, {.text = token.symbol()});
   }
 

@@ -1,5 +1,6 @@
 #include "tla/syntax/marks.h"
 
+#include <charconv>
 #include <cstddef>
 
 namespace kelpie::syntax {
@@ -95,6 +96,7 @@ class ProofRemover {
   // with nothing skipped, when it is none.
   bool SkipProof() {
     const std::size_t begin = at_;
+    step_level_ = -1;
     while (kind() == TokenKind::kProofBegin || kind() == TokenKind::kStep) {
       bool is_complete = false;
       const bool has_steps = tokens_[at_].text == "PROOF";
@@ -118,13 +120,18 @@ class ProofRemover {
   // Up to the QED of the level of the first step; definitions in between belong to the proof.
   bool SkipSteps() {
     if (failed_count_ >= kFailedCountMax) return false;
-    const std::string_view level = LevelOf(tokens_[at_].text);
-    while (!EndsModule(kind())) {
-      const bool is_qed = kind() == TokenKind::kStep && LevelOf(tokens_[at_].text) == level &&
-                          at_ + 1 < tokens_.size() && tokens_[at_ + 1].kind == TokenKind::kQed;
-      ++at_;
-      if (is_qed) {
-        ++at_;
+    std::vector<long> open;  // the levels of the proofs that have no QED yet
+    for (; !EndsModule(kind()); ++at_) {
+      if (kind() != TokenKind::kStep) continue;
+      const bool is_qed = at_ + 1 < tokens_.size() && tokens_[at_ + 1].kind == TokenKind::kQed;
+      if (!open.empty() && !is_qed && IsReference()) continue;
+      step_level_ = LevelOfStep(open);
+      if (!open.empty() && step_level_ < open.front()) continue;
+      while (!open.empty() && open.back() > step_level_) open.pop_back();
+      if (open.empty() || open.back() < step_level_) open.push_back(step_level_);
+      if (is_qed) open.pop_back();
+      if (open.empty()) {
+        at_ += 2;
         return true;
       }
     }
@@ -132,8 +139,14 @@ class ProofRemover {
     return false;
   }
 
-  // `<1>a.` and `<1>` are of one level.
-  static std::string_view LevelOf(std::string_view step) { return step.substr(0, step.find('>') + 1); }
+  // `<+>` begins a proof of the step before it. So does `<*>` where a proof must begin; elsewhere it continues one.
+  [[nodiscard]] long LevelOfStep(const std::vector<long>& open) const {
+    const std::string_view step = tokens_[at_].text;
+    if (step[1] == '*' && !open.empty() && tokens_[at_ - 1].text != "PROOF") return open.back();
+    int level = 0;
+    if (std::from_chars(step.data() + 1, step.data() + step.size(), level).ec == std::errc()) return level;
+    return step_level_ + 1;
+  }
 
   static bool EndsModule(TokenKind kind) { return kind == TokenKind::kEnd || kind == TokenKind::kModuleEnd; }
 
@@ -164,6 +177,7 @@ class ProofRemover {
   // Each failure has read the rest of the module; a hostile file has a theorem in every line.
   static constexpr int kFailedCountMax = 8;
   int failed_count_ = 0;
+  long step_level_ = -1;  // of the last step of the theorem's proof
   std::size_t let_depth_ = 0;
   bool in_theorem_ = false;
 };

@@ -192,8 +192,7 @@ TreeBuilder::Ids TreeBuilder::BuildChildren(Context* context) {
     } else if (auto* bounds = dynamic_cast<TlaParser::BoundsContext*>(child)) {
       const Ids inner = BuildChildren(bounds);
       children.insert(children.end(), inner.begin(), inner.end());
-    } else if (dynamic_cast<TlaParser::FairSubscriptContext*>(child) != nullptr ||
-               dynamic_cast<TlaParser::SubscriptContext*>(child) != nullptr) {
+    } else if (dynamic_cast<TlaParser::SubscriptContext*>(child) != nullptr) {
       children.push_back(BuildSubscript(static_cast<Context*>(child)));
     }
   }
@@ -342,13 +341,9 @@ NodeId TreeBuilder::BuildFairness(TlaParser::FairnessContext* context) {
 }
 
 NodeId TreeBuilder::BuildSubscript(Context* context) {
-  if (auto* inner = dynamic_cast<Context*>(context->children.front())) {
-    if (auto* name = dynamic_cast<TlaParser::NameContext*>(inner)) return BuildName(name);
-    const bool is_tuple = inner->getRuleIndex() == TlaParser::RulePlainTuple;
-    return Add(is_tuple ? NodeKind::kTuple : NodeKind::kParentheses, SpanOf(inner), BuildChildren(inner));
-  }
-  const Ids names = NamesOf(context);
-  return names.size() == 1 ? names.front() : Add(NodeKind::kQualified, SpanOf(context), names);
+  auto* inner = static_cast<Context*>(context->children.front());
+  if (inner->getRuleIndex() != TlaParser::RulePlainTuple) return BuildOperand(inner);
+  return Add(NodeKind::kTuple, SpanOf(inner), BuildChildren(inner));
 }
 
 NodeId TreeBuilder::BuildJunctionList(TlaParser::JunctionListContext* context) {

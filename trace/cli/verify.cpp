@@ -134,6 +134,7 @@ std::string_view FormatName(file::Format format) {
   switch (format) {
     case file::Format::kKtrace: return "ktrace";
     case file::Format::kItf: return "itf";
+    case file::Format::kTlcJson: return "tlc-json";
     case file::Format::kDelimited: return "protobuf";
     case file::Format::kJsonLines: break;
   }

@@ -24,47 +24,8 @@ const Value* FindField(const std::vector<Value::Field>& fields, const std::strin
 
 }  // namespace
 
-Place ItfSource::PlaceAt(std::size_t position) {
-  if (position < counted_) {
-    counted_ = 0;
-    line_number_ = 1;
-  }
-  const std::string_view passed = text_.substr(counted_, position - counted_);
-  line_number_ += static_cast<std::uint64_t>(std::count(passed.begin(), passed.end(), '\n'));
-  counted_ = position;
-  return {.file = input_.path(), .line = line_number_, .column = 0, .offset = input_.offset() + position};
-}
-
-Error ItfSource::Refuse() const {
-  const JsonFailure& failure = cursor_->failure();
-  const std::string_view before = text_.substr(0, failure.position);
-  const std::size_t line_start = before.rfind('\n') == std::string_view::npos ? 0 : before.rfind('\n') + 1;
-  return {.kind = failure.kind,
-          .place = {.file = input_.path(),
-                    .line = static_cast<std::uint64_t>(std::count(before.begin(), before.end(), '\n')) + 1,
-                    .column = ColumnOf(text_.substr(line_start), failure.position - line_start),
-                    .offset = input_.offset() + failure.position},
-          .message = failure.at_end ? "the file ends inside its JSON text" : failure.message,
-          .found = failure.at_end ? "end of file" : failure.found,
-          .expected = failure.expected,
-          .hint = failure.at_end ? "an ITF file is one JSON object, and is of no use in part" : failure.hint};
-}
-
-Status ItfSource::ReadAll() {
-  while (!input_.at_end() && input_.data().size() <= options_.itf_bytes_max) {
-    Result<bool> more = input_.Ensure(input_.data().size() + 1);
-    if (!more.ok()) return more.TakeError();
-  }
-  text_ = input_.data();
-  if (text_.size() <= options_.itf_bytes_max) return Status();
-  return Error{.kind = ErrorKind::kTooLong,
-               .place = {.file = input_.path()},
-               .message = "an ITF file is longer than " + std::to_string(options_.itf_bytes_max) +
-                          " bytes, the limit itf_bytes_max"};
-}
-
 void ItfSource::Restart(std::size_t at) {
-  cursor_ = std::make_unique<JsonCursor>(text_, ItfBracketsMax(options_.depth_max), at);
+  cursor_ = std::make_unique<JsonCursor>(document_.text(), ItfBracketsMax(options_.depth_max), at);
   values_ = std::make_unique<JsonValueReader>(*cursor_, options_.depth_max);
   values_->AllowUnserializable();
 }
@@ -72,7 +33,7 @@ void ItfSource::Restart(std::size_t at) {
 // Reads all but the states first, since the names of parameters may stand behind them, then the
 // parameters out of the first state, and stops before it.
 Status ItfSource::Start() {
-  Status read = ReadAll();
+  Status read = document_.Read();
   if (!read.ok()) return read;
   Restart(0);
   if (!ReadTop()) return Refuse();
@@ -85,7 +46,7 @@ Status ItfSource::Start() {
   Result<std::uint64_t> minor = MinorVersionOf(header_.format);
   if (minor.ok()) return Status();
   Error error = minor.TakeError();
-  error.place = {.file = input_.path(), .line = 1, .column = 0, .offset = 0};
+  error.place = {.file = document_.PlaceAt(0).file, .line = 1, .column = 0, .offset = 0};
   return error;
 }
 
@@ -118,20 +79,20 @@ bool ItfSource::ReadTopField(std::string_view key) {
   } else if (key == "loop") {
     return ReadLoop();
   } else if (!key.starts_with('#')) {
-    Warn({"itf-unknown-field", PlaceAt(cursor_->token_position()),
+    Warn({"itf-unknown-field", document_.PlaceAt(cursor_->token_position()),
           "ITF has no field " + JsonString(key) + "; it was not read"});
   }
   return cursor_->SkipAny();
 }
 
 bool ItfSource::ReadLoop() {
-  const Place place = PlaceAt(cursor_->token_position());
+  const Place place = document_.PlaceAt(cursor_->token_position());
   if (cursor_->Peek() == JsonCursor::Kind::kNull) return cursor_->SkipAny();
   const std::size_t begin = cursor_->position();
   if (!cursor_->SkipAny()) return false;
   Value index;
   JsonFailure failure;
-  if (ReadJsonValue(text_.substr(begin, cursor_->position() - begin), options_.depth_max, index, failure) &&
+  if (ReadJsonValue(document_.text().substr(begin, cursor_->position() - begin), options_.depth_max, index, failure) &&
       index.kind() == ValueKind::kInt && index.as_int() >= 0) {
     loop_ = static_cast<std::uint64_t>(index.as_int());
   }
@@ -204,7 +165,7 @@ bool ItfSource::ReadParameters() {
   if (!header_.constants.empty()) has_header_ = true;
   for (const std::string& name : parameters_) {
     if (FindField(header_.constants, name) != nullptr) continue;
-    Warn({"itf-missing-parameter", PlaceAt(state.position),
+    Warn({"itf-missing-parameter", document_.PlaceAt(state.position),
           "state 0 has no value of the parameter " + name + "; the model file's is used"});
   }
   return true;
@@ -220,7 +181,7 @@ Result<bool> ItfSource::Next(LocatedEvent& out, LeftOut& left_out) {
     State state;
     const std::uint64_t unserializable_count = values_->unserializable_count();
     if (!ReadState(state) || !KeepVariables(state) || !MakeEvent(state, out.event, left_out, is_event)) return Refuse();
-    const Place place = PlaceAt(state.position);
+    const Place place = document_.PlaceAt(state.position);
     out.offset = place.offset;
     out.line = place.line;
     if (values_->unserializable_count() != unserializable_count) {
@@ -299,11 +260,11 @@ bool ItfSource::KeepVariables(State& state) {
   }
   const std::string subject = "state " + std::to_string(state_count_);
   if (!missing.empty()) {
-    Warn({"itf-missing-variable", PlaceAt(state.position),
+    Warn({"itf-missing-variable", document_.PlaceAt(state.position),
           subject + " lacks " + missing + "; what a state lacks is taken as unobserved"});
   }
   if (!unlisted.empty()) {
-    Warn({"itf-unlisted-variable", PlaceAt(state.position),
+    Warn({"itf-unlisted-variable", document_.PlaceAt(state.position),
           subject + " has " + unlisted + ", which `vars` does not list; such values are not read"});
   }
   return true;

@@ -20,6 +20,7 @@
 #include "trace/file/input.h"
 #include "trace/file/itf_events.h"
 #include "trace/file/json_cursor.h"
+#include "trace/file/json_document.h"
 #include "trace/file/json_read.h"
 #include "trace/file/json_value.h"
 
@@ -28,7 +29,8 @@ namespace kelpie::trace::file {
 class ItfSource final : public EventSource {
  public:
   // `input` must outlive the source and stand at the beginning of the text.
-  ItfSource(Input& input, const ReaderOptions& options) : input_(input), options_(options) {}
+  ItfSource(Input& input, const ReaderOptions& options)
+      : document_(input, "an ITF file", options.itf_bytes_max), options_(options) {}
 
   [[nodiscard]] Status Start() override;
   [[nodiscard]] Result<bool> Next(LocatedEvent& out, LeftOut& left_out) override;
@@ -43,7 +45,6 @@ class ItfSource final : public EventSource {
     std::vector<Value::Field> members;
   };
 
-  [[nodiscard]] Status ReadAll();
   void Restart(std::size_t at);
   bool ReadTop();
   bool ReadTopField(std::string_view key);
@@ -60,13 +61,10 @@ class ItfSource final : public EventSource {
   bool MakeEvent(State& state, Event& event, LeftOut& left_out, bool& is_event);
   // A text of ours within the file: what is wrong in it is wrong at the text's place.
   bool ReadLineOf(std::string_view text, std::size_t position, ParsedLine& line);
-  // O(distance from the position that was asked for last).
-  [[nodiscard]] Place PlaceAt(std::size_t position);
-  [[nodiscard]] Error Refuse() const;
+  [[nodiscard]] Error Refuse() const { return document_.ErrorOf(cursor_->failure()); }
 
-  Input& input_;
+  JsonDocument document_;
   ReaderOptions options_;
-  std::string_view text_;
   std::unique_ptr<JsonCursor> cursor_;
   std::unique_ptr<JsonValueReader> values_;
   ItfEvents events_{ItfEvents::Origin::kOtherTool};
@@ -76,8 +74,6 @@ class ItfSource final : public EventSource {
   bool has_plain_states_ = false;  // a state without an event of its own became one
   std::size_t states_at_ = 0;      // of the array; 0: none
   std::uint64_t state_count_ = 0;
-  std::uint64_t line_number_ = 1;
-  std::size_t counted_ = 0;  // bytes whose line feeds are in line_number_
 };
 
 }  // namespace kelpie::trace::file

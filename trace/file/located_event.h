@@ -16,7 +16,7 @@
 
 namespace kelpie::trace::file {
 
-enum class Format : std::uint8_t { kJsonLines, kKtrace, kItf, kDelimited };  // kDelimited is only read
+enum class Format : std::uint8_t { kJsonLines, kKtrace, kItf, kDelimited, kTlcJson };  // the last two are only read
 
 struct LocatedEvent;
 

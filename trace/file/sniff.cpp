@@ -7,6 +7,7 @@
 #include "trace/file/delimited_source.h"
 #include "trace/file/json_cursor.h"
 #include "trace/file/record_reader.h"
+#include "trace/file/tlc_source.h"
 #include "trace/value/event_names.h"
 #include "trace/value/printable.h"
 
@@ -120,6 +121,17 @@ Result<bool> IsItf(Input& input, std::size_t brace, const ReaderOptions& options
   return *next == std::string_view::npos;
 }
 
+// A log of JSON lines decides this in its first line, so a log that is still being written is not waited for.
+Result<bool> IsTlcCounterexample(Input& input, std::size_t brace, const ReaderOptions& options) {
+  Result<std::size_t> end = ReadUntil(input, brace, options.line_bytes_max, FindLineFeed);
+  if (!end.ok()) return end.TakeError();
+  if (const std::optional<bool> is_one = TlcSource::BeginsCounterexample(input.data())) return *is_one;
+  if (OutlineOf(input.data(), options.depth_max).is_closed) return false;
+  Result<std::size_t> all = ReadUntil(input, 0, options.itf_bytes_max, FindNothing);
+  if (!all.ok()) return all.TakeError();
+  return TlcSource::BeginsCounterexample(input.data()).value_or(false);
+}
+
 }  // namespace
 
 // UTF-16 shows by its mark, or by the zero byte beside the first character of JSON text.
@@ -167,6 +179,9 @@ Result<Format> SniffFormat(Input& input, const ReaderOptions& options) {
       return Format::kJsonLines;
     return NoTrace(input.path(), input.data(), *first);
   }
+  Result<bool> is_counterexample = IsTlcCounterexample(input, *first, options);
+  if (!is_counterexample.ok()) return is_counterexample.TakeError();
+  if (*is_counterexample) return Format::kTlcJson;
   Result<bool> is_itf = IsItf(input, *first, options);
   if (!is_itf.ok()) return is_itf.TakeError();
   return *is_itf ? Format::kItf : Format::kJsonLines;

@@ -12,6 +12,7 @@
 #include "trace/file/line_source.h"
 #include "trace/file/sequence_check.h"
 #include "trace/file/sniff.h"
+#include "trace/file/tlc_source.h"
 #include "trace/value/event_names.h"
 
 namespace kelpie::trace::file {
@@ -143,6 +144,8 @@ class TraceReader::Impl {
     format_ = *format;
     if (format_ == Format::kItf) {
       source_ = std::make_unique<ItfSource>(input_, options_);
+    } else if (format_ == Format::kTlcJson) {
+      source_ = std::make_unique<TlcSource>(input_, options_);
     } else if (format_ == Format::kDelimited) {
       source_ = std::make_unique<DelimitedSource>(input_, options_);
     } else {

@@ -57,7 +57,8 @@ std::optional<Value> ChangedValue(Interpreter& in, std::uint32_t slot, NodeId id
       for (const program::Update& update : in.code().updates_of(node)) {
         Value scratch;
         const Value& key = in.Ref(update.path[0], f, scratch);
-        if (key.is_lazy()) return std::nullopt;
+        // Whether a key outside the DOMAIN is an error depends on all of the DOMAIN.
+        if (key.is_lazy() || value.IndexOf(key) == Value::kNowhere) return std::nullopt;
         in.now().reads->AddAt(slot, key);
         in.now().reads->change(slot).parts.push_back({Reads::PartKind::kAt, key});
         value = UpdateAt(in, std::move(value), update, 0, f);

@@ -177,6 +177,19 @@ NodeId ConstructorBehind(const Interpreter& in, NodeId id) {
   }
 }
 
+// ENABLED <<A>>_v compares all of v, as in TLC, although one changed variable would decide it. `unchanged`: of v.
+void RequireSubscriptAssigned(Interpreter& in, NodeId unchanged) {
+  const Node& node = in.node(unchanged);
+  if (node.op == Opcode::kAnd) {
+    for (const NodeId part : in.code().list(node)) RequireSubscriptAssigned(in, part);
+  } else if ((node.op == Opcode::kUnchanged || node.op == Opcode::kAssign) && in.now().assigned[node.a] == 0) {
+    in.Fail(ErrorKind::kUnassigned,
+            "the action A of WF_v(A), SF_v(A) or <<A>>_v does not specify the primed value of the variable " +
+                in.program().SlotName(node.a) + ", which is part of v",
+            unchanged, "add it to an UNCHANGED of the action, or take it out of the subscript");
+  }
+}
+
 }  // namespace
 
 // A buffer that no search further out is using.
@@ -361,7 +374,12 @@ bool SuccessorGenerator::ActOther(NodeId id, const Node& node, Value* f, Continu
 
 bool SuccessorGenerator::ActAngle(const Node& node, Value* f, Continuation k, Role role) {
   return Act(
-      node.a, f, [&] { return in_.Test(node.b, f) || k(); }, role);
+      node.a, f,
+      [&] {
+        if (in_.now().request == nullptr) RequireSubscriptAssigned(in_, node.b);
+        return in_.Test(node.b, f) || k();
+      },
+      role);
 }
 
 // Branches of a conjunct that assign nothing are all alike to what follows, so only the first of them goes on.

@@ -64,10 +64,22 @@ std::optional<Value> PartThrough(Interpreter& in, NodeId function, const Value& 
     const Value key = in.Ref(update.path[0], f, scratch);
     if (key.is_lazy()) return std::nullopt;
     std::optional<Value> old = part_at(key);
-    if (!old) return std::nullopt;
-    if (!old->is_unset()) changed.emplace_back(key, UpdateAt(in, std::move(*old), update, 1, f));
+    if (!old || old->is_unset()) return std::nullopt;  // a key outside the DOMAIN may be an error
+    changed.emplace_back(key, UpdateAt(in, std::move(*old), update, 1, f));
   }
   return part_at(argument);
+}
+
+// TLC compares the key of an EXCEPT with each argument, unless the DOMAIN is an interval.
+[[gnu::noinline]] void RequireComparableKey(Interpreter& in, const Value& function, const Value& key, const Span& at) {
+  if (function.is_sequence() || key.is_lazy()) return;
+  for (const Value& argument : function.domain_ref().items()) {
+    if (Equal(argument, key)) continue;
+    in.FailAt(ErrorKind::kIncomparable,
+              "EXCEPT changes the function at " + ShortText(key) + ", which cannot be compared with its argument " +
+                  ShortText(argument),
+              at);
+  }
 }
 
 }  // namespace
@@ -232,8 +244,10 @@ Value UpdateAt(Interpreter& in, Value base, const program::Update& update, std::
   Value scratch;
   const Value& key = in.Ref(update.path[step], f, scratch);
   const std::size_t index = base.IndexOf(key);
-  // TLC leaves the function as it is and warns; so do the semantics of TLA+.
-  if (index == Value::kNowhere) return base;
+  if (index == Value::kNowhere) [[unlikely]] {
+    RequireComparableKey(in, base, key, update.span);
+    return base;  // as in TLC, and by the semantics of TLA+
+  }
   Value changed = UpdateAt(in, base.item(index), update, step + 1, f);
   if (changed.is_lazy()) [[unlikely]]
     return ChangedRule(in, base, base.Key(index), std::move(changed), update.value);

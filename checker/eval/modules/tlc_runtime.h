@@ -25,6 +25,7 @@ class TlcRuntime {
   [[nodiscard]] static bool IsRegister(const Value& key);
   // Null: it was never set.
   [[nodiscard]] const Value* Register(const Value& key) const;
+  [[nodiscard]] const std::map<Value, Value, ValueLess>& registers() const { return registers_; }
   void SetRegister(const Value& key, Value value) { registers_[key] = std::move(value); }
 
   // TLCGet and TLCSet of a key that is no register with a value. Errors are reported at the node `id`.

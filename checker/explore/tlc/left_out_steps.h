@@ -7,6 +7,7 @@
 
 #include <cstdint>
 
+#include "checker/explore/checkpoint/value_stream.h"
 #include "checker/explore/expansion.h"
 #include "checker/explore/explorer.h"
 #include "checker/explore/found_behaviors.h"
@@ -27,6 +28,8 @@ class LeftOutSteps {
   void CopyValues() {
     for (eval::Value& value : to_) value = value.Copied();
   }
+  void Save(ValueWriter& out) const;
+  void Restore(ValueReader& in);
   // When all else was judged: accepted, or was something left out that would be wanted?
   void JudgeAcceptance();
 

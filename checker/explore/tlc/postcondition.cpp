@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "checker/explore/action_of_step.h"
 #include "checker/explore/tlc/spec_record.h"
 #include "checker/value/value_order.h"
 
@@ -22,8 +21,9 @@ Value RecordOf(const program::Program& program, const TraceState& entry) {
   return Value::Record(std::move(fields));
 }
 
-Value FailureRecord(eval::Evaluator& evaluator, const ExploreResult& result) {
-  const program::Program& program = evaluator.program();
+}  // namespace
+
+Value FailureRecord(const program::Program& program, const ExploreResult& result) {
   std::vector<Value> states;
   std::vector<Value> actions;
   const auto add_step = [&](std::size_t from, const std::optional<eval::ActionInstance>& action, std::size_t to) {
@@ -35,17 +35,12 @@ Value FailureRecord(eval::Evaluator& evaluator, const ExploreResult& result) {
         Value::Sequence({Value::Int(static_cast<std::int64_t>(i) + 1), RecordOf(program, result.trace[i])}));
     if (i > 0) add_step(i - 1, result.trace[i].action, i);
   }
-  if (result.loop_to) {
-    const eval::State& last = result.trace.back().state;
-    add_step(states.size() - 1, ActionOfStep(evaluator, last, result.trace[*result.loop_to].state), *result.loop_to);
-  }
+  if (result.loop_to) add_step(states.size() - 1, result.loop_action, *result.loop_to);
   // Numbered from 1, each once: in their order.
   Value all = Value::SetFromSorted(states);
   std::sort(actions.begin(), actions.end(), eval::ValueLess{});
   return Value::Record({{Intern("action"), Value::SetFromSorted(std::move(actions))}, {Intern("state"), all}});
 }
-
-}  // namespace
 
 void JudgePostconditions(eval::Evaluator& evaluator, eval::RunningExploration& running, ExploreResult& result) {
   const program::Program& program = evaluator.program();
@@ -53,7 +48,7 @@ void JudgePostconditions(eval::Evaluator& evaluator, eval::RunningExploration& r
                           result.outcome == Outcome::kDeadlock;
   if (program.model->postconditions.empty() || (!has_failed && result.outcome != Outcome::kOk)) return;
   running.LookAt(0);
-  if (has_failed) running.failure = FailureRecord(evaluator, result);
+  if (has_failed) running.failure = FailureRecord(program, result);
   for (const resolve::DefinitionId id : program.model->postconditions) {
     const std::string& name = program.spec->definition(id).name;
     const auto holds = evaluator.Holds(program.Body(id));

@@ -14,4 +14,7 @@ namespace kelpie::explore {
 
 void JudgePostconditions(eval::Evaluator& evaluator, eval::RunningExploration& running, ExploreResult& result);
 
+// The trace of the result as TLC's CounterExample (running.h).
+[[nodiscard]] eval::Value FailureRecord(const program::Program& program, const ExploreResult& result);
+
 }  // namespace kelpie::explore

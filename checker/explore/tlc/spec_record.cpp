@@ -66,6 +66,8 @@ Value ConfigRecord(bool is_deadlock_checked, std::size_t worker_count) {
   return Value::Record({{Intern("mode"), Value::String("bfs")},
                         {Intern("deadlock"), Value::Bool(is_deadlock_checked)},
                         {Intern("worker"), Number(worker_count)},
+                        {Intern("fingerprint"), Value::String("0")},  // whole states are stored
+                        {Intern("install"), Value::String("kelpie")},
                         {Intern("seed"), Value::String("0")}});
 }
 
@@ -74,7 +76,10 @@ Value ConfigRecord(bool is_deadlock_checked, const SimulateOptions& options) {
                         {Intern("deadlock"), Value::Bool(is_deadlock_checked)},
                         {Intern("depth"), Number(options.depth_max)},
                         {Intern("traces"), Number(options.behavior_count)},
-                        {Intern("worker"), Value::Int(1)},
+                        {Intern("worker"), Number(options.worker_count)},
+                        {Intern("aril"), Value::String("0")},
+                        {Intern("install"), Value::String("kelpie")},
+                        {Intern("sched"), Value::String("random")},
                         {Intern("seed"), Value::String(std::to_string(options.seed))}});
 }
 

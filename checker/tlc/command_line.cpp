@@ -1,0 +1,178 @@
+#include "checker/tlc/command_line.h"
+
+#include <algorithm>
+#include <cctype>
+#include <filesystem>
+#include <sstream>
+
+#include "checker/tlc/messages.h"
+
+namespace kelpie::tlc {
+
+namespace {
+
+struct KnownOption {
+  std::string_view name;
+  std::size_t value_count;
+  Support support = Support::kFull;
+};
+
+constexpr KnownOption kKnownOptions[] = {
+    {"-checkpoint", 1},
+    {"-config", 1},
+    {"-continue", 0},
+    {"-coverage", 0},
+    {"-deadlock", 0},
+    {"-depth", 1},
+    {"-difftrace", 0},
+    {"-dump", 1},
+    {"-dumpTrace", 2},
+    {"-generate", 0},
+    {"-help", 0},
+    {"-inv", 1},
+    {"-invlevel", 1},
+    {"-loadTrace", 2},
+    {"-maxSetSize", 1},
+    {"-metadir", 1},
+    {"-modelcheck", 0},
+    {"-noGenerateSpecTE", 0},
+    {"-noGenerateSpecTEBin", 0},
+    {"-noTE", 0},
+    {"-noTEBin", 0},
+    {"-nowarning", 0},
+    {"-postCondition", 1},
+    {"-recover", 1},
+    {"-seed", 1},
+    {"-simulate", 0},
+    {"-suppressMessages", 1},
+    {"-tool", 0},
+    {"-userFile", 1},
+    {"-workers", 1},
+    {"-cleanup", 0, Support::kNeedless},
+    {"-debug", 0, Support::kNeedless},
+    {"-fp", 1, Support::kNeedless},
+    {"-fpbits", 1, Support::kNeedless},
+    {"-fpmem", 1, Support::kNeedless},
+    {"-gzip", 0, Support::kNeedless},
+    {"-lncheck", 1, Support::kNeedless},
+    {"-generateSpecTE", 0, Support::kIgnored},
+    {"-teSpecOutDir", 1, Support::kIgnored},
+    {"-terse", 0, Support::kIgnored},
+    {"-view", 0, Support::kIgnored},
+    {"-aril", 1, Support::kRejected},
+    {"-debugger", 0, Support::kRejected},
+    {"-dfid", 1, Support::kRejected},
+    {"-messagesAsErrors", 1, Support::kRejected},
+};
+
+bool IsDigits(std::string_view text) {
+  return !text.empty() && text.size() < 10 && text.find_first_not_of("0123456789") == std::string_view::npos;
+}
+
+// TLC takes several of its options in any case.
+const KnownOption* FindOption(std::string_view word) {
+  const auto is_same = [](unsigned char a, unsigned char b) { return std::tolower(a) == std::tolower(b); };
+  for (const KnownOption& known : kKnownOptions) {
+    if (std::equal(word.begin(), word.end(), known.name.begin(), known.name.end(), is_same)) return &known;
+  }
+  return nullptr;
+}
+
+// Is `next` a value of the option, beyond those that it always has?
+bool TakesOptionalValue(std::string_view name, std::string_view next, std::size_t left_count) {
+  if (name == "-coverage") return IsDigits(next);
+  if (name == "-dump") return (next == "dot" || next.starts_with("dot,")) && left_count > 1;
+  if (name == "-generateSpecTE") return next == "nomonolith";
+  return (name == "-simulate" || name == "-generate") && !next.starts_with('-') && next.find('=') != std::string::npos;
+}
+
+void AddSimulationSettings(const std::string& settings, std::vector<Option>& options) {
+  std::istringstream list(settings);
+  for (std::string setting; std::getline(list, setting, ',');) {
+    const std::string key = setting.substr(0, setting.find('='));
+    options.push_back({"-simulate " + key,
+                       {setting.substr(std::min(key.size() + 1, setting.size()))},
+                       key == "num" || key == "file" ? Support::kFull : Support::kIgnored});
+  }
+}
+
+// An option of the Java runtime.
+Option JavaOption(const std::string& word) {
+  const std::string name = word.substr(0, word.find('='));
+  return {name,
+          {word.substr(std::min(name.size() + 1, word.size()))},
+          name == "-DTLA-Library" ? Support::kFull : Support::kNeedless};
+}
+
+}  // namespace
+
+bool CommandLine::Has(std::string_view name) const {
+  return std::any_of(options.begin(), options.end(), [&](const Option& option) { return option.name == name; });
+}
+
+std::string CommandLine::Value(std::string_view name) const {
+  for (auto option = options.rbegin(); option != options.rend(); ++option) {
+    if (option->name == name && !option->values.empty()) return option->values.back();
+  }
+  return "";
+}
+
+CommandLine SplitCommandLine(const std::vector<std::string>& words) {
+  CommandLine line;
+  for (std::size_t i = 0; i < words.size();) {
+    const std::string& word = words[i++];
+    const KnownOption* known = FindOption(word == "-h" ? "-help" : word);
+    if (known == nullptr) {
+      if (word.starts_with("-D") || word.starts_with("-X")) {
+        line.options.push_back(JavaOption(word));
+      } else {
+        line.rest.push_back(word);
+      }
+      continue;
+    }
+    Option option{std::string(known->name), {}, known->support};
+    const bool has_more = i < words.size() && TakesOptionalValue(known->name, words[i], words.size() - i);
+    const std::size_t count = known->value_count + (has_more ? 1 : 0);
+    if (count > words.size() - i) {
+      line.error = word + (count == 1 ? " needs a value" : " needs a format and a file name");
+      break;
+    }
+    for (const std::size_t end = i + count; i < end; ++i) option.values.push_back(words[i]);
+    if (option.name == "-dump" && option.values[0].starts_with("class,"))
+      option = {"-dump class", {}, Support::kRejected};
+    if (option.name == "-checkpoint" && !IsDigits(option.values[0]))
+      line.error = "-checkpoint needs a number of minutes";
+    line.options.push_back(option);
+    if (has_more && (option.name == "-simulate" || option.name == "-generate"))
+      AddSimulationSettings(option.values[0], line.options);
+  }
+  return line;
+}
+
+std::string CompleteFileName(const std::string& name, std::string_view extension) {
+  std::error_code error;
+  const std::string completed = name + std::string(extension);
+  const bool is_file = std::filesystem::exists(name, error) && !std::filesystem::is_directory(name, error);
+  const bool has_extension = std::filesystem::path(name).has_extension();
+  return !(is_file && has_extension) && std::filesystem::is_regular_file(completed, error) ? completed : name;
+}
+
+std::vector<std::string> LibraryOf(const CommandLine& line) {
+  std::vector<std::string> folders;
+  std::istringstream list(line.Value("-DTLA-Library"));
+  for (std::string folder; std::getline(list, folder, ':');) folders.push_back(folder);
+  return folders;
+}
+
+driver::CheckpointOptions CheckpointsOf(const CommandLine& line) {
+  constexpr const char* kFileName = "/kelpie.checkpoint";
+  const double minutes = line.Has("-checkpoint") ? std::stod(line.Value("-checkpoint")) : 30;
+  driver::CheckpointOptions options{.file = {}, .resume = {}, .seconds = 60 * minutes};
+  if (line.Has("-recover")) options.resume = line.Value("-recover") + kFileName;
+  if (minutes == 0) return options;
+  const std::string parent = line.Has("-metadir") ? line.Value("-metadir") : "states";
+  options.file = line.Has("-recover") ? options.resume : parent + "/" + RunName() + kFileName;
+  return options;
+}
+
+}  // namespace kelpie::tlc

@@ -1,0 +1,52 @@
+// TLC's options, taken out of a command line.
+//
+//   const CommandLine line = SplitCommandLine({"-workers", "4", "--json", "Queue"});
+//   line.Value("-workers")      // "4"; line.rest is {"--json", "Queue"}
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "checker/driver/checkpoint_options.h"
+
+namespace kelpie::tlc {
+
+enum class Support : std::uint8_t {
+  kFull,
+  kNeedless,  // tunes a part of TLC that Kelpie does not have
+  kIgnored,   // asks for output that Kelpie does not give; the result is the same
+  kRejected,  // would change what is checked
+};
+
+struct Option {
+  std::string name;  // in TLC's spelling; of -DKEY=VALUE, -DKEY
+  std::vector<std::string> values;
+  Support support = Support::kFull;
+};
+
+// `-simulate num=5,file=run` gives the options -simulate, `-simulate num` and `-simulate file`.
+struct CommandLine {
+  std::vector<Option> options;
+  std::vector<std::string> rest;
+  std::string error;  // empty: none
+
+  [[nodiscard]] bool Has(std::string_view name) const;
+  // The last value of the option's last occurrence; empty: there is none.
+  [[nodiscard]] std::string Value(std::string_view name) const;
+};
+
+[[nodiscard]] CommandLine SplitCommandLine(const std::vector<std::string>& words);
+
+// `name` with the extension, if it lacks it and only that file exists.
+[[nodiscard]] std::string CompleteFileName(const std::string& name, std::string_view extension);
+
+// The folders of -DTLA-Library.
+[[nodiscard]] std::vector<std::string> LibraryOf(const CommandLine& line);
+
+// From -checkpoint, -metadir and -recover. As in TLC, a run has a folder that is named by its starting time.
+// Requires: the value of -checkpoint is a number, which SplitCommandLine ensures.
+[[nodiscard]] driver::CheckpointOptions CheckpointsOf(const CommandLine& line);
+
+}  // namespace kelpie::tlc

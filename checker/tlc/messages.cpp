@@ -1,0 +1,72 @@
+#include "checker/tlc/messages.h"
+
+#include <unistd.h>
+
+#include <array>
+#include <ctime>
+#include <ostream>
+
+namespace kelpie::tlc {
+
+namespace {
+
+std::string LocalTime(bool is_for_path) {
+  const std::time_t now = std::time(nullptr);
+  std::tm parts{};
+  localtime_r(&now, &parts);
+  std::array<char, 32> text{};
+  const std::size_t size = is_for_path ? std::strftime(text.data(), text.size(), "%Y-%m-%d-%H-%M-%S", &parts)
+                                       : std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M:%S", &parts);
+  return {text.data(), size};
+}
+
+std::string TwoDigits(std::uint64_t number) { return (number < 10 ? "0" : "") + std::to_string(number); }
+
+}  // namespace
+
+void Messages::Info(Code code, const std::string& text) {
+  if (!hidden_.contains(static_cast<std::uint64_t>(code))) Write(code, 0, "", text);
+}
+
+void Messages::Warning(Code code, const std::string& text) {
+  if (shows_warnings_ && !hidden_.contains(static_cast<std::uint64_t>(code))) Write(code, 3, "Warning: ", text);
+}
+
+void Messages::Error(Code code, const std::string& text) { Write(code, 1, "Error: ", text); }
+
+void Messages::State(Code code, const std::string& text) {
+  Write(code, 4, code == Code::kBackToState ? "" : "State ", text);
+}
+
+void Messages::Line(const std::string& text) {
+  std::string safe = text;
+  for (std::size_t at = 0; is_tool_ && (at = safe.find("@!@!@", at)) != std::string::npos;) safe.insert(at + 1, "\\");
+  out_ << safe + "\n" << std::flush;
+}
+
+void Messages::Write(Code code, int severity, const char* prefix, const std::string& text) {
+  if (!is_tool_) return Line(prefix + text);
+  out_ << "@!@!@STARTMSG " << static_cast<int>(code) << ":" << severity << " @!@!@\n";
+  Line(text);
+  out_ << "@!@!@ENDMSG " << static_cast<int>(code) << " @!@!@\n" << std::flush;
+}
+
+std::string Now() { return LocalTime(false); }
+
+std::string RunName() { return LocalTime(true) + "." + std::to_string(getpid()); }
+
+std::string Grouped(std::uint64_t number) {
+  std::string text = std::to_string(number);
+  for (std::size_t end = text.size(); end > 3; end -= 3) text.insert(end - 3, ",");
+  return text;
+}
+
+std::string DurationText(double seconds, bool is_tool) {
+  if (is_tool) return std::to_string(static_cast<std::uint64_t>(seconds * 1000)) + "ms";
+  const auto whole = static_cast<std::uint64_t>(seconds);
+  if (whole < 60) return TwoDigits(whole) + "s";
+  if (whole < 3600) return TwoDigits(whole / 60) + "min " + TwoDigits(whole % 60) + "s";
+  return TwoDigits(whole / 3600) + "h " + TwoDigits(whole / 60 % 60) + "min";
+}
+
+}  // namespace kelpie::tlc

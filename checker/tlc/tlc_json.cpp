@@ -1,0 +1,89 @@
+#include "checker/tlc/tlc_json.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "trace/file/json_write.h"
+
+namespace kelpie::tlc {
+
+namespace {
+
+bool IsName(const eval::Value& value) {
+  return value.kind() == eval::ValueKind::kString || value.kind() == eval::ValueKind::kModelValue;
+}
+
+std::string KeyText(const eval::Value& key) { return IsName(key) ? key.symbol().text() : eval::ToString(key); }
+
+void AppendTlcJson(const eval::Value& value, std::string& out) {
+  if (value.is_bool()) {
+    out += value.as_bool() ? "true" : "false";
+  } else if (value.is_scalar()) {
+    out += IsName(value) ? trace::file::JsonString(value.symbol().text()) : eval::ToString(value);
+  } else {
+    const bool is_object = value.kind() == eval::ValueKind::kFunction;
+    out += is_object ? '{' : '[';
+    for (std::size_t i = 0; i < value.size(); ++i) {
+      if (i > 0) out += ',';
+      if (is_object) out += trace::file::JsonString(KeyText(value.Key(i))) + ":";
+      AppendTlcJson(value.items()[i], out);
+    }
+    out += is_object ? '}' : ']';
+  }
+}
+
+// Is there a pairing of 0..count-1 with itself in which all pairs match?
+template <typename Matches>
+bool MatchInAnyOrder(std::size_t count, const Matches& matches) {
+  std::vector<bool> is_taken(count);
+  for (std::size_t i = 0; i < count; ++i) {
+    std::size_t step = 0;
+    while (step < count && (is_taken[(i + step) % count] || !matches(i, (i + step) % count))) ++step;
+    if (step == count) return false;
+    is_taken[(i + step) % count] = true;
+  }
+  return true;
+}
+
+}  // namespace
+
+std::string TlcJson(const eval::Value& value) {
+  std::string text;
+  AppendTlcJson(value, text);
+  return text;
+}
+
+bool IsJsonOf(const trace::Value& written, const eval::Value& value) {
+  using Kind = trace::ValueKind;
+  switch (written.kind()) {
+    case Kind::kBool: return value.is_bool() && value.as_bool() == written.as_bool();
+    case Kind::kInt: return value.is_int() && value.as_int() == written.as_int();
+    case Kind::kBigInt: return value.is_integer() && eval::ToString(value) == written.text();
+    case Kind::kString:
+    case Kind::kModelValue: return IsName(value) && value.symbol().text() == written.text();
+    case Kind::kSet:
+    case Kind::kSequence: {
+      const std::vector<trace::Value>& elements = written.elements();
+      if ((!value.is_set() && !value.is_sequence()) || value.size() != elements.size()) return false;
+      if (value.is_sequence()) return std::equal(elements.begin(), elements.end(), value.items().begin(), IsJsonOf);
+      return MatchInAnyOrder(elements.size(),
+                             [&](std::size_t i, std::size_t j) { return IsJsonOf(elements[i], value.items()[j]); });
+    }
+    case Kind::kRecord:
+      return value.is_function() && value.size() == written.fields().size() &&
+             MatchInAnyOrder(value.size(), [&](std::size_t i, std::size_t j) {
+               const auto& [key, item] = written.fields()[i];
+               return key == KeyText(value.Key(j)) && IsJsonOf(item, value.item(j));
+             });
+    case Kind::kMap:
+      return value.is_function() && value.size() == written.entries().size() &&
+             MatchInAnyOrder(value.size(), [&](std::size_t i, std::size_t j) {
+               const auto& [key, item] = written.entries()[i];
+               return IsJsonOf(key, value.Key(j)) && IsJsonOf(item, value.item(j));
+             });
+    case Kind::kUnknown: break;
+  }
+  return false;
+}
+
+}  // namespace kelpie::tlc

@@ -1,0 +1,214 @@
+#include "checker/tlc/tlc_verb.h"
+
+#include <chrono>
+#include <filesystem>
+#include <mutex>
+#include <optional>
+#include <sstream>
+
+#include "checker/explore/store/state_store.h"
+#include "checker/os/stack.h"
+#include "checker/report/graph.h"
+#include "checker/tlc/load_report.h"
+#include "checker/tlc/run_report.h"
+#include "checker/tlc/state_text.h"
+#include "trace/io/output_file.h"
+#include "trace/options/command.h"
+
+namespace kelpie::tlc {
+
+namespace {
+
+constexpr const char* kVerbDescription =
+    "Model-checks a TLA+ specification with the command line, output and exit codes of TLC, for scripts and editors. "
+    "TLC's options: -config FILE, -workers N|auto, -deadlock, -continue, -difftrace, -tool, -simulate "
+    "[num=N,file=PREFIX], -generate, -depth N, -seed N, -inv EXPR, -invlevel N, -postCondition MODULE!OP, -dumpTrace "
+    "FORMAT FILE, -loadTrace FORMAT FILE, -dump [dot] FILE, -coverage MINUTES, -checkpoint MINUTES, -metadir DIR, "
+    "-recover DIR, -userFile FILE, -maxSetSize N, -nowarning, -suppressMessages CODES, -DTLA-Library=DIRS. Exit code: "
+    "0 "
+    "no error, 10 assumption, 11 deadlock, 12 invariant, 13 property, 14 Assert, 75 and 76 evaluation, 150 "
+    "specification, 151 model, 152 limit, 1 command line, 255 other errors.";
+
+// Fills `settings`. Returns an exit code if the verb must not run.
+std::optional<int> ReadCommandLine(const CommandLine& line, Settings& settings, Messages& messages, std::ostream& out) {
+  trace::options::Command command("kelpie tlc", kVerbDescription);
+  std::string spec;
+  std::uint64_t memory_mib = 0;
+  os::OutsideOptions& outside = settings.explore.evaluation.outside;
+  command.Add("SPEC", spec, "the specification, with or without .tla").ValueName("FILE");
+  command.Add("--allow-write", outside.write_folder, "let the specification write files in this folder")
+      .ValueName("DIR");
+  command.AddFlag("--allow-exec", outside.may_execute, "let the specification run programs (IOExec)");
+  command.Add("--max-memory", memory_mib, "MiB for states and values (default: half of the machine's memory)")
+      .Range(1, std::int64_t{1} << 30)
+      .ValueName("MIB");
+  command.Add("--spill", settings.explore.spill_directory, "beyond --max-memory, keep the state tables in this folder")
+      .ValueName("DIR")
+      .ExistingDirectory()
+      .Needs("--max-memory");
+  command.SetExamples({{"kelpie tlc -workers auto -config Large.cfg Queue", "Check a model on all processors."},
+                       {"kelpie tlc -dumpTrace json cex.json Queue", "Save the counterexample."}});
+
+  std::string error = line.error;
+  std::vector<const char*> words = {"kelpie tlc"};
+  if (line.Has("-help")) words.push_back("--help");
+  for (const std::string& word : line.rest) {
+    if (word.starts_with('-') && !word.starts_with("--")) error = "unrecognized option: " + word;
+    words.push_back(word.c_str());
+  }
+  if (error.empty()) {
+    std::ostringstream complaint;
+    if (command.Parse(static_cast<int>(words.size()), words.data(), out, complaint) == 0) return kExitSuccess;
+    error = complaint.str().substr(0, complaint.str().find('\n'));
+  }
+  if (error.empty()) error = spec.empty() ? "Missing input TLA+ module." : ApplyCommandLine(line, spec, settings);
+  settings.explore.memory_bytes_max = memory_mib << 20U;
+  if (error.empty()) return std::nullopt;
+  messages.Error(Code::kCommandLine, error + "\nUsage: kelpie tlc [-help] [-option] inputfile");
+  return kExitCommandLine;
+}
+
+void PrintBanner(const Settings& settings, Messages& messages) {
+  std::string banner = "Kelpie, with the command line and output of TLC";
+  for (std::size_t i = 0; i < settings.needless.size(); ++i)
+    banner += (i == 0 ? "\nOptions without effect in Kelpie: " : ", ") + settings.needless[i];
+  messages.Info(Code::kVersion, banner);
+  const ExploreOptions& explore = settings.explore;
+  const std::string seed = "seed " + std::to_string(static_cast<std::int64_t>(explore.seed));
+  if (explore.behavior_count > 0) {
+    messages.Info(Code::kSimulation, "Running Random Simulation with " + seed + " with 1 worker.");
+  } else {
+    messages.Info(Code::kModelChecking, "Running breadth-first search Model-Checking with " + seed + " with " +
+                                            std::to_string(explore.worker_count) +
+                                            (explore.worker_count == 1 ? " worker." : " workers."));
+  }
+  for (const std::string& option : settings.ignored)
+    messages.Warning(Code::kUnsupported, option + " is not supported by Kelpie, and is ignored.");
+}
+
+std::string DumpText(const explore::StateGraph& graph, const program::Program& program) {
+  std::string text;
+  for (std::uint32_t i = 0; i < graph.store.size(); ++i)
+    text += "State " + std::to_string(i + 1) + ":\n" + StateText(program, {graph.store.state(i), {}, {}}) + "\n";
+  return text;
+}
+
+// The search of a loaded model, with the files that it reads and writes.
+class ModelRun {
+ public:
+  ModelRun(const Spec& spec, Settings& settings, Messages& messages)
+      : spec_(spec), settings_(settings), messages_(messages), traces_(settings.traces, spec, *plan_) {}
+
+  ExitCode Run() {
+    if (!PrepareFiles()) return kExitOther;
+    RunReport report(spec_, settings_, messages_);
+    ExploreOptions& options = settings_.explore;
+    options.observe = [&report](const explore::Progress& progress) { report.Observe(progress); };
+    options.evaluation.print = [this](const std::string& text) { Print(text); };
+    const Result<ExploreResult> explored = Explore(spec_, options);
+    if (!explored) return Fail(explored.error().message);
+    const explore::ExploreResult& result = explored->result;
+    for (const report::Warning& warning : explored->warnings) messages_.Warning(Code::kGeneral, warning.text);
+    if (const std::string mismatch = traces_.ReplayMismatch(result); !mismatch.empty())
+      messages_.Warning(Code::kGeneral, mismatch);
+    const ExitCode exit = report.Verdict(result);
+    const bool are_written = CommitFiles(result);
+    report.Summary(*explored);
+    return are_written || exit != kExitSuccess ? exit : kExitOther;
+  }
+
+ private:
+  ExitCode Fail(const std::string& message) {
+    messages_.Error(Code::kGeneral, message);
+    return kExitOther;
+  }
+  bool Succeeded(const trace::Status& status) {
+    if (!status.ok()) Fail(status.error().Render());
+    return status.ok();
+  }
+
+  bool PrepareFiles() {
+    ExploreOptions& options = settings_.explore;
+    options.evaluation.outside.plan = plan_;
+    for (const std::string& module : spec_.program->spec->module_files) plan_->AddInput(module);
+    plan_->AddInput(spec_.config_file);
+    plan_->AddOutput({"-dump", settings_.dump_file});
+    // Printed records and JSON lines look like a trace.
+    plan_->AddOutput({"-userFile", settings_.user_file, trace::io::PlannedOutput::Kind::kTrace});
+    if (!Succeeded(plan_->Check())) return false;
+    if (!traces_.Prepare(options)) return Fail(traces_.error()) == kExitSuccess;
+    for (const std::string& warning : traces_.warnings()) messages_.Warning(Code::kGeneral, warning);
+    if (!settings_.user_file.empty() && !Succeeded(user_file_.emplace(settings_.user_file).Append(""))) return false;
+    if (settings_.dump_file.empty()) return true;
+    options.show_graph = [this](const explore::StateGraph& graph) {
+      dump_ = (settings_.is_dump_dot ? report::GraphToDot : DumpText)(graph, *spec_.program);
+    };
+    return Succeeded(dump_file_.emplace(settings_.dump_file).Prepare());
+  }
+
+  void Print(const std::string& text) {
+    const std::lock_guard lock(print_mutex_);
+    if (!user_file_) return messages_.Line(text);
+    if (user_status_.ok()) user_status_ = user_file_->Append(text + "\n");
+  }
+
+  bool CommitFiles(const explore::ExploreResult& result) {
+    for (const std::string& path : traces_.WriteCounterexample(result))
+      messages_.Line("\"CounterExample written: " + path + "\"");
+    if (!traces_.error().empty()) Fail(traces_.error());
+    if (result.outcome != explore::Outcome::kLimit) RemoveCheckpoint();
+    return Succeeded(plan_->Check()) && (!dump_file_ || Succeeded(dump_file_->Write(dump_))) &&
+           (!user_file_ || (Succeeded(user_status_) && Succeeded(user_file_->Commit()))) && traces_.error().empty();
+  }
+
+  // A finished run needs none. One that the user named with -recover stays.
+  void RemoveCheckpoint() const {
+    const driver::CheckpointOptions& checkpoint = settings_.explore.checkpoint;
+    std::error_code ignored;
+    if (checkpoint.resume.empty() && std::filesystem::remove(checkpoint.file, ignored))
+      std::filesystem::remove(std::filesystem::path(checkpoint.file).parent_path(), ignored);
+  }
+
+  const Spec& spec_;
+  Settings& settings_;
+  Messages& messages_;
+  std::shared_ptr<trace::io::OutputPlan> plan_ = std::make_shared<trace::io::OutputPlan>();
+  TraceFiles traces_;
+  std::optional<trace::io::OutputFile> dump_file_;
+  std::string dump_;
+  std::mutex print_mutex_;
+  std::optional<trace::io::OutputFile> user_file_;
+  trace::Status user_status_;
+};
+
+ExitCode LoadAndRun(Settings& settings, Messages& messages) {
+  const std::string& config = settings.model.spec.config;
+  if (std::error_code error; !std::filesystem::exists(config, error)) {
+    messages.Error(Code::kGeneral, "The configuration file " + config + " does not exist; -config names another one.");
+    return kExitOther;
+  }
+  LoadedModel loaded;
+  os::RunOnLargeStack([&] { loaded = LoadModel(settings.model); });
+  const ExitCode exit = ReportLoading(loaded, messages);
+  return exit != kExitSuccess ? exit : ModelRun(loaded.spec, settings, messages).Run();
+}
+
+}  // namespace
+
+int RunTlc(int argc, const char* const* argv, std::ostream& out, std::ostream& /*err*/) {
+  os::ExitOnStackOverflow();
+  const auto start = std::chrono::steady_clock::now();
+  const CommandLine line = SplitCommandLine({argv + 1, argv + argc});
+  Messages messages(out, line.Has("-tool"));
+  Settings settings;
+  if (const std::optional<int> exit = ReadCommandLine(line, settings, messages, out)) return *exit;
+  if (line.Has("-nowarning")) messages.HideWarnings();
+  messages.Hide(settings.hidden_codes);
+  PrintBanner(settings, messages);
+  const ExitCode exit = LoadAndRun(settings, messages);
+  const double seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
+  messages.Info(Code::kFinished, "Finished in " + DurationText(seconds, messages.is_tool()) + " at (" + Now() + ")");
+  return exit;
+}
+
+}  // namespace kelpie::tlc

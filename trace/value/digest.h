@@ -1,0 +1,26 @@
+// FNV-1a of 64 bits, to notice that a text has changed by accident. It is no defence against forgery.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace kelpie::trace {
+
+class Digest {
+ public:
+  void Add(std::string_view text) {
+    for (const char c : text) bits_ = (bits_ ^ static_cast<unsigned char>(c)) * 1'099'511'628'211U;
+  }
+  // 16 hexadecimal digits.
+  [[nodiscard]] std::string Text() const {
+    std::string text(16, '0');
+    for (std::size_t i = 0; i < text.size(); ++i) text[i] = "0123456789abcdef"[(bits_ >> (60 - 4 * i)) & 15U];
+    return text;
+  }
+
+ private:
+  std::uint64_t bits_ = 14'695'981'039'346'656'037U;
+};
+
+}  // namespace kelpie::trace
