@@ -113,6 +113,7 @@ TraceResults CheckInParallel(const std::vector<std::string>& traces, const Check
     for (std::size_t i = next++; i < traces.size(); i = next++) {
       own.budget.progress = i < options.progress.size() ? &options.progress[i] : nullptr;
       by_trace[i] = driver::CheckTrace(traces[i], own);
+      for (TraceResult& result : by_trace[i]) result.position = i + 1;
       if (own.budget.progress != nullptr) own.budget.progress->set_phase(refine::SearchProgress::Phase::kDone);
     }
   });

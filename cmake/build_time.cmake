@@ -14,7 +14,7 @@ endfunction()
 set(kelpie_hot_libraries checker/value checker/eval checker/explore checker/observe checker/refine checker/driver
   trace/value trace/file trace/order trace/record)
 set(kelpie_cold_libraries tla/pluscal checker/monitor checker/tlc
-  checker/cli checker/init checker/load checker/minimize checker/os checker/report
+  checker/cli checker/init checker/load checker/minimize checker/os checker/report checker/ci
   trace/cli trace/options impl/main impl/rpc impl/etcd impl/server impl/torture)
 
 function(kelpie_optimise target library)

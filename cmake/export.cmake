@@ -69,5 +69,8 @@ install(FILES checker/kelpie.h DESTINATION include/kelpie/checker COMPONENT chec
 include(CMakePackageConfigHelpers)
 configure_file(${CMAKE_CURRENT_LIST_DIR}/kelpie-config.cmake.in ${PROJECT_BINARY_DIR}/package/kelpie-config.cmake @ONLY)
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/package/kelpie-config-version.cmake COMPATIBILITY SameMinorVersion)
-install(FILES ${PROJECT_BINARY_DIR}/package/kelpie-config.cmake ${PROJECT_BINARY_DIR}/package/kelpie-config-version.cmake
-  DESTINATION lib/cmake/kelpie COMPONENT record)
+foreach(component record command)
+  install(FILES ${PROJECT_BINARY_DIR}/package/kelpie-config.cmake ${PROJECT_BINARY_DIR}/package/kelpie-config-version.cmake
+    DESTINATION lib/cmake/kelpie COMPONENT ${component})
+endforeach()
+install(FILES ${CMAKE_CURRENT_LIST_DIR}/kelpie-command.cmake DESTINATION lib/cmake/kelpie COMPONENT command)

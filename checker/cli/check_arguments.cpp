@@ -38,12 +38,14 @@ CheckArguments::CheckArguments()
   AddCommonOptions();
   AddInputOptions();
   AddReportOptions();
+  AddCiOptions();
   AddSearchOptions();
   AddSolverOptions();
   AddEvaluationOptions(command_, check.evaluation);
   AddNoCachesOption(command_, check.evaluation);
   command_.BeginGroup("Help");
   command_.SetExamples({
+      {"kelpie check", "Run the checks that the nearest kelpie.toml names."},
       {"kelpie check run-7", "Check a folder of trace files against the specifications that they name."},
       {"kelpie check app.jsonl --spec Queue.tla --hidden Timeout:2",
        "Allow up to two unlogged Timeout steps between two events."},
@@ -57,9 +59,11 @@ CheckArguments::CheckArguments()
 
 void CheckArguments::AddCommonOptions() {
   command_.BeginGroup("Common options");
-  command_.Add("TRACE", traces, "a trace file, a folder with one file per node, or - for standard input")
-      .ValueName("PATH")
-      .Required();
+  command_
+      .Add("TRACE", traces,
+           "a trace file, a folder with one file per node, or - for standard input (default: run the checks of "
+           "kelpie.toml)")
+      .ValueName("PATH");
   command_
       .Add("--spec", check.specs,
            "the specification, or a folder of them (default: those that the trace names, found beside it or among the "
@@ -162,6 +166,14 @@ void CheckArguments::AddReportOptions() {
                    "alter each logged value and count the changes that the specification rejects");
 }
 
+void CheckArguments::AddCiOptions() {
+  command_.BeginGroup("Continuous integration");
+  command_.Add("--project", project_file, "run the checks of this file (default: the nearest kelpie.toml)")
+      .ValueName("FILE");
+  command_.Add("--only", only, "run only this check of the project file").ValueName("NAME");
+  ci_outputs.AddOptions(command_, false);
+}
+
 void CheckArguments::AddSearchOptions() {
   refine::Budget& budget = check.budget;
   command_.BeginGroup("Search");
@@ -223,6 +235,21 @@ void CheckArguments::AddSolverOptions() {
       .ShowDefault();
 }
 
+bool CheckArguments::CheckChoiceOfTraces(std::ostream& err) const {
+  for (const char* option : {"--project", "--only"}) {
+    if (traces.empty() || !IsGiven(option)) continue;
+    err << option << " excludes TRACE: the project file names the traces\n";
+    return false;
+  }
+  for (const char* option : {"--spec", "--config", "--map", "--all-specs", "--follow", "--checkpoint", "--resume",
+                             "--at", "--witness", "--covered"}) {
+    if (!traces.empty() || !IsGiven(option)) continue;
+    err << "TRACE is required with " << option << "\nRun with --help for more information.\n";
+    return false;
+  }
+  return true;
+}
+
 bool CheckArguments::Finish(std::ostream& err) {
   const auto fail = [&err](const std::string& message) {
     err << message << "\n";
@@ -231,7 +258,11 @@ bool CheckArguments::Finish(std::ostream& err) {
   if (check.follow && traces.size() != 1)
     return fail("--follow: one trace at a time; each of several needs a call of its own");
   if (check.checkpoint.is_wanted() && traces.size() != 1) return fail("--checkpoint and --resume: one trace at a time");
-  if (!shard_.empty() && !KeepShard(err)) return false;
+  if (!shard_.empty()) {
+    shard = ShardChoice();
+    if (!ReadShard(shard_, shard->index, shard->count))
+      return fail("--shard " + shard_ + ": expected I/N, where I is a number from 1 to N");
+  }
   for (const std::string& text : hidden_) {
     const auto action = ReadHidden(text);
     if (!action) return fail("--hidden " + text + ": expected ACTION or ACTION:N, where N is a number from 1 to 1000");
@@ -246,35 +277,34 @@ bool CheckArguments::Finish(std::ostream& err) {
   check.is_frontier_only = command_.IsGiven("--max-frontier");
   check.is_hidden_limited = command_.IsGiven("--max-hidden");
   check.guards.engine = FindEngine(engine_).value_or(refine::GuardEngine::kAuto);
+  check.with_coverage |= ci_outputs.needs_coverage();
   check.is_sole_user = true;
   return true;
 }
 
-bool CheckArguments::KeepShard(std::ostream& err) {
-  std::size_t which = 0;
-  std::size_t count = 0;
-  if (!ReadShard(shard_, which, count)) {
-    err << "--shard " << shard_ << ": expected I/N, where I is a number from 1 to N\n";
-    return false;
+std::string CheckArguments::GivenValues(std::initializer_list<const char*> options) const {
+  std::string text;
+  for (const char* option : options) {
+    if (IsGiven(option)) text += std::string(" ") + option + " " + os::QuotePathForShell(command_.TextOf(option));
   }
-  std::vector<std::string> kept;
-  for (std::size_t i = which - 1; i < traces.size(); i += count) kept.push_back(traces[i]);
-  if (kept.empty()) {
-    err << "--shard " << shard_ << ": there is none of the " << traces.size()
-        << " traces in it, and nothing checked is no pass; use at most " << traces.size() << " shards\n";
-    return false;
-  }
-  traces = std::move(kept);
-  return true;
+  return text;
 }
 
 std::string CheckArguments::ReplayCommand(const std::string& trace) const {
-  std::string text = "kelpie check " + os::QuotePathForShell(trace);
-  const auto add_values = [&](std::initializer_list<const char*> names) {
-    for (const char* name : names) {
-      if (command_.IsGiven(name)) text += std::string(" ") + name + " " + os::QuotePathForShell(command_.TextOf(name));
-    }
-  };
+  return "kelpie check " + os::QuotePathForShell(trace) + VerdictOptions();
+}
+
+std::string CheckArguments::ResultOptions() const {
+  std::string text = VerdictOptions() + GivenValues({"--repairs", "--max-explain", "--list-hidden"});
+  if (check.with_coverage) text += " --coverage";
+  for (const std::string& file : explored_files) text += " --explored " + os::QuotePathForShell(file);
+  if (check.budget.is_sensitivity_wanted) text += " --sensitivity";
+  return text;
+}
+
+std::string CheckArguments::VerdictOptions() const {
+  std::string text;
+  const auto add_values = [&](std::initializer_list<const char*> options) { text += GivenValues(options); };
   for (const std::string& spec : check.specs) text += " --spec " + os::QuotePathForShell(spec);
   if (check.is_all_specs) text += " --all-specs";
   if (!check.config.empty()) add_values({"--config"});
@@ -283,6 +313,7 @@ std::string CheckArguments::ReplayCommand(const std::string& trace) const {
   for (const std::string& action : hidden_) text += " --hidden " + os::QuoteForShell(action);
   if (check.budget.start)
     text += " --start" + (start_predicate_.empty() ? "" : "=" + os::QuoteForShell(start_predicate_));
+  if (check.is_strict) text += " --strict";
   if (check.salvage) text += " --salvage";
   if (check.assume_order) text += " --assume-order";
   if (check.skip_text) text += " --skip-text";

@@ -5,11 +5,13 @@
 //   if (!arguments.Finish(err)) return 3;
 #pragma once
 
+#include <initializer_list>
 #include <iosfwd>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "checker/cli/ci_outputs.h"
 #include "checker/cli/report_files.h"
 #include "checker/kelpie.h"
 #include "trace/options/command.h"
@@ -18,6 +20,11 @@ namespace kelpie::cli {
 
 class CheckArguments {
  public:
+  struct ShardChoice {
+    std::size_t index = 1;
+    std::size_t count = 1;
+  };
+
   CheckArguments();
   CheckArguments(const CheckArguments&) = delete;
   CheckArguments& operator=(const CheckArguments&) = delete;
@@ -26,15 +33,23 @@ class CheckArguments {
   [[nodiscard]] std::optional<int> Parse(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
     return command_.Parse(argc, argv, out, err);
   }
-  // Checks the combination of options, completes `check` and keeps only the traces of this shard. Returns false after
-  // printing an error.
+  [[nodiscard]] bool IsGiven(const std::string& option) const { return command_.IsGiven(option); }
+  // Some options need a TRACE, and some a project file. Returns false after printing an error.
+  [[nodiscard]] bool CheckChoiceOfTraces(std::ostream& err) const;
+  // Checks the combination of options, and completes `check` and `shard`. Returns false after printing an error.
   [[nodiscard]] bool Finish(std::ostream& err);
   // The command that repeats the check of one trace.
   [[nodiscard]] std::string ReplayCommand(const std::string& trace) const;
+  // The options that can change a result or its coverage, each after a space.
+  [[nodiscard]] std::string ResultOptions() const;
 
   std::vector<std::string> traces;
+  std::string project_file;
+  std::vector<std::string> only;
+  std::optional<ShardChoice> shard;
   CheckOptions check;
   ReportPaths reports;
+  CiOutputs ci_outputs;
   MinimizeOptions minimize;
   std::vector<std::string> explored_files;
   std::vector<std::string> covered_files;
@@ -45,9 +60,11 @@ class CheckArguments {
   void AddCommonOptions();
   void AddInputOptions();
   void AddReportOptions();
+  void AddCiOptions();
   void AddSearchOptions();
   void AddSolverOptions();
-  [[nodiscard]] bool KeepShard(std::ostream& err);
+  [[nodiscard]] std::string GivenValues(std::initializer_list<const char*> options) const;
+  [[nodiscard]] std::string VerdictOptions() const;
 
   trace::options::Command command_;
   std::vector<std::string> hidden_;

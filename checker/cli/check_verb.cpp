@@ -1,9 +1,12 @@
 #include <algorithm>
 #include <fstream>
+#include <iterator>
 #include <ostream>
 #include <sstream>
+#include <stdexcept>
 
-#include "checker/cli/check_arguments.h"
+#include "checker/ci/formats.h"
+#include "checker/cli/check_plan.h"
 #include "checker/cli/progress_display.h"
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
@@ -18,20 +21,37 @@ namespace kelpie::cli {
 namespace {
 
 // The modules and default model files are not known yet; the plan recognizes them by their content.
-void PlanCheckFiles(const CheckArguments& arguments, trace::io::OutputPlan& plan) {
-  using Kind = trace::io::PlannedOutput::Kind;
+void PlanCheckInputs(const CheckArguments& arguments, trace::io::OutputPlan& plan) {
   const CheckOptions& options = arguments.check;
-  for (const std::string& trace : arguments.traces) plan.AddTraceInput(trace);
+  for (const std::string& trace : arguments.traces) plan.AddTraceInput(trace);  // of all shards
   for (const auto* paths : {&options.specs, &options.maps, &options.library}) {
     for (const std::string& path : *paths) plan.AddInput(path);
   }
   plan.AddInput(options.config);
   if (options.checkpoint.file.empty()) plan.AddInput(options.checkpoint.resume);
-  plan.AddOutput({"--checkpoint", options.checkpoint.file, Kind::kReport, options.checkpoint.resume});
-  plan.AddOutput({"--minimize", arguments.minimize.folder, Kind::kFolder});
-  for (const trace::io::PlannedOutput& report : arguments.reports.outputs()) plan.AddOutput(report);
   for (const std::string& file : arguments.explored_files) plan.AddInput(file);
   for (const std::string& file : arguments.covered_files) plan.AddInput(file);
+}
+
+std::vector<trace::io::PlannedOutput> ReportsOf(const CheckArguments& arguments) {
+  std::vector<trace::io::PlannedOutput> reports = arguments.reports.outputs();
+  std::ranges::move(arguments.ci_outputs.outputs(), std::back_inserter(reports));
+  return reports;
+}
+
+std::shared_ptr<trace::io::OutputPlan> PlanCheckFiles(CheckPlan& work) {
+  using Kind = trace::io::PlannedOutput::Kind;
+  auto plan = std::make_shared<trace::io::OutputPlan>();
+  plan->AddInput(work.project_file());
+  for (CheckJob& job : work.jobs()) {
+    PlanCheckInputs(*job.arguments, *plan);
+    job.arguments->check.evaluation.outside.plan = plan;
+  }
+  const CheckArguments& arguments = work.shared();
+  plan->AddOutput({"--checkpoint", arguments.check.checkpoint.file, Kind::kReport, arguments.check.checkpoint.resume});
+  plan->AddOutput({"--minimize", arguments.minimize.folder, Kind::kFolder});
+  for (const trace::io::PlannedOutput& report : ReportsOf(arguments)) plan->AddOutput(report);
+  return plan;
 }
 
 bool MayMinimize(const MinimizeOptions& options, std::ostream& err) {
@@ -66,11 +86,34 @@ Result<std::vector<TraceResult>> CheckWithProgress(const std::vector<std::string
   return CheckTraces(traces, options);
 }
 
+struct Findings {
+  std::vector<TraceResult> results;
+  std::optional<std::vector<report::MergedCoverage>> coverage;
+};
+
+// Appends the results of a job. Returns 0, or the exit code of an error that it has printed.
+int RunJob(const CheckJob& job, const report::OtherCoverage& other, Findings& findings, std::ostream& err) {
+  const CheckArguments& arguments = *job.arguments;
+  if (arguments.check.with_coverage && !findings.coverage) findings.coverage.emplace();
+  if (job.traces.empty()) return 0;
+  auto results = CheckWithProgress(job.traces, arguments.check);
+  if (!results) return ReportError(results.error(), err);
+  for (TraceResult& c : *results) {
+    c.name = job.name;
+    c.position = job.positions[c.position - 1];
+    if (!c.spec_file.empty()) c.replay = arguments.ReplayCommand(c.trace);
+    if (c.program) AddSpecInputs(*c.program, c.config_file, *arguments.check.evaluation.outside.plan);
+  }
+  if (arguments.check.with_coverage)
+    std::ranges::move(report::MergeCoverage(*results, other), std::back_inserter(*findings.coverage));
+  std::ranges::move(*results, std::back_inserter(findings.results));
+  return 0;
+}
+
 // --at and --eval.
 int PrintStates(const std::vector<TraceResult>& results, const CheckArguments& arguments, std::ostream& out,
                 std::ostream& err) {
-  for (const auto& report : arguments.reports.outputs())
-    err << "warning: " << report.option << " is not written with --at\n";
+  for (const auto& report : ReportsOf(arguments)) err << "warning: " << report.option << " is not written with --at\n";
   if (!arguments.minimize.folder.empty()) err << "warning: --minimize is not written with --at\n";
   std::vector<report::StatesAt> shown;
   int exit = 0;
@@ -99,27 +142,48 @@ int PrintStates(const std::vector<TraceResult>& results, const CheckArguments& a
   return exit;
 }
 
-void PrintResults(const std::vector<TraceResult>& results, const CheckArguments& arguments,
-                  const report::OtherCoverage& other, std::ostream& out) {
-  std::optional<std::vector<report::MergedCoverage>> coverage;
-  if (arguments.check.with_coverage) coverage = report::MergeCoverage(results, other);
-  if (arguments.is_json) {
-    out << report::CheckJson(results, coverage ? &*coverage : nullptr);
-    return;
+std::string FindingsText(const Findings& findings) {
+  std::string text;
+  for (const TraceResult& c : findings.results) text += report::CheckText(c) + report::UnseenText(c);
+  text += report::VerdictsText(findings.results);
+  if (!findings.coverage) return text;
+  for (const report::MergedCoverage& of_spec : *findings.coverage) text += report::MergedCoverageText(of_spec);
+  return text;
+}
+
+// Prints the results and writes the reports. Returns whether all were written, or nothing if one of them turns out to
+// be an input.
+std::optional<bool> ReportFindings(Findings& findings, CheckPlan& work, ReportFiles& files, std::ostream& out,
+                                   std::ostream& err) {
+  CheckArguments& arguments = work.shared();
+  CiOutputs& outputs = arguments.ci_outputs;
+  const bool is_project = !work.project_file().empty();
+  const bool needs_model = is_project || outputs.is_wanted();
+  std::string json;
+  if (needs_model || arguments.is_json) {
+    const std::optional<report::Shard> shard = work.DescribeShard(findings.results);
+    json = report::CheckJson(findings.results, findings.coverage ? &*findings.coverage : nullptr,
+                             shard ? &*shard : nullptr);
   }
-  for (const TraceResult& c : results) out << report::CheckText(c) << report::UnseenText(c);
-  out << report::VerdictsText(results);
-  if (!coverage) return;
-  for (const report::MergedCoverage& of_spec : *coverage) out << report::MergedCoverageText(of_spec);
+  // The reports are written from the JSON, as `kelpie report` writes them.
+  const ci::Expected<ci::Model> model = needs_model ? ci::ReadModel(json, outputs.root()) : ci::Model();
+  if (!model) throw std::logic_error("the result of the check cannot be read back: " + model.error());
+  out << (arguments.is_json ? json
+                            : outputs.ForLog(is_project ? ci::TextSummary(*model) : FindingsText(findings), *model));
+  out.flush();  // a report may go to the same file or terminal
+  if (!Succeeded(arguments.check.evaluation.outside.plan->Check(), err)) return std::nullopt;
+  const bool are_files_written = files.Write(findings.results, arguments.check, err);
+  return outputs.Write(*model, json, err) && are_files_written;
 }
 
 // Minimizes the first violation. Returns 0 also if no small trace was found, since that changes no verdict.
-int MinimizeFirst(const std::vector<TraceResult>& results, const CheckArguments& arguments, std::ostream& err) {
+int MinimizeFirst(const std::vector<TraceResult>& results, std::span<const CheckJob> jobs, std::ostream& err) {
   const auto violation = std::ranges::find_if(results, CanMinimize);
   if (violation == results.end()) {
     err << "--minimize: no trace that can be read again is refused at an event\n";
     return 0;
   }
+  const CheckArguments& arguments = *std::ranges::find(jobs, violation->name, &CheckJob::name)->arguments;
   const auto small = Minimize(*violation, arguments.check, arguments.minimize);
   if (!small && small.error().kind != Error::Kind::kBadInput) return ReportError(small.error(), err);
   if (!small) {
@@ -138,30 +202,30 @@ int MinimizeFirst(const std::vector<TraceResult>& results, const CheckArguments&
 
 int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
   os::ExitOnStackOverflow();
-  CheckArguments arguments;
-  if (const auto exit = arguments.Parse(argc, argv, out, err)) return *exit;
-  const auto plan = arguments.check.evaluation.outside.plan = std::make_shared<trace::io::OutputPlan>();
-  PlanCheckFiles(arguments, *plan);  // with the traces of all shards
-  if (!Succeeded(plan->Check(), err) || !MayMinimize(arguments.minimize, err) || !arguments.Finish(err)) return 3;
-  const auto other_coverage = ReadOtherCoverage(arguments, err);
-  ReportFiles files(arguments.reports);
-  if (!other_coverage || !files.Open(err)) return 3;
-
-  auto results = CheckWithProgress(arguments.traces, arguments.check);
-  if (!results) return ReportError(results.error(), err);
-
-  std::vector<int> exits;
-  for (TraceResult& c : *results) {
-    if (!c.spec_file.empty()) c.replay = arguments.ReplayCommand(c.trace);
-    if (c.program) AddSpecInputs(*c.program, c.config_file, *plan);
-    exits.push_back(report::ExitOf(c.result.verdict));
+  CheckPlan work;
+  if (const auto exit = work.Read(argc, argv, out, err)) return *exit;
+  CheckArguments& arguments = work.shared();
+  work.CreateReportFolders();
+  if (!Succeeded(PlanCheckFiles(work)->Check(), err) || !MayMinimize(arguments.minimize, err)) return 3;
+  std::vector<report::OtherCoverage> other_coverage;
+  for (const CheckJob& job : work.jobs()) {
+    auto other = ReadOtherCoverage(*job.arguments, err);
+    if (!other) return 3;
+    other_coverage.push_back(std::move(*other));
   }
-  if (arguments.check.at > 0) return PrintStates(*results, arguments, out, err);
-  PrintResults(*results, arguments, *other_coverage, out);
-  out.flush();  // a report may go to the same file or terminal
-  if (!Succeeded(plan->Check(), err)) return 3;
-  if (!files.Write(*results, arguments.check, err)) exits.push_back(3);
-  if (!arguments.minimize.folder.empty()) exits.push_back(MinimizeFirst(*results, arguments, err));
+  ReportFiles files(arguments.reports);
+  if (!files.Open(err) || !arguments.ci_outputs.Open(err)) return 3;
+
+  Findings findings;
+  for (std::size_t i = 0; i < work.jobs().size(); ++i) {
+    if (const int exit = RunJob(work.jobs()[i], other_coverage[i], findings, err); exit != 0) return exit;
+  }
+  if (arguments.check.at > 0) return PrintStates(findings.results, arguments, out, err);
+  const std::optional<bool> is_written = ReportFindings(findings, work, files, out, err);
+  if (!is_written) return 3;
+  std::vector<int> exits = {*is_written ? 0 : 3};
+  for (const TraceResult& c : findings.results) exits.push_back(report::ExitOf(c.result.verdict));
+  if (!arguments.minimize.folder.empty()) exits.push_back(MinimizeFirst(findings.results, work.jobs(), err));
   return report::WorstExit(exits);
 }
 

@@ -21,79 +21,18 @@ bool IsInside(const Span& part, const Span& whole) {
          std::tie(part.end_line, part.end_column) <= std::tie(whole.end_line, whole.end_column);
 }
 
-// In the order of the text; what holds another one comes first.
-bool ComesBefore(const Span& left, const Span& right) {
-  return std::tuple(left.file.index, left.line, left.column, right.end_line, right.end_column) <
-         std::tuple(right.file.index, right.line, right.column, left.end_line, left.end_column);
+// Does `condition` follow from `earlier`, which is never true either?
+bool FollowsFrom(const UntrueCondition& condition, const UntrueCondition& earlier) {
+  return IsInside(condition.span, earlier.span) ||
+         (IsInside(earlier.span, condition.parent) && IsBefore(earlier.span, condition.span));
 }
 
-class Finder {
- public:
-  explicit Finder(const program::Program& program) : program_(program) {
-    for (std::uint32_t i = 0; i < program.spec->exprs.size(); ++i) {
-      const resolve::Expr& e = program.expr(ExprId{i});
-      const bool is_ordered = e.kind == ExprKind::kAnd || e.kind == ExprKind::kOr || e.kind == ExprKind::kBuiltin;
-      if (!is_ordered) continue;
-      for (const ExprId operand : e.operands) parent_.emplace(operand.index, ExprId{i});
-    }
-  }
-
-  std::vector<DeadPlace> Run(const std::vector<eval::TruthCount>& truths) {
-    for (const eval::TruthCount& truth : truths) {
-      const Span& span = SpanOf(truth.expr);
-      if (truth.held_count > 0 || !span.is_known()) continue;
-      dead_.push_back({{truth.expr, truth.evaluated_count > 0}, Follows(truth.expr, span)});
-    }
-    std::vector<DeadPlace> told;
-    for (const Dead& dead : dead_) {
-      if (!dead.follows && !(dead.place.is_reached ? IsExplainedByBody(dead.place) : IsExplainedByUse(dead.place)))
-        told.push_back(dead.place);
-    }
-    return told;
-  }
-
- private:
-  [[nodiscard]] const Span& SpanOf(ExprId id) const { return program_.expr(id).span; }
-
-  // Does it follow from a place that is dead already?
-  [[nodiscard]] bool Follows(ExprId id, const Span& span) const {
-    const auto parent = parent_.find(id.index);
-    return std::any_of(dead_.begin(), dead_.end(), [&](const Dead& dead) {
-      const Span& known = SpanOf(dead.place.expr);
-      if (IsInside(span, known)) return true;
-      return parent != parent_.end() && IsInside(known, SpanOf(parent->second)) && IsBefore(known, span);
-    });
-  }
-
-  [[nodiscard]] ExprId BodyBehind(ExprId id) const {
-    const resolve::Expr& e = program_.expr(id);
-    return e.kind == ExprKind::kApply ? program_.Body(e.definition) : ExprId();
-  }
-
-  // An operator is applied, and its own body has the place that says why it never holds.
-  [[nodiscard]] bool IsExplainedByBody(const DeadPlace& place) const {
-    const ExprId body = BodyBehind(place.expr);
-    return body.is_valid() && std::any_of(dead_.begin(), dead_.end(), [&](const Dead& other) {
-             return IsInside(SpanOf(other.place.expr), SpanOf(body));
-           });
-  }
-
-  // It stands in the body of an operator, and a place where that is applied is never reached.
-  [[nodiscard]] bool IsExplainedByUse(const DeadPlace& place) const {
-    return std::any_of(dead_.begin(), dead_.end(), [&](const Dead& other) {
-      const ExprId body = other.place.is_reached ? ExprId() : BodyBehind(other.place.expr);
-      return body.is_valid() && IsInside(SpanOf(place.expr), SpanOf(body));
-    });
-  }
-
-  struct Dead {
-    DeadPlace place;
-    bool follows = false;  // from one that is told
-  };
-  const program::Program& program_;
-  std::unordered_map<std::uint32_t, ExprId> parent_;  // whose operands are evaluated one after the other
-  std::vector<Dead> dead_;
-};
+// A condition that was reached is explained by one in the body of the operator that it applies. One that was not is
+// explained by an application of its own operator that was not reached either.
+bool IsExplainedBy(const UntrueCondition& condition, const UntrueCondition& other) {
+  if (condition.place.is_reached) return IsInside(other.span, condition.body);
+  return !other.place.is_reached && IsInside(condition.span, other.body);
+}
 
 // An invariant that was never asked about more than this looks like one that holds.
 std::string InvariantAround(const Span& span, const program::Program& program) {
@@ -105,13 +44,51 @@ std::string InvariantAround(const Span& span, const program::Program& program) {
 
 }  // namespace
 
+std::vector<UntrueCondition> UntrueConditions(const std::vector<eval::TruthCount>& truths,
+                                              const program::Program& program) {
+  std::unordered_map<std::uint32_t, Span> parents;
+  for (const resolve::Expr& e : program.spec->exprs) {
+    if (e.kind != ExprKind::kAnd && e.kind != ExprKind::kOr && e.kind != ExprKind::kBuiltin) continue;
+    for (const ExprId operand : e.operands) parents.emplace(operand.index, e.span);
+  }
+  std::vector<UntrueCondition> conditions;
+  for (const eval::TruthCount& truth : truths) {
+    const resolve::Expr& e = program.expr(truth.expr);
+    if (truth.held_count > 0 || !e.span.is_known()) continue;
+    const ExprId body = e.kind == ExprKind::kApply ? program.Body(e.definition) : ExprId();
+    conditions.push_back({.place = {truth.expr, truth.evaluated_count > 0},
+                          .span = e.span,
+                          .parent = parents[truth.expr.index],
+                          .body = body.is_valid() ? program.expr(body).span : Span()});
+  }
+  return conditions;
+}
+
+std::vector<DeadPlace> DeadPlaces(const std::vector<UntrueCondition>& conditions) {
+  std::vector<DeadPlace> places;
+  for (auto one = conditions.begin(); one != conditions.end(); ++one) {
+    const auto implies = [&](const UntrueCondition& other) { return FollowsFrom(*one, other); };
+    const auto explains = [&](const UntrueCondition& other) { return IsExplainedBy(*one, other); };
+    if (std::none_of(conditions.begin(), one, implies) && std::none_of(conditions.begin(), conditions.end(), explains))
+      places.push_back(one->place);
+  }
+  return places;
+}
+
 std::vector<DeadPlace> DeadPlaces(const std::vector<eval::TruthCount>& truths, const program::Program& program) {
-  return Finder(program).Run(truths);
+  return DeadPlaces(UntrueConditions(truths, program));
+}
+
+bool ComesBefore(const Span& left, const Span& right) {
+  return std::tuple(left.file.index, left.line, left.column, right.end_line, right.end_column) <
+         std::tuple(right.file.index, right.line, right.column, left.end_line, left.end_column);
 }
 
 void SortByText(std::vector<eval::TruthCount>& truths, const program::Program& program) {
   std::sort(truths.begin(), truths.end(), [&](const eval::TruthCount& a, const eval::TruthCount& b) {
-    return ComesBefore(program.expr(a.expr).span, program.expr(b.expr).span);
+    const Span& left = program.expr(a.expr).span;
+    const Span& right = program.expr(b.expr).span;
+    return left == right ? a.expr.index < b.expr.index : ComesBefore(left, right);
   });
 }
 

@@ -22,6 +22,18 @@ struct DeadPlace {
   bool is_reached = false;  // it was evaluated, and never true
 };
 
+// A condition that was never true, with all that DeadPlaces has to know of the specification.
+struct UntrueCondition {
+  DeadPlace place;
+  tla::Span span;
+  tla::Span parent;  // the expression that evaluates it after its earlier operands; unknown if there is none
+  tla::Span body;    // of the operator that it applies; unknown if it applies none
+};
+
+[[nodiscard]] std::vector<UntrueCondition> UntrueConditions(const std::vector<eval::TruthCount>& truths,
+                                                            const program::Program& program);
+// Requires: the conditions are in the order of the text.
+[[nodiscard]] std::vector<DeadPlace> DeadPlaces(const std::vector<UntrueCondition>& conditions);
 [[nodiscard]] std::vector<DeadPlace> DeadPlaces(const std::vector<eval::TruthCount>& truths,
                                                 const program::Program& program);
 
@@ -29,6 +41,7 @@ struct DeadPlace {
 [[nodiscard]] std::string DeadPlacesText(const std::vector<eval::TruthCount>& truths, const program::Program& program,
                                          const tla::SourceMap& sources);
 // As Evaluator::TruthCounts has them: what holds another one comes before it.
+[[nodiscard]] bool ComesBefore(const tla::Span& left, const tla::Span& right);
 void SortByText(std::vector<eval::TruthCount>& truths, const program::Program& program);
 void SortByText(std::vector<refine::GuardCount>& guards, const program::Program& program);
 

@@ -43,7 +43,7 @@ int RankOf(Verdict verdict) {
   return 4;
 }
 
-std::string Counted(std::size_t count, Verdict verdict) {
+std::string VerdictCount(std::size_t count, Verdict verdict) {
   const std::string number = std::to_string(count);
   switch (verdict) {
     case Verdict::kConforms: return number + (count == 1 ? " conforms" : " conform");
@@ -62,7 +62,7 @@ void WriteTally(const std::vector<const CheckCase*>& cases, HtmlWriter& html) {
     const Verdict verdict = cases[i]->result.verdict;
     std::size_t end = i;
     while (end < cases.size() && cases[end]->result.verdict == verdict) ++end;
-    html.Text(is_first ? "" : ", ").Put("b", ColorOf(verdict), Counted(end - i, verdict));
+    html.Text(is_first ? "" : ", ").Put("b", ColorOf(verdict), VerdictCount(end - i, verdict));
     is_first = false;
     i = end;
   }
@@ -71,23 +71,19 @@ void WriteTally(const std::vector<const CheckCase*>& cases, HtmlWriter& html) {
 
 void WriteSummary(const CheckCase& c, HtmlWriter& html) {
   const refine::CheckResult& r = c.result;
+  const std::string name = c.name.empty() ? "" : " \u00b7 " + c.name;
   html.Open("summary").Put("h2", ColorOf(r.verdict), Headline(c));
   if (r.verdict == Verdict::kConforms) {
-    html.Put("p", "soft", std::to_string(r.event_count) + " events in " + Seconds(c.seconds));
+    html.Put("p", "soft", Counted(r.event_count, "event") + " in " + Seconds(c.seconds) + name);
   } else if (r.verdict == Verdict::kViolates) {
     WriteReason(c, html);
     html.Open("p", "soft");
     if (r.failed_at && r.failed_at->id.seq > 0) {
       html.Put("code", "event", EventName(*r.failed_at)).Text(" \u00b7 " + Where(*r.failed_at) + " \u00b7 ");
     }
-    html.Text(c.trace).Close();
-  } else if (r.limit) {
-    html.Open("p", "reason").Text("The limit " + r.limit->name + " (" + std::to_string(r.limit->value));
-    html.Text(") was reached; raise it with ").Put("code", "", r.limit->option).Text(".").Close();
-  } else if (r.bad_input) {
-    html.Put("p", "reason", r.bad_input->message + (r.bad_input->found.empty() ? "" : ": " + r.bad_input->found));
-  } else if (r.error) {
-    html.Put("p", "reason", r.error->message);
+    html.Text(c.trace + name).Close();
+  } else {
+    html.Put("p", "reason", NoVerdictReason(c)).Put("p", "soft", c.trace + name);
   }
   html.Close();
 }
@@ -129,7 +125,7 @@ void WriteExercised(const CheckCase& c, HtmlWriter& html) {
   const std::uint64_t most = actions.empty() ? 0 : actions.front().second;
   html.Put("h3", "", "What the trace exercised");
   html.Put("p", "soft",
-           std::to_string(r.event_count) + " events checked, " + std::to_string(r.ignored_count) +
+           Counted(r.event_count, "event") + " checked, " + std::to_string(r.ignored_count) +
                " not about this specification; at most " + std::to_string(r.frontier_max) +
                (r.frontier_max == 1 ? " state" : " states") + " at a time");
   html.Open("div", "actions");

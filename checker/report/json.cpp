@@ -6,6 +6,7 @@
 #include "checker/report/json_value.h"
 #include "checker/report/merged_coverage.h"
 #include "checker/report/phrases.h"
+#include "checker/report/shard.h"
 #include "checker/report/text.h"
 #include "tla/resolve/expr_parts.h"
 #include "trace/file/json_builder.h"
@@ -50,6 +51,14 @@ int ExitOf(WitnessVerdict::Outcome outcome) {
     case WitnessVerdict::Outcome::kInconclusive: return 2;
     default: return 3;
   }
+}
+
+std::optional<refine::Verdict> VerdictNamed(std::string_view name) {
+  using enum refine::Verdict;
+  for (const refine::Verdict verdict : {kConforms, kViolates, kInconclusive, kEvaluation, kBadInput}) {
+    if (name == refine::NameOf(verdict)) return verdict;
+  }
+  return std::nullopt;
 }
 
 int WorstExit(const std::vector<int>& exits) {
@@ -100,6 +109,17 @@ Json StateToJson(const eval::State& state, const program::Program& program) {
   Json json = Json::object();
   for (std::size_t slot = 0; slot < state.size(); ++slot) json[program.spec->variables[slot].name] = ToItf(state[slot]);
   return json;
+}
+
+tla::Place ReadPlace(const Json& json) {
+  tla::Place place;
+  if (json.is_null()) return place;
+  json.at("file").get_to(place.file);
+  json.at("line").get_to(place.line);
+  json.at("column").get_to(place.column);
+  json.at("end_line").get_to(place.end_line);
+  json.at("end_column").get_to(place.end_column);
+  return place;
 }
 
 namespace {
@@ -277,7 +297,8 @@ Json EventToJson(const std::optional<refine::EventReference>& event) {
               {"incarnation", event->id.incarnation},
               {"seq", event->id.seq},
               {"file", event->file},
-              {"offset", event->offset}};
+              {"offset", event->offset},
+              {"line", event->line > 0 ? Json(event->line) : Json(nullptr)}};
 }
 
 const char* TruthText(eval::ConjunctValue::Truth truth) {
@@ -454,7 +475,12 @@ Json CaseToJson(const CheckCase& c) {
               {"config_ignored", r.config_ignored},
               {"digest_match", r.digest_match ? Json(*r.digest_match) : Json(nullptr)},
               {"seconds", c.seconds},
-              {"diagnostics", std::move(diagnostics)}};
+              {"diagnostics", std::move(diagnostics)},
+              {"name", TextOrNull(c.name)},
+              {"spec_file", TextOrNull(c.spec_file)},
+              {"summary", CheckSummary(c)},
+              {"text", StoredCheckText(c)},
+              {"replay", TextOrNull(c.replay)}};
 }
 
 // --- coverage
@@ -518,21 +544,57 @@ Json CoverageToJson(const MergedCoverage& coverage) {
   }
   Json unseen = nullptr;
   if (coverage.unseen_pairs) unseen = PairsToJson(*coverage.unseen_pairs);
+  Json definitions = Json::object();
+  for (const program::ActionOperator& action : coverage.program->actions) {
+    if (!action.definition.is_valid() || !coverage.actions.contains(action.name)) continue;
+    const tla::Span& span = coverage.program->spec->definition(action.definition).name_span;
+    definitions[action.name] = PlaceOrNull(*coverage.sources, span);
+  }
   return Json{
       {"spec", coverage.spec},          {"traces", coverage.trace_count},    {"actions", coverage.actions},
       {"pairs", std::move(pairs)},      {"unseen_pairs", std::move(unseen)}, {"conditions", std::move(conditions)},
-      {"never_true", std::move(never)}, {"guards", std::move(guards)},       {"never_false", std::move(never_false)}};
+      {"never_true", std::move(never)}, {"guards", std::move(guards)},       {"never_false", std::move(never_false)},
+      {"name", TextOrNull(coverage.name)}, {"definitions", std::move(definitions)}};
 }
 
-tla::Place ReadPlace(const Json& json) {
-  tla::Place place;
-  if (json.is_null()) return place;
-  json.at("file").get_to(place.file);
-  json.at("line").get_to(place.line);
-  json.at("column").get_to(place.column);
-  json.at("end_line").get_to(place.end_line);
-  json.at("end_column").get_to(place.end_column);
-  return place;
+// What `kelpie report` needs to work out `never_true` for several shards together.
+Json ShardCoverageToJson(const MergedCoverage& coverage) {
+  const auto actions = ActionsByExpr(*coverage.program);
+  Json untrue = Json::array();
+  for (const UntrueCondition& condition : UntrueConditions(coverage.truths, *coverage.program)) {
+    untrue.push_back({{"id", condition.place.expr.index},
+                      {"text", coverage.sources->TextOf(condition.span)},
+                      {"parent", PlaceOrNull(*coverage.sources, condition.parent)},
+                      {"body", PlaceOrNull(*coverage.sources, condition.body)},
+                      {"actions", actions[condition.place.expr.index]}});
+  }
+  Json condition_ids = Json::array();
+  for (const eval::TruthCount& truth : coverage.truths) condition_ids.push_back(truth.expr.index);
+  Json guard_ids = Json::array();
+  for (const refine::GuardCount& guard : coverage.guards) guard_ids.push_back(guard.expr.index);
+  return Json{{"files", Json::array({coverage.spec_file, coverage.config_file})},
+              {"position", coverage.position},
+              {"condition_ids", std::move(condition_ids)},
+              {"guard_ids", std::move(guard_ids)},
+              {"untrue", std::move(untrue)}};
+}
+
+Json ShardToJson(const Shard& shard, const std::vector<CheckCase>& cases, const std::vector<MergedCoverage>* coverage) {
+  Json positions = Json::array();
+  for (const CheckCase& c : cases) positions.push_back(c.position);
+  Json of_specs = Json::array();
+  if (coverage != nullptr) {
+    for (const MergedCoverage& of_spec : *coverage) of_specs.push_back(ShardCoverageToJson(of_spec));
+  }
+  return Json{{"index", shard.index},
+              {"count", shard.count},
+              {"traces", shard.trace_count},
+              {"traces_digest", shard.traces_digest},
+              {"options", shard.options},
+              {"files", shard.file_digests},
+              {"covered", shard.has_earlier_coverage},
+              {"positions", std::move(positions)},
+              {"coverage", std::move(of_specs)}};
 }
 
 // Throws Json::exception.
@@ -589,30 +651,35 @@ const char* InductionName(symbolic::InductionResult::Kind kind) {
 
 }  // namespace
 
-std::string CheckJson(const std::vector<CheckCase>& cases, const std::vector<MergedCoverage>* coverage) {
+std::string CheckJson(const std::vector<CheckCase>& cases, const std::vector<MergedCoverage>* coverage,
+                      const Shard* shard) {
   Json exercised;
   if (coverage != nullptr) {
     exercised = Json::array();
     for (const MergedCoverage& of_spec : *coverage) exercised.push_back(CoverageToJson(of_spec));
   }
-  std::vector<int> exits;
-  for (const CheckCase& c : cases) exits.push_back(ExitOf(c.result.verdict));
-  const int exit = cases.empty() ? 3 : WorstExit(exits);
-  const auto worst = std::find(exits.begin(), exits.end(), exit);
   Json checks = Json::array();
   Json unseen = Json::array();
   for (const CheckCase& c : cases) {
     checks.push_back(CaseToJson(c));
     if (!c.unseen_specs.empty()) unseen.push_back({{"trace", c.trace}, {"specs", c.unseen_specs}});
   }
+  return CheckDocument(checks, std::move(unseen), std::move(exercised),
+                       shard != nullptr ? ShardToJson(*shard, cases, coverage) : Json());
+}
+
+std::string CheckDocument(const Json& checks, Json unseen, Json exercised, Json shard) {
+  std::vector<int> exits;
+  for (const Json& check : checks) exits.push_back(ExitOf(VerdictNamed(check.at("verdict").get<std::string>()).value()));
+  const int exit = checks.empty() ? 3 : WorstExit(exits);
+  const auto worst = static_cast<std::size_t>(std::find(exits.begin(), exits.end(), exit) - exits.begin());
   Json root{{"format", "kelpie.check/1"},
-            {"verdict", cases.empty()
-                            ? "bad_input"
-                            : refine::NameOf(cases[static_cast<std::size_t>(worst - exits.begin())].result.verdict)},
+            {"verdict", checks.empty() ? Json("bad_input") : checks[worst]["verdict"]},
             {"exit", exit},
             {"checks", checks},
             {"unseen", std::move(unseen)},
-            {"exercised", std::move(exercised)}};
+            {"exercised", std::move(exercised)},
+            {"shard", std::move(shard)}};
   if (checks.size() == 1) {
     for (const auto& [key, value] : checks[0].items()) {
       if (key != "verdict") root[key] = value;

@@ -2,7 +2,9 @@
 // are ITF. Each function returns one indented object and a line break.
 #pragma once
 
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "checker/report/results.h"
@@ -11,17 +13,21 @@ namespace kelpie::report {
 
 struct MergedCoverage;
 struct OtherCoverage;
+struct Shard;
 
 [[nodiscard]] int ExitOf(refine::Verdict verdict);
 [[nodiscard]] int ExitOf(explore::Outcome outcome);
 [[nodiscard]] int ExitOf(symbolic::InductionResult::Kind kind);
 [[nodiscard]] int ExitOf(WitnessVerdict::Outcome outcome);
+// The inverse of refine::NameOf.
+[[nodiscard]] std::optional<refine::Verdict> VerdictNamed(std::string_view name);
 // The first that occurs of 70, 1, 3, 2, 0.
 [[nodiscard]] int WorstExit(const std::vector<int>& exits);
 
-// `coverage`: what the traces exercised together; null if that was not asked for.
+// `coverage`: what the traces exercised together; null if that was not asked for. `shard`: null without --shard.
 [[nodiscard]] std::string CheckJson(const std::vector<CheckCase>& cases,
-                                    const std::vector<MergedCoverage>* coverage = nullptr);
+                                    const std::vector<MergedCoverage>* coverage = nullptr,
+                                    const Shard* shard = nullptr);
 [[nodiscard]] std::string StatesAtJson(const std::vector<StatesAt>& checks, int exit);
 [[nodiscard]] std::string RecheckJson(const WitnessVerdict& verdict);
 [[nodiscard]] std::string ExploreJson(const Exploration& explored, const program::Program& program,

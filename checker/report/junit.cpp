@@ -132,23 +132,31 @@ class ExplorationCases {
 
 }  // namespace
 
-std::string CheckJUnit(const std::vector<CheckCase>& cases) {
+std::string CheckJUnit(const std::vector<JUnitCheck>& checks) {
   std::vector<TestCase> tests;
   double seconds = 0;
-  for (const CheckCase& c : cases) {
-    TestCase one{.class_name = c.result.spec.empty() ? "(no spec)" : c.result.spec, .name = c.trace};
-    one.result = ResultOf(c.result.verdict);
-    one.type = refine::NameOf(c.result.verdict);
-    if (one.result == CaseResult::kFailed && c.result.check) {
-      one.type += " check " + std::to_string(static_cast<int>(*c.result.check));
-    }
-    one.text = CheckText(c);
+  for (const JUnitCheck& c : checks) {
+    TestCase one{.class_name = (c.name.empty() ? "" : c.name + ".") + (c.spec.empty() ? "(no spec)" : c.spec),
+                 .name = c.trace};
+    one.result = ResultOf(c.verdict);
+    one.type = refine::NameOf(c.verdict);
+    if (one.result == CaseResult::kFailed && c.failed_check > 0) one.type += " check " + std::to_string(c.failed_check);
+    one.text = c.text;
     one.message = FirstLine(one.text);
     one.seconds = c.seconds;
     seconds += c.seconds;
     tests.push_back(std::move(one));
   }
   return Write("kelpie check", tests, seconds);
+}
+
+std::string CheckJUnit(const std::vector<CheckCase>& cases) {
+  std::vector<JUnitCheck> checks;
+  for (const CheckCase& c : cases) {
+    const int failed_check = c.result.check ? static_cast<int>(*c.result.check) : 0;
+    checks.push_back({c.name, c.trace, c.result.spec, c.result.verdict, failed_check, CheckText(c), c.seconds});
+  }
+  return CheckJUnit(checks);
 }
 
 std::string ExploreJUnit(const explore::ExploreResult& result, const program::Program& program,

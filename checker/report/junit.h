@@ -18,6 +18,18 @@
 
 namespace kelpie::report {
 
+// What a test case shows of one trace and specification.
+struct JUnitCheck {
+  std::string name;  // of the check in the project file, or empty
+  std::string trace;
+  std::string spec;
+  refine::Verdict verdict = refine::Verdict::kBadInput;
+  int failed_check = 0;  // refine::Check, or 0
+  std::string text;
+  double seconds = 0;
+};
+
+[[nodiscard]] std::string CheckJUnit(const std::vector<JUnitCheck>& checks);
 [[nodiscard]] std::string CheckJUnit(const std::vector<CheckCase>& cases);
 [[nodiscard]] std::string ExploreJUnit(const explore::ExploreResult& result, const program::Program& program,
                                        const tla::SourceMap& sources, double seconds, bool is_deadlock_checked);

@@ -95,6 +95,8 @@ std::vector<MergedCoverage> MergeCoverage(const std::vector<CheckCase>& cases, c
     if (same == merged.end()) {
       merged.push_back({.spec = c.result.spec, .spec_file = c.spec_file, .config_file = c.config_file});
       same = merged.end() - 1;
+      same->name = c.name;
+      same->position = c.position;
       same->program = c.program;
       same->sources = c.sources;
     }

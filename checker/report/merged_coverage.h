@@ -26,6 +26,8 @@ struct MergedCoverage {
   std::string spec;
   std::string spec_file;
   std::string config_file;
+  std::string name;          // as in the first case
+  std::size_t position = 0;  // as in the first case
   std::uint64_t trace_count = 0;
   std::map<std::string, std::uint64_t> actions;      // events that took each
   std::map<ActionPair, std::uint64_t> pairs;         // the second read what the first had written last

@@ -49,6 +49,10 @@ std::string Pad(std::string text, std::size_t width) {
   return text;
 }
 
+std::string Counted(std::uint64_t count, std::string_view noun) {
+  return std::to_string(count) + " " + std::string(noun) + (count == 1 ? "" : "s");
+}
+
 std::string Seconds(double seconds) {
   char buffer[32];
   if (seconds < 1) {

@@ -18,6 +18,8 @@ namespace kelpie::report {
 // The same as one line: control characters are then written as escapes.
 [[nodiscard]] std::string Shorten(std::string_view text, std::size_t length_max);
 [[nodiscard]] std::string Pad(std::string text, std::size_t width);
+// "1 event", "2 events".
+[[nodiscard]] std::string Counted(std::uint64_t count, std::string_view noun);
 // "12 ms", "3.4 s".
 [[nodiscard]] std::string Seconds(double seconds);
 // "event 1335 (store/1/83)": its place in the canonical order, and the name it has in its file.

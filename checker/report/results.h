@@ -40,6 +40,8 @@ struct CheckCase {
   std::vector<eval::State> frontier;           // --at: the states that explain the events up to there
   std::vector<PlacedEvent> around;             // the refused event, where somebody wants to see them (--html)
   std::vector<refine::EventReference> owed_since;  // events since which liveness properties are owed something
+  std::string name;                                // of the check in the project file; empty: there is none
+  std::size_t position = 0;                        // of the trace in the call, or among those of all shards; from 1
 };
 
 // The frontier of a check with --at.

@@ -265,7 +265,7 @@ void WriteIgnored(std::vector<observe::IgnoredLines> kinds, std::string& out) {
   if (unlisted_count > 0) out += "  ignored " + std::to_string(unlisted_count) + " more, of rarer kinds; --json lists them\n";
 }
 
-void WriteCoverage(const CheckCase& c, std::string& out) {
+void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
   const auto& r = c.result;
   std::size_t taken = 0;
   for (const auto& [name, count] : r.coverage) taken += count > 0 ? 1 : 0;
@@ -277,8 +277,8 @@ void WriteCoverage(const CheckCase& c, std::string& out) {
     if (!is_setting) unchecked += (unchecked.empty() ? "" : ", ") + name;
   }
   if (!unchecked.empty()) out += "  not checked: " + unchecked + "\n";
-  out += "  checked " + std::to_string(r.event_count) + " events (" + std::to_string(r.ignored_count) +
-         " ignored) in " + Seconds(c.seconds) + "; " + std::to_string(taken) + " of " +
+  out += "  checked " + Counted(r.event_count, "event") + " (" + std::to_string(r.ignored_count) + " ignored)" +
+         (with_time ? " in " + Seconds(c.seconds) : "") + "; " + std::to_string(taken) + " of " +
          std::to_string(r.coverage.size()) + " actions seen";
   if (!r.vacuity.never_taken.empty()) {
     out += " (never: ";
@@ -311,6 +311,83 @@ void WriteBadInput(const CheckCase& c, std::string& out) {
   if (!bad.found.empty()) out += "    found:    " + PrintableLine(bad.found) + "\n";
   if (!bad.expected.empty()) out += "    expected: " + PrintableLine(bad.expected) + "\n";
   if (!bad.hint.empty()) out += "    hint:     " + PrintableLine(bad.hint) + "\n";
+}
+
+std::string ResultText(const CheckCase& c, bool with_time) {
+  const auto& r = c.result;
+  std::string out = PrintableLine(c.trace) + ": ";
+  switch (r.verdict) {
+    case refine::Verdict::kConforms: out += "conforms to " + r.spec + "\n"; break;
+    case refine::Verdict::kViolates:
+      out += r.spec + " violated at event " + std::to_string(r.failed_at ? r.failed_at->index : 0);
+      if (r.failed_at && r.failed_at->id.seq > 0) out += "   (" + Where(*r.failed_at) + ")";
+      out += "\n\n";
+      if (r.assumed_start)
+        out += "  if the run was in a state that satisfies " + *r.assumed_start + " when the trace begins:\n";
+      WriteLine(c, out);
+      if (!r.explanations.empty()) WriteRule(r.explanations.front().rule, c, out);
+      if (!r.explanations.empty() && r.failed_at && r.failed_at->id.seq > 0)
+        out += "  the event claims   " + ClaimText(*r.failed_at, c) + "\n";
+      for (const auto& explanation : r.explanations) WriteExplanation(explanation, c, out);
+      WriteOpenArguments(r, out);
+      WriteRepairs(r, out);
+      if (r.event_count == 1 && !r.assumed_start && r.check == refine::Check::kGuard)
+        out += "  hint: if the run had begun before this trace, --start PREDICATE says what held then\n";
+      if (!r.explanations.empty()) out += "\n";
+      break;
+    case refine::Verdict::kInconclusive:
+      if (r.limit && r.limit->name == "interrupted") {
+        out += "inconclusive about " + r.spec + ": interrupted behind event " + std::to_string(r.limit->value) +
+               "; go on with " + r.limit->option + "\n";
+        break;
+      }
+      out += "inconclusive about " + r.spec + ": " + LimitText(r) + "\n";
+      if (r.limit && !r.limit->cause.empty()) out += "  cause: " + r.limit->cause + "\n";
+      break;
+    case refine::Verdict::kEvaluation:
+      out += r.spec + " cannot be evaluated";
+      if (r.failed_at && r.failed_at->index > 0)
+        out += " at event " + std::to_string(r.failed_at->index) + "   (" + Where(*r.failed_at) + ")";
+      out += "\n";
+      WriteLine(c, out);
+      if (r.error) out += ErrorText(*r.error, *c.sources);
+      break;
+    case refine::Verdict::kBadInput:
+      out += "cannot be checked" + (r.spec.empty() ? std::string() : " against " + r.spec) + "\n";
+      if (r.bad_input) WriteBadInput(c, out);
+      out += tla::Render(*c.sources, c.diagnostics);
+      return out;
+  }
+  if (r.orders) out += "  several orders were possible: " + std::to_string(r.orders->cuts) + " cuts looked at\n";
+  WriteLiveness(c, out);
+  WriteCoverage(c, with_time, out);
+  return out;
+}
+
+// The part of the specification or mapping that is false; unknown if the explanation has none.
+tla::Span FalsePart(const refine::Explanation& explanation, const CheckCase& c) {
+  for (const auto& conjunct : explanation.conjuncts) {
+    if (conjunct.truth == Truth::kFalse) return c.program->expr(conjunct.expr).span;
+  }
+  return explanation.clause.is_known() || !explanation.formula ? explanation.clause : explanation.formula->span;
+}
+
+std::string ViolationReason(const CheckCase& c) {
+  if (c.result.explanations.empty()) {
+    const auto property =
+        std::ranges::find(c.result.liveness, liveness::LivenessStatus::kViolated, &liveness::PropertyProgress::status);
+    return property == c.result.liveness.end() ? "" : "the property " + property->name + " does not hold";
+  }
+  const refine::Explanation& first = c.result.explanations.front();
+  if (!first.name.empty()) {
+    const bool is_invariant = first.check == refine::Check::kInvariant;
+    return (is_invariant ? "the invariant " : "the property ") + first.name + " does not hold";
+  }
+  if (const tla::Span part = FalsePart(first, c); part.is_known())
+    return Shorten(OneLine(c.sources->TextOf(part)), 120) + " is false";
+  if (first.mismatch) return Shorten(observe::PathText(*c.program, first.mismatch->path), 120) + " has another value";
+  const std::string question = Question(first.check);
+  return first.remark.empty() ? question.substr(question.find(": ") + 2) : Shorten(first.remark, 400);
 }
 
 }  // namespace
@@ -369,55 +446,40 @@ std::string VerdictsText(const std::vector<CheckCase>& cases) {
 }
 
 std::string CheckText(const CheckCase& c) {
-  const auto& r = c.result;
-  std::string out = PrintableLine(c.trace) + ": ";
+  const bool is_violation = c.result.verdict == refine::Verdict::kViolates;
+  return ResultText(c, true) + (is_violation ? "  replay: " + c.replay + "\n" : "");
+}
+
+std::string StoredCheckText(const CheckCase& c) { return ResultText(c, false); }
+
+std::string CheckSummary(const CheckCase& c) {
+  const refine::CheckResult& r = c.result;
+  const bool has_event = r.failed_at && r.failed_at->index > 0;
+  const std::string at = has_event ? " at event " + std::to_string(r.failed_at->index) : "";
   switch (r.verdict) {
-    case refine::Verdict::kConforms: out += "conforms to " + r.spec + "\n"; break;
-    case refine::Verdict::kViolates:
-      out += r.spec + " violated at event " + std::to_string(r.failed_at ? r.failed_at->index : 0);
-      if (r.failed_at && r.failed_at->id.seq > 0) out += "   (" + Where(*r.failed_at) + ")";
-      out += "\n\n";
-      if (r.assumed_start)
-        out += "  if the run was in a state that satisfies " + *r.assumed_start + " when the trace begins:\n";
-      WriteLine(c, out);
-      if (!r.explanations.empty()) WriteRule(r.explanations.front().rule, c, out);
-      if (!r.explanations.empty() && r.failed_at && r.failed_at->id.seq > 0)
-        out += "  the event claims   " + ClaimText(*r.failed_at, c) + "\n";
-      for (const auto& explanation : r.explanations) WriteExplanation(explanation, c, out);
-      WriteOpenArguments(r, out);
-      WriteRepairs(r, out);
-      if (r.event_count == 1 && !r.assumed_start && r.check == refine::Check::kGuard)
-        out += "  hint: if the run had begun before this trace, --start PREDICATE says what held then\n";
-      if (!r.explanations.empty()) out += "\n";
-      break;
-    case refine::Verdict::kInconclusive:
-      if (r.limit && r.limit->name == "interrupted") {
-        out += "inconclusive about " + r.spec + ": interrupted behind event " + std::to_string(r.limit->value) +
-               "; go on with " + r.limit->option + "\n";
-        break;
-      }
-      out += "inconclusive about " + r.spec + ": " + LimitText(r) + "\n";
-      if (r.limit && !r.limit->cause.empty()) out += "  cause: " + r.limit->cause + "\n";
-      break;
-    case refine::Verdict::kEvaluation:
-      out += r.spec + " cannot be evaluated";
-      if (r.failed_at && r.failed_at->index > 0)
-        out += " at event " + std::to_string(r.failed_at->index) + "   (" + Where(*r.failed_at) + ")";
-      out += "\n";
-      WriteLine(c, out);
-      if (r.error) out += ErrorText(*r.error, *c.sources);
-      break;
-    case refine::Verdict::kBadInput:
-      out += "cannot be checked" + (r.spec.empty() ? std::string() : " against " + r.spec) + "\n";
-      if (r.bad_input) WriteBadInput(c, out);
-      out += tla::Render(*c.sources, c.diagnostics);
-      return out;
+    case refine::Verdict::kConforms: return "conforms to " + r.spec;
+    case refine::Verdict::kViolates: {
+      const bool has_claim = has_event && !r.explanations.empty() && !r.failed_at->action.empty();
+      const std::string reason = ViolationReason(c);
+      return r.spec + " violated" + at + (has_claim ? ", " + ClaimText(*r.failed_at, c) : "") +
+             (reason.empty() ? "" : ": " + reason);
+    }
+    case refine::Verdict::kInconclusive: return "inconclusive about " + r.spec + ": " + NoVerdictReason(c);
+    case refine::Verdict::kEvaluation: return r.spec + " cannot be evaluated" + at + ": " + NoVerdictReason(c);
+    case refine::Verdict::kBadInput: break;
   }
-  if (r.orders) out += "  several orders were possible: " + std::to_string(r.orders->cuts) + " cuts looked at\n";
-  WriteLiveness(c, out);
-  WriteCoverage(c, out);
-  if (r.verdict == refine::Verdict::kViolates) out += "  replay: " + c.replay + "\n";
-  return out;
+  return "cannot be checked" + (r.spec.empty() ? "" : " against " + r.spec) + ": " + NoVerdictReason(c);
+}
+
+std::string NoVerdictReason(const CheckCase& c) {
+  constexpr std::size_t kLengthMax = 400;
+  const refine::CheckResult& r = c.result;
+  if (r.verdict == refine::Verdict::kInconclusive) return Shorten(LimitText(r), kLengthMax);
+  if (r.verdict == refine::Verdict::kEvaluation && r.error) return Shorten(r.error->message, kLengthMax);
+  const auto error = std::ranges::find(c.diagnostics, tla::Severity::kError, &tla::Diagnostic::severity);
+  if (error != c.diagnostics.end()) return Shorten(error->message, kLengthMax);
+  if (!r.bad_input) return "";
+  return Shorten(r.bad_input->message + (r.bad_input->found.empty() ? "" : ": " + r.bad_input->found), kLengthMax);
 }
 
 std::vector<std::uint64_t> OrderTaken(const refine::CheckResult& result) {
@@ -436,7 +498,7 @@ std::string StatesAtText(const StatesAt& at) {
                      std::to_string(at.event_index());
   if (at.is_rejected()) text += ", which is refused";
   // Later events of other nodes may come before it, and are not looked at.
-  if (at.is_rejected() && c.result.orders) text += " among the first " + std::to_string(c.at) + " events";
+  if (at.is_rejected() && c.result.orders) text += " among the first " + Counted(c.at, "event");
   text += ": " + std::to_string(c.frontier.size()) + (c.frontier.size() == 1 ? " state" : " states");
   if (const auto order = OrderTaken(c.result); !std::is_sorted(order.begin(), order.end())) {
     text += ", of the events in the order";

@@ -9,6 +9,12 @@ namespace kelpie::report {
 
 // Ends with a line break. What a tired engineer reads in a red CI run.
 [[nodiscard]] std::string CheckText(const CheckCase& c);
+// CheckText without the time taken and the replay command, so that it depends on the result alone.
+[[nodiscard]] std::string StoredCheckText(const CheckCase& c);
+// The verdict and its reason in one line, without the name of the trace and without a line break.
+[[nodiscard]] std::string CheckSummary(const CheckCase& c);
+// In one line, why a check neither conforms nor violates.
+[[nodiscard]] std::string NoVerdictReason(const CheckCase& c);
 // Which specifications of a folder see no event of the case's trace; empty: none was asked, or all do.
 [[nodiscard]] std::string UnseenText(const CheckCase& c);
 // A line for each specification that judged a trace, where there were several and not all are content; else empty.

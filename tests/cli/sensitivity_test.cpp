@@ -135,6 +135,7 @@ TEST_F(SensitivityTest, TheRestOfTheResultIsTheSame) {
     for (json* result : {&a, &b}) {
       for (json* part : {result, &(*result)["checks"][0]}) {
         part->erase("sensitivity");
+        part->erase("text");
         part->erase("seconds");
       }
     }

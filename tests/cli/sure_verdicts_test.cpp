@@ -106,7 +106,7 @@ TEST_F(SureVerdicts, AFileWithoutAHeaderIsWaitedFor) {
   }
   const VerbRun run = RunOn(Path("run"), {"--follow"});
   EXPECT_EQ(run.exit, 0) << run.out;
-  EXPECT_THAT(RunOn(Path("run"), {"--at", "1"}).out, HasSubstr("refused among the first 1 events"));
+  EXPECT_THAT(RunOn(Path("run"), {"--at", "1"}).out, HasSubstr("refused among the first 1 event:"));
 }
 
 TEST_F(SureVerdicts, ClocksThatContradictACauseAreBadInputInOneFileToo) {

@@ -70,7 +70,7 @@ TEST_F(ItfVerdicts, NotesOfToolsAreNoVariablesUnlessDeclared) {
       {"x":1,"y":0,"mbt::actionTaken":"IncX","__n":5}]})";
   EXPECT_TRUE(Exits(CheckText(itf), 0));
   const std::string map = WriteMapping(R"(event.updates["mbt::actionTaken"] = "IncX" /\ IncY(1))");
-  EXPECT_TRUE(Exits(CheckText(itf, {"--map", map}), 0, "checked 1 events"));
+  EXPECT_TRUE(Exits(CheckText(itf, {"--map", map}), 0, "checked 1 event ("));
   UseSpec(
       "VARIABLES x, y, __n\nInit == x = 0 /\\ y = 0 /\\ __n = 0\nNext == x' \\in 0..1 /\\ y' = y /\\ __n' = __n + 1");
   EXPECT_TRUE(Exits(CheckText(itf), 1, "at event 3"));

@@ -91,6 +91,31 @@ test_components() {
   if grep -iE 'antlr|z3|rocksdb' parts/build.ninja parts/CMakeCache.txt; then fail "the recorder needs too much"; fi
 }
 
+# The tests of conformance/CMakeLists.txt whose names begin with `good` pass, and the others fail.
+test_conformance_function() {
+  local ctest=(ctest --test-dir 'tests [1]' --output-on-failure)
+  expect 0 'Generating done' configure conformance 'tests [1]' -DCMAKE_PREFIX_PATH="$prefix" -DTUTORIAL="$tutorial"
+  if grep -iE 'protobuf|antlr' 'tests [1]/CMakeCache.txt'; then fail "the command needs libraries"; fi
+  expect 0 '100% tests passed, 0 tests failed out of 5' "${ctest[@]}" -R '^good'
+  grep -q 'tests="2" failures="0"' 'tests [1]/good_recorded.kelpie/junit.xml' || fail "good_recorded has no JUnit file"
+  expect 8 'Tickets violated at event 10' "${ctest[@]}" -R '^violation$'
+  expect 8 'strict found actions that were never taken' "${ctest[@]}" -R '^strict$'
+  expect 8 'Failed test dependencies: crash.record' "${ctest[@]}" -R '^crash$'
+  mkdir -p 'tests [1]/nothing.kelpie/run'
+  cp "$tutorial/tickets.jsonl" 'tests [1]/nothing.kelpie/run/stale.jsonl'
+  expect 8 'no trace matches' "${ctest[@]}" -R '^nothing$'
+  expect 1 'unknown arguments: SPECS' configure conformance 'tests [1]' -DMISTAKE='SPECS;Tickets.tla'
+  expect 1 'give either TRACES or PROJECT' configure conformance 'tests [1]' -DMISTAKE='SPEC;Tickets.tla'
+}
+
+test_project_file() {
+  expect 1 '^3 checks: 1 violates, 2 conform' env -C "$tutorial" kelpie check
+  expect 1 . kelpie check --project "$tutorial/kelpie.toml" --shard 1/2 --save-json shard-1.json
+  expect 0 . kelpie check --project "$tutorial/kelpie.toml" --shard 2/2 --save-json shard-2.json
+  expect 1 '^3 checks: 1 violates, 2 conform' kelpie report shard-1.json shard-2.json --sarif kelpie.sarif
+  grep -q 'violation/guard' kelpie.sarif || fail "the SARIF file has no finding"
+}
+
 # completes 'WORD...' EXPECTED: the installed script for bash offers exactly these words.
 completes() {
   local COMP_WORDS COMP_CWORD COMPREPLY
@@ -121,7 +146,7 @@ test_command() {
   fi
 
   gzip -dc "$prefix/share/man/man1/kelpie.1.gz" | sed 's/\\-/-/g' >manual
-  for verb in check init recheck explore tlc parse trace 'trace cat' diff bench demo simulate wal 'wal repair' completion \
+  for verb in check report init recheck explore tlc parse trace 'trace cat' diff bench demo simulate wal 'wal repair' completion \
     "${node_verbs[@]}"; do
     # shellcheck disable=SC2086  # a verb may be two words
     expect 0 Usage kelpie help $verb
@@ -176,8 +201,8 @@ test_fetch() {
 }
 
 case $variant in
-  package) tests=(tutorial demo cmake_package dependencies) ;;
-  prefix | clone) tests=(tutorial demo cmake_package components command) ;;
+  package) tests=(tutorial project_file demo cmake_package dependencies) ;;
+  prefix | clone) tests=(tutorial demo cmake_package components conformance_function command) ;;
   fetch) tests=(fetch) ;;
 esac
 for test in "${tests[@]}"; do

@@ -45,7 +45,7 @@ bool Lists(const SourceFile& config, const std::string& name) {
 // A file of tests/, `Suite.Name`, a test's name, or a program that a CMakeLists.txt builds.
 bool TestExists(const SourceTree& tree, const std::string& name) {
   if (name.find('/') != std::string::npos) {
-    return name.ends_with(".cpp") &&
+    return (name.ends_with(".cpp") || name.ends_with(".py")) &&
            ((name.starts_with("tests/") && tree.Exists(name)) || tree.Exists("tests/" + name));
   }
   const std::size_t dot = name.find('.');

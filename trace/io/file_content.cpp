@@ -34,11 +34,12 @@ bool IsOrderLine(std::string_view line) {
 }
 
 bool IsEarlierResult(std::string_view text) {
-  for (const std::string_view start : {"<?xml", "<!DOCTYPE html", "digraph ", "strict digraph "}) {
+  for (const std::string_view start : {"<?xml", "<!DOCTYPE html", "digraph ", "strict digraph ", "<!-- kelpie "}) {
     if (text.starts_with(start)) return true;
   }
   if (IsOrderLine(text.substr(0, text.find('\n')))) return true;
   if (!ConsumeToken(text, "{")) return false;
+  if (ConsumeToken(text, R"("$schema")")) return text.substr(0, text.find(',')).find("sarif") != std::string_view::npos;
   if (ConsumeToken(text, R"("witness")") && !(ConsumeToken(text, ":") && ConsumeToken(text, "{"))) return false;
   return ConsumeToken(text, R"("format")") && ConsumeToken(text, ":") && ConsumeToken(text, R"("kelpie.)");
 }

@@ -1,0 +1,134 @@
+#include <algorithm>
+#include <map>
+
+#include "checker/ci/formats.h"
+#include "checker/ci/markdown_text.h"
+#include "checker/report/phrases.h"
+
+namespace kelpie::ci {
+
+namespace {
+
+// The parts of a page add up to less than the 65,536 characters of a comment on GitHub.
+constexpr std::size_t kTableBytesMax = 6000;
+constexpr std::size_t kFailureBytesMax = 36'000;
+constexpr std::size_t kListBytesMax = 6000;
+
+std::string ShortCode(const std::string& line, std::size_t size_bytes_max = 200) {
+  return CodeSpan(report::ShortenLines(line, size_bytes_max));
+}
+
+// A bar ends a cell even in a code span.
+std::string CellCode(const std::string& line) {
+  std::string cell;
+  for (const char c : ShortCode(line)) cell.append(c == '|' ? "\\" : "").push_back(c);
+  return cell;
+}
+
+// The first parts that fit, and a paragraph that counts the others.
+std::string PartsThatFit(const std::vector<std::string>& parts, std::size_t size_bytes_max, const char* noun) {
+  std::string out;
+  std::size_t shown = 0;
+  for (; shown < parts.size() && out.size() + parts[shown].size() <= size_bytes_max; ++shown) out += parts[shown];
+  if (shown == parts.size()) return out;
+  return out + "\nNot shown: " + report::Counted(parts.size() - shown, noun) + ". The JSON result has all.\n";
+}
+
+std::string VerdictTable(const Model& model) {
+  std::map<std::string, std::vector<const Check*>> by_spec;
+  for (const Check& check : model.checks) by_spec[SpecLabel(check.name, check.spec)].push_back(&check);
+  std::vector<std::string> rows;
+  std::size_t failing_count = 0;
+  for (const auto& [label, checks] : by_spec) {
+    std::map<refine::Verdict, std::size_t> counts;
+    std::uint64_t event_count = 0;
+    for (const Check* check : checks) {
+      ++counts[check->verdict];
+      event_count += check->event_count;
+    }
+    using enum refine::Verdict;
+    const bool passes = counts[kConforms] == checks.size();
+    std::string row = (passes ? "| ✅ " : "| ❌ ") + CellCode(label);
+    for (const std::uint64_t count : {counts[kConforms], counts[kViolates], counts[kInconclusive],
+                                      counts[kEvaluation] + counts[kBadInput], event_count})
+      row += " | " + std::to_string(count);
+    rows.insert(passes ? rows.end() : rows.begin() + static_cast<std::ptrdiff_t>(failing_count++), row + " |\n");
+  }
+  return "\n| Specification | Conform | Violate | Inconclusive | Errors | Events |\n"
+         "| --- | ---: | ---: | ---: | ---: | ---: |\n" +
+         PartsThatFit(rows, kTableBytesMax, "row");
+}
+
+std::string OtherTraces(const FindingGroup& group) {
+  constexpr std::size_t kNamedMax = 5;
+  std::string out;
+  for (std::size_t i = 1; i < group.checks.size() && i <= kNamedMax; ++i)
+    out += (i == 1 ? "" : ", ") + ShortCode(group.checks[i]->trace);
+  if (group.checks.size() > kNamedMax + 1)
+    out += " and " + std::to_string(group.checks.size() - kNamedMax - 1) + " more";
+  return out;
+}
+
+std::string FailureSection(const FindingGroup& group) {
+  constexpr std::size_t kExplanationBytesMax = 4000;
+  constexpr std::size_t kLocationsMax = 6;
+  const Finding& finding = *group.finding;
+  std::string out = "\n### " + std::string(finding.rule->title) + " (" + report::Counted(group.checks.size(), "trace") +
+                    ")\n\n" + ShortCode(finding.message, 600) + "\n\n" +
+                    CodeBlock(FirstLines(group.checks.front()->text, kExplanationBytesMax)) + "\n";
+  for (std::size_t i = 0; i < std::min(finding.locations.size(), kLocationsMax); ++i) {
+    const Location& location = finding.locations[i];
+    if (!location.label.empty())
+      out += "- " + ShortCode(LocationText(location)) + ": " + ShortCode(location.label) + "\n";
+  }
+  if (group.checks.size() > 1) out += "- The same cause fails " + OtherTraces(group) + ".\n";
+  return out;
+}
+
+std::string WarningItem(const FindingGroup& group) {
+  return "- " + ShortCode(group.checks.front()->trace) + ": " + ShortCode(group.finding->message, 600) +
+         (group.checks.size() > 1 ? "; also in " + OtherTraces(group) : "") + "\n";
+}
+
+std::string CoverageSection(const std::vector<Coverage>& coverage) {
+  std::vector<std::string> rows;
+  std::vector<std::string> gaps;
+  for (const Coverage& one : coverage) {
+    rows.push_back("| " + CellCode(SpecLabel(one.name, one.spec)) + " | " + CoveredText(one.actions) + " | " +
+                   CoveredText(one.conditions) + " | " + CoveredText(one.guards) + " |\n");
+    for (const Coverage::Gap& gap : one.gaps) {
+      gaps.push_back("- " + (one.name.empty() ? "" : ShortCode(one.name) + ", ") + gap.kind + ": " +
+                     ShortCode(gap.text) + " in " + ShortCode(gap.location ? LocationText(*gap.location) : one.spec) +
+                     "\n");
+    }
+  }
+  std::string out =
+      "\n### Coverage\n\n| Specification | Actions taken | Conditions true | Guards false |\n"
+      "| --- | ---: | ---: | ---: |\n" +
+      PartsThatFit(rows, kTableBytesMax / 2, "row");
+  if (gaps.empty()) return out;
+  return out + "\n<details><summary>What no trace exercised</summary>\n\n" + PartsThatFit(gaps, kListBytesMax, "gap") +
+         "\n</details>\n";
+}
+
+}  // namespace
+
+std::string Markdown(const Model& model) {
+  std::vector<std::string> failures;
+  std::vector<std::string> warnings;
+  for (const FindingGroup& group : GroupFindings(model)) {
+    if (group.finding->rule->is_warning()) {
+      warnings.push_back(WarningItem(group));
+    } else {
+      failures.push_back(FailureSection(group));
+    }
+  }
+  // The comment marks the file as a report that a later one may replace.
+  std::string out = std::string("<!-- kelpie report -->\n## ") + (model.exit() == 0 ? "✅" : "❌") + " Kelpie, " +
+                    TallyText(model) + "\n" + VerdictTable(model) + PartsThatFit(failures, kFailureBytesMax, "cause");
+  if (!warnings.empty()) out += "\n### Warnings\n\n" + PartsThatFit(warnings, kListBytesMax, "warning");
+  if (model.coverage && !model.coverage->empty()) out += CoverageSection(*model.coverage);
+  return out;
+}
+
+}  // namespace kelpie::ci

@@ -1,0 +1,117 @@
+#include "checker/ci/model.h"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+#include "checker/report/json.h"
+#include "checker/report/phrases.h"
+
+namespace kelpie::ci {
+
+namespace {
+
+// In the order in which reports list their findings. Code scanning keeps alerts by id, so an id never changes.
+constexpr Rule kRules[] = {
+    {"violation/event", "An event does not fit the specification",
+     "The event names a variable, action or argument that the specification does not have."},
+    {"violation/action", "An event claims a step that Next does not have",
+     "The operator that the event names is no disjunct of the next-state relation."},
+    {"violation/guard", "A step was taken although its guard is false",
+     "The program took an action that the specification does not enable in that state."},
+    {"violation/effect", "A step has another effect than specified",
+     "The values that the event logs differ from those that the action produces."},
+    {"violation/completion", "No step of the specification explains an event",
+     "No choice of the values that the event leaves out gives a step of the specification."},
+    {"violation/invariant", "An invariant does not hold", "The trace reaches a state in which the invariant is false."},
+    {"violation/property", "A property does not hold", "The trace breaks a PROPERTY of the model file."},
+    {"evaluation-error", "The specification cannot be evaluated",
+     "An expression has no value on this trace, so there is no verdict."},
+    {"bad-input", "The trace cannot be checked",
+     "The trace, the specification, the mapping or the model file cannot be used, so there is no verdict."},
+    {"inconclusive", "The check is inconclusive",
+     "The search reached a limit, or --strict found a gap. The trace may or may not conform."},
+    {"warning", "A check has a warning", "The verdict stands, but it may cover less than expected."},
+};
+
+template <typename Item>
+std::string NonzeroOfAll(const std::vector<Item>& items, std::uint64_t Item::*count) {
+  const auto nonzero = std::ranges::count_if(items, [&](const Item& item) { return item.*count > 0; });
+  return std::to_string(nonzero) + " of " + std::to_string(items.size());
+}
+
+}  // namespace
+
+std::span<const Rule> AllRules() { return kRules; }
+
+const Rule& RuleNamed(std::string_view id) { return *std::ranges::find(kRules, id, &Rule::id); }
+
+int Model::exit() const {
+  std::vector<int> exits;
+  exits.reserve(checks.size());
+  for (const Check& check : checks) exits.push_back(report::ExitOf(check.verdict));
+  return report::WorstExit(exits);
+}
+
+std::vector<FindingGroup> GroupFindings(const Model& model) {
+  std::vector<FindingGroup> groups;
+  std::map<std::tuple<const Rule*, std::string, std::string, std::uint64_t, std::string>, std::size_t> index_by_cause;
+  for (const Check& check : model.checks) {
+    for (const Finding& finding : check.findings) {
+      // A place in the specification identifies the cause of an error. Without one, the message does.
+      const auto part = std::ranges::find(finding.locations, Location::Kind::kSpecification, &Location::kind);
+      const bool has_part = part != finding.locations.end();
+      const auto [known, is_new] = index_by_cause.try_emplace(
+          {finding.rule, SpecLabel(check.name, check.spec), has_part ? LocationText(*part) : "",
+           has_part ? part->column : 0, has_part && !finding.rule->is_warning() ? "" : finding.message},
+          groups.size());
+      if (is_new) groups.push_back({&finding});
+      std::vector<const Check*>& checks = groups[known->second].checks;
+      if (checks.empty() || checks.back() != &check) checks.push_back(&check);
+    }
+  }
+  std::ranges::stable_sort(groups, {}, [](const FindingGroup& group) { return group.finding->rule; });
+  return groups;
+}
+
+std::string TallyText(const Model& model) {
+  std::string text;
+  const auto add = [&](refine::Verdict verdict, const char* singular, const char* plural) {
+    const auto count = std::ranges::count(model.checks, verdict, &Check::verdict);
+    if (count > 0) text += (text.empty() ? "" : ", ") + std::to_string(count) + " " + (count == 1 ? singular : plural);
+  };
+  add(refine::Verdict::kViolates, "violates", "violate");
+  add(refine::Verdict::kEvaluation, "cannot be evaluated", "cannot be evaluated");
+  add(refine::Verdict::kBadInput, "has bad input", "have bad input");
+  add(refine::Verdict::kInconclusive, "is inconclusive", "are inconclusive");
+  add(refine::Verdict::kConforms, "conforms", "conform");
+  return report::Counted(model.checks.size(), "check") + (model.shard.empty() ? "" : " in " + model.shard) + ": " +
+         text;
+}
+
+std::string LocationText(const Location& location) {
+  const std::string file = trace::PrintableLine(location.file);
+  if (location.line > 0) return FileAndLine(file, location.line);
+  return location.offset ? file + " offset " + std::to_string(*location.offset) : file;
+}
+
+std::string SpecLabel(const std::string& name, const std::string& spec) {
+  if (name.empty()) return spec.empty() ? "(no spec)" : spec;
+  return spec.empty() ? name : name + ": " + spec;
+}
+
+std::string FirstLines(const std::string& text, std::size_t size_bytes_max) {
+  if (text.size() <= size_bytes_max) return text;
+  const std::string_view head = trace::Utf8Prefix(text, size_bytes_max);
+  return std::string(head.substr(0, head.rfind('\n'))) + "\n  ... the rest is in the output of the check\n";
+}
+
+std::string CoveredText(const std::vector<Coverage::Action>& actions) {
+  return NonzeroOfAll(actions, &Coverage::Action::step_count);
+}
+
+std::string CoveredText(const std::vector<Coverage::Outcome>& outcomes) {
+  return NonzeroOfAll(outcomes, &Coverage::Outcome::count);
+}
+
+}  // namespace kelpie::ci

@@ -1,0 +1,130 @@
+// The report model: what SARIF, annotations, Markdown, LCOV and the text summary are written from.
+//
+//   const auto model = ReadModel(json, SourceRoot(""));
+//   for (const FindingGroup& group : GroupFindings(*model)) ...
+//
+// Invariants: all text is UTF-8 without control characters, except for line feeds and tabs in Check::text and for the
+// paths of locations, which are as the file system has them. A check has a finding of level error unless it conforms.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "checker/ci/expected.h"
+#include "checker/ci/source_root.h"
+#include "checker/refine/verdict.h"
+
+namespace kelpie::ci {
+
+struct Location {
+  enum class Kind : std::uint8_t { kSpecification, kLog, kWholeFile };
+  Kind kind = Kind::kSpecification;
+  std::string file;        // see SourceRoot::Locate
+  std::uint64_t line = 0;  // 0: the file has no lines, or all of it is meant
+  std::uint64_t column = 0;
+  std::uint64_t end_line = 0;
+  std::uint64_t end_column = 0;         // exclusive
+  std::optional<std::uint64_t> offset;  // in a binary trace
+  std::string label;                    // what is there
+
+  [[nodiscard]] bool is_in_root() const { return !file.starts_with('/'); }
+};
+
+// A kind of finding.
+struct Rule {
+  std::string_view id;
+  std::string_view title;
+  std::string_view help;
+
+  [[nodiscard]] bool is_warning() const { return id == "warning"; }
+};
+
+[[nodiscard]] std::span<const Rule> AllRules();
+// Requires: a rule has this id.
+[[nodiscard]] const Rule& RuleNamed(std::string_view id);
+
+struct Finding {
+  const Rule* rule = nullptr;
+  std::string message;              // one line, without the name of the trace
+  std::vector<Location> locations;  // at least one; the first is where a review shows the finding
+};
+
+// The result for one trace and one specification.
+struct Check {
+  std::string name;  // in the project file, or empty
+  std::string trace;
+  std::string spec;
+  refine::Verdict verdict = refine::Verdict::kBadInput;
+  int failed_check = 0;  // refine::Check, or 0
+  std::uint64_t event_count = 0;
+  double seconds = 0;
+  std::string text;  // the whole explanation, with the replay command if it does not conform
+  std::vector<Finding> findings;
+};
+
+// What the traces exercised of one specification.
+struct Coverage {
+  struct Action {
+    std::string name;
+    std::optional<Location> location;
+    std::uint64_t step_count = 0;
+  };
+  // A condition counts how often it was true, and a guard how often it was false.
+  struct Outcome {
+    Location location;
+    std::uint64_t evaluated_count = 0;
+    std::uint64_t count = 0;
+  };
+  struct Gap {
+    std::string kind;  // "never taken"
+    std::optional<Location> location;
+    std::string text;
+  };
+  std::string name;  // in the project file, or empty
+  std::string spec;
+  std::uint64_t trace_count = 0;
+  std::vector<Action> actions;
+  std::vector<Outcome> conditions;
+  std::vector<Outcome> guards;
+  std::vector<Gap> gaps;
+};
+
+struct Model {
+  std::vector<Check> checks;        // at least one
+  std::vector<std::string> unseen;  // "run-7: no event for A, B"
+  std::optional<std::vector<Coverage>> coverage;
+  std::string shard;  // "shard 1 of 4"; empty if the results are complete
+
+  [[nodiscard]] int exit() const;
+};
+
+// Reads the text of `check --json`. The error names no file.
+[[nodiscard]] Expected<Model> ReadModel(const std::string& json, const SourceRoot& root);
+
+// Findings with one cause, such as the same false conjunct in many traces. The first stands for all.
+struct FindingGroup {
+  const Finding* finding = nullptr;
+  std::vector<const Check*> checks;
+};
+
+// Violations come first, then errors, inconclusive results and warnings.
+[[nodiscard]] std::vector<FindingGroup> GroupFindings(const Model& model);
+
+// "5 checks: 3 conform, 1 violates, 1 inconclusive"
+[[nodiscard]] std::string TallyText(const Model& model);
+// "specs/Tickets.tla:23"
+[[nodiscard]] std::string LocationText(const Location& location);
+// "Tickets", or "nightly: Tickets" for a check with a name.
+[[nodiscard]] std::string SpecLabel(const std::string& name, const std::string& spec);
+// The first whole lines of `text` that fit into `size_bytes_max`, and a note if some are left out.
+[[nodiscard]] std::string FirstLines(const std::string& text, std::size_t size_bytes_max);
+
+// How many of the actions were taken, or of the outcomes occurred: "3 of 4".
+[[nodiscard]] std::string CoveredText(const std::vector<Coverage::Action>& actions);
+[[nodiscard]] std::string CoveredText(const std::vector<Coverage::Outcome>& outcomes);
+
+}  // namespace kelpie::ci

@@ -1,0 +1,314 @@
+#include "checker/ci/project.h"
+
+#include <toml++/toml.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+#include <span>
+#include <string_view>
+#include <system_error>
+
+#include "checker/ci/glob.h"
+#include "checker/ci/input_file.h"
+#include "checker/ci/source_root.h"
+#include "tla/resolve/scope.h"
+#include "tla/source/text.h"
+
+namespace kelpie::ci {
+
+namespace {
+
+enum class KeyType : std::uint8_t { kFlag, kNumber, kText, kTexts, kTextOrFlag, kPath, kPaths };
+
+struct ProjectKey {
+  std::string_view name;
+  KeyType type;
+};
+
+// --allow-exec and --allow-write are missing on purpose: a file in a checkout must not grant them to itself.
+constexpr ProjectKey kCheckKeys[] = {
+    {"spec", KeyType::kPaths},
+    {"config", KeyType::kPath},
+    {"map", KeyType::kPaths},
+    {"library", KeyType::kPaths},
+    {"explored", KeyType::kPaths},
+    {"hidden", KeyType::kTexts},
+    {"start", KeyType::kTextOrFlag},
+    {"order", KeyType::kText},
+    {"guards", KeyType::kText},
+    {"strict", KeyType::kFlag},
+    {"all-specs", KeyType::kFlag},
+    {"salvage", KeyType::kFlag},
+    {"skip-text", KeyType::kFlag},
+    {"assume-order", KeyType::kFlag},
+    {"depth-first", KeyType::kFlag},
+    {"coverage", KeyType::kFlag},
+    {"sensitivity", KeyType::kFlag},
+    {"no-caches", KeyType::kFlag},
+    {"jobs", KeyType::kNumber},
+    {"list-hidden", KeyType::kNumber},
+    {"repairs", KeyType::kNumber},
+    {"unpacked-bytes-max", KeyType::kNumber},
+    {"max-back", KeyType::kNumber},
+    {"max-backtrack", KeyType::kNumber},
+    {"max-cuts", KeyType::kNumber},
+    {"max-depth", KeyType::kNumber},
+    {"max-exec", KeyType::kNumber},
+    {"max-explain", KeyType::kNumber},
+    {"max-forks", KeyType::kNumber},
+    {"max-frontier", KeyType::kNumber},
+    {"max-hidden", KeyType::kNumber},
+    {"max-lost", KeyType::kNumber},
+    {"max-open", KeyType::kNumber},
+    {"max-queries", KeyType::kNumber},
+    {"max-set", KeyType::kNumber},
+    {"max-terms", KeyType::kNumber},
+    {"max-text", KeyType::kNumber},
+    {"max-unknown-sequence", KeyType::kNumber},
+    {"max-witnesses", KeyType::kNumber},
+    {"solver-resources", KeyType::kNumber},
+    {"solver-timeout", KeyType::kNumber},
+};
+
+constexpr ProjectKey kReportKeys[] = {
+    {"sarif", KeyType::kPath}, {"markdown", KeyType::kPath},   {"lcov", KeyType::kPath},      {"junit", KeyType::kPath},
+    {"html", KeyType::kPath},  {"html-title", KeyType::kText}, {"save-json", KeyType::kPath},
+};
+
+const char* TypeText(KeyType type) {
+  switch (type) {
+    case KeyType::kFlag: return "true or false";
+    case KeyType::kNumber: return "a whole number from 0 on";
+    case KeyType::kText:
+    case KeyType::kPath: return "a string";
+    case KeyType::kTextOrFlag: return "a string, true or false";
+    case KeyType::kTexts:
+    case KeyType::kPaths: break;
+  }
+  return "a string or a list of strings";
+}
+
+const ProjectKey* FindKey(std::span<const ProjectKey> keys, std::string_view name) {
+  const auto key = std::ranges::find(keys, name, &ProjectKey::name);
+  return key == keys.end() ? nullptr : &*key;
+}
+
+std::string HintForKey(std::string_view name, const std::vector<std::string_view>& known) {
+  if (name == "allow-exec" || name == "allow-write") return "only the command line can give --" + std::string(name);
+  if (name == "name" || name == "traces") return "this key belongs in a [[check]] table";
+  if (FindKey(kCheckKeys, name) != nullptr) return "this key belongs in a [[check]] table, or in [defaults]";
+  if (FindKey(kReportKeys, name) != nullptr) return "this key belongs in the table [report]";
+  resolve::NearestName nearest(name);
+  std::string all;
+  for (const std::string_view key : known) {
+    nearest.Offer(key);
+    all.append(all.empty() ? "" : ", ").append(key);
+  }
+  return nearest.Hint().empty() ? "the keys are " + all : nearest.Hint();
+}
+
+std::string FolderOfProject(const std::string& file) {
+  const std::string folder = std::filesystem::path(file).parent_path().string();
+  return folder == "." ? "" : folder;
+}
+
+// Stops at the first mistake by throwing it; Read catches it.
+class ProjectReader {
+ public:
+  explicit ProjectReader(const std::string& file) : file_(file) {}
+
+  [[nodiscard]] Expected<Project> Read(const std::string& text) const {
+    try {
+      return ReadRoot(toml::parse(text));
+    } catch (const toml::parse_error& error) {
+      return InputError(FileAndLine(file_, error.source().begin.line),
+                        "this is not TOML: " + std::string(error.description()));
+    } catch (const Mistake& mistake) {
+      return InputError(FileAndLine(file_, mistake.line), mistake.message, mistake.hint);
+    }
+  }
+
+ private:
+  struct Mistake {
+    std::uint64_t line = 0;
+    std::string message;
+    std::string hint;
+  };
+
+  static std::uint64_t LineOf(const toml::node& node) { return node.source().begin.line; }
+
+  // Of several unknown keys, the first in the file is reported.
+  static void RefuseUnknownKeys(const toml::table& table, std::span<const ProjectKey> keys,
+                                std::vector<std::string_view> known = {}) {
+    for (const ProjectKey& key : keys) known.push_back(key.name);
+    const toml::key* first = nullptr;
+    for (const auto& [key, value] : table) {
+      if (std::ranges::find(known, key.str()) != known.end()) continue;
+      if (first == nullptr || key.source().begin < first->source().begin) first = &key;
+    }
+    if (first == nullptr) return;
+    throw Mistake{first->source().begin.line, "unknown key " + tla::Quoted(first->str()),
+                  HintForKey(first->str(), known)};
+  }
+
+  [[noreturn]] static void RefuseType(const ProjectKey& key, const toml::node& value) {
+    throw Mistake{LineOf(value), tla::Quoted(key.name) + " must be " + TypeText(key.type)};
+  }
+
+  static std::string ReadText(const ProjectKey& key, const toml::node& value) {
+    if (!value.is_string()) RefuseType(key, value);
+    const std::string& text = value.as_string()->get();
+    if (text.empty()) throw Mistake{LineOf(value), tla::Quoted(key.name) + " is an empty string"};
+    if (trace::PrintableLine(text) != text) {
+      throw Mistake{LineOf(value), tla::Quoted(key.name) + " has a control character: " + text,
+                    "separate folders with /; a backslash in double quotes begins an escape"};
+    }
+    return text;
+  }
+
+  // The value itself, or its elements if the key takes a list.
+  static std::vector<const toml::node*> ValuesOf(const ProjectKey& key, const toml::node& value) {
+    if (!value.is_array() || (key.type != KeyType::kTexts && key.type != KeyType::kPaths)) return {&value};
+    std::vector<const toml::node*> values;
+    for (const toml::node& element : *value.as_array()) values.push_back(&element);
+    return values;
+  }
+
+  [[nodiscard]] Setting ReadSetting(const ProjectKey& key, const toml::node& value) const {
+    Setting setting{.option = "--" + std::string(key.name), .line = LineOf(value)};
+    if (key.type == KeyType::kFlag || (key.type == KeyType::kTextOrFlag && value.is_boolean())) {
+      if (!value.is_boolean()) RefuseType(key, value);
+      if (value.as_boolean()->get()) setting.arguments.push_back(setting.option);
+    } else if (key.type == KeyType::kNumber) {
+      if (!value.is_integer() || value.as_integer()->get() < 0) RefuseType(key, value);
+      setting.arguments.push_back(setting.option + "=" + std::to_string(value.as_integer()->get()));
+    } else {
+      for (const toml::node* element : ValuesOf(key, value)) {
+        std::string text = ReadText(key, *element);
+        if (key.type == KeyType::kPath || key.type == KeyType::kPaths)
+          text = setting.paths.emplace_back(std::filesystem::path(FolderOfProject(file_)) / text);
+        setting.arguments.push_back(setting.option + "=" + text);
+      }
+    }
+    return setting;
+  }
+
+  [[nodiscard]] std::vector<Setting> ReadSettings(std::span<const ProjectKey> keys, const toml::table& table,
+                                                  const toml::table& defaults) const {
+    std::vector<Setting> settings;
+    for (const ProjectKey& key : keys) {
+      const toml::node* value = table.contains(key.name) ? table.get(key.name) : defaults.get(key.name);
+      if (value != nullptr) settings.push_back(ReadSetting(key, *value));
+    }
+    return settings;
+  }
+
+  [[nodiscard]] ProjectCheck ReadCheck(const toml::table& table, const toml::table& defaults) const {
+    constexpr ProjectKey kName = {"name", KeyType::kText};
+    constexpr ProjectKey kTraces = {"traces", KeyType::kPaths};
+    RefuseUnknownKeys(table, kCheckKeys, {kName.name, kTraces.name});
+    ProjectCheck check{.line = LineOf(table), .settings = ReadSettings(kCheckKeys, table, defaults)};
+    if (!table.contains(kName.name)) throw Mistake{check.line, "the check has no name", "add name = \"...\""};
+    check.name = ReadText(kName, *table.get(kName.name));
+    if (const toml::node* traces = table.get(kTraces.name)) {
+      for (const toml::node* pattern : ValuesOf(kTraces, *traces))
+        check.traces.push_back({ReadText(kTraces, *pattern), LineOf(*pattern)});
+    }
+    if (check.traces.empty()) throw Mistake{check.line, "the check has no traces", "add traces = \"runs/*.jsonl\""};
+    return check;
+  }
+
+  [[nodiscard]] const toml::table& OptionalTable(const toml::table& root, const std::string& name,
+                                                 std::span<const ProjectKey> keys) const {
+    const toml::node* node = root.get(name);
+    if (node == nullptr) return empty_;
+    if (!node->is_table()) throw Mistake{LineOf(*node), tla::Quoted(name) + " must be a table", "write [" + name + "]"};
+    RefuseUnknownKeys(*node->as_table(), keys);
+    return *node->as_table();
+  }
+
+  [[nodiscard]] Project ReadRoot(const toml::table& root) const {
+    if (const toml::node* version = root.get("version"); version != nullptr && version->value_exact<int64_t>() != 1)
+      throw Mistake{LineOf(*version), "this Kelpie reads only version 1 of the project file"};
+    RefuseUnknownKeys(root, {}, {"check", "defaults", "report", "version"});
+    const toml::table& defaults = OptionalTable(root, "defaults", kCheckKeys);
+    Project project{.file = file_,
+                    .reports = ReadSettings(kReportKeys, OptionalTable(root, "report", kReportKeys), empty_)};
+    const toml::node* checks = root.get("check");
+    if (checks == nullptr || !checks->is_array_of_tables()) {
+      throw Mistake{checks == nullptr ? 1 : LineOf(*checks), "the file names no check",
+                    "begin each check with [[check]], in double brackets"};
+    }
+    std::set<std::string> names;
+    for (const toml::node& table : *checks->as_array()) {
+      const ProjectCheck& check = project.checks.emplace_back(ReadCheck(*table.as_table(), defaults));
+      if (!names.insert(check.name).second)
+        throw Mistake{check.line, "an earlier check has the name " + tla::Quoted(check.name)};
+    }
+    return project;
+  }
+
+  const std::string& file_;
+  toml::table empty_;
+};
+
+}  // namespace
+
+std::optional<std::string> FindProjectFile() {
+  std::error_code ignored;
+  const std::filesystem::path root = FindRepositoryRoot().value_or("/");
+  std::filesystem::path file = "kelpie.toml";
+  for (std::filesystem::path folder = std::filesystem::current_path(ignored);; folder = folder.parent_path()) {
+    if (std::filesystem::exists(std::filesystem::symlink_status(file, ignored))) return file.string();
+    if (folder == root || folder == folder.parent_path()) return std::nullopt;
+    file = ".." / file;
+  }
+}
+
+Expected<Project> ReadProject(const std::string& file) {
+  constexpr std::uint64_t kSizeMibMax = 1;
+  return ReadInputFile(file, kSizeMibMax).and_then([&](const std::string& text) {
+    return ProjectReader(file).Read(text);
+  });
+}
+
+Expected<Project> SelectChecks(Project project, const std::vector<std::string>& names) {
+  for (const std::string& name : names) {
+    if (std::ranges::find(project.checks, name, &ProjectCheck::name) != project.checks.end()) continue;
+    std::string all;
+    for (const ProjectCheck& check : project.checks) all.append(all.empty() ? "" : ", ").append(check.name);
+    return InputError(project.file, "no check has the name " + tla::Quoted(name), "the checks are " + all);
+  }
+  std::erase_if(project.checks, [&](const ProjectCheck& check) {
+    return !names.empty() && std::ranges::find(names, check.name) == names.end();
+  });
+  return project;
+}
+
+Expected<std::vector<std::string>> ExpandTraces(const Project& project, const ProjectCheck& check) {
+  const std::string folder = FolderOfProject(project.file);
+  const std::string hint = "paths are relative to the folder of " + project.file;
+  for (const Setting& setting : check.settings) {
+    for (const std::string& path : setting.paths) {
+      std::error_code ignored;
+      if (!std::filesystem::exists(path, ignored))
+        return InputError(FileAndLine(project.file, setting.line), path + " does not exist", hint);
+    }
+  }
+  std::vector<std::string> traces;
+  std::set<std::string> known;
+  for (const TracePattern& pattern : check.traces) {
+    const std::string where = FileAndLine(project.file, pattern.line);
+    const Expected<std::vector<std::string>> matches = ExpandGlob(folder, pattern.text);
+    if (!matches) return InputError(where, matches.error());
+    if (matches->empty()) return InputError(where, "no trace matches " + tla::Quoted(pattern.text), hint);
+    for (const std::string& match : *matches) {
+      // A plain "-" would stand for standard input.
+      if (known.insert(match).second) traces.push_back(match == "-" ? "./-" : match);
+    }
+  }
+  return traces;
+}
+
+}  // namespace kelpie::ci

@@ -1,0 +1,53 @@
+// The project file `kelpie.toml`, which docs/ci.md describes.
+//
+//   const auto project = ReadProject(*FindProjectFile());
+//   for (const ProjectCheck& check : project->checks) ... check.settings, ExpandTraces(*project, check) ...
+//
+// A key is an option of `check` without its dashes, so the reader turns it into arguments and knows only its type.
+// Paths in the result are relative to the current folder.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checker/ci/expected.h"
+
+namespace kelpie::ci {
+
+struct Setting {
+  std::string option;                  // "--spec"
+  std::vector<std::string> arguments;  // {"--spec=A.tla", "--spec=B.tla"}; empty for a flag that is false
+  std::vector<std::string> paths;      // the values that are paths
+  std::uint64_t line = 0;
+};
+
+struct TracePattern {
+  std::string text;
+  std::uint64_t line = 0;
+};
+
+struct ProjectCheck {
+  std::string name;
+  std::uint64_t line = 0;
+  std::vector<TracePattern> traces;
+  std::vector<Setting> settings;  // with those of [defaults] that the check does not replace
+};
+
+struct Project {
+  std::string file;
+  std::vector<ProjectCheck> checks;  // at least one
+  std::vector<Setting> reports;
+};
+
+// The nearest kelpie.toml in the current folder or above it, up to the root of the git repository.
+[[nodiscard]] std::optional<std::string> FindProjectFile();
+[[nodiscard]] Expected<Project> ReadProject(const std::string& file);
+
+// Keeps the checks with these names, in the order of the file. No name keeps all.
+[[nodiscard]] Expected<Project> SelectChecks(Project project, const std::vector<std::string>& names);
+// The traces of a check, each once. Fails if a pattern matches nothing, or if a file that a setting names is missing.
+[[nodiscard]] Expected<std::vector<std::string>> ExpandTraces(const Project& project, const ProjectCheck& check);
+
+}  // namespace kelpie::ci

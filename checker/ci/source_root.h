@@ -1,0 +1,27 @@
+// The folder that the paths in reports are relative to. GitHub and coverage services look a path up in the repository,
+// wherever the check was run.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <string>
+
+namespace kelpie::ci {
+
+// The nearest folder with a `.git`, from the current folder upwards.
+[[nodiscard]] std::optional<std::filesystem::path> FindRepositoryRoot();
+
+class SourceRoot {
+ public:
+  // An empty `folder` stands for the root of the repository, or for the current folder if there is no repository.
+  explicit SourceRoot(const std::string& folder);
+
+  // `path` is absolute, or relative to the current folder. The result is relative to the root if the file is below it,
+  // and absolute otherwise.
+  [[nodiscard]] std::string Locate(const std::string& path) const;
+
+ private:
+  std::filesystem::path root_;
+};
+
+}  // namespace kelpie::ci

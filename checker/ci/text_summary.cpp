@@ -1,0 +1,60 @@
+#include "checker/ci/formats.h"
+#include "checker/report/junit.h"
+#include "checker/report/phrases.h"
+
+namespace kelpie::ci {
+
+namespace {
+
+std::string CoverageLines(const Coverage& coverage) {
+  std::string out = SpecLabel(coverage.name, coverage.spec) + " over " +
+                    report::Counted(coverage.trace_count, "trace") + ": " + CoveredText(coverage.actions) +
+                    " actions taken, " + CoveredText(coverage.conditions) + " conditions true, " +
+                    CoveredText(coverage.guards) + " guards false\n";
+  for (const Coverage::Gap& gap : coverage.gaps) {
+    out += "  " + report::Pad(gap.kind + ":", 15) +
+           (gap.location ? report::Pad(LocationText(*gap.location), 32) + "  " : "") + gap.text + "\n";
+  }
+  return out;
+}
+
+std::string CauseLines(const FindingGroup& group) {
+  const Check& check = *group.checks.front();
+  const std::size_t other_count = group.checks.size() - 1;
+  return "  " + LocationText(group.finding->locations.front()) + ": " + group.finding->message + "\n    in " +
+         check.trace + (other_count > 0 ? " and " + report::Counted(other_count, "other trace") : "") +
+         (check.name.empty() ? "" : " (" + check.name + ")") + "\n";
+}
+
+}  // namespace
+
+std::string TextSummary(const Model& model) {
+  std::string out;
+  std::string failures;
+  for (const Check& check : model.checks) {
+    if (check.verdict == refine::Verdict::kConforms) {
+      out += check.text;
+    } else {
+      failures += "\n" + check.text;
+    }
+  }
+  for (const std::string& line : model.unseen) out += line + "\n";
+  if (model.coverage) {
+    for (const Coverage& coverage : *model.coverage) out += CoverageLines(coverage);
+  }
+  out += failures + "\n" + TallyText(model) + "\n";
+  for (const FindingGroup& group : GroupFindings(model)) {
+    if (!group.finding->rule->is_warning()) out += CauseLines(group);
+  }
+  return out.starts_with('\n') ? out.substr(1) : out;
+}
+
+std::string JUnit(const Model& model) {
+  std::vector<report::JUnitCheck> checks;
+  checks.reserve(model.checks.size());
+  for (const Check& c : model.checks)
+    checks.push_back({c.name, c.trace, c.spec, c.verdict, c.failed_check, c.text, c.seconds});
+  return report::CheckJUnit(checks);
+}
+
+}  // namespace kelpie::ci

@@ -1,0 +1,156 @@
+#include "checker/cli/check_plan.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <ostream>
+#include <sstream>
+#include <system_error>
+
+#include "checker/ci/input_file.h"
+#include "checker/driver/checkpoint_file.h"
+
+namespace kelpie::cli {
+
+namespace {
+
+// `where` is the place in the project file that an error is reported at.
+ci::Expected<std::unique_ptr<CheckArguments>> ParseSettings(const std::vector<std::string>& settings,
+                                                            std::span<const char* const> command_line,
+                                                            const std::string& where) {
+  std::vector<const char*> argv = {"check"};
+  for (const std::string& word : settings) argv.push_back(word.c_str());
+  argv.insert(argv.end(), command_line.begin(), command_line.end());
+  auto arguments = std::make_unique<CheckArguments>();
+  std::ostringstream problem;
+  if (!arguments->Parse(static_cast<int>(argv.size()), argv.data(), problem, problem) && arguments->Finish(problem))
+    return arguments;
+  const std::string text = problem.str();
+  return ci::InputError(where, text.substr(0, text.find('\n')));
+}
+
+ci::Expected<CheckJob> MakeProjectJob(const ci::Project& project, const ci::ProjectCheck& check,
+                                      const CheckArguments& command_line, std::span<const char* const> words) {
+  std::vector<std::string> settings;
+  for (const auto* table : {&check.settings, &project.reports}) {
+    for (const ci::Setting& setting : *table) {
+      // Each is parsed alone first, so that a bad value is reported at its own line.
+      std::vector<std::string> alone = setting.arguments;
+      if (setting.option == "--explored") alone.emplace_back("--coverage");
+      if (auto parsed = ParseSettings(alone, {}, ci::FileAndLine(project.file, setting.line)); !parsed)
+        return tl::make_unexpected(parsed.error());
+      if (!command_line.IsGiven(setting.option))
+        settings.insert(settings.end(), setting.arguments.begin(), setting.arguments.end());
+    }
+  }
+  auto arguments = ParseSettings(settings, words, ci::FileAndLine(project.file, check.line));
+  if (!arguments) return tl::make_unexpected(arguments.error());
+  auto traces = ci::ExpandTraces(project, check);
+  if (!traces) return tl::make_unexpected(traces.error());
+  (*arguments)->traces = std::move(*traces);
+  return CheckJob{.name = check.name, .arguments = std::move(*arguments)};
+}
+
+// A pipe cannot be read a second time, so it has the digest of an empty file.
+std::string DigestOfModule(const std::string& file) {
+  constexpr std::uint64_t kSizeMibMax = 1024;
+  std::error_code ignored;
+  driver::Digest digest;
+  if (std::filesystem::is_regular_file(file, ignored)) digest.Add(ci::ReadInputFile(file, kSizeMibMax).value_or(""));
+  return digest.Text();
+}
+
+}  // namespace
+
+std::optional<int> CheckPlan::Read(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
+  auto arguments = std::make_unique<CheckArguments>();
+  if (const auto exit = arguments->Parse(argc, argv, out, err)) return exit;
+  if (!arguments->CheckChoiceOfTraces(err) || !arguments->Finish(err)) return 3;
+  ci::Expected<void> status;
+  if (arguments->traces.empty()) {
+    status = AddProjectJobs(*arguments, std::span(argv, static_cast<std::size_t>(argc)).subspan(1));
+  } else {
+    jobs_.push_back({.arguments = std::move(arguments)});
+  }
+  if (status) status = SelectShard();
+  if (status) return std::nullopt;
+  err << status.error() << "\n";
+  return 3;
+}
+
+ci::Expected<void> CheckPlan::AddProjectJobs(const CheckArguments& command_line, std::span<const char* const> words) {
+  project_file_ = command_line.project_file.empty() ? ci::FindProjectFile().value_or("") : command_line.project_file;
+  if (project_file_.empty()) {
+    return ci::InputError("kelpie check", "no TRACE is given, and there is no kelpie.toml in this folder or above it",
+                          "name a trace, or a project file with --project; --help lists the options");
+  }
+  const auto project = ci::ReadProject(project_file_).and_then([&](ci::Project all) {
+    return ci::SelectChecks(std::move(all), command_line.only);
+  });
+  if (!project) return tl::make_unexpected(project.error());
+  for (const ci::ProjectCheck& check : project->checks) {
+    auto job = MakeProjectJob(*project, check, command_line, words);
+    if (!job) return tl::make_unexpected(job.error());
+    jobs_.push_back(std::move(*job));
+  }
+  for (const ci::Setting& setting : project->reports) {
+    if (!command_line.IsGiven(setting.option))
+      project_reports_.insert(project_reports_.end(), setting.paths.begin(), setting.paths.end());
+  }
+  // The results of one job are alive while the threads of the next one run.
+  const bool has_threads =
+      std::ranges::any_of(jobs_, [](const CheckJob& job) { return job.arguments->check.jobs > 1; });
+  for (CheckJob& job : jobs_) job.arguments->check.is_sole_user = !has_threads;
+  return {};
+}
+
+ci::Expected<void> CheckPlan::SelectShard() {
+  const auto [index, count] = shared().shard.value_or(CheckArguments::ShardChoice());
+  std::size_t position = 0;
+  for (CheckJob& job : jobs_) {
+    for (const std::string& trace : job.arguments->traces) {
+      if (position++ % count != index - 1) continue;
+      job.traces.push_back(trace);
+      job.positions.push_back(position);
+    }
+  }
+  if (index <= position) return {};
+  const std::string all = std::to_string(position);
+  return tl::make_unexpected("--shard " + std::to_string(index) + "/" + std::to_string(count) +
+                             ": there is none of the " + all +
+                             " traces in it, and nothing checked is no pass; use at most " + all + " shards");
+}
+
+void CheckPlan::CreateReportFolders() const {
+  for (const std::string& path : project_reports_) {
+    std::error_code ignored;  // opening the file reports it
+    std::filesystem::create_directories(std::filesystem::path(path).parent_path(), ignored);
+  }
+}
+
+std::optional<report::Shard> CheckPlan::DescribeShard(const std::vector<TraceResult>& results) const {
+  const CheckArguments& first = *jobs_.front().arguments;
+  if (!first.shard) return std::nullopt;
+  report::Shard shard{
+      .index = first.shard->index, .count = first.shard->count, .has_earlier_coverage = !first.covered_files.empty()};
+  const auto add_file = [&shard](const std::string& file) {
+    if (!file.empty() && !shard.file_digests.contains(file)) shard.file_digests[file] = DigestOfModule(file);
+  };
+  driver::Digest names;
+  for (const CheckJob& job : jobs_) {
+    shard.options.push_back((job.name.empty() ? "" : job.name + ": ") + "kelpie check" +
+                            job.arguments->ResultOptions());
+    shard.trace_count += job.arguments->traces.size();
+    for (const std::string& trace : job.arguments->traces) names.Add(job.name + '\0' + trace + '\0');
+    std::ranges::for_each(job.arguments->check.maps, add_file);
+    std::ranges::for_each(job.arguments->explored_files, add_file);
+  }
+  shard.traces_digest = names.Text();
+  for (const TraceResult& result : results) {
+    add_file(result.spec_file);
+    add_file(result.config_file);
+    if (result.program) std::ranges::for_each(result.program->spec->module_files, add_file);
+  }
+  return shard;
+}
+
+}  // namespace kelpie::cli

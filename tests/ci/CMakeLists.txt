@@ -1,0 +1,18 @@
+# These tests run the programs, and read what they write with other people's parsers: cmark-gfm, lcov, Chromium.
+# Debian's interpreter comes first, because it is the one that sees Debian's python3-yaml.
+find_program(KELPIE_SYSTEM_PYTHON python3 HINTS /usr/bin)
+
+# kelpie_ci_test(name file [class]): exit code 77 means that every test was skipped.
+function(kelpie_ci_test name file)
+  add_test(NAME ${name} COMMAND ${KELPIE_SYSTEM_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${file} ${ARGN})
+  set_tests_properties(${name} PROPERTIES LABELS ci TIMEOUT 900 SKIP_RETURN_CODE 77
+    ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+endfunction()
+
+kelpie_ci_test(ci_formats_test formats_test.py)
+kelpie_ci_test(ci_project_test project_test.py)
+kelpie_ci_test(ci_shards_test shards_test.py)
+kelpie_ci_test(ci_action_test action_test.py)
+kelpie_ci_test(ci_browser_test browser_test.py)
+kelpie_ci_test(ci_sarif_schema_test validators_test.py SarifSchemaTest)
+kelpie_ci_test(ci_actionlint_test validators_test.py ActionlintTest)
