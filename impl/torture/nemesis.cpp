@@ -28,7 +28,7 @@ std::vector<Nemesis::Fault> Nemesis::Faults(bool uses_etcd) {
   return faults;
 }
 
-Nemesis::Nemesis(LocalCluster& cluster, const Workload& workload, const sim::Random& random)
+Nemesis::Nemesis(LocalCluster& cluster, Workload& workload, const sim::Random& random)
     : cluster_(cluster),
       workload_(workload),
       options_(cluster.options()),
@@ -144,7 +144,7 @@ std::size_t Nemesis::AwaitEtcdLeader() {
 }
 
 bool Nemesis::KillInMigration() {
-  const std::string victim = PrepareVictim();
+  const std::string victim = random_.Chance(500) ? PreparePrimary() : PrepareVictim();
   const std::size_t index = random_.Below(options_.actors.size());
   const ActorStatus before = status_.actors[index];
   const std::string& target = before.owner == victim ? options_.members.front() : victim;
@@ -175,10 +175,14 @@ bool Nemesis::PausePrimary() {
 }
 
 bool Nemesis::PauseUntilTakeover(const std::string& victim) {
+  Move(kQuietCounter, victim);
   const bool has_stopped = cluster_.ProcessOf(victim).Pause();
   AwaitTakeover(victim);
+  WriteQuietCounterElsewhere();
   SleepMs(DrawMs(0, 50));
-  return cluster_.ProcessOf(victim).Resume() && has_stopped;
+  const bool has_resumed = cluster_.ProcessOf(victim).Resume();
+  workload_.ReadQuietCounter(cluster_.ClientAddress(victim));
+  return has_stopped && has_resumed;
 }
 
 bool Nemesis::PauseBriefly() {
@@ -191,8 +195,11 @@ bool Nemesis::PauseBriefly() {
 
 bool Nemesis::CutOwner() {
   const std::string victim = PrepareVictim();
+  Move(kQuietCounter, victim);
   cluster_.SetFault(victim, DrawCut());
   AwaitTakeover(victim);
+  WriteQuietCounterElsewhere();
+  workload_.ReadQuietCounter(cluster_.ClientAddress(victim));
   MoveActorsFor(DrawMs(0, 80));
   return cluster_.SetFault(victim, {}) > 0;
 }
@@ -285,6 +292,11 @@ void Nemesis::AwaitTakeover(const std::string& victim) {
     const bool has_migrated = IsOpen(before[i].migration) || before[i].migration.id != status_.actors[i].migration.id;
     if (before[i].owner == victim && !has_migrated) ++takeover_count_;
   }
+}
+
+void Nemesis::WriteQuietCounterElsewhere() {
+  const std::string address = cluster_.ClientAddress(options_.members.front());
+  cluster_.Await("the quiet counter to be taken over", [&] { return workload_.WriteQuietCounter(address); });
 }
 
 void Nemesis::MoveActorsFor(std::int64_t ms) {

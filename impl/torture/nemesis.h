@@ -30,7 +30,7 @@ class Nemesis {
   [[nodiscard]] static std::vector<Fault> Faults(bool uses_etcd);
 
   // Requires: the cluster has two members or more, and it and the workload outlive the nemesis.
-  Nemesis(LocalCluster& cluster, const Workload& workload, const sim::Random& random);
+  Nemesis(LocalCluster& cluster, Workload& workload, const sim::Random& random);
 
   // Waits until every node is an active member and there is a primary.
   void AwaitHealth();
@@ -72,6 +72,8 @@ class Nemesis {
   void Move(const std::string& actor, const std::string& node);
   // Waits until other nodes have the victim's actors, and its office if it was the primary.
   void AwaitTakeover(const std::string& victim);
+  // Requires: the quiet counter's owner is out of reach. A stale read at that owner then shows in the history.
+  void WriteQuietCounterElsewhere();
   [[nodiscard]] std::size_t AwaitEtcdLeader();
   // Lets the time pass while actors are asked to move.
   void MoveActorsFor(std::int64_t ms);
@@ -81,7 +83,7 @@ class Nemesis {
   [[nodiscard]] std::int64_t SoonMs() const;
 
   LocalCluster& cluster_;
-  const Workload& workload_;
+  Workload& workload_;
   const LocalClusterOptions& options_;
   sim::Random random_;
   server::ClusterClient client_;

@@ -16,10 +16,15 @@ namespace kelpie::torture {
 namespace {
 
 // The files are empty, so the limit of the full-disk fault, which the program inherits, does not affect them.
+// Every fourth call usually gets no answer, with or without an effect, so that faults meet open intents.
 constexpr const char* kToolScript = R"(#!/bin/sh
 read -r argument
 name="${0%/*}/effects/$2 $3 $4"
-if [ "$1" = call ]; then : >"$name $argument $$"; exit; fi
+if [ "$1" = call ]; then
+  luck=$(($4 % 4 == 0 ? $$ % 4 : 0))
+  [ $luck = 1 ] || : >"$name $argument $$"
+  exit $((luck == 0 ? 0 : 2))
+fi
 set -- "$name "*
 [ -e "$1" ]
 )";

@@ -31,7 +31,8 @@ ClientCall BeginAttempt(const machines::ClientCall& call) {
 
 }  // namespace
 
-Workload::Workload(const LocalCluster& cluster, const sim::Random& random) : actors_(cluster.options().actors) {
+Workload::Workload(const LocalCluster& cluster, const sim::Random& random)
+    : actors_(cluster.options().actors), quiet_{"nemesis", random, cluster.options().ttl_ms / 2} {
   for (const std::string& node : cluster.options().members) addresses_.push_back(cluster.ClientAddress(node));
   const std::int64_t ttl_ms = cluster.options().ttl_ms;
   const auto start = [&](void (Workload::*run)(Session&), const std::string& name, std::int64_t timeout_ms) {
@@ -108,8 +109,8 @@ void Workload::Complete(Session& session, const machines::ClientCall& call, cons
   while (!is_stopping && !Attempt(session, call)) server::SleepMs(kRetryMs);
 }
 
-std::optional<std::string> Workload::Attempt(Session& session, const machines::ClientCall& call) {
-  const std::string& address = addresses_[session.random.Below(addresses_.size())];
+std::optional<std::string> Workload::AttemptAt(const std::string& address, Session& session,
+                                               const machines::ClientCall& call) {
   ClientCall attempt = BeginAttempt(call);
   const auto result = session.client.Ask<machines::CallResult>(address, call, session.timeout_ms);
   const std::int64_t end_ns = server::NowNs();
@@ -141,14 +142,28 @@ std::optional<std::string> Workload::Attempt(Session& session, const machines::C
 
 bool Workload::HasServedAllSince(std::int64_t time_ns) const {
   const std::lock_guard lock(mutex_);
-  return served_ns_.size() == actors_.size() && (is_logging_stopped_ || accepted_ns_ > time_ns) &&
-         std::all_of(served_ns_.begin(), served_ns_.end(), [time_ns](const auto& one) { return one.second > time_ns; });
+  const auto is_served = [&](const std::string& actor) {
+    const auto served = served_ns_.find(actor);
+    return served != served_ns_.end() && served->second > time_ns;
+  };
+  return (is_logging_stopped_ || accepted_ns_ > time_ns) && std::all_of(actors_.begin(), actors_.end(), is_served);
 }
 
 std::uint64_t Workload::AcceptedAt(const std::string& address) const {
   const std::lock_guard lock(mutex_);
   const auto found = accepted_at_.find(address);
   return found == accepted_at_.end() ? 0 : found->second;
+}
+
+bool Workload::WriteQuietCounter(const std::string& address) {
+  const bool is_committed =
+      AttemptAt(address, quiet_, {kQuietCounter, quiet_.name, quiet_writes_ + 1, "add"}).has_value();
+  if (is_committed) ++quiet_writes_;
+  return is_committed;
+}
+
+void Workload::ReadQuietCounter(const std::string& address) {
+  AttemptAt(address, quiet_, {kQuietCounter, "", 0, "get"});
 }
 
 void Workload::StopLoggedCalls() {

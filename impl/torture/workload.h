@@ -26,6 +26,8 @@
 namespace kelpie::torture {
 
 inline constexpr const char* kLoggedAccount = "account:logged";
+// Only the nemesis calls this counter, so its owner has no commit in flight that would stop it from answering a read.
+inline constexpr const char* kQuietCounter = "quiet";
 inline constexpr const char* kAgent = "agent:tasks";
 
 struct CallCounts {
@@ -46,6 +48,10 @@ class Workload {
   [[nodiscard]] bool HasServedAllSince(std::int64_t time_ns) const;
   // Returns how many calls the log of the node with this client address has accepted.
   [[nodiscard]] std::uint64_t AcceptedAt(const std::string& address) const;
+  // Each makes one attempt at that address, on the caller's thread. A write is repeated by the next one until it
+  // commits.
+  bool WriteQuietCounter(const std::string& address);
+  void ReadQuietCounter(const std::string& address);
   void StopLoggedCalls();
   // The logs have replayed all that they accepted, so each accepted call must have taken effect by now.
   void NoteReplayed();
@@ -64,7 +70,10 @@ class Workload {
   void RunAgentClient(Session& session);
   void RunLoggingClient(Session& session);
   // Returns the reply, or nothing if the call was not committed or accepted.
-  std::optional<std::string> Attempt(Session& session, const machines::ClientCall& call);
+  std::optional<std::string> AttemptAt(const std::string& address, Session& session, const machines::ClientCall& call);
+  std::optional<std::string> Attempt(Session& session, const machines::ClientCall& call) {
+    return AttemptAt(addresses_[session.random.Below(addresses_.size())], session, call);
+  }
   // Sends the calls to one node at once, and ignores the outcomes.
   void Burst(Session& session, const std::vector<machines::ClientCall>& calls);
   void Complete(Session& session, const machines::ClientCall& call, const std::atomic<bool>& is_stopping);
@@ -72,6 +81,8 @@ class Workload {
 
   std::vector<std::string> actors_;
   std::vector<std::string> addresses_;
+  Session quiet_;
+  std::uint64_t quiet_writes_ = 0;
   mutable std::mutex mutex_;
   std::vector<ClientCall> history_;
   std::vector<std::size_t> accepted_;                 // indices into the history
