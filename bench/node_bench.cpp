@@ -180,6 +180,22 @@ void ReadCalls(benchmark::State& state, std::size_t in_flight, std::size_t count
   }
 }
 
+// What each node does several times a second: it reads one row of every node. The items are rows.
+void ReadRows(benchmark::State& state, std::size_t count) {
+  for (auto _ : state) {
+    BenchCluster cluster({"n1"}, false, 20'000);
+    CallActors(cluster, "n1", "get", kWriters, kWriters);
+    store::ReadRequest read;
+    while (read.keys.size() < kWriters) read.keys.push_back(machines::LeaseKey("a" + std::to_string(read.keys.size())));
+    const auto next = [request = wire::Encode({cluster.id(), 1, read})](const std::string& reply) {
+      bench::Require(reply.empty() || reply.find("holder=n1") != std::string::npos, "a read found no lease");
+      return request;
+    };
+    state.SetIterationTime(Pipeline(cluster->ClientAddress("n1"), 16, count, next));
+    state.SetItemsProcessed(static_cast<std::int64_t>(count * kWriters));
+  }
+}
+
 struct ProcessUsage {
   double cpu_ns = 0;
   double resident_bytes = 0;
@@ -257,6 +273,8 @@ BENCHMARK_CAPTURE(CommitCalls, etcd, true, 6400)->Apply(Once);
 BENCHMARK_CAPTURE(ReadCalls, tiny, 1, 10)->Apply(Once);
 BENCHMARK_CAPTURE(ReadCalls, one_at_a_time, 1, 20'000)->Apply(Once);
 BENCHMARK_CAPTURE(ReadCalls, 64_at_a_time, 64, 100'000)->Apply(Once);
+BENCHMARK_CAPTURE(ReadRows, tiny, 4)->Apply(Once);
+BENCHMARK_CAPTURE(ReadRows, of_64, 10'000)->Apply(Once);
 BENCHMARK_CAPTURE(IdleActors, tiny, 110, 200)->Apply(Once);
 BENCHMARK_CAPTURE(IdleActors, 10000, 10'000, 4000)->Apply(Once);
 BENCHMARK_CAPTURE(IdleActors, 100000, 100'000, 8000)->Apply(Once);

@@ -358,8 +358,26 @@ test_torture() { tortured embedded 16; }
 test_torture_etcd() { tortured etcd 16; }
 
 test_torture_bug() {
-  expect 1 'KelpieOwnership violated' torture --minutes 0 --bug hasty_takeover --out run
+  expect 1 'KelpieOwnership violated' torture --minutes 0 --faults kill,pause --bug hasty_takeover --out run
   grep -qF '> MayClaim(n, a)' output || fail "the bug was caught elsewhere"
+}
+
+# Repeats the rows of the manual's table. A real run never repeats exactly, so a bug gets up to three, each longer.
+test_torture_gaps() {
+  local gap bug faults spec pattern minutes gaps=()
+  while IFS='|' read -r _ gap bug faults spec _; do
+    pattern="$spec violated"
+    [ "$spec" != - ] || pattern='^history: violates'
+    for minutes in 0 0.3 0.9 missed; do
+      [ $minutes != missed ] || fail "$bug was not caught"
+      rm -rf run
+      kelpie torture --minutes $minutes --bug "$bug" --faults "$faults" --wait-ms 15000 --out run >output 2>&1 </dev/null || true
+      ! grep -qE -- "$pattern" output || break
+    done
+    echo "gap $gap: $bug was caught with --minutes $minutes; $(grep '^history:' output)"
+    gaps[gap]=1
+  done < <(grep -E '^\| [0-9]+ \|' "$here/../../docs/gaps.md" | tr -d ' `')
+  for gap in 1 2 3 7 8 12 13 17; do [ -n "${gaps[gap]:-}" ] || fail "the table has no bug of gap $gap"; done
 }
 
 test_torture_long() {
