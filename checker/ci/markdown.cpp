@@ -69,20 +69,22 @@ std::string OtherTraces(const FindingGroup& group) {
   return out;
 }
 
-std::string FailureSection(const FindingGroup& group) {
+std::string FailureSection(const FindingGroup& group, bool is_folded) {
   constexpr std::size_t kExplanationBytesMax = 4000;
   constexpr std::size_t kLocationsMax = 6;
   const Finding& finding = *group.finding;
-  std::string out = "\n### " + std::string(finding.rule->title) + " (" + report::Counted(group.checks.size(), "trace") +
-                    ")\n\n" + ShortCode(finding.message, 600) + "\n\n" +
-                    CodeBlock(FirstLines(group.checks.front()->text, kExplanationBytesMax)) + "\n";
+  const Check& check = *group.checks.front();
+  std::string out = "\n### " + std::string(finding.rule->title) + "\n\n" + ShortCode(finding.message, 600) + "\n\nIn " +
+                    ShortCode(check.trace) +
+                    (group.checks.size() > 1 ? ", and likewise in " + OtherTraces(group) : "") + ".\n\n" +
+                    (is_folded ? "<details><summary>Explanation</summary>\n\n" : "") +
+                    CodeBlock(FirstLines(check.text, kExplanationBytesMax)) + "\n";
   for (std::size_t i = 0; i < std::min(finding.locations.size(), kLocationsMax); ++i) {
     const Location& location = finding.locations[i];
     if (!location.label.empty())
       out += "- " + ShortCode(LocationText(location)) + ": " + ShortCode(location.label) + "\n";
   }
-  if (group.checks.size() > 1) out += "- The same cause fails " + OtherTraces(group) + ".\n";
-  return out;
+  return is_folded ? out + "\n</details>\n" : out;
 }
 
 std::string WarningItem(const FindingGroup& group) {
@@ -120,7 +122,7 @@ std::string Markdown(const Model& model) {
     if (group.finding->rule->is_warning()) {
       warnings.push_back(WarningItem(group));
     } else {
-      failures.push_back(FailureSection(group));
+      failures.push_back(FailureSection(group, !failures.empty()));  // only the first explanation is open
     }
   }
   // The comment marks the file as a report that a later one may replace.

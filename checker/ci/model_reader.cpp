@@ -113,6 +113,10 @@ class ModelReader {
     AddEvent(check.at("event"), event + (explanations.empty() ? ", where the check ended" : ", which is rejected"),
              locations);
     if (explanations.empty()) return locations;
+    for (const Json& next : ListField(check, "stuck")) {
+      AddEvent(next.at("event"), "event " + std::to_string(CountField(next, "index")) + ", where another node stops",
+               locations);
+    }
     for (const auto& [path, writer] : explanations.front().at("written_by").items()) {
       if (writer.is_null() || writer.at("index") == check.at("failed_at")) continue;
       AddEvent(writer, "event " + std::to_string(CountField(writer, "index")) + " set " + report::Shorten(path, 80),

@@ -21,4 +21,10 @@ namespace kelpie::driver {
 [[nodiscard]] std::vector<refine::EventReference> OwedEvents(const report::CheckCase& c, const refine::Checker& checker,
                                                              const trace::order::MergeOptions& reading);
 
+// After a violation that no order avoids: the next event of each other node, up to 8. Where events name no causes, the
+// fault may as well be in one of these as in the one that is reported. None if causes or clocks order the events, if
+// they are operations, or if the trace cannot be read twice. Cost: reads the events that the search read.
+[[nodiscard]] std::vector<report::StuckEvent> StuckEvents(const report::CheckCase& c, const refine::Checker& checker,
+                                                          bool is_mapped, const trace::order::MergeOptions& reading);
+
 }  // namespace kelpie::driver

@@ -14,15 +14,18 @@ std::string FieldsText(const trace::Event& event) {
   return text;
 }
 
-void QuoteFailedLine(report::CheckCase& c, const trace::file::ReaderOptions& options) {
+std::string LineOf(const refine::EventReference& event, const trace::file::ReaderOptions& options) {
   constexpr std::size_t kLineBytesMax = 2'000;
+  if (event.line == 0) return "";
+  const auto raw = trace::file::ReadRawText(event.file, options, event.offset, kLineBytesMax + 1);
+  return raw.ok() ? report::ShortenLines(raw->text.substr(0, raw->text.find_first_of("\r\n")), kLineBytesMax) : "";
+}
+
+void QuoteFailedLine(report::CheckCase& c, const trace::file::ReaderOptions& options) {
   const refine::CheckResult& r = c.result;
   const bool has_failed = r.verdict == refine::Verdict::kViolates || r.verdict == refine::Verdict::kEvaluation;
   if (has_failed && trace::file::IsReadOnce(c.trace)) return;
-  c.line_text.clear();
-  if (!has_failed || !r.failed_at || r.failed_at->line == 0) return;
-  const auto raw = trace::file::ReadRawText(r.failed_at->file, options, r.failed_at->offset, kLineBytesMax + 1);
-  if (raw.ok()) c.line_text = report::ShortenLines(raw->text.substr(0, raw->text.find_first_of("\r\n")), kLineBytesMax);
+  c.line_text = has_failed && r.failed_at ? LineOf(*r.failed_at, options) : "";
 }
 
 void WarnOfExcludedLines(report::CheckCase& c, const tla::SourceMap& sources) {

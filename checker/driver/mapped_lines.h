@@ -18,4 +18,7 @@ void QuoteFailedLine(report::CheckCase& c, const trace::file::ReaderOptions& opt
 // Such a line looks as if a rule took it, so the user must learn that it was not checked.
 void WarnOfExcludedLines(report::CheckCase& c, const tla::SourceMap& sources);
 
+// The line of an event as it is written, shortened. Empty if its file has no lines or cannot be read.
+[[nodiscard]] std::string LineOf(const refine::EventReference& event, const trace::file::ReaderOptions& options);
+
 }  // namespace kelpie::driver

@@ -379,6 +379,8 @@ class TraceCheck {
     WarnOfMissingCauses(trace, r);
     side.ListIgnored();
     if (!options_.following) side.c.owed_since = OwedEvents(side.c, *side.checker, ReadingOptions());
+    if (!options_.following && !is_order_told_)
+      side.c.stuck = StuckEvents(side.c, *side.checker, side.mapping != nullptr, ReadingOptions());
     if (is_clock_idle_ && !is_order_told_ && (r.orders || !trace.is_total()) && r.verdict != Verdict::kBadInput)
       WarnOfUnusedClock(reading_.lanes.reader.envelope != nullptr, r);
     ListUnreadDigest(trace.header(), r);

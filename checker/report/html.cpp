@@ -75,6 +75,7 @@ void WriteSummary(const CheckCase& c, HtmlWriter& html) {
   html.Open("summary").Put("h2", ColorOf(r.verdict), Headline(c));
   if (r.verdict == Verdict::kConforms) {
     html.Put("p", "soft", Counted(r.event_count, "event") + " in " + Seconds(c.seconds) + name);
+    if (!r.warnings.empty()) html.Put("p", "open", Counted(r.warnings.size(), "warning"));
   } else if (r.verdict == Verdict::kViolates) {
     WriteReason(c, html);
     html.Open("p", "soft");
@@ -85,6 +86,13 @@ void WriteSummary(const CheckCase& c, HtmlWriter& html) {
   } else {
     html.Put("p", "reason", NoVerdictReason(c)).Put("p", "soft", c.trace + name);
   }
+  html.Close();
+}
+
+void WriteStuckEvents(const CheckCase& c, HtmlWriter& html) {
+  if (c.stuck.empty()) return;
+  html.Put("h3", "", "The next events of the other nodes are not explained either").Open("ul", "plain");
+  for (const StuckEvent& next : c.stuck) html.Open("li").Put("code", "", StuckText(next)).Close();
   html.Close();
 }
 
@@ -99,6 +107,7 @@ void WriteTraceCase(const CheckCase& c, bool is_open, HtmlWriter& html) {
   html.Open("div", "body");
   if (c.result.verdict == Verdict::kViolates) {
     WriteExplanations(c, html);
+    WriteStuckEvents(c, html);
     WriteStory(c, html);
     WriteStates(c, html);
   } else if (c.result.verdict != Verdict::kConforms) {

@@ -27,6 +27,8 @@ p { margin: .35rem 0; }
 .check.violates { border-left-color: var(--bad); }
 .check.inconclusive, .check.evaluation, .check.bad_input { border-left-color: var(--open); }
 .check > summary { padding: .7rem 1rem; cursor: pointer; list-style: none; }
+.check > summary::before { content: "show details"; float: right; margin-left: 1rem; font-size: .8rem; color: var(--link); }
+.check[open] > summary::before { content: "hide details"; }
 .check > summary::-webkit-details-marker { display: none; }
 .check > summary:focus-visible, .conjunct summary:focus-visible { outline: 2px solid var(--link); outline-offset: 2px; }
 .check.conforms h2 { font-size: 1rem; font-weight: 500; }

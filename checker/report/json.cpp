@@ -443,6 +443,11 @@ Json CaseToJson(const CheckCase& c) {
                        {"line", lines.line > 0 ? Json(lines.line) : Json(nullptr)},
                        {"condition", PlaceOrNull(*c.sources, lines.condition)}});
   }
+  Json stuck = Json::array();
+  for (const StuckEvent& next : c.stuck) {
+    stuck.push_back(
+        {{"index", next.event.index}, {"event", EventToJson(next.event)}, {"line_text", TextOrNull(next.line_text)}});
+  }
   return Json{{"trace", c.trace},
               {"spec", r.spec},
               {"verdict", refine::NameOf(r.verdict)},
@@ -476,6 +481,7 @@ Json CaseToJson(const CheckCase& c) {
               {"digest_match", r.digest_match ? Json(*r.digest_match) : Json(nullptr)},
               {"seconds", c.seconds},
               {"diagnostics", std::move(diagnostics)},
+              {"stuck", std::move(stuck)},
               {"name", TextOrNull(c.name)},
               {"spec_file", TextOrNull(c.spec_file)},
               {"summary", CheckSummary(c)},

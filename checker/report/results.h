@@ -20,6 +20,12 @@ struct MergeOptions;
 
 namespace kelpie::report {
 
+// The first event of a node that the search did not explain.
+struct StuckEvent {
+  refine::EventReference event;
+  std::string line_text;  // under a mapping: its line, as it is written
+};
+
 // One checked pair of trace and spec, with what is needed to show places and names.
 struct CheckCase {
   std::string trace;
@@ -40,6 +46,7 @@ struct CheckCase {
   std::vector<eval::State> frontier;           // --at: the states that explain the events up to there
   std::vector<PlacedEvent> around;             // the refused event, where somebody wants to see them (--html)
   std::vector<refine::EventReference> owed_since;  // events since which liveness properties are owed something
+  std::vector<StuckEvent> stuck;                   // of the other nodes, if nothing says which one had to go first
   std::string name;                                // of the check in the project file; empty: there is none
   std::size_t position = 0;                        // of the trace in the call, or among those of all shards; from 1
 };

@@ -168,6 +168,11 @@ void WriteOpenArguments(const refine::CheckResult& r, std::string& out) {
   }
 }
 
+void WriteStuck(const CheckCase& c, std::string& out) {
+  if (!c.stuck.empty()) out += "  the fault may also be in the next event of another node, which is not explained either:\n";
+  for (const StuckEvent& next : c.stuck) out += "    " + StuckText(next) + "\n";
+}
+
 // What helps first; then what was tried in vain.
 void WriteRepairs(const refine::CheckResult& r, std::string& out) {
   constexpr std::size_t kShownMax = 6;
@@ -329,6 +334,7 @@ std::string ResultText(const CheckCase& c, bool with_time) {
       if (!r.explanations.empty() && r.failed_at && r.failed_at->id.seq > 0)
         out += "  the event claims   " + ClaimText(*r.failed_at, c) + "\n";
       for (const auto& explanation : r.explanations) WriteExplanation(explanation, c, out);
+      WriteStuck(c, out);
       WriteOpenArguments(r, out);
       WriteRepairs(r, out);
       if (r.event_count == 1 && !r.assumed_start && r.check == refine::Check::kGuard)
@@ -469,6 +475,11 @@ std::string CheckSummary(const CheckCase& c) {
     case refine::Verdict::kBadInput: break;
   }
   return "cannot be checked" + (r.spec.empty() ? "" : " against " + r.spec) + ": " + NoVerdictReason(c);
+}
+
+std::string StuckText(const StuckEvent& next) {
+  return "event " + std::to_string(next.event.index) + " (" + Where(next.event) + ")   " +
+         (next.line_text.empty() ? EventName(next.event) : Shorten(next.line_text, 600));
 }
 
 std::string NoVerdictReason(const CheckCase& c) {

@@ -103,6 +103,26 @@ class SarifTest(FormatTest):
         self.assertIn("the property Stays does not hold", result["message"]["text"])
         self.assertIn(place_of(result["locations"][0]), [("specs/Live.tla", 3), ("runs/good.jsonl", 2)])
 
+    def test_when_every_node_is_stuck_each_one_s_next_line_is_shown(self):
+        def write_nodes(**more):
+            for node, events in {"a": [put(1), take(3)], "b": [put(1), dict(take(4), **more), put(1)],
+                                 "c": [label("x")], "d": [take(5)]}.items():
+                self.write_trace(f"nodes/{node}.jsonl", *[dict(event, node=node, incarnation=1, seq=seq)
+                                                          for seq, event in enumerate(events, 1)])
+
+        def stuck_lines():
+            return {place for place in map(place_of, self.results()[0]["relatedLocations"])
+                    if place in [("nodes/a.jsonl", 2), ("nodes/b.jsonl", 2), ("nodes/d.jsonl", 1)]}
+
+        write_nodes()
+        run = self.check(1, "nodes", "--sarif", "out.sarif", "--html", "out.html", "--save-json", "out.json")
+        self.assertEqual((len(stuck_lines()), len(json.loads(self.read("out.json"))["stuck"])), (3, 2))
+        for text in [run.stdout, self.read("out.html")]:
+            self.assertRegex(text, r"b.jsonl:2\) +Take\(n = 4\)")
+        write_nodes(causes=[["a", 1, 2]])
+        self.check(1, "nodes", "--sarif", "out.sarif")
+        self.assertEqual(len(stuck_lines()), 1)
+
     def test_paths_are_relative_to_the_repository_wherever_the_check_runs(self):
         words = ["check", "bad.jsonl", "--spec", "../specs/Shelf.tla", "--sarif", "../out.sarif"]
         self.kelpie(1, *words, folder="runs")
