@@ -55,7 +55,9 @@ TEST_F(RunningTest, TotalsAtTheEnd) {
   EXPECT_EQ(AtEnd("<<TLCGet(\"distinct\"), TLCGet(\"generated\"), TLCGet(\"queue\"), TLCGet(\"diameter\"), "
                   "TLCGet(\"level\"), TLCGet(\"stats\").initial>>"),
             "<<10, 10, 0, 10, 0, 1>>\n");
-  EXPECT_EQ(AtEnd("TLCGet(\"config\")"), "[deadlock |-> FALSE, mode |-> \"bfs\", seed |-> \"0\", worker |-> 1]\n");
+  EXPECT_EQ(AtEnd("TLCGet(\"config\")"),
+            "[deadlock |-> FALSE, fingerprint |-> \"0\", install |-> \"kelpie\", mode |-> \"bfs\", seed |-> \"0\", "
+            "worker |-> 1]\n");
   EXPECT_EQ(AtEnd("TLCGet(\"duration\") \\in 0..100000"), "TRUE\n");
   EXPECT_EQ(AtEnd("{<<a.name, a.location.beginLine, a.location.module>> : a \\in TLCGet(\"spec\").actions} = "
                   "{<<\"Next\", 5, \"Count\">>}"),

@@ -23,7 +23,8 @@ std::optional<RoomTable> ReadTable(const SourceTree& tree, Findings& findings) {
 
 // What is wrong with an include of `header` in a file of `room`; empty: nothing.
 std::string JudgeInclude(const RoomTable& table, const std::string& room, const std::string& header, bool is_quoted) {
-  if (header == "checker/kelpie.h") return room == "checker/cli" ? "" : room + " is below the facade " + header;
+  const bool has_verbs = room == "checker/cli" || room == "checker/tlc";
+  if (header == "checker/kelpie.h") return has_verbs ? "" : room + " is below the facade " + header;
   const std::string target = RoomOf(header);
   if (is_quoted && !target.empty()) {
     if (!table.HasRoom(target)) return "includes " + target + ", which is not in the library table";

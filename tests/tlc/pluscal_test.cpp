@@ -30,7 +30,7 @@ TEST_F(StaleTranslation, AChangedAlgorithmIsReported) {
                                                         {"free > 0", "free >= 0"},
                                                         {"free + count", "free + count + 1"},
                                                         {"free - 1 ||", "free ||"},
-                                                        {"mine := 1;", ""},
+                                                        {"Note(self);", ""},
                                                         {"mine := 1;", "mine := 1; await Idle;"},
                                                         {"assert free < 2", "skip"},
                                                         {"assert free < 2", "await free < 2"},

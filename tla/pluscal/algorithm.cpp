@@ -97,7 +97,13 @@ class AlgorithmScanner {
     for (std::size_t i = 0; i < words.size(); ++i) {
       // A comparison may become x' = e too.
       if (i > 0 && words[i] == "=") ++algorithm_.assignment_counts[words[i - 1]];
-      if (words[i] == "[" && i + 2 < words.size() && IsSubstituted(words[i + 1]) && words[i + 2] == "]") {
+      if (words[i] == "[" && i + 3 < words.size() && words[i + 2] == "EXCEPT") {
+        // In the translation, x := [x EXCEPT ![i] = e] looks the same as x[i] := e.
+        if (!phrase.words.empty() && phrase.words.back() == "=") phrase.words.pop_back();
+        flush();
+        Emit({words[i + 1]}, false);
+        i += 3;
+      } else if (words[i] == "[" && i + 2 < words.size() && IsSubstituted(words[i + 1]) && words[i + 2] == "]") {
         flush();
         i += 2;
       } else if (IsSubstituted(words[i])) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <map>
+#include <span>
 #include <string>
 
 #include "tla/pluscal/algorithm.h"
@@ -163,6 +164,29 @@ class Translation {
   bool is_in_action_ = false;
 };
 
+// A phrase must occur in the translation as often as in the algorithm, where it may be a part of other phrases too.
+const Phrase* FindLackingPhrase(const Algorithm& algorithm, Translation& translation) {
+  std::map<std::string_view, std::vector<std::span<const std::string_view>>> suffixes;  // by their first word
+  std::map<std::vector<std::string_view>, std::size_t> found_counts;
+  for (const Phrase& phrase : algorithm.phrases) {
+    const auto [found, is_new] = found_counts.try_emplace(phrase.words);
+    if (is_new) found->second = translation.Find(phrase.words);
+    if (!phrase.is_required) continue;
+    if (found->second == 0) return &phrase;
+    for (std::span rest(phrase.words); !rest.empty(); rest = rest.subspan(1)) suffixes[rest.front()].push_back(rest);
+  }
+  for (const Phrase& phrase : algorithm.phrases) {
+    if (!phrase.is_required) continue;
+    std::size_t count = 0;
+    for (const std::span<const std::string_view> rest : suffixes[phrase.words.front()]) {
+      if (rest.size() >= phrase.words.size() && std::equal(phrase.words.begin(), phrase.words.end(), rest.begin()))
+        ++count;
+    }
+    if (count > found_counts[phrase.words]) return &phrase;
+  }
+  return nullptr;
+}
+
 struct Difference {
   const char* place;  // in the module's text
   std::string description;
@@ -170,13 +194,8 @@ struct Difference {
 
 std::optional<Difference> Compare(const Algorithm& algorithm, std::string_view text, bool is_fair) {
   Translation translation(text, algorithm);
-  std::map<std::vector<std::string_view>, std::size_t> unused_counts;
-  for (const Phrase& phrase : algorithm.phrases) {
-    const auto [unused, is_new] = unused_counts.try_emplace(phrase.words);
-    if (is_new) unused->second = translation.Find(phrase.words);
-    if (phrase.is_required && unused->second-- == 0)
-      return Difference{phrase.source.data(), "the translation lacks this"};
-  }
+  if (const Phrase* lacking = FindLackingPhrase(algorithm, translation))
+    return Difference{lacking->source.data(), "the translation lacks this"};
   for (const std::string_view variable : algorithm.local_variables) {
     if (!translation.Has(variable)) return Difference{variable.data(), "the translation lacks this variable"};
   }
