@@ -73,11 +73,7 @@ NodeCluster::NodeCluster(const NodeClusterOptions& options)
   for (const std::string& node : nodes_)
     machines_.emplace(node, Machine{sim::Disk(stage_.random.Split("disk/" + node))});
   machines_.at(nodes_.front()).cluster = kSimulatedCluster;
-  stage_.network.Transform([](const env::Message& message) {
-    auto envelope = wire::Decode(wire::Encode({.body = wire::BodyOf(message)}));
-    IMPL_CHECK(envelope.has_value(), envelope.error());
-    return wire::MessageOf(std::move(envelope->body));
-  });
+  stage_.network.Transform(wire::EncodeAndDecode);
   stage_.network.MayCopy([](const env::MessagePtr&) {});
 }
 

@@ -15,13 +15,6 @@ namespace {
 
 node::OwnershipNode& AsOwnershipNode(env::Process& process) { return static_cast<node::OwnershipNode&>(process); }
 
-// As between real processes.
-env::MessagePtr EncodeAndDecode(const env::Message& message) {
-  auto envelope = wire::Decode(wire::Encode({.body = wire::BodyOf(message)}));
-  IMPL_CHECK(envelope.has_value(), envelope.error());
-  return wire::MessageOf(std::move(envelope->body));
-}
-
 // Processes are away for about as long as a session lives, and many transactions land when their sender has lost it.
 sim::FaultOptions OwnershipFaults(const sim::Random& random, const OwnershipClusterOptions& options) {
   sim::FaultOptions faults = sim::Swarm(random, options.ttl_ms, options.rho_per_thousand);
@@ -76,7 +69,7 @@ OwnershipCluster::OwnershipCluster(OwnershipClusterOptions options, node::EventS
       emitter_.Lost(request->body.operation);
     }
   });
-  stage_.network.Transform(EncodeAndDecode);
+  stage_.network.Transform(wire::EncodeAndDecode);
   stage_.network.MayCopy([](const env::MessagePtr&) {});
   stage_.store.OnCommit([this](const store::CommitRecord& commit) { emitter_.witness().Committed(commit); });
   stage_.store.OnDecided([this](const store::Transaction& transaction) { BeforeDecision(transaction); },

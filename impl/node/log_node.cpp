@@ -13,18 +13,8 @@ using machines::Operation;
 
 namespace {
 
-wal::LogOptions With(wal::LogOptions options, const machines::WalPolicy& policy) {
-  options.policy.checksums = policy.verifies_checksums ? wal::Checksums::kVerified : wal::Checksums::kIgnored;
-  options.policy.poisons = policy.poisons;
-  options.policy.rewrites_tail = policy.rewrites_tail;
-  return options;
-}
-
 // Operations of real clients have a body, which is what a crash tears; nobody reads it here.
-std::string WithBody(const Operation& operation) {
-  constexpr std::size_t kBodyBytes = 64;
-  return ToText(operation) + " " + std::string(kBodyBytes, '.');
-}
+constexpr std::size_t kBodyBytes = 64;
 
 }  // namespace
 
@@ -34,7 +24,7 @@ LogNode::LogNode(Tag tag, std::string owner_endpoint, machines::WalOptions optio
       owner_endpoint_(std::move(owner_endpoint)),
       machine_(options),
       env_(env),
-      log_(folder, With(std::move(log_options), machine_.Policy())),
+      worker_(folder, std::move(log_options), machine_.Policy(), " " + std::string(kBodyBytes, '.')),
       emitter_(emitter),
       hooks_(std::move(hooks)) {}
 
@@ -51,7 +41,7 @@ void LogNode::Step(const machines::WalInput& input) {
   env_.WakeAt(outputs.wake_at_ms);
   for (DiskCommand& command : outputs.commands) {
     if (command.kind == DiskCommandKind::kAppend) {
-      Step(Append(command.operations));
+      Step(worker_.Execute(command));
       continue;
     }
     IMPL_CHECK(!waiting_, "two commands wait for the disk");
@@ -63,29 +53,11 @@ void LogNode::Step(const machines::WalInput& input) {
 void LogNode::DiskDone() {
   if (!waiting_) return;
   const DiskCommand command = *std::exchange(waiting_, std::nullopt);
-  switch (command.kind) {
-    case DiskCommandKind::kScan: return Scan();
-    case DiskCommandKind::kBegin: return Begin();
-    case DiskCommandKind::kSync: {
-      log_.Checkpoint(command.settled);
-      const bool ok = log_.Sync().ok();
-      if (ok && command.cleans_up && log_.checkpoint() < command.settled) (void)log_.StartSegment();
-      return Step(machines::SyncedInput{ok, log_.checkpoint()});
-    }
-    case DiskCommandKind::kAppend: break;
-  }
-}
-
-machines::AppendedInput LogNode::Append(const std::vector<Operation>& operations) {
-  machines::AppendedInput appended;
-  for (const Operation& operation : operations) {
-    const wal::Appended one = log_.Append(WithBody(operation));
-    if (!one.status.ok()) break;
-    appended.entries.push_back({one.number, operation});
-  }
-  (void)log_.Write();  // of a failure the sync tells
-  appended.checkpoint = log_.checkpoint();
-  return appended;
+  const machines::WalInput result = worker_.Execute(command);
+  const bool is_refused = command.kind != DiskCommandKind::kSync && !worker_.opening().ok();
+  if (is_refused && !IsToBeTriedAgain(worker_.opening())) return;
+  if (command.kind == DiskCommandKind::kBegin && !is_refused) openings_failed_ = 0;
+  Step(result);
 }
 
 bool LogNode::IsToBeTriedAgain(const wal::Status& refused) {
@@ -94,24 +66,6 @@ bool LogNode::IsToBeTriedAgain(const wal::Status& refused) {
   is_out_of_service_ = true;
   hooks_.out_of_service(refused.text);
   return false;
-}
-
-void LogNode::Begin() {
-  const wal::Status begun = log_.Begin();
-  if (!begun.ok() && !IsToBeTriedAgain(begun)) return;
-  if (begun.ok()) openings_failed_ = 0;
-  Step(machines::BegunInput{begun.ok()});
-}
-
-void LogNode::Scan() {
-  machines::ScannedInput scanned;
-  const wal::Status status = log_.Scan([&](const wal::Entry& entry) {
-    scanned.entries.push_back({entry.number, machines::OperationOf(entry.payload)});
-  });
-  scanned.ok = status.ok();
-  if (!scanned.ok && !IsToBeTriedAgain(status)) return;
-  std::erase_if(scanned.entries, [&](const machines::LogEntry& entry) { return entry.number <= log_.checkpoint(); });
-  Step(scanned);
 }
 
 void LogNode::OnMessage(const std::string& from, const env::MessagePtr& message) {

@@ -24,8 +24,8 @@
 #include "impl/machines/wal/owner_machine.h"
 #include "impl/machines/wal/wal_machine.h"
 #include "impl/node/log_emit.h"
+#include "impl/node/log_worker.h"
 #include "impl/store/messages.h"
-#include "impl/wal/log.h"
 
 namespace kelpie::node {
 
@@ -56,16 +56,13 @@ class LogNode final : public env::Process {
 
  private:
   void Step(const machines::WalInput& input);
-  [[nodiscard]] machines::AppendedInput Append(const std::vector<machines::Operation>& operations);
-  void Scan();
-  void Begin();
   [[nodiscard]] bool IsToBeTriedAgain(const wal::Status& refused);
 
   Tag tag_;
   std::string owner_endpoint_;
   machines::WalMachine machine_;
   env::Env& env_;
-  wal::Log log_;
+  LogWorker worker_;
   LogEmitter& emitter_;
   LogNodeHooks hooks_;
   std::optional<machines::DiskCommand> waiting_;  // for the disk

@@ -1,24 +1,28 @@
 #include "impl/node/log_worker.h"
 
+#include <utility>
+
 #include "impl/machines/wal/wal_machine.h"
 
 namespace kelpie::node {
 namespace {
 
-wal::LogOptions LogOptionsOf(const machines::NodeOptions& node, const std::string& cluster,
-                             std::uint64_t segment_bytes) {
-  const machines::WalPolicy policy = machines::WalMachine(WalOptionsOf(node)).Policy();
-  return {.cluster = cluster,
-          .segment_bytes = segment_bytes,
-          .policy = {policy.verifies_checksums ? wal::Checksums::kVerified : wal::Checksums::kIgnored, policy.poisons,
-                     policy.rewrites_tail}};
+wal::LogOptions WithPolicy(wal::LogOptions options, const machines::WalPolicy& policy) {
+  options.policy = {policy.verifies_checksums ? wal::Checksums::kVerified : wal::Checksums::kIgnored, policy.poisons,
+                    policy.rewrites_tail};
+  return options;
 }
 
 }  // namespace
 
 LogWorker::LogWorker(const machines::NodeOptions& options, env::Folder& folder, const std::string& cluster,
                      std::uint64_t segment_bytes)
-    : log_(folder, LogOptionsOf(options, cluster, segment_bytes)) {}
+    : LogWorker(folder, {.cluster = cluster, .segment_bytes = segment_bytes},
+                machines::WalMachine(WalOptionsOf(options)).Policy(), "") {}
+
+LogWorker::LogWorker(env::Folder& folder, wal::LogOptions options, const machines::WalPolicy& policy,
+                     std::string padding)
+    : log_(folder, WithPolicy(std::move(options), policy)), padding_(std::move(padding)) {}
 
 machines::WalInput LogWorker::Execute(const machines::DiskCommand& command) {
   switch (command.kind) {
@@ -32,6 +36,7 @@ machines::WalInput LogWorker::Execute(const machines::DiskCommand& command) {
 
 // A full disk and an error of the system may pass, and the machine tries again.
 bool LogWorker::Opens(const wal::Status& status) {
+  opening_ = status;
   if (!status.ok() && status.trouble != wal::Trouble::kNoSpace && status.trouble != wal::Trouble::kFile) {
     failure_ = status.text;
   }
@@ -50,7 +55,7 @@ machines::ScannedInput LogWorker::Scan() {
 machines::AppendedInput LogWorker::Append(const machines::DiskCommand& command) {
   machines::AppendedInput appended;
   for (const machines::Operation& operation : command.operations) {
-    const wal::Appended one = log_.Append(ToText(operation));
+    const wal::Appended one = log_.Append(ToText(operation) + padding_);
     if (!one.status.ok()) break;
     appended.entries.push_back({one.number, operation});
   }

@@ -21,11 +21,15 @@ class LogWorker {
   // Requires: the folder outlives the worker, and no other process uses it.
   LogWorker(const machines::NodeOptions& options, env::Folder& folder, const std::string& cluster,
             std::uint64_t segment_bytes = kSegmentBytes);
+  // `padding` follows each operation in its record, and is not read back.
+  LogWorker(env::Folder& folder, wal::LogOptions options, const machines::WalPolicy& policy, std::string padding);
 
   [[nodiscard]] machines::WalInput Execute(const machines::DiskCommand& command);
   // Why the log cannot be opened, if trying again does not help: it is damaged, newer or of another cluster. The
   // process should end with this text. Empty: there is no such reason.
   [[nodiscard]] const std::string& failure() const { return failure_; }
+  // Of the last scan or opening.
+  [[nodiscard]] const wal::Status& opening() const { return opening_; }
 
  private:
   [[nodiscard]] machines::ScannedInput Scan();
@@ -34,6 +38,8 @@ class LogWorker {
   bool Opens(const wal::Status& status);
 
   wal::Log log_;
+  std::string padding_;
+  wal::Status opening_;
   std::string failure_;
 };
 

@@ -211,4 +211,10 @@ Body BodyOf(const env::Message& message) {
 
 env::MessagePtr MessageOf(Body body) { return MachineMessages::Wrap(body); }
 
+env::MessagePtr EncodeAndDecode(const env::Message& message) {
+  auto envelope = Decode(Encode({.body = BodyOf(message)}));
+  IMPL_CHECK(envelope.has_value(), envelope.error());
+  return MessageOf(std::move(envelope->body));
+}
+
 }  // namespace kelpie::wire

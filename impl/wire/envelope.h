@@ -77,5 +77,7 @@ struct Envelope {
 [[nodiscard]] Body BodyOf(const env::Message& message);
 // Null for the requests of clients and their replies.
 [[nodiscard]] env::MessagePtr MessageOf(Body body);
+// What another process receives if the message is sent. Requires: as for BodyOf.
+[[nodiscard]] env::MessagePtr EncodeAndDecode(const env::Message& message);
 
 }  // namespace kelpie::wire

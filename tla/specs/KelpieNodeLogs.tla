@@ -21,7 +21,7 @@ VARIABLES
 WAL == INSTANCE KelpieWAL
 
 logVars == <<wal, tornAt, durable, stale, crashed, recovering, scanned, keyIndex, synced, poisoned, completed>>
-varsOfAll == <<logVars, submissions, answers, storage, effects, replies, focus, parked>>
+vars == <<logVars, submissions, answers, storage, effects, replies, focus, parked>>
 
 Log ==
     [wal |-> wal, tornAt |-> tornAt, durable |-> durable, stale |-> stale, crashed |-> crashed,
@@ -54,7 +54,7 @@ NextOfAll ==
     \/ \E c \in Clients, key \in WAL!Keys, data \in Payloads : RouteOperation(c, key, data)
     \/ \E n \in Nodes : Switch(n)
 
-SpecOfAll == InitOfAll /\ [][NextOfAll]_varsOfAll
+SpecOfAll == InitOfAll /\ [][NextOfAll]_vars
 
 -----------------------------------------------------------------------------
 \* A parked log does not change, so it is enough to ask about the one in focus.
@@ -66,7 +66,7 @@ LogInvariants ==
 EachLogIsDurable ==
     [][focus' = focus =>
          /\ \A op \in replies'["accepted"] \ replies["accepted"] : WAL!Decided(op)' \/ op \in WAL!Survivors'
-         /\ \A op \in WAL!Survivors \ WAL!Survivors' : op \in replies["accepted"] => WAL!Decided(op)']_varsOfAll
+         /\ \A op \in WAL!Survivors \ WAL!Survivors' : op \in replies["accepted"] => WAL!Decided(op)']_vars
 
 -----------------------------------------------------------------------------
 \* For exploration only: one key, and no faults but crashes that tear no record.

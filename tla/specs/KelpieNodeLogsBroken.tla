@@ -7,12 +7,12 @@ ForgetOnSwitch ==
     /\ storage' = [c \in Clients |-> [window |-> {}, lowWater |-> 0]]
     /\ UNCHANGED <<logVars, submissions, answers, effects, replies, parked>>
 
-WindowOfEachLog == InitOfAll /\ [][NextOfAll \/ ForgetOnSwitch]_varsOfAll
+WindowOfEachLog == InitOfAll /\ [][NextOfAll \/ ForgetOnSwitch]_vars
 
 \* A node accepts an operation because another node's log has it.
 AcceptForOther ==
     /\ \E n \in Nodes : \E op \in parked[n].keyIndex : WAL!Tell(op, "accepted")
     /\ UNCHANGED <<logVars, submissions, answers, storage, effects, focus, parked>>
 
-TrustInOtherLog == InitOfAll /\ [][NextOfAll \/ AcceptForOther]_varsOfAll
+TrustInOtherLog == InitOfAll /\ [][NextOfAll \/ AcceptForOther]_vars
 =============================================================================

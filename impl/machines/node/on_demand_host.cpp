@@ -11,8 +11,10 @@ namespace kelpie::machines {
 MigrationOutputs OnDemandHost::Step(const env::Moment& now, const Standing& standing, const OnDemandInput& input) {
   Context c{now, standing, {}};
   std::visit([&](const auto& one) { this->Take(c, one); }, input);
-  while (!queued_.empty() && WorkOf(counting_, Phase::kCommitting) == nullptr) {
-    const std::string actor = std::move(queued_.extract(queued_.begin()).value());
+  while (!queue_.empty() && WorkOf(counting_, Phase::kCommitting) == nullptr) {
+    const std::string actor = std::move(queue_.front());
+    queue_.pop_front();
+    queued_.erase(actor);
     Work& work = works_.at(actor);
     if (work.phase != Phase::kIdle || !work.rows_are_current) continue;  // it decides again after its next read
     Decide(c, actor, work);
@@ -47,8 +49,11 @@ void OnDemandHost::Take(Context& c, const StandingInput&) {
 void OnDemandHost::Take(Context& c, const LookInput&) {
   for (const std::string& actor : book_.Due(c.now.reading_ms)) {
     Work& work = works_.at(actor);
-    const bool is_wanted = runtime_.HasWork(actor) || queued_.contains(actor) || inspected_.contains(actor);
-    if (work.phase == Phase::kIdle && work.rows_are_current && !is_wanted) {
+    const bool is_resting = work.phase == Phase::kIdle && work.rows_are_current;
+    if (is_resting && queued_.contains(actor)) {
+      Rest(c, work, options_.poll_ms);
+      Note(actor, work);
+    } else if (is_resting && !runtime_.HasWork(actor) && !inspected_.contains(actor)) {
       Sleep(actor, work);
     } else {
       LookAgain(c, actor, work);
@@ -58,6 +63,7 @@ void OnDemandHost::Take(Context& c, const LookInput&) {
 
 // An ended activation is remembered, because its row may still name this process.
 void OnDemandHost::Sleep(const std::string& actor, Work& work) {
+  static_assert(sizeof(Work) <= 640, "with its name and its node of the map, a sleeping actor must stay below 1 KiB");
   book_.Forget(actor);
   writes_.erase(actor);
   work.rows.clear();
@@ -97,7 +103,7 @@ void OnDemandHost::Take(Context& c, const MigrationOrder& order) {
 }
 
 void OnDemandHost::Wake(Context& c, const std::string& actor, Work& work) {
-  if (work.phase != Phase::kIdle) return;
+  if (work.phase != Phase::kIdle || queued_.contains(actor)) return;
   const bool needs_read = !work.held.is_active || !work.rows_are_current || inspected_.contains(actor);
   needs_read ? Look(c, actor, work) : Decide(c, actor, work);
   Note(actor, work);
@@ -114,7 +120,7 @@ void OnDemandHost::Decide(Context& c, const std::string& actor, Work& work) {
     Lapse(c, actor, work);
     return runtime_.RefuseAll(actor, "");
   }
-  ExchangeLoads(work.rows);
+  ExchangeShared(work.rows);
   const View view = ViewOf(c, actor, work);
   Learn(c, actor, work, view);
   if (!work.held.is_active) runtime_.Deactivate(actor);
@@ -131,6 +137,12 @@ void OnDemandHost::Decide(Context& c, const std::string& actor, Work& work) {
 }
 
 void OnDemandHost::Place(Context& c, const std::string& actor, Work& work, const View& view) {
+  // The holder's load may be newer than the lease. If it is zero, the lease has moved, and a grant would make it
+  // negative.
+  if (!view.lease.holder.empty() && DecodeCount(work.rows.at(LoadKey(view.lease.holder))) == 0) {
+    work.rows_are_current = false;
+    return Rest(c, work, options_.retry_ms);
+  }
   const MemberState state = DecodeMember(work.rows.at(MemberKey(options_.node))).state;
   if (view.is_misplaced || (view.holds && state == MemberState::kLeaving)) {
     if (TakesTurn(actor)) ReleaseActive(c, actor, work, view);
@@ -147,7 +159,10 @@ void OnDemandHost::Place(Context& c, const std::string& actor, Work& work, const
   if (!view.has_room) return runtime_.RefuseAll(actor, "");
   if (!runtime_.HasWork(actor) || !TakesTurn(actor)) return;
   Claim(c, actor, work, view);
-  IndexGrant(c.out.transactions.back());
+  store::Transaction& claim = c.out.transactions.back();
+  // A takeover writes the holder's process row back as it was read, and the read may be older than a restart.
+  if (!view.orphaned) Compare(claim, work, ProcessKey(view.lease.holder));
+  IndexGrant(claim);
   BeganCounting(c, actor, work);
 }
 
@@ -173,7 +188,7 @@ void OnDemandHost::ReleaseActive(Context& c, const std::string& actor, Work& wor
 
 bool OnDemandHost::TakesTurn(const std::string& actor) {
   if (WorkOf(counting_, Phase::kCommitting) == nullptr) return true;
-  queued_.insert(actor);
+  if (queued_.insert(actor).second) queue_.push_back(actor);
   return false;
 }
 
@@ -182,13 +197,14 @@ void OnDemandHost::BeganCounting(Context& c, const std::string& actor, const Wor
   writes_[actor] = c.out.transactions.back().writes;
 }
 
-// A transaction compares the load rows that it uses, so they need not be from the same read as the other rows.
-void OnDemandHost::ExchangeLoads(store::Rows& rows) {
-  const store::Key prefix = LoadKey("");
-  for (auto row = rows.lower_bound(prefix); row != rows.end() && row->first.starts_with(prefix); ++row) {
-    store::Row& newest = loads_[row->first];
-    if (row->second.version > newest.version) newest = row->second;
-    row->second = newest;
+// A transaction compares these rows if it writes them, so they need not be from the same read as the actor's rows.
+void OnDemandHost::ExchangeShared(store::Rows& rows) {
+  for (const store::Key& prefix : {LoadKey(""), ProcessKey("")}) {
+    for (auto row = rows.lower_bound(prefix); row != rows.end() && row->first.starts_with(prefix); ++row) {
+      store::Row& newest = shared_[row->first];
+      if (row->second.version > newest.version) newest = row->second;
+      if (row->second.version < newest.version) row->second = newest;
+    }
   }
 }
 
@@ -200,7 +216,7 @@ void OnDemandHost::Accepted(Context& c, const std::string& actor, Work& work, co
     for (store::Write& write : writes_.at(actor)) {
       work.rows[write.key] = {reply.versions.at(write.key), std::move(write.value), reply.operation};
     }
-    ExchangeLoads(work.rows);
+    ExchangeShared(work.rows);
   }
   // After a commit of the state, the rows that it compared are known to be as they were read.
   if (!is_write || work.is_ordered || inspected_.contains(actor)) return Look(c, actor, work);

@@ -11,6 +11,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <set>
 #include <string>
@@ -61,16 +62,17 @@ class OnDemandHost final : private ActorHost {
   // False: another grant or release is in flight, and the actor waits for its turn.
   bool TakesTurn(const std::string& actor);
   void BeganCounting(Context& c, const std::string& actor, const Work& work);
-  void ExchangeLoads(store::Rows& rows);
+  void ExchangeShared(store::Rows& rows);
   [[nodiscard]] bool MayServe(const Context& c) const;
 
   Outbox& out_;
   ActorRuntime runtime_;
   std::map<std::string, std::vector<store::Write>> writes_;  // of each actor's last commit of state or load
   std::set<std::string> inspected_;                          // actors that must be read again before they go on
-  store::Rows loads_;                                        // the newest known load/<node> rows
+  store::Rows shared_;                                       // the newest known load/ and process/ rows
   std::uint64_t counting_ = 0;                               // the number of the last grant or release
-  std::set<std::string> queued_;                             // actors that wait for their turn
+  std::deque<std::string> queue_;                            // actors that wait for their turn
+  std::set<std::string> queued_;                             // the same
 };
 
 }  // namespace kelpie::machines
