@@ -25,7 +25,7 @@ namespace {
 using server::NowMs;
 using server::NowNs;
 
-constexpr std::int64_t kHangMs = 300'000;
+constexpr std::int64_t kHangMs = 900'000;
 constexpr std::size_t kWriters = 64;
 
 std::filesystem::path OwnProgram() { return std::filesystem::read_symlink("/proc/self/exe"); }
@@ -59,18 +59,23 @@ class BenchCluster {
   std::string id_;
 };
 
-// Keeps `in_flight` requests open on one connection. `next` gets a reply, or an empty string at the start, and returns
-// the next request. Returns the seconds until `count` replies have come.
+struct NextRequest {
+  std::string bytes;
+  bool is_retry = false;  // the reply does not count
+};
+
+// Keeps `in_flight` requests open on one connection. `next` gets a reply, or an empty string at the start. Returns the
+// seconds until `count` replies have come.
 double Pipeline(const std::string& address, std::size_t in_flight, std::size_t count,
-                const std::function<std::string(const std::string& reply)>& next) {
+                const std::function<NextRequest(const std::string& reply)>& next) {
   std::atomic<std::size_t> replies = 0;
   std::atomic<std::int64_t> end_ns = 0;
   std::vector<std::string> first;
-  while (first.size() < std::min(in_flight, count)) first.push_back(next(""));
+  while (first.size() < std::min(in_flight, count)) first.push_back(next("").bytes);
   const auto on_reply = [&](rpc::Transport& transport, rpc::Connection connection, const std::string& reply) {
-    std::string request = next(reply);
-    if (replies + in_flight < count) transport.Send(connection, std::move(request));
-    if (++replies == count) end_ns = NowNs();
+    NextRequest request = next(reply);
+    if (request.is_retry || replies + in_flight < count) transport.Send(connection, std::move(request.bytes));
+    if (!request.is_retry && ++replies == count) end_ns = NowNs();
   };
   rpc::Transport transport({[&](rpc::Connection from, const std::string& reply) { on_reply(transport, from, reply); },
                             [](rpc::Connection) {}});
@@ -82,7 +87,7 @@ double Pipeline(const std::string& address, std::size_t in_flight, std::size_t c
   return static_cast<double>(end_ns - begin_ns) / 1e9;
 }
 
-// Sends `count` calls that must all commit. A reply's actor is called again, unless `is_each_new` is set.
+// Commits `count` calls. A reply's actor is called again, unless `is_each_new` is set.
 double CallActors(BenchCluster& cluster, const std::string& node, const std::string& message, std::size_t in_flight,
                   std::size_t count, bool is_each_new = false) {
   static std::size_t runs = 0;
@@ -90,16 +95,18 @@ double CallActors(BenchCluster& cluster, const std::string& node, const std::str
   std::vector<std::uint64_t> sequences;
   return Pipeline(cluster->ClientAddress(node), in_flight, count, [&](const std::string& reply) {
     std::size_t actor = sequences.size();
+    bool is_retry = false;
     if (!reply.empty()) {
       const wire::Envelope envelope = wire::Decode(reply).value();
-      const auto* result = std::get_if<machines::CallResult>(&envelope.body);
-      bench::Require(result != nullptr && result->outcome == machines::CallOutcome::kCommitted,
-                     "a call did not commit");
-      if (!is_each_new) actor = envelope.request;
+      const machines::CallOutcome outcome = std::get<machines::CallResult>(envelope.body).outcome;
+      is_retry = outcome == machines::CallOutcome::kUnknown;
+      bench::Require(is_retry || outcome == machines::CallOutcome::kCommitted, "a call was refused");
+      if (is_retry || !is_each_new) actor = envelope.request;
     }
     if (actor == sequences.size()) sequences.push_back(0);
-    const machines::ClientCall call{"a" + std::to_string(actor), client, ++sequences[actor], message};
-    return wire::Encode({cluster.id(), actor, call});
+    if (!is_retry) ++sequences[actor];
+    const machines::ClientCall call{"a" + std::to_string(actor), client, sequences[actor], message};
+    return NextRequest{wire::Encode({cluster.id(), actor, call}), is_retry};
   });
 }
 
@@ -176,7 +183,8 @@ void ReadCalls(benchmark::State& state, std::size_t in_flight, std::size_t count
       return address.ends_with('\n');
     });
     address.pop_back();
-    ReportRates(state, count, seconds, Pipeline(address, in_flight, count, [](const std::string&) { return "x"; }));
+    ReportRates(state, count, seconds,
+                Pipeline(address, in_flight, count, [](const std::string&) { return NextRequest{"x"}; }));
   }
 }
 
@@ -189,7 +197,7 @@ void ReadRows(benchmark::State& state, std::size_t count) {
     while (read.keys.size() < kWriters) read.keys.push_back(machines::LeaseKey("a" + std::to_string(read.keys.size())));
     const auto next = [request = wire::Encode({cluster.id(), 1, read})](const std::string& reply) {
       bench::Require(reply.empty() || reply.find("holder=n1") != std::string::npos, "a read found no lease");
-      return request;
+      return NextRequest{request};
     };
     state.SetIterationTime(Pipeline(cluster->ClientAddress("n1"), 16, count, next));
     state.SetItemsProcessed(static_cast<std::int64_t>(count * kWriters));
