@@ -89,7 +89,7 @@ Divergence Describe(const MatchPoint& point, RunSide& left, RunSide& right, Matc
   Divergence divergence;
   if (slots[0] == nullptr || slots[1] == nullptr) {
     divergence.kind = slots[0] != nullptr ? Divergence::Kind::kOnlyLeft : Divergence::Kind::kOnlyRight;
-    divergence.is_window_cut = !matcher.IsIsolated(point) && !sides[slots[0] != nullptr ? 1 : 0]->window().is_at_end();
+    divergence.is_window_cut = !sides[slots[0] != nullptr ? 1 : 0]->window().is_at_end();
   } else {
     const auto is_postponed = [&](std::size_t i) {
       Slot* const twin = matcher.FindTwin(*slots[i], i == 0);

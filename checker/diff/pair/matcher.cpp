@@ -94,6 +94,9 @@ bool Matcher::Match(Slot& slot, bool is_left) {
   if (!is_next_of_node && IsInStep(node)) {
     if (const auto edit = FindEdit(node)) edits_[node] = *edit;
   }
+  if (const auto edit = edits_.find(node); edit != edits_.end() && NodeOf(*partner) != node && !borrowed_at_) {
+    if (edit->second.left > 0 && edit->second.right > 0) borrowed_at_ = edit->second;
+  }
   if (partner != side(!is_left).window().head()) {
     ++moved_count_;
     has_chosen_ = has_chosen_ || has_new_id;
@@ -146,8 +149,9 @@ Slot* Matcher::FindPartnerWithNewIds(const Slot& slot, bool is_left) {
     const Trial trial = Try(slot, is_left, *candidate);
     if (!trial.is_equal || (!trial.rename && !options_.takes_first)) continue;
     const bool is_other_node = NodeOf(*candidate) != NodeOf(slot) && other.window().FindLane(NodeOf(slot)) != nullptr;
-    const std::size_t distance =
-        (options_.takes_first ? 0 : 2 * FutureDistance(*trial.rename)) + (is_other_node ? 1 : 0);
+    const std::size_t future = options_.takes_first ? 0 : FutureDistance(*trial.rename);
+    if (future > 0 && KeepsItsName(is_left ? trial.rename->left : trial.rename->right, is_left, future)) continue;
+    const std::size_t distance = 2 * future + (is_other_node ? 1 : 0);
     if (distance > 0) {
       ranked.emplace_back(distance, candidate);
     } else if (other.FindBlocker(*candidate) == nullptr) {
@@ -180,6 +184,11 @@ std::size_t Matcher::FutureDistance(const Renaming::NewPair& ids) {
   return distance + right.size();
 }
 
+bool Matcher::KeepsItsName(std::uint64_t id, bool is_left, std::size_t renamed_distance) {
+  return !renaming_.PartnerOf(id, !is_left) && !side(!is_left).window().WithId(id).empty() &&
+         FutureDistance({id, id}) <= renamed_distance;
+}
+
 void Matcher::Pair(Slot& left, Slot& right) {
   constexpr std::size_t kAlignmentMax = 512;
   renaming_.Commit({matched_count_, left.step.number, right.step.number});
@@ -203,10 +212,12 @@ bool Matcher::IsInStep(const std::string& node) const {
          left->removed_count == right->removed_count;
 }
 
-std::optional<MatchPoint> Matcher::FindEdit(const std::string& node) const {
+std::optional<MatchPoint> Matcher::FindEdit(const std::string& node) {
   const Lane* const left = side(true).window().FindLane(node);
   const Lane* const right = side(false).window().FindLane(node);
   if (left == nullptr || right == nullptr) return std::nullopt;
+  const bool has_both = !left->slots.empty() && !right->slots.empty();
+  if (has_both && Try(*left->slots.front(), true, *right->slots.front()).is_equal) return std::nullopt;
   const auto first = [](const Lane* lane) { return lane->slots.front()->step.number; };
   if (AgreeAfter(*left, 1, *right, 1)) return MatchPoint{matched_count_, first(left), first(right)};
   if (AgreeAfter(*left, 1, *right, 0)) return MatchPoint{matched_count_, first(left), 0};
@@ -214,7 +225,7 @@ std::optional<MatchPoint> Matcher::FindEdit(const std::string& node) const {
   return std::nullopt;
 }
 
-bool Matcher::IsIsolated(const MatchPoint& point) const {
+bool Matcher::IsIsolated(const MatchPoint& point) {
   const Slot* const slot = side(point.left > 0).window().Find(point.left > 0 ? point.left : point.right);
   return FindEdit(NodeOf(*slot)).has_value();
 }
@@ -224,6 +235,13 @@ Slot* Matcher::FindTwin(const Slot& slot, bool is_left) {
     if (Try(slot, is_left, *candidate).is_equal) return candidate;
   }
   return nullptr;
+}
+
+bool Matcher::IsSurplus(const Slot& slot, bool is_left) const {
+  const auto count_in = [&](bool of_left) {
+    return NextShapes(side(of_left).window().WithShape(slot.shape.hash), SIZE_MAX).size();
+  };
+  return side(!is_left).window().is_at_end() && count_in(is_left) > count_in(!is_left);
 }
 
 MatchPoint Matcher::WithCounterpart(Slot& slot, bool is_left) {
@@ -251,7 +269,7 @@ MatchPoint Matcher::WithCounterpart(Slot& slot, bool is_left) {
     if (other.FindBlocker(*one) != nullptr) continue;
     std::vector<std::size_t> unequal;
     renaming_.FindUnequalFields(is_left ? slot.step : one->step, is_left ? one->step : slot.step, unequal, unequal);
-    const bool has_twin = FindTwin(*one, !is_left) != nullptr;
+    const bool has_twin = FindTwin(*one, !is_left) != nullptr && !IsSurplus(*one, !is_left);
     if (has_twin && (twin != nullptr || NodeOf(*one) != NodeOf(slot) || one != one->lane->slots.front())) continue;
     const std::size_t unequal_count = unequal.size() + (NodeOf(*one) == NodeOf(slot) ? 0 : 100) + (has_twin ? 10 : 0);
     if (unequal_count < unequal_min) nearest = one;
@@ -261,19 +279,35 @@ MatchPoint Matcher::WithCounterpart(Slot& slot, bool is_left) {
   return with(twin != nullptr || FindTwin(*head, !is_left) == nullptr ? head : nullptr);
 }
 
+bool Matcher::IsChangedValue(const Renaming::LoneRename& rename, const std::optional<MatchPoint>& stop) const {
+  if (!stop) return rename.is_exception;
+  const auto is_in_stop = [&](bool is_left, std::uint64_t id) {
+    const Slot* const slot = side(is_left).window().Find(is_left ? stop->left : stop->right);
+    return slot != nullptr && std::ranges::count(slot->shape.ids, id) > 0;
+  };
+  const auto is_ahead = [&](bool is_left, std::uint64_t id) { return !side(is_left).window().WithId(id).empty(); };
+  const auto [left, right] = rename.ids;
+  // An id is used again under its two names. After a changed value, both runs go on with one name.
+  if (is_in_stop(true, left) && is_in_stop(false, right)) return false;
+  if (is_ahead(true, left) && is_ahead(false, right) && !is_ahead(true, right) && !is_ahead(false, left)) return false;
+  return rename.is_exception || is_in_stop(true, right) || is_in_stop(false, left);
+}
+
 std::optional<MatchPoint> Matcher::FindEarlierCause(const std::optional<MatchPoint>& stop) const {
-  std::vector<std::uint64_t> unmatched_ids;
-  for (const bool is_left : {true, false}) {
-    const Slot* const slot = stop ? side(is_left).window().Find(is_left ? stop->left : stop->right) : nullptr;
-    if (slot != nullptr) unmatched_ids.insert(unmatched_ids.end(), slot->shape.ids.begin(), slot->shape.ids.end());
+  std::optional<MatchPoint> cause;
+  const auto consider = [&cause](const std::optional<MatchPoint>& point) {
+    if (point && (!cause || point->matched_count < cause->matched_count)) cause = point;
+  };
+  for (const Renaming::LoneRename& rename : renaming_.FindLoneRenames()) {
+    if (IsChangedValue(rename, stop)) consider(rename.at);
   }
-  std::optional<MatchPoint> cause = renaming_.FindChangedValue(unmatched_ids);
   if (!stop) return cause;
+  consider(borrowed_at_);
   // Of the nodes that were never in step again, only those of the unmatched steps are known to have a real edit.
   for (const bool is_left : {true, false}) {
     const Slot* const slot = side(is_left).window().Find(is_left ? stop->left : stop->right);
     const auto edit = slot != nullptr ? edits_.find(NodeOf(*slot)) : edits_.end();
-    if (edit != edits_.end() && (!cause || edit->second.matched_count < cause->matched_count)) cause = edit->second;
+    if (edit != edits_.end()) consider(edit->second);
   }
   return cause;
 }

@@ -42,7 +42,7 @@ class Matcher {
   // later one that looks the same, or a changed name may have been taken for an id.
   [[nodiscard]] std::optional<MatchPoint> FindEarlierCause(const std::optional<MatchPoint>& stop) const;
   // Whether the next steps of the node agree, apart from their ids, after the two steps of the point.
-  [[nodiscard]] bool IsIsolated(const MatchPoint& point) const;
+  [[nodiscard]] bool IsIsolated(const MatchPoint& point);
   // An unmatched step of the other run that equals this one; null if the window has none.
   [[nodiscard]] Slot* FindTwin(const Slot& slot, bool is_left);
 
@@ -69,10 +69,16 @@ class Matcher {
   [[nodiscard]] Slot* FindPartnerWithNewIds(const Slot& slot, bool is_left);
   [[nodiscard]] Trial Try(const Slot& slot, bool is_left, const Slot& other);
   [[nodiscard]] std::size_t FutureDistance(const Renaming::NewPair& ids);
+  // Whether the other run uses the same name, and in a way that fits no worse than a renaming.
+  [[nodiscard]] bool KeepsItsName(std::uint64_t id, bool is_left, std::size_t renamed_distance);
   void Pair(Slot& left, Slot& right);
-  // The first steps of the node in both runs, if all that follows agrees without one of them or without both.
-  [[nodiscard]] std::optional<MatchPoint> FindEdit(const std::string& node) const;
+  // The first steps of the node in both runs, if they differ and what follows agrees without one of them or without
+  // both.
+  [[nodiscard]] std::optional<MatchPoint> FindEdit(const std::string& node);
   [[nodiscard]] bool IsInStep(const std::string& node) const;
+  // Whether the rest of this run has more steps of that shape than the rest of the other one.
+  [[nodiscard]] bool IsSurplus(const Slot& slot, bool is_left) const;
+  [[nodiscard]] bool IsChangedValue(const Renaming::LoneRename& rename, const std::optional<MatchPoint>& stop) const;
   [[nodiscard]] MatchPoint WithCounterpart(Slot& slot, bool is_left);
 
   std::array<RunSide*, 2> sides_;
@@ -82,6 +88,7 @@ class Matcher {
   std::uint64_t moved_count_ = 0;
   bool has_chosen_ = false;
   std::map<std::string, MatchPoint> edits_;  // by node: where its two sequences left each other and did not meet again
+  std::optional<MatchPoint> borrowed_at_;    // the first changed step of a node that then got partners of other nodes
   std::vector<std::pair<std::uint64_t, std::uint64_t>> alignment_;
   std::uint64_t alignment_stride_ = 1;
 };

@@ -232,17 +232,13 @@ std::uint64_t Renaming::RenamedAt(const Value& id, bool is_left) const {
   return !partner || *partner == hash ? 0 : by_left_.at(is_left ? hash : *partner).step;
 }
 
-std::optional<MatchPoint> Renaming::FindChangedValue(const std::vector<std::uint64_t>& unmatched_ids) const {
-  std::optional<MatchPoint> first;
-  for (const auto& entry : uses_) {
-    const FieldUse& use = entry.second;
-    if (use.renamed_count != 1 || by_left_.at(use.first.left).is_reused) continue;
-    const bool is_unmatched = std::ranges::any_of(
-        unmatched_ids, [&use](std::uint64_t id) { return id == use.first.left || id == use.first.right; });
-    if (renamed_count_ > 1 && use.same_count == 0 && !is_unmatched) continue;
-    if (!first || use.first_at.matched_count < first->matched_count) first = use.first_at;
+std::vector<Renaming::LoneRename> Renaming::FindLoneRenames() const {
+  std::vector<LoneRename> lone;
+  for (const auto& [field, use] : uses_) {
+    if (use.renamed_count == 1 && !by_left_.at(use.first.left).is_reused)
+      lone.push_back({use.first, use.first_at, renamed_count_ == 1 || use.same_count > 0});
   }
-  return first;
+  return lone;
 }
 
 }  // namespace kelpie::diff

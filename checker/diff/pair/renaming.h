@@ -36,6 +36,12 @@ class Renaming {
     std::uint64_t right = 0;
   };
 
+  struct LoneRename {
+    NewPair ids;
+    MatchPoint at;
+    bool is_exception = false;  // no other name was renamed, or other names of the field were not
+  };
+
   Renaming(const IdRules& left, const IdRules& right) : left_rules_(left), right_rules_(right) {}
 
   // Whether the steps are equal once their new ids are paired. Commit or Undo must follow.
@@ -52,10 +58,8 @@ class Renaming {
   // The number of the left step that paired this id with a different one; 0: there is none.
   [[nodiscard]] std::uint64_t RenamedAt(const eval::Value& id, bool is_left) const;
 
-  // The first pair that is more likely a changed value than an id: it occurs in one step only and is the only renaming
-  // in its field, and either it is the only one of all, or other names in that field are the same in both runs, or
-  // one of its ids is among `unmatched_ids`.
-  [[nodiscard]] std::optional<MatchPoint> FindChangedValue(const std::vector<std::uint64_t>& unmatched_ids) const;
+  // The pairs of different names that occur in one step only, and are the only such pair of their field.
+  [[nodiscard]] std::vector<LoneRename> FindLoneRenames() const;
 
   [[nodiscard]] std::size_t pair_count() const { return by_left_.size(); }
   [[nodiscard]] std::uint64_t renamed_count() const { return renamed_count_; }

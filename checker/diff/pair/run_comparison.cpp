@@ -33,7 +33,7 @@ class PairComparer {
       // Runs that use the same ids for the same things are better served by the first pass.
       Result<Pass> other = RunPass(in_order);
       const bool is_equal = other && !other->result.divergence && !other->earlier_cause;
-      if (!other || is_equal || (other->is_isolated && pass->result.renamed_count > 1)) {
+      if (!other || is_equal || (other->is_isolated && pass->result.renamed_count > 0)) {
         pass = std::move(other);
         match = in_order;
       }

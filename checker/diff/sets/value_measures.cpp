@@ -33,6 +33,7 @@ std::optional<std::uint32_t> ValueMeasures::Child(std::uint32_t parent, const ch
             .last_name = name.empty() ? above.last_name : name_hash,
             .is_argument = above.is_argument,
             .is_update = above.is_update,
+            .is_element = above.is_element,
             .is_id = id_names_.contains(std::string(name))};
   if (parent != 0) node.text.append(above.text).append(open).append(name).append(close);
   nodes_.push_back(std::move(node));
@@ -72,6 +73,7 @@ void ValueMeasures::Add(const Step& step, LazyExample& example) {
       made.text = field.kind == Field::Kind::kLine ? "event." : "";
       made.is_argument = field.is_argument();
       made.is_update = field.kind == Field::Kind::kUpdate;
+      made.is_element = field.op != trace::UpdateOp::kSet;
       if (made.is_update)
         made.suffix = field.op == trace::UpdateOp::kSet ? "'" : " (" + std::string(kKinds[kind]) + ")";
     }
@@ -110,7 +112,12 @@ void ValueMeasures::AddLeaf(std::uint32_t id, const eval::Value& value, std::uin
   Node& node = nodes_[id];
   const bool is_integer = value.is_int() && !node.is_id;
   const std::uint64_t hash = ScalarHash(value);
-  const Leaf leaf{id, is_integer ? value.as_int() : static_cast<std::int64_t>(hash), is_integer, IsName(value)};
+  std::uint64_t sort = is_integer ? 1 : 0;
+  if (IsName(value)) {
+    const std::optional<std::uint64_t> name_class = names_ != nullptr ? names_->ClassOf(value) : 0;
+    sort = name_class ? eval::MixHash(*name_class + 1, static_cast<std::uint64_t>(value.kind())) : 0;
+  }
+  const Leaf leaf{id, is_integer ? value.as_int() : static_cast<std::int64_t>(hash), is_integer, sort};
   leaves_.push_back(leaf);
   node.is_integer = node.is_integer || is_integer;
   const bool is_stamp = is_integer && (leaf.value >= kTimeStampMin || leaf.value <= -kTimeStampMin);
@@ -133,10 +140,12 @@ void ValueMeasures::AddRelations(LazyExample& example) {
     const Leaf& one = leaves_[i];
     for (std::size_t j = i + 1; j < leaves_.size(); ++j) {
       const Leaf& other = leaves_[j];
-      if (one.node == other.node || !((one.is_integer && other.is_integer) || (one.is_name && other.is_name))) continue;
+      if (one.node == other.node || one.sort == 0 || one.sort != other.sort) continue;
       const Node* first = &nodes_[one.node];
       const Node* second = &nodes_[other.node];
-      if (!first->is_argument && !second->is_argument && first->last_name != second->last_name) continue;
+      // Of all pairs, most mean nothing. These are the ones that a guard would compare.
+      const bool has_argument = (first->is_argument || second->is_argument) && !first->is_element && !second->is_element;
+      if (!has_argument && first->last_name != second->last_name) continue;
       // The order of the fields in an event must not matter.
       const bool is_swapped = std::tie(second->is_update, second->text, second->suffix) <
                               std::tie(first->is_update, first->text, first->suffix);

@@ -41,6 +41,7 @@ class ValueMeasures {
     std::uint64_t last_name = 0;
     bool is_argument = false;
     bool is_update = false;
+    bool is_element = false;  // of a value that is added to a collection or removed from it
     bool is_id = false;
     bool is_integer = false;
     bool is_overflowed = false;
@@ -53,7 +54,7 @@ class ValueMeasures {
     std::uint32_t node = 0;
     std::int64_t value = 0;  // an integer, or the hash of something else
     bool is_integer = false;
-    bool is_name = false;
+    std::uint64_t sort = 0;  // only leaves of one sort are compared; 0: with none
   };
   struct Relation {
     Comparisons seen;

@@ -1,0 +1,14 @@
+# `kelpie diff` by meaning. The comparison of runs as they are written is tested in tests/trace.
+kelpie_test_program(meaning_diff_test)
+kelpie_test(meaning_diff_test SANITIZED
+  SOURCES runs_test.cpp sets_test.cpp revisions_test.cpp
+  DEPENDS checker/cli)
+kelpie_test(diff_law_test SOURCES random_runs_test.cpp statistics_test.cpp DEPENDS checker/cli LABELS laws)
+kelpie_test(diff_reference_test SOURCES reference_test.cpp DEPENDS checker/cli impl/main)
+
+find_program(KELPIE_PYTHON python3)
+if(KELPIE_PYTHON)
+  add_test(NAME diff_nightly_test COMMAND ${KELPIE_PYTHON} ${PROJECT_SOURCE_DIR}/bench/diff_measure.py
+    alarms regressions bugs --bin ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  set_tests_properties(diff_nightly_test PROPERTIES LABELS nightly TIMEOUT 3600)
+endif()
