@@ -191,6 +191,16 @@ Mapping == \/ event.op = "put" /\ Deposit(event.account, event.amount)
   EXPECT_TRUE(Ends(DiffLines({"{'op':'noise'}"}, {"{'op':'other'}"}, map), 3, "no-steps"));
 }
 
+TEST_F(RunsDiffTest, ASpecificationThatOnlyOneRunNamesIsComparedToo) {
+  Write("spec/Lamp.tla",
+        "---- MODULE Lamp ----\nVARIABLE on\nInit == on = FALSE\nFlip == on' = ~on\nNext == Flip\n====\n");
+  const std::string common = Double("a1", "'spec':'Bank'");
+  const std::string left = WriteLines("spec/left.jsonl", {common});
+  const std::string right = WriteLines("spec/right.jsonl", {common, "{'spec':'Lamp','action':'Flip'}"});
+  EXPECT_TRUE(Ends(Diff({"--by-meaning", left, left}), 0, "equal under Bank"));
+  EXPECT_TRUE(Ends(Diff({"--by-meaning", left, right}), 1, "differ under Lamp"));
+}
+
 TEST_F(RunsDiffTest, AStepBeyondTheWindowIsNotFound) {
   Lines left = {Double("a2")};
   for (int i = 0; i < 40; ++i) left.push_back(Deposit("a1", 1 + i));

@@ -2,6 +2,8 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
+#include <tuple>
 
 #include "checker/diff/number_text.h"
 #include "checker/diff/output/frame.h"
@@ -93,8 +95,12 @@ std::vector<const Finding*> ChooseFindings(const std::vector<Finding>& findings,
   std::vector<bool> is_chosen(findings.size());
   for (const std::size_t kind_max : {std::size_t{2}, std::size_t{4}, SIZE_MAX}) {
     std::map<std::pair<MeasureKind, bool>, std::size_t> counts;
+    std::set<std::tuple<std::string, std::vector<double>, std::vector<double>>> seen;
     for (std::size_t i = 0; i < findings.size() && chosen.size() < count_max; ++i) {
       const Finding& finding = findings[i];
+      // An event that logs one value in two fields gives two findings with the same numbers.
+      const bool is_new = seen.emplace(finding.measure.action, finding.sides[0].values, finding.sides[1].values).second;
+      if (!is_new && kind_max != SIZE_MAX) continue;
       if (++counts[{finding.measure.kind, finding.change <= Finding::Change::kGained}] > kind_max || is_chosen[i])
         continue;
       is_chosen[i] = true;

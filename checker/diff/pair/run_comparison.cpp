@@ -86,6 +86,18 @@ class PairComparer {
   const PairOptions& options_;
 };
 
+// Each run may have a copy of a specification beside it. Both are read under the left one's.
+std::vector<std::string> SpecFilesOfBoth(const RunInput& left, const RunInput& right) {
+  std::vector<std::string> files;
+  std::set<std::string> names;
+  for (const RunInput* const input : {&left, &right}) {
+    for (const std::string& file : input->spec_files()) {
+      if (names.insert(file.substr(file.rfind('/') + 1)).second) files.push_back(file);
+    }
+  }
+  return files;
+}
+
 std::vector<std::string> ConstantNotes(const RunInput& left, const RunInput& right) {
   std::vector<std::string> notes;
   trace::diff::IgnoredFields ignored = left.options().ignored;
@@ -111,8 +123,9 @@ Result<RunComparison> CompareRuns(const std::string& left, const std::string& ri
   if (Result<void> opened = left_input.Open().and_then([&] { return right_input.Open(); }); !opened)
     return tl::unexpected<Failure>(opened.error());
   RunComparison comparison{.runs = {left, right}, .notes = ConstantNotes(left_input, right_input)};
+  const std::vector<std::string> spec_files = SpecFilesOfBoth(left_input, right_input);
   std::set<std::string> warned;
-  for (const std::string& file : left_input.spec_files()) {
+  for (const std::string& file : spec_files) {
     Result<Pass> pass = PairComparer(left_input, right_input, file, options).Compare();
     if (!pass) return tl::unexpected<Failure>(pass.error());
     for (trace::file::ReadWarning& warning : pass->warnings) {
@@ -120,7 +133,7 @@ Result<RunComparison> CompareRuns(const std::string& left, const std::string& ri
     }
     if (pass->result.matched_count > 0 || pass->result.divergence) comparison.specs.push_back(std::move(pass->result));
   }
-  if (left_input.spec_files().empty())
+  if (spec_files.empty())
     return Fail("no-spec", left, "the run names no specification", "give one with --spec FILE.tla");
   if (comparison.specs.empty()) {
     return Fail("no-steps", left, "neither run has an event for the specification, so nothing was compared",

@@ -18,7 +18,7 @@
 
 namespace kelpie::diff {
 
-// In the order in which equally significant findings are listed.
+// In the order in which findings are listed.
 enum class MeasureKind : std::uint8_t {
   kAction,    // share of the run's steps
   kLatency,   // nanoseconds

@@ -71,7 +71,7 @@ class SequenceMeasures {
   std::vector<Role> roles_;
   std::unordered_map<std::uint64_t, std::uint32_t> role_by_hash_;
   RecentTable<Subject> subjects_{20'000};
-  std::unordered_map<std::uint32_t, Sample> latencies_;  // by first role * kRolesMax + second role
+  std::unordered_map<std::size_t, Sample> latencies_;  // by first role * kRolesMax + second role
   std::vector<Sample> named_samples_;
   RecentTable<std::optional<std::int64_t>> named_starts_{100'000};
   std::vector<NamedArgument> arguments_;  // of the step at hand

@@ -78,11 +78,11 @@ bool IsLargeEnough(const Finding& finding, const SetOptions& options) {
          std::abs(finding.sides[1].center - base) * 100 >= options.change_min_percent * std::abs(base);
 }
 
-// With many runs the p-values of all clear findings are the smallest possible one.
+// All findings are significant, so those come first that say most directly what changed.
 auto RankOf(const Finding& finding) {
   const bool is_all_or_nothing =
       finding.change <= Finding::Change::kGained && finding.measure.kind < MeasureKind::kValue;
-  return std::tuple(finding.p_value, !is_all_or_nothing, finding.measure.kind, -std::abs(finding.correlation));
+  return std::tuple(!is_all_or_nothing, finding.measure.kind, -std::abs(finding.correlation));
 }
 
 std::string ListText(const std::set<std::string>& specs) {

@@ -42,7 +42,7 @@ struct SetComparison {
   SetOptions options;
   std::size_t feature_count = 0;  // that vary between runs
   std::size_t noise_count = 0;
-  std::vector<Finding> findings;  // by p-value, then by kind
+  std::vector<Finding> findings;  // by kind, then by p-value
   std::vector<Finding> actions;   // the share of every action, significant or not
   std::vector<std::string> notes;
   trace::file::ReadWarnings warnings;

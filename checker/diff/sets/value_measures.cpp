@@ -144,7 +144,8 @@ void ValueMeasures::AddRelations(LazyExample& example) {
       const Node* first = &nodes_[one.node];
       const Node* second = &nodes_[other.node];
       // Of all pairs, most mean nothing. These are the ones that a guard would compare.
-      const bool has_argument = (first->is_argument || second->is_argument) && !first->is_element && !second->is_element;
+      const bool has_argument =
+          (first->is_argument || second->is_argument) && !first->is_element && !second->is_element;
       if (!has_argument && first->last_name != second->last_name) continue;
       // The order of the fields in an event must not matter.
       const bool is_swapped = std::tie(second->is_update, second->text, second->suffix) <
