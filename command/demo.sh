@@ -29,6 +29,7 @@ systems=(
   'registry|1|KelpieRegistry|callers find and activate actors|calls_done:calls served|moves:moves|stale_routes:stale routes'
   'agent|1|KelpieAgentActor|agents call tools and save checkpoints|answers:answers|tool_runs:tool runs|takeovers_in_calls:takeovers in a call'
   'store|1|KelpieFDBTransaction|clients run transactions|committed:commits|conflicts:conflicts|unknown_outcomes:unknown outcomes'
+  'node|1|KelpieOwnership|all protocols in one node|calls_committed:calls committed|calls_accepted:calls accepted|tool_calls:tool calls'
 )
 
 usage() {
@@ -64,7 +65,7 @@ join_fields() {
 
 # simulate RUN SEED OPTION...: writes the trace to $out/RUN and the simulator's summary to $out/RUN.run.json.
 simulate() {
-  "$bin/kelpie-simulate" --seed "$2" --steps "$steps" --nodes "$nodes" "${@:3}" --force --out "$out/$1" --json \
+  "$bin/kelpie-simulate" --seed "$2" --steps "$steps" "${@:3}" --force --out "$out/$1" --json \
     >"$out/$1.run.json" || stop 70 "the simulation failed: $1, seed $2"
 }
 
