@@ -342,7 +342,8 @@ Result<ExploreResult> Explore(const Spec& spec, const ExploreOptions& options) {
     eval::Evaluator evaluator(spec.program, {}, eval_options);
     const Clock::time_point begin = Clock::now();
     ExploreResult explored;
-    explored.result = (is_simulation ? SimulateBehaviors : ExploreStates)(evaluator, options, monitor ? &*monitor : nullptr);
+    explored.result =
+        (is_simulation ? SimulateBehaviors : ExploreStates)(evaluator, options, monitor ? &*monitor : nullptr);
     if (checkpoints && !checkpoints->error().empty()) return Failure(checkpoints->error());
     explored.seconds = std::chrono::duration<double>(Clock::now() - begin).count();
     explored.warnings = WarningsOf(*spec.program, options.check_liveness && !is_simulation);

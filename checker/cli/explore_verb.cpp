@@ -217,8 +217,8 @@ int PrintInduction(const Spec& spec, const ExploreArguments& o, std::ostream& ou
 void PrintProgress(const explore::Progress& p, const ExploreOptions& options, std::ostream& err) {
   using Event = explore::Progress::Event;
   const auto whole = [](double number) { return std::to_string(static_cast<std::uint64_t>(number)); };
-  const std::string counts = std::to_string(p.distinct_count) + " distinct states, " + std::to_string(p.queue_count) +
-                             " left on the queue\n";
+  const std::string counts =
+      std::to_string(p.distinct_count) + " distinct states, " + std::to_string(p.queue_count) + " left on the queue\n";
   if (p.event == Event::kResumed) err << "resumed from " + options.checkpoint.resume + ": " + counts;
   if (p.event == Event::kCheckpoint) err << "checkpoint written to " + options.checkpoint.file + ": " + counts;
   if (p.event == Event::kCheckpointFailed) err << "warning: " + p.failure + "\n";

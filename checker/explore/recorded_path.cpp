@@ -1,8 +1,9 @@
 #include "checker/explore/recorded_path.h"
 
-#include <algorithm>
 #include <map>
 #include <string>
+#include <tuple>
+#include <utility>
 
 #include "checker/value/value_order.h"
 
@@ -28,12 +29,8 @@ class MatchingStates {
 };
 
 std::vector<eval::State> PathTo(const std::vector<MatchingStates>& positions, std::size_t index) {
-  std::vector<eval::State> states;
-  for (auto position = positions.rbegin(); position != positions.rend(); ++position) {
-    states.push_back(position->found()[index].first);
-    index = position->found()[index].second;
-  }
-  std::reverse(states.begin(), states.end());
+  std::vector<eval::State> states(positions.size());
+  for (std::size_t i = positions.size(); i-- > 0;) std::tie(states[i], index) = positions[i].found()[index];
   return states;
 }
 

@@ -111,10 +111,11 @@ bool CommandLine::Has(std::string_view name) const {
 }
 
 std::string CommandLine::Value(std::string_view name) const {
-  for (auto option = options.rbegin(); option != options.rend(); ++option) {
-    if (option->name == name && !option->values.empty()) return option->values.back();
+  std::string value;
+  for (const Option& option : options) {
+    if (option.name == name && !option.values.empty()) value = option.values.back();
   }
-  return "";
+  return value;
 }
 
 CommandLine SplitCommandLine(const std::vector<std::string>& words) {

@@ -34,7 +34,7 @@ class ParserLog {
       messages_.Line("Parsing file " + std::filesystem::absolute(name, ignored).lexically_normal().string());
       modules.push_back(ModuleOf(sources_, {.file = {i}}));
     }
-    for (auto module = modules.rbegin(); module != modules.rend(); ++module) Enter(*module);
+    for (; !modules.empty(); modules.pop_back()) Enter(modules.back());
   }
 
   void ListSyntaxErrors(const std::vector<tla::Diagnostic>& diagnostics) {

@@ -249,9 +249,9 @@ ExitCode RunReport::PrintErrorInSearch(const explore::ExploreResult& result, con
 }
 
 void RunReport::PrintPositions(const eval::EvalError& error) {
-  std::vector<tla::Span> spans;
-  for (auto frame = error.frames.rbegin(); frame != error.frames.rend(); ++frame) spans.push_back(frame->span);
-  spans.push_back(error.span);
+  std::vector<tla::Span> spans = {error.span};
+  for (const eval::ErrorFrame& frame : error.frames) spans.push_back(frame.span);
+  std::reverse(spans.begin(), spans.end());
   std::erase_if(spans, [](const tla::Span& span) { return !span.is_known(); });
   if (spans.empty()) return;
   std::string text = "The error occurred in these nested expressions:\n";

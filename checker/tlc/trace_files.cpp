@@ -137,9 +137,9 @@ bool TraceFiles::Load() {
       if (!variable) unknown_names.insert(update.location.variable);
     }
   }
-  for (const std::string& name : unknown_names)
-    warnings_.push_back(name + " in " + path + " is not a variable of " + program_.spec->name +
-                        ", and is not compared");
+  const std::string complaint =
+      " in " + path + " is not a variable of " + program_.spec->name + ", and is not compared";
+  for (const std::string& name : unknown_names) warnings_.push_back(name + complaint);
   return true;
 }
 

@@ -37,9 +37,9 @@ class AlgorithmScanner {
     if (!is_ended_) return std::nullopt;
     algorithm_.words.insert(words_.begin(), words_.begin() + static_cast<std::ptrdiff_t>(at_));
     // A macro is defined before its uses, so its callers come later.
-    for (auto name = macro_order_.rbegin(); name != macro_order_.rend(); ++name) {
-      const Macro& macro = macros_[*name];
-      if (!called_.contains(*name)) continue;
+    for (; !macro_order_.empty(); macro_order_.pop_back()) {
+      const Macro& macro = macros_[macro_order_.back()];
+      if (!called_.contains(macro_order_.back())) continue;
       called_.insert(macro.called.begin(), macro.called.end());
       algorithm_.phrases.insert(algorithm_.phrases.end(), macro.phrases.begin(), macro.phrases.end());
     }
