@@ -188,7 +188,6 @@ class Evaluator::Impl {
   const State* state_ = nullptr;
   State next_;
   std::vector<bool> assigned_;
-  std::size_t assigned_count_ = 0;
   bool is_primed_ = false;   // variables are read from next_
   bool is_enabled_ = false;  // next_ and assigned_ have slots for what stands for a variable, too
   bool is_init_ = false;     // unprimed variables are assigned
