@@ -32,6 +32,7 @@ NamedValues CallNames::Constants(std::uint64_t window) const {
   std::set<std::string> streams;
   for (const auto& [key, digests] : digests_) streams.insert(key.first);
   std::vector<trace::Value> clients;
+  clients.reserve(streams.size());
   for (const std::string& stream : streams) clients.push_back(trace::Value::String(stream));
   std::vector<trace::Value> payloads;
   for (std::size_t i = 0; i < payloads_; ++i) payloads.push_back(PayloadName(i));

@@ -177,7 +177,7 @@ class Rewriter {
 
   void Take(Part part, bool neutral) {
     static const std::regex bug(
-        R"(^!?(Has\(Bug::\w+\)|(StartsBlindly|MovesAnywhere|GovernsForEver|ResignsFirst|RemembersView|KeepsCopy)\(\)|(heeds_poison|retries_sync|trusts_scan)_)$)");
+        R"(^!?(Has\(Bug::\w+\)|(StartsBlindly|MovesAnywhere|GovernsForEver|ResignsFirst|RemembersView|KeepsCopy)\(\)|options_\.regression == \w+::\w+|(heeds_poison|retries_sync|trusts_scan)_)$)");
     if (std::regex_match(std::string(text_.substr(part.begin, part.end - part.begin)), bug)) return;
     Open(part, neutral, "");
     CopyTo(part.end, "))");

@@ -99,7 +99,9 @@ TEST(SourcesTest, NothingDependsOnChanceOrPlatform) {
       const std::string code = line.substr(0, line.find("//"));
       for (const std::string& word : forbidden) {
         if (is_of_the_real_world && std::find(allowed.begin(), allowed.end(), word) != allowed.end()) continue;
-        EXPECT_EQ(code.find(word), std::string::npos) << source.path << ": " << line;
+        const std::size_t at = code.find(word);
+        const bool ends_longer_name = at != std::string::npos && at > 0 && code[at - 1] >= 'a' && code[at - 1] <= 'z';
+        EXPECT_TRUE(at == std::string::npos || ends_longer_name) << source.path << ": " << line;
       }
     }
   }

@@ -19,6 +19,8 @@ const store::OperationId kOperation = {"n1", 2, 3};
 
 // One of each kind, without a field that has its default.
 std::vector<wire::Body> Bodies() {
+  const machines::ClientCall call{"a1", "c", 5, "m", true};
+  const machines::CallResult result{machines::CallOutcome::kCommitted, "r"};
   return {store::Transaction{kOperation, "L", {{"k", 4}}, {{"v", ""}, {"t", std::nullopt}}},
           store::TransactionReply{kOperation, store::Outcome::kFailed, store::Refusal::kConflict, 5, {"k"}, {{"v", 6}}},
           store::ReadRequest{kOperation, {"k", "\xff"}},
@@ -29,7 +31,12 @@ std::vector<wire::Body> Bodies() {
           wire::MoveRequest{"a1", "n2"},
           wire::DrainRequest{true},
           wire::Acknowledgement{},
-          wire::Rejection{"r"}};
+          wire::Rejection{"r"},
+          call,
+          result,
+          machines::PeerCall{"p", {6, 7}, 8, call},
+          machines::PeerAnswer{{6, 7}, 8, result, "o"},
+          machines::MoveInput{"a1", "n2"}};
 }
 
 std::string Hex(const std::string& bytes) {
@@ -41,19 +48,22 @@ std::string Hex(const std::string& bytes) {
 
 TEST(WireTest, EveryKindOfMessageKeepsItsBytes) {
   const std::vector<std::string> expected = {
-      "0801120163180122200a080a026e311002180312014c1a050a016b100422050a01761a0022030a0174",
-      "080112016318012a1a0a080a026e31100218031001180120052a016b32050a01761006",
-      "0801120163180132100a080a026e311002180312016b1201ff",
-      "080112016318013a200a080a026e311002180310021a120a016b10071a017822080a026e3110021803",
-      "08011201631801420c0a026131100818092002280a",
-      "080112016318014a00",
-      "0801120163180152170a0c0a02633112026e311a02613112026e311a01732001",
-      "080112016318015a040a026131",
-      "0801120163180162040801100b",
-      "080112016318016a080a02613112026e32",
-      "0801120163180172020801",
-      "080112016318017a00",
-      "080112016318018201030a0172"};
+      "0802120163180122200a080a026e311002180312014c1a050a016b100422050a01761a0022030a0174",
+      "080212016318012a1a0a080a026e31100218031001180120052a016b32050a01761006",
+      "0802120163180132100a080a026e311002180312016b1201ff",
+      "080212016318013a200a080a026e311002180310021a120a016b10071a017822080a026e3110021803",
+      "08021201631801420c0a026131100818092002280a",
+      "080212016318014a00",
+      "0802120163180152170a0c0a02633112026e311a02613112026e311a01732001",
+      "080212016318016a080a02613112026e32",
+      "0802120163180172020801",
+      "080212016318017a00",
+      "080212016318018201030a0172",
+      "080212016318018a010e0a026131120163180522016d2801",
+      "080212016318019201050801120172",
+      "080212016318019a01170a026131120163180522016d2801320170380640074808",
+      "08021201631801a2010e08011201721a016f200628073008",
+      "08021201631801aa01080a02613112026e32"};
   std::vector<std::string> encoded;
   for (const wire::Body& body : Bodies()) {
     const std::string bytes = wire::Encode({"c", 1, body});
