@@ -18,6 +18,9 @@
 
 namespace kelpie::ci {
 
+// clang-tidy takes the default constructor of Json for one that throws.
+// NOLINTBEGIN(bugprone-exception-escape)
+
 // The coverage of one specification and model file in one check.
 class SpecCoverageSum {
  public:
@@ -74,5 +77,7 @@ class CoverageSum {
   bool is_measured_ = false;
   std::map<std::string, Entry> entries_;
 };
+
+// NOLINTEND(bugprone-exception-escape)
 
 }  // namespace kelpie::ci

@@ -62,6 +62,7 @@ Expected<Json> ReadResult(const std::string& file) {
   return json;
 }
 
+// NOLINTNEXTLINE(bugprone-exception-escape): clang-tidy takes the default constructor of Json for one that throws
 class ShardMerger {
  public:
   // Throws as json_fields.h.

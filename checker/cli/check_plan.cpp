@@ -7,7 +7,7 @@
 #include <system_error>
 
 #include "checker/ci/input_file.h"
-#include "checker/driver/checkpoint_file.h"
+#include "trace/value/digest.h"
 
 namespace kelpie::cli {
 
@@ -54,7 +54,7 @@ ci::Expected<CheckJob> MakeProjectJob(const ci::Project& project, const ci::Proj
 std::string DigestOfModule(const std::string& file) {
   constexpr std::uint64_t kSizeMibMax = 1024;
   std::error_code ignored;
-  driver::Digest digest;
+  trace::Digest digest;
   if (std::filesystem::is_regular_file(file, ignored)) digest.Add(ci::ReadInputFile(file, kSizeMibMax).value_or(""));
   return digest.Text();
 }
@@ -135,7 +135,7 @@ std::optional<report::Shard> CheckPlan::DescribeShard(const std::vector<TraceRes
   const auto add_file = [&shard](const std::string& file) {
     if (!file.empty() && !shard.file_digests.contains(file)) shard.file_digests[file] = DigestOfModule(file);
   };
-  driver::Digest names;
+  trace::Digest names;
   for (const CheckJob& job : jobs_) {
     shard.options.push_back((job.name.empty() ? "" : job.name + ": ") + "kelpie check" +
                             job.arguments->ResultOptions());

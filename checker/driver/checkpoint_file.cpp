@@ -188,12 +188,6 @@ class CheckpointReader {
 
 }  // namespace
 
-std::string Digest::Text() const {
-  std::string text(16, '0');
-  for (std::size_t i = 0; i < text.size(); ++i) text[i] = "0123456789abcdef"[(bits_ >> (60 - 4 * i)) & 15U];
-  return text;
-}
-
 std::string CheckpointText(const TraceCheckpoint& checkpoint) {
   Json sides = Json::array();
   for (const SideCheckpoint& side : checkpoint.sides) {

@@ -11,20 +11,11 @@
 #include <vector>
 
 #include "checker/refine/checkpoint.h"
+#include "trace/value/digest.h"
 
 namespace kelpie::driver {
 
-// Of text that is to be the same later on; no defence against somebody who wants it to look so. FNV-1a of 64 bits.
-class Digest {
- public:
-  void Add(std::string_view text) {
-    for (const char c : text) bits_ = (bits_ ^ static_cast<unsigned char>(c)) * 1'099'511'628'211U;
-  }
-  [[nodiscard]] std::string Text() const;
-
- private:
-  std::uint64_t bits_ = 14'695'981'039'346'656'037U;
-};
+using Digest = trace::Digest;
 
 // What the verdict hangs on besides the trace.
 struct CheckedBy {

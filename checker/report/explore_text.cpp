@@ -140,7 +140,9 @@ std::string ExploreText(const explore::ExploreResult& result, const program::Pro
                         const tla::SourceMap& sources, double seconds, bool only_changes) {
   using explore::Outcome;
   std::string out = program.spec->name + ": ";
-  if (result.outcome == Outcome::kLimit) {
+  if (result.outcome == Outcome::kLimit && result.limit_name == "interrupted") {
+    out += "interrupted\n";
+  } else if (result.outcome == Outcome::kLimit) {
     out += "limit reached: " + result.limit_name + " " + std::to_string(result.limit_value) + "\n";
   } else {
     out += result.outcome == Outcome::kPostcondition && IsPossible(program, result.violated)
