@@ -20,9 +20,9 @@ from pathlib import Path
 from typing import Any
 
 HEAD_SEED = 1_000_001
-# The kind of finding that each regression must have, and a word of its name.
+# The kind of finding that each regression must have, and a part of its name.
 REGRESSIONS = {
-    "retry_storm": ("action", "higher", "RequestSession"),
+    "retry_storm": ("latency", "lower", "RequestSession to RequestSession"),
     "slow_takeover": ("latency", "higher", "holder"),
     "no_release": ("action", "lost", "ReleaseLease"),
 }

@@ -19,16 +19,17 @@ class ReferenceDiffTest : public DiffTest {
     return Call(verb, std::move(arguments));
   }
   VerbRun AgainstBase(const std::string& head) {
-    return WithLease(RunDiff, {"--baseline", Path("baseline"), "--head", head});
+    return WithLease(RunDiff, {"--baseline", Path("baseline"), "--head", head, "--top", "1000"});
   }
 };
 
 TEST_F(ReferenceDiffTest, FindsRegressionsThatConformAndNothingInCleanRuns) {
   ASSERT_TRUE(Ends(WithLease(RunDiff, {"--base", Simulate("base", 1), "--save-baseline", Path("baseline")}), 0));
   EXPECT_TRUE(Ends(AgainstBase(Simulate("clean", 101)), 0));
-  for (const auto& [regression, finding] : {std::pair("retry_storm", "more    action RequestSession"),
-                                            std::pair("slow_takeover", "to RequestLease whose holder is that"),
-                                            std::pair("no_release", "lost    action ReleaseLease")}) {
+  for (const auto& [regression, finding] :
+       {std::pair("retry_storm", "faster  median time from RequestSession to RequestSession"),
+        std::pair("slow_takeover", "to RequestLease whose holder is that"),
+        std::pair("no_release", "lost    action ReleaseLease")}) {
     const std::string head = Simulate(regression, 101, {"--regression", regression});
     EXPECT_TRUE(Ends(WithLease(RunCheck, {head + "/seed-101"}), 0, "conforms"));
     const VerbRun run = AgainstBase(head);
