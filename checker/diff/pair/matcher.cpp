@@ -295,8 +295,9 @@ bool Matcher::IsChangedValue(const Renaming::LoneRename& rename, const std::opti
 
 std::optional<MatchPoint> Matcher::FindEarlierCause(const std::optional<MatchPoint>& stop) const {
   std::optional<MatchPoint> cause;
+  // At one point an edit says more than a renaming, so it comes later and wins.
   const auto consider = [&cause](const std::optional<MatchPoint>& point) {
-    if (point && (!cause || point->matched_count < cause->matched_count)) cause = point;
+    if (point && (!cause || point->matched_count <= cause->matched_count)) cause = point;
   };
   for (const Renaming::LoneRename& rename : renaming_.FindLoneRenames()) {
     if (IsChangedValue(rename, stop)) consider(rename.at);
