@@ -65,7 +65,8 @@ Result<CheckedTrace> CheckWithBoth(const std::string& trace, const std::array<dr
       sides[i].event = result.failed_at;
       sides[i].rejection = RejectionOf(c);
     }
-    for (const std::string& warning : result.warnings) checked.warnings.push_back(trace + ": " + warning);
+    for (const std::string& warning : result.warnings)
+      checked.warnings.emplace_back(trace).append(": ").append(warning);
   }
   const auto reason = [](const RevisionVerdict& side) {
     return std::tuple(side.event ? side.event->index : 0, side.rejection->kind, side.rejection->conjunct);

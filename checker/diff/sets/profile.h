@@ -5,7 +5,6 @@
 // a run lacks while it has the measure is 0.
 #pragma once
 
-#include <compare>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -13,6 +12,8 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
+#include <vector>
 
 #include "checker/diff/step.h"
 
@@ -43,7 +44,9 @@ struct MeasureKey {
   std::string action;  // that the measure is about; may be empty
   std::string title;
 
-  friend auto operator<=>(const MeasureKey&, const MeasureKey&) = default;
+  friend bool operator<(const MeasureKey& a, const MeasureKey& b) {
+    return std::tie(a.spec, a.kind, a.action, a.title) < std::tie(b.spec, b.kind, b.action, b.title);
+  }
 };
 
 struct Example {
@@ -51,7 +54,9 @@ struct Example {
   std::uint64_t event = 0;
   std::string text;
 
-  friend auto operator<=>(const Example&, const Example&) = default;
+  friend bool operator<(const Example& a, const Example& b) {
+    return std::tie(a.place, a.event, a.text) < std::tie(b.place, b.event, b.text);
+  }
 };
 using ExamplePointer = std::shared_ptr<const Example>;
 
