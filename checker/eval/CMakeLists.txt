@@ -3,13 +3,15 @@ find_library(RE2_LIBRARY re2 REQUIRED)
 kelpie_room(checker/eval
   SOURCES
     evaluator.cpp interpreter.cpp reading_order.cpp temporal_expander.cpp truth_counts.cpp
-    expr/enumeration.cpp expr/flat_formula.cpp expr/functions.cpp expr/membership.cpp expr/rules.cpp
+    closure/closure.cpp closure/general.cpp closure/specialized.cpp
+    expr/arithmetic.cpp expr/enumeration.cpp expr/functions.cpp expr/membership.cpp expr/quantifiers.cpp expr/rules.cpp
     expr/set_operations.cpp expr/sets.cpp
-    cache/filtered_sets.cpp cache/operator_cache.cpp cache/sequence_elements.cpp
+    cache/expression_cache.cpp cache/expression_shape.cpp cache/filtered_sets.cpp cache/operator_cache.cpp
+    cache/result_table.cpp cache/sequence_elements.cpp
     action/assignments.cpp action/claimed_action.cpp action/group_planner.cpp action/miss.cpp action/reads.cpp
     action/successor_generator.cpp
     analysis/code_footprint.cpp analysis/code_places.cpp analysis/comparisons.cpp analysis/frame_conditions.cpp
-    analysis/increment.cpp analysis/mirrored.cpp analysis/straight_parts.cpp
+    analysis/captured_slots.cpp analysis/increment.cpp analysis/loop_guards.cpp analysis/mirrored.cpp analysis/straight_parts.cpp
     incremental/change_finder.cpp incremental/derived_since.cpp incremental/given_step.cpp
     incremental/incremental_checker.cpp incremental/margins.cpp incremental/step_changes.cpp incremental/step_clues.cpp
     modules/json_text.cpp modules/lib_clocks.cpp modules/lib_diagrams.cpp modules/lib_functions.cpp

@@ -5,15 +5,19 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
 #include "checker/eval/analysis/comparisons.h"
 #include "checker/eval/analysis/frame_conditions.h"
 #include "checker/eval/analysis/increment.h"
+#include "checker/eval/analysis/loop_guards.h"
 #include "checker/eval/analysis/straight_parts.h"
+#include "checker/eval/cache/expression_cache.h"
 #include "checker/eval/cache/last_value.h"
-#include "checker/eval/expr/flat_formula.h"
+#include "checker/eval/captured_frame.h"
+#include "checker/eval/closure/closure.h"
 #include "checker/eval/incremental/changed_bindings.h"
 #include "checker/program/code.h"
 #include "checker/value/value_order.h"
@@ -43,14 +47,16 @@ struct Compiled {
   bool is_running = false;
   std::vector<Value> literals;
   std::vector<Value> frame;
-  std::vector<const FlatPart*> flats;  // by node, in flat_parts; null: nobody asked
+  std::vector<Closure> closures;  // by node
+  std::vector<CacheSite> cache_sites;
   // By node: the elements of a fixed set, in the order of visiting, once they were listed; empty pointer: not yet.
   std::vector<std::unique_ptr<FixedElements>> fixed_elements;
   std::vector<Value> domains;            // by node: the DOMAIN of a record constructor; unset until needed
   std::vector<std::uint8_t> is_touched;  // by node: a fixed set that has been made once without an error
-  std::vector<std::vector<FlatPart>> flat_parts;
+  std::unordered_map<program::NodeId, std::vector<program::SlotId>> captured_slots;
+  std::unordered_map<std::uint64_t, LoopGuards> loop_guards;  // by quantifier and slot
   std::vector<StraightPart> straight;                 // by node
-  std::vector<std::int8_t> is_pure;                   // by unit: its value depends on its arguments alone; kNotLooked
+  std::vector<std::int8_t> is_of_state;                   // by unit: its value depends on the state alone; kNotLooked
   std::map<program::NodeId, LastValue> assigned_values;  // with SuccessorRequest::is_one_of_many
   Increment increment;
   std::vector<ThroughCount> through_counts;         // by increment.reads
@@ -63,9 +69,9 @@ struct Compiled {
 struct LazyRule : LazyObject {
   Compiled* compiled = nullptr;
   program::NodeId node = program::kNoNode;
-  std::vector<Value> frame;
+  CapturedFrame frame;
   // Values of a function, as long as there are not too many; unset ones are being looked for.
-  mutable std::map<Value, Value, ValueLess> known;
+  mutable std::unordered_map<Value, Value, ValueHash, ValueSame> known;
   mutable std::size_t open_count = 0;  // of them
   // Set: this is that function with the values of `known` in the place of its own, and `node` only says where.
   Value changed = Value::Unset();

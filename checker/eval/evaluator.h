@@ -57,6 +57,8 @@ struct EvalOptions {
   // False: no result of an earlier evaluation is reused, by the evaluator or by the searches that run on it. Results
   // are the same either way.
   bool use_caches = true;
+  // An expression is considered for the cache once it has done this much work, which pays for its analysis. At least 1.
+  std::uint64_t cached_work_min = 512;
   // Functions of more items become trees when they are changed. Who follows one behavior looks at what changed, and has
   // small ones, too; who compares and stores all states reads all items.
   std::size_t function_block_max = Value::kBlockMax;

@@ -4,9 +4,9 @@
 //   Value* f = in.BeginEvaluation(entry, expr, &state, nullptr);   // the frame of the expression
 //   const bool holds = in.Test(in.code().units[0].body, f);        // may throw EvalFailure
 //
-// The interpreter owns the compiled code, the frames and the context, and dispatches on opcodes. Operators on sets and
-// functions (expr/) and those of modules (modules/) are free functions that take it as their first argument, `in`.
-// Errors travel as EvalFailure and are caught where an Entry ends.
+// The interpreter owns the compiled code, the frames and the context. The functions of each node (closure/), operators
+// on sets and functions (expr/) and those of modules (modules/) are free functions that take it as their first
+// argument. Errors travel as EvalFailure and are caught where an Entry ends.
 //
 // Frames: slots are set before they are read (a binder binds, an application clears what it remembers), so a frame is
 // not cleared between uses; what it still holds is released when overwritten. Threads: one.
@@ -21,6 +21,7 @@
 #include "checker/eval/cache/operator_cache.h"
 #include "checker/eval/compiled.h"
 #include "checker/eval/context.h"
+#include "checker/eval/expr/arithmetic.h"
 #include "checker/eval/frame_stack.h"
 #include "checker/eval/modules/tlc_runtime.h"
 #include "checker/eval/truth_counts.h"
@@ -51,29 +52,46 @@ class Interpreter {
   Value SharedDomain(Value domain);
 
   // --- Nodes of the current code, in the frame `f`. Eval may give a kLazy value, Finite never does.
-  Value Eval(NodeId id, Value* f);
-  Value Finite(NodeId id, Value* f);
-  const Value& Ref(NodeId id, Value* f, Value& scratch);
-  bool Test(NodeId id, Value* f);
-  // As Test, of a formula that is asked often.
-  [[gnu::always_inline]] bool TestWhole(NodeId id, Value* f) {
-    const Value* const truth = FlatValue(*this, id, f);
-    return truth != nullptr && truth->is_bool() ? truth->as_bool() : Test(id, f);
+  [[gnu::always_inline]] Value Eval(NodeId id, Value* f) { return closures_[id].eval(*this, closures_[id], f); }
+  [[gnu::always_inline]] bool Test(NodeId id, Value* f) { return closures_[id].test(*this, closures_[id], f); }
+  // As Closure::Find. The result is valid until another node is evaluated.
+  [[gnu::always_inline]] const Value* Find(NodeId id, Value* f) { return closures_[id].find(*this, closures_[id], f); }
+  [[gnu::always_inline]] Value Finite(NodeId id, Value* f) {
+    Value value = Eval(id, f);
+    if (value.is_lazy()) ForceInPlace(value);
+    return value;
   }
+  // The value without a copy where it exists already; `scratch` holds it otherwise.
+  [[gnu::always_inline]] const Value& Ref(NodeId id, Value* f, Value& scratch) {
+    const Value* found = closures_[id].is_stable ? Find(id, f) : nullptr;
+    return found != nullptr ? *found : EvaluatedRef(id, f, scratch);
+  }
+  const Value& FiniteRef(NodeId id, Value* f, Value& scratch) {
+    const Value& value = Ref(id, f, scratch);
+    if (!value.is_lazy()) return value;
+    ForceInPlace(scratch = Value(value));
+    return scratch;
+  }
+  // As Ref, after the value was not found.
+  const Value& EvaluatedRef(NodeId id, Value* f, Value& scratch);
+  // The next value of the variable Node::a. Fails if it has none.
+  [[nodiscard]] const Value& NextRef(NodeId id, const Node& node) const;
   // An integer that counts or indexes: one beyond 64 bits is an error.
   std::int64_t Int(NodeId id, Value* f);
   // An integer of any size.
   Value Integer(NodeId id, Value* f);
   // The same in a register, for arithmetic. After kWide, which is rare, the caller must call TakeWide for the value.
   static constexpr std::int64_t kWide = INT64_MIN;
-  std::int64_t IntOrWide(NodeId id, Value* f);
+  std::int64_t IntOrWide(NodeId id, Value* f) {
+    const Value* found = closures_[id].can_find ? Find(id, f) : nullptr;
+    return found != nullptr && found->is_int() ? found->as_int() : EvalIntOrWide(*this, id, f);
+  }
   Value TakeWide() { return std::exchange(wide_, Value::Int(kWide)); }
   std::int64_t Narrow(const Value& integer);  // as IntOrWide returns it
   // The value of a place, when it is there already; null: it must be evaluated, or is an error.
   [[nodiscard]] const Value* Place(NodeId id, Value* f) const;
   [[nodiscard, gnu::always_inline]] inline const Value* Leaf(Opcode op, std::uint32_t index, Value* f) const;
   NodeId CaseArm(NodeId id, const Node& node, Value* f);
-  bool HasDecisive(const Node& node, std::size_t index, std::size_t slot, Value* f, bool wanted);
   bool EqualValues(const Value& a, const Value& b, NodeId at);
   // Requires: integers; `b` is 0 for kNegate.
   Value ArithmeticOn(Opcode op, const Value& a, const Value& b, NodeId id) const;
@@ -90,6 +108,8 @@ class Interpreter {
   template <typename Body>
   auto InCall(const Node& node, Value* f, const Body& evaluate);
   void PassArguments(const program::Unit& unit, const Node& call, Value* f, Value* inner);
+  // What a rule or an atom of this node has to keep of its frame.
+  const std::vector<SlotId>& CapturedSlots(NodeId id);
 
   // --- Errors.
   [[noreturn, gnu::cold]] void Fail(ErrorKind kind, std::string message, NodeId at, std::string hint = {}) const;
@@ -107,6 +127,7 @@ class Interpreter {
     now_.compiled = &compiled;
     code_ = compiled.code.get();
     nodes_ = compiled.nodes;
+    closures_ = compiled.closures.data();
     literals_ = compiled.literals.data();
   }
   // A null state leaves the current one.
@@ -140,18 +161,20 @@ class Interpreter {
   [[nodiscard]] const Value* literals() const { return literals_; }
   [[nodiscard]] Value& once(std::uint32_t expr) { return once_[expr]; }
   [[nodiscard]] const Value& constant(std::uint32_t index) const { return constants_[index]; }
-  [[nodiscard]] FlatScene SceneOf(const Value* f) const {
-    return {{literals_, f, now_.state, once_.data(), constants_.data()}, now_.next, now_.assigned};
-  }
+  [[nodiscard]] const Closure& closure(NodeId id) const { return closures_[id]; }
   [[nodiscard]] std::size_t frame_size() const { return frame_size_; }
   void set_frame_size(std::size_t size) { frame_size_ = size; }
   [[nodiscard]] std::uint64_t asked_count() const { return asked_count_; }
   void CountAsked() { ++asked_count_; }
+  // The cost of evaluation as the expression cache estimates it: what was asked, and other work of about that size.
+  [[nodiscard]] std::uint64_t work_count() const { return asked_count_ + other_work_count_; }
+  void CountWork(std::uint64_t count) { other_work_count_ += count; }
   [[nodiscard]] const program::Program& program() const { return program_; }
   [[nodiscard]] const resolve::ResolvedSpec& spec() const { return spec_; }
   [[nodiscard]] const EvalOptions& options() const { return options_; }
   [[nodiscard]] SuccessorGenerator& successors() { return successors_; }
   [[nodiscard]] OperatorCache& cache() { return cache_; }
+  [[nodiscard]] ExpressionCache& expressions() { return expressions_; }
   [[nodiscard]] TlcRuntime& runtime() { return runtime_; }
   [[nodiscard]] TruthCounter& truths() { return truths_; }
 
@@ -163,11 +186,13 @@ class Interpreter {
   [[gnu::noinline]] const Value* FollowPathWatched(const Node& node, Value* f) const;
   [[gnu::noinline]] const Value& ConstantRef(NodeId id, const Node& node, Value* f, Value& scratch);
   [[gnu::noinline]] const Value& OnceRef(const Node& node, Value* f, Value& scratch);
+  void ForceInPlace(Value& value);
   void BindTuple(const Binder& binder, const Value& element, Value* f) const;
   [[noreturn, gnu::cold]] void FailDepth(NodeId at, std::string_view name) const;
 
   Context now_;
   const Node* nodes_ = nullptr;  // of now_.compiled
+  const Closure* closures_ = nullptr;
   const Code* code_ = nullptr;
   const Value* literals_ = nullptr;
   std::size_t frame_size_ = 0;  // of the unit being evaluated
@@ -175,6 +200,7 @@ class Interpreter {
   const char* stack_base_ = nullptr;
   std::uint64_t generation_ = 0;
   std::uint64_t asked_count_ = 0;
+  std::uint64_t other_work_count_ = 0;
   Value wide_ = Value::Int(kWide);
 
   const program::Program& program_;
@@ -188,6 +214,7 @@ class Interpreter {
 
   SuccessorGenerator& successors_;
   OperatorCache cache_;
+  ExpressionCache expressions_;
   TlcRuntime runtime_;
   TruthCounter truths_;
 };
@@ -195,13 +222,7 @@ class Interpreter {
 // One call from outside: what was being looked at before it is taken up again after it.
 class Interpreter::Entry {
  public:
-  explicit Entry(Interpreter& in)
-      : in_(in),
-        saved_(in.now_),
-        nodes_(in.nodes_),
-        code_(in.code_),
-        literals_(in.literals_),
-        frame_size_(in.frame_size_) {
+  explicit Entry(Interpreter& in) : in_(in), saved_(in.now_), frame_size_(in.frame_size_) {
     in.now_ = Context{};
     in.now_.buffer_count = saved_.buffer_count;
     in.now_.generation = ++in.generation_;
@@ -213,9 +234,7 @@ class Interpreter::Entry {
   ~Entry() {
     Stop();
     in_.now_ = saved_;
-    in_.nodes_ = nodes_;
-    in_.code_ = code_;
-    in_.literals_ = literals_;
+    if (saved_.compiled != nullptr) in_.Enter(*saved_.compiled);
     in_.frame_size_ = frame_size_;
     if (is_outermost_) in_.stack_base_ = nullptr;
   }
@@ -247,9 +266,6 @@ class Interpreter::Entry {
 
   Interpreter& in_;
   Context saved_;
-  const Node* nodes_;
-  const Code* code_;
-  const Value* literals_;
   std::size_t frame_size_;
   Compiled* running_ = nullptr;
   bool is_owner_ = false;
@@ -296,6 +312,7 @@ class Interpreter::CallScope {
  public:
   CallScope(Interpreter& in, NodeId at, std::string_view name) : in_(in) {
     WorkLimit::Spend();
+    in.CountWork(3);
     constexpr std::ptrdiff_t kStackMax = 6 << 20;  // of the usual 8 MiB
     const std::ptrdiff_t used = in.stack_base_ - static_cast<const char*>(__builtin_frame_address(0));
     if (in.now_.depth >= in.options_.limits.depth_max || used > kStackMax) in.FailDepth(at, name);

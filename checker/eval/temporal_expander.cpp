@@ -192,11 +192,10 @@ class TemporalWalker {
 }  // namespace
 
 AtomId TemporalExpander::AddAtom(NodeId id, const Value* f, std::size_t frame_size) {
-  // What an evaluation leaves in slots that it binds itself does not matter, but would make equal atoms differ.
-  StepAtom atom{.compiled = in_.now().compiled, .node = id, .frame = {f, f + frame_size}};
+  StepAtom atom{.compiled = in_.now().compiled, .node = id, .frame = {in_.CapturedSlots(id), f, frame_size}};
   const auto known = std::find_if(atoms_.begin(), atoms_.end(), [&](const StepAtom& other) {
     return other.compiled == atom.compiled && other.node == atom.node &&
-           std::equal(other.frame.begin(), other.frame.end(), atom.frame.begin(), atom.frame.end(),
+           std::equal(other.frame.values().begin(), other.frame.values().end(), atom.frame.values().begin(),
                       [](const Value& a, const Value& b) {
                         return a.is_same_object(b) ||
                                (!a.is_unset() && !b.is_unset() && !a.is_lazy() && !b.is_lazy() && Same(a, b));
@@ -223,7 +222,7 @@ Result<bool> TemporalExpander::HoldsAtom(AtomId id, const State& state, const St
   const StepAtom& atom = atoms_[id];
   try {
     Value* f = entry.Start(*atom.compiled);
-    std::copy(atom.frame.begin(), atom.frame.end(), f);
+    atom.frame.CopyTo(f);
     in_.LookAt(&state, next);
     const Node& node = in_.node(atom.node);
     if (node.op == Opcode::kAngle) return !in_.Test(node.b, f) && in_.Test(node.a, f);

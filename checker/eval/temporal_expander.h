@@ -6,6 +6,7 @@
 
 #include <vector>
 
+#include "checker/eval/captured_frame.h"
 #include "checker/eval/context.h"
 #include "checker/eval/temporal.h"
 
@@ -25,7 +26,7 @@ class TemporalExpander {
   struct StepAtom {
     Compiled* compiled = nullptr;
     NodeId node = kNoNode;
-    std::vector<Value> frame;
+    CapturedFrame frame;
   };
 
   Interpreter& in_;

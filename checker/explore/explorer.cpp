@@ -267,7 +267,7 @@ class Exploration {
 
   bool ExpandAll() {
     kept_.behavior().initial = initial_;
-    kept_.behavior().state = [this](std::uint32_t i) { return store_.state(i); };
+    kept_.behavior().load = [this](std::uint32_t i, State& state) { store_.Load(i, state); };
     // Where effects are seen, properties are evaluated at the end only, and violations that are gone past come first.
     judges_on_the_way_ = has_liveness_ && !has_effects_ && !options_.continues && !program_.model->symmetry;
     // A resumed search may have stopped just before this was due.

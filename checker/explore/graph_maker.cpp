@@ -13,7 +13,7 @@ GraphMaker::GraphMaker(eval::Evaluator& evaluator, std::uint64_t states_max, std
       constraints_(evaluator),
       key_(evaluator, false),
       store_(evaluator.program().spec->variables.size(), 1, key_.width()) {
-  kept_.behavior().state = [this](std::uint32_t i) { return store_.state(i); };
+  kept_.behavior().load = [this](std::uint32_t i, State& state) { store_.Load(i, state); };
 }
 
 eval::Status GraphMaker::Run() {

@@ -26,7 +26,7 @@ WalkedGraph::WalkedGraph(std::span<const State> behavior) {
     if (i > 0) targets[before].push_back(static_cast<std::uint32_t>(at));
     before = at;
   }
-  graph_.state = [this](std::uint32_t i) { return *states_[i]; };
+  graph_.load = [this](std::uint32_t i, eval::State& state) { state = *states_[i]; };
   graph_.initial = {0};
   for (std::vector<std::uint32_t>& of_state : targets) {
     std::sort(of_state.begin(), of_state.end());

@@ -26,25 +26,35 @@ class AtomTruth {
       : evaluator_(evaluator), graph_(graph), look_at_(look_at) {}
 
   bool OfState(eval::AtomId atom, std::uint32_t s) {
-    std::vector<std::uint8_t>& known = Known(state_truth_, atom, graph_.size());
-    const std::uint8_t bits = Get(known, s);
-    return bits != 0 ? bits == kTrue : Put(known, s, Evaluate(atom, s, nullptr));
+    const std::uint8_t bits = Get(state_truth_, atom, s);
+    return bits != 0 ? bits == kTrue : EvaluateState(atom, s);
   }
 
   bool OfStep(eval::AtomId atom, std::uint32_t s, std::uint64_t step, std::uint32_t t) {
+    const std::uint8_t bits = Get(step_truth_, atom, step);
+    return bits != 0 ? bits == kTrue : EvaluateStep(atom, s, step, t);
+  }
+
+ private:
+  [[gnu::noinline]] bool EvaluateState(eval::AtomId atom, std::uint32_t s) {
+    return Put(Known(state_truth_, atom, graph_.size()), s, Evaluate(atom, s, nullptr));
+  }
+
+  [[gnu::noinline]] bool EvaluateStep(eval::AtomId atom, std::uint32_t s, std::uint64_t step, std::uint32_t t) {
     std::vector<std::uint8_t>& known = Known(step_truth_, atom, graph_.step_count() + graph_.size());
-    const std::uint8_t bits = Get(known, step);
-    if (bits != 0) return bits == kTrue;
     const bool is_arrival = step < graph_.arrivals.size() && graph_.arrivals[step] != BehaviorGraph::kAtTarget;
     const std::uint64_t number = is_arrival ? std::uint64_t{graph_.size()} + graph_.arrivals[step] : t;
     if (number != next_number_) {
-      next_ = is_arrival ? graph_.arrival(graph_.arrivals[step]) : graph_.state(t);
+      if (is_arrival) {
+        next_ = graph_.arrival(graph_.arrivals[step]);
+      } else {
+        graph_.load(t, next_);
+      }
       next_number_ = number;
     }
     return Put(known, step, Evaluate(atom, s, &next_));
   }
 
- private:
   static constexpr std::uint8_t kTrue = 3;
   static constexpr std::uint8_t kFalse = 2;
   using ByAtom = std::vector<std::vector<std::uint8_t>>;
@@ -54,8 +64,8 @@ class AtomTruth {
     if (all[atom].empty()) all[atom].resize(size / 4 + 1);
     return all[atom];
   }
-  static std::uint8_t Get(const std::vector<std::uint8_t>& known, std::uint64_t i) {
-    return (known[i / 4] >> (i % 4 * 2)) & 3;
+  static std::uint8_t Get(const ByAtom& all, eval::AtomId atom, std::uint64_t i) {
+    return atom >= all.size() || all[atom].empty() ? 0 : (all[atom][i / 4] >> (i % 4 * 2)) & 3;
   }
   static bool Put(std::vector<std::uint8_t>& known, std::uint64_t i, bool value) {
     known[i / 4] = static_cast<std::uint8_t>(known[i / 4] | ((value ? kTrue : kFalse) << (i % 4 * 2)));
@@ -64,7 +74,7 @@ class AtomTruth {
 
   bool Evaluate(eval::AtomId atom, std::uint32_t s, const eval::State* next) {
     if (s != state_number_) {
-      state_ = graph_.state(s);
+      graph_.load(s, state_);
       state_number_ = s;
     }
     if (look_at_) look_at_(s);

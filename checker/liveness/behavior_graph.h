@@ -15,7 +15,7 @@
 namespace kelpie::liveness {
 
 struct BehaviorGraph {
-  std::function<eval::State(std::uint32_t)> state;  // by number; cost: O(variables)
+  std::function<void(std::uint32_t, eval::State&)> load;  // a state by its number; cost: O(variables)
   std::vector<std::uint32_t> initial;
   std::vector<std::uint64_t> offsets{0};  // by state and one more: where its steps begin in `targets`
   std::vector<std::uint32_t> targets;     // different ones for one state
@@ -25,6 +25,11 @@ struct BehaviorGraph {
   std::vector<std::uint32_t> arrivals;
   std::function<eval::State(std::uint32_t)> arrival;
 
+  [[nodiscard]] eval::State state(std::uint32_t number) const {
+    eval::State loaded;
+    load(number, loaded);
+    return loaded;
+  }
   [[nodiscard]] std::uint32_t size() const { return static_cast<std::uint32_t>(offsets.size() - 1); }
   [[nodiscard]] std::uint64_t step_count() const { return targets.size(); }
 };

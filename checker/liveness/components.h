@@ -88,7 +88,8 @@ class Components {
       outer.low = std::min(outer.low, mark.low);
     }
     if (mark.low != mark.order) return true;
-    std::vector<Place> component;
+    std::vector<Place>& component = finished_;
+    component.clear();
     ++component_;
     do {
       component.push_back(open_.back());
@@ -103,6 +104,7 @@ class Components {
   Inside inside_;
   std::vector<Product::Cursor> path_;
   std::vector<Place> open_;
+  std::vector<Place> finished_;  // the last component
   std::uint32_t order_ = 0;
   std::uint32_t component_ = 0;
 };

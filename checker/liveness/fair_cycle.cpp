@@ -35,13 +35,14 @@ class CycleFinder {
  private:
   // Is there a fair cycle inside a strongly connected part? Then lasso_ has one.
   bool Search(const std::vector<Place>& part, const Inside& inside) {
+    const auto keeps = [this](std::size_t i) {
+      return [this, i](Place p) { return static_cast<bool>(product_.NodeOf(p).keeps[i]); };
+    };
+    for (std::size_t i = 0; i < product_.promise_count(); ++i) {
+      if (std::none_of(part.begin(), part.end(), keeps(i))) return false;
+    }
     if (!HasMove(part, inside)) return false;
     std::vector<Goal> goals;
-    for (std::size_t i = 0; i < product_.promise_count(); ++i) {
-      const auto keeps = [this, i](Place p) { return static_cast<bool>(product_.NodeOf(p).keeps[i]); };
-      if (std::none_of(part.begin(), part.end(), keeps)) return false;
-      goals.push_back({keeps, nullptr});
-    }
     for (const Recurrence& again : recurrences_) {
       const auto is_there = [this, &again](Place p) {
         return product_.Holds(again.literal.atom, p) != again.literal.is_denied;
@@ -72,6 +73,7 @@ class CycleFinder {
       }
     }
     if (removed.empty()) {
+      for (std::size_t i = product_.promise_count(); i-- > 0;) goals.insert(goals.begin(), {keeps(i), nullptr});
       Build(part.back(), inside, goals);
       return true;
     }
@@ -94,7 +96,7 @@ class CycleFinder {
   bool AnyMove(const std::vector<Place>& part, const Inside& inside, const Test& test) {
     Move move;
     for (const Place p : part) {
-      Product::Cursor cursor{.from = p};
+      Product::Cursor cursor{.from = p, .stays_at_state = part.size() == 1};
       while (product_.Next(cursor, move)) {
         if (inside(move.to) && test(p, move)) return true;
       }

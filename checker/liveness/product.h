@@ -43,9 +43,10 @@ class Product {
   // Where a walk over the moves of one place stands.
   struct Cursor {
     Place from = 0;
-    std::uint64_t step = 0;     // counted from the state's first; its last one stays
-    std::size_t successor = 0;  // of the tableau node
+    std::uint32_t step = 0;       // counted from the state's first; its last one stays
+    std::uint32_t successor = 0;  // of the tableau node
     bool is_step_checked = false;
+    bool stays_at_state = false;  // moves to other states are left out
   };
   // The next move, if there is one more.
   bool Next(Cursor& cursor, Move& move) {
@@ -58,6 +59,7 @@ class Product {
       const std::uint64_t step = stays ? graph_.step_count() + s : first + cursor.step;
       const std::uint32_t t = stays ? s : graph_.targets[step];
       if (t >= graph_.size()) continue;  // where it leads on from there is not known yet
+      if (cursor.stays_at_state && t != s) continue;
       if (!cursor.is_step_checked && !AreStep(node.step_literals, s, step, t)) continue;
       cursor.is_step_checked = true;
       while (cursor.successor < node.successors.size()) {

@@ -187,6 +187,16 @@ std::uint64_t Value::EntrySum() const {
   return sum;
 }
 
+bool Value::SpendOnUnhashed(std::size_t& items_left) const {
+  if (!is_boxed() || is_lazy() || rep().is_hashed) return true;
+  if (size() > items_left) return false;
+  items_left -= size();
+  for (std::size_t i = 0; i < size(); ++i) {
+    if (!item(i).SpendOnUnhashed(items_left)) return false;
+  }
+  return true;
+}
+
 std::uint64_t Value::hash() const {
   const auto kind = static_cast<std::uint64_t>(tag_.kind);
   if (!is_boxed()) {

@@ -168,7 +168,7 @@ class Value {
   [[nodiscard]] Value WithItem(std::size_t index, Value value, std::size_t block_max = kBlockMax) const;
   // The parts of hash(), for who knows what a change makes of a collection without making it: HashOf(kind, sum of the
   // terms, size). PlaceOf: where the element is in this set, or would be. Cost: O(1), where the hash is known.
-  [[nodiscard]] std::uint64_t TermSum() const { return EntrySum(); }
+  [[nodiscard]] std::uint64_t TermSum() const;
   [[nodiscard]] static std::uint64_t TermOf(const Value& key, const Value& value);
   [[nodiscard]] static std::uint64_t TermOf(const Value& element);
   [[nodiscard]] static std::uint64_t HashOf(ValueKind kind, std::uint64_t term_sum, std::size_t size);
@@ -194,6 +194,8 @@ class Value {
   // Equal values have equal hashes: those of sets and functions are sums over their entries, so
   // that a changed entry costs one entry. Cost: O(size) once, then kept.
   [[nodiscard]] std::uint64_t hash() const;
+  // Does hash() have to look at no more than this many items? Requires: a collection.
+  [[nodiscard]] bool IsHashedWithin(std::size_t item_count) const;
   // Of a scalar: what tells it from others of its kind.
   [[nodiscard]] std::uint64_t ScalarBits() const {
     return static_cast<std::uint64_t>(payload_.integer) * 8 + static_cast<std::uint64_t>(kind());
@@ -244,6 +246,7 @@ class Value {
   // Without the element at `out`, and with `in` in front of the one at `at`; kNowhere and null: none.
   [[nodiscard]] Value Spliced(std::size_t out, const Value* in, std::size_t at) const;
   [[nodiscard]] std::uint64_t EntrySum() const;
+  [[nodiscard]] bool SpendOnUnhashed(std::size_t& items_left) const;
   // value_changed_set.cpp
   [[nodiscard]] Value ChangedSet(const Value& element, bool is_in) const;
   [[nodiscard]] const Value& SomeUnchangedElement() const;

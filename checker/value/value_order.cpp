@@ -110,7 +110,11 @@ int CompareOther(const Value& a, const Value& b, bool* refused) {
   const Value& x = left.items()[i];
   const Value& y = right.items()[i];
   if (x.is_int() && y.is_int()) return x.as_int() < y.as_int() ? -1 : 1;
-  return AreNamesWithoutType(x, y) ? CompareText(x.symbol(), y.symbol()) : CompareItems(a, b, refused);
+  if (AreNamesWithoutType(x, y)) return CompareText(x.symbol(), y.symbol());
+  bool is_refused = false;
+  const int order = CompareOther(x, y, &is_refused);
+  if (is_refused) return CompareFrom(i, a.items(), b.items(), refused);
+  return order != 0 ? order : CompareFrom(i + 1, a.items(), b.items(), refused);
 }
 
 bool SameCollections(const Value& a, const Value& b) {
@@ -138,18 +142,38 @@ std::optional<bool> Equal(const Value& a, const Value& b) {
 
 bool AreOneValue(const Value& a, const Value& b) { return a.is_same_object(b) || Equal(a, b).value_or(false); }
 
-std::optional<Value> MakeSet(std::vector<Value> elements) {
+namespace {
+
+// Moves the distinct elements to the front, in order, and returns their number. Nothing: two cannot be compared.
+std::optional<std::size_t> SortDistinct(std::span<Value> elements) {
   bool refused = false;
   const auto is_less = [&refused](const Value& a, const Value& b) { return CompareChecked(a, b, &refused) < 0; };
   // Sorted and distinct already is the common case: what is made of a set's elements mostly keeps their order.
-  std::size_t sorted_count = 1;
-  while (sorted_count < elements.size() && is_less(elements[sorted_count - 1], elements[sorted_count])) ++sorted_count;
-  if (sorted_count < elements.size()) {
+  std::size_t count = std::min<std::size_t>(1, elements.size());
+  while (count < elements.size() && is_less(elements[count - 1], elements[count])) ++count;
+  if (count < elements.size()) {
     std::sort(elements.begin(), elements.end(), is_less);
-    elements.erase(std::unique(elements.begin(), elements.end(), Same), elements.end());
+    count = static_cast<std::size_t>(std::unique(elements.begin(), elements.end(), Same) - elements.begin());
   }
-  if (refused) return std::nullopt;
+  return refused ? std::nullopt : std::optional(count);
+}
+
+}  // namespace
+
+std::optional<Value> MakeSet(std::vector<Value> elements) {
+  const std::optional<std::size_t> count = SortDistinct(elements);
+  if (!count) return std::nullopt;
+  elements.resize(*count);
   return Value::SetFromSorted(std::move(elements));
+}
+
+std::optional<Value> MakeSet(ValueBuilder& elements) {
+  const std::optional<std::size_t> count = SortDistinct(elements.items());
+  if (!count) return std::nullopt;
+  if (*count == elements.size()) return elements.TakeSet();
+  ValueBuilder distinct(*count);
+  for (Value& element : elements.items().first(*count)) distinct.Add(std::move(element));
+  return distinct.TakeSet();
 }
 
 }  // namespace kelpie::eval

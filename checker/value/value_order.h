@@ -36,6 +36,14 @@ struct ValueLess {
   bool operator()(const Value& a, const Value& b) const { return Compare(a, b) < 0; }
 };
 
+// For unordered containers.
+struct ValueHash {
+  std::size_t operator()(const Value& value) const { return value.hash(); }
+};
+struct ValueSame {
+  bool operator()(const Value& a, const Value& b) const { return Same(a, b); }
+};
+
 // Requires: states of one spec. Cost: as Same, slot by slot.
 [[nodiscard]] bool SameState(const State& a, const State& b);
 
@@ -77,5 +85,7 @@ inline void CopyChanged(const State& from, State& to) {
 
 // Sorts and removes duplicates. Nothing when two elements cannot be compared.
 [[nodiscard]] std::optional<Value> MakeSet(std::vector<Value> elements);
+// The same in place, which ends the builder.
+[[nodiscard]] std::optional<Value> MakeSet(ValueBuilder& elements);
 
 }  // namespace kelpie::eval

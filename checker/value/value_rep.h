@@ -136,6 +136,12 @@ inline void Value::SetNumber(std::uint16_t table, std::uint32_t number) const {
   rep().number = number;
 }
 
+inline std::uint64_t Value::TermSum() const { return rep().is_hashed ? rep().sum : EntrySum(); }
+
+inline bool Value::IsHashedWithin(std::size_t item_count) const {
+  return rep().is_hashed || SpendOnUnhashed(item_count);
+}
+
 inline const Value& Value::domain_ref() const { return rep().domain; }
 
 inline const Value& Value::SomeElement() const {

@@ -111,6 +111,7 @@ class RandomDifferential : public Differential {
     const auto program = Load((folder_ / "R.tla").string(), (folder_ / "R.cfg").string(), &why);
     ASSERT_NE(program, nullptr) << "seed " << seed << "\n" << why.substr(0, 2000);
     eval::EvalOptions options;
+    options.cached_work_min = 1;
     options.limits.depth_max = 300;
     options.limits.set_size_max = 20'000;
     eval::Evaluator compiled(program, {}, options);
@@ -171,8 +172,8 @@ TEST_F(Differential, DecimalNumbers) {
   }
 }
 
-// Each operator that may be flat (flat_formula.h), of each two operands: also those that it must leave to the machine.
-TEST_F(Differential, FlatFormulas) {
+// Each operator that may be specialized (closure/specialized.h), on usual and unusual operands.
+TEST_F(Differential, SpecializedClosures) {
   const std::vector<std::string> operands = {
       "x",        "-x",         "(x - 2)",  "(x - 9)",       "(x * 4000000000000000000)", "r.flag", "(x < 0)", "r.none",
       "q[x]",     "q[q[q[x]]]", "q[x + 2]", "Deep.a.b.c[x]", "Deep.a.b.c[x].d",           "s",      "q",       "r",

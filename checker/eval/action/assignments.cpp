@@ -121,7 +121,7 @@ Value GivenValue(Interpreter& in, std::uint32_t slot, NodeId id, Value* f) {
 // Does it hold? Variables that get their next value are added to `given`, also where it does not.
 bool ActStraight(Interpreter& in, NodeId id, Value* f, std::uint64_t& given) {
   const Node& node = in.node(id);
-  if (!node.is_step()) return in.TestWhole(id, f);
+  if (!node.is_step()) return in.Test(id, f);
   if (std::uint64_t left = in.now().compiled->straight[id].unchanged; left != 0) {
     const std::uint64_t all = left;
     const Value* const state = in.now().state;

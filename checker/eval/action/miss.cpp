@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/eval/expr/quantifiers.h"
 #include "checker/eval/interpreter.h"
 #include "checker/eval/work_limit.h"
 
@@ -103,6 +104,8 @@ void CollectParts(Interpreter& in, NodeId id, Value* f, std::vector<ConjunctValu
         if (is_name && !node.is_step() && (!node.is_described() || IsListed(in.code(), id)))
           parts.push_back({.span = in.SpanOf(id), .value = in.Finite(id, f)});
         if (node.op == Opcode::kInline) {
+          // The operator was not entered if its result was cached.
+          for (const SlotId slot : in.code().calls[node.b].memo_slots) f[slot] = Value::Unset();
           for (const NodeId argument : in.code().calls[node.b].parameters) {
             if (argument != kNoNode) CollectParts(in, argument, f, parts, depth + 1);
           }
@@ -155,11 +158,11 @@ void CollectCauses(Interpreter& in, NodeId id, Value* f, std::vector<ConjunctVal
       follow(node.b);
     } else if (node.op == Opcode::kForAll) {
       // The frame keeps the binding that decided: it is the one to name.
-      if (in.HasDecisive(node, 0, 0, f, false)) follow(node.a);
+      if (HasDecisive(in, node, f, false)) follow(node.a);
     } else if (node.op == Opcode::kNot) {
       NodeId exists = node.a;
       while (in.node(exists).op == Opcode::kInline || in.node(exists).op == Opcode::kCount) exists = in.node(exists).a;
-      if (in.node(exists).op != Opcode::kExists || !in.HasDecisive(in.node(exists), 0, 0, f, true)) return;
+      if (in.node(exists).op != Opcode::kExists || !HasDecisive(in, in.node(exists), f, true)) return;
       ConjunctValue::Cause cause{node.origin, {}};
       CollectParts(in, in.node(exists).a, f, cause.parts, 0);
       causes.push_back(std::move(cause));

@@ -40,13 +40,13 @@ class MissRecorder {
   // The branch ends in an error.
   void MissError(const EvalError& error);
 
+  [[nodiscard]] bool is_wanted() const { return in_.now().request != nullptr && in_.now().request->nearest != nullptr; }
   void Clear() { passed_.clear(); }
   // A visitor may start another search, which sets the branch of the outer one aside.
   [[nodiscard]] Branch Suspend() { return std::move(passed_); }
   void Resume(Branch branch) { passed_ = std::move(branch); }
 
  private:
-  [[nodiscard]] bool is_wanted() const { return in_.now().request != nullptr && in_.now().request->nearest != nullptr; }
   void Record(NodeId id, Value* f, std::optional<std::uint32_t> slot, std::optional<Value> expected);
 
   Interpreter& in_;

@@ -18,6 +18,7 @@
 #include "checker/eval/expr/enumeration.h"
 #include "checker/eval/expr/functions.h"
 #include "checker/eval/expr/membership.h"
+#include "checker/eval/expr/quantifiers.h"
 #include "checker/eval/expr/sets.h"
 #include "checker/eval/interpreter.h"
 #include "checker/eval/scoped_value.h"
@@ -79,10 +80,12 @@ bool IsRestTested(const Interpreter& in, const Node& node, std::size_t index, Ro
 std::optional<std::uint32_t> SlotThroughParameter(const Code& code, const Node& node, const Value* f) {
   if (node.op != Opcode::kEqual) return std::nullopt;
   const Node* left = &code.node(node.a);
-  while (left->op == Opcode::kLocal && f[left->a].is_lazy()) {
-    const auto& rule = *static_cast<const LazyRule*>(f[left->a].lazy());
-    left = &rule.compiled->code->node(rule.node);
-    f = rule.frame.data();
+  for (const LazyRule* rule = nullptr; left->op == Opcode::kLocal;) {
+    const Value& value = rule == nullptr ? f[left->a] : rule->frame.at(left->a);
+    if (!value.is_lazy()) break;
+    rule = static_cast<const LazyRule*>(value.lazy());
+    if (!rule->changed.is_unset()) return std::nullopt;
+    left = &rule->compiled->code->node(rule->node);
   }
   return left->op == Opcode::kNextVariable ? std::optional(left->a) : std::nullopt;
 }
@@ -489,10 +492,13 @@ bool SuccessorGenerator::ActExists(NodeId id, const Node& node, std::size_t inde
   if (in_.now().request != nullptr && in_.now().request->claim != nullptr)
     return BindClaimed(id, binder, slot, f, rest, role);
   bool is_any = false;
-  const bool goes_on = ForEach(in_, binder.set, f, [&](const Value& element) {
+  const auto visit = [&](const Value& element) {
     is_any = true;
     in_.Bind(binder, slot, element, f);
     return rest();
+  };
+  const bool goes_on = ForEachInLoop(in_, binder.set, f, visit, [&] {
+    return !misses_.is_wanted() && HasFalseLoopGuard(in_, node, binder.slots[slot], f);
   });
   if (!is_any) misses_.Miss(id, f);
   return goes_on;
@@ -866,7 +872,7 @@ bool SuccessorGenerator::ActApply(NodeId id, const Node& node, Value* f, Continu
   const std::size_t outer_size = in_.frame_size();
   const Interpreter::CodeScope code(in_, *rule.compiled);
   const Interpreter::FrameScope frame(in_, rule.frame.size());
-  std::copy(rule.frame.begin(), rule.frame.end(), frame.get());
+  rule.frame.CopyTo(frame.get());
   const std::size_t inner_size = in_.frame_size();
   if (const SlotId self = in_.code().lists[in_.node(rule.node).list]; self != kNoNode) frame.get()[self] = function;
   const auto rest = [&] {

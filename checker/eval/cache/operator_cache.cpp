@@ -5,64 +5,26 @@
 #include <utility>
 #include <vector>
 
+#include "checker/eval/analysis/code_footprint.h"
 #include "checker/eval/expr/enumeration.h"
 #include "checker/eval/incremental/derived_since.h"
 #include "checker/eval/interpreter.h"
-#include "checker/value/hash_multiplier.h"
-#include "tla/resolve/builtins.h"
 
 namespace kelpie::eval {
 
 namespace {
 
-// What a unit's value depends on: no more than its arguments, the state at hand as well, or anything.
-enum Purity : std::int8_t { kOfAnything = 0, kOfArguments = 1, kOfState = 2 };
-
-// Of one unit, but for what it calls, which is added to `reached`.
-Purity PurityOfBody(const Code& code, UnitId id, std::vector<UnitId>& reached) {
-  const program::Unit& unit = code.units[id];
-  if (unit.inherited_count != 0) return kOfAnything;
-  Purity purity = kOfArguments;
-  std::vector<NodeId> open{unit.body};
-  while (!open.empty()) {
-    const Node& node = code.node(open.back());
-    open.pop_back();
-    switch (node.op) {
-      case Opcode::kVariable: purity = kOfState; break;
-      case Opcode::kNextVariable:
-      case Opcode::kUnchanged:
-      case Opcode::kAssign:
-      case Opcode::kAssignIn:
-      case Opcode::kAssignSubset:
-      case Opcode::kEnabled:
-      case Opcode::kCompose:
-      case Opcode::kCount: return kOfAnything;
-      case Opcode::kModuleOperator:
-        if (resolve::HasEffects(code.builtins[node.a])) return kOfAnything;
-        break;
-      case Opcode::kCall:
-        if (std::find(reached.begin(), reached.end(), node.a) == reached.end()) reached.push_back(node.a);
-        break;
-      default: break;
-    }
-    program::ForEachChild(code, node, [&](NodeId child) { open.push_back(child); });
-  }
-  return purity;
-}
-
-// Does a unit's value depend on its arguments alone? So must be all that it may call, itself among them.
-bool IsPure(Interpreter& in, UnitId id) {
-  std::vector<std::int8_t>& known = in.now().compiled->is_pure;
+// Does a unit without parameters have one value in a state?
+bool IsFunctionOfState(Interpreter& in, NodeId call) {
+  std::vector<std::int8_t>& known = in.now().compiled->is_of_state;
   if (known.empty()) known.assign(in.code().units.size(), kNotLooked);
-  if (known[id] != kNotLooked) return known[id] == kOfArguments;
-  std::vector<UnitId> reached{id};
-  Purity purity = in.code().units[id].parameters.size() <= CallMemory::kArgumentsMax ? kOfArguments : kOfAnything;
-  for (std::size_t i = 0; purity != kOfAnything && i < reached.size(); ++i) {
-    const Purity found = PurityOfBody(in.code(), reached[i], reached);
-    if (found != kOfArguments) purity = found;
+  std::int8_t& is_of_state = known[in.node(call).a];
+  if (is_of_state == kNotLooked) {
+    CodeFootprint footprint(in.code());
+    footprint.Add(call);
+    is_of_state = footprint.is_clean() && !footprint.is_step() ? 1 : 0;
   }
-  known[id] = purity;
-  return purity == kOfArguments;
+  return is_of_state == 1;
 }
 
 // Where the variables have their values. Nothing: one of them has no value yet, or caches are off.
@@ -97,35 +59,14 @@ Value OperatorCache::EvalCall(NodeId id, const Node& node, Value* f) {
       throw;
     }
   };
-  if (!in_.options().use_caches) return evaluate();
-  if (!IsPure(in_, node.a)) {
-    // A function of the state without parameters is made once for all who apply it to the state; one that is given by a
-    // rule remembers the values that it had.
-    const bool is_of_state = unit.parameters.empty() && in_.now().compiled->is_pure[node.a] == kOfState;
-    if (!is_of_state) return evaluate();
-    const auto place = reinterpret_cast<std::uintptr_t>(&unit);
-    SharedValue& known = shared_[MixHash(in_.now().generation, place) >> (64 - kSharedBits)];
-    if (known.generation == in_.now().generation && known.unit == &unit) return known.value;
-    Value value = evaluate();
-    known = {in_.now().generation, &unit, value};
-    return value;
-  }
-  CallMemory::Question question{in_.now().compiled, node.a, {}, 0, 0};
-  for (const SlotId slot : unit.parameters) {
-    if (frame.get()[slot].is_lazy()) return evaluate();
-    question.Add(frame.get()[slot]);
-  }
-  // What is known was found so many operators deep: where that would be too deep, the error is met.
-  if (const CallMemory::Entry* known = calls_.Find(question);
-      known != nullptr && in_.now().depth + known->depth < in_.options().limits.depth_max) {
-    deepest_ = std::max(deepest_, in_.now().depth + known->depth);
-    return known->value;
-  }
-  const std::size_t outer_deepest = deepest_;
-  deepest_ = in_.now().depth;
+  // A function of the state without parameters is made once for all who apply it to the state; one that is given by a
+  // rule remembers the values that it had.
+  if (!unit.parameters.empty() || !in_.options().use_caches || !IsFunctionOfState(in_, id)) return evaluate();
+  const auto place = reinterpret_cast<std::uintptr_t>(&unit);
+  SharedValue& known = shared_[MixHash(in_.now().generation % kSharedGenerations, place) >> (64 - kSharedBits)];
+  if (known.generation == in_.now().generation && known.unit == &unit) return known.value;
   Value value = evaluate();
-  if (!value.is_lazy()) calls_.Keep(std::move(question), value, deepest_ - in_.now().depth);
-  deepest_ = std::max(outer_deepest, deepest_);
+  known = {in_.now().generation, &unit, value};
   return value;
 }
 
@@ -150,7 +91,7 @@ Value OperatorCache::EvalOfState(const Node& node, Value* f) {
   if (!reading) return evaluate();
   if (const StateValues::Entry* known = KnownOfState(node, *reading); known != nullptr && !known->value.is_unset())
     return known->value;
-  const std::size_t outer_deepest = std::exchange(deepest_, in_.now().depth);
+  const DepthScope depth(*this, in_.now().depth);
   const bool is_followed = in_.options().follows_changes() && in_.now().reads == nullptr;
   const StateValues::Entry* const newest = is_followed ? of_state_.Newest(reading->definition) : nullptr;
   Value value = Value::Unset();
@@ -162,9 +103,8 @@ Value OperatorCache::EvalOfState(const Node& node, Value* f) {
   if (!value.is_lazy()) {
     StateValues::Entry& entry = of_state_.Keep(*reading);
     entry.value = value;
-    entry.depth = std::max(entry.depth, deepest_ - in_.now().depth);
+    entry.depth = std::max(entry.depth, depth.nested());
   }
-  deepest_ = std::max(outer_deepest, deepest_);
   return value;
 }
 
@@ -181,7 +121,7 @@ bool OperatorCache::ForEachOfState(const Node& node, Value* f, ElementVisitor vi
     const Value held = known->elements;  // what the visitor asks may take the entry's place
     return std::all_of(held.items().begin(), held.items().end(), visit);
   }
-  const std::size_t outer_deepest = std::exchange(deepest_, in_.now().depth);
+  const DepthScope depth(*this, in_.now().depth);
   std::vector<Value> elements;
   bool is_kept = true;
   const bool goes_on = go([&](const Value& element) {
@@ -192,9 +132,8 @@ bool OperatorCache::ForEachOfState(const Node& node, Value* f, ElementVisitor vi
   if (goes_on && is_kept) {
     StateValues::Entry& entry = of_state_.Keep(*reading);
     entry.elements = Value::Sequence(std::move(elements));
-    entry.depth = std::max(entry.depth, deepest_ - in_.now().depth);
+    entry.depth = std::max(entry.depth, depth.nested());
   }
-  deepest_ = std::max(outer_deepest, deepest_);
   return goes_on;
 }
 

@@ -7,11 +7,10 @@
 #pragma once
 
 #include <algorithm>
-#include <array>
 #include <cstdint>
+#include <utility>
 #include <vector>
 
-#include "checker/eval/cache/call_memory.h"
 #include "checker/eval/cache/filtered_sets.h"
 #include "checker/eval/cache/sequence_elements.h"
 #include "checker/eval/cache/state_values.h"
@@ -23,7 +22,23 @@ class OperatorCache {
  public:
   explicit OperatorCache(Interpreter& in);
 
-  // An operator that is called, not inlined: by its arguments, if it reads nothing else.
+  // Measures how deeply operators nest in an evaluation whose result is to be cached.
+  class DepthScope {
+   public:
+    DepthScope(OperatorCache& cache, std::size_t depth)
+        : cache_(cache), depth_(depth), outer_(std::exchange(cache.deepest_, depth)) {}
+    ~DepthScope() { cache_.NoteDepth(outer_); }
+    DepthScope(const DepthScope&) = delete;
+    DepthScope& operator=(const DepthScope&) = delete;
+    [[nodiscard]] std::size_t nested() const { return cache_.deepest_ - depth_; }
+
+   private:
+    OperatorCache& cache_;
+    std::size_t depth_;
+    std::size_t outer_;
+  };
+
+  // An operator that is called, not inlined.
   Value EvalCall(NodeId id, const Node& node, Value* f);
   // An operator of the state without parameters: by the values of the variables that it reads.
   [[gnu::noinline]] Value EvalOfState(const Node& node, Value* f);
@@ -34,7 +49,8 @@ class OperatorCache {
   void NoteDepth(std::size_t depth) { deepest_ = std::max(deepest_, depth); }
 
  private:
-  static constexpr int kSharedBits = 10;  // what falls on one place replaces the other
+  static constexpr int kSharedBits = 10;                  // what falls on one place replaces the other
+  static constexpr std::uint64_t kSharedGenerations = 4;  // older values are not asked for again
   // The value of a called operator without parameters in the present state.
   struct SharedValue {
     std::uint64_t generation = 0;
@@ -48,7 +64,6 @@ class OperatorCache {
   std::size_t deepest_ = 0;  // the greatest call depth since the evaluation of the innermost cached result began
   std::vector<SharedValue> shared_;
   StateValues of_state_;
-  CallMemory calls_;
   SequenceElements sequences_;
   FilteredSets filters_;
 };

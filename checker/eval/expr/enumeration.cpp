@@ -378,6 +378,7 @@ Value EvalChoose(Interpreter& in, NodeId id, const Node& node, Value* f) {
     words.push_back(element);
     return words.size() <= kOrderedAsReadMax;
   });
+  in.CountWork(2 + 3 * words.size());
   if (words.size() > kOrderedAsReadMax) {
     ForEach(in, binder.set, f, choose);
   } else if (!words.empty()) {

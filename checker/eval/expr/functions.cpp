@@ -219,8 +219,7 @@ Value EvalRecord(Interpreter& in, NodeId id, const Node& node, Value* f) {
   }
   ValueBuilder values(node.list_size);
   for (const NodeId item : in.code().list(node)) {
-    const Value* const place = in.node(item).is_place() ? in.Place(item, f) : nullptr;
-    Value part = place != nullptr && !place->is_lazy() ? *place : PartOf(in, item, f);
+    Value part = PartOf(in, item, f);
     if (part.is_lazy()) [[unlikely]]
       return MakeLazy(in, id, f);
     values.Add(std::move(part));
@@ -264,6 +263,7 @@ Value EvalExcept(Interpreter& in, const Node& node, Value* f) {
 
 Value CallLambda(Interpreter& in, NodeId lambda, Value* f, std::initializer_list<const Value*> args) {
   const Node& node = in.node(lambda);
+  in.CountWork(1);
   std::size_t i = 0;
   for (const Value* argument : args) f[in.code().lists[node.list + i++]] = *argument;
   return in.Finite(node.a, f);

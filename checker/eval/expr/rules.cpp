@@ -1,9 +1,7 @@
 #include "checker/eval/expr/rules.h"
 
 #include <algorithm>
-#include <map>
 #include <memory>
-#include <tuple>
 #include <utility>
 
 #include "checker/eval/expr/functions.h"
@@ -25,13 +23,15 @@ class OpenAnswer {
     // A function of the time would be asked for another value in every state.
     constexpr std::size_t kKnownMax = 100'000;
     if (rule.open_count == 0 && rule.known.size() >= kKnownMax) rule.known.clear();
-    std::tie(place_, is_first_) = rule.known.emplace(argument, Value::Unset());
+    const auto [place, is_new] = rule.known.try_emplace(argument, Value::Unset());
+    place_ = &*place;
+    is_first_ = is_new;
     if (is_first_) ++rule.open_count;
   }
   ~OpenAnswer() {
     if (!is_first_) return;
     --rule_.open_count;
-    if (place_->second.is_unset()) rule_.known.erase(place_);
+    if (place_->second.is_unset()) rule_.known.erase(Value(place_->first));
   }
   OpenAnswer(const OpenAnswer&) = delete;
   OpenAnswer& operator=(const OpenAnswer&) = delete;
@@ -45,7 +45,7 @@ class OpenAnswer {
 
  private:
   const LazyRule& rule_;
-  std::map<Value, Value, ValueLess>::iterator place_;
+  std::pair<const Value, Value>* place_ = nullptr;
   bool is_first_ = false;
 };
 
@@ -76,7 +76,7 @@ Value MakeLazy(Interpreter& in, NodeId id, Value* f) {
   auto rule = std::make_unique<LazyRule>();
   rule->compiled = in.now().compiled;
   rule->node = id;
-  rule->frame.assign(f, f + in.frame_size());
+  rule->frame = CapturedFrame(in.CapturedSlots(id), f, in.frame_size());
   rule->destroy = [](const LazyObject* object) { delete static_cast<const LazyRule*>(object); };
   return Value::Lazy(rule.release());
 }

@@ -1,7 +1,7 @@
 // Sets and functions that are given by a rule, and what has such a part: <<Nat, 1>>, [f EXCEPT ![2] = 5] of a function
 // on Nat. They are asked and applied, never stored.
 //
-// A rule is a Value of kind kLazy: a node with a copy of its frame (LazyRule in compiled.h).
+// A rule is a Value of kind kLazy: a node with what it needs of its frame (LazyRule in compiled.h).
 #pragma once
 
 #include <algorithm>
@@ -48,7 +48,7 @@ auto AskLazy(Interpreter& in, const Value& lazy, const Ask& ask) {
   const Interpreter::CodeScope code(in, *rule.compiled);
   if (!rule.changed.is_unset()) in.Fail(ErrorKind::kType, "a function is used as a set", rule.node);
   const Interpreter::FrameScope frame(in, rule.frame.size());
-  std::copy(rule.frame.begin(), rule.frame.end(), frame.get());
+  rule.frame.CopyTo(frame.get());
   return ask(rule.node, frame.get());
 }
 

@@ -80,6 +80,14 @@ NodeId NameOfSequence(const program::Code& code, const Node& map) {
   return is_name && applied.op == name.op && applied.a == name.a ? counted : kNoNode;
 }
 
+Value Comparable(const Interpreter& in, std::optional<Value> set, NodeId at) {
+  if (!set) {
+    in.Fail(ErrorKind::kIncomparable, "a set has elements that cannot be compared with one another", at,
+            "elements of a set must be of one kind, for TLC too");
+  }
+  return std::move(*set);
+}
+
 }  // namespace
 
 void CheckSize(const Interpreter& in, std::size_t size, NodeId at) {
@@ -92,12 +100,12 @@ void CheckSize(const Interpreter& in, std::size_t size, NodeId at) {
 
 Value SetOf(Interpreter& in, std::vector<Value> elements, NodeId at) {
   CheckSize(in, elements.size(), at);
-  std::optional<Value> set = MakeSet(std::move(elements));
-  if (!set) {
-    in.Fail(ErrorKind::kIncomparable, "a set has elements that cannot be compared with one another", at,
-            "elements of a set must be of one kind, for TLC too");
-  }
-  return std::move(*set);
+  return Comparable(in, MakeSet(std::move(elements)), at);
+}
+
+Value SetOf(Interpreter& in, ValueBuilder& elements, NodeId at) {
+  CheckSize(in, elements.size(), at);
+  return Comparable(in, MakeSet(elements), at);
 }
 
 const Value& SetRef(Interpreter& in, NodeId id, Value* f, Value& scratch) {
@@ -198,7 +206,7 @@ Value EvalSetFilter(Interpreter& in, NodeId id, const Node& node, Value* f) {
   if (!base.is_set()) in.Fail(ErrorKind::kType, "expected a set, found " + ToString(base), binder.set);
   const auto is_kept = [&](const Value& element) {
     in.Bind(binder, 0, element, f);
-    return in.TestWhole(node.a, f);
+    return in.Test(node.a, f);
   };
   const auto filter = [&] {
     SetLike kept(base, base.size());
@@ -256,7 +264,14 @@ Value EvalSetMap(Interpreter& in, NodeId id, const Node& node, Value* f) {
   const NodeId only = binders.size() == 1 && binders[0].slots.size() == 1 ? binders[0].set : kNoNode;
   if (only != kNoNode && !in.node(only).is_described() && in.node(only).op != Opcode::kInterval) {
     const Value base = in.Eval(only, f);
-    elements.reserve(base.size());
+    if (base.is_set()) {
+      ValueBuilder images(base.size());
+      for (const Value& element : base.items()) {
+        in.Bind(binders[0], 0, element, f);
+        images.Add(in.Finite(node.a, f));
+      }
+      return SetOf(in, images, id);
+    }
     (void)ForEachValue(in, base, only, [&](const Value& element) {
       in.Bind(binders[0], 0, element, f);
       return add();

@@ -18,6 +18,7 @@ Value EvalDomain(Interpreter& in, NodeId id, const Node& node, Value* f);
 
 // The set of these elements. Fails if they cannot be compared, or are too many.
 Value SetOf(Interpreter& in, std::vector<Value> elements, NodeId at);
+Value SetOf(Interpreter& in, ValueBuilder& elements, NodeId at);
 // The union, intersection or difference of two finite sets.
 Value CombineSets(Interpreter& in, NodeId id, Opcode op, const Value& a, const Value& b);
 // Builds a described set.

@@ -182,7 +182,7 @@ bool ChangeFinder::NoteSelected(const Value& before, const Value& after, double 
     for (const Increment::Selection::Test& test : read_->selection->tests) {
       if (test.name != Increment::kNoSlot) {
         binding_.keys[binding_.count++] = {test.name, nullptr, in_.Finite(test.node, f_)};
-      } else if (!in_.TestWhole(test.node, f_)) {
+      } else if (!in_.Test(test.node, f_)) {
         return;
       }
     }

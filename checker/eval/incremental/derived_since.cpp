@@ -57,7 +57,7 @@ Value FilterSince(Interpreter& in, const Increment& increment, const Value& base
   const ChangedBinding::Key* const key = changed.Find(bound.slot);
   if (key == nullptr) return Value::Unset();
   f[bound.slot] = key->value;
-  const bool is_in = ContainsValue(in, base, key->value, bound.quantifier) && in.TestWhole(increment.body, f);
+  const bool is_in = ContainsValue(in, base, key->value, bound.quantifier) && in.Test(increment.body, f);
   return is_in ? old.WithElement(key->value) : old.WithoutElement(key->value);
 }
 

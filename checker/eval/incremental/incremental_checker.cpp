@@ -59,7 +59,7 @@ class BindingWalk {
   }
 
   bool HoldsForOpen(std::size_t index) {
-    if (index == open_count_) return in_.TestWhole(increment_.body, f_);
+    if (index == open_count_) return in_.Test(increment_.body, f_);
     const Open& open = open_[index];
     const bool is_last = index + 1 == open_count_;
     // As in HasDecisive: a test that is the same for all values, and where it is false all hold.
@@ -67,14 +67,14 @@ class BindingWalk {
     for (const Value& element : open.set->items()) {
       in_.CountAsked();
       f_[open.slot] = element;
-      if (std::exchange(is_asked_first, false) && !in_.TestWhole(increment_.once, f_)) return true;
-      if (!(is_last ? in_.TestWhole(increment_.body, f_) : HoldsForOpen(index + 1))) return false;
+      if (std::exchange(is_asked_first, false) && !in_.Test(increment_.once, f_)) return true;
+      if (!(is_last ? in_.Test(increment_.body, f_) : HoldsForOpen(index + 1))) return false;
     }
     return true;
   }
 
   [[gnu::noinline]] bool HoldsFrom(std::size_t index) {
-    if (index == bounds_.size()) return in_.TestWhole(increment_.body, f_);
+    if (index == bounds_.size()) return in_.Test(increment_.body, f_);
     const Increment::Bound& bound = bounds_[index];
     const ChangedBinding::Key* const key = fixed_->Find(bound.slot);
     NodeId once = index + 1 == bounds_.size() && key == nullptr ? increment_.once : kNoNode;

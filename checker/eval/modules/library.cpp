@@ -38,7 +38,11 @@ void Operands::Expected(std::size_t i, const char* what, const Value& found) {
   in_.Fail(ErrorKind::kType, std::string(name()) + " expects " + what + ", found " + ToString(found), nodes_[i]);
 }
 
-Value Operands::Any(std::size_t i) { return in_.Finite(nodes_[i], frame_); }
+Value Operands::Any(std::size_t i) {
+  Value value = in_.Finite(nodes_[i], frame_);
+  in_.CountWork(value.size() / 2);  // most operators look at each item
+  return value;
+}
 
 Value Operands::Set(std::size_t i) {
   Value value = Any(i);

@@ -1,6 +1,4 @@
 // Recursive operators give what they give when nothing is remembered.
-#include "checker/eval/cache/call_memory.h"
-
 #include <gtest/gtest.h>
 #include <unistd.h>
 
@@ -10,22 +8,20 @@
 #include "checker/explore/explorer.h"
 #include "load_program.h"
 
-namespace kelpie::explore::call_memory_test {
+namespace kelpie::explore::recursion_test {
 namespace {
-
-using eval::CallMemory;
-using eval::Value;
 
 class Calls : public testing::Test {
  protected:
   ~Calls() override { std::filesystem::remove_all(folder_); }
 
-  ExploreResult Run(const std::string& text, const eval::EvalOptions& options = {}) {
+  ExploreResult Run(const std::string& text, eval::EvalOptions options = {}) {
     std::filesystem::create_directories(folder_);
     std::ofstream(folder_ / "C.tla") << "---- MODULE C ----\nEXTENDS Integers, FiniteSets, TLC\nVARIABLE x\n"
                                      << text << "\n====\n";
     std::ofstream(folder_ / "C.cfg") << "INIT Init\nNEXT Next\nINVARIANT Inv\nCHECK_DEADLOCK FALSE\n";
     program_ = LoadProgram(folder_ / "C.cfg");
+    options.cached_work_min = 1;
     eval::Evaluator evaluator(program_, {}, options);
     return Explore(evaluator, {});
   }
@@ -75,21 +71,5 @@ TEST_F(Calls, AnErrorIsMetEveryTime) {
   EXPECT_GE(result.error->frames.size(), 2U);
 }
 
-TEST(CallMemoryTest, TellsQuestionsOfOneHashApart) {
-  CallMemory memory;
-  CallMemory::Question one{nullptr, 3, {}, 0, 0};
-  one.Add(Value::Int(1));
-  CallMemory::Question other{nullptr, 3, {}, 0, 0};
-  other.Add(Value::Int(2));
-  other.hash = one.hash;
-  memory.Keep(one, Value::Int(10), 4);
-  ASSERT_NE(memory.Find(one), nullptr);
-  EXPECT_EQ(memory.Find(one)->value.as_int(), 10);
-  EXPECT_EQ(memory.Find(one)->depth, 4U);
-  EXPECT_EQ(memory.Find(other), nullptr);
-  one.unit = 4;
-  EXPECT_EQ(memory.Find(one), nullptr);
-}
-
 }  // namespace
-}  // namespace kelpie::explore::call_memory_test
+}  // namespace kelpie::explore::recursion_test

@@ -1,0 +1,62 @@
+#include "checker/eval/expr/quantifiers.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace kelpie::eval {
+
+namespace {
+
+// `index` is the binder and `slot` its variable from which on the quantifier is not bound yet.
+bool HasDecisiveFrom(Interpreter& in, const Node& node, std::size_t index, std::size_t slot, Value* f, bool wanted) {
+  const Binder& binder = in.code().binders[node.b + index];
+  if (binder.set == kNoNode) {
+    in.FailAt(ErrorKind::kNotEnumerable, "an unbounded quantifier cannot be evaluated", binder.span, "give it a set");
+  }
+  const bool is_last_slot = binder.is_tuple || slot + 1 == binder.slots.size();
+  const bool is_innermost = is_last_slot && index + 1 == node.c;
+  // A test that is the same for all values: where it is false, so is every antecedent of \A and every
+  // conjunction of \E. It is met with the first value, as in text order.
+  NodeId once = is_innermost ? in.code().lists[node.list + 2] : kNoNode;
+  const Closure& body = in.closure(node.a);
+  bool is_decided = false;
+  const auto visit = [&](const Value& element) {
+    in.Bind(binder, slot, element, f);
+    if (once != kNoNode && !in.Test(std::exchange(once, kNoNode), f)) return false;
+    is_decided = is_innermost ? body.test(in, body, f) == wanted
+                              : HasDecisiveFrom(in, node, index + (is_last_slot ? 1 : 0), is_last_slot ? 0 : slot + 1,
+                                                f, wanted);
+    return !is_decided;
+  };
+  (void)ForEachInLoop(in, binder.set, f, visit, [&] {
+    return node.op == Opcode::kExists && wanted && HasFalseLoopGuard(in, node, binder.slots[slot], f);
+  });
+  return is_decided;
+}
+
+}  // namespace
+
+bool HasDecisive(Interpreter& in, const Node& node, Value* f, bool wanted) {
+  return HasDecisiveFrom(in, node, 0, 0, f, wanted);
+}
+
+bool HasFalseLoopGuard(Interpreter& in, const Node& exists, SlotId slot, Value* f) {
+  if (!in.options().use_caches) return false;
+  auto& known = in.now().compiled->loop_guards;
+  const std::uint64_t key = std::uint64_t{in.IdOf(exists)} << 32U | slot;
+  auto found = known.find(key);
+  if (found == known.end()) found = known.emplace(key, FindLoopGuards(in.code(), exists, slot)).first;
+  const LoopGuards& loop = found->second;
+  // A given step that seems false is evaluated again in text order, so there a later guard may decide as well.
+  const std::size_t count = in.now().changed != 0 ? loop.guards.size() : loop.leading_count;
+  if (count == 0) return false;
+  for (const SlotId memo : loop.memo_slots) f[memo] = Value::Unset();
+  try {
+    return !std::all_of(loop.guards.data(), loop.guards.data() + count,
+                        [&](NodeId guard) { return in.Test(guard, f); });
+  } catch (const EvalFailure&) {
+    return false;  // the loop meets the error if it gets that far
+  }
+}
+
+}  // namespace kelpie::eval
