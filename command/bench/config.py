@@ -27,9 +27,9 @@ class Config:
     paths: tuple[HotPath, ...]
 
 
-TOP_KEYS = {"build": str, "build_dir": str, "toolchain": str, "path": list}
-PATH_KEYS = {"name": str, "command": list, "benchmark": str, "quick": bool}
-TYPE_NAMES = {str: "a string", list: "a list", bool: "true or false"}
+TOP_KEYS: dict[str, type] = {"build": str, "build_dir": str, "toolchain": str, "path": list}
+PATH_KEYS: dict[str, type] = {"name": str, "command": list, "benchmark": str, "quick": bool}
+TYPE_NAMES: dict[type, str] = {str: "a string", list: "a list", bool: "true or false"}
 
 
 class _Table:
