@@ -159,8 +159,8 @@ TEST_F(ExpressionCacheTest, AFalseGuardEndsItsLoop) {
 
 TEST_F(ExpressionCacheTest, LoopGuardsHideNoSuccessorAndNoError) {
   for (const char* next : {"\\E a \\in 1..9 : 1 \\div (8 - a) >= 0 /\\ x = 1 /\\ x' = a /\\ y' = y",
-                           "\\E a \\in 1..9, b \\in 0..1 \\div (8 - a) : x = 1 /\\ x' = b /\\ y' = y",
-                           "\\E a \\in 1..9, b \\in 7..a : 1 \\div x = 1 /\\ x' = b /\\ y' = y",
+                           "\\E a \\in 1..9, b \\in 0..1 \\div y : x = 1 /\\ x' = b /\\ y' = y",
+                           "\\E a \\in 1..9, b \\in 2..y : 1 \\div x = 1 /\\ x' = b /\\ y' = y",
                            "\\E a \\in 1..9 : LET late == a > 6 IN late /\\ x' = a /\\ y' = y",
                            "\\E a \\in 1..9 : x' = a /\\ x' > 6 /\\ y' = y",
                            "\\E a, b \\in {1, 2, 3, 4, 5} : a > 3 + x /\\ x' = a /\\ y' = b"}) {

@@ -250,7 +250,7 @@ TEST_F(ReadsTest, AFunctionThatTheTextChangesIsReadInItsParts) {
   EXPECT_EQ(PlacesOf("VARIABLES f, x", init, "LET g == [f EXCEPT ![x] = 9, ![x] = @ + 1] IN x' = g[x] /\\ f' = g"),
             "1 = 2; 0[2] = 2; -> 0 2 is 10, 0 2 is 10, ; 10; ");
   EXPECT_EQ(PlacesOf("VARIABLES f, x", init, "LET g == [f EXCEPT ![9] = 0] IN x' = g[1] /\\ UNCHANGED f"),
-            "0[9] = nothing; 0[1] = 1; -> ; 1; ");
+            "0[9] = nothing; 0 = <<1, 2, 3, 4>>; -> ; 1; ");
 }
 
 TEST_F(ReadsTest, WhatIsReadOfTheNextStateIsReadOfThisOne) {
@@ -269,9 +269,10 @@ TEST_F(ReadsTest, OfASizeNothingElseIsRead) {
             "#0 = 2; #1 = 1; -> 1 7, ; ; ");
 }
 
-TEST_F(ReadsTest, AnArgumentOutsideTheDomainChangesNothing) {
+// Such an argument is an error if it cannot be compared with all others.
+TEST_F(ReadsTest, AnArgumentOutsideTheDomainReadsTheWholeFunction) {
   EXPECT_EQ(PlacesOf("VARIABLE f", "f = [i \\in {\"a\"} |-> 0]", "f' = [f EXCEPT ![\"b\"] = 1]"),
-            "0[\"b\"] = nothing; -> 0 \"b\", ; ");
+            "0 = [a |-> 0]; -> [a |-> 0]; ");
 }
 
 TEST_F(ReadsTest, OfManyArgumentsAllIsRead) {

@@ -84,6 +84,13 @@ class GuaranteeCheck {
 
   void Run(const SourceFile& page, const MarkdownTable::Row& row, const Columns& columns) {
     place_ = {page.path, row.line, ""};
+    // A guarantee of a tool has tests and no specification.
+    const auto is_dash = [&](std::size_t column) { return row.cells[column] == "-"; };
+    if (is_dash(columns.spec) && is_dash(columns.invariant) && is_dash(columns.configuration) &&
+        !NamesIn(row.cells[columns.test]).empty()) {
+      for (const std::string& name : NamesIn(row.cells[columns.test])) CheckTest(name, {}, {});
+      return;
+    }
     const auto specs = Find(row.cells[columns.spec], ".tla", "spec");
     const auto configurations = Find(row.cells[columns.configuration], ".cfg", "configuration");
     const std::vector<std::string> names = NamesIn(row.cells[columns.invariant]);

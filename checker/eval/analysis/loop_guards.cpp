@@ -15,7 +15,7 @@ class GuardFinder {
 
   LoopGuards Run(const program::Node& exists, SlotId slot) {
     for (const program::Binder& binder : code_.bound(exists)) {
-      // A set that depends on the slot may fail for another value of it.
+      // The set of a later variable is evaluated for each value of the slot, and may have effects.
       if (!varying_.empty() && (binder.set == program::kNoNode || !IsInvariant(binder.set))) is_leading_ = false;
       const auto first =
           varying_.empty() ? std::find(binder.slots.begin(), binder.slots.end(), slot) : binder.slots.begin();
