@@ -129,6 +129,7 @@ BENCHMARK_CAPTURE(ReadRange, tiny, 100);
 BENCHMARK_CAPTURE(ReadRange, beside_1000, 1000)->Unit(benchmark::kMicrosecond);
 BENCHMARK_CAPTURE(ReadRange, beside_1000000, 1'000'000)->Unit(benchmark::kMicrosecond);
 BENCHMARK_CAPTURE(ClaimActors, tiny, 100, true, 2, 5)->Apply(bench::OfAllThreads);
+BENCHMARK_CAPTURE(ClaimActors, 1_caller, 1000, false, 1, 500)->Apply(bench::OfAllThreads);
 BENCHMARK_CAPTURE(ClaimActors, of_1000, 1000, false, 16, 2000)->Apply(bench::OfAllThreads);
 BENCHMARK_CAPTURE(ClaimActors, of_1000000, 1'000'000, false, 16, 2000)->Apply(bench::OfAllThreads);
 BENCHMARK_CAPTURE(ClaimActors, synced_256, 10'000, true, 256, 50)->Apply(bench::OfAllThreads);

@@ -93,8 +93,7 @@ def _compare(config: Config, paths: list[HotPath], options: argparse.Namespace) 
     if kept.toolchain != toolchain:
         raise InputError(f"{options.baseline}: was counted with the toolchain '{kept.toolchain}', and this machine has "
                          f"'{toolchain}'; use --against, or write a baseline here with --save-baseline")
-    rows = gate.count_head(paths, _built_head(config, options))
-    return gate.compare_with_baseline(rows, kept, "the baseline", tolerance)
+    return gate.compare_with_baseline(paths, kept, _built_head(config, options), tolerance)
 
 
 def _print(text: str) -> None:
@@ -112,7 +111,7 @@ def _run_verb() -> int:
     measure.require_valgrind()
     if options.save_baseline:
         file = OutputFile(options.save_baseline, baseline.FORMAT)
-        counts = {row.name: row.head_instructions for row in gate.count_head(paths, _built_head(config, options))}
+        counts = gate.count_baseline(paths, _built_head(config, options))
         file.write(baseline.Baseline(baseline.current_toolchain(config), counts).to_text())
         _print(report.printable(f"wrote {options.save_baseline}\n"))
         return 0

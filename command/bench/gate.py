@@ -32,12 +32,33 @@ def count_head(paths: list[HotPath], head: Tree) -> list[Row]:
     return rows
 
 
-def compare_with_baseline(rows: list[Row], baseline: Baseline, name: str, tolerance: float) -> Comparison:
+def _least_count(path: HotPath, tree: Tree, first: int) -> int:
+    """A background thread sometimes adds instructions to a run, so the least of three counts is the right one."""
+    return min(first, *(row.head_instructions for row in count_head([path, path], tree)))
+
+
+def count_baseline(paths: list[HotPath], head: Tree) -> dict[str, int]:
+    return {path.name: _least_count(path, head, row.head_instructions)
+            for path, row in zip(paths, count_head(paths, head))}
+
+
+def _confirm_changes(comparison: Comparison, paths: list[HotPath], base: Tree | None, head: Tree) -> Comparison:
+    for path, row in zip(paths, comparison.rows):
+        if row.base_instructions is None or comparison.instruction_verdict(row) == "unchanged":
+            continue
+        row.head_instructions = _least_count(path, head, row.head_instructions)
+        if base:
+            row.base_instructions = _least_count(path, base, row.base_instructions)
+    return comparison
+
+
+def compare_with_baseline(paths: list[HotPath], baseline: Baseline, head: Tree, tolerance: float) -> Comparison:
+    rows = count_head(paths, head)
     for row in rows:
         row.base_instructions = baseline.instructions.get(row.name)
         if row.base_instructions is None:
             row.problem = "the baseline has no count for it"
-    return Comparison(name, tolerance, rows, is_baseline=True)
+    return _confirm_changes(Comparison("the baseline", tolerance, rows, is_baseline=True), paths, None, head)
 
 
 def check_rounds(rounds: int, path_count: int) -> None:
@@ -69,4 +90,4 @@ def compare_trees(paths: list[HotPath], base: Tree, head: Tree, tolerance: float
         if rounds > 0:
             _time_pairs(path, row, base, head, rounds)
             row.time_ratio = intervals.ratio_interval(row.base_seconds, row.head_seconds, FALSE_ALARM_RATE / len(paths))
-    return Comparison(base.name, tolerance, rows)
+    return _confirm_changes(Comparison(base.name, tolerance, rows), paths, base, head)

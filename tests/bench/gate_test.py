@@ -98,6 +98,14 @@ class ProjectTest(unittest.TestCase):
             self.set_program(count)
             self.assertIn(f"{word} than the baseline by more than 3%: sum.", self.bench(1, "--baseline", "kept.json"))
 
+    def test_one_disturbed_count_raises_no_alarm(self):
+        self.write("bench.toml", CONFIG.replace('["{build}/sum"]', '["sh", "run.sh"]'))
+        self.write("run.sh", "build/sum; read -r extra <extra; : >extra; $extra")
+        self.write("extra", "")
+        self.bench(0, "--save-baseline", "kept.json")
+        self.write("extra", "build/sum\n")
+        self.bench(0, "--baseline", "kept.json")
+
     def test_waiting_shows_in_the_times_only(self):
         self.set_program(sleep_us=400000)
         [path] = self.paths(1, "--against", "main", "--rounds", "12")
