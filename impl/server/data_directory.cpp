@@ -100,6 +100,7 @@ tl::expected<DataDirectory, std::string> DataDirectory::Open(const std::string& 
   if (!bytes) return tl::make_unexpected(bytes.error());
   auto identity = ParseIdentity(*bytes);
   if (!identity) return tl::make_unexpected(file + " " + identity.error());
+  directory.has_had_wal_ = identity->process >= identity->first_process && *bytes == IdentityText(*identity);
   directory.identity_ = std::move(*identity);
   return directory;
 }

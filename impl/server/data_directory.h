@@ -54,6 +54,8 @@ class DataDirectory {
   [[nodiscard]] const std::optional<Identity>& identity() const { return identity_; }
   [[nodiscard]] std::string store_path() const { return path_ + "/store"; }
   [[nodiscard]] std::string wal_path() const { return path_ + "/wal"; }
+  // A process has run here with a write-ahead log.
+  [[nodiscard]] bool has_had_wal() const { return has_had_wal_; }
   // Replaces the identity atomically and durably, in the newest format. Returns what went wrong, or an empty string.
   [[nodiscard]] std::string Save(const Identity& identity);
 
@@ -63,6 +65,7 @@ class DataDirectory {
   std::string path_;
   Descriptor folder_;  // holds the lock
   std::optional<Identity> identity_;
+  bool has_had_wal_ = false;
 };
 
 }  // namespace kelpie::server

@@ -197,10 +197,6 @@ std::string OpenStore(const NodeConfig& config, const wire::RecordStart& start, 
     if (!version) return version.error();
     options.last_recorded_commit = *version;
   }
-  // A store is never without the identity that names its cluster.
-  if (std::string problem = startup.directory.identity() ? "" : startup.directory.Save(identity); !problem.empty()) {
-    return problem;
-  }
   auto store = StoreService::Open(options);
   if (store) {
     startup.store = std::move(*store);
@@ -239,6 +235,11 @@ tl::expected<NodeStartup, std::string> PrepareNode(const NodeConfig& config, con
   if (!clock) return tl::make_unexpected(clock.error());
   auto directory = DataDirectory::Open(config.data);
   if (!directory) return tl::make_unexpected(directory.error());
+  if (std::error_code error; directory->has_had_wal() && !std::filesystem::exists(directory->wal_path(), error)) {
+    return tl::make_unexpected("the write-ahead log " + directory->wal_path() +
+                               " is missing; restore it from a copy, or create the empty folder to start without the "
+                               "calls that it had accepted");
+  }
   std::unique_ptr<etcd::EtcdStore> etcd;
   if (!config.etcd.empty()) {
     etcd = std::make_unique<etcd::EtcdStore>(
@@ -253,10 +254,13 @@ tl::expected<NodeStartup, std::string> PrepareNode(const NodeConfig& config, con
                           .ttl_ms = config.ttl_ms,
                           .rho_per_thousand = config.rho_per_thousand};
   start.window = machines::NodeOptions().window;
-  std::string problem = identity->store == StoreKind::kEmbedded ? OpenStore(config, start, startup) : "";
+  // The store and the log are never without the identity that names their cluster. The identity counts a process only
+  // when both exist, so the next process knows that they must.
+  std::string problem = startup.directory.identity() ? "" : startup.directory.Save(startup.identity);
+  if (problem.empty() && identity->store == StoreKind::kEmbedded) problem = OpenStore(config, start, startup);
+  if (problem.empty()) problem = OpenWal(startup);
   ++startup.identity.process;
   if (problem.empty()) problem = startup.directory.Save(startup.identity);
-  if (problem.empty()) problem = OpenWal(startup);
   if (problem.empty() && !config.record.empty()) problem = CreateRecords(config, start, startup);
   if (!problem.empty()) return tl::make_unexpected(problem);
   return startup;

@@ -213,6 +213,8 @@ test_refusals() {
   refused 'has the format kelpie.node/3' newer
   cp -r n1 damaged && truncate -s -2 damaged/identity
   refused 'is damaged' damaged
+  cp -r n1 unlogged && rm -r unlogged/wal
+  refused 'the write-ahead log unlogged/wal is missing' unlogged
   rm -r n1/store
   refused 'the store n1/store is missing' n1
 
