@@ -184,11 +184,13 @@ void LogEmitter::Executed() {
   const machines::EffectsRow effects = machines::DecodeEffects(view_.RowAt(machines::kEffectsKey));
   const Operation& operation = effects.last;
   const machines::WindowRow row = machines::DecodeWindow(view_.RowAt(machines::WindowKey(operation.client)));
+  std::vector<machines::Operation> window;
+  for (const auto& [key, executed] : row.results) window.push_back(executed);
   Claim claim = writer_.MakeClaim("ExecuteOperation", {{"op", OperationTerm(operation)}});
   AddUpdate(claim, Place("effects", {Value::String("count")}), Count(effects.count));
   AddUpdate(claim, Place("effects", {Value::String("last")}), Value::Set({OperationTerm(operation)}));
   AddUpdate(claim, Place("storage", {Name(operation.client)}),
-            Value::Record({{"window", Value::Set(OperationTerms(row.window))}, {"lowWater", Count(row.low_water)}}));
+            Value::Record({{"window", Value::Set(OperationTerms(window))}, {"lowWater", Count(row.low_water)}}));
   writer_.Step(kStoreTag, std::move(claim));
 }
 

@@ -47,7 +47,7 @@ std::vector<Value> MessageIdTerms(const std::vector<MessageId>& messages) {
 // What a state still knows of the messages that it was made of: some of them, each in its place.
 void ShowHandled(Claim& claim, const std::string& variable, const std::vector<Value>& path, const HandledRow& row) {
   for (const auto& [client, window] : row.windows) {
-    for (const auto& [number, position] : window.positions) {
+    for (const auto& [number, position] : window.results) {
       std::vector<Value> place = path;
       place.push_back(Value::String("handled"));
       place.push_back(Count(position));

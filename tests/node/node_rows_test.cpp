@@ -25,6 +25,19 @@ TEST(NodeRowsTest, TheFormatIsAsStored) {
   EXPECT_EQ(ToText(machines::LogOperationOf({"account:ann", "c1", 7, "deposit 5"})), "account:ann/c1 7 deposit%205");
 }
 
+TEST(NodeRowsTest, TheLowestSequenceLeavesAFullWindowAndExpiresAllBelowIt) {
+  machines::DedupWindow<char> window;
+  window.Add(7, 'a', 2);
+  window.Add(4, 'b', 2);
+  EXPECT_EQ(*window.Find(4), 'b');
+  EXPECT_FALSE(window.IsDecided(3));
+  window.Add(5, 'c', 2);
+  EXPECT_EQ(window.Find(4), nullptr);
+  EXPECT_TRUE(window.IsExpired(3) && window.IsExpired(4));
+  EXPECT_TRUE(window.IsDecided(5) && window.IsDecided(7));
+  EXPECT_FALSE(window.IsExpired(5) || window.IsDecided(6));
+}
+
 TEST(NodeRowsTest, AnyBytesSurvive) {
   const auto data = machines::ParseData(Encode(machines::DataRow{AllBytes(), 1, {{{"t", AllBytes()}, 2, 1}}}));
   ASSERT_TRUE(data && data->open);

@@ -2,42 +2,8 @@
 #include <utility>
 
 #include "impl/machines/agent/agent_host.h"
-#include "impl/machines/migration/migration_rows.h"
 
 namespace kelpie::machines {
-
-// The opening of the process: from then on no checkpoint of the one before it lands.
-
-void AgentHost::ReadProcess(Context& c) {
-  opening_ = Phase::kReading;
-  opening_number_ = ++operations_;
-  opening_due_ms_ = c.now.reading_ms + options_.reply_timeout_ms;
-  c.out.reads.push_back({Operation(opening_number_), {ProcessKey(options_.node)}});
-}
-
-void AgentHost::Open(Context& c, const store::ReadReply& reply) {
-  const store::Key key = ProcessKey(options_.node);
-  const store::Row& row = reply.rows.at(key);
-  const ProcessRow process = DecodeProcess(row);
-  if (process.address == options_.address) {  // this attempt or an earlier one has landed
-    incarnation_ = process.incarnation;
-    process_version_ = row.version;
-    for (auto& [agent, work] : works_) {
-      Look(c, agent, work);
-      Note(agent, work);
-    }
-    return;
-  }
-  is_superseded_ = has_landed_;
-  if (is_superseded_) return;
-  opening_ = Phase::kCommitting;
-  opening_number_ = ++operations_;
-  opening_due_ms_ = c.now.reading_ms + options_.reply_timeout_ms;
-  store::Transaction transaction = Begin(c, opening_number_, {.action = AgentAction::kNodeCrash});
-  transaction.compares = {{key, row.version}};
-  transaction.writes = {{key, Encode(ProcessRow{process.incarnation + 1, options_.address})}};
-  c.out.transactions.push_back(std::move(transaction));
-}
 
 store::Transaction AgentHost::Begin(Context& c, std::uint64_t number, const AgentRequest& request) const {
   store::Transaction transaction;
@@ -62,7 +28,7 @@ void AgentHost::Claim(Context& c, const std::string& agent, Work& work) {
   const LeaseRow lease = DecodeLease(row).value_or(LeaseRow{});
   // Not the process: a claim that lands after its death leaves the agent to the next one, as a death behind it does.
   transaction.compares = {{LeaseKey(agent), row.version}};
-  transaction.writes = {{LeaseKey(agent), Encode(LeaseRow{options_.node, incarnation_, lease.token + 1})}};
+  transaction.writes = {{LeaseKey(agent), Encode(LeaseRow{options_.node, process_.incarnation(), lease.token + 1})}};
   Submit(c, work, std::move(transaction));
 }
 
@@ -86,7 +52,7 @@ void AgentHost::Checkpoint(Context& c, const std::string& agent, Work& work, Age
   work.is_in_doubt = work.is_in_doubt || (action != AgentAction::kPauseAgent && action != AgentAction::kResumeAgent);
   work.unsettled = version;
   row.token = work.belief.token;
-  transaction.compares = {{ProcessKey(options_.node), process_version_}, {AgentKey(agent), version}};
+  transaction.compares = {process_.Identity(), {AgentKey(agent), version}};
   const bool is_fenced = action != AgentAction::kCommitAnswer || !Has(Bug::answer_under_old_token);
   if (is_fenced) transaction.compares.push_back({LeaseKey(agent), work.rows.at(LeaseKey(agent)).version});
   transaction.writes = {{AgentKey(agent), Encode(row)}};

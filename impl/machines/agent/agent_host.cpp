@@ -28,30 +28,52 @@ constexpr std::size_t kAnswersPerLookMax = 8;
 
 }  // namespace
 
-AgentHost::AgentHost(AgentOptions options) : options_(std::move(options)) {
+AgentHost::AgentHost(AgentOptions options)
+    : options_(std::move(options)),
+      process_({.node = options_.node,
+                .address = options_.address,
+                .process = options_.process,
+                .reply_timeout_ms = options_.reply_timeout_ms}) {
   for (const std::string& agent : options_.agents) works_[agent];
 }
 
 AgentOutputs AgentHost::Step(const env::Moment& now, const AgentHostInput& input) {
   Context c{now, {}};
   if (!is_superseded_) std::visit([&](const auto& one) { Take(c, one); }, input);
-  const std::int64_t due_ms = incarnation_ == 0 ? opening_due_ms_ : book_.NextDue();
+  const std::int64_t due_ms = IsOpening() ? opening_due_ms_ : book_.NextDue();
   c.out.wake_at_ms = is_superseded_ ? std::numeric_limits<std::int64_t>::max() : std::max(due_ms, now.reading_ms + 1);
   return std::move(c.out);
 }
 
-void AgentHost::Take(Context& c, const AgentOpenInput&) { ReadProcess(c); }
+// Once the process has opened, no checkpoint of its predecessor commits. KelpieAgentActor calls that step NodeCrash.
+void AgentHost::StepProcess(Context& c, const ProcessKeeperInput& input) {
+  MigrationOutputs out = process_.Step(c.now, input);
+  opening_due_ms_ = out.wake_at_ms;
+  for (const MigrationFact& fact : out.facts) {
+    if (fact.kind != MigrationFactKind::kReturn) continue;
+    c.out.facts.push_back({.kind = AgentFactKind::kReturn, .operation = fact.operation, .outcome = fact.outcome});
+  }
+  for (store::ReadRequest& read : out.reads) {
+    operations_ = read.operation.number;
+    c.out.reads.push_back(std::move(read));
+  }
+  for (store::Transaction& opening : out.transactions) {
+    operations_ = opening.operation.number;
+    opening.label = Begin(c, operations_, {.action = AgentAction::kNodeCrash}).label;
+    c.out.transactions.push_back(std::move(opening));
+  }
+  if (IsOpening()) return;
+  for (auto& [agent, work] : works_) {
+    Look(c, agent, work);
+    Note(agent, work);
+  }
+}
+
+void AgentHost::Take(Context& c, const AgentOpenInput&) { StepProcess(c, OpenInput{}); }
 
 void AgentHost::Take(Context& c, const AgentLookInput&) {
-  const std::int64_t reading_ms = c.now.reading_ms;
-  if (incarnation_ == 0) {
-    if (reading_ms < opening_due_ms_) return;
-    if (opening_ == Phase::kCommitting) {
-      c.out.facts.push_back({.kind = AgentFactKind::kReturn, .operation = Operation(opening_number_)});
-    }
-    return ReadProcess(c);
-  }
-  for (const std::string& agent : book_.Due(reading_ms)) {
+  if (IsOpening()) return StepProcess(c, LookInput{});
+  for (const std::string& agent : book_.Due(c.now.reading_ms)) {
     Work& work = works_.at(agent);
     if (work.phase == Phase::kCommitting) {
       c.out.facts.push_back({.kind = AgentFactKind::kReturn, .operation = Operation(work.number)});
@@ -94,7 +116,7 @@ void AgentHost::Take(Context& c, const AgentAskInput& input) {
 
 void AgentHost::LookSoon(Context& c, const std::string& agent) {
   Work& work = works_.at(agent);
-  if (incarnation_ == 0 || work.phase != Phase::kIdle) return;
+  if (IsOpening() || work.phase != Phase::kIdle) return;
   Look(c, agent, work);
   Note(agent, work);
 }
@@ -129,16 +151,13 @@ std::pair<const std::string, AgentHost::Work>* AgentHost::WorkOf(std::uint64_t n
 
 void AgentHost::Take(Context& c, const store::ReadReply& reply) {
   if (reply.outcome != store::Outcome::kOk) return;
-  if (incarnation_ == 0) {
-    if (opening_ == Phase::kReading && reply.operation.number == opening_number_) Open(c, reply);
-    return;
-  }
+  if (IsOpening()) return StepProcess(c, reply);
   auto* found = WorkOf(reply.operation.number, Phase::kReading);
   if (found == nullptr) return;
   auto& [agent, work] = *found;
   // Otherwise the two processes would take the agent from each other for ever.
   const LeaseRow lease = DecodeLease(reply.rows.at(LeaseKey(agent))).value_or(LeaseRow{});
-  is_superseded_ = lease.holder == options_.node && lease.incarnation > incarnation_;
+  is_superseded_ = lease.holder == options_.node && lease.incarnation > process_.incarnation();
   if (is_superseded_) return;
   work.rows = reply.rows;
   Learn(c, agent, work);
@@ -147,17 +166,11 @@ void AgentHost::Take(Context& c, const store::ReadReply& reply) {
 }
 
 void AgentHost::Take(Context& c, const store::TransactionReply& reply) {
-  const AgentFact fact{.kind = AgentFactKind::kReturn, .operation = reply.operation, .outcome = reply.outcome};
-  if (incarnation_ == 0) {
-    if (opening_ != Phase::kCommitting || reply.operation.number != opening_number_) return;
-    c.out.facts.push_back(fact);
-    has_landed_ = reply.outcome == store::Outcome::kOk;
-    return ReadProcess(c);  // what was opened is read back, as after an outcome that is unknown
-  }
+  if (IsOpening()) return StepProcess(c, reply);
   auto* found = WorkOf(reply.operation.number, Phase::kCommitting);
   if (found == nullptr) return;
   auto& [agent, work] = *found;
-  c.out.facts.push_back(fact);
+  c.out.facts.push_back({.kind = AgentFactKind::kReturn, .operation = reply.operation, .outcome = reply.outcome});
   if (reply.outcome != store::Outcome::kOk) {
     Rest(c, work, options_.retry_ms);
   } else if (work.request.action == AgentAction::kStartAgent) {

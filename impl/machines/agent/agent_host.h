@@ -24,6 +24,7 @@
 #include "impl/machines/agent/agent_types.h"
 #include "impl/machines/lease/lease_rows.h"
 #include "impl/machines/migration/exchange_book.h"
+#include "impl/machines/migration/process_keeper.h"
 
 namespace kelpie::machines {
 
@@ -78,6 +79,8 @@ class AgentHost {
   void Take(Context& c, const store::ReadReply& reply);
 
   // agent_host.cpp: the loop.
+  void StepProcess(Context& c, const ProcessKeeperInput& input);
+  [[nodiscard]] bool IsOpening() const { return process_.incarnation() == 0; }
   void Look(Context& c, const std::string& agent, Work& work);
   void LookSoon(Context& c, const std::string& agent);
   static void Rest(Context& c, Work& work, std::int64_t pause_ms);
@@ -85,7 +88,7 @@ class AgentHost {
   void LearnPost(Context& c, const std::string& agent, Work& work);
   void Decide(Context& c, const std::string& agent, Work& work);
   [[nodiscard]] bool IsMine(const LeaseRow& lease) const {
-    return lease.holder == options_.node && lease.incarnation == incarnation_;
+    return lease.holder == options_.node && lease.incarnation == process_.incarnation();
   }
 
   // agent_iteration.cpp: what an incarnation does with its agent.
@@ -102,8 +105,6 @@ class AgentHost {
   [[nodiscard]] ToolClass ClassOf(const std::string& tool) const;
 
   // agent_commits.cpp: what each transaction compares.
-  void ReadProcess(Context& c);
-  void Open(Context& c, const store::ReadReply& reply);
   void Claim(Context& c, const std::string& agent, Work& work);
   void Accept(Context& c, const std::string& agent, Work& work);
   // `entry': what the iteration came to, if it is over.
@@ -122,12 +123,8 @@ class AgentHost {
   [[nodiscard]] bool Has(Bug bug) const { return options_.bug == bug; }
 
   AgentOptions options_;
-  std::uint64_t incarnation_ = 0;  // 0: not open
-  std::uint64_t process_version_ = 0;
-  bool has_landed_ = false;     // the store confirmed an opening of this process
+  ProcessKeeper process_;
   bool is_superseded_ = false;  // a later process of the node has opened; this one takes no further step
-  Phase opening_ = Phase::kIdle;
-  std::uint64_t opening_number_ = 0;
   std::int64_t opening_due_ms_ = 0;
   std::map<std::string, Work> works_;
   ExchangeBook book_;

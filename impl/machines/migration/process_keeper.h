@@ -63,7 +63,7 @@ class ProcessKeeper final : public Standing {
   std::uint64_t term_ = 0;  // that it won last; 0: none
   std::uint64_t primary_version_ = 0;
   bool has_landed_ = false;  // the store confirmed an opening of this process
-  Exchange opening_;
+  Exchange opening_{.phase = Phase::kReading};  // overdue, so the first look opens the process too
   Exchange election_;
   std::uint64_t operations_ = 0;
   std::vector<std::string> hosts_;  // nobody: there are no members here

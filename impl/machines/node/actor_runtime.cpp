@@ -10,10 +10,6 @@
 namespace kelpie::machines {
 namespace {
 
-bool IsDecided(const StreamRow& stream, std::uint64_t sequence) {
-  return sequence <= stream.low_water || stream.results.contains(sequence);
-}
-
 // A tool that the type no longer declares is never repeated.
 actors::ToolClass ToolClassOf(const actors::ActorType& type, const OpenIntent& open) {
   return actors::ClassOf(type, open.intent.tool).value_or(actors::ToolClass::kOnce);
@@ -92,6 +88,11 @@ Turn ActorRuntime::Run(const env::Moment& now, const std::string& actor, const s
   if (type == nullptr) return {};
   Activity activity{actor, *type, rows, operation, rows.at(ActivationKey(actor)).version, DataOf(rows, actor), {}};
   Mailbox& mailbox = mailboxes_[actor];
+  activity.streams = std::exchange(mailbox.written, {});
+  std::erase_if(activity.streams, [&](const auto& stream) {
+    const auto row = rows.find(StreamKey(stream.first));
+    return row == rows.end() || row->second.writer != mailbox.writer;
+  });
   mailbox.calls.remove_if([&](const Waiting& waiting) { return Answer(activity, waiting); });
   if (activity.data.open) return PursueIntent(now, activity, mailbox);
   mailbox.tool.reset();
@@ -111,17 +112,17 @@ bool ActorRuntime::Answer(Activity& activity, const Waiting& waiting) {
     return true;
   }
   const StreamRow* stream = activity.Stream(waiting.stream);
-  if (stream == nullptr || !IsDecided(*stream, call.sequence)) return false;
-  const auto result = stream->results.find(call.sequence);
-  if (result == stream->results.end()) {
+  if (stream == nullptr || !stream->IsDecided(call.sequence)) return false;
+  const StoredResult* result = stream->Find(call.sequence);
+  if (result == nullptr) {
     SendVerdict(waiting, Verdict::kExpired, "");
-  } else if (result->second.digest != waiting.digest) {
+  } else if (result->digest != waiting.digest) {
     SendVerdict(waiting, Verdict::kMismatch, "");
   } else if (Has(Bug::runs_each_delivery) && !waiting.is_attempted) {
     activity.streams.at(waiting.stream).results.erase(call.sequence);
     return false;
   } else {
-    SendVerdict(waiting, Verdict::kCommitted, result->second.reply);
+    SendVerdict(waiting, Verdict::kCommitted, result->reply);
   }
   return true;
 }
@@ -144,7 +145,7 @@ Turn ActorRuntime::ExecuteCalls(Activity& activity, Mailbox& mailbox) {
   for (Waiting& waiting : mailbox.calls) {
     StreamRow* stream = activity.Stream(waiting.stream);
     if (stream == nullptr || activity.data.open || size_bytes > kStreamBytesMax) break;
-    if (IsDecided(*stream, waiting.from.call.sequence)) continue;  // by an earlier call of this commit
+    if (stream->IsDecided(waiting.from.call.sequence)) continue;  // by an earlier call of this commit
     std::size_t& count = executed[waiting.stream];
     if (count == options_.window) break;  // one more would push a result out before it is sent
     if (count++ == 0) size_bytes += activity.rows.at(StreamKey(waiting.stream)).value.value_or("").size();
@@ -152,8 +153,11 @@ Turn ActorRuntime::ExecuteCalls(Activity& activity, Mailbox& mailbox) {
   }
   if (executed.empty()) return {.needs_rows = true};
   Turn turn{.writes = {{DataKey(activity.actor), Encode(activity.data)}}};
-  for (const auto& [name, count] : executed)
+  for (const auto& [name, count] : executed) {
     turn.writes.push_back({StreamKey(name), Encode(activity.streams.at(name))});
+    mailbox.written.insert(activity.streams.extract(name));
+  }
+  mailbox.writer = activity.operation;
   if (activity.data.open && Has(Bug::call_before_intent)) (void)ToolCallOf(activity).Pursue(0, options_, out_);
   return turn;
 }
@@ -164,11 +168,7 @@ std::size_t ActorRuntime::Execute(Activity& activity, Waiting& waiting, StreamRo
   const std::size_t reply_bytes = step.reply.size();
   waiting.is_attempted = true;
   if (Has(Bug::answers_before_commit)) SendVerdict(waiting, Verdict::kCommitted, step.reply);
-  stream.results[call.sequence] = {waiting.digest, std::move(step.reply)};
-  while (stream.results.size() > options_.window) {
-    stream.low_water = stream.results.begin()->first;
-    stream.results.erase(stream.results.begin());
-  }
+  stream.Add(call.sequence, {waiting.digest, std::move(step.reply)}, options_.window);
   AddStep(activity, CallFactKind::kExecute).call = {waiting.stream, call.sequence, waiting.digest};
   Apply(activity, std::move(step));
   return reply_bytes;

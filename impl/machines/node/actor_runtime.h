@@ -63,6 +63,9 @@ class ActorRuntime {
   struct Mailbox {
     std::list<Waiting> calls;
     std::optional<ToolCall> tool;
+    // The windows that the last commit wrote. The Run that answers its calls need not decode them again.
+    std::map<std::string, StreamRow> written;
+    store::OperationId writer;
   };
   // What one Run works on.
   struct Activity {

@@ -1,7 +1,9 @@
 #include "impl/machines/node/node_rows.h"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
+#include <limits>
 #include <utility>
 
 #include "impl/env/check.h"
@@ -14,10 +16,20 @@ namespace {
 constexpr std::string_view kFieldsVersion = "1 ";
 constexpr std::string_view kHexDigits = "0123456789abcdef";
 
-void PutField(std::string& value, std::string_view field) {
-  value.append(std::to_string(field.size())).append(":").append(field);
+using Digits = std::array<char, std::numeric_limits<std::uint64_t>::digits10 + 1>;
+
+std::string_view DecimalOf(std::uint64_t number, Digits& digits) {
+  return {digits.data(), std::to_chars(digits.begin(), digits.end(), number).ptr};
 }
-void PutField(std::string& value, std::uint64_t number) { PutField(value, std::to_string(number)); }
+
+void PutField(std::string& value, std::string_view field) {
+  Digits digits;
+  value.append(DecimalOf(field.size(), digits)).append(1, ':').append(field);
+}
+void PutField(std::string& value, std::uint64_t number) {
+  Digits digits;
+  PutField(value, DecimalOf(number, digits));
+}
 
 // After the first malformed field all fields are empty, and is_valid() is false.
 class FieldReader {
@@ -26,20 +38,21 @@ class FieldReader {
     if (is_valid_) rest_ = value.substr(kFieldsVersion.size());
   }
 
-  std::string Bytes() {
-    const std::size_t colon = rest_.find(':');
-    const std::uint64_t size = Parse(rest_.substr(0, colon));
-    is_valid_ = is_valid_ && colon != std::string_view::npos && size < rest_.size() - colon;
-    if (!is_valid_) return "";
-    std::string field(rest_.substr(colon + 1, size));
-    rest_.remove_prefix(colon + 1 + size);
-    return field;
-  }
-  std::uint64_t Number() { return Parse(Bytes()); }
+  std::string Bytes() { return std::string(Next()); }
+  std::uint64_t Number() { return Parse(Next()); }
   [[nodiscard]] bool has_more() const { return is_valid_ && !rest_.empty(); }
   [[nodiscard]] bool is_valid() const { return is_valid_; }
 
  private:
+  std::string_view Next() {
+    const auto colon = static_cast<std::size_t>(std::find(rest_.begin(), rest_.end(), ':') - rest_.begin());
+    const std::uint64_t size = Parse(rest_.substr(0, colon));
+    is_valid_ = is_valid_ && size < rest_.size() - colon;
+    if (!is_valid_) return "";
+    const std::string_view field = rest_.substr(colon + 1, size);
+    rest_.remove_prefix(colon + 1 + size);
+    return field;
+  }
   std::uint64_t Parse(std::string_view digits) {
     std::uint64_t number = 0;
     const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), number);
@@ -108,7 +121,7 @@ std::optional<StreamRow> ParseStream(std::string_view value) {
   StreamRow row{fields.Number(), {}};
   while (fields.has_more()) {
     const std::uint64_t sequence = fields.Number();
-    row.results[sequence] = {fields.Bytes(), fields.Bytes()};
+    row.results.insert_or_assign(row.results.end(), sequence, StoredResult{fields.Bytes(), fields.Bytes()});
   }
   if (!fields.is_valid()) return std::nullopt;
   return row;

@@ -9,12 +9,12 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 
+#include "impl/machines/dedup_window.h"
 #include "impl/machines/node/node_types.h"
 #include "impl/store/transaction.h"
 
@@ -39,14 +39,11 @@ struct DataRow {
   std::optional<OpenIntent> open;
 };
 
-struct StreamRow {
-  struct Result {
-    std::string digest;
-    std::string reply;
-  };
-  std::uint64_t low_water = 0;              // no call up to this sequence is executed any more
-  std::map<std::uint64_t, Result> results;  // by sequence
+struct StoredResult {
+  std::string digest;  // of the message
+  std::string reply;
 };
+using StreamRow = DedupWindow<StoredResult>;
 
 [[nodiscard]] std::string Encode(const DataRow& row);
 [[nodiscard]] std::string Encode(const StreamRow& row);

@@ -1,6 +1,7 @@
 #include "impl/machines/node/on_demand_host.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "impl/machines/membership/membership_rows.h"
@@ -167,12 +168,12 @@ void OnDemandHost::Place(Context& c, const std::string& actor, Work& work, const
 }
 
 void OnDemandHost::Serve(Context& c, const std::string& actor, Work& work) {
-  const Turn turn = runtime_.Run(c.now, actor, work.rows, Operation(operations_ + 1));
+  Turn turn = runtime_.Run(c.now, actor, work.rows, Operation(operations_ + 1));
   if (turn.needs_rows) return Look(c, actor, work);
   if (turn.writes.empty()) return;
   WriteState(c, actor, work);
   std::vector<store::Write>& writes = c.out.transactions.back().writes;
-  writes.insert(writes.end(), turn.writes.begin(), turn.writes.end());
+  std::move(turn.writes.begin(), turn.writes.end(), std::back_inserter(writes));
   writes_[actor] = writes;
 }
 

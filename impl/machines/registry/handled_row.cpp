@@ -1,6 +1,5 @@
 #include "impl/machines/registry/handled_row.h"
 
-#include <algorithm>
 #include <sstream>
 
 #include "impl/machines/row_text.h"
@@ -16,7 +15,7 @@ std::string Encode(const HandledRow& row) {
   for (const auto& [client, window] : row.windows) {
     text += next_client + client + "/" + std::to_string(window.low_water);
     char next = '/';
-    for (const auto& [number, position] : window.positions) {
+    for (const auto& [number, position] : window.results) {
       text += next + std::to_string(number) + "@" + std::to_string(position);
       next = ',';
     }
@@ -38,9 +37,9 @@ HandledRow DecodeHandled(const store::Row& row) {
     while (clients.get(next) && next != ';') {
       std::uint64_t number = 0;
       clients >> number;
-      clients.ignore() >> window.positions[number];
+      clients.ignore() >> window.results[number];
     }
-    IMPL_CHECK(!window.positions.empty(), "row with a bad window: " + *row.value);
+    IMPL_CHECK(!window.results.empty(), "row with a bad window: " + *row.value);
   }
   return handled;
 }
@@ -48,21 +47,17 @@ HandledRow DecodeHandled(const store::Row& row) {
 std::uint64_t PositionOf(const HandledRow& row, const MessageId& message) {
   const auto window = row.windows.find(message.client);
   if (window == row.windows.end()) return 0;
-  const auto position = window->second.positions.find(message.number);
-  return position == window->second.positions.end() ? 0 : position->second;
+  const std::uint64_t* position = window->second.Find(message.number);
+  return position == nullptr ? 0 : *position;
 }
 
 bool IsExpired(const HandledRow& row, const MessageId& message) {
   const auto window = row.windows.find(message.client);
-  return window != row.windows.end() && message.number <= window->second.low_water;
+  return window != row.windows.end() && window->second.IsExpired(message.number);
 }
 
 void TakeIn(HandledRow& row, const MessageId& message, std::size_t window_size) {
-  HandledRow::Window& window = row.windows[message.client];
-  window.positions[message.number] = ++row.count;
-  if (window.positions.size() <= window_size) return;
-  window.low_water = std::max(window.low_water, window.positions.begin()->first);
-  window.positions.erase(window.positions.begin());
+  row.windows[message.client].Add(message.number, ++row.count, window_size);
 }
 
 }  // namespace kelpie::machines

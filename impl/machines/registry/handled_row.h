@@ -4,8 +4,7 @@
 //   HandledRow row = DecodeHandled(rows.at(HandledKey("a1")));
 //   if (PositionOf(row, message) == 0 && !IsExpired(row, message)) TakeIn(row, message, 2);
 //
-// KelpieActorLifecycle: Handled, Expired. The highest number that leaves a client's window becomes its mark: at or
-// below it a message is refused and never executed, executed before or not.
+// KelpieActorLifecycle: Handled, Expired.
 #pragma once
 
 #include <compare>
@@ -14,6 +13,7 @@
 #include <map>
 #include <string>
 
+#include "impl/machines/dedup_window.h"
 #include "impl/store/transaction.h"
 
 namespace kelpie::machines {
@@ -27,10 +27,7 @@ struct MessageId {
 };
 
 struct HandledRow {
-  struct Window {
-    std::uint64_t low_water = 0;
-    std::map<std::uint64_t, std::uint64_t> positions;  // number -> place among all messages of the actor
-  };
+  using Window = DedupWindow<std::uint64_t>;  // a result is the place among all messages of the actor
   std::uint64_t count = 0;
   std::int64_t token = 0;                 // that it was written under
   std::map<std::string, Window> windows;  // by client

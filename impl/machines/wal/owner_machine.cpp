@@ -67,7 +67,8 @@ void OwnerMachine::Execute(Context& c, Work& work, const store::ReadReply& reply
   const Operation& operation = work.queue.front();
   const store::Row& effects_row = reply.rows.at(kEffectsKey);
   const WindowRow window = DecodeWindow(reply.rows.at(WindowKey(operation.client)));
-  WindowRow next = Keep(window, operation, options_.window_size);
+  WindowRow next = window;
+  next.Add(operation.key, operation, options_.window_size);
   if (Has(Bug::no_low_water)) next.low_water = window.low_water;
   work.phase = Phase::kCommitting;
   work.number = ++requests_;

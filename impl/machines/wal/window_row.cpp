@@ -1,6 +1,5 @@
 #include "impl/machines/wal/window_row.h"
 
-#include <algorithm>
 #include <sstream>
 
 namespace kelpie::machines {
@@ -10,7 +9,7 @@ store::Key WindowKey(const std::string& client) { return "window/" + client; }
 // One line a field: the mark, then the operations.
 std::string Encode(const WindowRow& row) {
   std::string text = std::to_string(row.low_water);
-  for (const Operation& operation : row.window) text += "\n" + ToText(operation);
+  for (const auto& [key, operation] : row.results) text += "\n" + ToText(operation);
   return text;
 }
 
@@ -23,7 +22,10 @@ WindowRow DecodeWindow(const store::Row& row) {
   lines >> decoded.low_water;
   std::string line;
   std::getline(lines, line);
-  while (std::getline(lines, line)) decoded.window.push_back(OperationOf(line));
+  while (std::getline(lines, line)) {
+    const Operation operation = OperationOf(line);
+    decoded.results[operation.key] = operation;
+  }
   return decoded;
 }
 
@@ -40,20 +42,10 @@ EffectsRow DecodeEffects(const store::Row& row) {
 }
 
 std::optional<Verdict> VerdictOf(const WindowRow& row, const Operation& operation) {
-  if (operation.key <= row.low_water) return Verdict::kExpired;
-  for (const Operation& known : row.window) {
-    if (SameKey(known, operation)) return known == operation ? Verdict::kCommitted : Verdict::kMismatch;
-  }
-  return std::nullopt;
-}
-
-WindowRow Keep(WindowRow row, const Operation& operation, std::size_t window_size) {
-  row.window.push_back(operation);
-  std::sort(row.window.begin(), row.window.end());
-  if (row.window.size() <= window_size) return row;
-  row.low_water = row.window.front().key;
-  row.window.erase(row.window.begin());
-  return row;
+  if (row.IsExpired(operation.key)) return Verdict::kExpired;
+  const Operation* known = row.Find(operation.key);
+  if (known == nullptr) return std::nullopt;
+  return *known == operation ? Verdict::kCommitted : Verdict::kMismatch;
 }
 
 }  // namespace kelpie::machines
