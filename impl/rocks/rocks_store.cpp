@@ -6,6 +6,7 @@
 #include <rocksdb/file_system.h>
 #include <rocksdb/filter_policy.h>
 #include <rocksdb/options.h>
+#include <rocksdb/slice_transform.h>
 #include <rocksdb/table.h>
 #include <rocksdb/utilities/checkpoint.h>
 #include <rocksdb/write_batch.h>
@@ -121,6 +122,9 @@ OpenedStore RocksStore::Open(const RocksOptions& options) {
   db_options.memtable_whole_key_filtering = true;
   db_options.write_buffer_size = kMemtableBytes;
   db_options.memtable_prefix_bloom_size_ratio = 0.1;
+  // A row's next version goes right before its last one, so RocksDB need not search for the place of a busy row.
+  db_options.allow_concurrent_memtable_write = false;
+  db_options.memtable_insert_with_hint_prefix_extractor.reset(rocksdb::NewNoopTransform());
   if (options.files) {
     env = rocksdb::NewCompositeEnv(options.files);
     db_options.env = env.get();
@@ -194,6 +198,7 @@ std::vector<TransactionReply> RocksStore::CommitAll(const std::vector<Transactio
     waiting_.insert(waiting_.end(), mine.begin(), mine.end());
   }
   work_.notify_one();
+  if (!mine.empty()) mine.back()->is_done.wait(0);  // they are decided in order, so this thread wakes only once
   std::vector<TransactionReply> replies;
   for (const auto& one : mine) {
     one->is_done.wait(0);

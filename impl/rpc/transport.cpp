@@ -97,7 +97,9 @@ class Stream {
       queued_bytes_ -= slice.size();
       queue_.pop_front();
       is_writing_ = true;
-      Write(grpc::ByteBuffer(&slice, 1), Begin(Operation::kWrite));
+      // gRPC keeps a message back while more follow, so that a burst takes one system call.
+      const auto options = queue_.empty() ? grpc::WriteOptions() : grpc::WriteOptions().set_buffer_hint();
+      Write(grpc::ByteBuffer(&slice, 1), options, Begin(Operation::kWrite));
     } else if (is_closing_) {
       is_finishing_ = true;
       Finish(Begin(Operation::kFinish));
@@ -112,7 +114,7 @@ class Stream {
 
  private:
   virtual void Read(grpc::ByteBuffer* buffer, void* tag) = 0;
-  virtual void Write(const grpc::ByteBuffer& buffer, void* tag) = 0;
+  virtual void Write(const grpc::ByteBuffer& buffer, grpc::WriteOptions options, void* tag) = 0;
   virtual void Finish(void* tag) = 0;
   virtual void Cancel() = 0;
 
@@ -140,7 +142,9 @@ class InboundStream final : public Stream {
 
  private:
   void Read(grpc::ByteBuffer* buffer, void* tag) override { stream_.Read(buffer, tag); }
-  void Write(const grpc::ByteBuffer& buffer, void* tag) override { stream_.Write(buffer, tag); }
+  void Write(const grpc::ByteBuffer& buffer, grpc::WriteOptions options, void* tag) override {
+    stream_.Write(buffer, options, tag);
+  }
   void Finish(void* tag) override {
     stream_.Finish({has_known_method() ? grpc::StatusCode::UNAVAILABLE : grpc::StatusCode::UNIMPLEMENTED, ""}, tag);
   }
@@ -159,7 +163,9 @@ class OutboundStream final : public Stream {
 
  private:
   void Read(grpc::ByteBuffer* buffer, void* tag) override { stream_->Read(buffer, tag); }
-  void Write(const grpc::ByteBuffer& buffer, void* tag) override { stream_->Write(buffer, tag); }
+  void Write(const grpc::ByteBuffer& buffer, grpc::WriteOptions options, void* tag) override {
+    stream_->Write(buffer, options, tag);
+  }
   void Finish(void* tag) override { stream_->Finish(&status_, tag); }
   void Cancel() override { context_.TryCancel(); }
 

@@ -8,7 +8,7 @@
 namespace kelpie::server {
 namespace {
 
-constexpr int kEtcdThreads = 16;  // requests in flight
+constexpr int kEtcdThreads = 64;  // requests in flight
 constexpr std::int64_t kEtcdIdleMs = 200;
 
 }  // namespace

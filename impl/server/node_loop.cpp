@@ -54,18 +54,34 @@ void NodeLoop::Send(const std::string& to, env::MessagePtr message) {
 }
 
 std::string NodeLoop::Run(const std::function<bool()>& should_stop) {
+  std::unique_lock lock(step_mutex_);
   Step([this] { node_.OnStart(); });
   for (;;) {
     ReleaseOutputs();
     LogChanges();
     if (NowMs() >= metrics_.stepped_ms + kMetricsIntervalMs) UpdateMetrics();
     if (!problem_.empty() || should_stop()) return problem_;
-    for (const Task& task : tasks_.TakeAll(std::clamp<std::int64_t>(wake_ms_ - NowMs(), 0, kLoopIdleMs))) Step(task);
+    const std::int64_t now_ms = NowMs();
+    const std::int64_t wait_ms = std::clamp<std::int64_t>(wake_ms_ - now_ms, 0, kLoopIdleMs);
+    idle_until_ms_ = now_ms + wait_ms;
+    lock.unlock();
+    const std::vector<Task> tasks = tasks_.TakeAll(wait_ms);
+    lock.lock();
+    idle_until_ms_.reset();
+    for (const Task& task : tasks) Step(task);
     if (NowMs() >= wake_ms_) {
       wake_ms_ = std::numeric_limits<std::int64_t>::max();
       Step([this] { node_.OnWake(); });
     }
   }
+}
+
+void NodeLoop::RunOrPost(Task task, std::size_t size_bytes) {
+  const std::unique_lock lock(step_mutex_, std::try_to_lock);
+  if (!lock.owns_lock() || !idle_until_ms_) return Post(std::move(task), size_bytes);
+  Step(task);
+  ReleaseOutputs();
+  if (wake_ms_ < *idle_until_ms_) PostAlways([] {});  // Run must wait for a shorter time
 }
 
 void NodeLoop::Step(const Task& task) {

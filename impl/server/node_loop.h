@@ -1,4 +1,4 @@
-// The thread that owns a node: the real env::Env.
+// Runs the steps of a node, one at a time: the real env::Env.
 //
 //   NodeLoop loop(options, std::move(records), outputs, log, metrics);
 //   loop.Post([&] { loop.node().Move("a1", "n2"); }, size_bytes);   // from any thread
@@ -11,6 +11,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <mutex>
 #include <optional>
 #include <string>
 #include <vector>
@@ -24,7 +25,7 @@
 
 namespace kelpie::server {
 
-// The loop's thread calls them, so they must not block.
+// They are called between steps, so they must not block.
 struct NodeOutputs {
   std::function<void(const std::string& to, wire::Body body)> send;  // to env::kStoreEndpoint or to an address
   std::function<void(machines::DiskCommand command)> disk;
@@ -43,6 +44,9 @@ class NodeLoop final : private env::Env {
   void Post(Task task, std::size_t size_bytes) {
     if (!tasks_.Push(std::move(task), size_bytes)) ++metrics_.messages_dropped;
   }
+  // Like Post, but if the node is idle, the calling thread takes the step itself and so saves a change of threads. The
+  // task may overtake posted ones. Requires: the caller is not a task.
+  void RunOrPost(Task task, std::size_t size_bytes);
   void PostAlways(Task task) { tasks_.PushAlways(std::move(task)); }
   // Returns why the node cannot go on, or an empty string once `should_stop` is true.
   [[nodiscard]] std::string Run(const std::function<bool()>& should_stop);
@@ -71,6 +75,8 @@ class NodeLoop final : private env::Env {
   Metrics& metrics_;
   sim::Random random_;
   WorkQueue<Task> tasks_;
+  std::mutex step_mutex_;                      // guards the records, the random bits, and all that follows
+  std::optional<std::int64_t> idle_until_ms_;  // set while Run waits for tasks
   std::int64_t now_ns_ = 0;
   std::int64_t wake_ms_ = 0;
   std::vector<Task> held_outputs_;

@@ -220,7 +220,7 @@ class NodeServer {
   std::string Serve(const Origin& origin, const machines::ClientCall& call) {
     if (std::string problem = wire::CheckCall(call); !problem.empty()) return problem;
     const auto reply = [this, origin](const machines::CallResult& result) { Reply(origin, result); };
-    loop_->Post([this, call, reply] { loop_->Call(call, reply); }, origin.size_bytes);
+    loop_->RunOrPost([this, call, reply] { loop_->Call(call, reply); }, origin.size_bytes);
     return "";
   }
 

@@ -24,10 +24,11 @@ class WorkQueue {
  public:
   // False: the queue is full, and the item is dropped.
   bool Push(Item item, std::size_t size_bytes) {
-    const std::lock_guard lock(mutex_);
+    std::unique_lock lock(mutex_);
     if (items_.size() >= kQueueItemsMax || size_bytes_ + size_bytes > kQueueBytesMax) return false;
     size_bytes_ += size_bytes;
     items_.emplace_back(std::move(item), size_bytes);
+    lock.unlock();  // otherwise the thread that wakes would block again, on the mutex
     has_items_.notify_one();
     return true;
   }
