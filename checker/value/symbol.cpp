@@ -6,10 +6,10 @@
 #include <bit>
 #include <memory>
 #include <numeric>
-#include <unordered_map>
 #include <vector>
 
 #include "checker/value/id_table.h"
+#include "checker/value/text_table.h"
 
 namespace kelpie::eval {
 
@@ -41,23 +41,23 @@ class SymbolTable {
 
   Symbol Find(std::string_view text) {
     const Lock lock(*this);
-    if (const auto known = counted_.find(text); known != counted_.end()) return SymbolOf(*known->second);
+    const std::uint64_t hash = HashOf(text);
+    if (const Entry* known = counted_.Find(hash, text)) return SymbolOf(*known);
     if (count_.load(std::memory_order_relaxed) < kept_count_) return Keep(text);
-    if (const std::optional<std::uint32_t> index = index_of_.Find(HashOf(text), IsEntryOf{*this, text}))
+    if (const std::optional<std::uint32_t> index = index_of_.Find(hash, IsEntryOf{*this, text}))
       return Symbol(*index);
     auto made = std::make_unique<Entry>();
     const Symbol symbol = SymbolOf(*made);
     if (!symbol.is_address()) return Keep(text);  // so low in memory that it would be taken for a number
     Write(*made, text);
     made->references = 0;
-    const std::string_view key = made->text;
-    counted_.emplace(key, std::move(made));
+    counted_.Insert(hash, std::move(made));
     return symbol;
   }
 
   void Forget(const Entry& string) {
     const Lock lock(*this);
-    counted_.erase(counted_.find(string.text));
+    counted_.Erase(HashOf(string.text), string);
   }
 
   std::uint32_t SetKeptCount(std::uint32_t count) {
@@ -115,12 +115,13 @@ class SymbolTable {
 
   // A counted string gets a number, too, but values know it by its address.
   Symbol Keep(std::string_view text) {
-    const std::uint32_t index = index_of_.IdOf(HashOf(text), IsEntryOf{*this, text}, [&] { Add(text); });
-    const auto counted = counted_.find(text);
-    if (counted == counted_.end()) return Symbol(index);
-    counted->second->references = Counted::kFrozen;
-    counted->second->index = index;
-    return SymbolOf(*counted->second);
+    const std::uint64_t hash = HashOf(text);
+    const std::uint32_t index = index_of_.IdOf(hash, IsEntryOf{*this, text}, [&] { Add(text); });
+    Entry* const counted = counted_.Find(hash, text);
+    if (counted == nullptr) return Symbol(index);
+    counted->references = Counted::kFrozen;
+    counted->index = index;
+    return SymbolOf(*counted);
   }
 
   void Add(std::string_view text) {
@@ -160,7 +161,7 @@ class SymbolTable {
   std::atomic<std::size_t> unplaced_comparisons_ = 0;
   IdTable index_of_;
   std::uint32_t kept_count_ = UINT32_MAX;
-  std::unordered_map<std::string_view, std::unique_ptr<Entry>> counted_;  // by the entry's own text
+  TextTable<Entry> counted_;
   std::atomic_flag is_locked_;
 };
 

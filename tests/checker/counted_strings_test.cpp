@@ -29,6 +29,15 @@ TEST_F(CountedStringsTest, OneGoesWithItsLastValue) {
   EXPECT_EQ(added(), 0U);
 }
 
+TEST_F(CountedStringsTest, ManyAreStillFoundAfterOthersHaveGone) {
+  const auto make = [](std::size_t i) { return Value::String("counted: " + std::to_string(i)); };
+  std::vector<Value> held;
+  for (std::size_t i = 0; i < 3000; ++i) held.push_back(make(i));
+  for (std::size_t i = 0; i < held.size(); i += 3) held[i] = Value();
+  for (std::size_t i = 0; i < held.size(); ++i) EXPECT_EQ(make(i).is_same_object(held[i]), i % 3 != 0) << i;
+  EXPECT_EQ(added(), 2000U);
+}
+
 TEST_F(CountedStringsTest, TheyAreOrderedAndHashedByTheirTexts) {
   std::uint64_t hash = 0;
   {
