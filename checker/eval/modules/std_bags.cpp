@@ -57,6 +57,30 @@ Value SubBags(Interpreter& in, const Value& bag, NodeId at) {
   }
 }
 
+// left + sign * right. The right one is mostly a single message, so its elements are searched for in the left one.
+Value SumOfBags(const Value& left, const Value& right, std::int64_t sign) {
+  const Value domain = left.Domain();
+  ValueBuilder elements(left.size() + right.size());
+  ValueBuilder counts(left.size() + right.size());
+  const auto add = [&](const Value& element, std::int64_t count) {
+    if (count <= 0) return;
+    elements.Add(element);
+    counts.Add(Value::Int(count));
+  };
+  std::size_t next = 0;
+  const auto copy_until = [&](std::size_t end) {
+    for (; next < end; ++next) add(domain.item(next), left.item(next).as_int());
+  };
+  for (std::size_t i = 0; i < right.size(); ++i) {
+    const Value element = right.Key(i);
+    bool is_found = false;
+    copy_until(domain.PlaceOf(element, &is_found));
+    add(element, (is_found ? left.item(next++).as_int() : 0) + sign * right.item(i).as_int());
+  }
+  copy_until(left.size());
+  return counts.TakeFunction(elements.TakeSet());
+}
+
 // Bags under construction: elements and copies in any order, made one value at the end.
 class BagBuilder {
  public:
@@ -71,8 +95,8 @@ class BagBuilder {
     }
     return Value::Function(Value::SetFromSorted(std::move(keys)), std::move(values));
   }
-  void AddAll(const Value& bag, std::int64_t times) {
-    for (std::size_t i = 0; i < bag.size(); ++i) Add(bag.Key(i), times * bag.items()[i].as_int());
+  void AddAll(const Value& bag) {
+    for (std::size_t i = 0; i < bag.size(); ++i) Add(bag.Key(i), bag.items()[i].as_int());
   }
 
  private:
@@ -90,7 +114,9 @@ Value EvalBagOperator(Interpreter& in, NodeId id, const Node& node, Value* f) {
     case Builtin::kSetToBag: {
       const Value set = in.Finite(args[0], f);
       if (!set.is_set()) in.Fail(ErrorKind::kType, "expected a set, found " + ToString(set), args[0]);
-      return Value::Function(set, std::vector<Value>(set.size(), Value::Int(1)));
+      ValueBuilder counts(set.size());
+      for (std::size_t i = 0; i < set.size(); ++i) counts.Add(Value::Int(1));
+      return counts.TakeFunction(set);
     }
     case Builtin::kBagIn:
     case Builtin::kCopiesIn: {
@@ -105,17 +131,15 @@ Value EvalBagOperator(Interpreter& in, NodeId id, const Node& node, Value* f) {
     case Builtin::kEmptyBag: return Value::Sequence({});
     case Builtin::kBagAdd:
     case Builtin::kBagRemove: {
-      BagBuilder builder;
-      builder.AddAll(BagArgument(in, args[0], f), 1);
-      builder.AddAll(BagArgument(in, args[1], f), builtin == Builtin::kBagAdd ? 1 : -1);
-      return builder.Take();
+      const Value left = BagArgument(in, args[0], f);
+      return SumOfBags(left, BagArgument(in, args[1], f), builtin == Builtin::kBagAdd ? 1 : -1);
     }
     case Builtin::kBagUnion: {
       BagBuilder builder;
       ForEach(in, args[0], f, [&](const Value& bag) {
         if (!IsBag(bag))
           in.Fail(ErrorKind::kType, "BagUnion of a set that has " + ToString(bag) + " as an element", id);
-        builder.AddAll(bag, 1);
+        builder.AddAll(bag);
         return true;
       });
       return builder.Take();
