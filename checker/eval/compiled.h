@@ -24,12 +24,6 @@
 
 namespace kelpie::eval {
 
-struct FixedElements {
-  bool is_kept = false;  // false: too many, or they cannot be listed to the end
-  std::vector<Value> elements;
-  Value set = Value::Unset();  // of them, once it was asked for
-};
-
 inline constexpr std::int8_t kNotLooked = -1;
 
 // What it takes to make a function or set of the state of what it was (derived_since.cpp).
@@ -49,8 +43,6 @@ struct Compiled {
   std::vector<Value> frame;
   std::vector<Closure> closures;  // by node
   std::vector<CacheSite> cache_sites;
-  // By node: the elements of a fixed set, in the order of visiting, once they were listed; empty pointer: not yet.
-  std::vector<std::unique_ptr<FixedElements>> fixed_elements;
   std::vector<Value> domains;            // by node: the DOMAIN of a record constructor; unset until needed
   std::vector<std::uint8_t> is_touched;  // by node: a fixed set that has been made once without an error
   std::unordered_map<program::NodeId, std::vector<program::SlotId>> captured_slots;

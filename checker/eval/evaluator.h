@@ -59,6 +59,8 @@ struct EvalOptions {
   bool use_caches = true;
   // An expression is considered for the cache once it has done this much work, which pays for its analysis. At least 1.
   std::uint64_t cached_work_min = 512;
+  // A loop over this many elements remembers them, and visits only new ones the next time. At least 1.
+  std::size_t cached_loop_min = 32;
   // Functions of more items become trees when they are changed. Who follows one behavior looks at what changed, and has
   // small ones, too; who compares and stores all states reads all items.
   std::size_t function_block_max = Value::kBlockMax;

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "checker/eval/analysis/captured_slots.h"
+#include "checker/eval/cache/loop_cache.h"
 #include "checker/eval/expr/functions.h"
 #include "checker/eval/expr/rules.h"
 #include "checker/eval/incremental/given_step.h"
@@ -80,6 +81,7 @@ Interpreter::Interpreter(const program::Program& program, const ConstantValues& 
       successors_(successors),
       cache_(*this),
       expressions_(*this),
+      loops_(std::make_unique<LoopCache>()),
       runtime_(*this),
       truths_(options_.counts_truths ? spec_.exprs.size() : 0) {
   constants_.assign(spec_.constants.size(), Value::Unset());
@@ -91,6 +93,8 @@ Interpreter::Interpreter(const program::Program& program, const ConstantValues& 
   compiled_.resize(spec_.exprs.size() * kModeCount);
   all_assigned_.assign(spec_.variables.size(), 1);
 }
+
+Interpreter::~Interpreter() = default;
 
 void Interpreter::FailAt(ErrorKind kind, std::string message, const Span& span, std::string hint) const {
   throw EvalFailure{EvalError{kind, std::move(message), span, std::move(hint), {}}};

@@ -29,6 +29,7 @@
 
 namespace kelpie::eval {
 
+class LoopCache;
 class SuccessorGenerator;
 
 class Interpreter {
@@ -42,6 +43,7 @@ class Interpreter {
   // `successors` evaluates ENABLED and A \cdot B; the constructor does not use it.
   Interpreter(const program::Program& program, const ConstantValues& constants, EvalOptions options,
               SuccessorGenerator& successors);
+  ~Interpreter();
   Interpreter(const Interpreter&) = delete;
   Interpreter& operator=(const Interpreter&) = delete;
 
@@ -175,6 +177,7 @@ class Interpreter {
   [[nodiscard]] SuccessorGenerator& successors() { return successors_; }
   [[nodiscard]] OperatorCache& cache() { return cache_; }
   [[nodiscard]] ExpressionCache& expressions() { return expressions_; }
+  [[nodiscard]] LoopCache& loops() { return *loops_; }
   [[nodiscard]] TlcRuntime& runtime() { return runtime_; }
   [[nodiscard]] TruthCounter& truths() { return truths_; }
 
@@ -215,6 +218,7 @@ class Interpreter {
   SuccessorGenerator& successors_;
   OperatorCache cache_;
   ExpressionCache expressions_;
+  std::unique_ptr<LoopCache> loops_;
   TlcRuntime runtime_;
   TruthCounter truths_;
 };

@@ -111,7 +111,11 @@ Value::Rep* Value::Rep::TreeAppended(const Value& tree, const Value& last) {
     made->Push(end);
     made->Push(Part(MakeTree({&last, 1})));
   } else {
-    made->Push(Part(TreeAppended(end, last)));
+    // A state store hashes each part, so the longer one takes over the hash.
+    Rep* part = TreeAppended(end, last);
+    part->is_hashed = end.rep().is_hashed;
+    if (part->is_hashed) part->sum = end.rep().sum + TermOf(Int(static_cast<std::int64_t>(part->count)), last);
+    made->Push(Part(part));
   }
   made->tree_shift = old.tree_shift;
   made->count = old.count + 1;

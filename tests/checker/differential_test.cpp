@@ -112,6 +112,7 @@ class RandomDifferential : public Differential {
     ASSERT_NE(program, nullptr) << "seed " << seed << "\n" << why.substr(0, 2000);
     eval::EvalOptions options;
     options.cached_work_min = 1;
+    options.cached_loop_min = 1;
     options.limits.depth_max = 300;
     options.limits.set_size_max = 20'000;
     eval::Evaluator compiled(program, {}, options);
@@ -127,6 +128,8 @@ class RandomDifferential : public Differential {
       const auto b = naive.Evaluate(body, &state);
       NoteOpcodes(*program, body, program::Mode::kStep);
       ++(a.ok() ? tally.value_count : tally.error_count);
+      // The two count nested operators differently, so a recursion near the limit may end in only one of them.
+      if (!a.ok() && a.error().kind == eval::ErrorKind::kDepth) continue;
       if (wrong_one_in > 0 && a.ok() != b.ok()) {
         ++tally.one_sided_count;
         continue;

@@ -61,7 +61,7 @@ inline std::string TextOf(const StateGraph& graph) {
 
 inline Told ExploreAndTell(const std::shared_ptr<const program::Program>& program, ExploreOptions options,
                            bool use_caches = true) {
-  eval::Evaluator evaluator(program, {}, {.use_caches = use_caches, .cached_work_min = 1});
+  eval::Evaluator evaluator(program, {}, {.use_caches = use_caches, .cached_work_min = 1, .cached_loop_min = 1});
   std::string text;
   if (options.show_graph) options.show_graph = [&text](const StateGraph& graph) { text = TextOf(graph); };
   const ExploreResult result = Explore(evaluator, options);

@@ -32,7 +32,7 @@ class ExpressionCacheTest : public testing::Test {
   // Calls describe(evaluator, state) three times for each of 25 states, with and without optimizations.
   template <typename Describe>
   Work ExpectEqualResults(const Describe& describe) {
-    Evaluator optimized(program_, {}, {.cached_work_min = 1});
+    Evaluator optimized(program_, {}, {.cached_work_min = 1, .cached_loop_min = 1});
     Evaluator general(program_, {}, {.use_caches = false});
     for (int i = 0; i < 75; ++i) {
       const State state = {Value::Int(i % 5), Value::Int(i / 5 % 5)};

@@ -16,7 +16,7 @@ namespace kelpie::test {
 std::shared_ptr<const program::Program> Load(const std::filesystem::path& spec_file);
 
 // Of an evaluator that takes every set and function for a large one.
-[[nodiscard]] inline eval::EvalOptions AllLarge() { return eval::AlongBehaviors({.large_min = 1}); }
+[[nodiscard]] inline eval::EvalOptions AllLarge() { return eval::AlongBehaviors({.cached_loop_min = 1, .large_min = 1}); }
 
 // The first `count` states that are found, then such as have variables of several of them.
 [[nodiscard]] std::vector<eval::State> StatesToAsk(eval::Evaluator& evaluator, std::size_t& count);

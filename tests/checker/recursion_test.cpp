@@ -22,6 +22,7 @@ class Calls : public testing::Test {
     std::ofstream(folder_ / "C.cfg") << "INIT Init\nNEXT Next\nINVARIANT Inv\nCHECK_DEADLOCK FALSE\n";
     program_ = LoadProgram(folder_ / "C.cfg");
     options.cached_work_min = 1;
+    options.cached_loop_min = 1;
     eval::Evaluator evaluator(program_, {}, options);
     return Explore(evaluator, {});
   }

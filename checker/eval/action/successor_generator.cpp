@@ -497,7 +497,7 @@ bool SuccessorGenerator::ActExists(NodeId id, const Node& node, std::size_t inde
     in_.Bind(binder, slot, element, f);
     return rest();
   };
-  const bool goes_on = ForEachInLoop(in_, binder.set, f, visit, [&] {
+  const bool goes_on = ForEachInLoop(in_, LoopElements(in_, binder.set, f), f, visit, [&] {
     return !misses_.is_wanted() && HasFalseLoopGuard(in_, node, binder.slots[slot], f);
   });
   if (!is_any) misses_.Miss(id, f);

@@ -1,10 +1,10 @@
 #include "checker/eval/analysis/code_footprint.h"
 
+#include "checker/eval/analysis/captured_slots.h"
 #include "tla/resolve/builtins.h"
 
 namespace kelpie::eval {
 
-using program::Binder;
 using program::Node;
 using program::Opcode;
 using resolve::Builtin;
@@ -36,15 +36,8 @@ void CodeFootprint::Walk(NodeId id, bool is_in_unit) {
     case Opcode::kModuleOperator: is_clean_ = !resolve::HasEffects(code_.builtins[node.a]); break;
     default: break;
   }
-  for (const char field : program::ChildrenOf(node.op)) {
-    if (field != 'B' || is_in_unit) continue;
-    for (const Binder& binder : code_.bound(node)) bound_.insert(binder.slots.begin(), binder.slots.end());
-  }
-  for (std::uint32_t i = 0; node.op == Opcode::kExcept && !is_in_unit && i < node.c; ++i) {
-    bound_.insert(code_.updates[node.b + i].at);
-  }
-  if (node.op == Opcode::kLambda || node.op == Opcode::kRecursiveFunction) {
-    for (const NodeId slot : code_.list(node)) bound_.insert(slot);
+  if (!is_in_unit) {
+    for (const SlotId slot : SlotsBoundBy(code_, node)) bound_.insert(slot);
   }
   program::ForEachChild(code_, node, [&](NodeId child) { Walk(child, is_in_unit); });
 }

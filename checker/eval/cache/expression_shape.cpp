@@ -1,5 +1,6 @@
 #include "checker/eval/cache/expression_shape.h"
 
+#include <algorithm>
 #include <deque>
 #include <map>
 #include <utility>
@@ -16,8 +17,11 @@ class ShapeWalker {
  public:
   explicit ShapeWalker(const Compiled& compiled) : compiled_(compiled), code_(*compiled.code) {}
 
-  std::optional<ExpressionShape> Run(NodeId id) {
-    Walk(id, frames_.emplace_back());
+  std::optional<ExpressionShape> Run(const LoopBody& body) {
+    Frame& frame = frames_.emplace_back(Frame{.values = body.frame});
+    for (const SlotId slot : body.bound) frame.bound[slot] = bound_count_++;
+    for (const NodeId part : body.parts) Walk(part, frame);
+    if (observes_errors_) std::fill(shape_.applied_counts.begin(), shape_.applied_counts.end(), 0);
     return is_cacheable_ ? std::optional(std::move(shape_)) : std::nullopt;
   }
 
@@ -32,6 +36,7 @@ class ShapeWalker {
   struct Frame {
     Frame* caller = nullptr;  // owns the slots below inherited_count
     SlotId inherited_count = 0;
+    const Value* values = nullptr;          // as LoopBody::frame
     std::map<SlotId, std::uint64_t> bound;  // the number of each slot that is set inside the expression
     std::map<NodeId, std::uint64_t> memos;  // where the tokens of an argument or LET definition begin
   };
@@ -72,7 +77,11 @@ class ShapeWalker {
         candidate.reads_frame = true;
         return NumberOf(frame, node.a) == nullptr;
       // A slot that the expression clears itself holds an old value until then.
-      case Opcode::kMemo: return NumberOf(frame, node.a) == nullptr && IsFree(node.b, frame, candidate);
+      case Opcode::kMemo:
+        if (NumberOf(frame, node.a) != nullptr) return false;
+        if (frame.values == nullptr || frame.values[node.a].is_unset()) return IsFree(node.b, frame, candidate);
+        candidate.tokens.push_back(node.a);
+        return candidate.reads_frame = true;
       case Opcode::kInline: return code_.calls[node.b].memo_slots.empty() && IsFree(node.a, frame, candidate);
       default: break;
     }
@@ -81,11 +90,15 @@ class ShapeWalker {
     return is_free;
   }
 
-  bool AddInput(NodeId id, const Frame& frame) {
+  bool AddInput(NodeId id, const Frame& frame, std::size_t applied_count) {
     Candidate candidate;
     if (!IsFree(id, frame, candidate) || !(candidate.reads_frame || candidate.reads_state)) return false;
     const auto [input, is_new] = inputs_.emplace(std::move(candidate.tokens), shape_.inputs.size());
-    if (is_new) shape_.inputs.push_back(id);
+    if (is_new) {
+      shape_.inputs.push_back(id);
+      shape_.applied_counts.push_back(applied_count);
+    }
+    shape_.applied_counts[input->second] = std::min(shape_.applied_counts[input->second], applied_count);
     if (shape_.inputs.size() > ExpressionShape::kInputsMax) is_cacheable_ = false;
     shape_.reads_state = shape_.reads_state || candidate.reads_state;
     Add(kInput);
@@ -123,7 +136,10 @@ class ShapeWalker {
       case Opcode::kMemo: return !IsRepeated(frame.memos, node.b);
       case Opcode::kCall: WalkUnit(node.a, frame); break;
       case Opcode::kCase: Add(node.a == kNoNode ? 0 : 1); break;
+      case Opcode::kFunction:
+      case Opcode::kRecursiveFunction: observes_errors_ = true; break;
       case Opcode::kModuleOperator:
+        if (code_.builtins[node.a] == resolve::Builtin::kAssertError) observes_errors_ = true;
         if (resolve::HasEffects(code_.builtins[node.a])) is_cacheable_ = false;
         Add(static_cast<std::uint64_t>(code_.builtins[node.a]));
         break;
@@ -145,9 +161,9 @@ class ShapeWalker {
     return true;
   }
 
-  void Walk(NodeId id, Frame& frame) {
+  void Walk(NodeId id, Frame& frame, std::size_t applied_count = 0) {
     if (++step_count_ > kStepsMax || depth_ >= kDepthMax) is_cacheable_ = false;
-    if (!is_cacheable_ || AddInput(id, frame)) return;
+    if (!is_cacheable_ || AddInput(id, frame, applied_count)) return;
     if (step_count_ > kStepsMax) {
       is_cacheable_ = false;
       return;
@@ -158,7 +174,11 @@ class ShapeWalker {
     for (const SlotId slot : SlotsBoundBy(code_, node)) frame.bound[slot] = bound_count_++;
     if (node.op == Opcode::kInline) Add(code_.calls[node.b].memo_slots.size());
     ++depth_;
-    if (AddFields(node, frame)) program::ForEachChild(code_, node, [&](NodeId child) { Walk(child, frame); });
+    // The count is for the first child. SubSeq reads items as an application does, and returns them whole.
+    std::size_t count =
+        node.op == Opcode::kApply ? applied_count + 1 : static_cast<std::size_t>(node.op == Opcode::kSubSeq);
+    if (AddFields(node, frame))
+      program::ForEachChild(code_, node, [&](NodeId child) { Walk(child, frame, std::exchange(count, 0)); });
     --depth_;
   }
 
@@ -172,10 +192,17 @@ class ShapeWalker {
   std::size_t step_count_ = 0;
   std::size_t depth_ = 0;
   bool is_cacheable_ = true;
+  bool observes_errors_ = false;  // an application outside a DOMAIN may give a value, such as a rule
 };
 
 }  // namespace
 
-std::optional<ExpressionShape> FindShape(const Compiled& compiled, NodeId id) { return ShapeWalker(compiled).Run(id); }
+std::optional<ExpressionShape> FindShape(const Compiled& compiled, NodeId id) {
+  return FindShape(compiled, LoopBody{.parts = {id}});
+}
+
+std::optional<ExpressionShape> FindShape(const Compiled& compiled, const LoopBody& body) {
+  return ShapeWalker(compiled).Run(body);
+}
 
 }  // namespace kelpie::eval

@@ -20,10 +20,20 @@ struct ExpressionShape {
 
   std::vector<std::uint64_t> tokens;
   std::vector<NodeId> inputs;
+  // For each input: the expression reads it only through at least so many applications, as in log[n][i].term.
+  std::vector<std::size_t> applied_counts;
   bool reads_state = false;
+};
+
+// What a loop evaluates for each of its elements.
+struct LoopBody {
+  std::vector<NodeId> parts;
+  std::vector<SlotId> bound;
+  const Value* frame = nullptr;  // an argument or LET definition that has its value here is an input
 };
 
 // Nothing: the expression has effects, assigns variables, or is too large.
 [[nodiscard]] std::optional<ExpressionShape> FindShape(const Compiled& compiled, NodeId id);
+[[nodiscard]] std::optional<ExpressionShape> FindShape(const Compiled& compiled, const LoopBody& body);
 
 }  // namespace kelpie::eval

@@ -11,8 +11,6 @@
 #include <utility>
 #include <vector>
 
-#include "checker/eval/cache/filtered_sets.h"
-#include "checker/eval/cache/sequence_elements.h"
 #include "checker/eval/cache/state_values.h"
 #include "checker/eval/context.h"
 
@@ -44,8 +42,6 @@ class OperatorCache {
   [[gnu::noinline]] Value EvalOfState(const Node& node, Value* f);
   [[gnu::noinline]] bool ForEachOfState(const Node& node, Value* f, ElementVisitor visit);
 
-  [[nodiscard]] FilteredSets& filters() { return filters_; }
-  [[nodiscard]] SequenceElements& sequences() { return sequences_; }
   void NoteDepth(std::size_t depth) { deepest_ = std::max(deepest_, depth); }
 
  private:
@@ -64,8 +60,6 @@ class OperatorCache {
   std::size_t deepest_ = 0;  // the greatest call depth since the evaluation of the innermost cached result began
   std::vector<SharedValue> shared_;
   StateValues of_state_;
-  SequenceElements sequences_;
-  FilteredSets filters_;
 };
 
 }  // namespace kelpie::eval

@@ -152,6 +152,33 @@ bool TestQuantifier(Interpreter& in, NodeId, const Node& node, Value* f) {
   return HasDecisive(in, node, f, is_exists) == is_exists;
 }
 
+bool TestEqual(Interpreter& in, const Closure& self, Value* f) {
+  const Node& node = in.node(self.id);
+  // SubSeq(s, 1, Len(t)) = t, which says that a history only grows, builds no sequence.
+  if (const Node& slice = in.node(node.a); slice.op == Opcode::kSubSeq && in.node(node.b).is_place()) {
+    if (const Value* right = in.Place(node.b, f); right != nullptr && right->is_sequence()) {
+      const Value prefix = *right;  // NOLINT(performance-unnecessary-copy-initialization): the place may be replaced
+      const Value whole = in.Finite(slice.a, f);
+      if (whole.is_sequence() && prefix.size() > 0 && prefix.size() <= whole.size() && in.Int(slice.b, f) == 1 &&
+          in.Int(slice.c, f) == static_cast<std::int64_t>(prefix.size()) && whole.StartsWith(prefix)) {
+        return true;
+      }
+    }
+  }
+  Value left_held;
+  Value right_held;
+  const Value& a = in.Ref(node.a, f, left_held);
+  const Value& b = in.Ref(node.b, f, right_held);
+  if (a.is_same_object(b) && !a.is_lazy()) return true;
+  return !(a.is_int() && b.is_int()) && !AreNamesWithoutType(a, b) && in.EqualValues(a, b, self.id);
+}
+
+bool TestIn(Interpreter& in, const Closure& self, Value* f) {
+  const Node& node = in.node(self.id);
+  const Value element = in.Finite(node.a, f);
+  return Contains(in, node.b, f, element, self.id);
+}
+
 template <Closure::Test kTest>
 bool TestNegated(Interpreter& in, const Closure& self, Value* f) {
   return !kTest(in, self, f);
@@ -233,33 +260,6 @@ Value EvalName(Interpreter& in, const Closure& self, Value* f) {
   const Value& value = in.EvaluatedRef(self.id, f, scratch);
   if (&value == &scratch) return scratch;
   return value;
-}
-
-bool TestEqual(Interpreter& in, const Closure& self, Value* f) {
-  const Node& node = in.node(self.id);
-  // SubSeq(s, 1, Len(t)) = t, which says that a history only grows, builds no sequence.
-  if (const Node& slice = in.node(node.a); slice.op == Opcode::kSubSeq && in.node(node.b).is_place()) {
-    if (const Value* right = in.Place(node.b, f); right != nullptr && right->is_sequence()) {
-      const Value prefix = *right;  // NOLINT(performance-unnecessary-copy-initialization): the place may be replaced
-      const Value whole = in.Finite(slice.a, f);
-      if (whole.is_sequence() && prefix.size() > 0 && prefix.size() <= whole.size() && in.Int(slice.b, f) == 1 &&
-          in.Int(slice.c, f) == static_cast<std::int64_t>(prefix.size()) && whole.StartsWith(prefix)) {
-        return true;
-      }
-    }
-  }
-  Value left_held;
-  Value right_held;
-  const Value& a = in.Ref(node.a, f, left_held);
-  const Value& b = in.Ref(node.b, f, right_held);
-  if (a.is_same_object(b) && !a.is_lazy()) return true;
-  return !(a.is_int() && b.is_int()) && !AreNamesWithoutType(a, b) && in.EqualValues(a, b, self.id);
-}
-
-bool TestIn(Interpreter& in, const Closure& self, Value* f) {
-  const Node& node = in.node(self.id);
-  const Value element = in.Finite(node.a, f);
-  return Contains(in, node.b, f, element, self.id);
 }
 
 Closure::Eval GeneralEval(Opcode op) {

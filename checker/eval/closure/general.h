@@ -15,8 +15,6 @@ bool TestValue(Interpreter& in, const Closure& self, Value* f);
 
 // What specialized functions fall back to.
 Value EvalName(Interpreter& in, const Closure& self, Value* f);
-bool TestEqual(Interpreter& in, const Closure& self, Value* f);
-bool TestIn(Interpreter& in, const Closure& self, Value* f);
 Closure::Eval GeneralEval(Opcode op);
 Closure::Test GeneralTest(Opcode op);
 

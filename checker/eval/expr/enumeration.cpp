@@ -81,44 +81,6 @@ bool ForEachMade(Interpreter& in, NodeId id, const Node& node, Value* f, Element
   }
 }
 
-// The elements of a described set that is the same in every state, if there are not too many: made once.
-const FixedElements& FixedElementsOf(Interpreter& in, NodeId id, Value* f) {
-  constexpr std::size_t kElementsMax = 1024;
-  std::vector<std::unique_ptr<FixedElements>>& all = in.now().compiled->fixed_elements;
-  if (all.empty()) all.resize(in.code().nodes.size());
-  if (all[id] != nullptr) return *all[id];
-  auto made = std::make_unique<FixedElements>();
-  try {
-    made->is_kept = in.options().use_caches && ForEachMade(in, id, in.node(id), f, [&](const Value& element) {
-                      made->elements.push_back(element);
-                      return made->elements.size() <= kElementsMax;
-                    });
-  } catch (const EvalFailure&) {
-    made->is_kept = false;  // met again where somebody visits so far
-  }
-  if (!made->is_kept) made->elements = {};
-  return *(all[id] = std::move(made));
-}
-
-// A described set that is the same in every state as a value, so that S \ {x} takes one element out of it. Null: it has
-// too many elements, or is no such set.
-const Value* FixedSet(Interpreter& in, NodeId id, Value* f) {
-  const Node& node = in.node(id);
-  switch (node.op) {
-    case Opcode::kOnce: return in.once(node.a).is_set() ? &in.once(node.a) : FixedSet(in, node.b, f);
-    case Opcode::kInline: return in.code().calls[node.b].memo_slots.empty() ? FixedSet(in, node.a, f) : nullptr;
-    case Opcode::kPowerSet:
-    case Opcode::kFunctionSet:
-    case Opcode::kRecordSet:
-    case Opcode::kCross: break;
-    default: return nullptr;
-  }
-  if (!node.is_fixed_set() || !FixedElementsOf(in, id, f).is_kept) return nullptr;
-  FixedElements& fixed = *in.now().compiled->fixed_elements[id];
-  if (fixed.set.is_unset()) fixed.set = SetOf(in, fixed.elements, id);
-  return &fixed.set;
-}
-
 [[gnu::noinline]] bool ForEachBigInterval(Interpreter& in, NodeId id, const Value& low, const Value& high,
                                           ElementVisitor visit) {
   if (CompareIntegers(low, high) > 0) return true;
@@ -282,12 +244,7 @@ bool ForEachDescribed(Interpreter& in, NodeId id, Value* f, ElementVisitor visit
     case Opcode::kPowerSet:
     case Opcode::kFunctionSet:
     case Opcode::kRecordSet:
-    case Opcode::kCross: {
-      if (!node.is_fixed_set()) return ForEachMade(in, id, node, f, visit);
-      const FixedElements& fixed = FixedElementsOf(in, id, f);
-      if (!fixed.is_kept) return ForEachMade(in, id, node, f, visit);
-      return std::all_of(fixed.elements.begin(), fixed.elements.end(), visit);
-    }
+    case Opcode::kCross: return ForEachMade(in, id, node, f, visit);
     case Opcode::kSetFilter: {
       const Binder& binder = in.code().bound(node)[0];
       return ForEach(in, binder.set, f, [&](const Value& element) {
@@ -297,16 +254,7 @@ bool ForEachDescribed(Interpreter& in, NodeId id, Value* f, ElementVisitor visit
     }
     case Opcode::kUnion:
     case Opcode::kIntersect:
-    case Opcode::kSetMinus: {
-      const Value* fixed = in.node(node.b).is_described() ? nullptr : FixedSet(in, node.a, f);
-      if (fixed != nullptr) {
-        Value scratch;
-        const Value& other = SetRef(in, node.b, f, scratch);
-        if (!other.is_lazy()) return ForEachValue(in, CombineSets(in, id, node.op, *fixed, other), id, visit);
-      }
-      Touch(in, id, f);
-      return ForEachOfTwo(in, id, node, f, visit);
-    }
+    case Opcode::kSetMinus: Touch(in, id, f); return ForEachOfTwo(in, id, node, f, visit);
     case Opcode::kOnce:
       if (!in.once(node.a).is_unset()) return ForEachValue(in, Value(in.once(node.a)), id, visit);
       return ForEach(in, node.b, f, visit);

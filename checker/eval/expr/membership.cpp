@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/eval/cache/loop_cache.h"
 #include "checker/eval/expr/enumeration.h"
 #include "checker/eval/expr/rules.h"
 #include "checker/eval/expr/sets.h"
@@ -132,14 +133,22 @@ bool InFunctionSet(Interpreter& in, const Node& node, Value* f, const Value& val
   });
 }
 
+// `contains` asks the set `set` for one element.
+[[gnu::noinline]] bool ContainsNewElements(Interpreter& in, NodeId set, Value* f, const LoopElements& elements,
+                                           ElementVisitor contains) {
+  LoopRun run(in, {set, Loop::kMembership}, elements, f);
+  if (!run.pending().ForEach(in, f, contains)) return false;
+  run.Keep(Value::Bool(true));
+  return true;
+}
+
 // Tuples, records, sets and sequences by their parts.
 [[gnu::noinline]] bool InStructure(Interpreter& in, const Node& node, Value* f, const Value& value, NodeId at) {
   if (IsUntypedModelValue(value)) return false;
   const auto all_in = [&](NodeId set) {
-    for (const Value& item : value.items()) {
-      if (!Contains(in, set, f, item, at)) return false;
-    }
-    return true;
+    const auto contains = [&](const Value& item) { return Contains(in, set, f, item, at); };
+    if (LoopRun::IsWorthIt(in, value.size())) return ContainsNewElements(in, set, f, LoopElements(value), contains);
+    return std::ranges::all_of(value.items(), contains);
   };
   switch (node.op) {
     case Opcode::kPowerSet:
@@ -394,11 +403,14 @@ bool IsSubset(Interpreter& in, NodeId id, NodeId left, NodeId right, Value* f) {
   bool is_any = false;
   const bool is_made = IsMadeToBeAsked(in.code(), right);
   Value made;
-  const bool are_in = ForEach(in, left, f, [&](const Value& element) {
+  const auto contains = [&](const Value& element) {
     if (is_made && !is_any) made = in.Eval(right, f);
     is_any = true;
     return is_made ? ContainsValue(in, made, element, id) : Contains(in, right, f, element, id);
-  });
+  };
+  const LoopElements elements(in, left, f);
+  if (LoopRun::IsWorthIt(in, left, elements)) return ContainsNewElements(in, right, f, elements, contains);
+  const bool are_in = elements.ForEach(in, f, contains);
   if (!is_any) Touch(in, right, f);  // no element asked for it
   return are_in;
 }

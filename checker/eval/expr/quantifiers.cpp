@@ -3,9 +3,19 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/eval/cache/loop_cache.h"
+
 namespace kelpie::eval {
 
 namespace {
+
+// The visitor sets `is_broken`. If it stops the loop without that, the \A holds for the other elements too.
+[[gnu::noinline]] void VisitNewElements(Interpreter& in, const Loop& loop, const LoopElements& elements, Value* f,
+                                        ElementVisitor visit, const bool& is_broken) {
+  LoopRun run(in, loop, elements, f);
+  (void)run.pending().ForEach(in, f, visit);
+  if (!is_broken) run.Keep(Value::Bool(true));
+}
 
 // `index` is the binder and `slot` its variable from which on the quantifier is not bound yet.
 bool HasDecisiveFrom(Interpreter& in, const Node& node, std::size_t index, std::size_t slot, Value* f, bool wanted) {
@@ -28,9 +38,14 @@ bool HasDecisiveFrom(Interpreter& in, const Node& node, std::size_t index, std::
                                                 f, wanted);
     return !is_decided;
   };
-  (void)ForEachInLoop(in, binder.set, f, visit, [&] {
-    return node.op == Opcode::kExists && wanted && HasFalseLoopGuard(in, node, binder.slots[slot], f);
-  });
+  const LoopElements elements(in, binder.set, f);
+  if (!wanted && LoopRun::IsWorthIt(in, binder.set, elements)) {
+    VisitNewElements(in, {in.IdOf(node), static_cast<std::uint32_t>(index), static_cast<std::uint32_t>(slot)}, elements,
+                     f, visit, is_decided);
+  } else {
+    (void)ForEachInLoop(in, elements, f, visit,
+                        [&] { return wanted && HasFalseLoopGuard(in, node, binder.slots[slot], f); });
+  }
   return is_decided;
 }
 

@@ -1,12 +1,12 @@
 #include "checker/eval/expr/sets.h"
 
 #include <algorithm>
-#include <iterator>
 #include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "checker/eval/cache/loop_cache.h"
 #include "checker/eval/expr/enumeration.h"
 #include "checker/eval/expr/rules.h"
 #include "checker/eval/expr/set_operations.h"
@@ -53,39 +53,56 @@ bool EvalWithOne(Interpreter& in, const Node& node, Value* f, Value& result) {
   return true;
 }
 
-// {s[i] : i \in 1..Len(s)} and {s[i] : i \in DOMAIN s}: where s is; kNoNode: another set. `s' is a name, which stands
-// for one value in both places.
-NodeId NameOfSequence(const program::Code& code, const Node& map) {
-  const std::span<const Binder> binders = code.bound(map);
-  const Node& item = code.nodes[map.a];
-  if (item.op != Opcode::kApply || binders.size() != 1 || binders[0].set == kNoNode || binders[0].is_tuple ||
-      binders[0].slots.size() != 1) {
-    return kNoNode;
-  }
-  const Node& index = code.nodes[item.b];
-  if (index.op != Opcode::kLocal || index.a != binders[0].slots[0]) return kNoNode;
-  const Node& places = code.nodes[binders[0].set];
-  NodeId counted = places.op == Opcode::kDomain ? places.a : kNoNode;
-  if (places.op == Opcode::kInterval && code.nodes[places.a].op == Opcode::kLiteral) {
-    const program::Literal& first = code.literals[code.nodes[places.a].a];
-    const Node& last = code.nodes[places.b];
-    if (first.kind == program::Literal::Kind::kInt && first.integer == 1 && last.op == Opcode::kLen) counted = last.a;
-  }
-  if (counted == kNoNode) return kNoNode;
-  const Node& name = code.nodes[counted];
-  const Node& applied = code.nodes[item.a];
-  // An argument that reads the next state is not remembered, but copied to where its name stands.
-  const bool is_copy = name.op == Opcode::kApply && name.is_place() && applied.b == name.b;
-  const bool is_name = name.op == Opcode::kMemo || name.op == Opcode::kLocal || is_copy;
-  return is_name && applied.op == name.op && applied.a == name.a ? counted : kNoNode;
-}
-
 Value Comparable(const Interpreter& in, std::optional<Value> set, NodeId at) {
   if (!set) {
     in.Fail(ErrorKind::kIncomparable, "a set has elements that cannot be compared with one another", at,
             "elements of a set must be of one kind, for TLC too");
   }
   return std::move(*set);
+}
+
+[[gnu::noinline]] Value FilterNewElements(Interpreter& in, NodeId id, const LoopElements& base, Value* f,
+                                          ElementVisitor is_kept) {
+  LoopRun run(in, {id}, base, f);
+  const bool goes_on = !run.earlier_result().is_unset() && !run.removed().is_unset();
+  std::vector<Value> kept;
+  (void)(goes_on ? run.pending() : base).ForEach(in, f, [&](const Value& element) {
+    if (is_kept(element)) kept.push_back(element);
+    return true;
+  });
+  const bool is_whole_set = base.value().is_set() && kept.size() == base.size();
+  Value filtered = is_whole_set ? base.value() : Value::SetFromSorted(std::move(kept));
+  if (goes_on && !is_whole_set) {
+    filtered = CombineComparable(Opcode::kUnion, CombineComparable(Opcode::kSetMinus, run.earlier_result(), run.removed()),
+                                 filtered);
+  }
+  run.Keep(filtered);
+  return filtered;
+}
+
+// Nothing: two images cannot be compared. Requires: the elements are listed.
+std::optional<Value> ImagesOf(Interpreter& in, const Node& map, const LoopElements& elements, Value* f) {
+  const Binder& binder = in.code().bound(map)[0];
+  ValueBuilder images(elements.size());
+  (void)elements.ForEach(in, f, [&](const Value& element) {
+    in.Bind(binder, 0, element, f);
+    images.Add(in.Finite(map.a, f));
+    return true;
+  });
+  return MakeSet(images);
+}
+
+// An image may be that of several elements, so the earlier images help only if no element has gone.
+[[gnu::noinline]] Value MapNewElements(Interpreter& in, NodeId id, const LoopElements& base, Value* f) {
+  LoopRun run(in, {id}, base, f);
+  std::optional<Value> images;
+  if (!run.earlier_result().is_unset() && run.removed().is_set() && run.removed().size() == 0) {
+    images = ImagesOf(in, in.node(id), run.pending(), f);
+    if (images) images = Combine(Opcode::kUnion, run.earlier_result(), *images);
+  }
+  Value all = Comparable(in, images ? std::move(images) : ImagesOf(in, in.node(id), base, f), id);
+  run.Keep(all);
+  return all;
 }
 
 }  // namespace
@@ -201,59 +218,35 @@ Value EvalSetFilter(Interpreter& in, NodeId id, const Node& node, Value* f) {
   const Binder& binder = in.code().bound(node)[0];
   // Described sets stay so: {f \in [S -> Int] : P(f)} answers membership.
   if (node.is_described()) return IsFinite(in, id, f) ? Listed(in, id, f) : MakeLazy(in, id, f);
-  const Value base = in.Eval(binder.set, f);
-  if (base.is_lazy()) return IsFinite(in, binder.set, f) ? Listed(in, id, f) : MakeLazy(in, id, f);
-  if (!base.is_set()) in.Fail(ErrorKind::kType, "expected a set, found " + ToString(base), binder.set);
+  LoopElements base(in, binder.set, f);
+  if (!base.is_listed()) {
+    const Value set = base.value().is_unset() ? in.Eval(binder.set, f) : base.value();
+    if (set.is_lazy()) return IsFinite(in, binder.set, f) ? Listed(in, id, f) : MakeLazy(in, id, f);
+    if (!set.is_set()) in.Fail(ErrorKind::kType, "expected a set, found " + ToString(set), binder.set);
+    base = LoopElements(set);
+  }
   const auto is_kept = [&](const Value& element) {
     in.Bind(binder, 0, element, f);
     return in.Test(node.a, f);
   };
-  const auto filter = [&] {
-    SetLike kept(base, base.size());
-    for (std::size_t i = 0; i < base.size(); ++i) {
-      if (is_kept(base.items()[i])) kept.Keep(i);
-    }
-    return kept.Take();
-  };
-  if (base.size() < FilteredSets::kRememberedMin || !in.options().use_caches) return filter();
-  const FilteredSets::Facts& facts = in.cache().filters().FactsOf(*in.now().compiled, id);
-  if (!facts) return filter();
-  std::vector<Value> deciding;
-  try {
-    for (const NodeId value : *facts) deciding.push_back(in.Eval(value, f));
-  } catch (const EvalFailure&) {
-    return filter();  // it may not ask for all of them
-  }
-  FilteredSets::Known& known = in.cache().filters().PlaceOf(id, deciding);
-  Value filtered;
-  if (known.IsOf(*in.now().compiled, id, deciding)) {
-    std::vector<Value> added;
-    std::vector<Value> removed;
-    base.ForEachDifference(known.base, [&](const Value& element, bool is_in) {
-      if (!is_in || is_kept(element)) (is_in ? added : removed).push_back(element);
+  if (LoopRun::IsWorthIt(in, binder.set, base)) return FilterNewElements(in, id, base, f, is_kept);
+  if (!base.value().is_set()) {
+    ValueBuilder numbers(base.size());
+    (void)base.ForEach(in, f, [&](const Value& number) {
+      if (is_kept(number)) numbers.Add(number);
       return true;
     });
-    filtered = CombineComparable(Opcode::kSetMinus, known.filtered, Value::SetFromSorted(std::move(removed)));
-    filtered = CombineComparable(Opcode::kUnion, filtered, Value::SetFromSorted(std::move(added)));
-  } else {
-    // Few of many, mostly, and kept for long: without room for all.
-    std::vector<Value> kept;
-    std::copy_if(base.items().begin(), base.items().end(), std::back_inserter(kept), is_kept);
-    filtered = kept.size() == base.size() ? base : Value::SetFromSorted(std::move(kept));
+    return numbers.TakeSet();
   }
-  in.cache().filters().Keep(known, {in.now().compiled, id, std::move(deciding), base, filtered});
-  return filtered;
+  SetLike kept(base.value(), base.size());
+  const std::span<const Value> elements = base.value().items();
+  for (std::size_t i = 0; i < elements.size(); ++i) {
+    if (is_kept(elements[i])) kept.Keep(i);
+  }
+  return kept.Take();
 }
 
 Value EvalSetMap(Interpreter& in, NodeId id, const Node& node, Value* f) {
-  if (const NodeId name = NameOfSequence(in.code(), node); name != kNoNode && in.options().use_caches) {
-    Value scratch;
-    const Value& sequence = in.Ref(name, f, scratch);
-    if (sequence.is_sequence()) {
-      CheckSize(in, sequence.size(), id);
-      if (std::optional<Value> elements = in.cache().sequences().Of(sequence)) return std::move(*elements);
-    }
-  }
   std::vector<Value> elements;
   const auto add = [&] {
     elements.push_back(in.Finite(node.a, f));
@@ -262,17 +255,12 @@ Value EvalSetMap(Interpreter& in, NodeId id, const Node& node, Value* f) {
   };
   const std::span<const Binder> binders = in.code().bound(node);
   const NodeId only = binders.size() == 1 && binders[0].slots.size() == 1 ? binders[0].set : kNoNode;
-  if (only != kNoNode && !in.node(only).is_described() && in.node(only).op != Opcode::kInterval) {
-    const Value base = in.Eval(only, f);
-    if (base.is_set()) {
-      ValueBuilder images(base.size());
-      for (const Value& element : base.items()) {
-        in.Bind(binders[0], 0, element, f);
-        images.Add(in.Finite(node.a, f));
-      }
-      return SetOf(in, images, id);
-    }
-    (void)ForEachValue(in, base, only, [&](const Value& element) {
+  if (only != kNoNode) {
+    const LoopElements base(in, only, f);
+    CheckSize(in, base.size(), id);
+    if (LoopRun::IsWorthIt(in, only, base)) return MapNewElements(in, id, base, f);
+    if (base.is_listed()) return Comparable(in, ImagesOf(in, node, base, f), id);
+    (void)base.ForEach(in, f, [&](const Value& element) {
       in.Bind(binders[0], 0, element, f);
       return add();
     });
@@ -307,7 +295,10 @@ Value EvalBigUnion(Interpreter& in, NodeId id, const Node& node, Value* f) {
 
 Value EvalDomain(Interpreter& in, NodeId id, const Node& node, Value* f) {
   Value scratch;
-  const Value& function = in.Ref(node.a, f, scratch);
+  return DomainOfValue(in, in.Ref(node.a, f, scratch), id);
+}
+
+Value DomainOfValue(Interpreter& in, const Value& function, NodeId id) {
   if (function.is_lazy()) return DomainOfRule(in, Value(function), id);
   if (!function.is_function())
     in.Fail(ErrorKind::kType, "DOMAIN of " + ToString(function) + ", which is no function", id);

@@ -14,6 +14,7 @@ Value EvalSetOperation(Interpreter& in, NodeId id, const Node& node, Value* f);
 Value EvalSetFilter(Interpreter& in, NodeId id, const Node& node, Value* f);
 Value EvalSetMap(Interpreter& in, NodeId id, const Node& node, Value* f);
 Value EvalBigUnion(Interpreter& in, NodeId id, const Node& node, Value* f);
+Value DomainOfValue(Interpreter& in, const Value& function, NodeId id);
 Value EvalDomain(Interpreter& in, NodeId id, const Node& node, Value* f);
 
 // The set of these elements. Fails if they cannot be compared, or are too many.

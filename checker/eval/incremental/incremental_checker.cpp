@@ -73,9 +73,19 @@ class BindingWalk {
     return true;
   }
 
+  // Does a quantifier over a computed set begin here, of which no variable is given? It knows its own new elements.
+  [[nodiscard]] bool IsWholeLoop(std::size_t index) const {
+    const Opcode set = in_.node(bounds_[index].set).op;
+    return index > 0 && bounds_[index].quantifier != bounds_[index - 1].quantifier && set != Opcode::kOnce &&
+           set != Opcode::kConstant &&
+           std::none_of(bounds_.begin() + static_cast<std::ptrdiff_t>(index), bounds_.end(),
+                        [this](const Increment::Bound& bound) { return fixed_->Find(bound.slot) != nullptr; });
+  }
+
   [[gnu::noinline]] bool HoldsFrom(std::size_t index) {
     if (index == bounds_.size()) return in_.Test(increment_.body, f_);
     const Increment::Bound& bound = bounds_[index];
+    if (IsWholeLoop(index)) return in_.Test(bound.quantifier, f_);
     const ChangedBinding::Key* const key = fixed_->Find(bound.slot);
     NodeId once = index + 1 == bounds_.size() && key == nullptr ? increment_.once : kNoNode;
     bool is_decided = false;

@@ -27,6 +27,8 @@ template <typename Visit>
 bool MemberMemo::AllParts(const Value& value, const Visit& visit) const {
   constexpr std::uint32_t kDomain = 100;
   constexpr std::uint32_t kLength = 101;
+  // The evaluator checks only the new elements of a larger set, which costs less than a look at each.
+  if (form_ == Form::kSubset && value.size() > Value::kBlockMax) return false;
   if (form_ == Form::kSubset ? !value.is_set() : !value.is_function()) return false;
   if (value.kind() == ValueKind::kFunction && !visit(Part{value.domain_ref().Identity(), kDomain})) return false;
   if (value.kind() == ValueKind::kSequence && !visit(Part{value.size(), kLength})) return false;

@@ -1,0 +1,149 @@
+#include "checker/eval/cache/loop_cache.h"
+
+#include <utility>
+
+#include "checker/eval/analysis/code_footprint.h"
+#include "checker/value/function_changes.h"
+#include "checker/value/value_order.h"
+
+namespace kelpie::eval {
+
+namespace {
+
+// Do `depth` applications that succeeded on `earlier` give the same values on `now`?
+bool Extends(const Value& now, const Value& earlier, std::size_t depth) {
+  if (now.is_same_object(earlier)) return true;
+  if (depth == 0 || !now.is_function()) return AreOneValue(now, earlier);
+  if (now.kind() != earlier.kind() || now.size() < earlier.size()) return false;
+  bool extends = true;
+  if (HaveOneDomain(earlier, now)) {
+    now.ForEachChange(earlier,
+                      [&](std::size_t i) { return extends = Extends(now.item(i), earlier.item(i), depth - 1); });
+    return extends;
+  }
+  if (now.is_sequence()) return now.StartsWith(earlier);
+  return ForEachEntryChange(earlier, now, [&](const Value&, const Value* was, const Value* is) {
+    return was == nullptr || (is != nullptr && Extends(*is, *was, depth - 1));
+  });
+}
+
+// A key only chooses an entry, so it leaves out what may grow or takes long to hash.
+std::uint64_t MixIntoKey(std::uint64_t key, const Value& value) {
+  constexpr std::size_t kItemsMax = 16;
+  constexpr std::size_t kHashedItemsMax = 256;
+  if (value.is_lazy() || value.is_unset()) return key;
+  const bool is_small = value.is_scalar() || (value.size() <= kItemsMax && value.IsHashedWithin(kHashedItemsMax));
+  return is_small ? MixHash(key, value.hash()) : key;
+}
+
+}  // namespace
+
+LoopCache::Site& LoopCache::SiteOf(Interpreter& in, const Loop& loop, const Value* f) {
+  const auto [place, is_new] = sites_.try_emplace({in.now().compiled, loop.id, loop.binder, loop.slot});
+  Site& site = place->second;
+  if (!is_new) return site;
+  CodeFootprint footprint(in.code());
+  footprint.Add(loop.id);
+  site.outer_slots = footprint.FreeLocals();
+  LoopBody body{.frame = f};
+  if (loop.binder == Loop::kMembership) {
+    body.parts = {loop.id};
+  } else {
+    const Node& node = in.node(loop.id);
+    const std::span<const Binder> binders = in.code().bound(node);
+    for (std::size_t index = 0; index < binders.size(); ++index) {
+      const Binder& binder = binders[index];
+      for (std::size_t slot = 0; slot < binder.slots.size(); ++slot) {
+        const bool is_outer = std::pair(index, slot) < std::pair<std::size_t, std::size_t>(loop.binder, loop.slot);
+        (is_outer ? site.outer_slots : body.bound).push_back(binder.slots[slot]);
+      }
+      const bool has_inner_slot =
+          index > loop.binder || (index == loop.binder && !binder.is_tuple && loop.slot + 1 < binder.slots.size());
+      if (!has_inner_slot) continue;
+      if (binder.set == kNoNode) return site;
+      body.parts.push_back(binder.set);
+    }
+    body.parts.push_back(node.a);
+  }
+  site.body = FindShape(*in.now().compiled, body);
+  return site;
+}
+
+const std::optional<LoopElements::Change>& LoopCache::ChangeOf(const LoopElements& earlier, const LoopElements& now) {
+  if (!now.value().is_set() || !now.value().is_same_object(changed_to_) ||
+      !earlier.value().is_same_object(changed_from_)) {
+    change_ = now.ChangeSince(earlier);
+    changed_from_ = earlier.value();
+    changed_to_ = now.value();
+  }
+  return change_;
+}
+
+void LoopCache::Insert(Site& site, std::uint64_t key, Entry entry) {
+  constexpr std::size_t kHeldMax = std::size_t{1} << 21;
+  constexpr std::size_t kItemsPerEntry = 8;
+  // The entries of one state share its collections, so only the first of them counts these.
+  const auto count = [&](const Value& value, const Value* of_newest) {
+    if (of_newest == nullptr || !value.is_same_object(*of_newest)) entry.held_count += value.size();
+  };
+  const Entry* const newest = site.newest;
+  entry.held_count = kItemsPerEntry + entry.inputs.size() + entry.result.size();
+  count(entry.elements.value(), newest != nullptr ? &newest->elements.value() : nullptr);
+  for (std::size_t i = 0; i < entry.inputs.size(); ++i)
+    count(entry.inputs[i], newest != nullptr ? &newest->inputs[i] : nullptr);
+  if (held_count_ > kHeldMax) {
+    for (auto& [loop, one] : sites_) {
+      one.entries.clear();
+      one.newest = nullptr;
+    }
+    held_count_ = 0;
+  }
+  Entry& place = site.entries[key];
+  held_count_ += entry.held_count - place.held_count;
+  site.newest = &(place = std::move(entry));
+}
+
+LoopRun::LoopRun(Interpreter& in, const Loop& loop, const LoopElements& elements, Value* f)
+    : in_(in),
+      elements_(elements),
+      depth_(in.cache(), in.now().depth),
+      site_(in.loops().SiteOf(in, loop, f)),
+      change_{elements} {
+  is_cacheable_ = FindInputs(f);
+  if (!is_cacheable_) return;
+  for (const SlotId slot : site_.outer_slots) key_ = MixIntoKey(key_, f[slot]);
+  // The sequences of [S -> Seq(T)] have no bound variable that tells them apart.
+  if (elements.value().is_sequence()) key_ = MixIntoKey(key_, elements.value().item(0));
+  const auto found = site_.entries.find(key_);
+  if (found == site_.entries.end()) return;
+  const LoopCache::Entry& earlier = found->second;
+  if (in.now().depth + earlier.depth >= in.options().limits.depth_max) return;
+  for (std::size_t i = 0; i < inputs_.size(); ++i) {
+    if (!Extends(inputs_[i], earlier.inputs[i], site_.body->applied_counts[i])) return;
+  }
+  const std::optional<LoopElements::Change>& change = in.loops().ChangeOf(earlier.elements, elements);
+  if (!change) return;
+  change_ = *change;
+  earlier_result_ = earlier.result;
+  in.cache().NoteDepth(in.now().depth + earlier.depth);
+}
+
+// Finding the inputs records every read that the body can make, so the record does not depend on what is cached. A rule
+// is no input, because it may read any variable.
+bool LoopRun::FindInputs(Value* f) {
+  if (!site_.body) return false;
+  inputs_.reserve(site_.body->inputs.size());
+  for (const NodeId input : site_.body->inputs) {
+    const Value* value = in_.Find(input, f);
+    if (value == nullptr || value->is_lazy()) return false;
+    inputs_.push_back(*value);
+  }
+  return true;
+}
+
+void LoopRun::Keep(Value result) {
+  if (is_cacheable_)
+    in_.loops().Insert(site_, key_, {elements_, std::move(inputs_), std::move(result), depth_.nested()});
+}
+
+}  // namespace kelpie::eval

@@ -1,0 +1,155 @@
+// Loops that visit only new elements give the values and errors of whole loops, and cost by what a step added.
+#include <gtest/gtest.h>
+
+#include <string>
+#include <vector>
+
+#include "checker/eval/evaluator.h"
+#include "checker/explore/explorer.h"
+#include "load_program.h"
+#include "random_models.h"
+#include "tests/support/chance.h"
+
+namespace kelpie::eval::loop_cache_test {
+namespace {
+
+constexpr std::size_t kMsgs = 1;  // the slot of that variable
+constexpr const char* kHead = R"(---- MODULE R ----
+EXTENDS Integers, Sequences, FiniteSets, TLC, TLCExt
+VARIABLES log, msgs, bag, k
+Node == {"a", "b"}
+Range(s) == {s[i] : i \in DOMAIN s}
+Indices(s) == 1..Len(s)
+Least(a, b) == IF a < b THEN a ELSE b
+Init == log = [n \in Node |-> <<>>] /\ msgs = {} /\ bag = <<>> /\ k = 0
+Grow(n) == /\ log' = [log EXCEPT ![n] = Append(@, [t |-> Len(@)])]
+           /\ msgs' = msgs \cup {[to |-> n, id |-> Cardinality(msgs)]}
+           /\ bag' = bag @@ (<<Cardinality(msgs)>> :> 1)
+           /\ k' = k
+)";
+
+// All are true while the state only grows, and each costs a constant a step then.
+const std::vector<std::string> kGrowingInvariants = {
+    R"(\A n \in Node : \A i \in 2..Len(log[n]) : log[n][i - 1].t <= log[n][i].t)",
+    R"(\A n, m \in Node : \A i \in 1..Least(Len(log[n]), Len(log[m])) : log[n][i] = log[m][i])",
+    R"(\A i \in DOMAIN log.a : \A n \in {"a"} : log[n][i].t >= k)",
+    R"(\A i \in Indices(log.b) : SubSeq(log.b, 1, i)[i].t >= 0)",
+    R"(\A m \in msgs : m.id >= k /\ m.to \in Node)",
+    R"(\A m \in DOMAIN bag : bag[m] = 1)",
+    R"(log \in [Node -> Seq([t : Nat])] /\ msgs \subseteq [to : Node, id : Nat] /\ msgs \in SUBSET [to : Node, id : Nat])",
+    R"(\A n \in Node : Cardinality({m \in msgs : m.to = n}) = Len(log[n]))",
+    R"(\A n \in Node : Cardinality(Range(log[n])) = Len(log[n]))",
+    R"(Cardinality({m.id : m \in msgs}) = Cardinality(msgs))",
+    R"(Cardinality({i \in DOMAIN log.a : log.a[i].t >= k}) = Len(log.a))"};
+
+// These read a collection in ways that its growth can change.
+const std::vector<std::string> kOtherExpressions = {
+    R"(\A a, b \in msgs : a.id = b.id => a = b)",
+    R"(\A a \in msgs, i \in DOMAIN log.a : a.id + log.a[i].t < 40 + k)",
+    R"(\A <<a>> \in DOMAIN bag, b \in msgs : a + b.id < 50)",
+    R"(\A i \in DOMAIN log.a : \A j \in i + 1..Len(log.a) : log.a[i].t < log.a[j].t)",
+    R"(\A i \in 1..Len(log.a) : i + 9 > Len(log.a))",
+    R"(\A m \in msgs : m.id + 6 > Cardinality(msgs))",
+    R"(\A m \in msgs : m.id + 1 \notin DOMAIN log.a)",
+    R"(\A m \in msgs : k = 1 => m.id < 7)",
+    R"(\A i \in k + 1..Len(log.b) : log.b[i].t >= 1)",
+    R"(\A i \in 1..Len(log.a) : log.b[i].t >= 0)",
+    R"(\A i \in 1..Len(log.a) : 0 \notin {[j \in {i} |-> log.b[j].t][i]})",
+    R"(\A i \in 1..Len(log.a) : <<[t |-> 0]>> \notin {[j \in {1} |-> log.b[j]]})",
+    R"(LET s == Tail(<<0>> \o log.a) IN \A i \in DOMAIN s : s[i].t < 12)",
+    R"({m \in msgs : m.id >= k})",
+    R"({(m.id % 3) + k : m \in msgs})",
+    R"({i \in 1..Len(log.a) : log.a[i].t % 2 = k})",
+    R"({IF m.id = 11 THEN "x" ELSE m.id : m \in msgs})",
+    R"({m.id : m \in msgs} \subseteq 0..9 + k)",
+    R"({m.id : m \in msgs} \subseteq {e.t : e \in Range(log.a)})",
+    R"(log.a \in Seq([t : k..14]))"};
+
+class LoopCacheTest : public testing::Test {
+ protected:
+  void Load(const std::vector<std::string>& expressions, const std::string& next, const std::string& model = "") {
+    std::string text = kHead;
+    for (std::size_t i = 0; i < expressions.size(); ++i)
+      text += "E" + std::to_string(i) + " == " + expressions[i] + "\n";
+    text += "Next == " + next + "\n====\n";
+    program_ = explore::LoadProgram(test::WriteModel(folder_, text, "INIT Init NEXT Next\n" + model));
+  }
+
+  static State InitialState(Evaluator& evaluator) {
+    State initial;
+    EXPECT_FALSE(evaluator.InitialStates([&](const State& state) {
+      initial = state;
+      return true;
+    }));
+    return initial;
+  }
+
+  static std::vector<State> SuccessorsOf(Evaluator& evaluator, const State& state) {
+    std::vector<State> states;
+    EXPECT_FALSE(evaluator.Successors(state, {}, [&](const Successor& step) {
+      states.push_back(step.state);
+      return true;
+    }));
+    return states;
+  }
+
+  std::vector<std::string> ValuesIn(Evaluator& evaluator, const State& state) const {
+    std::vector<std::string> values;
+    for (const resolve::Definition& definition : program_->spec->definitions) {
+      if (!definition.name.starts_with('E') || !definition.parameters.empty()) continue;
+      const Result<Value> value = evaluator.Evaluate(definition.body, &state, nullptr);
+      values.push_back(definition.name + ": " + (value.ok() ? ToString(value.value()) : value.error().message));
+    }
+    return values;
+  }
+
+  test::TempDir folder_;
+  std::shared_ptr<const program::Program> program_;
+};
+
+TEST_F(LoopCacheTest, ChangesNoValueAndNoErrorAlongRandomBehaviors) {
+  std::vector<std::string> expressions = kGrowingInvariants;
+  expressions.insert(expressions.end(), kOtherExpressions.begin(), kOtherExpressions.end());
+  Load(expressions, R"(\E n \in Node :
+    \/ Grow(n)
+    \/ k' = 1 - k /\ UNCHANGED <<log, msgs, bag>>
+    \/ log' = [log EXCEPT ![n] = SubSeq(@, 1, Len(@) - 2)] /\ UNCHANGED <<msgs, bag, k>>
+    \/ \E i \in {1, Len(log[n])} \cap DOMAIN log[n], is_right \in BOOLEAN :
+         log' = [log EXCEPT ![n][i].t = IF is_right THEN i - 1 ELSE IF k = 0 THEN -1 ELSE "x"] /\ UNCHANGED <<msgs, bag, k>>
+    \/ msgs' = {m \in msgs : m.id # 2} /\ UNCHANGED <<log, bag, k>>
+    \/ bag' = [m \in DOMAIN bag |-> IF m = <<1>> THEN 3 - bag[m] ELSE bag[m]] /\ UNCHANGED <<log, msgs, k>>)");
+  ASSERT_NE(program_, nullptr);
+  for (std::uint64_t seed = 1; seed <= 30; ++seed) {
+    test::Choices choices(seed);
+    Evaluator cached(program_, {}, {.cached_loop_min = 1});
+    Evaluator general(program_, {}, {.use_caches = false});
+    State state = InitialState(general);
+    for (int step = 0; step < 50; ++step) {
+      const bool must_grow = choices.Below(3) > 0;
+      std::vector<State> next = SuccessorsOf(general, state);
+      std::erase_if(next, [&](const State& one) { return must_grow && one[kMsgs].size() <= state[kMsgs].size(); });
+      state = next.empty() ? state : next[choices.Below(next.size())];
+      const std::vector<std::string> values = ValuesIn(general, state);
+      ASSERT_EQ(values.size(), expressions.size());
+      ASSERT_EQ(ValuesIn(cached, state), values) << "seed " << seed << ", step " << step;
+    }
+  }
+}
+
+TEST_F(LoopCacheTest, AnExplorationOfOneLongBehaviorTakesLinearWork) {
+  for (const std::string& invariant : kGrowingInvariants) {
+    std::vector<std::uint64_t> work;
+    for (const std::string length : {"400", "800"}) {
+      Load({invariant}, "Cardinality(msgs) < " + length + R"( /\ Grow(IF Cardinality(msgs) % 2 = 0 THEN "a" ELSE "b"))",
+           "INVARIANT E0 CHECK_DEADLOCK FALSE\n");
+      ASSERT_NE(program_, nullptr);
+      Evaluator evaluator(program_, {}, {});
+      ASSERT_EQ(explore::Explore(evaluator, {}).outcome, explore::Outcome::kOk) << invariant;
+      work.push_back(evaluator.asked_count());
+    }
+    EXPECT_LT(work[1], work[0] * 5 / 2) << invariant;
+  }
+}
+
+}  // namespace
+}  // namespace kelpie::eval::loop_cache_test
