@@ -227,6 +227,7 @@ void IdleActors(benchmark::State& state, std::size_t actors, std::int64_t idle_m
   for (auto _ : state) {
     BenchCluster cluster({"n1", "n2"}, false, 4000);
     const auto idle = [&] {
+      server::SleepMs(idle_ms / 2);  // the actors that were called last still have timers
       const ProcessUsage before = UsageOf(cluster->ProcessOf("n2").pid());
       server::SleepMs(idle_ms);
       ProcessUsage usage = UsageOf(cluster->ProcessOf("n2").pid());
