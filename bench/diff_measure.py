@@ -3,7 +3,7 @@
 
 alarms       clean runs against other clean runs; at most 1 alarm in 20 trials
 regressions  the three changes that conform; each must be found
-bugs         the share of planted bugs that raise an alarm; no target
+bugs         the share of planted bugs that raise an alarm; at least 80 %
 cost         two long runs, against checking both; at most 3 times, under 500 MB
 
 The two sides never share a seed.
@@ -92,7 +92,7 @@ class Bench:
             count += bool(findings)
             print(f"{name}: {describe(findings)}", flush=True)
         print(f"{count} of {len(names)} planted bugs raise an alarm ({100 * count // len(names)} %)")
-        return True
+        return 5 * count >= 4 * len(names)
 
     def cost(self) -> bool:
         runs = [str(self.scratch / name) for name in ("left", "right")]
@@ -127,7 +127,7 @@ def main() -> int:
     parser.add_argument("parts", nargs="+", choices=["alarms", "regressions", "bugs", "cost"])
     parser.add_argument("--bin", required=True, help="the folder of kelpie-checker and kelpie-simulate")
     parser.add_argument("--runs", type=int, default=20, help="runs a side")
-    parser.add_argument("--steps", type=int, default=3000, help="of each of them")
+    parser.add_argument("--steps", type=int, default=6000, help="of each of them")
     parser.add_argument("--trials", type=int, default=20)
     parser.add_argument("--system", default="lease", help="for alarms")
     parser.add_argument("--every", type=int, default=1, help="take only every N-th bug")
