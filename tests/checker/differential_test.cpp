@@ -117,6 +117,8 @@ class RandomDifferential : public Differential {
     options.limits.set_size_max = 20'000;
     eval::Evaluator compiled(program, {}, options);
     naive::Evaluator naive(program, {}, options);
+    eval::EvalOptions deeper = options;
+    deeper.limits.depth_max *= 2;
     State state;
     ASSERT_FALSE(compiled.InitialStates([&](const State& found) {
       state = found;
@@ -128,13 +130,14 @@ class RandomDifferential : public Differential {
       const auto b = naive.Evaluate(body, &state);
       NoteOpcodes(*program, body, program::Mode::kStep);
       ++(a.ok() ? tally.value_count : tally.error_count);
-      // The two count nested operators differently, so a recursion near the limit may end in only one of them.
-      if (!a.ok() && a.error().kind == eval::ErrorKind::kDepth) continue;
       if (wrong_one_in > 0 && a.ok() != b.ok()) {
         ++tally.one_sided_count;
         continue;
       }
-      ExpectSame(a, b, "seed " + std::to_string(seed) + ": " + texts[i]);
+      // The two count nested operators differently, so the compiled one may need a higher limit for the same value.
+      const bool is_too_deep = b.ok() && !a.ok() && a.error().kind == eval::ErrorKind::kDepth;
+      ExpectSame(is_too_deep ? eval::Evaluator(program, {}, deeper).Evaluate(body, &state) : a, b,
+                 "seed " + std::to_string(seed) + ": " + texts[i]);
     }
   }
 };
