@@ -36,19 +36,19 @@ class SymbolTable {
 
   Symbol Intern(std::string_view text) {
     const Lock lock(*this);
-    return Keep(text);
+    return Keep(HashOf(text), text);
   }
 
   Symbol Find(std::string_view text) {
     const Lock lock(*this);
     const std::uint64_t hash = HashOf(text);
     if (const Entry* known = counted_.Find(hash, text)) return SymbolOf(*known);
-    if (count_.load(std::memory_order_relaxed) < kept_count_) return Keep(text);
+    if (count_.load(std::memory_order_relaxed) < kept_count_) return Keep(hash, text);
     if (const std::optional<std::uint32_t> index = index_of_.Find(hash, IsEntryOf{*this, text}))
       return Symbol(*index);
     auto made = std::make_unique<Entry>();
     const Symbol symbol = SymbolOf(*made);
-    if (!symbol.is_address()) return Keep(text);  // so low in memory that it would be taken for a number
+    if (!symbol.is_address()) return Keep(hash, text);  // so low in memory that it would be taken for a number
     Write(*made, text);
     made->references = 0;
     counted_.Insert(hash, std::move(made));
@@ -99,7 +99,7 @@ class SymbolTable {
     bool operator()(std::uint32_t index) const { return table.entry(index).text == text; }
   };
 
-  SymbolTable() { (void)Keep(""); }
+  SymbolTable() { (void)Keep(HashOf(""), ""); }
 
   [[nodiscard]] const Entry& entry(std::uint32_t index) const {
     const auto block = static_cast<std::size_t>(std::bit_width(index + 1) - 1);
@@ -114,8 +114,7 @@ class SymbolTable {
   }
 
   // A counted string gets a number, too, but values know it by its address.
-  Symbol Keep(std::string_view text) {
-    const std::uint64_t hash = HashOf(text);
+  Symbol Keep(std::uint64_t hash, std::string_view text) {
     const std::uint32_t index = index_of_.IdOf(hash, IsEntryOf{*this, text}, [&] { Add(text); });
     Entry* const counted = counted_.Find(hash, text);
     if (counted == nullptr) return Symbol(index);

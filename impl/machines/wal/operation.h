@@ -20,10 +20,6 @@ struct Operation {
   friend bool operator==(const Operation&, const Operation&) = default;
 };
 
-[[nodiscard]] inline bool SameKey(const Operation& a, const Operation& b) {
-  return a.client == b.client && a.key == b.key;
-}
-
 [[nodiscard]] std::string ToText(const Operation& operation);
 // What the fields of a text are; those that are not there are empty, or 0. Texts come from the log and from rows, both
 // of which tell damage by themselves.
