@@ -28,8 +28,10 @@ set(KELPIE_SANITIZE "" CACHE STRING "Sanitizers for all our code, e.g. address,u
 
 find_program(CCACHE ccache)
 if(CCACHE)
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 ${CCACHE})
 endif()
+# __FILE__ is relative to the checkout, so that messages name no local path and all checkouts share one ccache.
+add_compile_options(-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
 
 if(KELPIE_SANITIZE)
   add_compile_options(-fsanitize=${KELPIE_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)

@@ -1,6 +1,7 @@
 # The libraries of checker/, bottom up; docs/architecture.md has the table. Each folder lists its own sources.
 find_path(TL_EXPECTED_INCLUDE_DIR tl/expected.hpp REQUIRED)
 
+add_subdirectory(base)
 add_subdirectory(program)
 add_subdirectory(value)
 add_subdirectory(eval)

@@ -10,9 +10,9 @@
 #include <optional>
 #include <string>
 #include <utility>
-#include <variant>
 #include <vector>
 
+#include "checker/base/result.h"
 #include "tla/source/source.h"
 
 namespace kelpie::eval {
@@ -58,18 +58,7 @@ struct EvalFailure {
 };
 
 template <typename T>
-class [[nodiscard]] Result {
- public:
-  Result(T value) : data_(std::move(value)) {}          // NOLINT: implicit on purpose
-  Result(EvalError error) : data_(std::move(error)) {}  // NOLINT
-  [[nodiscard]] bool ok() const { return std::holds_alternative<T>(data_); }
-  [[nodiscard]] const T& value() const { return std::get<T>(data_); }
-  [[nodiscard]] T& value() { return std::get<T>(data_); }
-  [[nodiscard]] const EvalError& error() const { return std::get<EvalError>(data_); }
-
- private:
-  std::variant<T, EvalError> data_;
-};
+using Result = base::Result<T, EvalError>;
 
 // Success, or the error.
 using Status = std::optional<EvalError>;

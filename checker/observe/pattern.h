@@ -13,9 +13,9 @@
 #include <set>
 #include <string>
 #include <utility>
-#include <variant>
 #include <vector>
 
+#include "checker/base/result.h"
 #include "checker/eval/evaluator.h"
 #include "checker/observe/name_table.h"
 #include "trace/value/value.h"
@@ -38,18 +38,7 @@ inline constexpr const char* kAmbiguousValueCode = "ambiguous-value";
 [[nodiscard]] BadInput AmbiguousValue(const std::string& field, const std::string& readings, std::string hint);
 
 template <typename T>
-class [[nodiscard]] Result {
- public:
-  Result(T value) : data_(std::move(value)) {}         // NOLINT: implicit on purpose
-  Result(BadInput error) : data_(std::move(error)) {}  // NOLINT
-  [[nodiscard]] bool ok() const { return data_.index() == 0; }
-  [[nodiscard]] T& value() { return std::get<0>(data_); }
-  [[nodiscard]] const T& value() const { return std::get<0>(data_); }
-  [[nodiscard]] const BadInput& error() const { return std::get<1>(data_); }
-
- private:
-  std::variant<T, BadInput> data_;
-};
+using Result = base::Result<T, BadInput>;
 
 class Pattern {
  public:

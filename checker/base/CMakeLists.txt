@@ -1,0 +1,1 @@
+kelpie_room(checker/base SOURCES assert.cpp)
