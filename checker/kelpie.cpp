@@ -9,11 +9,17 @@
 #include <thread>
 #include <utility>
 
+#include "checker/diff/pair/run_comparison.h"
+#include "checker/diff/revisions.h"
+#include "checker/diff/sets/baseline.h"
+#include "checker/diff/sets/set_comparison.h"
 #include "checker/driver/at_event.h"
-#include "checker/driver/event_stream.h"
+#include "checker/driver/live_check.h"
+#include "checker/driver/settings.h"
 #include "checker/driver/trace_check.h"
 #include "checker/driver/witness_reader.h"
 #include "checker/eval/running.h"
+#include "checker/explore/explorer.h"
 #include "checker/explore/simulator.h"
 #include "checker/explore/tlc/trace_spec.h"
 #include "checker/load/spec_loading.h"
@@ -22,12 +28,15 @@
 #include "checker/os/stack.h"
 #include "checker/os/worker_pool.h"
 #include "checker/program/formula_parts.h"
+#include "checker/refine/verdict_builder.h"
+#include "checker/symbolic/induction.h"
 #include "checker/value/symbol.h"
 
 namespace kelpie {
 
 namespace {
 
+using driver::EvalOptionsOf;
 using TraceResults = std::vector<TraceResult>;
 
 tl::unexpected<Error> Failure(std::string message, Error::Kind kind = Error::Kind::kBadInput) {
@@ -55,39 +64,18 @@ Result<T> WithError(tl::expected<T, std::string> result) {
   return std::move(*result);
 }
 
-eval::EvalOptions EvalOptionsOf(const EvaluationOptions& options, bool with_coverage = false) {
-  eval::EvalOptions converted;
-  converted.limits = options.limits;
-  converted.print = options.print;
-  converted.outside = std::make_shared<os::ProcessOutside>(options.outside);
-  converted.counts_truths = with_coverage;
-  converted.use_caches = options.use_caches;
-  return converted;
-}
-
-driver::CheckOptions DriverOptionsOf(const CheckOptions& options) {
-  driver::CheckOptions converted{.specs = options.specs,
-                                 .is_all_specs = options.is_all_specs,
-                                 .config = options.config,
-                                 .library = options.library,
-                                 .maps = options.maps,
-                                 .budget = options.budget,
-                                 .eval = EvalOptionsOf(options.evaluation, options.with_coverage),
-                                 .guards = options.guards,
-                                 .reading = ReadingOptionsOf(options),
-                                 .is_hidden_limited = options.is_hidden_limited,
-                                 .assume_order = options.assume_order,
-                                 .order = options.order,
-                                 .at = options.at,
-                                 .checkpoint = options.checkpoint};
-  // --at shows all states, and a checkpoint holds them.
-  const bool needs_frontier = options.is_frontier_only || options.at > 0 || options.checkpoint.is_wanted();
-  converted.budget.strategy = options.is_depth_first ? refine::Strategy::kDepthFirst
-                              : needs_frontier       ? refine::Strategy::kFrontier
-                                                     : refine::Strategy::kAdaptive;
-  auto& is_interrupted = converted.guards.limits.solver.is_interrupted;
-  if (!is_interrupted) is_interrupted = &os::Interrupt::is_met;
-  return converted;
+// The results of a comparison are text, so the ids of a long run can be freed after use.
+template <typename T, typename Compare>
+Result<T> RunComparison(const DiffOptions& options, const Compare& compare) {
+  return RunGuarded<T>([&]() -> Result<T> {
+    std::optional<eval::CountedStrings> strings;
+    if (options.check.jobs == 1 && options.check.is_sole_user) strings.emplace();
+    diff::Result<T> result = compare();
+    if (result) return std::move(*result);
+    tl::unexpected<Error> failure = Failure(std::move(result.error().text));
+    failure.value().code = std::move(result.error().code);
+    return failure;
+  });
 }
 
 void ApplyStrict(refine::CheckResult& result) {
@@ -95,21 +83,18 @@ void ApplyStrict(refine::CheckResult& result) {
   const bool is_vacuous =
       !vacuity.unread_fields.empty() || !vacuity.never_taken.empty() || !vacuity.trivial_invariants.empty();
   if (result.verdict != Verdict::kConforms || !is_vacuous) return;
-  result.verdict = Verdict::kInconclusive;
-  result.limit = refine::LimitReached{"vacuity", 0, "without --strict"};
+  refine::VerdictBuilder::LeaveUndecided(result, refine::LimitReached{"vacuity", 0, "without --strict"});
 }
 
 // The results are in the order of the traces, whichever thread finishes first.
 TraceResults CheckInParallel(const std::vector<std::string>& traces, const CheckOptions& options) {
-  driver::CheckOptions shared = DriverOptionsOf(options);
-  if (options.follow) shared.following = std::make_shared<driver::Following>();
   const std::size_t jobs = std::clamp<std::size_t>(options.jobs, 1, traces.size());
   std::optional<eval::CountedStrings> strings;
   if (jobs == 1 && options.is_sole_user) strings.emplace();
   std::vector<TraceResults> by_trace(traces.size());
   std::atomic<std::size_t> next = 0;
   os::WorkerPool(jobs).Run(jobs, [&](std::size_t) {
-    driver::CheckOptions own = shared;
+    CheckOptions own = options;
     for (std::size_t i = next++; i < traces.size(); i = next++) {
       own.budget.progress = i < options.progress.size() ? &options.progress[i] : nullptr;
       by_trace[i] = driver::CheckTrace(traces[i], own);
@@ -202,18 +187,7 @@ std::vector<report::Warning> WarningsOf(const program::Program& program, bool ch
 
 }  // namespace
 
-trace::order::MergeOptions ReadingOptionsOf(const CheckOptions& options) {
-  trace::order::MergeOptions reading;
-  reading.allow_lost_causes = true;
-  reading.lanes.reader.is_foreign = !options.maps.empty();
-  reading.lanes.reader.skip_text = options.skip_text;
-  reading.lanes.reader.unpacked_bytes_max = options.unpacked_bytes_max;
-  reading.lanes.is_file_order = options.order == driver::LineOrder::kFile;
-  reading.adds_lost_nodes = reading.lanes.reader.salvage = options.salvage;
-  // What was cut out of a longer trace begins at any seq, and names causes that were cut off.
-  reading.allow_missing_causes = reading.lanes.reader.any_first_seq = options.budget.start.has_value();
-  return reading;
-}
+trace::order::MergeOptions ReadingOptionsOf(const CheckOptions& options) { return driver::MergeOptionsOf(options); }
 
 Result<TraceResults> CheckTraces(const std::vector<std::string>& traces, const CheckOptions& options) {
   if (traces.empty()) return Failure("there is no trace to check");
@@ -230,7 +204,7 @@ Result<TraceResults> CheckTraces(const std::vector<std::string>& traces, const C
 
 struct TraceChecker::State {
   CheckOptions options;
-  driver::EventStream stream;
+  driver::LiveCheck live;
 };
 
 TraceChecker::TraceChecker(std::unique_ptr<State> state) : state_(std::move(state)) {}
@@ -244,24 +218,24 @@ Result<TraceChecker> TraceChecker::Start(const trace::Header& header, const Chec
   return RunGuarded<TraceChecker>([&]() -> Result<TraceChecker> {
     auto state = std::make_unique<State>();
     state->options = options;
-    const trace::Status opened = state->stream.Open(header, DriverOptionsOf(options));
+    const trace::Status opened = state->live.Open(header, options);
     if (!opened.ok()) return Failure(opened.error().Render());
     return TraceChecker(std::move(state));
   });
 }
 
-bool TraceChecker::Feed(const trace::Event& event) { return state_->stream.Append(event); }
+bool TraceChecker::Feed(const trace::Event& event) { return state_->live.Append(event); }
 
 Result<TraceResults> TraceChecker::Finish() {
-  if (const trace::Status& closed = state_->stream.Close(); !closed.ok()) return Failure(closed.error().Render());
-  return CheckTraces({state_->stream.path()}, state_->options);
+  if (const trace::Status& closed = state_->live.Close(); !closed.ok()) return Failure(closed.error().Render());
+  return CheckTraces({state_->live.path()}, state_->options);
 }
 
 Result<std::vector<eval::Value>> Evaluate(const TraceResult& checked, const std::string& expression,
                                           const CheckOptions& options) {
   if (!checked.program || checked.frontier.empty()) return Failure("the result has no states; set CheckOptions::at");
   return RunGuarded<std::vector<eval::Value>>(
-      [&] { return WithError(driver::EvaluateInFrontier(checked, expression, DriverOptionsOf(options))); });
+      [&] { return WithError(driver::EvaluateInFrontier(checked, expression, options)); });
 }
 
 bool CanMinimize(const TraceResult& checked) {
@@ -275,7 +249,34 @@ Result<MinimizeResult> Minimize(const TraceResult& violation, const CheckOptions
   if (!CanMinimize(violation)) return Failure("only a trace file with a rejected event can be minimized");
   if (minimize_options.folder.empty()) return Failure("the minimized trace needs a folder");
   return RunGuarded<MinimizeResult>(
-      [&] { return WithError(minimize::Minimize(violation, DriverOptionsOf(options), minimize_options)); });
+      [&] { return WithError(minimize::Minimize(violation, options, minimize_options)); });
+}
+
+Result<diff::RunComparison> DiffRuns(const std::string& left, const std::string& right, const DiffOptions& options) {
+  return RunComparison<diff::RunComparison>(options, [&] { return diff::CompareRuns(left, right, options); });
+}
+
+Result<Baseline> MakeBaseline(const std::vector<std::string>& runs, const DiffOptions& options,
+                              std::size_t head_count) {
+  return RunComparison<Baseline>(options, [&] { return diff::MeasureBase(runs, head_count, options); });
+}
+
+std::string ToBaselineFile(const Baseline& base) { return diff::BaselineText(base); }
+
+Result<Baseline> LoadBaseline(const std::string& file) {
+  return RunComparison<Baseline>({}, [&] { return diff::ReadBaseline(file); });
+}
+
+Result<diff::SetComparison> DiffSets(const Baseline& base, const std::vector<std::string>& head,
+                                     const DiffOptions& options) {
+  return RunComparison<diff::SetComparison>(options, [&] { return diff::CompareWithBase(base, head, options); });
+}
+
+Result<diff::RevisionComparison> DiffRevisions(const std::array<std::string, 2>& spec_files,
+                                               const std::vector<std::string>& traces, const DiffOptions& options) {
+  if (traces.empty()) return Failure("there is no trace to check");
+  return RunComparison<diff::RevisionComparison>(
+      options, [&] { return diff::CompareRevisions(spec_files, traces, options.check); });
 }
 
 Result<FirstMapping> ProposeMapping(const InitOptions& options) {
@@ -284,10 +285,7 @@ Result<FirstMapping> ProposeMapping(const InitOptions& options) {
 
 Result<RecheckResult> Recheck(const std::string& witness_file, const RecheckOptions& options) {
   return RunGuarded<RecheckResult>([&] {
-    eval::EvalOptions uncached = EvalOptionsOf(options.evaluation);
-    uncached.use_caches = false;
-    RecheckResult result = driver::RecheckWitness(
-        witness_file, {options.trace, options.spec, options.config, options.library, uncached, options.maps});
+    RecheckResult result = driver::RecheckWitness(witness_file, options);
     if (options.is_strict && result.outcome == RecheckResult::Outcome::kHolds && !result.warnings.empty())
       result.outcome = RecheckResult::Outcome::kInconclusive;
     return result;

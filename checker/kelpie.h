@@ -1,4 +1,4 @@
-// The checker as a C++ library. The verbs check, init, explore and recheck are clients of this interface.
+// The checker as a C++ library. The verbs check, diff, init, explore and recheck are clients of this interface.
 //
 //   const auto results = kelpie::CheckTraces({"run-7"}, {.specs = {"Stock.tla"}});
 //   if (!results) std::cerr << results.error().message << "\n";
@@ -10,22 +10,22 @@
 // Threads: calls may run at the same time if they share no Spec, result or TraceChecker.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <memory>
 #include <optional>
-#include <span>
 #include <string>
 #include <tl/expected.hpp>
 #include <vector>
 
-#include "checker/driver/checkpoint_options.h"
-#include "checker/driver/line_order.h"
+#include "checker/diff/options.h"
+#include "checker/diff/results.h"
+#include "checker/driver/check_options.h"
+#include "checker/explore/state_graph.h"
 #include "checker/init/first_mapping.h"
 #include "checker/minimize/minimize_options.h"
-#include "checker/os/outside.h"
-#include "checker/refine/checker.h"
 #include "checker/report/results.h"
 #include "trace/order/merged_trace.h"
 
@@ -42,57 +42,17 @@ struct Error {
   std::string message;                            // without a final line break
   std::vector<tla::Diagnostic> diagnostics;       // of LoadSpec; `message` is their text
   std::shared_ptr<const tla::SourceMap> sources;  // the files that they point into
+  std::string code;                               // of a comparison: stable, such as "too-few-runs"; may be empty
 };
 
 template <typename T>
 using Result = tl::expected<T, Error>;
-
-// Options of every call that evaluates a specification.
-struct EvaluationOptions {
-  eval::EvalLimits limits;
-  os::OutsideOptions outside;                     // by default a specification may read files and nothing else
-  bool use_caches = true;                         // --no-caches: false
-  std::function<void(const std::string&)> print;  // receives the output of Print and PrintT
-};
 
 // --- Trace checking
 
 using Verdict = refine::Verdict;
 // The result for one trace and one specification. checker/report renders it as text, JSON, JUnit or HTML.
 using TraceResult = report::CheckCase;
-
-struct CheckOptions {
-  std::vector<std::string> specs;    // --spec: files or folders; empty: the specifications that the trace names
-  bool is_all_specs = false;         // --all-specs
-  std::string config;                // --config; empty: F.trace.cfg or F.cfg beside each specification
-  std::vector<std::string> library;  // --library
-  std::vector<std::string> maps;     // --map
-  bool is_strict = false;            // --strict
-  bool salvage = false;              // --salvage
-  bool assume_order = false;         // --assume-order
-  driver::LineOrder order = driver::LineOrder::kDefault;                               // --order
-  bool skip_text = false;                                                              // --skip-text
-  std::uint64_t unpacked_bytes_max = trace::file::ReaderOptions().unpacked_bytes_max;  // --unpacked-bytes-max
-  bool is_depth_first = false;                                                         // --depth-first
-  // --max-frontier: reaching budget.frontier_max is inconclusive. If false, the search goes on depth first.
-  bool is_frontier_only = false;
-  bool with_coverage = false;  // --coverage
-  std::uint64_t at = 0;        // --at: stop after this event and fill TraceResult::frontier; 0: check all events
-  std::size_t jobs = 1;        // --jobs
-  refine::Budget budget;       // hidden actions, --start and the limits of the search
-  // --max-hidden. If false, budget.hidden.steps_max is raised to the bound of each hidden action.
-  bool is_hidden_limited = false;
-  refine::GuardOptions guards = {.engine = refine::GuardEngine::kAuto};  // --guards and the limits of the solver
-  EvaluationOptions evaluation;
-  // These two take one trace at a time. With `follow` or a checkpoint file the call handles SIGINT and SIGTERM.
-  bool follow = false;  // --follow
-  driver::CheckpointOptions checkpoint;
-  // If there is one for each trace, the call keeps them up to date, and other threads may read them meanwhile.
-  std::span<refine::SearchProgress> progress;
-  // True promises that no other thread uses the checker during the call or while its results live. With one job the
-  // strings of a trace are then freed after use. Otherwise each distinct string is kept until the process ends.
-  bool is_sole_user = false;
-};
 
 // Returns a result for each trace and each of its specifications, in the order of `traces`, and at least one for each
 // trace. A trace is a file, a folder of files, or "-" for standard input. If the canonical order of its events is
@@ -149,6 +109,31 @@ using MinimizeResult = minimize::MinimizeResult;
 // took from a mapping and from the log itself.
 [[nodiscard]] trace::order::MergeOptions ReadingOptionsOf(const CheckOptions& options);
 
+// --- Comparisons; checker/diff/output/output.h renders their results as text, JSON or HTML
+
+using DiffOptions = diff::DiffOptions;
+using Baseline = diff::RunSet;
+
+// The first difference of two runs, in the terms of their specifications.
+[[nodiscard]] Result<diff::RunComparison> DiffRuns(const std::string& left, const std::string& right,
+                                                   const DiffOptions& options = {});
+
+// Measures the base of a comparison of sets. A folder without trace files stands for its subfolders. It fails at once
+// if no finding could be significant against `head_count` runs; 0 means as many as the base has.
+[[nodiscard]] Result<Baseline> MakeBaseline(const std::vector<std::string>& runs, const DiffOptions& options = {},
+                                            std::size_t head_count = 0);
+// The content of a file of --save-baseline, and its reader.
+[[nodiscard]] std::string ToBaselineFile(const Baseline& base);
+[[nodiscard]] Result<Baseline> LoadBaseline(const std::string& file);
+// What the runs of `head` do differently from the base.
+[[nodiscard]] Result<diff::SetComparison> DiffSets(const Baseline& base, const std::vector<std::string>& head,
+                                                   const DiffOptions& options = {});
+
+// The verdicts that two revisions of a specification, base and head, give the same traces.
+[[nodiscard]] Result<diff::RevisionComparison> DiffRevisions(const std::array<std::string, 2>& spec_files,
+                                                             const std::vector<std::string>& traces,
+                                                             const DiffOptions& options = {});
+
 // --- Mappings
 
 using InitOptions = init::InitOptions;
@@ -158,16 +143,6 @@ using FirstMapping = init::FirstMapping;
 [[nodiscard]] Result<FirstMapping> ProposeMapping(const InitOptions& options);
 
 // --- Witnesses
-
-struct RecheckOptions {
-  std::string trace;                 // --trace; empty: the one that the witness names
-  std::string spec;                  // --spec; empty: the one that the witness names
-  std::vector<std::string> maps;     // --map; empty: those that the witness names
-  std::string config;                // --config
-  std::vector<std::string> library;  // --library
-  bool is_strict = false;            // --strict
-  EvaluationOptions evaluation;      // use_caches is ignored
-};
 
 using RecheckResult = report::WitnessVerdict;
 

@@ -6,11 +6,11 @@
 #include <set>
 #include <system_error>
 
-#include "checker/ci/coverage_sum.h"
 #include "checker/ci/glob.h"
 #include "checker/ci/input_file.h"
 #include "checker/ci/json_fields.h"
 #include "checker/ci/model.h"
+#include "checker/report/coverage_json.h"
 #include "checker/report/phrases.h"
 
 namespace kelpie::ci {
@@ -91,7 +91,7 @@ class ShardMerger {
     return {};
   }
 
-  [[nodiscard]] Expected<std::string> Finish() const {
+  [[nodiscard]] Expected<std::string> Finish() {
     if (const std::string missing = MissingShards(); !missing.empty())
       return InputError("kelpie report", missing,
                         "give the result of every shard; a job that failed may have left none");
@@ -175,7 +175,7 @@ class ShardMerger {
   std::map<std::string, std::pair<std::string, std::string>> digests_;  // by path: the digest, and a result that has it
   std::multimap<std::uint64_t, Json> checks_;                           // by position
   std::multimap<std::uint64_t, Json> unseen_;
-  CoverageSum coverage_;
+  report::ShardCoverageSum coverage_;
 };
 
 }  // namespace

@@ -40,8 +40,8 @@ DiffArguments::DiffArguments()
   literal.DeclareOwn(command_);
   command_.BeginGroup("Two runs by meaning (--spec, --map or --by-meaning)");
   command_.AddFlag("--by-meaning", is_by_meaning_, "use the specifications that the runs name");
-  command_.AddOffFlag("--no-ids", pair.renames, "compare strings and model values literally, except those of --id");
-  command_.Add("--max-reorder", pair.window_max, "steps that are read ahead to find a step's partner")
+  command_.AddOffFlag("--no-ids", options.renames, "compare strings and model values literally, except those of --id");
+  command_.Add("--max-reorder", options.window_max, "steps that are read ahead to find a step's partner")
       .Range(16, 10'000'000)
       .ShowDefault();
   AddSetOptions();
@@ -66,10 +66,10 @@ void DiffArguments::AddSetOptions() {
   command_.Add("--save-baseline", saved_baseline, "write a summary of the base runs").ValueName("FILE");
   command_.Add("--baseline", baseline, "such a summary, in place of --base").ValueName("FILE").Excludes("--base");
   command_
-      .Add("--false-alarm-rate", sets.false_alarm_rate,
+      .Add("--false-alarm-rate", options.sets.false_alarm_rate,
            "the probability of any finding for an unchanged system, from 0.0001 to 0.5")
       .ShowDefault();
-  command_.Add("--min-change", sets.change_min_percent, "percent by which a latency or a number must change")
+  command_.Add("--min-change", options.sets.change_min_percent, "percent by which a latency or a number must change")
       .NonNegative()
       .ShowDefault();
   command_
@@ -77,20 +77,20 @@ void DiffArguments::AddSetOptions() {
            "also compare the time from a step of the action FROM to the next one of TO with the same argument ARG")
       .ValueName("FROM:TO[:ARG]")
       .SingleValue();
-  command_.AddOffFlag("--no-guards", profile.has_guards, "do not evaluate the specification's conditions; faster");
+  command_.AddOffFlag("--no-guards", options.has_guards, "do not evaluate the specification's conditions; faster");
   command_.Add("--top", top, "findings to print").ShowDefault();
 }
 
 void DiffArguments::AddSpecOptions() {
   command_.BeginGroup("Reading runs under a specification");
-  command_.Add("--spec", check_.specs, "the specification (default: those that the runs name)")
+  command_.Add("--spec", options.check.specs, "the specification (default: those that the runs name)")
       .ValueName("FILE")
       .SingleValue();
-  command_.Add("--map", check_.maps, "a TLA+ module that maps the lines of a log to actions")
+  command_.Add("--map", options.check.maps, "a TLA+ module that maps the lines of a log to actions")
       .ValueName("FILE")
       .SingleValue();
-  command_.Add("--config", check_.config, "the model file (default: as for check)").ValueName("FILE");
-  command_.Add("--library", check_.library, "a further folder to search for modules")
+  command_.Add("--config", options.check.config, "the model file (default: as for check)").ValueName("FILE");
+  command_.Add("--library", options.check.library, "a further folder to search for modules")
       .ValueName("DIR")
       .SingleValue()
       .ExistingDirectory();
@@ -103,8 +103,9 @@ void DiffArguments::AddSpecOptions() {
   command_.Add("--order", order_, "how the lines of a log are ordered, as for check")
       .OneOf({"file", "causal"})
       .ValueName("file|causal");
-  command_.AddFlag("--skip-text", check_.skip_text, "skip lines of text, and the text around the JSON of a line");
-  command_.Add("--jobs", profile.jobs, "runs to read in parallel; the results are the same")
+  command_.AddFlag("--skip-text", options.check.skip_text,
+                   "skip lines of text, and the text around the JSON of a line");
+  command_.Add("--jobs", options.check.jobs, "runs to read in parallel; the results are the same")
       .Range(1, 1024)
       .ShowDefault();
 }
@@ -132,10 +133,10 @@ std::string DiffArguments::ChooseMode() {
     if (base.empty() && !saved_baseline.empty()) return "--save-baseline needs the runs of --base";
     if (base.empty() && baseline.empty()) return "--base or --baseline is required";
     if (head.empty() && (saved_baseline.empty() || !html.empty())) return "--head is required";
-    const bool is_rate = sets.false_alarm_rate >= 0.0001 && sets.false_alarm_rate <= 0.5;
+    const bool is_rate = options.sets.false_alarm_rate >= 0.0001 && options.sets.false_alarm_rate <= 0.5;
     return is_rate ? "" : "--false-alarm-rate: expected a probability from 0.0001 to 0.5";
   }
-  if (is_by_meaning_ || !check_.specs.empty() || !check_.maps.empty()) mode = Mode::kRuns;
+  if (is_by_meaning_ || !options.check.specs.empty() || !options.check.maps.empty()) mode = Mode::kRuns;
   if (traces.size() > 2)
     return "diff compares two runs, and there are " + std::to_string(traces.size()) +
            "; for sets of runs use --base and --head";
@@ -158,8 +159,8 @@ std::string DiffArguments::FindUnusedOption() const {
   constexpr std::array<const char*, 4> kModes = {"two runs as they are written, without --spec, --map or --by-meaning",
                                                  "two runs by meaning", "two sets of runs", "two revisions"};
   const auto index = static_cast<std::size_t>(mode);
-  for (const auto& [modes, options] : uses) {
-    for (const char* option : options) {
+  for (const auto& [modes, names] : uses) {
+    for (const char* option : names) {
       if (modes[index] != 'y' && command_.IsGiven(option))
         return std::string(option) + " does not apply to a comparison of " + kModes[index];
     }
@@ -171,25 +172,18 @@ std::string DiffArguments::FillReadOptions() {
   for (const std::string& text : hidden_) {
     const auto action = ReadHidden(text);
     if (!action) return "--hidden " + text + ": expected ACTION or ACTION:N, where N is a number from 1 to 1000";
-    check_.budget.hidden.Allow(*action);
+    options.check.budget.hidden.Allow(*action);
   }
   for (const std::string& text : latencies_) {
     const auto latency = ReadLatency(text);
     if (!latency) return "--latency " + text + ": expected FROM:TO or FROM:TO:ARG, with the names of two actions";
-    profile.latencies.push_back(*latency);
+    options.latencies.push_back(*latency);
   }
-  if (!order_.empty()) check_.order = order_ == "file" ? driver::LineOrder::kFile : driver::LineOrder::kCausal;
-  check_.evaluation.outside.plan = plan;
-  profile.read.check = {.specs = check_.specs,
-                        .config = check_.config,
-                        .library = check_.library,
-                        .maps = check_.maps,
-                        .budget = check_.budget,
-                        .eval = {.outside = std::make_shared<os::ProcessOutside>(check_.evaluation.outside)},
-                        .reading = ReadingOptionsOf(check_),
-                        .order = check_.order};
-  profile.read.ignored = literal.options().ignored;
-  profile.read.id_names = {id_names_.begin(), id_names_.end()};
+  if (!order_.empty()) options.check.order = order_ == "file" ? driver::LineOrder::kFile : driver::LineOrder::kCausal;
+  options.check.evaluation.outside.plan = plan;
+  options.check.is_sole_user = true;
+  options.ignored = literal.options().ignored;
+  options.id_names = {id_names_.begin(), id_names_.end()};
   return "";
 }
 

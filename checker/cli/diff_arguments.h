@@ -12,8 +12,6 @@
 #include <string>
 #include <vector>
 
-#include "checker/diff/pair/run_comparison.h"
-#include "checker/diff/sets/set_comparison.h"
 #include "checker/kelpie.h"
 #include "trace/cli/literal_diff.h"
 
@@ -33,9 +31,7 @@ class DiffArguments {
   Mode mode = Mode::kLiteral;
   std::vector<std::string> traces;
   trace::cli::LiteralDiff literal;
-  diff::ProfileOptions profile;  // `read` and `jobs` are for the other comparisons, too
-  diff::PairOptions pair;
-  diff::SetOptions sets;
+  DiffOptions options;
   std::vector<std::string> base;
   std::vector<std::string> head;
   std::string baseline;
@@ -54,7 +50,6 @@ class DiffArguments {
   [[nodiscard]] std::string FillReadOptions();
 
   trace::options::Command command_;
-  CheckOptions check_;
   std::vector<std::string> hidden_;
   std::vector<std::string> id_names_;
   std::vector<std::string> latencies_;

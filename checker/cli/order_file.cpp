@@ -5,6 +5,7 @@
 #include <ostream>
 #include <system_error>
 
+#include "checker/driver/event_stream.h"
 #include "checker/observe/observer.h"
 #include "checker/report/order.h"
 #include "trace/value/printable.h"
@@ -22,20 +23,14 @@ std::uint64_t ExplainedEventCount(const refine::CheckResult& result) {
 
 trace::Status AppendCanonicalOrder(const report::CheckCase& c, trace::io::OutputFile& file) {
   constexpr std::size_t kBufferSizeBytes = std::size_t{1} << 16U;
-  auto trace = trace::order::MergedTrace::Open({c.trace}, *c.reading);
-  if (!trace.ok()) return trace.TakeError();
-  const std::string claimed_spec = observe::ClaimedSpec(*c.program, trace->header());
+  driver::EventStream events(c.trace, *c.reading);
+  const std::string claimed_spec = events.is_open() ? observe::ClaimedSpec(*c.program, events.merged().header()) : "";
   const std::uint64_t event_count = ExplainedEventCount(c.result);
-  trace::file::LocatedEvent located;
   refine::OrderedEvent ordered;
   std::string lines;
-  for (std::uint64_t index = 1; index <= event_count; ++index) {
-    auto more = trace->Next(located);
-    if (!more.ok()) return more.TakeError();
-    if (!*more) break;
-    driver::Locate(located, index, ordered.event);
-    ordered.event.action.clear();
-    for (const trace::Claim& claim : located.event.claims) {
+  while (events.where().index < event_count && events.NextAsWritten() != nullptr) {
+    ordered.event = events.where();
+    for (const trace::Claim& claim : events.written().event.claims) {
       if (claim.spec.empty() || claim.spec == claimed_spec) ordered.event.action = claim.action;
     }
     lines += report::OrderLine(c, ordered);
@@ -43,6 +38,7 @@ trace::Status AppendCanonicalOrder(const report::CheckCase& c, trace::io::Output
     if (trace::Status appended = file.Append(lines); !appended.ok()) return appended;
     lines.clear();
   }
+  if (const auto& error = events.error(); error && error->cause) return *error->cause;
   return file.Append(lines);
 }
 

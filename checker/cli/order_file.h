@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/driver/trace_check.h"
+#include "checker/report/results.h"
 #include "trace/io/output_file.h"
 
 namespace kelpie::cli {

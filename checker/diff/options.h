@@ -1,18 +1,43 @@
-// How the runs of a comparison are read.
+// The options of the three comparisons, each with its flag. They belong to the library interface, checker/kelpie.h.
 #pragma once
 
+#include <cstddef>
 #include <set>
 #include <string>
+#include <vector>
 
-#include "checker/driver/trace_check.h"
+#include "checker/driver/check_options.h"
 #include "trace/diff/ignored_fields.h"
 
 namespace kelpie::diff {
 
-struct ReadOptions {
-  driver::CheckOptions check;          // specifications, mappings and limits, as `check` has them
+// --latency FROM:TO[:ARGUMENT]: the time from a step of FROM to the next step of TO with the same ARGUMENT.
+struct NamedLatency {
+  std::string from;
+  std::string to;
+  std::string argument;  // empty: any step of TO
+
+  [[nodiscard]] std::string Title() const;
+};
+
+struct SetOptions {
+  double false_alarm_rate = 0.01;  // --false-alarm-rate: of a whole comparison
+  double change_min_percent = 10;  // --min-change: a smaller change of a latency or a number is not reported
+};
+
+struct DiffOptions {
+  CheckOptions check;                  // specifications, mappings, hidden actions and jobs, as `check` has them
   trace::diff::IgnoredFields ignored;  // --ignore; only args, reads, updates and outcome have an effect
   std::set<std::string> id_names;      // --id: arguments and record fields whose values are ids, also integers
+
+  // For two runs.
+  std::size_t window_max = 10'000;  // --max-reorder: steps that are read ahead to find a partner
+  bool renames = true;              // --no-ids: false
+
+  // For two sets of runs.
+  std::vector<NamedLatency> latencies;  // --latency
+  bool has_guards = true;               // --no-guards: false
+  SetOptions sets;
 };
 
 }  // namespace kelpie::diff

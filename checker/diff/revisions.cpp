@@ -5,7 +5,10 @@
 #include <filesystem>
 #include <set>
 
+#include "checker/base/assert.h"
+#include "checker/diff/rejection.h"
 #include "checker/diff/run_input.h"
+#include "checker/driver/trace_check.h"
 #include "checker/os/worker_pool.h"
 #include "checker/report/phrases.h"
 #include "trace/file/run.h"
@@ -14,13 +17,12 @@ namespace kelpie::diff {
 
 namespace {
 
-Result<driver::CheckOptions> OptionsOfRevision(const std::string& spec_file, driver::CheckOptions options) {
+Result<CheckOptions> OptionsOfRevision(const std::string& spec_file, CheckOptions options) {
   namespace fs = std::filesystem;
   std::error_code error;
   const fs::path spec(spec_file);
   if (!fs::is_regular_file(spec, error)) return Fail("cannot-open", spec_file, "there is no such file", "");
   options.specs = {spec_file};
-  options.budget.strategy = refine::Strategy::kAdaptive;
   options.budget.repairs_max = 0;
   for (std::string& map : options.maps) {
     const fs::path own = spec.parent_path() / fs::path(map).filename();
@@ -40,7 +42,7 @@ struct CheckedTrace {
   std::vector<std::string> warnings;
 };
 
-Result<CheckedTrace> CheckWithBoth(const std::string& trace, const std::array<driver::CheckOptions, 2>& options) {
+Result<CheckedTrace> CheckWithBoth(const std::string& trace, const std::array<CheckOptions, 2>& options) {
   using Change = TraceVerdicts::Change;
   using refine::Verdict;
   if (trace::file::IsReadOnce(trace))
@@ -93,12 +95,12 @@ std::size_t RevisionComparison::changed_count() const {
 }
 
 Result<RevisionComparison> CompareRevisions(const std::array<std::string, 2>& spec_files,
-                                            const std::vector<std::string>& traces, const driver::CheckOptions& options,
-                                            std::size_t jobs) {
+                                            const std::vector<std::string>& traces, const CheckOptions& options) {
+  KELPIE_ASSERT(!traces.empty(), "there is a trace to check");
   RevisionComparison comparison{.spec_files = spec_files};
-  std::array<driver::CheckOptions, 2> revisions;
+  std::array<CheckOptions, 2> revisions;
   for (std::size_t i = 0; i < 2; ++i) {
-    Result<driver::CheckOptions> own = OptionsOfRevision(spec_files[i], options);
+    Result<CheckOptions> own = OptionsOfRevision(spec_files[i], options);
     if (!own) return tl::unexpected<Failure>(own.error());
     revisions[i] = std::move(*own);
   }
@@ -106,7 +108,7 @@ Result<RevisionComparison> CompareRevisions(const std::array<std::string, 2>& sp
     revisions[0].config = load::DefaultConfig(spec_files[1], true);
   std::vector<Result<CheckedTrace>> results(traces.size());
   std::atomic<std::size_t> next = 0;
-  jobs = std::clamp<std::size_t>(jobs, 1, traces.size());
+  const std::size_t jobs = std::clamp<std::size_t>(options.jobs, 1, traces.size());
   os::WorkerPool(jobs).Run(jobs, [&](std::size_t) {
     for (std::size_t i = next++; i < traces.size(); i = next++) results[i] = CheckWithBoth(traces[i], revisions);
   });

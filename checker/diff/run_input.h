@@ -1,17 +1,15 @@
-// A run with its mappings and the files of its specifications, found as `check` finds them.
+// A run of a comparison, opened as `check` opens it, with the failures of this library.
 //
 //   RunInput input("run-7", options);
 //   if (input.Open()) for (const std::string& file : input.spec_files()) ... StepReader::Open(input, file) ...
 #pragma once
 
-#include <memory>
-#include <optional>
 #include <string>
 #include <vector>
 
 #include "checker/diff/failure.h"
 #include "checker/diff/options.h"
-#include "checker/driver/spec_side.h"
+#include "checker/driver/trace_input.h"
 
 namespace kelpie::diff {
 
@@ -21,39 +19,25 @@ namespace kelpie::diff {
 class RunInput {
  public:
   // `options` outlives this object.
-  RunInput(std::string path, const ReadOptions& options);
-  RunInput(const RunInput&) = delete;
-  RunInput& operator=(const RunInput&) = delete;
+  RunInput(std::string path, const DiffOptions& options);
 
   // Fails for a pipe, because a run is read more than once.
   [[nodiscard]] Result<void> Open();
-  // Empty if neither the options nor the run name a specification.
-  [[nodiscard]] const std::vector<std::string>& spec_files() const { return spec_files_; }
-  // A new checker, which refers to this object.
-  [[nodiscard]] Result<driver::SpecSide> LoadSpec(const std::string& file);
-
   // True once after a reader failed because a reserved field turned out to be the log's own. The run must then be
   // read again, and that field no longer fails.
-  [[nodiscard]] bool MustRestart();
+  [[nodiscard]] bool MustRestart() { return trace_.LearnedOwnField(); }
 
-  [[nodiscard]] const std::string& path() const { return path_; }
-  [[nodiscard]] const ReadOptions& options() const { return options_; }
-  [[nodiscard]] const trace::order::MergeOptions& reading() const { return reading_; }
+  [[nodiscard]] driver::TraceInput& trace() { return trace_; }
+  // Empty if neither the options nor the run name a specification.
+  [[nodiscard]] const std::vector<std::string>& spec_files() const { return trace_.spec_files(); }
+  [[nodiscard]] const std::string& path() const { return trace_.path(); }
+  [[nodiscard]] const DiffOptions& options() const { return options_; }
   [[nodiscard]] const trace::Header& header() const { return header_; }
 
  private:
-  [[nodiscard]] Result<void> ChooseSpecs();
-  [[nodiscard]] Result<void> UseLogFields();
-  [[nodiscard]] Result<void> ReadHeader();
-
-  std::string path_;
-  const ReadOptions& options_;
-  trace::order::MergeOptions reading_;
-  std::shared_ptr<tla::SourceMap> sources_ = std::make_shared<tla::SourceMap>();
-  std::optional<load::MappingFiles> mappings_;
+  const DiffOptions& options_;
+  driver::TraceInput trace_;
   trace::Header header_;
-  std::vector<std::string> spec_files_;
-  std::size_t own_field_count_ = 0;
 };
 
 }  // namespace kelpie::diff

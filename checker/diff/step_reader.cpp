@@ -20,39 +20,33 @@ std::optional<std::int64_t> TimeOf(const trace::Event& event) {
 Result<std::unique_ptr<StepReader>> StepReader::Open(RunInput& input, const std::string& spec_file,
                                                      std::uint64_t horizon) {
   std::optional<driver::SpecSide> side;
-  if (!spec_file.empty()) {
-    Result<driver::SpecSide> loaded = input.LoadSpec(spec_file);
-    if (!loaded) return tl::unexpected<Failure>(loaded.error());
-    side.emplace(std::move(*loaded));
-  }
-  auto merged = trace::order::MergedTrace::Open({input.path()}, input.reading());
-  if (!merged.ok()) return Fail(merged.error());
-  return std::make_unique<StepReader>(input, std::move(*merged), std::move(side), horizon);
+  if (!spec_file.empty()) side = input.trace().LoadSide(spec_file);
+  if (side && !side->checker) return Fail(side->c);
+  driver::EventStream events = input.trace().Reopen();
+  if (const auto& error = events.error()) return Fail(input.trace().UnreadableCase(*error));
+  return std::make_unique<StepReader>(input, std::move(events), std::move(side), horizon);
 }
 
-StepReader::StepReader(RunInput& input, trace::order::MergedTrace merged, std::optional<driver::SpecSide> side,
+StepReader::StepReader(RunInput& input, driver::EventStream events, std::optional<driver::SpecSide> side,
                        std::uint64_t horizon)
-    : input_(input), merged_(std::move(merged)), side_(std::move(side)), operations_(side_ && side_->mapping) {
-  if (side_) observer_.emplace(side_->loaded.program, merged_.header());
+    : input_(input), events_(std::move(events)), side_(std::move(side)), operations_(side_ && side_->mapping) {
+  if (side_) observer_.emplace(side_->loaded.program, events_.merged().header());
   if (horizon > 0) causality_.emplace(horizon);
 }
 
 Result<bool> StepReader::Next(Step& step) {
-  while (true) {
-    const auto located = merged_.NextInPlace();
-    if (!located.ok()) return Fail(located.error());
-    if (*located == nullptr) break;
-    trace::Event& event = (*located)->event;
-    driver::Locate(**located, where_.index + 1, where_);
+  while (trace::Event* const next = events_.Next()) {
+    trace::Event& event = *next;
     Causality::Past past = causality_ ? causality_->PastOf(event) : Causality::Past();
     Result<bool> is_step = ReadEvent(event, past, step);
     if (!is_step) return is_step;
     if (causality_) causality_->Note(event, past, step_count_);
     if (!*is_step) continue;
     // The next event is read into the memory of the one that this step held.
-    if (step.is_checkable && !side_->mapping && event.group.empty()) std::swap(step.translated.event, event);
+    if (step.is_checkable && !side_->mapping) std::swap(step.translated.event, event);
     return true;
   }
+  if (const auto& error = events_.error()) return Fail(input_.trace().UnreadableCase(*error));
   while (const auto operation = operations_.TakeOldest()) {
     Result<bool> is_step = ReadOperation(*operation, nullptr, step);
     if (!is_step || *is_step) return is_step;
@@ -60,16 +54,9 @@ Result<bool> StepReader::Next(Step& step) {
   return false;
 }
 
-Result<bool> StepReader::ReadEvent(trace::Event& event, Causality::Past& past, Step& step) {
+Result<bool> StepReader::ReadEvent(const trace::Event& event, Causality::Past& past, Step& step) {
   using Kind = trace::EventKind;
   if (event.kind == Kind::kMark || event.kind == Kind::kEnd) return false;
-  const trace::Event* whole = &event;
-  if (!event.group.empty()) {
-    const Result<const trace::Event*> joined = JoinGroup(event);
-    if (!joined) return tl::unexpected<Failure>(joined.error());
-    if (*joined == nullptr) return false;
-    whole = *joined;
-  }
   if ((event.kind == Kind::kCall || event.kind == Kind::kReturn) && !event.operation.empty()) {
     const auto has_steps = [this](const trace::Claim& claim) {
       return !claim.steps.empty() && (!observer_ || claim.spec.empty() || claim.spec == observer_->claimed_spec());
@@ -81,11 +68,10 @@ Result<bool> StepReader::ReadEvent(trace::Event& event, Causality::Past& past, S
     step.fields.clear();
     step.is_checkable = false;
   } else {
-    Result<bool> is_step = Translate(*whole, step);
+    Result<bool> is_step = Translate(event, step);
     if (!is_step || !*is_step) return is_step;
-    if (step.is_checkable && !side_->mapping && whole != &event) step.translated.event = *whole;
   }
-  step.where = where_;
+  step.where = events_.where();
   Number(event, event, past, step);
   past.assign(1, step.number);
   return true;
@@ -93,10 +79,10 @@ Result<bool> StepReader::ReadEvent(trace::Event& event, Causality::Past& past, S
 
 Result<bool> StepReader::ReadOperationEnd(const trace::Event& event, Causality::Past& past, Step& step) {
   if (event.kind == trace::EventKind::kCall) {
-    if (operations_.Call(event, where_, past)) return false;
+    if (operations_.Call(event, events_.where(), past)) return false;
     return Reject({"repeated-call", "an operation is called again before it returned", event.operation, "", ""});
   }
-  const auto operation = operations_.Return(event, where_);
+  const auto operation = operations_.Return(event, events_.where());
   if (!operation) {
     const auto is_read = [this](const trace::Claim& claim) {
       return !observer_ || claim.spec.empty() || claim.spec == observer_->claimed_spec();
@@ -137,9 +123,10 @@ Result<bool> StepReader::Translate(const trace::Event& event, Step& step) {
     return !event.claims.empty();
   }
   if (side_->mapping) {
-    eval::Result<observe::SaidEvent> translated = side_->Translate(event, &where_);
+    eval::Result<observe::SaidEvent> translated = side_->mapper->MapLine(event, events_.where());
     if (!translated.ok()) {
-      return tl::unexpected<Failure>({"bad-mapping", PlaceText(where_) + ": the mapping cannot read this event\n" +
+      return tl::unexpected<Failure>({"bad-mapping", PlaceText(events_.where()) +
+                                                         ": the mapping cannot read this event\n" +
                                                          report::ErrorText(translated.error(), *side_->c.sources)});
     }
     step.translated = std::move(translated.value());
@@ -157,34 +144,15 @@ void StepReader::Number(const trace::Event& first, const trace::Event& last, con
   step.duration_ns.reset();
   step.hybrid_ns = last.hybrid_ns;
   step.after_ns.reset();
-  const std::optional<std::int64_t>& error_ns = merged_.header().clock_error_ns;
+  const std::optional<std::int64_t>& error_ns = events_.merged().header().clock_error_ns;
   std::int64_t after_ns = 0;
   if (error_ns && first.hybrid_ns && !__builtin_sub_overflow(*first.hybrid_ns, *error_ns, &after_ns))
     step.after_ns = after_ns;
 }
 
-Result<const trace::Event*> StepReader::JoinGroup(const trace::Event& event) {
-  if (!groups_) {
-    // Only the end of the run shows which event of a group is its last.
-    observe::GroupSizes sizes;
-    auto again = trace::order::MergedTrace::Open({input_.path()}, input_.reading());
-    if (!again.ok()) return Fail(again.error());
-    while (true) {
-      const auto located = again->NextInPlace();
-      if (!located.ok()) return Fail(located.error());
-      if (*located == nullptr) break;
-      if (!(*located)->event.group.empty()) ++sizes[(*located)->event.group];
-    }
-    groups_.emplace(std::move(sizes));
-  }
-  const observe::Result<const trace::Event*> whole = groups_->Join(event, where_.index);
-  if (!whole.ok()) return Reject(whole.error());
-  return whole.value();
-}
-
 tl::unexpected<Failure> StepReader::Reject(const observe::BadInput& bad) const {
   const bool is_named = bad.found.empty() || bad.message.find(bad.found) != std::string::npos;
-  return Fail(bad.code, PlaceText(where_), is_named ? bad.message : bad.message + ": " + bad.found, bad.hint);
+  return Fail(bad.code, PlaceText(events_.where()), is_named ? bad.message : bad.message + ": " + bad.found, bad.hint);
 }
 
 }  // namespace kelpie::diff

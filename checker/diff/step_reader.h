@@ -15,7 +15,6 @@
 #include "checker/diff/open_operations.h"
 #include "checker/diff/run_input.h"
 #include "checker/diff/step.h"
-#include "checker/observe/group_joiner.h"
 
 namespace kelpie::diff {
 
@@ -25,8 +24,7 @@ class StepReader {
   // Step::predecessors is wanted; 0: not at all.
   [[nodiscard]] static Result<std::unique_ptr<StepReader>> Open(RunInput& input, const std::string& spec_file,
                                                                 std::uint64_t horizon);
-  StepReader(RunInput& input, trace::order::MergedTrace merged, std::optional<driver::SpecSide> side,
-             std::uint64_t horizon);
+  StepReader(RunInput& input, driver::EventStream events, std::optional<driver::SpecSide> side, std::uint64_t horizon);
 
   // False at the end of the run. Reuses the memory of `step`.
   [[nodiscard]] Result<bool> Next(Step& step);
@@ -35,29 +33,26 @@ class StepReader {
   [[nodiscard]] driver::SpecSide* side() { return side_ ? &*side_ : nullptr; }
   [[nodiscard]] const RunInput& input() const { return input_; }
   [[nodiscard]] std::uint64_t step_count() const { return step_count_; }
-  [[nodiscard]] trace::file::ReadWarnings Warnings() const { return merged_.Warnings(); }
+  [[nodiscard]] trace::file::ReadWarnings Warnings() const { return events_.merged().Warnings(); }
 
  private:
   // Each of these returns whether it made a step.
-  [[nodiscard]] Result<bool> ReadEvent(trace::Event& event, Causality::Past& past, Step& step);
+  [[nodiscard]] Result<bool> ReadEvent(const trace::Event& event, Causality::Past& past, Step& step);
   [[nodiscard]] Result<bool> ReadOperationEnd(const trace::Event& event, Causality::Past& past, Step& step);
   [[nodiscard]] Result<bool> ReadOperation(const OpenOperations::Operation& operation, const trace::Event* result,
                                            Step& step);
   [[nodiscard]] Result<bool> Translate(const trace::Event& event, Step& step);
 
   void Number(const trace::Event& first, const trace::Event& last, const Causality::Past& past, Step& step);
-  [[nodiscard]] Result<const trace::Event*> JoinGroup(const trace::Event& event);
   [[nodiscard]] tl::unexpected<Failure> Reject(const observe::BadInput& bad) const;
 
   RunInput& input_;
-  trace::order::MergedTrace merged_;
+  driver::EventStream events_;
   std::optional<driver::SpecSide> side_;
   std::optional<observe::Observer> observer_;
   observe::ValueReader written_values_{{}};
   std::optional<Causality> causality_;
   OpenOperations operations_;
-  std::optional<observe::GroupJoiner> groups_;
-  refine::EventReference where_;  // of the event at hand
   std::uint64_t step_count_ = 0;
 };
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/base/assert.h"
 #include "checker/observe/state_terms.h"
 #include "checker/value/value_order.h"
 
@@ -10,10 +11,21 @@ namespace kelpie::diff {
 
 namespace {
 
-eval::EvalOptions RunnerOptions(eval::EvalOptions options, bool counts_truths) {
-  options.counts_truths = counts_truths;
-  return eval::AlongBehaviors(std::move(options));
+refine::Stepper MakeStepper(const driver::SpecSide* side, StepRunner::Use use) {
+  KELPIE_ASSERT(side != nullptr, "the reader has a specification");
+  driver::SearchSettings search = side->search;
+  search.budget.frontier_max = StepRunner::kStatesMax;
+  search.budget.checks_properties = false;
+  if (use == StepRunner::Use::kTruthCounts) {
+    search.budget.hidden = {};
+    search.budget.infers_arguments = false;
+    search.eval.counts_truths = true;
+    search.guards.engine = refine::GuardEngine::kConcrete;
+  }
+  return {side->loaded.program, side->constants, std::move(search.budget), std::move(search.eval), search.guards};
 }
+
+bool HasBranches(const observe::ObservedStep& step) { return observe::BranchesOf(step) != nullptr; }
 
 }  // namespace
 
@@ -21,46 +33,20 @@ bool Contains(const States& states, const eval::State& state) {
   return std::ranges::any_of(states, [&](const eval::State& one) { return eval::SameState(one, state); });
 }
 
-// The constants were read without an error when the reader's checker was made.
-StepRunner::StepRunner(StepReader& reader, bool counts_truths)
-    : evaluator_(reader.side()->loaded.program,
-                 observe::ReadConstants(*reader.side()->loaded.program, reader.input().header()).value(),
-                 RunnerOptions(reader.input().options().check.eval, counts_truths)) {}
+StepRunner::StepRunner(StepReader& reader, Use use) : use_(use), stepper_(MakeStepper(reader.side(), use)) {}
 
-std::optional<States> StepRunner::After(States states, const Step& step) {
+std::optional<States> StepRunner::After(const States& states, const Step& step) {
   if (!step.is_checkable) return std::nullopt;
-  for (const observe::ObservedStep& part : step.observation.steps) {
-    States after;
-    for (const eval::State& before : states) {
-      if (!AddSuccessors(before, part, step.observation.kind == trace::EventKind::kStep, after)) return std::nullopt;
+  if (use_ == Use::kTruthCounts && std::ranges::any_of(step.observation.steps, HasBranches)) return std::nullopt;
+  events_.Reset();
+  States after;
+  for (const eval::State& before : states) {
+    for (refine::Candidate& next : events_.After(before, step.observation, step.where)) {
+      if (!Contains(after, next.state)) after.push_back(std::move(next.state));
     }
-    states = std::move(after);
+    if (events_.incomplete() != nullptr || events_.error() || after.size() > kStatesMax) return std::nullopt;
   }
-  return states;
-}
-
-bool StepRunner::AddSuccessors(const eval::State& before, const observe::ObservedStep& part, bool is_step,
-                               States& after) {
-  if (part.terms) {
-    const auto computed = part.terms->In(before, part);
-    return computed.ok() && (!computed.value() || AddSuccessors(before, *computed.value(), is_step, after));
-  }
-  if (observe::FirstReadMismatch(part.reads, before)) return true;
-  bool is_decided = true;
-  const auto add = [&](const eval::State& state) {
-    if (observe::FirstUpdateMismatch(part, before, state) || Contains(after, state)) return true;
-    const eval::Result<bool> holds = part.formulas ? part.formulas->Hold(before, state) : eval::Result<bool>(true);
-    if (holds.ok() && holds.value()) after.push_back(state);
-    is_decided = holds.ok() && after.size() <= kStatesMax;
-    return is_decided;
-  };
-  if (!is_step || part.may_stutter) add(before);
-  if (!is_step || !is_decided) return is_decided;
-  const std::vector<std::optional<eval::Value>> pinned = observe::PinnedValues(part, before.size());
-  const eval::Status error =
-      evaluator_.Successors(before, {.claim = part.action ? &*part.action : nullptr, .pinned = &pinned},
-                            [&](const eval::Successor& successor) { return add(successor.state); });
-  return !error && is_decided;
+  return after;
 }
 
 bool Follow(StepReader& reader, const Step& step) {

@@ -1,13 +1,15 @@
-// Takes one step of the specification from given states, outside of any search.
+// Takes one step of the specification from given states, with the step function of `check` but outside of any search.
 //
-//   StepRunner runner(reader, false);
+//   StepRunner runner(reader, StepRunner::Use::kStates);
 //   std::optional<States> after = runner.After(before, step);
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <vector>
 
 #include "checker/diff/step_reader.h"
+#include "checker/refine/event_stepper.h"
 
 namespace kelpie::diff {
 
@@ -17,19 +19,27 @@ class StepRunner {
  public:
   static constexpr std::size_t kStatesMax = 64;
 
-  // Requires: the reader has a specification. `counts_truths`: for Evaluator::TruthCounts.
-  StepRunner(StepReader& reader, bool counts_truths);
+  enum class Use : std::uint8_t {
+    kStates,
+    // For Evaluator::TruthCounts. Baselines store those counts, so they must not depend on how a check searches: this
+    // evaluates the logged action once, without hidden steps, inferred arguments, branches of a mapping or the solver.
+    kTruthCounts,
+  };
 
-  // The distinct states that the step leads to, without hidden steps. Nothing if that cannot be decided: there are
-  // more than kStatesMax, the evaluation fails, or the step is an operation or has branches.
-  [[nodiscard]] std::optional<States> After(States states, const Step& step);
-  [[nodiscard]] eval::Evaluator& evaluator() { return evaluator_; }
+  // Requires: the reader has a specification.
+  StepRunner(StepReader& reader, Use use);
+  StepRunner(const StepRunner&) = delete;
+  StepRunner& operator=(const StepRunner&) = delete;
+
+  // The distinct states that the step leads to; invariants are not checked. Nothing if that cannot be decided: there
+  // are more than kStatesMax, the evaluation fails, or the step is an operation.
+  [[nodiscard]] std::optional<States> After(const States& states, const Step& step);
+  [[nodiscard]] eval::Evaluator& evaluator() { return stepper_.evaluator(); }
 
  private:
-  [[nodiscard]] bool AddSuccessors(const eval::State& before, const observe::ObservedStep& part, bool is_step,
-                                   States& after);
-
-  eval::Evaluator evaluator_;
+  Use use_;
+  refine::Stepper stepper_;
+  refine::EventStepper events_{stepper_};
 };
 
 [[nodiscard]] bool Contains(const States& states, const eval::State& state);

@@ -4,6 +4,8 @@
 #include <filesystem>
 #include <fstream>
 
+#include "checker/driver/event_stream.h"
+#include "checker/driver/settings.h"
 #include "checker/load/mapping_loading.h"
 #include "checker/load/spec_loading.h"
 #include "checker/observe/mapping_uses.h"
@@ -91,8 +93,8 @@ class Expression {
   void Load(const report::CheckCase& c, const fs::path& extended, const CheckOptions& options) {
     trace::Header header;
     if (!trace::file::IsReadOnce(c.trace)) {
-      const auto trace = trace::order::MergedTrace::Open({c.trace}, options.reading);
-      if (trace.ok()) header = trace->header();
+      const EventStream events(c.trace, MergeOptionsOf(options));
+      if (events.is_open()) header = events.merged().header();
     }
     resolve::ModelOptions model_options;
     for (const auto& [name, value] : header.constants) model_options.constants_supplied.insert(name);
@@ -124,7 +126,8 @@ class Expression {
       error_ = constants.error().message + "\n";
       return;
     }
-    evaluator_ = std::make_unique<eval::Evaluator>(program_, std::move(constants.value()), options.eval);
+    evaluator_ = std::make_unique<eval::Evaluator>(program_, std::move(constants.value()),
+                                                   EvalOptionsOf(options.evaluation));
   }
 
   tla::SourceMap sources_;

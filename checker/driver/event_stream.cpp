@@ -1,86 +1,117 @@
 #include "checker/driver/event_stream.h"
 
-#include <algorithm>
-#include <filesystem>
-#include <stdexcept>
 #include <utility>
+
+#include "checker/base/assert.h"
+#include "trace/file/run.h"
 
 namespace kelpie::driver {
 
-EventStream::~EventStream() { StopWatching(); }
-
-trace::Status EventStream::Open(const trace::Header& header, CheckOptions options) {
-  std::error_code ignored;
-  auto folder = trace::io::TemporaryPath::Create(std::filesystem::temp_directory_path(ignored).string(),
-                                                 trace::io::TemporaryPath::Kind::kFolder);
-  if (!folder.ok()) return folder.TakeError();
-  path_ = folder_.emplace(std::move(*folder)).path() + "/events.jsonl";
-  auto writer = trace::file::TraceWriter::Create(
-      path_, header, {.format = trace::file::Format::kJsonLines, .any_first_seq = options.budget.start.has_value()});
-  if (!writer.ok()) return writer.TakeError();
-  if (trace::Status flushed = writer_.emplace(std::move(*writer)).Flush(); !flushed.ok()) return flushed;
-  options.following = std::make_shared<Following>([this] { WaitForEvent(); });
-  // Only the verdict of this check is used.
-  options.eval.print = nullptr;
-  options.budget.repairs_max = 0;
-  options.budget.is_witness_wanted = false;
-  options.budget.is_sensitivity_wanted = false;
-  watcher_.emplace([this, options = std::move(options)] { Watch(options); }, 2);
-  std::unique_lock lock(mutex_);
-  changed_.wait(lock, [this] { return is_waiting_ || is_watch_over_; });
-  return {};
+StreamError ToStreamError(const trace::Error& error) {
+  StreamError converted{
+      {std::string(trace::CodeOf(error.kind)), error.message, error.found, error.expected, error.hint},
+      {.file = error.place.file, .offset = error.place.offset, .line = error.place.line},
+      error};
+  if (error.kind == trace::ErrorKind::kUnknownField && error.hint.empty())
+    converted.bad.hint = "a log with fields of its own is read by a mapping: --map M.tla (docs/mappings.md)";
+  return converted;
 }
 
-bool EventStream::Append(const trace::Event& event) {
-  if (!writer_ || !status_.ok()) return false;
-  status_ = writer_->Append(event);
-  if (status_.ok()) status_ = writer_->Flush();
-  if (!status_.ok()) return false;
-  std::unique_lock lock(mutex_);
-  is_waiting_ = false;
-  changed_.notify_all();
-  changed_.wait(lock, [this] { return is_waiting_ || is_watch_over_; });
-  return !is_violated_;
-}
-
-const trace::Status& EventStream::Close() {
-  StopWatching();
-  if (writer_ && status_.ok()) status_ = writer_->Close();
-  writer_.reset();
-  return status_;
-}
-
-void EventStream::Watch(const CheckOptions& options) {
-  bool is_violated = false;
-  try {
-    is_violated = std::ranges::any_of(CheckTrace(path_, options), [](const report::CheckCase& c) {
-      return c.result.verdict == refine::Verdict::kViolates;
-    });
-  } catch (const std::exception&) {
-    // The stream was closed, or the check failed. The check of the complete file reports such a failure.
+EventStream::EventStream(std::string path, trace::order::MergeOptions reading)
+    : path_(std::move(path)), reading_(std::move(reading)) {
+  auto merged = trace::order::MergedTrace::Open({path_}, reading_);
+  if (merged.ok()) {
+    merged_.emplace(std::move(*merged));
+  } else {
+    error_ = ToStreamError(merged.error());
   }
-  const std::lock_guard lock(mutex_);
-  is_violated_ = is_violated;
-  is_watch_over_ = true;
-  changed_.notify_all();
 }
 
-void EventStream::WaitForEvent() {
-  std::unique_lock lock(mutex_);
-  is_waiting_ = true;
-  changed_.notify_all();
-  changed_.wait(lock, [this] { return !is_waiting_ || is_closed_; });
-  // At the end of the file the check would go on to a search over orders, whose result is not needed.
-  if (is_closed_) throw std::runtime_error("the event stream is closed");
+trace::Event* EventStream::Next() {
+  if (error_ || NextAsWritten() == nullptr) return nullptr;
+  return written_->event.group.empty() ? &written_->event : Join(written_->event);
 }
 
-void EventStream::StopWatching() {
-  {
-    const std::lock_guard lock(mutex_);
-    is_closed_ = true;
+const trace::Event* EventStream::NextAsWritten() {
+  if (!ahead_.empty()) ahead_.pop_front();
+  written_ = ahead_.empty() ? Read() : &ahead_.front();
+  if (written_ == nullptr) return nullptr;
+  where_.id = written_->event.id;
+  ++where_.index;
+  where_.file = written_->file;
+  where_.offset = written_->offset;
+  where_.line = written_->line;
+  return &written_->event;
+}
+
+void EventStream::SkipToEnd() {
+  while (Read() != nullptr) {
   }
-  changed_.notify_all();
-  watcher_.reset();
+}
+
+EventStream EventStream::Rewind() const {
+  KELPIE_ASSERT(can_rewind(), "a pipe is read only once");
+  return {path_, reading_};
+}
+
+bool EventStream::can_rewind() const { return !trace::file::IsReadOnce(path_); }
+
+const trace::order::MergedTrace& EventStream::merged() const {
+  KELPIE_ASSERT(merged_.has_value(), "the trace is open");
+  return *merged_;
+}
+
+trace::file::LocatedEvent* EventStream::Read() {
+  if (!merged_) return nullptr;
+  const auto next = merged_->NextInPlace();
+  if (next.ok()) return *next;
+  error_ = ToStreamError(next.error());
+  return nullptr;
+}
+
+trace::Event* EventStream::Join(const trace::Event& member) {
+  joined_ = member;  // reading ahead overwrites `member`
+  if (!groups_) groups_.emplace(CountGroups());
+  if (error_) return nullptr;
+  const observe::Result<const trace::Event*> whole = groups_->Join(joined_, where_.index);
+  if (!whole.ok()) {
+    error_ = {whole.error(), where_};
+    DisownGroupField(joined_);
+    return nullptr;
+  }
+  if (whole.value() != nullptr) return &(joined_ = *whole.value());
+  joined_.claims.clear();
+  joined_.group.clear();
+  if (reading_.lanes.reader.is_foreign) joined_.kind = trace::EventKind::kMark;  // no rule is asked about it
+  return &joined_;
+}
+
+// A trace that is still being written has no sizes, which makes each group an error.
+observe::GroupSizes EventStream::CountGroups() {
+  observe::GroupSizes sizes;
+  const auto count = [&sizes](const trace::Event& event) {
+    if (!event.group.empty()) ++sizes[event.group];
+  };
+  if (can_rewind() && !reading_.lanes.reader.wait) {
+    EventStream all = Rewind();
+    while (const trace::Event* event = all.NextAsWritten()) count(*event);
+    error_ = all.error();
+  } else if (may_read_ahead_) {
+    for (trace::file::LocatedEvent* next = written_; next != nullptr; next = Read())
+      count(ahead_.emplace_back(*next).event);
+    written_ = &ahead_.front();
+  }
+  return sizes;
+}
+
+// Lines of a log that cannot be one step show that its field `group` means something else.
+void EventStream::DisownGroupField(const trace::Event& member) const {
+  const trace::file::ReaderOptions& reader = reading_.lanes.reader;
+  const bool is_plain = member.claims.size() == 1 && member.claims[0].spec.empty();
+  if (!reader.is_foreign || reader.envelope || !reader.own_fields || !is_plain) return;
+  for (const trace::order::FileFacts& file : merged().files()) {
+    if (!file.has_header) reader.own_fields->Add(file.path, "group", {.file = where_.file, .line = where_.line});
+  }
 }
 
 }  // namespace kelpie::driver

@@ -1,55 +1,81 @@
-// Events that arrive one by one: stores them in a temporary trace file and watches that file for a violation.
+// The events of a trace in canonical order, numbered, and with the events of each group joined into one step.
 //
-//   EventStream stream;
-//   if (stream.Open(header, options).ok()) while (stream.Append(NextEvent())) ...
-//   if (stream.Close().ok()) CheckTrace(stream.path(), options);
+//   EventStream events("run-7", reading);
+//   while (trace::Event* event = events.Next()) side.Feed(*event, events.where());
+//   if (events.error()) ...
+//   EventStream again = events.Rewind();
 //
-// A second thread runs the check of `--follow` on the file. Append waits until that thread has used all events, so its
-// answer does not depend on timing. Threads: one caller at a time.
+// Every verb that reads a trace for a specification reads it through this class, and maps its events with an
+// EventMapper. Memory: that of trace::order::MergedTrace, and a count for each group.
 #pragma once
 
-#include <condition_variable>
-#include <mutex>
+#include <cstdint>
+#include <deque>
 #include <optional>
 #include <string>
 
-#include "checker/driver/trace_check.h"
-#include "checker/os/stack.h"
-#include "trace/file/trace_writer.h"
-#include "trace/io/temporary_path.h"
+#include "checker/observe/group_joiner.h"
+#include "checker/refine/verdict.h"
+#include "trace/order/merged_trace.h"
 
 namespace kelpie::driver {
 
+// Why a trace cannot be read, and where.
+struct StreamError {
+  observe::BadInput bad;
+  refine::EventReference where;
+  std::optional<trace::Error> cause = {};  // absent: a group cannot be joined
+};
+
+[[nodiscard]] StreamError ToStreamError(const trace::Error& error);
+
 class EventStream {
  public:
-  ~EventStream();
+  // If the trace cannot be opened, the stream has an error and no events.
+  EventStream(std::string path, trace::order::MergeOptions reading);
 
-  // Throws os::ThreadStartError.
-  [[nodiscard]] trace::Status Open(const trace::Header& header, CheckOptions options);
-  // False if the events contain a final violation, if one could not be stored, or after Close. Requires: Open
-  // succeeded.
-  bool Append(const trace::Event& event);
-  // Ends the watching and completes the file. Returns the first error of storing.
-  [[nodiscard]] const trace::Status& Close();
-  [[nodiscard]] const std::string& path() const { return path_; }
+  // Null at the end and after an error. The last event of a group has the claims of all of them, and the others have
+  // none. The caller may change the event, which lives until the next call.
+  [[nodiscard]] trace::Event* Next();
+  // The next event as its file has it. It does not join groups, so Next() must not be called afterwards. It goes on
+  // after a group that Next() could not join.
+  [[nodiscard]] const trace::Event* NextAsWritten();
+  // Reads to the end or to an error, so that the trace's warnings are complete.
+  void SkipToEnd();
+  // A second stream over the same trace, at its first event. Requires: can_rewind().
+  [[nodiscard]] EventStream Rewind() const;
+  // Only the end of a trace shows which event of a group is its last. With this, a stream that cannot rewind reads
+  // ahead to its end at the first group; without it, that group is an error.
+  void AllowReadingAhead() { may_read_ahead_ = true; }
+
+  // The event that was returned last, as its file has it unless the caller changed it, and its place.
+  [[nodiscard]] const trace::file::LocatedEvent& written() const { return *written_; }
+  [[nodiscard]] const refine::EventReference& where() const { return where_; }
+  [[nodiscard]] const std::optional<StreamError>& error() const { return error_; }
+  [[nodiscard]] bool is_open() const { return merged_.has_value(); }
+  [[nodiscard]] bool can_rewind() const;
+  // Other events stand between those of a group of several nodes, so one order says too little about its step.
+  [[nodiscard]] bool has_scattered_group() const { return groups_ && groups_->is_any_apart(); }
+  // The header, the files, the warnings and the order of the events so far. Requires: is_open().
+  [[nodiscard]] const trace::order::MergedTrace& merged() const;
 
  private:
-  void Watch(const CheckOptions& options);
-  // On the watching thread, at the end of the file.
-  void WaitForEvent();
-  void StopWatching();
+  // Null at the end and at an error of the files.
+  trace::file::LocatedEvent* Read();
+  [[nodiscard]] trace::Event* Join(const trace::Event& member);
+  [[nodiscard]] observe::GroupSizes CountGroups();
+  void DisownGroupField(const trace::Event& member) const;
 
-  std::optional<trace::io::TemporaryPath> folder_;
   std::string path_;
-  std::optional<trace::file::TraceWriter> writer_;
-  trace::Status status_;
-  std::mutex mutex_;
-  std::condition_variable changed_;
-  bool is_waiting_ = false;  // the watching thread has used all events
-  bool is_watch_over_ = false;
-  bool is_violated_ = false;
-  bool is_closed_ = false;
-  std::optional<os::LargeStackThread> watcher_;
+  trace::order::MergeOptions reading_;
+  std::optional<trace::order::MergedTrace> merged_;
+  trace::file::LocatedEvent* written_ = nullptr;
+  refine::EventReference where_;
+  std::optional<StreamError> error_;
+  std::optional<observe::GroupJoiner> groups_;  // from the first group on
+  trace::Event joined_;
+  bool may_read_ahead_ = false;
+  std::deque<trace::file::LocatedEvent> ahead_;  // if it is not empty, its front is written()
 };
 
 }  // namespace kelpie::driver

@@ -4,9 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "checker/refine/checker.h"
-#include "checker/report/results.h"
-#include "trace/order/merged_trace.h"
+#include "checker/driver/event_stream.h"
+#include "checker/driver/spec_side.h"
 
 namespace kelpie::driver {
 
@@ -16,15 +15,14 @@ namespace kelpie::driver {
                                                             const trace::order::MergeOptions& reading,
                                                             std::uint64_t before = 5'000);
 
-// What the events were since which liveness properties are owed something, by index. None where the trace cannot be
-// read twice. Cost: reads the trace up to the last of them, if there is one.
-[[nodiscard]] std::vector<refine::EventReference> OwedEvents(const report::CheckCase& c, const refine::Checker& checker,
-                                                             const trace::order::MergeOptions& reading);
+// What the events were since which liveness properties are owed something, by index. Requires: `trace` can rewind.
+// Cost: reads the trace up to the last of them, if there is one.
+[[nodiscard]] std::vector<refine::EventReference> OwedEvents(const SpecSide& side, const EventStream& trace);
 
 // After a violation that no order avoids: the next event of each other node, up to 8. Where events name no causes, the
-// fault may as well be in one of these as in the one that is reported. None if causes or clocks order the events, if
-// they are operations, or if the trace cannot be read twice. Cost: reads the events that the search read.
-[[nodiscard]] std::vector<report::StuckEvent> StuckEvents(const report::CheckCase& c, const refine::Checker& checker,
-                                                          bool is_mapped, const trace::order::MergeOptions& reading);
+// fault may as well be in one of these as in the one that is reported. None if causes or clocks order the events, or
+// if they are operations. Requires: `trace` can rewind. Cost: reads the events that the search read.
+[[nodiscard]] std::vector<report::StuckEvent> StuckEvents(const SpecSide& side, const EventStream& trace,
+                                                          const trace::file::ReaderOptions& reader);
 
 }  // namespace kelpie::driver

@@ -1,7 +1,7 @@
 // The definition LogFields of a mapping, which says what in a line of a log is its node, kind and order.
 //
 //   trace::Status bound = BindLogFields(module, sources, eval_options, order, "app.log", reading);
-//   MergedTrace::Open({"app.log"}, reading);
+//   EventStream events("app.log", reading);
 //
 // Each key is evaluated by itself, so a line may lack the fields of some. Such a line becomes a step with
 // LogLine::lack set, and it is an error only if a rule takes it. docs/logs.md describes the keys.

@@ -46,8 +46,8 @@ class LogLinesReader final : public program::LogSource {
   LogLinesReader(std::string path, std::uint64_t used_count, observe::ValueReader names, const CheckOptions& options)
       : path_(std::move(path)),
         used_count_(used_count),
-        may_grow_(options.following || options.checkpoint.is_wanted()),
-        reading_(options.reading.lanes.reader),
+        may_grow_(options.follow || options.checkpoint.is_wanted()),
+        reading_(MergeOptionsOf(options).lanes.reader),
         names_(std::move(names)) {
     reading_.is_verbatim = reading_.allows_plain_clocks = true;
     reading_.envelope = nullptr;

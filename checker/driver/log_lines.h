@@ -9,7 +9,7 @@
 #include <memory>
 #include <string>
 
-#include "checker/driver/trace_check.h"
+#include "checker/driver/settings.h"
 #include "checker/program/program.h"
 
 namespace kelpie::driver {

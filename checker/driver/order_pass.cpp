@@ -5,34 +5,11 @@
 #include <set>
 #include <utility>
 
-#include "trace/order/merged_trace.h"
+#include "checker/base/assert.h"
+#include "checker/refine/order/order_check.h"
+#include "checker/refine/verdict_builder.h"
 
 namespace kelpie::driver {
-
-using refine::Verdict;
-
-observe::BadInput FromTraceError(const trace::Error& error) {
-  std::string hint = error.hint;
-  if (error.kind == trace::ErrorKind::kUnknownField && hint.empty())
-    hint = "a log with fields of its own is read by a mapping: --map M.tla (docs/mappings.md)";
-  return {std::string(trace::CodeOf(error.kind)), error.message, error.found, error.expected, std::move(hint)};
-}
-
-refine::EventReference PlaceOfError(const trace::Error& error) {
-  refine::EventReference where;
-  where.file = error.place.file;
-  where.line = error.place.line;
-  where.offset = error.place.offset;
-  return where;
-}
-
-void Locate(const trace::file::LocatedEvent& located, std::uint64_t index, refine::EventReference& where) {
-  where.id = located.event.id;
-  where.index = index;
-  where.file = located.file;
-  where.offset = located.offset;
-  where.line = located.line;
-}
 
 namespace {
 
@@ -85,64 +62,87 @@ std::uint64_t NextLook(std::uint64_t index, std::uint64_t refused, bool is_still
   return is_still_written ? index + 1 + behind / 4 + index / 64 : refused + std::max(kFirst, 4 * behind);
 }
 
-}  // namespace
-
-bool NeedsOrders(const refine::Checker& checker, const refine::CheckResult& result, bool is_total) {
-  return checker.needs_orders() || (refine::DependsOnOrder(result) && !is_total);
+refine::OrderCheck::ReadOperation OperationReader(SpecSide& side) {
+  return [&side](const trace::Event& effect) -> observe::Result<observe::SaidEvent> {
+    const trace::Event operation = side.mapper->JoinOperation(effect);
+    EventMapper::Mapped mapped = side.mapper->MapOperation(operation);
+    if (!mapped.ok()) {
+      side.mapping_error = mapped.error();
+      return observe::BadInput{"bad-mapping", "the mapping cannot read an operation", "", "", ""};
+    }
+    if (operation.log)
+      side.mapping->NoteIgnored(mapped.value(), operation.log->call_file, operation.log->call_line, true);
+    return std::move(mapped.value());
+  };
 }
 
-std::optional<refine::CheckResult> CheckOrders(const std::string& path,
-                                               const std::shared_ptr<const program::Program>& program,
-                                               const CheckOptions& options, refine::Budget budget,
-                                               const ReadEvent& read, const trace::order::MergeOptions& reading,
-                                               refine::CheckResult first, std::vector<eval::State>& states) {
-  if (path == "-") {  // a pipe cannot be read again
-    first.verdict = Verdict::kInconclusive;
-    first.bad_input.reset();
-    first.is_complete = false;
-    first.limit = refine::LimitReached{"orders", 0, "a file in place of -"};
-    return first;
+// Returns false if the mapping fails, or if the search takes no more events.
+bool FeedMapped(trace::Event& event, const EventStream& events, SpecSide& side, refine::OrderCheck& check) {
+  const refine::EventReference& where = events.where();
+  const std::string& group = events.written().event.group;
+  if (!side.mapper) return check.Feed(event, where, {}, group);
+  side.mapper->NoteOperation(event, where);
+  const EventMapper::Mapped mapped = side.mapper->MapLine(event, where);
+  if (!mapped.ok()) {
+    side.mapping_error = mapped.error();
+    side.erred_at = where;
+    return false;
   }
-  // What this reading meets the first one would have met, unless the file changed: then the first one's word stands.
-  auto trace = trace::order::MergedTrace::Open({path}, reading);
-  if (!trace.ok()) return first;
-  auto constants = observe::ReadConstants(*program, trace->header());
-  if (!constants.ok()) return first;
-  budget.orders.is_order_assumed = options.assume_order;
-  const bool is_still_written = budget.orders.is_still_written = options.following != nullptr;
-  refine::OrderCheck check(program, trace->header(), constants.value(), budget, options.eval, options.guards);
-  const auto finish = [&] {
-    refine::CheckResult result = check.Finish();
-    states = check.States();
-    return result;
-  };
-  if (read.operation) check.set_read_operation(read.operation);
-  trace::file::LocatedEvent located;
-  refine::EventReference where;
-  OpenNodes open(*trace);
+  side.mapping->NoteIgnored(mapped.value(), where.file, where.line);
+  return check.Feed(mapped.value().event, where, mapped.value().terms, group);
+}
+
+// Feeds events until the trace ends, or until those so far are enough for a violation.
+void FeedAll(EventStream& events, const CheckOptions& options, SpecSide& side, refine::OrderCheck& check) {
+  OpenNodes open(events.merged());
   // Where nothing was walked yet, any event may be the first that is refused.
-  const std::uint64_t refused = first.failed_at ? first.failed_at->index : UINT64_MAX;
-  std::uint64_t next_look = refused == UINT64_MAX ? refused : NextLook(refused, refused, is_still_written);
-  for (std::uint64_t index = 1;; ++index) {
-    const auto more = trace->Next(located);
-    if (!more.ok()) {
-      first.verdict = Verdict::kBadInput;
-      first.check = refine::Check::kWellFormed;
-      first.bad_input = FromTraceError(more.error());
-      first.failed_at = PlaceOfError(more.error());
-      return first;
-    }
-    if (!*more) return finish();
-    Locate(located, index, where);
-    const ReadableEvent readable = read.event(located.event, where);
-    if (readable.event == nullptr) return std::nullopt;
-    if (!check.Feed(*readable.event, where, readable.terms, readable.group) || index == options.at) return finish();
-    open.Note(located.event);
+  const std::optional<refine::EventReference>& failed_at = side.c.result.failed_at;
+  const std::uint64_t refused = failed_at ? failed_at->index : UINT64_MAX;
+  std::uint64_t next_look = failed_at ? NextLook(refused, refused, options.follow) : UINT64_MAX;
+  while (trace::Event* const event = events.Next()) {
+    const std::uint64_t index = events.where().index;
+    if (!FeedMapped(*event, events, side, check) || index == options.at) return;
+    open.Note(events.written().event);
     if (index < next_look) continue;
-    next_look = NextLook(index, refused, is_still_written);
+    next_look = NextLook(index, refused, options.follow);
     const auto nodes = open.Get();
-    if (nodes && !nodes->empty() && check.IsRefuted(*nodes, refused)) return finish();
+    if (nodes && !nodes->empty() && check.IsRefuted(*nodes, refused)) return;
   }
+}
+
+}  // namespace
+
+bool NeedsOrders(const SpecSide& side, bool is_one_order) {
+  return side.checker->needs_orders() || (refine::DependsOnOrder(side.c.result) && !is_one_order);
+}
+
+bool SearchOrders(const EventStream& first_pass, const CheckOptions& options, SpecSide& side) {
+  KELPIE_ASSERT(side.checker && !side.mapping_error, "the first pass ended without an error");
+  refine::CheckResult& result = side.c.result;
+  if (side.mapper) side.mapper->Rewind();
+  if (!first_pass.can_rewind()) {
+    refine::VerdictBuilder::HitLimit(result, {"orders", 0, "a file in place of -"}, result.failed_at);
+    return !side.CloseMapping(true);
+  }
+  EventStream events = first_pass.Rewind();
+  if (events.is_open()) {
+    refine::Budget budget = side.search.budget;
+    budget.orders.is_order_assumed = options.assume_order;
+    budget.orders.is_still_written = options.follow;
+    refine::OrderCheck check(side.loaded.program, events.merged().header(), side.constants, budget, side.search.eval,
+                             side.search.guards);
+    if (side.mapper) check.set_read_operation(OperationReader(side));
+    FeedAll(events, options, side, check);
+    const bool has_line_failed = side.mapping_error && side.erred_at.index > 0;
+    if (!events.error() && !has_line_failed) {
+      result = check.Finish();
+      side.c.frontier = check.States();
+      if (side.mapping_error && result.failed_at) side.erred_at = *result.failed_at;
+    }
+  }
+  if (const std::optional<StreamError>& error = events.error())
+    refine::VerdictBuilder::RejectInput(result, error->bad, error->where);
+  return !side.CloseMapping(!result.bad_input) && !events.error();
 }
 
 }  // namespace kelpie::driver

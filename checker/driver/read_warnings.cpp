@@ -18,13 +18,6 @@ void AddReadWarnings(const trace::file::ReadWarnings& warnings, refine::CheckRes
   if (warnings.size() > 1) hint.append(", and " + std::to_string(warnings.size() - 1) + " more warnings: see --json");
 }
 
-void ReadToEnd(trace::order::MergedTrace& trace) {
-  while (true) {
-    const auto next = trace.NextInPlace();
-    if (!next.ok() || *next == nullptr) return;
-  }
-}
-
 void WarnOfMissingCauses(const trace::order::MergedTrace& trace, refine::CheckResult& result) {
   if (trace.missing_causes() == 0) return;
   result.warnings.push_back(std::to_string(trace.missing_causes()) +

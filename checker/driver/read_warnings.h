@@ -13,9 +13,6 @@ namespace kelpie::driver {
 
 void AddReadWarnings(const trace::file::ReadWarnings& warnings, refine::CheckResult& result);
 
-// Reads the rest of a trace, up to its first error, so that its warnings are complete.
-void ReadToEnd(trace::order::MergedTrace& trace);
-
 // Events that others name as their cause and no file holds.
 void WarnOfMissingCauses(const trace::order::MergedTrace& trace, refine::CheckResult& result);
 

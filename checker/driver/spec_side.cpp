@@ -8,10 +8,9 @@
 
 #include "checker/driver/log_lines.h"
 #include "checker/driver/mapped_lines.h"
-#include "checker/driver/read_warnings.h"
 #include "checker/program/formula_parts.h"
+#include "checker/refine/verdict_builder.h"
 #include "trace/file/json_write.h"
-#include "trace/value/event_names.h"
 
 namespace kelpie::driver {
 
@@ -33,6 +32,7 @@ std::string DigestOf(const std::vector<std::string>& files, const std::string& m
 SpecSide SpecSide::Load(const std::string& file, const std::string& trace_path, const trace::Header& header,
                         const CheckOptions& options, const load::MappingFiles& mappings, tla::SourceMap& sources) {
   SpecSide side;
+  side.search = SearchSettingsOf(options);
   tla::Diagnostics diagnostics;
   std::set<std::string> supplied;
   for (const auto& [name, value] : header.constants) supplied.insert(name);
@@ -54,18 +54,17 @@ SpecSide SpecSide::Load(const std::string& file, const std::string& trace_path, 
 }
 
 void SpecSide::Fail(observe::BadInput bad) {
-  c.result.verdict = refine::Verdict::kBadInput;
-  c.result.check = refine::Check::kWellFormed;
-  c.result.bad_input = std::move(bad);
+  refine::VerdictBuilder::RejectInput(c.result, std::move(bad), std::nullopt);
   if (loaded.program) c.result.spec = loaded.program->spec->name;
 }
 
 void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& options,
                             const load::MappingFiles& mappings, tla::SourceMap& sources) {
   const program::Program& program = *loaded.program;
-  auto constants = observe::ReadConstants(program, header);
-  if (!constants.ok()) return Fail(constants.error());
-  eval::Evaluator probe(loaded.program, constants.value(), options.eval);
+  auto given = observe::ReadConstants(program, header);
+  if (!given.ok()) return Fail(given.error());
+  constants = std::move(given.value());
+  eval::Evaluator probe(loaded.program, constants, search.eval);
   for (const auto& assumption : program.spec->assumptions) {
     const auto holds = probe.Holds(assumption.body);
     if (holds.ok() && holds.value()) continue;
@@ -77,17 +76,18 @@ void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& opt
                  "see the trace's header and " + loaded.config_file});
   }
   tla::Diagnostics diagnostics;
-  mapping = mappings.Bind(loaded, header, options.eval, sources, diagnostics);
+  mapping = mappings.Bind(loaded, header, search.eval, sources, diagnostics);
   if (diagnostics.has_errors()) {
     c.diagnostics = diagnostics.list();
     return Fail({"bad-mapping", "the mapping cannot be used", "", "", "see the diagnostics"});
   }
-  bind_ = [spec = loaded, header, &options, &mappings, &sources] {
+  const auto bind = [spec = loaded, header, eval = search.eval, &mappings, &sources] {
     const std::lock_guard loading(load::LoadingMutex());
     tla::Diagnostics reported_before;
-    return mappings.Bind(spec, header, options.eval, sources, reported_before);
+    return mappings.Bind(spec, header, eval, sources, reported_before);
   };
-  budget = options.budget;
+  if (mapping) mapper = std::make_unique<EventMapper>(*mapping, bind);
+  refine::Budget& budget = search.budget;
   budget.holds_unknown = !options.checkpoint.is_wanted();
   // An action of another one of the run's specifications; that one has it is seen to where all are known.
   std::erase_if(budget.hidden.actions,
@@ -109,13 +109,12 @@ void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& opt
     if (!options.is_hidden_limited)
       budget.hidden.steps_max = std::max<std::uint64_t>(budget.hidden.steps_max, hidden.times_max);
   }
-  checker = std::make_unique<refine::Checker>(loaded.program, header, std::move(constants.value()), budget,
-                                              options.eval, options.guards);
+  checker = std::make_unique<refine::Checker>(loaded.program, header, constants, budget, search.eval, search.guards);
 }
 
 void SpecSide::Feed(const trace::Event& event, const refine::EventReference& where) {
   if (!mapping) return (void)checker->Feed(event, where);
-  const eval::Result<observe::SaidEvent> said = Translate(event, &where);
+  const eval::Result<observe::SaidEvent> said = mapper->MapLine(event, where);
   if (said.ok() && !checker->is_final()) mapping->NoteIgnored(said.value(), where.file, where.line);
   const bool was_final = checker->is_final();  // then the event only serves to say more of a refused one
   if (said.ok()) (void)checker->Feed(said.value().event, where, said.value().terms);
@@ -124,67 +123,6 @@ void SpecSide::Feed(const trace::Event& event, const refine::EventReference& whe
   if (said.ok()) return;
   mapping_error = said.error();
   erred_at = where;
-}
-
-bool SpecSide::WouldTake(const trace::Event& event, observe::LinePlace place) {
-  if (!trial_mapping_) trial_mapping_ = bind_();
-  if (!trial_mapping_) return false;
-  trial_mapping_->SkipLogInit();
-  const eval::Result<observe::SaidEvent> said = trial_mapping_->Translate(event, place);
-  return said.ok() && !said.value().event.claims.empty();
-}
-
-std::optional<std::string> SpecSide::FindReadDifference(const trace::Event& operation, observe::LinePlace place) {
-  const std::vector<std::string>& differing = operation.log->differing;
-  const auto would_take = [&](const trace::Value& end, std::size_t count) {
-    trace::Event filled = operation;
-    for (const trace::Value::Field& field : end.fields()) {
-      const auto found = std::find(differing.begin(), differing.end(), field.first);
-      if (static_cast<std::size_t>(found - differing.begin()) < count) filled.claims[0].args.named.push_back(field);
-    }
-    return WouldTake(filled, place);
-  };
-  for (std::size_t count = 1; count <= differing.size(); ++count) {
-    for (const auto& [name, end] : operation.log->parts) {
-      if (would_take(end, count)) return differing[count - 1];
-    }
-  }
-  return std::nullopt;
-}
-
-eval::Result<observe::SaidEvent> SpecSide::Translate(const trace::Event& event, const refine::EventReference* where) {
-  using Kind = trace::EventKind;
-  observe::LinePlace place;
-  if (event.log) place = {event.log->call_file, event.log->call_line};
-  if (where != nullptr && place.line == 0) place = {where->file, where->line};
-  const bool is_kept_back = event.kind == Kind::kMark || event.kind == Kind::kEnd || event.kind == Kind::kLost;
-  if (is_kept_back && where != nullptr && !event.claims.empty() && !withheld_) {
-    trace::Event step = event;
-    step.kind = Kind::kStep;
-    if (WouldTake(step, place)) {
-      withheld_ = {"withheld-line",
-                   {.file = where->file, .line = where->line},
-                   "a rule would take this line, but its `kind` is \"" + std::string(trace::NameOf(event.kind)) +
-                       "\", so it was not checked; if the field is the log's own, define LogFields in the mapping"};
-    }
-  }
-  eval::Result<observe::SaidEvent> said = mapping->Translate(event, place);
-  if (!event.log) return said;
-  const auto refuse = [this](std::string message, std::string hint) {
-    return eval::EvalError{eval::ErrorKind::kOutsideDomain, std::move(message), mapping->span(), std::move(hint), {}};
-  };
-  const bool is_taken = said.ok() && !said.value().event.claims.empty();
-  if (is_taken && !event.log->lack.empty())
-    return refuse("a rule takes this line, but " + event.log->lack, "change LogFields, or let no rule take such lines");
-  if (const auto field = is_taken ? std::nullopt : FindReadDifference(event, place)) {
-    return refuse("a rule reads the field `" + *field + "`, on which the call and the return of this operation differ",
-                  "read event.call." + *field + " or event.return." + *field);
-  }
-  return said;
-}
-
-void SpecSide::WarnOfWithheld() {
-  if (withheld_) AddReadWarnings({*withheld_}, c.result);
 }
 
 void SpecSide::ListIgnored() {
@@ -210,15 +148,14 @@ void SpecSide::ListIgnored() {
   }
 }
 
-bool SpecSide::CloseMapping(bool is_read_whole, const tla::SourceMap& sources) {
+bool SpecSide::CloseMapping(bool is_read_whole) {
+  if (!mapping) return false;
+  const tla::SourceMap& sources = *c.sources;
   refine::CheckResult& r = c.result;
   if (mapping_error) {
     r = refine::CheckResult();
     r.spec = loaded.program->spec->name;
-    r.verdict = refine::Verdict::kEvaluation;
-    r.is_complete = false;
-    r.error = mapping_error;
-    r.failed_at = erred_at;
+    refine::VerdictBuilder::Fail(r, *mapping_error, erred_at);
     return true;
   }
   c.ignored = mapping->ignored();
@@ -249,12 +186,12 @@ bool SpecSide::CloseMapping(bool is_read_whole, const tla::SourceMap& sources) {
 
 CheckedBy SpecSide::JudgedBy(const trace::Header& header, const load::MappingFiles& mappings) const {
   const resolve::ResolvedSpec& spec = *loaded.program->spec;
-  std::string constants;
+  std::string given;
   for (const auto& [name, value] : header.constants) {
-    constants += name + " ";
-    trace::file::AppendJson(value, constants);
+    given += name + " ";
+    trace::file::AppendJson(value, given);
   }
-  CheckedBy by{spec.name, DigestOf(spec.module_files), DigestOf({loaded.config_file}, constants), ""};
+  CheckedBy by{spec.name, DigestOf(spec.module_files), DigestOf({loaded.config_file}, given), ""};
   if (mapping) by.mapping = DigestOf(mappings.ModulesFor(spec.name));
   return by;
 }

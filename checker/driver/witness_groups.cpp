@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "checker/driver/witness_trace.h"
-#include "checker/observe/group_joiner.h"
 #include "trace/order/precedence.h"
 #include "trace/value/event_names.h"
 
@@ -28,39 +27,21 @@ bool IsAnyBehind(std::vector<std::uint32_t> events, std::uint32_t first,
 
 }  // namespace
 
-std::optional<std::string> WitnessTrace::JoinGroups(const std::vector<trace::EventId>& order) {
-  std::map<std::string, std::vector<std::uint32_t>> groups;  // numbers in canonical order
-  for (std::uint32_t i = 0; i < order.size(); ++i) {
-    const std::string& group = events_.at(order[i]).event.group;
-    if (!group.empty()) groups[group].push_back(i);
-  }
-  if (groups.empty()) return std::nullopt;
+void WitnessTrace::LinkGroups(const std::map<std::string, std::vector<std::uint32_t>>& groups) {
+  if (groups.empty()) return;
   trace::order::Precedence precedence(header_.clock_error_ns);
   std::vector<std::vector<std::uint32_t>> before;
-  before.reserve(order.size());
-  for (const trace::EventId& id : order) before.push_back(precedence.Add(events_.at(id).event));
-  observe::GroupSizes sizes;
-  for (const auto& [name, members] : groups) sizes[name] = members.size();
-  observe::GroupJoiner joiner(std::move(sizes));
+  before.reserve(order_.size());
+  for (const trace::EventId& id : order_) before.push_back(precedence.Add(events_.at(id).event));
   for (const auto& [name, members] : groups) {
-    Entry& step = events_.at(order[members.back()]);
+    Entry& step = events_.at(order_[members.back()]);
     for (const std::uint32_t member : members) {
-      Entry& entry = events_.at(order[member]);
-      const auto whole = joiner.Join(entry.event, member);
-      if (!whole.ok()) return whole.error().message;
-      entry.event.group.clear();  // who observes an event by itself refuses one of a group
-      if (whole.value() != nullptr) {
-        entry.event.claims = whole.value()->claims;
-        entry.event.log = whole.value()->log;
-        continue;
-      }
-      entry.event.claims.clear();
+      if (member == members.back()) continue;
       std::vector<std::uint32_t> others = members;
       std::erase(others, member);
-      step.joined.push_back({&entry.event, !IsAnyBehind(std::move(others), member, before)});
+      step.joined.push_back({&events_.at(order_[member]).event, !IsAnyBehind(std::move(others), member, before)});
     }
   }
-  return std::nullopt;
 }
 
 // The step comes before all that knows of an event that could be the last of its group, and behind all that any of them

@@ -2,19 +2,22 @@
 
 #include <algorithm>
 
+#include "checker/base/assert.h"
 #include "checker/refine/branch_search.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::driver {
 
-WitnessMapping::WitnessMapping(SpecSide& side, eval::ConstantValues constants, const CheckOptions& options)
-    : side_(side), stepper_(side.loaded.program, std::move(constants), side.budget, options.eval, options.guards) {
+WitnessMapping::WitnessMapping(SpecSide& side)
+    : side_(side),
+      stepper_(side.loaded.program, side.constants, side.search.budget, side.search.eval, side.search.guards) {
+  KELPIE_ASSERT(side.mapper != nullptr, "the specification has a mapping");
   side_.mapping->KeepBranches();
 }
 
 std::optional<std::string> WitnessMapping::Translate(trace::Event& event, const refine::EventReference& where,
                                                      Line& line) {
-  eval::Result<observe::SaidEvent> said = side_.Translate(event, &where);
+  eval::Result<observe::SaidEvent> said = mapper().MapLine(event, where);
   if (!said.ok())
     return "the mapping cannot read " + where.file + ":" + std::to_string(where.line) + ": " + said.error().message;
   const observe::EventTerms& terms = said.value().terms;
@@ -26,12 +29,14 @@ std::optional<std::string> WitnessMapping::Translate(trace::Event& event, const 
   return std::nullopt;
 }
 
-bool WitnessMapping::is_start_assumed() const { return side_.budget.log_start && side_.budget.log_start->is_assumed; }
+bool WitnessMapping::is_start_assumed() const {
+  return side_.search.budget.log_start && side_.search.budget.log_start->is_assumed;
+}
 
 std::optional<std::string> WitnessMapping::Begin(const eval::State& state) const {
   const auto is_state = [&](const eval::State& one) { return eval::SameState(one, state); };
-  if (side_.budget.log_start) {
-    if (std::ranges::any_of(side_.budget.log_start->states, is_state)) return std::nullopt;
+  if (side_.search.budget.log_start) {
+    if (std::ranges::any_of(side_.search.budget.log_start->states, is_state)) return std::nullopt;
     return "the state is not one that LogInit describes";
   }
   return KeepsOwnVariables(eval::State(state.size(), eval::Value::String(observe::kNoValueYet)), state);

@@ -27,7 +27,9 @@ class WitnessMapping {
   };
 
   // `side` outlives the object. Requires: it has a mapping.
-  WitnessMapping(SpecSide& side, eval::ConstantValues constants, const CheckOptions& options);
+  explicit WitnessMapping(SpecSide& side);
+
+  [[nodiscard]] EventMapper& mapper() { return *side_.mapper; }
 
   // If a rule takes the event, it keeps no claim; otherwise those that are read by name. Returns an error, or nothing.
   [[nodiscard]] std::optional<std::string> Translate(trace::Event& event, const refine::EventReference& where,

@@ -5,9 +5,8 @@
 #include <utility>
 
 #include "checker/driver/itf_value.h"
-#include "checker/driver/log_fields.h"
+#include "checker/driver/trace_input.h"
 #include "checker/driver/witness_trace.h"
-#include "checker/load/spec_loading.h"
 #include "checker/refine/explain/state_edits.h"
 #include "checker/value/value_order.h"
 
@@ -24,10 +23,15 @@ struct Doubt {
   std::string text;
 };
 
+std::string TextField(const Json& object, const char* name) {
+  const auto found = object.find(name);
+  return found != object.end() && found->is_string() ? found->get<std::string>() : std::string();
+}
+
 // Judges a file of witnesses line by line.
 class Reader {
  public:
-  explicit Reader(const WitnessOptions& options) : options_(options) {}
+  explicit Reader(const RecheckOptions& options) : options_(options) {}
 
   std::optional<Doubt> Run(std::istream& in) {
     try {
@@ -71,110 +75,65 @@ class Reader {
 
   std::optional<Doubt> Open(const Json& header) {
     if (auto doubt = Close()) return doubt;
-    const auto field = [&](const char* name) {
-      const auto found = header.find(name);
-      return found != header.end() && found->is_string() ? found->get<std::string>() : std::string();
-    };
-    if (field("format") != "kelpie.witness/1" && field("format") != "kelpie.witness/2")
+    const std::string format = TextField(header, "format");
+    if (format != "kelpie.witness/1" && format != "kelpie.witness/2")
       return Bad("the witness is of a format that is not known");
     trace_.reset();
     mapping_.reset();
     side_.reset();
-    check_ = ReadSettings(header);
-    check_.config = options_.config.empty() ? field("config") : options_.config;
-    check_.specs = {options_.spec.empty() ? field("spec_file") : options_.spec};
-    const std::string path = options_.trace.empty() ? field("trace") : options_.trace;
-    if (auto doubt = check_.maps.empty() ? LoadByName(path) : LoadMapped(path)) return doubt;
+    input_.emplace(options_.trace.empty() ? TextField(header, "trace") : options_.trace, OptionsOfCheck(header));
+    if (auto doubt = Load(*input_)) return doubt;
     warnings_.insert(warnings_.end(), trace_->warnings().begin(), trace_->warnings().end());
-    auto constants = observe::ReadConstants(*program_, trace_->header());
-    if (!constants.ok()) return Bad(constants.error().message);
     trace_->Use(program_);
     hidden_max_.clear();
     const Json hidden = header.value("hidden", Json::object());
     for (const auto& [action, times] : hidden.items()) hidden_max_[action] = times.get<std::uint64_t>();
-    if (side_ && side_->mapping) {
+    if (side_->mapping) {
       for (const auto& [action, times] : side_->mapping->hidden())
         hidden_max_[action] = std::max<std::uint64_t>(hidden_max_[action], times);
-      mapping_ = std::make_unique<WitnessMapping>(*side_, constants.value(), check_);
+      mapping_ = std::make_unique<WitnessMapping>(*side_);
       if (auto error = trace_->UseMapping(*mapping_)) return Bad(*error);
     }
     hidden_.clear();
-    recheck_ = std::make_unique<recheck::Recheck>(program_, std::move(constants.value()), options_.eval);
+    recheck_ = std::make_unique<recheck::Recheck>(program_, side_->constants, side_->search.eval);
     state_.clear();
     return std::nullopt;
   }
 
   // The options with which the check read its trace.
-  [[nodiscard]] CheckOptions ReadSettings(const Json& header) const {
+  [[nodiscard]] CheckOptions OptionsOfCheck(const Json& header) const {
     CheckOptions check;
+    check.specs = {options_.spec.empty() ? TextField(header, "spec_file") : options_.spec};
+    check.config = options_.config.empty() ? TextField(header, "config") : options_.config;
     check.library = options_.library;
-    check.eval = options_.eval;
     check.maps = options_.maps.empty() ? header.value("maps", std::vector<std::string>()) : options_.maps;
     const std::string order = header.value("order", "");
     check.order = order == "file" ? LineOrder::kFile : order == "causal" ? LineOrder::kCausal : LineOrder::kDefault;
-    check.reading.allow_lost_causes = true;
-    check.reading.lanes.is_file_order = check.order == LineOrder::kFile;
-    trace::file::ReaderOptions& reader = check.reading.lanes.reader;
-    check.reading.adds_lost_nodes = reader.salvage = header.value("salvage", false);
-    reader.skip_text = header.value("skip_text", false);
-    reader.is_foreign = !check.maps.empty();
-    reader.own_fields = std::make_shared<trace::file::OwnFields>();
+    check.salvage = header.value("salvage", false);
+    check.skip_text = header.value("skip_text", false);
+    check.evaluation = options_.evaluation;
+    check.evaluation.use_caches = false;
     return check;
   }
 
-  // Begins again when a reserved field turns out to be the log's own.
-  std::optional<Doubt> ReadTrace(const std::string& path, const trace::order::MergeOptions& reading) {
-    const trace::file::OwnFields& own_fields = *reading.lanes.reader.own_fields;
-    std::string error;
-    std::size_t own_count = 0;
-    do {
-      own_count = own_fields.count();
-      trace_ = WitnessTrace::Read(path, reading, error);
-    } while (own_fields.count() > own_count);
-    return trace_ ? std::nullopt : std::optional(Bad("the trace cannot be read: " + error));
-  }
-
-  std::optional<Doubt> LoadByName(const std::string& path) {
-    if (auto doubt = ReadTrace(path, check_.reading)) return doubt;
-    std::set<std::string> supplied;
-    for (const auto& [name, value] : trace_->header().constants) supplied.insert(name);
-    tla::Diagnostics diagnostics;
-    const std::lock_guard loading(load::LoadingMutex());
-    program_ =
-        load::LoadProgram(check_.specs.front(), check_.config, true, supplied, sources_, diagnostics, check_.library)
-            .program;
-    diagnostics_ += tla::Render(sources_, diagnostics.list());
-    return program_ ? std::nullopt : std::optional(Bad("the specification cannot be read"));
-  }
-
-  std::optional<Doubt> LoadMapped(const std::string& path) {
-    tla::Diagnostics diagnostics;
-    std::vector<std::string> places = check_.specs;
-    places.insert(places.end(), check_.library.begin(), check_.library.end());
-    {
-      const std::lock_guard loading(load::LoadingMutex());
-      mappings_ = std::make_unique<load::MappingFiles>(check_.maps, places, path, sources_, diagnostics);
-    }
-    diagnostics_ += tla::Render(sources_, diagnostics.list());
-    if (diagnostics.has_errors()) return Bad("the mapping cannot be read");
-    if (!mappings_->Defines("LogFields")) {
-      if (auto doubt = ReadTrace(path, check_.reading)) return doubt;
-      return LoadSide(path, trace_->header());
-    }
-    if (auto doubt = LoadSide(path, {})) return doubt;
-    if (!side_->mapping) return Bad("the mapping does not extend the specification");
-    trace::order::MergeOptions reading = check_.reading;
-    const trace::Status bound = BindLogFields(side_->mapping->module(), sources_, check_.eval, check_.order, path, reading);
-    return bound.ok() ? ReadTrace(path, reading) : Bad(bound.error().message);
-  }
-
-  std::optional<Doubt> LoadSide(const std::string& path, const trace::Header& header) {
-    const std::lock_guard loading(load::LoadingMutex());
-    side_ = std::make_unique<SpecSide>(SpecSide::Load(check_.specs.front(), path, header, check_, *mappings_, sources_));
+  std::optional<Doubt> Load(TraceInput& input) {
+    std::optional<report::CheckCase> failed = ReadTrace(input);
+    while (input.LearnedOwnField()) failed = ReadTrace(input);
+    if (!failed) side_ = std::make_unique<SpecSide>(input.LoadSide(input.options().specs.front()));
+    const report::CheckCase& c = failed ? *failed : side_->c;
+    diagnostics_ += tla::Render(*c.sources, c.diagnostics);
+    if (const std::optional<observe::BadInput>& bad = c.result.bad_input)
+      return Bad((c.result.failed_at ? "the trace cannot be read: " : "") + bad->message);
     program_ = side_->loaded.program;
-    diagnostics_ += tla::Render(sources_, side_->c.diagnostics);
-    const std::optional<observe::BadInput>& bad = side_->c.result.bad_input;
-    return bad ? std::optional(Bad(bad->message)) : std::nullopt;
+    return std::nullopt;
+  }
+
+  std::optional<report::CheckCase> ReadTrace(TraceInput& input) {
+    TraceInput::Opened events = input.Open();
+    if (!events) return std::move(events.error());
+    trace_ = WitnessTrace::Read(*events);
+    const std::optional<StreamError>& error = events->error();
+    return error ? std::optional(input.UnreadableCase(*error)) : std::nullopt;
   }
 
   std::optional<std::string> Begin() {
@@ -294,8 +253,7 @@ class Reader {
     return is_less ? std::nullopt : recheck_->Takes(before, state_, claimed);
   }
 
-  const WitnessOptions& options_;
-  tla::SourceMap sources_;
+  const RecheckOptions& options_;
   std::string diagnostics_;
   ItfReader values_;
   trace::file::ReadWarnings warnings_;
@@ -303,8 +261,7 @@ class Reader {
   std::uint64_t steps_ = 0;
   std::uint64_t unjudged_ = 0;
   std::shared_ptr<const program::Program> program_;
-  CheckOptions check_;
-  std::unique_ptr<load::MappingFiles> mappings_;
+  std::optional<TraceInput> input_;
   std::unique_ptr<SpecSide> side_;
   std::unique_ptr<WitnessMapping> mapping_;
   std::unique_ptr<WitnessTrace> trace_;
@@ -316,7 +273,7 @@ class Reader {
 
 }  // namespace
 
-report::WitnessVerdict RecheckWitness(const std::string& file, const WitnessOptions& options) {
+report::WitnessVerdict RecheckWitness(const std::string& file, const RecheckOptions& options) {
   using Outcome = report::WitnessVerdict::Outcome;
   std::ifstream in(file, std::ios::binary);
   Reader reader(options);

@@ -2,21 +2,13 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
+#include "checker/driver/check_options.h"
 #include "checker/report/results.h"
 
 namespace kelpie::driver {
 
-struct WitnessOptions {
-  std::string trace;  // empty: those that the witness names
-  std::string spec;
-  std::string config;
-  std::vector<std::string> library;
-  eval::EvalOptions eval;
-  std::vector<std::string> maps;
-};
-
-[[nodiscard]] report::WitnessVerdict RecheckWitness(const std::string& file, const WitnessOptions& options);
+// `is_strict` of the options is the caller's job.
+[[nodiscard]] report::WitnessVerdict RecheckWitness(const std::string& file, const RecheckOptions& options);
 
 }  // namespace kelpie::driver

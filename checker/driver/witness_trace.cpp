@@ -4,7 +4,6 @@
 #include <set>
 
 #include "checker/program/claim_arguments.h"
-#include "trace/order/merged_trace.h"
 #include "trace/value/event_names.h"
 
 namespace kelpie::driver {
@@ -30,36 +29,24 @@ void AddReturned(const trace::Claim& returned, trace::Claim& called) {
 
 }  // namespace
 
-std::unique_ptr<WitnessTrace> WitnessTrace::Read(const std::string& path, const trace::order::MergeOptions& reading,
-                                                 std::string& error) {
+std::unique_ptr<WitnessTrace> WitnessTrace::Read(EventStream& events) {
   auto trace = std::make_unique<WitnessTrace>();
-  auto merged = trace::order::MergedTrace::Open({path}, reading);
-  std::vector<trace::EventId>& order = trace->order_;
-  while (merged.ok()) {
-    auto next = merged->Next();
-    if (!next.ok()) {
-      error = next.error().message;
-      return nullptr;
-    }
-    if (!next->has_value()) {
-      trace->header_ = merged->header();
-      trace->warnings_ = merged->Warnings();
-      trace->is_total_ = merged->is_total() || merged->is_as_written();
-      if (auto bad = trace->JoinGroups(order)) {
-        error = *bad;
-        return nullptr;
-      }
-      trace->AddUnrecorded();
-      return trace;
-    }
-    trace::Event& event = (**next).event;
-    order.push_back(event.id);
-    refine::EventReference where;
-    Locate(**next, order.size(), where);
-    trace->events_.emplace(order.back(), Entry{std::move(event), std::move(where)});
+  std::map<std::string, std::vector<std::uint32_t>> groups;
+  events.AllowReadingAhead();  // all events are held anyway
+  while (trace::Event* const event = events.Next()) {
+    const std::string& group = events.written().event.group;
+    if (!group.empty()) groups[group].push_back(static_cast<std::uint32_t>(trace->order_.size()));
+    trace->order_.push_back(event->id);
+    trace->events_.emplace(trace->order_.back(), Entry{std::move(*event), events.where()});
   }
-  error = merged.error().message;
-  return nullptr;
+  if (events.error()) return nullptr;
+  const trace::order::MergedTrace& merged = events.merged();
+  trace->header_ = merged.header();
+  trace->warnings_ = merged.Warnings();
+  trace->is_total_ = merged.is_total() || merged.is_as_written();
+  trace->LinkGroups(groups);
+  trace->AddUnrecorded();
+  return trace;
 }
 
 // An event that others name and no file holds was lost by its node.
@@ -92,32 +79,27 @@ void WitnessTrace::Use(std::shared_ptr<const program::Program> program) {
 
 std::optional<std::string> WitnessTrace::UseMapping(WitnessMapping& mapping) {
   mapping_ = &mapping;
-  for (const auto& [id, entry] : events_) {
-    // No rule is asked about a line whose group goes on.
-    for (const Joined& one : entry.joined) events_.at(one.event->id).event.kind = trace::EventKind::kMark;
-  }
-  OperationFields fields;
   std::map<std::string, Entry*> calls;  // that have not returned
   for (const trace::EventId& id : order_) {
     Entry& entry = events_.at(id);
-    fields.Note(entry.event, entry.where.file, entry.where.line);
+    mapping.mapper().NoteOperation(entry.event, entry.where);
     entry.mapped = std::make_shared<WitnessMapping::Line>();
     if (auto error = mapping.Translate(entry.event, entry.where, *entry.mapped)) return error;
     if (entry.event.kind == trace::EventKind::kCall && !entry.event.operation.empty())
       calls[entry.event.operation] = &entry;
     const auto call = entry.event.kind == trace::EventKind::kReturn ? calls.find(entry.event.operation) : calls.end();
     if (call == calls.end()) continue;
-    if (auto error = TranslateOperation(*call->second, &entry, fields)) return error;
+    if (auto error = TranslateOperation(*call->second, &entry)) return error;
     calls.erase(call);
   }
   for (const auto& [name, call] : calls) {
-    if (auto error = TranslateOperation(*call, nullptr, fields)) return error;
+    if (auto error = TranslateOperation(*call, nullptr)) return error;
   }
   return std::nullopt;
 }
 
 // Leaves the claims that are read by name with the call.
-std::optional<std::string> WitnessTrace::TranslateOperation(Entry& call, Entry* result, const OperationFields& fields) {
+std::optional<std::string> WitnessTrace::TranslateOperation(Entry& call, Entry* result) {
   trace::Event effect;
   effect.id = call.event.id;
   effect.operation = call.event.operation;
@@ -133,7 +115,7 @@ std::optional<std::string> WitnessTrace::TranslateOperation(Entry& call, Entry* 
     }
   }
   if (effect.claims.empty()) return std::nullopt;
-  effect = fields.Complete(std::move(effect));
+  effect = mapping_->mapper().JoinOperation(std::move(effect));
   std::optional<std::string> error = mapping_->Translate(effect, call.where, *call.mapped);
   call.event.claims = std::move(effect.claims);
   return error;

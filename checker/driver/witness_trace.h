@@ -1,6 +1,6 @@
 // The events that a witness has to explain, each of them once and in an order that their causes allow.
 //
-//   auto trace = WitnessTrace::Read("run-7", reading, error);      // null: with a sentence in `error`
+//   auto trace = WitnessTrace::Read(events);                       // null: `events` has an error
 //   if (auto unknown = trace->Use(program)) ...                    // it cannot be judged
 //   if (auto refusal = trace->Take(id, Role::kStep, before, after, claim)) ...
 //   if (auto refusal = trace->Finish()) ...
@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/driver/operation_fields.h"
+#include "checker/driver/event_stream.h"
 #include "checker/driver/witness_mapping.h"
 #include "checker/observe/observer.h"
 #include "checker/recheck/recheck.h"
@@ -28,9 +28,8 @@ class WitnessTrace {
  public:
   enum class Role : std::uint8_t { kStep, kObserve, kPlace, kEffect, kLost };  // what a line says an event is
   [[nodiscard]] static std::optional<Role> RoleOf(const std::string& kind);
-  // Null with an error.
-  [[nodiscard]] static std::unique_ptr<WitnessTrace> Read(const std::string& path,
-                                                          const trace::order::MergeOptions& reading, std::string& error);
+  // Null if `events` has an error.
+  [[nodiscard]] static std::unique_ptr<WitnessTrace> Read(EventStream& events);
   [[nodiscard]] const trace::Header& header() const { return header_; }
   [[nodiscard]] const trace::file::ReadWarnings& warnings() const { return warnings_; }
   // Requires, before what follows: a program loaded with the header's constants.
@@ -75,11 +74,11 @@ class WitnessTrace {
   std::optional<std::string> KeepOrder(const trace::Event& event);
   // What the event knows of cannot come any more.
   void Hear(const trace::Event& event);
-  // witness_groups.cpp. `order`: canonical. An error: a group is no one step.
-  std::optional<std::string> JoinGroups(const std::vector<trace::EventId>& order);
+  // witness_groups.cpp. The members of each group, by their numbers in `order_`.
+  void LinkGroups(const std::map<std::string, std::vector<std::uint32_t>>& groups);
   std::optional<std::string> KeepOrderOfGroup(const Entry& step);
   std::optional<std::string> TakePlace(const Entry& entry);
-  std::optional<std::string> TranslateOperation(Entry& call, Entry* result, const OperationFields& fields);
+  std::optional<std::string> TranslateOperation(Entry& call, Entry* result);
   // What the mapping needs of each line of the witness; `entry` is the event that the line names.
   std::optional<std::string> FollowMapping(Entry& entry, Role role, const eval::State& before, const eval::State& after);
   std::optional<std::string> JudgeEffect(const trace::Event& event, const eval::State& before, const eval::State& after,

@@ -26,6 +26,7 @@
 #include "checker/eval/action/claimed_action.h"
 #include "checker/eval/action/reads.h"
 #include "checker/eval/eval_error.h"
+#include "checker/eval/eval_types.h"
 #include "checker/eval/outside.h"
 #include "checker/eval/temporal.h"
 #include "checker/program/code.h"
@@ -35,18 +36,7 @@
 
 namespace kelpie::eval {
 
-using resolve::DefinitionId;
-using resolve::ExprId;
-using resolve::LocalId;
-
 struct RunningExploration;
-
-// Reaching a limit is an EvalError that names it.
-struct EvalLimits {
-  std::size_t depth_max = 2'000;          // --max-depth: nested operator applications
-  std::size_t set_size_max = 2'000'000;   // --max-set: elements of one set or function
-  std::size_t code_size_max = 4'000'000;  // nodes of one compiled expression; no option raises it
-};
 
 struct EvalOptions {
   EvalLimits limits;
@@ -79,16 +69,6 @@ struct EvalOptions {
   return options;
 }
 
-// Values of constants that override the model's, by ConstantId.
-using ConstantValues = std::unordered_map<std::uint32_t, Value>;
-
-// The operator whose disjunct produced a successor: the last one entered on the way from
-// Next before a conjunction split the formula, with its arguments as far as they are values.
-struct ActionInstance {
-  DefinitionId definition;  // invalid: an unnamed disjunct
-  std::vector<std::pair<std::string, Value>> arguments;
-  tla::Span span;  // of the operator's name, or the disjunct
-};
 
 // A successor while it is being visited.
 class Successor {
@@ -107,33 +87,6 @@ class Successor {
  private:
   State* shared_;
   const std::function<ActionInstance()>& describe_;
-};
-
-// A conjunct met on the way, as failure reports show it.
-struct ConjunctValue {
-  enum class Truth : std::uint8_t { kTrue, kFalse, kError, kUnknown };
-  // A part of the conjunct and its value, in text order. `variable` and `path` name the place
-  // in the state when the part is one.
-  struct Part {
-    tla::Span span;
-    Value value;
-    std::string variable;
-    std::vector<Value> path;
-    bool is_primed = false;
-    bool is_local = false;  // a parameter or bound variable
-  };
-  // What made a false conjunct false: a conjunct of the operator it applies, and so on inwards.
-  struct Cause {
-    ExprId expr;
-    std::vector<Part> parts;
-  };
-  ExprId expr;
-  Truth truth = Truth::kUnknown;
-  std::vector<Part> parts;
-  std::vector<Cause> causes;
-  // A false `x' = e` or `UNCHANGED x` about a pinned variable: its slot, what the spec says.
-  std::optional<std::uint32_t> slot;
-  std::optional<Value> expected;
 };
 
 // How far the search for a successor came on its best way: the nearest miss.
@@ -167,13 +120,6 @@ struct SuccessorRequest {
   std::optional<EvalError>* passed_over = nullptr;
   // The search lists the arguments of the claimed operator in place of its steps, and visits no successor.
   ArgumentListing* listing = nullptr;
-};
-
-// How often an expression that is a truth value by its place was evaluated, and held: in an action, for some way on.
-struct TruthCount {
-  ExprId expr;
-  std::uint64_t evaluated_count = 0;
-  std::uint64_t held_count = 0;
 };
 
 // A part of Next that can be asked by itself: a disjunct, with values for the names bound around it.

@@ -10,16 +10,10 @@
 #include <string>
 #include <vector>
 
+#include "checker/explore/explore_types.h"
 #include "checker/program/program.h"
 
 namespace kelpie::explore {
-
-// How often the steps of one operator that names an action were met.
-struct ActionCount {
-  std::string name;
-  std::uint64_t generated_count = 0;  // steps, each way to one counted
-  std::uint64_t distinct_count = 0;   // states that such a step found first; in a simulation, steps that were taken
-};
 
 class ActionCounter {
  public:

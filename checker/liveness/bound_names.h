@@ -11,10 +11,9 @@
 #include <vector>
 
 #include "checker/eval/evaluator.h"
+#include "checker/liveness/liveness_types.h"
 
 namespace kelpie::liveness {
-
-using BoundNames = std::vector<std::pair<std::string, eval::Value>>;
 
 [[nodiscard]] std::vector<BoundNames> NamesAround(eval::Evaluator& evaluator, resolve::ExprId property,
                                                   const eval::TemporalFormula& formula);

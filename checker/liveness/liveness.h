@@ -16,14 +16,9 @@
 #include "checker/eval/evaluator.h"
 #include "checker/liveness/behavior_graph.h"
 #include "checker/liveness/fair_cycle.h"
+#include "checker/liveness/liveness_types.h"
 
 namespace kelpie::liveness {
-
-struct LivenessOptions {
-  std::size_t tableau_max = 10'000;  // --max-tableau: nodes of the automaton of one property
-  // Told before an atom is evaluated in a state, or in a step from it; null: nobody wants to know.
-  std::function<void(std::uint32_t state)> look_at;
-};
 
 enum class LivenessOutcome : std::uint8_t { kHolds, kViolated, kEvaluation, kLimit };
 

@@ -23,6 +23,7 @@
 #include "checker/eval/evaluator.h"
 #include "checker/liveness/bound_names.h"
 #include "checker/liveness/formula.h"
+#include "checker/liveness/liveness_types.h"
 
 namespace kelpie::liveness {
 
@@ -38,22 +39,7 @@ struct OwedState {
 };
 using Owed = std::shared_ptr<const OwedState>;
 
-enum class LivenessStatus : std::uint8_t { kSatisfied, kPending, kViolated, kUndecided };
 [[nodiscard]] const char* NameOf(LivenessStatus status);
-
-struct Obligation {
-  tla::Span span;           // of what has to come true; unknown where the text does not have it by itself
-  std::uint64_t since = 0;  // event; 0: the beginning
-  BoundNames bound;         // for whom
-};
-
-struct PropertyProgress {
-  std::string name;
-  LivenessStatus status = LivenessStatus::kPending;
-  std::vector<Obligation> owed;  // of the shortest set
-  std::uint64_t at = 0;          // kViolated: the event that settled it; 0: the end
-  std::string reason;            // kUndecided
-};
 
 class Progress {
  public:

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "checker/driver/event_stream.h"
 #include "trace/file/raw_text.h"
 
 namespace kelpie::minimize {
@@ -19,13 +20,12 @@ constexpr std::string_view kBlanks = " \t\r\n";
 
 std::string LogPieces::Read(const std::string& path, const trace::order::MergeOptions& reading,
                             std::uint64_t events_max) {
-  auto merged = trace::order::MergedTrace::Open({path}, reading);
-  if (!merged.ok()) return merged.error().message;
-  std::map<std::string, std::size_t> open;  // the units of operations and groups, by a tagged name
-  trace::file::LocatedEvent located;
-  for (std::uint64_t index = 1;; ++index) {
-    const auto more = merged->Next(located);
-    if (!more.ok() || !*more) break;  // what follows the rejected line may be damaged
+  driver::EventStream stream(path, reading);
+  if (const auto& error = stream.error()) return error->bad.message;
+  std::map<std::string, std::size_t> open;     // the units of operations and groups, by a tagged name
+  while (stream.NextAsWritten() != nullptr) {  // what follows the rejected line may be damaged
+    const trace::file::LocatedEvent& located = stream.written();
+    const std::uint64_t index = stream.where().index;
     if (located.line == 0) return located.file + " has no lines; convert it with `kelpie trace convert`";
     auto file = std::ranges::find(files_, located.file, &File::path);
     if (file == files_.end()) file = files_.insert(file, {located.file});

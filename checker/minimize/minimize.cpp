@@ -1,14 +1,16 @@
 #include "checker/minimize/minimize.h"
 
+#include "checker/base/assert.h"
 #include "checker/minimize/refusal.h"
 #include "checker/minimize/smaller_log.h"
 #include "checker/minimize/smaller_trace.h"
 
 namespace kelpie::minimize {
 
-tl::expected<MinimizeResult, std::string> Minimize(const report::CheckCase& refused, const driver::CheckOptions& check,
+tl::expected<MinimizeResult, std::string> Minimize(const report::CheckCase& refused, const CheckOptions& check,
                                                    const MinimizeOptions& options) {
   using Failure = tl::unexpected<std::string>;
+  KELPIE_ASSERT(refused.result.failed_at && refused.reading, "the check rejected an event of the trace");
   if (refused.result.failed_at->index > options.events_max) {
     return Failure("the limit of " + std::to_string(options.events_max) +
                    " events was reached; raise it with --minimize-events");
@@ -16,14 +18,12 @@ tl::expected<MinimizeResult, std::string> Minimize(const report::CheckCase& refu
   if (!check.maps.empty()) return MinimizeLog(refused, check, options);
   SmallerTrace trace(refused, check, options);
   if (const std::string error = trace.Load(); !error.empty()) return Failure(error);
-  if (!trace.FailsWithEnoughRoom(check))
+  if (!trace.FailsWithEnoughRoom(driver::SearchSettingsOf(check)))
     return Failure("taken in canonical order, the trace is refused for another reason");
   trace.Run();
   // Judged as anybody would who is given the small trace. Where events are concurrent their order may have mattered.
-  driver::CheckOptions again = check;
+  CheckOptions again = driver::ForVerdictOnly(check);
   again.specs = {refused.spec_file};
-  again.following.reset();  // nobody writes it
-  again.checkpoint = {};    // which is of the whole trace
   for (const bool is_chain : {false, true}) {
     if (const std::string error = trace.Write(is_chain); !error.empty()) return Failure(error);
     const std::vector<report::CheckCase> cases = driver::CheckTrace(options.folder, again);

@@ -19,7 +19,7 @@ namespace kelpie::minimize {
 
 // The error says why no small trace was written.
 [[nodiscard]] tl::expected<MinimizeResult, std::string> Minimize(const report::CheckCase& refused,
-                                                                 const driver::CheckOptions& check,
+                                                                 const CheckOptions& check,
                                                                  const MinimizeOptions& options);
 
 }  // namespace kelpie::minimize

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "checker/refine/checker.h"
 #include "checker/refine/order/order_check.h"
 
 namespace kelpie::minimize {

@@ -9,7 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "checker/driver/trace_check.h"
+#include "checker/driver/settings.h"
+#include "checker/report/results.h"
 #include "trace/value/event.h"
 
 namespace kelpie::minimize {
@@ -34,7 +35,7 @@ struct Refusal {
 class EventJudge {
  public:
   // All outlive the object.
-  EventJudge(const report::CheckCase& refused, const driver::CheckOptions& check, const trace::Header& header)
+  EventJudge(const report::CheckCase& refused, const driver::SearchSettings& check, const trace::Header& header)
       : case_(refused), check_(check), header_(header) {}
 
   struct Outcome {
@@ -50,7 +51,7 @@ class EventJudge {
 
  private:
   const report::CheckCase& case_;
-  const driver::CheckOptions& check_;
+  const driver::SearchSettings& check_;
   const trace::Header& header_;
 };
 

@@ -17,11 +17,14 @@ namespace {
 
 constexpr std::size_t kNowhere = SIZE_MAX;
 
-std::unique_ptr<eval::Evaluator> EvaluatorOf(const report::CheckCase& refused, const driver::CheckOptions& check,
-                                             const trace::Header& header) {
+// It only proposes steps, so it tries few of them and leaves the invariants to the check that follows.
+refine::Stepper StepperOf(const report::CheckCase& refused, driver::SearchSettings search, const trace::Header& header) {
+  constexpr std::uint64_t kSuccessorsMax = 8;
+  search.budget.frontier_max = kSuccessorsMax;
+  search.budget.checks_properties = false;
   auto constants = observe::ReadConstants(*refused.program, header);
-  return std::make_unique<eval::Evaluator>(
-      refused.program, constants.ok() ? std::move(constants.value()) : eval::ConstantValues(), check.eval);
+  return {refused.program, constants.ok() ? std::move(constants.value()) : eval::ConstantValues(),
+          std::move(search.budget), std::move(search.eval), search.guards};
 }
 
 void AddNames(const Value& value, std::vector<Value>& names) {
@@ -37,13 +40,13 @@ std::string NameOfPlace(const trace::Location& location) {
 
 }  // namespace
 
-Retelling::Retelling(const EventJudge& judge, const report::CheckCase& refused, const driver::CheckOptions& check,
+Retelling::Retelling(const EventJudge& judge, const report::CheckCase& refused, const driver::SearchSettings& check,
                      const trace::Header& header, const std::vector<trace::Event>& events)
     : judge_(judge),
       case_(refused),
       events_(events),
-      evaluator_(EvaluatorOf(refused, check, header)),
-      observer_(refused.program, header, evaluator_.get()) {}
+      stepper_(StepperOf(refused, check, header)),
+      observer_(refused.program, header, &stepper_.evaluator()) {}
 
 bool Retelling::Begin(const Refusal& why) {
   why_ = why;
@@ -83,7 +86,7 @@ bool Retelling::Begin(const Refusal& why) {
   }
   if (said_[last].size() != 1) return false;
   std::size_t count = 0;
-  const auto status = evaluator_->InitialStates([&](const State& state) {
+  const auto status = stepper_.evaluator().InitialStates([&](const State& state) {
     initial_ = state;
     return ++count < 2;
   });
@@ -110,27 +113,25 @@ trace::Claim Retelling::WholeClaim(std::size_t i, const trace::Event& told) cons
 
 std::optional<State> Retelling::Follow(const Said& said, const ClaimedAction& action, const State& now,
                                        bool is_pinned) {
-  constexpr std::size_t kSeenMax = 8;
-  std::vector<std::optional<Value>> pinned;
-  if (is_pinned) pinned = observe::PinnedValues(said.step, now.size());
-  eval::SuccessorRequest request;
-  request.claim = &action;
-  if (is_pinned) request.pinned = &pinned;
+  observe::Observation event;
+  observe::ObservedStep& step = event.steps.emplace_back();
+  step.action = action;
+  step.action_name = said.step.action_name;
+  const auto is_whole = [](const observe::Fact& fact) { return fact.path.steps.empty(); };
+  if (is_pinned) std::ranges::copy_if(said.step.updates, std::back_inserter(step.updates), is_whole);
   // Of several the one that shows most of what the event showed.
   std::optional<State> best;
   std::size_t agreeing_most = 0;
-  std::size_t seen = 0;
-  const auto status = evaluator_->Successors(now, request, [&](const eval::Successor& next) {
+  for (refine::Candidate& next : steps_.After(now, event, {})) {
     std::size_t agreeing = 0;
     for (const observe::Fact& fact : said.step.updates) {
       const Value* there = observe::ValueAt(next.state, fact.path);
       agreeing += there != nullptr && fact.pattern.is_exact() && eval::Same(*there, fact.pattern.value()) ? 1 : 0;
     }
-    if (!best || agreeing > agreeing_most) best = next.state;
+    if (!best || agreeing > agreeing_most) best = std::move(next.state);
     agreeing_most = std::max(agreeing_most, agreeing);
-    return ++seen < kSeenMax;
-  });
-  return status ? std::nullopt : best;
+  }
+  return best;
 }
 
 std::vector<ClaimedAction> Retelling::OtherArguments(const Said& said, const Counterparts& counterparts) const {
@@ -274,7 +275,7 @@ bool Retelling::MayBeRefused(const ClaimedAction& action, const State& now) {
   request.claim = &action;
   request.nearest = &nearest;
   bool is_taken = false;
-  const auto status = evaluator_->Successors(now, request, [&](const eval::Successor&) {
+  const auto status = stepper_.evaluator().Successors(now, request, [&](const eval::Successor&) {
     is_taken = true;
     return false;
   });

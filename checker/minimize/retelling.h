@@ -13,20 +13,20 @@
 // left. Memory: a state for each event of the whole trace, which share what did not change.
 #pragma once
 
-#include <memory>
 #include <optional>
 #include <vector>
 
 #include "checker/minimize/counterparts.h"
 #include "checker/minimize/refusal.h"
 #include "checker/observe/observer.h"
+#include "checker/refine/event_stepper.h"
 
 namespace kelpie::minimize {
 
 class Retelling {
  public:
   // All outlive the object. The last event is the refused one.
-  Retelling(const EventJudge& judge, const report::CheckCase& refused, const driver::CheckOptions& check,
+  Retelling(const EventJudge& judge, const report::CheckCase& refused, const driver::SearchSettings& check,
             const trace::Header& header, const std::vector<trace::Event>& events);
 
   // False: an init event, a step without an action, several initial states, or a refused event of several steps.
@@ -73,7 +73,8 @@ class Retelling {
   const EventJudge& judge_;
   const report::CheckCase& case_;
   const std::vector<trace::Event>& events_;
-  std::unique_ptr<eval::Evaluator> evaluator_;
+  refine::Stepper stepper_;
+  refine::EventStepper steps_{stepper_};
   observe::Observer observer_;
   Refusal why_;
   std::vector<std::vector<Said>> said_;  // by event; empty: the spec sees no step

@@ -17,20 +17,14 @@ namespace {
 // Delta debugging over the units of a log (Zeller and Hildebrandt 2002), and then pairs, as a send with its receive.
 class SmallerLog {
  public:
-  SmallerLog(const report::CheckCase& refused, const driver::CheckOptions& check, const MinimizeOptions& options)
+  SmallerLog(const report::CheckCase& refused, const CheckOptions& check, const MinimizeOptions& options)
       : refused_(refused),
-        check_(check),
+        check_(driver::ForVerdictOnly(check)),
         options_(options),
         reason_(RefusalOf(refused, refused.result)),
         index_(refused.result.failed_at ? refused.result.failed_at->index : 0),
         folder_(options.folder) {
     check_.specs = {refused.spec_file};
-    check_.following.reset();
-    check_.checkpoint = {};
-    check_.eval.print = nullptr;
-    check_.budget.repairs_max = 0;
-    check_.budget.is_witness_wanted = false;
-    check_.budget.is_sensitivity_wanted = false;
   }
 
   tl::expected<MinimizeResult, std::string> Run() {
@@ -115,7 +109,7 @@ class SmallerLog {
   }
 
   const report::CheckCase& refused_;
-  driver::CheckOptions check_;
+  CheckOptions check_;
   const MinimizeOptions& options_;
   Refusal reason_;
   std::uint64_t index_;  // of the rejected event
@@ -128,8 +122,7 @@ class SmallerLog {
 
 }  // namespace
 
-tl::expected<MinimizeResult, std::string> MinimizeLog(const report::CheckCase& refused,
-                                                      const driver::CheckOptions& check,
+tl::expected<MinimizeResult, std::string> MinimizeLog(const report::CheckCase& refused, const CheckOptions& check,
                                                       const MinimizeOptions& options) {
   return SmallerLog(refused, check, options).Run();
 }

@@ -16,7 +16,7 @@ namespace kelpie::minimize {
 
 // The error says why no small log was written. Requires: `refused` is a violation at an event.
 [[nodiscard]] tl::expected<MinimizeResult, std::string> MinimizeLog(const report::CheckCase& refused,
-                                                                    const driver::CheckOptions& check,
+                                                                    const CheckOptions& check,
                                                                     const MinimizeOptions& options);
 
 }  // namespace kelpie::minimize

@@ -4,9 +4,9 @@
 #include <set>
 #include <utility>
 
+#include "checker/driver/event_stream.h"
 #include "checker/minimize/kept_events.h"
 #include "checker/minimize/needed_events.h"
-#include "trace/order/merged_trace.h"
 
 namespace kelpie::minimize {
 
@@ -39,10 +39,10 @@ std::set<std::string> NamesOf(const trace::Event& event) {
 
 }  // namespace
 
-SmallerTrace::SmallerTrace(const report::CheckCase& refused, const driver::CheckOptions& check,
+SmallerTrace::SmallerTrace(const report::CheckCase& refused, const CheckOptions& check,
                            const MinimizeOptions& options)
     : case_(refused),
-      check_(check),
+      check_(driver::SearchSettingsOf(check)),
       options_(options),
       judge_(refused, check_, header_),
       reason_(RefusalOf(refused, refused.result)) {
@@ -63,17 +63,15 @@ SmallerTrace::SmallerTrace(const report::CheckCase& refused, const driver::Check
 }
 
 std::string SmallerTrace::Load() {
-  auto merged = trace::order::MergedTrace::Open({case_.trace}, check_.reading);
-  if (!merged.ok()) return merged.error().message;
-  header_ = merged->header();
-  while (true) {
-    auto next = merged->Next();
-    if (!next.ok()) return "the trace cannot be read a second time";
-    if (!next->has_value()) break;
-    original_.push_back(std::move((**next).event));
+  driver::EventStream stream(case_.trace, *case_.reading);
+  if (stream.error()) return stream.error()->bad.message;
+  header_ = stream.merged().header();
+  while (trace::Event* const event = stream.Next()) {
+    original_.push_back(std::move(*event));
     if (original_.size() > options_.events_max) break;
     if (!case_.result.orders && original_.size() == case_.result.failed_at->index) break;
   }
+  if (stream.error()) return "the trace cannot be read a second time";
   if (original_.size() > options_.events_max)
     return "the limit of " + std::to_string(options_.events_max) +
            " events was reached; raise it with --minimize-events";
@@ -103,7 +101,7 @@ bool SmallerTrace::Fails() {
   return outcome.last + 1 == events_.size() && RefusalOf(case_, outcome.result) == reason_;
 }
 
-bool SmallerTrace::FailsWithEnoughRoom(const driver::CheckOptions& whole) {
+bool SmallerTrace::FailsWithEnoughRoom(const driver::SearchSettings& whole) {
   const auto raise = [](std::uint64_t& limit, std::uint64_t limit_max) {
     constexpr std::uint64_t kFactor = 4;
     return std::exchange(limit, limit > limit_max / kFactor ? limit_max : limit * kFactor) < limit_max;

@@ -26,7 +26,7 @@ namespace kelpie::minimize {
 class SmallerTrace {
  public:
   // All outlive the object.
-  SmallerTrace(const report::CheckCase& refused, const driver::CheckOptions& check, const MinimizeOptions& options);
+  SmallerTrace(const report::CheckCase& refused, const CheckOptions& check, const MinimizeOptions& options);
 
   // The error, or empty.
   [[nodiscard]] std::string Load();
@@ -34,7 +34,7 @@ class SmallerTrace {
   [[nodiscard]] bool Fails();
   // The same for the first time. The budgets that keep a try short are raised towards those of the whole check where
   // they do not do, as for hidden steps, whose states no result counts.
-  [[nodiscard]] bool FailsWithEnoughRoom(const driver::CheckOptions& whole);
+  [[nodiscard]] bool FailsWithEnoughRoom(const driver::SearchSettings& whole);
   void Run();
 
   [[nodiscard]] bool is_over() const { return tries_ >= options_.tries_max; }
@@ -74,7 +74,7 @@ class SmallerTrace {
   [[nodiscard]] std::size_t end() const { return is_any_order_ ? events_.size() : events_.size() - 1; }
 
   const report::CheckCase& case_;
-  driver::CheckOptions check_;
+  driver::SearchSettings check_;
   const MinimizeOptions& options_;
   trace::Header header_;
   EventJudge judge_;

@@ -12,7 +12,9 @@
 #include <string>
 #include <vector>
 
-#include "checker/eval/evaluator.h"
+#include "checker/eval/action/claimed_action.h"
+#include "checker/eval/eval_error.h"
+#include "checker/eval/eval_types.h"
 #include "checker/observe/pattern.h"
 #include "trace/value/event.h"
 

@@ -16,9 +16,14 @@
 #include <vector>
 
 #include "checker/base/result.h"
-#include "checker/eval/evaluator.h"
+#include "checker/eval/eval_types.h"
 #include "checker/observe/name_table.h"
+#include "checker/program/program.h"
 #include "trace/value/value.h"
+
+namespace kelpie::eval {
+class Evaluator;
+}
 
 namespace kelpie::observe {
 

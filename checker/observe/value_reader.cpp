@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "checker/observe/pattern.h"
+#include "checker/eval/evaluator.h"
 #include "checker/observe/variants.h"
 #include "checker/value/integer.h"
 #include "checker/value/value_order.h"

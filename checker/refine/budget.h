@@ -41,6 +41,8 @@ struct Budget {
   bool is_witness_wanted = false;      // --witness: memory grows with the trace then
   bool is_vacuity_wanted = true;       // false: nobody asks which invariants say something of the trace
   bool holds_unknown = true;           // states that cannot be listed are held by the solver
+  bool checks_properties = true;       // false: a step may break invariants and action properties
+  bool infers_arguments = true;        // false: omitted arguments are enumerated, not derived from logged values
   // --start: the trace begins in any state that satisfies this predicate; empty: all invariants of the model.
   std::optional<std::string> start;
   std::shared_ptr<const observe::LogStart> log_start;  // of a mapping with LogInit, in place of Init

@@ -41,12 +41,13 @@ Frontier EventStepper::After(const eval::State& from, const observe::Observation
   frontier.emplace_back().state = from;
   if (!hidden_.empty()) hidden_.Closure(frontier, where, &event, result_);
   if (result_.limit) keep_some();
+  const bool is_step = event.kind != trace::EventKind::kObserve && event.kind != trace::EventKind::kInit;
   for (const observe::ObservedStep& step : event.steps) {
     const StepContext context{.where = where, .is_one_of_many = frontier.size() > 1};
     Frontier next;
     observe::FindPinnedValues(step, pinned_);
     for (Candidate& candidate : frontier) {
-      if (event.kind != trace::EventKind::kObserve) {
+      if (is_step) {
         if (step.is_disjunct) stepper_.Expand(candidate.state, step, pinned_, context, result_, next);
       } else if (Stepper::IsObservedIn(candidate.state, step, result_)) {
         next.push_back(std::move(candidate));

@@ -4,7 +4,8 @@
 //   for (Candidate& next : steps.After(state, observation, where)) ...
 //   const bool is_refuted = found_nothing && !steps.incomplete() && !steps.error();
 //
-// This is the interface for a search that picks states and events in an order of its own, as OrderSearch does.
+// This is the interface for a search that picks states and events in an order of its own, as OrderSearch does,
+// and the step function of `diff` and `minimize`.
 #pragma once
 
 #include <optional>

@@ -118,7 +118,8 @@ void Stepper::Expand(const State& state, const ObservedStep& step, const Pinned&
   }
   if (guard_options_.engine == GuardEngine::kZ3) return Solve(state, step, pinned, context, result, next);
   if (guard_options_.engine == GuardEngine::kBoth) CompareEngines(state, step, pinned, context.where);
-  const auto completed = step.action ? inversion_.Complete(*step.action, state, step.updates) : std::nullopt;
+  const bool infers = step.action && budget_.infers_arguments;
+  const auto completed = infers ? inversion_.Complete(*step.action, state, step.updates) : std::nullopt;
   eval::SuccessorRequest request;
   request.is_one_of_many = context.is_one_of_many;
   request.claim = completed ? &*completed : (step.action ? &*step.action : nullptr);
@@ -185,6 +186,7 @@ std::optional<Check> Stepper::CheckSuccessor(const State& state, const ObservedS
     return Check::kEffect;
   }
   if (step.formulas && !FormulasHold(step, state, next, result)) return Check::kEffect;
+  if (!budget_.checks_properties) return std::nullopt;
   return properties_.CheckStep(state, next, is_one_of_many, result.error);
 }
 

@@ -1,6 +1,7 @@
 // Whether a trace is a behavior of the spec, and why not.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -8,14 +9,12 @@
 #include <string>
 #include <vector>
 
-#include "checker/eval/evaluator.h"
-#include "checker/liveness/progress.h"
+#include "checker/eval/eval_types.h"
+#include "checker/liveness/liveness_types.h"
 #include "checker/observe/observation.h"
-#include "checker/refine/coverage/sensitivity.h"
-#include "checker/refine/explain/repairs.h"
 #include "checker/refine/hidden.h"
 #include "checker/refine/way.h"
-#include "checker/symbolic/solver.h"
+#include "checker/symbolic/solver_types.h"
 #include "trace/value/event.h"
 
 namespace kelpie::refine {
@@ -109,6 +108,29 @@ struct Gap {
   LimitReached limit;
   std::string warning = {};  // empty: none is printed
   bool overrides = false;    // its limit is reported in place of an earlier gap's
+};
+
+enum class RepairKind : std::uint8_t { kValue, kArgument, kSwap, kWithout, kHidden, kOtherAction };
+
+struct Repair {
+  RepairKind kind = RepairKind::kValue;
+  bool helps = false;       // false: all of this kind were tried in vain
+  std::string text;         // "the argument token were 14 instead of 13"
+  std::uint64_t event = 0;  // that is changed or left out, is behind its neighbour, or has a step before it
+  std::string subject;      // the place, the argument, or the action
+  std::vector<std::pair<std::string, eval::Value>> arguments;  // of the action
+  std::uint64_t behind = 0;        // events behind the refused one that were tried and accepted then
+  std::uint64_t refused_then = 0;  // the first one that is not; 0: none of those that were tried
+  trace::EventId event_id = {};
+  trace::EventId refused_then_id = {};
+};
+
+struct SensitivityCount {
+  std::string place;            // "stock[_].left", "read of ..", "argument n of Insert"
+  std::uint64_t tried = 0;      // alterations
+  std::uint64_t rejected = 0;   // of these: no way explains them
+  std::uint64_t late = 0;       // of the rejected: only an event behind the altered one is refused
+  std::uint64_t undecided = 0;  // of these: an error of evaluation
 };
 
 struct Vacuity {

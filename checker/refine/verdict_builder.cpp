@@ -6,21 +6,11 @@
 
 namespace kelpie::refine {
 
-void VerdictBuilder::Conclude(Verdict kind, Where where) {
-  kind_ = kind;
-  is_final_ = true;
-  report_.failed_at = std::move(where);
-}
-
-CheckResult VerdictBuilder::Build() const {
-  CheckResult result = report_;
-  result.verdict = kind_;
-  return result;
-}
-
 void VerdictBuilder::Violate(std::optional<Check> check, Where where) {
+  report_.verdict = Verdict::kViolates;
   report_.check = check;
-  Conclude(Verdict::kViolates, std::move(where));
+  report_.failed_at = std::move(where);
+  Close();
 }
 
 void VerdictBuilder::Violate(Explanation explanation, Where where) {
@@ -29,26 +19,49 @@ void VerdictBuilder::Violate(Explanation explanation, Where where) {
 }
 
 void VerdictBuilder::RejectInput(observe::BadInput error, Where where) {
-  report_.check = Check::kWellFormed;
-  report_.bad_input = std::move(error);
-  Conclude(Verdict::kBadInput, std::move(where));
+  RejectInput(report_, std::move(error), std::move(where));
+  Close();
 }
 
 void VerdictBuilder::HitLimit(LimitReached limit, const EventReference& where) {
-  report_.is_complete = false;
-  report_.limit = std::move(limit);
-  Conclude(Verdict::kInconclusive, where);
+  HitLimit(report_, std::move(limit), where);
+  Close();
 }
 
 void VerdictBuilder::Fail(eval::EvalError error, const EventReference& where) {
-  report_.is_complete = false;
-  report_.error = std::move(error);
-  Conclude(Verdict::kEvaluation, where);
+  Fail(report_, std::move(error), where);
+  Close();
 }
 
 void VerdictBuilder::LeaveUndecided(std::optional<LimitReached> limit) {
-  report_.limit = std::move(limit);
-  Conclude(Verdict::kInconclusive, report_.failed_at);
+  LeaveUndecided(report_, std::move(limit));
+  Close();
+}
+
+void VerdictBuilder::RejectInput(CheckResult& result, observe::BadInput error, Where where) {
+  result.verdict = Verdict::kBadInput;
+  result.check = Check::kWellFormed;
+  result.bad_input = std::move(error);
+  result.failed_at = std::move(where);
+}
+
+void VerdictBuilder::HitLimit(CheckResult& result, LimitReached limit, Where where) {
+  LeaveUndecided(result, std::move(limit));
+  result.is_complete = false;
+  result.bad_input.reset();
+  result.failed_at = std::move(where);
+}
+
+void VerdictBuilder::Fail(CheckResult& result, eval::EvalError error, Where where) {
+  result.verdict = Verdict::kEvaluation;
+  result.is_complete = false;
+  result.error = std::move(error);
+  result.failed_at = std::move(where);
+}
+
+void VerdictBuilder::LeaveUndecided(CheckResult& result, std::optional<LimitReached> limit) {
+  result.verdict = Verdict::kInconclusive;
+  result.limit = std::move(limit);
 }
 
 bool VerdictBuilder::StopIfIncomplete(const eval::Status& error, const EventReference& where) {

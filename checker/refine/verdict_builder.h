@@ -42,6 +42,13 @@ class VerdictBuilder {
   // Makes the present verdict final.
   void Close() { is_final_ = true; }
 
+  // --- the same for a finished result, whose verdict they replace
+
+  [[gnu::cold]] static void RejectInput(CheckResult& result, observe::BadInput error, Where where);
+  [[gnu::cold]] static void HitLimit(CheckResult& result, LimitReached limit, Where where);
+  [[gnu::cold]] static void Fail(CheckResult& result, eval::EvalError error, Where where);
+  static void LeaveUndecided(CheckResult& result, std::optional<LimitReached> limit);
+
   // --- what does not end the check
 
   // These two clear their argument. `where` null: at the start.
@@ -58,23 +65,21 @@ class VerdictBuilder {
   // A candidate broke an invariant or property, and others did not.
   [[gnu::cold]] void WarnOfBreak(const EventReference& where);
 
-  [[nodiscard]] Verdict kind() const { return kind_; }
+  [[nodiscard]] Verdict kind() const { return report_.verdict; }
   [[nodiscard]] bool is_final() const { return is_final_; }
   // Absent: the search has been complete so far.
   [[nodiscard]] const std::optional<LimitReached>& incomplete() const { return incomplete_; }
-  // Counts, explanations and the like. Build() overwrites its `verdict`.
+  // Counts, explanations and the like. Only this class assigns its `verdict`.
   [[nodiscard]] CheckResult& report() { return report_; }
-  [[nodiscard]] CheckResult Build() const;
+  [[nodiscard]] CheckResult Build() const { return report_; }
 
   void Save(Checkpoint& checkpoint) const;
   void Restore(const Checkpoint& checkpoint);
 
  private:
-  void Conclude(Verdict kind, Where where);
   [[gnu::cold]] void AddGap(std::optional<Gap>& gap);
   [[gnu::cold]] void AddError(eval::Status& error, const EventReference* where);
 
-  Verdict kind_ = Verdict::kConforms;
   bool is_final_ = false;
   CheckResult report_;
   std::optional<LimitReached> incomplete_;

@@ -13,7 +13,8 @@
 #include <utility>
 #include <vector>
 
-#include "checker/eval/evaluator.h"
+#include "checker/eval/action/claimed_action.h"
+#include "checker/eval/eval_types.h"
 #include "checker/refine/explain/state_edits.h"
 #include "trace/value/event.h"
 

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/explore/explorer.h"
+#include "checker/explore/explore_types.h"
 #include "checker/program/program.h"
 #include "checker/refine/verdict.h"
 

@@ -173,12 +173,7 @@ std::string CheckHtml(const std::vector<CheckCase>& cases, const std::string& ti
     WriteTraceCase(*c, cases.size() == 1 || (is_failure && failing <= kOpenMax), html);
   }
   html.Close();
-  HtmlWriter head;
-  head.Put("title", "", title);
-  return "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"/>"
-         "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"/>" +
-         head.text() + "<style>" + std::string(PageStyle()) + "</style></head>\n<body>" + html.text() +
-         "</body></html>\n";
+  return HtmlDocument(title, "", html);
 }
 
 }  // namespace kelpie::report

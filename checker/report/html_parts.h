@@ -7,6 +7,8 @@
 namespace kelpie::report {
 
 [[nodiscard]] std::string_view PageStyle();
+// A whole page with PageStyle() and `more_style`. The pages of `check`, `diff` and `demo` are all made here.
+[[nodiscard]] std::string HtmlDocument(std::string_view title, std::string_view more_style, const HtmlWriter& body);
 
 // One sentence: why the trace is refused, with the values that decide it.
 void WriteReason(const CheckCase& c, HtmlWriter& html);

@@ -78,4 +78,11 @@ ul.plain { margin: .3rem 0; padding-left: 1.2rem; }
 )css";
 }
 
+std::string HtmlDocument(std::string_view title, std::string_view more_style, const HtmlWriter& body) {
+  return "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"/>"
+         "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"/>" +
+         HtmlWriter().Put("title", "", title).text() + "<style>" + std::string(PageStyle()).append(more_style) +
+         "</style></head>\n<body>" + body.text() + "</body></html>\n";
+}
+
 }  // namespace kelpie::report

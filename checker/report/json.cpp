@@ -2,7 +2,10 @@
 
 #include <algorithm>
 
+#include "checker/liveness/progress.h"
+#include "checker/refine/explain/repairs.h"
 #include "checker/report/coverage.h"
+#include "checker/report/coverage_json.h"
 #include "checker/report/json_value.h"
 #include "checker/report/merged_coverage.h"
 #include "checker/report/phrases.h"
@@ -111,6 +114,20 @@ Json StateToJson(const eval::State& state, const program::Program& program) {
   return json;
 }
 
+Json PlaceToJson(const tla::Place& place) {
+  if (place.line == 0) return nullptr;
+  return Json{{"file", place.file},
+              {"line", place.line},
+              {"column", place.column},
+              {"end_line", place.end_line},
+              {"end_column", place.end_column}};
+}
+
+Json PlaceOrNull(const tla::SourceMap& sources, const tla::Span& span) {
+  if (!span.is_known()) return nullptr;
+  return PlaceToJson(sources.PlaceOf(span));
+}
+
 tla::Place ReadPlace(const Json& json) {
   tla::Place place;
   if (json.is_null()) return place;
@@ -125,20 +142,6 @@ tla::Place ReadPlace(const Json& json) {
 namespace {
 
 std::string JsonDocument(const Json& json) { return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n"; }
-
-Json ToJson(const tla::Place& place) {
-  if (place.line == 0) return nullptr;
-  return Json{{"file", place.file},
-              {"line", place.line},
-              {"column", place.column},
-              {"end_line", place.end_line},
-              {"end_column", place.end_column}};
-}
-
-Json PlaceOrNull(const tla::SourceMap& sources, const tla::Span& span) {
-  if (!span.is_known()) return nullptr;
-  return ToJson(sources.PlaceOf(span));
-}
 
 Json TextOrNull(const std::string& text) { return text.empty() ? Json(nullptr) : Json(text); }
 
@@ -259,7 +262,7 @@ Json LivenessToJson(const CheckCase& c) {
       const auto event = std::find_if(c.owed_since.begin(), c.owed_since.end(),
                                       [&](const refine::EventReference& known) { return known.index == one.since; });
       owed.push_back({{"text", one.span.is_known() ? Json(c.sources->TextOf(one.span)) : Json(nullptr)},
-                      {"place", one.span.is_known() ? ToJson(c.sources->PlaceOf(one.span)) : Json(nullptr)},
+                      {"place", one.span.is_known() ? PlaceToJson(c.sources->PlaceOf(one.span)) : Json(nullptr)},
                       {"bound", std::move(bound)},
                       {"since", one.since},
                       {"since_id", event == c.owed_since.end() ? Json(nullptr) : IdToJson(event->id)},
@@ -489,101 +492,7 @@ Json CaseToJson(const CheckCase& c) {
               {"replay", TextOrNull(c.replay)}};
 }
 
-// --- coverage
-
-Json PairsToJson(const std::set<ActionPair>& pairs) {
-  Json all = Json::array();
-  for (const auto& [first, second] : pairs) all.push_back({{"first", first}, {"second", second}});
-  return all;
-}
-
-// By expression: the actions in whose text it stands, or in that of an operator that they use.
-std::vector<std::set<std::string>> ActionsByExpr(const program::Program& program) {
-  std::vector<std::set<std::string>> actions(program.spec->exprs.size());
-  for (const program::ActionOperator& action : program.actions) {
-    if (!action.is_leaf) continue;
-    std::vector<resolve::ExprId> open = {program.Body(action.definition)};
-    while (!open.empty()) {
-      const resolve::ExprId id = open.back();
-      open.pop_back();
-      if (!id.is_valid() || !actions[id.index].insert(action.name).second) continue;
-      const resolve::Expr& e = program.expr(id);
-      resolve::ForEachPart(e, [&](resolve::ExprId part) { open.push_back(part); });
-      if (e.definition.is_valid()) open.push_back(program.Body(e.definition));
-    }
-  }
-  return actions;
-}
-
-Json CoverageToJson(const MergedCoverage& coverage) {
-  Json conditions = Json::array();
-  for (const eval::TruthCount& truth : coverage.truths) {
-    const tla::Span& span = coverage.program->expr(truth.expr).span;
-    conditions.push_back({{"place", span.is_known() ? ToJson(coverage.sources->PlaceOf(span)) : Json(nullptr)},
-                          {"evaluated", truth.evaluated_count},
-                          {"true", truth.held_count}});
-  }
-  const auto actions = ActionsByExpr(*coverage.program);
-  Json never = Json::array();
-  for (const DeadPlace& dead : DeadPlaces(coverage.truths, *coverage.program)) {
-    const tla::Span& span = coverage.program->expr(dead.expr).span;
-    never.push_back({{"text", coverage.sources->TextOf(span)},
-                     {"place", ToJson(coverage.sources->PlaceOf(span))},
-                     {"reached", dead.is_reached},
-                     {"actions", actions[dead.expr.index]}});
-  }
-  Json guards = Json::array();
-  Json never_false = Json::array();
-  for (const refine::GuardCount& guard : coverage.guards) {
-    const tla::Span& span = coverage.program->expr(guard.expr).span;
-    const Json place = span.is_known() ? ToJson(coverage.sources->PlaceOf(span)) : Json(nullptr);
-    guards.push_back({{"action", guard.action},
-                      {"place", place},
-                      {"evaluated", guard.evaluated_count},
-                      {"false", guard.false_count}});
-    if (guard.false_count == 0)
-      never_false.push_back({{"action", guard.action}, {"text", coverage.sources->TextOf(span)}, {"place", place}});
-  }
-  Json pairs = Json::array();
-  for (const auto& [pair, count] : coverage.pairs) {
-    pairs.push_back({{"first", pair.first}, {"second", pair.second}, {"events", count}});
-  }
-  Json unseen = nullptr;
-  if (coverage.unseen_pairs) unseen = PairsToJson(*coverage.unseen_pairs);
-  Json definitions = Json::object();
-  for (const program::ActionOperator& action : coverage.program->actions) {
-    if (!action.definition.is_valid() || !coverage.actions.contains(action.name)) continue;
-    const tla::Span& span = coverage.program->spec->definition(action.definition).name_span;
-    definitions[action.name] = PlaceOrNull(*coverage.sources, span);
-  }
-  return Json{
-      {"spec", coverage.spec},          {"traces", coverage.trace_count},    {"actions", coverage.actions},
-      {"pairs", std::move(pairs)},      {"unseen_pairs", std::move(unseen)}, {"conditions", std::move(conditions)},
-      {"never_true", std::move(never)}, {"guards", std::move(guards)},       {"never_false", std::move(never_false)},
-      {"name", TextOrNull(coverage.name)}, {"definitions", std::move(definitions)}};
-}
-
-// What `kelpie report` needs to work out `never_true` for several shards together.
-Json ShardCoverageToJson(const MergedCoverage& coverage) {
-  const auto actions = ActionsByExpr(*coverage.program);
-  Json untrue = Json::array();
-  for (const UntrueCondition& condition : UntrueConditions(coverage.truths, *coverage.program)) {
-    untrue.push_back({{"id", condition.place.expr.index},
-                      {"text", coverage.sources->TextOf(condition.span)},
-                      {"parent", PlaceOrNull(*coverage.sources, condition.parent)},
-                      {"body", PlaceOrNull(*coverage.sources, condition.body)},
-                      {"actions", actions[condition.place.expr.index]}});
-  }
-  Json condition_ids = Json::array();
-  for (const eval::TruthCount& truth : coverage.truths) condition_ids.push_back(truth.expr.index);
-  Json guard_ids = Json::array();
-  for (const refine::GuardCount& guard : coverage.guards) guard_ids.push_back(guard.expr.index);
-  return Json{{"files", Json::array({coverage.spec_file, coverage.config_file})},
-              {"position", coverage.position},
-              {"condition_ids", std::move(condition_ids)},
-              {"guard_ids", std::move(guard_ids)},
-              {"untrue", std::move(untrue)}};
-}
+// --- shards
 
 Json ShardToJson(const Shard& shard, const std::vector<CheckCase>& cases, const std::vector<MergedCoverage>* coverage) {
   Json positions = Json::array();
@@ -601,23 +510,6 @@ Json ShardToJson(const Shard& shard, const std::vector<CheckCase>& cases, const 
               {"covered", shard.has_earlier_coverage},
               {"positions", std::move(positions)},
               {"coverage", std::move(of_specs)}};
-}
-
-// Throws Json::exception.
-EarlierCoverage ReadEarlierCoverage(const Json& json) {
-  const auto text = [](const Json& object, const char* name) { return object.at(name).get<std::string>(); };
-  const auto number = [](const Json& object, const char* name) { return object.at(name).get<std::uint64_t>(); };
-  EarlierCoverage earlier{.spec = json.value("spec", ""), .trace_count = json.value("traces", std::uint64_t{0})};
-  for (const auto& [action, count] : json.at("actions").items()) earlier.actions[action] += count.get<std::uint64_t>();
-  for (const Json& pair : json.at("pairs"))
-    earlier.pairs[{text(pair, "first"), text(pair, "second")}] += number(pair, "events");
-  for (const Json& one : json.at("conditions"))
-    earlier.conditions.push_back({ReadPlace(one.at("place")), number(one, "evaluated"), number(one, "true")});
-  for (const Json& one : json.value("guards", Json::array())) {
-    earlier.guards.push_back(
-        {text(one, "action"), ReadPlace(one.at("place")), number(one, "evaluated"), number(one, "false")});
-  }
-  return earlier;
 }
 
 // --- explore

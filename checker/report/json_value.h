@@ -16,6 +16,8 @@ using Json = nlohmann::ordered_json;
 // An object with a field for each variable.
 [[nodiscard]] Json StateToJson(const eval::State& state, const program::Program& program);
 
+[[nodiscard]] Json PlaceToJson(const tla::Place& place);
+[[nodiscard]] Json PlaceOrNull(const tla::SourceMap& sources, const tla::Span& span);
 // Null is a place without a line. Throws Json::exception.
 [[nodiscard]] tla::Place ReadPlace(const Json& json);
 // The text of `check --json` with these fields. Requires: each of `checks` has the name of a verdict.

@@ -11,8 +11,7 @@ namespace kelpie::report {
 
 namespace {
 
-// Both are in the order of the text. A place that one run never compiled is only in the other.
-void Add(std::vector<eval::TruthCount>& all, const std::vector<eval::TruthCount>& more) {
+void AddCounts(std::vector<eval::TruthCount>& all, const std::vector<eval::TruthCount>& more) {
   std::map<std::uint32_t, std::size_t> known;
   for (std::size_t i = 0; i < all.size(); ++i) known.emplace(all[i].expr.index, i);
   for (const eval::TruthCount& one : more) {
@@ -26,7 +25,7 @@ void Add(std::vector<eval::TruthCount>& all, const std::vector<eval::TruthCount>
   }
 }
 
-void Add(std::vector<refine::GuardCount>& all, const std::vector<refine::GuardCount>& more) {
+void AddCounts(std::vector<refine::GuardCount>& all, const std::vector<refine::GuardCount>& more) {
   std::map<std::pair<std::string, resolve::ExprId>, std::size_t> known;
   for (std::size_t i = 0; i < all.size(); ++i) known.emplace(std::pair(all[i].action, all[i].expr), i);
   for (const refine::GuardCount& one : more) {
@@ -59,31 +58,31 @@ std::map<std::pair<std::string, PlaceKey>, std::uint32_t> ConditionsByPlace(cons
   return found;
 }
 
-void AddEarlier(const EarlierCoverage& earlier, MergedCoverage& all) {
-  all.trace_count += earlier.trace_count;
-  for (const auto& [action, count] : earlier.actions) all.actions[action] += count;
-  for (const auto& [pair, count] : earlier.pairs) all.pairs[pair] += count;
+void AddEarlier(EarlierCoverage earlier, MergedCoverage& all) {
   const auto conditions = ConditionsByPlace(all);
-  const auto expr_at = [&conditions](const tla::Place& place) -> std::optional<resolve::ExprId> {
-    const auto known =
-        conditions.find({FileNameIn(place.file), PlaceKey{place.line, place.column, place.end_line, place.end_column}});
-    return known != conditions.end() ? std::optional(resolve::ExprId{known->second}) : std::nullopt;
+  const auto locate = [&conditions](auto& counts, const std::vector<tla::Place>& places) {
+    for (std::size_t i = 0; i < counts.size(); ++i) {
+      const tla::Place& at = places[i];
+      const PlaceKey key{at.line, at.column, at.end_line, at.end_column};
+      const auto known = conditions.find({FileNameIn(at.file), key});
+      if (known != conditions.end()) counts[i].expr = resolve::ExprId{known->second};
+    }
+    std::erase_if(counts, [](const auto& count) { return !count.expr.is_valid(); });
   };
-  std::vector<eval::TruthCount> truths;
-  for (const EarlierCoverage::Condition& condition : earlier.conditions) {
-    if (const auto expr = expr_at(condition.place))
-      truths.push_back({*expr, condition.evaluated_count, condition.true_count});
-  }
-  Add(all.truths, truths);
-  std::vector<refine::GuardCount> guards;
-  for (const EarlierCoverage::Guard& guard : earlier.guards) {
-    if (const auto expr = expr_at(guard.place))
-      guards.push_back({guard.action, *expr, guard.evaluated_count, guard.false_count});
-  }
-  Add(all.guards, guards);
+  locate(earlier.truths, earlier.truth_places);
+  locate(earlier.guards, earlier.guard_places);
+  all.Add(earlier);
 }
 
 }  // namespace
+
+void CoverageCounts::Add(const CoverageCounts& more) {
+  trace_count += more.trace_count;
+  for (const auto& [action, count] : more.actions) actions[action] += count;
+  for (const auto& [pair, count] : more.pairs) pairs[pair] += count;
+  AddCounts(truths, more.truths);
+  AddCounts(guards, more.guards);
+}
 
 std::vector<MergedCoverage> MergeCoverage(const std::vector<CheckCase>& cases, const OtherCoverage& other) {
   std::vector<MergedCoverage> merged;
@@ -93,19 +92,17 @@ std::vector<MergedCoverage> MergeCoverage(const std::vector<CheckCase>& cases, c
       return one.spec_file == c.spec_file && one.config_file == c.config_file;
     });
     if (same == merged.end()) {
-      merged.push_back({.spec = c.result.spec, .spec_file = c.spec_file, .config_file = c.config_file});
-      same = merged.end() - 1;
+      same = merged.emplace(merged.end());
+      same->spec = c.result.spec;
+      same->spec_file = c.spec_file;
+      same->config_file = c.config_file;
       same->name = c.name;
       same->position = c.position;
       same->program = c.program;
       same->sources = c.sources;
     }
-    ++same->trace_count;
-    for (const auto& [action, count] : c.result.coverage) same->actions[action] += count;
-    for (const auto& [pair, count] : c.result.pairs) same->pairs[pair] += count;
+    same->Add({1, c.result.coverage, c.result.pairs, c.result.truths, c.result.guards});
     same->possible_pairs.insert(c.result.possible_pairs.begin(), c.result.possible_pairs.end());
-    Add(same->truths, c.result.truths);
-    Add(same->guards, c.result.guards);
   }
   for (MergedCoverage& one : merged) {
     for (const EarlierCoverage& earlier : other.earlier) {

@@ -22,42 +22,36 @@ using ActionPair = std::pair<std::string, std::string>;
 // By specification: which actions explorations of it met right after which (--explored), to compare with.
 using ExploredPairs = std::map<std::string, std::set<ActionPair>>;
 
-struct MergedCoverage {
+// What traces exercised of one specification. Traces, earlier results and shards are all added up by Add.
+struct CoverageCounts {
+  std::uint64_t trace_count = 0;
+  std::map<std::string, std::uint64_t> actions;  // events that took each
+  std::map<ActionPair, std::uint64_t> pairs;     // the second read what the first had written last
+  std::vector<eval::TruthCount> truths;
+  std::vector<refine::GuardCount> guards;
+
+  // Conditions and guards that only `more` has are appended: a run may not have compiled all of them.
+  void Add(const CoverageCounts& more);
+};
+
+// Its conditions and guards are in the order of the text.
+struct MergedCoverage : CoverageCounts {
   std::string spec;
   std::string spec_file;
   std::string config_file;
-  std::string name;          // as in the first case
-  std::size_t position = 0;  // as in the first case
-  std::uint64_t trace_count = 0;
-  std::map<std::string, std::uint64_t> actions;      // events that took each
-  std::map<ActionPair, std::uint64_t> pairs;         // the second read what the first had written last
+  std::string name;                                  // as in the first case
+  std::size_t position = 0;                          // as in the first case
   std::set<ActionPair> possible_pairs;               // by their text
   std::optional<std::set<ActionPair>> unseen_pairs;  // possible, met by an exploration, and by no trace
-  std::vector<eval::TruthCount> truths;
-  std::vector<refine::GuardCount> guards;  // in the order of the text
   std::shared_ptr<const program::Program> program;
   std::shared_ptr<const tla::SourceMap> sources;
 };
 
-// What the traces of another call exercised of one specification (--covered).
-struct EarlierCoverage {
-  struct Condition {
-    tla::Place place;
-    std::uint64_t evaluated_count = 0;
-    std::uint64_t true_count = 0;
-  };
-  struct Guard {
-    std::string action;
-    tla::Place place;
-    std::uint64_t evaluated_count = 0;
-    std::uint64_t false_count = 0;
-  };
+// The counts of another call (--covered, or a shard). Its conditions and guards have places instead of expressions.
+struct EarlierCoverage : CoverageCounts {
   std::string spec;
-  std::uint64_t trace_count = 0;
-  std::map<std::string, std::uint64_t> actions;
-  std::map<ActionPair, std::uint64_t> pairs;
-  std::vector<Condition> conditions;
-  std::vector<Guard> guards;
+  std::vector<tla::Place> truth_places;
+  std::vector<tla::Place> guard_places;
 };
 
 // Results of other calls; json.h reads them.

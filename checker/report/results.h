@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "checker/explore/explorer.h"
+#include "checker/explore/explore_types.h"
 #include "checker/refine/verdict.h"
 #include "checker/report/story.h"
-#include "checker/symbolic/induction.h"
+#include "checker/symbolic/solver_types.h"
 #include "tla/source/diagnostic.h"
 #include "trace/file/read_warning.h"
 

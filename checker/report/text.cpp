@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "checker/liveness/progress.h"
+#include "checker/refine/coverage/sensitivity.h"
 #include "checker/refine/event_number.h"
 #include "checker/report/part_name.h"
 #include "checker/report/phrases.h"

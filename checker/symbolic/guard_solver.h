@@ -52,27 +52,10 @@ struct GuardRequest {
   std::vector<eval::Value> likely = {};
 };
 
-struct GuardLimits {
-  SolverLimits solver;
-  std::size_t witnesses_max = 1'000;    // --max-witnesses: successors of one state in one step
-  std::size_t paths_max = 4'096;        // --max-forks: ways to go in one expression
-  std::size_t sequence_length_max = 4;  // --max-unknown-sequence
-  std::size_t terms_max = 2'000'000;    // --max-terms: of one step
-  bool is_lifting = true;               // leaves of the state are solver constants
-};
-
 struct FoundStep {
   eval::State next;
   eval::DefinitionId action;  // of the disjunct; invalid: unnamed
   eval::ActionInstance instance = {};  // with the arguments that the solver chose
-};
-
-// Why the steps may not be all.
-struct Incomplete {
-  std::string name;  // of the limit, or "unsupported", "solver"
-  std::uint64_t value = 0;
-  std::string option;  // that raises it; else empty
-  std::string reason;
 };
 
 // The limit that kept the solver from giving a model after `answer`, which is not kUnsat. `what` begins the reason.

@@ -15,22 +15,6 @@
 
 namespace kelpie::symbolic {
 
-struct InductionResult {
-  enum class Kind : std::uint8_t {
-    kInductive,
-    kInitial,       // an initial state does not satisfy it
-    kStep,          // a step leads out of it
-    kInconclusive,  // `incomplete` says why
-    kError,
-  };
-  Kind kind = Kind::kInductive;
-  std::vector<eval::State> states;     // one, or two with a step between them
-  eval::ActionInstance action;         // of that step
-  std::optional<eval::ExprId> broken;  // the first conjunct that is false in the last state
-  std::optional<Incomplete> incomplete;
-  std::optional<eval::EvalError> error;
-};
-
 // Requires: predicates of states. Throws std::logic_error when a witness of the solver is none: an error of ours.
 [[nodiscard]] InductionResult CheckInductive(std::shared_ptr<const program::Program> program,
                                              eval::Evaluator& evaluator, const std::vector<eval::ExprId>& conjuncts,

@@ -22,6 +22,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checker/symbolic/solver_types.h"
 #include "checker/symbolic/term.h"
 
 namespace kelpie::symbolic {
@@ -30,25 +31,8 @@ enum class Answer : std::uint8_t { kSat, kUnsat, kUnknown };
 
 [[nodiscard]] const char* NameOf(Answer answer);
 
-struct SolverLimits {
-  std::uint64_t resource_max = 20'000'000;  // --solver-resources: Z3's units for one query; 0: none
-  std::uint64_t timeout_ms = 0;             // --solver-timeout: for one query; 0: none
-  std::uint64_t nonlinear_ms = 5'000;       // without timeout_ms: processor time for one nonlinear query
-  std::uint32_t seed = 1;
-  bool (*is_interrupted)() = nullptr;  // asked from another thread while a long query runs; true stops it
-};
-
 // Why an answer is unknown.
 enum class StopCause : std::uint8_t { kResources, kTime, kInterrupted, kUndecided };
-
-// What all solvers of a run did.
-struct SolverCounts {
-  std::uint64_t queries = 0;
-  std::uint64_t unknown = 0;
-  double ms = 0;
-  std::string unknown_reason;  // of the first unknown answer: the query's name and why
-  bool is_interrupted = false;  // a query was interrupted; all later ones are unknown at once
-};
 
 class Solver {
  public:

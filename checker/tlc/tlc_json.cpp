@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <vector>
 
-#include "trace/file/json_write.h"
-
 namespace kelpie::tlc {
 
 namespace {
@@ -14,23 +12,6 @@ bool IsName(const eval::Value& value) {
 }
 
 std::string KeyText(const eval::Value& key) { return IsName(key) ? key.symbol().text() : eval::ToString(key); }
-
-void AppendTlcJson(const eval::Value& value, std::string& out) {
-  if (value.is_bool()) {
-    out += value.as_bool() ? "true" : "false";
-  } else if (value.is_scalar()) {
-    out += IsName(value) ? trace::file::JsonString(value.symbol().text()) : eval::ToString(value);
-  } else {
-    const bool is_object = value.kind() == eval::ValueKind::kFunction;
-    out += is_object ? '{' : '[';
-    for (std::size_t i = 0; i < value.size(); ++i) {
-      if (i > 0) out += ',';
-      if (is_object) out += trace::file::JsonString(KeyText(value.Key(i))) + ":";
-      AppendTlcJson(value.items()[i], out);
-    }
-    out += is_object ? '}' : ']';
-  }
-}
 
 // Is there a pairing of 0..count-1 with itself in which all pairs match?
 template <typename Matches>
@@ -46,12 +27,6 @@ bool MatchInAnyOrder(std::size_t count, const Matches& matches) {
 }
 
 }  // namespace
-
-std::string TlcJson(const eval::Value& value) {
-  std::string text;
-  AppendTlcJson(value, text);
-  return text;
-}
 
 bool IsJsonOf(const trace::Value& written, const eval::Value& value) {
   using Kind = trace::ValueKind;

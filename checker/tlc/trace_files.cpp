@@ -6,6 +6,7 @@
 #include <fstream>
 #include <set>
 
+#include "checker/eval/modules/json_text.h"
 #include "checker/eval/running.h"
 #include "checker/explore/tlc/postcondition.h"
 #include "checker/tlc/state_text.h"
@@ -45,7 +46,7 @@ std::string CounterexampleText(const TraceFileOptions::File& file, const eval::V
       for (std::size_t i = 0; i < state.size(); ++i) names.insert(state.Key(i));
     }
     const eval::Value variables = eval::Value::Sequence({names.begin(), names.end()});
-    return "{\"counterexample\":" + TlcJson(counterexample) + ",\"vars\":" + TlcJson(variables) + "}\n";
+    return "{\"counterexample\":" + eval::JsonText(counterexample) + ",\"vars\":" + eval::JsonText(variables) + "}\n";
   }
   const std::string definition = file.format == "tla" ? "CounterExample == \n\t" + eval::ToString(counterexample)
                                                       : "Trace == \n\t" + eval::ToString(states);

@@ -9,6 +9,7 @@
 #include <thread>
 #include <utility>
 
+#include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
 #include "checker/kelpie.h"
 #include "checker/os/interrupt.h"
@@ -357,6 +358,68 @@ TEST_F(Facade, TheVerbsTakeNoCaches) {
   EXPECT_THAT(printed, HasSubstr(" --no-caches"));
   EXPECT_EQ(ExitOfCommand({"explore", Path("Lock.tla"), "--no-caches"}, &printed), 0);
   EXPECT_THAT(printed, HasSubstr("12 distinct"));
+}
+
+TEST_F(Facade, ComparesRunsSetsAndRevisions) {
+  DiffOptions options;
+  options.check.specs = {Path("Lock.tla")};
+  const std::string held = Write("held.jsonl", kTake);
+  const std::string given = Write("given.jsonl", std::string(kTake) + kGive);
+  EXPECT_TRUE(DiffRuns(held, held, options).value().is_equal());
+  EXPECT_EQ(DiffRuns(held, given, options).value().specs.at(0).divergence.value().kind,
+            diff::Divergence::Kind::kOnlyRight);
+
+  std::vector<std::string> base;
+  std::vector<std::string> head;
+  for (int i = 0; i < 8; ++i) {
+    base.push_back(Write("base" + std::to_string(i) + ".jsonl", kTake));
+    head.push_back(Write("head" + std::to_string(i) + ".jsonl", std::string(kTake) + kGive));
+  }
+  EXPECT_EQ(MakeBaseline({held}, options).error().code, "too-few-runs");
+  const std::string saved = Write("baseline.jsonl", ToBaselineFile(MakeBaseline(base, options).value()));
+  const Baseline baseline = LoadBaseline(saved).value();
+  EXPECT_TRUE(DiffSets(baseline, base, options).value().findings.empty());
+  EXPECT_FALSE(DiffSets(baseline, head, options).value().findings.empty());
+
+  std::string stricter = kLock;
+  stricter.insert(stricter.find("holder = n "), "count > 1 /\\ ");
+  std::filesystem::create_directory(Path("new"));
+  const auto revisions = DiffRevisions({Path("Lock.tla"), Write("new/Lock.tla", stricter)}, {held, given});
+  EXPECT_EQ(revisions.value().CountOf(diff::TraceVerdicts::Change::kNewlyRejected), 1U);
+}
+
+// The check took the field `group` for the log's own, and all that read the log after it must do the same.
+TEST_F(Facade, EveryVerbReadsALogAsTheCheckDoes) {
+  const std::string map = Write("Map.tla", R"(---- MODULE Map ----
+EXTENDS Lock
+VARIABLE event
+Mapping == (event.op = "take" /\ Take("a")) \/ (event.op = "give" /\ Give("a"))
+====
+)");
+  const std::string log = Write("app.jsonl", R"({"action":"x","op":"take","group":"g"}
+{"action":"y","op":"give","group":"g"}
+)");
+  const std::string witness = Path("witness.jsonl");
+  ASSERT_EQ(ExitOfCommand({"check", log, "--map", map, "--witness", witness}), 0);
+  const RecheckResult rechecked = Recheck(witness).value();
+  EXPECT_EQ(rechecked.outcome, RecheckResult::Outcome::kHolds) << rechecked.message;
+  EXPECT_EQ(rechecked.step_count, 2U);
+  DiffOptions options;
+  options.check.maps = {map};
+  EXPECT_EQ(DiffRuns(log, log, options).value().specs.at(0).matched_count, 2U);
+}
+
+TEST_F(Facade, ABrokenPreconditionIsAnInternalError) {
+  CheckOptions options;
+  options.specs = {Path("Lock.tla")};
+  TraceResult violation = Only(CheckTraces({Write("bad.jsonl", std::string(kTake) + kTake)}, options));
+  violation.reading = nullptr;
+  const Result<MinimizeResult> small = Minimize(violation, options, {.folder = Path("small")});
+  ASSERT_FALSE(small.has_value());
+  EXPECT_EQ(small.error().kind, Error::Kind::kInternal);
+  EXPECT_THAT(small.error().message, testing::StartsWith("checker/minimize/minimize.cpp:"));
+  std::ostringstream err;
+  EXPECT_EQ(cli::ReportError(small.error(), err), 70);
 }
 
 TEST_F(Facade, TheExampleOfTheManualRuns) {

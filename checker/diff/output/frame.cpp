@@ -77,10 +77,7 @@ std::string EndPage(const Notes& notes, const trace::file::ReadWarnings& warning
     for (const trace::file::ReadWarning& warning : warnings) html.Put("li", "", warning.Text());
     html.Close();
   }
-  return "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"/>"
-         "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"/><title>Kelpie diff</title><style>" +
-         std::string(report::PageStyle()) + std::string(kDiffStyle) + "</style></head>\n<body>" + html.Close().text() +
-         "</body></html>\n";
+  return report::HtmlDocument("Kelpie diff", kDiffStyle, html.Close());
 }
 
 void BeginPlot(int width, int height, const std::string& label, report::HtmlWriter& html) {

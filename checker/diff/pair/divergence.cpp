@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "checker/diff/rejection.h"
+#include "checker/driver/trace_check.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::diff {
@@ -13,10 +14,10 @@ namespace {
 // The states that a check of the run finds after an event. That search also tries other orders, and operations.
 States CheckUpTo(RunSide& side, std::uint64_t index) {
   const RunInput& input = side.reader().input();
-  driver::CheckOptions options = input.options().check;
+  CheckOptions options = input.options().check;
   options.specs = {side.reader().side()->c.spec_file};
   options.at = index;
-  options.budget.frontier_max = refine::Budget().frontier_max;
+  options.budget.repairs_max = 0;
   report::CheckCase checked = std::move(driver::CheckTrace(input.path(), options).front());
   return checked.result.verdict == refine::Verdict::kConforms ? std::move(checked.frontier) : States();
 }

@@ -22,7 +22,7 @@
 namespace kelpie::diff {
 
 struct MatchOptions {
-  std::size_t window_max = 10'000;  // --max-reorder: steps that are read ahead to find a partner
+  std::size_t window_max = DiffOptions().window_max;
   std::size_t ids_max = 2'000'000;  // more distinct ids are bad input
   // True: a step with a new id takes the first partner that fits. False: it prefers a partner with the same id, and
   // then one whose id is used in the same way later.

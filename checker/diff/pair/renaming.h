@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "checker/diff/pair/id_rules.h"
+#include "checker/diff/results.h"
 
 namespace kelpie::diff {
 
@@ -21,11 +22,6 @@ struct MatchPoint {
   std::uint64_t matched_count = 0;  // pairs before them
   std::uint64_t left = 0;           // Step::number; 0: none
   std::uint64_t right = 0;
-};
-
-struct RenamedId {
-  std::string left;
-  std::string right;
 };
 
 class Renaming {

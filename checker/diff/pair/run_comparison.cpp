@@ -4,6 +4,7 @@
 #include <memory>
 #include <set>
 
+#include "checker/diff/pair/divergence.h"
 #include "checker/report/phrases.h"
 #include "trace/diff/event_diff.h"
 
@@ -21,7 +22,7 @@ struct Pass {
 
 class PairComparer {
  public:
-  PairComparer(RunInput& left, RunInput& right, std::string spec_file, const PairOptions& options)
+  PairComparer(RunInput& left, RunInput& right, std::string spec_file, const DiffOptions& options)
       : inputs_{&left, &right}, spec_file_(std::move(spec_file)), options_(options) {}
 
   Result<Pass> Compare() {
@@ -83,7 +84,7 @@ class PairComparer {
 
   std::array<RunInput*, 2> inputs_;
   std::string spec_file_;
-  const PairOptions& options_;
+  const DiffOptions& options_;
 };
 
 // Each run may have a copy of a specification beside it. Both are read under the left one's.
@@ -112,14 +113,9 @@ std::vector<std::string> ConstantNotes(const RunInput& left, const RunInput& rig
 
 }  // namespace
 
-Result<RunComparison> CompareRuns(const std::string& left, const std::string& right, ReadOptions read,
-                                  const PairOptions& options) {
-  read.check.budget.strategy = refine::Strategy::kFrontier;
-  read.check.budget.frontier_max = 1'000;  // beyond it the comparison goes on without states
-  read.check.budget.repairs_max = 0;
-  read.check.budget.is_vacuity_wanted = false;
-  RunInput left_input(left, read);
-  RunInput right_input(right, read);
+Result<RunComparison> CompareRuns(const std::string& left, const std::string& right, const DiffOptions& options) {
+  RunInput left_input(left, options);
+  RunInput right_input(right, options);
   if (Result<void> opened = left_input.Open().and_then([&] { return right_input.Open(); }); !opened)
     return tl::unexpected<Failure>(opened.error());
   RunComparison comparison{.runs = {left, right}, .notes = ConstantNotes(left_input, right_input)};

@@ -20,7 +20,7 @@ bool AreSameStates(const States& a, const States& b) {
 
 RunSide::RunSide(std::unique_ptr<StepReader> reader, bool renames)
     : reader_(std::move(reader)),
-      runner_(*reader_, false),
+      runner_(*reader_, StepRunner::Use::kStates),
       rules_(SpecNames(runner_.evaluator(), reader_->side()->mapping.get()), reader_->input().options().id_names,
              renames),
       footprints_(runner_.evaluator().program(), runner_.evaluator()),
@@ -35,7 +35,7 @@ States RunSide::PresentStates() {
   States states = reader_->side()->checker->States();
   if (!states.empty()) return states;
   // The checker lists the initial states when it gets its first step.
-  if (const auto& start = reader_->side()->budget.log_start) return start->states;
+  if (const auto& start = reader_->side()->search.budget.log_start) return start->states;
   const eval::Status error = runner_.evaluator().InitialStates([&states](const eval::State& state) {
     if (!Contains(states, state)) states.push_back(state);
     return states.size() <= StepRunner::kStatesMax;
@@ -105,7 +105,7 @@ Slot* RunSide::FindBlockerInStates(const Slot& slot, const std::vector<Slot*>& c
     if (earlier == *next) {
       const std::optional<States> as_written = runner_.After(*after, slot.step);
       std::optional<States> swapped = runner_.After(*states, slot.step);
-      if (swapped) swapped = runner_.After(std::move(*swapped), earlier->step);
+      if (swapped) swapped = runner_.After(*swapped, earlier->step);
       if (!as_written || !swapped || swapped->empty() || !AreSameStates(*as_written, *swapped)) return earlier;
       ++next;
     }

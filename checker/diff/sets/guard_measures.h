@@ -17,7 +17,10 @@ namespace kelpie::diff {
 class GuardMeasures {
  public:
   // Requires: the reader has a specification.
-  explicit GuardMeasures(StepReader& reader) : reader_(reader), counter_(reader, true), locator_(reader, true) {}
+  explicit GuardMeasures(StepReader& reader)
+      : reader_(reader),
+        counter_(reader, StepRunner::Use::kTruthCounts),
+        locator_(reader, StepRunner::Use::kTruthCounts) {}
 
   // The next steps of the run. Reading the counts takes longer than a step, so it is done once for each batch.
   void Add(std::span<const Step> steps);

@@ -15,50 +15,16 @@
 #include <tuple>
 #include <vector>
 
+#include "checker/diff/results.h"
 #include "checker/diff/step.h"
 
 namespace kelpie::diff {
-
-// In the order in which findings are listed.
-enum class MeasureKind : std::uint8_t {
-  kAction,    // share of the run's steps
-  kLatency,   // nanoseconds
-  kSequence,  // share of the steps that follow an action
-  kGuard,     // share of the evaluations of a condition
-  kValue,     // share of a field's values
-  kNumber,    // a count or a median
-  kRelation,  // 1 if the outcome occurs, else 0
-};
 
 [[nodiscard]] std::string_view NameOf(MeasureKind kind);
 [[nodiscard]] std::optional<MeasureKind> FindMeasureKind(std::string_view name);
 [[nodiscard]] inline bool IsLevel(MeasureKind kind) {
   return kind == MeasureKind::kLatency || kind == MeasureKind::kNumber;
 }
-
-inline constexpr std::int64_t kWholeShare = 1'000'000;  // a share is in millionths
-
-struct MeasureKey {
-  std::string spec;
-  MeasureKind kind = MeasureKind::kAction;
-  std::string action;  // that the measure is about; may be empty
-  std::string title;
-
-  friend bool operator<(const MeasureKey& a, const MeasureKey& b) {
-    return std::tie(a.spec, a.kind, a.action, a.title) < std::tie(b.spec, b.kind, b.action, b.title);
-  }
-};
-
-struct Example {
-  std::string place;  // the file, and the line if it has lines
-  std::uint64_t event = 0;
-  std::string text;
-
-  friend bool operator<(const Example& a, const Example& b) {
-    return std::tie(a.place, a.event, a.text) < std::tie(b.place, b.event, b.text);
-  }
-};
-using ExamplePointer = std::shared_ptr<const Example>;
 
 // Makes the example of a step when the first outcome asks for it.
 class LazyExample {

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "checker/base/assert.h"
 #include "checker/diff/sets/guard_measures.h"
 #include "checker/diff/sets/value_measures.h"
 #include "checker/os/worker_pool.h"
@@ -22,7 +23,7 @@ struct ProfiledRun {
   trace::file::ReadWarnings warnings;
 };
 
-Result<void> AddSpecProfile(RunInput& input, const std::string& spec_file, const ProfileOptions& options,
+Result<void> AddSpecProfile(RunInput& input, const std::string& spec_file, const DiffOptions& options,
                             ProfiledRun& run) {
   constexpr std::size_t kBatchSize = 64;
   const auto opened = StepReader::Open(input, spec_file, 0);
@@ -33,11 +34,11 @@ Result<void> AddSpecProfile(RunInput& input, const std::string& spec_file, const
   std::string spec;
   if (reader.side() != nullptr) {
     spec = reader.side()->loaded.program->spec->name;
-    names.emplace(StepRunner(reader, false).evaluator(), reader.side()->mapping.get());
+    names.emplace(StepRunner(reader, StepRunner::Use::kStates).evaluator(), reader.side()->mapping.get());
     if (options.has_guards) guards.emplace(reader);
   }
-  SequenceMeasures sequences(options.read.id_names, options.latencies);
-  ValueMeasures values(names ? &*names : nullptr, options.read.id_names);
+  SequenceMeasures sequences(options.id_names, options.latencies);
+  ValueMeasures values(names ? &*names : nullptr, options.id_names);
   std::vector<Step> batch(kBatchSize);
   for (std::size_t count = kBatchSize; count == kBatchSize;) {
     for (count = 0; count < kBatchSize; ++count) {
@@ -59,8 +60,8 @@ Result<void> AddSpecProfile(RunInput& input, const std::string& spec_file, const
   return {};
 }
 
-Result<ProfiledRun> ProfileRun(const std::string& path, const ProfileOptions& options) {
-  RunInput input(path, options.read);
+Result<ProfiledRun> ProfileRun(const std::string& path, const DiffOptions& options) {
+  RunInput input(path, options);
   if (Result<void> opened = input.Open(); !opened) return tl::unexpected<Failure>(opened.error());
   ProfiledRun run;
   for (const std::string& file : input.spec_files().empty() ? std::vector<std::string>{""} : input.spec_files()) {
@@ -95,23 +96,24 @@ std::size_t CountRunsWith(const Series& series) {
   return series.values.size() - static_cast<std::size_t>(std::ranges::count(series.values, 0));
 }
 
-}  // namespace
-
-std::string ProfileOptions::SettingsText() const {
+// The options that change what is measured, as they are typed. Two sets are comparable only if these agree.
+std::string SettingsText(const DiffOptions& options) {
   std::set<std::string> settings;
-  for (const std::string& name : read.ignored.names()) settings.insert("--ignore " + name);
-  for (const std::string& name : read.id_names) settings.insert("--id " + name);
-  for (const NamedLatency& one : latencies)
+  for (const std::string& name : options.ignored.names()) settings.insert("--ignore " + name);
+  for (const std::string& name : options.id_names) settings.insert("--id " + name);
+  for (const NamedLatency& one : options.latencies)
     settings.insert("--latency " + one.from + ":" + one.to + (one.argument.empty() ? "" : ":" + one.argument));
-  if (!has_guards) settings.insert("--no-guards");
-  for (const refine::HiddenAction& hidden : read.check.budget.hidden.actions)
+  if (!options.has_guards) settings.insert("--no-guards");
+  for (const refine::HiddenAction& hidden : options.check.budget.hidden.actions)
     settings.insert("--hidden " + hidden.name + ":" + std::to_string(hidden.times_max));
-  for (const std::string& map : read.check.maps)
+  for (const std::string& map : options.check.maps)
     settings.insert("--map " + std::filesystem::path(map).filename().string());
   std::string text;
   for (const std::string& setting : settings) text.append(text.empty() ? "" : " ").append(setting);
   return text;
 }
+
+}  // namespace
 
 Result<std::vector<std::string>> ListRuns(const std::vector<std::string>& paths) {
   namespace fs = std::filesystem;
@@ -138,21 +140,17 @@ Result<std::vector<std::string>> ListRuns(const std::vector<std::string>& paths)
   return runs;
 }
 
-Result<RunSet> ReadRunSet(const std::vector<std::string>& runs, const ProfileOptions& options) {
-  ProfileOptions own = options;
-  own.read.check.budget.strategy = refine::Strategy::kFrontier;
-  own.read.check.budget.frontier_max = 1'000;  // beyond it the run has no guard measures
-  own.read.check.budget.repairs_max = 0;
-  own.read.check.budget.is_vacuity_wanted = false;
-  RunSet set{.run_count = runs.size(), .settings = options.SettingsText()};
-  const std::size_t jobs = std::clamp<std::size_t>(options.jobs, 1, runs.size());
+Result<RunSet> ReadRunSet(const std::vector<std::string>& runs, const DiffOptions& options) {
+  KELPIE_ASSERT(!runs.empty(), "a set has a run");
+  RunSet set{.run_count = runs.size(), .settings = SettingsText(options)};
+  const std::size_t jobs = std::clamp<std::size_t>(options.check.jobs, 1, runs.size());
   os::WorkerPool pool(jobs);
   // A few runs at a time, so that only their profiles are held apart from the table.
   for (std::size_t first = 0; first < runs.size(); first += 4 * jobs) {
     std::vector<Result<ProfiledRun>> profiled(std::min(4 * jobs, runs.size() - first));
     std::atomic<std::size_t> next = 0;
     pool.Run(jobs, [&](std::size_t) {
-      for (std::size_t i = next++; i < profiled.size(); i = next++) profiled[i] = ProfileRun(runs[first + i], own);
+      for (std::size_t i = next++; i < profiled.size(); i = next++) profiled[i] = ProfileRun(runs[first + i], options);
     });
     for (std::size_t i = 0; i < profiled.size(); ++i) {
       if (!profiled[i]) return tl::unexpected<Failure>(profiled[i].error());

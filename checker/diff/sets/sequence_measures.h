@@ -12,19 +12,11 @@
 #include <unordered_map>
 #include <vector>
 
+#include "checker/diff/options.h"
 #include "checker/diff/sets/profile.h"
 #include "checker/diff/sets/recent_table.h"
 
 namespace kelpie::diff {
-
-// --latency FROM:TO[:ARGUMENT]: the time from a step of FROM to the next step of TO with the same ARGUMENT.
-struct NamedLatency {
-  std::string from;
-  std::string to;
-  std::string argument;  // empty: any step of TO
-
-  [[nodiscard]] std::string Title() const;
-};
 
 class SequenceMeasures {
  public:

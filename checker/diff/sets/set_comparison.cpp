@@ -177,4 +177,29 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
   return comparison;
 }
 
+Result<RunSet> MeasureBase(const std::vector<std::string>& paths, std::size_t head_count, const DiffOptions& options) {
+  Result<RunSet> base = ListRuns(paths).and_then([&](const std::vector<std::string>& runs) {
+    return CheckRunCounts(runs.size(), head_count > 0 ? head_count : runs.size(), options.sets.false_alarm_rate)
+        .and_then([&] { return ReadRunSet(runs, options); });
+  });
+  if (!base) return base;
+  ForgetNoise(*base);
+  for (const NamedLatency& latency : options.latencies) {
+    const auto is_it = [title = latency.Title()](const auto& measure) { return measure.first.title == title; };
+    if (std::ranges::any_of(base->measures, is_it)) continue;
+    return Fail("no-latency", "", "no base run has a " + latency.Title(),
+                "check the names; the events need true_ns, hybrid_ns or wall_ns, or a time in LogFields");
+  }
+  return base;
+}
+
+Result<SetComparison> CompareWithBase(const RunSet& base, const std::vector<std::string>& paths,
+                                      const DiffOptions& options) {
+  return ListRuns(paths).and_then([&](const std::vector<std::string>& runs) {
+    return CheckRunCounts(base.run_count, runs.size(), options.sets.false_alarm_rate)
+        .and_then([&] { return ReadRunSet(runs, options); })
+        .and_then([&](const RunSet& head) { return CompareSets(base, head, options.sets); });
+  });
+}
+
 }  // namespace kelpie::diff

@@ -261,7 +261,61 @@ class Reader : public nlohmann::json_sax<Json> {
   Value value_;
 };
 
+// --- values to text. The library writes only strings, because it has no integers beyond 64 bits.
+
+void AppendJsonText(const std::string& text, std::string& out) {
+  out += nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);  // text in specs is UTF-8
+}
+
+void AppendJsonValue(const Value& value, std::string& out);
+
+// TLC's names for the places of a tuple begin with 0.
+void AppendJsonObject(const Value& function, std::string& out) {
+  out += '{';
+  for (std::size_t i = 0; i < function.size(); ++i) {
+    const Value key = function.is_sequence() ? Value::Int(static_cast<std::int64_t>(i)) : function.Key(i);
+    if (i > 0) out += ',';
+    AppendJsonText(key.kind() == ValueKind::kString ? key.symbol().text() : ToString(key), out);
+    out += ':';
+    AppendJsonValue(function.items()[i], out);
+  }
+  out += '}';
+}
+
+void AppendJsonValue(const Value& value, std::string& out) {
+  switch (value.kind()) {
+    case ValueKind::kBool: out += value.as_bool() ? "true" : "false"; return;
+    case ValueKind::kInt:
+    case ValueKind::kBigInt: out += ToString(value); return;
+    case ValueKind::kString:
+    case ValueKind::kModelValue: return AppendJsonText(value.symbol().text(), out);
+    case ValueKind::kFunction: return AppendJsonObject(value, out);
+    case ValueKind::kLazy:
+    case ValueKind::kUnset: out += "null"; return;
+    case ValueKind::kSet:
+    case ValueKind::kSequence: break;
+  }
+  out += '[';
+  for (std::size_t i = 0; i < value.size(); ++i) {
+    if (i > 0) out += ',';
+    AppendJsonValue(value.items()[i], out);
+  }
+  out += ']';
+}
+
 }  // namespace
+
+std::string JsonText(const Value& value) {
+  std::string text;
+  AppendJsonValue(value, text);
+  return text;
+}
+
+std::string JsonObjectText(const Value& function) {
+  std::string text;
+  AppendJsonObject(function, text);
+  return text;
+}
 
 std::optional<Value> ReadJson(std::string_view text, const JsonLimits& limits, JsonFault& fault) {
   return Reader(text, limits, fault).Read(text);

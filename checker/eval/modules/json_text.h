@@ -1,4 +1,4 @@
-// Values of JSON text: an array is a sequence, an object a record, a whole number an integer.
+// Values from and to JSON text: an array is a sequence, an object a record, a whole number an integer.
 //
 //   JsonFault fault;
 //   std::optional<Value> log = ReadJsonLines(text, {}, fault);
@@ -36,5 +36,11 @@ struct JsonFault {
 [[nodiscard]] std::optional<Value> ReadJson(std::string_view text, const JsonLimits& limits, JsonFault& fault);
 // The values of its lines as a sequence; blank lines are skipped. A line ends at \n, \r or both.
 [[nodiscard]] std::optional<Value> ReadJsonLines(std::string_view text, const JsonLimits& limits, JsonFault& fault);
+
+// As TLC writes a value: sets and sequences are arrays, model values are strings, and an argument of a function that is
+// no string is its TLA+ text. Different values may therefore have the same JSON.
+[[nodiscard]] std::string JsonText(const Value& value);
+// The same, but a sequence is an object whose keys begin with 0.
+[[nodiscard]] std::string JsonObjectText(const Value& function);
 
 }  // namespace kelpie::eval

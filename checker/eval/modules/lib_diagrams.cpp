@@ -3,6 +3,7 @@
 #include <map>
 
 #include "checker/eval/modules/graph.h"
+#include "checker/eval/modules/json_text.h"
 #include "checker/eval/running.h"
 #include "checker/value/value_order.h"
 

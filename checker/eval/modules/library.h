@@ -116,8 +116,6 @@ class LibraryTable {
 [[nodiscard]] std::optional<std::string> ReadFile(Operands& o, const std::string& path);
 // Writes a file inside the folder that may be written to; fails elsewhere. What was read of it is forgotten.
 void WriteFile(Operands& o, const std::string& path, const std::string& text, bool is_appended);
-// As ToJsonObject.
-[[nodiscard]] std::string JsonObjectText(const Value& function);
 // [exitValue, stdout, stderr]
 [[nodiscard]] Value TextOutcome(std::int64_t exit_code, const std::string& out, const std::string& err);
 

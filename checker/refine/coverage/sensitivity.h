@@ -21,16 +21,9 @@
 
 #include "checker/observe/observation.h"
 #include "checker/refine/frontier.h"
+#include "checker/refine/verdict.h"
 
 namespace kelpie::refine {
-
-struct SensitivityCount {
-  std::string place;            // "stock[_].left", "read of ..", "argument n of Insert"
-  std::uint64_t tried = 0;      // alterations
-  std::uint64_t rejected = 0;   // of these: no way explains them
-  std::uint64_t late = 0;       // of the rejected: only an event behind the altered one is refused
-  std::uint64_t undecided = 0;  // of these: an error of evaluation
-};
 
 // Alters steps and keeps the counts; who judges is handed in.
 class SensitivityProbe {

@@ -19,26 +19,13 @@
 
 #include "checker/observe/observation.h"
 #include "checker/refine/frontier.h"
+#include "checker/refine/verdict.h"
 #include "trace/value/event.h"
 
 namespace kelpie::refine {
 
-enum class RepairKind : std::uint8_t { kValue, kArgument, kSwap, kWithout, kHidden, kOtherAction };
 // As JSON has it: value, argument, swap, without, hidden, other_action.
 [[nodiscard]] const char* NameOf(RepairKind kind);
-
-struct Repair {
-  RepairKind kind = RepairKind::kValue;
-  bool helps = false;       // false: all of this kind were tried in vain
-  std::string text;         // "the argument token were 14 instead of 13"
-  std::uint64_t event = 0;  // that is changed or left out, is behind its neighbour, or has a step before it
-  std::string subject;      // the place, the argument, or the action
-  std::vector<std::pair<std::string, eval::Value>> arguments;  // of the action
-  std::uint64_t behind = 0;        // events behind the refused one that were tried and accepted then
-  std::uint64_t refused_then = 0;  // the first one that is not; 0: none of those that were tried
-  trace::EventId event_id = {};
-  trace::EventId refused_then_id = {};
-};
 
 // An event that is one step or an observation, as it was met.
 struct MetEvent {

@@ -17,25 +17,11 @@
 
 #include "checker/eval/evaluator.h"
 #include "checker/observe/observation.h"
+#include "checker/refine/solver/guard_options.h"
 #include "checker/refine/verdict.h"
 #include "checker/symbolic/guard_solver.h"
 
 namespace kelpie::refine {
-
-enum class GuardEngine : std::uint8_t {
-  kConcrete,
-  kAuto,  // the concrete search; the solver where a set has no end
-  kZ3,
-  kBoth,
-};
-
-struct GuardOptions {
-  GuardEngine engine = GuardEngine::kConcrete;  // --guards
-  symbolic::GuardLimits limits;
-  // Where states cannot be listed and those that are followed end; reaching one is inconclusive.
-  std::uint64_t queries_max = 3'000;  // --max-queries: to find others, for one event
-  std::uint64_t back_max = 512;       // --max-back: events that are kept for that
-};
 
 // The engines disagree. Names the event, the conjunct and the values; an internal error.
 class Disagreement : public std::runtime_error {

@@ -1,0 +1,221 @@
+// The results of the three comparisons. They belong to the library interface, checker/kelpie.h, and refer to no run and
+// no specification. checker/diff/output/output.h renders them.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "checker/diff/options.h"
+#include "checker/refine/verdict.h"
+#include "trace/file/read_warning.h"
+
+namespace kelpie::diff {
+
+// --- Two runs
+
+// A value is "?" if the possible states differ in its variable, "-" outside of a DOMAIN, and empty if the state is not
+// known. A long set is shown after the step by what it gained and lost.
+struct StateRow {
+  std::string place;
+  std::array<std::string, 2> before;  // left, right
+  std::array<std::string, 2> after;
+  bool is_changed = false;    // by one of the steps
+  bool is_different = false;  // the steps leave different values here
+};
+
+struct ShownStep {
+  refine::EventReference where;
+  std::string action;
+  std::string text;
+};
+
+struct Divergence {
+  enum class Kind : std::uint8_t {
+    kChanged,    // the runs take different steps
+    kReordered,  // each run has the other's step later, and the steps do not commute
+    kOnlyLeft,
+    kOnlyRight,
+  };
+  struct Side {
+    std::optional<ShownStep> step;
+    bool has_ended = false;  // the run has no more steps
+    std::string remark;      // why a state is missing, or is one of several; may be empty
+  };
+  // A field in which two steps of one action differ. An empty value is one that the event does not give.
+  struct Difference {
+    std::string field;
+    std::array<std::string, 2> values;
+    std::string remark;
+  };
+
+  Kind kind = Kind::kChanged;
+  std::array<Side, 2> sides;  // left, right
+  std::vector<Difference> differences;
+  std::vector<StateRow> states;
+  bool is_window_cut = false;  // a run goes on beyond the window, where the missing partner might be
+};
+
+struct RenamedId {
+  std::string left;
+  std::string right;
+};
+
+struct SpecComparison {
+  std::string spec;
+  std::uint64_t matched_count = 0;
+  std::uint64_t moved_count = 0;  // pairs whose steps are in different places
+  std::uint64_t renamed_count = 0;
+  std::vector<RenamedId> first_renamed;
+  std::vector<std::pair<std::uint64_t, std::uint64_t>> alignment;  // event numbers of some pairs
+  std::optional<Divergence> divergence;
+};
+
+struct RunComparison {
+  std::array<std::string, 2> runs;    // left, right
+  std::vector<SpecComparison> specs;  // the earliest divergence first
+  std::vector<std::string> notes;
+  trace::file::ReadWarnings warnings;
+
+  [[nodiscard]] bool is_equal() const { return !specs.front().divergence; }
+};
+
+// --- Two sets of runs
+
+// In the order in which findings are listed.
+enum class MeasureKind : std::uint8_t {
+  kAction,    // share of the run's steps
+  kLatency,   // nanoseconds
+  kSequence,  // share of the steps that follow an action
+  kGuard,     // share of the evaluations of a condition
+  kValue,     // share of a field's values
+  kNumber,    // a count or a median
+  kRelation,  // 1 if the outcome occurs, else 0
+};
+
+inline constexpr std::int64_t kWholeShare = 1'000'000;  // a share is in millionths
+
+struct MeasureKey {
+  std::string spec;
+  MeasureKind kind = MeasureKind::kAction;
+  std::string action;  // that the measure is about; may be empty
+  std::string title;
+
+  friend bool operator<(const MeasureKey& a, const MeasureKey& b) {
+    return std::tie(a.spec, a.kind, a.action, a.title) < std::tie(b.spec, b.kind, b.action, b.title);
+  }
+};
+
+struct Example {
+  std::string place;  // the file, and the line if it has lines
+  std::uint64_t event = 0;
+  std::string text;
+
+  friend bool operator<(const Example& a, const Example& b) {
+    return std::tie(a.place, a.event, a.text) < std::tie(b.place, b.event, b.text);
+  }
+};
+using ExamplePointer = std::shared_ptr<const Example>;
+
+struct Series {
+  std::vector<std::int64_t> values;  // by run; 0 where the run lacks the measure
+  ExamplePointer example;            // of the first run that has one; may be null
+};
+
+struct Measure {
+  std::vector<bool> is_present;  // by run
+  std::map<std::string, Series> outcomes;
+};
+
+// The measures of several runs as one table, which is what a baseline stores.
+struct RunSet {
+  std::size_t run_count = 0;
+  std::set<std::string> specs;
+  std::string settings;
+  std::map<MeasureKey, Measure> measures;
+  std::size_t unfollowed_count = 0;  // runs without guard measures, because the checker could not follow them
+  std::size_t noise_count = 0;       // fields whose values ForgetNoise dropped
+
+  // Not stored in a baseline.
+  std::set<MeasureKey> overflowed;  // in any run
+  trace::file::ReadWarnings warnings;
+};
+
+struct Finding {
+  enum class Change : std::uint8_t { kLost, kGained, kHigher, kLower };
+  struct Side {
+    std::vector<double> values;  // of the runs that have the measure; a share is a fraction of 1
+    std::size_t occurrence_count = 0;
+    double center = 0;  // the median of levels, else the mean
+  };
+
+  MeasureKey measure;
+  std::string outcome;
+  Change change = Change::kGained;
+  std::array<Side, 2> sides;  // base, head
+  double correlation = 0;
+  double p_value = 1;      // adjusted for all features
+  ExamplePointer example;  // of the base if it was lost, else of the head; may be null
+};
+
+struct SetComparison {
+  std::array<std::size_t, 2> run_counts{};  // base, head
+  std::vector<std::string> specs;
+  SetOptions options;
+  std::size_t feature_count = 0;  // that vary between runs
+  std::size_t noise_count = 0;
+  std::vector<Finding> findings;  // by kind, then by p-value
+  std::vector<Finding> actions;   // the share of every action, significant or not
+  std::vector<std::string> notes;
+  trace::file::ReadWarnings warnings;
+};
+
+// --- Two revisions of a specification
+
+struct Rejection {
+  std::string kind;      // "the guard", "the invariant NeverOversold", ...
+  std::string conjunct;  // its text on one line; may be empty
+  std::string place;     // "Tickets.tla:17"; may be empty
+
+  // "the guard `n <= free` is false (Tickets.tla:17)"
+  [[nodiscard]] std::string Text() const;
+};
+
+struct RevisionVerdict {
+  refine::Verdict verdict = refine::Verdict::kConforms;  // conforms, violates or inconclusive
+  std::uint64_t event_count = 0;                         // of the trace, as far as it was checked
+  std::optional<refine::EventReference> event;           // that is rejected
+  std::optional<Rejection> rejection;
+  std::string limit;  // why it is inconclusive
+};
+
+struct TraceVerdicts {
+  enum class Change : std::uint8_t {
+    kNewlyRejected,
+    kNewlyAccepted,
+    kOtherReason,  // both reject it, at different events or by different conjuncts
+    kUnknown,      // a check is inconclusive
+    kNone,
+  };
+  std::string trace;
+  Change change = Change::kNone;
+  std::array<RevisionVerdict, 2> sides;  // base, head
+};
+
+struct RevisionComparison {
+  std::array<std::string, 2> spec_files;
+  std::vector<TraceVerdicts> traces;  // by the kind of change, then in the given order
+  std::vector<std::string> notes;     // the warnings of the checks
+
+  [[nodiscard]] std::size_t CountOf(TraceVerdicts::Change change) const;
+  [[nodiscard]] std::size_t changed_count() const;
+};
+
+}  // namespace kelpie::diff

@@ -1,0 +1,177 @@
+#include "checker/driver/canonical_pass.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "checker/driver/events_around.h"
+#include "checker/driver/mapped_lines.h"
+#include "checker/driver/order_pass.h"
+#include "checker/driver/read_warnings.h"
+#include "checker/os/shell_quote.h"
+#include "checker/refine/verdict_builder.h"
+
+namespace kelpie::driver {
+
+namespace {
+
+using refine::VerdictBuilder;
+
+bool AreAllLoaded(const std::vector<SpecSide>& sides) {
+  return std::ranges::all_of(sides, [](const SpecSide& side) { return side.loaded.program != nullptr; });
+}
+
+std::optional<observe::BadInput> FindStrayConstant(const trace::Header& header, const std::vector<SpecSide>& sides) {
+  // Where the run has more specifications than were asked for, a constant may be another one's.
+  if (!AreAllLoaded(sides) || header.specs.size() > sides.size()) return std::nullopt;
+  for (const auto& constant : header.constants) {
+    const auto declares = [&](const SpecSide& side) {
+      return side.loaded.program->spec->FindConstant(constant.first).has_value();
+    };
+    if (std::ranges::any_of(sides, declares)) continue;
+    return observe::BadInput{"unknown-constant", "the trace's header gives a constant that no checked spec declares",
+                             constant.first, "a declared CONSTANT", ""};
+  }
+  return std::nullopt;
+}
+
+std::optional<observe::BadInput> FindStrayHidden(const refine::HiddenOptions& hidden,
+                                                 const std::vector<SpecSide>& sides) {
+  if (!AreAllLoaded(sides)) return std::nullopt;
+  for (const refine::HiddenAction& action : hidden.actions) {
+    const auto has = [&](const SpecSide& side) { return side.loaded.program->FindClaimable(action.name) != nullptr; };
+    if (std::ranges::any_of(sides, has)) continue;
+    std::string specs;
+    for (const SpecSide& side : sides) specs += (specs.empty() ? "" : ", ") + side.loaded.program->spec->name;
+    return observe::BadInput{"unknown-hidden-action", "an action that may be hidden is no disjunct of Next",
+                             action.name, "the name of an action of " + specs, "see --hidden"};
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+CanonicalPass::CanonicalPass(TraceInput& input, EventStream& events)
+    : input_(input), options_(input.options()), events_(events), order_(events, input.options()) {}
+
+std::vector<report::CheckCase> CanonicalPass::Run(std::chrono::steady_clock::time_point begin) {
+  for (const std::string& file : input_.spec_files()) sides_.push_back(input_.LoadSide(file));
+  std::optional<observe::BadInput> bad = FindStrayConstant(input_.header(), sides_);
+  if (!bad) bad = FindStrayHidden(options_.budget.hidden, sides_);
+  if (!bad) bad = BeginCheckpoints();
+  if (bad) return {input_.BadCase(std::move(*bad))};
+  has_run_ = true;
+  FeedSides();
+  std::vector<report::CheckCase> cases;
+  for (SpecSide& side : sides_) {
+    Conclude(side);
+    if (side.mapper && side.mapper->withheld()) AddReadWarnings({*side.mapper->withheld()}, side.c.result);
+    WarnOfExcludedLines(side.c, *side.c.sources);
+    if (side.mapping) QuoteFailedLine(side.c, input_.reading().lanes.reader);
+    side.c.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
+    cases.push_back(std::move(side.c));
+  }
+  cases.back().unseen_specs = input_.unseen_specs();
+  return cases;
+}
+
+std::optional<observe::BadInput> CanonicalPass::BeginCheckpoints() {
+  const bool is_any_unusable = std::ranges::any_of(sides_, [](const SpecSide& side) { return !side.checker; });
+  if (!options_.checkpoint.is_wanted() || is_any_unusable) return std::nullopt;
+  if (!options_.checkpoint.file.empty() && !options_.follow) interrupt_.emplace();
+  std::string search;
+  for (const refine::HiddenAction& hidden : options_.budget.hidden.actions)
+    search += "--hidden " + hidden.name + ":" + std::to_string(hidden.times_max) + " ";
+  if (options_.budget.start) search += "--start=" + *options_.budget.start;
+  std::vector<Checkpoints::Part> parts;
+  for (const SpecSide& side : sides_) {
+    std::string obstacle = refine::WhyNotRemembered(*side.loaded.program, side.search.budget);
+    if (options_.with_coverage) obstacle = "--coverage";
+    if (options_.at > 0) obstacle = "--at";
+    if (options_.is_depth_first) obstacle = "--depth-first";
+    if (!obstacle.empty())
+      return observe::BadInput{"no-checkpoint", "a checkpoint does not hold all that this needs", obstacle, "", ""};
+    parts.push_back({side.JudgedBy(input_.header(), input_.mappings()), side.checker.get(), side.mapping.get()});
+  }
+  return checkpoints_.emplace(options_.checkpoint, std::move(search)).Begin(std::move(parts));
+}
+
+// A violation of one specification ends a trace that is still being written, for the others too.
+bool CanonicalPass::IsOver() const {
+  return options_.follow ? std::ranges::any_of(sides_, &SpecSide::is_judged)
+                         : std::ranges::all_of(sides_, &SpecSide::is_over);
+}
+
+void CanonicalPass::FeedSides() {
+  while (!IsOver()) {
+    const trace::Event* const event = events_.Next();
+    if (event == nullptr) {
+      error_ = events_.error();
+      has_seen_all_ = !error_ && !os::Interrupt::is_met();
+      return;
+    }
+    const refine::EventReference& where = events_.where();
+    event_count_ = where.index;
+    order_.Note(events_.written());
+    const bool is_resumed = checkpoints_ && checkpoints_->Knows(events_.written().event);
+    for (SpecSide& side : sides_) {
+      if (!is_resumed && !side.is_over()) side.Feed(*event, where);
+      // An error of LogInit would have ended the check that wrote the checkpoint.
+      if (is_resumed && where.index == 1 && side.mapping)
+        (void)side.mapping->ReadFirstLine(*event, {where.file, where.line});
+    }
+    if (checkpoints_ && !is_resumed) checkpoints_->After();
+    if ((checkpoints_ && checkpoints_->is_over()) || where.index == options_.at) return;
+  }
+}
+
+void CanonicalPass::Conclude(SpecSide& side) {
+  if (!side.checker) return;
+  const bool was_final = side.checker->is_final();
+  refine::CheckResult& result = side.c.result = side.checker->Finish();
+  side.c.at = options_.at;
+  if (options_.at > 0) side.c.frontier = side.checker->States();
+  if ((side.mapping_error || !side.checker->needs_orders()) && side.CloseMapping(!error_)) return;
+  if (!was_final && CloseCheckpoints(result)) return;
+  std::optional<StreamError> error = was_final ? std::nullopt : error_;
+  if (!error && refine::DependsOnOrder(result)) error = order_.ReadOnWhileTotal();
+  if (error) return VerdictBuilder::RejectInput(result, std::move(error->bad), std::move(error->where));
+  if (NeedsOrders(side, order_.IsOneOrder()) || (events_.has_scattered_group() && !options_.assume_order)) {
+    if (!SearchOrders(events_, options_, side)) return;
+    has_searched_orders_ = true;
+    has_seen_all_ = !os::Interrupt::is_met();
+  }
+  AddRemarks(side);
+}
+
+bool CanonicalPass::CloseCheckpoints(refine::CheckResult& result) const {
+  if (!checkpoints_) return false;
+  if (!checkpoints_->write_error().empty())
+    result.warnings.push_back("the checkpoint could not be written: " + checkpoints_->write_error());
+  if (auto bad = error_ ? std::nullopt : checkpoints_->End()) {
+    VerdictBuilder::RejectInput(result, std::move(*bad), refine::EventReference());
+    return true;
+  }
+  if (!checkpoints_->is_stopped() || options_.follow) return false;
+  const std::string resume = "--resume " + os::QuotePathForShell(options_.checkpoint.file);
+  VerdictBuilder::HitLimit(result, {"interrupted", event_count_, resume}, result.failed_at);
+  return true;
+}
+
+void CanonicalPass::AddRemarks(SpecSide& side) const {
+  refine::CheckResult& result = side.c.result;
+  const trace::order::MergedTrace& trace = events_.merged();
+  if (options_.follow && result.verdict == refine::Verdict::kConforms && !has_seen_all_)
+    result.warnings.push_back("the trace goes on: this is about its first " + std::to_string(event_count_) + " events");
+  WarnOfMissingCauses(trace, result);
+  side.ListIgnored();
+  if (input_.is_complete_file()) {
+    side.c.owed_since = OwedEvents(side, events_);
+    if (!order_.has_logged_order()) side.c.stuck = StuckEvents(side, events_, input_.reading().lanes.reader);
+  }
+  if (order_.has_unused_clock() && (result.orders || !trace.is_total()) && !result.bad_input)
+    WarnOfUnusedClock(input_.has_log_fields(), result);
+  ListUnreadDigest(trace.header(), result);
+}
+
+}  // namespace kelpie::driver

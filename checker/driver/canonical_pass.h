@@ -1,0 +1,58 @@
+// One pass over a trace in canonical order, for all of its specifications at once.
+//
+//   std::vector<report::CheckCase> cases = CanonicalPass(input, events).Run(begin);
+//
+// Where that order does not decide a specification's result, the pass hands it to the search over orders.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "checker/driver/checkpoints.h"
+#include "checker/driver/order_evidence.h"
+#include "checker/driver/trace_input.h"
+
+namespace kelpie::driver {
+
+class CanonicalPass {
+ public:
+  // Both outlive the object. Requires: `events` comes from input.Open().
+  CanonicalPass(TraceInput& input, EventStream& events);
+
+  // A case for each specification, or a single one if the options or the header do not fit them. Call it once.
+  // `begin`: the start of the time that the cases report.
+  [[nodiscard]] std::vector<report::CheckCase> Run(std::chrono::steady_clock::time_point begin);
+
+  // After Run: whether it came to read events.
+  [[nodiscard]] bool has_run() const { return has_run_; }
+  // After Run: whether it took lines out of the order of their file, though no logged cause demands that.
+  [[nodiscard]] bool has_left_file_order() const {
+    return (has_searched_orders_ || order_.has_reordered_lines()) && !order_.has_logged_order();
+  }
+
+ private:
+  [[nodiscard]] std::optional<observe::BadInput> BeginCheckpoints();
+  [[nodiscard]] bool IsOver() const;
+  void FeedSides();
+  void Conclude(SpecSide& side);
+  // True if the check has no verdict about the whole trace.
+  [[nodiscard]] bool CloseCheckpoints(refine::CheckResult& result) const;
+  void AddRemarks(SpecSide& side) const;
+
+  TraceInput& input_;
+  const CheckOptions& options_;
+  EventStream& events_;
+  OrderEvidence order_;
+  std::vector<SpecSide> sides_;
+  std::optional<os::Interrupt> interrupt_;
+  std::optional<Checkpoints> checkpoints_;
+  std::optional<StreamError> error_;  // that ended the feeding
+  std::uint64_t event_count_ = 0;     // that were fed
+  bool has_run_ = false;
+  bool has_seen_all_ = false;  // the trace has ended, and a search has seen all of it
+  bool has_searched_orders_ = false;
+};
+
+}  // namespace kelpie::driver

@@ -1,0 +1,72 @@
+// The options of `check` and `recheck`, each with its flag. They belong to the library interface, checker/kelpie.h.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "checker/driver/checkpoint_options.h"
+#include "checker/driver/line_order.h"
+#include "checker/eval/eval_types.h"
+#include "checker/os/outside.h"
+#include "checker/refine/budget.h"
+#include "checker/refine/solver/guard_options.h"
+#include "trace/file/located_event.h"
+
+namespace kelpie {
+
+// Options of every call that evaluates a specification.
+struct EvaluationOptions {
+  eval::EvalLimits limits;
+  os::OutsideOptions outside;                     // by default a specification may read files and nothing else
+  bool use_caches = true;                         // --no-caches: false
+  std::function<void(const std::string&)> print;  // receives the output of Print and PrintT
+};
+
+struct CheckOptions {
+  std::vector<std::string> specs;    // --spec: files or folders; empty: the specifications that the trace names
+  bool is_all_specs = false;         // --all-specs
+  std::string config;                // --config; empty: F.trace.cfg or F.cfg beside each specification
+  std::vector<std::string> library;  // --library
+  std::vector<std::string> maps;     // --map
+  bool is_strict = false;            // --strict
+  bool salvage = false;              // --salvage
+  bool assume_order = false;         // --assume-order
+  driver::LineOrder order = driver::LineOrder::kDefault;                               // --order
+  bool skip_text = false;                                                              // --skip-text
+  std::uint64_t unpacked_bytes_max = trace::file::ReaderOptions().unpacked_bytes_max;  // --unpacked-bytes-max
+  bool is_depth_first = false;                                                         // --depth-first
+  // --max-frontier: reaching budget.frontier_max is inconclusive. If false, the search goes on depth first.
+  bool is_frontier_only = false;
+  bool with_coverage = false;  // --coverage
+  std::uint64_t at = 0;        // --at: stop after this event and fill TraceResult::frontier; 0: check all events
+  std::size_t jobs = 1;        // --jobs
+  refine::Budget budget;       // hidden actions, --start and the limits of the search
+  // --max-hidden. If false, budget.hidden.steps_max is raised to the bound of each hidden action.
+  bool is_hidden_limited = false;
+  refine::GuardOptions guards = {.engine = refine::GuardEngine::kAuto};  // --guards and the limits of the solver
+  EvaluationOptions evaluation;
+  // These two take one trace at a time. With `follow` or a checkpoint file the call handles SIGINT and SIGTERM.
+  bool follow = false;  // --follow
+  driver::CheckpointOptions checkpoint;
+  // If there is one for each trace, the call keeps them up to date, and other threads may read them meanwhile.
+  std::span<refine::SearchProgress> progress;
+  // True promises that no other thread uses the checker during the call or while its results live. With one job the
+  // strings of a trace are then freed after use. Otherwise each distinct string is kept until the process ends.
+  bool is_sole_user = false;
+};
+
+struct RecheckOptions {
+  std::string trace;                 // --trace; empty: the one that the witness names
+  std::string spec;                  // --spec; empty: the one that the witness names
+  std::vector<std::string> maps;     // --map; empty: those that the witness names
+  std::string config;                // --config
+  std::vector<std::string> library;  // --library
+  bool is_strict = false;            // --strict
+  EvaluationOptions evaluation;      // use_caches is ignored
+};
+
+}  // namespace kelpie

@@ -1,0 +1,52 @@
+#include "checker/driver/order_evidence.h"
+
+#include <utility>
+
+namespace kelpie::driver {
+
+OrderEvidence::OrderEvidence(EventStream& events, const CheckOptions& options)
+    : events_(events),
+      is_order_assumed_(options.assume_order),
+      has_clock_error_(events.merged().header().clock_error_ns.has_value()) {
+  if (options.follow) watermark_.emplace(events.merged());
+}
+
+void OrderEvidence::Note(const trace::file::LocatedEvent& located) {
+  const trace::Event& event = located.event;
+  NoteEffects(located);
+  has_reordered_lines_ |= located.line < std::exchange(last_line_, located.line);
+  has_idle_clock_ |= event.hybrid_ns && !has_clock_error_ && !event.id.node.empty();
+  has_logged_order_ |= !event.causes.empty() || !event.vclock.empty() || !event.versions.empty();
+}
+
+void OrderEvidence::NoteEffects(const trace::file::LocatedEvent& located) {
+  const trace::Event& event = located.event;
+  if (watermark_) watermark_->Note(located);
+  has_lost_events_ |= event.kind == trace::EventKind::kLost;
+  if (event.kind == trace::EventKind::kCall && event.claims.empty()) silent_calls_.insert(event.operation);
+  if (event.kind == trace::EventKind::kReturn && silent_calls_.erase(event.operation) > 0)
+    has_late_claim_ |= !event.claims.empty();
+}
+
+std::optional<StreamError> OrderEvidence::ReadOnWhileTotal() {
+  const trace::order::MergedTrace& trace = events_.merged();
+  if (watermark_ && trace.is_as_written()) return std::nullopt;
+  if (watermark_) watermark_->Begin();
+  while ((trace.is_total() || IsOneOrder()) && !(watermark_ && watermark_->is_passed())) {
+    if (events_.NextAsWritten() == nullptr) {
+      const std::optional<StreamError>& error = events_.error();
+      return error && error->cause && error->cause->kind == trace::ErrorKind::kMissingCause ? error : std::nullopt;
+    }
+    NoteEffects(events_.written());
+  }
+  return std::nullopt;
+}
+
+// What one node lost may have happened before events of others that an assumed order has in front of the loss.
+bool OrderEvidence::IsOneOrder() const {
+  const trace::order::MergedTrace& trace = events_.merged();
+  return (trace.is_total() || (is_order_assumed_ && !has_lost_events_)) && !has_late_claim_ &&
+         trace.missing_causes() == 0;
+}
+
+}  // namespace kelpie::driver

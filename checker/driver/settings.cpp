@@ -1,0 +1,56 @@
+#include "checker/driver/settings.h"
+
+#include <memory>
+
+#include "checker/os/interrupt.h"
+#include "checker/os/outside.h"
+
+namespace kelpie::driver {
+
+SearchSettings SearchSettingsOf(const CheckOptions& options) {
+  SearchSettings settings{options.budget, EvalOptionsOf(options.evaluation, options.with_coverage), options.guards};
+  // --at shows all states, and a checkpoint holds them.
+  const bool needs_frontier = options.is_frontier_only || options.at > 0 || options.checkpoint.is_wanted();
+  settings.budget.strategy = options.is_depth_first ? refine::Strategy::kDepthFirst
+                             : needs_frontier       ? refine::Strategy::kFrontier
+                                                    : refine::Strategy::kAdaptive;
+  auto& is_interrupted = settings.guards.limits.solver.is_interrupted;
+  if (!is_interrupted) is_interrupted = &os::Interrupt::is_met;
+  return settings;
+}
+
+eval::EvalOptions EvalOptionsOf(const EvaluationOptions& options, bool with_coverage) {
+  eval::EvalOptions converted;
+  converted.limits = options.limits;
+  converted.print = options.print;
+  converted.outside = std::make_shared<os::ProcessOutside>(options.outside);
+  converted.counts_truths = with_coverage;
+  converted.use_caches = options.use_caches;
+  return converted;
+}
+
+trace::order::MergeOptions MergeOptionsOf(const CheckOptions& options) {
+  trace::order::MergeOptions reading;
+  reading.allow_lost_causes = true;
+  reading.lanes.reader.is_foreign = !options.maps.empty();
+  reading.lanes.reader.skip_text = options.skip_text;
+  reading.lanes.reader.unpacked_bytes_max = options.unpacked_bytes_max;
+  reading.lanes.is_file_order = options.order == LineOrder::kFile;
+  reading.adds_lost_nodes = reading.lanes.reader.salvage = options.salvage;
+  // What was cut out of a longer trace begins at any seq, and names causes that were cut off.
+  reading.allow_missing_causes = reading.lanes.reader.any_first_seq = options.budget.start.has_value();
+  return reading;
+}
+
+CheckOptions ForVerdictOnly(CheckOptions options) {
+  options.follow = false;
+  options.checkpoint = {};
+  options.with_coverage = false;
+  options.evaluation.print = nullptr;
+  options.budget.repairs_max = 0;
+  options.budget.is_witness_wanted = false;
+  options.budget.is_sensitivity_wanted = false;
+  return options;
+}
+
+}  // namespace kelpie::driver
