@@ -1,7 +1,7 @@
 # What `cmake --install` installs; docs/install.md shows the layout. The folders are fixed relative to the prefix and
 # every part finds the others from its own location, so an installation can be moved.
 
-set(kelpie_programs kelpie-checker kelpie-trace kelpie-simulate kelpie-wal)
+set(kelpie_programs kelpie-checker kelpie-trace kelpie-simulate kelpie-wal kelpie-demo)
 if(TARGET kelpie-node)
   list(APPEND kelpie_programs kelpie-node)
 endif()
@@ -19,7 +19,7 @@ add_custom_command(
   OUTPUT ${kelpie_command_dir}/kelpie.1.gz
   BYPRODUCTS ${kelpie_command_dir}/completion.bash ${kelpie_command_dir}/completion.zsh ${kelpie_command_dir}/completion.fish
   COMMAND bash ${PROJECT_SOURCE_DIR}/command/generate.sh ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${PROJECT_VERSION} ${kelpie_command_dir}
-  DEPENDS ${kelpie_programs} command/generate.sh command/dispatch.sh command/completion.sh command/demo.sh command/bench.sh
+  DEPENDS ${kelpie_programs} command/generate.sh command/dispatch.sh command/completion.sh command/bench.sh
   COMMENT "Generating the man page and the completion scripts"
   VERBATIM)
 # Everything that is installed, and nothing else.
@@ -28,9 +28,9 @@ add_custom_target(kelpie_installed ALL DEPENDS ${kelpie_command_dir}/kelpie.1.gz
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME command)
 install(PROGRAMS ${kelpie_command_dir}/kelpie DESTINATION bin)
 install(TARGETS ${kelpie_programs} kelpie_z3 DESTINATION libexec/kelpie)
-install(PROGRAMS command/demo.sh command/bench.sh DESTINATION libexec/kelpie)
+install(PROGRAMS command/bench.sh DESTINATION libexec/kelpie)
 install(DIRECTORY command/bench DESTINATION libexec/kelpie FILES_MATCHING PATTERN "*.py")
-install(FILES command/dispatch.sh command/completion.sh command/demo_html.sh command/demo_json.sh DESTINATION libexec/kelpie)
+install(FILES command/dispatch.sh command/completion.sh DESTINATION libexec/kelpie)
 install(DIRECTORY tla/specs docs DESTINATION share/kelpie)
 install(FILES README.md trace/value/trace.proto DESTINATION share/kelpie)
 install(FILES ${kelpie_command_dir}/kelpie.1.gz DESTINATION share/man/man1)

@@ -16,7 +16,7 @@ verbs=(
   'trace|kelpie-trace trace|print, verify, convert, merge and recover traces'
   'diff|kelpie-checker diff|compare two runs, two sets of runs, or two revisions of a specification'
   'bench|bench.sh|compare the hot paths of a project with another revision or a baseline'
-  'demo|demo.sh|check simulated clusters and catch the bugs planted in them'
+  'demo|kelpie-demo|check simulated clusters and catch the bugs planted in them'
   'simulate|kelpie-simulate|record a deterministic run of the reference cluster'
   'wal|kelpie-wal|verify, print and repair the write-ahead log of a stopped node'
   'node|kelpie-node node|run a node of the reference cluster'

@@ -1,0 +1,209 @@
+#include "command/demo/runs.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <nlohmann/json.hpp>
+#include <stdexcept>
+
+#include "checker/driver/events_around.h"
+#include "checker/driver/trace_check.h"
+#include "checker/load/spec_loading.h"
+#include "checker/os/process.h"
+#include "checker/os/shell_quote.h"
+#include "checker/report/html.h"
+#include "checker/report/json.h"
+#include "checker/report/phrases.h"
+#include "trace/io/output_file.h"
+
+namespace kelpie::demo {
+
+namespace {
+
+using Json = nlohmann::json;
+using Conjunct = eval::ConjunctValue;
+
+eval::ProgramResult RunTool(const std::vector<std::string>& command) {
+  constexpr int kSecondsMax = 3600;
+  eval::Refusal refusal;
+  eval::ProgramResult result = os::RunProcess(command, {}, {.seconds_max = kSecondsMax}, refusal);
+  if (!refusal.message.empty()) throw std::runtime_error(command.front() + ": " + refusal.message);
+  return result;
+}
+
+// Null if the bug's conjunct is not among the false ones.
+const Conjunct* FindConjunct(const report::CheckCase& c, const refine::Explanation& explanation, const Bug& bug) {
+  const auto found = std::ranges::find_if(explanation.conjuncts, [&](const Conjunct& conjunct) {
+    return conjunct.truth == Conjunct::Truth::kFalse &&
+           report::OneLine(c.sources->TextOf(c.program->expr(conjunct.expr).span)) == bug.conjunct;
+  });
+  return found != explanation.conjuncts.end() ? &*found : nullptr;
+}
+
+std::string ExcerptOf(const report::CheckCase& c, const refine::Explanation& explanation, const Conjunct& conjunct) {
+  constexpr std::size_t kValuesMax = 2;
+  constexpr std::size_t kValueBytesMax = 60;
+  const tla::Span& span = c.program->expr(conjunct.expr).span;
+  std::string text =
+      "  > " + report::OneLine(c.sources->TextOf(span)) + "   FALSE  " + report::PlaceText(*c.sources, span) + "\n";
+  for (std::size_t i = 0; i < std::min(conjunct.parts.size(), kValuesMax); ++i) {
+    const Conjunct::Part& part = conjunct.parts[i];
+    text.append("        ").append(report::OneLine(c.sources->TextOf(part.span))).append(" = ");
+    text += report::Shorten(eval::ToString(part.value), kValueBytesMax);
+    if (const auto variable = c.program->spec->FindVariable(part.variable)) {
+      const std::string location = observe::PathText(*c.program, {variable->index, part.path});
+      const auto writer = std::ranges::find(explanation.written_by, location, &refine::Writer::location);
+      if (writer != explanation.written_by.end())
+        text += "   set by event " + std::to_string(writer->event.index) + ", " + writer->event.action;
+    }
+    text += '\n';
+  }
+  return text;
+}
+
+void NoteIfCaught(const report::CheckCase& c, int seed, BugRun& run) {
+  const refine::CheckResult& result = c.result;
+  if (result.verdict != refine::Verdict::kViolates || !result.failed_at || result.explanations.empty()) return;
+  const refine::Explanation& explanation = result.explanations.front();
+  if (result.check != static_cast<refine::Check>(run.bug.check) || explanation.action != run.bug.action) return;
+  if (const Conjunct* const conjunct = FindConjunct(c, explanation, run.bug))
+    run = {run.bug, run.system, true, seed, result.failed_at->index, ExcerptOf(c, explanation, *conjunct)};
+}
+
+}  // namespace
+
+const std::vector<System>& Systems() {
+  // clang-format off
+  static const std::vector<System> kSystems = {
+      {"lease", 4, "KelpieLease", "nodes hold actors under leases",
+       {{"grants", "leases granted"}, {"takeovers", "takeovers"}, {"crashes", "crashes"}}},
+      {"log", 2, "KelpieWAL", "a write-ahead log survives power failures",
+       {{"committed", "commits"}, {"crashes", "crashes"}, {"torn_records", "torn records"}}},
+      {"migration", 2, "KelpieMigration", "actors move between nodes",
+       {{"MoveOwnership", "moves"}, {"ElectPrimary", "elections"}, {"crashes", "crashes"}}},
+      {"membership", 1, "KelpieClusterMembership", "nodes join, leave and elect a primary",
+       {{"NodeJoinComplete", "joins"}, {"MarkNodeFailed", "evictions"}, {"elections", "elections"}}},
+      {"ownership", 1, "KelpieOwnership", "membership and migration together",
+       {{"calls_served", "calls served"}, {"MoveOwnership", "moves"}, {"elections", "elections"}}},
+      {"registry", 1, "KelpieRegistry", "callers find and activate actors",
+       {{"calls_done", "calls served"}, {"moves", "moves"}, {"stale_routes", "stale routes"}}},
+      {"agent", 1, "KelpieAgentActor", "agents call tools and save checkpoints",
+       {{"answers", "answers"}, {"tool_runs", "tool runs"}, {"takeovers_in_calls", "takeovers in a call"}}},
+      {"store", 1, "KelpieFDBTransaction", "clients run transactions",
+       {{"committed", "commits"}, {"conflicts", "conflicts"}, {"unknown_outcomes", "unknown outcomes"}}},
+      {"node", 1, "KelpieOwnership", "all protocols in one node",
+       {{"calls_committed", "calls committed"}, {"calls_accepted", "calls accepted"}, {"tool_calls", "tool calls"}}},
+  };
+  // clang-format on
+  return kSystems;
+}
+
+std::string CleanRun::name() const {
+  return (system->name == "lease" ? "seed" : system->name) + "-" + std::to_string(seed);
+}
+
+std::vector<Bug> Runner::ListBugs() const {
+  const eval::ProgramResult listed = RunTool({options_.programs + "/kelpie-simulate", "--list-bugs", "--json"});
+  if (listed.exit_code != 0) throw std::runtime_error("the planted bugs cannot be listed: " + listed.err);
+  const Json list = Json::parse(listed.out);
+  std::vector<Bug> bugs;
+  for (const Json& bug : list.at("bugs")) {
+    bugs.push_back(
+        {bug.at("name"), bug.at("description"), bug.at("spec"), bug.at("check"), bug.at("action"), bug.at("conjunct")});
+  }
+  return bugs;
+}
+
+BugRun Runner::Catch(const Bug& bug) const {
+  BugRun run{.bug = bug};
+  std::vector<report::CheckCase> cases;
+  const auto has_passed = [&cases] {
+    return cases.empty() || cases.front().result.verdict == refine::Verdict::kConforms;
+  };
+  for (int seed = 1; seed <= kBugSeedCount && has_passed(); ++seed) {
+    Json::parse(Simulate(run.name(), seed, "--bug", bug.name)).at("system").get_to(run.system);
+    cases = Check(run.name(), bug.spec);
+    NoteIfCaught(cases.front(), seed, run);
+  }
+  WriteResults(run.name(), "Planted bug " + bug.name + ": " + bug.description, cases);
+  return run;
+}
+
+CleanRun Runner::RunClean(const System& system, int seed) const {
+  CleanRun run{.system = &system, .seed = seed};
+  const Json summary = Json::parse(Simulate(run.name(), seed, "--system", system.name)).at("summary");
+  for (const System::Count& count : system.counts) run.counts.push_back(summary.at(count.field));
+  std::vector<report::CheckCase> cases = Check(run.name(), "");
+  run.verdict = cases.front().result.verdict;
+  for (const report::CheckCase& c : cases) {
+    const int exit = report::ExitOf(run.verdict);
+    if (report::WorstExit({exit, report::ExitOf(c.result.verdict)}) != exit) run.verdict = c.result.verdict;
+    if (c.result.spec != system.spec) continue;
+    run.event_count = c.result.event_count;
+    run.seconds = c.seconds;
+  }
+  WriteResults(run.name(), "Correct run of the system " + system.name + ", seed " + std::to_string(seed), cases);
+  return run;
+}
+
+RealRun Runner::RunReal(bool is_wanted) const {
+  namespace fs = std::filesystem;
+  const std::string node = options_.programs + "/kelpie-node";
+  // The node has kelpie-checker check its trace.
+  if (!fs::exists(node) || !fs::exists(options_.programs + "/kelpie-checker"))
+    return {.text = "skipped, because the node is not built; see docs/node.md"};
+  if (!is_wanted) return {.text = "skipped with --bug"};
+  const std::string out = options_.out + "/real";
+  for (const char* const name : {"data", "logs", "records", "tools", "trace", "check.txt", "history.jsonl"})
+    fs::remove_all(fs::path(out) / name);
+  const eval::ProgramResult tortured =
+      RunTool({node, "torture", "--minutes", "0", "--faults", "kill", "--ttl-ms", "2000", "--out", out, "--json"});
+  Write("real.json", tortured.out);
+  Write("real.log", tortured.err);
+  if (tortured.exit_code > 2) throw std::runtime_error("the real nodes did not run; see " + out + ".log");
+  const Json result = Json::parse(tortured.out);
+  return {result.at("verdict"), "3 processes, 1 killed; actors taken over: " + result.at("takeovers").dump() +
+                                    ", calls: " + result.at("calls").at("committed").dump() + "; the trace " +
+                                    result.at("trace").get<std::string>()};
+}
+
+void Runner::Write(const std::string& name, const std::string& text) const {
+  const trace::Status written = trace::io::OutputFile(options_.out + "/" + name).Write(text);
+  if (!written.ok()) throw std::runtime_error(written.error().Render());
+}
+
+std::string Runner::Simulate(const std::string& run, int seed, const std::string& option,
+                             const std::string& value) const {
+  const eval::ProgramResult simulated = RunTool({options_.programs + "/kelpie-simulate", "--seed", std::to_string(seed),
+                                                 "--steps", std::to_string(options_.step_count), option, value,
+                                                 "--force", "--out", options_.out + "/" + run, "--json"});
+  if (simulated.exit_code != 0)
+    throw std::runtime_error("the simulation failed: " + run + ", seed " + std::to_string(seed) + "\n" + simulated.err);
+  Write(run + ".run.json", simulated.out);
+  return simulated.out;
+}
+
+std::vector<report::CheckCase> Runner::Check(const std::string& run, const std::string& spec_name) const {
+  const std::string trace = options_.out + "/" + run;
+  CheckOptions options;
+  std::string replay = "kelpie check " + os::QuotePathForShell(trace);
+  if (!spec_name.empty()) {
+    options.specs = {load::FindSpecFile(spec_name, trace)};
+    if (options.specs.front().empty()) throw std::runtime_error("the shipped " + spec_name + ".tla is missing");
+    replay += " --spec " + os::QuotePathForShell(options.specs.front());
+  }
+  std::vector<report::CheckCase> cases = driver::CheckTrace(trace, options);
+  for (report::CheckCase& c : cases) c.replay = replay;
+  return cases;
+}
+
+void Runner::WriteResults(const std::string& run, const std::string& title,
+                          std::vector<report::CheckCase>& cases) const {
+  for (report::CheckCase& c : cases) {
+    if (c.result.verdict == refine::Verdict::kViolates && c.result.failed_at)
+      c.around = driver::EventsAround(c.trace, c.result.failed_at->index, *c.reading);
+  }
+  Write(run + ".check.json", report::CheckJson(cases));
+  Write(run + ".html", report::CheckHtml(cases, title));
+}
+
+}  // namespace kelpie::demo
