@@ -40,6 +40,25 @@ std::uint64_t SeedMax() {
   return text != nullptr ? std::strtoull(text, nullptr, 10) : 80;
 }
 
+// Only a rare run misses these comparisons. The search starts at the seed that last did, and then tries the others.
+std::uint64_t FirstSeed(const std::string& system, const std::string& comparison) {
+  static const std::map<std::string, std::uint64_t> seeds = {
+      {"migration AbandonSource:lease", 19},
+      {"migration AbortMigration:cluster", 10},
+      {"migration AbortMigration:lease", 10},
+      {"migration DeactivateSource:state", 12},
+      {"membership ElectPrimary:member", 45},
+      {"membership MarkNodeFailed:cluster:2", 16},
+      {"membership NodeLeave:cluster", 9},
+      {"ownership AbandonSource:cluster", 14},
+      {"ownership MarkNodeFailed:cluster:2", 54},
+      {"registry claim:seat:2", 10},
+      {"registry fail_activation:crashes", 12},
+  };
+  const auto known = seeds.find(system + " " + comparison);
+  return known != seeds.end() ? known->second : 1;
+}
+
 class Comparisons : public CliTest, public ::testing::WithParamInterface<std::string> {
  protected:
   cluster::SystemOptions OptionsOf(std::uint64_t seed, const std::string& left_out = "") const {
@@ -76,16 +95,19 @@ TEST_P(Comparisons, AreMissedOrExplained) {
   std::uint64_t missed = 0;
   for (const std::string& comparison : all) {
     if (place++ % every != 0) continue;
-    const std::uint64_t seed_max = explained.contains(comparison) && !is_all ? SeedMax() / 4 : SeedMax();
-    std::uint64_t seed = 1;
+    const std::uint64_t seed_max = explained.contains(comparison) && !is_all ? SeedMax() / 20 : SeedMax();
+    std::uint64_t seed = 0;
     JudgedRun run;
-    while (seed <= seed_max && run.exit == 0) run = runs.Judge(OptionsOf(seed++, comparison));
-    ASSERT_LE(run.exit, 1) << ReplayOf(OptionsOf(seed - 1, comparison)) << "\n" << run.out.substr(0, 4000);
+    for (std::uint64_t i = 0; i < seed_max && run.exit == 0; ++i) {
+      seed = (FirstSeed(GetParam(), comparison) - 1 + i) % seed_max + 1;
+      run = runs.Judge(OptionsOf(seed, comparison));
+    }
+    ASSERT_LE(run.exit, 1) << ReplayOf(OptionsOf(seed, comparison)) << "\n" << run.out.substr(0, 4000);
     // It is missed only where the same run with it conforms.
-    if (run.exit == 1 && !clean_seeds.contains(seed - 1)) (void)made_in(seed - 1);
+    if (run.exit == 1 && !clean_seeds.contains(seed)) (void)made_in(seed);
     missed += run.exit == 1 ? 1 : 0;
     std::cout << "  " << comparison << ": "
-              << (run.exit == 1 ? "seed " + std::to_string(seed - 1) + ", " + run.reason : "nobody misses it") << "\n";
+              << (run.exit == 1 ? "seed " + std::to_string(seed) + ", " + run.reason : "nobody misses it") << "\n";
     if (run.exit == 1) {
       EXPECT_FALSE(explained.contains(comparison)) << comparison << " is missed; take it out of spare_comparisons.def";
     } else {

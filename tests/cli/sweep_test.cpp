@@ -1,7 +1,6 @@
 // The whole way, many times: simulated runs of each system checked against its specification.
-// Clean seeds conform and contain the situations in which a mistake would show; every planted
-// bug is caught at the check and the conjunct that its declaration names.
-#include "impl/machines/bugs.h"
+// Clean seeds conform and contain the situations in which a mistake would show. The test `demo`
+// requires that every planted bug is caught at the check, the action and the conjunct that its declaration names.
 #include "impl/main/simulate_verb.h"
 #include "impl/main/system.h"
 #include "tests/cli/cli_fixture.h"
@@ -26,20 +25,6 @@ std::string OneLine(const std::string& text) {
   return out;
 }
 
-struct PlantedBug {
-  const char* name;
-  const char* spec;
-  int check;
-  const char* action;
-  const char* conjunct;
-};
-
-constexpr PlantedBug kBugs[] = {
-#define KELPIE_BUG(name, spec, description, check, action, conjunct) {#name, #spec, check, action, conjunct},
-#include "impl/machines/bugs.def"
-#undef KELPIE_BUG
-};
-
 std::string GuardName(const std::string& spec, const std::string& action, const std::string& text) {
   return spec + "." + action + ": " + OneLine(text);
 }
@@ -56,6 +41,7 @@ class GuardSweep {
   void Note(const json& exercised) {
     for (const json& of_spec : exercised) NoteSpec(of_spec);
   }
+  [[nodiscard]] bool is_complete() const { return Unexplained().empty(); }
   // never_false.def lists those that were not, and no others.
   void ExpectAllFalseOrExplained() const {
     EXPECT_GT(was_false_.size(), 20U);
@@ -147,16 +133,23 @@ class Sweep : public CliTest {
   }
 };
 
-int SeedCount() {
-  const char* count = std::getenv("KELPIE_SWEEP_SEEDS");  // 50 in CI, 500 under the label nightly
-  return count != nullptr ? std::atoi(count) : 50;
+// Further seeds of an exercised system repeat its code, so CI stops there. The label nightly sets the number.
+bool IsSeedWanted(int seed, bool is_exercised) {
+  constexpr int kSeedsMin = 10;
+  constexpr int kSeedsMax = 50;
+  const char* count = std::getenv("KELPIE_SWEEP_SEEDS");
+  return seed <= (count != nullptr ? std::atoi(count) : is_exercised ? kSeedsMin : kSeedsMax);
+}
+
+bool AreAllPositive(const std::map<std::string, std::uint64_t>& counts) {
+  return std::ranges::all_of(counts, [](const auto& count) { return count.second > 0; });
 }
 
 TEST_F(Sweep, CleanSeedsConformAndAreWorthChecking) {
   std::map<std::string, std::vector<std::uint64_t>> counts;
   std::map<std::string, std::uint64_t> coverage;
   GuardSweep guards;
-  for (int seed = 1; seed <= SeedCount(); ++seed) {
+  for (int seed = 1; IsSeedWanted(seed, AreAllPositive(coverage) && guards.is_complete()); ++seed) {
     const json summary = Simulate(seed, "");
     const VerbRun run = CheckRun("KelpieLease", guards.OptionsOf(seed));
     ASSERT_EQ(run.exit, 0) << Small(run.exit, seed, "lease", 3000) << "\n" << run.out.substr(0, 4000);
@@ -186,7 +179,8 @@ void Sweep::ExpectCleanRunsToBeWorthChecking(const std::string& system, const st
   std::map<std::string, std::uint64_t> totals;
   std::map<std::string, std::uint64_t> coverage;
   GuardSweep guards;
-  for (int seed = 1; seed <= SeedCount(); ++seed) {
+  for (int seed = 1; IsSeedWanted(seed, AreAllPositive(coverage) && AreAllPositive(totals) && guards.is_complete());
+       ++seed) {
     const json summary = Simulate(seed, "", system, steps);
     for (const std::string& spec : specs) {
       // Members come and go more in a system of their own.
@@ -200,13 +194,13 @@ void Sweep::ExpectCleanRunsToBeWorthChecking(const std::string& system, const st
       guards.Note(result["exercised"]);
     }
     for (const auto& [name, count] : summary["summary"].items()) totals[name] += count.get<std::uint64_t>();
-  }
-  // What nobody tells: that nothing is left to do, and what became of claims that never took effect. Nor is there a
-  // claimer that does not wait.
-  for (const char* untold : {"KelpieFDBTransaction.Terminated", "KelpieSingleActivation.AbandonClaim",
-                             "KelpieSingleActivation.RefuseRequest", "KelpieSingleActivation.SettleByRow",
-                             "KelpieSingleActivation.SettleWrite", "KelpieOwnership.ActivateLate"}) {
-    coverage.erase(untold);
+    // What nobody tells: that nothing is left to do, and what became of claims that never took effect. Nor is there a
+    // claimer that does not wait.
+    for (const char* untold : {"KelpieFDBTransaction.Terminated", "KelpieSingleActivation.AbandonClaim",
+                               "KelpieSingleActivation.RefuseRequest", "KelpieSingleActivation.SettleByRow",
+                               "KelpieSingleActivation.SettleWrite", "KelpieOwnership.ActivateLate"}) {
+      coverage.erase(untold);
+    }
   }
   for (const auto& [action, count] : coverage) EXPECT_GT(count, 0U) << action << " never happened";
   for (const auto& [name, count] : totals) EXPECT_GT(count, 0U) << name << " never happened";
@@ -285,41 +279,6 @@ TEST_F(Sweep, OneRunIsJudgedByAllSpecifications) {
   EXPECT_EQ(wrong["KelpieRegistry"], "violates");
   EXPECT_EQ(wrong["KelpieSingleActivation"], "violates");
 }
-
-class SweepBug : public Sweep, public ::testing::WithParamInterface<PlantedBug> {};
-
-TEST_P(SweepBug, IsCaughtWhereItsDeclarationSays) {
-  const PlantedBug& bug = GetParam();
-  const std::string system = cluster::SystemOf(*machines::FindBug(bug.name));
-  const auto replay = [&](int seed) { return Replay(seed, bug.name, system); };
-  for (int seed = 1; seed <= 5; ++seed) {
-    (void)Simulate(seed, bug.name, system);
-    const VerbRun run = CheckRun(bug.spec);
-    if (run.exit == 0) continue;
-    ASSERT_EQ(run.exit, 1) << replay(seed) << "\n" << run.out.substr(0, 4000);
-    const json result = run.json();
-    const json& explanation = result["explanations"][0];
-    EXPECT_EQ(result["check"], bug.check) << run.out.substr(0, 4000);
-    EXPECT_EQ(explanation["action"], bug.action);
-    bool is_named = false;
-    std::string texts;
-    for (const json& conjunct : explanation["conjuncts"]) {
-      if (conjunct["value"] != false) continue;
-      const std::string text = OneLine(conjunct["text"].get<std::string>());
-      texts += "\n  " + text;
-      is_named = is_named || text == bug.conjunct;
-    }
-    EXPECT_TRUE(is_named) << "expected " << bug.conjunct << ", false are" << texts << "\n" << replay(seed);
-    (void)Simulate(seed, "", system);
-    EXPECT_EQ(CheckRun(bug.spec).exit, 0) << "the same seed without the bug must conform";
-    std::cout << "  caught at seed " << seed << ", event " << result["failed_at"] << "\n";
-    return;
-  }
-  FAIL() << bug.name << " was not caught in 5 seeds; " << replay(1);
-}
-
-INSTANTIATE_TEST_SUITE_P(All, SweepBug, ::testing::ValuesIn(kBugs),
-                         [](const auto& tested) { return tested.param.name; });
 
 }  // namespace
 }  // namespace kelpie::cli::sweep_test

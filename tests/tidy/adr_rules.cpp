@@ -63,7 +63,9 @@ bool TestExists(const SourceTree& tree, const std::string& name) {
     if (!is_word) continue;
     const std::regex& pattern = file.Name() == "CMakeLists.txt" ? program : declared;
     if (std::any_of(file.lines.begin(), file.lines.end(),
-                    [&](const std::string& line) { return std::regex_search(line, pattern); })) {
+                    [&](const std::string& line) {
+                      return line.find(test) != std::string::npos && std::regex_search(line, pattern);
+                    })) {
       return true;
     }
   }
