@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Runs clang-format and clang-tidy on C++ files, shellcheck on shell scripts, and flake8 and mypy on Python. Any finding fails.
 # usage: .ci/lint.sh [FILE...]   Without arguments: every file that .ci/lint-exempt.txt does not list.
+#        .ci/lint.sh --changed FILE...   Those of the files that it would check without arguments.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 export LC_ALL=C
@@ -22,7 +23,9 @@ list_sources() {
 
 list_exempt() { grep -v '^#' "$exempt" | sort; }
 
-if [ $# -gt 0 ]; then
+if [ "${1:-}" = --changed ]; then
+  mapfile -t files < <(comm -23 <(list_sources) <(list_exempt) | comm -12 - <(printf '%s\n' "${@:2}" | sort))
+elif [ $# -gt 0 ]; then
   files=("$@")
 else
   while IFS= read -r file; do
@@ -44,9 +47,9 @@ done
 
 # Prints one line of clang-tidy arguments per translation unit. Most of clang-tidy's time goes into headers, so the
 # files that the build compiles together are checked together. A file is checked alone if it defines main, or if
-# it has a using-declaration or includes a source file: the checks of those two do not work on a group.
+# it includes a source file: that check does not work on a group.
 list_units() {
-  local file group alone='^(int main|extern "C"|\s*using [A-Za-z0-9_:]+::\w+;|#include .*\.c(c|pp|xx)?[">])'
+  local file group alone='^(int main|extern "C"|#include .*\.c(c|pp|xx)?[">])'
   local -A arguments=()
   for file in "$@"; do
     group=$(cut -d/ -f1,2 <<<"$file")
@@ -79,6 +82,18 @@ run_clang_tidy() {
     sed '/^[0-9]* warnings\? generated\.$/d'
 }
 
+# clang-tidy finds an unused using-declaration only in the first file of a group, so this looks at the text.
+check_using_declarations() {
+  local file line name status=0
+  while IFS=: read -r file line name; do
+    name=${name##*:} name=${name%;*}
+    [ "$(grep -cw -- "$name" "$file")" -gt 1 ] && continue
+    echo "$file:$line: error: the using-declaration of $name is unused"
+    status=1
+  done < <(grep -HnE '^\s*using [A-Za-z0-9_:]+::\w+;' "${sources[@]}" </dev/null)
+  return $status
+}
+
 # Tests need no type annotations.
 run_python_linters() {
   local typed
@@ -91,6 +106,7 @@ if [ ${#python[@]} -gt 0 ]; then run_python_linters || failed=1; fi
 if [ ${#scripts[@]} -gt 0 ]; then shellcheck "${scripts[@]}" || failed=1; fi
 if [ $((${#sources[@]} + ${#headers[@]})) -gt 0 ]; then
   clang-format --dry-run --Werror "${sources[@]}" "${headers[@]}" || failed=1
+  check_using_declarations || failed=1
   run_clang_tidy || failed=1
 fi
 if [ $failed = 0 ]; then result=clean; else result="FAILED (clang-format -i FILE fixes the layout)"; fi

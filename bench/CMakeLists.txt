@@ -10,6 +10,7 @@ function(kelpie_bench name)
   add_test(NAME ${name}_smoke COMMAND ${name} --benchmark_filter=/tiny --benchmark_min_time=0.001)
   set_tests_properties(${name}_smoke PROPERTIES LABELS bench_smoke TIMEOUT 120
     FAIL_REGULAR_EXPRESSION "Failed to match|ERROR OCCURRED")
+  kelpie_covers(${name}_smoke TARGETS ${name} ONLY bench PATHS bench/${name}.cpp)
 endfunction()
 
 kelpie_bench(parse_bench DEPENDS tla/resolve tla/syntax)
@@ -33,3 +34,4 @@ if(TARGET kelpie-node)
 endif()
 # Whole processes, start-up included: runs the programs, links nothing of ours.
 kelpie_bench(process_bench)
+add_dependencies(process_bench kelpie-checker kelpie-trace kelpie-simulate)

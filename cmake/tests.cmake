@@ -15,6 +15,11 @@ set(kelpie_sanitizer_environment ASAN_OPTIONS=intercept_tls_get_addr=0)
 option(KELPIE_SANITIZE_ALL "Preset fuzz: also the tests of tests/cli that say SANITIZED, for the night" OFF)
 set(kelpie_sanitized_folders support tla trace checker)
 
+# For kelpie_covers: what a test of `explore` or `tlc` covers.
+set(kelpie_model_checker tla trace/io trace/options checker/base checker/value checker/program checker/eval
+  checker/symbolic checker/liveness checker/explore checker/monitor checker/load checker/os checker/report checker/tlc
+  checker/cli)
+
 # For test code that computes much itself, such as oracles and generators. Other test code is not optimised.
 set(kelpie_test_optimisation $<IF:$<AND:$<CONFIG:Release,RelWithDebInfo>,$<NOT:$<BOOL:${KELPIE_FUZZ}>>>,-O1,-O0>)
 
@@ -55,6 +60,13 @@ function(kelpie_test name)
   list(TRANSFORM ARG_DEPENDS PREPEND "kelpie_")
   target_link_libraries(${program} PRIVATE ${ARG_DEPENDS} ${ARG_LINKS})
 
+  file(RELATIVE_PATH here ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR})
+  foreach(source IN LISTS ARG_SOURCES)
+    cmake_path(SET path NORMALIZE ${here}/${source})
+    kelpie_covers(${name} PATHS ${path})
+  endforeach()
+  kelpie_covers(${name} PROGRAM ${program} LIBRARIES ${ARG_DEPENDS} ${ARG_LINKS})
+
   list(FILTER ARG_SOURCES INCLUDE REGEX "_test\\.cpp$")
   list(JOIN ARG_SOURCES "," files)
   set_property(GLOBAL PROPERTY KELPIE_COMMAND_OF_${name} ${program} --sources=${files})
@@ -84,5 +96,6 @@ function(kelpie_nightly name)
     list(APPEND command --gtest_filter=${ARG_FILTER})
   endif()
   add_test(NAME ${name} COMMAND ${command})
-  set_tests_properties(${name} PROPERTIES LABELS nightly TIMEOUT ${ARG_TIMEOUT} ENVIRONMENT "${ARG_ENVIRONMENT}")
+  kelpie_make_nightly(${name} TIMEOUT ${ARG_TIMEOUT})
+  set_tests_properties(${name} PROPERTIES ENVIRONMENT "${ARG_ENVIRONMENT}")
 endfunction()

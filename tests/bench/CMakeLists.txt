@@ -1,9 +1,12 @@
 # The verb bench on a small project in git, with real builds and valgrind.
 add_test(NAME bench_gate_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/gate_test.py)
 set_tests_properties(bench_gate_test PROPERTIES TIMEOUT 900)
+kelpie_covers(bench_gate_test PATHS command/bench/ command/bench.sh)
 
 if(KELPIE_BENCH AND CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT KELPIE_SANITIZE)
   add_test(NAME bench_baseline_test WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
     COMMAND bash command/bench.sh --quick --baseline bench/baseline.json --build-dir ${PROJECT_BINARY_DIR})
   set_tests_properties(bench_baseline_test PROPERTIES TIMEOUT 900 SKIP_REGULAR_EXPRESSION "was counted with the toolchain")
+  kelpie_covers(bench_baseline_test PATHS bench.toml bench/baseline.json
+    TARGETS store_bench wal_bench record_bench trace_read_bench parse_bench explore_bench check_bench guards_bench)
 endif()

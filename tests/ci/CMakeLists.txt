@@ -7,6 +7,8 @@ function(kelpie_ci_test name file)
   add_test(NAME ${name} COMMAND ${KELPIE_SYSTEM_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${file} ${ARGN})
   set_tests_properties(${name} PROPERTIES LABELS ci TIMEOUT 900 SKIP_RETURN_CODE 77
     ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  kelpie_covers(${name} TARGETS kelpie-checker kelpie-trace kelpie-simulate ONLY checker/ci checker/report checker/cli
+    PATHS tests/ci/${file})
 endfunction()
 
 kelpie_ci_test(ci_formats_test formats_test.py)
@@ -16,3 +18,4 @@ kelpie_ci_test(ci_action_test action_test.py)
 kelpie_ci_test(ci_browser_test browser_test.py)
 kelpie_ci_test(ci_sarif_schema_test validators_test.py SarifSchemaTest)
 kelpie_ci_test(ci_actionlint_test validators_test.py ActionlintTest)
+kelpie_covers(ci_action_test ci_actionlint_test PATHS action.yml command/action.sh kelpie)

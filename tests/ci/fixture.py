@@ -182,4 +182,6 @@ def main():
     result = unittest.main(exit=False, verbosity=2).result
     if result.testsRun == 0 or not result.wasSuccessful():
         sys.exit(1)
+    for _, reason in result.skipped:
+        print(f"skipped: {reason}")
     sys.exit(77 if len(result.skipped) == result.testsRun else 0)

@@ -22,7 +22,7 @@ kelpie_test(cli_guard_sweep_test SOURCES guard_sweep_test.cpp clock_fault_test.c
 kelpie_test(cli_explanations_test SOURCES explanations_test.cpp reasons_test.cpp DEPENDS checker/cli LINKS kelpie_test_golden)
 kelpie_test(cli_junit_test SOURCES junit_test.cpp html_test.cpp minimize_test.cpp first_trace_test.cpp DEPENDS checker/cli LINKS kelpie_test_xml)
 kelpie_test(cli_simulate_options_test SOURCES simulate_options_test.cpp DEPENDS checker/cli impl/main)
-# 50 seeds in CI; the same program over 500 seeds is for the night.
+# As many seeds as it takes to exercise each specification in CI; 500 at night.
 kelpie_test(sweep_test SOURCES sweep_test.cpp comparisons_test.cpp shrink_test.cpp judged_run.cpp shrink.cpp DEPENDS checker/cli impl/main TIMEOUT 1200)
 set_tests_properties(sweep_test PROPERTIES COST 200)  # the longest test starts first
 kelpie_nightly(sweep_500_test OF sweep_test FILTER Sweep.* TIMEOUT 7200 ENVIRONMENT KELPIE_SWEEP_SEEDS=500)
@@ -58,10 +58,18 @@ if(NOT KELPIE_SANITIZE)
     --build-generator Ninja --build-target cli_tests
     --build-options -DCMAKE_BUILD_TYPE=RelWithDebInfo -DKELPIE_SANITIZE=thread -DKELPIE_BENCH=OFF -DKELPIE_UNITY=ON
     --test-command ${PROJECT_BINARY_DIR}/races/bin/cli_tests --sources=workers_test.cpp --gtest_filter=Workers.*-*Recursion*)
-  set_tests_properties(explore_races_test PROPERTIES LABELS nightly TIMEOUT 14400 ENVIRONMENT KELPIE_EXPLORE_GENERATED_MAX=20000)
+  kelpie_make_nightly(explore_races_test TIMEOUT 14400)
+  set_tests_properties(explore_races_test PROPERTIES ENVIRONMENT KELPIE_EXPLORE_GENERATED_MAX=20000)
 endif()
 kelpie_nightly(explore_large_test OF explore_test FILTER Tlc/ExploreLarge.*
   TIMEOUT 7200 ENVIRONMENT KELPIE_EXPLORE_ALL=1)
 kelpie_test(broken_models_test SOURCES broken_models_test.cpp DEPENDS checker/cli)
 kelpie_nightly(broken_models_whole_test OF broken_models_test TIMEOUT 7200 ENVIRONMENT KELPIE_EXPLORE_ALL=1)
 kelpie_test(cli_epoch_test SOURCES epoch_test.cpp DEPENDS checker/cli impl/rocks impl/store)
+
+# These test the reference system, with the checker as their tool. The test `demo` covers the two together.
+kelpie_covers(sweep_test cli_simulate_options_test cli_steering_test cli_store_witness_test cli_store_process_test
+  cli_store_trace_test cli_epoch_test ONLY impl)
+# These never check a trace.
+kelpie_covers(explore_test broken_models_test cli_explore_options_test cli_workers_test cli_running_test cli_memory_test
+  cli_simulate_test cli_liveness_random_test ONLY ${kelpie_model_checker})

@@ -10,5 +10,6 @@ find_program(KELPIE_PYTHON python3)
 if(KELPIE_PYTHON)
   add_test(NAME diff_nightly_test COMMAND ${KELPIE_PYTHON} ${PROJECT_SOURCE_DIR}/bench/diff_measure.py
     alarms regressions bugs --bin ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-  set_tests_properties(diff_nightly_test PROPERTIES LABELS nightly TIMEOUT 3600)
+  kelpie_make_nightly(diff_nightly_test TIMEOUT 3600)
 endif()
+kelpie_covers(diff_reference_test ONLY checker/diff impl)

@@ -4,3 +4,4 @@ target_compile_options(embedding_example PRIVATE -O0)
 
 kelpie_test(facade_test SANITIZED SOURCES facade_test.cpp DEPENDS checker/cli)
 add_dependencies(facade_test embedding_example)
+kelpie_covers(facade_test PATHS docs/embedding.md)

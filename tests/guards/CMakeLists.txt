@@ -37,3 +37,4 @@ kelpie_test(guards_test
   DEPENDS checker/cli impl/main
   LINKS kelpie_test_machines kelpie_test_complaints)
 kelpie_nightly(guards_all_test OF guards_test FILTER *GuardsAreMissed* TIMEOUT 7200 ENVIRONMENT KELPIE_GUARDS_ALL=1)
+kelpie_covers(guards_test ONLY impl PATHS tests/guards/README.md)

@@ -11,12 +11,17 @@ kelpie_test(tidy_test
 
 # The examples of the README and of docs, and the demo itself, run as a reader would run them.
 kelpie_test(docs_test ALONE SOURCES docs_test.cpp LABELS tidy)
-add_dependencies(docs_test kelpie-checker kelpie-trace kelpie-simulate kelpie-wal kelpie-node)
-add_test(NAME demo COMMAND bash ${PROJECT_SOURCE_DIR}/command/demo.sh --out ${CMAKE_BINARY_DIR}/demo)
-set_tests_properties(demo PROPERTIES LABELS demo TIMEOUT 300
-  ENVIRONMENT "KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};KELPIE_SPECS=${PROJECT_SOURCE_DIR}/tla/specs")
+add_dependencies(docs_test kelpie-checker kelpie-trace kelpie-simulate kelpie-wal kelpie-node kelpie-demo)
+kelpie_covers(docs_test PATHS kelpie command/)
+add_test(NAME demo COMMAND kelpie-demo --out ${CMAKE_BINARY_DIR}/demo)
+set_tests_properties(demo PROPERTIES LABELS demo TIMEOUT 900)
+kelpie_covers(demo TARGETS kelpie-demo kelpie-node kelpie-checker)
 
 foreach(program checker simulate)
   add_test(NAME ${program}_libraries COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/checker_libraries.sh $<TARGET_FILE:kelpie-${program}>)
   set_tests_properties(${program}_libraries PROPERTIES LABELS tidy)
+  kelpie_covers(${program}_libraries TARGETS kelpie-${program})
 endforeach()
+
+add_test(NAME test_verb_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_verb_test.py ${PROJECT_BINARY_DIR}/tests.tsv)
+kelpie_covers(test_verb_test PATHS command/testing/ command/test.sh .ci/)

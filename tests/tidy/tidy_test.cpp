@@ -1,6 +1,9 @@
 // The repository keeps its own rules.
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <set>
+
 #include "tests/support/golden.h"
 #include "tests/support/places.h"
 #include "tests/tidy/rules.h"
@@ -47,6 +50,45 @@ TEST(TidyTest, TheGapPageSaysWhereBugsAreCaught) {
   const std::string text = GapPageWithVerdicts(Repository());
   EXPECT_NE(text.find("`heartbeat_ownership` | check"), std::string::npos) << "the page has no table `caught at`";
   EXPECT_TRUE(test::CompareGolden(std::string(kSourceDir) + "/" + kGapPage, text));
+}
+
+TEST(TidyTest, OnlyTheVerdictBuilderAssignsAVerdict) {
+  std::set<std::string> assigning;
+  for (const SourceFile& file : Repository().files()) {
+    const std::string library = RoomOf(file.path);
+    const bool has_results = library == "checker/refine" || library == "checker/driver" ||
+                             library == "checker/minimize" || file.path == "checker/kelpie.cpp";
+    if (has_results && file.Text().find(".verdict = ") != std::string::npos) assigning.insert(file.path);
+  }
+  EXPECT_EQ(assigning, std::set<std::string>{"checker/refine/verdict_builder.cpp"});
+}
+
+TEST(TidyTest, TheFacadeIncludesNoEngine) {
+  std::set<std::string> included;
+  for (std::vector<std::string> open = {"checker/kelpie.h"}; !open.empty();) {
+    const SourceFile* const file = Repository().Find(open.back());
+    open.pop_back();
+    if (file == nullptr || !included.insert(file->path).second) continue;
+    for (const std::string& line : file->lines) {
+      if (line.starts_with("#include \"")) open.push_back(Split(line, '"').at(1));
+    }
+  }
+  EXPECT_TRUE(included.contains("checker/refine/verdict.h"));
+  for (const char* engine : {"eval/evaluator.h", "refine/frontier.h", "symbolic/solver.h", "explore/explorer.h",
+                             "liveness/liveness.h", "observe/mapping.h"}) {
+    EXPECT_FALSE(included.contains(std::string("checker/") + engine)) << engine;
+  }
+}
+
+TEST(TidyTest, TheDemoHasTheGapsOfTheManual) {
+  const std::vector<std::string>& lines = Repository().Find(kGapPage)->lines;
+  const auto expect_row = [&lines](const std::string& begin, const std::string& end) {
+    const auto is_row = [&](const std::string& line) { return line.starts_with(begin) && line.ends_with(end); };
+    EXPECT_TRUE(std::ranges::any_of(lines, is_row)) << begin << " ... " << end;
+  };
+#define KELPIE_GAP(number, description, bugs) expect_row("| " #number " | " description " |", "| " bugs " |");
+#include "command/demo/gaps.def"
+#undef KELPIE_GAP
 }
 
 }  // namespace

@@ -385,7 +385,7 @@ TEST(Writer, TellsWhatTheDiskSays) {
   const Result<TraceWriter> nowhere = TraceWriter::Create("/nonexistent/folder/t", {});
   ASSERT_FALSE(nowhere.ok());
   EXPECT_EQ(nowhere.error().kind, ErrorKind::kCannotOpen);
-  if (!std::filesystem::exists("/dev/full")) GTEST_SKIP();
+  if (!std::filesystem::exists("/dev/full")) GTEST_SKIP() << "this system has no device that is always full";
   Result<TraceWriter> full = TraceWriter::Create("/dev/full", {});
   ASSERT_TRUE(full.ok());
   ASSERT_TRUE(full->Append({.id = {"n1", 1, 1}}).ok());

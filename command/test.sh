@@ -1,0 +1,141 @@
+# shellcheck shell=bash disable=SC2154
+# The verb `test` of a checkout. ./kelpie sources this file, and defines root, build, the lists of packages and the
+# functions that build.
+
+test_usage() {
+  cat <<'TEXT'
+usage: ./kelpie test [release|fuzz|lint|all] [ctest options]
+       ./kelpie test changed [REVISION] [ctest options]
+  changed   the release tests that cover a file which differs from REVISION (default: HEAD), and lint on those files
+  release   all tests that are not labelled nightly
+  fuzz      under address and undefined behavior sanitizers (built by clang, which is installed then): the
+            tests of tla, trace and checker, and a short run of each libFuzzer harness from a fixed seed
+  lint      clang-format, clang-tidy, shellcheck, flake8 and mypy on every file that .ci/lint-exempt.txt does not list
+  all       release, then fuzz, and lint beside them
+  With none of them: all; with ctest options alone: release.
+Each run ends with the time of its stages, and with each skipped test and the reason.
+TEXT
+}
+
+# Installing etcd-server would start a system service, so the packages are only unpacked.
+provide_etcd() {
+  local folder=$root/build/etcd deb
+  PATH=$PATH:$folder/usr/bin
+  [[ $(type -P etcd) && $(type -P etcdctl) ]] && return 0
+  say "unpacking ${etcd_packages[*]} into build/etcd"
+  rm -rf "$folder"
+  mkdir -p "$folder"
+  local download=(env -C "$folder" apt-get download -qq "${etcd_packages[@]}")
+  if ! { "${download[@]}" || { [ "$(id -u)" = 0 ] && apt-get update -qq && "${download[@]}"; }; } >&2; then
+    say "the packages could not be downloaded; run apt-get update and try again"
+    exit 70
+  fi
+  for deb in "$folder"/*.deb; do dpkg-deb --extract "$deb" "$folder" || exit 70; done
+}
+
+# build_preset PRESET: a build directory of its own for what the release build cannot show.
+build_preset() {
+  local log=$root/build/$1/build.log
+  mkdir -p "$root/build/$1"
+  say "building in build/$1"
+  : >"$log"
+  logged_build "$log" cmake -S "$root" --preset "$1"
+  logged_build "$log" env -C "$root" cmake --build --preset "$1"
+}
+
+# stage NAME COMMAND...: runs the command in a subshell, records its result and its times, and returns its exit code.
+stage() {
+  local TIMEFORMAT='%0R %0U %0S' times=$records/times.$BASHPID code
+  ({ time ("${@:2}" 2>&3); } 3>&2 2>"$times")
+  code=$?
+  printf '%s\t%s\t%s\n' "$1" "$code" "$(tail -n 1 "$times")" >>"$records/stages"
+  [ "$code" = 0 ] || failed=$((failed == 70 || code == 70 ? 70 : 1))
+  return "$code"
+}
+
+# run_ctest NAME FOLDER CTEST OPTION...: the results, with each test's whole output, stay for the summary.
+run_ctest() {
+  say "tests: $1"
+  stage "$1 tests" ctest --test-dir "$2" --output-on-failure -LE nightly -j "$(nproc)" \
+    --output-junit "$records/$1.xml" --test-output-size-passed 10000000 "${@:3}"
+}
+
+test_release() { stage 'release build' build all && run_ctest release "$build" "$@"; }
+
+test_fuzz() { stage 'sanitized build' build_preset fuzz && run_ctest sanitized "$root/build/fuzz" -L sanitized "$@"; }
+
+# The builds and tests leave a core idle at times, so lint runs beside them at the lowest priority.
+start_lint() {
+  set -m  # a process group of its own, which end_run can stop
+  stage lint nice -n 19 bash "$root/.ci/lint.sh" "$@" >"$records/lint.log" 2>&1 </dev/null &
+  lint=$!
+  set +m
+}
+
+wait_for_lint() {
+  say "tests: lint"
+  wait "$lint" || failed=$((failed == 70 ? 70 : 1))
+  lint=
+  cat "$records/lint.log"
+}
+
+# test_changed REVISION CTEST OPTION...
+test_changed() {
+  local files targets
+  git -C "$root" rev-parse --verify --quiet "$1^{commit}" >/dev/null ||
+    { say "'$1' is no revision of this checkout"; exit 3; }
+  mapfile -d '' -t files < <(git -C "$root" diff -z --name-only --no-renames "$1" -- &&
+    git -C "$root" ls-files -z --others --exclude-standard)
+  if [ ${#files[@]} = 0 ]; then
+    say "no file differs from $1; to test commits, name the revision before them: ./kelpie test changed HEAD~1"
+    return
+  fi
+  start_lint --changed "${files[@]}"
+  if stage selection select_tests "${files[@]}"; then
+    mapfile -t targets <"$records/targets"
+    stage 'release build' build "${targets[@]}" && run_ctest release "$build" -R "$(<"$records/pattern")" "${@:2}"
+  fi
+  wait_for_lint
+}
+
+# select_tests FILE...: writes the targets to build and the pattern of the tests to run.
+select_tests() {
+  mkdir -p "$build"
+  logged_build "$records/configure.log" cmake -S "$root" -B "$build" -G Ninja -DCMAKE_BUILD_TYPE=Release \
+    -DKELPIE_TESTS=ON -DKELPIE_BENCH=ON
+  python3 -B "$root/command/testing/select_tests.py" "$build/tests.tsv" "$records" "$@"
+}
+
+end_run() {
+  [ -z "$lint" ] || kill -- "-$lint" 2>/dev/null
+  [ ! -s "$records/stages" ] || python3 -B "$root/command/testing/summarize_run.py" "$records" "$SECONDS"
+  rm -rf "$records"
+}
+
+test_verb() {
+  local kind=all revision=HEAD
+  case ${1:-} in
+    --help | -h) test_usage; exit 0 ;;
+    changed | release | fuzz | lint | all) kind=$1; shift ;;
+    -*) kind=release ;;
+    ?*) say "no tests '$1'"; test_usage >&2; exit 3 ;;
+  esac
+  if [ "$kind" = changed ] && [[ ${1:--} != -* ]]; then revision=$1; shift; fi
+  packages+=("${test_packages[@]}")
+  case $kind in changed | release | all) packages+=("${ci_packages[@]}" "${docs_packages[@]}" "${bench_packages[@]}") ;; esac
+  case $kind in fuzz | all) packages+=("${fuzz_packages[@]}") ;; esac
+  case $kind in changed | lint | all) packages+=("${lint_packages[@]}") ;; esac
+  failed=0 lint=
+  records=$(mktemp -d) || exit 70
+  trap end_run EXIT
+  install_packages
+  case $kind in changed | release | all) provide_etcd ;; esac
+  case $kind in
+    changed) test_changed "$revision" "$@" ;;
+    release) test_release "$@" ;;
+    fuzz) test_fuzz "$@" ;;
+    lint) stage lint bash "$root/.ci/lint.sh" ;;
+    all) start_lint; test_release "$@"; test_fuzz "$@"; wait_for_lint ;;
+  esac
+  exit "$failed"
+}
