@@ -15,7 +15,6 @@
 #include "checker/eval/analysis/loop_guards.h"
 #include "checker/eval/analysis/straight_parts.h"
 #include "checker/eval/cache/expression_cache.h"
-#include "checker/eval/cache/last_value.h"
 #include "checker/eval/captured_frame.h"
 #include "checker/eval/closure/closure.h"
 #include "checker/eval/incremental/changed_bindings.h"
@@ -39,6 +38,8 @@ struct Compiled {
   std::shared_ptr<const program::Code> code;
   const program::Node* nodes = nullptr;  // of the code: what each evaluation begins with stands side by side
   bool is_running = false;
+  bool is_pure = false;
+  std::uint64_t variables = 0;  // that it may read, as VariableBit has them
   std::vector<Value> literals;
   std::vector<Value> frame;
   std::vector<Closure> closures;  // by node
@@ -49,7 +50,6 @@ struct Compiled {
   std::unordered_map<std::uint64_t, LoopGuards> loop_guards;  // by quantifier and slot
   std::vector<StraightPart> straight;                 // by node
   std::vector<std::int8_t> is_of_state;                   // by unit: its value depends on the state alone; kNotLooked
-  std::map<program::NodeId, LastValue> assigned_values;  // with SuccessorRequest::is_one_of_many
   Increment increment;
   std::vector<ThroughCount> through_counts;         // by increment.reads
   std::unique_ptr<Comparisons> comparisons;         // with what moves; null: nobody asked

@@ -113,8 +113,6 @@ struct SuccessorRequest {
   bool count_ways = false;
   // Filled with the way that passed the most conjuncts. Slower; not with count_ways.
   NearestMiss* nearest = nullptr;
-  // The same is asked of states that have most in common: what a variable is given is made once for all of them.
-  bool is_one_of_many = false;
   // Who looks for one step that is known: a disjunct that would have to list a set without end is passed over, and its
   // error left here. Requires: all variables are pinned.
   std::optional<EvalError>* passed_over = nullptr;

@@ -136,6 +136,8 @@ Compiled& Interpreter::MakeCompiled(ExprId expr, Mode mode) {
   auto compiled = std::make_unique<Compiled>();
   compiled->code = std::move(made.code);
   compiled->nodes = compiled->code->nodes.data();
+  compiled->is_pure = !compiled->nodes[compiled->code->units[0].body].has_effects();
+  for (const std::uint32_t slot : compiled->code->variables) compiled->variables |= VariableBit(slot);
   for (const program::Literal& literal : compiled->code->literals) compiled->literals.push_back(LiteralValue(literal));
   compiled->domains.assign(compiled->code->nodes.size(), Value::Unset());
   compiled->is_touched.assign(compiled->code->nodes.size(), 0);

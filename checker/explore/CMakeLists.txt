@@ -4,7 +4,7 @@ kelpie_room(checker/explore
     graph_maker.cpp liveness_judge.cpp outcome.cpp predicate_judge.cpp simulator.cpp successor_checker.cpp
     recorded_path.cpp walked_graph.cpp workers.cpp
     checkpoint/search_snapshot.cpp checkpoint/value_stream.cpp
-    cache/changed_value.cpp cache/member_memo.cpp cache/place_numbers.cpp cache/place_tree.cpp
+    cache/changed_value.cpp cache/place_numbers.cpp cache/place_tree.cpp
     cache/predicate_memo.cpp cache/predicate_trees.cpp cache/step_answers.cpp cache/step_cache.cpp
     cache/step_plans.cpp
     store/large_memory.cpp store/memory_watch.cpp store/state_key.cpp store/state_store.cpp store/value_table.cpp

@@ -17,10 +17,6 @@ bool IsNumbered(Row row) { return std::find(row.begin(), row.end(), kNoNumber) =
 
 PredicateJudge::PredicateJudge(eval::Evaluator& evaluator, std::vector<program::PredicatePart> parts)
     : evaluator_(evaluator), parts_(std::move(parts)), trees_(evaluator, parts_) {
-  members_.resize(parts_.size());
-  for (std::size_t i = 0; i < parts_.size(); ++i) {
-    if (parts_[i].is_pure) members_[i] = MemberMemo::Of(evaluator.program(), parts_[i].expr);
-  }
   for (const program::PredicatePart& part : parts_) {
     memos_.emplace_back(part.slots, part.is_pure);
     is_pure_ = is_pure_ && part.is_pure;
@@ -52,10 +48,10 @@ Result<std::optional<std::size_t>> PredicateJudge::FirstFalse(const State& state
     const auto first = evaluator_.FirstFalse(asked_, state, known);
     if (!first.ok()) return first.error();
     const std::size_t true_count = first.value().value_or(asked_.size());
-    for (std::size_t i = 0; i < true_count; ++i) Keep(asked_parts_[i], state, true);
+    for (std::size_t i = 0; i < true_count; ++i) memos_[asked_parts_[i]].Keep(true);
     if (true_count < asked_.size()) {
       first_false = asked_parts_[true_count];
-      Keep(*first_false, state, false);
+      memos_[*first_false].Keep(false);
     }
   }
   if (!first_false) return std::optional<std::size_t>();
@@ -70,16 +66,9 @@ std::optional<bool> PredicateJudge::Known(std::size_t part, const State& state, 
     trees_.Begin(state, row);
     has_trees_ = true;
   }
-  const std::optional<MemberMemo>& members = members_[part];
-  if (members) return members->Knows(state[members->slot()]) ? std::optional(true) : std::nullopt;
   const std::optional<bool> truth = trees_.Holds(part);
   if (truth) memos_[part].Keep(*truth);
   return truth;
-}
-
-void PredicateJudge::Keep(std::size_t part, const State& state, bool truth) {
-  memos_[part].Keep(truth);
-  if (truth && has_trees_ && members_[part]) members_[part]->Accept(state[members_[part]->slot()]);
 }
 
 StepJudge::StepJudge(eval::Evaluator& evaluator)

@@ -13,7 +13,6 @@
 #include <vector>
 
 #include "checker/eval/evaluator.h"
-#include "checker/explore/cache/member_memo.h"
 #include "checker/explore/cache/predicate_memo.h"
 #include "checker/explore/cache/predicate_trees.h"
 
@@ -37,10 +36,8 @@ class PredicateJudge {
   eval::Evaluator& evaluator_;
   std::vector<program::PredicatePart> parts_;
   std::optional<bool> Known(std::size_t part, const eval::State& state, Row row);
-  void Keep(std::size_t part, const eval::State& state, bool truth);
 
-  std::vector<PredicateMemo> memos_;                // by part
-  std::vector<std::optional<MemberMemo>> members_;  // by part
+  std::vector<PredicateMemo> memos_;  // by part
   PredicateTrees trees_;
   bool has_trees_ = false;  // of the state being judged: trees_ was told of it, which needs all of its numbers
   bool is_pure_ = true;

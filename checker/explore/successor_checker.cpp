@@ -53,7 +53,6 @@ bool SuccessorChecker::Take(std::uint32_t index, const State& state, State& next
     if (step.is_in_model && !is_told) log.AddWaiting(definition, step.waiting);
   } else if (is_wanted && !is_broken && store_.is_at_work()) {
     store_.NumberKeyed(probe_, next, step.key);
-    key_.Learn(probe_.key_row);
     log.AddWaiting(definition, store_.Wait(probe_, index));
   } else if (is_broken || is_wanted) {
     if (step.waiting != kNoParent) LoadKey(step);
@@ -119,14 +118,11 @@ bool SuccessorChecker::JudgeState(std::uint32_t parent, const State* parent_stat
   if (!JudgeModel(parent, parent_state, next, step.known != kNoParent, step)) return false;
   LookAt(LevelAfter(parent));
   if (!is_plain() && step.is_in_model && step.known == kNoParent) {
-    auto key = key_.Of(next, probe_.row);
+    auto key = key_.Of(next);
     if (!key.ok()) return FailWith(key.error());
     step.key = std::move(key.value());
     key_.NumbersOfKey(probe_.row, probe_.key_row);
-    if (store_.FindKey(probe_, step.key)) {
-      step.known = probe_.found;
-      key_.Learn(probe_.key_row);
-    }
+    if (store_.FindKey(probe_, step.key)) step.known = probe_.found;
     step.is_other = step.known != kNoParent && probe_.is_other;
   }
   if (step.known != kNoParent) return true;
@@ -163,7 +159,6 @@ void SuccessorChecker::Keep(const State& next, std::uint32_t parent, JudgedStep&
     store_.Add(probe_, next, parent, level);
   } else {
     store_.NumberKeyed(probe_, next, step.key);
-    key_.Learn(probe_.key_row);
     (void)store_.PutKeyedRow(probe_, parent, level);
   }
   step.kept = probe_.found;

@@ -50,6 +50,7 @@ enum NodeFlag : std::uint8_t {
   kFlagDescribed = 2,   // a set that is described, not listed: better asked than made
   kFlagName = 4,        // stands for a parameter or bound variable of the text
   kFlagPlace = 8,       // a name, or f[x] over names: it need not be made, only found
+  kFlagEffects = 16,    // not pure: it may print, draw, or use TLCGet or TLCSet
   kFlagSingleWay = 32,  // as a guard true in one way or not at all, as TLC counts ways
   kFlagFixedSet = 64,   // a set put together of constants only: it is the same whenever it is made
   kFlagOfState = 128,   // kInline of a set or function without parameters: Call::reads
@@ -66,6 +67,7 @@ struct Node {
   std::uint32_t list_size = 0;
 
   [[nodiscard]] bool is_step() const { return (flags & kFlagStep) != 0; }
+  [[nodiscard]] bool has_effects() const { return (flags & kFlagEffects) != 0; }
   [[nodiscard]] bool is_place() const { return (flags & kFlagPlace) != 0; }
   [[nodiscard]] bool is_single_way() const { return (flags & kFlagSingleWay) != 0; }
   [[nodiscard]] bool is_fixed_set() const { return (flags & kFlagFixedSet) != 0; }
@@ -133,6 +135,7 @@ struct Code {
   std::vector<resolve::Builtin> builtins;
   std::vector<std::string> messages;
   std::uint32_t once_count = 0;
+  std::vector<std::uint32_t> variables;  // that the root may read, primed or not
 
   [[nodiscard]] const Node& node(NodeId id) const { return nodes[id]; }
   [[nodiscard]] std::span<const NodeId> list(const Node& node) const {

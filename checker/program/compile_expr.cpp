@@ -249,7 +249,7 @@ NodeId Compiler::TestedOnce(Opcode op, NodeId body, const Binder& last) const {
   } else if (op == Opcode::kExists) {
     return kNoNode;
   }
-  return ReadsSlot(test, last.slots.back()) ? kNoNode : test;
+  return node(test).has_effects() || ReadsSlot(test, last.slots.back()) ? kNoNode : test;
 }
 
 // With what it needs at hand: the slots it uses and the test that is the same for all values.

@@ -378,6 +378,12 @@ NodeId Compiler::CallUnit(ExprId id, DefinitionId named, const std::vector<Argum
   if (has_step_argument || ReadsNext(facts, outer) || (mode == Mode::kInit && facts.reads_state)) {
     code_.nodes[call].flags |= kFlagStep;
   }
+  // The body of a recursive application is not compiled yet, so its effects come from the facts.
+  const NodeId body = code_.units[known->second].body;
+  bool has_effects = HasFact(&Facts::has_effects, facts, outer) || (body != kNoNode && node(body).has_effects());
+  for (std::size_t i = 0; i < args.size() && !has_effects; ++i)
+    has_effects = is_by_name[i] && HasFact(&Facts::has_effects, facts_.Of(operators[i].expr), operators[i].scope);
+  if (has_effects) code_.nodes[call].flags |= kFlagEffects;
   return call;
 }
 

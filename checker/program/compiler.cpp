@@ -47,6 +47,7 @@ Code Compiler::Run(ExprId root, Mode mode) {
   code_.units.push_back({.name = "", .span = program_.expr(root).span});
   const NodeId body = CompileExpr(root, nullptr, mode);
   code_.units[0].body = body;
+  code_.variables = facts_.Of(root).variables;
   AddPaths();
   return std::move(code_);
 }
@@ -212,14 +213,18 @@ bool Compiler::IsFixedSet(const Node& self) {
 void Compiler::SetFlags(NodeId id) {
   const Node& self = code_.nodes[id];
   std::uint8_t flags = GivesNext(self.op) ? kFlagStep : 0;
+  bool has_effects = self.op == Opcode::kModuleOperator && resolve::HasEffects(code_.builtins[self.a]);
   bool is_any_described = false;
   bool is_place = IsPlace(self.op);
   if (self.op == Opcode::kApply) is_place = code_.nodes[self.a].is_place() && code_.nodes[self.b].is_place();
   ForEachChild(code_, self, [&](NodeId child) {
     if (code_.nodes[child].is_step()) flags |= kFlagStep;
+    has_effects |= code_.nodes[child].has_effects();
     is_any_described |= code_.nodes[child].is_described();
   });
   if (self.op == Opcode::kEnabled) flags = 0;
+  const bool is_evaluated_once = self.op == Opcode::kOnce || (self.op == Opcode::kConstant && self.c == 1);
+  if (has_effects && !is_evaluated_once) flags |= kFlagEffects;
   bool is_described = IsAlwaysDescribed(self.op) || (PassesOnDescription(self.op) && is_any_described);
   if (self.op == Opcode::kBigUnion) is_described = IsUnionOfDescribed(code_, self);
   if (self.op == Opcode::kModuleOperator) is_described = resolve::IsDescribedSet(code_.builtins[self.a]);
@@ -305,12 +310,12 @@ const Scope* Compiler::ScopeOf(DefinitionId id, const Scope* scope) const {
   return scope;
 }
 
-// A formula reads the next state also when one of the arguments that it names does.
-bool Compiler::ReadsNext(const Facts& facts, const Scope* scope) {
-  return facts.reads_next || std::any_of(facts.free_locals.begin(), facts.free_locals.end(), [&](std::uint32_t local) {
+// A fact holds of a formula also when it holds of one of the arguments that the formula names.
+bool Compiler::HasFact(bool Facts::*fact, const Facts& facts, const Scope* scope) {
+  return facts.*fact || std::any_of(facts.free_locals.begin(), facts.free_locals.end(), [&](std::uint32_t local) {
            const Scope* binding = Find(scope, LocalId{local});
            return binding != nullptr && binding->argument.expr.is_valid() &&
-                  ReadsNext(facts_.Of(binding->argument.expr), binding->argument.scope);
+                  HasFact(fact, facts_.Of(binding->argument.expr), binding->argument.scope);
          });
 }
 
@@ -334,12 +339,7 @@ const std::vector<std::uint32_t>& Compiler::ReadsOfState(DefinitionId effective,
       e.kind == ExprKind::kSetFilter || e.kind == ExprKind::kSetMap || e.kind == ExprKind::kFunction ||
       (e.kind == ExprKind::kBuiltin && (e.builtin == Builtin::kBigUnion || e.builtin == Builtin::kUnion2 ||
                                         e.builtin == Builtin::kIntersect || e.builtin == Builtin::kSetMinus));
-  if (!is_set) return reads;
-  const std::vector<bool> is_read = VariablesRead(program_, body);
-  for (std::uint32_t slot = 0; slot < is_read.size(); ++slot) {
-    if (is_read[slot]) reads.push_back(slot);
-  }
-  if (reads.size() > kReadsMax) reads.clear();
+  if (is_set && facts.variables.size() <= kReadsMax) reads = facts.variables;
   return reads;
 }
 

@@ -160,7 +160,8 @@ class Compiler {
                              Mode mode, Call& call);
   NodeId CallUnit(ExprId id, DefinitionId named, const std::vector<Argument>& args, const Scope* outer, Mode mode);
   bool IsPassedByName(DefinitionId effective, std::size_t index, const Argument& argument);
-  bool ReadsNext(const Facts& facts, const Scope* scope);
+  bool HasFact(bool Facts::*fact, const Facts& facts, const Scope* scope);
+  bool ReadsNext(const Facts& facts, const Scope* scope) { return HasFact(&Facts::reads_next, facts, scope); }
   bool MustCall(DefinitionId effective, const std::vector<Argument>& args);
   std::vector<Argument> Arguments(const std::vector<ExprId>& ids, const Scope* scope, Mode mode) const;
 

@@ -1,6 +1,7 @@
 #include "checker/program/expr_facts.h"
 
 #include <algorithm>
+#include <numeric>
 
 #include "tla/resolve/builtins.h"
 
@@ -11,12 +12,12 @@ using resolve::Expr;
 using resolve::ExprKind;
 
 namespace {
-constexpr std::uint8_t kUnknown = 0, kVisiting = 1, kKnown = 2;
 constexpr std::uint32_t kSizeMax = 1U << 30;
 
 void Unite(std::vector<std::uint32_t>& into, const std::vector<std::uint32_t>& from) {
-  if (from.empty()) return;
+  if (std::includes(into.begin(), into.end(), from.begin(), from.end())) return;
   std::vector<std::uint32_t> all;
+  all.reserve(into.size() + from.size());
   std::set_union(into.begin(), into.end(), from.begin(), from.end(), std::back_inserter(all));
   into = std::move(all);
 }
@@ -30,51 +31,73 @@ void Absorb(Facts& facts, const Facts& other) {
   facts.only_draws &= other.only_draws;
   facts.size = std::min(kSizeMax, facts.size + other.size);
   Unite(facts.free_locals, other.free_locals);
+  Unite(facts.variables, other.variables);
 }
 
 void Bind(Facts& facts, LocalId local) {
   const auto at = std::lower_bound(facts.free_locals.begin(), facts.free_locals.end(), local.index);
   if (at != facts.free_locals.end() && *at == local.index) facts.free_locals.erase(at);
 }
+
+void AddEffects(Facts& facts, Builtin builtin) {
+  if (!resolve::HasEffects(builtin)) return;
+  facts.has_effects = true;
+  facts.only_draws &= resolve::IsDraw(builtin);
+}
+
+bool DependsOnDrawsAlone(const Facts& facts) {
+  return facts.has_effects && facts.only_draws && !facts.reads_state && !facts.reads_next && facts.free_locals.empty();
+}
 }  // namespace
 
 ExprFacts::ExprFacts(const Program& program)
-    : program_(program),
-      facts_(program.spec->exprs.size()),
-      is_known_(program.spec->exprs.size(), kUnknown),
-      definition_facts_(program.spec->definitions.size()),
-      is_definition_known_(program.spec->definitions.size(), kUnknown) {}
+    : program_(program), exprs_(program.spec->exprs.size()), definitions_(program.spec->definitions.size()) {}
 
-const Facts& ExprFacts::Of(ExprId id) {
-  if (is_known_[id.index] != kUnknown) return facts_[id.index];
-  is_known_[id.index] = kVisiting;
-  Facts facts = Compute(id);
-  facts_[id.index] = std::move(facts);
-  is_known_[id.index] = kKnown;
-  return facts_[id.index];
+// Facts only grow, and there are finitely many, so the rounds end.
+template <typename Id>
+const Facts& ExprFacts::Solve(Entry& entry, Id id) {
+  if (entry.round != 0) return entry.facts;
+  do {
+    ++round_;
+    is_cyclic_ = has_grown_ = false;
+    Visit(entry, id);
+  } while (is_cyclic_ && has_grown_);
+  final_round_ = round_;
+  return entry.facts;
 }
 
-const Facts& ExprFacts::OfDefinition(DefinitionId id) {
-  if (is_definition_known_[id.index] != kUnknown) return definition_facts_[id.index];
-  is_definition_known_[id.index] = kVisiting;
+template <typename Id>
+const Facts& ExprFacts::Visit(Entry& entry, Id id) {
+  is_cyclic_ |= entry.is_open;
+  const bool is_new = entry.round == 0;
+  if (!is_new && (entry.round <= final_round_ || entry.round == round_)) return entry.facts;
+  entry.round = round_;
+  entry.is_open = true;
+  Facts facts = Compute(id);
+  entry.is_open = false;
+  if (!is_new) facts.size = entry.facts.size;  // a recursive application is not put in place
+  has_grown_ = has_grown_ || facts != entry.facts;
+  return entry.facts = std::move(facts);
+}
+
+const Facts& ExprFacts::Of(ExprId id) { return Solve(exprs_[id.index], id); }
+
+const Facts& ExprFacts::OfDefinition(DefinitionId id) { return Solve(definitions_[id.index], id); }
+
+Facts ExprFacts::Compute(DefinitionId id) {
   const resolve::Definition& definition = program_.spec->definition(id);
-  // What a recursive application inside the definition is taken for, until all is known: its
-  // level is the resolver's; one of a LET may read any local around it.
-  if (definition.is_recursive) {
-    Facts& guess = definition_facts_[id.index];
-    guess.reads_state = definition.level >= resolve::Level::kState;
-    guess.reads_next = definition.level >= resolve::Level::kAction;
-    guess.has_effects = program_.let_of.contains(id.index);
-    guess.only_draws = !guess.has_effects;
-  }
-  Facts facts = definition.body.is_valid() ? Of(definition.body) : Facts{};
-  for (const auto& parameter : definition.parameters) Bind(facts, parameter.local);
+  Facts facts;
+  Add(facts, definition.body);
   // A constant is drawn once.
   const bool is_constant = definition.parameters.empty() && !program_.let_of.contains(id.index);
-  if (is_constant && definition.body.is_valid() && IsDrawn(definition.body)) facts.has_effects = false;
-  definition_facts_[id.index] = std::move(facts);
-  is_definition_known_[id.index] = kKnown;
-  return definition_facts_[id.index];
+  if (is_constant && DependsOnDrawsAlone(facts)) facts.has_effects = false;
+  for (const auto& parameter : definition.parameters) Bind(facts, parameter.local);
+  // A recursive operator is compiled once for all arguments, so it has at least the level that the resolver gave it.
+  if (definition.is_recursive) {
+    facts.reads_state |= definition.level >= resolve::Level::kState;
+    facts.reads_next |= definition.level >= resolve::Level::kAction;
+  }
+  return facts;
 }
 
 bool ExprFacts::IsFixed(ExprId id) {
@@ -82,33 +105,29 @@ bool ExprFacts::IsFixed(ExprId id) {
   return !facts.reads_state && !facts.reads_next && !facts.has_effects && facts.free_locals.empty();
 }
 
-bool ExprFacts::IsDrawn(ExprId id) {
-  const Facts& facts = Of(id);
-  return facts.has_effects && facts.only_draws && !facts.reads_state && !facts.reads_next && facts.free_locals.empty();
-}
+bool ExprFacts::IsDrawn(ExprId id) { return DependsOnDrawsAlone(Of(id)); }
 
 void ExprFacts::Add(Facts& facts, ExprId id) {
-  if (!id.is_valid()) return;
-  Absorb(facts, Of(id));
+  if (id.is_valid()) Absorb(facts, Visit(exprs_[id.index], id));
 }
 
 void ExprFacts::AddDefinition(Facts& facts, DefinitionId id) {
   const DefinitionId effective = program_.Effective(id);
-  if (const auto found = program_.overrides.find(effective.index);
-      found != program_.overrides.end() && !found->second.definition) {
-    return;
-  }
-  Absorb(facts, OfDefinition(effective));
+  const auto found = program_.overrides.find(effective.index);
+  if (found == program_.overrides.end() || found->second.definition)
+    return Absorb(facts, Visit(definitions_[effective.index], effective));
+  AddReplacement(facts, found->second);
+}
+
+void ExprFacts::AddReplacement(Facts& facts, const resolve::Replacement& replacement) {
+  if (replacement.definition) AddDefinition(facts, *replacement.definition);
+  if (replacement.builtin) AddEffects(facts, *replacement.builtin);
 }
 
 void ExprFacts::AddBuiltin(Facts& facts, const Expr& e) {
-  const Builtin builtin = e.builtin;
-  if (resolve::HasEffects(builtin)) {
-    facts.has_effects = true;
-    facts.only_draws &= resolve::IsDraw(builtin);
-  }
-  const resolve::Replacement* replaced = program_.Replaces(builtin, e.is_instanced);
-  if (replaced != nullptr && replaced->definition) AddDefinition(facts, *replaced->definition);
+  AddEffects(facts, e.builtin);
+  if (const resolve::Replacement* replaced = program_.Replaces(e.builtin, e.is_instanced))
+    AddReplacement(facts, *replaced);
 }
 
 Facts ExprFacts::Compute(ExprId id) {
@@ -117,12 +136,15 @@ Facts ExprFacts::Compute(ExprId id) {
   facts.size = 1;
   for (const ExprId operand : e.operands) Add(facts, operand);
   switch (e.kind) {
-    case ExprKind::kVariable: facts.reads_state = true; break;
+    case ExprKind::kVariable:
+      facts.reads_state = true;
+      facts.variables = {e.variable.index};
+      break;
     case ExprKind::kLocal:
     case ExprKind::kAt:
     case ExprKind::kApplyLocal: Unite(facts.free_locals, {e.local.index}); break;
     case ExprKind::kPrime:
-      facts.reads_next |= facts.reads_state;
+      facts.reads_next |= facts.reads_state || !facts.free_locals.empty();  // a parameter may stand for a variable
       facts.reads_state = false;
       break;
     case ExprKind::kUnchanged:
@@ -133,6 +155,8 @@ Facts ExprFacts::Compute(ExprId id) {
       facts.reads_next = false;
       facts.reads_state = true;
       facts.has_enabled = true;
+      facts.variables.resize(program_.spec->variables.size());
+      std::iota(facts.variables.begin(), facts.variables.end(), 0U);
       break;
     case ExprKind::kBuiltin:
     case ExprKind::kBuiltinRef: AddBuiltin(facts, e); break;
@@ -146,8 +170,7 @@ Facts ExprFacts::Compute(ExprId id) {
       break;
     case ExprKind::kConstant: {
       const auto found = program_.model->constants.find(e.constant);
-      if (found != program_.model->constants.end() && found->second.definition)
-        AddDefinition(facts, *found->second.definition);
+      if (found != program_.model->constants.end()) AddReplacement(facts, found->second);
       break;
     }
     default: break;

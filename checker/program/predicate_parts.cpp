@@ -2,7 +2,6 @@
 
 #include "checker/program/expr_facts.h"
 #include "checker/program/formula_parts.h"
-#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::program {
 
@@ -10,65 +9,6 @@ using resolve::Expr;
 using resolve::ExprKind;
 
 namespace {
-
-// The variables an expression may read, through every definition it may apply.
-class ReadsFinder {
- public:
-  explicit ReadsFinder(const Program& program)
-      : program_(program),
-        reads_(program.spec->variables.size(), false),
-        is_expr_seen_(program.spec->exprs.size(), false),
-        is_definition_seen_(program.spec->definitions.size(), false) {}
-
-  std::vector<bool> Find(ExprId id) {
-    Visit(id);
-    return reads_;
-  }
-  [[nodiscard]] bool has_seen(DefinitionId id) const { return is_definition_seen_[id.index]; }
-
- private:
-  void Visit(ExprId root) {
-    pending_.push_back(root);
-    while (!pending_.empty()) {
-      const ExprId id = pending_.back();
-      pending_.pop_back();
-      if (!id.is_valid() || is_expr_seen_[id.index]) continue;
-      is_expr_seen_[id.index] = true;
-      const Expr& e = program_.expr(id);
-      if (e.kind == ExprKind::kVariable) reads_[e.variable.index] = true;
-      if (e.kind == ExprKind::kEnabled) reads_.assign(reads_.size(), true);
-      if (e.kind == ExprKind::kApply || (e.kind == ExprKind::kOperatorRef && e.definition.is_valid())) {
-        AddDefinition(e.definition);
-      }
-      for (const DefinitionId definition : e.definitions) AddDefinition(definition);
-      if (e.kind == ExprKind::kConstant) AddConstant(e.constant);
-      if (e.kind == ExprKind::kBuiltin || e.kind == ExprKind::kBuiltinRef) {
-        const resolve::Replacement* replaced = program_.Replaces(e.builtin, e.is_instanced);
-        if (replaced != nullptr && replaced->definition) AddDefinition(*replaced->definition);
-      }
-      resolve::ForEachPart(e, [this](ExprId part) { pending_.push_back(part); });
-    }
-  }
-
-  void AddDefinition(DefinitionId id) {
-    const DefinitionId effective = program_.Effective(id);
-    if (is_definition_seen_[effective.index]) return;
-    is_definition_seen_[effective.index] = true;
-    pending_.push_back(program_.spec->definition(effective).body);
-  }
-
-  // A constant may stand for a definition that reads variables.
-  void AddConstant(resolve::ConstantId id) {
-    const auto found = program_.model->constants.find(id);
-    if (found != program_.model->constants.end() && found->second.definition) AddDefinition(*found->second.definition);
-  }
-
-  const Program& program_;
-  std::vector<bool> reads_;
-  std::vector<bool> is_expr_seen_;
-  std::vector<bool> is_definition_seen_;
-  std::vector<ExprId> pending_;
-};
 
 void CollectConjuncts(const Program& program, ExprId id, std::size_t depth, std::vector<ExprId>& conjuncts) {
   constexpr std::size_t kDepthMax = 50;  // definitions nested deeper stay whole
@@ -108,11 +48,8 @@ class Splitter {
   }
 
   void AddWhole(std::size_t source, ExprId id) {
-    PredicatePart part{source, id, ReadsFinder(program_).Find(id), {}, !facts_.Of(id).has_effects};
-    for (std::uint32_t slot = 0; slot < part.reads.size(); ++slot) {
-      if (part.reads[slot]) part.slots.push_back(slot);
-    }
-    parts_.push_back(std::move(part));
+    const Facts& facts = facts_.Of(id);
+    parts_.push_back({source, id, facts.variables, !facts.has_effects});
   }
 
   std::vector<PredicatePart> Take() { return std::move(parts_); }
@@ -125,12 +62,19 @@ class Splitter {
 
 }  // namespace
 
-std::vector<bool> VariablesRead(const Program& program, ExprId expr) { return ReadsFinder(program).Find(expr); }
+std::vector<bool> VariablesRead(const Program& program, ExprId expr) {
+  std::vector<bool> reads(program.spec->variables.size(), false);
+  ExprFacts facts(program);
+  if (!expr.is_valid()) return reads;
+  for (const std::uint32_t slot : facts.Of(expr).variables) reads[slot] = true;
+  return reads;
+}
 
 bool MayApply(const Program& program, ExprId expr, DefinitionId definition) {
-  ReadsFinder finder(program);
-  (void)finder.Find(expr);
-  return finder.has_seen(program.Effective(definition));
+  if (!expr.is_valid()) return false;
+  ExprFacts facts(program);
+  facts.Of(expr);
+  return facts.WasReached(program.Effective(definition));
 }
 
 std::vector<ExprId> ConjunctsOf(const Program& program, ExprId formula) {
@@ -193,7 +137,8 @@ bool HasEffects(const Program& program) {
   std::vector<ExprId> evaluated;
   if (program.next.is_valid()) evaluated.push_back(program.next);
   for (const Invariant& invariant : program.invariants) evaluated.push_back(invariant.expr);
-  for (const ActionProperty& property : program.action_properties) evaluated.push_back(property.action);
+  for (const ActionProperty& property : program.action_properties)
+    evaluated.insert(evaluated.end(), {property.action, property.subscript});
   for (const ExprId id : program.initial_property_exprs) evaluated.push_back(id);
   for (const DefinitionId id : program.constraints) evaluated.push_back(program.Body(id));
   for (const DefinitionId id : program.action_constraints) evaluated.push_back(program.Body(id));

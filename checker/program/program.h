@@ -123,8 +123,7 @@ class Program {
 struct PredicatePart {
   std::size_t source = 0;  // which predicate it is a conjunct of
   ExprId expr;
-  std::vector<bool> reads;
-  std::vector<std::uint32_t> slots;  // where `reads` is true
+  std::vector<std::uint32_t> slots;  // sorted
   bool is_pure = true;               // its truth depends on nothing else, and evaluating it does nothing else
 };
 

@@ -9,15 +9,10 @@ namespace kelpie::refine {
 using eval::State;
 using eval::Value;
 
-namespace {
-constexpr std::uint64_t kAllChanged = ~std::uint64_t{0};
-}
-
-PropertyChecker::PropertyChecker(eval::Evaluator& evaluator)
-    : evaluator_(evaluator), program_(evaluator.program()), invariant_parts_(program::SplitInvariants(program_)) {
-  for (const program::PredicatePart& part : invariant_parts_) {
-    std::uint64_t& reads = invariant_reads_.emplace_back(0);
-    for (const std::uint32_t slot : part.slots) reads |= eval::VariableBit(slot);
+PropertyChecker::PropertyChecker(eval::Evaluator& evaluator) : evaluator_(evaluator), program_(evaluator.program()) {
+  for (const program::PredicatePart& part : program::SplitInvariants(program_)) {
+    conjuncts_.push_back(part.expr);
+    invariant_of_.push_back(part.source);
   }
   for (program::PredicatePart& part : program::PropertyActions(program_)) {
     KnownStep& known = known_steps_.emplace_back();
@@ -31,74 +26,20 @@ PropertyChecker::PropertyChecker(eval::Evaluator& evaluator)
   }
 }
 
-std::vector<resolve::ExprId> PropertyChecker::InvariantConjuncts() const {
-  std::vector<resolve::ExprId> conjuncts;
-  conjuncts.reserve(invariant_parts_.size());
-  for (const program::PredicatePart& part : invariant_parts_) conjuncts.push_back(part.expr);
-  return conjuncts;
-}
-
-// Identity is enough to find what changed: a slot that was rebuilt to an equal value is merely looked at again.
-std::optional<Check> PropertyChecker::CheckStep(const State& before, const State& after, bool is_one_of_many,
-                                                eval::Status& error) {
-  if (!evaluator_.uses_caches()) return CheckWhole(before, after, error);
-  if (!is_one_of_many) last_valid_.clear();
-  const std::uint64_t changed = eval::ChangedBits(before, after);
-  if (last_valid_.empty()) {
-    // Also without a part to check, so that the evaluator follows the behavior.
-    if (FirstFalse(PartsReading(changed), after, &before, error)) return Check::kInvariant;
-    if (is_one_of_many) last_valid_ = after;
-  } else if (const Parts& parts = PartsReading(eval::ChangedBits(last_valid_, after)); !parts.exprs.empty()) {
-    // Of several candidates each has more in common with the one before it than with what it comes from.
-    if (FirstFalse(parts, after, &last_valid_, error)) return Check::kInvariant;
-    last_valid_ = after;
-  }
-  if (FirstBroken(before, after, changed, error)) return Check::kActionProperty;
-  return std::nullopt;
-}
-
-std::optional<Check> PropertyChecker::CheckWhole(const State& before, const State& after, eval::Status& error) {
-  if (BrokenInvariant(after, error)) return Check::kInvariant;
+std::optional<Check> PropertyChecker::CheckStep(const State& before, const State& after, eval::Status& error) {
+  if (FirstFalse(after, &before, error)) return Check::kInvariant;
   if (BrokenProperty(before, after, error)) return Check::kActionProperty;
   return std::nullopt;
 }
 
-bool PropertyChecker::Holds(const State& before, const State& after, eval::Status& error) {
-  if (!evaluator_.uses_caches()) return !CheckWhole(before, after, error);
-  const std::uint64_t changed = eval::ChangedBits(before, after);
-  return !FirstFalse(PartsReading(changed), after, &before, error) && !FirstBroken(before, after, changed, error);
-}
-
-std::optional<std::string> PropertyChecker::BrokenInvariant(const State& state, eval::Status& error) {
-  if (invariant_parts_.empty()) return std::nullopt;
-  return FirstFalse(PartsReading(kAllChanged), state, nullptr, error);
-}
-
-std::optional<std::string> PropertyChecker::BrokenProperty(const State& before, const State& after,
-                                                           eval::Status& error) {
-  return FirstBroken(before, after, eval::ChangedBits(before, after), error);
-}
-
-// The parts that read a variable that changed, or all.
-const PropertyChecker::Parts& PropertyChecker::PartsReading(std::uint64_t changed) {
-  parts_.exprs.clear();
-  parts_.sources.clear();
-  for (std::size_t i = 0; i < invariant_parts_.size(); ++i) {
-    if ((invariant_reads_[i] & changed) == 0 && changed != kAllChanged) continue;
-    parts_.exprs.push_back(invariant_parts_[i].expr);
-    parts_.sources.push_back(invariant_parts_[i].source);
-  }
-  return parts_;
-}
-
-std::optional<std::string> PropertyChecker::FirstFalse(const Parts& parts, const State& state, const State* known,
-                                                       eval::Status& error) {
-  const auto first = evaluator_.FirstFalse(parts.exprs, state, known);
+std::optional<std::string> PropertyChecker::FirstFalse(const State& state, const State* known, eval::Status& error) {
+  if (conjuncts_.empty()) return std::nullopt;
+  const auto first = evaluator_.FirstFalse(conjuncts_, state, known);
   if (!first.ok()) {
     error = first.error();
     return "";
   }
-  if (first.value()) return program_.invariants[parts.sources[*first.value()]].name;
+  if (first.value()) return program_.invariants[invariant_of_[*first.value()]].name;
   return std::nullopt;
 }
 
@@ -111,8 +52,8 @@ bool PropertyChecker::KnownStep::Is(const State& state, const State& next) const
   return true;
 }
 
-std::optional<std::string> PropertyChecker::FirstBroken(const State& state, const State& next, std::uint64_t changed,
-                                                        eval::Status& error) {
+std::optional<std::string> PropertyChecker::BrokenProperty(const State& state, const State& next, eval::Status& error) {
+  const std::uint64_t changed = eval::ChangedBits(state, next);
   const std::vector<program::ActionProperty>& properties = program_.action_properties;
   for (std::size_t i = 0; i < properties.size(); ++i) {
     KnownStep& known = known_steps_[i];

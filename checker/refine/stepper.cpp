@@ -112,7 +112,7 @@ void Stepper::Expand(const State& state, const ObservedStep& step, const Pinned&
   if (Bind(state, step, computed, result) == nullptr) return;
   if (computed) return Expand(state, *computed, observe::PinnedValues(*computed, state.size()), context, result, next);
   const auto has_value = [](const auto& value) { return value.has_value(); };
-  if (step.may_stutter && !CheckSuccessor(state, step, state, context.is_one_of_many, result)) {
+  if (step.may_stutter && !CheckSuccessor(state, step, state, result)) {
     next.emplace_back().state = state;
     if (std::all_of(pinned.begin(), pinned.end(), has_value)) return;
   }
@@ -121,14 +121,13 @@ void Stepper::Expand(const State& state, const ObservedStep& step, const Pinned&
   const bool infers = step.action && budget_.infers_arguments;
   const auto completed = infers ? inversion_.Complete(*step.action, state, step.updates) : std::nullopt;
   eval::SuccessorRequest request;
-  request.is_one_of_many = context.is_one_of_many;
   request.claim = completed ? &*completed : (step.action ? &*step.action : nullptr);
   const bool is_any_pinned = std::any_of(pinned.begin(), pinned.end(), has_value);
   if (is_any_pinned) request.pinned = &pinned;
   const std::size_t found_before = next.size();
   const auto visit = [&](const eval::Successor& successor) {
     if (!next.empty()) ShareEqual(next.back().state, successor.shared_state());
-    const auto failed = CheckSuccessor(state, step, successor.state, context.is_one_of_many, result);
+    const auto failed = CheckSuccessor(state, step, successor.state, result);
     if (failed) {
       result.furthest_failed = std::max(result.furthest_failed, failed);
       return true;
@@ -180,14 +179,14 @@ bool Stepper::IsObservedIn(const State& state, const ObservedStep& step, StepRes
 }
 
 std::optional<Check> Stepper::CheckSuccessor(const State& state, const ObservedStep& step, const State& next,
-                                             bool is_one_of_many, StepResult& result) {
+                                             StepResult& result) {
   if (const auto mismatch = observe::FirstUpdateMismatch(step, state, next)) {
     if (mismatch->is_impossible) result.impossible = mismatch;
     return Check::kEffect;
   }
   if (step.formulas && !FormulasHold(step, state, next, result)) return Check::kEffect;
   if (!budget_.checks_properties) return std::nullopt;
-  return properties_.CheckStep(state, next, is_one_of_many, result.error);
+  return properties_.CheckStep(state, next, result.error);
 }
 
 void Stepper::NoteSampledDraw(const EventReference& where, StepResult& result) const {
@@ -227,7 +226,7 @@ void Stepper::Solve(const State& state, const ObservedStep& step, const Pinned& 
     return;
   }
   for (const symbolic::FoundStep& found : answer.steps) {
-    const auto failed = CheckSuccessor(state, step, found.next, context.is_one_of_many, result);
+    const auto failed = CheckSuccessor(state, step, found.next, result);
     if (!failed) next.push_back({.state = found.next, .action = found.action});
     result.furthest_failed = std::max(result.furthest_failed, failed);
   }

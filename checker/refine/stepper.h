@@ -34,7 +34,7 @@ namespace kelpie::refine {
 struct StepContext {
   const EventReference& where;
   WitnessKind kind = WitnessKind::kStep;  // kObserve: the event shows a state and is no step
-  bool is_one_of_many = false;            // the same step is taken from other candidates; a hint for caches
+  bool is_one_of_many = false;            // the same step is taken from other candidates
   bool may_be_unbounded = false;          // the caller handles StepResult::is_unbounded; otherwise that is a gap
 
   [[nodiscard]] bool is_observation() const { return kind == WitnessKind::kObserve; }
@@ -92,7 +92,7 @@ class Stepper {
                                          StepResult& result);
   // The check that a successor fails, if it fails one. Requires: the step is bound in `state`.
   [[nodiscard]] std::optional<Check> CheckSuccessor(const eval::State& state, const observe::ObservedStep& step,
-                                                    const eval::State& next, bool is_one_of_many, StepResult& result);
+                                                    const eval::State& next, StepResult& result);
   // Adds a gap if the evaluator has tried only some outcomes of a random choice.
   void NoteSampledDraw(const EventReference& where, StepResult& result) const;
   // Takes the memory of a state that is no longer needed, for the next successor.

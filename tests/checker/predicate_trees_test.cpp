@@ -8,7 +8,6 @@
 #include <fstream>
 #include <random>
 
-#include "checker/explore/cache/member_memo.h"
 #include "checker/explore/explorer.h"
 #include "checker/explore/store/value_table.h"
 #include "load_program.h"
@@ -40,8 +39,6 @@ TEST_P(Predicates, AgreeWithTheEvaluator) {
   eval::Evaluator evaluator(program, {}, {});
   const std::vector<program::PredicatePart> parts = program::SplitInvariants(*program);
   PredicateTrees trees(evaluator, parts);
-  std::vector<std::optional<MemberMemo>> members;
-  for (const program::PredicatePart& part : parts) members.push_back(MemberMemo::Of(*program, part.expr));
   ValueTable values;
   std::mt19937 engine(5);
   std::size_t known_count = 0;
@@ -65,13 +62,6 @@ TEST_P(Predicates, AgreeWithTheEvaluator) {
       const std::optional<bool> truth = trees.Holds(part);
       ASSERT_EQ(truth.value_or(wanted.value()), wanted.value()) << eval::ToString(state[0]) << eval::ToString(state[1]);
       known_count += truth ? 1 : 0;
-      if (!members[part]) continue;
-      if (members[part]->Knows(state[members[part]->slot()])) {
-        ASSERT_TRUE(wanted.value());
-        ++known_count;
-      } else if (wanted.value()) {
-        members[part]->Accept(state[members[part]->slot()]);
-      }
     }
   }
   EXPECT_GT(known_count, 1'000U);

@@ -103,11 +103,6 @@ bool IsInSet(Interpreter& in, std::uint32_t slot, const Node& node, Value* f, No
 
 // The value that a variable is given, and how it is made of the one it has.
 Value GivenValue(Interpreter& in, std::uint32_t slot, NodeId id, Value* f) {
-  if (in.now().request != nullptr && in.now().request->is_one_of_many && !in.now().is_composed &&
-      in.options().use_caches) [[unlikely]] {
-    LastValue& last = in.now().compiled->assigned_values.try_emplace(id, in.code(), id).first->second;
-    return last.Get(in.now().state, f, [&] { return in.Finite(id, f); });
-  }
   if (in.now().reads == nullptr || !in.now().notes_changes) return in.Finite(id, f);
   if (in.now().state != nullptr) {
     in.now().reads->SetUnchanged(slot);

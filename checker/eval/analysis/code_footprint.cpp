@@ -1,17 +1,17 @@
 #include "checker/eval/analysis/code_footprint.h"
 
 #include "checker/eval/analysis/captured_slots.h"
-#include "tla/resolve/builtins.h"
 
 namespace kelpie::eval {
 
 using program::Node;
 using program::Opcode;
-using resolve::Builtin;
 
 void CodeFootprint::Walk(NodeId id, bool is_in_unit) {
   if (!is_clean_ || !seen_.insert(id).second) return;
   const Node& node = code_.node(id);
+  is_clean_ = !node.has_effects();
+  if (!is_clean_) return;
   is_step_ = is_step_ || node.is_step();
   switch (node.op) {
     case Opcode::kConstant:
@@ -33,7 +33,6 @@ void CodeFootprint::Walk(NodeId id, bool is_in_unit) {
       Walk(unit.body, true);
       break;
     }
-    case Opcode::kModuleOperator: is_clean_ = !resolve::HasEffects(code_.builtins[node.a]); break;
     default: break;
   }
   if (!is_in_unit) {

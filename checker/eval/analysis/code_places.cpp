@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checker/eval/analysis/code_footprint.h"
 #include "checker/eval/context.h"
 
 namespace kelpie::eval {
@@ -21,11 +22,9 @@ void AddConjuncts(const Code& code, NodeId id, std::vector<NodeId>& conjuncts) {
 }  // namespace
 
 bool ReadsVariables(const Code& code, NodeId id) {
-  const Node& node = code.node(id);
-  if (node.op == Opcode::kVariable || node.op == Opcode::kEnabled || node.op == Opcode::kCall) return true;
-  bool reads = node.is_step();
-  program::ForEachChild(code, node, [&](NodeId child) { reads = reads || ReadsVariables(code, child); });
-  return reads;
+  CodeFootprint footprint(code);
+  footprint.Add(id);
+  return !footprint.is_clean() || footprint.is_step() || !footprint.variables().empty();
 }
 
 std::vector<SlotId> FreeSlots(const Code& code, NodeId id) {

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "checker/value/value_order.h"
-#include "tla/resolve/builtins.h"
 
 namespace kelpie::eval {
 
@@ -15,9 +14,38 @@ using program::Opcode;
 
 constexpr std::size_t kVariablesMax = 64;
 
-bool HasEffects(const Code& code, const Node& node) {
-  return node.op == Opcode::kCount ||
-         (node.op == Opcode::kModuleOperator && resolve::HasEffects(code.builtins[node.a]));
+// Does a true child never make its parent false?
+bool IsPositive(const Code& code, const Node& parent, program::NodeId child) {
+  switch (parent.op) {
+    case Opcode::kAnd:
+    case Opcode::kOr: return true;
+    case Opcode::kIf:
+    case Opcode::kImplies: return child != parent.a;
+    case Opcode::kInline:
+    case Opcode::kForAll:
+    case Opcode::kExists:
+    case Opcode::kSquare:
+    case Opcode::kAngle: return child == parent.a;
+    case Opcode::kCase:
+      for (std::uint32_t guard = 0; guard < parent.list_size; guard += 2) {
+        if (code.lists[parent.list + guard] == child) return false;
+      }
+      return true;
+    default: return false;
+  }
+}
+
+// Under a negation, or in a condition, a skipped disjunct could itself make the step true and so hide its error.
+void KeepPositive(const Code& code, std::vector<std::uint64_t>& stays) {
+  std::vector<bool> is_positive(code.nodes.size(), true);
+  for (std::size_t unit = 1; unit < code.units.size(); ++unit) is_positive[code.units[unit].body] = false;
+  for (std::size_t id = code.nodes.size(); id-- > 0;) {  // parents first
+    const Node& node = code.nodes[id];
+    if (!is_positive[id]) stays[id] = 0;
+    program::ForEachChild(code, node, [&](program::NodeId child) {
+      if (!is_positive[id] || !IsPositive(code, node, child)) is_positive[child] = false;
+    });
+  }
 }
 
 // By node: is it evaluated in the first frame, and about the two states of the step?
@@ -56,7 +84,7 @@ FrameConditions FindFrameConditions(const Code& code, std::size_t variable_count
   bool is_gain = false;
   for (std::size_t id = 0; id < code.nodes.size(); ++id) {  // children first
     const Node& node = code.nodes[id];
-    if (HasEffects(code, node)) return {};
+    if (node.op == Opcode::kCount || node.has_effects()) return {};
     std::uint64_t& wanted = stays[id];
     switch (node.op) {
       case Opcode::kUnchanged:
@@ -83,7 +111,9 @@ FrameConditions FindFrameConditions(const Code& code, std::size_t variable_count
     }
     is_gain = is_gain || wanted != 0 || (follows_changes && node.op == Opcode::kExists && node.is_step());
   }
-  return is_gain ? found : FrameConditions();
+  if (!is_gain) return {};
+  KeepPositive(code, stays);
+  return found;
 }
 
 std::uint64_t ChangedVariables(const Value* state, const Value* next, std::size_t variable_count) {

@@ -6,7 +6,7 @@
 // Most disjuncts of a next-state relation end with what is UNCHANGED, which is asked last and settles most. A step that
 // some disjunct allows is found without looking at those. What no disjunct allows is looked at again in text order,
 // since what was passed over may have had no value: so errors are told as ever, but not those of a disjunct that
-// another one made unnecessary.
+// another one made unnecessary. Nothing is skipped under a negation or in a condition.
 #pragma once
 
 #include <cstdint>

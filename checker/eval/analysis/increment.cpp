@@ -249,16 +249,20 @@ class ReadFinder {
     if (std::find(reads.begin(), reads.end(), read) == reads.end()) reads.push_back(std::move(read));
   }
 
-  // Of v'[x] # v[x] /\ ... => ...
+  // Of v'[x] # v[x] /\ ... => ... Bindings that leave the place alone are skipped, so nothing that can fail may precede
+  // the comparison, and a set may not gain a key that v lacks.
   [[nodiscard]] std::optional<Increment::Read> PlaceThatChanged(NodeId body) const {
     const Node& implies = code_.node(body);
     if (implies.op != Opcode::kImplies) return std::nullopt;
     const Node& premise = code_.node(implies.a);
-    if (premise.op != Opcode::kAnd) return ChangedPlaceOf(premise);
-    for (std::uint32_t i = 0; i < premise.list_size; ++i) {
-      if (auto place = ChangedPlaceOf(code_.node(code_.lists[premise.list + i]))) return place;
-    }
-    return std::nullopt;
+    std::optional<Increment::Read> place =
+        ChangedPlaceOf(premise.op == Opcode::kAnd ? code_.node(code_.lists[premise.list]) : premise);
+    const auto keeps_to_keys = [&](const Increment::Bound& bound) {
+      const Node& set = code_.node(bound.set);
+      if (set.op != Opcode::kDomain || !IsVariable(code_.node(set.a))) return !ReadsVariables(code_, bound.set);
+      return code_.node(set.a).a == place->slot && StepsTo(place->place, bound.slot) == 1;
+    };
+    return place && std::ranges::all_of(increment_.bounds, keeps_to_keys) ? place : std::nullopt;
   }
   [[nodiscard]] std::optional<Increment::Read> ChangedPlaceOf(const Node& node) const {
     if (node.op != Opcode::kNotEqual) return std::nullopt;
@@ -311,7 +315,7 @@ class ReadFinder {
 Increment FindIncrement(const Code& code, std::uint32_t variable_count) {
   Increment increment;
   increment.root = code.units[0].body;
-  if (code.units.size() > 1) return increment;
+  if (code.units.size() > 1 || code.node(increment.root).has_effects()) return increment;
   increment.root = BehindOperators(code, increment.root);
   const Node& root = code.node(increment.root);
   if (root.op == Opcode::kForAll) {

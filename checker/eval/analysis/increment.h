@@ -7,7 +7,8 @@
 // Three forms, over sets that read no variable: \A x \in S : ..., by the places of variables that it reads, such as
 // v[x].f[y], by operators that stand between, such as IsAlive(x) between it and clock[x], and by sets that x is asked
 // to be in, or of a step by what it changes, as in v'[x] # v[x] => ...; v \in [S -> T]; v \subseteq S. Everything else
-// is looked at as a whole. What is not looked at again was true and cannot have changed: it reads the same values.
+// is looked at as a whole, as is a formula with effects.
+// What is not looked at again was true and cannot have changed: it reads the same values.
 //
 // The same for values that are derived from the state: of [x \in S |-> ...] and {x \in S : ...} the entries that read
 // something else than in a state where the value is known.

@@ -9,17 +9,21 @@ namespace kelpie::eval {
 
 namespace {
 
+using program::Opcode;
+
 class GuardFinder {
  public:
   explicit GuardFinder(const Code& code) : code_(code) {}
 
   LoopGuards Run(const program::Node& exists, SlotId slot) {
     for (const program::Binder& binder : code_.bound(exists)) {
-      // The set of a later variable is evaluated for each value of the slot, and may have effects.
-      if (!varying_.empty() && (binder.set == program::kNoNode || !IsInvariant(binder.set))) is_leading_ = false;
+      // The set of a later variable is evaluated for each value of the slot, and may fail or have effects.
+      if (!varying_.empty() && (binder.set == program::kNoNode || !IsInvariant(binder.set))) return {};
       const auto first =
           varying_.empty() ? std::find(binder.slots.begin(), binder.slots.end(), slot) : binder.slots.begin();
       varying_.insert(varying_.end(), first, binder.slots.end());
+      if (!binder.is_tuple && binder.set != program::kNoNode && Behind(binder.set).op == Opcode::kInterval)
+        integers_.insert(integers_.end(), binder.slots.begin(), binder.slots.end());
     }
     Visit(exists.a);
     return std::move(found_);
@@ -34,25 +38,61 @@ class GuardFinder {
            std::find_first_of(read.begin(), read.end(), varying_.begin(), varying_.end()) == read.end();
   }
 
-  void Visit(NodeId id) {
+  // What an argument, a definition or a constant expression stands for.
+  [[nodiscard]] const program::Node& Behind(NodeId id) const {
+    const program::Node& node = code_.node(id);
+    if (node.op == Opcode::kMemo || node.op == Opcode::kOnce) return Behind(node.b);
+    return node.op == Opcode::kInline ? Behind(node.a) : node;
+  }
+
+  // Is it an integer for every binding? So are literals, variables over intervals, their sums, and <<a, b>>[1].
+  [[nodiscard]] bool IsInteger(NodeId id) const {
+    const program::Node& node = Behind(id);
+    switch (node.op) {
+      case Opcode::kLiteral: return code_.literals[node.a].kind == program::Literal::Kind::kInt;
+      case Opcode::kLocal: return std::find(integers_.begin(), integers_.end(), node.a) != integers_.end();
+      case Opcode::kPlus:
+      case Opcode::kMinus: return IsInteger(node.a) && IsInteger(node.b);
+      case Opcode::kApply: {
+        const program::Node& tuple = Behind(node.a);
+        const program::Node& index = Behind(node.b);
+        if (tuple.op != Opcode::kTuple || index.op != Opcode::kLiteral || !IsInteger(node.b)) return false;
+        const std::int64_t position = code_.literals[index.a].integer;
+        return position >= 1 && position <= std::int64_t{tuple.list_size} &&
+               std::ranges::all_of(code_.list(tuple), [this](NodeId item) { return IsInteger(item); });
+      }
+      default: return false;
+    }
+  }
+
+  // False: the conjunct may fail for some binding, so no later one is a guard.
+  bool Visit(NodeId id) {
     const program::Node& node = code_.node(id);
     if (!node.is_step() && IsInvariant(id)) {
       found_.guards.push_back(id);
-      if (is_leading_) ++found_.leading_count;
-    } else if (node.op == program::Opcode::kAnd) {
-      for (const NodeId conjunct : code_.list(node)) Visit(conjunct);
-    } else if (node.op == program::Opcode::kInline) {
-      const std::vector<SlotId>& slots = code_.calls[node.b].memo_slots;
-      found_.memo_slots.insert(found_.memo_slots.end(), slots.begin(), slots.end());
-      Visit(node.a);
-    } else {
-      is_leading_ = false;
+      return true;
+    }
+    switch (node.op) {
+      case Opcode::kAnd:
+        return std::ranges::all_of(code_.list(node), [this](NodeId conjunct) { return Visit(conjunct); });
+      case Opcode::kInline: {
+        const std::vector<SlotId>& slots = code_.calls[node.b].memo_slots;
+        found_.memo_slots.insert(found_.memo_slots.end(), slots.begin(), slots.end());
+        return Visit(node.a);
+      }
+      case Opcode::kEqual:
+      case Opcode::kNotEqual:
+      case Opcode::kLess:
+      case Opcode::kLessEqual:
+      case Opcode::kGreater:
+      case Opcode::kGreaterEqual: return IsInteger(node.a) && IsInteger(node.b);
+      default: return false;
     }
   }
 
   const Code& code_;
   std::vector<SlotId> varying_;
-  bool is_leading_ = true;
+  std::vector<SlotId> integers_;  // the quantifier's variables that range over an interval
   LoopGuards found_;
 };
 

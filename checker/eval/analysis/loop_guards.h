@@ -6,7 +6,6 @@
 // Cost: O(nodes below the conjuncts) for each of them.
 #pragma once
 
-#include <cstddef>
 #include <vector>
 
 #include "checker/program/code.h"
@@ -15,11 +14,11 @@ namespace kelpie::eval {
 
 struct LoopGuards {
   std::vector<program::NodeId> guards;      // in text order; without primes and effects
-  std::size_t leading_count = 0;            // of those that no other conjunct precedes
   std::vector<program::SlotId> memo_slots;  // of the operators around them, to be cleared first
 };
 
-// The guards that read neither `slot` nor a variable that the quantifier binds after it.
+// The guards that read neither `slot` nor a variable that the quantifier binds after it. Only other guards, and
+// comparisons that cannot fail, precede them; so a false guard ends the loop without hiding an error.
 [[nodiscard]] LoopGuards FindLoopGuards(const program::Code& code, const program::Node& exists, program::SlotId slot);
 
 }  // namespace kelpie::eval

@@ -140,7 +140,7 @@ class ShapeWalker {
       case Opcode::kRecursiveFunction: observes_errors_ = true; break;
       case Opcode::kModuleOperator:
         if (code_.builtins[node.a] == resolve::Builtin::kAssertError) observes_errors_ = true;
-        if (resolve::HasEffects(code_.builtins[node.a])) is_cacheable_ = false;
+        if (node.has_effects()) is_cacheable_ = false;
         Add(static_cast<std::uint64_t>(code_.builtins[node.a]));
         break;
       case Opcode::kRecord:

@@ -62,13 +62,10 @@ bool HasFalseLoopGuard(Interpreter& in, const Node& exists, SlotId slot, Value* 
   auto found = known.find(key);
   if (found == known.end()) found = known.emplace(key, FindLoopGuards(in.code(), exists, slot)).first;
   const LoopGuards& loop = found->second;
-  // A given step that seems false is evaluated again in text order, so there a later guard may decide as well.
-  const std::size_t count = in.now().changed != 0 ? loop.guards.size() : loop.leading_count;
-  if (count == 0) return false;
+  if (loop.guards.empty()) return false;
   for (const SlotId memo : loop.memo_slots) f[memo] = Value::Unset();
   try {
-    return !std::all_of(loop.guards.data(), loop.guards.data() + count,
-                        [&](NodeId guard) { return in.Test(guard, f); });
+    return !std::ranges::all_of(loop.guards, [&](NodeId guard) { return in.Test(guard, f); });
   } catch (const EvalFailure&) {
     return false;  // the loop meets the error if it gets that far
   }

@@ -171,7 +171,9 @@ Result<std::optional<std::size_t>> IncrementalChecker::FirstFalse(std::span<cons
     in_.now().state = state.data();
     for (std::size_t i = 0; i < exprs.size(); ++i) {
       Compiled& compiled = in_.CompiledFor(exprs[i], Mode::kStep);
-      if (is_walk && margins_.is_made() && margins_.MayLeaveOut(compiled, moves)) continue;
+      if (known != nullptr && compiled.is_pure &&
+          ((compiled.variables & changed) == 0 || (is_walk && margins_.MayLeaveOut(compiled, moves))))
+        continue;
       Value* f = entry.Start(compiled);
       const bool holds =
           known != nullptr ? HoldsSince(compiled.increment, pair, f) : in_.Test(in_.code().units[0].body, f);
@@ -216,7 +218,7 @@ void IncrementalChecker::KeepMargins(Interpreter::Entry& entry, std::span<const 
   bool is_whole = !margins_.is_made() || moves.has_left;
   for (const ExprId expr : exprs) {
     Compiled& compiled = in_.CompiledFor(expr, Mode::kStep);
-    if (compiled.comparisons != nullptr) continue;
+    if (compiled.comparisons != nullptr || !compiled.is_pure) continue;
     compiled.comparisons = std::make_unique<Comparisons>(FindComparisons(*compiled.code, margins_.IsMoving()));
     margins_.judged.push_back(&compiled);
     is_whole = true;

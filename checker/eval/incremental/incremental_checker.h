@@ -2,8 +2,8 @@
 //
 //   Result<std::optional<std::size_t>> broken = checker.FirstFalse(invariants, state, &known);
 //
-// analysis/increment.h says which formulas allow that. All others are evaluated whole, as is every formula without
-// EvalOptions::use_caches.
+// A pure invariant is skipped if no variable that it reads has changed. analysis/increment.h says which formulas are
+// checked by parts. All others are evaluated whole, as is every formula without EvalOptions::use_caches.
 #pragma once
 
 #include <optional>

@@ -75,15 +75,7 @@ void StateKey::LookAtPermutations() {
   FindMoved();
 }
 
-std::uint32_t StateKey::NumberOf(const eval::Value& value, std::uint32_t store_number) {
-  if (store_number == kNoNumber || !evaluator_.uses_caches()) return values_.Intern(value);
-  if (store_number >= of_store_.size()) of_store_.resize(std::size_t{store_number} * 3 / 2 + 1, kNoNumber);
-  std::uint32_t& known = of_store_[store_number];
-  if (known == kNoNumber) known = values_.Intern(value);
-  return known;
-}
-
-eval::Result<State> StateKey::Of(const State& state, std::span<const std::uint32_t> row) {
+eval::Result<State> StateKey::Of(const State& state) {
   State key;
   key.reserve(parts_.size());
   for (const Part& part : parts_) {
@@ -99,8 +91,7 @@ eval::Result<State> StateKey::Of(const State& state, std::span<const std::uint32
   numbers_.clear();
   order_.clear();
   for (std::uint32_t i = 0; i < key.size(); ++i) {
-    const bool is_in_row = parts_[i].slot < row.size();
-    const std::uint32_t number = NumberOf(key[i], is_in_row ? row[parts_[i].slot] : kNoNumber);
+    const std::uint32_t number = values_.Intern(key[i]);
     numbers_.push_back(number);
     if (shapes_.size() < values_.size()) shapes_.resize(values_.size());
     if (shapes_[number].part_count == 0) shapes_[number] = ShapeOf(key[i]);
@@ -122,19 +113,9 @@ eval::Result<State> StateKey::Of(const State& state, std::span<const std::uint32
 
 void StateKey::NumbersOfKey(std::span<const std::uint32_t> row, std::vector<std::uint32_t>& key_row) const {
   key_row.assign(parts_.size(), kNoNumber);
-  for (std::size_t i = 0; i < parts_.size(); ++i) {
-    if (!permutations_.empty()) {
-      if (numbers_[i] < in_store_.size()) key_row[i] = in_store_[numbers_[i]];
-    } else if (parts_[i].slot < row.size()) {
-      key_row[i] = row[parts_[i].slot];
-    }
+  for (std::size_t i = 0; i < parts_.size() && permutations_.empty(); ++i) {
+    if (parts_[i].slot < row.size()) key_row[i] = row[parts_[i].slot];
   }
-}
-
-void StateKey::Learn(std::span<const std::uint32_t> key_row) {
-  if (permutations_.empty() || !evaluator_.uses_caches()) return;
-  if (in_store_.size() < values_.size()) in_store_.resize(values_.size() * 3 / 2, kNoNumber);
-  for (std::size_t i = 0; i < key_row.size(); ++i) in_store_[numbers_[i]] = key_row[i];
 }
 
 void StateKey::FindMoved() {

@@ -33,11 +33,9 @@ class StateKey {
   [[nodiscard]] eval::Status Prepare();
   // The same as another one of the same program did, without evaluating anything.
   void PrepareAs(const StateKey& other);
-  // `row`: the numbers that one StateStore gave the state's values, kNoNumber for those that it does not know; or none.
-  [[nodiscard]] eval::Result<eval::State> Of(const eval::State& state, std::span<const std::uint32_t> row = {});
-  // The same numbers of the last key's values, as far as they are known; Learn tells what the store has said since.
+  [[nodiscard]] eval::Result<eval::State> Of(const eval::State& state);
+  // The store's numbers of the key's values, where they are values of the state with this `row`; else kNoNumber.
   void NumbersOfKey(std::span<const std::uint32_t> row, std::vector<std::uint32_t>& key_row) const;
-  void Learn(std::span<const std::uint32_t> key_row);
   // How many values a key has; 0: states are their own keys, whatever Prepare finds.
   [[nodiscard]] std::size_t width() const {
     return program_.model->view || (with_symmetry_ && program_.model->symmetry) ? parts_.size() : 0;
@@ -63,8 +61,6 @@ class StateKey {
   };
 
   void AddParts(resolve::ExprId view, std::size_t depth);
-  // In values_.
-  std::uint32_t NumberOf(const eval::Value& value, std::uint32_t store_number);
   void CloseUnderComposition();
   void LookAtPermutations();
   void FindMoved();
@@ -85,9 +81,7 @@ class StateKey {
   std::vector<std::uint32_t> all_;                              // their indexes
   std::unordered_set<std::uint64_t> moved_;                     // model values that some of them moves, by ScalarBits
   ValueTable values_{1, false, ValueTable::Parts::kAsTheyAre};  // the parts of states are the store's
-  std::vector<std::uint32_t> of_store_;  // by the store's number: that in values_; kNoNumber: not asked for yet
-  std::vector<std::uint32_t> in_store_;  // the other way round
-  std::vector<Shape> shapes_;            // by number
+  std::vector<Shape> shapes_;                                   // by number
   std::unordered_map<std::uint64_t, std::uint32_t> images_;  // by number x permutation
   // Of the state being looked at; kept for their memory.
   std::vector<std::uint32_t> numbers_;  // of its values, then of their images

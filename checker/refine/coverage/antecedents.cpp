@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "checker/program/formula_parts.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -119,9 +118,6 @@ Antecedents::Antecedents(const program::Program& program, const eval::ConstantVa
     emptied_.push_back(emptier.Empty(invariant.expr));
     is_any = is_any || emptied_.back().is_valid();
   }
-  for (const ExprId emptied : emptied_) {
-    reads_.push_back(emptied.is_valid() ? program::VariablesRead(*emptier.program(), emptied) : std::vector<bool>());
-  }
   const eval::EvalOptions options = eval::AlongBehaviors({.use_caches = use_caches});
   if (is_any) evaluator_ = std::make_unique<eval::Evaluator>(emptier.program(), constants, options);
 }
@@ -135,18 +131,12 @@ void Antecedents::FindLeft(std::vector<bool>& is_met) {
     left_.push_back(i);
     questions_.push_back(emptied_[i]);
   }
-  watched_.clear();
-  for (std::uint32_t slot = 0; !left_.empty() && slot < reads_[left_.front()].size(); ++slot) {
-    if (std::any_of(left_.begin(), left_.end(), [&](std::size_t i) { return reads_[i][slot]; }))
-      watched_.push_back(slot);
-  }
 }
 
 void Antecedents::Note(const eval::State& state, std::vector<bool>& is_met) {
-  const auto is_as_it_was = [&](std::uint32_t slot) { return state[slot].is_same_object(known_[slot]); };
   if (known_.empty()) {
     FindLeft(is_met);
-  } else if (std::all_of(watched_.begin(), watched_.end(), is_as_it_was)) {
+  } else if (left_.empty()) {
     return;
   }
   while (!left_.empty()) {
@@ -156,7 +146,7 @@ void Antecedents::Note(const eval::State& state, std::vector<bool>& is_met) {
     is_met[left_[met.ok() ? *met.value() : 0]] = true;
     FindLeft(is_met);
   }
-  if (evaluator_ == nullptr || evaluator_->uses_caches()) eval::CopyChanged(state, known_);
+  eval::CopyChanged(state, known_);
 }
 
 }  // namespace kelpie::refine

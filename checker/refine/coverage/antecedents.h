@@ -28,11 +28,9 @@ class Antecedents {
 
   std::unique_ptr<eval::Evaluator> evaluator_;  // null: no invariant has an antecedent
   std::vector<resolve::ExprId> emptied_;        // by invariant; invalid: it says something in every state
-  std::vector<std::vector<bool>> reads_;        // the variables of each
   eval::State known_;                           // where all that are left said nothing; empty: none was asked
   std::vector<std::size_t> left_;               // invariants that have said nothing yet
   std::vector<resolve::ExprId> questions_;      // .. emptied
-  std::vector<std::uint32_t> watched_;          // what those that are left read
 };
 
 }  // namespace kelpie::refine

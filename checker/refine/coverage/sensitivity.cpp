@@ -196,7 +196,7 @@ Frontier FewSuccessors(Stepper& stepper, const Frontier& from, const ObservedSte
     request.claim = said->action ? &*said->action : nullptr;
     request.pinned = &pinned;
     const auto status = stepper.evaluator().Successors(state, request, [&](const eval::Successor& successor) {
-      if (!stepper.CheckSuccessor(state, *said, successor.state, context.is_one_of_many, result))
+      if (!stepper.CheckSuccessor(state, *said, successor.state, result))
         behind.push_back({successor.state, nullptr});
       return behind.size() <= kBehindMax;
     });

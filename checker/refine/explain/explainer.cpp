@@ -171,7 +171,7 @@ void Explainer::Look(const State& state, const ObservedStep& said, const Pinned*
   std::size_t seen = 0;
   const auto visit = [&](const eval::Successor& successor) {
     const eval::WorkLimit as_in_the_check(eval::WorkLimit::kNone);
-    const auto check = stepper_.CheckSuccessor(state, said, successor.state, context_.is_one_of_many, ignored_);
+    const auto check = stepper_.CheckSuccessor(state, said, successor.state, ignored_);
     if (!check || (best.check && *best.check > *check)) return ++seen < kSeenMax;
     std::uint64_t distance = 0;
     for (const observe::Fact& fact : said.updates) {

@@ -124,7 +124,7 @@ Repairs::Repairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier
       program_(stepper.program()),
       hidden_(hidden),
       is_alone_(history.refused().is_alone),
-      steps_(stepper, hidden, frontier.size() > 1),
+      steps_(stepper, hidden),
       frontier_(frontier),
       line_(history.recent().all()),
       refused_(line_.size()) {

@@ -12,10 +12,9 @@ namespace kelpie::refine {
 using eval::State;
 using observe::ObservedStep;
 
-TrialSteps::TrialSteps(Stepper& stepper, HiddenSteps& hidden, bool is_one_of_many)
+TrialSteps::TrialSteps(Stepper& stepper, HiddenSteps& hidden)
     : stepper_(stepper),
       hidden_(hidden),
-      is_one_of_many_(is_one_of_many),
       counts_before_(stepper.solver_counts()),
       may_solve_(stepper.may_solve()) {}
 
@@ -39,7 +38,7 @@ TrialSteps::Visitor TrialSteps::Checked(const State& state, const ObservedStep& 
   return [this, &state, &step, &visit](const eval::Successor& successor) {
     if (!MaySeeMore()) return false;
     StepResult result;
-    const bool is_rejected = stepper_.CheckSuccessor(state, step, successor.state, is_one_of_many_, result).has_value();
+    const bool is_rejected = stepper_.CheckSuccessor(state, step, successor.state, result).has_value();
     if (result.error) NoteGap();
     return is_rejected || result.error || visit(successor);
   };

@@ -20,8 +20,8 @@ class TrialSteps {
   using Visitor = eval::Evaluator::SuccessorVisitor;
   static constexpr std::uint64_t kQueriesMax = 500;  // no new question is put to the solver after so many queries
 
-  // The references outlive the object. `is_one_of_many`: as StepContext has it.
-  TrialSteps(Stepper& stepper, HiddenSteps& hidden, bool is_one_of_many);
+  // The references outlive the object.
+  TrialSteps(Stepper& stepper, HiddenSteps& hidden);
 
   // The steps from a state that agree with what was observed and break no invariant or property.
   void ForEach(const eval::State& state, const observe::ObservedStep& step, const Visitor& visit);
@@ -50,7 +50,6 @@ class TrialSteps {
 
   Stepper& stepper_;
   HiddenSteps& hidden_;
-  bool is_one_of_many_;
   std::uint64_t seen_count_ = 0;
   std::uint64_t gap_count_ = 0;
   symbolic::SolverCounts counts_before_;

@@ -178,8 +178,8 @@ OrderAnswer OrderCheck::Search(const std::vector<OrderItem>& items, std::uint64_
       widest_ = {state, items[item].observation, where, successors.size()};
     return successors;
   };
-  OrderSearch search(items, parts, is_quiet, find_steps,
-                     {cuts_max, 0, search_stepper_.evaluator().uses_caches(), progress});
+  const bool use_caches = search_stepper_.evaluator().uses_caches() && !program::HasEffects(*program_);
+  OrderSearch search(items, parts, is_quiet, find_steps, {cuts_max, 0, use_caches, progress});
   return is_refutation ? search.Refute(initial_states) : search.Run(initial_states);
 }
 

@@ -179,7 +179,7 @@ bool SymbolicFrontier::Explains(const symbolic::Behavior& behavior, std::size_t 
     if (said == nullptr) return false;
     if (one.is_observation) {
       if (!Stepper::IsObservedIn(before, *said, result)) return false;
-    } else if (stepper_.CheckSuccessor(before, *said, behavior.states[++at], context.is_one_of_many, result)) {
+    } else if (stepper_.CheckSuccessor(before, *said, behavior.states[++at], result)) {
       return false;
     }
   }
