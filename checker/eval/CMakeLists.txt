@@ -13,7 +13,7 @@ kelpie_room(checker/eval
     analysis/code_footprint.cpp analysis/code_places.cpp analysis/comparisons.cpp analysis/frame_conditions.cpp
     analysis/captured_slots.cpp analysis/increment.cpp analysis/loop_guards.cpp analysis/mirrored.cpp analysis/straight_parts.cpp
     incremental/change_finder.cpp incremental/derived_since.cpp incremental/given_step.cpp
-    incremental/incremental_checker.cpp incremental/margins.cpp incremental/step_changes.cpp incremental/step_clues.cpp
+    incremental/incremental_checker.cpp incremental/margins.cpp incremental/step_clues.cpp
     modules/json_text.cpp modules/lib_clocks.cpp modules/lib_diagrams.cpp modules/lib_functions.cpp
     modules/lib_graphs.cpp modules/lib_io.cpp modules/lib_json.cpp modules/lib_numbers.cpp modules/lib_orders.cpp
     modules/lib_relations.cpp modules/lib_sequences.cpp modules/lib_sets.cpp modules/lib_subsequences.cpp

@@ -96,8 +96,6 @@ Result<Value> Evaluator::ConstantValue(resolve::ConstantId constant) {
 
 const std::optional<Span>& Evaluator::sampled_draw() const { return machine_->interpreter.runtime().sampled_draw(); }
 
-StepChanges& Evaluator::step_changes() { return machine_->incremental.step_changes(); }
-
 std::optional<std::uint32_t> Evaluator::VariableThatMustChange(ExprId formula) {
   if (!options_.use_caches) return std::nullopt;
   const std::optional<Increment::Read>& changed =

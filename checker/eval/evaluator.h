@@ -128,7 +128,6 @@ struct StepGroup {
 };
 
 class Machine;
-class StepChanges;
 
 class Evaluator {
  public:
@@ -184,8 +183,6 @@ class Evaluator {
   [[nodiscard]] Result<Value> ConstantValue(resolve::ConstantId constant);
   // The object that records made here have for a DOMAIN that equals this one: records with one are compared fastest.
   [[nodiscard]] Value SharedDomain(Value domain);
-  // Where the steps that were judged last changed the state, for who would look for that again.
-  [[nodiscard]] StepChanges& step_changes();
   // As TLCSet(key, value) in the specification. Requires: a key that TLCSet takes for a register.
   void SetRegister(const Value& key, Value value);
   // Keys and values.

@@ -186,9 +186,7 @@ void FrontierSearch::Step(const ObservedStep& step, const ObservedStep& reported
     const Candidate& first = frontier_[next_.front().parent];
     coverage_.Advance(frontier_, step, next_, true);
     if (!hidden_.empty()) history_.NoteHiddenSteps(first, frontier_, where);
-    eval::Evaluator& evaluator = stepper_.evaluator();
-    history_.NoteStep(first.state, next_.front().state, step, where,
-                      evaluator.uses_caches() ? &evaluator.step_changes() : nullptr);
+    history_.NoteStep(first.state, next_.front().state, step, where);
     verdict_.NoteFrontierSize(next_.size());
   } else if (!hidden_.empty()) {
     history_.NoteHiddenSteps(next_.front(), frontier_, where);

@@ -6,7 +6,6 @@
 
 #include "checker/eval/action/draw_enumerator.h"
 #include "checker/eval/analysis/comparisons.h"
-#include "checker/eval/incremental/step_changes.h"
 #include "checker/observe/state_terms.h"
 #include "checker/refine/branch_search.h"
 #include "checker/refine/pinned_search.h"
@@ -50,7 +49,6 @@ Stepper::Stepper(std::shared_ptr<const program::Program> program, eval::Constant
       inversion_(*program_),
       properties_(evaluator_),
       pinned_(program_->spec->variables.size()) {
-  evaluator_.step_changes().set_parts_fixed();
   // The solver knows Next alone, which says nothing of the variables of a mapping.
   if (program_->carried_count > 0) guard_options_.engine = GuardEngine::kConcrete;
   if (guard_options_.engine == GuardEngine::kZ3 || guard_options_.engine == GuardEngine::kBoth) (void)Solver();

@@ -6,7 +6,6 @@
 #include <map>
 
 #include "checker/eval/evaluator.h"
-#include "checker/eval/incremental/step_changes.h"
 #include "tests/checker/increments.h"
 #include "tests/checker/random_models.h"
 #include "tests/support/places.h"
@@ -254,17 +253,6 @@ class NestedChange : public ::testing::Test {
 
 TEST_F(NestedChange, OfASequenceOnlyTheEntryThatChangedIsAskedForItsType) {
   EXPECT_LT(Cost(&before_) * 50, Cost(nullptr));
-}
-
-// As an exploration does when it keeps the state.
-TEST_F(NestedChange, PlacesAreFoundAnewWhenPartsMayHaveBeenReplaced) {
-  Cost(&before_);
-  const eval::Value replaced = after_[0].item(0);
-  after_[0].ShareParts([&](eval::Value& part) { part = part.is_same_object(replaced) ? part.InOwnBlock() : part; });
-  Cost(&before_);
-  const auto* places = evaluator_.step_changes().Of(0, before_[0], after_[0]);
-  ASSERT_NE(places, nullptr);
-  EXPECT_EQ(places->front().steps[2].after, &after_[0].item(0).item(6));
 }
 
 }  // namespace

@@ -16,18 +16,12 @@ constexpr std::size_t kElementChangesMax = 64;  // of one set; where more came a
 
 }  // namespace
 
-bool ChangeFinder::AddChanges(const Increment::Read& read, ThroughCount& through, std::uint32_t slot,
-                              const Value& before, const Value& after) {
+bool ChangeFinder::AddChanges(const Increment::Read& read, ThroughCount& through, const Value& before,
+                              const Value& after) {
   read_ = &read;
   through_ = &through;
   binding_.count = 0;
-  const bool is_asked = steps_ != nullptr && read.is_plain && !read.place.empty() && !before.is_same_object(after);
-  const std::vector<ChangedPlace>* const places = is_asked ? steps_->Of(slot, before, after) : nullptr;
-  if (places == nullptr) return Walk(before, after, 0, 1);
-  for (const ChangedPlace& place : *places) {
-    if (IsRead(place) && !AddAt(place)) return false;
-  }
-  return true;
+  return Walk(before, after, 0, 1);
 }
 
 bool ChangeFinder::AddDerived(const Increment::Read& read, ThroughCount& through) {
@@ -39,33 +33,7 @@ bool ChangeFinder::AddDerived(const Increment::Read& read, ThroughCount& through
   if (std::ranges::all_of(in_.code().calls[node.b].reads, is_same)) return true;
   binding_.count = 0;
   const auto values = ValuesThenAndNow(read.derived);
-  return values && AddChanges(read, through, 0, values->first, values->second);
-}
-
-// Is it a place that is read, within one, or on the way there?
-bool ChangeFinder::IsRead(const ChangedPlace& place) const {
-  for (std::size_t i = std::min(read_->place.size(), place.depth); i-- > 0;) {
-    const Increment::Access& access = read_->place[i];
-    if (access.is_literal && !place.steps[i].IsAt(in_.literals()[access.index])) return false;
-  }
-  return true;
-}
-
-bool ChangeFinder::AddAt(const ChangedPlace& place) {
-  binding_.count = 0;
-  double binding_count = 1;
-  const std::size_t depth = std::min(read_->place.size(), place.depth);
-  for (std::size_t i = 0; i < depth; ++i) {
-    const Increment::Access& access = read_->place[i];
-    if (access.is_literal) continue;
-    const Value& function = *place.steps[i].after;
-    binding_.keys[binding_.count++] = {access.index, function.is_sequence() ? nullptr : &function.domain_ref(),
-                                       place.steps[i].key()};
-    binding_count *= static_cast<double>(function.size());
-  }
-  if (IsCovered()) return true;
-  const double part = 1 / binding_count;
-  return depth == read_->place.size() ? Note(part) : Walk(*place.before, *place.after, depth, part);
+  return values && AddChanges(read, through, values->first, values->second);
 }
 
 // `part`: of all bindings, those that have the keys that lead here.

@@ -1,6 +1,6 @@
 // Finds the bindings of a \A, of a function or of a filter for which it reads something else than in a known state.
 //
-//   ChangeFinder finder(interpreter, known, f, found, open, &steps);
+//   ChangeFinder finder(interpreter, known, f, found, open);
 //   if (finder.AddAll(increment.reads, counts)) ...        // found.all(): values of some of the bound names, each
 //
 // Cost: O(what changed x the reads of it), and what operators in between cost for those keys. Threads: one.
@@ -12,7 +12,6 @@
 #include <utility>
 
 #include "checker/eval/incremental/changed_bindings.h"
-#include "checker/eval/incremental/step_changes.h"
 #include "checker/eval/interpreter.h"
 
 namespace kelpie::eval {
@@ -27,16 +26,14 @@ struct KnownPair {
 
 class ChangeFinder {
  public:
-  // `open` is room to work in. `steps`: who compares variables for all who ask about this step, or null.
-  ChangeFinder(Interpreter& in, const KnownPair& known, Value* f, ChangedBindings& found, ChangedBinding& open,
-               StepChanges* steps)
-      : in_(in), known_(known), f_(f), found_(found), binding_(open), steps_(steps) {
+  // `open` is room to work in.
+  ChangeFinder(Interpreter& in, const KnownPair& known, Value* f, ChangedBindings& found, ChangedBinding& open)
+      : in_(in), known_(known), f_(f), found_(found), binding_(open) {
     found_.Clear();
   }
 
   // False: nothing can be said, or most of it changed, and going through all of it once is less.
-  bool AddChanges(const Increment::Read& read, ThroughCount& through, std::uint32_t slot, const Value& before,
-                  const Value& after);
+  bool AddChanges(const Increment::Read& read, ThroughCount& through, const Value& before, const Value& after);
 
   // The same of all that is read; `through` has a count for each.
   bool AddAll(std::span<const Increment::Read> reads, ThroughCount* through) {
@@ -47,15 +44,14 @@ class ChangeFinder {
         if (!AddDerived(read, count)) return false;
         continue;
       }
-      const auto [slot, before, after] = VariableAt(read.slot);
-      if (!after.is_same_object(before) && !AddChanges(read, count, slot, before, after)) return false;
+      const auto [before, after] = VariableAt(read.slot);
+      if (!after.is_same_object(before) && !AddChanges(read, count, before, after)) return false;
     }
     return true;
   }
 
  private:
   struct Variable {
-    std::uint32_t slot;
     const Value& before;
     const Value& after;
   };
@@ -64,12 +60,10 @@ class ChangeFinder {
     const bool is_next = number >= variable_count_;
     const std::uint32_t slot = is_next ? number - variable_count_ : number;
     const Context& now = in_.now();
-    return {slot, (is_next ? known_.next : known_.state)[slot], (is_next ? now.next : now.state)[slot]};
+    return {(is_next ? known_.next : known_.state)[slot], (is_next ? now.next : now.state)[slot]};
   }
 
   bool AddDerived(const Increment::Read& read, ThroughCount& through);
-  [[nodiscard, gnu::always_inline]] inline bool IsRead(const ChangedPlace& place) const;
-  [[gnu::noinline]] bool AddAt(const ChangedPlace& place);
   [[nodiscard, gnu::always_inline]] bool IsCovered() const {
     // By the first ones, or a step that changes many keys would cost their square. What is found twice is asked twice.
     constexpr std::size_t kComparedMax = 32;
@@ -95,7 +89,6 @@ class ChangeFinder {
   Value* f_;
   ChangedBindings& found_;
   ChangedBinding& binding_;
-  StepChanges* steps_;
   const std::uint32_t variable_count_ = static_cast<std::uint32_t>(in_.spec().variables.size());
   const Increment::Read* read_ = nullptr;
   ThroughCount* through_ = nullptr;

@@ -87,7 +87,7 @@ Value DerivedSince(Interpreter& in, const Node& node, const StateValues::Entry& 
       if (!known.read[i].is_same_object((node.is_step() ? in.now().next : in.now().state)[slots[i]]))
         pair.changed |= VariableBit(slots[i]);
     }
-    ChangeFinder finder(in, pair, f, derived.found, derived.open, nullptr);
+    ChangeFinder finder(in, pair, f, derived.found, derived.open);
     if (!finder.AddAll(increment.reads, derived.through_counts.data()))
       return is_function ? FunctionSince(in, increment, 0, std::move(value), {}, f) : Value::Unset();
     for (const ChangedBinding& changed : derived.found.all()) {

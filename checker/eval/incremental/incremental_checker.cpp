@@ -150,7 +150,10 @@ bool ContainsSince(Interpreter& in, NodeId set, Value* f, const Value& before, c
   if (SetOfItem(in.code(), node, 0) == kNoNode || !HaveOneDomain(before, after)) return Contains(in, set, f, after, at);
   bool is_in = true;
   after.ForEachChange(before, [&](std::size_t place) {
-    return is_in = ContainsSince(in, SetOfItem(in.code(), node, place), f, before.item(place), after.item(place), at);
+    const NodeId item_set = SetOfItem(in.code(), node, place);
+    const Value& item = after.item(place);
+    return is_in = item.is_scalar() ? Contains(in, item_set, f, item, at)
+                                    : ContainsSince(in, item_set, f, before.item(place), item, at);
   });
   return is_in;
 }
@@ -161,7 +164,6 @@ Result<std::optional<std::size_t>> IncrementalChecker::FirstFalse(std::span<cons
                                                                   const State* known) {
   Interpreter::Entry entry(in_);
   try {
-    steps_.BeginQuestion();
     if (!in_.options().use_caches) known = nullptr;
     const bool is_walk = known != nullptr && IsLastJudged(*known);
     const std::uint64_t generation = known != nullptr ? in_.NewGeneration() : 0;
@@ -198,7 +200,6 @@ Result<bool> IncrementalChecker::HoldsSince(ExprId formula, const State& state, 
                                             const State& known_state, const State& known_next) {
   Interpreter::Entry entry(in_);
   try {
-    steps_.BeginQuestion();
     Value* f = in_.BeginEvaluation(entry, formula, &state, &next);
     if (!in_.options().use_caches || in_.now().compiled->increment.form == Increment::Form::kWhole)
       return HoldsOfStep(in_, entry, formula, state, next);
@@ -245,11 +246,11 @@ void IncrementalChecker::KeepMargins(Interpreter::Entry& entry, std::span<const 
 }
 
 bool IncrementalChecker::ForAllHoldsSince(const Increment& increment, const KnownPair& known, Value* f) {
-  ChangeFinder finder(in_, known, f, found_, open_, &steps_);
+  ChangeFinder finder(in_, known, f, found_, open_);
   if (increment.changed) {
     ThroughCount none;
     const std::uint32_t slot = increment.changed->slot;
-    if (!finder.AddChanges(*increment.changed, none, slot, in_.now().state[slot], in_.now().next[slot]))
+    if (!finder.AddChanges(*increment.changed, none, in_.now().state[slot], in_.now().next[slot]))
       return in_.Test(increment.root, f);
   }
   if (!finder.AddAll(increment.reads, in_.now().compiled->through_counts.data())) return in_.Test(increment.root, f);
@@ -270,10 +271,10 @@ bool IncrementalChecker::HoldsSince(const Increment& increment, const KnownPair&
 // Into changes_.found: the bindings for which something is read in the present state that is not what it was. False: it
 // may be all.
 bool IncrementalChecker::FindChanges(std::span<const Increment::Read> reads, const KnownPair& known, Value* f) {
-  ChangeFinder finder(in_, known, f, found_, open_, &steps_);
+  ChangeFinder finder(in_, known, f, found_, open_);
   ThroughCount none;
   return std::all_of(reads.begin(), reads.end(), [&](const Increment::Read& read) {
-    return finder.AddChanges(read, none, read.slot, known.state[read.slot], in_.now().state[read.slot]);
+    return finder.AddChanges(read, none, known.state[read.slot], in_.now().state[read.slot]);
   });
 }
 
@@ -294,29 +295,7 @@ bool IncrementalChecker::IsTypedSince(const Increment& increment, const KnownPai
   if (before.is_same_object(after)) return true;
   if (increment.form == Increment::Form::kSubset)
     return before.is_set() && after.is_set() ? IsSubsetSince(in_, root.b, f, before, after, at) : in_.Test(at, f);
-  const std::vector<ChangedPlace>* const places = steps_.Of(slot, before, after);
-  if (places == nullptr) return ContainsSince(in_, root.b, f, before, after, at);
-  std::size_t asked_depth = 0;  // of the place before
-  for (const ChangedPlace& place : *places) {
-    // Within what was asked as a whole just now.
-    const auto is_one_step = [](const auto& a, const auto& b) { return a.index == b.index; };
-    if (&place != places->data() &&
-        std::equal(place.steps.begin(), place.steps.begin() + asked_depth, (&place - 1)->steps.begin(), is_one_step))
-      continue;
-    // Down the type beside the way to the place, as far as it says what each part is by itself.
-    NodeId set = root.b;
-    std::size_t depth = 0;
-    for (; depth < place.depth; ++depth) {
-      const NodeId part = SetOfItem(in_.code(), in_.node(DescriptionOf(in_, set)), place.steps[depth].index);
-      if (part == kNoNode) break;
-      set = part;
-    }
-    asked_depth = depth;
-    const Value& was = depth == place.depth ? *place.before : *place.steps[depth].before;
-    const Value& is = depth == place.depth ? *place.after : *place.steps[depth].after;
-    if (!(is.is_scalar() ? Contains(in_, set, f, is, at) : ContainsSince(in_, set, f, was, is, at))) return false;
-  }
-  return true;
+  return ContainsSince(in_, root.b, f, before, after, at);
 }
 
 }  // namespace kelpie::eval

@@ -11,21 +11,18 @@
 
 #include "checker/eval/incremental/change_finder.h"
 #include "checker/eval/incremental/margins.h"
-#include "checker/eval/incremental/step_changes.h"
 #include "checker/eval/interpreter.h"
 
 namespace kelpie::eval {
 
 class IncrementalChecker {
  public:
-  explicit IncrementalChecker(Interpreter& in)
-      : in_(in), steps_(in.spec().variables.size()), margins_(in.spec().variables.size()) {}
+  explicit IncrementalChecker(Interpreter& in) : in_(in), margins_(in.spec().variables.size()) {}
 
   // As in Evaluator.
   Result<std::optional<std::size_t>> FirstFalse(std::span<const ExprId> exprs, const State& state, const State* known);
   Result<bool> HoldsSince(ExprId formula, const State& state, const State& next, const State& known_state,
                           const State& known_next);
-  [[nodiscard]] StepChanges& step_changes() { return steps_; }
 
  private:
   bool HoldsSince(const Increment& increment, const KnownPair& known, Value* f);
@@ -40,7 +37,6 @@ class IncrementalChecker {
   State last_judged_;      // by FirstFalse
   ChangedBindings found_;  // reused from one call to the next
   ChangedBinding open_;    // that is being made
-  StepChanges steps_;
   Margins margins_;  // of the walk that FirstFalse follows
 };
 

@@ -45,8 +45,8 @@ void History::EndEvent(observe::Observation& observation, const EventReference& 
 }
 
 void History::NoteStep(const eval::State& before, const eval::State& after, const observe::ObservedStep& step,
-                       const EventReference& where, eval::StepChanges* changes) {
-  writers_.Note(before, after, WritingOf(program_, step, where, writers_), changes);
+                       const EventReference& where) {
+  writers_.Note(before, after, WritingOf(program_, step, where, writers_));
 }
 
 void History::NoteHiddenSteps(const Candidate& first, const Frontier& frontier, const EventReference& where) {

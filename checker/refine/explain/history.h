@@ -32,9 +32,8 @@ class History {
   void EndEvent(observe::Observation& observation, const EventReference& where);
   void ForgetEvents() { recent_.Forget(); }
 
-  // `changes`: as Writers::Note has it.
   void NoteStep(const eval::State& before, const eval::State& after, const observe::ObservedStep& step,
-                const EventReference& where, eval::StepChanges* changes = nullptr);
+                const EventReference& where);
   // Notes the hidden steps that led to `first`, and releases the states that all hidden steps of the frontier hold.
   void NoteHiddenSteps(const Candidate& first, const Frontier& frontier, const EventReference& where);
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "checker/eval/incremental/step_changes.h"
 #include "checker/value/function_changes.h"
 #include "checker/value/object_hash.h"
 #include "checker/value/value_order.h"
@@ -107,20 +106,7 @@ void Writers::NoteValue(const Value& before, const Value& after, const std::shar
   }
 }
 
-void Writers::NoteChanged(const eval::ChangedPlace& changed, const std::shared_ptr<const Writing>& writing,
-                          Place& variable) {
-  if (eval::Same(*changed.before, *changed.after)) return;
-  Place* place = &variable;
-  int depth = kDepth;
-  for (std::size_t i = 0; i < changed.depth && depth > 0; ++i, --depth) {
-    place->writing = writing;
-    place = &place->Below(changed.steps[i].key());
-  }
-  NoteValue(*changed.before, *changed.after, writing, depth, *place);
-}
-
-void Writers::Note(const eval::State& before, const eval::State& after, const std::shared_ptr<const Writing>& writing,
-                   eval::StepChanges* changes) {
+void Writers::Note(const eval::State& before, const eval::State& after, const std::shared_ptr<const Writing>& writing) {
   const std::size_t count = after.size();
   for (std::size_t slot = 0; (slot = eval::FirstOtherObject(before.data(), after.data(), slot, count)) < count;
        ++slot) {
@@ -128,9 +114,6 @@ void Writers::Note(const eval::State& before, const eval::State& after, const st
     const Value& is = after[slot];
     if (!eval::HaveOneDomain(was, is)) {
       if (!eval::Same(was, is)) NoteValue(was, is, writing, kDepth, places_[slot]);
-    } else if (const auto* known =
-                   changes != nullptr ? changes->Of(static_cast<std::uint32_t>(slot), was, is) : nullptr) {
-      for (const eval::ChangedPlace& changed : *known) NoteChanged(changed, writing, places_[slot]);
     } else {
       NoteItems(was, is, writing, kDepth, places_[slot]);
     }

@@ -16,11 +16,6 @@
 #include "checker/value/block_pool.h"
 #include "checker/value/value_order.h"
 
-namespace kelpie::eval {
-class StepChanges;
-struct ChangedPlace;
-}  // namespace kelpie::eval
-
 namespace kelpie::refine {
 
 // An event that wrote. Its texts, which are those of few files, nodes and actions, are kept once, and written out when
@@ -54,9 +49,7 @@ class Writers {
   // To be noted; its arguments are still to be said.
   [[nodiscard]] std::shared_ptr<Writing> Write(const EventReference& event, std::string_view action);
   // Cost: what differs, two levels deep. Memory: one writing for each place.
-  // `changes`: of who has compared the two already, or null.
-  void Note(const eval::State& before, const eval::State& after, const std::shared_ptr<const Writing>& writing,
-            eval::StepChanges* changes = nullptr);
+  void Note(const eval::State& before, const eval::State& after, const std::shared_ptr<const Writing>& writing);
   // Nothing: the place has its initial value.
   [[nodiscard]] std::optional<EventReference> Find(std::uint32_t slot, const std::vector<eval::Value>& path) const;
 
@@ -83,8 +76,6 @@ class Writers {
     void ForgetGone(const eval::Value& function);
   };
   static constexpr int kDepth = 2;
-  static void NoteChanged(const eval::ChangedPlace& changed, const std::shared_ptr<const Writing>& writing,
-                          Place& variable);
   static void NoteItems(const eval::Value& before, const eval::Value& after,
                         const std::shared_ptr<const Writing>& writing, int depth, Place& place);
   static void NoteValue(const eval::Value& before, const eval::Value& after,
