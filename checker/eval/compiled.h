@@ -45,7 +45,6 @@ struct Compiled {
   std::vector<Closure> closures;  // by node
   std::vector<CacheSite> cache_sites;
   std::vector<Value> domains;            // by node: the DOMAIN of a record constructor; unset until needed
-  std::vector<std::uint8_t> is_touched;  // by node: a fixed set that has been made once without an error
   std::unordered_map<program::NodeId, std::vector<program::SlotId>> captured_slots;
   std::unordered_map<std::uint64_t, LoopGuards> loop_guards;  // by quantifier and slot
   std::vector<StraightPart> straight;                 // by node

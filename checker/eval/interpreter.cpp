@@ -140,7 +140,6 @@ Compiled& Interpreter::MakeCompiled(ExprId expr, Mode mode) {
   for (const std::uint32_t slot : compiled->code->variables) compiled->variables |= VariableBit(slot);
   for (const program::Literal& literal : compiled->code->literals) compiled->literals.push_back(LiteralValue(literal));
   compiled->domains.assign(compiled->code->nodes.size(), Value::Unset());
-  compiled->is_touched.assign(compiled->code->nodes.size(), 0);
   compiled->closures = LinkClosures(*compiled, options_.use_caches);
   compiled->straight = FindStraightParts(*compiled->code);
   compiled->increment = FindIncrement(*compiled->code, static_cast<std::uint32_t>(spec_.variables.size()));

@@ -33,64 +33,6 @@ namespace {
   FailMember(in, value, "a set of integers", at);
 }
 
-void TouchOnce(Interpreter& in, NodeId id, const Node& node, Value* f) {
-  switch (node.op) {
-    case Opcode::kInterval:
-      (void)in.Integer(node.a, f);
-      (void)in.Integer(node.b, f);
-      return;
-    case Opcode::kPowerSet:
-    case Opcode::kSeqSet: Touch(in, node.a, f); return;
-    case Opcode::kFunctionSet:
-    case Opcode::kUnion:
-    case Opcode::kIntersect:
-    case Opcode::kSetMinus:
-      Touch(in, node.a, f);
-      Touch(in, node.b, f);
-      return;
-    case Opcode::kRecordSet:
-    case Opcode::kCross:
-      for (const NodeId part : in.code().list(node)) Touch(in, part, f);
-      return;
-    case Opcode::kSetEnumeration:  // which may be no set, and is not made to be asked
-      for (const NodeId item : in.code().list(node)) (void)in.Eval(item, f);
-      return;
-    case Opcode::kBigUnion:
-      if (!node.is_described()) break;
-      (void)ForEachPart(in, node, f, [&](NodeId part) {
-        Touch(in, part, f);
-        return true;
-      });
-      return;
-    case Opcode::kSetFilter:
-      if (!node.is_described()) break;
-      Touch(in, in.code().bound(node)[0].set, f);
-      return;
-    case Opcode::kOnce:
-      if (!node.is_described() && in.node(node.b).op != Opcode::kSetEnumeration) break;
-      if (in.once(node.a).is_unset()) Touch(in, node.b, f);
-      return;
-    case Opcode::kInline:
-      if (!node.is_described()) break;
-      in.InCall(node, f, [&](NodeId body) { Touch(in, body, f); });
-      return;
-    case Opcode::kIf:
-      if (!node.is_described()) break;
-      Touch(in, in.Test(node.a, f) ? node.b : node.c, f);
-      return;
-    case Opcode::kNatSet:
-    case Opcode::kIntSet:
-    case Opcode::kStringSet:
-    case Opcode::kAnySet: return;
-    case Opcode::kModuleOperator:
-      if (IsAskedLibrarySet(in, node)) return;
-      break;
-    default: break;
-  }
-  Value scratch;
-  (void)SetRef(in, id, f, scratch);
-}
-
 [[gnu::noinline]] bool InTwo(Interpreter& in, NodeId id, const Node& node, Value* f, const Value& value, NodeId at) {
   const auto of_two = [&](auto in_left, auto in_right) {
     if (node.op == Opcode::kUnion) return in_left() || in_right();
@@ -350,11 +292,61 @@ bool ContainsValue(Interpreter& in, const Value& set, const Value& value, NodeId
 // Evaluates what making the set would evaluate, so that its errors are met as TLC meets them.
 void Touch(Interpreter& in, NodeId id, Value* f) {
   const Node& node = in.node(id);
-  if (!node.is_fixed_set()) return TouchOnce(in, id, node, f);
-  std::vector<std::uint8_t>& is_touched = in.now().compiled->is_touched;
-  if (is_touched[id] != 0) return;
-  TouchOnce(in, id, node, f);
-  is_touched[id] = in.options().use_caches ? 1 : 0;
+  switch (node.op) {
+    case Opcode::kInterval:
+      (void)in.Integer(node.a, f);
+      (void)in.Integer(node.b, f);
+      return;
+    case Opcode::kPowerSet:
+    case Opcode::kSeqSet: Touch(in, node.a, f); return;
+    case Opcode::kFunctionSet:
+    case Opcode::kUnion:
+    case Opcode::kIntersect:
+    case Opcode::kSetMinus:
+      Touch(in, node.a, f);
+      Touch(in, node.b, f);
+      return;
+    case Opcode::kRecordSet:
+    case Opcode::kCross:
+      for (const NodeId part : in.code().list(node)) Touch(in, part, f);
+      return;
+    case Opcode::kSetEnumeration:  // which may be no set, and is not made to be asked
+      for (const NodeId item : in.code().list(node)) (void)in.Eval(item, f);
+      return;
+    case Opcode::kBigUnion:
+      if (!node.is_described()) break;
+      (void)ForEachPart(in, node, f, [&](NodeId part) {
+        Touch(in, part, f);
+        return true;
+      });
+      return;
+    case Opcode::kSetFilter:
+      if (!node.is_described()) break;
+      Touch(in, in.code().bound(node)[0].set, f);
+      return;
+    case Opcode::kOnce:
+      if (!node.is_described() && in.node(node.b).op != Opcode::kSetEnumeration) break;
+      if (in.once(node.a).is_unset()) Touch(in, node.b, f);
+      return;
+    case Opcode::kInline:
+      if (!node.is_described()) break;
+      in.InCall(node, f, [&](NodeId body) { Touch(in, body, f); });
+      return;
+    case Opcode::kIf:
+      if (!node.is_described()) break;
+      Touch(in, in.Test(node.a, f) ? node.b : node.c, f);
+      return;
+    case Opcode::kNatSet:
+    case Opcode::kIntSet:
+    case Opcode::kStringSet:
+    case Opcode::kAnySet: return;
+    case Opcode::kModuleOperator:
+      if (IsAskedLibrarySet(in, node)) return;
+      break;
+    default: break;
+  }
+  Value scratch;
+  (void)SetRef(in, id, f, scratch);
 }
 
 // What the fields of a type are asked, in a function whose frame is small: numbers, and names in constant sets.
