@@ -12,14 +12,17 @@ namespace {
 
 class Caches : public ::testing::Test {
  protected:
-  void ExpectSameResult(const std::shared_ptr<const program::Program>& program, const ExploreOptions& options) {
-    ASSERT_NE(program, nullptr);
+  // Returns the result without caches.
+  std::string ExpectSameResult(const std::shared_ptr<const program::Program>& program, const ExploreOptions& options) {
+    EXPECT_NE(program, nullptr);
+    if (program == nullptr) return "";
     const Told on = ExploreAndTell(program, options, true);
     const Told off = ExploreAndTell(program, options, false);
     EXPECT_EQ(on.text, off.text);
     work_on_ += on.asked_count;
     work_off_ += off.asked_count;
     ++outcomes_[off.text.substr(0, off.text.find(' '))];
+    return off.text;
   }
   [[nodiscard]] std::shared_ptr<const program::Program> Load(const std::string& module,
                                                              const std::string& config) const {
@@ -52,9 +55,18 @@ TEST_F(Caches, ChangeNoResultOfRandomModels) {
       const test::RandomModel model = make(seed);
       SCOPED_TRACE(test::Replay(seed, model));
       const auto program = Load(model.module, model.config);
-      ExpectSameResult(program, {.states_max = 1'000});
-      ExpectSameResult(program, {.states_max = 1'000, .continues = true});
-      if (!model.live_config.empty()) ExpectSameResult(Load(model.module, model.live_config), {.states_max = 1'000});
+      ASSERT_NE(program, nullptr);
+      const std::string expected = ExpectSameResult(program, {.states_max = 1'000});
+      // A search that met no violation has none to continue past, so its uncached result stands.
+      const ExploreOptions continues{.states_max = 1'000, .continues = true};
+      if (expected.starts_with(NameOf(Outcome::kOk)) || expected.starts_with(NameOf(Outcome::kLimit))) {
+        EXPECT_EQ(ExploreAndTell(program, continues).text, expected);
+      } else {
+        ExpectSameResult(program, continues);
+      }
+      // A mapped model has the steps and the liveness of the random model of its seed.
+      if (model.live_config.empty() || make == test::MakeMappedModel) continue;
+      ExpectSameResult(WithConfig(*program, folder_.Write("R.cfg", model.live_config)), {.states_max = 1'000});
     }
   }
 }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "checker/eval/evaluator.h"
+#include "checker/eval/running.h"
 #include "checker/explore/explorer.h"
 #include "checker/explore/store/state_store.h"
 #include "tests/support/places.h"
@@ -59,9 +60,12 @@ inline std::string TextOf(const StateGraph& graph) {
   return text;
 }
 
+// `has_level`: TLCGet("level") has a value.
 inline Told ExploreAndTell(const std::shared_ptr<const program::Program>& program, ExploreOptions options,
-                           bool use_caches = true) {
-  eval::Evaluator evaluator(program, {}, {.use_caches = use_caches, .cached_work_min = 1, .cached_loop_min = 1});
+                           bool use_caches = true, bool has_level = false) {
+  eval::EvalOptions evaluation{.use_caches = use_caches, .cached_work_min = 1, .cached_loop_min = 1};
+  if (has_level) evaluation.running = std::make_shared<eval::RunningExploration>();
+  eval::Evaluator evaluator(program, {}, evaluation);
   std::string text;
   if (options.show_graph) options.show_graph = [&text](const StateGraph& graph) { text = TextOf(graph); };
   const ExploreResult result = Explore(evaluator, options);

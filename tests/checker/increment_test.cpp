@@ -144,8 +144,9 @@ TEST(Increments, OfMappingsOfRandomModels) {
         Load(std::filesystem::path(WriteModel(folder, model.module, model.config)).replace_extension(".tla"));
     ASSERT_NE(program, nullptr) << Replay(seed, model);
     CompareDerived(program, whole_cost, cost);
-    CompareIncrements(program, "mapped", broken_count);
-    CompareStepIncrements(program, "mapped", tallies);
+    // OfRandomModels has compared the formulas that this model shares with the random model of its seed.
+    CompareIncrements(program, "mapped", broken_count, model.invariant_count);
+    CompareStepIncrements(program, "mapped", tallies, model.property_count);
     if (HasFatalFailure()) std::cout << Replay(seed, model);
   }
   EXPECT_NE(cost, whole_cost) << "nothing was made of what it was";

@@ -25,6 +25,23 @@ std::string TextOf(const State& state) {
   return text;
 }
 
+// For each state the first one that a formula cannot tell from it: the variables in `slots` are equal, or with
+// `by_object` the same objects.
+std::vector<std::size_t> FirstAlike(const std::vector<State>& states, const std::vector<std::uint32_t>& slots,
+                                    bool by_object) {
+  std::map<std::vector<std::uint64_t>, std::size_t> first;
+  std::vector<std::size_t> alike;
+  for (const State& state : states) {
+    std::vector<std::uint64_t> key;
+    for (const std::uint32_t slot : slots) {
+      const eval::Value& value = state[slot];
+      key.insert(key.end(), {static_cast<std::uint64_t>(value.kind()), by_object ? value.Identity() : value.hash()});
+    }
+    alike.push_back(first.try_emplace(std::move(key), alike.size()).first->second);
+  }
+  return alike;
+}
+
 }  // namespace
 
 std::vector<State> StatesToAsk(eval::Evaluator& evaluator, std::size_t& count) {
@@ -52,30 +69,35 @@ std::vector<State> StatesToAsk(eval::Evaluator& evaluator, std::size_t& count) {
 // Looking again only at what differs from a state that satisfies all: the same answer as looking at everything, for
 // states one step away, for states far away, and for states with a slot of another state's, which may break anything.
 void CompareIncrements(const std::shared_ptr<const program::Program>& program, const std::string& name,
-                       std::size_t& broken_count) {
+                       std::size_t& broken_count, std::size_t skipped_count) {
   eval::Evaluator evaluator(program, {}, {});
   eval::Evaluator follower(program, {}, AllLarge());
   std::size_t found_count = 0;
   const std::vector<State> asked = StatesToAsk(evaluator, found_count);
   if (asked.empty()) return;
   std::vector<resolve::ExprId> parts;
-  for (const auto& part : program::SplitInvariants(*program)) parts.push_back(part.expr);
   std::vector<std::optional<bool>> all_hold(asked.size(), true);  // no value: one of them errs
-  for (const resolve::ExprId& part : parts) {
+  for (const program::PredicatePart& conjunct : program::SplitInvariants(*program)) {
+    const resolve::ExprId part = parts.emplace_back(conjunct.expr);
+    const std::vector<std::size_t> equal = FirstAlike(asked, conjunct.slots, false);
+    const std::vector<std::size_t> same = FirstAlike(asked, conjunct.slots, true);
     std::vector<std::optional<bool>> truths;
     for (std::size_t j = 0; j < asked.size(); ++j) {
       const auto holds = evaluator.Holds(part, &asked[j]);
       truths.push_back(holds.ok() ? std::optional(holds.value()) : std::nullopt);
+      // The shortcuts below rely on what the formula is said to read.
+      ASSERT_EQ(truths[j], truths[equal[j]]) << name << ", part " << parts.size() - 1 << " reads another variable";
       if (!truths[j]) all_hold[j] = std::nullopt;
       if (all_hold[j]) *all_hold[j] = *all_hold[j] && *truths[j];
     }
-    for (std::size_t known = 0; known < found_count; ++known) {
-      for (std::size_t j = 0; truths[known].value_or(false) && j < asked.size(); ++j) {
-        if (!truths[j]) continue;
+    for (std::size_t known = 0; known < found_count && conjunct.source >= skipped_count; ++known) {
+      if (equal[known] != known || !truths[known].value_or(false)) continue;
+      for (std::size_t j = 0; j < asked.size(); ++j) {
+        if (same[j] != j || !truths[j]) continue;
         const auto since = follower.FirstFalse({&part, 1}, asked[j], &asked[known]);
         ASSERT_TRUE(since.ok()) << name;
         ASSERT_EQ(since.value().has_value(), !*truths[j])
-            << name << ", part " << &part - parts.data() << ", state " << j << " after " << known << "\n"
+            << name << ", part " << parts.size() - 1 << ", state " << j << " after " << known << "\n"
             << TextOf(asked[known]) << "\n"
             << TextOf(asked[j]);
         broken_count += *truths[j] ? 0 : 1;
@@ -97,7 +119,7 @@ void CompareIncrements(const std::shared_ptr<const program::Program>& program, c
 // Of actions: the same answer as looking at the whole step, after a step of which the action is true and which may have
 // nothing to do with this one.
 void CompareStepIncrements(const std::shared_ptr<const program::Program>& program, const std::string& name,
-                           std::map<std::string, StepTally>& tallies) {
+                           std::map<std::string, StepTally>& tallies, std::size_t skipped_count) {
   constexpr std::size_t kStatesMax = 60;
   constexpr std::size_t kStepsMax = 250;
   eval::Evaluator evaluator(program, {}, {});
@@ -125,12 +147,26 @@ void CompareStepIncrements(const std::shared_ptr<const program::Program>& progra
     const std::size_t slot = below(next.size());
     next[slot] = states[below(states.size())][slot];
   }
+  std::vector<State> joined;  // each step as one state
+  for (const auto& [state, next] : steps) {
+    joined.push_back(state);
+    joined.back().insert(joined.back().end(), next.begin(), next.end());
+  }
   for (const program::PredicatePart& part : program::PropertyActions(*program)) {
-    if (!part.is_pure) continue;
+    if (!part.is_pure || part.source < skipped_count) continue;
+    std::vector<std::uint32_t> slots = part.slots;
+    for (const std::uint32_t slot : part.slots)
+      slots.push_back(slot + static_cast<std::uint32_t>(program->spec->variables.size()));
+    const std::vector<std::size_t> equal = FirstAlike(joined, slots, false);
+    const std::vector<std::size_t> same = FirstAlike(joined, slots, true);
+    std::vector<bool> is_compared(steps.size() * steps.size(), false);
     std::vector<std::optional<bool>> truths;
     for (const auto& [state, next] : steps) {
       const auto truth = evaluator.Holds(part.expr, &state, &next);
       truths.push_back(truth.ok() ? std::optional(truth.value()) : std::nullopt);
+      const std::size_t index = truths.size() - 1;
+      ASSERT_EQ(truths[index], truths[equal[index]]) << name << ", property " << part.source << " reads another variable";
+      if (same[index] != index) continue;
       const auto followed = follower.Holds(part.expr, &state, &next);
       ASSERT_TRUE(!truth.ok() || (followed.ok() && followed.value() == truth.value()))
           << name << ", " << program->action_properties[part.source].name << "\n"
@@ -142,7 +178,9 @@ void CompareStepIncrements(const std::shared_ptr<const program::Program>& progra
       if (!truths[known].value_or(false)) continue;
       for (int i = 0; i < 40; ++i) {
         const std::size_t asked = i < 2 ? (known + i + 1) % steps.size() : below(steps.size());
-        if (!truths[asked]) continue;
+        const std::size_t pair = equal[known] * steps.size() + same[asked];
+        if (!truths[asked] || is_compared[pair]) continue;
+        is_compared[pair] = true;
         const auto since = follower.HoldsSince(part.expr, steps[asked].first, steps[asked].second, steps[known].first,
                                                steps[known].second);
         ASSERT_TRUE(since.ok()) << name << "\n" << since.error().message;

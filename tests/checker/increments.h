@@ -21,15 +21,17 @@ std::shared_ptr<const program::Program> Load(const std::filesystem::path& spec_f
 // The first `count` states that are found, then such as have variables of several of them.
 [[nodiscard]] std::vector<eval::State> StatesToAsk(eval::Evaluator& evaluator, std::size_t& count);
 
+// The first `skipped_count` invariants are compared only together with the others.
 void CompareIncrements(const std::shared_ptr<const program::Program>& program, const std::string& name,
-                       std::size_t& broken_count);
+                       std::size_t& broken_count, std::size_t skipped_count = 0);
 
 struct StepTally {
   std::size_t true_count = 0;
   std::size_t false_count = 0;
 };
 
+// The first `skipped_count` properties are left out.
 void CompareStepIncrements(const std::shared_ptr<const program::Program>& program, const std::string& name,
-                           std::map<std::string, StepTally>& tallies);
+                           std::map<std::string, StepTally>& tallies, std::size_t skipped_count = 0);
 
 }  // namespace kelpie::test

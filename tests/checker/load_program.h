@@ -24,4 +24,12 @@ inline std::shared_ptr<const program::Program> LoadProgram(const std::filesystem
   return model ? program::BuildProgram(spec, model, diagnostics) : nullptr;
 }
 
+// The same specification under another configuration file.
+inline std::shared_ptr<const program::Program> WithConfig(const program::Program& program, const std::string& config) {
+  tla::SourceMap sources;
+  tla::Diagnostics diagnostics;
+  const auto model = resolve::LoadModel(config, *program.spec, {}, sources, diagnostics);
+  return model ? program::BuildProgram(program.spec, model, diagnostics) : nullptr;
+}
+
 }  // namespace kelpie::explore

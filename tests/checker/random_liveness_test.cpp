@@ -31,6 +31,7 @@ class Graph {
         const std::size_t to = NumberOf(next.state);
         // A stuttering step is no step of an action; everybody may take one anyway.
         if (to != i) steps_[i].emplace(to, program_->spec->definition(next.action.definition).name);
+        if (to != i) steps_back_[to].emplace(i, "");
         return true;
       });
     }
@@ -55,8 +56,8 @@ class Graph {
     return found;
   }
 
-  // Where one gets from there without leaving `within`.
-  Nodes Reach(const Nodes& from, const Nodes& within) {
+  // Where one gets from there without leaving `within`; or, backwards, from where one gets there.
+  Nodes Reach(const Nodes& from, const Nodes& within, bool is_backwards = false) {
     Nodes reached;
     std::vector<std::size_t> open;
     const auto add = [&](std::size_t node) {
@@ -66,7 +67,7 @@ class Graph {
     while (!open.empty()) {
       const std::size_t node = open.back();
       open.pop_back();
-      for (const auto& [to, action] : steps_[node]) add(to);
+      for (const auto& [to, action] : (is_backwards ? steps_back_ : steps_)[node]) add(to);
     }
     return reached;
   }
@@ -85,6 +86,7 @@ class Graph {
   std::map<std::string, std::size_t> numbers_;
   std::vector<State> states_;
   std::map<std::size_t, std::set<std::pair<std::size_t, std::string>>> steps_;
+  decltype(steps_) steps_back_;
   Nodes initial_;
   bool is_whole_ = false;
 };
@@ -94,10 +96,7 @@ bool HasFairWay(Graph& graph, const RandomModel& model, Nodes within, const Node
   while (!within.empty()) {
     // Those who reach each other; `first` at least reaches itself, by stuttering.
     const std::size_t first = *within.begin();
-    Nodes component;
-    for (const std::size_t node : graph.Reach({first}, within)) {
-      if (graph.Reach({node}, within).contains(first)) component.insert(node);
-    }
+    const Nodes component = graph.Reach({first}, graph.Reach({first}, within), true);
     const auto takes = [&](std::size_t node, const std::string& action, const Nodes* into) {
       const auto& steps = graph.steps(node);
       return std::any_of(steps.begin(), steps.end(), [&](const auto& step) {

@@ -73,7 +73,7 @@ class ModelMaker : private test::Choices {
     RandomModel model;
     std::string& text = model.module;
     text = R"(---- MODULE R ----
-EXTENDS Integers, Sequences, FiniteSets
+EXTENDS Integers, Sequences, FiniteSets, TLC
 VARIABLES x, s, f, g, m, q
 vars == <<x, s, f, g, m, q>>
 Nodes == 1..2
@@ -137,6 +137,25 @@ Init == x = 0 /\ s \in {{}, {1}} /\ f = [n \in Nodes |-> 0] /\ g = [n \in Nodes 
     return model;
   }
 
+  RandomModel MakeImpure() {
+    RandomModel model = Make();
+    std::string& text = model.module;
+    text.erase(text.rfind("===="));
+    text += R"(RECURSIVE Even(_), Odd(_)
+Even(k) == IF k = 0 THEN TLCGet("level") ELSE Odd(k - 1)
+Odd(k) == Even(k - 1)
+Started == Even(2) > 0
+Passed(a) == LET RECURSIVE Down(_) Down(k) == IF k = 0 THEN a ELSE Down(k - 1) IN Down(2)
+)";
+    text += "Level == " + Pick(Forms{"TLCGet(\"level\")", "Odd(1)", "Passed(TLCGet(\"level\"))"}) + "\n";
+    text += "Impure == " + Fill(Pick(kImpureInvariants), 1) + "\n";
+    text += "Partial == [][" + Fill(Pick(kPartialSteps), 1) + "]_vars\n====\n";
+    model.config = "INIT Init\nNEXT Next\nCONSTRAINT Constraint\n";
+    model.config += Below(2) == 0 ? "INVARIANTS Started Impure\n" : "PROPERTY Partial\n";
+    model.live_config.clear();
+    return model;
+  }
+
  private:
   void AddLiveness(const std::vector<std::string>& lines, RandomModel& model) {
     static const Forms kForms = {"[]<>P", "<>[]P", "<>P", "P ~> Q"};
@@ -187,6 +206,19 @@ Init == x = 0 /\ s \in {{}, {1}} /\ f = [n \in Nodes |-> 0] /\ g = [n \in Nodes 
                                       "s \\subseteq s' \\/ %b",
                                       "(%b)' \\/ %b",
                                       "Len(q') >= Len(q) \\/ %b"};
+
+  static inline const Forms kImpureInvariants = {"Level < 3 + %i",
+                                                 "\\A $k \\in Nodes : %b \\/ Level < 4",
+                                                 "\\A $k \\in Nodes : Level < 4 + f[%k]",
+                                                 "f \\in [Nodes -> (Level - 4)..2]",
+                                                 "s \\subseteq (Level - 3)..2",
+                                                 "{& \\in 0..2 : Level > 4 + &} \\subseteq s"};
+  static inline const Forms kPartialSteps = {
+      "(UNCHANGED s \\/ TRUE) /\\ ~\\E & \\in 0..4 : 1 \\div (6 - & - %i) < 0 /\\ %b",
+      "UNCHANGED q \\/ (\\E & \\in 0..4 : 1 \\div (6 - & - %i) < 0 /\\ %b) \\/ TRUE",
+      "UNCHANGED q \\/ ~\\E &, a_ \\in 0..4 : <<&, a_>>[1] < a_ /\\ 1 \\div (2 - %i) < 0 /\\ %b",
+      "\\A & \\in Nodes : 1 \\div (2 - g[&].a) >= 0 /\\ f'[&] # f[&] => f'[&] < 3",
+      "\\A & \\in s : f'[&] # f[&] => f'[&] < 3"};
 
   static inline const Forms kRows = {"[$k \\in Nodes |-> ;%i]",
                                      "[$k \\in Nodes |-> ;IF %b THEN %i ELSE %i]",
@@ -315,6 +347,8 @@ Init == x = 0 /\ s \in {{}, {1}} /\ f = [n \in Nodes |-> 0] /\ g = [n \in Nodes 
 RandomModel MakeRandomModel(std::uint64_t seed) { return ModelMaker(seed).Make(); }
 
 RandomModel MakeMappedModel(std::uint64_t seed) { return ModelMaker(seed).MakeMapped(); }
+
+RandomModel MakeImpureModel(std::uint64_t seed) { return ModelMaker(seed).MakeImpure(); }
 
 std::string WriteModel(const test::TempDir& folder, const std::string& module, const std::string& config) {
   folder.Write("R.tla", module);

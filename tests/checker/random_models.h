@@ -4,8 +4,8 @@
 //   const RandomModel model = MakeRandomModel(17);
 //   model.module   // VARIABLES .., Next == .., Inv1 == .., Step1 == ..
 //
-// Every operator is total on the states that can be reached, so that no evaluation fails; the states are a few thousand
-// at most of most seeds.
+// Except in mapped and impure models, every operator is total on the states that can be reached, so that no evaluation
+// fails. The states are a few thousand at most of most seeds.
 #pragma once
 
 #include <cstddef>
@@ -37,6 +37,9 @@ struct RandomModel {
 // The same with functions and sets that are derived from the state, as a refinement mapping has them, and with
 // invariants and properties about those. Shown is all of them, Primed the same in the next state.
 [[nodiscard]] RandomModel MakeMappedModel(std::uint64_t seed);
+// The same steps, with formulas that no cache or skip may pass over: the invariant Impure reads TLCGet("level"), and the
+// property Partial fails to evaluate on some steps.
+[[nodiscard]] RandomModel MakeImpureModel(std::uint64_t seed);
 // Three nodes that may be exchanged, which the configuration says by SYMMETRY; View is a state's images, all of them.
 [[nodiscard]] RandomModel MakeSymmetricModel(std::uint64_t seed);
 

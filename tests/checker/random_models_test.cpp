@@ -7,6 +7,8 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <unordered_map>
+#include <utility>
 
 #include "checker/explore/explorer.h"
 #include "load_program.h"
@@ -33,76 +35,92 @@ std::ostream& operator<<(std::ostream& out, const Counts& counts) {
   return out;
 }
 
-// Breadth first over texts of states: no numbers, hashes or memories.
+// Breadth first over texts of states. Each state and each step is evaluated once, and only in a model that is small enough.
 class PlainSearch {
  public:
   PlainSearch(std::shared_ptr<const program::Program> program, const RandomModel& model)
-      : program_(std::move(program)), evaluator_(program_, {}, {}) {
-    constraint_ = Body("Constraint");
+      : program_(std::move(program)), evaluator_(program_, {}, {}), model_(model), constraint_(Body("Constraint")) {
     if (model.has_view) view_ = Body("View");
-    for (std::size_t i = 1; i <= model.invariant_count; ++i) invariants_.push_back("Inv" + std::to_string(i));
-    for (std::size_t i = 1; i <= model.property_count; ++i) properties_.push_back(std::to_string(i));
   }
 
   // Nothing: there are more states than that.
   std::optional<Counts> Run(std::size_t states_max) {
-    EXPECT_FALSE(evaluator_.InitialStates(
-        [&](const State& state) {
-          Meet(state, 1);
-          return true;
-        },
-        {.count_ways = true}));
-    for (std::size_t i = 0; i < states_.size(); ++i) {
-      if (states_.size() > states_max) return std::nullopt;
-      const State state = states_[i];
-      const auto status = evaluator_.Successors(state, {.count_ways = true}, [&](const naive::Successor& next) {
-        Meet(next.state, levels_[i] + 1);
-        for (const std::string& number : properties_) {
-          if (evaluator_.SquareHolds(Body("Step" + number), Body("vars"), state, next.state).value()) continue;
-          ++counts_.violations["Prop" + number];
-          break;
-        }
+    EXPECT_FALSE(
+        evaluator_.InitialStates([&](const State& state) { return Meet(state, 1), true; }, {.count_ways = true}));
+    for (std::size_t i = 0; i < queue_.size(); ++i) {
+      if (queue_.size() > states_max) return std::nullopt;
+      const Met* from = queue_[i];
+      const auto status = evaluator_.Successors(from->state, {.count_ways = true}, [&](const naive::Successor& next) {
+        const Met* to = Meet(next.state, from->level + 1);
+        if (model_.property_count > 0) ++step_counts_[{from, to}];
         return true;
       });
       EXPECT_FALSE(status) << status->message;
       if (status) return std::nullopt;
     }
-    counts_.distinct = states_.size();
+    counts_.distinct = queue_.size();
+    CountViolations();
     return counts_;
   }
 
  private:
+  struct Met {
+    State state;
+    std::uint64_t level = 0;
+    bool is_in_model = false;
+    std::uint64_t checked_count = 0;  // how often an exploration checks its invariants
+  };
+
   resolve::ExprId Body(const std::string& name) const {
     return program_->spec->definition(*program_->spec->FindDefinition(name)).body;
   }
 
-  void Meet(const State& state, std::uint64_t level) {
+  const Met* Meet(const State& state, std::uint64_t level) {
     ++counts_.generated;
-    const bool is_in_model = evaluator_.Holds(constraint_, &state).value();
-    if (is_in_model) {
-      std::string text = view_ ? ToString(evaluator_.Evaluate(*view_, &state).value()) : "";
-      for (const Value& value : state) text += view_ ? "" : ToString(value) + "; ";
-      if (!known_.insert(text).second) return;
-      states_.push_back(state);
-      levels_.push_back(level);
+    std::string text;
+    for (const Value& value : state) text += ToString(value) + "; ";
+    const auto [place, is_new] = met_.try_emplace(std::move(text));
+    Met& met = place->second;
+    if (is_new) met = {state, level, evaluator_.Holds(constraint_, &state).value()};
+    if (!met.is_in_model) {
+      ++met.checked_count;
+    } else if (is_new && (!view_ || views_.insert(ToString(evaluator_.Evaluate(*view_, &state).value())).second)) {
+      met.checked_count = 1;
+      queue_.push_back(&met);
       counts_.depth = std::max(counts_.depth, level);
     }
-    for (const std::string& name : invariants_) {
-      if (evaluator_.Holds(Body(name), &state).value()) continue;
-      ++counts_.violations[name];
-      break;
+    return &met;
+  }
+
+  // A state or step counts for the first formula that it breaks.
+  void CountViolations() {
+    for (std::size_t i = 1; i <= model_.invariant_count; ++i) {
+      const std::string name = "Inv" + std::to_string(i);
+      const resolve::ExprId invariant = Body(name);
+      for (auto& [text, met] : met_) {
+        if (met.checked_count > 0 && !evaluator_.Holds(invariant, &met.state).value())
+          counts_.violations[name] += std::exchange(met.checked_count, 0);
+      }
+    }
+    const resolve::ExprId vars = Body("vars");
+    for (std::size_t i = 1; i <= model_.property_count; ++i) {
+      const resolve::ExprId action = Body("Step" + std::to_string(i));
+      for (auto& [step, count] : step_counts_) {
+        if (count > 0 && !evaluator_.SquareHolds(action, vars, step.first->state, step.second->state).value())
+          counts_.violations["Prop" + std::to_string(i)] += std::exchange(count, 0);
+      }
     }
   }
 
   std::shared_ptr<const program::Program> program_;
   naive::Evaluator evaluator_;
+  const RandomModel& model_;
   resolve::ExprId constraint_;
   std::optional<resolve::ExprId> view_;
-  std::vector<std::string> invariants_;
-  std::vector<std::string> properties_;
-  std::set<std::string> known_;
-  std::vector<State> states_;
-  std::vector<std::uint64_t> levels_;
+  std::unordered_map<std::string, Met> met_;  // by text
+  std::set<std::string> views_;
+  std::vector<const Met*> queue_;
+  std::map<std::pair<const Met*, const Met*>, std::uint64_t> step_counts_;
   Counts counts_;
 };
 
