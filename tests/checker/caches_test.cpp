@@ -39,7 +39,7 @@ TEST_F(Caches, ChangeNoResultOfTheRepositorysModels) {
   const std::vector<std::filesystem::path> files = ModelFiles();
   for (std::size_t i = 0; i < files.size(); i += 4) {
     SCOPED_TRACE(files[i].string());
-    const auto program = LoadProgram(files[i]);
+    const auto program = LoadRepositoryProgram(files[i]);
     if (program != nullptr && program->next.is_valid() && !program->init.empty())
       ExpectSameResult(program, {.states_max = 500});
   }

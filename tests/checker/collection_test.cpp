@@ -34,7 +34,7 @@ std::uint64_t Compare(std::size_t first, std::size_t step, const ExploreOptions&
   std::uint64_t collected_count = 0;
   const std::vector<std::filesystem::path> files = ModelFiles();
   for (std::size_t i = first; i < files.size(); i += step) {
-    const auto program = LoadProgram(files[i]);
+    const auto program = LoadRepositoryProgram(files[i]);
     if (program == nullptr || !program->next.is_valid() || program->init.empty()) continue;
     ExploreOptions without = options;
     without.worker_count = 1;

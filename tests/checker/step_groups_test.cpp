@@ -47,15 +47,20 @@ class GroupWalk {
  public:
   explicit GroupWalk(std::shared_ptr<const program::Program> program) : evaluator_(std::move(program), {}, {}) {}
 
+  [[nodiscard]] bool has_elements() {
+    return std::ranges::any_of(evaluator_.StepGroups(), [](const auto& group) { return group.elements_of.has_value(); });
+  }
+
   template <typename Visit>
   void Run(std::size_t states_max, const Visit& visit) {
     std::vector<State> states;
     std::map<std::string, bool> seen;
     const auto add = [&](const State& state) {
+      if (states.size() == states_max) return false;
       std::string text;
       for (const Value& value : state) text += eval::ToString(value) + "; ";
-      if (states.size() < states_max && seen.emplace(text, true).second) states.push_back(state);
-      return true;
+      if (seen.emplace(text, true).second) states.push_back(state);
+      return states.size() < states_max;
     };
     if (evaluator_.InitialStates(add)) return;
     for (std::size_t i = 0; i < states.size(); ++i) {
@@ -76,7 +81,7 @@ TEST(StepGroups, GiveWhatTheWholeGives) {
   std::size_t compared = 0;
   std::size_t apart = 0;
   for (const auto& config : Configs()) {
-    const auto program = LoadProgram(config);
+    const auto program = LoadRepositoryProgram(config);
     if (program == nullptr || !program->next.is_valid() || program->init.empty()) continue;
     GroupWalk(program).Run(60, [&](eval::Evaluator& evaluator, const State& state, const FoundSteps& whole) {
       FoundSteps groups;
@@ -101,9 +106,11 @@ TEST(StepGroups, GiveWhatTheWholeGives) {
 TEST(StepGroups, GiveByElementsWhatTheyGiveAsAWhole) {
   std::size_t compared = 0;
   for (const auto& config : Configs()) {
-    const auto program = LoadProgram(config);
+    const auto program = LoadRepositoryProgram(config);
     if (program == nullptr || !program->next.is_valid() || program->init.empty()) continue;
-    GroupWalk(program).Run(300, [&](eval::Evaluator& evaluator, const State& state, const FoundSteps&) {
+    GroupWalk walk(program);
+    if (!walk.has_elements()) continue;
+    walk.Run(300, [&](eval::Evaluator& evaluator, const State& state, const FoundSteps&) {
       for (std::size_t g = 0; g < evaluator.StepGroups().size(); ++g) {
         const auto slot = evaluator.StepGroups()[g].elements_of;
         if (!slot || !state[*slot].is_set()) continue;
@@ -167,7 +174,7 @@ TEST(StepGroups, DependOnNothingButWhatTheyRead) {
   std::size_t repeated = 0;
   std::size_t parts = 0;
   for (const auto& config : Configs()) {
-    const auto program = LoadProgram(config);
+    const auto program = LoadRepositoryProgram(config);
     if (program == nullptr || !program->next.is_valid() || program->init.empty()) continue;
     std::map<std::string, std::string> answers;
     eval::Reads reads;

@@ -161,14 +161,13 @@ symbolic::FoundBehaviors SymbolicFrontier::FindFrom(std::size_t place, symbolic:
   if (is_told && !states.incomplete()) return found;
   // What the solver was not told is looked at here.
   const auto is_refused = [&](const symbolic::Behavior& behavior) {
-    return !Explains(behavior, begun.event, context, result);
+    return !Explains(behavior, begun.event, result);
   };
   if (std::erase_if(found.behaviors, is_refused) > 0) found.is_all = false;
   return found;
 }
 
-bool SymbolicFrontier::Explains(const symbolic::Behavior& behavior, std::size_t event, const StepContext& context,
-                                StepResult& result) {
+bool SymbolicFrontier::Explains(const symbolic::Behavior& behavior, std::size_t event, StepResult& result) {
   if (stepper_.properties().BrokenInvariant(behavior.states.front(), result.error)) return false;
   std::size_t at = 0;
   for (; event < window_->events.size(); ++event) {

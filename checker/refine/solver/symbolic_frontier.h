@@ -64,8 +64,7 @@ class SymbolicFrontier {
   symbolic::FoundBehaviors FindAny(std::size_t place, bool is_one, const StepContext& context, StepResult& result);
   symbolic::FoundBehaviors FindFrom(std::size_t place, symbolic::UnknownStates& states, bool is_one,
                                     const StepContext& context, StepResult& result);
-  [[nodiscard]] bool Explains(const symbolic::Behavior& behavior, std::size_t event, const StepContext& context,
-                              StepResult& result);
+  [[nodiscard]] bool Explains(const symbolic::Behavior& behavior, std::size_t event, StepResult& result);
   [[nodiscard]] Frontier Settle(const symbolic::FoundBehaviors& found, std::size_t place);
   void ForgetEarly(const Frontier& frontier);
   [[nodiscard]] bool is_out_of_queries() const;
