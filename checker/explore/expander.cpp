@@ -13,8 +13,9 @@ Expander::Expander(eval::Evaluator& evaluator, StateStore& store, Options option
 
 eval::Status Expander::Prepare(const Expander* before) {
   if (auto error = checker_.Prepare(before != nullptr ? &before->checker_ : nullptr)) return error;
-  // A specification with effects sees the order of its steps, so none of them may be replayed.
-  if (program_.next.is_valid() && running_ == nullptr && evaluator_.uses_caches())
+  // A specification with effects sees the order of its steps, so none of them may be replayed. Nor may a step
+  // whose conditions are counted.
+  if (program_.next.is_valid() && running_ == nullptr && evaluator_.uses_caches() && !evaluator_.counts_truths())
     plans_.emplace(evaluator_.StepGroups(), store_, program_.spec->variables.size());
   return std::nullopt;
 }

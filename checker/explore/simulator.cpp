@@ -1,6 +1,7 @@
 #include "checker/explore/simulator.h"
 
 #include <algorithm>
+#include <numeric>
 #include <utility>
 
 #include "checker/explore/action_of_step.h"
@@ -165,6 +166,8 @@ class Simulation {
   bool Walk(std::uint64_t seed) {
     seed_ = running_.seed = seed;
     draw_count_ = 0;
+    groups_.resize(evaluator_.StepGroups().size());
+    std::iota(groups_.begin(), groups_.end(), std::size_t{0});
     behavior_.assign(1, initial_[Below(initial_.size())]);
     running_.generated_count = ++result_.generated_count;
     running_.LookAt(1);
@@ -228,7 +231,7 @@ class Simulation {
     std::uint64_t allowed_count = 0;
     bool has_successor = false;
     bool is_fine = true;
-    const auto status = evaluator_.Successors(state, {.count_ways = true}, [&](const eval::Successor& next) {
+    const eval::Evaluator::SuccessorVisitor visit = [&](const eval::Successor& next) {
       has_successor = true;
       running_.generated_count = ++result_.generated_count;
       running_.LookAt(level + 1);
@@ -245,11 +248,16 @@ class Simulation {
       }
       actions_.Count(next.definition, 1);
       return is_fine;
-    });
-    if (!is_fine) return std::nullopt;
-    if (status) {
-      FailWithError(result_, *status);
-      return std::nullopt;
+    };
+    // As in TLC, the actions are tried in a random order, and the step is one of the first that has any.
+    for (std::size_t i = 0; i < groups_.size() && allowed_count == 0; ++i) {
+      std::swap(groups_[i], groups_[i + Below(groups_.size() - i)]);
+      const auto status = evaluator_.GroupSuccessors(groups_[i], state, {.count_ways = true}, visit);
+      if (!is_fine) return std::nullopt;
+      if (status) {
+        FailWithError(result_, *status);
+        return std::nullopt;
+      }
     }
     if (!has_successor && options_.check_deadlock.value_or(program_.check_deadlock())) {
       Fail(result_, Outcome::kDeadlock, "");
@@ -330,6 +338,7 @@ class Simulation {
   std::vector<resolve::ExprId> constraints_;
   std::vector<State> initial_;
   std::vector<State> behavior_;
+  std::vector<std::size_t> groups_;   // of Evaluator::StepGroups, in the order in which they were tried last
   const State* candidate_ = nullptr;  // that may follow the behavior
   std::unique_ptr<eval::Evaluator> other_;
   std::uint64_t seed_ = 0;  // of the behavior

@@ -2,8 +2,9 @@
 //
 //   ExploreResult r = Simulate(evaluator, {.behavior_count = 1'000, .seed = 7});
 //
-// A behavior begins in a random initial state and takes a random step among those that the constraints allow, each way
-// to a successor being as likely as any other, until there is none or it is `depth_max` states long. Invariants, action
+// A behavior begins in a random initial state. Each step chooses at random one of the actions (Evaluator::StepGroups)
+// that have a step which the constraints allow, and then one of that action's steps. So an action with many successors
+// starves no other. The behavior ends when there is no step or it is `depth_max` states long. Invariants, action
 // properties and deadlock are judged; then liveness, of what the behavior shows to be possible for ever: it may come
 // back to a state that it was in, and go round, or stay where it is. What is fair among that is a behavior of the
 // specification and may break a property; that none does decides nothing, so that the result has all other liveness

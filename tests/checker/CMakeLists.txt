@@ -48,6 +48,7 @@ kelpie_test(step_cache_test SOURCES step_cache_test.cpp step_groups_test.cpp fra
 kelpie_test(expression_cache_test SOURCES expression_cache_test.cpp loop_cache_test.cpp DEPENDS checker/explore)
 kelpie_test(purity_test SOURCES purity_test.cpp random_models.cpp DEPENDS checker/explore checker/refine)
 kelpie_nightly(purity_nightly_test OF purity_test FILTER *RandomModels* TIMEOUT 3600 ENVIRONMENT KELPIE_RANDOM_SEEDS=10000)
+kelpie_test(simulator_test SOURCES simulator_test.cpp random_models.cpp DEPENDS checker/explore)
 kelpie_test(predicate_memo_test SOURCES predicate_memo_test.cpp predicate_trees_test.cpp DEPENDS checker/explore)
 kelpie_test(program_golden_test SOURCES program_golden_test.cpp DEPENDS checker/cli LINKS kelpie_test_golden)
 kelpie_test(symbolic_agreement_test SOURCES symbolic_agreement_test.cpp DEPENDS checker/symbolic)

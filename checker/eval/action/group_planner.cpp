@@ -96,11 +96,16 @@ const std::vector<StepGroup>& GroupPlanner::StepGroups() {
     return groups_;
   }
   const NodeId root = in_.code().units[0].body;
-  try {
-    GroupPlace place;
-    if (!in_.options().counts_truths) PlanGroups(root, place, f);
-  } catch (const EvalFailure&) {
-    group_places_.clear();  // met again, in its turn, where the whole is asked
+  // Where the bindings are too many or cannot be listed, the disjuncts are still groups.
+  for (const bool splits_bindings : {true, false}) {
+    group_places_.clear();
+    try {
+      GroupPlace place;
+      PlanGroups(root, place, f, splits_bindings);
+      if (group_places_.size() <= kGroupsMax) break;
+    } catch (const EvalFailure&) {
+      group_places_.clear();  // met again, in its turn, where the quantifier is evaluated
+    }
   }
   if (group_places_.empty() || group_places_.size() > kGroupsMax) {
     group_places_.assign(1, {});
@@ -119,11 +124,11 @@ const std::vector<StepGroup>& GroupPlanner::StepGroups() {
 }
 
 // Down through disjunctions, operators put in place, and quantifiers over sets that no state changes.
-void GroupPlanner::PlanGroups(NodeId id, GroupPlace& place, Value* f) {
+void GroupPlanner::PlanGroups(NodeId id, GroupPlace& place, Value* f, bool splits_bindings) {
   if (group_places_.size() > kGroupsMax) return;
   const Node& node = in_.node(id);
   if (node.op == Opcode::kOr && node.is_step()) {
-    for (const NodeId operand : in_.code().list(node)) PlanGroups(operand, place, f);
+    for (const NodeId operand : in_.code().list(node)) PlanGroups(operand, place, f, splits_bindings);
     return;
   }
   if (node.op == Opcode::kInline && node.is_step()) {
@@ -132,11 +137,16 @@ void GroupPlanner::PlanGroups(NodeId id, GroupPlace& place, Value* f) {
     for (const SlotId slot : call.memo_slots) f[slot] = Value::Unset();
     inner.cleared.insert(inner.cleared.end(), call.memo_slots.begin(), call.memo_slots.end());
     if (call.definition.is_valid()) inner.inlines.push_back(id);
-    return PlanGroups(node.a, inner, f);
+    return PlanGroups(node.a, inner, f, splits_bindings);
   }
-  if (node.op == Opcode::kExists && node.is_step() && HasFixedSets(in_, node)) {
+  if (node.op == Opcode::kCount && node.is_step()) {
+    GroupPlace inner = place;
+    inner.counts.push_back(id);
+    return PlanGroups(node.a, inner, f, splits_bindings);
+  }
+  if (splits_bindings && node.op == Opcode::kExists && node.is_step() && HasFixedSets(in_, node)) {
     return ForEachBound(in_, node, 0, 0, place, f, [&](GroupPlace& inner) {
-      PlanGroups(node.a, inner, f);
+      PlanGroups(node.a, inner, f, splits_bindings);
       return group_places_.size() <= kGroupsMax;
     });
   }

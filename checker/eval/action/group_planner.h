@@ -21,6 +21,7 @@ struct GroupPlace {
   std::vector<std::pair<SlotId, Value>> bindings;
   std::vector<SlotId> cleared;  // of the operators on the way
   std::vector<NodeId> inlines;  // those operators, outermost first
+  std::vector<NodeId> counts;   // the kCount nodes on the way
 };
 
 class GroupPlanner {
@@ -34,7 +35,7 @@ class GroupPlanner {
   Result<bool> HoldsGroup(ExprId predicate, std::size_t group, const State& state, const State* next, Reads* reads);
 
  private:
-  void PlanGroups(NodeId id, GroupPlace& place, Value* f);
+  void PlanGroups(NodeId id, GroupPlace& place, Value* f, bool splits_bindings);
 
   Interpreter& in_;
   std::vector<StepGroup> groups_;  // of Next; none: not planned yet

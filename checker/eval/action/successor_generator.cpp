@@ -264,7 +264,12 @@ Status SuccessorGenerator::GroupSuccessors(const GroupPlace& place, const State&
       in_.now().action = place.inlines.back();
       in_.now().action_frame = f;
     }
-    const auto finish = [&] { return Finish(in_, visit); };
+    for (const NodeId count : place.counts) ++in_.truths()[in_.node(count).b].evaluated;
+    std::span<const NodeId> unheld = place.counts;
+    const auto finish = [&] {
+      for (const NodeId count : std::exchange(unheld, {})) ++in_.truths()[in_.node(count).b].held;
+      return Finish(in_, visit);
+    };
     if (element == nullptr) {
       (void)Act(place.node, f, finish, {.is_named = true});
     } else {
