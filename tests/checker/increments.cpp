@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "checker/eval/analysis/increment.h"
 #include "tla/resolve/load.h"
 
 namespace kelpie::test {
@@ -159,6 +160,11 @@ void CompareStepIncrements(const std::shared_ptr<const program::Program>& progra
       slots.push_back(slot + static_cast<std::uint32_t>(program->spec->variables.size()));
     const std::vector<std::size_t> equal = FirstAlike(joined, slots, false);
     const std::vector<std::size_t> same = FirstAlike(joined, slots, true);
+    // HoldsSince does not look at the known step of an action that it evaluates whole.
+    const program::CompileResult compiled = program::Compile(*program, part.expr, program::Mode::kStep, {});
+    const auto variable_count = static_cast<std::uint32_t>(program->spec->variables.size());
+    const bool is_whole =
+        compiled.code != nullptr && eval::FindIncrement(*compiled.code, variable_count).form == eval::Increment::Form::kWhole;
     std::vector<bool> is_compared(steps.size() * steps.size(), false);
     std::vector<std::optional<bool>> truths;
     for (const auto& [state, next] : steps) {
@@ -178,7 +184,7 @@ void CompareStepIncrements(const std::shared_ptr<const program::Program>& progra
       if (!truths[known].value_or(false)) continue;
       for (int i = 0; i < 40; ++i) {
         const std::size_t asked = i < 2 ? (known + i + 1) % steps.size() : below(steps.size());
-        const std::size_t pair = equal[known] * steps.size() + same[asked];
+        const std::size_t pair = (is_whole ? 0 : equal[known]) * steps.size() + same[asked];
         if (!truths[asked] || is_compared[pair]) continue;
         is_compared[pair] = true;
         const auto since = follower.HoldsSince(part.expr, steps[asked].first, steps[asked].second, steps[known].first,

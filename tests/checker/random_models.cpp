@@ -214,8 +214,8 @@ Passed(a) == LET RECURSIVE Down(_) Down(k) == IF k = 0 THEN a ELSE Down(k - 1) I
                                                  "s \\subseteq (Level - 3)..2",
                                                  "{& \\in 0..2 : Level > 4 + &} \\subseteq s"};
   static inline const Forms kPartialSteps = {
-      "(UNCHANGED s \\/ TRUE) /\\ ~\\E & \\in 0..4 : 1 \\div (6 - & - %i) < 0 /\\ %b",
-      "UNCHANGED q \\/ (\\E & \\in 0..4 : 1 \\div (6 - & - %i) < 0 /\\ %b) \\/ TRUE",
+      "(UNCHANGED s \\/ TRUE) /\\ ~\\E & \\in 0..4 : 1 \\div (5 - & - %i) < 0 /\\ %b",
+      "UNCHANGED q \\/ (\\E & \\in 0..4 : 1 \\div (5 - & - %i) < 0 /\\ %b) \\/ TRUE",
       "UNCHANGED q \\/ ~\\E &, a_ \\in 0..4 : <<&, a_>>[1] < a_ /\\ 1 \\div (2 - %i) < 0 /\\ %b",
       "\\A & \\in Nodes : 1 \\div (2 - g[&].a) >= 0 /\\ f'[&] # f[&] => f'[&] < 3",
       "\\A & \\in s : f'[&] # f[&] => f'[&] < 3"};

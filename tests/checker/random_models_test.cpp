@@ -7,6 +7,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <unordered_map>
 #include <utility>
 
@@ -75,16 +76,31 @@ class PlainSearch {
     return program_->spec->definition(*program_->spec->FindDefinition(name)).body;
   }
 
-  const Met* Meet(const State& state, std::uint64_t level) {
-    ++counts_.generated;
+  static std::string TextOf(std::span<const Value> state) {
     std::string text;
     for (const Value& value : state) text += ToString(value) + "; ";
-    const auto [place, is_new] = met_.try_emplace(std::move(text));
+    return text;
+  }
+
+  bool HasNewView(const State& state, const std::string& text) {
+    if (!view_) return true;
+    if (!program_->model->symmetry) return views_.insert(ToString(evaluator_.Evaluate(*view_, &state).value())).second;
+    // The view is the set of the state's images, so it is also the view of each of them.
+    if (views_.contains(text)) return false;
+    const Value images = evaluator_.Evaluate(*view_, &state).value();
+    for (const Value& image : images.items()) views_.insert(TextOf(image.items()));
+    EXPECT_TRUE(views_.contains(text));
+    return true;
+  }
+
+  const Met* Meet(const State& state, std::uint64_t level) {
+    ++counts_.generated;
+    const auto [place, is_new] = met_.try_emplace(TextOf(state));
     Met& met = place->second;
     if (is_new) met = {state, level, evaluator_.Holds(constraint_, &state).value()};
     if (!met.is_in_model) {
       ++met.checked_count;
-    } else if (is_new && (!view_ || views_.insert(ToString(evaluator_.Evaluate(*view_, &state).value())).second)) {
+    } else if (is_new && HasNewView(state, place->first)) {
       met.checked_count = 1;
       queue_.push_back(&met);
       counts_.depth = std::max(counts_.depth, level);
