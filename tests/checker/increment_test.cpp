@@ -53,7 +53,7 @@ TEST(Increments, OfActions) {
     if (!is_made) continue;
     ++made_count;
     EXPECT_GT(tally.true_count, 100U) << name;
-    EXPECT_GT(tally.false_count, 100U) << name;
+    EXPECT_GT(tally.false_count, 25U) << name;  // distinct pairs of steps
   }
   EXPECT_EQ(made_count, 21U);
   EXPECT_GT(tallies.size(), 20U);

@@ -88,8 +88,8 @@ TEST_F(PurityTest, AnInvariantThatReadsTheLevelIsCheckedInEveryState) {
         R"(log \in [1..4 -> (TLCGet("level") - 3)..4])", R"(seen \subseteq (TLCGet("level") - 3)..9)", "Odd(1) < 5",
         R"(Passed(TLCGet("level")) < 5)", R"(\A i \in 1..40 : Passed(Odd(1)) < 5)", R"(Lookup("level") < 5)"}) {
     SCOPED_TRACE(invariant);
-    const ProgramPtr program = Load("Get(name) == TLCGet(name)\nInv == " + invariant,
-                                    "INVARIANTS Started Inv CONSTANT Lookup <- Get");
+    const ProgramPtr program =
+        Load("Get(name) == TLCGet(name)\nInv == " + invariant, "INVARIANTS Started Inv CONSTANT Lookup <- Get");
     ASSERT_NE(program, nullptr);
     EXPECT_EQ(Explored(program), NameOf(Outcome::kInvariant));
     EXPECT_EQ(Checked(program), "violated 5");
@@ -166,7 +166,8 @@ TEST_F(PurityTest, CachesChangeNoResultOfImpureRandomModels) {
     ++counts["check " + checked.substr(0, checked.find(' '))];
   }
   if (seeds.count < 50) return;
-  for (const char* outcome : {NameOf(Outcome::kInvariant), NameOf(Outcome::kEvaluation), "check violated", "check error"})
+  for (const char* outcome :
+       {NameOf(Outcome::kInvariant), NameOf(Outcome::kEvaluation), "check violated", "check error"})
     EXPECT_GT(counts[outcome], seeds.count / 20) << outcome;
 }
 

@@ -37,7 +37,7 @@ class IncrementalChecker {
   State last_judged_;      // by FirstFalse
   ChangedBindings found_;  // reused from one call to the next
   ChangedBinding open_;    // that is being made
-  Margins margins_;  // of the walk that FirstFalse follows
+  Margins margins_;        // of the walk that FirstFalse follows
 };
 
 }  // namespace kelpie::eval

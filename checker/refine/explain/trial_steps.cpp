@@ -13,10 +13,7 @@ using eval::State;
 using observe::ObservedStep;
 
 TrialSteps::TrialSteps(Stepper& stepper, HiddenSteps& hidden)
-    : stepper_(stepper),
-      hidden_(hidden),
-      counts_before_(stepper.solver_counts()),
-      may_solve_(stepper.may_solve()) {}
+    : stepper_(stepper), hidden_(hidden), counts_before_(stepper.solver_counts()), may_solve_(stepper.may_solve()) {}
 
 bool TrialSteps::is_spent() const { return is_out_of_states() || eval::WorkLimit::is_reached(); }
 
