@@ -59,8 +59,9 @@ int RunInit(int argc, const char* const* argv, std::ostream& out, std::ostream& 
   os::ExitOnStackOverflow();
   trace::options::Command command(
       "kelpie init",
-      "Writes a first mapping from the lines of a log to the actions of a specification. It overwrites no file. "
-      "Exit code: 0 the mapping can run, 2 it needs a rule or a constant from you, 3 bad input.");
+      "Writes a first mapping from the lines of a log to the actions of a specification. It compares logged fields "
+      "with the state where a check of the log confirms that, and overwrites no file. "
+      "Exit code: 0 the mapping can run, 2 it needs a rule, a constant or a correction from you, 3 bad input.");
   InitOptions options;
   std::string module_file;
   bool is_json = false;

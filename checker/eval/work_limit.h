@@ -28,6 +28,7 @@ class WorkLimit {
   WorkLimit& operator=(const WorkLimit&) = delete;
 
   [[nodiscard]] static bool is_reached() { return left_ < 0; }
+  [[nodiscard]] static std::uint64_t units_left() { return left_ < 0 ? 0 : static_cast<std::uint64_t>(left_); }
 
   // Called by the evaluator. Throws EvalFailure.
   static void Spend() {

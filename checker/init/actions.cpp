@@ -4,6 +4,7 @@
 #include <map>
 
 #include "checker/init/log_sample.h"
+#include "checker/init/names.h"
 #include "tla/resolve/expr_parts.h"
 
 namespace kelpie::init {
@@ -39,7 +40,57 @@ std::set<std::string> ListedLiterals(const program::Program& program, const Expr
   return listed;
 }
 
-// Follows definitions and set differences from the set of a bound variable to its elements.
+std::set<std::string> SelectedFields(const program::Program& program, ExprId body, resolve::LocalId parameter) {
+  std::set<std::string> fields;
+  for (std::vector<ExprId> open = {body}; !open.empty();) {
+    const Expr& e = program.expr(open.back());
+    open.pop_back();
+    if (e.kind == ExprKind::kField) {
+      const Expr& record = program.expr(e.operands.front());
+      if (record.kind == ExprKind::kLocal && record.local == parameter) fields.insert(e.text);
+    }
+    resolve::ForEachPart(e, [&](ExprId part) { open.push_back(part); });
+  }
+  return fields;
+}
+
+// The fields that every record with the selected ones has, among those that the specification builds.
+std::set<std::string> WithSiblingFields(const resolve::ResolvedSpec& spec, const std::set<std::string>& selected) {
+  std::optional<std::set<std::string>> common;
+  for (const Expr& e : spec.exprs) {
+    if (selected.empty() || e.kind != ExprKind::kRecord) continue;
+    const std::set<std::string> fields(e.fields.begin(), e.fields.end());
+    if (!std::ranges::includes(fields, selected)) continue;
+    if (!common) common = fields;
+    std::erase_if(*common, [&](const std::string& field) { return !fields.contains(field); });
+  }
+  return common.value_or(selected);
+}
+
+std::map<std::uint32_t, ExprId> SetsOfBoundVariables(const resolve::ResolvedSpec& spec) {
+  std::map<std::uint32_t, ExprId> sets;
+  for (const Expr& e : spec.exprs) {
+    for (const resolve::Bound& bound : e.bounds) {
+      for (const resolve::LocalId local : bound.locals) sets[local.index] = bound.is_tuple ? ExprId() : bound.set;
+    }
+  }
+  return sets;
+}
+
+// The definition without parameters that the expression applies or is the body of; empty if there is none.
+std::string NameOfExpression(const resolve::ResolvedSpec& spec, ExprId id) {
+  if (!id.is_valid()) return "";
+  const Expr& e = spec.expr(id);
+  for (const auto& [name, definition] : spec.top_level) {
+    const bool is_applied = e.kind == ExprKind::kApply && e.definition == definition;
+    if (spec.definition(definition).parameters.empty() && (is_applied || spec.definition(definition).body == id))
+      return name;
+  }
+  return "";
+}
+
+}  // namespace
+
 void DescribeSet(const program::Program& program, ExprId set, Parameter& parameter) {
   constexpr int kStepsMax = 20;
   Domain& domain = parameter.domain;
@@ -80,44 +131,33 @@ void DescribeSet(const program::Program& program, ExprId set, Parameter& paramet
   if (!domain.listed.empty()) domain.type = TypeOfElements(domain.listed);
 }
 
-std::set<std::string> SelectedFields(const program::Program& program, ExprId body, resolve::LocalId parameter) {
-  std::set<std::string> fields;
-  for (std::vector<ExprId> open = {body}; !open.empty();) {
-    const Expr& e = program.expr(open.back());
-    open.pop_back();
-    if (e.kind == ExprKind::kField) {
-      const Expr& record = program.expr(e.operands.front());
-      if (record.kind == ExprKind::kLocal && record.local == parameter) fields.insert(e.text);
-    }
-    resolve::ForEachPart(e, [&](ExprId part) { open.push_back(part); });
-  }
-  return fields;
+std::string FreshName(const resolve::ResolvedSpec& spec, std::string name) {
+  while (name == "event" || spec.FindDefinition(name) || spec.FindVariable(name) || spec.FindConstant(name))
+    name += '_';
+  return name;
 }
 
-// The fields that every record with the selected ones has, among those that the specification builds.
-std::set<std::string> WithSiblingFields(const resolve::ResolvedSpec& spec, const std::set<std::string>& selected) {
-  std::optional<std::set<std::string>> common;
-  for (const Expr& e : spec.exprs) {
-    if (selected.empty() || e.kind != ExprKind::kRecord) continue;
-    const std::set<std::string> fields(e.fields.begin(), e.fields.end());
-    if (!std::ranges::includes(fields, selected)) continue;
-    if (!common) common = fields;
-    std::erase_if(*common, [&](const std::string& field) { return !fields.contains(field); });
+std::string NextText(const program::Program& program) {
+  std::vector<std::string> names = {NameOfExpression(*program.spec, program.next)};
+  if (names[0].empty() && program.next.is_valid() && program.expr(program.next).kind == ExprKind::kOr) {
+    names.clear();
+    for (const ExprId disjunct : program.expr(program.next).operands)
+      names.push_back(NameOfExpression(*program.spec, disjunct));
   }
-  return common.value_or(selected);
+  if (std::ranges::count(names, "") == 0) return Listed(names, " \\/ ");
+  return VariablesText(program) + "' # " + VariablesText(program);
 }
 
-std::map<std::uint32_t, ExprId> SetsOfBoundVariables(const resolve::ResolvedSpec& spec) {
-  std::map<std::uint32_t, ExprId> sets;
-  for (const Expr& e : spec.exprs) {
-    for (const resolve::Bound& bound : e.bounds) {
-      for (const resolve::LocalId local : bound.locals) sets[local.index] = bound.is_tuple ? ExprId() : bound.set;
-    }
-  }
-  return sets;
+bool IsNameOfKeys(const std::string& name) {
+  return HasWord(name, {"key", "keys", "register", "registers", "object", "objects", "address", "addresses"});
 }
 
-}  // namespace
+std::string VariablesText(const program::Program& program) {
+  if (std::string name = NameOfExpression(*program.spec, program.subscript); !name.empty()) return name;
+  std::vector<std::string> names;
+  for (const resolve::Variable& variable : program.spec->variables) names.push_back(variable.name);
+  return "<<" + Listed(names) + ">>";
+}
 
 const resolve::Replacement* ModelOf(const program::Program& program, resolve::ConstantId constant) {
   const auto found = program.model->constants.find(constant);
@@ -155,8 +195,11 @@ std::vector<Action> ActionsOf(const program::Program& program) {
       if (!std::ranges::all_of(definition.parameters, is_plain)) continue;
       Action action{named.name, {}, named.is_leaf && list == &program.actions};
       for (const resolve::Parameter& one : definition.parameters)
-        action.parameters.push_back(
-            {one.name, {}, {}, WithSiblingFields(spec, SelectedFields(program, definition.body, one.local))});
+        action.parameters.push_back({one.name,
+                                     {},
+                                     {},
+                                     WithSiblingFields(spec, SelectedFields(program, definition.body, one.local)),
+                                     FreshName(spec, one.name)});
       const program::ClaimPaths paths = program::FindClaimPaths(program, named.definition);
       const std::map<std::uint32_t, std::size_t> binders(paths.parameter_of_binder.begin(),
                                                          paths.parameter_of_binder.end());

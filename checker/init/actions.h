@@ -25,6 +25,7 @@ struct Parameter {
   std::vector<std::string> aliases;  // the names of its bound variable and of that one's set
   Domain domain;
   std::set<std::string> fields;  // of a record; empty if the action selects none
+  std::string open_name;         // for \E in a rule; the specification does not declare it
 };
 
 struct Action {
@@ -35,6 +36,21 @@ struct Action {
 
 // In the order of Next.
 [[nodiscard]] std::vector<Action> ActionsOf(const program::Program& program);
+
+// Follows definitions and set differences from a set to its elements. Fills in the domain and the aliases.
+void DescribeSet(const program::Program& program, resolve::ExprId set, Parameter& parameter);
+
+// `name`, with underscores appended until the specification does not declare it.
+[[nodiscard]] std::string FreshName(const resolve::ResolvedSpec& spec, std::string name);
+
+// A formula that allows every step of the next-state relation, in the specification's names if it has some.
+[[nodiscard]] std::string NextText(const program::Program& program);
+
+// Whether the name of a set says that its elements are keys, which name objects and not their users.
+[[nodiscard]] bool IsNameOfKeys(const std::string& name);
+
+// The tuple of all variables, or its name.
+[[nodiscard]] std::string VariablesText(const program::Program& program);
 
 // The elements of a constant that the model lists, as in Domain::listed.
 [[nodiscard]] std::set<std::string> ListedElements(const program::Program& program, resolve::ConstantId constant);

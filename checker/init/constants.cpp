@@ -5,8 +5,6 @@
 #include <optional>
 
 #include "checker/init/names.h"
-#include "tla/resolve/load.h"
-#include "tla/syntax/model_file.h"
 
 namespace kelpie::init {
 
@@ -36,13 +34,19 @@ trace::Value SetOf(const Literals& literals) {
 std::map<resolve::ConstantId, Sightings> SightingsOf(const std::vector<Rule>& rules) {
   std::map<resolve::ConstantId, Sightings> all;
   for (const Rule& rule : rules) {
+    for (const auto& [constant, column] : rule.keys) {
+      if (all[constant].field.empty()) all[constant].field = column.expression;
+      for (const auto& [line, value] : column.values) AddLiteral(value, all[constant].elements);
+    }
     for (std::size_t i = 0; rule.is_active() && i < rule.arguments.size(); ++i) {
       const Domain& domain = rule.action->parameters[i].domain;
       const Column* const column = rule.arguments[i].whole;
       const std::optional<resolve::ConstantId> constant = domain.constant ? domain.constant : domain.upper_bound;
       if (column == nullptr || !constant) continue;
       Sightings& seen = all[*constant];
-      if (seen.field.empty()) seen.field = column->expression.starts_with("event") ? column->expression : "the text";
+      if (seen.field.empty()) seen.field = column->path.empty() ? "the text" : column->expression;
+      const auto is_seen = [&](const std::string& literal) { return seen.elements.contains(literal); };
+      if (domain.constant && std::ranges::all_of(column->DistinctScalars(), is_seen)) continue;
       for (const auto& [line, value] : column->values) {
         if (domain.constant) {
           AddLiteral(value, seen.elements);
@@ -170,19 +174,22 @@ std::optional<ConstantProposal> ProposeConstant(const program::Program& program,
   return ConstantProposal{name, {}, "the log does not show it"};
 }
 
-std::string BehaviorText(const program::Program& program) {
-  const resolve::Model& model = *program.model;
-  const auto line = [&](const std::string& keyword, std::optional<resolve::DefinitionId> definition) {
-    return definition ? keyword + " " + program.spec->definition(*definition).name + "\n" : "";
-  };
-  return line("SPECIFICATION", model.specification) + line("INIT", model.init) + line("NEXT", model.next);
+// A string in a set becomes the model value of that name, unless the name is no identifier or the specification has it.
+trace::Value WithModelValues(const trace::Value& set, const resolve::ResolvedSpec& spec) {
+  std::vector<trace::Value> elements = set.elements();
+  for (trace::Value& element : elements) {
+    const std::string name = element.text();
+    const bool is_identifier = !name.empty() && std::ranges::all_of(name, IsWordCharacter) && !IntegerOf(name);
+    if (element.kind() == trace::ValueKind::kString && is_identifier && FreshName(spec, name) == name)
+      element = trace::Value::Model(name);
+  }
+  return set.kind() == trace::ValueKind::kSet ? trace::Value::Set(std::move(elements)) : set;
 }
 
 }  // namespace
 
-std::vector<ConstantProposal> ProposeConstants(const program::Program& program, const std::vector<Line>& lines,
-                                               const std::vector<Rule>& rules) {
-  const std::vector<Column> columns = ColumnsOf(lines);
+std::vector<ConstantProposal> ProposeConstants(const program::Program& program, const std::vector<Column>& columns,
+                                               const std::vector<Rule>& rules, bool names_model_values) {
   std::map<resolve::ConstantId, Sightings> sightings = SightingsOf(rules);
   std::vector<ConstantProposal> proposals;
   for (resolve::ConstantId id{0}; id.index < program.spec->constants.size(); ++id.index) {
@@ -190,6 +197,7 @@ std::vector<ConstantProposal> ProposeConstants(const program::Program& program, 
     if (!proposal) continue;
     if (ModelTextOf(proposal->value).find('\\') != std::string::npos)
       proposal = {proposal->name, {}, "a model file has no escapes for " + proposal->reason + "; use a definition"};
+    if (names_model_values) proposal->value = WithModelValues(proposal->value, *program.spec);
     proposals.push_back(std::move(*proposal));
   }
   RenameInOtherConstants(program, proposals);
@@ -203,40 +211,6 @@ std::string ModelTextOf(const trace::Value& value) {
   for (const trace::Value& element : value.elements())
     text.append(text.empty() ? "" : ", ").append(ModelTextOf(element));
   return "{" + text + "}";
-}
-
-std::string ModelFileText(const program::Program& program, const std::string& config_file,
-                          const std::vector<ConstantProposal>& proposals) {
-  std::string text = BehaviorText(program);
-  std::set<std::string> replaced;
-  if (!config_file.empty()) {
-    // The loader decodes the file, which becomes the first one of `sources`.
-    tla::SourceMap sources;
-    tla::Diagnostics ignored;
-    resolve::ModelOptions options;
-    for (const ConstantProposal& proposal : proposals) options.constants_supplied.insert(proposal.name);
-    (void)resolve::LoadModel(config_file, *program.spec, options, sources, ignored);
-    const std::string_view original = sources.text({0});
-    text.clear();
-    std::size_t copied = 0;
-    for (const syntax::ModelAssignment& assignment : syntax::ParseModelFile({0}, sources, ignored).assignments) {
-      const auto proposal = std::ranges::find(proposals, assignment.name.text, &ConstantProposal::name);
-      if (proposal == proposals.end() || proposal->value.is_unknown() || !assignment.value) continue;
-      const std::string_view old = sources.TextOf(assignment.value->span);
-      const auto begin = static_cast<std::size_t>(old.data() - original.data());
-      text.append(original.substr(copied, begin - copied)).append(ModelTextOf(proposal->value));
-      copied = begin + old.size();
-      replaced.insert(proposal->name);
-    }
-    text.append(original.substr(copied));
-    if (!text.ends_with('\n')) text += '\n';
-  }
-  for (const ConstantProposal& proposal : proposals) {
-    if (replaced.contains(proposal.name)) continue;
-    text += proposal.value.is_unknown() ? "\\* Give this constant a value: CONSTANT " + proposal.name + " = ...\n"
-                                        : "CONSTANT " + proposal.name + " = " + ModelTextOf(proposal.value) + "\n";
-  }
-  return text;
 }
 
 }  // namespace kelpie::init

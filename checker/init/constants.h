@@ -1,4 +1,4 @@
-// Proposes values for the constants of a specification from a log, and writes the model file that has them.
+// Proposes values for the constants of a specification from a log.
 #pragma once
 
 #include <string>
@@ -16,15 +16,12 @@ struct ConstantProposal {
 };
 
 // One proposal for each constant that has no value in the model, or one that does not cover the log.
+// `columns`: of the whole log. `names_model_values`: new strings that are identifiers become model values.
 [[nodiscard]] std::vector<ConstantProposal> ProposeConstants(const program::Program& program,
-                                                             const std::vector<Line>& lines,
-                                                             const std::vector<Rule>& rules);
+                                                             const std::vector<Column>& columns,
+                                                             const std::vector<Rule>& rules, bool names_model_values);
 
 // As a model file writes it.
 [[nodiscard]] std::string ModelTextOf(const trace::Value& value);
-
-// The text of `config_file` with the proposed values. Without that file, a model file for the program's behavior.
-[[nodiscard]] std::string ModelFileText(const program::Program& program, const std::string& config_file,
-                                        const std::vector<ConstantProposal>& proposals);
 
 }  // namespace kelpie::init

@@ -4,7 +4,9 @@
 #include <map>
 #include <optional>
 
+#include "checker/init/actions.h"
 #include "checker/init/names.h"
+#include "checker/init/text_history.h"
 
 namespace kelpie::init {
 
@@ -21,9 +23,12 @@ Phase PhaseOf(const trace::Value* value) {
   return IsOneOf(text, {"info", "timeout", "unknown"}) ? Phase::kUnknown : Phase::kOther;
 }
 
-bool IsTime(const Column& column) {
-  return IsOneOf(column.name, {"ts", "time", "timestamp", "datetime", "date", "wallns", "timens", "timems"});
+bool IsTimeName(const std::string& name) {
+  return IsOneOf(name, {"ts", "time", "timestamp", "datetime", "date", "wallns", "timens", "timems", "starttime",
+                        "endtime", "elapsed", "latency", "duration"});
 }
+
+bool IsTime(const Column& column) { return IsTimeName(column.name); }
 
 // The first of the columns that most lines have and that satisfy `is_wanted`.
 template <typename Predicate>
@@ -63,126 +68,196 @@ bool IsClockOf(const Column& clock, const Column& node) {
   });
 }
 
-// The fields on which the two agree or that only one has, and the records `call` and `return`.
-trace::Value JoinOperation(const trace::Value& call, const trace::Value* result) {
-  std::map<std::string, trace::Value> fields(call.fields().begin(), call.fields().end());
-  if (result != nullptr) {
-    for (const auto& [name, value] : result->fields()) {
-      if (const auto at = fields.emplace(name, value).first; !(at->second == value)) fields.erase(at);
-    }
-    fields["return"] = *result;
+// For a clock that is an array of pairs of a key and a counter: what selects the node from a pair. The key is the node,
+// or an array that has it. Empty if the column is no such clock.
+std::string NodeSelectorOfPairs(const Column& clock, const Column& node) {
+  for (std::size_t position = 0; position <= 3; ++position) {
+    const auto has_own_counter = [&](const auto& entry) {
+      const trace::Value* const own = node.At(entry.first);
+      return own != nullptr && 1 == std::ranges::count_if(entry.second.elements(), [&](const trace::Value& pair) {
+                                 if (pair.elements().size() != 2 || pair.elements()[1].kind() != trace::ValueKind::kInt)
+                                   return false;
+                                 const trace::Value& key = pair.elements()[0];
+                                 return position == 0
+                                            ? key == *own
+                                            : position <= key.elements().size() && key.elements()[position - 1] == *own;
+                               });
+    };
+    if (std::ranges::all_of(clock.values, has_own_counter))
+      return position == 0 ? "[1]" : "[1][" + std::to_string(position) + "]";
   }
-  fields["call"] = call;
-  return trace::Value::Record({fields.begin(), fields.end()});
+  return "";
+}
+
+// The definition of an operator that turns such pairs into a function from nodes to counters.
+std::string ClockOfPairsText(const std::string& name, const std::string& selector, const resolve::ResolvedSpec& spec) {
+  const std::string pairs = FreshName(spec, "pairs");
+  const std::string nth = FreshName(spec, "nth");
+  const std::string owner = FreshName(spec, "owner");
+  const std::string binder = nth + " \\in DOMAIN " + pairs;
+  const std::string key = pairs + "[" + nth + "]" + selector;
+  return name + "(" + pairs + ") ==\n  [" + owner + " \\in {" + key + " : " + binder + "} |->\n     " + pairs +
+         "[CHOOSE " + binder + " : " + key + " = " + owner + "][2]]\n";
 }
 
 // Returns without a call, such as the lines of Jepsen's nemesis, are dropped: no rule may take them.
-void JoinOperations(std::vector<Line>& lines, const Column& phase, const Column& key) {
+std::vector<Line> JoinOperations(const std::vector<Line>& lines, const Column& phase, const Column& outcome,
+                                 const Column& key) {
   std::vector<Line> joined;
-  std::map<std::string, std::pair<std::size_t, std::size_t>> open;  // the call's index in `lines` and in `joined`
-  for (std::size_t i = 0; i < lines.size(); ++i) {
-    const Phase now = PhaseOf(phase.At(i));
+  std::map<std::string, std::size_t> open;  // the index of the call in `joined`
+  for (const auto& [i, value] : phase.values) {
     const std::string id = key.At(i) != nullptr ? LiteralOf(*key.At(i)).value_or("") : "";
-    if (now == Phase::kOther) {
-      joined.push_back(lines[i]);
-    } else if (now == Phase::kCall) {
-      open[id] = {i, joined.size()};
-      joined.push_back({JoinOperation(lines[i].fields, nullptr), lines[i].place, lines[i].log, false});
-    } else if (const auto call = open.extract(id); !call.empty() && now == Phase::kOk) {
-      Line& operation = joined[call.mapped().second];
-      operation.fields = JoinOperation(lines[call.mapped().first].fields, &lines[i].fields);
+    if (PhaseOf(&value) == Phase::kCall) {
+      open[id] = joined.size();
+      joined.push_back({trace::Value::Record({{"call", lines[i].fields}}), lines[i].place, lines[i].log, false, i, i});
+    } else if (const auto call = open.extract(id); !call.empty() && PhaseOf(outcome.At(i)) == Phase::kOk) {
+      Line& operation = joined[call.mapped()];
+      operation.fields = trace::Value::Record({{"call", lines[operation.first].fields}, {"return", lines[i].fields}});
       operation.is_complete = true;
+      operation.last = i;
     }
   }
-  lines = std::move(joined);
+  return joined;
 }
 
-void AddPhaseKeys(const Column& phase, EnvelopeProposal::Keys& keys) {
-  std::map<Phase, std::set<std::string>> literals;
-  for (const auto& [line, value] : phase.values) literals[PhaseOf(&value)].insert(LiteralOf(value).value_or(""));
-  const auto condition = [&](Phase wanted) {
-    std::string text;
-    for (const std::string& literal : literals[wanted])
-      text.append(text.empty() ? "" : " \\/ ").append(phase.expression).append(" = ").append(literal);
-    return text;
-  };
-  keys.emplace_back("kind", "IF " + condition(Phase::kCall) + R"( THEN "call" ELSE "return")");
-  std::string outcome;
-  if (literals.contains(Phase::kFailed)) outcome += "IF " + condition(Phase::kFailed) + R"( THEN "failed" ELSE )";
-  if (literals.contains(Phase::kUnknown)) outcome += "IF " + condition(Phase::kUnknown) + R"( THEN "unknown" ELSE )";
-  if (!outcome.empty()) keys.emplace_back("outcome", outcome + R"("ok")");
+// `usual`: words that a later log may have, though the sample does not.
+std::string PhaseTest(const Column& column, Phase wanted, std::set<std::string> usual = {}) {
+  for (const auto& [line, value] : column.values) {
+    if (PhaseOf(&value) == wanted) usual.insert(LiteralOf(value).value_or(""));
+  }
+  if (usual.size() == 1) return column.expression + " = " + *usual.begin();
+  return column.expression + " \\in {" + Listed({usual.begin(), usual.end()}) + "}";
 }
 
-bool ProposeOperations(const std::vector<Column>& columns, LogSample& sample, EnvelopeProposal& envelope) {
-  const std::size_t count = sample.lines.size();
+// The field that says how an operation ended: one of its own that every return has, or else the phase.
+const Column& OutcomeColumn(const std::vector<Column>& columns, const Column& phase) {
+  const auto found = std::ranges::find_if(columns, [&](const Column& column) {
+    const auto is_told = [&](const auto& entry) {
+      return PhaseOf(&entry.second) == Phase::kCall || PhaseOf(column.At(entry.first)) != Phase::kOther;
+    };
+    return IsOneOf(column.name, {"outcome", "status", "result"}) && std::ranges::all_of(phase.values, is_told);
+  });
+  return found == columns.end() ? phase : *found;
+}
+
+// `parser`: the operator that turns a line of text into `lines`; empty: they are as written.
+bool ProposeOperations(const std::vector<Line>& lines, const std::string& parser, EnvelopeProposal& envelope) {
+  const std::vector<Column> columns = ColumnsOf(lines, parser.empty() ? "event" : parser + "(event)");
   const auto phase = std::ranges::max_element(columns, {}, PhaseCount);
   if (phase == columns.end() || PhaseCount(*phase) == 0) return false;
-  const Column* const node = FindColumn(columns, count, IsNodeName);
-  const Column* const id = FindColumn(columns, count, [&](const Column& column) {
+  const Column* const node = FindColumn(columns, phase->values.size(), IsNodeName);
+  const Column* const id = FindColumn(columns, phase->values.size(), [&](const Column& column) {
     return HasWord(column.name, {"id", "op", "operation", "request", "req"}) && !IsNodeName(column) &&
            PairsCalls(column, *phase);
   });
   if (node == nullptr && id == nullptr) return false;
-  if (node != nullptr) envelope.keys.emplace_back("node", node->expression);
-  if (id != nullptr) {
-    envelope.keys.emplace_back("operation", id->expression);
-    envelope.consumed.insert(id->expression);
-  }
-  AddPhaseKeys(*phase, envelope.keys);
+  const Column& outcome = OutcomeColumn(columns, *phase);
+  if (node != nullptr) envelope.order.keys.emplace_back("node", node->expression);
+  if (id != nullptr) envelope.order.keys.emplace_back("operation", id->expression);
+  envelope.order.keys.emplace_back("kind", "IF " + PhaseTest(*phase, Phase::kCall) + R"( THEN "call" ELSE "return")");
+  envelope.order.keys.emplace_back("outcome", "IF " + PhaseTest(outcome, Phase::kOk) + R"( THEN "ok" ELSE IF )" +
+                                                  PhaseTest(outcome, Phase::kFailed, {R"("fail")", R"("failed")"}) +
+                                                  R"( THEN "failed" ELSE "unknown")");
+  envelope.order.reason = "The lines are calls and returns. A rule sees each pair as one event.";
+  envelope.has_operations = true;
+  envelope.events = JoinOperations(lines, *phase, outcome, id != nullptr ? *id : *node);
+  envelope.columns = ColumnsOf(envelope.events, "event", parser);
+  std::set<std::string> names;
   for (const Column& column : columns) {
-    if (PhaseCount(column) > 0) envelope.consumed.insert(column.expression);
+    if (PhaseCount(column) == 0 && &column != id && &column != &outcome && column.name != "index") continue;
+    envelope.consumed.insert(column.expression);
+    names.insert(column.name);
   }
-  envelope.reason = "The lines are calls and returns. A rule sees each pair as one event.";
-  JoinOperations(sample.lines, *phase, id != nullptr ? *id : *node);
+  std::erase_if(envelope.columns, [&](const Column& one) { return one.depth == 1 || names.contains(one.name); });
+  if (node != nullptr) envelope.consumed.insert(node->expression);
   return true;
 }
 
-bool ProposeVectorClock(const std::vector<Column>& columns, std::size_t count, EnvelopeProposal& envelope) {
+bool ProposeTextOperations(const LogSample& sample, const resolve::ResolvedSpec& spec, EnvelopeProposal& envelope) {
+  const std::optional<TextHistory> history = ReadTextHistory(sample.lines, spec);
+  if (!history || !ProposeOperations(history->lines, history->parser, envelope)) return false;
+  envelope.definitions = history->definitions;
+  return true;
+}
+
+bool ProposeVectorClock(std::size_t count, const resolve::ResolvedSpec& spec, EnvelopeProposal& envelope) {
+  const std::vector<Column>& columns = envelope.columns;
   const Column* node = nullptr;
   const Column* const clock = FindColumn(columns, count, [&](const Column& column) {
     if (!HasWord(column.name, {"vc", "vclock", "clock", "vector", "vectorclock"})) return false;
-    node = FindColumn(columns, count, [&](const Column& one) { return IsNodeName(one) && IsClockOf(column, one); });
-    if (node == nullptr) node = FindColumn(columns, count, [&](const Column& one) { return IsClockOf(column, one); });
+    const auto is_owner = [&](const Column& one) {
+      return !IsPartOf(one.expression, column.expression) &&
+             (IsClockOf(column, one) || !NodeSelectorOfPairs(column, one).empty());
+    };
+    node = FindColumn(columns, count,
+                      [&](const Column& one) { return one.depth == 1 && IsNodeName(one) && is_owner(one); });
+    if (node == nullptr)
+      node = FindColumn(columns, count, [&](const Column& one) { return IsNodeName(one) && is_owner(one); });
+    if (node == nullptr) node = FindColumn(columns, count, is_owner);
     return node != nullptr;
   });
   if (clock == nullptr) return false;
-  envelope.keys = {{"node", node->expression}, {"vclock", clock->expression}};
+  std::string counters = clock->expression;
+  if (const std::string selector = NodeSelectorOfPairs(*clock, *node); !selector.empty()) {
+    envelope.definitions = ClockOfPairsText(FreshName(spec, "Counters"), selector, spec);
+    counters = FreshName(spec, "Counters") + "(" + counters + ")";
+  }
+  envelope.order = {{{"node", node->expression}, {"vclock", counters}}, "A vector clock orders the lines."};
+  envelope.without_clock = {{{"node", node->expression}, {"order", "\"causal\""}},
+                            "Only the lines of each node are in order."};
   envelope.consumed.insert(clock->expression);
-  envelope.reason = "A vector clock orders the lines.";
   return true;
+}
+
+void ProposeOrder(const LogSample& sample, const resolve::ResolvedSpec& spec, EnvelopeProposal& envelope) {
+  const std::vector<Column>& columns = envelope.columns;
+  const std::size_t count = sample.lines.size();
+  if (ProposeVectorClock(count, spec, envelope)) return;
+  if (sample.log_count > 1) {
+    envelope.order.reason = "Each file is a node. Kelpie searches the orders in which their lines can interleave.";
+    if (const Column* const time = FindColumn(columns, count, IsTime)) {
+      envelope.order.alternative = {{"time", time->expression}, {"clock_error", "0"}};
+      envelope.order.alternative_reason = "If the nodes share one clock, it orders their lines:";
+    }
+    return;
+  }
+  envelope.is_file_order = true;
+  envelope.order.reason = "The steps happened in the order of the lines.";
+  if (const Column* const node = FindColumn(columns, count, IsNodeName)) {
+    envelope.order.alternative = {{"node", node->expression}, {"order", "\"causal\""}};
+    envelope.order.alternative_reason = "If only the lines of each node are in order:";
+  }
 }
 
 }  // namespace
 
 bool IsNodeName(const Column& column) {
-  return column.position == 0 && IsOneOf(column.name, {"node", "nodeid", "nid", "host", "server", "replica", "process",
-                                                       "proc", "pid", "client", "clientid", "thread", "tid", "worker"});
+  return column.position == 0 &&
+         IsOneOf(column.name, {"node", "nodeid", "nid", "host", "server", "replica", "process", "proc", "pid", "client",
+                               "clientid", "thread", "tid", "worker", "self"});
 }
 
-bool IsBookkeeping(const Column& column) {
-  return IsTime(column) || IsOneOf(column.name, {"level", "lvl", "severity", "caller", "logger", "stacktrace"});
+bool IsResultName(const Column& column) {
+  return IsOneOf(column.name, {"value", "val", "v", "result", "res", "ret", "output", "out", "response"});
 }
 
-EnvelopeProposal ProposeEnvelope(LogSample& sample) {
-  const std::vector<Column> columns = ColumnsOf(sample.lines);
-  const std::size_t count = sample.lines.size();
+bool IsBookkeeping(const std::string& name, const resolve::ResolvedSpec& spec) {
+  return !spec.FindVariable(name) &&
+         (IsTimeName(name) || IsOneOf(name, {"level", "lvl", "severity", "caller", "logger", "stacktrace"}));
+}
+
+EnvelopeProposal ProposeEnvelope(const LogSample& sample, const resolve::ResolvedSpec& spec) {
   EnvelopeProposal envelope;
   envelope.is_file_order = false;
-  if (ProposeOperations(columns, sample, envelope) || ProposeVectorClock(columns, count, envelope)) return envelope;
-  if (sample.log_count > 1) {
-    envelope.reason = "Each file is a node. Kelpie searches the orders in which their lines can interleave.";
-    if (const Column* const time = FindColumn(columns, count, IsTime)) {
-      envelope.alternative = {{"time", time->expression}, {"clock_error", "0"}};
-      envelope.alternative_reason = "If the nodes share one clock, it orders their lines:";
-    }
-    return envelope;
+  if (!ProposeOperations(sample.lines, "", envelope) && !ProposeTextOperations(sample, spec, envelope)) {
+    envelope.events = sample.lines;
+    envelope.columns = ColumnsOf(sample.lines);
+    ProposeOrder(sample, spec, envelope);
   }
-  envelope.is_file_order = true;
-  envelope.reason = "The steps happened in the order of the lines.";
-  if (const Column* const node = FindColumn(columns, count, IsNodeName)) {
-    envelope.alternative = {{"node", node->expression}, {"order", "\"causal\""}};
-    envelope.alternative_reason = "If only the lines of each node are in order:";
-  }
+  std::erase_if(envelope.columns, [&](const Column& column) {
+    const auto holds_it = [&](const std::string& whole) { return IsPartOf(column.expression, whole); };
+    return IsBookkeeping(column.name, spec) || std::ranges::any_of(envelope.consumed, holds_it);
+  });
   return envelope;
 }
 

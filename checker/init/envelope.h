@@ -1,32 +1,47 @@
 // Proposes LogFields from the names and values of a log's fields.
 #pragma once
 
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "checker/init/log_sample.h"
+#include "tla/resolve/resolved_module.h"
 
 namespace kelpie::init {
 
-struct EnvelopeProposal {
+// The text of LogFields.
+struct Order {
   using Keys = std::vector<std::pair<std::string, std::string>>;  // each key with its expression
 
   Keys keys;
   std::string reason;
-  Keys alternative;  // a proposal that the log alone cannot confirm
-  std::string alternative_reason;
-  std::set<std::string> consumed;  // the expressions of fields that are neither kinds nor arguments
-  bool is_file_order = true;
+  Keys alternative = {};  // a proposal that the log alone cannot confirm
+  std::string alternative_reason = {};
 };
 
-// If the log has calls and returns, each pair becomes one line of `sample`, as a rule sees it.
-[[nodiscard]] EnvelopeProposal ProposeEnvelope(LogSample& sample);
+struct EnvelopeProposal {
+  Order order;
+  std::optional<Order> without_clock;  // if `order` has a vector clock
+  std::set<std::string> consumed;      // the expressions of fields that are neither kinds nor arguments
+  std::string definitions;             // of the operators that the keys and the columns apply
+  bool is_file_order = true;           // the lines are steps, and each follows the one before it
+  bool has_operations = false;
+
+  // What the rules see: the lines, or for each call a record with the fields `call` and `return`.
+  std::vector<Line> events;
+  std::vector<Column> columns;  // of `events`, without the consumed fields and the bookkeeping
+};
+
+[[nodiscard]] EnvelopeProposal ProposeEnvelope(const LogSample& sample, const resolve::ResolvedSpec& spec);
 
 [[nodiscard]] bool IsNodeName(const Column& column);
+[[nodiscard]] bool IsResultName(const Column& column);
 
-// Whether a field describes the line rather than the system: its time, log level or source location.
-[[nodiscard]] bool IsBookkeeping(const Column& column);
+// Whether a field describes the line rather than the system: its time, log level or source location. A field with the
+// name of a variable does not.
+[[nodiscard]] bool IsBookkeeping(const std::string& name, const resolve::ResolvedSpec& spec);
 
 }  // namespace kelpie::init

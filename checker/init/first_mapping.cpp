@@ -1,55 +1,69 @@
 #include "checker/init/first_mapping.h"
 
 #include <algorithm>
+#include <filesystem>
 
-#include "checker/init/constants.h"
+#include "checker/init/drafting.h"
 #include "checker/init/module_text.h"
 #include "checker/init/names.h"
-#include "checker/init/replay.h"
-#include "checker/load/spec_loading.h"
+#include "checker/init/seeded_edits.h"
+#include "trace/io/temporary_path.h"
 
 namespace kelpie::init {
 
 namespace {
 
-// Loads the specification whether or not its constants have values.
-tl::expected<load::LoadedSpec, std::string> LoadWithOpenConstants(const InitOptions& options) {
-  const std::lock_guard loading(load::LoadingMutex());
-  tla::SourceMap sources;
-  tla::Diagnostics diagnostics;
-  const auto spec = resolve::LoadSpec(options.spec, {.library_paths = options.library}, sources, diagnostics);
-  if (!spec) return tl::unexpected(tla::Render(sources, diagnostics.list()));
-  std::set<std::string> constants;
-  for (const resolve::Constant& constant : spec->constants) constants.insert(constant.name);
-  load::LoadedSpec loaded =
-      load::LoadProgram(options.spec, options.config, true, constants, sources, diagnostics, options.library);
-  if (!loaded.program) return tl::unexpected(tla::Render(sources, diagnostics.list()));
+// Empty if a mapping with that name can extend the specification.
+std::string NameClash(const InitOptions& options, const resolve::ResolvedSpec& spec) {
   for (const std::string name : {"event", "Mapping", "LogFields"}) {
-    if (spec->FindDefinition(name) || spec->FindVariable(name) || spec->FindConstant(name)) {
-      return tl::unexpected(options.spec + ": the specification declares `" + name +
-                            "`, which a mapping needs for itself\n  hint: rename it, or give --spec a module that "
-                            "instances this one under other names");
+    if (spec.FindDefinition(name) || spec.FindVariable(name) || spec.FindConstant(name)) {
+      return options.spec + ": the specification declares `" + name +
+             "`, which a mapping needs for itself\n  hint: rename it, or give --spec a module that "
+             "instances this one under other names";
     }
   }
-  if (options.module == spec->name || spec->imports.contains(options.module))
-    return tl::unexpected("the specification has a module named " + options.module + "\n  hint: choose another --out");
-  return loaded;
+  if (options.module == spec.name || spec.imports.contains(options.module))
+    return "the specification has a module named " + options.module + "\n  hint: choose another --out";
+  return "";
 }
 
-FirstMapping::Kind SummaryOf(const Rule& rule, const resolve::ResolvedSpec& spec) {
+tl::expected<Inputs, std::string> ReadInputs(const InitOptions& options, const std::string& folder) {
+  tl::expected<LoadedModel, std::string> model = LoadAndRepairModel(options, folder);
+  if (!model) return tl::unexpected(model.error());
+  if (std::string clash = NameClash(options, *model->program->spec); !clash.empty()) return tl::unexpected(clash);
+  trace::Result<LogSample> sample = ReadSample(options.log, options.lines_max);
+  if (!sample.ok()) return tl::unexpected(sample.error().Render());
+  if (sample->lines.empty())
+    return tl::unexpected(options.log + ": the log has no lines\n  hint: give a log of a run that did some work");
+  Inputs inputs{options, std::move(*model), std::move(*sample)};
+  inputs.actions = ActionsOf(inputs.program());
+  inputs.variables = VariablesOf(inputs.program());
+  inputs.envelope = ProposeEnvelope(inputs.sample, inputs.spec());
+  inputs.change_lists = FindChangeLists(inputs.envelope, inputs.spec());
+  inputs.kinds = FindKinds(inputs.envelope, inputs.change_lists, inputs.actions, inputs.program());
+  return inputs;
+}
+
+FirstMapping::Kind SummaryOf(const Rule& rule, const program::Program& program) {
   FirstMapping::Kind kind{rule.kind->label, rule.kind->lines.size(), "", rule.evidence == Rule::Evidence::kReplay, {}};
-  if (rule.is_active()) {
-    kind.action = ActionText(rule, spec);
-    kind.unread_fields = UnreadFields(rule);
-  }
+  if (!rule.is_active()) return kind;
+  kind.action = ActionText(rule, program);
+  kind.unread_fields = UnreadFields(rule);
+  for (const Binding& binding : rule.bindings) kind.bindings.push_back(binding.comparison);
   return kind;
+}
+
+FirstMapping::Replay SummaryOf(const Outcome& outcome, const LogSample& sample) {
+  return {outcome.verdict, outcome.progress, outcome.ignored_count,
+          outcome.failed ? sample.lines[*outcome.failed].place : "", outcome.reason};
 }
 
 }  // namespace
 
 bool FirstMapping::CanRun() const {
   return std::ranges::any_of(kinds, [](const Kind& kind) { return !kind.action.empty(); }) &&
-         std::ranges::none_of(constants, [](const Constant& constant) { return constant.value.empty(); });
+         std::ranges::none_of(constants, [](const Constant& constant) { return constant.value.empty(); }) &&
+         replay.verdict != Verdict::kError;
 }
 
 tl::expected<FirstMapping, std::string> ProposeMapping(const InitOptions& options) {
@@ -58,36 +72,37 @@ tl::expected<FirstMapping, std::string> ProposeMapping(const InitOptions& option
     return tl::unexpected("`" + name + "` cannot be the name of a module\n  hint: use letters, digits and _ in the " +
                           "name of the file, as in --out Map.tla");
   }
-  const auto loaded = LoadWithOpenConstants(options);
-  if (!loaded) return tl::unexpected(loaded.error());
-  const program::Program& program = *loaded->program;
-  trace::Result<LogSample> sample = ReadSample(options.log, options.lines_max);
-  if (!sample.ok()) return tl::unexpected(sample.error().Render());
-  if (sample->lines.empty())
-    return tl::unexpected(options.log + ": the log has no lines\n  hint: give a log of a run that did some work");
+  std::error_code ignored;
+  const auto folder = trace::io::TemporaryPath::Create(std::filesystem::temp_directory_path(ignored).string(),
+                                                       trace::io::TemporaryPath::Kind::kFolder);
+  if (!folder.ok()) return tl::unexpected(folder.error().Render());
+  const tl::expected<Inputs, std::string> read = ReadInputs(options, folder->path());
+  if (!read) return tl::unexpected(read.error());
+  const Inputs& inputs = *read;
+  Trials trials(inputs, folder->path());
+  const auto [draft, refuted] = MakeDraft(inputs, trials);
+  const Outcome outcome = std::ranges::any_of(draft.rules, &Rule::is_active) ? trials.RunFinal(draft) : Outcome();
+  const std::vector<ConstantProposal> constants = ConstantsOf(inputs, draft);
 
   FirstMapping mapping;
-  mapping.lines_read = sample->lines.size();
-  mapping.is_log_read_whole = sample->is_whole;
-  mapping.warnings = trace::file::RenderWarnings(sample->warnings);
-  const EnvelopeProposal envelope = ProposeEnvelope(*sample);
-  const std::vector<Line>& lines = sample->lines;
-  const std::vector<Action> actions = ActionsOf(program);
-  const Kinds kinds =
-      FindKinds(lines, actions, envelope.consumed, {program.model->words.begin(), program.model->words.end()});
-  std::vector<Rule> rules = PairByName(kinds.all, actions);
-  if (envelope.is_file_order) PairByReplay(loaded->program, actions, lines, rules);
-  const std::vector<ConstantProposal> constants = ProposeConstants(program, lines, rules);
-
-  mapping.module_text = ModuleText({name, *program.spec, lines, envelope, rules, actions, kinds.uses_patterns});
-  if (!constants.empty() || !options.config.empty())
-    mapping.model_text = ModelFileText(program, loaded->config_file, constants);
-  mapping.kind_field = kinds.field;
-  mapping.order = envelope.reason;
-  for (const Rule& rule : rules) mapping.kinds.push_back(SummaryOf(rule, *program.spec));
+  mapping.unpaired_actions = UnpairedActions(inputs, draft, outcome.taken);
+  mapping.module_text = ModuleText(inputs, draft, mapping.unpaired_actions);
+  if (!constants.empty() || !options.config.empty() || !inputs.model.repairs.empty())
+    mapping.model_text = WithConstants(inputs.model.text, constants);
+  mapping.lines_read = inputs.sample.lines.size();
+  mapping.is_log_read_whole = inputs.sample.is_whole;
+  mapping.warnings = trace::file::RenderWarnings(inputs.sample.warnings);
+  mapping.kind_field = inputs.kinds.field;
+  mapping.order = OrderOf(inputs, draft).reason;
+  for (const Rule& rule : draft.rules) mapping.kinds.push_back(SummaryOf(rule, inputs.program()));
   for (const ConstantProposal& one : constants)
     mapping.constants.push_back({one.name, ModelTextOf(one.value), one.reason});
-  mapping.unpaired_actions = UnpairedActions(actions, rules);
+  mapping.notes = inputs.model.repairs;
+  mapping.notes.insert(mapping.notes.end(), draft.notes.begin(), draft.notes.end());
+  if (trials.points_left() == 0) mapping.notes.emplace_back("init used up its trials, so some bindings were not tried");
+  mapping.refuted = refuted;
+  mapping.replay = SummaryOf(outcome, inputs.sample);
+  mapping.edits = TrySeededEdits(inputs, draft, outcome, trials);
   return mapping;
 }
 

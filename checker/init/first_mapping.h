@@ -27,11 +27,38 @@ struct FirstMapping {
     std::string action;  // with its arguments; empty: the rule is a comment
     bool is_by_replay = false;
     std::vector<std::string> unread_fields;
+    std::vector<std::string> bindings = {};  // the comparisons of fields with the state or with parts of arguments
   };
   struct Constant {
     std::string name;
     std::string value;  // empty: the user has to give one
     std::string reason;
+  };
+
+  // A binding that the log contradicts.
+  struct Refuted {
+    std::string binding;
+    std::uint64_t held_count = 0;  // lines on which it held
+    std::uint64_t line_count = 0;  // lines that have its field
+    std::string place;             // FILE:LINE of the first failure
+    std::string reason;            // may be empty
+    bool is_suspect = false;       // it held long enough that the line may show a bug
+    bool is_kept = false;          // it is a conjunct all the same; otherwise it is a comment
+  };
+  enum class Verdict : std::uint8_t { kNotRun, kConforms, kViolates, kInconclusive, kError };
+  // The check of the lines that were read, through the mapping.
+  struct Replay {
+    Verdict verdict = Verdict::kNotRun;
+    std::uint64_t explained_count = 0;  // lines, the ignored ones too
+    std::uint64_t ignored_count = 0;    // lines that no rule takes
+    std::string place;                  // of the line at which it ended; may be empty
+    std::string reason;                 // may be empty
+  };
+  // Checks of the log with one value changed.
+  struct Edits {
+    std::uint64_t count = 0;
+    std::uint64_t noticed_count = 0;
+    std::vector<std::string> unnoticed_fields;  // in which no edit was noticed
   };
 
   std::string module_text;
@@ -43,13 +70,17 @@ struct FirstMapping {
   std::vector<Kind> kinds;
   std::vector<Constant> constants;
   std::vector<std::string> unpaired_actions;
-  std::string warnings;  // of the log's reader, rendered
+  std::string warnings;            // of the log's reader, rendered
+  std::vector<std::string> notes;  // a sentence for each repair of the model file or the draft
+  std::vector<Refuted> refuted;
+  Replay replay;
+  Edits edits;
 
-  // Whether the mapping has an active rule, and each constant a value.
+  // Whether the mapping has an active rule, each constant has a value, and the replay met no error.
   [[nodiscard]] bool CanRun() const;
 };
 
-// The error is the rendered message about bad input.
+// Tries its drafts in a temporary folder. The error is the rendered message about bad input.
 [[nodiscard]] tl::expected<FirstMapping, std::string> ProposeMapping(const InitOptions& options);
 
 }  // namespace kelpie::init

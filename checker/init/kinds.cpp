@@ -1,12 +1,12 @@
 #include "checker/init/kinds.h"
 
 #include <algorithm>
-#include <charconv>
 #include <map>
+#include <numeric>
 #include <optional>
 
-#include "checker/init/envelope.h"
 #include "checker/init/names.h"
+#include "checker/init/variables.h"
 
 namespace kelpie::init {
 
@@ -50,18 +50,12 @@ Sentence SentenceOf(std::string_view text, const std::set<std::string>& names) {
       sentence.pattern += c;
     }
     if (!IsWordCharacter(word.front())) continue;
-    previous = word;
+    if (!IsOneOf(word, {"is", "was", "now"})) previous = word;
     if (!IsOneOf(word, {"info", "debug", "warn", "trace", "a", "an", "the", "at", "in", "of", "for", "by", "to"}))
       sentence.label.append(sentence.label.empty() ? "" : " ").append(word);
   }
   sentence.pattern = "^" + sentence.pattern + "$";
   return sentence;
-}
-
-std::optional<std::int64_t> IntegerOf(const std::string& word) {
-  std::int64_t integer = 0;
-  const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), integer);
-  return error == std::errc() && end == word.data() + word.size() ? std::optional(integer) : std::nullopt;
 }
 
 // Adds the variable words of a line to the columns of its kind.
@@ -86,7 +80,7 @@ void ConvertIntegerCaptures(Kind& kind) {
 
 // The kinds that one field makes of the lines that have it.
 Kinds SplitBy(const Column& column, const std::set<std::string>& names) {
-  Kinds kinds{column.expression, {}, false};
+  Kinds kinds{column.expression, {}};
   std::map<std::string, std::size_t> index_of;
   for (const auto& [line, value] : column.values) {
     if (value.kind() != trace::ValueKind::kString) continue;
@@ -102,7 +96,6 @@ Kinds SplitBy(const Column& column, const std::set<std::string>& names) {
     Kind& kind = kinds.all[entry->second];
     kind.lines.push_back(line);
     AddCaptures(sentence, "Captures" + arguments, line, kind);
-    kinds.uses_patterns = kinds.uses_patterns || is_pattern;
   }
   return kinds;
 }
@@ -124,7 +117,8 @@ std::vector<std::size_t> ShapesOf(const std::vector<Column>& columns, std::size_
 // and kinds whose lines have the same fields. It is 0 for a field that has neither such values nor such a name.
 double KindScore(const Column& column, const Kinds& kinds, const std::vector<Action>& actions,
                  const std::vector<std::size_t>& shapes) {
-  if (kinds.all.empty() || (kinds.all.size() > kKindsMax && !kinds.uses_patterns)) return 0;
+  const bool has_patterns = std::ranges::any_of(kinds.all, [](const Kind& kind) { return !kind.columns.empty(); });
+  if (kinds.all.empty() || (kinds.all.size() > kKindsMax && !has_patterns)) return 0;
   std::vector<int> best_of_action(actions.size());
   std::size_t regular_lines = 0;
   for (const Kind& kind : kinds.all) {
@@ -147,74 +141,118 @@ double KindScore(const Column& column, const Kinds& kinds, const std::vector<Act
          30 * regularity - static_cast<double>(column.depth);
 }
 
-bool IsPartOf(const std::string& expression, const std::string& whole) {
-  return expression.starts_with(whole) &&
-         (expression.size() == whole.size() || !IsWordCharacter(expression[whole.size()]));
+// Whether a field has the name of a variable and only values that the specification spells.
+bool HoldsVariable(const Column& column, const resolve::ResolvedSpec& spec, const std::set<std::string>& words) {
+  const auto is_named = [&](const resolve::Variable& one) { return Similarity(one.name, column.name) == kSameName; };
+  return std::ranges::any_of(spec.variables, is_named) &&
+         std::ranges::all_of(column.values, [&](const auto& entry) { return words.contains(entry.second.text()); });
 }
 
-// event.call.f and event.return.f as event.f; empty for those two records themselves.
-std::string WithoutPhase(const std::string& expression) {
-  for (const std::string part : {"event.call", "event.return"}) {
-    if (IsPartOf(expression, part)) return expression == part ? "" : "event" + expression.substr(part.size());
+// A Boolean field that marks aborted attempts. If the specification speaks of aborts, they are steps like any other.
+const Column* FindAbortFlag(const std::vector<Column>& columns, const resolve::ResolvedSpec& spec) {
+  const auto says_abort = [](const std::string& name) { return HasWord(name, {"abort", "aborted", "rollback"}); };
+  if (std::ranges::any_of(spec.top_level, [&](const auto& one) { return says_abort(one.first); }) ||
+      std::ranges::any_of(spec.variables, says_abort, &resolve::Variable::name) ||
+      std::ranges::any_of(spec.local_names, says_abort))
+    return nullptr;
+  const auto found = std::ranges::find_if(columns, [&](const Column& column) {
+    return says_abort(column.name) && column.HasOnly(trace::ValueKind::kBool);
+  });
+  return found == columns.end() ? nullptr : &*found;
+}
+
+void SeparateAborted(const Column& flag, std::vector<Kind>& kinds) {
+  Kind aborted{"(aborted)", flag.expression, {}, {}, {}, true};
+  for (Kind& kind : kinds) {
+    kind.condition = (kind.condition == "TRUE" ? "~" : kind.condition + " /\\ ~") + flag.expression;
+    std::erase_if(kind.lines, [&](std::size_t line) { return flag.At(line)->as_bool(); });
   }
-  return expression;
+  std::erase_if(kinds, [](const Kind& kind) { return kind.lines.empty(); });
+  for (const auto& [line, value] : flag.values) {
+    if (value.as_bool()) aborted.lines.push_back(line);
+  }
+  if (!aborted.lines.empty()) kinds.push_back(std::move(aborted));
 }
 
-void AddArgumentColumns(const std::vector<Column>& columns, const std::vector<Line>& lines, const std::string& field,
-                        Kind& kind) {
-  std::set<std::string> direct;
-  std::vector<Column> common;
+// A return often repeats the fields of its call. The call's are known also if the operation times out. But what a read
+// returns is its result, even where a history has copied it into the call.
+void DropRepeatedFields(Kind& kind) {
+  const bool is_read = Similarity(kind.label, "read") > 0;
+  std::set<std::string> dropped;
+  for (const Column& returned : kind.columns) {
+    if (!returned.IsUnder("return")) continue;
+    std::string twin = returned.expression;
+    twin.replace(twin.find(".return"), std::string_view(".return").size(), ".call");
+    const auto called = std::ranges::find(kind.columns, twin, &Column::expression);
+    const auto agrees = [&](const auto& entry) { return *called->At(entry.first) == entry.second; };
+    if (called == kind.columns.end() || !std::ranges::all_of(returned.values, agrees)) continue;
+    dropped.insert(is_read && IsResultName(returned) ? twin : returned.expression);
+  }
+  std::erase_if(kind.columns, [&](const Column& column) { return dropped.contains(column.expression); });
+}
+
+void AddColumns(const std::vector<Column>& columns, const EnvelopeProposal& envelope, const std::string& field,
+                Kind& kind) {
   for (const Column& column : columns) {
-    Column part{column.name, column.expression, column.depth, column.position, {}};
-    const bool is_direct = WithoutPhase(column.expression) == column.expression;
-    const bool is_common = std::ranges::all_of(kind.lines, [&](std::size_t line) {
-      const trace::Value* const value = column.At(line);
-      if (value != nullptr) part.values.emplace(line, *value);
-      return value != nullptr || !lines[line].is_complete;
-    });
-    if (!is_common || part.values.empty() || WithoutPhase(column.expression) == field) continue;
-    if (is_direct) direct.insert(column.expression);
-    common.push_back(std::move(part));
+    Column part = column.Among(kind.lines);
+    if (part.values.empty() || column.expression == field) continue;
+    const bool is_common = std::ranges::all_of(
+        kind.lines, [&](std::size_t line) { return part.At(line) != nullptr || !envelope.events[line].is_complete; });
+    // A result may be null, and the rule tests for it.
+    const bool is_result = envelope.has_operations && column.IsUnder("return") && IsResultName(column);
+    (is_common || is_result ? kind.columns : kind.optional).push_back(std::move(part));
   }
-  for (Column& column : common) {
-    const std::string plain = WithoutPhase(column.expression);
-    if (plain == column.expression || !direct.contains(plain)) kind.columns.push_back(std::move(column));
-  }
+  if (!envelope.has_operations) return;
+  const auto repeats_kind = [&](const Column& column) {
+    return std::ranges::all_of(column.values, [&](const auto& entry) { return entry.second.text() == kind.label; });
+  };
+  if (!kind.label.empty()) std::erase_if(kind.columns, repeats_kind);
+  DropRepeatedFields(kind);
 }
 
 }  // namespace
 
-Kinds FindKinds(const std::vector<Line>& lines, const std::vector<Action>& actions,
-                const std::set<std::string>& consumed, const std::set<std::string>& names) {
-  std::vector<Column> columns = ColumnsOf(lines);
+Kinds FindKinds(const EnvelopeProposal& envelope, const std::vector<ChangeList>& lists,
+                const std::vector<Action>& actions, const program::Program& program) {
+  const std::vector<Line>& lines = envelope.events;
+  std::vector<Column> columns = envelope.columns;
   std::erase_if(columns, [&](const Column& column) {
-    const std::string plain = WithoutPhase(column.expression);
-    return IsBookkeeping(column) || plain.empty() ||
-           std::ranges::any_of(consumed, [&](const std::string& whole) { return IsPartOf(plain, whole); });
+    return std::ranges::any_of(
+        lists, [&](const ChangeList& list) { return IsPartOf(column.expression, list.list.expression); });
   });
   const std::vector<std::size_t> shapes = ShapesOf(columns, lines.size());
+  const std::set<std::string> names(program.model->words.begin(), program.model->words.end());
+  const std::set<std::string> words = WordsOfSpec(program);
+  std::vector<std::size_t> all_lines(lines.size());
+  std::iota(all_lines.begin(), all_lines.end(), 0);
   Kinds best;
   double best_score = 0;
+  std::string presence;
   for (const Column& column : columns) {
+    if (HoldsVariable(column, *program.spec, words) || (envelope.has_operations && !column.IsUnder("call"))) continue;
     Kinds kinds = SplitBy(column, names);
     if (const double score = KindScore(column, kinds, actions, shapes); score > best_score) {
       best = std::move(kinds);
       best_score = score;
+      presence = column.PresenceTest(lines, all_lines);
     }
   }
   std::vector<bool> has_kind(lines.size());
-  for (const Kind& kind : best.all) {
+  for (Kind& kind : best.all) {
+    if (!presence.empty()) kind.condition = presence + " /\\ " + kind.condition;
     for (const std::size_t line : kind.lines) has_kind[line] = true;
   }
-  Kind rest;
-  for (std::size_t line = 0; line < lines.size(); ++line) {
-    if (!has_kind[line]) rest.lines.push_back(line);
-  }
-  if (best.all.empty()) rest.condition = "TRUE";
+  Kind rest{"", best.all.empty() ? "TRUE" : presence.empty() ? "FALSE" : "~(" + presence + ")", all_lines, {}};
+  std::erase_if(rest.lines, [&](std::size_t line) { return has_kind[line]; });
   if (!rest.lines.empty()) best.all.push_back(std::move(rest));
+  const Column* const flag = FindAbortFlag(columns, *program.spec);
+  if (flag != nullptr && flag->values.size() == lines.size()) {
+    SeparateAborted(*flag, best.all);
+    columns.erase(columns.begin() + (flag - columns.data()));
+  }
   for (Kind& kind : best.all) {
     ConvertIntegerCaptures(kind);
-    AddArgumentColumns(columns, lines, best.field, kind);
+    AddColumns(columns, envelope, best.field, kind);
   }
   return best;
 }

@@ -1,31 +1,31 @@
 // Divides the lines of a log into kinds, by the field that fits the actions and the shapes of the lines best.
 #pragma once
 
-#include <set>
 #include <string>
 #include <vector>
 
 #include "checker/init/actions.h"
-#include "checker/init/log_sample.h"
+#include "checker/init/change_lists.h"
+#include "checker/init/envelope.h"
 
 namespace kelpie::init {
 
 struct Kind {
-  std::string label;      // the value of the field; of a sentence, its fixed words
-  std::string condition;  // selects the lines; empty for lines that lack the field
+  std::string label;      // the value of the field; of a sentence, its fixed words; empty for lines that lack the field
+  std::string condition;  // selects the lines
   std::vector<std::size_t> lines;
-  std::vector<Column> columns;  // the possible arguments: the other fields that all complete lines have
+  std::vector<Column> columns;        // the possible arguments: the other fields that all complete lines have
+  std::vector<Column> optional = {};  // the fields that only some of them have
+  bool is_aborted = false;            // a field says that these attempts had no effect
 };
 
 struct Kinds {
   std::string field;      // its expression; empty if no field distinguishes the lines
   std::vector<Kind> all;  // in the order of their first lines
-  bool uses_patterns = false;
 };
 
-// `consumed`: fields to leave out, with their parts. `names`: words that are values, besides those with a digit.
 // Limit: a field with more than 200 kinds is not chosen, unless its values are sentences.
-[[nodiscard]] Kinds FindKinds(const std::vector<Line>& lines, const std::vector<Action>& actions,
-                              const std::set<std::string>& consumed, const std::set<std::string>& names);
+[[nodiscard]] Kinds FindKinds(const EnvelopeProposal& envelope, const std::vector<ChangeList>& lists,
+                              const std::vector<Action>& actions, const program::Program& program);
 
 }  // namespace kelpie::init

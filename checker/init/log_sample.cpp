@@ -1,6 +1,7 @@
 #include "checker/init/log_sample.h"
 
 #include <algorithm>
+#include <charconv>
 #include <utility>
 
 #include "checker/init/names.h"
@@ -42,21 +43,40 @@ trace::Error WithHintForTraces(trace::Error error) {
   return error;
 }
 
+const trace::Value* Select(const trace::Value& value, const trace::Value& key) {
+  if (key.kind() == ValueKind::kInt) {
+    const auto index = static_cast<std::size_t>(key.as_int());
+    return index <= value.elements().size() ? &value.elements()[index - 1] : nullptr;
+  }
+  const auto found = std::ranges::find(value.fields(), key.text(), &trace::Value::Field::first);
+  return found == value.fields().end() ? nullptr : &found->second;
+}
+
+std::string TestsFrom(const std::vector<Selector>& path, std::size_t first) {
+  std::vector<std::string> tests;
+  for (std::size_t i = first; i < path.size(); ++i)
+    tests.push_back(LiteralOf(path[i].key).value_or("") + " \\in DOMAIN " + path[i].parent);
+  return Listed(tests, " /\\ ");
+}
+
 class ColumnBuilder {
  public:
+  explicit ColumnBuilder(std::string parser) : parser_(std::move(parser)) {}
+
   void AddParts(const trace::Value& value, const Column& parent, std::size_t line) {
     if (parent.depth == kDepthMax) return;
     for (const auto& [name, field] : value.fields()) {
+      const trace::Value key = trace::Value::String(name);
       if (CanFollowDot(name)) {
-        Add(field, {name, parent.expression + "." + name, parent.depth + 1, 0, {}}, line);
-      } else if (const auto literal = LiteralOf(trace::Value::String(name))) {
-        Add(field, {name, parent.expression + "[" + *literal + "]", parent.depth + 1, 0, {}}, line);
+        Add(field, parent, key, "." + name, line);
+      } else if (const auto literal = LiteralOf(key)) {
+        Add(field, parent, key, "[" + *literal + "]", line);
       }
     }
     if (value.kind() != ValueKind::kSequence || value.elements().size() > kElementsMax) return;
     for (std::size_t i = 1; i <= value.elements().size(); ++i) {
-      Add(value.elements()[i - 1],
-          {parent.name, parent.expression + "[" + std::to_string(i) + "]", parent.depth + 1, i, {}}, line);
+      Add(value.elements()[i - 1], parent, trace::Value::Int(static_cast<std::int64_t>(i)),
+          "[" + std::to_string(i) + "]", line);
     }
   }
 
@@ -68,12 +88,24 @@ class ColumnBuilder {
   }
 
  private:
-  void Add(const trace::Value& value, const Column& empty, std::size_t line) {
-    if (value.is_unknown() || (columns_.size() == kColumnsMax && !columns_.contains(empty.expression))) return;
-    columns_.try_emplace(empty.expression, empty).first->second.values.emplace(line, value);
-    AddParts(value, empty, line);
+  void Add(const trace::Value& value, const Column& parent, const trace::Value& key, const std::string& suffix,
+           std::size_t line) {
+    std::string expression = parent.expression + suffix;
+    if (parent.depth == 0 && !parser_.empty()) expression = parser_ + "(" + expression + ")";
+    if (value.is_unknown() || (columns_.size() == kColumnsMax && !columns_.contains(expression))) return;
+    const auto [entry, is_new] = columns_.try_emplace(expression);
+    Column& column = entry->second;
+    if (is_new) {
+      const bool is_element = key.kind() == ValueKind::kInt;
+      const auto position = static_cast<std::size_t>(is_element ? key.as_int() : 0);
+      column = {is_element ? parent.name : key.text(), expression, parent.depth + 1, position, {}, parent.path};
+      column.path.push_back({parent.expression, key});
+    }
+    column.values.emplace(line, value);
+    AddParts(value, column, line);
   }
 
+  std::string parser_;
   std::map<std::string, Column> columns_;
 };
 
@@ -99,8 +131,9 @@ trace::Result<LogSample> ReadSample(const std::string& path, std::uint64_t lines
       }
       const std::string file = read.file.substr(read.file.rfind('/') + 1);
       if (read.event.claims.empty()) read.event.claims.emplace_back();
-      sample.lines.push_back(
-          {RecordOf(read.event.claims[0].args.named), file + ":" + std::to_string(read.line), sample.log_count});
+      const std::size_t index = sample.lines.size();
+      sample.lines.push_back({RecordOf(read.event.claims[0].args.named), file + ":" + std::to_string(read.line),
+                              sample.log_count, true, index, index});
     }
     for (const auto& warning : reader->Warnings()) sample.warnings.push_back(warning);
     ++sample.log_count;
@@ -108,8 +141,9 @@ trace::Result<LogSample> ReadSample(const std::string& path, std::uint64_t lines
   return sample;
 }
 
-std::set<std::string> Column::DistinctScalars() const {
-  std::set<std::string> distinct;
+const std::set<std::string>& Column::DistinctScalars() const {
+  if (distinct_cache) return *distinct_cache;
+  std::set<std::string>& distinct = distinct_cache.emplace();
   for (const auto& [line, value] : values) {
     if (std::optional<std::string> literal = LiteralOf(value)) distinct.insert(std::move(*literal));
   }
@@ -125,11 +159,52 @@ const trace::Value* Column::At(std::size_t line) const {
   return found == values.end() ? nullptr : &found->second;
 }
 
-std::vector<Column> ColumnsOf(const std::vector<Line>& lines) {
-  ColumnBuilder builder;
-  const Column root{"", "event", 0, 0, {}};
-  for (std::size_t i = 0; i < lines.size(); ++i) builder.AddParts(lines[i].fields, root, i);
+bool Column::IsUnder(std::string_view field) const { return !path.empty() && path.front().key.text() == field; }
+
+Column Column::Among(const std::vector<std::size_t>& lines) const {
+  Column part{name, expression, depth, position, {}, path};
+  Column integers{name, "atoi(" + expression + ")", depth, position, {}, path};
+  for (const std::size_t line : lines) {
+    const trace::Value* const value = At(line);
+    if (value == nullptr) continue;
+    part.values.emplace(line, *value);
+    const auto integer = value->kind() == ValueKind::kString ? IntegerOf(value->text()) : std::nullopt;
+    if (integer) integers.values.emplace(line, trace::Value::Int(*integer));
+  }
+  if (!part.values.empty() && integers.values.size() == part.values.size())
+    part.as_integer = std::make_shared<const Column>(std::move(integers));
+  return part;
+}
+
+std::string Column::PresenceTest(const std::vector<Line>& all, const std::vector<std::size_t>& lines) const {
+  std::size_t common = path.size();
+  for (const std::size_t line : lines) {
+    const trace::Value* value = &all[line].fields;
+    std::size_t length = 0;
+    while (length < common && (value = Select(*value, path[length].key)) != nullptr) ++length;
+    common = length;
+  }
+  return TestsFrom(path, common);
+}
+
+std::string Column::NullTest() const { return TestsFrom(path, 1); }
+
+std::vector<Column> ColumnsOf(const std::vector<Line>& lines, const std::string& root, const std::string& parser) {
+  ColumnBuilder builder(parser);
+  const Column whole{"", root, 0, 0, {}};
+  for (std::size_t i = 0; i < lines.size(); ++i) builder.AddParts(lines[i].fields, whole, i);
   return builder.Take();
+}
+
+bool IsPartOf(const std::string& expression, const std::string& whole) {
+  return expression.starts_with(whole) &&
+         (expression.size() == whole.size() || !IsWordCharacter(expression[whole.size()]));
+}
+
+std::optional<std::int64_t> IntegerOf(const std::string& word) {
+  std::int64_t integer = 0;
+  const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), integer);
+  return error == std::errc() && end == word.data() + word.size() ? std::optional(integer) : std::nullopt;
 }
 
 std::optional<std::string> LiteralOf(const trace::Value& value) {

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -24,6 +25,9 @@ struct Line {
   std::size_t log = 0;  // which log of a folder it is from
   // False for an operation that failed or has no result. It need not have the fields that a rule reads.
   bool is_complete = true;
+  // Indexes into LogSample::lines. They differ only for an operation: its call and its return.
+  std::size_t first = 0;
+  std::size_t last = 0;
 };
 
 struct LogSample {
@@ -36,6 +40,12 @@ struct LogSample {
 // `path` is a file or a folder. The logs of a folder share `lines_max` equally.
 [[nodiscard]] trace::Result<LogSample> ReadSample(const std::string& path, std::uint64_t lines_max);
 
+// One step of the path from a line to a field.
+struct Selector {
+  std::string parent;  // the expression that it is applied to
+  trace::Value key;    // a field name, or an index from 1
+};
+
 // A field, at any depth, across some lines.
 struct Column {
   std::string name;        // the last field name of its path
@@ -43,15 +53,33 @@ struct Column {
   std::size_t depth = 0;
   std::size_t position = 0;                    // in an array, from 1; 0: it is no element of one
   std::map<std::size_t, trace::Value> values;  // by the index of the line
+  std::vector<Selector> path = {};
+  std::shared_ptr<const Column> as_integer = {};  // the column under atoi, if all its values are strings of digits
+  mutable std::optional<std::set<std::string>> distinct_cache = {};
 
-  // As TLA+ text. Records, arrays and sets are left out.
-  [[nodiscard]] std::set<std::string> DistinctScalars() const;
+  // As TLA+ text. Records, arrays and sets are left out. Requires: `values` does not change after the first call.
+  [[nodiscard]] const std::set<std::string>& DistinctScalars() const;
   [[nodiscard]] bool HasOnly(trace::ValueKind kind) const;
   [[nodiscard]] const trace::Value* At(std::size_t line) const;
+  // Whether the path begins with that field.
+  [[nodiscard]] bool IsUnder(std::string_view field) const;
+  // The column with the values of these lines only.
+  [[nodiscard]] Column Among(const std::vector<std::size_t>& lines) const;
+  // The tests that must precede a use of the column in these lines, joined by /\. Empty if all of them have it.
+  [[nodiscard]] std::string PresenceTest(const std::vector<Line>& all, const std::vector<std::size_t>& lines) const;
+  // The tests for every field of the path below the first.
+  [[nodiscard]] std::string NullTest() const;
 };
 
-// In the order of their expressions. Limits: 1,000 columns, 5 levels, and the elements of arrays of at most 6.
-[[nodiscard]] std::vector<Column> ColumnsOf(const std::vector<Line>& lines);
+// In the order of their expressions. `root` is the expression of a line. If `parser` is given, that operator is applied
+// to the outermost fields. Limits: 1,000 columns, 5 levels, and the elements of arrays of at most 6.
+[[nodiscard]] std::vector<Column> ColumnsOf(const std::vector<Line>& lines, const std::string& root = "event",
+                                            const std::string& parser = "");
+
+// Whether `expression` is `whole` or selects a part of it.
+[[nodiscard]] bool IsPartOf(const std::string& expression, const std::string& whole);
+
+[[nodiscard]] std::optional<std::int64_t> IntegerOf(const std::string& word);
 
 // A Boolean, an integer or a string as TLA+ text. Nothing for other values, and for strings that TLA+ cannot write.
 [[nodiscard]] std::optional<std::string> LiteralOf(const trace::Value& value);

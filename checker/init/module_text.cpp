@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <functional>
+#include <sstream>
 
+#include "checker/init/names.h"
 #include "trace/file/json_write.h"
 #include "trace/value/printable.h"
 
@@ -21,53 +23,90 @@ std::string Comment(std::string_view indent, std::string_view text) {
 std::string SampleComment(const Kind& kind, const std::vector<Line>& lines) {
   const auto complete = std::ranges::find_if(kind.lines, [&](std::size_t line) { return lines[line].is_complete; });
   const Line& sample = lines[complete != kind.lines.end() ? *complete : kind.lines.front()];
-  std::vector<trace::Value::Field> fields = sample.fields.fields();
-  const auto is_phase = [](const trace::Value::Field& field) {
-    return (field.first == "call" || field.first == "return") && field.second.kind() == trace::ValueKind::kRecord;
-  };
-  if (std::ranges::any_of(fields, is_phase)) std::erase_if(fields, std::not_fn(is_phase));
   std::string json;
-  trace::file::AppendJson(trace::Value::Record(std::move(fields)), json);
+  trace::file::AppendJson(sample.fields, json);
   const std::string count = kind.lines.size() == 1 ? "1 line, " : std::to_string(kind.lines.size()) + " lines like ";
   return Comment("  ", count + sample.place + ": " + Shortened(json, kSampleBytesMax));
 }
 
-std::string RuleText(const Rule& rule, const ModuleParts& parts) {
-  std::string text = SampleComment(*rule.kind, parts.lines);
-  if (rule.kind->condition.empty()) return text + Comment("  ", "No rule takes lines that lack the field above.");
-  const std::string formula =
-      "\\/ " + rule.kind->condition + " /\\ " + (rule.action != nullptr ? ActionText(rule, parts.spec) : "...");
-  if (!rule.is_active()) return text + Comment("  ", formula);
+std::string RuleText(const Rule& rule, const Inputs& inputs) {
+  std::string text = SampleComment(*rule.kind, inputs.envelope.events);
+  if (rule.kind->is_aborted) return text + Comment("  ", "No rule takes them, since an aborted attempt has no effect.");
+  const bool has_step = rule.action != nullptr || rule.is_active();
+  std::string formula =
+      rule.kind->condition + rule.extra_condition + " /\\ " + (has_step ? ActionText(rule, inputs.program()) : "...");
+  if (formula.starts_with("TRUE /\\ ")) formula.erase(0, std::string_view("TRUE /\\ ").size());
+  if (!rule.is_active()) return text + Comment("  ", "\\/ " + formula);
   if (rule.evidence == Rule::Evidence::kReplay)
-    text += Comment("  ", "The names differ. The first lines of the log conform only with this action.");
+    text += Comment("  ", "The names differ. The log conforms only with this action.");
   if (const std::vector<std::string> unread = UnreadFields(rule); !unread.empty())
     text += Comment("  ", "Not checked: " + Shortened(Listed(unread), kSampleBytesMax));
-  return text + "  " + formula + "\n";
+  text += "  \\/ " + formula + "\n";
+  for (const Binding& binding : rule.bindings) text += "       /\\ " + binding.formula + "\n";
+  for (const auto& [binding, note] : rule.unconfirmed)
+    text += Comment("       ", note) + Comment("       ", "/\\ " + binding.formula);
+  return text;
 }
 
-std::string LogFieldsText(const EnvelopeProposal::Keys& keys, const std::string& separator) {
+// Those of the comments too, so that a binding works once its comment sign is removed.
+std::string DefinitionsText(const Inputs& inputs, const Draft& draft) {
+  std::set<std::string> definitions = {inputs.envelope.definitions};
+  for (const Rule& rule : draft.rules) {
+    for (const Binding& binding : rule.bindings) definitions.insert(binding.definition);
+    for (const Unconfirmed& one : rule.unconfirmed) definitions.insert(one.binding.definition);
+  }
+  std::string text;
+  for (const std::string& definition : definitions) text += definition.empty() ? "" : definition + "\n";
+  return text;
+}
+
+// The specification, and the standard modules whose operators the formulas apply, also those in comments.
+std::string ExtendsText(const resolve::ResolvedSpec& spec, const std::string& body) {
+  std::string text;
+  std::istringstream lines(body);
+  for (std::string line; std::getline(lines, line);) {
+    if (!line.starts_with("  \\* ") || line.starts_with("  \\* \\/")) text += line;
+  }
+  static const std::vector<std::pair<std::string_view, std::string_view>> kModuleOf = {
+      {"Matches", "Kelpie"}, {"Captures", "Kelpie"},  {"atoi", "IOUtils"},  {"ToString", "TLC"},          {"@@", "TLC"},
+      {"Len", "Sequences"},  {"Append", "Sequences"}, {"\\o", "Sequences"}, {"Cardinality", "FiniteSets"}};
+  std::vector<std::string> modules = {spec.name};
+  for (const auto& [name, module] : kModuleOf) {
+    const std::string use = IsWordCharacter(name.front()) ? std::string(name) + "(" : " " + std::string(name);
+    if (text.find(use) != std::string::npos && !spec.FindDefinition(name) && std::ranges::count(modules, module) == 0)
+      modules.emplace_back(module);
+  }
+  return "EXTENDS " + Listed(modules) + "\n";
+}
+
+std::string HiddenText(std::vector<std::string> actions) {
+  for (std::string& name : actions) name += " |-> 1";
+  return "Hidden == [" + Listed(actions) + "]";
+}
+
+std::string LogFieldsText(const Order::Keys& keys, const std::string& separator) {
   std::string text;
   for (const auto& [key, expression] : keys)
     text.append(text.empty() ? "" : separator).append(key).append(" |-> ").append(expression);
   return "LogFields == " + (keys.empty() ? "<<>>" : "[" + text + "]");
 }
 
-std::string MappingText(const ModuleParts& parts) {
+std::string MappingText(const Inputs& inputs, const Draft& draft) {
   std::string text = "Mapping ==\n";
   std::vector<const Rule*> commented;
-  for (const Rule& rule : parts.rules) {
+  for (const Rule& rule : draft.rules) {
     if (rule.is_active()) {
-      text += RuleText(rule, parts);
+      text += RuleText(rule, inputs);
     } else {
       commented.push_back(&rule);
     }
   }
-  if (commented.size() == parts.rules.size()) text += "  \\/ FALSE\n";
+  if (commented.size() == draft.rules.size()) text += "  \\/ FALSE\n";
   if (commented.empty()) return text;
   text += "\n" + Comment("  ", "These lines are ignored. Complete the rules of those that are steps.");
   std::ranges::stable_sort(commented, std::greater<>(), [](const Rule* rule) { return rule->kind->lines.size(); });
   for (std::size_t i = 0; i < std::min(commented.size(), kCommentedKindsMax); ++i)
-    text += RuleText(*commented[i], parts);
+    text += RuleText(*commented[i], inputs);
   if (commented.size() > kCommentedKindsMax)
     text += Comment("  ", "The log has " + std::to_string(commented.size() - kCommentedKindsMax) + " rarer kinds.");
   return text;
@@ -75,78 +114,78 @@ std::string MappingText(const ModuleParts& parts) {
 
 }  // namespace
 
-std::string Listed(const std::vector<std::string>& items) {
-  std::string text;
-  for (const std::string& item : items) text.append(text.empty() ? "" : ", ").append(item);
-  return text;
-}
-
 std::string Shortened(std::string_view text, std::size_t bytes_max) {
   return std::string(trace::Utf8Prefix(text, bytes_max)) + (text.size() > bytes_max ? " ..." : "");
 }
 
-std::string ActionText(const Rule& rule, const resolve::ResolvedSpec& spec) {
+std::string ActionText(const Rule& rule, const program::Program& program) {
+  if (rule.evidence == Rule::Evidence::kObservation) return "UNCHANGED " + VariablesText(program);
+  if (rule.action == nullptr) return "[" + NextText(program) + "]_" + VariablesText(program);
   std::vector<std::string> open;
   std::vector<std::string> arguments;
-  std::string known_parts;
   for (std::size_t i = 0; i < rule.arguments.size(); ++i) {
-    if (rule.arguments[i].whole != nullptr) {
-      arguments.push_back(rule.arguments[i].whole->expression);
-      continue;
-    }
-    std::string name = rule.action->parameters[i].name;
-    while (name == "event" || spec.FindDefinition(name) || spec.FindVariable(name) || spec.FindConstant(name))
-      name += '_';
-    open.push_back(name);
-    arguments.push_back(name);
-    for (const auto& [field, column] : rule.arguments[i].parts)
-      known_parts.append(" /\\ ").append(name).append(".").append(field).append(" = ").append(column->expression);
+    arguments.push_back(rule.ArgumentText(i));
+    if (rule.arguments[i].is_open()) open.push_back(arguments.back());
   }
   return (open.empty() ? "" : "\\E " + Listed(open) + " : ") + rule.action->name +
-         (arguments.empty() ? "" : "(" + Listed(arguments) + ")") + known_parts;
+         (arguments.empty() ? "" : "(" + Listed(arguments) + ")");
 }
 
 std::vector<std::string> UnreadFields(const Rule& rule) {
   std::vector<std::string> unread;
-  for (const Column& column : rule.kind->columns) {
-    const bool is_read = std::ranges::any_of(rule.arguments, [&](const Argument& argument) {
-      return argument.whole == &column ||
-             std::ranges::any_of(argument.parts, [&](const auto& part) { return part.second == &column; });
-    });
-    if (!is_read && column.expression.starts_with("event") && !column.DistinctScalars().empty())
-      unread.push_back(column.expression);
+  for (const auto* const columns : {&rule.kind->columns, &rule.kind->optional}) {
+    for (const Column& column : *columns) {
+      const bool is_bound = std::ranges::any_of(rule.bindings, [&](const Binding& binding) {
+        const std::size_t at = binding.formula.find(column.expression);
+        return IsPartOf(column.expression, binding.field) ||
+               (at != std::string::npos && IsPartOf(binding.formula.substr(at), column.expression));
+      });
+      if (!is_bound && !rule.IsArgument(column) && !column.path.empty() && !column.DistinctScalars().empty())
+        unread.push_back(column.expression);
+    }
   }
   return unread;
 }
 
-std::vector<std::string> UnpairedActions(const std::vector<Action>& actions, const std::vector<Rule>& rules) {
+std::vector<std::string> UnpairedActions(const Inputs& inputs, const Draft& draft, const std::set<std::string>& taken) {
   std::vector<std::string> names;
-  for (const Action& action : actions) {
+  for (const Action& action : inputs.actions) {
     const auto names_it = [&](const Rule& rule) { return rule.is_active() && rule.action == &action; };
-    if (action.is_leaf && std::ranges::none_of(rules, names_it)) names.push_back(action.name);
+    if (action.is_leaf && std::ranges::none_of(draft.rules, names_it) && !taken.contains(action.name) &&
+        std::ranges::count(draft.hidden, action.name) == 0)
+      names.push_back(action.name);
   }
   return names;
 }
 
-std::string ModuleText(const ModuleParts& parts) {
-  std::string text = "---- MODULE " + parts.name + " ----\n";
-  text += Comment("", "What the lines of a log mean for " + parts.spec.name + ". `kelpie init` guessed these rules:");
+std::string ModuleText(const Inputs& inputs, const Draft& draft, const std::vector<std::string>& unpaired) {
+  const Order& order = OrderOf(inputs, draft);
+  std::string body = "VARIABLE event\n\n" + DefinitionsText(inputs, draft);
+  body += Comment("", order.reason) + LogFieldsText(order.keys, ",\n              ") + "\n";
+  if (!order.alternative.empty())
+    body += Comment("", order.alternative_reason) + Comment("", LogFieldsText(order.alternative, ", "));
+  body += "\n" + MappingText(inputs, draft);
+  if (!draft.hidden.empty()) {
+    body += "\n" + Comment("", "The log conforms only if these actions may happen without a line.");
+    body += HiddenText(draft.hidden) + "\n";
+  } else if (!unpaired.empty()) {
+    body += "\n" + Comment("",
+                           "No rule names these actions. If they happen without a line, bound their steps between "
+                           "two lines:");
+    body += Comment("", HiddenText(unpaired));
+  }
+  std::string text = "---- MODULE " + inputs.options.module + " ----\n";
+  text +=
+      Comment("", "What the lines of a log mean for " + inputs.spec().name + ". `kelpie init` guessed these rules:");
   text += Comment("", "compare each with its sample line, since a wrong rule can hide a bug or invent one.");
-  text += "EXTENDS " + parts.spec.name + (parts.uses_patterns ? ", Kelpie, IOUtils" : "") + "\nVARIABLE event\n\n";
-  text += Comment("", parts.envelope.reason) + LogFieldsText(parts.envelope.keys, ",\n              ") + "\n";
-  if (!parts.envelope.alternative.empty()) {
-    text += Comment("", parts.envelope.alternative_reason);
-    text += Comment("", LogFieldsText(parts.envelope.alternative, ", "));
-  }
-  text += "\n" + MappingText(parts);
-  if (std::vector<std::string> hidden = UnpairedActions(parts.actions, parts.rules); !hidden.empty()) {
-    text +=
-        "\n" +
-        Comment("", "No rule names these actions. If they happen without a line, bound their steps between two lines:");
-    for (std::string& name : hidden) name += " |-> 1";
-    text += Comment("", "Hidden == [" + Listed(hidden) + "]");
-  }
-  return text + "====\n";
+  return text + ExtendsText(inputs.spec(), body) + body + "====\n";
+}
+
+std::vector<ConstantProposal> ConstantsOf(const Inputs& inputs, const Draft& draft) {
+  std::vector<ConstantProposal> constants =
+      ProposeConstants(inputs.program(), inputs.envelope.columns, draft.rules, draft.names_model_values);
+  std::erase_if(constants, [&](const ConstantProposal& one) { return draft.kept_constants.contains(one.name); });
+  return constants;
 }
 
 }  // namespace kelpie::init

@@ -36,6 +36,7 @@ constexpr std::array kSynonyms = {
     " node server host replica nid member ",
     " client process proc pid thread self user ",
     " amount count quantity qty ",
+    " role state status ",
 };
 
 std::string StemOf(std::string word) {
@@ -138,6 +139,17 @@ bool IsOneOf(std::string_view name, std::initializer_list<std::string_view> list
 bool HasWord(std::string_view name, std::initializer_list<std::string_view> list) {
   return std::ranges::any_of(WordsOf(name),
                              [&](const std::string& word) { return std::ranges::count(list, word) > 0; });
+}
+
+bool IsNameOfNothing(std::string_view name) {
+  return IsOneOf(name, {"nil", "null", "none", "noval", "novalue", "nothing", "missing", "absent", "undefined",
+                        "notfound", "bottom"});
+}
+
+std::string Listed(const std::vector<std::string>& items, std::string_view separator) {
+  std::string text;
+  for (const std::string& item : items) text.append(text.empty() ? "" : separator).append(item);
+  return text;
 }
 
 }  // namespace kelpie::init

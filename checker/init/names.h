@@ -27,4 +27,10 @@ inline constexpr int kSameName = 100;
 
 [[nodiscard]] bool IsWordCharacter(char c);
 
+// Whether the name is a usual one for the absence of a value, such as Nil or NoVal.
+[[nodiscard]] bool IsNameOfNothing(std::string_view name);
+
+// Separated by commas, unless another separator is given.
+[[nodiscard]] std::string Listed(const std::vector<std::string>& items, std::string_view separator = ", ");
+
 }  // namespace kelpie::init

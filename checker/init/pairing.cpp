@@ -42,7 +42,7 @@ std::vector<Match> MatchUniquely(std::vector<Match> candidates) {
 // How well the values fit the domain; 0 if they cannot be its elements.
 int ValueScore(const Column& column, const Domain& domain) {
   using trace::ValueKind;
-  const std::set<std::string> distinct = column.DistinctScalars();
+  const std::set<std::string>& distinct = column.DistinctScalars();
   const auto known = std::ranges::count_if(distinct, [&](const auto& one) { return domain.listed.contains(one); });
   const bool is_integer = column.HasOnly(ValueKind::kInt);
   // Small integers are in many sets by chance.
@@ -73,42 +73,43 @@ int NameScore(const Column& column, const Parameter& parameter, bool is_type_kno
   return is_initial && is_type_known ? std::max(score, 40) : score;
 }
 
+// Digits in a string are read as an integer where the domain has integers.
+const Column& BestReading(const Column& column, const Domain& domain) {
+  const bool is_converted = column.as_integer && ValueScore(*column.as_integer, domain) > ValueScore(column, domain);
+  return is_converted ? *column.as_integer : column;
+}
+
 // The same array has this many elements in every line.
 std::size_t ArrayLength(const Kind& kind, const Column& element) {
-  const std::string array = element.expression.substr(0, element.expression.rfind('[') + 1);
   return static_cast<std::size_t>(std::ranges::count_if(kind.columns, [&](const Column& one) {
-    return one.position > 0 && one.depth == element.depth && one.expression.starts_with(array);
+    return one.position > 0 && one.path.back().parent == element.path.back().parent;
   }));
 }
 
-// Arrays of arguments keep the order of the parameters, and a sender usually comes before a receiver.
+// Arrays of arguments keep the order of the parameters, and a sender usually comes before a receiver. An array that is
+// too short for all parameters is aligned with those of its type.
 int PositionScore(const Kind& kind, const Column& column, const Action& action, std::size_t index) {
   const std::size_t count = action.parameters.size();
   if (column.position > 0) {
-    const bool is_list = count > 1 || HasWord(column.name, {"args", "arguments", "params", "parameters"});
-    const bool is_in_place = is_list && ArrayLength(kind, column) == count && column.position == index + 1;
+    const std::size_t length = ArrayLength(kind, column);
+    std::vector<std::size_t> aligned;
+    for (std::size_t p = 0; p < count; ++p) {
+      if (length == count || ValueScore(column, action.parameters[p].domain) > 1) aligned.push_back(p);
+    }
+    const bool is_list = length > 1 || HasWord(column.name, {"args", "arguments", "params", "parameters"});
+    const bool is_in_place =
+        is_list && aligned.size() == length && column.position <= length && aligned[column.position - 1] == index;
     return is_in_place ? 60 - 5 * static_cast<int>(column.depth) : 0;
   }
   if (Similarity(column.name, "from") > 0) return static_cast<int>(count - index);
   return Similarity(column.name, "to") > 0 ? static_cast<int>(index + 1) : 0;
 }
 
-void PairRecordFields(const Kind& kind, const Parameter& parameter, Argument& argument) {
-  const std::vector<std::string> fields(parameter.fields.begin(), parameter.fields.end());
-  std::vector<Match> candidates;
-  for (std::size_t f = 0; f < fields.size(); ++f) {
-    // The log and the specification rarely spell the types of messages alike.
-    if (HasWord(fields[f], {"type", "kind", "mtype"})) continue;
-    for (std::size_t c = 0; c < kind.columns.size(); ++c) {
-      const Column& column = kind.columns[c];
-      const int similarity = Similarity(column.name, fields[f]);
-      if (similarity >= 70 && column.position == 0 && !column.DistinctScalars().empty())
-        candidates.push_back({similarity, f, c});
-    }
-  }
-  std::vector<Match> matches = MatchUniquely(std::move(candidates));
-  std::ranges::sort(matches, {}, &Match::left);
-  for (const Match& match : matches) argument.parts.emplace_back(fields[match.left], &kind.columns[match.right]);
+bool HasPartOf(const Kind& kind, const Parameter& parameter) {
+  return std::ranges::any_of(parameter.fields, [&](const std::string& field) {
+    return std::ranges::any_of(kind.columns,
+                               [&](const Column& one) { return PartSimilarity(one, parameter, field) > 0; });
+  });
 }
 
 // Fields that are equal on every line make no tie: it does not matter which of them is read.
@@ -136,8 +137,32 @@ int RuleScore(const Rule& rule) {
 }  // namespace
 
 std::size_t Rule::KnownArgumentCount() const {
-  return static_cast<std::size_t>(std::ranges::count_if(
-      arguments, [](const Argument& argument) { return argument.whole != nullptr || !argument.parts.empty(); }));
+  std::size_t count = 0;
+  for (std::size_t i = 0; i < arguments.size(); ++i)
+    count += arguments[i].whole != nullptr || HasPartOf(*kind, action->parameters[i]) ? 1 : 0;
+  return count;
+}
+
+bool Rule::IsArgument(const Column& column) const {
+  return std::ranges::any_of(arguments, [&](const Argument& argument) {
+    return argument.whole != nullptr && (argument.whole == &column || argument.whole == column.as_integer.get());
+  });
+}
+
+std::string Rule::ArgumentText(std::size_t index) const {
+  const Argument& argument = arguments[index];
+  if (!argument.text.empty()) return argument.text;
+  return argument.whole != nullptr ? argument.whole->expression : action->parameters[index].open_name;
+}
+
+int PartSimilarity(const Column& column, const Parameter& parameter, const std::string& field) {
+  constexpr int kSimilarEnough = 70;
+  if (column.position > 0 || !LiteralOf(column.values.begin()->second)) return 0;
+  const auto begins_alike = [&](const std::string& other) { return other.front() == field.front(); };
+  const bool has_prefix = parameter.fields.size() > 1 && std::ranges::all_of(parameter.fields, begins_alike);
+  const int similarity =
+      std::max(Similarity(column.name, field), has_prefix ? Similarity(column.name, field.substr(1)) : 0);
+  return similarity >= kSimilarEnough ? similarity : 0;
 }
 
 Rule PairArguments(const Kind& kind, const Action& action) {
@@ -147,24 +172,24 @@ Rule PairArguments(const Kind& kind, const Action& action) {
   std::vector<Match> weak;
   for (std::size_t p = 0; p < action.parameters.size(); ++p) {
     const Parameter& parameter = action.parameters[p];
-    if (!parameter.fields.empty()) {
-      PairRecordFields(kind, parameter, rule.arguments[p]);
-      continue;
-    }
+    if (!parameter.fields.empty()) continue;
     for (std::size_t c = 0; c < kind.columns.size(); ++c) {
-      const Column& column = kind.columns[c];
+      const Column& column = BestReading(kind.columns[c], parameter.domain);
+      if (IsNodeName(column) && std::ranges::any_of(parameter.aliases, IsNameOfKeys)) continue;
       const int by_value = ValueScore(column, parameter.domain);
       const int score = by_value + NameScore(column, parameter, by_value > 1) + PositionScore(kind, column, action, p);
       if (by_value > 0 && score >= kConvincing) AddUnlessRepeated({score, p, c}, kind, strong);
       if (by_value > 1) AddUnlessRepeated({score < kConvincing ? by_value : kConvincing, p, c}, kind, weak);
     }
   }
+  const auto pair = [&](const Match& match) {
+    rule.arguments[match.left].whole = &BestReading(kind.columns[match.right], action.parameters[match.left].domain);
+  };
   for (const Match& match : MatchUniquely(std::move(strong))) {
-    rule.arguments[match.left].whole = &kind.columns[match.right];
+    pair(match);
     std::erase_if(weak, [&](const Match& one) { return one.left == match.left || one.right == match.right; });
   }
-  for (const Match& match : MatchUniquely(std::move(weak)))
-    rule.arguments[match.left].whole = &kind.columns[match.right];
+  for (const Match& match : MatchUniquely(std::move(weak))) pair(match);
   return rule;
 }
 
@@ -176,7 +201,7 @@ std::vector<Rule> PairByName(const std::vector<Kind>& kinds, const std::vector<A
   const auto leaf_count = std::ranges::count(actions, true, &Action::is_leaf);
   for (std::size_t k = 0; k < kinds.size(); ++k) {
     Rule& rule = rules.emplace_back(Rule{&kinds[k], nullptr, {}, Rule::Evidence::kNone});
-    if (kinds[k].condition.empty()) continue;
+    if (kinds[k].is_aborted || kinds[k].condition == "FALSE") continue;
     const auto same = std::ranges::find(actions, kinds[k].label, &Action::name);
     if (same != actions.end()) {
       rule = PairArguments(kinds[k], *same);

@@ -12,22 +12,51 @@
 namespace kelpie::init {
 
 struct Argument {
-  const Column* whole = nullptr;                             // null: the argument is open
-  std::vector<std::pair<std::string, const Column*>> parts;  // the known fields of an open record
+  const Column* whole = nullptr;  // null: no field gives the argument
+  std::string text = {};          // if not empty, it is written in place of the field
+
+  [[nodiscard]] bool is_open() const { return whole == nullptr && text.empty(); }
+};
+
+// A conjunct of a rule that compares a field with the state or with a part of an argument.
+struct Binding {
+  std::string formula;
+  std::string comparison;       // the formula without its tests and quantifier, for people
+  std::string field;            // its expression
+  std::string definition = {};  // of an operator that the formula applies; may be empty
+};
+
+// A binding that the replay did not confirm. The module has it as a comment.
+struct Unconfirmed {
+  Binding binding;
+  std::string note;
 };
 
 // Points into the kinds and the actions that it was made from.
 struct Rule {
-  enum class Evidence : std::uint8_t { kNone, kName, kReplay };
+  // kState: the lines give the state but no action, so the rule allows any step. kObservation: and they change nothing.
+  enum class Evidence : std::uint8_t { kNone, kName, kReplay, kState, kObservation };
 
   const Kind* kind = nullptr;
   const Action* action = nullptr;  // without evidence: the most likely one, or null
   std::vector<Argument> arguments;
   Evidence evidence = Evidence::kNone;
+  std::string extra_condition = {};  // begins with a conjunction sign unless it is empty
+  std::vector<Binding> bindings = {};
+  std::vector<Unconfirmed> unconfirmed = {};
+  // Fields that index a variable, each with the constant that is the variable's domain.
+  std::vector<std::pair<resolve::ConstantId, Column>> keys = {};
 
   [[nodiscard]] bool is_active() const { return evidence != Evidence::kNone; }
+  // Those that a field gives, wholly or in part.
   [[nodiscard]] std::size_t KnownArgumentCount() const;
+  [[nodiscard]] bool IsArgument(const Column& column) const;
+  [[nodiscard]] std::string ArgumentText(std::size_t index) const;
 };
+
+// How similar a field of the log is to a field of a record parameter. A letter that begins all fields of the record, as
+// in msource and mdest, does not count.
+[[nodiscard]] int PartSimilarity(const Column& column, const Parameter& parameter, const std::string& field);
 
 // The rule that reads `kind` as `action`, without evidence.
 [[nodiscard]] Rule PairArguments(const Kind& kind, const Action& action);

@@ -27,6 +27,38 @@ CompareAndSet(old, new) == cell = old /\ cell' = new
 Next == \E a, b \in Int : Read(a) \/ Write(a) \/ CompareAndSet(a, b)
 )";
 
+constexpr const char* kTank = R"(EXTENDS Naturals
+VARIABLE level
+Init == level = 0
+Fill == level' = level + 2
+Drain == level > 0 /\ level' = level - 1
+Next == Fill \/ Drain
+)";
+
+constexpr const char* kRoles = R"(EXTENDS Naturals
+CONSTANT Node
+VARIABLES currentTerm, state
+Init == currentTerm = [n \in Node |-> 0] /\ state = [n \in Node |-> "follower"]
+Timeout(n) == currentTerm' = [currentTerm EXCEPT ![n] = @ + 1] /\ state' = [state EXCEPT ![n] = "candidate"]
+Win(n) == state[n] = "candidate" /\ state' = [state EXCEPT ![n] = "leader"] /\ UNCHANGED currentTerm
+Next == \E n \in Node : Timeout(n) \/ Win(n)
+)";
+
+constexpr const char* kRegisters = R"(EXTENDS Naturals
+CONSTANT Key
+VARIABLE value
+Init == value = [k \in Key |-> 0]
+Read(k) == UNCHANGED value
+Write(k, v) == value' = [value EXCEPT ![k] = v]
+CompareAndSet(k, old, new, done) ==
+  done = (value[k] = old) /\ value' = IF done THEN [value EXCEPT ![k] = new] ELSE value
+Next == \E k \in Key, a, b \in 0..9, done \in BOOLEAN : Read(k) \/ Write(k, a) \/ CompareAndSet(k, a, b, done)
+)";
+
+std::string Replaced(std::string text, const std::string& old, const std::string& replacement) {
+  return text.replace(text.find(old), old.size(), replacement);
+}
+
 class InitTest : public CliTest {
  protected:
   void Spec(const std::string& body, const std::string& model = "") {
@@ -116,7 +148,7 @@ TEST_F(InitTest, ReadsAHistoryAsCallsAndReturns) {
 )";
   ExpectMappingFor(history + "{:process 1 :type :ok :f :read :value 4}\n",
                    history + "{:process 1 :type :ok :f :read :value 2}\n");
-  EXPECT_THAT(Text("Map.tla"), HasSubstr("CompareAndSet(event.value[1], event.value[2])"));
+  EXPECT_THAT(Text("Map.tla"), HasSubstr("CompareAndSet(event.call.value[1], event.call.value[2])"));
 }
 
 TEST_F(InitTest, OrdersLinesByTheirVectorClock) {
@@ -241,6 +273,195 @@ TEST_F(InitTest, SaysThatItReadOnlyAPart) {
   const VerbRun init = Init("op=enter car=a\nop=leave car=a\nop=enter car=b\n", {"--max-lines", "2"});
   EXPECT_THAT(init.out, HasSubstr("the first 2 lines"));
   EXPECT_THAT(Text("Map.cfg"), HasSubstr(R"(Car = {"a"})"));
+}
+
+TEST_F(InitTest, ComparesAStateFieldAndCountsTheEditsThatItNotices) {
+  Spec(kTank);
+  const std::string log = "op=fill level=2 host=x\nop=drain level=1 host=x\nop=fill level=3 host=x\n";
+  const VerbRun init = Init(log);
+  EXPECT_THAT(init.out, ::testing::EndsWith("The log conforms: 3 lines (0 ignored).\n"
+                                            "The mapping notices 3 of 6 seeded edits, and none in event.host.\n"));
+  EXPECT_EQ(CheckLog(Replaced(log, "level=1", "level=99")).exit, 1);
+
+  const std::string first = Text("Map.tla");
+  std::filesystem::remove(Path("Map.tla"));
+  EXPECT_EQ(Init(log).out + Text("Map.tla"), init.out + first);
+}
+
+TEST_F(InitTest, FindsTheSideOfTheStepForEachKind) {
+  Spec(kTank);
+  const std::string log = "op=fill level=2\nop=drain level=2\nop=fill level=3\nop=drain level=3\n";
+  ExpectMappingFor(log, Replaced(log, "drain level=3", "drain level=2"));
+  EXPECT_THAT(Text("Map.tla"), HasSubstr("Fill\n       /\\ level' = event.level\n"));
+  EXPECT_THAT(Text("Map.tla"), HasSubstr("Drain\n       /\\ level = event.level\n"));
+}
+
+TEST_F(InitTest, BindsAFieldOfAnotherNameOnlyIfTheReplayConfirmsIt) {
+  Spec(kTank);
+  const std::string log = "op=fill litres=2 cost=7\nop=drain litres=1 cost=1\nop=fill litres=3 cost=4\n";
+  const nlohmann::json init = Init(log, {"--json"}).json();
+  EXPECT_EQ(init["kinds"][0]["bindings"], nlohmann::json({"level' = event.litres"}));
+  EXPECT_EQ(init["kinds"][0]["unread_fields"], nlohmann::json({"event.cost"}));
+  EXPECT_TRUE(init["refuted"].empty());
+}
+
+TEST_F(InitTest, ComparesAtTheNodeAndTranslatesNames) {
+  Spec(kRoles, "CONSTANT Node = {a, b}");
+  const std::string log =
+      "ev=timeout node=a term=1 role=StateCandidate\nev=timeout node=b term=1 role=StateCandidate\n"
+      "ev=timeout node=b term=2 role=StateCandidate\nev=win node=b term=2 role=StateLeader\n";
+  ExpectMappingFor(log, Replaced(log, "term=2", "term=3"));
+  EXPECT_EQ(CheckLog(Replaced(log, "StateLeader", "StateCandidate")).exit, 1);
+}
+
+TEST_F(InitTest, NamesTheActionOfAKindByItsState) {
+  Spec(kTank);
+  const std::string log = "op=up level=2\nop=status level=2\nop=down level=1\nop=up level=3\n";
+  ExpectMappingFor(log, "op=up level=2\nop=status level=4\n");
+  EXPECT_EQ(CheckLog("op=up level=2\nop=up level=1\n").exit, 1);
+}
+
+TEST_F(InitTest, ComparesAValueInASentence) {
+  Spec(kTank);
+  const std::string log =
+      "pumped into tank, level now 2\nlet out of tank, level now 1\npumped into tank, level now 3\n";
+  ExpectMappingFor(log, Replaced(log, "now 3", "now 0"));
+}
+
+TEST_F(InitTest, ShowsABindingThatHoldsAndThenFails) {
+  Spec(kTank);
+  const std::string log = "op=fill level=2\nop=fill level=4\nop=drain level=3\nop=fill level=6\n";
+  const VerbRun init = Init(log);
+  EXPECT_THAT(init.out, HasSubstr("possible bug: level' = event.level\n"
+                                  "  holds on 3 of 4 lines and fails at log:4: the line has 6, the specification 5\n"));
+  Write("Map.tla", Replaced(Text("Map.tla"), "\\* /\\ level'", "/\\ level'"));
+  EXPECT_THAT(CheckLog(log).out, HasSubstr("violated at event 4"));
+}
+
+TEST_F(InitTest, ReadsLinesThatAreStates) {
+  Spec(R"(VARIABLES door, light
+Init == door = "shut" /\ light = FALSE
+Switch == light' = ~light /\ UNCHANGED door
+Open == light /\ door = "shut" /\ door' = "opened" /\ UNCHANGED light
+Next == Switch \/ Open
+)");
+  ExpectMappingFor("door=shut light=false\nhello\ndoor=shut light=true\ndoor=opened light=true\ndoor=opened\n",
+                   "door=shut light=false\nhello\ndoor=opened light=true\n");
+}
+
+TEST_F(InitTest, ComparesListsOfUpdates) {
+  Spec(R"(CONSTANT Host
+VARIABLES up, phase
+Init == up = {} /\ phase = [h \in Host |-> "off"]
+Boot(h) == up' = up \cup {h} /\ \E p \in {"warm", "cold"} : phase' = [phase EXCEPT ![h] = p]
+Halt(h) == phase[h] = "warm" /\ up' = up \ {h} /\ UNCHANGED phase
+Next == \E h \in Host : Boot(h) \/ Halt(h)
+)");
+  const std::string log =
+      R"({"up": [{"op": "Add", "path": [], "args": ["a"]}], "phase": [{"op": "Set", "path": ["a"], "args": ["warm"]}]}
+{"up": [{"op": "Add", "path": [], "args": ["b"]}], "phase": [{"op": "Set", "path": ["b"], "args": ["cold"]}]}
+{"up": [{"op": "Remove", "path": [], "args": ["a"]}]}
+)";
+  ExpectMappingFor(log, Replaced(log, "warm", "cold"));
+}
+
+TEST_F(InitTest, ComparesAccessesThatNameTheirVariable) {
+  Spec(kRoles, "CONSTANT Node = {1, 2}");
+  const std::string log =
+      R"({"self": "2", "aborted": false, "vc": [[["p", "2"], 1]], "accesses": [{"var": "currentTerm", "op": "write", "value": "1"}, {"var": "state", "op": "write", "value": "Role.candidate"}]}
+{"self": "2", "aborted": true, "vc": [[["p", "2"], 2]], "accesses": [{"var": "currentTerm", "op": "write", "value": "7"}]}
+{"self": "2", "aborted": false, "vc": [[["p", "2"], 3]], "accesses": [{"var": "currentTerm", "op": "read", "value": "1"}, {"var": "state", "op": "write", "value": "Role.leader"}]}
+)";
+  ExpectMappingFor(log, Replaced(log, R"("read", "value": "1")", R"("read", "value": "5")"));
+  EXPECT_EQ(CheckLog(Replaced(log, "Role.leader", "Role.follower")).exit, 1);
+  EXPECT_THAT(Text("Map.tla"), HasSubstr("vclock |-> Counters(event.vc)"));
+}
+
+TEST_F(InitTest, PassesTheNodeAndThePartsOfAMessage) {
+  Spec(R"(CONSTANT Node
+VARIABLE net
+Init == net = {}
+Send(i, j) == net' = net \cup {[msource |-> i, mdest |-> j]}
+Handle(i, m) == m.mdest = i /\ net' = net \ {m}
+Next == (\E i, j \in Node : Send(i, j)) \/ \E m \in net : Handle(m.mdest, m)
+)",
+       "CONSTANT Node = {a, b, c}");
+  const std::string sent = R"({"name": "Send", "nid": "a", "msg": {"from": "a", "to": "b"}})"
+                           "\n";
+  ExpectMappingFor(sent + R"({"name": "Handle", "nid": "b", "msg": {"from": "a", "to": "b"}})",
+                   sent + R"({"name": "Handle", "nid": "b", "msg": {"from": "c", "to": "b"}})");
+  EXPECT_EQ(CheckLog(sent + R"({"name": "Handle", "nid": "c", "msg": {"from": "a", "to": "b"}})").exit, 1);
+}
+
+TEST_F(InitTest, ComparesResultsAndKnowsOutcomesThatTheSampleLacks) {
+  Spec(kRegisters, "CONSTANT Key = {x, y}");
+  const auto operation = [](const std::string& f, const std::string& in, const std::string& end,
+                            const std::string& out) {
+    return "{:process 0 :type :invoke :f :" + f + " :value " + in + "}\n{:process 0 :type :" + end + " :f :" + f +
+           " :value " + out + "}\n";
+  };
+  const std::string start = operation("write", "3", "ok", "3") + operation("cas", "[3 4]", "ok", "[3 4]");
+  ExpectMappingFor(start + operation("read", "nil", "ok", "4"), start + operation("read", "nil", "ok", "0"));
+  EXPECT_EQ(CheckLog(start + operation("cas", "[3 4]", "ok", "[3 4]")).exit, 1);
+  EXPECT_EQ(CheckLog(start + operation("write", "5", "fail", "5") + operation("read", "nil", "ok", "5")).exit, 1);
+  EXPECT_EQ(CheckLog(start + operation("write", "5", "info", ":lost") + operation("read", "nil", "ok", "5")).exit, 0);
+}
+
+TEST_F(InitTest, ReadsAHistoryInTextAndKeepsAResultThatFails) {
+  Spec(kRegisters, "CONSTANT Key = {x}");
+  const std::string good =
+      "starting\nW app - 1 invoke read nil\nW app - 1 ok read nil\nW app - 2 invoke write 3\nW app - 2 ok write 3\n"
+      "W app - 1 invoke read nil\nW app - 1 ok read 3\n";
+  const std::string bad = good + "W app - 2 invoke read nil\nW app - 2 ok read 8\n";
+  const nlohmann::json init = Init(bad, {"--json"}).json();
+  EXPECT_EQ(init["refuted"][0]["place"], "log:9");
+  EXPECT_EQ(init["replay"]["verdict"], "violates");
+  EXPECT_EQ(CheckLog(bad).exit, 1);
+  EXPECT_EQ(CheckLog(good).exit, 0);
+  EXPECT_EQ(CheckLog(Replaced(good, "ok read 3", "ok read nil")).exit, 1);
+}
+
+TEST_F(InitTest, ReadsDigitsAsAnIntegerAndTestsForTheFieldOfTheKind) {
+  Spec(kGate, "CONSTANT Car = {1, 2, 3}");
+  const std::string enters = R"({"car": "1", "pkt": {"msg": {"type": "Enter"}}}
+{"car": "1", "pkt": {"n": 2}}
+)";
+  ExpectMappingFor(enters + R"({"car": "1", "pkt": {"msg": {"type": "Leave"}}})",
+                   enters + R"({"car": "3", "pkt": {"msg": {"type": "Leave"}}})");
+  EXPECT_FALSE(Exists("Map.cfg"));
+}
+
+TEST_F(InitTest, RepairsTheModelFile) {
+  Spec(R"(CONSTANT Job
+ASSUME 0 \notin Job
+VARIABLE current
+None == CHOOSE j : j \notin Job
+Init == current = None
+Take(job) == current = None /\ current' = job
+Drop == current' = None
+Next == Drop \/ \E job \in Job : Take(job)
+Fine == TRUE
+)",
+       "CONSTANT Job = {1, 2}\nINVARIANTS Gone Fine");
+  ExpectMappingFor("op=take job=j1\nop=drop\nop=take job=j2\n", "op=take job=j1\nop=take job=j2\n");
+  EXPECT_EQ(Text("Map.cfg"), "INIT Init\nNEXT Next\nCONSTANT Job = {j1, j2}\nINVARIANT Fine\nCONSTANT None = None\n");
+}
+
+TEST_F(InitTest, HidesAnActionOnlyIfTheLogNeedsItMoreThanOnce) {
+  Spec(kGate, "CONSTANT Car = {a, b}");
+  const std::string log = "op=enter car=a\nop=enter car=b\n";
+  EXPECT_THAT(Init(log).out, HasSubstr("one step of Leave without a line would explain the log"));
+  EXPECT_EQ(CheckLog(log).exit, 1);
+  std::filesystem::remove(Path("Map.tla"));
+  EXPECT_THAT(Init(log + log).out, HasSubstr("only if steps of Leave happen without a line"));
+  EXPECT_EQ(CheckLog(log + log).exit, 0);
+}
+
+TEST_F(InitTest, SaysWhenItsDraftStopsWithAnError) {
+  Spec("VARIABLE x\nASSUME FALSE\nInit == x = 0\nGo == x' = 1\nHalt == x' = 0\nNext == Go \\/ Halt\n");
+  const VerbRun init = Init("op=go\n");
+  EXPECT_EQ(init.exit, 2);
+  EXPECT_THAT(init.out, HasSubstr("stops with an error"));
 }
 
 }  // namespace

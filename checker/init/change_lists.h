@@ -1,0 +1,34 @@
+// Finds arrays whose entries each report a read or a change of one variable:
+//
+//   "accesses": [{"name": "queue", "op": "write", "index": [2], "value": 7}]     the entry names the variable
+//   "queue": [{"op": "append", "path": [2], "args": [7]}]                        the array does
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "checker/init/envelope.h"
+#include "checker/init/variables.h"
+
+namespace kelpie::init {
+
+// The entries of a list that have the same variable, operation and number of keys. Columns are indexed by entry.
+struct ChangeGroup {
+  std::string variable;   // as the log names it
+  std::string operation;  // as the log names it, and may be empty; "old" for the values that writes replace
+  std::string scope;      // precedes a formula about one entry, and makes it one about all entries of the group
+  std::vector<Column> keys;
+  std::vector<Column> arguments;
+  std::vector<std::size_t> lines;  // that have such an entry
+};
+
+struct ChangeList {
+  Column list;
+  std::vector<ChangeGroup> groups;
+};
+
+// Limit: 100 groups in a list.
+[[nodiscard]] std::vector<ChangeList> FindChangeLists(const EnvelopeProposal& envelope,
+                                                      const resolve::ResolvedSpec& spec);
+
+}  // namespace kelpie::init

@@ -1,0 +1,44 @@
+// Runs the check of `kelpie check` on files, with a bound on its work. This is init's only use of checker/driver.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "checker/init/first_mapping.h"
+
+namespace kelpie::init {
+
+struct CheckCall {
+  std::string log;
+  std::string spec;
+  std::string map;
+  std::string config;
+  std::vector<std::string> library;
+  std::uint64_t work_max = 0;  // in the units of eval::WorkLimit; reaching it is inconclusive
+  std::uint64_t cuts_max = 0;  // --max-cuts
+};
+
+struct LinePlace {
+  std::string file;  // without its folder
+  std::uint64_t line = 0;
+};
+
+struct CheckAnswer {
+  FirstMapping::Verdict verdict = FirstMapping::Verdict::kNotRun;
+  std::optional<LinePlace> failed;                  // the line at which the check ended
+  std::uint64_t lines_before = 0;                   // in the canonical order
+  std::optional<std::vector<LinePlace>> explained;  // if several orders were searched: the lines of the best one
+  std::string reason;                               // why the log does not conform; may be empty
+  std::set<std::string> taken;                      // the actions of the steps
+  std::size_t hidden_count = 0;                     // places with hidden steps
+  std::uint64_t ignored_count = 0;
+  std::uint64_t work = 0;
+  std::uint64_t cuts = 0;
+};
+
+[[nodiscard]] CheckAnswer CallCheck(const CheckCall& call);
+
+}  // namespace kelpie::init

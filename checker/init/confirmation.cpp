@@ -1,0 +1,199 @@
+#include "checker/init/confirmation.h"
+
+#include <algorithm>
+#include <set>
+
+#include "checker/init/names.h"
+
+namespace kelpie::init {
+
+namespace {
+
+using RuleSet = std::set<std::size_t>;
+
+bool IsSupportedByName(const LoggedField& field) { return field.role != LoggedField::Role::kUnnamed; }
+
+// The rules that have the field, and bind neither it nor a record that contains it.
+RuleSet UnboundRules(const Draft& draft, const LoggedField& field) {
+  RuleSet rules;
+  for (const auto& [rule, events] : field.events) {
+    const auto covers = [&](const Binding& binding) { return IsPartOf(field.name, binding.field); };
+    if (draft.rules[rule].is_active() && std::ranges::none_of(draft.rules[rule].bindings, covers)) rules.insert(rule);
+  }
+  return rules;
+}
+
+Draft WithCandidate(Draft draft, const Candidate& candidate, const RuleSet& rules) {
+  for (const auto& [rule, binding] : candidate.by_rule) {
+    if (rules.contains(rule)) draft.rules[rule].bindings.push_back(binding);
+  }
+  return draft;
+}
+
+// The search for the bindings of one field.
+class FieldConfirmation {
+ public:
+  FieldConfirmation(const Inputs& inputs, const LoggedField& field, Trials& trials, Draft& draft, Outcome& current)
+      : inputs_(inputs),
+        field_(field),
+        trials_(trials),
+        draft_(draft),
+        current_(current),
+        open_(UnboundRules(draft, field)),
+        total_(Held(current, open_)) {}
+
+  std::optional<FirstMapping::Refuted> Run() {
+    if (total_ >= (IsSupportedByName(field_) ? 1 : 3)) Search();
+    if (open_.empty() && !(best_ && IsResult())) return std::nullopt;
+    if (!best_ || !best_->outcome.failed) {
+      const bool was_tried = total_ > 0 && trials_.points_left() > 0;
+      if (field_.role <= LoggedField::Role::kResult && !was_tried)
+        Comment(field_.candidates.front(), "The replay did not get far enough to confirm this:");
+      return std::nullopt;
+    }
+    return Refutation(*best_);
+  }
+
+ private:
+  struct Attempt {
+    const Candidate* candidate = nullptr;
+    RuleSet rules;
+    Outcome outcome;
+    std::size_t held = 0;  // lines on which the binding held
+  };
+
+  [[nodiscard]] bool IsResult() const { return field_.role == LoggedField::Role::kResult; }
+
+  [[nodiscard]] std::size_t Held(const Outcome& outcome, const RuleSet& rules) const {
+    std::size_t count = 0;
+    for (const std::size_t rule : rules) {
+      count += std::ranges::count_if(
+          field_.events.at(rule), [&](std::size_t event) { return outcome.Explains(inputs_.envelope.events[event]); });
+    }
+    return count;
+  }
+
+  [[nodiscard]] Attempt Try(const Candidate& candidate, RuleSet rules) const {
+    std::erase_if(rules, [&](std::size_t rule) { return !candidate.by_rule.contains(rule); });
+    if (Held(current_, rules) == 0) return {};
+    Outcome outcome = trials_.Run(WithCandidate(draft_, candidate, rules));
+    const std::size_t held = Held(outcome, rules);
+    return {&candidate, std::move(rules), std::move(outcome), held};
+  }
+
+  // Without a name, only a binding that holds on most lines is more than chance.
+  bool AcceptIfConfirmed(const Attempt& attempt) {
+    const std::size_t held = attempt.held;
+    const bool is_enough = IsSupportedByName(field_) ? held > 0 : held >= 3 && held * 2 > total_;
+    if (!is_enough || !attempt.outcome.IsAsGoodAs(current_)) return false;
+    Accept(attempt);
+    return true;
+  }
+
+  void Accept(const Attempt& attempt) {
+    draft_ = WithCandidate(std::move(draft_), *attempt.candidate, attempt.rules);
+    current_ = attempt.outcome;
+    std::erase_if(open_, [&](std::size_t rule) { return attempt.rules.contains(rule); });
+  }
+
+  void Search() {
+    TryCandidates();
+    if (!best_ || open_.empty() || IsResult()) return;
+    // Some kinds may be logged before their step and others after it.
+    if (AcceptForOtherRules(*best_)) TryCandidates();
+  }
+
+  // Until all rules have a binding. The first call finds the refuted candidate that holds longest.
+  void TryCandidates() {
+    const bool is_first = !best_;
+    for (const Candidate& candidate : field_.candidates) {
+      if (open_.empty()) return;
+      Attempt attempt = !is_first && &candidate == best_->candidate ? Attempt() : Try(candidate, open_);
+      if (AcceptIfConfirmed(attempt) || !is_first || !attempt.outcome.is_violation()) continue;
+      if (!attempt.outcome.IsAsGoodAs(current_) && (!best_ || attempt.held > best_->held)) best_ = std::move(attempt);
+    }
+  }
+
+  // Takes the binding out of each rule at whose line it fails. Returns whether the other rules confirm it.
+  bool AcceptForOtherRules(Attempt attempt) {
+    if (attempt.held == 0 && field_.role > LoggedField::Role::kNamed) return false;
+    // If it held on a line of the rule that refutes it, it is no mere chance in the others.
+    const std::optional<std::size_t> first = trials_.RuleOf(attempt.outcome.failed);
+    const bool is_doubtful = !first || !attempt.rules.contains(*first) || Held(attempt.outcome, {*first}) < 3;
+    const Outcome refuting = attempt.outcome;
+    std::erase_if(attempt.rules, [&](std::size_t rule) { return !open_.contains(rule); });
+    while (attempt.outcome.is_violation()) {
+      const std::optional<std::size_t> failed = trials_.RuleOf(attempt.outcome.failed);
+      if (!failed || attempt.rules.erase(*failed) == 0) return false;
+      if (is_doubtful && Held(current_, attempt.rules) * 4 < total_) return false;
+      attempt = Try(*attempt.candidate, attempt.rules);
+      if (!AcceptIfConfirmed(attempt)) continue;
+      held_elsewhere_ = attempt.held - Held(refuting, attempt.rules);
+      return true;
+    }
+    return false;
+  }
+
+  void Comment(const Candidate& candidate, const std::string& note) {
+    for (const auto& [rule, binding] : candidate.by_rule) {
+      if (open_.contains(rule)) draft_.rules[rule].unconfirmed.push_back({binding, note});
+    }
+  }
+
+  std::optional<FirstMapping::Refuted> Refutation(const Attempt& attempt) {
+    const std::size_t held = attempt.held + held_elsewhere_;
+    // A bug may come early in a long log.
+    const bool is_suspect = attempt.held >= 10 || (held * 2 >= total_ && held >= (IsSupportedByName(field_) ? 1 : 2));
+    // A result is all that an operation shows, and the search over orders allows for its timing. So it stays a
+    // conjunct, and the check reports the line.
+    const std::string& label = draft_.rules[field_.events.begin()->first].kind->label;
+    const bool is_only_reading = inputs_.spec().variables.size() == 1 && Similarity(label, "read") > 0;
+    const bool stays = IsResult() && !open_.empty() && (is_suspect || is_only_reading);
+    if (!is_suspect && !stays && (field_.role > LoggedField::Role::kNamed || open_.empty())) return std::nullopt;
+    const std::size_t rule = trials_.RuleOf(attempt.outcome.failed).value_or(0);
+    const auto& by_rule = attempt.candidate->by_rule;
+    const Binding& binding = (by_rule.contains(rule) ? by_rule.find(rule) : by_rule.begin())->second;
+    const std::string& place = inputs_.sample.lines[attempt.outcome.failed.value_or(0)].place;
+    if (stays) {
+      Accept(attempt);
+    } else {
+      Comment(*attempt.candidate, "This holds on " + std::to_string(held) + " of " + std::to_string(total_) +
+                                      " lines and fails at " + place + (is_suspect ? ", which may be a bug:" : ":"));
+    }
+    return FirstMapping::Refuted{binding.comparison,  held, total_, place, attempt.outcome.reason,
+                                 is_suspect || stays, stays};
+  }
+
+  const Inputs& inputs_;
+  const LoggedField& field_;
+  Trials& trials_;
+  Draft& draft_;
+  Outcome& current_;  // of `draft_`
+  RuleSet open_;
+  std::size_t total_;               // lines that have the field and are explained without it
+  std::optional<Attempt> best_;     // the refuted candidate that held longest
+  std::size_t held_elsewhere_ = 0;  // later lines of other rules on which that one holds
+};
+
+}  // namespace
+
+Draft WithLikelyBindings(Draft draft, const std::vector<LoggedField>& fields) {
+  for (const LoggedField& field : fields) {
+    if (field.role > LoggedField::Role::kNamed) continue;
+    const RuleSet rules = UnboundRules(draft, field);
+    draft = WithCandidate(std::move(draft), field.candidates.front(), rules);
+  }
+  return draft;
+}
+
+std::vector<FirstMapping::Refuted> ConfirmBindings(const Inputs& inputs, const std::vector<LoggedField>& fields,
+                                                   Trials& trials, Draft& draft) {
+  std::vector<FirstMapping::Refuted> refuted;
+  Outcome current = trials.RunOrShorten(draft);
+  for (const LoggedField& field : fields) {
+    if (auto one = FieldConfirmation(inputs, field, trials, draft, current).Run()) refuted.push_back(std::move(*one));
+  }
+  return refuted;
+}
+
+}  // namespace kelpie::init

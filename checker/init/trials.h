@@ -1,0 +1,79 @@
+// Tries drafts: writes them to a temporary folder, and checks a copy of the sample through them.
+//
+//   Trials trials(inputs, folder);
+//   if (trials.Run(with_binding).IsAsGoodAs(trials.Run(draft))) ...
+//
+// The work is bounded by counts, so the outcomes do not depend on the machine.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "checker/init/check_call.h"
+#include "checker/init/draft.h"
+
+namespace kelpie::init {
+
+// Lines are indexes into the sample.
+struct Outcome {
+  FirstMapping::Verdict verdict = FirstMapping::Verdict::kNotRun;
+  std::vector<bool> is_explained = {};
+  std::size_t progress = 0;  // the number of explained lines
+  std::optional<std::size_t> failed = {};
+  std::string reason = {};
+  std::set<std::string> taken = {};
+  std::size_t hidden_count = 0;
+  std::uint64_t ignored_count = 0;
+  std::uint64_t points = 0;  // what the trial cost
+
+  [[nodiscard]] bool conforms() const { return verdict == FirstMapping::Verdict::kConforms; }
+  [[nodiscard]] bool is_error() const { return verdict == FirstMapping::Verdict::kError; }
+  [[nodiscard]] bool is_violation() const { return verdict == FirstMapping::Verdict::kViolates; }
+  [[nodiscard]] bool was_run() const { return verdict != FirstMapping::Verdict::kNotRun; }
+  [[nodiscard]] bool Explains(const Line& event) const {
+    return event.last < is_explained.size() && is_explained[event.last];
+  }
+  // Whether it explains as many lines, and has no error or limit that the other lacks.
+  [[nodiscard]] bool IsAsGoodAs(const Outcome& other) const;
+};
+
+class Trials {
+ public:
+  Trials(const Inputs& inputs, std::string folder);
+
+  // On the first lines of the sample. It is not run if a constant has no value, or if the budget is spent.
+  [[nodiscard]] Outcome Run(const Draft& draft, std::size_t lines_max = SIZE_MAX);
+  // As Run. But if the work ends in the middle of a log in file order, this and all later trials take only half of the
+  // lines that were explained.
+  [[nodiscard]] Outcome RunOrShorten(const Draft& draft);
+  // On other lines, whatever the budget is.
+  [[nodiscard]] Outcome RunOn(const Draft& draft, const std::vector<Line>& lines, std::size_t lines_max = SIZE_MAX);
+  // On the log itself if the sample has all of it, with more work, whatever the budget is.
+  [[nodiscard]] Outcome RunFinal(const Draft& draft);
+
+  // The rule that takes a line of the sample.
+  [[nodiscard]] std::optional<std::size_t> RuleOf(std::optional<std::size_t> line) const;
+  [[nodiscard]] std::uint64_t points_left() const { return points_left_; }
+
+ private:
+  using LineIndex = std::map<std::pair<std::string, std::uint64_t>, std::size_t>;  // by file and line number
+
+  [[nodiscard]] std::string WriteLog(const std::vector<Line>& lines, std::size_t count);
+  [[nodiscard]] Outcome Check(const Draft& draft, const std::string& log, const LineIndex& index,
+                              std::uint64_t work_factor);
+
+  const Inputs& inputs_;
+  std::string folder_;
+  std::map<std::size_t, std::size_t> rule_of_line_;
+  LineIndex copied_;       // of the lines in the folder
+  std::string copy_;       // its path, if it holds the first lines of the sample
+  std::size_t lines_max_;  // of Run
+  std::uint64_t points_left_;
+  std::map<std::string, Outcome> outcomes_;  // of Run, by the text of the draft
+};
+
+}  // namespace kelpie::init
