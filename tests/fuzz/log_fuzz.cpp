@@ -20,6 +20,7 @@ void ReadLog(const std::string& path, const order::MergeOptions& options, std::s
     return;
   }
   std::uint64_t last_line = 0;
+  int late_count = 0;
   file::LocatedEvent line;
   for (std::size_t count = 0;; ++count) {
     fuzz::Require(count <= 2 * (size + kUnpackedBytesMax), "reading ends");
@@ -27,10 +28,14 @@ void ReadLog(const std::string& path, const order::MergeOptions& options, std::s
     if (!more.ok()) (void)more.error().Render();
     if (!more.ok() || !*more) break;
     if (!line.event.log) continue;
-    fuzz::Require(!options.lanes.is_file_order || line.line >= last_line, "lines come in the order of the file");
+    // A container's line whose last piece never came is read at the end; each of the two streams may have one.
+    late_count += line.line < last_line ? 1 : 0;
+    fuzz::Require(!options.lanes.is_file_order || late_count <= 2, "lines come in the order of the file");
+    fuzz::Require(line.offset <= 3 * (size + kUnpackedBytesMax), "a line begins within the file");
     last_line = line.line;
     std::string json;
     for (const Claim& claim : line.event.claims) file::AppendJson(Value::Record(claim.args.named), json);
+    file::AppendJson(Value::Record(line.event.log->parts), json);
     fuzz::Require(ValidUtf8Prefix(json) == json.size(), "what was read is UTF-8");
   }
   (void)trace->Warnings();

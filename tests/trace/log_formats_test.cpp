@@ -89,22 +89,21 @@ TEST(LogFormats, TextAroundEvents) {
   EXPECT_THAT(
       Describe(ReadLog("[main] up {1, 2}\nINFO {\"a\":{\"b\":1}} (3 ms)\nWARN {:a 2}\nINFO lock id=007\ncaf\xE9")),
       ElementsAre(R"(1 |{"text":"[main] up {1, 2}"})", R"(2 INFO |{"a":{"b":1}})", R"(3 WARN |{"a":2})",
-                  R"(4 |{"id":"007","text":"INFO lock id=007"})", "5 |{\"text\":\"caf\xEF\xBF\xBD\"}"));
+                  R"(4 |{"id":"007","text":"INFO lock id=007"})", "5 |{\"text\":\"café\"}"));
 }
 
 TEST(LogFormats, DamageIsAnErrorAtItsLine) {
   const std::vector<std::pair<std::string, ErrorKind>> cases = {
       {"up\n{\"a\":1,,}\nup\n", ErrorKind::kJsonSyntax},
-      {"up\nINFO {\"a\":\"cut\nup\n", ErrorKind::kJsonSyntax},
+      {"INFO {\"a\":1}\nINFO {\"a\":\"cut\nup\nINFO {\"a\":1}\n", ErrorKind::kJsonSyntax},
       {"up\nINFO {\"a\":1} INFO {\"a\":2}\n", ErrorKind::kJsonSyntax},
-      {"up\nck\",\"who\":{\"a\":1}}\n", ErrorKind::kJsonSyntax},
-      {"up\n{'a': 1}\n", ErrorKind::kJsonSyntax},
-      {"up\n{:a}\n", ErrorKind::kEdnSyntax},
+      {"{\"a\":1}\nck\",\"who\":{\"a\":1}}\n", ErrorKind::kJsonSyntax},
+      {"{\"a\":1}\n{'a': 1}\n", ErrorKind::kJsonSyntax},
+      {"INFO {:a 1}\n{:a}\n", ErrorKind::kEdnSyntax},
       {"a=1\na=\"cut\na=1\n", ErrorKind::kInvalidText},
-      {"a=1\na=1 a=2\n", ErrorKind::kDuplicateKey},
       {"{:a 1}\n{:a 2\n{:a 3}\n", ErrorKind::kEdnSyntax},
       {"{:a 1}\n{:a [2}\n{:a 3}\n", ErrorKind::kEdnSyntax},
-      {"{:a 1}\n{:a #:n{:b 1}}\n", ErrorKind::kEdnSyntax},
+      {"{:a 1}\n{:a #'b}\n", ErrorKind::kEdnSyntax},
       {"{:a 1}\n{:a " + std::string(300, '[') + std::string(300, ']') + "}", ErrorKind::kTooDeep},
       {"[{:a 1}\n 7]", ErrorKind::kEdnSyntax},
       {"[{\"a\":1}\n{\"a\":2}]", ErrorKind::kJsonSyntax},
@@ -181,9 +180,10 @@ TEST(LogFolders, RotatedPartsAreOneLogAndEachLogIsANode) {
   dir.Write("c-2024-01-31T10-00-00.000.log", "n=1\n");
   dir.Write("c.log", "n=2\n");
   dir.Write("notes.txt", "n=1\n");
-  EXPECT_THAT(Merge(dir.path(), {.is_foreign = true}),
-              ElementsAre("a a.log.10.gz:1", "a a.log.1:1", "a a.log:1", "b b.log-20240131:1", "b b.log-20240201.zst:1",
-                          "c c-2024-01-31T10-00-00.000.log:1", "c c.log:1", "unread-file", "missing-part"));
+  EXPECT_THAT(
+      Merge(dir.path(), {.is_foreign = true}),
+      ElementsAre("a a.log.10.gz:1", "a a.log.1:1", "a a.log:1", "b b.log-20240131:1", "b b.log-20240201.zst:1",
+                  "c c-2024-01-31T10-00-00.000.log:1", "c c.log:1", "unread-file", "missing-part", "guessed-nodes"));
   dir.Write("a.log.1.gz", Gzip("{:n 2}"));
   EXPECT_THAT(Merge(dir.path(), {.is_foreign = true}), ElementsAre("repeated-event"));
 }

@@ -10,5 +10,7 @@ kelpie_room(trace/file
           sequence_check.cpp trace_reader.cpp trace_writer.cpp run.cpp
           delimited_source.cpp event_source.cpp itf_events.cpp itf_values.cpp raw_text.cpp read_warning.cpp utf16.cpp
           decompressor.cpp edn.cpp log_folder.cpp record_reader.cpp text_line.cpp
+          collected_log.cpp field_list.cpp line_pairs.cpp log_text.cpp loose_json.cpp otlp.cpp table.cpp
+          time_direction.cpp
   DEPENDS trace/value
   LINKS ${ISAL_LIBRARY} ${ZSTD_LIBRARY})

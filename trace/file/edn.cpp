@@ -37,6 +37,11 @@ class EdnTranslator {
       out += '}';
       return true;
     }
+    if (rest.starts_with("#:")) {
+      const std::string_view space = Token().substr(2);
+      if (!SkipSpace(depth)) return false;
+      return text_.substr(at_).starts_with('{') ? Map(depth, out, space) : Fail("a namespace has no map", "`{`");
+    }
     if (rest[0] != '#' || rest.starts_with("##")) return Atom(out);
     if (rest.size() > 1 && !IsEdnLetter(rest[1])) return Fail("this form of EDN is not supported", "a set or a tag");
     (void)Token();  // the tag says how a program would use the value
@@ -145,11 +150,18 @@ class EdnTranslator {
     return true;
   }
 
-  bool Map(int depth, std::string& out) {
+  // `space` is the namespace of the keys that have none.
+  bool Map(int depth, std::string& out, std::string_view space = "") {
     std::vector<std::string> elements;
     if (!Elements('}', depth, elements)) return false;
     if (elements.size() % 2 != 0) return Fail("a key of an EDN map has no value", "a value");
     ++at_;
+    std::string opening = JsonString(space);
+    opening.back() = '/';
+    for (std::size_t i = 0; !space.empty() && i < elements.size(); i += 2) {
+      if (elements[i].starts_with('"') && elements[i].find('/') == std::string::npos)
+        elements[i].replace(0, 1, opening);
+    }
     bool is_record = true;
     for (std::size_t i = 0; i < elements.size(); i += 2)
       is_record = is_record && elements[i].starts_with('"') && !elements[i].starts_with("\"#");
@@ -171,7 +183,8 @@ class EdnTranslator {
 }  // namespace
 
 bool BeginsEdnMap(std::string_view text) {
-  if (text.size() > 1 && text[0] == '#' && IsEdnLetter(text[1])) {
+  while (text.starts_with("#_")) text.remove_prefix(std::min(text.find_first_not_of(kEdnSpace, 2), text.size()));
+  if (text.size() > 1 && text[0] == '#' && (IsEdnLetter(text[1]) || text[1] == ':')) {
     text.remove_prefix(std::min(text.find_first_of(kEdnTokenEnds), text.size()));
     if (text.starts_with(' ')) text.remove_prefix(1);
   }

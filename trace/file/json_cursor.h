@@ -65,6 +65,9 @@ class JsonCursor {
   // The same for any JSON: null and floats, too.
   bool SkipAny();
 
+  // Strings that are read from now on lose the colour codes of a terminal.
+  void set_drops_colours(bool drops_colours) { drops_colours_ = drops_colours; }
+
   // Position of the token that the last Peek, NextKey or Read began at.
   [[nodiscard]] std::size_t token_position() const { return token_; }
   // Where the next character would be read.
@@ -103,6 +106,7 @@ class JsonCursor {
   int depth_max_;
   bool first_ = false;  // nothing yet in the innermost open bracket
   bool failed_ = false;
+  bool drops_colours_ = false;
   std::string unescaped_;
   std::unique_ptr<JsonFailure> failure_;
 };

@@ -292,7 +292,26 @@ class LineReader : public ClaimReader {
                          .expected = std::string(form)});
   }
 
+  // [["n1", 3], ..]
+  bool ReadClockPairs(ParsedLine& out) {
+    constexpr std::string_view kForm = "[node, counter]";
+    out.event.vclock.clear();
+    out.has_plain_clock = true;
+    for (cursor_.EnterArray(); cursor_.NextElement();) {
+      std::string_view name;
+      if (!cursor_.EnterArray() || !Element(kForm)) return false;
+      if (!(cursor_.Peek() == JsonCursor::Kind::kNumber ? cursor_.ReadInteger(name) : cursor_.ReadString(name)))
+        return false;
+      const auto [entry, is_new] = out.event.vclock.try_emplace(std::string(name));
+      if (!is_new) return FailForm("each node once");
+      if (!Element(kForm) || !values_.ReadUnsigned(entry->second.second)) return false;
+      if (cursor_.NextElement()) return FailForm(kForm);
+    }
+    return !cursor_.failed() && (!out.event.vclock.empty() || FailForm(kForm));
+  }
+
   bool ReadVclock(ParsedLine& out) {
+    if (options_.is_lenient && cursor_.Peek() == JsonCursor::Kind::kArray) return ReadClockPairs(out);
     if (!cursor_.EnterObject()) return false;
     RefillMap vclock(out.event.vclock);
     std::string_view key;
@@ -406,6 +425,12 @@ Seen FieldsThatNeed(std::string_view field) {
   constexpr Seen kOfNode = Bit(kEventFields, "incarnation") | Bit(kEventFields, "seq") | Bit(kEventFields, "causes") |
                            Bit(kEventFields, "vclock");
   return Bit(kEventFields, field) | (field == "node" ? kOfNode : 0);
+}
+
+Seen FieldsNamed(const std::vector<std::string>& names) {
+  Seen fields = 0;
+  for (const std::string& name : names) fields |= Bit(kEventFields, name);
+  return fields & ((1U << kEventFields.size()) - 1);
 }
 
 std::vector<std::string> NamesOfFields(Seen fields) {

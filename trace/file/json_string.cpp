@@ -3,6 +3,7 @@
 #include <cstring>
 
 #include "trace/file/json_cursor.h"
+#include "trace/file/log_text.h"
 #include "trace/value/event_names.h"
 
 namespace kelpie::trace::file {
@@ -95,6 +96,7 @@ bool JsonCursor::ReadEscapedString(std::size_t start, std::string_view& out) {
                      .expected = "UTF-8"});
       }
       ++at_;
+      if (drops_colours_) DropColourCodes(unescaped_);
       out = unescaped_;
       return true;
     }

@@ -27,9 +27,12 @@ class JsonValueReader {
   void AllowUnserializable() { allows_unserializable_ = true; }
   // How many of them so far stood for something else than "unknown".
   [[nodiscard]] std::uint64_t unserializable_count() const { return unserializable_count_; }
-  // Of a log that was not written for us: a number with a fraction or an exponent is the string of its digits, and null
-  // is unknown.
-  void set_foreign(bool is_foreign) { is_foreign_ = is_foreign; }
+  // Of a log that was not written for us: a number with a fraction or an exponent is the string of its digits, null
+  // is unknown, and strings lose their colour codes.
+  void set_foreign(bool is_foreign) {
+    is_foreign_ = is_foreign;
+    cursor_.set_drops_colours(is_foreign);
+  }
   bool ReadUnsigned(std::uint64_t& out);
   bool ReadSigned(std::int64_t& out);
 

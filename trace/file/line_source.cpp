@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "trace/file/json_write.h"
+#include "trace/file/log_text.h"
 
 namespace kelpie::trace::file {
 
@@ -34,6 +35,7 @@ Status LineSource::Start() {
   }
   header_ = std::move(line_.header);
   has_header_ = true;
+  records_.ReadEventsOnly();
   records_.Consume();
   Result<std::uint64_t> minor = MinorVersionOf(header_.format);
   if (!minor.ok()) {
@@ -52,7 +54,7 @@ Status LineSource::Start() {
 
 Result<bool> LineSource::Next(LocatedEvent& out, LeftOut& left_out) {
   if (!is_first_pending_) {
-    std::swap(line_.event, out.event);  // for its memory
+    line_.event = std::move(out.event);  // for its memory
     Result<bool> found = ReadRecord();
     if (!found.ok() || !*found) return found;
     if (line_.is_header) {
@@ -62,7 +64,7 @@ Result<bool> LineSource::Next(LocatedEvent& out, LeftOut& left_out) {
     }
   }
   is_first_pending_ = false;
-  std::swap(line_.event, out.event);
+  out.event = std::move(line_.event);
   out.offset = records_.offset();
   out.line = records_.line();
   out.has_plain_clock = line_.has_plain_clock;
@@ -89,6 +91,7 @@ Result<bool> LineSource::ReadRecord() {
   } while (records_.record().form >= Record::Form::kLogfmt && SkipText());
   JsonFailure failure;
   while (!Parse(failure)) {
+    if (line_.misfit.empty() && !line_.is_header && records_.Repair(failure)) continue;
     if (line_.misfit.empty() || !may_disown()) return NoteCut(records_.RefuseJson(std::move(failure)));
     Status disowned = Disown(line_.misfit);
     if (!disowned.ok()) return disowned.TakeError();
@@ -99,9 +102,11 @@ Result<bool> LineSource::ReadRecord() {
 bool LineSource::Parse(JsonFailure& failure) {
   const Record& record = records_.record();
   if (!options_.is_foreign) return ReadJsonLine(record.json, line_options_, line_, failure);
-  if (options_.is_verbatim || record.form == Record::Form::kText)
+  if (options_.is_verbatim || record.form == Record::Form::kText || record.form == Record::Form::kNamed)
     return ReadJsonFields(record.json, options_.depth_max, line_, failure);
-  if (!ReadJsonLine(record.json, line_options_, line_, failure)) return false;
+  LineOptions options = line_options_;
+  if (record.translation != nullptr) options.own_fields |= FieldsNamed(record.translation->own_names);
+  if (!ReadJsonLine(record.json, options, line_, failure)) return false;
   if (!may_disown() || line_.is_header) return true;
   const bool has_node = !line_.event.id.node.empty();
   if (!names_nodes_) names_nodes_ = has_node;
@@ -137,20 +142,18 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
   Event& event = out.event;
   event.log = log_;
   const bool is_text = record.form == Record::Form::kText;
-  if (options_.is_foreign && (is_text || !record.prefix.empty() || line_.has_numeric_node)) {
-    LogLine log = log_ ? *log_ : LogLine();
-    log.is_verbatim = log.is_verbatim || record.has_pairs;
-    log.is_text = is_text;
-    log.prefix = record.prefix;
-    if (line_.has_numeric_node) log.own_fields.emplace_back("node");
-    event.log = std::make_shared<const LogLine>(std::move(log));
-  }
+  if (options_.is_foreign && (record.translation != nullptr || !record.prefix.empty() || line_.has_numeric_node))
+    event.log = std::make_shared<const LogLine>(DescribeLine(event));
   if (record.form == Record::Form::kEdn && may_disown()) ReadJepsenKind(event);
   if (options_.envelope) {
     out.file = input_.path();
     Status read = options_.envelope->Read(out);
     if (!read.ok()) return read;
     left_out.node = event.id.node.empty();
+  }
+  if (direction_.is_watching() && options_.is_foreign && !has_header_) {
+    out.file = input_.path();
+    direction_.Note(out, record.text);
   }
   if ((is_text || options_.is_verbatim) && event.id.node.empty()) event.id.node = options_.log.name;
   if (out.has_plain_clock && !options_.allows_plain_clocks) {
@@ -159,7 +162,67 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
                  .message = "a vclock of plain counters has a meaning only among all events of the run",
                  .hint = "`kelpie trace merge` orders such a run and writes it as one file"};
   }
-  return options_.envelope && !options_.envelope->is_causal ? CheckCounter(out) : Status();
+  if (!options_.envelope) return Status();
+  if (out.time) {
+    Status checked = CheckTime(out);
+    if (!checked.ok()) return checked;
+  }
+  return options_.envelope->is_causal ? Status() : CheckCounter(out);
+}
+
+LogLine LineSource::DescribeLine(const Event& event) const {
+  const Record& record = records_.record();
+  LogLine log = log_ ? *log_ : LogLine();
+  log.is_text = record.form == Record::Form::kText;
+  log.is_verbatim = log.is_verbatim || (log.is_text && record.has_pairs) || record.form == Record::Form::kNamed;
+  log.prefix = record.prefix;
+  if (line_.has_numeric_node) log.own_fields.emplace_back("node");
+  const auto is_free = [&event](std::string_view name) {
+    const auto has_it = [name](const Claim& claim) {
+      return std::ranges::count(claim.args.named, name, &Value::Field::first) > 0;
+    };
+    return std::ranges::none_of(event.claims, has_it);
+  };
+  if (!record.text.empty() && is_free("text") && !has_header_) {
+    std::string text;
+    AppendAsUtf8(record.text, text);
+    log.parts.emplace_back("text", Value::String(std::move(text)));
+  }
+  if (record.translation == nullptr) return log;
+  log.differing = record.translation->ambiguous;
+  if (!log.is_verbatim) {
+    for (std::string& name : NamesOfFields(FieldsNamed(record.translation->own_names)))
+      log.own_fields.push_back(std::move(name));
+  }
+  ParsedLine originals;
+  JsonFailure failure;
+  std::vector<std::string> unused;
+  if (record.translation->originals.empty() ||
+      !ReadJsonFields(JoinFields(record.translation->originals, unused), options_.depth_max, originals, failure))
+    return log;
+  for (Value::Field& field : originals.event.claims[0].args.named) {
+    if (is_free(field.first)) log.parts.push_back(std::move(field));
+  }
+  return log;
+}
+
+Status LineSource::CheckTime(const LocatedEvent& out) {
+  const std::optional<std::int64_t>& decrease_max = options_.envelope->time_decrease_max;
+  const bool is_sorted = out.is_sorted_by_time || (options_.envelope->is_causal && (out.counter || out.has_plain_clock));
+  if (!decrease_max || is_sorted || !out.time) return Status();
+  auto& [greatest, line] = times_.try_emplace(out.event.id.node, *out.time, out.line).first->second;
+  if (*out.time >= greatest) {
+    greatest = *out.time;
+    line = out.line;
+  }
+  const std::uint64_t decrease = static_cast<std::uint64_t>(greatest) - static_cast<std::uint64_t>(*out.time);
+  if (decrease <= static_cast<std::uint64_t>(*decrease_max)) return Status();
+  return Error{.kind = ErrorKind::kTimeOrder,
+               .place = PlaceOf(0),
+               .message = "the log runs backwards: the time of this line is before that of line " +
+                          std::to_string(line) + " of its node, by more than `clock_error`",
+               .hint = "put the oldest line first, for example with `tac`; if only the time stamps are out of order, "
+                       "raise `clock_error` or remove it from LogFields"};
 }
 
 void LineSource::ReadJepsenKind(Event& event) {
@@ -232,6 +295,7 @@ void LineSource::AddOwnField(std::string_view field, const Place& place) {
 
 ReadWarnings LineSource::Warnings() const {
   ReadWarnings warnings = EventSource::Warnings();
+  if (std::optional<ReadWarning> backwards = direction_.warning()) warnings.push_back(std::move(*backwards));
   if (skipped_count_ == 0) return warnings;
   warnings.push_back({"skipped-text", first_skipped_,
                       skipped_count_ == 1

@@ -14,11 +14,13 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "trace/file/event_source.h"
 #include "trace/file/input.h"
 #include "trace/file/json_read.h"
 #include "trace/file/record_reader.h"
+#include "trace/file/time_direction.h"
 
 namespace kelpie::trace::file {
 
@@ -43,9 +45,11 @@ class LineSource final : public EventSource {
   [[nodiscard]] Result<bool> NoteCut(Result<bool> found);
   // Completes an event that does not come from a line of Kelpie's own.
   [[nodiscard]] Status FinishLogEvent(LocatedEvent& out, LeftOut& left_out);
+  [[nodiscard]] LogLine DescribeLine(const Event& event) const;
   // Without LogFields, an EDN map with Jepsen's `process` and `type` is a call or a return.
   void ReadJepsenKind(Event& event);
   [[nodiscard]] Status CheckCounter(const LocatedEvent& out);
+  [[nodiscard]] Status CheckTime(const LocatedEvent& out);
 
   // Makes a reserved field the log's own. Fails if an earlier line has used it with its reserved meaning.
   [[nodiscard]] Status Disown(std::string_view field);
@@ -56,7 +60,7 @@ class LineSource final : public EventSource {
   Input& input_;
   ReaderOptions options_;
   std::string path_ = input_.path();  // of the first part
-  RecordReader records_{input_, options_};
+  RecordReader records_{input_, options_, [this](ReadWarning warning) { Warn(std::move(warning)); }};
   LineOptions line_options_{.depth_max = options_.depth_max, .is_foreign = options_.is_foreign, .is_lenient = true};
   bool is_first_pending_ = false;  // the first line is an event and was not handed out
   ParsedLine line_;
@@ -66,6 +70,8 @@ class LineSource final : public EventSource {
   std::optional<bool> names_nodes_;
   bool names_events_ = false;
   std::map<std::string, std::int64_t> counters_;  // the last of each node
+  std::map<std::string, std::pair<std::int64_t, std::uint64_t>> times_;  // the greatest of each node, and its line
+  TimeDirection direction_;
   std::set<std::string> calling_;                 // processes of a Jepsen history
   std::uint64_t skipped_count_ = 0;
   Place first_skipped_;

@@ -29,7 +29,9 @@ class Envelope {
 
   bool names_node = false;
   bool is_causal = false;  // the order of the lines in a file means nothing between nodes
+  bool has_time = false;
   std::optional<std::int64_t> clock_error_ns;
+  std::optional<std::int64_t> time_decrease_max;  // from one line of a node to the next; absent: any
 };
 
 // Reserved fields that turned out to be a log's own after earlier lines had used them. The reader that finds one fails;
@@ -87,6 +89,10 @@ struct LocatedEvent {
   std::uint64_t line = 0;    // 1-based; 0 in a .ktrace file
   bool has_plain_clock = false;         // event.vclock holds (0, counter), and a counter is no seq
   std::optional<std::int64_t> counter;  // the seq that an Envelope gives; it may skip values
+  // From an Envelope, in the unit of hybrid_ns:
+  std::optional<std::int64_t> time;
+  std::optional<std::int64_t> end_time;  // the event is a call, and its line stands for the return too
+  bool is_sorted_by_time = false;        // its place in the file means nothing
 };
 
 // Where reading shall begin: at the n-th event of the file, counted from 1; at the event with

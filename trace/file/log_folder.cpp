@@ -38,7 +38,7 @@ struct LogPart {
   std::string log;  // the name of the newest part, without compression
   std::string file;
   std::int64_t number = -1;  // of app.log.3; larger ones are older
-  std::string date;
+  std::string date;          // with its numbers padded, so that its order as text is that of age
 
   [[nodiscard]] bool is_newest() const { return number < 0 && date.empty(); }
   [[nodiscard]] auto age() const { return std::tuple(is_newest(), -number, date); }
@@ -51,22 +51,47 @@ bool IsDateSuffix(std::string_view text) {
          text.find_first_not_of("0123456789-_.:TZ") == std::string_view::npos;
 }
 
+// Whether a date names a day, perhaps with the number of a part: 2024-01-31.2. A time of day may be when a process
+// began.
+bool IsDaySuffix(std::string_view text) {
+  const std::size_t size = text.size() > 4 && text[4] > '/' && text[4] <= '9' ? 8 : 10;
+  return (text.starts_with("19") || text.starts_with("20")) && text.size() >= size &&
+         (text.size() == size || (text[size] == '.' && text.size() <= size + 4));
+}
+
+std::string PaddedDate(std::string date) {
+  constexpr std::size_t kIndexDigits = 3;
+  const std::size_t dot = date.rfind('.');
+  if (IsDaySuffix(date) && dot != std::string::npos && dot >= 8)
+    date.insert(dot + 1, dot + 1 + kIndexDigits - date.size(), '0');
+  return date;
+}
+
+// ".log" of app.1.log, and nothing of app.log.1.
+std::string ExtensionOf(const std::string& name) {
+  const std::size_t dot = name.rfind('.');
+  const bool is_word =
+      dot != std::string::npos && dot > 0 && name.find_first_of("0123456789-_", dot) == std::string::npos;
+  return is_word ? name.substr(dot) : "";
+}
+
 // `names`: all files of the folder, without compression.
 LogPart LogPartOf(const std::string& file, const std::set<std::string>& names) {
   constexpr std::size_t kNumberDigitsMax = 6;
   const std::string name = WithoutCompression(file);
-  const std::string extension = IsLogName(name) ? name.substr(name.rfind('.')) : "";
+  const std::string extension = ExtensionOf(name);
   const std::string stem = name.substr(0, name.size() - extension.size());
   for (std::size_t at = stem.find_first_of(".-_", 1); at != std::string::npos; at = stem.find_first_of(".-_", at + 1)) {
     const std::string log = stem.substr(0, at) + extension;
     const std::string suffix = stem.substr(at + 1);
-    // node.1 and node-20240131.log may be processes, unless the log that they would be parts of is there.
+    LogPart dated = {.log = log, .file = file, .date = PaddedDate(suffix)};
+    if (IsDateSuffix(suffix) && IsDaySuffix(suffix) && !IsOwnTraceName(name)) return dated;
+    // node.1 and node.1.log may be processes, unless the log that they would be parts of is there.
     if (!names.contains(log) && !(extension.empty() && IsLogName(log))) continue;
-    if (IsDateSuffix(suffix)) return {.log = log, .file = file, .date = suffix};
+    if (IsDateSuffix(suffix)) return dated;
     const bool is_number = !suffix.empty() && suffix.size() <= kNumberDigitsMax &&
                            suffix.find_first_not_of("0123456789") == std::string::npos;
-    if (is_number && stem[at] == '.' && extension.empty())
-      return {.log = log, .file = file, .number = std::stoll(suffix)};
+    if (is_number && stem[at] == '.') return {.log = log, .file = file, .number = std::stoll(suffix)};
   }
   return {.log = name, .file = file};
 }
@@ -89,6 +114,18 @@ PartsByLog LogPartsIn(const std::string& folder) {
   for (const std::string& file : files) {
     LogPart part = LogPartOf(file, names);
     logs[part.log].push_back(std::move(part));
+  }
+  // A single dated file keeps its name, which is that of its node.
+  for (auto log = logs.begin(); log != logs.end();) {
+    const auto next = std::next(log);
+    if (log->second.size() == 1 && !log->second[0].date.empty() &&
+        !ExtensionOf(WithoutCompression(log->second[0].file)).empty()) {
+      auto single = logs.extract(log);
+      single.key() = WithoutCompression(single.mapped()[0].file);
+      single.mapped()[0].date.clear();
+      logs.insert(std::move(single));
+    }
+    log = next;
   }
   for (auto& [name, parts] : logs)
     std::stable_sort(parts.begin(), parts.end(), [](const LogPart& a, const LogPart& b) { return a.age() < b.age(); });
@@ -129,6 +166,7 @@ class LogLister {
   Result<Logs> List() {
     const PartsByLog chosen = Choose(LogPartsIn(folder_));
     std::map<std::string, int> stems;
+    std::vector<std::string> guessed;
     for (const auto& [name, parts] : chosen) ++stems[StemOf(name)];
     for (const auto& [name, parts] : chosen) {
       Status checked = CheckParts(parts);
@@ -140,12 +178,36 @@ class LogLister {
       const LogOrigin origin = OriginOf(log.path, log.options);
       if (origin.has_header) continue;
       log.options.log.is_node = !origin.names_node && !origin.has_ids;
+      if (log.options.log.is_node) guessed.push_back(name);
       log.options.log.name = log.options.log.is_node && stems[StemOf(name)] == 1 ? StemOf(name) : name;
     }
+    const Envelope* const envelope = options_.envelope.get();
+    const bool is_stated = envelope != nullptr && (envelope->is_causal || envelope->has_time);
+    if (guessed.size() > 1 && options_.is_foreign && !is_stated) WarnOfGuess(guessed);
     return std::move(logs_);
   }
 
  private:
+  // Logging libraries disagree on whether app-1.log is older than app.log, so such names are not joined.
+  void WarnOfGuess(const std::vector<std::string>& names) {
+    constexpr std::size_t kNamedMax = 3;
+    const auto is_numbered_copy = [&](const std::string& name) {
+      const std::string extension = ExtensionOf(name);
+      const std::string stem = name.substr(0, name.size() - extension.size());
+      const std::size_t number = stem.find_last_not_of("0123456789-_.:T()") + 1;
+      return number < stem.size() && std::ranges::binary_search(names, stem.substr(0, number) + extension);
+    };
+    std::string message;
+    for (std::size_t i = 0; i < std::min(names.size(), kNamedMax); ++i)
+      message.append(i == 0 ? "" : ", ").append(names[i]);
+    if (names.size() > kNamedMax) message += " and " + std::to_string(names.size() - kNamedMax) + " more";
+    message +=
+        " were taken as concurrent nodes; confirm that with node |-> LineFile in LogFields, or name the parts of "
+        "one log app.log.2, app.log.1, app.log";
+    logs_.warnings.push_back(
+        {"guessed-nodes", {.file = folder_}, message, std::ranges::none_of(names, is_numbered_copy)});
+  }
+
   static std::string StemOf(const std::string& name) { return IsLogName(name) ? LogPath(name).stem().string() : name; }
   [[nodiscard]] std::string PathOf(const LogPart& part) const { return (LogPath(folder_) / part.file).string(); }
 

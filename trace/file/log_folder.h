@@ -21,7 +21,7 @@ struct Log {
 
 struct Logs {
   std::vector<Log> all;
-  ReadWarnings warnings;  // about missing parts
+  ReadWarnings warnings;  // about missing parts, and files that were taken as nodes
 };
 
 // A file and "-" stand for themselves. Reads the beginning of each file in a folder.

@@ -1,5 +1,7 @@
 #include "trace/file/read_warning.h"
 
+#include <algorithm>
+
 #include "trace/file/json_builder.h"
 
 namespace kelpie::trace::file {
@@ -31,7 +33,7 @@ void AppendWarnings(const ReadWarnings& warnings, JsonBuilder& json) {
 
 int ExitWithWarnings(int exit, const ReadWarnings& warnings, bool is_strict) {
   constexpr int kExitInconclusive = 2;
-  return exit == 0 && is_strict && !warnings.empty() ? kExitInconclusive : exit;
+  return exit == 0 && is_strict && !std::ranges::all_of(warnings, &ReadWarning::is_note) ? kExitInconclusive : exit;
 }
 
 }  // namespace kelpie::trace::file

@@ -19,7 +19,8 @@ class JsonBuilder;
 struct ReadWarning {
   std::string code;  // stable, e.g. "cut-off"
   Place place;
-  std::string message;  // lower case, no full stop
+  std::string message;   // lower case, no full stop
+  bool is_note = false;  // it states an assumption, and everything was read; --strict accepts it
 
   // "file:line", or the file alone.
   [[nodiscard]] std::string PlaceText() const;

@@ -4,9 +4,12 @@
 #include <array>
 #include <utility>
 
+#include "trace/file/collected_log.h"
 #include "trace/file/delimited_source.h"
 #include "trace/file/json_cursor.h"
+#include "trace/file/otlp.h"
 #include "trace/file/record_reader.h"
+#include "trace/file/table.h"
 #include "trace/file/tlc_source.h"
 #include "trace/value/event_names.h"
 #include "trace/value/printable.h"
@@ -16,6 +19,7 @@ namespace kelpie::trace::file {
 namespace {
 
 constexpr std::string_view kJsonSpace = " \t\r\n";
+constexpr std::string_view kZeroBytes("\0\0\0\0", 4);
 constexpr std::array<std::string_view, 5> kItfKeys = {"#meta", "params", "vars", "states", "loop"};
 
 bool IsUtf32(std::string_view bytes) {
@@ -24,13 +28,15 @@ bool IsUtf32(std::string_view bytes) {
          bytes.starts_with("\0\0\0{"sv);
 }
 
-// Whether the first line has no control characters but those that terminals use, and begins with UTF-8.
+// Whether the first line has no control characters but those that terminals use, and begins with UTF-8 or has
+// mostly ASCII.
 bool BeginsWithText(std::string_view bytes) {
   const std::string_view line = bytes.substr(0, std::min<std::size_t>(bytes.find('\n'), 256));
   const auto is_binary = [](char c) {
     return static_cast<unsigned char>(c) < ' ' && c != '\t' && c != '\r' && c != '\x1B';
   };
-  return ValidUtf8Prefix(line) > 0 && std::none_of(line.begin(), line.end(), is_binary);
+  const auto ascii = std::ranges::count_if(line, [](char c) { return static_cast<unsigned char>(c) < 0x80; });
+  return (ValidUtf8Prefix(line) > 0 || 2 * ascii > std::ssize(line)) && std::none_of(line.begin(), line.end(), is_binary);
 }
 
 Error NoTrace(const std::string& path, std::string_view bytes, std::size_t first) {
@@ -40,6 +46,10 @@ Error NoTrace(const std::string& path, std::string_view bytes, std::size_t first
   if (IsUtf32(first_bytes)) hint = "the file is UTF-32; save it as UTF-8";
   if (Decompressor::For(first_bytes) || first_bytes.starts_with("\xFD\x37zXZ") || first_bytes.starts_with("PK\3\4"))
     hint = "one layer of gzip or zstd is read; decompress the file first";
+  if (first_bytes.starts_with("PK\3\4")) hint += ", or save a spreadsheet as CSV";
+  if (first_bytes.starts_with(kZeroBytes))
+    hint = "it begins with zero bytes, as a log that was truncated under its writer does; --map and --skip-text skip them";
+  if (is_text && IsTableName(path)) hint = "a table is read with a mapping: --map M.tla";
   if (first_bytes.starts_with("#") || first_bytes.starts_with("/"))
     hint = "JSON has no comments; remove them, or give --skip-text";
   if (first_bytes.starts_with("```")) hint = "remove the Markdown code fence around the trace";
@@ -134,21 +144,34 @@ Result<bool> IsTlcCounterexample(Input& input, std::size_t brace, const ReaderOp
 
 }  // namespace
 
-// UTF-16 shows by its mark, or by the zero byte beside the first character of JSON text.
+// UTF-16 shows by its mark, or by the zero byte beside the first characters.
 void SelectEncoding(Input& input) {
   const std::string_view head = input.data().substr(0, 4);
   if (head.starts_with(kUtf8Mark)) return input.Consume(kUtf8Mark.size());
   if (head.size() < 2 || IsUtf32(head)) return;
   const auto begins_json = [](char c) { return c == '{' || kJsonSpace.find(c) != std::string_view::npos; };
+  const auto is_wide_text = [&](std::size_t low) {
+    return head.size() == 4 && head[low] >= ' ' && head[low + 2] >= '\t' && head[1 - low] == '\0' && head[3 - low] == '\0';
+  };
   if (head.starts_with("\xFF\xFE") || head.starts_with("\xFE\xFF")) {
     const bool is_big_endian = head[0] == '\xFE';
     input.Consume(2);
     input.DecodeUtf16(is_big_endian);
-  } else if (head[0] == '\0' && begins_json(head[1])) {
+  } else if (head[0] == '\0' && (begins_json(head[1]) || is_wide_text(1))) {
     input.DecodeUtf16(true);
-  } else if (begins_json(head[0]) && head[1] == '\0' && head.size() > 2 && head[2] != '\0') {
+  } else if ((begins_json(head[0]) && head[1] == '\0' && head.size() > 2 && head[2] != '\0') || is_wide_text(0)) {
     input.DecodeUtf16(false);
   }
+}
+
+Status SkipZeroBytes(Input& input) {
+  if (!input.data().starts_with(kZeroBytes)) return {};
+  while (input.data().starts_with('\0')) {
+    input.Consume(std::min(input.data().find_first_not_of('\0'), input.data().size()));
+    Result<bool> more = input.Ensure(1);
+    if (!more.ok()) return more.TakeError();
+  }
+  return {};
 }
 
 std::string HexOf(std::string_view bytes) {
@@ -167,6 +190,12 @@ Result<Format> SniffFormat(Input& input, const ReaderOptions& options) {
   Result<bool> is_delimited = LooksDelimited(input);
   if (!is_delimited.ok()) return is_delimited.TakeError();
   if (*is_delimited) return Format::kDelimited;
+  if ((options.is_foreign || options.skip_text) && input.data().starts_with(kZeroBytes)) {
+    Status skipped = SkipZeroBytes(input);
+    if (!skipped.ok()) return skipped.TakeError();
+    if (BeginsWithText(input.data()) || input.data().empty()) return Format::kJsonLines;
+    return NoTrace(input.path(), input.data(), 0);
+  }
   SelectEncoding(input);
   Result<std::size_t> first = ReadUntil(input, 0, options.line_bytes_max, FindNonSpace);
   if (!first.ok()) return first.TakeError();
@@ -179,6 +208,8 @@ Result<Format> SniffFormat(Input& input, const ReaderOptions& options) {
       return Format::kJsonLines;
     return NoTrace(input.path(), input.data(), *first);
   }
+  // The tests below would hold a whole log of indented records in memory.
+  if (options.is_foreign && (BeginsOtlpBatch(input.data()) || IsJournalEntry(input.data()))) return Format::kJsonLines;
   Result<bool> is_counterexample = IsTlcCounterexample(input, *first, options);
   if (!is_counterexample.ok()) return is_counterexample.TakeError();
   if (*is_counterexample) return Format::kTlcJson;

@@ -21,6 +21,9 @@ inline constexpr const char* kSkipTextHint =
 // Consumes a byte order mark, and has UTF-16 read as UTF-8. Requires: the first four bytes are buffered.
 void SelectEncoding(Input& input);
 
+// Consumes the zero bytes that a log begins with after it was truncated under its writer, if there are four or more.
+[[nodiscard]] Status SkipZeroBytes(Input& input);
+
 // kUnknownFormat, with a guess at what the file is instead. Requires: the file is no .ktrace file, and nothing of it
 // was consumed. Ensures: a byte order mark is consumed, and text is read as UTF-8.
 [[nodiscard]] Result<Format> SniffFormat(Input& input, const ReaderOptions& options);

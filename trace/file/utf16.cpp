@@ -4,8 +4,6 @@
 
 namespace kelpie::trace::file {
 
-namespace {
-
 void AppendCodePoint(std::uint32_t point, std::string& text) {
   if (point < 0x80) {
     text += static_cast<char>(point);
@@ -15,8 +13,6 @@ void AppendCodePoint(std::uint32_t point, std::string& text) {
   text += static_cast<char>((0xFF80U >> more) | (point >> (6 * more)));
   for (unsigned i = more; i-- > 0;) text += static_cast<char>(0x80U | ((point >> (6 * i)) & 0x3FU));
 }
-
-}  // namespace
 
 void Utf16Decoder::Append(std::string_view bytes, std::string& text) {
   for (const char c : bytes) {

@@ -12,6 +12,9 @@
 
 namespace kelpie::trace::file {
 
+// As UTF-8.
+void AppendCodePoint(std::uint32_t point, std::string& text);
+
 class Utf16Decoder {
  public:
   explicit Utf16Decoder(bool is_big_endian) : is_big_endian_(is_big_endian) {}

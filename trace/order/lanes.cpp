@@ -193,7 +193,7 @@ Result<bool> Lanes::NextOf(std::size_t file, file::LocatedEvent& out) {
   if (!next.ok()) return next;
   if (*next) {
     facts.event_count = source.reader->event_count();
-    if (out.has_plain_clock || out.counter) [[unlikely]] {
+    if (out.has_plain_clock || out.counter || out.is_sorted_by_time) [[unlikely]] {
       const bool is_as_written = options_.is_file_order && (sources_.size() == 1 || !out.has_plain_clock);
       if (is_as_written) out.event.vclock.clear();
       if (!is_as_written && !unsorted_) unsorted_ = PlaceOf(out);
@@ -283,7 +283,7 @@ Status Lanes::Sort() {
   const auto refuse = [this](ErrorKind kind, const std::string& why) {
     return Error{.kind = kind,
                  .place = unsorted_.value_or(Place()),
-                 .message = "the lines have to be sorted by their vclock or seq, but " + why,
+                 .message = "the lines have to be sorted by their vclock, seq or start, but " + why,
                  .hint = "--order file reads the lines of a file as they are written"};
   };
   if (options_.reader.wait) return refuse(ErrorKind::kMixedForms, "the trace is still being written");
@@ -309,7 +309,15 @@ Status Lanes::Sort() {
   }
   std::vector<file::LocatedEvent*> lines;
   for (const Held& held : all) lines.push_back(held.located.get());
-  Status status = SortByCounters(lines, unread_entries_);
+  Status status;
+  if (!lines.empty() && lines.front()->is_sorted_by_time) {
+    auto returns = SortByTimes(lines, options_.reader.envelope->clock_error_ns.value_or(0));
+    for (std::size_t i = 0; i < returns.size(); ++i) {
+      if (returns[i]) all.push_back({std::move(returns[i]), all[i].file});
+    }
+  } else {
+    status = SortByCounters(lines, unread_entries_);
+  }
   if (!status.ok()) return status;
   std::sort(all.begin(), all.end(),
             [](const Held& a, const Held& b) { return a.located->event.id < b.located->event.id; });

@@ -1,0 +1,25 @@
+// Cleans the text of another program's log. Private to this library.
+//
+//   std::string line = "\x1B[32mcaf\xE9\x1B[0m";
+//   DropColourCodes(line);       // "caf\xE9"
+//   AppendAsUtf8(line, text);    // "café"
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace kelpie::trace::file {
+
+// Removes the escape sequences with which programs colour the text on a terminal (ECMA-48).
+void DropColourCodes(std::string& text);
+
+// A byte that is not part of UTF-8 is read as Windows-1252, which includes the letters of Latin-1.
+void AppendAsUtf8(std::string_view text, std::string& out);
+
+// The text as a JSON string in UTF-8.
+[[nodiscard]] std::string LogString(std::string_view text);
+
+[[nodiscard]] bool IsJsonNumber(std::string_view text);
+[[nodiscard]] std::string_view TrimBlanks(std::string_view text);
+
+}  // namespace kelpie::trace::file
