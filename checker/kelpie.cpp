@@ -286,7 +286,8 @@ Result<FirstMapping> ProposeMapping(const InitOptions& options) {
 Result<RecheckResult> Recheck(const std::string& witness_file, const RecheckOptions& options) {
   return RunGuarded<RecheckResult>([&] {
     RecheckResult result = driver::RecheckWitness(witness_file, options);
-    if (options.is_strict && result.outcome == RecheckResult::Outcome::kHolds && !result.warnings.empty())
+    if (options.is_strict && result.outcome == RecheckResult::Outcome::kHolds &&
+        !std::ranges::all_of(result.warnings, &trace::file::ReadWarning::is_note))
       result.outcome = RecheckResult::Outcome::kInconclusive;
     return result;
   });

@@ -9,6 +9,7 @@ verbs=(
   'check|kelpie-checker check|check that traces conform to their TLA+ specifications'
   'report|kelpie-checker report|merge the results of check --shard, and write reports for CI'
   'init|kelpie-checker init|write a first mapping from the lines of a log to the actions of a specification'
+  'lines|kelpie-checker lines|print each line of a log as a mapping sees it'
   'recheck|kelpie-checker recheck|verify a behavior that check --witness wrote, without the search'
   'explore|kelpie-checker explore|model-check a specification, breadth first'
   'tlc|kelpie-checker tlc|model-check with the command line, output and exit codes of TLC'

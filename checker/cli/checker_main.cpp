@@ -16,12 +16,13 @@ int Dispatch(int argc, const char* const* argv, std::ostream& out, std::ostream&
   if (verb == "check") return kelpie::cli::RunCheck(argc - 1, argv + 1, out, err);
   if (verb == "report") return kelpie::cli::RunReport(argc - 1, argv + 1, out, err);
   if (verb == "init") return kelpie::cli::RunInit(argc - 1, argv + 1, out, err);
+  if (verb == "lines") return kelpie::cli::RunLines(argc - 1, argv + 1, out, err);
   if (verb == "diff") return kelpie::cli::RunDiff(argc - 1, argv + 1, out, err);
   if (verb == "recheck") return kelpie::cli::RunRecheck(argc - 1, argv + 1, out, err);
   if (verb == "explore") return kelpie::cli::RunExplore(argc - 1, argv + 1, out, err);
   if (verb == "tlc") return kelpie::tlc::RunTlc(argc - 1, argv + 1, out, err);
   if (verb == "parse") return kelpie::cli::RunParse(argc - 1, argv + 1, out, err);
-  err << "usage: kelpie check|report|init|recheck|explore|tlc|parse ... (each has --help)\n";
+  err << "usage: kelpie check|report|init|lines|recheck|explore|tlc|parse ... (each has --help)\n";
   return 3;
 }
 

@@ -10,6 +10,7 @@ namespace kelpie::cli {
 int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
 int RunReport(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
 int RunInit(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
+int RunLines(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
 int RunDiff(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
 int RunRecheck(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
 int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostream& err);

@@ -4,7 +4,9 @@
 #include <utility>
 #include <vector>
 
+#include "checker/driver/ambiguous_fields.h"
 #include "trace/value/event_names.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::driver {
 
@@ -32,6 +34,11 @@ void EventMapper::Rewind() {
 
 EventMapper::Mapped EventMapper::Map(const trace::Event& event, observe::LinePlace place) {
   place = PlaceOfLine(event, place);
+  if (auto log = asks_for_text_ ? WithoutLineText(event.log) : nullptr; log && log != event.log) {
+    trace::Event without_text = event;
+    without_text.log = std::move(log);
+    if (WouldTake(without_text, place)) return Map(without_text, place);
+  }
   Mapped mapped = mapping_->Translate(event, place);
   if (!event.log) return mapped;
   const auto reject = [this](std::string message, std::string hint) {
@@ -40,6 +47,15 @@ EventMapper::Mapped EventMapper::Map(const trace::Event& event, observe::LinePla
   const bool is_taken = mapped.ok() && !mapped.value().event.claims.empty();
   if (is_taken && !event.log->lack.empty())
     return reject("a rule takes this line, but " + event.log->lack, "change LogFields, or let no rule take such lines");
+  if (!is_taken && !event.log->differing.empty()) {
+    const auto would_take = [&](const trace::Event& reading) { return WouldTake(reading, place); };
+    if (const auto key = FindNeededAmbiguity(event, would_take)) {
+      return reject("a rule needs the field " + trace::QuotedString(*key) +
+                        ", which has no single value: this line repeats it with another value, or is damaged",
+                    "correct the line, or let a rule read event[" + trace::QuotedString(*key + "#1") +
+                        "]; `kelpie lines` shows the fields");
+    }
+  }
   if (const auto field = is_taken ? std::nullopt : FindReadDifference(event, place)) {
     return reject("a rule reads the field `" + *field + "`, on which the call and the return of this operation differ",
                   "read event.call." + *field + " or event.return." + *field);

@@ -12,6 +12,7 @@
 #include <optional>
 #include <string>
 
+#include "checker/driver/line_text.h"
 #include "checker/driver/operation_fields.h"
 #include "checker/observe/mapping.h"
 #include "checker/refine/verdict.h"
@@ -55,6 +56,7 @@ class EventMapper {
 
   observe::Mapping* mapping_;
   Bind bind_;
+  bool asks_for_text_ = AsksForText(*mapping_->module()->spec);
   std::unique_ptr<observe::Mapping> trial_mapping_;  // bound when it is first needed
   OperationFields operations_;
   std::optional<trace::file::ReadWarning> withheld_;

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/driver/line_text.h"
 #include "checker/driver/log_time.h"
 #include "checker/observe/event_value.h"
 #include "checker/observe/line_variables.h"
@@ -25,9 +26,12 @@ namespace {
 using resolve::ExprId;
 using resolve::ExprKind;
 
-constexpr std::array<std::string_view, 10> kLogKeys = {"node", "seq",       "vclock",  "time",  "clock_error",
-                                                       "kind", "operation", "outcome", "group", "order"};
-constexpr const char* kLogKeysText = "node, seq, vclock, time, clock_error, kind, operation, outcome, group or order";
+constexpr std::array<std::string_view, 12> kLogKeys = {"node",        "seq",  "vclock",    "time",    "start", "end",
+                                                       "clock_error", "kind", "operation", "outcome", "group", "order"};
+constexpr const char* kLogKeysText =
+    "node, seq, vclock, time, start, end, clock_error, kind, operation, outcome, group or order";
+// The first lines of each log, in which a time that runs backwards is found before any verdict.
+constexpr std::uint64_t kPreviewedLines = 1'000;
 
 bool IsLogText(const eval::Value& value) {
   return value.kind() == eval::ValueKind::kString || value.kind() == eval::ValueKind::kModelValue;
@@ -35,6 +39,22 @@ bool IsLogText(const eval::Value& value) {
 
 std::string LogTextOf(const eval::Value& value) {
   return IsLogText(value) ? value.symbol().text() : eval::ToString(value);
+}
+
+bool IsNodeValue(const eval::Value& value) {
+  const auto is_scalar = [](const eval::Value& part) { return IsLogText(part) || part.is_integer(); };
+  return is_scalar(value) ||
+         (value.is_sequence() && value.items().size() > 1 && std::ranges::all_of(value.items(), is_scalar));
+}
+
+// The node and the counter of <<"a", 3>> or [id |-> "a", n |-> 3].
+std::optional<std::pair<eval::Value, eval::Value>> ClockPair(const eval::Value& pair) {
+  if (!pair.is_function() || pair.items().size() != 2) return std::nullopt;
+  const eval::Value& first = pair.items()[0];
+  const eval::Value& second = pair.items()[1];
+  if (pair.is_sequence()) return std::pair(first, second);
+  if (first.is_int() == second.is_int()) return std::nullopt;
+  return second.is_int() ? std::pair(first, second) : std::pair(second, first);
 }
 
 // The expression of LogFields as records under conditions.
@@ -80,6 +100,7 @@ class LogFieldsForm {
 
   [[nodiscard]] bool Has(std::string_view key) const { return !FindAll(key).empty(); }
   [[nodiscard]] const observe::LineVariables& line_variables() const { return line_variables_; }
+  [[nodiscard]] bool asks_for_text() const { return asks_for_text_; }
   [[nodiscard]] ExprId body() const { return body_; }
   [[nodiscard]] const std::vector<ExprId>& records() const { return records_; }
   [[nodiscard]] const std::optional<ExprId>& unsupported() const { return unsupported_; }
@@ -116,6 +137,7 @@ class LogFieldsForm {
       return;
     }
     if (IsEvent(e)) used_fields_.reset();
+    asks_for_text_ = asks_for_text_ || AsksForText(*module_.spec, e);
     if (e.kind == ExprKind::kVariable && !IsEvent(e) && !line_variables_.Contains(e.variable)) other_variable_ = id;
     std::vector<ExprId> parts = e.operands;
     if (e.definition.is_valid()) parts.push_back(module_.Body(e.definition));
@@ -132,6 +154,7 @@ class LogFieldsForm {
   ExprId body_;
   observe::LineVariables line_variables_{*module_.spec};
   std::vector<ExprId> records_;
+  bool asks_for_text_ = false;
   std::optional<ExprId> unsupported_;
   std::optional<ExprId> other_variable_;
   std::optional<std::set<std::string>> used_fields_ = std::set<std::string>();
@@ -246,14 +269,23 @@ class LogFields final : public trace::file::Envelope {
         at || (form_.Has("order") && stated != "file" && stated != "causal"))
       return refuse(at.value_or(form_.body()), "`order` of LogFields is no order",
                     R"("file" or "causal", for all lines)");
+    has_intervals_ = form_.Has("start") || form_.Has("end");
+    has_time = has_intervals_ || form_.Has("time");
+    if (const auto at = MisusedInterval(); at || (has_intervals_ && (stated == "file" || order == LineOrder::kFile))) {
+      return refuse(at.value_or(form_.body()), "`start` and `end` of LogFields cannot be used in this way",
+                    "both keys, without `time` in their record, and without seq, vclock, kind, operation, group or "
+                    "file order");
+    }
     const auto at = ReadConstant("clock_error", clock_error_);
-    if (form_.Has("clock_error") && (at || !form_.Has("time") || clock_.Duration(clock_error_).value_or(-1) < 0)) {
+    if (form_.Has("clock_error") && (at || !has_time || clock_.Duration(clock_error_).value_or(-1) < 0)) {
       return refuse(at.value_or(form_.body()), "`clock_error` of LogFields cannot be used",
                     R"(beside `time`, one number for all lines, such as 5 or "0.05", in the unit of `time`)");
     }
     names_node = form_.Has("node");
     is_causal = order == LineOrder::kDefault ? stated == "causal" || (stated.empty() && form_.Has("vclock"))
                                              : order == LineOrder::kCausal;
+    is_causal = is_causal || has_intervals_;
+    if (has_intervals_) clock_error_ns = 0;
     has_concurrent_lines_ = is_causal || is_folder;
     return {};
   }
@@ -261,6 +293,7 @@ class LogFields final : public trace::file::Envelope {
   [[nodiscard]] bool needs_time_unit() const {
     return has_concurrent_lines_ && !clock_error_.empty() && !clock_.has_unit();
   }
+  [[nodiscard]] bool checks_time() const { return !clock_error_.empty() && !has_intervals_; }
   void ScaleClockError() {
     if (has_concurrent_lines_ && !clock_error_.empty())
       clock_error_ns = clock_.Duration(clock_error_).value_or(INT64_MAX);
@@ -269,13 +302,23 @@ class LogFields final : public trace::file::Envelope {
   trace::Status Read(trace::file::LocatedEvent& line) override {
     trace::Event& event = line.event;
     line.counter.reset();
+    line.time.reset();
+    line.end_time.reset();
+    line.is_sorted_by_time = has_intervals_;
     lack_.clear();
     problem_.reset();
+    std::shared_ptr<const trace::LogLine> with_text;
+    if (form_.asks_for_text()) with_text = std::exchange(event.log, WithoutLineText(event.log));
     const eval::Result<ExprId> record = keys_.Begin(line);
+    if (with_text) event.log = std::move(with_text);
     if (record.ok()) {
       record_ = record.value();
       ReadOrder(line);
-      ReadKind(event);
+      if (form_.Find(record_, "start")) {
+        ReadInterval(line);
+      } else {
+        ReadKind(event);
+      }
     } else {
       NoteFailure("LogFields", record.error(), true);
     }
@@ -295,6 +338,16 @@ class LogFields final : public trace::file::Envelope {
   }
 
  private:
+  [[nodiscard]] std::optional<ExprId> MisusedInterval() const {
+    for (const ExprId record : has_intervals_ ? form_.records() : std::vector<ExprId>()) {
+      const auto has = [&](std::string_view key) { return form_.Find(record, key).has_value(); };
+      if (has("start") != has("end") || (has("start") && has("time")) || has("seq") || has("vclock") || has("kind") ||
+          has("operation") || has("group"))
+        return record;
+    }
+    return std::nullopt;
+  }
+
   // Returns the place of an expression that has no value, or another one than the others.
   std::optional<ExprId> ReadConstant(std::string_view key, std::string& text) {
     for (const ExprId id : form_.FindAll(key)) {
@@ -339,30 +392,55 @@ class LogFields final : public trace::file::Envelope {
   void ReadOrder(trace::file::LocatedEvent& line) {
     trace::Event& event = line.event;
     if (const auto node = Get("node", has_concurrent_lines_)) {
-      if (!IsLogText(*node) && !node->is_integer()) Refuse("node", *node, "a string or an integer");
+      if (!IsNodeValue(*node)) Refuse("node", *node, "a string or an integer, or a tuple of several");
       event.id.node = LogTextOf(*node);
     }
     if (const auto seq = Get("seq", is_causal)) {
       if (seq->is_int()) line.counter = seq->as_int();
       if (!seq->is_int()) Refuse("seq", *seq, "an integer");
     }
-    if (!has_concurrent_lines_) return;
-    if (const auto clock = Get("vclock", true)) ReadClock(*clock, line);
-    if (const auto time = Get("time", !clock_error_.empty())) {
-      event.hybrid_ns = clock_.Read(LogTextOf(*time));
-      if (!event.hybrid_ns)
-        Refuse("time", *time, "like the first time of the log: ISO 8601, or a number of about the same size");
+    if (has_concurrent_lines_) {
+      if (const auto clock = Get("vclock", true)) ReadClock(*clock, line);
+      event.hybrid_ns = line.time = GetTime("time", !clock_error_.empty() || has_intervals_);
+    } else if (has_time && !problem_ && (checks_time() || line.line <= kPreviewedLines)) {
+      // In the order of the file a time only shows whether the log runs backwards, so it need not be readable.
+      line.time = GetTime("time", false);
+      problem_.reset();
     }
+    if (line.time && checks_time() && !time_decrease_max)
+      time_decrease_max = clock_.Duration(clock_error_).value_or(INT64_MAX);
+  }
+
+  std::optional<std::int64_t> GetTime(const std::string& key, bool is_needed) {
+    const std::optional<eval::Value> value = Get(key, is_needed);
+    if (!value) return std::nullopt;
+    const std::optional<std::int64_t> time = clock_.Read(LogTextOf(*value));
+    if (!time) Refuse(key, *value, "like the first time of the log: ISO 8601, or a number of about the same size");
+    return time;
+  }
+
+  // An operation without an end never returned.
+  void ReadInterval(trace::file::LocatedEvent& line) {
+    line.event.kind = trace::EventKind::kCall;
+    line.event.hybrid_ns = line.time = GetTime("start", true);
+    line.end_time = GetTime("end", false);
+    if (line.end_time) ReadOutcome(line.event);
+    if (!line.time || !line.end_time || *line.time <= *line.end_time) return;
+    if (const auto end = Get("end", false)) Refuse("end", *end, "a time that is not before `start`");
   }
 
   void ReadClock(const eval::Value& clock, trace::file::LocatedEvent& line) {
-    constexpr const char* kExpected = "a function from nodes to counters, such as {\"a\": 3, \"b\": 1}";
-    if (!clock.is_function()) return Refuse("vclock", clock, kExpected);
+    constexpr const char* kExpected = R"(a counter for each node, such as {"a": 3, "b": 1} or [["a", 3], ["b", 1]])";
+    if (!clock.is_function() && clock.kind() != eval::ValueKind::kSet) return Refuse("vclock", clock, kExpected);
     line.has_plain_clock = true;
     std::size_t i = 0;
-    for (const eval::Value& count : clock.items()) {
-      if (!count.is_int() || count.as_int() < 0) return Refuse("vclock", clock, kExpected);
-      line.event.vclock[LogTextOf(clock.Key(i++))] = {0, static_cast<std::uint64_t>(count.as_int())};
+    for (const eval::Value& item : clock.items()) {
+      const auto pair = item.is_int() && clock.is_function() ? std::pair(clock.Key(i), item) : ClockPair(item);
+      ++i;
+      if (!pair || !pair->second.is_int() || pair->second.as_int() < 0) return Refuse("vclock", clock, kExpected);
+      const auto count = static_cast<std::uint64_t>(pair->second.as_int());
+      if (!line.event.vclock.try_emplace(LogTextOf(pair->first), 0, count).second)
+        return Refuse("vclock", clock, "each node once");
     }
   }
 
@@ -379,7 +457,10 @@ class LogFields final : public trace::file::Envelope {
     }
     if (const auto operation = Get("operation", true)) event.operation = LogTextOf(*operation);
     if (event.operation.empty() && event.id.node.empty()) (void)Get("node", true);
-    if (event.kind == EventKind::kCall) return;
+    if (event.kind == EventKind::kReturn) ReadOutcome(event);
+  }
+
+  void ReadOutcome(trace::Event& event) {
     if (const auto outcome = Get("outcome", true)) {
       event.outcome = trace::ParseOutcome(LogTextOf(*outcome));
       if (!event.outcome) Refuse("outcome", *outcome, R"("ok", "failed" or "unknown")");
@@ -390,7 +471,8 @@ class LogFields final : public trace::file::Envelope {
   LogFieldsForm form_;
   LogKeyEvaluator keys_;
   bool has_concurrent_lines_ = false;
-  std::string clock_error_;  // in the unit of the log; empty: times order nothing
+  bool has_intervals_ = false;  // a line may be a whole operation
+  std::string clock_error_;     // in the unit of the log; empty: times order nothing
   LogClock clock_;
   // Of the line that is being read:
   ExprId record_;
@@ -398,9 +480,13 @@ class LogFields final : public trace::file::Envelope {
   std::optional<trace::Error> problem_;
 };
 
-// The clock error belongs to the header of the trace, and its unit shows in the first time stamp.
-trace::Status FindTimeUnit(const std::string& path, trace::file::ReaderOptions options, const LogFields& fields) {
-  if (!fields.needs_time_unit()) return {};
+// The clock error belongs to the header of the trace, and its unit shows in the first time stamp. A log that runs
+// backwards must be refused before its first line is found to violate.
+trace::Status PreviewTimes(const std::string& path, trace::file::ReaderOptions options, const LogFields& fields) {
+  std::error_code ignored;
+  const bool checks_time =
+      fields.checks_time() && !trace::file::IsReadOnce(path) && std::filesystem::exists(path, ignored);
+  if (!fields.needs_time_unit() && !checks_time) return {};
   if (trace::file::IsReadOnce(path)) {
     return trace::Error{.kind = trace::ErrorKind::kLogFields,
                         .place = {.file = path},
@@ -414,10 +500,12 @@ trace::Status FindTimeUnit(const std::string& path, trace::file::ReaderOptions o
   for (const trace::file::Log& log : logs->all) {
     auto reader = trace::file::TraceReader::Open(log.path, log.options);
     if (!reader.ok()) return reader.TakeError();
-    while (fields.needs_time_unit()) {
+    for (std::uint64_t count = 0; fields.needs_time_unit() || (checks_time && count < kPreviewedLines); ++count) {
       trace::Result<bool> more = reader->Next(line);
-      if (!more.ok()) return more.TakeError();
-      if (!*more) break;
+      // Other errors are reported when the check reaches them, because an earlier violation outranks them.
+      if (!more.ok() && (fields.needs_time_unit() || more.error().kind == trace::ErrorKind::kTimeOrder))
+        return more.TakeError();
+      if (!more.ok() || !*more) break;
     }
   }
   return {};
@@ -443,7 +531,7 @@ trace::Status BindLogFields(const std::shared_ptr<const program::Program>& modul
   reading.lanes.reader.is_verbatim = true;
   reading.lanes.reader.envelope = fields;
   reading.lanes.is_file_order = !fields->is_causal;
-  status = FindTimeUnit(path, reading.lanes.reader, *fields);
+  status = PreviewTimes(path, reading.lanes.reader, *fields);
   fields->ScaleClockError();
   return status;
 }

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/driver/line_text.h"
 #include "checker/eval/log_source.h"
 #include "checker/observe/event_value.h"
 #include "checker/observe/observer.h"
@@ -43,9 +44,11 @@ eval::EvalError LogLinesError(eval::ErrorKind kind, std::string message, std::st
 
 class LogLinesReader final : public program::LogSource {
  public:
-  LogLinesReader(std::string path, std::uint64_t used_count, observe::ValueReader names, const CheckOptions& options)
+  LogLinesReader(std::string path, std::uint64_t used_count, bool asks_for_text, observe::ValueReader names,
+                 const CheckOptions& options)
       : path_(std::move(path)),
         used_count_(used_count),
+        asks_for_text_(asks_for_text),
         may_grow_(options.follow || options.checkpoint.is_wanted()),
         reading_(MergeOptionsOf(options).lanes.reader),
         names_(std::move(names)) {
@@ -104,6 +107,7 @@ class LogLinesReader final : public program::LogSource {
         const std::string limit = bytes_ > kBytesMax ? "256 MiB" : std::to_string(count_max) + " lines (--max-set)";
         return LogLinesError(eval::ErrorKind::kSize, "LogLines cannot hold a log of more than " + limit, kCure);
       }
+      if (asks_for_text_) line.event.log = WithoutLineText(line.event.log);
       observe::Result<eval::Value> value = values.Make(line.event, "");
       if (!value.ok()) {
         return Unreadable(
@@ -116,6 +120,7 @@ class LogLinesReader final : public program::LogSource {
 
   std::string path_;
   std::uint64_t used_count_;
+  bool asks_for_text_;
   bool may_grow_;
   trace::file::ReaderOptions reading_;
   observe::ValueReader names_;
@@ -131,8 +136,9 @@ std::shared_ptr<const program::Program> WithLogLines(std::shared_ptr<const progr
   const std::optional<std::uint64_t> used_count = CountUsedLines(module);
   if (!used_count) return program;
   auto with_log = std::make_shared<program::Program>(*program);
-  with_log->log = std::make_shared<LogLinesReader>(
-      path, *used_count, observe::ValueReader(observe::ModelValueNames(*program, header)), options);
+  with_log->log =
+      std::make_shared<LogLinesReader>(path, *used_count, AsksForText(module),
+                                       observe::ValueReader(observe::ModelValueNames(*program, header)), options);
   return with_log;
 }
 

@@ -9,12 +9,13 @@ namespace kelpie::driver {
 void AddReadWarnings(const trace::file::ReadWarnings& warnings, refine::CheckResult& result) {
   for (const trace::file::ReadWarning& warning : warnings) {
     result.warnings.push_back(warning.Text());
-    result.vacuity.unread_fields.push_back(warning.code + " " + warning.PlaceText());
+    if (!warning.is_note) result.vacuity.unread_fields.push_back(warning.code + " " + warning.PlaceText());
   }
   // The text of bad input lists no warnings, and a file that was not read is a likely cause of it.
-  if (!result.bad_input || warnings.empty()) return;
+  const auto first = std::ranges::find(warnings, false, &trace::file::ReadWarning::is_note);
+  if (!result.bad_input || first == warnings.end()) return;
   std::string& hint = result.bad_input->hint;
-  hint.append(hint.empty() ? "" : "; ").append(warnings.front().Text());
+  hint.append(hint.empty() ? "" : "; ").append(first->Text());
   if (warnings.size() > 1) hint.append(", and " + std::to_string(warnings.size() - 1) + " more warnings: see --json");
 }
 

@@ -8,6 +8,7 @@
 
 #include "checker/driver/log_lines.h"
 #include "checker/driver/mapped_lines.h"
+#include "checker/os/shell_quote.h"
 #include "checker/program/formula_parts.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/file/json_write.h"
@@ -168,7 +169,8 @@ bool SpecSide::CloseMapping(bool is_read_whole) {
   if (unused.size() == mapping->rule_count() && has_events) {
     const tla::Place place = sources.PlaceOf(mapping->span());
     Fail({"unused-mapping", "no rule of the mapping takes any event of the trace", "", "",
-          "compare the conditions about `event` with an event: kelpie trace cat TRACE"});
+          "compare the conditions about `event` with the fields of the lines: kelpie lines " +
+              os::QuotePathForShell(c.trace)});
     r.failed_at.emplace();
     r.failed_at->file = place.file;
     r.failed_at->line = place.line;

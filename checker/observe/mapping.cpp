@@ -4,6 +4,7 @@
 #include <set>
 
 #include "checker/observe/log_init.h"
+#include "trace/value/printable.h"
 #include "trace/value/reserved_names.h"
 
 namespace kelpie::observe {
@@ -37,7 +38,7 @@ eval::EvalError WithFieldsOf(const trace::Event& event, eval::EvalError error) {
   if (!error.message.starts_with("the line has no field") || event.claims.size() != 1) return error;
   const auto& fields = event.claims.front().args.named;
   for (std::size_t i = 0; i < std::min(fields.size(), kNamesMax); ++i)
-    error.message += (i == 0 ? "; it has " : ", ") + fields[i].first;
+    error.message += (i == 0 ? "; it has " : ", ") + trace::PrintableLine(fields[i].first);
   if (fields.size() > kNamesMax) error.message += ", ...";
   return error;
 }

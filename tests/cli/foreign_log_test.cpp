@@ -36,7 +36,6 @@ TEST_F(ForeignLogTest, FieldsOfItsOwnAreArguments) {
 
 TEST_F(ForeignLogTest, WhatCannotBeReadIsNamedWithItsPlace) {
   for (const auto& [line, code] : {std::pair(R"({"msg":"put","val":{"#bigint":1}})", "wrong-type"),
-                                   std::pair(R"({"msg":"put","key":"x","key":"y"})", "duplicate-key"),
                                    std::pair(R"({"msg":"put","val":1.})", "json-syntax"),
                                    std::pair(R"({"msg":"put","val":01.5})", "json-syntax")}) {
     const VerbRun run = Run(std::string(line) + "\n", kRules);

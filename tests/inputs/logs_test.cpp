@@ -165,9 +165,11 @@ TEST_F(Logs, TextBetweenOwnEventsIsAnErrorUnlessItIsSkipped) {
   EXPECT_TRUE(Exits(Map(Write("log", "up\nINFO " + Lines({"+a", "+b"})), "", {"--skip-text"}), 1, "log:3"));
 }
 
-TEST_F(Logs, ANumberThatJsonLacksGetsACure) {
-  for (const std::string number : {"NaN", "Infinity"})
-    EXPECT_TRUE(Exits(MapLines({"+a", R"(-a "load":)" + number}), 3, "write such a number as a string"));
+TEST_F(Logs, ANumberThatJsonLacksGetsACureWithoutAMapping) {
+  for (const std::string number : {"NaN", "Infinity"}) {
+    EXPECT_TRUE(Exits(MapLines({"+a", R"(-a "load":)" + number}), 0));
+    EXPECT_TRUE(Exits(CheckText(R"({"args":[)" + number + "]}\n"), 3, "write such a number as a string"));
+  }
 }
 
 TEST_F(Logs, ARuleMayTakeALineOfText) {

@@ -133,7 +133,7 @@ Result<RunComparison> CompareRuns(const std::string& left, const std::string& ri
     return Fail("no-spec", left, "the run names no specification", "give one with --spec FILE.tla");
   if (comparison.specs.empty()) {
     return Fail("no-steps", left, "neither run has an event for the specification, so nothing was compared",
-                "compare the events with the specification or the mapping: kelpie trace cat TRACE");
+                "compare the events with the specification or the mapping: kelpie lines TRACE");
   }
   const auto position = [](const SpecComparison& one) {
     if (!one.divergence) return UINT64_MAX;

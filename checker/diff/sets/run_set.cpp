@@ -71,7 +71,7 @@ Result<ProfiledRun> ProfileRun(const std::string& path, const DiffOptions& optio
   }
   if (run.step_count > 0) return run;
   return Fail("no-steps", path, "the run has no event that could be compared",
-              "compare the events with the specification or the mapping: kelpie trace cat TRACE");
+              "compare the events with the specification or the mapping: kelpie lines TRACE");
 }
 
 void AddRun(ProfiledRun run, std::size_t index, RunSet& set) {
