@@ -13,6 +13,7 @@ namespace {
 constexpr std::size_t kTableBytesMax = 6000;
 constexpr std::size_t kFailureBytesMax = 36'000;
 constexpr std::size_t kListBytesMax = 6000;
+constexpr std::size_t kBasisBytesMax = 4000;
 
 std::string ShortCode(const std::string& line, std::size_t size_bytes_max = 200) {
   return CodeSpan(report::ShortenLines(line, size_bytes_max));
@@ -92,6 +93,24 @@ std::string WarningItem(const FindingGroup& group) {
          (group.checks.size() > 1 ? "; also in " + OtherTraces(group) : "") + "\n";
 }
 
+// Passes of one specification that rest on the same are one item.
+std::string BasisSection(const Model& model) {
+  std::map<std::pair<std::string, std::vector<std::string>>, std::vector<const Check*>> groups;
+  for (const Check& check : model.checks) {
+    if (check.verdict == refine::Verdict::kConforms && !check.basis.empty())
+      groups[{SpecLabel(check.name, check.spec), check.basis}].push_back(&check);
+  }
+  std::vector<std::string> items;
+  for (const auto& [key, checks] : groups) {
+    std::string item = "- " + ShortCode(key.first) + ", " + ShortCode(checks.front()->trace) +
+                       (checks.size() > 1 ? " and " + report::Counted(checks.size() - 1, "other trace") : "");
+    for (const std::string& line : key.second)
+      item += (&line == &key.second.front() ? ": " : "; ") + ShortCode(line, 600);
+    items.push_back(item + "\n");
+  }
+  return items.empty() ? "" : "\nWhat the passes rest on:\n\n" + PartsThatFit(items, kBasisBytesMax, "item");
+}
+
 std::string CoverageSection(const std::vector<Coverage>& coverage) {
   std::vector<std::string> rows;
   std::vector<std::string> gaps;
@@ -129,6 +148,7 @@ std::string Markdown(const Model& model) {
   std::string out = std::string("<!-- kelpie report -->\n## ") + (model.exit() == 0 ? "✅" : "❌") + " Kelpie, " +
                     TallyText(model) + "\n" + VerdictTable(model) + PartsThatFit(failures, kFailureBytesMax, "cause");
   if (!warnings.empty()) out += "\n### Warnings\n\n" + PartsThatFit(warnings, kListBytesMax, "warning");
+  out += BasisSection(model);
   if (model.coverage && !model.coverage->empty()) out += CoverageSection(*model.coverage);
   return out;
 }

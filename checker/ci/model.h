@@ -64,6 +64,7 @@ struct Check {
   double seconds = 0;
   std::string text;  // the whole explanation, with the replay command if it does not conform
   std::vector<Finding> findings;
+  std::vector<std::string> basis = {};  // of a pass: the lines that say what it rests on
 };
 
 // What the traces exercised of one specification.

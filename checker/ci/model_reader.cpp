@@ -153,6 +153,10 @@ class ModelReader {
                 .seconds = json.at("seconds").get<double>()};
     trace::AppendForTerminal(TextField(json, "text"), false, check.text);
     if (!check.text.ends_with('\n')) check.text += '\n';
+    if (const Json basis = json.value("basis", Json()); !basis.is_null()) {
+      for (const Json& line : ListField(basis, "text"))
+        check.basis.push_back(trace::PrintableLine(line.get<std::string>()));
+    }
     if (check.verdict != refine::Verdict::kConforms) {
       if (!json.at("replay").is_null()) check.text += "  replay: " + LineField(json, "replay") + "\n";
       check.findings.push_back({&RuleOfFailure(check, !ListField(json, "explanations").empty()),

@@ -116,10 +116,16 @@ std::string Sarif(const Model& model) {
     const std::string text = std::to_string(finding_count - kResultsMax) + " further results are left out.";
     invocation["toolExecutionNotifications"].push_back({{"level", "warning"}, {"message", {{"text", text}}}});
   }
+  Json passes = Json::array();
+  for (const Check& check : model.checks) {
+    if (check.verdict == refine::Verdict::kConforms && passes.size() < kResultsMax)
+      passes.push_back({{"check", check.name}, {"trace", check.trace}, {"spec", check.spec}, {"basis", check.basis}});
+  }
   const Json run{{"tool", {{"driver", {{"name", "Kelpie"}, {"rules", std::move(rules)}}}}},
                  {"invocations", Json::array({std::move(invocation)})},
                  {"columnKind", "unicodeCodePoints"},
-                 {"results", std::move(results)}};
+                 {"results", std::move(results)},
+                 {"properties", {{"passes", std::move(passes)}}}};
   const Json log{
       {"$schema", "https://json.schemastore.org/sarif-2.1.0.json"}, {"version", "2.1.0"}, {"runs", Json::array({run})}};
   return log.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";

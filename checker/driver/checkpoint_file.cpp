@@ -97,6 +97,8 @@ Json ToJson(const Checkpoint& known) {
               {"warned_errors", known.warned_errors},
               {"unread", known.are_unread_present},
               {"antecedents", known.are_antecedents_met},
+              {"compared_variables", known.basis.variables},
+              {"compared_arguments", known.basis.arguments},
               {"start", known.assumed_start ? Json(*known.assumed_start) : Json()},
               {"lost", std::move(lost)},
               {"hidden", steps.TakeAll()},
@@ -125,6 +127,8 @@ class CheckpointReader {
     json.at("warned_errors").get_to(known.warned_errors);
     json.at("unread").get_to(known.are_unread_present);
     json.at("antecedents").get_to(known.are_antecedents_met);
+    json.value("compared_variables", Json::array()).get_to(known.basis.variables);
+    json.value("compared_arguments", Json::object()).get_to(known.basis.arguments);
     if (!json.at("start").is_null()) known.assumed_start = json.at("start").get<std::string>();
     if (const Json& lost = json.at("lost"); !lost.is_null()) {
       known.lost = refine::LimitReached{lost.at(0).get<std::string>(), lost.at(1).get<std::uint64_t>(),
@@ -196,6 +200,7 @@ std::string CheckpointText(const TraceCheckpoint& checkpoint) {
                      {"model", side.by.model},
                      {"mapping", side.by.mapping},
                      {"rules_taken", side.rules_taken},
+                     {"audit", side.audit},
                      {"known", ToJson(side.known)}});
     for (const observe::IgnoredLines& lines : side.ignored) {
       const tla::Span& at = lines.condition;
@@ -226,6 +231,7 @@ std::optional<TraceCheckpoint> ReadCheckpoint(const std::string& text) {
       one.at("model").get_to(side.by.model);
       one.at("mapping").get_to(side.by.mapping);
       one.at("rules_taken").get_to(side.rules_taken);
+      one.value("audit", Json::array()).get_to(side.audit);
       for (const Json& lines : one.value("ignored_kinds", Json::array())) {
         observe::IgnoredLines& read = side.ignored.emplace_back();
         lines.at(0).get_to(read.kind);

@@ -31,6 +31,7 @@ struct SideCheckpoint {
   refine::Checkpoint known;
   std::vector<std::uint64_t> rules_taken;  // of the mapping
   std::vector<observe::IgnoredLines> ignored;
+  std::vector<std::vector<std::string>> audit;  // observe::MappingAudit::Rows
 };
 
 struct TraceCheckpoint {

@@ -73,6 +73,7 @@ std::optional<BadInput> Checkpoints::Resume() {
     if (parts_[i].mapping == nullptr) continue;
     parts_[i].mapping->GoOnFrom(std::move(side.rules_taken));
     parts_[i].mapping->ignored() = std::move(side.ignored);
+    parts_[i].mapping->audit().Restore(side.audit);
   }
   known_events_ = checkpoint->events;
   known_digest_ = std::move(checkpoint->trace);
@@ -117,6 +118,7 @@ void Checkpoints::Take() {
     if (part.mapping == nullptr) continue;
     side.rules_taken = part.mapping->taken();
     side.ignored = part.mapping->ignored();
+    side.audit = part.mapping->audit().Save();
   }
 }
 

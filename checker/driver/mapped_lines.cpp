@@ -28,6 +28,17 @@ void QuoteFailedLine(report::CheckCase& c, const trace::file::ReaderOptions& opt
   c.line_text = has_failed && r.failed_at ? LineOf(*r.failed_at, options) : "";
 }
 
+void AddAudit(observe::MappingAudit& audit, const tla::SourceMap& sources, refine::CheckResult& result) {
+  const auto add = [&](const std::vector<observe::MappingWarning>& warnings) {
+    for (const observe::MappingWarning& one : warnings)
+      AddReadWarnings({{one.code, {.file = one.file, .line = one.line}, one.message}}, result);
+  };
+  audit.AddBasis(result.basis);
+  // Such a comparison may also be the cause of a violation.
+  if (!result.bad_input) add(audit.ComparisonWarnings(sources));
+  if (result.verdict == refine::Verdict::kConforms) add(audit.InputWarnings());
+}
+
 void WarnOfExcludedLines(report::CheckCase& c, const tla::SourceMap& sources) {
   const observe::IgnoredLines* first = nullptr;
   std::uint64_t count = 0;

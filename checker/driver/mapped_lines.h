@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "checker/observe/audit/mapping_audit.h"
 #include "checker/report/results.h"
 #include "trace/file/located_event.h"
 
@@ -17,6 +18,9 @@ void QuoteFailedLine(report::CheckCase& c, const trace::file::ReaderOptions& opt
 
 // Such a line looks as if a rule took it, so the user must learn that it was not checked.
 void WarnOfExcludedLines(report::CheckCase& c, const tla::SourceMap& sources);
+
+// Adds what the verdict rests on, and the warnings of the audit.
+void AddAudit(observe::MappingAudit& audit, const tla::SourceMap& sources, refine::CheckResult& result);
 
 // The line of an event as it is written, shortened. Empty if its file has no lines or cannot be read.
 [[nodiscard]] std::string LineOf(const refine::EventReference& event, const trace::file::ReaderOptions& options);

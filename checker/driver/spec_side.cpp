@@ -97,6 +97,7 @@ void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& opt
     for (const auto& [name, times] : mapping->hidden()) budget.hidden.Allow({name, times});
     budget.hidden.last_rule = mapping->last_hidden_step();
     budget.log_start = mapping->start();
+    if (budget.is_sensitivity_wanted) mapping->AlterLines();
   }
   if (budget.hidden.last_rule && budget.hidden.actions.empty()) {
     return Fail({"bad-mapping", "the mapping defines HiddenStep, but no action may be hidden", "",
@@ -176,6 +177,7 @@ bool SpecSide::CloseMapping(bool is_read_whole) {
     r.failed_at->line = place.line;
     return true;
   }
+  AddAudit(mapping->audit(), sources, r);
   if (r.verdict != refine::Verdict::kConforms) return false;  // what the rest of the trace would have met is not known
   for (const tla::Span& rule : unused) {
     const tla::Place place = sources.PlaceOf(rule);

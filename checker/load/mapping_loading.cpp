@@ -5,8 +5,8 @@
 
 #include "checker/load/pattern_check.h"
 #include "checker/observe/line_variables.h"
+#include "checker/observe/word_rewriting.h"
 #include "checker/program/expr_editor.h"
-#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::load {
 
@@ -35,24 +35,6 @@ std::shared_ptr<const resolve::ResolvedSpec> WithDefinitionsOf(const resolve::Re
     e.kind = resolve::ExprKind::kLocal;
     e.local = {static_cast<std::uint32_t>(merged->local_names.size())};
     merged->local_names.push_back(name);
-  }
-  // A string of a rule must not keep the same word in a log from standing for a model value.
-  for (const resolve::Definition& definition : module.definitions) {
-    if (definition.module != module.name || definition.is_local || definition.level == resolve::Level::kConstant) continue;
-    std::vector<resolve::ExprId> open = {definition.body};
-    std::vector<resolve::ExprId> strings;
-    bool reads_line = false;
-    while (!open.empty()) {
-      const resolve::ExprId id = open.back();
-      open.pop_back();
-      const resolve::Expr& e = module.expr(id);
-      if (e.kind == resolve::ExprKind::kString) strings.push_back(id);
-      reads_line = reads_line || e.kind != merged->expr(id).kind;
-      resolve::ForEachPart(e, [&](resolve::ExprId part) { open.push_back(part); });
-    }
-    for (const resolve::ExprId id : strings) {
-      if (reads_line) merged->exprs[id.index].text.clear();
-    }
   }
   return merged;
 }
@@ -154,6 +136,8 @@ LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::st
   LoadedSpec loaded = load::LoadProgram(spec_file, is_own_used ? own_config : config, true, constants_supplied, sources,
                                         diagnostics, library);
   loaded.mapping_config = own_config;
+  program::LogWords words;
+  if (loaded.program) words = observe::FindLogWords(*loaded.program->spec, *loaded.program->model, &module);
   if (!loaded.program && !loaded.config_file.empty()) {
     // The model file may name definitions of the mapping.
     tla::Diagnostics second = before;
@@ -162,10 +146,17 @@ LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::st
     const auto spec = resolve::LoadSpec(spec_file, {.library_paths = library}, sources, second);
     if (!spec) return loaded;
     const auto model = resolve::LoadModel(loaded.config_file, module, options, sources, second);
-    if (model) loaded.program = MakeProgram(WithDefinitionsOf(module, *spec), model, true, second);
+    if (model) {
+      words = observe::FindLogWords(*spec, *model, &module);
+      const auto merged = WithDefinitionsOf(*observe::WithLogWords(module, *spec, words), *spec);
+      loaded.program = MakeProgram(merged, model, true, second);
+    }
     diagnostics = std::move(second);
   }
-  if (loaded.program) loaded.program = Carrying(std::move(loaded.program), module);
+  if (!loaded.program) return loaded;
+  auto program = std::make_shared<program::Program>(*loaded.program);
+  program->log_words = std::make_shared<const program::LogWords>(std::move(words));
+  loaded.program = Carrying(std::move(program), module);
   return loaded;
 }
 
@@ -181,11 +172,14 @@ std::unique_ptr<observe::Mapping> MappingFiles::Bind(const LoadedSpec& loaded, c
                          ? resolve::DefaultModel(*found->module, model_options, sources, diagnostics)
                          : resolve::LoadModel(loaded.config_file, *found->module, model_options, sources, diagnostics);
   if (!model) return nullptr;
-  const auto built = program::BuildProgram(observe::WithLineVariables(found->module), model, diagnostics);
+  const auto words = std::make_shared<const program::LogWords>(observe::ModelValueNames(*loaded.program, header));
+  const auto rewritten = observe::WithLogWords(*found->module, *loaded.program->spec, *words);
+  const auto built = program::BuildProgram(observe::WithLineVariables(rewritten), model, diagnostics);
   if (!built) return nullptr;
   auto module = std::make_shared<program::Program>(*built);
   module->words_as_read = loaded.program->words_as_read;  // CHOOSE takes what it takes in the specification
   module->log = loaded.program->log;
+  module->log_words = words;
   return observe::Mapping::Make(loaded.program, module, header, options, diagnostics);
 }
 

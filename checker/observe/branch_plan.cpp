@@ -18,8 +18,14 @@ namespace {
 
 class BranchPlanner {
  public:
-  BranchPlanner(const Program& spec, MappedStates& states, const MappingFormula& formula, const Branch& branch)
-      : spec_(spec), module_(states.module()), uses_(states.uses()), formula_(formula), branch_(branch) {}
+  BranchPlanner(const Program& spec, MappedStates& states, const MappingFormula& formula, const Branch& branch,
+                bool is_hidden)
+      : spec_(spec),
+        module_(states.module()),
+        uses_(states.uses()),
+        formula_(formula),
+        branch_(branch),
+        is_hidden_(is_hidden) {}
 
   eval::Result<BranchPlan> Run() {
     ReadFactor();
@@ -27,8 +33,10 @@ class BranchPlanner {
     for (const Conjunct& conjunct : conjuncts_) {
       if (!conjunct.is_done) FailUnbound(conjunct);
       plan_.leaves.push_back(conjunct.node->expr);
+      if (conjunct.node->kind != Kind::kFormula) plan_.actions.push_back(conjunct.node->expr);
     }
     if (error_) return std::move(*error_);
+    if (plan_.steps.size() == 1 && plan_.steps.front().is_observation) plan_.steps.front().conjuncts = plan_.leaves;
     plan_.is_claim = std::ranges::all_of(plan_.steps, [&](const PlannedStep& step) {
       const auto is_test = [](const Goal& goal) { return goal.kind == Goal::Kind::kTest; };
       return step.late_goals.empty() && std::ranges::all_of(step.goals, is_test) &&
@@ -112,6 +120,24 @@ class BranchPlanner {
     }
   }
 
+  // UNCHANGED v or v' = v, where v is a variable or a tuple of them. Any other v may stay while its variables change.
+  [[nodiscard]] bool KeepsVariables(const Expr& e) const {
+    if (e.kind == ExprKind::kUnchanged) return program::IsVariables(module_, e.operands[0]);
+    for (std::size_t side = 0; e.kind == ExprKind::kBuiltin && e.builtin == Builtin::kEqual && side < 2; ++side) {
+      const Expr& next = module_.expr(e.operands[side]);
+      if (next.kind == ExprKind::kPrime && AreSameVariables(next.operands[0], e.operands[1 - side])) return true;
+    }
+    return false;
+  }
+
+  [[nodiscard]] bool AreSameVariables(ExprId one, ExprId other) const {
+    const Expr& a = module_.expr(one);
+    const Expr& b = module_.expr(other);
+    return a.kind == b.kind && a.variable == b.variable && a.definition == b.definition &&
+           program::IsVariables(module_, one) &&
+           std::ranges::equal(a.operands, b.operands, [&](ExprId x, ExprId y) { return AreSameVariables(x, y); });
+  }
+
   // Decides what kind of step it is. Of several operators one is claimed, and the others are formulas about its step.
   Conjunct* FindAction(std::uint32_t at, PlannedStep& step) {
     const auto rank = [&](const Conjunct& one) {
@@ -133,18 +159,17 @@ class BranchPlanner {
       if (conjunct.node->kind == Kind::kAction && (action == nullptr || rank(conjunct) < rank(*action)))
         action = &conjunct;
       const Uses& uses = *conjunct.node->uses;
-      const Expr& e = ExprOf(conjunct);
       primes = primes || uses.primes;
-      if (e.kind == ExprKind::kUnchanged &&
-          (uses.state.size() == variable_count || program::IsVariables(module_, e.operands[0])))
-        unchanged.insert(uses.state.begin(), uses.state.end());
+      if (KeepsVariables(ExprOf(conjunct))) unchanged.insert(uses.state.begin(), uses.state.end());
     }
     if (action != nullptr && is_any_step && spec_.FindAction(NameOf(*action)) == nullptr) action = nullptr;
     if (action != nullptr) step.action = NameOf(*action);
-    step.is_observation = action == nullptr && !is_any_step && (!primes || unchanged.size() == variable_count);
+    step.is_observation =
+        action == nullptr && !is_any_step && ((!primes && !is_hidden_) || unchanged.size() == variable_count);
     for (Conjunct& conjunct : conjuncts_) {
       if (!IsOfStep(conjunct, at) || conjunct.is_done || &conjunct == action) continue;
-      const bool is_stutter = ExprOf(conjunct).kind == ExprKind::kUnchanged && conjunct.node->uses->own.empty();
+      const bool is_stutter = conjunct.node->uses->own.empty() &&
+                              (ExprOf(conjunct).kind == ExprKind::kUnchanged || KeepsVariables(ExprOf(conjunct)));
       conjunct.is_done = step.is_observation && is_stutter;
     }
     return action;
@@ -363,6 +388,7 @@ class BranchPlanner {
   UseFinder& uses_;
   const MappingFormula& formula_;
   const Branch& branch_;
+  bool is_hidden_;
   std::size_t next_ = 0;  // in branch_
   std::vector<Conjunct> conjuncts_;
   std::set<std::uint32_t> bound_;                               // slots of bound variables that have a value
@@ -374,8 +400,8 @@ class BranchPlanner {
 }  // namespace
 
 eval::Result<BranchPlan> PlanBranch(const Program& spec, MappedStates& states, const MappingFormula& formula,
-                                    const Branch& branch) {
-  return BranchPlanner(spec, states, formula, branch).Run();
+                                    const Branch& branch, bool is_hidden) {
+  return BranchPlanner(spec, states, formula, branch, is_hidden).Run();
 }
 
 }  // namespace kelpie::observe

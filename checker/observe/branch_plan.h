@@ -1,6 +1,6 @@
 // How one branch of a mapping is evaluated: its steps, and the order in which its formulas bind and test values.
 //
-//   eval::Result<BranchPlan> plan = PlanBranch(spec, states, formula, branch);
+//   eval::Result<BranchPlan> plan = PlanBranch(spec, states, formula, branch, false);
 //
 // A branch of n steps passes the states 0 to n. What the event alone determines becomes a claim, as a trace would write
 // it, so that the search, its explanations and the solver treat both alike. The order of the conjuncts in the text
@@ -69,6 +69,7 @@ struct PlannedStep {
   std::vector<ExprId> formulas;
   std::vector<Goal> late_goals;
   std::vector<std::uint32_t> slots_read;  // of the specification: those that the computed parts read
+  std::vector<ExprId> conjuncts;          // of a branch that is one observation: all its leaves
 
   [[nodiscard]] bool is_computed() const {
     return !goals.empty() || !computed_arguments.empty() || !computed_facts.empty() || !formulas.empty() ||
@@ -80,12 +81,14 @@ struct BranchPlan {
   std::vector<PlannedStep> steps;
   // It is one observation or a sequence of steps, and no step needs a value from another one or from a search.
   bool is_claim = false;
-  bool assigns = false;        // a variable of the mapping
-  std::vector<ExprId> leaves;  // of the branch
+  bool assigns = false;         // a variable of the mapping
+  std::vector<ExprId> leaves;   // of the branch
+  std::vector<ExprId> actions;  // those of them that apply an action or Next
 };
 
-// The error names a form that is not supported.
+// The error names a form that is not supported. `is_hidden`: the branch is about a hidden step, so without a prime it
+// is still no observation.
 [[nodiscard]] eval::Result<BranchPlan> PlanBranch(const Program& spec, MappedStates& states,
-                                                  const MappingFormula& formula, const Branch& branch);
+                                                  const MappingFormula& formula, const Branch& branch, bool is_hidden);
 
 }  // namespace kelpie::observe

@@ -48,6 +48,7 @@ BranchSelector::BranchSelector(const MappingFormula& formula, MappedStates& stat
     : formula_(formula), states_(states), conversion_(conversion), outcomes_(formula.nodes.size()) {
   for (const MappingFormula::Node& node : formula.nodes) {
     if (node.uses != nullptr) conversion.AddFormula(node.expr);
+    if (node.kind == MappingFormula::Kind::kCondition) conversion.AddCondition(node.expr);
   }
 }
 
@@ -198,10 +199,12 @@ BranchSelector::Outcome BranchSelector::Decide(Index index) {
 
 BranchSelector::Outcome BranchSelector::DecideAll(const MappingFormula::Node& node) {
   Outcome all{Truth::kTrue, node.kind == MappingFormula::Kind::kAll};
+  all.has_empty = all.is_empty;
   for (const Index child : node.children) {
     const Outcome one = Decide(child);
     if (one.truth == Truth::kFalse) return {};
-    all = {std::min(all.truth, one.truth), all.is_empty && one.is_empty, all.has_error || one.has_error};
+    all = {std::min(all.truth, one.truth), all.is_empty && one.is_empty, all.has_error || one.has_error, false,
+           all.has_empty && one.has_empty};
   }
   return all;
 }
@@ -214,9 +217,25 @@ BranchSelector::Outcome BranchSelector::DecideAny(const MappingFormula::Node& no
   for (const Index child : node.children) {
     const Outcome one = Decide(child);
     if (one.is_empty && may_absorb && !is_root) return one;
-    any = {std::max(any.truth, one.truth), false, any.has_error || one.has_error};
+    any = {std::max(any.truth, one.truth), false, any.has_error || one.has_error, false,
+           any.has_empty || one.has_empty};
+  }
+  // In "n" \notin DOMAIN event \/ x' = event.n, the second disjunct is not meant for a line that the first one takes.
+  for (std::size_t i = 0; any.has_empty && !is_root && i < node.children.size(); ++i) {
+    if (outcomes_[node.children[i]].truth == Truth::kTrue && NeedsAbsentField(node.children[i]))
+      outcomes_[node.children[i]] = {};
   }
   return any;
+}
+
+// Whether each branch of a true node has a formula that reads a field which the line lacks.
+bool BranchSelector::NeedsAbsentField(Index index) const {
+  const MappingFormula::Node& node = formula_.nodes[index];
+  if (outcomes_[index].has_empty) return false;
+  if (node.uses != nullptr) return !node.uses->reads_whole_event && states_.AbsentField(node.expr, *frame_) != nullptr;
+  const auto needs = [&](Index child) { return outcomes_[child].truth != Truth::kTrue || NeedsAbsentField(child); };
+  return node.kind == MappingFormula::Kind::kAny ? std::ranges::all_of(node.children, needs)
+                                                 : std::ranges::any_of(node.children, needs);
 }
 
 BranchSelector::Outcome BranchSelector::DecideCondition(Index index) {
@@ -228,7 +247,8 @@ BranchSelector::Outcome BranchSelector::DecideCondition(Index index) {
   if (!holds->ok()) return {Truth::kUnknown, false, true};
   if (holds->value() == node.is_negated) return {};
   is_whole_event_read_ = is_whole_event_read_ || node.uses->reads_whole_event;
-  return {Truth::kTrue, !is_result_open_};  // KeepBranchesOfOperation needs the conditions in the branches
+  // KeepBranchesOfOperation needs the conditions in the branches.
+  return {.truth = Truth::kTrue, .is_empty = !is_result_open_, .has_empty = !is_result_open_};
 }
 
 // Appends each branch of a true node to each of `branches`. False: there are too many.

@@ -58,6 +58,7 @@ class BranchSelector {
     bool is_empty = false;   // it is true, and says nothing about states
     bool has_error = false;  // in a branch without a false condition
     bool is_open = false;    // a condition that is true because it reads an absent result
+    bool has_empty = false;  // one of its branches is true, and says nothing about states
   };
   struct FalseCondition {
     bool reads_event = false;
@@ -69,6 +70,7 @@ class BranchSelector {
   Outcome DecideAll(const MappingFormula::Node& node);
   Outcome DecideAny(const MappingFormula::Node& node);
   Outcome DecideCondition(Index index);
+  [[nodiscard]] bool NeedsAbsentField(Index index) const;
   [[nodiscard]] bool IsExpanded(const MappingFormula::Node& node) const;
   eval::Status EmitRules();
   bool Emit(Index index, std::vector<Branch>& branches);

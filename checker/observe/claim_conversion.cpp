@@ -19,24 +19,27 @@ void ClaimConversion::Apply(ObservedStep& step) {
 }
 
 std::optional<BadInput> ClaimConversion::Convert(ObservedStep& step, bool takes_other) {
-  Conversion conversion({}, takes_other);
+  Conversion conversion({.reader = &reader_, .takes_other = takes_other});
   std::optional<BadInput> ambiguous;
   const auto note = [&](const char* what, const std::string& name) {
     if (ambiguous || !conversion.ambiguity()) return;
     const Ambiguity& found = *conversion.ambiguity();
-    ambiguous = AmbiguousValue(what + PathText(name, found.path), found.Readings(),
-                               R"(write a set as {"#set":[..]}, and an integer key as a number or in {"#map":[..]})");
+    ambiguous =
+        AmbiguousValue(what + PathText(name, found.path), found.Readings(),
+                       found.written.is_scalar() && !found.other.is_integer()
+                           ? R"(write a model value as {"#model":".."}, or rename it)"
+                           : R"(write a set as {"#set":[..]}, and an integer key as a number or in {"#map":[..]})");
   };
   if (step.action) {
     const program::ClaimPaths& paths = *step.action->paths;
     for (std::size_t i = 0; i < step.action->parameters.size(); ++i) {
       std::optional<Value>& value = step.action->parameters[i];
-      if (!value || value->is_scalar()) continue;
+      if (!value || (value->is_scalar() && !conversion.converts_scalars())) continue;
       value = conversion.Apply(*value, TypeOfArgument(paths, i, {}));
       note("the argument ", program_.spec->definition(paths.definition).parameters[i].name);
     }
     for (auto& [name, value] : step.action->bound) {
-      if (value.is_scalar()) continue;
+      if (value.is_scalar() && !conversion.converts_scalars()) continue;
       value = conversion.Apply(value, TypeOfArgument(paths, program::kBoundArgument, std::string(name)));
       note("the argument ", std::string(name));
     }
@@ -57,11 +60,12 @@ void ClaimConversion::ConvertFact(Fact& fact, Conversion& conversion) {
     key = conversion.ApplyToKey(key, type);
     type = type->At(key);
   }
-  if (type == nullptr || !fact.pattern.is_exact() || fact.pattern.value().is_scalar()) return;
+  if (type == nullptr || !fact.pattern.is_exact()) return;
+  if (fact.pattern.value().is_scalar() && !conversion.converts_scalars()) return;
   const Value written = fact.pattern.value();
   if (fact.op == trace::UpdateOp::kAdd || fact.op == trace::UpdateOp::kRemove)
     return fact.pattern.AssignExact(conversion.Apply(written, type->element));
-  Conversion of_value;
+  Conversion of_value({.reader = &reader_});
   fact.pattern.AssignExact(of_value.Apply(written, fact.op == trace::UpdateOp::kAppend ? type->item : type));
   if (of_value.ambiguity()) fact.pattern = Pattern::AnyReading(written);
 }

@@ -1,6 +1,6 @@
 // Reads the values of one claim as what the specification has in their places (conversion.h).
 //
-//   ClaimConversion conversion(program, evaluator);
+//   ClaimConversion conversion(program, evaluator, reader, constants);
 //   conversion.Apply(step);      // "members": [2, 1] becomes members = {1, 2}
 //
 // An observed value that has two readings agrees with a state that has either. An argument, a key or an element with
@@ -21,8 +21,11 @@ namespace kelpie::observe {
 class ClaimConversion {
  public:
   // As TypeInference.
-  ClaimConversion(const program::Program& program, eval::Evaluator* evaluator)
-      : program_(program), types_(program, evaluator) {}
+  ClaimConversion(const program::Program& program, eval::Evaluator* evaluator, const ValueReader& reader,
+                  eval::ConstantValues constants)
+      : program_(program),
+        reader_(reader.words()),
+        types_(program, evaluator, {reader.words(), std::move(constants)}) {}
 
   void Apply(ObservedStep& step);
 
@@ -34,6 +37,7 @@ class ClaimConversion {
   const ValueType* TypeOfArgument(const program::ClaimPaths& paths, std::size_t position, const std::string& bound);
 
   const program::Program& program_;
+  ValueReader reader_;
   TypeInference types_;
   std::map<std::uint32_t, const ValueType*> variables_;
   // By the action's definition, and a parameter's position or a bound variable's name.

@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "checker/observe/value_text.h"
 #include "checker/value/integer.h"
 #include "checker/value/value_order.h"
 
@@ -53,6 +54,14 @@ bool MayNeedConversion(const trace::Value& value) {
   }
 }
 
+bool HasSharedWord(const trace::Value& value, const program::LogWords& words) {
+  const auto has = [&](const trace::Value& part) { return HasSharedWord(part, words); };
+  return (value.kind() == trace::ValueKind::kString && words.IsShared(value.text())) ||
+         std::ranges::any_of(value.elements(), has) ||
+         std::ranges::any_of(value.fields(), [&](const auto& f) { return words.IsShared(f.first) || has(f.second); }) ||
+         std::ranges::any_of(value.entries(), [&](const auto& e) { return has(e.first) || has(e.second); });
+}
+
 const Value* ItemAtReadingOf(const Value& key, const Value& function) {
   if (const Value* const item = function.Apply(key)) return item;
   const std::optional<Value> integer = IntegerOfKey(key);
@@ -73,7 +82,14 @@ bool IsReadingOf(const Value& written, const Value& actual) {
 Value Conversion::Apply(const Value& value, const ValueType* type) {
   if (type == nullptr) return value;
   switch (value.kind()) {
-    case eval::ValueKind::kString: return ConvertText(value, *type);
+    case eval::ValueKind::kString: return IsShared(value) ? ConvertWord(value, *type) : ConvertText(value, *type);
+    case eval::ValueKind::kModelValue: return IsShared(value) ? ConvertWord(value, *type) : value;
+    case eval::ValueKind::kInt:
+    case eval::ValueKind::kBigInt: {
+      const bool is_text = options_.reads_text && type->Has(ValueType::kNumberText) &&
+                           !type->Has(ValueType::kInteger | ValueType::kOpen);
+      return is_text ? Value::String(ToString(value)) : value;
+    }
     case eval::ValueKind::kSet: return ToSet(value, *type);
     case eval::ValueKind::kSequence: return ConvertArray(value, *type);
     case eval::ValueKind::kFunction: return ConvertFunction(value, *type);
@@ -83,18 +99,58 @@ Value Conversion::Apply(const Value& value, const ValueType* type) {
 
 Value Conversion::Choose(const Value& written, const Value& other) {
   if (!ambiguity_ || (written.is_scalar() && !ambiguity_->written.is_scalar())) ambiguity_ = {path_, written, other};
-  return takes_other_ ? other : written;
+  return options_.takes_other ? other : written;
 }
 
 Value Conversion::ConvertText(const Value& text, const ValueType& type) {
-  if (!type.Has(ValueType::kInteger)) return text;
-  for (const auto& [written, integer] : whole_floats_) {
-    if (written.is_same_object(text)) return type.Has(ValueType::kNumberText) ? Choose(text, integer) : integer;
+  for (const auto& [written, integer] : options_.whole_floats) {
+    if (written.is_same_object(text) && type.Has(ValueType::kInteger))
+      return type.Has(ValueType::kNumberText) ? Choose(text, integer) : integer;
   }
-  return text;
+  const unsigned kinds = options_.reads_text ? KindsOfValueText(text.symbol().text()) : 0;
+  const unsigned as_written = kinds == ValueType::kInteger ? ValueType::kNumberText : ValueType::kValueText;
+  if (!type.Has(kinds) || type.Has(as_written | ValueType::kOpen)) return text;
+  const std::optional<trace::Value> parsed = ParseValueText(text.symbol().text());
+  const Value value = parsed ? options_.reader->TryExact(*parsed) : Value::Unset();
+  if (value.is_unset()) return text;
+  return has_shared_ ? Conversion({.reader = options_.reader}).Apply(value, &type) : value;
+}
+
+bool Conversion::IsShared(const Value& value) const {
+  return has_shared_ && (value.kind() == eval::ValueKind::kString || value.kind() == eval::ValueKind::kModelValue) &&
+         options_.reader->words().IsShared(value.symbol().text());
+}
+
+// A model value that the log wrote as one stays, since only a string can stand for both.
+Value Conversion::ConvertWord(const Value& word, const ValueType& type) {
+  const std::string& text = word.symbol().text();
+  const program::LogWords& words = options_.reader->words();
+  const bool is_string = word.kind() == eval::ValueKind::kString;
+  if (!is_string && !words.model_values.contains(text)) return word;
+  const bool may_be_string =
+      words.strings.contains(text) && type.Has(ValueType::kSharedString | ValueType::kSharedLiteral);
+  const bool may_be_model_value = type.Has(ValueType::kSharedModelValue);
+  if (!(is_string ? may_be_model_value : may_be_string)) return word;
+  const Value other = is_string ? Value::ModelValue(text) : Value::String(text);
+  return may_be_string && may_be_model_value ? Choose(word, other) : other;
+}
+
+Value Conversion::ConvertWordKey(const Value& key, const ValueType& function) {
+  const std::string& text = key.symbol().text();
+  const program::LogWords& words = options_.reader->words();
+  const bool may_be_either = key.kind() == eval::ValueKind::kString || words.model_values.contains(text);
+  Value name = Value::String(text);
+  const auto is_field = [&](const auto& field) { return field.first.is_same_object(name); };
+  if (may_be_either && std::ranges::any_of(function.fields, is_field)) return name;
+  const ValueType* const type = function.key;
+  if (type != nullptr && type->Has(ValueType::kSharedModelValue | ValueType::kSharedString))
+    return ConvertWord(key, *type);
+  if (function.Has(ValueType::kRecord)) return may_be_either ? name : key;
+  return type != nullptr && type->Has(ValueType::kOpen) ? options_.reader->ReadName(text) : key;
 }
 
 Value Conversion::ApplyToKey(const Value& key, const ValueType* function) {
+  if (function != nullptr && IsShared(key)) return ConvertWordKey(key, *function);
   const ValueType* const type = function != nullptr ? function->key : nullptr;
   if (type == nullptr || !key.is_scalar()) return Apply(key, type);
   const bool may_be_integer =
@@ -122,7 +178,7 @@ Value Conversion::ConvertArray(const Value& array, const ValueType& type) {
   const bool is_function = type.Has(ValueType::kFunction);
   if (is_set && !is_function) return ToSet(array, type);
   if (is_set || (type.Has(ValueType::kOpen) && !is_function)) {
-    Value set = Conversion(whole_floats_, takes_other_).ToSet(array, type);
+    Value set = Conversion(options_).ToSet(array, type);
     if (set.is_set() && Choose(array, set).is_set()) return set;
   }
   return ConvertFunction(array, type);
@@ -132,7 +188,7 @@ Value Conversion::ConvertFunction(const Value& function, const ValueType& type) 
   std::map<std::size_t, std::pair<Value, Value>> changed;  // by position
   for (std::size_t i = 0; i < function.size(); ++i) {
     const Value& item = function.item(i);
-    const bool is_plain = item.is_scalar() && whole_floats_.empty();
+    const bool is_plain = item.is_scalar() && !converts_scalars_;
     if (is_plain && (type.key == nullptr || function.is_sequence())) continue;
     const Value written_key = function.Key(i);
     Value key = ApplyToKey(written_key, &type);

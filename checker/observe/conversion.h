@@ -6,6 +6,8 @@
 //
 // Logs have no sets and no integer keys. An array becomes a set, the key "3" the key 3, and the number 3.0 the integer
 // 3 where the type has only that reading. Where it has both, the value stays as written and the ambiguity is noted.
+// The same goes for a word that the specification has as a model value and as a string. Under a mapping, a string also
+// becomes the value that it is the text of, and an integer its digits, where the type has only that.
 #pragma once
 
 #include <optional>
@@ -13,6 +15,7 @@
 #include <string>
 #include <vector>
 
+#include "checker/observe/pattern.h"
 #include "checker/observe/value_type.h"
 #include "trace/value/value.h"
 
@@ -22,6 +25,9 @@ namespace kelpie::observe {
 [[nodiscard]] bool MayNeedConversion(const trace::Value& value);
 // The same of a key in a path.
 [[nodiscard]] inline bool MayBeIntegerKey(const std::string& text) { return text[0] >= '-' && text[0] <= '9'; }
+
+// Whether a string or a key in it is a shared word.
+[[nodiscard]] bool HasSharedWord(const trace::Value& value, const program::LogWords& words);
 
 // Whether `actual` is one of the readings of `written`. Cost: O(size), and O(size^2) for sets of collections.
 [[nodiscard]] bool IsReadingOf(const eval::Value& written, const eval::Value& actual);
@@ -42,9 +48,21 @@ class Conversion {
   // The text of a whole float, and its integer.
   using WholeFloat = std::pair<eval::Value, eval::Value>;
 
-  // `whole_floats`: the strings that the log wrote as numbers. `takes_other`: each ambiguous part is converted, too.
-  explicit Conversion(std::span<const WholeFloat> whole_floats = {}, bool takes_other = false)
-      : whole_floats_(whole_floats), takes_other_(takes_other) {}
+  struct Options {
+    std::span<const WholeFloat> whole_floats = {};  // the strings that the log wrote as numbers
+    const ValueReader* reader = nullptr;            // null: there is no shared word, and no text is read
+    bool reads_text = false;                        // strings as values, and integers as strings
+    bool takes_other = false;                       // each ambiguous part is converted, too
+  };
+
+  Conversion() = default;
+  explicit Conversion(const Options& options)
+      : options_(options),
+        has_shared_(options.reader != nullptr && options.reader->words().has_shared()),
+        converts_scalars_(has_shared_ || options.reads_text || !options.whole_floats.empty()) {}
+
+  // False: a value without parts stays as it is.
+  [[nodiscard]] bool converts_scalars() const { return converts_scalars_; }
 
   // The same object where nothing changes. Cost: O(size of the parts that have a type).
   [[nodiscard]] eval::Value Apply(const eval::Value& value, const ValueType* type);
@@ -56,13 +74,17 @@ class Conversion {
 
  private:
   eval::Value ConvertText(const eval::Value& text, const ValueType& type);
+  eval::Value ConvertWord(const eval::Value& word, const ValueType& type);
+  eval::Value ConvertWordKey(const eval::Value& key, const ValueType& function);
+  [[nodiscard]] bool IsShared(const eval::Value& value) const;
   eval::Value ConvertArray(const eval::Value& array, const ValueType& type);
   eval::Value ConvertFunction(const eval::Value& function, const ValueType& type);
   eval::Value ToSet(const eval::Value& collection, const ValueType& type);
   eval::Value Choose(const eval::Value& written, const eval::Value& other);
 
-  std::span<const WholeFloat> whole_floats_;
-  bool takes_other_;
+  Options options_;
+  bool has_shared_ = false;
+  bool converts_scalars_ = false;
   std::vector<eval::Value> path_;
   std::optional<Ambiguity> ambiguity_;
 };

@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "checker/observe/value_text.h"
 #include "checker/value/value_order.h"
 #include "trace/value/event_names.h"
 #include "trace/value/reserved_names.h"
@@ -53,14 +54,6 @@ bool IsThere(std::size_t field, const trace::Event& event) {
   }
 }
 
-const trace::Claim& ClaimFor(const trace::Event& event, std::string_view spec) {
-  static const trace::Claim kNone;
-  for (const trace::Claim& claim : event.claims) {
-    if (claim.spec.empty() || claim.spec == spec) return claim;
-  }
-  return event.claims.size() == 1 ? event.claims.front() : kNone;
-}
-
 // What is shown of one variable: a value, or parts by the steps that lead to them.
 struct Shown {
   std::optional<Value> whole;
@@ -91,7 +84,7 @@ class ShownRecord {
     const Result<Pattern> pattern = values_.Read(value);
     if (!pattern.ok()) return pattern.error();
     if (!pattern.value().is_exact()) return std::nullopt;
-    std::vector<Value> path{Value::String(location.variable)};
+    std::vector<Value> path{values_.ReadKey(location.variable)};
     for (const trace::Value& step : location.path) {
       Result<Value> read = values_.ReadExact(step, "a step of a path");
       if (!read.ok()) return read.error();
@@ -107,30 +100,40 @@ class ShownRecord {
   Shown all_;
 };
 
-// Without fields that are unknown; unknown where another part is.
-trace::Value WithoutUnknown(const trace::Value& value) {
-  using Kind = trace::ValueKind;
-  const auto is_unknown = [](const trace::Value& part) { return WithoutUnknown(part).is_unknown(); };
-  if (value.kind() == Kind::kRecord) {
-    std::vector<trace::Value::Field> fields;
-    for (const auto& [name, part] : value.fields()) {
-      trace::Value known = WithoutUnknown(part);
-      if (!known.is_unknown()) fields.emplace_back(name, std::move(known));
-    }
-    return trace::Value::Record(std::move(fields));
+// Unknown parts become LogNull. Unless `keeps_fields`, those that have a name or a key are left out.
+trace::Value WithNulls(const trace::Value& value, bool keeps_fields) {
+  if (value.is_unknown()) return trace::Value::Model(std::string(program::kLogNull));
+  trace::Value result = value;
+  const auto is_left_out = [&](const auto& entry) { return !keeps_fields && entry.second.is_unknown(); };
+  if (value.kind() == trace::ValueKind::kRecord) {
+    std::erase_if(result.AssignFields(), is_left_out);
+    for (auto& [name, part] : result.AssignFields()) part = WithNulls(part, keeps_fields);
+  } else if (value.kind() == trace::ValueKind::kMap) {
+    std::erase_if(result.AssignEntries(), is_left_out);
+    for (auto& entry : result.AssignEntries())
+      entry = {WithNulls(entry.first, keeps_fields), WithNulls(entry.second, keeps_fields)};
+  } else if (!value.elements().empty()) {
+    for (trace::Value& element : result.AssignElements(value.kind())) element = WithNulls(element, keeps_fields);
   }
-  const bool has_unknown = std::any_of(value.elements().begin(), value.elements().end(), is_unknown) ||
-                           std::any_of(value.entries().begin(), value.entries().end(), [&](const auto& entry) {
-                             return is_unknown(entry.first) || is_unknown(entry.second);
-                           });
-  return has_unknown ? trace::Value::Unknown() : value;
+  return result;
 }
+
+constexpr unsigned kSharedKinds = ValueType::kSharedModelValue | ValueType::kSharedString | ValueType::kSharedLiteral |
+                                  ValueType::kRecord | ValueType::kOpen;
 
 Value Integer(std::uint64_t value) {
   return value <= INT64_MAX ? Value::Int(static_cast<std::int64_t>(value)) : Value::BigInt(std::to_string(value));
 }
 
 }  // namespace
+
+const trace::Claim& ClaimOfLine(const trace::Event& event, std::string_view spec) {
+  static const trace::Claim kNone;
+  for (const trace::Claim& claim : event.claims) {
+    if (claim.spec.empty() || claim.spec == spec) return claim;
+  }
+  return event.claims.size() == 1 ? event.claims.front() : kNone;
+}
 
 trace::Value ToTrace(const eval::Value& value) {
   std::vector<trace::Value> items;
@@ -157,7 +160,9 @@ trace::Value ToTrace(const eval::Value& value) {
 }
 
 EventValues::EventValues(std::optional<std::set<std::string>> used, const ValueReader& values)
-    : is_whole_(!used || used->size() > 64), values_(values) {
+    : is_whole_(!used || used->size() > 64 ||
+                std::ranges::any_of(*used, [&](const auto& name) { return values.words().IsOnlyModelValue(name); })),
+      values_(values) {
   if (is_whole_) return;
   for (const std::string& name : *used) used_.push_back({name, FieldOf(name)});
 }
@@ -165,6 +170,9 @@ EventValues::EventValues(std::optional<std::set<std::string>> used, const ValueR
 void EventValues::NoteWritten(const trace::Value& value) const {
   if (value.is_whole_float())
     whole_floats_.emplace_back(values_.TryExact(value), values_.TryExact(trace::WholeNumber(value.text())));
+  if (value.kind() == trace::ValueKind::kString) other_kinds_ |= KindsOfValueText(value.text());
+  if (value.kind() == trace::ValueKind::kInt || value.kind() == trace::ValueKind::kBigInt)
+    other_kinds_ |= ValueType::kNumberText;
   if (value.kind() < trace::ValueKind::kSequence) return;
   may_need_conversion_ = may_need_conversion_ || value.kind() == trace::ValueKind::kSequence ||
                          (value.kind() == trace::ValueKind::kRecord && value.fields().empty());
@@ -180,11 +188,33 @@ void EventValues::NoteWritten(const trace::Value& value) const {
 }
 
 Result<std::optional<Value>> EventValues::Known(const trace::Value& value) const {
+  if (value.is_unknown() && !keeps_null_fields_) return std::optional<Value>();
   NoteWritten(value);
-  Result<Pattern> pattern = values_.Read(value);
-  if (pattern.ok() && !pattern.value().is_exact()) pattern = values_.Read(WithoutUnknown(value));
+  if (values_.words().has_shared() && HasSharedWord(value, values_.words())) other_kinds_ |= kSharedKinds;
+  if (Value exact = values_.TryExact(value); !exact.is_unset()) return std::optional(std::move(exact));
+  has_seen_null_ = true;
+  const Result<Pattern> pattern = values_.Read(WithNulls(value, keeps_null_fields_));
   if (!pattern.ok()) return pattern.error();
   return pattern.value().is_exact() ? std::optional(pattern.value().value()) : std::nullopt;
+}
+
+Value EventValues::Word(const std::string& text) const {
+  other_kinds_ |= KindsOfValueText(text);
+  if (values_.words().has_shared() && values_.words().IsShared(text)) other_kinds_ |= kSharedKinds;
+  return values_.ReadName(text);
+}
+
+Value EventValues::Record(std::vector<std::pair<std::string_view, Value>> fields) const {
+  const program::LogWords& words = values_.words();
+  if (std::ranges::none_of(fields, [&](const auto& field) { return words.IsOnlyModelValue(field.first); })) {
+    std::vector<std::pair<eval::Symbol, Value>> named;
+    named.reserve(fields.size());
+    for (auto& [name, value] : fields) named.emplace_back(eval::Intern(name), std::move(value));
+    return named.empty() ? Value::Sequence({}) : Value::Record(std::move(named));
+  }
+  Shown record;
+  for (auto& [name, value] : fields) record.parts[values_.ReadKey(std::string(name))].whole = std::move(value);
+  return record.Take();
 }
 
 Result<Value> EventValues::Arguments(const trace::Arguments& args) const {
@@ -192,33 +222,34 @@ Result<Value> EventValues::Arguments(const trace::Arguments& args) const {
     std::vector<Value> items;
     for (const trace::Value& argument : args.positional) {
       NoteWritten(argument);
+      if (values_.words().has_shared()) other_kinds_ |= kSharedKinds;
       Result<Value> item = values_.ReadExact(argument, "an argument");
       if (!item.ok()) return item;
       items.push_back(std::move(item.value()));
     }
     return Value::Sequence(std::move(items));
   }
-  std::vector<std::pair<eval::Symbol, Value>> fields;
+  std::vector<std::pair<std::string_view, Value>> fields;
   fields.reserve(args.named.size());
   for (const auto& [name, argument] : args.named) {
     Result<std::optional<Value>> known = Known(argument);
     if (!known.ok()) return known.error();
-    if (known.value()) fields.emplace_back(eval::Intern(name), std::move(*known.value()));
+    if (known.value()) fields.emplace_back(name, std::move(*known.value()));
   }
-  return fields.empty() ? Value::Sequence({}) : Value::Record(std::move(fields));
+  return Record(std::move(fields));
 }
 
 Result<Value> EventValues::Field(std::size_t field, const trace::Event& event, const trace::Claim& claim) const {
   switch (field) {
-    case kAction: return Value::String(trace::WithoutStutter(claim.action).value_or(claim.action));
+    case kAction: return Word(std::string(trace::WithoutStutter(claim.action).value_or(claim.action)));
     case kArgs: return Arguments(claim.args);
-    case kGroup: return Value::String(event.group);
+    case kGroup: return Word(event.group);
     case kHybridNs: return Value::Int(*event.hybrid_ns);
     case kIncarnation: return Integer(event.id.incarnation);
-    case kKind: return Value::String(trace::NameOf(event.kind));
-    case kNode: return values_.ReadName(event.id.node);
-    case kOperation: return Value::String(event.operation);
-    case kOutcome: return Value::String(trace::NameOf(*event.outcome));
+    case kKind: return Word(std::string(trace::NameOf(event.kind)));
+    case kNode: return Word(event.id.node);
+    case kOperation: return Word(event.operation);
+    case kOutcome: return Word(std::string(trace::NameOf(*event.outcome)));
     case kSeq: return Integer(event.id.seq);
     case kTrueNs: return Value::Int(*event.true_ns);
     case kWallNs: return Value::Int(*event.wall_ns);
@@ -268,32 +299,35 @@ Result<std::optional<Value>> EventValues::Read(const Used& used, const trace::Ev
 }
 
 Result<Value> EventValues::MakeWhole(const trace::Event& event, const trace::Claim& claim) const {
-  std::vector<std::pair<eval::Symbol, Value>> fields;
-  const auto add = [&](const Used& used) -> std::optional<BadInput> {
-    Result<std::optional<Value>> value = Read(used, event, claim);
+  std::vector<std::pair<std::string_view, Value>> fields;
+  const auto add = [&](std::string_view name, std::optional<std::size_t> field) -> std::optional<BadInput> {
+    Result<std::optional<Value>> value = Read({std::string(name), field}, event, claim);
     if (!value.ok()) return value.error();
-    if (value.value()) fields.emplace_back(eval::Intern(used.name), std::move(*value.value()));
+    if (value.value()) fields.emplace_back(name, std::move(*value.value()));
     return std::nullopt;
   };
   for (std::size_t field = 0; field < kFields.size(); ++field) {
-    if (auto bad = add({std::string(kFields[field]), field})) return std::move(*bad);
+    if (auto bad = add(kFields[field], field)) return std::move(*bad);
   }
   for (const auto& [name, argument] : claim.args.named) {
     if (FieldOf(name)) continue;
-    if (auto bad = add({name, std::nullopt})) return std::move(*bad);
+    if (auto bad = add(name, std::nullopt)) return std::move(*bad);
   }
   for (std::size_t i = 0; event.log && i < event.log->parts.size(); ++i) {
     const std::string& name = event.log->parts[i].first;
     if (std::ranges::find(claim.args.named, name, &trace::Value::Field::first) != claim.args.named.end()) continue;
-    if (auto bad = add({name, std::nullopt})) return std::move(*bad);
+    if (auto bad = add(name, std::nullopt)) return std::move(*bad);
   }
-  return fields.empty() ? Value::Sequence({}) : Value::Record(std::move(fields));
+  return Record(std::move(fields));
 }
 
 Result<Value> EventValues::Make(const trace::Event& event, std::string_view spec) {
-  const trace::Claim& claim = ClaimFor(event, spec);
+  const trace::Claim& claim = ClaimOfLine(event, spec);
   may_need_conversion_ = false;
   whole_floats_.clear();
+  other_kinds_ = values_.words().has_shared() && !(claim.reads.empty() && claim.updates.empty()) ? kSharedKinds : 0;
+  // In a call, null stands for the result that is still to come.
+  keeps_null_fields_ = values_.words().keeps_nulls && !(event.log && event.log->is_result_unknown);
   if (is_whole_) return MakeWhole(event, claim);
   std::uint64_t present = 0;
   eval::ValueBuilder items(used_.size());

@@ -6,10 +6,10 @@
 // Fields: node, incarnation, seq, kind, action, args, reads, updates; operation, outcome, group, versions, hybrid_ns,
 // wall_ns and true_ns where the event has them. action, args, reads and updates are those of the claim for the spec;
 // of the only claim, if it is for another one. args is a record, or a sequence when they are given by position; reads
-// and updates are records by variable, partial functions where single places are shown. What is unknown is left out,
-// and so are updates that add, remove or append. Each argument with a name is a field of the event itself, too, unless
-// an event has a field of that name and Event::log does not make the name the log's own. Only fields that are used are
-// made.
+// and updates are records by variable, partial functions where single places are shown. Updates that add, remove or
+// append are left out. What is null or unknown is LogNull, but such a field is left out unless LogWords::keeps_nulls.
+// Each argument with a name is a field of the event itself, too, unless an event has a field of that name and
+// Event::log does not make the name the log's own. Only fields that are used are made.
 #pragma once
 
 #include <cstdint>
@@ -29,6 +29,8 @@ namespace kelpie::observe {
 // The other way round: a value as an event has it. Requires: a finite value.
 [[nodiscard]] trace::Value ToTrace(const eval::Value& value);
 
+[[nodiscard]] const trace::Claim& ClaimOfLine(const trace::Event& event, std::string_view spec);
+
 class EventValues {
  public:
   // `used`: names of fields; nothing: all that an event has.
@@ -38,6 +40,11 @@ class EventValues {
   // Of the last event: whether it has an array or a numeric key, and the strings that were written as whole numbers.
   [[nodiscard]] bool may_need_conversion() const { return may_need_conversion_; }
   [[nodiscard]] const std::vector<Conversion::WholeFloat>& whole_floats() const { return whole_floats_; }
+  // The kinds (value_type.h) that its strings and integers may be read as, besides their own.
+  [[nodiscard]] unsigned other_kinds() const { return other_kinds_; }
+  // Whether some event so far had a null inside a value.
+  [[nodiscard]] bool has_seen_null() const { return has_seen_null_; }
+  [[nodiscard]] const ValueReader& reader() const { return values_; }
 
  private:
   struct Used {
@@ -52,12 +59,17 @@ class EventValues {
   // The known parts of what was observed; nothing where there is none.
   Result<std::optional<eval::Value>> Known(const trace::Value& value) const;
   void NoteWritten(const trace::Value& value) const;
+  [[nodiscard]] eval::Value Word(const std::string& text) const;
+  [[nodiscard]] eval::Value Record(std::vector<std::pair<std::string_view, eval::Value>> fields) const;
 
   bool is_whole_;
   std::vector<Used> used_;  // in the order of their names
   const ValueReader& values_;
   std::unordered_map<std::uint64_t, eval::Value> domains_;  // by which of used_ an event has
   mutable bool may_need_conversion_ = false;
+  mutable unsigned other_kinds_ = 0;
+  mutable bool has_seen_null_ = false;
+  bool keeps_null_fields_ = false;  // of the event at hand
   mutable std::vector<Conversion::WholeFloat> whole_floats_;
 };
 

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/observe/audit/field_reads.h"
 #include "checker/observe/candidate_ranking.h"
+#include "checker/value/integer.h"
 #include "checker/value/value_order.h"
 #include "tla/resolve/expr_parts.h"
 
@@ -14,6 +16,33 @@ using eval::Value;
 using resolve::Builtin;
 using resolve::Expr;
 using resolve::ExprKind;
+
+namespace {
+
+bool HasLogNull(const Value& value) {
+  if (value.kind() == eval::ValueKind::kModelValue) return value.symbol().text() == program::kLogNull;
+  return (value.is_set() || value.is_function()) && std::ranges::any_of(value.items(), HasLogNull);
+}
+
+// Values of different kinds that a log may write alike.
+bool AreWrittenAlike(const Value& a, const Value& b) {
+  if (a.kind() == b.kind() || !a.is_scalar() || !b.is_scalar()) return false;
+  if (b.kind() == eval::ValueKind::kString) return AreWrittenAlike(b, a);
+  if (a.kind() != eval::ValueKind::kString) return false;
+  const std::string& text = a.symbol().text();
+  if (b.is_integer()) return eval::Same(eval::ParseInteger(text).value_or(a), b);
+  if (!b.is_bool()) return text == b.symbol().text();
+  return PlainName(text) == (b.as_bool() ? "true" : "false");
+}
+
+bool IsComparison(const Expr& e) {
+  return e.kind == ExprKind::kBuiltin && (e.builtin == Builtin::kEqual || e.builtin == Builtin::kNotEqual ||
+                                          e.builtin == Builtin::kIn || e.builtin == Builtin::kNotIn);
+}
+bool IsEquation(const Expr& e) { return e.builtin == Builtin::kEqual || e.builtin == Builtin::kNotEqual; }
+bool IsPositive(const Expr& e) { return e.builtin == Builtin::kEqual || e.builtin == Builtin::kIn; }
+
+}  // namespace
 
 eval::EvalError UnsupportedForm(std::string message, const tla::Span& span, std::string hint) {
   return {eval::ErrorKind::kUnsupported, std::move(message), span, std::move(hint), {}};
@@ -61,7 +90,7 @@ void MappedStates::SetEvent(State& frame, Value event, const trace::LogLine* log
 }
 
 bool MappedStates::IsOfResult(const FieldPath& absent, const State& frame) const {
-  const auto is_field = [&](const Value& name) { return eval::Same(name, absent.names.front()); };
+  const auto is_field = [&](const Value& name) { return name.symbol().text() == absent.names.front().symbol().text(); };
   return IsResultUnknown(frame) && std::ranges::none_of(frame[result_slot_].items(), is_field);
 }
 
@@ -78,12 +107,32 @@ State MappedStates::Make(const State& state, State frame) const {
   return frame;
 }
 
+// Literals and sets of them, also under a name. Other constants may be too large to evaluate.
+bool MappedStates::IsFixedValue(ExprId expr) const {
+  const Expr& e = module_->expr(expr);
+  const auto are_fixed = [&] { return std::ranges::all_of(e.operands, [&](ExprId one) { return IsFixedValue(one); }); };
+  switch (e.kind) {
+    case ExprKind::kString:
+    case ExprKind::kInt:
+    case ExprKind::kBool: return true;
+    case ExprKind::kSetEnumeration: return are_fixed();
+    case ExprKind::kBuiltin: return (e.builtin == Builtin::kLogWord || e.builtin == Builtin::kLogNull) && are_fixed();
+    case ExprKind::kConstant: {
+      const auto given = module_->model->constants.find(e.constant);
+      return e.operands.empty() && (given == module_->model->constants.end() || given->second.term);
+    }
+    case ExprKind::kApply:
+      return e.operands.empty() && !module_->spec->definition(e.definition).is_recursive &&
+             !module_->overrides.contains(e.definition.index) && IsFixedValue(module_->Body(e.definition));
+    default: return false;
+  }
+}
+
 const MappedStates::Known& MappedStates::KnownOf(ExprId expr) {
   Known& known = known_[expr.index];
   if (known.uses != nullptr) return known;
   known.uses = &uses_.Of(expr);
-  const ExprKind kind = module_->expr(expr).kind;
-  if (kind == ExprKind::kString || kind == ExprKind::kInt || kind == ExprKind::kBool) {
+  if (IsFixedValue(expr)) {
     eval::Result<Value> value = evaluator_.Evaluate(expr);
     if (value.ok()) known.literal = std::move(value.value());
   }
@@ -127,10 +176,42 @@ const FieldPath* MappedStates::FieldOfError(const eval::EvalError& error, ExprId
   return nullptr;
 }
 
+eval::EvalError MappedStates::NullError(ExprId expr) const {
+  return {eval::ErrorKind::kType,
+          "this value of the line is null, or has a null in it",
+          module_->expr(expr).span,
+          "test for it: compare it with LogNull of the module Kelpie",
+          {}};
+}
+
+ExprId MappedStates::FindNull(ExprId expr, const State& frame) {
+  const Expr& e = module_->expr(expr);
+  const Uses& uses = *KnownOf(expr).uses;
+  // The second is what `2 \in DOMAIN v` has become (word_rewriting.h).
+  const bool is_test =
+      e.kind == ExprKind::kBuiltin && (e.builtin == Builtin::kDomain || e.builtin == Builtin::kEquivalent);
+  if (!uses.reads_event || is_test) return {};
+  if (uses.is_of_event()) {
+    const eval::Result<Value> value = evaluator_.Evaluate(expr, &frame, &frame);
+    if (value.ok()) return HasLogNull(value.value()) ? expr : ExprId();
+  }
+  if (!e.bounds.empty() || e.kind == ExprKind::kLet) return {};  // its parts have free names
+  if (e.kind == ExprKind::kIf) {
+    const eval::Result<bool> test = evaluator_.Holds(e.operands[0], &frame, &frame);
+    if (test.ok()) return FindNull(e.operands[test.value() ? 1 : 2], frame);
+  }
+  ExprId found;
+  resolve::ForEachPart(e, [&](ExprId part) { found = found.is_valid() ? found : FindNull(part, frame); });
+  return found;
+}
+
 eval::Result<Value> MappedStates::Evaluate(ExprId expr, const State& before, const State& after) {
-  if (const Value* const value = Lookup(expr, before)) return *value;
+  const Value* const known = Lookup(expr, before);
+  if (known != nullptr && !refuses_nulls_) return *known;
   if (eval::Status error = CheckOwnValues(expr, before)) return std::move(*error);
-  eval::Result<Value> value = evaluator_.Evaluate(expr, &before, &after);
+  eval::Result<Value> value = known != nullptr ? *known : evaluator_.Evaluate(expr, &before, &after);
+  if (value.ok() && refuses_nulls_ && KnownOf(expr).uses->reads_event && HasLogNull(value.value()))
+    return IsResultUnknown(before) ? eval::Result<Value>(Value::Unset()) : NullError(expr);
   if (value.ok()) return value;
   const FieldPath* const absent = FieldOfError(value.error(), expr, before);
   if (absent == nullptr) return value;
@@ -142,6 +223,10 @@ eval::Result<bool> MappedStates::Holds(ExprId expr, const State& before, const S
   if (eval::Status error = CheckOwnValues(expr, before)) return std::move(*error);
   eval::Result<bool> holds = evaluator_.Holds(expr, &before, &after);
   if (!holds.ok() && !KnownOf(expr).uses->reads_state()) holds = CompareAnyKinds(expr, before, holds.error());
+  if (refuses_nulls_ && !(holds.ok() && holds.value())) {
+    const ExprId null = FindNull(expr, before);
+    if (null.is_valid()) return IsResultUnknown(before) ? eval::Result<bool>(true) : NullError(null);
+  }
   if (holds.ok()) return holds;
   if (IsEmptyChoice(holds.error())) return false;
   const FieldPath* const absent = FieldOfError(holds.error(), expr, before);
@@ -158,9 +243,9 @@ eval::Result<bool> MappedStates::CompareAnyKinds(ExprId expr, const State& frame
     eval::Result<bool> inner = CompareAnyKinds(e.operands[0], frame, std::move(refusal));
     return inner.ok() ? eval::Result<bool>(!inner.value()) : inner;
   }
-  const bool is_equation = e.builtin == Builtin::kEqual || e.builtin == Builtin::kNotEqual;
-  if (!is_equation && e.builtin != Builtin::kIn && e.builtin != Builtin::kNotIn) return refusal;
-  const bool is_positive = e.builtin == Builtin::kEqual || e.builtin == Builtin::kIn;
+  if (!IsComparison(e)) return refusal;
+  const bool is_equation = IsEquation(e);
+  const bool is_positive = IsPositive(e);
   const eval::Result<Value> left = Evaluate(e.operands[0], frame, frame);
   if (!left.ok()) return left.error();
   const Expr& set = module_->expr(e.operands[1]);
@@ -183,13 +268,64 @@ eval::Result<bool> MappedStates::CompareAnyKinds(ExprId expr, const State& frame
   return std::ranges::any_of(right.value().items(), is_left) == is_positive;
 }
 
+bool MappedStates::Compare(ExprId expr, bool is_equation, const Value& left, const Value& right) {
+  constexpr std::size_t kElementsMax = 64;  // in a larger set no element is looked for that is written alike
+  const bool is_equal = is_equation ? eval::Same(left, right) : right.Contains(left);
+  Known& known = known_[expr.index];
+  if (known.was_equal || !is_noting_) return is_equal;
+  if (is_equal && is_equation) {
+    known.was_equal = true;
+    comparisons_.push_back({expr, true});
+  }
+  if (is_equal || known.was_nearly_equal || (!is_equation && right.size() > kElementsMax)) return is_equal;
+  for (const Value& other : is_equation ? std::span(&right, 1) : right.items()) {
+    if (left.kind() == other.kind() || !AreWrittenAlike(left, other)) continue;
+    known.was_nearly_equal = true;
+    comparisons_.push_back({expr, false, left, other});
+  }
+  return false;
+}
+
+std::optional<MappedStates::FieldTest> MappedStates::FieldTestOf(ExprId condition) {
+  const Expr& e = module_->expr(condition);
+  for (std::size_t side = 0; IsComparison(e) && side < (IsEquation(e) ? 2U : 1U); ++side) {
+    const std::optional<FieldPath>& field = KnownOf(e.operands[side]).uses->path;
+    const Value& fixed = KnownOf(e.operands[1 - side]).literal;
+    if (!field || field->names.empty() || fixed.is_unset()) continue;
+    if (IsEquation(e)) return FieldTest{&*field, {fixed}, !IsPositive(e)};
+    if (fixed.is_set()) return FieldTest{&*field, {fixed.items().begin(), fixed.items().end()}, !IsPositive(e)};
+  }
+  return std::nullopt;
+}
+
+std::optional<bool> MappedStates::DecideWhole(ExprId expr, const State& frame) {
+  const Expr& e = module_->expr(expr);
+  if (e.kind == ExprKind::kBuiltin && e.builtin == Builtin::kNot) {
+    const std::optional<bool> inner = DecideWhole(e.operands[0], frame);
+    return inner ? std::optional(!*inner) : std::nullopt;
+  }
+  if (e.kind != ExprKind::kAnd && e.kind != ExprKind::kOr) {
+    const std::optional<eval::Result<bool>> holds = Decide(expr, frame);
+    return holds && holds->ok() ? std::optional(holds->value()) : std::nullopt;
+  }
+  const bool deciding = e.kind == ExprKind::kOr;
+  std::optional<bool> whole = !deciding;
+  for (const ExprId operand : e.operands) {
+    const std::optional<bool> one = DecideWhole(operand, frame);
+    if (one == deciding) return one;
+    if (!one) whole.reset();
+  }
+  return whole;
+}
+
 std::optional<eval::Result<bool>> MappedStates::Decide(ExprId expr, const State& frame) {
   const Expr& e = module_->expr(expr);
-  if (e.kind == ExprKind::kBuiltin && (e.builtin == Builtin::kEqual || e.builtin == Builtin::kNotEqual)) {
+  if (IsComparison(e)) {
     const Value* const left = Lookup(e.operands[0], frame);
     const Value* const right = Lookup(e.operands[1], frame);
-    if (left != nullptr && right != nullptr) return eval::Same(*left, *right) == (e.builtin == Builtin::kEqual);
-    if (left == nullptr && KnownOf(e.operands[0]).uses->path) return std::nullopt;
+    if (left != nullptr && right != nullptr && (IsEquation(e) || right->is_set()))
+      return Compare(expr, IsEquation(e), *left, *right) == IsPositive(e);
+    if (IsEquation(e) && left == nullptr && KnownOf(e.operands[0]).uses->path) return std::nullopt;
   }
   eval::Result<bool> holds = evaluator_.Holds(expr, &frame, &frame);
   if (!holds.ok()) holds = CompareAnyKinds(expr, frame, holds.error());

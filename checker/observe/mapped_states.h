@@ -11,6 +11,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "checker/eval/evaluator.h"
@@ -28,6 +29,32 @@ inline constexpr const char* kNoValueYet = "(no value yet)";
 
 class MappedStates {
  public:
+  // A condition that compares a field with fixed values.
+  struct FieldTest {
+    const FieldPath* field = nullptr;
+    std::vector<eval::Value> values;
+    bool is_negated = false;
+  };
+  // The first time that the operands of a condition are equal, or differ only in kind, as 7 and "007" do.
+  struct Comparison {
+    ExprId expr;
+    bool is_equal = false;
+    eval::Value left = {};
+    eval::Value right = {};
+  };
+  // While one exists, no Comparison is noted.
+  class Unnoted {
+   public:
+    explicit Unnoted(MappedStates& states) : states_(states), was_noting_(std::exchange(states.is_noting_, false)) {}
+    ~Unnoted() { states_.is_noting_ = was_noting_; }
+    Unnoted(const Unnoted&) = delete;
+    Unnoted& operator=(const Unnoted&) = delete;
+
+   private:
+    MappedStates& states_;
+    bool was_noting_;
+  };
+
   // `uses`: of `module`. `result_slot`: a variable that was added to it, which no expression reads.
   MappedStates(std::shared_ptr<const Program> module, UseFinder uses, std::uint32_t result_slot,
                std::vector<MappingFormula::Existential> existentials, eval::ConstantValues constants,
@@ -48,6 +75,13 @@ class MappedStates {
   [[nodiscard]] eval::Result<bool> Holds(ExprId expr, const eval::State& before, const eval::State& after);
   // A formula that reads no state, in which values of different kinds are unequal. Nothing: it reads an absent field.
   [[nodiscard]] std::optional<eval::Result<bool>> Decide(ExprId expr, const eval::State& frame);
+  // The same in three-valued logic, for conditions joined by /\, \/ and ~. Nothing: it is unknown, or an error.
+  [[nodiscard]] std::optional<bool> DecideWhole(ExprId expr, const eval::State& frame);
+  [[nodiscard]] std::optional<FieldTest> FieldTestOf(ExprId condition);
+  [[nodiscard]] bool has_comparisons() const { return !comparisons_.empty(); }
+  [[nodiscard]] std::vector<Comparison> TakeComparisons() { return std::exchange(comparisons_, {}); }
+  // From now on a value or a false formula that depends on a null is an error, unless the mapping has a value for null.
+  void ExpectNulls() { refuses_nulls_ = module_->log_words->refuses_nulls(); }
   [[nodiscard]] bool IsEmptyChoice(const eval::EvalError& error) const {
     return error.kind == eval::ErrorKind::kNoWitness && error.message.starts_with("CHOOSE") &&
            uses_.IsOwnText(error.span);
@@ -68,9 +102,16 @@ class MappedStates {
   struct Known {
     const Uses* uses = nullptr;
     eval::Value literal = eval::Value::Unset();
+    bool was_equal = false;  // these two: as a Comparison has said
+    bool was_nearly_equal = false;
   };
 
   const Known& KnownOf(ExprId expr);
+  [[nodiscard]] bool IsFixedValue(ExprId expr) const;
+  bool Compare(ExprId expr, bool is_equation, const eval::Value& left, const eval::Value& right);
+  // The part of the line in a formula whose value has a null; invalid if there is none.
+  ExprId FindNull(ExprId expr, const eval::State& frame);
+  [[nodiscard]] eval::EvalError NullError(ExprId expr) const;
   // The value of a literal or a field, without the evaluator. Null: it is neither, or the field is absent.
   const eval::Value* Lookup(ExprId expr, const eval::State& frame);
   eval::Status CheckOwnValues(ExprId expr, const eval::State& state);
@@ -91,6 +132,9 @@ class MappedStates {
   std::vector<MappingFormula::Existential> existentials_;
   std::vector<std::uint32_t> state_slots_;  // of the module: those that a state of the specification fills
   std::vector<Known> known_;                // by ExprId
+  std::vector<Comparison> comparisons_;
+  bool is_noting_ = true;
+  bool refuses_nulls_ = false;
 };
 
 }  // namespace kelpie::observe

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "checker/observe/log_init.h"
+#include "checker/observe/mapping_declarations.h"
 #include "trace/value/printable.h"
 #include "trace/value/reserved_names.h"
 
@@ -21,26 +22,48 @@ struct Mapping::Action {
 
   MappingFormula formula;
   BranchSelector selector;
-  std::map<Branch, std::shared_ptr<const BranchPlan>> plans;
+  struct Planned {
+    std::shared_ptr<const BranchPlan> plan;
+    std::optional<bool> is_data_read = {};  // as MappingAudit::NoteBranch says; nothing: it has taken no line yet
+  };
+  std::map<Branch, Planned> plans;
+  std::vector<Planned*> selected;  // for the last line
+  bool is_fixed = false;           // it does not read the line
 };
 
 namespace {
 
-// Null: the mapping module itself does not define it.
-const resolve::Definition* OptionalDefinition(const Program& module, std::string_view name) {
-  const auto id = module.spec->FindDefinition(name);
-  return id && module.spec->definition(*id).module == module.spec->name ? &module.spec->definition(*id) : nullptr;
+bool IsNullField(const std::vector<trace::Value::Field>& fields, std::string_view path) {
+  return std::ranges::any_of(fields, [&](const trace::Value::Field& field) {
+    if (!path.starts_with(field.first)) return false;
+    const std::string_view rest = path.substr(field.first.size());
+    return rest.empty() || (rest.front() == '.' && field.second.is_unknown())
+               ? field.second.is_unknown()
+               : rest.front() == '.' && IsNullField(field.second.fields(), rest.substr(1));
+  });
 }
 
 // Adds to "the line has no field x" the fields that it has.
 eval::EvalError WithFieldsOf(const trace::Event& event, eval::EvalError error) {
   constexpr std::size_t kNamesMax = 12;
-  if (!error.message.starts_with("the line has no field") || event.claims.size() != 1) return error;
+  constexpr std::string_view kAbsent = "the line has no field ";
+  if (!error.message.starts_with(kAbsent) || event.claims.size() != 1) return error;
   const auto& fields = event.claims.front().args.named;
+  const std::string path = error.message.substr(kAbsent.size());
+  if (IsNullField(fields, path) || (event.log && IsNullField(event.log->parts, path))) {
+    error.message = "the field " + path + " is null in this line";
+    error.hint = "test for it: with EXTENDS Kelpie, write event." + path + " = LogNull";
+    return error;
+  }
   for (std::size_t i = 0; i < std::min(fields.size(), kNamesMax); ++i)
     error.message += (i == 0 ? "; it has " : ", ") + trace::PrintableLine(fields[i].first);
   if (fields.size() > kNamesMax) error.message += ", ...";
   return error;
+}
+
+bool MayStutter(const trace::Event& event) {
+  return std::ranges::any_of(event.claims,
+                             [](const auto& own) { return trace::WithoutStutter(own.action).has_value(); });
 }
 
 // The claims are the line's own fields, and most of the cost of a copy.
@@ -113,9 +136,15 @@ void Mapping::Compile(eval::ConstantValues constants, const eval::EvalOptions& o
   states_ = std::make_shared<MappedStates>(editor.program(), std::move(uses), result_slot,
                                            std::move(rules.existentials), std::move(constants), options);
   taken_.assign(rules.rules.size(), 0);
-  conversion_.emplace(*states_);
+  conversion_.emplace(*states_, constants_);
   rules_ = std::make_unique<Action>(std::move(rules), *states_, *conversion_);
-  ReadHidden(diagnostics);
+  hidden_ = ReadHidden(*spec_, *states_, diagnostics);
+  MappingAudit::Declarations declarations = ReadDeclarations(*states_, diagnostics);
+  for (const auto& [name, times] : hidden_) declarations.hidden.push_back(name);
+  for (const std::string& field : declarations.order_reads) {
+    if (!CoversField(declarations.rule_reads, field)) order_fields_.insert(field);
+  }
+  audit_.emplace(*spec_, rules_->formula, *states_, *conversion_, std::move(declarations));
   if (log_init != nullptr) {
     log_init_ = log_init->body;
     conversion_->AddFormula(log_init_);
@@ -125,40 +154,10 @@ void Mapping::Compile(eval::ConstantValues constants, const eval::EvalOptions& o
   line_variables_.Set({}, {}, frame_);
   if (!hidden) return;
   hidden_step_ = std::make_unique<Action>(std::move(*hidden), *states_, *conversion_);
+  hidden_step_->is_fixed = !states_->uses().Of(hidden_step->body).reads_event;
   auto last = SayHiddenStep(nullptr);
   if (!last.ok()) return fail(last.error().span, last.error().message, last.error().hint);
   last_hidden_step_ = std::move(last.value());
-}
-
-// Hidden == [Renew |-> 3, Tick |-> 1]
-void Mapping::ReadHidden(tla::Diagnostics& diagnostics) {
-  const resolve::Definition* const definition = OptionalDefinition(*module_, "Hidden");
-  if (definition == nullptr) return;
-  const auto fail = [&](const tla::Span& span, std::string found, std::string rule) {
-    diagnostics.Add(DiagnosticKind::kLevel, span, {.found = std::move(found), .expected = std::move(rule)});
-  };
-  const Expr& e = module_->expr(definition->body);
-  if (e.kind != ExprKind::kRecord) {
-    return fail(e.span, "Hidden is no record",
-                "it names actions and how often each may happen unreported between two events: [Renew |-> 3]");
-  }
-  for (std::size_t i = 0; i < e.fields.size(); ++i) {
-    const tla::Span& span = module_->expr(e.operands[i]).span;
-    if (spec_->FindClaimable(e.fields[i]) == nullptr) {
-      fail(span, e.fields[i] + " is no disjunct of Next", "only an action of " + spec_->spec->name + " can be hidden");
-      continue;
-    }
-    constexpr std::int64_t kTimesMax = 1000;
-    const auto times = states_->evaluator().Evaluate(e.operands[i]);
-    const bool is_number =
-        times.ok() && times.value().is_int() && times.value().as_int() > 0 && times.value().as_int() <= kTimesMax;
-    if (!is_number) {
-      fail(span, "the bound of " + e.fields[i] + " is no number from 1 to 1000",
-           "it says how often the action may happen between two events");
-      continue;
-    }
-    hidden_.emplace_back(e.fields[i], static_cast<std::uint32_t>(times.value().as_int()));
-  }
 }
 
 void Mapping::FindUsedFields() {
@@ -181,6 +180,7 @@ eval::Status Mapping::ReadLine(const trace::Event& event, LinePlace place) {
   if (!value.ok())
     return UnsupportedForm("the event has no value: " + value.error().message, span_, value.error().hint);
   conversion_->SetLine(value.value(), *events_);
+  if (events_->has_seen_null()) states_->ExpectNulls();
   states_->SetEvent(frame_, std::move(value.value()), event.log.get());
   line_variables_.Set(event, place, frame_);
   if (!start_ || !start_->states.empty()) return std::nullopt;
@@ -191,17 +191,20 @@ eval::Status Mapping::ReadLine(const trace::Event& event, LinePlace place) {
 eval::Status Mapping::Select(Action& action, const trace::LogLine* log) {
   constexpr std::size_t kPlansMax = 2 * BranchSelector::kBranchesMax;  // memory stays flat whatever lines come
   plans_.clear();
+  action.selected.clear();
   if (eval::Status error = action.selector.Select(frame_, log)) return error;
   if (action.plans.size() > kPlansMax) action.plans.clear();
   for (const BranchSelector::Selected& selected : action.selector.branches()) {
     const Branch& branch = selected.branch;
     auto known = action.plans.find(branch);
     if (known == action.plans.end()) {
-      eval::Result<BranchPlan> plan = PlanBranch(*spec_, *states_, action.formula, branch);
+      eval::Result<BranchPlan> plan = PlanBranch(*spec_, *states_, action.formula, branch, &action != rules_.get());
       if (!plan.ok()) return plan.error();
-      known = action.plans.emplace(branch, std::make_shared<const BranchPlan>(std::move(plan.value()))).first;
+      known = action.plans.emplace(branch, Action::Planned{std::make_shared<const BranchPlan>(std::move(plan.value()))})
+                  .first;
     }
-    plans_.push_back(known->second);
+    plans_.push_back(known->second.plan);
+    action.selected.push_back(&known->second);
   }
   return std::nullopt;
 }
@@ -277,6 +280,7 @@ eval::Result<std::shared_ptr<const StateTerms>> Mapping::SayBranches(const Actio
 }
 
 eval::Result<std::shared_ptr<const ObservedStep>> Mapping::SayHiddenStep(const trace::LogLine* log) {
+  if (hidden_step_->is_fixed && last_hidden_step_) return last_hidden_step_;
   if (eval::Status error = Select(*hidden_step_, log)) return std::move(*error);
   if (std::ranges::any_of(plans_, [](const auto& plan) { return plan->steps.size() > 1 || plan->assigns; })) {
     return UnsupportedForm("HiddenStep uses \\cdot, or primes a variable of the mapping",
@@ -290,40 +294,69 @@ eval::Result<std::shared_ptr<const ObservedStep>> Mapping::SayHiddenStep(const t
 
 eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event, LinePlace place) {
   using Kind = trace::EventKind;
-  const std::string& name = observer_.claimed_spec();
   const bool is_read = event.kind == Kind::kStep || event.kind == Kind::kObserve || event.kind == Kind::kInit;
-  // An operation is read when it is whole: until then nobody knows which rule takes it.
-  const bool is_part = event.kind == Kind::kCall || event.kind == Kind::kReturn;
   SaidEvent said;
   plans_.clear();
-  if (is_read || (start_ && start_->states.empty())) {
-    if (eval::Status error = ReadLine(event, place)) return WithFieldsOf(event, std::move(*error));
+  eval::Status error;
+  if (is_read || (start_ && start_->states.empty())) error = ReadLine(event, place);
+  if (is_read && !error) error = Select(*rules_, event.log.get());
+  if (error) return WithFieldsOf(event, std::move(*error));
+  const bool is_taken = !plans_.empty();
+  if (is_taken) {
+    NoteTaken(event, place);
+    error = SayTaken(event, said);
+  } else {
+    SayIgnored(event, place, said);
   }
-  if (is_read && hidden_step_) {
+  if (error) return WithFieldsOf(event, std::move(*error));
+  if (is_read && hidden_step_ && !said.event.claims.empty()) {
     auto hidden = SayHiddenStep(event.log.get());
     if (!hidden.ok()) return WithFieldsOf(event, hidden.error());
     said.terms.hidden = std::move(hidden.value());
   }
-  if (eval::Status error = is_read ? Select(*rules_, event.log.get()) : std::nullopt)
-    return WithFieldsOf(event, std::move(*error));
-  if (plans_.empty()) {
-    said.event = event;
-    std::erase_if(said.event.claims, [&](const trace::Claim& claim) {
-      return claim.spec != name && !(is_part && claim.spec.empty() && claim.steps.empty());
-    });
-    std::ranges::for_each(said.event.claims, ReplaceWholeFloats);
-    if (!is_read || !said.event.claims.empty()) return said;
-    said.ignored_kind = rules_->selector.KindOfLine();
-    said.excluded_by = rules_->selector.ExcludingCondition();
-    return said;
+  if (states_->has_comparisons()) audit_->NoteComparisons();
+  if (is_taken && alterer_ && event.kind != Kind::kInit) said.terms.variants = SayVariants(event, place);
+  return said;
+}
+
+void Mapping::SayIgnored(const trace::Event& event, LinePlace place, SaidEvent& said) {
+  using Kind = trace::EventKind;
+  const std::string& name = observer_.claimed_spec();
+  const bool is_read = event.kind == Kind::kStep || event.kind == Kind::kObserve || event.kind == Kind::kInit;
+  // An operation is read when it is whole: until then nobody knows which rule takes it.
+  const bool is_part = event.kind == Kind::kCall || event.kind == Kind::kReturn;
+  said.event = event;
+  std::erase_if(said.event.claims, [&](const trace::Claim& claim) {
+    return claim.spec != name && !(is_part && claim.spec.empty() && claim.steps.empty());
+  });
+  std::ranges::for_each(said.event.claims, ReplaceWholeFloats);
+  if (!is_read || !said.event.claims.empty()) return;
+  said.ignored_kind = rules_->selector.KindOfLine();
+  said.excluded_by = rules_->selector.ExcludingCondition();
+  const trace::Claim& claim = ClaimOfLine(event, name);
+  if (!said.excluded_by.is_known()) {
+    if (claim.spec.empty()) audit_->NoteIgnored(frame_, claim, said.ignored_kind, place);
+  } else if (audit_->IsDeclaredIgnored(frame_)) {
+    said.excluded_by = {};
   }
+}
+
+void Mapping::NoteTaken(const trace::Event& event, LinePlace place) {
   const std::vector<BranchSelector::Selected>& selected = rules_->selector.branches();
+  bool is_data_read = false;
   for (std::size_t i = 0; i < selected.size(); ++i) {
     if (i == 0 || selected[i].rule != selected[i - 1].rule) ++taken_[selected[i].rule];
+    Action::Planned& planned = *rules_->selected[i];
+    if (!planned.is_data_read) planned.is_data_read = audit_->NoteBranch(*planned.plan);
+    is_data_read = is_data_read || *planned.is_data_read;
   }
+  audit_->NoteTaken(event, ClaimOfLine(event, observer_.claimed_spec()), place, is_data_read);
+}
+
+eval::Status Mapping::SayTaken(const trace::Event& event, SaidEvent& said) {
   said.event = WithoutClaims(event);
-  said.terms.rule = selected.front().span;
-  if (event.kind == Kind::kInit) {
+  said.terms.rule = rules_->selector.branches().front().span;
+  if (event.kind == trace::EventKind::kInit) {
     const auto is_shown = [](const auto& plan) {
       return plan->steps.size() == 1 && plan->steps.front().is_observation && !plan->assigns;
     };
@@ -331,22 +364,36 @@ eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event, LinePlace 
       return UnsupportedForm("an event of kind init is taken for a step", span_,
                              "it shows the initial state: x = event...");
   } else {
-    said.event.kind = Kind::kStep;
+    said.event.kind = trace::EventKind::kStep;
   }
   said.terms.is_mapped = true;
-  said.event.claims.emplace_back().spec = name;
-  const bool may_stutter =
-      std::ranges::any_of(event.claims, [](const auto& own) { return trace::WithoutStutter(own.action).has_value(); });
+  said.event.claims.emplace_back().spec = observer_.claimed_spec();
   if (plans_.size() == 1 && plans_.front()->is_claim && !keeps_branches_) {
-    if (eval::Status error = SayClaim(plans_.front(), may_stutter, said)) return WithFieldsOf(event, std::move(*error));
-    NoteGuess(said);
-    return said;
+    if (eval::Status error = SayClaim(plans_.front(), MayStutter(event), said)) return error;
+  } else {
+    auto branches = SayBranches(*rules_, MayStutter(event));
+    if (!branches.ok()) return branches.error();
+    said.terms.steps.push_back(std::move(branches.value()));
   }
-  auto branches = SayBranches(*rules_, may_stutter);
-  if (!branches.ok()) return branches.error();
-  said.terms.steps.push_back(std::move(branches.value()));
   NoteGuess(said);
-  return said;
+  return std::nullopt;
+}
+
+std::shared_ptr<const std::vector<LineVariant>> Mapping::SayVariants(const trace::Event& event, LinePlace place) {
+  const trace::Claim* const claim = &ClaimOfLine(event, observer_.claimed_spec());
+  const auto at = std::ranges::find_if(event.claims, [&](const trace::Claim& one) { return &one == claim; });
+  if (at == event.claims.end()) return nullptr;
+  const MappedStates::Unnoted unnoted(*states_);
+  std::vector<LineVariant> variants;
+  alterer_->ForEachAltered(event, at - event.claims.begin(), [&](const std::string& field, const trace::Event& line) {
+    LineVariant& variant = variants.emplace_back(LineVariant{field, std::nullopt});
+    variant.is_error = ReadLine(line, place) || Select(*rules_, line.log.get());
+    if (variant.is_error || plans_.empty()) return;
+    auto branches = SayBranches(*rules_, MayStutter(event));
+    variant.is_error = !branches.ok();
+    if (branches.ok()) variant.step = ObservedStep{.terms = std::move(branches.value())};
+  });
+  return variants.empty() ? nullptr : std::make_shared<const std::vector<LineVariant>>(std::move(variants));
 }
 
 // The collections of a plain claim are converted once more when it is read by name, where both readings can be tried.

@@ -17,6 +17,8 @@
 #include <vector>
 
 #include "checker/eval/evaluator.h"
+#include "checker/observe/audit/line_alterer.h"
+#include "checker/observe/audit/mapping_audit.h"
 #include "checker/observe/event_value.h"
 #include "checker/observe/line_variables.h"
 #include "checker/observe/observer.h"
@@ -58,6 +60,10 @@ class Mapping {
   void SkipLogInit() { start_.reset(); }
   // From now on each line that is taken gets branches (state_terms.h), even if it is one claim.
   void KeepBranches() { keeps_branches_ = true; }
+  // From now on each line that is taken gets EventTerms::variants.
+  void AlterLines() { alterer_.emplace(order_fields_); }
+  // Of the lines so far.
+  [[nodiscard]] MappingAudit& audit() { return *audit_; }
   // Places of rules that took no event so far.
   [[nodiscard]] std::vector<tla::Span> UnusedRules() const;
   // How many events each rule took, and that it did in a part of the trace that was checked before.
@@ -80,7 +86,6 @@ class Mapping {
 
   Mapping(std::shared_ptr<const Program> spec, std::shared_ptr<const Program> module, const trace::Header& header);
   void Compile(eval::ConstantValues constants, const eval::EvalOptions& options, tla::Diagnostics& diagnostics);
-  void ReadHidden(tla::Diagnostics& diagnostics);
   void FindUsedFields();
   eval::Status ReadLine(const trace::Event& event, LinePlace place);
   // Into plans_: the branches that take the line in frame_.
@@ -90,6 +95,10 @@ class Mapping {
   eval::Result<std::shared_ptr<const StateTerms>> SayBranches(const Action& action, bool may_stutter);
   eval::Result<std::shared_ptr<const ObservedStep>> SayHiddenStep(const trace::LogLine* log);
   void NoteGuess(SaidEvent& said) const;
+  void SayIgnored(const trace::Event& event, LinePlace place, SaidEvent& said);
+  eval::Status SayTaken(const trace::Event& event, SaidEvent& said);
+  void NoteTaken(const trace::Event& event, LinePlace place);
+  std::shared_ptr<const std::vector<LineVariant>> SayVariants(const trace::Event& event, LinePlace place);
 
   std::shared_ptr<const Program> spec_;
   std::shared_ptr<const Program> module_;
@@ -101,6 +110,9 @@ class Mapping {
   std::optional<EventConversion> conversion_;
   std::unique_ptr<Action> rules_;
   std::unique_ptr<Action> hidden_step_;  // null: not defined
+  std::optional<MappingAudit> audit_;
+  std::optional<LineAlterer> alterer_;
+  FieldNames order_fields_;  // that only LogFields reads
   std::shared_ptr<const ObservedStep> last_hidden_step_;
   std::vector<std::pair<std::string, std::uint32_t>> hidden_;
   ExprId log_init_;

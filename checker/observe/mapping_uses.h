@@ -72,8 +72,12 @@ class UseFinder {
   }
 
  private:
-  using Seen = std::set<std::pair<ExprId, bool>>;
-  void Visit(ExprId id, bool is_primed, Seen& seen, Uses& uses) const;
+  struct Walk;
+  void Visit(ExprId id, bool is_primed, Walk& walk, Uses& uses) const;
+  void VisitWhole(ExprId id, Uses& uses) const;
+  void NoteArguments(const resolve::Expr& e, Walk& walk) const;
+  // The key that a literal is; unset for any other expression.
+  [[nodiscard]] eval::Value LiteralKey(ExprId id) const;
   void NoteVariable(std::uint32_t slot, bool is_primed, Uses& uses) const;
   [[nodiscard]] std::optional<FieldPath> PathOf(ExprId id) const;
 

@@ -7,8 +7,10 @@
 // leads outside a DOMAIN disagrees; a path into a value that has no parts is bad input.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -22,6 +24,7 @@ namespace kelpie::observe {
 
 class StateTerms;
 struct Guess;
+struct LineVariant;
 struct ObservedStep;
 
 // What a mapping adds to the claim of one event.
@@ -31,6 +34,14 @@ struct EventTerms {
   std::shared_ptr<const ObservedStep> hidden;            // HiddenStep before the event; null: not defined
   tla::Span rule = {};                                   // that made the claim; branches carry their own
   std::shared_ptr<const Guess> guess;                    // null: the rules read the line in one way only
+  std::shared_ptr<const std::vector<LineVariant>> variants;  // for --sensitivity; null: there are none
+};
+
+// What a verdict rests on.
+struct Basis {
+  std::set<std::string> variables;                         // that were compared with the log
+  std::map<std::string, std::set<std::string>> arguments;  // the same, by action
+  std::set<std::string> unread_fields;                     // of checked lines: those that no rule of a mapping reads
 };
 
 // Lines of one kind that no rule of a mapping takes.
@@ -98,12 +109,20 @@ struct Guess {
   std::optional<ObservedStep> other;  // the step with the other readings; absent: it cannot be tried
 };
 
+// What a mapping makes of a line in which one field is altered.
+struct LineVariant {
+  std::string field;
+  std::optional<ObservedStep> step;  // with branches; absent: no rule takes the line
+  bool is_error = false;             // the mapping cannot read it
+};
+
 struct Observation {
   trace::EventKind kind = trace::EventKind::kStep;
   // One for a plain claim, several for `steps`; one without an action for an observation.
   std::vector<ObservedStep> steps;
   bool is_seen = false;  // false: the spec does not look at this event
   std::shared_ptr<const ObservedStep> hidden;  // as in EventTerms
+  std::shared_ptr<const std::vector<LineVariant>> variants;
 };
 
 // The values that an argument or a bound variable could take, none of which fits the event.

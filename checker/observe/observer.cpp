@@ -5,6 +5,7 @@
 
 #include "checker/observe/claim_conversion.h"
 #include "checker/observe/variants.h"
+#include "checker/observe/word_rewriting.h"
 #include "checker/program/claim_arguments.h"
 #include "checker/program/formula_parts.h"
 #include "checker/value/value_order.h"
@@ -14,13 +15,11 @@
 namespace kelpie::observe {
 
 using eval::Value;
-using resolve::Expr;
-using resolve::ExprKind;
 
 namespace {
 
-void CollectModelValues(const trace::Value& value, std::set<std::string>& names) {
-  if (value.kind() == trace::ValueKind::kModelValue) names.insert(value.text());
+void CollectModelValues(const trace::Value& value, std::vector<std::string>& names) {
+  if (value.kind() == trace::ValueKind::kModelValue) names.push_back(value.text());
   for (const auto& element : value.elements()) CollectModelValues(element, names);
   for (const auto& [name, field] : value.fields()) CollectModelValues(field, names);
   for (const auto& [key, item] : value.entries()) {
@@ -69,31 +68,55 @@ template <typename Item>
   }
 }
 
-}  // namespace
-
-std::set<std::string> ModelValueNames(const program::Program& program, const trace::Header& header) {
-  std::set<std::string> names(program.model->model_values.begin(), program.model->model_values.end());
-  for (const auto& [name, value] : header.constants) CollectModelValues(value, names);
-  for (const Expr& e : program.spec->exprs) {
-    if (e.kind == ExprKind::kString) names.erase(e.text);
-  }
-  return names;
+bool HasTextKey(const trace::Value& value, const program::LogWords& words) {
+  const auto has = [&](const trace::Value& part) { return HasTextKey(part, words); };
+  const auto is_or_has = [&](const trace::Value::Field& field) {
+    return MayBeIntegerKey(field.first) || words.IsShared(field.first) || has(field.second);
+  };
+  return std::ranges::any_of(value.elements(), has) || std::ranges::any_of(value.fields(), is_or_has) ||
+         std::ranges::any_of(value.entries(), [&](const auto& entry) { return has(entry.second); });
 }
 
+bool ClaimHasSharedWord(const trace::Claim& claim, const program::LogWords& words) {
+  const auto has = [&](const trace::Value& value) { return HasSharedWord(value, words); };
+  const auto fact_has = [&](const auto& fact) {
+    return has(fact.value) || std::ranges::any_of(fact.location.path, has);
+  };
+  return std::ranges::any_of(claim.args.positional, has) ||
+         std::ranges::any_of(claim.args.named, [&](const auto& named) { return has(named.second); }) ||
+         std::ranges::any_of(claim.reads, fact_has) || std::ranges::any_of(claim.updates, fact_has);
+}
+
+}  // namespace
+
+program::LogWords ModelValueNames(const program::Program& program, const trace::Header& header) {
+  program::LogWords words =
+      program.log_words ? *program.log_words : FindLogWords(*program.spec, *program.model, nullptr);
+  std::vector<std::string> names;
+  for (const auto& [name, value] : header.constants) CollectModelValues(value, names);
+  AddLogWords(*program.spec, names, words);
+  return words;
+}
+
+// Constants with keys that may be numbers are read last, because the others say what those keys are.
 Result<eval::ConstantValues> ReadConstants(const program::Program& program, const trace::Header& header) {
   const ValueReader reader(ModelValueNames(program, header), nullptr, VariantTags::Of(*program.spec));
   eval::ConstantValues constants;
-  std::optional<TypeInference> types;
-  for (const auto& [name, value] : header.constants) {
-    const auto id = program.spec->FindConstant(name);
-    if (!id) continue;  // of another spec of the same run; the caller knows whether nobody has it
-    Result<Value> read = reader.ReadExact(value, "the constant ", name);
-    if (!read.ok()) return read.error();
-    if (MayNeedConversion(value)) {
-      if (!types) types.emplace(program, nullptr);
-      read = Conversion().Apply(read.value(), types->OfConstant(*id));
+  for (const bool has_keys : {false, true}) {
+    const eval::ConstantValues known = constants;
+    std::optional<TypeInference> types;
+    for (const auto& [name, value] : header.constants) {
+      const auto id = program.spec->FindConstant(name);
+      if (!id) continue;  // of another spec of the same run; the caller knows whether nobody has it
+      if (HasTextKey(value, reader.words()) != has_keys) continue;
+      Result<Value> read = reader.ReadExact(value, "the constant ", name);
+      if (!read.ok()) return read.error();
+      if (has_keys || MayNeedConversion(value)) {
+        if (!types) types.emplace(program, nullptr, TypeInference::Context{reader.words(), known});
+        read = Conversion({.reader = has_keys ? &reader : nullptr}).Apply(read.value(), types->OfConstant(*id));
+      }
+      constants.emplace(id->index, std::move(read.value()));
     }
-    constants.emplace(id->index, std::move(read.value()));
   }
   return constants;
 }
@@ -120,7 +143,8 @@ Observer::Observer(std::shared_ptr<const program::Program> program, const trace:
     : program_(std::move(program)),
       claimed_spec_(ClaimedSpec(*program_, header)),
       values_(ModelValueNames(*program_, header), evaluator, VariantTags::Of(*program_->spec)),
-      evaluator_(evaluator) {
+      evaluator_(evaluator),
+      header_{.constants = header.constants} {
   for (const auto& variable : program_->spec->variables) {
     const auto named = program_->spec->FindVariable(variable.name);
     if (named && slots_.Find(variable.name) == nullptr) slots_.Add(variable.name, named->index);
@@ -131,7 +155,11 @@ Observer::Observer(Observer&& other) noexcept = default;
 Observer::~Observer() = default;
 
 void Observer::Convert(ObservedStep& step) {
-  if (!conversion_) conversion_ = std::make_unique<ClaimConversion>(*program_, evaluator_);
+  if (!conversion_) {
+    Result<eval::ConstantValues> constants = ReadConstants(*program_, header_);
+    conversion_ = std::make_unique<ClaimConversion>(
+        *program_, evaluator_, values_, constants.ok() ? std::move(constants.value()) : eval::ConstantValues());
+  }
   conversion_->Apply(step);
 }
 
@@ -238,7 +266,7 @@ bool Observer::ReadFacts(const trace::Claim& claim, ObservedStep& step) {
     if (slot == nullptr) return false;
     if (is_closed) step.closed_slots.push_back(*slot);
   }
-  if (needs_conversion_) Convert(step);
+  if (needs_conversion_ || (values_.words().has_shared() && ClaimHasSharedWord(claim, values_.words()))) Convert(step);
   return is_mapped_ || (CheckContradictions(step.reads) && CheckContradictions(step.updates));
 }
 
@@ -399,6 +427,7 @@ std::optional<BadInput> Observer::Observe(const trace::Event& event, const Event
   for (std::size_t i = 0; i < terms.steps.size(); ++i) out.steps[i].terms = terms.steps[i];
   for (ObservedStep& step : out.steps) step.rule = terms.rule;
   out.hidden = terms.hidden;
+  out.variants = terms.variants;
   for (std::size_t i = 0; terms.guess && i < out.steps.size(); ++i) out.steps[i].guess = terms.guess;
   return std::nullopt;
 }

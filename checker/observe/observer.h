@@ -21,8 +21,8 @@ namespace kelpie::observe {
 // Values that a trace's header gives constants, made the evaluator's.
 [[nodiscard]] Result<eval::ConstantValues> ReadConstants(const program::Program& program, const trace::Header& header);
 
-// Names that stand for model values in this trace (docs/trace-format.md, "By name").
-[[nodiscard]] std::set<std::string> ModelValueNames(const program::Program& program, const trace::Header& header);
+// Names that stand for model values in this trace (program/log_words.h).
+[[nodiscard]] program::LogWords ModelValueNames(const program::Program& program, const trace::Header& header);
 
 // The spec whose claims this one reads: itself; or a module that it extends, when the header names that one alone.
 [[nodiscard]] std::string ClaimedSpec(const program::Program& program, const trace::Header& header);
@@ -73,6 +73,7 @@ class Observer {
   std::string claimed_spec_;
   ValueReader values_;
   eval::Evaluator* evaluator_;
+  trace::Header header_;  // only its constants
   std::unique_ptr<ClaimConversion> conversion_;  // made for the first claim that needs it
   bool needs_conversion_ = false;                // of the claim at hand
   NameTable<std::uint32_t> slots_;

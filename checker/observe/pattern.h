@@ -18,6 +18,7 @@
 #include "checker/base/result.h"
 #include "checker/eval/eval_types.h"
 #include "checker/observe/name_table.h"
+#include "checker/program/log_words.h"
 #include "checker/program/program.h"
 #include "trace/value/value.h"
 
@@ -81,15 +82,14 @@ class Pattern {
   std::vector<std::pair<eval::Value, Pattern>> entries_;  // kFunction: sorted by key. kEither: the two, without keys
 };
 
-// Turns trace values into the evaluator's. A string stands for a model value of its name only
-// when the model or the trace's header declares that name and the spec has no such string.
+// Turns trace values into the evaluator's. `words` says which strings stand for model values.
 class ValueReader {
  public:
   // `evaluator`: that will compare the values with its own, which is faster then; it must outlive this. Null: anybody.
   // `variants`: which records stand for variants (variants.h). Null: none does.
-  explicit ValueReader(std::set<std::string> model_values, eval::Evaluator* evaluator = nullptr,
+  explicit ValueReader(program::LogWords words, eval::Evaluator* evaluator = nullptr,
                        std::shared_ptr<const VariantTags> variants = nullptr)
-      : model_values_(std::move(model_values)), evaluator_(evaluator), variants_(std::move(variants)) {}
+      : words_(std::move(words)), evaluator_(evaluator), variants_(std::move(variants)) {}
 
   [[nodiscard]] Result<Pattern> Read(const trace::Value& value) const;
   // Requires all of it to be known; `what` and `name` name it in the error.
@@ -98,6 +98,9 @@ class ValueReader {
   // The value when all of it is known and well formed; else unset, and the two above say why.
   [[nodiscard]] eval::Value TryExact(const trace::Value& value) const;
   [[nodiscard]] eval::Value ReadName(const std::string& text) const;
+  // The same of the name of a field: a shared word stays a string.
+  [[nodiscard]] eval::Value ReadKey(const std::string& text) const;
+  [[nodiscard]] const program::LogWords& words() const { return words_; }
 
  private:
   // The keys of a record or map as a trace writes them, and their DOMAIN: one object for all that have those keys.
@@ -123,7 +126,7 @@ class ValueReader {
   [[gnu::noinline]] const Shape* MakeShape(Shape written, Shape& place) const;
   Result<Pattern> ReadEntries(std::vector<std::pair<eval::Value, const trace::Value*>> entries) const;
   Result<Pattern> ReadRecord(const trace::Value& value) const;
-  std::set<std::string> model_values_;
+  program::LogWords words_;
   eval::Evaluator* evaluator_;
   std::shared_ptr<const VariantTags> variants_;
   mutable NameTable<eval::Value> names_;  // each text met, as what it stands for

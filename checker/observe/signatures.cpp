@@ -13,7 +13,7 @@ std::string_view SignatureOf(resolve::Builtin builtin) {
     case kAssert:
     case kTlcSet:
     case kMatches: return "__:_";
-    case kBooleanSet: return ":{_}";
+    case kBooleanSet: return ":{B}";
     case kEqual:
     case kNotEqual:
     case kAssertEq: return "aa:_";
@@ -81,6 +81,8 @@ std::string_view SignatureOf(resolve::Builtin builtin) {
     case kSortSeq: return "<a>(aa:_):<a>";
     case kPrint: return "_a:a";
     case kTlcEval:
+    case kLogWord:
+    case kLogText:
     case kTlcNoOp: return "a:a";
     case kTlcCache: return "a_:a";
     case kToString:
@@ -177,6 +179,7 @@ std::string_view SignatureOf(resolve::Builtin builtin) {
     case kUndirectedPath:
     case kUndirectedSimplePath: return "_:{<_>}";
     case kCaptures: return "__:<T>";
+    case kLogNull: return ":_";
     case kRepeat: return "_II:_";
     default: return {};
   }

@@ -3,9 +3,9 @@
 //   SignatureOf(Builtin::kAppend) == "<a>a:<a>"
 //
 // A signature is the types of the arguments, a colon and the type of the result. A type is one of
-//   a to e   a type variable      I    an integer      T      a string that may look like a number
+//   a to e   a type variable      I    an integer      T      any string
 //   _        anything else        {a}  a set           [ab]   a function from a to b
-//   <a>      a sequence           (ab:c)  an operator argument
+//   <a>      a sequence           (ab:c)  an operator argument        B  a Boolean
 #pragma once
 
 #include <string_view>

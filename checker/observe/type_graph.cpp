@@ -5,6 +5,8 @@
 #include <string>
 #include <utility>
 
+#include "checker/observe/value_text.h"
+
 namespace kelpie::observe {
 
 using eval::Value;
@@ -19,9 +21,10 @@ bool LooksLikeNumber(const std::string& text) {
 
 }  // namespace
 
-TypeGraph::TypeGraph() : open_(Add(ValueType::kOpen)) {}
+TypeGraph::TypeGraph(const program::LogWords& words, bool is_of_mapping)
+    : words_(words), is_of_mapping_(is_of_mapping), open_(Add(ValueType::kOpen)) {}
 
-TypeGraph::Id TypeGraph::Add(std::uint8_t kinds) {
+TypeGraph::Id TypeGraph::Add(std::uint16_t kinds) {
   nodes_.push_back({.kinds = kinds});
   return static_cast<Id>(nodes_.size() - 1);
 }
@@ -33,7 +36,7 @@ TypeGraph::Id TypeGraph::Find(Id id) {
   return root;
 }
 
-TypeGraph::Id TypeGraph::Part(Id id, Id Node::*part, std::uint8_t kind) {
+TypeGraph::Id TypeGraph::Part(Id id, Id Node::*part, std::uint16_t kind) {
   id = Find(id);
   nodes_[id].kinds |= kind;
   if (nodes_[id].*part == kNone) {
@@ -116,11 +119,21 @@ void TypeGraph::MarkOpen(Id id) {
   }
 }
 
+std::uint16_t TypeGraph::KindsOfScalar(const Value& value) const {
+  if (value.is_integer()) return ValueType::kInteger;
+  if (value.is_bool()) return is_of_mapping_ ? ValueType::kBoolean : 0;
+  const std::string& text = value.symbol().text();
+  if (value.kind() == eval::ValueKind::kModelValue) return words_.IsShared(text) ? ValueType::kSharedModelValue : 0;
+  std::uint16_t kinds = is_of_mapping_ ? ValueType::kString : 0;
+  if (LooksLikeNumber(text)) kinds |= ValueType::kNumberText;
+  if (words_.strings.contains(text)) kinds |= ValueType::kSharedString;
+  if (is_of_mapping_ && KindsOfValueText(text) > ValueType::kInteger) kinds |= ValueType::kValueText;
+  return kinds;
+}
+
 void TypeGraph::Admit(Id id, const Value& value) {
-  if (value.is_integer()) {
-    nodes_[Find(id)].kinds |= ValueType::kInteger;
-  } else if (value.kind() == eval::ValueKind::kString) {
-    if (LooksLikeNumber(value.symbol().text())) nodes_[Find(id)].kinds |= ValueType::kNumberText;
+  if (value.is_scalar()) {
+    nodes_[Find(id)].kinds |= KindsOfScalar(value);
   } else if (value.is_set()) {
     const Id element = Element(id);
     for (const Value& one : value.items()) Admit(element, one);

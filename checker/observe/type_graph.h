@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "checker/observe/value_type.h"
+#include "checker/program/log_words.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::observe {
@@ -21,9 +22,10 @@ class TypeGraph {
   using Id = std::uint32_t;
   static constexpr Id kNone = UINT32_MAX;
 
-  TypeGraph();
+  // `words` outlives the object. `is_of_mapping`: see value_type.h.
+  TypeGraph(const program::LogWords& words, bool is_of_mapping);
 
-  Id Add(std::uint8_t kinds = 0);
+  Id Add(std::uint16_t kinds = 0);
   // Each of these also says that the variable is a collection of that kind.
   Id Element(Id set);
   Id Key(Id function);
@@ -33,6 +35,7 @@ class TypeGraph {
   Id Unify(Id a, Id b);
   // Says that the variable may have this value.
   void Admit(Id id, const eval::Value& value);
+  [[nodiscard]] std::uint16_t KindsOfScalar(const eval::Value& value) const;
   // A variable of its own with the same kinds and parts. Requires: `id` was made by Admit alone.
   Id Copy(Id id);
 
@@ -43,7 +46,7 @@ class TypeGraph {
  private:
   struct Node {
     Id parent = kNone;
-    std::uint8_t kinds = 0;
+    std::uint16_t kinds = 0;
     Id element = kNone;
     Id key = kNone;
     Id item = kNone;
@@ -51,12 +54,14 @@ class TypeGraph {
   };
 
   Id Find(Id id);
-  Id Part(Id id, Id Node::*part, std::uint8_t kind);
+  Id Part(Id id, Id Node::*part, std::uint16_t kind);
   void MergeInto(Id root, Id other, std::vector<std::pair<Id, Id>>& pending);
   void MarkOpen(Id id);
   void FillFrozen(const std::vector<Id>& ids, ValueType& type);
   const ValueType* FrozenOf(std::vector<Id> ids);
 
+  const program::LogWords& words_;
+  bool is_of_mapping_;
   std::vector<Node> nodes_;
   Id open_;  // stands for the parts of an open variable that nothing mentions
   std::map<std::vector<Id>, ValueType> frozen_;

@@ -53,7 +53,9 @@ class TypeInference::Signature {
       Id& variable = variables_[first - 'a'];
       return variable != TypeGraph::kNone ? variable : variable = graph().Add();
     }
-    const Id type = graph().Add(first == 'I' ? ValueType::kInteger : first == 'T' ? ValueType::kNumberText : 0);
+    if (first == 'B') return inference_.TypeOfValue(Value::Bool(true));
+    constexpr std::uint16_t kAnyText = ValueType::kNumberText | ValueType::kValueText;
+    const Id type = graph().Add(first == 'I' ? ValueType::kInteger : first == 'T' ? kAnyText : 0);
     if (first == '{') {
       const Id element = ReadType();
       graph().Unify(graph().Element(type), element);
@@ -75,9 +77,10 @@ class TypeInference::Signature {
   std::array<Id, 5> variables_{};
 };
 
-TypeInference::TypeInference(const program::Program& program, eval::Evaluator* evaluator)
+TypeInference::TypeInference(const program::Program& program, eval::Evaluator* evaluator, Context context)
     : program_(program),
       evaluator_(evaluator),
+      context_(std::move(context)),
       locals_(program.spec->local_names.size()),
       local_uses_(program.spec->local_names.size()),
       constant_uses_(program.spec->constants.size()) {
@@ -122,19 +125,27 @@ TypeInference::Id TypeInference::Infer(ExprId id) {
   is_exhausted_ = is_exhausted_ || ++work_ > kWorkMax || graph_.size() > kWorkMax || depth_ > kDepthMax;
   if (is_exhausted_) return graph_.Add();
   ++depth_;
-  const Id type = InferKind(program_.expr(id));
+  const Id type = program_.expr(id).kind == ExprKind::kString ? InferString(id) : InferKind(program_.expr(id));
   --depth_;
   return type;
+}
+
+TypeInference::Id TypeInference::TypeOfValue(const Value& value) {
+  const Id type = graph_.Add();
+  graph_.Admit(type, value);
+  return type;
+}
+
+TypeInference::Id TypeInference::InferString(ExprId id) {
+  const std::string& text = program_.expr(id).text;
+  if (!is_next_inferred_ || !context_.words.IsShared(text)) return TypeOfValue(Value::String(text));
+  return shared_literals_.emplace_back(id, graph_.Add(ValueType::kSharedLiteral | ValueType::kString)).second;
 }
 
 TypeInference::Id TypeInference::InferKind(const Expr& e) {
   switch (e.kind) {
     case ExprKind::kInt: return graph_.Add(ValueType::kInteger);
-    case ExprKind::kString: {
-      const Id type = graph_.Add();
-      graph_.Admit(type, Value::String(e.text));
-      return type;
-    }
+    case ExprKind::kBool: return TypeOfValue(Value::Bool(true));
     case ExprKind::kVariable: return variables_[e.variable.index];
     case ExprKind::kLocal:
     case ExprKind::kAt: return locals_[e.local.index].type != TypeGraph::kNone ? locals_[e.local.index].type : Open();
@@ -144,7 +155,10 @@ TypeInference::Id TypeInference::InferKind(const Expr& e) {
       const ExprId op = locals_[e.local.index].op;
       return Call(op, InferArguments(e));
     }
-    case ExprKind::kBuiltin: return ApplyBuiltin(e, InferArguments(e));
+    case ExprKind::kBuiltin:
+      if (e.builtin == resolve::Builtin::kLogWord && program_.expr(e.operands[0]).kind == ExprKind::kString)
+        return TypeOfValue(Value::ModelValue(program_.expr(e.operands[0]).text));
+      return ApplyBuiltin(e, InferArguments(e));
     case ExprKind::kLet:
       for (const resolve::DefinitionId local : e.definitions) known_.erase(local.index);
       return Infer(e.operands[0]);
@@ -340,6 +354,11 @@ TypeInference::Id TypeInference::ApplySignature(resolve::Builtin builtin, const 
 }
 
 TypeInference::Id TypeInference::ApplyConstant(resolve::ConstantId id, const Arguments& args) {
+  if (const auto given = context_.constants.find(id.index); given != context_.constants.end()) {
+    const auto [known, is_new] = constant_values_.emplace(id.index, TypeGraph::kNone);
+    if (is_new) known->second = TypeOfValue(given->second);
+    return graph_.Copy(known->second);
+  }
   const auto replacement = program_.model->constants.find(id);
   const std::size_t open_count = open_count_;
   Id type = replacement != program_.model->constants.end() ? ApplyReplacement(replacement->second, args) : Open();
@@ -373,9 +392,12 @@ TypeInference::Id TypeInference::TypeOfTerm(const resolve::ModelTerm& term) {
   using Kind = resolve::ModelTerm::Kind;
   const Id type = graph_.Add(term.kind == Kind::kInt ? ValueType::kInteger : 0);
   if (term.kind == Kind::kString) graph_.Admit(type, Value::String(term.text));
+  if (term.kind == Kind::kBool) graph_.Admit(type, Value::Bool(true));
+  if (term.kind == Kind::kModelValue) graph_.Admit(type, Value::ModelValue(term.text));
   if (term.kind != Kind::kSet) return type;
   for (const resolve::ModelTerm& element : term.elements) {
-    if (element.kind != Kind::kModelValue) graph_.Unify(type, TypeOfTerm(element));
+    if (element.kind != Kind::kModelValue || context_.words.IsShared(element.text))
+      graph_.Unify(type, TypeOfTerm(element));
   }
   return SetOf(type);
 }

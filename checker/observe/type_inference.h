@@ -1,6 +1,6 @@
 // Infers from Init and Next what kinds of value a specification has in its variables, parameters and constants.
 //
-//   TypeInference types(program, evaluator);
+//   TypeInference types(program, evaluator, {words, constants});
 //   const ValueType* members = types.OfVariable(slot);
 //
 // Whatever is compared, assigned or passed is unified (type_graph.h). Each application of a definition is inferred on
@@ -26,8 +26,14 @@ class TypeInference {
   static constexpr std::size_t kWorkMax = 2'000'000;  // expressions visited, and type variables
   static constexpr std::size_t kDepthMax = 1'000;
 
+  struct Context {
+    program::LogWords words;
+    eval::ConstantValues constants;  // of the trace's header, which replace those of the model file
+    bool is_of_mapping = false;      // see value_type.h
+  };
+
   // Both outlive the object. `evaluator` gives the constants that the text does not determine; null: none is known.
-  TypeInference(const program::Program& program, eval::Evaluator* evaluator);
+  TypeInference(const program::Program& program, eval::Evaluator* evaluator, Context context);
 
   // Infers one more formula, in which the variable in `slot` has a type of its own, and returns that type's variable.
   // Requires: no type was asked for yet.
@@ -38,6 +44,8 @@ class TypeInference {
   [[nodiscard]] const ValueType* OfConstant(resolve::ConstantId id) { return Of(constant_uses_[id.index]); }
   // Of parameters of actions, and of variables that \E binds in them.
   [[nodiscard]] const ValueType* OfLocals(std::span<const std::uint32_t> locals);
+  // The strings in those formulas that are also names of model values, each with its type's variable.
+  [[nodiscard]] const std::vector<std::pair<resolve::ExprId, Id>>& shared_literals() const { return shared_literals_; }
 
  private:
   class Signature;
@@ -49,6 +57,8 @@ class TypeInference {
 
   Id Infer(resolve::ExprId id);
   Id InferKind(const resolve::Expr& e);
+  Id InferString(resolve::ExprId id);
+  Id TypeOfValue(const eval::Value& value);
   Id InferCollection(const resolve::Expr& e);
   Id InferExcept(const resolve::Expr& e);
   Id Bind(const resolve::Expr& binder);
@@ -66,7 +76,9 @@ class TypeInference {
 
   const program::Program& program_;
   eval::Evaluator* evaluator_;
-  TypeGraph graph_;
+  Context context_;
+  TypeGraph graph_{context_.words, context_.is_of_mapping};
+  std::vector<std::pair<resolve::ExprId, Id>> shared_literals_;
   std::vector<Id> variables_;                   // by slot
   Arguments locals_;                            // by LocalId: the latest binding
   std::vector<std::vector<Id>> local_uses_;     // by LocalId: all bindings in Next

@@ -38,8 +38,12 @@ Value ValueReader::ReadName(const std::string& text) const {
   return known != nullptr ? *known : ReadNewName(text);
 }
 
+Value ValueReader::ReadKey(const std::string& text) const {
+  return words_.has_shared() && words_.IsShared(text) ? Value::String(text) : ReadName(text);
+}
+
 Value ValueReader::ReadNewName(const std::string& text) const {
-  Value value = model_values_.contains(text) ? Value::ModelValue(text) : Value::String(text);
+  Value value = words_.model_values.contains(text) ? Value::ModelValue(text) : Value::String(text);
   // A trace has few distinct names; one that has many is not worth remembering, and a counted string would stay.
   constexpr std::size_t kNamesMax = std::size_t{1} << 17;
   if (uses_caches() && names_.size() < kNamesMax && value.symbol().index() != eval::Symbol::kNoIndex)
@@ -134,7 +138,7 @@ const ValueReader::Shape* ValueReader::ShapeOf(const std::vector<trace::Value::F
   if (std::equal(fields.begin(), fields.end(), known.ends.begin(), known.ends.end(), is_name)) return &known;
   Shape written;
   for (const auto& [name, item] : fields) {
-    written.keys.push_back(ReadName(name));
+    written.keys.push_back(ReadKey(name));
     written.ends.push_back(TextEnds::Of(name));
   }
   return MakeShape(std::move(written), known);
@@ -195,7 +199,7 @@ Result<Pattern> ValueReader::ReadRecord(const trace::Value& value) const {
   const Reading reading = variants_ ? variants_->ReadingOf(value) : Reading::kRecord;
   if (reading == Reading::kVariant) return Read(variants_->AsVariant(value));
   std::vector<std::pair<Value, const trace::Value*>> entries;
-  for (const auto& [name, field] : value.fields()) entries.emplace_back(ReadName(name), &field);
+  for (const auto& [name, field] : value.fields()) entries.emplace_back(ReadKey(name), &field);
   Result<Pattern> record = ReadEntries(std::move(entries));
   if (reading == Reading::kRecord || !record.ok()) return record;
   // The payload is read once for each reading.

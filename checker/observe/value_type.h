@@ -16,14 +16,22 @@
 namespace kelpie::observe {
 
 struct ValueType {
-  static constexpr std::uint8_t kInteger = 1;
-  static constexpr std::uint8_t kNumberText = 2;  // a string that may look like a number
-  static constexpr std::uint8_t kSet = 4;
-  static constexpr std::uint8_t kFunction = 8;  // or a sequence
-  static constexpr std::uint8_t kRecord = 16;
-  static constexpr std::uint8_t kOpen = 32;  // the result of an operator without a signature: it may be anything
+  static constexpr std::uint16_t kInteger = 1;
+  static constexpr std::uint16_t kNumberText = 2;  // a string that may look like a number
+  static constexpr std::uint16_t kSet = 4;
+  static constexpr std::uint16_t kFunction = 8;  // or a sequence
+  static constexpr std::uint16_t kRecord = 16;
+  static constexpr std::uint16_t kOpen = 32;  // the result of an operator without a signature: it may be anything
+  // Of words that the specification has both as model values and as strings (program/log_words.h).
+  static constexpr std::uint16_t kSharedModelValue = 64;
+  static constexpr std::uint16_t kSharedString = 128;
+  static constexpr std::uint16_t kSharedLiteral = 256;  // such a string, in a formula of a mapping
+  // Only in the types of a mapping, which may read a string as the text of a value (value_text.h).
+  static constexpr std::uint16_t kBoolean = 512;
+  static constexpr std::uint16_t kString = 1024;
+  static constexpr std::uint16_t kValueText = 2048;  // a string that may look like a value other than an integer
 
-  std::uint8_t kinds = 0;
+  std::uint16_t kinds = 0;
   const ValueType* element = nullptr;
   const ValueType* key = nullptr;
   const ValueType* item = nullptr;                               // at a key that `fields` lacks

@@ -46,6 +46,16 @@ std::uint32_t ExprEditor::AddVariable(std::string name, const tla::Span& span) {
   return static_cast<std::uint32_t>(spec_->variables.size() - 1);
 }
 
+LocalId ExprEditor::AddLocal(std::string name) {
+  spec_->local_names.push_back(std::move(name));
+  return {static_cast<std::uint32_t>(spec_->local_names.size() - 1)};
+}
+
+DefinitionId ExprEditor::AddDefinition(resolve::Definition definition) {
+  spec_->definitions.push_back(std::move(definition));
+  return {static_cast<std::uint32_t>(spec_->definitions.size() - 1)};
+}
+
 // The definitions may apply one another in any order, so each copy first gets the highest level that it may have.
 std::vector<DefinitionId> ExprEditor::CopyDefinitions(const std::vector<DefinitionId>& originals, Scope& scope) {
   std::vector<DefinitionId> copies;

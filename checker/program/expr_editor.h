@@ -36,6 +36,10 @@ class ExprEditor {
   ExprId Variable(std::uint32_t slot, const tla::Span& span);
   // Returns its slot.
   std::uint32_t AddVariable(std::string name, const tla::Span& span);
+  LocalId AddLocal(std::string name);
+  // Its body may follow by SetBody, so that it can apply the definition itself.
+  DefinitionId AddDefinition(resolve::Definition definition);
+  void SetBody(DefinitionId definition, ExprId body) { spec_->definitions[definition.index].body = body; }
 
   // A variable without a span takes that of each name that it replaces.
   ExprId Substitute(ExprId id, const Scope& scope);

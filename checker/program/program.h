@@ -17,6 +17,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "checker/program/log_words.h"
 #include "tla/resolve/model.h"
 #include "tla/resolve/resolved_module.h"
 #include "tla/source/diagnostic.h"
@@ -84,6 +85,8 @@ class Program {
   std::vector<std::uint32_t> words_as_read;
   // For LogLines of the module Kelpie. Null: no mapping uses it.
   std::shared_ptr<LogSource> log;
+  // Of a mapping module and of its specification. Null: there is no mapping.
+  std::shared_ptr<const LogWords> log_words;
 
   // By DefinitionId: what an overridden definition stands for.
   std::unordered_map<std::uint32_t, resolve::Replacement> overrides;

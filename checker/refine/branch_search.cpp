@@ -63,6 +63,7 @@ void BranchSearch::Enter(std::size_t at, const Candidate& from) {
 void BranchSearch::Take(std::size_t at, const Candidate& from) {
   ObservedStep solved = (*steps_)[at];
   solved.terms = solved.terms->Solved(frame_);
+  if (default_action_ != nullptr && !solved.action) solved.action = *default_action_;
   StepResult own;
   std::optional<ObservedStep> computed;
   const ObservedStep* const step = Stepper::Bind(from.state, solved, computed, own);
@@ -162,7 +163,12 @@ eval::Result<std::vector<Value>> BranchSearch::ValuesOf(const Goal& goal) {
     return std::vector{before[goal.slot]};
   const eval::Result<Value> value = mapped_->Evaluate(goal.source, before, ModuleState(goal.to));
   if (!value.ok()) return value.error();
-  if (value.value().is_unset()) return observe::AbsentFieldError(*mapped_->AbsentField(goal.source, before));
+  if (value.value().is_unset()) {
+    const observe::FieldPath* const absent = mapped_->AbsentField(goal.source, before);
+    if (absent != nullptr) return observe::AbsentFieldError(*absent);
+    return observe::UnsupportedForm("this value is null in an operation without a result", source.span,
+                                    "read the result from event.return");
+  }
   if (goal.kind == Goal::Kind::kEqual) return std::vector{value.value()};
   if (!value.value().is_set())
     return eval::EvalError{

@@ -42,6 +42,8 @@ class BranchSearch {
   void set_linker(Linker linker) { linker_ = std::move(linker); }
   // Keeps the nearest miss of all later runs there.
   void set_nearest(std::optional<Miss>* nearest) { nearest_ = nearest; }
+  // The action of the steps that name none. It outlives the object.
+  void set_default_action(const eval::ClaimedAction* action) { default_action_ = action; }
   // Follows only these states, the first of which is the candidate's. They outlive the object.
   void set_path(std::span<const eval::State> path) { path_ = path; }
 
@@ -78,6 +80,7 @@ class BranchSearch {
   const StepContext& context_;
   StepResult& result_;
   Linker linker_;
+  const eval::ClaimedAction* default_action_ = nullptr;
   std::optional<Miss>* nearest_ = nullptr;
   std::span<const eval::State> path_;  // empty: any states
   // Of the run.

@@ -42,6 +42,7 @@ struct Checkpoint {
   std::set<std::string> warned_errors;    // of which no more is told
   std::vector<bool> are_unread_present;   // by field that no check reads
   std::vector<bool> are_antecedents_met;  // by invariant
+  observe::Basis basis;                   // of the events that are read by name
   std::optional<std::string> assumed_start;
   std::optional<LimitReached> lost;
   Frontier frontier;

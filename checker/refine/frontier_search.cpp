@@ -132,6 +132,8 @@ void FrontierSearch::Take(observe::Observation& observation, const EventReferenc
     return reported != nullptr && &step == &observation.steps.back() ? *reported : step;
   };
   if (observation.kind == trace::EventKind::kObserve) kind = WitnessKind::kObserve;
+  std::optional<Frontier> probed;
+  if (probe_ && observation.variants && !symbolic_.is_active()) probed = frontier_;
   for (const ObservedStep& step : observation.steps) {
     if (!step.is_disjunct)
       return verdict_.Violate(ExplainNoDisjunct(*stepper_.program().spec, step.action_name), where);
@@ -143,6 +145,7 @@ void FrontierSearch::Take(observe::Observation& observation, const EventReferenc
     }
     if (is_stopped()) return;
   }
+  if (probed) ProbeLine(stepper_, *probed, *observation.variants, where, *probe_);
   for (const ObservedStep& step : observation.steps) vacuity_.NoteStep(as_reported(step));
   history_.EndEvent(observation, where);
 }

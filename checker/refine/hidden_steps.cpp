@@ -6,6 +6,7 @@
 #include <unordered_map>
 #include <utility>
 
+#include "checker/refine/branch_search.h"
 #include "checker/refine/solver/known_places.h"
 #include "checker/value/value_order.h"
 
@@ -68,10 +69,18 @@ struct StateLess {
   }
 };
 
-std::set<State, StateLess> SuccessorsBy(Stepper& stepper, const observe::ObservedStep& rule, const State& state,
+bool HasUnnamedStep(const observe::ObservedStep& rule) {
+  return std::ranges::any_of(*observe::BranchesOf(rule), [](const auto& branch) { return !branch.front().action; });
+}
+
+// A branch of the rule that names no action is about the steps of `hidden`.
+std::set<State, StateLess> SuccessorsBy(Stepper& stepper, const observe::ObservedStep& rule,
+                                        const eval::ClaimedAction& hidden, const State& state,
                                         const StepContext& context, StepResult& result) {
   Frontier successors;
-  stepper.Expand(state, rule, {}, context, result, successors);
+  BranchSearch search(&stepper, rule, context, result);
+  search.set_default_action(&hidden);
+  search.Run({state}, successors);
   std::set<State, StateLess> states;
   for (Candidate& successor : successors) states.insert(std::move(successor.state));
   return states;
@@ -191,13 +200,14 @@ void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const
     std::optional<std::set<State, StateLess>> allowed;  // by the rule; found when a step needs it
     for (std::size_t action = 0; action < claims_.size(); ++action) {
       if (from.taken[action] == options_.actions[action].times_max) continue;
+      if (allowed && HasUnnamedStep(*rule)) allowed.reset();
       eval::SuccessorRequest request;
       request.claim = &claims_[action];
       const auto take = [&](const State& next, const eval::ClaimedAction& claim,
                             std::vector<std::pair<std::string, Value>> arguments) {
         if (eval::SameState(from.candidate.state, next)) return true;
         const eval::State& state = from.candidate.state;
-        if (rule && !allowed) allowed = SuccessorsBy(stepper_, *rule, state, context, result);
+        if (rule && !allowed) allowed = SuccessorsBy(stepper_, *rule, claims_[action], state, context, result);
         if (allowed && !allowed->contains(next)) return true;
         if (!stepper_.properties().Holds(state, next, result.error)) return true;
         if (from.depth == options_.steps_max) {

@@ -57,10 +57,10 @@ eval::Status StartSearch::Enumerate(eval::Evaluator& evaluator, const ObservedSt
 }
 
 bool StartSearch::Complete(const std::vector<ExprId>& conjuncts, const std::vector<observe::Fact>& known,
-                           const EventReference& where, eval::Status& status) {
+                           const ObservedStep* initial, const EventReference& where, eval::Status& status) {
   const bool is_over = frontier_.size() > stepper_.budget().frontier_max;
   const bool is_unbounded = is_over || (status && status->kind == eval::ErrorKind::kNotEnumerable);
-  const bool is_solved = is_unbounded && symbolic_.BeginWhere(conjuncts, known, where, frontier_, result_);
+  const bool is_solved = is_unbounded && symbolic_.BeginWhere(conjuncts, known, initial, where, frontier_, result_);
   verdict_.NoteGap(result_.gap);
   if (is_over && !is_solved) {
     verdict_.HitLimit(FrontierLimit(stepper_.budget()), where);
@@ -122,7 +122,7 @@ void StartSearch::SearchInit(const ObservedStep* initial) {
   stepper_.NoteSampledDraw(nowhere, result_);
   std::vector<ExprId> conditions = program_.init;
   conditions.insert(conditions.end(), program_.initial_property_exprs.begin(), program_.initial_property_exprs.end());
-  if (!Complete(conditions, known, nowhere, status)) return;
+  if (!Complete(conditions, known, initial, nowhere, status)) return;
   if (frontier_.empty()) {
     if (verdict_.StopIfIncomplete(result_.error, nowhere)) return;
     Explanation explanation;
@@ -198,7 +198,7 @@ void StartSearch::SearchPredicate(const observe::Observation& first, const Event
   // A type invariant may have more states than could ever be listed.
   constexpr std::uint64_t kRetryWorkMax = 10'000'000;
   eval::Status status = Enumerate(evaluator, &known, visit, kRetryWorkMax);
-  if (!Complete(conjuncts, known.updates, where, status)) return;
+  if (!Complete(conjuncts, known.updates, is_initial ? &step : nullptr, where, status)) return;
   if (status && status->kind == eval::ErrorKind::kNotEnumerable) return FailAtInfinite(conjuncts, *status, where);
   if (result_.error && result_.error->kind == eval::ErrorKind::kUnassigned)
     result_.error->hint = "a predicate for --start says first of each variable in which set it is, as a TypeOK does";

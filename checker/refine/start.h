@@ -36,7 +36,7 @@ class StartSearch {
   // Ends an enumeration that gave `status`, with the solver if it has too many states. False: nothing is left to do,
   // because the solver found states or the verdict is final.
   [[nodiscard]] bool Complete(const std::vector<resolve::ExprId>& conjuncts, const std::vector<observe::Fact>& known,
-                              const EventReference& where, eval::Status& status);
+                              const observe::ObservedStep* initial, const EventReference& where, eval::Status& status);
   void FailAtInfinite(const std::vector<resolve::ExprId>& conjuncts, const eval::EvalError& error,
                       const EventReference& where);
 

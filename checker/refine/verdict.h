@@ -182,6 +182,7 @@ struct CheckResult {
   std::vector<liveness::PropertyProgress> liveness;          // what the behavior that explains the trace owes
   std::optional<std::vector<SensitivityCount>> sensitivity;  // when it was asked for
   Vacuity vacuity;
+  observe::Basis basis;
   std::map<std::string, std::uint64_t> coverage;
   // --coverage, up to the verdict: actions of which the second read what the first had written last, those of which it
   // may (action_pairs.h), conditions, and which guards were false (false_guards.h).

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checker/report/basis.h"
 #include "checker/report/html_parts.h"
 #include "checker/report/phrases.h"
 #include "checker/report/text.h"
@@ -75,6 +76,7 @@ void WriteSummary(const CheckCase& c, HtmlWriter& html) {
   html.Open("summary").Put("h2", ColorOf(r.verdict), Headline(c));
   if (r.verdict == Verdict::kConforms) {
     html.Put("p", "soft", Counted(r.event_count, "event") + " in " + Seconds(c.seconds) + name);
+    for (const std::string& line : BasisLines(c)) html.Put("p", "soft", line);
     if (!r.warnings.empty()) html.Put("p", "open", Counted(r.warnings.size(), "warning"));
   } else if (r.verdict == Verdict::kViolates) {
     WriteReason(c, html);

@@ -4,6 +4,7 @@
 
 #include "checker/liveness/progress.h"
 #include "checker/refine/explain/repairs.h"
+#include "checker/report/basis.h"
 #include "checker/report/coverage.h"
 #include "checker/report/coverage_json.h"
 #include "checker/report/json_value.h"
@@ -425,6 +426,17 @@ Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& 
               {"remark", TextOrNull(explanation.remark)}};
 }
 
+Json BasisToJson(const CheckCase& c) {
+  const std::vector<std::string> lines = BasisLines(c);
+  if (lines.empty()) return nullptr;
+  const observe::Basis& basis = c.result.basis;
+  return Json{{"variables", basis.variables},
+              {"uncompared_variables", UncomparedVariables(c)},
+              {"arguments", basis.arguments},
+              {"unread_fields", basis.unread_fields},
+              {"text", lines}};
+}
+
 Json CaseToJson(const CheckCase& c) {
   const refine::CheckResult& r = c.result;
   Json cut = Json::object();
@@ -471,6 +483,7 @@ Json CaseToJson(const CheckCase& c) {
               {"vacuity", Json{{"unread_fields", r.vacuity.unread_fields},
                                {"never_taken", r.vacuity.never_taken},
                                {"trivial_invariants", r.vacuity.trivial_invariants}}},
+              {"basis", BasisToJson(c)},
               {"coverage", r.coverage},
               {"frontier_max", r.frontier_max},
               {"hidden_steps", HiddenCount(r)},

@@ -5,6 +5,7 @@
 #include "checker/liveness/progress.h"
 #include "checker/refine/coverage/sensitivity.h"
 #include "checker/refine/event_number.h"
+#include "checker/report/basis.h"
 #include "checker/report/part_name.h"
 #include "checker/report/phrases.h"
 #include "trace/value/printable.h"
@@ -294,6 +295,7 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
     out += ")";
   }
   out += "\n";
+  for (const std::string& line : BasisLines(c)) out += "  " + line + "\n";
   if (c.is_config_of_mapping) out += "  model file: " + PrintableLine(c.config_file) + "\n";
   if (r.assumed_start == "LogInit" && r.verdict == refine::Verdict::kConforms)
     out += "  the first state is assumed: it is the one that LogInit describes\n";

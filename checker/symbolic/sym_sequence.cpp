@@ -184,6 +184,13 @@ SymValue SymEvaluator::EvalModule(NodeId id, const Node& node) {
       if (value.kind() != SymKind::kChoice) GiveUp("ToString of an unknown", span);
       return Spread(value, [](const SymValue& v) { return Value::String(eval::ToString(v.value())); });
     }
+    case Builtin::kLogWord: {
+      const SymValue text = EvalForced(args[0]);
+      if (!text.is_concrete()) GiveUp("LogWord of an unknown", span);
+      const bool is_word = text.value().kind() == eval::ValueKind::kString && program_.log_words &&
+                           program_.log_words->model_values.contains(text.value().symbol().text());
+      return is_word ? Value::ModelValue(text.value().symbol().text()) : text;
+    }
     default: GiveUp("the operator " + std::string(resolve::InfoOf(builtin).text), span);
   }
 }

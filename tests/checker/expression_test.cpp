@@ -319,6 +319,9 @@ const std::map<std::string_view, const char*> kTriedElsewhere = {
     {"LineFile", "inputs/kelpie_module_test.cpp"},
     {"LineNumber", "inputs/kelpie_module_test.cpp"},
     {"LogLines", "inputs/kelpie_module_test.cpp"},
+    {"LogNull", "cli/log_words_test.cpp"},
+    {"LogWord", "cli/log_words_test.cpp"},
+    {"LogText", "cli/log_words_test.cpp"},
     {"Repeat", "inputs/kelpie_module_test.cpp"},
 };
 

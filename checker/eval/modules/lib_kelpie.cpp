@@ -1,6 +1,6 @@
 // The module Kelpie, for mappings of logs. A mapping replaces LinePrefix, LineFile, LineNumber and Repeat before
 // anything is evaluated, so here they are errors.
-#include <algorithm>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -40,16 +40,23 @@ Value MatchesPattern(Operands& o) {
   return Value::Bool(text && pattern.OccursIn(*text));
 }
 
-// Like a string in a field, a word stands for the model value of its name, unless the module has it as a string.
+// Like a string in a field, a word stands for the model value of its name (program/log_words.h).
 Value WordOfLog(Operands& o, std::string_view word) {
-  const program::Program& program = o.program();
-  if (std::ranges::count(program.model->model_values, word) == 0) return Value::String(word);
-  const auto [known, is_new] = o.files().try_emplace({Builtin::kCaptures, std::string(word)});
-  const auto is_word = [&](const resolve::Expr& e) { return e.kind == resolve::ExprKind::kString && e.text == word; };
-  if (is_new)
-    known->second = std::ranges::any_of(program.spec->exprs, is_word) ? Value::String(word) : Value::ModelValue(word);
-  return known->second;
+  const std::shared_ptr<const program::LogWords>& words = o.program().log_words;
+  return words && words->model_values.contains(word) ? Value::ModelValue(word) : Value::String(word);
 }
+
+Value WordOfText(Operands& o) {
+  const Value text = o.Any(0);
+  return text.kind() == ValueKind::kString ? WordOfLog(o, text.symbol().text()) : text;
+}
+
+Value TextOfWord(Operands& o) {
+  const Value word = o.Any(0);
+  return word.kind() == ValueKind::kModelValue ? Value::String(word.symbol().text()) : word;
+}
+
+Value NullOfLog(Operands& /*o*/) { return Value::ModelValue(program::kLogNull); }
 
 Value CapturesOfPattern(Operands& o) {
   const std::optional<std::string> text = SearchedText(o.Any(0));
@@ -87,6 +94,9 @@ void AddKelpie(LibraryTable& table) {
   table.Set(Builtin::kMatches, MatchesPattern);
   table.Set(Builtin::kCaptures, CapturesOfPattern);
   table.Set(Builtin::kLogLines, LinesOfLog);
+  table.Set(Builtin::kLogNull, NullOfLog);
+  table.Set(Builtin::kLogWord, WordOfText);
+  table.Set(Builtin::kLogText, TextOfWord);
   for (const Builtin of_line : {Builtin::kLinePrefix, Builtin::kLineFile, Builtin::kLineNumber})
     table.Set(of_line, OutsideOfLine);
   table.Set(Builtin::kRepeat, OutsideOfRule);

@@ -137,6 +137,18 @@ void SensitivityProbe::Try(const ObservedStep& step, const Judge& judge) {
   alter_facts(&ObservedStep::updates, "");
 }
 
+void SensitivityProbe::Try(const observe::LineVariant& variant, const Frontier& real, const Judge& judge) {
+  Place& place = places_[variant.field];
+  place.count.place = variant.field;
+  if (variant.step) return Ask(place, judge, *variant.step);
+  ++place.count.tried;
+  if (variant.is_error) {
+    ++place.count.undecided;
+  } else {
+    followed_.push_back({&place, real});
+  }
+}
+
 void SensitivityProbe::Settle() {
   std::erase_if(followed_, [](const Followed& one) {
     if (!one.states.empty()) return false;
@@ -186,6 +198,7 @@ Frontier FewSuccessors(Stepper& stepper, const Frontier& from, const ObservedSte
     }
     if (observe::BranchesOf(step) != nullptr) {
       stepper.Expand(state, step, {}, context, result, behind);
+      MergeEqual(behind);
       continue;
     }
     std::optional<ObservedStep> computed;
@@ -205,6 +218,17 @@ Frontier FewSuccessors(Stepper& stepper, const Frontier& from, const ObservedSte
   return behind;
 }
 
+SensitivityProbe::Judge JudgeFrom(Stepper& stepper, const Frontier& frontier, const StepContext& context) {
+  return [&](const ObservedStep& altered, Frontier& behind) {
+    StepResult result;
+    behind = FewSuccessors(stepper, frontier, altered, context, result);
+    const bool is_accepted = !behind.empty();
+    if (result.error || behind.size() > kBehindMax) behind.clear();
+    if (is_accepted) return SensitivityProbe::Answer::kAccepted;
+    return result.error || result.gap ? SensitivityProbe::Answer::kUndecided : SensitivityProbe::Answer::kRejected;
+  };
+}
+
 }  // namespace
 
 void ProbeStep(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier, const ObservedStep& step,
@@ -217,14 +241,13 @@ void ProbeStep(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier, 
     if (result.error || behind.size() > kBehindMax) return std::nullopt;
     return behind;
   });
-  probe.Try(step, [&](const ObservedStep& altered, Frontier& behind) {
-    StepResult result;
-    behind = FewSuccessors(stepper, frontier, altered, context, result);
-    const bool is_accepted = !behind.empty();
-    if (result.error || behind.size() > kBehindMax) behind.clear();
-    if (is_accepted) return SensitivityProbe::Answer::kAccepted;
-    return result.error ? SensitivityProbe::Answer::kUndecided : SensitivityProbe::Answer::kRejected;
-  });
+  if (!step.rule.is_known()) probe.Try(step, JudgeFrom(stepper, frontier, context));
+}
+
+void ProbeLine(Stepper& stepper, const Frontier& before, const std::vector<observe::LineVariant>& variants,
+               const EventReference& where, SensitivityProbe& probe) {
+  const StepContext context{.where = where, .is_one_of_many = before.size() > 1};
+  for (const observe::LineVariant& variant : variants) probe.Try(variant, before, JudgeFrom(stepper, before, context));
 }
 
 }  // namespace kelpie::refine

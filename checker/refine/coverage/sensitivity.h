@@ -10,6 +10,7 @@
 // arguments. The k-th sight of a place is followed by one about k/16 later, so that long traces are sampled to their
 // end at a cost that grows with the logarithm of their length. What the spec accepts is followed over a few events
 // more: a wrong value often shows only when somebody uses it.
+// Under a mapping the places are the fields of the line, which observe/audit/line_alterer.h alters.
 #pragma once
 
 #include <cstdint>
@@ -39,6 +40,8 @@ class SensitivityProbe {
   explicit SensitivityProbe(const program::Program& program) : program_(program) {}
 
   void Try(const observe::ObservedStep& step, const Judge& judge);
+  // `real`: the states in front of the line, which stay as they are if the altered line is ignored.
+  void Try(const observe::LineVariant& variant, const Frontier& real, const Judge& judge);
   // Takes what was altered before over one more step. `real`: the states in front of it as the trace has it, which say
   // that it was explained up to there.
   void Follow(const Frontier& real, const Walk& walk);
@@ -73,10 +76,14 @@ class SensitivityProbe {
 
 class HiddenSteps;
 class Stepper;
+struct EventReference;
 struct StepContext;
 
 // Before a step is taken from the frontier: follows the earlier alterations over it, and tries its own.
 void ProbeStep(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier, const observe::ObservedStep& step,
                const StepContext& context, SensitivityProbe& probe);
+// After a line has been taken from the frontier `before`: tries its variants.
+void ProbeLine(Stepper& stepper, const Frontier& before, const std::vector<observe::LineVariant>& variants,
+               const EventReference& where, SensitivityProbe& probe);
 
 }  // namespace kelpie::refine

@@ -1,6 +1,7 @@
 #include "checker/refine/coverage/vacuity.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace kelpie::refine {
 
@@ -29,6 +30,30 @@ bool VacuityTracker::SaysAnything(const observe::ObservedStep& step) const {
   return next.kind != resolve::ExprKind::kApply || program_.Effective(next.definition) != claimed;
 }
 
+void VacuityTracker::NoteCompared(const observe::ObservedStep& step) {
+  const auto note_slot = [&](std::uint32_t slot) {
+    if (std::exchange(is_slot_noted_[slot], 1) == 0) basis_.variables.insert(program_.spec->variables[slot].name);
+  };
+  for (const std::vector<observe::Fact>* const facts : {&step.reads, &step.updates}) {
+    for (const observe::Fact& fact : *facts) {
+      if (!fact.pattern.is_unknown() || fact.op != trace::UpdateOp::kSet) note_slot(fact.path.slot);
+    }
+  }
+  std::ranges::for_each(step.closed_slots, note_slot);
+  if (!step.action) return;
+  const resolve::DefinitionId action = step.action->paths->definition;
+  NotedArguments& noted = noted_arguments_[action.index];
+  noted.parameters.resize(step.action->parameters.size());
+  for (std::size_t i = 0; i < noted.parameters.size(); ++i) {
+    if (step.action->parameters[i] && std::exchange(noted.parameters[i], 1) == 0)
+      basis_.arguments[step.action_name].insert(program_.spec->definition(action).parameters[i].name);
+  }
+  for (const auto& [name, value] : step.action->bound) {
+    if (std::ranges::find(noted.bound, name) == noted.bound.end())
+      basis_.arguments[step.action_name].insert(noted.bound.emplace_back(name));
+  }
+}
+
 void VacuityTracker::NoteState(const eval::State& state) {
   if (!antecedents_) {
     if (std::find(antecedent_met_.begin(), antecedent_met_.end(), false) == antecedent_met_.end()) return;
@@ -46,6 +71,7 @@ void VacuityTracker::NoteBroken(const std::string& name) {
 void VacuityTracker::Report(CheckResult& report) const {
   static constexpr const char* kNames[kUnreadCount] = {"group",   "hybrid_ns", "operation",
                                                        "outcome", "true_ns",   "wall_ns"};
+  report.basis = basis_;
   for (std::size_t field = 0; field < kUnreadCount; ++field) {
     if (is_unread_present_[field]) report.vacuity.unread_fields.emplace_back(kNames[field]);
   }
@@ -60,12 +86,14 @@ void VacuityTracker::Report(CheckResult& report) const {
 
 void VacuityTracker::Save(Checkpoint& checkpoint) const {
   checkpoint.has_observed = has_observed_;
+  checkpoint.basis = basis_;
   checkpoint.are_unread_present.assign(is_unread_present_.begin(), is_unread_present_.end());
   checkpoint.are_antecedents_met = antecedent_met_;
 }
 
 void VacuityTracker::Restore(const Checkpoint& checkpoint) {
   has_observed_ = checkpoint.has_observed;
+  basis_ = checkpoint.basis;
   const std::vector<bool>& are_present = checkpoint.are_unread_present;
   std::copy_n(are_present.begin(), std::min(are_present.size(), is_unread_present_.size()), is_unread_present_.begin());
   antecedent_met_ = checkpoint.are_antecedents_met;

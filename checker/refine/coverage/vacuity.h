@@ -29,14 +29,17 @@ class VacuityTracker {
 
   // Clocks and operations are read only by the search over orders.
   void NoteFields(const trace::Event& event, bool is_clock_read, bool is_operation_read);
-  void NoteStep(const observe::ObservedStep& step) { has_observed_ = has_observed_ || SaysAnything(step); }
+  void NoteStep(const observe::ObservedStep& step) {
+    has_observed_ = has_observed_ || SaysAnything(step);
+    if (!step.rule.is_known()) NoteCompared(step);  // a mapping knows itself which of its values come from the log
+  }
   void NoteState(const eval::State& state);
   // An invariant that was broken is not trivial.
   void NoteBroken(const std::string& name);
   // Whether some step showed a variable, an action or an argument.
   [[nodiscard]] bool has_observed() const { return has_observed_; }
 
-  // Sets `vacuity`. Requires: `coverage` and `event_count` are set.
+  // Sets `vacuity` and `basis`. Requires: `coverage` and `event_count` are set.
   void Report(CheckResult& report) const;
   void Save(Checkpoint& checkpoint) const;
   void Restore(const Checkpoint& checkpoint);
@@ -46,6 +49,7 @@ class VacuityTracker {
   enum UnreadField : std::uint8_t { kGroup, kHybridNs, kOperation, kOutcome, kTrueNs, kWallNs, kUnreadCount };
 
   [[nodiscard]] bool SaysAnything(const observe::ObservedStep& step) const;
+  void NoteCompared(const observe::ObservedStep& step);
 
   Stepper& stepper_;
   const program::Program& program_;
@@ -53,6 +57,14 @@ class VacuityTracker {
   std::vector<bool> antecedent_met_;          // by invariant
   std::unique_ptr<Antecedents> antecedents_;  // null: all are met
   bool has_observed_ = false;
+  observe::Basis basis_;
+  // What `basis_` has already, in a form that is fast to test.
+  struct NotedArguments {
+    std::vector<std::uint8_t> parameters;  // by position
+    std::vector<std::string> bound;
+  };
+  std::vector<std::uint8_t> is_slot_noted_ = std::vector<std::uint8_t>(program_.spec->variables.size());
+  std::vector<NotedArguments> noted_arguments_ = std::vector<NotedArguments>(program_.spec->definitions.size());
 };
 
 }  // namespace kelpie::refine

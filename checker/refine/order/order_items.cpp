@@ -37,8 +37,6 @@ std::optional<BadInput> AddResult(const Claim& result, const std::string& operat
   };
   if (!result.action.empty() && !claim.action.empty() && result.action != claim.action)
     return refuse("name different actions", result.action, claim.action);
-  if (!result.steps.empty() || !claim.steps.empty())
-    return refuse("have one effect, at one point", "`steps`", "one action");
   if (claim.action.empty()) claim.action = result.action;
   if (!result.args.positional.empty() && !claim.args.positional.empty())
     return refuse("both give arguments by position", "two lists", "names for those of one of them");
@@ -135,6 +133,12 @@ std::optional<BadInput> OrderItems::AddReturn(const Event& event, OrderItem&& it
   Operation operation = std::move(open->second);
   open_.erase(open);
   const trace::Outcome outcome = event.outcome.value_or(trace::Outcome::kOk);
+  const Claim* const returned = ClaimFor(event, spec_);
+  if (returned != nullptr && !returned->steps.empty()) {
+    return BadInput{"operation-contradiction",
+                    "call and return of the operation " + event.operation + " have one effect, at one point", "`steps`",
+                    "one action", "write the steps in an event of their own"};
+  }
   // Who does not know the outcome did not stop it: the effect may still come, as after no return.
   if (outcome != trace::Outcome::kUnknown) {
     item.after.push_back(operation.item);

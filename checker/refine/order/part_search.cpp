@@ -12,7 +12,8 @@ namespace {
 
 constexpr std::array<std::uint32_t, 2> kBands = {16, 256};
 
-// The same action with the same arguments, and nothing else: as a call is whose result nobody saw.
+// The same action with the same arguments, and nothing else: as a call is whose result nobody saw. HiddenStep
+// may depend on the call, too.
 bool AreOneClaim(const observe::Observation& a, const observe::Observation& b) {
   const auto claim_of = [](const observe::Observation& one) -> const eval::ClaimedAction* {
     if (one.steps.size() != 1) return nullptr;
@@ -27,7 +28,7 @@ bool AreOneClaim(const observe::Observation& a, const observe::Observation& b) {
   const auto is_one_bound = [](const auto& p, const auto& q) {
     return p.first == q.first && eval::Same(p.second, q.second);
   };
-  return x != nullptr && y != nullptr && x->paths == y->paths &&
+  return x != nullptr && y != nullptr && x->paths == y->paths && a.hidden == b.hidden &&
          std::ranges::equal(x->parameters, y->parameters, is_one_parameter) &&
          std::ranges::equal(x->bound, y->bound, is_one_bound);
 }

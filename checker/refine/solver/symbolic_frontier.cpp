@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "checker/observe/predicate_import.h"
 #include "checker/refine/solver/known_places.h"
 #include "checker/symbolic/unknown_states.h"
 #include "checker/value/value_order.h"
@@ -37,6 +38,7 @@ struct SymbolicFrontier::Window {
   std::vector<resolve::ExprId> invariants;
   bool is_forgetful = false;               // there were earlier places
   std::uint64_t queries_end = UINT64_MAX;  // for the present event
+  std::optional<ObservedStep> initial = std::nullopt;  // an init event whose formulas the solver does not have
 };
 
 namespace {
@@ -64,31 +66,48 @@ void SymbolicFrontier::Abandon() {
   is_available_ = false;
 }
 
-void SymbolicFrontier::Open() {
+void SymbolicFrontier::Open(const std::shared_ptr<const program::Program>& program) {
   coverage_.NoteBranching();
   const symbolic::GuardLimits& limits = stepper_.guard_options().limits;
   symbolic::GuardLimits few = limits;
   few.sequence_length_max = std::min<std::size_t>(few.sequence_length_max, 1);
-  window_.reset(new Window{.few = stepper_.MakeUnknownStates(few), .states = stepper_.MakeUnknownStates(limits)});
+  const eval::EvalOptions& options = stepper_.evaluator().options();
+  if (program) start_evaluator_ = std::make_unique<eval::Evaluator>(program, stepper_.constants(), options);
+  const auto make = [&](const symbolic::GuardLimits& own) -> symbolic::UnknownStates {
+    if (!program) return stepper_.MakeUnknownStates(own);
+    return {program, stepper_.constants(), *start_evaluator_, options.limits, own, stepper_.Solver().counts()};
+  };
+  window_.reset(new Window{.few = make(few), .states = make(limits)});
   window_->invariants = stepper_.properties().InvariantConjuncts();
   window_->places.emplace_back();
 }
 
-bool SymbolicFrontier::BeginWhere(const std::vector<resolve::ExprId>& conjuncts,
-                                  const std::vector<observe::Fact>& known, const EventReference& where,
-                                  Frontier& frontier, StepResult& result) {
+bool SymbolicFrontier::BeginWhere(std::vector<resolve::ExprId> conjuncts, const std::vector<observe::Fact>& known,
+                                  const ObservedStep* initial, const EventReference& where, Frontier& frontier,
+                                  StepResult& result) {
   bool is_told = true;
-  std::vector<PlaceFact> places = KnownPlaces(known, false, is_told);
+  const std::vector<PlaceFact> places = KnownPlaces(known, false, is_told);
   if (!is_available_ || !is_told) return false;
   frontier.clear();
-  Open();
-  window_->begin = [conjuncts, places = std::move(places),
-                    invariants = window_->invariants](symbolic::UnknownStates& states) {
-    states.BeginWhere(conjuncts);
-    states.Agree(places);
-    states.Require(invariants);
+  std::optional<program::ExprEditor> editor;
+  if (initial != nullptr && initial->terms) editor.emplace(stepper_.program());
+  const std::optional<resolve::ExprId> imported = editor ? observe::ImportPredicate(*initial, *editor) : std::nullopt;
+  const auto find = [&](bool is_imported) {
+    Open(is_imported ? editor->program() : nullptr);
+    if (editor && !is_imported) window_->initial = *initial;
+    window_->begin = [conjuncts, places, invariants = window_->invariants](symbolic::UnknownStates& states) {
+      states.BeginWhere(conjuncts);
+      states.Agree(places);
+      states.Require(invariants);
+    };
+    return FindFrom(0, window_->states, false, {where}, result);
   };
-  const symbolic::FoundBehaviors found = FindFrom(0, window_->states, false, {where}, result);
+  if (imported) conjuncts.push_back(*imported);
+  symbolic::FoundBehaviors found = find(imported.has_value());
+  if (imported && found.behaviors.empty() && !found.is_all) {  // the solver may lack an operator of the mapping
+    conjuncts.pop_back();
+    found = find(false);
+  }
   if (!found.behaviors.empty()) {
     frontier = Settle(found, 0);
     return true;
@@ -130,7 +149,7 @@ symbolic::FoundBehaviors SymbolicFrontier::FindFrom(std::size_t place, symbolic:
   } else {
     states.BeginAt(StatesOf(begun.from));
   }
-  bool is_told = true;  // all that the events say
+  bool is_told = !begun.from.empty() || !window_->initial;  // all that the events say
   for (std::size_t i = begun.event; i < window_->events.size(); ++i) {
     if (is_out_of_queries()) return {};
     const Window::Event& event = window_->events[i];
@@ -169,6 +188,8 @@ symbolic::FoundBehaviors SymbolicFrontier::FindFrom(std::size_t place, symbolic:
 
 bool SymbolicFrontier::Explains(const symbolic::Behavior& behavior, std::size_t event, StepResult& result) {
   if (stepper_.properties().BrokenInvariant(behavior.states.front(), result.error)) return false;
+  if (event == 0 && window_->initial && !Stepper::IsObservedIn(behavior.states.front(), *window_->initial, result))
+    return false;
   std::size_t at = 0;
   for (; event < window_->events.size(); ++event) {
     const Window::Event& one = window_->events[event];
@@ -372,6 +393,7 @@ void SymbolicFrontier::ForgetEarly(const Frontier& frontier) {
   const std::size_t forgotten = places.front().event;
   window_->events.erase(window_->events.begin(), window_->events.begin() + static_cast<std::ptrdiff_t>(forgotten));
   for (Window::Place& place : places) place.event -= forgotten;
+  window_->initial.reset();
   window_->is_forgetful = true;
 }
 

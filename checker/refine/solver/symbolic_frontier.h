@@ -40,10 +40,11 @@ class SymbolicFrontier {
   // The search goes on with the sample alone, and can no longer refute the trace.
   void Abandon();
 
-  // Begins with all states that satisfy the conjuncts and agree with `known`. True with an empty frontier: there is
-  // none. False: the solver cannot decide that.
-  [[nodiscard]] bool BeginWhere(const std::vector<resolve::ExprId>& conjuncts, const std::vector<observe::Fact>& known,
-                                const EventReference& where, Frontier& frontier, StepResult& result);
+  // Begins with all states that satisfy the conjuncts, agree with `known`, and satisfy what a mapping says of the init
+  // event `initial` (null: none). True with an empty frontier: there is none. False: the solver cannot decide that.
+  [[nodiscard]] bool BeginWhere(std::vector<resolve::ExprId> conjuncts, const std::vector<observe::Fact>& known,
+                                const observe::ObservedStep* initial, const EventReference& where, Frontier& frontier,
+                                StepResult& result);
   // Begins with a step that has too many successors. Requires: is_available(), and the frontier is complete.
   [[nodiscard]] Outcome BeginAtStep(Frontier& frontier, const observe::ObservedStep& step, const StepContext& context,
                                     StepResult& result);
@@ -54,7 +55,8 @@ class SymbolicFrontier {
  private:
   struct Window;
 
-  void Open();
+  // `program`: the specification with more expressions; null: as it is.
+  void Open(const std::shared_ptr<const program::Program>& program = nullptr);
   [[nodiscard]] bool Follow(Frontier& frontier, const StepContext& context, StepResult& result);
   [[nodiscard]] Frontier FollowAll(const Frontier& frontier, const observe::ObservedStep& step,
                                    const StepContext& context, StepResult& result);
@@ -75,7 +77,8 @@ class SymbolicFrontier {
   VacuityTracker& vacuity_;
   History& history_;
   bool is_available_;
-  std::unique_ptr<Window> window_;  // null: the frontier has all states that explain the events
+  std::unique_ptr<eval::Evaluator> start_evaluator_;  // of the program that was given to Open
+  std::unique_ptr<Window> window_;                    // null: the frontier has all states that explain the events
 };
 
 }  // namespace kelpie::refine

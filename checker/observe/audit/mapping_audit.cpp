@@ -1,0 +1,238 @@
+#include "checker/observe/audit/mapping_audit.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <set>
+#include <utility>
+
+namespace kelpie::observe {
+
+using resolve::Builtin;
+using resolve::Expr;
+using resolve::ExprKind;
+
+namespace {
+
+std::map<std::string, std::string> FindNamesakes(const Program& spec) {
+  std::map<std::string, std::string> namesakes;
+  for (std::size_t slot = 0; slot < spec.spec->variables.size(); ++slot) {
+    const std::string& name = spec.spec->variables[slot].name;
+    if (!spec.IsCarried(slot)) namesakes.emplace(PlainName(name), "the variable " + name);
+  }
+  for (const program::ActionOperator& action : spec.actions) {
+    for (const resolve::Parameter& parameter : spec.spec->definition(action.definition).parameters)
+      namesakes.emplace(PlainName(parameter.name), "the parameter " + parameter.name + " of " + action.name);
+  }
+  namesakes.erase("");
+  return namesakes;
+}
+
+FieldNames AllFieldReads(const MappingAudit::Declarations& declarations) {
+  FieldNames read = declarations.rule_reads;
+  read.insert(declarations.order_reads.begin(), declarations.order_reads.end());
+  return read;
+}
+
+std::vector<std::string> VisibleActions(const Program& spec, const std::vector<std::string>& hidden) {
+  std::vector<std::string> names;
+  for (const program::ActionOperator& action : spec.actions) {
+    if (std::ranges::find(hidden, action.name) == hidden.end()) names.push_back(action.name);
+  }
+  return names;
+}
+
+std::string ValueWithKind(const eval::Value& value) {
+  const char* const kind = value.is_integer()                         ? "the number "
+                           : value.is_bool()                          ? "the Boolean "
+                           : value.kind() == eval::ValueKind::kString ? "the string "
+                                                                      : "the model value ";
+  return kind + eval::ShortText(value);
+}
+
+MappingWarning NeverEqualWarning(const tla::SourceMap& sources, const tla::Span& span, const std::string& cause) {
+  constexpr std::size_t kLengthMax = 120;
+  const tla::Place place = sources.PlaceOf(span);
+  const std::string text(sources.TextOf(span));
+  const bool is_short = text.size() <= kLengthMax && text.find('\n') == std::string::npos;
+  return {"never-equal", place.file, place.line, (is_short ? "`" + text + "`" : "a condition") + cause};
+}
+
+}  // namespace
+
+MappingAudit::MappingAudit(const Program& spec, const MappingFormula& formula, MappedStates& states,
+                           EventConversion& conversion, Declarations declarations)
+    : states_(states),
+      conversion_(conversion),
+      declarations_(std::move(declarations)),
+      unread_(AllFieldReads(declarations_), FindNamesakes(spec)),
+      similar_(formula, states, VisibleActions(spec, declarations_.hidden)) {
+  for (const MappingFormula::Node& node : formula.nodes) {
+    if (node.kind != MappingFormula::Kind::kCondition) continue;
+    for (const FieldPath& field : node.uses->fields) condition_reads_.insert(field.Text());
+  }
+  has_captures_ = CoversField(declarations_.rule_reads, "text") &&
+                  std::ranges::any_of(states.module().spec->exprs, [](const Expr& e) {
+                    return e.kind == ExprKind::kBuiltin && e.builtin == Builtin::kCaptures;
+                  });
+  if (declarations_.ignored.is_valid()) conversion_.AddCondition(declarations_.ignored);
+}
+
+bool MappingAudit::NoteBranch(const BranchPlan& plan) {
+  UseFinder& finder = states_.uses();
+  std::set<std::uint32_t> linked;  // bound variables that some conjunct relates to the line
+  const auto is_from_line = [&](ExprId id) {
+    const Uses& uses = finder.Of(id);
+    return uses.reads_event || !uses.own.empty() || !uses.own_primed.empty() ||
+           std::ranges::any_of(uses.bound, [&](std::uint32_t slot) { return linked.contains(slot); });
+  };
+  std::vector<ExprId> formulas = plan.leaves;
+  std::erase_if(formulas, [&](ExprId leaf) { return std::ranges::count(plan.actions, leaf) > 0; });
+  for (std::size_t count = SIZE_MAX; count != linked.size();) {
+    count = linked.size();
+    for (const ExprId formula : formulas) {
+      if (is_from_line(formula)) linked.insert(finder.Of(formula).bound.begin(), finder.Of(formula).bound.end());
+    }
+  }
+  for (const ExprId formula : formulas) NoteConjunct(formula, is_from_line(formula));
+  for (const ExprId action : plan.actions) {
+    const Expr& e = states_.module().expr(action);
+    if (e.kind != ExprKind::kApply) continue;
+    const resolve::Definition& definition = states_.module().spec->definition(e.definition);
+    for (std::size_t i = 0; i < e.operands.size(); ++i) {
+      if (is_from_line(e.operands[i])) basis_.arguments[definition.name].insert(definition.parameters[i].name);
+    }
+  }
+  const auto is_data = [&](const FieldPath& field) {
+    const std::string name = field.Text();
+    return name != "node" && !condition_reads_.contains(name) && !CoversField(declarations_.order_reads, name);
+  };
+  return std::ranges::any_of(plan.leaves,
+                             [&](ExprId leaf) { return std::ranges::any_of(finder.Of(leaf).fields, is_data); });
+}
+
+// In event.door = "open" /\ door = Open, the condition carries the line's value. count' = count + 1 only repeats Next.
+void MappingAudit::NoteConjunct(ExprId conjunct, bool is_from_line) {
+  UseFinder& finder = states_.uses();
+  const Expr& e = states_.module().expr(conjunct);
+  const bool is_fixed_value =
+      e.kind == ExprKind::kBuiltin && e.builtin == Builtin::kEqual &&
+      std::ranges::any_of(e.operands, [&](ExprId side) { return finder.Of(side).is_of_event(); });
+  const bool is_own_update = !finder.Of(conjunct).own_primed.empty() && e.kind == ExprKind::kBuiltin &&
+                             e.builtin == Builtin::kEqual && finder.Of(e.operands[0]).state.empty();
+  if ((!is_from_line && !is_fixed_value) || is_own_update) return;
+  for (const std::uint32_t slot : finder.Of(conjunct).state)
+    basis_.variables.insert(states_.module().spec->variables[slot].name);
+}
+
+void MappingAudit::NoteTaken(const trace::Event& event, const trace::Claim& claim, LinePlace place, bool is_data_read) {
+  if (has_captures_ && event.log && event.log->is_text) return;
+  const std::uint64_t shape = unread_.Note(event, claim, place);
+  if (is_data_read) similar_.NoteTaken(shape, place);
+}
+
+bool MappingAudit::IsDeclaredIgnored(const eval::State& frame) {
+  if (!declarations_.ignored.is_valid()) return false;
+  const MappedStates::Unnoted unnoted(states_);
+  const std::optional<bool> holds =
+      states_.DecideWhole(declarations_.ignored, conversion_.FrameFor(declarations_.ignored, frame));
+  return holds.value_or(false);
+}
+
+void MappingAudit::NoteIgnored(const eval::State& frame, const trace::Claim& claim, const std::string& kind,
+                               LinePlace place) {
+  const auto is_declared = [&] { return IsDeclaredIgnored(frame); };
+  similar_.NoteIgnored({states_.EventOf(frame), claim, kind, place, is_declared});
+}
+
+void MappingAudit::NoteComparisons() {
+  for (const MappedStates::Comparison& one : states_.TakeComparisons()) {
+    if (one.is_equal) {
+      comparisons_[one.expr.index].clear();
+    } else {
+      comparisons_.try_emplace(one.expr.index, ValueWithKind(one.left) + " with " + ValueWithKind(one.right));
+    }
+  }
+}
+
+void MappingAudit::AddBasis(Basis& basis) {
+  basis.variables.insert(basis_.variables.begin(), basis_.variables.end());
+  for (const auto& [action, names] : basis_.arguments) basis.arguments[action].insert(names.begin(), names.end());
+  for (const auto& [name, field] : unread_.found()) basis.unread_fields.insert(name);
+}
+
+std::vector<MappingWarning> MappingAudit::ComparisonWarnings(const tla::SourceMap& sources) {
+  std::vector<MappingWarning> warnings;
+  const auto add = [&](ExprId expr, const std::string& cause) {
+    MappingWarning warning = NeverEqualWarning(sources, states_.module().expr(expr).span, cause);
+    const auto is_same = [&](const MappingWarning& one) {
+      return one.line == warning.line && one.message == warning.message;
+    };
+    if (std::ranges::none_of(warnings, is_same)) warnings.push_back(std::move(warning));
+  };
+  for (const auto& [index, values] : comparisons_) {
+    if (!values.empty()) add({index}, " compares " + values + ", and these are never equal; write the log's form");
+  }
+  for (const ExprId literal : conversion_.MisplacedLiterals()) {
+    add(literal,
+        " is a string, because the specification has it as one, but here it meets only model values and "
+        "equals none of them; use the constant that names the model value");
+  }
+  return warnings;
+}
+
+std::vector<MappingWarning> MappingAudit::InputWarnings() {
+  constexpr std::size_t kShownMax = 10;  // of each code
+  std::vector<MappingWarning> warnings;
+  for (const auto& [name, field] : unread_.found()) {
+    if (field.namesake.empty() || CoversField(declarations_.unread, name) || warnings.size() == kShownMax) continue;
+    warnings.push_back({"unread-field", field.file, field.line,
+                        "no rule reads the field `" + name + "`, which is named like " + field.namesake +
+                            "; compare it in a rule, or list it in UnreadFields"});
+  }
+  std::vector<SimilarLines::Line> lines = similar_.Found();
+  lines.resize(std::min(lines.size(), kShownMax));
+  for (const SimilarLines::Line& line : lines) {
+    warnings.push_back({"similar-line", line.file, line.line,
+                        "this line with " + line.kind + " was ignored, but " + line.reason +
+                            "; give such lines a rule, or describe them in IgnoredLines"});
+  }
+  return warnings;
+}
+
+MappingAudit::Rows MappingAudit::Save() {
+  Rows rows;
+  const auto add_line = [&](const char* table, const std::string& key, const SimilarLines::Line& line) {
+    rows.push_back({table, key, line.file, std::to_string(line.line), line.kind, line.reason});
+  };
+  for (const std::string& name : basis_.variables) rows.push_back({"variable", name});
+  for (const auto& [action, names] : basis_.arguments) {
+    for (const std::string& name : names) rows.push_back({"argument", action, name});
+  }
+  for (const auto& [index, values] : comparisons_) rows.push_back({"comparison", std::to_string(index), values});
+  for (const auto& [name, field] : unread_.found()) add_line("unread", name, {field.file, field.line, field.namesake});
+  for (const auto& [shape, line] : similar_.tables().taken) add_line("taken", std::to_string(shape), line);
+  for (const auto& [shape, line] : similar_.tables().ignored) add_line("ignored", std::to_string(shape), line);
+  for (const auto& [kind, line] : similar_.tables().misspelled) add_line("misspelled", kind, line);
+  return rows;
+}
+
+void MappingAudit::Restore(const Rows& rows) {
+  constexpr std::size_t kColumnCount = 6;
+  const auto number = [](const std::string& text) { return std::strtoull(text.c_str(), nullptr, 10); };
+  for (std::vector<std::string> row : rows) {
+    row.resize(kColumnCount);
+    const std::string& table = row[0];
+    const std::string& key = row[1];
+    const SimilarLines::Line line{row[2], number(row[3]), row[4], row[5]};
+    if (table == "variable") basis_.variables.insert(key);
+    if (table == "argument") basis_.arguments[key].insert(row[2]);
+    if (table == "comparison" && number(key) < states_.module().spec->exprs.size())
+      comparisons_[static_cast<std::uint32_t>(number(key))] = row[2];
+    if (table == "unread") unread_.found()[key] = {line.kind, line.file, line.line};
+    if (table == "taken") similar_.tables().taken[number(key)] = line;
+    if (table == "ignored") similar_.tables().ignored[number(key)] = line;
+    if (table == "misspelled") similar_.tables().misspelled[key] = line;
+  }
+}
+
+}  // namespace kelpie::observe

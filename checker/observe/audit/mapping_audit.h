@@ -1,0 +1,79 @@
+// What a check through a mapping rests on, and where the mapping probably misses something that the log says.
+//
+//   audit.NoteBranch(plan);  audit.NoteTaken(event, claim, place, plan.is_data_read);
+//   audit.AddBasis(basis);
+//   for (const MappingWarning& warning : audit.Warnings(sources)) ...
+//
+// The audit changes no verdict. docs/coverage.md describes its warnings, and how a mapping declares them as meant.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checker/observe/audit/similar_lines.h"
+#include "checker/observe/audit/unread_fields.h"
+#include "checker/observe/branch_plan.h"
+#include "tla/source/source.h"
+
+namespace kelpie::observe {
+
+struct MappingWarning {
+  std::string code;
+  std::string file;
+  std::uint64_t line = 0;
+  std::string message;
+};
+
+class MappingAudit {
+ public:
+  using Rows = std::vector<std::vector<std::string>>;  // the state of an audit, for a checkpoint
+
+  struct Declarations {
+    FieldNames rule_reads;            // of Mapping, HiddenStep and LogInit
+    FieldNames order_reads;           // of LogFields
+    FieldNames unread;                // UnreadFields
+    ExprId ignored;                   // IgnoredLines; invalid if it is not defined
+    std::vector<std::string> hidden;  // actions
+  };
+
+  // `formula`, `states` and `conversion` outlive the object.
+  MappingAudit(const Program& spec, const MappingFormula& formula, MappedStates& states, EventConversion& conversion,
+               Declarations declarations);
+
+  // A branch takes a line for the first time. Returns whether it reads a field that neither selects nor orders lines.
+  bool NoteBranch(const BranchPlan& plan);
+  void NoteTaken(const trace::Event& event, const trace::Claim& claim, LinePlace place, bool is_data_read);
+  // `frame`: with the line.
+  void NoteIgnored(const eval::State& frame, const trace::Claim& claim, const std::string& kind, LinePlace place);
+  // Takes the comparisons that the conditions have made for a line.
+  void NoteComparisons();
+  // Whether IgnoredLines holds for the line.
+  [[nodiscard]] bool IsDeclaredIgnored(const eval::State& frame);
+
+  void AddBasis(Basis& basis);
+  // Comparisons that were never true, and only because the kinds of two values differ.
+  [[nodiscard]] std::vector<MappingWarning> ComparisonWarnings(const tla::SourceMap& sources);
+  // Unread fields and ignored lines.
+  [[nodiscard]] std::vector<MappingWarning> InputWarnings();
+
+  [[nodiscard]] Rows Save();
+  void Restore(const Rows& rows);
+
+ private:
+  void NoteConjunct(ExprId conjunct, bool is_from_line);
+
+  MappedStates& states_;
+  EventConversion& conversion_;
+  Declarations declarations_;
+  FieldNames condition_reads_;
+  bool has_captures_ = false;  // they may read the pairs at the end of a line of text
+  Basis basis_;
+  UnreadFields unread_;
+  SimilarLines similar_;
+  std::map<std::uint32_t, std::string> comparisons_;  // by ExprId: why it was false; empty: it was true at times
+};
+
+}  // namespace kelpie::observe

@@ -1,0 +1,58 @@
+#include "checker/report/basis.h"
+
+#include <algorithm>
+
+#include "checker/report/phrases.h"
+
+namespace kelpie::report {
+
+namespace {
+
+template <typename Names>
+std::string FirstNames(const Names& names, std::size_t shown_max) {
+  constexpr std::size_t kLengthMax = 80;
+  std::string text;
+  std::size_t count = 0;
+  for (const std::string& name : names) {
+    if (count == shown_max) return text + " and " + std::to_string(names.size() - count) + " more";
+    text += (count++ == 0 ? "" : ", ") + Shorten(name, kLengthMax);
+  }
+  return text;
+}
+
+}  // namespace
+
+std::vector<std::string> UncomparedVariables(const CheckCase& c) {
+  std::vector<std::string> names;
+  for (std::size_t slot = 0; c.program && slot < c.program->spec->variables.size(); ++slot) {
+    const std::string& name = c.program->spec->variables[slot].name;
+    if (!c.program->IsCarried(slot) && !c.result.basis.variables.contains(name)) names.push_back(name);
+  }
+  std::ranges::sort(names);
+  return names;
+}
+
+std::vector<std::string> BasisLines(const CheckCase& c) {
+  constexpr std::size_t kNamesMax = 10;
+  constexpr std::size_t kActionsMax = 5;
+  const refine::CheckResult& r = c.result;
+  if (r.verdict != refine::Verdict::kConforms && !(r.limit && r.limit->name == "vacuity")) return {};
+  const observe::Basis& basis = r.basis;
+  const std::string share = std::to_string(basis.variables.size()) + " of " +
+                            Counted(basis.variables.size() + UncomparedVariables(c).size(), "variable");
+  std::vector<std::string> calls;
+  calls.reserve(basis.arguments.size());
+  for (const auto& [action, names] : basis.arguments)
+    calls.push_back(action + "(" + FirstNames(names, kNamesMax) + ")");
+  std::vector<std::string> lines = {
+      "compared with the log: " +
+      (basis.variables.empty() ? "no state (" + share : share + " (" + FirstNames(basis.variables, kNamesMax)) + "); " +
+      (calls.empty() ? "no argument" : "arguments " + FirstNames(calls, kActionsMax))};
+  if (!basis.unread_fields.empty()) {
+    lines.push_back((basis.unread_fields.size() == 1 ? "no rule reads the field " : "no rule reads the fields ") +
+                    FirstNames(basis.unread_fields, kNamesMax));
+  }
+  return lines;
+}
+
+}  // namespace kelpie::report
