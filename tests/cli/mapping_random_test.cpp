@@ -1,11 +1,14 @@
 // Generated mappings and logs over a small specification, against a brute-force oracle that shares no code with the
 // checker. Each mapping is checked as it was generated, reordered with definitions, LET and CASE, fully distributed,
-// and with its common conditions factored out. The witness of a log that conforms is rechecked.
+// and with its common conditions factored out. A rewriting may also spell the log in another way: the model file makes
+// its words and keys model values, `op` is called `action`, and numbers are in quotes. The witness of a log that
+// conforms is rechecked.
 #include <cstdlib>
 #include <functional>
 #include <map>
 #include <optional>
 #include <random>
+#include <regex>
 #include <set>
 #include <tuple>
 
@@ -16,6 +19,7 @@ namespace kelpie::cli::mapping_random_test {
 // Next restricts Take and Set beyond their own text, and Set may change nothing.
 constexpr const char* kSpec = R"(---- MODULE S ----
 EXTENDS Naturals
+CONSTANT Words
 VARIABLES x, s
 vars == <<x, s>>
 Init == x \in {0, 1} /\ s = {}
@@ -77,7 +81,7 @@ struct Leaf {
 };
 
 struct Formula {
-  enum Kind { kLeaf, kAnd, kOr, kIf, kExists, kCompose, kSquare };
+  enum Kind { kLeaf, kAnd, kOr, kIf, kExists, kCompose, kSquare, kOptional };
   Kind kind = kLeaf;
   std::vector<Formula> parts = {};
   Leaf leaf = {};
@@ -106,10 +110,16 @@ Leaf Unchanged(int mask) {
 
 class Generator {
  public:
-  explicit Generator(unsigned seed) : random_(seed), has_own_(Below(3) == 0) {}
+  explicit Generator(unsigned seed)
+      : random_(seed),
+        has_own_(Below(3) == 0),
+        has_hidden_(Below(4) == 0),
+        has_call_(!has_own_ && !has_hidden_ && Below(2) == 0) {}
 
   int Below(std::size_t count) { return static_cast<int>(random_() % count); }
   [[nodiscard]] bool has_own() const { return has_own_; }
+  [[nodiscard]] bool has_hidden() const { return has_hidden_; }
+  [[nodiscard]] bool has_call() const { return has_call_; }
 
   // A call that never returns. Its result would have had the field n, and perhaps k.
   Line Call() {
@@ -125,6 +135,8 @@ class Generator {
       const Term t = AnyTerm();
       const auto truth = [t](const Env& e) { return t.value(e) == e.after.last; };
       parts.push_back({.leaf = {Leaf::kOwn, "last' = " + t.text, truth}});
+      const auto grows = [](const Env& e) { return e.after.last >= e.before.last; };
+      if (Below(2) == 0) parts.push_back({.leaf = {Leaf::kOwn, R"(\A i \in {0} : Grows(last + i))", grows}});
     }
     return {Formula::kAnd, std::move(parts)};
   }
@@ -135,6 +147,7 @@ class Generator {
     const std::vector<std::string> ks = {"0", "1", "0", "1", "\"z\""};
     Line line = {{"op", ops[Below(ops.size())]}, {"k", ks[Below(ks.size())]}, {"n", std::to_string(Below(3))}};
     if (Below(8) == 0) line.erase("k");
+    if (Below(3) == 0) line["m"] = std::to_string(Below(3));
     if (Below(40) == 0) line.erase("op");
     return line;
   }
@@ -190,7 +203,8 @@ class Generator {
       if (!value) return std::nullopt;
       return (form < 2 ? state.x == *value : state.Has(*value)) == (form % 2 == 0);
     };
-    return {.leaf = {is_primed ? Leaf::kEffect : Leaf::kGuard, texts[form], truth, 0, is_open}};
+    return {.leaf = {is_primed ? Leaf::kEffect : Leaf::kGuard, texts[form], truth, texts[form] == "x' = x" ? 1 : 0,
+                     is_open}};
   }
 
   Formula Apply(const Term& t, bool needs_argument) {
@@ -228,10 +242,29 @@ class Generator {
     return {Formula::kAnd, {part(), Plain(depth - 1)}};
   }
 
+  // The first part holds if the line lacks the field m, the second if it has it, and the third reads it.
+  static Formula Optional() {
+    const auto has = [](const Env& e) { return e.line.contains("m"); };
+    const auto lacks = [](const Env& e) { return !e.line.contains("m"); };
+    const auto truth = [](const Env& e) { return std::to_string(e.after.x) == e.line.at("m"); };
+    return {Formula::kOptional,
+            {{.leaf = {Leaf::kCondition, R"("m" \notin DOMAIN event)", lacks}},
+             {.leaf = {Leaf::kCondition, R"("m" \in DOMAIN event)", has}},
+             {.leaf = {Leaf::kEffect, "x' = event.m", truth}}}};
+  }
+
+  // It mentions all variables, and yet a step may change them.
+  Formula UnchangedView() {
+    const auto truth = [](const Env& e) { return e.before.x == e.after.x && e.before.Has(0) == e.after.Has(0); };
+    return {.leaf = {Leaf::kEffect, Below(2) == 0 ? "UNCHANGED View" : "View' = View", truth}};
+  }
+
   // A formula that names no action.
   Formula Plain(int depth) {
     if (depth > 0 && Below(3) == 0) return Connect(depth, [&] { return Plain(depth - 1); });
-    const int choice = Below(10);
+    const int choice = Below(12);
+    if (choice == 10) return UnchangedView();
+    if (choice == 11 && !has_call_) return Optional();
     if (choice < 2) return Condition(1);
     if (choice == 2) return {.leaf = Unchanged(1 + Below(3))};
     return StateLeaf(choice < 6);
@@ -252,6 +285,8 @@ class Generator {
 
   std::mt19937 random_;
   bool has_own_;
+  bool has_hidden_;
+  bool has_call_;
   int bound_count_ = 0;
   std::vector<int> in_scope_;
 };
@@ -296,6 +331,7 @@ Branches Distribute(const Formula& f, bool is_negated = false) {
       return all;
     }
     case Formula::kIf: return Union(Product(part(0), part(1)), Product(Distribute(f.parts[0], true), part(2)));
+    case Formula::kOptional: return Union(part(0), Product(part(1), part(2)));
     case Formula::kSquare: return Union(Union(part(0), Only(Unchanged(f.variable))), Only(Unchanged(3)));
     case Formula::kExists: {
       if (f.set.empty()) return part(0);
@@ -473,6 +509,7 @@ class Printer {
       case Formula::kLeaf: return f.leaf.text;
       case Formula::kAnd: return Join(parts, " /\\ ");
       case Formula::kOr: return Join(parts, " \\/ ");
+      case Formula::kOptional: return Join({parts[0], parts[2]}, " \\/ ");
       case Formula::kCompose: return parts[0] + " \\cdot " + parts[1];
       case Formula::kSquare: return "[" + parts[0] + "]_" + Unchanged(f.variable).text.substr(10);
       case Formula::kIf:
@@ -486,7 +523,7 @@ class Printer {
 
   Generator& generator_;
   bool rewrites_;
-  std::string definitions_ = "Same(F) == F\n";
+  std::string definitions_ = "Same(F) == F\nGrows(v) == v' >= v\nView == <<x, 0 \\in s>>\n";
   int name_count_ = 0;
   std::vector<int> in_scope_;
 };
@@ -513,10 +550,10 @@ Case MakeCase(Generator& generator) {
   Case c;
   for (int i = generator.Below(3); i >= 0; --i) c.formula.parts.push_back(generator.Rule());
   c.branches = Distribute(c.formula);
-  c.has_hidden = generator.Below(5) == 0;
+  c.has_hidden = generator.has_hidden();
   States states = {{0, 0, 0}, {1, 0, 0}};
   States waiting;  // those in which the call has not taken effect
-  if (!c.has_hidden && !generator.has_own() && generator.Below(2) == 0) {
+  if (generator.has_call()) {
     Append(c.call.emplace(generator.Call()), c);
     waiting = states;
   }
@@ -546,8 +583,31 @@ std::string ModuleOf(const Case& c, Generator& generator, int variant) {
   if (generator.has_own()) text += "VARIABLE last\nLogInit == last = 0\n";
   if (c.call)
     text += "LogFields == IF \"async\" \\in DOMAIN event THEN [node |-> 1, kind |-> \"call\"] ELSE [node |-> 0]\n";
-  if (c.has_hidden) text += "Hidden == [Inc |-> 1]\nHiddenStep == x # 1 /\\ Inc\n";
+  const std::vector<std::string> hidden = {"x # 1 /\\ Inc", "x # 1", "x' # 2", "x = 0 \\/ (x = 2 /\\ Next)"};
+  if (c.has_hidden) text += "Hidden == [Inc |-> 1]\nHiddenStep == " + hidden[variant] + "\n";
   return text + printer.definitions() + "Mapping == (event.op = \"start\" /\\ x < 2)\n  \\/ " + rules + "\n====\n";
+}
+
+struct Files {
+  std::string module;
+  std::string log;
+  std::string words = "{}";  // the model values
+};
+
+Files Respelled(Files files, Generator& generator) {
+  const auto replace = [](std::string& text, const char* pattern, const char* by) {
+    text = std::regex_replace(text, std::regex(pattern), by);
+  };
+  if (generator.Below(2) == 0)
+    files.words = generator.Below(2) == 0 ? "{a, b, z}" : "{a, start, k, m, op, async, node}";
+  if (generator.Below(3) == 0) replace(files.log, R"re(("[kmn]": )(\d))re", R"($1"$2")");
+  if (generator.Below(3) == 0) {
+    replace(files.module, R"(event\.op\b)", "event.action");
+    replace(files.log, "\"op\"", "\"action\"");
+    if (files.module.find("LogFields") == std::string::npos)
+      replace(files.module, "\nMapping", "\nLogFields == <<>>$&");
+  }
+  return files;
 }
 
 class MappingRandomTest : public CliTest {};
@@ -565,15 +625,18 @@ TEST_F(MappingRandomTest, EveryRewritingHasTheVerdictOfTheOracle) {
     const Case c = MakeCase(generator);
     ++exits[c.exit];
     for (int variant = 0; variant < (c.branches.size() <= 100 ? 4 : 3); ++variant) {
-      const std::string module = ModuleOf(c, generator, variant);
-      std::vector<std::string> args = {Write("log.jsonl", c.log), "--map", Write("M.tla", module), "--json"};
+      Files files{ModuleOf(c, generator, variant), c.log};
+      if (variant > 0) files = Respelled(std::move(files), generator);
+      Write("S.cfg", "INIT Init\nNEXT Next\nCONSTANT Words = " + files.words);
+      std::vector<std::string> args = {Write("log.jsonl", files.log), "--map", Write("M.tla", files.module), "--json"};
       const std::string& option = options[generator.Below(options.size())];
       if (!option.empty()) args.push_back(option);
       const bool has_witness = c.exit == 0 && option.empty();
       if (has_witness) args.insert(args.end(), {"--witness", Path("witness.jsonl")});
       const VerbRun run = Check(args);
       SCOPED_TRACE(::testing::Message() << "seed " << seed << " " << option << "\n"
-                                        << module << c.log << run.out << run.err);
+                                        << files.words << "\n"
+                                        << files.module << files.log << run.out << run.err);
       ASSERT_EQ(run.exit, c.exit);
       ASSERT_EQ(run.json()["failed_at"], c.exit == 0 ? nlohmann::json() : nlohmann::json(c.line_count));
       if (!has_witness) continue;

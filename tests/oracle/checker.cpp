@@ -140,7 +140,8 @@ std::vector<Verdict> Checker::Check(const Model& model, const Words& options, co
                                     const std::string& folder) const {
   Words files;
   for (const Trace& trace : traces) {
-    files.push_back(WriteFile(folder + "/traces/" + std::to_string(files.size() + 1) + ".jsonl", ToJsonLines(trace)));
+    files.push_back(
+        WriteFile(folder + "/traces/" + std::to_string(files.size() + 1) + ".jsonl", ToJsonLines(trace, model.style)));
   }
   return CheckFiles(model, options, files, folder);
 }

@@ -21,6 +21,7 @@ struct Model {
   std::string spec;    // a .tla file
   std::string config;  // its model file
   Words options;       // for both `check` and `explore`
+  TraceStyle style = {};
 };
 
 struct Verdict {

@@ -97,7 +97,7 @@ void Compare(const Checker& checker, const Case& given, const std::vector<Mode>&
       wrong += "  " + modes[m].name + ": " + VerdictText(verdict) + "\n";
     }
     if (first_wrong == nullptr) continue;
-    const std::string lines = ToJsonLines(given.traces[t]);
+    const std::string lines = ToJsonLines(given.traces[t], given.model.style);
     const std::string file = WriteFile(folder + "/failure-" + std::to_string(t + 1) + ".jsonl", lines);
     const std::string command = ShellCommand(checker.CheckCommand(given.model, first_wrong->options, {file}));
     report.failures.push_back(Join({"expected: ", expected.ToString(), "\n", wrong, "  ", command, "\n", lines}, ""));

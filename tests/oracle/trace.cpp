@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <regex>
 
 namespace kelpie::oracle {
 
@@ -36,7 +37,7 @@ std::string ArgumentsToJson(const Claim& claim) {
 
 }  // namespace
 
-std::string ToJsonLines(const Trace& trace) {
+std::string ToJsonLines(const Trace& trace, const TraceStyle& style) {
   std::string lines;
   for (const Event& event : trace) {
     const Claim& claim = event.claim;
@@ -50,7 +51,8 @@ std::string ToJsonLines(const Trace& trace) {
     if (!event.updates.empty() || claim.action.empty()) fields.push_back(R"("updates":)" + FactsToJson(event.updates));
     lines += "{" + Join(fields, ",") + "}\n";
   }
-  return lines;
+  static const std::regex kModelValue(R"(\{"#model":("\w+")\})");
+  return style.header + (style.has_bare_names ? std::regex_replace(lines, kModelValue, "$1") : lines);
 }
 
 }  // namespace kelpie::oracle

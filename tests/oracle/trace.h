@@ -39,6 +39,12 @@ struct Event {
 
 using Trace = std::vector<Event>;
 
-[[nodiscard]] std::string ToJsonLines(const Trace& trace);
+// How the file of a trace is written.
+struct TraceStyle {
+  std::string header;           // a whole line, or empty
+  bool has_bare_names = false;  // model values are strings
+};
+
+[[nodiscard]] std::string ToJsonLines(const Trace& trace, const TraceStyle& style = {});
 
 }  // namespace kelpie::oracle

@@ -7,6 +7,7 @@ namespace kelpie::oracle {
 namespace {
 
 constexpr const char* kStandardModules = "EXTENDS Integers, Sequences, FiniteSets, TLC\n";
+constexpr const char* kProcesses = "CONSTANTS p1 = p1 p2 = p2\n";
 
 std::string ModuleText(const std::string& name, const std::string& body) {
   return "---- MODULE " + name + " ----\n" + body + "====\n";
@@ -15,7 +16,10 @@ std::string ModuleText(const std::string& name, const std::string& body) {
 class FormWriter {
  public:
   FormWriter(const System& system, Random& random)
-      : system_(system), draft_(random, random.Pick<std::size_t>({15, 30, 50})), actions_(system, draft_) {
+      : system_(system),
+        for_names_(random),
+        draft_(random, random.Pick<std::size_t>({15, 30, 50})),
+        actions_(system, draft_) {
     draft_.may_draw = random.OneIn(6);
   }
 
@@ -28,11 +32,11 @@ class FormWriter {
     std::string main = draft_.may_override ? WriteExtended(layout == "one") : WriteInstanced(layout);
     main += WriteBehavior();
     main += WriteProperties();
+    if (HasModelValues()) main += WriteNames();
     form_.files["Main.tla"] = ModuleText("Main", main);
-    if (HasModelValues()) config_ += "CONSTANTS p1 = p1 p2 = p2\n";
     for (const std::string& entry : draft_.overrides) config_ += "CONSTANT " + entry + "\n";
-    form_.files["Graph.cfg"] = config_;
-    form_.files["Main.cfg"] = config_ + properties_;
+    form_.files["Graph.cfg"] = config_ + (HasModelValues() ? kProcesses : "");
+    form_.files["Main.cfg"] = config_ + processes_ + properties_;
     form_.rewrites = draft_.rewrites;
     form_.may_draw = draft_.may_draw;
     return form_;
@@ -144,6 +148,24 @@ class FormWriter {
     return text + "\n" + (spec.empty() ? "" : "vars == <<" + Variables("$0") + ">>\nSpec == " + spec + "\n");
   }
 
+  // How the traces write the processes, and what else the specification and the model file call by their names.
+  std::string WriteNames() {
+    constexpr std::size_t kPercent = 75;
+    Draft draft(for_names_, kPercent);
+    const std::string names = draft.Choose("names", {"#model", "strings", "shared with fields", "from the header"});
+    draft_.rewrites.offered.merge(draft.rewrites.offered);
+    draft_.rewrites.taken.merge(draft.rewrites.taken);
+    form_.style.has_bare_names = names != "#model";
+    processes_ = kProcesses;
+    if (names == "from the header") {
+      processes_ = "CONSTANTS p1 = 1 p2 = 2\n";
+      form_.style.header =
+          R"({"header":{"format":"kelpie.trace/1","constants":{"p1":{"#model":"p1"},"p2":{"#model":"p2"}}}})"
+          "\n";
+    }
+    return names == "shared with fields" ? "Label == [p1 |-> \"p2\"]\n" : "";
+  }
+
   std::string WriteProperties() {
     std::string text;
     if (system_.invariant) {
@@ -173,10 +195,12 @@ class FormWriter {
   }
 
   const System& system_;
+  Random for_names_;  // a copy, so that the other rewrites of a seed do not depend on this one
   Draft draft_;
   ActionWriter actions_;
   Spelling spelling_;  // of the root module
   std::string config_;
+  std::string processes_;   // the entry of the model file for `check`
   std::string properties_;  // entries of the model file
   Form form_;
 };

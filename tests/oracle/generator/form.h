@@ -9,6 +9,7 @@
 
 #include "tests/oracle/generator/draft.h"
 #include "tests/oracle/generator/system.h"
+#include "tests/oracle/trace.h"
 
 namespace kelpie::oracle {
 
@@ -17,6 +18,7 @@ struct Form {
   // properties.
   std::map<std::string, std::string> files;
   Naming naming;
+  TraceStyle style;
   Rewrites rewrites;
   bool may_draw = false;  // it may use RandomElement, of which `explore` follows one value only
 };

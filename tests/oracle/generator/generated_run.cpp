@@ -58,7 +58,7 @@ void GeneratedRun::CompareForm(const Form& form, const Graph& graph, const std::
   }
   const std::string difference = form.may_draw ? "" : FindDifference(graph, explored.graph);
   if (!difference.empty()) report_.failures.push_back("explore: " + difference + "\n");
-  const Model model{spec, folder + "/Main.cfg"};
+  const Model model{spec, folder + "/Main.cfg", {}, form.style};
   Compare(checker_, {model, graph, traces}, options_.modes, folder, report_);
 }
 
