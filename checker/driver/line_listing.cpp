@@ -35,7 +35,7 @@ class EventRecord {
   }
 
  private:
-  observe::ValueReader names_{std::set<std::string>()};
+  observe::ValueReader names_{program::LogWords()};
   observe::EventValues reserved_{
       std::set<std::string>{"action", "args", "group", "hybrid_ns", "incarnation", "kind", "node", "operation",
                             "outcome", "reads", "seq", "true_ns", "updates", "versions", "wall_ns"},
