@@ -128,7 +128,7 @@ Value Conversion::ConvertWord(const Value& word, const ValueType& type) {
   const bool is_string = word.kind() == eval::ValueKind::kString;
   if (!is_string && !words.model_values.contains(text)) return word;
   const bool may_be_string =
-      words.strings.contains(text) && type.Has(ValueType::kSharedString | ValueType::kSharedLiteral);
+      type.Has(ValueType::kSharedString) || (words.strings.contains(text) && type.Has(ValueType::kSharedLiteral));
   const bool may_be_model_value = type.Has(ValueType::kSharedModelValue);
   if (!(is_string ? may_be_model_value : may_be_string)) return word;
   const Value other = is_string ? Value::ModelValue(text) : Value::String(text);

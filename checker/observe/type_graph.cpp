@@ -126,7 +126,7 @@ std::uint16_t TypeGraph::KindsOfScalar(const Value& value) const {
   if (value.kind() == eval::ValueKind::kModelValue) return words_.IsShared(text) ? ValueType::kSharedModelValue : 0;
   std::uint16_t kinds = is_of_mapping_ ? ValueType::kString : 0;
   if (LooksLikeNumber(text)) kinds |= ValueType::kNumberText;
-  if (words_.strings.contains(text)) kinds |= ValueType::kSharedString;
+  if (words_.IsShared(text)) kinds |= ValueType::kSharedString;
   if (is_of_mapping_ && KindsOfValueText(text) > ValueType::kInteger) kinds |= ValueType::kValueText;
   return kinds;
 }

@@ -225,6 +225,8 @@ TypeInference::Id TypeInference::InferCollection(const Expr& e) {
         const Id part = is_set ? graph_.Element(Infer(e.operands[i])) : Infer(e.operands[i]);
         const Value key = e.fields.empty() ? Value::Int(static_cast<std::int64_t>(i) + 1) : Value::String(e.fields[i]);
         graph_.Unify(graph_.Field(type, key), part);
+        // A word of the log that selects this field is its name, and not the model value of that name.
+        if (!e.fields.empty() && context_.words.IsShared(e.fields[i])) graph_.Admit(graph_.Key(type), key);
       }
       return is_set ? SetOf(type) : type;
     }

@@ -181,6 +181,9 @@ class WordRewriter {
         const bool is_left_text = take_text(0);
         return take_text(1) && is_left_text ? AsWord(e) : e;
       }
+      case Builtin::kJsonDeserialize:
+      case Builtin::kNdJsonDeserialize:
+      case Builtin::kCsvRead:
       case Builtin::kToString:
       case Builtin::kLinePrefix:
       case Builtin::kLineFile: return AsWord(e);

@@ -3,8 +3,9 @@
 //   const program::LogWords words = FindLogWords(spec, model, &module);
 //   module = WithLogWords(module, spec, words);            // event.role = "Leader" becomes ... = LogWord("Leader")
 //
-// A literal, a field name and a computed string become the model value of their name, and an operator on strings takes
-// a model value for its name. Only the mapping's own files change, and every id keeps its meaning.
+// A literal, a field name, a computed string and a string of a file become the model value of their name, and an
+// operator on strings takes a model value for its name. Only the mapping's own files change, and every id keeps its
+// meaning.
 #pragma once
 
 #include <memory>

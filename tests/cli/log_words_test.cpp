@@ -49,6 +49,24 @@ TEST_F(LogWordsTest, ATableOfTheMappingHasModelValuesAsKeys) {
   }
 }
 
+TEST_F(LogWordsTest, AWordSelectsAFieldOfTheSpecificationsRecord) {
+  UseRoles("Powers == [Leader |-> TRUE, other |-> FALSE]");
+  for (const std::string test : {"event.role \\in DOMAIN Powers", "Powers[event.role]"}) {
+    const std::string mapping = "Mapping == IF " + test + " THEN Win(event.who) ELSE [Resign(event.who)]_role";
+    EXPECT_TRUE(Gives(Map(mapping, two_leaders_), 1, {"violated at event 2"})) << test;
+  }
+}
+
+TEST_F(LogWordsTest, AStringOfAFileIsTheModelValue) {
+  UseRoles();
+  const std::string file = Write("roles.json", R"({"top": ["Leader"], "s1": true, "Leader": true})");
+  for (const std::string test : {"event.role = Roles.top[1]", "Roles.s1", "event.role \\in DOMAIN Roles"}) {
+    const std::string mapping = "INSTANCE Json\nRoles == JsonDeserialize(\"" + file + "\")\nMapping == IF " + test +
+                                " THEN Win(event.who) ELSE [Resign(event.who)]_role";
+    EXPECT_TRUE(Gives(Map(mapping, two_leaders_), 1, {"violated at event 2"})) << test;
+  }
+}
+
 TEST_F(LogWordsTest, ALiteralMeetsTheStateAsAModelValue) {
   UseRoles();
   for (const std::string formula : {R"(role'[event.who] = "Leader")", R"(role'["s1"] = Leader)", "role'.s1 = Leader",

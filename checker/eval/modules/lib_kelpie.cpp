@@ -1,5 +1,6 @@
 // The module Kelpie, for mappings of logs. A mapping replaces LinePrefix, LineFile, LineNumber and Repeat before
 // anything is evaluated, so here they are errors.
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -10,6 +11,7 @@
 #include "checker/eval/log_source.h"
 #include "checker/eval/modules/library.h"
 #include "checker/eval/modules/text_pattern.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::eval {
 
@@ -46,10 +48,32 @@ Value WordOfLog(Operands& o, std::string_view word) {
   return words && words->model_values.contains(word) ? Value::ModelValue(word) : Value::String(word);
 }
 
-Value WordOfText(Operands& o) {
-  const Value text = o.Any(0);
-  return text.kind() == ValueKind::kString ? WordOfLog(o, text.symbol().text()) : text;
+// Converts every string in a value. A key that the specification also has as a field name or a string stays a string.
+Value WithWords(Operands& o, const Value& value) {
+  if (value.kind() == ValueKind::kString) return WordOfLog(o, value.symbol().text());
+  const std::shared_ptr<const program::LogWords>& words = o.program().log_words;
+  if (!words || (!value.is_set() && !value.is_function())) return value;
+  std::vector<Value> items;
+  for (const Value& item : value.items()) items.push_back(WithWords(o, item));
+  if (value.is_set()) return MakeSet(std::move(items)).value_or(value);
+  if (value.is_sequence()) return Value::Sequence(std::move(items));
+  std::map<Value, Value, ValueLess> entries;
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    const Value key = value.Key(i);
+    const bool is_word = key.kind() == ValueKind::kString && words->IsOnlyModelValue(key.symbol().text());
+    entries.emplace(is_word ? WordOfLog(o, key.symbol().text()) : key, items[i]);
+  }
+  std::vector<Value> keys;
+  items.clear();
+  for (const auto& [key, item] : entries) {
+    keys.push_back(key);
+    items.push_back(item);
+  }
+  const std::optional<Value> domain = MakeSet(std::move(keys));
+  return domain ? Value::Function(*domain, std::move(items)) : value;
 }
+
+Value WordOfText(Operands& o) { return WithWords(o, o.Any(0)); }
 
 Value TextOfWord(Operands& o) {
   const Value word = o.Any(0);
