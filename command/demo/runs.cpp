@@ -30,19 +30,28 @@ eval::ProgramResult RunTool(const std::vector<std::string>& command) {
   return result;
 }
 
-// Null if the bug's conjunct is not among the false ones.
-const Conjunct* FindConjunct(const report::CheckCase& c, const refine::Explanation& explanation, const Bug& bug) {
-  const auto found = std::ranges::find_if(explanation.conjuncts, [&](const Conjunct& conjunct) {
-    return conjunct.truth == Conjunct::Truth::kFalse &&
-           report::OneLine(c.sources->TextOf(c.program->expr(conjunct.expr).span)) == bug.conjunct;
-  });
-  return found != explanation.conjuncts.end() ? &*found : nullptr;
+struct FalseConjunct {
+  tla::Span span;
+  std::vector<Conjunct::Part> parts;
+};
+
+// An effect that disagrees with the event is a false conjunct, too.
+std::vector<FalseConjunct> FalseConjunctsOf(const report::CheckCase& c, const refine::Explanation& explanation) {
+  if (explanation.conjuncts.empty() && explanation.clause.is_known())
+    return {{explanation.clause, explanation.clause_parts}};
+  std::vector<FalseConjunct> found;
+  for (const Conjunct& conjunct : explanation.conjuncts) {
+    if (conjunct.truth == Conjunct::Truth::kFalse)
+      found.push_back({c.program->expr(conjunct.expr).span, conjunct.parts});
+  }
+  return found;
 }
 
-std::string ExcerptOf(const report::CheckCase& c, const refine::Explanation& explanation, const Conjunct& conjunct) {
+std::string ExcerptOf(const report::CheckCase& c, const refine::Explanation& explanation,
+                      const FalseConjunct& conjunct) {
   constexpr std::size_t kValuesMax = 2;
   constexpr std::size_t kValueBytesMax = 60;
-  const tla::Span& span = c.program->expr(conjunct.expr).span;
+  const tla::Span& span = conjunct.span;
   std::string text =
       "  > " + report::OneLine(c.sources->TextOf(span)) + "   FALSE  " + report::PlaceText(*c.sources, span) + "\n";
   for (std::size_t i = 0; i < std::min(conjunct.parts.size(), kValuesMax); ++i) {
@@ -65,8 +74,10 @@ void NoteIfCaught(const report::CheckCase& c, int seed, BugRun& run) {
   if (result.verdict != refine::Verdict::kViolates || !result.failed_at || result.explanations.empty()) return;
   const refine::Explanation& explanation = result.explanations.front();
   if (result.check != static_cast<refine::Check>(run.bug.check) || explanation.action != run.bug.action) return;
-  if (const Conjunct* const conjunct = FindConjunct(c, explanation, run.bug))
-    run = {run.bug, run.system, true, seed, result.failed_at->index, ExcerptOf(c, explanation, *conjunct)};
+  for (const FalseConjunct& conjunct : FalseConjunctsOf(c, explanation)) {
+    if (report::OneLine(c.sources->TextOf(conjunct.span)) == run.bug.conjunct)
+      run = {run.bug, run.system, true, seed, result.failed_at->index, ExcerptOf(c, explanation, conjunct)};
+  }
 }
 
 }  // namespace

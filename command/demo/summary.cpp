@@ -59,8 +59,7 @@ std::vector<Problem> ProblemsOf(const Summary& summary) {
   }
   for (const BugRun& run : summary.bugs) {
     if (!run.is_caught) {
-      problems.push_back(
-          {run.name(), "the bug " + run.bug.name + " was not caught in " + to_string(kBugSeedCount) + " runs"});
+      problems.push_back({run.name(), "the bug " + run.bug.name + " was not caught at its conjunct"});
     }
   }
   if (summary.real.has_failed()) {

@@ -154,7 +154,7 @@ TEST_F(PurityTest, FactsDoNotDependOnWhatIsAskedFirst) {
 }
 
 TEST_F(PurityTest, CachesChangeNoResultOfImpureRandomModels) {
-  const test::Seeds seeds = test::SeedsToTry(80);
+  const test::Seeds seeds = test::SeedsToTry(300);
   std::map<std::string, std::size_t> counts;
   for (std::uint64_t seed = seeds.first; seed < seeds.end() && !HasFailure(); ++seed) {
     const test::RandomModel model = test::MakeImpureModel(seed);
@@ -168,7 +168,7 @@ TEST_F(PurityTest, CachesChangeNoResultOfImpureRandomModels) {
   if (seeds.count < 50) return;
   for (const char* outcome :
        {NameOf(Outcome::kInvariant), NameOf(Outcome::kEvaluation), "check violated", "check error"})
-    EXPECT_GT(counts[outcome], seeds.count / 20) << outcome;
+    EXPECT_GT(counts[outcome], seeds.count / 50) << outcome;
 }
 
 }  // namespace

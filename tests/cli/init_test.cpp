@@ -285,7 +285,8 @@ TEST_F(InitTest, ComparesAStateFieldAndCountsTheEditsThatItNotices) {
 
   const std::string first = Text("Map.tla");
   std::filesystem::remove(Path("Map.tla"));
-  EXPECT_EQ(Init(log).out + Text("Map.tla"), init.out + first);
+  EXPECT_EQ(Init(log).out, init.out);
+  EXPECT_EQ(Text("Map.tla"), first);
 }
 
 TEST_F(InitTest, FindsTheSideOfTheStepForEachKind) {

@@ -133,6 +133,7 @@ constexpr const char* kLauncher = R"(#!/usr/bin/env bash
 [ -z "${KELPIE_INSTALLED:-}" ] || exec env -u KELPIE_BIN -u KELPIE_SPECS "$KELPIE_INSTALLED" "$@"
 source "$KELPIE_SOURCE/command/dispatch.sh"
 name=kelpie version=0
+export KELPIE_CHECKOUT=${BASH_SOURCE[0]%/*}
 run_program() {
   [[ $1 == *.sh ]] && exec bash "$KELPIE_SOURCE/command/$1" "${@:2}"
   exec "$KELPIE_BIN/$1" "${@:2}"
