@@ -200,6 +200,13 @@ TEST(Tables, NoLineIsLostToAWrongGuessOfAHeader) {
   EXPECT_THAT(Read("Starting up, please wait\n10:00:00,123 lock who=a\n").lines, ElementsAre("", "who='a'"));
 }
 
+TEST(Tables, ATextLogWithTabsIsNoTable) {
+  const std::string bytes =
+      "INFO app - 1\t:invoke\t:get\tnil\nINFO app - 2\t:invoke\t:put\t4\n"
+      "INFO app - 2\t:ok\t:put\t4\nINFO app - 1\t:ok\t:get\t4\n";
+  EXPECT_THAT(Read(bytes).lines, ElementsAre("", "", "", ""));
+}
+
 std::string Docker(const std::string& text, const std::string& stream = "stdout") {
   return "{\"log\":" + file::JsonString(text) + R"(,"stream":")" + stream + "\"}\n";
 }

@@ -92,9 +92,11 @@ std::optional<HeaderEvidence> EvidenceFor(const Row& header, Rows below) {
   return evidence;
 }
 
-// A sentence with a comma looks like a header, so a file whose name says nothing needs more evidence.
+// A sentence with a comma looks like a header, and so does the first line of a text log with tabs. A file that is not
+// named as a table therefore needs more evidence.
 bool IsEnoughEvidence(const HeaderEvidence& evidence, bool is_named) {
   if (is_named) return 2 * evidence.fitting_count >= evidence.row_count;
+  if (evidence.has_repeated_name) return false;
   if (evidence.has_blanks && (evidence.name_count < 3 || !evidence.has_number_column)) return false;
   return evidence.row_count > 0 && 4 * evidence.fitting_count >= 3 * evidence.row_count;
 }
