@@ -29,7 +29,7 @@ class WitnessMapping {
   // `side` outlives the object. Requires: it has a mapping.
   explicit WitnessMapping(SpecSide& side);
 
-  [[nodiscard]] EventMapper& mapper() { return *side_.mapper; }
+  [[nodiscard]] EventMapper& mapper() const { return *side_.mapper; }
 
   // If a rule takes the event, it keeps no claim; otherwise those that are read by name. Returns an error, or nothing.
   [[nodiscard]] std::optional<std::string> Translate(trace::Event& event, const refine::EventReference& where,
