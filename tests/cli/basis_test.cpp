@@ -75,8 +75,8 @@ TEST_F(BasisTest, AnUnreadFieldWithANamesakeIsAWarning) {
                      "waterLevel",
                      "[unread-field]"}));
   EXPECT_TRUE(Gives(Map(rules, log_, {"--strict"}), 2, {"compared with the log: no state"}));
-  for (const std::string declared : {"state.water_level", "state"})
-    EXPECT_TRUE(Gives(Map(rules + "UnreadFields == {\"" + declared + "\"}", log_, {"--strict"}), 0, {"water_level"}));
+  for (const char* declared : {R"(UnreadFields == {"state.water_level"})", R"(UnreadFields == {"state"})"})
+    EXPECT_TRUE(Gives(Map(rules + declared, log_, {"--strict"}), 0, {"water_level"}));
   EXPECT_TRUE(Gives(Map(Rules("Fill(2)"), {R"({"op": "refill", "amount": 3})", log_[1]}, {"--strict"}), 2,
                     {"the parameter amount of Fill"}));
   EXPECT_TRUE(Gives(Map(rules + "UnreadFields == 3", log_), 3, {"UnreadFields is no set of strings"}));

@@ -60,9 +60,9 @@ TEST_F(LogWordsTest, AWordSelectsAFieldOfTheSpecificationsRecord) {
 TEST_F(LogWordsTest, AStringOfAFileIsTheModelValue) {
   UseRoles();
   const std::string file = Write("roles.json", R"({"top": ["Leader"], "s1": true, "Leader": true})");
+  const std::string head = "INSTANCE Json\nRoles == JsonDeserialize(\"" + file + "\")\nMapping == IF ";
   for (const std::string test : {"event.role = Roles.top[1]", "Roles.s1", "event.role \\in DOMAIN Roles"}) {
-    const std::string mapping = "INSTANCE Json\nRoles == JsonDeserialize(\"" + file + "\")\nMapping == IF " + test +
-                                " THEN Win(event.who) ELSE [Resign(event.who)]_role";
+    const std::string mapping = head + test + " THEN Win(event.who) ELSE [Resign(event.who)]_role";
     EXPECT_TRUE(Gives(Map(mapping, two_leaders_), 1, {"violated at event 2"})) << test;
   }
 }
