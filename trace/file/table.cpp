@@ -57,7 +57,7 @@ struct HeaderEvidence {
   bool has_blanks = false;         // in a name
   bool has_number_column = false;  // a named column whose cells begin with digits
   bool has_unnamed_data = false;   // in a column other than the first, which may be an index
-  bool has_repeated_name = false;  // a name is also a cell of its column
+  std::size_t repeated_count = 0;  // names that are also a cell of their column
   std::size_t row_count = 0;
   std::size_t fitting_count = 0;  // rows with as many cells as the header
 };
@@ -75,20 +75,22 @@ std::optional<HeaderEvidence> EvidenceFor(const Row& header, Rows below) {
     const std::string& name = header.cells[column];
     std::size_t filled = 0;
     std::size_t numbers = 0;
+    bool is_repeated = false;
     for (const Row* row : data) {
       if (!HasCell(*row, column)) continue;
       ++filled;
       numbers += IsCellDigit(row->cells[column][0]) ? 1 : 0;
-      evidence.has_repeated_name = evidence.has_repeated_name || row->cells[column] == name;
+      is_repeated = is_repeated || row->cells[column] == name;
     }
     evidence.has_unnamed_data = evidence.has_unnamed_data || (name.empty() && column > 0 && filled > 0);
     if (name.empty()) continue;
     if (!IsColumnName(name)) return std::nullopt;
     ++evidence.name_count;
+    evidence.repeated_count += is_repeated ? 1 : 0;
     evidence.has_blanks = evidence.has_blanks || name.find(' ') != std::string::npos;
     evidence.has_number_column = evidence.has_number_column || 2 * numbers > filled;
   }
-  if (evidence.name_count < 2 || (evidence.has_repeated_name && !evidence.has_number_column)) return std::nullopt;
+  if (evidence.name_count < 2 || (evidence.repeated_count > 0 && !evidence.has_number_column)) return std::nullopt;
   return evidence;
 }
 
@@ -96,7 +98,7 @@ std::optional<HeaderEvidence> EvidenceFor(const Row& header, Rows below) {
 // named as a table therefore needs more evidence.
 bool IsEnoughEvidence(const HeaderEvidence& evidence, bool is_named) {
   if (is_named) return 2 * evidence.fitting_count >= evidence.row_count;
-  if (evidence.has_repeated_name) return false;
+  if (2 * evidence.repeated_count >= evidence.name_count) return false;
   if (evidence.has_blanks && (evidence.name_count < 3 || !evidence.has_number_column)) return false;
   return evidence.row_count > 0 && 4 * evidence.fitting_count >= 3 * evidence.row_count;
 }
@@ -195,7 +197,7 @@ std::optional<Table> Table::Find(std::string_view lines, bool is_named, int dept
     table.separator_ = separator;
     table.depth_max_ = depth_max;
     table.is_named_ = is_named;
-    table.is_header_certain_ = header->evidence.has_number_column && !header->evidence.has_repeated_name;
+    table.is_header_certain_ = header->evidence.has_number_column && header->evidence.repeated_count == 0;
     table.header_index_ = header->index;
     table.header_ = std::move(rows[header->index]);
   }
