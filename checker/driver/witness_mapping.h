@@ -29,7 +29,8 @@ class WitnessMapping {
   // `side` outlives the object. Requires: it has a mapping.
   explicit WitnessMapping(SpecSide& side);
 
-  [[nodiscard]] EventMapper& mapper() const { return *side_.mapper; }
+  // NOLINTNEXTLINE(readability-make-member-function-const): the caller changes the mapper, which this class owns.
+  [[nodiscard]] EventMapper& mapper() { return *side_.mapper; }
 
   // If a rule takes the event, it keeps no claim; otherwise those that are read by name. Returns an error, or nothing.
   [[nodiscard]] std::optional<std::string> Translate(trace::Event& event, const refine::EventReference& where,
