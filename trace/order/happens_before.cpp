@@ -32,14 +32,46 @@ Error VersionError(ErrorKind kind, const file::LocatedEvent& event, const std::s
           .expected = "each version once, counting up along every node and cause"};
 }
 
+auto FindLane(ObjectVersions& object, std::size_t lane) {
+  return std::ranges::find(object.buffered_lanes, lane, &std::pair<std::size_t, std::size_t>::first);
+}
+
+void AddBuffered(ObjectVersions& object, std::uint64_t version, std::size_t lane) {
+  object.buffered.emplace_back(version, lane);
+  std::push_heap(object.buffered.begin(), object.buffered.end(), std::greater<>());
+  const auto counted = FindLane(object, lane);
+  if (counted == object.buffered_lanes.end()) {
+    object.buffered_lanes.emplace_back(lane, 1);
+  } else {
+    ++counted->second;
+  }
+}
+
+void RemoveBufferedUpTo(ObjectVersions& object, std::uint64_t version) {
+  while (!object.buffered.empty() && object.buffered.front().first <= version) {
+    const auto counted = FindLane(object, object.buffered.front().second);
+    if (--counted->second == 0) {
+      *counted = object.buffered_lanes.back();
+      object.buffered_lanes.pop_back();
+    }
+    std::pop_heap(object.buffered.begin(), object.buffered.end(), std::greater<>());
+    object.buffered.pop_back();
+  }
+}
+
 }  // namespace
 
-void HappensBefore::Buffered(const Event& event) {
-  for (const auto& [name, version] : event.versions) {
-    std::vector<std::uint64_t>& buffered = ObjectOf(name).second.buffered;
-    buffered.push_back(version);
-    std::push_heap(buffered.begin(), buffered.end(), std::greater<>());
-  }
+void HappensBefore::Buffered(std::size_t lane, const Event& event) {
+  for (const auto& [name, version] : event.versions) AddBuffered(ObjectOf(name).second, version, lane);
+  if (!clock_error_ns_ || !event.hybrid_ns) return;
+  timed_counts_.resize(std::max(timed_counts_.size(), lane + 1));
+  ++timed_counts_[lane];
+}
+
+void HappensBefore::ForgetBuffered() {
+  objects_.clear();
+  last_object_ = nullptr;
+  timed_counts_.clear();
 }
 
 Result<Judgement> HappensBefore::Judge(std::size_t lane) {
@@ -52,6 +84,10 @@ Result<Judgement> HappensBefore::Judge(std::size_t lane) {
 
 // A definite blocker outweighs what is undecided: it spares reading ahead.
 Result<Judgement> HappensBefore::JudgeEvent(std::size_t lane) {
+  if (lanes_.HasPlainClock(lane)) [[unlikely]] {
+    Result<Judgement> judged = JudgePlainClock(lane);
+    if (!judged.ok() || judged->kind != Judgement::Kind::kReady) return judged;
+  }
   const file::LocatedEvent& head = *lanes_.Head(lane);
   Judgement worst;
   // Whether the judgement is final; takes it over unless another undecided one came first.
@@ -78,6 +114,18 @@ Result<Judgement> HappensBefore::JudgeEvent(std::size_t lane) {
   Result<Judgement> judged = JudgeHybrid(head.event, lane);
   if (is_final(judged)) return judged;
   return worst;
+}
+
+// Ready: the clock is translated, and can be judged like any other.
+Result<Judgement> HappensBefore::JudgePlainClock(std::size_t lane) {
+  auto awaited = lanes_.TranslateClock(lane);
+  if (!awaited.ok()) return awaited.TakeError();
+  if (!*awaited) return Judgement();
+  const std::size_t other = *lanes_.Find((*awaited)->node);
+  if (lanes_.Done(other) < (*awaited)->after)
+    return Blocked({.kind = Blocker::Kind::kPosition, .lane = other, .position = (*awaited)->after});
+  if (CanGrow(lanes_, other)) return Undecided(lanes_, other);
+  return PlainClocks::Changed(*lanes_.Head(lane), (*awaited)->node);
 }
 
 Result<Judgement> HappensBefore::JudgePosition(const file::LocatedEvent& event, std::size_t own_lane,
@@ -137,30 +185,28 @@ Status HappensBefore::CheckVersion(const file::LocatedEvent& event, const std::s
 
 Result<Judgement> HappensBefore::JudgeVersion(const file::LocatedEvent& event, std::size_t own_lane,
                                               const std::string& name, std::uint64_t version) {
-  const auto& entry = ObjectOf(name);
-  const ObjectVersions& object = entry.second;
+  auto& entry = ObjectOf(name);
+  ObjectVersions& object = entry.second;
   Status consistent = CheckVersion(event, name, version, object);
   if (!consistent.ok()) return consistent.TakeError();
   // The version before it is out (or it is the first): nothing can lie between.
   if (object.is_named ? version == object.version + 1 : version <= 1) return Judgement();
   // The event's own version is among the buffered ones.
-  const std::uint64_t smallest = object.buffered.front();
-  if (smallest < version) {
+  const auto [smallest, smallest_lane] = object.buffered.front();
+  if (smallest < version && smallest_lane == own_lane) {
     for (const Lanes::Held& held : lanes_.Buffered(own_lane)) {
       const file::LocatedEvent& later = *held.located;
       const auto named = later.event.versions.find(name);
       if (named == later.event.versions.end() || named->second != smallest) continue;
       return VersionError(ErrorKind::kVersionOrder, later, name, smallest, event.event.id, version);
     }
-    return Blocked({.kind = Blocker::Kind::kVersion, .object = &entry, .version = smallest, .own_version = version});
   }
+  if (smallest < version)
+    return Blocked({.kind = Blocker::Kind::kVersion, .object = &entry, .version = smallest, .own_version = version});
   // A node's versions count up, so its first naming decides for all its later ones.
   for (std::size_t lane = 0; lane < lanes_.size(); ++lane) {
     if (lane == own_lane || !lanes_.CanRead(lane)) continue;
-    const auto& buffered = lanes_.Buffered(lane);
-    const bool is_named = std::any_of(buffered.begin(), buffered.end(), [&name](const Lanes::Held& other) {
-      return other.located->event.versions.contains(name);
-    });
+    const bool is_named = FindLane(object, lane) != object.buffered_lanes.end();
     if (!is_named) return Judgement{.kind = Judgement::Kind::kReadLane, .blocker = {}, .lane = lane};
   }
   if (!lanes_.unread_shared().empty()) return Judgement{.kind = Judgement::Kind::kReadShared};
@@ -177,14 +223,12 @@ Judgement HappensBefore::JudgeHybrid(const Event& event, std::size_t own_lane) c
   if (!clock_error_ns_ || !event.hybrid_ns) return {};
   for (std::size_t lane = 0; lane < lanes_.size(); ++lane) {
     if (lane == own_lane) continue;
-    const auto& buffered = lanes_.Buffered(lane);
-    const auto timed = std::find_if(buffered.begin(), buffered.end(), [](const Lanes::Held& other) {
-      return other.located->event.hybrid_ns.has_value();
-    });
-    if (timed == buffered.end()) {
+    if (lane >= timed_counts_.size() || timed_counts_[lane] == 0) {
       if (lanes_.CanRead(lane)) return {.kind = Judgement::Kind::kReadLane, .blocker = {}, .lane = lane};
       continue;
     }
+    const auto timed = std::ranges::find_if(
+        lanes_.Buffered(lane), [](const Lanes::Held& other) { return other.located->event.hybrid_ns.has_value(); });
     if (!IsApart(*timed->located->event.hybrid_ns, *event.hybrid_ns)) continue;
     return Blocked(
         {.kind = Blocker::Kind::kHybridTime, .lane = lane, .position = PositionOf(timed->located->event.id)});
@@ -200,10 +244,10 @@ bool HappensBefore::IsStillBlocked(std::size_t lane, Blocker& blocker) const {
   const ObjectVersions& object = blocker.object->second;
   if (!object.is_named || object.version < blocker.version) return true;
   // Where all nodes name one object, each event unblocks one head, and the others wait for that one: as JudgeVersion
-  // would find, unless the lane has more events to be looked at.
+  // would find, unless the next version is in the lane itself, which is an error.
   if (object.version + 1 >= blocker.own_version || object.buffered.empty()) return false;
-  blocker.version = object.buffered.front();
-  return blocker.version < blocker.own_version && lanes_.Buffered(lane).size() == 1;
+  blocker.version = object.buffered.front().first;
+  return blocker.version < blocker.own_version && object.buffered.front().second != lane;
 }
 
 HappensBefore::Reason HappensBefore::Explain(const Blocker& blocker) const {
@@ -267,16 +311,13 @@ Status HappensBefore::Emit(std::size_t lane, const file::LocatedEvent& located) 
                  .expected = "at least " + std::to_string(*last_hybrid_[lane])};
   }
   if (event.hybrid_ns) last_hybrid_[lane] = event.hybrid_ns;
+  if (clock_error_ns_ && event.hybrid_ns) --timed_counts_[lane];
   ++event_count_;
   for (const auto& [name, version] : event.versions) {
     ObjectVersions& object = ObjectOf(name).second;
     Status consistent = CheckVersion(located, name, version, object);
     if (!consistent.ok()) return consistent;
-    std::vector<std::uint64_t>& buffered = object.buffered;
-    while (!buffered.empty() && buffered.front() <= version) {
-      std::pop_heap(buffered.begin(), buffered.end(), std::greater<>());
-      buffered.pop_back();
-    }
+    RemoveBufferedUpTo(object, version);
     object.is_named = true;
     object.version = version;
     object.lane = lane;

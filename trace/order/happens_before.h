@@ -27,8 +27,10 @@ struct ObjectVersions {
   std::size_t lane = 0;
   Lanes::Position position = {0, 0};
   std::uint64_t event_number = 0;
-  // Versions that buffered events name, as a heap with the smallest first; none of those given out.
-  std::vector<std::uint64_t> buffered;
+  // Versions that buffered events name, each with its lane, as a heap with the smallest first; none of those given out.
+  std::vector<std::pair<std::uint64_t, std::size_t>> buffered;
+  // The lanes in `buffered`, each with the number of its entries.
+  std::vector<std::pair<std::size_t, std::size_t>> buffered_lanes;
 };
 
 // Something that has not been given out yet and must be.
@@ -64,7 +66,9 @@ class HappensBefore {
         allow_lost_causes_(allow_lost_causes) {}
 
   // To be called with every event as it is buffered.
-  void Buffered(const Event& event);
+  void Buffered(std::size_t lane, const Event& event);
+  // All buffered events will be buffered anew. Requires: none was given out.
+  void ForgetBuffered();
 
   // Requires: lanes.Head(lane) != nullptr. Errors: kMissingCause, kRepeatedVersion,
   // kVersionOrder, kOrderCycle (an event that names itself or a later one of its node).
@@ -98,6 +102,7 @@ class HappensBefore {
 
  private:
   [[nodiscard]] Result<Judgement> JudgeEvent(std::size_t lane);
+  [[nodiscard]] Result<Judgement> JudgePlainClock(std::size_t lane);
   [[nodiscard]] Result<Judgement> JudgePosition(const file::LocatedEvent& event, std::size_t own_lane,
                                                 const std::string& node, Lanes::Position position, bool is_cause);
   [[nodiscard]] Result<Judgement> JudgeMissing(const file::LocatedEvent& event, const EventId& missing);
@@ -124,6 +129,7 @@ class HappensBefore {
   std::unordered_map<std::string, ObjectVersions> objects_;              // addresses are stable
   std::pair<const std::string, ObjectVersions>* last_object_ = nullptr;  // that ObjectOf gave
   std::vector<std::optional<std::int64_t>> last_hybrid_;                 // by lane
+  std::vector<std::size_t> timed_counts_;                                // by lane: buffered events with a hybrid time
   std::uint64_t event_count_ = 0;
   std::uint64_t unordered_pairs_ = 0;
   std::uint64_t missing_causes_ = 0;

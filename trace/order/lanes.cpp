@@ -185,6 +185,7 @@ Result<bool> Lanes::NextOf(std::size_t file, file::LocatedEvent& out) {
   Source& source = sources_[file];
   FileFacts& facts = facts_[file];
   if (!source.reader) {
+    if (facts.is_read_to_end) return false;
     Result<file::TraceReader> reader = OpenReader(facts.path, source.log);
     if (!reader.ok()) return reader.TakeError();
     source.reader = std::move(*reader);
@@ -196,7 +197,7 @@ Result<bool> Lanes::NextOf(std::size_t file, file::LocatedEvent& out) {
     if (out.has_plain_clock || out.counter || out.is_sorted_by_time) [[unlikely]] {
       const bool is_as_written = options_.is_file_order && (sources_.size() == 1 || !out.has_plain_clock);
       if (is_as_written) out.event.vclock.clear();
-      if (!is_as_written && !unsorted_) unsorted_ = PlaceOf(out);
+      if (!is_as_written && !unsorted_ && !clocks_) unsorted_ = PlaceOf(out);
     }
     return next;
   }
@@ -244,14 +245,15 @@ Status Lanes::ReadShared(std::size_t file) {
   }
   const std::string& node = event->event.id.node;
   Source& source = sources_[file];
-  if (source.is_nodeless != node.empty()) {
+  if (!clocks_ && source.is_nodeless != node.empty()) {
     Status checked = CheckNodeForm(source, *event);
     if (!checked.ok()) return checked;
   }
-  if (options_.is_file_order) FollowPrevious(source, event->event);
+  if (options_.is_file_order && !clocks_) FollowPrevious(source, event->event);
   NarrowCommon(source, event->event);
-  ++source.read_count;
   last_lane_ = LaneOf(node);
+  if (source.read_count++ == 0) source.first_lane = last_lane_;
+  if (last_lane_ != source.first_lane) source.has_several_nodes = true;
   return Buffer(last_lane_, file, std::move(event));
 }
 
@@ -279,7 +281,83 @@ void Lanes::FollowPrevious(Source& source, Event& event) const {
   source.previous = event.id;
 }
 
-Status Lanes::Sort() {
+Status Lanes::ReadInto(std::vector<Held>& all, std::size_t count) {
+  for (std::size_t file = 0; file < sources_.size(); ++file) {
+    while (!facts_[file].is_read_to_end && all.size() <= count) {
+      auto event = std::make_unique<file::LocatedEvent>();
+      Result<bool> next = NextOf(file, *event);
+      if (!next.ok()) return next.TakeError();
+      if (*next) all.push_back({std::move(event), file});
+    }
+  }
+  return Status();
+}
+
+// Any fault ends the survey. Sorting then meets the fault too, and reports it.
+std::optional<std::vector<std::vector<std::string>>> Lanes::Survey(PlainClocks& clocks) const {
+  std::vector<std::vector<std::string>> nodes(sources_.size());
+  std::map<std::string, std::pair<std::size_t, Position>> last;  // by node: its file and its last line
+  file::LocatedEvent line;
+  for (std::size_t file = 0; file < sources_.size(); ++file) {
+    Result<file::TraceReader> reader = OpenReader(facts_[file].path, sources_[file].log);
+    if (!reader.ok()) return std::nullopt;
+    while (true) {
+      const Result<bool> next = reader->Next(line);
+      if (!next.ok()) return std::nullopt;
+      if (!*next) break;
+      const EventId& id = line.event.id;
+      const auto [entry, is_new] = last.try_emplace(id.node, file, Position(id.incarnation, 0));
+      if (is_new) nodes[file].push_back(id.node);
+      auto& [its_file, position] = entry->second;
+      position = id.incarnation > position.first ? Position(id.incarnation, 1)
+                                                 : Position(position.first, position.second + 1);
+      if (its_file != file || position != PositionOf(id)) return std::nullopt;
+      if (!PlainClocks::CheckForm(line).ok() || !clocks.Survey(line).ok()) return std::nullopt;
+    }
+  }
+  return nodes;
+}
+
+Result<bool> Lanes::TryStreaming(std::vector<Held>& read, bool is_ordered_by_time) {
+  const auto is_read_once = [](const FileFacts& facts) { return file::IsReadOnce(facts.path); };
+  if (read.front().located->is_sorted_by_time || std::ranges::any_of(facts_, is_read_once)) return false;
+  PlainClocks clocks;
+  const auto nodes = Survey(clocks);
+  // Only all lines of a file with several nodes show which one is the earliest.
+  const auto has_several = [](const std::vector<std::string>& of_file) { return of_file.size() > 1; };
+  if (!nodes || (is_ordered_by_time && std::ranges::any_of(*nodes, has_several))) return false;
+  for (std::size_t file = 0; file < sources_.size(); ++file) {
+    Source& source = sources_[file];
+    source.has_several_nodes = has_several((*nodes)[file]);
+    for (const std::string& node : (*nodes)[file]) {
+      Lane& lane = lanes_[LaneOf(node)];
+      if (!source.is_shared || source.has_several_nodes) continue;
+      source.is_shared = false;
+      std::erase(unread_shared_, file);
+      lane.own_files.push_back(file);
+    }
+  }
+  clocks.Rewind();
+  clocks_ = std::move(clocks);
+  unsorted_.reset();
+  // A file may have one node after the other.
+  options_.buffered_events_max = std::max(options_.buffered_events_max, options_.sorted_events_max);
+  for (Held& held : read) {
+    const std::size_t lane = LaneOf(held.located->event.id.node);
+    Status buffered = Buffer(lane, held.file, std::move(held.located));
+    if (!buffered.ok()) return buffered.TakeError();
+  }
+  return true;
+}
+
+Result<std::optional<PlainClocks::Awaited>> Lanes::TranslateClock(std::size_t lane) {
+  Held& head = lanes_[lane].buffer.front();
+  auto awaited = clocks_->Translate(*head.located, unread_entries_);
+  if (awaited.ok() && !*awaited) head.has_plain_clock = false;
+  return awaited;
+}
+
+Status Lanes::Sort(bool is_ordered_by_time) {
   const auto refuse = [this](ErrorKind kind, const std::string& why) {
     return Error{.kind = kind,
                  .place = unsorted_.value_or(Place()),
@@ -292,24 +370,24 @@ Status Lanes::Sort() {
     if (!lane.popped.empty()) return refuse(ErrorKind::kMixedForms, "the earlier lines have neither");
     std::move(lane.buffer.begin(), lane.buffer.end(), std::back_inserter(all));
     lane.buffer.clear();
-    lane.own_index = lane.own_files.size();
   }
-  unread_shared_.clear();
   buffered_ = 0;
-  for (std::size_t file = 0; file < sources_.size(); ++file) {
-    sources_[file].buffered = 0;
-    while (!facts_[file].is_read_to_end) {
-      if (all.size() > options_.sorted_events_max)
-        return refuse(ErrorKind::kTooManyBuffered, "there are more than " + std::to_string(options_.sorted_events_max));
-      auto event = std::make_unique<file::LocatedEvent>();
-      Result<bool> next = NextOf(file, *event);
-      if (!next.ok()) return next.TakeError();
-      if (*next) all.push_back({std::move(event), file});
-    }
+  for (Source& source : sources_) source.buffered = 0;
+  Status status = ReadInto(all, options_.surveyed_after);
+  if (!status.ok()) return status;
+  if (all.size() > options_.surveyed_after) {
+    Result<bool> is_streamed = TryStreaming(all, is_ordered_by_time);
+    if (!is_streamed.ok()) return is_streamed.TakeError();
+    if (*is_streamed) return status;
   }
+  for (Lane& lane : lanes_) lane.own_index = lane.own_files.size();
+  unread_shared_.clear();
+  status = ReadInto(all, options_.sorted_events_max);
+  if (!status.ok()) return status;
+  if (all.size() > options_.sorted_events_max)
+    return refuse(ErrorKind::kTooManyBuffered, "there are more than " + std::to_string(options_.sorted_events_max));
   std::vector<file::LocatedEvent*> lines;
   for (const Held& held : all) lines.push_back(held.located.get());
-  Status status;
   if (!lines.empty() && lines.front()->is_sorted_by_time) {
     auto returns = SortByTimes(lines, options_.reader.envelope->clock_error_ns.value_or(0));
     for (std::size_t i = 0; i < returns.size(); ++i) {
@@ -367,10 +445,14 @@ Status Lanes::Buffer(std::size_t lane_index, std::size_t file, std::unique_ptr<f
                  .expected = "causes and versions that follow the order of recording more closely",
                  .hint = "raise the limit, or merge the trace into one file first"};
   }
+  if (clocks_) [[unlikely]] {
+    Status added = clocks_->Add(event);
+    if (!added.ok()) return added;
+  }
   ++buffered_;
   ++sources_[file].buffered;
-  if (on_read_) on_read_(event.event);
-  lane.buffer.push_back({std::move(located), file});
+  if (on_read_) on_read_(lane_index, event.event);
+  lane.buffer.push_back({std::move(located), file, clocks_ && event.has_plain_clock});
   for (std::size_t i = lane.buffer.size() - 1; i > at; --i) std::swap(lane.buffer[i], lane.buffer[i - 1]);
   return Status();
 }

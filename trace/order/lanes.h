@@ -23,6 +23,7 @@
 #include <vector>
 
 #include "trace/file/trace_reader.h"
+#include "trace/order/plain_clocks.h"
 #include "trace/value/event.h"
 #include "trace/value/result.h"
 
@@ -35,8 +36,10 @@ struct LaneOptions {
   bool is_strict = false;  // --strict, for file::ExitWithWarnings
   // Each event follows the one before it in its file. In a run of one file nothing else orders events.
   bool is_file_order = false;
-  // Events of a run with plain vector clocks, which is held whole; more is kTooManyBuffered.
+  // Events of a run that has to be sorted, and is held whole; more is kTooManyBuffered.
   std::size_t sorted_events_max = 2'000'000;
+  // A longer run with plain vector clocks or counters is read twice instead, if each node's lines are in order.
+  std::size_t surveyed_after = 4'096;
 };
 
 // What is known of one file of the run.
@@ -78,6 +81,7 @@ class Lanes {
   struct Held {
     std::unique_ptr<file::LocatedEvent> located;
     std::size_t file = 0;  // that it came from
+    bool has_plain_clock = false;
   };
   // nullptr: nothing is buffered.
   [[nodiscard]] const file::LocatedEvent* Head(std::size_t lane) const {
@@ -108,6 +112,8 @@ class Lanes {
   [[nodiscard]] std::size_t BufferedOf(std::size_t file) const { return sources_[file].buffered; }
   // Whether its events name no node, so that its order is the file's own.
   [[nodiscard]] bool IsNodeless(std::size_t file) const { return sources_[file].is_nodeless.value_or(false); }
+  // Whether its events so far are of one node.
+  [[nodiscard]] bool HasOneNode(std::size_t file) const { return !sources_[file].has_several_nodes; }
   [[nodiscard]] std::uint64_t ReadCountOf(std::size_t file) const { return sources_[file].read_count; }
   // Objects that every event of that file named in its versions, so far.
   [[nodiscard]] const std::vector<std::string>& CommonObjects(std::size_t file) const { return sources_[file].common; }
@@ -117,11 +123,16 @@ class Lanes {
 
   // An event was read whose place in its lane shows only among all events of the run.
   [[nodiscard]] bool needs_sorting() const { return unsorted_.has_value(); }
-  // Buffers the whole run, as SortByCounters orders it. Fails if an event was popped. Requires: needs_sorting().
-  [[nodiscard]] Status Sort();
+  // Buffers the whole run, as SortByCounters orders it, unless a first pass shows that it is in that order already.
+  // Every buffered event is buffered anew. Fails if an event was popped. Requires: needs_sorting().
+  [[nodiscard]] Status Sort(bool is_ordered_by_time);
+  // Whether the head's vector clock still holds plain counters. Requires: Head(lane) != nullptr.
+  [[nodiscard]] bool HasPlainClock(std::size_t lane) const { return lanes_[lane].buffer.front().has_plain_clock; }
+  // PlainClocks::Translate for that head.
+  [[nodiscard]] Result<std::optional<PlainClocks::Awaited>> TranslateClock(std::size_t lane);
 
-  // Called with each event as it is buffered.
-  void set_on_read(std::function<void(const Event&)> on_read) { on_read_ = std::move(on_read); }
+  // Called with each event and its lane as it is buffered.
+  void set_on_read(std::function<void(std::size_t, const Event&)> on_read) { on_read_ = std::move(on_read); }
 
  private:
   struct Lane {
@@ -140,6 +151,8 @@ class Lanes {
     file::LogOptions log;
     bool is_shared = false;
     std::optional<bool> is_nodeless;
+    std::size_t first_lane = 0;
+    bool has_several_nodes = false;
     EventId previous;  // with is_file_order
     std::size_t buffered = 0;
     std::uint64_t read_count = 0;
@@ -163,6 +176,12 @@ class Lanes {
   [[nodiscard]] Status CheckNodeForm(Source& source, const file::LocatedEvent& located) const;
   void FollowPrevious(Source& source, Event& event) const;
   void NarrowCommon(Source& source, const Event& event);
+  // Reads until `all` has more than `count` events, or all files have ended.
+  [[nodiscard]] Status ReadInto(std::vector<Held>& all, std::size_t count);
+  // Reads the run once more from its start. Returns the nodes of each file, if each node is in one file and in order.
+  [[nodiscard]] std::optional<std::vector<std::vector<std::string>>> Survey(PlainClocks& clocks) const;
+  // Goes on without sorting if the survey allows it, and then takes the events that have been read.
+  [[nodiscard]] Result<bool> TryStreaming(std::vector<Held>& read, bool is_ordered_by_time);
 
   std::vector<std::string> paths_;
   LaneOptions options_;
@@ -176,7 +195,8 @@ class Lanes {
   std::size_t buffered_ = 0;
   std::size_t last_lane_ = 0;
   std::optional<Place> unsorted_;  // the event that needs sorting
-  std::function<void(const Event&)> on_read_;
+  std::optional<PlainClocks> clocks_;  // of a run that turned out to need no sorting
+  std::function<void(std::size_t, const Event&)> on_read_;
 };
 
 [[nodiscard]] inline Lanes::Position PositionOf(const EventId& id) { return {id.incarnation, id.seq}; }

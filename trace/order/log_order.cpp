@@ -2,151 +2,38 @@
 
 #include <algorithm>
 #include <memory>
-#include <set>
 #include <tuple>
 #include <utility>
 
 #include "trace/order/lanes.h"
+#include "trace/order/plain_clocks.h"
 
 namespace kelpie::trace::order {
 
 namespace {
 
-using Clock = decltype(Event::vclock);
-
-std::uint64_t CountOf(const Clock& clock, const std::string& node) {
-  const auto entry = clock.find(node);
-  return entry == clock.end() ? 0 : entry->second.second;
-}
-
-bool IsAtMost(const Clock& a, const Clock& b) {
-  return std::all_of(a.begin(), a.end(),
-                     [&](const auto& entry) { return entry.second.second <= CountOf(b, entry.first); });
-}
-
-std::string ClockText(const Clock& clock) {
-  std::string text;
-  for (const auto& [node, position] : clock)
-    text.append(text.empty() ? "" : ", ").append(node).append(": ").append(std::to_string(position.second));
-  return "{" + text + "}";
-}
-
 std::string LineName(const file::LocatedEvent& line) { return line.file + ":" + std::to_string(line.line); }
 
-Error ClockContradiction(const file::LocatedEvent& line, const file::LocatedEvent& earlier) {
-  return {.kind = ErrorKind::kOrderCycle,
-          .place = PlaceOf(line),
-          .message = "by the counter of node " + earlier.event.id.node + " this line follows " + LineName(earlier) +
-                     ", but its vclock is not the larger one",
-          .found = ClockText(line.event.vclock),
-          .expected = "more than " + ClockText(earlier.event.vclock),
-          .hint = "a vector clock never decreases, and takes the maximum with every clock that it receives"};
-}
-
-class CounterSort {
- public:
-  Status Add(file::LocatedEvent& line) {
-    const Event& event = line.event;
-    if (!line.has_plain_clock && !event.vclock.empty()) {
-      return Error{.kind = ErrorKind::kMixedForms,
-                   .place = PlaceOf(line),
-                   .message = "this vclock has pairs [incarnation, seq], and others of the run have plain counters",
-                   .expected = "one form or the other"};
-    }
-    std::vector<Entry>& entries = nodes_[event.id.node].entries;
-    Entry entry = entries.empty() ? Entry() : entries.back();
-    entry.line = &line;
-    if (line.counter) entry.counter = *line.counter;
-    if (line.has_plain_clock) {
-      entry.own = CountOf(event.vclock, event.id.node);
-      entry.sum = 0;
-      for (const auto& [node, position] : event.vclock) entry.sum += position.second;
-      if (entry.sum > 0 && !event.vclock.contains(event.id.node)) {
-        return Error{.kind = ErrorKind::kMissingField,
-                     .place = PlaceOf(line),
-                     .message = "the vclock has no counter for the node of its line",
-                     .found = ClockText(event.vclock),
-                     .expected = event.id.node.empty() ? "a node" : "a counter for " + event.id.node,
-                     .hint = "the keys of a vclock are the values of `node`; the keys of an array count from 1"};
-      }
-    }
-    entries.push_back(entry);
-    return {};
-  }
-
-  Status Sort(std::vector<file::LocatedEvent*>& lines) {
-    lines.clear();
-    for (auto& [name, node] : nodes_) {
-      std::stable_sort(node.entries.begin(), node.entries.end(),
-                       [](const Entry& a, const Entry& b) { return a.key() < b.key(); });
-      std::map<std::uint64_t, std::uint64_t> counts;  // by incarnation
-      const Entry* counted = nullptr;
-      for (const Entry& entry : node.entries) {
-        file::LocatedEvent& line = *lines.emplace_back(entry.line);
-        line.event.id.seq = ++counts[line.event.id.incarnation];
-        if (line.counter && counted != nullptr && entry.counter <= counted->counter)
-          return RepeatedSeq(line, *counted->line);
-        if (line.counter) counted = &entry;
-        if (!line.has_plain_clock) continue;
-        if (!node.clocked.empty() && !IsAtMost(node.clocked.back()->event.vclock, line.event.vclock))
-          return ClockContradiction(line, *node.clocked.back());
-        node.clocked.push_back(&line);
-      }
-    }
-    return {};
-  }
-
-  Result<Clock> PredecessorsOf(const file::LocatedEvent& line, file::ReadWarnings& warnings) {
-    const Clock& clock = line.event.vclock;
-    Clock predecessors;
-    for (const auto& [name, position] : clock) {
-      if (name == line.event.id.node || position.second == 0) continue;
-      const auto node = nodes_.find(name);
-      if (node == nodes_.end()) {
-        if (silent_.insert(name).second && silent_.size() <= kSilentNodesMax)
-          warnings.push_back(
-              {"silent-node", PlaceOf(line), "the vclock names the node " + name + ", which has no line"});
-        continue;
-      }
-      const std::vector<const file::LocatedEvent*>& clocked = node->second.clocked;
-      const auto next = std::partition_point(clocked.begin(), clocked.end(), [&](const file::LocatedEvent* other) {
-        return IsAtMost(other->event.vclock, clock) && !IsAtMost(clock, other->event.vclock);
-      });
-      const Event* last = next == clocked.begin() ? nullptr : &(*std::prev(next))->event;
-      // Of several lines with the counter that this one knows, only the first has to precede it.
-      const bool is_known_found = last != nullptr && CountOf(last->vclock, name) == position.second;
-      if (!is_known_found && next != clocked.end() && CountOf((*next)->event.vclock, name) <= position.second)
-        return ClockContradiction(line, **next);
-      if (last != nullptr) predecessors.emplace(name, PositionOf(last->id));
-    }
-    return predecessors;
-  }
-
- private:
-  static constexpr std::size_t kSilentNodesMax = 20;  // that get a warning
-  struct Entry {
-    file::LocatedEvent* line = nullptr;
-    std::uint64_t own = 0;  // the node's counter in its clock
-    std::uint64_t sum = 0;  // of all counters in the clock
-    std::int64_t counter = INT64_MIN;
-    [[nodiscard]] std::tuple<std::uint64_t, std::uint64_t, std::int64_t> key() const { return {own, sum, counter}; }
-  };
-  struct Node {
-    std::vector<Entry> entries;
-    std::vector<const file::LocatedEvent*> clocked;
-  };
-
-  static Error RepeatedSeq(const file::LocatedEvent& line, const file::LocatedEvent& earlier) {
-    return {.kind = ErrorKind::kSequenceRepeat,
-            .place = PlaceOf(line),
-            .message = "the seq of LogFields does not increase from " + LineName(earlier) + " to this line of its node",
-            .found = std::to_string(line.counter.value_or(0)),
-            .expected = "more than " + std::to_string(earlier.counter.value_or(0))};
-  }
-
-  std::map<std::string, Node> nodes_;
-  std::set<std::string> silent_;
+// A line with what sorts it among those of its node. It inherits what it lacks from the line before.
+struct CountedLine {
+  file::LocatedEvent* line = nullptr;
+  std::uint64_t own = 0;  // the node's counter in its clock
+  std::uint64_t sum = 0;  // of all counters in the clock
+  std::int64_t counter = INT64_MIN;
+  [[nodiscard]] std::tuple<std::uint64_t, std::uint64_t, std::int64_t> key() const { return {own, sum, counter}; }
 };
+
+void AppendCounted(file::LocatedEvent& line, std::vector<CountedLine>& of_node) {
+  CountedLine counted = of_node.empty() ? CountedLine() : of_node.back();
+  counted.line = &line;
+  if (line.counter) counted.counter = *line.counter;
+  if (line.has_plain_clock) counted.own = counted.sum = 0;
+  for (const auto& [node, position] : line.event.vclock) {
+    counted.sum += position.second;
+    if (node == line.event.id.node) counted.own = position.second;
+  }
+  of_node.push_back(counted);
+}
 
 // A line, and its return if the line has an end time.
 struct TimedLine {
@@ -203,21 +90,30 @@ std::vector<std::unique_ptr<file::LocatedEvent>> SortByTimes(const std::vector<f
 }
 
 Status SortByCounters(std::vector<file::LocatedEvent*>& lines, file::ReadWarnings& warnings) {
-  CounterSort sort;
+  std::map<std::string, std::vector<CountedLine>> nodes;
   for (file::LocatedEvent* line : lines) {
-    Status added = sort.Add(*line);
-    if (!added.ok()) return added;
+    Status checked = PlainClocks::CheckForm(*line);
+    if (!checked.ok()) return checked;
+    AppendCounted(*line, nodes[line->event.id.node]);
   }
-  Status sorted = sort.Sort(lines);
-  if (!sorted.ok()) return sorted;
-  std::vector<Clock> clocks;
-  clocks.reserve(lines.size());
-  for (const file::LocatedEvent* line : lines) {
-    Result<Clock> clock = sort.PredecessorsOf(*line, warnings);
-    if (!clock.ok()) return clock.TakeError();
-    clocks.push_back(std::move(*clock));
+  lines.clear();
+  PlainClocks clocks;
+  for (auto& [node, of_node] : nodes) {
+    std::ranges::stable_sort(of_node, {}, &CountedLine::key);
+    std::map<std::uint64_t, std::uint64_t> counts;  // by incarnation
+    for (const CountedLine& counted : of_node) {
+      file::LocatedEvent& line = *lines.emplace_back(counted.line);
+      line.event.id.seq = ++counts[line.event.id.incarnation];
+      Status added = clocks.Add(line);
+      if (!added.ok()) return added;
+    }
   }
-  for (std::size_t i = 0; i < lines.size(); ++i) lines[i]->event.vclock = std::move(clocks[i]);
+  clocks.Complete();
+  for (file::LocatedEvent* line : lines) {
+    if (!line->has_plain_clock) continue;
+    auto translated = clocks.Translate(*line, warnings);
+    if (!translated.ok()) return translated.TakeError();
+  }
   return {};
 }
 

@@ -17,9 +17,8 @@
 namespace kelpie::trace::order {
 
 // Sorts the lines of each node by their plain vector clocks, or else by their counters, and numbers them from 1. A line
-// with neither stays behind the line of its node that precedes it in the file. Each clock is rewritten to name, for
-// each other node, the last line with a smaller clock. Counters may skip values, because a log need not show every
-// tick. Fails if the clocks contradict each other. Cost: O(nodes^2 log lines) a line.
+// with neither stays behind the line of its node that precedes it in the file. Each clock is translated as in
+// plain_clocks.h. Fails if the clocks contradict each other.
 [[nodiscard]] Status SortByCounters(std::vector<file::LocatedEvent*>& lines, file::ReadWarnings& warnings);
 
 // Returns for each line with an end time its return, and null for the others. Numbers the lines and these returns on

@@ -25,8 +25,8 @@ class MergedTrace::Impl {
       const std::size_t share = options.lanes.buffered_events_max / 2 / lanes_.files().size();
       options_.shared_window = std::min(options.shared_window, share);
     }
-    lanes_.set_on_read([this](const Event& event) {
-      if (!is_as_written_) order_.Buffered(event);
+    lanes_.set_on_read([this](std::size_t lane, const Event& event) {
+      if (!is_as_written_) order_.Buffered(lane, event);
       buffered_peak_ = std::max(buffered_peak_, ++buffered_);
     });
   }
@@ -77,7 +77,9 @@ class MergedTrace::Impl {
       if (filled.ok() && lanes_.needs_sorting()) {
         heads_.clear();
         buffered_ = 0;
-        filled = lanes_.Sort();
+        order_.ForgetBuffered();
+        filled = lanes_.Sort(header_.clock_error_ns.has_value());
+        if (filled.ok()) filled = lanes_.FillHeads();
       }
       if (!filled.ok()) return filled.TakeError();
       heads_.resize(lanes_.size());
@@ -121,8 +123,11 @@ class MergedTrace::Impl {
     return std::tie(x.hybrid_ns, x.id) < std::tie(y.hybrid_ns, y.id);
   }
 
-  // The first head that is not blocked; it may be undecided.
+  // The first head that is not blocked; it may be undecided. Once the window is full, a ready head goes before the
+  // undecided ones, which nearly always turn out to be blocked.
   Result<std::optional<std::size_t>> First() {
+    const bool prefers_ready = buffered_ >= options_.undecided_window;
+    const auto is_ready = [this](std::size_t lane) { return heads_[lane].judgement.kind == Judgement::Kind::kReady; };
     std::optional<std::size_t> best;
     for (std::size_t lane = 0; lane < lanes_.size(); ++lane) {
       const file::LocatedEvent* head = lanes_.Head(lane);
@@ -130,7 +135,8 @@ class MergedTrace::Impl {
       Status judged = JudgeHead(lane, *head);
       if (!judged.ok()) return judged.TakeError();
       if (heads_[lane].judgement.kind == Judgement::Kind::kBlocked) continue;
-      if (!best || ComesFirst(lane, *best)) best = lane;
+      if (!best || (prefers_ready && is_ready(lane) != is_ready(*best) ? is_ready(lane) : ComesFirst(lane, *best)))
+        best = lane;
     }
     return best;
   }
@@ -149,6 +155,13 @@ class MergedTrace::Impl {
     return Status();
   }
 
+  // Events of a shared file that are held in case a later one comes first.
+  [[nodiscard]] std::size_t WindowOf(std::size_t file) const {
+    const bool is_of_one_node = lanes_.files().size() > 1 && !header_.clock_error_ns && lanes_.HasOneNode(file) &&
+                                lanes_.ReadCountOf(file) >= options_.versioned_after;
+    return is_of_one_node || lanes_.IsNodeless(file) ? 1 : std::max<std::size_t>(options_.shared_window, 1);
+  }
+
   // A shared file that must be read further before `lane`'s head may be given out.
   std::optional<std::size_t> SharedToRead(std::optional<std::size_t> lane) const {
     const std::vector<std::size_t>& unread = lanes_.unread_shared();
@@ -157,8 +170,7 @@ class MergedTrace::Impl {
     // The one with the fewest events at hand, so that files of one node stay level.
     std::optional<std::size_t> least;
     for (const std::size_t file : unread) {
-      const std::size_t enough = lanes_.IsNodeless(file) ? 1 : std::max<std::size_t>(options_.shared_window, 1);
-      if (is_ready && lanes_.BufferedOf(file) >= enough) continue;
+      if (is_ready && lanes_.BufferedOf(file) >= WindowOf(file)) continue;
       const bool is_versioned = lanes_.ReadCountOf(file) >= options_.versioned_after;
       if (is_ready && is_versioned && order_.IsNextVersion(lanes_.Head(*lane)->event, lanes_.CommonObjects(file))) {
         continue;

@@ -15,9 +15,10 @@
 // ahead as must be read, at most buffered_events_max. Cost: O(nodes) an event.
 //
 // Two conventions that make this possible while reading once: the versions of an object
-// count up by one from 0 or 1, or else all files are read ahead as far as its next naming;
-// and a file of several nodes is read ahead by shared_window events, or by versioned_after
-// when all of those name one object's versions. So in a longer file an event without any
+// count up by one from 0 or 1, or else all files are read ahead as far as its next naming
+// (beyond undecided_window events only when no event is ready); and a file that names no node in
+// its header is read ahead by shared_window events, or by versioned_after when all of those name
+// one object's versions, or one node among several files. So in a longer file an event without any
 // order may be placed later than its time and node would have it, never against a cause.
 #pragma once
 
@@ -39,6 +40,7 @@ struct MergeOptions {
   LaneOptions lanes;
   std::size_t shared_window = 16'384;  // see above
   std::size_t versioned_after = 1'024;
+  std::size_t undecided_window = 16'384;
   // A cause, or an entry of a vector clock, that no file holds: counted in missing_causes()
   // instead of kMissingCause. docs/semantics.md: such an event was lost by its node. Reading with salvage
   // implies it.
