@@ -236,6 +236,7 @@ Status Lanes::FillHeads() {
 }
 
 Status Lanes::ReadShared(std::size_t file) {
+  if (by_time_) return ReadByTime();
   auto event = TakeSpare();
   Result<bool> next = NextOf(file, *event);
   if (!next.ok()) return next.TakeError();
@@ -320,7 +321,7 @@ std::optional<std::vector<std::vector<std::string>>> Lanes::Survey(PlainClocks& 
 
 Result<bool> Lanes::TryStreaming(std::vector<Held>& read, bool is_ordered_by_time) {
   const auto is_read_once = [](const FileFacts& facts) { return file::IsReadOnce(facts.path); };
-  if (read.front().located->is_sorted_by_time || std::ranges::any_of(facts_, is_read_once)) return false;
+  if (std::ranges::any_of(facts_, is_read_once)) return false;
   PlainClocks clocks;
   const auto nodes = Survey(clocks);
   // Only all lines of a file with several nodes show which one is the earliest.
@@ -373,6 +374,7 @@ Status Lanes::Sort(bool is_ordered_by_time) {
   }
   buffered_ = 0;
   for (Source& source : sources_) source.buffered = 0;
+  if (!all.empty() && all.front().located->is_sorted_by_time) return SortByTime(std::move(all));
   Status status = ReadInto(all, options_.surveyed_after);
   if (!status.ok()) return status;
   if (all.size() > options_.surveyed_after) {
@@ -388,14 +390,7 @@ Status Lanes::Sort(bool is_ordered_by_time) {
     return refuse(ErrorKind::kTooManyBuffered, "there are more than " + std::to_string(options_.sorted_events_max));
   std::vector<file::LocatedEvent*> lines;
   for (const Held& held : all) lines.push_back(held.located.get());
-  if (!lines.empty() && lines.front()->is_sorted_by_time) {
-    auto returns = SortByTimes(lines, options_.reader.envelope->clock_error_ns.value_or(0));
-    for (std::size_t i = 0; i < returns.size(); ++i) {
-      if (returns[i]) all.push_back({std::move(returns[i]), all[i].file});
-    }
-  } else {
-    status = SortByCounters(lines, unread_entries_);
-  }
+  status = SortByCounters(lines, unread_entries_);
   if (!status.ok()) return status;
   std::sort(all.begin(), all.end(),
             [](const Held& a, const Held& b) { return a.located->event.id < b.located->event.id; });
@@ -406,6 +401,44 @@ Status Lanes::Sort(bool is_ordered_by_time) {
   }
   unsorted_.reset();
   return status;
+}
+
+Status Lanes::SortByTime(std::vector<Held> first_lines) {
+  std::vector<TimeSort::Opener> openers(sources_.size());
+  for (std::size_t file = 0; file < sources_.size(); ++file) {
+    if (file::IsReadOnce(facts_[file].path)) continue;
+    file::ReaderOptions options = options_.reader;
+    options.log = sources_[file].log;
+    openers[file] = [path = facts_[file].path, options] { return file::TraceReader::Open(path, options); };
+  }
+  by_time_ = std::make_unique<TimeSort>(
+      std::move(openers), TimeSort::Options{.clock_error = options_.reader.envelope->clock_error_ns.value_or(0),
+                                            .held_lines_max = options_.sorted_events_max});
+  Status status;
+  for (std::size_t i = 0; i < first_lines.size() && status.ok(); ++i)
+    status = by_time_->Note(first_lines[i].file, std::move(first_lines[i].located));
+  for (std::size_t file = 0; file < sources_.size(); ++file) {
+    while (status.ok() && !facts_[file].is_read_to_end) {
+      auto line = std::make_unique<file::LocatedEvent>();
+      Result<bool> next = NextOf(file, *line);
+      if (!next.ok()) return next.TakeError();
+      if (*next) status = by_time_->Note(file, std::move(line));
+    }
+  }
+  unsorted_.reset();
+  unread_shared_ = {0};
+  return status;
+}
+
+Status Lanes::ReadByTime() {
+  Result<TimeSort::Line> event = by_time_->Next();
+  if (!event.ok()) return event.TakeError();
+  if (!*event) {
+    unread_shared_.clear();
+    return Status();
+  }
+  last_lane_ = LaneOf((*event)->event.id.node);
+  return Buffer(last_lane_, 0, std::move(*event));
 }
 
 void Lanes::NarrowCommon(Source& source, const Event& event) {

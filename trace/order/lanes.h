@@ -24,6 +24,7 @@
 
 #include "trace/file/trace_reader.h"
 #include "trace/order/plain_clocks.h"
+#include "trace/order/time_sort.h"
 #include "trace/value/event.h"
 #include "trace/value/result.h"
 
@@ -124,6 +125,7 @@ class Lanes {
   // An event was read whose place in its lane shows only among all events of the run.
   [[nodiscard]] bool needs_sorting() const { return unsorted_.has_value(); }
   // Buffers the whole run, as SortByCounters orders it, unless a first pass shows that it is in that order already.
+  // Lines with a start come from a TimeSort instead, as if file 0 were shared and had them all.
   // Every buffered event is buffered anew. Fails if an event was popped. Requires: needs_sorting().
   [[nodiscard]] Status Sort(bool is_ordered_by_time);
   // Whether the head's vector clock still holds plain counters. Requires: Head(lane) != nullptr.
@@ -167,6 +169,8 @@ class Lanes {
   [[nodiscard]] Status AddFile(const std::string& path, const file::LogOptions& log = {});
   [[nodiscard]] Result<file::TraceReader> OpenReader(const std::string& path, const file::LogOptions& log) const;
   [[nodiscard]] Status SortOwnFiles();
+  [[nodiscard]] Status SortByTime(std::vector<Held> first_lines);
+  [[nodiscard]] Status ReadByTime();
   std::size_t LaneOf(const std::string& node);
   // The next event of a file, with its facts kept up; false at its end.
   [[nodiscard]] Result<bool> NextOf(std::size_t file, file::LocatedEvent& out);
@@ -195,6 +199,7 @@ class Lanes {
   std::size_t buffered_ = 0;
   std::size_t last_lane_ = 0;
   std::optional<Place> unsorted_;  // the event that needs sorting
+  std::unique_ptr<TimeSort> by_time_;
   std::optional<PlainClocks> clocks_;  // of a run that turned out to need no sorting
   std::function<void(std::size_t, const Event&)> on_read_;
 };

@@ -35,59 +35,7 @@ void AppendCounted(file::LocatedEvent& line, std::vector<CountedLine>& of_node) 
   of_node.push_back(counted);
 }
 
-// A line, and its return if the line has an end time.
-struct TimedLine {
-  std::int64_t start = 0;
-  std::int64_t end = 0;
-  file::LocatedEvent* line = nullptr;
-  file::LocatedEvent* result = nullptr;
-};
-
-void NumberByTime(std::vector<TimedLine>& lines, std::int64_t clock_error) {
-  std::ranges::stable_sort(lines, {}, [](const TimedLine& one) { return std::pair(one.start, one.end); });
-  const auto overlap = [](const TimedLine& a, const TimedLine& b) { return b.start < a.end; };
-  const bool is_sequential =
-      !lines.front().line->event.id.node.empty() && std::ranges::adjacent_find(lines, overlap) == lines.end();
-  std::vector<Event*> events;
-  for (const TimedLine& one : lines) {
-    events.push_back(&one.line->event);
-    if (one.result != nullptr) events.push_back(&one.result->event);
-  }
-  // Lines without a node may come from several clocks. A node's own clock has no error.
-  const std::int64_t delay = lines.front().line->event.id.node.empty() ? clock_error : 0;
-  for (Event* event : events) {
-    if (event->kind == EventKind::kReturn && event->hybrid_ns)
-      event->hybrid_ns = *event->hybrid_ns > INT64_MAX - delay ? INT64_MAX : *event->hybrid_ns + delay;
-  }
-  if (!is_sequential) {
-    std::ranges::stable_sort(
-        events, {}, [](const Event* event) { return std::pair(event->hybrid_ns, event->kind == EventKind::kReturn); });
-  }
-  for (std::size_t i = 0; i < events.size(); ++i) events[i]->id.seq = i + 1;
-}
-
 }  // namespace
-
-std::vector<std::unique_ptr<file::LocatedEvent>> SortByTimes(const std::vector<file::LocatedEvent*>& lines,
-                                                             std::int64_t clock_error) {
-  std::vector<std::unique_ptr<file::LocatedEvent>> returns(lines.size());
-  std::map<std::string, std::vector<TimedLine>> nodes;
-  for (std::size_t i = 0; i < lines.size(); ++i) {
-    file::LocatedEvent& line = *lines[i];
-    if (line.event.kind == EventKind::kCall) line.event.operation = LineName(line) + "#" + std::to_string(i + 1);
-    if (line.event.kind == EventKind::kCall && line.end_time) {
-      returns[i] = std::make_unique<file::LocatedEvent>(line);
-      returns[i]->event.kind = EventKind::kReturn;
-      returns[i]->event.hybrid_ns = line.end_time;
-    }
-    line.event.outcome.reset();
-    const std::int64_t start = line.event.hybrid_ns.value_or(INT64_MIN);
-    nodes[line.event.id.node].push_back(
-        {start, returns[i] ? line.end_time.value_or(0) : start, &line, returns[i].get()});
-  }
-  for (auto& [node, timed] : nodes) NumberByTime(timed, clock_error);
-  return returns;
-}
 
 Status SortByCounters(std::vector<file::LocatedEvent*>& lines, file::ReadWarnings& warnings) {
   std::map<std::string, std::vector<CountedLine>> nodes;

@@ -5,9 +5,7 @@
 //   Status paired = operations.Pair(line);              // each line, in causal order
 #pragma once
 
-#include <cstdint>
 #include <map>
-#include <memory>
 #include <string>
 #include <vector>
 
@@ -20,12 +18,6 @@ namespace kelpie::trace::order {
 // with neither stays behind the line of its node that precedes it in the file. Each clock is translated as in
 // plain_clocks.h. Fails if the clocks contradict each other.
 [[nodiscard]] Status SortByCounters(std::vector<file::LocatedEvent*>& lines, file::ReadWarnings& warnings);
-
-// Returns for each line with an end time its return, and null for the others. Numbers the lines and these returns on
-// each node in the order of their times. On a node whose operations do not overlap, one that starts when another ends
-// follows it. On any other node, times within `clock_error` of each other order no two operations.
-[[nodiscard]] std::vector<std::unique_ptr<file::LocatedEvent>> SortByTimes(
-    const std::vector<file::LocatedEvent*>& lines, std::int64_t clock_error);
 
 // Names the operations of calls and returns that name none: a return belongs to its node's open call.
 class OperationPairs {
