@@ -53,6 +53,22 @@ std::string GroupAnnotations(const FindingGroup& group) {
   return out;
 }
 
+// One notice for all passes, since GitHub shows few and the failures need theirs. No single line is its subject.
+std::string PassAnnotation(const Model& model) {
+  constexpr std::size_t kBytesMax = 3500;
+  std::string text;
+  for (const std::vector<const Check*>& checks : GroupPasses(model)) {
+    const Check& first = *checks.front();
+    text += SpecLabel(first.name, first.spec) + ", " + first.trace +
+            (checks.size() > 1 ? " and " + report::Counted(checks.size() - 1, "other trace") : "") + "\n";
+    for (const std::string& line : first.basis) text += "  " + report::ShortenLines(line, 600) + "\n";
+  }
+  if (text.empty()) return "";
+  text = FirstLines(text, kBytesMax);
+  if (text.ends_with('\n')) text.pop_back();
+  return "::notice title=Kelpie%3A what the passes rest on::" + EscapeForCommand(text, false) + "\n";
+}
+
 }  // namespace
 
 std::string Annotations(const Model& model) {
@@ -64,6 +80,7 @@ std::string Annotations(const Model& model) {
     std::size_t& count = group.finding->rule->is_warning() ? warning_count : error_count;
     if (++count <= kShownMax) out += GroupAnnotations(group);
   }
+  out += PassAnnotation(model);
   const std::size_t omitted_count =
       error_count - std::min(error_count, kShownMax) + warning_count - std::min(warning_count, kShownMax);
   if (omitted_count == 0) return out;

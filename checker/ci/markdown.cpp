@@ -93,19 +93,14 @@ std::string WarningItem(const FindingGroup& group) {
          (group.checks.size() > 1 ? "; also in " + OtherTraces(group) : "") + "\n";
 }
 
-// Passes of one specification that rest on the same are one item.
 std::string BasisSection(const Model& model) {
-  std::map<std::pair<std::string, std::vector<std::string>>, std::vector<const Check*>> groups;
-  for (const Check& check : model.checks) {
-    if (check.verdict == refine::Verdict::kConforms && !check.basis.empty())
-      groups[{SpecLabel(check.name, check.spec), check.basis}].push_back(&check);
-  }
   std::vector<std::string> items;
-  for (const auto& [key, checks] : groups) {
-    std::string item = "- " + ShortCode(key.first) + ", " + ShortCode(checks.front()->trace) +
+  for (const std::vector<const Check*>& checks : GroupPasses(model)) {
+    const Check& first = *checks.front();
+    std::string item = "- " + ShortCode(SpecLabel(first.name, first.spec)) + ", " + ShortCode(first.trace) +
                        (checks.size() > 1 ? " and " + report::Counted(checks.size() - 1, "other trace") : "");
-    for (const std::string& line : key.second)
-      item += (&line == &key.second.front() ? ": " : "; ") + ShortCode(line, 600);
+    for (const std::string& line : first.basis)
+      item += (&line == &first.basis.front() ? ": " : "; ") + ShortCode(line, 600);
     items.push_back(item + "\n");
   }
   return items.empty() ? "" : "\nWhat the passes rest on:\n\n" + PartsThatFit(items, kBasisBytesMax, "item");

@@ -74,6 +74,18 @@ std::vector<FindingGroup> GroupFindings(const Model& model) {
   return groups;
 }
 
+std::vector<std::vector<const Check*>> GroupPasses(const Model& model) {
+  std::map<std::pair<std::string, std::vector<std::string>>, std::vector<const Check*>> by_basis;
+  for (const Check& check : model.checks) {
+    if (check.verdict == refine::Verdict::kConforms && !check.basis.empty())
+      by_basis[{SpecLabel(check.name, check.spec), check.basis}].push_back(&check);
+  }
+  std::vector<std::vector<const Check*>> groups;
+  groups.reserve(by_basis.size());
+  for (auto& [basis, checks] : by_basis) groups.push_back(std::move(checks));
+  return groups;
+}
+
 std::string TallyText(const Model& model) {
   std::string text;
   const auto add = [&](refine::Verdict verdict, const char* singular, const char* plural) {

@@ -114,6 +114,8 @@ struct FindingGroup {
 
 // Violations come first, then errors, inconclusive results and warnings.
 [[nodiscard]] std::vector<FindingGroup> GroupFindings(const Model& model);
+// The passes, in groups that have one specification and rest on the same.
+[[nodiscard]] std::vector<std::vector<const Check*>> GroupPasses(const Model& model);
 
 // "5 checks: 3 conform, 1 violates, 1 inconclusive"
 [[nodiscard]] std::string TallyText(const Model& model);

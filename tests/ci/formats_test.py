@@ -152,22 +152,26 @@ class AnnotationTest(FormatTest):
         self.write_trace("runs/worse.jsonl", take(1))
         run = self.check(1, "runs/good.jsonl", "runs/bad.jsonl", "runs/worse.jsonl", "--github")
         self.assertIn("runs/good.jsonl: conforms to Shelf", run.stdout)
-        error, notice = workflow_commands(run.stdout)
+        error, notice, _ = workflow_commands(run.stdout)
         self.assertEqual(error[:2], ("error", {
             "file": "specs/Shelf.tla", "line": "10", "col": "6", "endColumn": "15",
             "title": "Shelf violated at event 3, Take(n = 3): n <= stock is false"}))
         self.assertRegex(error[2], "(?s)set by event 1.*\n  replay: kelpie check runs/bad.jsonl.*in 1 other trace")
         self.assertEqual((notice[0], notice[1]["file"], notice[1]["line"]), ("notice", "runs/bad.jsonl", "3"))
 
-    def test_a_passing_check_has_none(self):
-        self.assertEqual(workflow_commands(self.check(0, "runs/good.jsonl", "--github").stdout), [])
+    def test_passes_have_one_notice_that_says_what_they_rest_on(self):
+        copy = self.write_trace("runs/100%.jsonl", put(1))
+        run = self.check(0, "runs/good.jsonl", copy, "--github")
+        (notice,) = workflow_commands(run.stdout)
+        self.assertEqual(notice[:2], ("notice", {"title": "Kelpie: what the passes rest on"}))
+        self.assertRegex(notice[2], r"Shelf, runs/100%.jsonl.*\n  compared with the log: .*Put\(n\)")
 
     def test_hostile_text_is_no_command(self):
         traces = self.write_hostile_traces() + [self.write_trace("::kelpie-00000000::", put(1))]
         self.assertIn("error", [name for name, _, _ in workflow_commands(self.check(1, *traces).stdout)])
         for trace, text in zip(traces, HOSTILE_TEXTS + [HOSTILE_NAME]):
             commands = workflow_commands(self.check(1, traces[-1], trace, "--github").stdout)
-            self.assertEqual([name for name, _, _ in commands], ["error", "notice"])
+            self.assertEqual([name for name, _, _ in commands], ["error", "notice", "notice"])
             self.assertEqual(commands[1][1]["file"], trace.replace("\n", "\\n"))
             if text.isprintable() and "\\" not in text:
                 self.assertIn(text, commands[0][2])
