@@ -27,7 +27,9 @@ class OpenOperations {
   };
 
   // `is_mapped`: the step gets the records `call` and `return` that a mapping reads.
-  explicit OpenOperations(bool is_mapped) : is_mapped_(is_mapped) {}
+  // `use` is null without a mapping.
+  explicit OpenOperations(const driver::LineUse* use)
+      : is_mapped_(use != nullptr), fields_(use != nullptr ? *use : driver::LineUse()) {}
 
   // False if the operation is open already.
   [[nodiscard]] bool Call(trace::Event event, const refine::EventReference& where, Causality::Past past);

@@ -29,7 +29,10 @@ Result<std::unique_ptr<StepReader>> StepReader::Open(RunInput& input, const std:
 
 StepReader::StepReader(RunInput& input, driver::EventStream events, std::optional<driver::SpecSide> side,
                        std::uint64_t horizon)
-    : input_(input), events_(std::move(events)), side_(std::move(side)), operations_(side_ && side_->mapping) {
+    : input_(input),
+      events_(std::move(events)),
+      side_(std::move(side)),
+      operations_(side_ && side_->mapper ? &side_->mapper->use() : nullptr) {
   if (side_) observer_.emplace(side_->loaded.program, events_.merged().header());
   if (horizon > 0) causality_.emplace(horizon);
 }

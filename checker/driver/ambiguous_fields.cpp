@@ -41,13 +41,14 @@ std::optional<std::string> FindNeededAmbiguity(const trace::Event& line,
   constexpr std::size_t kKeysMax = 64;
   if (!line.log || line.log->differing.empty() || line.claims.size() != 1) return std::nullopt;
   const auto has_taken_reading = [&](AmbiguousKeys keys) {
-    trace::LogLine log = *line.log;
-    log.own_fields.insert(log.own_fields.end(), keys.begin(), keys.end());
-    const auto shared_log = std::make_shared<const trace::LogLine>(std::move(log));
     for (std::size_t number = 1; number <= kValuesMax; ++number) {
+      const std::string suffix = "#" + std::to_string(number);
       trace::Event reading = line;
-      reading.log = shared_log;
-      if (!ChooseValues(reading.claims[0].args.named, keys, "#" + std::to_string(number))) break;
+      trace::LogLine log = *line.log;
+      log.own_fields.insert(log.own_fields.end(), keys.begin(), keys.end());
+      const bool is_in_parts = ChooseValues(log.parts, keys, suffix);
+      if (!ChooseValues(reading.claims[0].args.named, keys, suffix) && !is_in_parts) break;
+      reading.log = std::make_shared<const trace::LogLine>(std::move(log));
       if (is_taken(reading)) return true;
     }
     return false;

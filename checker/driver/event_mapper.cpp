@@ -28,16 +28,14 @@ EventMapper::Mapped EventMapper::MapLine(const trace::Event& event, const refine
 }
 
 void EventMapper::Rewind() {
-  operations_ = {};
+  operations_ = OperationFields(use_);
   mapping_->ignored().clear();
 }
 
 EventMapper::Mapped EventMapper::Map(const trace::Event& event, observe::LinePlace place) {
   place = PlaceOfLine(event, place);
-  if (auto log = asks_for_text_ ? WithoutLineText(event.log) : nullptr; log && log != event.log) {
-    trace::Event without_text = event;
-    without_text.log = std::move(log);
-    if (WouldTake(without_text, place)) return Map(without_text, place);
+  if (const auto without_text = use_.may_notice_text() ? WithoutLineText(event) : std::nullopt) {
+    if (!use_.MayRead("text") || WouldTake(*without_text, place)) return Map(*without_text, place);
   }
   Mapped mapped = mapping_->Translate(event, place);
   if (!event.log) return mapped;

@@ -12,7 +12,7 @@
 #include <optional>
 #include <string>
 
-#include "checker/driver/line_text.h"
+#include "checker/driver/line_use.h"
 #include "checker/driver/operation_fields.h"
 #include "checker/observe/mapping.h"
 #include "checker/refine/verdict.h"
@@ -44,6 +44,7 @@ class EventMapper {
   // Forgets the open operations and the ignored lines, for another pass over the trace.
   void Rewind();
 
+  [[nodiscard]] const LineUse& use() const { return use_; }
   // The first line that a rule would have taken if its `kind` had not kept it from the mapping.
   [[nodiscard]] const std::optional<trace::file::ReadWarning>& withheld() const { return withheld_; }
 
@@ -56,9 +57,9 @@ class EventMapper {
 
   observe::Mapping* mapping_;
   Bind bind_;
-  bool asks_for_text_ = AsksForText(*mapping_->module()->spec);
+  LineUse use_{*mapping_->module()->spec};
   std::unique_ptr<observe::Mapping> trial_mapping_;  // bound when it is first needed
-  OperationFields operations_;
+  OperationFields operations_{use_};
   std::optional<trace::file::ReadWarning> withheld_;
 };
 

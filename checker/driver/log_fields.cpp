@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "checker/driver/line_text.h"
+#include "checker/driver/line_use.h"
 #include "checker/driver/log_time.h"
 #include "checker/observe/event_value.h"
 #include "checker/observe/line_variables.h"
@@ -64,6 +64,7 @@ class LogFieldsForm {
     FindRecords(body);
     std::set<ExprId> visited;
     FindUsedFields(body, visited);
+    use_ = LineUse(*module.spec, &visited);
   }
 
   // Follows LET, labels and definitions without parameters.
@@ -100,7 +101,7 @@ class LogFieldsForm {
 
   [[nodiscard]] bool Has(std::string_view key) const { return !FindAll(key).empty(); }
   [[nodiscard]] const observe::LineVariables& line_variables() const { return line_variables_; }
-  [[nodiscard]] bool asks_for_text() const { return asks_for_text_; }
+  [[nodiscard]] const LineUse& use() const { return use_; }
   [[nodiscard]] ExprId body() const { return body_; }
   [[nodiscard]] const std::vector<ExprId>& records() const { return records_; }
   [[nodiscard]] const std::optional<ExprId>& unsupported() const { return unsupported_; }
@@ -134,10 +135,10 @@ class LogFieldsForm {
     const resolve::Expr& e = module_.expr(id);
     if (e.kind == ExprKind::kField && IsEvent(module_.expr(e.operands[0]))) {
       if (used_fields_) used_fields_->insert(e.text);
+      visited.insert(e.operands[0]);
       return;
     }
     if (IsEvent(e)) used_fields_.reset();
-    asks_for_text_ = asks_for_text_ || AsksForText(*module_.spec, e);
     if (e.kind == ExprKind::kVariable && !IsEvent(e) && !line_variables_.Contains(e.variable)) other_variable_ = id;
     std::vector<ExprId> parts = e.operands;
     if (e.definition.is_valid()) parts.push_back(module_.Body(e.definition));
@@ -154,7 +155,7 @@ class LogFieldsForm {
   ExprId body_;
   observe::LineVariables line_variables_{*module_.spec};
   std::vector<ExprId> records_;
-  bool asks_for_text_ = false;
+  LineUse use_;
   std::optional<ExprId> unsupported_;
   std::optional<ExprId> other_variable_;
   std::optional<std::set<std::string>> used_fields_ = std::set<std::string>();
@@ -175,9 +176,9 @@ class LogKeyEvaluator {
   }
 
   // Returns the record of LogFields that applies to the line.
-  eval::Result<ExprId> Begin(const trace::file::LocatedEvent& line) {
-    form_.line_variables().Set(line.event, {line.file, line.line}, state_);
-    observe::Result<eval::Value> value = events_.Make(line.event, "");
+  eval::Result<ExprId> Begin(const trace::Event& line, observe::LinePlace place) {
+    form_.line_variables().Set(line, place, state_);
+    observe::Result<eval::Value> value = events_.Make(line, "");
     if (!value.ok()) return eval::EvalError{eval::ErrorKind::kType, value.error().message, {}, value.error().hint, {}};
     state_[event_slot_] = std::move(value.value());
     return Choose(form_.body());
@@ -301,26 +302,16 @@ class LogFields final : public trace::file::Envelope {
 
   trace::Status Read(trace::file::LocatedEvent& line) override {
     trace::Event& event = line.event;
-    line.counter.reset();
-    line.time.reset();
-    line.end_time.reset();
-    line.is_sorted_by_time = has_intervals_;
-    lack_.clear();
-    problem_.reset();
-    std::shared_ptr<const trace::LogLine> with_text;
-    if (form_.asks_for_text()) with_text = std::exchange(event.log, WithoutLineText(event.log));
-    const eval::Result<ExprId> record = keys_.Begin(line);
-    if (with_text) event.log = std::move(with_text);
-    if (record.ok()) {
-      record_ = record.value();
-      ReadOrder(line);
-      if (form_.Find(record_, "start")) {
-        ReadInterval(line);
-      } else {
-        ReadKind(event);
+    const auto without_text = form_.use().may_notice_text() ? WithoutLineText(event) : std::nullopt;
+    if (without_text) {
+      trace::Event with_text = event;
+      ReadKeys(*without_text, line);
+      if (!lack_.empty() && form_.use().MayRead("text")) {
+        event = std::move(with_text);
+        ReadKeys(event, line);
       }
     } else {
-      NoteFailure("LogFields", record.error(), true);
+      ReadKeys(event, line);
     }
     if (problem_) {
       problem_->place = trace::order::PlaceOf(line);
@@ -338,6 +329,25 @@ class LogFields final : public trace::file::Envelope {
   }
 
  private:
+  // Fills in `line` from what the keys make of `seen`.
+  void ReadKeys(const trace::Event& seen, trace::file::LocatedEvent& line) {
+    line.counter.reset();
+    line.time.reset();
+    line.end_time.reset();
+    line.is_sorted_by_time = has_intervals_;
+    lack_.clear();
+    problem_.reset();
+    const eval::Result<ExprId> record = keys_.Begin(seen, {line.file, line.line});
+    if (!record.ok()) return NoteFailure("LogFields", record.error(), true);
+    record_ = record.value();
+    ReadOrder(line);
+    if (form_.Find(record_, "start")) {
+      ReadInterval(line);
+    } else {
+      ReadKind(line.event);
+    }
+  }
+
   [[nodiscard]] std::optional<ExprId> MisusedInterval() const {
     for (const ExprId record : has_intervals_ ? form_.records() : std::vector<ExprId>()) {
       const auto has = [&](std::string_view key) { return form_.Find(record, key).has_value(); };

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "checker/driver/line_text.h"
+#include "checker/driver/line_use.h"
 #include "checker/eval/log_source.h"
 #include "checker/observe/event_value.h"
 #include "checker/observe/observer.h"
@@ -44,17 +44,18 @@ eval::EvalError LogLinesError(eval::ErrorKind kind, std::string message, std::st
 
 class LogLinesReader final : public program::LogSource {
  public:
-  LogLinesReader(std::string path, std::uint64_t used_count, bool asks_for_text, observe::ValueReader names,
+  LogLinesReader(std::string path, std::uint64_t used_count, const LineUse& use, observe::ValueReader names,
                  const CheckOptions& options)
       : path_(std::move(path)),
         used_count_(used_count),
-        asks_for_text_(asks_for_text),
+        has_text_(use.reads_text_untested()),
         may_grow_(options.follow || options.checkpoint.is_wanted()),
         reading_(MergeOptionsOf(options).lanes.reader),
         names_(std::move(names)) {
     reading_.is_verbatim = reading_.allows_plain_clocks = true;
     reading_.envelope = nullptr;
     reading_.own_fields = nullptr;
+    reading_.reads_field = [use](const std::string& field) { return use.MayRead(field); };
   }
 
   eval::Result<eval::Value> Lines(std::size_t count_max) override {
@@ -107,7 +108,8 @@ class LogLinesReader final : public program::LogSource {
         const std::string limit = bytes_ > kBytesMax ? "256 MiB" : std::to_string(count_max) + " lines (--max-set)";
         return LogLinesError(eval::ErrorKind::kSize, "LogLines cannot hold a log of more than " + limit, kCure);
       }
-      if (asks_for_text_) line.event.log = WithoutLineText(line.event.log);
+      if (auto without_text = has_text_ ? std::nullopt : WithoutLineText(line.event))
+        line.event = std::move(*without_text);
       observe::Result<eval::Value> value = values.Make(line.event, "");
       if (!value.ok()) {
         return Unreadable(
@@ -120,7 +122,7 @@ class LogLinesReader final : public program::LogSource {
 
   std::string path_;
   std::uint64_t used_count_;
-  bool asks_for_text_;
+  bool has_text_;
   bool may_grow_;
   trace::file::ReaderOptions reading_;
   observe::ValueReader names_;
@@ -136,9 +138,8 @@ std::shared_ptr<const program::Program> WithLogLines(std::shared_ptr<const progr
   const std::optional<std::uint64_t> used_count = CountUsedLines(module);
   if (!used_count) return program;
   auto with_log = std::make_shared<program::Program>(*program);
-  with_log->log =
-      std::make_shared<LogLinesReader>(path, *used_count, AsksForText(module),
-                                       observe::ValueReader(observe::ModelValueNames(*program, header)), options);
+  with_log->log = std::make_shared<LogLinesReader>(
+      path, *used_count, LineUse(module), observe::ValueReader(observe::ModelValueNames(*program, header)), options);
   return with_log;
 }
 

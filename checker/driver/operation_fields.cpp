@@ -22,6 +22,11 @@ bool IsFilledIn(const trace::Value& part, const trace::Value& whole) {
   return part.kind() == trace::ValueKind::kRecord && std::ranges::equal(part.fields(), whole.fields(), is_filled_in);
 }
 
+bool IsAmbiguous(const std::string& key, const LineFields& line) {
+  return std::ranges::count(line, key, &trace::Value::Field::first) == 0 &&
+         std::ranges::count(line, key + "#1", &trace::Value::Field::first) > 0;
+}
+
 // The arguments of an event that is written for a mapping and not for a specification.
 LineFields* LineFieldsOf(trace::Event& event) {
   const bool is_plain = event.claims.size() == 1 && event.claims[0].spec.empty() && event.claims[0].steps.empty();
@@ -46,10 +51,18 @@ void OperationFields::Note(trace::Event& event, const std::string& file, std::ui
   Operation& operation = open->second;
   if (event.outcome == trace::Outcome::kUnknown) return;
   operation.result = fields != nullptr ? *fields : LineFields();
+  operation.result_log = event.log;
   if (fields == nullptr) return;
   std::erase_if(*fields, [&](const trace::Value::Field& field) {
     return std::ranges::find(operation.call, field.first, &trace::Value::Field::first) != operation.call.end();
   });
+}
+
+trace::Value OperationFields::RecordOf(LineFields fields, const trace::LogLine* log) const {
+  for (std::size_t i = 0; log != nullptr && i < log->parts.size(); ++i) {
+    if (use_.MayRead(log->parts[i].first)) fields.push_back(log->parts[i]);
+  }
+  return trace::Value::Record(std::move(fields));
 }
 
 trace::Event OperationFields::Complete(trace::Event effect) const {
@@ -58,10 +71,19 @@ trace::Event OperationFields::Complete(trace::Event effect) const {
   if (open == open_.end() || fields == nullptr) return effect;
   const Operation& operation = open->second;
   trace::LogLine log = operation.log;
-  log.parts.emplace_back("call", trace::Value::Record(operation.call));
+  log.parts.emplace_back("call", RecordOf(operation.call, &operation.log));
   log.is_result_unknown = !operation.result;
   if (operation.result) {
-    log.parts.emplace_back("return", trace::Value::Record(*operation.result));
+    log.parts.emplace_back("return", RecordOf(*operation.result, operation.result_log.get()));
+    if (operation.result_log) {
+      const std::vector<std::string>& repeated = operation.result_log->differing;
+      log.differing.insert(log.differing.end(), repeated.begin(), repeated.end());
+    }
+    // A key that one line repeats has no single value, whatever the other line says.
+    std::erase_if(*fields, [&](const trace::Value::Field& field) {
+      return !log.differing.empty() &&
+             (IsAmbiguous(field.first, operation.call) || IsAmbiguous(field.first, *operation.result));
+    });
     for (const auto& [name, value] : *operation.result) {
       const auto joined = std::ranges::find(*fields, name, &trace::Value::Field::first);
       if (joined == fields->end() || IsFilledIn(value, joined->second)) continue;

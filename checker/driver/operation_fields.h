@@ -8,16 +8,21 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
+#include "checker/driver/line_use.h"
 #include "trace/value/event.h"
 
 namespace kelpie::driver {
 
 class OperationFields {
  public:
+  explicit OperationFields(LineUse use = {}) : use_(std::move(use)) {}
+
   // Removes from a return the arguments that its call has, so that the two can be joined.
   void Note(trace::Event& event, const std::string& file, std::uint64_t line);
   [[nodiscard]] trace::Event Complete(trace::Event effect) const;
@@ -27,8 +32,13 @@ class OperationFields {
     trace::LogLine log;
     std::vector<trace::Value::Field> call;
     std::optional<std::vector<trace::Value::Field>> result;  // nothing: it is unknown
+    std::shared_ptr<const trace::LogLine> result_log = {};
   };
 
+  // The fields of a line, and those of its parts that the mapping may read, such as `text`.
+  [[nodiscard]] trace::Value RecordOf(std::vector<trace::Value::Field> fields, const trace::LogLine* log) const;
+
+  LineUse use_;
   std::map<std::string, Operation> open_;
   std::optional<std::string> returned_;  // at the last event
 };

@@ -1,9 +1,12 @@
 #include "checker/driver/trace_input.h"
 
+#include <algorithm>
 #include <mutex>
 #include <utility>
+#include <vector>
 
 #include "checker/base/assert.h"
+#include "checker/driver/line_use.h"
 #include "checker/driver/log_fields.h"
 #include "checker/driver/read_warnings.h"
 #include "checker/load/spec_choice.h"
@@ -11,6 +14,18 @@
 #include "trace/file/run.h"
 
 namespace kelpie::driver {
+
+namespace {
+
+auto FieldsReadBy(const load::MappingFiles& mappings) {
+  std::vector<LineUse> uses;
+  for (const resolve::ResolvedSpec* module : mappings.All()) uses.emplace_back(*module);
+  return [uses = std::move(uses)](const std::string& field) {
+    return std::ranges::any_of(uses, [&](const LineUse& use) { return use.MayRead(field); });
+  };
+}
+
+}  // namespace
 
 TraceInput::TraceInput(std::string path, CheckOptions options, Following* following)
     : path_(std::move(path)), options_(std::move(options)), following_(following) {
@@ -26,6 +41,7 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
   own_field_count_ = own_fields_->count();
   if (following_ != nullptr) (void)following_->WaitForStart(path_);  // if it fails, the error says what is missing
   Failure failure = LoadMappings();
+  if (!failure) reading_.lanes.reader.reads_field = FieldsReadBy(mappings());
   // LogFields says how to read the trace, which then has no header that the specifications could depend on.
   if (!failure && has_log_fields_) failure = ChooseSpecs(specs);
   if (!failure && has_log_fields_) failure = UseLogFields();

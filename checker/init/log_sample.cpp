@@ -7,6 +7,7 @@
 #include "checker/init/names.h"
 #include "trace/file/log_folder.h"
 #include "trace/file/trace_reader.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::init {
 
@@ -114,6 +115,12 @@ class ColumnBuilder {
 trace::Result<LogSample> ReadSample(const std::string& path, std::uint64_t lines_max) {
   trace::file::ReaderOptions options;
   options.is_foreign = options.is_verbatim = true;
+  // The draft will read the columns of a table by their names, so nothing but the user can refute its header.
+  const auto first_column = std::make_shared<std::string>();
+  options.reads_field = [first_column](const std::string& field) {
+    if (first_column->empty()) *first_column = field;
+    return field != "text";
+  };
   trace::Result<trace::file::Logs> logs = trace::file::ListLogs(path, options);
   if (!logs.ok()) return logs.TakeError();
   LogSample sample{{}, 0, true, logs->warnings};
@@ -137,6 +144,13 @@ trace::Result<LogSample> ReadSample(const std::string& path, std::uint64_t lines
     }
     for (const auto& warning : reader->Warnings()) sample.warnings.push_back(warning);
     ++sample.log_count;
+  }
+  if (!first_column->empty()) {
+    sample.warnings.push_back({"guessed-header",
+                               {.file = path},
+                               "the row that begins with " + trace::QuotedString(*first_column) +
+                                   " was taken as the header of a table; if it is data, put a header above it",
+                               true});
   }
   return sample;
 }

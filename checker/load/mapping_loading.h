@@ -27,6 +27,11 @@ class MappingFiles {
   [[nodiscard]] std::vector<std::string> ModulesFor(const std::string& spec_name) const;
   // Null: no mapping extends that specification.
   [[nodiscard]] const resolve::ResolvedSpec* Find(const std::string& spec_name) const;
+  [[nodiscard]] std::vector<const resolve::ResolvedSpec*> All() const {
+    std::vector<const resolve::ResolvedSpec*> all;
+    for (const Module& one : modules_) all.push_back(one.module.get());
+    return all;
+  }
   // Whether a mapping has a definition of that name that its specification does not have.
   [[nodiscard]] bool Defines(const std::string& name) const;
   // As load::LoadProgram for a trace. A spec that has a mapping carries that module's variables, and its model file may

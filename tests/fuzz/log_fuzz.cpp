@@ -58,6 +58,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   reader.skip_text = false;
   reader.is_foreign = true;
   ReadLog(memory.path(), options, size);
+  reader.reads_field = [](const std::string& field) { return field != "text"; };
   reader.is_verbatim = reader.salvage = options.lanes.is_file_order = true;
   ReadLog(memory.path(), options, size);
   return 0;

@@ -146,6 +146,55 @@ TEST_F(LogForms, ALineMayBeAWholeOperation) {
   EXPECT_TRUE(Exits(Operations({"a set 1 4 5"}, ", kind |-> \"call\""), 3, "`start` and `end`"));
 }
 
+TEST_F(LogForms, TheFirstRowOfATableWithoutAHeaderIsChecked) {
+  EXPECT_TRUE(Exits(Map("op,v\nset,1\nget,1\n"), 0, "2 events (0 ignored)"));
+  rules_ = R"(\/ Matches(event.text, ",fill,") /\ Set(3)
+\/ Matches(event.text, ",get,0") /\ Get(0))";
+  EXPECT_TRUE(Exits(Map("ann,fill,none\nbob,get,0\ncat,get,0\n"), 1, "log:2"));
+  EXPECT_TRUE(Exits(Call(RunLines, {Path("log")}), 0, R"(log:1: [text |-> "ann,fill,none"])"));
+}
+
+constexpr const char* kPairedByNode = "[node |-> event.c, kind |-> event.t]";
+
+TEST_F(LogForms, ACallAndAReturnHaveTheirText) {
+  rules_ = R"(Matches(event.call.text, "op=get") /\ Get(IF Matches(event.return.text, "empty") THEN 0 ELSE 1))";
+  EXPECT_TRUE(Exits(Map("c=a t=call op=get\nc=a t=return is=empty\n", kPairedByNode), 0));
+  EXPECT_TRUE(Exits(Map("c=a t=call op=get\nc=a t=return is=full\n", kPairedByNode), 1));
+  // The test for plain text keeps its meaning, and the text of a line that has no structure stays.
+  rules_ = R"(/\ "text" \in DOMAIN event.return
+/\ Get(IF "text" \in DOMAIN event.call THEN Len(event.call.text) ELSE 0))";
+  EXPECT_TRUE(Exits(Map("c=a t=call\ndone: c=a t=return\n", kPairedByNode), 0));
+  EXPECT_TRUE(Exits(Map("begin: c=a t=call\ndone: c=a t=return\n", kPairedByNode), 1));
+}
+
+TEST_F(LogForms, AMappingThatCanNoticeTheTextGetsTheLineWithoutIt) {
+  for (const std::string test : {R"(\A f \in {"text"} : f \notin DOMAIN event)", R"(event \in [v : {0}])",
+                                 R"(LET Keys(r) == DOMAIN r IN Keys(event) = {"v"})", "<<event>> = <<[v |-> 0]>>"}) {
+    rules_ = "Get(IF " + test + " THEN event.v ELSE 1)";
+    EXPECT_TRUE(Exits(Map("v=0\n"), 0)) << test;
+  }
+  // A test for other fields, even through operators, does not hide the text.
+  rules_ = R"(LET Has(line, f) == f \in DOMAIN line
+IN \/ Has(event, "v") /\ Matches(event.text, "v=0") /\ Get(0)
+   \/ Has(event, "v") /\ Get(1))";
+  EXPECT_TRUE(Exits(Map("v=0\n"), 0));
+}
+
+TEST_F(LogForms, AKeyThatAReturnRepeatsHasNoValue) {
+  for (const std::string result : {"event.v", "event.return.v"}) {
+    rules_ = R"(\/ event.op = "set" /\ Set(1)
+\/ event.op = "get" /\ Get()" +
+             result + ")";
+    for (const std::string call : {"c=a t=call op=get\n", "c=a t=call op=get v=1\n"}) {
+      const std::string begun = "c=a t=call op=set\nc=a t=return w=1 w=2\n" + call;
+      EXPECT_TRUE(Exits(Map(begun + "c=a t=return v=1 v=1\n", kPairedByNode), 0)) << result << call;
+      const VerbRun repeated = Map(begun + "c=a t=return v=1 v=2\n", kPairedByNode);
+      EXPECT_NE(repeated.exit, 0) << result << call;
+      EXPECT_THAT(repeated.out, HasSubstr("\"v\", which has no single value")) << result << call;
+    }
+  }
+}
+
 TEST_F(LogForms, LinesShowsWhatAMappingSees) {
   const std::string log = Write("log", "op=set v=1 c=a t=call\nop=set c=a t=return w=null\nup \"a\"\n");
   EXPECT_EQ(Call(RunLines, {log}).out,

@@ -41,11 +41,13 @@ struct Log {
   }
 };
 
-Log Read(const std::string& bytes, const std::string& name = "log", std::size_t line_bytes_max = 1U << 20U) {
+Log Read(const std::string& bytes, const std::string& name = "log", std::size_t line_bytes_max = 1U << 20U,
+         const Texts& read_fields = {"n", "op"}) {
   test::TempDir dir;
-  auto reader = file::TraceReader::Open(
-      dir.Write(name, bytes),
-      {.line_bytes_max = line_bytes_max, .buffer_bytes = 64, .is_foreign = true, .is_verbatim = true});
+  file::ReaderOptions options{
+      .line_bytes_max = line_bytes_max, .buffer_bytes = 64, .is_foreign = true, .is_verbatim = true};
+  options.reads_field = [&](const std::string& field) { return std::ranges::count(read_fields, field) > 0; };
+  auto reader = file::TraceReader::Open(dir.Write(name, bytes), options);
   const auto place = [](std::string_view code, const Place& at) {
     return std::string(code) + "@" + std::to_string(at.line);
   };
@@ -196,8 +198,29 @@ TEST(Tables, ARowOfAnotherWidthIsNamed) {
 TEST(Tables, NoLineIsLostToAWrongGuessOfAHeader) {
   EXPECT_THAT(Read("lock,a\nfree,a\n", "a.csv").lines, ElementsAre("", ""));
   EXPECT_THAT(Read("1,lock,a\n2,free,a\nx,y,z\n4,lock,b\n", "a.csv").lines, ElementsAre("", "", "", ""));
-  EXPECT_THAT(Read("op,who\nlock,a\n").lines, ElementsAre("", "op='lock' who='a'"));
+  EXPECT_THAT(Read("op,who\nlock,a\n").lines, ElementsAre("op='lock' who='a'"));
   EXPECT_THAT(Read("Starting up, please wait\n10:00:00,123 lock who=a\n").lines, ElementsAre("", "who='a'"));
+}
+
+TEST(Tables, ARowIsSkippedOnlyIfTheCallerReadsAColumnAndNothingInTheRow) {
+  const auto texts = [](const std::string& bytes, const Texts& read_fields) {
+    Texts all;
+    const Log log = Read(bytes, "a.csv", 100, read_fields);
+    for (std::size_t i = 0; i < log.events.size(); ++i) {
+      const auto& fields = log.events[i].event.claims.at(0).args.named;
+      const auto own = std::ranges::find(fields, "text", &Value::Field::first);
+      all.push_back(own != fields.end() ? Plain(own->second) : log.Part(i, "text"));
+    }
+    return all;
+  };
+  EXPECT_THAT(texts("ann,start,none\nbob,put,1\nann,start,none\n", {"text"}),
+              ElementsAre("'ann,start,none'", "'bob,put,1'", "'ann,start,none'"));
+  EXPECT_THAT(texts("ann,start,\nbob,get,none\ncat,put,2\n", {}),
+              ElementsAre("'ann,start,'", "'bob,get,none'", "'cat,put,2'"));
+  const std::string titled = "# size=3\nn,who\n1,a\n";
+  EXPECT_THAT(texts(titled, {"n"}), ElementsAre("'1,a'"));
+  EXPECT_THAT(texts(titled, {"n", "text"}), ElementsAre("'# size=3'", "'1,a'"));
+  EXPECT_THAT(texts(titled, {"n", "size"}), ElementsAre("'# size=3'", "'1,a'"));
 }
 
 TEST(Tables, ATextLogWithTabsIsNoTable) {

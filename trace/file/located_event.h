@@ -80,6 +80,8 @@ struct ReaderOptions {
   std::shared_ptr<Envelope> envelope;              // with is_verbatim; may be null
   std::shared_ptr<OwnFields> own_fields;           // may be null
   LogOptions log;
+  // Whether the caller reads the field by its name, which confirms the header of a table. Null: it reads none.
+  std::function<bool(const std::string& field)> reads_field;
 };
 
 struct LocatedEvent {

@@ -203,7 +203,7 @@ Status RecordReader::BeginLines() {
     layout_ = Layout::kJournalExport;
     return {};
   }
-  table_ = Table::Find(*first, is_named, 5 * options_.depth_max + 16);
+  table_ = Table::Find(*first, is_named, options_);
   if (table_) layout_ = Layout::kTable;
   if (!table_) lines_.CountAhead(*first);
   return {};

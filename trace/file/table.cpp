@@ -182,7 +182,7 @@ bool IsTableName(std::string_view path) {
   return name.find(".csv.") != std::string::npos || name.find(".tsv.") != std::string::npos;
 }
 
-std::optional<Table> Table::Find(std::string_view lines, bool is_named, int depth_max) {
+std::optional<Table> Table::Find(std::string_view lines, bool is_named, const ReaderOptions& options) {
   std::optional<Table> best;
   std::size_t best_names = 0;
   for (const char separator : {'\t', ';', ',', '|'}) {
@@ -195,23 +195,38 @@ std::optional<Table> Table::Find(std::string_view lines, bool is_named, int dept
     best_names = header->evidence.name_count;
     Table& table = best.emplace();
     table.separator_ = separator;
-    table.depth_max_ = depth_max;
+    table.reads_field_ = options.reads_field;
+    table.depth_max_ = 5 * options.depth_max + 16;
     table.is_named_ = is_named;
-    table.is_header_certain_ = header->evidence.has_number_column && header->evidence.repeated_count == 0;
     table.header_index_ = header->index;
     table.header_ = std::move(rows[header->index]);
   }
+  if (!best || !options.reads_field) return best;
+  // Every row has `text`, so a rule that reads it says nothing about a header.
+  const auto is_read = [&](const std::string& name) {
+    return !name.empty() && name != "text" && options.reads_field(name);
+  };
+  best->is_header_confirmed_ = std::ranges::any_of(best->header_.cells, is_read);
   return best;
+}
+
+// Requires: the header is confirmed, and the row stands above it.
+bool Table::IsTitle(const Row& row) const {
+  if (!is_named_ && !row.cells.back().empty() && !row.cells[0].starts_with('#')) return false;
+  FieldList pairs;
+  std::vector<std::string> ambiguous;
+  for (const std::string& cell : row.cells) LinePairs(cell, {}).AddTo(pairs, depth_max_, ambiguous);
+  const auto has_object = [](const std::string& cell) { return cell.find('{') != std::string::npos; };
+  return !reads_field_("text") && std::ranges::none_of(pairs, reads_field_, &LogField::key) &&
+         std::ranges::none_of(row.cells, has_object);
 }
 
 Table::Role Table::NextRole(const Row& row) {
   const std::size_t index = row_index_++;
   if (row.width() == 0) return Role::kLayout;
-  // A row of words may be the first row of a table without a header, so a rule about its text gets it.
-  if (row.cells == header_.cells) return is_header_certain_ ? Role::kLayout : Role::kText;
+  if (row.cells == header_.cells) return is_header_confirmed_ ? Role::kLayout : Role::kText;
   if (index > header_index_) return row.cells.size() == 1 ? Role::kText : Role::kData;
-  const bool is_title = is_named_ || row.cells.back().empty() || row.cells[0].starts_with('#');
-  return is_title ? Role::kLayout : Role::kText;
+  return is_header_confirmed_ && IsTitle(row) ? Role::kLayout : Role::kText;
 }
 
 void Table::Translate(const Row& row, Translation& out) const {

@@ -1,19 +1,22 @@
 // Reads CSV and TSV as spreadsheets save them (RFC 4180, with any separator and line end). Private to this library.
 //
-//   std::optional<Table> table = Table::Find("ts;who\n1;a\n", false, 200);
+//   std::optional<Table> table = Table::Find("ts;who\n1;a\n", false, options);
 //   const Row row = ReadRow("1;a\n", table->separator(), true);
 //   table->Translate(row, translation);       // ts: 1, who: "a"
 //
-// docs/logs.md says how the header is recognized.
+// docs/logs.md says how the header is recognized. Invariant: a row that has cells is skipped only if the caller reads
+// a column by its name, because nothing in a file proves that its first row is no data.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "trace/file/located_event.h"
 #include "trace/file/record.h"
 
 namespace kelpie::trace::file {
@@ -46,7 +49,7 @@ class Table {
   enum class Role : std::uint8_t { kData, kText, kLayout };
 
   // Looks for a header in the first lines of a file. `is_named`: see IsTableName.
-  [[nodiscard]] static std::optional<Table> Find(std::string_view lines, bool is_named, int depth_max);
+  [[nodiscard]] static std::optional<Table> Find(std::string_view lines, bool is_named, const ReaderOptions& options);
 
   [[nodiscard]] char separator() const { return separator_; }
   // Requires: it is called for each row of the file, in order.
@@ -54,10 +57,13 @@ class Table {
   void Translate(const Row& row, Translation& out) const;
 
  private:
+  [[nodiscard]] bool IsTitle(const Row& row) const;
+
+  std::function<bool(const std::string&)> reads_field_;
   char separator_ = ',';
   int depth_max_ = 0;
   bool is_named_ = false;
-  bool is_header_certain_ = false;
+  bool is_header_confirmed_ = false;
   std::size_t header_index_ = 0;
   std::size_t row_index_ = 0;
   Row header_;
