@@ -50,8 +50,9 @@ Attempt CheckOnce(TraceInput& input) {
 }
 
 Attempt CheckWithRestarts(TraceInput& input) {
+  input.AllowEarlyNarrowing();
   Attempt attempt = CheckOnce(input);
-  while (input.LearnedOwnField() || attempt.has_new_files) attempt = CheckOnce(input);
+  while (input.LearnedOwnField() || attempt.has_new_files || input.NeedsAllStates(attempt.cases)) attempt = CheckOnce(input);
   for (CheckCase& c : attempt.cases) c.reading = std::make_shared<const trace::order::MergeOptions>(input.reading());
   return attempt;
 }

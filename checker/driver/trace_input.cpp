@@ -10,6 +10,7 @@
 #include "checker/driver/log_fields.h"
 #include "checker/driver/read_warnings.h"
 #include "checker/load/spec_choice.h"
+#include "checker/os/interrupt.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/file/run.h"
 
@@ -63,11 +64,21 @@ bool TraceInput::LearnedOwnField() {
   return std::exchange(own_field_count_, own_fields_->count()) < own_fields_->count() && is_complete_file();
 }
 
+bool TraceInput::NeedsAllStates(const std::vector<report::CheckCase>& cases) {
+  const auto is_decided = [](const report::CheckCase& c) {
+    return c.result.verdict == refine::Verdict::kConforms || c.result.verdict == refine::Verdict::kViolates;
+  };
+  if (!std::exchange(has_narrowed_early_, false) || std::ranges::all_of(cases, is_decided)) return false;
+  allows_early_narrowing_ = false;
+  return !os::Interrupt::is_met();
+}
+
 SpecSide TraceInput::LoadSide(const std::string& spec_file) {
   if (loaded_side_ && loaded_side_->c.spec_file == spec_file) return *std::exchange(loaded_side_, std::nullopt);
   const std::lock_guard loading(load::LoadingMutex());
   SpecSide side = SpecSide::Load(spec_file, path_, header_, options_, mappings(), *sources_);
   side.c.sources = sources_;
+  if (side.checker && allows_early_narrowing_) side.checker->AllowEarlyNarrowing(has_narrowed_early_);
   return side;
 }
 

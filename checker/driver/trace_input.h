@@ -39,7 +39,12 @@ class TraceInput {
   [[nodiscard]] Opened Open(Specs specs = Specs::kRequired);
   // True once after a stream found that a reserved field is the log's own, if the trace can be read again.
   [[nodiscard]] bool LearnedOwnField();
-  // Takes over those fields from another input of the same trace. Requires: Open was not called yet.
+  // Lets the checkers of a finished file drop states early (refine/backtrack/adaptive_search.h). The caller has to
+  // check again if NeedsAllStates says so.
+  void AllowEarlyNarrowing() { allows_early_narrowing_ = is_complete_file(); }
+  // True once if states that were dropped early might decide one of the cases. Later checkers keep them.
+  [[nodiscard]] bool NeedsAllStates(const std::vector<report::CheckCase>& cases);
+  // Takes over the log's own fields from another input of the same trace. Requires: Open was not called yet.
   void ShareOwnFields(const TraceInput& other) { own_fields_ = other.own_fields_; }
 
   // The next four require that Open succeeded.
@@ -87,6 +92,8 @@ class TraceInput {
   std::shared_ptr<tla::SourceMap> sources_;
   std::optional<load::MappingFiles> mappings_;
   bool has_log_fields_ = false;
+  bool allows_early_narrowing_ = false;
+  bool has_narrowed_early_ = false;
   trace::Header header_;
   std::vector<std::string> spec_files_;
   std::vector<std::string> unseen_specs_;

@@ -69,6 +69,7 @@ CheckResult Checker::Finish() {
   return search_->verdict().Build();
 }
 
+void Checker::AllowEarlyNarrowing(bool& has_narrowed) { adaptive_->AllowEarlyNarrowing(has_narrowed); }
 bool Checker::is_final() const { return search_->verdict().is_final(); }
 bool Checker::wants_more() const { return !is_final() || search_->history().wants_look_ahead(); }
 std::vector<eval::State> Checker::States() const { return StatesOf(search_->frontier()); }

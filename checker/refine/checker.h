@@ -36,6 +36,8 @@ class Checker {
   bool Feed(const trace::Event& event, const EventReference& where, const observe::EventTerms& terms = {});
   // The verdict. `bad_input` of the trace itself, if it could not be read to its end.
   [[nodiscard]] CheckResult Finish();
+  // As AdaptiveSearch::AllowEarlyNarrowing.
+  void AllowEarlyNarrowing(bool& has_narrowed);
   [[nodiscard]] bool is_final() const;
   [[nodiscard]] bool wants_more() const;
   // The states that explain the events so far; after a violation those in front of the refused one. Unless the

@@ -1,6 +1,7 @@
 #include "checker/refine/event_stepper.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -13,23 +14,24 @@ namespace {
 // A step that changes nothing rules out the least of what may follow, and logs repeat such steps often.
 void SortByChange(const eval::State& from, Frontier& successors) {
   if (successors.size() < 2) return;
-  std::vector<std::pair<std::size_t, std::size_t>> order;  // changed variables, position
+  std::vector<std::tuple<std::uint64_t, std::size_t, std::size_t>> order;  // hidden steps, changed variables, position
   for (const Candidate& successor : successors) {
     std::size_t changed = 0;
     for (std::size_t slot = 0; slot < from.size(); ++slot)
       changed += eval::Same(from[slot], successor.state[slot]) ? 0U : 1U;
-    order.emplace_back(changed, order.size());
+    order.emplace_back(LengthOf(successor.hidden), changed, order.size());
   }
   std::sort(order.begin(), order.end());
   Frontier sorted;
   sorted.reserve(order.size());
-  for (const auto& [changed, position] : order) sorted.push_back(std::move(successors[position]));
+  for (const auto& [hidden, changed, position] : order) sorted.push_back(std::move(successors[position]));
   successors = std::move(sorted);
 }
 
 }  // namespace
 
-Frontier EventStepper::After(const eval::State& from, const observe::Observation& event, const EventReference& where) {
+Frontier EventStepper::After(const eval::State& from, const observe::Observation& event, const EventReference& where,
+                             HiddenSteps::Use hidden) {
   constexpr std::size_t kKeptMax = 64;  // of too many states; they may be enough to explain the trace
   Frontier frontier;
   const auto keep_some = [&] {
@@ -39,7 +41,7 @@ Frontier EventStepper::After(const eval::State& from, const observe::Observation
   };
   result_.error.reset();
   frontier.emplace_back().state = from;
-  if (!hidden_.empty()) hidden_.Closure(frontier, where, &event, result_);
+  if (!hidden_.empty() && hidden == HiddenSteps::Use::kAny) hidden_.Closure(frontier, where, &event, result_);
   if (result_.limit) keep_some();
   const bool is_step = event.kind != trace::EventKind::kObserve && event.kind != trace::EventKind::kInit;
   for (const observe::ObservedStep& step : event.steps) {
@@ -48,7 +50,9 @@ Frontier EventStepper::After(const eval::State& from, const observe::Observation
     observe::FindPinnedValues(step, pinned_);
     for (Candidate& candidate : frontier) {
       if (is_step) {
+        const std::size_t known = next.size();
         if (step.is_disjunct) stepper_.Expand(candidate.state, step, pinned_, context, result_, next);
+        for (std::size_t i = known; i < next.size(); ++i) next[i].hidden = candidate.hidden;
       } else if (Stepper::IsObservedIn(candidate.state, step, result_)) {
         next.push_back(std::move(candidate));
       }

@@ -21,8 +21,11 @@ class EventStepper {
   explicit EventStepper(Stepper& stepper)
       : stepper_(stepper), hidden_(stepper), pinned_(stepper.program().spec->variables.size()) {}
 
-  // Distinct states, first those that differ from `from` in the fewest variables.
-  [[nodiscard]] Frontier After(const eval::State& from, const observe::Observation& event, const EventReference& where);
+  // Distinct states, first those after the fewest hidden steps, and then those that differ from `from` in the fewest
+  // variables.
+  [[nodiscard]] Frontier After(const eval::State& from, const observe::Observation& event, const EventReference& where,
+                               HiddenSteps::Use hidden = HiddenSteps::Use::kAny);
+  [[nodiscard]] bool has_hidden_steps() const { return !hidden_.empty(); }
 
   // Why successors may have been missed since the last Reset(): a limit, and the first error.
   [[nodiscard]] const LimitReached* incomplete() const { return result_.gap ? &result_.gap->limit : nullptr; }

@@ -75,11 +75,11 @@ bool FrontierSearch::TryAdvance(observe::Observation& observation, const EventRe
 }
 
 void FrontierSearch::AdvanceTo(const eval::State& after, const observe::Observation& observation,
-                               const EventReference& where, WitnessKind kind) {
+                               const EventReference& where, WitnessKind kind, HiddenSteps::Use hidden) {
   observe::Observation pinned = observation;
   for (std::uint32_t slot = 0; slot < after.size(); ++slot)
     pinned.steps.back().updates.push_back({{slot, {}}, trace::UpdateOp::kSet, observe::Pattern::Exact(after[slot])});
-  Take(pinned, where, kind, &observation.steps.back());
+  Take(pinned, where, kind, &observation.steps.back(), hidden);
   history_.ForgetEvents();  // a repair must not change what no event has shown
 }
 
@@ -110,7 +110,7 @@ bool FrontierSearch::StopsAtLimit(StepResult& result, const EventReference& wher
 }
 
 void FrontierSearch::Take(observe::Observation& observation, const EventReference& where, WitnessKind kind,
-                          const ObservedStep* reported) {
+                          const ObservedStep* reported, HiddenSteps::Use hidden) {
   if (observation.kind == trace::EventKind::kInit) [[unlikely]] {
     if (is_started_) return verdict_.RejectInput(LateInitError(), where);
     Start(observation, where);
@@ -125,7 +125,8 @@ void FrontierSearch::Take(observe::Observation& observation, const EventReferenc
   history_.BeginEvent(observation.steps.size() == 1 && !has_branches);
   StepResult result;
   if (!hidden_.empty()) {
-    TakeHidden(where, &observation, result);
+    if (hidden == HiddenSteps::Use::kAny) TakeHidden(where, &observation, result);
+    closure_size_ = frontier_.size();
     if (is_stopped()) return;
   }
   const auto as_reported = [&](const ObservedStep& step) -> const ObservedStep& {

@@ -11,6 +11,8 @@
 // Cost: O(frontier x branches of Next) an event; memory O(frontier), and its first hidden steps.
 #pragma once
 
+#include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -55,7 +57,7 @@ class FrontierSearch {
                                 WitnessKind kind = WitnessKind::kStep);
   // Advances to one state that another search has found after the event.
   void AdvanceTo(const eval::State& after, const observe::Observation& observation, const EventReference& where,
-                 WitnessKind kind = WitnessKind::kStep);
+                 WitnessKind kind = WitnessKind::kStep, HiddenSteps::Use hidden = HiddenSteps::Use::kAny);
   // Drops the candidates with another state, if some candidate has this one.
   void Narrow(const eval::State& state);
   // Adds states that another search has found. They serve only to explain the next event, which all of them reject.
@@ -72,6 +74,8 @@ class FrontierSearch {
 
   // After a violation: the frontier before the rejected event.
   [[nodiscard]] const Frontier& frontier() const { return frontier_; }
+  // The size of the frontier, or of the one that hidden steps made before the last event, if that was larger.
+  [[nodiscard]] std::size_t width() const { return std::max(frontier_.size(), closure_size_); }
   [[nodiscard]] bool is_started() const { return is_started_; }
   // The frontier is only a sample of the states that explain the events.
   [[nodiscard]] bool is_sample() const { return symbolic_.is_active(); }
@@ -85,7 +89,7 @@ class FrontierSearch {
 
   // `reported`: the last step as the trace has it, if the caller has added facts.
   void Take(observe::Observation& observation, const EventReference& where, WitnessKind kind,
-            const observe::ObservedStep* reported);
+            const observe::ObservedStep* reported, HiddenSteps::Use hidden = HiddenSteps::Use::kAny);
   // Hands the gap and the limit of a step to the verdict. True: the event cannot go on.
   [[nodiscard]] bool StopsAtLimit(StepResult& result, const EventReference& where);
   [[nodiscard]] bool is_stopped() const { return verdict_.is_final() || overflow_ == Overflow::kHasHappened; }
@@ -119,6 +123,7 @@ class FrontierSearch {
   std::optional<SensitivityProbe> probe_;
   Frontier frontier_;
   Frontier next_;  // empty between steps; kept for its memory
+  std::size_t closure_size_ = 0;
   bool is_started_ = false;
   Overflow overflow_ = Overflow::kIsLimit;
   std::map<std::string, Position> cut_;        // by node: its last event that is explained

@@ -16,6 +16,9 @@ namespace kelpie::refine {
 
 class HiddenSteps {
  public:
+  // Whether hidden steps may come before an event.
+  enum class Use : bool { kNone, kAny };
+
   // The stepper outlives the object.
   explicit HiddenSteps(Stepper& stepper);
 

@@ -36,7 +36,7 @@ Frontier StartSearch::FromPredicate(const observe::Observation& first, const Eve
 
 bool StartSearch::Add(const State& state) {
   frontier_.push_back({state, nullptr, nullptr});
-  return frontier_.size() <= stepper_.budget().frontier_max;
+  return frontier_.size() <= listed_max_;
 }
 
 eval::Status StartSearch::Enumerate(eval::Evaluator& evaluator, const ObservedStep* shown,
@@ -56,14 +56,31 @@ eval::Status StartSearch::Enumerate(eval::Evaluator& evaluator, const ObservedSt
   return eval::WorkLimit::is_reached() ? errors.pinned : errors.last();
 }
 
-bool StartSearch::Complete(const std::vector<ExprId>& conjuncts, const std::vector<observe::Fact>& known,
-                           const ObservedStep* initial, const EventReference& where, eval::Status& status) {
-  const bool is_over = frontier_.size() > stepper_.budget().frontier_max;
+bool StartSearch::Complete(eval::FunctionRef<eval::Status()> enumerate, const std::vector<ExprId>& conjuncts,
+                           const std::vector<observe::Fact>& known, const ObservedStep* initial,
+                           const EventReference& where, eval::Status& status) {
+  const Budget& budget = stepper_.budget();
+  status = enumerate();
+  const bool is_over = frontier_.size() > listed_max_;
   const bool is_unbounded = is_over || (status && status->kind == eval::ErrorKind::kNotEnumerable);
-  const bool is_solved = is_unbounded && symbolic_.BeginWhere(conjuncts, known, initial, where, frontier_, result_);
+  const bool has_given_states = budget.log_start != nullptr && !budget.log_start->states.empty();
+  const bool is_solved = is_unbounded && !has_given_states &&
+                         symbolic_.BeginWhere(conjuncts, known, initial, where, frontier_, result_);
+  if (is_over && !is_solved && budget.strategy != Strategy::kFrontier) {
+    listed_max_ = std::max(listed_max_, budget.orders.cuts_max / 2);
+    frontier_.clear();
+    result_ = {};
+    status = enumerate();
+    // The states that were listed may still explain the trace.
+    if (frontier_.size() > listed_max_) {
+      result_.AddGap({{"max-cuts", budget.orders.cuts_max, "--max-cuts",
+                       "there are more than " + std::to_string(listed_max_) +
+                           " initial states; log an init event, or write LogInit in a mapping"}});
+    }
+  }
   verdict_.NoteGap(result_.gap);
-  if (is_over && !is_solved) {
-    verdict_.HitLimit(FrontierLimit(stepper_.budget()), where);
+  if (is_over && !is_solved && budget.strategy == Strategy::kFrontier) {
+    verdict_.HitLimit(FrontierLimit(budget), where);
     return false;
   }
   MergeEqual(frontier_);
@@ -108,21 +125,25 @@ void StartSearch::SearchInit(const ObservedStep* initial) {
     }
     return Add(state);
   };
-  eval::Status status;
-  if (given != nullptr && !given->states.empty()) {
-    if (!std::ranges::all_of(given->states, visit)) return verdict_.HitLimit(FrontierLimit(stepper_.budget()), nowhere);
-  } else {
-    status = Enumerate(evaluator, initial, visit, eval::WorkLimit::kNone);
-  }
+  const auto enumerate = [&] {
+    eval::Status status;
+    if (given != nullptr && !given->states.empty()) {
+      (void)std::ranges::all_of(given->states, visit);
+    } else {
+      status = Enumerate(evaluator, initial, visit, eval::WorkLimit::kNone);
+    }
+    stepper_.NoteSampledDraw(nowhere, result_);
+    return status;
+  };
   std::vector<observe::Fact> known;
   if (initial != nullptr) {
     known = initial->reads;
     known.insert(known.end(), initial->updates.begin(), initial->updates.end());
   }
-  stepper_.NoteSampledDraw(nowhere, result_);
   std::vector<ExprId> conditions = program_.init;
   conditions.insert(conditions.end(), program_.initial_property_exprs.begin(), program_.initial_property_exprs.end());
-  if (!Complete(conditions, known, initial, nowhere, status)) return;
+  eval::Status status;
+  if (!Complete(enumerate, conditions, known, initial, nowhere, status)) return;
   if (frontier_.empty()) {
     if (verdict_.StopIfIncomplete(result_.error, nowhere)) return;
     Explanation explanation;
@@ -197,8 +218,9 @@ void StartSearch::SearchPredicate(const observe::Observation& first, const Event
   };
   // A type invariant may have more states than could ever be listed.
   constexpr std::uint64_t kRetryWorkMax = 10'000'000;
-  eval::Status status = Enumerate(evaluator, &known, visit, kRetryWorkMax);
-  if (!Complete(conjuncts, known.updates, is_initial ? &step : nullptr, where, status)) return;
+  const auto enumerate = [&] { return Enumerate(evaluator, &known, visit, kRetryWorkMax); };
+  eval::Status status;
+  if (!Complete(enumerate, conjuncts, known.updates, is_initial ? &step : nullptr, where, status)) return;
   if (status && status->kind == eval::ErrorKind::kNotEnumerable) return FailAtInfinite(conjuncts, *status, where);
   if (result_.error && result_.error->kind == eval::ErrorKind::kUnassigned)
     result_.error->hint = "a predicate for --start says first of each variable in which set it is, as a TypeOK does";

@@ -33,9 +33,11 @@ class StartSearch {
                          const eval::Evaluator::StateVisitor& visit, std::uint64_t retry_work_max);
   // False: the frontier is too large.
   bool Add(const eval::State& state);
-  // Ends an enumeration that gave `status`, with the solver if it has too many states. False: nothing is left to do,
-  // because the solver found states or the verdict is final.
-  [[nodiscard]] bool Complete(const std::vector<resolve::ExprId>& conjuncts, const std::vector<observe::Fact>& known,
+  // Lists the states with `enumerate`, which gives `status`. If they are too many, the solver holds them, or else more
+  // are listed for the depth-first search. False: nothing is left to do, because the solver found states or the verdict
+  // is final.
+  [[nodiscard]] bool Complete(eval::FunctionRef<eval::Status()> enumerate,
+                              const std::vector<resolve::ExprId>& conjuncts, const std::vector<observe::Fact>& known,
                               const observe::ObservedStep* initial, const EventReference& where, eval::Status& status);
   void FailAtInfinite(const std::vector<resolve::ExprId>& conjuncts, const eval::EvalError& error,
                       const EventReference& where);
@@ -45,6 +47,7 @@ class StartSearch {
   SymbolicFrontier& symbolic_;
   VerdictBuilder& verdict_;
   Frontier frontier_;
+  std::uint64_t listed_max_ = stepper_.budget().frontier_max;
   StepResult result_;
 };
 

@@ -161,6 +161,7 @@ TEST_F(StrategyLawTest, AllStrategiesAgreeWithTheFrontier) {
     options.budget.repairs_max = 0;
     if (seed % 2 == 0) options.maps = {Path("M.tla")};
     if (seed % 7 == 0) options.budget.hidden.Allow({"Leave", 1});
+    if (seed % 5 == 0) options.budget.hidden.Allow({"Join", 1});
     const std::string lines = RandomTrace(choices, !options.maps.empty());
     const std::string trace = Write("t.jsonl", lines);
     CheckOptions plain = options;

@@ -131,6 +131,66 @@ TEST_F(StrategyTest, AViolationBeyondTheWindowIsInconclusiveUnlessTheStateWasSho
   EXPECT_EQ(Text(open + shown + "\n" + Steps("Wait", 1), options).exit, 1);
 }
 
+class HiddenStrategyTest : public StrategyTest {
+ protected:
+  // Each event multiplies the frontier, unless `cap` is small.
+  void Beats(int cap) {
+    Spec(R"(VARIABLES beats, backlog
+Init == beats = 0 /\ backlog = [n \in 1..3 |-> 0]
+Beat == beats' = beats + 1 /\ UNCHANGED backlog
+Queue(n) == backlog[n] < )" +
+         std::to_string(cap) + R"( /\ backlog' = [backlog EXCEPT ![n] = @ + 1] /\ UNCHANGED beats
+Next == Beat \/ \E n \in 1..3 : Queue(n))");
+  }
+};
+
+TEST_F(HiddenStrategyTest, HiddenStepsThatNoEventNeedsAreNotTaken) {
+  Beats(1'000'000);
+  const nlohmann::json result = Result(Steps("Beat", 9'000), {"--hidden", "Queue"});
+  EXPECT_EQ(result["verdict"], "conforms");
+  EXPECT_EQ(result["hidden_steps"], 0);
+  EXPECT_EQ(result["coverage"]["Beat"], 9'000);
+}
+
+TEST_F(HiddenStrategyTest, HiddenStepsAreFoundAtADeadEnd) {
+  Beats(1'000'000);
+  const std::string shown = R"({"kind":"observe","updates":{"backlog":[0,3,0]}})";
+  const nlohmann::json result = Result(Steps("Beat", 300) + shown, {"--hidden", "Queue"});
+  EXPECT_EQ(result["verdict"], "conforms");
+  EXPECT_EQ(result["hidden_steps"], 3);
+}
+
+TEST_F(HiddenStrategyTest, AViolationIsProvedAlthoughStatesWereDroppedEarly) {
+  Beats(5);
+  const std::string trace = Steps("Beat", 60) + R"({"action":"Beat","updates":{"beats":7}})";
+  const nlohmann::json result = Result(trace, {"--hidden", "Queue", "--max-backtrack", "3"});
+  EXPECT_EQ(result["verdict"], "violates");
+  EXPECT_EQ(result["event"]["seq"], 61);
+  EXPECT_EQ(result["explanations"], Result(trace, {"--hidden", "Queue", "--max-frontier", "999"})["explanations"]);
+}
+
+TEST_F(StrategyTest, ManyInitialStatesAreSearchedDepthFirst) {
+  Spec(R"(VARIABLE up
+Init == up \in SUBSET (1..14)
+Fail(n) == n \in up /\ up' = up \ {n}
+Wait == UNCHANGED up
+Next == Wait \/ \E n \in 1..14 : Fail(n))");
+  const auto fail = [](int node) { return R"({"action":"Fail","args":[)" + std::to_string(node) + "]}\n"; };
+  EXPECT_EQ(Text(fail(1) + fail(14), {"--hidden", "Wait"}).exit, 0);
+  const nlohmann::json twice = Result(fail(14) + fail(14), {"--hidden", "Wait"});
+  EXPECT_EQ(twice["verdict"], "violates");
+  EXPECT_EQ(twice["event"]["seq"], 2);
+  EXPECT_EQ(Result(fail(1), {"--hidden", "Wait", "--max-frontier", "10000"})["limit"]["name"], "max-frontier");
+  // Only some of the states fit, which can explain a trace but not refute one.
+  const std::vector<std::string> few = {"--hidden", "Wait", "--max-cuts", "22000"};
+  EXPECT_EQ(Text(fail(1), few).exit, 0);
+  std::string all;
+  for (int node = 1; node <= 14; ++node) all += fail(node);
+  const nlohmann::json undecided = Result(all, few);
+  EXPECT_EQ(undecided["verdict"], "inconclusive");
+  EXPECT_THAT(undecided["limit"]["cause"].get<std::string>(), HasSubstr("more than 11000 initial states"));
+}
+
 TEST_F(StrategyTest, OnePathDoesNotViolateALivenessProperty) {
   Crew("PROPERTY Last");
   const VerbRun run = Text(Steps("Close", 1) + Steps("Leave", 12) + R"({"kind":"end"})");

@@ -12,11 +12,11 @@ using Phase = SearchProgress::Phase;
 
 namespace {
 
-// The fewest hidden steps, liveness, coverage and sensitivity are about all states, and effects would be repeated.
+// Liveness, coverage and sensitivity are about all states, and effects would be repeated.
 bool NeedsAllStates(Stepper& stepper) {
   const program::Program& program = stepper.program();
-  return !stepper.budget().hidden.actions.empty() || !program.liveness.empty() ||
-         stepper.budget().is_sensitivity_wanted || stepper.evaluator().counts_truths() || program::HasEffects(program);
+  return !program.liveness.empty() || stepper.budget().is_sensitivity_wanted || stepper.evaluator().counts_truths() ||
+         program::HasEffects(program);
 }
 
 bool ShowsWholeState(const observe::Observation& observation, std::size_t slot_count) {
@@ -30,8 +30,9 @@ AdaptiveSearch::AdaptiveSearch(Stepper& stepper, FrontierSearch& search)
     : stepper_(stepper),
       search_(search),
       budget_(stepper.budget()),
+      needs_all_states_(NeedsAllStates(stepper)),
       small_frontier_max_(budget_.strategy == Strategy::kDepthFirst ? 0
-                          : NeedsAllStates(stepper)                 ? budget_.frontier_max
+                          : needs_all_states_                       ? budget_.frontier_max
                                                                     : budget_.small_frontier_max) {}
 
 Stepper& AdaptiveSearch::path_stepper() {
@@ -66,7 +67,8 @@ void AdaptiveSearch::Advance(observe::Observation& observation, const EventRefer
 
 bool AdaptiveSearch::PrefersPath(const observe::Observation& observation, const EventReference& where) {
   if (!search_.is_started()) search_.Start(observation, where);
-  return search_.frontier().size() > small_frontier_max_ && !is_final() && !search_.is_sample();
+  const std::size_t width = needs_all_states_ ? search_.frontier().size() : search_.width();
+  return width > small_frontier_max_ && !is_final() && !search_.is_sample();
 }
 
 void AdaptiveSearch::AdvanceByPath(const observe::Observation& observation, const EventReference& where) {
@@ -95,7 +97,7 @@ void AdaptiveSearch::AdvanceByPath(const observe::Observation& observation, cons
     FollowPath(0);
     is_narrowed_ = false;
   } else if (pending_.size() / 2 >= budget_.backtrack_max ||
-             (pending_.size() > 1 && path_->state_count() > budget_.orders.cuts_max / 2)) {
+             (pending_.size() > 1 && path_->state_count() > search_.frontier().size() + budget_.orders.cuts_max / 2)) {
     Shrink();
   }
 }
@@ -113,7 +115,10 @@ void AdaptiveSearch::Shrink() {
   if (!is_narrowed_) narrowing_cause_ = DescribeWidest();
   RecordPath();
   const std::size_t kept_count = pending_.size() / 2;
-  if (!FollowFrontier(kept_count)) {
+  constexpr std::uint64_t kWorkPerEvent = 8;
+  const bool may_narrow_early = has_narrowed_early_ != nullptr && !needs_all_states_;
+  if (!FollowFrontier(kept_count, may_narrow_early ? kWorkPerEvent * (pending_.size() - kept_count) : UINT64_MAX)) {
+    if (may_narrow_early && !is_narrowed_ && !is_overflow_known_) *has_narrowed_early_ = true;
     is_narrowed_ = true;
     FollowPath(kept_count);
   }
@@ -140,7 +145,7 @@ void AdaptiveSearch::FollowPath(std::size_t kept_count) {
     has_followed_path_ = true;
     is_overflow_known_ = false;
     search_.Narrow(root_);
-    search_.AdvanceTo(event.after, event.observation, event.where);
+    search_.AdvanceTo(event.after, event.observation, event.where, WitnessKind::kStep, HiddenStepsBefore(event));
     root_ = std::move(event.after);
     if (is_final()) DescribeFrontierLimit(event.observation, event.where);
     if (search_.verdict().kind() == Verdict::kViolates) {
@@ -150,9 +155,19 @@ void AdaptiveSearch::FollowPath(std::size_t kept_count) {
   }
 }
 
-bool AdaptiveSearch::FollowFrontier(std::size_t kept_count) {
+HiddenSteps::Use AdaptiveSearch::HiddenStepsBefore(const PendingEvent& event) {
+  if (budget_.hidden.actions.empty() || needs_all_states_) return HiddenSteps::Use::kAny;
+  if (!path_steps_) path_steps_ = std::make_unique<EventStepper>(path_stepper());
+  const Frontier direct = path_steps_->After(root_, event.observation, event.where, HiddenSteps::Use::kNone);
+  const auto is_next = [&](const Candidate& next) { return eval::SameState(next.state, event.after); };
+  return std::ranges::any_of(direct, is_next) ? HiddenSteps::Use::kNone : HiddenSteps::Use::kAny;
+}
+
+bool AdaptiveSearch::FollowFrontier(std::size_t kept_count, std::uint64_t work_max) {
   if (is_narrowed_ || is_overflow_known_) return false;
-  for (; pending_.size() > kept_count && !is_final(); pending_.pop_front()) {
+  for (std::uint64_t work = 0; pending_.size() > kept_count && !is_final(); pending_.pop_front()) {
+    work += search_.width();
+    if (work > work_max && !search_.is_sample()) return false;
     PendingEvent& event = pending_.front();
     is_overflow_known_ = !search_.TryAdvance(event.observation, event.where);
     if (is_overflow_known_) return false;
@@ -229,7 +244,10 @@ void AdaptiveSearch::DescribeFrontierLimit(const observe::Observation& observati
 void AdaptiveSearch::Finish() {
   if (!is_final()) {
     RecordPath();
-    FollowPath(0);
+    // Only the frontier finds the fewest hidden steps, which is worth a little time.
+    constexpr std::uint64_t kFewestWorkMax = 4'000;
+    const bool seeks_fewest = !budget_.hidden.actions.empty() && budget_.strategy == Strategy::kAdaptive;
+    if (!seeks_fewest || !FollowFrontier(0, kFewestWorkMax)) FollowPath(0);
   }
   search_.Finish();
   VerdictBuilder& verdict = search_.verdict();

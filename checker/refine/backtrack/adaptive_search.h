@@ -20,6 +20,7 @@
 
 #include "checker/refine/backtrack/path_search.h"
 #include "checker/refine/backtrack/pending_event.h"
+#include "checker/refine/event_stepper.h"
 #include "checker/refine/frontier_search.h"
 
 namespace kelpie::refine {
@@ -32,6 +33,10 @@ class AdaptiveSearch {
   // As FrontierSearch::Advance. When it returns, the event is explained or the verdict is final.
   void Advance(observe::Observation& observation, const EventReference& where);
   void Finish();
+  // Lets the search drop the other states of old events as soon as they cost more than the path, and not only when the
+  // frontier overflows. It then sets the flag, which outlives the object. If the verdict is neither conforms nor
+  // violates after that, a search without this permission may still decide the trace.
+  void AllowEarlyNarrowing(bool& has_narrowed) { has_narrowed_early_ = &has_narrowed; }
 
  private:
   [[nodiscard]] bool PrefersPath(const observe::Observation& observation, const EventReference& where);
@@ -49,8 +54,10 @@ class AdaptiveSearch {
   void RecordPath();
   // These pass pending events to the FrontierSearch, until `kept_count` remain or the verdict is final.
   void FollowPath(std::size_t kept_count);
-  // False: the frontier would overflow at the first pending event.
-  [[nodiscard]] bool FollowFrontier(std::size_t kept_count);
+  // False: the frontier would overflow at the first pending event, or its widths would add up to more than `work_max`.
+  [[nodiscard]] bool FollowFrontier(std::size_t kept_count, std::uint64_t work_max = UINT64_MAX);
+  // Whether the path's next step needs any.
+  [[nodiscard]] HiddenSteps::Use HiddenStepsBefore(const PendingEvent& event);
 
   [[nodiscard]] Stepper& path_stepper();
   [[nodiscard]] bool is_final() const { return search_.verdict().is_final(); }
@@ -58,9 +65,12 @@ class AdaptiveSearch {
   Stepper& stepper_;
   FrontierSearch& search_;
   const Budget& budget_;
+  bool needs_all_states_;
   std::uint64_t small_frontier_max_;
+  bool* has_narrowed_early_ = nullptr;  // null: that is not allowed
   // Its steps count neither for coverage nor for the solver's statistics. Made when it is first needed.
   std::unique_ptr<Stepper> path_stepper_;
+  std::unique_ptr<EventStepper> path_steps_;  // likewise
   PendingEvents pending_;
   std::unique_ptr<PathSearch> path_;  // null exactly when no event is pending, between calls
   eval::State root_;                  // the state of the frontier in which the recorded path begins

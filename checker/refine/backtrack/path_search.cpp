@@ -76,12 +76,23 @@ void PathSearch::TakeOpen(std::size_t level) {
   const std::uint32_t state = own.open.back();
   own.open.pop_back();
   ++work_;
-  if (HasExpandedTwin(level, state)) return own.set_aside.push_back(state);
+  const bool is_again = own.lacks_hidden[state];
+  if (!is_again && HasExpandedTwin(level, state)) return own.set_aside.push_back(state);
   own.expanded.push_back(state);
   const PendingEvent& event = events_[level];
   std::vector<eval::State> successors;
-  for (Candidate& next : steps_.After(own.states.states()[state], event.observation, event.where))
+  const auto hidden = is_again ? HiddenSteps::Use::kAny : HiddenSteps::Use::kNone;
+  for (Candidate& next : steps_.After(own.states.states()[state], event.observation, event.where, hidden))
     successors.push_back(std::move(next.state));
+  // Hidden steps are tried only after a dead end, or where an earlier path took them.
+  if (!is_again && steps_.has_hidden_steps()) {
+    own.lacks_hidden[state] = true;
+    own.open.push_back(state);
+    const auto is_hinted = [&](const eval::State& next) {
+      return event.after.empty() || eval::SameState(next, event.after);
+    };
+    if (std::ranges::none_of(successors, is_hinted)) return TakeOpen(level);
+  }
   if (!event.after.empty()) {
     std::stable_partition(successors.begin(), successors.end(),
                           [&](const eval::State& next) { return eval::SameState(next, event.after); });
@@ -98,6 +109,7 @@ void PathSearch::Add(std::size_t level, std::vector<eval::State> states, std::ui
     const auto [id, is_new] = own.states.Insert(std::move(state));
     if (!is_new) continue;
     own.parents.push_back(parent);
+    own.lacks_hidden.push_back(false);
     own.open.push_back(id);
     ++state_count_;
   }

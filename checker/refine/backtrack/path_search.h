@@ -66,6 +66,7 @@ class PathSearch {
     std::vector<std::uint32_t> open;
     std::vector<std::uint32_t> expanded;
     std::vector<std::uint32_t> set_aside;
+    std::vector<bool> lacks_hidden;  // by state: it is open again, because it was expanded without hidden steps
     std::unique_ptr<StateSet> representatives;  // of the expanded states; null: not needed yet
     std::vector<NameId> mentioned;              // by the event after this level
   };
