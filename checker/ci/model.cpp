@@ -32,6 +32,8 @@ constexpr Rule kRules[] = {
     {"inconclusive", "The check is inconclusive",
      "The search reached a limit, or --strict found a gap. The trace may or may not conform."},
     {"warning", "A check has a warning", "The verdict stands, but it may cover less than expected."},
+    {"violation/input", "The system did not accept an input",
+     "The system refused an input that the specification enables, or ended before it answered."},
 };
 
 template <typename Item>

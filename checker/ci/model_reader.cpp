@@ -19,6 +19,7 @@ const Rule& RuleOfFailure(const Check& check, bool has_explanation) {
   if (check.verdict == refine::Verdict::kInconclusive) return RuleNamed("inconclusive");
   if (check.verdict == refine::Verdict::kEvaluation) return RuleNamed("evaluation-error");
   if (check.verdict == refine::Verdict::kBadInput) return RuleNamed("bad-input");
+  if (check.failed_check == static_cast<int>(refine::Check::kInput)) return RuleNamed("violation/input");
   if (!has_explanation || check.failed_check < 1 || check.failed_check > kCheckCount)
     return RuleNamed("violation/property");
   return AllRules()[check.failed_check - 1];

@@ -473,7 +473,8 @@ class LogFields final : public trace::file::Envelope {
   void ReadOutcome(trace::Event& event) {
     if (const auto outcome = Get("outcome", true)) {
       event.outcome = trace::ParseOutcome(LogTextOf(*outcome));
-      if (!event.outcome) Refuse("outcome", *outcome, R"("ok", "failed" or "unknown")");
+      if (!event.outcome || event.outcome == trace::Outcome::kRefused)
+        Refuse("outcome", *outcome, R"("ok", "failed" or "unknown")");
     }
   }
 

@@ -69,9 +69,9 @@ bool MayStutter(const trace::Event& event) {
 // The claims are the line's own fields, and most of the cost of a copy.
 trace::Event WithoutClaims(const trace::Event& event) {
   const auto& [id, kind, claims, operation, outcome, lost_count, causes, vclock, versions, hybrid_ns, wall_ns, true_ns,
-               group, log] = event;
-  return {id,     kind,     {},        operation, outcome, lost_count, causes,
-          vclock, versions, hybrid_ns, wall_ns,   true_ns, group,      log};
+               group, log, input] = event;
+  return {id,       kind,      {},      operation, outcome, lost_count, causes, vclock,
+          versions, hybrid_ns, wall_ns, true_ns,   group,   log,        input};
 }
 
 }  // namespace
@@ -297,6 +297,8 @@ eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event, LinePlace 
   const bool is_read = event.kind == Kind::kStep || event.kind == Kind::kObserve || event.kind == Kind::kInit;
   SaidEvent said;
   plans_.clear();
+  if (event.has_input() && (event.claims.empty() || event.outcome.value_or(trace::Outcome::kOk) != trace::Outcome::kOk))
+    return SayRequest(event, place);
   eval::Status error;
   if (is_read || (start_ && start_->states.empty())) error = ReadLine(event, place);
   if (is_read && !error) error = Select(*rules_, event.log.get());
@@ -317,6 +319,13 @@ eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event, LinePlace 
   if (states_->has_comparisons()) audit_->NoteComparisons();
   if (is_taken && alterer_ && event.kind != Kind::kInit) said.terms.variants = SayVariants(event, place);
   return said;
+}
+
+// An answer that reports no step leaves only the request, which is in the words of the specification.
+eval::Result<SaidEvent> Mapping::SayRequest(const trace::Event& event, LinePlace place) {
+  eval::Status error = start_ && start_->states.empty() ? ReadLine(event, place) : std::nullopt;
+  if (error) return WithFieldsOf(event, std::move(*error));
+  return SaidEvent{.event = WithoutClaims(event)};
 }
 
 void Mapping::SayIgnored(const trace::Event& event, LinePlace place, SaidEvent& said) {

@@ -56,6 +56,10 @@ class Mapping {
   [[nodiscard]] eval::Status ReadFirstLine(const trace::Event& event, LinePlace place) {
     return ReadLine(event, place);
   }
+  // The next line is the first of another run, and LogInit is evaluated for it.
+  void BeginRun() {
+    if (start_) start_->states.clear();
+  }
   // For translations of single lines, of which none is the first of the log.
   void SkipLogInit() { start_.reset(); }
   // From now on each line that is taken gets branches (state_terms.h), even if it is one claim.
@@ -95,6 +99,7 @@ class Mapping {
   eval::Result<std::shared_ptr<const StateTerms>> SayBranches(const Action& action, bool may_stutter);
   eval::Result<std::shared_ptr<const ObservedStep>> SayHiddenStep(const trace::LogLine* log);
   void NoteGuess(SaidEvent& said) const;
+  eval::Result<SaidEvent> SayRequest(const trace::Event& event, LinePlace place);
   void SayIgnored(const trace::Event& event, LinePlace place, SaidEvent& said);
   eval::Status SayTaken(const trace::Event& event, SaidEvent& said);
   void NoteTaken(const trace::Event& event, LinePlace place);

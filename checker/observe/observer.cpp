@@ -4,6 +4,7 @@
 #include <span>
 
 #include "checker/observe/claim_conversion.h"
+#include "checker/observe/exchange.h"
 #include "checker/observe/variants.h"
 #include "checker/observe/word_rewriting.h"
 #include "checker/program/claim_arguments.h"
@@ -66,6 +67,11 @@ template <typename Item>
     Fetch(update.location.path);
     if (update.value.kind() == trace::ValueKind::kRecord) Fetch(update.value.fields());
   }
+}
+
+// `drive --export` writes the last two. A specification may also declare them, for the same test drivers.
+bool IsNoteOfTestTool(std::string_view variable) {
+  return trace::IsToolNote(variable) || variable == "action_taken" || variable == "nondet_picks";
 }
 
 bool HasTextKey(const trace::Value& value, const program::LogWords& words) {
@@ -256,7 +262,7 @@ bool Observer::ReadFacts(const trace::Claim& claim, ObservedStep& step) {
   }
   fact = step.updates.data();
   for (const trace::Update& update : claim.updates) {
-    if (trace::IsToolNote(update.location.variable) && slots_.Find(update.location.variable) == nullptr) continue;
+    if (IsNoteOfTestTool(update.location.variable) && slots_.Find(update.location.variable) == nullptr) continue;
     if (!ReadFact(update.location, update.op, update.value, *fact++)) return false;
   }
   if (fact != step.updates.data() + step.updates.size()) Resize(step.updates, fact - step.updates.data());
@@ -369,6 +375,24 @@ bool Observer::ReadClaim(const trace::Claim& claim, ObservedStep& step) {
 }
 
 bool Observer::ReadEvent(const trace::Event& event, Observation& observation) {
+  const bool is_exchange = event.has_input() || event.outcome == trace::Outcome::kRefused;
+  return is_exchange ? ReadExchange(event, observation) : ReadClaims(event, observation);
+}
+
+bool Observer::ReadExchange(const trace::Event& event, Observation& observation) {
+  if (std::optional<BadInput> bad = FindExchangeError(event)) return Refuse(std::move(*bad));
+  if (IsInputRejected(event)) {
+    if (!allows_rejected_inputs_) {
+      return Refuse({"rejected-input", "an input that the system refused or did not survive cannot be checked here", "",
+                     "a trace with one order of events, and the verb check", ""});
+    }
+    if (!ReadClaim(RequestedClaim(event.input), rejected_input_)) return false;
+  }
+  const std::optional<trace::Event> plain = AsPlainEvent(event);
+  return ReadClaims(plain ? *plain : event, observation);
+}
+
+bool Observer::ReadClaims(const trace::Event& event, Observation& observation) {
   observation.kind = event.kind;
   observation.is_seen = false;
   const trace::Claim* mine = nullptr;

@@ -46,6 +46,11 @@ class Observer {
   // One step of a mapping's branch.
   [[nodiscard]] std::optional<BadInput> ObserveMapped(const trace::Claim& claim, ObservedStep& out);
   [[nodiscard]] const std::string& claimed_spec() const { return claimed_spec_; }
+  // An event whose input the system has rejected (exchange.h) says more than its Observation holds. It is bad input
+  // unless the caller promises with this call to check rejected_input().
+  void AllowRejectedInputs() { allows_rejected_inputs_ = true; }
+  // Of the last such event. It has no action if the request was `init` or `observe`.
+  [[nodiscard]] const ObservedStep& rejected_input() const { return rejected_input_; }
 
  private:
   struct ClaimedOperator {
@@ -56,6 +61,8 @@ class Observer {
 
   // False, or null: bad_ says why.
   bool ReadEvent(const trace::Event& event, Observation& observation);
+  bool ReadClaims(const trace::Event& event, Observation& observation);
+  [[gnu::noinline]] bool ReadExchange(const trace::Event& event, Observation& observation);
   bool ReadClaim(const trace::Claim& claim, ObservedStep& step);
   [[gnu::cold]] const ClaimedOperator* AddOperator(const std::string& name);
   bool ReadArguments(const trace::Claim& claim, const ClaimedOperator& claimed, eval::ClaimedAction& action);
@@ -80,6 +87,8 @@ class Observer {
   NameTable<std::unique_ptr<ClaimedOperator>> operators_;  // by the name that events use
   std::vector<std::vector<eval::Value>> spare_paths_;      // for their memory
   bool is_mapped_ = false;                                 // the claim being read
+  bool allows_rejected_inputs_ = false;
+  ObservedStep rejected_input_;
   BadInput bad_;
 };
 

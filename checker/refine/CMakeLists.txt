@@ -13,5 +13,5 @@ kelpie_room(checker/refine
     explain/trial_steps.cpp explain/writers.cpp
     order/footprint.cpp order/order_check.cpp order/order_items.cpp order/order_search.cpp order/order_split.cpp
     order/part_search.cpp
-    solver/guards.cpp solver/known_places.cpp solver/symbolic_frontier.cpp
+    solver/guards.cpp solver/known_places.cpp solver/symbolic_frontier.cpp rejected_input.cpp
   DEPENDS checker/observe checker/liveness checker/symbolic trace/order)

@@ -1,11 +1,15 @@
 #include "checker/refine/checker.h"
 
+#include <algorithm>
 #include <utility>
 
+#include "checker/base/assert.h"
+#include "checker/observe/exchange.h"
 #include "checker/observe/state_terms.h"
 #include "checker/refine/backtrack/adaptive_search.h"
 #include "checker/refine/frontier_search.h"
 #include "checker/refine/order/order_items.h"
+#include "checker/refine/rejected_input.h"
 #include "checker/refine/stepper.h"
 
 namespace kelpie::refine {
@@ -23,7 +27,9 @@ Checker::Checker(std::shared_ptr<const program::Program> program, const trace::H
     : stepper_(std::make_unique<Stepper>(program, std::move(constants), std::move(budget), std::move(options), guards)),
       observer_(std::move(program), header, &stepper_->evaluator()),
       search_(std::make_unique<FrontierSearch>(*stepper_, observer_.claimed_spec())),
-      adaptive_(std::make_unique<AdaptiveSearch>(*stepper_, *search_)) {}
+      adaptive_(std::make_unique<AdaptiveSearch>(*stepper_, *search_)) {
+  observer_.AllowRejectedInputs();
+}
 
 Checker::~Checker() = default;
 
@@ -42,7 +48,7 @@ bool Checker::Feed(const trace::Event& event, const EventReference& where, const
 void Checker::FeedEvent(const trace::Event& event, const EventReference& where, const observe::EventTerms& terms) {
   FrontierSearch& search = *search_;
   VerdictBuilder& verdict = search.verdict();
-  search.NoteEvent(event, where, false, false);
+  search.NoteEvent(event, where, false, event.has_input());
   needs_orders_ = IsBeyondOneOrder(event, observer_.claimed_spec());
   if (needs_orders_) return verdict.HitLimit({"orders", 0, "a file in place of -"}, where);
   if (auto bad = observer_.Observe(event, terms, observation_)) return verdict.RejectInput(std::move(*bad), where);
@@ -50,17 +56,59 @@ void Checker::FeedEvent(const trace::Event& event, const EventReference& where, 
     ++verdict.report().ignored_count;
   } else {
     ++verdict.report().event_count;
-    adaptive_->Advance(observation_, where);
+    if (event.has_input()) [[unlikely]] {
+      AdvanceByExchange(event, where);
+    } else {
+      adaptive_->Advance(observation_, where);
+    }
     if (stepper_->is_interrupted() && (!verdict.is_final() || verdict.kind() == Verdict::kInconclusive))
       verdict.HitLimit({"interrupted", where.index - 1, "the same command"}, where);
   }
   if (!verdict.is_final()) search.NoteCut(where.id);
 }
 
+// A refusal is about all candidates, so a trace with inputs is never searched depth first.
+void Checker::AdvanceByExchange(const trace::Event& event, const EventReference& where) {
+  VerdictBuilder& verdict = search_->verdict();
+  const observe::ObservedStep& input = observer_.rejected_input();
+  if (observe::HasSystemDied(event)) return verdict.Violate(ExplainDeath(stepper_->program(), input), where);
+  const bool is_refused = event.outcome == trace::Outcome::kRefused;
+  if (adaptive_->has_left_frontier()) {
+    if (is_refused) return verdict.HitLimit(FrontierLimit(stepper_->budget()), where);
+    return adaptive_->Advance(observation_, where);
+  }
+  search_->Advance(observation_, where);
+  if (is_refused && !verdict.is_final()) search_->RefuseInput(input, where);
+}
+
+bool Checker::EndRun() {
+  if (!is_final()) search_->FinishConforming();
+  return !is_final();
+}
+
+void Checker::BeginRun() {
+  KELPIE_ASSERT(stepper_->budget().strategy == Strategy::kFrontier, "only the frontier has no pending events");
+  constexpr std::size_t kWarningsMax = 20;  // each run may repeat them, with other event numbers
+  CheckResult earlier = std::move(search_->verdict().report());
+  adaptive_.reset();
+  search_ = std::make_unique<FrontierSearch>(*stepper_, observer_.claimed_spec(), search_->TakeTotals());
+  adaptive_ = std::make_unique<AdaptiveSearch>(*stepper_, *search_);
+  CheckResult& report = search_->verdict().report();
+  report.event_count = earlier.event_count;
+  report.ignored_count = earlier.ignored_count;
+  report.frontier_max = earlier.frontier_max;
+  report.is_complete = earlier.is_complete;
+  for (std::string& warning : earlier.warnings) {
+    if (report.warnings.size() < kWarningsMax && std::ranges::count(report.warnings, warning) == 0)
+      report.warnings.push_back(std::move(warning));
+  }
+}
+
 void Checker::LookAhead(const trace::Event& event, const EventReference& where, const observe::EventTerms& terms) {
   if (!wants_more()) return;
   observe::Observation observation;
-  if (observer_.Observe(event, terms, observation)) return search_->history().StopLookAhead();
+  if (observe::IsInputRejected(event) || observer_.Observe(event, terms, observation))
+    return search_->history().StopLookAhead();
   search_->history().LookAhead(std::move(observation), where);
 }
 
@@ -79,6 +127,11 @@ std::uint64_t Checker::event_count() const { return search_->verdict().report().
 std::uint64_t Checker::asked_count() const { return stepper_->evaluator().asked_count(); }
 
 void Checker::DescribeClaim(const trace::Event& event, EventReference& where) const {
+  if (observe::IsInputRejected(event)) {
+    const trace::Event request{.claims = {observe::RequestedClaim(event.input)}};
+    if (!request.claims.front().action.empty())
+      return refine::DescribeClaim(stepper_->program(), observer_.claimed_spec(), request, where);
+  }
   refine::DescribeClaim(stepper_->program(), observer_.claimed_spec(), event, where);
 }
 

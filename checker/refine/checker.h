@@ -38,6 +38,11 @@ class Checker {
   [[nodiscard]] CheckResult Finish();
   // As AdaptiveSearch::AllowEarlyNarrowing.
   void AllowEarlyNarrowing(bool& has_narrowed);
+  // The next two check many runs with one compiled specification. They require Strategy::kFrontier.
+  // Decides the liveness of the present run. False: the run does not conform, and Finish says why.
+  [[nodiscard]] bool EndRun();
+  // The next event is the first of another run. Counts, warnings, coverage and vacuity go on; the verdict does not.
+  void BeginRun();
   [[nodiscard]] bool is_final() const;
   [[nodiscard]] bool wants_more() const;
   // The states that explain the events so far; after a violation those in front of the refused one. Unless the
@@ -58,6 +63,7 @@ class Checker {
 
  private:
   void FeedEvent(const trace::Event& event, const EventReference& where, const observe::EventTerms& terms);
+  void AdvanceByExchange(const trace::Event& event, const EventReference& where);
   void LookAhead(const trace::Event& event, const EventReference& where, const observe::EventTerms& terms);
 
   std::unique_ptr<Stepper> stepper_;

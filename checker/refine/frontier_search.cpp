@@ -10,6 +10,7 @@
 #include "checker/refine/explain/explainer.h"
 #include "checker/refine/explain/impossible_path.h"
 #include "checker/refine/explain/repair_search.h"
+#include "checker/refine/rejected_input.h"
 #include "checker/refine/start.h"
 #include "checker/value/value_order.h"
 
@@ -38,11 +39,10 @@ const Candidate* BestCandidate(const Frontier& frontier) {
 
 }  // namespace
 
-FrontierSearch::FrontierSearch(Stepper& stepper, const std::string& claimed_spec)
+FrontierSearch::FrontierSearch(Stepper& stepper, const std::string& claimed_spec, std::unique_ptr<Totals> earlier)
     : stepper_(stepper),
       hidden_(stepper),
-      coverage_(stepper.shared_program(), stepper.constants(), stepper.evaluator()),
-      vacuity_(stepper),
+      totals_(earlier ? std::move(earlier) : std::make_unique<Totals>(stepper)),
       history_(stepper.program()),
       liveness_(stepper.progress()),
       symbolic_(stepper, coverage_, vacuity_, history_) {
@@ -298,6 +298,31 @@ void FrontierSearch::NoteCut(const trace::EventId& id) {
   } else {
     cut_of_node_.Add(id.node, &(cut_[id.node] = {id.incarnation, id.seq}));
   }
+}
+
+void FrontierSearch::RefuseInput(const ObservedStep& input, const EventReference& where) {
+  if (is_sample()) return verdict_.HitLimit({"refused", 0, "answers that show the variables before a refusal"}, where);
+  if (!input.is_disjunct)
+    return verdict_.Violate(ExplainNoDisjunct(*stepper_.program().spec, input.action_name), where);
+  vacuity_.NoteStep(input);
+  history_.ForgetEvents();  // a repair would not know of the refusal
+  StepResult result;
+  Frontier kept;
+  for (const Candidate& candidate : frontier_) {
+    if (IsInputEnabled(stepper_, candidate.state, input, where, result) == false) kept.push_back(candidate);
+  }
+  verdict_.NoteGap(result.gap);
+  if (!kept.empty()) {
+    frontier_ = std::move(kept);
+    return verdict_.NoteError(result.error, &where);
+  }
+  if (verdict_.StopIfIncomplete(result.error, where) || verdict_.FailWithEarlierError(where)) return;
+  verdict_.Violate(ExplainRefusal(stepper_.program(), input, frontier_), where);
+}
+
+std::unique_ptr<FrontierSearch::Totals> FrontierSearch::TakeTotals() {
+  coverage_.EndRun(BestCandidate(frontier_));
+  return std::move(totals_);
 }
 
 // --- verdicts

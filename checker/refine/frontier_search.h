@@ -15,6 +15,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -36,8 +37,17 @@ namespace kelpie::refine {
 
 class FrontierSearch {
  public:
-  // The stepper outlives the object. The counts of its evaluator and solver become those of the result.
-  FrontierSearch(Stepper& stepper, const std::string& claimed_spec);
+  // What adds up over several runs of a system.
+  struct Totals {
+    explicit Totals(Stepper& stepper)
+        : coverage(stepper.shared_program(), stepper.constants(), stepper.evaluator()), vacuity(stepper) {}
+    CoverageTracker coverage;
+    VacuityTracker vacuity;
+  };
+
+  // The stepper outlives the object. The counts of its evaluator and solver become those of the result. `earlier`: from
+  // TakeTotals of a search with the same stepper.
+  FrontierSearch(Stepper& stepper, const std::string& claimed_spec, std::unique_ptr<Totals> earlier = nullptr);
 
   // For every event of the trace, in canonical order, also those that the spec does not see.
   void NoteEvent(const trace::Event& event, const EventReference& where, bool is_clock_read, bool is_operation_read) {
@@ -66,6 +76,12 @@ class FrontierSearch {
   void NotePlace(const EventReference& where);
   // The event is explained.
   void NoteCut(const trace::EventId& id);
+  // Keeps the candidates that do not enable an input which the system has refused.
+  void RefuseInput(const observe::ObservedStep& input, const EventReference& where);
+  // Ends the search, so that the next run goes on with its coverage and vacuity.
+  [[nodiscard]] std::unique_ptr<Totals> TakeTotals();
+  // Decides liveness, without the rest of Finish. Requires: the verdict is not final.
+  void FinishConforming();
   // Decides liveness or looks for repairs, and completes the report.
   void Finish();
 
@@ -110,13 +126,13 @@ class FrontierSearch {
   // `from`: the candidates that the explanation is about.
   [[gnu::cold]] void Explain(const Frontier& from, const observe::ObservedStep& step, const StepContext& context,
                              std::optional<Check> furthest_failed);
-  void FinishConforming();
 
   Stepper& stepper_;
   HiddenSteps hidden_;
   VerdictBuilder verdict_;
-  CoverageTracker coverage_;
-  VacuityTracker vacuity_;
+  std::unique_ptr<Totals> totals_;
+  CoverageTracker& coverage_ = totals_->coverage;
+  VacuityTracker& vacuity_ = totals_->vacuity;
   History history_;
   LivenessMonitor liveness_;
   SymbolicFrontier symbolic_;

@@ -32,6 +32,7 @@ enum class Check : std::uint8_t {
   kCompletion = 5,  // can the unobserved be completed?
   kInvariant = 6,
   kActionProperty = 7,
+  kInput = 8,  // did the system accept an input that is enabled, and answer it?
 };
 
 // A value without parts as TLA+ writes it. Empty: it has parts, or is unknown.

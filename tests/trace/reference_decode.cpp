@@ -103,6 +103,7 @@ class Decoder {
     if (event.lost_count && event.kind != EventKind::kLost) Bad("lost_count belongs to events of kind lost", "");
     event.operation = message.operation();
     event.group = message.group();
+    if (message.has_input()) event.input = Of(message.input(), 1);
     if (!v1::Outcome_IsValid(message.outcome())) {
       Bad("an event has an outcome that this version does not know", std::to_string(message.outcome()));
     } else if (message.outcome() != v1::OUTCOME_UNSPECIFIED) {

@@ -217,6 +217,8 @@ std::vector<FieldDifference> CompareEvents(const Event& left, const Event& right
   if (!(left.claims == right.claims)) all.ClaimLists("claims", left.claims, right.claims);
   all.Field("operation", left.operation, right.operation);
   all.Field("outcome", left.outcome ? NameOf(*left.outcome) : "", right.outcome ? NameOf(*right.outcome) : "");
+  if (!(left.input == right.input))
+    all.Field("input", left.has_input() ? JsonOf(left.input) : "", right.has_input() ? JsonOf(right.input) : "");
   if (!ignored.Has("lost_count")) all.Numbers("lost_count", left.lost_count, right.lost_count);
   if (left.causes != right.causes && !ignored.Has("causes")) all.Ids("causes", left.causes, right.causes);
   if (left.vclock != right.vclock && !ignored.Has("vclock")) {

@@ -17,7 +17,7 @@ constexpr Field kFields[] = {
     {"frame", "VARIABLE"}, {"steps", ""},          {"operation", ""},
     {"outcome", ""},       {"lost_count", ""},     {"causes", ""},
     {"vclock", ""},        {"versions", "OBJECT"}, {"group", ""},
-    {"specs", "NAME"},     {"constants", "NAME"},
+    {"specs", "NAME"},     {"constants", "NAME"},  {"input", ""},
 };
 
 }  // namespace

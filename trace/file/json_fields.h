@@ -27,6 +27,8 @@ struct LineOptions {
   bool is_lenient = false;
   // With is_foreign: the fields of an event that are arguments all the same.
   Seen own_fields = 0;
+  // With is_foreign: `kelpie drive` wrote the file, so `input` and the outcome `refused` have their reserved meaning.
+  bool is_driven = false;
 };
 
 template <std::size_t N>

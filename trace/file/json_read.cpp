@@ -16,10 +16,11 @@ namespace kelpie::trace::file {
 
 namespace {
 
-constexpr std::array<std::string_view, 23> kEventFields = {
+constexpr std::array<std::string_view, 24> kEventFields = {
     "spec",   "action",      "args",     "reads",     "updates", "frame",     "steps",  // a claim's, in its order
     "node",   "incarnation", "seq",      "kind",      "claims",  "operation", "outcome", "lost_count",
-    "causes", "vclock",      "versions", "hybrid_ns", "wall_ns", "true_ns",   "group",   "header"};
+    "causes", "vclock",      "versions", "hybrid_ns", "wall_ns", "true_ns",   "group",   "header",
+    "input"};
 constexpr std::array<std::string_view, 8> kHeaderFields = {"format", "run",   "node",      "incarnation",
                                                            "nodes",  "specs", "constants", "clock_error_ns"};
 constexpr std::array<std::string_view, 2> kSpecFields = {"name", "digest"};
@@ -90,6 +91,8 @@ class LineReader : public ClaimReader {
     if (event.lost_count && event.kind != EventKind::kLost) {
       return FailBeside("lost_count", "lost_count belongs to events of kind lost", out);
     }
+    if (event.outcome == Outcome::kRefused && !event.has_input())
+      return FailBeside("outcome", "the outcome refused belongs to events with an input", out);
     out.fields = seen;
     out.has_node = (seen & Bit(kEventFields, "node")) != 0;
     out.has_incarnation = (seen & Bit(kEventFields, "incarnation")) != 0;
@@ -100,6 +103,7 @@ class LineReader : public ClaimReader {
  private:
   // In a foreign line, null in a reserved field is an absent value like any other.
   bool IsArgument(std::size_t field) {
+    if (field == IndexOf(kEventFields, "input") && !options_.is_driven) return true;
     return field == kEventFields.size() || (options_.own_fields >> field & 1U) != 0 ||
            cursor_.Peek() == JsonCursor::Kind::kNull;
   }
@@ -155,6 +159,7 @@ class LineReader : public ClaimReader {
     event.wall_ns.reset();
     event.true_ns.reset();
     event.group.clear();
+    if (event.has_input()) event.input.AssignUnknown();
   }
 
   bool ReadEventField(std::size_t field, ParsedLine& out) {
@@ -182,6 +187,7 @@ class LineReader : public ClaimReader {
       case IndexOf(kEventFields, "wall_ns"): return values_.ReadSigned(event.wall_ns.emplace());
       case IndexOf(kEventFields, "true_ns"): return values_.ReadSigned(event.true_ns.emplace());
       case IndexOf(kEventFields, "group"): return values_.ReadText(event.group);
+      case IndexOf(kEventFields, "input"): return ReadInput(event.input);
       default:
         out.is_header = true;
         out.header = Header();
@@ -233,7 +239,13 @@ class LineReader : public ClaimReader {
     std::string_view name;
     if (!cursor_.ReadString(name)) return false;
     out = ParseOutcome(name);
+    // In the log of another program the word is its own.
+    if (out == Outcome::kRefused && options_.is_foreign && !options_.is_driven) out.reset();
     return out ? true : FailName(name, "ok, failed or unknown");
+  }
+
+  bool ReadInput(Value& out) {
+    return cursor_.Peek() == JsonCursor::Kind::kObject ? values_.Read(out) : cursor_.FailType("a request, as an object");
   }
 
   // [["n1",1,7], ..] or [{"node":"n1","incarnation":1,"seq":7}, ..]
@@ -430,7 +442,7 @@ Seen FieldsThatNeed(std::string_view field) {
 Seen FieldsNamed(const std::vector<std::string>& names) {
   Seen fields = 0;
   for (const std::string& name : names) fields |= Bit(kEventFields, name);
-  return fields & ((1U << kEventFields.size()) - 1);
+  return fields & ((1U << kEventFields.size()) - 1) & ~Bit(kEventFields, "input");
 }
 
 std::vector<std::string> NamesOfFields(Seen fields) {

@@ -225,6 +225,10 @@ void AppendJson(const Event& event, std::string& out) {
   AppendTime("wall_ns", event.wall_ns, commas, out);
   AppendTime("true_ns", event.true_ns, commas, out);
   AppendText("group", event.group, commas, out);
+  if (event.has_input()) {
+    commas.Key("input");
+    AppendJson(event.input, out);
+  }
   out += '}';
 }
 

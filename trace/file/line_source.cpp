@@ -5,6 +5,7 @@
 
 #include "trace/file/json_write.h"
 #include "trace/file/log_text.h"
+#include "trace/value/reserved_names.h"
 
 namespace kelpie::trace::file {
 
@@ -44,6 +45,7 @@ Status LineSource::Start() {
     return error;
   }
   line_options_.skip_unknown = *minor > 0;
+  line_options_.is_driven = header_.run.starts_with(kDrivenRunPrefix);
   if (line_options_.skip_unknown) {
     Warn({"unknown-fields", PlaceOf(0),
           "the file is of the newer format " + header_.format +

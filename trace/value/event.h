@@ -31,7 +31,7 @@ struct EventId {
 };
 
 enum class EventKind : std::uint8_t { kStep, kObserve, kCall, kReturn, kLost, kInit, kMark, kEnd };
-enum class Outcome : std::uint8_t { kOk, kFailed, kUnknown };
+enum class Outcome : std::uint8_t { kOk, kFailed, kUnknown, kRefused };
 enum class UpdateOp : std::uint8_t { kSet, kRemove, kAdd, kAppend };
 
 // A place in a variable: path steps are record fields (strings), function arguments (any
@@ -101,7 +101,7 @@ struct Event {
   EventKind kind = EventKind::kStep;
   std::vector<Claim> claims;
   std::string operation;                    // pairs call and return; empty: none
-  std::optional<Outcome> outcome;           // of a return
+  std::optional<Outcome> outcome;           // of a return, or of an input
   std::optional<std::uint64_t> lost_count;  // of kLost; absent: unknown many
   std::vector<EventId> causes;
   std::map<std::string, std::pair<std::uint64_t, std::uint64_t>> vclock;  // node -> incarnation, seq
@@ -111,6 +111,8 @@ struct Event {
   std::optional<std::int64_t> true_ns;
   std::string group;
   std::shared_ptr<const LogLine> log;  // null for Kelpie's own events
+  Value input = {};                    // the request that the event answers, as a record; unknown: there is none
+  [[nodiscard]] bool has_input() const { return !input.is_unknown(); }
   friend bool operator==(const Event&, const Event&) = default;
 };
 

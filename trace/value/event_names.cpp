@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::array<std::string_view, 8> kEventKinds = {"step", "observe", "call", "return",
                                                          "lost", "init",    "mark", "end"};
-constexpr std::array<std::string_view, 3> kOutcomes = {"ok", "failed", "unknown"};
+constexpr std::array<std::string_view, 4> kOutcomes = {"ok", "failed", "unknown", "refused"};
 constexpr std::array<std::string_view, 4> kUpdateOps = {"set", "remove", "add", "append"};
 constexpr std::array<std::string_view, 10> kValueKinds = {"a Boolean",     "an integer",      "an integer", "a string",
                                                           "a model value", "a sequence",      "a record",   "a set",
@@ -107,6 +107,7 @@ class WritableCheck {
     Text(event.id.node);
     Text(event.operation);
     Text(event.group);
+    Of(event.input, 1);
     for (const Claim& claim : event.claims) Of(claim, 1);
     for (const EventId& cause : event.causes) Text(cause.node);
     for (const auto& [node, position] : event.vclock) Text(node);

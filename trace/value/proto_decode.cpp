@@ -22,6 +22,7 @@ void ResetScalars(Event& event) {
   event.wall_ns.reset();
   event.true_ns.reset();
   event.group.clear();
+  if (event.has_input()) event.input.AssignUnknown();
 }
 
 // Builds headers and events from bytes and remembers the first thing that is wrong. Field
@@ -93,10 +94,11 @@ class Decoder : public ValueDecoder {
       case BytesTag(v1::Event::kOperationFieldNumber): return Text(in, event.operation);
       case NumberTag(v1::Event::kLostCountFieldNumber): event.lost_count = in.Varint(); return;
       case BytesTag(v1::Event::kGroupFieldNumber): return Text(in, event.group);
+      case BytesTag(v1::Event::kInputFieldNumber): return ReadValue(in.Bytes(), event.input, 1);
       case NumberTag(v1::Event::kOutcomeFieldNumber): {
         const std::uint64_t number = in.Varint();
         event.outcome.reset();
-        if (number != 0) event.outcome = ReadEnum<Outcome>(number - 1, static_cast<int>(Outcome::kUnknown), "outcome");
+        if (number != 0) event.outcome = ReadEnum<Outcome>(number - 1, static_cast<int>(Outcome::kRefused), "outcome");
         return;
       }
       default: SkipUnknown(in);

@@ -103,6 +103,7 @@ void Encode(const Event& event, v1::Event* out) {
   if (event.outcome) out->set_outcome(static_cast<v1::Outcome>(static_cast<int>(*event.outcome) + 1));
   if (event.lost_count) out->set_lost_count(*event.lost_count);
   out->set_group(event.group);
+  if (event.has_input()) Encode(event.input, out->mutable_input());
 }
 
 }  // namespace

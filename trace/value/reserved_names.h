@@ -12,6 +12,9 @@
 
 namespace kelpie::trace {
 
+// Begins Header::run in the traces that `kelpie drive` saves.
+inline constexpr std::string_view kDrivenRunPrefix = "kelpie.drive/";
+
 // The claim "`action` or a stuttering step". An empty action is any step, and gives "[Next]_vars".
 [[nodiscard]] inline std::string WithStutter(std::string_view action) {
   return std::string("[").append(action.empty() ? "Next" : action).append("]_vars");

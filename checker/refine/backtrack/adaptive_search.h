@@ -37,6 +37,8 @@ class AdaptiveSearch {
   // frontier overflows. It then sets the flag, which outlives the object. If the verdict is neither conforms nor
   // violates after that, a search without this permission may still decide the trace.
   void AllowEarlyNarrowing(bool& has_narrowed) { has_narrowed_early_ = &has_narrowed; }
+  // The frontier lags behind the events, or has lost states to a path.
+  [[nodiscard]] bool has_left_frontier() const { return path_ != nullptr || has_followed_path_; }
 
  private:
   [[nodiscard]] bool PrefersPath(const observe::Observation& observation, const EventReference& where);

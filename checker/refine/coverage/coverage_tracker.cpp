@@ -82,6 +82,10 @@ class CoverageTracker::Counter {
     }
   }
 
+  void ForgetWriters() {
+    for (ActionPairs::Place& place : committed_.pairs.places) place = {};
+  }
+
   void Fold(PendingStep& last) {
     if (last.folded) return;
     const std::vector<const PendingStep*> chain = ChainOf(&last);
@@ -261,6 +265,12 @@ CoverageTracker::ActionCounts CoverageTracker::CountsOf(const Candidate* candida
 
 void CoverageTracker::Restore(const ActionCounts& counts, Candidate* candidate) {
   counter_->Restore(counts, candidate);
+}
+
+void CoverageTracker::EndRun(const Candidate* end) {
+  if (end != nullptr && end->pending) counter_->Commit(*end->pending);
+  counter_->ForgetWriters();
+  unfolded_count_ = 0;
 }
 
 void CoverageTracker::Report(const Candidate* end, CheckResult& result) {

@@ -46,6 +46,9 @@ class CoverageTracker {
   // Ends an event whose steps were each added by Extend, of a search that never goes back.
   void EndEvent(Frontier& next);
 
+  // Counts the steps up to `end` (null: none). The next step is the first of another behavior.
+  void EndRun(const Candidate* end);
+
   // For checkpoints. Null: the steps that all candidates have in common.
   [[nodiscard]] ActionCounts CountsOf(const Candidate* candidate) const;
   void Restore(const ActionCounts& counts, Candidate* candidate);

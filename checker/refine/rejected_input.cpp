@@ -1,0 +1,61 @@
+#include "checker/refine/rejected_input.h"
+
+#include <utility>
+
+namespace kelpie::refine {
+
+namespace {
+
+Explanation ExplainInput(const program::Program& program, const observe::ObservedStep& input, std::string remark) {
+  Explanation explanation{.check = Check::kInput, .action = input.action_name};
+  explanation.remark = std::move(remark);
+  if (!input.action) return explanation;
+  const resolve::Definition& definition = program.spec->definition(input.action->paths->definition);
+  explanation.span = definition.name_span;
+  for (std::size_t i = 0; i < input.action->parameters.size(); ++i) {
+    if (const auto& value = input.action->parameters[i])
+      explanation.arguments.emplace_back(definition.parameters[i].name, *value);
+  }
+  return explanation;
+}
+
+}  // namespace
+
+std::optional<bool> IsInputEnabled(Stepper& stepper, const eval::State& state, const observe::ObservedStep& input,
+                                   const EventReference& where, StepResult& result) {
+  eval::SuccessorRequest request;
+  request.claim = input.action ? &*input.action : nullptr;
+  bool is_enabled = false;
+  StepResult own;
+  own.error = stepper.evaluator().Successors(state, request, [&](const eval::Successor&) {
+    is_enabled = true;
+    return false;
+  });
+  if (own.error && own.error->kind == eval::ErrorKind::kNotEnumerable && stepper.may_solve()) {
+    own.error.reset();
+    Frontier next;
+    stepper.Expand(state, input, Stepper::Pinned(state.size()), {where}, own, next);
+    is_enabled = !next.empty() || own.furthest_failed >= Check::kInvariant;
+  }
+  if (is_enabled) return true;
+  stepper.NoteSampledDraw(where, own);
+  if (!own.error && !own.gap) return false;
+  if (own.error) result.error = std::move(own.error);
+  if (own.gap) result.AddGap(std::move(*own.gap));
+  return std::nullopt;
+}
+
+Explanation ExplainRefusal(const program::Program& program, const observe::ObservedStep& input,
+                           const Frontier& frontier) {
+  Explanation explanation = ExplainInput(
+      program, input, "the system refused " + input.action_name + ", which the specification enables here");
+  explanation.before = frontier.front().state;
+  explanation.alike_count = frontier.size() - 1;
+  return explanation;
+}
+
+Explanation ExplainDeath(const program::Program& program, const observe::ObservedStep& input) {
+  return ExplainInput(program, input, "the system ended before it answered");
+}
+
+}  // namespace kelpie::refine
