@@ -1,0 +1,188 @@
+#include "checker/os/dialog.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <chrono>
+#include <map>
+#include <system_error>
+
+#include "checker/base/assert.h"
+#include "checker/os/interrupt.h"
+#include "checker/os/process.h"
+
+namespace kelpie::os {
+
+namespace {
+
+// A signal may reach another thread, so no wait is longer than this.
+constexpr int kDialogWaitMsMax = 50;
+// Reads that empty the pipes of a program that has ended, although a descendant may go on writing.
+constexpr int kDrainReadsMax = 32;
+
+class Deadline {
+ public:
+  explicit Deadline(double seconds) : seconds_(seconds) {}
+  // 0: it has passed.
+  [[nodiscard]] int NextWaitMs() const {
+    const double left = seconds_ - std::chrono::duration<double>(std::chrono::steady_clock::now() - begin_).count();
+    return left <= 0 ? 0 : static_cast<int>(std::min<double>(left * 1000 + 1, kDialogWaitMsMax));
+  }
+
+ private:
+  std::chrono::steady_clock::time_point begin_ = std::chrono::steady_clock::now();
+  double seconds_;
+};
+
+void CloseDescriptor(int& descriptor) {
+  if (descriptor >= 0) ::close(descriptor);
+  descriptor = -1;
+}
+
+}  // namespace
+
+std::string Dialog::Start() {
+  KELPIE_ASSERT(!is_running(), "a dialog has one program at a time");
+  std::map<std::string, std::string> variables(options_.variables.begin(), options_.variables.end());
+  for (auto& [name, value] : OwnEnvironment()) variables.emplace(name, value);
+  std::vector<std::string> environment;
+  environment.reserve(variables.size());
+  for (const auto& [name, value] : variables) environment.emplace_back(name).append("=").append(value);
+  std::array<std::array<int, 2>, 3> pipes = {{{-1, -1}, {-1, -1}, {-1, -1}}};
+  const bool has_pipes = std::ranges::all_of(pipes, [](auto& ends) { return ::pipe2(ends.data(), O_CLOEXEC) == 0; });
+  const int reason = !has_pipes ? errno
+                                : guard_.Start(options_.command, std::move(environment), options_.folder,
+                                               {pipes[0][0], pipes[1][1], pipes[2][1]});
+  CloseDescriptor(pipes[1][1]);
+  CloseDescriptor(pipes[2][1]);
+  input_reader_ = pipes[0][0];
+  input_ = pipes[0][1];
+  output_ = pipes[1][0];
+  errors_ = pipes[2][0];
+  ::fcntl(input_, F_SETFL, O_NONBLOCK);
+  unsent_.clear();
+  received_.clear();
+  exit_.clear();
+  earlier_bytes_ = dropped_bytes_ + log_.size();
+  searched_ = line_number_ = 0;
+  if (reason == 0) return "";
+  Stop(0);
+  return std::generic_category().message(reason);
+}
+
+void Dialog::Send(std::string_view line) {
+  unsent_.append(line).push_back('\n');
+  Flush();
+}
+
+void Dialog::Flush() {
+  const ssize_t size = ::write(input_, unsent_.data(), unsent_.size());
+  if (size > 0) unsent_.erase(0, static_cast<std::size_t>(size));
+}
+
+void Dialog::Read(int& descriptor, std::string& text) {
+  const ssize_t size = ::read(descriptor, buffer_.data(), buffer_.size());
+  if (size > 0) text.append(buffer_.data(), static_cast<std::size_t>(size));
+  if (size == 0 || (size < 0 && errno != EINTR)) CloseDescriptor(descriptor);
+  TrimLog();
+}
+
+void Dialog::TrimLog() {
+  if (log_.size() / 2 <= options_.log_bytes_max) return;
+  dropped_bytes_ += log_.size() - options_.log_bytes_max;
+  log_.erase(0, log_.size() - options_.log_bytes_max);
+}
+
+std::string Dialog::log() const {
+  const std::size_t excess = log_.size() - std::min(log_.size(), options_.log_bytes_max);
+  if (dropped_bytes_ + excess == 0) return log_;
+  return "[" + std::to_string(dropped_bytes_ + excess) + " earlier bytes are not kept]\n" + log_.substr(excess);
+}
+
+std::string Dialog::latest_log() const {
+  return log_.substr(earlier_bytes_ - std::min(earlier_bytes_, dropped_bytes_));
+}
+
+bool Dialog::Poll(int wait_ms) {
+  std::array<pollfd, 4> watched = {{{errors_, POLLIN, 0},
+                                    {received_.size() > options_.line_bytes_max ? -1 : output_, POLLIN, 0},
+                                    {exit_.empty() ? guard_.exit_descriptor() : -1, POLLIN, 0},
+                                    {unsent_.empty() ? -1 : input_, POLLOUT, 0}}};
+  if (::poll(watched.data(), watched.size(), wait_ms) <= 0) return false;
+  if (watched[0].revents != 0) Read(errors_, log_);
+  if (watched[1].revents != 0) Read(output_, received_);
+  if (watched[2].revents != 0) exit_ = guard_.ReadExit();
+  if (watched[3].revents != 0) Flush();
+  return true;
+}
+
+bool Dialog::TakeLine(std::string& line) {
+  std::size_t begin = 0;
+  bool is_found = false;
+  for (std::size_t end = 0; !is_found && (end = received_.find('\n', searched_)) != std::string::npos;) {
+    ++line_number_;
+    is_found = received_[begin] == '{';
+    if (is_found) {
+      line.assign(received_, begin, end - begin);
+    } else {
+      log_.append(received_, begin, end + 1 - begin);
+    }
+    begin = searched_ = end + 1;
+  }
+  received_.erase(0, begin);
+  searched_ = is_found ? 0 : received_.size();
+  TrimLog();
+  return is_found;
+}
+
+Dialog::Reply Dialog::Receive(double seconds, std::string& line) {
+  const Deadline deadline(seconds);
+  for (int drain_count = 0; !TakeLine(line);) {
+    if (received_.size() > options_.line_bytes_max) {
+      line = std::exchange(received_, {});
+      ++line_number_;
+      return Reply::kTooLong;
+    }
+    if (!exit_.empty() || output_ < 0) {
+      if (++drain_count > kDrainReadsMax || !Poll(0)) return Reply::kEnded;
+      continue;
+    }
+    if (Interrupt::is_met()) return Reply::kInterrupted;
+    const int wait_ms = deadline.NextWaitMs();
+    if (wait_ms == 0) return Reply::kTimeout;
+    Poll(wait_ms);
+  }
+  return line.size() > options_.line_bytes_max ? Reply::kTooLong : Reply::kLine;
+}
+
+void Dialog::CloseInput() {
+  CloseDescriptor(input_);
+  unsent_.clear();
+}
+
+void Dialog::Stop(double seconds) {
+  if (!is_running()) return;
+  CloseInput();
+  CloseDescriptor(input_reader_);
+  const Deadline deadline(seconds);
+  for (int wait_ms = 0; exit_.empty() && (wait_ms = deadline.NextWaitMs()) > 0;) Poll(wait_ms);
+  guard_.End();
+  for (int i = 0; i < kDrainReadsMax && Poll(0); ++i) {
+  }
+  CloseDescriptor(output_);
+  CloseDescriptor(errors_);
+  // The log gets all but the first reply that nobody has taken.
+  std::string first;
+  const bool has_reply = TakeLine(first);
+  log_ += received_;
+  TrimLog();
+  received_ = has_reply ? first + "\n" : "";
+  line_number_ -= has_reply ? 1 : 0;
+  searched_ = 0;
+}
+
+}  // namespace kelpie::os
