@@ -13,6 +13,8 @@
 #include "checker/diff/revisions.h"
 #include "checker/diff/sets/baseline.h"
 #include "checker/diff/sets/set_comparison.h"
+#include "checker/drive/export.h"
+#include "checker/drive/session.h"
 #include "checker/driver/at_event.h"
 #include "checker/driver/live_check.h"
 #include "checker/driver/settings.h"
@@ -250,6 +252,23 @@ Result<MinimizeResult> Minimize(const TraceResult& violation, const CheckOptions
   if (minimize_options.folder.empty()) return Failure("the minimized trace needs a folder");
   return RunGuarded<MinimizeResult>(
       [&] { return WithError(minimize::Minimize(violation, options, minimize_options)); });
+}
+
+Result<DriveResult> Drive(const DriveOptions& options) {
+  const bool is_export = !options.export_folder.empty();
+  if (!is_export && options.command.empty()) return Failure("there is no adapter to start");
+  if (options.runs_max == 0 && (is_export || options.replays.empty())) return Failure("there is no run to make");
+  const CheckOptions& check = options.check;
+  if (check.follow || check.checkpoint.is_wanted() || check.at > 0 || check.budget.start)
+    return Failure("a drive can neither follow a file, use checkpoints, stop at an event nor assume a start");
+  return RunGuarded<DriveResult>([&] {
+    Result<DriveResult> result = WithError(is_export ? drive::ExportRuns(options) : drive::DriveSystem(options));
+    for (std::size_t i = 0; result && i < result->cases.size(); ++i) {
+      result->cases[i].position = i + 1;
+      if (check.is_strict) ApplyStrict(result->cases[i].result);
+    }
+    return result;
+  });
 }
 
 Result<diff::RunComparison> DiffRuns(const std::string& left, const std::string& right, const DiffOptions& options) {

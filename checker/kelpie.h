@@ -1,4 +1,4 @@
-// The checker as a C++ library. The verbs check, diff, init, explore and recheck are clients of this interface.
+// The checker as a C++ library. The verbs check, drive, diff, init, explore and recheck are its clients.
 //
 //   const auto results = kelpie::CheckTraces({"run-7"}, {.specs = {"Stock.tla"}});
 //   if (!results) std::cerr << results.error().message << "\n";
@@ -22,6 +22,8 @@
 
 #include "checker/diff/options.h"
 #include "checker/diff/results.h"
+#include "checker/drive/options.h"
+#include "checker/drive/results.h"
 #include "checker/driver/check_options.h"
 #include "checker/explore/state_graph.h"
 #include "checker/init/first_mapping.h"
@@ -108,6 +110,15 @@ using MinimizeResult = minimize::MinimizeResult;
 // How a check reads its trace, for callers that want to see the same events. TraceResult::reading adds what the check
 // took from a mapping and from the log itself.
 [[nodiscard]] trace::order::MergeOptions ReadingOptionsOf(const CheckOptions& options);
+
+// --- Testing a system; checker/drive/output.h renders what the results have beside their verdicts
+
+using DriveOptions = drive::DriveOptions;
+using DriveResult = drive::DriveResult;
+
+// Starts the adapter, sends it inputs that the specification chooses, and checks its answers. With
+// DriveOptions::export_folder it writes runs of the specification instead. A fault of the adapter is a result.
+[[nodiscard]] Result<DriveResult> Drive(const DriveOptions& options);
 
 // --- Comparisons; checker/diff/output/output.h renders their results as text, JSON or HTML
 

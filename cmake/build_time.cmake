@@ -16,7 +16,7 @@ set(kelpie_reading_libraries trace/file trace/order checker/observe)  # -O2, wit
 set(kelpie_loading_libraries tla/source tla/ast tla/grammar tla/syntax tla/resolve checker/program)  # -O1 under sanitizers too
 set(kelpie_cold_libraries ${kelpie_loading_libraries} tla/pluscal
   checker/base checker/symbolic checker/recheck checker/monitor checker/tlc checker/cli checker/init
-  checker/load checker/driver checker/minimize checker/os checker/report checker/ci checker command/demo
+  checker/load checker/driver checker/drive checker/minimize checker/os checker/report checker/ci checker command/demo
   trace/cli trace/diff trace/io trace/options impl/main impl/rpc impl/etcd impl/server impl/torture)
 # The files of the hot libraries that run only for a violation, for an option, or once per specification.
 set(kelpie_cold_sources

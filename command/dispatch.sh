@@ -7,6 +7,7 @@
 # VERB|PROGRAM AND ITS FIRST ARGUMENTS|SUMMARY
 verbs=(
   'check|kelpie-checker check|check that traces conform to their TLA+ specifications'
+  'drive|kelpie-checker drive|test a system with inputs that its specification chooses'
   'report|kelpie-checker report|merge the results of check --shard, and write reports for CI'
   'init|kelpie-checker init|write a first mapping from the lines of a log to the actions of a specification'
   'lines|kelpie-checker lines|print each line of a log as a mapping sees it'

@@ -71,6 +71,23 @@ constexpr ProjectKey kCheckKeys[] = {
     {"solver-timeout", KeyType::kNumber},
 };
 
+// Those that `check` has too, with the same meaning, so that [defaults] may give them.
+constexpr ProjectKey kSharedDriveKeys[] = {
+    {"spec", KeyType::kPaths},        {"config", KeyType::kPath},      {"map", KeyType::kPaths},
+    {"library", KeyType::kPaths},     {"explored", KeyType::kPaths},   {"hidden", KeyType::kTexts},
+    {"strict", KeyType::kFlag},       {"coverage", KeyType::kFlag},    {"no-caches", KeyType::kFlag},
+    {"repairs", KeyType::kNumber},    {"max-depth", KeyType::kNumber}, {"max-frontier", KeyType::kNumber},
+    {"max-hidden", KeyType::kNumber}, {"max-set", KeyType::kNumber},
+};
+
+constexpr ProjectKey kDriveKeys[] = {
+    {"runs", KeyType::kNumber},     {"depth", KeyType::kNumber},      {"seconds", KeyType::kNumber},
+    {"seed", KeyType::kNumber},     {"jobs", KeyType::kNumber},       {"timeout", KeyType::kNumber},
+    {"strategy", KeyType::kText},   {"goal", KeyType::kText},         {"covered", KeyType::kPaths},
+    {"out", KeyType::kPath},        {"max-states", KeyType::kNumber}, {"max-shrink", KeyType::kNumber},
+    {"max-line", KeyType::kNumber}, {"max-log", KeyType::kNumber},
+};
+
 constexpr ProjectKey kReportKeys[] = {
     {"sarif", KeyType::kPath}, {"markdown", KeyType::kPath},   {"lcov", KeyType::kPath},      {"junit", KeyType::kPath},
     {"html", KeyType::kPath},  {"html-title", KeyType::kText}, {"save-json", KeyType::kPath},
@@ -98,6 +115,8 @@ std::string HintForKey(std::string_view name, const std::vector<std::string_view
   if (name == "allow-exec" || name == "allow-write") return "only the command line can give --" + std::string(name);
   if (name == "name" || name == "traces") return "this key belongs in a [[check]] table";
   if (FindKey(kCheckKeys, name) != nullptr) return "this key belongs in a [[check]] table, or in [defaults]";
+  if (name == "command" || name == "replay" || FindKey(kDriveKeys, name) != nullptr)
+    return "this key belongs in a [[drive]] table";
   if (FindKey(kReportKeys, name) != nullptr) return "this key belongs in the table [report]";
   resolve::NearestName nearest(name);
   std::string all;
@@ -116,7 +135,7 @@ std::string FolderOfProject(const std::string& file) {
 // Stops at the first mistake by throwing it; Read catches it.
 class ProjectReader {
  public:
-  explicit ProjectReader(const std::string& file) : file_(file) {}
+  ProjectReader(const std::string& file, ProjectUse use) : file_(file), use_(use) {}
 
   [[nodiscard]] Expected<Project> Read(const std::string& text) const {
     try {
@@ -219,6 +238,54 @@ class ProjectReader {
     return check;
   }
 
+  [[nodiscard]] ProjectDrive ReadDrive(const toml::table& table, const toml::table& defaults) const {
+    constexpr ProjectKey kName = {"name", KeyType::kText};
+    constexpr ProjectKey kCommand = {"command", KeyType::kTexts};
+    constexpr ProjectKey kReplay = {"replay", KeyType::kPaths};
+    std::vector<std::string_view> known = {kName.name, kCommand.name, kReplay.name};
+    for (const ProjectKey& key : kSharedDriveKeys) known.push_back(key.name);
+    RefuseUnknownKeys(table, kDriveKeys, known);
+    ProjectDrive drive{{.line = LineOf(table), .settings = ReadSettings(kSharedDriveKeys, table, defaults)}};
+    for (Setting& setting : ReadSettings(kDriveKeys, table, empty_)) {
+      if (setting.option == "--out") setting.paths.clear();  // it need not exist
+      drive.settings.push_back(std::move(setting));
+    }
+    if (!table.contains(kName.name)) throw Mistake{drive.line, "the drive has no name", "add name = \"...\""};
+    drive.name = ReadText(kName, *table.get(kName.name));
+    if (const toml::node* replays = table.get(kReplay.name)) {
+      for (const toml::node* pattern : ValuesOf(kReplay, *replays))
+        drive.traces.push_back({ReadText(kReplay, *pattern), LineOf(*pattern)});
+    }
+    if (const toml::node* command = table.get(kCommand.name)) {
+      if (command->is_string()) drive.command = {"sh", "-c"};
+      for (const toml::node* word : ValuesOf(kCommand, *command)) drive.command.push_back(ReadText(kCommand, *word));
+    }
+    if (drive.command.empty())
+      throw Mistake{drive.line, "the drive has no command", R"(add command = ["python3", "adapter.py"])"};
+    drive.folder = FolderOfProject(file_);
+    return drive;
+  }
+
+  // `kind`: "check" or "drive".
+  template <typename Entry, typename ReadEntry>
+  static std::vector<Entry> ReadEntries(const toml::table& root, const std::string& kind, bool is_used,
+                                        const ReadEntry& read) {
+    const toml::node* tables = root.get(kind);
+    if (tables == nullptr && !is_used) return {};
+    if (tables == nullptr || !tables->is_array_of_tables()) {
+      throw Mistake{tables == nullptr ? 1 : LineOf(*tables), "the file names no " + kind,
+                    "begin each " + kind + " with [[" + kind + "]], in double brackets"};
+    }
+    std::vector<Entry> entries;
+    std::set<std::string> names;
+    for (const toml::node& table : *tables->as_array()) {
+      const Entry& entry = entries.emplace_back(read(*table.as_table()));
+      if (!names.insert(entry.name).second)
+        throw Mistake{entry.line, "an earlier " + kind + " has the name " + tla::Quoted(entry.name)};
+    }
+    return is_used ? entries : std::vector<Entry>();
+  }
+
   [[nodiscard]] const toml::table& OptionalTable(const toml::table& root, const std::string& name,
                                                  std::span<const ProjectKey> keys) const {
     const toml::node* node = root.get(name);
@@ -231,25 +298,19 @@ class ProjectReader {
   [[nodiscard]] Project ReadRoot(const toml::table& root) const {
     if (const toml::node* version = root.get("version"); version != nullptr && version->value_exact<int64_t>() != 1)
       throw Mistake{LineOf(*version), "this Kelpie reads only version 1 of the project file"};
-    RefuseUnknownKeys(root, {}, {"check", "defaults", "report", "version"});
+    RefuseUnknownKeys(root, {}, {"check", "defaults", "drive", "report", "version"});
     const toml::table& defaults = OptionalTable(root, "defaults", kCheckKeys);
     Project project{.file = file_,
                     .reports = ReadSettings(kReportKeys, OptionalTable(root, "report", kReportKeys), empty_)};
-    const toml::node* checks = root.get("check");
-    if (checks == nullptr || !checks->is_array_of_tables()) {
-      throw Mistake{checks == nullptr ? 1 : LineOf(*checks), "the file names no check",
-                    "begin each check with [[check]], in double brackets"};
-    }
-    std::set<std::string> names;
-    for (const toml::node& table : *checks->as_array()) {
-      const ProjectCheck& check = project.checks.emplace_back(ReadCheck(*table.as_table(), defaults));
-      if (!names.insert(check.name).second)
-        throw Mistake{check.line, "an earlier check has the name " + tla::Quoted(check.name)};
-    }
+    project.checks = ReadEntries<ProjectCheck>(root, "check", use_ == ProjectUse::kChecks,
+                                               [&](const toml::table& table) { return ReadCheck(table, defaults); });
+    project.drives = ReadEntries<ProjectDrive>(root, "drive", use_ == ProjectUse::kDrives,
+                                               [&](const toml::table& table) { return ReadDrive(table, defaults); });
     return project;
   }
 
   const std::string& file_;
+  ProjectUse use_;
   toml::table empty_;
 };
 
@@ -266,23 +327,30 @@ std::optional<std::string> FindProjectFile() {
   }
 }
 
-Expected<Project> ReadProject(const std::string& file) {
+Expected<Project> ReadProject(const std::string& file, ProjectUse use) {
   constexpr std::uint64_t kSizeMibMax = 1;
   return ReadInputFile(file, kSizeMibMax).and_then([&](const std::string& text) {
-    return ProjectReader(file).Read(text);
+    return ProjectReader(file, use).Read(text);
   });
 }
 
 Expected<Project> SelectChecks(Project project, const std::vector<std::string>& names) {
+  const std::string kind = project.drives.empty() ? "check" : "drive";
+  std::vector<std::string> known;
+  for (const ProjectCheck& check : project.checks) known.push_back(check.name);
+  for (const ProjectCheck& drive : project.drives) known.push_back(drive.name);
   for (const std::string& name : names) {
-    if (std::ranges::find(project.checks, name, &ProjectCheck::name) != project.checks.end()) continue;
+    if (std::ranges::find(known, name) != known.end()) continue;
     std::string all;
-    for (const ProjectCheck& check : project.checks) all.append(all.empty() ? "" : ", ").append(check.name);
-    return InputError(project.file, "no check has the name " + tla::Quoted(name), "the checks are " + all);
+    for (const std::string& one : known) all.append(all.empty() ? "" : ", ").append(one);
+    return InputError(project.file, "no " + kind + " has the name " + tla::Quoted(name),
+                      "the " + kind + "s are " + all);
   }
-  std::erase_if(project.checks, [&](const ProjectCheck& check) {
+  const auto is_other = [&](const ProjectCheck& check) {
     return !names.empty() && std::ranges::find(names, check.name) == names.end();
-  });
+  };
+  std::erase_if(project.checks, is_other);
+  std::erase_if(project.drives, is_other);
   return project;
 }
 

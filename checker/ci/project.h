@@ -35,17 +35,27 @@ struct ProjectCheck {
   std::vector<Setting> settings;  // with those of [defaults] that the check does not replace
 };
 
+// A [[drive]] table. Its `traces` are the replays, and its settings are options of `drive`.
+struct ProjectDrive : ProjectCheck {
+  std::vector<std::string> command;
+  std::string folder;  // in which the command starts; empty: the current one
+};
+
+// Which tables a verb runs. The others are checked and dropped, so `check` never has a command to start.
+enum class ProjectUse : std::uint8_t { kChecks, kDrives };
+
 struct Project {
   std::string file;
-  std::vector<ProjectCheck> checks;  // at least one
+  std::vector<ProjectCheck> checks;  // at least one of these or of the drives
+  std::vector<ProjectDrive> drives;
   std::vector<Setting> reports;
 };
 
 // The nearest kelpie.toml in the current folder or above it, up to the root of the git repository.
 [[nodiscard]] std::optional<std::string> FindProjectFile();
-[[nodiscard]] Expected<Project> ReadProject(const std::string& file);
+[[nodiscard]] Expected<Project> ReadProject(const std::string& file, ProjectUse use = ProjectUse::kChecks);
 
-// Keeps the checks with these names, in the order of the file. No name keeps all.
+// Keeps the checks or drives with these names, in the order of the file. No name keeps all.
 [[nodiscard]] Expected<Project> SelectChecks(Project project, const std::vector<std::string>& names);
 // The traces of a check, each once. Fails if a pattern matches nothing, or if a file that a setting names is missing.
 [[nodiscard]] Expected<std::vector<std::string>> ExpandTraces(const Project& project, const ProjectCheck& check);

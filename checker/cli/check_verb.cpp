@@ -1,8 +1,6 @@
 #include <algorithm>
-#include <fstream>
 #include <iterator>
 #include <ostream>
-#include <sstream>
 #include <stdexcept>
 
 #include "checker/ci/formats.h"
@@ -58,25 +56,6 @@ bool MayMinimize(const MinimizeOptions& options, std::ostream& err) {
   const std::string why = options.folder.empty() ? "" : os::WhyNotWritten(options.folder);
   if (!why.empty()) err << "--minimize: " << why << "; name a folder that is new or empty\n";
   return why.empty();
-}
-
-// Reads the files of --explored and --covered. Returns nothing after printing an error.
-std::optional<report::OtherCoverage> ReadOtherCoverage(const CheckArguments& arguments, std::ostream& err) {
-  report::OtherCoverage other;
-  const auto read = [&](const std::vector<std::string>& files, const auto& add, const char* command) {
-    return std::ranges::all_of(files, [&](const std::string& file) {
-      const std::ifstream in(file);
-      std::ostringstream text;
-      text << in.rdbuf();
-      const std::string problem = in.is_open() ? add(text.str(), other) : "cannot be read";
-      if (!problem.empty()) err << file << ": " << problem << "; expected what `" << command << "` prints\n";
-      return problem.empty();
-    });
-  };
-  const bool has_explored =
-      read(arguments.explored_files, &report::AddExploredPairs, "kelpie explore SPEC --coverage --json");
-  const bool has_covered = read(arguments.covered_files, &report::AddCovered, "kelpie check ... --coverage --json");
-  return has_explored && has_covered ? std::optional(std::move(other)) : std::nullopt;
 }
 
 Result<std::vector<TraceResult>> CheckWithProgress(const std::vector<std::string>& traces, CheckOptions options) {
@@ -209,7 +188,7 @@ int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream&
   if (!Succeeded(PlanCheckFiles(work)->Check(), err) || !MayMinimize(arguments.minimize, err)) return 3;
   std::vector<report::OtherCoverage> other_coverage;
   for (const CheckJob& job : work.jobs()) {
-    auto other = ReadOtherCoverage(*job.arguments, err);
+    auto other = ReadOtherCoverage(job.arguments->explored_files, job.arguments->covered_files, err);
     if (!other) return 3;
     other_coverage.push_back(std::move(*other));
   }

@@ -14,6 +14,7 @@ namespace {
 int Dispatch(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
   const std::string_view verb = argc > 1 ? argv[1] : "";
   if (verb == "check") return kelpie::cli::RunCheck(argc - 1, argv + 1, out, err);
+  if (verb == "drive") return kelpie::cli::RunDrive(argc - 1, argv + 1, out, err);
   if (verb == "report") return kelpie::cli::RunReport(argc - 1, argv + 1, out, err);
   if (verb == "init") return kelpie::cli::RunInit(argc - 1, argv + 1, out, err);
   if (verb == "lines") return kelpie::cli::RunLines(argc - 1, argv + 1, out, err);
@@ -22,7 +23,7 @@ int Dispatch(int argc, const char* const* argv, std::ostream& out, std::ostream&
   if (verb == "explore") return kelpie::cli::RunExplore(argc - 1, argv + 1, out, err);
   if (verb == "tlc") return kelpie::tlc::RunTlc(argc - 1, argv + 1, out, err);
   if (verb == "parse") return kelpie::cli::RunParse(argc - 1, argv + 1, out, err);
-  err << "usage: kelpie check|report|init|lines|recheck|explore|tlc|parse ... (each has --help)\n";
+  err << "usage: kelpie check|drive|report|init|lines|recheck|explore|tlc|parse ... (each has --help)\n";
   return 3;
 }
 

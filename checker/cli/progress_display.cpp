@@ -29,6 +29,21 @@ void WriteToError(std::string_view text) {
 
 }  // namespace
 
+StatusLine::StatusLine() : is_terminal_(isatty(STDERR_FILENO) != 0) {}
+
+StatusLine::~StatusLine() {
+  if (is_drawn_) WriteToError(kEraseLine);
+}
+
+void StatusLine::Show(std::string_view text) {
+  // A line that wraps could not be erased.
+  winsize window{};
+  const std::size_t width = ioctl(STDERR_FILENO, TIOCGWINSZ, &window) == 0 && window.ws_col > 1 ? window.ws_col : 80U;
+  text.remove_prefix(text.size() - std::min(text.size(), width - 1));
+  WriteToError(std::string(kEraseLine).append(text));
+  is_drawn_ = true;
+}
+
 // Text without allocation, for a signal handler. What does not fit is dropped.
 class ProgressDisplay::Line {
  public:
@@ -48,10 +63,9 @@ class ProgressDisplay::Line {
   std::size_t size_ = 0;
 };
 
-ProgressDisplay::ProgressDisplay(const std::vector<std::string>& traces)
-    : traces_(traces), progress_(traces.size()), is_terminal_(isatty(STDERR_FILENO) != 0) {
+ProgressDisplay::ProgressDisplay(const std::vector<std::string>& traces) : traces_(traces), progress_(traces.size()) {
   constexpr std::uint64_t kIntervalMs = 1'000;
-  if (is_terminal_) ticker_ = std::make_unique<os::Ticker>(kIntervalMs, [this] { Draw(); });
+  if (status_.is_terminal()) ticker_ = std::make_unique<os::Ticker>(kIntervalMs, [this] { Draw(); });
   active_display = this;
   earlier_handler_ = std::signal(SIGINT, ReportAndEnd);
   // The signal is ignored, or the embedding program handles it.
@@ -62,7 +76,6 @@ ProgressDisplay::~ProgressDisplay() {
   (void)std::signal(SIGINT, earlier_handler_);
   active_display = nullptr;
   ticker_.reset();
-  if (is_drawn_) WriteToError(kEraseLine);
 }
 
 void ProgressDisplay::Describe(Line& line) const {
@@ -88,19 +101,13 @@ void ProgressDisplay::Describe(Line& line) const {
 void ProgressDisplay::Draw() {
   Line line;
   Describe(line);
-  // A line that wraps could not be erased.
-  winsize window{};
-  const std::size_t width = ioctl(STDERR_FILENO, TIOCGWINSZ, &window) == 0 && window.ws_col > 1 ? window.ws_col : 80U;
-  std::string_view text = line.text();
-  text.remove_prefix(text.size() - std::min(text.size(), width - 1));
-  WriteToError(std::string(kEraseLine).append(text));
-  is_drawn_ = true;
+  status_.Show(line.text());
 }
 
 void ProgressDisplay::ReportAndEnd(int signal) {
   if (const ProgressDisplay* const display = active_display) {
     Line line;
-    line << (display->is_terminal_ ? kEraseLine : "") << "interrupted without a verdict: ";
+    line << (display->status_.is_terminal() ? kEraseLine : "") << "interrupted without a verdict: ";
     display->Describe(line);
     WriteToError((line << "\n").text());
   }

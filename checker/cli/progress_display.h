@@ -10,12 +10,30 @@
 #include <memory>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "checker/os/ticker.h"
 #include "checker/refine/search_progress.h"
 
 namespace kelpie::cli {
+
+// One line of a terminal on the standard error descriptor, which the destructor erases.
+class StatusLine {
+ public:
+  StatusLine();
+  ~StatusLine();
+  StatusLine(const StatusLine&) = delete;
+  StatusLine& operator=(const StatusLine&) = delete;
+
+  [[nodiscard]] bool is_terminal() const { return is_terminal_; }
+  // Requires: is_terminal().
+  void Show(std::string_view text);
+
+ private:
+  bool is_terminal_;
+  bool is_drawn_ = false;
+};
 
 class ProgressDisplay {
  public:
@@ -37,9 +55,8 @@ class ProgressDisplay {
 
   const std::vector<std::string>& traces_;
   std::vector<refine::SearchProgress> progress_;
+  StatusLine status_;
   std::unique_ptr<os::Ticker> ticker_;  // null: there is no terminal
-  bool is_terminal_ = false;
-  bool is_drawn_ = false;
   void (*earlier_handler_)(int) = nullptr;
 };
 

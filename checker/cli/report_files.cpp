@@ -32,7 +32,7 @@ bool ReportFiles::Write(std::vector<TraceResult>& cases, const CheckOptions& opt
   if (html_file_) {
     for (report::CheckCase& c : cases) {
       const bool is_refused = c.result.verdict == refine::Verdict::kViolates && c.result.failed_at;
-      if (is_refused && CanBeReadAgain(c.trace))
+      if (is_refused && c.around.empty() && CanBeReadAgain(c.trace))
         c.around = driver::EventsAround(c.trace, c.result.failed_at->index, *c.reading);
     }
     is_written &= Succeeded(html_file_->Write(report::CheckHtml(cases, paths_.html_title)), err);

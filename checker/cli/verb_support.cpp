@@ -1,7 +1,12 @@
 #include "checker/cli/verb_support.h"
 
+#include <algorithm>
 #include <charconv>
+#include <fstream>
 #include <ostream>
+#include <sstream>
+
+#include "checker/report/json.h"
 
 namespace kelpie::cli {
 
@@ -68,6 +73,25 @@ bool Succeeded(const trace::Status& status, std::ostream& err) {
 void AddSpecInputs(const program::Program& program, const std::string& config_file, trace::io::OutputPlan& plan) {
   for (const std::string& module : program.spec->module_files) plan.AddInput(module);
   plan.AddInput(config_file);
+}
+
+std::optional<report::OtherCoverage> ReadOtherCoverage(const std::vector<std::string>& explored_files,
+                                                       const std::vector<std::string>& covered_files,
+                                                       std::ostream& err) {
+  report::OtherCoverage other;
+  const auto read = [&](const std::vector<std::string>& files, const auto& add, const char* command) {
+    return std::ranges::all_of(files, [&](const std::string& file) {
+      const std::ifstream in(file);
+      std::ostringstream text;
+      text << in.rdbuf();
+      const std::string problem = in.is_open() ? add(text.str(), other) : "cannot be read";
+      if (!problem.empty()) err << file << ": " << problem << "; expected what `" << command << "` prints\n";
+      return problem.empty();
+    });
+  };
+  const bool has_explored = read(explored_files, &report::AddExploredPairs, "kelpie explore SPEC --coverage --json");
+  const bool has_covered = read(covered_files, &report::AddCovered, "kelpie check ... --coverage --json");
+  return has_explored && has_covered ? std::optional(std::move(other)) : std::nullopt;
 }
 
 }  // namespace kelpie::cli

@@ -19,6 +19,11 @@ void AddNoCachesOption(trace::options::Command& command, EvaluationOptions& opti
 // A value of --hidden; nothing if it is malformed.
 [[nodiscard]] std::optional<refine::HiddenAction> ReadHidden(const std::string& text);
 
+// Reads the files of --explored and --covered. Returns nothing after printing an error.
+[[nodiscard]] std::optional<report::OtherCoverage> ReadOtherCoverage(const std::vector<std::string>& explored_files,
+                                                                     const std::vector<std::string>& covered_files,
+                                                                     std::ostream& err);
+
 // Prints the error and returns its exit code.
 [[nodiscard]] int ReportError(const Error& error, std::ostream& err);
 // Prints the error of a failed `status`.

@@ -8,6 +8,7 @@ namespace kelpie::cli {
 
 // argv[0] is the verb.
 int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
+int RunDrive(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
 int RunReport(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
 int RunInit(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
 int RunLines(int argc, const char* const* argv, std::ostream& out, std::ostream& err);

@@ -24,10 +24,10 @@ constexpr const char* kModule = "KelpieAtEvent";
 constexpr std::uint32_t kLinesBefore = 3;  // of the module in front of the expression
 
 // Texts of the front end speak of a file that the user never wrote.
-std::string AboutExpression(std::string text, const std::string& file) {
+std::string AboutExpression(std::string text, const std::string& file, const std::string& option) {
   for (std::size_t at = text.find(file); at != std::string::npos; at = text.find(file, at)) {
     std::size_t end = at + file.size();
-    std::string name = "--eval";
+    std::string name = option;
     if (end < text.size() && text[end] == ':') {
       const std::size_t digits = text.find_first_not_of("0123456789", end + 1);
       const unsigned long line = std::strtoul(text.c_str() + end + 1, nullptr, 10);
@@ -57,7 +57,8 @@ std::string OutermostModule(const report::CheckCase& c, const CheckOptions& opti
 class Expression {
  public:
   // Null program(): it cannot be read, and error() says why.
-  Expression(const report::CheckCase& c, const std::string& text, const CheckOptions& options) {
+  Expression(const report::CheckCase& c, const std::string& text, std::string option, const CheckOptions& options)
+      : option_(std::move(option)) {
     std::error_code ignored;
     const auto folder = trace::io::TemporaryPath::Create(fs::temp_directory_path(ignored).string(),
                                                          trace::io::TemporaryPath::Kind::kFolder);
@@ -85,7 +86,7 @@ class Expression {
     }
     const auto value = evaluator_->Evaluate(program_->Body(*program_->spec->FindDefinition("KelpieValue")), &here);
     if (value.ok()) return value.value();
-    error_ = AboutExpression(report::ErrorText(value.error(), sources_), file_);
+    error_ = AboutExpression(report::ErrorText(value.error(), sources_), file_, option_);
     return std::nullopt;
   }
 
@@ -110,7 +111,7 @@ class Expression {
                            ? resolve::DefaultModel(*spec, model_options, sources_, diagnostics)
                            : resolve::LoadModel(c.config_file, *spec, model_options, sources_, diagnostics);
     const auto built = model ? program::BuildProgram(spec, model, diagnostics) : nullptr;
-    error_ = AboutExpression(tla::Render(sources_, diagnostics.list()), file_);
+    error_ = AboutExpression(tla::Render(sources_, diagnostics.list()), file_, option_);
     if (!built) return;
     auto program = std::make_shared<program::Program>(*built);
     if (c.program) program->words_as_read = c.program->words_as_read;  // CHOOSE takes what it takes there
@@ -118,7 +119,7 @@ class Expression {
     program_ = std::move(program);
     const resolve::ExprId body = program_->Body(*program_->spec->FindDefinition("KelpieValue"));
     if (c.program && extended != c.spec_file && observe::UseFinder(*c.program, *program_).Of(body).reads_event) {
-      error_ = "--eval: the expression reads `event`, which has no value between two lines\n";
+      error_ = option_ + ": the expression reads `event`, which has no value between two lines\n";
       return;
     }
     auto constants = observe::ReadConstants(*program_, header);
@@ -130,6 +131,7 @@ class Expression {
                                                    EvalOptionsOf(options.evaluation));
   }
 
+  std::string option_;
   tla::SourceMap sources_;
   std::string file_;
   std::string error_;
@@ -139,10 +141,20 @@ class Expression {
 
 }  // namespace
 
+tl::expected<StateFunction, std::string> CompileExpression(const report::CheckCase& c, const std::string& expression,
+                                                           const std::string& option, const CheckOptions& options) {
+  const auto compiled = std::make_shared<Expression>(c, expression, option, options);
+  if (!compiled->is_ready()) return tl::make_unexpected(compiled->error());
+  return [compiled, program = c.program](const eval::State& state) -> tl::expected<eval::Value, std::string> {
+    if (auto value = compiled->In(state, *program)) return std::move(*value);
+    return tl::make_unexpected(compiled->error());
+  };
+}
+
 tl::expected<std::vector<eval::Value>, std::string> EvaluateInFrontier(const report::CheckCase& c,
                                                                        const std::string& expression,
                                                                        const CheckOptions& options) {
-  Expression compiled(c, expression, options);
+  Expression compiled(c, expression, "--eval", options);
   std::vector<eval::Value> values;
   for (const eval::State& state : c.frontier) {
     auto value = compiled.is_ready() ? compiled.In(state, *c.program) : std::nullopt;

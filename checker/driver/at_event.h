@@ -3,6 +3,7 @@
 // The expression is TLA+ over the names of the specification: it is read as a definition of a module that extends it.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <tl/expected.hpp>
 #include <vector>
@@ -10,6 +11,14 @@
 #include "checker/driver/trace_check.h"
 
 namespace kelpie::driver {
+
+using StateFunction = std::function<tl::expected<eval::Value, std::string>(const eval::State&)>;
+
+// The expression as a function of the states of `c.program`. Errors call it `option`.
+[[nodiscard]] tl::expected<StateFunction, std::string> CompileExpression(const report::CheckCase& c,
+                                                                         const std::string& expression,
+                                                                         const std::string& option,
+                                                                         const CheckOptions& options);
 
 // One value for each state of `c.frontier`, or the text of an error with its place in the expression.
 [[nodiscard]] tl::expected<std::vector<eval::Value>, std::string> EvaluateInFrontier(const report::CheckCase& c,

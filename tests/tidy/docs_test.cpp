@@ -147,6 +147,7 @@ std::vector<CommandResult> RunInShell(const Lines& commands, const std::vector<B
   const test::TempDir scratch;
   fs::permissions(scratch.Write("root/kelpie", kLauncher), fs::perms::owner_all);
   fs::copy(fs::path(kSourceDir) / "docs", scratch.File("root/docs"), fs::copy_options::recursive);
+  fs::copy(fs::path(kSourceDir) / "examples", scratch.File("root/examples"), fs::copy_options::recursive);
   fs::create_directory_symlink(fs::path(kSourceDir) / "tla", scratch.File("root/tla"));
   for (const Block& block : blocks) {
     if (block.saved_as.empty()) continue;
@@ -284,7 +285,7 @@ const std::map<std::string, std::set<std::string>>& OptionsByVerb() {
                          "simulate",    "trace cat",  "trace stats", "trace verify", "trace convert", "trace recover",
                          "trace merge", "wal verify", "wal dump",    "wal repair",   "demo",          "node",
                          "call",        "status",     "move",        "drain",        "project",       "torture",
-                         "tlc",         "report",     "lines"};
+                         "tlc",         "report",     "lines",       "drive"};
     Lines commands;
     for (const std::string& verb : verbs) commands.push_back("kelpie " + verb + " --help");
     const std::vector<CommandResult> results = RunInShell(commands);

@@ -1,0 +1,280 @@
+#include "checker/drive/output.h"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+#include <utility>
+
+#include "checker/drive/protocol.h"
+#include "checker/observe/exchange.h"
+#include "checker/report/phrases.h"
+#include "trace/file/json_builder.h"
+#include "trace/value/event_names.h"
+#include "trace/value/printable.h"
+
+namespace kelpie::drive {
+
+namespace {
+
+using report::Counted;
+using report::Pad;
+using std::to_string;
+
+constexpr std::size_t kShownTextMax = 240;
+
+constexpr std::array<std::pair<const char*, std::uint64_t InputCounts::*>, 7> kInputColumns = {
+    {{"sent", &InputCounts::sent},
+     {"probes", &InputCounts::probes},
+     {"taken", &InputCounts::taken},
+     {"replaced", &InputCounts::replaced},
+     {"refused", &InputCounts::refused},
+     {"failed", &InputCounts::failed},
+     {"unknown", &InputCounts::unknown}}};
+
+std::uint64_t SumOf(const std::vector<InputCounts>& inputs, std::uint64_t InputCounts::*count) {
+  std::uint64_t sum = 0;
+  for (const InputCounts& counts : inputs) sum += counts.*count;
+  return sum;
+}
+
+std::string InputsText(const std::vector<InputCounts>& inputs) {
+  constexpr std::size_t kColumnWidth = 10;
+  std::size_t name_width = 5;
+  for (const InputCounts& counts : inputs) name_width = std::max(name_width, counts.action.size());
+  const auto row = [&](const InputCounts* counts) {
+    std::string text = "  " + Pad(counts != nullptr ? trace::PrintableLine(counts->action) : "input", name_width);
+    for (const auto& [title, count] : kInputColumns) {
+      if (count != &InputCounts::sent && count != &InputCounts::taken && SumOf(inputs, count) == 0) continue;
+      const std::string cell = counts != nullptr ? to_string(counts->*count) : title;
+      text.append(kColumnWidth - std::min(cell.size(), kColumnWidth - 1), ' ').append(cell);
+    }
+    return text + "\n";
+  };
+  std::string out = row(nullptr);
+  for (const InputCounts& counts : inputs) out += row(&counts);
+  return out;
+}
+
+std::string PairsText(const PairCoverage& pairs) {
+  std::string out = "  tried " + to_string(pairs.tried_count) + " of " + (pairs.is_model_complete ? "" : "at least ") +
+                    Counted(pairs.pair_count, "pair") + " of a state and an input, in " +
+                    Counted(pairs.state_count, "state");
+  if (pairs.exhausted_after > 0) out += "; the last new one in run " + to_string(pairs.exhausted_after);
+  out += "\n";
+  std::string unreached;
+  for (const auto& [action, count] : pairs.unreached)
+    unreached.append(unreached.empty() ? "" : ", ").append(to_string(count)).append(" with ").append(action);
+  if (!unreached.empty()) out += "  the system never let a run reach " + unreached + "; the nearest:\n";
+  for (const std::string& example : pairs.unreached_examples) out += "    " + trace::PrintableLine(example) + "\n";
+  return out;
+}
+
+const char* NameOf(GoalCount::Kind kind) {
+  return kind == GoalCount::Kind::kProbe ? "probe" : kind == GoalCount::Kind::kPredicate ? "goal" : "gap";
+}
+
+std::string GoalsText(const std::vector<GoalCount>& goals) {
+  std::string out;
+  std::size_t guard_count = 0;
+  std::size_t probed_count = 0;
+  for (const GoalCount& goal : goals) {
+    const bool is_probe = goal.kind == GoalCount::Kind::kProbe;
+    guard_count += is_probe ? 1 : 0;
+    probed_count += is_probe && goal.reached_count > 0 ? 1 : 0;
+    if (is_probe && goal.reached_count > 0) continue;
+    out += "  " + std::string(NameOf(goal.kind)) + " " +
+           (goal.reached_count == 0 ? "never reached" : "reached " + Counted(goal.reached_count, "time")) + ": " +
+           trace::PrintableLine(goal.text) + (goal.place.empty() ? "" : "   " + goal.place) + "\n";
+  }
+  return guard_count == 0 ? out
+                          : "  probed " + to_string(probed_count) + " of " + Counted(guard_count, "guard") + "\n" + out;
+}
+
+template <typename Fact>
+void AppendFacts(const char* label, const std::vector<Fact>& facts, std::string& text) {
+  for (const Fact& fact : facts) {
+    text.append(text.empty() ? "" : ", ").append(label).append(fact.location.variable);
+    for (const trace::Value& key : fact.location.path) text.append("[").append(ValueText(key)).append("]");
+    text.append(" = ").append(ValueText(fact.value));
+  }
+}
+
+// What the answer adds to its request.
+std::string AnswerText(const trace::Event& event) {
+  if (observe::HasSystemDied(event)) return "no answer: the adapter died";
+  if (event.kind == trace::EventKind::kEnd) return "end";
+  std::string text = event.outcome ? std::string(NameOf(*event.outcome)) : "";
+  const trace::Claim requested = observe::RequestedClaim(event.input);
+  const auto add = [&text](const std::string& part) { text.append(text.empty() ? "" : ", ").append(part); };
+  for (const trace::Claim& claim : event.claims) {
+    const auto is_kept = [&](const trace::Value::Field& input) {
+      return std::ranges::count(claim.args.named, input) > 0;
+    };
+    if (claim.action == requested.action && std::ranges::all_of(requested.args.named, is_kept)) {
+      for (const trace::Value::Field& argument : claim.args.named) {
+        if (std::ranges::count(requested.args.named, argument) == 0)
+          add(argument.first + " = " + ValueText(argument.second));
+      }
+    } else if (!claim.action.empty()) {
+      add(ClaimText(claim));
+    }
+    for (const trace::Claim& step : claim.steps) add(ClaimText(step));
+    AppendFacts("before: ", claim.reads, text);
+    AppendFacts("", claim.updates, text);
+  }
+  return text;
+}
+
+std::string FailureText(const FailedRun& failure) {
+  constexpr std::size_t kShownMax = 60;
+  constexpr std::size_t kRequestWidthMax = 48;
+  std::string out = "\n" + (failure.number == 0 ? "the replay" : "run " + to_string(failure.number)) +
+                    " failed after " + Counted(failure.input_count, "input");
+  if (failure.attempt_count > 0 && failure.reproduced_count > 0)
+    out += "; shrunk to " + to_string(failure.shrunk_input_count) + " in " + Counted(failure.attempt_count, "run");
+  out += failure.events.empty() ? "\n" : ":\n";
+  const std::size_t first = failure.events.size() - std::min(failure.events.size(), kShownMax);
+  if (first > 0) out += "  ...\n";
+  std::size_t width = 0;
+  for (const trace::Event& event : failure.events) width = std::max(width, RequestText(event.input).size());
+  for (std::size_t i = first; i < failure.events.size(); ++i) {
+    const std::string request = report::Shorten(RequestText(failure.events[i].input), kShownTextMax);
+    const std::string answer = report::Shorten(AnswerText(failure.events[i]), kShownTextMax);
+    out += "  " + Pad(to_string(i + 1), 3) + " " +
+           (answer.empty() ? request : Pad(request, std::min(width, kRequestWidthMax)) + "  -> " + answer) + "\n";
+  }
+  if (failure.replay_count > 0) {
+    out += "  reproduced in " + to_string(failure.reproduced_count) + " of " + Counted(failure.replay_count, "replay");
+    out += failure.reproduced_count == failure.replay_count ? "\n"
+           : failure.reproduced_count > 0                   ? ": the failure is flaky\n"
+                                          : ": the failure is flaky, or `init` does not undo the earlier runs\n";
+  }
+  if (failure.is_shrinking_cut_off) out += "  shrinking stopped early, at --max-shrink, a timeout or an interrupt\n";
+  return out;
+}
+
+std::string LogTailText(std::string_view log) {
+  constexpr std::size_t kLinesMax = 20;
+  if (log.ends_with('\n')) log.remove_suffix(1);
+  if (log.empty()) return "the adapter's log is empty\n";
+  std::string lines;
+  for (std::size_t count = 0; count < kLinesMax && !log.empty(); ++count) {
+    const std::size_t begin = log.rfind('\n') + 1;
+    lines.insert(0, "  | " + report::Shorten(log.substr(begin), kShownTextMax) + "\n");
+    log = log.substr(0, begin == 0 ? 0 : begin - 1);
+  }
+  return "the end of the adapter's log:\n" + lines;
+}
+
+void WriteFailureJson(const FailedRun& failure, trace::file::JsonBuilder& json) {
+  json.Object().Key("run").Number(failure.number).Key("inputs").Number(failure.input_count);
+  json.Key("shrunk_inputs").Number(failure.shrunk_input_count).Key("attempts").Number(failure.attempt_count);
+  json.Key("cut_off").Boolean(failure.is_shrinking_cut_off).Key("replays").Number(failure.replay_count);
+  json.Key("reproduced").Number(failure.reproduced_count).Key("adapter_exit");
+  (failure.adapter_exit.empty() ? json.Null() : json.Text(failure.adapter_exit)).Key("events").Array();
+  for (const trace::Event& event : failure.events) json.Json(event);
+  json.End().End();
+}
+
+void WritePairsJson(const PairCoverage& pairs, trace::file::JsonBuilder& json) {
+  json.Object().Key("states").Number(pairs.state_count).Key("pairs").Number(pairs.pair_count);
+  json.Key("tried").Number(pairs.tried_count).Key("complete").Boolean(pairs.is_model_complete).Key("exhausted_after");
+  (pairs.exhausted_after == 0 ? json.Null() : json.Number(pairs.exhausted_after)).Key("unreached").Object();
+  for (const auto& [action, count] : pairs.unreached) json.Key(action).Number(count);
+  json.End().End();
+}
+
+void WriteTextsJson(const std::vector<std::string>& texts, trace::file::JsonBuilder& json) {
+  json.Array();
+  for (const std::string& text : texts) json.Text(trace::PrintableLine(text));
+  json.End();
+}
+
+void WriteDriveJson(const DriveResult& result, trace::file::JsonBuilder& json) {
+  constexpr std::size_t kLogBytesMax = 4096;
+  json.Object().Key("name");
+  (result.name.empty() ? json.Null() : json.Text(result.name)).Key("seed").Number(result.seed);
+  json.Key("runs").Number(result.run_count).Key("sent").Number(SumOf(result.inputs, &InputCounts::sent));
+  json.Key("seconds").Raw(to_string(result.seconds)).Key("inputs").Object();
+  for (const InputCounts& counts : result.inputs) {
+    json.Key(counts.action).Object();
+    for (const auto& [title, count] : kInputColumns) json.Key(title).Number(counts.*count);
+    json.End();
+  }
+  json.End().Key("steps").Object();
+  for (const auto& [action, count] : result.steps) json.Key(action).Number(count);
+  json.End().Key("pairs");
+  result.pairs ? WritePairsJson(*result.pairs, json) : (void)json.Null();
+  json.Key("goals").Array();
+  for (const GoalCount& goal : result.goals) {
+    json.Object().Key("kind").Text(NameOf(goal.kind)).Key("text").Text(trace::PrintableLine(goal.text));
+    json.Key("place").Text(goal.place).Key("reached").Number(goal.reached_count).End();
+  }
+  json.End().Key("replays").Array();
+  for (const Replay& replay : result.replays) {
+    json.Object().Key("file").Text(trace::PrintableLine(replay.file)).Key("sent").Number(replay.sent_count);
+    WriteTextsJson(replay.skipped, json.Key("skipped"));
+    json.End();
+  }
+  json.End().Key("failure");
+  result.failure ? WriteFailureJson(*result.failure, json) : (void)json.Null();
+  std::string log;
+  trace::AppendForTerminal(
+      std::string_view(result.log).substr(result.log.size() - std::min(result.log.size(), kLogBytesMax)), false, log);
+  WriteTextsJson(result.files, json.Key("log").Text(log).Key("files"));
+  json.End();
+}
+
+}  // namespace
+
+std::string RunsText(const DriveResult& result) {
+  if (result.inputs.empty()) return "";
+  std::string out = result.name.empty() ? "" : trace::PrintableLine(result.name) + ": ";
+  if (!result.replays.empty()) out += Counted(result.replays.size(), "replay") + ", ";
+  if (result.run_count > 0) out += Counted(result.run_count, "run") + " with seed " + to_string(result.seed) + ", ";
+  out += Counted(SumOf(result.inputs, &InputCounts::sent), "input") + " in " + report::Seconds(result.seconds) + "\n";
+  out += InputsText(result.inputs);
+  if (result.pairs) out += PairsText(*result.pairs);
+  if (!result.failure) out += GoalsText(result.goals);
+  if (result.failure) out += FailureText(*result.failure);
+  return out + (result.cases.empty() ? "" : "\n");
+}
+
+std::string ClosingText(const DriveResult& result) {
+  constexpr std::size_t kListedMax = 5;
+  std::string out;
+  if (result.failure && !result.failure->adapter_exit.empty())
+    out += "the adapter died with " + result.failure->adapter_exit + "\n";
+  if (result.is_adapter_at_fault) out += LogTailText(result.log);
+  if (result.files.empty())
+    return out + (result.failure && result.failure->number > 0 ? "--out DIR keeps the run\n" : "");
+  out += "wrote ";
+  for (std::size_t i = 0; i < result.files.size(); ++i) {
+    const bool is_listed = result.files.size() <= kListedMax || i == 0 || i + 1 == result.files.size();
+    if (is_listed)
+      out += (i == 0 ? "" : result.files.size() <= kListedMax ? ", " : " to ") + trace::PrintableLine(result.files[i]);
+  }
+  return out + "\n";
+}
+
+std::string WithDrivesJson(std::string check_json, const std::vector<DriveResult>& results) {
+  trace::file::JsonBuilder json;
+  json.Array();
+  for (const DriveResult& result : results) WriteDriveJson(result, json);
+  check_json.resize(check_json.find_last_not_of(" \n", check_json.rfind('}') - 1) + 1);
+  return check_json + ",\n  \"drives\": " + json.End().text() + "\n}\n";
+}
+
+std::string ProgressText(const Progress& progress) {
+  if (progress.attempt_count > 0) {
+    return "run " + to_string(progress.run_count) + " failed; shrinking: " + Counted(progress.shrunk_length, "input") +
+           " after " + Counted(progress.attempt_count, "attempt");
+  }
+  std::string out = "run " + to_string(progress.run_count) + ": " + Counted(progress.input_count, "input") + ", " +
+                    to_string(progress.taken_action_count) + " of " + Counted(progress.action_count, "action");
+  if (progress.pair_count > 0)
+    out += ", " + to_string(progress.tried_pair_count) + " of " + Counted(progress.pair_count, "pair");
+  return out;
+}
+
+}  // namespace kelpie::drive

@@ -1,0 +1,274 @@
+#include "checker/drive/protocol.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/observe/exchange.h"
+#include "checker/report/phrases.h"
+#include "trace/file/json_write.h"
+#include "trace/value/event_names.h"
+
+namespace kelpie::drive {
+
+namespace {
+
+using trace::EventKind;
+using trace::Outcome;
+using trace::ValueKind;
+
+constexpr std::string_view kProtocolName = "kelpie.drive/1";
+constexpr int kAnswerDepthMax = 200;
+constexpr std::size_t kQuotedBytesMax = 400;
+
+observe::BadInput LineError(const char* code, std::string_view line, std::string message, std::string expected,
+                            std::string hint = "") {
+  return {code, std::move(message), report::ShortenLines(line, kQuotedBytesMax), std::move(expected), std::move(hint)};
+}
+
+observe::BadInput JsonError(const char* code, std::string_view line, const trace::file::JsonFailure& failure) {
+  std::string message = failure.message + ", at column " + std::to_string(failure.position + 1);
+  if (!failure.found.empty()) message += ": " + failure.found;
+  return LineError(code, line, std::move(message), failure.expected, failure.hint);
+}
+
+std::optional<std::vector<std::string>> ReadDistinctNames(const trace::Value& list) {
+  if (list.kind() != ValueKind::kSequence && !list.is_unknown()) return std::nullopt;
+  std::vector<std::string> names;
+  for (const trace::Value& name : list.elements()) {
+    if (name.kind() != ValueKind::kString || std::ranges::count(names, name.text()) > 0) return std::nullopt;
+    names.push_back(name.text());
+  }
+  return names;
+}
+
+const trace::Value& FieldOrUnknown(const trace::Value& record, std::string_view name) {
+  static const trace::Value kAbsent;
+  const auto found = std::ranges::find(record.fields(), name, &trace::Value::Field::first);
+  return found != record.fields().end() ? found->second : kAbsent;
+}
+
+// Puts the arguments of the request in front of those of the answer. Returns the name of one on which they differ.
+std::optional<std::string> CompleteClaim(trace::Claim requested, trace::Claim& answered) {
+  for (trace::Value::Field& output : answered.args.named) {
+    const auto given = std::ranges::find(requested.args.named, output.first, &trace::Value::Field::first);
+    if (given == requested.args.named.end()) {
+      requested.args.named.push_back(std::move(output));
+      continue;
+    }
+    const bool is_same_name =
+        output.second.kind() == ValueKind::kModelValue && output.second.text() == given->second.text();
+    if (!(given->second == output.second) && !is_same_name) return output.first;
+  }
+  answered.action = std::move(requested.action);
+  answered.args.named = std::move(requested.args.named);
+  return std::nullopt;
+}
+
+std::string SpacedObject(const std::vector<trace::Value::Field>& fields) {
+  std::string compact;
+  for (const auto& [name, value] : fields) {
+    trace::file::AppendJsonString(name, compact += compact.empty() ? "" : ",");
+    trace::file::AppendJson(value, compact += ':');
+  }
+  std::string text = "{";
+  bool is_in_string = false;
+  bool is_escaped = false;
+  for (const char c : compact) {
+    text += c;
+    if (!is_in_string && (c == ',' || c == ':')) text += ' ';
+    if (c == '"' && !is_escaped) is_in_string = !is_in_string;
+    is_escaped = c == '\\' && !is_escaped;
+  }
+  return text + "}";
+}
+
+}  // namespace
+
+tl::expected<Hello, observe::BadInput> ReadHello(std::string_view line) {
+  const auto fail = [&](std::string message, std::string expected) {
+    return tl::make_unexpected(LineError("bad-hello", line, std::move(message), std::move(expected)));
+  };
+  // This reader takes null for an absent value, which is what Go writes for an empty list.
+  trace::file::ParsedLine parsed;
+  trace::file::JsonFailure failure;
+  if (!trace::file::ReadJsonFields(line, kAnswerDepthMax, parsed, failure))
+    return tl::make_unexpected(JsonError("bad-hello", line, failure));
+  const trace::Value value = trace::Value::Record(std::move(parsed.event.claims.front().args.named));
+  const std::string& format = FieldOrUnknown(value, "format").text();
+  const bool is_newer = format.starts_with(std::string(kProtocolName) + ".");
+  if (format != kProtocolName && !is_newer)
+    return fail("the first line of the adapter does not name this protocol", R"("format": "kelpie.drive/1")");
+  for (const auto& [name, field] : value.fields()) {
+    if (name != "format" && name != "inputs" && name != "probes" && !is_newer)
+      return fail("the first line of the adapter has the unknown field " + name, "format, inputs and probes");
+  }
+  const char* const inputs_form = R"("inputs": {"Action": ["argument", ...], ...})";
+  Hello hello;
+  for (const auto& [action, list] : FieldOrUnknown(value, "inputs").fields()) {
+    std::optional<std::vector<std::string>> arguments = ReadDistinctNames(list);
+    if (!arguments) return fail("the arguments of " + action + " are no list of distinct names", inputs_form);
+    hello.push_back({action, std::move(*arguments)});
+  }
+  if (hello.empty()) return fail("the adapter lists no input", inputs_form);
+  const auto probed = ReadDistinctNames(FieldOrUnknown(value, "probes"));
+  if (!probed) return fail("`probes` is no list of distinct names", R"("probes": ["Action", ...])");
+  for (const std::string& name : *probed) {
+    const auto action = std::ranges::find(hello, name, &InputAction::name);
+    if (action == hello.end()) return fail("`probes` names " + name + ", which is no input", "an action of `inputs`");
+    action->is_probed = true;
+  }
+  return hello;
+}
+
+trace::Value ToPlainValue(const eval::Value& value) {
+  using Kind = eval::ValueKind;
+  if (value.is_bool()) return trace::Value::Bool(value.as_bool());
+  if (value.is_int()) return trace::Value::Int(value.as_int());
+  if (value.kind() == Kind::kBigInt) return trace::Value::BigInt(value.symbol().text());
+  if (value.is_scalar()) return trace::Value::String(value.symbol().text());
+  std::vector<trace::Value> items;
+  for (const eval::Value& item : value.items()) items.push_back(ToPlainValue(item));
+  if (value.is_set()) return trace::Value::Set(std::move(items));
+  if (value.is_sequence()) return trace::Value::Sequence(std::move(items));
+  std::vector<trace::Value::Entry> entries;
+  bool has_names = true;
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    const trace::Value& key = entries.emplace_back(ToPlainValue(value.Key(i)), std::move(items[i])).first;
+    has_names = has_names && key.kind() == ValueKind::kString && value.Key(i).kind() == value.Key(0).kind() &&
+                !key.text().starts_with('#');
+  }
+  if (!has_names) return trace::Value::Map(std::move(entries));
+  std::vector<trace::Value::Field> fields;
+  fields.reserve(entries.size());
+  for (auto& [key, item] : entries) fields.emplace_back(key.text(), std::move(item));
+  return trace::Value::Record(std::move(fields));
+}
+
+trace::Value InitRequest(std::vector<trace::Value::Field> constants) {
+  return trace::Value::Record(
+      {{"kind", trace::Value::String("init")}, {"constants", trace::Value::Record(std::move(constants))}});
+}
+
+trace::Value ObserveRequest() { return trace::Value::Record({{"kind", trace::Value::String("observe")}}); }
+
+trace::Value ActionRequest(const std::string& action, std::vector<trace::Value::Field> arguments) {
+  return trace::Value::Record(
+      {{"action", trace::Value::String(action)}, {"args", trace::Value::Record(std::move(arguments))}});
+}
+
+std::string InitLine(const std::vector<trace::Value::Field>& constants) {
+  return R"({"kind": "init", "constants": )" + SpacedObject(constants) + "}";
+}
+
+std::string ActionLine(const std::string& action, const std::vector<trace::Value::Field>& arguments) {
+  return R"({"action": )" + trace::file::JsonString(action) + R"(, "args": )" + SpacedObject(arguments) + "}";
+}
+
+EventKind KindOfRequest(const trace::Value& request) {
+  if (!FieldOrUnknown(request, "action").is_unknown()) return EventKind::kStep;
+  return FieldOrUnknown(request, "kind").text() == "init" ? EventKind::kInit : EventKind::kObserve;
+}
+
+std::string ValueText(const trace::Value& value) {
+  if (value.kind() == ValueKind::kModelValue) return value.text();
+  std::string text;
+  trace::file::AppendJson(value, text);
+  return text;
+}
+
+std::string ClaimText(const trace::Claim& claim) {
+  std::string arguments;
+  const auto add = [&](const std::string& text) { arguments.append(arguments.empty() ? "(" : ", ").append(text); };
+  for (const trace::Value& value : claim.args.positional) add(ValueText(value));
+  for (const auto& [name, value] : claim.args.named) add(name + " = " + ValueText(value));
+  return (claim.action.empty() ? "a step" : claim.action) + arguments + (arguments.empty() ? "" : ")");
+}
+
+std::string RequestText(const trace::Value& request) {
+  const EventKind kind = KindOfRequest(request);
+  return kind == EventKind::kStep ? ClaimText(observe::RequestedClaim(request)) : std::string(NameOf(kind));
+}
+
+trace::Event DeathEvent(const trace::Value& request) {
+  return {.kind = EventKind::kEnd, .outcome = Outcome::kFailed, .input = request};
+}
+
+trace::Event UnansweredEvent(const trace::Value& request) {
+  trace::Event event{.kind = KindOfRequest(request), .outcome = Outcome::kUnknown, .input = request};
+  if (event.kind == EventKind::kStep) event.claims.push_back(observe::RequestedClaim(request));
+  return event;
+}
+
+AnswerReader::AnswerReader(bool has_mapping)
+    : steps_field_(trace::file::FieldsNamed({"steps"})),
+      other_fields_(
+          trace::file::FieldsNamed({"spec", "node", "incarnation", "seq", "claims", "operation", "lost_count", "causes",
+                                    "vclock", "versions", "hybrid_ns", "wall_ns", "true_ns", "group", "header"})),
+      options_{
+          .depth_max = kAnswerDepthMax, .is_foreign = has_mapping, .own_fields = other_fields_, .is_driven = true} {}
+
+std::optional<observe::BadInput> AnswerReader::Parse(std::string_view line) {
+  const char* const fields = "args, reads, updates, frame, action, steps, outcome or kind";
+  // The reader of traces takes `refused` only beside an input, so the line gets one.
+  const std::size_t first = line.find_first_not_of(" \t\r", 1);
+  const bool is_empty = first == std::string_view::npos || line[first] == '}';
+  const std::string prefix = is_empty ? "{" : R"({"input":{},)";
+  trace::file::JsonFailure failure;
+  if (!trace::file::ReadJsonLine(prefix + std::string(line.substr(1)), options_, parsed_, failure)) {
+    failure.position -= std::min(failure.position, prefix.size() - 1);
+    if (failure.kind == trace::ErrorKind::kUnknownField && failure.expected.find("vclock") != std::string::npos)
+      failure.expected = fields;
+    if (parsed_.misfit == "outcome") failure.expected = "refused, failed or unknown";
+    return JsonError("bad-answer", line, failure);
+  }
+  const std::vector<std::string> others = trace::file::NamesOfFields(parsed_.fields & other_fields_);
+  if (!others.empty()) return LineError("bad-answer", line, "an answer has no field " + others.front(), fields);
+  return std::nullopt;
+}
+
+tl::expected<std::vector<trace::Event>, observe::BadInput> AnswerReader::Read(const trace::Value& request,
+                                                                              std::string_view line) {
+  const auto fail = [&](std::string message, std::string expected, std::string hint = "") {
+    return tl::make_unexpected(LineError("bad-answer", line, std::move(message), std::move(expected), std::move(hint)));
+  };
+  if (line.empty() || line.front() != '{') return fail("an answer is a JSON object", "{");
+  if (std::optional<observe::BadInput> bad = Parse(line)) return tl::make_unexpected(std::move(*bad));
+  const EventKind asked = KindOfRequest(request);
+  const EventKind kind = parsed_.event.kind;
+  if (kind != EventKind::kStep && kind != EventKind::kEnd && kind != EventKind::kObserve && kind != asked)
+    return fail("an answer has the kind " + std::string(NameOf(kind)), "no kind, or end");
+  std::optional<Outcome> outcome = parsed_.event.outcome;
+  if (outcome == Outcome::kOk) outcome.reset();
+  if (outcome && asked == EventKind::kInit) return fail("`init` cannot fail", "{}, or the initial state in `updates`");
+
+  trace::Claim claim = parsed_.event.claims.empty() ? trace::Claim() : std::move(parsed_.event.claims.front());
+  const bool has_steps = !claim.action.empty() || !claim.steps.empty();
+  const bool is_only_end = kind == EventKind::kEnd && claim == trace::Claim() && !outcome;
+  const bool denies_step = kind == EventKind::kObserve || (parsed_.fields & steps_field_) != 0 || is_only_end;
+  const bool completes_request = asked == EventKind::kStep && !has_steps && (!denies_step || outcome);
+  if (completes_request) {
+    if (!claim.args.positional.empty()) return fail("the answer has arguments by position", "`args` as an object");
+    if (const auto name = CompleteClaim(observe::RequestedClaim(request), claim)) {
+      return fail("the answer changes the argument " + *name + " of its request", "only further arguments",
+                  "to report another step, name its `action` too");
+    }
+  }
+  std::vector<trace::Event> events;
+  const auto add = [&](EventKind added) -> trace::Event& {
+    trace::Value input = events.empty() ? request : ObserveRequest();
+    return events.emplace_back(trace::Event{.kind = added, .input = std::move(input)});
+  };
+  if (asked == EventKind::kInit && (has_steps || is_only_end)) add(EventKind::kInit);
+  if (!is_only_end) {
+    // Only a mapping knows whether fields of the system's own report a step.
+    const bool is_step = has_steps || completes_request || (asked != EventKind::kInit && !claim.args.empty());
+    trace::Event& event = add(is_step ? EventKind::kStep : asked == EventKind::kInit ? asked : EventKind::kObserve);
+    event.outcome = outcome;
+    if (claim != trace::Claim()) event.claims.push_back(std::move(claim));
+    if (auto bad = outcome ? observe::FindExchangeError(event) : std::nullopt) return fail(bad->message, bad->expected);
+  }
+  if (kind == EventKind::kEnd) add(EventKind::kEnd);
+  return events;
+}
+
+}  // namespace kelpie::drive

@@ -1,0 +1,74 @@
+// The lines of the protocol kelpie.drive/1, as docs/drive.md defines them.
+//
+//   const auto hello = ReadHello(first_line);
+//   const auto events = AnswerReader(false).Read(request, R"({"args": {"v": 1}})");
+//
+// Invariant: the events of an answer can be written as JSON lines, and are read back equal.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <tl/expected.hpp>
+#include <vector>
+
+#include "checker/observe/pattern.h"
+#include "checker/value/value.h"
+#include "trace/file/json_read.h"
+#include "trace/value/event.h"
+
+namespace kelpie::drive {
+
+struct InputAction {
+  std::string name;
+  std::vector<std::string> arguments;
+  bool is_probed = false;
+  friend bool operator==(const InputAction&, const InputAction&) = default;
+};
+
+// The first line of an adapter, sorted by name: the order of a JSON object must not change the inputs of a seed.
+using Hello = std::vector<InputAction>;
+
+[[nodiscard]] tl::expected<Hello, observe::BadInput> ReadHello(std::string_view line);
+
+// A value as an adapter gets it: a model value is its name, and a function over names is an object.
+[[nodiscard]] trace::Value ToPlainValue(const eval::Value& value);
+
+[[nodiscard]] trace::Value InitRequest(std::vector<trace::Value::Field> constants);
+[[nodiscard]] trace::Value ObserveRequest();
+[[nodiscard]] trace::Value ActionRequest(const std::string& action, std::vector<trace::Value::Field> arguments);
+// The same three as they are sent: the fields in the given order, and a space after each comma and colon.
+[[nodiscard]] std::string InitLine(const std::vector<trace::Value::Field>& constants);
+inline constexpr const char* kObserveLine = R"({"kind": "observe"})";
+[[nodiscard]] std::string ActionLine(const std::string& action, const std::vector<trace::Value::Field>& arguments);
+// kInit, kObserve, or kStep for an action.
+[[nodiscard]] trace::EventKind KindOfRequest(const trace::Value& request);
+
+// For people: Read(k = "x", t = "t1"), or observe.
+[[nodiscard]] std::string ValueText(const trace::Value& value);
+[[nodiscard]] std::string ClaimText(const trace::Claim& claim);
+[[nodiscard]] std::string RequestText(const trace::Value& request);
+
+// The events for a request that got no answer: the system has died, or nobody knows what it did.
+[[nodiscard]] trace::Event DeathEvent(const trace::Value& request);
+[[nodiscard]] trace::Event UnansweredEvent(const trace::Value& request);
+
+class AnswerReader {
+ public:
+  // `has_mapping`: fields that an answer does not have are arguments, for the mapping to read.
+  explicit AnswerReader(bool has_mapping);
+
+  // Merges the answer with its request. That gives a second event if steps come with `init` or with `end`.
+  [[nodiscard]] tl::expected<std::vector<trace::Event>, observe::BadInput> Read(const trace::Value& request,
+                                                                                std::string_view line);
+
+ private:
+  [[nodiscard]] std::optional<observe::BadInput> Parse(std::string_view line);
+
+  trace::file::Seen steps_field_;
+  trace::file::Seen other_fields_;  // of events, which answers do not have
+  trace::file::LineOptions options_;
+  trace::file::ParsedLine parsed_;
+};
+
+}  // namespace kelpie::drive

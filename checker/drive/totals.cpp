@@ -1,0 +1,103 @@
+#include "checker/drive/totals.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/base/assert.h"
+#include "checker/drive/driven_spec.h"
+
+namespace kelpie::drive {
+
+namespace {
+
+void KeepCommon(std::vector<std::string>& names, const std::vector<std::string>& others) {
+  std::erase_if(names, [&](const std::string& name) { return std::ranges::count(others, name) == 0; });
+}
+
+void AddMissing(std::vector<std::string>& texts, const std::vector<std::string>& others) {
+  for (const std::string& text : others) {
+    if (std::ranges::count(texts, text) == 0) texts.push_back(text);
+  }
+}
+
+void AddResult(const refine::CheckResult& more, refine::CheckResult& all) {
+  all.event_count += more.event_count;
+  all.ignored_count += more.ignored_count;
+  all.frontier_max = std::max(all.frontier_max, more.frontier_max);
+  all.is_complete = all.is_complete && more.is_complete;
+  for (const auto& [action, count] : more.coverage) all.coverage[action] += count;
+  all.basis.variables.insert(more.basis.variables.begin(), more.basis.variables.end());
+  for (const auto& [action, names] : more.basis.arguments)
+    all.basis.arguments[action].insert(names.begin(), names.end());
+  KeepCommon(all.vacuity.never_taken, more.vacuity.never_taken);
+  KeepCommon(all.vacuity.trivial_invariants, more.vacuity.trivial_invariants);
+  AddMissing(all.warnings, more.warnings);
+}
+
+// A rule is unused only if it is so for every adapter.
+void ShareRuleCounts(std::deque<Runner>& runners) {
+  if (!runners.front().side().mapping) return;
+  std::vector<std::uint64_t> taken(runners.front().side().mapping->rule_count());
+  for (Runner& runner : runners) {
+    for (std::size_t rule = 0; rule < taken.size(); ++rule) taken[rule] += runner.side().mapping->taken()[rule];
+  }
+  for (Runner& runner : runners) runner.side().mapping->GoOnFrom(taken);
+}
+
+}  // namespace
+
+std::vector<InputCounts> AddUpInputs(const std::deque<Runner>& runners) {
+  std::vector<InputCounts> all = runners.front().counts();
+  for (std::size_t job = 1; job < runners.size(); ++job) {
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      for (const auto count : {&InputCounts::sent, &InputCounts::probes, &InputCounts::taken, &InputCounts::replaced,
+                               &InputCounts::refused, &InputCounts::failed, &InputCounts::unknown})
+        all[i].*count += runners[job].counts()[i].*count;
+    }
+  }
+  return all;
+}
+
+report::CheckCase AddUpRuns(std::deque<Runner>& runners, const DriveOptions& options, DriveResult& result) {
+  ShareRuleCounts(runners);
+  std::vector<report::CheckCase> cases;
+  for (Runner& runner : runners) {
+    if (!runner.is_used()) continue;
+    driver::SpecSide& side = runner.side();
+    side.c.result = side.checker->Finish();
+    cases.push_back(side.c);
+    if (!side.CloseMapping(true)) side.ListIgnored();
+    const refine::CheckResult checked = std::exchange(cases.back(), side.c).result;
+    cases.back().trace = kAllRunsName;
+    if (side.mapping_error) cases.back().result = checked;
+  }
+  KELPIE_ASSERT(!cases.empty(), "a run has begun");
+  // An adapter that had only a few runs may have shown nothing.
+  std::ranges::stable_partition(cases, [](const auto& c) { return c.result.verdict == refine::Verdict::kConforms; });
+  report::CheckCase all = cases.front();
+  for (std::size_t i = 1; i < cases.size(); ++i) AddResult(cases[i].result, all.result);
+  all.result.cut.clear();
+  all.result.hidden.clear();
+  all.result.hidden_unlisted = 0;
+  // What the last run still owed says nothing about the others.
+  for (liveness::PropertyProgress& property : all.result.liveness) property.owed.clear();
+  result.inputs = AddUpInputs(runners);
+  result.steps = all.result.coverage;
+  for (const InputCounts& counts : result.inputs) {
+    if (counts.taken > 0) continue;
+    AddMissing(all.result.vacuity.never_taken, {counts.action});
+    all.result.warnings.push_back("the input " + counts.action +
+                                  (counts.sent == 0 ? " was never enabled" : " never took effect"));
+  }
+  if (!options.check.with_coverage) return all;
+  const report::OtherCoverage none;
+  result.coverage = report::MergeCoverage(cases, options.other_coverage != nullptr ? *options.other_coverage : none);
+  for (report::MergedCoverage& coverage : result.coverage) {
+    coverage.trace_count += result.run_count + result.replays.size();
+    coverage.trace_count -= std::ranges::count_if(
+        cases, [](const report::CheckCase& c) { return c.result.verdict != refine::Verdict::kBadInput; });
+  }
+  return all;
+}
+
+}  // namespace kelpie::drive

@@ -1,0 +1,12 @@
+# These tests run `kelpie drive` on adapters that they write, and on the examples.
+add_executable(ring_adapter ${PROJECT_SOURCE_DIR}/examples/drive/ring/adapter.cpp)
+target_link_libraries(ring_adapter PRIVATE kelpie_warnings)
+
+foreach(name protocol adapter_faults search ring)
+  add_test(NAME drive_${name}_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
+  set_tests_properties(drive_${name}_test PROPERTIES LABELS drive TIMEOUT 600
+    ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  kelpie_covers(drive_${name}_test TARGETS kelpie-checker kelpie-trace
+    ONLY checker/drive checker/os checker/cli checker/ci checker/observe checker/refine PATHS tests/drive/${name}_test.py)
+endforeach()
+kelpie_covers(drive_ring_test TARGETS ring_adapter PATHS examples/drive/ring/)

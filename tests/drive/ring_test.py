@@ -1,0 +1,49 @@
+"""The adapters of examples/drive/ring, and runs that the first release with `drive` has saved."""
+import os
+import shutil
+import subprocess
+import sys
+import unittest
+
+from drive_fixture import RING, SOURCE, DriveTest, shrunk
+
+
+class RingTest(DriveTest):
+    def setUp(self):
+        super().setUp()
+        self.write("Spec.tla", (RING / "Ring.tla").read_text().replace("Ring", "Spec"))
+        shutil.copy(RING / "Ring.cfg", self.root / "Spec.cfg")
+
+    def assert_finds(self, source, command, actions):
+        self.assertLess(len((RING / source).read_text().splitlines()), 50)
+        self.command = command
+        pairs = self.drive(0, "--runs", 100, "--strict")["pairs"]
+        self.assertEqual(pairs["tried"], pairs["pairs"])
+        self.command = [*command, "--bug"]
+        self.assertEqual([text.split()[0] for text in shrunk(self.violation())], actions)
+
+    def test_python(self):
+        self.assert_finds("adapter.py", [sys.executable, RING / "adapter.py"], ["Put", "Get", "Clear", "Put", "Get"])
+
+    def test_go(self):
+        subprocess.run(["go", "build", "-o", self.root / "ring", RING / "adapter.go"], check=True)
+        self.assert_finds("adapter.go", ["./ring"], ["Put", "Put", "Clear", "Get"])
+
+    def test_cpp(self):
+        self.assert_finds("adapter.cpp", [os.environ["KELPIE_BIN"] + "/ring_adapter"], ["Put"] * 4)
+
+    def test_saved_runs_stay_readable(self):
+        adapter = ["--", sys.executable, RING / "adapter.py"]
+        for name, check in ("wrong-answer", 3), ("refused", 8), ("died", 8):
+            saved = SOURCE / f"tests/drive/saved/{name}.jsonl"
+            self.assertIn(f"check {check}:", self.kelpie(1, "check", saved, "--spec", RING / "Ring.tla"))
+            self.assertNotIn("skipped", self.kelpie(0, "drive", "--spec", RING / "Ring.tla", "--replay", saved, *adapter))
+            subprocess.run([os.environ["KELPIE_BIN"] + "/kelpie-trace", "trace", "convert", saved,
+                            self.root / "run.ktrace"], check=True, capture_output=True)
+            self.assertIn(f"check {check}:", self.kelpie(1, "check", "run.ktrace", "--spec", RING / "Ring.tla"))
+        self.kelpie(1, "drive", "--spec", RING / "Ring.tla", "--replay", saved.with_name("wrong-answer.jsonl"), *adapter,
+                    "--bug")
+
+
+if __name__ == "__main__":
+    unittest.main()
