@@ -73,7 +73,8 @@ report::CheckCase AddUpRuns(std::deque<Runner>& runners, const DriveOptions& opt
   }
   KELPIE_ASSERT(!cases.empty(), "a run has begun");
   // An adapter that had only a few runs may have shown nothing.
-  std::ranges::stable_partition(cases, [](const auto& c) { return c.result.verdict == refine::Verdict::kConforms; });
+  const auto conforms = [](const report::CheckCase& c) { return c.result.verdict == refine::Verdict::kConforms; };
+  std::stable_partition(cases.begin(), cases.end(), conforms);
   report::CheckCase all = cases.front();
   for (std::size_t i = 1; i < cases.size(); ++i) AddResult(cases[i].result, all.result);
   all.result.cut.clear();
