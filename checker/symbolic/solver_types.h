@@ -34,7 +34,10 @@ struct SolverCounts {
   std::uint64_t queries = 0;
   std::uint64_t unknown = 0;
   double ms = 0;
-  std::string unknown_reason;   // of the first unknown answer: the query's name and why
+  std::string unknown_reason;  // of the first unknown answer: the query's name and why
+  // Of a search that is optional: a step is given up when `queries` reaches this, or when the solver cannot decide a
+  // path.
+  std::optional<std::uint64_t> queries_max;
   bool is_interrupted = false;  // a query was interrupted; all later ones are unknown at once
 };
 

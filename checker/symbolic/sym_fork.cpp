@@ -48,7 +48,10 @@ bool SymEvaluator::IsFeasible(const std::vector<Term>& all) {
     pruner_->Restart(*pool_);
   }
   is_pruner_ready_ = true;
-  return pruner_->Check("path", terms) != Answer::kUnsat;
+  if (counts_.queries_max && counts_.queries >= *counts_.queries_max) throw Unsupported{"too many queries", {}};
+  const Answer answer = pruner_->Check("path", terms);
+  if (counts_.queries_max && answer == Answer::kUnknown) counts_.queries_max = counts_.queries;
+  return answer != Answer::kUnsat;
 }
 
 std::optional<bool> SymEvaluator::FindDecision(Term term) const {

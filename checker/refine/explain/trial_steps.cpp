@@ -15,6 +15,10 @@ using observe::ObservedStep;
 TrialSteps::TrialSteps(Stepper& stepper, HiddenSteps& hidden)
     : stepper_(stepper), hidden_(hidden), counts_before_(stepper.solver_counts()), may_solve_(stepper.may_solve()) {}
 
+TrialSteps::~TrialSteps() {
+  if (stepper_.solver_counts().queries_max) stepper_.Solver().counts().queries_max.reset();
+}
+
 bool TrialSteps::is_spent() const { return is_out_of_states() || eval::WorkLimit::is_reached(); }
 
 bool TrialSteps::MaySeeMore() {
@@ -26,9 +30,13 @@ bool TrialSteps::MaySeeMore() {
 // An unknown answer has taken a whole limit's time, which a hint is not worth twice.
 bool TrialSteps::MaySolve() {
   if (!may_solve_ || is_spent()) return false;
-  const symbolic::SolverCounts& counts = stepper_.Solver().counts();
-  is_out_of_queries_ = counts.queries - counts_before_.queries >= kQueriesMax;
-  return !is_out_of_queries_ && counts.unknown == counts_before_.unknown;
+  symbolic::SolverCounts& counts = stepper_.Solver().counts();
+  if (!counts.queries_max) counts.queries_max = counts_before_.queries + kQueriesMax;
+  return !is_out_of_queries() && counts.unknown == counts_before_.unknown;
+}
+
+bool TrialSteps::is_out_of_queries() const {
+  return stepper_.solver_counts().queries - counts_before_.queries >= kQueriesMax;
 }
 
 TrialSteps::Visitor TrialSteps::Checked(const State& state, const ObservedStep& step, const Visitor& visit) {

@@ -18,10 +18,13 @@ namespace kelpie::refine {
 class TrialSteps {
  public:
   using Visitor = eval::Evaluator::SuccessorVisitor;
-  static constexpr std::uint64_t kQueriesMax = 500;  // no new question is put to the solver after so many queries
+  static constexpr std::uint64_t kQueriesMax = 500;  // to the solver, those that prune the paths of one step included
 
   // The references outlive the object.
   TrialSteps(Stepper& stepper, HiddenSteps& hidden);
+  ~TrialSteps();
+  TrialSteps(const TrialSteps&) = delete;
+  TrialSteps& operator=(const TrialSteps&) = delete;
 
   // The steps from a state that agree with what was observed and break no invariant or property.
   void ForEach(const eval::State& state, const observe::ObservedStep& step, const Visitor& visit);
@@ -37,7 +40,7 @@ class TrialSteps {
   void StopSolving() { may_solve_ = false; }
   [[nodiscard]] std::uint64_t gap_count() const { return gap_count_; }
   [[nodiscard]] bool is_out_of_states() const { return seen_count_ > stepper_.budget().repairs_max; }
-  [[nodiscard]] bool is_out_of_queries() const { return is_out_of_queries_; }
+  [[nodiscard]] bool is_out_of_queries() const;
   // No further search can find anything.
   [[nodiscard]] bool is_spent() const;
 
@@ -54,7 +57,6 @@ class TrialSteps {
   std::uint64_t gap_count_ = 0;
   symbolic::SolverCounts counts_before_;
   bool may_solve_;
-  bool is_out_of_queries_ = false;
 };
 
 }  // namespace kelpie::refine
