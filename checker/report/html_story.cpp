@@ -8,7 +8,6 @@
 #include "checker/report/phrases.h"
 #include "checker/report/story.h"
 #include "trace/value/event_names.h"
-#include "trace/value/printable.h"
 
 namespace kelpie::report {
 
@@ -26,10 +25,28 @@ std::string Number(double value) {
   return buffer;
 }
 
+// Labels that fit a lane and differ: the names, or the names without the words that all begin with, or numbers.
+std::vector<std::string> LaneLabels(const std::vector<std::string>& nodes, std::size_t length_max) {
+  const auto all_fit = [&](const std::vector<std::string>& labels) {
+    return std::ranges::all_of(labels, [&](const std::string& label) { return label.size() <= length_max; });
+  };
+  if (all_fit(nodes)) return nodes;
+  // The names are sorted, so the first and the last have the least in common.
+  auto common = static_cast<std::size_t>(std::ranges::mismatch(nodes.front(), nodes.back()).in1 - nodes.front().begin());
+  common = common == 0 ? 0 : nodes.front().find_last_of("-_./: ", common - 1) + 1;
+  std::vector<std::string> labels;
+  labels.reserve(nodes.size());
+  for (const std::string& node : nodes) labels.push_back(node.substr(common));
+  if (all_fit(labels) && !labels.front().empty()) return labels;
+  for (std::size_t i = 0; i < labels.size(); ++i) labels[i] = "#" + std::to_string(i + 1);
+  return labels;
+}
+
 class Diagram {
  public:
   Diagram(const Story& story, HtmlWriter& html)
-      : story_(story), html_(html), lane_width_(story.nodes.size() > 6 ? 30 : 44) {
+      : story_(story), html_(html), lane_width_(story.nodes.size() > 6 ? 30 : 44),
+        labels_(LaneLabels(story.nodes, lane_width_ > 40 ? 7 : 4)) {
     int y = kHead;
     std::uint64_t last = 0;
     for (const StoryEvent& event : story.events) {
@@ -57,6 +74,14 @@ class Diagram {
     html_.Close();
   }
 
+  void WriteLegend() {
+    if (labels_ == story_.nodes) return;
+    html_.Open("p", "soft").Text("Lanes: ");
+    for (std::size_t lane = 0; lane < labels_.size(); ++lane)
+      html_.Text((lane == 0 ? "" : ", ") + labels_[lane] + " is ").Put("code", "", story_.nodes[lane]);
+    html_.Text(".").Close();
+  }
+
  private:
   [[nodiscard]] double X(const std::string& node) const {
     const auto at = std::lower_bound(story_.nodes.begin(), story_.nodes.end(), node);
@@ -65,8 +90,7 @@ class Diagram {
 
   void WriteLane(std::size_t lane) {
     const std::string x = Number(X(story_.nodes[lane]));
-    const std::size_t length_max = lane_width_ > 40 ? 7 : 4;
-    html_.Open("text", "node", {{"x", x}, {"y", "14"}}).Text(trace::Utf8Prefix(story_.nodes[lane], length_max));
+    html_.Open("text", "node", {{"x", x}, {"y", "14"}}).Text(labels_[lane]);
     html_.Put("title", "", story_.nodes[lane]).Close();
     html_.Put("line", "lane", "", {{"x1", x}, {"x2", x}, {"y1", "20"}, {"y2", std::to_string(height_)}});
   }
@@ -114,6 +138,7 @@ class Diagram {
   const Story& story_;
   HtmlWriter& html_;
   int lane_width_;
+  std::vector<std::string> labels_;
   int height_ = 0;
   std::map<std::uint64_t, int> y_of_;
 };
@@ -143,7 +168,8 @@ void WriteStory(const CheckCase& c, HtmlWriter& html) {
   if (story.events.empty()) return;
   html.Put("h3", "", "How it came to this");
   html.Open("div", "story");
-  Diagram(story, html).Write();
+  Diagram diagram(story, html);
+  diagram.Write();
   html.Open("ol", "events");
   std::uint64_t last = 0;
   for (const StoryEvent& event : story.events) {
@@ -155,6 +181,7 @@ void WriteStory(const CheckCase& c, HtmlWriter& html) {
     last = event.index;
   }
   html.Close().Close();
+  diagram.WriteLegend();
   html.Open("p", "soft").Text("Solid arrows: one event heard from the other");
   html.Text("; dashed: it wrote a value that the refused event met.").Close();
 }
