@@ -3,6 +3,7 @@
 #include <ostream>
 #include <stdexcept>
 
+#include "checker/base/assert.h"
 #include "checker/ci/formats.h"
 #include "checker/cli/check_plan.h"
 #include "checker/cli/progress_display.h"
@@ -58,24 +59,33 @@ bool MayMinimize(const MinimizeOptions& options, std::ostream& err) {
   return why.empty();
 }
 
-Result<std::vector<TraceResult>> CheckWithProgress(const std::vector<std::string>& traces, CheckOptions options) {
-  if (options.follow) return CheckTraces(traces, options);
-  ProgressDisplay display(traces);
-  options.progress = display.progress();
-  return CheckTraces(traces, options);
-}
-
 struct Findings {
   std::vector<TraceResult> results;
   std::optional<std::vector<report::MergedCoverage>> coverage;
+  std::ostream* early_out = nullptr;  // gets the beginning of the text before repairs are searched for; may be null
+  std::string printed = {};           // there
 };
+
+Result<std::vector<TraceResult>> CheckWithProgress(const std::vector<std::string>& traces, CheckOptions options,
+                                                   Findings& findings) {
+  std::optional<ProgressDisplay> display;
+  if (!options.follow) options.progress = display.emplace(traces).progress();
+  if (findings.early_out != nullptr && traces.size() == 1) {
+    options.before_repairs = [&](std::span<const TraceResult> results) {
+      if (display) display->Erase();
+      findings.printed = report::TextBeforeRepairs(results.front());
+      *findings.early_out << findings.printed << std::flush;
+    };
+  }
+  return CheckTraces(traces, options);
+}
 
 // Appends the results of a job. Returns 0, or the exit code of an error that it has printed.
 int RunJob(const CheckJob& job, const report::OtherCoverage& other, Findings& findings, std::ostream& err) {
   const CheckArguments& arguments = *job.arguments;
   if (arguments.check.with_coverage && !findings.coverage) findings.coverage.emplace();
   if (job.traces.empty()) return 0;
-  auto results = CheckWithProgress(job.traces, arguments.check);
+  auto results = CheckWithProgress(job.traces, arguments.check, findings);
   if (!results) return ReportError(results.error(), err);
   for (TraceResult& c : *results) {
     c.name = job.name;
@@ -124,7 +134,8 @@ int PrintStates(const std::vector<TraceResult>& results, const CheckArguments& a
 std::string FindingsText(const Findings& findings) {
   std::string text;
   for (const TraceResult& c : findings.results) text += report::CheckText(c) + report::UnseenText(c);
-  text += report::VerdictsText(findings.results);
+  KELPIE_ASSERT(text.starts_with(findings.printed), "repairs change nothing that precedes them");
+  text = text.substr(findings.printed.size()) + report::VerdictsText(findings.results);
   if (!findings.coverage) return text;
   for (const report::MergedCoverage& of_spec : *findings.coverage) text += report::MergedCoverageText(of_spec);
   return text;
@@ -196,6 +207,9 @@ int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream&
   if (!files.Open(err) || !arguments.ci_outputs.Open(err)) return 3;
 
   Findings findings;
+  const bool is_plain_text =
+      !arguments.is_json && arguments.check.at == 0 && work.project_file().empty() && !arguments.ci_outputs.wraps_log();
+  if (is_plain_text && work.jobs().size() == 1) findings.early_out = &out;
   for (std::size_t i = 0; i < work.jobs().size(); ++i) {
     if (const int exit = RunJob(work.jobs()[i], other_coverage[i], findings, err); exit != 0) return exit;
   }

@@ -28,6 +28,7 @@ class CiOutputs {
   [[nodiscard]] bool needs_coverage() const;
   // Whether an option asks for anything here.
   [[nodiscard]] bool is_wanted() const;
+  [[nodiscard]] bool wraps_log() const { return is_github_; }
   [[nodiscard]] std::vector<trace::io::PlannedOutput> outputs() const;
   [[nodiscard]] ci::SourceRoot root() const { return ci::SourceRoot(root_); }
 

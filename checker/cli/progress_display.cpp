@@ -78,6 +78,10 @@ ProgressDisplay::~ProgressDisplay() {
   ticker_.reset();
 }
 
+void ProgressDisplay::Erase() const {
+  if (status_.is_terminal()) WriteToError(kEraseLine);
+}
+
 void ProgressDisplay::Describe(Line& line) const {
   const auto is_done = [](const refine::SearchProgress& one) { return one.phase() == Phase::kDone; };
   const auto first = std::ranges::find_if_not(progress_, is_done);
@@ -94,6 +98,7 @@ void ProgressDisplay::Describe(Line& line) const {
       break;
     case Phase::kBacktracking: line << "at event " << first->event() << ", depth first, " << count << " states"; break;
     case Phase::kOrders: line << "searching orders up to event " << first->event() << ", " << count << " cuts"; break;
+    case Phase::kRepairs: line << "violated; searching for repairs"; break;
     default: line << "no event checked yet"; break;
   }
 }
@@ -107,7 +112,9 @@ void ProgressDisplay::Draw() {
 void ProgressDisplay::ReportAndEnd(int signal) {
   if (const ProgressDisplay* const display = active_display) {
     Line line;
-    line << (display->status_.is_terminal() ? kEraseLine : "") << "interrupted without a verdict: ";
+    const bool has_verdict = display->progress_.size() == 1 && display->progress_.front().phase() == Phase::kRepairs;
+    line << (display->status_.is_terminal() ? kEraseLine : "")
+         << (has_verdict ? "interrupted: " : "interrupted without a verdict: ");
     display->Describe(line);
     WriteToError((line << "\n").text());
   }

@@ -45,6 +45,8 @@ class ProgressDisplay {
 
   // One for each trace.
   [[nodiscard]] std::span<refine::SearchProgress> progress() { return progress_; }
+  // Clears the line, so that other output can begin there.
+  void Erase() const;
 
  private:
   class Line;

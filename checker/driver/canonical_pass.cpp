@@ -128,6 +128,7 @@ void CanonicalPass::FeedSides() {
 void CanonicalPass::Conclude(SpecSide& side) {
   if (!side.checker) return;
   const bool was_final = side.checker->is_final();
+  side.checker->DeferRepairs();
   refine::CheckResult& result = side.c.result = side.checker->Finish();
   side.c.at = options_.at;
   if (options_.at > 0) side.c.frontier = side.checker->States();

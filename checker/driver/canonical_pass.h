@@ -25,6 +25,8 @@ class CanonicalPass {
   // `begin`: the start of the time that the cases report.
   [[nodiscard]] std::vector<report::CheckCase> Run(std::chrono::steady_clock::time_point begin);
 
+  // After Run: the sides of the cases. Their checkers have not looked for repairs.
+  [[nodiscard]] std::vector<SpecSide> TakeSides() { return std::move(sides_); }
   // After Run: whether it came to read events.
   [[nodiscard]] bool has_run() const { return has_run_; }
   // After Run: whether it took lines out of the order of their file, though no logged cause demands that.

@@ -18,6 +18,10 @@
 
 namespace kelpie {
 
+namespace report {
+struct CheckCase;
+}  // namespace report
+
 // Options of every call that evaluates a specification.
 struct EvaluationOptions {
   eval::EvalLimits limits;
@@ -54,6 +58,8 @@ struct CheckOptions {
   driver::CheckpointOptions checkpoint;
   // If there is one for each trace, the call keeps them up to date, and other threads may read them meanwhile.
   std::span<refine::SearchProgress> progress;
+  // Gets the results of a trace with a violation, on the thread that checked it, before the search for repairs starts.
+  std::function<void(std::span<const report::CheckCase>)> before_repairs;
   // True promises that no other thread uses the checker during the call or while its results live. With one job the
   // strings of a trace are then freed after use. Otherwise each distinct string is kept until the process ends.
   bool is_sole_user = false;

@@ -8,6 +8,26 @@
 
 namespace kelpie::driver {
 
+namespace {
+
+// One line may hold a whole array of records, as an OTLP batch does.
+std::string FirstElement(std::string text) {
+  std::size_t depth = 0;
+  bool is_string = false;
+  for (std::size_t at = 0; text.starts_with('{') && at < text.size(); ++at) {
+    const char c = text[at];
+    if (is_string && c == '\\') ++at;
+    is_string = is_string != (c == '"');
+    if (is_string || (c != '{' && c != '}') || (c == '{' ? ++depth : --depth) > 0) continue;
+    const std::size_t next = text.find_first_not_of(' ', at + 1);
+    if (next != std::string::npos && (text[next] == ',' || text[next] == ']')) text.resize(at + 1);
+    break;
+  }
+  return text;
+}
+
+}  // namespace
+
 std::string FieldsText(const trace::Event& event) {
   std::string text;
   if (event.claims.size() == 1) trace::file::AppendJson(trace::Value::Record(event.claims.front().args.named), text);
@@ -18,7 +38,8 @@ std::string LineOf(const refine::EventReference& event, const trace::file::Reade
   constexpr std::size_t kLineBytesMax = 2'000;
   if (event.line == 0) return "";
   const auto raw = trace::file::ReadRawText(event.file, options, event.offset, kLineBytesMax + 1);
-  return raw.ok() ? report::ShortenLines(raw->text.substr(0, raw->text.find_first_of("\r\n")), kLineBytesMax) : "";
+  if (!raw.ok()) return "";
+  return report::ShortenLines(FirstElement(raw->text.substr(0, raw->text.find_first_of("\r\n"))), kLineBytesMax);
 }
 
 void QuoteFailedLine(report::CheckCase& c, const trace::file::ReaderOptions& options) {

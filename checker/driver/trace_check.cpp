@@ -18,6 +18,7 @@ bool Conforms(const CheckCase& c) { return c.result.verdict == refine::Verdict::
 
 struct Attempt {
   std::vector<CheckCase> cases;
+  std::vector<SpecSide> sides;        // one for each case, if events were read
   bool has_new_files = false;         // a followed run has gained files, without which its verdict is not certain
   bool is_reordered_by_node = false;  // only the field `node` of a file without a header allowed another order
 };
@@ -33,6 +34,7 @@ Attempt CheckOnce(TraceInput& input) {
   }
   CanonicalPass pass(input, *events);
   attempt.cases = pass.Run(begin);
+  if (pass.has_run()) attempt.sides = pass.TakeSides();
   const trace::order::MergedTrace& trace = events->merged();
   attempt.has_new_files = options.follow && pass.has_run() && Following::HasNewFiles(input.path(), trace.files());
   const bool is_plain_log =
@@ -74,9 +76,22 @@ void CompareWithFileOrder(const TraceInput& input, std::vector<CheckCase>& cases
   }
 }
 
+// The verdicts are final here. A search over orders has found its repairs itself.
+void AddRepairs(const CheckOptions& options, Attempt& attempt) {
+  const auto violates = [](const CheckCase& c) { return c.result.verdict == refine::Verdict::kViolates; };
+  if (options.budget.repairs_max == 0 || std::ranges::none_of(attempt.cases, violates)) return;
+  if (options.budget.progress != nullptr) options.budget.progress->set_phase(refine::SearchProgress::Phase::kRepairs);
+  if (options.before_repairs) options.before_repairs(attempt.cases);
+  for (std::size_t i = 0; i < attempt.sides.size(); ++i) {
+    refine::CheckResult& result = attempt.cases[i].result;
+    if (violates(attempt.cases[i]) && !result.orders) attempt.sides[i].checker->AddRepairs(result);
+  }
+}
+
 std::vector<CheckCase> CheckInput(TraceInput&& input) {
   Attempt attempt = CheckWithRestarts(input);
   if (attempt.is_reordered_by_node) CompareWithFileOrder(input, attempt.cases);
+  AddRepairs(input.options(), attempt);
   return std::move(attempt.cases);
 }
 

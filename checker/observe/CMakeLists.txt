@@ -5,5 +5,5 @@ kelpie_room(checker/observe
           type_graph.cpp signatures.cpp type_inference.cpp conversion.cpp claim_conversion.cpp event_conversion.cpp
           word_rewriting.cpp value_text.cpp predicate_import.cpp mapping_declarations.cpp
           audit/field_reads.cpp audit/unread_fields.cpp audit/similar_lines.cpp audit/mapping_audit.cpp
-          audit/line_alterer.cpp exchange.cpp
+          audit/line_alterer.cpp exchange.cpp formula_inspector.cpp
   DEPENDS checker/eval trace/value)

@@ -65,7 +65,8 @@ MappedStates::MappedStates(std::shared_ptr<const Program> module, UseFinder uses
                            const eval::EvalOptions& options)
     : module_(std::move(module)),
       uses_(std::move(uses)),
-      evaluator_(module_, std::move(constants), options),
+      constants_(std::move(constants)),
+      evaluator_(module_, constants_, options),
       event_slot_(uses_.SlotsOf(UseFinder::Slot::kEvent).front()),
       result_slot_(result_slot),
       existentials_(std::move(existentials)),
@@ -336,9 +337,18 @@ std::optional<eval::Result<bool>> MappedStates::Decide(ExprId expr, const State&
   return holds;
 }
 
+std::unique_ptr<FormulaInspector> MappedStates::MakeInspector() const {
+  std::vector<FormulaInspector::Sources> sources(module_->spec->variables.size(), FormulaInspector::kBound);
+  for (const std::uint32_t slot : state_slots_) sources[slot] = FormulaInspector::kState;
+  for (const std::uint32_t slot : uses_.SlotsOf(UseFinder::Slot::kEvent)) sources[slot] = FormulaInspector::kLine;
+  return std::make_unique<FormulaInspector>(*module_, constants_, evaluator_.options(), std::move(sources));
+}
+
 FalseFormula MappedStates::Explain(ExprId expr, const State& before, const State& after) {
-  FalseFormula found{module_->expr(expr).span, !KnownOf(expr).uses->reads_next(), {}};
-  AddParts(expr, before, after, false, found.parts);
+  const std::unique_ptr<FormulaInspector> inspector = MakeInspector();
+  inspector->SetStates(before, after);
+  FalseFormula found = inspector->Describe(expr);
+  found.is_guard = !KnownOf(expr).uses->reads_next();
   const auto existential = std::ranges::find(existentials_, expr, &MappingFormula::Existential::leaf);
   if (existential != existentials_.end()) found.candidates = RankValues(*existential, before, after);
   return found;
@@ -355,51 +365,6 @@ Candidates MappedStates::RankValues(const MappingFormula::Existential& formula, 
     ranking.Add(element);
   }
   return ranking.candidates();
-}
-
-bool MappedStates::FindPlace(ExprId id, const State& before, const State& after, eval::ConjunctValue::Part& part) {
-  const Expr& e = module_->expr(id);
-  if (e.kind == ExprKind::kVariable) {
-    part.variable = module_->spec->variables[e.variable.index].name;
-    return KnownOf(id).uses->reads_state();
-  }
-  if (e.kind != ExprKind::kField && e.kind != ExprKind::kFunctionApply) return false;
-  if (!FindPlace(e.operands[0], before, after, part)) return false;
-  if (e.kind == ExprKind::kField) {
-    part.path.push_back(Value::String(e.text));
-    return true;
-  }
-  eval::Result<Value> argument = evaluator_.Evaluate(e.operands[1], &before, &after);
-  if (argument.ok()) part.path.push_back(std::move(argument.value()));
-  return argument.ok();
-}
-
-// Places of the states, bound variables and fields of the event, outermost first. Names that a quantifier inside the
-// formula binds have no value here.
-void MappedStates::AddParts(ExprId id, const State& before, const State& after, bool is_primed,
-                            std::vector<eval::ConjunctValue::Part>& parts) {
-  constexpr std::size_t kPartsMax = 24;  // more of them help nobody read a report
-  const Expr& e = module_->expr(id);
-  if (parts.size() >= kPartsMax || e.kind == ExprKind::kLet) return;
-  if (e.kind == ExprKind::kPrime) return AddParts(e.operands[0], after, after, true, parts);
-  const bool is_place = e.kind == ExprKind::kField || e.kind == ExprKind::kFunctionApply ||
-                        e.kind == ExprKind::kConstant ||
-                        (e.kind == ExprKind::kVariable && e.variable.index != event_slot_);
-  if (is_place && e.span.is_known()) {
-    eval::Result<Value> value = evaluator_.Evaluate(id, &before, &after);
-    if (value.ok()) {
-      eval::ConjunctValue::Part part{.span = e.span, .value = std::move(value.value())};
-      part.is_primed = is_primed && KnownOf(id).uses->reads_state();
-      if (!FindPlace(id, before, after, part)) part.variable.clear();
-      parts.push_back(std::move(part));
-      if (e.kind == ExprKind::kFunctionApply) AddParts(e.operands[1], before, after, is_primed, parts);
-      // The whole record of which a bound variable's field is compared.
-      const bool is_bound = e.kind == ExprKind::kField && !KnownOf(e.operands[0]).uses->bound.empty();
-      if (is_bound) AddParts(e.operands[0], before, after, is_primed, parts);
-      return;
-    }
-  }
-  resolve::ForEachPart(e, [&](ExprId part) { AddParts(part, before, after, is_primed, parts); });
 }
 
 }  // namespace kelpie::observe

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "checker/eval/evaluator.h"
+#include "checker/observe/formula_inspector.h"
 #include "checker/observe/mapping_formula.h"
 #include "checker/observe/mapping_uses.h"
 #include "checker/observe/observation.h"
@@ -92,6 +93,8 @@ class MappedStates {
   [[nodiscard]] bool ReadsAbsentResult(ExprId expr, const eval::State& frame);
   // A false formula with the values in it.
   [[nodiscard]] FalseFormula Explain(ExprId expr, const eval::State& before, const eval::State& after);
+  // For states of the module.
+  [[nodiscard]] std::unique_ptr<FormulaInspector> MakeInspector() const;
 
   [[nodiscard]] const Program& module() const { return *module_; }
   [[nodiscard]] UseFinder& uses() { return uses_; }
@@ -120,12 +123,10 @@ class MappedStates {
   [[nodiscard]] bool IsOfResult(const FieldPath& absent, const eval::State& frame) const;
   Candidates RankValues(const MappingFormula::Existential& formula, eval::State before, eval::State after);
   eval::Result<bool> CompareAnyKinds(ExprId expr, const eval::State& frame, eval::EvalError refusal);
-  bool FindPlace(ExprId id, const eval::State& before, const eval::State& after, eval::ConjunctValue::Part& part);
-  void AddParts(ExprId id, const eval::State& before, const eval::State& after, bool is_primed,
-                std::vector<eval::ConjunctValue::Part>& parts);
 
   std::shared_ptr<const Program> module_;
   UseFinder uses_;
+  eval::ConstantValues constants_;
   eval::Evaluator evaluator_;
   std::uint32_t event_slot_;
   std::uint32_t result_slot_;  // if the result is unknown: the sequence of the fields that are no part of it

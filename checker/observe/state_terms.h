@@ -44,6 +44,10 @@ class StateTerms {
   [[nodiscard]] std::optional<FalseFormula> FirstFalse(const eval::State& before, const eval::State* after) const;
   // The same terms once the goals are solved, with the values of the bound variables in `frame`.
   [[nodiscard]] std::shared_ptr<const StateTerms> Solved(eval::State frame) const;
+  // The same terms for another line.
+  [[nodiscard]] std::shared_ptr<const StateTerms> WithFrame(eval::State frame) const {
+    return std::make_shared<const StateTerms>(states_, plan_, std::move(frame), failure_);
+  }
 
   [[nodiscard]] const PlannedStep& plan() const { return *plan_; }
   [[nodiscard]] const eval::State& frame() const { return frame_; }

@@ -6,7 +6,7 @@ kelpie_room(checker/refine
     backtrack/path_search.cpp backtrack/symmetry.cpp
     coverage/action_pairs.cpp coverage/antecedents.cpp coverage/condition_counts.cpp coverage/coverage_tracker.cpp
     coverage/false_guards.cpp coverage/sensitivity.cpp coverage/vacuity.cpp
-    explain/argument_sets.cpp
+    explain/branch_choice.cpp explain/field_changes.cpp explain/nearness.cpp explain/unapplied_claim.cpp
     explain/branching.cpp explain/clause.cpp explain/differences.cpp explain/explain_broken.cpp
     explain/explainer.cpp explain/history.cpp
     explain/impossible_path.cpp explain/ambiguous_value.cpp explain/open_arguments.cpp explain/repair_search.cpp explain/state_edits.cpp

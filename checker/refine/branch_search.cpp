@@ -220,8 +220,11 @@ void BranchSearch::Assign(const Goal& goal, const Value& value) {
 
 BranchSearch::Miss* BranchSearch::NoteMiss(std::size_t at, const Candidate& from, int phase, std::size_t solved) {
   const auto progress = std::tuple(at, phase, solved);
-  if (nearest_ == nullptr || (nearest_->has_value() && nearest_->value().progress >= progress)) return nullptr;
+  if (nearest_ == nullptr) return nullptr;
   const ObservedStep& step = (*steps_)[at];
+  if (refused_ != nullptr && refused_->size() < kRefusedMax && phase != kGuarded && phase != kConcluded)
+    return &refused_->emplace_back(Miss{progress, from, step, step.terms->plan().is_observation});
+  if (nearest_->has_value() && nearest_->value().progress >= progress) return nullptr;
   return &nearest_->emplace(Miss{progress, from, step, step.terms->plan().is_observation});
 }
 

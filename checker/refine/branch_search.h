@@ -42,6 +42,9 @@ class BranchSearch {
   void set_linker(Linker linker) { linker_ = std::move(linker); }
   // Keeps the nearest miss of all later runs there.
   void set_nearest(std::optional<Miss>* nearest) { nearest_ = nearest; }
+  // With set_nearest: the first kRefusedMax steps whose goals hold and that are refused go there, near or not.
+  static constexpr std::size_t kRefusedMax = 256;
+  void set_refused_steps(std::vector<Miss>* refused) { refused_ = refused; }
   // The action of the steps that name none. It outlives the object.
   void set_default_action(const eval::ClaimedAction* action) { default_action_ = action; }
   // Follows only these states, the first of which is the candidate's. They outlive the object.
@@ -82,6 +85,7 @@ class BranchSearch {
   Linker linker_;
   const eval::ClaimedAction* default_action_ = nullptr;
   std::optional<Miss>* nearest_ = nullptr;
+  std::vector<Miss>* refused_ = nullptr;
   std::span<const eval::State> path_;  // empty: any states
   // Of the run.
   Frontier* next_ = nullptr;

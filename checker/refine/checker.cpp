@@ -118,6 +118,13 @@ CheckResult Checker::Finish() {
 }
 
 void Checker::AllowEarlyNarrowing(bool& has_narrowed) { adaptive_->AllowEarlyNarrowing(has_narrowed); }
+void Checker::DeferRepairs() { search_->DeferRepairs(); }
+
+void Checker::AddRepairs(CheckResult& result) {
+  search_->AddRepairs(result);
+  if (adaptive_->is_rejected_by_path()) std::erase_if(result.repairs, [](const Repair& one) { return !one.helps; });
+}
+
 bool Checker::is_final() const { return search_->verdict().is_final(); }
 bool Checker::wants_more() const { return !is_final() || search_->history().wants_look_ahead(); }
 std::vector<eval::State> Checker::States() const { return StatesOf(search_->frontier()); }

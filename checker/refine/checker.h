@@ -38,6 +38,10 @@ class Checker {
   [[nodiscard]] CheckResult Finish();
   // As AdaptiveSearch::AllowEarlyNarrowing.
   void AllowEarlyNarrowing(bool& has_narrowed);
+  // Finish then returns a violation without repairs, so that the caller can report it first.
+  void DeferRepairs();
+  // Requires: `result` is the violation that Finish has returned.
+  void AddRepairs(CheckResult& result);
   // The next two check many runs with one compiled specification. They require Strategy::kFrontier.
   // Decides the liveness of the present run. False: the run does not conform, and Finish says why.
   [[nodiscard]] bool EndRun();

@@ -7,6 +7,7 @@
 #include "checker/eval/work_limit.h"
 #include "checker/refine/branch_search.h"
 #include "checker/refine/explain/ambiguous_value.h"
+#include "checker/refine/explain/branch_choice.h"
 #include "checker/refine/explain/explainer.h"
 #include "checker/refine/explain/impossible_path.h"
 #include "checker/refine/explain/repair_search.h"
@@ -241,11 +242,7 @@ void FrontierSearch::StepBranches(const ObservedStep& line, const ObservedStep& 
 void FrontierSearch::RejectBranches(const ObservedStep& line, const StepContext& context, const StepResult& result) {
   if (verdict_.StopIfIncomplete(result.error, context.where) || verdict_.FailWithEarlierError(context.where)) return;
   if (line.guess) return verdict_.RejectInput(line.guess->error, context.where);
-  std::optional<BranchSearch::Miss> miss;
-  StepResult again;
-  BranchSearch search(&stepper_, line, context, again);
-  search.set_nearest(&miss);
-  for (const Candidate& candidate : frontier_) search.Run(candidate, next_);
+  std::optional<BranchSearch::Miss> miss = FindNearestBranch(stepper_, line, context, frontier_);
   if (!miss) return verdict_.Violate({.check = Check::kEffect, .before = frontier_.front().state}, context.where);
   const ObservedStep& step = miss->step;
   const Frontier from = {miss->from};
@@ -390,8 +387,8 @@ void FrontierSearch::Finish() {
   report.solver = stepper_.solver_counts();  // without the queries for repairs
   if (verdict_.kind() == Verdict::kConforms) {
     FinishConforming();
-  } else if (verdict_.kind() == Verdict::kViolates) {
-    FindRepairs(stepper_, hidden_, frontier_, history_, report);
+  } else if (verdict_.kind() == Verdict::kViolates && !defers_repairs_) {
+    AddRepairs(report);
   }
   verdict_.Close();
   report.cut = cut_;
@@ -399,6 +396,8 @@ void FrontierSearch::Finish() {
   if (probe_) report.sensitivity = probe_->Counts();
   vacuity_.Report(report);
 }
+
+void FrontierSearch::AddRepairs(CheckResult& report) { FindRepairs(stepper_, hidden_, frontier_, history_, report); }
 
 void FrontierSearch::FinishConforming() {
   if (probe_) probe_->Settle();

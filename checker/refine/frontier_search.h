@@ -84,6 +84,9 @@ class FrontierSearch {
   void FinishConforming();
   // Decides liveness or looks for repairs, and completes the report.
   void Finish();
+  // Finish leaves the repairs to AddRepairs.
+  void DeferRepairs() { defers_repairs_ = true; }
+  void AddRepairs(CheckResult& report);
 
   [[nodiscard]] Checkpoint Save() const;
   void Restore(Checkpoint checkpoint);
@@ -141,6 +144,7 @@ class FrontierSearch {
   Frontier next_;  // empty between steps; kept for its memory
   std::size_t closure_size_ = 0;
   bool is_started_ = false;
+  bool defers_repairs_ = false;
   Overflow overflow_ = Overflow::kIsLimit;
   std::map<std::string, Position> cut_;        // by node: its last event that is explained
   observe::NameTable<Position*> cut_of_node_;  // in cut_

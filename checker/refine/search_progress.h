@@ -8,7 +8,7 @@ namespace kelpie::refine {
 
 class SearchProgress {
  public:
-  enum class Phase : std::uint8_t { kWaiting, kFrontier, kBacktracking, kOrders, kDone };
+  enum class Phase : std::uint8_t { kWaiting, kFrontier, kBacktracking, kOrders, kRepairs, kDone };
 
   void set_phase(Phase phase) { phase_.store(phase, std::memory_order_relaxed); }
   void set_event(std::uint64_t event) { event_.store(event, std::memory_order_relaxed); }

@@ -105,6 +105,7 @@ void StartSearch::SearchInit(const ObservedStep* initial) {
   eval::Evaluator& evaluator = stepper_.evaluator();
   const EventReference nowhere;
   std::optional<std::string> broken;
+  State breaking;
   std::optional<Explanation> broken_property;  // by the first state that breaks the initial condition of one
   const observe::LogStart* const given = stepper_.budget().log_start.get();
   const bool is_assumed = given != nullptr && given->is_assumed;
@@ -113,6 +114,7 @@ void StartSearch::SearchInit(const ObservedStep* initial) {
     if (initial != nullptr && !Stepper::IsObservedIn(state, *initial, result_)) return true;
     if (auto name = stepper_.properties().BrokenInvariant(state, result_.error)) {
       broken = std::move(name);
+      breaking = state;
       return true;
     }
     if (!is_assumed && !program_.initial_property_exprs.empty()) {
@@ -147,9 +149,9 @@ void StartSearch::SearchInit(const ObservedStep* initial) {
   if (frontier_.empty()) {
     if (verdict_.StopIfIncomplete(result_.error, nowhere)) return;
     Explanation explanation;
-    explanation.check = broken ? Check::kInvariant : Check::kCompletion;
-    explanation.name = broken.value_or("");
-    explanation.remark = broken ? "every initial state breaks it" : "no initial state of the spec agrees";
+    explanation.check = Check::kCompletion;
+    explanation.remark = "no initial state of the spec agrees";
+    if (broken) explanation = ExplainInitialInvariant(stepper_, breaking, "every initial state breaks it");
     if (broken_property) explanation = std::move(*broken_property);
     return verdict_.Violate(std::move(explanation), std::nullopt);
   }
@@ -209,9 +211,13 @@ void StartSearch::SearchPredicate(const observe::Observation& first, const Event
     known.updates.insert(known.updates.end(), step.updates.begin(), step.updates.end());
   }
   eval::Evaluator evaluator(anywhere, stepper_.constants(), stepper_.evaluator().options());
+  std::optional<State> breaking;
   const auto visit = [&](const State& state) {
-    if (observe::FirstReadMismatch(known.updates, state) || stepper_.properties().BrokenInvariant(state, result_.error))
+    if (observe::FirstReadMismatch(known.updates, state)) return true;
+    if (stepper_.properties().BrokenInvariant(state, result_.error)) {
+      if (!breaking) breaking = state;
       return true;
+    }
     if (is_initial && !Stepper::IsObservedIn(state, step, result_))
       return true;  // what a mapping computes from the state
     return Add(state);
@@ -231,6 +237,14 @@ void StartSearch::SearchPredicate(const observe::Observation& first, const Event
   explanation.check = Check::kCompletion;
   explanation.remark =
       "no state that satisfies " + *report.assumed_start + " is what the event " + (is_initial ? "shows" : "read");
+  if (breaking) {
+    explanation = ExplainInitialInvariant(
+        stepper_, *breaking,
+        "every first state that satisfies " + *report.assumed_start + " and fits the event breaks it");
+  } else {
+    const eval::WorkLimit limit(stepper_.budget().explain_work_max);
+    ExplainShownState(stepper_.evaluator(), stepper_.constants(), conjuncts, known, explanation);
+  }
   verdict_.Violate(std::move(explanation), where);
 }
 

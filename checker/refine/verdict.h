@@ -58,6 +58,7 @@ void DescribeClaim(const program::Program& program, const std::string& claimed_s
 struct Writer {
   std::string location;
   EventReference event;
+  std::string container = {};  // not empty: only the last writer of this place around `location` is known
 };
 
 // Why the nearest candidate died.

@@ -30,7 +30,8 @@ const refine::Writer* WriterOf(const Part& part, const refine::Explanation& expl
 }
 
 std::string ByEvent(const refine::Writer& writer) {
-  return EventText(writer.event) + (writer.event.action.empty() ? "" : ", " + writer.event.action);
+  return EventText(writer.event) + (writer.event.action.empty() ? "" : ", " + writer.event.action) +
+         (writer.container.empty() ? "" : ", the last change of " + writer.container);
 }
 
 const eval::ConjunctValue* FalseOne(const refine::Explanation& explanation) {
@@ -41,7 +42,8 @@ const eval::ConjunctValue* FalseOne(const refine::Explanation& explanation) {
 }
 
 // ", but n is 13 and stock[item] is 12 (event 3630, Sell)": what is short and not a part of another.
-void WriteDecidingValues(const std::vector<Part>& parts, const tla::Span& whole, const refine::Explanation& explanation,
+// False: there is none.
+bool WriteDecidingValues(const std::vector<Part>& parts, const tla::Span& whole, const refine::Explanation& explanation,
                          const CheckCase& c, HtmlWriter& html) {
   constexpr std::size_t kShownMax = 3;
   constexpr std::size_t kLengthMax = 40;
@@ -59,6 +61,7 @@ void WriteDecidingValues(const std::vector<Part>& parts, const tla::Span& whole,
     if (const refine::Writer* writer = WriterOf(part, explanation)) html.Text(" (by " + ByEvent(*writer) + ")");
     shown.push_back(text);
   }
+  return !shown.empty();
 }
 
 void WriteBroken(const std::string& who, const refine::Explanation& explanation, HtmlWriter& html) {
@@ -91,10 +94,11 @@ const char* TruthName(Truth truth) {
 }
 
 void WriteValues(const std::vector<Part>& parts, const tla::Span& whole, const refine::Explanation& explanation,
-                 const CheckCase& c, HtmlWriter& html) {
+                 const CheckCase& c, HtmlWriter& html, bool names_places = false) {
   std::vector<std::string> shown;
   for (const Part& part : parts) {
-    const std::string text = PartName(part, c);
+    std::string text = PartName(part, c);
+    if (const std::string place = names_places ? PlaceName(part, c) : ""; !place.empty()) text += ", that is " + place;
     if (part.span == whole || std::find(shown.begin(), shown.end(), text) != shown.end()) continue;
     if (shown.empty()) html.Open("table", "values").Open("tbody");
     shown.push_back(text);
@@ -103,6 +107,11 @@ void WriteValues(const std::vector<Part>& parts, const tla::Span& whole, const r
     html.Put("td", "from", writer != nullptr ? "written by " + ByEvent(*writer) : "").Close();
   }
   if (!shown.empty()) html.Close().Close();
+}
+
+void OpenCause(const tla::Span& span, const CheckCase& c, HtmlWriter& html) {
+  html.Open("div", "cause").Text("because ").Put("code", "bad", OneLine(c.sources->TextOf(span))).Text(" is FALSE ");
+  html.Put("span", "place", PlaceText(*c.sources, span));
 }
 
 void AddConjunct(const eval::ConjunctValue& conjunct, const refine::Explanation& explanation, const CheckCase& c,
@@ -122,8 +131,7 @@ void AddConjunct(const eval::ConjunctValue& conjunct, const refine::Explanation&
   WriteValues(conjunct.parts, span, explanation, c, html);
   for (const auto& cause : conjunct.causes) {
     const tla::Span& inner = c.program->expr(cause.expr).span;
-    html.Open("div", "cause").Text("because ").Put("code", "bad", OneLine(c.sources->TextOf(inner))).Text(" is FALSE ");
-    html.Put("span", "place", PlaceText(*c.sources, inner));
+    OpenCause(inner, c, html);
     WriteValues(cause.parts, inner, explanation, c, html);
     html.Close();
   }
@@ -152,6 +160,13 @@ void AddFormula(const refine::Explanation& explanation, const CheckCase& c, Html
   html.Put("span", "truth", TruthName(Truth::kFalse)).Put("code", "", OneLine(c.sources->TextOf(span)));
   html.Put("span", "place", PlaceText(*c.sources, span)).Close().Open("div", "inside");
   WriteValues(explanation.formula->parts, span, explanation, c, html);
+  for (const observe::FalseFormula::Cause& cause : explanation.formula->causes) {
+    OpenCause(cause.span, c, html);
+    WriteValues(cause.parts, cause.span, explanation, c, html, true);
+    html.Close();
+  }
+  for (const SideDifference& difference : SideDifferences(*explanation.formula, c))
+    html.Put("div", "cause", difference.text);
   AddCandidates(explanation.formula->candidates, c, html);
   html.Close().Close().Close().Close();
 }
@@ -256,8 +271,12 @@ void WriteReason(const CheckCase& c, HtmlWriter& html) {
     WriteDecidingValues(has_cause ? conjunct->causes.back().parts : conjunct->parts, span, explanation, c, html);
     html.Text(".");
   } else if (explanation.formula) {
-    html.Text(who + " needs ");
-    html.Put("code", "", Shorten(OneLine(c.sources->TextOf(explanation.formula->span)), 160)).Text(", which is false.");
+    const observe::FalseFormula& formula = *explanation.formula;
+    const tla::Span& span = formula.causes.empty() ? formula.span : formula.causes.back().span;
+    html.Text(who + " needs ").Put("code", "", Shorten(OneLine(c.sources->TextOf(span)), 160));
+    const bool has_values = WriteDecidingValues(formula.causes.empty() ? formula.parts : formula.causes.back().parts,
+                                                span, explanation, c, html);
+    html.Text(has_values ? "." : ", which is false.");
   } else if (!explanation.name.empty()) {
     WriteBroken(who, explanation, html);
     html.Text(".");

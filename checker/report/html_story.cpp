@@ -32,7 +32,8 @@ std::vector<std::string> LaneLabels(const std::vector<std::string>& nodes, std::
   };
   if (all_fit(nodes)) return nodes;
   // The names are sorted, so the first and the last have the least in common.
-  auto common = static_cast<std::size_t>(std::ranges::mismatch(nodes.front(), nodes.back()).in1 - nodes.front().begin());
+  auto common =
+      static_cast<std::size_t>(std::ranges::mismatch(nodes.front(), nodes.back()).in1 - nodes.front().begin());
   common = common == 0 ? 0 : nodes.front().find_last_of("-_./: ", common - 1) + 1;
   std::vector<std::string> labels;
   labels.reserve(nodes.size());
@@ -45,7 +46,9 @@ std::vector<std::string> LaneLabels(const std::vector<std::string>& nodes, std::
 class Diagram {
  public:
   Diagram(const Story& story, HtmlWriter& html)
-      : story_(story), html_(html), lane_width_(story.nodes.size() > 6 ? 30 : 44),
+      : story_(story),
+        html_(html),
+        lane_width_(story.nodes.size() > 6 ? 30 : 44),
         labels_(LaneLabels(story.nodes, lane_width_ > 40 ? 7 : 4)) {
     int y = kHead;
     std::uint64_t last = 0;

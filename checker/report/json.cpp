@@ -9,6 +9,7 @@
 #include "checker/report/coverage_json.h"
 #include "checker/report/json_value.h"
 #include "checker/report/merged_coverage.h"
+#include "checker/report/part_name.h"
 #include "checker/report/phrases.h"
 #include "checker/report/shard.h"
 #include "checker/report/text.h"
@@ -317,11 +318,8 @@ Json CoreMark(const refine::Explanation& explanation, resolve::ExprId expr) {
 
 Json BindingsToJson(const std::vector<eval::ConjunctValue::Part>& parts, const CheckCase& c) {
   Json bindings = Json::object();
-  for (const auto& part : parts) {
-    std::string name(c.sources->TextOf(part.span));
-    if (part.is_primed && name.find('\'') == std::string::npos) name += '\'';
-    bindings[name] = ToItf(part.value);
-  }
+  for (const auto& part : parts)
+    bindings[WithPrime(std::string(c.sources->TextOf(part.span)), part)] = ToItf(part.value);
   return bindings;
 }
 
@@ -374,12 +372,26 @@ Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& 
   }
   if (explanation.formula) {
     const auto& span = explanation.formula->span;
+    Json causes = Json::array();
+    for (const observe::FalseFormula::Cause& cause : explanation.formula->causes) {
+      Json bindings = BindingsToJson(cause.parts, c);
+      for (const auto& part : cause.parts) {
+        if (const std::string place = PlaceName(part, c); !place.empty()) bindings[place] = ToItf(part.value);
+      }
+      causes.push_back({{"text", c.sources->TextOf(cause.span)},
+                        {"place", PlaceOrNull(*c.sources, cause.span)},
+                        {"bindings", std::move(bindings)}});
+    }
     conjuncts.push_back({{"text", c.sources->TextOf(span)},
                          {"place", PlaceOrNull(*c.sources, span)},
                          {"value", false},
                          {"core", nullptr},
                          {"bindings", BindingsToJson(explanation.formula->parts, c)},
-                         {"causes", Json::array()}});
+                         {"causes", std::move(causes)}});
+    for (const SideDifference& one : SideDifferences(*explanation.formula, c)) {
+      conjuncts.back()["differences"].push_back(
+          {{"path", one.path}, {"expected", ToItf(one.computed)}, {"found", ToItf(one.logged)}});
+    }
   }
   Json args = Json::object();
   for (const auto& [name, value] : explanation.arguments) args[name] = ToItf(value);
@@ -398,6 +410,7 @@ Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& 
     if (!event.is_null()) {
       event["index"] = writer.event.index;
       event["action"] = TextOrNull(writer.event.action);
+      if (!writer.container.empty()) event["container"] = writer.container;
     }
     writers[writer.location] = std::move(event);
   }

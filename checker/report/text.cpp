@@ -20,18 +20,21 @@ namespace {
 std::string SetBy(const refine::Writer& writer, const CheckCase& c) {
   const bool is_refused = c.result.failed_at && c.result.failed_at->index == writer.event.index &&
                           !writer.event.action.starts_with("hidden ");
-  return is_refused ? "set by this event" : "set by " + EventText(writer.event) + ", " + EventName(writer.event);
+  return (writer.container.empty() ? "set by " : PrintableLine(writer.container) + " was last changed by ") +
+         (is_refused ? "this event" : EventText(writer.event) + ", " + EventName(writer.event));
 }
 
 // Values of a false formula's parts, those that say nothing new left out.
 void WriteParts(const std::vector<eval::ConjunctValue::Part>& parts, const tla::Span& whole,
                 const refine::Explanation& explanation, const CheckCase& c, std::vector<std::string>& shown,
-                std::string& out) {
+                std::string& out, bool names_places = false) {
   for (const auto& part : parts) {
     const std::string text = PartName(part, c);
     if (part.span == whole || std::find(shown.begin(), shown.end(), text) != shown.end()) continue;
     shown.push_back(text);
     out += "        " + Pad(Shorten(text, 40), 28) + " = " + Shorten(eval::ToString(part.value), 120);
+    if (const std::string place = names_places ? PlaceName(part, c) : ""; !place.empty())
+      out += "   that is " + Shorten(place, 80);
     if (!part.variable.empty() && !part.is_primed) {
       const std::string location = observe::PathText(part.variable, part.path);
       for (const auto& writer : explanation.written_by) {
@@ -40,6 +43,11 @@ void WriteParts(const std::vector<eval::ConjunctValue::Part>& parts, const tla::
     }
     out += "\n";
   }
+}
+
+void WriteCause(const tla::Span& span, const CheckCase& c, std::string& out) {
+  out += "      because " + Pad(Shorten(OneLine(c.sources->TextOf(span)), 56), 56) + Pad(" FALSE", 8) +
+         PlaceText(*c.sources, span) + "\n";
 }
 
 void WriteConjunct(const eval::ConjunctValue& conjunct, const refine::Explanation& explanation, const CheckCase& c,
@@ -58,8 +66,7 @@ void WriteConjunct(const eval::ConjunctValue& conjunct, const refine::Explanatio
   WriteParts(conjunct.parts, span, explanation, c, shown, out);
   for (const auto& cause : conjunct.causes) {
     const tla::Span& inner = c.program->expr(cause.expr).span;
-    out += "      because " + Pad(Shorten(OneLine(c.sources->TextOf(inner)), 56), 56) + Pad(" FALSE", 8) +
-           PlaceText(*c.sources, inner) + "\n";
+    WriteCause(inner, c, out);
     WriteParts(cause.parts, inner, explanation, c, shown, out);
   }
   if (conjunct.expected) out += "        the spec says " + Shorten(eval::ToString(*conjunct.expected), 200) + "\n";
@@ -72,6 +79,12 @@ void WriteFormula(const refine::Explanation& explanation, const CheckCase& c, st
          PlaceText(*c.sources, span) + "\n";
   std::vector<std::string> shown;
   WriteParts(explanation.formula->parts, span, explanation, c, shown, out);
+  for (const observe::FalseFormula::Cause& cause : explanation.formula->causes) {
+    WriteCause(cause.span, c, out);
+    WriteParts(cause.parts, cause.span, explanation, c, shown, out, true);
+  }
+  for (const SideDifference& difference : SideDifferences(*explanation.formula, c))
+    out += "      " + PrintableLine(difference.text) + "\n";
   if (!explanation.constant.empty() && !c.config_file.empty())
     out += "        the model file " + PrintableLine(c.config_file) + " sets " + explanation.constant + "\n";
   const observe::Candidates& candidates = explanation.formula->candidates;
@@ -322,24 +335,29 @@ void WriteBadInput(const CheckCase& c, std::string& out) {
   if (!bad.hint.empty()) out += "    hint:     " + PrintableLine(bad.hint) + "\n";
 }
 
+void WriteViolation(const CheckCase& c, std::string& out) {
+  const auto& r = c.result;
+  out += r.spec + " violated at event " + std::to_string(r.failed_at ? r.failed_at->index : 0);
+  if (r.failed_at && r.failed_at->id.seq > 0) out += "   (" + Where(*r.failed_at) + ")";
+  out += "\n\n";
+  if (r.assumed_start)
+    out += "  if the run was in a state that satisfies " + *r.assumed_start + " when the trace begins:\n";
+  WriteLine(c, out);
+  if (!r.explanations.empty()) WriteRule(r.explanations.front().rule, c, out);
+  if (!r.explanations.empty() && r.failed_at && r.failed_at->id.seq > 0)
+    out += "  the event claims   " + ClaimText(*r.failed_at, c) + "\n";
+  for (const auto& explanation : r.explanations) WriteExplanation(explanation, c, out);
+  WriteStuck(c, out);
+  WriteOpenArguments(r, out);
+}
+
 std::string ResultText(const CheckCase& c, bool with_time) {
   const auto& r = c.result;
   std::string out = PrintableLine(c.trace) + ": ";
   switch (r.verdict) {
     case refine::Verdict::kConforms: out += "conforms to " + r.spec + "\n"; break;
     case refine::Verdict::kViolates:
-      out += r.spec + " violated at event " + std::to_string(r.failed_at ? r.failed_at->index : 0);
-      if (r.failed_at && r.failed_at->id.seq > 0) out += "   (" + Where(*r.failed_at) + ")";
-      out += "\n\n";
-      if (r.assumed_start)
-        out += "  if the run was in a state that satisfies " + *r.assumed_start + " when the trace begins:\n";
-      WriteLine(c, out);
-      if (!r.explanations.empty()) WriteRule(r.explanations.front().rule, c, out);
-      if (!r.explanations.empty() && r.failed_at && r.failed_at->id.seq > 0)
-        out += "  the event claims   " + ClaimText(*r.failed_at, c) + "\n";
-      for (const auto& explanation : r.explanations) WriteExplanation(explanation, c, out);
-      WriteStuck(c, out);
-      WriteOpenArguments(r, out);
+      WriteViolation(c, out);
       WriteRepairs(r, out);
       if (r.event_count == 1 && !r.assumed_start && r.check == refine::Check::kGuard)
         out += "  hint: if the run had begun before this trace, --start PREDICATE says what held then\n";
@@ -458,6 +476,13 @@ std::string VerdictsText(const std::vector<CheckCase>& cases) {
 std::string CheckText(const CheckCase& c) {
   const bool is_violation = c.result.verdict == refine::Verdict::kViolates;
   return ResultText(c, true) + (is_violation ? "  replay: " + c.replay + "\n" : "");
+}
+
+std::string TextBeforeRepairs(const CheckCase& c) {
+  if (c.result.verdict != refine::Verdict::kViolates) return "";
+  std::string out = PrintableLine(c.trace) + ": ";
+  WriteViolation(c, out);
+  return out;
 }
 
 std::string StoredCheckText(const CheckCase& c) { return ResultText(c, false); }

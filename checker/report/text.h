@@ -9,6 +9,8 @@ namespace kelpie::report {
 
 // Ends with a line break. What a tired engineer reads in a red CI run.
 [[nodiscard]] std::string CheckText(const CheckCase& c);
+// The beginning of CheckText for a violation: the verdict and its explanation. Empty for other verdicts.
+[[nodiscard]] std::string TextBeforeRepairs(const CheckCase& c);
 // CheckText without the time taken and the replay command, so that it depends on the result alone.
 [[nodiscard]] std::string StoredCheckText(const CheckCase& c);
 // The verdict and its reason in one line, without the name of the trace and without a line break.

@@ -9,6 +9,7 @@ kelpie_test(cli_hidden_test SANITIZED SOURCES hidden_test.cpp orders_test.cpp DE
 kelpie_test(cli_mapping_test SANITIZED SOURCES mapping_test.cpp specs_test.cpp following_trace_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_mapping_action_test SANITIZED SOURCES mapping_action_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_mapped_log_test SANITIZED SOURCES log_words_test.cpp mapping_complete_test.cpp basis_test.cpp DEPENDS checker/cli)
+kelpie_test(cli_mapped_reasons_test SANITIZED SOURCES mapped_reasons_test.cpp DEPENDS checker/cli trace/cli)
 kelpie_test(cli_mapping_random_test SOURCES mapping_random_test.cpp DEPENDS checker/cli)
 kelpie_nightly(mapping_random_long_test OF cli_mapping_random_test TIMEOUT 3600 ENVIRONMENT KELPIE_CASES=30000)
 kelpie_test(cli_init_test SANITIZED SOURCES init_test.cpp DEPENDS checker/cli)

@@ -33,6 +33,8 @@ class AdaptiveSearch {
   // As FrontierSearch::Advance. When it returns, the event is explained or the verdict is final.
   void Advance(observe::Observation& observation, const EventReference& where);
   void Finish();
+  // The rejected event was tried in some states only, so a repair may help in another one.
+  [[nodiscard]] bool is_rejected_by_path() const { return is_rejected_by_path_; }
   // Lets the search drop the other states of old events as soon as they cost more than the path, and not only when the
   // frontier overflows. It then sets the flag, which outlives the object. If the verdict is neither conforms nor
   // violates after that, a search without this permission may still decide the trace.

@@ -113,6 +113,12 @@ std::vector<Mismatch> PlacesOf(const Mismatch& mismatch, std::size_t places_max)
   return places;
 }
 
+Value PutAt(const Value& value, std::span<const Value> steps, const Value& item) {
+  if (steps.empty()) return item;
+  const Value* inner = value.is_function() ? value.Apply(steps.front()) : nullptr;
+  return inner != nullptr ? value.With(steps.front(), PutAt(*inner, steps.subspan(1), item)) : value;
+}
+
 void GoToDifference(observe::StatePath& path, eval::Value& shown, eval::Value& real) {
   while (shown.is_function() && real.is_function() && eval::Same(shown.Domain(), real.Domain())) {
     const eval::Value domain = shown.Domain();

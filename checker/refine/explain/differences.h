@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -23,6 +24,9 @@ namespace kelpie::refine {
 
 // What is shown of a whole function differs in one entry, mostly: that is the place to name.
 void GoToDifference(observe::StatePath& path, eval::Value& shown, eval::Value& real);
+
+// `value` with another one at a place below it, if there is that place.
+[[nodiscard]] eval::Value PutAt(const eval::Value& value, std::span<const eval::Value> steps, const eval::Value& item);
 
 // By text a value is met; the smallest change is tried first, and stays unless another one explains more.
 template <typename Reached, typename ValueOf>

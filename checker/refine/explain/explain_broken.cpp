@@ -114,13 +114,28 @@ void ExplainInitial(eval::Evaluator& evaluator, const eval::ConstantValues& cons
     return ++seen < kSeenMax;
   };
   (void)evaluator.InitialStates(visit);
-  if (least) return;
+  if (!least) ExplainShownState(evaluator, constants, program.init, shown, explanation);
+}
+
+Explanation ExplainInitialInvariant(Stepper& stepper, const State& state, std::string remark) {
+  const eval::WorkLimit limit(stepper.budget().explain_work_max);
+  Explanation explanation;
+  explanation.check = Check::kInvariant;
+  explanation.remark = std::move(remark);
+  ExplainBroken(stepper, state, state, explanation);
+  return explanation;
+}
+
+void ExplainShownState(eval::Evaluator& evaluator, const eval::ConstantValues& constants,
+                       const std::vector<resolve::ExprId>& conjuncts, const observe::ObservedStep& shown,
+                       Explanation& explanation) {
+  const program::Program& program = evaluator.program();
   State state;
   for (const auto& value : observe::PinnedValues(shown, program.spec->variables.size())) {
     if (!value) return;
     state.push_back(*value);
   }
-  for (const resolve::ExprId init : program.init) {
+  for (const resolve::ExprId init : conjuncts) {
     for (const resolve::ExprId conjunct : program::ConjunctsOf(program, init)) {
       const auto holds = evaluator.Holds(conjunct, &state);
       if (!holds.ok()) return;

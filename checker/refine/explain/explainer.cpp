@@ -1,14 +1,15 @@
 #include "checker/refine/explain/explainer.h"
 
 #include <algorithm>
+#include <map>
 #include <tuple>
 
 #include "checker/eval/work_limit.h"
 #include "checker/observe/state_terms.h"
-#include "checker/refine/explain/argument_sets.h"
 #include "checker/refine/explain/clause.h"
 #include "checker/refine/explain/differences.h"
 #include "checker/refine/explain/history.h"
+#include "checker/refine/explain/unapplied_claim.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -162,7 +163,7 @@ Explanation Explainer::ExplainCandidate(const State& state, const ObservedStep& 
 }
 
 void Explainer::Look(const State& state, const ObservedStep& said, const Pinned* pinned, eval::NearestMiss* nearest,
-                     Refused& best) {
+                     NearnessMeter& meter, Refused& best) {
   constexpr std::size_t kSeenMax = 10'000;  // successors; enough to name a near one
   eval::SuccessorRequest request;
   request.claim = said.action ? &*said.action : nullptr;
@@ -170,17 +171,15 @@ void Explainer::Look(const State& state, const ObservedStep& said, const Pinned*
   request.nearest = nearest;
   std::size_t seen = 0;
   const auto visit = [&](const eval::Successor& successor) {
-    const eval::WorkLimit as_in_the_check(eval::WorkLimit::kNone);
-    const auto check = stepper_.CheckSuccessor(state, said, successor.state, ignored_);
-    if (!check || (best.check && *best.check > *check)) return ++seen < kSeenMax;
-    std::uint64_t distance = 0;
-    for (const observe::Fact& fact : said.updates) {
-      const Value* real = observe::ValueAt(successor.state, fact.path);
-      if (fact.op == trace::UpdateOp::kSet && fact.pattern.is_exact() && real != nullptr)
-        distance += Distance(fact.pattern.value(), *real);
+    std::optional<Check> check;
+    {
+      const eval::WorkLimit as_in_the_check(eval::WorkLimit::kNone);
+      check = stepper_.CheckSuccessor(state, said, successor.state, ignored_);
     }
-    if (best.check && *best.check == *check && best.distance <= distance) return ++seen < kSeenMax;
-    best = {check, distance, successor.state, successor.action()};
+    if (!check || (best.check && *best.check > *check)) return ++seen < kSeenMax;
+    const Nearness nearness = meter.Of(successor.state);
+    if (best.check && *best.check == *check && best.nearness <= nearness) return ++seen < kSeenMax;
+    best = {check, nearness, successor.state, successor.action()};
     return ++seen < kSeenMax;
   };
   const eval::Status status = stepper_.evaluator().Successors(state, request, visit);
@@ -199,11 +198,15 @@ void Explainer::ExplainMiss(const State& state, const ObservedStep& said, Explan
   const Pinned pinned = observe::PinnedValues(said, program_.spec->variables.size());
   eval::NearestMiss nearest;
   Refused best;
-  Look(state, said, &pinned, &nearest, best);
+  NearnessMeter meter(said, state);
+  Look(state, said, &pinned, &nearest, meter, best);
   const bool is_any_pinned = std::any_of(pinned.begin(), pinned.end(), [](const auto& one) { return one.has_value(); });
-  if (!best.check && is_any_pinned) Look(state, said, nullptr, nullptr, best);
+  if (!best.check && is_any_pinned) Look(state, said, nullptr, nullptr, meter, best);
   const bool is_effect = best.check ? *best.check == Check::kEffect : !nearest.is_guard;
-  if (!said.action && (is_effect || !best.check) && ExplainUnclaimed(state, said, explanation)) return;
+  if (!said.action && (is_effect || !best.check) && meter.is_informative()) {
+    const Nearness enabled = best.check ? best.nearness : meter.Of(state);
+    if (ExplainUnclaimed(state, said, meter, enabled, explanation)) return;
+  }
   if (!best.check) return ExplainGuard(said, std::move(nearest), pinned, explanation);
   explanation.check = *best.check;
   explanation.after = best.state;
@@ -243,17 +246,6 @@ eval::NearestMiss Explainer::Miss(const State& state, const eval::ActionInstance
   return nearest;
 }
 
-namespace {
-
-// `value` with another one at a place below it, if there is that place.
-Value PutAt(const Value& value, const std::vector<Value>& steps, std::size_t at, const Value& item) {
-  if (at == steps.size()) return item;
-  const Value* inner = value.is_function() ? value.Apply(steps[at]) : nullptr;
-  return inner != nullptr ? value.With(steps[at], PutAt(*inner, steps, at + 1, item)) : value;
-}
-
-}  // namespace
-
 void Explainer::ExplainEffect(const State& state, const ObservedStep& said, const Refused& refused,
                               Explanation& explanation) {
   SetMismatches(said, state, refused.state, explanation);
@@ -267,7 +259,7 @@ void Explainer::ExplainEffect(const State& state, const ObservedStep& said, cons
   // The same step with what was observed there: one conjunct says that this is wrong, and by which values.
   Pinned next(refused.state.begin(), refused.state.end());
   next[slot] = mismatch.found_value && mismatch.remark.empty()
-                   ? PutAt(refused.state[slot], mismatch.path.steps, 0, *mismatch.found_value)
+                   ? PutAt(refused.state[slot], mismatch.path.steps, *mismatch.found_value)
                    : state[slot];
   eval::NearestMiss nearest;
   if (!eval::Same(*next[slot], refused.state[slot])) nearest = Miss(state, refused.action, next);
@@ -302,7 +294,11 @@ void Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMiss nearest
   } else if (nearest.conjuncts.empty() && said.action) {
     explanation.remark =
         "no instance of " + said.action_name + " has the claimed arguments and passes the conditions around it in Next";
-    ExplainArgumentSets(stepper_, *said.action, explanation.before, explanation);
+    if (std::optional<Obstacle> obstacle = FindObstacle(stepper_, *said.action, explanation.before)) {
+      explanation.remark += ": " + obstacle->remark;
+      explanation.formula = std::move(obstacle->formula);
+      explanation.constant = std::move(obstacle->constant);
+    }
   }
   const eval::ConjunctValue* const conjunct = FirstFalseOf(nearest.conjuncts);
   if (conjunct != nullptr && conjunct->slot && !nearest.is_guard) {
@@ -320,18 +316,6 @@ void Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMiss nearest
 
 namespace {
 
-// The specification with conjuncts of actions left out that are about the state before alone: its guards.
-std::shared_ptr<const program::Program> WithoutGuards(const program::Program& program) {
-  auto spec = std::make_shared<resolve::ResolvedSpec>(*program.spec);
-  for (Expr& e : spec->exprs) {
-    if (e.kind != ExprKind::kAnd || e.level != Level::kAction) continue;
-    std::erase_if(e.operands, [&](ExprId operand) { return program.expr(operand).level < Level::kAction; });
-  }
-  auto open = std::make_shared<program::Program>(program);
-  open->spec = std::move(spec);
-  return open;
-}
-
 std::string InstanceText(const std::string& name, const eval::ActionInstance& action) {
   std::string text = name;
   for (std::size_t i = 0; i < action.arguments.size(); ++i)
@@ -341,43 +325,57 @@ std::string InstanceText(const std::string& name, const eval::ActionInstance& ac
 
 }  // namespace
 
-// Of several the one with the fewest false guards.
-bool Explainer::ExplainUnclaimed(const State& state, const ObservedStep& said, Explanation& explanation) {
-  constexpr std::size_t kTriedMax = 100;  // instances that would show it
-  constexpr std::size_t kSeenMax = 10'000;
-  if (said.updates.empty()) return false;
-  const program::Program& program = program_;
-  eval::Evaluator evaluator(WithoutGuards(program), stepper_.constants(),
-                            {.use_caches = stepper_.evaluator().uses_caches()});
-  const Pinned pinned = observe::PinnedValues(said, program.spec->variables.size());
-  eval::SuccessorRequest request;
-  request.pinned = &pinned;
-  std::size_t seen = 0;
-  std::size_t tried = 0;
-  std::size_t fewest = 0;
-  (void)evaluator.Successors(state, request, [&](const eval::Successor& successor) {
-    if (++seen > kSeenMax || tried == kTriedMax) return false;
-    if (!successor.definition.is_valid() || observe::FirstUpdateMismatch(said, state, successor.state)) return true;
-    ++tried;
+// Of several the nearest, and of those the one with the fewest false guards.
+bool Explainer::ExplainUnclaimed(const State& state, const ObservedStep& said, NearnessMeter& meter,
+                                 const Nearness& enabled, Explanation& explanation) {
+  constexpr std::size_t kTriedMax = 100;  // instances of one nearness
+  std::map<Nearness, std::size_t> tried;
+  std::optional<std::pair<Nearness, std::size_t>> best;
+  UnguardedSteps(stepper_).ForEach(said, state, meter, [&](const eval::Successor& successor, const Nearness& nearness) {
+    const bool is_exact = nearness.weight == 0;
+    if (!successor.definition.is_valid() || (!is_exact && nearness.weight >= enabled.weight)) return;
+    if ((best && best->first < nearness) || ++tried[nearness] > kTriedMax) return;
     eval::ActionInstance action = successor.action();
     eval::NearestMiss nearest = Miss(state, action, Pinned(successor.state.begin(), successor.state.end()));
-    const auto false_count = static_cast<std::size_t>(
-        std::count_if(nearest.conjuncts.begin(), nearest.conjuncts.end(),
-                      [](const eval::ConjunctValue& conjunct) { return conjunct.truth == Truth::kFalse; }));
-    if (!nearest.is_guard || false_count == 0 || (fewest > 0 && fewest <= false_count)) return true;
-    fewest = false_count;
+    const auto false_count =
+        static_cast<std::size_t>(std::ranges::count(nearest.conjuncts, Truth::kFalse, &eval::ConjunctValue::truth));
+    if (!nearest.is_guard || false_count == 0 || (best && *best <= std::pair(nearness, false_count))) return;
+    best = {nearness, false_count};
     explanation.check = Check::kGuard;
     explanation.conjuncts = std::move(nearest.conjuncts);
-    explanation.remark = "no action is claimed; it would be " +
-                         InstanceText(program.spec->definition(action.definition).name, action) +
-                         ", if that were enabled";
+    const std::string instance = InstanceText(program_.spec->definition(action.definition).name, action);
+    explanation.remark = is_exact ? "no action is claimed; it would be " + instance + ", if that were enabled"
+                                  : "no action is claimed; " + instance +
+                                        " is nearest to what the event changed, but it is not enabled, and it would "
+                                        "give other values";
     explanation.span = action.span;
     NameNearestAction(said, action, explanation);
     explanation.arguments = std::move(action.arguments);
-    return true;
   });
-  return fewest > 0;
+  return best.has_value();
 }
+
+namespace {
+
+// Whether the value that a place had before the step has a part in the value that the specification has there.
+bool MattersFor(const Mismatch& mismatch, const Explanation& explanation) {
+  const Value* const was = observe::ValueAt(explanation.before, mismatch.path);
+  if (was == nullptr) return false;
+  if (!mismatch.expected || !mismatch.remark.empty() || eval::Same(*was, *mismatch.expected)) return true;
+  const eval::ConjunctValue* const conjunct = FirstFalseOf(explanation.conjuncts);
+  const std::vector<eval::ConjunctValue::Part>& parts =
+      conjunct != nullptr ? conjunct->parts : explanation.clause_parts;
+  if (parts.empty()) return conjunct == nullptr && !explanation.clause.is_known();
+  // Every EXCEPT reads the whole variable, so that counts only if it is the place.
+  for (observe::StatePath path = mismatch.path;; path.steps.pop_back()) {
+    const Value& read = *observe::ValueAt(explanation.before, path);
+    if (std::ranges::any_of(parts, [&](const auto& part) { return !part.is_primed && eval::Same(part.value, read); }))
+      return true;
+    if (path.steps.size() <= 1) return false;
+  }
+}
+
+}  // namespace
 
 // What a broken invariant reads may have been written by the refused event itself.
 void Explainer::AddWriters(Explanation& explanation) {
@@ -398,7 +396,11 @@ void Explainer::AddWriters(Explanation& explanation) {
     }
     std::optional<EventReference> event = present.Find(slot->index, path);
     if (!event) event = writers_.Find(slot->index, path);
-    if (event) explanation.written_by.push_back({location, std::move(*event)});
+    if (!event) return;
+    explanation.written_by.push_back({location, std::move(*event)});
+    if (path.size() > Writers::kDepth)
+      explanation.written_by.back().container =
+          observe::PathText(variable, {path.begin(), path.begin() + Writers::kDepth});
   };
   const auto add_parts = [&](const std::vector<eval::ConjunctValue::Part>& parts) {
     for (const auto& part : parts) {
@@ -410,9 +412,14 @@ void Explainer::AddWriters(Explanation& explanation) {
     add_parts(conjunct.parts);
     for (const auto& cause : conjunct.causes) add_parts(cause.parts);
   }
-  if (explanation.formula) add_parts(explanation.formula->parts);
+  if (explanation.formula) {
+    add_parts(explanation.formula->parts);
+    for (const auto& cause : explanation.formula->causes) add_parts(cause.parts);
+  }
   add_parts(explanation.clause_parts);
-  const auto add_place = [&](const Mismatch& m) { add(program_.spec->variables[m.path.slot].name, m.path.steps); };
+  const auto add_place = [&](const Mismatch& m) {
+    if (MattersFor(m, explanation)) add(program_.spec->variables[m.path.slot].name, m.path.steps);
+  };
   if (explanation.mismatch) add_place(*explanation.mismatch);
   for (const Mismatch& more : explanation.also) add_place(more);
 }

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "checker/refine/explain/nearness.h"
 #include "checker/refine/explain/repairs.h"
 #include "checker/refine/explain/writers.h"
 #include "checker/refine/stepper.h"
@@ -37,7 +38,7 @@ class Explainer {
   // Of the successors that were refused the one that came furthest, and of those the one nearest to what was observed.
   struct Refused {
     std::optional<Check> check;
-    std::uint64_t distance = 0;
+    Nearness nearness;
     State state;
     eval::ActionInstance action;
   };
@@ -45,7 +46,7 @@ class Explainer {
   [[nodiscard]] Explanation ExplainCandidate(const State& state, const observe::ObservedStep& said);
   void ExplainMiss(const State& state, const observe::ObservedStep& said, Explanation& explanation);
   void Look(const State& state, const observe::ObservedStep& said, const Pinned* pinned, eval::NearestMiss* nearest,
-            Refused& best);
+            NearnessMeter& meter, Refused& best);
   void ExplainEffect(const State& state, const observe::ObservedStep& said, const Refused& refused,
                      Explanation& explanation);
   void ExplainGuard(const observe::ObservedStep& said, eval::NearestMiss nearest, const Pinned& pinned,
@@ -54,9 +55,10 @@ class Explainer {
                          Explanation& explanation) const;
   // The conjuncts of an action as it was taken, with a next state that it does not lead to.
   [[nodiscard]] eval::NearestMiss Miss(const State& state, const eval::ActionInstance& action, const Pinned& next);
-  // Of a step without a claimed action: the one that would show this, if only it were enabled.
+  // Of a step without a claimed action: one that is not enabled, and either shows this or is nearer than `enabled`.
   // False: there is none.
-  bool ExplainUnclaimed(const State& state, const observe::ObservedStep& said, Explanation& explanation);
+  bool ExplainUnclaimed(const State& state, const observe::ObservedStep& said, NearnessMeter& meter,
+                        const Nearness& enabled, Explanation& explanation);
 
   [[nodiscard]] std::vector<Explanation> MergeAlike(std::vector<Explanation> explanations) const;
 
@@ -85,6 +87,12 @@ void SetMismatches(const observe::ObservedStep& said, const eval::State& before,
 
 // What of the invariant or property is false, and of which values. Requires: `explanation.check` says which it is.
 void ExplainBroken(Stepper& stepper, const eval::State& before, const eval::State& after, Explanation& explanation);
+// Why a first state breaks an invariant.
+[[nodiscard]] Explanation ExplainInitialInvariant(Stepper& stepper, const eval::State& state, std::string remark);
+// The first of `conjuncts` that is false, if the facts give every variable a value.
+void ExplainShownState(eval::Evaluator& evaluator, const eval::ConstantValues& constants,
+                       const std::vector<resolve::ExprId>& conjuncts, const observe::ObservedStep& shown,
+                       Explanation& explanation);
 // No initial state agrees with what an init event shows.
 void ExplainInitial(eval::Evaluator& evaluator, const eval::ConstantValues& constants,
                     const observe::ObservedStep& initial, Explanation& explanation);

@@ -13,6 +13,7 @@
 #include "checker/refine/event_number.h"
 #include "checker/refine/explain/differences.h"
 #include "checker/refine/explain/explainer.h"
+#include "checker/refine/explain/field_changes.h"
 #include "checker/refine/explain/trial_steps.h"
 #include "checker/value/value_order.h"
 
@@ -89,6 +90,7 @@ class Repairs {
 
   void TryEvent(std::size_t at);
   void TryValues(std::size_t at);
+  void TryFields();
   void TryArguments(std::size_t at);
   // With one argument left open: what would do in its place?
   void TryArgument(std::size_t at, const Argument& argument);
@@ -226,6 +228,7 @@ std::string Repairs::NameOfEvent(std::size_t at) const {
 }
 
 std::vector<Repair> Repairs::Find() {
+  TryFields();
   TryEvent(refused_);
   TryHiddenBounds();
   TryOtherAction(refused_);
@@ -302,7 +305,20 @@ void Repairs::TryValues(std::size_t at) {
     }
   }
   const bool is_any = !event.step.reads.empty() || !event.step.updates.empty();
-  if (at == refused_ && is_any) NoteInVain(RepairKind::kValue, "another value of one place that it shows", gaps_before);
+  if (at == refused_ && is_any && !HasFieldsInFormulas(event.step))
+    NoteInVain(RepairKind::kValue, "another value of one place that it shows", gaps_before);
+}
+
+void Repairs::TryFields() {
+  const MetEvent& event = *line_[refused_];
+  for (FieldChange& change : ProposeFieldChanges(stepper_, event.step, frontier_)) {
+    Frontier behind = Behind(frontier_, {event.index, event.is_observation, std::move(change.step), {}});
+    if (behind.empty()) continue;
+    Note({RepairKind::kValue, true,
+          change.field + " were " + ShortText(change.proposed) + " instead of " + ShortText(change.logged), event.index,
+          change.field},
+         Walk(std::move(behind), refused_ + 1));
+  }
 }
 
 void Repairs::TryArgument(std::size_t at, const Argument& argument) {

@@ -85,7 +85,13 @@ void Writers::NoteItems(const Value& before, const Value& after, const std::shar
 void Writers::NoteValue(const Value& before, const Value& after, const std::shared_ptr<const Writing>& writing,
                         int depth, Place& place) {
   place.writing = writing;
-  if (depth == 0 || !before.is_function() || !after.is_function()) return;
+  if (depth == 0) return;
+  if (!before.is_function() || !after.is_function()) {
+    // It is new as a whole, so the writers of the parts that it once had no longer count.
+    place.below.clear();
+    place.index.reset();
+    return;
+  }
   if (eval::HaveOneDomain(before, after)) return NoteItems(before, after, writing, depth, place);
   place.ForgetGone(after);
   const auto note = [&](const Value& key, const Value* was, const Value& is) {
@@ -95,6 +101,7 @@ void Writers::NoteValue(const Value& before, const Value& after, const std::shar
   if (before.kind() == eval::ValueKind::kFunction && after.kind() == eval::ValueKind::kFunction) {
     eval::ForEachEntryChange(before, after, [&](const Value& key, const Value* was, const Value* is) {
       if (is != nullptr) note(key, was, *is);
+      if (is == nullptr && place.below.empty()) place.Below(key).writing = writing;
       return true;
     });
     return;
@@ -103,6 +110,10 @@ void Writers::NoteValue(const Value& before, const Value& after, const std::shar
   for (std::size_t i = is_longer ? before.size() : 0; i < after.size(); ++i) {
     const Value key = after.Key(i);
     note(key, before.Apply(key), after.item(i));
+  }
+  // Without a place below, the parts that stay would seem to be written by this step.
+  for (std::size_t i = before.size(); i-- > 0 && place.below.empty();) {
+    if (after.Apply(before.Key(i)) == nullptr) place.Below(before.Key(i)).writing = writing;
   }
 }
 

@@ -42,6 +42,8 @@ struct WrittenPlace {
 
 class Writers {
  public:
+  static constexpr int kDepth = 2;
+
   explicit Writers(std::size_t slot_count) : places_(slot_count) {}
 
   // The same text gives the same symbol, at the cost of a look at it.
@@ -75,7 +77,6 @@ class Writers {
     Place& Below(const eval::Value& wanted);                             // made when it is new
     void ForgetGone(const eval::Value& function);
   };
-  static constexpr int kDepth = 2;
   static void NoteItems(const eval::Value& before, const eval::Value& after,
                         const std::shared_ptr<const Writing>& writing, int depth, Place& place);
   static void NoteValue(const eval::Value& before, const eval::Value& after,

@@ -1,0 +1,54 @@
+#include "checker/report/part_name.h"
+
+#include <utility>
+
+#include "checker/refine/explain/differences.h"
+
+namespace kelpie::report {
+
+std::string WithPrime(std::string text, const eval::ConjunctValue::Part& part) {
+  if (!part.is_primed || text.find('\'') != std::string::npos) return text;
+  int depth = 0;
+  for (const char c : text) {
+    depth += c == '(' || c == '[' || c == '{' ? 1 : c == ')' || c == ']' || c == '}' ? -1 : 0;
+    if (depth == 0 && std::string_view(" +-*%").find(c) != std::string_view::npos) return "(" + text + ")'";
+  }
+  return text + '\'';
+}
+
+std::string PartName(const eval::ConjunctValue::Part& part, const CheckCase& c) {
+  return WithPrime(OneLine(c.sources->TextOf(part.span)), part);
+}
+
+std::string PlaceName(const eval::ConjunctValue::Part& part, const CheckCase& c) {
+  if (part.variable.empty() || PartName(part, c).find('[') == std::string::npos) return "";
+  std::string name = observe::PathText(part.variable + (part.is_primed ? "'" : ""), part.path);
+  return name == PartName(part, c) ? "" : name;
+}
+
+std::vector<SideDifference> SideDifferences(const observe::FalseFormula& formula, const CheckCase& c) {
+  constexpr std::size_t kPlainLengthMax = 40;
+  constexpr std::size_t kPlacesMax = 5;
+  if (!formula.sides) return {};
+  const auto& [computed, logged] = *formula.sides;
+  if (std::max(eval::ToString(computed.value).size(), eval::ToString(logged.value).size()) <= kPlainLengthMax)
+    return {};
+  observe::Mismatch whole;
+  whole.found_value = logged.value;
+  whole.expected = computed.value;
+  std::vector<SideDifference> differences;
+  for (const observe::Mismatch& place : refine::PlacesOf(whole, kPlacesMax)) {
+    if (place.path.steps.empty() && place.remark.empty()) continue;
+    SideDifference one{observe::PathText("", place.path.steps), place.expected.value_or(eval::Value()),
+                       place.found_value.value_or(eval::Value()), ""};
+    one.text = Shorten(PartName(computed, c), 40) + one.path + " ";
+    one.text += place.remark.empty()
+                    ? "is " + Shorten(eval::ToString(one.computed), 80) + ", but " + Shorten(PartName(logged, c), 40) +
+                          one.path + " is " + Shorten(eval::ToString(one.logged), 80)
+                    : place.remark;
+    differences.push_back(std::move(one));
+  }
+  return differences;
+}
+
+}  // namespace kelpie::report
