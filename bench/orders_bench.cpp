@@ -3,7 +3,7 @@
 
 #include "bench/loading.h"
 #include "bench/register_histories.h"
-#include "checker/refine/order/order_check.h"
+#include "checker/refine/order/all_orders.h"
 
 namespace kelpie::bench {
 namespace {
@@ -14,14 +14,9 @@ refine::CheckResult Check(const std::shared_ptr<const program::Program>& program
                           const std::vector<trace::Event>& events, refine::Budget budget = {}) {
   auto constants = observe::ReadConstants(*program, header);
   Require(constants.ok(), "the constants cannot be read");
-  refine::OrderCheck check(program, header, constants.value(), budget, {});
-  refine::EventReference where;
-  for (std::size_t i = 0; i < events.size(); ++i) {
-    where.id = events[i].id;
-    where.index = i + 1;
-    Require(check.Feed(events[i], where), "an event was refused");
-  }
-  return check.Finish();
+  budget.orders.keeps_order = false;
+  return refine::CheckAllOrders({program, header, constants.value(), budget}, events,
+                                std::vector<bool>(events.size(), true));
 }
 
 // --- nodes without a clock

@@ -42,8 +42,7 @@ kelpie_room(trace/io
 kelpie_room(trace/options SOURCES command.cpp)
 
 kelpie_room(trace/order
-  SOURCES lanes.cpp happens_before.cpp log_order.cpp merged_trace.cpp plain_clocks.cpp precedence.cpp run_header.cpp
-          time_sort.cpp
+  SOURCES lanes.cpp happens_before.cpp log_order.cpp merged_trace.cpp plain_clocks.cpp run_header.cpp time_sort.cpp
   DEPENDS trace/file trace/value)
 
 kelpie_room(trace/diff

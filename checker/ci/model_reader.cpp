@@ -111,8 +111,8 @@ class ModelReader {
       if (diagnostic.at("severity") == "error") AddDiagnostic(diagnostic, locations);
     }
     const std::string event = "event " + std::to_string(CountField(check, "failed_at"));
-    AddEvent(check.at("event"), event + (explanations.empty() ? ", where the check ended" : ", which is rejected"),
-             locations);
+    const bool is_rejected = !explanations.empty() && check.at("verdict") == "violates";
+    AddEvent(check.at("event"), event + (is_rejected ? ", which is rejected" : ", where the check ended"), locations);
     if (explanations.empty()) return locations;
     for (const Json& next : ListField(check, "stuck")) {
       AddEvent(next.at("event"), "event " + std::to_string(CountField(next, "index")) + ", where another node stops",

@@ -271,6 +271,7 @@ bool CheckArguments::Finish(std::ostream& err) {
   if (!expression.empty() && check.at == 0) return fail("--eval: at which event? Say so with --at N");
   if (command_.IsGiven("--start")) check.budget.start = start_predicate_;
   check.budget.is_witness_wanted = !reports.witness.empty();
+  check.budget.orders.keeps_order = !reports.order.empty() || check.at > 0;
   if (check.budget.is_witness_wanted && check.budget.start)
     return fail("--witness: a behavior begins in an initial state, and with --start nobody knows one");
   if (!order_.empty()) check.order = order_ == "file" ? driver::LineOrder::kFile : driver::LineOrder::kCausal;

@@ -55,9 +55,10 @@ trace::Status WriteOrders(const std::vector<report::CheckCase>& cases, trace::io
       err << "--write-order: no order of " << trace::PrintableLine(c.trace) << " is written: " << reason << "\n";
     };
     trace::Status appended;
-    if (c.result.orders ? c.result.orders->order.empty() : !c.program || ExplainedEventCount(c.result) == 0) {
+    const bool has_order = c.result.orders && !c.result.orders->is_canonical;
+    if (has_order ? c.result.orders->order.empty() : !c.program || ExplainedEventCount(c.result) == 0) {
       report_none("the check explained no event");
-    } else if (c.result.orders) {
+    } else if (has_order) {
       std::string lines;
       for (const refine::OrderedEvent& ordered : c.result.orders->order) lines += report::OrderLine(c, ordered);
       appended = file.Append(lines);

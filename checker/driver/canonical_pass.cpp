@@ -130,6 +130,8 @@ void CanonicalPass::Conclude(SpecSide& side) {
   const bool was_final = side.checker->is_final();
   side.checker->DeferRepairs();
   refine::CheckResult& result = side.c.result = side.checker->Finish();
+  refine::CheckResult canonical =
+      refine::DependsOnOrder(result) || side.checker->needs_orders() ? result : refine::CheckResult();
   side.c.at = options_.at;
   if (options_.at > 0) side.c.frontier = side.checker->States();
   if ((side.mapping_error || !side.checker->needs_orders()) && side.CloseMapping(!error_)) return;
@@ -138,7 +140,7 @@ void CanonicalPass::Conclude(SpecSide& side) {
   if (!error && refine::DependsOnOrder(result)) error = order_.ReadOnWhileTotal();
   if (error) return VerdictBuilder::RejectInput(result, std::move(error->bad), std::move(error->where));
   if (NeedsOrders(side, order_.IsOneOrder()) || (events_.has_scattered_group() && !options_.assume_order)) {
-    if (!SearchOrders(events_, options_, side)) return;
+    if (!SearchOrders(events_, options_, std::move(canonical), side)) return;
     has_searched_orders_ = true;
     has_seen_all_ = !os::Interrupt::is_met();
   }

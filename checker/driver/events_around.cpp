@@ -41,7 +41,7 @@ std::vector<report::StuckEvent> StuckEvents(const SpecSide& side, const EventStr
   constexpr std::size_t kShownMax = 8;
   const refine::CheckResult& r = side.c.result;
   const bool is_stuck = r.verdict == refine::Verdict::kViolates && r.orders && r.failed_at && !r.explanations.empty();
-  if (!is_stuck || trace.merged().header().clock_error_ns) return {};
+  if (!is_stuck || r.orders->is_canonical || trace.merged().header().clock_error_ns) return {};
   EventStream stream = trace.Rewind();
   std::vector<report::StuckEvent> stuck;
   std::set<std::string> nodes = {r.failed_at->id.node};

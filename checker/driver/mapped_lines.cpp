@@ -44,7 +44,8 @@ std::string LineOf(const refine::EventReference& event, const trace::file::Reade
 
 void QuoteFailedLine(report::CheckCase& c, const trace::file::ReaderOptions& options) {
   const refine::CheckResult& r = c.result;
-  const bool has_failed = r.verdict == refine::Verdict::kViolates || r.verdict == refine::Verdict::kEvaluation;
+  const bool has_failed =
+      r.verdict == refine::Verdict::kViolates || r.verdict == refine::Verdict::kEvaluation || !r.explanations.empty();
   if (has_failed && trace::file::IsReadOnce(c.trace)) return;
   c.line_text = has_failed && r.failed_at ? LineOf(*r.failed_at, options) : "";
 }

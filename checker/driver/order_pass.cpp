@@ -6,7 +6,8 @@
 #include <utility>
 
 #include "checker/base/assert.h"
-#include "checker/refine/order/order_check.h"
+#include "checker/os/interrupt.h"
+#include "checker/refine/order/all_orders.h"
 #include "checker/refine/verdict_builder.h"
 
 namespace kelpie::driver {
@@ -55,14 +56,7 @@ class OpenNodes {
   std::map<std::string, Said> said_;
 };
 
-// When to look whether the events so far are enough: soon, and ever more rarely, since each look is at all of them.
-std::uint64_t NextLook(std::uint64_t index, std::uint64_t refused, bool is_still_written) {
-  constexpr std::uint64_t kFirst = 64;
-  const std::uint64_t behind = index - std::min(index, refused);
-  return is_still_written ? index + 1 + behind / 4 + index / 64 : refused + std::max(kFirst, 4 * behind);
-}
-
-refine::OrderCheck::ReadOperation OperationReader(SpecSide& side) {
+refine::OrderPass::ReadOperation OperationReader(SpecSide& side) {
   return [&side](const trace::Event& effect) -> observe::Result<observe::SaidEvent> {
     const trace::Event operation = side.mapper->JoinOperation(effect);
     EventMapper::Mapped mapped = side.mapper->MapOperation(operation);
@@ -76,11 +70,11 @@ refine::OrderCheck::ReadOperation OperationReader(SpecSide& side) {
   };
 }
 
-// Returns false if the mapping fails, or if the search takes no more events.
-bool FeedMapped(trace::Event& event, const EventStream& events, SpecSide& side, refine::OrderCheck& check) {
+// Returns false if the mapping fails, or if the pass takes no more events.
+bool FeedMapped(trace::Event& event, const EventStream& events, SpecSide& side, refine::OrderPass& pass) {
   const refine::EventReference& where = events.where();
   const std::string& group = events.written().event.group;
-  if (!side.mapper) return check.Feed(event, where, {}, group);
+  if (!side.mapper) return pass.Feed(event, where, {}, group);
   side.mapper->NoteOperation(event, where);
   const EventMapper::Mapped mapped = side.mapper->MapLine(event, where);
   if (!mapped.ok()) {
@@ -89,25 +83,27 @@ bool FeedMapped(trace::Event& event, const EventStream& events, SpecSide& side, 
     return false;
   }
   side.mapping->NoteIgnored(mapped.value(), where.file, where.line);
-  return check.Feed(mapped.value().event, where, mapped.value().terms, group);
+  return pass.Feed(mapped.value().event, where, mapped.value().terms, group);
 }
 
-// Feeds events until the trace ends, or until those so far are enough for a violation.
-void FeedAll(EventStream& events, const CheckOptions& options, SpecSide& side, refine::OrderCheck& check) {
-  OpenNodes open(events.merged());
-  // Where nothing was walked yet, any event may be the first that is refused.
-  const std::optional<refine::EventReference>& failed_at = side.c.result.failed_at;
-  const std::uint64_t refused = failed_at ? failed_at->index : UINT64_MAX;
-  std::uint64_t next_look = failed_at ? NextLook(refused, refused, options.follow) : UINT64_MAX;
-  while (trace::Event* const event = events.Next()) {
-    const std::uint64_t index = events.where().index;
-    if (!FeedMapped(*event, events, side, check) || index == options.at) return;
-    open.Note(events.written().event);
-    if (index < next_look) continue;
-    next_look = NextLook(index, refused, options.follow);
-    const auto nodes = open.Get();
-    if (nodes && !nodes->empty() && check.IsRefuted(*nodes, refused)) return;
+// Feeds events until the trace ends, or until the pass needs no more.
+refine::ReadEnd FeedAll(EventStream& events, const CheckOptions& options, SpecSide& side, refine::OrderPass& pass) {
+  if (!events.is_open()) return refine::ReadEnd::kFailed;
+  side.mapping_error.reset();
+  side.erred_at = {};
+  if (side.mapper) {
+    side.mapper->Rewind();
+    pass.set_read_operation(OperationReader(side));
   }
+  OpenNodes open(events.merged());
+  pass.set_open_nodes([&] { return open.Get(); });
+  while (trace::Event* const event = events.Next()) {
+    open.Note(events.written().event);
+    if (!FeedMapped(*event, events, side, pass) || events.where().index == options.at) break;
+  }
+  pass.set_open_nodes(nullptr);
+  if (events.error() || (side.mapping_error && side.erred_at.index > 0)) return refine::ReadEnd::kFailed;
+  return os::Interrupt::is_met() ? refine::ReadEnd::kInterrupted : refine::ReadEnd::kComplete;
 }
 
 }  // namespace
@@ -116,33 +112,37 @@ bool NeedsOrders(const SpecSide& side, bool is_one_order) {
   return side.checker->needs_orders() || (refine::DependsOnOrder(side.c.result) && !is_one_order);
 }
 
-bool SearchOrders(const EventStream& first_pass, const CheckOptions& options, SpecSide& side) {
+bool SearchOrders(const EventStream& first_pass, const CheckOptions& options, refine::CheckResult canonical,
+                  SpecSide& side) {
   KELPIE_ASSERT(side.checker && !side.mapping_error, "the first pass ended without an error");
   refine::CheckResult& result = side.c.result;
-  if (side.mapper) side.mapper->Rewind();
   if (!first_pass.can_rewind()) {
+    if (side.mapper) side.mapper->Rewind();
     refine::VerdictBuilder::HitLimit(result, {"orders", 0, "a file in place of -"}, result.failed_at);
     return !side.CloseMapping(true);
   }
-  EventStream events = first_pass.Rewind();
-  if (events.is_open()) {
-    refine::Budget budget = side.search.budget;
-    budget.orders.is_order_assumed = options.assume_order;
-    budget.orders.is_still_written = options.follow;
-    refine::OrderCheck check(side.loaded.program, events.merged().header(), side.constants, budget, side.search.eval,
-                             side.search.guards);
-    if (side.mapper) check.set_read_operation(OperationReader(side));
-    FeedAll(events, options, side, check);
-    const bool has_line_failed = side.mapping_error && side.erred_at.index > 0;
-    if (!events.error() && !has_line_failed) {
-      result = check.Finish();
-      side.c.frontier = check.States();
-      if (side.mapping_error && result.failed_at) side.erred_at = *result.failed_at;
-    }
+  refine::OrderSetup setup{side.loaded.program, first_pass.merged().header(), side.constants,
+                           side.search.budget,  side.search.eval,             side.search.guards};
+  setup.budget.orders.is_order_assumed = options.assume_order;
+  setup.budget.orders.is_still_written = options.follow;
+  std::optional<StreamError> error;
+  refine::EventReference last;  // that was read
+  const refine::ReadTrace read = [&](refine::OrderPass& pass) {
+    EventStream events = first_pass.Rewind();
+    const refine::ReadEnd end = FeedAll(events, options, side, pass);
+    error = events.error();
+    last = events.where();
+    return end;
+  };
+  if (auto outcome = refine::CheckAllOrders(std::move(setup), read, {{std::move(canonical), side.c.frontier}})) {
+    result = std::move(outcome->result);
+    side.c.frontier = std::move(outcome->states);
+    side.add_repairs = std::move(outcome->add_repairs);
+    if (side.mapping_error) side.erred_at = result.bad_input ? result.failed_at.value_or(last) : last;
+    error.reset();
   }
-  if (const std::optional<StreamError>& error = events.error())
-    refine::VerdictBuilder::RejectInput(result, error->bad, error->where);
-  return !side.CloseMapping(!result.bad_input) && !events.error();
+  if (error) refine::VerdictBuilder::RejectInput(result, error->bad, error->where);
+  return !side.CloseMapping(!result.bad_input) && !error;
 }
 
 }  // namespace kelpie::driver

@@ -1,6 +1,6 @@
-// The second pass over a trace, which searches all orders of its events for one specification.
+// The further passes over a trace, which search all orders of its events for one specification.
 //
-//   if (NeedsOrders(side, evidence.IsOneOrder())) SearchOrders(events, options, side);
+//   if (NeedsOrders(side, evidence.IsOneOrder())) SearchOrders(events, options, canonical, side);
 #pragma once
 
 #include "checker/driver/event_stream.h"
@@ -13,7 +13,9 @@ namespace kelpie::driver {
 
 // Replaces the result of `side`, and with --at its states. For a pipe that result is inconclusive. In a trace that is
 // still being written, a violation is reported once no later event can undo it. Returns false if the trace or the
-// mapping failed, which the result then reports. Requires: `side` has checked `first_pass`.
-[[nodiscard]] bool SearchOrders(const EventStream& first_pass, const CheckOptions& options, SpecSide& side);
+// mapping failed, which the result then reports. Requires: `side` has checked `first_pass`, and its
+// checker's result was `canonical`.
+[[nodiscard]] bool SearchOrders(const EventStream& first_pass, const CheckOptions& options,
+                                refine::CheckResult canonical, SpecSide& side);
 
 }  // namespace kelpie::driver

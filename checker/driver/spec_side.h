@@ -6,6 +6,7 @@
 // A side without a checker has its result already: the specification, its model or its mapping cannot be used.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -31,6 +32,8 @@ struct SpecSide {
   std::optional<eval::EvalError> mapping_error;
   refine::EventReference erred_at;
   report::CheckCase c;
+  // Of a search over orders. Null: the checker has the repairs of the result.
+  std::function<void(refine::CheckResult&)> add_repairs;
 
   [[nodiscard]] static SpecSide Load(const std::string& file, const std::string& trace_path,
                                      const trace::Header& header, const CheckOptions& options,

@@ -76,7 +76,7 @@ void CompareWithFileOrder(const TraceInput& input, std::vector<CheckCase>& cases
   }
 }
 
-// The verdicts are final here. A search over orders has found its repairs itself.
+// The verdicts are final here.
 void AddRepairs(const CheckOptions& options, Attempt& attempt) {
   const auto violates = [](const CheckCase& c) { return c.result.verdict == refine::Verdict::kViolates; };
   if (options.budget.repairs_max == 0 || std::ranges::none_of(attempt.cases, violates)) return;
@@ -84,7 +84,13 @@ void AddRepairs(const CheckOptions& options, Attempt& attempt) {
   if (options.before_repairs) options.before_repairs(attempt.cases);
   for (std::size_t i = 0; i < attempt.sides.size(); ++i) {
     refine::CheckResult& result = attempt.cases[i].result;
-    if (violates(attempt.cases[i]) && !result.orders) attempt.sides[i].checker->AddRepairs(result);
+    const SpecSide& side = attempt.sides[i];
+    if (!violates(attempt.cases[i])) continue;
+    if (side.add_repairs) {
+      side.add_repairs(result);
+    } else {
+      side.checker->AddRepairs(result);
+    }
   }
 }
 

@@ -77,7 +77,7 @@ CheckAnswer CallCheck(const CheckCall& call) {
     for (const auto& [action, count] : result.coverage) {
       if (count > 0) answer.taken.insert(action);
     }
-    if (result.orders) {
+    if (result.orders && !result.orders->is_canonical) {
       answer.cuts = result.orders->cuts;
       answer.explained.emplace();
       for (const refine::OrderedEvent& one : result.orders->order) {

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "checker/refine/checker.h"
-#include "checker/refine/order/order_check.h"
+#include "checker/refine/order/all_orders.h"
 
 namespace kelpie::minimize {
 
@@ -55,15 +55,8 @@ refine::CheckResult EventJudge::JudgeOrders(const std::vector<trace::Event>& eve
                                             const std::vector<bool>& is_kept) const {
   auto constants = observe::ReadConstants(*case_.program, header_);
   if (!constants.ok()) return {};
-  refine::OrderCheck check(case_.program, header_, constants.value(), check_.budget, check_.eval, check_.guards);
-  refine::EventReference where;
-  for (std::size_t i = 0; i < events.size(); ++i) {
-    if (!is_kept[i]) continue;
-    where.id = events[i].id;
-    where.index = i + 1;
-    if (!check.Feed(events[i], where)) break;
-  }
-  return check.Finish();
+  return refine::CheckAllOrders({case_.program, header_, constants.value(), check_.budget, check_.eval, check_.guards},
+                                events, is_kept);
 }
 
 }  // namespace kelpie::minimize

@@ -1,7 +1,8 @@
 kelpie_room(checker/refine
   SOURCES
     branch_search.cpp checker.cpp event_stepper.cpp frontier.cpp frontier_search.cpp hidden_steps.cpp inversion.cpp
-    liveness_monitor.cpp property_checker.cpp replay.cpp start.cpp stepper.cpp verdict.cpp verdict_builder.cpp way.cpp
+    liveness_monitor.cpp property_checker.cpp rejected_input.cpp replay.cpp start.cpp stepper.cpp verdict.cpp
+    verdict_builder.cpp way.cpp
     backtrack/adaptive_search.cpp backtrack/name_classes.cpp backtrack/name_uses.cpp backtrack/orbit_frontier.cpp
     backtrack/path_search.cpp backtrack/symmetry.cpp
     coverage/action_pairs.cpp coverage/antecedents.cpp coverage/condition_counts.cpp coverage/coverage_tracker.cpp
@@ -11,7 +12,8 @@ kelpie_room(checker/refine
     explain/explainer.cpp explain/history.cpp
     explain/impossible_path.cpp explain/ambiguous_value.cpp explain/open_arguments.cpp explain/repair_search.cpp explain/state_edits.cpp
     explain/trial_steps.cpp explain/writers.cpp
-    order/footprint.cpp order/order_check.cpp order/order_items.cpp order/order_search.cpp order/order_split.cpp
-    order/part_search.cpp
-    solver/guards.cpp solver/known_places.cpp solver/symbolic_frontier.cpp rejected_input.cpp
+    order/access_index.cpp order/all_orders.cpp order/factored_frontier.cpp order/footprint.cpp order/item_reader.cpp
+    order/order_check.cpp order/order_items.cpp order/order_search.cpp order/order_split.cpp order/order_walk.cpp
+    order/part_search.cpp order/refuter.cpp
+    solver/guards.cpp solver/known_places.cpp solver/symbolic_frontier.cpp
   DEPENDS checker/observe checker/liveness checker/symbolic trace/order)

@@ -11,13 +11,14 @@
 
 namespace kelpie::refine {
 
-// Of the search over orders (order_check.h); reaching a limit is inconclusive.
+// Of the search over orders (order/all_orders.h); reaching a limit is inconclusive.
 struct OrderBudget {
-  std::uint64_t cuts_max = 1'000'000;  // --max-cuts: cuts with a state
-  std::uint64_t events_max = 200'000;  // --max-open: events, which are all held in memory
+  std::uint64_t cuts_max = 1'000'000;  // --max-cuts: cuts with a state, in one window
+  std::uint64_t events_max = 200'000;  // --max-open: events in the widest window
   std::uint64_t lost_max = 4;          // --max-lost: steps in the place of one lost event
   bool is_order_assumed = false;       // --assume-order: events follow each other as the trace has them
   bool is_still_written = false;       // --follow
+  bool keeps_order = true;             // OrderReport::order is wanted: memory grows with the trace then
 };
 
 // How one order of events is searched (backtrack/adaptive_search.h).

@@ -8,7 +8,7 @@
 #include "checker/observe/state_terms.h"
 #include "checker/refine/backtrack/adaptive_search.h"
 #include "checker/refine/frontier_search.h"
-#include "checker/refine/order/order_items.h"
+#include "checker/refine/order/item_reader.h"
 #include "checker/refine/rejected_input.h"
 #include "checker/refine/stepper.h"
 

@@ -5,7 +5,7 @@
 //   CheckResult result = checker.Finish();
 //
 // Definition: docs/semantics.md. The Observer turns each event into an observation, and a FrontierSearch follows the
-// observations with a Stepper. OrderCheck (order/order_check.h) is the counterpart for traces with several orders.
+// observations with a Stepper. order/all_orders.h is the counterpart for traces with several orders.
 // Source: Abadi & Lamport, The Existence of Refinement Mappings (1991).
 #pragma once
 

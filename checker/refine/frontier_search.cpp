@@ -183,7 +183,7 @@ void FrontierSearch::Step(const ObservedStep& step, const ObservedStep& reported
     next_.clear();
     return Conclude(symbolic_.BeginAtStep(frontier_, step, context, result), step, context, result);
   }
-  if (next_.empty()) return Reject(step, context, result);
+  if (next_.empty()) return RejectIfComplete(result, where, [&] { Reject(step, context, result); });
   verdict_.NoteError(result.error, &where);
   if (is_step) {
     if (result.furthest_failed >= Check::kInvariant) verdict_.WarnOfBreak(where);
@@ -226,7 +226,7 @@ void FrontierSearch::StepBranches(const ObservedStep& line, const ObservedStep& 
     if (next_.size() > stepper_.budget().frontier_max) result.limit = FrontierLimit(stepper_.budget());
   }
   if (StopsAtLimit(result, where)) return;
-  if (next_.empty()) return RejectBranches(line, context, result);
+  if (next_.empty()) return RejectIfComplete(result, where, [&] { RejectBranches(line, context); });
   verdict_.NoteError(result.error, &where);
   if (result.furthest_failed >= Check::kInvariant) verdict_.WarnOfBreak(where);
   MergeEqual(next_);
@@ -239,8 +239,7 @@ void FrontierSearch::StepBranches(const ObservedStep& line, const ObservedStep& 
 }
 
 // The branch that came furthest is explained, as a claim of its own would be.
-void FrontierSearch::RejectBranches(const ObservedStep& line, const StepContext& context, const StepResult& result) {
-  if (verdict_.StopIfIncomplete(result.error, context.where) || verdict_.FailWithEarlierError(context.where)) return;
+void FrontierSearch::RejectBranches(const ObservedStep& line, const StepContext& context) {
   if (line.guess) return verdict_.RejectInput(line.guess->error, context.where);
   std::optional<BranchSearch::Miss> miss = FindNearestBranch(stepper_, line, context, frontier_);
   if (!miss) return verdict_.Violate({.check = Check::kEffect, .before = frontier_.front().state}, context.where);
@@ -331,12 +330,22 @@ void FrontierSearch::Conclude(SymbolicFrontier::Outcome outcome, const ObservedS
     case SymbolicFrontier::Outcome::kExplained: return verdict_.NoteFrontierSize(frontier_.size());
     case SymbolicFrontier::Outcome::kRefuted: return Violate(step, context, result);
     case SymbolicFrontier::Outcome::kError: return verdict_.Fail(*result.error, context.where);
-    case SymbolicFrontier::Outcome::kLimit: return verdict_.HitLimit(*result.limit, context.where);
+    case SymbolicFrontier::Outcome::kLimit:
+      if (!frontier_.empty() && !stepper_.is_interrupted()) Explain(frontier_, step, context, result.furthest_failed);
+      return verdict_.Doubt(*result.limit, context.where);
   }
 }
 
+// After a gap the rejection is explained all the same, but it is not proved.
+void FrontierSearch::RejectIfComplete(const StepResult& result, const EventReference& where,
+                                      eval::FunctionRef<void()> reject) {
+  if (result.error) return verdict_.Fail(*result.error, where);
+  const std::optional<LimitReached> gap = verdict_.incomplete();
+  if (gap ? !stepper_.is_interrupted() : !verdict_.FailWithEarlierError(where)) reject();
+  if (gap) verdict_.Doubt(*gap, where);
+}
+
 void FrontierSearch::Reject(const ObservedStep& step, const StepContext& context, const StepResult& result) {
-  if (verdict_.StopIfIncomplete(result.error, context.where) || verdict_.FailWithEarlierError(context.where)) return;
   if (result.impossible && !context.is_observation() &&
       !IsPathPossible(result.impossible->path, frontier_, step, stepper_.evaluator())) {
     return verdict_.RejectInput(ImpossiblePathError(stepper_.program(), result.impossible->path), context.where);

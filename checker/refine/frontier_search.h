@@ -118,12 +118,13 @@ class FrontierSearch {
   // A line for which the mapping has branches.
   void StepBranches(const observe::ObservedStep& line, const observe::ObservedStep& reported,
                     const StepContext& context, StepResult& result);
-  [[gnu::cold]] void RejectBranches(const observe::ObservedStep& line, const StepContext& context,
-                                    const StepResult& result);
+  [[gnu::cold]] void RejectBranches(const observe::ObservedStep& line, const StepContext& context);
   void MoveOn();
   void Conclude(SymbolicFrontier::Outcome outcome, const observe::ObservedStep& step, const StepContext& context,
                 StepResult& result);
   // The step has no successor.
+  [[gnu::cold]] void RejectIfComplete(const StepResult& result, const EventReference& where,
+                                      eval::FunctionRef<void()> reject);
   [[gnu::cold]] void Reject(const observe::ObservedStep& step, const StepContext& context, const StepResult& result);
   [[gnu::cold]] void Violate(const observe::ObservedStep& step, const StepContext& context, const StepResult& result);
   // `from`: the candidates that the explanation is about.

@@ -153,6 +153,7 @@ struct OrderedEvent {
 struct OrderReport {
   std::uint64_t cuts = 0;           // cuts with a state that were looked at
   std::vector<OrderedEvent> order;  // that explains the trace, or as much of it as one does
+  bool is_canonical = false;        // the result is that of the canonical order, which `order` does not repeat
 };
 
 // Of steps that nobody took, which were tried (false_guards.h).
@@ -176,7 +177,7 @@ struct CheckResult {
   std::map<std::string, std::pair<std::uint64_t, std::uint64_t>> cut;  // node -> incarnation, seq
   std::optional<Check> check;
   std::optional<LimitReached> limit;
-  std::vector<Explanation> explanations;
+  std::vector<Explanation> explanations;     // of `failed_at`; with kInconclusive they are not proved
   std::vector<OpenArgument> open_arguments;  // of a violation: earlier choices, none of which helps
   std::vector<observe::Fact> refused_reads;  // of the step that nothing explains: what it shows
   std::vector<observe::Fact> refused_updates;

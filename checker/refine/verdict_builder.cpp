@@ -28,6 +28,10 @@ void VerdictBuilder::HitLimit(LimitReached limit, const EventReference& where) {
   Close();
 }
 
+void VerdictBuilder::Doubt(LimitReached limit, const EventReference& where) {
+  HitLimit(std::move(limit), report_.explanations.empty() ? where : report_.failed_at.value_or(where));
+}
+
 void VerdictBuilder::Fail(eval::EvalError error, const EventReference& where) {
   Fail(report_, std::move(error), where);
   Close();
@@ -61,6 +65,10 @@ void VerdictBuilder::Fail(CheckResult& result, eval::EvalError error, Where wher
 
 void VerdictBuilder::LeaveUndecided(CheckResult& result, std::optional<LimitReached> limit) {
   result.verdict = Verdict::kInconclusive;
+  result.check.reset();
+  result.error.reset();
+  result.repairs.clear();
+  result.open_arguments.clear();
   result.limit = std::move(limit);
 }
 

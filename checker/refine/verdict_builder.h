@@ -31,6 +31,8 @@ class VerdictBuilder {
   [[gnu::cold]] void Violate(Explanation explanation, Where where);
   [[gnu::cold]] void RejectInput(observe::BadInput error, Where where);
   [[gnu::cold]] void HitLimit(LimitReached limit, const EventReference& where);
+  // The limit leaves open whether the event is rejected. An explanation that it has got stays, as not proved.
+  [[gnu::cold]] void Doubt(LimitReached limit, const EventReference& where);
   [[gnu::cold]] void Fail(eval::EvalError error, const EventReference& where);
   // The behaviors that were found violate a liveness property, but there may be others.
   void LeaveUndecided(std::optional<LimitReached> limit);

@@ -431,6 +431,7 @@ Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& 
               {"expected", std::move(expected)},
               {"found", std::move(found)},
               {"written_by", std::move(writers)},
+              {"proved", c.result.verdict == refine::Verdict::kViolates},
               {"repairs", &explanation == &c.result.explanations.front() ? RepairsToJson(c.result) : Json::array()},
               {"alike", explanation.alike_count},
               {"rule", PlaceOrNull(*c.sources, explanation.rule)},

@@ -335,6 +335,15 @@ void WriteBadInput(const CheckCase& c, std::string& out) {
   if (!bad.hint.empty()) out += "    hint:     " + PrintableLine(bad.hint) + "\n";
 }
 
+void WriteRejection(const CheckCase& c, std::string& out) {
+  const refine::CheckResult& r = c.result;
+  WriteLine(c, out);
+  if (!r.explanations.empty()) WriteRule(r.explanations.front().rule, c, out);
+  if (!r.explanations.empty() && r.failed_at && r.failed_at->id.seq > 0)
+    out += "  the event claims   " + ClaimText(*r.failed_at, c) + "\n";
+  for (const auto& explanation : r.explanations) WriteExplanation(explanation, c, out);
+}
+
 void WriteViolation(const CheckCase& c, std::string& out) {
   const auto& r = c.result;
   out += r.spec + " violated at event " + std::to_string(r.failed_at ? r.failed_at->index : 0);
@@ -342,11 +351,7 @@ void WriteViolation(const CheckCase& c, std::string& out) {
   out += "\n\n";
   if (r.assumed_start)
     out += "  if the run was in a state that satisfies " + *r.assumed_start + " when the trace begins:\n";
-  WriteLine(c, out);
-  if (!r.explanations.empty()) WriteRule(r.explanations.front().rule, c, out);
-  if (!r.explanations.empty() && r.failed_at && r.failed_at->id.seq > 0)
-    out += "  the event claims   " + ClaimText(*r.failed_at, c) + "\n";
-  for (const auto& explanation : r.explanations) WriteExplanation(explanation, c, out);
+  WriteRejection(c, out);
   WriteStuck(c, out);
   WriteOpenArguments(r, out);
 }
@@ -370,6 +375,13 @@ std::string ResultText(const CheckCase& c, bool with_time) {
         break;
       }
       out += "inconclusive about " + r.spec + ": " + LimitText(r) + "\n";
+      if (!r.explanations.empty() && r.failed_at) {
+        out += "\n  not proved: the search got furthest to event " + std::to_string(r.failed_at->index);
+        if (r.failed_at->id.seq > 0) out += " (" + Where(*r.failed_at) + ")";
+        out += ", and rejected it there\n";
+        WriteRejection(c, out);
+        out += "\n";
+      }
       if (r.limit && !r.limit->cause.empty()) out += "  cause: " + r.limit->cause + "\n";
       break;
     case refine::Verdict::kEvaluation:
@@ -499,7 +511,9 @@ std::string CheckSummary(const CheckCase& c) {
       return r.spec + " violated" + at + (has_claim ? ", " + ClaimText(*r.failed_at, c) : "") +
              (reason.empty() ? "" : ": " + reason);
     }
-    case refine::Verdict::kInconclusive: return "inconclusive about " + r.spec + ": " + NoVerdictReason(c);
+    case refine::Verdict::kInconclusive:
+      return "inconclusive about " + r.spec + ": " + NoVerdictReason(c) +
+             (r.explanations.empty() ? "" : "; not proved" + at + ": " + ViolationReason(c));
     case refine::Verdict::kEvaluation: return r.spec + " cannot be evaluated" + at + ": " + NoVerdictReason(c);
     case refine::Verdict::kBadInput: break;
   }

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/refine/order/order_split.h"
+#include "checker/refine/order/order_pass.h"
 #include "tests/checker/laws.h"
 
 namespace kelpie::laws {
@@ -40,10 +40,12 @@ struct OrderCase {
 // failed_at: the first event outside the largest cut that can be explained; of equal ones that which begins longest.
 [[nodiscard]] Judgement JudgeAllOrders(const OrderCase& one);
 [[nodiscard]] Judgement JudgeByOrderCheck(const OrderCase& one, refine::OverlookedDependence overlooked = {});
-// What the product says when it asks after each event whether no later one can mend what it has seen; and when there
-// is room for few events.
+// What the product says when it asks after each event whether no later one can mend what it has seen.
 [[nodiscard]] Judgement JudgeEarly(const OrderCase& one, bool& is_early);
-[[nodiscard]] Judgement JudgeWithRoomFor(std::uint64_t events_max, const OrderCase& one);
+// What all passes of the product say, if the first window and the widest one have so many items.
+[[nodiscard]] Judgement JudgeInWindows(const OrderCase& one, std::uint64_t window, std::uint64_t window_max);
+// Whether the Refuter alone finds that no order is explained.
+[[nodiscard]] bool IsRefuted(const OrderCase& one, std::uint64_t window, refine::OverlookedDependence overlooked = {});
 // The order of the list alone, which is what `check` walks first: what it accepts conforms.
 [[nodiscard]] Judgement JudgeByWalk(const OrderCase& one);
 

@@ -1,10 +1,13 @@
 // The product's judges of small traces.
 #include <map>
 #include <set>
+#include <stdexcept>
 
 #include "checker/observe/group_joiner.h"
 #include "checker/refine/checker.h"
+#include "checker/refine/order/all_orders.h"
 #include "checker/refine/order/order_check.h"
+#include "checker/refine/order/refuter.h"
 #include "tests/checker/order_case.h"
 #include "trace/file/json_read.h"
 
@@ -15,14 +18,14 @@ namespace {
 bool Feed(refine::Checker& check, const trace::Event& event, const refine::EventReference& where, const std::string&) {
   return check.Feed(event, where);
 }
-bool Feed(refine::OrderCheck& check, const trace::Event& event, const refine::EventReference& where,
+bool Feed(refine::OrderPass& check, const trace::Event& event, const refine::EventReference& where,
           const std::string& group) {
   return check.Feed(event, where, {}, group);
 }
 
 // `look`: after each event; true: no later event matters.
 template <typename Check, typename Look>
-Judgement JudgeBy(Check& check, const OrderCase& one, Look look) {
+void FeedAll(Check& check, const OrderCase& one, Look look) {
   observe::GroupSizes sizes;
   for (const OrderEvent& event : one.events) {
     if (event.json.contains("group")) ++sizes[event.json["group"]];
@@ -32,7 +35,7 @@ Judgement JudgeBy(Check& check, const OrderCase& one, Look look) {
     trace::file::ParsedLine line;
     trace::file::JsonFailure failure;
     if (!trace::file::ReadJsonLine(one.events[i].json.dump(), 100, line, failure))
-      return {refine::Verdict::kBadInput, i + 1, "no event: " + failure.message};
+      throw std::invalid_argument("no event: " + failure.message);
     line.event.id = {one.events[i].node, 0, one.events[i].seq};
     for (const std::size_t cause : one.events[i].causes)
       line.event.causes.push_back({one.events[cause].node, 0, one.events[cause].seq});
@@ -41,14 +44,28 @@ Judgement JudgeBy(Check& check, const OrderCase& one, Look look) {
     where.index = i + 1;
     const std::string group = line.event.group;
     const auto joined = joiner.Join(line.event, i + 1);
-    if (!joined.ok()) return {refine::Verdict::kBadInput, i + 1, joined.error().message};
+    if (!joined.ok()) throw std::invalid_argument(joined.error().message);
     if (joined.value() == nullptr) {
       line.event.claims.clear();
       line.event.group.clear();
     }
     if (!Feed(check, joined.value() != nullptr ? *joined.value() : line.event, where, group) || look(i)) break;
   }
-  const refine::CheckResult result = check.Finish();
+}
+
+// Feeds all events, and names the nodes that have more.
+void FeedPass(refine::OrderPass& pass, const OrderCase& one) {
+  std::size_t next = 0;
+  pass.set_open_nodes([&] {
+    std::set<std::string> open;
+    for (std::size_t i = next; i < one.events.size(); ++i) open.insert(one.events[i].node);
+    return std::optional(open);
+  });
+  FeedAll(pass, one, [&](std::size_t last) { return (next = last + 1) == 0; });
+  pass.set_open_nodes(nullptr);
+}
+
+Judgement JudgementOf(const refine::CheckResult& result) {
   Judgement judgement{result.verdict, result.failed_at ? result.failed_at->index : 0, ""};
   if (result.bad_input) judgement.remark = result.bad_input->message;
   if (result.error) judgement.remark = result.error->message;
@@ -64,33 +81,60 @@ refine::Budget BudgetOf(const OrderCase& one) {
   return budget;
 }
 
+refine::OrderSetup SetupOf(const OrderCase& one, refine::OverlookedDependence overlooked = {}) {
+  return {.program = one.spec.program, .budget = BudgetOf(one), .overlooked = overlooked};
+}
+
+refine::CheckResult Walk(const OrderCase& one) {
+  refine::Checker check(one.spec.program, {}, {}, BudgetOf(one), {});
+  FeedAll(check, one, [](std::size_t) { return false; });
+  return check.Finish();
+}
+
 }  // namespace
 
 Judgement JudgeByOrderCheck(const OrderCase& one, refine::OverlookedDependence overlooked) {
-  refine::OrderCheck check(one.spec.program, {}, {}, BudgetOf(one), {}, {}, overlooked);
-  return JudgeBy(check, one, [](std::size_t) { return false; });
+  const refine::OrderSetup setup = SetupOf(one, overlooked);
+  refine::OrderCheck check(setup, {});
+  FeedPass(check, one);
+  return JudgementOf(check.Finish());
 }
 
 Judgement JudgeEarly(const OrderCase& one, bool& is_early) {
   is_early = false;
-  refine::OrderCheck check(one.spec.program, {}, {}, BudgetOf(one), {});
-  return JudgeBy(check, one, [&](std::size_t last) {
+  const refine::OrderSetup setup = SetupOf(one);
+  refine::OrderCheck check(setup, {});
+  FeedAll(check, one, [&](std::size_t last) {
     std::set<std::string> open;
     for (std::size_t i = last + 1; i < one.events.size(); ++i) open.insert(one.events[i].node);
     return is_early = !open.empty() && check.IsRefuted(open, 1);
   });
+  return JudgementOf(check.Finish());
 }
 
-Judgement JudgeWithRoomFor(std::uint64_t events_max, const OrderCase& one) {
-  refine::Budget budget = BudgetOf(one);
-  budget.orders.events_max = events_max;
-  refine::OrderCheck check(one.spec.program, {}, {}, budget, {});
-  return JudgeBy(check, one, [](std::size_t) { return false; });
+Judgement JudgeInWindows(const OrderCase& one, std::uint64_t window, std::uint64_t window_max) {
+  refine::OrderSetup setup = SetupOf(one);
+  setup.window = window;
+  setup.budget.orders.events_max = window_max;
+  const refine::ReadTrace read = [&](refine::OrderPass& pass) {
+    FeedPass(pass, one);
+    return refine::ReadEnd::kComplete;
+  };
+  return JudgementOf(refine::CheckAllOrders(setup, read, {{Walk(one)}}).value().result);
 }
 
-Judgement JudgeByWalk(const OrderCase& one) {
-  refine::Checker check(one.spec.program, {}, {}, BudgetOf(one), {});
-  return JudgeBy(check, one, [](std::size_t) { return false; });
+bool IsRefuted(const OrderCase& one, std::uint64_t window, refine::OverlookedDependence overlooked) {
+  const refine::OrderSetup setup = SetupOf(one, overlooked);
+  const refine::CheckResult walked = Walk(one);
+  const refine::Explanation* const suspect = walked.explanations.empty() ? nullptr : &walked.explanations.front();
+  const auto refutes = [&](bool checks_at_end) {
+    refine::Refuter refuter(setup, {.window = window, .suspect = suspect, .checks_at_end = checks_at_end});
+    FeedPass(refuter, one);
+    return refuter.Finish().has_value();
+  };
+  return refutes(false) || (walked.check == refine::Check::kInvariant && refutes(true));
 }
+
+Judgement JudgeByWalk(const OrderCase& one) { return JudgementOf(Walk(one)); }
 
 }  // namespace kelpie::laws

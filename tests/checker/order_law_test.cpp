@@ -72,12 +72,11 @@ TEST(OrderLaws, AStepOfSeveralNodesStandsWhereAllOrdersHaveIt) {
   EXPECT_GT(changed, 0) << "the other event never matters";
 }
 
-// What is told before the end, or without room for all events, is what all orders say.
+// What is told before the end is what all orders say.
 TEST(OrderLaws, AViolationThatIsToldEarlyIsOne) {
   const std::uint64_t count = FromEnvironment("KELPIE_ORDER_CASES", 400);
   int violations = 0;
   int early = 0;
-  int without_room = 0;
   for (std::uint64_t seed = 1; seed <= count; ++seed) {
     const OrderCase one = RandomOrderCase(seed);
     if (one.events.size() < 2) continue;
@@ -86,17 +85,51 @@ TEST(OrderLaws, AViolationThatIsToldEarlyIsOne) {
     const Judgement judgement = JudgeEarly(one, is_early);
     if (judgement.remark.find("ever observed") != std::string::npos) continue;
     ASSERT_EQ(judgement.verdict, expected.verdict) << "seed " << seed << " " << judgement.remark << "\n" << one.Text();
-    const Judgement limited = JudgeWithRoomFor(one.events.size() / 2, one);
-    if (limited.verdict == Verdict::kViolates) {
-      ASSERT_EQ(expected.verdict, Verdict::kViolates) << "seed " << seed << "\n" << one.Text();
-      ++without_room;
-    }
     violations += expected.verdict == Verdict::kViolates ? 1 : 0;
     early += is_early ? 1 : 0;
   }
   if (count < 400) return;
   EXPECT_GT(early, violations / 10);
-  EXPECT_GT(without_room, violations / 10);
+}
+
+// A window of a few items may leave a trace undecided, unless it can grow. It never gives another verdict.
+TEST(OrderLaws, WindowsOfAFewEventsAgreeWithAllOrders) {
+  const std::uint64_t first = FromEnvironment("KELPIE_LAW_SEED", 1);
+  const std::uint64_t count = FromEnvironment("KELPIE_ORDER_CASES", 400);
+  std::map<Verdict, int> tally;  // of traces that are longer than the widest window
+  for (std::uint64_t seed = first; seed < first + count; ++seed) {
+    const OrderCase one = seed % 8 == 0 ? GroupedOrderCase(seed) : RandomOrderCase(seed);
+    const std::uint64_t window = 1 + seed % 4;
+    if (one.events.size() <= window) continue;
+    const Verdict expected = JudgeAllOrders(one).verdict;
+    const Judgement growing = JudgeInWindows(one, window, 1'000);
+    if (growing.remark.find("ever observed") != std::string::npos) continue;
+    ASSERT_EQ(growing.verdict, expected) << "seed " << seed << " " << growing.remark << "\n" << one.Text();
+    const Judgement fixed = JudgeInWindows(one, window, window);
+    ++tally[fixed.verdict];
+    if (fixed.verdict == Verdict::kInconclusive && fixed.remark == "max-open") continue;
+    ASSERT_EQ(fixed.verdict, expected) << "seed " << seed << " " << fixed.remark << "\n" << one.Text();
+  }
+  if (count < 400) return;
+  EXPECT_GT(tally[Verdict::kConforms], static_cast<int>(count / 5));
+  EXPECT_GT(tally[Verdict::kViolates], static_cast<int>(count / 20));
+}
+
+TEST(OrderLaws, WhatTheRefuterRefutesHasNoOrder) {
+  const std::uint64_t first = FromEnvironment("KELPIE_LAW_SEED", 1);
+  const std::uint64_t count = FromEnvironment("KELPIE_ORDER_CASES", 400);
+  int violation_count = 0;
+  int refuted_count = 0;
+  for (std::uint64_t seed = first; seed < first + count; ++seed) {
+    const OrderCase one = seed % 8 == 0 ? GroupedOrderCase(seed) : RandomOrderCase(seed);
+    if (one.events.empty()) continue;
+    const bool violates = JudgeAllOrders(one).verdict == Verdict::kViolates;
+    violation_count += violates ? 1 : 0;
+    refuted_count += violates && IsRefuted(one, 100) ? 1 : 0;
+    for (const std::uint64_t window : {0U, 1U, 2U, 100U})
+      ASSERT_TRUE(violates || !IsRefuted(one, window)) << "seed " << seed << ", window " << window << "\n" << one.Text();
+  }
+  EXPECT_GT(refuted_count, violation_count * 2 / 3);
 }
 
 // A search that takes dependent steps for independent ones must not pass the comparison.
@@ -113,6 +146,20 @@ void ExpectCaught(OverlookedDependence overlooked) {
   FAIL() << "nothing was noticed";
 }
 
+// A Refuter that overlooks a race must refute a trace that has an order.
+void ExpectFalseRefutation(OverlookedDependence overlooked, std::uint64_t window) {
+  for (std::uint64_t seed = 1; seed <= 20'000; ++seed) {
+    const OrderCase one = RandomOrderCase(seed);
+    if (!one.events.empty() && IsRefuted(one, window, overlooked) && JudgeAllOrders(one).verdict == Verdict::kConforms)
+      return;
+  }
+  FAIL() << "nothing was noticed";
+}
+
+TEST(OrderLaws, ARaceBeyondTheWindowMustCount) { ExpectFalseRefutation(OverlookedDependence::kLateRaces, 0); }
+TEST(OrderLaws, ARaceThroughAnotherEventMustCount) { ExpectFalseRefutation(OverlookedDependence::kIndirectRaces, 100); }
+TEST(OrderLaws, ARaceWithAReadMustCount) { ExpectFalseRefutation(OverlookedDependence::kReads, 100); }
+TEST(OrderLaws, ARaceThroughAnInvariantMustCount) { ExpectFalseRefutation(OverlookedDependence::kJudged, 100); }
 TEST(OrderLaws, AnOverlookedInvariantIsNoticed) { ExpectCaught(OverlookedDependence::kJudged); }
 TEST(OrderLaws, AnOverlookedReadIsNoticed) { ExpectCaught(OverlookedDependence::kReads); }
 TEST(OrderLaws, AnOverlookedWriteIsNoticed) { ExpectCaught(OverlookedDependence::kWrites); }

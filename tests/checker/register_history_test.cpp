@@ -5,7 +5,7 @@
 
 #include "bench/loading.h"
 #include "bench/register_histories.h"
-#include "checker/refine/order/order_check.h"
+#include "checker/refine/order/all_orders.h"
 #include "tests/support/chance.h"
 
 namespace kelpie::register_history_test {
@@ -22,14 +22,8 @@ class RegisterHistories : public testing::Test {
   }
 
   refine::CheckResult Check(const std::vector<trace::Event>& events) {
-    refine::OrderCheck check(program_, header_, observe::ReadConstants(*program_, header_).value(), {}, {});
-    refine::EventReference where;
-    for (const trace::Event& event : events) {
-      where.id = event.id;
-      where.index = event.id.seq;
-      if (!check.Feed(event, where)) break;
-    }
-    return check.Finish();
+    return refine::CheckAllOrders({program_, header_, observe::ReadConstants(*program_, header_).value()}, events,
+                                  std::vector<bool>(events.size(), true));
   }
 
  private:

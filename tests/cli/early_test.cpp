@@ -154,6 +154,9 @@ TEST_F(EarlyTest, RoomForLossesAloneDecidesNothing) {
   const std::string lost = R"("kind":"lost","lost_count":1)";
   Write("lost.jsonl", Of("a", 1, lost) + Of("a", 2, lost) + Of("a", 3, Shows("Up", "x", 2)));
   EXPECT_EQ(Run("lost.jsonl").exit, 0);
+  EXPECT_EQ(Run("lost.jsonl", {"--max-open", "1"}).exit, 0);
+  Write("lost.jsonl", Of("a", 1, lost) + Of("a", 2, lost) + Of("a", 3, Shows("Up", "x", 9)));
+  EXPECT_EQ(Run("lost.jsonl").exit, 1);
   const VerbRun run = Run("lost.jsonl", {"--max-open", "1"});
   EXPECT_EQ(run.exit, 2) << run.out;
   EXPECT_EQ(run.json()["limit"]["option"], "--max-open");

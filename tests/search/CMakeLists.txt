@@ -1,7 +1,7 @@
 # What the search reports besides its verdict, and the limits that end it.
 kelpie_test_program(search_test)
 kelpie_test(search_test SANITIZED
-  SOURCES solver_limits_test.cpp hints_test.cpp long_trace_test.cpp strategy_test.cpp
+  SOURCES solver_limits_test.cpp hints_test.cpp long_orders_test.cpp long_trace_test.cpp strategy_test.cpp
   DEPENDS checker/cli)
 kelpie_test(strategy_law_test SOURCES strategy_law_test.cpp DEPENDS checker/cli LABELS laws)
 kelpie_nightly(strategy_law_nightly_test OF strategy_law_test TIMEOUT 3600 ENVIRONMENT KELPIE_STRATEGY_CASES=20000)

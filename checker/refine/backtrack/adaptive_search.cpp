@@ -215,8 +215,12 @@ void AdaptiveSearch::Conclude(PathSearch::Outcome outcome) {
   FollowPath(static_cast<std::size_t>(std::ranges::count_if(pending_, is_open)));
   if (is_final()) return;
   if (error) return search_.verdict().Fail(*error, pending_.front().where);
-  if (limit) return search_.verdict().HitLimit(*limit, pending_.front().where);
-  Reject(candidates);
+  if (!limit) return Reject(candidates);
+  // The path that got furthest shows why it ends.
+  PendingEvent& event = pending_.front();
+  search_.Narrow(root_);
+  (void)search_.TryAdvance(event.observation, event.where);
+  search_.verdict().Doubt(*limit, event.where);
 }
 
 void AdaptiveSearch::Reject(const std::vector<eval::State>& candidates) {

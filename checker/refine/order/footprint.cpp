@@ -47,6 +47,18 @@ Footprint FootprintFinder::Of(const observe::ObservedStep& step) {
   return std::move(found_);
 }
 
+Footprint FootprintFinder::OfEvent(const observe::Observation& event, const HiddenOptions& hidden) {
+  Footprint all{.is_all = !hidden.actions.empty(), .accesses = {}};
+  for (const observe::ObservedStep& step : event.steps) {
+    if (all.is_all) break;
+    Footprint one = event.kind != trace::EventKind::kObserve ? Of(step) : OfFacts(step);
+    if (event.steps.size() == 1) return one;
+    all.is_all = one.is_all;
+    all.accesses.insert(all.accesses.end(), one.accesses.begin(), one.accesses.end());
+  }
+  return all;
+}
+
 Footprint FootprintFinder::OfBranches(const std::vector<std::vector<observe::ObservedStep>>& branches) {
   Footprint all;
   all.is_all = program_.carried_count > 0;  // the text of Next does not show who writes a variable of the mapping

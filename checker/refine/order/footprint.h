@@ -19,6 +19,7 @@
 #include "checker/observe/observation.h"
 #include "checker/program/expr_facts.h"
 #include "checker/program/program.h"
+#include "checker/refine/hidden.h"
 
 namespace kelpie::refine {
 
@@ -44,6 +45,8 @@ class FootprintFinder {
   [[nodiscard]] Footprint Of(const observe::ObservedStep& step);
   // Of an observation, which is no step.
   [[nodiscard]] Footprint OfFacts(const observe::ObservedStep& step);
+  // Of all steps of an event. With hidden steps, which may come before every event, that is everything.
+  [[nodiscard]] Footprint OfEvent(const observe::Observation& event, const HiddenOptions& hidden);
   // What each conjunct of the invariants, and each action property, looks at. Two steps that write into one of them do
   // not commute.
   [[nodiscard]] std::vector<Footprint> Judged();

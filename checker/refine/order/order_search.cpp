@@ -95,8 +95,10 @@ OrderSearch::Kind OrderSearch::FindFrom(const eval::State& initial, std::vector<
   }
   while (true) {
     order.clear();
-    const std::vector<std::size_t> circle = PutTogether(groups, order);
-    if (circle.empty()) return Kind::kFound;
+    const std::optional<std::vector<std::size_t>> stuck = PutTogether(groups, order);
+    if (!stuck) return Kind::kFound;
+    const std::vector<std::size_t>& circle = *stuck;
+    if (circle.size() < 2) return Kind::kSpent;
     if (groups.size() == parts_.size()) {
       if (auto in_turn = FindInTurn(initial)) {
         order = std::move(*in_turn);
@@ -195,8 +197,8 @@ OrderSearch::Kind OrderSearch::SolveTogether(Group& group, const Configs& roots)
   return Kind::kNone;
 }
 
-std::vector<std::size_t> OrderSearch::PutTogether(const std::vector<Group>& groups,
-                                                  std::vector<PlacedItem>& order) const {
+std::optional<std::vector<std::size_t>> OrderSearch::PutTogether(const std::vector<Group>& groups,
+                                                                 std::vector<PlacedItem>& order) const {
   std::vector<std::size_t> waits_for(items_.size());
   std::vector<bool> is_done(items_.size(), false);
   std::vector<std::size_t> at(groups.size(), 0);
@@ -243,10 +245,10 @@ std::vector<std::size_t> OrderSearch::PutTogether(const std::vector<Group>& grou
     finish(step.step.item);
     look_at(group);
   }
-  const bool is_all = std::all_of(groups.begin(), groups.end(), [&](const Group& group) {
-    return at[static_cast<std::size_t>(&group - groups.data())] == group.order.size();
-  });
-  return is_all ? std::vector<std::size_t>() : FindCircle(groups, at, is_done);
+  for (ItemId item = 0; item < std::min<std::size_t>(items_.size(), budget_.goal); ++item) {
+    if (!is_done[item] && !items_[item].is_optional) return FindCircle(groups, at, is_done);
+  }
+  return std::nullopt;
 }
 
 // Each group's next item waits for one of another group, which stands behind that group's next item: follow them until
@@ -268,6 +270,7 @@ std::vector<std::size_t> OrderSearch::FindCircle(const std::vector<Group>& group
       item = *std::find_if(after.begin(), after.end(), [&](ItemId before) { return !is_done[before]; });
     } while (!items_[item].is_chosen());
     group = group_of[part_of_[item]];
+    if (at[group] == groups[group].order.size()) return {};
   }
   path.erase(path.begin(), std::find(path.begin(), path.end(), group));
   std::sort(path.begin(), path.end());

@@ -82,9 +82,10 @@ class OrderSearch {
   // Each part's order obeys those that were found before it. Nothing: that did not do.
   [[nodiscard]] std::optional<std::vector<PlacedItem>> FindInTurn(const eval::State& initial);
   struct Turns;
-  // All orders as one; or the groups that wait for each other in a circle.
-  [[nodiscard]] std::vector<std::size_t> PutTogether(const std::vector<Group>& groups,
-                                                     std::vector<PlacedItem>& order) const;
+  // All orders as one, and nothing; or the groups that wait for each other in a circle. Fewer than two: a group waits
+  // for an item beyond the horizon.
+  [[nodiscard]] std::optional<std::vector<std::size_t>> PutTogether(const std::vector<Group>& groups,
+                                                                    std::vector<PlacedItem>& order) const;
   [[nodiscard]] std::vector<std::size_t> FindCircle(const std::vector<Group>& groups,
                                                     const std::vector<std::size_t>& at,
                                                     const std::vector<bool>& is_done) const;

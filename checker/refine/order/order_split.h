@@ -16,9 +16,6 @@
 
 namespace kelpie::refine {
 
-// For tests of the tests: something that makes steps dependent is overlooked.
-enum class OverlookedDependence : std::uint8_t { kNone, kJudged, kReads, kWrites };
-
 // `footprints`: by item. Parts in the order of their first items; items that do not count are in none.
 [[nodiscard]] std::vector<std::vector<ItemId>> SplitItems(const std::vector<OrderItem>& items,
                                                           const std::vector<Footprint>& footprints,

@@ -46,7 +46,8 @@ PartSearch::PartSearch(const std::vector<OrderItem>& items, const std::vector<It
     const OrderItem& item = items_[id];
     const bool is_effect = item.is_effect && !item.is_optional;
     has_effects_ = has_effects_ || is_effect;
-    locals_.push_back({.item = id, .early_rank = is_effect ? items_[item.after.front()].rank : item.rank});
+    const std::uint64_t first_rank = item.after.empty() ? 0 : items_[item.after.front()].rank;  // its call may be gone
+    locals_.push_back({.item = id, .early_rank = is_effect ? first_rank : item.rank});
   }
   for (LocalId local = 0; local < locals_.size(); ++local) {
     PutInLane(local);
@@ -144,8 +145,10 @@ ConfigId PartSearch::Root(const eval::State& initial) {
 
 bool PartSearch::IsDone(ConfigId config) const {
   const std::uint32_t* cut = CutOf(config);
-  for (std::size_t lane = 0; lane < lanes_.size(); ++lane) {
-    if (!lanes_[lane].is_optional && cut[lane] < lanes_[lane].locals.size()) return false;
+  for (std::size_t at = 0; at < lanes_.size(); ++at) {
+    const Lane& lane = lanes_[at];
+    if (!lane.is_optional && cut[at] < lane.locals.size() && locals_[lane.locals[cut[at]]].item < budget_.horizon)
+      return false;
   }
   return true;
 }

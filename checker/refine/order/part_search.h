@@ -43,6 +43,10 @@ struct CutBudget {
   std::uint64_t cuts = 0;      // configurations looked at, and steps that were refused
   bool use_caches = true;      // false: successors are computed again each time; the cuts are the same
   SearchProgress* progress = nullptr;
+  // In a window of a longer trace, the items from `horizon` on may happen and need not, and an order of the whole
+  // must reach only `goal`, which is no later.
+  ItemId horizon = kNoItem;
+  ItemId goal = kNoItem;
   [[nodiscard]] bool is_spent() const { return cuts >= cuts_max; }
   [[nodiscard]] std::uint64_t left() const { return is_spent() ? 0 : cuts_max - cuts; }
 };

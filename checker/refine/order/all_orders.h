@@ -1,0 +1,44 @@
+// Decides a trace whose events may have happened in several orders, whose operations take time, or that lacks events.
+//
+//   const auto outcome = CheckAllOrders(setup, [&](OrderPass& pass) { ... pass.Feed(...) ...; return true; },
+//   canonical);
+//
+// Definition: docs/semantics.md. Two passes complement each other. An OrderCheck finds an order and walks it, which
+// shows that a trace conforms. A Refuter shows that the event at which an order ends is rejected in all orders. While
+// neither decides, they are repeated with wider windows, up to OrderBudget::events_max. The result is then
+// inconclusive, with the explanation of the order that got furthest.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include "checker/refine/order/order_pass.h"
+
+namespace kelpie::refine {
+
+struct OrderOutcome {
+  CheckResult result;
+  std::vector<eval::State> states = {};  // as Checker::States has them
+  // Searches the repairs of a violation, which may take long. Null: the result is that of the canonical order.
+  std::function<void(CheckResult&)> add_repairs = nullptr;
+};
+
+// How a reading of the trace has ended.
+enum class ReadEnd : std::uint8_t {
+  kComplete,     // at the end of the trace, or where the pass needed no more
+  kInterrupted,  // the events so far are the whole trace, which cannot be read again
+  kFailed,       // the input is bad, which the caller reports
+};
+// Feeds a pass the events of the trace from its first one on.
+using ReadTrace = std::function<ReadEnd(OrderPass&)>;
+
+// `canonical`: of the canonical order, if that was checked. Returns nothing if the last reading failed.
+[[nodiscard]] std::optional<OrderOutcome> CheckAllOrders(OrderSetup setup, const ReadTrace& read,
+                                                         std::optional<OrderOutcome> canonical = std::nullopt);
+
+// The same for events in memory, which are read by name. Each EventReference has an event's id and its index.
+[[nodiscard]] CheckResult CheckAllOrders(OrderSetup setup, const std::vector<trace::Event>& events,
+                                         const std::vector<bool>& is_kept);
+
+}  // namespace kelpie::refine

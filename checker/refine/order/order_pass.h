@@ -1,0 +1,81 @@
+// One reading of a trace by the search over orders, which may need several (all_orders.h).
+//
+//   pass.set_read_operation(...);
+//   while (event = trace.Next()) if (!pass.Feed(event, where)) break;
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "checker/observe/mapping.h"
+#include "checker/refine/budget.h"
+#include "checker/refine/solver/guards.h"
+#include "checker/refine/verdict.h"
+
+namespace kelpie::refine {
+
+// Faults that tests plant in the reductions, to show that the oracle notices them.
+enum class OverlookedDependence : std::uint8_t { kNone, kJudged, kReads, kWrites, kLateRaces, kIndirectRaces };
+
+// In an order that the Refuter has found possible, an item comes before an earlier one. Both are ItemStamp::number.
+struct Overtaking {
+  std::uint64_t item = 0;
+  std::uint64_t before = 0;
+  std::uint32_t turn = 0;  // among those that come just before the same item
+};
+
+// What all passes over one trace share.
+struct OrderSetup {
+  std::shared_ptr<const program::Program> program;
+  trace::Header header = {};
+  eval::ConstantValues constants = {};
+  Budget budget = {};
+  eval::EvalOptions options = {};
+  GuardOptions guards = {};
+  OverlookedDependence overlooked = OverlookedDependence::kNone;
+  std::uint64_t window = 8'192;  // items that the first pass holds; later ones hold more, up to OrderBudget::events_max
+  // Calls whose outcome is never known, by EventReference::index. A pass need not wait for their returns.
+  std::set<std::uint64_t> unanswered_calls = {};
+  // Sorted by item. The search tries this order first, so a choice that shows only after many windows is right.
+  std::vector<Overtaking> overtakings = {};
+};
+
+class OrderPass {
+ public:
+  // Maps an operation, given as one step with the claims of its call and its return. An error ends the check.
+  using ReadOperation = std::function<observe::Result<observe::SaidEvent>(const trace::Event&)>;
+  // The nodes that may have events after the present one. Nothing: that is not known.
+  using OpenNodes = std::function<std::optional<std::set<std::string>>()>;
+
+  OrderPass() = default;
+  OrderPass(const OrderPass&) = delete;
+  OrderPass& operator=(const OrderPass&) = delete;
+  virtual ~OrderPass() = default;
+
+  void set_read_operation(ReadOperation read) { read_operation_ = std::move(read); }
+  void set_open_nodes(OpenNodes open_nodes) { open_nodes_ = std::move(open_nodes); }
+
+  // Takes the events in canonical order. Returns false when it needs no more. `group`: of the events that are one
+  // step, which the last of them claims.
+  virtual bool Feed(const trace::Event& event, const EventReference& where, const observe::EventTerms& terms,
+                    const std::string& group) = 0;
+
+ protected:
+  [[nodiscard]] const ReadOperation& read_operation() const { return read_operation_; }
+  [[nodiscard]] std::optional<std::set<std::string>> FindOpenNodes() const {
+    return open_nodes_ ? open_nodes_() : std::nullopt;
+  }
+
+ private:
+  ReadOperation read_operation_;  // null: events are read by name
+  OpenNodes open_nodes_;
+};
+
+}  // namespace kelpie::refine

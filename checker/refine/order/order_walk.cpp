@@ -1,0 +1,126 @@
+#include "checker/refine/order/order_walk.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace kelpie::refine {
+
+OrderWalk::OrderWalk(const OrderSetup& setup, const std::string& claimed_spec, OrderItems& items)
+    : stepper_(setup.program, setup.constants, setup.budget, setup.options, setup.guards),
+      search_(stepper_, claimed_spec),
+      items_(items),
+      follows_states_(setup.budget.strategy == Strategy::kDepthFirst) {}
+
+ItemId OrderWalk::FirstOpen(ItemId from) const {
+  const std::vector<OrderItem>& items = items_.all();
+  while (from < items.size() && (is_done_[from] || items[from].is_optional)) ++from;
+  return from;
+}
+
+void OrderWalk::Follow(const std::vector<PlacedItem>& order, ItemId goal) {
+  const std::vector<OrderItem>& items = items_.all();
+  ItemId open = 0;  // the first required step that is not done
+  for (const PlacedItem& placed : order) {
+    while ((open = FirstOpen(open)) < items.size() && !items[open].is_chosen()) ++open;
+    if (open >= goal || is_final() || !WalkPredecessors(placed.item)) break;
+    WalkItem(placed);
+  }
+  WalkReadyPlaces();
+}
+
+void OrderWalk::Take(ItemId id) {
+  WalkItem({id, std::nullopt});
+  WalkReadyPlaces();
+}
+
+// Items without a step are no part of the order that a search finds.
+bool OrderWalk::WalkPredecessors(ItemId id) {
+  const std::vector<OrderItem>& items = items_.all();
+  path_.assign(1, id);
+  while (true) {
+    const std::vector<ItemId>& after = items[path_.back()].after;
+    const auto before = std::ranges::find_if(after, [&](ItemId one) { return !is_done_[one]; });
+    if (before != after.end()) {
+      if (items[*before].is_chosen()) return false;
+      path_.push_back(*before);
+      continue;
+    }
+    if (path_.size() == 1) return true;
+    WalkItem({path_.back(), std::nullopt});
+    path_.pop_back();
+  }
+}
+
+void OrderWalk::WalkReadyPlaces() {
+  const std::vector<OrderItem>& items = items_.all();
+  const auto is_done = [&](ItemId id) { return is_done_[id]; };
+  for (ItemId id = 0; id < items.size() && !is_final(); ++id) {
+    if (!is_done(id) && !items[id].is_chosen() && std::ranges::all_of(items[id].after, is_done))
+      WalkItem({id, std::nullopt});
+  }
+}
+
+void OrderWalk::WalkItem(const PlacedItem& placed) {
+  using Kind = OrderedEvent::Kind;
+  const OrderItem& item = items_.all()[placed.item];
+  is_done_[placed.item] = true;
+  if (item.observation.is_seen) {
+    WalkStep(placed);
+    if (is_final()) return;
+  }
+  if (!item.observation.is_seen && !item.is_effect) search_.NotePlace(item.where);
+  if (item.is_lost) NoteLost(item);
+  const Kind kind = item.is_lost ? Kind::kLost : item.is_effect ? Kind::kEffect : Kind::kEvent;
+  if (kind == Kind::kEvent) search_.NoteCut(item.where.id);
+  if (stepper_.budget().orders.keeps_order) order_.push_back({item.where, kind});
+}
+
+// With the whole frontier, or else by the state that the search has found.
+void OrderWalk::WalkStep(const PlacedItem& placed) {
+  const OrderItem& item = items_.all()[placed.item];
+  const WitnessKind kind = item.is_lost     ? WitnessKind::kLost
+                           : item.is_effect ? WitnessKind::kEffect
+                                            : WitnessKind::kStep;
+  if (placed.state && (item.is_lost || follows_states_)) {
+    is_narrowed_ = true;
+    return search_.AdvanceTo(*placed.state, item.observation, item.where, kind);
+  }
+  observe::Observation observation = items_.TakeObservation(placed.item);
+  if (!placed.state || stepper_.budget().strategy == Strategy::kFrontier)
+    return search_.Advance(observation, item.where, kind);
+  if (search_.TryAdvance(observation, item.where, kind)) return;
+  follows_states_ = is_narrowed_ = true;
+  search_.AdvanceTo(*placed.state, observation, item.where, kind);
+}
+
+// A lost step is reported as hidden steps are, at the event of the loss.
+void OrderWalk::NoteLost(const OrderItem& item) {
+  const resolve::DefinitionId taken = search_.frontier().front().action;
+  const std::string action = taken.is_valid() ? stepper_.program().spec->definition(taken).name : "Next";
+  if (!lost_.empty() && lost_.back().before == item.where.index && lost_.back().action == action) {
+    ++lost_.back().count;
+  } else {
+    lost_.push_back({item.where.index, item.where.id, action, {}, 1, true});
+  }
+}
+
+void OrderWalk::Finish(std::uint64_t cuts) {
+  History& history = search_.history();
+  for (ItemId id = 0; id < is_done_.size() && history.wants_look_ahead(); ++id) {
+    const OrderItem& item = items_.all()[id];
+    if (!is_done_[id] && !item.is_optional) history.LookAhead(item.observation, item.where);
+  }
+  search_.DeferRepairs();
+  search_.Finish();
+  CheckResult& result = search_.verdict().report();
+  result.hidden.insert(result.hidden.end(), lost_.begin(), lost_.end());
+  result.orders = OrderReport{.cuts = cuts, .order = std::move(order_)};
+}
+
+void OrderWalk::AddRepairs(CheckResult& result) {
+  search_.AddRepairs(result);
+  // A repair may help in a state that the walk does not have.
+  if (is_narrowed_) std::erase_if(result.repairs, [](const Repair& repair) { return !repair.helps; });
+}
+
+}  // namespace kelpie::refine

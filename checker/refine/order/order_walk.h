@@ -1,0 +1,62 @@
+// Follows an order of items that a search has proposed, step by step, with a FrontierSearch.
+//
+//   OrderWalk walk(setup, claimed_spec, items);
+//   walk.Begin();
+//   walk.Follow(answer.order, kNoItem);
+//   walk.Finish(cuts);
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "checker/refine/frontier_search.h"
+#include "checker/refine/order/order_items.h"
+#include "checker/refine/order/order_search.h"
+
+namespace kelpie::refine {
+
+class OrderWalk {
+ public:
+  // `setup` and `items` outlive the object.
+  OrderWalk(const OrderSetup& setup, const std::string& claimed_spec, OrderItems& items);
+
+  // After the items have changed: none of them has been walked.
+  void Begin() { is_done_.assign(items_.all().size(), false); }
+  // Walks the order until all required items before `goal` are done, and then the items without a step that are ready.
+  // It stops before an item that waits for a step which the order lacks.
+  void Follow(const std::vector<PlacedItem>& order, ItemId goal);
+  // Walks one item, and then the items without a step that are ready. Requires: its predecessors are done.
+  void Take(ItemId id);
+  // Completes the report of the FrontierSearch, but for its repairs.
+  void Finish(std::uint64_t cuts);
+  void AddRepairs(CheckResult& result);
+
+  // The first required item from `from` on that is not done, or the number of items.
+  [[nodiscard]] ItemId FirstOpen(ItemId from = 0) const;
+  [[nodiscard]] const std::vector<bool>& is_done() const { return is_done_; }
+  // The walk has only one of several states that the events allow.
+  [[nodiscard]] bool is_narrowed() const { return is_narrowed_; }
+  [[nodiscard]] FrontierSearch& search() { return search_; }
+  [[nodiscard]] const FrontierSearch& search() const { return search_; }
+
+ private:
+  // False: a predecessor is a step that is not done.
+  [[nodiscard]] bool WalkPredecessors(ItemId id);
+  void WalkItem(const PlacedItem& placed);
+  void WalkStep(const PlacedItem& placed);
+  void WalkReadyPlaces();
+  void NoteLost(const OrderItem& item);
+  [[nodiscard]] bool is_final() { return search_.verdict().is_final(); }
+
+  Stepper stepper_;
+  FrontierSearch search_;
+  OrderItems& items_;
+  bool follows_states_;  // it takes only the states that the search has found
+  bool is_narrowed_ = false;
+  std::vector<bool> is_done_;  // by item
+  std::vector<ItemId> path_;   // kept for its memory
+  std::vector<HiddenUse> lost_;
+  std::vector<OrderedEvent> order_;  // if OrderBudget::keeps_order
+};
+
+}  // namespace kelpie::refine
