@@ -21,7 +21,8 @@ struct Binding {
   const Binding* scope = nullptr;                // of `expr`
   ActionTree::Index binder = ActionTree::kNone;  // the node that binds the variable; kNone: it is a parameter
   bool is_action = false;
-  bool has_action = false;  // this binding or an outer one is an action
+  bool has_action = false;     // this binding or an outer one is an action
+  std::size_t open_count = 0;  // applications that were being expanded where `expr` stands
 };
 
 class TreeExpander {
@@ -49,7 +50,8 @@ class TreeExpander {
   const Binding* Bind(const Binding* outer, LocalId local, Closure value, Index binder = ActionTree::kNone) {
     const bool is_action = value.expr.is_valid() && IsAction(value);
     const bool has_action = is_action || (outer != nullptr && outer->has_action);
-    return &bindings_.emplace_back(Binding{outer, local, value.expr, value.scope, binder, is_action, has_action});
+    return &bindings_.emplace_back(
+        Binding{outer, local, value.expr, value.scope, binder, is_action, has_action, open_.size()});
   }
 
   // The level of an expression does not count the arguments that its parameters stand for.
@@ -150,7 +152,11 @@ class TreeExpander {
     }
     if (binding->binder != ActionTree::kNone) node.kind = Kind::kOpaque;  // an element of a set of truth values
     node.is_from_argument = true;
+    // An argument that applies the operator again, as in F(F(A)), is no recursion.
+    const auto open = open_;
+    open_.resize(std::min(open_.size(), binding->open_count));
     AddChild(index, {binding->expr, binding->scope});
+    open_ = open;
   }
 
   void ApplyReplacement(Index index, const resolve::Replacement* replacement, const Binding* scope) {

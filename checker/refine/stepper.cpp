@@ -218,6 +218,10 @@ void Stepper::Solve(const State& state, const ObservedStep& step, const Pinned& 
                     StepResult& result, Frontier& next) {
   const symbolic::GuardAnswer answer =
       Solver().Solve(state, step, pinned, QueryName(context.where, step), context.may_be_unbounded);
+  // As in pinned_search.h: a pinned value of another kind only disagrees with the step.
+  const bool is_any_pinned = std::ranges::any_of(pinned, [](const auto& value) { return value.has_value(); });
+  if (is_any_pinned && answer.error && answer.error->kind == eval::ErrorKind::kIncomparable)
+    return Solve(state, step, Pinned(pinned.size()), context, result, next);
   const auto is_open = [&](const char* limit) { return answer.incomplete && answer.incomplete->name == limit; };
   if (context.may_be_unbounded && (is_open("max-witnesses") || is_open("max-unknown-sequence"))) {
     result.is_unbounded = true;

@@ -83,6 +83,27 @@ Next == \E n \in 3..4 : Put(n))");
   ExpectExit(1, R"({"action":"Put","args":{"n":5}})");
 }
 
+TEST_F(Claims, AnActionInsideNestedUsesOfARecursiveOperatorIsClaimed) {
+  Specify(R"(VARIABLE x
+Init == x = 0
+RECURSIVE After(_, _)
+After(n, Act) == IF n = 0 THEN Act ELSE After(n - 1, Act)
+Put(n) == x' = n
+Next == \E n \in 1..2 : After(2, After(2, Put(n))))");
+  ExpectExit(0, R"({"action":"Put","args":{"n":2},"updates":{"x":2}})");
+  ExpectExit(1, R"({"action":"Put","args":{"n":1},"updates":{"x":2}})");
+}
+
+TEST_F(Claims, AValueOfAnotherKindIsAViolationForTheSolverToo) {
+  Specify(R"(VARIABLES x, y
+Init == x = 0 /\ y = 0
+ForSome(Values, Act(_)) == \E element \in Values : Act(element)
+Other(h) == x' \in {0, 1, 2} \ {h} /\ UNCHANGED y
+Jump[h \in {1, 2}] == Other(h)
+Next == \E h \in {1, 2} : Jump[h] \/ ForSome({h}, Other))");
+  EXPECT_EQ(Run(R"({"action":"Next","updates":{"x":"1"}})", {"--guards", "z3"}).exit, 1);
+}
+
 TEST_F(Claims, NextItselfIsAnAction) {
   Specify("VARIABLE x\nInit == x = 0\nNext == \\E turn \\in 1..2 : x' = x + turn");
   ExpectExit(0, R"({"action":"Next","args":{"turn":2},"updates":{"x":2}})");

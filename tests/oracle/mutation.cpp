@@ -89,7 +89,10 @@ class Mutator {
     // Two updates of one variable could come to contradict each other, which is bad input.
     const auto is_same_variable = [&](const Fact& other) { return other.variable == fact->variable; };
     if (std::count_if(event->updates.begin(), event->updates.end(), is_same_variable) > 1) return false;
-    fact->path.back() = Altered(fact->path.back(), random_);
+    const Value key = Altered(fact->path.back(), random_);
+    // In a path, a string of digits is that integer.
+    if (fact->path.back().kind() == Value::Kind::kInt && key.kind() == Value::Kind::kString) return false;
+    fact->path.back() = key;
     return true;
   }
 
