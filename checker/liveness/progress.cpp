@@ -1,6 +1,7 @@
 #include "checker/liveness/progress.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace kelpie::liveness {
@@ -36,11 +37,13 @@ Obligations Shortest(Obligations sets) {
 }
 
 Obligations Either(Obligations a, const Obligations& b) {
+  if (a.empty() || b.empty()) return a.empty() ? b : a;
   a.insert(a.end(), b.begin(), b.end());
   return Shortest(std::move(a));
 }
 
 Obligations Both(const Obligations& a, const Obligations& b) {
+  if (a == kNothingOwed || b == kNothingOwed) return a == kNothingOwed ? b : a;
   Obligations all;
   for (const auto& one : a) {
     for (const auto& other : b) {
@@ -50,6 +53,8 @@ Obligations Both(const Obligations& a, const Obligations& b) {
   }
   return Shortest(std::move(all));
 }
+
+bool IsHopeless(const Conjuncts& conjuncts) { return std::ranges::any_of(conjuncts, &Obligations::empty); }
 
 }  // namespace
 
@@ -74,8 +79,20 @@ Progress::Progress(eval::Evaluator& evaluator) : evaluator_(evaluator) {
       added.error = formula.error();
       continue;
     }
-    added.whole = {{table_.Add(formula.value(), false)}};
+    AddConjuncts(table_.Add(formula.value(), false), added.whole);
     AddObligations(property.expr, formula.value(), added);
+  }
+}
+
+void Progress::AddConjuncts(FormulaId id, Conjuncts& conjuncts) const {
+  for (std::vector<FormulaId> open = {id}; !open.empty();) {
+    id = open.back();
+    open.pop_back();
+    if (table_[id].op == FormulaOp::kAnd) {
+      open.insert(open.end(), {table_[id].b, table_[id].a});
+    } else {
+      conjuncts.push_back({{id}});
+    }
   }
 }
 
@@ -96,7 +113,7 @@ void Progress::AddObligations(resolve::ExprId expr, const eval::TemporalFormula&
 Owed Progress::Begin() const {
   auto begun = std::make_shared<OwedState>();
   for (const Property& property : properties_) {
-    begun->of_property.push_back(property.error ? kNothingOwed : property.whole);
+    begun->of_property.push_back(property.whole);
     begun->since.emplace_back();
     begun->violated_at.push_back(0);
   }
@@ -130,14 +147,18 @@ Obligations Progress::Forward(FormulaId id, Position& position) {
   return kNothingOwed;
 }
 
-Obligations Progress::Forward(const Obligations& owed, Position& position) {
-  Obligations any;
-  for (const auto& set : owed) {
-    Obligations all = kNothingOwed;
-    for (const FormulaId id : set) all = Both(all, Forward(id, position));
-    any = Either(std::move(any), all);
+Conjuncts Progress::Forward(const Conjuncts& owed, Position& position) {
+  Conjuncts left;
+  for (const Obligations& conjunct : owed) {
+    Obligations& any = left.emplace_back();
+    for (const auto& set : conjunct) {
+      Obligations all = kNothingOwed;
+      for (const FormulaId id : set) all = Both(all, Forward(id, position));
+      any = Either(std::move(any), all);
+    }
   }
-  return any;
+  std::erase(left, kNothingOwed);
+  return IsHopeless(left) ? Conjuncts{kNothingWillDo} : left;
 }
 
 // In a state that never changes again.
@@ -162,20 +183,22 @@ Owed Progress::After(const Owed& owed, const State& before, const State& after, 
   Position position{before, &after, {}};
   try {
     for (std::size_t i = 0; i < properties_.size(); ++i) {
-      Obligations& left = next->of_property[i];
-      if (left.empty()) continue;
-      Obligations now = Forward(left, position);
-      if (now.empty()) {
+      Conjuncts& left = next->of_property[i];
+      if (IsHopeless(left)) continue;
+      Conjuncts now = Forward(left, position);
+      if (IsHopeless(now)) {
         // By the state before the step, if its step does not matter.
         Position arrived{before, nullptr, {}};
-        next->violated_at[i] = Forward(left, arrived).empty() ? owed->event : event;
+        next->violated_at[i] = IsHopeless(Forward(left, arrived)) ? owed->event : event;
       }
       left = std::move(now);
       std::map<FormulaId, std::uint64_t> since;
-      for (const auto& set : left) {
-        for (const FormulaId id : set) {
-          const auto known = next->since[i].find(id);
-          since.emplace(id, known != next->since[i].end() ? known->second : owed->event);
+      for (const Obligations& conjunct : left) {
+        for (const auto& set : conjunct) {
+          for (const FormulaId id : set) {
+            const auto known = next->since[i].find(id);
+            since.emplace(id, known != next->since[i].end() ? known->second : owed->event);
+          }
         }
       }
       next->since[i] = std::move(since);
@@ -198,20 +221,23 @@ std::vector<PropertyProgress> Progress::Tell(const Owed& owed, const State& last
       one.reason = error->message;
       continue;
     }
-    const Obligations& before = owed->of_property[i];
+    const Conjuncts& before = owed->of_property[i];
     one.at = owed->violated_at[i];
     try {
-      Obligations left = before.empty() ? before : Forward(before, at_end);
+      const Conjuncts left = Forward(before, at_end);
       const auto holds = [&](const auto& set) {
         return std::all_of(set.begin(), set.end(), [&](FormulaId id) { return HoldsForEver(id, at_end); });
       };
-      const bool is_satisfied = left == kNothingOwed || (is_closed && std::any_of(left.begin(), left.end(), holds));
-      one.status = is_satisfied                ? LivenessStatus::kSatisfied
-                   : is_closed || left.empty() ? LivenessStatus::kViolated
-                                               : LivenessStatus::kPending;
-      if (!before.empty() && left.empty()) one.at = owed->event;
-      if (is_satisfied || left.empty()) continue;
-      for (const FormulaId id : left.front()) {
+      const auto is_met = [&](const Obligations& conjunct) { return std::ranges::any_of(conjunct, holds); };
+      const bool is_satisfied = left.empty() || (is_closed && std::ranges::all_of(left, is_met));
+      one.status = is_satisfied                    ? LivenessStatus::kSatisfied
+                   : is_closed || IsHopeless(left) ? LivenessStatus::kViolated
+                                                   : LivenessStatus::kPending;
+      if (!IsHopeless(before) && IsHopeless(left)) one.at = owed->event;
+      if (is_satisfied || IsHopeless(left)) continue;
+      std::set<FormulaId> fewest;
+      for (const Obligations& conjunct : left) fewest.insert(conjunct.front().begin(), conjunct.front().end());
+      for (const FormulaId id : fewest) {
         if (table_[id].op != FormulaOp::kUntil) continue;
         const auto known = properties_[i].obligations.find(id);
         const auto since = owed->since[i].find(id);

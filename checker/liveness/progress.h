@@ -30,8 +30,11 @@ namespace kelpie::liveness {
 // All of one set have to come true; any of the sets will do. None: nothing will. One that is empty: nothing is owed.
 using Obligations = std::vector<std::vector<FormulaId>>;
 
+// Of each conjunct of a property. They are kept apart, because their alternatives would multiply.
+using Conjuncts = std::vector<Obligations>;
+
 struct OwedState {
-  std::vector<Obligations> of_property;
+  std::vector<Conjuncts> of_property;
   std::vector<std::map<FormulaId, std::uint64_t>> since;  // by property: the event that each is owed since
   std::vector<std::uint64_t> violated_at;                 // by property; of meaning where nothing will do
   std::uint64_t event = 0;                                // that led to the present state; 0: none did
@@ -54,7 +57,7 @@ class Progress {
  private:
   struct Property {
     std::string name;
-    Obligations whole;
+    Conjuncts whole;
     std::map<FormulaId, Obligation> obligations;  // what may be owed, without `since`
     std::optional<eval::EvalError> error;
   };
@@ -66,9 +69,10 @@ class Progress {
     std::map<FormulaId, bool> truths;  // of literals
   };
 
+  void AddConjuncts(FormulaId id, Conjuncts& conjuncts) const;
   void AddObligations(resolve::ExprId expr, const eval::TemporalFormula& formula, Property& property);
   [[nodiscard]] Obligations Forward(FormulaId id, Position& position);
-  [[nodiscard]] Obligations Forward(const Obligations& owed, Position& position);
+  [[nodiscard]] Conjuncts Forward(const Conjuncts& owed, Position& position);
   [[nodiscard]] bool HoldsForEver(FormulaId id, Position& position);
   [[nodiscard]] bool Holds(FormulaId literal, Position& position);
 
