@@ -42,8 +42,10 @@ kelpie_room(trace/io
 kelpie_room(trace/options SOURCES command.cpp)
 
 kelpie_room(trace/order
-  SOURCES lanes.cpp happens_before.cpp log_order.cpp merged_trace.cpp plain_clocks.cpp run_header.cpp time_sort.cpp
-  DEPENDS trace/file trace/value)
+  SOURCES lanes.cpp happens_before.cpp log_order.cpp merged_trace.cpp plain_clocks.cpp run_header.cpp
+          read_ahead.cpp time_sort.cpp
+  DEPENDS trace/file trace/value
+  LINKS Threads::Threads)
 
 kelpie_room(trace/diff
   SOURCES ignored_fields.cpp event_diff.cpp divergence.cpp run_diff.cpp first_divergence.cpp render.cpp

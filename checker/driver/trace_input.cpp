@@ -11,6 +11,7 @@
 #include "checker/driver/read_warnings.h"
 #include "checker/load/spec_choice.h"
 #include "checker/os/interrupt.h"
+#include "checker/os/worker_pool.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/file/run.h"
 
@@ -39,6 +40,8 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
   sources_ = std::make_shared<tla::SourceMap>();
   reading_ = MergeOptionsOf(options_);
   reading_.lanes.reader.own_fields = own_fields_;
+  constexpr std::uint64_t kThreadAfter = 2'000;  // events; a shorter trace gains nothing
+  if (os::CoreCount() >= 2 * options_.jobs) reading_.thread_after = kThreadAfter;
   own_field_count_ = own_fields_->count();
   if (following_ != nullptr) (void)following_->WaitForStart(path_);  // if it fails, the error says what is missing
   Failure failure = LoadMappings();

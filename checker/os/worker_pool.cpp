@@ -1,5 +1,7 @@
 #include "checker/os/worker_pool.h"
 
+#include <sched.h>
+
 #include <atomic>
 #include <condition_variable>
 #include <deque>
@@ -102,6 +104,11 @@ void WorkerPool::Run(std::size_t count, const std::function<void(std::size_t)>& 
   const std::exception_ptr failure = own != nullptr ? own : shared_->failure;
   lock.unlock();
   if (failure != nullptr) std::rethrow_exception(failure);
+}
+
+std::size_t CoreCount() {
+  cpu_set_t cores;
+  return sched_getaffinity(0, sizeof cores, &cores) == 0 ? static_cast<std::size_t>(CPU_COUNT(&cores)) : 1;
 }
 
 }  // namespace kelpie::os

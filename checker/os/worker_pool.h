@@ -12,6 +12,9 @@
 
 namespace kelpie::os {
 
+// The cores on which this process may run; at least 1.
+[[nodiscard]] std::size_t CoreCount();
+
 class WorkerPool {
  public:
   // `count` workers, the caller of Run being one. Throws ThreadStartError when there are no more threads.

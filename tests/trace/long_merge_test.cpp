@@ -62,6 +62,47 @@ TEST(LongMerge, AVersionFarAheadIsNotWaitedForInMemory) {
   }
 }
 
+// What a caller can see of a merge: the counts at each event, the warnings at some, and how it ends.
+std::vector<std::string> Observe(const std::string& path, std::uint64_t thread_after, std::uint64_t event_max) {
+  Result<MergedTrace> trace = MergedTrace::Open(
+      {path}, {.lanes = {.reader = {.salvage = true}}, .allow_missing_causes = true, .thread_after = thread_after});
+  std::vector<std::string> seen;
+  while (trace->event_count() < event_max) {
+    const Result<file::LocatedEvent*> next = trace->NextInPlace();
+    if (!next.ok()) seen.push_back(next.error().Render());
+    if (!next.ok() || *next == nullptr) break;
+    seen.push_back(ToText((*next)->event.id) + " at " + std::to_string((*next)->line) + ", " +
+                   std::to_string(trace->unordered_pairs()) + ", " + std::to_string(trace->missing_causes()));
+    if (trace->event_count() % 100 == 0) seen.push_back(file::RenderWarnings(trace->Warnings()));
+  }
+  seen.push_back(std::to_string(trace->event_count()) + file::RenderWarnings(trace->Warnings()));
+  return seen;
+}
+
+TEST(LongMerge, ASecondThreadChangesNothing) {
+  Rng rng(3);
+  std::vector<std::string> texts(3);
+  std::map<std::string, std::uint64_t> versions;
+  for (int i = 0; i < 2'570; ++i) {
+    const std::uint64_t node = rng.Below(texts.size());
+    const std::string row = "r" + std::to_string(rng.Below(3));
+    texts[node] += i % 700 == 699   ? "{broken\n"
+                   : i % 300 == 299 ? "{\"causes\":[[\"gone\",0,1]]}\n"
+                                    : VersionLine(node, row, ++versions[row]);
+  }
+  for (const bool has_error : {false, true}) {
+    if (has_error) texts[1] += VersionLine(1, "r0", 5);
+    const TempDir dir;
+    WriteFiles(dir, texts, true);
+    for (const std::uint64_t event_max : {11U, 266U, 1'500U, 9'999U})
+      EXPECT_EQ(Observe(dir.path(), 10, event_max), Observe(dir.path(), 0, event_max));
+    const std::vector<std::string> all = Observe(dir.path(), 10, 9'999);
+    EXPECT_GT(all.size(), 2'500U);
+    EXPECT_NE(all.back().find("warning"), std::string::npos);
+    EXPECT_EQ(all[all.size() - 2].find("error") != std::string::npos, has_error);
+  }
+}
+
 using Counters = std::vector<std::uint64_t>;
 struct Line {
   std::uint64_t node = 0;

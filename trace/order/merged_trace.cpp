@@ -2,18 +2,20 @@
 
 #include <algorithm>
 #include <optional>
+#include <system_error>
 #include <tuple>
 #include <utility>
 
 #include "trace/file/run.h"
 #include "trace/order/happens_before.h"
 #include "trace/order/log_order.h"
+#include "trace/order/read_ahead.h"
 #include "trace/order/run_header.h"
 #include "trace/value/event_names.h"
 
 namespace kelpie::trace::order {
 
-class MergedTrace::Impl {
+class MergedTrace::Impl final : public ReadAhead::Source {
  public:
   Impl(Lanes lanes, Header header, const MergeOptions& options)
       : header_(std::move(header)),
@@ -41,9 +43,20 @@ class MergedTrace::Impl {
       if (!paired.ok()) next = paired.TakeError();
     }
     if (!next.ok()) failure_ = std::make_unique<Error>(next.error());
+    if (next.ok() && *next != nullptr) last_offset_ = (*next)->offset;
     return next;
   }
 
+  file::LocatedEvent* NextOrNull() override {
+    const Result<file::LocatedEvent*> next = Next();
+    return next.ok() ? *next : nullptr;
+  }
+  [[nodiscard]] MergeCounts counts() const override {
+    return {order_.event_count() + written_count_, order_.unordered_pairs(), order_.missing_causes(), buffered_peak_};
+  }
+  [[nodiscard]] file::ReadWarnings Warnings() const override { return lanes_.Warnings(); }
+
+  std::vector<std::string> paths_;
   Header header_;
   Lanes lanes_;
   MergeOptions options_;
@@ -53,6 +66,9 @@ class MergedTrace::Impl {
   std::size_t buffered_peak_ = 0;
   bool is_as_written_ = false;  // one shared file, in its own order
   std::uint64_t written_count_ = 0;
+  bool may_start_thread_ = options_.thread_after > 0;
+  std::vector<FileFacts> files_before_thread_;
+  std::uint64_t last_offset_ = 0;  // of the last event in its file
 
  private:
   // What is known about the head of a lane, so that it is judged anew only when that changed.
@@ -256,7 +272,11 @@ std::optional<std::string> NodeOfEvents(const std::string& path, const file::Rea
 
 MergedTrace::MergedTrace(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 MergedTrace::MergedTrace(MergedTrace&&) noexcept = default;
-MergedTrace& MergedTrace::operator=(MergedTrace&&) noexcept = default;
+MergedTrace& MergedTrace::operator=(MergedTrace&& other) noexcept {
+  ahead_ = std::move(other.ahead_);  // first, because its thread uses impl_
+  impl_ = std::move(other.impl_);
+  return *this;
+}
 MergedTrace::~MergedTrace() = default;
 
 Result<MergedTrace> MergedTrace::Open(const std::vector<std::string>& paths, const MergeOptions& options) {
@@ -265,6 +285,7 @@ Result<MergedTrace> MergedTrace::Open(const std::vector<std::string>& paths, con
   Result<Header> header = MergeHeaders(lanes->files());
   if (!header.ok()) return header.TakeError();
   MergedTrace trace(std::make_unique<Impl>(std::move(*lanes), std::move(*header), options));
+  trace.impl_->paths_ = paths;
   trace.impl_->is_run_ = std::any_of(trace.files().begin(), trace.files().end(), [&](const FileFacts& file) {
     return std::find(paths.begin(), paths.end(), file.path) == paths.end();  // it was found in a directory
   });
@@ -302,7 +323,32 @@ std::vector<std::pair<std::string, std::size_t>> MergedTrace::MissingNodes() con
   return missing;
 }
 
-Result<file::LocatedEvent*> MergedTrace::NextInPlace() { return impl_->Next(); }
+Result<file::LocatedEvent*> MergedTrace::NextInPlace() {
+  if (!ahead_ && impl_->may_start_thread_ && event_count() == impl_->options_.thread_after) StartThread();
+  if (ahead_) {
+    if (file::LocatedEvent* next = ahead_->Next()) return next;
+    ahead_.reset();
+  }
+  return impl_->Next();
+}
+
+// A mapping's evaluator and its reserved fields belong to the caller's thread, and a read from a pipe may never return.
+void MergedTrace::StartThread() {
+  constexpr std::uint64_t kEventBytesMax = 16 << 10;  // in the mean; the batches of larger ones take too much memory
+  const file::ReaderOptions& reader = impl_->options_.lanes.reader;
+  const auto is_read_once = [](const FileFacts& facts) { return file::IsReadOnce(facts.path); };
+  impl_->may_start_thread_ = false;
+  if (reader.wait || reader.is_foreign || reader.envelope || std::ranges::any_of(files(), is_read_once) ||
+      impl_->last_offset_ > kEventBytesMax * event_count() / files().size()) {
+    return;
+  }
+  try {
+    impl_->files_before_thread_ = files();
+    ahead_ = std::make_unique<ReadAhead>(*impl_);
+  } catch (const std::system_error&) {
+    // This thread goes on reading.
+  }
+}
 
 Result<bool> MergedTrace::Next(file::LocatedEvent& out) {
   Result<file::LocatedEvent*> next = NextInPlace();
@@ -320,12 +366,28 @@ Result<std::optional<file::LocatedEvent>> MergedTrace::Next() {
 }
 
 const Header& MergedTrace::header() const { return impl_->header_; }
-const std::vector<FileFacts>& MergedTrace::files() const { return impl_->lanes_.files(); }
-file::ReadWarnings MergedTrace::Warnings() const { return impl_->lanes_.Warnings(); }
-std::uint64_t MergedTrace::unordered_pairs() const { return impl_->order_.unordered_pairs(); }
-std::uint64_t MergedTrace::event_count() const { return impl_->order_.event_count() + impl_->written_count_; }
+const std::vector<FileFacts>& MergedTrace::files() const {
+  return ahead_ ? impl_->files_before_thread_ : impl_->lanes_.files();
+}
+
+file::ReadWarnings MergedTrace::Warnings() const {
+  if (!ahead_) return impl_->Warnings();
+  if (std::optional<file::ReadWarnings> known = ahead_->Warnings()) return std::move(*known);
+  // Only reading again shows which of the warnings around the last event came before it.
+  MergeOptions options = impl_->options_;
+  options.thread_after = 0;
+  Result<MergedTrace> again = Open(impl_->paths_, options);
+  if (!again.ok()) return {};
+  while (again->event_count() < event_count() && again->impl_->NextOrNull() != nullptr) {
+  }
+  return again->Warnings();
+}
+
+MergeCounts MergedTrace::counts() const { return ahead_ ? ahead_->counts() : impl_->counts(); }
+std::uint64_t MergedTrace::unordered_pairs() const { return counts().unordered_pairs; }
+std::uint64_t MergedTrace::event_count() const { return counts().event_count; }
 bool MergedTrace::is_as_written() const { return impl_->is_as_written_; }
-std::uint64_t MergedTrace::missing_causes() const { return impl_->order_.missing_causes(); }
-std::size_t MergedTrace::buffered_peak() const { return impl_->buffered_peak_; }
+std::uint64_t MergedTrace::missing_causes() const { return counts().missing_causes; }
+std::size_t MergedTrace::buffered_peak() const { return counts().buffered_peak; }
 
 }  // namespace kelpie::trace::order

@@ -36,6 +36,9 @@
 
 namespace kelpie::trace::order {
 
+class ReadAhead;
+struct MergeCounts;
+
 struct MergeOptions {
   LaneOptions lanes;
   std::size_t shared_window = 16'384;  // see above
@@ -49,6 +52,9 @@ struct MergeOptions {
   bool adds_lost_nodes = false;
   // The same where a file holds other events of its node. Of a node without any, a file is missing.
   bool allow_lost_causes = false;
+  // After so many events a second thread reads and merges, if the files are finished, are no pipes, and are read
+  // without a mapping. It changes no result. 0: never.
+  std::uint64_t thread_after = 0;
 };
 
 class MergedTrace {
@@ -71,13 +77,14 @@ class MergedTrace {
   // What the headers say together: run, all nodes, specs, constants, the largest clock error.
   // `node` is empty unless one file states it alone.
   [[nodiscard]] const Header& header() const;
-  // Each file with its own header and, once read to its end, whether it was torn.
+  // Each file with its own header and, once read to its end, whether it was torn. While a second thread reads,
+  // they stay as they were when it began.
   [[nodiscard]] const std::vector<FileFacts>& files() const;
   // What the folders, and the files as far as they were read, hold and no event carries.
   [[nodiscard]] file::ReadWarnings Warnings() const;
 
   // Nodes that a header of a directory's files lists and no file is of, each with the number of the file that lists it.
-  // None where a file is of several nodes, which may be any.
+  // None where a file is of several nodes, which may be any. Requires: no second thread reads.
   [[nodiscard]] std::vector<std::pair<std::string, std::size_t>> MissingNodes() const;
 
   // Of the events so far: neighbours that no causal relation orders. None: the order so far is
@@ -94,7 +101,11 @@ class MergedTrace {
  private:
   class Impl;
   explicit MergedTrace(std::unique_ptr<Impl> impl);
+  void StartThread();
+  [[nodiscard]] MergeCounts counts() const;
+
   std::unique_ptr<Impl> impl_;
+  std::unique_ptr<ReadAhead> ahead_;  // null: no second thread reads
 };
 
 }  // namespace kelpie::trace::order
