@@ -7,7 +7,7 @@ kelpie_room(checker/eval
     expr/arithmetic.cpp expr/enumeration.cpp expr/functions.cpp expr/membership.cpp expr/quantifiers.cpp expr/rules.cpp
     expr/loop_elements.cpp expr/set_operations.cpp expr/sets.cpp
     cache/expression_cache.cpp cache/expression_shape.cpp cache/loop_cache.cpp cache/operator_cache.cpp
-    cache/result_table.cpp
+    cache/interval_cache.cpp cache/result_table.cpp
     action/assignments.cpp action/claimed_action.cpp action/group_planner.cpp action/miss.cpp action/reads.cpp
     action/successor_generator.cpp
     analysis/code_footprint.cpp analysis/code_places.cpp analysis/comparisons.cpp analysis/frame_conditions.cpp

@@ -1,5 +1,8 @@
 #include "checker/value/function_changes.h"
 
+#include <algorithm>
+
+#include "checker/value/search_tree.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::eval {
@@ -9,9 +12,39 @@ bool HaveOneDomain(const Value& before, const Value& after) {
          (after.is_sequence() || Same(before.domain_ref(), after.domain_ref()));
 }
 
+bool AreComparedByKey(const Value& before, const Value& after) {
+  if (!before.is_function() || !after.is_function()) return false;
+  return !before.is_sequence() || !after.is_sequence() || before.size() < after.size();
+}
+
+namespace {
+
+bool ForEachItemChange(const Value& before, const Value& after, EntryVisitor visit) {
+  std::size_t i = 0;
+  if (before.size() < after.size() && after.StartsWith(before)) i = before.size();
+  for (; i < std::max(before.size(), after.size()); ++i) {
+    const Value* const was = i < before.size() ? &before.item(i) : nullptr;
+    const Value* const is = i < after.size() ? &after.item(i) : nullptr;
+    if (was != nullptr && is != nullptr && was->is_same_object(*is)) continue;
+    if (!visit(Value::Int(static_cast<std::int64_t>(i) + 1), was, is)) return false;
+  }
+  return true;
+}
+
+}  // namespace
+
 bool ForEachEntryChange(const Value& before, const Value& after, EntryVisitor visit) {
-  const std::span<const Value> old_keys = before.domain_ref().items();
-  const std::span<const Value> new_keys = after.domain_ref().items();
+  if (before.is_grown() && after.is_grown()) {
+    const auto by_key = [&](std::size_t, const Value& key, const Value* was, const Value* is) {
+      return visit(key, was, is);
+    };
+    return search_tree::ForEachChange(before.search_root(), after.search_root(), by_key);
+  }
+  if (before.is_sequence() && after.is_sequence()) return ForEachItemChange(before, after, visit);
+  const Value old_domain = before.Domain();
+  const Value new_domain = after.Domain();
+  const std::span<const Value> old_keys = old_domain.items();
+  const std::span<const Value> new_keys = new_domain.items();
   std::size_t i = 0;
   std::size_t j = 0;
   while (i < old_keys.size() || j < new_keys.size()) {

@@ -4,7 +4,8 @@
 //
 // `was` and `is` are null outside a DOMAIN. What is the same object is no change; an equal value that was made anew may
 // be one. In the order of the keys, until the visitor returns false, which is returned then.
-// Requires: functions that are no sequences. Cost: a look at each key of both.
+// Requires: functions or sequences. Cost: a look at each key of both; O(changes * log n) where WithEntry or Appended
+// made a large one of the other.
 #pragma once
 
 #include "checker/value/function_ref.h"
@@ -14,6 +15,10 @@ namespace kelpie::eval {
 
 // Are they functions that can be compared place by place: of one DOMAIN, or sequences of one length?
 [[nodiscard]] bool HaveOneDomain(const Value& before, const Value& after);
+
+// Are they functions of different DOMAINs that are best compared key by key? Two sequences are not, unless the second
+// is longer: the items of a queue all change their keys.
+[[nodiscard]] bool AreComparedByKey(const Value& before, const Value& after);
 
 using EntryVisitor = FunctionRef<bool(const Value& key, const Value* was, const Value* is)>;
 

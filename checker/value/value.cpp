@@ -117,13 +117,14 @@ Value Value::Record(std::vector<std::pair<Symbol, Value>> fields) {
 
 bool Value::is_record() const {
   if (kind() != ValueKind::kFunction) return false;
-  const std::span<const Value> keys = rep().domain.items();
   // The order puts values of one kind side by side.
+  if (is_grown()) return Key(0).kind() == ValueKind::kString && Key(size() - 1).kind() == ValueKind::kString;
+  const std::span<const Value> keys = rep().domain.items();
   return keys.front().kind() == ValueKind::kString && keys.back().kind() == ValueKind::kString;
 }
 
 Value Value::Domain() const {
-  if (kind() == ValueKind::kFunction) return rep().domain;
+  if (kind() == ValueKind::kFunction || is_grown()) return rep().domain;
   ValueBuilder indexes(size());
   for (std::size_t i = 1; i <= size(); ++i) indexes.Add(Int(static_cast<std::int64_t>(i)));
   return indexes.TakeSet();
@@ -230,16 +231,18 @@ Value Value::InOwnBlock() const {
   ValueBuilder builder(self.count);
   for (std::uint32_t i = 0; i < self.count; ++i) builder.Add(item(i));
   Rep& made = *builder.rep_;
-  if (kind() == ValueKind::kFunction) made.domain = self.domain;
+  if (kind() == ValueKind::kFunction) made.domain = self.domain.InOneBlock();
   made.sum = self.sum;
   made.is_hashed = self.is_hashed;
-  made.has_shared_parts = self.has_shared_parts;
+  made.has_shared_parts = self.has_shared_parts && !is_grown();
   return builder.Take(kind());
 }
 
 // --- changed copies
 
 Value Value::WithItem(std::size_t index, Value value, std::size_t block_max) const {
+  if (is_grown()) [[unlikely]]
+    return GrownWithItem(index, std::move(value));
   const Rep& self = rep();
   std::uint64_t sum = 0;
   if (self.is_hashed) {
@@ -263,6 +266,10 @@ std::uint64_t Value::HashOf(ValueKind kind, std::uint64_t term_sum, std::size_t 
 }
 
 void Value::ReplaceItem(std::size_t index, Value value) {
+  if (is_grown()) [[unlikely]] {
+    *this = GrownWithItem(index, std::move(value));
+    return;
+  }
   auto& self = const_cast<Rep&>(rep());
   if (self.is_hashed) {
     const Value key = Key(index);
@@ -281,6 +288,8 @@ std::size_t Value::PlaceOf(const Value& element, bool* is_found) const {
 }
 
 Value Value::Appended(const Value& last) const {
+  if (is_grown()) [[unlikely]]
+    return WithEntry(Int(static_cast<std::int64_t>(size()) + 1), last);
   const Rep& self = rep();
   Rep* longer = nullptr;
   if (self.tree_shift == 0 && self.count + 1 < Rep::kTreeMin) {

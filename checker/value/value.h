@@ -10,7 +10,8 @@
 //   - so two values are equal exactly when their structures are.
 // A large function that was changed is a tree of blocks inside (value_tree.cpp): what takes part in that is Apply,
 // item, With and comparing. A large set that was changed is another one and what was put in and taken out
-// (value_changed_set.cpp): Contains, WithElement and ForEachDifference. items() makes one block of either, once.
+// (value_changed_set.cpp): Contains, WithElement and ForEachDifference. A large function that gained keys is a search
+// tree (value_grown.cpp). items() makes one block of any of them, once.
 // The total order is internal. TLA+ equality, which refuses to compare some values as TLC
 // does, is Equal() in value_order.h.
 // Threads: reference counts are not atomic, and a value belongs to one thread until it is frozen. Frozen values are
@@ -166,6 +167,13 @@ class Value {
   // `block_max`: more items than that become a tree.
   static constexpr std::size_t kBlockMax = 256;  // copied as fast by who looks at all items later
   [[nodiscard]] Value WithItem(std::size_t index, Value value, std::size_t block_max = kBlockMax) const;
+  // This function with a key that it lacks. Cost: O(n) copies of handles; O(log n) in the mean of many for a large one.
+  [[nodiscard]] Value WithEntry(const Value& key, Value value) const;
+  // Whether this collection is a function or sequence in a search tree. Its Domain() then costs O(1), and may be a
+  // changed set; Apply, Key and item cost O(log n).
+  [[nodiscard]] bool is_grown() const;
+  // For search_tree.h. Requires: is_grown().
+  [[nodiscard]] const Value& search_root() const;
   // The parts of hash(), for who knows what a change makes of a collection without making it: HashOf(kind, sum of the
   // terms, size). PlaceOf: where the element is in this set, or would be. Cost: O(1), where the hash is known.
   [[nodiscard]] std::uint64_t TermSum() const;
@@ -251,6 +259,10 @@ class Value {
   [[nodiscard]] Value ChangedSet(const Value& element, bool is_in) const;
   [[nodiscard]] const Value& SomeUnchangedElement() const;
   [[nodiscard]] bool ChangedContains(const Value& element) const;
+  // value_grown.cpp
+  [[nodiscard]] std::size_t IndexInGrown(const Value& argument) const;
+  [[nodiscard]] Value KeyInGrown(std::size_t index) const;
+  [[nodiscard]] Value GrownWithItem(std::size_t index, Value value) const;
   [[gnu::always_inline]] void Retain() const {
     if (tag_.is_counted && !payload_.object->is_frozen()) ++payload_.object->references;
   }

@@ -115,13 +115,10 @@ Value Value::ChangedSet(const Value& element, bool is_in) const {
   const Value none = SetFromSorted({});
   Value added = old.added == nullptr ? none : *old.added;
   Value removed = old.removed == nullptr ? none : *old.removed;
-  if (is_in_base) {
-    if (removed.Contains(element) != is_in) return *this;
-    removed = is_in ? removed.WithoutElement(element) : removed.WithElement(element);
-  } else {
-    if (added.Contains(element) == is_in) return *this;
-    added = is_in ? added.WithElement(element) : added.WithoutElement(element);
-  }
+  Value& changes = is_in_base ? removed : added;
+  const std::size_t size_before = changes.size();
+  changes = is_in != is_in_base ? changes.WithElement(element) : changes.WithoutElement(element);
+  if (changes.size() == size_before) return *this;
   const std::size_t change_count = added.size() + removed.size();
   if (change_count == 0) return old.base;
   Rep* made = Rep::Make(4);

@@ -38,8 +38,21 @@ int CompareSizes(std::size_t a, std::size_t b) { return a < b ? -1 : (a > b ? 1 
   return refused_order;
 }
 
+// As CompareFrom, of two grown functions with one DOMAIN.
+[[gnu::noinline]] int CompareChangedItems(const Value& left, const Value& right, bool* refused) {
+  std::vector<Value> a;
+  std::vector<Value> b;
+  right.ForEachChange(left, [&](std::size_t i) {
+    bool is_refused = false;
+    return CompareChecked(a.emplace_back(left.item(i)), b.emplace_back(right.item(i)), &is_refused) == 0 || is_refused;
+  });
+  return CompareFrom(0, a, b, refused);
+}
+
 // Requires: as many of each.
 [[gnu::noinline]] int CompareItems(const Value& left, const Value& right, bool* refused) {
+  if (left.is_grown() && right.is_grown()) [[unlikely]]
+    return CompareChangedItems(left, right, refused);
   std::span<const Value> a = left.tree_parts();
   std::span<const Value> b = right.tree_parts();
   if (a.empty() || b.empty()) {
@@ -119,7 +132,11 @@ int CompareOther(const Value& a, const Value& b, bool* refused) {
 
 bool SameCollections(const Value& a, const Value& b) {
   bool refused = false;
-  return a.size() == b.size() && CompareOther(a, b, &refused) == 0;
+  if (a.size() != b.size()) return false;
+  // Comparing the elements of two changed sets would put each into one block.
+  if (a.size() > Value::kBlockMax && a.IsHashedWithin(0) && b.IsHashedWithin(0) && a.TermSum() != b.TermSum())
+    return false;
+  return CompareOther(a, b, &refused) == 0;
 }
 
 int Compare(const Value& a, const Value& b) {

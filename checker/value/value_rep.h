@@ -9,28 +9,32 @@ namespace kelpie::eval {
 
 // One block of memory: the head, then the items. Of a tree: what items() made of it, or nothing yet, then sequences of
 // 2^tree_shift items each, the last one of what is left. Of a changed set: the same first, then the set that it was
-// made of, which is none itself, what was put in and what was taken out.
+// made of, which is none itself, what was put in and what was taken out. Of a grown function: the same first, then the
+// root of its search tree, and how often it was changed since it gained a key.
 struct Value::Rep : Counted {
   static constexpr std::uint32_t kTreeMin = kBlockMax + 1;
   static constexpr std::uint32_t kBranches = 1U << 4;  // of a tree, so that a block fits the pool; fewer items are none
+  static constexpr std::uint8_t kGrown = 62;
   static constexpr std::uint8_t kChangedSet = 63;
+  static constexpr std::uint32_t kGrownBlockCount = 3;
 
   std::uint8_t size_class = 0;  // of its block
   mutable bool is_hashed : 1 = false;
   mutable bool has_shared_parts : 1 = false;  // ShareParts has been here
-  std::uint8_t tree_shift : 6 = 0;            // 0: one block; kChangedSet: no tree either
+  std::uint8_t tree_shift : 6 = 0;            // 0: one block; kGrown, kChangedSet: no tree either
   mutable std::uint16_t table = 0;            // that gave it `number`; 0: none
   std::uint32_t count = 0;
   mutable std::uint32_t number = 0;
   mutable std::uint64_t sum = 0;  // over the entries; the hash is made of it
-  Value domain;                   // of a kFunction; shared by all functions made from one another by With
+  Value domain;                   // of a kFunction, or if grown; shared by all functions made from one another by With
 
   [[nodiscard]] Value* items() { return reinterpret_cast<Value*>(this + 1); }
   [[nodiscard]] const Value* items() const { return reinterpret_cast<const Value*>(this + 1); }
   // How many values the block holds.
   [[nodiscard]] std::uint32_t block_count() const {
     if (tree_shift == 0) return count;
-    return is_changed_set() ? 4 : 2 + ((count - 1) >> tree_shift);
+    if (tree_shift >= kGrown) return is_changed_set() ? 4 : kGrownBlockCount;
+    return 2 + ((count - 1) >> tree_shift);
   }
   [[nodiscard]] bool is_changed_set() const { return tree_shift == kChangedSet; }
 
@@ -42,7 +46,7 @@ struct Value::Rep : Counted {
   void ReplaceInTree(std::size_t index, Value value);
   [[nodiscard]] static Rep* TreeAppended(const Value& tree, const Value& last);
   [[nodiscard]] static bool IsBeginning(const Rep& beginning, const Rep& all);
-  [[nodiscard]] const Value& Descend(std::size_t index) const;  // Requires: no changed set
+  [[nodiscard]] const Value& Descend(std::size_t index) const;  // Requires: a block or a tree
   [[nodiscard]] const Value& ItemOfTree(std::size_t index) const;
   [[nodiscard]] std::span<const Value> ItemsOfTree() const;
   static bool VisitChanges(const Rep& before, const Rep& after, std::size_t offset,
@@ -52,6 +56,9 @@ struct Value::Rep : Counted {
   struct Changes;
   [[nodiscard]] static Changes ChangesOf(const Value& set);
   [[nodiscard]] Value MergedSet() const;
+
+  // value_grown.cpp
+  [[nodiscard]] static Rep* MakeGrown(Value root, Value domain, std::int64_t age);
 
   static Rep* Make(std::size_t capacity);
   void Push(Value value) { new (items() + count++) Value(std::move(value)); }
@@ -99,7 +106,7 @@ inline ValueBuilder::~ValueBuilder() {
 
 inline std::span<const Value> Value::tree_parts() const {
   const Rep& self = rep();
-  if (self.tree_shift == 0 || self.is_changed_set()) return {};
+  if (self.tree_shift == 0 || self.tree_shift >= Rep::kGrown) return {};
   return {self.items() + 1, self.block_count() - 1};
 }
 
@@ -144,12 +151,16 @@ inline bool Value::IsHashedWithin(std::size_t item_count) const {
 
 inline const Value& Value::domain_ref() const { return rep().domain; }
 
+inline bool Value::is_grown() const { return rep().tree_shift == Rep::kGrown; }
+
+inline const Value& Value::search_root() const { return rep().items()[1]; }
+
 inline const Value& Value::SomeElement() const {
   return rep().is_changed_set() ? SomeUnchangedElement() : *rep().items();
 }
 
 inline Value Value::Key(std::size_t index) const {
-  if (kind() == ValueKind::kFunction) return rep().domain.rep().items()[index];
+  if (kind() == ValueKind::kFunction) return is_grown() ? KeyInGrown(index) : rep().domain.rep().items()[index];
   return Int(static_cast<std::int64_t>(index) + 1);
 }
 
@@ -170,7 +181,7 @@ inline constinit thread_local std::array<std::uint32_t, 4096> last_places = {};
 }
 
 [[gnu::always_inline]] inline const Value* Value::ApplyAsBefore(const Value& argument) const {
-  if (kind() != ValueKind::kFunction) [[unlikely]]
+  if (kind() != ValueKind::kFunction || is_grown()) [[unlikely]]
     return nullptr;
   const std::uint32_t place = LastPlaceOf(argument);  // a function is as large as its DOMAIN
   if (place >= rep().count || !rep().domain.rep().items()[place].is_same_object(argument)) [[unlikely]]
@@ -183,7 +194,11 @@ inline constinit thread_local std::array<std::uint32_t, 4096> last_places = {};
 }
 
 [[gnu::always_inline]] inline std::size_t Value::IndexOf(const Value& argument) const {
-  if (kind() != ValueKind::kSequence) return rep().domain.Find(argument);
+  if (kind() != ValueKind::kSequence) {
+    if (is_grown()) [[unlikely]]
+      return IndexInGrown(argument);
+    return rep().domain.Find(argument);
+  }
   const bool is_in = argument.is_int() && argument.as_int() >= 1 && argument.as_int() <= std::int64_t{rep().count};
   return is_in ? static_cast<std::size_t>(argument.as_int() - 1) : kNowhere;
 }
@@ -194,7 +209,7 @@ inline constinit thread_local std::array<std::uint32_t, 4096> last_places = {};
 }
 
 inline const Value* Value::ApplyHinted(const Value& argument, std::uint32_t& hint) const {
-  if (kind() == ValueKind::kFunction) {
+  if (kind() == ValueKind::kFunction && !is_grown()) {
     const Rep& self = rep();
     const Value* keys = self.domain.rep().items();
     if (hint < self.count && keys[hint].is_same_object(argument)) return &item(hint);

@@ -2,6 +2,7 @@
 // A part of a tree is a sequence of its own, and a tree again where it is long.
 #include <algorithm>
 
+#include "checker/value/search_tree.h"
 #include "checker/value/value.h"
 #include "checker/value/value_order.h"
 
@@ -40,7 +41,8 @@ Value::Rep* Value::Rep::MakeTree(std::span<const Value> items) {
 Value Value::Rep::Part(const Rep* block) { return Value(ValueKind::kSequence, block); }
 
 const Value& Value::Rep::ItemOfTree(std::size_t index) const {
-  return is_changed_set() ? ItemsOfTree()[index] : Descend(index);
+  if (tree_shift < kGrown) return Descend(index);
+  return is_changed_set() ? ItemsOfTree()[index] : search_tree::At(items()[1], index).item;
 }
 
 // A copy in one block.
@@ -125,9 +127,17 @@ Value::Rep* Value::Rep::TreeAppended(const Value& tree, const Value& last) {
 // Requires: it has no more items.
 bool Value::Rep::IsBeginning(const Rep& beginning, const Rep& all) {
   const Rep* other = &all;
-  while (other->tree_shift > beginning.tree_shift && beginning.count <= std::size_t{1} << other->tree_shift)
+  const bool are_trees = beginning.tree_shift != kGrown && all.tree_shift != kGrown;
+  while (are_trees && other->tree_shift > beginning.tree_shift &&
+         beginning.count <= std::size_t{1} << other->tree_shift)
     other = &other->items()[1].rep();
   if (other == &beginning) return true;
+  if (beginning.tree_shift == kGrown && all.tree_shift == kGrown) {
+    const auto is_kept = [](std::size_t, const Value&, const Value* was, const Value* is) {
+      return was == nullptr || Same(*was, *is);
+    };
+    return search_tree::ForEachChange(beginning.items()[1], all.items()[1], is_kept);
+  }
   if (beginning.tree_shift == 0 || beginning.tree_shift != other->tree_shift) {
     for (std::uint32_t i = 0; i < beginning.count; ++i) {
       if (!Same(beginning.tree_shift == 0 ? beginning.items()[i] : beginning.ItemOfTree(i),
@@ -154,7 +164,11 @@ std::span<const Value> Value::Rep::ItemsOfTree() const {
     known = MergedSet();
   } else if (known.is_unset()) {
     Rep* all = Make(count);
-    for (std::uint32_t i = 0; i < count; ++i) all->Push(ItemOfTree(i));
+    if (tree_shift == kGrown) {
+      search_tree::ForEachItem(items()[1], [all](const Value& item) { all->Push(item); });
+    } else {
+      for (std::uint32_t i = 0; i < count; ++i) all->Push(ItemOfTree(i));
+    }
     known = Part(all);
   }
   return {known.rep().items(), count};
@@ -177,6 +191,10 @@ bool Value::Rep::VisitChanges(const Rep& before, const Rep& after, std::size_t o
       if (!is.is_same_object(was) && !visit(offset + i)) return false;
     }
     return true;
+  }
+  if (after.tree_shift == kGrown) {
+    const auto at = [&](std::size_t index, const Value&, const Value*, const Value*) { return visit(offset + index); };
+    return search_tree::ForEachChange(before.items()[1], after.items()[1], at);
   }
   const std::size_t count = after.block_count();
   for (std::size_t i = 1; (i = FirstOtherObject(before.items(), after.items(), i, count)) < count; ++i) {

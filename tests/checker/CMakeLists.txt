@@ -1,5 +1,5 @@
 kelpie_test_program(checker_tests OPTIMISED)
-kelpie_test(value_test SOURCES value_test.cpp counted_strings_test.cpp value_tree_test.cpp changed_set_test.cpp DEPENDS checker/eval)
+kelpie_test(value_test SOURCES value_test.cpp counted_strings_test.cpp value_tree_test.cpp changed_set_test.cpp grown_function_test.cpp DEPENDS checker/eval)
 kelpie_test(json_test SOURCES json_test.cpp DEPENDS checker/eval)
 kelpie_test(tableau_test SOURCES tableau_test.cpp DEPENDS checker/liveness)
 kelpie_test(expression_test SOURCES expression_test.cpp DEPENDS checker/eval)

@@ -34,6 +34,11 @@ const std::vector<std::string> kGrowingInvariants = {
     R"(\A n, m \in Node : \A i \in 1..Least(Len(log[n]), Len(log[m])) : log[n][i] = log[m][i])",
     R"(\A i \in DOMAIN log.a : \A n \in {"a"} : log[n][i].t >= k)",
     R"(\A i \in Indices(log.b) : SubSeq(log.b, 1, i)[i].t >= 0)",
+    R"(\A i \in 2..Len(log.a) : log.a[i - 1].t <= log.a[i].t)",
+    R"(\A i \in 1..Len(log.a) : i < Len(log.a) => log.a[i].t <= log.a[i + 1].t)",
+    R"(\A i \in DOMAIN log.a : i + 1 \in DOMAIN log.a => log.a[i].t <= log.a[i + 1].t)",
+    R"(\A i \in DOMAIN log.a \ {1} : log.a[i - 1].t <= log.a[i].t)",
+    R"(bag \in [DOMAIN bag -> Nat])",
     R"(\A m \in msgs : m.id >= k /\ m.to \in Node)",
     R"(\A m \in DOMAIN bag : bag[m] = 1)",
     R"(log \in [Node -> Seq([t : Nat])] /\ msgs \subseteq [to : Node, id : Nat] /\ msgs \in SUBSET [to : Node, id : Nat])",
@@ -49,6 +54,24 @@ const std::vector<std::string> kOtherExpressions = {
     R"(\A <<a>> \in DOMAIN bag, b \in msgs : a + b.id < 50)",
     R"(\A i \in DOMAIN log.a : \A j \in i + 1..Len(log.a) : log.a[i].t < log.a[j].t)",
     R"(\A i \in 1..Len(log.a) : i + 9 > Len(log.a))",
+    R"(\A i \in 1..Len(log.a) : i + 3 <= Len(log.a) => log.a[i].t < 2 + 4 * k)",
+    R"(\A i \in 1..Len(log.a) : Len(log.b) > 2 + i => log.a[i].t < 3)",
+    R"(\A i \in 1..Len(log.a) : i - 2 > Len(log.b) => i % 4 # 0)",
+    R"(\A i \in 1..Len(log.a) : i = Len(log.a) - 2 => log.a[i].t % 3 # 0)",
+    R"(\A i \in 1..Len(log.a) : i + 1 + 1 # Len(log.b) \/ i % 2 = k)",
+    R"(\A i \in DOMAIN log.a : i + 2 \in DOMAIN log.b => i < 5)",
+    R"(\A i \in DOMAIN log.a : i - 1 \notin DOMAIN log.b => i % 3 # 0)",
+    R"(\A i \in 1..Len(log.a) : i \in Len(log.b) - 1..Len(log.b) + k => i % 4 # 0)",
+    R"(\A i \in 1..Len(log.a) : LET j == i + 2 n == Len(log.b) IN j <= n => log.b[j].t < 6)",
+    R"(\A i \in 1..Len(log.a) : i <= log.a[1].t \/ i > 0)",
+    R"(\A i, j \in 1..Len(log.a) : j < i /\ i < Len(log.b) => i - j < 5)",
+    R"(\A i \in {m.id : m \in msgs} : i < Len(log.a) => i < 6)",
+    R"({i \in 1..Len(log.a) : i < Len(log.a)})",
+    R"(\A s \in {IF k = 0 THEN log.a ELSE log.a @@ (99 :> 0)} : \A i \in 1..Len(log.a) : SubSeq(s, i, i) # <<>>)",
+    R"(\E i \in 2..Len(log.a) : log.a[i - 1].t > log.a[i].t)",
+    R"(\E m \in msgs : k = 1 /\ m.id = 12)",
+    R"(\E i \in 0..Cardinality(msgs) : i + 2 < Len(log.b) /\ i = 7)",
+    R"(bag \in [DOMAIN bag -> {1}] \/ log.a \in [DOMAIN log.a -> [t : 0..5]])",
     R"(\A m \in msgs : m.id + 6 > Cardinality(msgs))",
     R"(\A m \in msgs : m.id + 1 \notin DOMAIN log.a)",
     R"(\A m \in msgs : k = 1 => m.id < 7)",
@@ -134,6 +157,49 @@ TEST_F(LoopCacheTest, ChangesNoValueAndNoErrorAlongRandomBehaviors) {
       ASSERT_EQ(ValuesIn(cached, state), values) << "seed " << seed << ", step " << step;
     }
   }
+}
+
+// Long enough for search trees and shared intervals. The keys of `bag` arrive nearly in order, so that it is a sequence
+// at times.
+TEST_F(LoopCacheTest, ChangesNoValueAlongLongBehaviors) {
+  Load({R"(\A i \in 2..Len(log) : log[i - 1] <= log[i] + 1)", R"(\A i \in DOMAIN log : log[i] >= 0)",
+        R"(\A i \in DOMAIN log \ {1} : log[i - 1] <= log[i] + 1)", R"(~\E i \in 1..Len(log) - 1 : log[i + 1] < 0)",
+        R"(\A i \in DOMAIN log : i + 1 \in DOMAIN log => log[i] >= 0)", R"(\A m \in DOMAIN bag : bag[m] = m)",
+        R"(\A i \in 1..Len(log) : i \in DOMAIN bag => bag[i] >= 0)", R"(bag \in [DOMAIN bag -> Nat])",
+        R"(log \in [1..Len(log) -> Nat])", R"(Cardinality({m \in DOMAIN bag : bag[m] # m}) = 0)",
+        R"(DOMAIN bag \subseteq DOMAIN log)", R"(DOMAIN bag = 1..Len(log) => bag \in Seq(Nat))"},
+       R"(LET n == Len(log) + 1  key == IF n % 5 = 0 THEN n + 1 ELSE IF n % 5 = 1 /\ n > 1 THEN n - 1 ELSE n IN
+    /\ UNCHANGED msgs
+    /\ \/ k = 0 /\ log' = log \o <<n>> /\ bag' = bag @@ (key :> key) /\ k' = 0
+       \/ k = 0 /\ log' = Append(log, -1) /\ bag' = (key :> -1) @@ bag /\ k' = -1
+       \/ k = -1 /\ log' = [log EXCEPT ![n - 1] = n - 1] /\ bag' = [m \in DOMAIN bag |-> m] /\ k' = 0
+       \/ k = 0 /\ \E i \in {7, n - 3} \cap DOMAIN bag : log' = [log EXCEPT ![i] = -1] /\ bag' = (i :> -1) @@ bag /\ k' = i
+       \/ k > 0 /\ log' = [log EXCEPT ![k] = k] /\ bag' = [bag EXCEPT ![k] = k] /\ k' = 0)");
+  ASSERT_NE(program_, nullptr);
+  std::vector<ExprId> invariants;
+  for (const resolve::Definition& definition : program_->spec->definitions) {
+    if (definition.name.starts_with('E') && definition.parameters.empty()) invariants.push_back(definition.body);
+  }
+  test::Choices choices(1);
+  Evaluator cached(program_, {}, AlongBehaviors({}));
+  Evaluator general(program_, {}, {.use_caches = false});
+  State state = {Value::Sequence({}), Value::SetFromSorted({}), Value::Sequence({}), Value::Int(0)};
+  std::vector<State> valid(invariants.size(), state);  // the last state that satisfied each
+  std::vector<int> false_counts(invariants.size());
+  for (int step = 0; step < 800; ++step) {
+    const std::vector<State> next = SuccessorsOf(cached, state);
+    state = next[choices.Below(8) == 0 ? choices.Below(next.size()) : 0];
+    State plain;
+    for (const Value& value : state) plain.push_back(value.Copied());
+    for (std::size_t i = 0; i < invariants.size(); ++i) {
+      const bool holds = general.Holds(invariants[i], &plain, nullptr).value();
+      ASSERT_EQ(cached.FirstFalse({&invariants[i], 1}, state, &valid[i]).value().has_value(), !holds)
+          << "E" << i << ", step " << step;
+      if (holds) valid[i] = state;
+      false_counts[i] += !holds && state[0].size() > 300 ? 1 : 0;
+    }
+  }
+  for (const int count : false_counts) EXPECT_GT(count, 0);
 }
 
 TEST_F(LoopCacheTest, AnExplorationOfOneLongBehaviorTakesLinearWork) {

@@ -1,6 +1,7 @@
 #include "checker/eval/cache/expression_shape.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <deque>
 #include <map>
 #include <utility>
@@ -20,6 +21,7 @@ class ShapeWalker {
   std::optional<ExpressionShape> Run(const LoopBody& body) {
     Frame& frame = frames_.emplace_back(Frame{.values = body.frame});
     for (const SlotId slot : body.bound) frame.bound[slot] = bound_count_++;
+    if (body.index) index_number_ = frame.bound[*body.index];
     for (const NodeId part : body.parts) Walk(part, frame);
     if (observes_errors_) std::fill(shape_.applied_counts.begin(), shape_.applied_counts.end(), 0);
     return is_cacheable_ ? std::optional(std::move(shape_)) : std::nullopt;
@@ -106,6 +108,52 @@ class ShapeWalker {
     return true;
   }
 
+  // Of i, i + 1 or i - 1, where i is the index: how far it is from i. Nothing: it is something else.
+  [[nodiscard]] std::optional<std::int64_t> OffsetOf(NodeId id, const Frame& frame) const {
+    constexpr std::int64_t kLiteralMax = 1'000;
+    const Node& node = code_.node(id);
+    if (node.op == Opcode::kLocal || node.op == Opcode::kMemo) {
+      const std::uint64_t* const number = NumberOf(frame, node.a);
+      if (number == nullptr) return std::nullopt;
+      if (node.op == Opcode::kMemo) return OffsetOf(node.b, frame);
+      return *number == index_number_ ? std::optional<std::int64_t>(0) : std::nullopt;
+    }
+    if (node.op != Opcode::kPlus && node.op != Opcode::kMinus) return std::nullopt;
+    const bool is_swapped = node.op == Opcode::kPlus && code_.node(node.a).op == Opcode::kLiteral;
+    const Node& added = code_.node(is_swapped ? node.a : node.b);
+    if (added.op != Opcode::kLiteral) return std::nullopt;
+    const Value& literal = compiled_.literals[added.a];
+    if (!literal.is_int() || literal.as_int() < -kLiteralMax || literal.as_int() > kLiteralMax) return std::nullopt;
+    const std::optional<std::int64_t> inner = OffsetOf(is_swapped ? node.b : node.a, frame);
+    return inner ? std::optional(*inner + std::abs(literal.as_int())) : std::nullopt;
+  }
+
+  // True: the node compares the index with thresholds, and reads nothing else.
+  bool AddThresholds(const Node& node, const Frame& frame) {
+    const bool is_membership = node.op == Opcode::kIn || node.op == Opcode::kNotIn;
+    const bool is_comparison = node.op == Opcode::kEqual || node.op == Opcode::kNotEqual ||
+                               (node.op >= Opcode::kLess && node.op <= Opcode::kGreaterEqual);
+    if (!index_number_ || !(is_membership || is_comparison)) return false;
+    const bool is_swapped = is_comparison && !OffsetOf(node.a, frame);
+    const std::optional<std::int64_t> offset = OffsetOf(is_swapped ? node.b : node.a, frame);
+    if (!offset) return false;
+    const Node& set = code_.node(node.b);
+    std::vector<ExpressionShape::Threshold> found;
+    if (is_comparison) {
+      found = {{is_swapped ? node.a : node.b}};
+    } else if (set.op == Opcode::kInterval) {
+      found = {{set.a}, {set.b}};
+    } else if (set.op == Opcode::kDomain) {
+      found = {{set.a, true}};
+    }
+    Candidate candidate;
+    const auto is_free = [&](const ExpressionShape::Threshold& one) { return IsFree(one.node, frame, candidate); };
+    if (!std::ranges::all_of(found, is_free) || !(candidate.reads_frame || candidate.reads_state)) return false;
+    shape_.thresholds.insert(shape_.thresholds.end(), found.begin(), found.end());
+    shape_.offset_max = std::max(shape_.offset_max, *offset);
+    return true;
+  }
+
   // Adds the earlier position of what `known` names, if it has one.
   template <typename Key>
   bool IsRepeated(std::map<Key, std::uint64_t>& known, const Key& key) {
@@ -169,6 +217,7 @@ class ShapeWalker {
       return;
     }
     const Node& node = code_.node(id);
+    if (AddThresholds(node, frame)) return;
     Add(static_cast<std::uint64_t>(node.op));
     if (program::ChildrenOf(node.op).ends_with('l') || node.op == Opcode::kLambda) Add(node.list_size);
     for (const SlotId slot : SlotsBoundBy(code_, node)) frame.bound[slot] = bound_count_++;
@@ -189,6 +238,7 @@ class ShapeWalker {
   std::map<std::pair<UnitId, Frame*>, std::uint64_t> units_;  // where the tokens of each begin
   std::map<Tokens, std::size_t> inputs_;
   std::uint64_t bound_count_ = 0;
+  std::optional<std::uint64_t> index_number_;
   std::size_t step_count_ = 0;
   std::size_t depth_ = 0;
   bool is_cacheable_ = true;

@@ -23,6 +23,15 @@ struct ExpressionShape {
   // For each input: the expression reads it only through at least so many applications, as in log[n][i].term.
   std::vector<std::size_t> applied_counts;
   bool reads_state = false;
+
+  // A value that is only compared with LoopBody::index, as Len(h) is in i + 1 <= Len(h). Its change concerns only the
+  // indices near its old and new value and between them.
+  struct Threshold {
+    NodeId node = kNoNode;
+    bool is_domain = false;  // the node is a function, and the index is asked to be in its DOMAIN
+  };
+  std::vector<Threshold> thresholds;
+  std::int64_t offset_max = 0;  // the most that is added to the index, or subtracted from it, in these comparisons
 };
 
 // What a loop evaluates for each of its elements.
@@ -30,6 +39,7 @@ struct LoopBody {
   std::vector<NodeId> parts;
   std::vector<SlotId> bound;
   const Value* frame = nullptr;  // an argument or LET definition that has its value here is an input
+  std::optional<SlotId> index;   // the bound variable that may have thresholds
 };
 
 // Nothing: the expression has effects, assigns variables, or is too large.

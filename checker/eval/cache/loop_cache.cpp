@@ -1,5 +1,6 @@
 #include "checker/eval/cache/loop_cache.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "checker/eval/analysis/code_footprint.h"
@@ -11,19 +12,21 @@ namespace kelpie::eval {
 namespace {
 
 // Do `depth` applications that succeeded on `earlier` give the same values on `now`?
-bool Extends(const Value& now, const Value& earlier, std::size_t depth) {
+bool Extends(const Value& now, const Value& earlier, std::size_t depth, const ExpressionShape& body) {
   if (now.is_same_object(earlier)) return true;
   if (depth == 0 || !now.is_function()) return AreOneValue(now, earlier);
-  if (now.kind() != earlier.kind() || now.size() < earlier.size()) return false;
+  if (!earlier.is_function() || now.size() < earlier.size()) return false;
+  // SubSeq counts as an application, but fails once a new key has made the sequence another function.
+  if (now.kind() != earlier.kind() && std::ranges::count(body.tokens, static_cast<std::uint64_t>(Opcode::kSubSeq)) > 0)
+    return false;
   bool extends = true;
   if (HaveOneDomain(earlier, now)) {
     now.ForEachChange(earlier,
-                      [&](std::size_t i) { return extends = Extends(now.item(i), earlier.item(i), depth - 1); });
+                      [&](std::size_t i) { return extends = Extends(now.item(i), earlier.item(i), depth - 1, body); });
     return extends;
   }
-  if (now.is_sequence()) return now.StartsWith(earlier);
   return ForEachEntryChange(earlier, now, [&](const Value&, const Value* was, const Value* is) {
-    return was == nullptr || (is != nullptr && Extends(*is, *was, depth - 1));
+    return was == nullptr || (is != nullptr && Extends(*is, *was, depth - 1, body));
   });
 }
 
@@ -64,6 +67,8 @@ LoopCache::Site& LoopCache::SiteOf(Interpreter& in, const Loop& loop, const Valu
       body.parts.push_back(binder.set);
     }
     body.parts.push_back(node.a);
+    if ((node.op == Opcode::kForAll || node.op == Opcode::kExists) && !binders[loop.binder].is_tuple)
+      body.index = binders[loop.binder].slots[loop.slot];
   }
   site.body = FindShape(*in.now().compiled, body);
   return site;
@@ -91,7 +96,8 @@ void LoopCache::Insert(Site& site, std::uint64_t key, Entry entry) {
   count(entry.elements.value(), newest != nullptr ? &newest->elements.value() : nullptr);
   for (std::size_t i = 0; i < entry.inputs.size(); ++i)
     count(entry.inputs[i], newest != nullptr ? &newest->inputs[i] : nullptr);
-  if (held_count_ > kHeldMax) {
+  largest_count_ = std::max(largest_count_, entry.held_count);
+  if (held_count_ > kHeldMax + sites_.size() * largest_count_) {
     for (auto& [loop, one] : sites_) {
       one.entries.clear();
       one.newest = nullptr;
@@ -113,17 +119,21 @@ LoopRun::LoopRun(Interpreter& in, const Loop& loop, const LoopElements& elements
   if (!is_cacheable_) return;
   for (const SlotId slot : site_.outer_slots) key_ = MixIntoKey(key_, f[slot]);
   // The sequences of [S -> Seq(T)] have no bound variable that tells them apart.
-  if (elements.value().is_sequence()) key_ = MixIntoKey(key_, elements.value().item(0));
+  if (elements.value().is_sequence() && !elements.value().is_grown()) key_ = MixIntoKey(key_, elements.value().item(0));
   const auto found = site_.entries.find(key_);
   if (found == site_.entries.end()) return;
   const LoopCache::Entry& earlier = found->second;
   if (in.now().depth + earlier.depth >= in.options().limits.depth_max) return;
-  for (std::size_t i = 0; i < inputs_.size(); ++i) {
-    if (!Extends(inputs_[i], earlier.inputs[i], site_.body->applied_counts[i])) return;
+  for (std::size_t i = 0; i < site_.body->inputs.size(); ++i) {
+    if (!Extends(inputs_[i], earlier.inputs[i], site_.body->applied_counts[i], *site_.body)) return;
   }
+  const std::optional<std::int64_t> crossed = FirstCrossed(earlier);
+  const bool is_range = elements.value().is_unset();
+  if (!crossed || (*crossed != INT64_MAX && !is_range)) return;
   const std::optional<LoopElements::Change>& change = in.loops().ChangeOf(earlier.elements, elements);
   if (!change) return;
   change_ = *change;
+  if (*crossed != INT64_MAX) change_.added = elements.RangeFrom(*crossed, change_.added);
   earlier_result_ = earlier.result;
   in.cache().NoteDepth(in.now().depth + earlier.depth);
 }
@@ -132,13 +142,37 @@ LoopRun::LoopRun(Interpreter& in, const Loop& loop, const LoopElements& elements
 // is no input, because it may read any variable.
 bool LoopRun::FindInputs(Value* f) {
   if (!site_.body) return false;
-  inputs_.reserve(site_.body->inputs.size());
-  for (const NodeId input : site_.body->inputs) {
+  inputs_.reserve(site_.body->inputs.size() + site_.body->thresholds.size());
+  const auto add = [&](NodeId input) {
     const Value* value = in_.Find(input, f);
     if (value == nullptr || value->is_lazy()) return false;
     inputs_.push_back(*value);
+    return true;
+  };
+  return std::ranges::all_of(site_.body->inputs, add) &&
+         std::ranges::all_of(site_.body->thresholds, add, &ExpressionShape::Threshold::node);
+}
+
+std::optional<std::int64_t> LoopRun::FirstCrossed(const LoopCache::Entry& earlier) const {
+  constexpr std::int64_t kThresholdMax = std::int64_t{1} << 62;
+  const ExpressionShape& body = *site_.body;
+  std::int64_t first = INT64_MAX;
+  for (std::size_t i = 0; i < body.thresholds.size(); ++i) {
+    Value was = earlier.inputs[body.inputs.size() + i];
+    Value is = inputs_[body.inputs.size() + i];
+    if (body.thresholds[i].is_domain) {
+      if (HaveOneDomain(was, is)) continue;
+      if (!was.is_sequence() || !is.is_sequence()) return std::nullopt;
+      was = Value::Int(static_cast<std::int64_t>(was.size()));
+      is = Value::Int(static_cast<std::int64_t>(is.size()));
+    }
+    if (AreOneValue(was, is)) continue;
+    if (!was.is_int() || !is.is_int()) return std::nullopt;
+    const std::int64_t least = std::min(was.as_int(), is.as_int());
+    if (least < -kThresholdMax || least > kThresholdMax) return std::nullopt;
+    first = std::min(first, least - body.offset_max);
   }
-  return true;
+  return first;
 }
 
 void LoopRun::Keep(Value result) {

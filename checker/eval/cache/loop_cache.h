@@ -8,9 +8,11 @@
 // The body gives its old result for an old element if each of its inputs (expression_shape.h) is unchanged. An input
 // that the body only applies, such as a log, may also have gained entries: the last run had no error, so it read none
 // of them. So invariants, filters and images of a growing log, history or bag cost by what a step added.
+// A quantifier over a range may also compare its variable with a value that has changed, such as the length of the log.
+// It then visits the indices from the lesser of the old and the new value on.
 //
 // A loop remembers one run for each value of the variables that are bound around it. All loops together keep about two
-// million items alive; beyond that they forget everything.
+// million items alive, and the largest run once for each loop; beyond that they forget everything.
 #pragma once
 
 #include <cstddef>
@@ -22,6 +24,7 @@
 #include <vector>
 
 #include "checker/eval/cache/expression_shape.h"
+#include "checker/eval/cache/interval_cache.h"
 #include "checker/eval/expr/loop_elements.h"
 
 namespace kelpie::eval {
@@ -36,12 +39,15 @@ struct Loop {
 };
 
 class LoopCache {
+ public:
+  [[nodiscard]] IntervalCache& intervals() { return intervals_; }
+
  private:
   friend class LoopRun;
 
   struct Entry {
     LoopElements elements;
-    std::vector<Value> inputs;
+    std::vector<Value> inputs;  // and then the thresholds
     Value result = Value::Unset();
     std::size_t depth = 0;  // operators nested inside the body
     std::size_t held_count = 0;
@@ -60,6 +66,8 @@ class LoopCache {
 
   std::map<std::tuple<const Compiled*, NodeId, std::uint32_t, std::uint32_t>, Site> sites_;
   std::size_t held_count_ = 0;
+  std::size_t largest_count_ = 0;  // that one entry has held
+  IntervalCache intervals_;
   Value changed_from_;
   Value changed_to_;
   std::optional<LoopElements::Change> change_;
@@ -88,6 +96,8 @@ class LoopRun {
 
  private:
   [[nodiscard]] bool FindInputs(Value* f);
+  // The least index for which a comparison with a threshold may have another result; INT64_MAX: none. Nothing: any may.
+  [[nodiscard]] std::optional<std::int64_t> FirstCrossed(const LoopCache::Entry& earlier) const;
 
   Interpreter& in_;
   const LoopElements& elements_;

@@ -7,6 +7,7 @@
 
 #include "checker/eval/action/assignments.h"
 #include "checker/eval/action/successor_generator.h"
+#include "checker/eval/cache/loop_cache.h"
 #include "checker/eval/expr/arithmetic.h"
 #include "checker/eval/expr/enumeration.h"
 #include "checker/eval/expr/functions.h"
@@ -83,7 +84,22 @@ bool IsTooLongToList(Interpreter& in, NodeId id, const Node& range, Value* f) {
          (!distance.is_int() || static_cast<std::size_t>(distance.as_int()) > in.options().limits.set_size_max);
 }
 
+// Nothing: the interval is short or too long, or a bound has to be evaluated.
+std::optional<Value> LongInterval(Interpreter& in, const Node& node, Value* f) {
+  const Value* const low = in.Find(node.a, f);
+  if (low == nullptr || !low->is_int()) return std::nullopt;
+  const std::int64_t first = low->as_int();
+  const Value* const high = in.Find(node.b, f);
+  if (high == nullptr || !high->is_int() || high->as_int() < first) return std::nullopt;
+  const std::uint64_t distance = high->Identity() - static_cast<std::uint64_t>(first);
+  if (distance + 1 < IntervalCache::kSizeMin || distance >= in.options().limits.set_size_max) return std::nullopt;
+  return in.loops().intervals().Make(first, distance + 1);
+}
+
 Value EvalInterval(Interpreter& in, NodeId id, const Node& node, Value* f) {
+  if (!node.is_fixed_set() && in.options().use_caches) {
+    if (std::optional<Value> interval = LongInterval(in, node, f)) return std::move(*interval);
+  }
   return node.is_fixed_set() && IsTooLongToList(in, id, node, f) ? MakeLazy(in, id, f) : Listed(in, id, f);
 }
 

@@ -21,7 +21,7 @@ class LoopElements {
   LoopElements() = default;
   // Evaluates the set of a binder, unless the set is described.
   LoopElements(Interpreter& in, NodeId set, Value* f) { Load(in, set, f); }
-  // The elements of a set, or the items of a sequence.
+  // The elements of a set, or the items of a function.
   explicit LoopElements(Value collection) : LoopElements(std::move(collection), 0, 0) { size_ = value_.size(); }
 
   // False: the elements are known only as they are visited, or the node is no set.
@@ -44,8 +44,12 @@ class LoopElements {
     return true;
   }
 
-  // Nothing: the two are of different forms, or neither of two sequences begins with the other. Requires: both are
-  // listed. Cost: O(1) for ranges; as Value::StartsWith and Value::ForEachDifference for the others.
+  // The integers of a range from `least` on, or from the first one of `part` if that is less. Requires: `part` is a
+  // range that ends where this one does, or it is empty.
+  [[nodiscard]] LoopElements RangeFrom(std::int64_t least, const LoopElements& part) const;
+
+  // Nothing: the two are of different forms. Requires: both are listed. Cost: O(1) for ranges; as ForEachEntryChange
+  // and Value::ForEachDifference for the others.
   [[nodiscard]] std::optional<Change> ChangeSince(const LoopElements& earlier) const;
 
  private:
@@ -71,7 +75,7 @@ class LoopElements {
       unlisted_ = set;
     }
   }
-  // Of a range or a sequence.
+  // Of a range or a function.
   [[nodiscard]] Value At(std::size_t index) const {
     const std::int64_t position = first_ + static_cast<std::int64_t>(index);
     return value_.is_unset() ? Value::Int(position) : value_.item(static_cast<std::size_t>(position));
@@ -85,7 +89,7 @@ class LoopElements {
 
 struct LoopElements::Change {
   LoopElements added;
-  Value removed = Value::Unset();  // a set; unset: a range or a sequence has lost elements
+  Value removed = Value::Unset();  // a set; unset: a range has lost elements, or these are items of functions
 };
 
 }  // namespace kelpie::eval

@@ -58,23 +58,6 @@ namespace {
   return of_two([&] { return ContainsValue(in, a, value, at); }, [&] { return ContainsValue(in, b, value, at); });
 }
 
-bool InFunctionSet(Interpreter& in, const Node& node, Value* f, const Value& value, NodeId at) {
-  if (!value.is_function()) FailMember(in, value, "a set of functions", at);
-  Value scratch;
-  const Value& domain = SetRef(in, node.a, f, scratch);
-  const bool is_same = value.kind() == ValueKind::kFunction && value.domain_ref().is_same_object(domain);
-  if (!is_same && !in.EqualValues(value.Domain(), domain, at)) return false;
-  // Of [S -> SUBSET T], a T that has to be made is made once for all.
-  const Node& range = in.node(node.b);
-  const bool is_made = range.op == Opcode::kPowerSet && IsMadeToBeAsked(in.code(), range.a);
-  const Value base = is_made && value.size() > 0 ? in.Eval(range.a, f) : Value();
-  const auto is_in_base = [&](const Value& element) { return ContainsValue(in, base, element, at); };
-  return std::ranges::all_of(value.items(), [&](const Value& item) {
-    return base.is_set() && item.is_set() ? std::ranges::all_of(item.items(), is_in_base)
-                                          : Contains(in, node.b, f, item, at);
-  });
-}
-
 // `contains` asks the set `set` for one element.
 [[gnu::noinline]] bool ContainsNewElements(Interpreter& in, NodeId set, Value* f, const LoopElements& elements,
                                            ElementVisitor contains) {
@@ -82,6 +65,28 @@ bool InFunctionSet(Interpreter& in, const Node& node, Value* f, const Value& val
   if (!run.pending().ForEach(in, f, contains)) return false;
   run.Keep(Value::Bool(true));
   return true;
+}
+
+bool InFunctionSet(Interpreter& in, const Node& node, Value* f, const Value& value, NodeId at) {
+  if (!value.is_function()) FailMember(in, value, "a set of functions", at);
+  Value scratch;
+  const Value& domain = SetRef(in, node.a, f, scratch);
+  const bool is_same = value.kind() == ValueKind::kFunction && value.domain_ref().is_same_object(domain);
+  if (!is_same && !in.EqualValues(DomainOfValue(in, value, at), domain, at)) return false;
+  // Of [S -> SUBSET T], a T that has to be made is made once for all.
+  const Node& range = in.node(node.b);
+  const bool is_made = range.op == Opcode::kPowerSet && IsMadeToBeAsked(in.code(), range.a);
+  const Value base = is_made && value.size() > 0 ? in.Eval(range.a, f) : Value();
+  // A function over a fixed set is checked by what changed where it is a variable (incremental_checker.h).
+  if (!is_made && !in.node(node.a).is_fixed_set() && LoopRun::IsWorthIt(in, value.size())) {
+    const auto contains = [&](const Value& item) { return Contains(in, node.b, f, item, at); };
+    return ContainsNewElements(in, node.b, f, LoopElements(value), contains);
+  }
+  const auto is_in_base = [&](const Value& element) { return ContainsValue(in, base, element, at); };
+  return std::ranges::all_of(value.items(), [&](const Value& item) {
+    return base.is_set() && item.is_set() ? std::ranges::all_of(item.items(), is_in_base)
+                                          : Contains(in, node.b, f, item, at);
+  });
 }
 
 // Tuples, records, sets and sequences by their parts.

@@ -9,12 +9,12 @@ namespace kelpie::eval {
 
 namespace {
 
-// The visitor sets `is_broken`. If it stops the loop without that, the \A holds for the other elements too.
+// The visitor sets `is_decided`. If the loop ends without that, none of the other elements decides it either.
 [[gnu::noinline]] void VisitNewElements(Interpreter& in, const Loop& loop, const LoopElements& elements, Value* f,
-                                        ElementVisitor visit, const bool& is_broken) {
+                                        ElementVisitor visit, FunctionRef<bool()> is_useless, const bool& is_decided) {
   LoopRun run(in, loop, elements, f);
-  (void)run.pending().ForEach(in, f, visit);
-  if (!is_broken) run.Keep(Value::Bool(true));
+  (void)ForEachInLoop(in, run.pending(), f, visit, is_useless);
+  if (!is_decided) run.Keep(Value::Bool(true));
 }
 
 // `index` is the binder and `slot` its variable from which on the quantifier is not bound yet.
@@ -39,12 +39,15 @@ bool HasDecisiveFrom(Interpreter& in, const Node& node, std::size_t index, std::
     return !is_decided;
   };
   const LoopElements elements(in, binder.set, f);
-  if (!wanted && LoopRun::IsWorthIt(in, binder.set, elements)) {
+  const auto is_useless = [&] { return wanted && HasFalseLoopGuard(in, node, binder.slots[slot], f); };
+  // An \E mostly ends early, so only a much larger one gains.
+  constexpr std::size_t kExistsFactor = 8;
+  if (LoopRun::IsWorthIt(in, binder.set, elements) &&
+      (!wanted || LoopRun::IsWorthIt(in, elements.size() / kExistsFactor))) {
     VisitNewElements(in, {in.IdOf(node), static_cast<std::uint32_t>(index), static_cast<std::uint32_t>(slot)}, elements,
-                     f, visit, is_decided);
+                     f, visit, is_useless, is_decided);
   } else {
-    (void)ForEachInLoop(in, elements, f, visit,
-                        [&] { return wanted && HasFalseLoopGuard(in, node, binder.slots[slot], f); });
+    (void)ForEachInLoop(in, elements, f, visit, is_useless);
   }
   return is_decided;
 }

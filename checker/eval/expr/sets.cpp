@@ -302,7 +302,8 @@ Value DomainOfValue(Interpreter& in, const Value& function, NodeId id) {
   if (function.is_lazy()) return DomainOfRule(in, Value(function), id);
   if (!function.is_function())
     in.Fail(ErrorKind::kType, "DOMAIN of " + ToString(function) + ", which is no function", id);
-  return function.Domain();
+  const bool is_long = function.is_sequence() && !function.is_grown() && function.size() >= IntervalCache::kSizeMin;
+  return is_long && in.options().use_caches ? in.loops().intervals().Make(1, function.size()) : function.Domain();
 }
 
 }  // namespace kelpie::eval

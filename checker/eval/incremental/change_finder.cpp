@@ -59,7 +59,7 @@ bool ChangeFinder::Walk(const Value& before, const Value& after, std::size_t dep
     });
     return goes_on;
   }
-  if (before.kind() != ValueKind::kFunction || after.kind() != ValueKind::kFunction) return WalkOtherShape(depth, part);
+  if (!AreComparedByKey(before, after)) return WalkOtherShape(depth, part);
   return ForEachEntryChange(before, after, [&](const Value& key, const Value* was, const Value* is) {
     return WalkEntry(key, is != nullptr ? domain : nullptr, was, is, depth, part_below);
   });

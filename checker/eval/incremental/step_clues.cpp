@@ -29,7 +29,7 @@ void StepClues::Compare(const Value& before, const Value& after, std::size_t dep
   };
   if (HaveOneDomain(before, after)) {
     after.ForEachChange(before, [&](std::size_t i) { return note(after.Key(i), &before.item(i), &after.item(i)); });
-  } else if (before.kind() == ValueKind::kFunction && after.kind() == ValueKind::kFunction) {
+  } else if (AreComparedByKey(before, after) && !(before.is_sequence() && after.is_sequence())) {
     ForEachEntryChange(before, after, note);
   } else if (before.is_set() && after.is_set()) {
     after.ForEachDifference(before, [&](const Value& element, bool is_in) {

@@ -58,6 +58,12 @@ Value EvalSequence(Interpreter& in, NodeId id, const Node& node, Value* f) {
       if (!left.is_sequence() || !right.is_sequence()) {
         in.Fail(ErrorKind::kType, "\\o expects two sequences, found " + ToString(left) + " and " + ToString(right), id);
       }
+      constexpr std::size_t kAppendedMax = 8;
+      if (left.size() > Value::kBlockMax && right.size() <= kAppendedMax) {
+        Value longer = left;
+        for (const Value& item : right.items()) longer = longer.Appended(item);
+        return longer;
+      }
       ValueBuilder builder(left.size() + right.size());
       for (const Value& item : left.items()) builder.Add(item);
       for (const Value& item : right.items()) builder.Add(item);

@@ -32,6 +32,22 @@ Value MergeFunctions(Interpreter& in, const Value& left, const Value& right, Nod
       if (i + 1 == left.size()) return changed;
     }
   }
+  const bool is_left_few = left.size() <= kFew;
+  const Value& few = is_left_few ? left : right;
+  const Value& many = is_left_few ? right : left;
+  if (few.size() <= kFew && many.size() > Value::kBlockMax && (few.size() == 0 || Equal(few.Key(0), many.Key(0)))) {
+    Value grown = many;
+    for (std::size_t i = 0; i < few.size(); ++i) {
+      const std::size_t place = grown.IndexOf(few.Key(i));
+      if (place == Value::kNowhere) {
+        grown = grown.WithEntry(few.Key(i), few.item(i));
+      } else if (is_left_few) {
+        grown = grown.WithItem(place, few.item(i));
+      }
+    }
+    CheckSize(in, grown.size(), at);
+    return grown;
+  }
   const Value left_domain = left.Domain();
   const Value right_domain = right.Domain();
   std::optional<Value> domain = Combine(Opcode::kUnion, right_domain, left_domain);

@@ -98,7 +98,7 @@ void Writers::NoteValue(const Value& before, const Value& after, const std::shar
     if (was == nullptr || !eval::Same(*was, is))
       NoteValue(was != nullptr ? *was : Value(), is, writing, depth - 1, place.Below(key));
   };
-  if (before.kind() == eval::ValueKind::kFunction && after.kind() == eval::ValueKind::kFunction) {
+  if (eval::AreComparedByKey(before, after)) {
     eval::ForEachEntryChange(before, after, [&](const Value& key, const Value* was, const Value* is) {
       if (is != nullptr) note(key, was, *is);
       if (is == nullptr && place.below.empty()) place.Below(key).writing = writing;
@@ -106,8 +106,7 @@ void Writers::NoteValue(const Value& before, const Value& after, const std::shar
     });
     return;
   }
-  const bool is_longer = before.is_sequence() && after.is_sequence() && after.StartsWith(before);
-  for (std::size_t i = is_longer ? before.size() : 0; i < after.size(); ++i) {
+  for (std::size_t i = 0; i < after.size(); ++i) {
     const Value key = after.Key(i);
     note(key, before.Apply(key), after.item(i));
   }
