@@ -35,3 +35,7 @@ endif()
 # Whole processes, start-up included: runs the programs, links nothing of ours.
 kelpie_bench(process_bench)
 add_dependencies(process_bench kelpie-checker kelpie-trace kelpie-simulate)
+add_test(NAME scaling_smoke
+  COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/scaling.py --tiny --runs 1 --bin $<TARGET_FILE_DIR:kelpie-checker>)
+set_tests_properties(scaling_smoke PROPERTIES LABELS bench_smoke TIMEOUT 120)
+kelpie_covers(scaling_smoke TARGETS kelpie-checker ONLY bench PATHS bench/scaling.py)
