@@ -75,9 +75,12 @@ kelpie_room(impl/cluster
           tool_service.cpp agent_workload.cpp agent_cluster.cpp
           registry_workload.cpp registry_cluster.cpp store_cluster.cpp
   DEPENDS impl/node impl/machines impl/store impl/sim impl/wal impl/env)
+kelpie_room(impl/drive
+  SOURCES fields.cpp manual_world.cpp lease_target.cpp membership_target.cpp log_target.cpp adapter.cpp
+  DEPENDS impl/cluster impl/node impl/machines impl/store impl/sim impl/wal impl/env trace/file trace/value)
 kelpie_room(impl/main
   SOURCES run_directory.cpp system.cpp steering.cpp simulate_verb.cpp wal_verb.cpp store_recording.cpp
-  DEPENDS impl/cluster impl/node impl/machines impl/store impl/env impl/wal trace/options trace/record trace/io trace/file trace/value)
+  DEPENDS impl/drive impl/cluster impl/node impl/machines impl/store impl/env impl/wal trace/options trace/record trace/io trace/file trace/value)
 add_executable(kelpie-simulate main/kelpie_simulate_main.cpp)
 target_link_libraries(kelpie-simulate PRIVATE kelpie_impl_main kelpie_warnings)
 add_executable(kelpie-wal main/kelpie_wal_main.cpp)

@@ -4,6 +4,7 @@
 #include <exception>
 #include <filesystem>
 #include <future>
+#include <iostream>
 #include <map>
 #include <optional>
 #include <ostream>
@@ -11,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "impl/drive/adapter.h"
 #include "impl/machines/bugs.h"
 #include "impl/main/exit_codes.h"
 #include "impl/main/run_directory.h"
@@ -34,6 +36,7 @@ struct SimulateOptions {
   std::string steered_by;  // a coverage file; empty: seeds are taken as they come
   std::uint64_t tries = 8;
   bool list_bugs = false;
+  bool is_adapter = false;
   bool details = false;
   bool json = false;
 };
@@ -112,6 +115,8 @@ void Declare(trace::options::Command& command, SimulateOptions& o) {
 
   command.BeginGroup("Other options");
   command.Add("--format", o.format, "the format of the trace files").OneOf({"jsonl", "ktrace"}).ShowDefault();
+  command.AddFlag("--adapter", o.is_adapter,
+                  "for lease, membership and log: be the adapter of `kelpie drive`, which then schedules the system");
   command.SetExamples({
       {"kelpie simulate --seed 7 --out run-7", "Write a trace of the lease protocol, for `kelpie check run-7`."},
       {"kelpie simulate --bug heartbeat_ownership --out buggy", "Write a trace of a run with a planted bug."},
@@ -339,6 +344,21 @@ bool ReportUnusedOptions(const trace::options::Command& command, const std::stri
   return true;
 }
 
+// `kelpie drive` chooses the schedule and the faults, and its model file gives the sizes.
+int Adapt(const trace::options::Command& command, const SimulateOptions& o, std::ostream& out, std::ostream& err) {
+  for (const char* option : {"--out", "--force", "--seed", "--steps", "--regression", "--json", "--nodes", "--actors",
+                             "--clients", "--ttl-ms", "--rho", "--clock-fault", "--successors", "--store-errors",
+                             "--keep-faults", "--without", "--details", "--runs", "--format"}) {
+    if (!command.IsGiven(option)) continue;
+    err << "simulate: --adapter takes only --system and --bug; leave " << option << " out\n";
+    return kExitBadInput;
+  }
+  const std::string problem = drive::RunAdapter(o.run.system, o.run.lease.bug, std::cin, out);
+  if (problem.empty()) return kExitOk;
+  err << "simulate: " << problem << "\n";
+  return kExitBadInput;
+}
+
 int Simulate(const trace::options::Command& command, SimulateOptions& o, std::ostream& out, std::ostream& err) {
   if (!o.bug.empty()) {
     if (const std::string problem = PlantBug(o); !problem.empty()) {
@@ -348,6 +368,7 @@ int Simulate(const trace::options::Command& command, SimulateOptions& o, std::os
     }
   }
   if (o.run.system.empty()) o.run.system = "lease";
+  if (o.is_adapter) return Adapt(command, o, out, err);
   if (o.run.lease.clock_fault && o.run.system != "lease") {
     err << "simulate: --clock-fault is one of the system lease; the clocks of the system " << o.run.system
         << " never leave the envelope\n";
