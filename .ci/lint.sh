@@ -94,12 +94,14 @@ check_using_declarations() {
   return $status
 }
 
-# Tests need no type annotations.
+# Tests need no type annotations. The examples have files of the same name, so mypy names their modules by path.
 run_python_linters() {
-  local typed
-  mapfile -t typed < <(printf '%s\n' "${python[@]}" | grep -v '^tests/')
+  local typed examples mypy=(mypy --strict --no-error-summary --cache-dir="$build/mypy")
+  mapfile -t typed < <(printf '%s\n' "${python[@]}" | grep -vE '^(tests|examples)/')
+  mapfile -t examples < <(printf '%s\n' "${python[@]}" | grep '^examples/')
   flake8 --max-line-length=120 "${python[@]}" || return 1
-  [ ${#typed[@]} = 0 ] || mypy --strict --no-error-summary --cache-dir="$build/mypy" "${typed[@]}"
+  [ ${#examples[@]} = 0 ] || "${mypy[@]}" --explicit-package-bases "${examples[@]}" || return 1
+  [ ${#typed[@]} = 0 ] || "${mypy[@]}" "${typed[@]}"
 }
 
 if [ ${#python[@]} -gt 0 ]; then run_python_linters || failed=1; fi

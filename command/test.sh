@@ -17,20 +17,28 @@ Each run ends with the time of its stages, and with each skipped test and the re
 TEXT
 }
 
-# Installing etcd-server would start a system service, so the packages are only unpacked.
-provide_etcd() {
-  local folder=$root/build/etcd deb
-  PATH=$PATH:$folder/usr/bin
-  [[ $(type -P etcd) && $(type -P etcdctl) ]] && return 0
-  say "unpacking ${etcd_packages[*]} into build/etcd"
+# provide_server NAME FOLDER PROGRAMS PACKAGE...: puts the programs, which Debian keeps in FOLDER, on the PATH.
+# Installing a server would start a system service, so missing packages are only unpacked, into build/NAME.
+provide_server() {
+  local folder=$root/build/$1 programs deb
+  read -ra programs <<<"$3"
+  PATH=$PATH:$2:$folder$2
+  type -P "${programs[@]}" >/dev/null && return 0
+  say "unpacking ${*:4} into build/$1"
   rm -rf "$folder"
   mkdir -p "$folder"
-  local download=(env -C "$folder" apt-get download -qq "${etcd_packages[@]}")
+  local download=(env -C "$folder" apt-get download -qq "${@:4}")
   if ! { "${download[@]}" || { [ "$(id -u)" = 0 ] && apt-get update -qq && "${download[@]}"; }; } >&2; then
     say "the packages could not be downloaded; run apt-get update and try again"
     exit 70
   fi
   for deb in "$folder"/*.deb; do dpkg-deb --extract "$deb" "$folder" || exit 70; done
+}
+
+provide_servers() {
+  provide_server etcd /usr/bin 'etcd etcdctl' etcd-server etcd-client
+  provide_server postgresql /usr/lib/postgresql/15/bin 'initdb postgres' postgresql-15
+  provide_server redis /usr/bin redis-server redis-server redis-tools
 }
 
 # build_preset PRESET: a build directory of its own for what the release build cannot show.
@@ -122,14 +130,16 @@ test_verb() {
   esac
   if [ "$kind" = changed ] && [[ ${1:--} != -* ]]; then revision=$1; shift; fi
   packages+=("${test_packages[@]}")
-  case $kind in changed | release | all) packages+=("${ci_packages[@]}" "${docs_packages[@]}" "${bench_packages[@]}") ;; esac
+  case $kind in
+    changed | release | all) packages+=("${ci_packages[@]}" "${docs_packages[@]}" "${bench_packages[@]}" "${drive_packages[@]}") ;;
+  esac
   case $kind in fuzz | all) packages+=("${fuzz_packages[@]}") ;; esac
   case $kind in changed | lint | all) packages+=("${lint_packages[@]}") ;; esac
   failed=0 lint=
   records=$(mktemp -d) || exit 70
   trap end_run EXIT
   install_packages
-  case $kind in changed | release | all) provide_etcd ;; esac
+  case $kind in changed | release | all) provide_servers ;; esac
   case $kind in
     changed) test_changed "$revision" "$@" ;;
     release) test_release "$@" ;;
