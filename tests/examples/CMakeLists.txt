@@ -1,0 +1,23 @@
+# These tests run `kelpie drive` on real programs and on the reference system, as examples/drive/README.md does.
+# Debian's interpreter comes first, because it is the one that sees Debian's python3-* packages.
+find_program(KELPIE_SYSTEM_PYTHON python3 HINTS /usr/bin)
+
+# kelpie_example_test(folder file class): exit code 77 means that a package is missing.
+function(kelpie_example_test folder file class)
+  set(name examples_${folder}_test)
+  add_test(NAME ${name} COMMAND ${KELPIE_SYSTEM_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${file} ${class})
+  set_tests_properties(${name} PROPERTIES LABELS drive TIMEOUT 900 SKIP_RETURN_CODE 77
+    ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  kelpie_covers(${name} TARGETS kelpie-checker ONLY checker/drive PATHS tests/examples/${file} examples/drive/${folder}/)
+endfunction()
+
+kelpie_example_test(postgresql programs_test.py PostgresqlTest)
+kelpie_example_test(pysyncobj programs_test.py PysyncobjTest)
+kelpie_example_test(sqlite programs_test.py SqliteTest)
+kelpie_example_test(redis programs_test.py RedisTest)
+kelpie_example_test(rocksdb programs_test.py RocksdbTest)
+kelpie_example_test(etcd programs_test.py EtcdTest)
+kelpie_example_test(reference reference_test.py ReferenceTest)
+kelpie_covers(examples_reference_test TARGETS kelpie-simulate ONLY impl/drive impl/main impl/node impl/machines impl/wal)
+kelpie_example_test(reference_nightly reference_test.py SearchTest)
+kelpie_make_nightly(examples_reference_nightly_test TIMEOUT 3600)
