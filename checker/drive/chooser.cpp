@@ -8,11 +8,13 @@ namespace kelpie::drive {
 namespace {
 
 // For each request, the exploration may list this many inputs and the planning of `aim` may visit this many links.
-// Short paths to goals need the first states of the model early; later the work must stay below that of the request.
+// Short paths to goals need the first states of the model early. Without a goal, or if the system keeps
+// leaving the paths of the model, the exploration only counts the pairs.
 constexpr std::uint64_t kFirstExploredInputs = 20'000;
 constexpr std::uint64_t kEarlyStateCount = 50'000;
 constexpr std::uint64_t kEarlyInputsPerRequest = 32;
-constexpr std::uint64_t kInputsPerRequest = 2;
+constexpr std::uint64_t kLateInputsPerRequest = 8;
+constexpr std::uint64_t kInputsPerRequestWithoutGoal = 2;
 constexpr std::uint64_t kLinksPerRequest = 200;
 
 bool IsObserve(const Choice& choice) { return choice.input->action == Input::kNoAction; }
@@ -31,8 +33,9 @@ Strategies::Strategies(InputGraph& known, const DriveOptions& options, std::size
       action_count(actions),
       random(options.seed) {}
 
-std::optional<PairCoverage> Strategies::FinishCoverage() {
+std::optional<PairCoverage> Strategies::FinishCoverage(bool are_runs_complete) {
   if (strategy == Strategy::kRandom || graph.start() == kNoId) return std::nullopt;
+  if (!are_runs_complete) return graph.Coverage();
   cover.Refresh(true);
   const bool is_exhausted =
       graph.nodes()[graph.start()].untried_count == 0 && cover.FirstStep(graph.start(), depth_max) == kNoId;
@@ -67,11 +70,11 @@ void Chooser::Start(const Position& position) {
   if (shared_.strategy == Strategy::kRandom) return;
   graph_.NoteStart(position.node);
   const std::uint64_t request_count = std::exchange(shared_.request_count, 0);
-  const bool may_aim = shared_.strategy != Strategy::kCover && !graph_.goals().empty();
-  const bool is_early = may_aim && graph_.explored_count() < kEarlyStateCount;
-  graph_.Explore(graph_.explored_count() == 0
-                     ? kFirstExploredInputs
-                     : request_count * (is_early ? kEarlyInputsPerRequest : kInputsPerRequest));
+  const bool may_aim = shared_.strategy != Strategy::kCover && !graph_.goals().empty() && graph_.is_predictive();
+  const std::uint64_t rate =
+      graph_.explored_count() < kEarlyStateCount ? kEarlyInputsPerRequest : kLateInputsPerRequest;
+  graph_.Explore(graph_.explored_count() == 0 ? kFirstExploredInputs
+                                              : request_count * (may_aim ? rate : kInputsPerRequestWithoutGoal));
   shared_.cover.Refresh(false);
   shared_.aim.Earn(request_count * kLinksPerRequest);
   const bool aims =

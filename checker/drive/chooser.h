@@ -22,10 +22,11 @@ namespace kelpie::drive {
 // What the runs of all adapters share.
 struct Strategies {
   // The graph outlives the object.
-  Strategies(InputGraph& known, const DriveOptions& options, std::size_t action_count);
+  Strategies(InputGraph& known, const DriveOptions& options, std::size_t actions);
 
-  // Explores the rest of the model if the system lets no run reach a further pair. Nothing with the strategy random.
-  [[nodiscard]] std::optional<PairCoverage> FinishCoverage();
+  // Explores the rest of the model if all runs were made and the system lets none reach a further pair. Nothing with
+  // the strategy random.
+  [[nodiscard]] std::optional<PairCoverage> FinishCoverage(bool are_runs_complete);
 
   InputGraph& graph;
   Strategy strategy;

@@ -142,7 +142,7 @@ class Exporter {
   }
 
   void Finish() {
-    result_.pairs = strategies_.FinishCoverage();
+    result_.pairs = strategies_.FinishCoverage(true);
     for (const InputLister::Goal& goal : lister_.goals()) result_.goals.push_back(goal.count);
   }
 

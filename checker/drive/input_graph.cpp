@@ -132,7 +132,9 @@ LinkId InputGraph::NoteResult(const Choice& choice, NodeId reached) {
   if (choice.pair == kNoId) return kNoId;
   const Pair& pair = pairs_[choice.pair];
   const bool is_idle_probe = choice.kind == InputKind::kProbe && reached == pair.from;
+  const std::size_t known_count = links_.size();
   const LinkId followed = is_idle_probe ? kNoId : FindOrAddLink(choice.pair, reached);
+  unpredicted_count_ += pair.try_count == 1 && !is_idle_probe && followed >= known_count ? 1 : 0;
   for (LinkId id = pair.first_link; id != kNoId; id = links_[id].next) {
     Link& link = links_[id];
     const bool was_usable = link.is_usable();

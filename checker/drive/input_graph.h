@@ -97,6 +97,8 @@ class InputGraph {
   [[nodiscard]] std::uint64_t version() const { return version_; }
   // Grows when the system takes a tried pair to a place that no usable link had shown.
   [[nodiscard]] std::uint64_t surprise_count() const { return surprise_count_; }
+  // False while most untried inputs have led to a state that the model did not predict for them.
+  [[nodiscard]] bool is_predictive() const { return 2 * unpredicted_count_ <= tried_count_; }
   // Without `unreached` and `exhausted_after`.
   [[nodiscard]] PairCoverage Coverage() const;
   void ListUnreached(PairCoverage& coverage);
@@ -137,6 +139,7 @@ class InputGraph {
   std::uint64_t explored_count_ = 0;
   std::uint64_t input_pair_count_ = 0;  // without those of `observe`, like the next one
   std::uint64_t tried_count_ = 0;
+  std::uint64_t unpredicted_count_ = 0;
   std::uint64_t version_ = 0;
   std::uint64_t surprise_count_ = 0;
 };

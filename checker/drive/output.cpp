@@ -106,19 +106,18 @@ std::string AnswerText(const trace::Event& event) {
   std::string text = event.outcome ? std::string(NameOf(*event.outcome)) : "";
   const trace::Claim requested = observe::RequestedClaim(event.input);
   const auto add = [&text](const std::string& part) { text.append(text.empty() ? "" : ", ").append(part); };
+  const auto add_step = [&](const trace::Claim& step) {
+    std::vector<trace::Value::Field> outputs = step.args.named;
+    for (const trace::Value::Field& input : requested.args.named)
+      std::erase_if(outputs, [&](const trace::Value::Field& argument) { return IsSameArgument(input, argument); });
+    if (step.action != requested.action || outputs.size() + requested.args.named.size() != step.args.named.size())
+      return add(ClaimText(step));
+    for (const trace::Value::Field& output : outputs) add(ArgumentText(output));
+  };
   for (const trace::Claim& claim : event.claims) {
-    const auto is_kept = [&](const trace::Value::Field& input) {
-      return std::ranges::count(claim.args.named, input) > 0;
-    };
-    if (claim.action == requested.action && std::ranges::all_of(requested.args.named, is_kept)) {
-      for (const trace::Value::Field& argument : claim.args.named) {
-        if (std::ranges::count(requested.args.named, argument) == 0)
-          add(argument.first + " = " + ValueText(argument.second));
-      }
-    } else if (!claim.action.empty()) {
-      add(ClaimText(claim));
-    }
-    for (const trace::Claim& step : claim.steps) add(ClaimText(step));
+    if (!claim.action.empty()) add_step(claim);
+    if (!claim.steps.empty()) add_step(claim.steps.front());
+    for (std::size_t i = 1; i < claim.steps.size(); ++i) add("then " + ClaimText(claim.steps[i]));
     AppendFacts("before: ", claim.reads, text);
     AppendFacts("", claim.updates, text);
   }
@@ -234,7 +233,7 @@ std::string RunsText(const DriveResult& result) {
   if (result.run_count > 0) out += Counted(result.run_count, "run") + " with seed " + to_string(result.seed) + ", ";
   out += Counted(SumOf(result.inputs, &InputCounts::sent), "input") + " in " + report::Seconds(result.seconds) + "\n";
   out += InputsText(result.inputs);
-  if (result.pairs) out += PairsText(*result.pairs);
+  if (result.pairs && !result.failure) out += PairsText(*result.pairs);
   if (!result.failure) out += GoalsText(result.goals);
   if (result.failure) out += FailureText(*result.failure);
   return out + (result.cases.empty() ? "" : "\n");

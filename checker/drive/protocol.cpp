@@ -55,9 +55,7 @@ std::optional<std::string> CompleteClaim(trace::Claim requested, trace::Claim& a
       requested.args.named.push_back(std::move(output));
       continue;
     }
-    const bool is_same_name =
-        output.second.kind() == ValueKind::kModelValue && output.second.text() == given->second.text();
-    if (!(given->second == output.second) && !is_same_name) return output.first;
+    if (!IsSameArgument(*given, output)) return output.first;
   }
   answered.action = std::move(requested.action);
   answered.args.named = std::move(requested.args.named);
@@ -170,18 +168,42 @@ EventKind KindOfRequest(const trace::Value& request) {
 }
 
 std::string ValueText(const trace::Value& value) {
-  if (value.kind() == ValueKind::kModelValue) return value.text();
   std::string text;
-  trace::file::AppendJson(value, text);
+  const auto add = [&text](const std::string& part) { text.append(text.empty() ? "" : ", ").append(part); };
+  for (const trace::Value& element : value.elements()) add(ValueText(element));
+  for (const auto& [name, field] : value.fields()) add(name + " |-> " + ValueText(field));
+  for (const auto& [key, part] : value.entries()) add(ValueText(key) + " :> " + ValueText(part));
+  switch (value.kind()) {
+    case ValueKind::kModelValue:
+    case ValueKind::kBigInt: return value.text();
+    case ValueKind::kSequence: return "<<" + text + ">>";
+    case ValueKind::kRecord: return "[" + text + "]";
+    case ValueKind::kSet: return "{" + text + "}";
+    case ValueKind::kMap: return "(" + text + ")";
+    case ValueKind::kBool: return value.as_bool() ? "TRUE" : "FALSE";
+    case ValueKind::kUnknown: return "?";
+    default: trace::file::AppendJson(value, text);
+  }
   return text;
+}
+
+std::string ArgumentText(const trace::Value::Field& argument) {
+  constexpr std::size_t kValueBytesMax = 60;
+  return argument.first + " = " + report::ShortenLines(ValueText(argument.second), kValueBytesMax);
 }
 
 std::string ClaimText(const trace::Claim& claim) {
   std::string arguments;
   const auto add = [&](const std::string& text) { arguments.append(arguments.empty() ? "(" : ", ").append(text); };
   for (const trace::Value& value : claim.args.positional) add(ValueText(value));
-  for (const auto& [name, value] : claim.args.named) add(name + " = " + ValueText(value));
+  for (const trace::Value::Field& argument : claim.args.named) add(ArgumentText(argument));
   return (claim.action.empty() ? "a step" : claim.action) + arguments + (arguments.empty() ? "" : ")");
+}
+
+bool IsSameArgument(const trace::Value::Field& requested, const trace::Value::Field& answered) {
+  const bool is_name = answered.second.kind() == ValueKind::kModelValue;
+  return requested.first == answered.first &&
+         requested.second == (is_name ? trace::Value::String(answered.second.text()) : answered.second);
 }
 
 std::string RequestText(const trace::Value& request) {

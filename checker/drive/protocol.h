@@ -44,8 +44,12 @@ inline constexpr const char* kObserveLine = R"({"kind": "observe"})";
 // kInit, kObserve, or kStep for an action.
 [[nodiscard]] trace::EventKind KindOfRequest(const trace::Value& request);
 
+// An answer may write a model value as one, although the request has its name.
+[[nodiscard]] bool IsSameArgument(const trace::Value::Field& requested, const trace::Value::Field& answered);
+
 // For people: Read(k = "x", t = "t1"), or observe.
 [[nodiscard]] std::string ValueText(const trace::Value& value);
+[[nodiscard]] std::string ArgumentText(const trace::Value::Field& argument);
 [[nodiscard]] std::string ClaimText(const trace::Claim& claim);
 [[nodiscard]] std::string RequestText(const trace::Value& request);
 

@@ -11,6 +11,18 @@
 
 namespace kelpie::drive {
 
+namespace {
+
+// An event with `steps` has no action of its own.
+void NameRejectedStep(refine::CheckResult& result) {
+  if (!result.failed_at || !result.failed_at->action.empty() || result.explanations.empty()) return;
+  result.failed_at->action = result.explanations.front().action;
+  for (const auto& [name, value] : result.explanations.front().arguments)
+    result.failed_at->arguments.emplace_back(name, value.is_scalar() ? eval::ToString(value) : "...");
+}
+
+}  // namespace
+
 RunFiles::RunFiles(std::string folder) : folder_(std::move(folder)) {
   if (folder_.empty()) {
     std::error_code failure;
@@ -54,6 +66,7 @@ report::CheckCase RunFiles::Check(const std::string& name, const CheckOptions& o
   report::CheckCase& c = cases.front();
   if (c.result.verdict == refine::Verdict::kViolates && c.result.failed_at)
     c.around = driver::EventsAround(c.trace, c.result.failed_at->index, *c.reading);
+  NameRejectedStep(c.result);
   Rename(c);
   return std::move(c);
 }

@@ -230,6 +230,7 @@ class Session {
     Runner& runner = runners_.front();
     Replayer replayer(scripts_[index], *lister_);
     const Run& run = runner.RunToEnd(replayer);
+    if (!run.conforms) runner.RuleOutShiftedAnswers();
     Replay& replay = result_.replays.emplace_back(Replay{file, CountInputs(run.events)});
     std::vector<const RecordedRequest*> skipped = replayer.skipped();
     for (const RecordedRequest& request : run.conforms ? replayer.unsent() : std::span<const RecordedRequest>()) {
@@ -244,7 +245,7 @@ class Session {
     if (options_.runs_max > 0) c.result.vacuity = {};
     for (const std::string& text : replay.skipped) {
       c.result.vacuity.unread_fields.push_back("the input at " + text);
-      c.result.warnings.push_back("skipped the input at " + file + ", " + text);
+      c.result.warnings.emplace_back("skipped the input at ").append(file).append(", ").append(text);
     }
     if (!run.conforms && !result_.failure) NoteFailure(runner, 0);
     ReportProgress();
@@ -272,6 +273,7 @@ class Session {
         }
         is_any_open = true;
         if (runner.is_open() || runner.run().conforms) continue;
+        runner.RuleOutShiftedAnswers();
         NoteFailure(runner, numbers[job]);
         return &runner;
       }
@@ -287,7 +289,7 @@ class Session {
     }
     const Verdict live = failed != nullptr ? VerdictOf(*failed) : Verdict::kConforms;
     CheckCase all = AddUpRuns(runners_, options_, result_);
-    if (result_.run_count > 0) result_.pairs = failed == nullptr ? strategies_->FinishCoverage() : std::nullopt;
+    if (result_.run_count > 0) result_.pairs = strategies_->FinishCoverage(failed == nullptr);
     for (const InputLister::Goal& goal : lister_->goals()) {
       if (result_.run_count == 0) break;
       result_.goals.push_back(goal.count);

@@ -5,6 +5,7 @@
 
 #include "checker/base/assert.h"
 #include "checker/drive/driven_spec.h"
+#include "checker/refine/verdict_builder.h"
 
 namespace kelpie::drive {
 
@@ -65,11 +66,9 @@ report::CheckCase AddUpRuns(std::deque<Runner>& runners, const DriveOptions& opt
     if (!runner.is_used()) continue;
     driver::SpecSide& side = runner.side();
     side.c.result = side.checker->Finish();
-    cases.push_back(side.c);
+    side.mapping_error.reset();  // the result of the run that had it reports it
     if (!side.CloseMapping(true)) side.ListIgnored();
-    const refine::CheckResult checked = std::exchange(cases.back(), side.c).result;
-    cases.back().trace = kAllRunsName;
-    if (side.mapping_error) cases.back().result = checked;
+    cases.emplace_back(side.c).trace = kAllRunsName;
   }
   KELPIE_ASSERT(!cases.empty(), "a run has begun");
   // An adapter that had only a few runs may have shown nothing.
@@ -86,9 +85,22 @@ report::CheckCase AddUpRuns(std::deque<Runner>& runners, const DriveOptions& opt
   result.steps = all.result.coverage;
   for (const InputCounts& counts : result.inputs) {
     if (counts.taken > 0) continue;
-    AddMissing(all.result.vacuity.never_taken, {counts.action});
+    const bool is_output = result.steps.contains(counts.action) && result.steps.at(counts.action) > 0;
+    refine::Vacuity& vacuity = all.result.vacuity;
+    AddMissing(is_output ? vacuity.unread_fields : vacuity.never_taken,
+               {is_output ? "the input " + counts.action : counts.action});
     all.result.warnings.push_back("the input " + counts.action +
-                                  (counts.sent == 0 ? " was never enabled" : " never took effect"));
+                                  (counts.sent == 0 ? " was never sent" : " never took effect") +
+                                  (is_output ? "; the system took that action only by itself" : ""));
+  }
+  const auto is_unsent = [](const InputCounts& counts) { return counts.sent == 0; };
+  const auto is_untaken = [](const auto& step) { return step.second == 0; };
+  if (std::ranges::all_of(result.inputs, is_unsent) && std::ranges::all_of(result.steps, is_untaken)) {
+    refine::VerdictBuilder::RejectInput(all.result,
+                                        {"nothing-observed", "no input was ever enabled, and the system took no step",
+                                         "", "an input that every initial state enables",
+                                         "list further inputs, or show the initial state in the answer to `init`"},
+                                        std::nullopt);
   }
   if (!options.check.with_coverage) return all;
   const report::OtherCoverage none;

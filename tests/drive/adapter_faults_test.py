@@ -46,10 +46,16 @@ class FaultsTest(DriveTest):
             self.assert_says(3, ["--out", "out"], part, "| last words")
             self.assertEqual(self.events("out/run.jsonl")[-1]["input"]["action"], "Add")
 
+    def test_a_second_answer_is_no_violation_of_the_system(self):
+        self.script(f"""echo '{HELLO}'; read init; echo {{}}; read first; echo '{{"args": {{"v": 0}}}}'
+                        read second; echo '{{"args": {{"v": 1}}}}'; echo {{}}; cat >/dev/null""")
+        self.assert_says(3, [], "answers no request")
+
     def test_other_lines_go_to_the_log(self):
         self.counter("print('[library] chatter'); print('warning', file=sys.stderr)")
         self.drive(0, "--runs", 1, "--out", "out")
-        self.assertEqual(set((self.root / "out/adapter.log").read_text().splitlines()), {"[library] chatter", "warning"})
+        lines = (self.root / "out/adapter.log").read_text().splitlines()
+        self.assertEqual(set(lines), {"[library] chatter", "warning"})
 
     def test_a_death_is_shrunk_and_check_repeats_it(self):
         self.counter("if action == 'Reset' and s.n == 3: sys.exit('the counter broke')")

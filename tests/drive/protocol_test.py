@@ -150,6 +150,10 @@ class OutcomesTest(DriveTest):
         self.counter()
         self.drive(0, "--strict")
 
+    def test_runs_without_any_input_are_no_pass(self):
+        self.adapter({"Reset": []})
+        self.assertIn("no input was ever enabled", self.text(3))
+
     def test_unknown_ends_the_run(self):
         self.counter("if action == 'Add': return {'outcome': 'unknown'}")
         self.drive(0, "--runs", 5, "--depth", 100)

@@ -1,4 +1,4 @@
-"""The adapters of examples/drive/ring, and runs that the first release with `drive` has saved."""
+"""The adapters of examples/drive/ring, and saved runs, which every later release has to read."""
 import os
 import shutil
 import subprocess
@@ -33,16 +33,16 @@ class RingTest(DriveTest):
         self.assert_finds("adapter.cpp", [os.environ["KELPIE_BIN"] + "/ring_adapter"], ["Put"] * 4)
 
     def test_saved_runs_stay_readable(self):
-        adapter = ["--", sys.executable, RING / "adapter.py"]
+        self.command = [sys.executable, RING / "adapter.py"]
         for name, check in ("wrong-answer", 3), ("refused", 8), ("died", 8):
             saved = SOURCE / f"tests/drive/saved/{name}.jsonl"
             self.assertIn(f"check {check}:", self.kelpie(1, "check", saved, "--spec", RING / "Ring.tla"))
-            self.assertNotIn("skipped", self.kelpie(0, "drive", "--spec", RING / "Ring.tla", "--replay", saved, *adapter))
+            self.assertNotIn("skipped", self.text(0, "--replay", saved))
             subprocess.run([os.environ["KELPIE_BIN"] + "/kelpie-trace", "trace", "convert", saved,
                             self.root / "run.ktrace"], check=True, capture_output=True)
             self.assertIn(f"check {check}:", self.kelpie(1, "check", "run.ktrace", "--spec", RING / "Ring.tla"))
-        self.kelpie(1, "drive", "--spec", RING / "Ring.tla", "--replay", saved.with_name("wrong-answer.jsonl"), *adapter,
-                    "--bug")
+        self.command.append("--bug")
+        self.text(1, "--replay", SOURCE / "tests/drive/saved/wrong-answer.jsonl")
 
 
 if __name__ == "__main__":

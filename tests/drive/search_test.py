@@ -50,7 +50,7 @@ class StrategiesTest(DriveTest):
         self.assertIn("Read where n = 6", self.text(0, "--strategy", "cover"))
 
     def test_cover_goes_on_in_a_model_that_does_not_fit(self):
-        self.spec("EXTENDS Naturals\nVARIABLE n\nInit == n = 0\nAdd(k) == n' = 3 * n + k\nNext == \\E k \\in 1..3 : Add(k)")
+        self.spec(COUNTER.replace("n + k <= 6 /\\ n' = n + k", "n' = 3 * n + k"))
         self.adapter({"Add": ["k"]})
         result = self.drive(0, "--max-states", 50)
         self.assertEqual((result["sent"], result["pairs"]["complete"]), (900, False))

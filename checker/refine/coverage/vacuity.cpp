@@ -6,7 +6,7 @@
 namespace kelpie::refine {
 
 void VacuityTracker::NoteFields(const trace::Event& event, bool is_clock_read, bool is_operation_read) {
-  has_observed_ |= event.outcome == trace::Outcome::kFailed && event.has_input();  // its action is then never taken
+  has_observed_ |= event.has_input();  // even without a step, the system has answered
   is_unread_present_[kGroup] |= !event.group.empty();
   is_unread_present_[kHybridNs] |= event.hybrid_ns.has_value() && !is_clock_read;
   is_unread_present_[kOperation] |= !event.operation.empty() && !is_operation_read;
