@@ -13,6 +13,7 @@ file(REAL_PATH ${PROJECT_BINARY_DIR}/share/kelpie from)
 file(REAL_PATH ${PROJECT_SOURCE_DIR}/tla/specs to)
 file(RELATIVE_PATH specs_link ${from} ${to})
 file(CREATE_LINK ${specs_link} ${from}/specs SYMBOLIC)
+file(CREATE_LINK ${specs_link}/../../examples ${from}/examples SYMBOLIC)
 
 configure_file(command/kelpie.sh ${kelpie_command_dir}/kelpie @ONLY)
 add_custom_command(

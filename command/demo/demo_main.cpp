@@ -123,6 +123,7 @@ int RunDemo(Arguments arguments, std::ostream& out, std::ostream& err) {
   std::vector<CleanRun>& clean = summary.clean = PlanCleanRuns(summary.bugs, has_all_bugs);
   const auto run_clean = [&](std::size_t i) { clean[i] = runner.RunClean(*clean[i].system, clean[i].seed); };
   RunAll("correct runs", clean.size(), arguments.jobs, run_clean, err);
+  if (std::ranges::count(bugs, "no_fencing", &Bug::name) > 0) summary.driven = runner.Drive();
   summary.real = runner.RunReal(has_all_bugs);
   summary.seconds = std::chrono::round<std::chrono::seconds>(std::chrono::steady_clock::now() - begin).count();
   runner.Write("report.html", SummaryHtml(summary));

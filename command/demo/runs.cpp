@@ -5,6 +5,8 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
+#include "checker/drive/output.h"
+#include "checker/drive/session.h"
 #include "checker/driver/events_around.h"
 #include "checker/driver/trace_check.h"
 #include "checker/load/spec_loading.h"
@@ -13,6 +15,7 @@
 #include "checker/report/html.h"
 #include "checker/report/json.h"
 #include "checker/report/phrases.h"
+#include "checker/report/text.h"
 #include "trace/io/output_file.h"
 
 namespace kelpie::demo {
@@ -175,6 +178,37 @@ RealRun Runner::RunReal(bool is_wanted) const {
   return {result.at("verdict"), "3 processes, 1 killed; actors taken over: " + result.at("takeovers").dump() +
                                     ", calls: " + result.at("calls").at("committed").dump() + "; the trace " +
                                     result.at("trace").get<std::string>()};
+}
+
+DrivenRun Runner::Drive() const {
+  namespace fs = std::filesystem;
+  constexpr int kTimeoutSeconds = 120;  // the machine may be busy
+  DrivenRun run{.bug = "no_fencing"};
+  drive::DriveOptions options{.command = {options_.programs + "/kelpie-simulate", "--adapter", "--bug", run.bug},
+                              .timeout_seconds = kTimeoutSeconds,
+                              .out = options_.out + "/drive"};
+  options.check.specs = {load::FindSpecFile("KelpieLease", options.out)};
+  for (const char* const share : {"/../share", "/../../share"}) {  // from bin, and from libexec/kelpie
+    const fs::path model = options_.programs + share + "/kelpie/examples/drive/reference/KelpieLease.cfg";
+    if (options.check.config.empty() && fs::exists(model)) options.check.config = fs::canonical(model).string();
+  }
+  if (options.check.config.empty()) throw std::runtime_error("the shipped model for `drive` is missing");
+  auto result = drive::DriveSystem(options);
+  if (!result) throw std::runtime_error(result.error());
+  std::string command = "kelpie drive --spec " + os::QuotePathForShell(options.check.specs.front()) + " --config " +
+                        os::QuotePathForShell(options.check.config) + " --";
+  for (const std::string& word : options.command) command += " " + os::QuoteForShell(word);
+  report::CheckCase& verdict = result->cases.back();
+  verdict.replay = command;
+  Write("drive.txt", drive::RunsText(*result) + report::CheckText(verdict) + drive::ClosingText(*result));
+  Write("drive.html", report::CheckHtml(result->cases, "kelpie drive, with the bug " + run.bug));
+  run.is_caught = verdict.result.verdict == refine::Verdict::kViolates && verdict.result.check == refine::Check::kGuard;
+  run.text = !run.is_caught ? report::CheckSummary(verdict)
+                            : "KelpieLease chooses the inputs: " + run.bug + " found in run " +
+                                  std::to_string(result->failure->number) + ", shrunk from " +
+                                  std::to_string(result->failure->input_count) + " inputs to " +
+                                  std::to_string(result->failure->shrunk_input_count);
+  return run;
 }
 
 void Runner::Write(const std::string& name, const std::string& text) const {

@@ -71,6 +71,13 @@ struct RealRun {
   [[nodiscard]] bool has_failed() const { return verdict != "passed" && verdict != "skipped"; }
 };
 
+// `drive` chooses the inputs for the lease system with one planted bug.
+struct DrivenRun {
+  std::string bug;  // empty: it was skipped
+  bool is_caught = false;
+  std::string text;  // what was found, in one line
+};
+
 struct RunOptions {
   std::string programs;  // the folder of kelpie-simulate and kelpie-node
   std::string out;       // a run has a folder and some files of its name here
@@ -86,6 +93,8 @@ class Runner {
   [[nodiscard]] BugRun Catch(const Bug& bug) const;
   [[nodiscard]] CleanRun RunClean(const System& system, int seed) const;
   [[nodiscard]] RealRun RunReal(bool is_wanted) const;
+  // Writes drive.txt and drive.html, and the failing run into the folder drive.
+  [[nodiscard]] DrivenRun Drive() const;
   // Writes a file into the folder `out`.
   void Write(const std::string& name, const std::string& text) const;
 

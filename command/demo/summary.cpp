@@ -62,6 +62,8 @@ std::vector<Problem> ProblemsOf(const Summary& summary) {
       problems.push_back({run.name(), "the bug " + run.bug.name + " was not caught at its conjunct"});
     }
   }
+  if (!summary.driven.bug.empty() && !summary.driven.is_caught)
+    problems.push_back({"drive", "drive did not find the bug " + summary.driven.bug});
   if (summary.real.has_failed()) {
     problems.push_back(
         {"", "the run of real nodes is " + summary.real.verdict + "; see " + summary.options.out + "/real.json"});
@@ -105,6 +107,7 @@ std::string SystemsText(const Summary& summary) {
     text += "  " + Pad(system.name, 12) + Pad(system.description, 44) + clean.Text() + " conform   " + bugs.Text(2) +
             " caught\n";
   }
+  if (!summary.driven.bug.empty()) text += "  " + Pad("drive", 12) + summary.driven.text + "\n";
   return text + "  " + Pad("real nodes", 12) + summary.real.text + "\n";
 }
 
@@ -208,6 +211,7 @@ std::string SummaryText(const Summary& summary) {
             " reports the action " + bug.action + ", but " + bug.spec + " does not allow it:\n" + example.excerpt;
     explanation = "Explanation:  " + summary.command + " check " +
                   os::QuotePathForShell(summary.options.out + "/" + example.name()) + "\n";
+    if (!summary.driven.bug.empty()) explanation += "Shrunk run:   " + summary.options.out + "/drive.txt\n";
   }
   const auto [clean, bugs] = TalliesOf(summary, "");
   return text + "\n" + bugs.Text() + " planted bugs caught, " + clean.Text() + " correct runs conform, in " +
@@ -241,7 +245,8 @@ std::string SummaryJson(const Summary& summary) {
     json.Key("check").Number(run.bug.check).Key("action").Text(run.bug.action);
     json.Key("conjunct").Text(run.bug.conjunct).End();
   }
-  return json.End().Key("real").Text(summary.real.verdict).End().text() + "\n";
+  const char* const driven = summary.driven.bug.empty() ? "skipped" : summary.driven.is_caught ? "caught" : "missed";
+  return json.End().Key("real").Text(summary.real.verdict).Key("drive").Text(driven).End().text() + "\n";
 }
 
 std::string SummaryHtml(const Summary& summary) {
@@ -263,6 +268,10 @@ std::string SummaryHtml(const Summary& summary) {
   for (const Gap& gap : kGaps) WriteBugsOfGap(summary, &gap, html);
   WriteBugsOfGap(summary, nullptr, html);
   WriteCleanRuns(summary, html.Close());
+  if (!summary.driven.bug.empty()) {
+    html.Put("h2", "", "Driven by the specification").Open("p");
+    html.Put("a", "", summary.driven.text, {{"href", "drive.html"}}).Close();
+  }
   std::string real = summary.real.text;
   real.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(real.front())));
   html.Put("h2", "", "Real nodes").Put("p", "", real + ". Verdict: " + summary.real.verdict + ".");

@@ -15,6 +15,7 @@ struct Summary {
   std::vector<BugRun> bugs;  // not empty
   std::vector<CleanRun> clean;
   RealRun real;
+  DrivenRun driven;
   std::int64_t seconds = 0;
 };
 
