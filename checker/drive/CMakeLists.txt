@@ -4,4 +4,3 @@ kelpie_room(checker/drive
           adapter.cpp driven_spec.cpp export.cpp output.cpp protocol.cpp replayer.cpp run_files.cpp runner.cpp session.cpp
           shrinker.cpp totals.cpp
   DEPENDS checker/minimize)
-set_target_properties(kelpie_checker_drive PROPERTIES UNITY_BUILD_BATCH_SIZE 8)
