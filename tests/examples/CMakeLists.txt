@@ -1,4 +1,4 @@
-# These tests run `kelpie drive` on real programs and on the reference system, as examples/drive/README.md does.
+# These tests run `kelpie drive` on the real programs of examples/drive, and on the reference system.
 # Debian's interpreter comes first, because it is the one that sees Debian's python3-* packages.
 find_program(KELPIE_SYSTEM_PYTHON python3 HINTS /usr/bin)
 

@@ -25,7 +25,8 @@ class PostgresqlTest(ExampleTest):
                                                 extra_groups=[], cwd="/").returncode != 0:
             copy = self.enterContext(tempfile.TemporaryDirectory())
             os.chmod(copy, 0o755)
-            shutil.copytree(programs.parents[3], f"{copy}/usr", ignore=shutil.ignore_patterns("bitcode", "locale"))
+            shutil.copytree(programs.parents[3], f"{copy}/usr",
+                            ignore=shutil.ignore_patterns("bitcode", "doc", "locale"))
             programs = Path(copy, programs.relative_to(programs.parents[4]))
         self.launcher = ("env", f"PG_BIN={programs}", "./with-server.sh")
 
