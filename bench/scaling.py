@@ -181,6 +181,77 @@ Next == \E t \in Seq({"w", "r"} \X {"x", "y"} \X Nat) : Txn(t)""")
     case.events({"action": "Txn", "args": {"t": [["w", "x", i + 1] if i < n - 1 else ["r", "x", 0]]}} for i in range(n))
 
 
+def transfers(name: str, is_faulty: bool) -> None:
+    """Eight writers move money between versioned rows, under an invariant over all rows."""
+    @shape(name, 20_000, int(is_faulty))
+    def write(case: Case, n: int) -> None:
+        balances = dict.fromkeys(range(1, 31), 0)
+        versions: collections.Counter[int] = collections.Counter()
+
+        def event(index: int) -> Event:
+            source, target = case.random.sample(range(1, 31), 2)
+            balances[source] -= 1
+            balances[target] += 1
+            versions.update([source, target])
+            shown = balances[source] + (is_faulty and index == n * 9 // 10)
+            return {"node": f"w{case.random.randrange(8)}", "action": "Move", "args": [source, target],
+                    "updates": [{"path": ["balance", source], "value": shown}],
+                    "versions": {f"r{row}": versions[row] for row in (source, target)}}
+
+        case.spec(r"""VARIABLE balance
+Init == balance = [r \in 1..30 |-> 0]
+Move(a, b) == balance' = [balance EXCEPT ![a] = @ - 1, ![b] = @ + 1]
+Next == \E a, b \in 1..30 : Move(a, b)
+Inv == \E r \in 1..30 : balance[r] >= 0""", "INVARIANT Inv")
+        case.events(event(index) for index in range(n))
+
+
+transfers("orders/writers", False)
+transfers("orders/writers_one_wrong", True)
+
+
+def registers(name: str, has_stale_read: bool) -> None:
+    """Five clients read and write ten registers. An operation takes effect some time before it returns."""
+    @shape(name, 20_000, int(has_stale_read))
+    def write(case: Case, n: int) -> None:
+        def events() -> Iterator[Event]:
+            values = dict.fromkeys(range(1, 11), 0)
+            calls: dict[int, Event] = {}
+            returns: dict[int, Event] = {}
+            is_stale_due = has_stale_read
+            called = 0
+            while called < n or calls or returns:
+                client = case.random.randrange(5)
+                if client in returns:
+                    yield returns.pop(client)
+                elif client in calls:
+                    key, *written = calls.pop(client)["args"]
+                    returns[client] = {"kind": "return", "operation": str(client)}
+                    if written:
+                        values[key] = written[0]
+                    else:
+                        is_stale = is_stale_due and called > n * 9 // 10
+                        is_stale_due = is_stale_due and not is_stale
+                        returns[client]["reads"] = [{"path": ["value", key], "value": 0 if is_stale else values[key]}]
+                elif called < n:
+                    called += 1
+                    args = [case.random.randint(1, min(10, 1 + n // 100)), called][:case.random.randint(1, 2)]
+                    calls[client] = {"kind": "call", "operation": str(client), "args": args,
+                                     "action": "Write" if len(args) == 2 else "Read"}
+                    yield calls[client]
+
+        case.spec(r"""VARIABLE value
+Init == value = [k \in 1..10 |-> 0]
+Read(k) == UNCHANGED value
+Write(k, v) == value' = [value EXCEPT ![k] = v]
+Next == \E k \in 1..10 : Read(k) \/ \E v \in Nat : Write(k, v)""")
+        case.events(events())
+
+
+registers("orders/history", False)
+registers("orders/history_stale_read", True)
+
+
 @dataclass
 class Cost:
     seconds: float
