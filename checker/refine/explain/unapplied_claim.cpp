@@ -73,7 +73,7 @@ class ObstacleFinder {
     std::optional<eval::Value> claimed = {};  // for the variable; nothing: its set is empty
   };
 
-  [[nodiscard]] bool IsClaimed(const resolve::Expr& e) const {
+  [[nodiscard]] bool AppliesClaim(const resolve::Expr& e) const {
     return e.kind == ExprKind::kApply && (e.definition == claim_.paths->definition ||
                                           stepper_.program().Effective(e.definition) == claim_.paths->definition);
   }
@@ -82,7 +82,7 @@ class ObstacleFinder {
     const auto [known, is_new] = reaches_.try_emplace(id, false);
     if (!is_new) return known->second;
     const resolve::Expr e = inspector_.expr(id);
-    bool reaches = IsClaimed(e) || (e.kind == ExprKind::kApply && Reaches(inspector_.program().Body(e.definition)));
+    bool reaches = AppliesClaim(e) || (e.kind == ExprKind::kApply && Reaches(inspector_.program().Body(e.definition)));
     resolve::ForEachPart(e, [&](ExprId part) { reaches = reaches || Reaches(part); });
     return known->second = reaches && e.kind != ExprKind::kEnabled;
   }
@@ -99,7 +99,7 @@ class ObstacleFinder {
   }
 
   void Visit(ExprId id, const resolve::Expr& e) {
-    if (IsClaimed(e)) return Compare(e);
+    if (AppliesClaim(e)) return Compare(e);
     switch (e.kind) {
       case ExprKind::kAnd:
         for (const ExprId operand : e.operands) Require(operand);
