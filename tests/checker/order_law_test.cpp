@@ -159,7 +159,6 @@ void ExpectFalseRefutation(OverlookedDependence overlooked, std::uint64_t window
 TEST(OrderLaws, ARaceBeyondTheWindowMustCount) { ExpectFalseRefutation(OverlookedDependence::kLateRaces, 0); }
 TEST(OrderLaws, ARaceThroughAnotherEventMustCount) { ExpectFalseRefutation(OverlookedDependence::kIndirectRaces, 100); }
 TEST(OrderLaws, ARaceWithAReadMustCount) { ExpectFalseRefutation(OverlookedDependence::kReads, 100); }
-TEST(OrderLaws, ARaceThroughAnInvariantMustCount) { ExpectFalseRefutation(OverlookedDependence::kJudged, 100); }
 TEST(OrderLaws, AnOverlookedInvariantIsNoticed) { ExpectCaught(OverlookedDependence::kJudged); }
 TEST(OrderLaws, AnOverlookedReadIsNoticed) { ExpectCaught(OverlookedDependence::kReads); }
 TEST(OrderLaws, AnOverlookedWriteIsNoticed) { ExpectCaught(OverlookedDependence::kWrites); }

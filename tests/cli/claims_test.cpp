@@ -94,14 +94,16 @@ Next == \E n \in 1..2 : After(2, After(2, Put(n))))");
   ExpectExit(1, R"({"action":"Put","args":{"n":1},"updates":{"x":2}})");
 }
 
-TEST_F(Claims, AValueOfAnotherKindIsAViolationForTheSolverToo) {
+// The solver does not follow Jump, so alone it cannot refute the step.
+TEST_F(Claims, AValueOfAnotherKindIsNoEvaluationError) {
   Specify(R"(VARIABLES x, y
 Init == x = 0 /\ y = 0
 ForSome(Values, Act(_)) == \E element \in Values : Act(element)
 Other(h) == x' \in {0, 1, 2} \ {h} /\ UNCHANGED y
 Jump[h \in {1, 2}] == Other(h)
 Next == \E h \in {1, 2} : Jump[h] \/ ForSome({h}, Other))");
-  EXPECT_EQ(Run(R"({"action":"Next","updates":{"x":"1"}})", {"--guards", "z3"}).exit, 1);
+  EXPECT_EQ(Run(R"({"action":"Next","updates":{"x":"1"}})").exit, 1);
+  EXPECT_EQ(Run(R"({"action":"Next","updates":{"x":"1"}})", {"--guards", "z3"}).exit, 2);
 }
 
 TEST_F(Claims, NextItselfIsAnAction) {

@@ -144,6 +144,24 @@ TEST_F(LongOrdersTest, AnInvariantOverAllRowsIsRefutedByTheLastState) {
   EXPECT_THAT(result["text"].get<std::string>(), HasSubstr("all end in a state that breaks Inv"));
 }
 
+// The two steps touch different variables, and only the invariant says which must come first.
+TEST_F(LongOrdersTest, StepsRaceThroughAnInvariant) {
+  for (const char* invariant : {"\\A k \\in 1..2 : a[k] <= b[k]", "a[1] + a[2] <= b[1] + b[2]"}) {
+    Spec(std::string(R"(VARIABLES a, b, c
+Init == a = <<0, 0>> /\ b = <<0, 0>> /\ c = 0
+A == a' = [a EXCEPT ![1] = 1] /\ UNCHANGED <<b, c>>
+B == b' = [b EXCEPT ![1] = 1] /\ UNCHANGED <<a, c>>
+C == c' = c + 1 /\ UNCHANGED <<a, b>>
+Next == A \/ B \/ C
+Inv == )") + invariant,
+         "INVARIANT Inv");
+    const std::string others = Repeat(R"({"node":"c","action":"C"})", 200) + "\n";
+    const std::string first = others + R"({"node":"a","action":"A"})" + "\n";
+    EXPECT_EQ(Text(first + R"({"node":"b","action":"B"})").exit, 0) << invariant;
+    EXPECT_EQ(Text(first + R"({"node":"a","action":"B"})").exit, 1) << invariant;
+  }
+}
+
 TEST_F(LongOrdersTest, SkewedClocksAreDecidedBothWays) {
   const json correct = Bank(2'000, Fault::kNone, Order::kClocks);
   EXPECT_EQ(correct["verdict"], "conforms") << correct["text"];
