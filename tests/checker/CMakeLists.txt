@@ -33,7 +33,7 @@ if(NOT KELPIE_SANITIZE)
   add_executable(store_races_test state_store_test.cpp large_table_test.cpp)
   foreach(source explore/store/state_store explore/store/value_table explore/store/large_memory value/value value/frozen_values
           value/value_order value/value_tree value/value_set value/value_changed_set value/value_text value/symbol
-          value/block_pool value/name_index value/integer)
+          value/block_pool value/name_index value/integer value/search_tree value/value_grown)
     target_sources(store_races_test PRIVATE ${PROJECT_SOURCE_DIR}/checker/${source}.cpp)
   endforeach()
   target_include_directories(store_races_test PRIVATE ${PROJECT_SOURCE_DIR})
