@@ -119,6 +119,10 @@ void StepWalker::Act(NodeId id, Role role, Continuation k) {
     if (!incomplete_) incomplete_ = Incomplete{"max-forks", kBranchesMax, "", "Next has too many branches for the solver"};
     return;
   }
+  if (e_.is_out_of_queries()) {
+    if (!incomplete_) incomplete_ = Incomplete{"unsupported", 0, "", "too many queries"};
+    return;
+  }
   const Node& n = node(id);
   if (!n.is_step()) return role.has_claim ? ActUnfollowed(id) : ActLeaf(id, k);
   switch (n.op) {

@@ -101,6 +101,10 @@ class SymEvaluator {
   [[noreturn]] void GiveUp(std::string what, const Span& span) const { throw Unsupported{std::move(what), span}; }
   // Is there an assignment with all of these? Unknown counts as yes.
   bool IsFeasible(const std::vector<Term>& all);
+  // Of an optional search. Every condition is then taken to be feasible.
+  [[nodiscard]] bool is_out_of_queries() const {
+    return counts_.queries_max && counts_.queries >= *counts_.queries_max;
+  }
   void AddConstraint(Term term) { constraints_.push_back(term); }
   [[nodiscard]] const std::vector<Term>& constraints() const { return constraints_; }
   [[nodiscard]] Term Path();

@@ -46,6 +46,7 @@ SymValue SymEvaluator::EvalLogic(NodeId, const Node& node) {
 void SymEvaluator::AddCase(std::vector<Case>& cases, Term when, NodeId body, std::optional<Failure>& failure) {
   if (pool_->is_false(when)) return;
   // Inside a recursion a branch that nothing takes would be followed for ever.
+  if (depth_ > 0 && !pool_->is_true(when) && is_out_of_queries()) GiveUp("too many queries", SpanOf(body));
   if (depth_ > 0 && !pool_->is_true(when) && !IsFeasible({Path(), when})) {
     ++pruned_count_;
     return;

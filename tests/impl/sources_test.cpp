@@ -49,7 +49,8 @@ TEST(SourcesTest, BugsAreReadInMachinesOnly) {
     const bool is_cluster = source.path.starts_with("cluster/") && source.path.find("cluster.", 8) != std::string::npos;
     const bool may_name = source.path.starts_with("machines/") || is_cluster ||
                           source.path.starts_with("main/system.") || source.path == "main/simulate_verb.cpp" ||
-                          source.path.starts_with("server/") || source.path.starts_with("torture/");
+                          source.path.starts_with("server/") || source.path.starts_with("torture/") ||
+                          source.path.starts_with("drive/");
     for (const std::string& line : source.lines) {
       const bool names = line.find("Bug") != std::string::npos || line.find("bug") != std::string::npos;
       const bool in_comment = line.find("//") != std::string::npos;
