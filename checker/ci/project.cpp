@@ -344,7 +344,7 @@ Expected<Project> SelectChecks(Project project, const std::vector<std::string>& 
     std::string all;
     for (const std::string& one : known) all.append(all.empty() ? "" : ", ").append(one);
     return InputError(project.file, "no " + kind + " has the name " + tla::Quoted(name),
-                      "the " + kind + "s are " + all);
+                      all.insert(0, "the " + kind + "s are "));
   }
   const auto is_other = [&](const ProjectCheck& check) {
     return !names.empty() && std::ranges::find(names, check.name) == names.end();

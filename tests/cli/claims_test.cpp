@@ -84,12 +84,12 @@ Next == \E n \in 3..4 : Put(n))");
 }
 
 TEST_F(Claims, AnActionInsideNestedUsesOfARecursiveOperatorIsClaimed) {
-  Specify(R"(VARIABLE x
-Init == x = 0
+  Specify(R"(VARIABLES x, y
+Init == x = 0 /\ y = 0
 RECURSIVE After(_, _)
 After(n, Act) == IF n = 0 THEN Act ELSE After(n - 1, Act)
 Put(n) == x' = n
-Next == \E n \in 1..2 : After(2, After(2, Put(n))))");
+Next == \E n \in 1..2 : After(2, After(2, Put(n)) /\ UNCHANGED y))");
   ExpectExit(0, R"({"action":"Put","args":{"n":2},"updates":{"x":2}})");
   ExpectExit(1, R"({"action":"Put","args":{"n":1},"updates":{"x":2}})");
 }

@@ -84,7 +84,7 @@ Inv == Sum(30) = 150000 /\ \A r \in 1..30 : bal[r] >= 0)",
 Read(k) == UNCHANGED value
 Write(k, v) == value' = [value EXCEPT ![k] = v]
 Next == \E k \in DOMAIN value : Read(k) \/ \E v \in Nat : Write(k, v))");
-    struct Client {
+    struct Client {  // NOLINT(bugprone-exception-escape): json does not throw when it is moved
       int number = 0;
       int key = 0;
       bool is_write = false;

@@ -22,6 +22,7 @@ struct Nearness {
   std::uint64_t weight = 0;
   std::uint64_t distance = 0;  // of the wrong values
 
+  // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 takes the comparison with 0 for one with a pointer
   friend auto operator<=>(const Nearness&, const Nearness&) = default;
 };
 

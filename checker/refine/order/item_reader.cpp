@@ -28,7 +28,7 @@ std::vector<Claim> ClaimsFor(const Event& event, const std::string& spec) {
 
 // What the return says on top of what the call said.
 std::optional<BadInput> AddResult(const Claim& result, const std::string& operation, Claim& claim) {
-  const auto refuse = [&](std::string message, std::string found, std::string expected) {
+  const auto refuse = [&](const std::string& message, std::string found, std::string expected) {
     return BadInput{"operation-contradiction", "call and return of the operation " + operation + " " + message,
                     std::move(found), std::move(expected),
                     "say a thing once: arguments at the call, results at the return"};
