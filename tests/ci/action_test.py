@@ -77,15 +77,15 @@ class ActionTest(RepositoryTest):
 
     def test_a_violation_fails_the_step_with_annotations_a_summary_and_reports(self):
         job = self.job(1, {"coverage": "true", "working-directory": "runs"})
-        self.assertEqual([(name, properties["file"]) for name, properties, _ in workflow_commands(job.log)],
-                         [("error", "specs/Shelf.tla"), ("notice", "runs/bad.jsonl")])
+        self.assertEqual([(name, properties.get("file")) for name, properties, _ in workflow_commands(job.log)],
+                         [("error", "specs/Shelf.tla"), ("notice", "runs/bad.jsonl"), ("notice", None)])
         self.assertIn("2 checks: 1 violates, 1 conforms", job.summary)
         self.assertEqual(job.files(), {"json", "sarif", "junit", "markdown", "lcov", "html"})
 
     def test_arguments_take_the_place_of_the_project_file(self):
         shutil.copy(self.root / "runs/good.jsonl", self.root / "a b.jsonl")
         job = self.job(0, {"arguments": "a b.jsonl\r\n\r\n--spec\r\nspecs/Shelf.tla\r\n"})
-        self.assertEqual(job.levels(), [])
+        self.assertEqual(job.levels(), ["notice"])  # what the pass rests on
         self.assertEqual(json.loads(Path(job.outputs["json"]).read_text())["trace"], "a b.jsonl")
 
     def test_shards_are_merged_as_in_the_sample_workflow(self):
@@ -98,7 +98,7 @@ class ActionTest(RepositoryTest):
         merged = self.job(1, {"results": "results", "coverage": "true"})
         self.assertEqual(merged.summary, self.job(1, {"coverage": "true"}).summary)
         self.assertEqual((merged.levels(), merged.files()),
-                         (["error", "notice"], {"json", "sarif", "junit", "markdown", "lcov"}))
+                         (["error", "notice", "notice"], {"json", "sarif", "junit", "markdown", "lcov"}))
         shutil.rmtree(self.root / "results/kelpie-1")
         [(level, _, text)] = workflow_commands(self.job(3, {"results": "results"}).log)
         self.assertEqual(level, "error")
