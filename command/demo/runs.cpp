@@ -164,7 +164,7 @@ RealRun Runner::RunReal(bool is_wanted) const {
   const std::string node = options_.programs + "/kelpie-node";
   // The node has kelpie-checker check its trace.
   if (!fs::exists(node) || !fs::exists(options_.programs + "/kelpie-checker"))
-    return {.text = "skipped, because the node is not built; see docs/node.md"};
+    return {.text = "skipped, because the node is not built; see docs/reference-system/node.md"};
   if (!is_wanted) return {.text = "skipped with --bug"};
   const std::string out = options_.out + "/real";
   for (const char* const name : {"data", "logs", "records", "tools", "trace", "check.txt", "history.jsonl"})

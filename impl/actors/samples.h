@@ -1,4 +1,5 @@
-// The actor types that `kelpie node` runs. Their messages, replies and states are text; docs/actors.md lists them.
+// The actor types that `kelpie node` runs. Their messages, replies and states are text; docs/reference-system/actors.md
+// lists them.
 #pragma once
 
 #include <string_view>

@@ -1,4 +1,5 @@
-// The verbs that run and use real nodes (docs/node.md). Each takes its own name as argv[0], and returns its exit code.
+// The verbs that run and use real nodes (docs/reference-system/node.md). Each takes its own name as argv[0], and
+// returns its exit code.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,5 @@
-// `kelpie torture` (docs/torture.md). It starts this same program as the nodes, and kelpie-checker from beside it.
+// `kelpie torture` (docs/reference-system/torture.md). It starts this same program as the nodes, and kelpie-checker
+// from beside it.
 #pragma once
 
 #include <iosfwd>

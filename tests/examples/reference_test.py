@@ -1,7 +1,7 @@
 """`kelpie drive` on the reference system's lease, membership and log code, clean and with each planted bug.
 
 shrunk/SYSTEM.jsonl has the inputs of a shrunk failure for each bug. SearchTest looks for them all again, prints the
-figures of docs/reference-system.md, and rewrites these files if KELPIE_UPDATE_GOLDEN is set.
+figures of docs/reference-system/README.md, and rewrites these files if KELPIE_UPDATE_GOLDEN is set.
 """
 import json
 import os

@@ -378,7 +378,7 @@ test_torture_gaps() {
     done
     echo "gap $gap: $bug was caught with --minutes $minutes; $(grep '^history:' output)"
     gaps[gap]=1
-  done < <(grep -E '^\| [0-9]+ \|' "$here/../../docs/gaps.md" | tr -d ' `')
+  done < <(grep -E '^\| [0-9]+ \|' "$here/../../docs/reference-system/gaps.md" | tr -d ' `')
   for gap in 1 2 3 7 8 12 13 17; do [ -n "${gaps[gap]:-}" ] || fail "the table has no bug of gap $gap"; done
 }
 

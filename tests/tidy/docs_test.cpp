@@ -114,8 +114,10 @@ Page ReadPage(const std::string& path) { return ParsePage(path, ReadFile(fs::pat
 
 Lines PagePaths() {
   Lines paths = {"README.md"};
-  for (const fs::directory_entry& entry : fs::directory_iterator(fs::path(kSourceDir) / "docs")) {
-    if (entry.path().extension() == ".md") paths.push_back("docs/" + entry.path().filename().string());
+  for (const std::string folder : {"docs/", "docs/reference-system/"}) {
+    for (const fs::directory_entry& entry : fs::directory_iterator(fs::path(kSourceDir) / folder)) {
+      if (entry.path().extension() == ".md") paths.push_back(folder + entry.path().filename().string());
+    }
   }
   std::sort(paths.begin(), paths.end());
   return paths;
@@ -384,8 +386,10 @@ TEST_P(DocsPageTest, FilesAndOptionsAreReal) { ExpectNone(CheckOtherBlocks(ReadP
 TEST_P(DocsPageTest, LinksLeadSomewhere) { ExpectNone(CheckLinks(ReadPage(GetParam()))); }
 
 INSTANTIATE_TEST_SUITE_P(All, DocsPageTest, testing::ValuesIn(PagePaths()), [](const auto& page) {
-  std::string name = fs::path(page.param).stem().string();
+  std::string name = fs::path(page.param).replace_extension().string();
+  if (name.starts_with("docs/")) name.erase(0, name.find('/') + 1);
   std::replace(name.begin(), name.end(), '-', '_');
+  std::replace(name.begin(), name.end(), '/', '_');
   return name;
 });
 
@@ -395,6 +399,11 @@ TEST(DocsTest, TheReadmeNamesTheDemoTheTestsAndEveryPage) {
   EXPECT_THAT(readme, HasSubstr("./kelpie test"));
   for (const std::string& path : PagePaths()) {
     if (path == "docs/RULES.md") continue;  // only points to another page
+    if (path.starts_with("docs/reference-system/") && !path.ends_with("README.md")) {
+      const std::string index = ReadFile(fs::path(kSourceDir) / "docs/reference-system/README.md");
+      EXPECT_THAT(index, HasSubstr("](" + fs::path(path).filename().string() + ")"));
+      continue;
+    }
     EXPECT_TRUE(path == "README.md" || readme.find("](" + path + ")") != std::string::npos) << path;
   }
 }

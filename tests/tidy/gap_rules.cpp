@@ -1,4 +1,4 @@
-// docs/reference-system.md: each gap of the audit, what closes it, and the planted bug that shows it. A row that says too much is a
+// docs/reference-system/README.md: each gap of the audit, what closes it, and the planted bug that shows it. A row that says too much is a
 // claim that nobody keeps; a planted bug that no row names shows nothing to anybody.
 #include <algorithm>
 #include <map>

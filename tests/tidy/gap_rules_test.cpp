@@ -24,7 +24,7 @@ class GapRulesTest : public testing::Test {
         "| number | gap | closed by | spec | invariant or property | planted bug |\n|---|---|---|---|---|---|\n" + row;
     for (int number = 2; number <= 17; ++number)
       page += "| " + std::to_string(number) + " | a gap | open | Stock | NoDebt | none |\n";
-    sample_.Write("docs/reference-system.md", page);
+    sample_.Write("docs/reference-system/README.md", page);
     return ToText(CheckGaps(sample_.Read()));
   }
   Sample sample_;
@@ -70,7 +70,7 @@ class GapVerdictsTest : public testing::Test {
     sample_.Write("impl/machines/stock/shop.cpp",
                   "if (Has(Bug::blind_sale)) Sell();\nif (Has(Bug::double_sale)) Sell();\n");
     sample_.Write(
-        "docs/reference-system.md",
+        "docs/reference-system/README.md",
         "| number | gap | closed by | spec | invariant or property | planted bug |\n|---|---|---|---|---|---|\n"
         "| 1 | debts | impl/a.h, impl/b.h | Stock | NoDebt, Sold | blind_sale |\n"
         "| 2 | doubles | impl/a.h | Stock | Sold | double_sale |\n\n"

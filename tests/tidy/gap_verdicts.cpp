@@ -1,4 +1,4 @@
-// What the planted bugs of docs/reference-system.md show: each row a violation that no other row has, each naive trace of the audit
+// What the planted bugs of docs/reference-system/README.md show: each row a violation that no other row has, each naive trace of the audit
 // a bug of its own; and that page's table of where they are caught, which is made of impl/machines/bugs.def.
 #include <algorithm>
 #include <array>

@@ -33,8 +33,8 @@ namespace kelpie::tidy {
 
 // --- decisions: tables `guarantee | spec | invariant or property | configuration | test` in docs/adr
 [[nodiscard]] Findings CheckAdrs(const SourceTree& tree);
-// --- gaps: docs/reference-system.md names what closes each, and every planted bug
-inline constexpr const char* kGapPage = "docs/reference-system.md";
+// --- gaps: docs/reference-system/README.md names what closes each, and every planted bug
+inline constexpr const char* kGapPage = "docs/reference-system/README.md";
 inline constexpr int kGapsOfTheAudit = 17;
 [[nodiscard]] Findings CheckGaps(const SourceTree& tree);
 [[nodiscard]] Findings CheckVerdicts(const SourceTree& tree);  // what the bugs violate, row by row
