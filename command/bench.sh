@@ -7,7 +7,7 @@ usage() {
 Compares the hot paths of a project with another revision, or with a baseline of instruction counts.
 Usage: kelpie bench [OPTIONS] [FILTER]
 
-Positionals:
+Arguments:
   FILTER                a regular expression for the names of the paths to measure
 
 Options:

@@ -7,7 +7,7 @@ completion_usage() {
 Prints the script that makes a shell complete verbs, options and their values.
 Usage: $name completion SHELL
 
-Positionals:
+Arguments:
   SHELL                       bash, zsh or fish
 
 Examples:
@@ -29,11 +29,11 @@ candidates() {
     help=$(help_of "${path[@]}")
   done
   if [[ $current == -* ]]; then
-    awk '/^  -/ { sub(/[{].*/, "", $1); gsub(/,/, "\n", $1); print $1 }' <<<"$help"
+    awk '/^  -/ { sub(/=.*/, "=", $1); gsub(/,/, "\n", $1); print $1 }' <<<"$help"
   elif [[ $previous == -* ]]; then
-    # A choice is written as {a,b} or as a|b after the option's name.
-    option=$previous awk '/^  -/ && index("," $1 ",", "," ENVIRON["option"] ",") && $2 ~ /[{|]/ {
-      sub(/.*[{]/, "", $2); sub(/[}=].*/, "", $2); gsub(/[,|]/, "\n", $2); print $2 }' <<<"$help"
+    # A choice is written as a|b after the option's name.
+    option=$previous awk '/^  -/ && index("," $1 ",", "," ENVIRON["option"] ",") && $2 ~ /[|]/ {
+      sub(/[.]+$/, "", $2); gsub(/[|]/, "\n", $2); print $2 }' <<<"$help"
   elif [ "$previous" = completion ]; then
     printf '%s\n' bash zsh fish
   elif [ -z "$has_arguments" ]; then

@@ -26,18 +26,29 @@ verbs=(
   'status|kelpie-node status|print the members and actors of a running cluster'
   'move|kelpie-node move|migrate an actor to another node'
   'drain|kelpie-node drain|move all actors off a node, and let it leave'
-  'project|kelpie-node project|turn the records of real nodes into a trace'
+  'project|kelpie-node project|turn the records of real nodes into a trace (unrelated to kelpie.toml)'
   'torture|kelpie-node torture|run real nodes under faults, and check the run'
   'completion|completion|print the completion script for bash, zsh or fish'
 )
 
+# list_verbs yes|no: the verbs that belong to the reference system, or the others.
+list_verbs() {
+  local row is_reference
+  for row in "${verbs[@]}"; do
+    case ${row#*|} in kelpie-demo* | kelpie-simulate* | kelpie-wal* | kelpie-node*) is_reference=yes ;; *) is_reference=no ;; esac
+    if [ $is_reference = "$1" ]; then printf '  %-12s%s\n' "${row%%|*}" "${row##*|}"; fi
+  done
+}
+
 usage() {
-  local row
+  local reference
+  reference=$(list_verbs yes)
   printf 'Checks that recorded executions of a system conform to its TLA+ specification.\n'
   printf 'Usage: %s VERB [OPTIONS]\n\nVerbs:\n' "$name"
-  for row in "${verbs[@]}"; do printf '  %-12s%s\n' "${row%%|*}" "${row##*|}"; done
+  list_verbs no
+  printf '  help        print the options of a verb: %s help check\n' "$name"
+  [ -z "$reference" ] || printf '\nVerbs of the reference system, an example cluster that tests Kelpie:\n%s\n' "$reference"
   cat <<TEXT
-  help        print the options of a verb: $name help check
 
 Options:
   -h,--help   print this help
@@ -83,4 +94,4 @@ dispatch() {
 help_of() { (dispatch "$@" --help) 2>/dev/null </dev/null; }
 
 # Reads a help text and prints the verbs or subcommands that it lists.
-subcommands() { awk '/^[^ ]/ { is_listed = /^(Verbs|Subcommands):/ } is_listed && /^  [a-z]/ { print $1 }'; }
+subcommands() { awk '/^[^ ]/ { is_listed = /^(Verbs|Subcommands).*:$/ } is_listed && /^  [a-z]/ { print $1 }'; }

@@ -97,9 +97,7 @@ void CheckArguments::AddInputOptions() {
       .ValueName("P")
       .OptionalValue();
 
-  command_.BeginGroup("Traces");
-  command_.AddFlag("--follow", check.follow,
-                   "check a trace while it is being written, until its last `end` event, a violation or SIGINT");
+  command_.BeginGroup("Reading traces");
   command_.AddFlag("--salvage", check.salvage, "treat damaged data and missing node files as lost events");
   command_
       .Add("--order", order_,
@@ -111,10 +109,14 @@ void CheckArguments::AddInputOptions() {
   command_.Add("--unpacked-bytes-max", check.unpacked_bytes_max, "maximum content of a gzip or zstd file")
       .ShowDefault();
   command_.AddFlag("--assume-order", check.assume_order, "check only the canonical order of concurrent events");
+
+  command_.BeginGroup("Many, long or live traces");
   command_.Add("--jobs", check.jobs, "traces to check in parallel; the results are the same")
       .Range(1, 1024)
       .ShowDefault();
   command_.Add("--shard", shard_, "check only every N-th trace, beginning with the I-th").ValueName("I/N");
+  command_.AddFlag("--follow", check.follow,
+                   "check a trace while it is being written, until its last `end` event, a violation or SIGINT");
   command_.Add("--checkpoint", check.checkpoint.file, "save the progress periodically, and on SIGINT before exiting")
       .ValueName("FILE");
   command_.Add("--checkpoint-every", check.checkpoint.seconds, "minimum number of seconds between two checkpoints")
@@ -176,16 +178,16 @@ void CheckArguments::AddCiOptions() {
 
 void CheckArguments::AddSearchOptions() {
   refine::Budget& budget = check.budget;
-  command_.BeginGroup("Search");
+  command_.BeginGroup("Tuning the search (only if a report names a limit)");
   command_.AddFlag("--depth-first", check.is_depth_first,
                    "follow one behavior and backtrack from the first event on (default: once there are many possible "
                    "states)");
   command_
       .Add("--max-frontier", budget.frontier_max,
-           "track all possible states, up to this many, and never go on depth first; beyond this or the next limits "
-           "the verdict is inconclusive")
-      .AtLeastOne()
-      .ShowDefault();
+           "track all possible states, up to this many, and never switch to the depth-first search (without this "
+           "option: up to " +
+               std::to_string(budget.frontier_max) + ", and the search may switch)")
+      .AtLeastOne();
   command_.Add("--max-backtrack", budget.backtrack_max, "events that the depth-first search can go back")
       .AtLeastOne()
       .ShowDefault();
@@ -207,7 +209,7 @@ void CheckArguments::AddSearchOptions() {
 
 void CheckArguments::AddSolverOptions() {
   refine::GuardOptions& guards = check.guards;
-  command_.BeginGroup("Solver");
+  command_.BeginGroup("Tuning the solver (only if a report names a limit)");
   command_
       .Add("--guards", engine_,
            "how steps are decided: by enumeration (concrete), by Z3 (z3), by Z3 only for infinite sets (auto), or by "
@@ -219,7 +221,7 @@ void CheckArguments::AddSolverOptions() {
   const auto add_limit = [this](const char* name, std::uint64_t& limit, const char* help) {
     command_.Add(name, limit, help).AtLeastOne().ShowDefault();
   };
-  add_limit("--max-witnesses", guards.limits.witnesses_max, "successors of one state, with --guards z3 or both");
+  add_limit("--max-witnesses", guards.limits.witnesses_max, "successors that Z3 lists for one state and step");
   add_limit("--max-forks", guards.limits.paths_max, "branches of one expression with unknown values");
   command_.Add("--max-unknown-sequence", guards.limits.sequence_length_max, "length of an unknown sequence")
       .Range(0, 64)

@@ -20,14 +20,52 @@ namespace kelpie::tlc {
 namespace {
 
 constexpr const char* kVerbDescription =
-    "Model-checks a TLA+ specification with the command line, output and exit codes of TLC, for scripts and editors. "
-    "TLC's options: -config FILE, -workers N|auto, -deadlock, -continue, -difftrace, -tool, -simulate "
-    "[num=N,file=PREFIX], -generate, -depth N, -seed N, -inv EXPR, -invlevel N, -postCondition MODULE!OP, -dumpTrace "
-    "FORMAT FILE, -loadTrace FORMAT FILE, -dump [dot] FILE, -coverage MINUTES, -checkpoint MINUTES, -metadir DIR, "
-    "-recover DIR, -userFile FILE, -maxSetSize N, -nowarning, -suppressMessages CODES, -DTLA-Library=DIRS. Exit code: "
-    "0 "
-    "no error, 10 assumption, 11 deadlock, 12 invariant, 13 property, 14 Assert, 75 and 76 evaluation, 150 "
-    "specification, 151 model, 152 limit, 1 command line, 255 other errors.";
+    "Model-checks a TLA+ specification with the command line, output and exit codes of TLC, for scripts and editors.";
+
+// The end of --help. SplitCommandLine reads these options, so the parser does not know them.
+constexpr const char* kTlcOptionsHelp = R"(
+Options of TLC:
+  -config FILE                the model file (default: F.cfg beside F.tla)
+  -workers N                  threads to use, or auto for one on each processor
+  -deadlock                   do not check for deadlock
+  -continue                   continue after a violation
+  -difftrace                  print only the changed variables in a counterexample
+  -tool                       print messages in the form that editors read
+  -simulate [num=N,file=PREFIX]
+                              check random behaviors instead of all states
+  -generate                   like -simulate, with TLC's probabilistic choice of successors
+  -depth N                    the length of a random behavior
+  -seed N                     the random seed
+  -inv EXPR                   also check this invariant
+  -invlevel N                 stop with a behavior that reaches this level
+  -postCondition MODULE!OP    evaluate this operator after the search
+  -dumpTrace FORMAT FILE      write the counterexample
+  -loadTrace FORMAT FILE      check only the behavior in this file
+  -dump [dot] FILE            write all states, or the state graph
+  -coverage MINUTES           print the coverage of actions
+  -checkpoint MINUTES         the time between two checkpoints
+  -metadir DIR                the folder for checkpoints
+  -recover DIR                continue from a checkpoint
+  -userFile FILE              write the output of Print to this file
+  -maxSetSize N               elements of one set or function
+  -nowarning                  print no warnings
+  -suppressMessages CODES     do not print the messages with these codes
+  -DTLA-Library=DIRS          further folders to search for modules
+
+Exit status:
+  0                           no error
+  10, 11, 12, 13, 14          a false assumption, a deadlock, a violated invariant, a violated
+                              property, a failed Assert
+  75, 76                      an evaluation error
+  150, 151, 152               an error in the specification, an error in the model, a limit
+  1, 255                      a bad command line, any other error
+
+Examples:
+  kelpie tlc -workers auto -config Large.cfg Queue
+      Check a model on all processors.
+  kelpie tlc -dumpTrace json cex.json Queue
+      Save the counterexample.
+)";
 
 // Fills `settings`. Returns an exit code if the verb must not run.
 std::optional<int> ReadCommandLine(const CommandLine& line, Settings& settings, Messages& messages, std::ostream& out) {
@@ -46,8 +84,6 @@ std::optional<int> ReadCommandLine(const CommandLine& line, Settings& settings, 
       .ValueName("DIR")
       .ExistingDirectory()
       .Needs("--max-memory");
-  command.SetExamples({{"kelpie tlc -workers auto -config Large.cfg Queue", "Check a model on all processors."},
-                       {"kelpie tlc -dumpTrace json cex.json Queue", "Save the counterexample."}});
 
   std::string error = line.error;
   std::vector<const char*> words = {"kelpie tlc"};
@@ -58,7 +94,10 @@ std::optional<int> ReadCommandLine(const CommandLine& line, Settings& settings, 
   }
   if (error.empty()) {
     std::ostringstream complaint;
-    if (command.Parse(static_cast<int>(words.size()), words.data(), out, complaint) == 0) return kExitSuccess;
+    if (command.Parse(static_cast<int>(words.size()), words.data(), out, complaint) == 0) {
+      out << kTlcOptionsHelp;
+      return kExitSuccess;
+    }
     error = complaint.str().substr(0, complaint.str().find('\n'));
   }
   if (error.empty()) error = spec.empty() ? "Missing input TLA+ module." : ApplyCommandLine(line, spec, settings);

@@ -166,6 +166,9 @@ test_command() {
   completes 'check a.jsonl --html' '--html --html-title'
   completes 'check --guards ' 'auto concrete z3 both'
   completes 'simulate --format k' ktrace
+  completes 'check --order ' 'file causal'
+  completes 'tlc -wo' -workers
+  completes 'wal re' repair
   completes 'check --spec ' ''
   completes 'nothing ' ''
 }

@@ -26,12 +26,19 @@ void AddStrict(Command& verb, order::LaneOptions& lanes) {
   verb.AddFlag("--strict", lanes.is_strict, "exit with 2 if a part of a trace or of its folder was not read");
 }
 
-void AddLimits(Command& verb, ReadOptions& options) {
+// Declared last, because it begins groups of options.
+void AddReading(Command& verb, ReadOptions& options, bool can_salvage) {
   order::LaneOptions& lanes = options.merge.lanes;
+  verb.BeginGroup("Reading");
   AddStrict(verb, lanes);
   verb.AddFlag("--any-first-seq", lanes.reader.any_first_seq,
                "let seq begin at any number, for a part of a longer trace");
   verb.AddFlag("--skip-text", lanes.reader.skip_text, "skip lines of text, and the text around the JSON of a line");
+  if (can_salvage) {
+    verb.AddFlag("--salvage", lanes.reader.salvage, "skip damaged data and put a `lost` event in its place");
+  }
+
+  verb.BeginGroup("Limits");
   verb.Add("--unpacked-bytes-max", lanes.reader.unpacked_bytes_max, "maximum content of a gzip or zstd file")
       .ShowDefault();
   verb.Add("--depth-max", lanes.reader.depth_max, "maximum nesting of a value").ShowDefault();
@@ -42,12 +49,11 @@ void AddLimits(Command& verb, ReadOptions& options) {
   verb.Add("--itf-bytes-max", lanes.reader.itf_bytes_max, "maximum length of an ITF file").ShowDefault();
   verb.Add("--buffered-events-max", lanes.buffered_events_max, "events that may be read ahead to find the causal order")
       .ShowDefault();
-}
-
-void AddSalvage(Command& verb, ReadOptions& options) {
-  file::ReaderOptions& reader = options.merge.lanes.reader;
-  verb.AddFlag("--salvage", reader.salvage, "skip damaged data and put a `lost` event in its place");
-  verb.Add("--damage-reports-max", reader.damage_reports_max, "damaged regions to report for each file").ShowDefault();
+  if (can_salvage) {
+    verb.Add("--damage-reports-max", lanes.reader.damage_reports_max, "damaged regions to report for each file")
+        .ShowDefault();
+  }
+  verb.BeginGroup("Help");
 }
 
 void AddWriting(Command& verb, WriteOptions& write) {
@@ -82,23 +88,23 @@ int RunTrace(int argc, const char* const* argv, std::ostream& out, std::ostream&
 
   Command cat = app.AddSubcommand("cat", "print all events as JSON lines, in canonical order");
   AddPaths(cat, read);
-  AddLimits(cat, read);
   cat.AddFlag("--json", read.json, "has no effect; the output is always JSON lines");
   cat.AddFlag("--by-file", read.by_file, "print file after file as recorded, without a header line");
   cat.AddOffFlag("--no-header", read.with_header, "omit the header line");
   cat.Add("--from", read.from,
-          "the first event to print: a number, an id such as n1/1/7, or a byte offset such as @4711");
-  cat.Add("--to", read.to, "the last event to print, in the same forms");
-  AddSalvage(cat, read);
+          "the first event to print: a number, an id such as n1/1/7, or a byte offset such as @4711")
+      .ValueName("EVENT");
+  cat.Add("--to", read.to, "the last event to print, in the same forms").ValueName("EVENT");
+  AddReading(cat, read, true);
 
   Command stats = app.AddSubcommand("stats", "count the events by node, kind, specification and action");
   Command verify = app.AddSubcommand("verify", "check the structure; exit code 0 intact, 1 damaged, 3 unreadable");
   for (Command verb : {stats, verify}) {
     AddPaths(verb, read);
-    AddLimits(verb, read);
     AddJson(verb, read.json);
   }
-  AddSalvage(stats, read);
+  AddReading(stats, read, true);
+  AddReading(verify, read, false);
 
   Command convert = app.AddSubcommand("convert", "convert a file or folder to another format");
   std::string from;
@@ -111,18 +117,22 @@ int RunTrace(int argc, const char* const* argv, std::ostream& out, std::ostream&
   Command merge = app.AddSubcommand("merge", "merge all files into one, in canonical order");
   AddPaths(merge, read);
   merge.Add("-o,--out", write.to, "a file (.ktrace: binary, .itf.json: ITF, else JSON lines), or - for standard output")
+      .ValueName("FILE")
       .Required();
   for (Command verb : {convert, merge}) {
-    AddLimits(verb, read);
-    AddSalvage(verb, read);
     AddWriting(verb, write);
     AddJson(verb, write.json);
+    AddReading(verb, read, true);
   }
 
   Command recover = app.AddSubcommand("recover", "complete the trace files of a recorder that was killed");
   RecoverOptions recovery;
   recover.Add("DIR", recovery.directory, "the folder of the run").Required().ValueName("");
   AddJson(recover, recovery.json);
+
+  cat.SetExamples({{"kelpie trace cat run-7 --from 100 --to 120", "Print a part of a run."}});
+  convert.SetExamples({{"kelpie trace convert app.jsonl app.ktrace --zstd", "Write a compressed binary trace."}});
+  merge.SetExamples({{"kelpie trace merge run-7 -o run-7.jsonl", "Write the events of all nodes to one file."}});
 
   return ParseAndRun(app, argc, argv, out, err, [&] {
     if (recover.is_chosen()) return RecoverRun(recovery, out, err);

@@ -1,7 +1,11 @@
 #include "trace/options/command.h"
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
+#include <cctype>
+#include <set>
 #include <sstream>
+#include <string_view>
 #include <utility>
 
 namespace kelpie::trace::options {
@@ -9,24 +13,111 @@ namespace kelpie::trace::options {
 namespace {
 
 constexpr std::size_t kHelpColumns = 100;
-constexpr std::size_t kOptionHelpColumns = kHelpColumns - 30;  // CLI11 indents the help of an option by 30
+constexpr std::size_t kTextColumn = 30;  // where the text of an option begins
 
-std::string WrapLines(const std::string& text, std::size_t columns) {
+// CLI11 appends the description of each validator to the name of the value, after a colon. These two have one.
+constexpr std::string_view kRangeMark = ":from ";  // "UINT:from 1 to 8"
+constexpr std::string_view kChoicesMark = ":{";    // "TEXT:{on,off}"
+
+// Breaks `text` into lines, for a place that is `indent` columns from the left.
+std::string WrapLines(const std::string& text, std::size_t indent) {
   std::istringstream words(text);
   std::string lines;
   std::size_t line_begin = 0;
   for (std::string word; words >> word; lines += word) {
     if (lines.empty()) continue;
-    const bool fits = lines.size() - line_begin + 1 + word.size() <= columns;
-    lines += fits ? ' ' : '\n';
+    const bool fits = indent + lines.size() - line_begin + 1 + word.size() <= kHelpColumns;
+    lines += fits ? " " : "\n" + std::string(indent, ' ');
     if (!fits) line_begin = lines.size();
   }
-  return lines;
+  return lines + "\n";
 }
+
+std::string UpperCase(std::string text) {
+  for (char& c : text) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+  return text;
+}
+
+bool IsList(const CLI::Option& option) { return option.get_expected_max() > 1; }
+
+// What stands for the value of an option: "FILE", "N" or "on|off".
+std::string ValueNameOf(const CLI::Option& option) {
+  std::string name = option.get_type_name();
+  if (const std::size_t at = name.find(kChoicesMark); at != std::string::npos) {
+    name = name.substr(at + kChoicesMark.size());
+    std::replace(name.begin(), name.end(), ',', '|');
+    return name.substr(0, name.find('}'));
+  }
+  name = name.substr(0, name.find(kRangeMark));
+  if (name == "UINT" || name == "INT") return "N";
+  return name == "FLOAT" ? "NUMBER" : name;
+}
+
+// "--a, --b". Sorted, because CLI11 orders such a set by address.
+std::string NamesOf(const std::set<CLI::Option*>& options) {
+  std::set<std::string> names;
+  for (const CLI::Option* option : options) names.insert(option->get_name());
+  return CLI::detail::join(names, ", ");
+}
+
+// The text of an option, followed by its default and constraints in words.
+std::string TextOfOption(const CLI::Option& option) {
+  std::vector<std::string> notes;
+  if (option.get_required() && option.nonpositional()) notes.emplace_back("required");
+  if (!option.get_default_str().empty()) notes.push_back("default: " + option.get_default_str());
+  const std::string type = option.get_type_name();
+  if (const std::size_t at = type.find(kRangeMark); at != std::string::npos) notes.push_back(type.substr(at + 1));
+  if (!option.get_needs().empty()) notes.push_back("only with " + NamesOf(option.get_needs()));
+  if (!option.get_excludes().empty()) notes.push_back("not with " + NamesOf(option.get_excludes()));
+
+  const std::string& text = option.get_description();
+  if (notes.empty()) return text;
+  const bool ends_with_default = text.ends_with(')') && text.find("(default: ") != std::string::npos;
+  const std::string opening = ends_with_default ? text.substr(0, text.size() - 1) + "; " : text + " (";
+  return opening + CLI::detail::join(notes, "; ") + ")";
+}
+
+// Writes --help without CLI11's notation for types and constraints. The man page and the completion read this layout.
+class HelpFormatter : public CLI::Formatter {
+ public:
+  HelpFormatter() { label("Positionals", "Arguments"); }
+
+  std::string make_help(const CLI::App* app, std::string name, CLI::AppFormatMode mode) const override {
+    std::string text = make_description(app) + make_usage(app, std::move(name)) + make_positionals(app);
+    text += make_subcommands(app, mode);
+    for (const std::string& group : app->get_groups()) {
+      const auto options = app->get_options(
+          [&group](const CLI::Option* option) { return option->get_group() == group && option->nonpositional(); });
+      if (!options.empty()) text += make_group(group, false, options);
+    }
+    return app->get_footer().empty() ? text : text + "\n" + make_footer(app);
+  }
+
+  // The description of a subcommand is a phrase, because the parent lists it.
+  std::string make_description(const CLI::App* app) const override {
+    const std::string text = app->get_description();
+    return WrapLines(app->get_parent() == nullptr ? text : UpperCase(text.substr(0, 1)) + text.substr(1) + ".", 0);
+  }
+
+  std::string make_option_name(const CLI::Option* option, bool is_positional) const override {
+    return is_positional ? UpperCase(option->get_name(true, false)) : option->get_name(false, true);
+  }
+
+  std::string make_option(const CLI::Option* option, bool is_positional) const override {
+    std::string term = "  " + make_option_name(option, is_positional);
+    if (!is_positional && option->get_items_expected_max() > 0) {
+      term += option->get_expected_min() == 0 ? " [" + ValueNameOf(*option) + "]" : " " + ValueNameOf(*option);
+    }
+    if (IsList(*option)) term += "...";
+    const bool fits = term.size() + 2 <= kTextColumn;
+    term += fits ? std::string(kTextColumn - term.size(), ' ') : "\n" + std::string(kTextColumn, ' ');
+    return term + WrapLines(TextOfOption(*option), kTextColumn);
+  }
+};
 
 template <typename Value>
 Option AddValue(CLI::App& app, const std::string& name, Value& value, const std::string& help) {
-  return Option(app.add_option(name, value, WrapLines(help, kOptionHelpColumns)));
+  return Option(app.add_option(name, value, help));
 }
 
 }  // namespace
@@ -77,7 +168,7 @@ Option& Option::Check(std::function<std::string(const std::string&)> check) {
 }
 
 Option& Option::Range(std::int64_t min, std::int64_t max) {
-  option_->check(CLI::Range(min, max).description(std::to_string(min) + ".." + std::to_string(max)));
+  option_->check(CLI::Range(min, max).description("from " + std::to_string(min) + " to " + std::to_string(max)));
   return *this;
 }
 
@@ -105,7 +196,9 @@ Option& Option::ExistingDirectory() {
 }
 
 Command::Command(const std::string& name, const std::string& description)
-    : app_(std::make_shared<CLI::App>(WrapLines(description, kHelpColumns), name)) {}
+    : app_(std::make_shared<CLI::App>(description, name)) {
+  app_->formatter(std::make_shared<HelpFormatter>());  // subcommands inherit it
+}
 
 Command::Command(std::shared_ptr<CLI::App> app) : app_(std::move(app)) {}
 
@@ -151,18 +244,20 @@ Option Command::Add(const std::string& name, double& value, const std::string& h
 }
 
 Option Command::AddFlag(const std::string& name, bool& value, const std::string& help) {
-  return Option(app_->add_flag(name, value, WrapLines(help, kOptionHelpColumns)));
+  return Option(app_->add_flag(name, value, help));
 }
 
 Option Command::AddOffFlag(const std::string& name, bool& value, const std::string& help) {
   const auto turn_off = [&value] { value = false; };
-  return Option(app_->add_flag_callback(name, turn_off, WrapLines(help, kOptionHelpColumns)));
+  return Option(app_->add_flag_callback(name, turn_off, help));
 }
 
 std::optional<int> Command::Parse(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
   constexpr int kExitBadInput = 3;
   // Declared anew, --help comes last and does not open a group of its own in front of the others.
-  app_->set_help_flag("-h,--help", "print this help and exit");
+  std::vector<CLI::App*> apps = app_->get_subcommands({});
+  apps.push_back(app_.get());
+  for (CLI::App* app : apps) app->set_help_flag("-h,--help", "print this help and exit");
   try {
     app_->parse(argc, argv);
   } catch (const CLI::ParseError& error) {
