@@ -1,4 +1,4 @@
-# The libraries of checker/, bottom up; docs/architecture.md has the table. Each folder lists its own sources.
+# The libraries of checker/, bottom up; docs/contributing/architecture.md has the table. Each folder lists its own sources.
 find_path(TL_EXPECTED_INCLUDE_DIR tl/expected.hpp REQUIRED)
 
 add_subdirectory(base)

@@ -1,6 +1,6 @@
 # One library a room. kelpie_room(tla/source SOURCES a.cpp b.cpp DEPENDS tla/ast) makes the
 # static library kelpie_tla_source in that folder; DEPENDS names rooms, LINKS foreign libraries.
-# The table of which room may depend on which is docs/architecture.md; tests/tidy holds includes to it.
+# The table of which room may depend on which is docs/contributing/architecture.md; tests/tidy holds includes to it.
 
 add_library(kelpie_warnings INTERFACE)
 target_compile_options(kelpie_warnings INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion

@@ -1,4 +1,4 @@
-# Rooms of impl/, bottom up; docs/architecture.md has the table.
+# Rooms of impl/, bottom up; docs/contributing/architecture.md has the table.
 kelpie_room(impl/actors SOURCES execute.cpp registry.cpp counter.cpp account.cpp agent.cpp)
 kelpie_room(impl/env SOURCES check.cpp)
 kelpie_room(impl/wal

@@ -1,4 +1,4 @@
-# Rooms of tla/, bottom up; docs/architecture.md has the table.
+# Rooms of tla/, bottom up; docs/contributing/architecture.md has the table.
 
 kelpie_room(tla/source SOURCES source.cpp diagnostic.cpp)
 

@@ -1,4 +1,4 @@
-# Rooms of trace/, bottom up; docs/architecture.md has the table.
+# Rooms of trace/, bottom up; docs/contributing/architecture.md has the table.
 
 find_package(Protobuf REQUIRED)
 

@@ -1,4 +1,4 @@
-// Directions and doors: #include lines, DEPENDS lists and READMEs against docs/architecture.md.
+// Directions and doors: #include lines, DEPENDS lists and READMEs against docs/contributing/architecture.md.
 #include <algorithm>
 #include <cctype>
 #include <regex>
@@ -10,7 +10,7 @@ namespace kelpie::tidy {
 
 namespace {
 
-constexpr const char* kPage = "docs/architecture.md";
+constexpr const char* kPage = "docs/contributing/architecture.md";
 
 std::optional<RoomTable> ReadTable(const SourceTree& tree, Findings& findings) {
   const SourceFile* page = tree.Find(kPage);

@@ -1,4 +1,4 @@
-// docs/architecture.md as data: which room may include which, and who holds the doors.
+// docs/contributing/architecture.md as data: which room may include which, and who holds the doors.
 //
 //   std::optional<RoomTable> table = RoomTable::Parse(text, findings);
 //   if (!table->MayInclude("impl/sim", "tla/ast")) ...

@@ -10,7 +10,7 @@
 
 namespace kelpie::tidy {
 
-// --- against docs/architecture.md
+// --- against docs/contributing/architecture.md
 [[nodiscard]] Findings CheckIncludes(const SourceTree& tree);      // directions and doors
 [[nodiscard]] Findings CheckDependencies(const SourceTree& tree);  // kelpie_room(... DEPENDS ...)
 [[nodiscard]] Findings CheckReadmes(const SourceTree& tree);       // every room's, first line

@@ -31,7 +31,7 @@ constexpr const char* kRooms = R"(# Rooms
 
 class RulesTest : public testing::Test {
  protected:
-  RulesTest() { sample_.Write("docs/architecture.md", kRooms); }
+  RulesTest() { sample_.Write("docs/contributing/architecture.md", kRooms); }
   // The findings of an include of `what` in a file of `room`.
   std::string Include(const std::string& room, const std::string& what) {
     sample_.Write(room + "/file.cpp", "// Text.\n#include " + what + "\n");
@@ -90,17 +90,17 @@ TEST_F(RulesTest, AFolderThatIsNoRoom) {
 TEST_F(RulesTest, ATableThatBreaksTheTreesDirections) {
   std::string page = kRooms;
   page.replace(page.find("| trace/value | events | - |"), 28, "| trace/value | events | tla |");
-  sample_.Write("docs/architecture.md", page);
+  sample_.Write("docs/contributing/architecture.md", page);
   EXPECT_THAT(ToText(CheckIncludes(sample_.Read())), HasSubstr("directions forbid it"));
 }
 TEST_F(RulesTest, ATableThatNamesWhatComesLater) {
   std::string page = kRooms;
   page.replace(page.find("| impl/env | the seam | - |"), 27, "| impl/env | the seam | impl/sim |");
-  sample_.Write("docs/architecture.md", page);
+  sample_.Write("docs/contributing/architecture.md", page);
   EXPECT_THAT(ToText(CheckIncludes(sample_.Read())), HasSubstr("does not stand above it"));
 }
 TEST_F(RulesTest, NoTableNoPass) {
-  sample_.Write("docs/architecture.md", "# Rooms\n");
+  sample_.Write("docs/contributing/architecture.md", "# Rooms\n");
   EXPECT_FALSE(CheckIncludes(sample_.Read()).empty());
   EXPECT_FALSE(CheckReadmes(sample_.Read()).empty());
 }
@@ -165,7 +165,7 @@ TEST_F(RulesTest, PathsOfOneMachine) {
 }
 
 TEST_F(RulesTest, PagesThatDoNotExist) {
-  sample_.Write("impl/sim/world.h", "// docs/architecture.md says so, architecture.md too.\n");
+  sample_.Write("impl/sim/world.h", "// docs/contributing/architecture.md says so, contributing/architecture.md too.\n");
   EXPECT_EQ(ToText(CheckPages(sample_.Read())), "");
   sample_.Write("impl/sim/world.h", "// As elsewhere/PAGE.md has it.\n");
   EXPECT_THAT(ToText(CheckPages(sample_.Read())), HasSubstr("`elsewhere/PAGE.md` is mentioned"));

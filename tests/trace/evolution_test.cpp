@@ -1,4 +1,4 @@
-// What newer writers may do, and what this reader then does: docs/ktrace-format.md, "Rule of
+// What newer writers may do, and what this reader then does: docs/contributing/ktrace-format.md, "Rule of
 // evolution". And one round through all formats for random events.
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-// Events of a stream of protobuf messages, each behind its length as a varint (docs/ktrace-format.md). Private to this
+// Events of length-delimited protobuf messages (docs/contributing/ktrace-format.md). Private to this
 // library.
 //
 //   Result<bool> is_stream = LooksDelimited(input);

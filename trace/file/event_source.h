@@ -78,7 +78,7 @@ class EventSource {
 };
 
 // Whether this version reads files whose header states `format`, and as which minor version of
-// its own major one; docs/ktrace-format.md, "Rule of evolution". The place is the caller's to fill in.
+// its own major one; docs/contributing/ktrace-format.md, "Rule of evolution". The place is the caller's to fill in.
 [[nodiscard]] Result<std::uint64_t> MinorVersionOf(std::string_view format);
 
 }  // namespace kelpie::trace::file

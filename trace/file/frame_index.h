@@ -2,7 +2,7 @@
 //
 //   IndexBuilder builder(1024);
 //   builder.Add(event.id, frame_offset, true);         // for each event, in order
-//   AppendIndex(builder.index(), payload);             // docs/ktrace-format.md has the bytes
+//   AppendIndex(builder.index(), payload);             // docs/contributing/ktrace-format.md has the bytes
 //   const IndexPoint* point = PointBefore(index, position);
 //
 // Invariants: points are in the order of the file; a point's events_before and the last seq of

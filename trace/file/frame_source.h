@@ -1,4 +1,4 @@
-// Events of a .ktrace file; docs/ktrace-format.md is the format. Private to this room.
+// Events of a .ktrace file; docs/contributing/ktrace-format.md is the format. Private to this room.
 //
 //   FrameSource source(input, options);      // behind the magic bytes
 //

@@ -42,7 +42,7 @@ bool BeginsWithText(std::string_view bytes) {
 Error NoTrace(const std::string& path, std::string_view bytes, std::size_t first) {
   const std::string_view first_bytes = bytes.substr(first);
   const bool is_text = BeginsWithText(first_bytes);
-  std::string hint = is_text ? kSkipTextHint : "docs/ktrace-format.md describes the binary formats";
+  std::string hint = is_text ? kSkipTextHint : "docs/contributing/ktrace-format.md describes the binary formats";
   if (IsUtf32(first_bytes)) hint = "the file is UTF-32; save it as UTF-8";
   if (Decompressor::For(first_bytes) || first_bytes.starts_with("\xFD\x37zXZ") || first_bytes.starts_with("PK\3\4"))
     hint = "one layer of gzip or zstd is read; decompress the file first";

@@ -18,7 +18,7 @@ namespace kelpie::trace::record {
 
 namespace {
 
-// Of the range that docs/ktrace-format.md leaves free; these frames stand in no trace file.
+// Of the range that docs/contributing/ktrace-format.md leaves free; these frames stand in no trace file.
 constexpr auto kDefinitionFrame = static_cast<file::FrameType>(200);
 
 // u8 kind, then each text as u32 length and bytes.
