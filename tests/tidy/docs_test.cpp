@@ -19,6 +19,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <iterator>
 #include <map>
 #include <set>
 #include <span>
@@ -114,7 +115,7 @@ Page ReadPage(const std::string& path) { return ParsePage(path, ReadFile(fs::pat
 
 Lines PagePaths() {
   Lines paths = {"README.md"};
-  for (const std::string folder : {"docs/", "docs/reference-system/"}) {
+  for (const std::string folder : {"docs/", "docs/contributing/", "docs/reference-system/"}) {
     for (const fs::directory_entry& entry : fs::directory_iterator(fs::path(kSourceDir) / folder)) {
       if (entry.path().extension() == ".md") paths.push_back(folder + entry.path().filename().string());
     }
@@ -281,8 +282,8 @@ std::set<std::string> OptionsIn(const std::string& text) {
 }
 
 // By verb, such as "check" or "trace cat".
-const std::map<std::string, std::set<std::string>>& OptionsByVerb() {
-  static const auto options = [] {
+const std::map<std::string, Lines>& HelpByVerb() {
+  static const auto help = [] {
     const Lines verbs = {"check",       "init",       "recheck",     "explore",      "parse",         "diff",
                          "simulate",    "trace cat",  "trace stats", "trace verify", "trace convert", "trace recover",
                          "trace merge", "wal verify", "wal dump",    "wal repair",   "demo",          "node",
@@ -291,9 +292,18 @@ const std::map<std::string, std::set<std::string>>& OptionsByVerb() {
     Lines commands;
     for (const std::string& verb : verbs) commands.push_back("kelpie " + verb + " --help");
     const std::vector<CommandResult> results = RunInShell(commands);
+    std::map<std::string, Lines> found;
+    for (std::size_t i = 0; i < verbs.size(); ++i) found[verbs[i]] = results.at(i).output;
+    return found;
+  }();
+  return help;
+}
+
+const std::map<std::string, std::set<std::string>>& OptionsByVerb() {
+  static const auto options = [] {
     std::map<std::string, std::set<std::string>> found;
-    for (std::size_t i = 0; i < verbs.size(); ++i) {
-      for (const std::string& line : results.at(i).output) found[verbs[i]].merge(OptionsIn(line));
+    for (const auto& [verb, lines] : HelpByVerb()) {
+      for (const std::string& line : lines) found[verb].merge(OptionsIn(line));
     }
     return found;
   }();
@@ -398,7 +408,6 @@ TEST(DocsTest, TheReadmeNamesTheDemoTheTestsAndEveryPage) {
   EXPECT_THAT(readme, HasSubstr("./kelpie demo"));
   EXPECT_THAT(readme, HasSubstr("./kelpie test"));
   for (const std::string& path : PagePaths()) {
-    if (path == "docs/RULES.md") continue;  // only points to another page
     if (path.starts_with("docs/reference-system/") && !path.ends_with("README.md")) {
       const std::string index = ReadFile(fs::path(kSourceDir) / "docs/reference-system/README.md");
       EXPECT_THAT(index, HasSubstr("](" + fs::path(path).filename().string() + ")"));
@@ -424,6 +433,47 @@ TEST(DocsTest, TheLimitsPageHasEveryLimitOption) {
       EXPECT_TRUE(!is_limit || documented.contains(option)) << verb << " " << option;
     }
   }
+}
+
+// --- help texts
+
+TEST(HelpTest, ShowsNoNotationOfTheParser) {
+  for (const auto& [verb, lines] : HelpByVerb()) {
+    for (const std::string& line : lines) {
+      for (const char* notation : {"UINT", " INT", "FLOAT", "REQUIRED", "Excludes:", "Needs:", ":{", "Positionals"})
+        EXPECT_THAT(line, testing::Not(HasSubstr(notation))) << verb;
+    }
+  }
+}
+
+TEST(HelpTest, StatesDefaultsAndConstraintsInWords) {
+  EXPECT_THAT(CheckTranscripts(ParsePage("help", R"(```console
+$ kelpie help check | tr -s ' \n' ' ' > help.txt
+$ grep -oE -- '--(jobs N|checkpoint-every|all-specs also)[^)]*[)]' help.txt | sed 's/ .*(/ (/'
+--all-specs (not with --spec)
+--jobs (default: 1; from 1 to 1024)
+--checkpoint-every (default: 30; only with --checkpoint)
+$ kelpie help | sed -n '/^Verbs of the reference system/,/^$/p' | grep -oE '^  (check|demo|torture) '
+  demo
+  torture
+```)")),
+              IsEmpty());
+}
+
+TEST(HelpTest, CompletionReadsVerbsOptionsAndChoices) {
+  EXPECT_THAT(CheckTranscripts(ParsePage("help", R"(```console
+$ kelpie completion --words sim
+simulate
+$ kelpie completion --words check --order ''
+file
+causal
+$ kelpie completion --words trace convert --format k
+ktrace
+$ kelpie completion --words tlc -dump
+-dumpTrace
+-dump
+```)")),
+              IsEmpty());
 }
 
 // --- the checks themselves, on pages with mistakes
