@@ -40,5 +40,6 @@ install(FILES ${kelpie_command_dir}/completion.bash DESTINATION share/bash-compl
 install(FILES ${kelpie_command_dir}/completion.zsh DESTINATION share/zsh/vendor-completions RENAME _kelpie)
 install(FILES ${kelpie_command_dir}/completion.fish DESTINATION share/fish/vendor_completions.d RENAME kelpie.fish)
 
+include(${CMAKE_CURRENT_LIST_DIR}/install-node.cmake)
 include(${CMAKE_CURRENT_LIST_DIR}/export.cmake)
 include(${CMAKE_CURRENT_LIST_DIR}/debian.cmake)

@@ -35,11 +35,14 @@ kelpie_room(impl/machines
           node/on_demand_primary.cpp node/lease_scan.cpp node/roster.cpp node/router.cpp node/call_log.cpp
   DEPENDS impl/actors impl/store impl/env)
 find_package(Protobuf REQUIRED)
-# kelpie_impl_proto(wire): the library kelpie_impl_wire_proto, from wire/wire.proto. Generated code is not held to our
-# warnings, and its headers are system headers to ours.
+# kelpie_impl_proto(wire [FOLDER]): the library kelpie_impl_wire_proto, from wire.proto in FOLDER or in wire/. Generated
+# code is not held to our warnings, and its headers are system headers to ours.
 function(kelpie_impl_proto name)
   set(target kelpie_impl_${name}_proto)
   set(from ${CMAKE_CURRENT_SOURCE_DIR}/${name})
+  if(ARGN)
+    set(from ${CMAKE_CURRENT_SOURCE_DIR}/${ARGN})
+  endif()
   set(to ${CMAKE_CURRENT_BINARY_DIR}/proto)
   file(MAKE_DIRECTORY ${to})
   add_custom_command(
@@ -101,12 +104,15 @@ if(KELPIE_NODE OR KELPIE_TESTS)
   kelpie_room(impl/etcd SOURCES etcd_store.cpp DEPENDS impl/rpc impl/store LINKS kelpie_impl_etcd_proto)
   find_library(MICROHTTPD_LIBRARY microhttpd REQUIRED)
   kelpie_room(impl/server
-    SOURCES posix.cpp event_log.cpp data_directory.cpp record_files.cpp store_service.cpp peer_links.cpp node_loop.cpp
+    SOURCES client_service.cpp node_main.cpp
+            posix.cpp event_log.cpp data_directory.cpp record_files.cpp store_service.cpp peer_links.cpp node_loop.cpp
             client.cpp cluster_client.cpp node_startup.cpp node_server.cpp node_verb.cpp client_verbs.cpp
             project_verb.cpp tls_options.cpp etcd_service.cpp etcd_records.cpp http_server.cpp metrics.cpp
             log_service.cpp tool_runner.cpp run_command.cpp
     DEPENDS impl/actors impl/wal impl/etcd impl/rpc impl/main impl/node impl/wire impl/rocks impl/machines impl/sim trace/options trace/io trace/file
     LINKS ${MICROHTTPD_LIBRARY})
+  kelpie_impl_proto(node_service server)
+  target_link_libraries(kelpie_impl_server PRIVATE kelpie_impl_node_service_proto)
   kelpie_room(impl/torture
     SOURCES proxy.cpp child_process.cpp history.cpp local_cluster.cpp workload.cpp nemesis.cpp torture_run.cpp
             torture_verb.cpp etcd_cluster.cpp tool_ledger.cpp

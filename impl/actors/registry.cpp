@@ -11,6 +11,15 @@ std::string_view TypeNameOf(std::string_view actor) {
   return end == std::string_view::npos ? "counter" : actor.substr(0, end);
 }
 
+std::string CheckType(std::string_view actor, const std::vector<std::string>& types) {
+  std::string list;
+  for (const std::string& type : types) {
+    if (type == TypeNameOf(actor)) return "";
+    list += (list.empty() ? "" : ",") + type;
+  }
+  return "there is no actor type '" + std::string(TypeNameOf(actor)) + "'; the types are " + list;
+}
+
 void Registry::Add(std::string name, std::shared_ptr<const ActorType> type) {
   types_[std::move(name)] = std::move(type);
 }

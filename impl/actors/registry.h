@@ -23,6 +23,9 @@ inline constexpr char kTypeSeparator = ':';
 // A name without the separator has the type "counter".
 [[nodiscard]] std::string_view TypeNameOf(std::string_view actor);
 
+// Returns an empty string if the actor's type is among `types`, and otherwise a message that lists them.
+[[nodiscard]] std::string CheckType(std::string_view actor, const std::vector<std::string>& types);
+
 class Registry {
  public:
   // Replaces an earlier type of the same name.

@@ -138,20 +138,32 @@ class InboundStream final : public Stream {
     service.RequestCall(&context_, &stream_, &queue, &queue, Begin(Operation::kStart));
   }
 
-  [[nodiscard]] bool has_known_method() const { return context_.method() == kMethod; }
+  [[nodiscard]] const std::string& method() const { return context_.method(); }
+
+  // Only the first end counts.
+  void End(grpc::StatusCode code, std::string bytes) {
+    if (!is_open()) return;
+    const bool is_reply = code == grpc::StatusCode::OK;
+    if (is_reply && bytes.size() > kMessageBytesMax) {
+      status_ = {grpc::StatusCode::RESOURCE_EXHAUSTED, "the reply is too large; ask for less"};
+    } else {
+      status_ = {code, is_reply ? "" : bytes};
+      if (is_reply) Send(std::move(bytes));
+    }
+    Close();
+  }
 
  private:
   void Read(grpc::ByteBuffer* buffer, void* tag) override { stream_.Read(buffer, tag); }
   void Write(const grpc::ByteBuffer& buffer, grpc::WriteOptions options, void* tag) override {
     stream_.Write(buffer, options, tag);
   }
-  void Finish(void* tag) override {
-    stream_.Finish({has_known_method() ? grpc::StatusCode::UNAVAILABLE : grpc::StatusCode::UNIMPLEMENTED, ""}, tag);
-  }
+  void Finish(void* tag) override { stream_.Finish(status_, tag); }
   void Cancel() override { context_.TryCancel(); }
 
   grpc::GenericServerContext context_;
   grpc::GenericServerAsyncReaderWriter stream_{&context_};
+  grpc::Status status_{grpc::StatusCode::UNAVAILABLE, ""};
 };
 
 class OutboundStream final : public Stream {
@@ -175,7 +187,7 @@ class OutboundStream final : public Stream {
   grpc::Status status_;
 };
 
-class Transport::Impl {
+class Transport::Impl : public std::enable_shared_from_this<Impl> {
  public:
   Impl(TransportHandlers handlers, std::optional<Tls> tls) : handlers_(std::move(handlers)), tls_(std::move(tls)) {
     FilterGrpcLog();
@@ -238,6 +250,40 @@ class Transport::Impl {
   }
 
  private:
+  using UnaryHandler = UnaryMethods::mapped_type;
+
+  // The handler of a unary call that has started; otherwise null.
+  [[nodiscard]] const UnaryHandler* UnaryHandlerOf(const Stream& stream) const {
+    const auto found = unary_calls_.find(stream.connection().id);
+    return found == unary_calls_.end() ? nullptr : found->second;
+  }
+
+  // Unary calls have a limit of their own, so that clients cannot keep other nodes out.
+  void Admit(InboundStream& stream) {
+    if (const auto unary = handlers_.unary.find(stream.method()); unary != handlers_.unary.end()) {
+      unary_calls_.emplace(stream.connection().id, &unary->second);
+      if (unary_calls_.size() > kUnaryCallsMax) stream.End(grpc::StatusCode::RESOURCE_EXHAUSTED, "too many open calls");
+    } else if (stream.method() != kMethod) {
+      stream.End(grpc::StatusCode::UNIMPLEMENTED, "");
+    } else if (inbound_count_ - unary_calls_.size() > kInboundConnectionsMax) {
+      stream.Close();
+    }
+  }
+
+  [[nodiscard]] UnaryAnswer AnswerOf(Connection connection) {
+    UnaryAnswer answer = [self = weak_from_this(), connection](UnaryResult result) {
+      const auto impl = self.lock();
+      if (!impl) return;
+      impl->WithStream(connection, [&result](Stream& stream) {
+        static_cast<InboundStream&>(stream).End(static_cast<grpc::StatusCode>(result.code), std::move(result.bytes));
+      });
+    };
+    const std::shared_ptr<void> unanswered(nullptr, [answer](void*) {
+      answer({Code::kUnavailable, "the server dropped the request, because it is overloaded or stopping"});
+    });
+    return [answer, unanswered](UnaryResult result) { answer(std::move(result)); };
+  }
+
   void AcceptNext() {
     if (is_ending_) return;
     const std::uint64_t id = ++last_id_;
@@ -258,24 +304,26 @@ class Transport::Impl {
     std::unique_lock lock(mutex_);
     std::optional<std::string> message = stream.Complete(completion.operation, is_ok);
     if (completion.operation == Operation::kStart && connection.is_inbound && is_ok) {
-      const bool is_welcome =
-          inbound_count_ <= kInboundConnectionsMax && static_cast<InboundStream&>(stream).has_known_method();
-      if (!is_welcome) stream.Close();
+      Admit(static_cast<InboundStream&>(stream));
       AcceptNext();
     }
+    const UnaryHandler* unary = UnaryHandlerOf(stream);
     if (message) {
       lock.unlock();
-      handlers_.on_message(connection, std::move(*message));
+      unary != nullptr ? (*unary)(*message, AnswerOf(connection))
+                       : handlers_.on_message(connection, std::move(*message));
       lock.lock();
     }
-    if (completion.operation == Operation::kStart || completion.operation == Operation::kRead) stream.ReadNext();
+    const bool reads_on = completion.operation == Operation::kRead && unary == nullptr;
+    if (completion.operation == Operation::kStart || reads_on) stream.ReadNext();
     stream.Proceed();
     if (!stream.is_done()) return;
     if (connection.is_inbound) --inbound_count_;
+    unary_calls_.erase(connection.id);
     streams_.erase(connection.id);
     lock.unlock();
     stream_ended_.notify_all();
-    handlers_.on_closed(connection);
+    if (unary == nullptr) handlers_.on_closed(connection);
   }
 
   TransportHandlers handlers_;
@@ -287,6 +335,7 @@ class Transport::Impl {
   std::mutex mutex_;
   std::condition_variable stream_ended_;
   std::map<std::uint64_t, std::unique_ptr<Stream>> streams_;
+  std::map<std::uint64_t, const UnaryHandler*> unary_calls_;  // the streams that are such calls
   std::uint64_t last_id_ = 0;
   std::size_t inbound_count_ = 0;  // with the one that waits for the next client
   bool is_ending_ = false;
@@ -294,7 +343,7 @@ class Transport::Impl {
 };
 
 Transport::Transport(TransportHandlers handlers, std::optional<Tls> tls)
-    : impl_(std::make_unique<Impl>(std::move(handlers), std::move(tls))) {}
+    : impl_(std::make_shared<Impl>(std::move(handlers), std::move(tls))) {}
 
 Transport::~Transport() { impl_->Shutdown(); }
 

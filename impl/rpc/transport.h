@@ -11,6 +11,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -21,6 +22,7 @@ namespace kelpie::rpc {
 inline constexpr std::size_t kMessageBytesMax = std::size_t{4} << 20U;    // a larger one closes its connection
 inline constexpr std::size_t kSendQueueBytesMax = std::size_t{8} << 20U;  // of a connection; further messages are lost
 inline constexpr std::size_t kInboundConnectionsMax = 512;                // further ones are closed at once
+inline constexpr std::size_t kUnaryCallsMax = 4096;  // open ones; further ones fail with RESOURCE_EXHAUSTED
 
 // Mutual TLS, as PEM texts. Both sides must have a valid certificate from the authority, and that of the side that
 // listens must name the IP address that the other one connects to.
@@ -39,10 +41,24 @@ struct Connection {
   friend bool operator==(const Connection&, const Connection&) = default;
 };
 
+enum class Code : std::uint8_t { kOk = 0, kInvalidArgument = 3, kUnavailable = 14 };  // gRPC's status codes
+
+struct UnaryResult {
+  Code code = Code::kOk;
+  std::string bytes;  // the reply, or the message of an error
+};
+
+// Ends a unary call, from any thread, and may outlive the transport. If its last copy is destroyed before it is called,
+// the call fails with kUnavailable.
+using UnaryAnswer = std::function<void(UnaryResult result)>;
+// By full name, such as "/package.Service/Method".
+using UnaryMethods = std::map<std::string, std::function<void(const std::string& request, const UnaryAnswer& answer)>>;
+
 // The transport's own thread calls them, one at a time. They may call the transport, and must not block.
 struct TransportHandlers {
   std::function<void(Connection connection, std::string message)> on_message;
   std::function<void(Connection connection)> on_closed;  // the last call about a connection
+  UnaryMethods unary = {};                               // served on the address of Listen
 };
 
 class Transport {
@@ -64,7 +80,7 @@ class Transport {
 
  private:
   class Impl;
-  std::unique_ptr<Impl> impl_;
+  std::shared_ptr<Impl> impl_;
 };
 
 }  // namespace kelpie::rpc

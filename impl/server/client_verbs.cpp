@@ -55,6 +55,15 @@ class ClientVerb {
     return std::nullopt;
   }
 
+  // Returns an exit code if the node does not know the type of one of the actors.
+  [[nodiscard]] std::optional<int> CheckTypes(const std::vector<std::string>& actors) {
+    for (const std::string& actor : actors) {
+      const std::string problem = actors::CheckType(actor, client_->actor_types());
+      if (!problem.empty()) return BadInput(problem);
+    }
+    return std::nullopt;
+  }
+
   [[nodiscard]] int Succeed(const std::string& outcome, const std::string& text, const std::string& fields = "") {
     out_ << (json_ ? JsonOf(outcome, fields) : text) << "\n";
     return cluster::kExitOk;
@@ -101,12 +110,7 @@ std::string CountOf(const std::string& actor, const std::string& text) {
   return text.empty() ? "0" : text;
 }
 
-std::string CheckActor(const std::string& actor) {
-  if (std::string problem = wire::CheckActorName(actor); !problem.empty()) return problem;
-  if (actors::SampleTypes().TypeOf(actor) != nullptr) return "";
-  return "there is no actor type '" + std::string(actors::TypeNameOf(actor)) + "'; the types are " +
-         JoinNames(actors::SampleTypes().names());
-}
+std::string CheckActor(const std::string& actor) { return wire::CheckActorName(actor); }
 
 int ReportCall(ClientVerb& verb, const machines::ClientCall& call, const RequestResult<machines::CallResult>& result) {
   const std::string sequence = std::to_string(call.sequence);
@@ -204,6 +208,7 @@ int RunCall(int argc, const char* const* argv, std::ostream& out, std::ostream& 
   command.SetExamples({{"kelpie call a1", "Adds one to the counter a1."},
                        {"kelpie call account:ann deposit 5 --client shop --sequence 1", "May be repeated safely."}});
   if (const auto exit = verb.Start(argc, argv)) return *exit;
+  if (const auto exit = verb.CheckTypes({call.actor})) return *exit;
   for (const std::string& word : words) call.message.append(&word == words.data() ? "" : " ").append(word);
   call.is_logged = wait == "accepted";
   const bool is_new = call.client.empty();
@@ -229,6 +234,7 @@ int RunStatus(int argc, const char* const* argv, std::ostream& out, std::ostream
   ClientVerb verb("status", "Prints the members and actors of a cluster, as its store has them.", out, err);
   verb.command().Add("actors", actors, "the actors to show (default: those of node --actors)").Check(CheckActor);
   if (const auto exit = verb.Start(argc, argv)) return *exit;
+  if (const auto exit = verb.CheckTypes(actors)) return *exit;
   const auto status = verb.client().Status(actors.empty() ? verb.listed_actors() : actors, verb.deadline_ms());
   if (!status) return verb.BadInput(status.error().message);
   (verb.json() ? PrintStatusJson : PrintStatus)(*status, out);
@@ -245,6 +251,7 @@ int RunMove(int argc, const char* const* argv, std::ostream& out, std::ostream& 
   verb.command().Add("actor", actor, "the actor's name").Required().Check(CheckActor);
   verb.command().Add("target", target, "the name of the node that shall own it").Required();
   if (const auto exit = verb.Start(argc, argv, &target)) return *exit;
+  if (const auto exit = verb.CheckTypes({actor})) return *exit;
   const auto moved = verb.client().Move(actor, target, verb.deadline_ms());
   if (!moved) return verb.Fail(kExitInconclusive, "unfinished", "the move has not finished", moved.error());
   return verb.Succeed("done", actor + " is active on " + target);

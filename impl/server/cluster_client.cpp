@@ -53,6 +53,8 @@ RequestResult<wire::Cluster> ClusterClient::Open(std::int64_t deadline_ms) {
   if (!description) return tl::make_unexpected(description.error());
   store_address_ = description->store_address.empty() ? address_ : description->store_address;
   cluster_ = description->cluster;
+  // A node that does not list its types has the samples.
+  actor_types_ = description->actor_types.empty() ? actors::SampleTypes().names() : description->actor_types;
   return cluster_;
 }
 

@@ -48,6 +48,8 @@ class ClusterClient {
 
   // Every other function requires that this one has succeeded.
   [[nodiscard]] RequestResult<wire::Cluster> Open(std::int64_t deadline_ms);
+  // Those of the node that Open asked.
+  [[nodiscard]] const std::vector<std::string>& actor_types() const { return actor_types_; }
 
   [[nodiscard]] RequestResult<ClusterStatus> Status(const std::vector<std::string>& actors, std::int64_t deadline_ms);
   // The nodes that were listed at the founding, or have joined since.
@@ -74,6 +76,7 @@ class ClusterClient {
   std::string address_;
   std::string store_address_;
   wire::Cluster cluster_;
+  std::vector<std::string> actor_types_;
   Client client_;
 };
 

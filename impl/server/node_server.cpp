@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "impl/rpc/transport.h"
+#include "impl/server/client_service.h"
 #include "impl/server/etcd_service.h"
 #include "impl/server/log_service.h"
 #include "impl/server/node_loop.h"
@@ -32,6 +33,7 @@ machines::NodeOptions MachineOptions(const NodeConfig& config, const Identity& i
   options.rho_per_thousand = config.rho_per_thousand;
   options.tool_timeout_ms = config.tool_timeout_ms;
   options.bug = config.bug;
+  options.types = config.types;
   return options;
 }
 
@@ -51,8 +53,9 @@ class NodeServer {
   NodeServer(const NodeConfig& config, EventLog& log)
       : config_(config),
         log_(log),
+        service_(*config.types, config.tls),
         transport_({[this](rpc::Connection from, const std::string& bytes) { OnMessage(from, bytes); },
-                    [this](rpc::Connection connection) { OnClosed(connection); }},
+                    [this](rpc::Connection connection) { OnClosed(connection); }, service_.Methods()},
                    config.tls) {
     rpc::OnHandshakeFailure([&log](const std::string& reason) { log.Write("tls_failed", {{"reason", reason}}); });
   }
@@ -88,6 +91,10 @@ class NodeServer {
     loop_ = std::make_unique<NodeLoop>(options, std::move(startup->records), std::move(outputs), log_, metrics_);
     StartServices(*startup, options);
     is_ready_ = true;
+    service_.Start(options.address, [this](machines::ClientCall call, machines::CallDone done, std::size_t size_bytes) {
+      loop_->RunOrPost([this, held = std::move(call), reply = std::move(done)] { loop_->Call(held, reply); },
+                       size_bytes);
+    });
     log_.Write(
         "started",
         {{"node", identity_.node}, {"cluster", identity_.cluster.id}, {"process", std::to_string(identity_.process)}});
@@ -213,7 +220,8 @@ class NodeServer {
   std::string Serve(const Origin& origin, const store::ReadRequest& read) { return ServeByStore(origin, read); }
 
   std::string Serve(const Origin& origin, const wire::DescribeRequest&) {
-    Reply(origin, wire::Description{identity_.cluster, identity_.node, config_.join, etcd_ != nullptr});
+    Reply(origin,
+          wire::Description{identity_.cluster, identity_.node, config_.join, etcd_ != nullptr, config_.types->names()});
     return "";
   }
 
@@ -259,7 +267,8 @@ class NodeServer {
   const EtcdService* etcd_ = nullptr;    // store_, if that is etcd
   std::uint64_t recorded_version_ = 0;   // of the last wire::Seen; the loop's
   std::atomic<bool> is_ready_ = false;   // the members above are set
-  rpc::Transport transport_;             // last, because its handlers use the others
+  ClientService service_;
+  rpc::Transport transport_;  // last, because its handlers use the others
 };
 
 }  // namespace

@@ -13,6 +13,7 @@
 #include <tl/expected.hpp>
 #include <vector>
 
+#include "impl/actors/registry.h"
 #include "impl/env/files.h"
 #include "impl/etcd/etcd_store.h"
 #include "impl/machines/bugs.h"
@@ -43,6 +44,7 @@ struct NodeConfig {
   std::string record;  // empty: nothing is recorded
   std::optional<rpc::Tls> tls;
   machines::Bug bug = machines::Bug::kNone;
+  const actors::Registry* types = &actors::SampleTypes();
 };
 
 struct NodeStartup {

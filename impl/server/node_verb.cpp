@@ -53,7 +53,13 @@ tl::expected<machines::Bug, std::string> FindNodeBug(const std::string& name) {
 std::string CheckEtcdEndpoint(const std::string& text) { return CheckPlainAddress(text, "etcd is reached"); }
 
 int RunNode(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
+  return RunNodeWith(actors::SampleTypes(), argc, argv, out, err);
+}
+
+int RunNodeWith(const actors::Registry& types, int argc, const char* const* argv, std::ostream& out,
+                std::ostream& err) {
   NodeConfig config;
+  config.types = &types;
   std::string bug;
   TlsOptions tls_options;
   const auto check_name = [](const std::string& name) { return wire::CheckName(name); };

@@ -8,6 +8,7 @@
 #include <tl/expected.hpp>
 #include <vector>
 
+#include "impl/actors/registry.h"
 #include "impl/machines/bugs.h"
 
 namespace kelpie::server {
@@ -16,6 +17,7 @@ inline constexpr int kExitFailed = 1;
 inline constexpr int kExitInconclusive = 2;
 
 int RunNode(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
+int RunNodeWith(const actors::Registry& types, int argc, const char* const* argv, std::ostream& out, std::ostream& err);
 int RunCall(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
 int RunStatus(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
 int RunMove(int argc, const char* const* argv, std::ostream& out, std::ostream& err);

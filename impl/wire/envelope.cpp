@@ -69,6 +69,7 @@ struct BodyEncoder {
     description.set_node(body.node);
     description.set_store_address(body.store_address);
     description.set_uses_etcd(body.uses_etcd);
+    description.mutable_actor_types()->Add(body.actor_types.begin(), body.actor_types.end());
   }
   void operator()(const MoveRequest& body) const {
     out.mutable_move_request()->set_actor(body.actor);
@@ -127,8 +128,11 @@ Body DecodeBody(const proto::Envelope& in) {
     case proto::Envelope::kDescribeRequest: return DescribeRequest{};
     case proto::Envelope::kDescription: {
       const proto::Description& description = in.description();
-      return Description{FromProto(description.cluster()), description.node(), description.store_address(),
-                         description.uses_etcd()};
+      return Description{FromProto(description.cluster()),
+                         description.node(),
+                         description.store_address(),
+                         description.uses_etcd(),
+                         {description.actor_types().begin(), description.actor_types().end()}};
     }
     case proto::Envelope::kMoveRequest: return MoveRequest{in.move_request().actor(), in.move_request().target()};
     case proto::Envelope::kDrainRequest: return DrainRequest{in.drain_request().is_undone()};

@@ -39,6 +39,7 @@ struct Description {
   std::string node;
   std::string store_address;  // where rows can be read; empty: at this node
   bool uses_etcd = false;
+  std::vector<std::string> actor_types = {};
 };
 
 // To the primary. The acknowledgement says that it arrived, and the store shows what became of it.

@@ -107,6 +107,7 @@ test_cluster() {
   stop n2 INT || fail "n2 did not stop cleanly"
   expect 0 '^trace: [0-9]+ events$' project records --out trace
   expect 0 'conforms to KelpieOwnership' check trace --all-specs
+  ! grep 'was not read' output || fail "check warns of a file that project wrote"
   expect 3 'trace is not empty' project records --out trace
   rm records/n1.1.rec
   expect 3 'no process recorded the request n1' project records --out other
@@ -137,6 +138,7 @@ TOOLS
     --json --node "${address[edge]}" --timeout-ms 120000
   ask 1 'another message was executed' call account:ann deposit 6 "${id[@]}" 1
   ask 3 'account:ann rejected the message: an account takes' call account:ann borrow 5
+  ask 3 "there is no actor type 'acount'" call acount:ann
   ask 3 'needs a --sequence' call account:ann deposit 1 --client shop
   ask 0 '^account:ann +[a-z0-9]+ +"1 5"$' status account:ann
   ask 0 '^account:new is active on edge$' move account:new edge
@@ -180,7 +182,6 @@ test_refusals() {
   expect 3 'is not a name' node --name N1
   expect 3 'runs only in the simulator' torture --bug blind_writes
   expect 3 'is not an executable file' node --tools absent
-  expect 3 "there is no actor type 'acount'" call acount:ann
   expect 3 'HTTP is served without TLS' node --http 0.0.0.0:9400
   expect 3 "has no fault 'lose_quorum'" torture --faults kill,lose_quorum
   refused 'occurs twice' new --members n1,a1

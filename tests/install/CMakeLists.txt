@@ -3,6 +3,8 @@
 # Built here too, so that the linters know how to compile it.
 add_library(install_recorder_program OBJECT EXCLUDE_FROM_ALL recorder_program.cpp)
 target_link_libraries(install_recorder_program PRIVATE kelpie::record)
+add_library(install_cell_node OBJECT EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/examples/node/cell_node.cpp)
+target_link_libraries(install_cell_node PRIVATE kelpie::node)
 
 if(KELPIE_SANITIZE)
   return()  # a user's program would need the sanitizers' libraries
@@ -13,4 +15,5 @@ foreach(variant package prefix fetch clone)
 endforeach()
 kelpie_make_nightly(install_clone_test TIMEOUT 7200 LABELS install)
 kelpie_covers(install_package_test install_prefix_test TARGETS kelpie_installed ONLY trace/record PATHS command/)
+kelpie_covers(install_package_test PATHS examples/node/ impl/server/node_ impl/actors/)
 kelpie_covers(install_fetch_test PATHS trace/CMakeLists.txt trace/record/ trace/file/CMakeLists.txt)

@@ -82,6 +82,8 @@ test_cmake_package() {
   test_lookup both/embedding_example
 }
 
+test_own_actor() { bash own_actor.sh "$prefix"; }
+
 test_components() {
   local without_antlr=(-DCMAKE_PREFIX_PATH="$prefix" -Dkelpie_antlr4-runtime_LIBRARY=OFF)
   expect 0 'kelpie::checker is not defined' configure packaged parts "${without_antlr[@]}"
@@ -204,7 +206,7 @@ test_fetch() {
 }
 
 case $variant in
-  package) tests=(tutorial project_file demo cmake_package dependencies) ;;
+  package) tests=(tutorial project_file demo cmake_package own_actor dependencies) ;;
   prefix | clone) tests=(tutorial demo cmake_package components conformance_function command) ;;
   fetch) tests=(fetch) ;;
 esac

@@ -1,0 +1,154 @@
+#include "impl/server/client_service.h"
+
+#include <utility>
+
+#include "impl/actors/execute.h"
+#include "impl/server/cluster_client.h"
+#include "impl/server/posix.h"
+#include "impl/wire/schema.h"
+#include "node_service.pb.h"
+
+namespace kelpie::server {
+namespace {
+
+namespace api = node::v1;
+
+constexpr std::int64_t kStatusMs = 2000;
+constexpr std::int64_t kStatusIdleMs = 60'000;
+
+std::string CheckServedActor(const std::string& actor, const actors::Registry& types) {
+  const std::string problem = wire::CheckActorName(actor);
+  return problem.empty() ? actors::CheckType(actor, types.names()) : problem;
+}
+
+// Returns what is wrong with the request, or an empty string.
+std::string ParseCallRequest(const std::string& bytes, const actors::Registry& types, machines::ClientCall& call) {
+  api::CallRequest request;
+  if (!request.ParseFromString(bytes)) return "the request is not a CallRequest";
+  if (!api::Wait_IsValid(request.wait())) return "there is no Wait with the number " + std::to_string(request.wait());
+  call = {request.actor(), request.client(), request.sequence(), request.message(),
+          request.wait() == api::WAIT_ACCEPTED};
+  if (std::string problem = wire::CheckCall(call); !problem.empty()) return problem;
+  return types.TypeOf(call.actor) == nullptr ? actors::CheckType(call.actor, types.names()) : "";
+}
+
+rpc::UnaryResult CallReplyOf(const machines::CallResult& result) {
+  api::CallReply reply;
+  switch (result.outcome) {
+    case machines::CallOutcome::kRejected:
+      return {rpc::Code::kInvalidArgument, "a message that is not read-only needs a client and a sequence from 1"};
+    case machines::CallOutcome::kCommitted:
+      if (result.reply.starts_with(actors::kErrorPrefix)) {
+        reply.set_outcome(api::OUTCOME_REJECTED);
+        reply.set_reason(result.reply.substr(actors::kErrorPrefix.size()));
+      } else {
+        reply.set_outcome(api::OUTCOME_COMMITTED);
+        reply.set_reply(result.reply);
+      }
+      break;
+    case machines::CallOutcome::kAccepted: reply.set_outcome(api::OUTCOME_ACCEPTED); break;
+    case machines::CallOutcome::kExpired: reply.set_outcome(api::OUTCOME_EXPIRED); break;
+    case machines::CallOutcome::kMismatch: reply.set_outcome(api::OUTCOME_NOT_EXECUTED); break;
+    case machines::CallOutcome::kConflict: reply.set_outcome(api::OUTCOME_CONFLICT); break;
+    case machines::CallOutcome::kUnknown: break;
+  }
+  return {rpc::Code::kOk, reply.SerializeAsString()};
+}
+
+api::MemberState ApiStateOf(machines::MemberState state) {
+  switch (state) {
+    case machines::MemberState::kLeft: break;
+    case machines::MemberState::kJoining: return api::MEMBER_STATE_JOINING;
+    case machines::MemberState::kAdmitted: return api::MEMBER_STATE_ADMITTED;
+    case machines::MemberState::kActive: return api::MEMBER_STATE_ACTIVE;
+    case machines::MemberState::kLeaving: return api::MEMBER_STATE_LEAVING;
+    case machines::MemberState::kFailed: return api::MEMBER_STATE_FAILED;
+  }
+  return api::MEMBER_STATE_LEFT;
+}
+
+std::string StatusReplyOf(const ClusterStatus& status, const actors::Registry& types) {
+  api::StatusReply reply;
+  reply.set_cluster(status.id);
+  reply.set_view(status.view);
+  reply.set_primary(status.primary.holder);
+  reply.set_term(status.primary.term);
+  for (const MemberStatus& member : status.members) {
+    api::Member& out = *reply.add_members();
+    out.set_name(member.name);
+    out.set_state(ApiStateOf(member.row.state));
+    out.set_address(member.address);
+  }
+  for (const ActorStatus& actor : status.actors) {
+    api::Actor& out = *reply.add_actors();
+    out.set_name(actor.name);
+    out.set_owner(actor.owner);
+    out.set_state(actor.state);
+    if (IsOpen(actor.migration)) out.set_moving_to(actor.migration.target);
+  }
+  for (const std::string& name : types.names()) reply.add_actor_types(name);
+  return reply.SerializeAsString();
+}
+
+}  // namespace
+
+ClientService::~ClientService() {
+  is_running_ = false;
+  jobs_.PushAlways(std::nullopt);
+  if (thread_.joinable()) thread_.join();
+}
+
+rpc::UnaryMethods ClientService::Methods() {
+  const auto once_started = [this](auto method) {
+    return [this, method](const std::string& bytes, const rpc::UnaryAnswer& answer) {
+      is_running_ ? (this->*method)(bytes, answer) : answer({rpc::Code::kUnavailable, "the node is starting"});
+    };
+  };
+  return {{"/kelpie.node.v1.Node/Call", once_started(&ClientService::Call)},
+          {"/kelpie.node.v1.Node/Status", once_started(&ClientService::Status)}};
+}
+
+void ClientService::Start(const std::string& address, Submit submit) {
+  submit_ = std::move(submit);
+  is_running_ = true;
+  thread_ = std::thread([this, address] { ReadStatuses(address); });
+}
+
+void ClientService::Call(const std::string& bytes, const rpc::UnaryAnswer& answer) {
+  const google::protobuf::LogSilencer silencer;  // protobuf would report invalid UTF-8 in the node's log
+  machines::ClientCall call;
+  if (std::string problem = ParseCallRequest(bytes, types_, call); !problem.empty()) {
+    return answer({rpc::Code::kInvalidArgument, std::move(problem)});
+  }
+  submit_(
+      std::move(call), [answer](const machines::CallResult& result) { answer(CallReplyOf(result)); }, bytes.size());
+}
+
+void ClientService::Status(const std::string& bytes, const rpc::UnaryAnswer& answer) {
+  const google::protobuf::LogSilencer silencer;
+  const auto refuse = [&answer](std::string problem) { answer({rpc::Code::kInvalidArgument, std::move(problem)}); };
+  api::StatusRequest request;
+  if (!request.ParseFromString(bytes)) return refuse("the request is not a StatusRequest");
+  std::vector<std::string> actors(request.actors().begin(), request.actors().end());
+  if (actors.size() > wire::kActorsMax) return refuse("the limit is " + std::to_string(wire::kActorsMax) + " actors");
+  for (const std::string& actor : actors) {
+    if (std::string problem = CheckServedActor(actor, types_); !problem.empty()) return refuse(std::move(problem));
+  }
+  (void)jobs_.Push(StatusJob{std::move(actors), NowMs() + kStatusMs, answer}, bytes.size());
+}
+
+void ClientService::ReadStatuses(const std::string& address) {
+  std::optional<ClusterClient> client;  // a node that is never asked opens no connection
+  while (is_running_) {
+    const std::optional<StatusJob> job = jobs_.TakeOne(kStatusIdleMs).value_or(std::nullopt);
+    if (!job) continue;
+    if (!client) client.emplace(address, tls_);
+    const auto status = client->Open(job->deadline_ms).and_then([&](const wire::Cluster& cluster) {
+      return client->Status(job->actors.empty() ? cluster.actors : job->actors, job->deadline_ms);
+    });
+    job->answer(status ? rpc::UnaryResult{rpc::Code::kOk, StatusReplyOf(*status, types_)}
+                       : rpc::UnaryResult{rpc::Code::kUnavailable, status.error().message});
+  }
+}
+
+}  // namespace kelpie::server

@@ -1,0 +1,164 @@
+"""The unary service of node_service.proto, as a Python client with Debian's gRPC uses it.
+
+usage: node_service_test.py PROGRAMS
+"""
+import importlib
+import json
+import pathlib
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+
+import grpc
+
+NODE = pathlib.Path(sys.argv.pop(1)).resolve() / "kelpie-node"
+PROTO_FOLDER = pathlib.Path(__file__).resolve().parents[2] / "impl/server"
+HANG_SECONDS = 120
+NO_PROXY = [("grpc.enable_http_proxy", 0)]
+api = service = None
+
+
+def setUpModule():
+    global api, service
+    with tempfile.TemporaryDirectory() as folder:
+        subprocess.run([sys.executable, "-m", "grpc_tools.protoc", f"-I{PROTO_FOLDER}", f"--python_out={folder}",
+                        f"--grpc_python_out={folder}", "node_service.proto"], check=True)
+        sys.path.insert(0, folder)
+        api = importlib.import_module("node_service_pb2")
+        service = importlib.import_module("node_service_pb2_grpc")
+
+
+class Node:
+    def __init__(self, test, name, *options):
+        self.log = test.folder / f"{name}.log"
+        with self.log.open("w") as log:
+            self.process = subprocess.Popen(
+                [NODE, "node", "--data", name, "--name", name, "--listen", "127.0.0.1:0", *options],
+                cwd=test.folder, stderr=log)
+        test.addCleanup(self.process.wait)
+        test.addCleanup(self.process.kill)
+        self.address = self.await_event("listening")["address"]
+        self.channel = grpc.insecure_channel(self.address, NO_PROXY)
+        test.addCleanup(self.channel.close)
+        self.stub = service.NodeStub(self.channel)
+
+    def events(self):
+        return [json.loads(line) for line in self.log.read_text().split("\n")[:-1]]
+
+    def await_event(self, name):
+        end = time.monotonic() + HANG_SECONDS
+        while time.monotonic() < end:
+            for event in self.events():
+                if event["event"] == name:
+                    return event
+            time.sleep(0.02)
+        raise AssertionError(f"no event {name} in {self.log.read_text()}")
+
+    def stop(self):
+        self.process.terminate()
+        return self.process.wait(HANG_SECONDS)
+
+    def call(self, actor, message, sequence=0, **fields):
+        """Repeats the call until it has an outcome, and returns that outcome's name with its text."""
+        request = api.CallRequest(actor=actor, message=message, client="shop" if sequence else "", sequence=sequence,
+                                  **fields)
+        for _ in range(HANG_SECONDS // 5):
+            reply = self.stub.Call(request, timeout=HANG_SECONDS)
+            if reply.outcome != api.OUTCOME_UNKNOWN:
+                break
+        return api.Outcome.Name(reply.outcome).removeprefix("OUTCOME_"), reply.reply or reply.reason
+
+    def status(self, *actors):
+        return self.stub.Status(api.StatusRequest(actors=actors), timeout=HANG_SECONDS)
+
+
+class NodeServiceTest(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = pathlib.Path(folder.name)
+        self.n1 = Node(self, "n1")
+        self.n1.await_event("serving")
+
+    def join(self):
+        node = Node(self, "n2", "--join", self.n1.address)
+        node.await_event("serving")
+        return node
+
+    def assert_fails(self, code, text, function, *arguments, **fields):
+        with self.assertRaises(grpc.RpcError) as raised:
+            function(*arguments, **fields)
+        self.assertEqual(raised.exception.code().name, code, raised.exception)
+        self.assertIn(text, raised.exception.details())
+
+    def test_outcomes_and_status(self):
+        n1, n2 = self.n1, self.join()
+        for node in n1, n2:
+            self.assertEqual(node.call("account:ann", b"deposit 5", 1), ("COMMITTED", b"ok entry=1 balance=5"))
+        self.assertEqual(n2.call("account:ann", b"deposit 6", 1), ("NOT_EXECUTED", b""))
+        outcome, reason = n2.call("account:ann", b"\xff\0", 2)
+        self.assertEqual((outcome, reason[:16]), ("REJECTED", b"an account takes"))
+        self.assertEqual(n2.call("account:ann", b"balance"), ("COMMITTED", b"ok entry=1 balance=5"))
+        for sequence in range(1, 18):
+            self.assertEqual(n1.call("hits", b"", sequence), ("COMMITTED", b"%d" % sequence))
+        self.assertEqual(n1.call("hits", b"", 1), ("EXPIRED", b""))
+
+        status = n2.status("hits", "account:new")
+        self.assertEqual([(member.name, member.state, member.address) for member in status.members],
+                         [("n1", api.MEMBER_STATE_ACTIVE, n1.address), ("n2", api.MEMBER_STATE_ACTIVE, n2.address),
+                          ("n3", api.MEMBER_STATE_LEFT, "")])
+        self.assertEqual([(actor.name, actor.state) for actor in status.actors],
+                         [("hits", b"17"), ("account:new", b"")])
+        self.assertIn(status.actors[0].owner, ["n1", "n2"])
+        self.assertEqual(status.cluster, n1.await_event("started")["cluster"])
+        self.assertEqual(status.actor_types, ["account", "agent", "counter"])
+        self.assertEqual([actor.name for actor in n1.status().actors], ["a1", "a2", "a3", "a4"])
+
+    def test_without_the_store(self):
+        n2 = self.join()
+        self.assertEqual(self.n1.stop(), 0)
+        request = api.CallRequest(actor="a2", client="shop", sequence=1)
+        undecided = n2.stub.Call.future(request, timeout=HANG_SECONDS)
+        self.assertEqual(n2.call("a1", b"add", 1, wait=api.WAIT_ACCEPTED), ("ACCEPTED", b""))
+        self.assertEqual(n2.call("a1", b"", 1, wait=api.WAIT_ACCEPTED), ("CONFLICT", b""))
+        self.assert_fails("UNAVAILABLE", "the store is not available", n2.status)
+        self.assertEqual(undecided.result().outcome, api.OUTCOME_UNKNOWN)
+
+        # An open call does not keep the node from stopping.
+        open_call = n2.stub.Call.future(request, timeout=HANG_SECONDS)
+        n2.call("a3", b"add", 1, wait=api.WAIT_ACCEPTED)
+        self.assertEqual(n2.stop(), 0)
+        self.assertTrue(open_call.exception() or open_call.result().outcome == api.OUTCOME_UNKNOWN)
+
+    def test_more_open_calls_than_connections_are_each_executed_once(self):
+        requests = [api.CallRequest(actor="a1", client=f"c{number}", sequence=1) for number in range(600)]
+        counts = []
+        while requests:
+            calls = [(request, self.n1.stub.Call.future(request, timeout=HANG_SECONDS)) for request in requests]
+            requests = [request for request, call in calls if call.result().outcome == api.OUTCOME_UNKNOWN]
+            counts += [int(call.result().reply) for _, call in calls if call.result().outcome != api.OUTCOME_UNKNOWN]
+        self.assertEqual(sorted(counts), list(range(1, 601)))
+
+    def test_bad_requests(self):
+        node, invalid = self.n1, "INVALID_ARGUMENT"
+        self.assert_fails(invalid, "there is no actor type 'acount'", node.call, "acount:ann", b"balance")
+        self.assert_fails(invalid, "there is no actor type 'acount'", node.status, "acount:ann")
+        self.assert_fails(invalid, "is not a name", node.call, "", b"get")
+        self.assert_fails(invalid, "needs a client and a sequence", node.call, "a1", b"add")
+        self.assert_fails(invalid, "at most 16384 bytes", node.call, "a1", b"x" * 16385, 1)
+        self.assert_fails(invalid, "there is no Wait", node.call, "a1", b"add", 1, wait=7)
+        self.assert_fails(invalid, "the limit is 1024 actors", node.status, *["a1"] * 1025)
+        for method in "Call", "Status":
+            raw = node.channel.unary_unary(f"/kelpie.node.v1.Node/{method}")
+            for request in b"\xff\xff", b"\x0a\x01\xff":
+                self.assert_fails(invalid, f"not a {method}Request", raw, request, timeout=HANG_SECONDS)
+        self.assert_fails("UNIMPLEMENTED", "", node.channel.unary_unary("/kelpie.node.v1.Node/Move"), b"")
+        self.assertEqual(node.call("a1", b"get"), ("COMMITTED", b"0"))
+        self.assertEqual(node.stop(), 0)
+        self.assertEqual(node.events()[-1]["event"], "stopped")  # and every line is JSON
+
+
+if __name__ == "__main__":
+    unittest.main()
