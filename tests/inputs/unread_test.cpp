@@ -43,6 +43,8 @@ class Unread : public InputsTest {
 TEST_F(Unread, AWholeTraceHasNoWarning) {
   Write("run/a.jsonl", kBothActions);
   Write("run/run.json", R"({"format":"kelpie.simulate/1"})");
+  EXPECT_TRUE(Exits(CheckFile(Path("run"), {"--strict"}), 0));
+  Write("run/run.json", R"({"format":"kelpie.project/1","events":2})");
   Write("run/S.cfg", "");
   EXPECT_TRUE(Exits(CheckFile(Path("run"), {"--strict"}), 0));
   EXPECT_TRUE(Exits(Trace({"verify", Path("run"), "--strict"}), 0));

@@ -21,10 +21,11 @@ bool BelongsBesideTrace(const fs::path& path) {
   if (path.extension() == ".tla" || path.extension() == ".cfg") return true;
   if (path.filename() == kFolderListName) return true;
   if (path.filename() != "run.json" || IsReadOnce(path.string())) return false;
-  constexpr std::string_view kSummary = R"({"format":"kelpie.simulate/)";
-  std::string head(kSummary.size(), ' ');
+  constexpr std::string_view kSimulated = R"({"format":"kelpie.simulate/)";
+  constexpr std::string_view kProjected = R"({"format":"kelpie.project/)";
+  std::string head(kSimulated.size(), ' ');
   std::ifstream(path, std::ios::binary).read(head.data(), static_cast<std::streamsize>(head.size()));
-  return head == kSummary;
+  return head == kSimulated || head.starts_with(kProjected);
 }
 
 ReadWarning UnreadEntry(const fs::path& path) {
