@@ -22,14 +22,16 @@ class Trace:
 
 def office(client: Connection) -> None:
     trace, free = Trace("office"), 5
-    for args, causes in iter(client.recv, None):
+    while request := client.recv():
+        args, causes = request
         free -= args["n"]
         client.send(trace.emit(action="Reserve", args=args, updates={"free": free}, causes=causes))
 
 
 def till(client: Connection) -> None:
     trace, sold = Trace("till"), 0
-    for args, causes in iter(client.recv, None):
+    while request := client.recv():
+        args, causes = request
         sold += args["n"]
         client.send(trace.emit(action="Pay", args=args, updates={"sold": sold}, causes=causes))
 
