@@ -1,7 +1,8 @@
 # What `cmake --install` installs; docs/install.md shows the layout. The folders are fixed relative to the prefix and
 # every part finds the others from its own location, so an installation can be moved.
 
-set(kelpie_programs kelpie-checker kelpie-trace kelpie-simulate kelpie-wal kelpie-demo)
+set(kelpie_command_programs kelpie-checker kelpie-trace kelpie-simulate kelpie-wal kelpie-demo)
+set(kelpie_programs ${kelpie_command_programs})
 if(TARGET kelpie-node)
   list(APPEND kelpie_programs kelpie-node)
 endif()
@@ -23,12 +24,17 @@ add_custom_command(
   DEPENDS ${kelpie_programs} command/generate.sh command/dispatch.sh command/completion.sh command/bench.sh
   COMMENT "Generating the man page and the completion scripts"
   VERBATIM)
-# Everything that is installed, and nothing else.
-add_custom_target(kelpie_installed ALL DEPENDS ${kelpie_command_dir}/kelpie.1.gz)
+# What the component `command` installs; then everything that is installed, and nothing else.
+add_custom_target(kelpie_command DEPENDS ${kelpie_command_dir}/kelpie.1.gz)
+add_custom_target(kelpie_installed ALL)
+add_dependencies(kelpie_installed kelpie_command)
 
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME command)
 install(PROGRAMS ${kelpie_command_dir}/kelpie DESTINATION bin)
-install(TARGETS ${kelpie_programs} kelpie_z3 DESTINATION libexec/kelpie)
+install(TARGETS ${kelpie_command_programs} kelpie_z3 DESTINATION libexec/kelpie)
+if(TARGET kelpie-node)
+  install(TARGETS kelpie-node DESTINATION libexec/kelpie COMPONENT node)
+endif()
 install(PROGRAMS command/bench.sh DESTINATION libexec/kelpie)
 install(DIRECTORY command/bench DESTINATION libexec/kelpie FILES_MATCHING PATTERN "*.py")
 install(FILES command/dispatch.sh command/completion.sh DESTINATION libexec/kelpie)
@@ -42,4 +48,3 @@ install(FILES ${kelpie_command_dir}/completion.fish DESTINATION share/fish/vendo
 
 include(${CMAKE_CURRENT_LIST_DIR}/install-node.cmake)
 include(${CMAKE_CURRENT_LIST_DIR}/export.cmake)
-include(${CMAKE_CURRENT_LIST_DIR}/debian.cmake)

@@ -11,14 +11,19 @@ programs=${self%/*}/../libexec/kelpie
 source "$programs/dispatch.sh" || exit 70
 
 run_program() {
-  if [ "$1" = kelpie-node ] && [ ! -x "$programs/$1" ]; then
-    echo "kelpie: this installation has no node; configure the build with -DKELPIE_NODE=ON" >&2
-    exit 3
-  elif [ ! -x "$programs/$1" ]; then
-    echo "kelpie: the installation is incomplete: $programs/$1 is missing" >&2
-    exit 70
-  fi
-  exec "$programs/$1" "${@:2}"
+  [ ! -x "$programs/$1" ] || exec "$programs/$1" "${@:2}"
+  case $1 in
+    kelpie-node)
+      echo "kelpie: this installation has no node; install the Debian package kelpie-node, or build with -DKELPIE_NODE=ON" >&2
+      exit 3
+      ;;
+    kelpie-demo | kelpie-simulate | kelpie-wal)
+      echo "kelpie: this installation has no reference system; install the Debian package kelpie-checker, or use a checkout" >&2
+      exit 3
+      ;;
+  esac
+  echo "kelpie: the installation is incomplete: $programs/$1 is missing" >&2
+  exit 70
 }
 
 dispatch "$@"

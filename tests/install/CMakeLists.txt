@@ -1,4 +1,4 @@
-# Kelpie as others get it; install_test.sh describes the variants.
+# Kelpie as others get it; install_test.sh and archive_test.sh describe the variants.
 
 # Built here too, so that the linters know how to compile it.
 add_library(install_recorder_program OBJECT EXCLUDE_FROM_ALL recorder_program.cpp)
@@ -17,3 +17,12 @@ kelpie_make_nightly(install_clone_test TIMEOUT 7200 LABELS install)
 kelpie_covers(install_package_test install_prefix_test TARGETS kelpie_installed ONLY trace/record PATHS command/)
 kelpie_covers(install_package_test PATHS examples/node/ impl/server/node_ impl/actors/)
 kelpie_covers(install_fetch_test PATHS trace/CMakeLists.txt trace/record/ trace/file/CMakeLists.txt)
+
+foreach(variant pack files root npm)
+  add_test(NAME archive_${variant}_test COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/archive_test.sh ${variant}
+    ${CMAKE_CURRENT_BINARY_DIR}/archive ${PROJECT_BINARY_DIR})
+  set_tests_properties(archive_${variant}_test PROPERTIES LABELS install TIMEOUT 900 SKIP_RETURN_CODE 77)
+  kelpie_covers(archive_${variant}_test TARGETS kelpie_command docs_test ONLY command PATHS command/)
+endforeach()
+set_tests_properties(archive_pack_test PROPERTIES FIXTURES_SETUP archive)
+set_tests_properties(archive_files_test archive_root_test archive_npm_test PROPERTIES FIXTURES_REQUIRED archive)

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# What a user does with an installation. install_test.sh runs it in a temporary folder.
+# What a user does with an installation. install_test.sh and archive_test.sh run it in a temporary folder.
 # usage: as_user.sh VARIANT PREFIX SOURCE BUILD [DEMO OPTION...]
 set -euo pipefail
 variant=$1 prefix=$2 source=$3 build=$4 demo=("${@:5}")
@@ -175,22 +175,79 @@ test_command() {
   completes 'nothing ' ''
 }
 
-# declares FIELD LIBRARY...: the package's FIELD names the Debian package of each of these system libraries.
+# declares PACKAGE FIELD LIBRARY...: the package's FIELD names the Debian package of each of these system libraries.
 declares() {
-  local field files=("${@:2}") owners owner
-  field=$(dpkg-deb --field debian/kelpie_*.deb "$1")
+  local field files=("${@:3}") owners owner
+  field=$(dpkg-deb --field debian/"$1"_*.deb "$2")
   owners=$(dpkg-query --search "${files[@]/#/*/$(dpkg-architecture -qDEB_HOST_MULTIARCH)/}" | cut -d: -f1 | sort -u)
   for owner in $owners; do
-    [[ ", $field," =~ ,\ "$owner"[\ ,] ]] || fail "$1 lacks $owner: $field"
+    [[ ", $field," =~ ,\ "$owner"[\ ,] ]] || fail "$2 of $1 lacks $owner: $field"
   done
 }
 
 test_dependencies() {
-  local files
-  mapfile -t files < <(readelf -d "$prefix"/libexec/kelpie/kelpie-* | sed -n 's/.*(NEEDED).*\[\(.*\)\]/\1/p' | sort -u)
-  declares Depends "${files[@]}"
+  local files package
+  for package in kelpie kelpie-checker kelpie-node; do
+    mapfile -t files < <(readelf -d "unpacked/$package"/usr/libexec/kelpie/kelpie-* 2>/dev/null |
+      sed -n 's/.*(NEEDED).*\[\(.*\)\]/\1/p' | sort -u)
+    declares $package Depends "${files[@]}"
+  done
   mapfile -t files < <(grep -oE ' /usr/lib/[^ ]+\.(so|a)\b' both/inputs | sed 's|.*/||' | sort -u)
-  declares Recommends "${files[@]}"
+  declares kelpie Recommends "${files[@]}"
+  declares kelpie-dev Recommends "${files[@]}"
+  if dpkg-deb --field debian/kelpie-checker_*.deb Depends Recommends | grep -E 'grpc|rocksdb|microhttpd|-dev'; then
+    fail "the checker's package needs too much"
+  fi
+}
+
+# Each file of `kelpie` is in exactly one of the other packages, and that of the checker works alone.
+test_package_parts() {
+  local checker=unpacked/kelpie-checker/usr/bin/kelpie
+  diff <(find unpacked/kelpie ! -type d -printf '%P\n' | sort) <(find unpacked/kelpie-* ! -type d -printf '%P\n' | sort) ||
+    fail "the parts do not add up to the package kelpie"
+  expect 0 conforms $checker check counter.jsonl --spec Counter.tla
+  expect 3 'install the Debian package kelpie-node' $checker node
+  [ -x unpacked/kelpie-node/usr/libexec/kelpie/kelpie-node ] || fail "kelpie-node lacks its program"
+}
+
+# Runs the commands of the tutorial. Each line that the page shows as their output has to be printed, apart from times.
+test_tutorial_page() {
+  local without_times='s/[0-9.]+ m?s\b/TIME/g; s/ +$//'
+  # shellcheck disable=SC2016  # fences of Markdown
+  sed -n '/^```console/,/^```$/{/^```/!p}' "$share/docs/tutorial.md" >page
+  sed -n 's/^\$ //p' page >commands
+  mkdir tutorial
+  cp -r "$share/docs" "$share/examples" tutorial
+  env -C tutorial bash ../commands 2>&1 | sed -E "$without_times" >printed || true
+  grep -q 'violated at event' printed || fail "the tutorial shows no violation: $(cat printed)"
+  if grep -vE '^(\$ |\.\.\.$)' page | sed -E "$without_times" | grep -vxFf printed; then
+    fail "the tutorial does not print the lines above, but: $(cat printed)"
+  fi
+}
+
+test_solver() {
+  expect 0 'conforms to Counter' kelpie check counter.jsonl --spec Counter.tla
+  sed s/10/11/ counter.jsonl >odd.jsonl
+  expect 1 'Counter violated at event 2' kelpie check odd.jsonl --spec Counter.tla
+  mv "$prefix/libexec/kelpie/libz3.so.4" .
+  expect 2 'libz3' kelpie check counter.jsonl --spec Counter.tla
+  mv libz3.so.4 "$prefix/libexec/kelpie"
+}
+
+test_drive() {
+  local drive=(kelpie drive --spec "$share/examples/drive/ring/Ring.tla" --runs 20)
+  expect 0 'conforms to Ring' "${drive[@]}" -- bash ring_adapter.sh
+  expect 1 'Ring violated' "${drive[@]}" --out failure -- bash ring_adapter.sh --bug
+}
+
+# The verbs of the archive that no other test of it runs, and those that it lacks.
+test_other_verbs() {
+  expect 0 'No error has been found' kelpie tlc "$tutorial/Tickets.tla"
+  expect 0 . kelpie init "$tutorial/tickets.jsonl" --spec "$tutorial/Tickets.tla"
+  expect 0 . kelpie trace convert "$tutorial/tickets.jsonl" tickets.ktrace
+  expect 1 . kelpie diff tickets.ktrace "$tutorial/tickets-broken.jsonl" --spec "$tutorial/Tickets.tla"
+  expect 3 'this installation has no reference system' kelpie demo
+  expect 3 'this installation has no node' kelpie node
 }
 
 test_fetch() {
@@ -206,9 +263,10 @@ test_fetch() {
 }
 
 case $variant in
-  package) tests=(tutorial project_file demo cmake_package own_actor dependencies) ;;
+  package) tests=(tutorial project_file demo cmake_package own_actor dependencies package_parts) ;;
   prefix | clone) tests=(tutorial demo cmake_package components conformance_function command) ;;
   fetch) tests=(fetch) ;;
+  root) tests=(tutorial_page solver drive project_file other_verbs) ;;
 esac
 for test in "${tests[@]}"; do
   "test_$test"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs Kelpie in a temporary folder and runs as_user.sh on it, with the checkout and the build folder hidden.
 # usage: install_test.sh VARIANT BUILD
-#   package   the Debian package of BUILD, unpacked; it also runs the commands of four pages of the manual
+#   package   the Debian packages of BUILD, unpacked; it also runs the commands of four pages of the manual
 #   prefix    `cmake --install BUILD`, moved to another folder afterwards
 #   fetch     FetchContent of the recorder from a git URL
 #   clone     a clone of that URL, built, installed and deleted; runs the whole demo
@@ -27,9 +27,12 @@ make_repository() {
 
 case $variant in
   package)
-    cpack --config "$build/CPackConfig.cmake" -B debian
-    dpkg-deb --extract debian/kelpie_*.deb root
-    prefix=$work/root/usr
+    bash "$source/command/package/debian.sh" "$build" debian
+    mkdir unpacked
+    for package in kelpie kelpie-checker kelpie-node kelpie-dev; do
+      dpkg-deb --extract debian/"$package"_*.deb "unpacked/$package"
+    done
+    prefix=$work/unpacked/kelpie/usr
     for page in benchmarks ci diff tlc; do
       KELPIE_INSTALLED=$prefix/bin/kelpie "$build/bin/docs_test" --gtest_filter="*CommandsPrintWhatIsShown/$page" | tee page.log
       grep -qF '[  PASSED  ] 1 test' page.log

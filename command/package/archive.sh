@@ -1,0 +1,98 @@
+#!/usr/bin/env bash
+# Packs the checker of a finished build, with every library that it loads except glibc, and prints the archive's path.
+# usage: archive.sh BUILD OUT
+#
+# The libraries lie beside the programs, whose run path is $ORIGIN. No variable is set for them, so a system under test
+# that `drive` starts keeps its own libraries.
+set -euo pipefail
+export LC_ALL=C
+umask 022
+here=${BASH_SOURCE[0]%/*}
+build=$1 out=$2
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+prefix=$work/prefix
+programs=$prefix/libexec/kelpie
+# Libraries that consist of headers or are linked statically. A test compares this list with what the compiler read.
+compiled_in=(libantlr4-runtime-dev libcli11-dev libexpected-dev nlohmann-json3-dev)
+
+# Debian 12's libstdc++.so.6 needs glibc 2.36 for one function. This links the same code again, from libstdc++.a, with
+# the symbol versions of the original and with a private copy of that function.
+link_libstdcxx() {
+  local compiler
+  compiler=$(sed -n 's/^CMAKE_CXX_COMPILER:[A-Z]*=//p' "$build/CMakeCache.txt")
+  nm --dynamic --defined-only "$programs/libstdc++.so.6" | awk '
+    split($3, parts, "@@") == 2 { symbols[parts[2]] = symbols[parts[2]] parts[1] "; " }
+    END { for (name in symbols) print name " { global: " symbols[name] "};"; print "PRIVATE { local: *; };" }' |
+    sort -V >"$work/versions.map"
+  "$compiler" -shared -fPIC -O2 -s -nodefaultlibs -o "$programs/libstdc++.so.6" -x c "$here/arc4random.c" -x none \
+    -Wl,-soname,libstdc++.so.6,--no-undefined,--version-script="$work/versions.map" \
+    -Wl,--whole-archive "$("$compiler" -print-file-name=libstdc++.a)" -Wl,--no-whole-archive -lm -lc -lgcc_s -lgcc
+}
+
+# write_notices PACKAGE...
+write_notices() {
+  local folder=$prefix/share/kelpie/notices package license
+  mkdir -p "$folder/common-licenses"
+  for package in "$@"; do cp "/usr/share/doc/$package/copyright" "$folder/$package.txt"; done
+  while read -r license; do
+    cp "/usr/share/$license" "$folder/$license.txt"
+  done < <(grep -hoE 'common-licenses/[A-Za-z0-9.-]*[A-Za-z0-9]' "$folder"/*.txt | sort -u)
+  {
+    cat <<'TEXT'
+This archive contains code of the Debian packages below. PACKAGE.txt has the copyright notices and the license of each,
+and common-licenses has the texts to which those files refer. `apt-get source SOURCE=VERSION` gets a package's source.
+
+The shared libraries in libexec/kelpie can be replaced. They are Debian's files, except that libstdc++.so.6 is linked
+from Debian's libstdc++.a so that it runs on glibc 2.35.
+
+These notices do not cover Kelpie's own code.
+
+TEXT
+    printf '%-24s%-20s%s\n' PACKAGE SOURCE VERSION
+    dpkg-query --show --showformat '${Package;-24}${source:Package;-20}${source:Version}\n' "$@" | sort -u
+  } >"$folder/README.txt"
+}
+
+# With this file, npm installs the archive as it is. "private" keeps it from being published.
+write_npm_manifest() {
+  local cpu
+  case $(uname -m) in x86_64) cpu=x64 ;; aarch64) cpu=arm64 ;; *) cpu=$(uname -m) ;; esac
+  cat >"$prefix/package.json" <<JSON
+{
+  "name": "kelpie",
+  "version": "$version",
+  "description": "Check recorded executions against TLA+ specifications",
+  "private": true,
+  "bin": {"kelpie": "bin/kelpie"},
+  "os": ["linux"],
+  "cpu": ["$cpu"],
+  "libc": ["glibc"]
+}
+JSON
+}
+
+DESTDIR='' cmake --install "$build" --prefix "$prefix" --component command --strip >/dev/null
+rm "$programs"/kelpie-{demo,simulate,wal}
+version=$("$prefix/bin/kelpie" --version | cut -d' ' -f2)
+
+mapfile -t libraries < <(env -u LD_LIBRARY_PATH -u LD_PRELOAD ldd "$programs"/kelpie-{checker,trace,z3.so} |
+  awk '$2 == "=>" && $1 !~ /^lib(c|m|dl|rt|pthread)\.so/ { print $3 }' | sort -u)
+cp --dereference --no-preserve=mode "${libraries[@]}" "$programs"
+link_libstdcxx
+# dpkg knows a file under /lib or under /usr/lib, whichever name the loader uses.
+libraries=("${libraries[@]#/usr}")
+owners=$(dpkg-query --search "${libraries[@]/#/*}" | cut -d: -f1)
+# shellcheck disable=SC2086  # names of packages
+write_notices $owners "${compiled_in[@]}"
+write_npm_manifest
+
+# npm drops links, so the archive has none. Fixed times and owners make the checksum depend on the build alone.
+name=kelpie-$version-linux-$(uname -m).tar.gz
+mv "$prefix" "$work/kelpie-$version"
+tar -C "$work" --create --dereference --hard-dereference --sort=name --owner=0 --group=0 --numeric-owner \
+  --mode=u+w,go-w,a+rX --mtime="@${SOURCE_DATE_EPOCH:-946684800}" "kelpie-$version" | gzip --no-name >"$work/$name"
+env -C "$work" sha256sum "$name" >"$work/$name.sha256"
+mkdir -p -- "$out"
+mv -- "$work/$name" "$work/$name.sha256" "$out/"
+echo "$out/$name"

@@ -1,0 +1,140 @@
+#!/usr/bin/env bash
+# Tests the archive in FOLDER. Exit code 77 means that the variant cannot run on this machine.
+# usage: archive_test.sh VARIANT FOLDER [BUILD]
+#   pack    writes the archive of BUILD into FOLDER, compares its notices with what the compiler read, and runs the
+#           commands of the README with it
+#   files   what each of its files needs from the system, and the GitHub action with it
+#   root    as_user.sh, as an ordinary user in debootstrap's minimal root
+#   npm     `npm install` of the file
+set -euo pipefail
+variant=$1 folder=$(realpath -m "$2") build=$(realpath "${3:-.}")
+source=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../..")
+work=$(realpath "$(mktemp -d)")
+trap 'rm -rf --one-file-system "$work"' EXIT
+unset KELPIE_SPECS KELPIE_BIN LD_LIBRARY_PATH
+export LC_ALL=C
+cd "$work"
+prefix="$work/my tools"
+solver_check=(check "$source/tests/install/counter.jsonl" --spec "$source/tests/install/Counter.tla")
+
+fail() {
+  echo "FAILED: $*"
+  exit 1
+}
+
+skip() {
+  echo "skipped: $*"
+  exit 77
+}
+
+unpack() { mkdir "$prefix" && tar -xzf "$folder"/*.tar.gz -C "$prefix" --strip-components 1; }
+
+test_pack() {
+  local packages package
+  rm -f "$folder"/*.tar.gz "$folder"/*.sha256
+  bash "$source/command/package/archive.sh" "$build" "$folder"
+  unpack
+  packages=$(ninja -C "$build" -t deps |
+    awk '/^[^ ]/ { is_shipped = /^(checker|tla|trace)\// } is_shipped && /^ +\/usr\// { print $1 }' |
+    sort -u | xargs realpath | xargs dpkg-query --search | cut -d: -f1 | sort -u)
+  for package in $packages; do
+    package=$(dpkg-query --show --showformat '${source:Package}\n' "$package" | sort -u)
+    case $package in glibc | linux | llvm-*) continue ;; esac  # the system's and the compiler's own headers
+    grep -qF " $package " "$prefix/share/kelpie/notices/README.txt" || fail "the archive has code of $package and no notice"
+  done
+  KELPIE_INSTALLED=$prefix/bin/kelpie "$build/bin/docs_test" --gtest_filter='*CommandsPrintWhatIsShown/README' | tee page.log
+  grep -qF '[  PASSED  ] 1 test' page.log
+}
+
+# check_program FILE: it needs nothing but glibc 2.35 and files of the archive.
+check_program() {
+  local name
+  for name in $(readelf --version-info --wide "$1" | sed -n 's/.*Name: \(GLIBC_[^ ]*\) *Flags.*/\1/p'); do
+    [[ $name =~ ^GLIBC_2\.([0-9]+) && ${BASH_REMATCH[1]} -le 35 ]] || fail "$1 needs $name"
+  done
+  for name in $(readelf --dynamic "$1" | sed -n 's/.*(NEEDED).*\[\(.*\)\]/\1/p'); do
+    [[ $name =~ ^(lib(c|m|dl|rt|pthread)\.so|ld-linux) || -f $prefix/libexec/kelpie/$name ]] || fail "$1 needs $name"
+  done
+  if readelf --dynamic "$1" | grep -E 'R(UN)?PATH' | grep -vF "[\$ORIGIN]"; then fail "$1 searches another folder"; fi
+  if LD_LIBRARY_PATH=$prefix/libexec/kelpie ldd -r "$1" 2>&1 | grep -E 'undefined symbol|not found|no version'; then
+    fail "$1 lacks a symbol"
+  fi
+}
+
+test_files() {
+  local file count=0 size
+  env -C "$folder" sha256sum --check "$folder"/*.sha256
+  size=$(stat --format %s "$folder"/*.tar.gz)
+  [ "$size" -lt 25000000 ] || fail "the archive has $size bytes"
+  unpack
+  while IFS= read -r -d '' file; do
+    check_program "$file"
+    count=$((count + 1))
+  done < <(grep -rlaPZ '\A\x7fELF' "$prefix")
+  [ $count -ge 5 ] || fail "only $count programs and libraries were found"
+  echo "$size bytes; $count programs and libraries need at most glibc 2.35"
+  for file in libz3-4 libgmp10 libstdc++6 common-licenses/LGPL-3; do
+    [ -s "$prefix/share/kelpie/notices/$file.txt" ] || fail "the notice $file is missing"
+  done
+
+  export RUNNER_TEMP=$work GITHUB_WORKSPACE=$prefix/share/kelpie GITHUB_PATH=$work/path GITHUB_OUTPUT=$work/outputs \
+    GITHUB_STEP_SUMMARY=$work/summary
+  INPUT_ARCHIVE=$(echo "$folder"/*.tar.gz) INPUT_SHA256=$(cat "$folder"/*.sha256) bash "$source/command/action.sh" locate
+  env -C "$GITHUB_WORKSPACE/docs/ten-minutes" PATH="$(cat path):$PATH" INPUT_ARGUMENTS='--only two-nodes' INPUT_COVERAGE=true \
+    INPUT_SHARD= INPUT_RESULTS= bash "$source/command/action.sh" run >action.log || fail "the action: $(cat action.log)"
+  grep -q conforms summary || fail "the action wrote no summary"
+}
+
+# make_root FOLDER: unpacks Debian's minimal set of packages, from the mirror that apt uses here. Configuring them
+# would take as long again and add no library.
+make_root() {
+  local mirror proxy=''
+  [ "$(id -u)" = 0 ] || skip "debootstrap needs root"
+  PATH=$PATH:/usr/sbin:/sbin
+  type -P debootstrap >/dev/null || skip "debootstrap is not installed"
+  unshare --mount --pid --fork --mount-proc true || skip "this machine allows no mount namespace"
+  # shellcheck disable=SC2016  # a field of apt
+  mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Origin: Debian' 'Codename: bookworm' | sed -n 1p)
+  [ -n "$mirror" ] || skip "apt knows no mirror of Debian 12; run apt-get update"
+  eval "$(apt-config shell proxy "Acquire::${mirror%%:*}::Proxy")"
+  [[ $proxy != *://* ]] || export http_proxy=$proxy https_proxy=$proxy
+  timeout 600 debootstrap --variant=minbase --foreign bookworm "$1" "$mirror" >debootstrap.log 2>&1 ||
+    skip "debootstrap could not make the root: $(tail -n 1 debootstrap.log)"
+}
+
+test_root() {
+  local top=$work/minimal user='/tmp/a user'
+  make_root "$top"
+  # apt and coreutils bring these. The archive must not rely on them.
+  rm "$top"/usr/lib/*-linux-gnu/lib{stdc++,gcc_s,gmp,zstd}.so*
+  mkdir "$top$user"
+  cp -r "$source/tests/install/." "$folder"/*.tar.gz "$top$user"
+  chown -R 1000:1000 "$top$user"
+  # The loader finds $ORIGIN through /proc, which debootstrap makes a link when it runs in a container.
+  if [ -L "$top/proc" ]; then rm "$top/proc" && mkdir "$top/proc"; fi
+  # shellcheck disable=SC2016
+  unshare --mount --pid --fork --mount-proc="$top/proc" chroot --userspec=1000:1000 --groups=1000 "$top" \
+    env -i -C "$user" PATH=/usr/bin:/bin bash -ec 'echo "user $(id -u) in $PWD"; tar -xzf ./*.tar.gz
+      bash as_user.sh root "$PWD"/kelpie-*[0-9] "" ""'
+}
+
+test_npm() {
+  type -P npm >/dev/null || skip "npm is not installed"
+  mkdir 'my project'
+  cd 'my project'
+  cp "$folder"/*.tar.gz .
+  echo '{"private": true, "scripts": {"conform": "kelpie"}}' >package.json
+  export npm_config_cache=$work/cache npm_config_offline=true npm_config_audit=false npm_config_fund=false \
+    npm_config_update_notifier=false
+  npm install --save-dev ./*.tar.gz
+  unpack
+  diff -r "$prefix" node_modules/kelpie || fail "npm changed the files"
+  npm run --silent conform -- "${solver_check[@]}" | grep 'conforms to Counter'
+  cd node_modules/kelpie/share/kelpie/docs/ten-minutes
+  local code=0
+  "$work/my project/node_modules/.bin/kelpie" check >"$work/check.log" || code=$?
+  [ $code = 1 ] || fail "a violation exits with $code: $(cat "$work/check.log")"
+}
+
+"test_$variant"
+echo "passed: $variant"
