@@ -2,8 +2,18 @@ name: Kelpie
 description: Check recorded traces against their TLA+ specifications, and annotate the conjunct that is false.
 
 inputs:
+  archive:
+    description: >-
+      The URL of Kelpie's archive, or its path from the workspace. Without it the action uses the `kelpie` on the PATH,
+      and if there is none it builds Kelpie.
+    default: ''
+  sha256:
+    description: The SHA-256 of the archive. A URL requires it.
+    default: ''
   arguments:
-    description: Arguments of `kelpie check` or `kelpie report`, one on each line. No shell expands them.
+    description: >-
+      Arguments of `kelpie check` or `kelpie report`, one on each line; options and their values may share a line.
+      No shell expands them.
     default: ''
   working-directory:
     description: The folder to run in. Without arguments, Kelpie runs the checks of the nearest kelpie.toml.
@@ -21,7 +31,7 @@ inputs:
 outputs:
   exit-code:
     description: 0 conforms, 1 violates, 2 inconclusive, 3 bad input. The step fails unless it is 0.
-    value: ${{ steps.run.outputs.exit-code }}
+    value: ${{ steps.run.outputs.exit-code || steps.locate.outputs.exit-code || steps.build.outputs.exit-code }}
   json:
     description: The path of the JSON result. Like the other paths, it is empty if the file was not written.
     value: ${{ steps.run.outputs.json }}
@@ -47,18 +57,22 @@ runs:
   steps:
     - id: locate
       shell: bash
+      env:
+        INPUT_ARCHIVE: ${{ inputs.archive }}
+        INPUT_SHA256: ${{ inputs.sha256 }}
       run: bash "$GITHUB_ACTION_PATH/command/action.sh" locate
     - id: cache
       if: steps.locate.outputs.cache-key != ''
-      uses: actions/cache/restore@v4
+      uses: actions/cache/restore@v6
       with:
         path: ${{ steps.locate.outputs.package-folder }}
         key: ${{ steps.locate.outputs.cache-key }}
-    - if: steps.locate.outputs.cache-key != ''
+    - id: build
+      if: steps.locate.outputs.cache-key != ''
       shell: bash
-      run: bash "$GITHUB_ACTION_PATH/command/action.sh" install
+      run: bash "$GITHUB_ACTION_PATH/command/action.sh" build
     - if: steps.locate.outputs.cache-key != '' && steps.cache.outputs.cache-hit != 'true'
-      uses: actions/cache/save@v4
+      uses: actions/cache/save@v6
       with:
         path: ${{ steps.locate.outputs.package-folder }}
         key: ${{ steps.locate.outputs.cache-key }}

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # The steps of the GitHub action; action.yml describes their inputs and outputs.
-# usage: action.sh locate|install|run
+# usage: action.sh locate|build|run
 set -euo pipefail
 package_folder=$RUNNER_TEMP/kelpie-package
+outputs=(json sarif junit markdown lcov html)
 
 set_output() { printf '%s=%s\n' "$1" "$2" >>"$GITHUB_OUTPUT"; }
 
@@ -20,69 +21,162 @@ print_inert() {
   printf '::stop-commands::%s\n%s\n::%s::\n' "$token" "$(cat "$1")" "$token"
 }
 
-# Sets no output if `kelpie` is installed. The package depends on the action's sources and on the system.
+# attempt MESSAGE COMMAND...: if the command fails, shows its output and ends the step with the message.
+attempt() {
+  local log=$RUNNER_TEMP/kelpie-install.log
+  "${@:2}" >"$log" 2>&1 </dev/null && return 0
+  print_inert "$log"
+  refuse "$1"
+}
+
+# unpack ARCHIVE: puts its `kelpie` on the PATH of the later steps.
+unpack() {
+  local folder
+  folder=$(mktemp -d "$RUNNER_TEMP/kelpie-installed.XXXXXX")
+  attempt 'the archive cannot be unpacked; give the file kelpie-VERSION-linux-CPU.tar.gz' \
+    tar --extract --gzip --force-local --file "$1" --directory "$folder" --strip-components 1 --no-same-owner
+  [ -f "$folder/bin/kelpie" ] || refuse 'the archive has no bin/kelpie; give the file kelpie-VERSION-linux-CPU.tar.gz'
+  attempt 'Kelpie does not start on this runner; its archive needs Linux with glibc 2.35 or newer, and the CPU in its name' \
+    "$folder/bin/kelpie" check --help
+  echo "$folder/bin" >>"$GITHUB_PATH"
+}
+
+install_given_archive() {
+  local file=$INPUT_ARCHIVE expected found
+  # The whole line of a .sha256 file is accepted too.
+  [[ ${INPUT_SHA256,,} =~ ^(([0-9a-f]{64})([[:space:]].*)?)?$ ]] || refuse 'the input sha256 must be 64 hexadecimal digits'
+  expected=${BASH_REMATCH[2]}
+  if [[ $file =~ ^https?:// ]]; then
+    [ -n "$expected" ] || refuse 'an archive from a URL needs the input sha256'
+    type -P curl >/dev/null || refuse 'an archive from a URL needs curl; install it, or give a path'
+    file=$RUNNER_TEMP/kelpie-download.tar.gz
+    attempt 'the archive cannot be downloaded' curl --silent --show-error --fail --location --globoff --retry 3 \
+      --max-time 300 --max-filesize 500M --output "$file" --url "$INPUT_ARCHIVE"
+  elif [[ $file != /* ]]; then
+    file=$GITHUB_WORKSPACE/$file
+  fi
+  [ -f "$file" ] || refuse 'the input archive is neither a URL nor a file; a path is relative to the workspace'
+  found=$(sha256sum <"$file")
+  found=${found%% *}
+  [[ -z $expected || $found == "$expected" ]] || refuse "the archive has the SHA-256 $found, but the input sha256 is $expected"
+  unpack "$file"
+}
+
+# Sets outputs only if Kelpie has to be built. The built archive depends on the action's sources and on the CPU.
 locate() {
   local digest
+  if [ -n "$INPUT_ARCHIVE" ]; then install_given_archive; return; fi
+  [ -z "$INPUT_SHA256" ] || refuse 'the input sha256 needs the input archive'
   if type -P kelpie >/dev/null; then return 0; fi
   digest=$(cd "$GITHUB_ACTION_PATH" && {
     find . \( -name .git -o -path ./build \) -prune -o -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum
-    cat /etc/os-release
     uname -m
   } | sha256sum)
-  set_output cache-key "kelpie-${digest%% *}"
+  set_output cache-key "kelpie-archive-${digest%% *}"
   set_output package-folder "$package_folder"
 }
 
-install() {
-  local sudo=()
-  [ "$(id -u)" = 0 ] || sudo=(sudo)
-  compgen -G "$package_folder/*.deb" >/dev/null || bash "$GITHUB_ACTION_PATH/kelpie" package --out "$package_folder"
-  "${sudo[@]}" apt-get update -qq
-  "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$package_folder"/*.deb
+# The build needs Debian 12, so another system runs it in a container.
+build() {
+  local builder
+  if compgen -G "$package_folder/*.tar.gz" >/dev/null; then
+    echo 'Kelpie comes from the cache of an earlier build. The input archive makes builds needless.'
+  else
+    if grep -qx 'VERSION_CODENAME=bookworm' /etc/os-release; then
+      builder=(bash "$GITHUB_ACTION_PATH/kelpie" package --archive --out "$package_folder")
+    elif type -P docker >/dev/null; then
+      builder=(docker run --rm --volume "$GITHUB_ACTION_PATH:/source:ro" --volume "$package_folder:/out" debian:12
+        bash -ec 'cp -r /source /kelpie; rm -rf /kelpie/build; bash /kelpie/kelpie package --archive --out /out')
+    else
+      refuse 'set the input archive: kelpie is not on the PATH, and building it needs Debian 12 or Docker'
+    fi
+    echo '::warning title=Kelpie is being built::The input archive is not set and kelpie is not on the PATH, so the action' \
+      'compiles Kelpie, which takes about 20 CPU minutes. With the input archive it installs in seconds.'
+    mkdir -p "$package_folder"
+    "${builder[@]}"
+  fi
+  unpack "$package_folder"/*.tar.gz
 }
 
+# Sets `words` from the input `arguments`. A line is cut before each --option and after it. Other blanks belong to a
+# value, and so do all blanks of a line that begins with --option=.
+read_arguments() {
+  local line piece option='--[a-z][a-z0-9-]*'
+  while IFS= read -r line; do
+    if [[ $line =~ ^$option= ]]; then words+=("$line"); continue; fi
+    line=$(sed -E "s/(^|[[:blank:]]+)($option)/\n\2/g" <<<"$line" | sed -E "s/^($option)[[:blank:]]+/\1\n/")
+    while IFS= read -r piece; do
+      if [ -n "$piece" ]; then words+=("$piece"); fi
+    done <<<"$line"
+  done <<<"${INPUT_ARGUMENTS//$'\r'/}"
+}
+
+# given OPTION: prints the value that `words` has for the option, and fails if it has none.
+given() {
+  local word previous=''
+  for word in "${words[@]}"; do
+    if [ "$previous" = "$1" ]; then printf '%s\n' "$word"; return 0; fi
+    if [[ $word == "$1="* ]]; then printf '%s\n' "${word#*=}"; return 0; fi
+    previous=$word
+  done
+  return 1
+}
+
+# is_written OUTPUT: did this run write the output's file? One that the arguments name may be left from an earlier run.
+is_written() { [[ -f ${files[$1]:-} && ! ${files[$1]} -ot $folder/started ]]; }
+
 run() {
-  local folder line words=() options=() name code=0
+  local folder line words=() options=() wanted=(json) name option path code=0
   case $INPUT_COVERAGE in true | false) ;; *) refuse 'the input coverage must be true or false' ;; esac
   [[ $INPUT_SHARD =~ ^([0-9]+/[0-9]+)?$ ]] || refuse 'the input shard must have the form I/N, such as 2/4'
   [[ -z $INPUT_SHARD || -z $INPUT_RESULTS ]] || refuse 'the inputs shard and results exclude each other'
-  while IFS= read -r line; do
-    if [ -n "$line" ]; then words+=("$line"); fi
-  done <<<"${INPUT_ARGUMENTS//$'\r'/}"
+  read_arguments
 
   folder=$(mktemp -d "$RUNNER_TEMP/kelpie.XXXXXX")
-  local -A files=([json]=result.json [sarif]=kelpie.sarif [junit]=junit.xml [markdown]=summary.markdown [lcov]=lcov.info
-    [html]=report.html)
+  local -A files=() names=([json]=result.json [sarif]=kelpie.sarif [junit]=junit.xml [markdown]=summary.markdown
+    [lcov]=lcov.info [html]=report.html)
   if [ -n "$INPUT_SHARD" ]; then
-    files[json]=shard-${INPUT_SHARD/\//-of-}.json
+    names[json]=shard-${INPUT_SHARD/\//-of-}.json
     options=(--shard "$INPUT_SHARD")
     [ "$INPUT_COVERAGE" = false ] || options+=(--coverage)
   else
-    options=(--github --source-root "$GITHUB_WORKSPACE")
-    for name in sarif junit markdown; do options+=("--$name" "$folder/${files[$name]}"); done
-    [ "$INPUT_COVERAGE" = false ] || options+=(--lcov "$folder/${files[lcov]}")
+    options=(--github)
+    given --source-root >/dev/null || options+=(--source-root "$GITHUB_WORKSPACE")
+    wanted+=(sarif junit markdown)
+    [ "$INPUT_COVERAGE" = false ] || wanted+=(lcov)
   fi
-  options+=(--save-json "$folder/${files[json]}")
+  [ -n "$INPUT_RESULTS" ] || wanted+=(html)
+  # A report goes where the arguments say, or else into the folder.
+  for name in "${outputs[@]}"; do
+    option=--${name/json/save-json}
+    if path=$(given "$option"); then
+      if [[ $path == /* ]]; then files[$name]=$path; else files[$name]=$PWD/$path; fi
+    elif [[ " ${wanted[*]} " == *" $name "* ]]; then
+      files[$name]=$folder/${names[$name]}
+      options+=("$option" "${files[$name]}")
+    fi
+  done
   if [ -n "$INPUT_RESULTS" ]; then
     options=(report "${options[@]}" "${words[@]}" -- "$INPUT_RESULTS")
   else
-    options=(check "${options[@]}" --html "$folder/${files[html]}" "${words[@]}")
+    options=(check "${options[@]}" "${words[@]}")
   fi
 
+  : >"$folder/started"
   kelpie "${options[@]}" >"$folder/stdout.txt" 2>"$folder/stderr.txt" </dev/null || code=$?
   # With --github, Kelpie has made its text inert itself, and the annotations after it are to be obeyed.
-  if [[ -z $INPUT_SHARD && -f $folder/${files[json]} ]]; then
+  if [ -z "$INPUT_SHARD" ] && is_written json; then
     cat "$folder/stdout.txt"
   else
     print_inert "$folder/stdout.txt"
   fi
   print_inert "$folder/stderr.txt"
 
-  for name in json sarif junit markdown lcov html; do
-    if [ -f "$folder/${files[$name]}" ]; then set_output "$name" "$folder/${files[$name]}"; fi
+  for name in "${outputs[@]}"; do
+    if is_written "$name"; then set_output "$name" "${files[$name]}"; fi
   done
-  if [ -f "$folder/${files[markdown]}" ]; then cat "$folder/${files[markdown]}" >>"$GITHUB_STEP_SUMMARY"; fi
-  if [ ! -f "$folder/${files[json]}" ]; then
+  if is_written markdown; then cat "${files[markdown]}" >>"$GITHUB_STEP_SUMMARY"; fi
+  if ! is_written json; then
     # An argument such as --help ends Kelpie with 0 although nothing was checked.
     [ $code != 0 ] || code=3
     line=$(head -n 20 "$folder/stderr.txt")
@@ -94,6 +188,6 @@ run() {
 }
 
 case ${1:-} in
-  locate | install | run) "$1" ;;
-  *) echo "usage: action.sh locate|install|run" >&2; exit 3 ;;
+  locate | build | run) "$1" ;;
+  *) echo "usage: action.sh locate|build|run" >&2; exit 3 ;;
 esac

@@ -1,52 +1,75 @@
+# One job records the traces, two shards check them, and a last job merges their results.
+# Replace OWNER/kelpie@REVISION and the two values of `env` with those of your copy of Kelpie.
 name: conformance
 on: [push, pull_request]
 permissions:
   contents: read
+env:
+  KELPIE_ARCHIVE: https://example.com/kelpie-0.1.0-linux-x86_64.tar.gz
+  KELPIE_SHA256: CHECKSUM
 
 jobs:
-  check:
+  record:
     runs-on: ubuntu-latest
-    container: debian:12
+    steps:
+      - uses: actions/checkout@v7
+      # Build your program here, and run it so that it writes its traces into traces/, where kelpie.toml looks for them.
+      - uses: actions/upload-artifact@v7
+        with:
+          name: traces
+          path: traces
+          if-no-files-found: error
+
+  check:
+    needs: record
+    runs-on: ubuntu-latest
     strategy:
       fail-fast: false
       matrix:
         shard: [1, 2]
     steps:
-      - uses: actions/checkout@v4
-      # Build your program here, and run it so that it writes its traces.
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
+        with:
+          name: traces
+          path: traces
       - id: kelpie
         uses: OWNER/kelpie@REVISION
         with:
+          archive: ${{ env.KELPIE_ARCHIVE }}
+          sha256: ${{ env.KELPIE_SHA256 }}
           shard: ${{ matrix.shard }}/2
           coverage: true
       - if: ${{ !cancelled() && steps.kelpie.outputs.json != '' }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: kelpie-${{ matrix.shard }}
           path: |
             ${{ steps.kelpie.outputs.json }}
             ${{ steps.kelpie.outputs.html }}
 
+  # Make this job the required check. It fails too if an earlier job left no result.
   report:
     needs: check
     if: ${{ !cancelled() }}
     runs-on: ubuntu-latest
-    container: debian:12
     permissions:
       contents: read
       security-events: write
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           pattern: kelpie-*
           path: results
       - id: kelpie
         uses: OWNER/kelpie@REVISION
         with:
+          archive: ${{ env.KELPIE_ARCHIVE }}
+          sha256: ${{ env.KELPIE_SHA256 }}
           results: results
           coverage: true
       - if: ${{ !cancelled() && steps.kelpie.outputs.sarif != '' }}
-        uses: github/codeql-action/upload-sarif@v3
+        uses: github/codeql-action/upload-sarif@v4
         with:
           sarif_file: ${{ steps.kelpie.outputs.sarif }}

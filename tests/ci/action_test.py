@@ -1,9 +1,14 @@
-"""Runs the shell steps of action.yml as a runner would. The cache is a folder, and apt-get is a stand-in."""
+"""Runs the shell steps of action.yml as a runner would. The cache is a folder; the build and Docker are stand-ins."""
+import hashlib
+import http.server
 import json
+import os
 import re
 import shutil
 import subprocess
+import tarfile
 import tempfile
+import threading
 from pathlib import Path
 
 import yaml
@@ -20,6 +25,7 @@ class Job:
         self.temp = test.scratch / "runner temp"
         self.temp.mkdir(exist_ok=True)
         self.action_path = action_path
+        self.path = test.environment["PATH"]
         assert set(inputs) <= set(ACTION["inputs"])
         self.values = {f"inputs.{name}": inputs.get(name, one["default"]) for name, one in ACTION["inputs"].items()}
         for step in ACTION["runs"]["steps"]:
@@ -28,7 +34,9 @@ class Job:
         self.outputs = {name: self.expand(one["value"]) for name, one in ACTION["outputs"].items()}
 
     def expand(self, text):
-        return re.sub(r"\$\{\{ (.*?) \}\}", lambda match: self.values.get(match[1], ""), text)
+        def first_value(match):
+            return next(filter(None, map(self.values.get, match[1].split(" || "))), "")
+        return re.sub(r"\$\{\{ (.*?) \}\}", first_value, text)
 
     def holds(self, condition):
         parts = [re.fullmatch(r"(\S+) != '(.*)'", part) for part in condition.split(" && ")] if condition else []
@@ -43,9 +51,11 @@ class Job:
             self.values[f"steps.{step['id']}.outputs.cache-hit"] = "true"
 
     def run_shell(self, step):
-        with tempfile.NamedTemporaryFile("r") as output, tempfile.NamedTemporaryFile("r") as summary:
+        with (tempfile.NamedTemporaryFile("r") as output, tempfile.NamedTemporaryFile("r") as summary,
+              tempfile.NamedTemporaryFile("r") as paths):
             environment = dict(
                 self.test.environment, GITHUB_OUTPUT=output.name, GITHUB_STEP_SUMMARY=summary.name,
+                GITHUB_PATH=paths.name, PATH=self.path,
                 GITHUB_ACTION_PATH=str(self.action_path), GITHUB_WORKSPACE=str(self.test.root),
                 RUNNER_TEMP=str(self.temp), **{name: self.expand(text) for name, text in step.get("env", {}).items()})
             run = subprocess.run([step["shell"], "--noprofile", "--norc", "-eo", "pipefail", "-c",
@@ -53,6 +63,7 @@ class Job:
                                  cwd=self.test.root / self.expand(step.get("working-directory", ".")), env=environment,
                                  stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=600)
             self.code, self.log, self.summary = run.returncode, self.log + run.stdout.decode(), summary.read()
+            self.path = ":".join([*reversed(paths.read().splitlines()), self.path])
             for line in output:
                 name, value = line.rstrip("\n").split("=", 1)
                 self.values[f"steps.{step.get('id')}.outputs.{name}"] = value
@@ -65,7 +76,7 @@ class Job:
                 if name != "exit-code" and path and Path(path).stat().st_size}
 
 
-class ActionTest(RepositoryTest):
+class JobTest(RepositoryTest):
     def setUp(self):
         super().setUp()
         self.write("kelpie.toml", '[[check]]\nname = "shelf"\nspec = "specs/Shelf.tla"\ntraces = "runs/*.jsonl"\n')
@@ -75,6 +86,8 @@ class ActionTest(RepositoryTest):
         self.assertEqual((job.code, job.outputs["exit-code"]), (code, str(code)), job.log)
         return job
 
+
+class RunTest(JobTest):
     def test_a_violation_fails_the_step_with_annotations_a_summary_and_reports(self):
         job = self.job(1, {"coverage": "true", "working-directory": "runs"})
         self.assertEqual([(name, properties.get("file")) for name, properties, _ in workflow_commands(job.log)],
@@ -87,6 +100,29 @@ class ActionTest(RepositoryTest):
         job = self.job(0, {"arguments": "a b.jsonl\r\n\r\n--spec\r\nspecs/Shelf.tla\r\n"})
         self.assertEqual(job.levels(), ["notice"])  # what the pass rests on
         self.assertEqual(json.loads(Path(job.outputs["json"]).read_text())["trace"], "a b.jsonl")
+
+    def test_options_and_their_values_may_share_a_line(self):
+        shutil.copy(self.root / "runs/good.jsonl", self.root / "a b.jsonl")
+        shutil.copytree(self.root / "specs", self.root / "my --specs")
+        shutil.copytree(self.root / "specs", self.root / "my specs")
+        for code, text in [(0, "a b.jsonl\n--spec my specs/Shelf.tla"), (0, "a b.jsonl --spec  specs/Shelf.tla"),
+                           (0, "a b.jsonl\n--spec=my --specs/Shelf.tla"),
+                           (2, "a b.jsonl --spec=specs/Shelf.tla --strict"),
+                           (2, "--strict a b.jsonl --spec specs/Shelf.tla --jobs 1")]:
+            job = self.job(code, {"arguments": text})
+            self.assertEqual(json.loads(Path(job.outputs["json"]).read_text())["trace"], "a b.jsonl")
+
+    def test_a_report_that_the_arguments_name_is_the_output(self):
+        text = "--sarif my findings.sarif\n--save-json=all.json\n--markdown\npage.txt\n--source-root .."
+        job = self.job(1, {"arguments": text, "working-directory": "runs"})
+        self.assertEqual([job.outputs[name] for name in ["sarif", "json", "markdown"]],
+                         [f"{self.root}/runs/{name}" for name in ["my findings.sarif", "all.json", "page.txt"]])
+        self.assertEqual(job.summary, self.read("runs/page.txt"))
+        # The files of that run are no result of the next one.
+        for path in (self.root / "runs").iterdir():
+            os.utime(path, (1e9, 1e9))
+        job = self.job(3, {"arguments": text + "\n--help", "working-directory": "runs"})
+        self.assertEqual((job.files(), job.summary), (set(), ""))
 
     def test_shards_are_merged_as_in_the_sample_workflow(self):
         self.write_trace("runs/z ##[error]a.jsonl", {"action": "Put", "args": {"n": 1}})
@@ -109,7 +145,7 @@ class ActionTest(RepositoryTest):
             self.assertNotIn("${{", step.get("run", ""))
         for text in ["$(touch ran)", "`touch ran`", '"; touch ran; "', "'; touch ran; '",
                      "1/2\n::warning::a\ntouch ran", "--x=##[warning]a", "runs/*.jsonl\n--spec\nspecs/Shelf.tla"]:
-            for name in ["arguments", "shard", "results", "coverage"]:
+            for name in ["arguments", "shard", "results", "coverage", "archive", "sha256"]:
                 job = self.job(3, {name: text})
                 self.assertEqual(set(job.levels()), {"error"}, job.log)
         self.assertEqual(list(self.scratch.rglob("ran")), [])
@@ -118,24 +154,103 @@ class ActionTest(RepositoryTest):
         self.job(3, {"arguments": "--help"})
         self.job(3, {"shard": "1/2", "results": "results"})
 
-    def test_without_kelpie_the_package_is_built_once_and_installed(self):
-        action = self.scratch / "action"
-        self.write("../action/command/action.sh", (SOURCE / "command/action.sh").read_text())
-        self.write_program("../action/kelpie", f'echo >>"{self.scratch}/builds"; mkdir "$3"; '
-                           f'cp "{self.scratch}/program" "$3/kelpie.deb"')
+
+class InstallTest(JobTest):
+    """The archives here hold a script that starts the built checker; tests/install gives the action the real one."""
+
+    def setUp(self):
+        super().setUp()
         (self.scratch / "bin/kelpie").rename(self.scratch / "program")
-        self.write_program("../bin/apt-get", f'[ "$1" != install ] || cp "${{@: -1}}" "{self.scratch}/bin/kelpie"')
-        self.write_program("../bin/sudo", 'exec "$@"')
-        # The PATH has only these tools, so that no installed Kelpie and no real apt-get is found.
-        for tool in "bash cat cp env find head id mkdir mktemp od sha256sum sort tr uname xargs".split():
+        self.archive = self.pack("tools/my kelpie.tar.gz", "program")
+        self.sha256 = hashlib.sha256(self.archive.read_bytes()).hexdigest()
+        # The PATH has only these tools, so that no installed Kelpie and no real Docker is found.
+        tools = "bash cat cp curl find grep gzip head mkdir mktemp od sed sha256sum sort tar tr uname xargs"
+        for tool in tools.split():
             (self.scratch / "bin" / tool).symlink_to(shutil.which(tool))
-        self.environment["PATH"] = str(self.scratch / "bin")
-        for change, builds in [("a", 1), ("a", 1), ("b", 2)]:
+        self.environment.update(PATH=str(self.scratch / "bin"), no_proxy="127.0.0.1")
+
+    def pack(self, name, program, member="bin/kelpie"):
+        with tarfile.open(self.write(name, ""), "w:gz") as archive:
+            archive.add(self.scratch / program, f"kelpie-1.2.3/{member}")
+        return self.root / name
+
+    def serve(self):
+        """Starts a server on which /latest redirects to the archive, and returns its address."""
+        content = self.archive.read_bytes()
+
+        class Handler(http.server.BaseHTTPRequestHandler):
+            def do_GET(self):
+                self.send_response({"/latest": 302, "/file": 200}.get(self.path, 404))
+                self.send_header("Location", "/file")
+                self.end_headers()
+                self.wfile.write(content if self.path == "/file" else b"")
+
+            def log_message(self, *_):
+                pass
+
+        server = http.server.HTTPServer(("127.0.0.1", 0), Handler)
+        threading.Thread(target=server.serve_forever).start()
+        self.addCleanup(server.server_close)
+        self.addCleanup(server.shutdown)
+        return f"http://127.0.0.1:{server.server_port}"
+
+    def assert_stops(self, inputs, message, **options):
+        job = self.job(3, inputs, **options)
+        [(level, _, text)] = workflow_commands(job.log)
+        self.assertEqual((level, job.path), ("error", self.environment["PATH"]))
+        self.assertIn(message, text)
+
+    def test_an_archive_comes_from_a_path_or_a_url_and_precedes_the_path(self):
+        self.write_program("../bin/kelpie", "exit 70")
+        for inputs in [{"archive": "tools/my kelpie.tar.gz", "working-directory": "runs"},
+                       {"archive": str(self.archive), "sha256": f"{self.sha256.upper()}  kelpie.tar.gz\n"},
+                       {"archive": self.serve() + "/latest", "sha256": self.sha256}]:
+            job = self.job(1, inputs)
+            self.assertIn("1 violates", job.summary)
+            self.assertNotIn("warning", job.levels())
+
+    def test_a_wrong_archive_is_not_installed(self):
+        url = self.serve()
+        self.write_program("../too-new", "echo \"version 'GLIBC_2.35' not found\"; exit 1")
+        for inputs, message in [
+                ({"archive": url + "/file"}, "needs the input sha256"),
+                ({"archive": url + "/file", "sha256": "0" * 64}, f"has the SHA-256 {self.sha256}"),
+                ({"archive": str(self.archive), "sha256": "0" * 64}, f"has the SHA-256 {self.sha256}"),
+                ({"archive": str(self.archive), "sha256": self.sha256[1:]}, "64 hexadecimal digits"),
+                ({"archive": url + "/nothing", "sha256": self.sha256}, "cannot be downloaded"),
+                ({"archive": "tools"}, "neither a URL nor a file"),
+                ({"archive": "kelpie.toml"}, "cannot be unpacked"),
+                ({"archive": str(self.pack("source.tar.gz", "program", "kelpie"))}, "has no bin/kelpie"),
+                ({"archive": str(self.pack("new.tar.gz", "too-new"))}, "glibc 2.35"),
+                ({"sha256": self.sha256}, "needs the input archive")]:
+            self.assert_stops(inputs, message)
+
+    def action_on(self, system):
+        """A copy of the action that takes the runner for this system. Its build counts how often it runs."""
+        release = self.write("../os-release", f"VERSION_CODENAME={system}\n")
+        script = (SOURCE / "command/action.sh").read_text().replace("/etc/os-release", str(release))
+        self.write("../action/command/action.sh", script)
+        self.write_program("../action/kelpie", f'[ "$1 $2 $3" = "package --archive --out" ] && '
+                           f'echo >>"{self.scratch}/builds" && cp "{self.archive}" "$4"')
+        return self.scratch / "action"
+
+    def test_as_a_last_resort_the_archive_is_built_once_with_a_warning(self):
+        action = self.action_on("bookworm")
+        for change, builds, warns in [("a", 1, True), ("a", 1, False), ("b", 2, True)]:
             self.write("../action/source.cpp", change)
-            self.assertIn("1 violates", self.job(1, {}, action_path=action).summary)
-            self.assertEqual(len((self.scratch / "builds").read_text()), builds)
-            (self.scratch / "bin/kelpie").unlink()
+            job = self.job(1, {}, action_path=action)
+            self.assertIn("1 violates", job.summary)
+            self.assertEqual((len((self.scratch / "builds").read_text()), "warning" in job.levels()), (builds, warns))
             shutil.rmtree(self.scratch / "runner temp")
+
+    def test_another_system_builds_in_a_container_or_asks_for_the_archive(self):
+        action = self.action_on("noble")
+        self.assert_stops({}, "needs Debian 12 or Docker", action_path=action)
+        self.write_program("../bin/docker", '[ "$7" = debian:12 ] && "${4%:/source:ro}/kelpie" package --archive '
+                           '--out "${6%:/out}"')
+        job = self.job(1, {}, action_path=action)
+        self.assertIn("warning", job.levels())
+        self.assertIn("1 violates", job.summary)
 
 
 if __name__ == "__main__":
