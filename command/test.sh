@@ -4,10 +4,11 @@
 
 test_usage() {
   cat <<'TEXT'
-usage: ./kelpie test [release|fuzz|lint|all] [ctest options]
+usage: ./kelpie test [release|nightly|fuzz|lint|all] [ctest options]
        ./kelpie test changed [REVISION] [ctest options]
   changed   the release tests that cover a file which differs from REVISION (default: HEAD), and lint on those files
   release   all tests that are not labelled nightly
+  nightly   the tests that are labelled nightly: long sweeps, and a build from a fresh clone
   fuzz      under address and undefined behavior sanitizers (built by clang, which is installed then): the
             tests of tla, trace and checker, and a short run of each libFuzzer harness from a fixed seed
   lint      clang-format, clang-tidy, shellcheck, flake8 and mypy on every file that .ci/lint-exempt.txt does not list
@@ -41,6 +42,15 @@ provide_servers() {
   provide_server redis /usr/bin redis-server redis-server redis-tools
 }
 
+# Debian has no actionlint. Where micromamba cannot get conda-forge's, the test that needs it is skipped.
+provide_actionlint() {
+  local folder=$root/build/actionlint
+  PATH=$PATH:$folder/bin
+  if type -P actionlint >/dev/null || ! type -P micromamba >/dev/null; then return 0; fi
+  timeout 120 micromamba create -q -y -p "$folder" --override-channels -c conda-forge actionlint >&2 ||
+    say "actionlint could not be installed"
+}
+
 # build_preset PRESET: a build directory of its own for what the release build cannot show.
 build_preset() {
   local log=$root/build/$1/build.log
@@ -63,12 +73,16 @@ stage() {
 
 # run_ctest NAME FOLDER CTEST OPTION...: the results, with each test's whole output, stay for the summary.
 run_ctest() {
+  local labels=(-LE nightly)
+  [ "$1" != nightly ] || labels=(-L nightly)
   say "tests: $1"
-  stage "$1 tests" ctest --test-dir "$2" --output-on-failure -LE nightly -j "$(nproc)" \
+  stage "$1 tests" ctest --test-dir "$2" --output-on-failure "${labels[@]}" -j "$(nproc)" \
     --output-junit "$records/$1.xml" --test-output-size-passed 10000000 "${@:3}"
 }
 
 test_release() { stage 'release build' build all && run_ctest release "$build" "$@"; }
+
+test_nightly() { stage 'release build' build all && run_ctest nightly "$build" "$@"; }
 
 test_fuzz() { stage 'sanitized build' build_preset fuzz && run_ctest sanitized "$root/build/fuzz" -L sanitized "$@"; }
 
@@ -124,14 +138,17 @@ test_verb() {
   local kind=all revision=HEAD
   case ${1:-} in
     --help | -h) test_usage; exit 0 ;;
-    changed | release | fuzz | lint | all) kind=$1; shift ;;
+    changed | release | nightly | fuzz | lint | all) kind=$1; shift ;;
     -*) kind=release ;;
     ?*) say "no tests '$1'"; test_usage >&2; exit 3 ;;
   esac
   if [ "$kind" = changed ] && [[ ${1:--} != -* ]]; then revision=$1; shift; fi
   packages+=("${test_packages[@]}")
   case $kind in
-    changed | release | all) packages+=("${ci_packages[@]}" "${docs_packages[@]}" "${bench_packages[@]}" "${drive_packages[@]}") ;;
+    changed | release | nightly | all)
+      packages+=("${ci_packages[@]}" "${docs_packages[@]}" "${bench_packages[@]}" "${drive_packages[@]}")
+      type -P npm >/dev/null || packages+=(npm)  # Debian's would remove a Node.js from elsewhere
+      ;;
   esac
   case $kind in fuzz | all) packages+=("${fuzz_packages[@]}") ;; esac
   case $kind in changed | lint | all) packages+=("${lint_packages[@]}") ;; esac
@@ -139,10 +156,12 @@ test_verb() {
   records=$(mktemp -d) || exit 70
   trap end_run EXIT
   install_packages
-  case $kind in changed | release | all) provide_servers ;; esac
+  case $kind in changed | release | nightly | all) provide_servers ;; esac
+  case $kind in changed | release | all) provide_actionlint ;; esac
   case $kind in
     changed) test_changed "$revision" "$@" ;;
     release) test_release "$@" ;;
+    nightly) test_nightly "$@" ;;
     fuzz) test_fuzz "$@" ;;
     lint) stage lint bash "$root/.ci/lint.sh" ;;
     all) start_lint; test_release "$@"; test_fuzz "$@"; wait_for_lint ;;

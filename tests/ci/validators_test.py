@@ -25,8 +25,13 @@ class SarifSchemaTest(RepositoryTest):
         self.assertFalse(validator.is_valid(log), "the schema accepts anything")
 
 
+@unittest.skipUnless(shutil.which("actionlint"), "actionlint is not on the PATH")
 class ActionlintTest(RepositoryTest):
-    @unittest.skipUnless(shutil.which("actionlint"), "actionlint is not on the PATH")
+    def test_the_workflows_of_this_repository_are_valid(self):
+        shutil.copytree(SOURCE / ".github", self.root / ".github")
+        shutil.copy(SOURCE / "action.yml", self.root)
+        self.run_program(0, "actionlint")
+
     def test_the_sample_workflow_fits_the_action(self):
         # actionlint reads the inputs and outputs of an action only if that is in the same repository.
         self.write("action/action.yml", (SOURCE / "action.yml").read_text())
