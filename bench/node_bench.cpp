@@ -105,7 +105,7 @@ double CallActors(BenchCluster& cluster, const std::string& node, const std::str
     }
     if (actor == sequences.size()) sequences.push_back(0);
     if (!is_retry) ++sequences[actor];
-    const machines::ClientCall call{"a" + std::to_string(actor), client, sequences[actor], message};
+    const machines::ClientCall call{"a" + std::to_string(actor), client, sequences[actor], message, false, true};
     return NextRequest{wire::Encode({cluster.id(), actor, call}), is_retry};
   });
 }

@@ -33,6 +33,7 @@ kelpie_room(impl/machines
           transaction/transaction_client.cpp transaction/committer.cpp
           node/node_types.cpp node/node_rows.cpp node/tool_call.cpp node/actor_runtime.cpp node/on_demand_host.cpp
           node/on_demand_primary.cpp node/lease_scan.cpp node/roster.cpp node/router.cpp node/call_log.cpp
+          node/call_results.cpp node/resume_scan.cpp
   DEPENDS impl/actors impl/store impl/env)
 find_package(Protobuf REQUIRED)
 # kelpie_impl_proto(wire [FOLDER]): the library kelpie_impl_wire_proto, from wire.proto in FOLDER or in wire/. Generated

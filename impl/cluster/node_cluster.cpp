@@ -59,7 +59,8 @@ NodeCluster::NodeCluster(const NodeClusterOptions& options)
                  stage_),
       disk_random_(stage_.random.Split("disk faults")),
       clients_(stage_.world, stage_.random.Split("calls"),
-               {nodes_, TypedActorNames(options.actors), options.clients, options.ttl_ms}, DoorsOfClients()),
+               {nodes_, TypedActorNames(options.actors), options.clients, kSimulatedWindow, options.ttl_ms},
+               DoorsOfClients()),
       tools_(stage_.world, stage_.random.Split("tools"), options.ttl_ms),
       members_(stage_.world, stage_.random.Split("members"),
                {.nodes = nodes_,
@@ -119,7 +120,10 @@ void NodeCluster::StartHost(sim::Host& host) {
   hooks.crashed = [this, &host] {
     if (DiskFaultStrikes("power", stage_.faults.power_failure_per_thousand)) machines_.at(host.node()).disk.LosePower();
   };
-  hooks.restart = [this, &host] { StartProcess(host); };
+  hooks.restart = [this, &host] {
+    StartProcess(host);
+    clients_.Restarted(host.node());
+  };
   hooks.has_session = [&host] { return static_cast<node::Node&>(*host.process()).has_session(); };
   stage_.driver.Drive(host, std::move(hooks));
 }

@@ -15,9 +15,37 @@ void NodeClients::Start() {
 void NodeClients::CallAgainAndAgain(const std::string& client) {
   world_.Schedule(world_.now_ms() + random_.Between(1, options_.ttl_ms / 2), [this, client] {
     if (is_finished_) return;
-    Send(NextCall(client), kAttemptsMax);
+    random_.Chance(30) ? OvertakeOwnCall(client) : Send(NextCall(client), kAttemptsMax);
     CallAgainAndAgain(client);
   });
+}
+
+void NodeClients::OvertakeOwnCall(const std::string& client) {
+  const std::string& actor = options_.actors.front();
+  const bool is_temporary = random_.Chance(300);
+  const bool is_sparse = !is_temporary && random_.Chance(200);
+  std::size_t count = options_.window + 2;
+  if (is_temporary) count += machines::SharedClientsMax(options_.window);
+  if (is_sparse) count += machines::GapsMax(options_.window);
+  std::vector<machines::ClientCall>& sent = sent_[machines::StreamOf({actor, client})];
+  for (std::size_t i = 0; i < count; ++i) {
+    machines::ClientCall call{actor, client, sent.size() + 1, MessageFor(actor), i == 0};
+    if (is_temporary) {
+      call.client = NewTemporaryClient();
+    } else {
+      sent.push_back(call);
+    }
+    if (is_sparse) sent.push_back({actor, client, sent.size() + 1, MessageFor(actor)});
+    const auto at_ms = static_cast<std::int64_t>(i == 0 ? options_.ttl_ms / 2 : i / options_.window);
+    world_.Schedule(world_.now_ms() + at_ms, [this, call] { Send(call, kAttemptsMax); });
+  }
+}
+
+std::string NodeClients::NewTemporaryClient() {
+  for (;;) {
+    std::string name = "t@" + std::to_string(++temporary_clients_);
+    if (machines::ResultsKey({"", name}) == machines::ResultsKey({"", "t@1"})) return name;
+  }
 }
 
 void NodeClients::MoveAgainAndAgain() {
@@ -56,13 +84,21 @@ machines::ClientCall NodeClients::NextCall(const std::string& client) {
   return sent.emplace_back(std::move(call));
 }
 
-void NodeClients::Send(const machines::ClientCall& call, int attempts) {
+void NodeClients::Restarted(const std::string& node) {
+  const auto last = last_accepted_.find(node);
+  if (last == last_accepted_.end() || is_finished_) return;
+  for (const std::int64_t after_ms : {8, 16, 24}) {
+    world_.Schedule(world_.now_ms() + after_ms, [this, node, call = last->second] { SendTo(node, call, 1); });
+  }
+}
+
+void NodeClients::SendTo(const std::string& node, const machines::ClientCall& call, int attempts) {
   const auto has_ended = std::make_shared<bool>(false);
-  const machines::CallDone done = [this, call, has_ended, sent_ms = world_.now_ms()](const auto& result) {
+  const machines::CallDone done = [this, node, call, has_ended, sent_ms = world_.now_ms()](const auto& result) {
     history_.push_back({call, result, sent_ms, world_.now_ms()});
+    if (result.outcome == machines::CallOutcome::kAccepted) last_accepted_[node] = call;
     *has_ended = *has_ended || result.outcome != machines::CallOutcome::kUnknown;
   };
-  const std::string& node = Any(options_.nodes);
   for (int copies = random_.Chance(150) ? 3 : 1; copies > 0; --copies) doors_.call(node, call, done);
   if (attempts == 1 || call.sequence == 0) return;
   world_.Schedule(world_.now_ms() + random_.Between(options_.ttl_ms / 4, options_.ttl_ms), [=, this] {

@@ -5,7 +5,9 @@
 //   clients.history();   // every result that a client got
 //
 // A client calls any node, and repeats a call at another one until it has a verdict. Some calls are sent twice at once,
-// again long after their verdict, or with another message under the same sequence.
+// again long after their verdict, or with another message under the same sequence. Some are held back until later calls
+// have overtaken them: more than the window holds, more than leave their gaps open, or those of younger temporary
+// clients.
 #pragma once
 
 #include <cstddef>
@@ -26,6 +28,7 @@ struct NodeClientsOptions {
   std::vector<std::string> nodes;
   std::vector<std::string> actors;
   std::size_t clients = 3;
+  std::size_t window = 3;      // of the nodes
   std::int64_t ttl_ms = 1000;  // all pauses are in proportion to it
 };
 
@@ -48,6 +51,8 @@ class NodeClients {
       : world_(world), random_(random), options_(std::move(options)), doors_(std::move(doors)) {}
 
   void Start();
+  // The client of the last call that the node accepted repeats it there, while the node recovers its log.
+  void Restarted(const std::string& node);
   // No further calls, repetitions or moves.
   void Finish() { is_finished_ = true; }
   [[nodiscard]] const std::vector<CallRecord>& history() const { return history_; }
@@ -57,9 +62,13 @@ class NodeClients {
 
   void CallAgainAndAgain(const std::string& client);
   void MoveAgainAndAgain();
+  void OvertakeOwnCall(const std::string& client);
+  // Its results share a row with those of all others.
+  [[nodiscard]] std::string NewTemporaryClient();
   [[nodiscard]] machines::ClientCall NextCall(const std::string& client);
   [[nodiscard]] std::string MessageFor(const std::string& actor);
-  void Send(const machines::ClientCall& call, int attempts);
+  void Send(const machines::ClientCall& call, int attempts) { SendTo(Any(options_.nodes), call, attempts); }
+  void SendTo(const std::string& node, const machines::ClientCall& call, int attempts);
   [[nodiscard]] const std::string& Any(const std::vector<std::string>& names) {
     return names[random_.Below(names.size())];
   }
@@ -69,7 +78,9 @@ class NodeClients {
   NodeClientsOptions options_;
   NodeDoors doors_;
   std::map<std::string, std::vector<machines::ClientCall>> sent_;  // by stream, in the order of sequences
+  std::map<std::string, machines::ClientCall> last_accepted_;      // by node
   std::vector<CallRecord> history_;
+  std::uint64_t temporary_clients_ = 0;
   bool is_finished_ = false;
 };
 

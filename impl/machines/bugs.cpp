@@ -5,12 +5,15 @@
 namespace kelpie::machines {
 namespace {
 
-constexpr auto kBugs = std::to_array<BugInfo>({
 #define KELPIE_BUG(name, spec, description, check, action, conjunct) \
   {Bug::name, #name, #spec, description, check, action, conjunct},
+constexpr auto kBugs = std::to_array<BugInfo>({
 #include "impl/machines/bugs.def"
-#undef KELPIE_BUG
 });
+constexpr auto kNodeBugs = std::to_array<BugInfo>({
+#include "impl/machines/node/node_bugs.def"
+});
+#undef KELPIE_BUG
 
 }  // namespace
 
@@ -18,6 +21,9 @@ std::span<const BugInfo> AllBugs() { return kBugs; }
 
 const BugInfo* FindBug(std::string_view name) {
   for (const BugInfo& info : kBugs) {
+    if (info.name == name) return &info;
+  }
+  for (const BugInfo& info : kNodeBugs) {
     if (info.name == name) return &info;
   }
   return nullptr;

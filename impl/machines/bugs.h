@@ -14,6 +14,7 @@ enum class Bug : std::uint8_t {
   kNone,
 #define KELPIE_BUG(name, spec, description, check, action, conjunct) name,
 #include "impl/machines/bugs.def"
+#include "impl/machines/node/node_bugs.def"
 #undef KELPIE_BUG
 };
 
@@ -27,6 +28,7 @@ struct BugInfo {
   std::string_view expected_conjunct;  // as the spec has it
 };
 
+// Those of bugs.def. FindBug also knows those of node/node_bugs.def.
 [[nodiscard]] std::span<const BugInfo> AllBugs();
 // Null: no bug has that name.
 [[nodiscard]] const BugInfo* FindBug(std::string_view name);

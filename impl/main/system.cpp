@@ -160,7 +160,7 @@ bool HasBug(std::string_view system, const machines::BugInfo& bug) {
   const auto is_in = [&bug](const auto& bugs) { return std::find(bugs.begin(), bugs.end(), bug.bug) != bugs.end(); };
   const std::string own = SystemOf(bug);
   const bool is_shared = own == "membership" || own == "migration" || own == "ownership" || own == "log";
-  return is_in(kAdded) || (is_shared && !is_in(kAbsent));
+  return own == "node" || is_in(kAdded) || (is_shared && !is_in(kAbsent));
 }
 
 std::string SystemOf(std::string_view spec) {
@@ -171,6 +171,7 @@ std::string SystemOf(std::string_view spec) {
   if (spec == node::kAgentSpec) return "agent";
   if (spec == node::kRegistrySpec || spec == node::kLifecycleSpec || spec == node::kActivationSpec) return "registry";
   if (spec == node::kTransactionSpec) return "store";
+  if (spec == node::kNodeLogsSpec || spec == node::kNodeAgentsSpec) return "node";
   return spec == node::kLogSpec ? "log" : "";
 }
 

@@ -65,6 +65,7 @@ void LogEmitter::Fact(const Tag& tag, const WalFact& fact) {
     case WalFactKind::kSayAccepted:
     case WalFactKind::kSubmit:
     case WalFactKind::kComplete: return Told(tag, fact);
+    case WalFactKind::kDrop: break;
   }
 }
 

@@ -25,9 +25,10 @@ Node::Node(const machines::NodeOptions& options, env::Env& env, NodeHooks hooks)
       member_(MemberOptionsOf(options_)),
       roster_(options_, outbox_),
       host_(options_, outbox_, counts_),
-      primary_(options_),
       scan_(options_, outbox_),
       router_(options_, outbox_, counts_, [this](std::uint64_t random) { return AnyHost(random); }),
+      resume_(options_, outbox_, router_),
+      primary_(options_, resume_),
       log_(options_, outbox_, counts_, router_) {
   member_.SetNodes(roster_.names());
 }
@@ -129,7 +130,9 @@ void Node::Receive(const env::Message& message) {
   }
   const std::string& client = rows->operation.client;
   if (client.ends_with(".scan")) return scan_.Take(env_.Now().reading_ms, *rows);
+  if (client.ends_with(".resume")) return resume_.Take(env_.Now(), *rows);
   if (!client.ends_with(".roster")) return TakeReply(*rows);
+  resume_.TakeProcesses(rows->rows);
   if (roster_.Take(env_.Now().reading_ms, *rows, member_.view())) member_.SetNodes(roster_.names());
 }
 
@@ -149,6 +152,7 @@ void Node::StepMember(const machines::MembershipInput& input) {
   const std::uint64_t identity = std::exchange(identity_, member_.Identity().version);
   if (identity_ != identity) StepHost(machines::StandingInput{});
   const std::uint64_t term = std::exchange(term_, member_.TermAt(now.reading_ms));
+  resume_.SetOffice(term_, member_.view());
   if (term_ != term) StepPrimary(machines::StandingInput{});
 }
 
@@ -176,6 +180,7 @@ void Node::Flush() {
     const env::Moment now = env_.Now();
     roster_.Pursue(now.reading_ms, has_session());
     scan_.Pursue(now.reading_ms, member_.is_leaving());
+    resume_.Pursue(now);
     log_.Pursue(now);
     is_busy = FlushOutbox();
     for (const env::MessagePtr& message : std::exchange(to_self_, {})) {
@@ -184,7 +189,7 @@ void Node::Flush() {
     }
   }
   env_.WakeAt(std::min({member_wake_ms_, host_wake_ms_, primary_wake_ms_, roster_.due_ms(), scan_.due_ms(),
-                        router_.due_ms(), log_.due_ms()}));
+                        resume_.due_ms(), router_.due_ms(), log_.due_ms()}));
 }
 
 bool Node::FlushOutbox() {
@@ -198,6 +203,9 @@ bool Node::FlushOutbox() {
   counts_.tool_requests += out.tools.size();
   for (machines::ToolRequest& request : out.tools) hooks_.tool(std::move(request));
   for (machines::DiskCommand& command : out.disk) hooks_.disk(std::move(command));
+  for (const machines::DroppedCall& dropped : out.dropped) {
+    if (hooks_.dropped) hooks_.dropped(dropped);
+  }
   for (const auto& [done, result] : out.results) done(result);
   for (const std::string& actor : out.inspections) StepHost(machines::InspectInput{actor});
   return !out.results.empty() || !out.inspections.empty();

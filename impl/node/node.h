@@ -24,6 +24,7 @@
 #include "impl/machines/node/node_types.h"
 #include "impl/machines/node/on_demand_host.h"
 #include "impl/machines/node/on_demand_primary.h"
+#include "impl/machines/node/resume_scan.h"
 #include "impl/machines/node/roster.h"
 #include "impl/machines/node/router.h"
 #include "impl/wire/record.h"
@@ -39,6 +40,8 @@ struct NodeHooks {
   std::function<void(machines::ToolRequest request)> tool;
   // The node, started without a cluster id, has adopted the store's. May be empty.
   std::function<void(const std::string& cluster)> adopted;
+  // An accepted call will not be executed. May be empty.
+  std::function<void(const machines::DroppedCall& dropped)> dropped;
 };
 
 class Node final : public env::Process {
@@ -98,9 +101,10 @@ class Node final : public env::Process {
   machines::MemberMachine member_;
   machines::Roster roster_;
   machines::OnDemandHost host_;
-  machines::OnDemandPrimary primary_;
   machines::LeaseScan scan_;
   machines::Router router_;
+  machines::ResumeScan resume_;
+  machines::OnDemandPrimary primary_;
   machines::CallLog log_;
   std::vector<env::MessagePtr> to_self_;
   std::uint64_t identity_ = 0;  // as the host knows it

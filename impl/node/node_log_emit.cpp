@@ -69,6 +69,10 @@ void NodeLogEmitter::Fact(const Tag& tag, const machines::WalFact& fact) {
   if (std::exchange(focus_, tag.first) != tag.first) steps.Add("Switch", {{"n", NodeTerm(tag.first)}});
   Log& log = logs_[tag.first];
   const machines::Operation call = WithDigest(fact.operation);
+  if (fact.kind == Kind::kDrop) {
+    steps.Add("ReportDrop", ArgumentsOf(call));
+    return steps.Write(writer_, tag);
+  }
   switch (fact.kind) {
     case Kind::kScan: Recover(steps, log, fact); break;
     case Kind::kRewrite: steps.Add("WAL!RewriteTail"); break;
@@ -130,30 +134,54 @@ void NodeLogEmitter::Answer(StepList& steps, const machines::Operation& call, ma
 void NodeLogEmitter::Answered(const Tag& tag, const machines::CallFact& fact) {
   if (!answered_.emplace(fact.call, fact.verdict).second) return;
   StepList steps(kNodeLogsSpec);
+  // A row forgets clients by their age, also those that have yet to call, so this is shown when it first matters.
+  const machines::ClientCall call = machines::LoggedCallOf(fact.call);
+  const auto row = results_.find(machines::ResultsKey(call));
+  if (row != results_.end() && row->second.HasForgotten(call.client)) {
+    steps.Add("ForgetClient", {{"c", trace::Value::String(fact.call.client)}, {"key", Count(fact.call.key)}});
+  }
   Answer(steps, fact.call, fact.verdict, false);
   steps.Write(writer_, writer_.IsReplaced(tag) ? kWorldTag : tag);
 }
 
 void NodeLogEmitter::Executed(const std::vector<machines::CallFact>& facts, const store::Transaction& transaction) {
   StepList steps(kNodeLogsSpec);
+  std::set<std::string> streams;
   for (const machines::CallFact& fact : facts) {
     if (fact.kind != machines::CallFactKind::kExecute) continue;
     steps.Add("RouteOperation", ArgumentsOf(fact.call));
-    steps.Add("WAL!ExecuteOperation", {{"op", TermOf(fact.call)}});
+    steps.Add(fact.is_late ? "ExecuteLate" : "WAL!ExecuteOperation", {{"op", TermOf(fact.call)}});
     steps.Add("WAL!DropMessage", {{"op", TermOf(fact.call)}});
+    streams.insert(fact.call.client);
   }
-  const store::Key prefix = machines::StreamKey("");
-  for (const store::Write& write : transaction.writes) {
-    if (steps.empty() || !write.key.starts_with(prefix)) continue;
-    const std::string stream = write.key.substr(prefix.size());
-    const machines::StreamRow row = machines::DecodeStream({.value = write.value});
-    std::vector<trace::Value> window;
-    for (const auto& [sequence, result] : row.results) window.push_back(TermOf({stream, sequence, result.digest}));
-    AddUpdate(
-        steps.last(), Place("storage", {trace::Value::String(stream)}),
-        trace::Value::Record({{"window", trace::Value::Set(std::move(window))}, {"lowWater", Count(row.low_water)}}));
-  }
+  ShowResults(steps, streams, transaction);
   steps.Write(writer_, kStoreTag);
+}
+
+void NodeLogEmitter::ShowResults(StepList& steps, const std::set<std::string>& streams,
+                                 const store::Transaction& transaction) {
+  for (const std::string& name : streams) {
+    const machines::ClientCall call = machines::LoggedCallOf({name, 0, ""});
+    const store::Key key = machines::ResultsKey(call);
+    const auto write = std::find_if(transaction.writes.begin(), transaction.writes.end(),
+                                    [&key](const store::Write& one) { return one.key == key; });
+    if (write == transaction.writes.end()) continue;
+    const machines::ResultsRow& row = results_[key] = machines::DecodeResults({.value = write->value}, call.client);
+    const auto found = row.clients.find(call.client);
+    if (found == row.clients.end()) continue;
+    const machines::StreamRow& stream = found->second;
+    const trace::Value client = trace::Value::String(name);
+    std::vector<trace::Value> window;
+    for (const auto& [sequence, result] : stream.window.results)
+      window.push_back(TermOf({name, sequence, result.digest}));
+    AddUpdate(steps.last(), Place("storage", {client}),
+              trace::Value::Record(
+                  {{"window", trace::Value::Set(std::move(window))}, {"lowWater", Count(stream.window.low_water)}}));
+    // A row without gaps has its floor from the first format, where it was the mark.
+    if (std::exchange(floors_[name], stream.floor) != stream.floor && !stream.gaps.empty()) {
+      steps.Add("CloseGaps", {{"c", client}, {"key", Count(stream.floor)}});
+    }
+  }
 }
 
 }  // namespace kelpie::node

@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-#include "impl/machines/node/node_types.h"
+#include "impl/machines/node/node_rows.h"
 #include "impl/node/step_list.h"
 
 namespace kelpie::node {
@@ -58,6 +58,7 @@ class NodeLogEmitter {
   [[nodiscard]] trace::Value TermOf(const machines::Operation& call) const;
   [[nodiscard]] NamedValues ArgumentsOf(const machines::Operation& call) const;
   void Recover(StepList& steps, Log& log, const machines::WalFact& scan) const;
+  void ShowResults(StepList& steps, const std::set<std::string>& streams, const store::Transaction& transaction);
   void Answer(StepList& steps, const machines::Operation& call, machines::Verdict verdict, bool completes) const;
 
   const CallNames& names_;
@@ -65,6 +66,8 @@ class NodeLogEmitter {
   std::string focus_;
   std::map<std::string, Log> logs_;  // by node
   std::set<std::pair<machines::Operation, machines::Verdict>> answered_;
+  std::map<store::Key, machines::ResultsRow> results_;  // as last committed
+  std::map<std::string, std::uint64_t> floors_;         // by stream
 };
 
 }  // namespace kelpie::node

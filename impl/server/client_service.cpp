@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "impl/actors/execute.h"
+#include "impl/server/client_names.h"
 #include "impl/server/cluster_client.h"
 #include "impl/server/posix.h"
 #include "impl/wire/schema.h"
@@ -28,7 +29,7 @@ std::string ParseCallRequest(const std::string& bytes, const actors::Registry& t
   if (!api::Wait_IsValid(request.wait())) return "there is no Wait with the number " + std::to_string(request.wait());
   call = {request.actor(), request.client(), request.sequence(), request.message(),
           request.wait() == api::WAIT_ACCEPTED};
-  if (std::string problem = wire::CheckCall(call); !problem.empty()) return problem;
+  if (std::string problem = CheckClientCall(call); !problem.empty()) return problem;
   return types.TypeOf(call.actor) == nullptr ? actors::CheckType(call.actor, types.names()) : "";
 }
 

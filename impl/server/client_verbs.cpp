@@ -5,6 +5,7 @@
 
 #include "impl/actors/execute.h"
 #include "impl/main/exit_codes.h"
+#include "impl/server/client_names.h"
 #include "impl/server/cluster_client.h"
 #include "impl/server/node_startup.h"
 #include "impl/server/tls_options.h"
@@ -131,7 +132,9 @@ int ReportCall(ClientVerb& verb, const machines::ClientCall& call, const Request
     case machines::CallOutcome::kAccepted:
       return verb.Succeed("accepted", "accepted as --client " + call.client + " --sequence " + sequence, id);
     case machines::CallOutcome::kExpired:
-      return verb.Fail(kExitInconclusive, "expired", "the call may have been executed earlier, and will not be now",
+      return verb.Fail(kExitInconclusive, "expired",
+                       result->was_executed ? "a call with this id was executed earlier"
+                                            : "the call may have been executed earlier, and will not be now",
                        {RequestError::kUnknown, "the actor no longer keeps the result of this sequence"}, id);
     case machines::CallOutcome::kMismatch:
       return not_executed({RequestError::kNotSent, "another message was executed under this client and sequence"});
@@ -202,7 +205,7 @@ int RunCall(int argc, const char* const* argv, std::ostream& out, std::ostream& 
       .ShowDefault();
   command.Add("--client", call.client, "with --sequence, the call's id; an actor executes each id once")
       .ValueName("NAME")
-      .Check([](const std::string& name) { return wire::CheckName(name); });
+      .Check([](const std::string& name) { return wire::CheckClient(name); });
   command.Add("--sequence", call.sequence, "the number of the call among those of its client, from 1")
       .Needs("--client");
   command.SetExamples({{"kelpie call a1", "Adds one to the counter a1."},
@@ -213,7 +216,8 @@ int RunCall(int argc, const char* const* argv, std::ostream& out, std::ostream& 
   call.is_logged = wait == "accepted";
   const bool is_new = call.client.empty();
   if (is_new) {
-    call.client = "c" + std::to_string(RandomBits());
+    // An accepted call may wait in a log for longer than an actor remembers a temporary client.
+    call.client = NewClientName(!call.is_logged);
     call.sequence = 1;
   }
   if (call.sequence == 0) return verb.BadInput("--client needs a --sequence of 1 or more");

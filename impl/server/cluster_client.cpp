@@ -159,7 +159,7 @@ RequestResult<void> ClusterClient::RequestMove(const std::string& actor, const s
 }
 
 void ClusterClient::Place(const std::string& actor, std::int64_t deadline_ms) {
-  const machines::ClientCall ping{actor, "", 0, actors::Bytes(actors::kPing)};
+  const machines::ClientCall ping{.actor = actor, .message = actors::Bytes(actors::kPing), .places_actor = true};
   (void)client_.Ask<machines::CallResult>(address_, ping, AttemptMs(deadline_ms));
 }
 

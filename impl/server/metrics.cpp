@@ -24,6 +24,7 @@ constexpr MetricInfo kMetricInfos[] = {
     {"kelpie_calls_committed_total", &Metrics::calls_committed, "Calls that this node reported as committed."},
     {"kelpie_calls_accepted_total", &Metrics::calls_accepted, "Calls that this node reported as accepted."},
     {"kelpie_calls_unknown_total", &Metrics::calls_unknown, "Calls whose outcome this node reported as unknown."},
+    {"kelpie_calls_dropped_total", &Metrics::calls_dropped, "Accepted calls that this node reported as dropped."},
     {"kelpie_calls_open", &Metrics::calls_open, "Calls that wait for an outcome."},
     {"kelpie_calls_forwarded_total", &Metrics::calls_forwarded, "Attempts that this node sent to another node."},
     {"kelpie_wal_undecided", &Metrics::wal_undecided,

@@ -24,6 +24,7 @@ struct Metrics {
   Value calls_committed = 0;
   Value calls_accepted = 0;
   Value calls_unknown = 0;
+  Value calls_dropped = 0;
   Value calls_open = 0;
   Value calls_forwarded = 0;
   Value wal_undecided = 0;

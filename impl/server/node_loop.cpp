@@ -32,6 +32,16 @@ node::NodeHooks NodeLoop::MakeHooks() {
   hooks.tool = [this](machines::ToolRequest request) {
     held_outputs_.emplace_back([this, held = std::move(request)] { outputs_.tool(held); });
   };
+  hooks.dropped = [this](const machines::DroppedCall& dropped) {
+    ++metrics_.calls_dropped;
+    log_.Write("call_dropped",
+               {{"actor", dropped.call.actor},
+                {"client", dropped.call.client},
+                {"sequence", std::to_string(dropped.call.sequence)},
+                {"reason", dropped.outcome == machines::CallOutcome::kMismatch
+                               ? "another message was executed under its id"
+                               : "the actor no longer knows whether it has executed the call, and will not now"}});
+  };
   return hooks;
 }
 

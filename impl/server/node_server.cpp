@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "impl/rpc/transport.h"
+#include "impl/server/client_names.h"
 #include "impl/server/client_service.h"
 #include "impl/server/etcd_service.h"
 #include "impl/server/log_service.h"
@@ -32,6 +33,7 @@ machines::NodeOptions MachineOptions(const NodeConfig& config, const Identity& i
   options.ttl_ms = config.ttl_ms;
   options.rho_per_thousand = config.rho_per_thousand;
   options.tool_timeout_ms = config.tool_timeout_ms;
+  options.tool_grace_ms = kToolGraceMs;
   options.bug = config.bug;
   options.types = config.types;
   return options;
@@ -115,10 +117,9 @@ class NodeServer {
     wal_ =
         std::make_unique<LogService>(std::move(startup.wal), options, LogService::Handlers{on_disk, on_damage}, log_);
     const auto on_tool = [this](machines::ToolReply reply) {
-      const std::size_t size_bytes = reply.value.size();
-      loop_->Post([this, held = std::move(reply)] { loop_->node().OnTool(held); }, size_bytes);
+      loop_->PostAlways([this, held = std::move(reply)] { loop_->node().OnTool(held); });
     };
-    tools_ = std::make_unique<ToolRunner>(config_.tools, config_.tool_timeout_ms, on_tool, log_);
+    tools_ = std::make_unique<ToolRunner>(config_.tools, config_.tool_timeout_ms, options.tools_max, on_tool, log_);
     if (startup.store) {
       startup.store->Start(std::move(startup.store_records), on_failure);
       store_ = std::move(startup.store);
@@ -226,7 +227,7 @@ class NodeServer {
   }
 
   std::string Serve(const Origin& origin, const machines::ClientCall& call) {
-    if (std::string problem = wire::CheckCall(call); !problem.empty()) return problem;
+    if (std::string problem = CheckClientCall(call); !problem.empty()) return problem;
     const auto reply = [this, origin](const machines::CallResult& result) { Reply(origin, result); };
     loop_->RunOrPost([this, call, reply] { loop_->Call(call, reply); }, origin.size_bytes);
     return "";

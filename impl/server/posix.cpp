@@ -23,6 +23,12 @@ std::int64_t NowNs() {
   return now.tv_sec * 1000 * kNsPerMs + now.tv_nsec;
 }
 
+std::uint64_t WallClockMs() {
+  timespec now{};
+  clock_gettime(CLOCK_REALTIME, &now);
+  return static_cast<std::uint64_t>(now.tv_sec * 1000 + now.tv_nsec / kNsPerMs);
+}
+
 void SleepMs(std::int64_t ms) { std::this_thread::sleep_for(std::chrono::milliseconds(ms)); }
 
 tl::expected<std::string, std::string> ClockName() {

@@ -70,18 +70,31 @@ tl::expected<CommandResult, std::string> RunCommand(const std::vector<std::strin
   out.write = Descriptor();
 
   CommandResult result;
-  std::array<char, 4096> buffer{};
-  for (bool has_ended = false; !has_ended && !is_late();) {
+  bool is_open = true;
+  // Returns whether there was any output.
+  const auto read_output = [&](int wait_ms) {
     pollfd readable{out.read.number(), POLLIN, 0};
-    if (poll(&readable, 1, kCommandPollMs) <= 0) continue;
+    if (poll(&readable, 1, wait_ms) <= 0) return false;
+    std::array<char, 4096> buffer{};
     const ssize_t count = read(out.read.number(), buffer.data(), buffer.size());
-    has_ended = count == 0;
-    const std::size_t size = count > 0 ? static_cast<std::size_t>(count) : 0;
-    result.output.append(buffer.data(), std::min(size, output_bytes_max - result.output.size()));
-  }
+    is_open = count != 0;
+    if (count <= 0) return false;
+    result.output.append(buffer.data(),
+                         std::min(static_cast<std::size_t>(count), output_bytes_max - result.output.size()));
+    return true;
+  };
+  // The program's end counts, and not that of its output, which a child of it may keep open. An end is noticed also if
+  // this process was paused until after the deadline.
   int status = 0;
   pid_t reaped = 0;
-  while (!is_late() && (reaped = waitpid(process, &status, WNOHANG)) == 0) SleepMs(1);
+  while ((reaped = waitpid(process, &status, WNOHANG)) == 0 && !is_late()) {
+    if (is_open) {
+      read_output(kCommandPollMs);
+    } else {
+      SleepMs(1);
+    }
+  }
+  while (result.output.size() < output_bytes_max && read_output(0)) continue;
   if (reaped == 0) {
     kill(-process, SIGKILL);
     waitpid(process, &status, 0);

@@ -16,6 +16,7 @@ struct CommandResult {
   std::string output;
 };
 
+// `is_late` is first asked when the program has started.
 // Output beyond `output_bytes_max` is dropped, and so is standard error. Once `is_late` is true, the program's process
 // group is killed. An error: the program did not start, or ended by a signal.
 [[nodiscard]] tl::expected<CommandResult, std::string> RunCommand(const std::vector<std::string>& command,

@@ -17,19 +17,21 @@ void EncodeCall(const machines::ClientCall& call, proto::ClientCall& out) {
   out.set_sequence(call.sequence);
   out.set_message(call.message);
   out.set_is_logged(call.is_logged);
+  out.set_places_actor(call.places_actor);
 }
 
 void EncodeResult(const machines::CallResult& result, proto::CallResult& out) {
   out.set_outcome(NumberOf(result.outcome));
   out.set_reply(result.reply);
+  out.set_was_executed(result.was_executed);
 }
 
 machines::ClientCall DecodeCall(const proto::ClientCall& call) {
-  return {call.actor(), call.client(), call.sequence(), call.message(), call.is_logged()};
+  return {call.actor(), call.client(), call.sequence(), call.message(), call.is_logged(), call.places_actor()};
 }
 
 machines::CallResult DecodeResult(const proto::CallResult& result) {
-  return {EnumOf(result.outcome(), machines::CallOutcome::kRejected), result.reply()};
+  return {EnumOf(result.outcome(), machines::CallOutcome::kRejected), result.reply(), result.was_executed()};
 }
 
 struct BodyEncoder {

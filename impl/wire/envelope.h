@@ -21,7 +21,7 @@
 
 namespace kelpie::wire {
 
-inline constexpr std::uint32_t kProtocolVersion = 2;
+inline constexpr std::uint32_t kProtocolVersion = 3;
 
 // What all nodes of a cluster agree on. It is fixed when the cluster is founded.
 struct Cluster {

@@ -60,6 +60,7 @@ struct RecordEncoder {
     fact.set_verdict(NumberOf(body.verdict));
     fact.set_tool(NumberOf(body.tool));
     fact.set_is_known(body.is_known);
+    fact.set_is_late(body.is_late);
     fact.set_attempt(body.attempt);
     fact.set_outcome(NumberOf(body.outcome));
   }
@@ -144,11 +145,12 @@ machines::CallFact FactOf(const proto::CallFact& fact) {
           .tool = EnumOf(fact.tool(), actors::ToolClass::kOnce),
           .is_known = fact.is_known(),
           .attempt = fact.attempt(),
-          .outcome = EnumOf(fact.outcome(), store::Outcome::kUnknown)};
+          .outcome = EnumOf(fact.outcome(), store::Outcome::kUnknown),
+          .is_late = fact.is_late()};
 }
 
 machines::WalFact FactOf(const proto::WalFact& fact) {
-  machines::WalFact out{.kind = EnumOf(fact.kind(), machines::WalFactKind::kCleanup),
+  machines::WalFact out{.kind = EnumOf(fact.kind(), machines::WalFactKind::kDrop),
                         .operation = DecodeOperation(fact.operation()),
                         .verdict = EnumOf(fact.verdict(), machines::Verdict::kConflict),
                         .synced_count = fact.synced_count(),

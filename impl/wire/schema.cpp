@@ -102,6 +102,10 @@ std::optional<bool> NodeRowFits(std::string_view key, const std::optional<std::s
   if (kind == "data" && CheckActorName(key).empty()) return !value || machines::ParseData(*value);
   const std::string_view name = TakeUntil(key, '/');
   if (kind == "window" && CheckActorName(name).empty() && IsId(key)) return !value || machines::ParseStream(*value);
+  if (kind == "window" && CheckActorName(name).empty() && key.starts_with(machines::kClientTimeSeparator) &&
+      IsNumberUpTo(key.substr(1), machines::kSharedRows - 1)) {
+    return !value || machines::ParseSharedResults(*value);
+  }
   if (kind == "grant" && CheckName(name).empty() && FieldFits(key, "#")) {
     return !value || NamesFit(*value, 1, CheckActorName);
   }
@@ -146,9 +150,17 @@ std::string CheckActorName(std::string_view name) {
   return colon == std::string_view::npos || IsId(name.substr(colon + 1)) ? "" : NotAnId(name.substr(colon + 1));
 }
 
+std::string CheckClient(std::string_view client) {
+  const std::string_view id = client.substr(0, client.find(machines::kClientTimeSeparator));
+  if (!IsId(id)) return NotAnId(id);
+  if (id == client || (client.size() <= kIdBytesMax && machines::TimeOfClient(client) != 0)) return "";
+  return Quoted(client) + " is not a temporary client; write NAME@TIME in up to " + std::to_string(kIdBytesMax) +
+         " bytes, with the milliseconds since 1970 as TIME";
+}
+
 std::string CheckCall(const machines::ClientCall& call) {
   if (std::string problem = CheckActorName(call.actor); !problem.empty()) return problem;
-  if (!call.client.empty() && !IsId(call.client)) return NotAnId(call.client);
+  if (std::string problem = call.client.empty() ? "" : CheckClient(call.client); !problem.empty()) return problem;
   if (call.sequence > std::uint64_t{1} << 62U) return "a call's sequence is at most 2^62";
   if (call.message.size() <= actors::kMessageBytesMax) return "";
   return "a message has at most " + std::to_string(actors::kMessageBytesMax) + " bytes";

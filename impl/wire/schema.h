@@ -27,6 +27,8 @@ inline constexpr std::int64_t kTtlMsMax = 3'600'000;
 [[nodiscard]] std::string CheckName(std::string_view name);
 // A name, or a type's name, a colon and an id.
 [[nodiscard]] std::string CheckActorName(std::string_view name);
+// An id, or for a temporary client an id, an at sign and a time.
+[[nodiscard]] std::string CheckClient(std::string_view client);
 [[nodiscard]] std::string CheckCall(const machines::ClientCall& call);
 // The body is one of the messages that nodes send each other without a reply, and has valid fields.
 [[nodiscard]] std::string CheckPeerMessage(const Body& body);

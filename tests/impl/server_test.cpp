@@ -112,7 +112,10 @@ TEST(ServerTest, ABadMessageIsRejectedAndLoggedAndTheNodeGoesOn) {
   const std::vector<std::pair<std::string, std::string>> cases = {
       {"\xff\xff", "is not a protobuf envelope"},
       {"\x08\x01", "has protocol version 1"},
-      {"\x08\x02", "is of no known kind"},
+      {"\x08\x02", "has protocol version 2, and this program speaks version 3"},
+      {"\x08\x04", "has protocol version 4"},
+      {of_cluster(machines::ClientCall{"a1", "c@99999999999999", 1, "add"}), "ahead of the node's clock"},
+      {"\x08\x03", "is of no known kind"},
       {wire::Encode({"other", 1, machines::ClientCall{"a1", "c", 1, "add"}}), "is of another cluster"},
       {of_cluster(machines::ClientCall{"\n\xff", "c", 1, "add"}), "is not a name"},
       {of_cluster(machines::MigrationOrder{.actor = "A8"}), "'A8' is not"},

@@ -19,7 +19,11 @@ std::string AllBytes() {
 TEST(NodeRowsTest, TheFormatIsAsStored) {
   const machines::DataRow data{"7", 2, machines::OpenIntent{{"email", "a b"}, 5, 3}};
   EXPECT_EQ(Encode(data), "1 1:71:25:email3:a b1:51:3");
-  EXPECT_EQ(Encode(machines::StreamRow{4, {{5, {"99", "ok"}}}}), "1 1:41:52:992:ok");
+  const machines::StreamRow stream{{6, {{7, {"99", "ok"}}}}, 1, {{4, 3}}, {{5, {"8", "x"}}}};
+  EXPECT_EQ(Encode(stream), "2 1:61:11:11:31:41:11:51:81:x1:72:992:ok");
+  EXPECT_EQ(Encode(machines::ResultsRow{8, {{"c@9", {}}}}), "1 1:83:c@914:2 1:01:01:01:0");
+  EXPECT_EQ(machines::ResultsKey({"a1", "c1"}), "window/a1/c1");
+  EXPECT_EQ(machines::ResultsKey({"a1", "c@9"}), "window/a1/@31");
   EXPECT_EQ(machines::EncodeNames({"n1", "n2"}), "1 2:n12:n2");
   EXPECT_EQ(machines::DigestOf("a"), std::to_string(0xaf63dc4c8601ec8cU));
   EXPECT_EQ(ToText(machines::LogOperationOf({"account:ann", "c1", 7, "deposit 5"})), "account:ann/c1 7 deposit%205");
@@ -59,6 +63,10 @@ TEST(NodeRowsTest, TheSchemaRejectsMalformedRows) {
   EXPECT_EQ(wire::CheckRow("window/a1/c-1", "1 1:0"), "");
   EXPECT_NE(wire::CheckRow("window/a1/c-1", "1 1:01:1"), "");
   EXPECT_NE(wire::CheckRow("window/a1/", "1 1:0"), "");
+  EXPECT_NE(wire::CheckRow("window/a1/c-1", "2 1:01:019:9999999999999999999"), "");
+  EXPECT_EQ(wire::CheckRow("window/a1/@63", "1 1:03:c@95:1 1:0"), "");
+  EXPECT_NE(wire::CheckRow("window/a1/@63", "1 1:01:c5:1 1:0"), "");
+  EXPECT_NE(wire::CheckRow("window/a1/@64", "1 1:0"), "");
   EXPECT_EQ(wire::CheckRow("grant/n1/3", "1 2:a1"), "");
   EXPECT_NE(wire::CheckRow("grant/n1/3", "1 3:a/1"), "");
   EXPECT_NE(wire::CheckRow("cluster/nodes", "1 0:"), "");
@@ -74,7 +82,9 @@ TEST(NodeRowsTest, CallsAreCheckedAndEncoded) {
   EXPECT_EQ(std::get<machines::PeerCall>(decoded->body).call.message, AllBytes());
   for (const char* actor : {"", "account:", "account:a/b", ":x", "a b"})
     EXPECT_NE(wire::CheckCall({actor}), "") << actor;
-  EXPECT_NE(wire::CheckCall({"a1", "c/1"}), "");
+  EXPECT_EQ(wire::CheckCall({"a1", "c@17"}), "");
+  for (const char* client : {"c/1", "@1", "c@", "c@0", "c@1x", "c@1@2", "c@-1", "c@99999999999999999999"})
+    EXPECT_NE(wire::CheckCall({"a1", client}), "") << client;
   EXPECT_NE(wire::CheckCall({"a1", "c1", 1, std::string(20'000, 'x')}), "");
   EXPECT_NE(wire::CheckPeerMessage(machines::PeerAnswer{.owner = "store"}), "");
   EXPECT_NE(wire::CheckPeerMessage(machines::MoveInput{"a1", "N 1"}), "");

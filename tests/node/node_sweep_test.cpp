@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "impl/machines/migration/migration_rows.h"
 #include "impl/machines/node/node_rows.h"
 #include "impl/main/run_directory.h"
 #include "impl/main/system.h"
@@ -131,6 +132,13 @@ void ExpectOneCounter(const std::vector<cluster::CallRecord>& history) {
   }
 }
 
+void ExpectNoWorkLeft(const store::Rows& rows) {
+  for (const auto& [key, row] : rows) {
+    EXPECT_FALSE(key.starts_with(machines::JournalKey("")) && IsOpen(machines::DecodeJournal(row))) << key;
+    EXPECT_FALSE(key.starts_with(machines::DataKey("")) && machines::ParseData(row.value.value()).value().open) << key;
+  }
+}
+
 // Uses neither the records nor a specification.
 TEST(NodeSweepTest, ClientsAndToolsSeeWhatWasPromised) {
   for (std::uint64_t seed = 1; seed <= SeedCount(); ++seed) {
@@ -142,14 +150,15 @@ TEST(NodeSweepTest, ClientsAndToolsSeeWhatWasPromised) {
     for (const auto& [call, result, sent_ms, ended_ms] : cluster.clients().history()) {
       const std::string stream = machines::StreamOf(call);
       if (result.outcome == CallOutcome::kAccepted) {
-        const auto row = machines::DecodeStream(cluster.store().table().RowAt(machines::StreamKey(stream)));
-        EXPECT_TRUE(call.sequence <= row.low_water || row.results.contains(call.sequence))
+        auto row = machines::DecodeResults(cluster.store().table().RowAt(machines::ResultsKey(call)), call.client);
+        EXPECT_TRUE(row.HasForgotten(call.client) || row.clients[call.client].IsDecided(call.sequence))
             << stream << " " << call.sequence << " was accepted and never decided";
       } else if (result.outcome == CallOutcome::kCommitted && call.sequence != 0) {
         const std::pair outcome(call.message, result.reply);
         EXPECT_EQ(committed.emplace(std::pair(stream, call.sequence), outcome).first->second, outcome);
       }
     }
+    ExpectNoWorkLeft(cluster.store().table().rows());
     ExpectOneCounter(cluster.clients().history());
     for (const auto& [call, runs] : cluster.tools().runs()) EXPECT_TRUE(runs.tool != "email" || runs.count == 1);
   }
@@ -172,6 +181,7 @@ constexpr GapBug kGapBugs[] = {
     {7, "found_is_settled", "KelpieNodeLogs", "Head(wal) \\in completed"},
     {7, "no_index_rebuild", "KelpieNodeLogs", "keyIndex' = Records(WholeRecords)"},
     {8, "check_then_append", "KelpieNodeLogs", "~KnownKey(op)"},
+    {9, "overtaken_call_expires", "KelpieNodeLogs", "{op \\in completed' \\ completed"},
     {12, "journal_in_memory", "KelpieOwnership", "Migration!StartMigration(a, target, term)"},
     {13, "serves_what_it_was_given", "KelpieLease", "Believes(n, a)"},
     {13, "runs_each_delivery", "KelpieNodeLogs", "~Decided(op)"},

@@ -17,10 +17,11 @@ actors::ToolClass ToolClassOf(const actors::ActorType& type, const OpenIntent& o
 
 }  // namespace
 
-StreamRow* ActorRuntime::Activity::Stream(const std::string& name) {
-  if (const auto decoded = streams.find(name); decoded != streams.end()) return &decoded->second;
-  const auto row = rows.find(StreamKey(name));
-  return row == rows.end() ? nullptr : &streams.emplace(name, DecodeStream(row->second)).first->second;
+ResultsRow* ActorRuntime::Activity::ResultsOf(const Waiting& waiting) {
+  if (const auto decoded = results.find(waiting.key); decoded != results.end()) return &decoded->second;
+  const auto row = rows.find(waiting.key);
+  if (row == rows.end()) return nullptr;
+  return &results.emplace(waiting.key, DecodeResults(row->second, waiting.from.call.client)).first->second;
 }
 
 bool ActorRuntime::Add(const PeerCall& call) {
@@ -39,7 +40,8 @@ bool ActorRuntime::Add(const PeerCall& call) {
     Refuse(call, "");
     return false;
   }
-  calls.push_back({call, StreamOf(call.call), DigestOf(call.call.message)});
+  const bool is_read_only = type->IsReadOnly(call.call.message);
+  calls.push_back(is_read_only ? Waiting{call} : Waiting{call, ResultsKey(call.call), DigestOf(call.call.message)});
   return true;
 }
 
@@ -60,26 +62,63 @@ void ActorRuntime::Deactivate(const std::string& actor) {
   if (found->second.calls.empty()) mailboxes_.erase(found);
 }
 
-bool ActorRuntime::Take(const ToolReply& reply) {
-  const auto found = mailboxes_.find(reply.actor);
-  return found != mailboxes_.end() && found->second.tool && found->second.tool->Take(reply, out_);
+std::vector<std::string> ActorRuntime::Take(const ToolReply& reply) {
+  const auto tool_of = [this](const std::string& actor) {
+    const auto found = mailboxes_.find(actor);
+    return found != mailboxes_.end() && found->second.tool ? &*found->second.tool : nullptr;
+  };
+  std::vector<std::string> ready;
+  if (slots_.Release(reply)) {
+    std::optional<std::string> next = slots_.NextWaiting();
+    while (next && (tool_of(*next) == nullptr || tool_of(*next)->is_under_way())) next = slots_.NextWaiting();
+    if (next) ready.push_back(std::move(*next));
+  }
+  if (ToolCall* tool = tool_of(reply.actor); tool != nullptr && tool->Take(reply, out_)) ready.push_back(reply.actor);
+  return ready;
 }
 
 // Windows of earlier clients are read again while there is room, so that steady clients need no read for a commit.
-void ActorRuntime::AddKeys(const std::string& actor, const store::Rows& cached, std::vector<store::Key>& keys) const {
+void ActorRuntime::BeginRead(const std::string& actor, const store::Rows& cached, std::vector<store::Key>& keys) {
   std::set<store::Key> streams;
   if (const auto found = mailboxes_.find(actor); found != mailboxes_.end()) {
-    const actors::ActorType& type = *options_.types->TypeOf(actor);
-    for (const Waiting& waiting : found->second.calls) {
-      if (streams.size() == kStreamsMax) break;
-      if (!type.IsReadOnly(waiting.from.call.message)) streams.insert(StreamKey(waiting.stream));
+    for (Waiting& waiting : found->second.calls) {
+      waiting.precedes_read = true;
+      if (streams.size() < kStreamsMax && !waiting.key.empty()) streams.insert(waiting.key);
     }
   }
   for (const auto& [key, row] : cached) {
-    if (streams.size() < kStreamsMax && key.starts_with(StreamKey(""))) streams.insert(key);
+    if (streams.size() < kStreamsMax && key.starts_with(kResultsPrefix)) streams.insert(key);
   }
   keys.push_back(DataKey(actor));
   keys.insert(keys.end(), streams.begin(), streams.end());
+}
+
+// Another node may place the actor and commit at any time, so the rows answer only calls that are older than they are.
+bool ActorRuntime::AnswerWithoutOwner(const std::string& actor, const store::Rows& rows) {
+  const auto found = mailboxes_.find(actor);
+  if (found == mailboxes_.end()) return false;
+  std::list<Waiting>& calls = found->second.calls;
+  const auto needs_owner = [](const Waiting& waiting) {
+    return !waiting.key.empty() || waiting.from.call.places_actor;
+  };
+  if (std::any_of(calls.begin(), calls.end(), needs_owner)) return false;
+  const std::string state = DataOf(rows, actor).state;
+  for (; !calls.empty() && calls.front().precedes_read; calls.pop_front()) {
+    AnswerRead(calls.front(), *options_.types->TypeOf(actor), state, "");
+  }
+  if (!calls.empty()) return true;
+  mailboxes_.erase(found);
+  return false;
+}
+
+bool ActorRuntime::NeedsThisActivation(const std::string& actor, const store::Rows& rows, bool may_call) const {
+  const auto found = mailboxes_.find(actor);
+  if (found == mailboxes_.end()) return false;
+  const DataRow data = DataOf(rows, actor);
+  if (!data.open) return false;
+  const std::optional<ToolCall>& tool = found->second.tool;
+  if (tool && tool->number() == data.tool_calls && tool->is_under_way()) return true;
+  return may_call && ToolClassOf(*options_.types->TypeOf(actor), *data.open) == actors::ToolClass::kOnce;
 }
 
 Turn ActorRuntime::Run(const env::Moment& now, const std::string& actor, const store::Rows& rows,
@@ -88,9 +127,9 @@ Turn ActorRuntime::Run(const env::Moment& now, const std::string& actor, const s
   if (type == nullptr) return {};
   Activity activity{actor, *type, rows, operation, rows.at(ActivationKey(actor)).version, DataOf(rows, actor), {}};
   Mailbox& mailbox = mailboxes_[actor];
-  activity.streams = std::exchange(mailbox.written, {});
-  std::erase_if(activity.streams, [&](const auto& stream) {
-    const auto row = rows.find(StreamKey(stream.first));
+  activity.results = std::exchange(mailbox.written, {});
+  std::erase_if(activity.results, [&](const auto& written) {
+    const auto row = rows.find(written.first);
     return row == rows.end() || row->second.writer != mailbox.writer;
   });
   mailbox.calls.remove_if([&](const Waiting& waiting) { return Answer(activity, waiting); });
@@ -103,62 +142,83 @@ Turn ActorRuntime::Run(const env::Moment& now, const std::string& actor, const s
 
 bool ActorRuntime::Answer(Activity& activity, const Waiting& waiting) {
   const ClientCall& call = waiting.from.call;
-  if (activity.type.IsReadOnly(call.message)) {
-    ++counts_.reads;
+  if (waiting.key.empty()) {
     out_.actor_facts.push_back({.kind = CallFactKind::kRead, .actor = activity.actor});
-    CallResult result{CallOutcome::kCommitted, actors::Execute(activity.type, activity.data.state, call.message).reply};
-    out_.answers.emplace_back(waiting.from.reply_to,
-                              PeerAnswer{waiting.from.id, waiting.from.attempt, std::move(result), options_.address});
+    AnswerRead(waiting, activity.type, activity.data.state, options_.address);
     return true;
   }
-  const StreamRow* stream = activity.Stream(waiting.stream);
-  if (stream == nullptr || !stream->IsDecided(call.sequence)) return false;
-  const StoredResult* result = stream->Find(call.sequence);
+  ResultsRow* row = activity.ResultsOf(waiting);
+  if (row == nullptr) return false;
+  if (row->HasForgotten(call.client)) {
+    SendVerdict(waiting, {CallOutcome::kExpired, ""});
+    return true;
+  }
+  const auto client = row->clients.find(call.client);
+  if (client == row->clients.end() || !client->second.IsDecided(call.sequence)) return false;
+  StreamRow& stream = client->second;
+  const StoredResult* result = stream.Find(call.sequence);
   if (result == nullptr) {
-    SendVerdict(waiting, Verdict::kExpired, "");
+    SendVerdict(waiting, {CallOutcome::kExpired, "", call.sequence > stream.floor});
   } else if (result->digest != waiting.digest) {
-    SendVerdict(waiting, Verdict::kMismatch, "");
-  } else if (Has(Bug::runs_each_delivery) && !waiting.is_attempted) {
-    activity.streams.at(waiting.stream).results.erase(call.sequence);
+    SendVerdict(waiting, {CallOutcome::kMismatch, ""});
+  } else if (Has(Bug::runs_each_delivery) && !waiting.is_attempted && stream.window.results.erase(call.sequence) > 0) {
     return false;
   } else {
-    SendVerdict(waiting, Verdict::kCommitted, result->reply);
+    SendVerdict(waiting, {CallOutcome::kCommitted, result->reply});
   }
   return true;
 }
 
-void ActorRuntime::SendVerdict(const Waiting& waiting, Verdict verdict, const std::string& reply) {
+void ActorRuntime::AnswerRead(const Waiting& waiting, const actors::ActorType& type, const std::string& state,
+                              const std::string& owner) {
+  ++counts_.reads;
+  const PeerCall& from = waiting.from;
+  CallResult result{CallOutcome::kCommitted, actors::Execute(type, state, from.call.message).reply};
+  out_.answers.emplace_back(from.reply_to, PeerAnswer{from.id, from.attempt, std::move(result), owner});
+}
+
+void ActorRuntime::SendVerdict(const Waiting& waiting, CallResult result) {
   const PeerCall& from = waiting.from;
   out_.actor_facts.push_back({.kind = CallFactKind::kAnswer,
                               .actor = from.call.actor,
-                              .call = {waiting.stream, from.call.sequence, waiting.digest},
-                              .verdict = verdict});
-  const CallOutcome refusal = verdict == Verdict::kExpired ? CallOutcome::kExpired : CallOutcome::kMismatch;
-  const CallOutcome outcome = verdict == Verdict::kCommitted ? CallOutcome::kCommitted : refusal;
-  out_.answers.emplace_back(from.reply_to, PeerAnswer{from.id, from.attempt, {outcome, reply}, options_.address});
+                              .call = {StreamOf(from.call), from.call.sequence, waiting.digest},
+                              .verdict = VerdictOf(result.outcome)});
+  out_.answers.emplace_back(from.reply_to, PeerAnswer{from.id, from.attempt, std::move(result), options_.address});
 }
 
-// One commit takes calls in the order of their arrival, up to the first tool intent.
+// One commit takes calls in the order of their arrival, up to the first tool intent. It ends before a call could push
+// the result of another one out of its row.
 Turn ActorRuntime::ExecuteCalls(Activity& activity, Mailbox& mailbox) {
-  std::map<std::string, std::size_t> executed;  // by stream
+  struct Batch {
+    std::size_t count = 0;
+    std::set<std::string> callers;
+  };
+  std::map<store::Key, Batch> batches;
   std::size_t size_bytes = 0;
   for (Waiting& waiting : mailbox.calls) {
-    StreamRow* stream = activity.Stream(waiting.stream);
-    if (stream == nullptr || activity.data.open || size_bytes > kStreamBytesMax) break;
-    if (stream->IsDecided(waiting.from.call.sequence)) continue;  // by an earlier call of this commit
-    std::size_t& count = executed[waiting.stream];
-    if (count == options_.window) break;  // one more would push a result out before it is sent
-    if (count++ == 0) size_bytes += activity.rows.at(StreamKey(waiting.stream)).value.value_or("").size();
-    size_bytes += Execute(activity, waiting, *stream);
+    const ClientCall& call = waiting.from.call;
+    ResultsRow* row = activity.ResultsOf(waiting);
+    if (row == nullptr || activity.data.open || size_bytes > kStreamBytesMax) break;
+    Batch& batch = batches[waiting.key];
+    if (batch.count == options_.window) break;
+    StreamRow& stream = row->clients[call.client];
+    if (stream.IsDecided(call.sequence)) continue;  // by an earlier call of this commit
+    if (batch.count++ == 0) size_bytes += activity.rows.at(waiting.key).value.value_or("").size();
+    batch.callers.insert(call.client);
+    const bool may_be_pushed_out = stream.IsBelowTop(call.sequence);
+    size_bytes += Execute(activity, waiting, stream);
+    if (may_be_pushed_out) batch.count = options_.window;
   }
-  if (executed.empty()) return {.needs_rows = true};
+  if (batches.empty()) return {.needs_rows = true};
   Turn turn{.writes = {{DataKey(activity.actor), Encode(activity.data)}}};
-  for (const auto& [name, count] : executed) {
-    turn.writes.push_back({StreamKey(name), Encode(activity.streams.at(name))});
-    mailbox.written.insert(activity.streams.extract(name));
+  for (const auto& [key, batch] : batches) {
+    ResultsRow& row = activity.results.at(key);
+    row.Trim(batch.callers, options_.window);
+    turn.writes.push_back({key, Encode(row)});
+    mailbox.written.insert(activity.results.extract(key));
   }
   mailbox.writer = activity.operation;
-  if (activity.data.open && Has(Bug::call_before_intent)) (void)ToolCallOf(activity).Pursue(0, options_, out_);
+  if (activity.data.open && Has(Bug::call_before_intent)) (void)ToolCallOf(activity).Pursue(0, options_, slots_, out_);
   return turn;
 }
 
@@ -167,9 +227,12 @@ std::size_t ActorRuntime::Execute(Activity& activity, Waiting& waiting, StreamRo
   actors::Step step = actors::Execute(activity.type, activity.data.state, call.message);
   const std::size_t reply_bytes = step.reply.size();
   waiting.is_attempted = true;
-  if (Has(Bug::answers_before_commit)) SendVerdict(waiting, Verdict::kCommitted, step.reply);
+  if (Has(Bug::answers_before_commit)) SendVerdict(waiting, {CallOutcome::kCommitted, step.reply});
+  CallFact& fact = AddStep(activity, CallFactKind::kExecute);
+  fact.call = {StreamOf(call), call.sequence, waiting.digest};
+  fact.is_late = stream.IsInGap(call.sequence);
   stream.Add(call.sequence, {waiting.digest, std::move(step.reply)}, options_.window);
-  AddStep(activity, CallFactKind::kExecute).call = {waiting.stream, call.sequence, waiting.digest};
+  if (Has(Bug::overtaken_call_expires)) stream.gaps.clear();
   Apply(activity, std::move(step));
   return reply_bytes;
 }
@@ -193,7 +256,7 @@ Turn ActorRuntime::PursueIntent(const env::Moment& now, Activity& activity, Mail
     AddStep(activity, CallFactKind::kAdopt);
   } else {
     if (!mailbox.tool || mailbox.tool->number() != activity.data.tool_calls) mailbox.tool = ToolCallOf(activity);
-    const std::optional<actors::ToolResult> result = mailbox.tool->Pursue(now.reading_ms, options_, out_);
+    const std::optional<actors::ToolResult> result = mailbox.tool->Pursue(now.reading_ms, options_, slots_, out_);
     if (!result) return {};
     AddStep(activity, CallFactKind::kResume).is_known = result->outcome == actors::ToolOutcome::kDone;
     Apply(activity, actors::Resume(activity.type, activity.data.state, *result));

@@ -36,11 +36,17 @@ class ActorRuntime {
   // False: the call was refused.
   bool Add(const PeerCall& call);
   void Refuse(const PeerCall& call, const std::string& owner);
-  // False: the reply changes nothing.
-  bool Take(const ToolReply& reply);
+  // Returns the actors that can go on: the reply's, and one that has waited for a tool to end.
+  [[nodiscard]] std::vector<std::string> Take(const ToolReply& reply);
   [[nodiscard]] bool HasWork(const std::string& actor) const { return mailboxes_.contains(actor); }
   // The rows that Run needs, besides those of the host. `cached` are the rows read last.
-  void AddKeys(const std::string& actor, const store::Rows& cached, std::vector<store::Key>& keys) const;
+  void BeginRead(const std::string& actor, const store::Rows& cached, std::vector<store::Key>& keys);
+  // Answers read-only calls without an activation. True: calls are left, and all they need is another read. Requires:
+  // the rows are those of the last BeginRead, and show that the actor has never had an owner.
+  [[nodiscard]] bool AnswerWithoutOwner(const std::string& actor, const store::Rows& rows);
+  // A successor would lose the result of the actor's tool call, or could not make the call. The second case counts
+  // only if `may_call` is set. Requires: as for Run.
+  [[nodiscard]] bool NeedsThisActivation(const std::string& actor, const store::Rows& rows, bool may_call) const;
   // Requires: the actor is active, and the rows are current. `operation` will be the id of the commit.
   [[nodiscard]] Turn Run(const env::Moment& now, const std::string& actor, const store::Rows& rows,
                          const store::OperationId& operation);
@@ -56,15 +62,16 @@ class ActorRuntime {
 
   struct Waiting {
     PeerCall from;
-    std::string stream;
+    store::Key key;  // of its client's results; empty: the call is read-only
     std::string digest;
     bool is_attempted = false;
+    bool precedes_read = false;  // it came before the last read began
   };
   struct Mailbox {
     std::list<Waiting> calls;
     std::optional<ToolCall> tool;
     // The windows that the last commit wrote. The Run that answers its calls need not decode them again.
-    std::map<std::string, StreamRow> written;
+    std::map<store::Key, ResultsRow> written;
     store::OperationId writer;
   };
   // What one Run works on.
@@ -75,14 +82,16 @@ class ActorRuntime {
     const store::OperationId& operation;
     std::uint64_t token;
     DataRow data;
-    std::map<std::string, StreamRow> streams;  // decoded so far
+    std::map<store::Key, ResultsRow> results;  // decoded so far
     // Null: the row was not read.
-    [[nodiscard]] StreamRow* Stream(const std::string& name);
+    [[nodiscard]] ResultsRow* ResultsOf(const Waiting& waiting);
   };
 
   // False: the rows do not decide the call.
   bool Answer(Activity& activity, const Waiting& waiting);
-  void SendVerdict(const Waiting& waiting, Verdict verdict, const std::string& reply);
+  void AnswerRead(const Waiting& waiting, const actors::ActorType& type, const std::string& state,
+                  const std::string& owner);
+  void SendVerdict(const Waiting& waiting, CallResult result);
   [[nodiscard]] Turn ExecuteCalls(Activity& activity, Mailbox& mailbox);
   // Returns the size of the reply.
   std::size_t Execute(Activity& activity, Waiting& waiting, StreamRow& stream);
@@ -96,6 +105,7 @@ class ActorRuntime {
   Outbox& out_;
   NodeCounts& counts_;
   std::map<std::string, Mailbox> mailboxes_;
+  ToolSlots slots_;
 };
 
 }  // namespace kelpie::machines

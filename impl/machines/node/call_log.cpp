@@ -28,8 +28,13 @@ void CallLog::Pursue(const env::Moment& now) {
     Step(now, inputs_.front());
     inputs_.pop_front();
   }
+  if (decided_ >= kDecidedMax || now.reading_ms >= cleanup_ms_) {
+    machine_.RequestCleanup();
+    decided_ = 0;
+    cleanup_ms_ = kNeverMs;
+  }
   if (!is_appending_ && now.reading_ms >= wake_ms_) Step(now, WalWakeInput{});
-  for (const std::string& stream : std::exchange(ready_, {})) SubmitFirst(now, stream);
+  for (const std::string& actor : std::exchange(ready_, {})) Route(now, actor);
   while (!clients_.empty() && clients_.begin()->second.deadline_ms <= now.reading_ms) {
     auto client = clients_.extract(clients_.begin());
     clients_of_.erase(clients_of_.lower_bound(client.mapped().operation));  // the oldest one of its operation
@@ -46,10 +51,14 @@ void CallLog::Step(const env::Moment& now, const WalInput& input) {
   WalOutputs outputs = machine_.Step(now, input);
   // Other inputs must not put off a wake-up that is due for a resubmission.
   wake_ms_ = std::holds_alternative<WalWakeInput>(input) ? outputs.wake_at_ms : std::min(wake_ms_, outputs.wake_at_ms);
+  if (std::holds_alternative<AnswerInput>(input) && decided_++ == 0) {
+    cleanup_ms_ = now.reading_ms + kDecidedTtlsMax * options_.ttl_ms;
+  }
   std::move(outputs.facts.begin(), outputs.facts.end(), std::back_inserter(out_.log_facts));
   for (const WalReply& reply : outputs.replies) Reply(reply);
   for (const Operation& operation : outputs.submissions) {
-    if (submitted_.insert(operation).second || !routed_.contains(operation.client)) ready_.push_back(operation.client);
+    submitted_.insert(operation);
+    Enqueue(operation.client);
   }
   for (DiskCommand& command : outputs.commands) {
     is_appending_ = is_appending_ || command.kind == DiskCommandKind::kAppend;
@@ -70,21 +79,39 @@ void CallLog::Reply(const WalReply& reply) {
   clients_of_.erase(first, last);
 }
 
-void CallLog::SubmitFirst(const env::Moment& now, const std::string& stream) {
+void CallLog::Enqueue(const std::string& stream) {
   const auto first = submitted_.lower_bound({stream, 0, ""});
-  if (first == submitted_.end() || first->client != stream || !routed_.insert(stream).second) return;
-  router_.Start(now, LoggedCallOf(*first),
-                [this, operation = *first](const CallResult& result) { Routed(operation, result.outcome); });
+  if (first == submitted_.end() || first->client != stream || !busy_.insert(stream).second) return;
+  const ClientCall call = LoggedCallOf({stream, 0, ""});
+  backlogs_[call.actor].streams.emplace(TimeOfClient(call.client), ++arrivals_, stream);
+  ready_.push_back(call.actor);
+}
+
+void CallLog::Route(const env::Moment& now, const std::string& actor) {
+  Backlog& backlog = backlogs_[actor];
+  for (; backlog.routed < kRoutedMax && !backlog.streams.empty(); ++backlog.routed) {
+    const std::string stream = std::get<std::string>(backlog.streams.extract(backlog.streams.begin()).value());
+    const Operation& operation = *submitted_.lower_bound({stream, 0, ""});
+    router_.Start(now, LoggedCallOf(operation),
+                  [this, operation](const CallResult& result) { Routed(operation, result); });
+  }
+  if (backlog.routed == 0) backlogs_.erase(actor);
 }
 
 // Without a verdict the call is routed again when the machine next submits it.
-void CallLog::Routed(const Operation& operation, CallOutcome outcome) {
-  routed_.erase(operation.client);
-  if (outcome == CallOutcome::kUnknown) return;
-  const Verdict refusal = outcome == CallOutcome::kExpired ? Verdict::kExpired : Verdict::kMismatch;
-  inputs_.emplace_back(AnswerInput{operation, outcome == CallOutcome::kCommitted ? Verdict::kCommitted : refusal});
+void CallLog::Routed(const Operation& operation, const CallResult& result) {
+  ClientCall call = LoggedCallOf(operation);
+  busy_.erase(operation.client);
+  --backlogs_.at(call.actor).routed;
+  ready_.push_back(call.actor);
+  if (result.outcome == CallOutcome::kUnknown) return;
+  if (result.outcome != CallOutcome::kCommitted && !result.was_executed) {
+    out_.log_facts.push_back({.kind = WalFactKind::kDrop, .operation = operation});
+    out_.dropped.push_back({std::move(call), result.outcome});
+  }
+  inputs_.emplace_back(AnswerInput{operation, VerdictOf(result.outcome)});
   submitted_.erase(operation);
-  ready_.push_back(operation.client);
+  Enqueue(operation.client);
 }
 
 }  // namespace kelpie::machines

@@ -5,7 +5,9 @@
 //   log.Pursue(now);                // after every input to the node
 //
 // WalMachine needs the result of an append before any other input, so inputs wait here while one is at the disk. The
-// calls of one client to one actor are submitted one at a time, so that later ones do not expire earlier ones.
+// calls of one client to one actor are submitted one at a time, and those of temporary clients oldest first, so that
+// a backlog does not expire itself. A call that gets a verdict without having been executed is reported as dropped.
+// Decided calls soon leave the log: a restart submits all that it finds, and the actor may have forgotten them by then.
 #pragma once
 
 #include <cstdint>
@@ -14,6 +16,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "impl/machines/node/router.h"
@@ -35,6 +38,15 @@ class CallLog {
   [[nodiscard]] std::optional<std::size_t> CountUndecided() const { return machine_.CountUndecided(); }
 
  private:
+  static constexpr std::size_t kRoutedMax = 128;      // calls of one actor at the router; they fit into its mailbox
+  static constexpr std::size_t kDecidedMax = 1024;    // then they leave the log
+  static constexpr std::int64_t kDecidedTtlsMax = 5;  // and after so many TTLs
+
+  // The streams of one actor that have a call to route.
+  struct Backlog {
+    std::set<std::tuple<std::uint64_t, std::uint64_t, std::string>> streams;  // by the client's time, then by arrival
+    std::size_t routed = 0;
+  };
   struct Client {
     Operation operation;
     std::int64_t deadline_ms = 0;
@@ -42,8 +54,9 @@ class CallLog {
   };
   void Step(const env::Moment& now, const WalInput& input);
   void Reply(const WalReply& reply);
-  void SubmitFirst(const env::Moment& now, const std::string& stream);
-  void Routed(const Operation& operation, CallOutcome outcome);
+  void Enqueue(const std::string& stream);
+  void Route(const env::Moment& now, const std::string& actor);
+  void Routed(const Operation& operation, const CallResult& result);
 
   const NodeOptions& options_;
   Outbox& out_;
@@ -56,9 +69,13 @@ class CallLog {
   std::map<std::uint64_t, Client> clients_;  // in the order of their deadlines
   std::multimap<Operation, std::uint64_t> clients_of_;
   std::uint64_t last_client_ = 0;
-  std::set<Operation> submitted_;   // and without a verdict
-  std::set<std::string> routed_;    // streams with a call at the router
-  std::vector<std::string> ready_;  // streams that may have a call to route
+  std::set<Operation> submitted_;            // and without a verdict
+  std::set<std::string> busy_;               // streams in a backlog, or with a call at the router
+  std::map<std::string, Backlog> backlogs_;  // by actor
+  std::vector<std::string> ready_;           // actors that may have a call to route
+  std::uint64_t arrivals_ = 0;
+  std::size_t decided_ = 0;  // since the last cleanup
+  std::int64_t cleanup_ms_ = kNeverMs;
 };
 
 }  // namespace kelpie::machines

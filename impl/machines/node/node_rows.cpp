@@ -14,6 +14,7 @@ namespace kelpie::machines {
 namespace {
 
 constexpr std::string_view kFieldsVersion = "1 ";
+constexpr std::string_view kStreamVersion = "2 ";
 constexpr std::string_view kHexDigits = "0123456789abcdef";
 
 using Digits = std::array<char, std::numeric_limits<std::uint64_t>::digits10 + 1>;
@@ -34,8 +35,9 @@ void PutField(std::string& value, std::uint64_t number) {
 // After the first malformed field all fields are empty, and is_valid() is false.
 class FieldReader {
  public:
-  explicit FieldReader(std::string_view value) : is_valid_(value.starts_with(kFieldsVersion)) {
-    if (is_valid_) rest_ = value.substr(kFieldsVersion.size());
+  explicit FieldReader(std::string_view value, std::string_view version = kFieldsVersion)
+      : is_valid_(value.starts_with(version)) {
+    if (is_valid_) rest_ = value.substr(version.size());
   }
 
   std::string Bytes() { return std::string(Next()); }
@@ -64,6 +66,23 @@ class FieldReader {
   std::string_view rest_;
 };
 
+void PutResult(std::string& value, std::uint64_t sequence, const StoredResult& result) {
+  PutField(value, sequence);
+  PutField(value, result.digest);
+  PutField(value, result.reply);
+}
+
+std::pair<std::uint64_t, StoredResult> ReadResult(FieldReader& fields) {
+  const std::uint64_t sequence = fields.Number();
+  return {sequence, StoredResult{fields.Bytes(), fields.Bytes()}};
+}
+
+std::uint64_t HashOf(std::string_view bytes) {
+  std::uint64_t hash = 0xcbf29ce484222325U;
+  for (const char byte : bytes) hash = (hash ^ static_cast<unsigned char>(byte)) * 0x100000001b3U;
+  return hash;
+}
+
 template <typename Row>
 Row Required(std::optional<Row> row) {
   IMPL_CHECK(row.has_value(), "a row of the node is malformed");
@@ -74,7 +93,13 @@ Row Required(std::optional<Row> row) {
 
 store::Key DataKey(const std::string& actor) { return "data/" + actor; }
 std::string StreamOf(const ClientCall& call) { return call.actor + "/" + call.client; }
-store::Key StreamKey(const std::string& stream) { return "window/" + stream; }
+store::Key ResultsKey(const ClientCall& call) {
+  store::Key key = store::Key(kResultsPrefix).append(call.actor).append(1, '/');
+  if (TimeOfClient(call.client) == 0) return key.append(call.client);
+  // The low bits of the hash depend only on the low bits of the name's bytes.
+  constexpr std::uint64_t kPrime = 1'000'003;
+  return key.append(1, kClientTimeSeparator).append(std::to_string(HashOf(call.client) % kPrime % kSharedRows));
+}
 store::Key GrantKey(const std::string& node, std::uint64_t number) {
   return "grant/" + node + "/" + std::to_string(number);
 }
@@ -92,12 +117,27 @@ std::string Encode(const DataRow& row) {
 }
 
 std::string Encode(const StreamRow& row) {
+  std::string value(kStreamVersion);
+  PutField(value, row.window.low_water);
+  PutField(value, row.floor);
+  PutField(value, row.gaps.size());
+  for (const auto& [last, first] : row.gaps) {
+    PutField(value, first);
+    PutField(value, last);
+  }
+  PutField(value, row.late.size());
+  for (const auto& [sequence, result] : row.late) PutResult(value, sequence, result);
+  for (const auto& [sequence, result] : row.window.results) PutResult(value, sequence, result);
+  return value;
+}
+
+std::string Encode(const ResultsRow& row) {
+  if (TimeOfClient(row.clients.begin()->first) == 0) return Encode(row.clients.begin()->second);
   std::string value(kFieldsVersion);
-  PutField(value, row.low_water);
-  for (const auto& [sequence, result] : row.results) {
-    PutField(value, sequence);
-    PutField(value, result.digest);
-    PutField(value, result.reply);
+  PutField(value, row.horizon);
+  for (const auto& [client, stream] : row.clients) {
+    PutField(value, client);
+    PutField(value, Encode(stream));
   }
   return value;
 }
@@ -117,11 +157,33 @@ std::optional<DataRow> ParseData(std::string_view value) {
 }
 
 std::optional<StreamRow> ParseStream(std::string_view value) {
+  const bool has_gaps = value.starts_with(kStreamVersion);
+  FieldReader fields(value, has_gaps ? kStreamVersion : kFieldsVersion);
+  StreamRow row;
+  row.floor = row.window.low_water = fields.Number();
+  if (has_gaps) {
+    row.floor = fields.Number();
+    for (std::uint64_t count = fields.Number(); count > 0 && fields.is_valid(); --count) {
+      const std::uint64_t first = fields.Number();
+      row.gaps[fields.Number()] = first;
+    }
+    for (std::uint64_t count = fields.Number(); count > 0 && fields.is_valid(); --count) {
+      row.late.push_back(ReadResult(fields));
+    }
+  }
+  while (fields.has_more()) row.window.results.insert(row.window.results.end(), ReadResult(fields));
+  if (!fields.is_valid()) return std::nullopt;
+  return row;
+}
+
+std::optional<ResultsRow> ParseSharedResults(std::string_view value) {
   FieldReader fields(value);
-  StreamRow row{fields.Number(), {}};
+  ResultsRow row{fields.Number(), {}};
   while (fields.has_more()) {
-    const std::uint64_t sequence = fields.Number();
-    row.results.insert_or_assign(row.results.end(), sequence, StoredResult{fields.Bytes(), fields.Bytes()});
+    std::string client = fields.Bytes();
+    std::optional<StreamRow> stream = ParseStream(fields.Bytes());
+    if (!stream || TimeOfClient(client) == 0) return std::nullopt;
+    row.clients.emplace_hint(row.clients.end(), std::move(client), std::move(*stream));
   }
   if (!fields.is_valid()) return std::nullopt;
   return row;
@@ -141,17 +203,19 @@ DataRow DataOf(const store::Rows& rows, const std::string& actor) {
   return {.state = count == 0 ? "" : std::to_string(count)};
 }
 
-StreamRow DecodeStream(const store::Row& row) { return row.value ? Required(ParseStream(*row.value)) : StreamRow{}; }
+ResultsRow DecodeResults(const store::Row& row, const std::string& client) {
+  if (!row.value) return {};
+  if (TimeOfClient(client) != 0) return Required(ParseSharedResults(*row.value));
+  ResultsRow results;
+  results.clients.emplace(client, Required(ParseStream(*row.value)));
+  return results;
+}
 
 std::set<std::string> DecodeRoster(const store::Row& row) {
   return row.value ? Required(ParseNames(*row.value)) : std::set<std::string>{};
 }
 
-std::string DigestOf(std::string_view message) {
-  std::uint64_t hash = 0xcbf29ce484222325U;
-  for (const char byte : message) hash = (hash ^ static_cast<unsigned char>(byte)) * 0x100000001b3U;
-  return std::to_string(hash);
-}
+std::string DigestOf(std::string_view message) { return std::to_string(HashOf(message)); }
 
 // The log's text has no room for blanks and zero bytes, so these, and all that is not printable, become %xx.
 Operation LogOperationOf(const ClientCall& call) {

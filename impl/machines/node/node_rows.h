@@ -3,9 +3,11 @@
 //   cluster/nodes            the names of all nodes that ever started
 //   data/<actor>             the actor's state and its open tool call    written only together with state/<actor>
 //   window/<actor>/<client>  the client's newest results                 written only together with state/<actor>
+//   window/<actor>/@<number> those of some temporary clients             written only together with state/<actor>
 //   grant/<node>/<number>    the actor of a grant                        written only together with load/<node>
 //
-// A value is "1 ", the format's version, and then fields. A field is its length in decimal, a colon and any bytes.
+// A value is the format's version, a blank, and then fields. A field is its length in decimal, a colon and any bytes.
+// The version is 1, but 2 for a client's results. Results of version 1 have no gaps, so their floor is their mark.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +16,7 @@
 #include <string>
 #include <string_view>
 
-#include "impl/machines/dedup_window.h"
+#include "impl/machines/node/call_results.h"
 #include "impl/machines/node/node_types.h"
 #include "impl/store/transaction.h"
 
@@ -24,7 +26,9 @@ inline constexpr const char* kRosterKey = "cluster/nodes";
 [[nodiscard]] store::Key DataKey(const std::string& actor);
 // Sequences count for each actor and client. This is the name of such a pair: "<actor>/<client>".
 [[nodiscard]] std::string StreamOf(const ClientCall& call);
-[[nodiscard]] store::Key StreamKey(const std::string& stream);
+inline constexpr std::string_view kResultsPrefix = "window/";
+// Of the row that has the results of the call's client.
+[[nodiscard]] store::Key ResultsKey(const ClientCall& call);
 [[nodiscard]] store::Key GrantKey(const std::string& node, std::uint64_t number);
 
 struct OpenIntent {
@@ -39,25 +43,23 @@ struct DataRow {
   std::optional<OpenIntent> open;
 };
 
-struct StoredResult {
-  std::string digest;  // of the message
-  std::string reply;
-};
-using StreamRow = DedupWindow<StoredResult>;
-
 [[nodiscard]] std::string Encode(const DataRow& row);
 [[nodiscard]] std::string Encode(const StreamRow& row);
+// Requires: the row has a client.
+[[nodiscard]] std::string Encode(const ResultsRow& row);
 [[nodiscard]] std::string EncodeNames(const std::set<std::string>& names);
 
 // Each returns nothing for a malformed value.
 [[nodiscard]] std::optional<DataRow> ParseData(std::string_view value);
 [[nodiscard]] std::optional<StreamRow> ParseStream(std::string_view value);
+[[nodiscard]] std::optional<ResultsRow> ParseSharedResults(std::string_view value);
 [[nodiscard]] std::optional<std::set<std::string>> ParseNames(std::string_view value);
 
 // A malformed row ends the process. Requires: `rows` has data/<actor> and state/<actor>. An actor that has commits but
 // no data is a counter from before actors had types; its count is the version of its state.
 [[nodiscard]] DataRow DataOf(const store::Rows& rows, const std::string& actor);
-[[nodiscard]] StreamRow DecodeStream(const store::Row& row);
+// Requires: the row is the one with the results of this client.
+[[nodiscard]] ResultsRow DecodeResults(const store::Row& row, const std::string& client);
 // Also decodes a grant, which has one name.
 [[nodiscard]] std::set<std::string> DecodeRoster(const store::Row& row);
 

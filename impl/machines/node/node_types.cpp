@@ -33,6 +33,11 @@ MigrationOptions HostOptionsOf(const NodeOptions& options) {
 
 WalOptions WalOptionsOf(const NodeOptions& options) { return {.resubmit_ms = options.ttl_ms / 2, .bug = options.bug}; }
 
+Verdict VerdictOf(CallOutcome outcome) {
+  if (outcome == CallOutcome::kCommitted) return Verdict::kCommitted;
+  return outcome == CallOutcome::kExpired ? Verdict::kExpired : Verdict::kMismatch;
+}
+
 const char* ToString(CallOutcome outcome) {
   constexpr std::array kOutcomes = {"unknown", "committed", "accepted", "expired", "mismatch", "conflict", "rejected"};
   return kOutcomes.at(static_cast<std::size_t>(outcome));

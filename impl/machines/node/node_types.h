@@ -36,9 +36,11 @@ struct NodeOptions {
   std::int64_t rho_per_thousand = 10;
   std::int64_t call_timeout_ms = 5000;  // then the outcome of a call is kUnknown
   std::int64_t tool_timeout_ms = 5000;  // then the tool's class decides whether the call is repeated
+  std::int64_t tool_grace_ms = 0;       // a request that has neither replied nor failed gets so much longer
+  std::size_t tools_max = 16;           // requests to tools that run at once; further ones are not sent yet
   std::uint64_t tool_attempts_max = 4;  // requests of one activation for one tool call; then its outcome is unknown
   std::uint64_t capacity = 1'000'000;   // leases of one node; further actors are placed elsewhere
-  std::size_t window = 16;              // results that an actor keeps for each client; older calls are kExpired
+  std::size_t window = 16;              // results that an actor keeps for each client (call_results.h)
   std::size_t mailbox_max = 256;        // calls that wait at one actor; further ones are retried by their senders
   std::size_t calls_max = 16'384;       // open calls of this node; further ones end at once as kUnknown
   const actors::Registry* types = &actors::SampleTypes();
@@ -55,23 +57,33 @@ struct ClientCall {
   std::string client;
   std::uint64_t sequence = 0;  // from 1
   std::string message;
-  bool is_logged = false;  // the call ends as kAccepted once it is in this node's write-ahead log
+  bool is_logged = false;     // the call ends as kAccepted once it is in this node's write-ahead log
+  bool places_actor = false;  // of a read-only message: an actor that never had an owner gets one
 };
 
 enum class CallOutcome : std::uint8_t {
   kUnknown,    // it may be executed or not; the client can repeat it, at any node
   kCommitted,  // it was executed once, or was read-only; the reply is the actor's
   kAccepted,   // it is synced to the node's log, and the node submits it until the actor's owner has decided it
-  kExpired,    // its sequence has left the actor's window; it may have been executed, and will not be now
+  kExpired,    // the actor has no result of it; it may have been executed, and will not be now
   kMismatch,   // another message was executed under its sequence; this one never is
   kConflict,   // the node's log has another message under its sequence
   kRejected,   // the node does not know the actor's type, or the call needs a client and a sequence
 };
 [[nodiscard]] const char* ToString(CallOutcome outcome);
+// Requires: the outcome is kCommitted, kExpired or kMismatch.
+[[nodiscard]] Verdict VerdictOf(CallOutcome outcome);
 
 struct CallResult {
   CallOutcome outcome = CallOutcome::kUnknown;
   std::string reply;
+  bool was_executed = false;  // of kExpired: the actor knows that it has executed a call with this id
+};
+
+// An accepted call that will not be executed.
+struct DroppedCall {
+  ClientCall call;
+  CallOutcome outcome = CallOutcome::kExpired;  // or kMismatch
 };
 using CallDone = std::function<void(const CallResult& result)>;
 
@@ -114,6 +126,7 @@ struct ToolReply {
   std::uint64_t attempt = 0;
   bool is_absent = false;  // of a query: the tool has not executed the call
   std::string value;
+  bool has_failed = false;  // the request has ended without an answer
 };
 
 // The first four kinds are the steps of a transaction, and take effect only if it commits.
@@ -142,6 +155,7 @@ struct CallFact {
   bool is_known = false;                              // of kResume: the tool has replied
   std::uint64_t attempt = 0;                          // of kToolDone and kToolAbsent
   store::Outcome outcome = store::Outcome::kUnknown;  // of kRosterReturn
+  bool is_late = false;                               // of kExecute: the call fills a gap below the client's window
 };
 
 struct NodeCounts {
@@ -165,6 +179,7 @@ struct Outbox {
   std::vector<std::string> inspections;  // actors whose rows the host shall read
   std::vector<ToolRequest> tools;
   std::vector<DiskCommand> disk;
+  std::vector<DroppedCall> dropped;
   std::vector<std::pair<CallDone, CallResult>> results;
 };
 

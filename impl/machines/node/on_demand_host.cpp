@@ -94,7 +94,7 @@ void OnDemandHost::Take(Context& c, const PeerCall& call) {
 }
 
 void OnDemandHost::Take(Context& c, const ToolReply& reply) {
-  if (runtime_.Take(reply)) Wake(c, reply.actor, works_.at(reply.actor));
+  for (const std::string& actor : runtime_.Take(reply)) Wake(c, actor, works_.at(actor));
 }
 
 void OnDemandHost::Take(Context& c, const MigrationOrder& order) {
@@ -112,7 +112,7 @@ void OnDemandHost::Wake(Context& c, const std::string& actor, Work& work) {
 
 void OnDemandHost::Look(Context& c, const std::string& actor, Work& work) {
   ActorHost::Look(c, actor, work);
-  runtime_.AddKeys(actor, work.rows, c.out.reads.back().keys);
+  runtime_.BeginRead(actor, work.rows, c.out.reads.back().keys);
   inspected_.erase(actor);
 }
 
@@ -131,7 +131,7 @@ void OnDemandHost::Decide(Context& c, const std::string& actor, Work& work) {
   }
   if (StopOrStart(c, actor, work, view)) return;
   Place(c, actor, work, view);
-  // The primary keeps no list of migrations. A source that lives needs no help to stop.
+  // The primary may not have found the migration yet. A source that lives needs no help to stop.
   const bool is_up_to_source =
       view.journal.phase == MigrationPhase::kPreparing && !view.orphaned && !IsSuperseded(view.journal, view.lease);
   if (IsOpen(view.journal) && !is_up_to_source) out_.moves.push_back({actor, ""});
@@ -144,8 +144,11 @@ void OnDemandHost::Place(Context& c, const std::string& actor, Work& work, const
     work.rows_are_current = false;
     return Rest(c, work, options_.retry_ms);
   }
-  const MemberState state = DecodeMember(work.rows.at(MemberKey(options_.node))).state;
-  if (view.is_misplaced || (view.holds && state == MemberState::kLeaving)) {
+  const bool is_new = work.rows.at(LeaseKey(actor)).version == 0;
+  if (is_new && runtime_.AnswerWithoutOwner(actor, work.rows)) return Look(c, actor, work);
+  const bool is_leaving = DecodeMember(work.rows.at(MemberKey(options_.node))).state == MemberState::kLeaving;
+  if (!is_leaving) tools_until_ms_ = kNeverMs;
+  if (view.is_misplaced || (view.holds && is_leaving && !DelaysRelease(c, actor, work))) {
     if (TakesTurn(actor)) ReleaseActive(c, actor, work, view);
     return;
   }
@@ -175,6 +178,11 @@ void OnDemandHost::Serve(Context& c, const std::string& actor, Work& work) {
   std::vector<store::Write>& writes = c.out.transactions.back().writes;
   std::move(turn.writes.begin(), turn.writes.end(), std::back_inserter(writes));
   writes_[actor] = writes;
+}
+
+bool OnDemandHost::DelaysRelease(const Context& c, const std::string& actor, const Work& work) {
+  tools_until_ms_ = std::min(tools_until_ms_, c.now.reading_ms + tool_timeout_ms_);
+  return work.held.is_active && runtime_.NeedsThisActivation(actor, work.rows, c.now.reading_ms < tools_until_ms_);
 }
 
 // The activation ends with the release, and a commit of it that is still in flight conflicts with the release.

@@ -1,5 +1,6 @@
 // An ActorHost without a list of actors. It reads an actor's rows when a call, an order or a drain concerns the actor,
-// claims it when it is called, and commits what its ActorRuntime computes.
+// claims it when it is called, and commits what its ActorRuntime computes. A read-only call does not claim an actor
+// that has never had an owner.
 //
 //   OnDemandHost host(options, outbox, counts);
 //   MigrationOutputs out = host.Step(now, standing, PeerCall{...});
@@ -35,7 +36,10 @@ class OnDemandHost final : private ActorHost {
  public:
   // Requires: all three outlive the host.
   OnDemandHost(const NodeOptions& options, Outbox& out, NodeCounts& counts)
-      : ActorHost(HostOptionsOf(options)), out_(out), runtime_(options, out, counts) {}
+      : ActorHost(HostOptionsOf(options)),
+        out_(out),
+        runtime_(options, out, counts),
+        tool_timeout_ms_(options.tool_timeout_ms) {}
 
   MigrationOutputs Step(const env::Moment& now, const Standing& standing, const OnDemandInput& input);
   [[nodiscard]] std::size_t CountActive() const;
@@ -58,6 +62,8 @@ class OnDemandHost final : private ActorHost {
   void Sleep(const std::string& actor, Work& work);
   void Place(Context& c, const std::string& actor, Work& work, const View& view);
   void Serve(Context& c, const std::string& actor, Work& work);
+  // The node is leaving, and keeps the actor until its tool call has a result.
+  [[nodiscard]] bool DelaysRelease(const Context& c, const std::string& actor, const Work& work);
   void ReleaseActive(Context& c, const std::string& actor, Work& work, const View& view);
   // False: another grant or release is in flight, and the actor waits for its turn.
   bool TakesTurn(const std::string& actor);
@@ -67,6 +73,8 @@ class OnDemandHost final : private ActorHost {
 
   Outbox& out_;
   ActorRuntime runtime_;
+  std::int64_t tool_timeout_ms_;
+  std::int64_t tools_until_ms_ = kNeverMs;                   // a leaving node starts no tool after it
   std::map<std::string, std::vector<store::Write>> writes_;  // of each actor's last commit of state or load
   std::set<std::string> inspected_;                          // actors that must be read again before they go on
   store::Rows shared_;                                       // the newest known load/ and process/ rows

@@ -2,15 +2,47 @@
 
 namespace kelpie::machines {
 
-std::optional<actors::ToolResult> ToolCall::Pursue(std::int64_t reading_ms, const NodeOptions& options, Outbox& out) {
+bool ToolSlots::Acquire(const ToolRequest& request, std::int64_t reading_ms, const NodeOptions& options) {
+  std::erase_if(running_, [reading_ms](const auto& entry) { return entry.second.end_ms <= reading_ms; });
+  const Slot slot{request.call, request.token, request.attempt,
+                  reading_ms + options.tool_timeout_ms + options.tool_grace_ms};
+  if (running_.size() < options.tools_max && running_.emplace(request.actor, slot).second) return true;
+  if (queued_.insert(request.actor).second) queue_.push_back(request.actor);
+  return false;
+}
+
+bool ToolSlots::Release(const ToolReply& reply) {
+  const auto found = running_.find(reply.actor);
+  if (found == running_.end()) return false;
+  const Slot& slot = found->second;
+  if (slot.call != reply.call || slot.token != reply.token || slot.attempt != reply.attempt) return false;
+  running_.erase(found);
+  return true;
+}
+
+std::optional<std::string> ToolSlots::NextWaiting() {
+  if (queue_.empty()) return std::nullopt;
+  std::string actor = std::move(queue_.front());
+  queue_.pop_front();
+  queued_.erase(actor);
+  return actor;
+}
+
+std::optional<actors::ToolResult> ToolCall::Pursue(std::int64_t reading_ms, const NodeOptions& options,
+                                                   ToolSlots& slots, Outbox& out) {
   if (result_ || (reading_ms < due_ms_ && !is_absent_)) return result_;
-  const bool is_spent = kind_ == actors::ToolClass::kOnce && may_have_run_;
-  if (is_spent || request_.attempt >= options.tool_attempts_max) return result_ = actors::ToolResult{};
+  is_running_ = false;
+  const bool is_once = kind_ == actors::ToolClass::kOnce;
+  if (is_last_ || (is_once && may_have_run_)) return result_ = actors::ToolResult{};
+  const ToolRequest next{request_.actor, request_.call, request_.token, request_.attempt + 1};
+  if (!slots.Acquire(next, reading_ms, options)) return std::nullopt;
   ++request_.attempt;
   request_.is_query = kind_ == actors::ToolClass::kQueryable && may_have_run_ && !is_absent_;
-  may_have_run_ = true;
+  may_have_run_ = is_running_ = true;
   is_absent_ = false;
-  due_ms_ = reading_ms + options.tool_timeout_ms;
+  is_last_ = is_once || request_.attempt >= options.tool_attempts_max;
+  retry_ms_ = reading_ms + options.tool_timeout_ms;
+  due_ms_ = retry_ms_ + options.tool_grace_ms;
   out.actor_facts.push_back(
       {.kind = request_.is_query ? CallFactKind::kQueryTool : CallFactKind::kCallTool, .actor = request_.actor});
   out.tools.push_back(request_);
@@ -21,6 +53,11 @@ bool ToolCall::Take(const ToolReply& reply, Outbox& out) {
   const bool is_ours = reply.call == request_.call && reply.token == request_.token && reply.attempt >= 1 &&
                        reply.attempt <= request_.attempt;
   if (!is_ours || result_ || is_absent_) return false;
+  if (reply.attempt == request_.attempt) is_running_ = false;
+  if (reply.has_failed) {
+    if (reply.attempt == request_.attempt) due_ms_ = is_last_ ? 0 : retry_ms_;
+    return true;
+  }
   if (reply.is_absent) {
     // A later request may have run the tool since.
     if (!request_.is_query || reply.attempt != request_.attempt) return false;

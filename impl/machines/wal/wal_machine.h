@@ -31,6 +31,9 @@ class WalMachine {
 
   WalOutputs Step(const env::Moment& now, const WalInput& input);
 
+  // From the next step on, the decided operations at the front leave the log without waiting for a full segment.
+  void RequestCleanup() { wants_cleanup_ = true; }
+
   [[nodiscard]] WalPolicy Policy() const;
   // Operations in the log without a verdict. Nothing while the log is being recovered.
   [[nodiscard]] std::optional<std::size_t> CountUndecided() const {

@@ -75,6 +75,7 @@ enum class WalFactKind : std::uint8_t {
   kSubmit,
   kComplete,
   kCleanup,
+  kDrop,  // of a CallLog: it reports that the operation will not be executed
 };
 
 struct WalFact {
