@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <fstream>
 #include <map>
-#include <set>
+#include <optional>
 #include <sstream>
 #include <system_error>
 #include <tuple>
@@ -16,7 +16,8 @@ namespace kelpie::torture {
 namespace {
 
 // The files are empty, so the limit of the full-disk fault, which the program inherits, does not affect them.
-// Every fourth call usually gets no answer, with or without an effect, so that faults meet open intents.
+// Every fourth call usually gets no answer, with or without an effect, so that faults meet open intents. Half of the
+// queries about it crash.
 constexpr const char* kToolScript = R"(#!/bin/sh
 read -r argument
 name="${0%/*}/effects/$2 $3 $4"
@@ -25,13 +26,17 @@ if [ "$1" = call ]; then
   [ $luck = 1 ] || : >"$name $argument $$"
   exit $((luck == 0 ? 0 : 2))
 fi
-set -- "$name "*
-[ -e "$1" ]
+[ $(($4 % 4 == 0 ? $$ % 2 : 0)) = 0 ] || exit 1
+for effect in "$name "*; do [ ! -e "$effect" ] || exit 0; done
+: >"${0%/*}/absences/$2 $3 $4 $$"
+echo absent
+exit 1
 )";
 
 using ToolCallKey = std::tuple<std::string, std::string, std::string>;  // actor, tool, task
 
-std::string CheckAgentReply(const ClientCall& call, const std::string& reply, const std::set<ToolCallKey>& executed) {
+std::string CheckAgentReply(const ClientCall& call, const std::string& reply,
+                            const std::map<ToolCallKey, std::size_t>& executed) {
   const auto words = actors::Words(reply);
   if (words.empty() || !words[0].starts_with("task=")) return "it replied '" + reply + "'";
   const std::string task(words[0].substr(words[0].find('=') + 1));
@@ -56,6 +61,7 @@ std::string TaskMessage(std::uint64_t task) {
 
 std::string CreateTools(const std::string& folder) {
   std::filesystem::create_directories(folder + "/tools/effects");
+  std::filesystem::create_directories(folder + "/tools/absences");
   std::string path = folder + "/tools/tools.sh";
   std::ofstream file(path);
   if (!(file << kToolScript << std::flush)) throw std::system_error(errno, std::generic_category(), path);
@@ -64,23 +70,33 @@ std::string CreateTools(const std::string& folder) {
 }
 
 std::vector<ToolEffect> ReadToolEffects(const std::string& folder) {
+  std::map<std::string, std::size_t> absences;  // by tool, actor and call
+  for (const auto& entry : std::filesystem::directory_iterator(folder + "/tools/absences")) {
+    const std::string name = entry.path().filename();
+    ++absences[name.substr(0, name.rfind(' '))];
+  }
   std::vector<ToolEffect> effects;
   for (const auto& entry : std::filesystem::directory_iterator(folder + "/tools/effects")) {
     ToolEffect& effect = effects.emplace_back();
     std::istringstream(entry.path().filename()) >> effect.tool >> effect.actor >> effect.call >> effect.argument;
+    effect.absences = absences[effect.tool + " " + effect.actor + " " + effect.call];
   }
   return effects;
 }
 
 std::string CheckAgents(const std::vector<ClientCall>& history, const std::vector<ToolEffect>& effects) {
-  std::set<ToolCallKey> executed;
+  std::map<ToolCallKey, std::size_t> executed;
   std::map<ToolCallKey, std::string> call_ids;
   for (const ToolEffect& effect : effects) {
     const ToolCallKey key{effect.actor, effect.tool, effect.argument};
     const std::string what = effect.actor + ": in task " + effect.argument + ", the tool " + effect.tool;
     const actors::ActorType* type = actors::SampleTypes().TypeOf(effect.actor);
-    const bool is_once = type != nullptr && actors::ClassOf(*type, effect.tool) == actors::ToolClass::kOnce;
-    if (!executed.insert(key).second && is_once) return what + " ran twice";
+    const auto kind = type == nullptr ? std::nullopt : actors::ClassOf(*type, effect.tool);
+    const std::size_t repeats = executed[key]++;
+    if (kind == actors::ToolClass::kOnce && repeats > 0) return what + " ran twice";
+    if (kind == actors::ToolClass::kQueryable && repeats > effect.absences) {
+      return what + " ran again without having answered that it had not run";
+    }
     if (call_ids.try_emplace(key, effect.call).first->second != effect.call) return what + " got two call ids";
   }
   for (const ClientCall& call : history) {

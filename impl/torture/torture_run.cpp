@@ -63,6 +63,7 @@ void InjectFaults(const TortureOptions& options, LocalCluster& cluster, Workload
   }
   workload.NoteReplayed();
   await_recovery("the restart of all nodes");
+  run.unfinished = workload.AwaitUnattended(cluster);
   cluster.Shutdown();
 }
 

@@ -38,8 +38,9 @@ struct TortureRun {
   CallCounts calls;
   std::uint64_t takeovers = 0;
   std::uint64_t migrations = 0;
-  std::string stall;  // what did not happen in time, or which fault never left evidence; empty: nothing
-  std::string crash;  // which process ended by itself; empty: none
+  std::string stall;       // what did not happen in time, or which fault never left evidence; empty: nothing
+  std::string unfinished;  // work that stood still for want of a call; empty: none
+  std::string crash;       // which process ended by itself; empty: none
 };
 
 // Writes a line to `progress` for each fault. Throws std::system_error if the machine refuses a file, port or process.

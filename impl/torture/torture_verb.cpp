@@ -94,7 +94,7 @@ std::vector<std::string> ActorNames(std::uint32_t count) {
 
 HistoryVerdict CheckClients(std::vector<ClientCall> history, const std::vector<ToolEffect>& effects) {
   const std::string anomaly = CheckAgents(history, effects);
-  std::erase_if(history, [](const ClientCall& call) { return call.actor == kAgent; });
+  std::erase_if(history, [](const ClientCall& call) { return actors::TypeNameOf(call.actor) == "agent"; });
   HistoryVerdict verdict = CheckHistory(std::move(history), actors::SampleTypes());
   if (verdict.anomaly.empty()) verdict.anomaly = anomaly;
   return verdict;
@@ -178,6 +178,7 @@ int Torture(TortureOptions options, bool json, std::ostream& out, std::ostream& 
   const std::vector<ToolEffect> effects = ReadToolEffects(folder);
   report.tool_effects = effects.size();
   report.history = CheckClients(report.run.history, effects);
+  if (report.history.anomaly.empty()) report.history.anomaly = report.run.unfinished;
   CheckTrace(checker, folder, report);
   const bool is_kept = !is_temporary || report.Exit() != cluster::kExitOk;
   if (!is_kept) fs::remove_all(folder);

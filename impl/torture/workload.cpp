@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "impl/server/client_names.h"
 #include "impl/torture/tool_ledger.h"
 
 namespace kelpie::torture {
@@ -12,6 +13,7 @@ constexpr int kClientCount = 6;
 // The pauses keep a trace small enough to check in a fraction of the run's time.
 constexpr std::int64_t kThinkMsMax = 160;
 constexpr std::int64_t kLoggingThinkMsMax = 600;
+constexpr std::uint64_t kCallsPerTemporaryClient = 8;
 constexpr std::int64_t kRetryMs = 25;
 constexpr std::int64_t kReadPerThousand = 250;
 constexpr std::int64_t kBurstPerThousand = 400;
@@ -32,7 +34,7 @@ ClientCall BeginAttempt(const machines::ClientCall& call) {
 }  // namespace
 
 Workload::Workload(const LocalCluster& cluster, const sim::Random& random)
-    : actors_(cluster.options().actors), quiet_{"nemesis", random, cluster.options().ttl_ms / 2} {
+    : actors_(cluster.options().actors), quiet_{"nemesis", random, cluster.options().ttl_ms / 2}, unattended_(cluster) {
   for (const std::string& node : cluster.options().members) addresses_.push_back(cluster.ClientAddress(node));
   const std::int64_t ttl_ms = cluster.options().ttl_ms;
   const auto start = [&](void (Workload::*run)(Session&), const std::string& name, std::int64_t timeout_ms) {
@@ -48,10 +50,13 @@ Workload::Workload(const LocalCluster& cluster, const sim::Random& random)
   }
   threads_.push_back(start(&Workload::RunAgentClient, "user", ttl_ms));
   logging_thread_ = start(&Workload::RunLoggingClient, "logger", ttl_ms / 2);
+  unattended_thread_ = start(&Workload::RunUnattendedClient, "mover", ttl_ms / 2);
 }
 
 void Workload::RunClient(Session& session) {
   std::map<std::string, std::uint64_t> sequences;
+  const bool is_temporary = session.name == "c2";
+  std::uint64_t count = 0;
   while (!is_stopping_) {
     server::SleepMs(session.random.Between(0, kThinkMsMax));
     const std::string& actor = actors_[session.random.Below(actors_.size())];
@@ -61,6 +66,10 @@ void Workload::RunClient(Session& session) {
     if (is_read) {
       Attempt(session, {actor, "", 0, message});
       continue;
+    }
+    if (is_temporary && count++ % kCallsPerTemporaryClient == 0) {
+      session.name = server::NewClientName(true);
+      sequences.clear();
     }
     const machines::ClientCall call{actor, session.name, ++sequences[actor], message};
     Complete(session, call, is_stopping_);
@@ -79,12 +88,11 @@ void Workload::RunAgentClient(Session& session) {
 }
 
 void Workload::RunLoggingClient(Session& session) {
-  // An accepted call that leaves the window is never executed, so a client name makes no more calls than the window
-  // has.
-  const std::uint64_t window = machines::NodeOptions().window;
+  // The first sequence of each lap is sent last. The client has at most three calls that are not accepted.
+  const std::uint64_t lap = machines::NodeOptions().window + 4;
   const auto deposit = [&](std::uint64_t count) {
-    const std::string client = session.name + std::to_string(count / window + 1);
-    return machines::ClientCall{kLoggedAccount, client, count % window + 1, "deposit 1", true};
+    const std::uint64_t sequence = count - count % lap + (count + 1) % lap + 1;
+    return machines::ClientCall{kLoggedAccount, session.name, sequence, "deposit 1", true};
   };
   for (std::uint64_t count = 0; !is_logging_stopped_; count += 2) {
     // Two copies of the second call arrive while the log is busy with the first.
@@ -93,6 +101,14 @@ void Workload::RunLoggingClient(Session& session) {
     Complete(session, deposit(count), is_logging_stopped_);
     Complete(session, deposit(count + 1), is_logging_stopped_);
     server::SleepMs(session.random.Between(0, kLoggingThinkMsMax));
+  }
+}
+
+void Workload::RunUnattendedClient(Session& session) {
+  for (std::uint64_t task = 1; !is_logging_stopped_; server::SleepMs(session.random.Between(0, kLoggingThinkMsMax))) {
+    if (!unattended_.Move(session.random)) continue;
+    Complete(session, {kUnattendedAgent, session.name, task, TaskMessage(task)}, is_logging_stopped_);
+    ++task;
   }
 }
 
@@ -169,6 +185,11 @@ void Workload::ReadQuietCounter(const std::string& address) {
 void Workload::StopLoggedCalls() {
   is_logging_stopped_ = true;
   if (logging_thread_.joinable()) logging_thread_.join();
+  if (unattended_thread_.joinable()) unattended_thread_.join();
+}
+
+std::string Workload::AwaitUnattended(LocalCluster& cluster) {
+  return unattended_.AwaitEnd(cluster, [this](std::int64_t time_ns) { return HasServedAllSince(time_ns); });
 }
 
 void Workload::NoteReplayed() {

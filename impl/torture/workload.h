@@ -4,8 +4,10 @@
 //   cluster.Await("progress", [&] { return workload.HasServedAllSince(begin_ns); });
 //   const std::vector<ClientCall> history = workload.Stop();
 //
-// Six clients read and write counters and accounts. One gives tasks to an agent. One makes deposits that wait only for
-// the write-ahead log, and never asks for their replies, so that nothing but the log can bring them to the account.
+// Six clients read and write counters and accounts, one of them under ever new temporary names. One gives tasks to an
+// agent, and one starts the work of unattended.h. One makes deposits that wait only for the write-ahead log, and never
+// asks for their replies, so that nothing but the log can bring them to the account. It keeps its name, and holds some
+// calls back until more later ones than the window holds have overtaken them.
 // Each attempt goes to a random node, and a client repeats a call under the same id until it has an outcome.
 #pragma once
 
@@ -22,6 +24,7 @@
 #include "impl/sim/random.h"
 #include "impl/torture/history.h"
 #include "impl/torture/local_cluster.h"
+#include "impl/torture/unattended.h"
 
 namespace kelpie::torture {
 
@@ -52,7 +55,10 @@ class Workload {
   // commits.
   bool WriteQuietCounter(const std::string& address);
   void ReadQuietCounter(const std::string& address);
+  // Also starts no further unattended work.
   void StopLoggedCalls();
+  // See Unattended::AwaitEnd. Requires: StopLoggedCalls was called.
+  [[nodiscard]] std::string AwaitUnattended(LocalCluster& cluster);
   // The logs have replayed all that they accepted, so each accepted call must have taken effect by now.
   void NoteReplayed();
   [[nodiscard]] std::vector<ClientCall> Stop();
@@ -69,6 +75,7 @@ class Workload {
   void RunClient(Session& session);
   void RunAgentClient(Session& session);
   void RunLoggingClient(Session& session);
+  void RunUnattendedClient(Session& session);
   // Returns the reply, or nothing if the call was not committed or accepted.
   std::optional<std::string> AttemptAt(const std::string& address, Session& session, const machines::ClientCall& call);
   std::optional<std::string> Attempt(Session& session, const machines::ClientCall& call) {
@@ -82,6 +89,7 @@ class Workload {
   std::vector<std::string> actors_;
   std::vector<std::string> addresses_;
   Session quiet_;
+  Unattended unattended_;
   std::uint64_t quiet_writes_ = 0;
   mutable std::mutex mutex_;
   std::vector<ClientCall> history_;
@@ -94,6 +102,7 @@ class Workload {
   std::atomic<bool> is_logging_stopped_ = false;
   std::vector<std::thread> threads_;
   std::thread logging_thread_;
+  std::thread unattended_thread_;
 };
 
 }  // namespace kelpie::torture

@@ -4,11 +4,16 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <filesystem>
+#include <fstream>
+#include <optional>
+#include <sstream>
 #include <string>
 #include <vector>
 
 #include "impl/server/posix.h"
 #include "impl/server/run_command.h"
+#include "impl/server/tool_runner.h"
 #include "tests/support/temp_dir.h"
 
 namespace kelpie::actors_test::tool_ledger_test {
@@ -42,6 +47,9 @@ TEST(ToolLedgerTest, NamesTheBrokenPromise) {
   };
   EXPECT_EQ(CheckAgents(replied("status", "task=1 idle search=done order=unknown"), {search, search}), "");
   EXPECT_THAT(CheckAgents({}, {search, {"search", "agent:a", "2", "1"}}), HasSubstr("got two call ids"));
+  const ToolEffect order{"order", "agent:a", "2", "1", 1};
+  EXPECT_EQ(CheckAgents({}, {order, order}), "");
+  EXPECT_THAT(CheckAgents({}, {order, order, order}), HasSubstr("ran again without"));
   EXPECT_THAT(CheckAgents(replied("status", "task=2 idle search=done"), {search}), HasSubstr("did not happen"));
   EXPECT_EQ(CheckAgents(replied(torture::TaskMessage(2), "task=2"), {}), "");
   EXPECT_THAT(CheckAgents(replied(torture::TaskMessage(2), "task=3"), {}), HasSubstr("started task 3"));
@@ -52,6 +60,67 @@ TEST(RunCommandTest, HasLimitsOnOutputAndTime) {
   EXPECT_THAT(server::RunCommand({"/absent"}, "", 4, NeverLate).error(), HasSubstr("cannot run /absent"));
   const auto is_late = [deadline_ms = server::NowMs() + 50] { return server::NowMs() > deadline_ms; };
   EXPECT_EQ(server::RunCommand({"/bin/sleep", "1000"}, "", 4, is_late).error(), "the time was up");
+}
+
+TEST(RunCommandTest, DoesNotWaitForAChildThatKeepsTheOutputOpen) {
+  const auto result =
+      server::RunCommand({"/bin/sh", "-c", "echo done; (while echo; do sleep 0.1; done) &"}, "", 4, NeverLate);
+  EXPECT_EQ(result.value().output, "done");
+}
+
+// The tool is the shell, and a request's argument is its script.
+class ToolRunnerTest : public testing::Test {
+ protected:
+  static constexpr std::int64_t kHangMs = 120'000;
+
+  void Start(std::int64_t timeout_ms) {
+    const std::string program = folder_.File("tool");
+    std::ofstream(program) << "#!/bin/sh\ncd \"${0%/*}\" && eval \"$(cat)\"\n";
+    std::filesystem::permissions(program, std::filesystem::perms::owner_all);
+    runner_.emplace(
+        program, timeout_ms, 1, [this](machines::ToolReply reply) { replies_.PushAlways(std::move(reply)); }, log_);
+  }
+  std::string NextOutcome() {
+    const machines::ToolReply reply = replies_.TakeOne(kHangMs).value();
+    if (reply.has_failed) return "failed";
+    return reply.is_absent ? "absent" : "done";
+  }
+
+  test::TempDir folder_;
+  std::ostringstream lines_;
+  server::EventLog log_{lines_};
+  server::WorkQueue<machines::ToolReply> replies_;
+  std::optional<server::ToolRunner> runner_;
+};
+
+TEST_F(ToolRunnerTest, OnlyAnExplicitAnswerMeansNeverExecuted) {
+  Start(kHangMs);
+  const auto outcome = [this](bool is_query, const char* script) {
+    runner_->Submit({.is_query = is_query, .argument = script});
+    return NextOutcome();
+  };
+  EXPECT_EQ(outcome(true, "echo absent; exit 1"), "absent");
+  EXPECT_EQ(outcome(true, "echo absent"), "done");
+  EXPECT_EQ(outcome(false, "echo absent; exit 1"), "failed");
+  for (const char* script : {"exit 1", "echo Traceback; exit 1", "echo absent; exit 2", "echo absent; kill -9 $$"}) {
+    EXPECT_EQ(outcome(true, script), "failed") << script;
+  }
+}
+
+TEST_F(ToolRunnerTest, TheTimeCountsFromTheStartOfTheProgram) {
+  Start(300);
+  const std::int64_t begin_ms = server::NowMs();
+  for (int i = 0; i < 3; ++i) runner_->Submit({.argument = "sleep 1000"});
+  for (int i = 0; i < 3; ++i) EXPECT_EQ(NextOutcome(), "failed");
+  EXPECT_GE(server::NowMs() - begin_ms, 900);
+}
+
+TEST_F(ToolRunnerTest, AStopLetsARunningProgramFinish) {
+  Start(kHangMs);
+  runner_->Submit({.argument = ": >begun; sleep 0.3"});
+  while (!std::filesystem::exists(folder_.File("begun"))) server::SleepMs(1);
+  runner_.reset();
+  EXPECT_EQ(NextOutcome(), "done");
 }
 
 }  // namespace

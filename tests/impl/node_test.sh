@@ -273,6 +273,35 @@ test_http() {
   grep -q '^HTTP/1.1 503' output || fail "a node without a session is healthy"
 }
 
+# n2 accepts three calls while the store is away, and dies. One is overtaken, and another message takes the id of one.
+test_dropped() {
+  local id=(--client shop --sequence) http_port sequence
+  start n1 --record records
+  start n2 --name n2 --join "${address[n1]}" --record records
+  await n2 '"serving"'
+  stop n1 TERM
+  for sequence in 1 19 20; do
+    expect 0 '^accepted' call account:ann deposit 1000 "${id[@]}" $sequence --wait accepted --node "${address[n2]}" \
+      --timeout-ms 120000
+  done
+  stop n2 KILL || true
+  start n1 --record records
+  for sequence in {2..19}; do ask 0 '^ok' call account:ann deposit 1 "${id[@]}" "$sequence"; done
+  start n2 --join "${address[n1]}" --record records --http 127.0.0.1:0
+  await n2 '"wal_replayed"'
+  ask 0 '^ok entry=20 balance=2018$' call account:ann balance
+  [ "$(grep -c '"call_dropped"' n2.log)" = 1 ] || fail "n2 did not report one call"
+  await n2 '"call_dropped","actor":"account:ann","client":"shop","sequence":"19","reason":"another message'
+  http_port=$(sed -nE 's/.*"http".*:([0-9]+)"}/\1/p' n2.log)
+  http_shows GET /metrics '^kelpie_calls_dropped_total 1$'
+  stop n2 TERM
+  stop n1 TERM
+  expect 0 events project records --out trace
+  expect 0 'conforms to KelpieNodeLogs' check trace --all-specs
+  "$programs/kelpie-trace" trace cat trace --json >output
+  grep -q ReportDrop output || fail "the trace does not show the drop"
+}
+
 # certify NAME AUTHORITY DAYS IP: writes NAME.pem and NAME.key. An authority signs its own certificate.
 certify() {
   local key=(-newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout "$1.key" -subj "/CN=$1")
@@ -381,6 +410,15 @@ test_torture_gaps() {
     gaps[gap]=1
   done < <(grep -E '^\| [0-9]+ \|' "$here/../../docs/reference-system/gaps.md" | tr -d ' `')
   for gap in 1 2 3 7 8 12 13 17; do [ -n "${gaps[gap]:-}" ] || fail "the table has no bug of gap $gap"; done
+}
+
+# The workload provokes each of these bugs, and the check of the clients names it.
+test_torture_calls() {
+  expect 1 '^history: violates; account:logged' torture --minutes 0.3 --faults restart \
+    --bug overtaken_call_expires --out lost
+  grep -qE '> .*~KeyWasExecuted' output || fail "the specification allows the lost call"
+  expect 1 '^history: violates; .*without a call' torture --minutes 0.5 --faults kill,kill_in_migration,drain \
+    --bug waits_for_call --out stalled
 }
 
 test_torture_long() {

@@ -1,0 +1,86 @@
+#include "impl/torture/unattended.h"
+
+#include "impl/actors/execute.h"
+#include "impl/actors/samples.h"
+
+namespace kelpie::torture {
+namespace {
+
+// A tool call ends after four requests of one TTL each, and an owner is replaced in less than two.
+constexpr int kStillRoundsMax = 15;
+
+bool IsRunningAgent(const server::ActorStatus& actor) {
+  return actor.name == kUnattendedAgent &&
+         actors::Execute(actors::Agent(), actor.state, "status").reply.find(" running") != std::string::npos;
+}
+
+// Returns an empty string if there is none.
+std::string DescribeOpenWork(const server::ClusterStatus& status) {
+  std::string work;
+  for (const server::ActorStatus& actor : status.actors) {
+    if (IsOpen(actor.migration)) {
+      work.append("the migration of ")
+          .append(actor.name)
+          .append(" is ")
+          .append(ToString(actor.migration.phase))
+          .append("; ");
+    }
+    if (IsRunningAgent(actor)) work.append(actor.name).append(" is in the state '").append(actor.state).append("'; ");
+  }
+  return work;
+}
+
+}  // namespace
+
+Unattended::Unattended(const LocalCluster& cluster)
+    : nodes_(cluster.options().members),
+      ttl_ms_(cluster.options().ttl_ms),
+      client_(cluster.ClientAddress(nodes_.front())) {}
+
+server::RequestResult<server::ClusterStatus> Unattended::Status() {
+  if (!is_open_) {
+    if (const auto opened = client_.Open(SoonMs()); !opened) return tl::make_unexpected(opened.error());
+    is_open_ = true;
+  }
+  return client_.Status({"idle1", "idle2", kUnattendedAgent}, SoonMs());
+}
+
+bool Unattended::Move(sim::Random& random) {
+  const auto status = Status();
+  if (!status) return false;
+  const server::ActorStatus& agent = status->actors.back();
+  const server::ActorStatus& actor = status->actors[random.Below(status->actors.size())];
+  if (!IsOpen(actor.migration)) {
+    // Only an actor with a live owner can migrate.
+    if (&actor != &agent) (void)client_.Call({.actor = actor.name, .message = "get", .places_actor = true}, SoonMs());
+    (void)client_.RequestMove(actor.name, nodes_[random.Below(nodes_.size())], SoonMs());
+  }
+  return !IsRunningAgent(agent) && !IsOpen(agent.migration);
+}
+
+// A round lasts at least one TTL, and until every other actor has answered a call.
+std::string Unattended::AwaitEnd(LocalCluster& cluster, const std::function<bool(std::int64_t)>& is_served_since) {
+  std::string work;
+  std::uint64_t term = 0;
+  int rounds = 0;
+  std::int64_t round_ns = server::NowNs();
+  cluster.Await("the migrations and the agent that nobody calls to finish", [&] {
+    const auto status = Status();
+    if (!status) return false;
+    if (const std::string open = DescribeOpenWork(*status); open != work || status->primary.term != term) {
+      work = open;
+      term = status->primary.term;
+      rounds = 0;
+    }
+    if (server::NowNs() - round_ns >= ttl_ms_ * server::kNsPerMs && is_served_since(round_ns)) {
+      ++rounds;
+      round_ns = server::NowNs();
+    }
+    return work.empty() || rounds > kStillRoundsMax;
+  });
+  if (work.empty()) return "";
+  return work + "without a call this has not changed in " + std::to_string(kStillRoundsMax) +
+         " TTLs of a healthy cluster";
+}
+
+}  // namespace kelpie::torture
