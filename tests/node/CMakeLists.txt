@@ -7,3 +7,11 @@ add_dependencies(whole_node_tests kelpie-checker)
 kelpie_nightly(whole_node_all_test OF whole_node_sweep_test TIMEOUT 3600 ENVIRONMENT KELPIE_SWEEP_SEEDS=500)
 kelpie_covers(whole_node_test whole_node_sweep_test ONLY impl)
 
+# Real nodes.
+kelpie_test_program(node_soak_tests)
+kelpie_test(node_soak_test SOURCES soak_test.cpp DEPENDS impl/torture impl/server)
+target_link_libraries(node_soak_tests PRIVATE ${ROCKSDB_LIBRARY})
+add_dependencies(node_soak_tests kelpie-node)
+set_tests_properties(node_soak_test PROPERTIES RESOURCE_LOCK torture)
+kelpie_nightly(node_soak_million_test OF node_soak_test TIMEOUT 3600 ENVIRONMENT KELPIE_SOAK_CALLS=1000000)
+kelpie_covers(node_soak_test TARGETS kelpie-node ONLY impl)
