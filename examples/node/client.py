@@ -9,7 +9,8 @@ import node_service_pb2_grpc as service  # type: ignore
 
 address, actor, message = sys.argv[1:]
 node = service.NodeStub(grpc.insecure_channel(address))
-request = api.CallRequest(actor=actor, message=message.encode(), client=uuid.uuid4().hex, sequence=1)
+client = f"{uuid.uuid4().hex}@{time.time_ns() // 1_000_000}"  # a temporary client, which the actor may forget
+request = api.CallRequest(actor=actor, message=message.encode(), client=client, sequence=1)
 reply = api.CallReply()
 for _ in range(20):  # a repeat has the same id, so the call is executed at most once
     try:
