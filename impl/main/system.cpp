@@ -147,10 +147,11 @@ std::string SystemOf(const machines::BugInfo& bug) {
 bool HasBug(std::string_view system, const machines::BugInfo& bug) {
   if (system != "node") return system == SystemOf(bug);
   using machines::Bug;
-  // These have a second site in impl/machines/node or in SessionKeeper.
+  // These have a second site in impl/machines/node, in SessionKeeper or in ActorHost.
   constexpr std::array kAdded = {Bug::heartbeat_ownership,   Bug::deadline_from_reply, Bug::serves_what_it_was_given,
                                  Bug::runs_each_delivery,    Bug::answers_before_commit, Bug::call_before_intent,
-                                 Bug::call_for_predecessor,  Bug::call_until_answered, Bug::adopt_any_tool};
+                                 Bug::call_for_predecessor,  Bug::call_until_answered, Bug::adopt_any_tool,
+                                 Bug::renew_without_ownership, Bug::placement_by_opinion, Bug::token_reset};
   // The node does not run OwnerMachine or the polling parts of ActorHost, and its trace does not show what a failed
   // sync leaves on the disk.
   constexpr std::array kAbsent = {Bug::executes_each_delivery, Bug::late_replay,       Bug::no_low_water,

@@ -109,6 +109,7 @@ SessionNews SessionKeeper::Take(const env::Moment& now, const store::ReadReply& 
     const auto session = DecodeSession(row);
     row_version_ = row.version;
     row_incarnation_ = session ? session->incarnation : 0;
+    if (Has(Bug::renew_without_ownership)) incarnation_ = row_incarnation_;
     phase_ = Phase::kReady;
     due_ms_ = now.reading_ms;
     NoteIncarnation(row_incarnation_);

@@ -29,7 +29,7 @@ void ActorHost::Claim(Context& c, const std::string& actor, Work& work, const Vi
   store::Transaction transaction = Begin(c, work, {.action = MigrationAction::kClaimActor, .actor = actor});
   // Whoever held it is no more, and does not come back under its incarnation.
   transaction.compares.push_back(c.standing.Identity());
-  Compare(transaction, work, LeaseKey(actor));
+  if (!Has(Bug::placement_by_opinion)) Compare(transaction, work, LeaseKey(actor));
   transaction.writes = {
       {LeaseKey(actor), Encode(LeaseRow{options_.node, c.standing.incarnation(), view.lease.token + 1})}};
   const std::string& holder = view.lease.holder;
@@ -52,7 +52,7 @@ void ActorHost::Release(Context& c, const std::string& actor, Work& work, const 
   Compare(transaction, work, LeaseKey(actor));
   Compare(transaction, work, JournalKey(actor));
   // The journal says what it said, and is newer: a migration that began meanwhile compares it.
-  transaction.writes = {{LeaseKey(actor), Encode(LeaseRow{"", 0, view.lease.token})},
+  transaction.writes = {{LeaseKey(actor), Encode(LeaseRow{"", 0, Has(Bug::token_reset) ? 0 : view.lease.token})},
                         {JournalKey(actor), work.rows.at(JournalKey(actor)).value}};
   CountMove(transaction, work.rows, options_.node, "");
   c.out.transactions.push_back(std::move(transaction));

@@ -51,7 +51,8 @@ void OnDemandHost::Take(Context& c, const LookInput&) {
   for (const std::string& actor : book_.Due(c.now.reading_ms)) {
     Work& work = works_.at(actor);
     const bool is_resting = work.phase == Phase::kIdle && work.rows_are_current;
-    if (is_resting && queued_.contains(actor)) {
+    const bool keeps_rows = Has(Bug::serves_what_it_was_given) && work.held.is_active && !runtime_.HasWork(actor);
+    if (is_resting && (queued_.contains(actor) || keeps_rows)) {
       Rest(c, work, options_.poll_ms);
       Note(actor, work);
     } else if (is_resting && !runtime_.HasWork(actor) && !inspected_.contains(actor)) {
