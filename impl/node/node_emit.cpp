@@ -21,7 +21,7 @@ void NodeRunNames::Add(const wire::RecordBody& record) {
 }
 
 void NodeRunNames::Extend(trace::Header& header, std::uint64_t window) const {
-  header.specs.push_back({kLeaseSpec, ""});
+  header.specs.push_back({kNodeLeasesSpec, ""});
   if (has_log) {
     header.specs.push_back({kNodeLogsSpec, ""});
     for (auto& constant : calls.Constants(window)) header.constants.push_back(std::move(constant));
@@ -57,8 +57,9 @@ void NodeEmitter::Fact(const Tag& tag, const machines::CallFact& fact) {
 }
 
 void NodeEmitter::Committed(const store::Transaction& transaction) {
+  leases_.Committed(transaction);
   const auto found = commits_.extract(transaction.operation);
-  if (found.empty()) return leases_.Committed(transaction);
+  if (found.empty()) return;
   const Commit& commit = found.mapped();
   if (commit.request.action == machines::MigrationAction::kActivateActor ||
       commit.request.action == machines::MigrationAction::kActivateTarget) {

@@ -1,13 +1,10 @@
-// The events of KelpieLease in a run of nodes (docs/adr/0019-traces-of-the-node.md).
+// The events of KelpieNodeLeases in a run of nodes (docs/adr/0019-traces-of-the-node.md).
 //
 //   emitter.Request(tag, fact.request, transaction, commits);
 //   emitter.Committed(transaction);
 //
-// Sessions map step by step. KelpieLease has no migration, so a transaction about an actor is shown as what it does to
-// the right to serve: a claim or an activation acquires the lease unless the node has it, a source's stop or a release
-// gives it back, and a commit or a read needs it. Such a transaction is placed at its request, which the projector can
-// do because it knows whether the transaction commits. Tokens are numbered anew, so the tokens in the store are checked
-// by KelpieOwnership only.
+// A request is shown when it leaves, and a transaction when it commits, with the rows that it stored. Of the requests
+// that never commit only writes are shown, because they need a lease.
 #pragma once
 
 #include <cstdint>
@@ -23,6 +20,8 @@
 
 namespace kelpie::node {
 
+inline constexpr const char* kNodeLeasesSpec = "KelpieNodeLeases";
+
 class NodeLeaseEmitter {
  public:
   // Requires: view and writer outlive the emitter.
@@ -34,6 +33,7 @@ class NodeLeaseEmitter {
                bool commits);
   void Request(const Tag& tag, const machines::MigrationRequest& request, const store::Transaction& transaction,
                bool commits);
+  // Requires: the view has the transaction's writes.
   void Committed(const store::Transaction& transaction);
   // Takes what a node learns about sessions, and ignores other facts.
   void Fact(const Tag& tag, const machines::MembershipFact& fact);
@@ -41,23 +41,21 @@ class NodeLeaseEmitter {
 
  private:
   struct Process {
-    std::uint64_t incarnation = 0;
-    std::int64_t deadline_ms = 0;
-    std::map<std::string, std::int64_t> tokens;     // by actor
+    std::uint64_t number = 0;                       // as in its tag; 0: the node has not run yet
+    std::uint64_t incarnation = 0;                  // that it wrote into its session row
     std::optional<machines::LeaseRequest> renewal;  // the one that is among the specification's requests
     store::OperationId renewal_id;
   };
-  struct Lease {
-    std::string holder;
-    std::int64_t token = 0;
+  // A transaction about an actor that will commit.
+  struct Pending {
+    std::string node;
+    machines::MigrationAction action;
+    machines::LeaseRequest request;
   };
 
-  [[nodiscard]] machines::LeaseRequest RequestOf(const std::string& node, machines::RequestKind kind,
-                                                 const std::string& actor);
-  void Acquire(StepList& steps, const std::string& node, const std::string& actor, const std::string& waited_for);
-  void Release(StepList& steps, const std::string& node, const std::string& actor);
-  // `state` is the row that the write commits, or null.
-  void Serve(StepList& steps, const std::string& node, const std::string& actor, const store::Write* state);
+  void AddCommit(StepList& steps, const Pending& pending) const;
+  void ShowLease(trace::Claim& claim, const std::string& actor) const;
+  void ShowActivation(trace::Claim& claim, const std::string& node, const std::string& actor) const;
   void Write(const Tag& tag, StepList& steps);
 
   std::vector<std::string> nodes_;
@@ -65,7 +63,7 @@ class NodeLeaseEmitter {
   EventWriter& writer_;
   std::int64_t clock_ms_ = 0;
   std::map<std::string, Process> processes_;  // by node
-  std::map<std::string, Lease> leases_;       // by actor
+  std::map<store::OperationId, Pending> pending_;
 };
 
 }  // namespace kelpie::node

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "impl/machines/node/node_rows.h"
+#include "impl/node/derived_steps.h"
 #include "impl/node/lease_terms.h"
 
 namespace kelpie::node {
@@ -105,10 +106,12 @@ void NodeLogEmitter::Recover(StepList& steps, Log& log, const machines::WalFact&
   std::vector<trace::Value> records;
   for (const machines::Operation& logged : scan.log) records.push_back(TermOf(found.emplace_back(WithDigest(logged))));
   for (; log.synced > 0 && !log.calls.empty() && (found.empty() || log.calls.front() != found.front()); --log.synced) {
-    steps.Add("WAL!Cleanup");
+    MarkDerived(steps.Add("WAL!Cleanup"));
     log.calls.pop_front();
   }
-  for (std::size_t i = log.calls.size(); i < found.size(); ++i) steps.Add("WAL!AppendToWal", ArgumentsOf(found[i]));
+  for (std::size_t i = log.calls.size(); i < found.size(); ++i) {
+    MarkDerived(steps.Add("WAL!AppendToWal", ArgumentsOf(found[i])));
+  }
   log.calls = std::move(found);
   trace::Claim& crash = steps.Add("WAL!Crash", {{"kept", Count(records.size())}});
   AddUpdate(crash, Place("wal"), trace::Value::Sequence(std::move(records)));
@@ -125,7 +128,10 @@ void NodeLogEmitter::Answer(StepList& steps, const machines::Operation& call, ma
   const trace::Value said = trace::Value::String(ToString(verdict));
   steps.Add("RouteOperation", ArgumentsOf(call));
   steps.Add("WAL!AnswerOperation", {{"op", op}, {"said", said}});
-  if (completes) steps.Add("WAL!CompleteOperation", {{"op", op}, {"said", said}});
+  if (completes) {
+    MarkDerived(steps.last());
+    steps.Add("WAL!CompleteOperation", {{"op", op}, {"said", said}});
+  }
   steps.Add("WAL!DropAnswer", {{"answer", trace::Value::Record({{"op", op}, {"said", said}})}});
   steps.Add("WAL!DropMessage", {{"op", op}});
 }

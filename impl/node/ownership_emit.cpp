@@ -5,6 +5,7 @@
 #include "impl/machines/lease/lease_rows.h"
 #include "impl/machines/membership/membership_rows.h"
 #include "impl/machines/migration/migration_rows.h"
+#include "impl/node/derived_steps.h"
 #include "impl/node/lease_terms.h"
 #include "impl/node/migration_terms.h"
 
@@ -20,24 +21,11 @@ using trace::Value;
 
 namespace {
 
-// The first process of a node, and the first term, are there from the start.
-std::uint64_t FromOne(std::uint64_t count) { return count + 1; }
-
 Value OwnerTerm(const store::Row& row) {
   const machines::LeaseRow lease = machines::DecodeLease(row).value_or(machines::LeaseRow{});
-  const bool is_free = lease.holder.empty();
-  return Value::Record({{"holder", NodeTerm(is_free ? kNoHolder : lease.holder)},
-                        {"incarnation", Count(is_free ? 0 : FromOne(lease.incarnation))},
+  return Value::Record({{"holder", NodeTerm(lease.holder.empty() ? kNoHolder : lease.holder)},
+                        {"incarnation", Count(lease.incarnation)},
                         {"token", Value::Int(lease.token)}});
-}
-
-Value OwnershipJournalTerm(const store::Row& row) {
-  machines::JournalRow journal = machines::DecodeJournal(row);
-  if (journal.id != 0) {
-    journal.incarnation = FromOne(journal.incarnation);
-    journal.term = FromOne(journal.term);
-  }
-  return JournalTerm(journal);
 }
 
 bool IsStart(MigrationAction action) {
@@ -230,11 +218,20 @@ void OwnershipEmitter::Opened(const std::string& node) {
   deadlines_.erase(node);
   believing_.erase(node);
   const machines::ProcessRow process = machines::DecodeProcess(view_.RowAt(machines::ProcessKey(node)));
-  Claim claim = MakeClaim("NodeRestart", {{"n", NodeTerm(node)}});
-  AddUpdate(claim, Place("incarnation", {NodeTerm(node)}), Count(FromOne(process.incarnation)));
+  const bool is_first = opened_.insert(node).second;
+  Claim claim = is_first ? MakeClaim("", {}) : MakeClaim("NodeRestart", {{"n", NodeTerm(node)}});
+  AddUpdate(claim, Place("incarnation", {NodeTerm(node)}), Count(process.incarnation));
+  if (is_first) return writer_.Observe(kStoreTag, std::move(claim));
   AddUpdate(claim, Place("believing"), NamesTerm({believing_.begin(), believing_.end()}));
   ShowUnsettled(claim);
   writer_.Step(kStoreTag, std::move(claim));
+}
+
+void OwnershipEmitter::Elected() {
+  const bool is_first = !std::exchange(has_elected_, true);
+  Claim claim = MakeClaim(is_first ? "" : "ElectPrimary", {});
+  AddUpdate(claim, Place("primaryTerm"), Count(machines::DecodeElection(view_.RowAt(machines::kElectionKey)).term));
+  is_first ? writer_.Observe(kStoreTag, std::move(claim)) : writer_.Step(kStoreTag, std::move(claim));
 }
 
 Claim OwnershipEmitter::StepOf(const UnderWay& under_way) {
@@ -245,7 +242,7 @@ Claim OwnershipEmitter::StepOf(const UnderWay& under_way) {
     return claim;
   }
   if (!IsOfPrimary(request.action)) return MakeClaim(ToString(request.action), ArgumentsOf(under_way.node, request));
-  return MakeClaim("StepOfPrimary", {{"a", ActorTerm(request.actor)}, {"term", Count(FromOne(request.term))}});
+  return MakeClaim("StepOfPrimary", {{"a", ActorTerm(request.actor)}, {"term", Count(request.term)}});
 }
 
 void OwnershipEmitter::AddRowsAfter(Claim& claim, const UnderWay& under_way,
@@ -255,7 +252,9 @@ void OwnershipEmitter::AddRowsAfter(Claim& claim, const UnderWay& under_way,
     const store::Row row = view_.RowAt(write.key);
     if (write.key.starts_with("lease/")) AddUpdate(claim, Place("leases", {actor}), OwnerTerm(row));
     if (write.key.starts_with("state/")) AddUpdate(claim, Place("actor_state", {actor}), StateTerm(row));
-    if (write.key.starts_with("journal/")) AddUpdate(claim, Place("journal", {actor}), OwnershipJournalTerm(row));
+    if (write.key.starts_with("journal/")) {
+      AddUpdate(claim, Place("journal", {actor}), JournalTerm(machines::DecodeJournal(row)));
+    }
     if (!write.key.starts_with("activation/")) continue;
     AddUpdate(claim, Place("actor_activation", {NodeTerm(under_way.node), actor}), ActivationTerm(ActivationIn(row)));
   }
@@ -269,11 +268,8 @@ void OwnershipEmitter::AfterDecision(const store::Transaction& transaction, cons
     if (is_ok) placements_.ShowMembers(transaction);
     if (is_ok && transaction.label == "OpenSession") Opened(transaction.operation.client);
     if (is_ok && transaction.label == "Drain") ShowHost(transaction.operation.client);
-    if (!is_ok || transaction.label != "ElectPrimary") return;
-    Claim claim = MakeClaim("ElectPrimary", {});
-    const store::Row row = view_.RowAt(machines::kElectionKey);
-    AddUpdate(claim, Place("primaryTerm"), Count(FromOne(machines::DecodeElection(row).term)));
-    return writer_.Step(kStoreTag, std::move(claim));
+    if (is_ok && transaction.label == "ElectPrimary") Elected();
+    return;
   }
   if (!is_ok) return;
   const UnderWay& under_way = found.mapped();
@@ -309,7 +305,10 @@ void OwnershipEmitter::ShowHost(const std::string& node) {
     const auto lease = machines::DecodeLease(view_.RowAt(machines::LeaseKey(actor)));
     return lease && lease->holder == node;
   });
-  if (has_any) writer_.Step(kStoreTag, writer_.MakeClaim("ClaimActors", {{"n", NodeTerm(node)}}));
+  if (!has_any) return;
+  Claim claim = writer_.MakeClaim("ClaimActors", {{"n", NodeTerm(node)}});
+  MarkDerived(claim);
+  writer_.Step(kStoreTag, std::move(claim));
 }
 
 }  // namespace kelpie::node

@@ -10,9 +10,10 @@
 // docs/instrumenting.md: R1, R2, R6: as there. R7: a belief starts when its node has heard of the session; that it is
 // over follows from the node's clock, and is told before whatever comes next. Until then a start that was asked for
 // under it may take effect: nobody can say which of the two was first, before somebody takes an actor from the node,
-// after which the start lands no more. R8: a commit shows the rows as they stand in the store after it. Processes and
-// terms count from one in the specification, and from none in the store. The emitter does not know which bug is
-// planted, judges nothing, and repeats no guard of the spec. Memory: O(transactions under way + nodes * actors).
+// after which the start lands no more. R8: a commit shows the rows as they stand in the store after it. The
+// specification starts with the first process of each node and the first term, so their commits are observations. The
+// emitter does not know which bug is planted, judges nothing, and repeats no guard of the spec.
+// Memory: O(transactions under way + nodes * actors).
 #pragma once
 
 #include <cstdint>
@@ -79,6 +80,7 @@ class OwnershipEmitter final : public OwnershipObserver {
   void EndAll(const std::string& node);
   void Holds(const Tag& tag, const std::string& actor, const machines::Activation& activation);
   void Opened(const std::string& node);
+  void Elected();
   // For membership a node that leases name has actors, whatever its member row says.
   void ShowHost(const std::string& node);
   [[nodiscard]] trace::Claim StepOf(const UnderWay& under_way);
@@ -92,6 +94,8 @@ class OwnershipEmitter final : public OwnershipObserver {
   std::map<store::OperationId, std::vector<store::Compare>> asked_;  // of the transactions about to leave
   std::map<store::OperationId, UnderWay> requests_;
   std::map<std::string, std::int64_t> deadlines_;  // by node, on its clock
+  std::set<std::string> opened_;                   // nodes that have had a session
+  bool has_elected_ = false;
   // As told.
   std::set<std::string> believing_;
   std::set<std::string> expired_;

@@ -61,18 +61,21 @@ void PlacementClaims::ShowMembers(const store::Transaction& transaction) {
   }
 }
 
-void PlacementClaims::ShowRows(Claim& claim, const std::string& actor, const store::Transaction& transaction) const {
+void PlacementClaims::ShowRows(Claim& claim, const std::string& actor, const store::Transaction& transaction) {
   const auto lease = machines::DecodeLease(row_at_(machines::LeaseKey(actor)));
   const bool is_free = !lease || lease->holder.empty();
   AddUpdate(claim, Place("leases", {ActorTerm(actor), Value::String("holder")}),
             NodeTerm(is_free ? kNoHolder : lease->holder));
+  // A claim that overlooked the last holder has left that node's count as it was.
+  const std::string holder = is_free ? "" : lease->holder;
+  const std::string last_holder = std::exchange(holders_[actor], holder);
   for (const auto& [node, told] : members_) {
     const store::Key key = machines::LoadKey(node);
-    for (const store::Write& write : transaction.writes) {
-      if (write.key != key) continue;
-      AddUpdate(claim, Place("capacity", {NodeTerm(node), Value::String("used")}),
-                Count(machines::DecodeCount(row_at_(key))));
-    }
+    const bool is_written = std::any_of(transaction.writes.begin(), transaction.writes.end(),
+                                        [&key](const store::Write& write) { return write.key == key; });
+    if (!is_written && (node != last_holder || node == holder)) continue;
+    AddUpdate(claim, Place("capacity", {NodeTerm(node), Value::String("used")}),
+              Count(machines::DecodeCount(row_at_(key))));
   }
 }
 

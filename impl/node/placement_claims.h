@@ -49,12 +49,13 @@ class PlacementClaims {
   // The steps by which the node learns the outcome of its last transaction.
   [[nodiscard]] trace::Claim Learned(const std::string& node, const std::string& actor) const;
   void Prepare(const std::string& node, const std::string& actor, bool is_claim);
-  void ShowRows(trace::Claim& claim, const std::string& actor, const store::Transaction& transaction) const;
+  void ShowRows(trace::Claim& claim, const std::string& actor, const store::Transaction& transaction);
 
   RowSource row_at_;
   EventWriter& writer_;
   std::map<std::string, const char*> members_;                // by node: the state that was told
   std::map<std::pair<std::string, std::string>, Last> last_;  // by node and actor
+  std::map<std::string, std::string> holders_;                // by actor: the one that was shown last
 };
 
 }  // namespace kelpie::node

@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "impl/node/derived_steps.h"
 #include "impl/node/ownership_emit.h"
 #include "impl/wire/schema.h"
 
@@ -268,7 +269,8 @@ tl::expected<std::uint64_t, std::string> Projector::Project(EventSink& sink) con
       return tl::make_unexpected(sources_[index].file.name + ": " + problem);
     }
   }
-  Replay replay(run_, Names(), found_, committed_, sink);
+  DerivedStepMarker marker(sink);
+  Replay replay(run_, Names(), found_, committed_, marker);
   while (!next.empty()) {
     const auto first = next.extract(next.begin());
     const auto [time_ns, index] = first.key();

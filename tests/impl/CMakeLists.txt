@@ -99,8 +99,11 @@ kelpie_make_nightly(node_torture_calls_test TIMEOUT 3600)
 kelpie_node_test(torture_long RESOURCE_LOCK torture)
 kelpie_make_nightly(node_torture_long_test TIMEOUT 7200)
 find_program(KELPIE_SYSTEM_PYTHON python3 HINTS /usr/bin)  # the one that sees Debian's python3-grpcio
-add_test(NAME node_service_test
-  COMMAND ${KELPIE_SYSTEM_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/node_service_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-set_tests_properties(node_service_test PROPERTIES TIMEOUT 900)
-kelpie_covers(node_service_test TARGETS kelpie-node ONLY impl PATHS tests/impl/node_service_test.py)
+foreach(name node_service_test node_traces_test)
+  add_test(NAME ${name}
+    COMMAND ${KELPIE_SYSTEM_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  set_tests_properties(${name} PROPERTIES TIMEOUT 900)
+  kelpie_covers(${name} TARGETS kelpie-node ONLY impl PATHS tests/impl/${name}.py tests/impl/node_process.py)
+endforeach()
+kelpie_covers(node_traces_test TARGETS kelpie-checker kelpie-simulate PATHS docs/reference-system/traces.md)
 kelpie_covers(impl_sources_test PATHS impl/)

@@ -2,90 +2,19 @@
 
 usage: node_service_test.py PROGRAMS
 """
-import importlib
-import json
-import pathlib
-import subprocess
-import sys
-import tempfile
-import time
 import unittest
 
 import grpc
-
-NODE = pathlib.Path(sys.argv.pop(1)).resolve() / "kelpie-node"
-PROTO_FOLDER = pathlib.Path(__file__).resolve().parents[2] / "impl/server"
-HANG_SECONDS = 120
-NO_PROXY = [("grpc.enable_http_proxy", 0)]
-api = service = None
+from node_process import HANG_SECONDS, NodeTestCase, api
 
 
-def setUpModule():
-    global api, service
-    with tempfile.TemporaryDirectory() as folder:
-        subprocess.run([sys.executable, "-m", "grpc_tools.protoc", f"-I{PROTO_FOLDER}", f"--python_out={folder}",
-                        f"--grpc_python_out={folder}", "node_service.proto"], check=True)
-        sys.path.insert(0, folder)
-        api = importlib.import_module("node_service_pb2")
-        service = importlib.import_module("node_service_pb2_grpc")
-
-
-class Node:
-    def __init__(self, test, name, *options):
-        self.log = test.folder / f"{name}.log"
-        with self.log.open("w") as log:
-            self.process = subprocess.Popen(
-                [NODE, "node", "--data", name, "--name", name, "--listen", "127.0.0.1:0", *options],
-                cwd=test.folder, stderr=log)
-        test.addCleanup(self.process.wait)
-        test.addCleanup(self.process.kill)
-        self.address = self.await_event("listening")["address"]
-        self.channel = grpc.insecure_channel(self.address, NO_PROXY)
-        test.addCleanup(self.channel.close)
-        self.stub = service.NodeStub(self.channel)
-
-    def events(self):
-        return [json.loads(line) for line in self.log.read_text().split("\n")[:-1]]
-
-    def await_event(self, name):
-        end = time.monotonic() + HANG_SECONDS
-        while time.monotonic() < end:
-            for event in self.events():
-                if event["event"] == name:
-                    return event
-            time.sleep(0.02)
-        raise AssertionError(f"no event {name} in {self.log.read_text()}")
-
-    def stop(self):
-        self.process.terminate()
-        return self.process.wait(HANG_SECONDS)
-
-    def call(self, actor, message, sequence=0, **fields):
-        """Repeats the call until it has an outcome, and returns that outcome's name with its text."""
-        request = api.CallRequest(actor=actor, message=message, client="shop" if sequence else "", sequence=sequence,
-                                  **fields)
-        for _ in range(HANG_SECONDS // 5):
-            reply = self.stub.Call(request, timeout=HANG_SECONDS)
-            if reply.outcome != api.OUTCOME_UNKNOWN:
-                break
-        return api.Outcome.Name(reply.outcome).removeprefix("OUTCOME_"), reply.reply or reply.reason
-
-    def status(self, *actors):
-        return self.stub.Status(api.StatusRequest(actors=actors), timeout=HANG_SECONDS)
-
-
-class NodeServiceTest(unittest.TestCase):
+class NodeServiceTest(NodeTestCase):
     def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.folder = pathlib.Path(folder.name)
-        self.n1 = Node(self, "n1")
-        self.n1.await_event("serving")
+        super().setUp()
+        self.n1 = self.start("n1")
 
     def join(self):
-        node = Node(self, "n2", "--join", self.n1.address)
-        node.await_event("serving")
-        return node
+        return self.start("n2", "--join", self.n1.address)
 
     def assert_fails(self, code, text, function, *arguments, **fields):
         with self.assertRaises(grpc.RpcError) as raised:

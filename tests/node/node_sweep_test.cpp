@@ -78,7 +78,7 @@ TEST(NodeSweepTest, CleanRunsConform) {
     const Checked run = SimulateAndCheck(CleanRun(seed));
     ASSERT_EQ(run.exit, 0) << run.output;
     for (const std::string spec :
-         {"Lease", "ClusterMembership", "Ownership", "SingleActivation", "NodeLogs", "NodeAgents", "StoreWitness"}) {
+         {"NodeLeases", "ClusterMembership", "Ownership", "SingleActivation", "NodeLogs", "NodeAgents", "StoreWitness"}) {
       EXPECT_THAT(run.output, HasSubstr("conforms to Kelpie" + spec + "\n"));
     }
     for (const auto& [name, count] : run.counts) totals[name] += count;
@@ -172,19 +172,22 @@ struct GapBug {
 };
 
 constexpr GapBug kGapBugs[] = {
-    {1, "heartbeat_ownership", "KelpieLease", "Believes(n, a)"},
-    {1, "deadline_from_reply", "KelpieLease", "![n].deadline"},
+    {1, "heartbeat_ownership", "KelpieNodeLeases", "Believes(n, a)"},
+    {1, "deadline_from_reply", "KelpieNodeLeases", "![n].deadline"},
     {2, "elected_by_silence", "KelpieClusterMembership", "Grantable(n)"},
-    {3, "move_without_stop", "KelpieLease", "Grantable(request, a)"},
+    {3, "move_without_stop", "KelpieNodeLeases", "SourceHasStopped(a)"},
     {3, "snapshot_before_stop", "KelpieOwnership", "Migration!DeactivateSource(n, a, id)"},
+    {5, "renew_without_ownership", "KelpieNodeLeases", "request.incarnation = sessions[n].incarnation"},
     {7, "serve_while_recovering", "KelpieNodeLogs", "Serving"},
     {7, "found_is_settled", "KelpieNodeLogs", "Head(wal) \\in completed"},
     {7, "no_index_rebuild", "KelpieNodeLogs", "keyIndex' = Records(WholeRecords)"},
     {8, "check_then_append", "KelpieNodeLogs", "~KnownKey(op)"},
     {9, "overtaken_call_expires", "KelpieNodeLogs", "{op \\in completed' \\ completed"},
+    {9, "runs_each_delivery", "KelpieNodeLogs", "~Decided(op)"},
+    {11, "token_reset", "KelpieNodeLeases", "UNCHANGED <<otherVars, fencingTokens>>"},
+    {11, "move_keeps_token", "KelpieNodeLeases", "fencingTokens' = [fencingTokens EXCEPT ![a] = @ + 1]"},
     {12, "journal_in_memory", "KelpieOwnership", "Migration!StartMigration(a, target, term)"},
-    {13, "serves_what_it_was_given", "KelpieLease", "Believes(n, a)"},
-    {13, "runs_each_delivery", "KelpieNodeLogs", "~Decided(op)"},
+    {13, "serves_what_it_was_given", "KelpieNodeLeases", "Believes(n, a)"},
     {13, "answers_before_commit", "KelpieNodeLogs", "Decided(op)"},
     {17, "call_before_intent", "KelpieNodeAgents", "HasIntent(Row(n, a))"},
     {17, "call_until_answered", "KelpieNodeAgents", "MayCall(n, a)"},

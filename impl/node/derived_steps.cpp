@@ -1,0 +1,51 @@
+#include "impl/node/derived_steps.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string_view>
+
+#include "impl/node/node_emit.h"
+#include "impl/node/ownership_emit.h"
+
+namespace kelpie::node {
+namespace {
+
+bool IsAlwaysDerived(const trace::Claim& step) {
+  static const std::map<std::string_view, std::set<std::string_view>> kActions = {
+      {kNodeLeasesSpec, {"Lease!AdvanceClock", "Lease!NodeCrash", "Lease!NodeRestart", "Lease!DropMessage"}},
+      {kMembershipSpec, {"AdvanceClock", "DropMessage"}},
+      {kOwnershipSpec, {"PassTime", "LoseWrite"}},
+      {kActivationSpec,
+       {"StartClaim", "ReadFDB", "RequestWrite", "Release", "LearnClaim", "LearnWrite", "LearnRelease", "DropMessage",
+        "MarkNodeFailed"}},
+      {kNodeLogsSpec,
+       {"Switch", "RouteOperation", "WAL!DropMessage", "WAL!DropAnswer", "WAL!Crash", "WAL!StartRecovery",
+        "ForgetClient"}},
+      {kNodeAgentsSpec,
+       {"StopAgent", "Agent!CompleteStartup", "Agent!EnqueueMessage", "ToolIsDone", "ToolHasNone", "DropReply"}}};
+  const auto actions = kActions.find(step.spec);
+  return actions != kActions.end() && actions->second.contains(step.action);
+}
+
+bool HasDerivedStep(const trace::Claim& claim) {
+  return IsAlwaysDerived(claim) || std::any_of(claim.steps.begin(), claim.steps.end(), IsAlwaysDerived);
+}
+
+}  // namespace
+
+void MarkDerived(trace::Claim& step) { AddUpdate(step, Place(kDerivedMark), trace::Value::Bool(true)); }
+
+void DerivedStepMarker::Write(const trace::Event& event) {
+  if (std::none_of(event.claims.begin(), event.claims.end(), HasDerivedStep)) return sink_.Write(event);
+  trace::Event marked = event;
+  for (trace::Claim& claim : marked.claims) {
+    if (IsAlwaysDerived(claim)) MarkDerived(claim);
+    for (trace::Claim& step : claim.steps) {
+      if (IsAlwaysDerived(step)) MarkDerived(step);
+    }
+  }
+  sink_.Write(marked);
+}
+
+}  // namespace kelpie::node

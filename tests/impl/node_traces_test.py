@@ -1,0 +1,149 @@
+"""Projected traces show what the nodes stored, and mark the steps that the projector derives.
+
+usage: node_traces_test.py PROGRAMS
+"""
+import collections
+import json
+import re
+import subprocess
+import tarfile
+import unittest
+
+from node_process import HANG_SECONDS, PROGRAMS, SOURCE, NodeTestCase, api
+
+MARK = "__derived"
+
+
+def updates_of(step):
+    """Maps each path, with model values as strings, to its value."""
+    updates = step.get("updates", {})
+    if isinstance(updates, dict):
+        return {(name,): value for name, value in updates.items()}
+    return {tuple(part["#model"] if isinstance(part, dict) else part for part in update["path"]): update.get("value")
+            for update in updates}
+
+
+class NodeTracesTest(NodeTestCase):
+    def run_program(self, program, *arguments, exit_code=0):
+        run = subprocess.run([PROGRAMS / program, *map(str, arguments)], cwd=self.folder, text=True,
+                             stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        self.assertEqual(run.returncode, exit_code, run.stdout)
+        return run.stdout
+
+    def ask(self, node, *arguments):
+        self.run_program("kelpie-node", *arguments, "--node", node.address, "--timeout-ms", 1000 * HANG_SECONDS)
+
+    def cluster(self, *options):
+        self.options = ["--record", "records", *options]
+        self.n1 = self.start("n1", *self.options)
+        self.n2 = self.join()
+
+    def join(self):
+        return self.start("n2", "--join", self.n1.address, *self.options)
+
+    def project(self):
+        self.n2.stop()
+        self.n1.stop()
+        self.run_program("kelpie-node", "project", "records", "--out", "trace")
+
+    def assert_violated(self, spec, conjunct):
+        self.project()
+        report = self.run_program("kelpie-checker", "check", "trace", "--spec", SOURCE / f"tla/specs/{spec}.tla",
+                                  "--repairs", 0, exit_code=1)
+        self.assertIn(f"  > {conjunct}", report)
+
+    def events(self, trace):
+        for file in sorted((self.folder / trace).glob("*.jsonl")):
+            yield from map(json.loads, file.read_text().splitlines()[1:])
+
+    def steps(self, trace):
+        """Yields the specification and each step of it, in the order of the run."""
+        for event in sorted(self.events(trace), key=lambda event: event["versions"]["world"]):
+            for claim in event.get("claims", [event]):
+                for step in claim.get("steps", [claim]):
+                    yield claim["spec"], step
+
+    def values(self, spec, *path):
+        found = [updates_of(step) for name, step in self.steps("trace") if name == spec]
+        return [updates[path] for updates in found if path in updates]
+
+    def test_all_specifications_get_the_stored_values(self):
+        with tarfile.open(SOURCE / "tests/impl/testdata/node-format-2-records.tar.gz") as records:
+            records.extractall(self.folder)
+        self.run_program("kelpie-node", "project", "records", "--out", "trace")
+        report = self.run_program("kelpie-checker", "check", "trace")
+        self.assertEqual(report.count(": conforms to Kelpie"), 7, report)
+        self.assertNotIn("was not read", report)
+        # n1 claims a1 and moves it to n2, which restarts, claims it again and releases it. Then n1 claims it.
+        tokens = [1, 2, 3, 3, 4]
+        self.assertEqual(self.values("KelpieNodeLeases", "fencingTokens", "a1"), tokens)
+        leases = self.values("KelpieOwnership", "leases", "a1")
+        self.assertEqual([lease["token"] for lease in leases], tokens)
+        self.assertEqual([lease["incarnation"] for lease in leases], [1, 1, 2, 0, 1])
+        self.assertEqual([write["token"] for write in self.values("KelpieNodeLeases", "writes", "a1")], [1, 2, 3, 4])
+        terms = [row["term"] for row in self.values("KelpieClusterMembership", "primary")]
+        self.assertEqual(self.values("KelpieOwnership", "primaryTerm"), sorted(set(terms)))
+
+    def test_gap_5_a_restarted_process_renews_the_old_session(self):
+        self.cluster("--bug", "renew_without_ownership")
+        self.n2.stop()
+        self.n2 = self.join()
+        self.assert_violated("KelpieNodeLeases", "request.incarnation = sessions[n].incarnation")
+
+    def test_gap_10_two_nodes_place_one_actor(self):
+        self.cluster("--bug", "placement_by_opinion")
+        # A node makes one claim at a time, so both nodes read most of these actors while they are free.
+        calls = [node.stub.Call.future(api.CallRequest(actor=f"x{number}", client=name, sequence=1),
+                                       timeout=HANG_SECONDS)
+                 for number in range(40) for name, node in (("one", self.n1), ("two", self.n2))]
+        for call in calls:
+            call.result()
+        self.assert_violated("KelpieSingleActivation", "capacity' = CountMove(leases[a].holder, n)")
+
+    def test_gap_11_a_release_resets_the_token(self):
+        self.cluster("--bug", "token_reset")
+        self.ask(self.n2, "move", "a1", "n2")
+        self.ask(self.n1, "drain", "n2")
+        self.assert_violated("KelpieNodeLeases", "UNCHANGED <<otherVars, fencingTokens>>")
+        self.assertIn(0, self.values("KelpieNodeLeases", "fencingTokens", "a1"))
+
+    def test_the_manual_lists_the_derived_steps(self):
+        page = (SOURCE / "docs/reference-system/traces.md").read_text()
+        listed = {}
+        for spec, names, when in re.findall(r"^\| (Kelpie\w+) \| (`.*?) \| (always|sometimes)\b", page, re.MULTILINE):
+            listed.update({(spec, name): when for name in re.findall("`(.*?)`", names)})
+        self.run_program("kelpie-simulate", "--system", "node", "--runs", 3, "--seed", 2, "--out", "runs")
+        marks = collections.defaultdict(set)
+        for run in (self.folder / "runs").iterdir():
+            for spec, step in self.steps(run):
+                marks[spec, step.get("action")].add((MARK,) in updates_of(step))
+        self.assertGreater(sum(True in found for found in marks.values()), 25)
+        for action, found in marks.items():
+            if listed.get(action) != "sometimes":
+                self.assertEqual(found, {action in listed}, action)
+
+    def test_marks_do_not_change_a_strict_check(self):
+        def findings():
+            report = self.run_program("kelpie-checker", "check", "run", "--strict", exit_code=2)
+            return [line for line in report.splitlines() if line.startswith("run: ")]
+
+        def without_mark(fields):
+            updates = fields.get("updates")
+            if isinstance(updates, dict):
+                updates.pop(MARK, None)
+            elif updates:
+                fields["updates"] = [update for update in updates if update["path"] != [MARK]]
+            return fields
+
+        self.run_program("kelpie-simulate", "--system", "node", "--steps", 1000, "--out", "run")
+        with_marks = findings()
+        for file in (self.folder / "run").glob("*.jsonl"):
+            lines = [json.dumps(json.loads(line, object_hook=without_mark)) for line in file.read_text().splitlines()]
+            self.assertNotIn(MARK, "".join(lines))
+            file.write_text("\n".join(lines) + "\n")
+        self.assertEqual(findings(), with_marks)
+        self.assertGreaterEqual(len(with_marks), 5)
+
+
+if __name__ == "__main__":
+    unittest.main()
