@@ -53,6 +53,10 @@ SymValue SymEvaluator::SequenceOn(Opcode op, const SymValue& first, const SymVal
     case Opcode::kHead:
     case Opcode::kTail: {
       const char* name = op == Opcode::kHead ? "Head" : "Tail";
+      if (op == Opcode::kTail && IsString(first)) {
+        if (TextOf(first).empty()) Fail(ErrorKind::kOutsideDomain, "Tail of the empty string", span);
+        return Value::String(TextOf(first).substr(1));
+      }
       std::vector<SymValue> items = ItemsOf(ExpectSequence(first, name, span));
       if (items.empty()) Fail(ErrorKind::kOutsideDomain, std::string(name) + " of the empty sequence", span);
       if (op == Opcode::kHead) return items.front();

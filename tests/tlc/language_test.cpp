@@ -44,6 +44,29 @@ TEST_F(LikeTlc, ProofsMixRelativeAndNumberedLevels) {
   EXPECT_EQ(ParseBody("THEOREM TRUE\n<*> TRUE\n<1> QED"), 3);
 }
 
+TEST_F(LikeTlc, AStringHasATail) {
+  const auto assume = [this](const std::string& formula) {
+    return ExploreBody("S == INSTANCE Sequences\nASSUME " + formula).exit;
+  };
+  EXPECT_EQ(assume(R"(S!Tail("abc") = "bc" /\ S!Tail("a") = "")"), 0);
+  EXPECT_EQ(assume(R"(S!Tail("") = "")"), 3);
+  EXPECT_EQ(assume(R"(S!Head("a") = "a")"), 3);
+}
+
+TEST_F(LikeTlc, AnExpressionInAModelFileGetsAHint) {
+  const auto errors = [this](const std::string& model) {
+    const VerbRun run = ExploreBody("CONSTANT S", model);
+    EXPECT_EQ(run.exit, 3) << model;
+    return run.out + run.err;
+  };
+  for (const char* rest : {"= 0..4", "= 2 * 3", "= 3-1", "= <<1, 2>>", "= [a |-> 1]", "= SUBSET T\nINIT I", "<- 1..4",
+                           "= {1..4}", "= F(1)"}) {
+    EXPECT_THAT(errors(std::string("CONSTANT S ") + rest), HasSubstr("write `S <- Def`")) << rest;
+  }
+  for (const char* rest : {"1", "=", "= 1\nT 2", "= 1 INIT 3"})
+    EXPECT_THAT(errors(std::string("CONSTANT S ") + rest), Not(HasSubstr("no expressions"))) << rest;
+}
+
 TEST_F(LikeTlc, OperatorsAsArguments) {
   const std::string head =
       "---- MODULE Shift ----\nCONSTANT k\nUp(n) == 10 * k + n\nOwn == k\n====\nBy(d) == INSTANCE Shift WITH k <- d\n"

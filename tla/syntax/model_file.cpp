@@ -82,6 +82,7 @@ class ModelParser {
   }
 
   void Take() {
+    previous_ = token_;
     token_ = next_;
     next_ = lexer_.Next();
   }
@@ -94,7 +95,16 @@ class ModelParser {
   void Expected(std::string what) {
     std::string found = token_.kind == ModelToken::kEnd ? "the end of the file" : "`" + std::string(token_.text) + "`";
     diagnostics_.Add(DiagnosticKind::kModelSyntax, token_.span,
-                     {.found = std::move(found), .expected = std::move(what)});
+                     {.found = std::move(found), .expected = std::move(what), .hint = ExpressionHint()});
+  }
+
+  // An error behind `S =` or `S <-`, on that line, is most likely an expression such as 0..4.
+  [[nodiscard]] std::string ExpressionHint() const {
+    const bool is_missing = (token_.kind == ModelToken::kEnd || IsKeyword(token_)) &&
+                            previous_.kind == ModelToken::kSymbol && previous_.text != ")" && previous_.text != "]";
+    if (assigned_.text.empty() || previous_.span.line != assigned_.span.line || is_missing) return "";
+    return "a model file has no expressions; define the value in a module as `Def == ...`, and write `" +
+           assigned_.text + " <- Def` here";
   }
 
   void Recover() {
@@ -109,6 +119,7 @@ class ModelParser {
 
   void Statement(std::string_view keyword) {
     const Keyword& info = *FindKeyword(keyword);
+    assigned_ = {};
     if (keyword == "CHECK_DEADLOCK") {
       if (!IsTruth()) {
         Expected("TRUE or FALSE");
@@ -137,6 +148,7 @@ class ModelParser {
   bool Assignment() {
     ModelAssignment assignment{.name = Name()};
     if (IsSymbol("(") && !Arguments(assignment)) return false;
+    if (IsSymbol("=") || IsSymbol("<-")) assigned_ = assignment.name;
     if (IsSymbol("=")) {
       Take();
       if (!Module(assignment)) return false;
@@ -245,8 +257,10 @@ class ModelParser {
 
   ModelLexer lexer_;
   tla::Diagnostics& diagnostics_;
+  Lexeme previous_;
   Lexeme token_;
   Lexeme next_;
+  ModelName assigned_;  // the last name before `=` or `<-` in this statement
   ModelFile file_;
 };
 

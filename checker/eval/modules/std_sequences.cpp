@@ -15,12 +15,16 @@ Value Slice(const Value& sequence, std::size_t from, std::size_t to) {
   return builder.TakeSequence();
 }
 
+void RequireSequence(Interpreter& in, const Value& value, NodeId id, const char* op) {
+  if (!value.is_sequence())
+    in.Fail(ErrorKind::kType, std::string(op) + " expects a sequence, found " + ToString(value), id);
+}
+
 }  // namespace
 
 Value SequenceArgument(Interpreter& in, NodeId id, Value* f, const char* op) {
   Value value = in.Finite(id, f);
-  if (!value.is_sequence())
-    in.Fail(ErrorKind::kType, std::string(op) + " expects a sequence, found " + ToString(value), id);
+  RequireSequence(in, value, id, op);
   return value;
 }
 
@@ -39,7 +43,12 @@ Value EvalSequence(Interpreter& in, NodeId id, const Node& node, Value* f) {
     case Opcode::kHead:
     case Opcode::kTail: {
       const bool is_head = node.op == Opcode::kHead;
-      const Value value = SequenceArgument(in, node.a, f, is_head ? "Head" : "Tail");
+      const Value value = in.Finite(node.a, f);
+      if (!is_head && value.kind() == ValueKind::kString) {  // TLC has the Tail of a string, but not its Head
+        if (value.symbol().text().empty()) in.Fail(ErrorKind::kOutsideDomain, "Tail of the empty string", id);
+        return Value::String(value.symbol().text().substr(1));
+      }
+      RequireSequence(in, value, node.a, is_head ? "Head" : "Tail");
       if (value.size() == 0) {
         in.Fail(ErrorKind::kOutsideDomain, std::string(is_head ? "Head" : "Tail") + " of the empty sequence", id);
       }
