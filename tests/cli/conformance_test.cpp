@@ -204,13 +204,13 @@ TEST_F(Conformance, ReadsOfAnInitEventAreFactsToo) {
   EXPECT_EQ(run.json()["check"], 5);
 }
 
-TEST_F(Conformance, UnreadFieldsAreListed) {
+TEST_F(Conformance, UnreadFieldsAreListedButNoTimestamps) {
   std::vector<json> lines = GoodTrace();
   lines[2]["wall_ns"] = 17;
   lines[2]["true_ns"] = 17;
   const VerbRun run = CheckLines(lines);
   EXPECT_EQ(run.exit, 0);
-  EXPECT_EQ(run.json()["vacuity"]["unread_fields"], json::array({"operation", "outcome", "true_ns", "wall_ns"}));
+  EXPECT_EQ(run.json()["vacuity"]["unread_fields"], json::array({"operation", "outcome"}));
 }
 
 TEST_F(Conformance, TheTextNamesTheConjunctAndItsValues) {

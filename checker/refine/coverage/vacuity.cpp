@@ -5,14 +5,14 @@
 
 namespace kelpie::refine {
 
-void VacuityTracker::NoteFields(const trace::Event& event, bool is_clock_read, bool is_operation_read) {
+void VacuityTracker::NoteFields(const trace::Event& event, bool /*is_clock_read*/, bool is_operation_read) {
   has_observed_ |= event.has_input();  // even without a step, the system has answered
   is_unread_present_[kGroup] |= !event.group.empty();
-  is_unread_present_[kHybridNs] |= event.hybrid_ns.has_value() && !is_clock_read;
+  // The claims of a call or return say what it means, to this specification or to another one.
+  const bool is_call_or_return = event.kind == trace::EventKind::kCall || event.kind == trace::EventKind::kReturn;
+  is_operation_read |= is_call_or_return && !event.claims.empty();
   is_unread_present_[kOperation] |= !event.operation.empty() && !is_operation_read;
   is_unread_present_[kOutcome] |= event.outcome.has_value() && !is_operation_read;
-  is_unread_present_[kTrueNs] |= event.true_ns.has_value();
-  is_unread_present_[kWallNs] |= event.wall_ns.has_value();
 }
 
 // More than that there was a step: who claims Next itself claims no action.
@@ -70,11 +70,11 @@ void VacuityTracker::NoteBroken(const std::string& name) {
 }
 
 void VacuityTracker::Report(CheckResult& report) const {
-  static constexpr const char* kNames[kUnreadCount] = {"group",   "hybrid_ns", "operation",
-                                                       "outcome", "true_ns",   "wall_ns"};
+  // A timestamp claims nothing, so it is never unread. The timestamps keep their positions for older checkpoints.
+  static constexpr const char* kNames[kUnreadCount] = {"group", nullptr, "operation", "outcome", nullptr, nullptr};
   report.basis = basis_;
   for (std::size_t field = 0; field < kUnreadCount; ++field) {
-    if (is_unread_present_[field]) report.vacuity.unread_fields.emplace_back(kNames[field]);
+    if (is_unread_present_[field] && kNames[field] != nullptr) report.vacuity.unread_fields.emplace_back(kNames[field]);
   }
   for (const auto& [action, count] : report.coverage) {
     if (count == 0) report.vacuity.never_taken.push_back(action);
