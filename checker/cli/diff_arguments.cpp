@@ -72,6 +72,8 @@ void DiffArguments::AddSetOptions() {
   command_.Add("--min-change", options.sets.change_min_percent, "percent by which a latency or a number must change")
       .NonNegative()
       .ShowDefault();
+  command_.AddFlag("--same-machine", options.sets.is_same_machine,
+                   "report a shift of all latencies, which is otherwise taken for a slower or faster machine");
   command_
       .Add("--latency", latencies_,
            "also compare the time from a step of the action FROM to the next one of TO with the same argument ARG")
@@ -154,7 +156,7 @@ std::string DiffArguments::FindUnusedOption() const {
       {"--yy", {"--jobs"}},
       {"--y-",
        {"--base", "--head", "--baseline", "--save-baseline", "--false-alarm-rate", "--min-change", "--latency",
-        "--no-guards", "--top"}},
+        "--same-machine", "--no-guards", "--top"}},
   };
   constexpr std::array<const char*, 4> kModes = {"two runs as they are written, without --spec, --map or --by-meaning",
                                                  "two runs by meaning", "two sets of runs", "two revisions"};

@@ -3,7 +3,7 @@ kelpie_room(checker/diff
           step.cpp step_fields.cpp step_reader.cpp step_runner.cpp
           pair/divergence.cpp pair/id_rules.cpp pair/matcher.cpp pair/renaming.cpp pair/run_comparison.cpp
           pair/run_side.cpp pair/state_table.cpp pair/step_window.cpp
-          sets/baseline.cpp sets/guard_measures.cpp sets/max_statistic.cpp sets/profile.cpp sets/run_set.cpp
-          sets/sequence_measures.cpp sets/set_comparison.cpp sets/value_measures.cpp
+          sets/baseline.cpp sets/guard_measures.cpp sets/machine_shift.cpp sets/max_statistic.cpp sets/profile.cpp
+          sets/run_set.cpp sets/sequence_measures.cpp sets/set_comparison.cpp sets/value_measures.cpp
           output/frame.cpp output/revisions_output.cpp output/runs_output.cpp output/sets_output.cpp
   DEPENDS checker/driver trace/diff)

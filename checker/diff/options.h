@@ -23,11 +23,12 @@ struct NamedLatency {
 struct SetOptions {
   double false_alarm_rate = 0.01;  // --false-alarm-rate: of a whole comparison
   double change_min_percent = 10;  // --min-change: a smaller change of a latency or a number is not reported
+  bool is_same_machine = false;    // --same-machine: a shift of all latencies is a finding, too
 };
 
 struct DiffOptions {
   CheckOptions check;                  // specifications, mappings, hidden actions and jobs, as `check` has them
-  trace::diff::IgnoredFields ignored;  // --ignore; only args, reads, updates and outcome have an effect
+  trace::diff::IgnoredFields ignored;  // --ignore; only args, reads, updates, outcome and times have an effect
   std::set<std::string> id_names;      // --id: arguments and record fields whose values are ids, also integers
 
   // For two runs.

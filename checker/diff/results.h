@@ -129,9 +129,18 @@ struct Series {
   ExamplePointer example;            // of the first run that has one; may be null
 };
 
+// What a latency spans. Only that of the head is used, so a baseline does not store it.
+struct LatencySpan {
+  std::string last_action;
+  // Medians of the steps after its first one, up to its last one.
+  std::uint64_t step_count = 1;       // of its subject
+  std::uint64_t node_step_count = 1;  // of the node of the last step; at least step_count
+};
+
 struct Measure {
   std::vector<bool> is_present;  // by run
   std::map<std::string, Series> outcomes;
+  LatencySpan span = {};  // the longest of all runs
 };
 
 // The measures of several runs as one table, which is what a baseline stores.
@@ -172,6 +181,7 @@ struct SetComparison {
   std::size_t feature_count = 0;  // that vary between runs
   std::size_t noise_count = 0;
   std::vector<Finding> findings;  // by kind, then by p-value
+  std::vector<Finding> shifted;   // significant changes of latencies that a shift of all latencies explains
   std::vector<Finding> actions;   // the share of every action, significant or not
   std::vector<std::string> notes;
   trace::file::ReadWarnings warnings;

@@ -11,8 +11,11 @@ namespace kelpie::diff {
 
 namespace {
 
-std::optional<std::int64_t> TimeOf(const trace::Event& event) {
-  return event.true_ns ? event.true_ns : event.hybrid_ns ? event.hybrid_ns : event.wall_ns;
+std::optional<std::int64_t> TimeOf(const trace::Event& event, const trace::diff::IgnoredFields& ignored) {
+  if (ignored.Has("time")) return std::nullopt;
+  if (event.true_ns && !ignored.Has("true_ns")) return event.true_ns;
+  if (event.hybrid_ns && !ignored.Has("hybrid_ns")) return event.hybrid_ns;
+  return ignored.Has("wall_ns") ? std::nullopt : event.wall_ns;
 }
 
 }  // namespace
@@ -111,7 +114,7 @@ Result<bool> StepReader::ReadOperation(const OpenOperations::Operation& operatio
                            .is_text = true});
   }
   Number(operation.event, result != nullptr ? *result : operation.event, operation.past, step);
-  const std::optional<std::int64_t> begin_ns = TimeOf(operation.event);
+  const std::optional<std::int64_t> begin_ns = TimeOf(operation.event, input_.options().ignored);
   std::int64_t duration_ns = 0;
   if (result != nullptr && begin_ns && step.time_ns && !__builtin_sub_overflow(*step.time_ns, *begin_ns, &duration_ns))
     step.duration_ns = duration_ns;
@@ -143,7 +146,8 @@ Result<bool> StepReader::Translate(const trace::Event& event, Step& step) {
 void StepReader::Number(const trace::Event& first, const trace::Event& last, const Causality::Past& past, Step& step) {
   step.number = ++step_count_;
   step.predecessors = past;
-  step.time_ns = TimeOf(last);
+  step.time_ns = TimeOf(last, input_.options().ignored);
+  has_simulated_time_ = has_simulated_time_ || (last.true_ns && !input_.options().ignored.Has("true_ns"));
   step.duration_ns.reset();
   step.hybrid_ns = last.hybrid_ns;
   step.after_ns.reset();

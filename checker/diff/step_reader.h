@@ -33,6 +33,8 @@ class StepReader {
   [[nodiscard]] driver::SpecSide* side() { return side_ ? &*side_ : nullptr; }
   [[nodiscard]] const RunInput& input() const { return input_; }
   [[nodiscard]] std::uint64_t step_count() const { return step_count_; }
+  // Whether a step so far had `true_ns` as its time.
+  [[nodiscard]] bool has_simulated_time() const { return has_simulated_time_; }
   [[nodiscard]] trace::file::ReadWarnings Warnings() const { return events_.merged().Warnings(); }
 
  private:
@@ -54,6 +56,7 @@ class StepReader {
   std::optional<Causality> causality_;
   OpenOperations operations_;
   std::uint64_t step_count_ = 0;
+  bool has_simulated_time_ = false;
 };
 
 }  // namespace kelpie::diff

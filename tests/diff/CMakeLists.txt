@@ -11,5 +11,8 @@ if(KELPIE_PYTHON)
   add_test(NAME diff_nightly_test COMMAND ${KELPIE_PYTHON} ${PROJECT_SOURCE_DIR}/bench/diff_measure.py
     alarms regressions bugs --bin ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
   kelpie_make_nightly(diff_nightly_test TIMEOUT 3600)
+  add_test(NAME diff_shift_nightly_test COMMAND ${KELPIE_PYTHON} ${PROJECT_SOURCE_DIR}/bench/diff_shift.py
+    --bin ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  kelpie_make_nightly(diff_shift_nightly_test TIMEOUT 3600)
 endif()
 kelpie_covers(diff_reference_test ONLY checker/diff impl)

@@ -107,6 +107,44 @@ TEST_F(RunsDiffTest, IdsArePairedAtTheirFirstUse) {
             "changed 3 3");
 }
 
+// The later steps of p look like those of y, but each End sets the mode, which fixes their order.
+TEST_F(RunsDiffTest, IdsArePairedSoThatTheRealDifferenceComesFirst) {
+  WriteBank("spec", Replaced(kBank, "open \\ {r} /\\ UNCHANGED <<balance, mode>>",
+                             "open \\ {r} /\\ mode' = r /\\ UNCHANGED balance"));
+  const auto run = [](const Lines& begun, const std::string& first, const std::string& second, int result) {
+    return Lines{Begin(begun[0]), Begin(begun[1]), End(first),  Begin(first),  End(first, result),
+                 Begin(first),    End(first, 7),   End(second), Begin(second), End(second, 3 - result),
+                 Begin(second),   End(second, 7)};
+  };
+  const Lines left = run({"p", "q"}, "p", "q", 1);
+  EXPECT_EQ(DivergenceOf(left, run({"x", "y"}, "x", "y", 2)), "changed 5 5");
+  EXPECT_EQ(DivergenceOf(left, run({"y", "x"}, "x", "y", 2)), "changed 5 5");
+}
+
+TEST_F(RunsDiffTest, IdsThatLookAlikeForLongArePairedAgain) {
+  const auto run = [](const Lines& begun, const Lines& ids) {
+    Lines lines = {Begin(begun[0]), Begin(begun[1])};
+    for (int i = 0; i < 6; ++i) lines.insert(lines.end(), {End(ids[0]), Begin(ids[0]), End(ids[1]), Begin(ids[1])});
+    lines.insert(lines.end(), {End(ids[0], 1), End(ids[1], 2)});
+    return lines;
+  };
+  EXPECT_EQ(DivergenceOf(run({"p", "q"}, {"p", "q"}), run({"y", "x"}, {"x", "y"})), "equal");
+}
+
+TEST_F(RunsDiffTest, ConstantsThatAgreeUnderTheRenamingGetNoNote) {
+  const auto run = [](const std::string& a, const std::string& b, const std::string& more = "") {
+    return Lines{
+        "{'header':{'format':'kelpie.trace/1','constants':{'Accounts':['" + a + "','" + b + "'" + more + "]}}}",
+        Deposit(a, 1), Deposit(b, 2), Double(a), Double(b)};
+  };
+  const VerbRun same = DiffLines(run("o1", "o2", ",'o3'"), run("p2", "p1", ",'p3'"));
+  EXPECT_TRUE(Ends(same, 0, "2 ids renamed"));
+  EXPECT_THAT(same.out, testing::Not(testing::HasSubstr("note")));
+  const nlohmann::json notes = DiffLines(run("o1", "o2", ",'o3'"), run("p1", "p2"), {"--json"}).json()["notes"];
+  ASSERT_EQ(notes.size(), 1U);
+  EXPECT_THAT(notes[0].get<std::string>(), testing::HasSubstr("the headers differ in constants.Accounts: "));
+}
+
 TEST_F(RunsDiffTest, IdsInsideOfValuesAreRenamedToo) {
   const auto run = [](const std::string& first, const std::string& second, const std::string& last) {
     return Lines{Begin(first), Begin(second, "'updates':{'open':{'#set':['" + first + "','" + second + "']}}"),

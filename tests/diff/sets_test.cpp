@@ -17,6 +17,8 @@ class SetsDiffTest : public DiffTest {
     int attempts = 1;  // deposits for each request
     int amount_max = 5;
     int delay_ms = 10;
+    int machine_factor = 1;
+    int machine_added_ms = 0;  // to each step
   };
 
   // Ids and the origin of the clock differ in all runs.
@@ -25,7 +27,8 @@ class SetsDiffTest : public DiffTest {
       Lines lines;
       auto now_ms = static_cast<std::int64_t>(1'000'000 * ++run_count_);
       const auto after = [&](int delay_ms) {
-        now_ms += delay_ms + static_cast<std::int64_t>(random_.Below(4));
+        now_ms += behavior.machine_factor * (delay_ms + static_cast<std::int64_t>(random_.Below(4))) +
+                  behavior.machine_added_ms;
         return "'wall_ns':" + std::to_string(now_ms * 1'000'000);
       };
       for (std::size_t left = 8 + random_.Below(4); left > 0; --left) {
@@ -100,6 +103,27 @@ TEST_F(SetsDiffTest, AChangedLatency) {
   EXPECT_THAT(findings, Contains("higher time from Begin to End for the same r: median"));
   EXPECT_THAT(findings, Contains("higher time from Begin to the next End with the same r: 95th percentile"));
   EXPECT_THAT(FindingsFor({.delay_ms = 30}, {"--min-change", "1000"}), IsEmpty());
+}
+
+TEST_F(SetsDiffTest, ASlowerMachineIsANoteAndHidesNoRegression) {
+  for (Behavior head : {Behavior{.machine_factor = 3}, Behavior{.machine_added_ms = 6}}) {
+    const Lines sets = {"--base", WriteRuns("base", {}), "--head", WriteRuns("head", head)};
+    EXPECT_TRUE(Ends(DiffSets(sets), 0, "changed only as the others did, as on a slower machine"));
+    EXPECT_TRUE(Ends(DiffSets({"--base", sets[3], "--head", sets[1]}), 0, "as on a faster machine"));
+    EXPECT_THAT(FindingsFor(head, {"--same-machine"}),
+                Contains("higher time from Begin to Deposit on the same node: median"));
+    head.delay_ms = 60;
+    const Lines findings = FindingsFor(head);
+    EXPECT_THAT(findings, Contains("higher time from Begin to End for the same r: median"));
+    EXPECT_THAT(findings, Not(Contains(HasSubstr("from Begin to Deposit"))));
+  }
+}
+
+TEST_F(SetsDiffTest, TimeCanBeIgnored) {
+  EXPECT_THAT(FindingsFor({.delay_ms = 30}, {"--ignore", "time"}), IsEmpty());
+  EXPECT_THAT(FindingsFor({.delay_ms = 30}, {"--ignore", "wall_ns"}), IsEmpty());
+  EXPECT_THAT(FindingsFor({.delay_ms = 30}, {"--ignore", "true_ns"}), Not(IsEmpty()));
+  EXPECT_THAT(FindingsFor({.amount_max = 60}, {"--ignore", "time"}), Contains("gained n in Deposit: 60"));
 }
 
 TEST_F(SetsDiffTest, NeedsNoSpecification) {

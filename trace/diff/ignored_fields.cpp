@@ -18,6 +18,8 @@ constexpr Field kFields[] = {
     {"outcome", ""},       {"lost_count", ""},     {"causes", ""},
     {"vclock", ""},        {"versions", "OBJECT"}, {"group", ""},
     {"specs", "NAME"},     {"constants", "NAME"},  {"input", ""},
+    {"time", ""},          {"true_ns", ""},        {"hybrid_ns", ""},
+    {"wall_ns", ""},
 };
 
 }  // namespace

@@ -152,6 +152,35 @@ void WriteFinding(const Finding& finding, const SetComparison& comparison, bool 
   html.Close();
 }
 
+void WriteFindingJson(const Finding& finding, trace::file::JsonBuilder& json) {
+  json.Object().Key("kind").Text(NameOf(finding.measure.kind));
+  json.Key("change").Text(kFindingChanges[static_cast<std::size_t>(finding.change)]);
+  WriteTextOrNull(finding.measure.spec, json.Key("spec"));
+  json.Key("measure").Text(finding.measure.title).Key("outcome").Text(finding.outcome);
+  json.Key("p").Raw(NumberText(finding.p_value)).Key("correlation").Raw(NumberText(finding.correlation));
+  for (std::size_t i = 0; i < 2; ++i) {
+    const Finding::Side& side = finding.sides[i];
+    json.Key(kSetSides[i]).Object().Key("center").Raw(NumberText(side.center));
+    json.Key("occurs_in").Number(side.occurrence_count).Key("values").Array();
+    for (const double value : side.values) json.Raw(NumberText(value));
+    json.End().End();
+  }
+  json.Key("example");
+  if (const Example* const example = finding.example.get()) {
+    json.Object()
+        .Key("place")
+        .Text(example->place)
+        .Key("index")
+        .Number(example->event)
+        .Key("text")
+        .Text(example->text)
+        .End();
+  } else {
+    json.Null();
+  }
+  json.End();
+}
+
 }  // namespace
 
 std::string SetsText(const SetComparison& comparison, std::size_t shown_max) {
@@ -179,34 +208,9 @@ std::string SetsJson(const SetComparison& comparison, int exit) {
   json.Key("false_alarm_rate").Raw(NumberText(comparison.options.false_alarm_rate));
   json.Key("features").Number(comparison.feature_count).Key("noise_fields").Number(comparison.noise_count);
   json.Key("findings").Array();
-  for (const Finding& finding : comparison.findings) {
-    json.Object().Key("kind").Text(NameOf(finding.measure.kind));
-    json.Key("change").Text(kFindingChanges[static_cast<std::size_t>(finding.change)]);
-    WriteTextOrNull(finding.measure.spec, json.Key("spec"));
-    json.Key("measure").Text(finding.measure.title).Key("outcome").Text(finding.outcome);
-    json.Key("p").Raw(NumberText(finding.p_value)).Key("correlation").Raw(NumberText(finding.correlation));
-    for (std::size_t i = 0; i < 2; ++i) {
-      const Finding::Side& side = finding.sides[i];
-      json.Key(kSetSides[i]).Object().Key("center").Raw(NumberText(side.center));
-      json.Key("occurs_in").Number(side.occurrence_count).Key("values").Array();
-      for (const double value : side.values) json.Raw(NumberText(value));
-      json.End().End();
-    }
-    json.Key("example");
-    if (const Example* const example = finding.example.get()) {
-      json.Object()
-          .Key("place")
-          .Text(example->place)
-          .Key("index")
-          .Number(example->event)
-          .Key("text")
-          .Text(example->text)
-          .End();
-    } else {
-      json.Null();
-    }
-    json.End();
-  }
+  for (const Finding& finding : comparison.findings) WriteFindingJson(finding, json);
+  json.End().Key("shifted").Array();
+  for (const Finding& finding : comparison.shifted) WriteFindingJson(finding, json);
   return EndJson(comparison.notes, comparison.warnings, json.End());
 }
 
@@ -231,6 +235,9 @@ std::string SetsHtml(const SetComparison& comparison) {
     if (comparison.findings.size() > kPlotsMax) html.Put("p", "soft", "--json has the rest.");
     html.Close();
   }
+  if (!comparison.shifted.empty()) html.Put("h3", "", "Latencies that changed only as the others did");
+  for (const Finding* const finding : ChooseFindings(comparison.shifted, kFirstCount))
+    WriteFinding(*finding, comparison, false, html);
   html.Put("h3", "", "The share of each action");
   for (const Finding& action : comparison.actions) WriteFinding(action, comparison, false, html);
   return EndPage(comparison.notes, comparison.warnings, html);

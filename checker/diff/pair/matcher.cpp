@@ -230,6 +230,25 @@ bool Matcher::IsIsolated(const MatchPoint& point) {
   return FindEdit(NodeOf(*slot)).has_value();
 }
 
+std::vector<Renaming::NewPair> Matcher::ProposePairs(const MatchPoint& stop) {
+  for (const bool is_left : {true, false}) {
+    const Slot* const slot = side(is_left).window().Find(is_left ? stop.left : stop.right);
+    if (slot == nullptr) continue;
+    const SlotList& similar = side(!is_left).window().WithShape(slot->shape.hash);
+    if (similar.empty() || similar.front()->shape.ids.size() != slot->shape.ids.size()) continue;
+    std::vector<Renaming::NewPair> pairs;
+    for (std::size_t i = 0; i < slot->shape.ids.size(); ++i) {
+      const std::uint64_t own = slot->shape.ids[i];
+      const std::uint64_t other = similar.front()->shape.ids[i];
+      const std::optional<std::uint64_t> partner = renaming_.PartnerOf(own, is_left);
+      if (partner && *partner != own && *partner != other)
+        pairs.push_back({is_left ? own : other, is_left ? other : own});
+    }
+    if (!pairs.empty()) return pairs;
+  }
+  return {};
+}
+
 Slot* Matcher::FindTwin(const Slot& slot, bool is_left) {
   for (Slot* const candidate : side(!is_left).window().WithShape(slot.shape.hash)) {
     if (Try(slot, is_left, *candidate).is_equal) return candidate;

@@ -28,12 +28,13 @@ struct MatchOptions {
   // then one whose id is used in the same way later.
   bool takes_first = false;
   std::optional<MatchPoint> stop_at;  // Run returns it when it has made that many pairs
+  std::vector<Renaming::NewPair> required_pairs;
 };
 
 class Matcher {
  public:
   Matcher(RunSide& left, RunSide& right, const MatchOptions& options)
-      : sides_{&left, &right}, options_(options), renaming_(left.rules(), right.rules()) {}
+      : sides_{&left, &right}, options_(options), renaming_(left.rules(), right.rules(), options.required_pairs) {}
 
   // Returns the step that has no partner, with the step of the other run that stands in its place.
   [[nodiscard]] Result<std::optional<MatchPoint>> Run();
@@ -41,6 +42,9 @@ class Matcher {
   // After Run: an earlier point that is more likely the cause than `stop`. A changed step may have been paired with a
   // later one that looks the same, or a changed name may have been taken for an id.
   [[nodiscard]] std::optional<MatchPoint> FindEarlierCause(const std::optional<MatchPoint>& stop) const;
+  // After Run: other partners for the renamed ids of the step at `stop`, under which the next similar step of the other
+  // run would be its partner. Empty if there are none.
+  [[nodiscard]] std::vector<Renaming::NewPair> ProposePairs(const MatchPoint& stop);
   // Whether the next steps of the node agree, apart from their ids, after the two steps of the point.
   [[nodiscard]] bool IsIsolated(const MatchPoint& point);
   // An unmatched step of the other run that equals this one; null if the window has none.

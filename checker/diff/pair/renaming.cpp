@@ -34,6 +34,12 @@ bool Renaming::UnifyFields(const Step& left, const Step& right, std::vector<std:
   return true;
 }
 
+bool Renaming::AreEqual(const Value& left, const Value& right) {
+  const bool are_equal = UnifyValues(left, right, false);
+  Undo();
+  return are_equal;
+}
+
 void Renaming::FindUnequalFields(const Step& left, const Step& right, std::vector<std::size_t>& only_left,
                                  std::vector<std::size_t>& only_right) {
   (void)UnifyFields(left, right, &only_left);
@@ -92,7 +98,8 @@ bool Renaming::UnifyScalars(const Value& left, const Value& right, bool is_decla
     if (partner.id == right_id && partner.step > 0 && !partner.is_reused) reused_.push_back(left_id);
     return partner.id == right_id;
   }
-  if (!by_right_.emplace(right_id, left_id).second) return false;
+  const auto excludes = [&](const NewPair& pair) { return (pair.left == left_id) != (pair.right == right_id); };
+  if (std::ranges::any_of(required_, excludes) || !by_right_.emplace(right_id, left_id).second) return false;
   by_left_.emplace(left_id, Partner{right_id});
   bindings_.push_back({left, right, field_, is_declared});
   return true;

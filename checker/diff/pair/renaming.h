@@ -10,6 +10,7 @@
 #include <optional>
 #include <string>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include "checker/diff/pair/id_rules.h"
@@ -38,7 +39,9 @@ class Renaming {
     bool is_exception = false;  // no other name was renamed, or other names of the field were not
   };
 
-  Renaming(const IdRules& left, const IdRules& right) : left_rules_(left), right_rules_(right) {}
+  // An id of one of the `required` pairs gets no other partner.
+  Renaming(const IdRules& left, const IdRules& right, std::vector<NewPair> required)
+      : left_rules_(left), right_rules_(right), required_(std::move(required)) {}
 
   // Whether the steps are equal once their new ids are paired. Commit or Undo must follow.
   [[nodiscard]] bool Unify(const Step& left, const Step& right);
@@ -46,6 +49,8 @@ class Renaming {
   void Undo() { UndoTo({}); }
   [[nodiscard]] std::optional<NewPair> FirstNewRename() const;
 
+  // Whether the values are equal under the present pairs, and some pairing of the other ids. Changes nothing.
+  [[nodiscard]] bool AreEqual(const eval::Value& left, const eval::Value& right);
   // Of two steps that are not equal: the fields that have no equal in the other step, by index. Changes nothing.
   void FindUnequalFields(const Step& left, const Step& right, std::vector<std::size_t>& only_left,
                          std::vector<std::size_t>& only_right);
@@ -102,6 +107,7 @@ class Renaming {
 
   const IdRules& left_rules_;
   const IdRules& right_rules_;
+  std::vector<NewPair> required_;
   std::unordered_map<std::uint64_t, Partner> by_left_;
   std::unordered_map<std::uint64_t, std::uint64_t> by_right_;
   std::map<std::string, FieldUse> uses_;

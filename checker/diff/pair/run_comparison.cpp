@@ -1,8 +1,10 @@
 #include "checker/diff/pair/run_comparison.h"
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <set>
+#include <utility>
 
 #include "checker/diff/pair/divergence.h"
 #include "checker/report/phrases.h"
@@ -12,13 +14,44 @@ namespace kelpie::diff {
 
 namespace {
 
+struct ConstantValues {
+  bool are_equal = true;  // under the renaming
+  std::array<std::string, 2> texts;
+};
+using ConstantsByName = std::map<std::string, ConstantValues>;
+
 struct Pass {
   SpecComparison result;
   std::optional<MatchPoint> earlier_cause;
   bool has_chosen = false;
   bool is_isolated = false;
+  std::vector<Renaming::NewPair> proposed_pairs;
+  ConstantsByName constants;
   trace::file::ReadWarnings warnings;
+
+  [[nodiscard]] bool is_equal() const { return !result.divergence && !earlier_cause; }
+  // The steps before the difference that the pass would report.
+  [[nodiscard]] std::uint64_t equal_count() const {
+    return earlier_cause ? earlier_cause->matched_count : result.matched_count;
+  }
+  // A difference that another pairing of the ids avoids is not the real one, unless the runs agree again after it.
+  [[nodiscard]] bool IsBetterThan(const Pass& other) const {
+    return is_equal() || (!other.is_isolated && other.result.renamed_count > 0 && equal_count() > other.equal_count());
+  }
 };
+
+ConstantsByName CompareConstants(RunSide& left, RunSide& right, Renaming& renaming) {
+  ConstantsByName constants;
+  const resolve::ResolvedSpec& spec = *left.evaluator().program().spec;
+  for (std::uint32_t i = 0; i < spec.constants.size(); ++i) {
+    const eval::Result<eval::Value> a = left.evaluator().ConstantValue({i});
+    const eval::Result<eval::Value> b = right.evaluator().ConstantValue({i});
+    if (!a.ok() || !b.ok()) continue;  // an operator
+    constants[spec.constants[i].name] = {renaming.AreEqual(a.value(), b.value()),
+                                         {eval::ShortText(a.value()), eval::ShortText(b.value())}};
+  }
+  return constants;
+}
 
 class PairComparer {
  public:
@@ -33,11 +66,18 @@ class PairComparer {
       in_order.takes_first = true;
       // Runs that use the same ids for the same things are better served by the first pass.
       Result<Pass> other = RunPass(in_order);
-      const bool is_equal = other && !other->result.divergence && !other->earlier_cause;
-      if (!other || is_equal || (other->is_isolated && pass->result.renamed_count > 0)) {
+      if (!other || other->IsBetterThan(*pass) || (other->is_isolated && pass->result.renamed_count > 0)) {
         pass = std::move(other);
         match = in_order;
       }
+    }
+    for (std::size_t i = 0; i < kCorrectionsMax && pass && !pass->proposed_pairs.empty(); ++i) {
+      MatchOptions corrected = match;
+      std::ranges::copy(pass->proposed_pairs, std::back_inserter(corrected.required_pairs));
+      Result<Pass> other = RunPass(corrected);
+      if (other && !other->IsBetterThan(*pass)) break;
+      pass = std::move(other);
+      match = std::move(corrected);
     }
     if (!pass || !pass->earlier_cause) return pass;
     match.stop_at = pass->earlier_cause;
@@ -45,6 +85,8 @@ class PairComparer {
   }
 
  private:
+  static constexpr std::size_t kCorrectionsMax = 8;  // each reads both runs again, up to their difference
+
   Result<Pass> RunPass(const MatchOptions& match) {
     Result<Pass> pass = TryPass(match);
     while (!pass && (inputs_[0]->MustRestart() || inputs_[1]->MustRestart())) pass = TryPass(match);
@@ -71,7 +113,9 @@ class PairComparer {
                    std::nullopt};
     pass.has_chosen = matcher.has_chosen();
     if (!match.stop_at) pass.earlier_cause = matcher.FindEarlierCause(*stop);
+    pass.constants = CompareConstants(*sides[0], *sides[1], matcher.renaming());
     if (*stop) {
+      pass.proposed_pairs = matcher.ProposePairs(**stop);
       pass.is_isolated = matcher.IsIsolated(**stop);
       // The pass that stops at the cause describes it.
       pass.result.divergence = pass.earlier_cause ? Divergence() : Describe(**stop, *sides[0], *sides[1], matcher);
@@ -99,11 +143,18 @@ std::vector<std::string> SpecFilesOfBoth(const RunInput& left, const RunInput& r
   return files;
 }
 
-std::vector<std::string> ConstantNotes(const RunInput& left, const RunInput& right) {
+// A constant that a specification has gets at most one note, and none if the renaming makes its two values equal.
+std::vector<std::string> ConstantNotes(const RunInput& left, const RunInput& right, ConstantsByName constants) {
+  constexpr std::string_view kPrefix = "constants.";
   std::vector<std::string> notes;
   trace::diff::IgnoredFields ignored = left.options().ignored;
   (void)ignored.Add("specs");  // there is such a field
-  for (const auto& field : trace::diff::CompareHeaders(left.header(), right.header(), ignored)) {
+  for (auto& field : trace::diff::CompareHeaders(left.header(), right.header(), ignored)) {
+    const std::string whole = field.field.substr(0, field.field.find_first_of(".[", kPrefix.size()));
+    if (const auto known = constants.find(whole.substr(kPrefix.size())); known != constants.end()) {
+      if (std::exchange(known->second.are_equal, true)) continue;
+      if (field.field != whole) field = {whole, known->second.texts[0], known->second.texts[1]};
+    }
     const auto text = [](const std::string& value) { return value.empty() ? "nothing" : report::Shorten(value, 40); };
     notes.push_back("the headers differ in " + field.field + ": " + text(field.left) + " on the left, " +
                     text(field.right) + " on the right");
@@ -118,7 +169,8 @@ Result<RunComparison> CompareRuns(const std::string& left, const std::string& ri
   RunInput right_input(right, options);
   if (Result<void> opened = left_input.Open().and_then([&] { return right_input.Open(); }); !opened)
     return tl::unexpected<Failure>(opened.error());
-  RunComparison comparison{.runs = {left, right}, .notes = ConstantNotes(left_input, right_input)};
+  RunComparison comparison{.runs = {left, right}};
+  ConstantsByName constants;
   const std::vector<std::string> spec_files = SpecFilesOfBoth(left_input, right_input);
   std::set<std::string> warned;
   for (const std::string& file : spec_files) {
@@ -126,6 +178,9 @@ Result<RunComparison> CompareRuns(const std::string& left, const std::string& ri
     if (!pass) return tl::unexpected<Failure>(pass.error());
     for (trace::file::ReadWarning& warning : pass->warnings) {
       if (warned.insert(warning.Text()).second) comparison.warnings.push_back(std::move(warning));
+    }
+    for (auto& [name, values] : pass->constants) {
+      if (constants[name].are_equal) constants[name] = std::move(values);
     }
     if (pass->result.matched_count > 0 || pass->result.divergence) comparison.specs.push_back(std::move(pass->result));
   }
@@ -135,6 +190,7 @@ Result<RunComparison> CompareRuns(const std::string& left, const std::string& ri
     return Fail("no-steps", left, "neither run has an event for the specification, so nothing was compared",
                 "compare the events with the specification or the mapping: kelpie lines TRACE");
   }
+  comparison.notes = ConstantNotes(left_input, right_input, std::move(constants));
   const auto position = [](const SpecComparison& one) {
     if (!one.divergence) return UINT64_MAX;
     const auto& sides = one.divergence->sides;

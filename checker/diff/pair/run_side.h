@@ -30,6 +30,7 @@ class RunSide {
   [[nodiscard]] States PresentStates();
 
   [[nodiscard]] StepWindow& window() { return window_; }
+  [[nodiscard]] eval::Evaluator& evaluator() { return runner_.evaluator(); }
   [[nodiscard]] StepReader& reader() { return *reader_; }
   [[nodiscard]] const IdRules& rules() const { return rules_; }
   // Whether the checker has accepted all steps that were taken.

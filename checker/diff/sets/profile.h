@@ -54,6 +54,7 @@ struct Outcome {
 struct Profile {
   std::map<MeasureKey, std::map<std::string, Outcome>> measures;
   std::set<MeasureKey> overflowed;  // fields with too many values to be a measure
+  std::map<MeasureKey, LatencySpan> spans;
 
   // Each outcome gets its share of the total. Adds nothing if the total is 0.
   void AddShares(const MeasureKey& key, const std::map<std::string, Tally>& tallies);

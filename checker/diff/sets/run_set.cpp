@@ -52,6 +52,7 @@ Result<void> AddSpecProfile(RunInput& input, const std::string& spec_file, const
     if (guards) guards->Add(std::span(batch).first(count));
   }
   sequences.AddTo(spec, run.profile);
+  if (reader.has_simulated_time()) run.profile.spans.clear();  // no machine shifts it
   values.AddTo(spec, run.profile);
   if (guards && !guards->AddTo(spec, run.profile)) run.is_followed = false;
   run.specs.insert(spec);
@@ -85,6 +86,11 @@ void AddRun(ProfiledRun run, std::size_t index, RunSet& set) {
       series.values[index] = outcome.value;
       if (!series.example) series.example = std::move(outcome.example);
     }
+  }
+  for (auto& [key, span] : run.profile.spans) {
+    LatencySpan& longest = set.measures.at(key).span;
+    longest = {std::move(span.last_action), std::max(longest.step_count, span.step_count),
+               std::max(longest.node_step_count, span.node_step_count)};
   }
   set.overflowed.merge(run.profile.overflowed);
   set.specs.merge(run.specs);

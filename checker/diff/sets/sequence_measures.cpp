@@ -1,12 +1,14 @@
 #include "checker/diff/sets/sequence_measures.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace kelpie::diff {
 
 namespace {
 
-constexpr std::size_t kActionsMax = 1'000;  // further ones are counted together
+constexpr std::size_t kActionsMax = 1'000;    // further ones are counted together
+constexpr std::size_t kNodeTimesMax = 1'000;  // a latency counts as spanning at most so many steps of a node
 
 void AddTimeBetween(std::optional<std::int64_t> from_ns, std::optional<std::int64_t> to_ns, LazyExample& example,
                     Sample& sample) {
@@ -14,8 +16,9 @@ void AddTimeBetween(std::optional<std::int64_t> from_ns, std::optional<std::int6
   if (from_ns && to_ns && !__builtin_sub_overflow(*to_ns, *from_ns, &time_ns)) sample.Add(time_ns, example);
 }
 
-void AddPercentile(const MeasureKey& key, const Sample& sample, int percent, Profile& profile) {
+void AddPercentile(const MeasureKey& key, const Sample& sample, int percent, LatencySpan span, Profile& profile) {
   if (sample.empty()) return;
+  profile.spans[key] = std::move(span);
   const std::int64_t value = sample.Percentile(percent);
   profile.AddLevel(key, percent == 50 ? "median" : std::to_string(percent) + "th percentile", value,
                    sample.ExampleNear(value));
@@ -40,6 +43,11 @@ void SequenceMeasures::Add(const Step& step, LazyExample& example) {
   const bool is_listed = actions_.size() < kActionsMax || actions_.contains(step.action);
   actions_[is_listed ? step.action : "(other actions)"].Add(example);
   if (step.duration_ns && is_listed) durations_[step.action].Add(*step.duration_ns, example);
+  if (step.time_ns) {
+    std::deque<std::int64_t>& times = times_by_node_[TextHash(step.where.id.node)];
+    times.push_back(times.empty() ? *step.time_ns : std::max(*step.time_ns, times.back()));
+    if (times.size() > kNodeTimesMax) times.pop_front();
+  }
   arguments_.clear();
   for (const Field& field : step.fields) {
     const bool is_subject = IsName(field.value) || (field.value.is_scalar() && id_names_.contains(field.name));
@@ -58,12 +66,19 @@ void SequenceMeasures::AddMention(const Step& step, const NamedArgument& mention
   if (!mentions.empty()) roles_[mentions.back().role].followers[FollowerName(subject, mention.role)].Add(example);
   // This is the first step in its role after each of the mentions since the last one in its role.
   const bool is_node = roles_[mention.role].argument.empty();
+  const std::deque<std::int64_t>& times = times_by_node_[TextHash(step.where.id.node)];
+  const std::uint64_t position = mentions.empty() ? 0 : mentions.back().position + 1;
   for (auto earlier = mentions.rbegin(); step.time_ns && earlier != mentions.rend(); ++earlier) {
-    AddTimeBetween(earlier->time_ns, step.time_ns, example, latencies_[earlier->role * kRolesMax + mention.role]);
+    Latency& latency = latencies_[earlier->role * kRolesMax + mention.role];
+    AddTimeBetween(earlier->time_ns, step.time_ns, example, latency.times);
+    const auto step_count = static_cast<std::int64_t>(position - earlier->position);
+    const auto later = earlier->time_ns ? std::ranges::upper_bound(times, *earlier->time_ns) : times.end();
+    latency.step_counts.Add(step_count, example);
+    latency.node_step_counts.Add(std::max(step_count, times.end() - later), example);
     if (earlier->role == mention.role || is_node) break;
   }
   std::erase_if(mentions, [&](const Mention& one) { return one.role == mention.role; });
-  mentions.push_back({mention.role, step.number, step.time_ns});
+  mentions.push_back({mention.role, step.number, step.time_ns, position});
   subject.arguments = arguments_;
 }
 
@@ -99,6 +114,21 @@ void SequenceMeasures::AddNamed(const Step& step, LazyExample& example) {
   }
 }
 
+LatencySpan SequenceMeasures::Latency::SpanTo(const std::string& action) const {
+  return {action, static_cast<std::uint64_t>(step_counts.Percentile(50)),
+          static_cast<std::uint64_t>(node_step_counts.Percentile(50))};
+}
+
+LatencySpan SequenceMeasures::SpanOf(const NamedLatency& named) const {
+  LatencySpan span{named.to};
+  for (const auto& [roles, latency] : latencies_) {
+    if (roles_[roles / kRolesMax].action != named.from || roles_[roles % kRolesMax].action != named.to) continue;
+    const LatencySpan one = latency.SpanTo(named.to);
+    span = {named.to, std::max(span.step_count, one.step_count), std::max(span.node_step_count, one.node_step_count)};
+  }
+  return span;
+}
+
 std::string SequenceMeasures::SubjectText(const Role& first, const Role& second) {
   if (first.argument.empty()) return " on the same node";
   if (first.argument == second.argument) return " for the same " + first.argument;
@@ -114,18 +144,20 @@ void SequenceMeasures::AddTo(const std::string& spec, Profile& profile) const {
         {spec, MeasureKind::kSequence, role.action, "step after " + role.action + SubjectText(role, role)},
         role.followers);
   }
-  for (const auto& [roles, sample] : latencies_) {
+  for (const auto& [roles, latency] : latencies_) {
     const Role& first = roles_[roles / kRolesMax];
     const Role& second = roles_[roles % kRolesMax];
     const std::string title = "time from " + first.action + " to " + second.action + SubjectText(first, second);
-    AddPercentile({spec, MeasureKind::kLatency, second.action, title}, sample, 50, profile);
+    AddPercentile({spec, MeasureKind::kLatency, second.action, title}, latency.times, 50, latency.SpanTo(second.action),
+                  profile);
   }
   for (const int percent : {50, 95}) {
     for (const auto& [action, sample] : durations_)
       AddPercentile({spec, MeasureKind::kLatency, action, "time from call to return of " + action}, sample, percent,
-                    profile);
+                    {action}, profile);
     for (std::size_t i = 0; i < named_.size(); ++i)
-      AddPercentile({spec, MeasureKind::kLatency, "", named_[i].Title()}, named_samples_[i], percent, profile);
+      AddPercentile({spec, MeasureKind::kLatency, "", named_[i].Title()}, named_samples_[i], percent, SpanOf(named_[i]),
+                    profile);
   }
 }
 

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -40,6 +41,14 @@ class SequenceMeasures {
     std::uint32_t role = 0;
     std::uint64_t step = 0;
     std::optional<std::int64_t> time_ns;
+    std::uint64_t position = 0;  // among the steps of the subject
+  };
+  struct Latency {
+    Sample times;
+    Sample step_counts;
+    Sample node_step_counts;
+
+    [[nodiscard]] LatencySpan SpanTo(const std::string& action) const;
   };
   struct NamedArgument {
     std::uint32_t role = 0;
@@ -54,6 +63,7 @@ class SequenceMeasures {
   void AddMention(const Step& step, const NamedArgument& mention, LazyExample& example);
   [[nodiscard]] std::string FollowerName(const Subject& subject, std::uint32_t role) const;
   void AddNamed(const Step& step, LazyExample& example);
+  [[nodiscard]] LatencySpan SpanOf(const NamedLatency& named) const;
   [[nodiscard]] static std::string SubjectText(const Role& first, const Role& second);
 
   const std::set<std::string>& id_names_;
@@ -63,7 +73,8 @@ class SequenceMeasures {
   std::vector<Role> roles_;
   std::unordered_map<std::uint64_t, std::uint32_t> role_by_hash_;
   RecentTable<Subject> subjects_{20'000};
-  std::unordered_map<std::size_t, Sample> latencies_;  // by first role * kRolesMax + second role
+  std::unordered_map<std::size_t, Latency> latencies_;          // by first role * kRolesMax + second role
+  RecentTable<std::deque<std::int64_t>> times_by_node_{1'000};  // of its latest steps
   std::vector<Sample> named_samples_;
   RecentTable<std::optional<std::int64_t>> named_starts_{100'000};
   std::vector<NamedArgument> arguments_;  // of the step at hand

@@ -4,8 +4,10 @@
 #include <cmath>
 #include <numeric>
 #include <tuple>
+#include <utility>
 
 #include "checker/diff/number_text.h"
+#include "checker/diff/sets/machine_shift.h"
 #include "checker/diff/sets/max_statistic.h"
 
 namespace kelpie::diff {
@@ -76,6 +78,41 @@ bool IsLargeEnough(const Finding& finding, const SetOptions& options) {
   const double base = finding.sides[0].center;
   return !IsLevel(finding.measure.kind) ||
          std::abs(finding.sides[1].center - base) * 100 >= options.change_min_percent * std::abs(base);
+}
+
+// The median latencies that most runs of both sides have, whether they changed or not.
+std::vector<LatencyChange> MedianLatencies(const std::vector<Feature>& features) {
+  const auto is_common = [](const Measure* measure) {
+    return measure != nullptr && 2 * std::ranges::count(measure->is_present, true) > std::ssize(measure->is_present);
+  };
+  std::vector<LatencyChange> medians;
+  for (const Feature& feature : features) {
+    if (feature.key->kind == MeasureKind::kLatency && *feature.outcome == "median" &&
+        std::ranges::all_of(feature.measures, is_common)) {
+      medians.push_back(LatencyChange::Of(FindingOf(feature, 0, 1), feature.measures[1]->span));
+    }
+  }
+  return medians;
+}
+
+// Moves the findings that a shift of all latencies explains to `shifted`.
+void SeparateShift(const std::vector<Feature>& features, const RunSet& head, SetComparison& comparison) {
+  const std::vector<LatencyChange> medians = MedianLatencies(features);
+  for (Finding& finding : std::exchange(comparison.findings, {})) {
+    const bool is_shifted = finding.measure.kind == MeasureKind::kLatency &&
+                            finding.change > Finding::Change::kGained &&
+                            IsExplainedByShift(LatencyChange::Of(finding, head.measures.at(finding.measure).span),
+                                               medians, comparison.options.change_min_percent);
+    (is_shifted ? comparison.shifted : comparison.findings).push_back(std::move(finding));
+  }
+  if (comparison.shifted.empty()) return;
+  const Finding& first = comparison.shifted.front();
+  const std::size_t count = comparison.shifted.size();
+  comparison.notes.push_back(
+      std::to_string(count) + (count == 1 ? " latency" : " latencies") + " changed only as the others did, as on a " +
+      (first.change == Finding::Change::kHigher ? "slower" : "faster") + " machine, such as the " + first.outcome +
+      " " + first.measure.title + " from " + DurationText(first.sides[0].center) + " to " +
+      DurationText(first.sides[1].center) + "; --same-machine counts such changes as findings");
 }
 
 // All findings are significant, so those come first that say most directly what changed.
@@ -168,6 +205,7 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
   }
   std::stable_sort(comparison.findings.begin(), comparison.findings.end(),
                    [](const Finding& a, const Finding& b) { return RankOf(a) < RankOf(b); });
+  if (!options.is_same_machine) SeparateShift(features, head, comparison);
   if (base.unfollowed_count + head.unfollowed_count > 0) {
     comparison.notes.push_back("the guards of " + CountText(base.unfollowed_count, "base run") + " and " +
                                CountText(head.unfollowed_count, "head run") +
