@@ -80,12 +80,13 @@ Result<T> RunComparison(const DiffOptions& options, const Compare& compare) {
   });
 }
 
-void ApplyStrict(refine::CheckResult& result) {
+void ApplyStrict(const CheckOptions& options, refine::CheckResult& result) {
   const refine::Vacuity& vacuity = result.vacuity;
-  const bool is_vacuous =
-      !vacuity.unread_fields.empty() || !vacuity.never_taken.empty() || !vacuity.trivial_invariants.empty();
-  if (result.verdict != Verdict::kConforms || !is_vacuous) return;
-  refine::VerdictBuilder::LeaveUndecided(result, refine::LimitReached{"vacuity", 0, "without --strict"});
+  const bool is_uncovered = !vacuity.never_taken.empty() || !vacuity.trivial_invariants.empty();
+  const bool fails = !vacuity.unread_fields.empty() || (is_uncovered && !options.is_coverage_joint);
+  if (result.verdict != Verdict::kConforms || !fails) return;
+  const char* const limit = options.is_coverage_joint ? "unread" : "vacuity";
+  refine::VerdictBuilder::LeaveUndecided(result, refine::LimitReached{limit, 0, "without --strict"});
 }
 
 // The results are in the order of the traces, whichever thread finishes first.
@@ -198,7 +199,7 @@ Result<TraceResults> CheckTraces(const std::vector<std::string>& traces, const C
   return RunGuarded<TraceResults>([&] {
     TraceResults results = CheckInParallel(traces, options);
     for (TraceResult& checked : results) {
-      if (options.is_strict && options.at == 0) ApplyStrict(checked.result);
+      if (options.is_strict && options.at == 0) ApplyStrict(options, checked.result);
     }
     return results;
   });
@@ -265,7 +266,7 @@ Result<DriveResult> Drive(const DriveOptions& options) {
     Result<DriveResult> result = WithError(is_export ? drive::ExportRuns(options) : drive::DriveSystem(options));
     for (std::size_t i = 0; result && i < result->cases.size(); ++i) {
       result->cases[i].position = i + 1;
-      if (check.is_strict) ApplyStrict(result->cases[i].result);
+      if (check.is_strict) ApplyStrict(check, result->cases[i].result);
     }
     return result;
   });
@@ -345,12 +346,13 @@ Result<ExploreResult> Explore(const Spec& spec, const ExploreOptions& options) {
       eval_options.outside = checkpoints->outside();
     }
     std::optional<monitor::ClockMonitor> monitor;
-    if (options.observe || checkpoints) {
+    if (options.observe || checkpoints || options.stop_seconds) {
       monitor.emplace(monitor::MonitorOptions{.observe = options.observe,
                                               .progress_seconds = options.progress_seconds,
                                               .checkpoints = checkpoints ? &*checkpoints : nullptr,
                                               .checkpoint_seconds = options.checkpoint.seconds,
-                                              .handles_signals = options.handles_signals});
+                                              .handles_signals = options.handles_signals,
+                                              .stop_seconds = options.stop_seconds});
     }
     eval_options.running = std::make_shared<eval::RunningExploration>();
     eval_options.running->seed = options.seed;

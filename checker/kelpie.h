@@ -209,6 +209,8 @@ struct ExploreOptions {
   bool is_depth_in_steps = false;  // as in TLC: a random behavior has up to depth_max + 1 states
   // --load-trace: checks only this behavior. ExploreResult::depth is the number of its states that were checked.
   std::optional<explore::RecordedBehavior> replay;
+  // TLC's stopAfter: after this time a search or simulation ends as it does after TLCSet("exit", TRUE).
+  std::optional<double> stop_seconds;
 };
 
 using ExploreResult = report::Exploration;

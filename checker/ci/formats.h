@@ -27,4 +27,7 @@ namespace kelpie::ci {
 
 [[nodiscard]] std::string JUnit(const Model& model);
 
+// One page without scripts. It has the explanations as text, since the diagrams of report/html.h need the traces.
+[[nodiscard]] std::string Html(const Model& model, const std::string& title);
+
 }  // namespace kelpie::ci

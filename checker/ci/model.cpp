@@ -30,7 +30,7 @@ constexpr Rule kRules[] = {
     {"bad-input", "The trace cannot be checked",
      "The trace, the specification, the mapping or the model file cannot be used, so there is no verdict."},
     {"inconclusive", "The check is inconclusive",
-     "The search reached a limit, or --strict found a gap. The trace may or may not conform."},
+     "The search reached a limit, or --strict or --require-coverage found a gap. The trace may or may not conform."},
     {"warning", "A check has a warning", "The verdict stands, but it may cover less than expected."},
     {"violation/input", "The system did not accept an input",
      "The system refused an input that the specification enables, or ended before it answered."},

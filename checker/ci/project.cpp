@@ -38,6 +38,7 @@ constexpr ProjectKey kCheckKeys[] = {
     {"order", KeyType::kText},
     {"guards", KeyType::kText},
     {"strict", KeyType::kFlag},
+    {"require-coverage", KeyType::kFlag},
     {"all-specs", KeyType::kFlag},
     {"salvage", KeyType::kFlag},
     {"skip-text", KeyType::kFlag},

@@ -42,11 +42,11 @@ struct ProjectDrive : ProjectCheck {
 };
 
 // Which tables a verb runs. The others are checked and dropped, so `check` never has a command to start.
-enum class ProjectUse : std::uint8_t { kChecks, kDrives };
+enum class ProjectUse : std::uint8_t { kChecks, kDrives, kReports };
 
 struct Project {
   std::string file;
-  std::vector<ProjectCheck> checks;  // at least one of these or of the drives
+  std::vector<ProjectCheck> checks;  // at least one of these or of the drives, except with kReports
   std::vector<ProjectDrive> drives;
   std::vector<Setting> reports;
 };

@@ -11,7 +11,9 @@
 #include "checker/ci/json_fields.h"
 #include "checker/ci/model.h"
 #include "checker/report/coverage_json.h"
+#include "checker/report/json.h"
 #include "checker/report/phrases.h"
+#include "checker/report/required_coverage.h"
 
 namespace kelpie::ci {
 
@@ -62,6 +64,24 @@ Expected<Json> ReadResult(const std::string& file) {
   return json;
 }
 
+// `required`: the names of the checks that require coverage. Throws as json_fields.h.
+Json WithUncovered(Json checks, bool is_always_required, const std::set<std::string>& required) {
+  std::vector<report::TraceCoverage> traces;
+  for (const Json& check : checks) {
+    if (!is_always_required && !required.contains(TextField(check, "name"))) continue;
+    report::TraceCoverage& trace =
+        traces.emplace_back(report::TraceCoverage{.name = TextField(check, "name"),
+                                                  .spec = TextField(check, "spec"),
+                                                  .spec_file = TextField(check, "spec_file"),
+                                                  .conforms = check.at("verdict") == "conforms"});
+    check.at("coverage").get_to(trace.step_counts);
+    check.at("vacuity").at("trivial_invariants").get_to(trace.trivial_invariants);
+  }
+  const Json gaps = Json::parse(report::CheckJson(report::FindUncovered(traces)));
+  for (const Json& gap : ListField(gaps, "checks")) checks.push_back(gap);
+  return checks;
+}
+
 // NOLINTNEXTLINE(bugprone-exception-escape): clang-tidy takes the default constructor of Json for one that throws
 class ShardMerger {
  public:
@@ -91,7 +111,7 @@ class ShardMerger {
     return {};
   }
 
-  [[nodiscard]] Expected<std::string> Finish() {
+  [[nodiscard]] Expected<std::string> Finish(bool requires_coverage) {
     if (const std::string missing = MissingShards(); !missing.empty())
       return InputError("kelpie report", missing,
                         "give the result of every shard; a job that failed may have left none");
@@ -99,6 +119,7 @@ class ShardMerger {
     Json unseen = Json::array();
     for (const auto& [position, check] : checks_) checks.push_back(check);
     for (const auto& [position, entry] : unseen_) unseen.push_back(entry);
+    checks = WithUncovered(std::move(checks), requires_coverage, first_.value("required", std::set<std::string>()));
     return report::CheckDocument(checks, std::move(unseen), coverage_.Finish(), nullptr);
   }
 
@@ -196,7 +217,7 @@ Expected<std::vector<std::string>> FindResultFiles(const std::vector<std::string
   return files;
 }
 
-Expected<std::string> MergeResults(const std::vector<std::string>& files) {
+Expected<std::string> MergeResults(const std::vector<std::string>& files, bool requires_coverage) {
   ShardMerger merger;
   std::string current;
   try {
@@ -204,11 +225,13 @@ Expected<std::string> MergeResults(const std::vector<std::string>& files) {
       current = file;
       const Expected<Json> result = ReadResult(file);
       if (!result) return tl::make_unexpected(result.error());
-      if (files.size() == 1 && result->at("shard").is_null())
-        return report::CheckDocument(result->at("checks"), result->at("unseen"), result->at("exercised"), nullptr);
+      if (files.size() == 1 && result->at("shard").is_null()) {
+        return report::CheckDocument(WithUncovered(result->at("checks"), requires_coverage, {}), result->at("unseen"),
+                                     result->at("exercised"), nullptr);
+      }
       if (const Expected<void> added = merger.Add(file, *result); !added) return tl::make_unexpected(added.error());
     }
-    return merger.Finish();
+    return merger.Finish(requires_coverage);
   } catch (const Json::exception& error) {
     return InputError(current, "the result is damaged: " + ProblemText(error), kResultHint);
   } catch (const MalformedResult& error) {

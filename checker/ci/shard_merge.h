@@ -17,7 +17,8 @@ namespace kelpie::ci {
 [[nodiscard]] Expected<std::vector<std::string>> FindResultFiles(const std::vector<std::string>& paths);
 
 // Takes all shards of one check, each once and in any order, or one result without shards. Returns a text that
-// ReadModel accepts. Requires: `files` is not empty.
-[[nodiscard]] Expected<std::string> MergeResults(const std::vector<std::string>& files);
+// ReadModel accepts. It decides --require-coverage for the checks whose shards had that option, or for all if
+// `requires_coverage`. Requires: `files` is not empty.
+[[nodiscard]] Expected<std::string> MergeResults(const std::vector<std::string>& files, bool requires_coverage = false);
 
 }  // namespace kelpie::ci

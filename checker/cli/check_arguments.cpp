@@ -78,6 +78,9 @@ void CheckArguments::AddCommonOptions() {
   command_.AddFlag("--strict", check.is_strict,
                    "report inconclusive if a part of the trace was not checked, an action was never taken, or an "
                    "invariant held only vacuously");
+  command_.AddFlag("--require-coverage", check.is_coverage_joint,
+                   "report inconclusive unless the traces together take every action and meet the premise of every "
+                   "invariant; --strict then does not ask that of each trace");
   AddJsonOption(command_, is_json);
   command_.Add("--html", reports.html, "also write an HTML report").ValueName("FILE");
   command_.Add("--minimize", minimize.folder, "shrink the first violating trace and write the result to this folder")
@@ -317,6 +320,7 @@ std::string CheckArguments::VerdictOptions() const {
   if (check.budget.start)
     text += " --start" + (start_predicate_.empty() ? "" : "=" + os::QuoteForShell(start_predicate_));
   if (check.is_strict) text += " --strict";
+  if (check.is_coverage_joint) text += " --require-coverage";
   if (check.salvage) text += " --salvage";
   if (check.assume_order) text += " --assume-order";
   if (check.skip_text) text += " --skip-text";

@@ -120,12 +120,7 @@ ci::Expected<void> CheckPlan::SelectShard() {
                              " traces in it, and nothing checked is no pass; use at most " + all + " shards");
 }
 
-void CheckPlan::CreateReportFolders() const {
-  for (const std::string& path : project_reports_) {
-    std::error_code ignored;  // opening the file reports it
-    std::filesystem::create_directories(std::filesystem::path(path).parent_path(), ignored);
-  }
-}
+void CheckPlan::CreateReportFolders() const { std::ranges::for_each(project_reports_, CreateFolderOfReport); }
 
 std::optional<report::Shard> CheckPlan::DescribeShard(const std::vector<TraceResult>& results) const {
   const CheckArguments& first = *jobs_.front().arguments;
@@ -139,6 +134,7 @@ std::optional<report::Shard> CheckPlan::DescribeShard(const std::vector<TraceRes
   for (const CheckJob& job : jobs_) {
     shard.options.push_back((job.name.empty() ? "" : job.name + ": ") + "kelpie check" +
                             job.arguments->ResultOptions());
+    if (job.arguments->check.is_coverage_joint) shard.required.push_back(job.name);
     shard.trace_count += job.arguments->traces.size();
     for (const std::string& trace : job.arguments->traces) names.Add(job.name + '\0' + trace + '\0');
     std::ranges::for_each(job.arguments->check.maps, add_file);

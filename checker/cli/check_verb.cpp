@@ -13,6 +13,7 @@
 #include "checker/os/stack.h"
 #include "checker/report/json.h"
 #include "checker/report/merged_coverage.h"
+#include "checker/report/required_coverage.h"
 #include "checker/report/text.h"
 
 namespace kelpie::cli {
@@ -97,6 +98,20 @@ int RunJob(const CheckJob& job, const report::OtherCoverage& other, Findings& fi
     std::ranges::move(report::MergeCoverage(*results, other), std::back_inserter(*findings.coverage));
   std::ranges::move(*results, std::back_inserter(findings.results));
   return 0;
+}
+
+// A shard has only some of the traces, so the requirement is left to `kelpie report`.
+void RequireCoverage(CheckPlan& work, std::vector<TraceResult>& results, std::ostream& err) {
+  std::vector<report::TraceCoverage> traces;
+  for (const TraceResult& c : results) {
+    if (std::ranges::find(work.jobs(), c.name, &CheckJob::name)->arguments->check.is_coverage_joint)
+      traces.push_back(report::TraceCoverage::Of(c));
+  }
+  if (!work.shared().shard) {
+    std::ranges::move(report::FindUncovered(traces), std::back_inserter(results));
+  } else if (!traces.empty()) {
+    err << "note: a shard does not decide --require-coverage; `kelpie report` does, for all shards together\n";
+  }
 }
 
 // --at and --eval.
@@ -214,6 +229,7 @@ int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream&
     if (const int exit = RunJob(work.jobs()[i], other_coverage[i], findings, err); exit != 0) return exit;
   }
   if (arguments.check.at > 0) return PrintStates(findings.results, arguments, out, err);
+  RequireCoverage(work, findings.results, err);
   const std::optional<bool> is_written = ReportFindings(findings, work, files, out, err);
   if (!is_written) return 3;
   std::vector<int> exits = {*is_written ? 0 : 3};

@@ -7,6 +7,7 @@
 //   if (!outputs.Write(model, json, err)) ...
 #pragma once
 
+#include <functional>
 #include <iosfwd>
 #include <list>
 #include <optional>
@@ -14,16 +15,23 @@
 #include <vector>
 
 #include "checker/ci/model.h"
+#include "checker/ci/project.h"
 #include "trace/io/output_file.h"
 #include "trace/io/output_plan.h"
 #include "trace/options/command.h"
 
 namespace kelpie::cli {
 
+// For a report that the project file names, since a fresh checkout lacks its folder. Opening the file reports a
+// failure.
+void CreateFolderOfReport(const std::string& path);
+
 class CiOutputs {
  public:
-  // Requires: --json is declared. `check` writes JUnit itself.
-  void AddOptions(trace::options::Command& command, bool with_junit);
+  // Requires: --json is declared. `check` and `drive` write JUnit and HTML themselves.
+  void AddOptions(trace::options::Command& command, bool with_junit_and_html);
+  // Takes a key of the table [report] in place of its option.
+  void Apply(const ci::Setting& setting);
 
   [[nodiscard]] bool needs_coverage() const;
   // Whether an option asks for anything here.
@@ -40,13 +48,14 @@ class CiOutputs {
  private:
   struct File {
     std::string option;
-    std::string (*render)(const ci::Model&) = nullptr;  // null: the JSON itself
-    std::string path;                                   // empty: it was not asked for
+    std::function<std::string(const ci::Model&)> render;  // empty: the JSON itself
+    std::string path;                                     // empty: it was not asked for
     std::optional<trace::io::OutputFile> file;
   };
 
   std::list<File> files_;  // the options refer to their paths
   std::string root_;
+  std::string html_title_ = "Kelpie check";
   bool is_github_ = false;
 };
 

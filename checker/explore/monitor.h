@@ -28,6 +28,8 @@ class Monitor {
 
   // False: the search must stop.
   [[nodiscard]] virtual bool Report(Progress progress) = 0;
+  // True: the search must end as after TLCSet("exit", TRUE). It reads the clock, so ask only if is_due().
+  [[nodiscard]] virtual bool IsTimeUp() const { return false; }
   [[nodiscard]] virtual bool IsCheckpointDue() const = 0;
   // Does nothing if no checkpoints are wanted.
   virtual void SaveCheckpoint(Progress progress, const std::function<void(ValueWriter&)>& save) = 0;

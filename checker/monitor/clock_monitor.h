@@ -1,4 +1,4 @@
-// Gives an exploration progress reports and checkpoints by the clock, and stops it at SIGINT or SIGTERM.
+// Gives an exploration progress reports and checkpoints by the clock, and stops it at a time limit or a signal.
 //
 //   ClockMonitor monitor({.observe = print, .progress_seconds = 10, .checkpoints = &files, .checkpoint_seconds = 300});
 //   explore::Explore(evaluator, {.monitor = &monitor});
@@ -23,6 +23,7 @@ struct MonitorOptions {
   CheckpointFiles* checkpoints = nullptr;                 // may be null
   double checkpoint_seconds = 0;                          // from the end of one checkpoint to the next
   bool handles_signals = false;                           // if checkpoints are written
+  std::optional<double> stop_seconds = std::nullopt;      // the time is up after so many
 };
 
 class ClockMonitor final : public explore::Monitor {
@@ -30,6 +31,7 @@ class ClockMonitor final : public explore::Monitor {
   explicit ClockMonitor(MonitorOptions options);
 
   [[nodiscard]] bool Report(explore::Progress progress) override;
+  [[nodiscard]] bool IsTimeUp() const override { return options_.stop_seconds && Seconds() >= *options_.stop_seconds; }
   [[nodiscard]] bool IsCheckpointDue() const override;
   void SaveCheckpoint(explore::Progress progress, const std::function<void(explore::ValueWriter&)>& save) override;
   [[nodiscard]] std::string_view resumed_search() const override;

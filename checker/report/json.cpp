@@ -536,7 +536,8 @@ Json ShardToJson(const Shard& shard, const std::vector<CheckCase>& cases, const 
               {"files", shard.file_digests},
               {"covered", shard.has_earlier_coverage},
               {"positions", std::move(positions)},
-              {"coverage", std::move(of_specs)}};
+              {"coverage", std::move(of_specs)},
+              {"required", shard.required}};
 }
 
 // --- explore

@@ -153,20 +153,19 @@ std::string SinceText(const liveness::Obligation& owed, const std::vector<refine
 
 namespace {
 
-std::string StrictText(const refine::Vacuity& vacuity) {
+std::string VacuityText(const char* option, const refine::Vacuity& vacuity, std::size_t shown_max = 3) {
   std::string found;
-  const auto add = [&found](const std::vector<std::string>& names, const char* what) {
-    constexpr std::size_t kShownMax = 3;
+  const auto add = [&](const std::vector<std::string>& names, const char* what) {
     if (names.empty()) return;
     found.append(found.empty() ? "" : "; ").append(what).append(": ");
-    for (std::size_t i = 0; i < std::min(names.size(), kShownMax); ++i)
+    for (std::size_t i = 0; i < std::min(names.size(), shown_max); ++i)
       found.append(i > 0 ? ", " : "").append(names[i]);
-    if (names.size() > kShownMax) found += " and " + std::to_string(names.size() - kShownMax) + " more";
+    if (names.size() > shown_max) found += " and " + std::to_string(names.size() - shown_max) + " more";
   };
   add(vacuity.unread_fields, "input that was not checked");
   add(vacuity.never_taken, "actions that were never taken");
   add(vacuity.trivial_invariants, "invariants that held only vacuously");
-  return "no violation, but --strict found " + found;
+  return std::string("no violation, but ") + option + " found " + found;
 }
 
 }  // namespace
@@ -174,7 +173,9 @@ std::string StrictText(const refine::Vacuity& vacuity) {
 std::string LimitText(const refine::CheckResult& result) {
   if (!result.limit) return "the search did not end";
   const refine::LimitReached& limit = *result.limit;
-  if (limit.name == "vacuity") return StrictText(result.vacuity);
+  if (limit.name == "vacuity") return VacuityText("--strict", result.vacuity);
+  if (limit.name == "unread") return VacuityText("--strict", {.unread_fields = result.vacuity.unread_fields});
+  if (limit.name == "coverage") return VacuityText("--require-coverage", result.vacuity, 50);
   std::string out = "the limit " + limit.name;
   if (limit.value > 0) out += " (" + std::to_string(limit.value) + ")";
   out += " was reached";

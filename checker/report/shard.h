@@ -17,6 +17,7 @@ struct Shard {
   std::vector<std::string> options;                 // for each check, those that can change its results
   std::map<std::string, std::string> file_digests;  // the modules and model files that this shard read, by path
   bool has_earlier_coverage = false;                // --covered
+  std::vector<std::string> required;  // the names of the checks with --require-coverage; "" has no project
 };
 
 }  // namespace kelpie::report

@@ -13,6 +13,7 @@ endfunction()
 
 kelpie_ci_test(ci_formats_test formats_test.py)
 kelpie_ci_test(ci_project_test project_test.py)
+kelpie_ci_test(ci_gate_test gate_test.py)
 kelpie_ci_test(ci_shards_test shards_test.py)
 kelpie_ci_test(ci_action_test action_test.py)
 kelpie_ci_test(ci_browser_test browser_test.py)
