@@ -15,14 +15,19 @@
 
 namespace kelpie::explore {
 
+// The definition whose text holds the steps that no operator names: the model's NEXT, or else its SPECIFICATION.
+// Invalid if the model has neither.
+[[nodiscard]] resolve::DefinitionId OwnerOfNext(const program::Program& program);
+
 class ActionCounter {
  public:
   explicit ActionCounter(const program::Program& program)
-      : program_(program), effective_(program.spec->definitions.size()), counts_(effective_.size()) {
+      : program_(program), effective_(program.spec->definitions.size()), counts_(effective_.size()),
+        owner_(OwnerOfNext(program)) {
     for (std::uint32_t i = 0; i < effective_.size(); ++i) effective_[i] = program.Effective({i}).index;
   }
 
-  // Steps that no operator names are nobody's.
+  // Steps that no operator names count for OwnerOfNext.
   void Count(resolve::DefinitionId definition, std::uint64_t generated) {
     if (Numbers* count = Of(definition)) count->generated += generated;
   }
@@ -31,15 +36,8 @@ class ActionCounter {
     if (Numbers* count = Of(definition)) ++count->distinct;
   }
 
-  // In the order of the text: the actions that hold no further ones, and what else named a step.
-  [[nodiscard]] std::vector<ActionCount> Counts() const {
-    std::vector<ActionCount> all;
-    for (const program::ActionOperator& action : program_.actions) {
-      const Numbers& count = counts_[action.definition.index];
-      if (action.is_leaf || count.generated > 0) all.push_back({action.name, count.generated, count.distinct});
-    }
-    return all;
-  }
+  // In the order of the text: each operator in which steps are written, Next too, and what else named a step.
+  [[nodiscard]] std::vector<ActionCount> Counts() const;
 
   struct Numbers {
     std::uint64_t generated = 0;
@@ -50,11 +48,13 @@ class ActionCounter {
 
  private:
   Numbers* Of(resolve::DefinitionId definition) {
+    if (!definition.is_valid()) definition = owner_;
     return definition.is_valid() ? &counts_[effective_[definition.index]] : nullptr;
   }
   const program::Program& program_;
   std::vector<std::uint32_t> effective_;  // by DefinitionId: what the model puts in its place
   std::vector<Numbers> counts_;           // by that
+  resolve::DefinitionId owner_;
 };
 
 }  // namespace kelpie::explore

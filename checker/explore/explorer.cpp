@@ -105,6 +105,10 @@ class Exploration {
   }
 
   bool IsStopped() { return result_.is_stopped = running_.is_exit_wanted; }
+  bool IsOutOfTime() {
+    if (!IsPauseDue() || !monitor_->IsTimeUp()) return false;
+    return result_.is_stopped = running_.is_exit_wanted = true;
+  }
 
   bool CheckLiveness() {
     if (!has_liveness_) return true;
@@ -140,7 +144,7 @@ class Exploration {
     const auto status = main_.InitialStates(
         [&](const State& state) {
           running_.generated_count = ++result_.generated_count;
-          goes_on = AddInitial(state) && IsWithinStates() && memory_.FitsWhole();
+          goes_on = AddInitial(state) && IsWithinStates() && memory_.FitsWhole() && !IsOutOfTime();
           running_.LookAt(0);
           return goes_on;
         },
@@ -225,7 +229,7 @@ class Exploration {
 
   // Requires: no worker is at work.
   bool Pause() {
-    if (!Notify(Progress::Event::kPeriodic)) return false;
+    if (IsOutOfTime() || !Notify(Progress::Event::kPeriodic)) return false;
     if (monitor_->IsCheckpointDue()) SaveCheckpoint();
     return true;
   }

@@ -47,7 +47,7 @@ class Simulation {
         break;
       }
       if (++*running_.behavior_count % kBehaviorsBetweenLooks == 0 && !HoldsPeriodically()) break;
-      if (options_.monitor != nullptr && options_.monitor->is_due()) Notify(Progress::Event::kPeriodic);
+      AnswerMonitor();
     }
     result_.is_stopped = running_.is_exit_wanted;
     JudgePossible(possible_, result_);
@@ -89,6 +89,13 @@ class Simulation {
     if (path.error) return FailWithError(result_, *path.error);
     const bool is_deadlock = is_whole && path.is_end && options_.check_deadlock.value_or(program_.check_deadlock());
     return !is_deadlock || Fail(result_, Outcome::kDeadlock, "");
+  }
+
+  // Also within a behavior, which may have no end.
+  void AnswerMonitor() {
+    if (options_.monitor == nullptr || !options_.monitor->is_due()) return;
+    if (options_.monitor->IsTimeUp()) running_.is_exit_wanted = true;
+    Notify(Progress::Event::kPeriodic);
   }
 
   void Notify(Progress::Event event) {
@@ -180,6 +187,7 @@ class Simulation {
       const std::optional<bool> goes_on = Step();
       if (!goes_on) return Tell();
       if (!*goes_on) break;
+      AnswerMonitor();
     }
     result_.depth = std::max<std::uint64_t>(result_.depth, behavior_.size());
     return !judges_liveness_ || outside.value() || JudgeLiveness();

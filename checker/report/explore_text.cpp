@@ -9,10 +9,13 @@ namespace kelpie::report {
 namespace {
 
 // A guard that is never true looks like a specification that is safe.
-void WriteActions(const explore::ExploreResult& result, std::string& out) {
+void WriteActions(const explore::ExploreResult& result, const program::Program& program, std::string& out) {
   std::string never;
   for (const explore::ActionCount& action : result.actions) {
-    if (action.generated_count == 0) never += (never.empty() ? "" : ", ") + action.name;
+    if (action.generated_count > 0) continue;
+    const program::ActionOperator* named = program.FindAction(action.name);
+    const bool has_other_steps = result.actions.size() > 1 && (named == nullptr || !named->is_leaf);
+    never.append(never.empty() ? "" : ", ").append(has_other_steps ? "the steps written in " : "").append(action.name);
   }
   if (!never.empty() && result.outcome == explore::Outcome::kOk) out += "  never taken: " + never + "\n";
 }
@@ -174,7 +177,7 @@ std::string ExploreText(const explore::ExploreResult& result, const program::Pro
   if (is_empty && result.outcome == explore::Outcome::kOk) {
     out += "  no state satisfies the initial predicate, so that nothing was looked at\n";
   }
-  WriteActions(result, out);
+  WriteActions(result, program, out);
   WriteMemory(result, out);
   if (result.left_out_count > 0) {
     out += "  beside the path that accepts the log, steps that break " + result.left_out + ": " +

@@ -82,6 +82,10 @@ const KnownOption* FindOption(std::string_view word) {
 bool TakesOptionalValue(std::string_view name, std::string_view next, std::size_t left_count) {
   if (name == "-coverage") return IsDigits(next);
   if (name == "-dump") return (next == "dot" || next.starts_with("dot,")) && left_count > 1;
+  if (name == "-debugger") {
+    const std::string_view first = next.substr(0, next.find_first_of(",="));
+    return first == "port" || first == "suspend" || first == "nosuspend" || first == "halt" || first == "nohalt";
+  }
   if (name == "-generateSpecTE") return next == "nomonolith";
   return (name == "-simulate" || name == "-generate") && !next.starts_with('-') && next.find('=') != std::string::npos;
 }
@@ -101,7 +105,7 @@ Option JavaOption(const std::string& word) {
   const std::string name = word.substr(0, word.find('='));
   return {name,
           {word.substr(std::min(name.size() + 1, word.size()))},
-          name == "-DTLA-Library" ? Support::kFull : Support::kNeedless};
+          name == "-DTLA-Library" || name == kStopAfter ? Support::kFull : Support::kNeedless};
 }
 
 }  // namespace

@@ -13,6 +13,8 @@
 
 namespace kelpie::tlc {
 
+inline constexpr const char* kStopAfter = "-Dtlc2.TLC.stopAfter";
+
 enum class Support : std::uint8_t {
   kFull,
   kNeedless,  // tunes a part of TLC that Kelpie does not have

@@ -79,14 +79,18 @@ class ParserLog {
 
 }  // namespace
 
-ExitCode ReportLoading(const LoadedModel& loaded, Messages& messages) {
-  const tla::SourceMap& sources = *loaded.spec.sources;
-  if (messages.is_tool()) messages.Info(Code::kParsingStart, "Starting SANY...");
-  ParserLog log(sources, messages);
+void ReportModules(const LoadedModel& loaded, Messages& messages) {
+  ParserLog log(*loaded.spec.sources, messages);
   log.ListModules(loaded.spec.config_file);
   log.ListSyntaxErrors(loaded.of_modules);
   log.ListOthers(loaded.of_modules, tla::Severity::kError);
   if (messages.shows_warnings()) log.ListOthers(loaded.of_modules, tla::Severity::kWarning);
+}
+
+ExitCode ReportLoading(const LoadedModel& loaded, Messages& messages) {
+  const tla::SourceMap& sources = *loaded.spec.sources;
+  if (messages.is_tool()) messages.Info(Code::kParsingStart, "Starting SANY...");
+  ReportModules(loaded, messages);
   if (messages.is_tool()) messages.Info(Code::kParsingEnd, "SANY finished.");
   messages.Info(Code::kStarting, "Starting... (" + Now() + ")");
   if (!loaded.are_modules_valid) {

@@ -75,7 +75,7 @@ LoadedModel LoadModel(const ModelRequest& request) {
           : LoadExtended(request, *sources, of_modules);
   loaded.of_modules = of_modules.list();
   loaded.are_modules_valid = spec != nullptr;
-  if (!spec) return loaded;
+  if (!spec || request.only_modules) return loaded;
 
   tla::Diagnostics of_model;
   std::shared_ptr<const program::Program> program;

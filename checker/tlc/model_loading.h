@@ -15,6 +15,7 @@ struct ModelRequest {
   SpecOptions spec;
   std::vector<std::string> invariants;      // expressions
   std::vector<std::string> postconditions;  // Module!Operator
+  bool only_modules = false;                // the model file is not read, and there is no program
 };
 
 struct LoadedModel {

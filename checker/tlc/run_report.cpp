@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "checker/explore/action_counter.h"
 #include "checker/explore/monitor.h"
 #include "checker/explore/tlc/spec_record.h"
 #include "checker/tlc/state_text.h"
@@ -149,6 +150,10 @@ ExitCode RunReport::Verdict(const explore::ExploreResult& result) {
       return kExitTooLarge;
   }
   if (is_simulation() || exit != kExitSuccess) return exit;
+  if (result.is_stopped && settings_.explore.stop_seconds) {
+    messages_.Warning(Code::kGeneral, "The search was stopped before its end, with " +
+                                          Counted(result.queue_count, "state") + " left on the queue.");
+  }
   for (const std::string& name : result.undecided) {
     if (!settings_.explore.replay) messages_.Warning(Code::kGeneral, "The property " + name + " was not checked.");
   }
@@ -292,8 +297,9 @@ void RunReport::PrintCoverage(const explore::ExploreResult& result) {
   if (const std::optional<resolve::DefinitionId> id = program_.spec->FindDefinition(init))
     print(Code::kCoverageOfInit, init, *id, initial_.distinct_count, initial_.generated_count);
   for (const explore::ActionCount& count : result.actions) {
-    if (const program::ActionOperator* action = program_.FindAction(count.name))
-      print(Code::kCoverageOfAction, count.name, action->definition, count.distinct_count, count.generated_count);
+    const program::ActionOperator* action = program_.FindAction(count.name);
+    print(Code::kCoverageOfAction, count.name, action != nullptr ? action->definition : explore::OwnerOfNext(program_),
+          count.distinct_count, count.generated_count);
   }
   messages_.Info(Code::kCoverageEnd, "End of statistics.");
 }

@@ -83,6 +83,9 @@ std::string ApplyOption(const Option& option, NumberReader& numbers, Settings& s
                                                     : numbers.Read(name, value, 1, kWorkerCountMax);
   } else if (name == "-seed") {
     settings.explore.seed = numbers.Read(name, value, INT64_MIN);
+  } else if (name == kStopAfter) {
+    settings.explore.stop_seconds.reset();  // -1 is TLC's default
+    if (value != "-1") settings.explore.stop_seconds = static_cast<double>(numbers.Read(name, value, 0));
   } else if (name == "-maxSetSize") {
     settings.explore.evaluation.limits.set_size_max = numbers.Read(name, value, 1);
   } else if (name == "-inv") {

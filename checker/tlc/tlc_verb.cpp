@@ -33,7 +33,7 @@ Options of TLC:
   -tool                       print messages in the form that editors read
   -simulate [num=N,file=PREFIX]
                               check random behaviors instead of all states
-  -generate                   like -simulate, with TLC's probabilistic choice of successors
+  -generate                   like -simulate
   -depth N                    the length of a random behavior
   -seed N                     the random seed
   -inv EXPR                   also check this invariant
@@ -51,6 +51,7 @@ Options of TLC:
   -nowarning                  print no warnings
   -suppressMessages CODES     do not print the messages with these codes
   -DTLA-Library=DIRS          further folders to search for modules
+  -Dtlc2.TLC.stopAfter=N      end a search or simulation after N seconds
 
 Exit status:
   0                           no error
@@ -84,6 +85,7 @@ std::optional<int> ReadCommandLine(const CommandLine& line, Settings& settings, 
       .ValueName("DIR")
       .ExistingDirectory()
       .Needs("--max-memory");
+  command.AddFlag("--parse", settings.model.only_modules, "only print the errors of the modules, as SANY does");
 
   std::string error = line.error;
   std::vector<const char*> words = {"kelpie tlc"};
@@ -195,7 +197,8 @@ class ModelRun {
     for (const std::string& path : traces_.WriteCounterexample(result))
       messages_.Line("\"CounterExample written: " + path + "\"");
     if (!traces_.error().empty()) Fail(traces_.error());
-    if (result.outcome != explore::Outcome::kLimit) RemoveCheckpoint();
+    const bool is_out_of_time = result.is_stopped && settings_.explore.stop_seconds;
+    if (result.outcome != explore::Outcome::kLimit && !is_out_of_time) RemoveCheckpoint();
     return Succeeded(plan_->Check()) && (!dump_file_ || Succeeded(dump_file_->Write(dump_))) &&
            (!user_file_ || (Succeeded(user_status_) && Succeeded(user_file_->Commit()))) && traces_.error().empty();
   }
@@ -220,6 +223,13 @@ class ModelRun {
   trace::Status user_status_;
 };
 
+ExitCode ParseModules(const Settings& settings, Messages& messages) {
+  LoadedModel loaded;
+  os::RunOnLargeStack([&] { loaded = LoadModel(settings.model); });
+  ReportModules(loaded, messages);
+  return loaded.are_modules_valid ? kExitSuccess : kExitSpecification;
+}
+
 ExitCode LoadAndRun(Settings& settings, Messages& messages) {
   const std::string& config = settings.model.spec.config;
   if (std::error_code error; !std::filesystem::exists(config, error)) {
@@ -243,6 +253,7 @@ int RunTlc(int argc, const char* const* argv, std::ostream& out, std::ostream& /
   if (const std::optional<int> exit = ReadCommandLine(line, settings, messages, out)) return *exit;
   if (line.Has("-nowarning")) messages.HideWarnings();
   messages.Hide(settings.hidden_codes);
+  if (settings.model.only_modules) return ParseModules(settings, messages);
   PrintBanner(settings, messages);
   const ExitCode exit = LoadAndRun(settings, messages);
   const double seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();

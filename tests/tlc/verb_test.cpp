@@ -133,6 +133,53 @@ TEST_F(TlcVerb, NamesWhatItDoesNotSupport) {
   EXPECT_THAT(Tlc({"-generateSpecTE", "-nowarning", "Gate"}).out, Not(HasSubstr("Warning")));
 }
 
+TEST_F(TlcVerb, TheDebuggerIsNamedWithItsSettings) {
+  WriteGate("SPECIFICATION Spec");
+  for (const char* settings : {"port=4712", "nosuspend,port=4712", "nohalt"})
+    EXPECT_THAT(Tlc({"Gate", "-debugger", settings}).out, HasSubstr("-debugger is not supported")) << settings;
+}
+
+TEST_F(TlcVerb, StopAfterEndsEveryKindOfRun) {
+  WriteModule("Up", "EXTENDS Naturals\nVARIABLE x\nInit == x = 0\nNext == x' = x + 1\nLow == x < 3\nNever == FALSE");
+  Write("Up.cfg", "INIT Init NEXT Next");
+  const std::string at_once = "-Dtlc2.TLC.stopAfter=0";
+  for (const char* workers : {"1", "2"}) {
+    const VerbRun run = Tlc({at_once, "-workers", workers, "Up"});
+    EXPECT_EQ(run.exit, 0);
+    EXPECT_THAT(run.out, HasSubstr("Warning: The search was stopped before its end, with 1 state left"));
+    EXPECT_THAT(run.out, Not(HasSubstr("without effect")));
+  }
+  EXPECT_EQ(Tlc({at_once, "-simulate", "Up"}).exit, 0);
+  EXPECT_EQ(Tlc({at_once, "-simulate", "-depth", "-1", "Up"}).exit, 0);
+  EXPECT_EQ(Tlc({at_once, "-postCondition", "Up!Never", "Up"}).exit, 10);
+  EXPECT_EQ(Tlc({"-Dtlc2.TLC.stopAfter=600", "-inv", "Low", "Up"}).exit, 12);
+  EXPECT_EQ(Tlc({"-Dtlc2.TLC.stopAfter=soon", "Up"}).exit, 1);
+  EXPECT_FALSE(std::filesystem::exists("states"));
+  WriteGate("SPECIFICATION Spec");
+  EXPECT_THAT(Tlc({"-Dtlc2.TLC.stopAfter=600", "Gate"}).out, Not(HasSubstr("was stopped")));
+}
+
+TEST_F(TlcVerb, StepsThatAreWrittenInNextHaveCoverage) {
+  const auto rows = [this](const std::string& next, const std::string& model) {
+    WriteModule("Up", "EXTENDS Naturals\nVARIABLE x\nInit == x = 0\nInc == x < 2 /\\ x' = x + 1\nNext == " + next +
+                          "\nSpec == Init /\\ [][Next]_x\nInline == Init /\\ [][" + next + "]_x");
+    Write("Up.cfg", model + " CHECK_DEADLOCK FALSE");
+    const std::string out = Tlc({"-coverage", "1", "Up"}).out;
+    const std::regex row(R"(\n<(\w+) line .*>: (\d+:\d+))");
+    std::string text;
+    for (std::sregex_iterator at(out.begin(), out.end(), row), end; at != end; ++at) text += at->format("$1 $2; ");
+    return text;
+  };
+  for (const char* model : {"INIT Init NEXT Next", "SPECIFICATION Spec"}) {
+    EXPECT_EQ(rows("x < 2 /\\ x' = x + 1", model), "Init 1:1; Next 2:2; ");
+    EXPECT_EQ(rows("Inc \\/ (x = 2 /\\ x' = 0)", model), "Init 1:1; Next 0:1; Inc 2:2; ");
+    EXPECT_EQ(rows("Inc \\/ (x = 7 /\\ x' = 0)", model), "Init 1:1; Next 0:0; Inc 2:2; ");
+    EXPECT_THAT(Explore({"Up"}).out, HasSubstr("never taken: the steps written in Next\n"));
+    EXPECT_EQ(rows("\\E n \\in {1} : Inc", model), "Init 1:1; Inc 2:2; ");
+  }
+  EXPECT_EQ(rows("x < 2 /\\ x' = x + 1", "SPECIFICATION Inline"), "Init 1:1; Inline 2:2; ");
+}
+
 TEST_F(TlcVerb, TheCommandLineAddsToTheModel) {
   WriteGate("SPECIFICATION Spec");
   EXPECT_EQ(Tlc({"-inv", "count < 4", "Gate"}).exit, 0);
