@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures how `kelpie diff` separates a slower or faster machine from a regression, on generated batches of runs.
 
-Workers take jobs through three to five steps of 50 us to 2 ms; in half of the systems one step is a timer of 5 to 50 ms.
+Workers take jobs through three to five steps of 50 us to 2 ms; in half of the systems one is a timer of 5 to 50 ms.
 Each batch has its own machine, which multiplies the steps but not the timer, and adds a constant to each. An uneven
 machine gives each step from half to one and a half times its factor's effect. A regression multiplies one step of the
 head. Exits with 1 if more than 10 % of the clean pairs alarm, or fewer than 80 % of the doubled steps are found.
@@ -57,12 +57,13 @@ def trial(seed: int, machine: str, regression: float, options: argparse.Namespac
         head.append(step_us * (regression if index == changed else 1) * (1 + effect) + added_us)
     write_batch(scratch / "base", base, chance, options)
     write_batch(scratch / "head", head, chance, options)
-    command = [Path(options.bin) / "kelpie-checker", "diff", "--base", scratch / "base", "--head", scratch / "head"]
+    command = [f"{options.bin}/kelpie-checker", "diff", "--base", f"{scratch}/base", "--head", f"{scratch}/head"]
     done = subprocess.run([*command, "--json"], stdout=subprocess.PIPE, check=False)
     if done.returncode > 1:
         sys.exit(f"exit {done.returncode}: {command}")
     result = json.loads(done.stdout)
-    return [any(regression == 1 or (one["change"] == "higher" and f" to S{changed} " in one["measure"]) for one in found)
+    name = f" to S{changed} "
+    return [any(regression == 1 or (one["change"] == "higher" and name in one["measure"]) for one in found)
             for found in (result["findings"], result["findings"] + result["shifted"])]
 
 

@@ -3,7 +3,7 @@
 //   Value row = Value::Record({{Intern("holder"), n1}, {Intern("token"), Value::Int(3)}});
 //   const Value* token = row.Apply(Value::String("token"));
 //
-// Invariants (one form per value, however it was built; docs/tlc-compatibility.md):
+// Invariants (one form per value, however it was built; docs/tlc.md):
 //   - a set's elements are sorted by the total order and distinct; an interval is such a set;
 //   - a function whose DOMAIN is 1..n (n >= 0) is a kSequence, every other one a kFunction
 //     (records are functions over strings);

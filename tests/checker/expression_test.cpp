@@ -78,7 +78,7 @@ class Expressions : public ExpressionTest {
   std::shared_ptr<Files> files_ = std::make_shared<Files>();
 };
 
-// Where we answer and TLC does not, on purpose; docs/tlc-compatibility.md has the reasons.
+// Where we answer and TLC does not, on purpose; see docs/tlc.md and checker/tlc/differences.md.
 bool IsDeliberate(const Row& row, const Answer& answer) {
   if (row.value == "overflow") return answer.value.has_value();  // TLC stops at 32 bits
   // TLC's own class refuses what the definition allows (a record as a function), or makes the whole set to ask it.

@@ -14,9 +14,9 @@ class GateTest(RepositoryTest):
         self.write_trace("part/1.jsonl", put(2), take(1))
         self.write_trace("part/2.jsonl", put(4), label("a"), {"action": "Clear"})
 
-    def run_shards(self, *words, codes=(0, 0)):
+    def run_shards(self, codes=(0, 0)):
         for index, code in enumerate(codes, 1):
-            self.write(f"shards/{index}.json", self.kelpie(code, "check", *words, "--json", f"--shard={index}/2").stdout)
+            self.write(f"shards/{index}.json", self.kelpie(code, "check", "--json", f"--shard={index}/2").stdout)
 
     def test_timestamps_do_not_fail_strict(self):
         events = [put(4), label("a"), {"action": "Clear"}, put(1), take(1)]
@@ -32,8 +32,8 @@ class GateTest(RepositoryTest):
         both = ["part/1.jsonl", "part/2.jsonl"]
         self.check(2, *both, "--strict")
         self.check(0, *both, "--strict", "--require-coverage")
-        run = self.check(2, "part/1.jsonl", "runs/good.jsonl", "--require-coverage", "--junit", "j.xml", "--html", "h.html",
-                         "--sarif", "s.sarif", "--markdown", "m.md")
+        run = self.check(2, "part/1.jsonl", "runs/good.jsonl", "--require-coverage", "--junit", "j.xml",
+                         "--html", "h.html", "--sarif", "s.sarif", "--markdown", "m.md")
         for text in [run.stdout] + [self.read(name) for name in ("j.xml", "h.html", "s.sarif", "m.md")]:
             self.assertIn("--require-coverage found actions that were never taken: Clear, Label", text)
         self.assertNotIn("--require-coverage found", self.check(1, "runs/bad.jsonl", "--require-coverage").stdout)
@@ -46,7 +46,8 @@ class GateTest(RepositoryTest):
 
     def test_one_trace_must_meet_the_premise_of_an_invariant(self):
         self.write("specs/Shelf.tla", SHELF.replace("NotFull == stock < 5", 'NotFull == note = "b" => stock < 5'))
-        self.assertIn("only vacuously: NotFull", self.check(2, "part/1.jsonl", "part/2.jsonl", "--require-coverage").stdout)
+        run = self.check(2, "part/1.jsonl", "part/2.jsonl", "--require-coverage")
+        self.assertIn("only vacuously: NotFull", run.stdout)
         self.check(0, "part/1.jsonl", "part/2.jsonl", self.write_trace("b.jsonl", label("b")), "--require-coverage")
 
     def test_report_decides_for_all_shards_and_each_check_by_itself(self):
@@ -63,7 +64,7 @@ class GateTest(RepositoryTest):
         self.write("kelpie.toml", PROJECT + few)
         self.run_shards()
         self.kelpie(0, "report", "shards")
-        self.assertEqual(merged.count("\n"), self.kelpie(2, "report", "shards", "--require-coverage").stdout.count("\n"))
+        self.assertEqual(merged, self.kelpie(2, "report", "shards", "--require-coverage").stdout)
 
     def test_report_writes_the_files_of_the_project(self):
         self.write_trace("part/1.jsonl", label(HOSTILE_TEXTS[0]), label(HOSTILE_TEXTS[0]))

@@ -38,7 +38,7 @@ std::vector<Model> Selected(bool is_nightly) {
   return models;
 }
 
-// Where we differ on purpose; docs/tlc-compatibility.md has the reasons.
+// Where we differ on purpose; see docs/tlc.md and checker/tlc/differences.md.
 const std::map<std::string, std::string> kDeliberate = {
     {"bad_level", "bad_input"},      // TLC notices a primed invariant only when it evaluates it
     {"error_overflow", "deadlock"},  // TLC's integers end at 32 bits

@@ -235,7 +235,7 @@ Value EvalLibrary(Interpreter& in, NodeId id, const Node& node, Value* f) {
     const resolve::BuiltinInfo& info = resolve::InfoOf(builtin);
     in.Fail(ErrorKind::kUnsupported,
             std::string(info.text) + " of module " + std::string(info.module) + " cannot be evaluated", id,
-            "docs/tlc-compatibility.md lists the operators of community modules that cannot be evaluated");
+            "docs/tlc.md lists the operators of community modules that cannot be evaluated");
   }
   Operands operands(in, id, node, f);
   return function(operands);

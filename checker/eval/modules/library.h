@@ -3,7 +3,7 @@
 //   table.Set(Builtin::kLast, [](Operands& o) { return o.NonEmptySequence(0).items().back(); });
 //
 // A family of modules is one file, lib_*.cpp, which fills its part of the table. Meaning and order are those of TLC
-// with the modules' own Java classes where they have some; docs/tlc-compatibility.md lists where not.
+// with the modules' own Java classes where they have some; checker/tlc/differences.md lists where not.
 // Threads: the table is made once and then only read; Operands belong to one evaluation.
 #pragma once
 
