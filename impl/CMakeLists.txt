@@ -16,9 +16,9 @@ if(KELPIE_NODE OR KELPIE_TESTS OR KELPIE_BENCH)
   find_path(ROCKSDB_INCLUDE_DIR rocksdb/db.h REQUIRED)
   find_library(ROCKSDB_LIBRARY rocksdb REQUIRED)
   kelpie_room(impl/rocks
-    SOURCES row_bytes.cpp log_mark.cpp entries.cpp rocks_store.cpp
+    SOURCES row_bytes.cpp log_check.cpp log_mark.cpp entries.cpp rocks_store.cpp
     DEPENDS impl/store
-    LINKS ${ROCKSDB_LIBRARY})
+    LINKS ${ROCKSDB_LIBRARY} ${ISAL_LIBRARY})
 endif()
 kelpie_room(impl/machines
   SOURCES bugs.cpp lease/lease_rows.cpp lease/lease_machine.cpp lease/lease_session.cpp lease/lease_actor.cpp

@@ -34,6 +34,14 @@ std::string SyncParent(rocksdb::Env& env, const std::string& folder) {
   return status.ok() ? "" : "its parent cannot be synced: " + status.ToString();
 }
 
+// RocksDB does not implement Env::Truncate.
+rocksdb::Status Truncate(rocksdb::Env& env, const std::string& path, std::uint64_t size_bytes) {
+  std::unique_ptr<rocksdb::WritableFile> file;
+  rocksdb::Status status = env.ReopenWritableFile(path, &file, {});
+  if (status.ok()) status = file->Truncate(size_bytes);
+  return status.ok() ? file->Close() : status;
+}
+
 }  // namespace
 
 // The transactions of one sync: each sees the rows that those before it leave.
@@ -108,7 +116,7 @@ OpenedStore RocksStore::Open(const RocksOptions& options) {
   std::unique_ptr<rocksdb::Env> env;
   rocksdb::Options db_options;
   db_options.create_if_missing = true;
-  // A log that ends in the middle of a batch was cut by a crash; anything else wrong with it is an error.
+  // This tolerates only a log that ends in the middle of a batch. LogMark decides about any other torn write.
   db_options.wal_recovery_mode = rocksdb::WALRecoveryMode::kTolerateCorruptedTailRecords;
   db_options.paranoid_checks = true;
   db_options.info_log_level = rocksdb::InfoLogLevel::WARN_LEVEL;
@@ -129,21 +137,26 @@ OpenedStore RocksStore::Open(const RocksOptions& options) {
     env = rocksdb::NewCompositeEnv(options.files);
     db_options.env = env.get();
   }
-  if (const std::string missing = LogMark::Missing(*db_options.env, options.path); !missing.empty())
-    return {nullptr, "the store " + options.path + " cannot be opened: " + missing};
-  LogMark mark;
-  db_options.listeners.push_back(mark.listener());
+  const LogState log = LogMark::Inspect(*db_options.env, options.path);
+  if (!log.error.empty()) return {nullptr, "the store " + options.path + " cannot be opened: " + log.error};
   rocksdb::DB* opened = nullptr;
-  const rocksdb::Status status = rocksdb::DB::Open(db_options, options.path, &opened);
+  rocksdb::Status status = rocksdb::DB::Open(db_options, options.path, &opened);
+  // RocksDB reads the log only under its lock, so no other process has the store open.
+  if (status.IsCorruption() && log.torn_bytes > 0) {
+    status = Truncate(*db_options.env, log.path, log.whole_bytes);
+    if (status.ok()) status = rocksdb::DB::Open(db_options, options.path, &opened);
+  }
   std::unique_ptr<rocksdb::DB> db(opened);
   if (!status.ok()) return {nullptr, "the store " + options.path + " cannot be opened: " + status.ToString()};
   if (const std::string error = SyncParent(*db->GetEnv(), options.path); !error.empty())
     return {nullptr, "the store " + options.path + " cannot be opened: " + error};
   const Opening opening = OpenEntries(*db, options);
   if (!opening.error.empty()) return {nullptr, "the store " + options.path + " " + opening.error};
-  if (const std::string error = mark.Put(*db); !error.empty())
+  LogMark mark;
+  if (const std::string error = mark.Put(*db, options.sync); !error.empty())
     return {nullptr, "the store " + options.path + " cannot be opened: " + error};
-  return {std::unique_ptr<RocksStore>(new RocksStore(options, std::move(env), std::move(db), opening, mark)), ""};
+  return {std::unique_ptr<RocksStore>(new RocksStore(options, std::move(env), std::move(db), opening, mark)), "",
+          log.torn_bytes};
 }
 
 RocksStore::RocksStore(const RocksOptions& options, std::unique_ptr<rocksdb::Env> env, std::unique_ptr<rocksdb::DB> db,
@@ -249,7 +262,10 @@ RangeReply RocksStore::ReadRange(const RangeRequest& request) {
 }
 
 std::string RocksStore::ForgetCommits(std::uint64_t up_to) {
-  const rocksdb::Status status = db_->DeleteRange({}, db_->DefaultColumnFamily(), CommitsKey(0),
+  rocksdb::WriteOptions options;
+  options.sync = options_.sync;
+  const std::lock_guard log_lock(log_mutex_);
+  const rocksdb::Status status = db_->DeleteRange(options, db_->DefaultColumnFamily(), CommitsKey(0),
                                                   CommitsKey(std::min(up_to, commit_version()) + 1));
   return status.ok() ? "" : status.ToString();
 }
@@ -268,7 +284,7 @@ std::string RocksStore::Backup(const std::string& folder) const {
   status = rocksdb::DB::Open(options, part, &opened);
   std::unique_ptr<rocksdb::DB> copy(opened);
   std::string error = status.ok() ? MarkAsBackup(*copy) : status.ToString();
-  if (error.empty()) error = LogMark().Put(*copy);  // without that log it would be no backup, but a store
+  if (error.empty()) error = LogMark().Put(*copy, true);  // without that log it would be no backup, but a store
   copy.reset();
   if (error.empty() && options.env->FileExists(folder).ok()) error = "it is there already";
   if (error.empty()) {
@@ -340,8 +356,11 @@ void RocksStore::Decide(const Taken& taken) {
   const bool has_commits = batch.commit_version() != commit_version();
   // Rows that cannot be read decide nothing, and nothing of this batch was written.
   const bool was_read = error.empty();
-  if (was_read && has_commits) error = batch.WriteOut();
-  if (error.empty() && has_commits) error = mark_.Put(*db_);
+  if (was_read && has_commits) {
+    const std::lock_guard log_lock(log_mutex_);
+    error = batch.WriteOut();
+    if (error.empty()) error = mark_.Put(*db_, options_.sync);
+  }
   if (error.empty()) batch.Tell();
   versions_.Trim();  // everything is written, or the store takes nothing any more
   const std::lock_guard lock(mutex_);

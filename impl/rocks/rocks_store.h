@@ -66,6 +66,7 @@ struct Opening;
 struct OpenedStore {
   std::unique_ptr<RocksStore> store;  // none: see error
   std::string error;                  // one line: what was found, and what to do
+  std::uint64_t torn_bytes = 0;       // of a write at the end of the log that was never acknowledged, and is discarded
 };
 
 struct RocksCounts {
@@ -130,6 +131,7 @@ class RocksStore final : public Store {
   const std::unique_ptr<rocksdb::DB> db_;
   const std::uint64_t epoch_;
 
+  std::mutex log_mutex_;  // held from a write to its sync and mark, so that only the last batch of the log can be torn
   mutable std::mutex mutex_;
   std::condition_variable work_;  // somebody waits, or the end
   std::deque<std::shared_ptr<Waiting>> waiting_;
