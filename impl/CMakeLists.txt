@@ -98,8 +98,9 @@ if(KELPIE_NODE OR KELPIE_TESTS)
     find_library(GRPC_LIBRARY_${library} ${library} REQUIRED)
     list(APPEND kelpie_grpc_libraries ${GRPC_LIBRARY_${library}})
   endforeach()
-  kelpie_room(impl/rpc SOURCES address.cpp channel.cpp transport.cpp unary_client.cpp
-    LINKS ${kelpie_grpc_libraries} Threads::Threads)
+  find_library(CRYPTO_LIBRARY crypto REQUIRED)
+  kelpie_room(impl/rpc SOURCES address.cpp certificate.cpp channel.cpp transport.cpp unary_client.cpp
+    LINKS ${kelpie_grpc_libraries} ${CRYPTO_LIBRARY} Threads::Threads)
   target_include_directories(kelpie_impl_rpc SYSTEM PRIVATE ${GRPC_INCLUDE_DIR})
   kelpie_impl_proto(etcd)
   kelpie_room(impl/etcd SOURCES etcd_store.cpp DEPENDS impl/rpc impl/store LINKS kelpie_impl_etcd_proto)
@@ -110,6 +111,7 @@ if(KELPIE_NODE OR KELPIE_TESTS)
             client.cpp cluster_client.cpp node_startup.cpp node_server.cpp node_verb.cpp client_verbs.cpp
             project_verb.cpp tls_options.cpp etcd_service.cpp etcd_records.cpp http_server.cpp metrics.cpp
             log_service.cpp tool_runner.cpp run_command.cpp
+            conditions.cpp condition_query.cpp certificate_watch.cpp rollback_guard.cpp etcd_flags.cpp
     DEPENDS impl/actors impl/wal impl/etcd impl/rpc impl/main impl/node impl/wire impl/rocks impl/machines impl/sim trace/options trace/io trace/file
     LINKS ${MICROHTTPD_LIBRARY})
   kelpie_impl_proto(node_service server)

@@ -12,6 +12,11 @@ using store::Refusal;
 
 constexpr std::uint32_t kCompareValue = 3;
 constexpr int kRevisionsPerRequest = 32;
+constexpr std::size_t kPrefixBytesMax = 128;
+
+// etcd gives these errors status codes that others have too, so only the text identifies them.
+bool IsNoSpace(const std::string& error) { return error.ends_with("database space exceeded"); }
+bool IsCompacted(const std::string& error) { return error.ends_with("required revision has been compacted"); }
 
 // The first key after all that have this prefix.
 std::string PrefixEnd(std::string prefix) {
@@ -63,13 +68,24 @@ std::optional<store::Row> RowOf(const proto::KeyValue& entry) {
 
 }  // namespace
 
+std::string CheckPrefix(const std::string& prefix) {
+  constexpr const char* kBytes = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./";
+  if (prefix.size() < 2 || prefix.size() > kPrefixBytesMax || !prefix.ends_with('/') ||
+      prefix.find_first_not_of(kBytes) != std::string::npos) {
+    return "a prefix has 1 to " + std::to_string(kPrefixBytesMax - 1) + " letters, digits and the characters _ - . /";
+  }
+  if (prefix.find("/r/") != std::string::npos) return "a prefix must not contain /r/, where clusters keep their rows";
+  return prefix.starts_with(kHoldPrefix) ? std::string("the prefix ") + kHoldPrefix + " is reserved" : "";
+}
+
 EtcdStore::EtcdStore(EtcdOptions options)
     : options_(std::move(options)),
       ranges_(options_.ranges),
       descriptor_key_(options_.prefix + "cluster"),
       commit_key_(options_.prefix + "commit"),
-      row_prefix_(options_.prefix + "r/"),
-      clients_(options_.endpoints.begin(), options_.endpoints.end()) {}
+      row_prefix_(options_.prefix + "r/") {
+  for (const std::string& endpoint : options_.endpoints) clients_.emplace_back(endpoint, options_.tls);
+}
 
 bool EtcdStore::Exchange(const proto::TxnRequest& request, proto::TxnResponse& response) {
   std::size_t endpoint = endpoint_;
@@ -80,6 +96,7 @@ bool EtcdStore::Exchange(const proto::TxnRequest& request, proto::TxnResponse& r
     error = options_.endpoints[endpoint] + ": the reply does not answer its request";
   }
   const bool is_ok = error.empty();
+  if (IsNoSpace(error)) is_full_ = true;
   if (!is_ok) endpoint_.compare_exchange_strong(endpoint, (endpoint + 1) % clients_.size());
   const std::lock_guard lock(mutex_);
   last_error_ = std::move(error);
@@ -89,6 +106,11 @@ bool EtcdStore::Exchange(const proto::TxnRequest& request, proto::TxnResponse& r
 std::string EtcdStore::last_error() const {
   const std::lock_guard lock(mutex_);
   return last_error_;
+}
+
+std::string EtcdStore::outage() const {
+  const std::string error = last_error();
+  return IsNoSpace(error) ? "" : error;
 }
 
 void EtcdStore::NoteVersion(std::uint64_t version) {
@@ -141,6 +163,7 @@ store::TransactionReply EtcdStore::Commit(const store::Transaction& transaction)
   if (!Exchange(request, response)) return {.operation = transaction.operation, .outcome = Outcome::kUnknown};
   auto result = response.responses().begin();
   if (response.succeeded()) {
+    is_full_ = false;
     reply.outcome = Outcome::kOk;
     reply.commit_version = result->put().prev_kv().version() + 1;
     for (const store::Write& write : writes) reply.versions[write.key] = (++result)->put().prev_kv().version() + 1;
@@ -205,7 +228,11 @@ store::RangeReply EtcdStore::ReadRange(const store::RangeRequest& request) {
 }
 
 std::string EtcdStore::ReadHistory(const std::function<void(store::Transaction, store::CommitRecord)>& visit) {
-  const auto failure = [this] { return is_detached_ ? "etcd no longer holds the cluster" : last_error(); };
+  const auto failure = [this]() -> std::string {
+    if (is_detached_) return "etcd no longer holds the cluster";
+    if (!IsCompacted(last_error())) return last_error();
+    return "it has been compacted; every node must run with --record, and etcd without --auto-compaction-retention";
+  };
   proto::TxnRequest request = NewRequest();
   proto::TxnResponse response;
   if (!RunReads(request, response)) return failure();
@@ -220,30 +247,70 @@ std::string EtcdStore::ReadHistory(const std::function<void(store::Transaction, 
     if (!RunReads(request, response)) return failure();
     response.mutable_responses()->RemoveLast();
     for (const proto::Result& result : response.responses()) {
-      if (result.range().kvs().empty()) continue;  // the revision is another program's
       store::Transaction transaction;
       store::CommitRecord commit;
       for (const proto::KeyValue& entry : result.range().kvs()) {
-        std::optional<store::Row> row = RowOf(entry);
-        if (!row) continue;
+        store::Row row = RowOf(entry).value_or(store::Row());
         if (entry.key() == commit_key_) {
-          commit.commit_version = row->version;
-          commit.operation = transaction.operation = row->writer;
-          transaction.label = row->value.value_or("");
+          commit.commit_version = row.version;
+          commit.operation = transaction.operation = row.writer;
+          transaction.label = row.value.value_or("");
         } else if (entry.key().starts_with(row_prefix_)) {
-          transaction.writes.push_back({entry.key().substr(row_prefix_.size()), std::move(row->value)});
+          transaction.writes.push_back({entry.key().substr(row_prefix_.size()), std::move(row.value)});
           commit.versions[transaction.writes.back().key] = entry.version();
         }
       }
-      if (commit.commit_version == 0) return "a key under " + options_.prefix + " was written by another program";
-      visit(std::move(transaction), std::move(commit));
+      // Without either, the revision is another program's, or that of a cluster whose prefix extends this one.
+      if (commit.commit_version != 0) {
+        visit(std::move(transaction), std::move(commit));
+      } else if (!transaction.writes.empty()) {
+        return "a key under " + row_prefix_ + " was written by another program";
+      }
     }
   }
   return "";
 }
 
-bool IsLeader(const std::string& endpoint, std::int64_t timeout_ms) {
-  const auto bytes = rpc::UnaryClient(endpoint).Call("/etcdserverpb.Maintenance/Status", "", timeout_ms);
+tl::expected<void, std::string> EtcdStore::SetHistoryHold(bool is_held) {
+  const std::string key = kHoldPrefix + options_.prefix;
+  proto::TxnRequest request;
+  if (is_held) {
+    request.add_success()->mutable_put()->set_key(key);
+  } else {
+    request.add_success()->mutable_delete_range()->set_key(key);
+  }
+  proto::TxnResponse response;
+  if (!Exchange(request, response)) return tl::make_unexpected(last_error());
+  return {};
+}
+
+tl::expected<HistoryState, std::string> EtcdStore::ReadHistoryState() {
+  // A full etcd may refuse every transaction, but not this request.
+  proto::Range request;
+  request.set_key(kHoldPrefix);
+  request.set_range_end(PrefixEnd(kHoldPrefix));
+  request.set_limit(1);
+  const auto bytes = Maintain("/etcdserverpb.KV/Range", request.SerializeAsString());
+  if (!bytes) return tl::make_unexpected(bytes.error());
+  proto::RangeResult holds;
+  if (!holds.ParseFromString(*bytes)) return tl::make_unexpected("the reply does not answer its request");
+  return HistoryState{holds.header().revision(), holds.kvs().empty() ? "" : holds.kvs(0).key()};
+}
+
+tl::expected<void, std::string> EtcdStore::Compact(std::int64_t revision) {
+  proto::CompactionRequest request;
+  request.set_revision(revision);
+  const auto reply = Maintain("/etcdserverpb.KV/Compact", request.SerializeAsString());
+  if (!reply && !IsCompacted(reply.error())) return tl::make_unexpected(reply.error());
+  return {};
+}
+
+tl::expected<std::string, std::string> EtcdStore::Maintain(const std::string& method, const std::string& request) {
+  return clients_[endpoint_].Call(method, request, options_.timeout_ms);
+}
+
+bool IsLeader(const std::string& endpoint, const std::optional<rpc::Tls>& tls, std::int64_t timeout_ms) {
+  const auto bytes = rpc::UnaryClient(endpoint, tls).Call("/etcdserverpb.Maintenance/Status", "", timeout_ms);
   proto::StatusResponse status;
   return bytes && status.ParseFromString(*bytes) && status.leader() != 0 &&
          status.leader() == status.header().member_id();

@@ -25,6 +25,8 @@ class LogWorker {
   LogWorker(env::Folder& folder, wal::LogOptions options, const machines::WalPolicy& policy, std::string padding);
 
   [[nodiscard]] machines::WalInput Execute(const machines::DiskCommand& command);
+  // Marks where the log ends, so that the next scan takes no damage for a torn write.
+  [[nodiscard]] wal::Status Close() { return log_.Close(); }
   // Why the log cannot be opened, if trying again does not help: it is damaged, newer or of another cluster. The
   // process should end with this text. Empty: there is no such reason.
   [[nodiscard]] const std::string& failure() const { return failure_; }

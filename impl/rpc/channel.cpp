@@ -3,15 +3,21 @@
 #include <grpc/support/log.h>
 #include <grpcpp/create_channel.h>
 #include <grpcpp/security/credentials.h>
+#include <grpcpp/security/tls_credentials_options.h>
 
 #include <mutex>
 #include <string_view>
 #include <utility>
+#include <vector>
+
+#include "impl/rpc/address.h"
+#include "impl/rpc/certificate.h"
 
 namespace kelpie::rpc {
 namespace {
 
 constexpr int kReconnectMs = 200;
+constexpr int kResolveAgainMs = 1000;
 
 struct HandshakeListener {
   std::mutex mutex;
@@ -32,7 +38,53 @@ void FilterLogLine(gpr_log_func_args* line) {
   if (listener.handler) listener.handler(line->message);
 }
 
+namespace tls_api = grpc::experimental;
+
+// gRPC verifies the chain, and this class the host, by the rule that a node applies to its own certificate.
+class HostVerifier final : public tls_api::ExternalCertificateVerifier {
+ public:
+  explicit HostVerifier(std::string address) : address_(std::move(address)) {}
+
+  bool Verify(tls_api::TlsCustomVerificationCheckRequest* request, std::function<void(grpc::Status)> /*later*/,
+              grpc::Status* status) override {
+    const std::string problem =
+        CheckCertificateHost({request->peer_cert().data(), request->peer_cert().size()}, address_);
+    *status = problem.empty() ? grpc::Status::OK : grpc::Status(grpc::StatusCode::UNAUTHENTICATED, problem);
+    return true;
+  }
+  void Cancel(tls_api::TlsCustomVerificationCheckRequest* /*request*/) override {}
+
+ private:
+  std::string address_;
+};
+
+std::shared_ptr<grpc::ChannelCredentials> CredentialsOf(const std::string& address, const std::optional<Tls>& tls) {
+  if (!tls) return grpc::InsecureChannelCredentials();
+  tls_api::TlsChannelCredentialsOptions options;
+  options.set_certificate_provider(std::make_shared<tls_api::StaticDataCertificateProvider>(
+      tls->authority, std::vector<tls_api::IdentityKeyCertPair>{{tls->key, tls->certificate}}));
+  options.watch_root_certs();
+  options.watch_identity_key_cert_pairs();
+  options.set_verify_server_certs(true);
+  options.set_certificate_verifier(tls_api::ExternalCertificateVerifier::Create<HostVerifier>(address));
+  options.set_check_call_host(false);
+  return tls_api::TlsCredentials(options);
+}
+
+std::string TargetOf(const std::string& address) {
+  if (HasHostName(address) && HostOf(address) != "localhost") return "dns:///" + address;
+  return (address.starts_with('[') ? "ipv6:" : "ipv4:") + Resolve(address).value();
+}
+
 }  // namespace
+
+std::string CertificateRefusalIn(std::string_view error) {
+  if (error.find("certificate verify failed") != std::string_view::npos) {
+    return "the certificate is expired, of another authority, or not for servers";
+  }
+  const std::size_t begin = error.find("the certificate ");
+  return begin == std::string_view::npos ? "" : std::string(error.substr(begin));
+}
 
 void OnHandshakeFailure(std::function<void(const std::string&)> handler) {
   HandshakeListener& listener = TheHandshakeListener();
@@ -60,10 +112,9 @@ std::shared_ptr<grpc::Channel> ChannelTo(const std::string& address, const std::
   arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, kKeepaliveMs);
   arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kKeepaliveMs);
   arguments.SetMaxReceiveMessageSize(static_cast<int>(message_bytes_max));
-  return grpc::CreateCustomChannel(
-      (address.starts_with('[') ? "ipv6:" : "ipv4:") + address,
-      tls ? grpc::SslCredentials({tls->authority, tls->key, tls->certificate}) : grpc::InsecureChannelCredentials(),
-      arguments);
+  arguments.SetInt(GRPC_ARG_DNS_MIN_TIME_BETWEEN_RESOLUTIONS_MS, kResolveAgainMs);
+  arguments.SetInt(GRPC_ARG_SERVICE_CONFIG_DISABLE_RESOLUTION, 1);  // a TXT record could turn retries on
+  return grpc::CreateCustomChannel(TargetOf(address), CredentialsOf(address, tls), arguments);
 }
 
 }  // namespace kelpie::rpc

@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "impl/rpc/transport.h"
 
@@ -16,6 +17,9 @@ inline constexpr int kKeepaliveMs = 15'000;  // a connection breaks when a ping 
 
 // Keeps gRPC from writing to standard error.
 void FilterGrpcLog();
+
+// Why this side refused the certificate of a server, given the message of a failed call. Empty: it did not.
+[[nodiscard]] std::string CertificateRefusalIn(std::string_view error);
 
 // It never sends a request twice. Requires: ParseAddress returned the address.
 [[nodiscard]] std::shared_ptr<grpc::Channel> ChannelTo(const std::string& address, const std::optional<Tls>& tls,

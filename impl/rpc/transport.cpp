@@ -173,6 +173,9 @@ class OutboundStream final : public Stream {
     stream_->StartCall(Begin(Operation::kStart));
   }
 
+  // Requires: the stream is done.
+  [[nodiscard]] std::string refusal() const { return CertificateRefusalIn(status_.error_message()); }
+
  private:
   void Read(grpc::ByteBuffer* buffer, void* tag) override { stream_->Read(buffer, tag); }
   void Write(const grpc::ByteBuffer& buffer, grpc::WriteOptions options, void* tag) override {
@@ -212,8 +215,10 @@ class Transport::Impl : public std::enable_shared_from_this<Impl> {
   }
 
   tl::expected<std::string, std::string> Listen(const std::string& address) {
+    const auto numeric = Resolve(address);
+    if (!numeric) return tl::make_unexpected(numeric.error());
     int port = 0;
-    builder_.AddListeningPort(address, ServerCredentialsOf(tls_), &port);
+    builder_.AddListeningPort(*numeric, ServerCredentialsOf(tls_), &port);
     builder_.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIME_MS, kKeepaliveMs);
     builder_.AddChannelArgument(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kKeepaliveMs);
     builder_.AddChannelArgument(GRPC_ARG_HTTP2_MIN_RECV_PING_INTERVAL_WITHOUT_DATA_MS, kKeepaliveMs / 2);
@@ -318,10 +323,12 @@ class Transport::Impl : public std::enable_shared_from_this<Impl> {
     if (completion.operation == Operation::kStart || reads_on) stream.ReadNext();
     stream.Proceed();
     if (!stream.is_done()) return;
+    const std::string refusal = connection.is_inbound ? "" : static_cast<OutboundStream&>(stream).refusal();
     if (connection.is_inbound) --inbound_count_;
     unary_calls_.erase(connection.id);
     streams_.erase(connection.id);
     lock.unlock();
+    if (!refusal.empty() && handlers_.on_refused) handlers_.on_refused(connection, refusal);
     stream_ended_.notify_all();
     if (unary == nullptr) handlers_.on_closed(connection);
   }
@@ -348,14 +355,14 @@ Transport::Transport(TransportHandlers handlers, std::optional<Tls> tls)
 Transport::~Transport() { impl_->Shutdown(); }
 
 tl::expected<std::string, std::string> Transport::Listen(const std::string& address) {
-  return ParseAddress(address, impl_->has_tls()).and_then([this](const std::string& numeric) {
-    return impl_->Listen(numeric);
+  return ParseAddress(address, impl_->has_tls()).and_then([this](const std::string& parsed) {
+    return impl_->Listen(parsed);
   });
 }
 
 tl::expected<Connection, std::string> Transport::Connect(const std::string& address) {
-  return ParseAddress(address, impl_->has_tls()).and_then([this](const std::string& numeric) {
-    return impl_->Connect(numeric);
+  return ParseAddress(address, impl_->has_tls()).and_then([this](const std::string& parsed) {
+    return impl_->Connect(parsed);
   });
 }
 

@@ -25,7 +25,7 @@ inline constexpr std::size_t kInboundConnectionsMax = 512;                // fur
 inline constexpr std::size_t kUnaryCallsMax = 4096;  // open ones; further ones fail with RESOURCE_EXHAUSTED
 
 // Mutual TLS, as PEM texts. Both sides must have a valid certificate from the authority, and that of the side that
-// listens must name the IP address that the other one connects to.
+// listens must name the IP address or host name that the other one connects to.
 struct Tls {
   std::string authority;
   std::string certificate;
@@ -59,6 +59,8 @@ struct TransportHandlers {
   std::function<void(Connection connection, std::string message)> on_message;
   std::function<void(Connection connection)> on_closed;  // the last call about a connection
   UnaryMethods unary = {};                               // served on the address of Listen
+  // Before on_closed, if this side refused the certificate of the server. It may be empty.
+  std::function<void(Connection connection, const std::string& reason)> on_refused = {};
 };
 
 class Transport {
@@ -70,7 +72,8 @@ class Transport {
   Transport(const Transport&) = delete;
   Transport& operator=(const Transport&) = delete;
 
-  // Returns the address with the port that was bound; port 0 picks a free one. Requires: it is called at most once.
+  // A host name is resolved once, here. Returns the address with the port that was bound; port 0 picks a free one.
+  // Requires: it is called at most once.
   [[nodiscard]] tl::expected<std::string, std::string> Listen(const std::string& address);
   // Messages may be sent at once. A failure to connect shows as on_closed.
   [[nodiscard]] tl::expected<Connection, std::string> Connect(const std::string& address);

@@ -17,9 +17,9 @@ gpr_timespec DeadlineIn(std::int64_t ms) {
 
 }  // namespace
 
-UnaryClient::UnaryClient(const std::string& address)
-    : address_(address), channel_(ParseAddress(address, false).map([](const std::string& numeric) {
-        return ChannelTo(numeric, std::nullopt, kUnaryReplyBytesMax);
+UnaryClient::UnaryClient(const std::string& address, const std::optional<Tls>& tls)
+    : address_(address), channel_(ParseAddress(address, tls.has_value()).map([&tls](const std::string& parsed) {
+        return ChannelTo(parsed, tls, kUnaryReplyBytesMax);
       })) {}
 
 tl::expected<std::string, std::string> UnaryClient::Call(const std::string& method, const std::string& request,
@@ -42,8 +42,9 @@ tl::expected<std::string, std::string> UnaryClient::Call(const std::string& meth
   for (bool is_ok = false; queue.Next(&tag, &is_ok);) {
   }
   if (status.ok()) status = reply.DumpToSingleSlice(&bytes);
-  if (!status.ok()) return tl::make_unexpected(address_ + ": " + status.error_message());
-  return std::string(bytes.begin(), bytes.end());
+  if (status.ok()) return std::string(bytes.begin(), bytes.end());
+  const std::string refusal = CertificateRefusalIn(status.error_message());
+  return tl::make_unexpected(address_ + ": " + (refusal.empty() ? status.error_message() : refusal));
 }
 
 }  // namespace kelpie::rpc

@@ -1,4 +1,4 @@
-// Blocking gRPC calls with one request and one reply, to a server on the loopback interface.
+// Blocking gRPC calls with one request and one reply, over mutual TLS or on the loopback interface.
 //
 //   const UnaryClient client("127.0.0.1:2379");
 //   const auto reply = client.Call("/etcdserverpb.KV/Txn", bytes, 1000);
@@ -8,8 +8,11 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <tl/expected.hpp>
+
+#include "impl/rpc/transport.h"
 
 namespace grpc {
 class Channel;
@@ -20,7 +23,7 @@ namespace kelpie::rpc {
 class UnaryClient {
  public:
   // If the address is not allowed, every call fails.
-  explicit UnaryClient(const std::string& address);
+  explicit UnaryClient(const std::string& address, const std::optional<Tls>& tls = std::nullopt);
 
   [[nodiscard]] tl::expected<std::string, std::string> Call(const std::string& method, const std::string& request,
                                                             std::int64_t timeout_ms) const;

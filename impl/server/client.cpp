@@ -13,13 +13,19 @@ auto RequestFailure(RequestError::Kind kind, std::string message) {
 }  // namespace
 
 Client::Client(const std::optional<rpc::Tls>& tls)
-    : transport_({[this](rpc::Connection from, std::string message) {
-                    const std::size_t size_bytes = message.size();
-                    (void)arrivals_.Push({from, std::move(message)}, size_bytes);
-                  },
-                  [this](rpc::Connection connection) {
-                    arrivals_.PushAlways({connection, std::nullopt});
-                  }},
+    : transport_({.on_message =
+                      [this](rpc::Connection from, std::string message) {
+                        const std::size_t size_bytes = message.size();
+                        (void)arrivals_.Push({from, std::move(message)}, size_bytes);
+                      },
+                  .on_closed =
+                      [this](rpc::Connection connection) {
+                        arrivals_.PushAlways({connection, std::nullopt});
+                      },
+                  .on_refused =
+                      [this](rpc::Connection connection, const std::string& reason) {
+                        arrivals_.PushAlways({connection, std::nullopt, reason});
+                      }},
                  tls) {}
 
 RequestResult<wire::Description> Client::Connect(const std::string& address, std::int64_t timeout_ms) {
@@ -28,7 +34,9 @@ RequestResult<wire::Description> Client::Connect(const std::string& address, std
   const auto connection = transport_.Connect(address);
   if (!connection) return RequestFailure(RequestError::kRejected, connection.error());
   const auto reply = Exchange(address, *connection, wire::DescribeRequest{}, NowMs() + timeout_ms);
-  if (!reply && reply.error().kind == RequestError::kRejected) return tl::make_unexpected(reply.error());
+  if (!reply && (reply.error().kind == RequestError::kRejected || reply.error().is_certificate_refused)) {
+    return tl::make_unexpected(reply.error());
+  }
   if (!reply) return RequestFailure(RequestError::kNotSent, "no node answers at " + address);
   const auto* description = std::get_if<wire::Description>(&*reply);
   if (description == nullptr || !wire::CheckCluster(description->cluster).empty() ||
@@ -79,6 +87,10 @@ RequestResult<wire::Body> Client::Exchange(const std::string& address, rpc::Conn
   while (NowMs() < deadline_ms) {
     const std::optional<Arrival> arrival = Receive(deadline_ms - NowMs());
     if (!arrival || arrival->connection != connection) continue;
+    if (!arrival->refusal.empty()) {
+      const std::string problem = "no node answers at " + address + " with a valid certificate: " + arrival->refusal;
+      return tl::make_unexpected(RequestError{RequestError::kNotSent, problem, true});
+    }
     if (!arrival->message) return fail(RequestError::kUnknown, "the connection broke");
     auto envelope = wire::Decode(*arrival->message);
     const bool is_harmless = std::holds_alternative<wire::DescribeRequest>(request);

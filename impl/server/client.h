@@ -29,6 +29,7 @@ struct RequestError {
   };
   Kind kind = kUnknown;
   std::string message;
+  bool is_certificate_refused = false;  // this client refused the certificate of the node
 };
 
 template <typename Reply>
@@ -65,6 +66,7 @@ class Client {
   struct Arrival {
     rpc::Connection connection;
     std::optional<std::string> message;  // none: the connection has closed
+    std::string refusal = {};            // why the node's certificate was refused, if that closed it
   };
 
   [[nodiscard]] RequestResult<wire::Body> Request(const std::string& address, const wire::Body& request,

@@ -5,6 +5,7 @@
 #include "impl/actors/execute.h"
 #include "impl/server/client_names.h"
 #include "impl/server/cluster_client.h"
+#include "impl/server/condition_query.h"
 #include "impl/server/posix.h"
 #include "impl/wire/schema.h"
 #include "node_service.pb.h"
@@ -68,7 +69,8 @@ api::MemberState ApiStateOf(machines::MemberState state) {
   return api::MEMBER_STATE_LEFT;
 }
 
-std::string StatusReplyOf(const ClusterStatus& status, const actors::Registry& types) {
+std::string StatusReplyOf(const ClusterStatus& status, const actors::Registry& types,
+                          const std::vector<ReportedCondition>& conditions) {
   api::StatusReply reply;
   reply.set_cluster(status.id);
   reply.set_view(status.view);
@@ -88,6 +90,12 @@ std::string StatusReplyOf(const ClusterStatus& status, const actors::Registry& t
     if (IsOpen(actor.migration)) out.set_moving_to(actor.migration.target);
   }
   for (const std::string& name : types.names()) reply.add_actor_types(name);
+  for (const ReportedCondition& one : conditions) {
+    api::Condition& out = *reply.add_conditions();
+    out.set_node(one.node);
+    out.set_name(one.condition.name);
+    out.set_reason(one.condition.reason);
+  }
   return reply.SerializeAsString();
 }
 
@@ -147,7 +155,9 @@ void ClientService::ReadStatuses(const std::string& address) {
     const auto status = client->Open(job->deadline_ms).and_then([&](const wire::Cluster& cluster) {
       return client->Status(job->actors.empty() ? cluster.actors : job->actors, job->deadline_ms);
     });
-    job->answer(status ? rpc::UnaryResult{rpc::Code::kOk, StatusReplyOf(*status, types_)}
+    job->answer(status ? rpc::UnaryResult{rpc::Code::kOk,
+                                          StatusReplyOf(*status, types_,
+                                                        QueryConditions(address, status->members, status->id, tls_))}
                        : rpc::UnaryResult{rpc::Code::kUnavailable, status.error().message});
   }
 }

@@ -7,6 +7,7 @@
 #include "impl/main/exit_codes.h"
 #include "impl/server/client_names.h"
 #include "impl/server/cluster_client.h"
+#include "impl/server/condition_query.h"
 #include "impl/server/node_startup.h"
 #include "impl/server/tls_options.h"
 #include "impl/server/verbs.h"
@@ -18,6 +19,10 @@ namespace kelpie::server {
 namespace {
 
 using trace::file::JsonString;
+
+std::string TextOf(const ReportedCondition& one) {
+  return one.node + ": " + one.condition.name + ": " + one.condition.reason;
+}
 
 // What the verbs of a client share: the options, the connection and the report of the outcome.
 class ClientVerb {
@@ -41,12 +46,14 @@ class ClientVerb {
     const auto tls = tls_options_.Load();
     if (!tls) return BadInput(tls.error());
     deadline_ms_ = NowMs() + timeout_ms_;
-    client_ = std::make_unique<ClusterClient>(address_, *tls);
+    tls_ = *tls;
+    client_ = std::make_unique<ClusterClient>(address_, tls_);
     const auto cluster = client_->Open(deadline_ms_);
     if (!cluster) {
-      const bool is_silent = cluster.error().kind == RequestError::kNotSent;
+      const bool is_silent = cluster.error().kind == RequestError::kNotSent && !cluster.error().is_certificate_refused;
       return BadInput(cluster.error().message + (is_silent ? ", or it does not accept these TLS options" : ""));
     }
+    cluster_id_ = cluster->id;
     listed_actors_ = cluster->actors;
     if (member == nullptr) return std::nullopt;
     const auto members = client_->Members(deadline_ms_);
@@ -73,9 +80,22 @@ class ClientVerb {
   [[nodiscard]] int Fail(int exit, const std::string& outcome, const std::string& summary, const RequestError& error,
                          const std::string& fields = "") {
     if (error.kind == RequestError::kRejected) return BadInput(error.message);
-    if (json_) out_ << JsonOf(outcome, R"(,"reason":)" + JsonString(error.message) + fields) << "\n";
-    err_ << name_ << ": " << summary << ": " << error.message << "\n";
+    const std::string reason = WithConditions(error.message);
+    if (json_) out_ << JsonOf(outcome, R"(,"reason":)" + JsonString(reason) + fields) << "\n";
+    err_ << name_ << ": " << summary << ": " << reason << "\n";
     return exit;
+  }
+
+  // Adds the present conditions of the node that the verb talks to, which may explain the problem.
+  [[nodiscard]] std::string WithConditions(std::string problem) const {
+    for (const ReportedCondition& one : ConditionsOf({})) {
+      problem.append("; ").append(TextOf(one));
+    }
+    return problem;
+  }
+
+  [[nodiscard]] std::vector<ReportedCondition> ConditionsOf(const std::vector<MemberStatus>& members) const {
+    return QueryConditions(address_, members, cluster_id_, tls_);
   }
 
   [[nodiscard]] int BadInput(const std::string& problem) {
@@ -96,6 +116,8 @@ class ClientVerb {
   std::int64_t timeout_ms_ = 10'000;
   bool json_ = false;
   TlsOptions tls_options_;
+  std::optional<rpc::Tls> tls_;
+  std::string cluster_id_;
   std::int64_t deadline_ms_ = 0;
   std::vector<std::string> listed_actors_;
   std::unique_ptr<ClusterClient> client_;
@@ -151,7 +173,7 @@ int ReportCall(ClientVerb& verb, const machines::ClientCall& call, const Request
 
 std::string MigrationTarget(const ActorStatus& actor) { return IsOpen(actor.migration) ? actor.migration.target : ""; }
 
-void PrintStatusJson(const ClusterStatus& status, std::ostream& out) {
+void PrintStatusJson(const ClusterStatus& status, const std::vector<ReportedCondition>& conditions, std::ostream& out) {
   out << R"({"format":"kelpie.status/1","cluster":)" << JsonString(status.id) << R"(,"view":)" << status.view
       << R"(,"primary":)" << JsonOrNull(status.primary.holder) << R"(,"term":)" << status.primary.term
       << R"(,"members":[)";
@@ -165,10 +187,15 @@ void PrintStatusJson(const ClusterStatus& status, std::ostream& out) {
         << JsonOrNull(actor.owner) << R"(,"count":)" << CountOf(actor.name, actor.state) << R"(,"state":)"
         << JsonString(actor.state) << R"(,"moving_to":)" << JsonOrNull(MigrationTarget(actor)) << "}";
   }
+  out << R"(],"conditions":[)";
+  for (const ReportedCondition& one : conditions) {
+    out << (&one == conditions.data() ? "" : ",") << R"({"node":)" << JsonString(one.node) << R"(,"name":)"
+        << JsonString(one.condition.name) << R"(,"reason":)" << JsonString(one.condition.reason) << "}";
+  }
   out << "]}\n";
 }
 
-void PrintStatus(const ClusterStatus& status, std::ostream& out) {
+void PrintStatus(const ClusterStatus& status, const std::vector<ReportedCondition>& conditions, std::ostream& out) {
   const auto cell = [&out](const std::string& text) { out << std::left << std::setw(10) << text << ' '; };
   const auto or_dash = [](const std::string& text) { return text.empty() ? "-" : text; };
   out << "cluster " << status.id << ", view " << status.view << ", primary " << or_dash(status.primary.holder)
@@ -185,6 +212,8 @@ void PrintStatus(const ClusterStatus& status, std::ostream& out) {
     out << (IsCounter(actor.name) ? CountOf(actor.name, actor.state) : JsonString(actor.state))
         << (IsOpen(actor.migration) ? "  moving to " : "") << MigrationTarget(actor) << "\n";
   }
+  if (!conditions.empty()) out << "\nconditions\n";
+  for (const ReportedCondition& one : conditions) out << TextOf(one) << "\n";
 }
 
 }  // namespace
@@ -240,8 +269,8 @@ int RunStatus(int argc, const char* const* argv, std::ostream& out, std::ostream
   if (const auto exit = verb.Start(argc, argv)) return *exit;
   if (const auto exit = verb.CheckTypes(actors)) return *exit;
   const auto status = verb.client().Status(actors.empty() ? verb.listed_actors() : actors, verb.deadline_ms());
-  if (!status) return verb.BadInput(status.error().message);
-  (verb.json() ? PrintStatusJson : PrintStatus)(*status, out);
+  if (!status) return verb.BadInput(verb.WithConditions(status.error().message));
+  (verb.json() ? PrintStatusJson : PrintStatus)(*status, verb.ConditionsOf(status->members), out);
   return cluster::kExitOk;
 }
 

@@ -8,6 +8,7 @@
 //   identity   text: the format, and then the fields of Identity, one on each line
 //   wal/       the write-ahead log of accepted calls
 //   store/     the RocksDB store, if this node has it
+//   store-seen the newest versions that the cluster's store acknowledged to this node (rollback_guard.h)
 //
 // An open directory is locked until its process ends. A new process of a node does not wait for its predecessor's
 // session to expire, so the lock is what keeps two of them from running at once.
@@ -54,6 +55,7 @@ class DataDirectory {
   [[nodiscard]] const std::optional<Identity>& identity() const { return identity_; }
   [[nodiscard]] std::string store_path() const { return path_ + "/store"; }
   [[nodiscard]] std::string wal_path() const { return path_ + "/wal"; }
+  [[nodiscard]] std::string seen_path() const { return path_ + "/store-seen"; }
   // A process has run here with a write-ahead log.
   [[nodiscard]] bool has_had_wal() const { return has_had_wal_; }
   // Replaces the identity atomically and durably, in the newest format. Returns what went wrong, or an empty string.

@@ -63,15 +63,17 @@ tl::expected<wire::Cluster, std::string> ParseDescriptor(const std::string& desc
   std::istringstream(descriptor) >> format >> id >> members >> actors;
   wire::Cluster cluster{id, SplitNames(members), SplitNames(actors)};
   if (DescriptorOf(cluster) == descriptor && wire::CheckCluster(cluster).empty()) return cluster;
-  return tl::make_unexpected(std::string("the key kelpie/cluster in etcd does not have the format ") + kEtcdFormat +
+  return tl::make_unexpected(std::string("the cluster's descriptor in etcd does not have the format ") + kEtcdFormat +
                              "; use the program that wrote it");
 }
 
 tl::expected<node::RecordFile, std::string> ReadEtcdCommits(const std::vector<node::RecordFile>& files,
-                                                            const std::vector<std::string>& endpoints) {
+                                                            const std::vector<std::string>& endpoints,
+                                                            const EtcdAccess& access) {
   auto sightings = FindSightings(files);
   if (!sightings) return tl::make_unexpected(sightings.error());
-  etcd::EtcdStore store({.endpoints = endpoints, .timeout_ms = kHistoryTimeoutMs});
+  etcd::EtcdStore store(
+      {.endpoints = endpoints, .prefix = access.prefix, .timeout_ms = kHistoryTimeoutMs, .tls = access.tls});
   auto descriptor = store.Attach(std::nullopt);
   for (std::size_t tried = 1; !descriptor && tried < endpoints.size(); ++tried) descriptor = store.Attach(std::nullopt);
   if (!descriptor) return tl::make_unexpected("etcd does not answer: " + descriptor.error());

@@ -1,6 +1,6 @@
 // What etcd holds about a cluster besides its rows: the descriptor, and the store's side of a recording.
 //
-//   files.push_back(*ReadEtcdCommits(files, {"127.0.0.1:2379"}));
+//   files.push_back(*ReadEtcdCommits(files, {"127.0.0.1:2379"}, access));
 //
 // etcd's history has the commits and their order, but no times. A node records the newest commit that it has seen
 // before each reply, and a commit counts as made just before the first such record that covers it.
@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "impl/node/projector.h"
+#include "impl/server/etcd_flags.h"
 #include "impl/wire/envelope.h"
 
 namespace kelpie::server {
@@ -20,6 +21,7 @@ namespace kelpie::server {
 
 // Returns the record file that an embedded store would have written.
 [[nodiscard]] tl::expected<node::RecordFile, std::string> ReadEtcdCommits(const std::vector<node::RecordFile>& files,
-                                                                          const std::vector<std::string>& endpoints);
+                                                                          const std::vector<std::string>& endpoints,
+                                                                          const EtcdAccess& access);
 
 }  // namespace kelpie::server

@@ -1,5 +1,6 @@
 #include "impl/server/etcd_service.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "impl/server/posix.h"
@@ -10,17 +11,32 @@ namespace {
 
 constexpr int kEtcdThreads = 64;  // requests in flight
 constexpr std::int64_t kEtcdIdleMs = 200;
+constexpr const char* kEtcdFullReason =
+    "etcd has reached its quota (database space exceeded) and takes no commit; run etcdctl compact, etcdctl defrag and "
+    "etcdctl alarm disarm";
 
 }  // namespace
 
-EtcdService::EtcdService(std::unique_ptr<etcd::EtcdStore> store, std::int64_t timeout_ms, EventLog& log,
-                         StoreFailureHandler on_failure)
-    : store_(std::move(store)), timeout_ms_(timeout_ms), log_(log), on_failure_(std::move(on_failure)) {
+void UpdateEtcdConditions(const etcd::EtcdStore& store, bool is_silent, Conditions& conditions) {
+  const std::string outage = store.outage();
+  if (outage.empty() || is_silent) conditions.Set(Condition::kEtcdUnavailable, outage);
+  conditions.Set(Condition::kEtcdFull, store.is_full() ? kEtcdFullReason : "");
+}
+
+EtcdService::EtcdService(std::unique_ptr<etcd::EtcdStore> store, EtcdServiceOptions options, Conditions& conditions,
+                         EventLog& log, StoreFailureHandler on_failure)
+    : store_(std::move(store)),
+      options_(std::move(options)),
+      conditions_(conditions),
+      log_(log),
+      on_failure_(std::move(on_failure)),
+      answered_ms_(NowMs()) {
+  if (options_.history_ms > 0) threads_.emplace_back([this] { CompactPeriodically(); });
   for (int i = 0; i < kEtcdThreads; ++i) {
     threads_.emplace_back([this] {
       while (!is_stopping_) {
         const std::optional<Waiting> next = waiting_.TakeOne(kEtcdIdleMs);
-        if (next && NowMs() - next->since_ms <= timeout_ms_) Serve(next->request);
+        if (next && NowMs() - next->since_ms <= options_.timeout_ms) Serve(next->request);
       }
     });
   }
@@ -40,14 +56,35 @@ void EtcdService::Serve(const StoreRequest& request) {
   wire::Body reply = read != nullptr ? wire::Body(store_->Read(*read))
                                      : wire::Body(store_->Commit(std::get<store::Transaction>(request.body)));
   if (store_->is_detached()) return on_failure_("etcd no longer holds this node's cluster");
-  const std::string error = store_->last_error();
-  if (is_available_.exchange(error.empty()) != error.empty()) {
-    error.empty() ? log_.Write("etcd_available") : log_.Write("etcd_unavailable", {{"reason", error}});
-  }
+  if (store_->outage().empty()) answered_ms_ = NowMs();
+  UpdateEtcdConditions(*store_, NowMs() - answered_ms_ > 2 * options_.timeout_ms, conditions_);
   if (const std::string problem = wire::CheckReply(request.body, reply); !problem.empty()) {
     return log_.Write("bad_reply", {{"address", "etcd"}, {"reason", problem}});
   }
   request.reply(std::move(reply));
+}
+
+void EtcdService::CompactPeriodically() {
+  for (std::int64_t due_ms = 0; !is_stopping_; SleepMs(std::min(kEtcdIdleMs, options_.history_ms))) {
+    if (NowMs() < due_ms || conditions_.Has(Condition::kEtcdUnavailable)) continue;
+    const std::string problem = Compact();
+    // The first round only learns the revision.
+    if (due_ms != 0) conditions_.Set(Condition::kEtcdNotCompacted, problem);
+    due_ms = NowMs() + options_.history_ms;
+  }
+}
+
+std::string EtcdService::Compact() {
+  const auto state = store_->ReadHistoryState();
+  if (!state) return std::string("cannot read the keys under ") + etcd::kHoldPrefix + ": " + state.error();
+  const std::int64_t old_revision = std::exchange(revision_, state->revision);
+  if (!state->hold.empty()) {
+    return "a recorded run holds etcd's history; after kelpie project, delete the key " + state->hold;
+  }
+  // A full etcd renews no session, so the cluster then has no primary.
+  if (old_revision == 0 || !(options_.is_primary() || store_->is_full())) return "";
+  const auto done = store_->Compact(old_revision);
+  return done ? "" : done.error();
 }
 
 }  // namespace kelpie::server

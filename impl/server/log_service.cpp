@@ -12,10 +12,11 @@ constexpr std::int64_t kLogIdleMs = 100;
 }  // namespace
 
 LogService::LogService(std::unique_ptr<env::Folder> folder, const machines::NodeOptions& options, Handlers handlers,
-                       EventLog& log)
+                       Conditions& conditions, EventLog& log)
     : folder_(std::move(folder)),
       worker_(options, *folder_, options.cluster),
       handlers_(std::move(handlers)),
+      conditions_(conditions),
       log_(log) {
   thread_ = std::thread([this] {
     while (!is_stopping_) {
@@ -32,19 +33,20 @@ LogService::LogService(std::unique_ptr<env::Folder> folder, const machines::Node
 LogService::~LogService() {
   is_stopping_ = true;
   thread_.join();
+  const wal::Status closed = worker_.Close();
+  if (!closed.ok() && closed.trouble != wal::Trouble::kNotBegun)
+    log_.Write("wal_not_closed", {{"reason", closed.text}});
 }
 
 void LogService::LogAvailability(const machines::DiskCommand& command, const machines::WalInput& result) {
-  bool is_available = is_available_;
+  bool is_available = !conditions_.Has(Condition::kWalUnavailable);
   if (const auto* scanned = std::get_if<machines::ScannedInput>(&result)) is_available = is_available && scanned->ok;
   if (const auto* begun = std::get_if<machines::BegunInput>(&result)) is_available = begun->ok;
   if (const auto* synced = std::get_if<machines::SyncedInput>(&result)) is_available = is_available && synced->ok;
   if (const auto* appended = std::get_if<machines::AppendedInput>(&result)) {
     is_available = appended->entries.size() == command.operations.size();
   }
-  if (std::exchange(is_available_, is_available) != is_available) {
-    log_.Write(is_available ? "wal_available" : "wal_unavailable");
-  }
+  conditions_.Set(Condition::kWalUnavailable, is_available ? "" : "the write-ahead log is full or cannot be written");
 }
 
 }  // namespace kelpie::server

@@ -1,6 +1,6 @@
 // A node's write-ahead log on a thread of its own, so that a slow disk does not cost the node its session.
 //
-//   LogService service(std::move(folder), options, {on_result, on_failure}, log);
+//   LogService service(std::move(folder), options, {on_result, on_failure}, conditions, log);
 //   service.Submit(command);
 //
 // Commands run in their order, and each has a result. The node tries a failed write again by reopening the log.
@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "impl/node/log_worker.h"
+#include "impl/server/conditions.h"
 #include "impl/server/event_log.h"
 #include "impl/server/work_queue.h"
 
@@ -27,9 +28,10 @@ class LogService {
     std::function<void(const std::string& problem)> on_failure;  // the log is damaged, newer or of another cluster
   };
 
-  // Requires: the event log outlives the service.
+  // Requires: the conditions and the event log outlive the service.
   LogService(std::unique_ptr<env::Folder> folder, const machines::NodeOptions& options, Handlers handlers,
-             EventLog& log);
+             Conditions& conditions, EventLog& log);
+  // Closes the write-ahead log, if it is open.
   ~LogService();
 
   // The node bounds the number of commands.
@@ -41,8 +43,8 @@ class LogService {
   std::unique_ptr<env::Folder> folder_;
   node::LogWorker worker_;
   Handlers handlers_;
+  Conditions& conditions_;
   EventLog& log_;
-  bool is_available_ = true;
   WorkQueue<machines::DiskCommand> commands_;
   std::atomic<bool> is_stopping_ = false;
   std::thread thread_;

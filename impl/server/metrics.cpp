@@ -47,14 +47,22 @@ std::string PrometheusText(const Metrics& metrics) {
   return text.str();
 }
 
-}  // namespace
-
-HttpPage PageOf(const Metrics& metrics, std::string_view path, std::int64_t stall_ms) {
-  if (path == "/metrics") return {200, PrometheusText(metrics)};
-  if (path != "/health") return {404, "the pages are /health and /metrics\n"};
+HttpPage HealthOf(const Metrics& metrics, const Conditions& conditions, std::int64_t stall_ms) {
+  if (conditions.IsUnhealthy()) return {503, "not serving\n"};
   if (metrics.stepped_ms == 0) return {503, "starting\n"};
   if (NowMs() - metrics.stepped_ms > stall_ms) return {503, "stalled\n"};
   return metrics.serving != 0 ? HttpPage{200, "serving\n"} : HttpPage{503, "not serving\n"};
+}
+
+}  // namespace
+
+HttpPage PageOf(const Metrics& metrics, const Conditions& conditions, std::string_view path, std::int64_t stall_ms) {
+  if (path == "/metrics") return {200, PrometheusText(metrics)};
+  if (path != "/health") return {404, "the pages are /health and /metrics\n"};
+  HttpPage page = HealthOf(metrics, conditions, stall_ms);
+  for (const wire::NodeCondition& condition : conditions.List())
+    page.text += condition.name + ": " + condition.reason + "\n";
+  return page;
 }
 
 }  // namespace kelpie::server

@@ -1,13 +1,14 @@
 // What a node shows over HTTP: its health, and its metrics in the text format of Prometheus.
 //
 //   ++metrics.calls_committed;                       // from any thread
-//   const HttpPage page = PageOf(metrics, "/metrics", ttl_ms);
+//   const HttpPage page = PageOf(metrics, conditions, "/metrics", ttl_ms);
 #pragma once
 
 #include <atomic>
 #include <cstdint>
 #include <string_view>
 
+#include "impl/server/conditions.h"
 #include "impl/server/http_server.h"
 
 namespace kelpie::server {
@@ -38,7 +39,8 @@ struct Metrics {
   std::atomic<std::int64_t> stepped_ms = 0;  // when the node's thread last updated the gauges; 0: never
 };
 
-// A node is healthy if it is serving, and its thread has run within `stall_ms`.
-[[nodiscard]] HttpPage PageOf(const Metrics& metrics, std::string_view path, std::int64_t stall_ms);
+// A node is healthy if it is serving, its thread has run within `stall_ms`, and no condition says otherwise.
+[[nodiscard]] HttpPage PageOf(const Metrics& metrics, const Conditions& conditions, std::string_view path,
+                              std::int64_t stall_ms);
 
 }  // namespace kelpie::server

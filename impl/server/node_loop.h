@@ -50,6 +50,8 @@ class NodeLoop final : private env::Env {
   void PostAlways(Task task) { tasks_.PushAlways(std::move(task)); }
   // Returns why the node cannot go on, or an empty string once `should_stop` is true.
   [[nodiscard]] std::string Run(const std::function<bool()>& should_stop);
+  // Requires: Run is not running.
+  void DiscardTasks() { (void)tasks_.TakeAll(0); }
 
   // For tasks only.
   [[nodiscard]] node::Node& node() { return node_; }

@@ -7,6 +7,8 @@
 #include <utility>
 
 #include "impl/rpc/transport.h"
+#include "impl/server/certificate_watch.h"
+#include "impl/server/client.h"
 #include "impl/server/client_names.h"
 #include "impl/server/client_service.h"
 #include "impl/server/etcd_service.h"
@@ -20,6 +22,8 @@ namespace kelpie::server {
 namespace {
 
 constexpr std::int64_t kStallMsMin = 1000;  // an idle loop runs only ten times a second
+constexpr std::int64_t kReportMs = 200;
+constexpr std::size_t kEvidenceBytesMax = 256;
 
 machines::NodeOptions MachineOptions(const NodeConfig& config, const Identity& identity, const std::string& address) {
   machines::NodeOptions options;
@@ -58,14 +62,11 @@ class NodeServer {
         service_(*config.types, config.tls),
         transport_({[this](rpc::Connection from, const std::string& bytes) { OnMessage(from, bytes); },
                     [this](rpc::Connection connection) { OnClosed(connection); }, service_.Methods()},
-                   config.tls) {
-    rpc::OnHandshakeFailure([&log](const std::string& reason) { log.Write("tls_failed", {{"reason", reason}}); });
-  }
+                   config.tls) {}
 
   // The store's thread uses the transport, which is destroyed first.
   ~NodeServer() {
     if (store_) store_->Stop();
-    rpc::OnHandshakeFailure({});
   }
 
   std::string Run(const std::function<bool()>& should_stop) {
@@ -74,16 +75,19 @@ class NodeServer {
     log_.Write("listening", {{"address", *address}});
     if (!config_.http.empty()) {
       auto http = HttpServer::Start(config_.http, [this](std::string_view path) {
-        return PageOf(metrics_, path, std::max(config_.ttl_ms, kStallMsMin));
+        return PageOf(metrics_, conditions_, path, std::max(config_.ttl_ms, kStallMsMin));
       });
       if (!http) return http.error();
       http_ = std::move(*http);
       log_.Write("http", {{"address", http_->address()}});
     }
-    auto startup = PrepareNode(config_, should_stop, log_);
+    CertificateWatch certificate(config_.tls, config_.advertise.empty() ? *address : config_.advertise, conditions_,
+                                 log_);
+    auto startup = PrepareNode(config_, should_stop, conditions_, log_);
     if (!startup) return startup.error();
     directory_.emplace(std::move(startup->directory));
     identity_ = startup->identity;
+    guard_ = std::move(startup->guard);
     links_ = std::make_unique<PeerLinks>(identity_.cluster.id, transport_, log_);
     const machines::NodeOptions options =
         MachineOptions(config_, identity_, config_.advertise.empty() ? *address : config_.advertise);
@@ -100,10 +104,52 @@ class NodeServer {
     log_.Write(
         "started",
         {{"node", identity_.node}, {"cluster", identity_.cluster.id}, {"process", std::to_string(identity_.process)}});
-    return loop_->Run(should_stop);
+    const std::string problem = guard_->rollback().empty() ? RunLoop(certificate, should_stop) : "";
+    if (guard_->rollback().empty()) return problem;
+    ReportRollback(should_stop);
+    return "";
   }
 
  private:
+  // A node that peers cannot reach must get no actors, so it stays out of the cluster. The store's node has to found
+  // it.
+  std::string RunLoop(CertificateWatch& certificate, const std::function<bool()>& should_stop) {
+    const auto wish = [this](bool is_wanted) {
+      loop_->PostAlways([this, is_wanted] { loop_->node().Wish(is_wanted); });
+    };
+    bool stays_out = !certificate.IsAccepted() && identity_.store != StoreKind::kEmbedded;
+    if (stays_out) wish(false);
+    return loop_->Run([&] {
+      if (certificate.IsAccepted() && std::exchange(stays_out, false)) wish(true);
+      return should_stop();
+    });
+  }
+
+  // The loop has ended. The process stays, so that `status` and /health name the condition. The store's node may have
+  // been restored together with the store, and then learns of the rollback only from here.
+  void ReportRollback(const std::function<bool()>& should_stop) {
+    metrics_.serving = 0;
+    metrics_.primary = 0;
+    conditions_.Raise(Condition::kStoreRolledBack,
+                      guard_->rollback() +
+                          "; stop all nodes, bring the newest store back or accept the loss, and remove " +
+                          "the file store-seen from every data directory");
+    for (Client client(config_.tls); !should_stop(); SleepMs(kReportMs)) {
+      loop_->DiscardTasks();
+      if (config_.join.empty()) continue;
+      const auto holder = client.Connect(config_.join, kStallMsMin);
+      if (!holder || holder->cluster.id != identity_.cluster.id) continue;
+      (void)client.Ask<wire::Acknowledgement>(config_.join, wire::RollbackReport{guard_->rollback()}, kStallMsMin);
+    }
+  }
+
+  // On the loop's thread. After a rollback nothing leaves the node any more.
+  bool Accepts(const wire::Body& reply) {
+    if (guard_->Accepts(reply)) return true;
+    loop_->Fail(guard_->rollback());
+    return false;
+  }
+
   void StartServices(NodeStartup& startup, const machines::NodeOptions& options) {
     const auto on_failure = [this](const std::string& problem) {
       loop_->PostAlways([this, problem] { loop_->Fail(problem); });
@@ -114,17 +160,23 @@ class NodeServer {
     const auto on_damage = [on_failure, path = directory_->wal_path()](const std::string& problem) {
       on_failure("the write-ahead log " + path + " cannot be opened: " + problem);
     };
-    wal_ =
-        std::make_unique<LogService>(std::move(startup.wal), options, LogService::Handlers{on_disk, on_damage}, log_);
+    wal_ = std::make_unique<LogService>(std::move(startup.wal), options, LogService::Handlers{on_disk, on_damage},
+                                        conditions_, log_);
     const auto on_tool = [this](machines::ToolReply reply) {
       loop_->PostAlways([this, held = std::move(reply)] { loop_->node().OnTool(held); });
     };
     tools_ = std::make_unique<ToolRunner>(config_.tools, config_.tool_timeout_ms, options.tools_max, on_tool, log_);
     if (startup.store) {
+      if (startup.store->torn_bytes() > 0) {
+        log_.Write("store_write_discarded", {{"bytes", std::to_string(startup.store->torn_bytes())}});
+      }
       startup.store->Start(std::move(startup.store_records), on_failure);
       store_ = std::move(startup.store);
     } else if (startup.etcd) {
-      auto service = std::make_unique<EtcdService>(std::move(startup.etcd), EtcdTimeoutMs(config_), log_, on_failure);
+      EtcdServiceOptions timing{EtcdTimeoutMs(config_), config_.etcd_history_ms,
+                                [this] { return metrics_.primary != 0; }};
+      auto service =
+          std::make_unique<EtcdService>(std::move(startup.etcd), std::move(timing), conditions_, log_, on_failure);
       etcd_ = service.get();
       store_ = std::move(service);
     }
@@ -133,6 +185,7 @@ class NodeServer {
   // Of the node's own messages, on the loop's thread.
   void Route(const std::string& to, wire::Body body) {
     if (to != env::kStoreEndpoint) return links_->Send(to, std::move(body));
+    guard_->NoteRequest(body);
     if (!store_) return links_->Send(config_.join, std::move(body));
     store_->Submit({std::move(body), [this](wire::Body reply) { Deliver(std::move(reply), 0); }}, 0);
   }
@@ -142,9 +195,10 @@ class NodeServer {
     // It is read here, and not by the loop, so that it is certain to precede the time of the step.
     const std::uint64_t seen = etcd_ == nullptr ? 0 : etcd_->seen_version();
     loop_->Post(
-        [this, seen, message = wire::MessageOf(std::move(body))] {
+        [this, seen, body = std::move(body)]() mutable {
+          if (!Accepts(body)) return;
           if (seen > recorded_version_) loop_->Record(wire::Seen{recorded_version_ = seen});
-          loop_->node().OnMessage("", message);
+          loop_->node().OnMessage("", wire::MessageOf(std::move(body)));
         },
         size_bytes);
   }
@@ -152,7 +206,8 @@ class NodeServer {
   // On the loop's thread.
   void TakeReply(rpc::Connection from, const tl::expected<wire::Envelope, std::string>& envelope) {
     if (envelope) CountStoreReply(envelope->body, metrics_);
-    if (const env::MessagePtr reply = links_->Accept(from, envelope)) loop_->node().OnMessage("", reply);
+    std::optional<wire::Body> reply = links_->Accept(from, envelope);
+    if (reply && Accepts(*reply)) loop_->node().OnMessage("", wire::MessageOf(std::move(*reply)));
   }
 
   // The rest runs on the transport's thread.
@@ -214,6 +269,7 @@ class NodeServer {
 
   std::string Serve(const Origin& origin, const store::Transaction& transaction) {
     if (etcd_ != nullptr) return "the cluster is on etcd, and each node commits there itself";
+    if (conditions_.Has(Condition::kStoreRolledBack)) return "";  // it is lost
     const std::string problem = wire::CheckTransaction(transaction);
     return problem.empty() ? ServeByStore(origin, transaction) : problem;
   }
@@ -221,8 +277,8 @@ class NodeServer {
   std::string Serve(const Origin& origin, const store::ReadRequest& read) { return ServeByStore(origin, read); }
 
   std::string Serve(const Origin& origin, const wire::DescribeRequest&) {
-    Reply(origin,
-          wire::Description{identity_.cluster, identity_.node, config_.join, etcd_ != nullptr, config_.types->names()});
+    Reply(origin, wire::Description{identity_.cluster, identity_.node, config_.join, etcd_ != nullptr,
+                                    config_.types->names(), conditions_.List()});
     return "";
   }
 
@@ -245,6 +301,22 @@ class NodeServer {
     return "";
   }
 
+  std::string Serve(const Origin& origin, const wire::RollbackReport& report) {
+    const bool is_line =
+        std::all_of(report.evidence.begin(), report.evidence.end(), [](char c) { return c >= ' ' && c <= '~'; });
+    if (!is_line || report.evidence.empty() || report.evidence.size() > kEvidenceBytesMax)
+      return "the report is malformed";
+    if (conditions_.Has(Condition::kStoreRolledBack)) {
+      Reply(origin, wire::Acknowledgement{});
+      return "";
+    }
+    Acknowledge(origin, [this, report] {
+      guard_->NoteRollback(report.evidence);
+      loop_->Fail(guard_->rollback());
+    });
+    return "";
+  }
+
   void Acknowledge(const Origin& origin, NodeLoop::Task task) {
     loop_->Post(
         [this, origin, task = std::move(task)] {
@@ -257,9 +329,11 @@ class NodeServer {
   const NodeConfig& config_;
   EventLog& log_;
   Metrics metrics_;
+  Conditions conditions_{log_};
   std::unique_ptr<HttpServer> http_;
   std::optional<DataDirectory> directory_;  // stays locked until the store is closed
   Identity identity_;
+  std::optional<RollbackGuard> guard_;  // the loop's
   std::unique_ptr<NodeLoop> loop_;
   std::unique_ptr<PeerLinks> links_;
   std::unique_ptr<LogService> wal_;

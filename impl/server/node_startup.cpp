@@ -7,9 +7,13 @@
 
 #include "impl/machines/lease/lease_rows.h"
 #include "impl/machines/lease/lease_rules.h"
+#include "impl/machines/membership/membership_rows.h"
+#include "impl/machines/migration/migration_rows.h"
+#include "impl/machines/node/node_rows.h"
 #include "impl/machines/node/node_types.h"
 #include "impl/server/client.h"
 #include "impl/server/etcd_records.h"
+#include "impl/server/etcd_service.h"
 #include "impl/wal/posix_folder.h"
 #include "impl/wire/schema.h"
 
@@ -18,6 +22,8 @@ namespace {
 
 constexpr std::int64_t kProbeTimeoutMs = 2000;
 constexpr std::int64_t kProbePauseMs = 50;
+constexpr std::int64_t kRefusedPauseMs = 1000;
+constexpr std::int64_t kPeerProbeMs = 500;
 
 wire::Cluster NewCluster(const NodeConfig& config) {
   std::ostringstream id;
@@ -67,8 +73,14 @@ std::string CheckLists(const NodeConfig& config, const Identity& identity) {
 class ClusterProbe {
  public:
   // `etcd` is null if the store is a node's.
-  ClusterProbe(const NodeConfig& config, etcd::EtcdStore* etcd, const std::function<bool()>& should_stop, EventLog& log)
-      : config_(config), etcd_(etcd), should_stop_(should_stop), log_(log), client_(config.tls) {}
+  ClusterProbe(const NodeConfig& config, etcd::EtcdStore* etcd, const std::function<bool()>& should_stop,
+               Conditions& conditions, EventLog& log)
+      : config_(config),
+        etcd_(etcd),
+        should_stop_(should_stop),
+        conditions_(conditions),
+        log_(log),
+        client_(config.tls) {}
 
   // An etcd that holds no cluster gets `founded`, if there is one.
   tl::expected<wire::Cluster, std::string> FindCluster(const tl::expected<wire::Cluster, std::string>& founded) {
@@ -112,8 +124,44 @@ class ClusterProbe {
     return {};
   }
 
+  // etcd admits a node whatever its certificate for other nodes is. This waits while no active member can be trusted
+  // and one shows a certificate that cannot, as it does if this node was given another authority.
+  tl::expected<void, std::string> AwaitTrustedPeer(const Identity& identity) {
+    if (etcd_ == nullptr || !config_.tls) return {};
+    return Retry([&] { return FindTrustedPeer(identity.node); }).map([](bool) {});
+  }
+
+  // A run that is not recorded in full cannot be projected, so a process without --record releases the hold.
+  tl::expected<void, std::string> HoldHistory() {
+    if (etcd_ == nullptr) return {};
+    if (config_.record.empty()) {
+      (void)etcd_->SetHistoryHold(false);  // if the hold stays, the condition etcd_not_compacted names it
+      return {};
+    }
+    return Retry([this] { return etcd_->SetHistoryHold(true).map([] { return true; }).map_error(Unavailable); })
+        .map([](bool) {});
+  }
+
  private:
   static RequestError Unavailable(const std::string& message) { return {RequestError::kNotSent, message}; }
+
+  // False: no other active member answers.
+  RequestResult<bool> FindTrustedPeer(const std::string& self) {
+    const auto roster = Read(machines::kRosterKey);
+    if (!roster) return tl::make_unexpected(roster.error());
+    RequestResult<bool> result = false;
+    for (const std::string& node : machines::DecodeRoster(roster->at(machines::kRosterKey))) {
+      const auto member = Read(machines::MemberKey(node));
+      const auto process = Read(machines::ProcessKey(node));
+      if (!member || !process) return tl::make_unexpected(member ? process.error() : member.error());
+      if (node == self || !IsHost(machines::DecodeMember(member->at(machines::MemberKey(node))))) continue;
+      const auto peer =
+          client_.Connect(machines::DecodeProcess(process->at(machines::ProcessKey(node))).address, kPeerProbeMs);
+      if (peer) return true;
+      if (peer.error().is_certificate_refused) result = tl::make_unexpected(peer.error());
+    }
+    return result;
+  }
 
   RequestResult<store::Rows> Read(const store::Key& key) {
     if (etcd_ == nullptr) return client_.Read(config_.join, {key}, kProbeTimeoutMs);
@@ -130,8 +178,14 @@ class ClusterProbe {
   auto Retry(const Request& request) -> tl::expected<typename decltype(request())::value_type, std::string> {
     for (bool is_first = true; !should_stop_(); is_first = false) {
       auto reply = request();
+      if (etcd_ != nullptr) UpdateEtcdConditions(*etcd_, true, conditions_);
       if (reply) return std::move(*reply);
       if (reply.error().kind == RequestError::kRejected) return tl::make_unexpected(reply.error().message);
+      if (reply.error().is_certificate_refused) {
+        conditions_.Raise(Condition::kCertificateRefused, reply.error().message);
+        SleepMs(kRefusedPauseMs);
+        continue;
+      }
       if (is_first) log_.Write("waiting_for_store", {{"reason", reply.error().message}});
       SleepMs(kProbePauseMs);
     }
@@ -141,6 +195,7 @@ class ClusterProbe {
   const NodeConfig& config_;
   etcd::EtcdStore* etcd_;
   const std::function<bool()>& should_stop_;
+  Conditions& conditions_;
   EventLog& log_;
   Client client_;
 };
@@ -149,7 +204,8 @@ class ClusterProbe {
 tl::expected<wire::Cluster, std::string> ClusterToFound(const NodeConfig& config,
                                                         const std::optional<Identity>& stored) {
   if (stored)
-    return tl::make_unexpected(config.data + " belongs to the cluster " + stored->cluster.id + ", and etcd holds none");
+    return tl::make_unexpected(config.data + " belongs to the cluster " + stored->cluster.id +
+                               ", and etcd holds none under the prefix " + config.etcd_access.prefix);
   const Identity founder{.node = config.name, .cluster = NewCluster(config)};
   if (std::string problem = CheckLists(config, founder); !problem.empty()) return tl::make_unexpected(problem);
   return founder.cluster;
@@ -157,7 +213,7 @@ tl::expected<wire::Cluster, std::string> ClusterToFound(const NodeConfig& config
 
 tl::expected<Identity, std::string> FindIdentity(const NodeConfig& config, const std::optional<Identity>& stored,
                                                  etcd::EtcdStore* etcd, const std::function<bool()>& should_stop,
-                                                 EventLog& log) {
+                                                 Conditions& conditions, EventLog& log) {
   if (std::string problem = stored ? CheckDirectory(config, *stored) : ""; !problem.empty()) {
     return tl::make_unexpected(problem);
   }
@@ -169,7 +225,7 @@ tl::expected<Identity, std::string> FindIdentity(const NodeConfig& config, const
     return identity;
   }
   if (identity.node.empty()) return tl::make_unexpected("a new node that joins a cluster needs --name");
-  ClusterProbe probe(config, etcd, should_stop, log);
+  ClusterProbe probe(config, etcd, should_stop, conditions, log);
   const auto cluster = probe.FindCluster(ClusterToFound(config, stored));
   if (!cluster) return tl::make_unexpected(cluster.error());
   if (!stored) {
@@ -182,7 +238,10 @@ tl::expected<Identity, std::string> FindIdentity(const NodeConfig& config, const
                                cluster->id);
   }
   if (std::string problem = CheckLists(config, identity); !problem.empty()) return tl::make_unexpected(problem);
-  return probe.AwaitExpiry(identity).map([&identity] { return identity; });
+  return probe.AwaitExpiry(identity)
+      .and_then([&] { return probe.AwaitTrustedPeer(identity); })
+      .and_then([&] { return probe.HoldHistory(); })
+      .map([&identity] { return identity; });
 }
 
 std::string OpenStore(const NodeConfig& config, const wire::RecordStart& start, NodeStartup& startup) {
@@ -190,7 +249,9 @@ std::string OpenStore(const NodeConfig& config, const wire::RecordStart& start, 
   StoreServiceOptions options{startup.directory.store_path(), identity.cluster.id, std::nullopt};
   // RocksDB would create an empty store in place of a lost one.
   if (std::error_code error; identity.process > 0 && !std::filesystem::exists(options.path + "/CURRENT", error)) {
-    return "the store " + options.path + " is missing; restore the data directory from a copy";
+    return "the store " + options.path +
+           " is missing; bring it back. An older version of it has lost commits, and nodes that saw them will stop "
+           "serving";
   }
   if (!config.record.empty()) {
     const auto version = LastRecordedCommit(config.record, identity.process, start);
@@ -212,6 +273,13 @@ std::string OpenWal(NodeStartup& startup) {
   return startup.wal ? "" : opened.error;
 }
 
+std::string OpenGuard(NodeStartup& startup) {
+  auto guard = RollbackGuard::Open(startup.directory.seen_path(), startup.identity.node);
+  if (!guard) return guard.error();
+  startup.guard = std::move(*guard);
+  return "";
+}
+
 std::string CreateRecords(const NodeConfig& config, wire::RecordStart start, NodeStartup& startup) {
   if (startup.store) {
     auto writer = RecordWriter::Create(config.record, startup.identity.process, start);
@@ -230,7 +298,7 @@ std::string CreateRecords(const NodeConfig& config, wire::RecordStart start, Nod
 std::int64_t EtcdTimeoutMs(const NodeConfig& config) { return std::min(config.ttl_ms / 2, kProbeTimeoutMs); }
 
 tl::expected<NodeStartup, std::string> PrepareNode(const NodeConfig& config, const std::function<bool()>& should_stop,
-                                                   EventLog& log) {
+                                                   Conditions& conditions, EventLog& log) {
   const auto clock = config.record.empty() ? std::string() : ClockName();
   if (!clock) return tl::make_unexpected(clock.error());
   auto directory = DataDirectory::Open(config.data);
@@ -242,10 +310,12 @@ tl::expected<NodeStartup, std::string> PrepareNode(const NodeConfig& config, con
   }
   std::unique_ptr<etcd::EtcdStore> etcd;
   if (!config.etcd.empty()) {
-    etcd = std::make_unique<etcd::EtcdStore>(
-        etcd::EtcdOptions{.endpoints = config.etcd, .timeout_ms = EtcdTimeoutMs(config)});
+    etcd = std::make_unique<etcd::EtcdStore>(etcd::EtcdOptions{.endpoints = config.etcd,
+                                                               .prefix = config.etcd_access.prefix,
+                                                               .timeout_ms = EtcdTimeoutMs(config),
+                                                               .tls = config.etcd_access.tls});
   }
-  const auto identity = FindIdentity(config, directory->identity(), etcd.get(), should_stop, log);
+  const auto identity = FindIdentity(config, directory->identity(), etcd.get(), should_stop, conditions, log);
   if (!identity) return tl::make_unexpected(identity.error());
   NodeStartup startup{std::move(*directory), *identity, std::nullopt, std::nullopt, nullptr, std::move(etcd)};
   wire::RecordStart start{.clock = *clock,
@@ -259,6 +329,7 @@ tl::expected<NodeStartup, std::string> PrepareNode(const NodeConfig& config, con
   std::string problem = startup.directory.identity() ? "" : startup.directory.Save(startup.identity);
   if (problem.empty() && identity->store == StoreKind::kEmbedded) problem = OpenStore(config, start, startup);
   if (problem.empty()) problem = OpenWal(startup);
+  if (problem.empty()) problem = OpenGuard(startup);
   ++startup.identity.process;
   if (problem.empty()) problem = startup.directory.Save(startup.identity);
   if (problem.empty() && !config.record.empty()) problem = CreateRecords(config, start, startup);

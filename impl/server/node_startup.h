@@ -1,6 +1,6 @@
 // What a process does before it runs its node: it finds out who it is, and opens its files.
 //
-//   auto startup = PrepareNode(config, should_stop, log);
+//   auto startup = PrepareNode(config, should_stop, conditions, log);
 //
 // Nothing is written until the options, the data directory and the cluster are known to belong together.
 #pragma once
@@ -18,9 +18,12 @@
 #include "impl/etcd/etcd_store.h"
 #include "impl/machines/bugs.h"
 #include "impl/rpc/transport.h"
+#include "impl/server/conditions.h"
 #include "impl/server/data_directory.h"
+#include "impl/server/etcd_flags.h"
 #include "impl/server/event_log.h"
 #include "impl/server/record_files.h"
+#include "impl/server/rollback_guard.h"
 #include "impl/server/store_service.h"
 
 namespace kelpie::server {
@@ -31,13 +34,15 @@ struct NodeConfig {
   std::string data = "kelpie-data";
   std::string name;  // empty: that of the data directory, or n1
   std::string listen = kDefaultAddress;
-  std::string advertise;             // empty: where it listens
-  std::string http;                  // of health and metrics; empty: none
-  std::string join;                  // of the store's node
-  std::vector<std::string> etcd;     // endpoints; with neither these nor `join`, this node has the store
-  std::vector<std::string> members;  // listed at the founding; empty: those of the cluster, or the default
-  std::vector<std::string> actors;   // likewise
-  std::string tools;                 // the program that carries out tool calls; empty: none
+  std::string advertise;          // empty: where it listens
+  std::string http;               // of health and metrics; empty: none
+  std::string join;               // of the store's node
+  std::vector<std::string> etcd;  // endpoints; with neither these nor `join`, this node has the store
+  EtcdAccess etcd_access;
+  std::int64_t etcd_history_ms = 30'000;  // the period of compaction; 0: none
+  std::vector<std::string> members;       // listed at the founding; empty: those of the cluster, or the default
+  std::vector<std::string> actors;        // likewise
+  std::string tools;                      // the program that carries out tool calls; empty: none
   std::int64_t tool_timeout_ms = 5000;
   std::int64_t ttl_ms = 2000;
   std::int64_t rho_per_thousand = 10;
@@ -55,6 +60,7 @@ struct NodeStartup {
   std::unique_ptr<StoreService> store;    // if this node has it; not started
   std::unique_ptr<etcd::EtcdStore> etcd;  // if the cluster is on etcd; attached
   std::unique_ptr<env::Folder> wal = nullptr;
+  std::optional<RollbackGuard> guard = std::nullopt;
 };
 
 // How long one request to etcd may take.
@@ -64,6 +70,6 @@ struct NodeStartup {
 // meanwhile.
 [[nodiscard]] tl::expected<NodeStartup, std::string> PrepareNode(const NodeConfig& config,
                                                                  const std::function<bool()>& should_stop,
-                                                                 EventLog& log);
+                                                                 Conditions& conditions, EventLog& log);
 
 }  // namespace kelpie::server

@@ -33,10 +33,10 @@ std::string ParseAddresses(NodeConfig& config) {
   return is_unreachable ? "a node that listens on all interfaces needs --advertise" : "";
 }
 
-std::string CheckPlainAddress(const std::string& text, const std::string& use) {
+std::string CheckHttpAddress(const std::string& text) {
   const auto address = rpc::ParseAddress(text, true);
   if (!address) return address.error();
-  return rpc::ParseAddress(text, false) ? "" : use + " without TLS, so it must have a loopback address";
+  return rpc::ParseAddress(text, false) ? "" : "HTTP is served without TLS, so it must have a loopback address";
 }
 
 }  // namespace
@@ -50,7 +50,10 @@ tl::expected<machines::Bug, std::string> FindNodeBug(const std::string& name) {
   return tl::make_unexpected(name + " is planted in a system that runs only in the simulator");
 }
 
-std::string CheckEtcdEndpoint(const std::string& text) { return CheckPlainAddress(text, "etcd is reached"); }
+std::string CheckEtcdEndpoint(const std::string& text) {
+  const auto address = rpc::ParseAddress(text, true);
+  return address ? "" : address.error();
+}
 
 int RunNode(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
   return RunNodeWith(actors::SampleTypes(), argc, argv, out, err);
@@ -62,6 +65,7 @@ int RunNodeWith(const actors::Registry& types, int argc, const char* const* argv
   config.types = &types;
   std::string bug;
   TlsOptions tls_options;
+  EtcdFlags etcd_flags;
   const auto check_name = [](const std::string& name) { return wire::CheckName(name); };
   trace::options::Command command(
       "kelpie node",
@@ -71,14 +75,14 @@ int RunNodeWith(const actors::Registry& types, int argc, const char* const* argv
   command.Add("--name", config.name, "the node's name (default: that in the data directory, or the first member)")
       .ValueName("NAME")
       .Check(check_name);
-  command.Add("--listen", config.listen, "without TLS a loopback address; port 0 picks a free port")
+  command.Add("--listen", config.listen, "HOST:PORT, without TLS a loopback address; port 0 picks a free port")
       .ValueName("ADDRESS")
       .ShowDefault();
   command.Add("--advertise", config.advertise, "where peers and clients reach this node (default: where it listens)")
       .ValueName("ADDRESS");
   command.Add("--http", config.http, "serve /health and /metrics at this loopback address")
       .ValueName("ADDRESS")
-      .Check([](const std::string& text) { return CheckPlainAddress(text, "HTTP is served"); });
+      .Check(CheckHttpAddress);
   command.Add("--join", config.join, "join the cluster whose store is at the node with this address")
       .ValueName("ADDRESS");
   command.Add("--etcd", config.etcd, "join or found the cluster whose store is the etcd at these addresses")
@@ -86,6 +90,11 @@ int RunNodeWith(const actors::Registry& types, int argc, const char* const* argv
       .CommaSeparated()
       .Excludes("--join")
       .Check(CheckEtcdEndpoint);
+  etcd_flags.AddTo(command);
+  command.Add("--etcd-history-ms", config.etcd_history_ms, "compact etcd's history that is older than this; 0: never")
+      .Range(0, 86'400'000)
+      .ShowDefault()
+      .Needs("--etcd");
   command
       .Add("--members", config.members,
            "nodes that status lists before they join; any other may join too (default: n1,n2,n3)")
@@ -126,8 +135,12 @@ int RunNodeWith(const actors::Registry& types, int argc, const char* const* argv
   config.bug = FindNodeBug(bug).value();
   const auto tls = tls_options.Load();
   config.tls = tls.value_or(std::nullopt);
-  if (const std::string problem = tls ? ParseAddresses(config) : tls.error(); !problem.empty()) {
-    err << "node: " << problem << "\n";
+  const auto etcd_access = etcd_flags.Load(config.etcd);
+  config.etcd_access = etcd_access.value_or(EtcdAccess());
+  std::string bad_input = tls ? ParseAddresses(config) : tls.error();
+  if (!etcd_access) bad_input = etcd_access.error();
+  if (!bad_input.empty()) {
+    err << "node: " << bad_input << "\n";
     return cluster::kExitBadInput;
   }
 

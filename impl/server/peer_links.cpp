@@ -35,25 +35,26 @@ void PeerLinks::Send(const std::string& address, wire::Body body) {
   if (link.unanswered.size() > kQueueItemsMax) link.unanswered.erase(link.unanswered.begin());
 }
 
-env::MessagePtr PeerLinks::Accept(rpc::Connection connection, tl::expected<wire::Envelope, std::string> envelope) {
+std::optional<wire::Body> PeerLinks::Accept(rpc::Connection connection,
+                                            tl::expected<wire::Envelope, std::string> envelope) {
   const std::string address = AddressOf(connection);
-  if (address.empty()) return nullptr;
+  if (address.empty()) return std::nullopt;
   Link& link = links_.at(address);
   const auto fail = [&](const std::string& reason) {
     log_.Write("bad_reply", {{"address", address}, {"reason", reason}});
     transport_.Close(connection);
-    return nullptr;
+    return std::nullopt;
   };
   if (!envelope) return fail(envelope.error());
   if (const auto* rejection = std::get_if<wire::Rejection>(&envelope->body)) return fail(rejection->reason);
   if (envelope->cluster != cluster_) return fail("the reply is of another cluster");
   const auto request = link.unanswered.extract(envelope->request);
-  if (request.empty()) return nullptr;
+  if (request.empty()) return std::nullopt;
   if (const std::string problem = wire::CheckReply(request.mapped(), envelope->body); !problem.empty()) {
     return fail(problem);
   }
   if (!std::exchange(link.has_replied, true)) log_.Write("connected", {{"address", address}});
-  return wire::MessageOf(std::move(envelope->body));
+  return std::move(envelope->body);
 }
 
 void PeerLinks::Closed(rpc::Connection connection) {

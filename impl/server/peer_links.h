@@ -1,7 +1,7 @@
 // The connections that a node opens: to the store's node, and to its peers.
 //
 //   links.Send(address, transaction);
-//   if (const env::MessagePtr reply = links.Accept(connection, envelope)) node.OnMessage(address, reply);
+//   if (const auto reply = links.Accept(connection, envelope)) node.OnMessage(address, wire::MessageOf(*reply));
 //
 // A connection is opened by the first message, and again by the first one after it broke. Only a well-formed reply to a
 // request of the same connection is passed on. One thread.
@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -28,8 +29,9 @@ class PeerLinks {
       : cluster_(std::move(cluster)), transport_(transport), log_(log) {}
 
   void Send(const std::string& address, wire::Body body);
-  // Null: there is nothing for the node. An error closes the connection.
-  [[nodiscard]] env::MessagePtr Accept(rpc::Connection connection, tl::expected<wire::Envelope, std::string> envelope);
+  // None: there is nothing for the node. An error closes the connection.
+  [[nodiscard]] std::optional<wire::Body> Accept(rpc::Connection connection,
+                                                 tl::expected<wire::Envelope, std::string> envelope);
   void Closed(rpc::Connection connection);
   // Empty if the connection is closed.
   [[nodiscard]] std::string AddressOf(rpc::Connection connection) const;

@@ -21,7 +21,7 @@ tl::expected<std::uint64_t, std::string> ProjectRecords(const ProjectOptions& op
   auto files = ReadRecordFiles(options.records);
   if (!files) return tl::make_unexpected(files.error());
   if (!options.etcd.empty()) {
-    auto commits = ReadEtcdCommits(*files, options.etcd);
+    auto commits = ReadEtcdCommits(*files, options.etcd, options.etcd_access);
     if (!commits) return tl::make_unexpected(commits.error());
     files->push_back(std::move(*commits));
   }
@@ -45,6 +45,7 @@ int RunProject(int argc, const char* const* argv, std::ostream& out, std::ostrea
   ProjectOptions options;
   std::string format = "jsonl";
   bool json = false;
+  EtcdFlags etcd_flags;
   trace::options::Command command("kelpie project",
                                   "Turns the raw records of stopped nodes into a trace that kelpie check reads.");
   command.Add("records", options.records, "the folder that kelpie node --record wrote").Required();
@@ -55,11 +56,15 @@ int RunProject(int argc, const char* const* argv, std::ostream& out, std::ostrea
       .CommaSeparated()
       .SingleValue()
       .Check(CheckEtcdEndpoint);
+  etcd_flags.AddTo(command);
   command.AddFlag("--force", options.force, "replace an earlier trace");
   command.AddFlag("--json", json, "print the result as one JSON object");
   if (const auto exit = command.Parse(argc, argv, out, err)) return *exit;
   options.is_json_lines = format == "jsonl";
-  const auto events = ProjectRecords(options);
+  const auto events = etcd_flags.Load(options.etcd).and_then([&options](const EtcdAccess& access) {
+    options.etcd_access = access;
+    return ProjectRecords(options);
+  });
   if (!events) {
     err << "project: " << events.error() << "\n";
     return cluster::kExitBadInput;

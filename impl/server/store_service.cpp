@@ -22,6 +22,7 @@ tl::expected<std::unique_ptr<StoreService>, std::string> StoreService::Open(cons
   store::OpenedStore opened = store::RocksStore::Open(rocks);
   if (!opened.store) return tl::make_unexpected(opened.error);
   service->store_ = std::move(opened.store);
+  service->torn_bytes_ = opened.torn_bytes;
   return service;
 }
 

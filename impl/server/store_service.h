@@ -45,6 +45,8 @@ class StoreService final : public StoreBackend {
     (void)requests_.Push(std::move(request), size_bytes);
   }
   void Stop() override;
+  // See OpenedStore::torn_bytes.
+  [[nodiscard]] std::uint64_t torn_bytes() const { return torn_bytes_; }
 
  private:
   StoreService() = default;
@@ -56,6 +58,7 @@ class StoreService final : public StoreBackend {
   std::unique_ptr<store::RocksStore> store_;
   std::optional<RecordWriter> records_;
   std::uint64_t forgotten_version_ = 0;
+  std::uint64_t torn_bytes_ = 0;
   WorkQueue<StoreRequest> requests_;
   std::atomic<bool> is_stopping_ = false;
   std::thread thread_;

@@ -14,19 +14,21 @@ tl::expected<std::string, std::string> ReadPem(const std::string& path, const st
 }  // namespace
 
 void TlsOptions::AddTo(trace::options::Command& command) {
-  command.Add("--tls-ca", authority_path_, "use mutual TLS, and trust the certificates that this authority signed")
+  command.Add(stem_ + "-ca", authority_path_, purpose_ + ", and trust the certificates that this authority signed")
       .ValueName("FILE");
-  command.Add("--tls-cert", certificate_path_, "this process's certificate").ValueName("FILE");
-  command.Add("--tls-key", key_path_, "the certificate's private key").ValueName("FILE");
+  command.Add(stem_ + "-cert", certificate_path_, "this process's certificate").ValueName("FILE");
+  command.Add(stem_ + "-key", key_path_, "the certificate's private key").ValueName("FILE");
   command_ = command;
 }
 
 tl::expected<std::optional<rpc::Tls>, std::string> TlsOptions::Load() const {
   // An option with an empty value, as from an unset shell variable, must not turn TLS off.
   int given = 0;
-  for (const char* option : {"--tls-ca", "--tls-cert", "--tls-key"}) given += command_ && command_->IsGiven(option);
+  for (const char* option : {"-ca", "-cert", "-key"}) given += command_ && command_->IsGiven(stem_ + option);
   if (given == 0) return std::nullopt;
-  if (given != 3) return tl::make_unexpected("mutual TLS needs all of --tls-ca, --tls-cert and --tls-key");
+  if (given != 3) {
+    return tl::make_unexpected("mutual TLS needs all of " + stem_ + "-ca, " + stem_ + "-cert and " + stem_ + "-key");
+  }
   const auto authority = ReadPem(authority_path_, "CERTIFICATE");
   if (!authority) return tl::make_unexpected(authority.error());
   const auto certificate = ReadPem(certificate_path_, "CERTIFICATE");

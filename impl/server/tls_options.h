@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <tl/expected.hpp>
+#include <utility>
 
 #include "impl/rpc/transport.h"
 #include "trace/options/command.h"
@@ -16,12 +17,18 @@ namespace kelpie::server {
 
 class TlsOptions {
  public:
+  // The options are STEM-ca, STEM-cert and STEM-key. `purpose` begins the help of the first.
+  explicit TlsOptions(std::string stem = "--tls", std::string purpose = "use mutual TLS")
+      : stem_(std::move(stem)), purpose_(std::move(purpose)) {}
+
   // Requires: this outlives the command's Parse.
   void AddTo(trace::options::Command& command);
   // None: no option was given. It is an error to give only some.
   [[nodiscard]] tl::expected<std::optional<rpc::Tls>, std::string> Load() const;
 
  private:
+  std::string stem_;
+  std::string purpose_;
   std::optional<trace::options::Command> command_;
   std::string authority_path_;
   std::string certificate_path_;

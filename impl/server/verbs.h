@@ -10,6 +10,7 @@
 
 #include "impl/actors/registry.h"
 #include "impl/machines/bugs.h"
+#include "impl/server/etcd_flags.h"
 
 namespace kelpie::server {
 
@@ -36,6 +37,7 @@ struct ProjectOptions {
   bool is_json_lines = true;
   bool force = false;
   std::vector<std::string> etcd;  // endpoints, if the commits are in its history
+  EtcdAccess etcd_access = {};
 };
 // Returns the number of events.
 [[nodiscard]] tl::expected<std::uint64_t, std::string> ProjectRecords(const ProjectOptions& options);

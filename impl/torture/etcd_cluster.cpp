@@ -79,7 +79,7 @@ bool EtcdCluster::Kill(std::size_t member) {
 std::optional<std::size_t> EtcdCluster::FindLeader() const {
   const std::vector<std::string> endpoints = Endpoints();
   for (std::size_t member = 0; member < members_.size(); ++member) {
-    if (members_[member].process && etcd::IsLeader(endpoints[member], kLeaderQueryMs)) return member;
+    if (members_[member].process && etcd::IsLeader(endpoints[member], std::nullopt, kLeaderQueryMs)) return member;
   }
   return std::nullopt;
 }

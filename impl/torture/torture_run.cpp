@@ -73,7 +73,7 @@ void SaveEtcdCommits(LocalCluster& cluster) {
   cluster.etcd()->StartAll();
   cluster.Await("etcd to elect a leader", [&cluster] { return cluster.etcd()->FindLeader().has_value(); });
   const auto commits = server::ReadRecordFiles(records).and_then(
-      [&cluster](const auto& files) { return server::ReadEtcdCommits(files, cluster.etcd()->Endpoints()); });
+      [&cluster](const auto& files) { return server::ReadEtcdCommits(files, cluster.etcd()->Endpoints(), {}); });
   if (!commits) throw StalledError(commits.error());
   std::ofstream file(records + "/store.1.rec", std::ios::binary);
   if (!(file << commits->bytes << std::flush)) throw StalledError("cannot write " + records + "/store.1.rec");

@@ -68,6 +68,11 @@ struct BodyEncoder {
   void operator()(const Description& body) const {
     proto::Description& description = *out.mutable_description();
     ToProto(body.cluster, *description.mutable_cluster());
+    for (const NodeCondition& condition : body.conditions) {
+      proto::NodeCondition& encoded = *description.add_conditions();
+      encoded.set_name(condition.name);
+      encoded.set_reason(condition.reason);
+    }
     description.set_node(body.node);
     description.set_store_address(body.store_address);
     description.set_uses_etcd(body.uses_etcd);
@@ -78,6 +83,7 @@ struct BodyEncoder {
     out.mutable_move_request()->set_target(body.target);
   }
   void operator()(const DrainRequest& body) const { out.mutable_drain_request()->set_is_undone(body.is_undone); }
+  void operator()(const RollbackReport& body) const { out.set_rollback_report(body.evidence); }
   void operator()(const Acknowledgement&) const { out.mutable_acknowledgement(); }
   void operator()(const Rejection& body) const { out.mutable_rejection()->set_reason(body.reason); }
   void operator()(const machines::ClientCall& body) const { EncodeCall(body, *out.mutable_client_call()); }
@@ -113,6 +119,12 @@ store::ReadReply ReadReplyOf(const proto::ReadReply& reply) {
   return out;
 }
 
+std::vector<NodeCondition> ConditionsOf(const proto::Description& description) {
+  std::vector<NodeCondition> conditions;
+  for (const proto::NodeCondition& one : description.conditions()) conditions.push_back({one.name(), one.reason()});
+  return conditions;
+}
+
 Body DecodeBody(const proto::Envelope& in) {
   switch (in.body_case()) {
     case proto::Envelope::kTransaction: return FromProto(in.transaction());
@@ -134,10 +146,12 @@ Body DecodeBody(const proto::Envelope& in) {
                          description.node(),
                          description.store_address(),
                          description.uses_etcd(),
-                         {description.actor_types().begin(), description.actor_types().end()}};
+                         {description.actor_types().begin(), description.actor_types().end()},
+                         ConditionsOf(description)};
     }
     case proto::Envelope::kMoveRequest: return MoveRequest{in.move_request().actor(), in.move_request().target()};
     case proto::Envelope::kDrainRequest: return DrainRequest{in.drain_request().is_undone()};
+    case proto::Envelope::kRollbackReport: return RollbackReport{in.rollback_report()};
     case proto::Envelope::kAcknowledgement: return Acknowledgement{};
     case proto::Envelope::kRejection: return Rejection{in.rejection().reason()};
     case proto::Envelope::kClientCall: return DecodeCall(in.client_call());

@@ -34,12 +34,19 @@ struct Cluster {
 // The only request that needs no cluster id.
 struct DescribeRequest {};
 
+// A lasting fault of a node.
+struct NodeCondition {
+  std::string name;
+  std::string reason;
+};
+
 struct Description {
   Cluster cluster;
   std::string node;
   std::string store_address;  // where rows can be read; empty: at this node
   bool uses_etcd = false;
   std::vector<std::string> actor_types = {};
+  std::vector<NodeCondition> conditions = {};
 };
 
 // To the primary. The acknowledgement says that it arrived, and the store shows what became of it.
@@ -53,6 +60,11 @@ struct DrainRequest {
   bool is_undone = false;
 };
 
+// To the store's node: the store has lost commits that it acknowledged to the sender. Acknowledged like a move.
+struct RollbackReport {
+  std::string evidence;
+};
+
 struct Acknowledgement {};
 
 // The last message of a connection: the receiver did not act on a message, and reads no further ones.
@@ -63,7 +75,7 @@ struct Rejection {
 using Body = std::variant<store::Transaction, store::TransactionReply, store::ReadRequest, store::ReadReply,
                           machines::MigrationOrder, DescribeRequest, Description, MoveRequest, DrainRequest,
                           Acknowledgement, Rejection, machines::ClientCall, machines::CallResult, machines::PeerCall,
-                          machines::PeerAnswer, machines::MoveInput>;
+                          machines::PeerAnswer, machines::MoveInput, RollbackReport>;
 
 struct Envelope {
   std::string cluster;

@@ -94,12 +94,12 @@ TEST(ServerTest, WithoutTlsOnlyLoopbackAddressesAreAccepted) {
   EXPECT_EQ(rpc::ParseAddress("localhost:07400", false).value(), "127.0.0.1:7400");
   EXPECT_EQ(rpc::ParseAddress("127.1.2.3:0", false).value(), "127.1.2.3:0");
   EXPECT_EQ(rpc::ParseAddress("[0::1]:1", false).value(), "[::1]:1");
-  for (const char* text : {"0.0.0.0:1", "[::]:1", "128.0.0.1:1", "[127::1]:1"}) {
+  for (const char* text : {"0.0.0.0:1", "[::]:1", "128.0.0.1:1", "[127::1]:1", "127.0.0.1.example:1", "unix:1"}) {
     EXPECT_THAT(rpc::ParseAddress(text, false).error(), HasSubstr("is not a loopback address")) << text;
     EXPECT_EQ(rpc::ParseAddress(text, true).value(), text);
   }
   for (const char* text : {"", "7400", ":1", "127.0.0.1", "127.0.0.1:", "127.0.0.1:65536", "127.0.0.1:-1",
-                           "127.0.0.1:1x", "127.0.0.1.example:1", "127.1:1", "unix:1", "127.0.0.1:1,0.0.0.0:1"}) {
+                           "127.0.0.1:1x", "a..b:1", "0x7f:1", "127.1:1", "unix:/a:1", "127.0.0.1:1,0.0.0.0:1"}) {
     EXPECT_THAT(rpc::ParseAddress(text, true).error(), HasSubstr("is not an address")) << text;
   }
 }

@@ -36,7 +36,8 @@ std::vector<wire::Body> Bodies() {
           result,
           machines::PeerCall{"p", {6, 7}, 8, call},
           machines::PeerAnswer{{6, 7}, 8, result, "o"},
-          machines::MoveInput{"a1", "n2"}};
+          machines::MoveInput{"a1", "n2"},
+          wire::RollbackReport{"e"}};
 }
 
 std::string Hex(const std::string& bytes) {
@@ -48,22 +49,23 @@ std::string Hex(const std::string& bytes) {
 
 TEST(WireTest, EveryKindOfMessageKeepsItsBytes) {
   const std::vector<std::string> expected = {
-      "0802120163180122200a080a026e311002180312014c1a050a016b100422050a01761a0022030a0174",
-      "080212016318012a1a0a080a026e31100218031001180120052a016b32050a01761006",
-      "0802120163180132100a080a026e311002180312016b1201ff",
-      "080212016318013a200a080a026e311002180310021a120a016b10071a017822080a026e3110021803",
-      "08021201631801420c0a026131100818092002280a",
-      "080212016318014a00",
-      "0802120163180152170a0c0a02633112026e311a02613112026e311a01732001",
-      "080212016318016a080a02613112026e32",
-      "0802120163180172020801",
-      "080212016318017a00",
-      "080212016318018201030a0172",
-      "080212016318018a010e0a026131120163180522016d2801",
-      "080212016318019201050801120172",
-      "080212016318019a01170a026131120163180522016d2801320170380640074808",
-      "08021201631801a2010e08011201721a016f200628073008",
-      "08021201631801aa01080a02613112026e32"};
+      "0803120163180122200a080a026e311002180312014c1a050a016b100422050a01761a0022030a0174",
+      "080312016318012a1a0a080a026e31100218031001180120052a016b32050a01761006",
+      "0803120163180132100a080a026e311002180312016b1201ff",
+      "080312016318013a200a080a026e311002180310021a120a016b10071a017822080a026e3110021803",
+      "08031201631801420c0a026131100818092002280a",
+      "080312016318014a00",
+      "0803120163180152170a0c0a02633112026e311a02613112026e311a01732001",
+      "080312016318016a080a02613112026e32",
+      "0803120163180172020801",
+      "080312016318017a00",
+      "080312016318018201030a0172",
+      "080312016318018a010e0a026131120163180522016d2801",
+      "080312016318019201050801120172",
+      "080312016318019a01170a026131120163180522016d2801320170380640074808",
+      "08031201631801a2010e08011201721a016f200628073008",
+      "08031201631801aa01080a02613112026e32",
+      "08031201631801c2020165"};
   std::vector<std::string> encoded;
   for (const wire::Body& body : Bodies()) {
     const std::string bytes = wire::Encode({"c", 1, body});
@@ -81,8 +83,8 @@ TEST(WireTest, TheDecoderSaysWhatIsWrong) {
   EXPECT_EQ(wire::Decode("\xff").error(), "the message is not a protobuf envelope");
   EXPECT_THAT(wire::Decode("").error(), HasSubstr("protocol version 0"));
   EXPECT_THAT(wire::Decode("\x08\x01").error(), HasSubstr("protocol version 1"));
-  EXPECT_EQ(wire::Decode("\x08\x02").error(), "the message is of no known kind");
-  EXPECT_EQ(wire::Decode("\x08\x02\x2a\x02\x10\x03").error(), "an enumeration has the unknown value 3");
+  EXPECT_EQ(wire::Decode("\x08\x03").error(), "the message is of no known kind");
+  EXPECT_EQ(wire::Decode("\x08\x03\x2a\x02\x10\x03").error(), "an enumeration has the unknown value 3");
 }
 
 TEST(WireTest, AlteredBytesAreDecodedOrRejected) {
