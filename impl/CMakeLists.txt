@@ -118,7 +118,7 @@ if(KELPIE_NODE OR KELPIE_TESTS)
   target_link_libraries(kelpie_impl_server PRIVATE kelpie_impl_node_service_proto)
   kelpie_room(impl/torture
     SOURCES proxy.cpp child_process.cpp history.cpp local_cluster.cpp workload.cpp unattended.cpp nemesis.cpp torture_run.cpp
-            torture_verb.cpp etcd_cluster.cpp tool_ledger.cpp
+            torture_verb.cpp etcd_cluster.cpp tool_ledger.cpp namespaces.cpp
     DEPENDS impl/server impl/main impl/sim trace/options trace/file)
   add_executable(kelpie-node torture/kelpie_node_main.cpp)
   target_link_libraries(kelpie-node PRIVATE kelpie_impl_torture kelpie_warnings)

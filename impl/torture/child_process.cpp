@@ -1,6 +1,7 @@
 #include "impl/torture/child_process.h"
 
 #include <fcntl.h>
+#include <sched.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
@@ -8,6 +9,8 @@
 
 #include <cerrno>
 #include <csignal>
+#include <cstdlib>
+#include <sstream>
 #include <system_error>
 
 #include "impl/server/posix.h"
@@ -20,7 +23,17 @@ constexpr int kExitBySignal = 128;
 
 }  // namespace
 
-ChildProcess::ChildProcess(const std::vector<std::string>& command, const std::string& output_path) {
+std::string FindProgram(const std::string& name, const std::string& package) {
+  const char* path = std::getenv("PATH");
+  std::istringstream folders(std::string(path == nullptr ? "" : path) + ":/usr/sbin");
+  for (std::string program; std::getline(folders, program, ':');) {
+    program.append("/").append(name);
+    if (access(program.c_str(), X_OK) == 0) return program;
+  }
+  throw std::system_error(ENOENT, std::generic_category(), name + " (Debian's " + package + ") is not in PATH");
+}
+
+ChildProcess::ChildProcess(const std::vector<std::string>& command, const std::string& output_path, int net) {
   const server::Descriptor output(open(output_path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644));
   if (!output.is_open()) throw std::system_error(errno, std::generic_category(), "cannot create " + output_path);
   std::vector<char*> arguments;
@@ -35,7 +48,8 @@ ChildProcess::ChildProcess(const std::vector<std::string>& command, const std::s
   // The child gets its own process group: the kernel sends SIGHUP to a group that is orphaned while a member is
   // stopped.
   if (setpgid(0, 0) == 0 && prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 && getppid() == parent &&
-      dup2(output.number(), STDOUT_FILENO) >= 0 && dup2(output.number(), STDERR_FILENO) >= 0) {
+      (net < 0 || setns(net, CLONE_NEWNET) == 0) && dup2(output.number(), STDOUT_FILENO) >= 0 &&
+      dup2(output.number(), STDERR_FILENO) >= 0) {
     execv(arguments.front(), arguments.data());
   }
   _exit(kExitCannotExecute);

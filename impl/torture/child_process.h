@@ -13,10 +13,14 @@
 
 namespace kelpie::torture {
 
+// Returns the path of a program in PATH or /usr/sbin. The error names Debian's package.
+[[nodiscard]] std::string FindProgram(const std::string& name, const std::string& package);
+
 class ChildProcess {
  public:
-  // Standard output and standard error go to a new file.
-  ChildProcess(const std::vector<std::string>& command, const std::string& output_path);
+  // Standard output and standard error go to a new file. `net` is a descriptor of the network namespace that the
+  // process runs in; -1: that of this thread.
+  ChildProcess(const std::vector<std::string>& command, const std::string& output_path, int net = -1);
   ~ChildProcess() { (void)Kill(); }
   ChildProcess(const ChildProcess&) = delete;
   ChildProcess& operator=(const ChildProcess&) = delete;

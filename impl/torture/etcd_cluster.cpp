@@ -1,12 +1,6 @@
 #include "impl/torture/etcd_cluster.h"
 
-#include <unistd.h>
-
-#include <cerrno>
-#include <cstdlib>
 #include <filesystem>
-#include <sstream>
-#include <system_error>
 #include <utility>
 
 #include "impl/etcd/etcd_store.h"
@@ -16,15 +10,11 @@ namespace kelpie::torture {
 namespace {
 
 constexpr std::int64_t kLeaderQueryMs = 1000;
+constexpr std::uint16_t kEtcdClientPort = 2379;
+constexpr std::uint16_t kEtcdPeerPort = 2380;
 
-std::string FindEtcd() {
-  const char* path = std::getenv("PATH");
-  std::istringstream folders(path == nullptr ? "" : path);
-  for (std::string program; std::getline(folders, program, ':');) {
-    program += "/etcd";
-    if (access(program.c_str(), X_OK) == 0) return program;
-  }
-  throw std::system_error(ENOENT, std::generic_category(), "etcd (Debian's etcd-server) is not in PATH");
+std::string UrlOf(const char* scheme, const std::string& host, std::uint16_t port) {
+  return scheme + ("://" + host) + ":" + std::to_string(port);
 }
 
 std::string RandomLoopbackHost() {
@@ -35,39 +25,60 @@ std::string RandomLoopbackHost() {
 
 }  // namespace
 
-EtcdCluster::EtcdCluster(std::string folder, std::size_t size)
-    : folder_(std::move(folder)), program_(FindEtcd()), host_(RandomLoopbackHost()), members_(size) {
+EtcdCluster::EtcdCluster(std::string folder, std::size_t size, const Namespaces* namespaces)
+    : folder_(std::move(folder)),
+      program_(FindProgram("etcd", "etcd-server")),
+      namespaces_(namespaces),
+      members_(size) {
   std::filesystem::create_directories(folder_ + "/logs");
+  const std::string loopback = RandomLoopbackHost();
   std::vector<Listener> reserved;
   for (std::size_t i = 0; i < size; ++i) {
-    members_[i].name = "etcd" + std::to_string(i + 1);
-    members_[i].client_port = reserved.emplace_back(ListenOnFreePort(host_)).port;
-    members_[i].peer_port = reserved.emplace_back(ListenOnFreePort(host_)).port;
+    Member& member = members_[i];
+    member.name = NameOf(i);
+    const bool has_host = namespaces_ != nullptr;
+    member.host = has_host ? namespaces_->HostOf(member.name).ip : loopback;
+    member.client_port = has_host ? kEtcdClientPort : reserved.emplace_back(ListenOnFreePort(loopback)).port;
+    member.peer_port = has_host ? kEtcdPeerPort : reserved.emplace_back(ListenOnFreePort(loopback)).port;
   }
 }
 
 std::vector<std::string> EtcdCluster::Endpoints() const {
   std::vector<std::string> endpoints;
   endpoints.reserve(members_.size());
-  for (const Member& member : members_) endpoints.push_back(host_ + ":" + std::to_string(member.client_port));
+  for (const Member& member : members_) endpoints.push_back(member.host + ":" + std::to_string(member.client_port));
   return endpoints;
+}
+
+std::optional<rpc::Tls> EtcdCluster::ClientTls() const {
+  return namespaces_ == nullptr ? std::nullopt : std::optional(namespaces_->client_tls());
 }
 
 void EtcdCluster::StartAll() {
   std::string peers;
-  for (const Member& peer : members_) peers += (peers.empty() ? "" : ",") + peer.name + "=" + UrlOf(peer.peer_port);
+  for (const Member& peer : members_) {
+    peers += (peers.empty() ? "" : ",") + peer.name + "=" + UrlOf("http", peer.host, peer.peer_port);
+  }
   for (Member& member : members_) {
     if (member.process) continue;
-    const std::vector<std::string> command = {program_,
-                                              "--name=" + member.name,
-                                              "--data-dir=" + folder_ + "/data/" + member.name,
-                                              "--listen-client-urls=" + UrlOf(member.client_port),
-                                              "--advertise-client-urls=" + UrlOf(member.client_port),
-                                              "--listen-peer-urls=" + UrlOf(member.peer_port),
-                                              "--initial-advertise-peer-urls=" + UrlOf(member.peer_port),
-                                              "--initial-cluster=" + peers};
+    const Host* host = namespaces_ == nullptr ? nullptr : &namespaces_->HostOf(member.name);
+    const std::string client_url = UrlOf(host == nullptr ? "http" : "https", member.host, member.client_port);
+    const std::string peer_url = UrlOf("http", member.host, member.peer_port);
+    std::vector<std::string> command = {program_,
+                                        "--name=" + member.name,
+                                        "--data-dir=" + folder_ + "/data/" + member.name,
+                                        "--listen-client-urls=" + client_url,
+                                        "--advertise-client-urls=" + client_url,
+                                        "--listen-peer-urls=" + peer_url,
+                                        "--initial-advertise-peer-urls=" + peer_url,
+                                        "--initial-cluster=" + peers};
+    if (host != nullptr) {
+      command.insert(command.end(), {"--client-cert-auth", "--trusted-ca-file=" + host->authority_path,
+                                     "--cert-file=" + host->certificate_path, "--key-file=" + host->key_path});
+    }
     member.log_path = folder_ + "/logs/" + member.name + "." + std::to_string(++member.starts) + ".log";
-    member.process = std::make_unique<ChildProcess>(command, member.log_path);
+    member.process =
+        std::make_unique<ChildProcess>(command, member.log_path, host == nullptr ? -1 : host->net.number());
   }
 }
 
@@ -79,7 +90,7 @@ bool EtcdCluster::Kill(std::size_t member) {
 std::optional<std::size_t> EtcdCluster::FindLeader() const {
   const std::vector<std::string> endpoints = Endpoints();
   for (std::size_t member = 0; member < members_.size(); ++member) {
-    if (members_[member].process && etcd::IsLeader(endpoints[member], std::nullopt, kLeaderQueryMs)) return member;
+    if (members_[member].process && etcd::IsLeader(endpoints[member], ClientTls(), kLeaderQueryMs)) return member;
   }
   return std::nullopt;
 }

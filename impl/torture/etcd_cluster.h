@@ -4,7 +4,8 @@
 //   etcd.StartAll();  etcd.Kill(0);
 //
 // The folder gets data/etcdI and logs/etcdI.K.log. A member keeps its ports when it restarts. To keep other programs
-// from taking them meanwhile, the cluster has a loopback address of its own. Errors throw std::system_error.
+// from taking them meanwhile, the cluster has a loopback address of its own. With namespaces each member runs on the
+// host of its name instead, and requires mutual TLS of its clients. Errors throw std::system_error.
 #pragma once
 
 #include <cstddef>
@@ -15,17 +16,21 @@
 #include <vector>
 
 #include "impl/torture/child_process.h"
+#include "impl/torture/namespaces.h"
 
 namespace kelpie::torture {
 
 class EtcdCluster {
  public:
-  EtcdCluster(std::string folder, std::size_t size);
+  // Requires: the namespaces, if any, have a host for each name of NameOf, and outlive the cluster.
+  EtcdCluster(std::string folder, std::size_t size, const Namespaces* namespaces = nullptr);
 
+  [[nodiscard]] static std::string NameOf(std::size_t member) { return "etcd" + std::to_string(member + 1); }
   [[nodiscard]] std::size_t size() const { return members_.size(); }
-  [[nodiscard]] const std::string& host() const { return host_; }
+  [[nodiscard]] const std::string& HostOf(std::size_t member) const { return members_[member].host; }
   [[nodiscard]] std::uint16_t ClientPort(std::size_t member) const { return members_[member].client_port; }
   [[nodiscard]] std::vector<std::string> Endpoints() const;
+  [[nodiscard]] std::optional<rpc::Tls> ClientTls() const;
 
   // Starts the members that have no process, and does not wait for them.
   void StartAll();
@@ -38,17 +43,17 @@ class EtcdCluster {
  private:
   struct Member {
     std::string name;
+    std::string host;
     std::uint16_t client_port = 0;
     std::uint16_t peer_port = 0;
     std::unique_ptr<ChildProcess> process;
     int starts = 0;
     std::string log_path;
   };
-  [[nodiscard]] std::string UrlOf(std::uint16_t port) const { return "http://" + host_ + ":" + std::to_string(port); }
 
   std::string folder_;
   std::string program_;
-  std::string host_;
+  const Namespaces* namespaces_;
   std::vector<Member> members_;
 };
 

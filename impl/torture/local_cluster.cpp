@@ -13,35 +13,49 @@ namespace {
 
 constexpr std::int64_t kAwaitPollMs = 10;
 constexpr std::size_t kEtcdMembers = 3;
+constexpr const char* kHostPort = ":7400";
+constexpr std::int64_t kSlowLinkLossPercent = 20;
 
 // 0: the log does not name it yet.
 std::uint16_t PortInLog(const std::string& path) {
-  constexpr std::string_view kListening = R"("event":"listening","address":"127.0.0.1:)";
+  constexpr std::string_view kListening = R"("event":"listening","address":")";
   const std::string log = server::ReadWholeFile(path).value_or("");
   const std::size_t at = log.find(kListening);
   std::uint16_t port = 0;
   if (at != std::string::npos && log.find('\n', at) != std::string::npos) {
-    std::from_chars(log.data() + at + kListening.size(), log.data() + log.size(), port);
+    std::from_chars(log.data() + log.find(':', at + kListening.size()) + 1, log.data() + log.size(), port);
   }
   return port;
 }
 
+std::unique_ptr<Namespaces> MakeNamespaces(const LocalClusterOptions& options) {
+  if (!options.uses_namespaces) return nullptr;
+  std::vector<std::string> hosts = options.members;
+  for (std::size_t member = 0; options.uses_etcd && member < kEtcdMembers; ++member) {
+    hosts.push_back(EtcdCluster::NameOf(member));
+  }
+  return std::make_unique<Namespaces>(options.folder, std::move(hosts));
+}
+
 }  // namespace
 
-LocalCluster::LocalCluster(LocalClusterOptions options) : options_(std::move(options)) {
+LocalCluster::LocalCluster(LocalClusterOptions options)
+    : options_(std::move(options)), namespaces_(MakeNamespaces(options_)) {
+  if (namespaces_) client_tls_ = namespaces_->client_tls();
   std::filesystem::create_directories(options_.folder + "/logs");
-  if (options_.uses_etcd) etcd_ = std::make_unique<EtcdCluster>(options_.folder, kEtcdMembers);
+  if (options_.uses_etcd) etcd_ = std::make_unique<EtcdCluster>(options_.folder, kEtcdMembers, namespaces_.get());
   for (const std::string& name : options_.members) {
     Node& node = nodes_[name] = {.from_clients = proxy_.AddLink(), .from_peers = proxy_.AddLink()};
     for (std::size_t member = 0; member < (etcd_ ? kEtcdMembers : 1); ++member) {
       node.to_store.push_back(proxy_.AddLink());
-      if (etcd_) proxy_.SetTarget(node.to_store.back(), etcd_->ClientPort(member), etcd_->host());
+      if (etcd_) proxy_.SetTarget(node.to_store.back(), etcd_->ClientPort(member), etcd_->HostOf(member));
     }
   }
   if (etcd_) etcd_->StartAll();
 }
 
 std::string LocalCluster::ClientAddress(const std::string& node) const {
+  if (namespaces_) return namespaces_->HostOf(node).ip + kHostPort;
   const Node& state = nodes_.at(node);
   return options_.is_bare ? "127.0.0.1:" + std::to_string(state.port) : proxy_.AddressOf(state.from_clients);
 }
@@ -54,6 +68,31 @@ std::size_t LocalCluster::CountLogged(const std::string& node, const std::string
   return count;
 }
 
+std::vector<std::string> LocalCluster::NetworkOptions(const std::string& node) const {
+  std::vector<std::string> words = {"--listen", namespaces_ ? ClientAddress(node) : "127.0.0.1:0"};
+  const auto add = [&words](const std::string& option, const std::string& value) {
+    words.insert(words.end(), {option, value});
+  };
+  const std::string& first = options_.members.front();
+  if (!options_.is_bare && !namespaces_) {
+    add("--advertise", proxy_.AddressOf(nodes_.at(node).from_peers));
+    if (!etcd_ && node == first) return words;
+    for (const Proxy::Link link : nodes_.at(node).to_store) add(etcd_ ? "--etcd" : "--join", proxy_.AddressOf(link));
+    return words;
+  }
+  if (etcd_) add("--etcd", server::JoinNames(etcd_->Endpoints()));
+  if (!etcd_ && node != first) add("--join", ClientAddress(first));
+  if (!namespaces_) return words;
+  const auto add_tls = [&add, &host = namespaces_->HostOf(node)](const std::string& stem) {
+    add(stem + "-ca", host.authority_path);
+    add(stem + "-cert", host.certificate_path);
+    add(stem + "-key", host.key_path);
+  };
+  add_tls("--tls");
+  if (etcd_) add_tls("--etcd");
+  return words;
+}
+
 void LocalCluster::Start(const std::string& node) {
   Node& state = nodes_.at(node);
   std::vector<std::string> command = {options_.program, "node"};
@@ -63,21 +102,15 @@ void LocalCluster::Start(const std::string& node) {
   add("--name", node);
   add("--data", options_.folder + "/data/" + node);
   if (!options_.is_bare) add("--record", options_.folder + "/records");
-  add("--listen", "127.0.0.1:0");
-  if (!options_.is_bare) add("--advertise", proxy_.AddressOf(state.from_peers));
   add("--members", options_.members.front());
   if (!options_.tools.empty()) add("--tools", options_.tools);
   add("--tool-timeout-ms", std::to_string(options_.ttl_ms));
   add("--ttl-ms", std::to_string(options_.ttl_ms));
-  if (options_.is_bare) {
-    if (etcd_) add("--etcd", server::JoinNames(etcd_->Endpoints()));
-    if (!etcd_ && node != options_.members.front()) add("--join", ClientAddress(options_.members.front()));
-  } else if (etcd_ || node != options_.members.front()) {
-    for (const Proxy::Link link : state.to_store) add(etcd_ ? "--etcd" : "--join", proxy_.AddressOf(link));
-  }
+  for (std::string& word : NetworkOptions(node)) command.push_back(std::move(word));
   if (!options_.bug.empty()) add("--bug", options_.bug);
   state.log_path = options_.folder + "/logs/" + node + "." + std::to_string(++state.starts) + ".log";
-  state.process = std::make_unique<ChildProcess>(command, state.log_path);
+  state.process = std::make_unique<ChildProcess>(command, state.log_path,
+                                                 namespaces_ ? namespaces_->HostOf(node).net.number() : -1);
   std::uint16_t port = 0;
   Await(node + " to listen", [&] {
     port = PortInLog(state.log_path);
@@ -122,6 +155,13 @@ bool LocalCluster::FillDisk(const std::string& node, std::uint64_t slack_bytes) 
 }
 
 std::uint64_t LocalCluster::SetFault(const std::string& node, LinkFault fault) {
+  if (namespaces_) {
+    const std::int64_t slow_percent = fault.delay_ms > 0 ? kSlowLinkLossPercent : 0;
+    std::vector<PacketLoss> losses = {{{node}, namespaces_->names(), fault.holds_requests ? 100 : slow_percent},
+                                      {namespaces_->names(), {node}, fault.holds_replies ? 100 : slow_percent}};
+    std::erase_if(losses, [](const PacketLoss& loss) { return loss.percent == 0; });
+    return namespaces_->Drop(losses);
+  }
   std::uint64_t bytes = proxy_.SetFault(nodes_.at(node).from_peers, fault);
   for (const Proxy::Link link : nodes_.at(node).to_store) bytes += proxy_.SetFault(link, fault);
   return bytes;

@@ -1,4 +1,4 @@
-// The processes of a cluster on this machine, with a proxy in every link.
+// The processes of a cluster on this machine, with a proxy in every link or each in a network namespace.
 //
 //   LocalCluster cluster({.program = path, .folder = "run", .members = {"n1", "n2"}, .actors = {"a1"}});
 //   cluster.Start("n1");  cluster.Kill("n1");
@@ -12,12 +12,14 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <stdexcept>
 #include <string>
 #include <vector>
 
 #include "impl/torture/child_process.h"
 #include "impl/torture/etcd_cluster.h"
+#include "impl/torture/namespaces.h"
 #include "impl/torture/proxy.h"
 
 namespace kelpie::torture {
@@ -43,21 +45,27 @@ struct LocalClusterOptions {
   std::string tools = {};             // the program for --tools; empty: none
   bool is_bare = false;               // for benchmarks: nothing is recorded, and no link passes through the proxy
   std::string bug = {};               // empty: none
+  bool uses_namespaces = false;
 };
 
 class LocalCluster {
  public:
+  // With namespaces, it throws and requires what their constructor does.
   explicit LocalCluster(LocalClusterOptions options);
 
   [[nodiscard]] const LocalClusterOptions& options() const { return options_; }
   // It stays the same when the node restarts, and no fault of a link applies to it.
   [[nodiscard]] std::string ClientAddress(const std::string& node) const;
 
+  [[nodiscard]] const std::optional<rpc::Tls>& client_tls() const { return client_tls_; }
+
   // Returns how often the node's present process has logged the event.
   [[nodiscard]] std::size_t CountLogged(const std::string& node, const std::string& event) const;
 
   // Null if the store is embedded.
   [[nodiscard]] EtcdCluster* etcd() { return etcd_.get(); }
+  // Null on the loopback interface.
+  [[nodiscard]] Namespaces* namespaces() { return namespaces_.get(); }
 
   // Returns once the process listens. Requires: the node has no process.
   void Start(const std::string& node);
@@ -70,7 +78,9 @@ class LocalCluster {
   bool LimitFiles(const std::string& node, std::uint64_t slack_bytes);
   // Requires: the node has a process.
   [[nodiscard]] ChildProcess& ProcessOf(const std::string& node) { return *nodes_.at(node).process; }
-  // Of the node's link to the store and of its peers' links to it. They return what Proxy's functions return.
+  // Of the node's link to the store and of its peers' links to it. They return what Proxy's functions return. With
+  // namespaces a fault applies to all packets between the node and other hosts, and replaces any other fault; a delay
+  // is that of retransmissions, and no connection is reset.
   std::uint64_t SetFault(const std::string& node, LinkFault fault);
   std::uint64_t ResetLinks(const std::string& node);
 
@@ -92,10 +102,14 @@ class LocalCluster {
     std::string log_path;
   };
 
+  // The options of a node that say where it listens, and how it reaches the store.
+  [[nodiscard]] std::vector<std::string> NetworkOptions(const std::string& node) const;
   void SetPort(const std::string& node, std::uint16_t port);
   [[noreturn]] void ThrowCrashed(const std::string& node, int exit) const;
 
   LocalClusterOptions options_;
+  std::unique_ptr<Namespaces> namespaces_;  // before the proxy, whose thread must start in the new namespace
+  std::optional<rpc::Tls> client_tls_;
   std::unique_ptr<EtcdCluster> etcd_;
   Proxy proxy_;
   std::map<std::string, Node> nodes_;

@@ -9,7 +9,7 @@ using server::ActorStatus;
 using server::NowMs;
 using server::SleepMs;
 
-std::vector<Nemesis::Fault> Nemesis::Faults(bool uses_etcd) {
+std::vector<Nemesis::Fault> Nemesis::Faults(const LocalClusterOptions& options) {
   std::vector<Fault> faults = {
       {"kill", &Nemesis::KillOwner},           {"kill_primary", &Nemesis::KillPrimary},
       {"restart", &Nemesis::RestartAtOnce},    {"kill_in_migration", &Nemesis::KillInMigration},
@@ -18,7 +18,13 @@ std::vector<Nemesis::Fault> Nemesis::Faults(bool uses_etcd) {
       {"short_cut", &Nemesis::CutBriefly},     {"delay", &Nemesis::DelayLinks},
       {"reset", &Nemesis::ResetLinks},         {"drain", &Nemesis::DrainAndRejoin},
       {"full_wal", &Nemesis::FillWal},         {"kill_with_backlog", &Nemesis::KillWithBacklog}};
-  if (uses_etcd) {
+  if (options.uses_namespaces) {
+    std::erase_if(faults, [](const Fault& fault) { return fault.inject == &Nemesis::ResetLinks; });
+    faults.push_back({"partition", &Nemesis::Partition});
+    faults.push_back({"one_way_partition", &Nemesis::PartitionOneWay});
+    if (options.uses_etcd) faults.push_back({"isolate_etcd_leader", &Nemesis::IsolateEtcdLeader});
+  }
+  if (options.uses_etcd) {
     faults.push_back({"kill_etcd_leader", &Nemesis::KillEtcdLeader});
     faults.push_back({"lose_quorum", &Nemesis::LoseQuorum});
   } else {
@@ -33,7 +39,7 @@ Nemesis::Nemesis(LocalCluster& cluster, Workload& workload, const sim::Random& r
       workload_(workload),
       options_(cluster.options()),
       random_(random),
-      client_(cluster.ClientAddress(options_.members.front())) {
+      client_(cluster.ClientAddress(options_.members.front()), cluster.client_tls()) {
   cluster_.Await("the first node to answer", [this] { return client_.Open(SoonMs()).has_value(); });
 }
 
@@ -95,7 +101,7 @@ bool Nemesis::FillWal() {
   const std::size_t failures = cluster_.CountLogged(victim, "wal_unavailable");
   if (!cluster_.LimitFiles(victim, 8192 + random_.Below(8192))) return false;
   // The counter rejects these messages, which only fill the log.
-  server::Client client;
+  server::Client client(cluster_.client_tls());
   cluster_.Await("the log of " + victim + " to fail", [&] {
     const machines::ClientCall call{"filler", "nemesis", ++filler_count_, std::string(4096, 'x'), true};
     (void)client.Ask<machines::CallResult>(cluster_.ClientAddress(victim), call, options_.ttl_ms / 4);
@@ -225,6 +231,38 @@ bool Nemesis::ResetLinks() {
     for (const std::string& node : options_.members) count += cluster_.ResetLinks(node);
   }
   return count > 0;
+}
+
+bool Nemesis::SplitHosts(bool is_two_way) {
+  Namespaces& network = *cluster_.namespaces();
+  MoveActorsFor(DrawMs(5, 30));
+  std::vector<std::string> left = network.names();
+  std::vector<std::string> right;
+  for (std::uint64_t count = 1 + random_.Below(left.size() - 1); count > 0; --count) {
+    std::swap(left[random_.Below(left.size())], left.back());
+    right.push_back(std::move(left.back()));
+    left.pop_back();
+  }
+  std::vector<PacketLoss> losses = {{left, right}};
+  if (is_two_way) losses.push_back({right, left});
+  network.Drop(losses);
+  MoveActorsFor(DrawMs(150, 300));
+  return network.Drop({}) > 0;
+}
+
+// Nodes still reach the old leader, which must neither commit nor answer a read from its stale copy.
+bool Nemesis::IsolateEtcdLeader() {
+  EtcdCluster& etcd = *cluster_.etcd();
+  const std::size_t leader = AwaitEtcdLeader();
+  const std::vector<std::string> isolated = {EtcdCluster::NameOf(leader)};
+  std::vector<std::string> others;
+  for (std::size_t member = 0; member < etcd.size(); ++member) {
+    if (member != leader) others.push_back(EtcdCluster::NameOf(member));
+  }
+  cluster_.namespaces()->Drop({{isolated, others}, {others, isolated}});
+  cluster_.Await("etcd to elect another leader", [&] { return etcd.FindLeader().value_or(leader) != leader; });
+  MoveActorsFor(DrawMs(50, 150));
+  return cluster_.namespaces()->Drop({}) > 0;
 }
 
 bool Nemesis::DrainAndRejoin() {

@@ -1,11 +1,11 @@
 // The faults of a torture run.
 //
 //   Nemesis nemesis(cluster, workload, random);
-//   for (const Fault& fault : Nemesis::Faults(false)) has_evidence = (nemesis.*fault.inject)();
+//   for (const Fault& fault : Nemesis::Faults(options)) has_evidence = (nemesis.*fault.inject)();
 //
 // Each function injects one fault into a healthy cluster, heals it, and returns whether it left evidence: a signal that
-// the kernel confirmed, bytes that the proxy held, or rows of the store that changed. It throws what
-// LocalCluster::Await throws.
+// the kernel confirmed, bytes that the proxy held, packets that nftables dropped, or rows of the store that changed. It
+// throws what LocalCluster::Await throws.
 #pragma once
 
 #include <cstdint>
@@ -27,7 +27,7 @@ class Nemesis {
     const char* name;
     bool (Nemesis::*inject)();
   };
-  [[nodiscard]] static std::vector<Fault> Faults(bool uses_etcd);
+  [[nodiscard]] static std::vector<Fault> Faults(const LocalClusterOptions& options);
 
   // Requires: the cluster has two members or more, and it and the workload outlive the nemesis.
   Nemesis(LocalCluster& cluster, Workload& workload, const sim::Random& random);
@@ -58,7 +58,11 @@ class Nemesis {
   bool DelayLinks();
   bool ResetLinks();
   bool DrainAndRejoin();
+  bool Partition() { return SplitHosts(true); }
+  bool PartitionOneWay() { return SplitHosts(false); }
+  bool IsolateEtcdLeader();
 
+  bool SplitHosts(bool is_two_way);
   bool KillUntilTakeover(const std::string& victim);
   bool PauseUntilTakeover(const std::string& victim);
   void LeaveAndRejoin(const std::string& node);

@@ -72,8 +72,9 @@ void SaveEtcdCommits(LocalCluster& cluster) {
   const std::string records = cluster.options().folder + "/records";
   cluster.etcd()->StartAll();
   cluster.Await("etcd to elect a leader", [&cluster] { return cluster.etcd()->FindLeader().has_value(); });
-  const auto commits = server::ReadRecordFiles(records).and_then(
-      [&cluster](const auto& files) { return server::ReadEtcdCommits(files, cluster.etcd()->Endpoints(), {}); });
+  const auto commits = server::ReadRecordFiles(records).and_then([&cluster](const auto& files) {
+    return server::ReadEtcdCommits(files, cluster.etcd()->Endpoints(), {.tls = cluster.client_tls()});
+  });
   if (!commits) throw StalledError(commits.error());
   std::ofstream file(records + "/store.1.rec", std::ios::binary);
   if (!(file << commits->bytes << std::flush)) throw StalledError("cannot write " + records + "/store.1.rec");

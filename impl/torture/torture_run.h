@@ -43,7 +43,8 @@ struct TortureRun {
   std::string crash;       // which process ended by itself; empty: none
 };
 
-// Writes a line to `progress` for each fault. Throws std::system_error if the machine refuses a file, port or process.
+// Writes a line to `progress` for each fault. Throws std::system_error if the machine refuses a file, port or process,
+// and NoNamespacesError.
 [[nodiscard]] TortureRun RunFaults(const TortureOptions& options, std::ostream& progress);
 
 }  // namespace kelpie::torture

@@ -61,13 +61,13 @@ std::vector<std::string> NumberedNames(const std::string& prefix, std::uint32_t 
 // Returns what is wrong with the names, or an empty string. Without names it selects all faults.
 std::string SelectFaults(const std::vector<std::string>& names, TortureOptions& options) {
   std::vector<std::string> known;
-  for (const Nemesis::Fault& fault : Nemesis::Faults(options.cluster.uses_etcd)) {
+  for (const Nemesis::Fault& fault : Nemesis::Faults(options.cluster)) {
     known.emplace_back(fault.name);
     if (names.empty() || std::count(names.begin(), names.end(), fault.name) > 0) options.faults.push_back(fault);
   }
   for (const std::string& name : names) {
     if (std::count(known.begin(), known.end(), name) > 0) continue;
-    return "this store has no fault '" + name + "'; --faults takes " + server::JoinNames(known);
+    return "this store or network has no fault '" + name + "'; --faults takes " + server::JoinNames(known);
   }
   return "";
 }
@@ -172,7 +172,14 @@ int Torture(TortureOptions options, bool json, std::ostream& out, std::ostream& 
   options.cluster.folder = folder;
   options.cluster.tools = CreateTools(folder);
   err << "torture: running in " << folder << "\n";
-  TortureReport report{.run = RunFaults(options, err)};
+  TortureReport report;
+  try {
+    report.run = RunFaults(options, err);
+  } catch (const NoNamespacesError& error) {
+    if (is_temporary) fs::remove_all(folder);
+    err << "torture: cannot make network namespaces here: " << error.what() << "; use --network loopback\n";
+    return cluster::kExitBadInput;
+  }
   err << "torture: checking\n";
   WriteHistory(report.run.history, folder + "/history.jsonl");
   const std::vector<ToolEffect> effects = ReadToolEffects(folder);
@@ -195,6 +202,7 @@ int RunTorture(int argc, const char* const* argv, std::ostream& out, std::ostrea
   std::uint32_t nodes = 3;
   std::uint32_t actors = 4;
   std::string store = "embedded";
+  std::string network = "loopback";
   std::vector<std::string> faults;
   bool json = false;
   trace::options::Command command(
@@ -213,6 +221,9 @@ int RunTorture(int argc, const char* const* argv, std::ostream& out, std::ostrea
       .ShowDefault();
   command.Add("--store", store, "etcd: start three members of the etcd in PATH")
       .OneOf({"embedded", "etcd"})
+      .ShowDefault();
+  command.Add("--network", network, "namespaces: each node and member of etcd is a host, and nftables cuts the links")
+      .OneOf({"loopback", "namespaces"})
       .ShowDefault();
   command.Add("--faults", faults, "only these kinds of fault (default: all)").ValueName("LIST").CommaSeparated();
   command.Add("--seed", options.seed, "selects the order of the faults and their random choices").ShowDefault();
@@ -233,6 +244,7 @@ int RunTorture(int argc, const char* const* argv, std::ostream& out, std::ostrea
   command.AddFlag("--json", json, "print the result as one JSON object");
   if (const auto exit = command.Parse(argc, argv, out, err)) return *exit;
   options.cluster.uses_etcd = store == "etcd";
+  options.cluster.uses_namespaces = network == "namespaces";
   if (const std::string problem = SelectFaults(faults, options); !problem.empty()) {
     err << "torture: " << problem << "\n";
     return cluster::kExitBadInput;

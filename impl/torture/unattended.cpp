@@ -35,7 +35,7 @@ std::string DescribeOpenWork(const server::ClusterStatus& status) {
 Unattended::Unattended(const LocalCluster& cluster)
     : nodes_(cluster.options().members),
       ttl_ms_(cluster.options().ttl_ms),
-      client_(cluster.ClientAddress(nodes_.front())) {}
+      client_(cluster.ClientAddress(nodes_.front()), cluster.client_tls()) {}
 
 server::RequestResult<server::ClusterStatus> Unattended::Status() {
   if (!is_open_) {

@@ -34,12 +34,14 @@ ClientCall BeginAttempt(const machines::ClientCall& call) {
 }  // namespace
 
 Workload::Workload(const LocalCluster& cluster, const sim::Random& random)
-    : actors_(cluster.options().actors), quiet_{"nemesis", random, cluster.options().ttl_ms / 2}, unattended_(cluster) {
+    : actors_(cluster.options().actors),
+      quiet_{"nemesis", random, cluster.options().ttl_ms / 2, server::Client(cluster.client_tls())},
+      unattended_(cluster) {
   for (const std::string& node : cluster.options().members) addresses_.push_back(cluster.ClientAddress(node));
   const std::int64_t ttl_ms = cluster.options().ttl_ms;
   const auto start = [&](void (Workload::*run)(Session&), const std::string& name, std::int64_t timeout_ms) {
-    return std::thread([this, run, name, timeout_ms, own = random.Split("client/" + name)] {
-      Session session{name, own, timeout_ms};
+    return std::thread([this, run, name, timeout_ms, own = random.Split("client/" + name), tls = cluster.client_tls()] {
+      Session session{name, own, timeout_ms, server::Client(tls)};
       (this->*run)(session);
     });
   };

@@ -98,6 +98,12 @@ kelpie_node_test(torture_calls RESOURCE_LOCK torture)
 kelpie_make_nightly(node_torture_calls_test TIMEOUT 3600)
 kelpie_node_test(torture_long RESOURCE_LOCK torture)
 kelpie_make_nightly(node_torture_long_test TIMEOUT 7200)
+foreach(name clean_stop rollback certificates shared_etcd etcd_faults host_names)
+  kelpie_node_test(${name} SKIP_RETURN_CODE 77)
+endforeach()
+kelpie_node_test(torture_namespaces RESOURCE_LOCK torture SKIP_RETURN_CODE 77)
+kelpie_node_test(torture_namespaces_long RESOURCE_LOCK torture SKIP_RETURN_CODE 77)
+kelpie_make_nightly(node_torture_namespaces_long_test TIMEOUT 7200)
 find_program(KELPIE_SYSTEM_PYTHON python3 HINTS /usr/bin)  # the one that sees Debian's python3-grpcio
 foreach(name node_service_test node_traces_test)
   add_test(NAME ${name}

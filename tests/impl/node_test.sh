@@ -432,5 +432,8 @@ test_torture_long() {
   done
 }
 
+# shellcheck source=/dev/null
+source "$here/node_operation_cases.sh"
+
 "test_$2"
 echo "passed: $2"
