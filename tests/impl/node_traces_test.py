@@ -5,8 +5,11 @@ usage: node_traces_test.py PROGRAMS
 import collections
 import json
 import re
+import signal
 import subprocess
 import tarfile
+import threading
+import time
 import unittest
 
 from node_process import HANG_SECONDS, PROGRAMS, SOURCE, NodeTestCase, api
@@ -21,6 +24,30 @@ def updates_of(step):
         return {(name,): value for name, value in updates.items()}
     return {tuple(part["#model"] if isinstance(part, dict) else part for part in update["path"]): update.get("value")
             for update in updates}
+
+
+def field(number, value):
+    """A protobuf field of fewer than 128 bytes."""
+    return bytes([number << 3 | 2, len(value)]) + value
+
+
+def request_move(node, actor, target):
+    """Sends the MoveRequest of wire.proto. The verb `move` would first wait for an open migration to end."""
+    version = re.search(r"kProtocolVersion = (\d+)", (SOURCE / "impl/wire/envelope.h").read_text())[1]
+    cluster = node.await_event("started")["cluster"]
+    envelope = (bytes([1 << 3, int(version)]) + field(2, cluster.encode()) +
+                field(13, field(1, actor.encode()) + field(2, target.encode())))
+    is_answered = threading.Event()
+
+    def requests():
+        yield envelope
+        is_answered.wait()
+
+    replies = node.channel.stream_stream("/kelpie.wire.Node/Exchange")(requests(), timeout=HANG_SECONDS)
+    try:
+        next(replies)
+    finally:
+        is_answered.set()
 
 
 class NodeTracesTest(NodeTestCase):
@@ -106,6 +133,29 @@ class NodeTracesTest(NodeTestCase):
         self.ask(self.n1, "drain", "n2")
         self.assert_violated("KelpieNodeLeases", "UNCHANGED <<otherVars, fencingTokens>>")
         self.assertIn(0, self.values("KelpieNodeLeases", "fencingTokens", "a1"))
+
+    def move_until(self, target, condition):
+        end = time.monotonic() + HANG_SECONDS
+        while not condition(self.n1.status("a1").actors[0]):
+            self.assertLess(time.monotonic(), end)
+            request_move(self.n1, "a1", target)
+            time.sleep(0.05)
+
+    def test_gap_12_a_new_primary_ignores_an_open_migration(self):
+        self.cluster("--bug", "journal_in_memory")
+        while not self.n1.status("a1").actors[0].moving_to:  # again if the primary aborted it before it was killed
+            self.ask(self.n2, "move", "a1", "n2")
+            self.n2.process.send_signal(signal.SIGSTOP)
+            self.move_until("n1", lambda actor: actor.moving_to or actor.owner == "n1")
+            for node in self.n1, self.n2:
+                node.process.kill()
+                node.process.wait()
+            self.n1 = self.start("n1", *self.options)
+            self.n2 = self.join()
+        self.n1.call("a1", b"add", 1)
+        other = "n1" if self.n1.status("a1").actors[0].owner == "n2" else "n2"
+        self.move_until(other, lambda actor: actor.owner == other)
+        self.assert_violated("KelpieOwnership", "Migration!StartMigration(a, target, term)")
 
     def test_the_manual_lists_the_derived_steps(self):
         page = (SOURCE / "docs/reference-system/traces.md").read_text()
