@@ -417,6 +417,18 @@ TEST(DocsTest, TheReadmeNamesTheDemoTheTestsAndEveryPage) {
   }
 }
 
+// The manual is what a user may have to read. Before you raise the limit, look for something to remove.
+TEST(DocsTest, TheManualIsShort) {
+  constexpr std::ptrdiff_t kWordsMax = 37'500;
+  std::ptrdiff_t count = 0;
+  for (const std::string& path : PagePaths()) {
+    if (path != "README.md" && fs::path(path).parent_path() != "docs") continue;
+    std::istringstream text(ReadFile(fs::path(kSourceDir) / path));
+    count += std::distance(std::istream_iterator<std::string>(text), {});
+  }
+  EXPECT_LE(count, kWordsMax) << "words in README.md and docs/*.md, as `wc -w` counts them";
+}
+
 // Guards against a change of the markup that would leave nothing to run.
 TEST(DocsTest, TheReadmeAndTheTutorialHaveTranscripts) {
   for (const char* path : {"README.md", "docs/tutorial.md"}) {
