@@ -48,7 +48,7 @@ outputs:
     description: The path of the LCOV file.
     value: ${{ steps.run.outputs.lcov }}
   html:
-    description: The path of the HTML report, which a merge does not have.
+    description: The path of the HTML report.
     value: ${{ steps.run.outputs.html }}
 
 # Inputs reach the script through the environment only, so that none of them is ever read as shell code.

@@ -126,7 +126,7 @@ given() {
 is_written() { [[ -f ${files[$1]:-} && ! ${files[$1]} -ot $folder/started ]]; }
 
 run() {
-  local folder line words=() options=() wanted=(json) name option path code=0
+  local folder line words=() options=() wanted=(json html) name option path code=0
   case $INPUT_COVERAGE in true | false) ;; *) refuse 'the input coverage must be true or false' ;; esac
   [[ $INPUT_SHARD =~ ^([0-9]+/[0-9]+)?$ ]] || refuse 'the input shard must have the form I/N, such as 2/4'
   [[ -z $INPUT_SHARD || -z $INPUT_RESULTS ]] || refuse 'the inputs shard and results exclude each other'
@@ -145,7 +145,6 @@ run() {
     wanted+=(sarif junit markdown)
     [ "$INPUT_COVERAGE" = false ] || wanted+=(lcov)
   fi
-  [ -n "$INPUT_RESULTS" ] || wanted+=(html)
   # A report goes where the arguments say, or else into the folder.
   for name in "${outputs[@]}"; do
     option=--${name/json/save-json}

@@ -134,7 +134,7 @@ class RunTest(JobTest):
         merged = self.job(1, {"results": "results", "coverage": "true"})
         self.assertEqual(merged.summary, self.job(1, {"coverage": "true"}).summary)
         self.assertEqual((merged.levels(), merged.files()),
-                         (["error", "notice", "notice"], {"json", "sarif", "junit", "markdown", "lcov"}))
+                         (["error", "notice", "notice"], {"json", "sarif", "junit", "markdown", "lcov", "html"}))
         shutil.rmtree(self.root / "results/kelpie-1")
         [(level, _, text)] = workflow_commands(self.job(3, {"results": "results"}).log)
         self.assertEqual(level, "error")

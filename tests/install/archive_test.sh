@@ -129,6 +129,7 @@ test_npm() {
   npm install --save-dev ./*.tar.gz
   unpack
   diff -r "$prefix" node_modules/kelpie || fail "npm changed the files"
+  [ -x node_modules/kelpie/share/kelpie/vscode/bin/java ] || fail "the wrapper for VS Code is not executable"
   npm run --silent conform -- "${solver_check[@]}" | grep 'conforms to Counter'
   cd node_modules/kelpie/share/kelpie/docs/ten-minutes
   local code=0

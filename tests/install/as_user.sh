@@ -243,6 +243,7 @@ test_drive() {
 # The verbs of the archive that no other test of it runs, and those that it lacks.
 test_other_verbs() {
   expect 0 'No error has been found' kelpie tlc "$tutorial/Tickets.tla"
+  expect 0 'No error has been found' "$share/vscode/bin/java" -cp tla2tools.jar tlc2.TLC "$tutorial/Tickets.tla"
   expect 0 . kelpie init "$tutorial/tickets.jsonl" --spec "$tutorial/Tickets.tla"
   expect 0 . kelpie trace convert "$tutorial/tickets.jsonl" tickets.ktrace
   expect 1 . kelpie diff tickets.ktrace "$tutorial/tickets-broken.jsonl" --spec "$tutorial/Tickets.tla"
