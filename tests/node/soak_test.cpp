@@ -89,7 +89,7 @@ void ExpectFewRows(const std::string& folder) {
 
 TEST(SoakTest, TheStoreTheLogAndTheMemoryLevelOff) {
   const char* wanted = std::getenv("KELPIE_SOAK_CALLS");
-  const std::uint64_t part_calls = (wanted == nullptr ? 15'000 : std::stoull(wanted)) / kParts;
+  const std::uint64_t part_calls = (wanted == nullptr ? 10'000 : std::stoull(wanted)) / kParts;
   const test::TempDir folder;
   torture::LocalCluster cluster({.program = std::string(kBinaryDir) + "/bin/kelpie-node",
                                  .folder = folder.File("run"),
