@@ -23,8 +23,7 @@ struct Fragment {
 
 std::uint32_t LittleEndian(std::string_view bytes) {
   std::uint32_t number = 0;
-  for (auto byte = bytes.rbegin(); byte != bytes.rend(); ++byte)
-    number = number << 8U | static_cast<std::uint8_t>(*byte);
+  for (std::size_t i = 0; i < bytes.size(); ++i) number |= std::uint32_t{static_cast<std::uint8_t>(bytes[i])} << 8 * i;
   return number;
 }
 

@@ -104,15 +104,14 @@ class NodeServer {
     log_.Write(
         "started",
         {{"node", identity_.node}, {"cluster", identity_.cluster.id}, {"process", std::to_string(identity_.process)}});
-    const std::string problem = guard_->rollback().empty() ? RunLoop(certificate, should_stop) : "";
+    std::string problem = guard_->rollback().empty() ? RunLoop(certificate, should_stop) : "";
     if (guard_->rollback().empty()) return problem;
     ReportRollback(should_stop);
     return "";
   }
 
  private:
-  // A node that peers cannot reach must get no actors, so it stays out of the cluster. The store's node has to found
-  // it.
+  // A node that peers cannot reach must get no actors, so it stays out. The store's node must found the cluster.
   std::string RunLoop(CertificateWatch& certificate, const std::function<bool()>& should_stop) {
     const auto wish = [this](bool is_wanted) {
       loop_->PostAlways([this, is_wanted] { loop_->node().Wish(is_wanted); });

@@ -203,8 +203,8 @@ test_etcd_faults() {
   call_above a1 0
   control_etcd snapshot save snapshot
 
-  head -c 300000 /dev/zero | tr '\0' x >ballast
-  while control_etcd put ballast <ballast; do :; done
+  head -c 300000 /dev/zero | tr '\0' x >bytes
+  while control_etcd put ballast <bytes; do :; done
   named n1 etcd_full --node "${address[n1]}"
   kelpie call a1 --node "${address[n1]}" --timeout-ms 1000 >output 2>&1 && fail "a full etcd took a commit"
   grep -q 'n1: etcd_full: ' output || fail "call does not name the full etcd"
