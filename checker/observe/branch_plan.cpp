@@ -106,7 +106,7 @@ class BranchPlanner {
       const Uses* const uses = conjunct.node->uses;
       if (conjunct.is_done || !IsOfStep(conjunct, at) || !uses->own_primed.empty() || !IsBound(*uses, at)) continue;
       conjunct.is_done = true;
-      NoteRead(*uses, at);
+      step.state_reads.push_back(conjunct.node->expr);
       std::optional<RuleFact> fact = FactOf(conjunct, true);
       if (fact && fact->path.is_after) {
         step.computed_facts.push_back(std::move(*fact));
@@ -212,7 +212,7 @@ class BranchPlanner {
         step.arguments.emplace_back(parameters[i].name, operands[i]);
       } else {
         step.computed_arguments.push_back({i, operands[i]});
-        NoteRead(uses_.Of(operands[i]), action.from);
+        plan_.steps[action.from].state_reads.push_back(operands[i]);
       }
     }
   }
@@ -299,7 +299,7 @@ class BranchPlanner {
       }
       if (chosen == nullptr) return;
       chosen->is_done = true;
-      NoteRead(*chosen->node->uses, at);
+      plan_.steps[at].state_reads.push_back(chosen->node->expr);
       const Goal& goal = goals.emplace_back(std::move(best.second));
       if (goal.kind == Goal::Kind::kTest) continue;
       if (uses_.KindOf(goal.slot) == UseFinder::Slot::kOwn) {
@@ -307,15 +307,6 @@ class BranchPlanner {
         plan_.assigns = true;
       } else {
         bound_.insert(goal.slot);
-      }
-    }
-  }
-
-  void NoteRead(const Uses& uses, std::uint32_t at) {
-    std::vector<std::uint32_t>& read = plan_.steps[at].slots_read;
-    for (const std::set<std::uint32_t>* slots : {&uses.state, &uses.own, &uses.own_primed}) {
-      for (const std::uint32_t slot : *slots) {
-        if (std::ranges::find(read, uses_.SpecSlot(slot)) == read.end()) read.push_back(uses_.SpecSlot(slot));
       }
     }
   }

@@ -68,8 +68,8 @@ struct PlannedStep {
   // Evaluated once the state after it is known, in this order.
   std::vector<ExprId> formulas;
   std::vector<Goal> late_goals;
-  std::vector<std::uint32_t> slots_read;  // of the specification: those that the computed parts read
-  std::vector<ExprId> conjuncts;          // of a branch that is one observation: all its leaves
+  std::vector<ExprId> state_reads;  // the expressions by which the computed parts read the state
+  std::vector<ExprId> conjuncts;    // of a branch that is one observation: all its leaves
 
   [[nodiscard]] bool is_computed() const {
     return !goals.empty() || !computed_arguments.empty() || !computed_facts.empty() || !formulas.empty() ||

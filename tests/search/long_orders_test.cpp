@@ -1,6 +1,7 @@
 // Runs that are longer than the window of the search over orders are decided, and a limit still explains.
 #include <gmock/gmock.h>
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <map>
@@ -161,6 +162,60 @@ Inv == )") + invariant,
     EXPECT_EQ(Text(first + R"({"node":"a","action":"B"})").exit, 1) << invariant;
   }
 }
+
+class MappedOrdersTest : public LongOrdersTest, public testing::WithParamInterface<const char*> {
+ protected:
+  // The formula of a line "look" says that row event.k has been hit at least event.n times.
+  json Mapped(const std::string& lines) {
+    Spec(R"(VARIABLES hits, seen
+Init == hits = [k \in 1..30 |-> 0] /\ seen = {}
+Hit(k) == hits' = [hits EXCEPT ![k] = @ + 1] /\ seen' = seen \cup {k}
+Look(k, n) == n >= 0 /\ UNCHANGED <<hits, seen>>
+Next == \E k \in 1..30 : Hit(k) \/ \E n \in Int : Look(k, n)
+AtLeast(k, n) == hits[k] >= n)");
+    Write("M.tla", std::string(R"(---- MODULE M ----
+EXTENDS S
+VARIABLE event
+Mapping == \/ event.op = "hit" /\ Hit(event.k)
+           \/ event.op = "look" /\ )") +
+                       GetParam() + "\n====\n");
+    return Result(lines, {"--map", Path("M.tla"), "--max-open", "100", "--repairs", "0"});
+  }
+};
+
+TEST_P(MappedOrdersTest, AFormulaRacesWithTheWritersOfItsRow) {
+  const std::string look = R"({"node":"a","op":"look","k":7,"n":1})";
+  EXPECT_EQ(Mapped(look + "\n" + R"({"node":"b","op":"hit","k":7})")["verdict"], "conforms");
+  EXPECT_EQ(Mapped(look + "\n" + R"({"node":"b","op":"hit","k":8})")["verdict"], "violates");
+}
+
+TEST_P(MappedOrdersTest, AFormulaDoesNotRaceWithTheWritersOfOtherRows) {
+  constexpr int kWrongLine = 901;
+  std::map<int, int> hits;
+  std::map<int, int> versions;
+  std::string lines;
+  for (int number = 1; number <= 1'000; ++number) {
+    const int k = number == kWrongLine ? kRowCount : 1 + Below(kRowCount - 1);
+    json line = {{"node", "w" + std::to_string(Below(kWriterCount))}, {"op", "hit"}, {"k", k}};
+    line["versions"] = {{std::to_string(k), ++versions[k]}};
+    if (number == kWrongLine || (hits[k] > 0 && Below(2) == 0)) {
+      line.update({{"op", "look"}, {"n", std::max(hits[k], 1)}});
+    } else {
+      ++hits[k];
+    }
+    lines += line.dump() + "\n";
+  }
+  const json result = Mapped(lines);
+  ASSERT_EQ(result["verdict"], "violates") << result["text"];
+  EXPECT_EQ(result["event"]["line"], kWrongLine);
+}
+
+INSTANTIATE_TEST_SUITE_P(Forms, MappedOrdersTest,
+                         testing::Values("hits[event.k] >= event.n", "AtLeast(event.k, event.n)",
+                                         "Look(event.k, 0) /\\ hits'[event.k] >= event.n",
+                                         "Look(event.k, 0) /\\ (hits[event.k + 0] >= event.n)'",
+                                         "Look(event.k, hits[event.k] - event.n)", "event.k \\in seen",
+                                         "LET k == event.k IN \\A i \\in 1..event.n : i <= hits[k]"));
 
 TEST_F(LongOrdersTest, SkewedClocksAreDecidedBothWays) {
   const json correct = Bank(2'000, Fault::kNone, Order::kClocks);

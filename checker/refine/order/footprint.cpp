@@ -1,9 +1,11 @@
 #include "checker/refine/order/footprint.h"
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 #include <utility>
 
+#include "checker/observe/mapped_states.h"
 #include "checker/observe/state_terms.h"
 #include "checker/program/formula_parts.h"
 #include "checker/value/value_order.h"
@@ -79,10 +81,37 @@ Footprint FootprintFinder::OfFacts(const observe::ObservedStep& step) {
   AddFacts(step.reads);
   AddFacts(step.updates);
   for (const std::uint32_t slot : step.closed_slots) AddPlace(slot, std::nullopt, false);
-  if (step.terms) {
-    for (const std::uint32_t slot : step.terms->plan().slots_read) AddPlace(slot, std::nullopt, false);
-  }
+  if (step.terms) AddReadsOfMapping(step.terms);
   return found_;
+}
+
+void FootprintFinder::AddReadsOfMapping(const std::shared_ptr<const observe::StateTerms>& terms) {
+  observe::MappedStates& states = terms->states();
+  for (const ExprId formula : terms->plan().state_reads) {
+    const observe::Uses& uses = states.uses().Of(formula);
+    if (!uses.reads_state()) continue;
+    if (!mapping_finder_ || &mapping_finder_->program_ != &states.module())
+      mapping_finder_ = std::make_unique<FootprintFinder>(states.module(), states.evaluator());
+    const Footprint read = mapping_finder_->OfFormula(formula, terms);
+    for (const std::set<std::uint32_t>* slots : {&uses.state, &uses.own, &uses.own_primed}) {
+      for (const std::uint32_t slot : *slots) {
+        const std::size_t count = found_.accesses.size();
+        for (const Access& access : read.accesses) {
+          if (access.slot == slot) AddPlace(states.uses().SpecSlot(slot), access.key, false);
+        }
+        if (read.is_all || found_.accesses.size() == count) AddPlace(states.uses().SpecSlot(slot), std::nullopt, false);
+      }
+    }
+  }
+}
+
+// A formula about the state after the step depends on the paths that it names, and on what the step itself writes.
+Footprint FootprintFinder::OfFormula(ExprId formula, std::shared_ptr<const observe::StateTerms> terms) {
+  terms_ = std::move(terms);
+  found_ = {.is_all = is_opaque_, .accesses = {}};
+  visited_ = 0;
+  Visit(formula);
+  return std::move(found_);
 }
 
 void FootprintFinder::AddFacts(const std::vector<observe::Fact>& facts) {
@@ -131,6 +160,7 @@ void FootprintFinder::AddPlace(std::uint32_t slot, std::optional<Value> key, boo
 
 const Expr* FootprintFinder::VariableAt(ExprId id) const {
   const Expr& e = program_.expr(id);
+  if (terms_ != nullptr && e.kind == ExprKind::kPrime) return VariableAt(e.operands[0]);
   return e.kind == ExprKind::kVariable ? &e : nullptr;
 }
 
@@ -160,6 +190,10 @@ std::optional<Value> FootprintFinder::Resolve(ExprId id) {
       if (value.ok() && !value.value().is_lazy()) known->second = std::move(value.value());
     }
     return known->second;
+  }
+  if (terms_ != nullptr && facts_.Of(id).free_locals.empty() && terms_->states().uses().Of(id).is_of_event()) {
+    eval::Result<Value> value = evaluator_.Evaluate(id, &terms_->frame(), &terms_->frame());
+    return value.ok() && !value.value().is_lazy() ? std::optional(std::move(value.value())) : std::nullopt;
   }
   if (e.kind != ExprKind::kTuple && e.kind != ExprKind::kRecord) return std::nullopt;
   std::vector<Value> parts;
@@ -210,7 +244,7 @@ void FootprintFinder::Visit(ExprId id) {
       }
       break;
     case ExprKind::kPrime: {
-      const bool was_primed = std::exchange(is_primed_, true);
+      const bool was_primed = std::exchange(is_primed_, terms_ == nullptr);
       VisitWithArguments(e.operands[0]);
       is_primed_ = was_primed;
       break;

@@ -11,6 +11,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <unordered_map>
 #include <vector>
@@ -73,6 +74,9 @@ class FootprintFinder {
   void AddPlace(std::uint32_t slot, std::optional<eval::Value> key, bool is_write);
   Footprint OfBranches(const std::vector<std::vector<observe::ObservedStep>>& branches);
   void AddFacts(const std::vector<observe::Fact>& facts);
+  void AddReadsOfMapping(const std::shared_ptr<const observe::StateTerms>& terms);
+  // For a finder whose program is the mapping module; the slots are those of the module.
+  [[nodiscard]] Footprint OfFormula(ExprId formula, std::shared_ptr<const observe::StateTerms> terms);
   [[nodiscard]] const Expr* VariableAt(ExprId id) const;
   [[nodiscard]] std::optional<eval::Value> Resolve(ExprId id);
   [[nodiscard]] std::optional<eval::Value> ClaimedValue(resolve::LocalId local) const;
@@ -92,6 +96,9 @@ class FootprintFinder {
   std::unordered_map<std::uint32_t, std::optional<eval::Value>> fixed_values_;  // by ExprId
   eval::Value each_;                                                            // stands for the k of an invariant
   Footprint found_;
+  std::unique_ptr<FootprintFinder> mapping_finder_;  // null until a step has formulas of a mapping
+  // Only in that finder: the line whose formula was visited last. It keeps the module and its evaluator alive.
+  std::shared_ptr<const observe::StateTerms> terms_;
 };
 
 }  // namespace kelpie::refine
