@@ -96,19 +96,9 @@ AdapterFault Adapter::Reject(observe::BadInput error) {
 
 std::optional<AdapterFault> Adapter::FindSurplusLine() {
   std::string surplus;
-  return dialog_.TakeLine(surplus) ? std::optional(RejectSurplus(surplus)) : std::nullopt;
-}
-
-std::optional<AdapterFault> Adapter::AwaitSurplusLine() {
-  constexpr double kWaitSeconds = 0.05;
-  std::string surplus;
-  if (!dialog_.is_running() || dialog_.Receive(kWaitSeconds, surplus) != os::Dialog::Reply::kLine) return std::nullopt;
-  return RejectSurplus(surplus);
-}
-
-AdapterFault Adapter::RejectSurplus(const std::string& line) {
+  if (!dialog_.TakeLine(surplus)) return std::nullopt;
   return Reject({"surplus-answer", "the adapter wrote a line that answers no request",
-                 report::ShortenLines(line, kShownLineBytesMax), "one line that begins with { for each request",
+                 report::ShortenLines(surplus, kShownLineBytesMax), "one line that begins with { for each request",
                  "write other JSON to standard error"});
 }
 

@@ -39,8 +39,6 @@ class Adapter {
   [[nodiscard]] std::optional<AdapterFault> Start();
   void Send(const std::string& request) { dialog_.Send(request); }
   [[nodiscard]] tl::expected<std::vector<trace::Event>, AdapterFault> Receive(const trace::Value& request);
-  // Waits a moment for a line that answers no request. Such a line has shifted the answers, which then mean nothing.
-  [[nodiscard]] std::optional<AdapterFault> AwaitSurplusLine();
   // Lets the program begin to end.
   void CloseInput() { dialog_.CloseInput(); }
   // Ends the program's input and waits for it. The fault is a line that answers no request.
@@ -59,7 +57,6 @@ class Adapter {
   [[nodiscard]] std::optional<AdapterFault> ReadLine();
   [[nodiscard]] AdapterFault Reject(observe::BadInput error);
   [[nodiscard]] std::optional<AdapterFault> FindSurplusLine();
-  [[nodiscard]] AdapterFault RejectSurplus(const std::string& line);
 
   os::Dialog dialog_;
   AnswerReader answers_;

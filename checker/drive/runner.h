@@ -36,9 +36,10 @@ class Runner {
   void Step();
   // Begin, and all steps.
   const Run& RunToEnd(InputSource& source);
-  // After a run that does not conform: gives it a fault if the adapter has answered more than it was asked.
+  // After a run that does not conform: gives it a fault if the adapter has answered more than it was asked, because
+  // shifted answers mean nothing. Only the end of its output shows that, so the adapter is stopped.
   void RuleOutShiftedAnswers() {
-    if (!run_.fault) run_.fault = adapter_.AwaitSurplusLine();
+    if (!run_.fault) run_.fault = adapter_.Stop();
   }
   // The open request becomes the run's last one but `observe`.
   void Shorten() { source_ = nullptr; }

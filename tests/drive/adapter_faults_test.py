@@ -51,6 +51,11 @@ class FaultsTest(DriveTest):
                         read second; echo '{{"args": {{"v": 1}}}}'; echo {{}}; cat >/dev/null""")
         self.assert_says(3, [], "answers no request")
 
+    def test_a_slow_second_answer_is_no_violation_either(self):
+        self.script(f"""echo '{HELLO}'; read init; echo {{}}; read first; echo '{{"args": {{"v": 0}}}}'
+                        read second; echo '{{"args": {{"v": 1}}}}'; sleep 0.5; echo {{}}; cat >/dev/null""")
+        self.assert_says(3, [], "answers no request")
+
     def test_other_lines_go_to_the_log(self):
         self.counter("print('[library] chatter'); print('warning', file=sys.stderr)")
         self.drive(0, "--runs", 1, "--out", "out")
