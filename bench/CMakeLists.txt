@@ -39,3 +39,10 @@ add_test(NAME scaling_smoke
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/scaling.py --tiny --runs 1 --bin $<TARGET_FILE_DIR:kelpie-checker>)
 set_tests_properties(scaling_smoke PROPERTIES LABELS bench_smoke TIMEOUT 120)
 kelpie_covers(scaling_smoke TARGETS kelpie-checker ONLY bench PATHS bench/scaling.py)
+if(TARGET node_bench AND TARGET ring_adapter)
+  add_test(NAME figures_smoke COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/figures.py --tiny)
+  set_tests_properties(figures_smoke PROPERTIES LABELS bench_smoke TIMEOUT 300
+    ENVIRONMENT KELPIE_BIN=$<TARGET_FILE_DIR:kelpie-checker>)
+  kelpie_covers(figures_smoke ONLY bench PATHS bench/figures.py bench/compare.py
+    TARGETS kelpie-checker kelpie-simulate ring_adapter record_bench trace_read_bench simulate_bench node_bench)
+endif()

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs Kelpie beside TLC or Porcupine on a folder of inputs, and prints a table for docs/performance.md.
+"""Runs Kelpie beside TLC or Porcupine on a folder of inputs, and prints a table of their times.
 
 Exit 0; 1 if the two disagree on a count or a verdict; 3 for bad arguments or a program that fails.
 """

@@ -124,5 +124,5 @@ if [ -n "$filter" ]; then
 else
   mkdir -p "$results"
   cp "$work/result" "$results/$kept.json"
-  echo "kept in ${results#"$root"/}/$kept.json; commit it and update docs/performance.md"
+  echo "kept in ${results#"$root"/}/$kept.json; commit it"
 fi

@@ -99,7 +99,7 @@ for program in "${programs[@]}"; do
 done
 [ $ran -gt 0 ] || { echo "kelpie bench: no benchmark is named like '$filter'" >&2; exit 3; }
 
-[ -n "$filter" ] || echo "kept in ${results#"$root"/}; commit them and update docs/performance.md"
+[ -n "$filter" ] || echo "kept in ${results#"$root"/}; commit them"
 [ $worse -eq 0 ] || echo "slower than $factor times the kept result: see SLOWER above"
 if [ -n "$is_json" ]; then
   awk -v exit_code=$worse 'BEGIN { printf "{\"format\":\"kelpie.bench/1\",\"exit\":%d,\"results\":[", exit_code }
