@@ -48,7 +48,7 @@ bool Checker::Feed(const trace::Event& event, const EventReference& where, const
 void Checker::FeedEvent(const trace::Event& event, const EventReference& where, const observe::EventTerms& terms) {
   FrontierSearch& search = *search_;
   VerdictBuilder& verdict = search.verdict();
-  search.NoteEvent(event, where, false, event.has_input());
+  search.NoteEvent(event, where, event.has_input());
   needs_orders_ = IsBeyondOneOrder(event, observer_.claimed_spec());
   if (needs_orders_) return verdict.HitLimit({"orders", 0, "a file in place of -"}, where);
   if (auto bad = observer_.Observe(event, terms, observation_)) return verdict.RejectInput(std::move(*bad), where);

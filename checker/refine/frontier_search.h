@@ -50,8 +50,8 @@ class FrontierSearch {
   FrontierSearch(Stepper& stepper, const std::string& claimed_spec, std::unique_ptr<Totals> earlier = nullptr);
 
   // For every event of the trace, in canonical order, also those that the spec does not see.
-  void NoteEvent(const trace::Event& event, const EventReference& where, bool is_clock_read, bool is_operation_read) {
-    vacuity_.NoteFields(event, is_clock_read, is_operation_read);
+  void NoteEvent(const trace::Event& event, const EventReference& where, bool is_operation_read) {
+    vacuity_.NoteFields(event, is_operation_read);
     liveness_.NoteEvent(event, where);
   }
   // Finds the first frontier. Advance does this if nobody has.

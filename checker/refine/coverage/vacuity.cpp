@@ -5,7 +5,7 @@
 
 namespace kelpie::refine {
 
-void VacuityTracker::NoteFields(const trace::Event& event, bool /*is_clock_read*/, bool is_operation_read) {
+void VacuityTracker::NoteFields(const trace::Event& event, bool is_operation_read) {
   has_observed_ |= event.has_input();  // even without a step, the system has answered
   is_unread_present_[kGroup] |= !event.group.empty();
   // The claims of a call or return say what it means, to this specification or to another one.

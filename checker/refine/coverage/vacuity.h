@@ -27,8 +27,8 @@ class VacuityTracker {
         program_(stepper.program()),
         antecedent_met_(program_.invariants.size(), !stepper.budget().is_vacuity_wanted) {}
 
-  // Clocks and operations are read only by the search over orders.
-  void NoteFields(const trace::Event& event, bool is_clock_read, bool is_operation_read);
+  // Operations are read only by the search over orders.
+  void NoteFields(const trace::Event& event, bool is_operation_read);
   void NoteStep(const observe::ObservedStep& step) {
     has_observed_ = has_observed_ || SaysAnything(step);
     if (!step.rule.is_known()) NoteCompared(step);  // a mapping knows itself which of its values come from the log

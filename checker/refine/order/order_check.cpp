@@ -74,7 +74,7 @@ bool OrderCheck::Feed(const trace::Event& event, const EventReference& where, co
   added_.clear();
   auto bad = reader_.Add(event, where, terms, group, added_);
   const bool is_of_operation = event.kind == trace::EventKind::kCall || event.kind == trace::EventKind::kReturn;
-  walk_.search().NoteEvent(event, reader_.where(), setup_.header.clock_error_ns.has_value(), is_of_operation);
+  walk_.search().NoteEvent(event, reader_.where(), is_of_operation);
   if (bad) {
     verdict_.RejectInput(std::move(*bad), reader_.where());
     return false;
