@@ -37,6 +37,21 @@ std::string TextOf(const fs::path& path) {
   return text.str();
 }
 
+// The file itself, unless the header names a specification beside it that has taken its place in such traces.
+std::string Current(const std::string& file, const trace::Header& header) {
+  const std::string name = fs::path(file).stem().string();
+  if (std::ranges::any_of(header.specs, [&](const auto& spec) { return spec.name == name; })) return file;
+  for (const auto& spec : header.specs) {
+    if (spec.name.find('/') != std::string::npos) continue;
+    const std::string model = "\n" + TextOf(fs::path(file).replace_filename(spec.name + ".trace.cfg"));
+    for (const char* const line_end : {"\n", "\r\n"}) {
+      if (model.find("\n\\* REPLACES " + name + line_end) != std::string::npos)
+        return fs::path(file).replace_filename(spec.name + ".tla").string();
+    }
+  }
+  return file;
+}
+
 class Folder {
  public:
   // `named`: by claims; `in_header`: by the header, which says for what claims stand. `is_first_wanted`: of several
@@ -105,7 +120,7 @@ SpecChoice ChooseSpecs(const std::string& trace_path, const trace::Header& heade
   const auto is_folder = [&](const std::string& path) { return fs::is_directory(path, error); };
   const bool is_any_folder = std::any_of(given.begin(), given.end(), is_folder);
   if (!given.empty() && !is_any_folder) {
-    choice.files = given;
+    for (const std::string& file : given) choice.files.push_back(Current(file, header));
     return choice;
   }
   std::set<std::string> names;
@@ -124,7 +139,7 @@ SpecChoice ChooseSpecs(const std::string& trace_path, const trace::Header& heade
     if (is_folder(one)) {
       folder.Add(one, choice);
     } else {
-      choice.files.push_back(one);
+      choice.files.push_back(Current(one, header));
     }
   }
   for (const std::string& file : mapped) {

@@ -157,6 +157,13 @@ class NodeTracesTest(NodeTestCase):
         self.move_until(other, lambda actor: actor.owner == other)
         self.assert_violated("KelpieOwnership", "Migration!StartMigration(a, target, term)")
 
+    def test_a_check_against_kelpie_lease_still_decides(self):
+        for folder, bug, exit_code in (("clean", [], 0), ("wrong", ["--bug", "deadline_from_reply"], 1)):
+            self.run_program("kelpie-simulate", "--system", "node", "--steps", 600, "--out", folder, *bug)
+            report = self.run_program("kelpie-checker", "check", folder, "--spec", SOURCE / "tla/specs/KelpieLease.tla",
+                                      "--repairs", 0, exit_code=exit_code)
+            self.assertIn("KelpieNodeLeases", report)
+
     def test_the_manual_lists_the_derived_steps(self):
         page = (SOURCE / "docs/reference-system/traces.md").read_text()
         listed = {}
