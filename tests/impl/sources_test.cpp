@@ -60,7 +60,7 @@ TEST(SourcesTest, BugsAreReadInMachinesOnly) {
   EXPECT_GE(read, 40);
 }
 
-// Some bugs have a second site in machines/node/, or in the session that the node uses.
+// Some bugs have a second site in machines/node/, or in the session and the ActorHost that the node uses.
 TEST(SourcesTest, EveryBugIsReadOnceInItsSystem) {
   std::ifstream list(fs::path(kSourceDir) / "impl/machines/bugs.def");
   int bugs = 0;
@@ -70,14 +70,17 @@ TEST(SourcesTest, EveryBugIsReadOnceInItsSystem) {
     const std::string name = line.substr(11, line.find(',') - 11);
     int reads = 0;
     int reads_in_node = 0;
+    const bool is_in_host = name == "token_reset" || name == "placement_by_opinion";
     for (const Source& source : Sources()) {
       const bool is_of_node = source.path.starts_with("machines/node/") ||
-                              source.path == "machines/membership/session_keeper.cpp";
+                              source.path == "machines/membership/session_keeper.cpp" ||
+                              (is_in_host && source.path == "machines/migration/actor_host_commits.cpp");
       int& count = is_of_node ? reads_in_node : reads;
       for (const std::string& l : source.lines) count += l.find("Has(Bug::" + name + ")") != std::string::npos ? 1 : 0;
     }
     EXPECT_EQ(reads, 1) << name;
-    EXPECT_LE(reads_in_node, 1) << name;
+    // The node both keeps the rows of that bug's actor and serves from them.
+    EXPECT_LE(reads_in_node, name == "serves_what_it_was_given" ? 2 : 1) << name;
   }
   EXPECT_GE(bugs, 76);
 }

@@ -174,7 +174,7 @@ TEST(Ignore, PartsByName) {
 
 TEST(Ignore, WhatAlignsOrIsNoFieldIsRefused) {
   IgnoredFields ignored;
-  for (const char* name : {"node", "incarnation", "seq", "", "nonsense", "kind.x", "args.", ".x", "hybrid_ns"}) {
+  for (const char* name : {"node", "incarnation", "seq", "", "nonsense", "kind.x", "args.", ".x", "hybrid_ns.x"}) {
     EXPECT_FALSE(ignored.Add(name)) << name;
   }
   EXPECT_TRUE(ignored.names().empty());
