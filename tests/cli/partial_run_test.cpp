@@ -144,7 +144,7 @@ TEST_F(PartialRunTest, WhereAnOrderIsLookedForUnreadFieldsAreSaidToo) {
   WriteNode("a", Add(1, 1, R"(,"reads":{"n":2})"));
   WriteNode("b", Add(2, 1));
   EXPECT_EQ(Run("run", {"--strict"}).exit, 0) << Run("run", {"--strict"}).out;
-  WriteNode("b", Add(2, 1, R"(,"wall_ns":5,"true_ns":5,"hybrid_ns":5)"));
+  WriteNode("b", Add(2, 1, R"(,"wall_ns":5,"true_ns":5)"));
   EXPECT_EQ(Run("run", {"--strict"}).exit, 0);
   WriteNode("b", Add(2, 1, R"(,"operation":"o1")"));
   const VerbRun run = Run("run", {"--strict"});
