@@ -89,7 +89,7 @@ test_components() {
   expect 0 'kelpie::checker is not defined' configure packaged parts "${without_antlr[@]}"
   expect 1 'kelpie::checker needs the library antlr4-runtime' configure packaged parts '-DCOMPONENTS=COMPONENTS;checker'
   expect 1 'no component nothing' configure packaged parts '-DCOMPONENTS=COMPONENTS;nothing'
-  expect 0 'Generating done' configure packaged parts '-DCOMPONENTS=COMPONENTS;record' -U 'kelpie_antlr*'
+  expect 0 'Generating done' configure packaged parts '-DCOMPONENTS=COMPONENTS;record' -U 'kelpie_*_LIBRARY'
   if grep -iE 'antlr|z3|rocksdb' parts/build.ninja parts/CMakeCache.txt; then fail "the recorder needs too much"; fi
 }
 
