@@ -77,8 +77,8 @@ TEST(NodeSweepTest, CleanRunsConform) {
     SCOPED_TRACE(Replay(CleanRun(seed)));
     const Checked run = SimulateAndCheck(CleanRun(seed));
     ASSERT_EQ(run.exit, 0) << run.output;
-    for (const std::string spec :
-         {"NodeLeases", "ClusterMembership", "Ownership", "SingleActivation", "NodeLogs", "NodeAgents", "StoreWitness"}) {
+    for (const std::string spec : {"NodeLeases", "ClusterMembership", "Ownership", "SingleActivation", "NodeLogs",
+                                   "NodeAgents", "StoreWitness"}) {
       EXPECT_THAT(run.output, HasSubstr("conforms to Kelpie" + spec + "\n"));
     }
     for (const auto& [name, count] : run.counts) totals[name] += count;
