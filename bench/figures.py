@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures every figure of docs/performance.md, and prints the tables of that page.
 
-The run takes about five minutes, and TLC as many again. Exit 0; 1 if an answer is wrong; 3 if a program fails.
+The run takes about five minutes without TLC. Exit 0; 1 if an answer is wrong; 3 if a program fails.
 """
 import argparse
 import json
