@@ -164,7 +164,7 @@ class NodeServer {
     const auto on_tool = [this](machines::ToolReply reply) {
       loop_->PostAlways([this, held = std::move(reply)] { loop_->node().OnTool(held); });
     };
-    tools_ = std::make_unique<ToolRunner>(config_.tools, config_.tool_timeout_ms, options.tools_max, on_tool, log_);
+    tools_ = std::make_unique<ToolRunner>(config_.tools, options.tools_max, on_tool, log_);
     if (startup.store) {
       if (startup.store->torn_bytes() > 0) {
         log_.Write("store_write_discarded", {{"bytes", std::to_string(startup.store->torn_bytes())}});

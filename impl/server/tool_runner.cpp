@@ -20,9 +20,8 @@ bool SaysAbsent(const CommandResult& result) {
 
 }  // namespace
 
-ToolRunner::ToolRunner(std::string program, std::int64_t timeout_ms, std::size_t running_max, ReplyHandler on_reply,
-                       EventLog& log)
-    : program_(std::move(program)), timeout_ms_(timeout_ms), on_reply_(std::move(on_reply)), log_(log) {
+ToolRunner::ToolRunner(std::string program, std::size_t running_max, ReplyHandler on_reply, EventLog& log)
+    : program_(std::move(program)), on_reply_(std::move(on_reply)), log_(log) {
   while (threads_.size() < running_max && !program_.empty()) {
     threads_.emplace_back([this] {
       while (!is_stopping_) {
@@ -48,7 +47,7 @@ void ToolRunner::Submit(machines::ToolRequest request) {
 void ToolRunner::Serve(const machines::ToolRequest& request) {
   std::optional<std::int64_t> deadline_ms;  // from the first question, which comes once the program has started
   const auto is_late = [&] {
-    if (!deadline_ms) deadline_ms = NowMs() + timeout_ms_;
+    if (!deadline_ms) deadline_ms = NowMs() + request.timeout_ms;
     return NowMs() > *deadline_ms;
   };
   const auto result = RunCommand({program_, request.is_query ? "query" : "call", request.tool, request.actor,

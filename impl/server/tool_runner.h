@@ -1,6 +1,6 @@
 // Carries out the tool calls of a node's actors by running a program, on threads of their own.
 //
-//   ToolRunner tools("./tools.sh", timeout_ms, options.tools_max, on_reply, log);
+//   ToolRunner tools("./tools.sh", options.tools_max, on_reply, log);
 //   tools.Submit(request);   // runs ./tools.sh call|query TOOL ACTOR CALL TOKEN, with the argument on standard input
 //
 // A request runs at most once, has its whole time from the program's start, and gets one reply. Exit code 0 means that
@@ -31,8 +31,7 @@ class ToolRunner {
   using ReplyHandler = std::function<void(machines::ToolReply reply)>;
 
   // With an empty program every request fails. Requires: the log outlives the runner.
-  ToolRunner(std::string program, std::int64_t timeout_ms, std::size_t running_max, ReplyHandler on_reply,
-             EventLog& log);
+  ToolRunner(std::string program, std::size_t running_max, ReplyHandler on_reply, EventLog& log);
   // Starts no further program, and waits for those that run.
   ~ToolRunner();
 
@@ -43,7 +42,6 @@ class ToolRunner {
   void Fail(const machines::ToolRequest& request, const std::string& reason);
 
   std::string program_;
-  std::int64_t timeout_ms_;
   ReplyHandler on_reply_;
   EventLog& log_;
   WorkQueue<std::optional<machines::ToolRequest>> waiting_;  // an empty item wakes a thread

@@ -42,7 +42,7 @@ struct LocalClusterOptions {
   bool uses_etcd = false;
   std::int64_t ttl_ms = 1000;
   std::int64_t wait_ms_max = 60'000;  // for anything that the cluster has to do
-  std::string tools = {};             // the program for --tools; empty: none
+  std::string tools = {};             // the program for --tools, which gets one TTL; empty: none
   bool is_bare = false;               // for benchmarks: nothing is recorded, and no link passes through the proxy
   std::string bug = {};               // empty: none
   bool uses_namespaces = false;

@@ -1,5 +1,7 @@
 #include "impl/torture/tool_ledger.h"
 
+#include <unistd.h>
+
 #include <cerrno>
 #include <filesystem>
 #include <fstream>
@@ -18,12 +20,19 @@ namespace {
 // The files are empty, so the limit of the full-disk fault, which the program inherits, does not affect them.
 // Every fourth call usually gets no answer, with or without an effect, so that faults meet open intents. Half of the
 // queries about it crash.
-constexpr const char* kToolScript = R"(#!/bin/sh
+// A program cannot record its own death by SIGKILL, so a slow call has a watcher outside its process group. The watcher
+// records the program's start in clock ticks and its death in seconds, both since the boot.
+constexpr const char* kToolScript = R"sh(
 read -r argument
 name="${0%/*}/effects/$2 $3 $4"
 if [ "$1" = call ]; then
   luck=$(($4 % 4 == 0 ? $$ % 4 : 0))
   [ $luck = 1 ] || : >"$name $argument $$"
+  if [ $(($4 % 16)) = 1 ]; then
+    start=$(cut -d ')' -f 2 /proc/$$/stat | cut -d ' ' -f 21)
+    { sleep "$slow_seconds"; echo; } |
+      setsid sh -c 'read -r _ || { read -r now _ </proc/uptime; : >"$0 $now"; }' "${0%/*}/kills/$2 $3 $start"
+  fi
   exit $((luck == 0 ? 0 : 2))
 fi
 [ $(($4 % 4 == 0 ? $$ % 2 : 0)) = 0 ] || exit 1
@@ -31,7 +40,7 @@ for effect in "$name "*; do [ ! -e "$effect" ] || exit 0; done
 : >"${0%/*}/absences/$2 $3 $4 $$"
 echo absent
 exit 1
-)";
+)sh";
 
 using ToolCallKey = std::tuple<std::string, std::string, std::string>;  // actor, tool, task
 
@@ -59,11 +68,12 @@ std::string TaskMessage(std::uint64_t task) {
   return "run search=" + argument + " order=" + argument + " email=" + argument;
 }
 
-std::string CreateTools(const std::string& folder) {
-  std::filesystem::create_directories(folder + "/tools/effects");
-  std::filesystem::create_directories(folder + "/tools/absences");
+std::string CreateTools(const std::string& folder, std::int64_t timeout_ms) {
+  for (const char* kind : {"effects", "absences", "kills"})
+    std::filesystem::create_directories(folder + "/tools/" + kind);
   std::string path = folder + "/tools/tools.sh";
   std::ofstream file(path);
+  file << "#!/bin/sh\nslow_seconds=" << timeout_ms * 8 / 10 << "e-3";
   if (!(file << kToolScript << std::flush)) throw std::system_error(errno, std::generic_category(), path);
   std::filesystem::permissions(path, std::filesystem::perms::owner_exec, std::filesystem::perm_options::add);
   return path;
@@ -82,6 +92,31 @@ std::vector<ToolEffect> ReadToolEffects(const std::string& folder) {
     effect.absences = absences[effect.tool + " " + effect.actor + " " + effect.call];
   }
   return effects;
+}
+
+std::vector<ToolKill> ReadToolKills(const std::string& folder) {
+  std::vector<ToolKill> kills;
+  for (const auto& entry : std::filesystem::directory_iterator(folder + "/tools/kills")) {
+    ToolKill& kill = kills.emplace_back();
+    std::int64_t start_ticks = 0;
+    std::int64_t end_seconds = 0;
+    std::int64_t end_hundredths = 0;
+    char point = 0;
+    std::istringstream(entry.path().filename()) >> kill.tool >> kill.actor >> start_ticks >> end_seconds >> point >>
+        end_hundredths;
+    // The kernel rounds both times down.
+    kill.lifetime_ms = 1000 * end_seconds + 10 * (end_hundredths + 1) - 1000 * start_ticks / sysconf(_SC_CLK_TCK);
+  }
+  return kills;
+}
+
+std::string CheckToolKills(const std::vector<ToolKill>& kills, std::int64_t timeout_ms) {
+  for (const ToolKill& kill : kills) {
+    if (kill.lifetime_ms >= timeout_ms) continue;
+    return kill.actor + ": the tool " + kill.tool + " was killed after at most " + std::to_string(kill.lifetime_ms) +
+           " ms of its " + std::to_string(timeout_ms) + " ms";
+  }
+  return "";
 }
 
 std::string CheckAgents(const std::vector<ClientCall>& history, const std::vector<ToolEffect>& effects) {

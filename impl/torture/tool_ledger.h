@@ -1,7 +1,8 @@
 // The tools of a torture run, which leave a file for each effect, and the check of the agents against those files.
 //
-//   const std::string program = CreateTools("run");   // for `kelpie node --tools`
+//   const std::string program = CreateTools("run", timeout_ms);   // for `kelpie node --tools`
 //   const std::string anomaly = CheckAgents(history, ReadToolEffects("run"));
+//   const std::string early = CheckToolKills(ReadToolKills("run"), timeout_ms);
 //
 // The tools deduplicate nothing. An agent has one client, whose task N calls each tool with the argument N.
 #pragma once
@@ -23,15 +24,26 @@ struct ToolEffect {
   std::size_t absences = 0;  // how often the tool answered that it had not executed this call
 };
 
+struct ToolKill {
+  std::string tool;
+  std::string actor;
+  std::int64_t lifetime_ms = 0;  // the program ran for at most this long
+};
+
 [[nodiscard]] std::string TaskMessage(std::uint64_t task);
 
-// Both throw std::system_error.
-[[nodiscard]] std::string CreateTools(const std::string& folder);
+// These three throw std::system_error. The first call of an agent, and every 16th after it, takes 0.8 `timeout_ms`.
+[[nodiscard]] std::string CreateTools(const std::string& folder, std::int64_t timeout_ms);
 [[nodiscard]] std::vector<ToolEffect> ReadToolEffects(const std::string& folder);
+// The slow calls that were killed.
+[[nodiscard]] std::vector<ToolKill> ReadToolKills(const std::string& folder);
 
 // Returns which promise was broken, or an empty string: a task starts once, a call keeps its id, a tool of the class
 // "once" has one effect at most, a queryable one repeats only after the answer "absent", and a call that an agent
 // reports as done had its effect.
 [[nodiscard]] std::string CheckAgents(const std::vector<ClientCall>& history, const std::vector<ToolEffect>& effects);
+// Names a tool that was killed before its time was up, or returns an empty string. A slow machine only makes a
+// lifetime longer, so it cannot cause this anomaly.
+[[nodiscard]] std::string CheckToolKills(const std::vector<ToolKill>& kills, std::int64_t timeout_ms);
 
 }  // namespace kelpie::torture

@@ -170,7 +170,7 @@ int Torture(TortureOptions options, bool json, std::ostream& out, std::ostream& 
   const std::string folder = CreateRunFolder(options.cluster.folder);
   options.cluster.program = program;
   options.cluster.folder = folder;
-  options.cluster.tools = CreateTools(folder);
+  options.cluster.tools = CreateTools(folder, options.cluster.ttl_ms);
   err << "torture: running in " << folder << "\n";
   TortureReport report;
   try {
@@ -185,7 +185,10 @@ int Torture(TortureOptions options, bool json, std::ostream& out, std::ostream& 
   const std::vector<ToolEffect> effects = ReadToolEffects(folder);
   report.tool_effects = effects.size();
   report.history = CheckClients(report.run.history, effects);
-  if (report.history.anomaly.empty()) report.history.anomaly = report.run.unfinished;
+  for (const std::string& anomaly :
+       {CheckToolKills(ReadToolKills(folder), options.cluster.ttl_ms), report.run.unfinished}) {
+    if (report.history.anomaly.empty()) report.history.anomaly = anomaly;
+  }
   CheckTrace(checker, folder, report);
   const bool is_kept = !is_temporary || report.Exit() != cluster::kExitOk;
   if (!is_kept) fs::remove_all(folder);

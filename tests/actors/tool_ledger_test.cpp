@@ -27,7 +27,7 @@ bool NeverLate() { return false; }
 
 TEST(ToolLedgerTest, TheToolsRecordEachEffectAndAnswerQueries) {
   const test::TempDir folder;
-  const std::string tools = torture::CreateTools(folder.path());
+  const std::string tools = torture::CreateTools(folder.path(), 10);
   const auto run = [&](const char* verb, const char* call) {
     return server::RunCommand({tools, verb, "email", "agent:a", call, "9"}, "7", 100, NeverLate).value().exit;
   };
@@ -38,6 +38,23 @@ TEST(ToolLedgerTest, TheToolsRecordEachEffectAndAnswerQueries) {
   EXPECT_EQ(CheckAgents({}, torture::ReadToolEffects(folder.path())), "");
   EXPECT_EQ(run("call", "1"), 0);
   EXPECT_EQ(CheckAgents({}, torture::ReadToolEffects(folder.path())), "agent:a: in task 7, the tool email ran twice");
+}
+
+TEST(ToolLedgerTest, AToolThatIsKilledAtItsLimitIsNoAnomaly) {
+  const test::TempDir folder;
+  const std::string tools = torture::CreateTools(folder.path(), 600'000);
+  constexpr std::int64_t kLimitMs = 1500;
+  const auto is_late = [deadline_ms = std::optional<std::int64_t>()]() mutable {
+    if (!deadline_ms) deadline_ms = server::NowMs() + kLimitMs;
+    return server::NowMs() > *deadline_ms;
+  };
+  ASSERT_EQ(server::RunCommand({tools, "call", "email", "agent:a", "1", "9"}, "7", 100, is_late).error(),
+            "the time was up");
+  for (int i = 0; i < 6000 && torture::ReadToolKills(folder.path()).empty(); ++i) server::SleepMs(10);
+  const std::vector<torture::ToolKill> kills = torture::ReadToolKills(folder.path());
+  ASSERT_EQ(kills.size(), 1U);
+  EXPECT_EQ(torture::CheckToolKills(kills, kLimitMs), "");
+  EXPECT_THAT(torture::CheckToolKills(kills, 600'000), HasSubstr("agent:a: the tool email was killed after at most"));
 }
 
 TEST(ToolLedgerTest, NamesTheBrokenPromise) {
@@ -73,12 +90,12 @@ class ToolRunnerTest : public testing::Test {
  protected:
   static constexpr std::int64_t kHangMs = 120'000;
 
-  void Start(std::int64_t timeout_ms) {
+  void Start() {
     const std::string program = folder_.File("tool");
     std::ofstream(program) << "#!/bin/sh\ncd \"${0%/*}\" && eval \"$(cat)\"\n";
     std::filesystem::permissions(program, std::filesystem::perms::owner_all);
     runner_.emplace(
-        program, timeout_ms, 1, [this](machines::ToolReply reply) { replies_.PushAlways(std::move(reply)); }, log_);
+        program, 1, [this](machines::ToolReply reply) { replies_.PushAlways(std::move(reply)); }, log_);
   }
   std::string NextOutcome() {
     const machines::ToolReply reply = replies_.TakeOne(kHangMs).value();
@@ -94,9 +111,9 @@ class ToolRunnerTest : public testing::Test {
 };
 
 TEST_F(ToolRunnerTest, OnlyAnExplicitAnswerMeansNeverExecuted) {
-  Start(kHangMs);
+  Start();
   const auto outcome = [this](bool is_query, const char* script) {
-    runner_->Submit({.is_query = is_query, .argument = script});
+    runner_->Submit({.is_query = is_query, .argument = script, .timeout_ms = kHangMs});
     return NextOutcome();
   };
   EXPECT_EQ(outcome(true, "echo absent; exit 1"), "absent");
@@ -108,16 +125,16 @@ TEST_F(ToolRunnerTest, OnlyAnExplicitAnswerMeansNeverExecuted) {
 }
 
 TEST_F(ToolRunnerTest, TheTimeCountsFromTheStartOfTheProgram) {
-  Start(300);
+  Start();
   const std::int64_t begin_ms = server::NowMs();
-  for (int i = 0; i < 3; ++i) runner_->Submit({.argument = "sleep 1000"});
+  for (int i = 0; i < 3; ++i) runner_->Submit({.argument = "sleep 1000", .timeout_ms = 300});
   for (int i = 0; i < 3; ++i) EXPECT_EQ(NextOutcome(), "failed");
   EXPECT_GE(server::NowMs() - begin_ms, 900);
 }
 
 TEST_F(ToolRunnerTest, AStopLetsARunningProgramFinish) {
-  Start(kHangMs);
-  runner_->Submit({.argument = ": >begun; sleep 0.3"});
+  Start();
+  runner_->Submit({.argument = ": >begun; sleep 0.3", .timeout_ms = kHangMs});
   while (!std::filesystem::exists(folder_.File("begun"))) server::SleepMs(1);
   runner_.reset();
   EXPECT_EQ(NextOutcome(), "done");

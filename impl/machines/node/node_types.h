@@ -116,6 +116,7 @@ struct ToolRequest {
   bool is_query = false;  // the tool must not execute the call, and only say whether it has
   std::string tool;
   std::string argument;
+  std::int64_t timeout_ms = 0;  // from the start of the tool
 };
 
 // Repeats the first four fields of its request.

@@ -35,7 +35,11 @@ std::optional<actors::ToolResult> ToolCall::Pursue(std::int64_t reading_ms, cons
   const bool is_once = kind_ == actors::ToolClass::kOnce;
   if (is_last_ || (is_once && may_have_run_)) return result_ = actors::ToolResult{};
   const ToolRequest next{request_.actor, request_.call, request_.token, request_.attempt + 1};
+  if (!waiting_since_ms_) waiting_since_ms_ = reading_ms;
   if (!slots.Acquire(next, reading_ms, options)) return std::nullopt;
+  request_.timeout_ms = options.tool_timeout_ms;
+  if (options.bug == Bug::tool_time_includes_wait) request_.timeout_ms -= reading_ms - *waiting_since_ms_;
+  waiting_since_ms_.reset();
   ++request_.attempt;
   request_.is_query = kind_ == actors::ToolClass::kQueryable && may_have_run_ && !is_absent_;
   may_have_run_ = is_running_ = true;

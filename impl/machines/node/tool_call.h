@@ -63,7 +63,8 @@ class ToolCall {
   bool may_have_run_;
   bool is_absent_ = false;  // the reply to the last request, a query
   bool is_running_ = false;
-  bool is_last_ = false;  // no request follows the last one
+  bool is_last_ = false;                          // no request follows the last one
+  std::optional<std::int64_t> waiting_since_ms_;  // for a slot
   std::int64_t due_ms_ = 0;
   std::int64_t retry_ms_ = 0;  // the next request after one that has failed
   std::optional<actors::ToolResult> result_;
