@@ -16,6 +16,7 @@
 #include <utility>
 #include <vector>
 
+#include "impl/rocks/cache_sizer.h"
 #include "impl/rocks/entries.h"
 #include "impl/rocks/row_bytes.h"
 
@@ -125,6 +126,7 @@ OpenedStore RocksStore::Open(const RocksOptions& options) {
   rocksdb::BlockBasedTableOptions table_options;
   table_options.filter_policy.reset(rocksdb::NewBloomFilterPolicy(kFilterBitsAKey));
   table_options.block_cache = rocksdb::NewLRUCache(kCacheBytes);
+  db_options.listeners.push_back(std::make_shared<CacheSizer>(table_options.block_cache));
   table_options.data_block_index_type = rocksdb::BlockBasedTableOptions::kDataBlockBinaryAndHash;
   db_options.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table_options));
   db_options.memtable_whole_key_filtering = true;

@@ -104,7 +104,9 @@ TEST(SoakTest, TheStoreTheLogAndTheMemoryLevelOff) {
   server::ClusterClient client(cluster.ClientAddress("n2"));
   const std::string id = client.Open(NowMs() + kHangMs).value().id;
 
-  // The slack is what RocksDB's memtables and the decided calls in the log make the sizes swing by.
+  // The slack is what RocksDB's memtables and the decided calls in the log make the sizes swing by. The first half of
+  // a long run has filled the memtables many times, so the memory must not grow after it.
+  const bool is_long = kParts * part_calls >= 500'000;
   struct Size {
     const char* name;
     std::uint64_t slack_bytes;
@@ -112,7 +114,7 @@ TEST(SoakTest, TheStoreTheLogAndTheMemoryLevelOff) {
   };
   Size store{"store", 72 * kMiB};
   Size log{"log", kMiB / 2};
-  Size store_memory{"memory of n1", 72 * kMiB};
+  Size store_memory{"memory of n1", (is_long ? 5 : 72) * kMiB};
   Size host_memory{"memory of n2", 4 * kMiB};
   for (std::uint64_t part = 0; part < kParts; ++part) {
     ASSERT_NO_FATAL_FAILURE(CallByNewClients(cluster.ClientAddress("n2"), id, part_calls));
