@@ -32,14 +32,12 @@ CertificateWatch::~CertificateWatch() {
 }
 
 bool CertificateWatch::IsAccepted() {
-  if (tls_ && NowMs() >= due_ms_) {
-    Check();
-    due_ms_ = NowMs() + kCertificateCheckMs;
-  }
+  if (tls_ && NowMs() >= due_ms_) Check();
   return is_accepted_;
 }
 
 void CertificateWatch::Check() {
+  due_ms_ = NowMs() + kCertificateCheckMs;
   const std::string problem = tls_ ? rpc::CheckOwnCertificate(*tls_, address_) : "";
   is_accepted_ = problem.empty();
   conditions_.Set(

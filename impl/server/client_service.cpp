@@ -152,13 +152,17 @@ void ClientService::ReadStatuses(const std::string& address) {
     const std::optional<StatusJob> job = jobs_.TakeOne(kStatusIdleMs).value_or(std::nullopt);
     if (!job) continue;
     if (!client) client.emplace(address, tls_);
-    const auto status = client->Open(job->deadline_ms).and_then([&](const wire::Cluster& cluster) {
-      return client->Status(job->actors.empty() ? cluster.actors : job->actors, job->deadline_ms);
+    const auto cluster = client->Open(job->deadline_ms);
+    const auto status = cluster.and_then([&](const wire::Cluster& opened) {
+      return client->Status(job->actors.empty() ? opened.actors : job->actors, job->deadline_ms);
     });
-    job->answer(status ? rpc::UnaryResult{rpc::Code::kOk,
-                                          StatusReplyOf(*status, types_,
-                                                        QueryConditions(address, status->members, status->id, tls_))}
-                       : rpc::UnaryResult{rpc::Code::kUnavailable, status.error().message});
+    if (status) {
+      const auto conditions = QueryConditions(address, status->members, status->id, tls_);
+      job->answer({rpc::Code::kOk, StatusReplyOf(*status, types_, conditions)});
+    } else {
+      const auto conditions = QueryConditions(address, {}, cluster ? cluster->id : "", tls_);
+      job->answer({rpc::Code::kUnavailable, WithConditions(status.error().message, conditions)});
+    }
   }
 }
 

@@ -20,10 +20,6 @@ namespace {
 
 using trace::file::JsonString;
 
-std::string TextOf(const ReportedCondition& one) {
-  return one.node + ": " + one.condition.name + ": " + one.condition.reason;
-}
-
 // What the verbs of a client share: the options, the connection and the report of the outcome.
 class ClientVerb {
  public:
@@ -80,18 +76,10 @@ class ClientVerb {
   [[nodiscard]] int Fail(int exit, const std::string& outcome, const std::string& summary, const RequestError& error,
                          const std::string& fields = "") {
     if (error.kind == RequestError::kRejected) return BadInput(error.message);
-    const std::string reason = WithConditions(error.message);
+    const std::string reason = WithConditions(error.message, ConditionsOf({}));
     if (json_) out_ << JsonOf(outcome, R"(,"reason":)" + JsonString(reason) + fields) << "\n";
     err_ << name_ << ": " << summary << ": " << reason << "\n";
     return exit;
-  }
-
-  // Adds the present conditions of the node that the verb talks to, which may explain the problem.
-  [[nodiscard]] std::string WithConditions(std::string problem) const {
-    for (const ReportedCondition& one : ConditionsOf({})) {
-      problem.append("; ").append(TextOf(one));
-    }
-    return problem;
   }
 
   [[nodiscard]] std::vector<ReportedCondition> ConditionsOf(const std::vector<MemberStatus>& members) const {
@@ -132,8 +120,6 @@ std::string CountOf(const std::string& actor, const std::string& text) {
   if (!IsCounter(actor) || text.find_first_not_of("0123456789") != std::string::npos) return "null";
   return text.empty() ? "0" : text;
 }
-
-std::string CheckActor(const std::string& actor) { return wire::CheckActorName(actor); }
 
 int ReportCall(ClientVerb& verb, const machines::ClientCall& call, const RequestResult<machines::CallResult>& result) {
   const std::string sequence = std::to_string(call.sequence);
@@ -227,7 +213,7 @@ int RunCall(int argc, const char* const* argv, std::ostream& out, std::ostream& 
                   "executed, 2 unknown outcome, 3 bad input or no node.",
                   out, err);
   trace::options::Command& command = verb.command();
-  command.Add("actor", call.actor, "TYPE:NAME, or the NAME of a counter").Required().Check(CheckActor);
+  command.Add("actor", call.actor, "TYPE:NAME, or the NAME of a counter").Required().Check(wire::CheckActorName);
   command.Add("message", words, "the words of the message; without any, a counter adds one");
   command.Add("--wait", wait, "accepted: return once the call is in the node's write-ahead log")
       .OneOf({"committed", "accepted"})
@@ -265,11 +251,13 @@ int RunCall(int argc, const char* const* argv, std::ostream& out, std::ostream& 
 int RunStatus(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
   std::vector<std::string> actors;
   ClientVerb verb("status", "Prints the members and actors of a cluster, as its store has them.", out, err);
-  verb.command().Add("actors", actors, "the actors to show (default: those of node --actors)").Check(CheckActor);
+  verb.command()
+      .Add("actors", actors, "the actors to show (default: those of node --actors)")
+      .Check(wire::CheckActorName);
   if (const auto exit = verb.Start(argc, argv)) return *exit;
   if (const auto exit = verb.CheckTypes(actors)) return *exit;
   const auto status = verb.client().Status(actors.empty() ? verb.listed_actors() : actors, verb.deadline_ms());
-  if (!status) return verb.BadInput(verb.WithConditions(status.error().message));
+  if (!status) return verb.BadInput(WithConditions(status.error().message, verb.ConditionsOf({})));
   (verb.json() ? PrintStatusJson : PrintStatus)(*status, verb.ConditionsOf(status->members), out);
   return cluster::kExitOk;
 }
@@ -281,7 +269,7 @@ int RunMove(int argc, const char* const* argv, std::ostream& out, std::ostream& 
                   "Migrates an actor, and waits until it is active on the target. Exit code: 0 done, 2 not done in "
                   "time, 3 bad input or no node.",
                   out, err);
-  verb.command().Add("actor", actor, "the actor's name").Required().Check(CheckActor);
+  verb.command().Add("actor", actor, "the actor's name").Required().Check(wire::CheckActorName);
   verb.command().Add("target", target, "the name of the node that shall own it").Required();
   if (const auto exit = verb.Start(argc, argv, &target)) return *exit;
   if (const auto exit = verb.CheckTypes({actor})) return *exit;

@@ -52,4 +52,13 @@ std::vector<ReportedCondition> QueryConditions(const std::string& address, const
   return reported;
 }
 
+std::string TextOf(const ReportedCondition& one) {
+  return one.node + ": " + one.condition.name + ": " + one.condition.reason;
+}
+
+std::string WithConditions(std::string problem, const std::vector<ReportedCondition>& conditions) {
+  for (const ReportedCondition& one : conditions) problem.append("; ").append(TextOf(one));
+  return problem;
+}
+
 }  // namespace kelpie::server

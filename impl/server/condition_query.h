@@ -28,4 +28,9 @@ struct ReportedCondition {
                                                              const std::string& cluster,
                                                              const std::optional<rpc::Tls>& tls);
 
+// "NODE: NAME: REASON"
+[[nodiscard]] std::string TextOf(const ReportedCondition& one);
+// Appends the conditions, which may explain the problem.
+[[nodiscard]] std::string WithConditions(std::string problem, const std::vector<ReportedCondition>& conditions);
+
 }  // namespace kelpie::server

@@ -2,10 +2,11 @@
 
 usage: node_service_test.py PROGRAMS
 """
+import shutil
 import unittest
 
 import grpc
-from node_process import HANG_SECONDS, NodeTestCase, api
+from node_process import HANG_SECONDS, Node, NodeTestCase, api
 
 
 class NodeServiceTest(NodeTestCase):
@@ -60,6 +61,21 @@ class NodeServiceTest(NodeTestCase):
         n2.call("a3", b"add", 1, wait=api.WAIT_ACCEPTED)
         self.assertEqual(n2.stop(), 0)
         self.assertTrue(open_call.exception() or open_call.result().outcome == api.OUTCOME_UNKNOWN)
+
+    def test_status_names_a_rollback_also_without_the_store(self):
+        self.assertEqual(self.n1.stop(), 0)
+        shutil.copytree(self.folder / "n1", self.folder / "copy")
+        self.n1 = self.start("n1")
+        n2 = self.join()
+        self.assertEqual(n2.call("a1", b"add", 1), ("COMMITTED", b"1"))
+        self.assertEqual((n2.stop(), self.n1.stop()), (0, 0))
+        shutil.rmtree(self.folder / "n1")
+        (self.folder / "copy").rename(self.folder / "n1")
+        n1 = self.start("n1")
+        n2 = Node(self, "n2", "--join", n1.address)
+        n2.await_event("store_rolled_back")
+        self.assertEqual(n1.stop(), 0)
+        self.assert_fails("UNAVAILABLE", "n2: store_rolled_back: ", n2.status)
 
     def test_more_open_calls_than_connections_are_each_executed_once(self):
         requests = [api.CallRequest(actor="a1", client=f"c{number}", sequence=1) for number in range(600)]
