@@ -15,6 +15,7 @@ namespace {
 // Liveness, coverage and sensitivity are about all states, and effects would be repeated.
 bool NeedsAllStates(Stepper& stepper) {
   const program::Program& program = stepper.program();
+  if (stepper.budget().strategy == Strategy::kFrontier) return true;  // `drive` asks once for each of its many runs
   return !program.liveness.empty() || stepper.budget().is_sensitivity_wanted || stepper.evaluator().counts_truths() ||
          program::HasEffects(program);
 }
