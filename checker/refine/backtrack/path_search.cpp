@@ -1,6 +1,7 @@
 #include "checker/refine/backtrack/path_search.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include "checker/refine/backtrack/orbit_frontier.h"
@@ -8,8 +9,9 @@
 namespace kelpie::refine {
 
 PathSearch::PathSearch(Stepper& stepper, const PendingEvents& events, const std::vector<eval::State>& roots)
-    : stepper_(stepper), steps_(stepper), events_(events), levels_(1) {
-  Add(0, roots, 0);
+    : stepper_(stepper), steps_(stepper), events_(events), levels_(1), nodes_(1) {
+  Link(kTop, 0, roots, false);
+  search_.main().frames.push_back({kTop});
 }
 
 PathSearch::Outcome PathSearch::Extend(bool stops_at_gap) {
@@ -20,119 +22,176 @@ PathSearch::Outcome PathSearch::Extend(bool stops_at_gap) {
 }
 
 PathSearch::Outcome PathSearch::ReachNextLevel(bool stops_at_gap) {
-  constexpr std::size_t kTurnLength = 32;       // states, beyond those that lead back to the last level
   constexpr std::uint64_t kOrbitWork = 10'000;  // at least, for one try
   levels_.emplace_back();
-  TakeOpen(reached_);
-  if (levels_.back().states.size() == 0) UpdateSymmetry();
-  const std::uint64_t work_before = work_;
+  has_dead_end_ = false;
+  diversion_count_ = 0;
+  diverted_level_ = reached_;
+  const auto cost = [this] { return expansion_count_ + successor_count_; };
+  const std::uint64_t cost_before = cost();
   std::uint64_t orbit_work = stepper_.budget().orbit_work_min;
-  std::size_t cursor = reached_;
-  std::size_t turn = 0;
-  std::size_t turn_left = kTurnLength;
-  while (levels_.back().states.size() == 0) {
-    if (stops_at_gap && gap() != nullptr) return Outcome::kIncomplete;
-    std::optional<std::size_t> level = OpenLevel(cursor);
-    if (!level) level = OpenLevel(reached_);
-    if (!level) return gap() != nullptr || error() ? Outcome::kIncomplete : Outcome::kRefuted;
-    if (state_count_ > stepper_.budget().orders.cuts_max) return Outcome::kSpent;
-    TakeOpen(*level);
-    cursor = std::min(*level + 1, reached_);
-    if (levels_.back().states.size() > 0) break;
-    if (work_ - work_before > orbit_work) {
-      if (IsRefutedByOrbits(std::max(kOrbitWork, orbit_work / 2))) return Outcome::kRefuted;
-      orbit_work *= 4;
-    }
-    if (--turn_left > 0) continue;
-    // A restart gets enough states to come back to the last level, and plain backtracking as many.
-    const std::size_t restart = RestartLevel(++turn % 4 < 2);
-    cursor = turn % 2 == 1 ? restart : reached_;
-    turn_left = kTurnLength + 2 * (reached_ - restart);
+  const auto is_at_gap = [&] { return stops_at_gap && gap() != nullptr; };
+  const auto is_spent = [&] { return state_count_ > stepper_.budget().orders.cuts_max; };
+  const auto are_orbits_due = [&] { return cost() - cost_before > orbit_work; };
+  // A state of the next level counts even if it is beyond a limit.
+  const auto is_stuck = [&] { return has_dead_end_ && levels_.back().states.size() == 0; };
+  const auto must_pause = [&] { return is_stuck() && (is_at_gap() || is_spent() || are_orbits_due()); };
+  for (;;) {
+    const SearchAnswer answer = search_.TakeTurn(*this, must_pause);
+    if (answer == SearchAnswer::kFound) return Outcome::kFound;
+    if (answer == SearchAnswer::kFailed) return gap() != nullptr || error() ? Outcome::kIncomplete : Outcome::kRefuted;
+    if (!is_stuck()) continue;
+    if (is_at_gap()) return Outcome::kIncomplete;
+    if (is_spent()) return Outcome::kSpent;
+    if (!are_orbits_due()) continue;
+    if (IsRefutedByOrbits(std::max(kOrbitWork, orbit_work / 2))) return Outcome::kRefuted;
+    orbit_work = std::max(4 * orbit_work, cost() - cost_before);
   }
-  return Outcome::kFound;
 }
 
-std::optional<std::size_t> PathSearch::OpenLevel(std::size_t level) const {
-  for (std::size_t i = level + 1; i-- > 0;) {
-    if (!levels_[i].open.empty()) return i;
+// --- the graph
+
+bool PathSearch::IsGoal(const Descent& descent) const { return nodes_[descent.frames.back().node].level > reached_; }
+
+bool PathSearch::Advance(Descent& descent) {
+  Frame& top = descent.frames.back();
+  Node& node = nodes_[top.node];
+  if (node.has_failed) return false;
+  if (!node.is_expanded) {
+    const NodeId* const twin = TwinOf(top.node);
+    if (twin != nullptr && nodes_[*twin].has_failed) {
+      is_reduced_ = true;
+      return false;
+    }
+    Expand(top.node);
+    return true;
+  }
+  while (top.taken_count < node.edge_count) {
+    const NodeId next = edges_[node.first_edge + top.taken_count++];
+    if (nodes_[next].has_failed) continue;
+    descent.frames.push_back({next});
+    return true;
+  }
+  return false;
+}
+
+void PathSearch::Fail(const Descent& descent) {
+  const NodeId id = descent.frames.back().node;
+  if (!std::exchange(has_dead_end_, true)) UpdateSymmetry();
+  if (std::exchange(nodes_[id].has_failed, true) || !nodes_[id].is_expanded) return;
+  if (levels_[nodes_[id].level].twins) (void)TwinOf(id);
+}
+
+bool PathSearch::Divert(Descent& descent) {
+  const bool prefers_early = diversion_count_++ % 2 == 0;
+  std::optional<NodeId> first;
+  while (!first) {
+    Level* best = nullptr;
+    for (Level& level : std::span(levels_).first(reached_ + 1)) {
+      while (!level.open.empty() && !nodes_[level.open.back()].is_open()) level.open.pop_back();
+      if (level.open.empty()) continue;
+      if (best == nullptr || level.try_count < best->try_count + (prefers_early ? 0 : 1)) best = &level;
+    }
+    if (best == nullptr) return false;
+    first = TakeOpen(*best);
+  }
+  diverted_level_ = nodes_[*first].level;
+  descent.frames = {{*first}};
+  while (descent.frames.back().node != kTop) descent.frames.push_back({nodes_[descent.frames.back().node].parent});
+  std::ranges::reverse(descent.frames);
+  return true;
+}
+
+std::optional<PathSearch::NodeId> PathSearch::TakeOpen(Level& level) {
+  while (!level.open.empty()) {
+    const NodeId id = level.open.back();
+    level.open.pop_back();
+    if (!nodes_[id].is_open()) continue;
+    const NodeId* const twin = TwinOf(id);
+    if (twin == nullptr || *twin == id) return id;
+    level.set_aside.push_back(id);
   }
   return std::nullopt;
 }
 
-std::size_t PathSearch::RestartLevel(bool prefers_early) const {
-  std::size_t best = reached_;
-  std::size_t fewest = SIZE_MAX;
-  for (std::size_t i = 0; i <= reached_; ++i) {
-    const std::size_t tries = levels_[i].expanded.size();
-    if (levels_[i].open.empty() || tries > fewest || (tries == fewest && prefers_early)) continue;
-    best = i;
-    fewest = tries;
-  }
-  return best;
+// The side descent gets enough states to come back to the last level.
+std::uint64_t PathSearch::TurnLength() const {
+  constexpr std::size_t kSlack = 32;
+  return kSlack + 2 * (reached_ - diverted_level_);
 }
 
-void PathSearch::TakeOpen(std::size_t level) {
-  Level& own = levels_[level];
-  const std::uint32_t state = own.open.back();
-  own.open.pop_back();
-  ++work_;
-  const bool is_again = own.lacks_hidden[state];
-  if (!is_again && HasExpandedTwin(level, state)) return own.set_aside.push_back(state);
-  own.expanded.push_back(state);
-  const PendingEvent& event = events_[level];
+void PathSearch::Expand(NodeId id) {
+  const Node node = nodes_[id];
+  Level& own = levels_[node.level];
+  ++own.try_count;
+  const PendingEvent& event = events_[node.level];
   std::vector<eval::State> successors;
-  const auto hidden = is_again ? HiddenSteps::Use::kAny : HiddenSteps::Use::kNone;
-  for (Candidate& next : steps_.After(own.states.states()[state], event.observation, event.where, hidden))
+  const auto hidden = node.takes_hidden ? HiddenSteps::Use::kAny : HiddenSteps::Use::kNone;
+  for (Candidate& next : steps_.After(own.states.states()[node.state], event.observation, event.where, hidden))
     successors.push_back(std::move(next.state));
+  const auto is_hinted = [&](const eval::State& next) {
+    return event.after.empty() || eval::SameState(next, event.after);
+  };
   // Hidden steps are tried only after a dead end, or where an earlier path took them.
-  if (!is_again && steps_.has_hidden_steps()) {
-    own.lacks_hidden[state] = true;
-    own.open.push_back(state);
-    const auto is_hinted = [&](const eval::State& next) {
-      return event.after.empty() || eval::SameState(next, event.after);
-    };
-    if (std::ranges::none_of(successors, is_hinted)) return TakeOpen(level);
-  }
-  if (!event.after.empty()) {
-    std::stable_partition(successors.begin(), successors.end(),
-                          [&](const eval::State& next) { return eval::SameState(next, event.after); });
-  }
-  work_ += successors.size();
-  if (successors.size() > widest_.successor_count) widest_ = {level, state, successors.size()};
-  Add(level + 1, std::move(successors), state);
+  const bool has_hidden = !node.takes_hidden && steps_.has_hidden_steps();
+  if (has_hidden && std::ranges::none_of(successors, is_hinted)) successors.clear();  // the hidden node has them too
+  if (!event.after.empty()) std::stable_partition(successors.begin(), successors.end(), is_hinted);
+  successor_count_ += successors.size();
+  if (successors.size() > widest_.successor_count) widest_ = {node.level, node.state, successors.size()};
+  Link(id, node.level + 1, std::move(successors), has_hidden);
+  // A turn must not end between a goal's discovery and its visit.
+  if (levels_.back().states.size() == 0) ++expansion_count_;
 }
 
-void PathSearch::Add(std::size_t level, std::vector<eval::State> states, std::uint32_t parent) {
+void PathSearch::Link(NodeId id, std::uint32_t level, std::vector<eval::State> states, bool has_hidden) {
+  const auto add = [this](const Node& node) {
+    nodes_.push_back(node);
+    levels_[node.level].open.push_back(static_cast<NodeId>(nodes_.size() - 1));
+    return levels_[node.level].open.back();
+  };
+  const std::size_t first_edge = edges_.size();
   Level& own = levels_[level];
   const auto open_count = static_cast<std::ptrdiff_t>(own.open.size());
   for (eval::State& state : states) {
-    const auto [id, is_new] = own.states.Insert(std::move(state));
-    if (!is_new) continue;
-    own.parents.push_back(parent);
-    own.lacks_hidden.push_back(false);
-    own.open.push_back(id);
-    ++state_count_;
+    const auto [number, is_new] = own.states.Insert(std::move(state));
+    if (is_new) own.nodes.push_back(add({.level = level, .state = number, .parent = id}));
+    state_count_ += is_new ? 1 : 0;
+    if (!nodes_[own.nodes[number]].has_failed) edges_.push_back(own.nodes[number]);
   }
   std::reverse(own.open.begin() + open_count, own.open.end());
+  if (has_hidden)
+    edges_.push_back(add({.level = level - 1, .state = nodes_[id].state, .parent = id, .takes_hidden = true}));
+  nodes_[id].first_edge = first_edge;
+  nodes_[id].edge_count = static_cast<std::uint32_t>(edges_.size() - first_edge);
+  nodes_[id].is_expanded = true;
   if (SearchProgress* const progress = stepper_.budget().progress) progress->set_state_count(state_count_);
 }
 
 // --- symmetry
 
-bool PathSearch::HasExpandedTwin(std::size_t level, std::uint32_t state) {
+PathSearch::NodeId* PathSearch::TwinOf(NodeId id) {
+  if (id == kTop || nodes_[id].takes_hidden || !symmetry_ || symmetry_->classes().is_trivial()) return nullptr;
+  const std::size_t level = nodes_[id].level;
   Level& own = levels_[level];
-  if (own.expanded.empty() || !symmetry_ || symmetry_->classes().is_trivial()) return false;
+  if (own.try_count == 0) return nullptr;
   const NameClasses& classes = symmetry_->classes();
   std::vector<bool> is_pinned(classes.name_count());
   for (NameId name = 0; name < classes.name_count(); ++name) is_pinned[name] = level < pinned_until_[name];
-  const auto add = [&](std::uint32_t id) {
-    return own.representatives->Insert(classes.Representative(own.states.states()[id], is_pinned)).second;
+  const auto enter = [&](NodeId node) {
+    const auto [number, is_new] =
+        own.twins->representatives.Insert(classes.Representative(own.states.states()[nodes_[node].state], is_pinned));
+    if (is_new) own.twins->nodes.push_back(node);
+    NodeId& twin = own.twins->nodes[number];
+    if (nodes_[node].has_failed) twin = node;
+    return &twin;
   };
-  if (!own.representatives) {
-    own.representatives = std::make_unique<StateSet>();
-    for (const std::uint32_t id : own.expanded) add(id);
+  if (!own.twins) {
+    own.twins = std::make_unique<Twins>();
+    for (const NodeId node : own.nodes) {
+      if (nodes_[node].is_expanded) enter(node);
+    }
   }
-  return !add(state);
+  return enter(id);
 }
 
 void PathSearch::UpdateSymmetry() {
@@ -150,7 +209,7 @@ void PathSearch::UpdateSymmetry() {
   if (symmetry.classes().class_count() != class_count) first_changed = 0;
   for (std::size_t i = first_changed; i <= reached_; ++i) {
     Level& level = levels_[i];
-    level.representatives.reset();
+    level.twins.reset();
     level.open.insert(level.open.begin(), level.set_aside.rbegin(), level.set_aside.rend());
     level.set_aside.clear();
   }
@@ -172,18 +231,14 @@ bool PathSearch::IsRefutedByOrbits(std::uint64_t work_max) {
 
 std::vector<eval::State> PathSearch::Path() const {
   std::vector<eval::State> path(reached_ + 1);
-  std::uint32_t state = 0;
-  for (std::size_t level = reached_ + 1; level-- > 0;) {
-    path[level] = levels_[level].states.states()[state];
-    state = levels_[level].parents[state];
-  }
+  for (NodeId id = levels_[reached_].nodes.front(); id != kTop; id = nodes_[id].parent)
+    path[nodes_[id].level] = levels_[nodes_[id].level].states.states()[nodes_[id].state];
   return path;
 }
 
 bool PathSearch::FitsIn(std::uint64_t frontier_max) const {
-  return !is_reduced_ && std::ranges::all_of(levels_, [&](const Level& level) {
-    return level.set_aside.empty() && level.states.size() <= frontier_max;
-  });
+  return !is_reduced_ &&
+         std::ranges::all_of(levels_, [&](const Level& level) { return level.states.size() <= frontier_max; });
 }
 
 PathSearch::Branching PathSearch::widest() const {

@@ -4,11 +4,11 @@
 //   events.push_back(event);
 //   if (search.Extend(false) == PathSearch::Outcome::kFound) path = search.Path();
 //
-// Level i holds the states that were reached before event i. Each state of a level is expanded at most once, so
-// failures are remembered, and the order of the expansions affects only the time. Successors that change the least come
-// first. After a dead end, plain backtracking takes turns with restarts from the levels that have had the fewest tries.
-// Symmetry: a state is set aside if an expanded state of its level differs from it only in interchangeable names that
-// no event from there on mentions. It comes back when a new event mentions one of them.
+// This is the graph that DepthFirstSearch walks. Level i holds the states that were reached before event i, and each is
+// expanded at most once. Successors that change the least come first, and those behind hidden steps last. The side
+// descent begins each turn at a new state of a level that has had the fewest tries.
+// Symmetry: a state fails with a failed one of its level that differs from it only in interchangeable names which no
+// event from there on mentions.
 // Memory: O(states reached), at most OrderBudget::cuts_max and the successors of one state.
 #pragma once
 
@@ -21,6 +21,7 @@
 #include "checker/refine/backtrack/pending_event.h"
 #include "checker/refine/backtrack/state_set.h"
 #include "checker/refine/backtrack/symmetry.h"
+#include "checker/refine/depth_first_search.h"
 #include "checker/refine/event_stepper.h"
 
 namespace kelpie::refine {
@@ -59,26 +60,60 @@ class PathSearch {
   [[nodiscard]] const eval::Status& error() const { return steps_.error(); }
 
  private:
+  using NodeId = std::uint32_t;
+  static constexpr NodeId kTop = 0;  // has no state; its successors are the roots
+
+  struct Node {
+    std::uint32_t level = 0;
+    std::uint32_t state = 0;  // in its level
+    NodeId parent = kTop;     // that reached it first
+    std::uint32_t edge_count = 0;
+    std::size_t first_edge = 0;  // its successors are a range of `edges_`
+    bool takes_hidden = false;   // it stands for the hidden steps from the state of its parent
+    bool is_expanded = false;
+    bool has_failed = false;
+
+    [[nodiscard]] bool is_open() const { return !is_expanded && !has_failed; }
+  };
+  // One node for each class of symmetric states that the search has entered. A failed one is preferred.
+  struct Twins {
+    StateSet representatives;
+    std::vector<NodeId> nodes;
+  };
   struct Level {
     StateSet states;
-    std::vector<std::uint32_t> parents;  // by state: its number in the level before
-    // Each state is in one of these three. The last open one is expanded next.
-    std::vector<std::uint32_t> open;
-    std::vector<std::uint32_t> expanded;
-    std::vector<std::uint32_t> set_aside;
-    std::vector<bool> lacks_hidden;  // by state: it is open again, because it was expanded without hidden steps
-    std::unique_ptr<StateSet> representatives;  // of the expanded states; null: not needed yet
-    std::vector<NameId> mentioned;              // by the event after this level
+    std::vector<NodeId> nodes;      // by state
+    std::vector<NodeId> open;       // where the side descent may begin, the last one first; some are expanded by now
+    std::vector<NodeId> set_aside;  // taken from those because a twin is expanded
+    std::size_t try_count = 0;
+    std::unique_ptr<Twins> twins;   // null: not needed yet
+    std::vector<NameId> mentioned;  // by the event after this level
+  };
+  struct Frame {
+    NodeId node = kTop;
+    std::uint32_t taken_count = 0;  // of its successors
+  };
+  struct Descent {
+    std::vector<Frame> frames;
   };
 
+  friend class DepthFirstSearch<Descent>;
+  [[nodiscard]] bool IsGoal(const Descent& descent) const;
+  [[nodiscard]] bool Advance(Descent& descent);
+  void Fail(const Descent& descent);
+  [[nodiscard]] bool Divert(Descent& descent);
+  [[nodiscard]] std::uint64_t TurnLength() const;
+  [[nodiscard]] std::uint64_t work() const { return expansion_count_; }
+
   [[nodiscard]] Outcome ReachNextLevel(bool stops_at_gap);
-  // The deepest level up to `level` that has an open state.
-  [[nodiscard]] std::optional<std::size_t> OpenLevel(std::size_t level) const;
-  [[nodiscard]] std::size_t RestartLevel(bool prefers_early) const;
-  // Expands the next open state of a level, or sets it aside.
-  void TakeOpen(std::size_t level);
-  void Add(std::size_t level, std::vector<eval::State> states, std::uint32_t parent);
-  [[nodiscard]] bool HasExpandedTwin(std::size_t level, std::uint32_t state);
+  void Expand(NodeId id);
+  // Makes the states, which belong to `level`, the successors of a node.
+  void Link(NodeId id, std::uint32_t level, std::vector<eval::State> states, bool has_hidden);
+  // The next open node of the level that has no twin.
+  [[nodiscard]] std::optional<NodeId> TakeOpen(Level& level);
+  // The node that stands for the class of this one, which is this one if it is the first. Null: symmetry does not
+  // apply.
+  [[nodiscard]] NodeId* TwinOf(NodeId id);
   // Adds the events up to the next level to the symmetry, and reopens the states that they may tell apart.
   void UpdateSymmetry();
   [[nodiscard]] bool IsRefutedByOrbits(std::uint64_t work_max);
@@ -87,9 +122,17 @@ class PathSearch {
   EventStepper steps_;
   const PendingEvents& events_;
   std::vector<Level> levels_;
+  std::vector<Node> nodes_;
+  std::vector<NodeId> edges_;
+  DepthFirstSearch<Descent> search_;
   std::size_t reached_ = 0;  // the deepest level with a state
   std::uint64_t state_count_ = 0;
-  std::uint64_t work_ = 0;  // expansions and their successors
+  std::uint64_t expansion_count_ = 0;
+  std::uint64_t successor_count_ = 0;
+  // Of the search for the next level.
+  bool has_dead_end_ = false;
+  std::size_t diversion_count_ = 0;
+  std::size_t diverted_level_ = 0;
   struct {
     std::size_t level = 0;
     std::uint32_t state = 0;
@@ -98,7 +141,7 @@ class PathSearch {
   std::optional<Symmetry> symmetry_;       // made at the first dead end
   std::size_t symmetry_event_count_ = 0;   // events that were added to it
   std::vector<std::size_t> pinned_until_;  // by name: the first level from which on no event mentions it
-  bool is_reduced_ = false;                // a refutation has relied on the symmetry
+  bool is_reduced_ = false;                // a failure has relied on the symmetry
 };
 
 }  // namespace kelpie::refine

@@ -63,7 +63,7 @@ OrderSearch::Kind OrderSearch::SearchEach(const eval::State& initial) {
   for (; !open.empty(); open.pop_front()) {
     auto& [part, attempt] = open.front();
     if (part->GoOn(attempt)) {
-      open.push_back(open.front());
+      open.push_back(std::move(open.front()));
     } else if (attempt.is_viable != true) {
       return attempt.is_viable.has_value() ? Kind::kNone : Kind::kSpent;
     }
@@ -410,8 +410,11 @@ ItemId OrderSearch::SearchUpToFailure(const eval::State& initial) {
   for (; !open.empty(); open.pop_front()) {
     auto& [part, attempt] = open.front();
     if (attempt.spent > 0 && part->ReachFrom(attempt.config) > failure) continue;
-    if (part->GoOn(attempt)) open.push_back(open.front());
-    if (attempt.is_viable == false) failure = std::min(failure, part->ReachFrom(attempt.config));
+    if (part->GoOn(attempt)) {
+      open.push_back(std::move(open.front()));
+    } else if (attempt.is_viable == false) {
+      failure = std::min(failure, part->ReachFrom(attempt.config));
+    }
   }
   return failure;
 }

@@ -1,7 +1,6 @@
 #include "checker/refine/order/part_search.h"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 #include "checker/value/value_order.h"
@@ -229,23 +228,21 @@ PartSearch::StateRange PartSearch::FindStatesBehind(StateId state, ItemId item) 
   return range;
 }
 
-void PartSearch::TakeNext(ConfigId config, LocalId local) {
+void PartSearch::TakeNext(ConfigId config, LocalId local, std::vector<ConfigId>& nexts) {
   const StateRange states = StatesBehind(configs_[config].state, locals_[local].item);
   if (states.count == 0) return;
   cut_.assign(CutOf(config), CutOf(config) + lanes_.size());
   ++cut_[locals_[local].lane];
-  const std::size_t known = nexts_.size();
+  const std::size_t known = nexts.size();
   for (std::uint32_t i = 0; i < states.count; ++i)
-    nexts_.push_back(Intern(cut_, behind_states_[states.first + i], config, locals_[local].item));
-  std::reverse(nexts_.begin() + static_cast<std::ptrdiff_t>(known), nexts_.end());
+    nexts.push_back(Intern(cut_, behind_states_[states.first + i], config, locals_[local].item));
+  std::reverse(nexts.begin() + static_cast<std::ptrdiff_t>(known), nexts.end());
 }
 
 std::vector<ConfigId> PartSearch::Take(ConfigId config, ItemId item) {
-  const auto known = static_cast<std::ptrdiff_t>(nexts_.size());
-  TakeNext(config, LocalOf(item));
-  std::vector<ConfigId> nexts(std::make_reverse_iterator(nexts_.end()),
-                              std::make_reverse_iterator(nexts_.begin() + known));
-  nexts_.resize(static_cast<std::size_t>(known));
+  std::vector<ConfigId> nexts;
+  TakeNext(config, LocalOf(item), nexts);
+  std::ranges::reverse(nexts);
   return nexts;
 }
 
@@ -293,7 +290,62 @@ std::vector<PartSearch::Step> PartSearch::LongestFrom(ConfigId root, Measure mea
   return steps;
 }
 
-// --- the depth-first search
+// --- the graph
+
+class PartSearch::Graph {
+ public:
+  Graph(PartSearch& part, const Attempt& attempt) : part_(part), attempt_(attempt) {}
+
+  [[nodiscard]] bool IsGoal(const Descent& descent) const {
+    const ConfigId config = descent.frames.back().config;
+    return part_.IsDone(config) || part_.configs_[config].is_viable;
+  }
+
+  [[nodiscard]] bool Advance(Descent& descent) {
+    if (part_.budget_.progress != nullptr) part_.budget_.progress->set_state_count(work());
+    Frame& top = descent.frames.back();
+    if (descent.nexts.size() > top.nexts) {
+      const ConfigId next = descent.nexts.back();
+      descent.nexts.pop_back();
+      if (!part_.HasFailed(next, descent.band, top)) part_.Begin(descent, next);
+      return true;
+    }
+    if (descent.choices.size() == top.choices) return part_.TrySpares(descent);
+    top.taken = descent.choices.back();
+    descent.choices.pop_back();
+    part_.TakeNext(top.config, top.taken, descent.nexts);
+    return true;
+  }
+
+  void Fail(Descent& descent) {
+    const Frame& top = descent.frames.back();
+    // A member has failed only when its whole closure has.
+    if (!top.is_member || !top.may_take_spares) part_.NoteFailure(top.config, top.is_cut_off ? descent.band : kAll);
+    if (top.spares && !top.is_cut_off) {
+      for (const SpareClosure::Member& member : top.spares->members()) part_.configs_[member.config].failed_band = kAll;
+    }
+    if (top.is_cut_off && descent.frames.size() > 1) descent.frames[descent.frames.size() - 2].is_cut_off = true;
+  }
+
+  [[nodiscard]] bool Divert(Descent& descent) {
+    if (part_.has_effects_ && descent.frames.empty()) descent = part_.DescentFrom(attempt_.config, kAll, true);
+    return part_.has_effects_;
+  }
+
+  // Turns grow, because a caller may look at all configurations between two of them.
+  [[nodiscard]] std::uint64_t TurnLength() const { return 4096 + 8 * part_.locals_.size() + attempt_.spent / 4; }
+  [[nodiscard]] std::uint64_t work() const { return part_.budget_.cuts; }
+
+ private:
+  PartSearch& part_;
+  const Attempt& attempt_;
+};
+
+PartSearch::Descent PartSearch::DescentFrom(ConfigId root, std::uint32_t band, bool is_early) {
+  Descent descent{band, is_early};
+  Begin(descent, root);
+  return descent;
+}
 
 PartSearch::Attempt PartSearch::AttemptFrom(ConfigId config, std::uint64_t effort) const {
   return {.config = config, .effort = std::min(effort, budget_.left())};
@@ -301,26 +353,30 @@ PartSearch::Attempt PartSearch::AttemptFrom(ConfigId config, std::uint64_t effor
 
 bool PartSearch::GoOn(Attempt& attempt) {
   const auto left = [&] { return std::min(budget_.left(), attempt.effort - std::min(attempt.spent, attempt.effort)); };
-  // Each piece first walks again to where the last one was.
-  std::uint64_t piece = std::min(left(), 4096 + 8 * locals_.size() + attempt.spent / 4);
-  const bool is_early = has_effects_ && attempt.turn++ % 2 == 1;
   // A narrow band that takes long is given up for the next one; soon where operations take time, since one that
   // takes long has its effect far from its return.
   const std::uint64_t share = attempt.effort / (has_effects_ ? 128 : 8);
-  std::size_t band = is_early ? kBands.size() : 0;
-  while (band < kBands.size() &&
-         ((kBands[band] >= locals_.size() && !has_spares_) || attempt.spent_in_band[band] >= share ||
-          configs_[attempt.config].failed_band >= kBands[band])) {
+  const auto root = [&]() -> const Config& { return configs_[attempt.config]; };
+  std::size_t band = 0;
+  while (band < kBands.size() && ((kBands[band] >= locals_.size() && !has_spares_) ||
+                                  attempt.spent_in_band[band] >= share || root().failed_band >= kBands[band])) {
     ++band;
   }
-  const bool is_narrow = band < kBands.size();
-  if (is_narrow) piece = std::min(piece, share - attempt.spent_in_band[band]);
-  const std::uint64_t before = budget_.cuts;
-  const Answer answer = Search(attempt.config, is_narrow ? kBands[band] : kAll, is_early, before + piece);
-  attempt.spent += budget_.cuts - before;
-  if (is_narrow) attempt.spent_in_band[band] += budget_.cuts - before;
-  if (answer == Answer::kViable || configs_[attempt.config].failed_band == kAll)
-    attempt.is_viable = answer == Answer::kViable;
+  if (!root().is_viable && root().failed_band != kAll) {
+    const bool is_narrow = band < kBands.size();
+    const std::uint32_t width = is_narrow ? kBands[band] : kAll;
+    const std::uint64_t before = budget_.cuts;
+    const std::uint64_t end = before + left();
+    const std::uint64_t main_end = is_narrow ? std::min(end, before + share - attempt.spent_in_band[band]) : end;
+    DepthFirstSearch<Descent>& search = attempt.search;
+    if (search.main().band != width) search.main() = DescentFrom(attempt.config, width, false);
+    Graph graph(*this, attempt);
+    const auto must_pause = [&] { return budget_.cuts > (search.is_side_turn() ? end : main_end); };
+    if (search.TakeTurn(graph, must_pause) == SearchAnswer::kFound) Settle(search.main().frames);
+    attempt.spent += budget_.cuts - before;
+    if (is_narrow && !search.is_side_turn()) attempt.spent_in_band[band] += budget_.cuts - before;
+  }
+  if (root().is_viable || root().failed_band == kAll) attempt.is_viable = root().is_viable;
   return !attempt.is_viable.has_value() && left() > 0;
 }
 
@@ -341,7 +397,8 @@ std::uint64_t PartSearch::HashWithoutSpares(ConfigId config) const {
 
 void PartSearch::NoteFailure(ConfigId config, std::uint32_t band) {
   constexpr std::size_t kComparedMax = 256;  // further ones are not learned from
-  if (std::exchange(configs_[config].failed_band, band) != 0 || !has_spares_) return;
+  std::uint32_t& failed_band = configs_[config].failed_band;  // the other descent may have shown more
+  if (std::exchange(failed_band, std::max(failed_band, band)) != 0 || !has_spares_) return;
   std::vector<ConfigId>& alike = failed_[HashWithoutSpares(config)];
   if (alike.size() < kComparedMax) alike.push_back(config);
 }
@@ -395,16 +452,17 @@ void PartSearch::AddSpares(SpareClosure& closure, std::size_t member) {
   }
 }
 
-bool PartSearch::TrySpares(std::vector<Frame>& stack, std::uint32_t band, bool is_early) {
-  Frame& top = stack.back();
+bool PartSearch::TrySpares(Descent& descent) {
+  const std::uint32_t band = descent.band;
+  Frame& top = descent.frames.back();
   if (!top.may_take_spares || top.is_member) return false;
   if (!top.spares) top.spares = std::make_unique<SpareClosure>(top.config, configs_[top.config].state);
   SpareClosure& closure = *top.spares;
   if (closure.tried_count < closure.members().size()) {
     const ConfigId config = closure.members()[closure.tried_count++].config;
     if (HasFailed(config, band, top)) return true;
-    stack.push_back(Begin(config, band, is_early));
-    stack.back().is_member = true;
+    Begin(descent, config);
+    descent.frames.back().is_member = true;
     return true;
   }
   if (closure.expanded_count == closure.members().size()) return false;
@@ -421,10 +479,12 @@ bool PartSearch::TrySpares(std::vector<Frame>& stack, std::uint32_t band, bool i
 }
 
 // What may come next. One that is accepted and changes nothing comes alone.
-PartSearch::Frame PartSearch::Begin(ConfigId config, std::uint32_t band, bool is_early) {
+void PartSearch::Begin(Descent& descent, ConfigId config) {
   // What an earlier search left open is looked at again, and counts again.
   if (std::exchange(configs_[config].is_begun, true)) ++budget_.cuts;
-  Frame frame{config, choices_.size(), nexts_.size()};
+  const std::uint32_t band = descent.band;
+  std::vector<LocalId>& choices = descent.choices;
+  Frame& frame = descent.frames.emplace_back(Frame{config, choices.size(), descent.nexts.size()});
   FindAvailable(config);
   std::uint32_t first = kAll;
   for (const LocalId local : available_) {
@@ -436,26 +496,25 @@ PartSearch::Frame PartSearch::Begin(ConfigId config, std::uint32_t band, bool is
     if (!is_near) {
       frame.is_cut_off = true;
     } else if (is_quiet_[item]) {
-      TakeNext(config, local);
-      if (nexts_.size() == frame.nexts) continue;
-      choices_.resize(frame.choices);
+      TakeNext(config, local, descent.nexts);
+      if (descent.nexts.size() == frame.nexts) continue;
+      choices.resize(frame.choices);
       frame.taken = local;
       frame.is_cut_off = false;
       frame.may_take_spares = false;
-      return frame;
+      return;
     } else if (lanes_[locals_[local].lane].is_spare) {
       frame.may_take_spares = true;
     } else {
-      choices_.push_back(local);
+      choices.push_back(local);
     }
   }
-  const auto own = choices_.begin() + static_cast<std::ptrdiff_t>(frame.choices);
+  const auto own = choices.begin() + static_cast<std::ptrdiff_t>(frame.choices);
   const auto is_earlier = [&](LocalId a, LocalId b) {
     return std::pair(locals_[a].early_rank, a) < std::pair(locals_[b].early_rank, b);
   };
-  if (is_early) std::sort(own, choices_.end(), is_earlier);
-  std::reverse(own, choices_.end());
-  return frame;
+  if (descent.is_early) std::sort(own, choices.end(), is_earlier);
+  std::reverse(own, choices.end());
 }
 
 // The configuration on top is viable, so are all below it.
@@ -478,43 +537,6 @@ void PartSearch::Settle(std::vector<Frame>& stack) {
       step = {members[at].item, members[at].config};
     }
   }
-}
-
-PartSearch::Answer PartSearch::Search(ConfigId root, std::uint32_t band, bool is_early, std::uint64_t cuts_max) {
-  if (configs_[root].is_viable) return Answer::kViable;
-  if (configs_[root].failed_band >= band) return Answer::kFailed;
-  choices_.clear();
-  nexts_.clear();
-  std::vector<Frame> stack;
-  stack.push_back(Begin(root, band, is_early));
-  while (!stack.empty()) {
-    if (IsDone(stack.back().config) || configs_[stack.back().config].is_viable) {
-      Settle(stack);
-      return Answer::kViable;
-    }
-    if (budget_.cuts > cuts_max) return Answer::kSpent;
-    if (budget_.progress != nullptr) budget_.progress->set_state_count(budget_.cuts);
-    Frame& top = stack.back();
-    if (nexts_.size() > top.nexts) {
-      const ConfigId next = nexts_.back();
-      nexts_.pop_back();
-      if (!HasFailed(next, band, top)) stack.push_back(Begin(next, band, is_early));
-    } else if (choices_.size() > top.choices) {
-      top.taken = choices_.back();
-      choices_.pop_back();
-      TakeNext(top.config, top.taken);
-    } else if (!TrySpares(stack, band, is_early)) {
-      const bool is_cut_off = top.is_cut_off;
-      // A member has failed only when its whole closure has.
-      if (!top.is_member || !top.may_take_spares) NoteFailure(top.config, is_cut_off ? band : kAll);
-      if (top.spares && !is_cut_off) {
-        for (const SpareClosure::Member& member : top.spares->members()) configs_[member.config].failed_band = kAll;
-      }
-      stack.pop_back();
-      if (!stack.empty()) stack.back().is_cut_off = stack.back().is_cut_off || is_cut_off;
-    }
-  }
-  return Answer::kFailed;
 }
 
 }  // namespace kelpie::refine

@@ -4,12 +4,12 @@
 //   ConfigId at = part.Root(initial_state);
 //   if (part.IsViable(at)) while (auto step = part.NextOf(at)) at = step->next;
 //
-// A configuration is a cut (how many items of each chain have happened) and a state. The search is depth-first, first
+// A configuration is a cut (how many items of each chain have happened) and a state. DepthFirstSearch takes first
 // what the trace has first, and remembers every configuration by comparing cut and state, so that none is looked at
 // twice. Orders near to that of the trace are tried before others are (`band`): what clocks put wrong is mostly near.
 // An item that changes nothing is taken as soon as it is accepted, and nothing else then: whatever explains the rest
 // with it later explains it with it now. Items that follow each other share a lane, so that a cut is a few numbers.
-// Operations take effect as late as they can and as early as they can by turns, with one memory: each way has histories
+// Operations take effect as late as they can in the main descent, and as early in the side one: each way has histories
 // on which it is lost for long. Of those that need not have happened any one will do among several that are the same,
 // and what fails with one left for later fails with it used up. They are tried after all else, the fewest first
 // (spare_closure.h).
@@ -25,6 +25,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "checker/refine/depth_first_search.h"
 #include "checker/refine/frontier.h"
 #include "checker/refine/order/order_items.h"
 #include "checker/refine/order/spare_closure.h"
@@ -52,6 +53,29 @@ struct CutBudget {
 };
 
 class PartSearch {
+  static constexpr std::uint32_t kAll = UINT32_MAX;
+  using LocalId = std::uint32_t;  // of an item: its place in the part
+  // The frame on top of the stack has the ends of Descent's choices and nexts, from these places on; in both the
+  // last one comes first.
+  struct Frame {
+    ConfigId config = 0;
+    std::size_t choices = 0;
+    std::size_t nexts = 0;
+    LocalId taken = 0;        // that the nexts are behind
+    bool is_cut_off = false;  // the band kept something out
+    // Spare effects may follow. For a member of a closure they are tried by the frame below, which owns the closure.
+    bool may_take_spares = false;
+    bool is_member = false;
+    std::unique_ptr<SpareClosure> spares = nullptr;
+  };
+  struct Descent {
+    std::uint32_t band = 0;
+    bool is_early = false;
+    std::vector<Frame> frames = {};
+    std::vector<LocalId> choices = {};
+    std::vector<ConfigId> nexts = {};
+  };
+
  public:
   // The states that an item leads to; none: it is refused.
   using FindSteps = std::function<Frontier(const eval::State&, ItemId)>;
@@ -77,8 +101,8 @@ class PartSearch {
     std::uint64_t effort = 0;
     std::uint64_t spent = 0;
     std::array<std::uint64_t, 2> spent_in_band = {};
-    std::uint32_t turn = 0;
     std::optional<bool> is_viable = std::nullopt;
+    DepthFirstSearch<Descent> search = {};
   };
   [[nodiscard]] Attempt AttemptFrom(ConfigId config, std::uint64_t effort = UINT64_MAX) const;
   // One piece more, each longer than the last. False: it is decided, or nothing is left to spend.
@@ -100,9 +124,7 @@ class PartSearch {
   [[nodiscard]] bool IsBehind(ConfigId config, ItemId item) const;
 
  private:
-  static constexpr std::uint32_t kAll = UINT32_MAX;
   using StateId = std::uint32_t;
-  using LocalId = std::uint32_t;  // of an item: its place in the part
   struct Lane {
     bool is_optional = false;
     bool is_spare = false;        // one effect that need not happen, and that nothing waits for
@@ -128,19 +150,6 @@ class PartSearch {
     ConfigId root = 0;
     ItemId item = kNoItem;  // that led here from there
   };
-  // The frame on top of the stack has the ends of choices_ and nexts_, from these places on; in both the last one
-  // comes first.
-  struct Frame {
-    ConfigId config = 0;
-    std::size_t choices = 0;
-    std::size_t nexts = 0;
-    LocalId taken = 0;        // that the nexts are behind
-    bool is_cut_off = false;  // the band kept something out
-    // Spare effects may follow. For a member of a closure they are tried by the frame below, which owns the closure.
-    bool may_take_spares = false;
-    bool is_member = false;
-    std::unique_ptr<SpareClosure> spares = nullptr;
-  };
   // Places in behind_states_.
   struct StateRange {
     std::uint32_t first = 0;
@@ -151,17 +160,18 @@ class PartSearch {
     ItemId item = kNoItem;
     StateRange states;
   };
-  enum class Answer : std::uint8_t { kViable, kFailed, kSpent };
+  // The configurations from that of an attempt on, as the graph of DepthFirstSearch.
+  class Graph;
 
-  [[nodiscard]] Answer Search(ConfigId config, std::uint32_t band, bool is_early, std::uint64_t cuts_max);
-  [[nodiscard]] Frame Begin(ConfigId config, std::uint32_t band, bool is_early);
+  [[nodiscard]] Descent DescentFrom(ConfigId root, std::uint32_t band, bool is_early);
+  void Begin(Descent& descent, ConfigId config);
   [[nodiscard]] ItemId FirstOutside(ConfigId config) const;
   [[nodiscard]] ConfigId Furthest(ConfigId root, Measure measure) const;
   void FindSpareLanes();
   [[nodiscard]] std::uint64_t HashWithoutSpares(ConfigId config) const;
   [[nodiscard]] bool HasTwinAmong(std::span<const LocalId> choices, LocalId local) const;
   // One piece of work on the spare effects of the frame on top. False: none is left.
-  bool TrySpares(std::vector<Frame>& stack, std::uint32_t band, bool is_early);
+  bool TrySpares(Descent& descent);
   void AddSpares(SpareClosure& closure, std::size_t member);
   // Whether it is known to fail in the band; tells `frame` if that is for the band alone.
   [[nodiscard]] bool HasFailed(ConfigId config, std::uint32_t band, Frame& frame);
@@ -175,8 +185,8 @@ class PartSearch {
   [[nodiscard]] StateRange FindStatesBehind(StateId state, ItemId item);
   // Into available_.
   void FindAvailable(ConfigId config);
-  // Appends the configurations behind it to nexts_, first what is to come last.
-  void TakeNext(ConfigId config, LocalId local);
+  // Appends the configurations behind it to `nexts`, first what is to come last.
+  void TakeNext(ConfigId config, LocalId local, std::vector<ConfigId>& nexts);
   void PutInLane(LocalId local);
   [[nodiscard]] const std::uint32_t* CutOf(ConfigId config) const { return cuts_.data() + config * lanes_.size(); }
   [[nodiscard]] const std::uint32_t* NeedsOf(LocalId local) const { return needs_.data() + local * lanes_.size(); }
@@ -202,8 +212,6 @@ class PartSearch {
   std::vector<Behind> behind_;
   eval::IdTable behind_table_;
   std::vector<StateId> behind_states_;
-  std::vector<LocalId> choices_;
-  std::vector<ConfigId> nexts_;
   std::vector<LocalId> available_;  // these two are kept for their memory
   std::vector<std::uint32_t> cut_;
 };
