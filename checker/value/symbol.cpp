@@ -20,6 +20,7 @@ class SymbolTable {
  public:
   struct Entry : Counted {
     std::uint32_t index = Symbol::kNoIndex;
+    std::uint64_t prefix = 0;  // the first bytes of the text, so that numbers are in the order of texts
     std::string text;
     std::uint64_t hash = 0;
   };
@@ -71,16 +72,23 @@ class SymbolTable {
   }
 
   [[nodiscard]] int Compare(Symbol a, Symbol b) {
+    if (!a.is_address() && !b.is_address()) CountUnplacedComparison();
+    const Entry& left = entry(a);
+    const Entry& right = entry(b);
+    if (left.prefix != right.prefix) return left.prefix < right.prefix ? -1 : 1;
+    return left.text.compare(right.text);
+  }
+
+ private:
+  void CountUnplacedComparison() {
     const TextPlaces* places = text_places.load(std::memory_order_acquire);
     // Sorting pays once there were more comparisons than there are texts, and a good part of them has no place.
     const std::uint32_t count = count_.load(std::memory_order_acquire);
     const std::size_t placed = places == nullptr ? 0 : places->size();
     if (count > placed + placed / 4 && unplaced_comparisons_.fetch_add(1, std::memory_order_relaxed) > count)
       SortPlaces();
-    return entry(a).text.compare(entry(b).text);
   }
 
- private:
   struct Lock {
     explicit Lock(SymbolTable& locked) : table(locked) {
       while (table.is_locked_.test_and_set(std::memory_order_acquire)) table.is_locked_.wait(true);
@@ -109,6 +117,8 @@ class SymbolTable {
   static std::uint64_t HashOf(std::string_view text) { return std::hash<std::string_view>()(text); }
   static void Write(Entry& entry, std::string_view text) {
     entry.text = text;
+    for (std::size_t i = 0; i < sizeof entry.prefix; ++i)
+      entry.prefix = entry.prefix << 8U | (i < text.size() ? static_cast<unsigned char>(text[i]) : 0U);
     entry.hash = 0xcbf29ce484222325ULL;  // FNV-1a: the same on every machine
     for (const char c : text) entry.hash = (entry.hash ^ static_cast<unsigned char>(c)) * 0x100000001b3ULL;
   }

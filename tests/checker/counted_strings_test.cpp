@@ -51,6 +51,16 @@ TEST_F(CountedStringsTest, TheyAreOrderedAndHashedByTheirTexts) {
   EXPECT_EQ(MakeSet({Value::String("counted: z"), kept_, Value::String("counted: c")})->hash(), hash);
 }
 
+TEST_F(CountedStringsTest, TheOrderIsThatOfUnsignedBytesAtEveryLength) {
+  using std::string_literals::operator""s;
+  const std::vector texts = {"q\0"s,      "q\0\0"s,     "q\0z"s,      "qa"s,    "qabcdefg"s,
+                             "qabcdefg\0"s, "qabcdefgh"s, "qabcdefh"s, "q\x7f"s, "q\xc3\xa9"s};
+  for (std::size_t i = 0; i < texts.size(); ++i) {
+    for (std::size_t j = 0; j < texts.size(); ++j)
+      EXPECT_EQ(Compare(Value::String(texts[i]), Value::String(texts[j])) < 0, i < j) << i << " " << j;
+  }
+}
+
 TEST_F(CountedStringsTest, ATextThatIsKeptIsNotCounted) {
   EXPECT_TRUE(Value::String("counted: kept").is_same_object(kept_));
   EXPECT_EQ(added(), 0U);
