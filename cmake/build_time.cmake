@@ -24,7 +24,7 @@ set(kelpie_cold_sources
   "checker/refine/explain/(open_arguments|repair_search|state_edits|trial_steps)"
   "checker/refine/(solver/.*|start|backtrack/name_uses|order/(order_check|footprint))"
   "checker/refine/coverage/(action_pairs|condition_counts|false_guards|sensitivity|vacuity)"
-  "checker/eval/(analysis/.*|temporal_expander|reading_order|action/(group_planner|miss))"
+  "checker/eval/(analysis/.*|constraints|temporal_expander|reading_order|action/(group_planner|miss))"
   "checker/eval/modules/(json_text|lib_(clocks|diagrams|graphs|io|json|numbers|svg))")
 
 # Compiles the cold files of a hot library as a unit of their own. The others are split into units of `size` files, which

@@ -3,4 +3,4 @@ kelpie_room(checker/drive
           input_graph.cpp input_lister.cpp
           adapter.cpp driven_spec.cpp export.cpp output.cpp protocol.cpp replayer.cpp run_files.cpp runner.cpp session.cpp
           shrinker.cpp totals.cpp
-  DEPENDS checker/explore checker/minimize)
+  DEPENDS checker/driver)

@@ -15,7 +15,7 @@
 
 #include "checker/drive/action_rewriter.h"
 #include "checker/drive/protocol.h"
-#include "checker/explore/constraints.h"
+#include "checker/eval/constraints.h"
 #include "checker/refine/stepper.h"
 #include "checker/value/value_order.h"
 
@@ -69,7 +69,7 @@ class ActionInputs {
   eval::Status DecideOne(const eval::State& state, const eval::Value& arguments, std::vector<Offer>& offers);
 
   refine::Stepper& stepper_;
-  explore::Constraints constraints_;
+  eval::Constraints constraints_;
   program::ClaimPaths paths_;
   InputAction action_;
   std::size_t mark_count_;

@@ -95,7 +95,7 @@ class InputLister {
   Hello hello_;
   WantedGoals wanted_;
   refine::Stepper stepper_;
-  explore::Constraints constraints_;
+  eval::Constraints constraints_;
   std::deque<ActionInputs> actions_;
   std::deque<program::ClaimPaths> outputs_;
   InputRef init_;

@@ -60,7 +60,7 @@ Shrinker::Reason Shrinker::ReasonOfLastRun() {
   const bool has_died = run.fault && run.fault->kind == AdapterFault::Kind::kDied;
   if (run.conforms || run.listing_error || side.mapping_error || (run.fault && !has_died)) return {};
   const refine::CheckResult result = side.checker->Finish();
-  Reason reason{result.verdict, minimize::RefusalOf(side.c, result), "", has_died ? runner_.adapter().exit() : ""};
+  Reason reason{result.verdict, driver::RefusalOf(side.c, result), "", has_died ? runner_.adapter().exit() : ""};
   const auto violated =
       std::ranges::find(result.liveness, liveness::LivenessStatus::kViolated, &liveness::PropertyProgress::status);
   if (result.explanations.empty() && violated != result.liveness.end()) reason.property = violated->name;

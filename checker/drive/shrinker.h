@@ -4,7 +4,7 @@
 //   shrinker.Shrink();                          // failure.events is the violating run, and then the shrunk one
 //
 // It removes ranges of requests, single ones and pairs, and then tries earlier values of arguments, until nothing
-// helps. An attempt counts if it is rejected for the same reason (minimize::Refusal). If the failure is flaky, each
+// helps. An attempt counts if it is rejected for the same reason (driver::Refusal). If the failure is flaky, each
 // attempt is repeated. Source: Zeller and Hildebrandt, Simplifying and Isolating Failure-Inducing Input (2002).
 #pragma once
 
@@ -17,7 +17,7 @@
 
 #include "checker/drive/replayer.h"
 #include "checker/drive/runner.h"
-#include "checker/minimize/refusal.h"
+#include "checker/driver/refusal.h"
 
 namespace kelpie::drive {
 
@@ -37,7 +37,7 @@ class Shrinker {
  private:
   struct Reason {
     refine::Verdict verdict = refine::Verdict::kConforms;
-    minimize::Refusal refusal;
+    driver::Refusal refusal;
     std::string property;  // of a liveness violation
     std::string death;     // how the adapter ended
     friend bool operator==(const Reason&, const Reason&) = default;

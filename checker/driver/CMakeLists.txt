@@ -5,5 +5,5 @@ kelpie_room(checker/driver
           read_warnings.cpp settings.cpp spec_side.cpp trace_check.cpp trace_input.cpp witness_groups.cpp
           witness_trace.cpp log_fields.cpp log_lines.cpp log_time.cpp operation_fields.cpp
           ambiguous_fields.cpp line_listing.cpp line_use.cpp
-          mapped_lines.cpp witness_mapping.cpp
+          mapped_lines.cpp witness_mapping.cpp refusal.cpp
   DEPENDS checker/load checker/os checker/report checker/recheck trace/order trace/io)

@@ -1,6 +1,6 @@
 kelpie_room(checker/explore
   SOURCES
-    action_counter.cpp action_of_step.cpp constraints.cpp expander.cpp explorer.cpp found_behaviors.cpp
+    action_counter.cpp action_of_step.cpp expander.cpp explorer.cpp found_behaviors.cpp
     graph_maker.cpp liveness_judge.cpp outcome.cpp predicate_judge.cpp simulator.cpp successor_checker.cpp
     recorded_path.cpp walked_graph.cpp workers.cpp
     checkpoint/search_snapshot.cpp checkpoint/value_stream.cpp

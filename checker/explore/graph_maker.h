@@ -9,7 +9,7 @@
 #pragma once
 
 #include "checker/eval/evaluator.h"
-#include "checker/explore/constraints.h"
+#include "checker/eval/constraints.h"
 #include "checker/explore/kept_steps.h"
 #include "checker/explore/store/state_key.h"
 #include "checker/explore/store/state_store.h"
@@ -42,7 +42,7 @@ class GraphMaker {
   std::uint64_t states_max_;
   std::uint64_t memory_max_;
   bool leaves_out_broken_;
-  Constraints constraints_;
+  eval::Constraints constraints_;
   StateKey key_;
   StateStore store_;
   StateStore::Probe probe_;

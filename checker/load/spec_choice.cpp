@@ -38,7 +38,7 @@ std::string TextOf(const fs::path& path) {
 }
 
 // The file itself, unless the header names a specification beside it that has taken its place in such traces.
-std::string Current(const std::string& file, const trace::Header& header) {
+std::string FileOrSuccessor(const std::string& file, const trace::Header& header) {
   const std::string name = fs::path(file).stem().string();
   if (std::ranges::any_of(header.specs, [&](const auto& spec) { return spec.name == name; })) return file;
   for (const auto& spec : header.specs) {
@@ -120,7 +120,7 @@ SpecChoice ChooseSpecs(const std::string& trace_path, const trace::Header& heade
   const auto is_folder = [&](const std::string& path) { return fs::is_directory(path, error); };
   const bool is_any_folder = std::any_of(given.begin(), given.end(), is_folder);
   if (!given.empty() && !is_any_folder) {
-    for (const std::string& file : given) choice.files.push_back(Current(file, header));
+    for (const std::string& file : given) choice.files.push_back(FileOrSuccessor(file, header));
     return choice;
   }
   std::set<std::string> names;
@@ -139,7 +139,7 @@ SpecChoice ChooseSpecs(const std::string& trace_path, const trace::Header& heade
     if (is_folder(one)) {
       folder.Add(one, choice);
     } else {
-      choice.files.push_back(Current(one, header));
+      choice.files.push_back(FileOrSuccessor(one, header));
     }
   }
   for (const std::string& file : mapped) {

@@ -1,7 +1,7 @@
 #include "checker/minimize/minimize.h"
 
 #include "checker/base/assert.h"
-#include "checker/minimize/refusal.h"
+#include "checker/driver/refusal.h"
 #include "checker/minimize/smaller_log.h"
 #include "checker/minimize/smaller_trace.h"
 
@@ -27,7 +27,7 @@ tl::expected<MinimizeResult, std::string> Minimize(const report::CheckCase& refu
   for (const bool is_chain : {false, true}) {
     if (const std::string error = trace.Write(is_chain); !error.empty()) return Failure(error);
     const std::vector<report::CheckCase> cases = driver::CheckTrace(options.folder, again);
-    if (cases.size() != 1 || !(RefusalOf(cases.front(), cases.front().result) == trace.reason())) continue;
+    if (cases.size() != 1 || !(driver::RefusalOf(cases.front(), cases.front().result) == trace.reason())) continue;
     return MinimizeResult{trace.kept_count(),         trace.event_count(), trace.facts_left_out(),
                           trace.arguments_left_out(), trace.tries(),       trace.is_over()};
   }

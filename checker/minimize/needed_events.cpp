@@ -75,11 +75,11 @@ bool NeededEvents::AddWriters(std::size_t at, const State& now, const std::vecto
   return is_any;
 }
 
-std::optional<std::vector<bool>> NeededEvents::Find(const Refusal& why, std::uint64_t tries_max) {
+std::optional<std::vector<bool>> NeededEvents::Find(const driver::Refusal& why, std::uint64_t tries_max) {
   const std::size_t last = events_.size() - 1;
   ++tries_;
-  const EventJudge::Outcome whole = judge_.Judge(events_, is_kept_, &states_);
-  if (whole.last != last || RefusalOf(case_, whole.result) != why) return std::nullopt;
+  const driver::EventJudge::Outcome whole = judge_.Judge(events_, is_kept_, &states_);
+  if (whole.last != last || driver::RefusalOf(case_, whole.result) != why) return std::nullopt;
   const std::vector<StatePath> of_reason = PlacesOf(whole.result);
   std::vector<StatePath> all;
   for (std::uint32_t slot = 0; slot < case_.program->spec->variables.size(); ++slot) all.push_back({slot, {}});
@@ -88,8 +88,8 @@ std::optional<std::vector<bool>> NeededEvents::Find(const Refusal& why, std::uin
   while (tries_ < tries_max) {
     ++tries_;
     std::vector<State> states;
-    const EventJudge::Outcome few = judge_.Judge(events_, is_in, &states);
-    if (few.last == last && RefusalOf(case_, few.result) == why) return is_in;
+    const driver::EventJudge::Outcome few = judge_.Judge(events_, is_in, &states);
+    if (few.last == last && driver::RefusalOf(case_, few.result) == why) return is_in;
     if (few.result.verdict != refine::Verdict::kViolates && few.last != last) return std::nullopt;
     const bool is_refused = few.result.verdict == refine::Verdict::kViolates && !few.result.explanations.empty();
     State now;

@@ -12,19 +12,19 @@
 #include <optional>
 #include <vector>
 
-#include "checker/minimize/refusal.h"
+#include "checker/driver/refusal.h"
 
 namespace kelpie::minimize {
 
 class NeededEvents {
  public:
   // All outlive the object. The last event is the refused one.
-  NeededEvents(const EventJudge& judge, const report::CheckCase& refused, const std::vector<trace::Event>& events,
-               const std::vector<bool>& is_kept)
+  NeededEvents(const driver::EventJudge& judge, const report::CheckCase& refused,
+               const std::vector<trace::Event>& events, const std::vector<bool>& is_kept)
       : judge_(judge), case_(refused), events_(events), is_kept_(is_kept) {}
 
   // Nothing: it did not come to an end within that many checks.
-  [[nodiscard]] std::optional<std::vector<bool>> Find(const Refusal& why, std::uint64_t tries_max);
+  [[nodiscard]] std::optional<std::vector<bool>> Find(const driver::Refusal& why, std::uint64_t tries_max);
   [[nodiscard]] std::uint64_t tries() const { return tries_; }
 
  private:
@@ -36,7 +36,7 @@ class NeededEvents {
   [[nodiscard]] std::vector<observe::StatePath> PlacesOf(const refine::CheckResult& result) const;
   [[nodiscard]] std::size_t KeptBefore(std::size_t at) const;
 
-  const EventJudge& judge_;
+  const driver::EventJudge& judge_;
   const report::CheckCase& case_;
   const std::vector<trace::Event>& events_;
   const std::vector<bool>& is_kept_;

@@ -18,7 +18,8 @@ namespace {
 constexpr std::size_t kNowhere = SIZE_MAX;
 
 // It only proposes steps, so it tries few of them and leaves the invariants to the check that follows.
-refine::Stepper StepperOf(const report::CheckCase& refused, driver::SearchSettings search, const trace::Header& header) {
+refine::Stepper StepperOf(const report::CheckCase& refused, driver::SearchSettings search,
+                          const trace::Header& header) {
   constexpr std::uint64_t kSuccessorsMax = 8;
   search.budget.frontier_max = kSuccessorsMax;
   search.budget.checks_properties = false;
@@ -40,7 +41,7 @@ std::string NameOfPlace(const trace::Location& location) {
 
 }  // namespace
 
-Retelling::Retelling(const EventJudge& judge, const report::CheckCase& refused, const driver::SearchSettings& check,
+Retelling::Retelling(const driver::EventJudge& judge, const report::CheckCase& refused, const driver::SearchSettings& check,
                      const trace::Header& header, const std::vector<trace::Event>& events)
     : judge_(judge),
       case_(refused),
@@ -48,7 +49,7 @@ Retelling::Retelling(const EventJudge& judge, const report::CheckCase& refused, 
       stepper_(StepperOf(refused, check, header)),
       observer_(refused.program, header, &stepper_.evaluator()) {}
 
-bool Retelling::Begin(const Refusal& why) {
+bool Retelling::Begin(const driver::Refusal& why) {
   why_ = why;
   told_ = events_;
   said_.resize(events_.size());
@@ -316,9 +317,9 @@ bool Retelling::Tell(std::vector<bool>& is_kept, std::vector<trace::Event>& told
     const std::size_t at = ending_ >= endings.size() || way > ending_ ? way : way == 0 ? ending_ : way - 1;
     if (!MayBeRefused(endings[at].action, now)) continue;
     told_[last].claims.front() = endings[at].claim;
-    const EventJudge::Outcome outcome = judge_.Judge(told_, is_left);
+    const driver::EventJudge::Outcome outcome = judge_.Judge(told_, is_left);
     if (outcome.last != last) return false;
-    if (RefusalOf(case_, outcome.result) != why_) continue;
+    if (driver::RefusalOf(case_, outcome.result) != why_) continue;
     ending_ = at;
     for (std::size_t i = 0; i <= last; ++i) {
       if (is_left[i]) told[i] = told_[i];

@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "checker/minimize/counterparts.h"
-#include "checker/minimize/refusal.h"
+#include "checker/driver/refusal.h"
 #include "checker/observe/observer.h"
 #include "checker/refine/event_stepper.h"
 
@@ -26,11 +26,11 @@ namespace kelpie::minimize {
 class Retelling {
  public:
   // All outlive the object. The last event is the refused one.
-  Retelling(const EventJudge& judge, const report::CheckCase& refused, const driver::SearchSettings& check,
+  Retelling(const driver::EventJudge& judge, const report::CheckCase& refused, const driver::SearchSettings& check,
             const trace::Header& header, const std::vector<trace::Event>& events);
 
   // False: an init event, a step without an action, several initial states, or a refused event of several steps.
-  [[nodiscard]] bool Begin(const Refusal& why);
+  [[nodiscard]] bool Begin(const driver::Refusal& why);
   // All that the event says to the spec in the whole trace, with the arguments that it was told with.
   [[nodiscard]] trace::Claim WholeClaim(std::size_t i, const trace::Event& told) const;
   // Takes out of `is_kept` what cannot happen, and writes the others into `told`, by their places there. False: what is
@@ -70,13 +70,13 @@ class Retelling {
   // What it shows at the places of the reason.
   [[nodiscard]] std::vector<trace::Update> ShownAtReason(const Counterparts& counterparts, bool is_as_told) const;
 
-  const EventJudge& judge_;
+  const driver::EventJudge& judge_;
   const report::CheckCase& case_;
   const std::vector<trace::Event>& events_;
   refine::Stepper stepper_;
   refine::EventStepper steps_{stepper_};
   observe::Observer observer_;
-  Refusal why_;
+  driver::Refusal why_;
   std::vector<std::vector<Said>> said_;  // by event; empty: the spec sees no step
   eval::State initial_;
   std::vector<eval::State> states_;  // behind each event of the whole trace

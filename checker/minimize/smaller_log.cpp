@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "checker/driver/refusal.h"
 #include "checker/minimize/log_pieces.h"
-#include "checker/minimize/refusal.h"
 #include "checker/os/result_folder.h"
 
 namespace kelpie::minimize {
@@ -21,7 +21,7 @@ class SmallerLog {
       : refused_(refused),
         check_(driver::ForVerdictOnly(check)),
         options_(options),
-        reason_(RefusalOf(refused, refused.result)),
+        reason_(driver::RefusalOf(refused, refused.result)),
         index_(refused.result.failed_at ? refused.result.failed_at->index : 0),
         folder_(options.folder) {
     check_.specs = {refused.spec_file};
@@ -70,7 +70,7 @@ class SmallerLog {
     fs::path path = folder_.fresh();
     if (!fs::is_directory(refused_.trace, ignored)) path /= written->names.front();
     const std::vector<report::CheckCase> cases = driver::CheckTrace(path.string(), check_);
-    if (cases.size() != 1 || RefusalOf(cases.front(), cases.front().result) != reason_) return false;
+    if (cases.size() != 1 || driver::RefusalOf(cases.front(), cases.front().result) != reason_) return false;
     const std::optional<refine::EventReference>& at = cases.front().result.failed_at;
     return !is_line_fixed() ||
            (at && fs::path(at->file).filename() == written->marked_name && at->offset == written->marked_offset);
@@ -111,7 +111,7 @@ class SmallerLog {
   const report::CheckCase& refused_;
   CheckOptions check_;
   const MinimizeOptions& options_;
-  Refusal reason_;
+  driver::Refusal reason_;
   std::uint64_t index_;  // of the rejected event
   os::ResultFolder folder_;
   LogPieces pieces_;

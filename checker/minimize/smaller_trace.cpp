@@ -45,7 +45,7 @@ SmallerTrace::SmallerTrace(const report::CheckCase& refused, const CheckOptions&
       check_(driver::SearchSettingsOf(check)),
       options_(options),
       judge_(refused, check_, header_),
-      reason_(RefusalOf(refused, refused.result)) {
+      reason_(driver::RefusalOf(refused, refused.result)) {
   // A trace that says less is no gain where it leaves so much open that each try takes long.
   const std::uint64_t frontier_max = 2 * std::max<std::uint64_t>(refused.result.frontier_max, 2);
   check_.budget.repairs_max = 0;
@@ -96,9 +96,9 @@ std::string SmallerTrace::Load() {
 bool SmallerTrace::Fails() {
   ++tries_;
   if (retelling_ != nullptr) return retelling_->Tell(is_kept_, events_);
-  if (is_any_order_) return RefusalOf(case_, judge_.JudgeOrders(events_, is_kept_)) == reason_;
-  const EventJudge::Outcome outcome = judge_.Judge(events_, is_kept_);
-  return outcome.last + 1 == events_.size() && RefusalOf(case_, outcome.result) == reason_;
+  if (is_any_order_) return driver::RefusalOf(case_, judge_.JudgeOrders(events_, is_kept_)) == reason_;
+  const driver::EventJudge::Outcome outcome = judge_.Judge(events_, is_kept_);
+  return outcome.last + 1 == events_.size() && driver::RefusalOf(case_, outcome.result) == reason_;
 }
 
 bool SmallerTrace::FailsWithEnoughRoom(const driver::SearchSettings& whole) {

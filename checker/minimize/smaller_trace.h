@@ -18,7 +18,7 @@
 #include <vector>
 
 #include "checker/minimize/minimize.h"
-#include "checker/minimize/refusal.h"
+#include "checker/driver/refusal.h"
 #include "checker/minimize/retelling.h"
 
 namespace kelpie::minimize {
@@ -44,7 +44,7 @@ class SmallerTrace {
   [[nodiscard]] std::size_t facts_left_out() const;
   [[nodiscard]] std::size_t arguments_left_out() const;
   [[nodiscard]] std::uint64_t tries() const { return tries_; }
-  [[nodiscard]] const Refusal& reason() const { return reason_; }
+  [[nodiscard]] const driver::Refusal& reason() const { return reason_; }
   [[nodiscard]] std::string Write(bool is_chain) const;
 
  private:
@@ -77,8 +77,8 @@ class SmallerTrace {
   driver::SearchSettings check_;
   const MinimizeOptions& options_;
   trace::Header header_;
-  EventJudge judge_;
-  Refusal reason_;
+  driver::EventJudge judge_;
+  driver::Refusal reason_;
   bool is_any_order_ = false;
   std::vector<trace::Event> events_;  // up to the refused one
   std::vector<trace::Event> original_;

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "checker/explore/constraints.h"
+#include "checker/eval/constraints.h"
 #include "checker/explore/outcome.h"
 
 namespace kelpie::explore {
@@ -20,7 +20,7 @@ bool IsRegisterRead(const resolve::ResolvedSpec& spec) {
   });
 }
 
-eval::Status LookAtInitial(eval::Evaluator& evaluator, Constraints& constraints, PossibleJudge& judge) {
+eval::Status LookAtInitial(eval::Evaluator& evaluator, eval::Constraints& constraints, PossibleJudge& judge) {
   eval::Status error;
   const auto status = evaluator.InitialStates([&](const State& state) {
     const auto allowed = constraints.Allow(state);
@@ -99,7 +99,7 @@ void JudgePossible(eval::Evaluator& evaluator, eval::RunningExploration& running
   const std::vector<DefinitionId>& all = program.model->possible;
   if (judge.counts_all() || program.model->symmetry || program.model->view ||
       std::any_of(all.begin(), all.end(), is_about_steps)) {
-    Constraints constraints(evaluator);
+    eval::Constraints constraints(evaluator);
     running.LookAt(1);
     if (const eval::Status error = LookAtInitial(evaluator, constraints, judge)) {
       FailWithError(result, *error);

@@ -8,18 +8,18 @@
 
 #include "checker/eval/evaluator.h"
 
-namespace kelpie::explore {
+namespace kelpie::eval {
 
 class Constraints {
  public:
-  explicit Constraints(eval::Evaluator& evaluator);
+  explicit Constraints(Evaluator& evaluator);
 
-  [[nodiscard]] eval::Result<bool> Allow(const eval::State& state);
-  [[nodiscard]] eval::Result<bool> Allow(const eval::State& state, const eval::State& next);
+  [[nodiscard]] Result<bool> Allow(const State& state);
+  [[nodiscard]] Result<bool> Allow(const State& state, const State& next);
 
  private:
-  eval::Evaluator& evaluator_;
+  Evaluator& evaluator_;
   std::vector<resolve::ExprId> of_states_;
 };
 
-}  // namespace kelpie::explore
+}  // namespace kelpie::eval

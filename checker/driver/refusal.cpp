@@ -1,11 +1,11 @@
-#include "checker/minimize/refusal.h"
+#include "checker/driver/refusal.h"
 
 #include <utility>
 
 #include "checker/refine/checker.h"
 #include "checker/refine/order/all_orders.h"
 
-namespace kelpie::minimize {
+namespace kelpie::driver {
 
 Refusal RefusalOf(const report::CheckCase& c, const refine::CheckResult& result) {
   Refusal refusal;
@@ -59,4 +59,4 @@ refine::CheckResult EventJudge::JudgeOrders(const std::vector<trace::Event>& eve
                                 events, is_kept);
 }
 
-}  // namespace kelpie::minimize
+}  // namespace kelpie::driver

@@ -1,11 +1,8 @@
-#include "checker/explore/constraints.h"
+#include "checker/eval/constraints.h"
 
-namespace kelpie::explore {
+namespace kelpie::eval {
 
-using eval::Result;
-using eval::State;
-
-Constraints::Constraints(eval::Evaluator& evaluator) : evaluator_(evaluator) {
+Constraints::Constraints(Evaluator& evaluator) : evaluator_(evaluator) {
   for (const auto& part : program::SplitConstraints(evaluator.program())) of_states_.push_back(part.expr);
 }
 
@@ -24,4 +21,4 @@ Result<bool> Constraints::Allow(const State& state, const State& next) {
   return allowed;
 }
 
-}  // namespace kelpie::explore
+}  // namespace kelpie::eval

@@ -13,7 +13,7 @@
 #include "checker/report/results.h"
 #include "trace/value/event.h"
 
-namespace kelpie::minimize {
+namespace kelpie::driver {
 
 // What makes two refusals one: the check, the action, the conjunct and the innermost part of it that is false, the
 // places that are shown otherwise, the name of an invariant or property.
@@ -35,7 +35,7 @@ struct Refusal {
 class EventJudge {
  public:
   // All outlive the object.
-  EventJudge(const report::CheckCase& refused, const driver::SearchSettings& check, const trace::Header& header)
+  EventJudge(const report::CheckCase& refused, const SearchSettings& check, const trace::Header& header)
       : case_(refused), check_(check), header_(header) {}
 
   struct Outcome {
@@ -51,8 +51,8 @@ class EventJudge {
 
  private:
   const report::CheckCase& case_;
-  const driver::SearchSettings& check_;
+  const SearchSettings& check_;
   const trace::Header& header_;
 };
 
-}  // namespace kelpie::minimize
+}  // namespace kelpie::driver
