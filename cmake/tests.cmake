@@ -99,3 +99,11 @@ function(kelpie_nightly name)
   kelpie_make_nightly(${name} TIMEOUT ${ARG_TIMEOUT})
   set_tests_properties(${name} PROPERTIES ENVIRONMENT "${ARG_ENVIRONMENT}")
 endfunction()
+
+# kelpie_shorten(test VAR=value...): the environment of a test under sanitizers, where a case takes over ten times as
+# long. The release build runs the test whole.
+function(kelpie_shorten test)
+  if(KELPIE_SANITIZE AND NOT KELPIE_SANITIZE_ALL)
+    set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT ${ARGN})
+  endif()
+endfunction()

@@ -58,17 +58,11 @@ kelpie_test(register_history_test SOURCES register_history_test.cpp DEPENDS chec
 kelpie_nightly(register_history_nightly_test OF register_history_test FILTER *IsBlamed
   TIMEOUT 3600 ENVIRONMENT KELPIE_HISTORIES=20000)
 kelpie_test(symbolic_guard_test SOURCES symbolic_guard_test.cpp DEPENDS checker/refine tla/resolve)
-if(KELPIE_SANITIZE AND NOT KELPIE_SANITIZE_ALL)
-  # A case takes over ten times as long under sanitizers, so the longest sweeps are shortened there. The release build
-  # runs them whole.
-  function(kelpie_shorten test)
-    set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT ${ARGN})
-  endfunction()
-  kelpie_shorten(law_test KELPIE_LAW_CASES=60 KELPIE_ORDER_CASES=100 GTEST_FILTER=-OrderLaws.ARace*)
-  kelpie_shorten(name_law_test KELPIE_LAW_CASES=60)
-  kelpie_shorten(increment_test GTEST_FILTER=-*.OfMappingsOfRandomModels)
-  kelpie_shorten(random_models_test KELPIE_RANDOM_SEEDS=40)
-  kelpie_shorten(step_cache_test GTEST_FILTER=-StepGroups.GiveByElements*:StepGroups.DependOn*)
-  kelpie_shorten(collection_test GTEST_FILTER=-Collection.OfOneWorker*:Collection.ChangesNo*:*ChangesNoViolations)
-  kelpie_shorten(symbolic_agreement_test GTEST_FILTER=Agreement.*:*BothDomainsAgree/0)
-endif()
+
+kelpie_shorten(law_test KELPIE_LAW_CASES=60 KELPIE_ORDER_CASES=100 GTEST_FILTER=-OrderLaws.ARace*)
+kelpie_shorten(name_law_test KELPIE_LAW_CASES=60)
+kelpie_shorten(increment_test GTEST_FILTER=-*.OfMappingsOfRandomModels)
+kelpie_shorten(random_models_test KELPIE_RANDOM_SEEDS=40)
+kelpie_shorten(step_cache_test GTEST_FILTER=-StepGroups.GiveByElements*:StepGroups.DependOn*)
+kelpie_shorten(collection_test GTEST_FILTER=-Collection.OfOneWorker*:Collection.ChangesNo*:*ChangesNoViolations)
+kelpie_shorten(symbolic_agreement_test GTEST_FILTER=Agreement.*:*BothDomainsAgree/0)

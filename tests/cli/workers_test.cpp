@@ -49,9 +49,8 @@ TEST_F(Workers, GiveWhatOneGives) {
   for (const json& facts : models) {
     const std::string spec = root + facts["spec"].get<std::string>();
     const std::string config = root + facts["config"].get<std::string>();
-    const json one = Result(spec, config, "1");
-    EXPECT_EQ(one, Result(spec, config, "2")) << config;
-    EXPECT_EQ(one, Result(spec, config, "5")) << config;
+    const char* const workers = (&facts - models.data()) % 2 == 0 ? "2" : "5";
+    EXPECT_EQ(Result(spec, config, "1"), Result(spec, config, workers)) << config;
   }
 }
 

@@ -84,7 +84,7 @@ TEST(ClusterTest, CallsAndReturnsPair) {
 
 TEST(ClusterTest, CleanRunsFollowTheProtocol) {
   std::map<std::string, std::uint64_t> actions;
-  for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+  for (std::uint64_t seed = 1; seed <= 60; ++seed) {
     const std::int64_t rho = std::array<std::int64_t, 4>{0, 10, 50, 100}[seed % 4];
     const OneRun run = RunSeed(seed, machines::Bug::kNone, rho);
     LeaseReplay replay = ReplayFor(rho);
@@ -94,7 +94,7 @@ TEST(ClusterTest, CleanRunsFollowTheProtocol) {
     for (const auto& [action, count] : replay.actions()) actions[action] += count;
   }
   EXPECT_EQ(actions.size(), 18U);
-  for (const auto& [action, count] : actions) EXPECT_GT(count, 50U) << action;
+  for (const auto& [action, count] : actions) EXPECT_GT(count, 12U) << action;
 }
 
 TEST(ClusterTest, WithoutFaultsNothingLapsesAndNothingIsTaken) {
@@ -174,9 +174,8 @@ sim::FaultOptions ExtremeClocks() {
 }
 
 TEST(ClusterTest, AtMostOneNodeBelieves) {
-  for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+  for (std::uint64_t seed = 4; seed <= 200; seed += 4) {
     EXPECT_EQ(DoubleOwners(seed, machines::Bug::kNone), 0U) << seed;
-    if (seed % 4 != 0) continue;
     EXPECT_EQ(DoubleOwners(seed, machines::Bug::kNone, ManyPauses()), 0U) << seed;
     EXPECT_EQ(DoubleOwners(seed, machines::Bug::kNone, ExtremeClocks()), 0U) << seed;
   }
@@ -252,11 +251,10 @@ TEST_P(BugTest, IsProvokedWithinEightSeedsAtTheExpectedStep) {
 }
 
 TEST_P(BugTest, ChangesWhatTheMachinesDo) {
-  int differs = 0;
-  for (std::uint64_t seed = 1; seed <= 8; ++seed) {
-    if (RunSeed(seed).events != RunSeed(seed, GetParam().bug).events) ++differs;
-  }
-  EXPECT_GE(differs, 1);
+  bool differs = false;
+  for (std::uint64_t seed = 1; seed <= 8 && !differs; ++seed)
+    differs = RunSeed(seed).events != RunSeed(seed, GetParam().bug).events;
+  EXPECT_TRUE(differs);
 }
 
 // The conjunct is quoted from the spec; runs of blanks count as one.

@@ -37,3 +37,4 @@ kelpie_test(trace_cli_test
   SOURCES cli_test.cpp cli_convert_test.cpp error_kinds_test.cpp support.cpp
   DEPENDS trace/cli trace/file trace/value
   LINKS nlohmann_json::nlohmann_json)
+kelpie_shorten(trace_record_test GTEST_FILTER=-Kill.AtEveryInstruction:Kill.AfterEveryEvent)
