@@ -57,7 +57,7 @@ class ReadAhead {
 
  private:
   static constexpr std::size_t kBatchCount = 4;
-  static constexpr std::size_t kBatchSize = 256;
+  static constexpr std::size_t kBatchSize = 32;  // the events in flight should fit a core's cache
 
   struct Entry {
     file::LocatedEvent located;
