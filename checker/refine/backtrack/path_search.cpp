@@ -223,8 +223,9 @@ bool PathSearch::IsRefutedByOrbits(std::uint64_t work_max) {
   auto outcome = OrbitFrontier::Outcome::kPossible;
   for (std::size_t i = 0; i <= reached_ && outcome == OrbitFrontier::Outcome::kPossible; ++i)
     outcome = orbits.Advance(events_[i], levels_[i].mentioned);
-  is_reduced_ = outcome == OrbitFrontier::Outcome::kRefuted && !error() && gap() == nullptr;
-  return is_reduced_;
+  const bool is_refuted = outcome == OrbitFrontier::Outcome::kRefuted && !error() && gap() == nullptr;
+  is_reduced_ = is_reduced_ || is_refuted;
+  return is_refuted;
 }
 
 // --- results
