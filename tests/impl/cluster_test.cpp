@@ -94,7 +94,7 @@ TEST(ClusterTest, CleanRunsFollowTheProtocol) {
     for (const auto& [action, count] : replay.actions()) actions[action] += count;
   }
   EXPECT_EQ(actions.size(), 18U);
-  for (const auto& [action, count] : actions) EXPECT_GT(count, 12U) << action;
+  for (const auto& [action, count] : actions) EXPECT_GT(count, 15U) << action;
 }
 
 TEST(ClusterTest, WithoutFaultsNothingLapsesAndNothingIsTaken) {
