@@ -3,6 +3,7 @@
 function(kelpie_bench name)
   cmake_parse_arguments(ARG "" "" "DEPENDS" ${ARGN})
   add_executable(${name} ${name}.cpp)
+  set_property(TARGET ${name} PROPERTY KELPIE_IS_HOT ON)
   list(TRANSFORM ARG_DEPENDS REPLACE "/" "_")
   list(TRANSFORM ARG_DEPENDS PREPEND "kelpie_")
   target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR})

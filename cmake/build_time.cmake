@@ -9,35 +9,85 @@ function(kelpie_unity target)
   set_target_properties(${target} PROPERTIES UNITY_BUILD ${KELPIE_UNITY} UNITY_BUILD_BATCH_SIZE 40)
 endfunction()
 
-# A release build gives -O3 to the libraries that run for every state, -O1 to those that run once per command or take
-# little of a check's time, and -O2 to the others.
-set(kelpie_hot_libraries checker/value checker/eval checker/explore checker/refine trace/value trace/record)
-set(kelpie_reading_libraries trace/file trace/order checker/observe)  # -O2, with the inlining of the hot ones
-set(kelpie_loading_libraries tla/source tla/ast tla/grammar tla/syntax tla/resolve checker/program)  # -O1 under sanitizers too
-set(kelpie_cold_libraries ${kelpie_loading_libraries} tla/pluscal
-  checker/base checker/symbolic checker/recheck checker/monitor checker/tlc checker/cli checker/init
-  checker/load checker/driver checker/drive checker/minimize checker/os checker/report checker/ci checker command/demo
-  trace/cli trace/diff trace/io trace/options impl/main impl/rpc impl/etcd impl/server impl/torture)
-# The files of the hot libraries that run only for a violation, for an option, or once per specification.
-set(kelpie_cold_sources
-  "checker/refine/explain/(ambiguous_value|argument_sets|branching|clause|differences|explain.*|impossible_path)"
-  "checker/refine/explain/(open_arguments|repair_search|state_edits|trial_steps)"
-  "checker/refine/(solver/.*|start|backtrack/name_uses|order/(order_check|footprint))"
-  "checker/refine/coverage/(action_pairs|condition_counts|false_guards|sensitivity|vacuity)"
-  "checker/eval/(analysis/.*|constraints|temporal_expander|reading_order|action/(group_planner|miss))"
-  "checker/eval/modules/(json_text|lib_(clocks|diagrams|graphs|io|json|numbers|svg))")
+# Small cold libraries that share one unit, because a unit costs seconds however little it holds. No library outside a
+# group may lie between two of its members. Their targets are interfaces of the library kelpie_unit_<first member>.
+set(kelpie_shared_units
+  "tla/source tla/ast tla/pluscal"
+  "checker/base checker/program"
+  "checker/recheck checker/os checker/load"
+  "checker/monitor checker/minimize"
+  "impl/drive impl/main"
+  "impl/rpc impl/etcd")
 
-# Compiles the cold files of a hot library as a unit of their own. The others are split into units of `size` files, which
-# bounds the rebuild after an edit.
-function(kelpie_split_cold_sources target size)
-  get_target_property(hot ${target} SOURCES)
-  set(cold ${hot})
+# Sets `result` to the libraries that share a unit with `library`, itself included, or to nothing.
+function(kelpie_unit_members library result)
+  set(${result} "" PARENT_SCOPE)
+  foreach(group IN LISTS kelpie_shared_units)
+    string(REPLACE " " ";" members "${group}")
+    if(KELPIE_UNITY AND library IN_LIST members)
+      set(${result} ${members} PARENT_SCOPE)
+    endif()
+  endforeach()
+endfunction()
+
+# A release build compiles all code with -O1, except the hot files that the patterns below list.
+add_compile_options($<$<AND:$<CONFIG:Release>,$<NOT:$<BOOL:$<TARGET_PROPERTY:KELPIE_IS_HOT>>>>:-O1>)
+
+# -O3: what runs for every state.
+set(kelpie_hot_state_sources
+  "checker/(value|explore)/.*" "trace/(value|record)/.*"
+  "checker/eval/(evaluator|interpreter|truth_counts|(cache|closure|expr|incremental)/.*)"
+  "checker/eval/action/(assignments|claimed_action|reads|successor_generator)"
+  "checker/eval/modules/(library|std_.*|text_pattern|tlc_runtime)"
+  "checker/eval/modules/lib_(functions|kelpie|orders|relations|sequences|sets|subsequences)"
+  "checker/refine/([^/]*|(backtrack|order)/.*|coverage/(antecedents|coverage_tracker)|explain/(history|writers))")
+# -O2, with the inlining of the above: what reads, orders or maps every event.
+set(kelpie_hot_event_sources
+  "trace/(file|order)/.*"
+  "checker/observe/([^/]*|(mapping|types)/.*)")
+# -O2: the search for cycles, and what runs for every step of the reference system.
+set(kelpie_hot_step_sources
+  "checker/liveness/.*" "impl/(actors|cluster|env|machines|node|rocks|sim|store|wal|wire)/.*")
+# Files in the folders above that run once per specification, or only for a violation.
+set(kelpie_cold_sources
+  "checker/refine/(start|backtrack/name_uses|order/(order_check|footprint))"
+  "checker/observe/(.*/)?(candidate_ranking|formula_inspector|predicate_import|word_rewriting)"
+  "checker/observe/(.*/)?(signatures|type_graph|type_inference)"
+  "checker/observe/(.*/)?(branch_plan|(mapping_)?(declarations|formula))")
+
+# The sanitized tests spend less time running cold code than the compiler needs to optimise it. They run the parser
+# and the compiler of specifications too often for that.
+set(kelpie_cold_options $<$<CONFIG:Release>:-O1> $<$<BOOL:${KELPIE_FUZZ}>:-O0>)
+set(kelpie_loading_libraries tla/source tla/ast tla/grammar tla/syntax tla/resolve checker/base checker/program)
+
+# Sets `result` to the sources of `target` that match one of the patterns and none of kelpie_cold_sources.
+function(kelpie_hot_sources_of target result)
+  get_target_property(sources ${target} SOURCES)
+  set(hot)
+  foreach(source IN LISTS sources)
+    string(REPLACE "${PROJECT_SOURCE_DIR}/" "" path "${source}")
+    foreach(pattern IN LISTS ARGN)
+      if(path MATCHES "^${pattern}\\.cpp$")
+        list(APPEND hot ${source})
+        break()
+      endif()
+    endforeach()
+  endforeach()
   foreach(pattern IN LISTS kelpie_cold_sources)
     list(FILTER hot EXCLUDE REGEX "/${pattern}\\.cpp$")
   endforeach()
+  set(${result} ${hot} PARENT_SCOPE)
+endfunction()
+
+# Compiles the files of `target` that are not in `hot` as a unit of their own. The others are split into units of
+# `size` files, which bounds the rebuild after an edit.
+function(kelpie_split_cold_sources target hot size)
+  get_target_property(cold ${target} SOURCES)
   list(REMOVE_ITEM cold ${hot})
-  if(NOT cold OR NOT KELPIE_UNITY)
+  if(NOT cold)
     return()
+  elseif(NOT KELPIE_UNITY)
+    set_source_files_properties(${cold} PROPERTIES COMPILE_OPTIONS "${kelpie_cold_options}")
   endif()
   set(index 0)
   foreach(source IN LISTS hot)
@@ -52,36 +102,43 @@ function(kelpie_split_cold_sources target size)
     PROPERTIES COMPILE_OPTIONS "${kelpie_cold_options}")
 endfunction()
 
-# The sanitized tests spend less time running cold code than the compiler needs to optimise it.
-set(kelpie_cold_options $<$<CONFIG:Release>:-O1> $<$<BOOL:${KELPIE_FUZZ}>:-O0>)
-
+# The hot files of one library must all be in the same list.
 function(kelpie_optimise target library)
-  if(library IN_LIST kelpie_loading_libraries)
-    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
+  foreach(kind state event step)
+    kelpie_hot_sources_of(${target} hot ${kelpie_hot_${kind}_sources})
+    if(NOT hot)
+      continue()
+    endif()
+    set_property(TARGET ${target} PROPERTY KELPIE_IS_HOT ON)
+    # g++ limits inlining per translation unit, and a unity build reaches the default limit before the hot loops.
+    if(NOT kind STREQUAL "step")
+      target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=120>)
+    endif()
+    if(NOT kind STREQUAL "state")
+      target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O2>)
+    endif()
+    kelpie_split_cold_sources(${target} "${hot}" 24)
     return()
-  elseif(library IN_LIST kelpie_cold_libraries)
+  endforeach()
+  if(NOT library IN_LIST kelpie_loading_libraries)
     target_compile_options(${target} PRIVATE ${kelpie_cold_options})
-    return()
-  endif()
-  # g++ limits inlining per translation unit, and a unity build reaches the default limit before the hot loops.
-  if(library IN_LIST kelpie_hot_libraries OR library IN_LIST kelpie_reading_libraries)
-    target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=120>)
-  endif()
-  if(library IN_LIST kelpie_hot_libraries)
-    kelpie_split_cold_sources(${target} 24)
-  else()
-    target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O2>)
   endif()
 endfunction()
 
 # Appends to the list `result` the product's static libraries that `target` links, lower layers first.
 function(kelpie_collect_libraries target result)
   get_property(linked TARGET ${target} PROPERTY LINK_LIBRARIES)
-  list(FILTER linked INCLUDE REGEX "^kelpie_(tla|trace|impl|checker)")
+  get_property(through_unit TARGET ${target} PROPERTY KELPIE_MEMBER_LINKS)
+  get_property(unit TARGET ${target} PROPERTY KELPIE_UNIT)
+  list(APPEND linked ${through_unit} ${unit})
+  list(FILTER linked INCLUDE REGEX "^kelpie_(tla|trace|impl|checker|unit)")
   foreach(library IN LISTS linked)
     if(NOT library IN_LIST ${result})
       kelpie_collect_libraries(${library} ${result})
-      list(APPEND ${result} ${library})
+      get_property(type TARGET ${library} PROPERTY TYPE)
+      if(NOT type STREQUAL "INTERFACE_LIBRARY")
+        list(APPEND ${result} ${library})
+      endif()
     endif()
   endforeach()
   set(${result} ${${result}} PARENT_SCOPE)
@@ -92,11 +149,14 @@ endfunction()
 function(kelpie_link_optimised_first program)
   set(libraries)
   kelpie_collect_libraries(${program} libraries)
-  list(TRANSFORM kelpie_cold_libraries REPLACE "/" "_" OUTPUT_VARIABLE cold)
-  list(TRANSFORM cold PREPEND kelpie_)
-  list(REMOVE_ITEM libraries ${cold} ${ARGN})
-  if(libraries)
-    list(TRANSFORM libraries REPLACE ".+" "$<TARGET_FILE:\\0>")
-    target_link_options(${program} PRIVATE LINKER:--whole-archive ${libraries} LINKER:--no-whole-archive)
+  set(files)
+  foreach(library IN LISTS libraries)
+    get_property(is_hot TARGET ${library} PROPERTY KELPIE_IS_HOT)
+    if(is_hot AND NOT library IN_LIST ARGN)
+      list(APPEND files $<TARGET_FILE:${library}>)
+    endif()
+  endforeach()
+  if(files)
+    target_link_options(${program} PRIVATE LINKER:--whole-archive ${files} LINKER:--no-whole-archive)
   endif()
 endfunction()
