@@ -44,7 +44,7 @@ set(kelpie_hot_state_sources
 # -O2, with the inlining of the above: what reads, orders or maps every event.
 set(kelpie_hot_event_sources
   "trace/(file|order)/.*"
-  "checker/observe/([^/]*|(mapping|types)/.*)")
+  "checker/observe/([^/]*|(mapping|types)/.*|audit/(mapping_audit|similar_lines|unread_fields))")
 # -O2: the search for cycles, and what runs for every step of the reference system.
 set(kelpie_hot_step_sources
   "checker/liveness/.*" "impl/(actors|cluster|env|machines|node|rocks|sim|store|wal|wire)/.*")
