@@ -65,6 +65,7 @@ include(${CMAKE_CURRENT_LIST_DIR}/record.cmake)
 kelpie_export(record)
 kelpie_export(checker)
 install(FILES checker/kelpie.h DESTINATION include/kelpie/checker COMPONENT checker)
+include(${CMAKE_CURRENT_LIST_DIR}/moved_headers.cmake)
 
 include(CMakePackageConfigHelpers)
 configure_file(${CMAKE_CURRENT_LIST_DIR}/kelpie-config.cmake.in ${PROJECT_BINARY_DIR}/package/kelpie-config.cmake @ONLY)

@@ -4,7 +4,7 @@
 
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
-#include "checker/driver/line_listing.h"
+#include "checker/driver/log/line_listing.h"
 #include "checker/os/stack.h"
 #include "trace/file/json_builder.h"
 #include "trace/value/printable.h"

@@ -5,7 +5,7 @@
 #include <ostream>
 #include <system_error>
 
-#include "checker/driver/event_stream.h"
+#include "checker/driver/input/event_stream.h"
 #include "checker/observe/observer.h"
 #include "checker/report/order.h"
 #include "trace/value/printable.h"

@@ -12,7 +12,7 @@
 #include <string>
 
 #include "checker/diff/causality.h"
-#include "checker/driver/operation_fields.h"
+#include "checker/driver/log/operation_fields.h"
 #include "checker/refine/verdict.h"
 
 namespace kelpie::diff {

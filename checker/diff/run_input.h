@@ -9,7 +9,7 @@
 
 #include "checker/diff/failure.h"
 #include "checker/diff/options.h"
-#include "checker/driver/trace_input.h"
+#include "checker/driver/input/trace_input.h"
 
 namespace kelpie::diff {
 

@@ -12,7 +12,7 @@
 #include "checker/drive/input_lister.h"
 #include "checker/drive/options.h"
 #include "checker/drive/run_files.h"
-#include "checker/driver/trace_input.h"
+#include "checker/driver/input/trace_input.h"
 
 namespace kelpie::drive {
 

@@ -4,11 +4,11 @@
 #include <filesystem>
 #include <fstream>
 
-#include "checker/driver/event_stream.h"
+#include "checker/driver/input/event_stream.h"
 #include "checker/driver/settings.h"
 #include "checker/load/mapping_loading.h"
 #include "checker/load/spec_loading.h"
-#include "checker/observe/mapping_uses.h"
+#include "checker/observe/mapping/mapping_uses.h"
 #include "checker/report/text.h"
 #include "trace/file/run.h"
 #include "trace/io/temporary_path.h"

@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "checker/driver/events_around.h"
-#include "checker/driver/mapped_lines.h"
+#include "checker/driver/input/read_warnings.h"
+#include "checker/driver/log/mapped_lines.h"
 #include "checker/driver/order_pass.h"
-#include "checker/driver/read_warnings.h"
 #include "checker/os/shell_quote.h"
 #include "checker/refine/verdict_builder.h"
 

@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "checker/driver/checkpoints.h"
+#include "checker/driver/input/trace_input.h"
 #include "checker/driver/order_evidence.h"
-#include "checker/driver/trace_input.h"
 
 namespace kelpie::driver {
 

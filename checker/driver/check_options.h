@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "checker/driver/checkpoint_options.h"
-#include "checker/driver/line_order.h"
+#include "checker/driver/log/line_order.h"
 #include "checker/eval/eval_types.h"
 #include "checker/os/outside.h"
 #include "checker/refine/budget.h"

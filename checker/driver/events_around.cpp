@@ -2,7 +2,7 @@
 
 #include <set>
 
-#include "checker/driver/mapped_lines.h"
+#include "checker/driver/log/mapped_lines.h"
 #include "trace/file/run.h"
 
 namespace kelpie::driver {

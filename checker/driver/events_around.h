@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/driver/event_stream.h"
+#include "checker/driver/input/event_stream.h"
 #include "checker/driver/spec_side.h"
 
 namespace kelpie::driver {

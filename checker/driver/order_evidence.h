@@ -12,8 +12,8 @@
 #include <string>
 
 #include "checker/driver/check_options.h"
-#include "checker/driver/event_stream.h"
 #include "checker/driver/following.h"
+#include "checker/driver/input/event_stream.h"
 
 namespace kelpie::driver {
 

@@ -3,7 +3,7 @@
 //   if (NeedsOrders(side, evidence.IsOneOrder())) SearchOrders(events, options, canonical, side);
 #pragma once
 
-#include "checker/driver/event_stream.h"
+#include "checker/driver/input/event_stream.h"
 #include "checker/driver/spec_side.h"
 
 namespace kelpie::driver {

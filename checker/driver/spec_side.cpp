@@ -6,8 +6,8 @@
 #include <set>
 #include <sstream>
 
-#include "checker/driver/log_lines.h"
-#include "checker/driver/mapped_lines.h"
+#include "checker/driver/log/log_lines.h"
+#include "checker/driver/log/mapped_lines.h"
 #include "checker/os/shell_quote.h"
 #include "checker/program/formula_parts.h"
 #include "checker/refine/verdict_builder.h"

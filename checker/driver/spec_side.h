@@ -12,7 +12,7 @@
 #include <string>
 
 #include "checker/driver/checkpoint_file.h"
-#include "checker/driver/event_mapper.h"
+#include "checker/driver/input/event_mapper.h"
 #include "checker/driver/settings.h"
 #include "checker/load/mapping_loading.h"
 #include "checker/load/spec_loading.h"

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "checker/driver/canonical_pass.h"
-#include "checker/driver/read_warnings.h"
-#include "checker/driver/trace_input.h"
+#include "checker/driver/input/read_warnings.h"
+#include "checker/driver/input/trace_input.h"
 
 namespace kelpie::driver {
 

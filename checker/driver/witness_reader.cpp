@@ -4,8 +4,8 @@
 #include <fstream>
 #include <utility>
 
+#include "checker/driver/input/trace_input.h"
 #include "checker/driver/itf_value.h"
-#include "checker/driver/trace_input.h"
 #include "checker/driver/witness_trace.h"
 #include "checker/refine/explain/state_edits.h"
 #include "checker/value/value_order.h"

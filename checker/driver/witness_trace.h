@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/driver/event_stream.h"
+#include "checker/driver/input/event_stream.h"
 #include "checker/driver/witness_mapping.h"
 #include "checker/observe/observer.h"
 #include "checker/recheck/recheck.h"

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "checker/init/names.h"
-#include "trace/file/log_folder.h"
+#include "trace/file/log/log_folder.h"
 #include "trace/file/trace_reader.h"
 #include "trace/value/printable.h"
 

@@ -4,8 +4,8 @@
 #include <filesystem>
 
 #include "checker/load/pattern_check.h"
-#include "checker/observe/line_variables.h"
-#include "checker/observe/word_rewriting.h"
+#include "checker/observe/mapping/line_variables.h"
+#include "checker/observe/mapping/word_rewriting.h"
 #include "checker/program/expr_editor.h"
 
 namespace kelpie::load {

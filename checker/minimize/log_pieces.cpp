@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-#include "checker/driver/event_stream.h"
+#include "checker/driver/input/event_stream.h"
 #include "trace/file/raw_text.h"
 
 namespace kelpie::minimize {

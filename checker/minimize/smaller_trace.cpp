@@ -4,7 +4,7 @@
 #include <set>
 #include <utility>
 
-#include "checker/driver/event_stream.h"
+#include "checker/driver/input/event_stream.h"
 #include "checker/minimize/kept_events.h"
 #include "checker/minimize/needed_events.h"
 

@@ -1,9 +1,9 @@
 kelpie_room(checker/observe
   SOURCES pattern.cpp value_reader.cpp observation.cpp observer.cpp group_joiner.cpp event_value.cpp mapping.cpp
-          mapping_uses.cpp mapping_formula.cpp mapped_states.cpp branch_selector.cpp branch_plan.cpp log_init.cpp
-          candidate_ranking.cpp line_variables.cpp state_terms.cpp variants.cpp
-          type_graph.cpp signatures.cpp type_inference.cpp conversion.cpp claim_conversion.cpp event_conversion.cpp
-          word_rewriting.cpp value_text.cpp predicate_import.cpp mapping_declarations.cpp
+          mapping/mapping_uses.cpp mapping/mapping_formula.cpp mapping/mapped_states.cpp mapping/branch_selector.cpp mapping/branch_plan.cpp mapping/log_init.cpp
+          mapping/candidate_ranking.cpp mapping/line_variables.cpp state_terms.cpp types/variants.cpp
+          types/type_graph.cpp types/signatures.cpp types/type_inference.cpp types/conversion.cpp types/claim_conversion.cpp types/event_conversion.cpp
+          mapping/word_rewriting.cpp types/value_text.cpp mapping/predicate_import.cpp mapping/mapping_declarations.cpp
           audit/field_reads.cpp audit/unread_fields.cpp audit/similar_lines.cpp audit/mapping_audit.cpp
-          audit/line_alterer.cpp exchange.cpp formula_inspector.cpp
+          audit/line_alterer.cpp exchange.cpp mapping/formula_inspector.cpp
   DEPENDS checker/eval trace/value)

@@ -5,7 +5,7 @@
 #include <map>
 #include <utility>
 
-#include "checker/observe/value_text.h"
+#include "checker/observe/types/value_text.h"
 #include "checker/value/value_order.h"
 #include "trace/value/event_names.h"
 #include "trace/value/reserved_names.h"

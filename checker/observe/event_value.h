@@ -20,8 +20,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "checker/observe/conversion.h"
 #include "checker/observe/pattern.h"
+#include "checker/observe/types/conversion.h"
 #include "trace/value/event.h"
 
 namespace kelpie::observe {

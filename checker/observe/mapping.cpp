@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
-#include "checker/observe/log_init.h"
-#include "checker/observe/mapping_declarations.h"
+#include "checker/observe/mapping/log_init.h"
+#include "checker/observe/mapping/mapping_declarations.h"
 #include "trace/value/printable.h"
 #include "trace/value/reserved_names.h"
 

@@ -20,7 +20,7 @@
 #include "checker/observe/audit/line_alterer.h"
 #include "checker/observe/audit/mapping_audit.h"
 #include "checker/observe/event_value.h"
-#include "checker/observe/line_variables.h"
+#include "checker/observe/mapping/line_variables.h"
 #include "checker/observe/observer.h"
 #include "checker/observe/state_terms.h"
 

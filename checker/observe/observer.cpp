@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <span>
 
-#include "checker/observe/claim_conversion.h"
 #include "checker/observe/exchange.h"
-#include "checker/observe/variants.h"
-#include "checker/observe/word_rewriting.h"
+#include "checker/observe/mapping/word_rewriting.h"
+#include "checker/observe/types/claim_conversion.h"
+#include "checker/observe/types/variants.h"
 #include "checker/program/claim_arguments.h"
 #include "checker/program/formula_parts.h"
 #include "checker/value/value_order.h"

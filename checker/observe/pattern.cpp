@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "checker/observe/conversion.h"
+#include "checker/observe/types/conversion.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::observe {

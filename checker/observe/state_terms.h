@@ -14,7 +14,7 @@
 #include <optional>
 #include <vector>
 
-#include "checker/observe/branch_plan.h"
+#include "checker/observe/mapping/branch_plan.h"
 #include "checker/observe/observation.h"
 
 namespace kelpie::observe {

@@ -1,9 +1,9 @@
 // Values of a trace as the evaluator's: at once where all is known and well formed, else part by part (pattern.h).
 #include <algorithm>
 
-#include "checker/observe/pattern.h"
 #include "checker/eval/evaluator.h"
-#include "checker/observe/variants.h"
+#include "checker/observe/pattern.h"
+#include "checker/observe/types/variants.h"
 #include "checker/value/integer.h"
 #include "checker/value/value_order.h"
 

@@ -3,7 +3,7 @@
 //   if (words.model_values.contains("Leader")) ...          // the log's "Leader" is the model value Leader
 //
 // A word is shared if the specification has it as a model value and also as a string or a field name. The place where
-// a shared word stands decides which one it is (checker/observe/conversion.h).
+// a shared word stands decides which one it is (checker/observe/types/conversion.h).
 #pragma once
 
 #include <functional>

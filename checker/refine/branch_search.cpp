@@ -4,7 +4,7 @@
 #include <set>
 #include <utility>
 
-#include "checker/observe/candidate_ranking.h"
+#include "checker/observe/mapping/candidate_ranking.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {

@@ -1,5 +1,5 @@
 // Arrays, numeric keys and whole floats are read as what the specification has in their place.
-#include "checker/observe/signatures.h"
+#include "checker/observe/types/signatures.h"
 #include "tests/cli/cli_fixture.h"
 #include "tla/resolve/builtins.h"
 

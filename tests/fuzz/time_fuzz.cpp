@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "checker/driver/log_time.h"
+#include "checker/driver/log/log_time.h"
 #include "tests/fuzz/fuzz.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

@@ -6,7 +6,7 @@
 
 #include "support.h"
 #include "trace/file/json_write.h"
-#include "trace/file/log_folder.h"
+#include "trace/file/log/log_folder.h"
 #include "trace/order/merged_trace.h"
 
 namespace kelpie::trace::log_formats_test {

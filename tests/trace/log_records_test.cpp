@@ -8,7 +8,7 @@
 
 #include "support.h"
 #include "trace/file/json_write.h"
-#include "trace/file/log_folder.h"
+#include "trace/file/log/log_folder.h"
 #include "trace/file/trace_reader.h"
 
 namespace kelpie::trace::log_records_test {

@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "trace/file/decompressor.h"
-#include "trace/file/utf16.h"
+#include "trace/file/log/utf16.h"
 #include "trace/value/result.h"
 
 namespace kelpie::trace::file {

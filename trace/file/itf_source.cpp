@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "trace/file/itf_values.h"
 #include "trace/file/json_write.h"
+#include "trace/file/states/itf_values.h"
 #include "trace/value/reserved_names.h"
 
 namespace kelpie::trace::file {

@@ -18,11 +18,11 @@
 
 #include "trace/file/event_source.h"
 #include "trace/file/input.h"
-#include "trace/file/itf_events.h"
 #include "trace/file/json_cursor.h"
-#include "trace/file/json_document.h"
 #include "trace/file/json_read.h"
 #include "trace/file/json_value.h"
+#include "trace/file/states/itf_events.h"
+#include "trace/file/states/json_document.h"
 
 namespace kelpie::trace::file {
 

@@ -3,7 +3,7 @@
 #include <cstring>
 
 #include "trace/file/json_cursor.h"
-#include "trace/file/log_text.h"
+#include "trace/file/log/log_text.h"
 #include "trace/value/event_names.h"
 
 namespace kelpie::trace::file {

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "trace/file/json_write.h"
-#include "trace/file/log_text.h"
+#include "trace/file/log/log_text.h"
 #include "trace/value/reserved_names.h"
 
 namespace kelpie::trace::file {

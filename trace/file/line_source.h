@@ -19,8 +19,8 @@
 #include "trace/file/event_source.h"
 #include "trace/file/input.h"
 #include "trace/file/json_read.h"
-#include "trace/file/record_reader.h"
-#include "trace/file/time_direction.h"
+#include "trace/file/log/record_reader.h"
+#include "trace/file/log/time_direction.h"
 
 namespace kelpie::trace::file {
 

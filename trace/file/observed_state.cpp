@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "trace/file/itf_values.h"
+#include "trace/file/states/itf_values.h"
 
 namespace kelpie::trace::file {
 

@@ -4,13 +4,13 @@
 #include <array>
 #include <utility>
 
-#include "trace/file/collected_log.h"
 #include "trace/file/delimited_source.h"
 #include "trace/file/json_cursor.h"
-#include "trace/file/otlp.h"
-#include "trace/file/record_reader.h"
-#include "trace/file/table.h"
-#include "trace/file/tlc_source.h"
+#include "trace/file/log/collected_log.h"
+#include "trace/file/log/otlp.h"
+#include "trace/file/log/record_reader.h"
+#include "trace/file/log/table.h"
+#include "trace/file/states/tlc_source.h"
 #include "trace/value/event_names.h"
 #include "trace/value/printable.h"
 

@@ -12,7 +12,7 @@
 #include "trace/file/line_source.h"
 #include "trace/file/sequence_check.h"
 #include "trace/file/sniff.h"
-#include "trace/file/tlc_source.h"
+#include "trace/file/states/tlc_source.h"
 #include "trace/value/event_names.h"
 
 namespace kelpie::trace::file {

@@ -6,7 +6,7 @@
 #include <system_error>
 #include <utility>
 
-#include "trace/file/log_folder.h"
+#include "trace/file/log/log_folder.h"
 #include "trace/io/file_content.h"
 
 namespace kelpie::trace::io {

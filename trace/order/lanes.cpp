@@ -5,7 +5,7 @@
 #include <set>
 #include <utility>
 
-#include "trace/file/log_folder.h"
+#include "trace/file/log/log_folder.h"
 #include "trace/file/run.h"
 #include "trace/order/log_order.h"
 #include "trace/value/event_names.h"

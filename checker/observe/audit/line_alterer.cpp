@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "checker/observe/event_value.h"
-#include "checker/observe/value_text.h"
+#include "checker/observe/types/value_text.h"
 #include "checker/value/integer.h"
 
 namespace kelpie::observe {

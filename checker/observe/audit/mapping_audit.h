@@ -15,7 +15,7 @@
 
 #include "checker/observe/audit/similar_lines.h"
 #include "checker/observe/audit/unread_fields.h"
-#include "checker/observe/branch_plan.h"
+#include "checker/observe/mapping/branch_plan.h"
 #include "tla/source/source.h"
 
 namespace kelpie::observe {

@@ -13,8 +13,8 @@
 #include <string>
 #include <vector>
 
-#include "checker/observe/line_variables.h"
-#include "checker/observe/mapped_states.h"
+#include "checker/observe/mapping/line_variables.h"
+#include "checker/observe/mapping/mapped_states.h"
 
 namespace kelpie::observe {
 

@@ -16,7 +16,7 @@
 #include <string>
 
 #include "checker/observe/audit/field_reads.h"
-#include "checker/observe/line_variables.h"
+#include "checker/observe/mapping/line_variables.h"
 #include "checker/observe/name_table.h"
 
 namespace kelpie::observe {

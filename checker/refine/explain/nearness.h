@@ -12,7 +12,7 @@
 #include <functional>
 #include <memory>
 
-#include "checker/observe/formula_inspector.h"
+#include "checker/observe/mapping/formula_inspector.h"
 #include "checker/refine/stepper.h"
 
 namespace kelpie::refine {

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "checker/observe/formula_inspector.h"
+#include "checker/observe/mapping/formula_inspector.h"
 #include "checker/refine/explain/differences.h"
 #include "checker/value/value_order.h"
 #include "tla/resolve/expr_parts.h"

@@ -5,7 +5,7 @@
 #include <tuple>
 #include <utility>
 
-#include "checker/observe/mapped_states.h"
+#include "checker/observe/mapping/mapped_states.h"
 #include "checker/observe/state_terms.h"
 #include "checker/program/formula_parts.h"
 #include "checker/value/value_order.h"

@@ -5,7 +5,7 @@
 #include <iterator>
 #include <utility>
 
-#include "checker/observe/predicate_import.h"
+#include "checker/observe/mapping/predicate_import.h"
 #include "checker/refine/solver/known_places.h"
 #include "checker/symbolic/unknown_states.h"
 #include "checker/value/value_order.h"

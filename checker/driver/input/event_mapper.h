@@ -1,0 +1,66 @@
+// Translates the events of an EventStream by one specification's mapping.
+//
+//   mapper.NoteOperation(*event, events.where());     // only where calls and returns are joined
+//   eval::Result<observe::SaidEvent> mapped = mapper.MapLine(*event, events.where());
+//
+// Beside what the rules do, it rejects a line that a rule would read wrongly, and notices a line that its `kind` keeps
+// from the rules.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "checker/driver/log/line_use.h"
+#include "checker/driver/log/operation_fields.h"
+#include "checker/observe/mapping.h"
+#include "checker/refine/verdict.h"
+#include "trace/file/read_warning.h"
+
+namespace kelpie::driver {
+
+class EventMapper {
+ public:
+  using Mapped = eval::Result<observe::SaidEvent>;
+  // Binds another copy of the mapping, for trial translations that must not be counted. It may return null.
+  using Bind = std::function<std::unique_ptr<observe::Mapping>()>;
+
+  // `mapping` outlives the object.
+  EventMapper(observe::Mapping& mapping, Bind bind) : mapping_(&mapping), bind_(std::move(bind)) {}
+
+  [[nodiscard]] Mapped MapLine(const trace::Event& event, const refine::EventReference& where);
+
+  // Call this with each event before MapLine. It removes from a return the fields that its call has.
+  void NoteOperation(trace::Event& event, const refine::EventReference& where) {
+    operations_.Note(event, where.file, where.line);
+  }
+  // The step that a call and its return stand for, with the fields of both.
+  [[nodiscard]] trace::Event JoinOperation(trace::Event effect) const {
+    return operations_.Complete(std::move(effect));
+  }
+  // Requires: `operation` comes from JoinOperation.
+  [[nodiscard]] Mapped MapOperation(const trace::Event& operation) { return Map(operation, {}); }
+  // Forgets the open operations and the ignored lines, for another pass over the trace.
+  void Rewind();
+
+  [[nodiscard]] const LineUse& use() const { return use_; }
+  // The first line that a rule would have taken if its `kind` had not kept it from the mapping.
+  [[nodiscard]] const std::optional<trace::file::ReadWarning>& withheld() const { return withheld_; }
+
+ private:
+  [[nodiscard]] Mapped Map(const trace::Event& event, observe::LinePlace place);
+  void NoteIfWithheld(const trace::Event& event, const refine::EventReference& where);
+  [[nodiscard]] bool WouldTake(const trace::Event& event, observe::LinePlace place);
+  // The first field that differs between call and return, and without which no rule takes the operation.
+  [[nodiscard]] std::optional<std::string> FindReadDifference(const trace::Event& operation, observe::LinePlace place);
+
+  observe::Mapping* mapping_;
+  Bind bind_;
+  LineUse use_{*mapping_->module()->spec};
+  std::unique_ptr<observe::Mapping> trial_mapping_;  // bound when it is first needed
+  OperationFields operations_{use_};
+  std::optional<trace::file::ReadWarning> withheld_;
+};
+
+}  // namespace kelpie::driver

@@ -1,0 +1,117 @@
+#include "checker/driver/input/event_stream.h"
+
+#include <utility>
+
+#include "checker/base/assert.h"
+#include "trace/file/run.h"
+
+namespace kelpie::driver {
+
+StreamError ToStreamError(const trace::Error& error) {
+  StreamError converted{
+      {std::string(trace::CodeOf(error.kind)), error.message, error.found, error.expected, error.hint},
+      {.file = error.place.file, .offset = error.place.offset, .line = error.place.line},
+      error};
+  if (error.kind == trace::ErrorKind::kUnknownField && error.hint.empty())
+    converted.bad.hint = "a log with fields of its own is read by a mapping: --map M.tla (docs/mappings.md)";
+  return converted;
+}
+
+EventStream::EventStream(std::string path, trace::order::MergeOptions reading)
+    : path_(std::move(path)), reading_(std::move(reading)) {
+  auto merged = trace::order::MergedTrace::Open({path_}, reading_);
+  if (merged.ok()) {
+    merged_.emplace(std::move(*merged));
+  } else {
+    error_ = ToStreamError(merged.error());
+  }
+}
+
+trace::Event* EventStream::Next() {
+  if (error_ || NextAsWritten() == nullptr) return nullptr;
+  return written_->event.group.empty() ? &written_->event : Join(written_->event);
+}
+
+const trace::Event* EventStream::NextAsWritten() {
+  if (!ahead_.empty()) ahead_.pop_front();
+  written_ = ahead_.empty() ? Read() : &ahead_.front();
+  if (written_ == nullptr) return nullptr;
+  where_.id = written_->event.id;
+  ++where_.index;
+  where_.file = written_->file;
+  where_.offset = written_->offset;
+  where_.line = written_->line;
+  return &written_->event;
+}
+
+void EventStream::SkipToEnd() {
+  while (Read() != nullptr) {
+  }
+}
+
+EventStream EventStream::Rewind() const {
+  KELPIE_ASSERT(can_rewind(), "a pipe is read only once");
+  return {path_, reading_};
+}
+
+bool EventStream::can_rewind() const { return !trace::file::IsReadOnce(path_); }
+
+const trace::order::MergedTrace& EventStream::merged() const {
+  KELPIE_ASSERT(merged_.has_value(), "the trace is open");
+  return *merged_;
+}
+
+trace::file::LocatedEvent* EventStream::Read() {
+  if (!merged_) return nullptr;
+  const auto next = merged_->NextInPlace();
+  if (next.ok()) return *next;
+  error_ = ToStreamError(next.error());
+  return nullptr;
+}
+
+trace::Event* EventStream::Join(const trace::Event& member) {
+  joined_ = member;  // reading ahead overwrites `member`
+  if (!groups_) groups_.emplace(CountGroups());
+  if (error_) return nullptr;
+  const observe::Result<const trace::Event*> whole = groups_->Join(joined_, where_.index);
+  if (!whole.ok()) {
+    error_ = {whole.error(), where_};
+    DisownGroupField(joined_);
+    return nullptr;
+  }
+  if (whole.value() != nullptr) return &(joined_ = *whole.value());
+  joined_.claims.clear();
+  joined_.group.clear();
+  if (reading_.lanes.reader.is_foreign) joined_.kind = trace::EventKind::kMark;  // no rule is asked about it
+  return &joined_;
+}
+
+// A trace that is still being written has no sizes, which makes each group an error.
+observe::GroupSizes EventStream::CountGroups() {
+  observe::GroupSizes sizes;
+  const auto count = [&sizes](const trace::Event& event) {
+    if (!event.group.empty()) ++sizes[event.group];
+  };
+  if (can_rewind() && !reading_.lanes.reader.wait) {
+    EventStream all = Rewind();
+    while (const trace::Event* event = all.NextAsWritten()) count(*event);
+    error_ = all.error();
+  } else if (may_read_ahead_) {
+    for (trace::file::LocatedEvent* next = written_; next != nullptr; next = Read())
+      count(ahead_.emplace_back(*next).event);
+    written_ = &ahead_.front();
+  }
+  return sizes;
+}
+
+// Lines of a log that cannot be one step show that its field `group` means something else.
+void EventStream::DisownGroupField(const trace::Event& member) const {
+  const trace::file::ReaderOptions& reader = reading_.lanes.reader;
+  const bool is_plain = member.claims.size() == 1 && member.claims[0].spec.empty();
+  if (!reader.is_foreign || reader.envelope || !reader.own_fields || !is_plain) return;
+  for (const trace::order::FileFacts& file : merged().files()) {
+    if (!file.has_header) reader.own_fields->Add(file.path, "group", {.file = where_.file, .line = where_.line});
+  }
+}
+
+}  // namespace kelpie::driver

@@ -1,0 +1,103 @@
+// A trace with all that decides how it is read: its mappings, its specifications and LogFields.
+//
+//   TraceInput input("run-7", options);
+//   TraceInput::Opened events = input.Open();
+//   if (events) for (const std::string& file : input.spec_files()) sides.push_back(input.LoadSide(file));
+//
+// A log may show only at a late line that a reserved field is its own. The reader then fails, LearnedOwnField() is
+// true, and the next stream reads that field as the log's own from the first line on.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <tl/expected.hpp>
+#include <vector>
+
+#include "checker/driver/following.h"
+#include "checker/driver/input/event_stream.h"
+#include "checker/driver/spec_side.h"
+
+namespace kelpie::driver {
+
+class TraceInput {
+ public:
+  // The error is a result with the verdict kBadInput.
+  using Opened = tl::expected<EventStream, report::CheckCase>;
+  enum class Specs : std::uint8_t { kRequired, kOptional };
+
+  // `following`: waits at the end of files that are still being written; it outlives the object and its streams.
+  // Requires: it is given if, and only if, `options.follow` is set.
+  TraceInput(std::string path, CheckOptions options, Following* following = nullptr);
+  TraceInput(const TraceInput&) = delete;
+  TraceInput& operator=(const TraceInput&) = delete;
+
+  // Loads the mappings, chooses the specifications and opens the trace. A second call starts over, and no side of the
+  // first may be used after it.
+  [[nodiscard]] Opened Open(Specs specs = Specs::kRequired);
+  // True once after a stream found that a reserved field is the log's own, if the trace can be read again.
+  [[nodiscard]] bool LearnedOwnField();
+  // Lets the checkers of a finished file drop states early (refine/backtrack/adaptive_search.h). The caller has to
+  // check again if NeedsAllStates says so.
+  void AllowEarlyNarrowing() { allows_early_narrowing_ = is_complete_file(); }
+  // True once if states that were dropped early might decide one of the cases. Later checkers keep them.
+  [[nodiscard]] bool NeedsAllStates(const std::vector<report::CheckCase>& cases);
+  // Takes over the log's own fields from another input of the same trace. Requires: Open was not called yet.
+  void ShareOwnFields(const TraceInput& other) { own_fields_ = other.own_fields_; }
+
+  // The next four require that Open succeeded.
+  // A new checker and a new mapping, which refer to this object.
+  [[nodiscard]] SpecSide LoadSide(const std::string& spec_file);
+  // The trace from its first event, once more. Requires: it is no pipe.
+  [[nodiscard]] EventStream Reopen() const;
+  [[nodiscard]] const load::MappingFiles& mappings() const;
+  [[nodiscard]] bool has_log_fields() const { return has_log_fields_; }
+
+  [[nodiscard]] report::CheckCase BadCase(observe::BadInput bad,
+                                          std::optional<refine::EventReference> where = std::nullopt) const;
+  [[nodiscard]] report::CheckCase UnreadableCase(const StreamError& error) const {
+    return BadCase(error.bad, error.where);
+  }
+
+  [[nodiscard]] const std::string& path() const { return path_; }
+  [[nodiscard]] const CheckOptions& options() const { return options_; }
+  // Whether the trace is a finished file or folder.
+  [[nodiscard]] bool is_complete_file() const;
+  // With what LogFields says; opens the trace as this object does, but does not wait at its end.
+  [[nodiscard]] const trace::order::MergeOptions& reading() const { return reading_; }
+  // The header that the specifications get. It is empty under LogFields.
+  [[nodiscard]] const trace::Header& header() const { return header_; }
+  [[nodiscard]] const std::vector<std::string>& spec_files() const { return spec_files_; }
+  // The specifications of a given folder that see no event of the trace.
+  [[nodiscard]] const std::vector<std::string>& unseen_specs() const { return unseen_specs_; }
+  [[nodiscard]] const std::shared_ptr<tla::SourceMap>& sources() const { return sources_; }
+
+ private:
+  using Failure = std::optional<report::CheckCase>;
+
+  [[nodiscard]] Failure LoadMappings();
+  [[nodiscard]] Failure ChooseSpecs(Specs specs);
+  [[nodiscard]] Failure UseLogFields();
+  [[nodiscard]] Failure FindMissingNode(const trace::order::MergedTrace& trace) const;
+  [[nodiscard]] trace::order::MergeOptions WaitingOptions() const;
+
+  std::string path_;
+  CheckOptions options_;
+  Following* following_;
+  std::shared_ptr<trace::file::OwnFields> own_fields_ = std::make_shared<trace::file::OwnFields>();
+  std::size_t own_field_count_ = 0;  // when the trace was opened, or LearnedOwnField was last called
+  trace::order::MergeOptions reading_;
+  std::shared_ptr<tla::SourceMap> sources_;
+  std::optional<load::MappingFiles> mappings_;
+  bool has_log_fields_ = false;
+  bool allows_early_narrowing_ = false;
+  bool has_narrowed_early_ = false;
+  trace::Header header_;
+  std::vector<std::string> spec_files_;
+  std::vector<std::string> unseen_specs_;
+  std::optional<SpecSide> loaded_side_;  // that LogFields needed; the first LoadSide of its file takes it
+};
+
+}  // namespace kelpie::driver

@@ -1,0 +1,550 @@
+#include "checker/driver/log/log_fields.h"
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+#include <optional>
+#include <set>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "checker/driver/log/line_use.h"
+#include "checker/driver/log/log_time.h"
+#include "checker/observe/event_value.h"
+#include "checker/observe/mapping/line_variables.h"
+#include "checker/observe/observer.h"
+#include "checker/value/value_order.h"
+#include "trace/file/log/log_folder.h"
+#include "trace/file/run.h"
+#include "trace/value/event_names.h"
+
+namespace kelpie::driver {
+
+namespace {
+
+using resolve::ExprId;
+using resolve::ExprKind;
+
+constexpr std::array<std::string_view, 12> kLogKeys = {"node",        "seq",  "vclock",    "time",    "start", "end",
+                                                       "clock_error", "kind", "operation", "outcome", "group", "order"};
+constexpr const char* kLogKeysText =
+    "node, seq, vclock, time, start, end, clock_error, kind, operation, outcome, group or order";
+// The first lines of each log, in which a time that runs backwards is found before any verdict.
+constexpr std::uint64_t kPreviewedLines = 1'000;
+
+bool IsLogText(const eval::Value& value) {
+  return value.kind() == eval::ValueKind::kString || value.kind() == eval::ValueKind::kModelValue;
+}
+
+std::string LogTextOf(const eval::Value& value) {
+  return IsLogText(value) ? value.symbol().text() : eval::ToString(value);
+}
+
+bool IsNodeValue(const eval::Value& value) {
+  const auto is_scalar = [](const eval::Value& part) { return IsLogText(part) || part.is_integer(); };
+  return is_scalar(value) ||
+         (value.is_sequence() && value.items().size() > 1 && std::ranges::all_of(value.items(), is_scalar));
+}
+
+// The node and the counter of <<"a", 3>> or [id |-> "a", n |-> 3].
+std::optional<std::pair<eval::Value, eval::Value>> ClockPair(const eval::Value& pair) {
+  if (!pair.is_function() || pair.items().size() != 2) return std::nullopt;
+  const eval::Value& first = pair.items()[0];
+  const eval::Value& second = pair.items()[1];
+  if (pair.is_sequence()) return std::pair(first, second);
+  if (first.is_int() == second.is_int()) return std::nullopt;
+  return second.is_int() ? std::pair(first, second) : std::pair(second, first);
+}
+
+// The expression of LogFields as records under conditions.
+class LogFieldsForm {
+ public:
+  LogFieldsForm(const program::Program& module, ExprId body) : module_(module), body_(body) {
+    FindRecords(body);
+    std::set<ExprId> visited;
+    FindUsedFields(body, visited);
+    use_ = LineUse(*module.spec, &visited);
+  }
+
+  // Follows LET, labels and definitions without parameters.
+  [[nodiscard]] ExprId Unwrap(ExprId id) const {
+    while (true) {
+      const resolve::Expr& e = module_.expr(id);
+      if (e.kind == ExprKind::kLet || e.kind == ExprKind::kLabel) {
+        id = e.operands[0];
+      } else if (e.kind == ExprKind::kApply && e.operands.empty() &&
+                 !module_.spec->definition(e.definition).is_recursive) {
+        id = module_.Body(e.definition);
+      } else {
+        return id;
+      }
+    }
+  }
+
+  // The expression of a key in a record or in <<>>.
+  [[nodiscard]] std::optional<ExprId> Find(ExprId record, std::string_view key) const {
+    const resolve::Expr& e = module_.expr(record);
+    const auto field = std::find(e.fields.begin(), e.fields.end(), key);
+    if (field == e.fields.end()) return std::nullopt;
+    return e.operands[static_cast<std::size_t>(field - e.fields.begin())];
+  }
+
+  // Its expressions in all records.
+  [[nodiscard]] std::vector<ExprId> FindAll(std::string_view key) const {
+    std::vector<ExprId> all;
+    for (const ExprId record : records_) {
+      if (const auto found = Find(record, key)) all.push_back(*found);
+    }
+    return all;
+  }
+
+  [[nodiscard]] bool Has(std::string_view key) const { return !FindAll(key).empty(); }
+  [[nodiscard]] const observe::LineVariables& line_variables() const { return line_variables_; }
+  [[nodiscard]] const LineUse& use() const { return use_; }
+  [[nodiscard]] ExprId body() const { return body_; }
+  [[nodiscard]] const std::vector<ExprId>& records() const { return records_; }
+  [[nodiscard]] const std::optional<ExprId>& unsupported() const { return unsupported_; }
+  // Nothing: the event is used as a whole.
+  [[nodiscard]] const std::optional<std::set<std::string>>& used_fields() const { return used_fields_; }
+  // A variable that does not describe the line.
+  [[nodiscard]] const std::optional<ExprId>& other_variable() const { return other_variable_; }
+
+ private:
+  void FindRecords(ExprId id) {
+    id = Unwrap(id);
+    const resolve::Expr& e = module_.expr(id);
+    if (e.kind == ExprKind::kIf) {
+      FindRecords(e.operands[1]);
+      FindRecords(e.operands[2]);
+    } else if (e.kind == ExprKind::kCase) {
+      for (const resolve::CaseArm& arm : e.arms) FindRecords(arm.value);
+    } else if (e.kind == ExprKind::kRecord || (e.kind == ExprKind::kTuple && e.operands.empty())) {
+      records_.push_back(id);
+    } else {
+      unsupported_ = id;
+    }
+  }
+
+  [[nodiscard]] bool IsEvent(const resolve::Expr& e) const {
+    return e.kind == ExprKind::kVariable && e.variable == module_.spec->FindVariable("event");
+  }
+
+  void FindUsedFields(ExprId id, std::set<ExprId>& visited) {
+    if (!id.is_valid() || !visited.insert(id).second) return;
+    const resolve::Expr& e = module_.expr(id);
+    if (e.kind == ExprKind::kField && IsEvent(module_.expr(e.operands[0]))) {
+      if (used_fields_) used_fields_->insert(e.text);
+      visited.insert(e.operands[0]);
+      return;
+    }
+    if (IsEvent(e)) used_fields_.reset();
+    if (e.kind == ExprKind::kVariable && !IsEvent(e) && !line_variables_.Contains(e.variable)) other_variable_ = id;
+    std::vector<ExprId> parts = e.operands;
+    if (e.definition.is_valid()) parts.push_back(module_.Body(e.definition));
+    for (const resolve::Bound& bound : e.bounds) parts.push_back(bound.set);
+    for (const resolve::CaseArm& arm : e.arms) parts.insert(parts.end(), {arm.guard, arm.value});
+    for (const resolve::ExceptUpdate& update : e.updates) {
+      parts.insert(parts.end(), update.path.begin(), update.path.end());
+      parts.push_back(update.value);
+    }
+    for (const ExprId part : parts) FindUsedFields(part, visited);
+  }
+
+  const program::Program& module_;
+  ExprId body_;
+  observe::LineVariables line_variables_{*module_.spec};
+  std::vector<ExprId> records_;
+  LineUse use_;
+  std::optional<ExprId> unsupported_;
+  std::optional<ExprId> other_variable_;
+  std::optional<std::set<std::string>> used_fields_ = std::set<std::string>();
+};
+
+// Evaluates the keys of LogFields for one line at a time.
+class LogKeyEvaluator {
+ public:
+  LogKeyEvaluator(const std::shared_ptr<const program::Program>& module, const LogFieldsForm& form,
+                  const eval::EvalOptions& options)
+      : module_(module),
+        form_(form),
+        evaluator_(module, {}, options),
+        names_(observe::ModelValueNames(*module, {})),
+        events_(form.used_fields(), names_),
+        event_slot_(module->spec->FindVariable("event").value_or(resolve::VariableId()).index) {
+    state_.resize(module->spec->variables.size());
+  }
+
+  // Returns the record of LogFields that applies to the line.
+  eval::Result<ExprId> Begin(const trace::Event& line, observe::LinePlace place) {
+    form_.line_variables().Set(line, place, state_);
+    observe::Result<eval::Value> value = events_.Make(line, "");
+    if (!value.ok()) return eval::EvalError{eval::ErrorKind::kType, value.error().message, {}, value.error().hint, {}};
+    state_[event_slot_] = std::move(value.value());
+    return Choose(form_.body());
+  }
+
+  eval::Result<eval::Value> Evaluate(ExprId id) {
+    const eval::Result<ExprId> chosen = Choose(id);
+    if (!chosen.ok()) return chosen.error();
+    return evaluator_.Evaluate(chosen.value(), &state_, &state_);
+  }
+
+ private:
+  // The branch of IF and CASE that the line takes.
+  eval::Result<ExprId> Choose(ExprId id) {
+    id = form_.Unwrap(id);
+    const resolve::Expr& e = module_->expr(id);
+    if (e.kind == ExprKind::kIf) {
+      const eval::Result<bool> holds = Holds(e.operands[0]);
+      return holds.ok() ? Choose(e.operands[holds.value() ? 1 : 2]) : holds.error();
+    }
+    if (e.kind != ExprKind::kCase) return id;
+    for (const resolve::CaseArm& arm : e.arms) {
+      const eval::Result<bool> holds = arm.guard.is_valid() ? Holds(arm.guard) : true;
+      if (!holds.ok()) return holds.error();
+      if (holds.value()) return Choose(arm.value);
+    }
+    return eval::EvalError{eval::ErrorKind::kNoCase, "no condition of its CASE is true", e.span, "", {}};
+  }
+
+  // Values of different kinds are unequal here, because a field of a log may be a number in one line and a name in the
+  // next.
+  eval::Result<bool> Holds(ExprId id) {
+    const resolve::Expr& e = module_->expr(form_.Unwrap(id));
+    if (e.kind == ExprKind::kAnd || e.kind == ExprKind::kOr) {
+      for (const ExprId operand : e.operands) {
+        eval::Result<bool> holds = Holds(operand);
+        if (!holds.ok() || holds.value() == (e.kind == ExprKind::kOr)) return holds;
+      }
+      return e.kind == ExprKind::kAnd;
+    }
+    const auto is = [&e](resolve::Builtin builtin) { return e.kind == ExprKind::kBuiltin && e.builtin == builtin; };
+    using resolve::Builtin;
+    if (is(Builtin::kNot)) {
+      const eval::Result<bool> holds = Holds(e.operands[0]);
+      return holds.ok() ? eval::Result<bool>(!holds.value()) : holds;
+    }
+    eval::Result<bool> holds = evaluator_.Holds(id, &state_, &state_);
+    if (holds.ok() || holds.error().kind != eval::ErrorKind::kIncomparable) return holds;
+    if (is(Builtin::kEqual) || is(Builtin::kIn)) return false;
+    if (is(Builtin::kNotEqual) || is(Builtin::kNotIn)) return true;
+    return holds;
+  }
+
+  std::shared_ptr<const program::Program> module_;
+  const LogFieldsForm& form_;
+  eval::Evaluator evaluator_;
+  observe::ValueReader names_;
+  observe::EventValues events_;
+  std::uint32_t event_slot_;
+  eval::State state_;
+};
+
+class LogFields final : public trace::file::Envelope {
+ public:
+  LogFields(const std::shared_ptr<const program::Program>& module, ExprId body, const eval::EvalOptions& options)
+      : module_(module), form_(*module, body), keys_(module, form_, options) {}
+
+  // Checks the form, and reads the keys that are the same for all lines.
+  trace::Status Start(const tla::SourceMap& sources, LineOrder order, bool is_folder) {
+    const auto refuse = [&](ExprId at, std::string message, std::string expected) {
+      const tla::Place place = sources.PlaceOf(module_->expr(at).span);
+      return trace::Error{.kind = trace::ErrorKind::kLogFields,
+                          .place = {.file = place.file, .line = place.line},
+                          .message = std::move(message),
+                          .expected = std::move(expected)};
+    };
+    if (const auto& at = form_.unsupported())
+      return refuse(*at, "this form of LogFields is not supported", "[key |-> ...] or <<>>, perhaps under IF or CASE");
+    if (const auto& at = form_.other_variable())
+      return refuse(*at, "LogFields reads the state", "`event` and constants");
+    for (const ExprId record : form_.records()) {
+      for (const std::string& key : module_->expr(record).fields) {
+        if (std::find(kLogKeys.begin(), kLogKeys.end(), key) == kLogKeys.end())
+          return refuse(record, "LogFields has the unknown key " + key, kLogKeysText);
+      }
+    }
+    std::string stated;
+    if (const auto at = ReadConstant("order", stated);
+        at || (form_.Has("order") && stated != "file" && stated != "causal"))
+      return refuse(at.value_or(form_.body()), "`order` of LogFields is no order",
+                    R"("file" or "causal", for all lines)");
+    has_intervals_ = form_.Has("start") || form_.Has("end");
+    has_time = has_intervals_ || form_.Has("time");
+    if (const auto at = MisusedInterval(); at || (has_intervals_ && (stated == "file" || order == LineOrder::kFile))) {
+      return refuse(at.value_or(form_.body()), "`start` and `end` of LogFields cannot be used in this way",
+                    "both keys, without `time` in their record, and without seq, vclock, kind, operation, group or "
+                    "file order");
+    }
+    const auto at = ReadConstant("clock_error", clock_error_);
+    if (form_.Has("clock_error") && (at || !has_time || clock_.Duration(clock_error_).value_or(-1) < 0)) {
+      return refuse(at.value_or(form_.body()), "`clock_error` of LogFields cannot be used",
+                    R"(beside `time`, one number for all lines, such as 5 or "0.05", in the unit of `time`)");
+    }
+    names_node = form_.Has("node");
+    is_causal = order == LineOrder::kDefault ? stated == "causal" || (stated.empty() && form_.Has("vclock"))
+                                             : order == LineOrder::kCausal;
+    is_causal = is_causal || has_intervals_;
+    if (has_intervals_) clock_error_ns = 0;
+    has_concurrent_lines_ = is_causal || is_folder;
+    return {};
+  }
+
+  [[nodiscard]] bool needs_time_unit() const {
+    return has_concurrent_lines_ && !clock_error_.empty() && !clock_.has_unit();
+  }
+  [[nodiscard]] bool checks_time() const { return !clock_error_.empty() && !has_intervals_; }
+  void ScaleClockError() {
+    if (has_concurrent_lines_ && !clock_error_.empty())
+      clock_error_ns = clock_.Duration(clock_error_).value_or(INT64_MAX);
+  }
+
+  trace::Status Read(trace::file::LocatedEvent& line) override {
+    trace::Event& event = line.event;
+    const auto without_text = form_.use().may_notice_text() ? WithoutLineText(event) : std::nullopt;
+    if (without_text) {
+      trace::Event with_text = event;
+      ReadKeys(*without_text, line);
+      if (!lack_.empty() && form_.use().MayRead("text")) {
+        event = std::move(with_text);
+        ReadKeys(event, line);
+      }
+    } else {
+      ReadKeys(event, line);
+    }
+    if (problem_) {
+      problem_->place = trace::order::PlaceOf(line);
+      return std::move(*problem_);
+    }
+    if (lack_.empty()) return {};
+    trace::LogLine log = *event.log;
+    log.lack = lack_;
+    event.log = std::make_shared<const trace::LogLine>(std::move(log));
+    event.kind = trace::EventKind::kStep;
+    event.operation.clear();
+    event.outcome.reset();
+    event.group.clear();
+    return {};
+  }
+
+ private:
+  // Fills in `line` from what the keys make of `seen`.
+  void ReadKeys(const trace::Event& seen, trace::file::LocatedEvent& line) {
+    line.counter.reset();
+    line.time.reset();
+    line.end_time.reset();
+    line.is_sorted_by_time = has_intervals_;
+    lack_.clear();
+    problem_.reset();
+    const eval::Result<ExprId> record = keys_.Begin(seen, {line.file, line.line});
+    if (!record.ok()) return NoteFailure("LogFields", record.error(), true);
+    record_ = record.value();
+    ReadOrder(line);
+    if (form_.Find(record_, "start")) {
+      ReadInterval(line);
+    } else {
+      ReadKind(line.event);
+    }
+  }
+
+  [[nodiscard]] std::optional<ExprId> MisusedInterval() const {
+    for (const ExprId record : has_intervals_ ? form_.records() : std::vector<ExprId>()) {
+      const auto has = [&](std::string_view key) { return form_.Find(record, key).has_value(); };
+      if (has("start") != has("end") || (has("start") && has("time")) || has("seq") || has("vclock") || has("kind") ||
+          has("operation") || has("group"))
+        return record;
+    }
+    return std::nullopt;
+  }
+
+  // Returns the place of an expression that has no value, or another one than the others.
+  std::optional<ExprId> ReadConstant(std::string_view key, std::string& text) {
+    for (const ExprId id : form_.FindAll(key)) {
+      const resolve::Expr& e = module_->expr(form_.Unwrap(id));
+      if (e.level != resolve::Level::kConstant) return id;
+      const eval::Result<eval::Value> value =
+          e.kind == ExprKind::kDecimal ? eval::Value::String(e.text) : keys_.Evaluate(id);
+      if (!value.ok() || (!text.empty() && text != LogTextOf(value.value()))) return id;
+      text = LogTextOf(value.value());
+    }
+    return std::nullopt;
+  }
+
+  void NoteFailure(const std::string& what, const eval::EvalError& error, bool is_needed) {
+    if (error.kind == eval::ErrorKind::kOutsideDomain || error.kind == eval::ErrorKind::kNoCase) {
+      if (is_needed && lack_.empty()) lack_ = what + " has no value for it: " + error.message;
+    } else if (!problem_) {
+      problem_ = {.kind = trace::ErrorKind::kLogFields,
+                  .message = what + " cannot be evaluated for this line: " + error.message,
+                  .hint = error.hint};
+    }
+  }
+
+  // Nothing if LogFields does not have the key, or the line lacks what it reads.
+  std::optional<eval::Value> Get(std::string_view key, bool is_needed) {
+    const std::optional<ExprId> id = form_.Find(record_, key);
+    if (!id) return std::nullopt;
+    eval::Result<eval::Value> value = keys_.Evaluate(*id);
+    if (value.ok()) return std::move(value.value());
+    NoteFailure("`" + std::string(key) + "` of LogFields", value.error(), is_needed);
+    return std::nullopt;
+  }
+
+  void Refuse(const std::string& key, const eval::Value& value, const char* expected) {
+    if (problem_) return;
+    problem_ = {.kind = trace::ErrorKind::kLogFields,
+                .message = "`" + key + "` of LogFields has a value for this line that cannot be used",
+                .found = eval::ToString(value),
+                .expected = expected};
+  }
+
+  void ReadOrder(trace::file::LocatedEvent& line) {
+    trace::Event& event = line.event;
+    if (const auto node = Get("node", has_concurrent_lines_)) {
+      if (!IsNodeValue(*node)) Refuse("node", *node, "a string or an integer, or a tuple of several");
+      event.id.node = LogTextOf(*node);
+    }
+    if (const auto seq = Get("seq", is_causal)) {
+      if (seq->is_int()) line.counter = seq->as_int();
+      if (!seq->is_int()) Refuse("seq", *seq, "an integer");
+    }
+    if (has_concurrent_lines_) {
+      if (const auto clock = Get("vclock", true)) ReadClock(*clock, line);
+      event.hybrid_ns = line.time = GetTime("time", !clock_error_.empty() || has_intervals_);
+    } else if (has_time && !problem_ && (checks_time() || line.line <= kPreviewedLines)) {
+      // In the order of the file a time only shows whether the log runs backwards, so it need not be readable.
+      line.time = GetTime("time", false);
+      problem_.reset();
+    }
+    if (line.time && checks_time() && !time_decrease_max)
+      time_decrease_max = clock_.Duration(clock_error_).value_or(INT64_MAX);
+  }
+
+  std::optional<std::int64_t> GetTime(const std::string& key, bool is_needed) {
+    const std::optional<eval::Value> value = Get(key, is_needed);
+    if (!value) return std::nullopt;
+    const std::optional<std::int64_t> time = clock_.Read(LogTextOf(*value));
+    if (!time) Refuse(key, *value, "like the first time of the log: ISO 8601, or a number of about the same size");
+    return time;
+  }
+
+  // An operation without an end never returned.
+  void ReadInterval(trace::file::LocatedEvent& line) {
+    line.event.kind = trace::EventKind::kCall;
+    line.event.hybrid_ns = line.time = GetTime("start", true);
+    line.end_time = GetTime("end", false);
+    if (line.end_time) ReadOutcome(line.event);
+    if (!line.time || !line.end_time || *line.time <= *line.end_time) return;
+    if (const auto end = Get("end", false)) Refuse("end", *end, "a time that is not before `start`");
+  }
+
+  void ReadClock(const eval::Value& clock, trace::file::LocatedEvent& line) {
+    constexpr const char* kExpected = R"(a counter for each node, such as {"a": 3, "b": 1} or [["a", 3], ["b", 1]])";
+    if (!clock.is_function() && clock.kind() != eval::ValueKind::kSet) return Refuse("vclock", clock, kExpected);
+    line.has_plain_clock = true;
+    std::size_t i = 0;
+    for (const eval::Value& item : clock.items()) {
+      const auto pair = item.is_int() && clock.is_function() ? std::pair(clock.Key(i), item) : ClockPair(item);
+      ++i;
+      if (!pair || !pair->second.is_int() || pair->second.as_int() < 0) return Refuse("vclock", clock, kExpected);
+      const auto count = static_cast<std::uint64_t>(pair->second.as_int());
+      if (!line.event.vclock.try_emplace(LogTextOf(pair->first), 0, count).second)
+        return Refuse("vclock", clock, "each node once");
+    }
+  }
+
+  void ReadKind(trace::Event& event) {
+    using trace::EventKind;
+    if (const auto kind = Get("kind", true)) {
+      event.kind = trace::ParseEventKind(LogTextOf(*kind)).value_or(EventKind::kMark);
+      if (event.kind != EventKind::kStep && event.kind != EventKind::kCall && event.kind != EventKind::kReturn)
+        return Refuse("kind", *kind, R"("step", "call" or "return")");
+    }
+    if (event.kind == EventKind::kStep) {
+      if (const auto group = Get("group", false)) event.group = LogTextOf(*group);
+      return;
+    }
+    if (const auto operation = Get("operation", true)) event.operation = LogTextOf(*operation);
+    if (event.operation.empty() && event.id.node.empty()) (void)Get("node", true);
+    if (event.kind == EventKind::kReturn) ReadOutcome(event);
+  }
+
+  void ReadOutcome(trace::Event& event) {
+    if (const auto outcome = Get("outcome", true)) {
+      event.outcome = trace::ParseOutcome(LogTextOf(*outcome));
+      if (!event.outcome || event.outcome == trace::Outcome::kRefused)
+        Refuse("outcome", *outcome, R"("ok", "failed" or "unknown")");
+    }
+  }
+
+  std::shared_ptr<const program::Program> module_;
+  LogFieldsForm form_;
+  LogKeyEvaluator keys_;
+  bool has_concurrent_lines_ = false;
+  bool has_intervals_ = false;  // a line may be a whole operation
+  std::string clock_error_;     // in the unit of the log; empty: times order nothing
+  LogClock clock_;
+  // Of the line that is being read:
+  ExprId record_;
+  std::string lack_;
+  std::optional<trace::Error> problem_;
+};
+
+// The clock error belongs to the header of the trace, and its unit shows in the first time stamp. A log that runs
+// backwards must be refused before its first line is found to violate.
+trace::Status PreviewTimes(const std::string& path, trace::file::ReaderOptions options, const LogFields& fields) {
+  std::error_code ignored;
+  const bool checks_time =
+      fields.checks_time() && !trace::file::IsReadOnce(path) && std::filesystem::exists(path, ignored);
+  if (!fields.needs_time_unit() && !checks_time) return {};
+  if (trace::file::IsReadOnce(path)) {
+    return trace::Error{.kind = trace::ErrorKind::kLogFields,
+                        .place = {.file = path},
+                        .message = "a log with `clock_error` is read twice, and a pipe cannot be",
+                        .hint = "write it to a file first"};
+  }
+  options.allows_plain_clocks = true;
+  trace::Result<trace::file::Logs> logs = trace::file::ListLogs(path, options);
+  if (!logs.ok()) return logs.TakeError();
+  trace::file::LocatedEvent line;
+  for (const trace::file::Log& log : logs->all) {
+    auto reader = trace::file::TraceReader::Open(log.path, log.options);
+    if (!reader.ok()) return reader.TakeError();
+    for (std::uint64_t count = 0; fields.needs_time_unit() || (checks_time && count < kPreviewedLines); ++count) {
+      trace::Result<bool> more = reader->Next(line);
+      // Other errors are reported when the check reaches them, because an earlier violation outranks them.
+      if (!more.ok() && (fields.needs_time_unit() || more.error().kind == trace::ErrorKind::kTimeOrder))
+        return more.TakeError();
+      if (!more.ok() || !*more) break;
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+trace::Status BindLogFields(const std::shared_ptr<const program::Program>& module, const tla::SourceMap& sources,
+                            const eval::EvalOptions& options, LineOrder order, const std::string& path,
+                            trace::order::MergeOptions& reading) {
+  const resolve::DefinitionId definition = module->spec->FindDefinition("LogFields").value_or(resolve::DefinitionId());
+  if (!module->spec->definition(definition).parameters.empty()) {
+    const tla::Place place = sources.PlaceOf(module->spec->definition(definition).name_span);
+    return trace::Error{.kind = trace::ErrorKind::kLogFields,
+                        .place = {.file = place.file, .line = place.line},
+                        .message = "LogFields has parameters",
+                        .hint = "it reads the line from `event`"};
+  }
+  const auto fields = std::make_shared<LogFields>(module, module->Body(definition), options);
+  std::error_code ignored;
+  trace::Status status = fields->Start(sources, order, std::filesystem::is_directory(path, ignored));
+  if (!status.ok()) return status;
+  reading.lanes.reader.is_verbatim = true;
+  reading.lanes.reader.envelope = fields;
+  reading.lanes.is_file_order = !fields->is_causal;
+  status = PreviewTimes(path, reading.lanes.reader, *fields);
+  fields->ScaleClockError();
+  return status;
+}
+
+}  // namespace kelpie::driver

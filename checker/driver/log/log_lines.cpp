@@ -1,0 +1,146 @@
+#include "checker/driver/log/log_lines.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "checker/driver/log/line_use.h"
+#include "checker/eval/log_source.h"
+#include "checker/observe/event_value.h"
+#include "checker/observe/observer.h"
+#include "trace/file/log/log_folder.h"
+#include "trace/file/run.h"
+#include "trace/file/trace_reader.h"
+
+namespace kelpie::driver {
+
+namespace {
+
+constexpr std::uint64_t kAllLogLines = UINT64_MAX;
+
+// How many lines the module can see; nothing if it does not mention LogLines.
+std::optional<std::uint64_t> CountUsedLines(const resolve::ResolvedSpec& module) {
+  const auto is_log_lines = [](const resolve::Expr& e) {
+    return e.kind == resolve::ExprKind::kBuiltin && e.builtin == resolve::Builtin::kLogLines;
+  };
+  std::ptrdiff_t uses = std::ranges::count_if(module.exprs, is_log_lines);
+  if (uses == 0) return std::nullopt;
+  std::int64_t last = 1;
+  for (const resolve::Expr& e : module.exprs) {
+    if (e.kind != resolve::ExprKind::kFunctionApply || !is_log_lines(module.expr(e.operands[0]))) continue;
+    const resolve::Expr& index = module.expr(e.operands[1]);
+    if (index.kind != resolve::ExprKind::kInt) continue;
+    last = std::max(last, index.integer);
+    --uses;
+  }
+  return uses == 0 ? static_cast<std::uint64_t>(last) : kAllLogLines;
+}
+
+eval::EvalError LogLinesError(eval::ErrorKind kind, std::string message, std::string hint) {
+  return {kind, std::move(message), {}, std::move(hint), {}};
+}
+
+class LogLinesReader final : public program::LogSource {
+ public:
+  LogLinesReader(std::string path, std::uint64_t used_count, const LineUse& use, observe::ValueReader names,
+                 const CheckOptions& options)
+      : path_(std::move(path)),
+        used_count_(used_count),
+        has_text_(use.reads_text_untested()),
+        may_grow_(options.follow || options.checkpoint.is_wanted()),
+        reading_(MergeOptionsOf(options).lanes.reader),
+        names_(std::move(names)) {
+    reading_.is_verbatim = reading_.allows_plain_clocks = true;
+    reading_.envelope = nullptr;
+    reading_.own_fields = nullptr;
+    reading_.reads_field = [use](const std::string& field) { return use.MayRead(field); };
+  }
+
+  eval::Result<eval::Value> Lines(std::size_t count_max) override {
+    if (!lines_) lines_ = Read(count_max);
+    return *lines_;
+  }
+
+ private:
+  static constexpr std::uint64_t kBytesMax = 256U << 20U;
+  static constexpr const char* kCure = "write the constant in the model file, or take it from LogLines[1]";
+
+  static eval::EvalError Unreadable(const trace::Error& error) {
+    const std::string line = error.place.line > 0 ? ":" + std::to_string(error.place.line) : "";
+    return LogLinesError(eval::ErrorKind::kFile,
+                         "LogLines cannot read " + error.place.file + line + ": " + error.message, error.hint);
+  }
+
+  eval::Result<eval::Value> Read(std::size_t count_max) {
+    if (trace::file::IsReadOnce(path_)) {
+      return LogLinesError(eval::ErrorKind::kFile, "LogLines reads the log a second time, which a pipe does not allow",
+                           "write the log to a file first");
+    }
+    if (may_grow_ && used_count_ == kAllLogLines) {
+      return LogLinesError(eval::ErrorKind::kUnsupported,
+                           "LogLines needs the whole log, which may still grow under --follow or with a checkpoint",
+                           kCure);
+    }
+    trace::Result<trace::file::Logs> logs = trace::file::ListLogs(path_, reading_);
+    if (!logs.ok()) return Unreadable(logs.error());
+    std::vector<eval::Value> lines;
+    for (const trace::file::Log& log : logs->all) {
+      if (eval::Status error = Append(log, count_max, lines)) return std::move(*error);
+    }
+    return eval::Value::Sequence(std::move(lines));
+  }
+
+  eval::Status Append(const trace::file::Log& log, std::size_t count_max, std::vector<eval::Value>& lines) {
+    auto reader = trace::file::TraceReader::Open(log.path, log.options);
+    if (!reader.ok()) return Unreadable(reader.error());
+    observe::EventValues values(std::nullopt, names_);
+    trace::file::LocatedEvent line;
+    std::uint64_t offset = 0;
+    while (lines.size() < used_count_) {
+      trace::Result<bool> more = reader->Next(line);
+      if (!more.ok()) return Unreadable(more.error());
+      if (!*more) break;
+      bytes_ += line.offset - (line.offset < offset ? 0 : offset);  // each rotated part begins at 0
+      offset = line.offset;
+      if (bytes_ > kBytesMax || lines.size() >= count_max) {
+        const std::string limit = bytes_ > kBytesMax ? "256 MiB" : std::to_string(count_max) + " lines (--max-set)";
+        return LogLinesError(eval::ErrorKind::kSize, "LogLines cannot hold a log of more than " + limit, kCure);
+      }
+      if (auto without_text = has_text_ ? std::nullopt : WithoutLineText(line.event))
+        line.event = std::move(*without_text);
+      observe::Result<eval::Value> value = values.Make(line.event, "");
+      if (!value.ok()) {
+        return Unreadable(
+            {.place = trace::order::PlaceOf(line), .message = value.error().message, .hint = value.error().hint});
+      }
+      lines.push_back(std::move(value.value()));
+    }
+    return std::nullopt;
+  }
+
+  std::string path_;
+  std::uint64_t used_count_;
+  bool has_text_;
+  bool may_grow_;
+  trace::file::ReaderOptions reading_;
+  observe::ValueReader names_;
+  std::uint64_t bytes_ = 0;
+  std::optional<eval::Result<eval::Value>> lines_;
+};
+
+}  // namespace
+
+std::shared_ptr<const program::Program> WithLogLines(std::shared_ptr<const program::Program> program,
+                                                     const resolve::ResolvedSpec& module, const std::string& path,
+                                                     const trace::Header& header, const CheckOptions& options) {
+  const std::optional<std::uint64_t> used_count = CountUsedLines(module);
+  if (!used_count) return program;
+  auto with_log = std::make_shared<program::Program>(*program);
+  with_log->log = std::make_shared<LogLinesReader>(
+      path, *used_count, LineUse(module), observe::ValueReader(observe::ModelValueNames(*program, header)), options);
+  return with_log;
+}
+
+}  // namespace kelpie::driver

@@ -1,0 +1,81 @@
+#include "checker/driver/log/mapped_lines.h"
+
+#include "checker/driver/input/read_warnings.h"
+#include "checker/report/phrases.h"
+#include "trace/file/json_write.h"
+#include "trace/file/raw_text.h"
+#include "trace/file/run.h"
+
+namespace kelpie::driver {
+
+namespace {
+
+// One line may hold a whole array of records, as an OTLP batch does.
+std::string FirstElement(std::string text) {
+  std::size_t depth = 0;
+  bool is_string = false;
+  for (std::size_t at = 0; text.starts_with('{') && at < text.size(); ++at) {
+    const char c = text[at];
+    if (is_string && c == '\\') ++at;
+    is_string = is_string != (c == '"');
+    if (is_string || (c != '{' && c != '}') || (c == '{' ? ++depth : --depth) > 0) continue;
+    const std::size_t next = text.find_first_not_of(' ', at + 1);
+    if (next != std::string::npos && (text[next] == ',' || text[next] == ']')) text.resize(at + 1);
+    break;
+  }
+  return text;
+}
+
+}  // namespace
+
+std::string FieldsText(const trace::Event& event) {
+  std::string text;
+  if (event.claims.size() == 1) trace::file::AppendJson(trace::Value::Record(event.claims.front().args.named), text);
+  return text;
+}
+
+std::string LineOf(const refine::EventReference& event, const trace::file::ReaderOptions& options) {
+  constexpr std::size_t kLineBytesMax = 2'000;
+  if (event.line == 0) return "";
+  const auto raw = trace::file::ReadRawText(event.file, options, event.offset, kLineBytesMax + 1);
+  if (!raw.ok()) return "";
+  return report::ShortenLines(FirstElement(raw->text.substr(0, raw->text.find_first_of("\r\n"))), kLineBytesMax);
+}
+
+void QuoteFailedLine(report::CheckCase& c, const trace::file::ReaderOptions& options) {
+  const refine::CheckResult& r = c.result;
+  const bool has_failed =
+      r.verdict == refine::Verdict::kViolates || r.verdict == refine::Verdict::kEvaluation || !r.explanations.empty();
+  if (has_failed && trace::file::IsReadOnce(c.trace)) return;
+  c.line_text = has_failed && r.failed_at ? LineOf(*r.failed_at, options) : "";
+}
+
+void AddAudit(observe::MappingAudit& audit, const tla::SourceMap& sources, refine::CheckResult& result) {
+  const auto add = [&](const std::vector<observe::MappingWarning>& warnings) {
+    for (const observe::MappingWarning& one : warnings)
+      AddReadWarnings({{one.code, {.file = one.file, .line = one.line}, one.message}}, result);
+  };
+  audit.AddBasis(result.basis);
+  // Such a comparison may also be the cause of a violation.
+  if (!result.bad_input) add(audit.ComparisonWarnings(sources));
+  if (result.verdict == refine::Verdict::kConforms) add(audit.InputWarnings());
+}
+
+void WarnOfExcludedLines(report::CheckCase& c, const tla::SourceMap& sources) {
+  const observe::IgnoredLines* first = nullptr;
+  std::uint64_t count = 0;
+  for (const observe::IgnoredLines& lines : c.ignored) {
+    if (!lines.condition.is_known()) continue;
+    if (first == nullptr) first = &lines;
+    count += lines.count;
+  }
+  if (first == nullptr) return;
+  const std::string message = "the outer conditions of a rule hold for this line, but its inner condition `" +
+                              report::Shorten(report::OneLine(sources.TextOf(first->condition)), 80) + "` (" +
+                              report::PlaceText(sources, first->condition) + ") excludes it, so it was not checked" +
+                              (count > 1 ? " (" + std::to_string(count) + " such lines in all)" : "") +
+                              "; give such lines a branch, or exclude them by an outer condition";
+  AddReadWarnings({{"excluded-line", {.file = first->file, .line = first->line}, message}}, c.result);
+}
+
+}  // namespace kelpie::driver

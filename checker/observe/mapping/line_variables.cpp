@@ -1,0 +1,56 @@
+#include "checker/observe/mapping/line_variables.h"
+
+#include <algorithm>
+#include <string>
+
+#include "tla/resolve/builtins.h"
+
+namespace kelpie::observe {
+
+namespace {
+
+constexpr std::array kLineOperators = {resolve::Builtin::kLinePrefix, resolve::Builtin::kLineFile,
+                                       resolve::Builtin::kLineNumber};
+
+// No module can declare such a name.
+std::string LineVariableName(resolve::Builtin builtin) {
+  return "Kelpie!" + std::string(resolve::InfoOf(builtin).text);
+}
+
+bool IsLineOperator(const resolve::Expr& e) {
+  return e.kind == resolve::ExprKind::kBuiltin && std::ranges::count(kLineOperators, e.builtin) > 0;
+}
+
+}  // namespace
+
+std::shared_ptr<const resolve::ResolvedSpec> WithLineVariables(std::shared_ptr<const resolve::ResolvedSpec> module) {
+  if (std::ranges::none_of(module->exprs, IsLineOperator)) return module;
+  auto edited = std::make_shared<resolve::ResolvedSpec>(*module);
+  for (resolve::Expr& e : edited->exprs) {
+    if (!IsLineOperator(e)) continue;
+    const std::string name = LineVariableName(e.builtin);
+    const resolve::VariableId added{static_cast<std::uint32_t>(edited->variables.size())};
+    e.kind = resolve::ExprKind::kVariable;
+    e.variable = edited->FindVariable(name).value_or(added);
+    if (e.variable == added) edited->variables.push_back({name, e.span});
+  }
+  return edited;
+}
+
+LineVariables::LineVariables(const resolve::ResolvedSpec& module) {
+  std::ranges::transform(kLineOperators, variables_.begin(),
+                         [&](resolve::Builtin builtin) { return module.FindVariable(LineVariableName(builtin)); });
+}
+
+bool LineVariables::Contains(resolve::VariableId variable) const {
+  return std::ranges::count(variables_, std::optional(variable)) > 0;
+}
+
+void LineVariables::Set(const trace::Event& event, LinePlace place, eval::State& frame) const {
+  const auto& [prefix, file, number] = variables_;
+  if (prefix) frame[prefix->index] = eval::Value::String(event.log ? std::string_view(event.log->prefix) : "");
+  if (file) frame[file->index] = eval::Value::String(place.path.substr(place.path.rfind('/') + 1));
+  if (number) frame[number->index] = eval::Value::Int(static_cast<std::int64_t>(place.line));
+}
+
+}  // namespace kelpie::observe

@@ -1,0 +1,108 @@
+#include "checker/observe/mapping/log_init.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "checker/program/formula_parts.h"
+
+namespace kelpie::observe {
+
+using resolve::Expr;
+using resolve::ExprKind;
+using Slot = UseFinder::Slot;
+
+namespace {
+
+// The variables on the left of `=`, `\in` or `\subseteq`, where a predicate can give them values.
+void AddGiven(const Program& module, ExprId id, std::set<ExprId>& seen, std::set<std::uint32_t>& given) {
+  if (!seen.insert(id).second) return;
+  const Expr& e = module.expr(id);
+  const auto add = [&](ExprId part) { AddGiven(module, part, seen, given); };
+  switch (e.kind) {
+    case ExprKind::kAnd:
+    case ExprKind::kOr:
+    case ExprKind::kExists:
+    case ExprKind::kLet:
+    case ExprKind::kLabel: std::ranges::for_each(e.operands, add); break;
+    case ExprKind::kIf: std::for_each(e.operands.begin() + 1, e.operands.end(), add); break;
+    case ExprKind::kCase:
+      for (const resolve::CaseArm& arm : e.arms) add(arm.value);
+      break;
+    case ExprKind::kApply: add(module.Body(e.definition)); break;
+    case ExprKind::kBuiltin: {
+      const bool gives = e.builtin == resolve::Builtin::kEqual || e.builtin == resolve::Builtin::kIn ||
+                         e.builtin == resolve::Builtin::kSubsetEq;
+      if (gives && module.expr(e.operands[0]).kind == ExprKind::kVariable)
+        given.insert(module.expr(e.operands[0]).variable.index);
+      break;
+    }
+    default: break;
+  }
+}
+
+// Conjuncts of Init that are independent of LogInit come before it, and those that read what it gives after it.
+std::vector<ExprId> MergeWithInit(MappedStates& states, ExprId log_init, const std::set<std::uint32_t>& given,
+                                  bool& is_any_replaced) {
+  std::vector<ExprId> conjuncts;
+  std::vector<ExprId> later;
+  std::set<std::uint32_t> late = given;
+  for (const ExprId init : states.module().init) {
+    for (const ExprId conjunct : program::ConjunctsOf(states.module(), init)) {
+      const std::set<std::uint32_t>& read = states.uses().Of(conjunct).state;
+      if (!read.empty() && std::ranges::includes(given, read)) {
+        is_any_replaced = true;
+      } else if (std::ranges::any_of(read, [&](std::uint32_t slot) { return late.contains(slot); })) {
+        later.push_back(conjunct);
+        late.insert(read.begin(), read.end());
+      } else {
+        conjuncts.push_back(conjunct);
+      }
+    }
+  }
+  conjuncts.push_back(log_init);
+  conjuncts.insert(conjuncts.end(), later.begin(), later.end());
+  return conjuncts;
+}
+
+}  // namespace
+
+eval::Status FindLogStart(MappedStates& states, const eval::ConstantValues& constants, ExprId log_init,
+                          const eval::State& frame, LogStart& start) {
+  constexpr std::size_t kStatesMax = 1'000'000;
+  const UseFinder& uses = states.uses();
+  std::set<ExprId> seen;
+  std::set<std::uint32_t> given;
+  AddGiven(states.module(), log_init, seen, given);
+  auto module = std::make_shared<Program>(states.module());
+  module->init = MergeWithInit(states, log_init, given, start.is_assumed);
+  std::vector<std::optional<eval::Value>> pinned(frame.size());
+  std::vector<std::uint32_t> kept;
+  for (std::uint32_t slot = 0; slot < frame.size(); ++slot) {
+    const Slot kind = uses.KindOf(slot);
+    if (kind == Slot::kEvent || kind == Slot::kBound) {
+      pinned[slot] = frame[slot];
+      continue;
+    }
+    kept.push_back(slot);
+    if (kind == Slot::kOwn && !given.contains(slot)) pinned[slot] = eval::Value::String(kNoValueYet);
+  }
+  eval::Evaluator evaluator(module, constants, states.evaluator().options());
+  const auto keep = [&](const eval::State& found) {
+    eval::State& state = start.states.emplace_back(kept.size());
+    for (const std::uint32_t slot : kept) state[uses.SpecSlot(slot)] = found[slot];
+    return start.states.size() <= kStatesMax;
+  };
+  eval::Status error = evaluator.InitialStates(keep, {.pinned = &pinned});
+  const tla::Span& span = module->expr(log_init).span;
+  if (!error && start.states.empty()) {
+    error = UnsupportedForm("no state satisfies LogInit and the rest of Init", span,
+                            "in LogInit, `event` is the first line of the log");
+  } else if (!error && start.states.size() > kStatesMax) {
+    error = UnsupportedForm("more than 1,000,000 states satisfy LogInit", span, "give more variables one value");
+  }
+  if (error) start.states.clear();
+  return error;
+}
+
+}  // namespace kelpie::observe

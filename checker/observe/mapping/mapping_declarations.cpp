@@ -1,0 +1,105 @@
+#include "checker/observe/mapping/mapping_declarations.h"
+
+#include <algorithm>
+
+namespace kelpie::observe {
+
+using resolve::Expr;
+using resolve::ExprKind;
+using tla::DiagnosticKind;
+
+namespace {
+
+const resolve::Definition* UnusedDefinition(const Program& module, std::string_view name) {
+  const resolve::Definition* const definition = OptionalDefinition(module, name);
+  const auto applies = [&](const Expr& e) {
+    return e.definition.is_valid() && &module.spec->definition(e.definition) == definition;
+  };
+  return std::ranges::any_of(module.spec->exprs, applies) ? nullptr : definition;
+}
+
+bool ReadFieldNames(MappedStates& states, const resolve::Definition& definition, FieldNames& names) {
+  if (!definition.parameters.empty() || definition.level != resolve::Level::kConstant) return false;
+  const eval::Result<eval::Value> set = states.evaluator().Evaluate(definition.body);
+  if (!set.ok() || !set.value().is_set()) return false;
+  for (const eval::Value& name : set.value().items()) {
+    if (name.kind() != eval::ValueKind::kString && name.kind() != eval::ValueKind::kModelValue) return false;
+    names.insert(name.symbol().text());
+  }
+  return true;
+}
+
+bool IsLineCondition(MappedStates& states, const resolve::Definition& definition) {
+  const Uses& uses = states.uses().Of(definition.body);
+  if (!definition.parameters.empty() || !uses.is_of_event()) return false;
+  return uses.reads_event || states.evaluator().Holds(definition.body).ok();
+}
+
+}  // namespace
+
+const resolve::Definition* OptionalDefinition(const Program& module, std::string_view name) {
+  const auto id = module.spec->FindDefinition(name);
+  return id && module.spec->definition(*id).module == module.spec->name ? &module.spec->definition(*id) : nullptr;
+}
+
+std::vector<std::pair<std::string, std::uint32_t>> ReadHidden(const Program& spec, MappedStates& states,
+                                                              tla::Diagnostics& diagnostics) {
+  std::vector<std::pair<std::string, std::uint32_t>> hidden;
+  const resolve::Definition* const definition = OptionalDefinition(states.module(), "Hidden");
+  if (definition == nullptr) return hidden;
+  const auto fail = [&](const tla::Span& span, std::string found, std::string rule) {
+    diagnostics.Add(DiagnosticKind::kLevel, span, {.found = std::move(found), .expected = std::move(rule)});
+  };
+  const Expr& e = states.module().expr(definition->body);
+  if (e.kind != ExprKind::kRecord) {
+    fail(e.span, "Hidden is no record",
+         "it names actions and how often each may happen unreported between two events: [Renew |-> 3]");
+    return hidden;
+  }
+  for (std::size_t i = 0; i < e.fields.size(); ++i) {
+    const tla::Span& span = states.module().expr(e.operands[i]).span;
+    if (spec.FindClaimable(e.fields[i]) == nullptr) {
+      fail(span, e.fields[i] + " is no disjunct of Next", "only an action of " + spec.spec->name + " can be hidden");
+      continue;
+    }
+    constexpr std::int64_t kTimesMax = 1000;
+    const auto times = states.evaluator().Evaluate(e.operands[i]);
+    const bool is_number =
+        times.ok() && times.value().is_int() && times.value().as_int() > 0 && times.value().as_int() <= kTimesMax;
+    if (!is_number) {
+      fail(span, "the bound of " + e.fields[i] + " is no number from 1 to 1000",
+           "it says how often the action may happen between two events");
+      continue;
+    }
+    hidden.emplace_back(e.fields[i], static_cast<std::uint32_t>(times.value().as_int()));
+  }
+  return hidden;
+}
+
+MappingAudit::Declarations ReadDeclarations(MappedStates& states, tla::Diagnostics& diagnostics) {
+  const Program& module = states.module();
+  MappingAudit::Declarations declarations;
+  for (const std::string_view name : {"Mapping", "HiddenStep", "LogInit", "LogFields"}) {
+    if (const auto id = module.spec->FindDefinition(name))
+      (name == "LogFields" ? declarations.order_reads : declarations.rule_reads)
+          .merge(FindFieldReads(module, module.Body(*id)));
+  }
+  const resolve::Definition* const unread = UnusedDefinition(module, "UnreadFields");
+  if (unread != nullptr && !ReadFieldNames(states, *unread, declarations.unread)) {
+    diagnostics.Add(DiagnosticKind::kLevel, unread->name_span,
+                    {.found = "UnreadFields is no set of strings",
+                     .expected = R"(it names the fields that are not compared on purpose: {"level", "state.term"})"});
+  }
+  const resolve::Definition* const ignored = UnusedDefinition(module, "IgnoredLines");
+  if (ignored == nullptr) return declarations;
+  if (IsLineCondition(states, *ignored)) {
+    declarations.ignored = ignored->body;
+  } else {
+    diagnostics.Add(DiagnosticKind::kLevel, ignored->name_span,
+                    {.found = "IgnoredLines is no condition about `event`",
+                     .expected = R"(it is true of the lines that are not checked on purpose: event.op = "ping")"});
+  }
+  return declarations;
+}
+
+}  // namespace kelpie::observe

@@ -1,0 +1,26 @@
+// Reads the definitions that a mapping module may have beside its rules: Hidden, UnreadFields and IgnoredLines.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "checker/observe/audit/mapping_audit.h"
+#include "checker/observe/mapping/mapped_states.h"
+#include "tla/source/diagnostic.h"
+
+namespace kelpie::observe {
+
+// Null: the mapping module itself does not define it.
+[[nodiscard]] const resolve::Definition* OptionalDefinition(const Program& module, std::string_view name);
+
+// Hidden == [Renew |-> 3, Tick |-> 1]
+[[nodiscard]] std::vector<std::pair<std::string, std::uint32_t>> ReadHidden(const Program& spec, MappedStates& states,
+                                                                            tla::Diagnostics& diagnostics);
+
+// All but `hidden`. A definition that the module applies somewhere is an ordinary one, whatever its name.
+[[nodiscard]] MappingAudit::Declarations ReadDeclarations(MappedStates& states, tla::Diagnostics& diagnostics);
+
+}  // namespace kelpie::observe

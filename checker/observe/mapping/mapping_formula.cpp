@@ -1,0 +1,455 @@
+#include "checker/observe/mapping/mapping_formula.h"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "checker/program/formula_parts.h"
+
+namespace kelpie::observe {
+
+using resolve::Builtin;
+using resolve::Expr;
+using resolve::ExprKind;
+
+namespace {
+
+class MappingExpander {
+ public:
+  MappingExpander(const Program& spec, program::ExprEditor& editor, UseFinder& uses, tla::Diagnostics& diagnostics)
+      : spec_(spec),
+        module_(*editor.program()),
+        editor_(editor),
+        uses_(uses),
+        diagnostics_(diagnostics),
+        exprs_max_(module_.spec->exprs.size() + kAddedMax) {}
+
+  MappingFormula Run(ExprId body) {
+    std::vector<Index> rules;
+    AddRules(body, rules);
+    formula_.root = Join(Kind::kAny, body, std::move(rules));
+    MarkBesideStep(formula_.root, false);
+    return std::move(formula_);
+  }
+
+ private:
+  using Index = MappingFormula::Index;
+  using Kind = MappingFormula::Kind;
+  using Node = MappingFormula::Node;
+  static constexpr std::size_t kAddedMax = 200'000;  // expressions and nodes
+  static constexpr std::size_t kDepthMax = 300;
+
+  struct Place {
+    std::optional<tla::Span> negation = {};  // the formula that negates this part
+    bool is_test = false;                    // inside the condition of an IF
+    bool is_conjunct = false;                // only conjunctions lie between it and its rule
+    std::size_t depth = 0;
+    bool is_outer = false;  // a condition here is one of Rule::outer_conditions
+
+    [[nodiscard]] Place Inner() const { return {negation, is_test, false, depth + 1}; }
+    [[nodiscard]] Place Negated(const tla::Span& by) const {
+      return {negation ? std::nullopt : std::optional(by), is_test, false, depth + 1};
+    }
+    [[nodiscard]] Place Test() const { return {std::nullopt, true, false, depth + 1}; }
+  };
+
+  [[nodiscard]] bool IsInlined(const Expr& e) const {
+    return e.kind == ExprKind::kApply && uses_.IsOwn(e.definition) &&
+           !module_.spec->definition(e.definition).is_recursive;
+  }
+  [[nodiscard]] bool is_too_large() const {
+    return module_.spec->exprs.size() > exprs_max_ || formula_.nodes.size() > kAddedMax;
+  }
+  bool IsCondition(ExprId id) { return uses_.Of(id).is_of_event(); }
+
+  void AddRules(ExprId id, std::vector<Index>& rules) {
+    const Expr e = editor_.expr(id);
+    if (e.kind == ExprKind::kOr && !is_too_large()) {
+      for (const ExprId operand : e.operands) AddRules(operand, rules);
+    } else if (IsInlined(e) && e.operands.empty() && !IsCondition(id)) {
+      AddRules(editor_.Inline(id), rules);
+    } else {
+      rules.push_back(Expand(id, {.is_conjunct = true, .is_outer = true}));
+      formula_.rules.push_back({rules.back(), e.span, std::exchange(outer_conditions_, {})});
+    }
+  }
+
+  Index Expand(ExprId id, const Place& place) {
+    const Expr e = editor_.expr(id);
+    if (is_too_large() || place.depth > kDepthMax) {
+      return Fail(e.span, "the mapping is too large once its definitions are expanded",
+                  "at most 200,000 expressions, nested at most 300 deep");
+    }
+    Place same = place;
+    ++same.depth;
+    same.is_outer = place.is_outer && e.kind == ExprKind::kApply && e.operands.empty() && !IsCondition(id);
+    if (place.is_outer && e.kind != ExprKind::kAnd && IsCondition(id)) {
+      const Index condition = Expand(id, same);
+      // In `event.op = "panic" /\ FALSE` the constant part looks like a refusal, so it counts as an inner condition.
+      if (uses_.Of(id).reads_event) outer_conditions_.push_back(condition);
+      return condition;
+    }
+    if (IsInlined(e)) return Expand(editor_.Inline(id), same);
+    switch (e.kind) {
+      case ExprKind::kLabel: return Expand(e.operands[0], same);
+      case ExprKind::kLet: return Expand(editor_.OpenLet(id), same);
+      case ExprKind::kAnd:
+      case ExprKind::kOr: return Junction(id, e, place);
+      case ExprKind::kIf: return Choice(id, {{e.operands[0], e.operands[1]}, {{}, e.operands[2]}}, place);
+      case ExprKind::kCase: return Choice(id, e.arms, place);
+      default: break;
+    }
+    const bool is_builtin = e.kind == ExprKind::kBuiltin;
+    if (is_builtin && e.builtin == Builtin::kNot && IsCompound(e.operands[0]) && !uses_.Of(id).reads_next())
+      return Expand(e.operands[0], place.Negated(e.span));
+    if (is_builtin && e.builtin == Builtin::kImplies) return Implication(id, e, place);
+    if (place.negation || place.is_test || (IsCondition(id) && !uses_.Of(id).composition)) return Leaf(id, place);
+    if (is_builtin && e.builtin == Builtin::kRepeat) return Repetition(id, e, place);
+    switch (e.kind) {
+      case ExprKind::kExists: return Exists(id, e, place);
+      case ExprKind::kCompose: return Join(Kind::kCompose, id, ExpandEach(e.operands, place.Inner()));
+      case ExprKind::kUnchanged: return Unchanged(e.operands[0], e.span);
+      case ExprKind::kSquareAction: return Square(id, e, place);
+      case ExprKind::kAngleAction: {
+        const ExprId changed =
+            editor_.Add(Builtin::kNot, {editor_.Add(ExprKind::kUnchanged, {e.operands[1]}, e.span)}, e.span);
+        return Join(Kind::kAll, id, {Expand(e.operands[0], place.Inner()), Leaf(changed, place)});
+      }
+      case ExprKind::kPrime: return Primed(e.operands[0], place.depth);
+      default: return Leaf(id, place);
+    }
+  }
+
+  [[nodiscard]] bool IsCompound(ExprId id) const {
+    const Expr& e = editor_.expr(id);
+    if (e.kind == ExprKind::kBuiltin) return e.builtin == Builtin::kNot || e.builtin == Builtin::kImplies;
+    return IsInlined(e) || e.kind == ExprKind::kAnd || e.kind == ExprKind::kOr || e.kind == ExprKind::kIf ||
+           e.kind == ExprKind::kCase || e.kind == ExprKind::kLet || e.kind == ExprKind::kLabel;
+  }
+
+  std::vector<Index> ExpandEach(const std::vector<ExprId>& operands, const Place& place) {
+    std::vector<Index> nodes;
+    nodes.reserve(operands.size());
+    for (const ExprId operand : operands) nodes.push_back(Expand(operand, place));
+    return nodes;
+  }
+
+  Index Junction(ExprId id, const Expr& e, const Place& place) {
+    Place inner = place.Inner();
+    if ((e.kind == ExprKind::kAnd) != place.negation.has_value()) {
+      inner.is_conjunct = place.is_conjunct;
+      inner.is_outer = place.is_outer;
+      return Join(Kind::kAll, id, ExpandEach(e.operands, inner));
+    }
+    if (IsCondition(id) || !(place.negation || place.is_test)) {
+      std::vector<Index> disjuncts = ExpandEach(e.operands, inner);
+      for (std::size_t i = 0; i < disjuncts.size(); ++i)
+        formula_.nodes[disjuncts[i]].disjunct = editor_.expr(e.operands[i]).span;
+      return Simplest(Join(Kind::kAny, id, std::move(disjuncts)), id, place);
+    }
+    // An operand of a test is evaluated only where those before it have not decided.
+    Index rest = Expand(e.operands.back(), inner);
+    for (std::size_t i = e.operands.size() - 1; i-- > 0;) {
+      const Index undecided = Join(Kind::kAll, id, {Expand(e.operands[i], inner.Negated(e.span)), rest});
+      rest = Join(Kind::kAny, id, {Expand(e.operands[i], inner), undecided});
+    }
+    return Simplest(rest, id, place);
+  }
+
+  // The first arm whose guard holds. Without OTHER there is no branch where none does.
+  Index Choice(ExprId id, const std::vector<resolve::CaseArm>& arms, const Place& place) {
+    const tla::Span span = editor_.expr(id).span;
+    const bool has_other = !arms.back().guard.is_valid();
+    Index rest = has_other ? Expand(arms.back().value, place.Inner()) : Join(Kind::kAny, id, {});
+    formula_.nodes[rest].must_split |= !has_other;
+    for (std::size_t i = arms.size() - (has_other ? 1 : 0); i-- > 0;) {
+      const Place test = place.Test();
+      const Index taken = Join(Kind::kAll, id, {Expand(arms[i].guard, test), Expand(arms[i].value, place.Inner())});
+      if (editor_.expr(id).kind == ExprKind::kCase) formula_.nodes[taken].disjunct = SpanOf(arms[i]);
+      rest = Join(Kind::kAny, id, {taken, Join(Kind::kAll, id, {Expand(arms[i].guard, test.Negated(span)), rest})});
+    }
+    return Simplest(rest, id, place);
+  }
+
+  [[nodiscard]] tla::Span SpanOf(const resolve::CaseArm& arm) const {
+    const tla::Span& guard = editor_.expr(arm.guard).span;
+    const tla::Span& value = editor_.expr(arm.value).span;
+    // An argument that was substituted for either part stands elsewhere.
+    const bool is_in_order =
+        guard.file == value.file && std::pair(guard.line, guard.column) < std::pair(value.line, value.column);
+    return is_in_order ? tla::Span{guard.file, guard.line, guard.column, value.end_line, value.end_column}
+                       : tla::Span();
+  }
+
+  Index Implication(ExprId id, const Expr& e, const Place& place) {
+    const Index conclusion = Expand(e.operands[1], place.Inner());
+    if (place.negation) return Join(Kind::kAll, id, {Expand(e.operands[0], place.Test()), conclusion});
+    const Index idle = Expand(e.operands[0], place.Test().Negated(e.span));
+    if (IsCondition(id)) return Join(Kind::kAny, id, {idle, conclusion});
+    // One that primes a variable is a formula about a step, whatever its premise is.
+    if (uses_.Of(id).primes && !formula_.nodes[conclusion].has_action) return Leaf(id, place);
+    const Index active = Join(Kind::kAll, id, {Expand(e.operands[0], place.Test()), conclusion});
+    return Simplest(Join(Kind::kAny, id, {idle, active}), id, place);
+  }
+
+  Index Exists(ExprId id, const Expr& e, const Place& place) {
+    program::ExprEditor::Scope scope;
+    std::vector<Index> parts;
+    const auto bind = [&](const resolve::Bound& bound) {
+      const std::uint32_t slot = editor_.AddVariable("(bound)", bound.span);
+      if (bound.set.is_valid()) {
+        const ExprId set = editor_.Substitute(bound.set, scope);
+        parts.push_back(Leaf(editor_.Add(Builtin::kIn, {editor_.Variable(slot, {}), set}, bound.span), {}));
+      }
+      return editor_.Variable(slot, {});
+    };
+    for (const resolve::Bound& bound : e.bounds) {
+      const ExprId tuple = bound.is_tuple ? bind(bound) : ExprId();
+      std::int64_t position = 0;
+      for (const resolve::LocalId local : bound.locals) {
+        if (!bound.is_tuple) {
+          scope.locals[local.index] = bind(bound);
+          continue;
+        }
+        const ExprId index = editor_.Add({.kind = ExprKind::kInt, .span = bound.span, .integer = ++position});
+        scope.locals[local.index] = editor_.Add(ExprKind::kFunctionApply, {tuple, index}, bound.span);
+      }
+    }
+    parts.push_back(Expand(editor_.Substitute(e.operands[0], scope), place.Inner()));
+    const Index all = Join(Kind::kAll, id, std::move(parts));
+    const auto has_set = [](const resolve::Bound& bound) { return bound.set.is_valid(); };
+    formula_.nodes[all].must_split |= !std::ranges::all_of(e.bounds, has_set);
+    const Index simplest = Simplest(all, id, place);
+    const std::vector<Index>& children = formula_.nodes[all].children;
+    if (simplest != all && children.size() == 2) {
+      const ExprId membership = formula_.nodes[children.front()].expr;
+      const std::uint32_t slot = editor_.expr(editor_.expr(membership).operands[0]).variable.index;
+      formula_.existentials.push_back({formula_.nodes[simplest].expr, slot, membership});
+      AddConjuncts(children.back(), formula_.existentials.back().conjuncts);
+    }
+    return simplest;
+  }
+
+  void AddConjuncts(Index index, std::vector<ExprId>& conjuncts) const {
+    const Node& node = formula_.nodes[index];
+    if (node.kind != Kind::kAll) return conjuncts.push_back(node.expr);
+    for (const Index child : node.children) AddConjuncts(child, conjuncts);
+  }
+
+  // Repeat(A, low, high) is a disjunction over the counts: UNCHANGED, A, A \cdot A and so on. The compositions share
+  // their factors. Bounds that are no literals are asserted to be valid, so that they never cause a line to be ignored.
+  Index Repetition(ExprId id, const Expr& e, const Place& place) {
+    constexpr std::int64_t kCountMax = 64;
+    constexpr const char* kRule = "Repeat(A, low, high) needs 0 <= low <= high <= 64";
+    const auto number = [&](std::int64_t value) { return editor_.Add({.kind = ExprKind::kInt, .integer = value}); };
+    const auto within = [&](ExprId value, ExprId from, ExprId to) {
+      return editor_.Add(Builtin::kIn, {value, editor_.Add(Builtin::kInterval, {from, to}, e.span)}, e.span);
+    };
+    const ExprId low = e.operands[1];
+    const ExprId high = e.operands[2];
+    const auto is_small = [&](ExprId bound) {
+      return editor_.expr(bound).kind == ExprKind::kInt && editor_.expr(bound).text.empty();
+    };
+    const bool is_fixed = is_small(low) && is_small(high);
+    const std::int64_t first = is_fixed ? editor_.expr(low).integer : 0;
+    const std::int64_t last = is_fixed ? editor_.expr(high).integer : kCountMax;
+    if (first < 0 || first > last || last > kCountMax) return Fail(e.span, "these bounds cannot be used", kRule);
+    std::vector<Index> factors;
+    std::vector<Index> counts;
+    for (std::int64_t count = 0; count <= last; ++count) {
+      if (count > 0 && last > 1) factors.push_back(Expand(e.operands[0], place.Inner()));
+      if (count < first) continue;
+      const Index steps = count == 0   ? Leaf(UnchangedSlots(uses_.SlotsOf(UseFinder::Slot::kSpec), e.span), {})
+                          : count == 1 ? Expand(e.operands[0], place.Inner())
+                                       : Join(Kind::kCompose, id, factors);
+      counts.push_back(is_fixed ? steps : Join(Kind::kAll, id, {Leaf(within(number(count), low, high), {}), steps}));
+    }
+    const Index any = Join(Kind::kAny, id, std::move(counts));
+    formula_.nodes[any].must_split = true;
+    if (is_fixed) return any;
+    const ExprId is_valid =
+        editor_.Add(ExprKind::kAnd, {within(high, number(0), number(kCountMax)), within(low, number(0), high)}, e.span);
+    const ExprId rule = editor_.Add({.kind = ExprKind::kString, .text = kRule});
+    const Index asserted = Leaf(editor_.Add(Builtin::kAssert, {is_valid, rule}, e.span), {});
+    const Index invalid = Join(Kind::kAll, id, {Leaf(editor_.Add(Builtin::kNot, {is_valid}, e.span), {}), asserted});
+    return Join(Kind::kAny, id, {any, invalid});
+  }
+
+  ExprId UnchangedSlots(const std::vector<std::uint32_t>& slots, const tla::Span& span) {
+    std::vector<ExprId> variables;
+    variables.reserve(slots.size());
+    for (const std::uint32_t slot : slots) variables.push_back(editor_.Variable(slot, {}));
+    return editor_.Add(ExprKind::kUnchanged, {editor_.Add(ExprKind::kTuple, std::move(variables), span)}, span);
+  }
+
+  // A variable of the mapping gets its next value from an equation.
+  Index Unchanged(ExprId subject, const tla::Span& span) {
+    const ExprId whole = editor_.Add(ExprKind::kUnchanged, {subject}, span);
+    const Uses& uses = uses_.Of(subject);
+    if (uses.own.empty() || !program::IsVariables(module_, subject)) return Leaf(whole, {});
+    std::vector<Index> parts;
+    if (!uses.state.empty()) parts.push_back(Leaf(UnchangedSlots({uses.state.begin(), uses.state.end()}, span), {}));
+    for (const std::uint32_t slot : uses.own) {
+      const ExprId variable = editor_.Variable(slot, {});
+      const ExprId next = editor_.Add(ExprKind::kPrime, {variable}, {});
+      parts.push_back(Leaf(editor_.Add(Builtin::kEqual, {next, variable}, span), {}));
+    }
+    return Join(Kind::kAll, whole, std::move(parts));
+  }
+
+  // [A]_v allows a step of Next that leaves v alone, and no step at all.
+  Index Square(ExprId id, const Expr& e, const Place& place) {
+    const std::vector<std::uint32_t> all = uses_.SlotsOf(UseFinder::Slot::kSpec);
+    std::vector<Index> branches = {Expand(e.operands[0], place.Inner()), Unchanged(e.operands[1], e.span)};
+    const bool is_all =
+        program::IsVariables(module_, e.operands[1]) && uses_.Of(e.operands[1]).state.size() == all.size();
+    if (!is_all) branches.push_back(Leaf(UnchangedSlots(all, e.span), {}));
+    return Join(Kind::kAny, id, std::move(branches));
+  }
+
+  // (P /\ Q)' is P' /\ Q', so that a report can name the false one.
+  Index Primed(ExprId id, std::size_t depth) {
+    const Expr e = editor_.expr(id);
+    if (depth < kDepthMax && !is_too_large() && !IsCondition(id)) {
+      if (IsInlined(e)) return Primed(editor_.Inline(id), depth + 1);
+      if (e.kind == ExprKind::kAnd) {
+        std::vector<Index> parts;
+        parts.reserve(e.operands.size());
+        for (const ExprId operand : e.operands) parts.push_back(Primed(operand, depth + 1));
+        return Join(Kind::kAll, id, std::move(parts));
+      }
+    }
+    return AddLeaf(Kind::kFormula, editor_.Add(ExprKind::kPrime, {id}, e.span), {});
+  }
+
+  // Inlines the definitions through which a value reads the event, so that its fields are visible.
+  ExprId Unfold(ExprId id, std::size_t depth) {
+    const Uses& uses = uses_.Of(id);
+    if ((!uses.reads_event && uses.bound.empty()) || depth > kDepthMax || is_too_large()) return id;
+    Expr e = editor_.expr(id);
+    if (IsInlined(e)) return Unfold(editor_.Inline(id), depth + 1);
+    if (e.kind == ExprKind::kLet) return Unfold(editor_.OpenLet(id), depth + 1);
+    if (!e.bounds.empty()) return id;
+    const std::vector<ExprId> operands = e.operands;
+    for (ExprId& operand : e.operands) operand = Unfold(operand, depth + 1);
+    return e.operands == operands ? id : editor_.Add(std::move(e));
+  }
+
+  Index Leaf(ExprId written, const Place& place) {
+    ExprId id = IsInlined(editor_.expr(written)) ? written : Unfold(written, 0);
+    const Expr e = editor_.expr(id);
+    const Uses& uses = uses_.Of(id);
+    if (e.level > resolve::Level::kAction) {
+      return Fail(e.span, "a formula about whole behaviors says nothing of one event",
+                  "a conjunct is about `event`, the state before the step and the state after it");
+    }
+    if (uses.composition) {
+      return Fail(*uses.composition, "`\\cdot` or Repeat stands inside a formula that is evaluated as a whole",
+                  "it may stand under /\\, \\/, \\E, THEN, ELSE, CASE, LET and definitions that are not recursive");
+    }
+    if (uses.is_of_event()) {
+      if (const std::string* name = place.is_conjunct ? ObservedConstant(e) : nullptr) {
+        return Fail(
+            e.span, *name + " is a constant, which no event shows",
+            "a rule shows variables; to choose events by a constant, write it on the right: event... = " + *name);
+      }
+      return AddLeaf(Kind::kCondition, id, place);
+    }
+    if (place.negation) id = editor_.Add(Builtin::kNot, {id}, *place.negation);
+    const bool may_name = e.kind == ExprKind::kApply && uses.primes && !place.negation && !place.is_test &&
+                          !module_.spec->definition(e.definition).is_local;
+    const auto named =
+        may_name ? spec_.spec->FindDefinition(module_.spec->definition(e.definition).name) : std::nullopt;
+    return AddLeaf(!named ? Kind::kFormula : spec_.Body(*named) == spec_.next ? Kind::kNext : Kind::kAction, id, place);
+  }
+
+  // `N = event.n` reads like an observation; `event.node = N` selects lines.
+  [[nodiscard]] const std::string* ObservedConstant(const Expr& e) const {
+    if (e.kind != ExprKind::kBuiltin || e.builtin != Builtin::kEqual) return nullptr;
+    for (const ExprId side : e.operands) {
+      const Expr* shown = &editor_.expr(side);
+      const bool is_primed = shown->kind == ExprKind::kPrime;
+      if (is_primed) shown = &editor_.expr(shown->operands[0]);
+      if (shown->kind == ExprKind::kConstant && (side == e.operands[0] || is_primed))
+        return &module_.spec->constants[shown->constant.index].name;
+    }
+    return nullptr;
+  }
+
+  Index AddLeaf(Kind kind, ExprId id, const Place& place) {
+    const Uses& uses = uses_.Of(id);
+    Node node{.kind = kind, .expr = id, .uses = &uses};
+    node.is_negated = kind == Kind::kCondition && place.negation;
+    node.is_test = place.is_test;
+    node.has_action = kind == Kind::kAction || kind == Kind::kNext || !uses.own_primed.empty();
+    node.primes = node.always_primes = uses.primes;
+    node.must_split = node.has_action || kind == Kind::kCondition || uses.has_choose || !uses.own.empty() ||
+                      editor_.expr(id).kind == ExprKind::kUnchanged;
+    return Add(std::move(node));
+  }
+
+  Index Join(Kind kind, ExprId id, std::vector<Index> children) {
+    Node node{.kind = kind, .expr = id, .children = std::move(children)};
+    node.has_action = node.must_split = kind == Kind::kCompose;
+    node.always_primes = kind == Kind::kAny;
+    for (const Index index : node.children) {
+      const Node& child = formula_.nodes[index];
+      node.has_action |= child.has_action;
+      node.primes |= child.primes;
+      node.must_split |= child.must_split;
+      node.always_primes =
+          kind == Kind::kAny ? node.always_primes && child.always_primes : node.always_primes || child.always_primes;
+    }
+    return Add(std::move(node));
+  }
+
+  // The expansion of a formula, or the formula itself where no branch would be treated in its own way.
+  Index Simplest(Index expanded, ExprId id, const Place& place) {
+    const Node& node = formula_.nodes[expanded];
+    if (node.must_split || node.primes != node.always_primes) return expanded;
+    const Index leaf = Leaf(id, place);
+    formula_.nodes[leaf].expansion = expanded;
+    return leaf;
+  }
+
+  void MarkBesideStep(Index index, bool is_beside) {
+    Node& node = formula_.nodes[index];
+    node.is_beside_step = is_beside;
+    const auto names_step = [&](Index child) {
+      return formula_.nodes[child].kind == Kind::kAction || formula_.nodes[child].kind == Kind::kNext;
+    };
+    if (node.kind == Kind::kAll) is_beside = is_beside || std::ranges::any_of(node.children, names_step);
+    for (const Index child : node.children) MarkBesideStep(child, is_beside && node.kind != Kind::kCompose);
+  }
+
+  Index Add(Node node) {
+    formula_.nodes.push_back(std::move(node));
+    return static_cast<Index>(formula_.nodes.size() - 1);
+  }
+
+  Index Fail(const tla::Span& span, std::string found, std::string rule) {
+    if (std::exchange(last_failure_, found) != found)
+      diagnostics_.Add(tla::DiagnosticKind::kLevel, span, {.found = std::move(found), .expected = std::move(rule)});
+    return Add({.must_split = true});
+  }
+
+  const Program& spec_;
+  const Program& module_;
+  program::ExprEditor& editor_;
+  UseFinder& uses_;
+  tla::Diagnostics& diagnostics_;
+  std::size_t exprs_max_;
+  MappingFormula formula_;
+  std::vector<Index> outer_conditions_;  // of the rule that is being expanded
+  std::string last_failure_;             // an inlined definition repeats its error
+};
+
+}  // namespace
+
+MappingFormula ExpandMapping(const Program& spec, program::ExprEditor& editor, UseFinder& uses, ExprId body,
+                             tla::Diagnostics& diagnostics) {
+  return MappingExpander(spec, editor, uses, diagnostics).Run(body);
+}
+
+}  // namespace kelpie::observe

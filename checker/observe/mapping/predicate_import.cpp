@@ -1,0 +1,165 @@
+#include "checker/observe/mapping/predicate_import.h"
+
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "checker/observe/state_terms.h"
+
+namespace kelpie::observe {
+
+using eval::Value;
+using resolve::Builtin;
+using resolve::Expr;
+using resolve::ExprKind;
+
+namespace {
+
+// Copies the expressions of one branch. After a failure the ids that it returns are valid but mean nothing.
+class PredicateImporter {
+ public:
+  PredicateImporter(const StateTerms& terms, program::ExprEditor& editor)
+      : terms_(terms), uses_(terms.states().uses()), module_(terms.states().module()), editor_(editor) {
+    editor.program()->log_words = module_.log_words;
+  }
+
+  std::optional<ExprId> Run() {
+    std::vector<ExprId> conjuncts = {Truth(), Truth()};
+    for (const ExprId conjunct : terms_.plan().conjuncts) {
+      if (!uses_.Of(conjunct).reads_next()) {
+        conjuncts.push_back(Import(conjunct));
+      } else if (module_.expr(conjunct).kind != ExprKind::kUnchanged) {
+        Fail();
+      }
+    }
+    return is_failed_ ? std::nullopt : std::optional(editor_.Add(ExprKind::kAnd, std::move(conjuncts), {}));
+  }
+
+ private:
+  [[nodiscard]] const resolve::ResolvedSpec& spec() const { return *editor_.program()->spec; }
+  ExprId Truth() { return editor_.Add({.kind = ExprKind::kBool, .integer = 1}); }
+  ExprId Fail() {
+    is_failed_ = true;
+    return Truth();
+  }
+
+  ExprId Import(ExprId id) {
+    if (!id.is_valid()) return id;
+    Expr e = module_.expr(id);
+    const Uses& uses = uses_.Of(id);
+    if (const Value* const field = uses.path ? uses.path->In(terms_.states().EventOf(terms_.frame())) : nullptr)
+      return Literal(*field);
+    // The solver lacks many operators on strings, so what depends on the line alone is evaluated here.
+    if (binder_count_ == 0 && uses.reads_event && uses.is_of_event()) {
+      const eval::Result<Value> value = terms_.states().evaluator().Evaluate(id, &terms_.frame(), &terms_.frame());
+      if (value.ok() && !value.value().is_lazy()) return Literal(value.value());
+    }
+    if (e.kind == ExprKind::kVariable) return ImportVariable(e);
+    if (e.kind == ExprKind::kConstant) {
+      const auto constant = spec().FindConstant(module_.spec->constants[e.constant.index].name);
+      if (!constant) return Fail();
+      e.constant = *constant;
+    }
+    e.level = resolve::Level::kConstant;
+    e.local = Import(e.local);
+    const std::size_t outer_count = binder_count_++;
+    for (resolve::DefinitionId& definition : e.definitions) definition = Import(definition);
+    e.definition = Import(e.definition);
+    if (e.bounds.empty() && e.updates.empty() && e.definitions.empty()) binder_count_ = outer_count;
+    ImportParts(e);
+    binder_count_ = outer_count;
+    return is_failed_ ? Truth() : editor_.Add(std::move(e));
+  }
+
+  void ImportParts(Expr& e) {
+    for (ExprId& operand : e.operands) operand = Import(operand);
+    for (resolve::Bound& bound : e.bounds) {
+      bound.set = Import(bound.set);
+      for (resolve::LocalId& local : bound.locals) local = Import(local);
+    }
+    for (resolve::ExceptUpdate& update : e.updates) {
+      for (ExprId& step : update.path) step = Import(step);
+      update.value = Import(update.value);
+      update.at_local = Import(update.at_local);
+    }
+    for (resolve::CaseArm& arm : e.arms) arm = {Import(arm.guard), Import(arm.value)};
+  }
+
+  ExprId ImportVariable(const Expr& e) {
+    switch (uses_.KindOf(e.variable.index)) {
+      case UseFinder::Slot::kSpec: return editor_.Variable(uses_.SpecSlot(e.variable.index), e.span);
+      case UseFinder::Slot::kEvent: return Literal(terms_.frame()[e.variable.index]);
+      default: return Fail();
+    }
+  }
+
+  resolve::LocalId Import(resolve::LocalId local) {
+    if (local.index >= module_.spec->local_names.size()) return local;
+    const auto [known, is_new] = locals_.try_emplace(local);
+    if (is_new) known->second = editor_.AddLocal(module_.spec->local_names[local.index]);
+    return known->second;
+  }
+
+  resolve::DefinitionId Import(resolve::DefinitionId id) {
+    if (!id.is_valid()) return id;
+    if (const auto known = definitions_.find(id); known != definitions_.end()) return known->second;
+    resolve::Definition definition = module_.spec->definition(id);
+    if (!uses_.IsOwn(id)) {
+      const auto named = definition.is_local ? std::nullopt : spec().FindDefinition(definition.name);
+      if (!named) Fail();
+      return named.value_or(resolve::DefinitionId());
+    }
+    for (resolve::Parameter& parameter : definition.parameters) parameter.local = Import(parameter.local);
+    const resolve::DefinitionId copy = definitions_[id] = editor_.AddDefinition(definition);
+    editor_.SetBody(copy, Import(definition.body));
+    return copy;
+  }
+
+  ExprId Literal(const Value& value) {
+    if (value.is_scalar()) return ScalarLiteral(value);
+    std::vector<ExprId> items;
+    for (const Value& item : value.items()) items.push_back(Literal(item));
+    if (value.is_set() || value.is_sequence())
+      return editor_.Add(value.is_set() ? ExprKind::kSetEnumeration : ExprKind::kTuple, std::move(items), {});
+    ExprId function;
+    for (std::size_t i = 0; i < items.size(); ++i) {
+      const ExprId entry = editor_.Add(Builtin::kMakeFunction, {Literal(value.Key(i)), items[i]}, {});
+      function = i == 0 ? entry : editor_.Add(Builtin::kMergeFunctions, {function, entry}, {});
+    }
+    return function;
+  }
+
+  ExprId ScalarLiteral(const Value& value) {
+    if (value.is_bool()) return editor_.Add({.kind = ExprKind::kBool, .integer = value.as_bool() ? 1 : 0});
+    if (value.is_int()) return editor_.Add({.kind = ExprKind::kInt, .integer = value.as_int()});
+    const std::string& text = value.symbol().text();
+    const ExprId literal = editor_.Add({.kind = value.is_integer() ? ExprKind::kInt : ExprKind::kString, .text = text});
+    if (value.kind() != eval::ValueKind::kModelValue) return literal;
+    return module_.log_words->model_values.contains(text) ? editor_.Add(Builtin::kLogWord, {literal}, {}) : Fail();
+  }
+
+  const StateTerms& terms_;
+  UseFinder& uses_;
+  const Program& module_;
+  program::ExprEditor& editor_;
+  std::map<resolve::LocalId, resolve::LocalId> locals_;
+  std::map<resolve::DefinitionId, resolve::DefinitionId> definitions_;
+  std::size_t binder_count_ = 0;  // around the expression at hand, definitions included
+  bool is_failed_ = false;
+};
+
+}  // namespace
+
+std::optional<ExprId> ImportPredicate(const ObservedStep& step, program::ExprEditor& editor) {
+  const StateTerms::Branches* const branches = BranchesOf(step);
+  if (branches == nullptr) return PredicateImporter(*step.terms, editor).Run();
+  std::vector<ExprId> disjuncts;
+  for (const std::vector<ObservedStep>& branch : *branches) {
+    const std::optional<ExprId> one = ImportPredicate(branch.front(), editor);
+    if (!one) return std::nullopt;
+    disjuncts.push_back(*one);
+  }
+  return disjuncts.size() == 1 ? disjuncts.front() : editor.Add(ExprKind::kOr, std::move(disjuncts), {});
+}
+
+}  // namespace kelpie::observe

@@ -1,0 +1,151 @@
+#include "trace/file/log/line_pairs.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "trace/file/log/log_text.h"
+#include "trace/file/log/loose_json.h"
+
+namespace kelpie::trace::file {
+
+namespace {
+
+bool IsWordEnd(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; }
+bool IsOpeningBracket(char c) { return c == '(' || c == '[' || c == '{'; }
+bool IsClosingBracket(char c) { return c == ')' || c == ']' || c == '}'; }
+
+std::size_t LogKeySize(std::string_view text) {
+  const auto begins = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c == '@'; };
+  const auto continues = [&](char c) {
+    return begins(c) || (c >= '0' && c <= '9') || c == '.' || c == '-' || c == '/';
+  };
+  if (text.empty() || !begins(text[0])) return 0;
+  return static_cast<std::size_t>(std::ranges::find_if_not(text, continues) - text.begin());
+}
+
+// The key of the pair with which the text begins; empty if there is none.
+std::string_view PairKey(std::string_view text) {
+  const std::size_t size = LogKeySize(text);
+  return text.substr(0, text.substr(size).starts_with('=') ? size : 0);
+}
+
+// The size of a value in brackets, such as [1, 2] or <<a, b>>; 0 if it is not closed before the next pair.
+std::size_t BracketedSize(std::string_view text) {
+  if (text.empty() || (!IsOpeningBracket(text[0]) && !text.starts_with("<<"))) return 0;
+  int depth = 0;
+  for (std::size_t at = 0; at < text.size() && text[at] != '='; ++at) {
+    const bool is_angle = text.substr(at).starts_with("<<") || text.substr(at).starts_with(">>");
+    if (is_angle) ++at;
+    if (IsOpeningBracket(text[at]) || (is_angle && text[at] == '<')) ++depth;
+    if ((IsClosingBracket(text[at]) || (is_angle && text[at] == '>')) && --depth == 0) return at + 1;
+  }
+  return 0;
+}
+
+std::string PairValue(const LinePairs::Word& word, int depth_max, std::vector<std::string>& ambiguous) {
+  const std::string_view value = word.value;
+  if (value == "true" || value == "false" || value == "null" || IsJsonNumber(value)) return std::string(value);
+  const bool has_quotes = value.size() > 1 && value.starts_with('"') && value.ends_with('"');
+  if (has_quotes || word.has_object) {
+    LooseJson loose(value, depth_max, ambiguous);
+    if (std::string json; loose.Any(json) && loose.IsAtEnd()) return json;
+  }
+  return LogString(has_quotes ? value.substr(1, value.size() - 2) : value);
+}
+
+}  // namespace
+
+bool IsLogfmt(std::string_view line) { return !PairKey(TrimBlanks(line)).empty(); }
+
+LinePairs::LinePairs(std::string_view line, std::vector<ObjectSpan> objects)
+    : line_(line), objects_(std::move(objects)), is_logfmt_(IsLogfmt(line)) {
+  constexpr std::size_t kUsualWords = 16;
+  words_.reserve(kUsualWords);
+  while (at_ < line_.size()) {
+    if (IsWordEnd(line_[at_])) {
+      ++at_;
+    } else {
+      words_.push_back(ReadWord());
+    }
+  }
+}
+
+void LinePairs::Step(Word& word) {
+  const bool is_object = next_object_ < objects_.size() && objects_[next_object_].begin <= at_;
+  word.has_object = word.has_object || is_object;
+  at_ = is_object ? std::max(objects_[next_object_++].end, at_ + 1) : std::min(at_ + 1, line_.size());
+}
+
+LinePairs::Word LinePairs::ReadWord() {
+  Word word{.begin = at_, .key = PairKey(line_.substr(at_))};
+  if (!word.key.empty()) {
+    at_ += word.key.size() + 1;
+    ReadValue(word);
+  } else {
+    // In text a pair may follow a bracket, as in lock{who=a}.
+    for (bool is_done = false; !is_done && at_ < line_.size() && !IsWordEnd(line_[at_]);) {
+      const std::size_t before = at_;
+      Step(word);
+      if (is_logfmt_ || at_ != before + 1) continue;
+      if (IsClosingBracket(line_[before]) && open_brackets_ > 0) --open_brackets_;
+      is_done = IsOpeningBracket(line_[before]);
+      open_brackets_ += is_done ? 1 : 0;
+    }
+    word.value = line_.substr(word.begin, at_ - word.begin);
+  }
+  word.end = at_;
+  return word;
+}
+
+void LinePairs::ReadValue(Word& word) {
+  const std::size_t begin = at_;
+  if (line_.substr(at_).starts_with('"')) {
+    for (++at_; at_ < line_.size() && line_[at_] != '"'; Step(word)) at_ += line_[at_] == '\\' ? 1 : 0;
+    word.is_closed = at_ < line_.size();
+    if (!word.is_closed && !is_logfmt_) {
+      // A stray quote in text must not hide the pairs after it.
+      word = {.begin = word.begin};
+      at_ = begin + 1;
+      return;
+    }
+  }
+  const std::size_t bracketed = begin + BracketedSize(line_.substr(begin));
+  while (at_ < bracketed) Step(word);
+  for (std::size_t depth = 0; at_ < line_.size() && !IsWordEnd(line_[at_]);) {
+    const std::size_t before = at_;
+    if (IsClosingBracket(line_[at_]) && depth == 0 && open_brackets_ > 0) break;
+    Step(word);
+    if (at_ != before + 1) continue;
+    if (IsOpeningBracket(line_[before])) ++depth;
+    if (IsClosingBracket(line_[before]) && depth > 0) --depth;
+  }
+  word.value = line_.substr(begin, at_ - begin);
+  const bool has_punctuation = word.value.size() > 1 && (word.value.ends_with(',') || word.value.ends_with(';'));
+  if (!is_logfmt_ && has_punctuation && at_ < line_.size()) word.value.remove_suffix(1);
+}
+
+const LinePairs::Word* LinePairs::PairAt(std::size_t position) const {
+  const auto word = std::ranges::upper_bound(words_, position, {}, &Word::end);
+  return word != words_.end() && word->begin <= position && !word->key.empty() ? &*word : nullptr;
+}
+
+void LinePairs::AddTo(FieldList& fields, int depth_max, std::vector<std::string>& ambiguous) const {
+  using Rank = LogField::Rank;
+  std::vector<Rank> ranks(words_.size(), Rank::kInText);
+  std::set<std::string_view> last_keys;
+  for (std::size_t i = words_.size(); !is_logfmt_ && objects_.empty() && i-- > 0 && !words_[i].key.empty();) {
+    if (last_keys.insert(words_[i].key).second) ranks[i] = Rank::kPlain;
+  }
+  for (std::size_t i = 0; i < words_.size(); ++i) {
+    const Word& word = words_[i];
+    if (!word.key.empty()) {
+      fields.push_back(
+          {std::string(word.key), PairValue(word, depth_max, ambiguous), word.is_closed ? ranks[i] : Rank::kDamaged});
+    } else if (is_logfmt_ && LogKeySize(word.value) == word.value.size()) {
+      fields.push_back({std::string(word.value), "true", Rank::kCopy});
+    }
+  }
+}
+
+}  // namespace kelpie::trace::file
