@@ -81,12 +81,7 @@ Result<T> RunComparison(const DiffOptions& options, const Compare& compare) {
 }
 
 void ApplyStrict(const CheckOptions& options, refine::CheckResult& result) {
-  const refine::Vacuity& vacuity = result.vacuity;
-  const bool is_uncovered = !vacuity.never_taken.empty() || !vacuity.trivial_invariants.empty();
-  const bool fails = !vacuity.unread_fields.empty() || (is_uncovered && !options.is_coverage_joint);
-  if (result.verdict != Verdict::kConforms || !fails) return;
-  const char* const limit = options.is_coverage_joint ? "unread" : "vacuity";
-  refine::VerdictBuilder::LeaveUndecided(result, refine::LimitReached{limit, 0, "without --strict"});
+  refine::VerdictBuilder::ApplyStrict(result, !options.is_coverage_joint);
 }
 
 // The results are in the order of the traces, whichever thread finishes first.
@@ -306,8 +301,7 @@ Result<FirstMapping> ProposeMapping(const InitOptions& options) {
 Result<RecheckResult> Recheck(const std::string& witness_file, const RecheckOptions& options) {
   return RunGuarded<RecheckResult>([&] {
     RecheckResult result = driver::RecheckWitness(witness_file, options);
-    if (options.is_strict && result.outcome == RecheckResult::Outcome::kHolds &&
-        !std::ranges::all_of(result.warnings, &trace::file::ReadWarning::is_note))
+    if (options.is_strict && result.outcome == RecheckResult::Outcome::kHolds && trace::FailsStrict(result.warnings))
       result.outcome = RecheckResult::Outcome::kInconclusive;
     return result;
   });

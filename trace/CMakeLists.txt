@@ -18,7 +18,8 @@ target_include_directories(kelpie_trace_proto SYSTEM PUBLIC ${kelpie_trace_proto
 target_link_libraries(kelpie_trace_proto PUBLIC protobuf::libprotobuf-lite)
 
 kelpie_room(trace/value
-  SOURCES value.cpp result.cpp event_names.cpp printable.cpp proto_encode.cpp proto_decode.cpp value_decoder.cpp
+  SOURCES value.cpp result.cpp doubt.cpp event_names.cpp printable.cpp proto_encode.cpp proto_decode.cpp
+          value_decoder.cpp
   LINKS kelpie_trace_proto)
 
 add_subdirectory(file)

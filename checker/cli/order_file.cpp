@@ -51,7 +51,7 @@ bool CanBeReadAgain(const std::string& trace_path) {
 
 trace::Status WriteOrders(const std::vector<report::CheckCase>& cases, trace::io::OutputFile& file, std::ostream& err) {
   for (const report::CheckCase& c : cases) {
-    if (c.result.limit && c.result.limit->name == "coverage") continue;  // the result of several traces
+    if (c.result.limit && c.result.limit->is(refine::LimitKind::kCoverage)) continue;  // the result of several traces
     const auto report_none = [&](const char* reason) {
       err << "--write-order: no order of " << trace::PrintableLine(c.trace) << " is written: " << reason << "\n";
     };

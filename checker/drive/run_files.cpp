@@ -82,7 +82,12 @@ void RunFiles::Rename(report::CheckCase& c) const {
   for (refine::Explanation& explanation : c.result.explanations) {
     for (refine::Writer& writer : explanation.written_by) rename(writer.event.file);
   }
-  for (std::string& warning : c.result.warnings) rename(warning);
+  trace::Doubts doubts = c.result.doubts;
+  for (trace::Doubt& doubt : doubts) {
+    rename(doubt.place.file);
+    rename(doubt.message);
+  }
+  c.result.SetDoubts(std::move(doubts));
   for (refine::EventReference& event : c.owed_since) rename(event.file);
   for (observe::IgnoredLines& lines : c.ignored) rename(lines.file);
 }

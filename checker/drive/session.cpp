@@ -13,6 +13,7 @@
 #include "checker/drive/totals.h"
 #include "checker/os/interrupt.h"
 #include "checker/refine/verdict_builder.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::drive {
 
@@ -242,10 +243,17 @@ class Session {
     CheckCase& c = result_.cases.emplace_back(CheckRun(name, "replay", run, VerdictOf(runner)));
     if (options_.out.empty()) c.trace = file;
     // What the replays leave untested is for the runs to test.
-    if (options_.runs_max > 0) c.result.vacuity = {};
+    if (options_.runs_max > 0) {
+      c.result.vacuity = {};
+      trace::Doubts doubts = c.result.doubts;
+      std::erase_if(doubts, [](const trace::Doubt& doubt) {
+        return trace::FindDoubtKind(doubt.code) == trace::DoubtKind::kUnusedRule;
+      });
+      c.result.SetDoubts(std::move(doubts));
+    }
     for (const std::string& text : replay.skipped) {
-      c.result.vacuity.unread_fields.push_back("the input at " + text);
-      c.result.warnings.emplace_back("skipped the input at ").append(file).append(", ").append(text);
+      const std::string message = std::string("skipped the input at ").append(file).append(", ").append(text);
+      c.result.AddDoubt({trace::DoubtKind::kSkippedInput, {}, message, "the input at " + text});
     }
     if (!run.conforms && !result_.failure) NoteFailure(runner, 0);
     ReportProgress();
@@ -294,8 +302,8 @@ class Session {
       if (result_.run_count == 0) break;
       result_.goals.push_back(goal.count);
       if (goal.count.kind == GoalCount::Kind::kPredicate && goal.count.reached_count == 0) {
-        all.result.vacuity.unread_fields.emplace_back("--goal");
-        all.result.warnings.push_back("no run reached the goal " + goal.count.text);
+        all.result.AddDoubt(
+            {trace::DoubtKind::kMissedGoal, {}, "no run reached the goal " + goal.count.text, "--goal"});
       }
     }
     const bool is_cut_short = is_interrupted && live != Verdict::kViolates;

@@ -6,6 +6,7 @@
 #include "checker/base/assert.h"
 #include "checker/drive/driven_spec.h"
 #include "checker/refine/verdict_builder.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::drive {
 
@@ -32,7 +33,7 @@ void AddResult(const refine::CheckResult& more, refine::CheckResult& all) {
     all.basis.arguments[action].insert(names.begin(), names.end());
   KeepCommon(all.vacuity.never_taken, more.vacuity.never_taken);
   KeepCommon(all.vacuity.trivial_invariants, more.vacuity.trivial_invariants);
-  AddMissing(all.warnings, more.warnings);
+  for (const trace::Doubt& doubt : more.doubts) all.AddDoubt(doubt);
 }
 
 // A rule is unused only if it is so for every adapter.
@@ -86,12 +87,13 @@ report::CheckCase AddUpRuns(std::deque<Runner>& runners, const DriveOptions& opt
   for (const InputCounts& counts : result.inputs) {
     if (counts.taken > 0) continue;
     const bool is_output = result.steps.contains(counts.action) && result.steps.at(counts.action) > 0;
-    refine::Vacuity& vacuity = all.result.vacuity;
-    AddMissing(is_output ? vacuity.unread_fields : vacuity.never_taken,
-               {is_output ? "the input " + counts.action : counts.action});
-    all.result.warnings.push_back("the input " + counts.action +
-                                  (counts.sent == 0 ? " was never sent" : " never took effect") +
-                                  (is_output ? "; the system took that action only by itself" : ""));
+    if (!is_output) AddMissing(all.result.vacuity.never_taken, {counts.action});
+    const std::string input = "the input " + counts.action;
+    all.result.AddDoubt({is_output ? trace::DoubtKind::kInputOnlyAsOutput : trace::DoubtKind::kUnusedInput,
+                         {},
+                         input + (counts.sent == 0 ? " was never sent" : " never took effect") +
+                             (is_output ? "; the system took that action only by itself" : ""),
+                         input});
   }
   const auto is_unsent = [](const InputCounts& counts) { return counts.sent == 0; };
   const auto is_untaken = [](const auto& step) { return step.second == 0; };

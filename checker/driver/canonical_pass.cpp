@@ -10,6 +10,7 @@
 #include "checker/driver/order_pass.h"
 #include "checker/os/shell_quote.h"
 #include "checker/refine/verdict_builder.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
 
@@ -150,7 +151,8 @@ void CanonicalPass::Conclude(SpecSide& side) {
 bool CanonicalPass::CloseCheckpoints(refine::CheckResult& result) const {
   if (!checkpoints_) return false;
   if (!checkpoints_->write_error().empty())
-    result.warnings.push_back("the checkpoint could not be written: " + checkpoints_->write_error());
+    result.AddDoubt(
+        {trace::DoubtKind::kCheckpoint, "the checkpoint could not be written: " + checkpoints_->write_error()});
   if (auto bad = error_ ? std::nullopt : checkpoints_->End()) {
     VerdictBuilder::RejectInput(result, std::move(*bad), refine::EventReference());
     return true;
@@ -165,7 +167,8 @@ void CanonicalPass::AddRemarks(SpecSide& side) const {
   refine::CheckResult& result = side.c.result;
   const trace::order::MergedTrace& trace = events_.merged();
   if (options_.follow && result.verdict == refine::Verdict::kConforms && !has_seen_all_)
-    result.warnings.push_back("the trace goes on: this is about its first " + std::to_string(event_count_) + " events");
+    result.AddDoubt({trace::DoubtKind::kUnfinishedTrace,
+                     "the trace goes on: this is about its first " + std::to_string(event_count_) + " events"});
   WarnOfMissingCauses(trace, result);
   side.ListIgnored();
   if (input_.is_complete_file()) {

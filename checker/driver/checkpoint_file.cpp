@@ -3,6 +3,7 @@
 #include <unordered_map>
 
 #include "checker/driver/itf_value.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
 
@@ -84,6 +85,11 @@ Json ToJson(const Checkpoint& known) {
   }
   Json lost = nullptr;
   if (known.lost) lost = {known.lost->name, known.lost->value, known.lost->option};
+  Json warnings = Json::array(), codes = Json::array();
+  for (const trace::Doubt& doubt : known.doubts) {
+    warnings.push_back(doubt.message);
+    codes.push_back(doubt.code);
+  }
   return Json{{"is_started", known.is_started},
               {"has_observed", known.has_observed},
               {"is_complete", known.is_complete},
@@ -93,7 +99,8 @@ Json ToJson(const Checkpoint& known) {
               {"coverage", known.coverage},
               {"coverage_by_candidate", known.coverage_by_candidate},
               {"cut", known.cut},
-              {"warnings", known.warnings},
+              {"warnings", std::move(warnings)},
+              {"warning_codes", std::move(codes)},
               {"warned_errors", known.warned_errors},
               {"unread", known.are_unread_present},
               {"antecedents", known.are_antecedents_met},
@@ -123,7 +130,12 @@ class CheckpointReader {
     json.at("coverage").get_to(known.coverage);
     if (json.contains("coverage_by_candidate")) json.at("coverage_by_candidate").get_to(known.coverage_by_candidate);
     json.at("cut").get_to(known.cut);
-    json.at("warnings").get_to(known.warnings);
+    const Json codes = json.value("warning_codes", Json::array());  // a checkpoint of an earlier release has none
+    for (const Json& message : json.at("warnings")) {
+      const std::size_t i = known.doubts.size();
+      const auto kind = trace::FindDoubtKind(i < codes.size() ? codes[i].get<std::string>() : "");
+      known.doubts.emplace_back(kind.value_or(trace::DoubtKind::kCheckpoint), message.get<std::string>());
+    }
     json.at("warned_errors").get_to(known.warned_errors);
     json.at("unread").get_to(known.are_unread_present);
     json.at("antecedents").get_to(known.are_antecedents_met);

@@ -12,6 +12,7 @@
 #include "checker/program/formula_parts.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/file/json_write.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
 
@@ -144,9 +145,9 @@ void SpecSide::ListIgnored() {
   if (std::any_of(program.fairness.begin(), program.fairness.end(), is_fairness)) ignored.emplace_back("fairness");
   for (const resolve::ExprId conjunct : program.fairness) {
     if (is_fairness(conjunct)) continue;
-    c.result.warnings.push_back("the temporal conjunct of the SPECIFICATION at line " +
-                                std::to_string(program.expr(conjunct).span.line) +
-                                " is not checked; list it as a PROPERTY");
+    c.result.AddDoubt({trace::DoubtKind::kUncheckedFormula, "the temporal conjunct of the SPECIFICATION at line " +
+                                                                std::to_string(program.expr(conjunct).span.line) +
+                                                                " is not checked; list it as a PROPERTY"});
   }
 }
 
@@ -162,8 +163,9 @@ bool SpecSide::CloseMapping(bool is_read_whole) {
   }
   c.ignored = mapping->ignored();
   if (!loaded.mapping_config.empty() && !c.is_config_of_mapping) {
-    r.warnings.push_back(loaded.mapping_config + " was not used, because the specification has the model file " +
-                         loaded.config_file + "; choose one with --config");
+    r.AddDoubt({trace::DoubtKind::kUnusedConfig, loaded.mapping_config +
+                                                     " was not used, because the specification has the model file " +
+                                                     loaded.config_file + "; choose one with --config"});
   }
   const std::vector<tla::Span> unused = mapping->UnusedRules();
   const bool has_events = r.verdict != refine::Verdict::kViolates && is_read_whole;
@@ -182,8 +184,7 @@ bool SpecSide::CloseMapping(bool is_read_whole) {
   for (const tla::Span& rule : unused) {
     const tla::Place place = sources.PlaceOf(rule);
     const std::string name = std::filesystem::path(place.file).filename().string() + ":" + std::to_string(place.line);
-    r.vacuity.unread_fields.push_back("mapping rule " + name);
-    r.warnings.push_back("no event met the mapping's rule " + name);
+    r.AddDoubt({trace::DoubtKind::kUnusedRule, {}, "no event met the mapping's rule " + name, "mapping rule " + name});
   }
   return false;
 }

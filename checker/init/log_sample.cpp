@@ -7,6 +7,7 @@
 #include "checker/init/names.h"
 #include "trace/file/log/log_folder.h"
 #include "trace/file/trace_reader.h"
+#include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::init {
@@ -146,11 +147,10 @@ trace::Result<LogSample> ReadSample(const std::string& path, std::uint64_t lines
     ++sample.log_count;
   }
   if (!first_column->empty()) {
-    sample.warnings.push_back({"guessed-header",
+    sample.warnings.push_back({trace::DoubtKind::kGuessedHeader,
                                {.file = path},
                                "the row that begins with " + trace::QuotedString(*first_column) +
-                                   " was taken as the header of a table; if it is data, put a header above it",
-                               true});
+                                   " was taken as the header of a table; if it is data, put a header above it"});
   }
   return sample;
 }

@@ -98,9 +98,8 @@ void Checker::BeginRun() {
   report.ignored_count = earlier.ignored_count;
   report.frontier_max = earlier.frontier_max;
   report.is_complete = earlier.is_complete;
-  for (std::string& warning : earlier.warnings) {
-    if (report.warnings.size() < kWarningsMax && std::ranges::count(report.warnings, warning) == 0)
-      report.warnings.push_back(std::move(warning));
+  for (trace::Doubt& doubt : earlier.doubts) {
+    if (report.doubts.size() < kWarningsMax || !doubt.is_note) report.AddDoubt(std::move(doubt));
   }
 }
 

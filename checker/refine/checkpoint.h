@@ -38,7 +38,7 @@ struct Checkpoint {
   std::uint64_t frontier_max = 0;
   std::map<std::string, std::uint64_t> coverage;
   std::map<std::string, std::pair<std::uint64_t, std::uint64_t>> cut;
-  std::vector<std::string> warnings;
+  trace::Doubts doubts;
   std::set<std::string> warned_errors;    // of which no more is told
   std::vector<bool> are_unread_present;   // by field that no check reads
   std::vector<bool> are_antecedents_met;  // by invariant

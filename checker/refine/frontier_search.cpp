@@ -14,6 +14,7 @@
 #include "checker/refine/rejected_input.h"
 #include "checker/refine/start.h"
 #include "checker/value/value_order.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::refine {
 
@@ -332,7 +333,7 @@ void FrontierSearch::Conclude(SymbolicFrontier::Outcome outcome, const ObservedS
     case SymbolicFrontier::Outcome::kError: return verdict_.Fail(*result.error, context.where);
     case SymbolicFrontier::Outcome::kLimit:
       if (!frontier_.empty() && !stepper_.is_interrupted()) Explain(frontier_, step, context, result.furthest_failed);
-      return verdict_.Doubt(*result.limit, context.where);
+      return verdict_.HitLimitAfterRejection(*result.limit, context.where);
   }
 }
 
@@ -342,7 +343,7 @@ void FrontierSearch::RejectIfComplete(const StepResult& result, const EventRefer
   if (result.error) return verdict_.Fail(*result.error, where);
   const std::optional<LimitReached> gap = verdict_.incomplete();
   if (gap ? !stepper_.is_interrupted() : !verdict_.FailWithEarlierError(where)) reject();
-  if (gap) verdict_.Doubt(*gap, where);
+  if (gap) verdict_.HitLimitAfterRejection(*gap, where);
 }
 
 void FrontierSearch::Reject(const ObservedStep& step, const StepContext& context, const StepResult& result) {
@@ -372,7 +373,8 @@ void FrontierSearch::Explain(const Frontier& from, const ObservedStep& step, con
   report.open_arguments = FindOpenArguments(stepper_.evaluator(), frontier_, history_.recent());
   if (eval::WorkLimit::is_reached()) {
     report.open_arguments.clear();
-    verdict_.Warn(WorkLimitWarning("the explanation is incomplete", stepper_.budget()));
+    verdict_.Warn(trace::DoubtKind::kIncompleteReport,
+                  WorkLimitWarning("the explanation is incomplete", stepper_.budget()));
   }
   verdict_.Violate(report.explanations.front().check, context.where);
   vacuity_.NoteBroken(report.explanations.front().name);

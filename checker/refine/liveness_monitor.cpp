@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "trace/value/doubt_kind.h"
+
 namespace kelpie::refine {
 
 using liveness::LivenessStatus;
@@ -51,17 +53,20 @@ void LivenessMonitor::Finish(const Frontier& frontier, const std::function<void(
     if (verdict.is_final()) return;
     violated = tell_best();
     if (violated == best.end())
-      verdict.Warn("the property " + name + " holds only with hidden steps behind the last one reported");
+      verdict.Warn(trace::DoubtKind::kHiddenAtEnd,
+                   "the property " + name + " holds only with hidden steps behind the last one reported");
   }
   for (const PropertyProgress& one : best) {
     if (one.status == LivenessStatus::kUndecided)
-      verdict.Warn("the property " + one.name + " was not decided: " + one.reason);
+      verdict.Warn(trace::DoubtKind::kUndecidedProperty,
+                   "the property " + one.name + " was not decided: " + one.reason);
   }
   if (violated == best.end()) return;
   // With an incomplete search another behavior may have kept it.
   if (verdict.incomplete()) {
-    verdict.Warn("the property " + violated->name +
-                 " is violated by the behaviors that were found, but not all were looked for");
+    verdict.Warn(trace::DoubtKind::kIncompleteSearch,
+                 "the property " + violated->name +
+                     " is violated by the behaviors that were found, but not all were looked for");
     return verdict.LeaveUndecided(verdict.incomplete());
   }
   if (verdict.FailWithEarlierError(last_)) return;

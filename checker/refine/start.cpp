@@ -8,6 +8,7 @@
 #include "checker/program/formula_parts.h"
 #include "checker/refine/explain/explainer.h"
 #include "checker/refine/pinned_search.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::refine {
 
@@ -24,7 +25,8 @@ Frontier StartSearch::FromInit(const ObservedStep* initial) {
     const eval::WorkLimit limit(stepper_.budget().explain_work_max);
     ExplainInitial(stepper_.evaluator(), stepper_.constants(), *initial, report.explanations.front());
     if (eval::WorkLimit::is_reached())
-      verdict_.Warn(WorkLimitWarning("the explanation is incomplete", stepper_.budget()));
+      verdict_.Warn(trace::DoubtKind::kIncompleteReport,
+                    WorkLimitWarning("the explanation is incomplete", stepper_.budget()));
   }
   return std::move(frontier_);
 }
@@ -97,7 +99,7 @@ void StartSearch::Assume(const std::string& predicate, const std::string& cause)
   verdict_.report().assumed_start = predicate;
   const std::string reason = " is not checked, because of " + cause;
   for (const std::string& name : std::set(program_.initial_properties.begin(), program_.initial_properties.end())) {
-    verdict_.Warn(("the initial condition of " + name).append(reason));
+    verdict_.Warn(trace::DoubtKind::kUncheckedFormula, ("the initial condition of " + name).append(reason));
   }
 }
 
@@ -156,8 +158,9 @@ void StartSearch::SearchInit(const ObservedStep* initial) {
     return verdict_.Violate(std::move(explanation), std::nullopt);
   }
   if (broken_property || (broken && !broken->empty())) {
-    verdict_.Warn("an initial state of the spec breaks " + (broken_property ? broken_property->name : *broken) +
-                  "; the trace is checked from the other ones");
+    verdict_.Warn(trace::DoubtKind::kSpecBreaksProperty, "an initial state of the spec breaks " +
+                                                             (broken_property ? broken_property->name : *broken) +
+                                                             "; the trace is checked from the other ones");
   }
   verdict_.NoteError(result_.error, nullptr);
 }
@@ -266,8 +269,9 @@ void StartSearch::FailAtInfinite(const std::vector<ExprId>& conjuncts, const eva
                      "an event that shows " + (variable.empty() ? "all variables" : variable) +
                          " first, or a predicate --start that bounds it"},
                     where);
-  verdict_.Warn("the states that satisfy " + *verdict_.report().assumed_start +
-                " cannot be listed: " + (variable.empty() ? "" : variable + ": ") + error.message);
+  verdict_.Warn(trace::DoubtKind::kIncompleteSearch,
+                "the states that satisfy " + *verdict_.report().assumed_start +
+                    " cannot be listed: " + (variable.empty() ? "" : variable + ": ") + error.message);
 }
 
 }  // namespace kelpie::refine

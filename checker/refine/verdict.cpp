@@ -1,5 +1,7 @@
 #include "checker/refine/verdict.h"
 
+#include <algorithm>
+
 #include "trace/value/printable.h"
 
 namespace kelpie::refine {
@@ -57,6 +59,34 @@ void DescribeClaim(const program::Program& program, const std::string& claimed_s
       where.arguments.emplace_back(ParameterName(program, claim.action, i), ArgumentText(claim.args.positional[i]));
     }
   }
+}
+
+const char* NameOf(LimitKind kind) {
+  switch (kind) {
+    case LimitKind::kStrict: return "vacuity";
+    case LimitKind::kStrictDoubts: return "unread";
+    case LimitKind::kCoverage: return "coverage";
+    case LimitKind::kInterrupted: return "interrupted";
+    case LimitKind::kMaxCuts: return "max-cuts";
+    case LimitKind::kMaxFrontier: return "max-frontier";
+    case LimitKind::kUnsupported: return "unsupported";
+    case LimitKind::kSolver: return "solver";
+  }
+  return "";
+}
+
+void CheckResult::AddDoubt(trace::Doubt doubt) {
+  if (std::ranges::find(doubts, doubt) != doubts.end()) return;
+  warnings.push_back(doubt.Text());
+  if (!doubt.is_note) vacuity.unread_fields.push_back(doubt.SubjectText());
+  doubts.push_back(std::move(doubt));
+}
+
+void CheckResult::SetDoubts(trace::Doubts all) {
+  doubts.clear();
+  warnings.clear();
+  vacuity.unread_fields.clear();
+  for (trace::Doubt& doubt : all) AddDoubt(std::move(doubt));
 }
 
 observe::BadInput LateInitError() {

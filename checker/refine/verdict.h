@@ -15,6 +15,7 @@
 #include "checker/refine/hidden.h"
 #include "checker/refine/way.h"
 #include "checker/symbolic/solver_types.h"
+#include "trace/value/doubt.h"
 #include "trace/value/event.h"
 
 namespace kelpie::refine {
@@ -97,12 +98,29 @@ struct OpenArgument {
   std::vector<eval::Value> values;
 };
 
+// The limits that code treats differently from the others.
+enum class LimitKind : std::uint8_t {
+  kStrict,        // --strict found a doubt or a gap in coverage
+  kStrictDoubts,  // --strict found a doubt, and leaves coverage to --require-coverage
+  kCoverage,      // --require-coverage; the result is that of several traces
+  kInterrupted,
+  kMaxCuts,
+  kMaxFrontier,
+  kUnsupported,
+  kSolver,
+};
+
+// The name in reports.
+[[nodiscard]] const char* NameOf(LimitKind kind);
+
 // A limit that ended the search; never a pass.
 struct LimitReached {
   std::string name;
   std::uint64_t value = 0;
   std::string option;
   std::string cause = {};  // what multiplied the candidates, and what the log could show to prevent that; may be empty
+
+  [[nodiscard]] bool is(LimitKind kind) const { return name == NameOf(kind); }
 };
 
 // Why a search may have missed states. It goes on, but can no longer refute the trace.
@@ -136,7 +154,7 @@ struct SensitivityCount {
 };
 
 struct Vacuity {
-  std::vector<std::string> unread_fields;       // event fields that no check reads
+  std::vector<std::string> unread_fields;       // the subjects of the doubts that fail --strict
   std::vector<std::string> never_taken;         // actions of the spec that no event took
   std::vector<std::string> trivial_invariants;  // that never came to a conclusion: of P => Q, P was never true
 };
@@ -203,7 +221,13 @@ struct CheckResult {
   std::optional<bool> digest_match;
   std::optional<eval::EvalError> error;        // kEvaluation
   std::optional<observe::BadInput> bad_input;  // kBadInput
-  std::vector<std::string> warnings;
+  trace::Doubts doubts;
+  std::vector<std::string> warnings;  // the text of each doubt
+
+  // Keeps `warnings` and `vacuity.unread_fields` in step with `doubts`. A doubt that the result has is not repeated.
+  void AddDoubt(trace::Doubt doubt);
+  // Replaces all doubts.
+  void SetDoubts(trace::Doubts all);
 };
 
 [[nodiscard]] observe::BadInput LateInitError();

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "checker/refine/checkpoint.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::refine {
 
@@ -28,7 +29,7 @@ void VerdictBuilder::HitLimit(LimitReached limit, const EventReference& where) {
   Close();
 }
 
-void VerdictBuilder::Doubt(LimitReached limit, const EventReference& where) {
+void VerdictBuilder::HitLimitAfterRejection(LimitReached limit, const EventReference& where) {
   HitLimit(std::move(limit), report_.explanations.empty() ? where : report_.failed_at.value_or(where));
 }
 
@@ -72,6 +73,14 @@ void VerdictBuilder::LeaveUndecided(CheckResult& result, std::optional<LimitReac
   result.limit = std::move(limit);
 }
 
+void VerdictBuilder::ApplyStrict(CheckResult& result, bool needs_coverage) {
+  const bool is_uncovered = !result.vacuity.never_taken.empty() || !result.vacuity.trivial_invariants.empty();
+  const bool fails = trace::FailsStrict(result.doubts) || (needs_coverage && is_uncovered);
+  if (result.verdict != Verdict::kConforms || !fails) return;
+  const LimitKind kind = needs_coverage ? LimitKind::kStrict : LimitKind::kStrictDoubts;
+  LeaveUndecided(result, LimitReached{NameOf(kind), 0, "without --strict"});
+}
+
 bool VerdictBuilder::StopIfIncomplete(const eval::Status& error, const EventReference& where) {
   if (error) {
     Fail(*error, where);
@@ -90,7 +99,7 @@ void VerdictBuilder::AddGap(std::optional<Gap>& gap) {
   report_.is_complete = false;
   if (!incomplete_ || gap->overrides) {
     incomplete_ = std::move(gap->limit);
-    if (!gap->warning.empty()) Warn(std::move(gap->warning));
+    if (!gap->warning.empty()) Warn(trace::DoubtKind::kIncompleteSearch, std::move(gap->warning));
   }
   gap.reset();
 }
@@ -98,7 +107,7 @@ void VerdictBuilder::AddGap(std::optional<Gap>& gap) {
 void VerdictBuilder::AddError(eval::Status& error, const EventReference* where) {
   const std::string when = where != nullptr ? "event " + std::to_string(where->index) : "the start";
   if (warned_errors_.insert(error->message).second)
-    Warn(when + ": a way that was not needed ends in an error: " + error->message);
+    Warn(trace::DoubtKind::kBranchError, when + ": a way that was not needed ends in an error: " + error->message);
   if (!earlier_error_) {
     earlier_error_ = error;
     earlier_error_->hint =
@@ -109,11 +118,12 @@ void VerdictBuilder::AddError(eval::Status& error, const EventReference* where) 
 
 void VerdictBuilder::WarnOfBreak(const EventReference& where) {
   constexpr std::size_t kWarningsMax = 100;  // a long trace may have one at every event
-  const std::size_t count = report_.warnings.size();
+  const std::size_t count = report_.doubts.size();
   if (count > kWarningsMax) return;
-  Warn("event " + std::to_string(where.index) +
-       ": the spec itself reaches a state or step here that breaks an invariant or property" +
-       (count == kWarningsMax ? "; later events of this kind are not listed" : ""));
+  Warn(trace::DoubtKind::kSpecBreaksProperty,
+       "event " + std::to_string(where.index) +
+           ": the spec itself reaches a state or step here that breaks an invariant or property" +
+           (count == kWarningsMax ? "; later events of this kind are not listed" : ""));
 }
 
 void VerdictBuilder::Save(Checkpoint& checkpoint) const {
@@ -121,7 +131,7 @@ void VerdictBuilder::Save(Checkpoint& checkpoint) const {
   checkpoint.event_count = report_.event_count;
   checkpoint.ignored_count = report_.ignored_count;
   checkpoint.frontier_max = report_.frontier_max;
-  checkpoint.warnings = report_.warnings;
+  checkpoint.doubts = report_.doubts;
   checkpoint.assumed_start = report_.assumed_start;
   checkpoint.warned_errors = warned_errors_;
   checkpoint.lost = incomplete_;
@@ -132,7 +142,7 @@ void VerdictBuilder::Restore(const Checkpoint& checkpoint) {
   report_.event_count = checkpoint.event_count;
   report_.ignored_count = checkpoint.ignored_count;
   report_.frontier_max = checkpoint.frontier_max;
-  report_.warnings = checkpoint.warnings;
+  report_.SetDoubts(checkpoint.doubts);
   report_.assumed_start = checkpoint.assumed_start;
   warned_errors_ = checkpoint.warned_errors;
   incomplete_ = checkpoint.lost;

@@ -32,7 +32,7 @@ class VerdictBuilder {
   [[gnu::cold]] void RejectInput(observe::BadInput error, Where where);
   [[gnu::cold]] void HitLimit(LimitReached limit, const EventReference& where);
   // The limit leaves open whether the event is rejected. An explanation that it has got stays, as not proved.
-  [[gnu::cold]] void Doubt(LimitReached limit, const EventReference& where);
+  [[gnu::cold]] void HitLimitAfterRejection(LimitReached limit, const EventReference& where);
   [[gnu::cold]] void Fail(eval::EvalError error, const EventReference& where);
   // The behaviors that were found violate a liveness property, but there may be others.
   void LeaveUndecided(std::optional<LimitReached> limit);
@@ -50,6 +50,9 @@ class VerdictBuilder {
   [[gnu::cold]] static void HitLimit(CheckResult& result, LimitReached limit, Where where);
   [[gnu::cold]] static void Fail(CheckResult& result, eval::EvalError error, Where where);
   static void LeaveUndecided(CheckResult& result, std::optional<LimitReached> limit);
+  // --strict: a pass becomes inconclusive if it has a doubt that could hide a violation, or, with `needs_coverage`,
+  // an action that was never taken or an invariant that held only vacuously.
+  static void ApplyStrict(CheckResult& result, bool needs_coverage);
 
   // --- what does not end the check
 
@@ -63,7 +66,7 @@ class VerdictBuilder {
       AddError(error, where);
   }
   void NoteFrontierSize(std::uint64_t size) { report_.frontier_max = std::max(report_.frontier_max, size); }
-  void Warn(std::string warning) { report_.warnings.push_back(std::move(warning)); }
+  void Warn(trace::DoubtKind kind, std::string message) { report_.AddDoubt({kind, std::move(message)}); }
   // A candidate broke an invariant or property, and others did not.
   [[gnu::cold]] void WarnOfBreak(const EventReference& where);
 

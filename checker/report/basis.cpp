@@ -36,7 +36,8 @@ std::vector<std::string> BasisLines(const CheckCase& c) {
   constexpr std::size_t kNamesMax = 10;
   constexpr std::size_t kActionsMax = 5;
   const refine::CheckResult& r = c.result;
-  const bool fails_strict = r.limit && (r.limit->name == "vacuity" || r.limit->name == "unread");
+  const bool fails_strict =
+      r.limit && (r.limit->is(refine::LimitKind::kStrict) || r.limit->is(refine::LimitKind::kStrictDoubts));
   if (r.verdict != refine::Verdict::kConforms && !fails_strict) return {};
   const observe::Basis& basis = r.basis;
   const std::string share = std::to_string(basis.variables.size()) + " of " +

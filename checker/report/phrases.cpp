@@ -173,15 +173,16 @@ std::string VacuityText(const char* option, const refine::Vacuity& vacuity, std:
 std::string LimitText(const refine::CheckResult& result) {
   if (!result.limit) return "the search did not end";
   const refine::LimitReached& limit = *result.limit;
-  if (limit.name == "vacuity") return VacuityText("--strict", result.vacuity);
-  if (limit.name == "unread") return VacuityText("--strict", {.unread_fields = result.vacuity.unread_fields});
-  if (limit.name == "coverage") return VacuityText("--require-coverage", result.vacuity, 50);
+  if (limit.is(refine::LimitKind::kStrict)) return VacuityText("--strict", result.vacuity);
+  if (limit.is(refine::LimitKind::kStrictDoubts))
+    return VacuityText("--strict", {.unread_fields = result.vacuity.unread_fields});
+  if (limit.is(refine::LimitKind::kCoverage)) return VacuityText("--require-coverage", result.vacuity, 50);
   std::string out = "the limit " + limit.name;
   if (limit.value > 0) out += " (" + std::to_string(limit.value) + ")";
   out += " was reached";
   if (result.failed_at && result.failed_at->index > 0) out += " at " + EventText(*result.failed_at);
   const bool is_option = limit.option.starts_with("--");
-  const bool is_reason = limit.name == "unsupported" || limit.name == "solver";
+  const bool is_reason = limit.is(refine::LimitKind::kUnsupported) || limit.is(refine::LimitKind::kSolver);
   return out + (is_option ? "; raise it with " : is_reason ? ": " : "; what would do: ") + limit.option;
 }
 

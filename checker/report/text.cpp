@@ -369,13 +369,14 @@ std::string ResultText(const CheckCase& c, bool with_time) {
       if (!r.explanations.empty()) out += "\n";
       break;
     case refine::Verdict::kInconclusive:
-      if (r.limit && r.limit->name == "interrupted") {
+      if (r.limit && r.limit->is(refine::LimitKind::kInterrupted)) {
         out += "inconclusive about " + r.spec + ": interrupted behind event " + std::to_string(r.limit->value) +
                "; go on with " + r.limit->option + "\n";
         break;
       }
       out += "inconclusive about " + r.spec + ": " + LimitText(r) + "\n";
-      if (r.limit && r.limit->name == "coverage") return out;  // it is about several traces, and has no counts
+      if (r.limit && r.limit->is(refine::LimitKind::kCoverage))
+        return out;  // it is about several traces, and has no counts
       if (!r.explanations.empty() && r.failed_at) {
         out += "\n  not proved: the search got furthest to event " + std::to_string(r.failed_at->index);
         if (r.failed_at->id.seq > 0) out += " (" + Where(*r.failed_at) + ")";

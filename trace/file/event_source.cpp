@@ -1,6 +1,9 @@
 #include "trace/file/event_source.h"
 
+#include <algorithm>
 #include <utility>
+
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::trace::file {
 
@@ -18,16 +21,17 @@ void EventSource::WarnOfUnknownFields(Place place) {
   if (std::exchange(has_unknown_fields_, true)) return;
   std::string message = "the message at byte " + std::to_string(place.offset) +
                         " is the first with fields that this version does not know; such fields are not read";
-  Warn({"unknown-fields", std::move(place), std::move(message)});
+  Warn({DoubtKind::kUnknownFields, std::move(place), std::move(message)});
 }
 
 ReadWarnings EventSource::Warnings() const {
   ReadWarnings all = warnings_;
   for (const auto& [code, count] : warning_counts_) {
     if (count <= kWarningsOfCodeMax) continue;
-    all.push_back({code,
-                   {.file = warnings_.front().place.file},
-                   std::to_string(count - kWarningsOfCodeMax) + " more warnings of this kind"});
+    Doubt rest = *std::ranges::find(warnings_, code, &Doubt::code);
+    rest.place = {.file = rest.place.file};
+    rest.message = std::to_string(count - kWarningsOfCodeMax) + " more warnings of this kind";
+    all.push_back(std::move(rest));
   }
   return all;
 }

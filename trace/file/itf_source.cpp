@@ -5,6 +5,7 @@
 
 #include "trace/file/json_write.h"
 #include "trace/file/states/itf_values.h"
+#include "trace/value/doubt_kind.h"
 #include "trace/value/reserved_names.h"
 
 namespace kelpie::trace::file {
@@ -79,7 +80,7 @@ bool ItfSource::ReadTopField(std::string_view key) {
   } else if (key == "loop") {
     return ReadLoop();
   } else if (!key.starts_with('#')) {
-    Warn({"itf-unknown-field", document_.PlaceAt(cursor_->token_position()),
+    Warn({DoubtKind::kItfUnknownField, document_.PlaceAt(cursor_->token_position()),
           "ITF has no field " + JsonString(key) + "; it was not read"});
   }
   return cursor_->SkipAny();
@@ -96,7 +97,7 @@ bool ItfSource::ReadLoop() {
       index.kind() == ValueKind::kInt && index.as_int() >= 0) {
     loop_ = static_cast<std::uint64_t>(index.as_int());
   }
-  Warn({"itf-loop", place,
+  Warn({DoubtKind::kItfLoop, place,
         "`loop` is not followed: the states are read as a finite trace, without the step back to the loop's start"});
   return true;
 }
@@ -165,7 +166,7 @@ bool ItfSource::ReadParameters() {
   if (!header_.constants.empty()) has_header_ = true;
   for (const std::string& name : parameters_) {
     if (FindConstantField(header_.constants, name) != nullptr) continue;
-    Warn({"itf-missing-parameter", document_.PlaceAt(state.position),
+    Warn({DoubtKind::kItfMissingParameter, document_.PlaceAt(state.position),
           "state 0 has no value of the parameter " + name + "; the model file's is used"});
   }
   return true;
@@ -185,7 +186,7 @@ Result<bool> ItfSource::Next(LocatedEvent& out, LeftOut& left_out) {
     out.offset = place.offset;
     out.line = place.line;
     if (values_->unserializable_count() != unserializable_count) {
-      Warn({"itf-unserializable", place,
+      Warn({DoubtKind::kItfUnserializable, place,
             "state " + std::to_string(state_count_) + " has an #unserializable value, which is taken as unobserved"});
     }
   }
@@ -260,11 +261,11 @@ bool ItfSource::KeepVariables(State& state) {
   }
   const std::string subject = "state " + std::to_string(state_count_);
   if (!missing.empty()) {
-    Warn({"itf-missing-variable", document_.PlaceAt(state.position),
+    Warn({DoubtKind::kItfMissingVariable, document_.PlaceAt(state.position),
           subject + " lacks " + missing + "; what a state lacks is taken as unobserved"});
   }
   if (!unlisted.empty()) {
-    Warn({"itf-unlisted-variable", document_.PlaceAt(state.position),
+    Warn({DoubtKind::kItfUnlistedVariable, document_.PlaceAt(state.position),
           subject + " has " + unlisted + ", which `vars` does not list; such values are not read"});
   }
   return true;

@@ -5,6 +5,7 @@
 
 #include "trace/file/json_write.h"
 #include "trace/file/log/log_text.h"
+#include "trace/value/doubt_kind.h"
 #include "trace/value/reserved_names.h"
 
 namespace kelpie::trace::file {
@@ -47,7 +48,7 @@ Status LineSource::Start() {
   line_options_.skip_unknown = *minor > 0;
   line_options_.is_driven = header_.run.starts_with(kDrivenRunPrefix);
   if (line_options_.skip_unknown) {
-    Warn({"unknown-fields", PlaceOf(0),
+    Warn({DoubtKind::kUnknownFields, PlaceOf(0),
           "the file is of the newer format " + header_.format +
               "; fields that this version does not know are not read"});
   }
@@ -289,7 +290,7 @@ void LineSource::AddOwnField(std::string_view field, const Place& place) {
   line_options_.own_fields |= FieldsThatNeed(field);
   if (field == "node") names_nodes_ = false;
   log_ = std::make_shared<const LogLine>(LogLine{.own_fields = NamesOfFields(line_options_.own_fields)});
-  Warn({"own-field", place,
+  Warn({DoubtKind::kOwnField, place,
         "the field `" + std::string(field) +
             "` does not fit its reserved meaning here, so it is an ordinary field in " +
             "the whole file; LogFields in the mapping says which fields give nodes and order"});
@@ -299,7 +300,7 @@ ReadWarnings LineSource::Warnings() const {
   ReadWarnings warnings = EventSource::Warnings();
   if (std::optional<ReadWarning> backwards = direction_.warning()) warnings.push_back(std::move(*backwards));
   if (skipped_count_ == 0) return warnings;
-  warnings.push_back({"skipped-text", first_skipped_,
+  warnings.push_back({DoubtKind::kSkippedText, first_skipped_,
                       skipped_count_ == 1
                           ? "this line of text was skipped"
                           : std::to_string(skipped_count_) + " lines of text were skipped; this is the first"});

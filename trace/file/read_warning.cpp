@@ -1,16 +1,8 @@
 #include "trace/file/read_warning.h"
 
-#include <algorithm>
-
 #include "trace/file/json_builder.h"
 
 namespace kelpie::trace::file {
-
-std::string ReadWarning::PlaceText() const {
-  return place.line == 0 ? place.file : place.file + ":" + std::to_string(place.line);
-}
-
-std::string ReadWarning::Text() const { return PlaceText() + ": " + message + " [" + code + "]"; }
 
 std::string RenderWarnings(const ReadWarnings& warnings) {
   std::string text;
@@ -26,14 +18,15 @@ void AppendWarnings(const ReadWarnings& warnings, JsonBuilder& json) {
     json.Key("place").Object().Key("file").Text(place.file);
     json.Key("line").Raw(place.line == 0 ? "null" : std::to_string(place.line));
     json.Key("column").Null().Key("end_line").Null().Key("end_column").Null().Key("offset").Number(place.offset).End();
-    json.Key("message").Text(warning.message).Key("found").Null().Key("expected").Null().Key("hint").Null().End();
+    json.Key("message").Text(warning.message).Key("found").Null().Key("expected").Null().Key("hint").Text(warning.cure);
+    json.Key("fails_strict").Raw(warning.is_note ? "false" : "true").End();
   }
   json.End();
 }
 
 int ExitWithWarnings(int exit, const ReadWarnings& warnings, bool is_strict) {
   constexpr int kExitInconclusive = 2;
-  return exit == 0 && is_strict && !std::ranges::all_of(warnings, &ReadWarning::is_note) ? kExitInconclusive : exit;
+  return exit == 0 && is_strict && FailsStrict(warnings) ? kExitInconclusive : exit;
 }
 
 }  // namespace kelpie::trace::file

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <fstream>
 #include <system_error>
+#include "trace/value/doubt_kind.h"
 #include "trace/value/folder_list.h"
 
 namespace kelpie::trace::file {
@@ -32,14 +33,15 @@ ReadWarning UnreadEntry(const fs::path& path) {
   std::error_code ignored;
   const Place place{.file = path.string()};
   if (!fs::is_directory(path, ignored)) {
-    return {"unread-file", place, "the file was not read; its name is not like those of the run's trace files"};
+    return {DoubtKind::kUnreadFile, place,
+            "the file was not read; its name is not like those of the run's trace files"};
   }
   if (path.filename() == "rings" && fs::exists(path / "control", ignored)) {
     return {
-        "unread-folder", place,
+        DoubtKind::kUnreadFolder, place,
         "the recorder's rings were not read; if it was killed, `kelpie trace recover` adds their events to the run"};
   }
-  return {"unread-folder", place, "the subfolder was not read"};
+  return {DoubtKind::kUnreadFolder, place, "the subfolder was not read"};
 }
 
 }  // namespace
@@ -92,7 +94,7 @@ ReadWarnings UnreadEntries(const std::vector<std::string>& paths, const std::set
     std::sort(unread.begin(), unread.end());
     for (std::size_t i = 0; i < std::min(unread.size(), kNamedMax); ++i) warnings.push_back(UnreadEntry(unread[i]));
     if (unread.size() > kNamedMax) {
-      warnings.push_back({"unread-file",
+      warnings.push_back({DoubtKind::kUnreadFile,
                           {.file = path},
                           std::to_string(unread.size() - kNamedMax) + " more files and subfolders were not read"});
     }

@@ -13,6 +13,7 @@
 #include "trace/file/sequence_check.h"
 #include "trace/file/sniff.h"
 #include "trace/file/states/tlc_source.h"
+#include "trace/value/doubt_kind.h"
 #include "trace/value/event_names.h"
 
 namespace kelpie::trace::file {
@@ -332,13 +333,13 @@ std::uint64_t TraceReader::dropped_bytes() const { return impl_->dropped_bytes_;
 ReadWarnings TraceReader::Warnings() const {
   ReadWarnings warnings = impl_->source_ ? impl_->source_->Warnings() : ReadWarnings();
   for (const Damage& one : damage()) {
-    warnings.push_back({"salvaged", one.error.place,
+    warnings.push_back({DoubtKind::kSalvaged, one.error.place,
                         "bytes " + std::to_string(one.begin) + " to " + std::to_string(one.end) + " passed over (" +
                             std::to_string(one.end - one.begin) + " bytes): " + std::string(CodeOf(one.error.kind)) +
                             ", " + one.error.message});
   }
   if (damage_count() > damage().size()) {
-    warnings.push_back({"salvaged",
+    warnings.push_back({DoubtKind::kSalvaged,
                         {.file = file()},
                         std::to_string(damage_count() - damage().size()) + " more places passed over; " +
                             std::to_string(dropped_bytes()) + " bytes in all"});
@@ -348,7 +349,7 @@ ReadWarnings TraceReader::Warnings() const {
                              : format() == Format::kKtrace  ? "frame"
                                                             : "message";
     const bool is_other_part = impl_->source_ && !impl_->source_->torn_file().empty();
-    warnings.push_back({"cut-off",
+    warnings.push_back({DoubtKind::kCutOff,
                         {.file = is_other_part ? impl_->source_->torn_file() : file(),
                          .line = impl_->source_ ? impl_->source_->torn_line() : 0,
                          .offset = torn_offset()},

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "trace/order/lanes.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::trace::order {
 
@@ -133,7 +134,7 @@ Result<std::optional<PlainClocks::Awaited>> PlainClocks::AdvanceAll(const file::
     if (!other.has_lines) {
       if (!std::exchange(other.is_reported_silent, true) && ++silent_count_ <= kSilentNodesMax) {
         warnings.push_back(
-            {"silent-node", PlaceOf(line), "the vclock names the node " + other.name + ", which has no line"});
+            {DoubtKind::kSilentNode, PlaceOf(line), "the vclock names the node " + other.name + ", which has no line"});
       }
       continue;
     }

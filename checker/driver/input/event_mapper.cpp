@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "checker/driver/log/ambiguous_fields.h"
+#include "trace/value/doubt_kind.h"
 #include "trace/value/event_names.h"
 #include "trace/value/printable.h"
 
@@ -65,7 +66,7 @@ void EventMapper::NoteIfWithheld(const trace::Event& event, const refine::EventR
   trace::Event step = event;
   step.kind = trace::EventKind::kStep;
   if (!WouldTake(step, PlaceOfLine(event, {where.file, where.line}))) return;
-  withheld_ = {"withheld-line",
+  withheld_ = {trace::DoubtKind::kWithheldLine,
                {.file = where.file, .line = where.line},
                "a rule would take this line, but its `kind` is \"" + std::string(trace::NameOf(event.kind)) +
                    "\", so it was not checked; if the field is the log's own, define LogFields in the mapping"};

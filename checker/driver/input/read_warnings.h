@@ -1,8 +1,6 @@
 // Adds to the result of a check what the trace holds and the check did not look at.
 //
 //   AddReadWarnings(trace.Warnings(), result);
-//
-// Each ReadWarning becomes a warning and an entry of `vacuity.unread_fields`, which `check --strict` turns into exit 2.
 #pragma once
 
 #include "checker/refine/verdict.h"

@@ -5,6 +5,7 @@
 #include "trace/file/json_write.h"
 #include "trace/file/raw_text.h"
 #include "trace/file/run.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
 
@@ -51,14 +52,10 @@ void QuoteFailedLine(report::CheckCase& c, const trace::file::ReaderOptions& opt
 }
 
 void AddAudit(observe::MappingAudit& audit, const tla::SourceMap& sources, refine::CheckResult& result) {
-  const auto add = [&](const std::vector<observe::MappingWarning>& warnings) {
-    for (const observe::MappingWarning& one : warnings)
-      AddReadWarnings({{one.code, {.file = one.file, .line = one.line}, one.message}}, result);
-  };
   audit.AddBasis(result.basis);
   // Such a comparison may also be the cause of a violation.
-  if (!result.bad_input) add(audit.ComparisonWarnings(sources));
-  if (result.verdict == refine::Verdict::kConforms) add(audit.InputWarnings());
+  if (!result.bad_input) AddReadWarnings(audit.ComparisonWarnings(sources), result);
+  if (result.verdict == refine::Verdict::kConforms) AddReadWarnings(audit.InputWarnings(), result);
 }
 
 void WarnOfExcludedLines(report::CheckCase& c, const tla::SourceMap& sources) {
@@ -75,7 +72,7 @@ void WarnOfExcludedLines(report::CheckCase& c, const tla::SourceMap& sources) {
                               report::PlaceText(sources, first->condition) + ") excludes it, so it was not checked" +
                               (count > 1 ? " (" + std::to_string(count) + " such lines in all)" : "") +
                               "; give such lines a branch, or exclude them by an outer condition";
-  AddReadWarnings({{"excluded-line", {.file = first->file, .line = first->line}, message}}, c.result);
+  AddReadWarnings({{trace::DoubtKind::kExcludedLine, {.file = first->file, .line = first->line}, message}}, c.result);
 }
 
 }  // namespace kelpie::driver

@@ -5,6 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "trace/value/doubt_kind.h"
+
 namespace kelpie::observe {
 
 using resolve::Builtin;
@@ -49,12 +51,14 @@ std::string ValueWithKind(const eval::Value& value) {
   return kind + eval::ShortText(value);
 }
 
-MappingWarning NeverEqualWarning(const tla::SourceMap& sources, const tla::Span& span, const std::string& cause) {
+trace::Doubt NeverEqualWarning(const tla::SourceMap& sources, const tla::Span& span, const std::string& cause) {
   constexpr std::size_t kLengthMax = 120;
   const tla::Place place = sources.PlaceOf(span);
   const std::string text(sources.TextOf(span));
   const bool is_short = text.size() <= kLengthMax && text.find('\n') == std::string::npos;
-  return {"never-equal", place.file, place.line, (is_short ? "`" + text + "`" : "a condition") + cause};
+  return {trace::DoubtKind::kNeverEqual,
+          {.file = place.file, .line = place.line},
+          (is_short ? "`" + text + "`" : "a condition") + cause};
 }
 
 }  // namespace
@@ -160,14 +164,11 @@ void MappingAudit::AddBasis(Basis& basis) {
   for (const auto& [name, field] : unread_.found()) basis.unread_fields.insert(name);
 }
 
-std::vector<MappingWarning> MappingAudit::ComparisonWarnings(const tla::SourceMap& sources) {
-  std::vector<MappingWarning> warnings;
+trace::Doubts MappingAudit::ComparisonWarnings(const tla::SourceMap& sources) {
+  trace::Doubts warnings;
   const auto add = [&](ExprId expr, const std::string& cause) {
-    MappingWarning warning = NeverEqualWarning(sources, states_.module().expr(expr).span, cause);
-    const auto is_same = [&](const MappingWarning& one) {
-      return one.line == warning.line && one.message == warning.message;
-    };
-    if (std::ranges::none_of(warnings, is_same)) warnings.push_back(std::move(warning));
+    trace::Doubt warning = NeverEqualWarning(sources, states_.module().expr(expr).span, cause);
+    if (std::ranges::count(warnings, warning) == 0) warnings.push_back(std::move(warning));
   };
   for (const auto& [index, values] : comparisons_) {
     if (!values.empty()) add({index}, " compares " + values + ", and these are never equal; write the log's form");
@@ -180,19 +181,21 @@ std::vector<MappingWarning> MappingAudit::ComparisonWarnings(const tla::SourceMa
   return warnings;
 }
 
-std::vector<MappingWarning> MappingAudit::InputWarnings() {
+trace::Doubts MappingAudit::InputWarnings() {
   constexpr std::size_t kShownMax = 10;  // of each code
-  std::vector<MappingWarning> warnings;
+  trace::Doubts warnings;
   for (const auto& [name, field] : unread_.found()) {
     if (field.namesake.empty() || CoversField(declarations_.unread, name) || warnings.size() == kShownMax) continue;
-    warnings.push_back({"unread-field", field.file, field.line,
+    warnings.push_back({trace::DoubtKind::kUnreadField,
+                        {.file = field.file, .line = field.line},
                         "no rule reads the field `" + name + "`, which is named like " + field.namesake +
                             "; compare it in a rule, or list it in UnreadFields"});
   }
   std::vector<SimilarLines::Line> lines = similar_.Found();
   lines.resize(std::min(lines.size(), kShownMax));
   for (const SimilarLines::Line& line : lines) {
-    warnings.push_back({"similar-line", line.file, line.line,
+    warnings.push_back({trace::DoubtKind::kSimilarLine,
+                        {.file = line.file, .line = line.line},
                         "this line with " + line.kind + " was ignored, but " + line.reason +
                             "; give such lines a rule, or describe them in IgnoredLines"});
   }
@@ -209,7 +212,8 @@ MappingAudit::Rows MappingAudit::Save() {
     for (const std::string& name : names) rows.push_back({"argument", action, name});
   }
   for (const auto& [index, values] : comparisons_) rows.push_back({"comparison", std::to_string(index), values});
-  for (const auto& [name, field] : unread_.found()) add_line("unread", name, {field.file, field.line, field.namesake});
+  for (const auto& [name, field] : unread_.found())
+    add_line("unread", name, {{.file = field.file, .line = field.line}, field.namesake});
   for (const auto& [shape, line] : similar_.tables().taken) add_line("taken", std::to_string(shape), line);
   for (const auto& [shape, line] : similar_.tables().ignored) add_line("ignored", std::to_string(shape), line);
   for (const auto& [kind, line] : similar_.tables().misspelled) add_line("misspelled", kind, line);

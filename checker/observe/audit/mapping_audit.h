@@ -2,7 +2,7 @@
 //
 //   audit.NoteBranch(plan);  audit.NoteTaken(event, claim, place, plan.is_data_read);
 //   audit.AddBasis(basis);
-//   for (const MappingWarning& warning : audit.Warnings(sources)) ...
+//   for (const trace::Doubt& warning : audit.Warnings(sources)) ...
 //
 // The audit changes no verdict. docs/coverage.md describes its warnings, and how a mapping declares them as meant.
 #pragma once
@@ -17,15 +17,9 @@
 #include "checker/observe/audit/unread_fields.h"
 #include "checker/observe/mapping/branch_plan.h"
 #include "tla/source/source.h"
+#include "trace/value/doubt.h"
 
 namespace kelpie::observe {
-
-struct MappingWarning {
-  std::string code;
-  std::string file;
-  std::uint64_t line = 0;
-  std::string message;
-};
 
 class MappingAudit {
  public:
@@ -55,9 +49,9 @@ class MappingAudit {
 
   void AddBasis(Basis& basis);
   // Comparisons that were never true, and only because the kinds of two values differ.
-  [[nodiscard]] std::vector<MappingWarning> ComparisonWarnings(const tla::SourceMap& sources);
+  [[nodiscard]] trace::Doubts ComparisonWarnings(const tla::SourceMap& sources);
   // Unread fields and ignored lines.
-  [[nodiscard]] std::vector<MappingWarning> InputWarnings();
+  [[nodiscard]] trace::Doubts InputWarnings();
 
   [[nodiscard]] Rows Save();
   void Restore(const Rows& rows);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/refine/explain/branching.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::refine {
 
@@ -221,7 +222,7 @@ void AdaptiveSearch::Conclude(PathSearch::Outcome outcome) {
   PendingEvent& event = pending_.front();
   search_.Narrow(root_);
   (void)search_.TryAdvance(event.observation, event.where);
-  search_.verdict().Doubt(*limit, event.where);
+  search_.verdict().HitLimitAfterRejection(*limit, event.where);
 }
 
 void AdaptiveSearch::Reject(const std::vector<eval::State>& candidates) {
@@ -239,7 +240,7 @@ void AdaptiveSearch::Reject(const std::vector<eval::State>& candidates) {
 
 void AdaptiveSearch::DescribeFrontierLimit(const observe::Observation& observation, const EventReference& where) {
   std::optional<LimitReached>& limit = search_.verdict().report().limit;
-  if (!limit || limit->name != "max-frontier") return;
+  if (!limit || !limit->is(LimitKind::kMaxFrontier)) return;
   const std::vector<eval::State> states = StatesOf(search_.frontier());
   if (observation.kind != trace::EventKind::kInit && states.size() <= budget_.frontier_max)
     limit->cause = DescribeBranching(path_stepper(), states, observation, where);
@@ -266,7 +267,8 @@ void AdaptiveSearch::Finish() {
   }
   if (!is_rejected_by_path_) return;
   std::erase_if(report.repairs, [](const Repair& repair) { return !repair.helps; });
-  verdict.Warn("many states explain the events before this one; none accepts it, and the report shows only some");
+  verdict.Warn(trace::DoubtKind::kIncompleteReport,
+               "many states explain the events before this one; none accepts it, and the report shows only some");
 }
 
 }  // namespace kelpie::refine

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "trace/value/doubt_kind.h"
+
 namespace kelpie::refine {
 
 void VacuityTracker::NoteFields(const trace::Event& event, bool is_operation_read) {
@@ -74,7 +76,10 @@ void VacuityTracker::Report(CheckResult& report) const {
   static constexpr const char* kNames[kUnreadCount] = {"group", nullptr, "operation", "outcome", nullptr, nullptr};
   report.basis = basis_;
   for (std::size_t field = 0; field < kUnreadCount; ++field) {
-    if (is_unread_present_[field] && kNames[field] != nullptr) report.vacuity.unread_fields.emplace_back(kNames[field]);
+    if (!is_unread_present_[field] || kNames[field] == nullptr) continue;
+    const std::string name = kNames[field];
+    report.AddDoubt(
+        {trace::DoubtKind::kUnreadEventField, {}, "the field `" + name + "` of an event was not read", name});
   }
   for (const auto& [action, count] : report.coverage) {
     if (count == 0) report.vacuity.never_taken.push_back(action);

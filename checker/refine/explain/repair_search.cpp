@@ -16,6 +16,7 @@
 #include "checker/refine/explain/field_changes.h"
 #include "checker/refine/explain/trial_steps.h"
 #include "checker/value/value_order.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::refine {
 
@@ -604,14 +605,17 @@ void FindRepairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier
   const eval::WorkLimit limit(budget.explain_work_max);
   Repairs search(stepper, hidden, frontier, history);
   report.repairs = search.Find();
-  if (eval::WorkLimit::is_reached()) report.warnings.push_back(WorkLimitWarning("not all repairs were tried", budget));
+  if (eval::WorkLimit::is_reached())
+    report.AddDoubt({trace::DoubtKind::kIncompleteReport, WorkLimitWarning("not all repairs were tried", budget)});
   if (search.is_out_of_queries()) {
-    report.warnings.push_back("not all repairs were tried: the solver is asked at most " +
-                              std::to_string(TrialSteps::kQueriesMax) + " times for them");
+    report.AddDoubt({trace::DoubtKind::kIncompleteReport, "not all repairs were tried: the solver is asked at most " +
+                                                              std::to_string(TrialSteps::kQueriesMax) +
+                                                              " times for them"});
   }
   if (!search.is_cut_off()) return;
-  report.warnings.push_back("not all repairs were tried: the limit repairs (" + std::to_string(budget.repairs_max) +
-                            ") was reached; raise it with --repairs");
+  report.AddDoubt({trace::DoubtKind::kIncompleteReport, "not all repairs were tried: the limit repairs (" +
+                                                            std::to_string(budget.repairs_max) +
+                                                            ") was reached; raise it with --repairs"});
 }
 
 }  // namespace kelpie::refine

@@ -10,6 +10,7 @@
 #include "checker/refine/event_number.h"
 #include "checker/refine/order/order_check.h"
 #include "checker/refine/order/refuter.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::refine {
 
@@ -155,7 +156,7 @@ class AllOrders {
   bool Widen() {
     constexpr std::uint64_t kFactor = 8;
     const std::uint64_t window_max = setup_.budget.orders.events_max;
-    const bool is_spent = last_->result.limit && last_->result.limit->name == "max-cuts";
+    const bool is_spent = last_->result.limit && last_->result.limit->is(LimitKind::kMaxCuts);
     if (is_whole_) return std::exchange(is_first_try_, false) && is_spent;
     if (std::exchange(has_new_order_, false)) return true;
     if (has_calls_ && !setup_.budget.orders.is_still_written && !std::exchange(is_surveyed_, true)) {
@@ -182,11 +183,13 @@ class AllOrders {
       if (result.orders->is_canonical) std::tie(result.event_count, result.ignored_count) = read_counts_;
       if (!IsFurthestRefuted()) {
         const EventReference& event = *refutation_->event;
-        result.warnings.push_back("another order may get past this event, but none gets past event " +
-                                  EventNumber(event.index, event.id));
+        result.AddDoubt(
+            {trace::DoubtKind::kIncompleteReport,
+             "another order may get past this event, but none gets past event " + EventNumber(event.index, event.id)});
       } else if (!refutation_->event) {
-        result.warnings.emplace_back("another order may get past this event, but all end in a state that breaks " +
-                                     result.explanations.front().name);
+        result.AddDoubt({trace::DoubtKind::kIncompleteReport,
+                         "another order may get past this event, but all end in a state that breaks " +
+                             result.explanations.front().name});
       }
       return std::move(*furthest_);
     }

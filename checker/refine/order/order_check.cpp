@@ -7,6 +7,7 @@
 #include "checker/refine/explain/branching.h"
 #include "checker/refine/order/order_split.h"
 #include "checker/value/value_order.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::refine {
 
@@ -333,7 +334,8 @@ CheckResult OrderCheck::Finish() {
   walk_.Finish(cuts_);
   if (verdict_.kind() == Verdict::kViolates && report.explanations.empty()) DoubtLiveness();
   if (verdict_.kind() == Verdict::kViolates && !is_largest_ && !doubt_)
-    verdict_.Warn("another order may explain more events than these, but none explains all");
+    verdict_.Warn(trace::DoubtKind::kIncompleteReport,
+                  "another order may explain more events than these, but none explains all");
   items_ = {};
   CheckResult result = std::move(report);
   if (!doubt_) return result;

@@ -11,6 +11,7 @@
 
 #include "trace/file/run.h"
 #include "trace/file/trace_reader.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::trace::file {
 
@@ -204,8 +205,9 @@ class LogLister {
     message +=
         " were taken as concurrent nodes; confirm that with node |-> LineFile in LogFields, or name the parts of "
         "one log app.log.2, app.log.1, app.log";
-    logs_.warnings.push_back(
-        {"guessed-nodes", {.file = folder_}, message, std::ranges::none_of(names, is_numbered_copy)});
+    logs_.warnings.push_back({DoubtKind::kGuessedNodes, {.file = folder_}, message});
+    if (std::ranges::any_of(names, is_numbered_copy))
+      logs_.warnings.push_back({DoubtKind::kPartsAsNodes, {.file = folder_}, "the names suggest parts of one log"});
   }
 
   static std::string StemOf(const std::string& name) { return IsLogName(name) ? LogPath(name).stem().string() : name; }
@@ -249,7 +251,7 @@ class LogLister {
       }
       if (older.number > std::max<std::int64_t>(part.number, 0) + 1) {
         logs_.warnings.push_back(
-            {"missing-part",
+            {DoubtKind::kMissingPart,
              {.file = PathOf(older)},
              "the rotated log has no part " + std::to_string(older.number - 1) + " after this one"});
       }

@@ -6,11 +6,13 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "trace/file/log/field_list.h"
+#include "trace/value/doubt.h"
 
 namespace kelpie::trace::file {
 
@@ -40,7 +42,7 @@ struct Translation {
   FieldList originals;                 // the unconverted form of what `fields` has, which a mapping can read too
   std::vector<std::string> ambiguous;  // keys that have no single value
   std::vector<std::string> own_names;  // keys that never have a reserved meaning
-  std::string_view warning_code;       // empty: all of the record was read
+  std::optional<DoubtKind> doubt;      // empty: all of the record was read
   std::string warning;
   std::string line;
   std::string json;
@@ -50,7 +52,7 @@ struct Translation {
     originals.clear();
     ambiguous.clear();
     own_names.clear();
-    warning_code = {};
+    doubt.reset();
   }
   void Finish(Record& record) {
     json = JoinFields(fields, ambiguous);

@@ -8,6 +8,7 @@
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/loose_json.h"
 #include "trace/file/sniff.h"
+#include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::trace::file {
@@ -85,8 +86,8 @@ Result<bool> RecordReader::BeginsListOrEdn(Input& input, const ReaderOptions& op
 
 Result<bool> RecordReader::Next() {
   Result<bool> found = NextUnwrapped();
-  if (record_.translation != nullptr && found.ok() && *found && !translation_.warning_code.empty())
-    Warn(translation_.warning_code, translation_.warning);
+  if (record_.translation != nullptr && found.ok() && *found && translation_.doubt)
+    Warn(*translation_.doubt, translation_.warning);
   return found;
 }
 
@@ -152,9 +153,8 @@ CollectedLog::Outcome RecordReader::TakeFromBatch(JsonFailure& failure) {
   return collected_.ReadMessageIn("body", record_, translation_, failure);
 }
 
-void RecordReader::Warn(std::string_view code, std::string message) const {
-  warn_(
-      {std::string(code), {.file = input_.path(), .line = record_line_, .offset = record_offset_}, std::move(message)});
+void RecordReader::Warn(DoubtKind kind, std::string message) const {
+  warn_({kind, {.file = input_.path(), .line = record_line_, .offset = record_offset_}, std::move(message)});
 }
 
 Result<bool> RecordReader::NextWritten() {
@@ -179,7 +179,7 @@ Result<bool> RecordReader::NextInFile() {
 
 Status RecordReader::BeginFile() {
   if (input_.offset() > kUtf8Mark.size()) {
-    warn_({"zero-bytes",
+    warn_({DoubtKind::kZeroBytes,
            {.file = input_.path(), .line = 1},
            "the file begins with " + std::to_string(input_.offset()) +
                " zero bytes, which were skipped; a rotation with copytruncate leaves them, and may lose lines"});
@@ -392,7 +392,7 @@ Result<bool> RecordReader::CheckLineEnds() {
                    .message = "the file has carriage returns where its lines seem to end",
                    .hint = kLineEndHint});
   }
-  if (lines_.reads_pairs()) Warn("carriage-return", std::string("this was read as one line: ") + kLineEndHint);
+  if (lines_.reads_pairs()) Warn(DoubtKind::kCarriageReturn, std::string("this was read as one line: ") + kLineEndHint);
   return true;
 }
 

@@ -86,7 +86,7 @@ class RecordReader {
   [[nodiscard]] CollectedLog::Outcome Unwrap(JsonFailure& failure);
   [[nodiscard]] CollectedLog::Outcome TakeFromBatch(JsonFailure& failure);
   [[nodiscard]] Result<bool> CheckLineEnds();
-  void Warn(std::string_view code, std::string message) const;
+  void Warn(DoubtKind kind, std::string message) const;
   [[nodiscard]] Status OpenNextPart();
   [[nodiscard]] Result<bool> NextLine();
   [[nodiscard]] Result<bool> FindLineEnd(std::size_t& size);

@@ -7,6 +7,7 @@
 #include "trace/file/log/line_pairs.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/loose_json.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::trace::file {
 
@@ -234,7 +235,7 @@ void Table::Translate(const Row& row, Translation& out) const {
   // A separator in an unquoted cell shifts the cells after it into other columns.
   const bool is_shifted = row.width() > header_.cells.size();
   if (is_shifted || row.cells.size() < header_.width()) {
-    out.warning_code = "damaged-line";
+    out.doubt = DoubtKind::kDamagedLine;
     out.warning = "this row has " + std::to_string(row.cells.size()) + " cells, and the header has " +
                   std::to_string(header_.width()) + (is_shifted ? "; put a cell with a separator in quotes" : "");
   }

@@ -10,6 +10,7 @@
 #include "trace/file/log/line_pairs.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/loose_json.h"
+#include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::trace::file {
@@ -78,7 +79,7 @@ class LineParser {
       return false;
     }
     if (damage_) {
-      out_.warning_code = "damaged-line";
+      out_.doubt = DoubtKind::kDamagedLine;
       out_.warning = "a part of this line was read as text only: " + damage_->failure.message;
     }
     Assemble(pairs, record);

@@ -4,6 +4,8 @@
 #include <array>
 #include <utility>
 
+#include "trace/value/doubt_kind.h"
+
 namespace kelpie::trace::file {
 
 namespace {
@@ -59,7 +61,7 @@ void TimeDirection::Note(const LocatedEvent& line, std::string_view text) {
 
 std::optional<ReadWarning> TimeDirection::warning() const {
   if (decrease_count_ < 2) return std::nullopt;
-  return ReadWarning{"runs-backwards", first_decrease_,
+  return ReadWarning{DoubtKind::kRunsBackwards, first_decrease_,
                      "the log runs backwards: from this line on its time stamps only decrease; put the oldest line "
                      "first, for example with `tac`"};
 }

@@ -7,6 +7,7 @@
 #include "trace/file/json_value.h"
 #include "trace/file/json_write.h"
 #include "trace/file/states/tla_text.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::trace::file {
 
@@ -75,7 +76,7 @@ bool TlcSource::ReadObject(bool is_top) {
       }
     } else {
       if (key != "vars" && key != "console") {
-        Warn({"tlc-unknown-field", document_.PlaceAt(cursor_->token_position()),
+        Warn({DoubtKind::kTlcUnknownField, document_.PlaceAt(cursor_->token_position()),
               "a counterexample of TLC has no field " + JsonString(key) + "; it was not read"});
       }
       cursor_->SkipAny();

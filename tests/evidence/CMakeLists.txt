@@ -1,0 +1,9 @@
+# These tests run the checker on logs that they write. Each *_test.py of this folder is one test.
+file(GLOB files CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *_test.py)
+foreach(file IN LISTS files)
+  string(REPLACE .py "" name evidence_${file})
+  add_test(NAME ${name} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${file})
+  set_tests_properties(${name} PROPERTIES LABELS evidence TIMEOUT 600 ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  kelpie_covers(${name} TARGETS kelpie-checker kelpie-trace PATHS tests/evidence/${file}
+    ONLY trace checker/observe checker/refine checker/driver checker/report checker/ci checker/init checker/cli)
+endforeach()

@@ -1,0 +1,16 @@
+// The kinds of doubt, for code that creates one. Code that only passes doubts on includes doubt.h.
+#pragma once
+
+#include <cstdint>
+
+#include "trace/value/doubt.h"
+
+namespace kelpie::trace {
+
+enum class DoubtKind : std::uint8_t {
+#define KELPIE_DOUBT(name, code, effect, cure) name,
+#include "trace/value/doubt_kinds.def"
+#undef KELPIE_DOUBT
+};
+
+}  // namespace kelpie::trace
