@@ -213,7 +213,7 @@ MappingAudit::Rows MappingAudit::Save() {
   }
   for (const auto& [index, values] : comparisons_) rows.push_back({"comparison", std::to_string(index), values});
   for (const auto& [name, field] : unread_.found())
-    add_line("unread", name, {{.file = field.file, .line = field.line}, field.namesake});
+    add_line("unread", name, {field.file, field.line, field.namesake});
   for (const auto& [shape, line] : similar_.tables().taken) add_line("taken", std::to_string(shape), line);
   for (const auto& [shape, line] : similar_.tables().ignored) add_line("ignored", std::to_string(shape), line);
   for (const auto& [kind, line] : similar_.tables().misspelled) add_line("misspelled", kind, line);
