@@ -2,6 +2,8 @@
 # Runs clang-format and clang-tidy on C++ files, shellcheck on shell scripts, and flake8 and mypy on Python. Any finding fails.
 # usage: .ci/lint.sh [FILE...]   Without arguments: every file that .ci/lint-exempt.txt does not list.
 #        .ci/lint.sh --changed FILE...   Those of the files that it would check without arguments.
+#        .ci/lint.sh --since-release   Of those, the files that differ from the revision in .ci/last-release.
+#        .ci/lint.sh --list ...   Prints the files, and checks none.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 export LC_ALL=C
@@ -23,16 +25,54 @@ list_sources() {
 
 list_exempt() { grep -v '^#' "$exempt" | sort; }
 
-if [ "${1:-}" = --changed ]; then
-  mapfile -t files < <(comm -23 <(list_sources) <(list_exempt) | comm -12 - <(printf '%s\n' "${@:2}" | sort))
-elif [ $# -gt 0 ]; then
-  files=("$@")
-else
+list_all() { comm -23 <(list_sources) <(list_exempt); }
+
+# Keeps the lines of standard input that name a file to check.
+select_listed() { sort -u | comm -12 <(list_all) -; }
+
+check_exempt_list() {
+  local file
   while IFS= read -r file; do
     echo "$exempt: $file does not exist. If it moved, write its new path; if it was deleted, remove the line." >&2
     failed=1
   done < <(comm -13 <(list_sources) <(list_exempt))
-  mapfile -t files < <(comm -23 <(list_sources) <(list_exempt))
+}
+
+# Prints the files that differ from a revision, and those that were exempt there. Fails if git cannot tell.
+list_different() {
+  [ "$(git rev-parse --show-toplevel)" = "$(pwd -P)" ] &&
+    git -c core.quotePath=false diff --name-only --no-renames "$1" -- &&
+    git -c core.quotePath=false ls-files --others --exclude-standard &&
+    git show "$1:$exempt"
+}
+
+# A change to the checks does not widen the selection: it would do so in every run until the next release.
+select_since_release() {
+  local release different
+  release=$(<.ci/last-release)
+  if ! different=$(list_different "$release" 2>/dev/null); then
+    echo "lint: checking every file, because this checkout lacks git or the last release, ${release:0:8}"
+    mapfile -t files < <(list_all)
+    return
+  fi
+  echo "lint: checking the files that differ from the last release, ${release:0:8}"
+  if grep -qxE '\.clang-(tidy|format)|\.ci/(lint\.sh|tidy_units\.py)' <<<"$different"; then
+    echo "lint: the checks differ from that release too; ./kelpie test lint applies them to the other files"
+  fi
+  mapfile -t files < <(select_listed <<<"$different")
+}
+
+is_listing=
+if [ "${1:-}" = --list ]; then is_listing=yes; shift; fi
+case ${1:-} in
+  --changed) mapfile -t files < <(printf '%s\n' "${@:2}" | select_listed) ;;
+  --since-release) check_exempt_list; select_since_release ;;
+  '') check_exempt_list; mapfile -t files < <(list_all) ;;
+  *) files=("$@") ;;
+esac
+if [ -n "$is_listing" ]; then
+  [ ${#files[@]} = 0 ] || printf '%s\n' "${files[@]}"
+  exit $failed
 fi
 
 sources=() headers=() scripts=() python=()
@@ -45,41 +85,14 @@ for file in "${files[@]}"; do
   esac
 done
 
-# Prints one line of clang-tidy arguments per translation unit. Most of clang-tidy's time goes into headers, so the
-# files that the build compiles together are checked together. A file is checked alone if it defines main, or if
-# it includes a source file: that check does not work on a group.
-list_units() {
-  local file group alone='^(int main|extern "C"|#include .*\.c(c|pp|xx)?[">])'
-  local -A arguments=()
-  for file in "$@"; do
-    group=$(cut -d/ -f1,2 <<<"$file")
-    if [[ $file = *.h ]] || grep -qE "$alone" "$file"; then group=$file; fi
-    if [ -z "${arguments[$group]:-}" ]; then
-      arguments[$group]=$file
-    else
-      [[ ${arguments[$group]} = *' '* ]] || arguments[$group]+=" --checks=-bugprone-suspicious-include"
-      arguments[$group]+=" --extra-arg=-include --extra-arg=$file"
-    fi
-  done
-  printf '%s\n' "${arguments[@]}" | sort
-}
-
-# clang-tidy checks a header with a file that includes it, and by itself where none of them does.
 run_clang_tidy() {
-  local header units=("${sources[@]}") filter
-  for header in "${headers[@]}"; do
-    grep -qsF "#include \"$header\"" "${sources[@]}" "${headers[@]}" || units+=("$header")
-  done
-  filter="/($(IFS='|' && echo "${files[*]}"))\$"
   mkdir -p "$build"
   if ! { cmake -S . -B "$build" -G Ninja -DCMAKE_CXX_COMPILER=clang++ -DKELPIE_UNITY=OFF \
     -DKELPIE_WERROR=OFF && ninja -C "$build" generated_headers; } >"$build/build.log" 2>&1; then
     tail -n 40 "$build/build.log" >&2
     return 1
   fi
-  list_units "${units[@]}" |
-    xargs -L 1 -P "$(nproc)" clang-tidy -p "$build" --quiet --warnings-as-errors='*' --header-filter="$filter" 2>&1 |
-    sed '/^[0-9]* warnings\? generated\.$/d'
+  python3 -B .ci/tidy_units.py "$build" "${sources[@]}" "${headers[@]}"
 }
 
 # clang-tidy finds an unused using-declaration only in the first file of a group, so this looks at the text.
