@@ -2,9 +2,10 @@
 #include <benchmark/benchmark.h>
 
 #include "bench/lease_events.h"
+#include "bench/suite.h"
 #include "checker/refine/checker.h"
 
-namespace kelpie::bench {
+namespace kelpie::bench::check_bench {
 namespace {
 
 // How much an event of the ledger says.
@@ -72,12 +73,6 @@ void CheckLedger(benchmark::State& state, std::uint64_t account_count, std::size
   }
   state.SetItemsProcessed(static_cast<std::int64_t>(event_count) * state.iterations());
 }
-BENCHMARK_CAPTURE(CheckLedger, tiny, 3, 10, Detail::kArguments);
-BENCHMARK_CAPTURE(CheckLedger, arguments_10_accounts, 10, 1000, Detail::kArguments)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(CheckLedger, arguments_and_paths_10_accounts, 10, 1000, Detail::kPaths)
-    ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(CheckLedger, paths_only_10_accounts, 10, 100, Detail::kActionOnly)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(CheckLedger, arguments_1000_accounts, 1000, 100, Detail::kArguments)->Unit(benchmark::kMillisecond);
 
 // An event that changes one entry of many, by how many there are: actors of the lease protocol, invariants included.
 void CheckLeaseBy(benchmark::State& state, const std::string& spec) {
@@ -107,14 +102,24 @@ void CheckLeaseBy(benchmark::State& state, const std::string& spec) {
   state.SetItemsProcessed(static_cast<std::int64_t>(kEventCount) * state.iterations());
 }
 void CheckLease(benchmark::State& state) { CheckLeaseBy(state, "KelpieLease"); }
-BENCHMARK(CheckLease)->Name("CheckLease/tiny")->Arg(20)->Iterations(1);
-BENCHMARK(CheckLease)->Name("CheckLease/actors")->Arg(100)->Arg(10'000)->Arg(100'000)->Unit(benchmark::kMillisecond);
 
 // The same events as steps of what the protocol refines. One of nine ends an activation, which KelpieOwnership says by
 // functions of all actors.
 void CheckRefinement(benchmark::State& state) { CheckLeaseBy(state, "KelpieLeaseOwnership"); }
-BENCHMARK(CheckRefinement)->Name("CheckRefinement/tiny")->Arg(20)->Iterations(1);
-BENCHMARK(CheckRefinement)->Name("CheckRefinement/actors")->Arg(100)->Arg(1'000)->Unit(benchmark::kMillisecond);
+
+void Register() {
+  BENCHMARK_CAPTURE(CheckLedger, tiny, 3, 10, Detail::kArguments);
+  BENCHMARK_CAPTURE(CheckLedger, arguments_10_accounts, 10, 1000, Detail::kArguments)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(CheckLedger, arguments_and_paths_10_accounts, 10, 1000, Detail::kPaths)
+      ->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(CheckLedger, paths_only_10_accounts, 10, 100, Detail::kActionOnly)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(CheckLedger, arguments_1000_accounts, 1000, 100, Detail::kArguments)->Unit(benchmark::kMillisecond);
+  BENCHMARK(CheckLease)->Name("CheckLease/tiny")->Arg(20)->Iterations(1);
+  BENCHMARK(CheckLease)->Name("CheckLease/actors")->Arg(100)->Arg(10'000)->Arg(100'000)->Unit(benchmark::kMillisecond);
+  BENCHMARK(CheckRefinement)->Name("CheckRefinement/tiny")->Arg(20)->Iterations(1);
+  BENCHMARK(CheckRefinement)->Name("CheckRefinement/actors")->Arg(100)->Arg(1'000)->Unit(benchmark::kMillisecond);
+}
+const Suite kSuite("check_bench", Register);
 
 }  // namespace
-}  // namespace kelpie::bench
+}  // namespace kelpie::bench::check_bench

@@ -6,10 +6,11 @@
 #include <vector>
 
 #include "bench/loading.h"
+#include "bench/suite.h"
 #include "checker/eval/outside.h"
 #include "checker/explore/explorer.h"
 
-namespace kelpie::bench {
+namespace kelpie::bench::explore_bench {
 namespace {
 
 void Report(benchmark::State& state, const explore::ExploreResult& result) {
@@ -33,8 +34,6 @@ void ExploreClocks(benchmark::State& state, std::int64_t count, std::int64_t siz
   }
   Report(state, result);
 }
-BENCHMARK_CAPTURE(ExploreClocks, tiny, 2, 3);
-BENCHMARK_CAPTURE(ExploreClocks, 6_clocks_of_5, 6, 5)->Unit(benchmark::kMillisecond);
 
 void ExploreLease(benchmark::State& state, std::uint64_t states_max) {
   const auto program = Load("tla/specs/KelpieLease", {});
@@ -48,8 +47,6 @@ void ExploreLease(benchmark::State& state, std::uint64_t states_max) {
   }
   Report(state, result);
 }
-BENCHMARK_CAPTURE(ExploreLease, tiny, 20);
-BENCHMARK_CAPTURE(ExploreLease, 2000_states, 2000)->Unit(benchmark::kMillisecond);
 
 // A world with one file.
 class OneFile : public eval::Outside {
@@ -91,10 +88,18 @@ void ExploreLog(benchmark::State& state, std::size_t line_count) {
   state.SetLabel(HashLabel(text));
   state.SetItemsProcessed(static_cast<std::int64_t>(line_count) * state.iterations());
 }
-BENCHMARK_CAPTURE(ExploreLog, tiny, 20);
-BENCHMARK_CAPTURE(ExploreLog, 1000_lines, 1'000)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(ExploreLog, 5000_lines, 5'000)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(ExploreLog, 20000_lines, 20'000)->Unit(benchmark::kMillisecond);
+
+void Register() {
+  BENCHMARK_CAPTURE(ExploreClocks, tiny, 2, 3);
+  BENCHMARK_CAPTURE(ExploreClocks, 6_clocks_of_5, 6, 5)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(ExploreLease, tiny, 20);
+  BENCHMARK_CAPTURE(ExploreLease, 2000_states, 2000)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(ExploreLog, tiny, 20);
+  BENCHMARK_CAPTURE(ExploreLog, 1000_lines, 1'000)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(ExploreLog, 5000_lines, 5'000)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(ExploreLog, 20000_lines, 20'000)->Unit(benchmark::kMillisecond);
+}
+const Suite kSuite("explore_bench", Register);
 
 }  // namespace
-}  // namespace kelpie::bench
+}  // namespace kelpie::bench::explore_bench

@@ -2,9 +2,10 @@
 #include <benchmark/benchmark.h>
 
 #include "bench/lease_events.h"
+#include "bench/suite.h"
 #include "checker/refine/checker.h"
 
-namespace kelpie::bench {
+namespace kelpie::bench::guards_bench {
 namespace {
 
 constexpr std::uint64_t kAccounts = 5;
@@ -70,10 +71,6 @@ void SolveLedger(benchmark::State& state, std::size_t event_count, bool is_silen
   state.SetItemsProcessed(static_cast<std::int64_t>(event_count) * state.iterations());
   state.counters["queries"] = static_cast<double>(queries);
 }
-BENCHMARK_CAPTURE(SolveLedger, tiny, 3, false, refine::GuardEngine::kZ3);
-BENCHMARK_CAPTURE(SolveLedger, arguments, 100, false, refine::GuardEngine::kZ3)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(SolveLedger, paths_only, 100, true, refine::GuardEngine::kZ3)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(SolveLedger, both_arguments, 100, false, refine::GuardEngine::kBoth)->Unit(benchmark::kMillisecond);
 
 // Every guard of the lease protocol, with 5 nodes and so many actors.
 void SolveLease(benchmark::State& state) {
@@ -100,7 +97,15 @@ void SolveLease(benchmark::State& state) {
   state.SetItemsProcessed(static_cast<std::int64_t>(kEventCount) * state.iterations());
   state.counters["unknown"] = static_cast<double>(result.solver.unknown);
 }
-BENCHMARK(SolveLease)->Name("SolveLease/actors")->Arg(100)->Unit(benchmark::kMillisecond);
+
+void Register() {
+  BENCHMARK_CAPTURE(SolveLedger, tiny, 3, false, refine::GuardEngine::kZ3);
+  BENCHMARK_CAPTURE(SolveLedger, arguments, 100, false, refine::GuardEngine::kZ3)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(SolveLedger, paths_only, 100, true, refine::GuardEngine::kZ3)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(SolveLedger, both_arguments, 100, false, refine::GuardEngine::kBoth)->Unit(benchmark::kMillisecond);
+  BENCHMARK(SolveLease)->Name("SolveLease/actors")->Arg(100)->Unit(benchmark::kMillisecond);
+}
+const Suite kSuite("guards_bench", Register);
 
 }  // namespace
-}  // namespace kelpie::bench
+}  // namespace kelpie::bench::guards_bench

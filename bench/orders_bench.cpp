@@ -3,9 +3,10 @@
 
 #include "bench/loading.h"
 #include "bench/register_histories.h"
+#include "bench/suite.h"
 #include "checker/refine/order/all_orders.h"
 
-namespace kelpie::bench {
+namespace kelpie::bench::orders_bench {
 namespace {
 
 using trace::Value;
@@ -74,11 +75,6 @@ void OpenOrders(benchmark::State& state, std::size_t count, std::size_t keys, De
   state.SetItemsProcessed(static_cast<std::int64_t>(count) * state.iterations());
   state.counters["cuts"] = static_cast<double>(cuts);
 }
-BENCHMARK_CAPTURE(OpenOrders, tiny, 30, 3, Detail::kCounts);
-BENCHMARK_CAPTURE(OpenOrders, independent_90, 1000, 10, Detail::kCounts)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(OpenOrders, independent_90_untold, 1000, 10, Detail::kSteps)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(OpenOrders, dependent, 1000, 1, Detail::kCounts)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(OpenOrders, dependent_untold, 1000, 1, Detail::kSteps)->Unit(benchmark::kMillisecond);
 
 // --- histories
 
@@ -118,19 +114,28 @@ void RegistersAlone(benchmark::State& state, const HistoryOptions& options, bool
   state.SetItemsProcessed(static_cast<std::int64_t>(options.operations) * state.iterations());
 }
 
+constexpr HistoryOptions kFewClients{.clients = 5, .operations = 200, .keys = 1};
+
+void Register() {
+  BENCHMARK_CAPTURE(OpenOrders, tiny, 30, 3, Detail::kCounts);
+  BENCHMARK_CAPTURE(OpenOrders, independent_90, 1000, 10, Detail::kCounts)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(OpenOrders, independent_90_untold, 1000, 10, Detail::kSteps)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(OpenOrders, dependent, 1000, 1, Detail::kCounts)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(OpenOrders, dependent_untold, 1000, 1, Detail::kSteps)->Unit(benchmark::kMillisecond);
 #define KELPIE_HISTORY(name, is_spoiled, ...)                                                                 \
   BENCHMARK_CAPTURE(Histories, name, HistoryOptions{__VA_ARGS__}, is_spoiled)->Unit(benchmark::kMillisecond); \
   BENCHMARK_CAPTURE(RegistersAlone, name, HistoryOptions{__VA_ARGS__}, is_spoiled)->Unit(benchmark::kMillisecond)
-KELPIE_HISTORY(tiny, false, .clients = 3, .operations = 10, .keys = 2);
-KELPIE_HISTORY(24_clients_8_keys, false, .clients = 24, .operations = 400, .keys = 8);
-KELPIE_HISTORY(24_clients_8_keys_stale, true, .clients = 24, .operations = 400, .keys = 8);
-KELPIE_HISTORY(50_clients_10_keys, false, .clients = 50, .operations = 800, .keys = 10);
-KELPIE_HISTORY(12_clients_1_key, false, .clients = 12, .operations = 400, .keys = 1);
-KELPIE_HISTORY(12_clients_1_key_stale, true, .clients = 12, .operations = 400, .keys = 1);
+  KELPIE_HISTORY(tiny, false, .clients = 3, .operations = 10, .keys = 2);
+  KELPIE_HISTORY(24_clients_8_keys, false, .clients = 24, .operations = 400, .keys = 8);
+  KELPIE_HISTORY(24_clients_8_keys_stale, true, .clients = 24, .operations = 400, .keys = 8);
+  KELPIE_HISTORY(50_clients_10_keys, false, .clients = 50, .operations = 800, .keys = 10);
+  KELPIE_HISTORY(12_clients_1_key, false, .clients = 12, .operations = 400, .keys = 1);
+  KELPIE_HISTORY(12_clients_1_key_stale, true, .clients = 12, .operations = 400, .keys = 1);
 #undef KELPIE_HISTORY
-constexpr HistoryOptions kFewClients{.clients = 5, .operations = 200, .keys = 1};
-BENCHMARK_CAPTURE(Histories, timeouts, kFewClients, false, 4)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(Histories, timeouts_stale, kFewClients, true, 4)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(Histories, timeouts, kFewClients, false, 4)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(Histories, timeouts_stale, kFewClients, true, 4)->Unit(benchmark::kMillisecond);
+}
+const Suite kSuite("orders_bench", Register);
 
 }  // namespace
-}  // namespace kelpie::bench
+}  // namespace kelpie::bench::orders_bench

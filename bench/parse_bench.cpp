@@ -1,12 +1,13 @@
 // The front end: text to syntax tree, and file to resolved specification and model.
 #include <benchmark/benchmark.h>
 
+#include "bench/suite.h"
 #include "bench/support.h"
 #include "tests/support/places.h"
 #include "tla/resolve/load.h"
 #include "tla/syntax/parse.h"
 
-namespace kelpie::bench {
+namespace kelpie::bench::parse_bench {
 namespace {
 
 // `count` actions of a dozen lines: junction lists, EXCEPT, records, quantifiers, IF and LET.
@@ -45,9 +46,6 @@ void ParseGenerated(benchmark::State& state, std::int64_t count) {
   state.SetBytesProcessed(static_cast<std::int64_t>(text.size()) * state.iterations());
   state.SetLabel(HashLabel(text));
 }
-BENCHMARK_CAPTURE(ParseGenerated, tiny, 2);
-BENCHMARK_CAPTURE(ParseGenerated, 30_actions, 30)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(ParseGenerated, 1000_actions, 1000)->Unit(benchmark::kMillisecond);
 
 // What `check` does before the first event.
 void LoadShipped(benchmark::State& state, const std::string& spec_file, const std::string& model_file) {
@@ -62,9 +60,16 @@ void LoadShipped(benchmark::State& state, const std::string& spec_file, const st
     benchmark::DoNotOptimize(model);
   }
 }
-BENCHMARK_CAPTURE(LoadShipped, tiny, "bench/specs/Clocks.tla", "bench/specs/Clocks.cfg");
-BENCHMARK_CAPTURE(LoadShipped, KelpieLease, "tla/specs/KelpieLease.tla", "tla/specs/KelpieLease.cfg")
-    ->Unit(benchmark::kMillisecond);
+
+void Register() {
+  BENCHMARK_CAPTURE(ParseGenerated, tiny, 2);
+  BENCHMARK_CAPTURE(ParseGenerated, 30_actions, 30)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(ParseGenerated, 1000_actions, 1000)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(LoadShipped, tiny, "bench/specs/Clocks.tla", "bench/specs/Clocks.cfg");
+  BENCHMARK_CAPTURE(LoadShipped, KelpieLease, "tla/specs/KelpieLease.tla", "tla/specs/KelpieLease.cfg")
+      ->Unit(benchmark::kMillisecond);
+}
+const Suite kSuite("parse_bench", Register);
 
 }  // namespace
-}  // namespace kelpie::bench
+}  // namespace kelpie::bench::parse_bench

@@ -6,9 +6,10 @@
 #include <functional>
 
 #include "bench/lease_events.h"
+#include "bench/suite.h"
 #include "checker/refine/checker.h"
 
-namespace kelpie::bench {
+namespace kelpie::bench::partial_bench {
 namespace {
 
 constexpr std::size_t kActors = 100;
@@ -79,15 +80,6 @@ void CheckPartial(benchmark::State& state, const Leave& leave) {
   Require(result.frontier_max == 1, "more states explain the events than there should be");
   state.SetItemsProcessed(static_cast<std::int64_t>(kEventCount) * state.iterations());
 }
-#define KELPIE_PARTIAL(name, ...)                                                                \
-  BENCHMARK_CAPTURE(CheckPartial, name, __VA_ARGS__)->Arg(1'000)->Unit(benchmark::kMillisecond); \
-  BENCHMARK_CAPTURE(CheckPartial, name, __VA_ARGS__)->Arg(100'000)->Unit(benchmark::kMillisecond)
-BENCHMARK_CAPTURE(CheckPartial, tiny, LeaveArgument)->Arg(20)->Iterations(1);
-KELPIE_PARTIAL(all_told, LeaveNothing);
-KELPIE_PARTIAL(argument_missing, LeaveArgument);
-KELPIE_PARTIAL(requests_hidden, LeaveVariable("requests"));
-KELPIE_PARTIAL(beliefs_hidden, LeaveVariable("nodeBeliefs"));
-#undef KELPIE_PARTIAL
 
 // Transfers by one of four replicas. Where no event tells which, four states explain them all the time.
 void CheckReplicas(benchmark::State& state, bool is_told) {
@@ -143,9 +135,6 @@ void CheckReplicas(benchmark::State& state, bool is_told) {
   Require(result.frontier_max == (is_told ? 1 : 4), "another number of states explains the events");
   state.SetItemsProcessed(static_cast<std::int64_t>(kEventCount) * state.iterations());
 }
-BENCHMARK_CAPTURE(CheckReplicas, tiny, false)->Arg(20)->Iterations(1);
-BENCHMARK_CAPTURE(CheckReplicas, told, true)->Arg(1'000)->Arg(100'000)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(CheckReplicas, untold, false)->Arg(1'000)->Arg(100'000)->Unit(benchmark::kMillisecond);
 
 // --- the end of a long trace
 
@@ -170,8 +159,6 @@ void Explain(benchmark::State& state) {
     state.ResumeTiming();
   }
 }
-BENCHMARK(Explain)->Name("Explain/tiny")->Arg(100)->Iterations(1);
-BENCHMARK(Explain)->Name("Explain/behind")->Arg(1'000)->Arg(1'000'000)->Iterations(1)->Unit(benchmark::kMillisecond);
 
 double PeakKb() {
   rusage usage{};
@@ -193,8 +180,26 @@ void Memory(benchmark::State& state) {
   }
   state.SetItemsProcessed(state.range(0) * state.iterations());
 }
-BENCHMARK(Memory)->Name("Memory/tiny")->Arg(100)->Iterations(1);
-BENCHMARK(Memory)->Name("Memory/events")->Arg(300'000)->Iterations(1)->Unit(benchmark::kMillisecond);
+
+void Register() {
+#define KELPIE_PARTIAL(name, ...)                                                                \
+  BENCHMARK_CAPTURE(CheckPartial, name, __VA_ARGS__)->Arg(1'000)->Unit(benchmark::kMillisecond); \
+  BENCHMARK_CAPTURE(CheckPartial, name, __VA_ARGS__)->Arg(100'000)->Unit(benchmark::kMillisecond)
+  BENCHMARK_CAPTURE(CheckPartial, tiny, LeaveArgument)->Arg(20)->Iterations(1);
+  KELPIE_PARTIAL(all_told, LeaveNothing);
+  KELPIE_PARTIAL(argument_missing, LeaveArgument);
+  KELPIE_PARTIAL(requests_hidden, LeaveVariable("requests"));
+  KELPIE_PARTIAL(beliefs_hidden, LeaveVariable("nodeBeliefs"));
+#undef KELPIE_PARTIAL
+  BENCHMARK_CAPTURE(CheckReplicas, tiny, false)->Arg(20)->Iterations(1);
+  BENCHMARK_CAPTURE(CheckReplicas, told, true)->Arg(1'000)->Arg(100'000)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(CheckReplicas, untold, false)->Arg(1'000)->Arg(100'000)->Unit(benchmark::kMillisecond);
+  BENCHMARK(Explain)->Name("Explain/tiny")->Arg(100)->Iterations(1);
+  BENCHMARK(Explain)->Name("Explain/behind")->Arg(1'000)->Arg(1'000'000)->Iterations(1)->Unit(benchmark::kMillisecond);
+  BENCHMARK(Memory)->Name("Memory/tiny")->Arg(100)->Iterations(1);
+  BENCHMARK(Memory)->Name("Memory/events")->Arg(300'000)->Iterations(1)->Unit(benchmark::kMillisecond);
+}
+const Suite kSuite("partial_bench", Register);
 
 }  // namespace
-}  // namespace kelpie::bench
+}  // namespace kelpie::bench::partial_bench

@@ -7,10 +7,11 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
+#include "bench/suite.h"
 #include "bench/support.h"
 #include "tests/support/places.h"
 
-namespace kelpie::bench {
+namespace kelpie::bench::process_bench {
 namespace {
 
 std::string Program(const std::string& name) {
@@ -72,9 +73,6 @@ void CheckLease(benchmark::State& state, std::uint64_t events_min) {
   state.SetItemsProcessed(static_cast<std::int64_t>(events) * state.iterations());
   state.counters["events"] = static_cast<double>(events);
 }
-BENCHMARK_CAPTURE(CheckLease, tiny, 50)->UseRealTime()->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(CheckLease, 1000_events, 1000)->UseRealTime()->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(CheckLease, 20000_events, 20'000)->UseRealTime()->Unit(benchmark::kMillisecond);
 
 // The same from frames, and long enough that the start of the process hardly counts: what a checked
 // event costs.
@@ -92,8 +90,6 @@ void CheckLeaseFrames(benchmark::State& state, std::uint64_t events_min) {
   state.SetItemsProcessed(static_cast<std::int64_t>(events) * state.iterations());
   state.counters["events"] = static_cast<double>(events);
 }
-BENCHMARK_CAPTURE(CheckLeaseFrames, tiny, 50)->UseRealTime()->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(CheckLeaseFrames, 150000_events, 150'000)->UseRealTime()->Unit(benchmark::kMillisecond);
 
 // A run of one system and its check against all specifications that say something of it.
 void SimulateAndCheck(benchmark::State& state, const std::string& system, std::uint64_t steps) {
@@ -111,32 +107,41 @@ void SimulateAndCheck(benchmark::State& state, const std::string& system, std::u
   state.SetItemsProcessed(static_cast<std::int64_t>(events) * state.iterations());
   state.counters["events"] = static_cast<double>(events);
 }
-BENCHMARK_CAPTURE(SimulateAndCheck, tiny, "lease", 100)->UseRealTime()->Unit(benchmark::kMillisecond);
-#define KELPIE_SYSTEM(name) \
-  BENCHMARK_CAPTURE(SimulateAndCheck, name, #name, 60'000)->UseRealTime()->Unit(benchmark::kMillisecond)
-KELPIE_SYSTEM(lease);
-KELPIE_SYSTEM(membership);
-KELPIE_SYSTEM(migration);
-KELPIE_SYSTEM(ownership);
-KELPIE_SYSTEM(registry);
-KELPIE_SYSTEM(log);
-KELPIE_SYSTEM(agent);
-KELPIE_SYSTEM(store);
-#undef KELPIE_SYSTEM
 
 // The least that any verb costs.
 void Start(benchmark::State& state, const std::string& arguments) {
   RunMeasured(state, "'" + Program("kelpie-checker") + "' " + arguments, "the program does not start");
 }
-BENCHMARK_CAPTURE(Start, tiny_help, "check --help")->UseRealTime()->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(Start, help, "check --help")->UseRealTime()->Unit(benchmark::kMillisecond);
 
 // The front end as a user meets it: process start, reading, resolving.
 void ParseLease(benchmark::State& state) {
   RunMeasured(state, "'" + Program("kelpie-checker") + "' parse '" + kSourceDir + "/tla/specs/KelpieLease.tla'",
               "the specification does not parse");
 }
-BENCHMARK(ParseLease)->UseRealTime()->Unit(benchmark::kMillisecond);
+
+void Register() {
+  BENCHMARK_CAPTURE(CheckLease, tiny, 50)->UseRealTime()->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(CheckLease, 1000_events, 1000)->UseRealTime()->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(CheckLease, 20000_events, 20'000)->UseRealTime()->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(CheckLeaseFrames, tiny, 50)->UseRealTime()->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(CheckLeaseFrames, 150000_events, 150'000)->UseRealTime()->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(SimulateAndCheck, tiny, "lease", 100)->UseRealTime()->Unit(benchmark::kMillisecond);
+#define KELPIE_SYSTEM(name) \
+  BENCHMARK_CAPTURE(SimulateAndCheck, name, #name, 60'000)->UseRealTime()->Unit(benchmark::kMillisecond)
+  KELPIE_SYSTEM(lease);
+  KELPIE_SYSTEM(membership);
+  KELPIE_SYSTEM(migration);
+  KELPIE_SYSTEM(ownership);
+  KELPIE_SYSTEM(registry);
+  KELPIE_SYSTEM(log);
+  KELPIE_SYSTEM(agent);
+  KELPIE_SYSTEM(store);
+#undef KELPIE_SYSTEM
+  BENCHMARK_CAPTURE(Start, tiny_help, "check --help")->UseRealTime()->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(Start, help, "check --help")->UseRealTime()->Unit(benchmark::kMillisecond);
+  BENCHMARK(ParseLease)->UseRealTime()->Unit(benchmark::kMillisecond);
+}
+const Suite kSuite("process_bench", Register);
 
 }  // namespace
-}  // namespace kelpie::bench
+}  // namespace kelpie::bench::process_bench

@@ -6,10 +6,11 @@
 #include <string>
 #include <utility>
 
+#include "bench/suite.h"
 #include "bench/support.h"
 #include "trace/record/live_recorder.h"
 
-namespace kelpie::bench {
+namespace kelpie::bench::record_bench {
 namespace {
 
 namespace record = trace::record;
@@ -113,11 +114,6 @@ void Emit(benchmark::State& state, std::int64_t batch, Form form) {
   Require(rig.recorder.counters().lost_count == 0, "events were lost");
   Finish(rig, static_cast<std::uint64_t>(number));
 }
-BENCHMARK_CAPTURE(Emit, tiny, 64, Form::kNames);
-// Draining between the batches takes a hundred times as long as they do.
-BENCHMARK_CAPTURE(Emit, names, kBatch, Form::kNames)->Iterations(30);
-BENCHMARK_CAPTURE(Emit, inline_text, kBatch, Form::kText)->Iterations(30);
-BENCHMARK_CAPTURE(Emit, whole_event, kBatch, Form::kWhole)->Iterations(10);
 
 // Several threads on one node: they share the word that gives out seq.
 Rig* shared_rig = nullptr;
@@ -147,7 +143,6 @@ void EmitThreads(benchmark::State& state) {
     delete shared_rig;
   }
 }
-BENCHMARK(EmitThreads)->Threads(1)->Threads(2)->Iterations(20);
 
 // The rings that are full of events, to frames in a file.
 void DrainRing(benchmark::State& state, std::int64_t batch) {
@@ -162,8 +157,6 @@ void DrainRing(benchmark::State& state, std::int64_t batch) {
   Report(state, batch);
   Finish(rig, static_cast<std::uint64_t>(number));
 }
-BENCHMARK_CAPTURE(DrainRing, tiny, 64);
-BENCHMARK_CAPTURE(DrainRing, one_ring, kBatch);
 
 // A ring of the usual size that nobody keeps empty. Waiting: as fast as the drain. Counting:
 // what an event costs that is lost.
@@ -180,7 +173,6 @@ void FullRingWaits(benchmark::State& state) {
   state.counters["wait_share"] = static_cast<double>(counters.wait_ns) / static_cast<double>(number);  // ns an event
   Finish(rig, static_cast<std::uint64_t>(number));
 }
-BENCHMARK(FullRingWaits)->UseRealTime();
 
 void FullRingCounts(benchmark::State& state) {
   Rig rig({.when_full = record::FullPolicy::kCount, .ring_bytes = 4096, .has_drain_thread = false});
@@ -192,7 +184,20 @@ void FullRingCounts(benchmark::State& state) {
   Require(rig.recorder.counters().lost_count > 0, "no event was lost");
   Finish(rig, static_cast<std::uint64_t>(number));
 }
-BENCHMARK(FullRingCounts);
+
+void Register() {
+  BENCHMARK_CAPTURE(Emit, tiny, 64, Form::kNames);
+  // Draining between the batches takes a hundred times as long as they do.
+  BENCHMARK_CAPTURE(Emit, names, kBatch, Form::kNames)->Iterations(30);
+  BENCHMARK_CAPTURE(Emit, inline_text, kBatch, Form::kText)->Iterations(30);
+  BENCHMARK_CAPTURE(Emit, whole_event, kBatch, Form::kWhole)->Iterations(10);
+  BENCHMARK(EmitThreads)->Threads(1)->Threads(2)->Iterations(20);
+  BENCHMARK_CAPTURE(DrainRing, tiny, 64);
+  BENCHMARK_CAPTURE(DrainRing, one_ring, kBatch);
+  BENCHMARK(FullRingWaits)->UseRealTime();
+  BENCHMARK(FullRingCounts);
+}
+const Suite kSuite("record_bench", Register);
 
 }  // namespace
-}  // namespace kelpie::bench
+}  // namespace kelpie::bench::record_bench

@@ -1,10 +1,11 @@
 // The reference cluster in its simulated world, events into memory.
 #include <benchmark/benchmark.h>
 
+#include "bench/suite.h"
 #include "bench/support.h"
 #include "impl/cluster/cluster.h"
 
-namespace kelpie::bench {
+namespace kelpie::bench::simulate_bench {
 namespace {
 
 void Simulate(benchmark::State& state, std::uint64_t steps, std::size_t nodes) {
@@ -22,9 +23,13 @@ void Simulate(benchmark::State& state, std::uint64_t steps, std::size_t nodes) {
   state.SetItemsProcessed(static_cast<std::int64_t>(steps) * state.iterations());
   state.counters["events"] = static_cast<double>(events);
 }
-BENCHMARK_CAPTURE(Simulate, tiny, 50, 2);
-BENCHMARK_CAPTURE(Simulate, 3_nodes_3000_steps, 3000, 3)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(Simulate, 20_nodes_3000_steps, 3000, 20)->Unit(benchmark::kMillisecond);
+
+void Register() {
+  BENCHMARK_CAPTURE(Simulate, tiny, 50, 2);
+  BENCHMARK_CAPTURE(Simulate, 3_nodes_3000_steps, 3000, 3)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(Simulate, 20_nodes_3000_steps, 3000, 20)->Unit(benchmark::kMillisecond);
+}
+const Suite kSuite("simulate_bench", Register);
 
 }  // namespace
-}  // namespace kelpie::bench
+}  // namespace kelpie::bench::simulate_bench

@@ -10,10 +10,11 @@
 #include <vector>
 
 #include "bench/all_threads.h"
+#include "bench/suite.h"
 #include "bench/support.h"
 #include "impl/rocks/rocks_store.h"
 
-namespace kelpie {
+namespace kelpie::bench::store_bench {
 namespace {
 
 // What a renewal is: compares the session's row and writes it.
@@ -125,20 +126,23 @@ void ReadRange(benchmark::State& state, std::uint64_t rows) {
   }
 }
 
-BENCHMARK_CAPTURE(ReadRange, tiny, 100);
-BENCHMARK_CAPTURE(ReadRange, beside_1000, 1000)->Unit(benchmark::kMicrosecond);
-BENCHMARK_CAPTURE(ReadRange, beside_1000000, 1'000'000)->Unit(benchmark::kMicrosecond);
-BENCHMARK_CAPTURE(ClaimActors, tiny, 100, true, 2, 5)->Apply(bench::OfAllThreads);
-BENCHMARK_CAPTURE(ClaimActors, 1_caller, 1000, false, 1, 500)->Apply(bench::OfAllThreads);
-BENCHMARK_CAPTURE(ClaimActors, of_1000, 1000, false, 16, 2000)->Apply(bench::OfAllThreads);
-BENCHMARK_CAPTURE(ClaimActors, of_1000000, 1'000'000, false, 16, 2000)->Apply(bench::OfAllThreads);
-BENCHMARK_CAPTURE(ClaimActors, synced_256, 10'000, true, 256, 50)->Apply(bench::OfAllThreads);
-BENCHMARK_CAPTURE(RenewLeases, tiny, true, 4, 5)->Apply(bench::OfAllThreads);
-BENCHMARK_CAPTURE(RenewLeases, synced_1, true, 1, 500)->Apply(bench::OfAllThreads);
-BENCHMARK_CAPTURE(RenewLeases, synced_16, true, 16, 200)->Apply(bench::OfAllThreads);
-BENCHMARK_CAPTURE(RenewLeases, synced_256, true, 256, 100)->Apply(bench::OfAllThreads);
-BENCHMARK_CAPTURE(RenewLeases, unsynced_16, false, 16, 2000)->Apply(bench::OfAllThreads);
-BENCHMARK_CAPTURE(RenewLeases, unsynced_256, false, 256, 400)->Apply(bench::OfAllThreads);
+void Register() {
+  BENCHMARK_CAPTURE(ReadRange, tiny, 100);
+  BENCHMARK_CAPTURE(ReadRange, beside_1000, 1000)->Unit(benchmark::kMicrosecond);
+  BENCHMARK_CAPTURE(ReadRange, beside_1000000, 1'000'000)->Unit(benchmark::kMicrosecond);
+  BENCHMARK_CAPTURE(ClaimActors, tiny, 100, true, 2, 5)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(ClaimActors, 1_caller, 1000, false, 1, 500)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(ClaimActors, of_1000, 1000, false, 16, 2000)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(ClaimActors, of_1000000, 1'000'000, false, 16, 2000)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(ClaimActors, synced_256, 10'000, true, 256, 50)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(RenewLeases, tiny, true, 4, 5)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(RenewLeases, synced_1, true, 1, 500)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(RenewLeases, synced_16, true, 16, 200)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(RenewLeases, synced_256, true, 256, 100)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(RenewLeases, unsynced_16, false, 16, 2000)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(RenewLeases, unsynced_256, false, 256, 400)->Apply(OfAllThreads);
+}
+const Suite kSuite("store_bench", Register);
 
 }  // namespace
-}  // namespace kelpie
+}  // namespace kelpie::bench::store_bench

@@ -3,12 +3,13 @@
 
 #include <fstream>
 
+#include "bench/suite.h"
 #include "bench/support.h"
 #include "trace/file/trace_reader.h"
 #include "trace/file/trace_writer.h"
 #include "trace/order/merged_trace.h"
 
-namespace kelpie::bench {
+namespace kelpie::bench::trace_read_bench {
 namespace {
 
 using trace::Value;
@@ -107,10 +108,6 @@ const trace::file::WriterOptions kLines{.format = trace::file::Format::kJsonLine
 const trace::file::WriterOptions kFrames{.format = trace::file::Format::kKtrace};
 const trace::file::WriterOptions kBlocks{.format = trace::file::Format::kKtrace,
                                          .compression = trace::file::Compression::kZstd};
-BENCHMARK_CAPTURE(ReadFile, tiny, 10, kLines);
-BENCHMARK_CAPTURE(ReadFile, jsonl_10000, 10'000, kLines)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(ReadFile, ktrace_10000, 10'000, kFrames)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(ReadFile, zstd_10000, 10'000, kBlocks)->Unit(benchmark::kMillisecond);
 
 // Each event made anew, for who keeps events.
 void ReadAnew(benchmark::State& state, std::uint64_t count) {
@@ -130,7 +127,6 @@ void ReadAnew(benchmark::State& state, std::uint64_t count) {
   }
   state.SetItemsProcessed(static_cast<std::int64_t>(count) * state.iterations());
 }
-BENCHMARK_CAPTURE(ReadAnew, ktrace_10000, 10'000)->Unit(benchmark::kMillisecond);
 
 // To an event near the end by the index, and back to the caller.
 void Seek(benchmark::State& state, std::uint64_t count) {
@@ -143,8 +139,6 @@ void Seek(benchmark::State& state, std::uint64_t count) {
     Require(there.ok() && *there, "the event is missing");
   }
 }
-BENCHMARK_CAPTURE(Seek, tiny, 10);
-BENCHMARK_CAPTURE(Seek, index_100000, 100'000)->Unit(benchmark::kMicrosecond);
 
 // How much more memory the process had at its peak while it read, in kilobytes.
 void ReadMemory(benchmark::State& state, std::uint64_t count, const trace::file::WriterOptions& options) {
@@ -160,11 +154,6 @@ void ReadMemory(benchmark::State& state, std::uint64_t count, const trace::file:
   }
   state.counters["peak_growth_kb"] = static_cast<double>(growth);
 }
-BENCHMARK_CAPTURE(ReadMemory, tiny, 10, kFrames);
-BENCHMARK_CAPTURE(ReadMemory, ktrace_100000, 100'000, kFrames)->Iterations(1)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(ReadMemory, ktrace_1000000, 1'000'000, kFrames)->Iterations(1)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(ReadMemory, zstd_100000, 100'000, kBlocks)->Iterations(1)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(ReadMemory, zstd_1000000, 1'000'000, kBlocks)->Iterations(1)->Unit(benchmark::kMillisecond);
 
 void Merge(benchmark::State& state, std::uint64_t node_count, std::uint64_t count,
            const trace::file::WriterOptions& options) {
@@ -185,9 +174,25 @@ void Merge(benchmark::State& state, std::uint64_t node_count, std::uint64_t coun
   }
   state.SetItemsProcessed(static_cast<std::int64_t>(count) * state.iterations());
 }
-BENCHMARK_CAPTURE(Merge, tiny, 2, 20, kLines);
-BENCHMARK_CAPTURE(Merge, 5_nodes_jsonl_10000, 5, 10'000, kLines)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(Merge, 5_nodes_ktrace_10000, 5, 10'000, kFrames)->Unit(benchmark::kMillisecond);
+
+void Register() {
+  BENCHMARK_CAPTURE(ReadFile, tiny, 10, kLines);
+  BENCHMARK_CAPTURE(ReadFile, jsonl_10000, 10'000, kLines)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(ReadFile, ktrace_10000, 10'000, kFrames)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(ReadFile, zstd_10000, 10'000, kBlocks)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(ReadAnew, ktrace_10000, 10'000)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(Seek, tiny, 10);
+  BENCHMARK_CAPTURE(Seek, index_100000, 100'000)->Unit(benchmark::kMicrosecond);
+  BENCHMARK_CAPTURE(ReadMemory, tiny, 10, kFrames);
+  BENCHMARK_CAPTURE(ReadMemory, ktrace_100000, 100'000, kFrames)->Iterations(1)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(ReadMemory, ktrace_1000000, 1'000'000, kFrames)->Iterations(1)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(ReadMemory, zstd_100000, 100'000, kBlocks)->Iterations(1)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(ReadMemory, zstd_1000000, 1'000'000, kBlocks)->Iterations(1)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(Merge, tiny, 2, 20, kLines);
+  BENCHMARK_CAPTURE(Merge, 5_nodes_jsonl_10000, 5, 10'000, kLines)->Unit(benchmark::kMillisecond);
+  BENCHMARK_CAPTURE(Merge, 5_nodes_ktrace_10000, 5, 10'000, kFrames)->Unit(benchmark::kMillisecond);
+}
+const Suite kSuite("trace_read_bench", Register);
 
 }  // namespace
-}  // namespace kelpie::bench
+}  // namespace kelpie::bench::trace_read_bench

@@ -12,11 +12,12 @@
 #include <vector>
 
 #include "bench/all_threads.h"
+#include "bench/suite.h"
 #include "bench/support.h"
 #include "impl/rocks/rocks_store.h"
 #include "trace/record/live_recorder.h"
 
-namespace kelpie::bench {
+namespace kelpie::bench::traced_bench {
 namespace {
 
 template <typename T>
@@ -97,9 +98,13 @@ void TracedRenewals(benchmark::State& state, int callers, std::uint64_t each) {
   state.counters["emitting_thread"] = with.emitting / without.emitting;
   state.counters["throughput"] = without.wall / with.wall;
 }
-BENCHMARK_CAPTURE(TracedRenewals, tiny, 2, 10)->Apply(OfAllThreads);
-BENCHMARK_CAPTURE(TracedRenewals, 1_caller, 1, 20'000)->Apply(OfAllThreads);
-BENCHMARK_CAPTURE(TracedRenewals, 16_callers, 16, 4'000)->Apply(OfAllThreads);
+
+void Register() {
+  BENCHMARK_CAPTURE(TracedRenewals, tiny, 2, 10)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(TracedRenewals, 1_caller, 1, 20'000)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(TracedRenewals, 16_callers, 16, 4'000)->Apply(OfAllThreads);
+}
+const Suite kSuite("traced_bench", Register);
 
 }  // namespace
-}  // namespace kelpie::bench
+}  // namespace kelpie::bench::traced_bench

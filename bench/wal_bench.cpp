@@ -12,12 +12,13 @@
 #include <vector>
 
 #include "bench/all_threads.h"
+#include "bench/suite.h"
 #include "bench/support.h"
 #include "impl/machines/wal/operation.h"
 #include "impl/wal/group_log.h"
 #include "impl/wal/posix_folder.h"
 
-namespace kelpie {
+namespace kelpie::bench::wal_bench {
 namespace {
 
 constexpr std::size_t kPayloadBytes = 1024;
@@ -151,15 +152,18 @@ void Recovery(benchmark::State& state, std::uint64_t bytes) {
   state.SetBytesProcessed(static_cast<std::int64_t>(written) * state.iterations());
 }
 
-BENCHMARK_CAPTURE(LogAppends, tiny, 4, 5)->Apply(bench::OfAllThreads);
-BENCHMARK_CAPTURE(Recovery, tiny, 20'000)->Apply(bench::OfAllThreads);
-BENCHMARK_CAPTURE(RawAppends, one, 1000)->Apply(bench::OfAllThreads);
-BENCHMARK_CAPTURE(LogAppends, 1_caller, 1, 1000)->Apply(bench::OfAllThreads);
-BENCHMARK_CAPTURE(LogAppends, 16_callers, 16, 200)->Apply(bench::OfAllThreads);
-BENCHMARK_CAPTURE(RocksAppends, 16_callers, 16, 200)->Apply(bench::OfAllThreads);
-BENCHMARK_CAPTURE(LogAppends, 64_callers, 64, 100)->Apply(bench::OfAllThreads);
-BENCHMARK_CAPTURE(RocksAppends, 64_callers, 64, 100)->Apply(bench::OfAllThreads);
-BENCHMARK_CAPTURE(Recovery, 64_MiB, std::uint64_t{64} << 20U)->Apply(bench::OfAllThreads);
+void Register() {
+  BENCHMARK_CAPTURE(LogAppends, tiny, 4, 5)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(Recovery, tiny, 20'000)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(RawAppends, one, 1000)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(LogAppends, 1_caller, 1, 1000)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(LogAppends, 16_callers, 16, 200)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(RocksAppends, 16_callers, 16, 200)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(LogAppends, 64_callers, 64, 100)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(RocksAppends, 64_callers, 64, 100)->Apply(OfAllThreads);
+  BENCHMARK_CAPTURE(Recovery, 64_MiB, std::uint64_t{64} << 20U)->Apply(OfAllThreads);
+}
+const Suite kSuite("wal_bench", Register);
 
 }  // namespace
-}  // namespace kelpie
+}  // namespace kelpie::bench::wal_bench

@@ -9,6 +9,14 @@ function(kelpie_unity target)
   set_target_properties(${target} PROPERTIES UNITY_BUILD ${KELPIE_UNITY} UNITY_BUILD_BATCH_SIZE 40)
 endfunction()
 
+# kelpie_program_alias(name program): `name` is a target that builds the program, and a link to it in bin/.
+function(kelpie_program_alias name program)
+  add_custom_target(${name})
+  add_dependencies(${name} ${program})
+  file(MAKE_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  file(CREATE_LINK ${program} ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/${name} SYMBOLIC)
+endfunction()
+
 # Small cold libraries that share one unit, because a unit costs seconds however little it holds. No library outside a
 # group may lie between two of its members. Their targets are interfaces of the library kelpie_unit_<first member>.
 set(kelpie_shared_units
@@ -54,6 +62,9 @@ set(kelpie_cold_sources
   "checker/observe/(.*/)?(candidate_ranking|formula_inspector|predicate_import|word_rewriting)"
   "checker/observe/(.*/)?(signatures|type_graph|type_inference)"
   "checker/observe/(.*/)?(branch_plan|(mapping_)?(declarations|formula))")
+
+# g++ limits inlining per translation unit, and a unity build reaches the default limit before the hot loops.
+set(kelpie_hot_inlining $<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=120>)
 
 # The sanitized tests spend less time running cold code than the compiler needs to optimise it. They run the parser
 # and the compiler of specifications too often for that.
@@ -110,9 +121,8 @@ function(kelpie_optimise target library)
       continue()
     endif()
     set_property(TARGET ${target} PROPERTY KELPIE_IS_HOT ON)
-    # g++ limits inlining per translation unit, and a unity build reaches the default limit before the hot loops.
     if(NOT kind STREQUAL "step")
-      target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=120>)
+      target_compile_options(${target} PRIVATE ${kelpie_hot_inlining})
     endif()
     if(NOT kind STREQUAL "state")
       target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O2>)
