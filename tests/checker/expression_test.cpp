@@ -78,13 +78,6 @@ class Expressions : public ExpressionTest {
   std::shared_ptr<Files> files_ = std::make_shared<Files>();
 };
 
-// Where we answer and TLC does not, on purpose; see docs/tlc.md and checker/tlc/differences.md.
-bool IsDeliberate(const Row& row, const Answer& answer) {
-  if (row.value == "overflow") return answer.value.has_value();  // TLC stops at 32 bits
-  // TLC's own class refuses what the definition allows (a record as a function), or makes the whole set to ask it.
-  return row.value == "refused" && answer.value.has_value();
-}
-
 void Expressions::CompareOurs(const Row& row, const Answer& answer) {
   if (row.ours == "error") {
     EXPECT_FALSE(answer.value) << row.expression << "\n  ours: " << ToString(*answer.value);
@@ -120,16 +113,15 @@ void Expressions::Compare(const std::string& table) {
     if (row.result == "ok") {
       const Answer expected = Evaluate(row.value);
       ASSERT_TRUE(expected.value) << row.value << " " << expected.error;
-      if (!answer.value && IsDeliberate(row, answer)) continue;
       if (!answer.value) {
         ADD_FAILURE() << row.expression << "\n  TLC: " << row.value << "\n  ours: " << answer.error;
       } else {
         EXPECT_TRUE(Same(*answer.value, *expected.value))
             << row.expression << "\n  TLC: " << row.value << "\n  ours: " << ToString(*answer.value);
       }
-    } else if (answer.value && !IsDeliberate(row, answer)) {
+    } else if (answer.value) {
       ADD_FAILURE() << row.expression << "\n  TLC: error " << row.value << "\n  ours: " << ToString(*answer.value);
-    } else if (!answer.value) {
+    } else {
       EXPECT_EQ(row.value == "parse", answer.error.rfind("parse", 0) == 0) << row.expression << "\n" << answer.error;
     }
   }
