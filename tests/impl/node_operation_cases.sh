@@ -285,7 +285,7 @@ is_unused() { ! grep -xFf <(printf '%s\n' "$@") <(readlink /proc/[0-9]*/ns/net 2
 test_torture_namespaces() {
   local before namespaces
   before=$(machine_network)
-  in_namespaces --store etcd --minutes 0 --faults cut,one_way_partition --out run
+  in_namespaces --store etcd --minutes 0 --faults cut,one_way_partition,isolate_etcd_leader --out run
   at_least takeovers 1
 
   # A script's background job ignores SIGINT unless it is told otherwise.
