@@ -1,5 +1,8 @@
 // `check` where more than one order of events was possible: what is told before the end, steps of several nodes, one
 // way after another.
+#include <poll.h>
+#include <sys/inotify.h>
+
 #include <functional>
 #include <thread>
 
@@ -9,6 +12,32 @@ namespace kelpie::cli::early_test {
 namespace {
 
 using nlohmann::json;
+
+// Sees a file being opened, from the construction on.
+class OpenWatch {
+ public:
+  explicit OpenWatch(const std::string& path) : fd_(inotify_init1(IN_CLOEXEC)) {
+    // The closings keep the kernel from merging consecutive openings.
+    EXPECT_GE(inotify_add_watch(fd_, path.c_str(), IN_OPEN | IN_CLOSE_NOWRITE), 0);
+  }
+  OpenWatch(const OpenWatch&) = delete;
+  OpenWatch& operator=(const OpenWatch&) = delete;
+  ~OpenWatch() { close(fd_); }
+
+  // False: the file was not touched for a minute.
+  [[nodiscard]] bool WaitForOpenings(int count) const {
+    pollfd readable{.fd = fd_, .events = POLLIN};
+    while (count > 0) {
+      inotify_event event{};
+      if (poll(&readable, 1, 60'000) != 1 || read(fd_, &event, sizeof event) != sizeof event) return false;
+      if ((event.mask & IN_OPEN) != 0) --count;
+    }
+    return true;
+  }
+
+ private:
+  int fd_;
+};
 
 class EarlyTest : public CliTest {
  protected:
@@ -55,8 +84,10 @@ TEST_F(EarlyTest, AListedNodeIsWaitedFor) {
   Write("run/n1.1.jsonl", Header("n1", nodes) + Of("n1", 1, Shows("Up", "x", 1) + R"(,"versions":{"w":1})") +
                               Of("n1", 2, Shows("Up", "x", 3) + R"(,"versions":{"w":3})") +
                               Of("n1", 3, R"("kind":"end")"));
+  const OpenWatch watch(Path("run/n1.1.jsonl"));
   const VerbRun run = Follow("run", [&] {
-    std::this_thread::sleep_for(std::chrono::milliseconds(300));
+    // A waiting checker reads the header again and again. One that does not wait has listed the folder by then.
+    EXPECT_TRUE(watch.WaitForOpenings(20));
     Append("run/n2.1.jsonl", Header("n2", nodes) + Of("n2", 1, Shows("Up", "x", 2) + R"(,"versions":{"w":2})") +
                                  Of("n2", 2, R"("kind":"end")"));
   });

@@ -1,6 +1,7 @@
 """Adapters that cannot start, die, hang or break the protocol; and that none of their processes is left."""
 import os
 import pty
+import shutil
 import signal
 import subprocess
 import time
@@ -20,6 +21,20 @@ class FaultsTest(DriveTest):
         text = self.text(code, *options)
         for part in parts:
             self.assertIn(part, text)
+
+    def time_out(self, has_answered, *options):
+        """The text of a drive that ends at a short --timeout. That limit also applies to the adapter's start, so on a
+        slow machine it is raised until the adapter has answered in time."""
+        for seconds in 0.3, 3, 30:
+            shutil.rmtree(self.root / "out", ignore_errors=True)
+            text = self.text(2, "--timeout", seconds, "--out", "out", *options)
+            if has_answered():
+                return text
+        self.fail(f"the adapter never answered\n{text}")
+
+    def saved(self, name):
+        path = self.root / "out" / name
+        return path.read_text() if path.exists() else ""
 
     def test_an_adapter_that_cannot_start(self):
         self.command = ["./missing"]
@@ -74,13 +89,16 @@ class FaultsTest(DriveTest):
         self.assertIn("signal 11", self.violation()["failure"]["adapter_exit"])
 
     def test_a_hang_is_inconclusive_and_the_run_is_kept(self):
-        self.script(f"echo '{HELLO}'; read line; echo {{}}; sleep 100")
-        self.assert_says(2, ["--timeout", 0.3, "--out", "out"], "--timeout", "flush")
-        self.assertEqual(self.events("out/run.jsonl")[-1]["outcome"], "unknown")
+        for start in "", "sleep 0.5;":
+            self.script(f"{start} echo '{HELLO}'; read line; echo {{}}; sleep 100")
+            text = self.time_out(lambda: '"Read"' in self.saved("run.jsonl"))
+            self.assertIn("--timeout", text)
+            self.assertIn("flush", text)
+            self.assertEqual(self.events("out/run.jsonl")[-1]["outcome"], "unknown")
 
     def test_floods_have_limits(self):
         self.script(f"echo '{HELLO}'; yes chatter")
-        self.assert_says(2, ["--timeout", 0.3, "--out", "out", "--max-log", 1000], "| chatter")
+        self.assertIn("| chatter", self.time_out(lambda: "chatter" in self.saved("adapter.log"), "--max-log", 1000))
         self.assertLess((self.root / "out/adapter.log").stat().st_size, 1100)
         self.script(f"echo '{HELLO}'; yes | tr -d '\\n'")
         self.assert_says(3, ["--max-line", 100000], "longer than 100000 bytes", "--max-line")

@@ -89,6 +89,10 @@ class StrategiesTest(DriveTest):
         self.counter()
         self.assertGreater(self.drive(0, "--seconds", 0.3)["runs"], 0)
 
+    def test_seconds_do_not_end_the_first_run(self):
+        self.counter("if action == 'init': time.sleep(0.5)")
+        self.assertEqual(self.drive(0, "--seconds", 0.3)["runs"], 1)
+
 
 class ShrinkingTest(DriveTest):
     def test_an_input_that_only_the_system_needs_is_kept(self):
