@@ -10,10 +10,13 @@
 # are found without it: glibc allocates them, and they hang from what is searched.
 set(kelpie_sanitizer_environment ASAN_OPTIONS=intercept_tls_get_addr=0)
 
-# Programs of these folders of tests/ are built and run by the preset fuzz too (label sanitized), and those that say
-# SANITIZED.
-option(KELPIE_SANITIZE_ALL "Preset fuzz: also the tests of tests/cli that say SANITIZED, for the night" OFF)
-set(kelpie_sanitized_folders support tla trace checker)
+# The tests of these folders have the label `sanitized`, and the preset fuzz builds and runs them. Compiling the checker
+# under sanitizers takes long, so the tests that need it get the label only at night, in the preset sanitize-all.
+option(KELPIE_SANITIZE_ALL "Also label tests/checker and the tests that say SANITIZED, and shorten no test" OFF)
+set(kelpie_sanitized_folders support tla trace)
+if(KELPIE_SANITIZE_ALL)
+  list(APPEND kelpie_sanitized_folders checker)
+endif()
 
 # For kelpie_covers: what a test of `explore` or `tlc` covers.
 set(kelpie_model_checker tla trace/io trace/options checker/base checker/value checker/program checker/eval
@@ -30,11 +33,17 @@ function(kelpie_add_test_executable program is_optimised)
   target_compile_options(${program} PRIVATE $<IF:$<BOOL:${is_optimised}>,${kelpie_test_optimisation},-O0>)
 endfunction()
 
-# kelpie_test_program(name [OPTIMISED] [REPLACES target]): the program of the kelpie_test calls that follow in this
-# folder. Its files are compiled together, so each *_test.cpp puts its tests in a namespace named after the file.
-# REPLACES names a library whose code the program defines itself.
+# kelpie_test_program(name [OPTIMISED] [REPLACES target] [IN program]): the program of the kelpie_test calls that follow
+# in this folder. Its files are compiled together, so each *_test.cpp puts its tests in a namespace named after the file.
+# REPLACES names a library whose code the program defines itself. IN names a program that several small folders share;
+# `name` is then another name of it.
 function(kelpie_test_program program)
-  cmake_parse_arguments(ARG "OPTIMISED" "REPLACES" "" ${ARGN})
+  cmake_parse_arguments(ARG "OPTIMISED" "REPLACES;IN" "" ${ARGN})
+  if(ARG_IN)
+    kelpie_program_alias(${program} ${ARG_IN})
+    set(kelpie_folder_program ${ARG_IN} PARENT_SCOPE)
+    return()
+  endif()
   kelpie_add_test_executable(${program} ${ARG_OPTIMISED})
   kelpie_unity(${program})
   set_target_properties(${program} PROPERTIES UNITY_BUILD_BATCH_SIZE 32)
@@ -49,11 +58,13 @@ function(kelpie_test name)
   if(ARG_ALONE OR NOT kelpie_folder_program)
     set(program ${name})
     kelpie_add_test_executable(${program} OFF)
+    kelpie_unity(${program})
   else()
     set(program ${kelpie_folder_program})
   endif()
   get_property(sources TARGET ${program} PROPERTY SOURCES)
-  list(APPEND sources ${ARG_SOURCES})
+  list(TRANSFORM ARG_SOURCES PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/ OUTPUT_VARIABLE added)
+  list(APPEND sources ${added})
   list(REMOVE_DUPLICATES sources)
   set_property(TARGET ${program} PROPERTY SOURCES ${sources})
   list(TRANSFORM ARG_DEPENDS REPLACE "/" "_")
@@ -74,8 +85,11 @@ function(kelpie_test name)
   if(NOT ARG_TIMEOUT)
     set(ARG_TIMEOUT 600)
   endif()
-  if(KELPIE_SANITIZE)
-    math(EXPR ARG_TIMEOUT "4 * ${ARG_TIMEOUT}")  # against hangs alone: a busy machine is no failure
+  # Against hangs alone: a busy machine is no failure.
+  if(KELPIE_SANITIZE_ALL)
+    math(EXPR ARG_TIMEOUT "16 * ${ARG_TIMEOUT}")
+  elseif(KELPIE_SANITIZE)
+    math(EXPR ARG_TIMEOUT "4 * ${ARG_TIMEOUT}")
   endif()
   get_filename_component(folder ${CMAKE_CURRENT_SOURCE_DIR} NAME)
   if((ARG_SANITIZED AND KELPIE_SANITIZE_ALL) OR folder IN_LIST kelpie_sanitized_folders)
@@ -100,8 +114,26 @@ function(kelpie_nightly name)
   set_tests_properties(${name} PROPERTIES ENVIRONMENT "${ARG_ENVIRONMENT}")
 endfunction()
 
+# kelpie_threads_test(name SOURCES ... DEPENDS ... LINKS ... [FILTER gtest-filter] [ENVIRONMENT VAR=value...]): tests that
+# run several threads, for the preset tsan. It has the label `threads`, and exists only under the thread sanitizer. It is
+# a program of its own, so that the preset compiles no other test.
+function(kelpie_threads_test name)
+  cmake_parse_arguments(ARG "" "FILTER" "SOURCES;DEPENDS;LINKS;ENVIRONMENT" ${ARGN})
+  if(NOT KELPIE_SANITIZE STREQUAL "thread")
+    return()
+  endif()
+  kelpie_test(${name} ALONE SOURCES ${ARG_SOURCES} DEPENDS ${ARG_DEPENDS} LINKS ${ARG_LINKS} LABELS threads TIMEOUT 1800)
+  if(ARG_FILTER)
+    list(APPEND ARG_ENVIRONMENT GTEST_FILTER=${ARG_FILTER})
+  endif()
+  set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT ${ARG_ENVIRONMENT})
+  # A filter that selects nothing would pass.
+  set_property(TEST ${name} PROPERTY FAIL_REGULAR_EXPRESSION "Running 0 tests")
+  set_property(GLOBAL APPEND PROPERTY KELPIE_THREADS_TESTS ${name})
+endfunction()
+
 # kelpie_shorten(test VAR=value...): the environment of a test under sanitizers, where a case takes over ten times as
-# long. The release build runs the test whole.
+# long. The release build and the preset sanitize-all run the test whole.
 function(kelpie_shorten test)
   if(KELPIE_SANITIZE AND NOT KELPIE_SANITIZE_ALL)
     set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT ${ARGN})

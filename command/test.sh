@@ -4,16 +4,21 @@
 
 test_usage() {
   cat <<'TEXT'
-usage: ./kelpie test [release|nightly|fuzz|lint|all] [ctest options]
+usage: ./kelpie test [release|fuzz|lint|all] [ctest options]
        ./kelpie test changed [REVISION] [ctest options]
+       ./kelpie test nightly [long|lint|sanitized|threads] [ctest options]
   changed   the release tests that cover a file which differs from REVISION (default: HEAD), and lint on those files
   release   all tests that are not labelled nightly
-  nightly   the tests that are labelled nightly: long sweeps, and a build from a fresh clone
   fuzz      under address and undefined behavior sanitizers (built by clang, which is installed then): the
-            tests of tla, trace and checker, and a short run of each libFuzzer harness from a fixed seed
+            tests of tla and trace, and a short run of their libFuzzer harnesses from a fixed seed
   lint      clang-format, clang-tidy, shellcheck, flake8 and mypy on every file that .ci/lint-exempt.txt does not list
-  all       release, then fuzz, and lint beside them
+  all       release, then fuzz, and beside them lint on the files that differ from the last release
   With none of them: all; with ctest options alone: release.
+  nightly   one of these stages, or all four; with ctest options alone: long
+    long       the tests that are labelled nightly: long sweeps, and a build from a fresh clone
+    lint       as above
+    sanitized  fuzz, and under the same sanitizers the tests of the checker and its verbs, none of them shortened
+    threads    the tests that run several threads, under the thread sanitizer
 Each run ends with the time of its stages, and with each skipped test and the reason.
 TEXT
 }
@@ -82,9 +87,16 @@ run_ctest() {
 
 test_release() { stage 'release build' build all && run_ctest release "$build" "$@"; }
 
-test_nightly() { stage 'release build' build all && run_ctest nightly "$build" "$@"; }
+test_long() { stage 'release build' build all && run_ctest nightly "$build" "$@"; }
 
-test_fuzz() { stage 'sanitized build' build_preset fuzz && run_ctest sanitized "$root/build/fuzz" -L sanitized "$@"; }
+# test_preset PRESET LABEL CTEST OPTION...
+test_preset() { stage "$2 build" build_preset "$1" && run_ctest "$2" "$root/build/$1" -L "$2" "${@:3}"; }
+
+test_fuzz() { test_preset fuzz sanitized "$@"; }
+
+test_sanitized() { test_preset sanitize-all sanitized "$@"; }
+
+test_threads() { test_preset tsan threads "$@"; }
 
 # The builds and tests leave a core idle at times, so lint runs beside them at the lowest priority.
 start_lint() {
@@ -143,28 +155,34 @@ test_verb() {
     ?*) say "no tests '$1'"; test_usage >&2; exit 3 ;;
   esac
   if [ "$kind" = changed ] && [[ ${1:--} != -* ]]; then revision=$1; shift; fi
+  if [ "$kind" = nightly ]; then
+    case ${1:-} in
+      long | lint | sanitized | threads) kind=$1; shift ;;
+      -*) kind=long ;;
+      ?*) say "no nightly stage '$1'"; test_usage >&2; exit 3 ;;
+    esac
+  fi
   packages+=("${test_packages[@]}")
   case $kind in
-    changed | release | nightly | all)
+    changed | release | long | nightly | all)
       packages+=("${ci_packages[@]}" "${docs_packages[@]}" "${bench_packages[@]}" "${drive_packages[@]}")
       type -P npm >/dev/null || packages+=(npm)  # Debian's would remove a Node.js from elsewhere
       ;;
   esac
-  case $kind in fuzz | all) packages+=("${fuzz_packages[@]}") ;; esac
-  case $kind in changed | lint | all) packages+=("${lint_packages[@]}") ;; esac
+  case $kind in fuzz | sanitized | nightly | all) packages+=("${fuzz_packages[@]}") ;; esac
+  case $kind in changed | lint | nightly | all) packages+=("${lint_packages[@]}") ;; esac
   failed=0 lint=
   records=$(mktemp -d) || exit 70
   trap end_run EXIT
   install_packages
-  case $kind in changed | release | nightly | all) provide_servers ;; esac
+  case $kind in changed | release | long | nightly | all) provide_servers ;; esac
   case $kind in changed | release | all) provide_actionlint ;; esac
   case $kind in
     changed) test_changed "$revision" "$@" ;;
-    release) test_release "$@" ;;
-    nightly) test_nightly "$@" ;;
-    fuzz) test_fuzz "$@" ;;
+    release | fuzz | long | sanitized | threads) "test_$kind" "$@" ;;
     lint) stage lint bash "$root/.ci/lint.sh" ;;
-    all) start_lint; test_release "$@"; test_fuzz "$@"; wait_for_lint ;;
+    all) start_lint --since-release; test_release "$@"; test_fuzz "$@"; wait_for_lint ;;
+    nightly) start_lint; test_long "$@"; test_sanitized "$@"; test_threads "$@"; wait_for_lint ;;
   esac
   exit "$failed"
 }

@@ -8,12 +8,14 @@ permissions:
 
 jobs:
   test:
+    name: ${{ matrix.stage }}
     runs-on: ubuntu-latest
     timeout-minutes: 360
     strategy:
       fail-fast: false
       matrix:
-        part: [1, 2, 3]
+        # With -I, a job runs every third or every second test.
+        stage: ['long -I 1,,3', 'long -I 2,,3', 'long -I 3,,3', lint, 'sanitized -I 1,,2', 'sanitized -I 2,,2', threads]
     container:
       image: debian:12
       options: --init --privileged  # tests make mount and network namespaces
@@ -28,5 +30,4 @@ jobs:
           path: ${{ env.CCACHE_DIR }}
           key: ccache-${{ github.sha }}
           restore-keys: ccache-
-      # Each part runs every third test.
-      - run: ./kelpie test nightly -I ${{ matrix.part }},,3
+      - run: ./kelpie test nightly ${{ matrix.stage }}

@@ -1,15 +1,22 @@
+# The laws, for this folder and for tests/cli.
+add_library(kelpie_test_laws STATIC laws.cpp law_case.cpp law_sample.cpp law_spec.cpp ../trace/support.cpp)
+target_link_libraries(kelpie_test_laws PUBLIC kelpie_checker_driver kelpie_checker_explore
+  PRIVATE kelpie_places kelpie_warnings GTest::gtest)
+target_compile_options(kelpie_test_laws PRIVATE ${kelpie_test_optimisation})
+kelpie_unity(kelpie_test_laws)
+
 kelpie_test_program(checker_tests OPTIMISED)
 kelpie_test(value_test SOURCES value_test.cpp counted_strings_test.cpp value_tree_test.cpp changed_set_test.cpp grown_function_test.cpp DEPENDS checker/eval)
 kelpie_test(json_test SOURCES json_test.cpp DEPENDS checker/eval)
 kelpie_test(tableau_test SOURCES tableau_test.cpp DEPENDS checker/liveness)
 kelpie_test(expression_test SOURCES expression_test.cpp DEPENDS checker/eval)
-kelpie_test(outside_test SOURCES outside_test.cpp DEPENDS checker/cli)
+kelpie_test(outside_test SOURCES outside_test.cpp DEPENDS checker/os)
 
 # Laws over generated specs and behaviors: 300 cases in CI, thousands for the night.
 kelpie_test(law_test
-  SOURCES law_test.cpp hidden_law_test.cpp last_cut_test.cpp order_law_test.cpp mutation_test.cpp mutation_specs.cpp order_case.cpp order_judge.cpp order_spec.cpp order_oracle.cpp laws.cpp law_case.cpp law_spec.cpp random_models.cpp ../trace/support.cpp
-  DEPENDS checker/cli LINKS kelpie_naive LABELS laws)
-kelpie_test(name_law_test SOURCES name_law_test.cpp laws.cpp law_case.cpp law_spec.cpp ../trace/support.cpp DEPENDS checker/cli LABELS laws)
+  SOURCES law_test.cpp hidden_law_test.cpp last_cut_test.cpp order_law_test.cpp mutation_test.cpp mutation_specs.cpp order_case.cpp order_judge.cpp order_spec.cpp order_oracle.cpp random_models.cpp
+  DEPENDS checker/driver checker/explore LINKS kelpie_test_laws kelpie_naive LABELS laws)
+kelpie_test(name_law_test SOURCES name_law_test.cpp DEPENDS checker/driver LINKS kelpie_test_laws LABELS laws)
 kelpie_nightly(law_nightly_test OF law_test FILTER Laws.* TIMEOUT 7200 ENVIRONMENT KELPIE_LAW_CASES=5000)
 
 kelpie_nightly(order_law_nightly_test OF law_test FILTER OrderLaws.*
@@ -36,6 +43,7 @@ if(NOT KELPIE_SANITIZE)
           value/block_pool value/name_index value/integer value/search_tree value/value_grown)
     target_sources(store_races_test PRIVATE ${PROJECT_SOURCE_DIR}/checker/${source}.cpp)
   endforeach()
+  kelpie_unity(store_races_test)
   target_include_directories(store_races_test PRIVATE ${PROJECT_SOURCE_DIR})
   target_compile_options(store_races_test PRIVATE -O1 -g1 -fsanitize=thread)
   target_link_options(store_races_test PRIVATE -fsanitize=thread)
@@ -50,7 +58,7 @@ kelpie_test(purity_test SOURCES purity_test.cpp random_models.cpp DEPENDS checke
 kelpie_nightly(purity_nightly_test OF purity_test FILTER *RandomModels* TIMEOUT 3600 ENVIRONMENT KELPIE_RANDOM_SEEDS=10000)
 kelpie_test(simulator_test SOURCES simulator_test.cpp random_models.cpp DEPENDS checker/explore)
 kelpie_test(predicate_memo_test SOURCES predicate_memo_test.cpp predicate_trees_test.cpp DEPENDS checker/explore)
-kelpie_test(program_golden_test SOURCES program_golden_test.cpp DEPENDS checker/cli LINKS kelpie_test_golden)
+kelpie_test(program_golden_test SOURCES program_golden_test.cpp DEPENDS checker/load LINKS kelpie_test_golden)
 kelpie_test(symbolic_agreement_test SOURCES symbolic_agreement_test.cpp DEPENDS checker/symbolic)
 kelpie_test(symbolic_term_test SOURCES symbolic_term_test.cpp DEPENDS checker/symbolic)
 kelpie_test(growth_test SOURCES growth_test.cpp DEPENDS checker/refine tla/resolve)
@@ -58,6 +66,9 @@ kelpie_test(register_history_test SOURCES register_history_test.cpp DEPENDS chec
 kelpie_nightly(register_history_nightly_test OF register_history_test FILTER *IsBlamed
   TIMEOUT 3600 ENVIRONMENT KELPIE_HISTORIES=20000)
 kelpie_test(symbolic_guard_test SOURCES symbolic_guard_test.cpp DEPENDS checker/refine tla/resolve)
+
+kelpie_threads_test(value_races_test SOURCES value_test.cpp DEPENDS checker/eval FILTER *Threads*)
+kelpie_threads_test(collection_races_test SOURCES collection_test.cpp DEPENDS checker/explore FILTER *OfTwoWorkers*)
 
 kelpie_shorten(law_test KELPIE_LAW_CASES=60 KELPIE_ORDER_CASES=100 GTEST_FILTER=-OrderLaws.ARace*)
 kelpie_shorten(name_law_test KELPIE_LAW_CASES=60)

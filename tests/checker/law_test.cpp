@@ -6,6 +6,7 @@
 #include <set>
 
 #include "checker/explore/explorer.h"
+#include "tests/checker/law_sample.h"
 #include "tests/checker/laws.h"
 #include "tests/checker/random_models.h"
 
@@ -13,49 +14,6 @@ namespace kelpie::laws::law_test {
 namespace {
 
 using refine::Verdict;
-
-std::uint64_t FirstSeed() { return FromEnvironment("KELPIE_LAW_SEED", 1); }
-std::uint64_t CaseCount() { return FromEnvironment("KELPIE_LAW_CASES", 300); }
-
-// Three behaviors of each random spec; every fifth case is of a spec of this repository.
-const LawSpec& SpecOf(std::uint64_t seed) {
-  static std::map<std::string, LawSpec> kept;
-  if (seed % 5 == 0) {
-    static const std::vector<SpecText> texts = KeptSpecs();
-    const SpecText& text = texts[seed / 5 % texts.size()];
-    return kept.try_emplace(text.name, LoadLawSpec(text)).first->second;
-  }
-  static std::uint64_t last_seed = 0;
-  static LawSpec last;
-  if (!last.program || last_seed != seed / 3) {
-    last_seed = seed / 3;
-    last = LoadLawSpec(RandomSpec(last_seed));
-  }
-  return last;
-}
-
-struct Sample {
-  const LawSpec& spec;
-  std::optional<Behavior> behavior;
-  std::string error;
-};
-
-Sample SampleOf(std::uint64_t seed) {
-  Sample sample{.spec = SpecOf(seed), .behavior = std::nullopt, .error = ""};
-  if (!sample.spec.program) {
-    sample.error = sample.spec.diagnostics;
-    return sample;
-  }
-  Rng rng(seed);
-  sample.behavior = RandomBehavior(sample.spec, rng, 1 + rng.Below(8), sample.error);
-  return sample;
-}
-
-std::string Replay(std::uint64_t seed) {
-  const auto* test = ::testing::UnitTest::GetInstance()->current_test_info();
-  return "\nreplay: KELPIE_LAW_SEED=" + std::to_string(seed) + " KELPIE_LAW_CASES=1 build/release/bin/law_test " +
-         "--gtest_filter=" + test->test_suite_name() + "." + test->name();
-}
 
 // Every case of the run; stops after three complaints, which are enough to read.
 void Hold(Law law, const Judge& judge) {
@@ -104,15 +62,7 @@ TEST(Laws, Stuttering) { Hold(Stuttering, JudgeInMemory); }
 TEST(Laws, Hiding) { Hold(Hiding, JudgeInMemory); }
 TEST(Laws, Agreement) { Hold(Agreement, JudgeInMemory); }
 
-// Through files and the verb: slower, so fewer.
-TEST(Laws, AgreementOfTheVerb) {
-  for (std::uint64_t seed = FirstSeed(); seed < FirstSeed() + (CaseCount() + 9) / 10; ++seed) {
-    const Sample sample = SampleOf(seed);
-    if (!sample.behavior || sample.behavior->steps.empty()) continue;
-    const Complaint complaint = Agreement({sample.spec, *sample.behavior, seed}, JudgeByVerb);
-    EXPECT_FALSE(complaint) << *complaint << "\n" << sample.spec.text.module << Replay(seed);
-  }
-}
+TEST(Laws, AgreementOfTheDriver) { ExpectAgreementThroughFiles(JudgeByDriver); }
 
 TEST(Laws, ExplorationFindsAllThatSuccessorsReach) {
   for (std::uint64_t seed = FirstSeed(); seed < FirstSeed() + (CaseCount() + 4) / 5; ++seed) {

@@ -4,9 +4,8 @@
 
 #include <map>
 #include <set>
-#include <sstream>
 
-#include "checker/cli/verbs.h"
+#include "checker/driver/trace_check.h"
 #include "checker/explore/explorer.h"
 #include "checker/refine/checker.h"
 #include "checker/report/json_value.h"
@@ -198,22 +197,18 @@ Judgement JudgeWithHidden(const LawSpec& spec, const Events& events, const refin
   return judgement;
 }
 
-Judgement JudgeByVerb(const LawSpec& spec, const Events& events) {
-  const trace::test::TempDir folder;
-  const std::string file = folder.Write(spec.text.name + ".tla", spec.text.module);
+CaseFiles WriteCase(const trace::test::TempDir& folder, const LawSpec& spec, const Events& events) {
   folder.Write(spec.text.name + ".cfg", spec.text.config);
-  const std::string trace = folder.Write("run.jsonl", Lines(events));
-  const char* const argv[] = {"check", trace.c_str(), "--spec", file.c_str(), "--json"};
-  std::ostringstream out;
-  std::ostringstream err;
-  (void)cli::RunCheck(5, argv, out, err);
-  const Json result = Json::parse(out.str());
-  Judgement judgement{Verdict::kBadInput, 0, ""};
-  for (const Verdict verdict : {Verdict::kConforms, Verdict::kViolates, Verdict::kInconclusive, Verdict::kEvaluation}) {
-    if (result["verdict"] == refine::NameOf(verdict)) judgement.verdict = verdict;
-  }
-  if (!result["failed_at"].is_null()) judgement.failed_at = result["failed_at"];
-  return judgement;
+  return {folder.Write(spec.text.name + ".tla", spec.text.module), folder.Write("run.jsonl", Lines(events))};
+}
+
+Judgement JudgeByDriver(const LawSpec& spec, const Events& events) {
+  const trace::test::TempDir folder;
+  const CaseFiles files = WriteCase(folder, spec, events);
+  CheckOptions options;
+  options.specs = {files.spec};
+  const refine::CheckResult result = driver::CheckTrace(files.trace, options).at(0).result;
+  return {result.verdict, result.failed_at ? result.failed_at->index : 0, ""};
 }
 
 Judgement JudgeByOracle(const LawSpec& spec, const Events& events, const refine::HiddenOptions& hidden) {

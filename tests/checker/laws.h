@@ -38,8 +38,14 @@ using Judge = std::function<Judgement(const LawSpec&, const Events&)>;
 // The same with actions that may be hidden; and how many steps it says were.
 [[nodiscard]] Judgement JudgeWithHidden(const LawSpec& spec, const Events& events, const refine::HiddenOptions& hidden,
                                         std::uint64_t* hidden_count = nullptr);
-// The verb `check` on a file of JSON lines.
-[[nodiscard]] Judgement JudgeByVerb(const LawSpec& spec, const Events& events);
+// The specification with its model file, and the events as JSON lines.
+struct CaseFiles {
+  std::string spec;
+  std::string trace;
+};
+[[nodiscard]] CaseFiles WriteCase(const trace::test::TempDir& folder, const LawSpec& spec, const Events& events);
+// What the verb `check` calls, on those files.
+[[nodiscard]] Judgement JudgeByDriver(const LawSpec& spec, const Events& events);
 // All states that plain successors lead to and that agree; see above.
 [[nodiscard]] Judgement JudgeByOracle(const LawSpec& spec, const Events& events,
                                       const refine::HiddenOptions& hidden = {});

@@ -93,7 +93,7 @@ TEST(NameLaws, WhatIsLeftOutOfAnEndlessSetIsDecidedAsTheOracleDoes) {
     if (rng.OneIn(2)) events = Alter(std::move(events), rng);
     events = rng.OneIn(2) ? Hide(std::move(events), rng) : WithoutArguments(std::move(events), rng);
     const Judgement expected = JudgeByOracle(listed, events);
-    const Judgement found = JudgeByVerb(endless, events);
+    const Judgement found = JudgeByDriver(endless, events);
     ++verdicts[{expected.verdict, found.verdict}];
     if (found.verdict == Verdict::kInconclusive) continue;
     std::string lines;

@@ -12,6 +12,8 @@ kelpie_test(cli_mapped_log_test SANITIZED SOURCES log_words_test.cpp mapping_com
 kelpie_test(cli_mapped_reasons_test SANITIZED SOURCES mapped_reasons_test.cpp DEPENDS checker/cli trace/cli)
 kelpie_test(cli_mapping_random_test SOURCES mapping_random_test.cpp DEPENDS checker/cli)
 kelpie_nightly(mapping_random_long_test OF cli_mapping_random_test TIMEOUT 3600 ENVIRONMENT KELPIE_CASES=30000)
+kelpie_test(cli_law_test SANITIZED SOURCES law_verb_test.cpp DEPENDS checker/cli LINKS kelpie_test_laws LABELS laws)
+kelpie_nightly(cli_law_nightly_test OF cli_law_test TIMEOUT 3600 ENVIRONMENT KELPIE_LAW_CASES=5000)
 kelpie_test(cli_init_test SANITIZED SOURCES init_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_early_test SANITIZED SOURCES early_test.cpp sure_verdicts_test.cpp foreign_log_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_claims_test SANITIZED SOURCES claims_test.cpp model_meaning_test.cpp DEPENDS checker/cli)
@@ -50,19 +52,12 @@ kelpie_test(cli_big_integers_test SANITIZED SOURCES big_integers_test.cpp DEPEND
 kelpie_test(cli_simulate_test SANITIZED SOURCES simulate_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_enabled_test SOURCES enabled_test.cpp DEPENDS checker/cli)
 kelpie_test(explore_test SANITIZED SOURCES explore_test.cpp DEPENDS checker/cli)
-if(KELPIE_SANITIZE)
-  # The larger models skip and say so: under sanitizers each takes ten times as long.
-  set_property(TEST explore_test cli_workers_test APPEND PROPERTY ENVIRONMENT KELPIE_EXPLORE_GENERATED_MAX=20000)
-endif()
-if(NOT KELPIE_SANITIZE)
-  # Workers that explore small models, under the thread sanitizer: a build of its own, which takes long the first time.
-  add_test(NAME explore_races_test COMMAND ${CMAKE_CTEST_COMMAND} --build-and-test ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/races
-    --build-generator Ninja --build-target cli_tests
-    --build-options -DCMAKE_BUILD_TYPE=RelWithDebInfo -DKELPIE_SANITIZE=thread -DKELPIE_BENCH=OFF -DKELPIE_UNITY=ON
-    --test-command ${PROJECT_BINARY_DIR}/races/bin/cli_tests --sources=workers_test.cpp --gtest_filter=Workers.*-*Recursion*)
-  kelpie_make_nightly(explore_races_test TIMEOUT 14400)
-  set_tests_properties(explore_races_test PROPERTIES ENVIRONMENT KELPIE_EXPLORE_GENERATED_MAX=20000)
-endif()
+# The larger models skip and say so.
+kelpie_shorten(explore_test KELPIE_EXPLORE_GENERATED_MAX=20000)
+kelpie_shorten(cli_workers_test KELPIE_EXPLORE_GENERATED_MAX=20000)
+kelpie_threads_test(explore_races_test SOURCES workers_test.cpp DEPENDS checker/cli FILTER Workers.*-*Recursion*
+  ENVIRONMENT KELPIE_EXPLORE_GENERATED_MAX=20000)
+kelpie_threads_test(jobs_races_test SOURCES following_trace_test.cpp DEPENDS checker/cli FILTER *Jobs*)
 kelpie_nightly(explore_large_test OF explore_test FILTER Tlc/ExploreLarge.*
   TIMEOUT 7200 ENVIRONMENT KELPIE_EXPLORE_ALL=1)
 kelpie_test(broken_models_test SOURCES broken_models_test.cpp DEPENDS checker/cli)

@@ -1,5 +1,5 @@
 # `kelpie diff` by meaning. The comparison of runs as they are written is tested in tests/trace.
-kelpie_test_program(meaning_diff_test)
+kelpie_test_program(meaning_diff_test IN verb_tests)
 kelpie_test(meaning_diff_test SANITIZED
   SOURCES runs_test.cpp sets_test.cpp revisions_test.cpp
   DEPENDS checker/cli)

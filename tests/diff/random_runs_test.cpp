@@ -4,7 +4,7 @@
 #include "tests/diff/diff_fixture.h"
 #include "tests/support/chance.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::random_runs_test {
 namespace {
 
 class RandomRunsTest : public DiffTest {
@@ -120,4 +120,4 @@ TEST_F(RandomRunsTest, ADepositThatPassesADoublingIsADifference) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::random_runs_test

@@ -3,7 +3,7 @@
 #include "impl/main/simulate_verb.h"
 #include "tests/diff/diff_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::reference_test {
 namespace {
 
 class ReferenceDiffTest : public DiffTest {
@@ -39,4 +39,4 @@ TEST_F(ReferenceDiffTest, FindsRegressionsThatConformAndNothingInCleanRuns) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::reference_test

@@ -1,7 +1,7 @@
 // Two revisions of a specification over the same traces.
 #include "tests/diff/diff_fixture.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::revisions_test {
 namespace {
 
 class RevisionsDiffTest : public DiffTest {
@@ -73,4 +73,4 @@ TEST_F(RevisionsDiffTest, BadInput) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::revisions_test

@@ -2,7 +2,7 @@
 #include "tests/diff/diff_fixture.h"
 #include "trace/cli/trace_verbs.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::runs_test {
 namespace {
 
 using testing::HasSubstr;
@@ -273,4 +273,4 @@ TEST_F(RunsDiffTest, BadInput) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::runs_test

@@ -2,7 +2,7 @@
 #include "tests/diff/diff_fixture.h"
 #include "tests/support/chance.h"
 
-namespace kelpie::cli {
+namespace kelpie::cli::sets_test {
 namespace {
 
 using testing::Contains;
@@ -194,4 +194,4 @@ TEST_F(SetsDiffTest, RunsThatCouldShowNothingAreTooFew) {
 }
 
 }  // namespace
-}  // namespace kelpie::cli
+}  // namespace kelpie::cli::sets_test

@@ -6,7 +6,7 @@
 #include "checker/diff/sets/max_statistic.h"
 #include "tests/support/chance.h"
 
-namespace kelpie::diff {
+namespace kelpie::diff::statistics_test {
 namespace {
 
 double PValueOfOne(std::size_t base_count, const std::vector<std::int64_t>& values) {
@@ -62,4 +62,4 @@ TEST(PermutationTestTest, TheRateHoldsForAllFeaturesTogether) {
 }
 
 }  // namespace
-}  // namespace kelpie::diff
+}  // namespace kelpie::diff::statistics_test

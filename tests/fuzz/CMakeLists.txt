@@ -1,11 +1,15 @@
 # Harnesses for what reads bytes of strangers. With KELPIE_FUZZ (preset fuzz, clang) each is a
 # libFuzzer program; else it replays the kept inputs, so that those are a test of every build.
 add_library(kelpie_fuzz_support STATIC fuzz.cpp)
+if(NOT KELPIE_FUZZ)
+  target_sources(kelpie_fuzz_support PRIVATE replay_main.cpp)
+endif()
 target_include_directories(kelpie_fuzz_support PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(kelpie_fuzz_support PRIVATE kelpie_warnings)
 add_custom_target(fuzzers)
 
 # kelpie_fuzz(name DEPENDS rooms... SEEDS more folders of inputs): <name>_fuzz.cpp, corpus/<name>, <name>.dict.
+# One that links the checker has the label `sanitized` only at night, like tests/checker.
 # The smoke run counts inputs, not seconds, from a fixed seed: the same everywhere.
 function(kelpie_fuzz name)
   cmake_parse_arguments(ARG "" "RUNS" "DEPENDS;SEEDS" ${ARGN})
@@ -17,6 +21,11 @@ function(kelpie_fuzz name)
   target_link_libraries(${program} PRIVATE kelpie_fuzz_support ${ARG_DEPENDS} kelpie_warnings)
   target_compile_definitions(${program} PRIVATE KELPIE_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
   add_dependencies(fuzzers ${program})
+  set(labels fuzz)
+  if(KELPIE_SANITIZE_ALL OR NOT ARG_DEPENDS MATCHES "kelpie_checker")
+    list(APPEND labels sanitized)
+    set_property(GLOBAL APPEND PROPERTY KELPIE_SANITIZED_TESTS ${program})
+  endif()
   if(KELPIE_FUZZ)
     target_link_options(${program} PRIVATE -fsanitize=fuzzer)
     set(found ${CMAKE_CURRENT_BINARY_DIR}/found/${name})
@@ -30,15 +39,13 @@ function(kelpie_fuzz name)
     list(JOIN arguments " " arguments)
     add_test(NAME ${program}_smoke
       COMMAND sh -c "rm -rf ${found} && mkdir -p ${found} && exec $<TARGET_FILE:${program}> ${arguments}")
-    set_tests_properties(${program}_smoke PROPERTIES LABELS "fuzz;sanitized" TIMEOUT 2400
+    set_tests_properties(${program}_smoke PROPERTIES LABELS "${labels}" TIMEOUT 2400
       ENVIRONMENT "${kelpie_sanitizer_environment}")
   else()
-    target_sources(${program} PRIVATE replay_main.cpp)
     add_test(NAME ${program}_replay COMMAND ${program} ${corpus})
-    set_tests_properties(${program}_replay PROPERTIES LABELS "fuzz;sanitized" TIMEOUT 300)
+    set_tests_properties(${program}_replay PROPERTIES LABELS "${labels}" TIMEOUT 300)
     kelpie_covers(${program}_replay TARGETS ${program})
   endif()
-  set_property(GLOBAL APPEND PROPERTY KELPIE_SANITIZED_TESTS ${program})
 endfunction()
 
 kelpie_fuzz(spec RUNS 3000 DEPENDS tla/resolve tla/syntax SEEDS ${PROJECT_SOURCE_DIR}/tests/tla/testdata)

@@ -24,7 +24,7 @@ void ReadLog(const std::string& path, const order::MergeOptions& options, std::s
   file::LocatedEvent line;
   for (std::size_t count = 0;; ++count) {
     fuzz::Require(count <= 2 * (size + kUnpackedBytesMax), "reading ends");
-    const Result<bool> more = trace->Next(line);
+    const kelpie::trace::Result<bool> more = trace->Next(line);
     if (!more.ok()) (void)more.error().Render();
     if (!more.ok() || !*more) break;
     if (!line.event.log) continue;

@@ -2,6 +2,7 @@
 add_executable(guard_rewriter rewrite_main.cpp conditions.cpp)
 target_include_directories(guard_rewriter PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(guard_rewriter PRIVATE kelpie_warnings)
+kelpie_unity(guard_rewriter)
 
 set(machines
   lease/lease_actor lease/lease_machine lease/lease_session

@@ -1,5 +1,6 @@
 // Failed writes, signals and resource limits.
 #include "tests/outputs/shell_fixture.h"
+#include "tests/support/sanitized.h"
 
 namespace kelpie::outputs_test::process_test {
 namespace {
@@ -88,7 +89,7 @@ Next == \E v \in Nat : Set(v) \/ Get(v)
   EXPECT_THAT(run.out, HasSubstr("violated at event 1"));
 }
 
-#ifndef KELPIE_SANITIZED  // a sanitizer reserves terabytes of address space
+#if !KELPIE_IS_SANITIZED  // a sanitizer reserves terabytes of address space
 
 TEST_F(Process, RunsInASmallAddressSpace) {
   EXPECT_EQ(Shell("ulimit -v 500000; kelpie check good.jsonl --spec Say.tla").exit, 0);

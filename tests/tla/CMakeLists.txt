@@ -11,3 +11,4 @@ kelpie_test(tla_syntax_test SOURCES syntax_test.cpp DEPENDS tla/resolve tla/synt
 kelpie_test(tla_sany_test SOURCES sany_test.cpp sany_corpus.cpp mutation.cpp DEPENDS tla/resolve LABELS tla)
 add_executable(tla_sany_files sany_files_main.cpp sany_corpus.cpp mutation.cpp)
 target_link_libraries(tla_sany_files PRIVATE kelpie_places kelpie_warnings)
+kelpie_unity(tla_sany_files)

@@ -38,3 +38,6 @@ kelpie_test(trace_cli_test
   DEPENDS trace/cli trace/file trace/value
   LINKS nlohmann_json::nlohmann_json)
 kelpie_shorten(trace_record_test GTEST_FILTER=-Kill.AtEveryInstruction:Kill.AfterEveryEvent)
+kelpie_threads_test(record_races_test SOURCES record_threads_test.cpp record_support.cpp support.cpp
+  DEPENDS trace/record trace/order)
+kelpie_threads_test(merge_races_test SOURCES long_merge_test.cpp support.cpp DEPENDS trace/order FILTER *SecondThread*)

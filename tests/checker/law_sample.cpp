@@ -1,0 +1,61 @@
+#include "tests/checker/law_sample.h"
+
+#include <gtest/gtest.h>
+
+#include <cerrno>
+#include <map>
+#include <vector>
+
+namespace kelpie::laws {
+
+namespace {
+
+// Three behaviors of each random spec; every fifth case is of a spec of this repository.
+const LawSpec& SpecOf(std::uint64_t seed) {
+  static std::map<std::string, LawSpec> kept;
+  if (seed % 5 == 0) {
+    static const std::vector<SpecText> texts = KeptSpecs();
+    const SpecText& text = texts[seed / 5 % texts.size()];
+    return kept.try_emplace(text.name, LoadLawSpec(text)).first->second;
+  }
+  static std::uint64_t last_seed = 0;
+  static LawSpec last;
+  if (!last.program || last_seed != seed / 3) {
+    last_seed = seed / 3;
+    last = LoadLawSpec(RandomSpec(last_seed));
+  }
+  return last;
+}
+
+}  // namespace
+
+std::uint64_t FirstSeed() { return FromEnvironment("KELPIE_LAW_SEED", 1); }
+std::uint64_t CaseCount() { return FromEnvironment("KELPIE_LAW_CASES", 300); }
+
+Sample SampleOf(std::uint64_t seed) {
+  Sample sample{.spec = SpecOf(seed), .behavior = std::nullopt, .error = ""};
+  if (!sample.spec.program) {
+    sample.error = sample.spec.diagnostics;
+    return sample;
+  }
+  Rng rng(seed);
+  sample.behavior = RandomBehavior(sample.spec, rng, 1 + rng.Below(8), sample.error);
+  return sample;
+}
+
+std::string Replay(std::uint64_t seed) {
+  const auto* test = ::testing::UnitTest::GetInstance()->current_test_info();
+  return "\nreplay: KELPIE_LAW_SEED=" + std::to_string(seed) + " KELPIE_LAW_CASES=1 " + program_invocation_name +
+         " --gtest_filter=" + test->test_suite_name() + "." + test->name();
+}
+
+void ExpectAgreementThroughFiles(const Judge& judge) {
+  for (std::uint64_t seed = FirstSeed(); seed < FirstSeed() + (CaseCount() + 9) / 10; ++seed) {
+    const Sample sample = SampleOf(seed);
+    if (!sample.behavior || sample.behavior->steps.empty()) continue;
+    const Complaint complaint = Agreement({sample.spec, *sample.behavior, seed}, judge);
+    EXPECT_FALSE(complaint) << *complaint << "\n" << sample.spec.text.module << Replay(seed);
+  }
+}
+
+}  // namespace kelpie::laws
