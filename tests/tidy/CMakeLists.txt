@@ -24,4 +24,5 @@ foreach(program checker simulate)
 endforeach()
 
 add_test(NAME test_verb_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_verb_test.py ${PROJECT_BINARY_DIR}/tests.tsv)
-kelpie_covers(test_verb_test PATHS command/testing/ command/test.sh .ci/)
+kelpie_covers(test_verb_test PATHS command/testing/ command/test.sh .ci/ .clang-tidy .github/workflows/nightly.yml
+  bench/released/)
