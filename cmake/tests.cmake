@@ -51,11 +51,14 @@ function(kelpie_test_program program)
   set(kelpie_folder_program ${program} PARENT_SCOPE)
 endfunction()
 
-# kelpie_test(name [SANITIZED] [ALONE] SOURCES ... DEPENDS libraries... LINKS ... LABELS ... TIMEOUT seconds): one ctest
-# entry. With ALONE, or in a folder without a program, the test is a program of its own with the same name.
+# kelpie_test(name [SANITIZED] [ALONE | IN program] SOURCES ... DEPENDS libraries... LINKS ... LABELS ... TIMEOUT seconds):
+# one ctest entry. With ALONE, or in a folder without a program, the test is a program of its own with the same name. IN
+# names the program of an earlier folder.
 function(kelpie_test name)
-  cmake_parse_arguments(ARG "SANITIZED;ALONE" "TIMEOUT" "SOURCES;DEPENDS;LINKS;LABELS" ${ARGN})
-  if(ARG_ALONE OR NOT kelpie_folder_program)
+  cmake_parse_arguments(ARG "SANITIZED;ALONE" "TIMEOUT;IN" "SOURCES;DEPENDS;LINKS;LABELS" ${ARGN})
+  if(ARG_IN)
+    set(program ${ARG_IN})
+  elseif(ARG_ALONE OR NOT kelpie_folder_program)
     set(program ${name})
     kelpie_add_test_executable(${program} OFF)
     kelpie_unity(${program})

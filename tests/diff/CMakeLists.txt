@@ -4,7 +4,8 @@ kelpie_test(meaning_diff_test SANITIZED
   SOURCES runs_test.cpp sets_test.cpp revisions_test.cpp
   DEPENDS checker/cli)
 kelpie_test(diff_law_test SOURCES random_runs_test.cpp statistics_test.cpp DEPENDS checker/cli LABELS laws)
-kelpie_test(diff_reference_test SOURCES reference_test.cpp DEPENDS checker/cli impl/main)
+# In the program that links the reference system anyway.
+kelpie_test(diff_reference_test IN cli_tests SOURCES reference_test.cpp DEPENDS checker/cli impl/main)
 
 find_program(KELPIE_PYTHON python3)
 if(KELPIE_PYTHON)
