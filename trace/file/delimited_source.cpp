@@ -105,7 +105,7 @@ Status DelimitedSource::Start() {
   Result<std::uint64_t> minor = MinorVersionOf(header_.format);
   if (!minor.ok()) return AtMessage(minor.TakeError());
   if (has_unknown_fields) WarnOfUnknownFields(Here());
-  input_.Consume(size);
+  input_.ConsumeAs(&InputCounts::framing_bytes, size);
   return {};
 }
 
@@ -127,7 +127,8 @@ Result<bool> DelimitedSource::Next(LocatedEvent& out, LeftOut& left_out) {
   left_out = LeftOut();
   out.offset = input_.offset();
   out.line = 0;
-  input_.Consume(size);
+  input_.ConsumeAs(&InputCounts::framing_bytes, size - message.size());
+  input_.ConsumeAs(&InputCounts::record_bytes, message.size());
   return true;
 }
 
@@ -137,7 +138,7 @@ Result<Resumed> DelimitedSource::Resume() {
                       .message = "the length of a message is damaged, and nothing marks where the next one begins"});
   }
   const std::uint64_t begin = input_.offset();
-  input_.Consume(*damaged_size_);
+  input_.ConsumeAs(&InputCounts::skipped_bytes, *damaged_size_);
   return Resumed{.begin = begin, .end = input_.offset(), .may_hold_events = true};
 }
 

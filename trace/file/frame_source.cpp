@@ -67,6 +67,7 @@ Status FrameSource::Start() {
   if (!header.ok()) return AtFrame(header.TakeError(), offset);
   header_ = std::move(*header);
   has_header_ = true;
+  input_.Count(&InputCounts::framing_bytes, payload.size());
   Result<std::uint64_t> minor = MinorVersionOf(header_.format);
   return minor.ok() ? Status() : AtFrame(minor.TakeError(), offset);
 }
@@ -78,7 +79,8 @@ Result<bool> FrameSource::RestIsZero() {
     const std::string_view data = input_.data();
     if (data.find_first_not_of('\0') != std::string_view::npos) return false;
     if (input_.at_end()) return true;
-    if (data.size() >= kFrameHeadBytes) input_.Consume(data.size() - kFrameHeadBytes + 1);
+    if (data.size() >= kFrameHeadBytes)
+      input_.ConsumeAs(&InputCounts::skipped_bytes, data.size() - kFrameHeadBytes + 1);
     Result<bool> more = input_.Ensure(kFrameHeadBytes);
     if (!more.ok()) return more;
   }
@@ -130,6 +132,7 @@ Result<bool> FrameSource::ReadFrame(FrameHead& head, std::string_view& payload) 
                    std::to_string(payload.size()) + " bytes of payload"),
         Way::kBehindPayload, offset, offset + size, MayHoldEvents(head));
   }
+  input_.Count(&InputCounts::framing_bytes, kFrameHeadBytes);
   input_.Consume(size);
   return true;
 }
@@ -147,6 +150,7 @@ Result<bool> FrameSource::ReadEvent(std::string_view bytes, std::uint64_t offset
 Result<bool> FrameSource::OpenBlock(std::string_view payload, std::uint64_t offset) {
   block_offset_ = offset;
   Status opened = block_.Open(payload, options_.block_bytes_max);
+  input_.Count(opened.ok() ? &InputCounts::record_bytes : &InputCounts::skipped_bytes, payload.size());
   if (opened.ok()) return true;
   return Damaged(AtFrame(opened.TakeError(), offset), Way::kAlreadyBehind, offset, input_.offset(), true);
 }
@@ -161,8 +165,13 @@ Result<bool> FrameSource::Next(LocatedEvent& out, LeftOut& left_out) {
     FrameHead head;
     Result<bool> frame = ReadFrame(head, bytes);
     if (!frame.ok() || !*frame) return frame;
-    if (Is(head, FrameType::kEvent) && HasKnownFlags(head)) return ReadEvent(bytes, offset, out);
+    if (Is(head, FrameType::kEvent) && HasKnownFlags(head)) {
+      Result<bool> read = ReadEvent(bytes, offset, out);
+      input_.Count(read.ok() ? &InputCounts::record_bytes : &InputCounts::skipped_bytes, bytes.size());
+      return read;
+    }
     if (Is(head, FrameType::kHeader)) {
+      input_.Count(&InputCounts::skipped_bytes, bytes.size());
       return Damaged(FrameError(ErrorKind::kMisplacedHeader, offset,
                                 "a second header; a file has one, and it is the first frame", ""),
                      Way::kAlreadyBehind, offset, input_.offset(), false);
@@ -173,12 +182,13 @@ Result<bool> FrameSource::Next(LocatedEvent& out, LeftOut& left_out) {
       continue;
     }
     if ((head.flags & kFlagSkippable) == 0) return NewerFrame(offset, head);
+    input_.Count(&InputCounts::framing_bytes, bytes.size());
     if (Is(head, FrameType::kTrailer)) input_.StopWaiting();
   }
 }
 
 Result<Resumed> FrameSource::Resume() {
-  if (way_ == Way::kBehindPayload) input_.Consume(damage_.end - damage_.begin);
+  if (way_ == Way::kBehindPayload) input_.ConsumeAs(&InputCounts::skipped_bytes, damage_.end - damage_.begin);
   if (way_ == Way::kFindHead) {
     Result<bool> found = FindHead();
     if (!found.ok()) return found.TakeError();
@@ -191,12 +201,12 @@ Result<Resumed> FrameSource::Resume() {
 // the file. A head by chance is one in 2^32 places; its payload's checksum then is wrong too,
 // and reported as further damage, so no event is made of it.
 Result<bool> FrameSource::FindHead() {
-  if (!input_.data().empty()) input_.Consume(1);
+  if (!input_.data().empty()) input_.ConsumeAs(&InputCounts::skipped_bytes, 1);
   while (true) {
     Result<bool> enough = input_.Ensure(kFrameHeadBytes);
     if (!enough.ok()) return enough;
     if (!*enough) {
-      input_.Consume(input_.data().size());
+      input_.ConsumeAs(&InputCounts::skipped_bytes, input_.data().size());
       return false;
     }
     const std::string_view data = input_.data();
@@ -205,10 +215,10 @@ Result<bool> FrameSource::FindHead() {
       FrameHead head;
       const bool is_reserved_zero = data[at + 6] == '\0' && data[at + 7] == '\0' && data[at + 4] != '\0';
       if (!is_reserved_zero || !ReadFrameHead(data.substr(at), head)) continue;
-      input_.Consume(at);
+      input_.ConsumeAs(&InputCounts::skipped_bytes, at);
       return true;
     }
-    input_.Consume(last + 1);
+    input_.ConsumeAs(&InputCounts::skipped_bytes, last + 1);
   }
 }
 

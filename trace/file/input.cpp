@@ -52,7 +52,8 @@ Input::Input(Input&& other) noexcept
       file_offset_(other.file_offset_),
       ended_(other.ended_),
       utf16_(other.utf16_),
-      packed_(std::move(other.packed_)) {}
+      packed_(std::move(other.packed_)),
+      counts_(other.counts_) {}
 
 Input& Input::operator=(Input&& other) noexcept {
   if (this == &other) return *this;
@@ -69,6 +70,7 @@ Input& Input::operator=(Input&& other) noexcept {
   ended_ = other.ended_;
   utf16_ = other.utf16_;
   packed_ = std::move(other.packed_);
+  counts_ = other.counts_;
   return *this;
 }
 
@@ -89,6 +91,7 @@ Result<bool> Input::Ensure(std::size_t count) {
     if (!size.ok()) return size.TakeError();
     ended_ = *size == 0;
     end_ += *size;
+    counts_.bytes += *size;
     if (utf16_) Transcode(end_ - *size);
   }
   return end_ - begin_ >= count;
@@ -111,6 +114,7 @@ Status Input::DetectCompression(std::uint64_t bytes_max) {
   std::unique_ptr<Decompressor> decompressor = Decompressor::For(data());
   if (!decompressor) return Status();
   packed_ = std::make_unique<Packed>(Packed{std::move(decompressor), bytes_max, buffer_});
+  counts_.bytes -= end_;
   packed_->unread = {packed_->buffer.data(), std::exchange(end_, 0)};
   ended_ = false;
   enough = Ensure(Decompressor::kMagicBytes);
@@ -151,6 +155,7 @@ void Input::DecodeUtf16(bool is_big_endian) {
 void Input::Transcode(std::size_t from) {
   std::string text;
   utf16_->Append({buffer_.data() + from, end_ - from}, text);
+  counts_.bytes = counts_.bytes - (end_ - from) + text.size();
   end_ = from + text.size();
   if (end_ > buffer_.size()) buffer_.resize(std::max(end_, 2 * buffer_.size()));
   std::copy(text.begin(), text.end(), buffer_.begin() + static_cast<std::ptrdiff_t>(from));
@@ -179,6 +184,8 @@ Result<bool> Input::ReadAt(std::uint64_t offset, std::size_t count, std::string&
 
 Status Input::SeekTo(std::uint64_t offset) {
   if (lseek(descriptor_, static_cast<off_t>(offset), SEEK_SET) < 0) return ReadError(offset);
+  counts_.bytes = counts_.bytes - data().size() + offset - offset_;
+  counts_.skipped_bytes += offset - offset_;
   begin_ = 0;
   end_ = 0;
   offset_ = offset;

@@ -14,9 +14,11 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "trace/file/decompressor.h"
+#include "trace/file/input_counts.h"
 #include "trace/file/log/utf16.h"
 #include "trace/value/result.h"
 
@@ -47,6 +49,7 @@ class Input {
   [[nodiscard]] Status DetectCompression(std::uint64_t bytes_max);
   // The bytes from offset() on are UTF-16. From now on data() is their UTF-8 form, and offset() counts its bytes.
   void DecodeUtf16(bool is_big_endian);
+  [[nodiscard]] bool is_utf16() const { return utf16_.has_value(); }
   [[nodiscard]] bool ends_inside_character() const { return ended_ && utf16_ && utf16_->is_inside_character(); }
   // Nothing will be written behind what is there.
   void StopWaiting() { wait_ = nullptr; }
@@ -62,6 +65,19 @@ class Input {
   void Consume(std::size_t count) {
     begin_ += count;
     offset_ += count;
+  }
+
+  // The input counts the bytes that it delivers. Its reader says what they were.
+  void Count(ByteClass byte_class, std::uint64_t count) { counts_.*byte_class += count; }
+  void ConsumeAs(ByteClass byte_class, std::size_t count) {
+    Count(byte_class, count);
+    Consume(count);
+  }
+  [[nodiscard]] const InputCounts& counts() const { return counts_; }
+  // Goes on with the next part of a log, and keeps the counts. Requires: nothing of `next` was read.
+  void ContinueWith(Input next) {
+    next.counts_ = counts_;
+    *this = std::move(next);
   }
 
  private:
@@ -101,6 +117,7 @@ class Input {
   bool ended_ = false;
   std::optional<Utf16Decoder> utf16_;
   std::unique_ptr<Packed> packed_;
+  InputCounts counts_;
 };
 
 }  // namespace kelpie::trace::file

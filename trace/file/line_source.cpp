@@ -38,7 +38,7 @@ Status LineSource::Start() {
   header_ = std::move(line_.header);
   has_header_ = true;
   records_.ReadEventsOnly();
-  records_.Consume();
+  records_.Consume(&InputCounts::framing_bytes);
   Result<std::uint64_t> minor = MinorVersionOf(header_.format);
   if (!minor.ok()) {
     Error error = minor.TakeError();
@@ -76,13 +76,13 @@ Result<bool> LineSource::Next(LocatedEvent& out, LeftOut& left_out) {
     Status finished = FinishLogEvent(out, left_out);
     if (!finished.ok()) return finished.TakeError();
   }
-  records_.Consume();
+  records_.Consume(&InputCounts::record_bytes);
   return true;
 }
 
 Result<Resumed> LineSource::Resume() {
   if (const std::optional<Error>& fatal = records_.fatal_error()) return Error(*fatal);
-  records_.Consume();
+  records_.Consume(&InputCounts::skipped_bytes);
   return Resumed{.begin = records_.offset(), .end = input_.offset(), .may_hold_events = !line_.is_header};
 }
 
@@ -127,7 +127,7 @@ bool LineSource::SkipText() {
   const bool is_text = records_.record().form == Record::Form::kText && !records_.record().has_pairs;
   if (options_.is_foreign && !has_header_ && !(is_text && options_.skip_text)) return false;
   if (skipped_count_++ == 0) first_skipped_ = PlaceOf(0);
-  records_.Consume();
+  records_.Consume(&InputCounts::skipped_bytes);
   return true;
 }
 

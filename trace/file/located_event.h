@@ -57,6 +57,19 @@ struct LogOptions {
   std::vector<std::string> later_parts;  // of a rotated log, oldest first
   std::string name;                      // the node of lines that name none
   bool is_node = false;                  // no line names one
+  bool has_dated_parts = false;          // their names give the day, so a time of day may begin again in each
+};
+
+// How far the readers of logs look ahead, and when a line counts as out of order. docs/logs.md has the rules.
+struct LogLimits {
+  std::size_t sample_lines_max = 64;           // at the beginning of a file; they decide its notation
+  std::size_t sample_bytes_max = 256U << 10U;  // of those lines
+  std::size_t title_rows_max = 16;             // above the header of a table; with more the file is text
+  std::uint64_t collector_probes_max = 16;     // later JSON lines are parsed before they are tested for a collector
+  std::uint64_t origin_lines_max = 10'000;     // of a file in a folder, in which its node and first time are sought
+  std::int64_t late_ms_max = 5'000;            // of one line; a later one is the doubt time-goes-back
+  std::int64_t late_run_ms_max = 1'000;        // the same for two lines in a row
+  std::uint64_t late_lines_max = 32;           // in a row, however little late; more are that doubt too
 };
 
 struct ReaderOptions {
@@ -82,6 +95,8 @@ struct ReaderOptions {
   LogOptions log;
   // Whether the caller reads the field by its name, which confirms the header of a table. Null: it reads none.
   std::function<bool(const std::string& field)> reads_field;
+  LogLimits log_limits;
+  bool is_file_order = false;  // without an envelope: the order of a file holds between its nodes too
 };
 
 struct LocatedEvent {

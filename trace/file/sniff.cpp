@@ -147,7 +147,7 @@ Result<bool> IsTlcCounterexample(Input& input, std::size_t brace, const ReaderOp
 // UTF-16 shows by its mark, or by the zero byte beside the first characters.
 void SelectEncoding(Input& input) {
   const std::string_view head = input.data().substr(0, 4);
-  if (head.starts_with(kUtf8Mark)) return input.Consume(kUtf8Mark.size());
+  if (head.starts_with(kUtf8Mark)) return input.ConsumeAs(&InputCounts::framing_bytes, kUtf8Mark.size());
   if (head.size() < 2 || IsUtf32(head)) return;
   const auto begins_json = [](char c) { return c == '{' || kJsonSpace.find(c) != std::string_view::npos; };
   const auto is_wide_text = [&](std::size_t low) {
@@ -155,7 +155,7 @@ void SelectEncoding(Input& input) {
   };
   if (head.starts_with("\xFF\xFE") || head.starts_with("\xFE\xFF")) {
     const bool is_big_endian = head[0] == '\xFE';
-    input.Consume(2);
+    input.ConsumeAs(&InputCounts::framing_bytes, 2);
     input.DecodeUtf16(is_big_endian);
   } else if (head[0] == '\0' && (begins_json(head[1]) || is_wide_text(1))) {
     input.DecodeUtf16(true);
@@ -167,7 +167,7 @@ void SelectEncoding(Input& input) {
 Status SkipZeroBytes(Input& input) {
   if (!input.data().starts_with(kZeroBytes)) return {};
   while (input.data().starts_with('\0')) {
-    input.Consume(std::min(input.data().find_first_not_of('\0'), input.data().size()));
+    input.ConsumeAs(&InputCounts::skipped_bytes, std::min(input.data().find_first_not_of('\0'), input.data().size()));
     Result<bool> more = input.Ensure(1);
     if (!more.ok()) return more.TakeError();
   }

@@ -91,6 +91,7 @@ class TraceReader::Impl {
   Format format_ = Format::kJsonLines;
   std::unique_ptr<EventSource> source_;  // nullptr: the file has nothing to read
   std::uint64_t event_count_ = 0;
+  std::uint64_t jumped_count_ = 0;  // of those events, the ones that Seek did not read
   std::optional<std::uint64_t> torn_magic_;
   std::vector<Damage> damage_;
   std::uint64_t damage_count_ = 0;
@@ -127,7 +128,7 @@ class TraceReader::Impl {
     const std::string_view head = input_.data().substr(0, kMagic.size());
     if (head == kMagic) {
       format_ = Format::kKtrace;
-      input_.Consume(kMagic.size());
+      input_.ConsumeAs(&InputCounts::framing_bytes, kMagic.size());
       auto source = std::make_unique<FrameSource>(input_, options_);
       frames_ = source.get();
       source_ = std::move(source);
@@ -138,6 +139,7 @@ class TraceReader::Impl {
       if (head.empty()) return Status();
       format_ = Format::kKtrace;
       torn_magic_ = 0;
+      input_.Count(&InputCounts::skipped_bytes, head.size());
       return Status();
     }
     Result<Format> format = SniffFormat(input_, options_);
@@ -242,6 +244,8 @@ class TraceReader::Impl {
     if (sequence_.is_empty() && sequence_.is_damaged()) {
       id = {.node = header.node, .incarnation = header.incarnation, .seq = 1};
     } else if (!sequence_.NextInDoubt(id)) {
+      Status counted = CheckCounts();
+      if (!counted.ok()) return Failed(counted.TakeError());
       ended_ = true;
       return false;
     }
@@ -252,6 +256,19 @@ class TraceReader::Impl {
     return true;
   }
 
+  // A reader that stops early, or passes over bytes without saying what they are, may have lost events.
+  Status CheckCounts() {
+    if (source_->torn_offset()) input_.Count(&InputCounts::skipped_bytes, input_.data().size());
+    const InputCounts& counts = input_.counts();
+    if (input_.at_end() && counts.classified_bytes() == counts.bytes) return Status();
+    return Error{.kind = ErrorKind::kCannotRead,
+                 .place = {.file = input_.path(), .offset = input_.offset()},
+                 .message = "the reader cannot account for all bytes of the file, so it may have lost events",
+                 .found = std::to_string(counts.classified_bytes()) + " bytes of records, blanks, framing and damage",
+                 .expected = (input_.at_end() ? "" : "at least ") + std::to_string(counts.bytes) + " bytes",
+                 .hint = "this is a bug in Kelpie; please report it with the file"};
+  }
+
   // To the last frame of the index from which reading still meets the position.
   Status Jump(const FrameIndex& index, const Position& position) {
     const IndexPoint* point = PointBefore(index, position);
@@ -260,7 +277,7 @@ class TraceReader::Impl {
       for (const auto& [lane, seq] : before.changed) sequence_.Seed(index.lanes[lane], seq);
       if (&before == point) break;
     }
-    event_count_ = point->events_before;
+    event_count_ = jumped_count_ = point->events_before;
     return frames_->SeekTo(point->offset);
   }
 
@@ -317,6 +334,12 @@ const Header& TraceReader::header() const {
 bool TraceReader::has_header() const { return impl_->source_ && impl_->source_->has_header(); }
 const std::string& TraceReader::file() const { return impl_->input_.path(); }
 std::uint64_t TraceReader::event_count() const { return impl_->event_count_; }
+
+InputCounts TraceReader::counts() const {
+  InputCounts counts = impl_->input_.counts();
+  counts.records = impl_->event_count_ - impl_->jumped_count_;
+  return counts;
+}
 
 bool TraceReader::torn_tail() const {
   return impl_->source_ ? impl_->source_->torn_offset().has_value() : impl_->torn_magic_.has_value();

@@ -26,6 +26,7 @@
 #include <string>
 #include <vector>
 
+#include "trace/file/input_counts.h"
 #include "trace/file/located_event.h"
 #include "trace/file/read_warning.h"
 #include "trace/value/event.h"
@@ -61,6 +62,9 @@ class TraceReader {
   [[nodiscard]] const std::string& file() const;
   // The number of the last event in the file, counted from 1.
   [[nodiscard]] std::uint64_t event_count() const;
+
+  // Of what was read so far. Once Next gave nullopt, the classes add up to `bytes`.
+  [[nodiscard]] InputCounts counts() const;
 
   // Once Next gave nullopt: whether the last frame or line was cut off, and where it begins.
   [[nodiscard]] bool torn_tail() const;

@@ -40,7 +40,7 @@ bool IsJournalEntry(std::string_view text) {
 }
 
 std::optional<std::size_t> ReadExportedEntry(std::string_view text, FieldList& fields) {
-  constexpr std::size_t kLengthBytes = 8;
+  constexpr std::size_t kValueLengthBytes = 8;
   for (std::size_t at = 0;;) {
     const std::size_t feed = text.find('\n', at);
     if (feed == std::string_view::npos) return std::nullopt;
@@ -52,12 +52,12 @@ std::optional<std::size_t> ReadExportedEntry(std::string_view text, FieldList& f
     std::string_view value = line.substr(equals + 1);
     if (equals == std::string_view::npos) {
       // A binary value follows its name, with its length before it.
-      if (text.size() - at <= kLengthBytes) return std::nullopt;
+      if (text.size() - at <= kValueLengthBytes) return std::nullopt;
       std::uint64_t size = 0;
-      for (std::size_t i = kLengthBytes; i-- > 0;) size = size << 8U | static_cast<unsigned char>(text[at + i]);
-      if (size >= text.size() - at - kLengthBytes) return std::nullopt;
-      value = text.substr(at + kLengthBytes, size);
-      at += kLengthBytes + size + 1;
+      for (std::size_t i = kValueLengthBytes; i-- > 0;) size = size << 8U | static_cast<unsigned char>(text[at + i]);
+      if (size >= text.size() - at - kValueLengthBytes) return std::nullopt;
+      value = text.substr(at + kValueLengthBytes, size);
+      at += kValueLengthBytes + size + 1;
       value = value.substr(0, value.find_last_not_of("\r\n") + 1);
     }
     LogField& field = fields.emplace_back(LogField{.rank = LogField::Rank::kWrapper});

@@ -116,12 +116,19 @@ bool BeginsOtlpBatch(std::string_view text) {
 
 bool OtlpBatch::Open(std::string_view json, int depth_max, JsonFailure& failure) {
   depth_max_ = depth_max;
-  if (Split(json, failure)) return true;
-  std::vector<std::string> ambiguous;
-  LooseJson loose(json, depth_max, ambiguous);
-  repaired_.clear();
-  JsonFailure ignored;
-  return loose.Any(repaired_) && loose.IsAtEnd() && ambiguous.empty() && Split(repaired_, ignored);
+  if (!Split(json, failure)) {
+    std::vector<std::string> ambiguous;
+    LooseJson loose(json, depth_max, ambiguous);
+    repaired_.clear();
+    JsonFailure ignored;
+    if (!loose.Any(repaired_) || !loose.IsAtEnd() || !ambiguous.empty() || !Split(repaired_, ignored)) return false;
+  }
+  framing_bytes_ = json.size();
+  for (Entry& entry : entries_) {
+    entry.size_bytes = std::min(entry.record.size(), framing_bytes_);  // a repair may lengthen a record
+    framing_bytes_ -= entry.size_bytes;
+  }
+  return true;
 }
 
 bool OtlpBatch::Split(std::string_view json, JsonFailure& failure) {

@@ -26,6 +26,9 @@ class OtlpBatch {
   [[nodiscard]] bool has_more() const { return next_ < entries_.size(); }
   // Adds the fields of the next record to `out`, and returns about where it begins. Requires: has_more().
   std::size_t Take(Translation& out);
+  // The bytes of the next record, and those around all records.
+  [[nodiscard]] std::size_t next_bytes() const { return entries_[next_].size_bytes; }
+  [[nodiscard]] std::size_t framing_bytes() const { return framing_bytes_; }
 
  private:
   struct Entry {
@@ -33,6 +36,7 @@ class OtlpBatch {
     std::string_view resource;
     std::string_view scope;
     std::string_view record;
+    std::size_t size_bytes = 0;
   };
 
   bool Split(std::string_view json, JsonFailure& failure);
@@ -45,6 +49,7 @@ class OtlpBatch {
   int depth_max_ = 0;
   std::vector<Entry> entries_;
   std::size_t next_ = 0;
+  std::size_t framing_bytes_ = 0;
 };
 
 }  // namespace kelpie::trace::file

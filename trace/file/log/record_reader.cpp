@@ -113,7 +113,7 @@ Result<bool> RecordReader::NextUnwrapped() {
       outcome = collected_.TakeUnfinished(place, record_, translation_, failure);
       if (outcome == Outcome::kOther) return false;
       written_ = {};
-      record_bytes_ = 0;
+      record_bytes_ = own_bytes_ = line_end_bytes_ = 0;
       record_line_ = place.line;
       record_offset_ = place.offset;
       is_terminated_ = false;
@@ -136,6 +136,8 @@ CollectedLog::Outcome RecordReader::Unwrap(JsonFailure& failure) {
     outcome = collected_.UnwrapJson(record_.json, {record_line_, record_offset_}, record_, translation_, failure);
   } else if (batch_.Open(record_.json, 5 * options_.depth_max + 16, failure)) {
     batch_position_ = 0;
+    input_.Count(&InputCounts::framing_bytes, batch_.framing_bytes() + std::exchange(line_end_bytes_, 0));
+    own_bytes_ = 0;
     outcome = batch_.has_more() ? TakeFromBatch(failure) : Outcome::kPiece;
   }
   if (outcome == Outcome::kOther) return outcome;
@@ -144,6 +146,7 @@ CollectedLog::Outcome RecordReader::Unwrap(JsonFailure& failure) {
 }
 
 CollectedLog::Outcome RecordReader::TakeFromBatch(JsonFailure& failure) {
+  own_bytes_ = batch_.next_bytes();
   const std::size_t position = batch_.Take(translation_);
   const std::string_view passed =
       written_.substr(std::min(batch_position_, written_.size()), position - batch_position_);
@@ -189,7 +192,7 @@ Status RecordReader::BeginFile() {
   layout_ = beginning->layout;
   if (layout_ == Layout::kJsonArray || layout_ == Layout::kEdnList) {
     closer_ = input_.data()[beginning->bracket] == '[' ? ']' : ')';
-    Advance(beginning->bracket + 1);
+    AdvanceAs(&InputCounts::framing_bytes, beginning->bracket + 1);
   }
   const bool is_text = layout_ == Layout::kLines && !input_.data().substr(beginning->bracket).starts_with("{\"");
   return is_text && reads_text_ && lines_.reads_pairs() ? BeginLines() : Status();
@@ -240,7 +243,7 @@ Result<bool> RecordReader::NextExportedEntry() {
 
 Result<bool> RecordReader::NextRow() {
   while (true) {
-    if (input_.data().starts_with(kUtf8Mark)) input_.Consume(kUtf8Mark.size());
+    if (input_.data().starts_with(kUtf8Mark)) input_.ConsumeAs(&InputCounts::framing_bytes, kUtf8Mark.size());
     if (input_.data().empty() && input_.at_end()) return false;
     const Row row = ReadRow(input_.data(), table_->separator(), input_.at_end());
     const bool needs_more = row.state == Row::State::kNeedsMore;
@@ -254,6 +257,7 @@ Result<bool> RecordReader::NextRow() {
     is_terminated_ = row.size_bytes > row.text_bytes;
     BeginRecord(row.text_bytes);
     record_bytes_ = row.size_bytes;
+    line_end_bytes_ = row.size_bytes - row.text_bytes;
     line_ += row.line_count - 1;
     translation_.Clear();
     if (row.state == Row::State::kUnclosed) {
@@ -274,7 +278,7 @@ Result<bool> RecordReader::NextRow() {
       translation_.Finish(record_);
       return true;
     }
-    Consume();
+    Consume(row.width() == 0 ? &InputCounts::blank_bytes : &InputCounts::framing_bytes);
   }
 }
 
@@ -282,7 +286,7 @@ Status RecordReader::OpenNextPart() {
   Result<Input> next =
       Input::Open(options_.log.later_parts[next_part_++], std::max<std::size_t>(options_.buffer_bytes, 64));
   if (!next.ok()) return next.TakeError();
-  input_ = std::move(*next);
+  input_.ContinueWith(std::move(*next));
   Status started = input_.DetectCompression(options_.unpacked_bytes_max);
   if (!started.ok()) return started;
   SelectEncoding(input_);
@@ -297,11 +301,14 @@ Status RecordReader::OpenNextPart() {
 void RecordReader::BeginRecord(std::size_t size) {
   record_line_ = line_;
   record_offset_ = input_.offset();
-  record_bytes_ = size;
+  record_bytes_ = own_bytes_ = size;
+  line_end_bytes_ = 0;
   written_ = input_.data().substr(0, size);
 }
 
-void RecordReader::Consume() {
+void RecordReader::Consume(ByteClass byte_class) {
+  input_.Count(byte_class, own_bytes_);
+  input_.Count(byte_class == &InputCounts::blank_bytes ? byte_class : &InputCounts::framing_bytes, line_end_bytes_);
   if (batch_.has_more()) return;
   if (is_line_) {
     input_.Consume(record_bytes_);
@@ -322,6 +329,11 @@ void RecordReader::Advance(std::size_t size) {
   input_.Consume(size);
 }
 
+void RecordReader::AdvanceAs(ByteClass byte_class, std::size_t size) {
+  input_.Count(byte_class, size);
+  Advance(size);
+}
+
 Result<bool> RecordReader::NextLine() {
   is_line_ = true;
   while (true) {
@@ -330,20 +342,27 @@ Result<bool> RecordReader::NextLine() {
     if (!found.ok()) return found;
     is_terminated_ = *found;
     BeginRecord(size);
-    record_bytes_ += is_terminated_ ? 1 : 0;
-    if (written_.starts_with(kUtf8Mark)) written_.remove_prefix(kUtf8Mark.size());  // of files that were concatenated
+    line_end_bytes_ = is_terminated_ ? 1 : 0;
+    record_bytes_ += line_end_bytes_;
+    if (written_.starts_with(kUtf8Mark)) {  // of files that were concatenated
+      written_.remove_prefix(kUtf8Mark.size());
+      input_.Count(&InputCounts::framing_bytes, kUtf8Mark.size());
+    }
     if (!is_terminated_) {
       // Space that the file system had set aside and the writer did not reach.
       const std::size_t last = written_.find_last_not_of('\0');
       const bool is_cut = !written_.empty() || input_.ends_inside_character();
       if (last == std::string_view::npos && is_cut)
         cut_ = {.file = input_.path(), .line = line_, .offset = record_offset_};
-      written_ = written_.substr(0, last == std::string_view::npos ? 0 : last + 1);
+      const std::size_t kept = last == std::string_view::npos ? 0 : last + 1;
+      input_.Count(&InputCounts::blank_bytes, written_.size() - kept);
+      written_ = written_.substr(0, kept);
     }
+    own_bytes_ = written_.size();
     record_ = {.json = written_};
     if (written_.starts_with("{\"")) return true;
     if (written_.find_first_not_of(kRecordSpace) != std::string_view::npos) return ReadOtherLine();
-    Consume();
+    Consume(&InputCounts::blank_bytes);
     if (!is_terminated_) return false;
   }
 }
@@ -397,19 +416,22 @@ Result<bool> RecordReader::CheckLineEnds() {
 }
 
 Result<bool> RecordReader::SkipSeparators() {
-  for (bool is_comment = false;; Advance(1)) {
+  ByteClass byte_class = nullptr;
+  for (bool is_comment = false;; AdvanceAs(byte_class, 1)) {
     Result<bool> more = input_.Ensure(1);
     if (!more.ok() || !*more) return more;
     const char c = input_.data()[0];
+    const bool is_blank = kRecordSpace.find(c) != std::string_view::npos;
+    byte_class = is_blank ? &InputCounts::blank_bytes : &InputCounts::framing_bytes;
     is_comment =
         (c == ';' && layout_ != Layout::kJsonArray && layout_ != Layout::kJsonObjects) || (is_comment && c != '\n');
-    if (is_comment || kRecordSpace.find(c) != std::string_view::npos) continue;
+    if (is_comment || is_blank) continue;
     if (c == '#' && is_edn()) {
       more = input_.Ensure(2);
       if (!more.ok()) return more;
       if (!input_.data().starts_with("#_")) return true;
       ++discards_;
-      Advance(1);
+      AdvanceAs(&InputCounts::framing_bytes, 1);
       continue;
     }
     if (c != ',' || !(is_edn() || std::exchange(needs_comma_, false))) return true;
@@ -422,11 +444,11 @@ Result<bool> RecordReader::NextElement() {
     --discards_;
     more = ReadElement();
     if (!more.ok() || !*more) return more;
-    Consume();
+    Consume(&InputCounts::framing_bytes);
   }
   const bool is_list = layout_ == Layout::kJsonArray || layout_ == Layout::kEdnList;
   if (more.ok() && *more && is_list && input_.data()[0] == closer_) {
-    Advance(1);
+    AdvanceAs(&InputCounts::framing_bytes, 1);
     layout_ = Layout::kAfterList;
     needs_comma_ = false;
     more = SkipSeparators();
@@ -465,7 +487,7 @@ Result<bool> RecordReader::ReadElement() {
     failure.at_end = failure.at_end && written_.find('\n') == std::string_view::npos;
     return Refuse(std::move(failure));
   }
-  record_bytes_ = end;
+  record_bytes_ = own_bytes_ = end;
   is_terminated_ = true;
   record_ = {.form = Record::Form::kEdn, .json = translation_.json};
   return true;
@@ -531,6 +553,7 @@ Result<bool> RecordReader::RefuseJson(JsonFailure failure) {
 
 Result<bool> RecordReader::Refuse(JsonFailure failure) {
   if (failure.at_end && !is_terminated_ && is_last_part()) {
+    Consume(&InputCounts::skipped_bytes);
     cut_ = {.file = input_.path(), .line = record_line_, .offset = record_offset_};
     layout_ = Layout::kEnded;
     return false;

@@ -42,7 +42,7 @@ class RecordReader {
 
   // False at the end of the log. The record stays valid until Consume, which is also the way past a damaged one.
   [[nodiscard]] Result<bool> Next();
-  void Consume();
+  void Consume(ByteClass byte_class = &InputCounts::record_bytes);
   [[nodiscard]] const Record& record() const { return record_; }
   [[nodiscard]] std::uint64_t line() const { return record_line_; }
   [[nodiscard]] std::uint64_t offset() const { return record_offset_; }
@@ -98,6 +98,7 @@ class RecordReader {
   [[nodiscard]] Result<bool> SkipSeparators();
   // Consumes bytes that may hold line feeds.
   void Advance(std::size_t size);
+  void AdvanceAs(ByteClass byte_class, std::size_t size);
   void BeginRecord(std::size_t size);
   // The position counts in the record as it is written.
   [[nodiscard]] Result<bool> Refuse(JsonFailure failure);
@@ -130,6 +131,8 @@ class RecordReader {
   std::string_view written_;  // the record in the file
   Translation translation_;
   std::size_t record_bytes_ = 0;  // with the line feed of a line
+  std::size_t own_bytes_ = 0;     // what Consume counts for the record; in a batch, its share
+  std::size_t line_end_bytes_ = 0;
   std::uint64_t record_line_ = 0;
   std::uint64_t record_offset_ = 0;
   bool is_line_ = true;

@@ -35,6 +35,7 @@ Status JsonDocument::Read() {
     if (!more.ok()) return more.TakeError();
   }
   text_ = input_.data();
+  input_.Count(&InputCounts::record_bytes, text_.size());
   if (text_.size() <= bytes_max_) return Status();
   return Error{.kind = ErrorKind::kTooLong,
                .place = {.file = input_.path()},
