@@ -158,7 +158,14 @@ bool SpecSide::CloseMapping(bool is_read_whole) {
   if (mapping_error) {
     r = refine::CheckResult();
     r.spec = loaded.program->spec->name;
-    refine::VerdictBuilder::Fail(r, *mapping_error, erred_at);
+    if (const observe::OtherLine* const other = mapping->OtherLineOf(*mapping_error)) {
+      // An operation is read at its return or at the end of the trace, and reported at its call.
+      const bool is_here = other->file == erred_at.file && other->line == erred_at.line;
+      const refine::EventReference call{.file = other->file, .line = other->line};
+      refine::VerdictBuilder::RejectInput(r, other->bad, is_here || other->line == 0 ? erred_at : call);
+    } else {
+      refine::VerdictBuilder::Fail(r, *mapping_error, erred_at);
+    }
     return true;
   }
   c.ignored = mapping->ignored();

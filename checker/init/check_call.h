@@ -2,12 +2,14 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "checker/init/first_mapping.h"
+#include "trace/value/value.h"
 
 namespace kelpie::init {
 
@@ -40,5 +42,15 @@ struct CheckAnswer {
 };
 
 [[nodiscard]] CheckAnswer CallCheck(const CheckCall& call);
+
+// A step or an operation, as the rules of a mapping see it.
+struct MappedLine {
+  std::string place;  // FILE:LINE
+  const trace::Value& fields;
+  bool is_other = false;  // it is an error by OtherLines
+};
+
+// Reads the log through the mapping, and checks nothing. Stops when `visit` returns false.
+void CallMapping(const CheckCall& call, const std::function<bool(const MappedLine&)>& visit);
 
 }  // namespace kelpie::init

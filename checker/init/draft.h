@@ -1,6 +1,7 @@
 // What init knows of the specification and the log, and a mapping that it is working on.
 #pragma once
 
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -34,6 +35,8 @@ struct Draft {
   bool names_model_values = false;            // see ProposeConstants
   std::set<std::string> kept_constants = {};  // these keep the model's value, whatever the log shows
   std::vector<std::string> notes = {};        // a sentence for each decision that the rules do not show
+  // The disjuncts of IgnoredLines, in a mapping for which any other line is an error. Absent in a trial.
+  std::optional<std::vector<std::string>> ignored = {};
 };
 
 [[nodiscard]] inline const Order& OrderOf(const Inputs& inputs, const Draft& draft) {

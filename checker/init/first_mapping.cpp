@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "checker/init/drafting.h"
+#include "checker/init/ignored_lines.h"
 #include "checker/init/module_text.h"
 #include "checker/init/names.h"
 #include "checker/init/seeded_edits.h"
@@ -15,7 +16,7 @@ namespace {
 
 // Empty if a mapping with that name can extend the specification.
 std::string NameClash(const InitOptions& options, const resolve::ResolvedSpec& spec) {
-  for (const std::string name : {"event", "Mapping", "LogFields"}) {
+  for (const std::string name : {"event", "Mapping", "LogFields", "OtherLines", "IgnoredLines"}) {
     if (spec.FindDefinition(name) || spec.FindVariable(name) || spec.FindConstant(name)) {
       return options.spec + ": the specification declares `" + name +
              "`, which a mapping needs for itself\n  hint: rename it, or give --spec a module that "
@@ -83,10 +84,11 @@ tl::expected<FirstMapping, std::string> ProposeMapping(const InitOptions& option
   const auto [draft, refuted] = MakeDraft(inputs, trials);
   const Outcome outcome = std::ranges::any_of(draft.rules, &Rule::is_active) ? trials.RunFinal(draft) : Outcome();
   const std::vector<ConstantProposal> constants = ConstantsOf(inputs, draft);
+  const Draft written = WithIgnoredLines(inputs, draft, trials);
 
   FirstMapping mapping;
   mapping.unpaired_actions = UnpairedActions(inputs, draft, outcome.taken);
-  mapping.module_text = ModuleText(inputs, draft, mapping.unpaired_actions);
+  mapping.module_text = ModuleText(inputs, written, mapping.unpaired_actions);
   if (!constants.empty() || !options.config.empty() || !inputs.model.repairs.empty())
     mapping.model_text = WithConstants(inputs.model.text, constants);
   mapping.lines_read = inputs.sample.lines.size();
@@ -98,7 +100,7 @@ tl::expected<FirstMapping, std::string> ProposeMapping(const InitOptions& option
   for (const ConstantProposal& one : constants)
     mapping.constants.push_back({one.name, ModelTextOf(one.value), one.reason});
   mapping.notes = inputs.model.repairs;
-  mapping.notes.insert(mapping.notes.end(), draft.notes.begin(), draft.notes.end());
+  mapping.notes.insert(mapping.notes.end(), written.notes.begin(), written.notes.end());
   if (trials.points_left() == 0) mapping.notes.emplace_back("init used up its trials, so some bindings were not tried");
   mapping.refuted = refuted;
   mapping.replay = SummaryOf(outcome, inputs.sample);

@@ -212,6 +212,13 @@ void AddColumns(const std::vector<Column>& columns, const EnvelopeProposal& enve
 
 }  // namespace
 
+std::string KindCondition(const std::string& field, const trace::Value& value, const std::set<std::string>& names) {
+  const Kinds kinds = SplitBy({"", field, 1, 0, {{0, value}}}, names);
+  if (!kinds.all.empty()) return kinds.all.front().condition;
+  const std::optional<std::string> literal = LiteralOf(value);
+  return literal ? field + " = " + *literal : "";
+}
+
 Kinds FindKinds(const EnvelopeProposal& envelope, const std::vector<ChangeList>& lists,
                 const std::vector<Action>& actions, const program::Program& program) {
   const std::vector<Line>& lines = envelope.events;

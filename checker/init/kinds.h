@@ -1,6 +1,7 @@
 // Divides the lines of a log into kinds, by the field that fits the actions and the shapes of the lines best.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -27,5 +28,10 @@ struct Kinds {
 // Limit: a field with more than 200 kinds is not chosen, unless its values are sentences.
 [[nodiscard]] Kinds FindKinds(const EnvelopeProposal& envelope, const std::vector<ChangeList>& lists,
                               const std::vector<Action>& actions, const program::Program& program);
+
+// The condition for the kind of a value in a field: a pattern for a sentence, and otherwise an equation. Empty if the
+// value has parts, or TLA+ cannot write it. `names`: words that vary in a sentence.
+[[nodiscard]] std::string KindCondition(const std::string& field, const trace::Value& value,
+                                        const std::set<std::string>& names);
 
 }  // namespace kelpie::init

@@ -112,6 +112,14 @@ std::string MappingText(const Inputs& inputs, const Draft& draft) {
   return text;
 }
 
+std::string OtherLinesText(const std::vector<std::string>& ignored) {
+  std::string text = Comment("", "A line that no rule takes is an error, unless IgnoredLines describes it.");
+  text += "OtherLines == \"error\"\n";
+  if (ignored.empty()) return text;
+  text += "\n" + Comment("", "These lines are not checked. Remove a kind from here when you give it a rule.");
+  return text + "IgnoredLines ==\n  \\/ " + Listed(ignored, "\n  \\/ ") + "\n";
+}
+
 }  // namespace
 
 std::string Shortened(std::string_view text, std::size_t bytes_max) {
@@ -165,6 +173,7 @@ std::string ModuleText(const Inputs& inputs, const Draft& draft, const std::vect
   if (!order.alternative.empty())
     body += Comment("", order.alternative_reason) + Comment("", LogFieldsText(order.alternative, ", "));
   body += "\n" + MappingText(inputs, draft);
+  if (draft.ignored) body += "\n" + OtherLinesText(*draft.ignored);
   if (!draft.hidden.empty()) {
     body += "\n" + Comment("", "The log conforms only if these actions may happen without a line.");
     body += HiddenText(draft.hidden) + "\n";

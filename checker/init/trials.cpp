@@ -90,13 +90,22 @@ Outcome Trials::RunFinal(const Draft& draft) {
     const std::size_t colon = lines[i].place.rfind(':');
     index.emplace(std::pair(lines[i].place.substr(0, colon), std::stoull(lines[i].place.substr(colon + 1))), i);
   }
-  std::error_code ignored;
-  const std::string& log = inputs_.options.log;
-  const bool is_stored = std::filesystem::is_regular_file(log, ignored) || std::filesystem::is_directory(log, ignored);
-  if (inputs_.sample.is_whole && is_stored && log != "-" && index.size() == lines.size())
-    return Check(draft, log, index, kFinalWorkFactor);
+  if (inputs_.sample.is_whole && can_read_log_again() && index.size() == lines.size())
+    return Check(draft, inputs_.options.log, index, kFinalWorkFactor);
   copy_ = WriteLog(lines, lines.size());
   return Check(draft, copy_, copied_, kFinalWorkFactor);
+}
+
+bool Trials::can_read_log_again() const {
+  std::error_code ignored;
+  const std::string& log = inputs_.options.log;
+  return log != "-" && (std::filesystem::is_regular_file(log, ignored) || std::filesystem::is_directory(log, ignored));
+}
+
+void Trials::ReadLog(const Draft& draft, const std::function<bool(const MappedLine&)>& visit) {
+  if (!can_read_log_again()) copy_ = WriteLog(inputs_.sample.lines, inputs_.sample.lines.size());
+  if (const auto call = WriteDraft(draft, can_read_log_again() ? inputs_.options.log : copy_))
+    CallMapping(*call, visit);
 }
 
 std::optional<std::size_t> Trials::RuleOf(std::optional<std::size_t> line) const {
@@ -122,16 +131,22 @@ std::string Trials::WriteLog(const std::vector<Line>& lines, std::size_t count) 
   return files.size() == 1 ? folder + "/" + files.begin()->first : folder;
 }
 
-Outcome Trials::Check(const Draft& draft, const std::string& log, const LineIndex& index, std::uint64_t work_factor) {
+std::optional<CheckCall> Trials::WriteDraft(const Draft& draft, const std::string& log) const {
   const std::vector<ConstantProposal> constants = ConstantsOf(inputs_, draft);
   if (std::ranges::any_of(constants, [](const ConstantProposal& one) { return one.value.is_unknown(); })) return {};
   const InitOptions& options = inputs_.options;
   const std::string module = folder_ + "/" + options.module;
   WriteTrialFile(module + ".tla", ModuleText(inputs_, draft));
   WriteTrialFile(module + ".cfg", WithConstants(inputs_.model.trial_text, constants));
-  const CheckAnswer answer = CallCheck({log, options.spec, module + ".tla", module + ".cfg", options.library,
-                                        work_factor * (kWorkOfTrial + kWorkPerLine * index.size()),
-                                        work_factor * (kCutsOfTrial + kCutsPerLine * index.size())});
+  return CheckCall{log, options.spec, module + ".tla", module + ".cfg", options.library};
+}
+
+Outcome Trials::Check(const Draft& draft, const std::string& log, const LineIndex& index, std::uint64_t work_factor) {
+  std::optional<CheckCall> call = WriteDraft(draft, log);
+  if (!call) return {};
+  call->work_max = work_factor * (kWorkOfTrial + kWorkPerLine * index.size());
+  call->cuts_max = work_factor * (kCutsOfTrial + kCutsPerLine * index.size());
+  const CheckAnswer answer = CallCheck(*call);
 
   const auto find = [&](const LinePlace& place) {
     const auto found = index.find({place.file, place.line});

@@ -54,6 +54,10 @@ class Trials {
   [[nodiscard]] Outcome RunOn(const Draft& draft, const std::vector<Line>& lines, std::size_t lines_max = SIZE_MAX);
   // On the log itself if the sample has all of it, with more work, whatever the budget is.
   [[nodiscard]] Outcome RunFinal(const Draft& draft);
+  // Reads the log itself through the draft, or the sample if the log cannot be read again. Does nothing if a constant
+  // has no value.
+  void ReadLog(const Draft& draft, const std::function<bool(const MappedLine&)>& visit);
+  [[nodiscard]] bool can_read_log_again() const;
 
   // The rule that takes a line of the sample.
   [[nodiscard]] std::optional<std::size_t> RuleOf(std::optional<std::size_t> line) const;
@@ -63,6 +67,8 @@ class Trials {
   using LineIndex = std::map<std::pair<std::string, std::uint64_t>, std::size_t>;  // by file and line number
 
   [[nodiscard]] std::string WriteLog(const std::vector<Line>& lines, std::size_t count);
+  // Nothing if a constant has no value.
+  [[nodiscard]] std::optional<CheckCall> WriteDraft(const Draft& draft, const std::string& log) const;
   [[nodiscard]] Outcome Check(const Draft& draft, const std::string& log, const LineIndex& index,
                               std::uint64_t work_factor);
 

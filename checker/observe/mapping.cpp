@@ -140,6 +140,7 @@ void Mapping::Compile(eval::ConstantValues constants, const eval::EvalOptions& o
   rules_ = std::make_unique<Action>(std::move(rules), *states_, *conversion_);
   hidden_ = ReadHidden(*spec_, *states_, diagnostics);
   MappingAudit::Declarations declarations = ReadDeclarations(*states_, diagnostics);
+  other_lines_ = declarations.other_lines;
   for (const auto& [name, times] : hidden_) declarations.hidden.push_back(name);
   for (const std::string& field : declarations.order_reads) {
     if (!CoversField(declarations.rule_reads, field)) order_fields_.insert(field);
@@ -308,7 +309,7 @@ eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event, LinePlace 
     NoteTaken(event, place);
     error = SayTaken(event, said);
   } else {
-    SayIgnored(event, place, said);
+    error = SayIgnored(event, place, said);
   }
   if (error) return WithFieldsOf(event, std::move(*error));
   if (is_read && hidden_step_ && !said.event.claims.empty()) {
@@ -328,7 +329,7 @@ eval::Result<SaidEvent> Mapping::SayRequest(const trace::Event& event, LinePlace
   return SaidEvent{.event = WithoutClaims(event)};
 }
 
-void Mapping::SayIgnored(const trace::Event& event, LinePlace place, SaidEvent& said) {
+eval::Status Mapping::SayIgnored(const trace::Event& event, LinePlace place, SaidEvent& said) {
   using Kind = trace::EventKind;
   const std::string& name = observer_.claimed_spec();
   const bool is_read = event.kind == Kind::kStep || event.kind == Kind::kObserve || event.kind == Kind::kInit;
@@ -338,16 +339,31 @@ void Mapping::SayIgnored(const trace::Event& event, LinePlace place, SaidEvent& 
   std::erase_if(said.event.claims, [&](const trace::Claim& claim) {
     return claim.spec != name && !(is_part && claim.spec.empty() && claim.steps.empty());
   });
-  std::ranges::for_each(said.event.claims, ReplaceWholeFloats);
-  if (!is_read || !said.event.claims.empty()) return;
+  for (trace::Claim& claim : said.event.claims) {
+    if (claim.spec == name) ReplaceWholeFloats(claim);
+  }
+  if (is_part || !said.event.claims.empty()) return std::nullopt;
+  if (!is_read) return CheckWithheld(event, place);
   said.ignored_kind = rules_->selector.KindOfLine();
+  said.is_declared = audit_->IsDeclaredIgnored(frame_);
+  if (said.is_declared) return std::nullopt;
   said.excluded_by = rules_->selector.ExcludingCondition();
   const trace::Claim& claim = ClaimOfLine(event, name);
-  if (!said.excluded_by.is_known()) {
-    if (claim.spec.empty()) audit_->NoteIgnored(frame_, claim, said.ignored_kind, place);
-  } else if (audit_->IsDeclaredIgnored(frame_)) {
-    said.excluded_by = {};
-  }
+  if (!said.excluded_by.is_known() && claim.spec.empty()) audit_->NoteIgnored(frame_, claim, said.ignored_kind, place);
+  return CheckOtherLine(event, place, said.ignored_kind);
+}
+
+// A mark, an end or a loss of the trace format has no fields of its own. One that has some is a line of a log.
+eval::Status Mapping::CheckWithheld(const trace::Event& event, LinePlace place) {
+  if (!refuses_other_lines() || event.claims.empty()) return std::nullopt;
+  if (eval::Status error = ReadLine(event, place)) return error;
+  return audit_->IsDeclaredIgnored(frame_) ? std::nullopt : CheckOtherLine(event, place, "");
+}
+
+eval::Status Mapping::CheckOtherLine(const trace::Event& event, LinePlace place, const std::string& kind) {
+  if (!refuses_other_lines()) return std::nullopt;
+  other_line_ = DescribeOtherLine(event, ClaimOfLine(event, observer_.claimed_spec()), kind, place);
+  return other_line_.AsError(other_lines_);
 }
 
 void Mapping::NoteTaken(const trace::Event& event, LinePlace place) {
@@ -433,6 +449,7 @@ void Mapping::NoteIgnored(const SaidEvent& said, const std::string& file, std::u
   if (known == ignored_.end())
     known = ignored_.insert(known, {std::string(kind), 0, file, line, is_operation, said.excluded_by});
   ++known->count;
+  known->declared_count += said.is_declared ? 1 : 0;
 }
 
 std::vector<tla::Span> Mapping::UnusedRules() const {

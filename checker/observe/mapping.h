@@ -19,6 +19,7 @@
 #include "checker/eval/evaluator.h"
 #include "checker/observe/audit/line_alterer.h"
 #include "checker/observe/audit/mapping_audit.h"
+#include "checker/observe/audit/other_line.h"
 #include "checker/observe/event_value.h"
 #include "checker/observe/mapping/line_variables.h"
 #include "checker/observe/observer.h"
@@ -31,6 +32,7 @@ struct SaidEvent {
   EventTerms terms;
   std::string ignored_kind = {};  // of a line that the mapping ignores: what set it apart
   tla::Span excluded_by = {};     // as IgnoredLines::condition
+  bool is_declared = false;       // IgnoredLines describes it
 };
 
 class Mapping {
@@ -43,8 +45,14 @@ class Mapping {
 
   // The event with one claim, by the names of the spec; where no rule takes it, with the claims that name the spec.
   // A call and its return stay as they are: what is translated is the operation, a step with what both say.
-  // An error has its place in the mapping module.
+  // An error has its place in the mapping module. With OtherLines == "error", a line that no rule takes and that
+  // IgnoredLines does not describe is an error too.
   [[nodiscard]] eval::Result<SaidEvent> Translate(const trace::Event& event, LinePlace place = {});
+  // The line, if the last error of Translate is of that kind. Otherwise null.
+  [[nodiscard]] const OtherLine* OtherLineOf(const eval::EvalError& error) const {
+    return error.message.starts_with(kOtherLineMessage) ? &other_line_ : nullptr;
+  }
+  [[nodiscard]] bool refuses_other_lines() const { return other_lines_.is_known(); }
 
   // Actions that may happen unreported, and how often between two events.
   [[nodiscard]] const std::vector<std::pair<std::string, std::uint32_t>>& hidden() const { return hidden_; }
@@ -66,6 +74,7 @@ class Mapping {
   void KeepBranches() { keeps_branches_ = true; }
   // From now on each line that is taken gets EventTerms::variants.
   void AlterLines() { alterer_.emplace(order_fields_); }
+  void StopAlteringLines() { alterer_.reset(); }
   // Of the lines so far.
   [[nodiscard]] MappingAudit& audit() { return *audit_; }
   // Places of rules that took no event so far.
@@ -100,7 +109,9 @@ class Mapping {
   eval::Result<std::shared_ptr<const ObservedStep>> SayHiddenStep(const trace::LogLine* log);
   void NoteGuess(SaidEvent& said) const;
   eval::Result<SaidEvent> SayRequest(const trace::Event& event, LinePlace place);
-  void SayIgnored(const trace::Event& event, LinePlace place, SaidEvent& said);
+  eval::Status SayIgnored(const trace::Event& event, LinePlace place, SaidEvent& said);
+  eval::Status CheckWithheld(const trace::Event& event, LinePlace place);
+  eval::Status CheckOtherLine(const trace::Event& event, LinePlace place, const std::string& kind);
   eval::Status SayTaken(const trace::Event& event, SaidEvent& said);
   void NoteTaken(const trace::Event& event, LinePlace place);
   std::shared_ptr<const std::vector<LineVariant>> SayVariants(const trace::Event& event, LinePlace place);
@@ -125,6 +136,8 @@ class Mapping {
   std::shared_ptr<LogStart> start_;
   std::vector<std::uint64_t> taken_;  // by rule
   std::vector<IgnoredLines> ignored_;
+  tla::Span other_lines_;  // of OtherLines == "error"; unknown: other lines are ignored
+  OtherLine other_line_;   // the last one
   std::optional<EventValues> events_;
   eval::State frame_;  // with the line at hand
   Plans plans_;

@@ -52,6 +52,7 @@ struct IgnoredLines {
   std::uint64_t line = 0;
   bool is_operation = false;  // a call and its return count as one
   tla::Span condition = {};   // known: the outer conditions of a rule held, and this inner one excluded the lines
+  std::uint64_t declared_count = 0;  // the part of `count` that the mapping's IgnoredLines describes
 };
 
 // The first states that a mapping's LogInit gives.

@@ -103,7 +103,7 @@ std::optional<trace::Event> WithoutLineText(const trace::Event& line) {
   const auto is_text = [](const Field& field) { return field.first == "text"; };
   // A field `text` that a call or a return has itself is among the operation's fields, or the two differ in it.
   const std::vector<Field>& own = line.claims[0].args.named;
-  const bool are_both_own = std::ranges::count(line.log->differing, "text") > 0;
+  const bool are_both_own = line.log->is_text || std::ranges::count(line.log->differing, "text") > 0;
   const auto is_added_text = [&](const Field& field) {
     return is_text(field) && !are_both_own && !field.second.is_unknown() && std::ranges::count(own, field) == 0;
   };

@@ -53,9 +53,11 @@ void QuoteFailedLine(report::CheckCase& c, const trace::file::ReaderOptions& opt
 
 void AddAudit(observe::MappingAudit& audit, const tla::SourceMap& sources, refine::CheckResult& result) {
   audit.AddBasis(result.basis);
-  // Such a comparison may also be the cause of a violation.
-  if (!result.bad_input) AddReadWarnings(audit.ComparisonWarnings(sources), result);
-  if (result.verdict == refine::Verdict::kConforms) AddReadWarnings(audit.InputWarnings(), result);
+  if (result.bad_input) return;
+  // Such a comparison, or an ignored line, may also be the cause of a violation.
+  AddReadWarnings(audit.ComparisonWarnings(sources), result);
+  const bool conforms = result.verdict == refine::Verdict::kConforms;
+  AddReadWarnings(conforms ? audit.InputWarnings() : audit.SimilarLineWarnings(), result);
 }
 
 void WarnOfExcludedLines(report::CheckCase& c, const tla::SourceMap& sources) {

@@ -13,6 +13,8 @@ using LineFields = std::vector<trace::Value::Field>;
 // Whether `whole` is `part` with none or some of its nulls filled in, as [:r :x 3] is of [:r :x nil].
 bool IsFilledIn(const trace::Value& part, const trace::Value& whole) {
   if (part.is_unknown() || part == whole) return true;
+  if (part.is_whole_float()) return IsFilledIn(trace::WholeNumber(part.text()), whole);
+  if (whole.is_whole_float()) return IsFilledIn(part, trace::WholeNumber(whole.text()));
   if (part.kind() != whole.kind()) return false;
   if (part.kind() == trace::ValueKind::kSequence)
     return std::ranges::equal(part.elements(), whole.elements(), IsFilledIn);
@@ -84,7 +86,10 @@ trace::Event OperationFields::Complete(trace::Event effect) const {
       return !log.differing.empty() &&
              (IsAmbiguous(field.first, operation.call) || IsAmbiguous(field.first, *operation.result));
     });
+    // Two lines always differ in their text, and that of an operation is its call's.
+    const bool has_line_text = operation.log.is_text || (operation.result_log && operation.result_log->is_text);
     for (const auto& [name, value] : *operation.result) {
+      if (has_line_text && name == "text") continue;
       const auto joined = std::ranges::find(*fields, name, &trace::Value::Field::first);
       if (joined == fields->end() || IsFilledIn(value, joined->second)) continue;
       if (IsFilledIn(joined->second, value)) {

@@ -15,6 +15,8 @@ using resolve::ExprKind;
 
 namespace {
 
+constexpr std::size_t kWarningsOfCodeMax = 10;
+
 std::map<std::string, std::string> FindNamesakes(const Program& spec) {
   std::map<std::string, std::string> namesakes;
   for (std::size_t slot = 0; slot < spec.spec->variables.size(); ++slot) {
@@ -144,8 +146,7 @@ bool MappingAudit::IsDeclaredIgnored(const eval::State& frame) {
 
 void MappingAudit::NoteIgnored(const eval::State& frame, const trace::Claim& claim, const std::string& kind,
                                LinePlace place) {
-  const auto is_declared = [&] { return IsDeclaredIgnored(frame); };
-  similar_.NoteIgnored({states_.EventOf(frame), claim, kind, place, is_declared});
+  similar_.NoteIgnored({states_.EventOf(frame), claim, kind, place});
 }
 
 void MappingAudit::NoteComparisons() {
@@ -182,17 +183,23 @@ trace::Doubts MappingAudit::ComparisonWarnings(const tla::SourceMap& sources) {
 }
 
 trace::Doubts MappingAudit::InputWarnings() {
-  constexpr std::size_t kShownMax = 10;  // of each code
   trace::Doubts warnings;
   for (const auto& [name, field] : unread_.found()) {
-    if (field.namesake.empty() || CoversField(declarations_.unread, name) || warnings.size() == kShownMax) continue;
+    if (field.namesake.empty() || CoversField(declarations_.unread, name) || warnings.size() == kWarningsOfCodeMax)
+      continue;
     warnings.push_back({trace::DoubtKind::kUnreadField,
                         {.file = field.file, .line = field.line},
                         "no rule reads the field `" + name + "`, which is named like " + field.namesake +
                             "; compare it in a rule, or list it in UnreadFields"});
   }
+  for (trace::Doubt& warning : SimilarLineWarnings()) warnings.push_back(std::move(warning));
+  return warnings;
+}
+
+trace::Doubts MappingAudit::SimilarLineWarnings() {
+  trace::Doubts warnings;
   std::vector<SimilarLines::Line> lines = similar_.Found();
-  lines.resize(std::min(lines.size(), kShownMax));
+  lines.resize(std::min(lines.size(), kWarningsOfCodeMax));
   for (const SimilarLines::Line& line : lines) {
     warnings.push_back({trace::DoubtKind::kSimilarLine,
                         {.file = line.file, .line = line.line},
@@ -212,8 +219,7 @@ MappingAudit::Rows MappingAudit::Save() {
     for (const std::string& name : names) rows.push_back({"argument", action, name});
   }
   for (const auto& [index, values] : comparisons_) rows.push_back({"comparison", std::to_string(index), values});
-  for (const auto& [name, field] : unread_.found())
-    add_line("unread", name, {field.file, field.line, field.namesake});
+  for (const auto& [name, field] : unread_.found()) add_line("unread", name, {field.file, field.line, field.namesake});
   for (const auto& [shape, line] : similar_.tables().taken) add_line("taken", std::to_string(shape), line);
   for (const auto& [shape, line] : similar_.tables().ignored) add_line("ignored", std::to_string(shape), line);
   for (const auto& [kind, line] : similar_.tables().misspelled) add_line("misspelled", kind, line);

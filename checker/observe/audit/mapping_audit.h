@@ -31,6 +31,7 @@ class MappingAudit {
     FieldNames unread;                // UnreadFields
     ExprId ignored;                   // IgnoredLines; invalid if it is not defined
     std::vector<std::string> hidden;  // actions
+    tla::Span other_lines = {};       // of OtherLines, if it is "error"
   };
 
   // `formula`, `states` and `conversion` outlive the object.
@@ -40,7 +41,7 @@ class MappingAudit {
   // A branch takes a line for the first time. Returns whether it reads a field that neither selects nor orders lines.
   bool NoteBranch(const BranchPlan& plan);
   void NoteTaken(const trace::Event& event, const trace::Claim& claim, LinePlace place, bool is_data_read);
-  // `frame`: with the line.
+  // `frame`: with the line. Requires: IgnoredLines does not describe it.
   void NoteIgnored(const eval::State& frame, const trace::Claim& claim, const std::string& kind, LinePlace place);
   // Takes the comparisons that the conditions have made for a line.
   void NoteComparisons();
@@ -50,7 +51,9 @@ class MappingAudit {
   void AddBasis(Basis& basis);
   // Comparisons that were never true, and only because the kinds of two values differ.
   [[nodiscard]] trace::Doubts ComparisonWarnings(const tla::SourceMap& sources);
-  // Unread fields and ignored lines.
+  // Ignored lines that resemble checked ones.
+  [[nodiscard]] trace::Doubts SimilarLineWarnings();
+  // Unread fields, and those lines.
   [[nodiscard]] trace::Doubts InputWarnings();
 
   [[nodiscard]] Rows Save();

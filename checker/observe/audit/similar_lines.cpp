@@ -121,7 +121,7 @@ void SimilarLines::NoteIgnored(const Ignored& ignored) {
   std::string reason = tables_.misspelled.size() < kEntriesMax ? FindMisspelling(ignored) : "";
   const std::uint64_t shape = ShapeOfLine(ignored.claim);
   const bool is_new_shape = tables_.ignored.size() < kEntriesMax && !tables_.ignored.contains(shape);
-  if ((reason.empty() && !is_new_shape) || ignored.is_declared()) return;
+  if (reason.empty() && !is_new_shape) return;
   Line line{std::string(ignored.place.path), ignored.place.line, ignored.kind, std::move(reason)};
   if (line.reason.empty()) {
     tables_.ignored.emplace(shape, std::move(line));

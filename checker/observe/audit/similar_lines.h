@@ -39,7 +39,6 @@ class SimilarLines {
     const trace::Claim& claim;
     const std::string& kind;
     LinePlace place;
-    eval::FunctionRef<bool()> is_declared;
   };
 
   // `actions`: the names of those that are not hidden.

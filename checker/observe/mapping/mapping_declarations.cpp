@@ -10,12 +10,15 @@ using tla::DiagnosticKind;
 
 namespace {
 
+bool IsApplied(const Program& module, const resolve::Definition* definition) {
+  return std::ranges::any_of(module.spec->exprs, [&](const Expr& e) {
+    return e.definition.is_valid() && &module.spec->definition(e.definition) == definition;
+  });
+}
+
 const resolve::Definition* UnusedDefinition(const Program& module, std::string_view name) {
   const resolve::Definition* const definition = OptionalDefinition(module, name);
-  const auto applies = [&](const Expr& e) {
-    return e.definition.is_valid() && &module.spec->definition(e.definition) == definition;
-  };
-  return std::ranges::any_of(module.spec->exprs, applies) ? nullptr : definition;
+  return definition == nullptr || IsApplied(module, definition) ? nullptr : definition;
 }
 
 bool ReadFieldNames(MappedStates& states, const resolve::Definition& definition, FieldNames& names) {
@@ -33,6 +36,32 @@ bool IsLineCondition(MappedStates& states, const resolve::Definition& definition
   const Uses& uses = states.uses().Of(definition.body);
   if (!definition.parameters.empty() || !uses.is_of_event()) return false;
   return uses.reads_event || states.evaluator().Holds(definition.body).ok();
+}
+
+// Also in a module that the mapping extends, and also if something applies it.
+const resolve::Definition* AnyDefinition(const Program& module, std::string_view name) {
+  const auto id = module.spec->FindDefinition(name);
+  return id ? &module.spec->definition(*id) : nullptr;
+}
+
+// The place of the declaration, if other lines are errors.
+tla::Span ReadOtherLines(MappedStates& states, tla::Diagnostics& diagnostics) {
+  const resolve::Definition* const definition = AnyDefinition(states.module(), "OtherLines");
+  if (definition == nullptr) return {};
+  std::string word;
+  if (definition->parameters.empty() && definition->level == resolve::Level::kConstant) {
+    const eval::Result<eval::Value> value = states.evaluator().Evaluate(definition->body);
+    const bool is_word = value.ok() && (value.value().kind() == eval::ValueKind::kString ||
+                                        value.value().kind() == eval::ValueKind::kModelValue);
+    if (is_word) word = value.value().symbol().text();
+  }
+  if (word == "error") return definition->name_span;
+  if (word != "ignored" && states.uses().IsOwnText(definition->span) && !IsApplied(states.module(), definition)) {
+    diagnostics.Add(DiagnosticKind::kLevel, definition->name_span,
+                    {.found = R"(OtherLines is neither "error" nor "ignored")",
+                     .expected = "it says what a line is that no rule takes and IgnoredLines does not describe"});
+  }
+  return {};
 }
 
 }  // namespace
@@ -90,7 +119,10 @@ MappingAudit::Declarations ReadDeclarations(MappedStates& states, tla::Diagnosti
                     {.found = "UnreadFields is no set of strings",
                      .expected = R"(it names the fields that are not compared on purpose: {"level", "state.term"})"});
   }
-  const resolve::Definition* const ignored = UnusedDefinition(module, "IgnoredLines");
+  declarations.other_lines = ReadOtherLines(states, diagnostics);
+  const resolve::Definition* const ignored = declarations.other_lines.is_known()
+                                                 ? AnyDefinition(module, "IgnoredLines")
+                                                 : UnusedDefinition(module, "IgnoredLines");
   if (ignored == nullptr) return declarations;
   if (IsLineCondition(states, *ignored)) {
     declarations.ignored = ignored->body;

@@ -1,4 +1,5 @@
-// Reads the definitions that a mapping module may have beside its rules: Hidden, UnreadFields and IgnoredLines.
+// Reads the definitions that a mapping module may have beside its rules: Hidden, UnreadFields, IgnoredLines and
+// OtherLines.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +21,8 @@ namespace kelpie::observe {
 [[nodiscard]] std::vector<std::pair<std::string, std::uint32_t>> ReadHidden(const Program& spec, MappedStates& states,
                                                                             tla::Diagnostics& diagnostics);
 
-// All but `hidden`. A definition that the module applies somewhere is an ordinary one, whatever its name.
+// All but `hidden`. A definition that the module applies somewhere is an ordinary one, whatever its name, unless the
+// mapping has OtherLines == "error".
 [[nodiscard]] MappingAudit::Declarations ReadDeclarations(MappedStates& states, tla::Diagnostics& diagnostics);
 
 }  // namespace kelpie::observe

@@ -74,6 +74,7 @@ ItemReader::ItemReader(const OrderSetup& setup, eval::Evaluator& evaluator,
 
 ItemReader::Failure ItemReader::Add(const Event& event, const EventReference& where, const observe::EventTerms& terms,
                                     const std::string& group, Items& items) {
+  ++event_count_;
   where_ = where;
   DescribeClaim(*setup_.program, claimed_spec(), event, where_);
   AddUnrecorded(event, items);
@@ -86,12 +87,12 @@ ItemReader::Failure ItemReader::Add(const Event& event, const EventReference& wh
   const auto open = event.kind == EventKind::kReturn ? open_.find(event.operation) : open_.end();
   const bool is_called = open != open_.end() && ClaimFor(open->second.call, claimed_spec()) != nullptr;
   if (IsBeyondOneOrder(event, claimed_spec()) || is_called) {
-    ++seen_count_;
     if (event.kind == EventKind::kCall) return AddCall(event, std::move(item), items);
     return AddReturn(event, std::move(item), items);
   }
   if (auto bad = Observe(event, terms, item)) return bad;
-  ++(item.observation.is_seen ? seen_count_ : ignored_count_);
+  const bool is_initial = initial_ && initial_->where.index == where.index;
+  if (!item.observation.is_seen && !is_initial) ++ignored_count_;
   if (open != open_.end()) open_.erase(open);
   // The return alone may claim the step.
   if (event.kind == EventKind::kCall && !event.operation.empty() && !item.observation.is_seen)
@@ -146,7 +147,8 @@ ItemReader::Failure ItemReader::AddCall(const Event& event, NewItem&& item, Item
   Operation& operation = open->second = OperationOf(event, item);
   PushEvent(event, std::move(item), items);
   operation.has_effect = setup_.unanswered_calls.contains(where_.index);
-  return operation.has_effect ? AddEffect(operation, nullptr, operation.where, items) : std::nullopt;
+  operation.is_counted = true;
+  return operation.has_effect ? AddEffect(operation, nullptr, operation.where, items, 1, ignored_count_) : std::nullopt;
 }
 
 ItemReader::Failure ItemReader::AddReturn(const Event& event, NewItem&& item, Items& items) {
@@ -164,25 +166,27 @@ ItemReader::Failure ItemReader::AddReturn(const Event& event, NewItem&& item, It
                     "call and return of the operation " + event.operation + " have one effect, at one point", "`steps`",
                     "one action", "write the steps in an event of their own"};
   }
+  const std::uint64_t counted = operation.is_counted ? 2 : 1;
   if (outcome != trace::Outcome::kUnknown) {
     item.after.push_back(operation.item);
     if (outcome == trace::Outcome::kOk) {
       const std::size_t known = items.size();
-      if (auto bad = AddEffect(std::move(operation), &event, item.where, items)) return bad;
+      if (auto bad = AddEffect(std::move(operation), &event, item.where, items, counted, ignored_count_)) return bad;
       if (items.size() > known) item.after.push_back(items.back().stamp);
     }
   } else if (!operation.has_effect) {
     // The effect may still come, as after no return. If the call claimed nothing, the return claims the effect.
     const bool is_silent = ClaimFor(operation.call, claimed_spec()) == nullptr;
     const EventReference where = is_silent ? item.where : operation.where;
-    if (auto bad = AddEffect(std::move(operation), is_silent ? &event : nullptr, where, items)) return bad;
+    if (auto bad = AddEffect(std::move(operation), is_silent ? &event : nullptr, where, items, counted, ignored_count_))
+      return bad;
   }
   PushEvent(event, std::move(item), items);
   return std::nullopt;
 }
 
 ItemReader::Failure ItemReader::AddEffect(Operation operation, const Event* result, const EventReference& where,
-                                          Items& items) {
+                                          Items& items, std::uint64_t counted, std::uint64_t& ignored_count) {
   Event effect = std::move(operation.call);
   effect.kind = EventKind::kStep;
   const Claim* more = result != nullptr ? ClaimFor(*result, claimed_spec()) : nullptr;
@@ -208,6 +212,7 @@ ItemReader::Failure ItemReader::AddEffect(Operation operation, const Event* resu
     DescribeClaim(*setup_.program, claimed_spec(), effect, item.where);
   }
   if (auto bad = Observe(effect, terms, item)) return bad;
+  if (!item.observation.is_seen) ignored_count += counted;
   item.after = {std::move(operation.item)};
   item.is_effect = true;
   item.is_optional = result == nullptr || result->outcome == trace::Outcome::kUnknown;
@@ -216,9 +221,11 @@ ItemReader::Failure ItemReader::AddEffect(Operation operation, const Event* resu
 }
 
 ItemReader::Failure ItemReader::AddOpenEffects(Items& items) {
+  ignored_open_count_ = 0;
   for (const auto& [name, operation] : open_) {
     if (operation.has_effect) continue;
-    if (auto bad = AddEffect(operation, nullptr, operation.where, items)) return bad;
+    const std::uint64_t counted = operation.is_counted ? 1 : 0;
+    if (auto bad = AddEffect(operation, nullptr, operation.where, items, counted, ignored_open_count_)) return bad;
   }
   return std::nullopt;
 }

@@ -90,8 +90,9 @@ class ItemReader {
   [[nodiscard]] bool has_seen_step() const { return has_seen_step_; }
   [[nodiscard]] bool has_calls() const { return has_calls_; }
   [[nodiscard]] std::uint64_t item_count() const { return item_count_; }
-  [[nodiscard]] std::uint64_t seen_count() const { return seen_count_ + (initial_ ? 1 : 0); }
-  [[nodiscard]] std::uint64_t ignored_count() const { return ignored_count_ - (initial_ ? 1 : 0); }
+  // These two add up to the events so far. The call and the return of an operation that no rule takes are ignored.
+  [[nodiscard]] std::uint64_t seen_count() const { return event_count_ - ignored_count(); }
+  [[nodiscard]] std::uint64_t ignored_count() const { return ignored_count_ + ignored_open_count_; }
   // More may have been lost than the items stand for.
   [[nodiscard]] bool is_loss_cut_off() const { return is_loss_cut_off_; }
   // The canonical order is one of time.
@@ -104,13 +105,15 @@ class ItemReader {
     EventReference where;
     ItemRef item;
     bool has_effect = false;  // it is one of OrderSetup::unanswered_calls
+    bool is_counted = false;  // the call counts as seen
   };
 
   [[nodiscard]] NewItem BeginEvent(const trace::Event& event, const EventReference& where);
   [[nodiscard]] Failure AddCall(const trace::Event& event, NewItem&& item, Items& items);
   [[nodiscard]] Failure AddReturn(const trace::Event& event, NewItem&& item, Items& items);
+  // If no rule takes the operation, adds to `ignored_count` its `counted` events, which count as seen until then.
   [[nodiscard]] Failure AddEffect(Operation operation, const trace::Event* result, const EventReference& where,
-                                  Items& items);
+                                  Items& items, std::uint64_t counted, std::uint64_t& ignored_count);
   [[nodiscard]] Operation OperationOf(const trace::Event& call, const NewItem& item) const;
   void AddLost(const trace::Event& event, NewItem&& item, Items& items);
   // Events that this one names and nobody recorded: their nodes lost them.
@@ -131,8 +134,9 @@ class ItemReader {
   std::map<std::string, ItemRef> last_of_node_;
   std::map<std::string, std::vector<ItemRef>> lost_of_node_;  // since the node's last event
   std::uint64_t item_count_ = 0;
-  std::uint64_t seen_count_ = 0;
+  std::uint64_t event_count_ = 0;
   std::uint64_t ignored_count_ = 0;
+  std::uint64_t ignored_open_count_ = 0;  // calls without a return, as the last AddOpenEffects found them
   bool has_seen_step_ = false;
   bool has_calls_ = false;
   bool is_loss_cut_off_ = false;

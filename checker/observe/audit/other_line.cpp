@@ -1,0 +1,54 @@
+#include "checker/observe/audit/other_line.h"
+
+#include <algorithm>
+#include <span>
+
+#include "checker/value/value_order.h"
+#include "trace/value/event_names.h"
+#include "trace/value/printable.h"
+
+namespace kelpie::observe {
+
+namespace {
+
+const trace::Value* FindLineText(std::span<const trace::Value::Field> fields) {
+  const auto text = std::ranges::find(fields, "text", &trace::Value::Field::first);
+  return text != fields.end() ? &text->second : nullptr;
+}
+
+std::string TextOfOtherLine(const trace::Event& event, const trace::Claim& claim) {
+  if (event.log) {
+    const trace::Value* const text = FindLineText(event.log->is_text ? claim.args.named : event.log->parts);
+    if (text != nullptr) return text->text();
+  }
+  const ValueReader reader({});
+  std::string fields = claim.action.empty() ? "" : "action |-> " + trace::QuotedString(claim.action);
+  for (const auto& [name, value] : claim.args.named) {
+    const Result<Pattern> read = reader.Read(value);
+    fields += (fields.empty() ? "" : ", ") + name + " |-> " + (read.ok() ? read.value().ToString() : "?");
+  }
+  return fields.empty() ? "a line without fields" : "[" + fields + "]";
+}
+
+}  // namespace
+
+eval::EvalError OtherLine::AsError(const tla::Span& declaration) const {
+  return {eval::ErrorKind::kNoCase, bad.message + ": " + trace::PrintableLine(bad.found), declaration, bad.hint, {}};
+}
+
+OtherLine DescribeOtherLine(const trace::Event& event, const trace::Claim& claim, const std::string& kind,
+                            LinePlace place) {
+  constexpr std::size_t kTextBytesMax = 500;
+  std::string text = TextOfOtherLine(event, claim);
+  if (text.size() > kTextBytesMax) text = std::string(trace::Utf8Prefix(text, kTextBytesMax)) + " ...";
+  const std::string cure = kind.empty() ? "its `kind` is \"" + std::string(trace::NameOf(event.kind)) +
+                                              "\", which keeps it from the rules; define LogFields"
+                                        : "give lines with " + trace::PrintableLine(kind) + " a rule";
+  return {{"other-line", std::string(kOtherLineMessage), std::move(text),
+           R"(no such line, since the mapping has OtherLines == "error")",
+           cure + ", or describe such lines in IgnoredLines if they are no steps"},
+          std::string(place.path),
+          place.line};
+}
+
+}  // namespace kelpie::observe
