@@ -24,7 +24,8 @@ struct Mapping::Action {
   BranchSelector selector;
   struct Planned {
     std::shared_ptr<const BranchPlan> plan;
-    std::optional<bool> is_data_read = {};  // as MappingAudit::NoteBranch says; nothing: it has taken no line yet
+    std::optional<bool> is_data_read = {};  // as MappingAudit::ReadsData says; nothing: it has taken no line yet
+    std::shared_ptr<BranchComparisons> comparisons = {};  // null: it has taken no line yet, or has shown all it can
   };
   std::map<Branch, Planned> plans;
   std::vector<Planned*> selected;  // for the last line
@@ -242,6 +243,7 @@ std::optional<StateTerms::Failure> Mapping::Claim(const PlannedStep& step, trace
 eval::Status Mapping::SayClaim(const std::shared_ptr<const BranchPlan>& plan, bool may_stutter, SaidEvent& said) {
   trace::Claim& claim = said.event.claims.front();
   const bool is_one = plan->steps.size() == 1;
+  const std::shared_ptr<BranchComparisons>& comparisons = rules_->selected.front()->comparisons;
   conversion_->SetEventFor(plan->leaves, frame_);
   for (std::size_t i = 0; i < plan->steps.size(); ++i) {
     const PlannedStep& step = plan->steps[i];
@@ -249,9 +251,11 @@ eval::Status Mapping::SayClaim(const std::shared_ptr<const BranchPlan>& plan, bo
     if (failure && !states_->IsEmptyChoice(failure->error)) return std::move(failure->error);
     if (!failure && !step.is_computed()) continue;
     said.terms.steps.resize(plan->steps.size());
-    said.terms.steps[i] = std::make_shared<const StateTerms>(states_, std::shared_ptr<const PlannedStep>(plan, &step),
-                                                             frame_, std::move(failure));
+    said.terms.steps[i] =
+        std::make_shared<const StateTerms>(states_, std::shared_ptr<const PlannedStep>(plan, &step), frame_,
+                                           std::move(failure), is_one ? comparisons : nullptr);
   }
+  if (comparisons && (!is_one || said.terms.steps.empty())) comparisons->Count(frame_, nullptr, nullptr);
   if (plan->steps.front().is_observation) {
     if (said.event.kind != trace::EventKind::kInit) said.event.kind = trace::EventKind::kObserve;
   } else if (is_one && may_stutter) {
@@ -260,7 +264,8 @@ eval::Status Mapping::SayClaim(const std::shared_ptr<const BranchPlan>& plan, bo
   return std::nullopt;
 }
 
-eval::Result<std::shared_ptr<const StateTerms>> Mapping::SayBranches(const Action& action, bool may_stutter) {
+eval::Result<std::shared_ptr<const StateTerms>> Mapping::SayBranches(const Action& action, bool may_stutter,
+                                                                     bool is_counted) {
   StateTerms::Branches branches;
   for (const std::shared_ptr<const BranchPlan>& plan : plans_) {
     std::vector<ObservedStep>& steps = branches.emplace_back();
@@ -273,8 +278,10 @@ eval::Result<std::shared_ptr<const StateTerms>> Mapping::SayBranches(const Actio
         return UnsupportedForm(bad->message, span_, bad->hint);
       step.rule = action.selector.branches()[branches.size() - 1].span;
       step.may_stutter = may_stutter && plan->steps.size() == 1;
-      step.terms = std::make_shared<const StateTerms>(states_, std::shared_ptr<const PlannedStep>(plan, &planned),
-                                                      frame_, std::move(failure));
+      const bool counts = is_counted && &planned == &plan->steps.back();
+      step.terms = std::make_shared<const StateTerms>(
+          states_, std::shared_ptr<const PlannedStep>(plan, &planned), frame_, std::move(failure),
+          counts ? action.selected[branches.size() - 1]->comparisons : nullptr);
     }
   }
   return std::make_shared<const StateTerms>(std::move(branches));
@@ -372,7 +379,11 @@ void Mapping::NoteTaken(const trace::Event& event, LinePlace place) {
   for (std::size_t i = 0; i < selected.size(); ++i) {
     if (i == 0 || selected[i].rule != selected[i - 1].rule) ++taken_[selected[i].rule];
     Action::Planned& planned = *rules_->selected[i];
-    if (!planned.is_data_read) planned.is_data_read = audit_->NoteBranch(*planned.plan);
+    if (!planned.is_data_read) {
+      planned.is_data_read = audit_->ReadsData(*planned.plan);
+      planned.comparisons = std::make_shared<BranchComparisons>(audit_->counter(), planned.plan);
+    }
+    if (planned.comparisons && planned.comparisons->is_complete()) planned.comparisons.reset();
     is_data_read = is_data_read || *planned.is_data_read;
   }
   audit_->NoteTaken(event, ClaimOfLine(event, observer_.claimed_spec()), place, is_data_read);
@@ -396,7 +407,7 @@ eval::Status Mapping::SayTaken(const trace::Event& event, SaidEvent& said) {
   if (plans_.size() == 1 && plans_.front()->is_claim && !keeps_branches_) {
     if (eval::Status error = SayClaim(plans_.front(), MayStutter(event), said)) return error;
   } else {
-    auto branches = SayBranches(*rules_, MayStutter(event));
+    auto branches = SayBranches(*rules_, MayStutter(event), true);
     if (!branches.ok()) return branches.error();
     said.terms.steps.push_back(std::move(branches.value()));
   }

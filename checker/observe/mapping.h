@@ -105,7 +105,8 @@ class Mapping {
   eval::Status Select(Action& action, const trace::LogLine* log);
   std::optional<StateTerms::Failure> Claim(const PlannedStep& step, trace::Claim& claim);
   eval::Status SayClaim(const std::shared_ptr<const BranchPlan>& plan, bool may_stutter, SaidEvent& said);
-  eval::Result<std::shared_ptr<const StateTerms>> SayBranches(const Action& action, bool may_stutter);
+  eval::Result<std::shared_ptr<const StateTerms>> SayBranches(const Action& action, bool may_stutter,
+                                                              bool is_counted = false);
   eval::Result<std::shared_ptr<const ObservedStep>> SayHiddenStep(const trace::LogLine* log);
   void NoteGuess(SaidEvent& said) const;
   eval::Result<SaidEvent> SayRequest(const trace::Event& event, LinePlace place);

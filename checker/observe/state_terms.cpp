@@ -3,17 +3,23 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/observe/audit/comparison_counter.h"
+
 namespace kelpie::observe {
 
 using eval::State;
 using eval::Value;
 
 StateTerms::StateTerms(std::shared_ptr<MappedStates> states, std::shared_ptr<const PlannedStep> plan, State frame,
-                       std::optional<Failure> failure)
-    : states_(std::move(states)), plan_(std::move(plan)), frame_(std::move(frame)), failure_(std::move(failure)) {}
+                       std::optional<Failure> failure, std::shared_ptr<BranchComparisons> comparisons)
+    : states_(std::move(states)),
+      plan_(std::move(plan)),
+      frame_(std::move(frame)),
+      failure_(std::move(failure)),
+      comparisons_(std::move(comparisons)) {}
 
 std::shared_ptr<const StateTerms> StateTerms::Solved(State frame) const {
-  auto solved = std::make_shared<StateTerms>(states_, plan_, std::move(frame), failure_);
+  auto solved = std::make_shared<StateTerms>(states_, plan_, std::move(frame), failure_, comparisons_);
   solved->is_solved_ = true;
   return solved;
 }
@@ -65,11 +71,14 @@ eval::Result<bool> StateTerms::Bind(const State& state, ObservedStep& step, Expr
 eval::Result<std::optional<ObservedStep>> StateTerms::In(const State& before, const ObservedStep& step) const {
   if (branches_) return UnsupportedForm("the line has several branches, and one was expected", {}, "");
   ObservedStep said = step;
-  said.formulas = plan_->formulas.empty() ? nullptr : step.terms;
+  // One of several branches may not be the one that explains the line, so it is counted only when it has a successor.
+  said.formulas = plan_->formulas.empty() && !(comparisons_ && is_solved_) ? nullptr : step.terms;
   said.terms = nullptr;
   ExprId culprit;
-  const eval::Result<bool> is_bound = Bind(states_->Make(before, frame_), said, culprit);
+  const State state = states_->Make(before, frame_);
+  const eval::Result<bool> is_bound = Bind(state, said, culprit);
   if (!is_bound.ok()) return is_bound.error();
+  if (comparisons_ && is_bound.value() && !said.formulas) comparisons_->Count(frame_, &state, nullptr);
   return is_bound.value() ? std::optional(std::move(said)) : std::nullopt;
 }
 
@@ -82,6 +91,7 @@ eval::Result<bool> StateTerms::Hold(const State& before, const State& after) con
     if (holds.ok() && !holds.value()) return false;
     if (all.ok()) all = std::move(holds);
   }
+  if (comparisons_ && all.ok()) comparisons_->Count(frame_, &from, &to);
   return all;
 }
 

@@ -19,6 +19,8 @@
 
 namespace kelpie::observe {
 
+class BranchComparisons;
+
 class StateTerms {
  public:
   using Branches = std::vector<std::vector<ObservedStep>>;  // every step has terms
@@ -29,8 +31,9 @@ class StateTerms {
     eval::EvalError error;
     ExprId expr;
   };
+  // `comparisons`: of the branch that this step ends; they are counted when it holds. Null: nothing is counted.
   StateTerms(std::shared_ptr<MappedStates> states, std::shared_ptr<const PlannedStep> plan, eval::State frame,
-             std::optional<Failure> failure = std::nullopt);
+             std::optional<Failure> failure = std::nullopt, std::shared_ptr<BranchComparisons> comparisons = nullptr);
   explicit StateTerms(Branches branches) : branches_(std::move(branches)) {}
 
   // Null: this is one step of one branch. Otherwise nothing below may be asked.
@@ -63,6 +66,7 @@ class StateTerms {
   std::shared_ptr<const PlannedStep> plan_;
   eval::State frame_;
   std::optional<Failure> failure_;
+  std::shared_ptr<BranchComparisons> comparisons_;
   bool is_solved_ = false;
   std::optional<Branches> branches_;
 };

@@ -83,51 +83,14 @@ MappingAudit::MappingAudit(const Program& spec, const MappingFormula& formula, M
   if (declarations_.ignored.is_valid()) conversion_.AddCondition(declarations_.ignored);
 }
 
-bool MappingAudit::NoteBranch(const BranchPlan& plan) {
+bool MappingAudit::ReadsData(const BranchPlan& plan) {
   UseFinder& finder = states_.uses();
-  std::set<std::uint32_t> linked;  // bound variables that some conjunct relates to the line
-  const auto is_from_line = [&](ExprId id) {
-    const Uses& uses = finder.Of(id);
-    return uses.reads_event || !uses.own.empty() || !uses.own_primed.empty() ||
-           std::ranges::any_of(uses.bound, [&](std::uint32_t slot) { return linked.contains(slot); });
-  };
-  std::vector<ExprId> formulas = plan.leaves;
-  std::erase_if(formulas, [&](ExprId leaf) { return std::ranges::count(plan.actions, leaf) > 0; });
-  for (std::size_t count = SIZE_MAX; count != linked.size();) {
-    count = linked.size();
-    for (const ExprId formula : formulas) {
-      if (is_from_line(formula)) linked.insert(finder.Of(formula).bound.begin(), finder.Of(formula).bound.end());
-    }
-  }
-  for (const ExprId formula : formulas) NoteConjunct(formula, is_from_line(formula));
-  for (const ExprId action : plan.actions) {
-    const Expr& e = states_.module().expr(action);
-    if (e.kind != ExprKind::kApply) continue;
-    const resolve::Definition& definition = states_.module().spec->definition(e.definition);
-    for (std::size_t i = 0; i < e.operands.size(); ++i) {
-      if (is_from_line(e.operands[i])) basis_.arguments[definition.name].insert(definition.parameters[i].name);
-    }
-  }
   const auto is_data = [&](const FieldPath& field) {
     const std::string name = field.Text();
     return name != "node" && !condition_reads_.contains(name) && !CoversField(declarations_.order_reads, name);
   };
   return std::ranges::any_of(plan.leaves,
                              [&](ExprId leaf) { return std::ranges::any_of(finder.Of(leaf).fields, is_data); });
-}
-
-// In event.door = "open" /\ door = Open, the condition carries the line's value. count' = count + 1 only repeats Next.
-void MappingAudit::NoteConjunct(ExprId conjunct, bool is_from_line) {
-  UseFinder& finder = states_.uses();
-  const Expr& e = states_.module().expr(conjunct);
-  const bool is_fixed_value =
-      e.kind == ExprKind::kBuiltin && e.builtin == Builtin::kEqual &&
-      std::ranges::any_of(e.operands, [&](ExprId side) { return finder.Of(side).is_of_event(); });
-  const bool is_own_update = !finder.Of(conjunct).own_primed.empty() && e.kind == ExprKind::kBuiltin &&
-                             e.builtin == Builtin::kEqual && finder.Of(e.operands[0]).state.empty();
-  if ((!is_from_line && !is_fixed_value) || is_own_update) return;
-  for (const std::uint32_t slot : finder.Of(conjunct).state)
-    basis_.variables.insert(states_.module().spec->variables[slot].name);
 }
 
 void MappingAudit::NoteTaken(const trace::Event& event, const trace::Claim& claim, LinePlace place, bool is_data_read) {
@@ -160,8 +123,9 @@ void MappingAudit::NoteComparisons() {
 }
 
 void MappingAudit::AddBasis(Basis& basis) {
-  basis.variables.insert(basis_.variables.begin(), basis_.variables.end());
-  for (const auto& [action, names] : basis_.arguments) basis.arguments[action].insert(names.begin(), names.end());
+  const Basis& counted = counter_->basis();
+  basis.variables.insert(counted.variables.begin(), counted.variables.end());
+  for (const auto& [action, names] : counted.arguments) basis.arguments[action].insert(names.begin(), names.end());
   for (const auto& [name, field] : unread_.found()) basis.unread_fields.insert(name);
 }
 
@@ -214,8 +178,8 @@ MappingAudit::Rows MappingAudit::Save() {
   const auto add_line = [&](const char* table, const std::string& key, const SimilarLines::Line& line) {
     rows.push_back({table, key, line.file, std::to_string(line.line), line.kind, line.reason});
   };
-  for (const std::string& name : basis_.variables) rows.push_back({"variable", name});
-  for (const auto& [action, names] : basis_.arguments) {
+  for (const std::string& name : counter_->basis().variables) rows.push_back({"variable", name});
+  for (const auto& [action, names] : counter_->basis().arguments) {
     for (const std::string& name : names) rows.push_back({"argument", action, name});
   }
   for (const auto& [index, values] : comparisons_) rows.push_back({"comparison", std::to_string(index), values});
@@ -234,8 +198,8 @@ void MappingAudit::Restore(const Rows& rows) {
     const std::string& table = row[0];
     const std::string& key = row[1];
     const SimilarLines::Line line{row[2], number(row[3]), row[4], row[5]};
-    if (table == "variable") basis_.variables.insert(key);
-    if (table == "argument") basis_.arguments[key].insert(row[2]);
+    if (table == "variable") counter_->basis().variables.insert(key);
+    if (table == "argument") counter_->basis().arguments[key].insert(row[2]);
     if (table == "comparison" && number(key) < states_.module().spec->exprs.size())
       comparisons_[static_cast<std::uint32_t>(number(key))] = row[2];
     if (table == "unread") unread_.found()[key] = {line.kind, line.file, line.line};

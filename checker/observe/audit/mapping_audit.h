@@ -1,6 +1,6 @@
 // What a check through a mapping rests on, and where the mapping probably misses something that the log says.
 //
-//   audit.NoteBranch(plan);  audit.NoteTaken(event, claim, place, plan.is_data_read);
+//   audit.NoteTaken(event, claim, place, audit.ReadsData(plan));
 //   audit.AddBasis(basis);
 //   for (const trace::Doubt& warning : audit.Warnings(sources)) ...
 //
@@ -9,10 +9,12 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "checker/observe/audit/comparison_counter.h"
 #include "checker/observe/audit/similar_lines.h"
 #include "checker/observe/audit/unread_fields.h"
 #include "checker/observe/mapping/branch_plan.h"
@@ -38,8 +40,9 @@ class MappingAudit {
   MappingAudit(const Program& spec, const MappingFormula& formula, MappedStates& states, EventConversion& conversion,
                Declarations declarations);
 
-  // A branch takes a line for the first time. Returns whether it reads a field that neither selects nor orders lines.
-  bool NoteBranch(const BranchPlan& plan);
+  // Whether a branch reads a field that neither selects nor orders lines.
+  [[nodiscard]] bool ReadsData(const BranchPlan& plan);
+  [[nodiscard]] const std::shared_ptr<ComparisonCounter>& counter() const { return counter_; }
   void NoteTaken(const trace::Event& event, const trace::Claim& claim, LinePlace place, bool is_data_read);
   // `frame`: with the line. Requires: IgnoredLines does not describe it.
   void NoteIgnored(const eval::State& frame, const trace::Claim& claim, const std::string& kind, LinePlace place);
@@ -60,14 +63,12 @@ class MappingAudit {
   void Restore(const Rows& rows);
 
  private:
-  void NoteConjunct(ExprId conjunct, bool is_from_line);
-
   MappedStates& states_;
   EventConversion& conversion_;
   Declarations declarations_;
   FieldNames condition_reads_;
   bool has_captures_ = false;  // they may read the pairs at the end of a line of text
-  Basis basis_;
+  std::shared_ptr<ComparisonCounter> counter_ = std::make_shared<ComparisonCounter>(states_);
   UnreadFields unread_;
   SimilarLines similar_;
   std::map<std::uint32_t, std::string> comparisons_;  // by ExprId: why it was false; empty: it was true at times

@@ -33,7 +33,8 @@ class BranchPlanner {
     for (const Conjunct& conjunct : conjuncts_) {
       if (!conjunct.is_done) FailUnbound(conjunct);
       plan_.leaves.push_back(conjunct.node->expr);
-      if (conjunct.node->kind != Kind::kFormula) plan_.actions.push_back(conjunct.node->expr);
+      if (IsStep(conjunct)) plan_.actions.push_back(conjunct.node->expr);
+      if (conjunct.node->is_test) plan_.tests.push_back(conjunct.node->expr);
     }
     if (error_) return std::move(*error_);
     if (plan_.steps.size() == 1 && plan_.steps.front().is_observation) plan_.steps.front().conjuncts = plan_.leaves;
@@ -60,6 +61,10 @@ class BranchPlanner {
   [[nodiscard]] const std::string& NameOf(const Conjunct& action) const {
     return module_.spec->definition(ExprOf(action).definition).name;
   }
+  [[nodiscard]] bool IsStep(const Conjunct& conjunct) const {
+    const Kind kind = conjunct.node->kind;
+    return kind == Kind::kAction ? spec_.FindClaimable(NameOf(conjunct)) != nullptr : kind == Kind::kNext;
+  }
   [[nodiscard]] static bool IsOfStep(const Conjunct& conjunct, std::uint32_t at) {
     return conjunct.from == at && conjunct.to == at + 1;
   }
@@ -82,10 +87,7 @@ class BranchPlanner {
     if (composition_count > 1) FailBesideComposition(formula_.nodes[formula_.root].expr);
     for (Conjunct& conjunct : own) {
       conjunct.to = static_cast<std::uint32_t>(plan_.steps.size());
-      const Kind kind = conjunct.node->kind;
-      const bool is_step =
-          kind == Kind::kAction ? spec_.FindClaimable(NameOf(conjunct)) != nullptr : kind == Kind::kNext;
-      if (composition_count == 0 || !is_step) {
+      if (composition_count == 0 || !IsStep(conjunct)) {
         conjuncts_.push_back(conjunct);
       } else {
         FailBesideComposition(conjunct.node->expr);

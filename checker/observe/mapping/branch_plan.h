@@ -84,6 +84,7 @@ struct BranchPlan {
   bool assigns = false;         // a variable of the mapping
   std::vector<ExprId> leaves;   // of the branch
   std::vector<ExprId> actions;  // those of them that apply an action or Next
+  std::vector<ExprId> tests;    // those of them that decide an IF
 };
 
 // The error names a form that is not supported. `is_hidden`: the branch is about a hidden step, so without a prime it

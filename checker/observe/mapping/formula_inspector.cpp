@@ -101,7 +101,7 @@ const FormulaInspector::Quantifier& FormulaInspector::Open(ExprId id) {
   Quantifier& opened = known->second;
   if (!is_new) return opened;
   const Expr e = expr(id);
-  KELPIE_ASSERT(e.kind == ExprKind::kForAll || e.kind == ExprKind::kExists, "only a quantifier is opened");
+  KELPIE_ASSERT(!e.bounds.empty(), "only an expression that binds names is opened");
   program::ExprEditor::Scope scope;
   for (const resolve::Bound& bound : e.bounds) {
     const ExprId set = editor_.Substitute(bound.set, scope);
@@ -122,6 +122,15 @@ const FormulaInspector::Quantifier& FormulaInspector::Open(ExprId id) {
   }
   opened.body = editor_.Substitute(e.operands[0], scope);
   return opened;
+}
+
+FormulaInspector::ExprId FormulaInspector::Expand(ExprId id) {
+  const auto [known, is_new] = expansions_.try_emplace(id);
+  if (!is_new) return known->second;
+  Expr e = expr(id);
+  if (e.kind == ExprKind::kLet) return known->second = editor_.OpenLet(id);
+  e.definition = program().Effective(e.definition);
+  return known->second = editor_.Inline(editor_.Add(std::move(e)));
 }
 
 // A parameter is passed by value where that is possible, so that a report can show it under its name.

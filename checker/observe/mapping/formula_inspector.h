@@ -5,8 +5,8 @@
 //   const FalseFormula why = inspector.Describe(formula);
 //
 // A bound name becomes a variable of a copy of the program. An evaluation that fails gives no value, and is no error.
-// Cost: a copy of the program, and a new evaluator whenever a formula is opened for the first time. It is meant for
-// explanations only.
+// Cost: a copy of the program, and a new evaluator whenever a formula is opened for the first time. It is not meant for
+// what every event needs.
 #pragma once
 
 #include <cstdint>
@@ -79,7 +79,9 @@ class FormulaInspector {
   void AddParts(Term term, std::vector<Part>& parts);
   // The inside of a prime, a label, a LET or an application, or the branch that an IF or a CASE takes.
   [[nodiscard]] std::optional<Term> Enter(Term term);
-  // Requires: `id` is a \A or an \E. The reference stays valid.
+  // The body of a LET or an application, with the arguments in place of the parameters. It evaluates nothing.
+  [[nodiscard]] ExprId Expand(ExprId id);
+  // Requires: `id` binds names in its operand, as \A, \E, CHOOSE and constructors do. The reference stays valid.
   [[nodiscard]] const Quantifier& Open(ExprId id);
   void Assign(std::uint32_t slot, const eval::Value& value) { before_[slot] = after_[slot] = value; }
 
@@ -116,6 +118,7 @@ class FormulaInspector {
   eval::State after_;
   std::map<ExprId, Sources> known_sources_;
   std::map<ExprId, Quantifier> quantifiers_;
+  std::map<ExprId, ExprId> expansions_;
   std::map<ExprId, Application> applications_;  // and LETs
 };
 

@@ -108,11 +108,15 @@ std::vector<std::pair<std::string, std::uint32_t>> ReadHidden(const Program& spe
 MappingAudit::Declarations ReadDeclarations(MappedStates& states, tla::Diagnostics& diagnostics) {
   const Program& module = states.module();
   MappingAudit::Declarations declarations;
-  for (const std::string_view name : {"Mapping", "HiddenStep", "LogInit", "LogFields"}) {
-    if (const auto id = module.spec->FindDefinition(name))
-      (name == "LogFields" ? declarations.order_reads : declarations.rule_reads)
-          .merge(FindFieldReads(module, module.Body(*id)));
-  }
+  const auto fields_of = [&](std::initializer_list<std::string_view> names) {
+    std::vector<ExprId> bodies;
+    for (const std::string_view name : names) {
+      if (const auto id = module.spec->FindDefinition(name)) bodies.push_back(module.Body(*id));
+    }
+    return bodies.empty() ? FieldNames() : FieldReads(module, bodies).names();
+  };
+  declarations.rule_reads = fields_of({"Mapping", "HiddenStep", "LogInit"});
+  declarations.order_reads = fields_of({"LogFields"});
   const resolve::Definition* const unread = UnusedDefinition(module, "UnreadFields");
   if (unread != nullptr && !ReadFieldNames(states, *unread, declarations.unread)) {
     diagnostics.Add(DiagnosticKind::kLevel, unread->name_span,

@@ -154,6 +154,7 @@ void UseFinder::Visit(ExprId id, bool is_primed, Walk& walk, Uses& uses) const {
     case ExprKind::kSquareAction:
     case ExprKind::kAngleAction: Visit(e.operands.back(), true, walk, uses); break;
     case ExprKind::kEnabled: {
+      uses.has_enabled = true;
       Uses inner;
       VisitWhole(e.operands[0], inner);
       for (const std::uint32_t slot : SlotsOf(Slot::kSpec)) NoteVariable(slot, is_primed, uses);

@@ -43,6 +43,7 @@ struct Uses {
   bool reads_event = false;
   bool reads_whole_event = false;        // as in DOMAIN event
   bool primes = false;                   // a variable of the specification
+  bool has_enabled = false;              // then `state` has all variables
   bool has_choose = false;               // in the mapping's own text
   std::optional<tla::Span> composition;  // a \cdot or Repeat in the mapping's own text
 
@@ -58,6 +59,9 @@ class UseFinder {
 
   // Both outlive the object. Expressions and variables may be added to `module` later.
   UseFinder(const Program& spec, const Program& module);
+  // For a copy of the other's module, to which expressions and bound variables are added.
+  UseFinder(const UseFinder& other, const Program& copy)
+      : module_(copy), kinds_(other.kinds_), spec_slots_(other.spec_slots_), own_files_(other.own_files_) {}
 
   // The reference stays valid.
   const Uses& Of(ExprId id);
