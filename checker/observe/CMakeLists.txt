@@ -1,7 +1,7 @@
 kelpie_room(checker/observe
   SOURCES pattern.cpp value_reader.cpp observation.cpp observer.cpp group_joiner.cpp event_value.cpp mapping.cpp
           mapping/mapping_uses.cpp mapping/mapping_formula.cpp mapping/mapped_states.cpp mapping/branch_selector.cpp mapping/branch_plan.cpp mapping/log_init.cpp
-          mapping/candidate_ranking.cpp mapping/line_variables.cpp state_terms.cpp types/variants.cpp
+          mapping/candidate_ranking.cpp mapping/line_variables.cpp state_terms.cpp stuttering.cpp types/variants.cpp
           types/type_graph.cpp types/signatures.cpp types/type_inference.cpp types/conversion.cpp types/claim_conversion.cpp types/event_conversion.cpp
           mapping/word_rewriting.cpp types/value_text.cpp mapping/predicate_import.cpp mapping/mapping_declarations.cpp
           audit/field_reads.cpp audit/unread_fields.cpp audit/similar_lines.cpp audit/mapping_audit.cpp

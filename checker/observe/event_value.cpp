@@ -170,7 +170,11 @@ EventValues::EventValues(std::optional<std::set<std::string>> used, const ValueR
 void EventValues::NoteWritten(const trace::Value& value) const {
   if (value.is_whole_float())
     whole_floats_.emplace_back(values_.TryExact(value), values_.TryExact(trace::WholeNumber(value.text())));
-  if (value.kind() == trace::ValueKind::kString) other_kinds_ |= KindsOfValueText(value.text());
+  if (value.kind() == trace::ValueKind::kString) {
+    other_kinds_ |= KindsOfValueText(value.text());
+    if (SpellingOfBoolean(value.text()) != 0) other_kinds_ |= ValueType::kBoolean;
+  }
+  if (value.kind() == trace::ValueKind::kBool) other_kinds_ |= ValueType::kBooleanText | ValueType::kAnyText;
   if (value.kind() == trace::ValueKind::kInt || value.kind() == trace::ValueKind::kBigInt)
     other_kinds_ |= ValueType::kNumberText;
   if (value.kind() < trace::ValueKind::kSequence) return;
@@ -326,6 +330,7 @@ Result<Value> EventValues::Make(const trace::Event& event, std::string_view spec
   may_need_conversion_ = false;
   whole_floats_.clear();
   other_kinds_ = values_.words().has_shared() && !(claim.reads.empty() && claim.updates.empty()) ? kSharedKinds : 0;
+  if (!values_.words().model_values.empty()) other_kinds_ |= ValueType::kAnyText;
   // In a call, null stands for the result that is still to come.
   keeps_null_fields_ = values_.words().keeps_nulls && !(event.log && event.log->is_result_unknown);
   if (is_whole_) return MakeWhole(event, claim);

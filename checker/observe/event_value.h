@@ -40,7 +40,7 @@ class EventValues {
   // Of the last event: whether it has an array or a numeric key, and the strings that were written as whole numbers.
   [[nodiscard]] bool may_need_conversion() const { return may_need_conversion_; }
   [[nodiscard]] const std::vector<Conversion::WholeFloat>& whole_floats() const { return whole_floats_; }
-  // The kinds (value_type.h) that its strings and integers may be read as, besides their own.
+  // The kinds (value_type.h) that its values without parts may be read as, besides their own.
   [[nodiscard]] unsigned other_kinds() const { return other_kinds_; }
   // Whether some event so far had a null inside a value.
   [[nodiscard]] bool has_seen_null() const { return has_seen_null_; }

@@ -6,6 +6,7 @@
 #include "checker/observe/exchange.h"
 #include "checker/observe/mapping/word_rewriting.h"
 #include "checker/observe/types/claim_conversion.h"
+#include "checker/observe/types/signatures.h"
 #include "checker/observe/types/variants.h"
 #include "checker/program/claim_arguments.h"
 #include "checker/program/formula_parts.h"
@@ -83,8 +84,19 @@ bool HasTextKey(const trace::Value& value, const program::LogWords& words) {
          std::ranges::any_of(value.entries(), [&](const auto& entry) { return has(entry.second); });
 }
 
-bool ClaimHasSharedWord(const trace::Claim& claim, const program::LogWords& words) {
-  const auto has = [&](const trace::Value& value) { return HasSharedWord(value, words); };
+// Whether a string or the name of a field in it is also the name of a model value.
+bool HasModelValueName(const trace::Value& value, const program::LogWords& words) {
+  const auto has = [&](const trace::Value& part) { return HasModelValueName(part, words); };
+  return (value.kind() == trace::ValueKind::kString && words.model_values.contains(value.text())) ||
+         std::ranges::any_of(value.elements(), has) ||
+         std::ranges::any_of(value.fields(),
+                             [&](const auto& f) { return words.model_values.contains(f.first) || has(f.second); }) ||
+         std::ranges::any_of(value.entries(), [&](const auto& e) { return has(e.first) || has(e.second); });
+}
+
+bool ClaimHas(const trace::Claim& claim, bool (*test)(const trace::Value&, const program::LogWords&),
+              const program::LogWords& words) {
+  const auto has = [&](const trace::Value& value) { return test(value, words); };
   const auto fact_has = [&](const auto& fact) {
     return has(fact.value) || std::ranges::any_of(fact.location.path, has);
   };
@@ -150,7 +162,8 @@ Observer::Observer(std::shared_ptr<const program::Program> program, const trace:
       claimed_spec_(ClaimedSpec(*program_, header)),
       values_(ModelValueNames(*program_, header), evaluator, VariantTags::Of(*program_->spec)),
       evaluator_(evaluator),
-      header_{.constants = header.constants} {
+      header_{.constants = header.constants},
+      may_have_word_as_text_(!values_.words().model_values.empty() && HasAnyText(*program_->spec)) {
   for (const auto& variable : program_->spec->variables) {
     const auto named = program_->spec->FindVariable(variable.name);
     if (named && slots_.Find(variable.name) == nullptr) slots_.Add(variable.name, named->index);
@@ -160,13 +173,19 @@ Observer::Observer(std::shared_ptr<const program::Program> program, const trace:
 Observer::Observer(Observer&& other) noexcept = default;
 Observer::~Observer() = default;
 
-void Observer::Convert(ObservedStep& step) {
+void Observer::Convert(const trace::Claim& claim, ObservedStep& step) {
+  const program::LogWords& words = values_.words();
+  const bool is_needed = needs_conversion_ || (words.has_shared() && ClaimHas(claim, HasSharedWord, words));
+  if (!is_needed && !may_have_word_as_text_) return;
   if (!conversion_) {
     Result<eval::ConstantValues> constants = ReadConstants(*program_, header_);
     conversion_ = std::make_unique<ClaimConversion>(
         *program_, evaluator_, values_, constants.ok() ? std::move(constants.value()) : eval::ConstantValues());
   }
-  conversion_->Apply(step);
+  // What a trace writes as a model value is one. A mapping's claims write every word in that way.
+  const bool reads_words = may_have_word_as_text_ && conversion_->MayHaveWordAsText(step) &&
+                           (is_mapped_ || ClaimHas(claim, HasModelValueName, words));
+  if (is_needed || reads_words) conversion_->Apply(step, reads_words);
 }
 
 bool Observer::Refuse(BadInput bad) {
@@ -272,7 +291,7 @@ bool Observer::ReadFacts(const trace::Claim& claim, ObservedStep& step) {
     if (slot == nullptr) return false;
     if (is_closed) step.closed_slots.push_back(*slot);
   }
-  if (needs_conversion_ || (values_.words().has_shared() && ClaimHasSharedWord(claim, values_.words()))) Convert(step);
+  if (needs_conversion_ || may_have_word_as_text_ || values_.words().has_shared()) Convert(claim, step);
   return is_mapped_ || (CheckContradictions(step.reads) && CheckContradictions(step.updates));
 }
 

@@ -71,7 +71,7 @@ class Observer {
   bool ReadFact(const trace::Location& location, trace::UpdateOp op, const trace::Value& value, Fact& fact);
   [[gnu::cold]] bool ReadPartly(const std::string& variable, const trace::Value& value, Fact& fact);
   bool ReadFacts(const trace::Claim& claim, ObservedStep& step);
-  [[gnu::noinline]] void Convert(ObservedStep& step);
+  [[gnu::noinline]] void Convert(const trace::Claim& claim, ObservedStep& step);
   bool CheckContradictions(const std::vector<Fact>& facts);
   [[gnu::cold]] bool Refuse(BadInput bad);
   void Resize(std::vector<Fact>& facts, std::size_t count);
@@ -83,6 +83,7 @@ class Observer {
   trace::Header header_;  // only its constants
   std::unique_ptr<ClaimConversion> conversion_;  // made for the first claim that needs it
   bool needs_conversion_ = false;                // of the claim at hand
+  bool may_have_word_as_text_;                   // the spec has model values, and places for any string
   NameTable<std::uint32_t> slots_;
   NameTable<std::unique_ptr<ClaimedOperator>> operators_;  // by the name that events use
   std::vector<std::vector<eval::Value>> spare_paths_;      // for their memory

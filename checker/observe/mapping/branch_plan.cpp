@@ -6,7 +6,7 @@
 #include <tuple>
 #include <utility>
 
-#include "checker/program/formula_parts.h"
+#include "checker/observe/stuttering.h"
 
 namespace kelpie::observe {
 
@@ -122,24 +122,6 @@ class BranchPlanner {
     }
   }
 
-  // UNCHANGED v or v' = v, where v is a variable or a tuple of them. Any other v may stay while its variables change.
-  [[nodiscard]] bool KeepsVariables(const Expr& e) const {
-    if (e.kind == ExprKind::kUnchanged) return program::IsVariables(module_, e.operands[0]);
-    for (std::size_t side = 0; e.kind == ExprKind::kBuiltin && e.builtin == Builtin::kEqual && side < 2; ++side) {
-      const Expr& next = module_.expr(e.operands[side]);
-      if (next.kind == ExprKind::kPrime && AreSameVariables(next.operands[0], e.operands[1 - side])) return true;
-    }
-    return false;
-  }
-
-  [[nodiscard]] bool AreSameVariables(ExprId one, ExprId other) const {
-    const Expr& a = module_.expr(one);
-    const Expr& b = module_.expr(other);
-    return a.kind == b.kind && a.variable == b.variable && a.definition == b.definition &&
-           program::IsVariables(module_, one) &&
-           std::ranges::equal(a.operands, b.operands, [&](ExprId x, ExprId y) { return AreSameVariables(x, y); });
-  }
-
   // Decides what kind of step it is. Of several operators one is claimed, and the others are formulas about its step.
   Conjunct* FindAction(std::uint32_t at, PlannedStep& step) {
     const auto rank = [&](const Conjunct& one) {
@@ -161,8 +143,9 @@ class BranchPlanner {
       if (conjunct.node->kind == Kind::kAction && (action == nullptr || rank(conjunct) < rank(*action)))
         action = &conjunct;
       const Uses& uses = *conjunct.node->uses;
-      primes = primes || uses.primes;
-      if (KeepsVariables(ExprOf(conjunct))) unchanged.insert(uses.state.begin(), uses.state.end());
+      primes = primes || conjunct.node->primes;
+      if (conjunct.node->is_check || KeepsVariables(module_, ExprOf(conjunct)))
+        unchanged.insert(uses.state.begin(), uses.state.end());
     }
     if (action != nullptr && is_any_step && spec_.FindAction(NameOf(*action)) == nullptr) action = nullptr;
     if (action != nullptr) step.action = NameOf(*action);
@@ -170,8 +153,8 @@ class BranchPlanner {
         action == nullptr && !is_any_step && ((!primes && !is_hidden_) || unchanged.size() == variable_count);
     for (Conjunct& conjunct : conjuncts_) {
       if (!IsOfStep(conjunct, at) || conjunct.is_done || &conjunct == action) continue;
-      const bool is_stutter = conjunct.node->uses->own.empty() &&
-                              (ExprOf(conjunct).kind == ExprKind::kUnchanged || KeepsVariables(ExprOf(conjunct)));
+      const bool is_stutter = conjunct.node->uses->own.empty() && (ExprOf(conjunct).kind == ExprKind::kUnchanged ||
+                                                                   KeepsVariables(module_, ExprOf(conjunct)));
       conjunct.is_done = step.is_observation && is_stutter;
     }
     return action;

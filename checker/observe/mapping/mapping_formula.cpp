@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "checker/observe/stuttering.h"
 #include "checker/program/formula_parts.h"
 
 namespace kelpie::observe {
@@ -361,7 +362,20 @@ class MappingExpander {
                           !module_.spec->definition(e.definition).is_local;
     const auto named =
         may_name ? spec_.spec->FindDefinition(module_.spec->definition(e.definition).name) : std::nullopt;
+    if (named && IsCheck(*named, id)) {
+      const Index leaf = AddLeaf(Kind::kFormula, id, place);
+      Node& check = formula_.nodes[leaf];
+      check.is_check = check.must_split = true;
+      check.primes = check.always_primes = false;
+      return leaf;
+    }
     return AddLeaf(!named ? Kind::kFormula : spec_.Body(*named) == spec_.next ? Kind::kNext : Kind::kAction, id, place);
+  }
+
+  // Every specification allows a stuttering step, so such an operator needs no place in Next.
+  [[nodiscard]] bool IsCheck(resolve::DefinitionId named, ExprId application) const {
+    return spec_.Body(named) != spec_.next && spec_.FindClaimable(spec_.spec->definition(named).name) == nullptr &&
+           OnlyStutters(module_, application);
   }
 
   // `N = event.n` reads like an observation; `event.node = N` selects lines.

@@ -38,6 +38,7 @@ struct MappingFormula {
     const Uses* uses = nullptr;  // of a leaf
     bool is_negated = false;     // of a kCondition
     bool is_test = false;        // of a kFormula: it decides an IF, so it is evaluated exactly as its negation is
+    bool is_check = false;       // of a kFormula: it applies an operator that Next lacks and that changes nothing
     std::optional<Index> expansion = {};  // of a kFormula that stands for several leaves: their tree
     tla::Span disjunct = {};              // known: it is written as an operand of \/ or an arm of CASE
     // Of the whole subtree.

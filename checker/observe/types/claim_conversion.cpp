@@ -1,5 +1,6 @@
 #include "checker/observe/types/claim_conversion.h"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 #include <vector>
@@ -10,16 +11,44 @@ namespace kelpie::observe {
 
 using eval::Value;
 
-void ClaimConversion::Apply(ObservedStep& step) {
-  std::optional<BadInput> ambiguous = Convert(step, false);
+void ClaimConversion::Apply(ObservedStep& step, bool reads_words) {
+  std::optional<BadInput> ambiguous = Convert(step, false, reads_words);
   if (!ambiguous) return;
   ObservedStep other = step;
-  (void)Convert(other, true);
+  (void)Convert(other, true, reads_words);
   step.guess = std::make_shared<const Guess>(Guess{std::move(*ambiguous), std::move(other)});
 }
 
-std::optional<BadInput> ClaimConversion::Convert(ObservedStep& step, bool takes_other) {
-  Conversion conversion({.reader = &reader_, .takes_other = takes_other});
+bool ClaimConversion::HasTextBelow(const ValueType* type) {
+  const auto [known, is_new] = has_text_below_.try_emplace(type);
+  const auto has_text = [](const ValueType* one) { return one->Has(ValueType::kAnyText); };
+  if (is_new) known->second = std::ranges::any_of(TypesBelow(type), has_text);
+  return known->second;
+}
+
+bool ClaimConversion::MayHaveWordAsText(const ObservedStep& step) {
+  const auto may_have_word = [](const Value& value) {
+    return !value.is_scalar() || value.kind() == eval::ValueKind::kModelValue;
+  };
+  const auto fact_may = [&](const Fact& fact) {
+    return ((fact.pattern.is_exact() && may_have_word(fact.pattern.value())) ||
+            std::ranges::any_of(fact.path.steps, may_have_word)) &&
+           HasTextBelow(TypeOfVariable(fact.path.slot));
+  };
+  if (std::ranges::any_of(step.reads, fact_may) || std::ranges::any_of(step.updates, fact_may)) return true;
+  if (!step.action) return false;
+  const program::ClaimPaths& paths = *step.action->paths;
+  for (std::size_t i = 0; i < step.action->parameters.size(); ++i) {
+    const std::optional<Value>& value = step.action->parameters[i];
+    if (value && may_have_word(*value) && HasTextBelow(TypeOfArgument(paths, i, {}))) return true;
+  }
+  return std::ranges::any_of(step.action->bound, [&](const auto& bound) {
+    return may_have_word(bound.second) && HasTextBelow(TypeOfArgument(paths, program::kBoundArgument, bound.first));
+  });
+}
+
+std::optional<BadInput> ClaimConversion::Convert(ObservedStep& step, bool takes_other, bool reads_words) {
+  Conversion conversion({.reader = &reader_, .takes_other = takes_other, .reads_words = reads_words});
   std::optional<BadInput> ambiguous;
   const auto note = [&](const char* what, const std::string& name) {
     if (ambiguous || !conversion.ambiguity()) return;
@@ -46,14 +75,14 @@ std::optional<BadInput> ClaimConversion::Convert(ObservedStep& step, bool takes_
   }
   for (std::vector<Fact>* const facts : {&step.reads, &step.updates}) {
     for (Fact& fact : *facts) {
-      ConvertFact(fact, conversion);
+      ConvertFact(fact, conversion, reads_words);
       note("a key or element of ", program_.spec->variables[fact.path.slot].name);
     }
   }
   return ambiguous;
 }
 
-void ClaimConversion::ConvertFact(Fact& fact, Conversion& conversion) {
+void ClaimConversion::ConvertFact(Fact& fact, Conversion& conversion, bool reads_words) {
   const ValueType* type = TypeOfVariable(fact.path.slot);
   for (Value& key : fact.path.steps) {
     if (type == nullptr) return;
@@ -65,7 +94,7 @@ void ClaimConversion::ConvertFact(Fact& fact, Conversion& conversion) {
   const Value written = fact.pattern.value();
   if (fact.op == trace::UpdateOp::kAdd || fact.op == trace::UpdateOp::kRemove)
     return fact.pattern.AssignExact(conversion.Apply(written, type->element));
-  Conversion of_value({.reader = &reader_});
+  Conversion of_value({.reader = &reader_, .reads_words = reads_words});
   fact.pattern.AssignExact(of_value.Apply(written, fact.op == trace::UpdateOp::kAppend ? type->item : type));
   if (of_value.ambiguity()) fact.pattern = Pattern::AnyReading(written);
 }

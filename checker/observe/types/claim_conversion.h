@@ -27,12 +27,16 @@ class ClaimConversion {
         reader_(reader.words()),
         types_(program, evaluator, {reader.words(), std::move(constants)}) {}
 
-  void Apply(ObservedStep& step);
+  // `reads_words`: as in Conversion::Options.
+  void Apply(ObservedStep& step, bool reads_words = false);
+  // False: no model value of the step stands where the specification has any string.
+  [[nodiscard]] bool MayHaveWordAsText(const ObservedStep& step);
 
  private:
   // Returns the error that names the first ambiguous value; nothing: there is none.
-  std::optional<BadInput> Convert(ObservedStep& step, bool takes_other);
-  void ConvertFact(Fact& fact, Conversion& conversion);
+  std::optional<BadInput> Convert(ObservedStep& step, bool takes_other, bool reads_words);
+  void ConvertFact(Fact& fact, Conversion& conversion, bool reads_words);
+  bool HasTextBelow(const ValueType* type);
   const ValueType* TypeOfVariable(std::uint32_t slot);
   const ValueType* TypeOfArgument(const program::ClaimPaths& paths, std::size_t position, const std::string& bound);
 
@@ -40,6 +44,7 @@ class ClaimConversion {
   ValueReader reader_;
   TypeInference types_;
   std::map<std::uint32_t, const ValueType*> variables_;
+  std::map<const ValueType*, bool> has_text_below_;
   // By the action's definition, and a parameter's position or a bound variable's name.
   std::map<std::tuple<std::uint32_t, std::size_t, std::string>, const ValueType*> arguments_;
 };

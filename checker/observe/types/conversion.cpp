@@ -83,7 +83,10 @@ Value Conversion::Apply(const Value& value, const ValueType* type) {
   if (type == nullptr) return value;
   switch (value.kind()) {
     case eval::ValueKind::kString: return IsShared(value) ? ConvertWord(value, *type) : ConvertText(value, *type);
-    case eval::ValueKind::kModelValue: return IsShared(value) ? ConvertWord(value, *type) : value;
+    case eval::ValueKind::kModelValue:
+      if (IsText(value, type)) return Value::String(value.symbol().text());
+      return IsShared(value) ? ConvertWord(value, *type) : value;
+    case eval::ValueKind::kBool: return ConvertBoolean(value, *type);
     case eval::ValueKind::kInt:
     case eval::ValueKind::kBigInt: {
       const bool is_text = options_.reads_text && type->Has(ValueType::kNumberText) &&
@@ -107,13 +110,38 @@ Value Conversion::ConvertText(const Value& text, const ValueType& type) {
     if (written.is_same_object(text) && type.Has(ValueType::kInteger))
       return type.Has(ValueType::kNumberText) ? Choose(text, integer) : integer;
   }
+  if (options_.reads_booleans && type.Has(ValueType::kBoolean)) {
+    const unsigned spelling = SpellingOfBoolean(text.symbol().text());
+    if (spelling != 0 && !type.Has(spelling | ValueType::kValueText | ValueType::kOpen))
+      return Value::Bool(text.symbol().text() == BooleanText(true, spelling));
+  }
   const unsigned kinds = options_.reads_text ? KindsOfValueText(text.symbol().text()) : 0;
   const unsigned as_written = kinds == ValueType::kInteger ? ValueType::kNumberText : ValueType::kValueText;
   if (!type.Has(kinds) || type.Has(as_written | ValueType::kOpen)) return text;
   const std::optional<trace::Value> parsed = ParseValueText(text.symbol().text());
   const Value value = parsed ? options_.reader->TryExact(*parsed) : Value::Unset();
   if (value.is_unset()) return text;
-  return has_shared_ ? Conversion({.reader = options_.reader}).Apply(value, &type) : value;
+  if (!has_shared_ && !options_.reads_words) return value;
+  return Conversion({.reader = options_.reader, .reads_words = options_.reads_words}).Apply(value, &type);
+}
+
+// The spelling of a literal at that place comes before that of JSON.
+Value Conversion::ConvertBoolean(const Value& truth, const ValueType& type) const {
+  if (!options_.reads_booleans || type.Has(ValueType::kBoolean | ValueType::kOpen)) return truth;
+  for (const unsigned spelling : {ValueType::kLowerBoolean, ValueType::kUpperBoolean, ValueType::kTitleBoolean}) {
+    if (type.Has(spelling)) return Value::String(BooleanText(truth.as_bool(), spelling));
+  }
+  return type.Has(ValueType::kAnyText) ? Value::String(BooleanText(truth.as_bool(), ValueType::kLowerBoolean)) : truth;
+}
+
+// Whether a model value can only be the string of its name. A null is no word of the log.
+bool Conversion::IsText(const Value& word, const ValueType* type) const {
+  if (!options_.reads_words || word.kind() != eval::ValueKind::kModelValue || type == nullptr ||
+      !type->Has(ValueType::kAnyText) || type->Has(ValueType::kAnyModelValue | ValueType::kOpen))
+    return false;
+  const std::string& text = word.symbol().text();
+  return text != program::kLogNull && options_.reader->words().model_values.contains(text) &&
+         !std::binary_search(type->model_values.begin(), type->model_values.end(), word, eval::ValueLess());
 }
 
 bool Conversion::IsShared(const Value& value) const {
@@ -150,8 +178,9 @@ Value Conversion::ConvertWordKey(const Value& key, const ValueType& function) {
 }
 
 Value Conversion::ApplyToKey(const Value& key, const ValueType* function) {
-  if (function != nullptr && IsShared(key)) return ConvertWordKey(key, *function);
   const ValueType* const type = function != nullptr ? function->key : nullptr;
+  if (IsText(key, type)) return Value::String(key.symbol().text());
+  if (function != nullptr && IsShared(key)) return ConvertWordKey(key, *function);
   if (type == nullptr || !key.is_scalar()) return Apply(key, type);
   const bool may_be_integer =
       type->Has(ValueType::kInteger) || (type->Has(ValueType::kOpen) && !type->Has(ValueType::kNumberText));

@@ -7,7 +7,9 @@
 // Logs have no sets and no integer keys. An array becomes a set, the key "3" the key 3, and the number 3.0 the integer
 // 3 where the type has only that reading. Where it has both, the value stays as written and the ambiguity is noted.
 // The same goes for a word that the specification has as a model value and as a string. Under a mapping, a string also
-// becomes the value that it is the text of, and an integer its digits, where the type has only that.
+// becomes the value that it is the text of, and an integer its digits, where the type has only that; the same for
+// a Boolean and its word. A word that names a model value is a string where the type has any string, but not that
+// value.
 #pragma once
 
 #include <optional>
@@ -53,13 +55,15 @@ class Conversion {
     const ValueReader* reader = nullptr;            // null: there is no shared word, and no text is read
     bool reads_text = false;                        // strings as values, and integers as strings
     bool takes_other = false;                       // each ambiguous part is converted, too
+    bool reads_booleans = false;                    // Booleans as strings, and "true" as TRUE. Requires: reads_text
+    bool reads_words = false;                       // model values as strings. Requires: a reader
   };
 
   Conversion() = default;
   explicit Conversion(const Options& options)
       : options_(options),
         has_shared_(options.reader != nullptr && options.reader->words().has_shared()),
-        converts_scalars_(has_shared_ || options.reads_text || !options.whole_floats.empty()) {}
+        converts_scalars_(has_shared_ || options.reads_text || options.reads_words || !options.whole_floats.empty()) {}
 
   // False: a value without parts stays as it is.
   [[nodiscard]] bool converts_scalars() const { return converts_scalars_; }
@@ -74,6 +78,8 @@ class Conversion {
 
  private:
   eval::Value ConvertText(const eval::Value& text, const ValueType& type);
+  [[nodiscard]] eval::Value ConvertBoolean(const eval::Value& truth, const ValueType& type) const;
+  [[nodiscard]] bool IsText(const eval::Value& word, const ValueType* type) const;
   eval::Value ConvertWord(const eval::Value& word, const ValueType& type);
   eval::Value ConvertWordKey(const eval::Value& key, const ValueType& function);
   [[nodiscard]] bool IsShared(const eval::Value& value) const;

@@ -1,7 +1,6 @@
 #include "checker/observe/types/event_conversion.h"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 #include "checker/observe/types/signatures.h"
@@ -13,30 +12,23 @@ using eval::Value;
 
 namespace {
 
-// The types at and below `root`.
-std::set<const ValueType*> TypesBelow(const ValueType* root) {
-  std::set<const ValueType*> seen;
-  std::vector<const ValueType*> open = {root};
-  while (!open.empty()) {
-    const ValueType* const type = open.back();
-    open.pop_back();
-    if (type == nullptr || !seen.insert(type).second) continue;
-    open.insert(open.end(), {type->item, type->element, type->key});
-    for (const auto& [name, field] : type->fields) open.push_back(field);
-  }
-  return seen;
-}
-
 // Saves the inference of types for most mappings, whose lines all have integers.
-bool MayHaveNumberText(const Program& module, const eval::ConstantValues& constants) {
-  const auto is_digits = [](const std::string& text) { return KindsOfValueText(text) == ValueType::kInteger; };
-  const auto may_give = [&](const resolve::Expr& e) {
-    if (e.kind != resolve::ExprKind::kBuiltin) return e.kind == resolve::ExprKind::kString && is_digits(e.text);
-    const std::string_view signature = SignatureOf(e.builtin);
-    return signature.find('T') != std::string_view::npos || (signature.empty() && e.level == resolve::Level::kConstant);
+bool MayHaveScalarText(const Program& module, const eval::ConstantValues& constants) {
+  const auto spells_scalar = [](const std::string& text) {
+    return KindsOfValueText(text) == ValueType::kInteger || SpellingOfBoolean(text) != 0;
   };
-  return !constants.empty() || std::ranges::any_of(module.model->words, is_digits) ||
-         std::ranges::any_of(module.spec->exprs, may_give);
+  const auto is_string = [&](ExprId id) {
+    const resolve::Expr& e = module.expr(id);
+    return e.kind == resolve::ExprKind::kString ||
+           (e.kind == resolve::ExprKind::kBuiltin && e.builtin == resolve::Builtin::kLogText);
+  };
+  const auto may_give = [&](const resolve::Expr& e) {
+    if (e.kind != resolve::ExprKind::kBuiltin) return e.kind == resolve::ExprKind::kString && spells_scalar(e.text);
+    if (e.builtin == resolve::Builtin::kConcat) return std::ranges::any_of(e.operands, is_string);
+    return e.level == resolve::Level::kConstant && SignatureOf(e.builtin).empty();
+  };
+  return !constants.empty() || std::ranges::any_of(module.model->words, spells_scalar) ||
+         std::ranges::any_of(module.spec->exprs, may_give) || HasAnyText(*module.spec);
 }
 
 void ReplaceWholeFloatsIn(trace::Value& value) {
@@ -59,11 +51,12 @@ void ReplaceWholeFloatsIn(trace::Value& value) {
 EventConversion::EventConversion(MappedStates& states, eval::ConstantValues constants)
     : states_(states),
       constants_(std::move(constants)),
-      may_have_number_text_(MayHaveNumberText(states.module(), constants_)) {}
+      may_have_text_(MayHaveScalarText(states.module(), constants_)) {}
 
 void EventConversion::SetLine(const Value& event, const EventValues& values) {
   ambiguity_.reset();
-  other_kinds_ = values.other_kinds() & (may_have_number_text_ ? ~0U : ~unsigned{ValueType::kNumberText});
+  constexpr unsigned kScalarText = ValueType::kNumberText | ValueType::kBooleanText | ValueType::kAnyText;
+  other_kinds_ = values.other_kinds() & (may_have_text_ ? ~0U : ~kScalarText);
   if (other_kinds_ != 0 && !whole_) {
     std::vector<ExprId> all;
     for (const auto& [expr, formula] : formulas_) all.push_back(expr);
@@ -94,7 +87,7 @@ EventConversion::Reading EventConversion::ReadingOf(std::span<const ExprId> form
   for (const ExprId formula : formulas) variables.push_back(formulas_.at(formula).variable);
   Reading reading{types.Of(std::move(variables))};
   for (const ValueType* const type : TypesBelow(reading.type)) {
-    const bool has_keys = type->key != nullptr && type->key->kinds != ValueType::kString;
+    const bool has_keys = type->key != nullptr && type->key->Has(~(ValueType::kString | ValueType::kModelValue));
     reading.has_collections = reading.has_collections || type->Has(ValueType::kSet) || has_keys;
     if (type != reading.type) reading.kinds |= type->kinds;
   }
@@ -131,7 +124,12 @@ std::vector<ExprId> EventConversion::MisplacedLiterals() {
 Value EventConversion::Convert(const Reading& reading, std::optional<Ambiguity>& ambiguity) const {
   const bool has_text = (reading.kinds & other_kinds_) != 0;
   if (!(reading.has_collections && has_collections_) && !has_text && whole_floats_.empty()) return event_;
-  Conversion conversion({whole_floats_, reader_, has_text && reading.reads_text});
+  const bool is_compared = has_text && !reading.is_of_condition;
+  Conversion conversion({.whole_floats = whole_floats_,
+                         .reader = reader_,
+                         .reads_text = has_text && reading.reads_text,
+                         .reads_booleans = is_compared,
+                         .reads_words = is_compared});
   Value converted = conversion.Apply(event_, reading.type);
   if (!ambiguity) ambiguity = conversion.ambiguity();
   return converted;
@@ -141,6 +139,7 @@ const eval::State& EventConversion::ConvertedFrame(ExprId condition, const eval:
   std::optional<Reading>& reading = formulas_.at(condition).reading;
   if (!reading) {
     reading = ReadingOf({&condition, 1});
+    reading->is_of_condition = true;
     const bool has_numbers = (reading->kinds & (ValueType::kInteger | ValueType::kNumberText)) != 0;
     reading->reads_text = !has_numbers || !AreKindsToldApart(condition);
   }

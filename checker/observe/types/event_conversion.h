@@ -48,6 +48,7 @@ class EventConversion {
     bool has_collections = false;  // a set or a key is expected somewhere
     unsigned kinds = 0;            // of all that is below the line itself
     bool reads_text = true;
+    bool is_of_condition = false;  // it compares Booleans and words as they are written
   };
   struct Formula {
     TypeInference::Id variable = TypeGraph::kNone;
@@ -63,7 +64,7 @@ class EventConversion {
 
   MappedStates& states_;
   eval::ConstantValues constants_;
-  bool may_have_number_text_;  // false: an integer is never read as a string
+  bool may_have_text_;  // false: no integer, Boolean or model value is ever read as a string
   std::unique_ptr<TypeInference> types_;
   std::map<ExprId, Formula> formulas_;
   std::map<std::vector<ExprId>, Reading> readings_;

@@ -1,5 +1,7 @@
 #include "checker/observe/types/signatures.h"
 
+#include <algorithm>
+
 namespace kelpie::observe {
 
 std::string_view SignatureOf(resolve::Builtin builtin) {
@@ -67,8 +69,8 @@ std::string_view SignatureOf(resolve::Builtin builtin) {
     case kRemoveFirst: return "<a>a:<a>";
     case kCons:
     case kSnoc: return "a<a>:<a>";
-    case kConcat: return "<a><a>:<a>";
-    case kSubSeq: return "<a>II:<a>";
+    case kConcat: return "SS:S";
+    case kSubSeq: return "SII:S";
     case kSelectSeq:
     case kRemoveFirstMatch: return "<a>(a:_):<a>";
     case kIsFiniteSet: return "{_}:_";
@@ -85,7 +87,7 @@ std::string_view SignatureOf(resolve::Builtin builtin) {
     case kLogText:
     case kTlcNoOp: return "a:a";
     case kTlcCache: return "a_:a";
-    case kToString:
+    case kToString: return "_:U";
     case kToJson: return "_:T";
     case kRandomElement: return "{a}:a";
     case kJavaTime:
@@ -178,11 +180,18 @@ std::string_view SignatureOf(resolve::Builtin builtin) {
     case kSimplePath:
     case kUndirectedPath:
     case kUndirectedSimplePath: return "_:{<_>}";
-    case kCaptures: return "__:<T>";
-    case kLogNull: return ":_";
+    case kCaptures: return "__:<W>";
+    case kLogNull: return ":a";
     case kRepeat: return "_II:_";
     default: return {};
   }
+}
+
+bool HasAnyText(const resolve::ResolvedSpec& module) {
+  return std::ranges::any_of(module.exprs, [](const resolve::Expr& e) {
+    return e.kind == resolve::ExprKind::kBuiltin &&
+           SignatureOf(e.builtin).find_first_of("TUW") != std::string_view::npos;
+  });
 }
 
 }  // namespace kelpie::observe

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <span>
 #include <string>
 #include <utility>
 
@@ -19,12 +20,35 @@ bool LooksLikeNumber(const std::string& text) {
          text.find_first_not_of("0123456789+-.eE") == std::string::npos;
 }
 
+void AddModelValues(std::span<const Value> more, std::vector<Value>& sorted) {
+  for (const Value& value : more) {
+    const auto at = std::lower_bound(sorted.begin(), sorted.end(), value, eval::ValueLess());
+    if (at == sorted.end() || !eval::Same(*at, value)) sorted.insert(at, value);
+  }
+}
+
 }  // namespace
 
-TypeGraph::TypeGraph(const program::LogWords& words, bool is_of_mapping)
-    : words_(words), is_of_mapping_(is_of_mapping), open_(Add(ValueType::kOpen)) {}
+std::set<const ValueType*> TypesBelow(const ValueType* root) {
+  std::set<const ValueType*> seen;
+  std::vector<const ValueType*> open = {root};
+  while (!open.empty()) {
+    const ValueType* const type = open.back();
+    open.pop_back();
+    if (type == nullptr || !seen.insert(type).second) continue;
+    open.insert(open.end(), {type->item, type->element, type->key});
+    for (const auto& [name, field] : type->fields) open.push_back(field);
+  }
+  return seen;
+}
 
-TypeGraph::Id TypeGraph::Add(std::uint16_t kinds) {
+TypeGraph::TypeGraph(const program::LogWords& words, bool is_of_mapping, bool lists_model_values)
+    : words_(words),
+      is_of_mapping_(is_of_mapping),
+      lists_model_values_(lists_model_values),
+      open_(Add(ValueType::kOpen)) {}
+
+TypeGraph::Id TypeGraph::Add(std::uint32_t kinds) {
   nodes_.push_back({.kinds = kinds});
   return static_cast<Id>(nodes_.size() - 1);
 }
@@ -36,7 +60,7 @@ TypeGraph::Id TypeGraph::Find(Id id) {
   return root;
 }
 
-TypeGraph::Id TypeGraph::Part(Id id, Id Node::*part, std::uint16_t kind) {
+TypeGraph::Id TypeGraph::Part(Id id, Id Node::*part, std::uint32_t kind) {
   id = Find(id);
   nodes_[id].kinds |= kind;
   if (nodes_[id].*part == kNone) {
@@ -88,6 +112,7 @@ void TypeGraph::MergeInto(Id root, Id other, std::vector<std::pair<Id, Id>>& pen
   Node& kept = nodes_[root];
   const Node merged = std::exchange(nodes_[other], {.parent = root});
   kept.kinds |= merged.kinds;
+  AddModelValues(merged.model_values, kept.model_values);
   for (Id Node::*const part : {&Node::element, &Node::key, &Node::item}) {
     if (kept.*part == kNone) {
       kept.*part = merged.*part;
@@ -119,21 +144,26 @@ void TypeGraph::MarkOpen(Id id) {
   }
 }
 
-std::uint16_t TypeGraph::KindsOfScalar(const Value& value) const {
+std::uint32_t TypeGraph::KindsOfScalar(const Value& value) const {
   if (value.is_integer()) return ValueType::kInteger;
   if (value.is_bool()) return is_of_mapping_ ? ValueType::kBoolean : 0;
   const std::string& text = value.symbol().text();
-  if (value.kind() == eval::ValueKind::kModelValue) return words_.IsShared(text) ? ValueType::kSharedModelValue : 0;
-  std::uint16_t kinds = is_of_mapping_ ? ValueType::kString : 0;
+  if (value.kind() == eval::ValueKind::kModelValue)
+    return (words_.IsShared(text) ? ValueType::kSharedModelValue : 0) |
+           (lists_model_values_ ? ValueType::kModelValue : 0);
+  std::uint32_t kinds = is_of_mapping_ ? ValueType::kString : 0;
   if (LooksLikeNumber(text)) kinds |= ValueType::kNumberText;
   if (words_.IsShared(text)) kinds |= ValueType::kSharedString;
   if (is_of_mapping_ && KindsOfValueText(text) > ValueType::kInteger) kinds |= ValueType::kValueText;
+  if (is_of_mapping_) kinds |= SpellingOfBoolean(text);
   return kinds;
 }
 
 void TypeGraph::Admit(Id id, const Value& value) {
   if (value.is_scalar()) {
     nodes_[Find(id)].kinds |= KindsOfScalar(value);
+    if (lists_model_values_ && value.kind() == eval::ValueKind::kModelValue)
+      AddModelValues({&value, 1}, nodes_[Find(id)].model_values);
   } else if (value.is_set()) {
     const Id element = Element(id);
     for (const Value& one : value.items()) Admit(element, one);
@@ -178,7 +208,11 @@ void TypeGraph::FillFrozen(const std::vector<Id>& ids, ValueType& type) {
   for (const Id id : ids) {
     type.kinds |= nodes_[id].kinds;
     for (const auto& [key, field] : nodes_[id].fields) keys.insert(key);
+    AddModelValues(nodes_[id].model_values, type.model_values);
   }
+  // A string that is also a sequence is joined from parts, which may be digits.
+  if (type.Has(ValueType::kString) && type.Has(ValueType::kFunction) && !type.Has(ValueType::kInteger))
+    type.kinds |= ValueType::kNumberText;
   const auto collect = [&](Id Node::*part, const Value* key) {
     std::vector<Id> parts = {type.Has(ValueType::kOpen) ? open_ : kNone};
     for (const Id id : ids) {

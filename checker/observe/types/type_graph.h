@@ -23,9 +23,11 @@ class TypeGraph {
   static constexpr Id kNone = UINT32_MAX;
 
   // `words` outlives the object. `is_of_mapping`: see value_type.h.
-  TypeGraph(const program::LogWords& words, bool is_of_mapping);
+  TypeGraph(const program::LogWords& words, bool is_of_mapping, bool lists_model_values = false);
 
-  Id Add(std::uint16_t kinds = 0);
+  [[nodiscard]] bool lists_model_values() const { return lists_model_values_; }
+
+  Id Add(std::uint32_t kinds = 0);
   // Each of these also says that the variable is a collection of that kind.
   Id Element(Id set);
   Id Key(Id function);
@@ -35,7 +37,7 @@ class TypeGraph {
   Id Unify(Id a, Id b);
   // Says that the variable may have this value.
   void Admit(Id id, const eval::Value& value);
-  [[nodiscard]] std::uint16_t KindsOfScalar(const eval::Value& value) const;
+  [[nodiscard]] std::uint32_t KindsOfScalar(const eval::Value& value) const;
   // A variable of its own with the same kinds and parts. Requires: `id` was made by Admit alone.
   Id Copy(Id id);
 
@@ -46,15 +48,16 @@ class TypeGraph {
  private:
   struct Node {
     Id parent = kNone;
-    std::uint16_t kinds = 0;
+    std::uint32_t kinds = 0;
     Id element = kNone;
     Id key = kNone;
     Id item = kNone;
     std::map<eval::Value, Id, eval::ValueLess> fields = {};  // empty where there is an `item`
+    std::vector<eval::Value> model_values = {};
   };
 
   Id Find(Id id);
-  Id Part(Id id, Id Node::*part, std::uint16_t kind);
+  Id Part(Id id, Id Node::*part, std::uint32_t kind);
   void MergeInto(Id root, Id other, std::vector<std::pair<Id, Id>>& pending);
   void MarkOpen(Id id);
   void FillFrozen(const std::vector<Id>& ids, ValueType& type);
@@ -62,6 +65,7 @@ class TypeGraph {
 
   const program::LogWords& words_;
   bool is_of_mapping_;
+  bool lists_model_values_;
   std::vector<Node> nodes_;
   Id open_;  // stands for the parts of an open variable that nothing mentions
   std::map<std::vector<Id>, ValueType> frozen_;

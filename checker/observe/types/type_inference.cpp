@@ -36,7 +36,7 @@ class TypeInference::Signature {
       graph().Unify(result, inference_.Call(arg.op, passed));
     }
     Take();
-    return ReadType();
+    return rest_ == "_" ? inference_.TypeOfValue(Value::Bool(true)) : ReadType();
   }
 
  private:
@@ -47,6 +47,17 @@ class TypeInference::Signature {
     return first;
   }
 
+  static std::uint32_t KindsOf(char letter) {
+    constexpr std::uint32_t kText = ValueType::kAnyText | ValueType::kNumberText | ValueType::kValueText;
+    switch (letter) {
+      case 'I': return ValueType::kInteger;
+      case 'T': return kText;
+      case 'U': return kText | ValueType::kUpperBoolean;
+      case 'W': return kText | ValueType::kAnyModelValue;
+      default: return 0;
+    }
+  }
+
   Id ReadType() {
     const char first = Take();
     if (first >= 'a' && first <= 'e') {
@@ -54,8 +65,14 @@ class TypeInference::Signature {
       return variable != TypeGraph::kNone ? variable : variable = graph().Add();
     }
     if (first == 'B') return inference_.TypeOfValue(Value::Bool(true));
-    constexpr std::uint16_t kAnyText = ValueType::kNumberText | ValueType::kValueText;
-    const Id type = graph().Add(first == 'I' ? ValueType::kInteger : first == 'T' ? kAnyText : 0);
+    if (first == 'S') {
+      if (sequence_ != TypeGraph::kNone) return sequence_;
+      sequence_ = graph().Add();
+      graph().Unify(graph().Key(sequence_), graph().Add(ValueType::kInteger));
+      graph().Item(sequence_);
+      return sequence_;
+    }
+    const Id type = graph().Add(KindsOf(first));
     if (first == '{') {
       const Id element = ReadType();
       graph().Unify(graph().Element(type), element);
@@ -75,12 +92,14 @@ class TypeInference::Signature {
   TypeInference& inference_;
   std::string_view rest_;
   std::array<Id, 5> variables_{};
+  Id sequence_ = TypeGraph::kNone;
 };
 
 TypeInference::TypeInference(const program::Program& program, eval::Evaluator* evaluator, Context context)
     : program_(program),
       evaluator_(evaluator),
       context_(std::move(context)),
+      graph_(context_.words, context_.is_of_mapping, !context_.words.model_values.empty() && HasAnyText(*program.spec)),
       locals_(program.spec->local_names.size()),
       local_uses_(program.spec->local_names.size()),
       constant_uses_(program.spec->constants.size()) {
@@ -156,9 +175,11 @@ TypeInference::Id TypeInference::InferKind(const Expr& e) {
       return Call(op, InferArguments(e));
     }
     case ExprKind::kBuiltin:
-      if (e.builtin == resolve::Builtin::kLogWord && program_.expr(e.operands[0]).kind == ExprKind::kString)
+      if (e.builtin != resolve::Builtin::kLogWord) return ApplyBuiltin(e, InferArguments(e));
+      if (program_.expr(e.operands[0]).kind == ExprKind::kString)
         return TypeOfValue(Value::ModelValue(program_.expr(e.operands[0]).text));
-      return ApplyBuiltin(e, InferArguments(e));
+      return graph_.Unify(Infer(e.operands[0]),
+                          graph_.Add(graph_.lists_model_values() ? ValueType::kAnyModelValue : 0));
     case ExprKind::kLet:
       for (const resolve::DefinitionId local : e.definitions) known_.erase(local.index);
       return Infer(e.operands[0]);
@@ -184,11 +205,18 @@ TypeInference::Id TypeInference::InferKind(const Expr& e) {
     case ExprKind::kSetFilter: {
       const Id element = Bind(e);
       Infer(e.operands[0]);
-      return e.kind == ExprKind::kChoose ? element : e.kind == ExprKind::kSetFilter ? SetOf(element) : graph_.Add();
+      return e.kind == ExprKind::kChoose      ? element
+             : e.kind == ExprKind::kSetFilter ? SetOf(element)
+                                              : TypeOfValue(Value::Bool(true));
     }
     case ExprKind::kFunctionApply: return ItemAt(Infer(e.operands[0]), e.operands[1]);
     case ExprKind::kField: return graph_.Field(Infer(e.operands[0]), Value::String(e.text));
     case ExprKind::kExcept: return InferExcept(e);
+    case ExprKind::kAnd:
+    case ExprKind::kOr:
+    case ExprKind::kEnabled:
+      for (const ExprId operand : e.operands) Infer(operand);
+      return TypeOfValue(Value::Bool(true));
     default: return InferCollection(e);
   }
 }
@@ -398,7 +426,7 @@ TypeInference::Id TypeInference::TypeOfTerm(const resolve::ModelTerm& term) {
   if (term.kind == Kind::kModelValue) graph_.Admit(type, Value::ModelValue(term.text));
   if (term.kind != Kind::kSet) return type;
   for (const resolve::ModelTerm& element : term.elements) {
-    if (element.kind != Kind::kModelValue || context_.words.IsShared(element.text))
+    if (element.kind != Kind::kModelValue || graph_.lists_model_values() || context_.words.IsShared(element.text))
       graph_.Unify(type, TypeOfTerm(element));
   }
   return SetOf(type);

@@ -77,7 +77,7 @@ class TypeInference {
   const program::Program& program_;
   eval::Evaluator* evaluator_;
   Context context_;
-  TypeGraph graph_{context_.words, context_.is_of_mapping};
+  TypeGraph graph_;
   std::vector<std::pair<resolve::ExprId, Id>> shared_literals_;
   std::vector<Id> variables_;                   // by slot
   Arguments locals_;                            // by LocalId: the latest binding

@@ -166,6 +166,21 @@ unsigned KindsOfValueText(std::string_view text) {
   return dots == std::string_view::npos ? ValueType::kInteger : ValueType::kSet;
 }
 
+std::string_view BooleanText(bool truth, unsigned spelling) {
+  if (spelling == ValueType::kLowerBoolean) return truth ? "true" : "false";
+  if (spelling == ValueType::kTitleBoolean) return truth ? "True" : "False";
+  return truth ? "TRUE" : "FALSE";
+}
+
+unsigned SpellingOfBoolean(std::string_view text) {
+  const bool is_true = text.size() == 4;
+  if ((!is_true && text.size() != 5) || (text.back() != 'e' && text.back() != 'E')) return 0;
+  for (const unsigned spelling : {ValueType::kLowerBoolean, ValueType::kTitleBoolean, ValueType::kUpperBoolean}) {
+    if (text == BooleanText(is_true, spelling)) return spelling;
+  }
+  return 0;
+}
+
 std::optional<trace::Value> ParseValueText(std::string_view text) {
   return KindsOfValueText(text) != 0 ? ValueTextParser(text).Run() : std::nullopt;
 }

@@ -20,6 +20,10 @@ inline constexpr std::int64_t kValueTextIntervalMax = 100'000;  // elements of a
 
 // The kinds (value_type.h) that the text may be a value of, by its ends. Zero: ParseValueText gives nothing.
 [[nodiscard]] unsigned KindsOfValueText(std::string_view text);
+// The one of ValueType::kBooleanText that the text is; zero: it spells no Boolean.
+[[nodiscard]] unsigned SpellingOfBoolean(std::string_view text);
+// Requires: `spelling` is one of these three.
+[[nodiscard]] std::string_view BooleanText(bool truth, unsigned spelling);
 // Nothing: the text is no such value. An integer by itself must have no leading zero.
 [[nodiscard]] std::optional<trace::Value> ParseValueText(std::string_view text);
 
