@@ -156,7 +156,7 @@ void FrontierSearch::Take(observe::Observation& observation, const EventReferenc
 void FrontierSearch::TakeHidden(const EventReference& where, const observe::Observation* next_event,
                                 StepResult& result) {
   coverage_.NoteBranching();
-  hidden_.Closure(frontier_, where, next_event, result);
+  hidden_.Closure(frontier_, where, next_event, result, true);
   (void)StopsAtLimit(result, where);
 }
 
@@ -195,6 +195,7 @@ void FrontierSearch::Step(const ObservedStep& step, const ObservedStep& reported
     history_.NoteStep(first.state, next_.front().state, step, where);
     verdict_.NoteFrontierSize(next_.size());
   } else if (!hidden_.empty()) {
+    coverage_.EndEvent(next_);
     history_.NoteHiddenSteps(next_.front(), frontier_, where);
   }
   MoveOn();

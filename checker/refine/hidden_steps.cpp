@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "checker/refine/branch_search.h"
+#include "checker/refine/coverage/coverage_tracker.h"
 #include "checker/refine/solver/known_places.h"
 #include "checker/value/value_order.h"
 
@@ -183,7 +184,7 @@ std::vector<symbolic::Behavior> HiddenSteps::StepsEnabling(const State& from, co
 }
 
 void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const observe::Observation* next_event,
-                          StepResult& result) {
+                          StepResult& result, bool is_counted) {
   const Budget& budget = stepper_.budget();
   const StepContext context{.where = where, .is_one_of_many = frontier.size() > 1};
   ReachedStates reached;
@@ -203,7 +204,7 @@ void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const
       if (allowed && HasUnnamedStep(*rule)) allowed.reset();
       eval::SuccessorRequest request;
       request.claim = &claims_[action];
-      const auto take = [&](const State& next, const eval::ClaimedAction& claim,
+      const auto take = [&](const State& next, const eval::ClaimedAction& claim, resolve::DefinitionId taken,
                             std::vector<std::pair<std::string, Value>> arguments) {
         if (eval::SameState(from.candidate.state, next)) return true;
         const eval::State& state = from.candidate.state;
@@ -224,12 +225,13 @@ void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const
         step->count = LengthOf(from.candidate.hidden) + 1;
         Reached more{{next, std::move(step)}, from.taken, from.depth + 1};
         stepper_.Link(from.candidate, WitnessKind::kHidden, claim, where, more.candidate);
+        if (is_counted) CoverageTracker::AddHiddenStep(taken, more.candidate);
         ++more.taken[action];
         reached.Add(std::move(more));
         return reached.size() <= reached_max;
       };
       const auto visit = [&](const eval::Successor& successor) {
-        return take(successor.state, claims_[action], successor.action().arguments);
+        return take(successor.state, claims_[action], successor.definition, successor.action().arguments);
       };
       const auto status = stepper_.evaluator().Successors(from.candidate.state, request, visit);
       const bool is_endless = status && status->kind == eval::ErrorKind::kNotEnumerable;
@@ -242,8 +244,11 @@ void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const
       for (std::size_t one = 0; !is_any_ready && one < told_count; ++one)
         is_any_ready = CanFollow(reached.at(one).candidate.state, *next_event, context, result);
       if (is_any_ready) continue;
+      const program::ActionOperator* const named = stepper_.program().FindAction(options_.actions[action].name);
+      const resolve::DefinitionId taken =
+          named != nullptr && named->is_leaf ? named->definition : resolve::DefinitionId();
       for (const symbolic::Behavior& way : StepsEnabling(from.candidate.state, claims_[action], *next_event, where))
-        (void)take(way.states[1], way.steps.front(), ArgumentsOf(way.steps.front(), *stepper_.program().spec));
+        (void)take(way.states[1], way.steps.front(), taken, ArgumentsOf(way.steps.front(), *stepper_.program().spec));
     }
   }
   const bool is_cut_off = reached.size() > reached_max;

@@ -29,9 +29,10 @@ class HiddenSteps {
   [[nodiscard]] const std::vector<eval::ClaimedAction>& claims() const { return claims_; }
 
   // Adds all states that hidden steps lead to before the event `where`. Of an action with infinitely many steps it adds
-  // a few that enable `next_event` (null: none), and a gap. Requires: !empty().
+  // a few that enable `next_event` (null: none), and a gap. `is_counted`: the steps count for coverage.
+  // Requires: !empty().
   void Closure(Frontier& frontier, const EventReference& where, const observe::Observation* next_event,
-               StepResult& result);
+               StepResult& result, bool is_counted = false);
   // Asks the solver for a few steps of `action` after which the event can happen.
   [[nodiscard]] std::vector<symbolic::Behavior> StepsEnabling(const eval::State& from,
                                                               const eval::ClaimedAction& action,

@@ -115,6 +115,7 @@ TEST_F(CheckpointTest, WhatWasCheckedIsNotCheckedAgain) {
   json file = json::parse(in);
   EXPECT_GE(file["events"], 20);
   file["specs"][0]["known"]["coverage"]["Draw"] = 1'000'000;
+  for (json& counts : file["specs"][0]["known"]["coverage_by_candidate"]) counts["Draw"] = 1'000'000;
   Write("at", file.dump());
   EXPECT_GT(Run({"--json", "--resume", Path("at")}).json()["coverage"]["Draw"], 1'000'000);
 }

@@ -8,6 +8,7 @@
 #include "checker/refine/coverage/action_pairs.h"
 #include "checker/refine/coverage/condition_counts.h"
 #include "checker/refine/coverage/false_guards.h"
+#include "checker/refine/coverage/termination.h"
 
 namespace kelpie::refine {
 
@@ -132,10 +133,12 @@ class CoverageTracker::Counter {
     result.coverage = CountsOf(nullptr);
     if (result.truths.empty()) result.truths = evaluator_.TruthCounts();
     if (conditions_) conditions_->Correct(committed_.conditions, result.truths);
-    if (!pairs_ || !guards_) return;
-    result.pairs = committed_.pairs.seen;
-    result.possible_pairs = pairs_->possible();
-    result.guards = guards_->Counts();
+    if (pairs_ && guards_) {
+      result.pairs = committed_.pairs.seen;
+      result.possible_pairs = pairs_->possible();
+      result.guards = guards_->Counts();
+    }
+    RemoveTermination(*program_, result);
   }
 
  private:
@@ -239,6 +242,10 @@ void CoverageTracker::Extend(const Candidate& from, const observe::ObservedStep&
   PendingStep* ancestor = to.pending.get();
   for (std::size_t i = 0; i < 2 * kFoldInterval && ancestor != nullptr; ++i) ancestor = ancestor->earlier.get();
   if (ancestor != nullptr) Fold({to}, false);
+}
+
+void CoverageTracker::AddHiddenStep(resolve::DefinitionId action, Candidate& to) {
+  to.pending = std::make_shared<PendingStep>(PendingStep{action, nullptr, std::move(to.pending), nullptr});
 }
 
 // The latest steps stay pending: most candidates that are apart now have one ancestor some steps back.

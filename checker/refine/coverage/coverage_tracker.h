@@ -43,7 +43,9 @@ class CoverageTracker {
   void Advance(const Frontier& frontier, const observe::ObservedStep& step, Frontier& next, bool is_complete);
   // The same for one candidate, of a search that may go back.
   void Extend(const Candidate& from, const observe::ObservedStep& step, Candidate& to);
-  // Ends an event whose steps were each added by Extend, of a search that never goes back.
+  // Counts a hidden step to `to`, which has the pending steps of the candidate before it.
+  static void AddHiddenStep(resolve::DefinitionId action, Candidate& to);
+  // Ends an event whose steps were each added by one of these two, of a search that never goes back.
   void EndEvent(Frontier& next);
 
   // Counts the steps up to `end` (null: none). The next step is the first of another behavior.

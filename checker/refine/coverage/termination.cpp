@@ -1,0 +1,58 @@
+#include "checker/refine/coverage/termination.h"
+
+#include <algorithm>
+#include <tuple>
+
+#include "checker/observe/stuttering.h"
+#include "checker/program/formula_parts.h"
+
+namespace kelpie::refine {
+
+namespace {
+
+// pc = "Done" or pc[self] = "Done", perhaps for all processes.
+bool SaysDone(const program::Program& program, resolve::ExprId formula) {
+  using resolve::ExprKind;
+  const resolve::Expr& e = program.expr(formula);
+  if (e.kind == ExprKind::kForAll) return SaysDone(program, e.operands[0]);
+  if (e.kind != ExprKind::kBuiltin || e.builtin != resolve::Builtin::kEqual) return false;
+  const resolve::Expr& label = program.expr(e.operands[1]);
+  const resolve::Expr& place = program.expr(e.operands[0]);
+  const resolve::Expr& counter = place.kind == ExprKind::kFunctionApply ? program.expr(place.operands[0]) : place;
+  return label.kind == ExprKind::kString && label.text == "Done" && counter.kind == ExprKind::kVariable &&
+         program.spec->variables[counter.variable.index].name == "pc";
+}
+
+bool IsWithinSpan(const tla::Span& part, const tla::Span& whole) {
+  return part.file == whole.file && std::tie(whole.line, whole.column) <= std::tie(part.line, part.column) &&
+         std::tie(part.end_line, part.end_column) <= std::tie(whole.end_line, whole.end_column);
+}
+
+}  // namespace
+
+bool IsTermination(const program::Program& program, const program::ActionOperator& action) {
+  const resolve::ExprId body = program.Body(action.definition);
+  if (!program.spec->definition(action.definition).parameters.empty() || !observe::OnlyStutters(program, body))
+    return false;
+  return action.name == "Terminating" || std::ranges::any_of(program::ConjunctsOf(program, body), [&](auto conjunct) {
+           return SaysDone(program, conjunct);
+         });
+}
+
+void RemoveTermination(const program::Program& program, CheckResult& result) {
+  for (const program::ActionOperator& action : program.actions) {
+    const auto steps = result.coverage.find(action.name);
+    if (steps == result.coverage.end() || steps->second > 0 || !IsTermination(program, action)) continue;
+    result.coverage.erase(steps);
+    const tla::Span& text = program.spec->definition(action.definition).span;
+    std::erase_if(result.truths, [&](const eval::TruthCount& truth) {
+      const resolve::Expr& e = program.expr(truth.expr);
+      return e.definition == action.definition || IsWithinSpan(e.span, text);
+    });
+    std::erase_if(result.guards, [&](const GuardCount& guard) { return guard.action == action.name; });
+    std::erase_if(result.possible_pairs,
+                  [&](const auto& pair) { return pair.first == action.name || pair.second == action.name; });
+  }
+}
+
+}  // namespace kelpie::refine
