@@ -153,6 +153,38 @@ TEST(LogFormats, ACompressedTraceOfAnyFormat) {
   }
 }
 
+// Bytes of records, blanks, framing and what was skipped, then the records.
+std::vector<std::uint64_t> CountsOf(const std::string& bytes, const file::ReaderOptions& options = Verbatim()) {
+  test::TempDir dir;
+  Result<file::TraceReader> reader = file::TraceReader::Open(dir.Write("log", bytes), options);
+  if (!reader.ok()) return {};
+  file::LocatedEvent line;
+  Result<bool> more = true;
+  while (more.ok() && *more) more = reader->Next(line);
+  const file::InputCounts counts = reader->counts();
+  if (!more.ok() || counts.bytes != counts.classified_bytes()) return {};
+  return {counts.record_bytes, counts.blank_bytes, counts.framing_bytes, counts.skipped_bytes, counts.records};
+}
+
+TEST(InputCounts, EachByteOfALogHasItsClass) {
+  EXPECT_THAT(CountsOf("\xEF\xBB\xBF{}\n \nn=1\n{\"a\""), ElementsAre(5, 2, 5, 4, 2));
+  EXPECT_THAT(CountsOf(Gzip("n=1\n\n")), ElementsAre(3, 1, 1, 0, 1));
+  EXPECT_THAT(CountsOf(std::string("\xFF\xFEn\0=\0x\0\n\0", 10)), ElementsAre(3, 0, 3, 0, 1));
+  EXPECT_THAT(CountsOf("[{}, {}]\n"), ElementsAre(4, 2, 3, 0, 2));
+  EXPECT_THAT(CountsOf("{:a 1} #_{:a 2}\n"), ElementsAre(6, 2, 8, 0, 1));
+  EXPECT_THAT(CountsOf(std::string(8, '\0') + "n=1\n"), ElementsAre(3, 0, 1, 8, 1));
+  EXPECT_THAT(CountsOf(R"({"resourceLogs":[{"scopeLogs":[{"logRecords":[{},{}],"x":[{}]}]}]})"),
+              ElementsAre(4, 0, 58, 4, 2));
+  EXPECT_THAT(CountsOf("{}\nup\n{}\n", {.skip_text = true}), ElementsAre(4, 0, 3, 2, 2));
+}
+
+TEST(InputCounts, AddUpInEachFormatOfTraces) {
+  const std::vector<Event> events = {{.id = {"", 0, 1}}, {.id = {"", 0, 2}}};
+  for (const file::Format format : {file::Format::kKtrace, file::Format::kItf, file::Format::kJsonLines}) {
+    EXPECT_THAT(CountsOf(test::FileOf(format, {}, events), {}), ElementsAre(::testing::Gt(0), 0, ::testing::_, 0, 2));
+  }
+}
+
 // "node file:line" in canonical order, then the codes of the warnings or of the error.
 Texts Merge(const std::string& path, const file::ReaderOptions& reader) {
   Result<order::MergedTrace> trace = order::MergedTrace::Open({path}, {.lanes = {.reader = reader}});

@@ -320,7 +320,7 @@ TEST(RotatedParts, AreJoinedWhereTheirNamesGiveAnOrder) {
     EXPECT_THAT(LogsOf(names), ElementsAre(joined));
   }
   EXPECT_THAT(LogsOf({"node.1.log", "node.2.log"}), ElementsAre("node.1.log", "node.2.log", "note"));
-  EXPECT_THAT(LogsOf({"app-1.log", "app.log"}), ElementsAre("app-1.log", "app.log", "guessed-nodes"));
+  EXPECT_THAT(LogsOf({"app-1.log", "app.log"}), ElementsAre("app-1.log", "app.log", "note", "parts-as-nodes"));
 }
 
 }  // namespace

@@ -54,10 +54,17 @@ class GzipDecompressor final : public Decompressor {
 
 class ZstdDecompressor final : public Decompressor {
  public:
+  explicit ZstdDecompressor(std::size_t prefix_bytes) : prefix_bytes_(prefix_bytes), prefix_left_(prefix_bytes) {}
+
   std::string Run(std::string_view& packed, char* out, std::size_t size, std::size_t& written) override {
     written = 0;
     if (!context_) return "zstd: no memory";
     if (is_complete_ && packed.empty()) return "";
+    const std::size_t passed = std::min(prefix_left_, packed.size());
+    packed.remove_prefix(passed);
+    prefix_left_ -= passed;
+    is_complete_ = false;
+    if (prefix_left_ > 0) return "";
     ZSTD_inBuffer from{packed.data(), packed.size(), 0};
     ZSTD_outBuffer to{out, size, 0};
     const std::size_t code = ZSTD_decompressStream(context_.get(), &to, &from);
@@ -65,10 +72,13 @@ class ZstdDecompressor final : public Decompressor {
     packed.remove_prefix(from.pos);
     written = to.pos;
     is_complete_ = code == 0;
+    if (is_complete_) prefix_left_ = prefix_bytes_;
     return "";
   }
 
  private:
+  std::size_t prefix_bytes_;  // before each frame
+  std::size_t prefix_left_;
   std::unique_ptr<ZSTD_DCtx, decltype(&ZSTD_freeDCtx)> context_{ZSTD_createDCtx(), &ZSTD_freeDCtx};
 };
 
@@ -78,7 +88,9 @@ std::unique_ptr<Decompressor> Decompressor::For(std::string_view first_bytes) {
   if (first_bytes.starts_with("\x1F\x8B\x08")) return std::make_unique<GzipDecompressor>();
   // The second begins a skippable frame, which pzstd writes first.
   if (first_bytes.starts_with("\x28\xB5\x2F\xFD") || first_bytes.starts_with("\x50\x2A\x4D\x18"))
-    return std::make_unique<ZstdDecompressor>();
+    return std::make_unique<ZstdDecompressor>(0);
+  if (first_bytes.starts_with('\0') && first_bytes.find("\x28\xB5\x2F\xFD") == kLengthBytes)
+    return std::make_unique<ZstdDecompressor>(kLengthBytes);
   return nullptr;
 }
 

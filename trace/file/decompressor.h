@@ -15,6 +15,7 @@ namespace kelpie::trace::file {
 class Decompressor {
  public:
   static constexpr std::size_t kMagicBytes = 4;
+  static constexpr std::size_t kLengthBytes = 4;  // before each zstd frame of OpenTelemetry's file exporter
 
   // Null if the bytes begin neither format.
   [[nodiscard]] static std::unique_ptr<Decompressor> For(std::string_view first_bytes);

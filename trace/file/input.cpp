@@ -110,6 +110,7 @@ Result<std::size_t> Input::ReadFile(char* out, std::size_t size) {
 
 Status Input::DetectCompression(std::uint64_t bytes_max) {
   Result<bool> enough = Ensure(Decompressor::kMagicBytes);
+  if (enough.ok() && data().starts_with('\0')) enough = Ensure(Decompressor::kLengthBytes + Decompressor::kMagicBytes);
   if (!enough.ok()) return enough.TakeError();
   std::unique_ptr<Decompressor> decompressor = Decompressor::For(data());
   if (!decompressor) return Status();

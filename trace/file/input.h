@@ -49,7 +49,7 @@ class Input {
   [[nodiscard]] Status DetectCompression(std::uint64_t bytes_max);
   // The bytes from offset() on are UTF-16. From now on data() is their UTF-8 form, and offset() counts its bytes.
   void DecodeUtf16(bool is_big_endian);
-  [[nodiscard]] bool is_utf16() const { return utf16_.has_value(); }
+  [[nodiscard]] const std::optional<Utf16Decoder>& utf16() const { return utf16_; }
   [[nodiscard]] bool ends_inside_character() const { return ended_ && utf16_ && utf16_->is_inside_character(); }
   // Nothing will be written behind what is there.
   void StopWaiting() { wait_ = nullptr; }

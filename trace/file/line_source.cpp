@@ -59,6 +59,7 @@ Result<bool> LineSource::Next(LocatedEvent& out, LeftOut& left_out) {
   if (!is_first_pending_) {
     line_.event = std::move(out.event);  // for its memory
     Result<bool> found = ReadRecord();
+    if (found.ok() && !*found) direction_.End();
     if (!found.ok() || !*found) return found;
     if (line_.is_header) {
       return Error{.kind = ErrorKind::kMisplacedHeader,
@@ -99,7 +100,11 @@ Result<bool> LineSource::ReadRecord() {
     Status disowned = Disown(line_.misfit);
     if (!disowned.ok()) return disowned.TakeError();
   }
-  return true;
+  if (!options_.is_foreign || line_.is_header || line_.event.claims.size() != 1 || !records_.is_unprobed() ||
+      !MayBeCollected(line_.event.claims[0].args.named))
+    return true;
+  records_.Probe();
+  return ReadRecord();
 }
 
 bool LineSource::Parse(JsonFailure& failure) {
@@ -154,10 +159,9 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
     if (!read.ok()) return read;
     left_out.node = event.id.node.empty();
   }
-  if (direction_.is_watching() && options_.is_foreign && !has_header_) {
-    out.file = input_.path();
-    direction_.Note(out, record.text);
-  }
+  // A seq of the trace format counts without gaps, which confirms the order of its node.
+  const bool is_numbered = line_.has_seq && (event.id.node.empty() || !direction_.is_file_order());
+  if (options_.is_foreign && !has_header_ && !is_numbered) direction_.Note(out, input_.path(), record);
   if ((is_text || options_.is_verbatim) && event.id.node.empty()) event.id.node = options_.log.name;
   if (out.has_plain_clock && !options_.allows_plain_clocks) {
     return Error{.kind = ErrorKind::kMixedForms,
@@ -193,6 +197,7 @@ LogLine LineSource::DescribeLine(const Event& event) const {
   }
   if (record.translation == nullptr) return log;
   log.differing = record.translation->ambiguous;
+  AddInnerLines(*record.translation, log);
   if (!log.is_verbatim) {
     for (std::string& name : NamesOfFields(FieldsNamed(record.translation->own_names)))
       log.own_fields.push_back(std::move(name));
@@ -207,6 +212,18 @@ LogLine LineSource::DescribeLine(const Event& event) const {
     if (is_free(field.first)) log.parts.push_back(std::move(field));
   }
   return log;
+}
+
+void LineSource::AddInnerLines(const Translation& translation, LogLine& log) const {
+  if (translation.tie && !(options_.envelope && options_.envelope->is_causal)) AddReaderNote(*translation.tie, log);
+  InnerLines inner{translation.inner_cause};
+  for (const std::string& json : translation.inner_json) {
+    ParsedLine line;
+    JsonFailure failure;
+    if (ReadJsonFields(json, options_.depth_max, line, failure))
+      inner.lines.push_back(Value::Record(std::move(line.event.claims[0].args.named)));
+  }
+  if (!inner.lines.empty()) AddReaderNote(std::move(inner), log);
 }
 
 Status LineSource::CheckTime(const LocatedEvent& out) {
@@ -298,7 +315,7 @@ void LineSource::AddOwnField(std::string_view field, const Place& place) {
 
 ReadWarnings LineSource::Warnings() const {
   ReadWarnings warnings = EventSource::Warnings();
-  if (std::optional<ReadWarning> backwards = direction_.warning()) warnings.push_back(std::move(*backwards));
+  if (std::optional<ReadWarning> of_time = direction_.warning()) warnings.push_back(std::move(*of_time));
   if (skipped_count_ == 0) return warnings;
   warnings.push_back({DoubtKind::kSkippedText, first_skipped_,
                       skipped_count_ == 1

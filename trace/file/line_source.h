@@ -46,6 +46,7 @@ class LineSource final : public EventSource {
   // Completes an event that does not come from a line of Kelpie's own.
   [[nodiscard]] Status FinishLogEvent(LocatedEvent& out, LeftOut& left_out);
   [[nodiscard]] LogLine DescribeLine(const Event& event) const;
+  void AddInnerLines(const Translation& translation, LogLine& log) const;
   // Without LogFields, an EDN map with Jepsen's `process` and `type` is a call or a return.
   void ReadJepsenKind(Event& event);
   [[nodiscard]] Status CheckCounter(const LocatedEvent& out);
@@ -71,7 +72,7 @@ class LineSource final : public EventSource {
   bool names_events_ = false;
   std::map<std::string, std::int64_t> counters_;  // the last of each node
   std::map<std::string, std::pair<std::int64_t, std::uint64_t>> times_;  // the greatest of each node, and its line
-  TimeDirection direction_;
+  TimeDirection direction_{options_};
   std::set<std::string> calling_;                 // processes of a Jepsen history
   std::uint64_t skipped_count_ = 0;
   Place first_skipped_;

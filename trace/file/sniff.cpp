@@ -39,10 +39,55 @@ bool BeginsWithText(std::string_view bytes) {
   return (ValidUtf8Prefix(line) > 0 || 2 * ascii > std::ssize(line)) && std::none_of(line.begin(), line.end(), is_binary);
 }
 
+// A log may ring the bell or draw a spinner. Binary data has zero bytes, or more control characters than that.
+bool IsMostlyText(std::string_view bytes) {
+  bytes = bytes.substr(0, 1024);
+  const auto is_control = [](char c) {
+    return static_cast<unsigned char>(c) < ' ' && c != '\t' && c != '\r' && c != '\n' && c != '\x1B';
+  };
+  const auto ascii = std::ranges::count_if(bytes, [](char c) { return static_cast<unsigned char>(c) < 0x80; });
+  return bytes.find('\0') == std::string_view::npos && bytes.find('\n') != std::string_view::npos &&
+         4 * std::ranges::count_if(bytes, is_control) < std::ssize(bytes) && 4 * ascii > 3 * std::ssize(bytes);
+}
+
+// What to do with a binary format in which logs are kept. Null if the bytes begin none.
+const char* HintForBinaryLog(std::string_view bytes) {
+  using namespace std::string_view_literals;
+  struct Known {
+    std::size_t at;
+    std::string_view magic;
+    const char* hint;
+  };
+  constexpr const char* kDockerStream = "the file is a stream of Docker's API; save the output of `docker logs`";
+  constexpr std::array<Known, 10> kKnown = {{
+      {0, "LPKSHHRH", "the file is a journal of systemd; export it with `journalctl --file FILE --all -o json`"},
+      {0, "ElfFile\0"sv, "the file is an event log of Windows; export it as CSV"},
+      {0, "SQLite format 3\0"sv, "the file is an SQLite database; export its table with `sqlite3 -json`"},
+      {0, "PAR1\x15", "the file is Parquet; export it as CSV or JSON lines"},
+      {0, "Obj\x01", "the file is Avro; export it as JSON lines"},
+      {0, "\x04\x22\x4D\x18", "the file is compressed with lz4; decompress it first"},
+      {4, "1AY&SY", "the file is compressed with bzip2; decompress it first"},
+      {257, "ustar\0"sv, "the file is a tar archive; unpack it, and check the folder"},
+      {0, "\1\0\0\0\0"sv, kDockerStream},
+      {0, "\2\0\0\0\0"sv, kDockerStream},
+  }};
+  for (const auto& [at, magic, hint] : kKnown) {
+    if (bytes.size() > at && bytes.substr(at).starts_with(magic)) return hint;
+  }
+  if (bytes.size() < 6 || bytes[0] != '\0' || bytes.starts_with(kZeroBytes)) return nullptr;
+  if (bytes.substr(4).starts_with("{\""))
+    return "each JSON record of the file has its length before it; write the records as JSON lines";
+  if (bytes[4] != '\n' && bytes[4] != '\x08') return nullptr;
+  return "the file has protobuf messages with a length before each; use `format: json` in OpenTelemetry's file "
+         "exporter, or `docker logs` for Docker's local driver";
+}
+
 Error NoTrace(const std::string& path, std::string_view bytes, std::size_t first) {
   const std::string_view first_bytes = bytes.substr(first);
-  const bool is_text = BeginsWithText(first_bytes);
+  const char* const of_binary_log = HintForBinaryLog(bytes);
+  const bool is_text = BeginsWithText(first_bytes) && of_binary_log == nullptr;
   std::string hint = is_text ? kSkipTextHint : "docs/contributing/ktrace-format.md describes the binary formats";
+  if (of_binary_log != nullptr) hint = of_binary_log;
   if (IsUtf32(first_bytes)) hint = "the file is UTF-32; save it as UTF-8";
   if (Decompressor::For(first_bytes) || first_bytes.starts_with("\xFD\x37zXZ") || first_bytes.starts_with("PK\3\4"))
     hint = "one layer of gzip or zstd is read; decompress the file first";
@@ -80,7 +125,16 @@ Result<std::size_t> ReadUntil(Input& input, std::size_t from, std::size_t bytes_
 
 std::size_t FindNonSpace(std::string_view text, std::size_t from) { return text.find_first_not_of(kJsonSpace, from); }
 std::size_t FindLineFeed(std::string_view text, std::size_t from) { return text.find('\n', from); }
-std::size_t FindNothing(std::string_view /*text*/, std::size_t /*from*/) { return std::string_view::npos; }
+
+// Reads on until `is_enough` holds for the bytes, which double from one test to the next, or up to `bytes_max`.
+template <typename Test>
+Status ReadWhileUndecided(Input& input, std::size_t bytes_max, Test is_enough) {
+  while (!is_enough(input.data()) && !input.at_end() && input.data().size() <= bytes_max) {
+    Result<bool> more = input.Ensure(std::min(2 * input.data().size(), bytes_max) + 1);
+    if (!more.ok()) return more.TakeError();
+  }
+  return {};
+}
 
 // The top level of the JSON object with which a text begins, as far as it is well formed.
 struct Outline {
@@ -90,6 +144,8 @@ struct Outline {
   bool has_vars = false;
   bool has_states = false;  // an array
   bool is_closed = false;
+  bool is_cut = false;  // it is right as far as the text goes
+  std::size_t end = 0;
 };
 
 Outline OutlineOf(std::string_view text, int depth_max) {
@@ -106,6 +162,8 @@ Outline OutlineOf(std::string_view text, int depth_max) {
     if (!cursor.SkipAny()) break;
   }
   outline.is_closed = !cursor.failed();
+  outline.is_cut = cursor.failed() && cursor.failure().at_end;
+  outline.end = cursor.position();
   return outline;
 }
 
@@ -117,11 +175,18 @@ Result<bool> IsItf(Input& input, std::size_t brace, const ReaderOptions& options
   if (!line.is_closed) {
     if (line.has_keys || FindNonSpace(input.data().substr(0, *end), brace + 1) != std::string_view::npos)
       return line.begins_as_itf || (line.has_vars && line.has_states);
-    // The brace stands alone on its line: this is no stream of lines, whatever else it is.
-    Result<std::size_t> all = ReadUntil(input, 0, options.itf_bytes_max, FindNothing);
-    if (!all.ok()) return all.TakeError();
-    const Outline whole = OutlineOf(input.data(), options.depth_max);
-    return whole.begins_as_itf || whole.has_states;
+    // The brace stands alone on its line. Only the first object is read, because a log of such objects may be long.
+    Outline whole;
+    Status read = ReadWhileUndecided(input, options.itf_bytes_max, [&](std::string_view text) {
+      whole = OutlineOf(text, options.depth_max);
+      return !whole.is_cut;
+    });
+    if (!read.ok()) return read.TakeError();
+    if (!whole.begins_as_itf && !whole.has_states) return false;
+    if (!options.is_foreign || !whole.is_closed || (whole.has_states && whole.has_vars)) return true;
+    Result<std::size_t> next = ReadUntil(input, whole.end, options.itf_bytes_max, FindNonSpace);
+    if (!next.ok()) return next.TakeError();
+    return *next == std::string_view::npos;
   }
   if (!options.is_foreign) return line.has_states || (line.has_keys && !line.has_other_keys);
   if (!line.has_states || (line.has_other_keys && !line.has_vars)) return false;
@@ -137,8 +202,10 @@ Result<bool> IsTlcCounterexample(Input& input, std::size_t brace, const ReaderOp
   if (!end.ok()) return end.TakeError();
   if (const std::optional<bool> is_one = TlcSource::BeginsCounterexample(input.data())) return *is_one;
   if (OutlineOf(input.data(), options.depth_max).is_closed) return false;
-  Result<std::size_t> all = ReadUntil(input, 0, options.itf_bytes_max, FindNothing);
-  if (!all.ok()) return all.TakeError();
+  Status read = ReadWhileUndecided(input, options.itf_bytes_max, [&](std::string_view text) {
+    return TlcSource::BeginsCounterexample(text).has_value() || !OutlineOf(text, options.depth_max).is_cut;
+  });
+  if (!read.ok()) return read.TakeError();
   return TlcSource::BeginsCounterexample(input.data()).value_or(false);
 }
 
@@ -204,7 +271,8 @@ Result<Format> SniffFormat(Input& input, const ReaderOptions& options) {
   if (!is_list.ok()) return is_list.TakeError();
   if (*is_list) return Format::kJsonLines;
   if (input.data()[*first] != '{') {
-    if ((options.is_foreign || options.skip_text) && BeginsWithText(input.data().substr(*first)))
+    const bool is_text = BeginsWithText(input.data().substr(*first)) || IsMostlyText(input.data());
+    if ((options.is_foreign || options.skip_text) && is_text && HintForBinaryLog(input.data()) == nullptr)
       return Format::kJsonLines;
     return NoTrace(input.path(), input.data(), *first);
   }

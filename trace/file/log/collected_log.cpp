@@ -1,11 +1,16 @@
 #include "trace/file/log/collected_log.h"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <utility>
 
+#include "trace/file/log/field_use.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/loose_json.h"
+#include "trace/file/log/loss_notice.h"
+#include "trace/file/log/otlp.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::trace::file {
 
@@ -28,7 +33,67 @@ std::optional<std::string> TextOfBytes(std::string_view json) {
 
 bool IsJournalKey(std::string_view key) { return key == "__CURSOR" || key == "__REALTIME_TIMESTAMP"; }
 
+constexpr std::size_t kDockerPieceBytes = 16U << 10U;
+
+// The exports of Loki, CloudWatch and Google Cloud, by the key of the message and two others.
+struct ExportForm {
+  std::string_view message;
+  std::array<std::string_view, 2> marks;
+};
+constexpr std::array<ExportForm, 3> kExportForms = {{{"line", {"labels", "timestamp"}},
+                                                     {"message", {"ingestionTime", "timestamp"}},
+                                                     {"textPayload", {"insertId", "timestamp"}}}};
+
+// The key of the message; empty if the record is of no such export. `has` tests for a key.
+template <typename Has>
+std::string_view ExportedMessageKey(std::size_t field_count, const Has& has) {
+  for (const ExportForm& form : kExportForms) {
+    const bool is_loki = &form == kExportForms.data();
+    if (!has(form.message) || !has(form.marks[1]) || (is_loki && field_count > 3)) continue;
+    if (has(form.marks[0]) || (is_loki && field_count == 2)) return form.message;
+  }
+  return {};
+}
+
+// Without quotes; empty if there is no such field.
+std::string WrapperText(const FieldList& fields, std::string_view key) {
+  const LogField* const field = FindField(fields, key);
+  return field == nullptr ? "" : StringOfJson(field->json).value_or(field->json);
+}
+
+// Whether the line goes on in a later record, if a forwarder has noted that beside Docker's fields.
+std::optional<bool> StatedContinuation(const FieldList& fields) {
+  if (WrapperText(fields, "partial_message") == "true") return WrapperText(fields, "partial_last") != "true";
+  const std::string tag = WrapperText(fields, FindField(fields, "_p") != nullptr ? "_p" : "logtag");
+  return tag == "P" || tag == "F" ? std::optional(tag == "P") : std::nullopt;
+}
+
 }  // namespace
+
+bool MayBeCollected(const std::vector<Value::Field>& fields) {
+  const auto has = [&](std::string_view key) { return std::ranges::count(fields, key, &Value::Field::first) > 0; };
+  for (const auto& [key, value] : fields) {
+    switch (key.size()) {
+      case 3:
+        if (key[0] == 'l' && key == "log" && has("stream")) return true;
+        break;
+      case 8:
+      case 20:
+        if (key[0] == '_' && IsJournalKey(key)) return true;
+        break;
+      case 9:
+        if (key == "timestamp" && !ExportedMessageKey(fields.size(), has).empty()) return true;
+        break;
+      case 12:
+      case 13:
+      case 14:
+        if (key[0] == 'r' && IsOtlpKey(key)) return true;
+        break;
+      default: break;
+    }
+  }
+  return false;
+}
 
 bool IsJournalEntry(std::string_view text) {
   JsonCursor cursor(text, 4);
@@ -71,18 +136,54 @@ CollectedLog::Outcome CollectedLog::UnwrapJson(std::string_view json, LinePlace 
   FieldList fields;
   LooseJson loose(json, brackets_max_, out.ambiguous);
   if (!loose.Members(fields) || !loose.IsAtEnd()) return Outcome::kOther;
-  if (lines_.counts().first_keys.empty() && FindField(fields, "log") == nullptr &&
-      std::ranges::none_of(fields, IsJournalKey, &LogField::key)) {
+  const auto has = [&](std::string_view key) { return FindField(fields, key) != nullptr; };
+  const std::string_view exported = ExportedMessageKey(fields.size(), has);
+  const bool is_journal = std::ranges::any_of(fields, IsJournalKey, &LogField::key);
+  if (lines_.counts().first_keys.empty() && !has("log") && !is_journal && exported.empty()) {
     for (const LogField& field : fields) lines_.counts().first_keys.insert(field.key);
   }
-  for (LogField& field : fields) field.rank = LogField::Rank::kWrapper;
-  if (std::ranges::none_of(fields, IsJournalKey, &LogField::key))
-    return UnwrapDocker(std::move(fields), place, record, out, failure);
-  for (LogField& field : fields) {
-    if (const std::optional<std::string> text = TextOfBytes(field.json)) field.json = LogString(*text);
+  const auto batch = std::ranges::find_if(fields, IsOtlpKey, &LogField::key);
+  if (batch != fields.end() && batch->json.starts_with("[{") && !NamesField(options_, batch->key)) {
+    out.Warn(DoubtKind::kUnreadPart, "the records in `" + batch->key +
+                                         "` were not read as lines: a batch of OTLP must have keys in lowerCamelCase, "
+                                         "and begin with resourceLogs or resourceSpans");
   }
+  for (LogField& field : fields) field.rank = LogField::Rank::kWrapper;
+  if (!is_journal && exported.empty()) return UnwrapDocker(std::move(fields), place, record, out, failure);
   out.fields = std::move(fields);
-  return ReadMessageIn("MESSAGE", record, out, failure);
+  if (!is_journal) return ReadMessageIn(exported, record, out, failure);
+  for (LogField& field : out.fields) {
+    if (const std::optional<std::string> text = TextOfBytes(field.json)) field.json = LogString(*text);
+    // The journal's own counters and times are numbers, as in the export format.
+    const std::string digits = field.key.starts_with("__") ? StringOfJson(field.json).value_or("") : "";
+    if (IsJsonNumber(digits)) field.json = digits;
+  }
+  return UnwrapJournal(place, record, out, failure);
+}
+
+// Docker's driver marks the pieces of a line, and journald itself those of a line beyond its LineMax.
+CollectedLog::Outcome CollectedLog::UnwrapJournal(LinePlace place, Record& record, Translation& out,
+                                                  JsonFailure& failure) {
+  if (std::optional<std::string> loss = FindJournalLoss(out.fields, options_)) {
+    out.Warn(DoubtKind::kLostLines, std::move(*loss));
+    return ReadMessageIn("MESSAGE", record, out, failure);
+  }
+  const auto text_of = [&](std::string_view key) { return WrapperText(out.fields, key); };
+  const std::string last = text_of("CONTAINER_PARTIAL_LAST");
+  const bool goes_on = last.empty()
+                           ? text_of("CONTAINER_PARTIAL_MESSAGE") == "true" || text_of("_LINE_BREAK") == "line-max"
+                           : last != "true";
+  if (!goes_on && last.empty() && streams_.empty()) return ReadMessageIn("MESSAGE", record, out, failure);
+  std::string name = text_of("CONTAINER_PARTIAL_ID");
+  if (name.empty()) name = text_of("CONTAINER_ID") + " " + text_of("_STREAM_ID") + " " + text_of("PRIORITY");
+  if (!goes_on && last.empty() && !streams_.contains(name)) return ReadMessageIn("MESSAGE", record, out, failure);
+  const auto [stream, is_new] = streams_.try_emplace(name, Pieces{.collector = Collector::kJournal});
+  Pieces& pieces = stream->second;
+  Append(pieces, text_of("MESSAGE"), place);
+  const std::string ordinal = text_of("CONTAINER_PARTIAL_ORDINAL");
+  pieces.has_gap = pieces.has_gap || (!ordinal.empty() && ordinal != std::to_string(pieces.count));
+  if (is_new) pieces.fields = std::move(out.fields);
+  return goes_on ? Keep(failure) : Finish(stream, false, record, out, failure);
 }
 
 CollectedLog::Outcome CollectedLog::ReadMessageIn(std::string_view key, Record& record, Translation& out,
@@ -104,21 +205,48 @@ CollectedLog::Outcome CollectedLog::UnwrapDocker(FieldList fields, LinePlace pla
   if (log == fields.end() || stream == nullptr) return Outcome::kOther;
   const std::optional<std::string> text = StringOfJson(log->json);
   if (!text || (stream->json != "\"stdout\"" && stream->json != "\"stderr\"")) return Outcome::kOther;
-  std::optional<Pieces>& pieces = streams_[stream->json == "\"stderr\"" ? 1 : 0];
+  const std::optional<bool> stated = StatedContinuation(fields);
+  const auto [entry, is_new] = streams_.try_emplace(stream->json + WrapperText(fields, "container_id"));
+  Pieces& pieces = entry->second;
+  if (!is_new && !stated && WasWholeLine(pieces, *text)) {
+    has_bare_lines_ = true;
+    const Outcome outcome = Finish(entry, false, record, out, failure);
+    return outcome == Outcome::kRecord ? Outcome::kEarlierRecord : outcome;
+  }
   fields.erase(log);
-  if (!pieces) pieces = {.fields = std::move(fields)};
-  pieces->text += *text;
-  pieces->place = place;
-  return IsPieceOfDocker(*text) ? Keep(*pieces, failure) : Finish(pieces, false, record, out, failure);
+  if (is_new) pieces.fields = std::move(fields);
+  Append(pieces, *text, place);
+  if (!(stated ? *stated : IsPieceOfDocker(*text))) return Finish(entry, false, record, out, failure);
+  if (!stated) pieces.guessed_cuts.push_back(pieces.text.size());
+  return Keep(failure);
 }
 
 bool CollectedLog::IsPieceOfDocker(std::string_view text) {
-  constexpr std::size_t kPieceBytes = 16U << 10U;
   has_line_feeds_ = has_line_feeds_ || text.ends_with('\n');
   if (text.ends_with('\n')) return false;
-  if (has_line_feeds_ || text.size() >= kPieceBytes) return true;
+  if ((has_line_feeds_ && !has_bare_lines_) || text.size() >= kDockerPieceBytes || IsCutJson(text)) return true;
+  has_bare_lines_ = has_bare_lines_ || !has_line_feeds_;
+  return false;
+}
+
+bool CollectedLog::IsCutJson(std::string_view text) const {
   JsonCursor cursor(text, brackets_max_);
   return text.starts_with("{\"") && !cursor.SkipAny() && cursor.failure().at_end;
+}
+
+// Docker cuts only at 16 KiB. Any other record without a line feed is whole if the next one begins as it does.
+bool CollectedLog::WasWholeLine(const Pieces& pieces, std::string_view next) const {
+  if (pieces.guessed_cuts.empty() || pieces.text.size() % kDockerPieceBytes == 0) return false;
+  if (!pieces.text.starts_with("{\"")) return BeginAlike(pieces.text, next);
+  return next.starts_with("{\"") && !IsCutJson(pieces.text);
+}
+
+void CollectedLog::Append(Pieces& pieces, std::string_view text, LinePlace place) {
+  pieces.text += text;
+  pieces.place = place;
+  pieces.lines_before = line_count_;
+  ++pieces.count;
+  kept_bytes_ += text.size() + 1;
 }
 
 CollectedLog::Outcome CollectedLog::UnwrapCri(std::string_view line, LinePlace place, Record& record, Translation& out,
@@ -131,45 +259,70 @@ CollectedLog::Outcome CollectedLog::UnwrapCri(std::string_view line, LinePlace p
   if (!(rest.starts_with(" stdout ") || rest.starts_with(" stderr ")) || rest.size() < kTagEnd) return Outcome::kOther;
   const char tag = rest[kTagEnd - 1];
   if ((tag != 'F' && tag != 'P') || (rest.size() > kTagEnd && rest[kTagEnd] != ' ')) return Outcome::kOther;
-  std::optional<Pieces>& pieces = streams_[rest.starts_with(" stderr") ? 1 : 0];
-  if (pieces) {
-    pieces->text += rest.substr(std::min(kTagEnd + 1, rest.size()));
-  } else {
-    pieces = {.text = std::string(line),
-              .fields = {{"time", LogString(line.substr(0, blank)), LogField::Rank::kCopy},
-                         {"stream", LogString(rest.substr(1, 6)), LogField::Rank::kCopy}},
-              .is_cri = true};
-    pieces->text[blank + kTagEnd - 1] = 'F';
+  const auto [stream, is_new] =
+      streams_.try_emplace(std::string(rest.substr(1, 6)), Pieces{.collector = Collector::kCri});
+  Pieces& pieces = stream->second;
+  Append(pieces, is_new ? line : rest.substr(std::min(kTagEnd + 1, rest.size())), place);
+  if (is_new) {
+    pieces.fields = {{"time", LogString(line.substr(0, blank)), LogField::Rank::kCopy},
+                     {"stream", LogString(stream->first), LogField::Rank::kCopy}};
+    pieces.text[blank + kTagEnd - 1] = 'F';
   }
-  pieces->place = place;
-  return tag == 'P' ? Keep(*pieces, failure) : Finish(pieces, false, record, out, failure);
+  return tag == 'P' ? Keep(failure) : Finish(stream, false, record, out, failure);
 }
 
-CollectedLog::Outcome CollectedLog::Keep(const Pieces& pieces, JsonFailure& failure) const {
-  if (pieces.text.size() <= line_bytes_max_) return Outcome::kPiece;
+CollectedLog::Outcome CollectedLog::Keep(JsonFailure& failure) const {
+  constexpr std::size_t kStreamsMax = 1'000;
+  if (kept_bytes_ <= options_.line_bytes_max && streams_.size() <= kStreamsMax) return Outcome::kPiece;
   failure = {.kind = ErrorKind::kTooLong,
-             .message = "the pieces of a container's line are longer than " + std::to_string(line_bytes_max_) +
-                        " bytes, the limit line_bytes_max"};
+             .message = streams_.size() > kStreamsMax
+                            ? "more than " + std::to_string(kStreamsMax) + " lines lack their last piece"
+                            : "the pieces of a container's line are longer than " +
+                                  std::to_string(options_.line_bytes_max) + " bytes, the limit line_bytes_max"};
   return Outcome::kFailed;
 }
 
-CollectedLog::Outcome CollectedLog::Finish(std::optional<Pieces>& pieces, bool may_be_cut, Record& record,
-                                           Translation& out, JsonFailure& failure) {
-  Pieces whole = std::exchange(pieces, std::nullopt).value_or(Pieces());
+CollectedLog::Outcome CollectedLog::Finish(Streams::iterator stream, bool may_be_cut, Record& record, Translation& out,
+                                           JsonFailure& failure) {
+  Pieces whole = std::move(streams_.extract(stream).mapped());
+  kept_bytes_ -= whole.text.size() + whole.count;
+  joined_place_ = whole.place;
   message_ = std::move(whole.text);
   out.fields = std::move(whole.fields);
-  if (!whole.is_cri) out.originals.push_back({"log", LogString(message_)});
-  const bool is_read = whole.is_cri ? lines_.Read(message_, may_be_cut, record, out, failure)
-                                    : lines_.ReadMessage(message_, may_be_cut, record, out, failure);
-  return is_read ? Outcome::kRecord : Outcome::kFailed;
+  if (whole.collector == Collector::kDocker) out.originals.push_back({"log", LogString(message_)});
+  if (whole.collector == Collector::kJournal) {
+    std::erase_if(out.fields, [](const LogField& field) { return field.key == "MESSAGE"; });
+    out.fields.push_back({"MESSAGE", LogString(message_), LogField::Rank::kWrapper});
+    if (whole.has_gap || may_be_cut)
+      out.Warn(DoubtKind::kLostLines, "a piece of this line is missing from the journal");
+  }
+  if (line_count_++ > whole.lines_before && !whole.guessed_cuts.empty()) {
+    out.Warn(DoubtKind::kJoinedLines,
+             "this record has no line feed, so it waited for its rest, and was read after later ones");
+  }
+  const std::size_t wrapper_count = out.fields.size();
+  if (!(whole.collector == Collector::kCri ? lines_.Read(message_, may_be_cut, record, out, failure)
+                                           : lines_.ReadMessage(message_, may_be_cut, record, out, failure)))
+    return Outcome::kFailed;
+  LineSplit split{InnerLines::Cause::kPieces};
+  whole.guessed_cuts.resize(std::min<std::size_t>(whole.guessed_cuts.size(), whole.count - 1));
+  if (whole.guessed_cuts.empty() || !out.inner_json.empty() || message_.starts_with('{')) return Outcome::kRecord;
+  whole.guessed_cuts.push_back(message_.size());
+  std::size_t begin = 0;
+  for (const std::size_t end : whole.guessed_cuts) {
+    split.texts.push_back(TrimBlanks(std::string_view(message_).substr(begin, end - begin)));
+    begin = end;
+  }
+  lines_.AddInnerLines(split, wrapper_count, message_, out);
+  return Outcome::kRecord;
 }
 
 CollectedLog::Outcome CollectedLog::TakeUnfinished(LinePlace& place, Record& record, Translation& out,
                                                    JsonFailure& failure) {
-  std::optional<Pieces>& first = *std::ranges::min_element(
-      streams_, {}, [](const std::optional<Pieces>& pieces) { return pieces ? pieces->place.line : UINT64_MAX; });
-  if (!first) return Outcome::kOther;
-  place = first->place;
+  if (streams_.empty()) return Outcome::kOther;
+  const auto first =
+      std::ranges::min_element(streams_, {}, [](const auto& stream) { return stream.second.place.line; });
+  place = first->second.place;
   return Finish(first, true, record, out, failure);
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "trace/file/log/log_text.h"
@@ -43,9 +44,24 @@ std::size_t BracketedSize(std::string_view text) {
   return 0;
 }
 
+// The size of a value in single quotes; 0 if none begins the text. A quote inside a word is an apostrophe.
+std::size_t SingleQuotedSize(std::string_view text) {
+  for (std::size_t at = 1; text.starts_with('\'') && at < text.size() && text[at] != '\n'; ++at) {
+    if (text[at] == '\\') {
+      ++at;
+    } else if (text[at] == '\'') {
+      const char next = at + 1 < text.size() ? text[at + 1] : ' ';
+      if (IsWordEnd(next) || IsClosingBracket(next) || next == ',' || next == ';') return at + 1;
+      if (text[at - 1] == '=') break;
+    }
+  }
+  return 0;
+}
+
 std::string PairValue(const LinePairs::Word& word, int depth_max, std::vector<std::string>& ambiguous) {
   const std::string_view value = word.value;
   if (value == "true" || value == "false" || value == "null" || IsJsonNumber(value)) return std::string(value);
+  if (!value.empty() && SingleQuotedSize(value) == value.size()) return LogString(value.substr(1, value.size() - 2));
   const bool has_quotes = value.size() > 1 && value.starts_with('"') && value.ends_with('"');
   if (has_quotes || word.has_object) {
     LooseJson loose(value, depth_max, ambiguous);
@@ -69,6 +85,17 @@ LinePairs::LinePairs(std::string_view line, std::vector<ObjectSpan> objects)
       words_.push_back(ReadWord());
     }
   }
+  if (is_logfmt_) DropSeparators();
+}
+
+// In `a=1, b=2` every pair but the last ends with the same mark, which is then no part of the values.
+void LinePairs::DropSeparators() {
+  if (words_.size() < 2 || words_.back().key.empty()) return;
+  const std::span<Word> leading(words_.data(), words_.size() - 1);
+  const char mark = line_[words_[0].end - 1];
+  const auto has_mark = [mark](const Word& word) { return !word.key.empty() && word.value.ends_with(mark); };
+  if ((mark != ',' && mark != ';') || !std::ranges::all_of(leading, has_mark)) return;
+  for (Word& word : has_mark(words_.back()) ? std::span(words_) : leading) word.value.remove_suffix(1);
 }
 
 void LinePairs::Step(Word& word) {
@@ -110,7 +137,8 @@ void LinePairs::ReadValue(Word& word) {
       return;
     }
   }
-  const std::size_t bracketed = begin + BracketedSize(line_.substr(begin));
+  const std::size_t bracketed =
+      begin + std::max(BracketedSize(line_.substr(begin)), SingleQuotedSize(line_.substr(begin)));
   while (at_ < bracketed) Step(word);
   for (std::size_t depth = 0; at_ < line_.size() && !IsWordEnd(line_[at_]);) {
     const std::size_t before = at_;

@@ -38,6 +38,7 @@ class LinePairs {
   // Blanks and quotes inside `objects`, which are in the order of the line, end no word.
   LinePairs(std::string_view line, std::vector<ObjectSpan> objects);
 
+  [[nodiscard]] const std::vector<Word>& words() const { return words_; }
   // The pair that contains the byte; null if there is none.
   [[nodiscard]] const Word* PairAt(std::size_t position) const;
   // The pair whose closing quote is missing; null if there is none.
@@ -50,6 +51,7 @@ class LinePairs {
  private:
   Word ReadWord();
   void ReadValue(Word& word);
+  void DropSeparators();
   // Moves past one byte, or past the object that begins there.
   void Step(Word& word);
 

@@ -1,14 +1,17 @@
 #include "trace/file/log/log_folder.h"
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
-#include <initializer_list>
 #include <map>
-#include <set>
+#include <optional>
 #include <string_view>
-#include <tuple>
 #include <utility>
 
+#include "trace/file/log/field_use.h"
+#include "trace/file/log/file_times.h"
+#include "trace/file/log/log_family.h"
+#include "trace/file/log/log_parts.h"
 #include "trace/file/run.h"
 #include "trace/file/trace_reader.h"
 #include "trace/value/doubt_kind.h"
@@ -19,118 +22,12 @@ namespace {
 
 using LogPath = std::filesystem::path;
 
-bool EndsWithAny(std::string_view name, std::initializer_list<std::string_view> ends) {
-  return std::any_of(ends.begin(), ends.end(), [&](std::string_view end) { return name.ends_with(end); });
-}
+constexpr const char* kNoOverlap = " do not overlap in time, and so may be parts of one log";
 
-bool IsOwnTraceName(std::string_view name) { return EndsWithAny(name, {".ktrace", ".jsonl", ".ndjson"}); }
-bool IsLogName(std::string_view name) { return IsOwnTraceName(name) || EndsWithAny(name, {".log", ".edn", ".logfmt"}); }
 bool MayBeLogName(std::string_view name) {
-  return !name.starts_with('.') && !EndsWithAny(name, {".tla", ".cfg", ".md", ".html", ".xml"});
-}
-
-std::string WithoutCompression(std::string name) {
-  if (EndsWithAny(name, {".gz", ".zst", ".zstd"})) name.resize(name.rfind('.'));
-  return name;
-}
-
-// A file as a part of a log.
-struct LogPart {
-  std::string log;  // the name of the newest part, without compression
-  std::string file;
-  std::int64_t number = -1;  // of app.log.3; larger ones are older
-  std::string date;          // with its numbers padded, so that its order as text is that of age
-
-  [[nodiscard]] bool is_newest() const { return number < 0 && date.empty(); }
-  [[nodiscard]] auto age() const { return std::tuple(is_newest(), -number, date); }
-};
-
-// Whether the text is a date, perhaps with a time: 20240131, 2024-01-31T10-00-00.000.
-bool IsDateSuffix(std::string_view text) {
-  const auto digits = std::count_if(text.begin(), text.end(), [](char c) { return c >= '0' && c <= '9'; });
-  return digits >= 8 && text.find_first_not_of("0123456789") >= 4 &&
-         text.find_first_not_of("0123456789-_.:TZ") == std::string_view::npos;
-}
-
-// Whether a date names a day, perhaps with the number of a part: 2024-01-31.2. A time of day may be when a process
-// began.
-bool IsDaySuffix(std::string_view text) {
-  const std::size_t size = text.size() > 4 && text[4] > '/' && text[4] <= '9' ? 8 : 10;
-  return (text.starts_with("19") || text.starts_with("20")) && text.size() >= size &&
-         (text.size() == size || (text[size] == '.' && text.size() <= size + 4));
-}
-
-std::string PaddedDate(std::string date) {
-  constexpr std::size_t kIndexDigits = 3;
-  const std::size_t dot = date.rfind('.');
-  if (IsDaySuffix(date) && dot != std::string::npos && dot >= 8)
-    date.insert(dot + 1, dot + 1 + kIndexDigits - date.size(), '0');
-  return date;
-}
-
-// ".log" of app.1.log, and nothing of app.log.1.
-std::string ExtensionOf(const std::string& name) {
-  const std::size_t dot = name.rfind('.');
-  const bool is_word =
-      dot != std::string::npos && dot > 0 && name.find_first_of("0123456789-_", dot) == std::string::npos;
-  return is_word ? name.substr(dot) : "";
-}
-
-// `names`: all files of the folder, without compression.
-LogPart LogPartOf(const std::string& file, const std::set<std::string>& names) {
-  constexpr std::size_t kNumberDigitsMax = 6;
-  const std::string name = WithoutCompression(file);
-  const std::string extension = ExtensionOf(name);
-  const std::string stem = name.substr(0, name.size() - extension.size());
-  for (std::size_t at = stem.find_first_of(".-_", 1); at != std::string::npos; at = stem.find_first_of(".-_", at + 1)) {
-    const std::string log = stem.substr(0, at) + extension;
-    const std::string suffix = stem.substr(at + 1);
-    LogPart dated = {.log = log, .file = file, .date = PaddedDate(suffix)};
-    if (IsDateSuffix(suffix) && IsDaySuffix(suffix) && !IsOwnTraceName(name)) return dated;
-    // node.1 and node.1.log may be processes, unless the log that they would be parts of is there.
-    if (!names.contains(log) && !(extension.empty() && IsLogName(log))) continue;
-    if (IsDateSuffix(suffix)) return dated;
-    const bool is_number = !suffix.empty() && suffix.size() <= kNumberDigitsMax &&
-                           suffix.find_first_not_of("0123456789") == std::string::npos;
-    if (is_number && stem[at] == '.') return {.log = log, .file = file, .number = std::stoll(suffix)};
-  }
-  return {.log = name, .file = file};
-}
-
-using PartsByLog = std::map<std::string, std::vector<LogPart>>;  // oldest first
-
-PartsByLog LogPartsIn(const std::string& folder) {
-  std::set<std::string> files;
-  std::set<std::string> names;
-  std::error_code error;
-  for (std::filesystem::directory_iterator entry(folder, error);
-       !error && entry != std::filesystem::directory_iterator(); entry.increment(error)) {
-    std::error_code ignored;
-    const std::string file = entry->path().filename().string();
-    if (entry->is_directory(ignored)) continue;
-    files.insert(file);
-    names.insert(WithoutCompression(file));
-  }
-  PartsByLog logs;
-  for (const std::string& file : files) {
-    LogPart part = LogPartOf(file, names);
-    logs[part.log].push_back(std::move(part));
-  }
-  // A single dated file keeps its name, which is that of its node.
-  for (auto log = logs.begin(); log != logs.end();) {
-    const auto next = std::next(log);
-    if (log->second.size() == 1 && !log->second[0].date.empty() &&
-        !ExtensionOf(WithoutCompression(log->second[0].file)).empty()) {
-      auto single = logs.extract(log);
-      single.key() = WithoutCompression(single.mapped()[0].file);
-      single.mapped()[0].date.clear();
-      logs.insert(std::move(single));
-    }
-    log = next;
-  }
-  for (auto& [name, parts] : logs)
-    std::stable_sort(parts.begin(), parts.end(), [](const LogPart& a, const LogPart& b) { return a.age() < b.age(); });
-  return logs;
+  const auto is_end = [name](std::string_view end) { return name.ends_with(end); };
+  constexpr std::array<std::string_view, 5> kOtherEnds = {".tla", ".cfg", ".md", ".html", ".xml"};
+  return !name.starts_with('.') && std::ranges::none_of(kOtherEnds, is_end);
 }
 
 // What the beginning of a file says about its origin. A file that cannot be read says nothing; its reader reports why.
@@ -141,7 +38,6 @@ struct LogOrigin {
 };
 
 LogOrigin OriginOf(const std::string& path, ReaderOptions options) {
-  constexpr int kTextLinesMax = 10'000;
   if (options.is_verbatim) return {.names_node = options.envelope && options.envelope->names_node};
   if (IsReadOnce(path)) return {.has_header = true};
   options.allows_plain_clocks = true;
@@ -150,7 +46,7 @@ LogOrigin OriginOf(const std::string& path, ReaderOptions options) {
   if (!reader.ok()) return {};
   if (reader->has_header() || reader->format() != Format::kJsonLines) return {.has_header = true};
   LocatedEvent first;
-  for (int i = 0; i < kTextLinesMax; ++i) {
+  for (std::uint64_t i = 0; i < options.log_limits.origin_lines_max; ++i) {
     const Result<bool> more = reader->Next(first);
     if (!more.ok() || !*more) break;
     if (first.event.log && first.event.log->is_text) continue;
@@ -160,54 +56,201 @@ LogOrigin OriginOf(const std::string& path, ReaderOptions options) {
   return {};
 }
 
+// Whether the first lines count or pair themselves, as those of one node do.
+bool HasOwnOrder(const Log& log) {
+  ReaderOptions options = log.options;
+  options.own_fields = nullptr;
+  options.allows_plain_clocks = true;
+  options.log.name.clear();
+  options.log.is_node = false;
+  Result<TraceReader> reader = TraceReader::Open(log.path, options);
+  LocatedEvent line;
+  for (std::size_t i = 0; reader.ok() && i < options.log_limits.sample_lines_max; ++i) {
+    const Result<bool> more = reader->Next(line);
+    if (!more.ok() || !*more) break;
+    if (line.counter || line.has_plain_clock || line.event.kind != EventKind::kStep) return true;
+  }
+  return false;
+}
+
+FileTimes::Parts PathsOf(const Log& log) {
+  FileTimes::Parts paths = log.options.log.later_parts;
+  paths.insert(paths.begin(), log.path);
+  return paths;
+}
+
 class LogLister {
  public:
   LogLister(std::string folder, const ReaderOptions& options) : folder_(std::move(folder)), options_(options) {}
 
   Result<Logs> List() {
-    const PartsByLog chosen = Choose(LogPartsIn(folder_));
+    PartsByLog chosen = Choose(LogPartsIn(folder_));
     std::map<std::string, int> stems;
-    std::vector<std::string> guessed;
+    std::vector<Guess> guessed;
     for (const auto& [name, parts] : chosen) ++stems[StemOf(name)];
-    for (const auto& [name, parts] : chosen) {
+    for (auto& [name, parts] : chosen) {
       Status checked = CheckParts(parts);
       if (!checked.ok()) return checked.TakeError();
+      if (options_.is_foreign && parts.size() > 1) CompareWithTimes(parts);
+      WarnOfMissingParts(parts);
       Log& log = logs_.all.emplace_back(Log{PathOf(parts.front()), options_});
       for (std::size_t i = 1; i < parts.size(); ++i) log.options.log.later_parts.push_back(PathOf(parts[i]));
+      log.options.log.has_dated_parts = IsDated(parts.front());
       // Kelpie's own events name their node; two such files without one are more likely two runs.
       if (chosen.size() == 1 || (!options_.is_foreign && IsOwnTraceName(name))) continue;
       const LogOrigin origin = OriginOf(log.path, log.options);
       if (origin.has_header) continue;
       log.options.log.is_node = !origin.names_node && !origin.has_ids;
-      if (log.options.log.is_node) guessed.push_back(name);
+      if (log.options.log.is_node) guessed.push_back({name, FamilyNameOf(name), logs_.all.size() - 1});
       log.options.log.name = log.options.log.is_node && stems[StemOf(name)] == 1 ? StemOf(name) : name;
     }
     const Envelope* const envelope = options_.envelope.get();
     const bool is_stated = envelope != nullptr && (envelope->is_causal || envelope->has_time);
-    if (guessed.size() > 1 && options_.is_foreign && !is_stated) WarnOfGuess(guessed);
+    if (guessed.size() > 1 && options_.is_foreign && !is_stated) ReviseGuess(std::move(guessed));
     return std::move(logs_);
   }
 
  private:
-  // Logging libraries disagree on whether app-1.log is older than app.log, so such names are not joined.
-  void WarnOfGuess(const std::vector<std::string>& names) {
+  // A log that is taken for a node.
+  struct Guess {
+    std::string name;
+    FamilyName family;
+    std::size_t index = 0;  // in logs_.all
+  };
+
+  static bool IsDated(const LogPart& part) { return !part.date.empty() && part.count < 0; }
+
+  [[nodiscard]] std::vector<TimeSpan> SpansOf(const std::vector<Guess>& guessed) {
+    std::vector<FileTimes::Parts> paths;
+    paths.reserve(guessed.size());
+    for (const Guess& guess : guessed) paths.push_back(PathsOf(logs_.all[guess.index]));
+    return times_.SpansOf(paths);
+  }
+
+  // Joins the logs that are parts of one, and says what is guessed about the others.
+  void ReviseGuess(std::vector<Guess> guessed) {
+    std::map<std::string, std::vector<Guess>> families;
+    for (const Guess& guess : guessed) families[guess.family.family].push_back(guess);
+    for (const auto& [family, members] : families) {
+      if (members.size() > 1) ReviseFamily(members);
+    }
+    std::erase_if(guessed, [this](const Guess& guess) { return logs_.all[guess.index].path.empty(); });
+    if (guessed.size() > 1) {
+      const std::vector<TimeSpan> spans = SpansOf(guessed);
+      const std::vector<SpanJoint> joints = JointsOf(spans);
+      const auto gap = static_cast<std::size_t>(std::ranges::find(joints, SpanJoint::kGap) - joints.begin());
+      if (gap < joints.size()) SuspectParts(guessed[spans[gap].index], guessed[spans[gap + 1].index], kNoOverlap);
+      WarnOfGuess(guessed);
+    }
+    std::erase_if(logs_.all, [](const Log& log) { return log.path.empty(); });
+    if (logs_.all.size() > 1) return;
+    logs_.all[0].options.log.is_node = false;
+    logs_.all[0].options.log.name.clear();
+  }
+
+  // Logging libraries disagree on whether app-1.log is older than app.log, so only times can join such names.
+  void ReviseFamily(const std::vector<Guess>& members) {
+    const std::vector<TimeSpan> spans = SpansOf(members);
+    const std::vector<SpanJoint> joints = JointsOf(spans);
+    const auto count = [&](SpanJoint joint) { return static_cast<std::size_t>(std::ranges::count(joints, joint)); };
+    const auto is_plain = [](const Guess& guess) { return guess.family.is_plain; };
+    const auto suggests_part = [](const Guess& guess) { return guess.family.suggests_part; };
+    const bool has_plain = std::ranges::any_of(members, is_plain);
+    const bool are_named_parts = has_plain || std::ranges::count_if(members, suggests_part) > 1;
+    const bool are_in_a_row = !spans.empty() && count(SpanJoint::kOverlap) == 0;
+    const bool is_certain =
+        are_in_a_row && spans.size() == members.size() && (are_named_parts || count(SpanJoint::kTouch) == 0);
+    if (is_certain && Join(members, spans)) return;
+    if (are_in_a_row) return SuspectParts(members[spans[0].index], members[spans[1].index], kNoOverlap);
+    // Files with a date in their names that overlap in time are processes that began then.
+    const bool do_overlap = spans.size() == members.size() && count(SpanJoint::kOverlap) == joints.size();
+    if (has_plain || (are_named_parts && !do_overlap))
+      SuspectParts(members[0], members[1], " are named like parts of one log");
+  }
+
+  // `spans` are those of all members. The oldest log gets the files of the others, whose paths become empty.
+  bool Join(const std::vector<Guess>& members, const std::vector<TimeSpan>& spans) {
+    Log& oldest = logs_.all[members[spans[0].index].index];
+    const bool is_in_name_order = std::ranges::is_sorted(spans, {}, &TimeSpan::index);
+    const std::optional<TimeStamp> first = times_.FirstOf(PathsOf(oldest));
+    // A time of day alone does not say which file is older.
+    if (!first || (first->clock == TimeStamp::Clock::kTimeOfDay && !is_in_name_order)) return false;
+    if ((!options_.is_verbatim && NamesField(options_, "node")) || HasOwnOrder(oldest)) return false;
+    for (std::size_t i = 1; i < spans.size(); ++i) {
+      const Guess& older = members[spans[i - 1].index];
+      const Guess& newer = members[spans[i].index];
+      for (std::string& path : PathsOf(logs_.all[newer.index]))
+        oldest.options.log.later_parts.push_back(std::move(path));
+      logs_.all[newer.index].path.clear();
+      if (older.family.number && newer.family.number && std::abs(*newer.family.number - *older.family.number) > 1) {
+        logs_.warnings.push_back(
+            {DoubtKind::kMissingPart,
+             {.file = folder_},
+             "the log has no part with a number between those of " + older.name + " and " + newer.name});
+      }
+    }
+    logs_.warnings.push_back({DoubtKind::kOrderedByTime,
+                              {.file = folder_},
+                              members[spans[0].index].name + " to " + members[spans.back().index].name +
+                                  " follow each other in time, and were read as one log"});
+    return true;
+  }
+
+  void SuspectParts(const Guess& one, const Guess& other, const char* reason) {
+    if (!suspicion_)
+      suspicion_ = {DoubtKind::kPartsAsNodes, {.file = folder_}, one.name + " and " + other.name + reason};
+  }
+
+  void WarnOfGuess(const std::vector<Guess>& guessed) {
     constexpr std::size_t kNamedMax = 3;
-    const auto is_numbered_copy = [&](const std::string& name) {
-      const std::string extension = ExtensionOf(name);
-      const std::string stem = name.substr(0, name.size() - extension.size());
-      const std::size_t number = stem.find_last_not_of("0123456789-_.:T()") + 1;
-      return number < stem.size() && std::ranges::binary_search(names, stem.substr(0, number) + extension);
-    };
     std::string message;
-    for (std::size_t i = 0; i < std::min(names.size(), kNamedMax); ++i)
-      message.append(i == 0 ? "" : ", ").append(names[i]);
-    if (names.size() > kNamedMax) message += " and " + std::to_string(names.size() - kNamedMax) + " more";
+    for (std::size_t i = 0; i < std::min(guessed.size(), kNamedMax); ++i)
+      message.append(i == 0 ? "" : ", ").append(guessed[i].name);
+    if (guessed.size() > kNamedMax) message += " and " + std::to_string(guessed.size() - kNamedMax) + " more";
     message +=
         " were taken as concurrent nodes; confirm that with node |-> LineFile in LogFields, or name the parts of "
         "one log app.log.2, app.log.1, app.log";
     logs_.warnings.push_back({DoubtKind::kGuessedNodes, {.file = folder_}, message});
-    if (std::ranges::any_of(names, is_numbered_copy))
-      logs_.warnings.push_back({DoubtKind::kPartsAsNodes, {.file = folder_}, "the names suggest parts of one log"});
+    if (suspicion_) logs_.warnings.push_back(*suspicion_);
+  }
+
+  // Reverses numbered parts that their times show to be numbered upwards, as Log4j does by default. Names and times
+  // that disagree in another way may be due to a clock that was set.
+  void CompareWithTimes(std::vector<LogPart>& parts) {
+    std::vector<FileTimes::Parts> paths;
+    std::vector<TimeStamp> firsts;
+    for (const LogPart& part : parts) {
+      const std::optional<TimeStamp> first = times_.FirstOf(paths.emplace_back(1, PathOf(part)));
+      if (first && (firsts.empty() || first->clock == firsts[0].clock)) firsts.push_back(*first);
+    }
+    const bool has_days = !firsts.empty() && firsts[0].clock != TimeStamp::Clock::kTimeOfDay;
+    const auto is_not_later = [](const TimeStamp& older, const TimeStamp& newer) {
+      return TimeBetween(older.value, newer) <= 0;
+    };
+    if ((!has_days && IsDated(parts[0])) || std::ranges::adjacent_find(firsts, is_not_later) == firsts.end()) return;
+    const std::vector<TimeSpan> spans = times_.SpansOf(paths);
+    if (std::ranges::is_sorted(spans, {}, &TimeSpan::index)) return;
+    const auto upwards = [&](const TimeSpan& span) {
+      return parts[span.index].is_newest() ? INT64_MAX : parts[span.index].number;
+    };
+    const auto is_undated = [](const LogPart& part) { return part.date.empty(); };
+    const auto is_overlap = [&](const TimeSpan& older, const TimeSpan& newer) {
+      return older.begin == newer.begin && older.end > newer.begin;
+    };
+    if (has_days && std::ranges::all_of(parts, is_undated) && std::ranges::is_sorted(spans, {}, upwards) &&
+        std::ranges::adjacent_find(spans, is_overlap) == spans.end()) {
+      std::reverse(parts.begin(), parts.end() - (parts.back().is_newest() ? 1 : 0));
+      logs_.warnings.push_back(
+          {DoubtKind::kOrderedByTime,
+           {.file = PathOf(parts[0])},
+           "by its time stamps this is the oldest part, so the parts were read by rising numbers"});
+      return;
+    }
+    const auto earlier = std::ranges::is_sorted_until(spans, {}, &TimeSpan::index) - 1;
+    logs_.warnings.push_back({DoubtKind::kTimeGoesBack,
+                              {.file = PathOf(parts[earlier->index])},
+                              "by its name this part was read after " + parts[(earlier + 1)->index].file +
+                                  ", but its time stamps are earlier"});
   }
 
   static std::string StemOf(const std::string& name) { return IsLogName(name) ? LogPath(name).stem().string() : name; }
@@ -238,7 +281,7 @@ class LogLister {
     return all;
   }
 
-  Status CheckParts(const std::vector<LogPart>& parts) {
+  [[nodiscard]] Status CheckParts(const std::vector<LogPart>& parts) const {
     for (std::size_t i = 1; i < parts.size(); ++i) {
       const LogPart& older = parts[i - 1];
       const LogPart& part = parts[i];
@@ -249,19 +292,30 @@ class LogLister {
                      .found = older.file + " and " + part.file,
                      .hint = "remove the copy, or number all parts"};
       }
-      if (older.number > std::max<std::int64_t>(part.number, 0) + 1) {
-        logs_.warnings.push_back(
-            {DoubtKind::kMissingPart,
-             {.file = PathOf(older)},
-             "the rotated log has no part " + std::to_string(older.number - 1) + " after this one"});
-      }
     }
     return {};
   }
 
+  void WarnOfMissingParts(const std::vector<LogPart>& parts) {
+    const bool is_rising = parts.size() > 1 && parts[0].number < parts[1].number;
+    for (std::size_t i = 1; i < parts.size(); ++i) {
+      const LogPart& older = parts[i - 1];
+      const LogPart& part = parts[i];
+      std::int64_t missing = older.count >= 0 && part.count > older.count + 1 ? older.count + 1 : -1;
+      if (is_rising && part.number > older.number + 1) missing = older.number + 1;
+      if (!is_rising && older.number > std::max<std::int64_t>(part.number, 0) + 1) missing = older.number - 1;
+      if (missing < 0) continue;
+      logs_.warnings.push_back({DoubtKind::kMissingPart,
+                                {.file = PathOf(older)},
+                                "the rotated log has no part " + std::to_string(missing) + " after this one"});
+    }
+  }
+
   std::string folder_;
   const ReaderOptions& options_;
+  FileTimes times_{options_};
   Logs logs_;
+  std::optional<ReadWarning> suspicion_;  // the first sign that logs which stay nodes are parts
 };
 
 }  // namespace

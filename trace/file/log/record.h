@@ -9,14 +9,22 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "trace/file/log/field_list.h"
+#include "trace/file/log/inner_lines.h"
 #include "trace/value/doubt.h"
 
 namespace kelpie::trace::file {
 
 struct Translation;
+
+// The process and the logger of a record of OpenTelemetry, as hashes.
+struct RecordSource {
+  std::size_t resource = 0;
+  std::size_t scope = 0;
+};
 
 struct Record {
   enum class Form : std::uint8_t {
@@ -34,6 +42,7 @@ struct Record {
   std::string_view prefix;
   std::string_view text;                     // the line; empty if `json` has all of it
   const Translation* translation = nullptr;  // null if the record is read as it is written
+  RecordSource source;
 };
 
 // The storage of a record that is not JSON as it is written.
@@ -44,7 +53,11 @@ struct Translation {
   std::vector<std::string> own_names;  // keys that never have a reserved meaning
   std::optional<DoubtKind> doubt;      // empty: all of the record was read
   std::string warning;
+  InnerLines::Cause inner_cause = InnerLines::Cause::kLineEnds;
+  std::vector<std::string> inner_json;  // the fields of each inner line
+  std::optional<TimeTie> tie;
   std::string line;
+  std::string line_without_trace;
   std::string json;
 
   void Clear() {
@@ -53,6 +66,12 @@ struct Translation {
     ambiguous.clear();
     own_names.clear();
     doubt.reset();
+    inner_json.clear();
+    tie.reset();
+  }
+  void Warn(DoubtKind kind, std::string message) {
+    doubt = kind;
+    warning = std::move(message);
   }
   void Finish(Record& record) {
     json = JoinFields(fields, ambiguous);

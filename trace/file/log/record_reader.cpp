@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <tuple>
 #include <utility>
 
 #include "trace/file/log/edn.h"
@@ -19,11 +20,9 @@ constexpr std::string_view kRecordSpace = " \t\r\n";
 constexpr const char* kLineEndHint = "a carriage return alone ends no line; save the file with LF or CRLF line ends";
 
 // The first whole lines of the file, up to a limit. Waits for `awaited` lines only, and takes more if they are there.
-Result<std::string_view> PeekLines(Input& input, std::size_t awaited) {
-  constexpr std::size_t kLinesMax = 64;
-  constexpr std::size_t kBytesMax = 256U << 10U;
+Result<std::string_view> PeekLines(Input& input, std::size_t awaited, std::size_t lines_max, std::size_t bytes_max) {
   std::size_t size = 0;
-  for (std::size_t at = 0, count = 0; at < kBytesMax && count < kLinesMax; ++at) {
+  for (std::size_t at = 0, count = 0; at < bytes_max && count < lines_max; ++at) {
     if (at == input.data().size()) {
       if (count >= awaited) break;
       Result<bool> more = input.Ensure(at + 1);
@@ -95,7 +94,12 @@ Result<bool> RecordReader::NextUnwrapped() {
   using Outcome = CollectedLog::Outcome;
   for (;; Consume()) {
     const bool is_in_batch = batch_.has_more();
-    Result<bool> found = is_in_batch ? Result<bool>(true) : NextWritten();
+    if (is_held_) [[unlikely]] {
+      record_ = {.json = record_.form == Record::Form::kJson ? record_.json : written_};
+      if (is_probed_) std::tie(record_line_, record_offset_) = std::pair(written_place_.line, written_place_.offset);
+    }
+    Result<bool> found = std::exchange(is_held_, false) || is_in_batch ? Result<bool>(true) : NextWritten();
+    is_probed_ = false;
     if (!found.ok()) return found;
     if (std::exchange(is_piece_, false)) continue;
     const bool is_json = record_.form == Record::Form::kJson && record_.prefix.empty();
@@ -119,6 +123,12 @@ Result<bool> RecordReader::NextUnwrapped() {
       is_terminated_ = false;
     }
     if (outcome == Outcome::kOther) lines_.counts().Add(lines_.counts().with_object);
+    if (outcome == Outcome::kOther && translation_.doubt) Warn(*translation_.doubt, translation_.warning);
+    if (outcome == Outcome::kEarlierRecord) {
+      is_held_ = true;
+      record_line_ = collected_.joined_place().line;
+      record_offset_ = collected_.joined_place().offset;
+    }
     if (outcome == Outcome::kFailed) return Refuse(std::move(failure));
     if (outcome != Outcome::kPiece) return true;
   }
@@ -127,17 +137,17 @@ Result<bool> RecordReader::NextUnwrapped() {
 CollectedLog::Outcome RecordReader::Unwrap(JsonFailure& failure) {
   using Outcome = CollectedLog::Outcome;
   --probes_left_;
+  is_probed_ = true;
+  written_place_ = {record_line_, record_offset_};
   if (!lines_.reads_pairs()) {
     probes_left_ = 0;
     return Outcome::kOther;
   }
   Outcome outcome = Outcome::kFailed;
   if (!BeginsOtlpBatch(record_.json)) {
-    outcome = collected_.UnwrapJson(record_.json, {record_line_, record_offset_}, record_, translation_, failure);
+    outcome = collected_.UnwrapJson(record_.json, written_place_, record_, translation_, failure);
   } else if (batch_.Open(record_.json, 5 * options_.depth_max + 16, failure)) {
-    batch_position_ = 0;
-    input_.Count(&InputCounts::framing_bytes, batch_.framing_bytes() + std::exchange(line_end_bytes_, 0));
-    own_bytes_ = 0;
+    NoteBatch();
     outcome = batch_.has_more() ? TakeFromBatch(failure) : Outcome::kPiece;
   }
   if (outcome == Outcome::kOther) return outcome;
@@ -145,15 +155,32 @@ CollectedLog::Outcome RecordReader::Unwrap(JsonFailure& failure) {
   return outcome;
 }
 
+void RecordReader::NoteBatch() {
+  const std::size_t around_bytes =
+      std::exchange(own_bytes_, 0) - record_.json.size() + std::exchange(line_end_bytes_, 0);
+  input_.Count(&InputCounts::framing_bytes, batch_.framing_bytes() + around_bytes);
+  input_.Count(&InputCounts::skipped_bytes, batch_.unread_bytes());
+  if (!batch_.unread_key().empty()) {
+    Warn(DoubtKind::kUnreadPart, "this batch has the key " + QuotedString(batch_.unread_key()) +
+                                     ", which OTLP does not; its content was not read");
+  }
+  if (options_.envelope && options_.envelope->is_causal) return;
+  if (batch_.lacks_times()) {
+    Warn(DoubtKind::kTimeGoesBack,
+         "the records of one logger in this batch have no time, so their order among the others is not known");
+  }
+  if (batch_.is_reordered() && !std::exchange(has_reordered_, true))
+    Warn(DoubtKind::kOrderedByTime, "the loggers of this batch, and of later ones, were merged by their times");
+}
+
 CollectedLog::Outcome RecordReader::TakeFromBatch(JsonFailure& failure) {
-  own_bytes_ = batch_.next_bytes();
-  const std::size_t position = batch_.Take(translation_);
-  const std::string_view passed =
-      written_.substr(std::min(batch_position_, written_.size()), position - batch_position_);
-  record_line_ += static_cast<std::uint64_t>(std::ranges::count(passed, '\n'));
-  record_offset_ += passed.size();
-  batch_position_ = position;
-  return collected_.ReadMessageIn("body", record_, translation_, failure);
+  const OtlpBatch::Taken taken = batch_.Take(translation_);
+  own_bytes_ = taken.size_bytes;
+  record_line_ = written_place_.line + taken.line_count;
+  record_offset_ = written_place_.offset + std::min(taken.position, written_.size());
+  const CollectedLog::Outcome outcome = collected_.ReadMessageIn("body", record_, translation_, failure);
+  record_.source = taken.source;
+  return outcome;
 }
 
 void RecordReader::Warn(DoubtKind kind, std::string message) const {
@@ -200,15 +227,25 @@ Status RecordReader::BeginFile() {
 
 Status RecordReader::BeginLines() {
   const bool is_named = IsTableName(input_.path());
-  Result<std::string_view> first = PeekLines(input_, !options_.wait ? SIZE_MAX : is_named ? 2 : 1);
+  const LogLimits& limits = options_.log_limits;
+  const std::size_t awaited = !options_.wait ? SIZE_MAX : is_named ? 2 : 1;
+  const auto peek = [&](std::size_t count) { return PeekLines(input_, awaited, count, limits.sample_bytes_max); };
+  Result<std::string_view> first = peek(limits.sample_lines_max);
   if (!first.ok()) return first.TakeError();
   if (first->starts_with("__CURSOR=")) {
     layout_ = Layout::kJournalExport;
     return {};
   }
-  table_ = Table::Find(*first, is_named, options_);
+  // One quoted cell may have more lines than the sample.
+  const std::size_t first_bytes = first->size();
+  for (std::size_t count = limits.sample_lines_max, size = 0; size < first->size() && EndsInsideCell(*first);) {
+    size = first->size();
+    first = peek(count *= 4);
+    if (!first.ok()) return first.TakeError();
+  }
+  table_ = Table::Find(*first, is_named, options_, input_.at_end() && first->size() == input_.data().size());
   if (table_) layout_ = Layout::kTable;
-  if (!table_) lines_.CountAhead(*first);
+  if (!table_) lines_.CountAhead(first->substr(0, first_bytes));
   return {};
 }
 
@@ -236,9 +273,10 @@ Result<bool> RecordReader::NextExportedEntry() {
   if (!size && ReadExportedEntry(std::string(written_) + "\n", unused) != written_.size() + 1)
     return Refuse({.at_end = true, .message = "the last entry is cut off"});
   JsonFailure failure;
-  if (collected_.ReadMessageIn("MESSAGE", record_, translation_, failure) == CollectedLog::Outcome::kRecord)
-    return true;
-  return Refuse(std::move(failure));
+  const CollectedLog::Outcome outcome =
+      collected_.UnwrapJournal({record_line_, record_offset_}, record_, translation_, failure);
+  is_piece_ = outcome == CollectedLog::Outcome::kPiece;
+  return outcome == CollectedLog::Outcome::kFailed ? Refuse(std::move(failure)) : true;
 }
 
 Result<bool> RecordReader::NextRow() {
@@ -260,6 +298,7 @@ Result<bool> RecordReader::NextRow() {
     line_end_bytes_ = row.size_bytes - row.text_bytes;
     line_ += row.line_count - 1;
     translation_.Clear();
+    if (Result<bool> checked = CheckEncoding(); !checked.ok()) return checked;
     if (row.state == Row::State::kUnclosed) {
       return Refuse({.kind = ErrorKind::kInvalidText,
                      .at_end = true,
@@ -267,7 +306,8 @@ Result<bool> RecordReader::NextRow() {
                      .expected = "a quote before the separator or the line end",
                      .hint = "a quote inside a quoted cell is written twice"});
     }
-    const Table::Role role = written_.find('\0') == std::string_view::npos ? table_->NextRole(row) : Table::Role::kText;
+    const Table::Role role =
+        written_.find('\0') == std::string_view::npos ? table_->NextRole(row, written_) : Table::Role::kText;
     if (role == Table::Role::kText) {
       JsonFailure failure;
       return lines_.Read(written_, !is_terminated_, record_, translation_, failure) ? true : Refuse(std::move(failure));
@@ -275,6 +315,7 @@ Result<bool> RecordReader::NextRow() {
     if (role == Table::Role::kData) {
       record_ = {.form = Record::Form::kNamed, .text = written_};
       table_->Translate(row, translation_);
+      if (row.line_count > 1) table_->AddInnerRows(written_, translation_);
       translation_.Finish(record_);
       return true;
     }
@@ -307,6 +348,7 @@ void RecordReader::BeginRecord(std::size_t size) {
 }
 
 void RecordReader::Consume(ByteClass byte_class) {
+  if (is_held_) return;
   input_.Count(byte_class, own_bytes_);
   input_.Count(byte_class == &InputCounts::blank_bytes ? byte_class : &InputCounts::framing_bytes, line_end_bytes_);
   if (batch_.has_more()) return;
@@ -389,16 +431,41 @@ Result<bool> RecordReader::ReadOtherLine() {
   const std::string_view text = TrimBlanks(written_);
   const bool is_json =
       text.starts_with("{\"") || (text.starts_with('{') && !text.starts_with("{:") && !lines_.reads_pairs());
-  if (!reads_text_ || is_json) return true;
-  Result<bool> checked = CheckLineEnds();
+  if (!reads_text_ || (is_json && !lines_.IsQuotedSource(written_))) return true;
+  Result<bool> checked = CheckEncoding();
+  if (checked.ok()) checked = CheckLineEnds();
   if (!checked.ok()) return checked;
   JsonFailure failure;
   translation_.Clear();
+  if (text == "{" && written_.starts_with('{') && lines_.reads_pairs()) checked = NoteIndentedObject();
+  if (!checked.ok()) return checked;
   Outcome outcome = collected_.UnwrapCri(written_, {record_line_, record_offset_}, record_, translation_, failure);
   if (outcome == Outcome::kOther && !lines_.Read(written_, !is_terminated_, record_, translation_, failure))
     outcome = Outcome::kFailed;
   is_piece_ = outcome == Outcome::kPiece;
   return outcome == Outcome::kFailed ? Refuse(std::move(failure)) : true;
+}
+
+// A log that begins with text is read line by line. An indented object in it may be a dump, or an event.
+Result<bool> RecordReader::NoteIndentedObject() {
+  if (options_.wait) return true;
+  const auto begin = static_cast<std::size_t>(written_.data() - input_.data().data());
+  Result<bool> more = input_.Ensure(std::min(options_.log_limits.sample_bytes_max, options_.buffer_bytes / 2));
+  if (!more.ok()) return more;
+  written_ = input_.data().substr(begin, written_.size());
+  const std::string_view rest = input_.data().substr(begin);
+  if (JsonCursor cursor(rest, 5 * options_.depth_max + 16); cursor.SkipAny())
+    lines_.AddInnerLines({InnerLines::Cause::kIndentedObject, {rest.substr(0, cursor.position())}}, 0, "",
+                         translation_);
+  return true;
+}
+
+Result<bool> RecordReader::CheckEncoding() {
+  if (!input_.utf16() || !HasOtherEncoding(written_, input_.utf16()->is_big_endian())) return true;
+  return Refuse({.kind = ErrorKind::kInvalidText,
+                 .message = "the file begins as UTF-16, and changes its encoding in this line",
+                 .expected = "one encoding for the whole file",
+                 .hint = "split the file here, convert each part to UTF-8 with `iconv`, and join them"});
 }
 
 // A progress bar writes carriage returns too, so only a file that has no other line end is refused.
@@ -415,6 +482,20 @@ Result<bool> RecordReader::CheckLineEnds() {
   return true;
 }
 
+// Text between objects keeps its indentation, by which a stack trace shows.
+Result<bool> RecordReader::BeginsIndentedText() {
+  if ((layout_ != Layout::kJsonObjects && layout_ != Layout::kEdn) || discards_ > 0) return false;
+  for (std::size_t at = 0; at < options_.log_limits.sample_bytes_max; ++at) {
+    Result<bool> more = input_.Ensure(at + 1);
+    if (!more.ok() || !*more) return more;
+    const char c = input_.data()[at];
+    if (c == ' ' || c == '\t') continue;
+    return std::string_view("{#;,\r\n").find(c) == std::string_view::npos ||
+           lines_.IsQuotedSource(input_.data().substr(0, at));
+  }
+  return false;
+}
+
 Result<bool> RecordReader::SkipSeparators() {
   ByteClass byte_class = nullptr;
   for (bool is_comment = false;; AdvanceAs(byte_class, 1)) {
@@ -425,6 +506,10 @@ Result<bool> RecordReader::SkipSeparators() {
     byte_class = is_blank ? &InputCounts::blank_bytes : &InputCounts::framing_bytes;
     is_comment =
         (c == ';' && layout_ != Layout::kJsonArray && layout_ != Layout::kJsonObjects) || (is_comment && c != '\n');
+    if (is_blank && column_ == 1 && !is_comment) {
+      more = BeginsIndentedText();
+      if (!more.ok() || *more) return more;
+    }
     if (is_comment || is_blank) continue;
     if (c == '#' && is_edn()) {
       more = input_.Ensure(2);

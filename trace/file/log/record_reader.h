@@ -18,6 +18,7 @@
 #include "trace/file/input.h"
 #include "trace/file/located_event.h"
 #include "trace/file/log/collected_log.h"
+#include "trace/file/log/field_use.h"
 #include "trace/file/log/otlp.h"
 #include "trace/file/log/table.h"
 #include "trace/file/log/text_line.h"
@@ -46,6 +47,16 @@ class RecordReader {
   [[nodiscard]] const Record& record() const { return record_; }
   [[nodiscard]] std::uint64_t line() const { return record_line_; }
   [[nodiscard]] std::uint64_t offset() const { return record_offset_; }
+
+  // Whether the record is plain JSON that was not tested for a collector's wrapper.
+  [[nodiscard]] bool is_unprobed() const {
+    return !is_probed_ && record_.form == Record::Form::kJson && record_.prefix.empty() && lines_.reads_pairs();
+  }
+  // In place of Consume: Next then gives the record again, after that test.
+  void Probe() {
+    probes_left_ = 1;
+    is_held_ = true;
+  }
 
   // Rewrites record().json if it is JSON as LooseJson accepts it. Otherwise it may find that `failure` is a cut.
   [[nodiscard]] bool Repair(JsonFailure& failure);
@@ -85,7 +96,10 @@ class RecordReader {
   [[nodiscard]] Result<bool> NextUnwrapped();
   [[nodiscard]] CollectedLog::Outcome Unwrap(JsonFailure& failure);
   [[nodiscard]] CollectedLog::Outcome TakeFromBatch(JsonFailure& failure);
+  void NoteBatch();
   [[nodiscard]] Result<bool> CheckLineEnds();
+  [[nodiscard]] Result<bool> CheckEncoding();
+  [[nodiscard]] Result<bool> NoteIndentedObject();
   void Warn(DoubtKind kind, std::string message) const;
   [[nodiscard]] Status OpenNextPart();
   [[nodiscard]] Result<bool> NextLine();
@@ -94,6 +108,7 @@ class RecordReader {
   [[nodiscard]] Result<bool> NextElement();
   [[nodiscard]] Result<bool> ReadElement();
   [[nodiscard]] Result<bool> FindElementEnd(std::size_t& size);
+  [[nodiscard]] Result<bool> BeginsIndentedText();
   // Consumes what separates elements. False at the end of the file.
   [[nodiscard]] Result<bool> SkipSeparators();
   // Consumes bytes that may hold line feeds.
@@ -112,11 +127,14 @@ class RecordReader {
   std::function<void(ReadWarning)> warn_;
   TextLineReader lines_{options_};
   CollectedLog collected_{options_, lines_};
-  OtlpBatch batch_;
-  std::size_t batch_position_ = 0;  // of the current record in written_
+  OtlpBatch batch_{MayReadField(options_, "resourceLogs") || MayReadField(options_, "resourceSpans")};
+  CollectedLog::LinePlace written_place_;  // of a record that holds or completes others
+  bool has_reordered_ = false;
   std::optional<Table> table_;
   // JSON records that are tested for a collector's wrapper before the log counts as plain.
-  std::uint64_t probes_left_ = options_.is_foreign ? 16 : 0;
+  std::uint64_t probes_left_ = options_.is_foreign ? options_.log_limits.collector_probes_max : 0;
+  bool is_probed_ = false;
+  bool is_held_ = false;      // the record as it is written is read again
   bool is_piece_ = false;     // the record is a part of a container's line
   std::size_t discards_ = 0;  // EDN values that `#_` comments out
   bool reads_text_ = false;

@@ -5,17 +5,17 @@
 #include <utility>
 
 #include "trace/file/log/line_pairs.h"
+#include "trace/file/log/line_split.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/loose_json.h"
+#include "trace/file/log/stack_trace.h"
+#include "trace/file/log/table_header.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::trace::file {
 
 namespace {
 
-using Rows = std::span<const Row>;
-
-bool IsCellDigit(char c) { return c >= '0' && c <= '9'; }
 bool IsRowEnd(char c) { return c == '\n' || c == '\r'; }
 
 std::string LowerCase(std::string_view text) {
@@ -41,92 +41,6 @@ std::size_t ReadQuotedCell(std::string_view text, std::size_t at, std::string& c
     if (!text.substr(at).starts_with('"')) return at;
     cell += '"';
   }
-}
-
-bool IsColumnName(std::string_view cell) {
-  constexpr std::size_t kNameBytesMax = 80;
-  return cell.size() <= kNameBytesMax && !IsCellDigit(cell[0]) && cell[0] != '-' && cell[0] != '[' &&
-         !cell.starts_with("# ") && cell.find_first_of("={}\"\t;,") == std::string_view::npos &&
-         cell.find(": ") == std::string_view::npos;
-}
-
-bool HasCell(const Row& row, std::size_t column) { return column < row.cells.size() && !row.cells[column].empty(); }
-
-// What speaks for and against a row being the header of the rows below it.
-struct HeaderEvidence {
-  std::size_t name_count = 0;
-  bool has_blanks = false;         // in a name
-  bool has_number_column = false;  // a named column whose cells begin with digits
-  bool has_unnamed_data = false;   // in a column other than the first, which may be an index
-  std::size_t repeated_count = 0;  // names that are also a cell of their column
-  std::size_t row_count = 0;
-  std::size_t fitting_count = 0;  // rows with as many cells as the header
-};
-
-std::optional<HeaderEvidence> EvidenceFor(const Row& header, Rows below) {
-  HeaderEvidence evidence;
-  std::vector<const Row*> data;
-  for (const Row& row : below) {
-    if (row.width() > 0 && row.cells != header.cells) data.push_back(&row);
-  }
-  evidence.row_count = data.size();
-  for (const Row* row : data)
-    evidence.fitting_count += row->cells.size() >= header.width() && row->width() <= header.cells.size() ? 1 : 0;
-  for (std::size_t column = 0; column < header.cells.size(); ++column) {
-    const std::string& name = header.cells[column];
-    std::size_t filled = 0;
-    std::size_t numbers = 0;
-    bool is_repeated = false;
-    for (const Row* row : data) {
-      if (!HasCell(*row, column)) continue;
-      ++filled;
-      numbers += IsCellDigit(row->cells[column][0]) ? 1 : 0;
-      is_repeated = is_repeated || row->cells[column] == name;
-    }
-    evidence.has_unnamed_data = evidence.has_unnamed_data || (name.empty() && column > 0 && filled > 0);
-    if (name.empty()) continue;
-    if (!IsColumnName(name)) return std::nullopt;
-    ++evidence.name_count;
-    evidence.repeated_count += is_repeated ? 1 : 0;
-    evidence.has_blanks = evidence.has_blanks || name.find(' ') != std::string::npos;
-    evidence.has_number_column = evidence.has_number_column || 2 * numbers > filled;
-  }
-  if (evidence.name_count < 2 || (evidence.repeated_count > 0 && !evidence.has_number_column)) return std::nullopt;
-  return evidence;
-}
-
-// A sentence with a comma looks like a header, and so does the first line of a text log with tabs. A file that is not
-// named as a table therefore needs more evidence.
-bool IsEnoughEvidence(const HeaderEvidence& evidence, bool is_named) {
-  if (is_named) return 2 * evidence.fitting_count >= evidence.row_count;
-  if (2 * evidence.repeated_count >= evidence.name_count) return false;
-  if (evidence.has_blanks && (evidence.name_count < 3 || !evidence.has_number_column)) return false;
-  return evidence.row_count > 0 && 4 * evidence.fitting_count >= 3 * evidence.row_count;
-}
-
-struct FoundHeader {
-  std::size_t index = 0;
-  HeaderEvidence evidence;
-};
-
-std::optional<FoundHeader> FindHeader(Rows rows, bool is_named) {
-  constexpr std::size_t kTitleRowsMax = 16;
-  const auto is_full = [](const Row& row) { return std::ranges::count(row.cells, "") == 0; };
-  std::optional<FoundHeader> with_gaps;
-  for (std::size_t i = 0; i < rows.size() && i <= kTitleRowsMax; ++i) {
-    const Rows below = rows.subspan(i + 1);
-    const std::optional<HeaderEvidence> evidence = EvidenceFor(rows[i], below);
-    // A title has fewer cells than the rows below it, or leaves some of them empty.
-    if (evidence && (i == 0 || evidence->row_count > 0) && IsEnoughEvidence(*evidence, is_named)) {
-      if (!evidence->has_unnamed_data) return FoundHeader{i, *evidence};
-      if (!with_gaps) with_gaps = {i, *evidence};
-    }
-    const auto is_as_wide = [&](const Row& row) { return row.cells.size() == rows[i].cells.size(); };
-    const auto as_wide = static_cast<std::size_t>(std::ranges::count_if(below, is_as_wide));
-    if (rows[i].width() > 1 && is_full(rows[i]) && !rows[i].cells[0].starts_with('#') && 2 * as_wide > below.size())
-      break;  // the data has begun
-  }
-  return with_gaps;
 }
 
 std::string CellValue(const std::string& cell, int depth_max, std::vector<std::string>& ambiguous) {
@@ -183,50 +97,85 @@ bool IsTableName(std::string_view path) {
   return name.find(".csv.") != std::string::npos || name.find(".tsv.") != std::string::npos;
 }
 
-std::optional<Table> Table::Find(std::string_view lines, bool is_named, const ReaderOptions& options) {
-  std::optional<Table> best;
-  std::size_t best_names = 0;
-  for (const char separator : {'\t', ';', ',', '|'}) {
-    if (lines.find(separator) == std::string_view::npos) continue;
-    std::vector<Row> rows;
-    for (std::string_view rest = lines; !rest.empty(); rest.remove_prefix(rows.back().size_bytes))
-      rows.push_back(ReadRow(rest, separator, true));
-    const std::optional<FoundHeader> header = FindHeader(rows, is_named);
-    if (!header || header->evidence.name_count <= best_names) continue;
-    best_names = header->evidence.name_count;
-    Table& table = best.emplace();
-    table.separator_ = separator;
-    table.reads_field_ = options.reads_field;
-    table.depth_max_ = 5 * options.depth_max + 16;
-    table.is_named_ = is_named;
-    table.header_index_ = header->index;
-    table.header_ = std::move(rows[header->index]);
-  }
-  if (!best || !options.reads_field) return best;
-  // Every row has `text`, so a rule that reads it says nothing about a header.
-  const auto is_read = [&](const std::string& name) {
-    return !name.empty() && name != "text" && options.reads_field(name);
-  };
-  best->is_header_confirmed_ = std::ranges::any_of(best->header_.cells, is_read);
-  return best;
+bool EndsInsideCell(std::string_view lines) {
+  if (lines.find('"') == std::string_view::npos) return false;
+  return std::ranges::any_of(kCellSeparators, [lines](char separator) {
+    std::string_view rest = lines.find(separator) == std::string_view::npos ? "" : lines;
+    for (Row row; !rest.empty() && row.state != Row::State::kNeedsMore; rest.remove_prefix(row.size_bytes))
+      row = ReadRow(rest, separator, false);
+    return rest.find('"') != std::string_view::npos;
+  });
 }
 
-// Requires: the header is confirmed, and the row stands above it.
+std::optional<Table> Table::Find(std::string_view lines, bool is_named, const ReaderOptions& options, bool is_all) {
+  std::optional<TableHeader> header = FindTableHeader(lines, {is_named, is_all}, options);
+  if (!header) return std::nullopt;
+  Table table;
+  table.reads_field_ = options.reads_field;
+  table.depth_max_ = 5 * options.depth_max + 16;
+  table.is_named_ = is_named;
+  table.has_directives_ = header->is_directive;
+  table.header_index_ = header->index;
+  table.SetHeader(std::move(header->row), header->separator);
+  return table;
+}
+
+void Table::SetHeader(Row row, char separator) {
+  header_ = std::move(row);
+  separator_ = separator;
+  read_columns_.clear();
+  for (std::size_t column = 0; reads_field_ && column < header_.cells.size(); ++column) {
+    // Every row has `text`, so a rule that reads it says nothing about a header.
+    const std::string& name = header_.cells[column];
+    if (!name.empty() && name != "text" && reads_field_(name)) read_columns_.push_back(column);
+  }
+  is_header_confirmed_ = !read_columns_.empty();
+}
+
+// Requires: the header is confirmed, and the row stands above it or is a directive.
 bool Table::IsTitle(const Row& row) const {
   if (!is_named_ && !row.cells.back().empty() && !row.cells[0].starts_with('#')) return false;
-  FieldList pairs;
-  std::vector<std::string> ambiguous;
-  for (const std::string& cell : row.cells) LinePairs(cell, {}).AddTo(pairs, depth_max_, ambiguous);
-  const auto has_object = [](const std::string& cell) { return cell.find('{') != std::string::npos; };
-  return !reads_field_("text") && std::ranges::none_of(pairs, reads_field_, &LogField::key) &&
-         std::ranges::none_of(row.cells, has_object);
+  return !MayBeReadAsText(row, reads_field_);
 }
 
-Table::Role Table::NextRole(const Row& row) {
+// It names all columns that are read, and two in all, and they stand in other places or among others.
+bool Table::IsOtherHeader(const Row& row, char separator) const {
+  const auto is_named = [&](const std::string& name) {
+    return !name.empty() && std::ranges::count(row.cells, name) > 0;
+  };
+  const auto is_in_place = [&](std::size_t column) {
+    return row.HasCell(column) && row.cells[column] == header_.cells[column];
+  };
+  if (!std::ranges::all_of(read_columns_, [&](std::size_t column) { return is_named(header_.cells[column]); }))
+    return false;
+  return std::ranges::count_if(header_.cells, is_named) > 1 &&
+         (separator != separator_ || row.cells.size() != header_.cells.size() ||
+          !std::ranges::all_of(read_columns_, is_in_place));
+}
+
+bool Table::ChangeHeader(const Row& row, std::string_view text) {
+  if (std::optional<TableHeader> header = has_directives_ ? ReadFieldsDirective(text) : std::nullopt) {
+    SetHeader(std::move(header->row), header->separator);
+    return true;
+  }
+  if (!is_header_confirmed_ || text.find(header_.cells[read_columns_[0]]) == std::string_view::npos) return false;
+  for (const char separator : kCellSeparators) {
+    if (separator != separator_ && row.cells.size() > 1) continue;
+    Row other = ReadRow(text, separator, true);
+    if (!IsOtherHeader(other, separator)) continue;
+    SetHeader(std::move(other), separator);
+    return true;
+  }
+  return false;
+}
+
+Table::Role Table::NextRole(const Row& row, std::string_view text) {
   const std::size_t index = row_index_++;
   if (row.width() == 0) return Role::kLayout;
-  if (row.cells == header_.cells) return is_header_confirmed_ ? Role::kLayout : Role::kText;
-  if (index > header_index_) return row.cells.size() == 1 ? Role::kText : Role::kData;
+  if (row.cells == header_.cells || (index >= header_index_ && ChangeHeader(row, text)))
+    return is_header_confirmed_ ? Role::kLayout : Role::kText;
+  if (index > header_index_ && !(has_directives_ && text.starts_with('#')))
+    return row.cells.size() == 1 ? Role::kText : Role::kData;
   return is_header_confirmed_ && IsTitle(row) ? Role::kLayout : Role::kText;
 }
 
@@ -235,20 +184,40 @@ void Table::Translate(const Row& row, Translation& out) const {
   // A separator in an unquoted cell shifts the cells after it into other columns.
   const bool is_shifted = row.width() > header_.cells.size();
   if (is_shifted || row.cells.size() < header_.width()) {
-    out.doubt = DoubtKind::kDamagedLine;
-    out.warning = "this row has " + std::to_string(row.cells.size()) + " cells, and the header has " +
-                  std::to_string(header_.width()) + (is_shifted ? "; put a cell with a separator in quotes" : "");
+    out.Warn(DoubtKind::kDamagedLine, "this row has " + std::to_string(row.cells.size()) +
+                                          " cells, and the header has " + std::to_string(header_.width()) +
+                                          (is_shifted ? "; put a cell with a separator in quotes" : ""));
   }
   for (std::size_t column = 0; column < row.cells.size(); ++column) {
     const std::string& cell = row.cells[column];
-    if (cell.empty() && !HasCell(header_, column)) continue;
-    out.fields.push_back({HasCell(header_, column) ? header_.cells[column] : "column" + std::to_string(column + 1),
+    if (cell.empty() && !header_.HasCell(column)) continue;
+    out.fields.push_back({header_.HasCell(column) ? header_.cells[column] : "column" + std::to_string(column + 1),
                           CellValue(cell, depth_max_, out.ambiguous), is_shifted ? Rank::kDamaged : Rank::kPlain});
     if (cell.find('=') == std::string::npos || !out.fields.back().json.starts_with('"')) continue;
     const std::size_t count = out.fields.size();
-    LinePairs(cell, {}).AddTo(out.fields, depth_max_, out.ambiguous);
+    LinePairs(StackTraces::Remove(cell), {}).AddTo(out.fields, depth_max_, out.ambiguous);
     for (LogField& pair : std::span(out.fields).subspan(count)) pair.rank = Rank::kCopy;
   }
+}
+
+void Table::AddInnerRows(std::string_view text, Translation& out) const {
+  std::string with_feeds(text);
+  std::ranges::replace(with_feeds, '\r', '\n');
+  bool has_later_row = false;
+  for (const std::string_view line : SplitAtLineEnds(with_feeds)) {
+    std::string unquoted(line);
+    std::erase(unquoted, '"');
+    Row row = ReadRow(unquoted, separator_, true);
+    if (row.cells.size() < header_.width()) continue;
+    has_later_row = has_later_row || line.data() != with_feeds.data();
+    row.cells.resize(std::min(row.cells.size(), header_.cells.size()));
+    Translation inner;
+    Translate(row, inner);
+    inner.fields.push_back({"text", LogString(line), LogField::Rank::kCopy});
+    out.inner_json.push_back(JoinFields(inner.fields, inner.ambiguous));
+  }
+  out.inner_cause = InnerLines::Cause::kLineEnds;
+  if (!has_later_row) out.inner_json.clear();
 }
 
 }  // namespace kelpie::trace::file

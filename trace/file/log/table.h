@@ -35,10 +35,14 @@ struct Row {
 
   // The number of cells up to the last one that is not empty.
   [[nodiscard]] std::size_t width() const;
+  [[nodiscard]] bool HasCell(std::size_t column) const { return column < cells.size() && !cells[column].empty(); }
 };
 
 // The first row of the text. `is_all`: the file ends where the text does.
 [[nodiscard]] Row ReadRow(std::string_view text, char separator, bool is_all);
+
+// Whether the lines end inside a quoted cell, with one of the separators.
+[[nodiscard]] bool EndsInsideCell(std::string_view lines);
 
 // Whether the name of a file ends in .csv or .tsv, apart from rotation and compression.
 [[nodiscard]] bool IsTableName(std::string_view path);
@@ -48,22 +52,31 @@ class Table {
   // What a row is, by its place and its cells.
   enum class Role : std::uint8_t { kData, kText, kLayout };
 
-  // Looks for a header in the first lines of a file. `is_named`: see IsTableName.
-  [[nodiscard]] static std::optional<Table> Find(std::string_view lines, bool is_named, const ReaderOptions& options);
+  // Looks for a header in the first lines of a file. `is_named`: see IsTableName. `is_all`: the file has no others.
+  [[nodiscard]] static std::optional<Table> Find(std::string_view lines, bool is_named, const ReaderOptions& options,
+                                                 bool is_all = true);
 
   [[nodiscard]] char separator() const { return separator_; }
   // Requires: it is called for each row of the file, in order.
-  [[nodiscard]] Role NextRole(const Row& row);
+  [[nodiscard]] Role NextRole(const Row& row, std::string_view text);
   void Translate(const Row& row, Translation& out) const;
+  // Notes the lines of a row that would be whole rows if its quotes were mere characters.
+  void AddInnerRows(std::string_view text, Translation& out) const;
 
  private:
   [[nodiscard]] bool IsTitle(const Row& row) const;
+  // Takes the header of another table, as joining files leaves it.
+  [[nodiscard]] bool ChangeHeader(const Row& row, std::string_view text);
+  [[nodiscard]] bool IsOtherHeader(const Row& row, char separator) const;
+  void SetHeader(Row row, char separator);
 
   std::function<bool(const std::string&)> reads_field_;
   char separator_ = ',';
   int depth_max_ = 0;
   bool is_named_ = false;
+  bool has_directives_ = false;
   bool is_header_confirmed_ = false;
+  std::vector<std::size_t> read_columns_;
   std::size_t header_index_ = 0;
   std::size_t row_index_ = 0;
   Row header_;

@@ -10,6 +10,7 @@
 #include "trace/file/log/line_pairs.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/loose_json.h"
+#include "trace/file/log/loss_notice.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
 
@@ -22,7 +23,7 @@ constexpr std::size_t kNowhere = std::string_view::npos;
 
 // Whether the text begins with `{"key":`, or with as much of it as fits before the line ends.
 bool BeginsJsonObject(std::string_view text) {
-  const std::size_t open = text.starts_with("{\"") ? 1 : text.find_first_not_of(kLineSpace, 1);
+  const std::size_t open = text.starts_with("{\"") ? 1 : text.find_first_not_of(" \t\r\n", 1);
   if (open == kNowhere || text[open] != '"') return false;
   const std::size_t close = text.find('"', open + 1);
   const std::size_t colon = close == kNowhere ? close : text.find_first_not_of(kLineSpace, close + 1);
@@ -59,6 +60,7 @@ class LineParser {
     bool reads_pairs = true;
     bool reserves_names = false;
     bool may_be_cut = false;
+    std::string_view text;  // the field `text`, if it is more than the line
   };
 
   LineParser(std::string_view line, const Options& options, LineCounts& counts, Translation& out)
@@ -79,12 +81,17 @@ class LineParser {
       return false;
     }
     if (damage_) {
-      out_.doubt = DoubtKind::kDamagedLine;
-      out_.warning = "a part of this line was read as text only: " + damage_->failure.message;
+      out_.Warn(DoubtKind::kDamagedLine, "a part of this line was read as text only: " + damage_->failure.message);
+    } else if (objects_.empty() && IsLossNotice(line_)) {
+      out_.Warn(DoubtKind::kLostLines, "this line says that the logging system has left out lines");
     }
     Assemble(pairs, record);
+    if (options_.reads_pairs && record.translation != nullptr && !record.text.empty()) split_ = SplitLine(line_, pairs);
     return true;
   }
+
+  // After Read.
+  [[nodiscard]] const LineSplit& split() const { return split_; }
 
  private:
   using Rank = LogField::Rank;
@@ -156,7 +163,7 @@ class LineParser {
     if (size > 0) failure = LineDamage(0, line_.substr(brace), "a string of the EDN map has an unknown escape");
     failure.position += brace;
     // After other text, a map may be printed over several lines.
-    if (IsFirst(brace)) damage_ = {failure, brace};
+    if (IsFirst(brace) || failure.kind == ErrorKind::kTooDeep) damage_ = {failure, brace};
     return std::max({failure.position, brace + size, brace + 1});
   }
 
@@ -189,6 +196,7 @@ class LineParser {
   }
 
   [[nodiscard]] bool IsFatal(const Damage& damage) const {
+    if (damage.failure.kind == ErrorKind::kTooDeep) return true;
     if (!options_.reads_pairs || (options_.may_be_cut && damage.failure.at_end)) return true;
     if (damage.is_logfmt) return counts_.IsHalf(counts_.logfmt);
     if (!is_json_log()) return false;
@@ -222,10 +230,12 @@ class LineParser {
       if (TrimBlanks(line_).size() == object.span.end - object.span.begin) record.text = {};
       if (IsOwnEvent(object)) return AssembleOwnEvent(object, record);
     }
-    if (record.form == Record::Form::kText) out_.fields.push_back({"text", LogString(line_), Rank::kFirm});
+    if (record.form == Record::Form::kText)
+      out_.fields.push_back({"text", LogString(options_.text.empty() ? line_ : options_.text), Rank::kFirm});
     const std::size_t count = out_.fields.size();
     pairs.AddTo(out_.fields, brackets_max(), out_.ambiguous);
     record.has_pairs = out_.fields.size() > count;
+    if (record.has_pairs && record.form == Record::Form::kText) ++counts_.text_with_pairs;
     if (record.form == Record::Form::kEdn || record.form == Record::Form::kMixed) NoteOwnNames();
     for (Object& object : objects_) Add(std::move(object.fields), object.is_value ? Rank::kCopy : Rank::kPlain);
     if (damage_) Add(std::move(damage_->fields), Rank::kDamaged);
@@ -270,6 +280,7 @@ class LineParser {
   bool is_logfmt_ = IsLogfmt(line_);
   std::vector<Object> objects_;
   std::optional<Damage> damage_;
+  LineSplit split_;
 };
 
 std::string_view WithoutColours(std::string_view line, std::string& storage) {
@@ -322,19 +333,61 @@ bool TextLineReader::Read(std::string_view line, bool may_be_cut, Record& record
     return false;
   }
   line = WithoutColours(line, out.line);
-  if (out.fields.empty() && ReadPrefixedObject(line, record)) return true;
-  return LineParser(line, {depth_max_, reads_pairs_, !is_verbatim_, may_be_cut}, counts_, out).Read(record, failure);
+  if (ReadStackTrace(line, record, out) || (out.fields.empty() && ReadPrefixedObject(line, record))) return true;
+  const std::size_t wrapper_count = out.fields.size();
+  LineParser parser(line, {depth_max_, reads_pairs_, !is_verbatim_, may_be_cut}, counts_, out);
+  if (!parser.Read(record, failure)) return false;
+  AddInnerLines(parser.split(), wrapper_count, line, out);
+  return true;
+}
+
+bool TextLineReader::ReadStackTrace(std::string_view line, Record& record, Translation& out) {
+  if (!traces_.Note(line, counts_.with_object > counts_.logfmt + counts_.text_with_pairs)) return false;
+  counts_.Add(counts_.text);
+  record = {.form = Record::Form::kText, .text = line};
+  out.fields.push_back({"text", LogString(line), LogField::Rank::kFirm});
+  out.Finish(record);
+  return true;
+}
+
+void TextLineReader::AddInnerLines(const LineSplit& split, std::size_t wrapper_count, std::string_view message,
+                                   Translation& out) const {
+  if (split.texts.empty()) return;
+  FieldList wrapper(out.fields.begin(), out.fields.begin() + static_cast<std::ptrdiff_t>(wrapper_count));
+  if (const LogField* const log = FindField(out.originals, "log")) wrapper.push_back(*log);
+  const std::string whole = LogString(message);
+  out.inner_cause = split.cause;
+  for (const std::string_view text : split.texts) {
+    Translation inner{.fields = wrapper};
+    for (LogField& field : inner.fields) {
+      if (field.json == whole) field.json = LogString(text);
+    }
+    inner.fields.push_back({"text", LogString(text), LogField::Rank::kCopy});
+    LineCounts counts;
+    Record record;
+    JsonFailure failure;
+    if (!LineParser(text, {.depth_max = depth_max_}, counts, inner).Read(record, failure)) inner.Finish(record);
+    out.inner_json.push_back(std::move(inner.json));
+  }
 }
 
 bool TextLineReader::ReadMessage(std::string_view message, bool may_be_cut, Record& record, Translation& out,
                                  JsonFailure& failure) {
   record = {};
   const std::string_view line = WithoutColours(message, out.line);
-  if (!LineParser(line, {depth_max_, true, false, may_be_cut}, counts_, out).Read(record, failure)) {
-    failure.position = 0;
-    failure.at_end = failure.at_end && may_be_cut;
-    failure.message = "in the message of this record, " + failure.message;
-    return false;
+  const bool has_lines = line.find('\n') != kNowhere;
+  if (has_lines) out.line_without_trace = StackTraces::Remove(line);
+  if (has_lines || !ReadStackTrace(line, record, out)) {
+    const std::size_t wrapper_count = out.fields.size();
+    LineParser parser(has_lines ? out.line_without_trace : line, {depth_max_, true, false, may_be_cut, line}, counts_,
+                      out);
+    if (!parser.Read(record, failure)) {
+      failure.position = 0;
+      failure.at_end = failure.at_end && may_be_cut;
+      failure.message = "in the message of this record, " + failure.message;
+      return false;
+    }
+    AddInnerLines(parser.split(), wrapper_count, message, out);
   }
   record.form = Record::Form::kNamed;
   record.text = line;

@@ -15,7 +15,9 @@
 
 #include "trace/file/json_cursor.h"
 #include "trace/file/located_event.h"
+#include "trace/file/log/line_split.h"
 #include "trace/file/log/record.h"
+#include "trace/file/log/stack_trace.h"
 
 namespace kelpie::trace::file {
 
@@ -24,6 +26,7 @@ struct LineCounts {
   std::uint64_t with_object = 0;
   std::uint64_t logfmt = 0;
   std::uint64_t text = 0;
+  std::uint64_t text_with_pairs = 0;              // of the lines that were read
   std::uint64_t ahead = 0;                        // lines that are counted, and not yet read
   std::set<std::string, std::less<>> first_keys;  // of the first object
 
@@ -49,8 +52,15 @@ class TextLineReader {
   // The same for the message in a record of a log collector. No name in it is reserved.
   [[nodiscard]] bool ReadMessage(std::string_view message, bool may_be_cut, Record& record, Translation& out,
                                  JsonFailure& failure);
+  // Notes the texts in `out`, each with its fields and the first `wrapper_count` fields of `out`, in which it stands
+  // for `message`.
+  void AddInnerLines(const LineSplit& split, std::size_t wrapper_count, std::string_view message,
+                     Translation& out) const;
+  [[nodiscard]] bool IsQuotedSource(std::string_view line) const { return traces_.IsQuotedSource(line); }
 
  private:
+  // Reads the line as mere text if it is part of a stack trace.
+  [[nodiscard]] bool ReadStackTrace(std::string_view line, Record& record, Translation& out);
   // Spares the usual line of a JSON log, a prefix without pairs and one object, a second parse.
   [[nodiscard]] bool ReadPrefixedObject(std::string_view line, Record& record);
 
@@ -58,6 +68,7 @@ class TextLineReader {
   bool is_verbatim_;
   bool reads_pairs_;
   LineCounts counts_;
+  StackTraces traces_;
 };
 
 }  // namespace kelpie::trace::file

@@ -1,35 +1,73 @@
-// Notices a log whose newest line comes first. Private to this library.
+// Compares the time stamps of a log with the order in which its lines are read. Private to this library.
 //
-//   TimeDirection direction;
-//   if (direction.is_watching()) direction.Note(line, text);     // for each line
+//   TimeDirection direction(options);
+//   direction.Note(line, file, record);      // for each line
+//   direction.End();
 //   if (direction.warning()) report(*direction.warning());
 //
-// The time of a line is that of LogFields, or else a field with a usual name, or the time stamp with which its text
-// begins. The watch ends at the first time that increases, so an ordinary log pays for two lines.
+// A line is late if an earlier one has a greater time. Threads make single lines a little late; a log that runs
+// backwards, or whose parts were joined in the wrong order, has lines that are late by much or in a row. Nodes that are
+// concurrent are compared only with themselves. Memory: constant for each node.
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
-#include <string_view>
+#include <utility>
 
 #include "trace/file/located_event.h"
+#include "trace/file/log/record.h"
+#include "trace/file/log/time_stamp.h"
 #include "trace/file/read_warning.h"
 
 namespace kelpie::trace::file {
 
 class TimeDirection {
  public:
-  [[nodiscard]] bool is_watching() const { return lines_left_ > 0; }
-  void Note(const LocatedEvent& line, std::string_view text);
-  // Present if the time has decreased at least twice, and has never increased.
+  // `options` must outlive this.
+  explicit TimeDirection(const ReaderOptions& options);
+
+  // Whether the order of the file holds between lines of different nodes.
+  [[nodiscard]] bool is_file_order() const { return is_file_order_; }
+  // `file` is the part of the log that has the line.
+  void Note(const LocatedEvent& line, const std::string& file, const Record& record);
+  void End();
   [[nodiscard]] std::optional<ReadWarning> warning() const;
 
  private:
-  std::uint64_t lines_left_ = 1'000;
-  std::string last_;  // in a form that is ordered as text
-  std::uint64_t decrease_count_ = 0;
-  Place first_decrease_;
+  // The stamps of one clock, in lines whose order is that of the file. Times count from the first of them.
+  struct Series {
+    std::int64_t last_stamp = 0;
+    std::int64_t last = 0;
+    std::int64_t greatest = 0;
+    std::uint64_t greatest_line = 0;
+    RecordSource greatest_source;
+    std::string greatest_node;  // kept only for lines with a counter
+    std::uint64_t count = 0;
+    std::uint64_t rise_count = 0;
+    std::uint64_t fall_count = 0;
+    Place first_fall;
+    // The late lines in a row up to the last one:
+    std::uint64_t late_count = 0;
+    std::uint64_t far_count = 0;   // the last of them that are late by more than late_run_ms_max
+    bool is_before_first = false;  // all are earlier than the first line
+    std::int64_t lateness_ns = 0;  // of the first; 0: the unit is unknown
+    Place late_begin;
+  };
+
+  [[nodiscard]] Series& SeriesOf(const std::string& node, const TimeStamp& stamp, const std::string& file);
+  void NoteLate(Series& series, const TimeStamp& stamp, const LocatedEvent& line, const RecordSource& source);
+  [[nodiscard]] bool IsTooLate(const Series& series, const TimeStamp& stamp, const RecordSource& source) const;
+  void Report(const Series& series);
+
+  const ReaderOptions& options_;
+  bool is_file_order_;
+  StampFinder stamps_{options_};
+  std::map<std::pair<std::string, TimeStamp::Clock>, Series> series_;
+  decltype(series_)::value_type* current_ = nullptr;
+  std::string file_;  // of the last line, if the parts are dated
+  std::optional<ReadWarning> goes_back_;
 };
 
 }  // namespace kelpie::trace::file

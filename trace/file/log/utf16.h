@@ -15,11 +15,15 @@ namespace kelpie::trace::file {
 // As UTF-8.
 void AppendCodePoint(std::uint32_t point, std::string& text);
 
+// Whether a line that was decoded from UTF-16 is, from some point on, really UTF-8 or of the other byte order.
+[[nodiscard]] bool HasOtherEncoding(std::string_view line, bool is_big_endian);
+
 class Utf16Decoder {
  public:
   explicit Utf16Decoder(bool is_big_endian) : is_big_endian_(is_big_endian) {}
 
   void Append(std::string_view bytes, std::string& text);
+  [[nodiscard]] bool is_big_endian() const { return is_big_endian_; }
   // Whether the bytes so far end inside a character.
   [[nodiscard]] bool is_inside_character() const { return has_byte_ || high_ != 0; }
 

@@ -1,0 +1,61 @@
+// The times that the files of a folder cover. Private to this library.
+//
+//   FileTimes times(options);
+//   const std::vector<SpanJoint> joints = JointsOf(times.SpansOf({{"0.log"}, {"1.log"}}));
+//
+// A log is read only as far as it overlaps the one that begins last, so logs of concurrent nodes cost a few lines each.
+// A file that cannot be read says nothing; its reader reports why. Memory: one reader.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "trace/file/located_event.h"
+#include "trace/file/log/time_stamp.h"
+
+namespace kelpie::trace::file {
+
+// Times count from the beginning of the first log that was given.
+struct TimeSpan {
+  std::size_t index = 0;  // of the log
+  std::int64_t begin = 0;
+  std::int64_t end = 0;  // at least; exact if it is before the last beginning
+};
+
+// How a span lies to those that begin before it.
+enum class SpanJoint : std::uint8_t {
+  kOverlap,
+  kTouch,  // they end at its beginning, or overlap by less than a hundredth
+  kGap,
+};
+
+// One for each span but the first. Requires: the spans are sorted by their beginning.
+[[nodiscard]] std::vector<SpanJoint> JointsOf(const std::vector<TimeSpan>& spans);
+
+class FileTimes {
+ public:
+  using Parts = std::vector<std::string>;  // the paths of one log, oldest first
+
+  explicit FileTimes(ReaderOptions options);
+
+  // Nothing if the first origin_lines_max lines have no stamp with a known unit.
+  [[nodiscard]] std::optional<TimeStamp> FirstOf(const Parts& parts);
+  // Sorted by beginning and end. Logs that have no stamp of the first one's clock are left out.
+  [[nodiscard]] std::vector<TimeSpan> SpansOf(const std::vector<Parts>& logs);
+
+ private:
+  // Calls `visit` for each line, with its stamp if it has one, until it returns false.
+  void Scan(const std::string& path, const std::function<bool(const std::optional<TimeStamp>&)>& visit) const;
+  // The time from `first` to the greatest stamp, or to one that is more than `enough` later.
+  [[nodiscard]] std::int64_t DurationOf(const Parts& parts, const TimeStamp& first, std::int64_t enough) const;
+
+  ReaderOptions options_;
+  std::uint64_t lines_max_;  // lowered once a file has had no stamp in so many lines
+  std::map<std::string, std::optional<TimeStamp>> firsts_;
+};
+
+}  // namespace kelpie::trace::file

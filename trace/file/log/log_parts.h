@@ -1,0 +1,33 @@
+// The files of a folder as the parts of rotated logs, by their names alone. Private to this library.
+//
+//   for (const auto& [log, parts] : LogPartsIn("logs")) use(parts.front().file);     // app.log.2 of app.log
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <vector>
+
+namespace kelpie::trace::file {
+
+struct LogPart {
+  std::string log;  // the name of the newest part, without compression
+  std::string file;
+  std::int64_t number = -1;  // of app.log.3; larger ones are older
+  std::string date;          // or a count that rises; with its numbers padded, so that its order as text is that of age
+  std::int64_t count = -1;   // of app_r00003.log
+
+  [[nodiscard]] bool is_newest() const { return number < 0 && date.empty(); }
+  [[nodiscard]] auto age() const { return std::tuple(is_newest(), -number, date); }
+};
+
+using PartsByLog = std::map<std::string, std::vector<LogPart>>;  // oldest first
+
+[[nodiscard]] PartsByLog LogPartsIn(const std::string& folder);
+
+[[nodiscard]] bool IsOwnTraceName(std::string_view name);
+[[nodiscard]] bool IsLogName(std::string_view name);
+
+}  // namespace kelpie::trace::file

@@ -1,0 +1,89 @@
+// Finds the time stamp of a line of a log, whether or not the mapping uses it. Private to this library.
+//
+//   StampFinder stamps(options);
+//   if (const std::optional<TimeStamp> stamp = stamps.Find(event, "10:00:01 INFO up")) use(stamp->value);
+//
+// It is the stamp with which the text begins, or else a field with a usual name. Stamps are only compared with others
+// of the same clock. A date such as 01/02/2026 is ambiguous, so only its time of day is read.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "trace/file/located_event.h"
+
+namespace kelpie::trace::file {
+
+struct TimeStamp {
+  enum class Clock : std::uint8_t {
+    kUtc,        // a date with a zone, or a count since 1970
+    kLocal,      // a date without a zone
+    kSpanEnd,    // of OpenTelemetry, which sends spans apart from logs
+    kYearless,   // as syslog writes it
+    kTimeOfDay,  // without a date
+    kNumber,     // of an unknown unit
+    kStated,     // the `time` of LogFields
+  };
+  Clock clock = Clock::kUtc;
+  std::int64_t value = 0;  // nanoseconds, if has_unit()
+
+  [[nodiscard]] bool has_unit() const { return clock < Clock::kNumber; }
+  [[nodiscard]] bool has_year() const { return clock < Clock::kYearless; }
+  [[nodiscard]] bool is_cyclic() const { return has_unit() && !has_year(); }
+};
+
+inline constexpr std::int64_t kNsPerMs = 1'000'000;
+
+// How much later `to` is than `from` on the clock of `to`. A clock without a date or a year starts again at its end.
+[[nodiscard]] std::int64_t TimeBetween(std::int64_t from, const TimeStamp& to);
+
+// Whether a local time that falls from `from` to `to` may be the end of daylight saving time.
+[[nodiscard]] bool MayEndSummerTime(std::int64_t from, const TimeStamp& to);
+
+struct LeadingStamp {
+  TimeStamp stamp;
+  std::size_t begin = 0;
+  std::size_t end = 0;
+};
+
+// A date or time of day at the beginning of the line, or after a level or a word in brackets.
+[[nodiscard]] std::optional<LeadingStamp> FindLeadingStamp(std::string_view line);
+
+class StampFinder {
+ public:
+  // `options` must outlive this.
+  explicit StampFinder(const ReaderOptions& options) : options_(options) {}
+
+  // `text` is the line, or empty if its fields have all of it.
+  [[nodiscard]] std::optional<TimeStamp> Find(const Event& event, std::string_view text);
+
+ private:
+  using Fields = std::vector<Value::Field>;
+  // The last ISO 8601 stamp. The next one is usually of the same minute, and then only its seconds are read.
+  struct Minute {
+    std::string text;
+    std::size_t fraction_end = 0;
+    std::int64_t unit_ns = 0;  // of the last digit
+    TimeStamp begin;
+  };
+
+  [[nodiscard]] std::optional<TimeStamp> Search(const Fields& fields);
+  [[nodiscard]] std::optional<TimeStamp> OfField(const Value::Field& field, const Fields& fields);
+  [[nodiscard]] std::optional<TimeStamp> OfText(const Value::Field& field, const Fields& fields);
+  [[nodiscard]] std::optional<TimeStamp> OfNumber(std::string_view name, std::int64_t whole, std::int64_t billionths);
+  [[nodiscard]] std::optional<TimeStamp> InSameMinute(std::string_view text) const;
+  void RememberMinute(std::string_view text, TimeStamp stamp);
+
+  const ReaderOptions& options_;
+  std::string name_;  // of the field that had the last stamp
+  std::size_t index_ = 0;
+  Minute minute_;
+  std::optional<std::int64_t> unit_ns_;  // of numbers, by the first one; 0: they do not count from 1970
+  std::optional<bool> is_number_time_;   // such numbers are times all the same
+};
+
+}  // namespace kelpie::trace::file
