@@ -1,10 +1,13 @@
 #include "checker/driver/input/event_mapper.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 #include <vector>
 
 #include "checker/driver/log/ambiguous_fields.h"
+#include "checker/driver/log/line_steps.h"
+#include "checker/driver/log/other_readings.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/event_names.h"
 #include "trace/value/printable.h"
@@ -19,6 +22,12 @@ observe::LinePlace PlaceOfLine(const trace::Event& event, observe::LinePlace pla
   return place;
 }
 
+trace::Place DoubtPlaceOf(observe::LinePlace place) { return {.file = std::string(place.path), .line = place.line}; }
+
+bool IsPartOfOperation(const trace::Event& event) {
+  return event.kind == trace::EventKind::kCall || event.kind == trace::EventKind::kReturn;
+}
+
 }  // namespace
 
 EventMapper::Mapped EventMapper::MapLine(const trace::Event& event, const refine::EventReference& where) {
@@ -31,17 +40,28 @@ EventMapper::Mapped EventMapper::MapLine(const trace::Event& event, const refine
 void EventMapper::Rewind() {
   operations_ = OperationFields(use_);
   mapping_->ignored().clear();
+  last_tie_.reset();
 }
 
 EventMapper::Mapped EventMapper::Map(const trace::Event& event, observe::LinePlace place) {
   place = PlaceOfLine(event, place);
+  if (trace::file::HasReaderNotes(event)) [[unlikely]]
+    return MapNoted(event, place);
   if (const auto without_text = use_.may_notice_text() ? WithoutLineText(event) : std::nullopt) {
     if (!use_.MayRead("text") || WouldTake(*without_text, place)) return Map(*without_text, place);
   }
-  Mapped mapped = mapping_->Translate(event, place);
-  if (!event.log) return mapped;
-  const auto reject = [this](std::string message, std::string hint) {
-    return eval::EvalError{eval::ErrorKind::kOutsideDomain, std::move(message), mapping_->span(), std::move(hint), {}};
+  Mapped mapped = Translate(event, place);
+  if (!has_taken_) [[unlikely]] {
+    has_taken_ = !mapped.ok() || !mapped.value().event.claims.empty() || IsPartOfOperation(event);
+    if (!has_taken_ && !other_notation_) NoteIfOtherNotation(event, place);
+  }
+  if (event.log) RejectIfMisread(event, place, mapped);
+  return mapped;
+}
+
+void EventMapper::RejectIfMisread(const trace::Event& event, observe::LinePlace place, Mapped& mapped) {
+  const auto reject = [&](std::string message, std::string hint) {
+    mapped = Reject(std::move(message), std::move(hint));
   };
   const bool is_taken = mapped.ok() && !mapped.value().event.claims.empty();
   if (is_taken && !event.log->lack.empty())
@@ -59,7 +79,97 @@ EventMapper::Mapped EventMapper::Map(const trace::Event& event, observe::LinePla
     return reject("a rule reads the field `" + *field + "`, on which the call and the return of this operation differ",
                   "read event.call." + *field + " or event.return." + *field);
   }
+}
+
+EventMapper::Mapped EventMapper::MapNoted(const trace::Event& event, observe::LinePlace place) {
+  using Cause = trace::file::InnerLines::Cause;
+  const trace::Event line = trace::file::WithoutReaderNotes(event);
+  Mapped mapped = Map(line, place);
+  // The notes of an operation are those of its call, which was asked about them.
+  if (!mapped.ok() || event.log->call_line != 0) return mapped;
+  if (const auto tie = trace::file::TimeTieOf(event); tie && !mapped.value().event.claims.empty()) {
+    if (last_tie_ && last_tie_->first == tie->time && last_tie_->second != tie->logger && !withheld_) {
+      withheld_ = {trace::DoubtKind::kEqualTimes, DoubtPlaceOf(place),
+                   "records of two loggers in this batch have the same time, so their order is not known"};
+    }
+    last_tie_ = {tie->time, tie->logger};
+  }
+  const std::optional<trace::file::InnerLines> inner = trace::file::InnerLinesOf(event);
+  const OtherReadings readings(use_, [&](const trace::Event& reading) { return Try(reading, place); });
+  if (!inner || !readings.IsMisread(line, *inner)) return mapped;
+  const std::string message =
+      DescribeInnerLines(inner->cause) + std::string(", and a rule would take a part by itself");
+  if (!IsPartOfOperation(line) && (inner->cause == Cause::kSecondBeginning || inner->cause == Cause::kRepeatedKeys))
+    return Reject(message, "two writers may have shared the file; put each event on a line of its own");
+  if (!withheld_) withheld_ = {trace::DoubtKind::kJoinedLines, DoubtPlaceOf(place), message};
   return mapped;
+}
+
+EventMapper::Mapped EventMapper::Translate(const trace::Event& event, observe::LinePlace place) {
+  for (const trace::Claim& claim : event.claims) {
+    if (!claim.steps.empty()) [[unlikely]]
+      return TranslateSteps(event, place);
+  }
+  return mapping_->Translate(event, place);
+}
+
+EventMapper::Mapped EventMapper::TranslateSteps(const trace::Event& event, observe::LinePlace place) {
+  const auto may_read = [this](const char* field) { return use_.MayRead(field); };
+  const std::vector<trace::Event> steps = StepsOf(event);
+  const auto has_read_argument = [this](const trace::Claim& step) {
+    return std::ranges::any_of(step.args.named, [this](const auto& field) { return use_.MayRead(field.first); });
+  };
+  const bool reads_steps = std::ranges::any_of(std::array{"action", "args", "reads", "updates"}, may_read) ||
+                           std::ranges::any_of(observe::ClaimOfLine(event, "").steps, has_read_argument);
+  if (event.kind != trace::EventKind::kStep || steps.empty() || !reads_steps) return mapping_->Translate(event, place);
+  // A claim that names the specification needs no rule.
+  const std::optional<observe::SaidEvent> whole = Try(event, place);
+  if (whole && !whole->terms.is_mapped) return mapping_->Translate(event, place);
+  std::size_t taken_count = 0;
+  bool are_plain = true;
+  for (const trace::Event& step : steps) {
+    const std::optional<observe::SaidEvent> said = Try(step, place);
+    taken_count += said ? 1 : 0;
+    are_plain = are_plain && (!said || IsPlainStep(*said));
+  }
+  if (whole && taken_count == 0) return mapping_->Translate(event, place);
+  if (taken_count > 1 && !are_plain) mapping_->KeepBranches();
+  std::vector<observe::SaidEvent> taken;
+  std::optional<observe::SaidEvent> ignored;
+  for (const trace::Event& step : steps) {
+    Mapped mapped = mapping_->Translate(step, place);
+    if (!mapped.ok()) return mapped;
+    observe::SaidEvent& said = mapped.value();
+    if (said.excluded_by.is_known() && taken_count > 0 && !withheld_) {
+      withheld_ = {trace::DoubtKind::kExcludedLine, DoubtPlaceOf(place),
+                   "an inner condition of a rule excludes an element of the `steps` of this line"};
+    }
+    if (!said.event.claims.empty() && !said.terms.is_mapped)
+      return Reject("rules take this line, but not each of its `steps`, which name the specification",
+                    "give each step a rule");
+    if (!said.event.claims.empty()) {
+      taken.push_back(std::move(said));
+    } else if (!ignored || said.excluded_by.is_known()) {
+      ignored = std::move(said);
+    }
+  }
+  std::optional<observe::SaidEvent> joined = taken.empty() ? std::move(ignored) : JoinSteps(std::move(taken));
+  if (joined) return std::move(*joined);
+  return Reject("more than 10,000 branches take the `steps` of this line", "write the steps as events of their own");
+}
+
+eval::EvalError EventMapper::Reject(std::string message, std::string hint) const {
+  return {eval::ErrorKind::kOutsideDomain, std::move(message), mapping_->span(), std::move(hint), {}};
+}
+
+void EventMapper::NoteIfOtherNotation(const trace::Event& event, observe::LinePlace place) {
+  const OtherReadings readings(use_, [&](const trace::Event& reading) { return Try(reading, place); });
+  if (const std::optional<std::string> example = readings.FindOtherNotation(event)) {
+    other_notation_ = {trace::DoubtKind::kUnreadPart, DoubtPlaceOf(place),
+                       "this line has its fields inside a string, or in a notation that is not read: `" + *example +
+                           "`; convert it to JSON or to key=value with blanks between (for example with `jq -r` or "
+                           "`sed`), or read it with Captures"};
+  }
 }
 
 void EventMapper::NoteIfWithheld(const trace::Event& event, const refine::EventReference& where) {
@@ -72,12 +182,17 @@ void EventMapper::NoteIfWithheld(const trace::Event& event, const refine::EventR
                    "\", so it was not checked; if the field is the log's own, define LogFields in the mapping"};
 }
 
-bool EventMapper::WouldTake(const trace::Event& event, observe::LinePlace place) {
+std::optional<observe::SaidEvent> EventMapper::Try(const trace::Event& event, observe::LinePlace place) {
   if (!trial_mapping_) trial_mapping_ = bind_();
-  if (!trial_mapping_) return false;
+  if (!trial_mapping_) return std::nullopt;
   trial_mapping_->SkipLogInit();
-  const Mapped mapped = trial_mapping_->Translate(event, place);
-  return mapped.ok() && !mapped.value().event.claims.empty();
+  Mapped mapped = trial_mapping_->Translate(event, place);
+  if (!mapped.ok() || mapped.value().event.claims.empty()) return std::nullopt;
+  return std::move(mapped.value());
+}
+
+bool EventMapper::WouldTake(const trace::Event& event, observe::LinePlace place) {
+  return Try(event, place).has_value();
 }
 
 std::optional<std::string> EventMapper::FindReadDifference(const trace::Event& operation, observe::LinePlace place) {

@@ -3,14 +3,16 @@
 //   mapper.NoteOperation(*event, events.where());     // only where calls and returns are joined
 //   eval::Result<observe::SaidEvent> mapped = mapper.MapLine(*event, events.where());
 //
-// Beside what the rules do, it rejects a line that a rule would read wrongly, and notices a line that its `kind` keeps
-// from the rules.
+// Beside what the rules do, it rejects a line that a rule would read wrongly, and notices a line that its `kind` or
+// its reader keeps from the rules. The rules get each element of `steps` by itself.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "checker/driver/log/line_use.h"
 #include "checker/driver/log/operation_fields.h"
@@ -45,11 +47,22 @@ class EventMapper {
   void Rewind();
 
   [[nodiscard]] const LineUse& use() const { return use_; }
-  // The first line that a rule would have taken if its `kind` had not kept it from the mapping.
-  [[nodiscard]] const std::optional<trace::file::ReadWarning>& withheld() const { return withheld_; }
+  // The first line that a rule would have taken, or taken otherwise, but for its `kind` or the way it was read.
+  [[nodiscard]] const std::optional<trace::file::ReadWarning>& withheld() const {
+    return withheld_ || has_taken_ ? withheld_ : other_notation_;
+  }
 
  private:
   [[nodiscard]] Mapped Map(const trace::Event& event, observe::LinePlace place);
+  // The event has notes of its reader (trace/file/log/inner_lines.h).
+  [[nodiscard]] Mapped MapNoted(const trace::Event& event, observe::LinePlace place);
+  void RejectIfMisread(const trace::Event& event, observe::LinePlace place, Mapped& mapped);
+  [[nodiscard]] Mapped Translate(const trace::Event& event, observe::LinePlace place);
+  [[nodiscard]] Mapped TranslateSteps(const trace::Event& event, observe::LinePlace place);
+  [[nodiscard]] eval::EvalError Reject(std::string message, std::string hint) const;
+  void NoteIfOtherNotation(const trace::Event& event, observe::LinePlace place);
+  // Nothing if no rule takes the event.
+  [[nodiscard]] std::optional<observe::SaidEvent> Try(const trace::Event& event, observe::LinePlace place);
   void NoteIfWithheld(const trace::Event& event, const refine::EventReference& where);
   [[nodiscard]] bool WouldTake(const trace::Event& event, observe::LinePlace place);
   // The first field that differs between call and return, and without which no rule takes the operation.
@@ -61,6 +74,9 @@ class EventMapper {
   std::unique_ptr<observe::Mapping> trial_mapping_;  // bound when it is first needed
   OperationFields operations_{use_};
   std::optional<trace::file::ReadWarning> withheld_;
+  std::optional<trace::file::ReadWarning> other_notation_;  // it explains why no rule takes any line
+  bool has_taken_ = false;
+  std::optional<std::pair<std::int64_t, std::int64_t>> last_tie_;  // its time and logger, of a line that was taken
 };
 
 }  // namespace kelpie::driver

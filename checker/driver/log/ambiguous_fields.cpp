@@ -57,7 +57,11 @@ std::optional<std::string> FindNeededAmbiguity(const trace::Event& line,
   for (std::size_t i = 0; i < std::min(all.size(), kKeysMax); ++i) {
     if (has_taken_reading(all.subspan(i, 1))) return all[i];
   }
-  return all.size() > 1 && has_taken_reading(all) ? std::optional(all[0]) : std::nullopt;
+  if (all.size() < 2 || !has_taken_reading(all)) return std::nullopt;
+  // The keys before the needed one can be left out together.
+  std::size_t first = 0;
+  while (first + 1 < std::min(all.size(), kKeysMax) && has_taken_reading(all.subspan(first + 1))) ++first;
+  return all[first];
 }
 
 }  // namespace kelpie::driver

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <utility>
@@ -10,6 +11,7 @@
 #include "checker/driver/settings.h"
 #include "checker/observe/event_value.h"
 #include "checker/report/text.h"
+#include "trace/file/log/inner_lines.h"
 #include "trace/file/run.h"
 #include "trace/value/event_names.h"
 
@@ -24,7 +26,10 @@ class EventRecord {
  public:
   trace::Value Of(const trace::Event& event) {
     std::map<std::string, trace::Value> fields;
-    if (event.log) fields.insert(event.log->parts.begin(), event.log->parts.end());
+    if (event.log) {
+      const std::shared_ptr<const trace::LogLine> log = trace::file::WithoutReaderNotes({.log = event.log}).log;
+      fields.insert(log->parts.begin(), log->parts.end());
+    }
     if (!event.log || !event.log->is_verbatim) {
       const observe::Result<eval::Value> reserved = reserved_.Make(event, "");
       const trace::Value record = reserved.ok() ? observe::ToTrace(reserved.value()) : trace::Value();

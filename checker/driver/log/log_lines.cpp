@@ -10,6 +10,7 @@
 #include "checker/eval/log_source.h"
 #include "checker/observe/event_value.h"
 #include "checker/observe/observer.h"
+#include "trace/file/log/inner_lines.h"
 #include "trace/file/log/log_folder.h"
 #include "trace/file/run.h"
 #include "trace/file/trace_reader.h"
@@ -97,13 +98,13 @@ class LogLinesReader final : public program::LogSource {
     if (!reader.ok()) return Unreadable(reader.error());
     observe::EventValues values(std::nullopt, names_);
     trace::file::LocatedEvent line;
-    std::uint64_t offset = 0;
+    const std::uint64_t bytes_before = bytes_;
     while (lines.size() < used_count_) {
       trace::Result<bool> more = reader->Next(line);
       if (!more.ok()) return Unreadable(more.error());
       if (!*more) break;
-      bytes_ += line.offset - (line.offset < offset ? 0 : offset);  // each rotated part begins at 0
-      offset = line.offset;
+      bytes_ = bytes_before + reader->counts().record_bytes;
+      line.event = trace::file::WithoutReaderNotes(std::move(line.event));
       if (bytes_ > kBytesMax || lines.size() >= count_max) {
         const std::string limit = bytes_ > kBytesMax ? "256 MiB" : std::to_string(count_max) + " lines (--max-set)";
         return LogLinesError(eval::ErrorKind::kSize, "LogLines cannot hold a log of more than " + limit, kCure);
