@@ -40,6 +40,8 @@ kelpie_bench(orders_bench IN checker_benches DEPENDS checker/refine tla/resolve)
 kelpie_bench(guards_bench IN checker_benches DEPENDS checker/refine tla/resolve)
 kelpie_bench(trace_read_bench IN system_benches DEPENDS trace/order trace/file)
 kelpie_bench(record_bench IN system_benches DEPENDS trace/record trace/file)
+# The recorder is inline code, and how g++ inlines it depends on its other callers in the unit.
+set_source_files_properties(record_bench.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 kelpie_bench(simulate_bench IN system_benches DEPENDS impl/cluster)
 kelpie_bench(store_bench IN system_benches DEPENDS impl/rocks)
 kelpie_bench(traced_bench IN system_benches DEPENDS impl/rocks trace/record)
