@@ -2,7 +2,7 @@
 # Runs clang-format and clang-tidy on C++ files, shellcheck on shell scripts, and flake8 and mypy on Python. Any finding fails.
 # usage: .ci/lint.sh [FILE...]   Without arguments: every file that .ci/lint-exempt.txt does not list.
 #        .ci/lint.sh --changed FILE...   Those of the files that it would check without arguments.
-#        .ci/lint.sh --since-release   Of those, the files that differ from the revision in .ci/last-release.
+#        .ci/lint.sh --since-release   Of those, the files that differ from the revision in .ci/last-release.txt.
 #        .ci/lint.sh --list ...   Prints the files, and checks none.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -49,7 +49,7 @@ list_different() {
 # A change to the checks does not widen the selection: it would do so in every run until the next release.
 select_since_release() {
   local release different
-  release=$(<.ci/last-release)
+  release=$(<.ci/last-release.txt)
   if ! different=$(list_different "$release" 2>/dev/null); then
     echo "lint: checking every file, because this checkout lacks git or the last release, ${release:0:8}"
     mapfile -t files < <(list_all)

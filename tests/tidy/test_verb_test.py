@@ -85,7 +85,7 @@ class LintSelectionTest(FolderTest):
         shutil.copy(ROOT / ".ci/lint.sh", self.root / ".ci")
         self.run_here("git", "init", "-q")
         self.commit()
-        self.write(".ci/last-release", self.run_here("git", "rev-parse", "HEAD"))
+        self.write(".ci/last-release.txt", self.run_here("git", "rev-parse", "HEAD"))
 
     def commit(self):
         self.run_here("git", "add", "-A")
@@ -117,7 +117,7 @@ class LintSelectionTest(FolderTest):
 
     def test_without_the_release_or_git_all_is_selected(self):
         every = [".ci/lint.sh", "a/edited.cpp", "a/edited.h", "a/moved.cpp", "a/same.cpp"]
-        self.write(".ci/last-release", "1" * 40 + "\n")
+        self.write(".ci/last-release.txt", "1" * 40 + "\n")
         self.assertEqual(self.selected(), every)
         self.assertIn("every file", self.notes)
         shutil.rmtree(self.root / ".git")
@@ -209,7 +209,7 @@ class StagesTest(FolderTest):
 
 class ReleaseTest(unittest.TestCase):
     def test_the_counts_of_the_last_release_are_kept(self):
-        release = (ROOT / ".ci/last-release").read_text()[:8]
+        release = (ROOT / ".ci/last-release.txt").read_text()[:8]
         counts = json.loads((ROOT / f"bench/released/{release}.json").read_text())
         self.assertEqual(counts["format"], "kelpie.bench_baseline/1")
 
