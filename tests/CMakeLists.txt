@@ -1,9 +1,9 @@
 # Each folder of tests/ lists its own programs; a tidy test checks that every _test.cpp is listed.
-# The small folders that test verbs share one.
+# The small folders that test verbs share the program verb_tests.
 block()
   kelpie_test_program(verb_tests)
 endblock()
-foreach(folder support naive serial tidy tla trace impl checker cli tlc embedding inputs outputs diff search oracle guards actors ci drive examples bench node install fuzz)
+foreach(folder support naive serial tidy tla trace impl checker cli tlc embedding inputs outputs diff search oracle guards actors ci drive evidence examples bench node install fuzz)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()
