@@ -60,7 +60,8 @@ class ComparedTest(EvidenceTest):
 
     def test_a_result_that_never_came_is_not_compared(self):
         rule = r"""(event.op = "fill" /\ Fill(event.n) /\ level' = event.level) \/ (event.op = "one" /\ Fill(1))"""
-        log = [{"op": "one", "phase": "call", "p": 1}, {"phase": "return", "p": 1}, {"op": "fill", "phase": "call", "p": 1}]
+        log = [{"op": "one", "phase": "call", "p": 1}, {"phase": "return", "p": 1},
+               {"op": "fill", "phase": "call", "p": 1}]
         fields = "[node |-> event.p, kind |-> event.phase]"
         self.assertEqual(self.basis(rule, log, log_fields=fields), ([], {}))
         self.assertEqual(self.basis(rule, log + [{"phase": "return", "p": 1, "n": 1, "level": 2}], log_fields=fields),

@@ -41,7 +41,8 @@ class CoverageGapsTest(EvidenceTest):
 
     def test_a_hidden_action_that_was_not_needed_is_a_gap(self):
         self.write(LOCK, {"t.jsonl": json_lines(acquires(1))})
-        self.assertEqual(self.check_json(2, *CHECK, "--hidden", "Release", "--strict")["vacuity"]["never_taken"], ["Release"])
+        result = self.check_json(2, *CHECK, "--hidden", "Release", "--strict")
+        self.assertEqual(result["vacuity"]["never_taken"], ["Release"])
 
     def test_termination_is_known_by_what_it_is(self):
         done = r'(\A self \in 1..2 : pc[self] = "Done") /\ '

@@ -43,7 +43,7 @@ class OtherLinesTest(EvidenceTest):
 
     def test_declarations_count_in_an_extended_module_and_where_a_rule_applies_them(self):
         self.write({"Base.tla": '---- MODULE Base ----\nEXTENDS Lock\nOtherLines == "error"\n===='})
-        rules = 'IgnoredLines == event.op = "ping"\n' + LOCK_RULES.replace("/\\ Acquire", "/\\ ~IgnoredLines /\\ Acquire")
+        rules = 'IgnoredLines == event.op = "ping"\n' + LOCK_RULES.replace("Acquire", "~IgnoredLines /\\ Acquire")
         self.use(GOOD + [{"op": "ping"}, {"op": "pong"}], rules, extends="Base")
         self.assert_other_line(4, "pong")
 

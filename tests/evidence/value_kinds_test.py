@@ -60,7 +60,8 @@ class ValueKindsTest(EvidenceTest):
         self.mapped(0, r"""Put(event.v) /\ x'.tags[1] = "true" /\ x'.by \in User""", json_lines([line]))
         self.write(spec("STRING", first="<<>>", put="x' = (v :> 1) @@ x"))
         self.by_name(0, {"action": "Put", "args": ["bob"], "updates": {"x": {"bob": 1}}})
-        self.mapped(0, r"Put(event.k) /\ x'[event.k] = 1 /\ x' = event.all", json_lines([{"k": "bob", "all": {"bob": 1}}]))
+        self.mapped(0, r"Put(event.k) /\ x'[event.k] = 1 /\ x' = event.all",
+                    json_lines([{"k": "bob", "all": {"bob": 1}}]))
 
     def test_booleans_and_their_spellings(self):
         for values in ('{"true"}', '{"True"}', '{"TRUE"}'):
@@ -96,7 +97,8 @@ class ValueKindsTest(EvidenceTest):
         for call, result, exit_code in (("2.0", "2.0", 0), ("2", "2.0", 0), ("2e0", "2", 0), ("2.0", "3.0", 3)):
             self.mapped(exit_code, rule, f"p=1 phase=call v={call}\np=1 phase=return v={result}\n", log_fields=fields)
         self.write(spec("STRING"))
-        self.mapped(0, r"""Put(event.v) /\ x' = "2.0" """, "p=1 phase=call v=2.0\np=1 phase=return\n", log_fields=fields)
+        self.mapped(0, r"""Put(event.v) /\ x' = "2.0" """, "p=1 phase=call v=2.0\np=1 phase=return\n",
+                    log_fields=fields)
 
     def test_the_text_of_an_operation_is_that_of_its_call(self):
         self.write(spec("0..9", first="0"))

@@ -119,7 +119,7 @@ Value Conversion::ConvertText(const Value& text, const ValueType& type) {
   const unsigned as_written = kinds == ValueType::kInteger ? ValueType::kNumberText : ValueType::kValueText;
   if (!type.Has(kinds) || type.Has(as_written | ValueType::kOpen)) return text;
   const std::optional<trace::Value> parsed = ParseValueText(text.symbol().text());
-  const Value value = parsed ? options_.reader->TryExact(*parsed) : Value::Unset();
+  Value value = parsed ? options_.reader->TryExact(*parsed) : Value::Unset();
   if (value.is_unset()) return text;
   if (!has_shared_ && !options_.reads_words) return value;
   return Conversion({.reader = options_.reader, .reads_words = options_.reads_words}).Apply(value, &type);
