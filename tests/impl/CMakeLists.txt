@@ -41,7 +41,8 @@ kelpie_test(impl_wal_test
   SOURCES wal_log_test.cpp wal_damage_test.cpp wal_repair_test.cpp wal_recovery_test.cpp wal_files_test.cpp
     wal_synced_test.cpp synced_files.cpp
   DEPENDS impl/wal impl/sim impl/env)
-kelpie_threads_test(wal_races_test SOURCES wal_files_test.cpp DEPENDS impl/wal impl/sim)
+# The test of a failed sync scans whole segments byte by byte, which takes minutes under the thread sanitizer.
+kelpie_threads_test(wal_races_test SOURCES wal_files_test.cpp DEPENDS impl/wal impl/sim FILTER *ThreadsShareSyncs*)
 kelpie_test(impl_log_cluster_test
   SOURCES log_cluster_test.cpp
   DEPENDS impl/cluster trace/value
