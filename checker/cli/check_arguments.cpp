@@ -5,6 +5,7 @@
 #include <ostream>
 #include <utility>
 
+#include "checker/cli/list_words.h"
 #include "checker/cli/verb_support.h"
 #include "checker/os/shell_quote.h"
 
@@ -68,15 +69,18 @@ void CheckArguments::AddCommonOptions() {
       .Add("--spec", check.specs,
            "the specification, or a folder of them (default: those that the trace names, found beside it or among the "
            "shipped ones)")
-      .ValueName("FILE");
+      .ValueName("FILE")
+      .SingleValue();
   command_.Add("--config", check.config, "the model file (default: F.trace.cfg or else F.cfg, beside F.tla)")
       .ValueName("FILE");
   command_.Add("--map", check.maps, "a TLA+ module that maps the lines of an existing log to actions")
-      .ValueName("FILE");
+      .ValueName("FILE")
+      .SingleValue();
   command_.Add("--hidden", hidden_, "allow up to N unlogged steps of this action between two events (default: N = 1)")
-      .ValueName("ACTION[:N]");
+      .ValueName("ACTION[:N]")
+      .SingleValue();
   command_.AddFlag("--strict", check.is_strict,
-                   "report inconclusive if a part of the trace was not checked, an action was never taken, or an "
+                   "report inconclusive if a doubt could hide a violation, an action was never taken, or an "
                    "invariant held only vacuously");
   command_.AddFlag("--require-coverage", check.is_coverage_joint,
                    "report inconclusive unless the traces together take every action and meet the premise of every "
@@ -93,7 +97,7 @@ void CheckArguments::AddInputOptions() {
       .AddFlag("--all-specs", check.is_all_specs,
                "also check the specifications, beside the trace or shipped, that extend one that the trace names")
       .Excludes("--spec");
-  AddLibraryOption(command_, check.library);
+  AddLibraryOption(command_, check.library).SingleValue();
   command_
       .Add("--start", start_predicate_,
            "begin in any state that satisfies the predicate P instead of Init (default: P is all invariants)")
@@ -163,9 +167,11 @@ void CheckArguments::AddReportOptions() {
       .Add("--explored", explored_files,
            "output of `explore --coverage --json`; list the pairs of actions that the model has and no trace has")
       .ValueName("FILE")
+      .SingleValue()
       .Needs("--coverage");
   command_.Add("--covered", covered_files, "output of an earlier `check --coverage --json`; add its counts")
       .ValueName("FILE")
+      .SingleValue()
       .Needs("--coverage");
   command_.AddFlag("--sensitivity", check.budget.is_sensitivity_wanted,
                    "alter each logged value and count the changes that the specification rejects");
@@ -238,6 +244,17 @@ void CheckArguments::AddSolverOptions() {
       .Add("--solver-timeout", guards.limits.solver.timeout_ms,
            "milliseconds for one query; 0: only nonlinear queries are limited, to 5000 ms of processor time")
       .ShowDefault();
+}
+
+std::optional<int> CheckArguments::Parse(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
+  const auto words = RepeatListOptions({argv, argv + argc});
+  if (!words) {
+    err << words.error() << "\n";
+    return 3;
+  }
+  std::vector<const char*> repeated;
+  for (const std::string& word : *words) repeated.push_back(word.c_str());
+  return command_.Parse(static_cast<int>(repeated.size()), repeated.data(), out, err);
 }
 
 bool CheckArguments::CheckChoiceOfTraces(std::ostream& err) const {

@@ -30,9 +30,7 @@ class CheckArguments {
   CheckArguments& operator=(const CheckArguments&) = delete;
 
   // As Command::Parse.
-  [[nodiscard]] std::optional<int> Parse(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
-    return command_.Parse(argc, argv, out, err);
-  }
+  [[nodiscard]] std::optional<int> Parse(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
   [[nodiscard]] bool IsGiven(const std::string& option) const { return command_.IsGiven(option); }
   // Some options need a TRACE, and some a project file. Returns false after printing an error.
   [[nodiscard]] bool CheckChoiceOfTraces(std::ostream& err) const;

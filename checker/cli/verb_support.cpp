@@ -14,8 +14,10 @@ void AddJsonOption(trace::options::Command& command, bool& is_json) {
   command.AddFlag("--json", is_json, "print the result as one JSON object");
 }
 
-void AddLibraryOption(trace::options::Command& command, std::vector<std::string>& library) {
-  command.Add("--library", library, "a further folder to search for modules").ValueName("DIR").ExistingDirectory();
+trace::options::Option AddLibraryOption(trace::options::Command& command, std::vector<std::string>& library) {
+  return command.Add("--library", library, "a further folder to search for modules")
+      .ValueName("DIR")
+      .ExistingDirectory();
 }
 
 void AddEvaluationOptions(trace::options::Command& command, EvaluationOptions& options) {

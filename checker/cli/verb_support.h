@@ -12,7 +12,7 @@
 namespace kelpie::cli {
 
 void AddJsonOption(trace::options::Command& command, bool& is_json);
-void AddLibraryOption(trace::options::Command& command, std::vector<std::string>& library);
+trace::options::Option AddLibraryOption(trace::options::Command& command, std::vector<std::string>& library);
 // Begins the group "Evaluation".
 void AddEvaluationOptions(trace::options::Command& command, EvaluationOptions& options);
 void AddNoCachesOption(trace::options::Command& command, EvaluationOptions& options);

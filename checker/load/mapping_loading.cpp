@@ -93,6 +93,14 @@ MappingFiles::MappingFiles(const std::vector<std::string>& files, const std::vec
                                    "--spec"});
       continue;
     }
+    if (const resolve::ResolvedSpec* const other = Find(extended.front().first)) {
+      if (fs::equivalent(other->file, file, error)) continue;
+      diagnostics.Add(
+          DiagnosticKind::kLevel, {},
+          {.found = "the mappings " + other->file + " and " + file + " both extend " + extended.front().first,
+           .expected = "one mapping for each specification; check the log with each in a call of its own"});
+      continue;
+    }
     mapping.spec_name = extended.front().first;
     mapping.spec_file = extended.front().second;
     modules_.push_back(std::move(mapping));

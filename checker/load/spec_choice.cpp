@@ -60,16 +60,19 @@ class Folder {
          tla::SourceMap& sources)
       : named_(named), in_header_(in_header), is_first_wanted_(is_first_wanted), sources_(sources) {}
 
-  void Add(const std::string& folder, SpecChoice& choice) {
+  // False: the folder has no module with a model file.
+  bool Add(const std::string& folder, SpecChoice& choice) {
     std::vector<fs::path> files;
     std::error_code error;
     for (const auto& entry : fs::directory_iterator(folder, error)) {
       if (entry.path().extension() == ".tla") files.push_back(entry.path());
     }
     std::sort(files.begin(), files.end());
+    bool has_spec = false;
     for (const fs::path& file : files) {
       const bool has_trace_model = fs::exists(fs::path(file).replace_extension(".trace.cfg"), error);
       if (!has_trace_model && !fs::exists(fs::path(file).replace_extension(".cfg"), error)) continue;
+      has_spec = true;
       const std::string name = file.stem().string();
       if (is_first_wanted_ && !met_.insert(name).second) continue;
       if (named_.contains(name) || (has_trace_model && ExtendsNamed(file))) {
@@ -78,6 +81,7 @@ class Folder {
         choice.unseen.push_back(name);
       }
     }
+    return has_spec;
   }
 
  private:
@@ -136,10 +140,12 @@ SpecChoice ChooseSpecs(const std::string& trace_path, const trace::Header& heade
   }
   Folder folder(names, in_header, wanted.is_all, sources);
   for (const std::string& one : given) {
-    if (is_folder(one)) {
-      folder.Add(one, choice);
-    } else {
+    if (!is_folder(one)) {
       choice.files.push_back(FileOrSuccessor(one, header));
+    } else if (!folder.Add(one, choice) && !wanted.is_all && given.size() > 1) {
+      choice.bad = {"no-spec", "a folder of --spec has no specification", one, "a module with a model file",
+                    "name a trace before the options"};
+      return choice;
     }
   }
   for (const std::string& file : mapped) {
