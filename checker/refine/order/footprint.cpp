@@ -215,12 +215,39 @@ std::optional<Value> FootprintFinder::Resolve(ExprId id) {
 namespace {
 constexpr std::size_t kNestingMax = 300;  // deeper, and larger actions are taken to do everything
 constexpr std::size_t kVisitedMax = 20'000;
+
+// Whether a part of such an expression may be taken as an action, and not only evaluated.
+bool HasActionParts(const Expr& e) {
+  switch (e.kind) {
+    case ExprKind::kAnd:
+    case ExprKind::kOr:
+    case ExprKind::kExists:
+    case ExprKind::kForAll:
+    case ExprKind::kIf:
+    case ExprKind::kCase:
+    case ExprKind::kLet:
+    case ExprKind::kLabel:
+    case ExprKind::kApply: return true;
+    default: return e.kind == ExprKind::kBuiltin && e.builtin == Builtin::kImplies;
+  }
+}
 }  // namespace
+
+// The claim describes the application that is taken. In a condition or a value, the same operator may have any
+// arguments.
+void FootprintFinder::VisitValue(ExprId id) {
+  const eval::ClaimedAction* const claim = std::exchange(claim_, nullptr);
+  const bool was_above_claim = std::exchange(is_above_claim_, false);
+  Visit(id);
+  claim_ = claim;
+  is_above_claim_ = was_above_claim;
+}
 
 void FootprintFinder::Visit(ExprId id) {
   if (!id.is_valid() || found_.is_all) return;
   const Expr& e = program_.expr(id);
   if (e.level == Level::kConstant) return;
+  if (claim_ != nullptr && !HasActionParts(e)) return VisitValue(id);
   if (++visited_ > kVisitedMax || depth_ > kNestingMax) {
     found_.is_all = true;
     return;
@@ -256,7 +283,7 @@ void FootprintFinder::Visit(ExprId id) {
     case ExprKind::kBuiltin: VisitBuiltin(e); break;
     case ExprKind::kOr: VisitOr(e); break;
     case ExprKind::kApply:
-      for (const ExprId operand : e.operands) Visit(operand);
+      for (const ExprId operand : e.operands) VisitValue(operand);
       Apply(e, [this](ExprId body) { Visit(body); });
       break;
     case ExprKind::kLet: Visit(e.operands[0]); break;  // its definitions are looked at where they are applied
@@ -300,9 +327,16 @@ void FootprintFinder::VisitWithArguments(ExprId id) {
 
 void FootprintFinder::VisitParts(const Expr& e) {
   VisitBounds(e);
-  for (const ExprId operand : e.operands) Visit(operand);
+  const bool has_condition = e.kind == ExprKind::kIf || e.kind == ExprKind::kBuiltin;
+  for (std::size_t i = 0; i < e.operands.size(); ++i) {
+    if (i == 0 && has_condition) {
+      VisitValue(e.operands[i]);
+    } else {
+      Visit(e.operands[i]);
+    }
+  }
   for (const auto& arm : e.arms) {
-    Visit(arm.guard);
+    VisitValue(arm.guard);
     Visit(arm.value);
   }
   for (const auto& update : e.updates) {
@@ -322,7 +356,7 @@ void FootprintFinder::VisitBounds(const Expr& e) {
       if (variable != nullptr && value) AddPlace(variable->variable.index, value, false);
       locals_[local.index] = std::move(value);
     }
-    if (variable == nullptr || is_any_open) Visit(bound.set);
+    if (variable == nullptr || is_any_open) VisitValue(bound.set);
   }
 }
 

@@ -57,6 +57,7 @@ class FootprintFinder {
   using Expr = resolve::Expr;
 
   void Visit(ExprId id);
+  void VisitValue(ExprId id);
   void VisitWithArguments(ExprId id);
   void VisitParts(const Expr& e);
   void VisitBuiltin(const Expr& e);
