@@ -142,6 +142,19 @@ class ModelReader {
     return locations;
   }
 
+  [[nodiscard]] Finding ReadDoubt(const Json& doubt, const Json& check) const {
+    const std::string code = " [" + LineField(doubt, "code") + "]";
+    const std::string file = TextField(doubt, "file");
+    const std::uint64_t line = CountField(doubt, "line");
+    Locations locations;
+    if (line > 0 && file != "-")
+      locations.push_back(
+          {.kind = Location::Kind::kLog, .file = root_.Locate(file), .line = line, .label = LineField(doubt, "hint")});
+    const std::string place = file.empty() ? "" : (line > 0 ? FileAndLine(file, line) : file) + ": ";
+    return {&RuleNamed("warning"), report::Shorten(place + TextField(doubt, "message"), 1000) + code,
+            WithPrimary(std::move(locations), check)};
+  }
+
   [[nodiscard]] Check ReadCheck(const Json& json) const {
     const std::optional<refine::Verdict> verdict = report::VerdictNamed(TextField(json, "verdict"));
     if (!verdict) throw MalformedResult("`" + TextField(json, "verdict") + "` is not a verdict");
@@ -164,12 +177,15 @@ class ModelReader {
                                 LineField(json, "summary"), WithPrimary(LocateFailure(json), json)});
     }
     for (const Json& diagnostic : ListField(json, "diagnostics")) {
-      if (diagnostic.at("severity") != "warning") continue;
+      // A result of an earlier release has its doubts only here, under this code.
+      if (diagnostic.at("severity") != "warning" || (diagnostic.at("code") == "warning" && json.contains("doubts")))
+        continue;
       Locations locations;
       AddDiagnostic(diagnostic, locations);
       check.findings.push_back({&RuleNamed("warning"), report::Shorten(TextField(diagnostic, "message"), 1000),
                                 WithPrimary(std::move(locations), json)});
     }
+    for (const Json& doubt : json.value("doubts", Json::array())) check.findings.push_back(ReadDoubt(doubt, json));
     return check;
   }
 

@@ -169,7 +169,6 @@ void CanonicalPass::AddRemarks(SpecSide& side) const {
   if (options_.follow && result.verdict == refine::Verdict::kConforms && !has_seen_all_)
     result.AddDoubt({trace::DoubtKind::kUnfinishedTrace,
                      "the trace goes on: this is about its first " + std::to_string(event_count_) + " events"});
-  WarnOfMissingCauses(trace, result);
   side.ListIgnored();
   if (input_.is_complete_file()) {
     side.c.owed_since = OwedEvents(side, events_);

@@ -15,6 +15,7 @@
 #include "checker/refine/budget.h"
 #include "checker/refine/solver/guard_options.h"
 #include "trace/file/located_event.h"
+#include "trace/order/planted_fault.h"
 
 namespace kelpie {
 
@@ -28,6 +29,13 @@ struct EvaluationOptions {
   os::OutsideOptions outside;                     // by default a specification may read files and nothing else
   bool use_caches = true;                         // --no-caches: false
   std::function<void(const std::string&)> print;  // receives the output of Print and PrintT
+};
+
+// For tests, so that a short trace crosses every window and read-ahead. No option of the command sets these.
+struct WindowOptions {
+  std::size_t events = 0;  // in each of them; 0: their own sizes
+  trace::order::PlantedFault fault = trace::order::PlantedFault::kNone;
+  bool is_audited = true;
 };
 
 struct CheckOptions {
@@ -64,6 +72,7 @@ struct CheckOptions {
   // True promises that no other thread uses the checker during the call or while its results live. With one job the
   // strings of a trace are then freed after use. Otherwise each distinct string is kept until the process ends.
   bool is_sole_user = false;
+  WindowOptions windows;
 };
 
 struct RecheckOptions {

@@ -4,6 +4,15 @@
 
 namespace kelpie::driver {
 
+namespace {
+
+bool LeavesOrderUnknown(trace::ErrorKind kind) {
+  using trace::ErrorKind;
+  return kind == ErrorKind::kMissingCause || kind == ErrorKind::kTimeOrder || kind == ErrorKind::kSequenceRepeat;
+}
+
+}  // namespace
+
 OrderEvidence::OrderEvidence(EventStream& events, const CheckOptions& options)
     : events_(events),
       is_order_assumed_(options.assume_order),
@@ -35,7 +44,7 @@ std::optional<StreamError> OrderEvidence::ReadOnWhileTotal() {
   while ((trace.is_total() || IsOneOrder()) && !(watermark_ && watermark_->is_passed())) {
     if (events_.NextAsWritten() == nullptr) {
       const std::optional<StreamError>& error = events_.error();
-      return error && error->cause && error->cause->kind == trace::ErrorKind::kMissingCause ? error : std::nullopt;
+      return error && error->cause && LeavesOrderUnknown(error->cause->kind) ? error : std::nullopt;
     }
     NoteEffects(events_.written());
   }

@@ -14,10 +14,32 @@ namespace kelpie::driver {
 
 namespace {
 
+// The nodes of a finished trace. A file of several nodes may have one that its header does not list, in any line.
+class NodeSurvey {
+ public:
+  NodeSurvey(const EventStream& events, const CheckOptions& options) : events_(events), options_(options) {}
+
+  void AddNodes(bool is_nodeless, std::set<std::string>& nodes) {
+    // Only under a mapping may lines with and without a node share a file.
+    if (options_.follow || events_.merged().is_as_written() || (is_nodeless && options_.maps.empty())) return;
+    if (!std::exchange(is_done_, true)) {
+      EventStream all = events_.Rewind();
+      while (const trace::Event* event = all.NextAsWritten()) nodes_.insert(event->id.node);
+    }
+    nodes.insert(nodes_.begin(), nodes_.end());
+  }
+
+ private:
+  const EventStream& events_;
+  const CheckOptions& options_;
+  bool is_done_ = false;
+  std::set<std::string> nodes_;
+};
+
 // Which nodes may still say something.
 class OpenNodes {
  public:
-  explicit OpenNodes(const trace::order::MergedTrace& trace) : trace_(trace) {}
+  OpenNodes(const trace::order::MergedTrace& trace, NodeSurvey& survey) : trace_(trace), survey_(survey) {}
 
   void Note(const trace::Event& event) {
     Said& said = said_[event.id.node];
@@ -31,13 +53,14 @@ class OpenNodes {
     std::set<std::string> nodes(trace_.header().nodes.begin(), trace_.header().nodes.end());
     std::map<std::string, std::uint64_t> last;  // incarnation, by node
     bool is_any_mixed = false;
+    const bool is_nodeless = trace_.files().size() == 1 && said_.contains("");
     for (const trace::order::FileFacts& file : trace_.files()) {
       const std::string& node = file.header.node;
-      const bool is_nodeless = trace_.files().size() == 1 && said_.contains("");
       if (node.empty() && file.header.nodes.empty() && !is_nodeless) return std::nullopt;
       is_any_mixed = is_any_mixed || node.empty();
       if (!node.empty()) last[node] = std::max(last[node], file.header.incarnation);
     }
+    if (is_any_mixed) survey_.AddNodes(is_nodeless, nodes);
     for (const auto& [node, incarnation] : last) nodes.insert(node);
     for (const auto& [node, said] : said_) nodes.insert(node);
     for (const auto& [node, said] : said_) {
@@ -53,6 +76,7 @@ class OpenNodes {
     bool is_over = false;
   };
   const trace::order::MergedTrace& trace_;
+  NodeSurvey& survey_;
   std::map<std::string, Said> said_;
 };
 
@@ -87,7 +111,8 @@ bool FeedMapped(trace::Event& event, const EventStream& events, SpecSide& side, 
 }
 
 // Feeds events until the trace ends, or until the pass needs no more.
-refine::ReadEnd FeedAll(EventStream& events, const CheckOptions& options, SpecSide& side, refine::OrderPass& pass) {
+refine::ReadEnd FeedAll(EventStream& events, const CheckOptions& options, NodeSurvey& survey, SpecSide& side,
+                        refine::OrderPass& pass) {
   if (!events.is_open()) return refine::ReadEnd::kFailed;
   side.mapping_error.reset();
   side.erred_at = {};
@@ -95,7 +120,7 @@ refine::ReadEnd FeedAll(EventStream& events, const CheckOptions& options, SpecSi
     side.mapper->Rewind();
     pass.set_read_operation(OperationReader(side));
   }
-  OpenNodes open(events.merged());
+  OpenNodes open(events.merged(), survey);
   pass.set_open_nodes([&] { return open.Get(); });
   while (trace::Event* const event = events.Next()) {
     open.Note(events.written().event);
@@ -125,11 +150,16 @@ bool SearchOrders(const EventStream& first_pass, const CheckOptions& options, re
                            side.search.budget,  side.search.eval,             side.search.guards};
   setup.budget.orders.is_order_assumed = options.assume_order;
   setup.budget.orders.is_still_written = options.follow;
+  if (options.windows.events > 0) setup.window = options.windows.events;
+  if (options.windows.fault == trace::order::PlantedFault::kForgetsOldEdges)
+    setup.overlooked = refine::OverlookedDependence::kOldEdges;
+  setup.is_audited = options.windows.is_audited;
+  NodeSurvey survey(first_pass, options);
   std::optional<StreamError> error;
   refine::EventReference last;  // that was read
   const refine::ReadTrace read = [&](refine::OrderPass& pass) {
     EventStream events = first_pass.Rewind();
-    const refine::ReadEnd end = FeedAll(events, options, side, pass);
+    const refine::ReadEnd end = FeedAll(events, options, survey, side, pass);
     error = events.error();
     last = events.where();
     return end;

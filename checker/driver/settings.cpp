@@ -39,6 +39,13 @@ trace::order::MergeOptions MergeOptionsOf(const CheckOptions& options) {
   reading.adds_lost_nodes = reading.lanes.reader.salvage = options.salvage;
   // What was cut out of a longer trace begins at any seq, and names causes that were cut off.
   reading.allow_missing_causes = reading.lanes.reader.any_first_seq = options.budget.start.has_value();
+  reading.lanes.fault = options.windows.fault;
+  reading.is_audited = options.windows.is_audited;
+  if (const std::size_t events = options.windows.events; events > 0) {
+    reading.shared_window = reading.versioned_after = reading.undecided_window = events;
+    reading.lanes.surveyed_after = reading.lanes.time_window_lines = reading.lanes.cursor_after = events;
+    reading.lanes.reader.buffer_bytes = 64 * events;
+  }
   return reading;
 }
 

@@ -4,9 +4,11 @@
 #include <chrono>
 #include <utility>
 
+#include "checker/base/assert.h"
 #include "checker/driver/canonical_pass.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/trace_input.h"
+#include "checker/refine/verdict_builder.h"
 
 namespace kelpie::driver {
 
@@ -22,6 +24,19 @@ struct Attempt {
   bool has_new_files = false;         // a followed run has gained files, without which its verdict is not certain
   bool is_reordered_by_node = false;  // only the field `node` of a file without a header allowed another order
 };
+
+// The merge has compared its events with the readers' records, and each reader its records with the bytes of its file.
+void AccountForInput(const EventStream& events, CheckCase& c) {
+  if (const std::optional<StreamError>& error = events.error())
+    return refine::VerdictBuilder::RejectInput(c.result, error->bad, error->where);
+  KELPIE_ASSERT(c.result.event_count + c.result.ignored_count == events.merged().event_count(),
+                "each event of a trace that conforms was checked or ignored");
+  trace::file::InputCounts& counts = c.input.emplace();
+  for (const trace::order::FileFacts& file : events.merged().files()) {
+    KELPIE_ASSERT(file.is_read_to_end, "a trace that conforms was read to its end");
+    counts += file.counts;
+  }
+}
 
 Attempt CheckOnce(TraceInput& input) {
   const auto begin = std::chrono::steady_clock::now();
@@ -43,9 +58,17 @@ Attempt CheckOnce(TraceInput& input) {
   // that a field was the log's own all along.
   const bool may_disown =
       pass.has_run() && !options.maps.empty() && is_plain_log && input.is_complete_file() && !os::Interrupt::is_met();
-  if (may_disown || (!options.follow && options.at == 0 && std::ranges::any_of(attempt.cases, Conforms)))
-    events->SkipToEnd();
-  for (CheckCase& c : attempt.cases) AddReadWarnings(trace.Warnings(), c.result);
+  const bool is_whole = !options.follow && options.at == 0 && std::ranges::any_of(attempt.cases, Conforms);
+  // Any verdict may rest on an order that an event near the end of a file overturns.
+  const bool may_be_late = pass.has_run() && trace.may_have_late_events() && input.is_complete_file();
+  if (may_disown || is_whole || (may_be_late && !os::Interrupt::is_met())) events->SkipToEnd();
+  const trace::Doubts doubts = trace.Warnings();
+  for (CheckCase& c : attempt.cases) {
+    AddReadWarnings(doubts, c.result);
+    WithdrawViolationIfMisordered(c.result);
+    if (!c.result.bad_input) WarnOfUnrecordedEvents(*events, options.budget.start.has_value(), c.result);
+    if (is_whole && Conforms(c) && options.windows.is_audited) AccountForInput(*events, c);
+  }
   attempt.is_reordered_by_node = pass.has_left_file_order() && is_plain_log && trace.files().size() == 1 &&
                                  !trace.is_total() && options.order == LineOrder::kDefault;
   return attempt;
@@ -53,8 +76,11 @@ Attempt CheckOnce(TraceInput& input) {
 
 Attempt CheckWithRestarts(TraceInput& input) {
   input.AllowEarlyNarrowing();
+  input.AllowWindowedMerge();
   Attempt attempt = CheckOnce(input);
-  while (input.LearnedOwnField() || attempt.has_new_files || input.NeedsAllStates(attempt.cases)) attempt = CheckOnce(input);
+  while (input.LearnedOwnField() || input.FoundScattered() || attempt.has_new_files ||
+         input.NeedsAllStates(attempt.cases))
+    attempt = CheckOnce(input);
   for (CheckCase& c : attempt.cases) c.reading = std::make_shared<const trace::order::MergeOptions>(input.reading());
   return attempt;
 }

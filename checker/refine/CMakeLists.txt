@@ -14,6 +14,6 @@ kelpie_room(checker/refine
     explain/trial_steps.cpp explain/writers.cpp
     order/access_index.cpp order/all_orders.cpp order/factored_frontier.cpp order/footprint.cpp order/item_reader.cpp
     order/order_check.cpp order/order_items.cpp order/order_search.cpp order/order_split.cpp order/order_walk.cpp
-    order/part_search.cpp order/refuter.cpp
+    order/part_search.cpp order/refuter.cpp order/walk_audit.cpp
     solver/guards.cpp solver/known_places.cpp solver/symbolic_frontier.cpp
   DEPENDS checker/observe checker/liveness checker/symbolic trace/order)

@@ -451,6 +451,36 @@ Json BasisToJson(const CheckCase& c) {
               {"text", lines}};
 }
 
+Json DoubtsToJson(const trace::Doubts& doubts) {
+  Json list = Json::array();
+  for (const trace::Doubt& doubt : doubts) {
+    list.push_back({{"code", doubt.code},
+                    {"file", TextOrNull(doubt.place.file)},
+                    {"line", doubt.place.line > 0 ? Json(doubt.place.line) : Json(nullptr)},
+                    {"message", doubt.message},
+                    {"hint", doubt.cure},
+                    {"fails_strict", !doubt.is_note}});
+  }
+  return list;
+}
+
+Json InputToJson(const CheckCase& c) {
+  if (!c.input) return nullptr;
+  const refine::CheckResult& r = c.result;
+  std::uint64_t declared = 0;
+  for (const observe::IgnoredLines& lines : c.ignored) declared += lines.declared_count;
+  return Json{{"bytes", c.input->bytes},
+              {"record_bytes", c.input->record_bytes},
+              {"blank_bytes", c.input->blank_bytes},
+              {"framing_bytes", c.input->framing_bytes},
+              {"skipped_bytes", c.input->skipped_bytes},
+              {"records", c.input->records},
+              {"events", r.event_count + r.ignored_count},
+              {"checked", r.event_count},
+              {"ignored_by_declaration", declared},
+              {"ignored_otherwise", r.ignored_count - declared}};
+}
+
 Json CaseToJson(const CheckCase& c) {
   const refine::CheckResult& r = c.result;
   Json cut = Json::object();
@@ -511,6 +541,8 @@ Json CaseToJson(const CheckCase& c) {
               {"digest_match", r.digest_match ? Json(*r.digest_match) : Json(nullptr)},
               {"seconds", c.seconds},
               {"diagnostics", std::move(diagnostics)},
+              {"input", InputToJson(c)},
+              {"doubts", DoubtsToJson(r.doubts)},
               {"stuck", std::move(stuck)},
               {"name", TextOrNull(c.name)},
               {"spec_file", TextOrNull(c.spec_file)},

@@ -12,6 +12,7 @@
 #include "checker/report/story.h"
 #include "checker/symbolic/solver_types.h"
 #include "tla/source/diagnostic.h"
+#include "trace/file/input_counts.h"
 #include "trace/file/read_warning.h"
 
 namespace kelpie::trace::order {
@@ -49,6 +50,7 @@ struct CheckCase {
   std::vector<StuckEvent> stuck;                   // of the other nodes, if nothing says which one had to go first
   std::string name;                                // of the check in the project file; empty: there is none
   std::size_t position = 0;                        // of the trace in the call, or among those of all shards; from 1
+  std::optional<trace::file::InputCounts> input;   // of a pass of a finished trace: the sums over its files
 };
 
 // The frontier of a check with --at.

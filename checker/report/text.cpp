@@ -1,6 +1,7 @@
 #include "checker/report/text.h"
 
 #include <algorithm>
+#include <set>
 
 #include "checker/liveness/progress.h"
 #include "checker/refine/coverage/sensitivity.h"
@@ -319,6 +320,12 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
     out += "  note: " + name + " never had a true antecedent; it says nothing about this trace\n";
   }
   for (const std::string& warning : r.warnings) out += "  warning: " + PrintableLine(warning) + "\n";
+  if (!r.limit || !(r.limit->is(refine::LimitKind::kStrict) || r.limit->is(refine::LimitKind::kStrictDoubts))) return;
+  std::set<std::string> codes;
+  for (const trace::Doubt& doubt : r.doubts) {
+    if (!doubt.is_note && codes.insert(doubt.code).second)
+      out.append("  to resolve ").append(doubt.code).append(": ").append(doubt.cure).append("\n");
+  }
 }
 
 void WriteBadInput(const CheckCase& c, std::string& out) {

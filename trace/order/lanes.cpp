@@ -28,6 +28,7 @@ void NoteEnd(const file::TraceReader& reader, FileFacts& facts) {
   facts.damage = reader.damage();
   facts.damage_count = reader.damage_count();
   facts.dropped_bytes = reader.dropped_bytes();
+  facts.counts = reader.counts();
   facts.warnings = reader.Warnings();
 }
 
@@ -46,10 +47,12 @@ Result<Lanes> Lanes::Open(const std::vector<std::string>& paths, const LaneOptio
   std::set<std::string> read;
   file::ReadWarnings of_parts;
   for (const std::string& path : paths) {
-    Result<file::Logs> logs = file::ListLogs(path, options.reader);
+    Result<file::Logs> logs = file::ListLogs(path, lanes.options_.reader);
     if (!logs.ok()) return logs.TakeError();
     of_parts.insert(of_parts.end(), logs->warnings.begin(), logs->warnings.end());
-    for (const file::Log& log : logs->all) {
+    for (file::Log& log : logs->all) {
+      std::vector<std::string>& later_parts = log.options.log.later_parts;
+      if (options.fault == PlantedFault::kSwapsParts && !later_parts.empty()) std::swap(log.path, later_parts.back());
       Status added = lanes.AddFile(log.path, log.options.log);
       if (!added.ok()) return added.TakeError();
       read.insert(log.path);
@@ -139,6 +142,7 @@ Status Lanes::AddLostNode(const std::string& node, std::size_t listed_by) {
   file::LocatedEvent lost{.file = facts_[listed_by].path};
   lost.event.id = {.node = node, .incarnation = 1, .seq = 1};
   lost.event.kind = EventKind::kLost;
+  ++lost_node_count_;
   return Buffer(LaneOf(node), listed_by, std::make_unique<file::LocatedEvent>(std::move(lost)));
 }
 
@@ -179,7 +183,15 @@ bool Lanes::WasPopped(std::size_t lane, Position position) const {
   return position.second >= entry->second.first && position.second <= entry->second.second;
 }
 
-bool Lanes::CanRead(std::size_t lane) const { return lanes_[lane].own_index < lanes_[lane].own_files.size(); }
+bool Lanes::CanRead(std::size_t lane) const {
+  return lanes_[lane].own_index < lanes_[lane].own_files.size() || lanes_[lane].cursor != nullptr;
+}
+
+std::uint64_t Lanes::CountEvents() const {
+  std::uint64_t count = lost_node_count_ + (by_time_ ? by_time_->return_count() : 0);
+  for (const FileFacts& facts : facts_) count += facts.event_count;
+  return count;
+}
 
 Result<bool> Lanes::NextOf(std::size_t file, file::LocatedEvent& out) {
   Source& source = sources_[file];
@@ -194,6 +206,7 @@ Result<bool> Lanes::NextOf(std::size_t file, file::LocatedEvent& out) {
   if (!next.ok()) return next;
   if (*next) {
     facts.event_count = source.reader->event_count();
+    if (options_.fault == PlantedFault::kDropsRecords && facts.event_count % 5 == 0) return NextOf(file, out);
     if (out.has_plain_clock || out.counter || out.is_sorted_by_time) [[unlikely]] {
       const bool is_as_written = options_.is_file_order && (sources_.size() == 1 || !out.has_plain_clock);
       if (is_as_written) out.event.vclock.clear();
@@ -207,6 +220,13 @@ Result<bool> Lanes::NextOf(std::size_t file, file::LocatedEvent& out) {
 }
 
 Result<bool> Lanes::Read(std::size_t lane) {
+  if (std::unique_ptr<NodeCursor>& cursor = lanes_[lane].cursor) [[unlikely]] {
+    auto event = TakeSpare();
+    Status status = cursor->Next(*event);
+    if (!cursor->has_more()) cursor.reset();
+    if (status.ok()) status = Buffer(lane, lanes_[lane].cursor_file, std::move(event));
+    return status.ok() ? Result<bool>(true) : status.TakeError();
+  }
   while (CanRead(lane)) {
     const std::size_t file = lanes_[lane].own_files[lanes_[lane].own_index];
     auto event = TakeSpare();
@@ -255,7 +275,49 @@ Status Lanes::ReadShared(std::size_t file) {
   last_lane_ = LaneOf(node);
   if (source.read_count++ == 0) source.first_lane = last_lane_;
   if (last_lane_ != source.first_lane) source.has_several_nodes = true;
+  if (is_splitting_) [[unlikely]] {
+    Result<bool> is_left = LeaveToCursor(last_lane_, file, event->event.id);
+    if (!is_left.ok()) return is_left.TakeError();
+    if (*is_left) return Status();
+  }
   return Buffer(last_lane_, file, std::move(event));
+}
+
+Status Lanes::SplitByNode() {
+  options_.buffered_events_max = std::max(options_.buffered_events_max, options_.sorted_events_max);
+  is_splitting_ = true;
+  Status status;
+  while (status.ok() && !unread_shared_.empty() && !unsorted_ && !by_time_ && !clocks_)
+    status = ReadShared(unread_shared_.front());
+  is_splitting_ = false;
+  return status;
+}
+
+Result<bool> Lanes::LeaveToCursor(std::size_t lane, std::size_t file, const EventId& id) {
+  constexpr std::size_t kCursorsMax = 64;  // each one parses its file once more
+  Lane& own = lanes_[lane];
+  if (own.cursor && own.cursor_file == file) {
+    own.cursor->Count();
+    return true;
+  }
+  // Only the buffer sorts the events of a node that is in several files.
+  while (CanRead(lane)) {
+    Result<bool> read = Read(lane);
+    if (!read.ok()) return read;
+  }
+  if (own.buffer.size() < options_.cursor_after || cursor_count_ == kCursorsMax || unsorted_ ||
+      id < own.buffer.back().located->event.id || file::IsReadOnce(facts_[file].path)) {
+    return false;
+  }
+  file::ReaderOptions options = options_.reader;
+  options.log = sources_[file].log;
+  options.wait = nullptr;
+  const auto open = [path = facts_[file].path, options] { return file::TraceReader::Open(path, options); };
+  own.cursor = std::make_unique<NodeCursor>(open, id, options_.is_file_order);
+  own.cursor->Count();
+  own.cursor_file = file;
+  ++cursor_count_;
+  return true;
 }
 
 Status Lanes::CheckNodeForm(Source& source, const file::LocatedEvent& located) const {
@@ -368,7 +430,7 @@ Status Lanes::Sort(bool is_ordered_by_time) {
   if (options_.reader.wait) return refuse(ErrorKind::kMixedForms, "the trace is still being written");
   std::vector<Held> all;
   for (Lane& lane : lanes_) {
-    if (!lane.popped.empty()) return refuse(ErrorKind::kMixedForms, "the earlier lines have neither");
+    if (!lane.popped.empty() || lane.cursor) return refuse(ErrorKind::kMixedForms, "the earlier lines have neither");
     std::move(lane.buffer.begin(), lane.buffer.end(), std::back_inserter(all));
     lane.buffer.clear();
   }
@@ -413,6 +475,7 @@ Status Lanes::SortByTime(std::vector<Held> first_lines) {
   }
   by_time_ = std::make_unique<TimeSort>(
       std::move(openers), TimeSort::Options{.clock_error = options_.reader.envelope->clock_error_ns.value_or(0),
+                                            .window_lines = options_.time_window_lines,
                                             .held_lines_max = options_.sorted_events_max});
   Status status;
   for (std::size_t i = 0; i < first_lines.size() && status.ok(); ++i)

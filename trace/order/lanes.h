@@ -23,7 +23,9 @@
 #include <vector>
 
 #include "trace/file/trace_reader.h"
+#include "trace/order/node_cursor.h"
 #include "trace/order/plain_clocks.h"
+#include "trace/order/planted_fault.h"
 #include "trace/order/time_sort.h"
 #include "trace/value/event.h"
 #include "trace/value/result.h"
@@ -41,6 +43,9 @@ struct LaneOptions {
   std::size_t sorted_events_max = 2'000'000;
   // A longer run with plain vector clocks or counters is read twice instead, if each node's lines are in order.
   std::size_t surveyed_after = 4'096;
+  std::size_t time_window_lines = TimeSort::Options().window_lines;
+  std::size_t cursor_after = 1'024;  // events of a node that SplitByNode holds, before it opens a cursor for the others
+  PlantedFault fault = PlantedFault::kNone;
 };
 
 // What is known of one file of the run.
@@ -57,6 +62,7 @@ struct FileFacts {
   std::uint64_t damage_count = 0;
   std::uint64_t dropped_bytes = 0;
   file::ReadWarnings warnings;  // once read to its end
+  file::InputCounts counts;     // likewise
 };
 
 // Copies into `facts` what a reader knows at the end of its file.
@@ -109,6 +115,9 @@ class Lanes {
   // Shared files that are not at their end, and how to read one event of one.
   [[nodiscard]] const std::vector<std::size_t>& unread_shared() const { return unread_shared_; }
   [[nodiscard]] Status ReadShared(std::size_t file);
+  // Reads the shared files to their ends, or until needs_sorting(). The lanes of the busiest nodes then read their
+  // events again as from files of their own, and all other events are buffered.
+  [[nodiscard]] Status SplitByNode();
   // How many events of a shared file are buffered.
   [[nodiscard]] std::size_t BufferedOf(std::size_t file) const { return sources_[file].buffered; }
   // Whether its events name no node, so that its order is the file's own.
@@ -119,6 +128,9 @@ class Lanes {
   // Objects that every event of that file named in its versions, so far.
   [[nodiscard]] const std::vector<std::string>& CommonObjects(std::size_t file) const { return sources_[file].common; }
 
+  // The events that the files have given so far, and those that were made up: returns, and losses of whole nodes.
+  [[nodiscard]] std::uint64_t CountEvents() const;
+
   // The lane of the event that was buffered last.
   [[nodiscard]] std::size_t last_lane() const { return last_lane_; }
 
@@ -128,6 +140,7 @@ class Lanes {
   // Lines with a start come from a TimeSort instead, as if file 0 were shared and had them all.
   // Every buffered event is buffered anew. Fails if an event was popped. Requires: needs_sorting().
   [[nodiscard]] Status Sort(bool is_ordered_by_time);
+  [[nodiscard]] bool is_sorted_by_time() const { return by_time_ != nullptr; }
   // Whether the head's vector clock still holds plain counters. Requires: Head(lane) != nullptr.
   [[nodiscard]] bool HasPlainClock(std::size_t lane) const { return lanes_[lane].buffer.front().has_plain_clock; }
   // PlainClocks::Translate for that head.
@@ -144,6 +157,8 @@ class Lanes {
     std::string node;
     std::vector<std::size_t> own_files;  // by incarnation
     std::size_t own_index = 0;
+    std::unique_ptr<NodeCursor> cursor;  // instead of own files
+    std::size_t cursor_file = 0;
     std::deque<Held> buffer;
     Position done = {0, 0};
     std::map<std::uint64_t, std::pair<std::uint64_t, std::uint64_t>> popped;  // incarnation -> first, last seq
@@ -163,6 +178,7 @@ class Lanes {
 
   Lanes(std::vector<std::string> paths, const LaneOptions& options) : paths_(std::move(paths)), options_(options) {
     options_.reader.allows_plain_clocks = true;
+    options_.reader.is_file_order = options.is_file_order;
   }
   // Of a run that is still written: files that have come since, of processes that were started again.
   [[nodiscard]] Status AddNewFiles();
@@ -171,6 +187,8 @@ class Lanes {
   [[nodiscard]] Status SortOwnFiles();
   [[nodiscard]] Status SortByTime(std::vector<Held> first_lines);
   [[nodiscard]] Status ReadByTime();
+  // While splitting: whether the lane's cursor will read this event of a shared file again.
+  [[nodiscard]] Result<bool> LeaveToCursor(std::size_t lane, std::size_t file, const EventId& id);
   std::size_t LaneOf(const std::string& node);
   // The next event of a file, with its facts kept up; false at its end.
   [[nodiscard]] Result<bool> NextOf(std::size_t file, file::LocatedEvent& out);
@@ -198,6 +216,9 @@ class Lanes {
   std::vector<std::unique_ptr<file::LocatedEvent>> spares_;
   std::size_t buffered_ = 0;
   std::size_t last_lane_ = 0;
+  std::size_t lost_node_count_ = 0;
+  std::size_t cursor_count_ = 0;
+  bool is_splitting_ = false;
   std::optional<Place> unsorted_;  // the event that needs sorting
   std::unique_ptr<TimeSort> by_time_;
   std::optional<PlainClocks> clocks_;  // of a run that turned out to need no sorting

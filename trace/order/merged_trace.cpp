@@ -9,8 +9,10 @@
 #include "trace/file/run.h"
 #include "trace/order/happens_before.h"
 #include "trace/order/log_order.h"
+#include "trace/order/order_audit.h"
 #include "trace/order/read_ahead.h"
 #include "trace/order/run_header.h"
+#include "trace/order/time_ties.h"
 #include "trace/value/event_names.h"
 
 namespace kelpie::trace::order {
@@ -38,6 +40,11 @@ class MergedTrace::Impl final : public ReadAhead::Source {
   Result<file::LocatedEvent*> Next() {
     if (failure_) return Error(*failure_);
     Result<file::LocatedEvent*> next = is_as_written_ ? NextAsWritten() : FindNext();
+    if (next.ok() && options_.is_audited) {
+      Status audited = *next != nullptr ? Audit(**next) : CheckCount();
+      if (!audited.ok()) next = audited.TakeError();
+    }
+    if (!next.ok() && MayComeOfWindow(next.error())) options_.is_scattered->store(true);
     if (options_.lanes.reader.envelope && next.ok() && *next != nullptr) {
       Status paired = operations_.Pair(**next);
       if (!paired.ok()) next = paired.TakeError();
@@ -54,7 +61,13 @@ class MergedTrace::Impl final : public ReadAhead::Source {
   [[nodiscard]] MergeCounts counts() const override {
     return {order_.event_count() + written_count_, order_.unordered_pairs(), order_.missing_causes(), buffered_peak_};
   }
-  [[nodiscard]] file::ReadWarnings Warnings() const override { return lanes_.Warnings(); }
+  [[nodiscard]] file::ReadWarnings Warnings() const override {
+    Doubts doubts = lanes_.Warnings();
+    if (std::optional<Doubt> ties = has_ended_ ? ties_.Finish() : std::nullopt) doubts.push_back(std::move(*ties));
+    return doubts;
+  }
+
+  [[nodiscard]] bool has_window() const { return has_outrun_reading_; }
 
   std::vector<std::string> paths_;
   Header header_;
@@ -69,6 +82,8 @@ class MergedTrace::Impl final : public ReadAhead::Source {
   bool may_start_thread_ = options_.thread_after > 0;
   std::vector<FileFacts> files_before_thread_;
   std::uint64_t last_offset_ = 0;  // of the last event in its file
+  bool is_by_node_ = options_.is_scattered && *options_.is_scattered;
+  bool needs_trial_ = false;  // to find out whether the run is scattered
 
  private:
   // What is known about the head of a lane, so that it is judged anew only when that changed.
@@ -77,6 +92,39 @@ class MergedTrace::Impl final : public ReadAhead::Source {
     bool is_judged = false;
     Judgement judgement;
   };
+
+  // The order of a file that is read as written outranks its clocks and causes.
+  Status Audit(const file::LocatedEvent& located) {
+    if (is_as_written_) return Status();
+    if (header_.clock_error_ns) ties_.Note(located);
+    audit_.Describe(located.event, stamp_);
+    const std::optional<OrderAudit::Fault> fault = audit_.Take(stamp_);
+    if (!fault) return Status();
+    return Error{.kind = ErrorKind::kTimeOrder,
+                 .place = PlaceOf(located),
+                 .message = std::string("this event stands too far after ") + OrderAudit::RivalText(*fault) +
+                            " to be put in its place in one reading",
+                 .found = ToText(located.event.id),
+                 .hint = "write the trace to a file first, or give each node a file of its own"};
+  }
+
+  Status CheckCount() {
+    has_ended_ = true;
+    if (lanes_.CountEvents() == counts().event_count) return Status();
+    return Error{.kind = ErrorKind::kCannotRead,
+                 .place = {.file = lanes_.files().front().path},
+                 .message = "the events that were read and those that were merged do not add up",
+                 .found = std::to_string(counts().event_count) + " merged events",
+                 .expected = std::to_string(lanes_.CountEvents()),
+                 .hint = "if the files changed during the check, check a copy of them"};
+  }
+
+  [[nodiscard]] bool MayComeOfWindow(const Error& error) const {
+    const bool is_of_order = ClassOf(error.kind) == ErrorClass::kOrder && error.kind != ErrorKind::kMissingCause;
+    const bool is_windowed = has_outrun_reading_ && !is_by_node_ && options_.lanes.fault != PlantedFault::kKeepsWindow;
+    return options_.is_scattered && !is_as_written_ &&
+           ((is_of_order && is_windowed) || (error.kind == ErrorKind::kTooManyBuffered && !lanes_.needs_sorting()));
+  }
 
   Result<file::LocatedEvent*> NextAsWritten() {
     Status read = lanes_.unread_shared().empty() ? Status() : lanes_.ReadShared(0);
@@ -89,7 +137,8 @@ class MergedTrace::Impl final : public ReadAhead::Source {
 
   Result<file::LocatedEvent*> FindNext() {
     while (true) {
-      Status filled = lanes_.FillHeads();
+      Status filled = is_by_node_ && !lanes_.unread_shared().empty() ? lanes_.SplitByNode() : Status();
+      if (filled.ok()) filled = lanes_.FillHeads();
       if (filled.ok() && lanes_.needs_sorting()) {
         heads_.clear();
         buffered_ = 0;
@@ -205,6 +254,7 @@ class MergedTrace::Impl final : public ReadAhead::Source {
   }
 
   Result<file::LocatedEvent*> Take(std::size_t lane) {
+    has_outrun_reading_ |= !lanes_.unread_shared().empty() && !lanes_.is_sorted_by_time();
     file::LocatedEvent& out = lanes_.Pop(lane);
     heads_[lane].is_judged = false;
     --buffered_;
@@ -244,6 +294,11 @@ class MergedTrace::Impl final : public ReadAhead::Source {
   std::vector<HeadState> heads_;
   OperationPairs operations_;
   std::unique_ptr<Error> failure_;
+  OrderAudit audit_{header_.clock_error_ns};
+  OrderAudit::Stamp stamp_;
+  TimeTies ties_;
+  bool has_outrun_reading_ = false;  // an event was given out before the shared files had ended
+  bool has_ended_ = false;
 };
 
 namespace {
@@ -297,7 +352,25 @@ Result<MergedTrace> MergedTrace::Open(const std::vector<std::string>& paths, con
   }
   trace.impl_->is_as_written_ =
       options.lanes.is_file_order && trace.files().size() == 1 && trace.impl_->lanes_.size() == 0;
+  trace.impl_->needs_trial_ = !options.is_scattered && trace.may_have_late_events();
   return trace;
+}
+
+bool MergedTrace::may_have_late_events() const {
+  const auto is_shared = [](const FileFacts& file) { return file.header.node.empty(); };
+  return header().clock_error_ns && !is_as_written() && std::ranges::any_of(files(), is_shared);
+}
+
+bool MergedTrace::FindScattered() const {
+  MergeOptions options = impl_->options_;
+  const auto is_read_once = [](const FileFacts& facts) { return file::IsReadOnce(facts.path); };
+  if (options.lanes.reader.wait || std::ranges::any_of(files(), is_read_once)) return false;
+  options.is_scattered = std::make_shared<std::atomic<bool>>(false);
+  Result<MergedTrace> trial = Open(impl_->paths_, options);
+  // Nothing is late once the shared files are buffered or sorted.
+  while (trial.ok() && trial->impl_->NextOrNull() != nullptr && trial->impl_->has_window()) {
+  }
+  return *options.is_scattered;
 }
 
 std::vector<std::pair<std::string, std::size_t>> MergedTrace::MissingNodes() const {
@@ -324,6 +397,10 @@ std::vector<std::pair<std::string, std::size_t>> MergedTrace::MissingNodes() con
 }
 
 Result<file::LocatedEvent*> MergedTrace::NextInPlace() {
+  if (!ahead_ && impl_->needs_trial_) [[unlikely]] {
+    impl_->needs_trial_ = false;
+    impl_->is_by_node_ = FindScattered();
+  }
   if (!ahead_ && impl_->may_start_thread_ && event_count() == impl_->options_.thread_after) StartThread();
   if (ahead_) {
     if (file::LocatedEvent* next = ahead_->Next()) return next;
@@ -376,6 +453,7 @@ file::ReadWarnings MergedTrace::Warnings() const {
   // Only reading again shows which of the warnings around the last event came before it.
   MergeOptions options = impl_->options_;
   options.thread_after = 0;
+  options.is_scattered = std::make_shared<std::atomic<bool>>(impl_->is_by_node_);
   Result<MergedTrace> again = Open(impl_->paths_, options);
   if (!again.ok()) return {};
   while (again->event_count() < event_count() && again->impl_->NextOrNull() != nullptr) {

@@ -19,9 +19,11 @@
 // (beyond undecided_window events only when no event is ready); and a file that names no node in
 // its header is read ahead by shared_window events, or by versioned_after when all of those name
 // one object's versions, or one node among several files. So in a longer file an event without any
-// order may be placed later than its time and node would have it, never against a cause.
+// order may be placed later than its time and node would have it, never against a cause. An OrderAudit
+// rejects an event that the window has missed, and the run is then merged node by node (`is_scattered`).
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -55,6 +57,11 @@ struct MergeOptions {
   // After so many events a second thread reads and merges, if the files are finished, are no pipes, and are read
   // without a mapping. It changes no result. 0: never.
   std::uint64_t thread_after = 0;
+  // Whether a file of several nodes needs more than a window, as `cat a.jsonl b.jsonl` does. A merge that finds so sets
+  // it and fails, and a merge that is opened afterwards reads the files node by node. Null: the caller cannot start
+  // over, so a long file that time orders is merged twice, the first time only to find that out.
+  std::shared_ptr<std::atomic<bool>> is_scattered;
+  bool is_audited = true;  // false only in tests of the audits
 };
 
 class MergedTrace {
@@ -93,6 +100,8 @@ class MergedTrace {
   [[nodiscard]] bool is_total() const { return unordered_pairs() == 0; }
   // The events of one file come in its order, because LaneOptions::is_file_order asks for that.
   [[nodiscard]] bool is_as_written() const;
+  // Only the end of the files shows that no unread event precedes those that were given out.
+  [[nodiscard]] bool may_have_late_events() const;
   [[nodiscard]] std::uint64_t event_count() const;
   [[nodiscard]] std::uint64_t missing_causes() const;
   // Most events that were buffered at a time.
@@ -102,6 +111,7 @@ class MergedTrace {
   class Impl;
   explicit MergedTrace(std::unique_ptr<Impl> impl);
   void StartThread();
+  [[nodiscard]] bool FindScattered() const;
   [[nodiscard]] MergeCounts counts() const;
 
   std::unique_ptr<Impl> impl_;

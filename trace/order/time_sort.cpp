@@ -151,6 +151,7 @@ TimeSort::Line TimeSort::TakeFirstLine() {
     Line result = std::make_unique<file::LocatedEvent>(*line);
     result->event.kind = EventKind::kReturn;
     result->event.hybrid_ns = end;
+    ++return_count_;
     returns_.emplace(std::tuple(end, nodes_[event.id.node].has_overlap, call_count_), std::move(result));
   }
   event.outcome.reset();

@@ -43,6 +43,8 @@ class TimeSort {
   // The events of each node are numbered from 1. On a node whose operations do not overlap, one that starts when
   // another ends follows it. Among lines without a node, times within `clock_error` order no two operations.
   [[nodiscard]] Result<Line> Next();
+  // The returns that were made so far, each of a line with an end.
+  [[nodiscard]] std::uint64_t return_count() const { return return_count_; }
   // The greatest number of lines that were in memory at once.
   [[nodiscard]] std::size_t held_peak() const { return held_peak_; }
 
@@ -99,6 +101,7 @@ class TimeSort {
   // By time, then by whether a call at the same time precedes them, then in the order of their calls.
   std::map<std::tuple<std::int64_t, bool, std::uint64_t>, Line> returns_;
   std::uint64_t call_count_ = 0;
+  std::uint64_t return_count_ = 0;
   std::size_t held_peak_ = 0;
   bool has_begun_ = false;
 };

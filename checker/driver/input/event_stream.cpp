@@ -64,9 +64,13 @@ const trace::order::MergedTrace& EventStream::merged() const {
 trace::file::LocatedEvent* EventStream::Read() {
   if (!merged_) return nullptr;
   const auto next = merged_->NextInPlace();
-  if (next.ok()) return *next;
-  error_ = ToStreamError(next.error());
-  return nullptr;
+  if (!next.ok()) {
+    error_ = ToStreamError(next.error());
+    return nullptr;
+  }
+  if (*next != nullptr && (*next)->event.kind == trace::EventKind::kLost && !first_loss_)
+    first_loss_ = trace::order::PlaceOf(**next);
+  return *next;
 }
 
 trace::Event* EventStream::Join(const trace::Event& member) {

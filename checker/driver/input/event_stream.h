@@ -56,6 +56,8 @@ class EventStream {
   [[nodiscard]] bool can_rewind() const;
   // Other events stand between those of a group of several nodes, so one order says too little about its step.
   [[nodiscard]] bool has_scattered_group() const { return groups_ && groups_->is_any_apart(); }
+  // The first event so far that stands for lost ones.
+  [[nodiscard]] const std::optional<trace::Place>& first_loss() const { return first_loss_; }
   // The header, the files, the warnings and the order of the events so far. Requires: is_open().
   [[nodiscard]] const trace::order::MergedTrace& merged() const;
 
@@ -72,6 +74,7 @@ class EventStream {
   trace::file::LocatedEvent* written_ = nullptr;
   refine::EventReference where_;
   std::optional<StreamError> error_;
+  std::optional<trace::Place> first_loss_;
   std::optional<observe::GroupJoiner> groups_;  // from the first group on
   trace::Event joined_;
   bool may_read_ahead_ = false;

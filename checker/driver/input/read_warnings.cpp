@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "checker/refine/verdict_builder.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -17,11 +18,25 @@ void AddReadWarnings(const trace::file::ReadWarnings& warnings, refine::CheckRes
   if (warnings.size() > 1) hint.append(", and " + std::to_string(warnings.size() - 1) + " more warnings: see --json");
 }
 
-void WarnOfMissingCauses(const trace::order::MergedTrace& trace, refine::CheckResult& result) {
-  if (trace.missing_causes() == 0) return;
-  result.AddDoubt({trace::DoubtKind::kMissingCause,
-                   std::to_string(trace.missing_causes()) +
-                       " times an event names an earlier one that no file holds: its node lost it"});
+void WithdrawViolationIfMisordered(refine::CheckResult& result) {
+  const auto doubt = std::ranges::find_if(result.doubts, [](const trace::Doubt& one) {
+    const auto kind = trace::FindDoubtKind(one.code);
+    return kind == trace::DoubtKind::kRunsBackwards || kind == trace::DoubtKind::kTimeGoesBack;
+  });
+  if (result.verdict != refine::Verdict::kViolates || !refine::DependsOnOrder(result) || doubt == result.doubts.end()) return;
+  refine::VerdictBuilder::HitLimit(result, {"orders", 0, std::string(doubt->cure), "the time stamps contradict the order of the lines"},
+                                   result.failed_at);
+}
+
+void WarnOfUnrecordedEvents(const EventStream& events, bool is_start_assumed, refine::CheckResult& result) {
+  if (const auto& place = events.first_loss())
+    result.AddDoubt({trace::DoubtKind::kLostEvents, *place, "events were lost here, and nothing shows what they did"});
+  const std::uint64_t missing_count = events.merged().missing_causes();
+  if (missing_count == 0) return;
+  const bool is_before_start = is_start_assumed && std::ranges::none_of(result.hidden, &refine::HiddenUse::is_lost);
+  result.AddDoubt(
+      {is_before_start ? trace::DoubtKind::kCauseBeforeStart : trace::DoubtKind::kMissingCause,
+       std::to_string(missing_count) + " times an event names an earlier one that no file holds: its node lost it"});
 }
 
 void ListUnreadDigest(const trace::Header& header, refine::CheckResult& result) {

@@ -3,16 +3,19 @@
 //   AddReadWarnings(trace.Warnings(), result);
 #pragma once
 
+#include "checker/driver/input/event_stream.h"
 #include "checker/refine/verdict.h"
 #include "trace/file/read_warning.h"
-#include "trace/order/merged_trace.h"
 
 namespace kelpie::driver {
 
 void AddReadWarnings(const trace::file::ReadWarnings& warnings, refine::CheckResult& result);
 
-// Events that others name as their cause and no file holds.
-void WarnOfMissingCauses(const trace::order::MergedTrace& trace, refine::CheckResult& result);
+// A violation that depends on the order of the lines is not proved if their time stamps contradict that order.
+void WithdrawViolationIfMisordered(refine::CheckResult& result);
+
+// Events that were lost, or that others name as their cause and no file holds. The check may invent steps for them.
+void WarnOfUnrecordedEvents(const EventStream& events, bool is_start_assumed, refine::CheckResult& result);
 
 // The digest of the specification in a header is not compared.
 void ListUnreadDigest(const trace::Header& header, refine::CheckResult& result);

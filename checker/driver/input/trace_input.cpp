@@ -40,6 +40,8 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
   sources_ = std::make_shared<tla::SourceMap>();
   reading_ = MergeOptionsOf(options_);
   reading_.lanes.reader.own_fields = own_fields_;
+  reading_.is_scattered = is_scattered_;
+  was_scattered_ = is_scattered_ && *is_scattered_;
   constexpr std::uint64_t kThreadAfter = 2'000;  // events; a shorter trace gains nothing
   if (os::CoreCount() >= 2 * options_.jobs) reading_.thread_after = kThreadAfter;
   own_field_count_ = own_fields_->count();
@@ -65,6 +67,10 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
 
 bool TraceInput::LearnedOwnField() {
   return std::exchange(own_field_count_, own_fields_->count()) < own_fields_->count() && is_complete_file();
+}
+
+bool TraceInput::FoundScattered() {
+  return is_scattered_ && *is_scattered_ && !was_scattered_ && !trace::file::IsReadOnce(path_);
 }
 
 bool TraceInput::NeedsAllStates(const std::vector<report::CheckCase>& cases) {

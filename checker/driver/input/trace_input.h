@@ -8,6 +8,7 @@
 // true, and the next stream reads that field as the log's own from the first line on.
 #pragma once
 
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -44,6 +45,10 @@ class TraceInput {
   void AllowEarlyNarrowing() { allows_early_narrowing_ = is_complete_file(); }
   // True once if states that were dropped early might decide one of the cases. Later checkers keep them.
   [[nodiscard]] bool NeedsAllStates(const std::vector<report::CheckCase>& cases);
+  // Lets the merge trust its window, which saves a reading. The caller has to check again if FoundScattered says so.
+  void AllowWindowedMerge() { is_scattered_ = std::make_shared<std::atomic<bool>>(false); }
+  // True once after a stream failed because its window was too small, if the trace can be read again.
+  [[nodiscard]] bool FoundScattered();
   // Takes over the log's own fields from another input of the same trace. Requires: Open was not called yet.
   void ShareOwnFields(const TraceInput& other) { own_fields_ = other.own_fields_; }
 
@@ -88,6 +93,8 @@ class TraceInput {
   Following* following_;
   std::shared_ptr<trace::file::OwnFields> own_fields_ = std::make_shared<trace::file::OwnFields>();
   std::size_t own_field_count_ = 0;  // when the trace was opened, or LearnedOwnField was last called
+  std::shared_ptr<std::atomic<bool>> is_scattered_;
+  bool was_scattered_ = false;  // when the trace was opened
   trace::order::MergeOptions reading_;
   std::shared_ptr<tla::SourceMap> sources_;
   std::optional<load::MappingFiles> mappings_;

@@ -45,6 +45,13 @@ std::uint64_t NextLook(std::uint64_t index, std::uint64_t rejected, bool is_stil
   return is_still_written ? index + 1 + behind / 4 + index / 64 : rejected + std::max(kFirst, 4 * behind);
 }
 
+// An item enters in the last quarter of one window and is walked in the next, so no item that is held is two windows
+// old.
+std::uint64_t EventsWithEdges(const OrderSetup& setup, std::uint64_t window) {
+  if (setup.overlooked == OverlookedDependence::kOldEdges) return 1;
+  return 2 * std::min({window, setup.budget.orders.events_max, UINT64_MAX / 4}) + 2;
+}
+
 }  // namespace
 
 OrderCheck::OrderCheck(const OrderSetup& setup, Options options)
@@ -53,8 +60,7 @@ OrderCheck::OrderCheck(const OrderSetup& setup, Options options)
       options_(options),
       search_stepper_(setup.program, setup.constants, OfSteps(budget_), setup.options, setup.guards),
       steps_(search_stepper_),
-      reader_(setup, search_stepper_.evaluator(), read_operation(),
-              std::min(options.window, budget_.orders.events_max)),
+      reader_(setup, search_stepper_.evaluator(), read_operation(), EventsWithEdges(setup, options.window)),
       walk_(setup, reader_.claimed_spec(), items_),
       verdict_(walk_.search().verdict()) {
   options_.window = std::min(options_.window, budget_.orders.events_max);
@@ -73,6 +79,7 @@ bool OrderCheck::Feed(const trace::Event& event, const EventReference& where, co
   if (verdict_.is_final()) return false;
   if (items_.all().size() - left_count_ >= options_.window && !Slide()) return false;
   added_.clear();
+  walk_.audit().Add(event, where.index);
   auto bad = reader_.Add(event, where, terms, group, added_);
   const bool is_of_operation = event.kind == trace::EventKind::kCall || event.kind == trace::EventKind::kReturn;
   walk_.search().NoteEvent(event, reader_.where(), is_of_operation);
@@ -332,6 +339,10 @@ CheckResult OrderCheck::Finish() {
   report.event_count = reader_.seen_count();
   report.ignored_count = reader_.ignored_count();
   walk_.Finish(cuts_);
+  if (verdict_.kind() == Verdict::kConforms && reader_.has_seen_step() && setup_.is_audited) {
+    if (const auto fault = walk_.audit().Finish())
+      throw Disagreement("the audit rejects the order that the search found: " + *fault);
+  }
   if (verdict_.kind() == Verdict::kViolates && report.explanations.empty()) DoubtLiveness();
   if (verdict_.kind() == Verdict::kViolates && !is_largest_ && !doubt_)
     verdict_.Warn(trace::DoubtKind::kIncompleteReport,

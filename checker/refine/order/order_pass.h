@@ -22,7 +22,15 @@
 namespace kelpie::refine {
 
 // Faults that tests plant in the reductions, to show that the oracle notices them.
-enum class OverlookedDependence : std::uint8_t { kNone, kJudged, kReads, kWrites, kLateRaces, kIndirectRaces };
+enum class OverlookedDependence : std::uint8_t {
+  kNone,
+  kJudged,
+  kReads,
+  kWrites,
+  kLateRaces,
+  kIndirectRaces,
+  kOldEdges
+};
 
 // In an order that the Refuter has found possible, an item comes before an earlier one. Both are ItemStamp::number.
 struct Overtaking {
@@ -45,6 +53,7 @@ struct OrderSetup {
   std::set<std::uint64_t> unanswered_calls = {};
   // Sorted by item. The search tries this order first, so a choice that shows only after many windows is right.
   std::vector<Overtaking> overtakings = {};
+  bool is_audited = true;  // false only in tests of the audits
 };
 
 class OrderPass {

@@ -9,6 +9,7 @@ OrderWalk::OrderWalk(const OrderSetup& setup, const std::string& claimed_spec, O
     : stepper_(setup.program, setup.constants, setup.budget, setup.options, setup.guards),
       search_(stepper_, claimed_spec),
       items_(items),
+      audit_(setup.header.clock_error_ns),
       follows_states_(setup.budget.strategy == Strategy::kDepthFirst) {}
 
 ItemId OrderWalk::FirstOpen(ItemId from) const {
@@ -71,7 +72,11 @@ void OrderWalk::WalkItem(const PlacedItem& placed) {
   if (!item.observation.is_seen && !item.is_effect) search_.NotePlace(item.where);
   if (item.is_lost) NoteLost(item);
   const Kind kind = item.is_lost ? Kind::kLost : item.is_effect ? Kind::kEffect : Kind::kEvent;
-  if (kind == Kind::kEvent) search_.NoteCut(item.where.id);
+  if (kind == Kind::kEvent) {
+    search_.NoteCut(item.where.id);
+    audit_.WalkEvent(item.where);
+  }
+  if (kind == Kind::kEffect) audit_.WalkEffect(item.where, item.is_optional);
   if (stepper_.budget().orders.keeps_order) order_.push_back({item.where, kind});
 }
 

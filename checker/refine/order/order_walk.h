@@ -12,6 +12,7 @@
 #include "checker/refine/frontier_search.h"
 #include "checker/refine/order/order_items.h"
 #include "checker/refine/order/order_search.h"
+#include "checker/refine/order/walk_audit.h"
 
 namespace kelpie::refine {
 
@@ -36,6 +37,8 @@ class OrderWalk {
   [[nodiscard]] const std::vector<bool>& is_done() const { return is_done_; }
   // The walk has only one of several states that the events allow.
   [[nodiscard]] bool is_narrowed() const { return is_narrowed_; }
+  // The caller adds the events.
+  [[nodiscard]] WalkAudit& audit() { return audit_; }
   [[nodiscard]] FrontierSearch& search() { return search_; }
   [[nodiscard]] const FrontierSearch& search() const { return search_; }
 
@@ -51,6 +54,7 @@ class OrderWalk {
   Stepper stepper_;
   FrontierSearch search_;
   OrderItems& items_;
+  WalkAudit audit_;
   bool follows_states_;  // it takes only the states that the search has found
   bool is_narrowed_ = false;
   std::vector<bool> is_done_;  // by item
