@@ -8,6 +8,7 @@
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/driver/order_pass.h"
+#include "checker/driver/sensitivity_orders.h"
 #include "checker/os/shell_quote.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/value/doubt_kind.h"
@@ -145,6 +146,7 @@ void CanonicalPass::Conclude(SpecSide& side) {
     has_searched_orders_ = true;
     has_seen_all_ = !os::Interrupt::is_met();
   }
+  if (result.orders || !order_.IsOneOrder()) SearchOrdersOfAlterations(events_, options_, side);
   AddRemarks(side);
 }
 

@@ -10,6 +10,7 @@
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/os/shell_quote.h"
 #include "checker/program/formula_parts.h"
+#include "checker/refine/coverage/alteration.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/file/json_write.h"
 #include "trace/value/doubt_kind.h"
@@ -91,6 +92,7 @@ void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& opt
   if (mapping) mapper = std::make_unique<EventMapper>(*mapping, bind);
   refine::Budget& budget = search.budget;
   budget.holds_unknown = !options.checkpoint.is_wanted();
+  if (budget.is_sensitivity_wanted) budget.alterations = std::make_shared<refine::Alterations>();
   // An action of another one of the run's specifications; that one has it is seen to where all are known.
   std::erase_if(budget.hidden.actions,
                 [&](const refine::HiddenAction& hidden) { return program.FindClaimable(hidden.name) == nullptr; });

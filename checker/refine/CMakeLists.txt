@@ -6,7 +6,7 @@ kelpie_room(checker/refine
     backtrack/adaptive_search.cpp backtrack/name_classes.cpp backtrack/name_uses.cpp backtrack/orbit_frontier.cpp
     backtrack/path_search.cpp backtrack/symmetry.cpp
     coverage/action_pairs.cpp coverage/antecedents.cpp coverage/condition_counts.cpp coverage/coverage_tracker.cpp
-    coverage/false_guards.cpp coverage/sensitivity.cpp coverage/termination.cpp coverage/vacuity.cpp
+    coverage/alteration.cpp coverage/false_guards.cpp coverage/sensitivity.cpp coverage/termination.cpp coverage/vacuity.cpp
     explain/branch_choice.cpp explain/field_changes.cpp explain/nearness.cpp explain/unapplied_claim.cpp
     explain/branching.cpp explain/clause.cpp explain/differences.cpp explain/explain_broken.cpp
     explain/explainer.cpp explain/history.cpp

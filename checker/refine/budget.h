@@ -28,6 +28,8 @@ enum class Strategy : std::uint8_t {
   kDepthFirst,  // from the first event on
 };
 
+struct Alterations;  // coverage/alteration.h
+
 struct Budget {
   Strategy strategy = Strategy::kFrontier;
   std::uint64_t small_frontier_max = 128;  // beyond it, Strategy::kAdaptive goes on depth first
@@ -48,7 +50,8 @@ struct Budget {
   std::optional<std::string> start;
   std::shared_ptr<const observe::LogStart> log_start;  // of a mapping with LogInit, in place of Init
   OrderBudget orders;
-  SearchProgress* progress = nullptr;  // null: nobody watches
+  SearchProgress* progress = nullptr;                  // null: nobody watches
+  std::shared_ptr<Alterations> alterations = nullptr;  // of --sensitivity; null: only their counts are wanted
 };
 
 }  // namespace kelpie::refine

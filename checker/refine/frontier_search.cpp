@@ -406,6 +406,7 @@ void FrontierSearch::Finish() {
   report.cut = cut_;
   coverage_.Report(BestCandidate(frontier_), report);
   if (probe_) report.sensitivity = probe_->Counts();
+  if (probe_ && stepper_.budget().alterations) stepper_.budget().alterations->tried = probe_->tried();
   vacuity_.Report(report);
 }
 

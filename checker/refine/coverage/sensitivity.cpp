@@ -35,23 +35,27 @@ std::string PlaceName(const program::Program& program, const observe::StatePath&
 
 SensitivityProbe::Place* SensitivityProbe::Due(const std::string& name) {
   Place& place = places_[name];
-  place.count.place = name;
+  place.name = name;
   if (++place.sights < place.next) return nullptr;
   constexpr std::uint64_t kSpread = 16;
   place.next = place.sights + 1 + place.sights / kSpread;
   return &place;
 }
 
-void SensitivityProbe::Ask(Place& place, const Judge& judge, const ObservedStep& altered) {
-  ++place.count.tried;
+void SensitivityProbe::BeginStep(std::uint64_t event) {
+  position_ = std::exchange(event_, event) == event ? position_ + 1 : 0;
+}
+
+void SensitivityProbe::Ask(const Place& place, const Judge& judge, ObservedStep altered) {
+  Ask({place.name, event_, position_, std::move(altered)}, judge);
+}
+
+void SensitivityProbe::Ask(Alteration alteration, const Judge& judge) {
   Frontier behind;
-  switch (judge(altered, behind)) {
-    case Answer::kAccepted:
-      if (!behind.empty()) followed_.push_back({&place, std::move(behind)});
-      break;
-    case Answer::kRejected: ++place.count.rejected; break;
-    case Answer::kUndecided: ++place.count.undecided; break;
-  }
+  alteration.answer = judge(*alteration.step, behind);
+  if (alteration.answer == Answer::kAccepted && !behind.empty())
+    followed_.push_back({tried_.size(), std::move(behind)});
+  tried_.push_back(std::move(alteration));
 }
 
 // `rebuild` puts a value in the place of this one.
@@ -138,22 +142,21 @@ void SensitivityProbe::Try(const ObservedStep& step, const Judge& judge) {
 }
 
 void SensitivityProbe::Try(const observe::LineVariant& variant, const Frontier& real, const Judge& judge) {
-  Place& place = places_[variant.field];
-  place.count.place = variant.field;
-  if (variant.step) return Ask(place, judge, *variant.step);
-  ++place.count.tried;
+  Alteration alteration{variant.field, event_, std::nullopt, variant.step};
+  if (variant.step) return Ask(std::move(alteration), judge);
   if (variant.is_error) {
-    ++place.count.undecided;
+    alteration.answer = Answer::kUndecided;
   } else {
-    followed_.push_back({&place, real});
+    followed_.push_back({tried_.size(), real});
   }
+  tried_.push_back(std::move(alteration));
 }
 
 void SensitivityProbe::Settle() {
-  std::erase_if(followed_, [](const Followed& one) {
+  std::erase_if(followed_, [this](const Followed& one) {
     if (!one.states.empty()) return false;
-    ++one.place->count.rejected;
-    ++one.place->count.late;
+    tried_[one.tried].answer = Answer::kRejected;
+    tried_[one.tried].is_late = true;
     return true;
   });
 }
@@ -171,14 +174,6 @@ void SensitivityProbe::Follow(const Frontier& real, const Walk& walk) {
     one.states = std::move(*behind);
     return false;
   });
-}
-
-std::vector<SensitivityCount> SensitivityProbe::Counts() const {
-  std::vector<SensitivityCount> counts;
-  for (const auto& [name, place] : places_) {
-    if (place.count.tried > 0) counts.push_back(place.count);
-  }
-  return counts;
 }
 
 namespace {
@@ -233,6 +228,7 @@ SensitivityProbe::Judge JudgeFrom(Stepper& stepper, const Frontier& frontier, co
 
 void ProbeStep(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier, const ObservedStep& step,
                const StepContext& context, SensitivityProbe& probe) {
+  probe.BeginStep(context.where.index);
   probe.Follow(frontier, [&](Frontier from) -> std::optional<Frontier> {
     StepResult result;
     if (!hidden.empty()) hidden.Closure(from, context.where, nullptr, result);

@@ -11,6 +11,7 @@
 // end at a cost that grows with the logarithm of their length. What the spec accepts is followed over a few events
 // more: a wrong value often shows only when somebody uses it.
 // Under a mapping the places are the fields of the line, which observe/audit/line_alterer.h alters.
+// This tries one order of the events; driver/sensitivity_orders.h tries the others.
 #pragma once
 
 #include <cstdint>
@@ -21,6 +22,7 @@
 #include <vector>
 
 #include "checker/observe/observation.h"
+#include "checker/refine/coverage/alteration.h"
 #include "checker/refine/frontier.h"
 #include "checker/refine/verdict.h"
 
@@ -31,7 +33,7 @@ class SensitivityProbe {
  public:
   static constexpr std::uint64_t kAheadMax = 8;  // steps behind an altered one that are looked at, too
 
-  enum class Answer : std::uint8_t { kAccepted, kRejected, kUndecided };
+  using Answer = Alteration::Answer;
   // `behind`: the states that an accepted step leads to; empty: it is not to be followed.
   using Judge = std::function<Answer(const observe::ObservedStep& altered, Frontier& behind)>;
   // The states that the present step leads to from others; nothing: that is not decided.
@@ -39,6 +41,8 @@ class SensitivityProbe {
 
   explicit SensitivityProbe(const program::Program& program) : program_(program) {}
 
+  // Before each step: the index of its event.
+  void BeginStep(std::uint64_t event);
   void Try(const observe::ObservedStep& step, const Judge& judge);
   // `real`: the states in front of the line, which stay as they are if the altered line is ignored.
   void Try(const observe::LineVariant& variant, const Frontier& real, const Judge& judge);
@@ -48,18 +52,19 @@ class SensitivityProbe {
   // The trace was explained to its end.
   void Settle();
   // By place.
-  [[nodiscard]] std::vector<SensitivityCount> Counts() const;
+  [[nodiscard]] std::vector<SensitivityCount> Counts() const { return CountAlterations(tried_); }
+  [[nodiscard]] const std::vector<Alteration>& tried() const { return tried_; }
 
  private:
   struct Place {
-    SensitivityCount count;
+    std::string name;
     std::uint64_t sights = 0;
     std::uint64_t next = 1;           // the sight that is altered next
     std::vector<eval::Value> others;  // names that were seen there
   };
   // What an accepted alteration leads to.
   struct Followed {
-    Place* place;
+    std::size_t tried;  // index in tried_
     Frontier states;  // empty: the last step was refused; it counts once that is known to be right
     std::uint64_t steps = 0;
   };
@@ -67,11 +72,15 @@ class SensitivityProbe {
   Place* Due(const std::string& name);
   void Alter(const eval::Value& value, const std::string& name, std::size_t depth, const Judge& judge,
              const std::function<observe::ObservedStep(const eval::Value&)>& rebuild);
-  void Ask(Place& place, const Judge& judge, const observe::ObservedStep& altered);
+  void Ask(const Place& place, const Judge& judge, observe::ObservedStep altered);
+  void Ask(Alteration alteration, const Judge& judge);
 
   const program::Program& program_;
   std::map<std::string, Place> places_;
+  std::vector<Alteration> tried_;
   std::vector<Followed> followed_;
+  std::uint64_t event_ = 0;
+  std::size_t position_ = 0;  // of the step in that event
 };
 
 class HiddenSteps;

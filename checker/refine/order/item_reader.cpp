@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/refine/coverage/alteration.h"
+
 namespace kelpie::refine {
 
 using observe::BadInput;
@@ -120,6 +122,8 @@ ItemReader::Failure ItemReader::Observe(const Event& event, const observe::Event
   if (auto bad = observer_.Observe(event, terms, item.observation)) return bad;
   if (!item.observation.is_seen) return std::nullopt;
   if (item.observation.kind != EventKind::kInit) {
+    const Alteration* const altered = setup_.budget.alterations ? setup_.budget.alterations->applied : nullptr;
+    if (altered != nullptr && altered->event == item.where.index) altered->ApplyTo(item.observation);
     has_seen_step_ = true;
     return std::nullopt;
   }
