@@ -216,8 +216,9 @@ std::string CheckpointText(const TraceCheckpoint& checkpoint) {
                      {"known", ToJson(side.known)}});
     for (const observe::IgnoredLines& lines : side.ignored) {
       const tla::Span& at = lines.condition;
-      sides.back()["ignored_kinds"].push_back(Json::array({lines.kind, lines.count, lines.file, lines.line, at.file.index,
-                                                           at.line, at.column, at.end_line, at.end_column}));
+      sides.back()["ignored_kinds"].push_back(
+          Json::array({lines.kind, lines.count, lines.file, lines.line, at.file.index, at.line, at.column, at.end_line,
+                       at.end_column, lines.declared_count}));
     }
   }
   const Json json = {{"format", kFormat},
@@ -252,6 +253,7 @@ std::optional<TraceCheckpoint> ReadCheckpoint(const std::string& text) {
         lines.at(3).get_to(read.line);
         const auto number = [&](std::size_t i) { return lines.at(i).get<std::uint32_t>(); };
         read.condition = {{number(4)}, number(5), number(6), number(7), number(8)};
+        if (lines.size() > 9) lines.at(9).get_to(read.declared_count);
       }
       side.known = CheckpointReader().Read(one.at("known"));
     }

@@ -8,6 +8,7 @@
 #include "checker/driver/canonical_pass.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/trace_input.h"
+#include "checker/driver/log/mapped_lines.h"
 #include "checker/refine/verdict_builder.h"
 
 namespace kelpie::driver {
@@ -63,8 +64,12 @@ Attempt CheckOnce(TraceInput& input) {
   const bool may_be_late = pass.has_run() && trace.may_have_late_events() && input.is_complete_file();
   if (may_disown || is_whole || (may_be_late && !os::Interrupt::is_met())) events->SkipToEnd();
   const trace::Doubts doubts = trace.Warnings();
+  for (CheckCase& c : attempt.cases) AddReadWarnings(doubts, c.result);
+  for (std::size_t i = 0; i < attempt.sides.size() && !options.skip_text; ++i) {
+    const std::unique_ptr<observe::Mapping>& mapping = attempt.sides[i].mapping;
+    if (mapping && mapping->refuses_other_lines()) RejectSkippedText(attempt.cases[i].result);
+  }
   for (CheckCase& c : attempt.cases) {
-    AddReadWarnings(doubts, c.result);
     WithdrawViolationIfMisordered(c.result);
     if (!c.result.bad_input) WarnOfUnrecordedEvents(*events, options.budget.start.has_value(), c.result);
     if (is_whole && Conforms(c) && options.windows.is_audited) AccountForInput(*events, c);

@@ -85,6 +85,16 @@ class OtherLinesTest(EvidenceTest):
         self.use([GOOD[0], GOOD[0], {"op": "ping"}])
         self.check(1, *CHECK)
 
+    def test_text_in_a_file_with_a_header(self):
+        self.use('{"header": {"format": "kelpie.trace/1"}}\n' + json_lines({"args": line} for line in GOOD) + "panic\n",
+                 log_fields=None)
+        self.assertIn("log:4: error[other-line]", self.check(3, *CHECK))
+        self.check(0, *CHECK, "--skip-text")
+
+    def test_lines(self):
+        self.use(operation("acquire", "ann") + operation("steal", "bob", False), log_fields=OPERATIONS)
+        self.assertIn("log:3: error[other-line]", self.run_verb(3, "lines", *CHECK))
+
     def test_diff(self):
         self.use(GOOD + [{"op": "steal"}])
         self.write({"good": json_lines(GOOD)})

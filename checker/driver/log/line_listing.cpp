@@ -14,6 +14,7 @@
 #include "trace/file/log/inner_lines.h"
 #include "trace/file/run.h"
 #include "trace/value/event_names.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::driver {
 
@@ -84,8 +85,22 @@ class RuleTrial {
     return has_failed ? "ignored" : Describe(mapper.MapOperation(event));
   }
 
+  // Asks about the operations without a return. Returns the report of the first line that OtherLines makes an error.
+  std::string Finish() {
+    for (auto& [operation, call] : calls_) {
+      call.kind = trace::EventKind::kStep;
+      (void)Describe(side_.mapper->MapOperation(side_.mapper->JoinOperation(std::move(call))));
+    }
+    return other_line_;
+  }
+
  private:
-  [[nodiscard]] std::string Describe(const EventMapper::Mapped& mapped) const {
+  [[nodiscard]] std::string Describe(const EventMapper::Mapped& mapped) {
+    const observe::OtherLine* const other = mapped.ok() ? nullptr : side_.mapping->OtherLineOf(mapped.error());
+    if (other != nullptr && other_line_.empty()) {
+      other_line_ = trace::PrintableLine(other->file) + ":" + std::to_string(other->line) + ": error[" +
+                    other->bad.code + "]: " + mapped.error().message + "\n  hint: " + other->bad.hint + "\n";
+    }
     if (!mapped.ok()) return "error: " + mapped.error().message;
     if (mapped.value().event.claims.empty()) return "ignored";
     refine::EventReference claim;
@@ -99,6 +114,7 @@ class RuleTrial {
 
   SpecSide& side_;
   std::map<std::string, trace::Event> calls_;  // that have not returned
+  std::string other_line_;
 };
 
 // `trial` may be null.
@@ -116,6 +132,7 @@ Listing ListStream(EventStream& events, RuleTrial* trial, const std::function<bo
     if (!visit(line)) break;
   }
   Listing listing;
+  if (trial != nullptr) listing.error = trial->Finish();
   if (events.is_open()) listing.warnings = events.merged().Warnings();
   if (const std::optional<StreamError>& error = events.error()) {
     const trace::Error of_group{.kind = trace::ErrorKind::kMixedForms,

@@ -1,6 +1,9 @@
 #include "checker/driver/log/mapped_lines.h"
 
+#include <algorithm>
+
 #include "checker/driver/input/read_warnings.h"
+#include "checker/refine/verdict_builder.h"
 #include "checker/report/phrases.h"
 #include "trace/file/json_write.h"
 #include "trace/file/raw_text.h"
@@ -58,6 +61,18 @@ void AddAudit(observe::MappingAudit& audit, const tla::SourceMap& sources, refin
   AddReadWarnings(audit.ComparisonWarnings(sources), result);
   const bool conforms = result.verdict == refine::Verdict::kConforms;
   AddReadWarnings(conforms ? audit.InputWarnings() : audit.SimilarLineWarnings(), result);
+}
+
+void RejectSkippedText(refine::CheckResult& result) {
+  const std::string code = trace::Doubt(trace::DoubtKind::kSkippedText, "").code;
+  const auto skipped = std::ranges::find(result.doubts, code, &trace::Doubt::code);
+  if (result.verdict != refine::Verdict::kConforms || skipped == result.doubts.end()) return;
+  refine::VerdictBuilder::RejectInput(
+      result,
+      {"other-line", "no rule sees the text in a file with a header", skipped->message,
+       R"(no such line, since the mapping has OtherLines == "error")", "remove the text, or use --skip-text"},
+      refine::EventReference{
+          .file = skipped->place.file, .offset = skipped->place.offset, .line = skipped->place.line});
 }
 
 void WarnOfExcludedLines(report::CheckCase& c, const tla::SourceMap& sources) {

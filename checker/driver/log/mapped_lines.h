@@ -25,4 +25,8 @@ void AddAudit(observe::MappingAudit& audit, const tla::SourceMap& sources, refin
 // The line of an event as it is written, shortened. Empty if its file has no lines or cannot be read.
 [[nodiscard]] std::string LineOf(const refine::EventReference& event, const trace::file::ReaderOptions& options);
 
+// Text in a file with a header never reaches the mapping. This rejects a pass that has skipped some, for a mapping with
+// OtherLines == "error".
+void RejectSkippedText(refine::CheckResult& result);
+
 }  // namespace kelpie::driver
