@@ -76,8 +76,8 @@ class OneFile(LogTest):
 
     def test_nodes_one_after_the_other(self):
         log = stamped([60, 61, 0, 1], form='{"time":EPOCH,"node":"WHO","op":"OP","who":"WHO"}')
-        for fields, exit_code in ((None, 0), ('[node |-> event.node, order |-> "causal"]', 0), ("[node |-> event.node]", 2),
-                                  ("[seq |-> LineNumber]", 0)):
+        for fields, exit_code in ((None, 0), ('[node |-> event.node, order |-> "causal"]', 0),
+                                  ("[node |-> event.node]", 2), ("[seq |-> LineNumber]", 0)):
             self.write(mapping(log_fields=fields, extends="Lock, Kelpie"))
             self.expect(exit_code, log)
 

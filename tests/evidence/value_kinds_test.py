@@ -46,6 +46,19 @@ class ValueKindsTest(EvidenceTest):
         self.mapped(0, rule, "op=get v=Nil\n")
         self.mapped(1, rule, "op=put v=a\nop=get v=Nil\n")
 
+    def test_two_spellings_are_two_strings(self):
+        self.write(spec("STRING"))
+        rule = r"""\/ event.op = "put" /\ Put(event.v)
+           \/ event.op = "get" /\ x = event.got"""
+        self.mapped(0, rule, "op=put v=-0\nop=get got=-0\n")
+        self.mapped(1, rule, "op=put v=-0\nop=get got=0\n")
+        self.mapped(1, rule, "op=put v=True\nop=get got=true\n")
+        self.assertNotIn("[boolean-spelling]", self.mapped(0, rule, "op,v,got,other\nput,True,,true\nget,,True,\n"))
+        self.assertIn("[boolean-spelling]", self.mapped(0, rule, "op,v,got\nput,True,\nget,,true\n"))
+        self.assertIn("to resolve boolean-spelling", self.check(2, "log", "--map", "M.tla", "--strict"))
+        self.write(spec("0..1", first="1"))
+        self.mapped(0, rule, "op=put v=-0\nop=get got=0\n")
+
     def test_strings_that_are_joined(self):
         self.write(spec("STRING", put=r"x' = x \o v"))
         for formula in ("x' = event.now", r"x \o event.s = event.now", "SubSeq(x', 1, Len(x')) = event.now"):

@@ -63,6 +63,8 @@ bool JsonValueReader::ReadNumber(Value& out) {
   if (is_foreign_ ? !cursor_.ReadNumber(digits) : !cursor_.ReadInteger(digits, true)) return false;
   if (std::int64_t small = 0; FromDigits(digits, small)) [[likely]] {
     out.AssignInt(small);
+    // As a string, -0 differs from 0.
+    if (small == 0 && is_foreign_ && digits.size() > 1) out.AssignWholeFloat(digits);
   } else if (IsDecimal(digits)) {
     out = Value::BigInt(std::string(digits));
   } else if (!is_foreign_) {

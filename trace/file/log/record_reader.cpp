@@ -315,6 +315,7 @@ Result<bool> RecordReader::NextRow() {
     if (role == Table::Role::kData) {
       record_ = {.form = Record::Form::kNamed, .text = written_};
       table_->Translate(row, translation_);
+      table_->CheckBooleans(row, translation_);
       if (row.line_count > 1) table_->AddInnerRows(written_, translation_);
       translation_.Finish(record_);
       return true;

@@ -43,12 +43,16 @@ std::size_t ReadQuotedCell(std::string_view text, std::size_t at, std::string& c
   }
 }
 
+std::optional<bool> BooleanOfCell(const std::string& cell) {
+  if (cell.size() != 4 && cell.size() != 5) return std::nullopt;
+  const std::string lower = LowerCase(cell);
+  return lower == "true" || lower == "false" ? std::optional(lower == "true") : std::nullopt;
+}
+
 std::string CellValue(const std::string& cell, int depth_max, std::vector<std::string>& ambiguous) {
   if (cell.empty()) return "null";
   if (IsJsonNumber(cell)) return cell;
-  if (cell.size() <= 5) {
-    if (std::string lower = LowerCase(cell); lower == "true" || lower == "false") return lower;
-  }
+  if (const std::optional<bool> truth = BooleanOfCell(cell)) return *truth ? "true" : "false";
   if (cell[0] == '{' || cell[0] == '[') {
     LooseJson loose(cell, depth_max, ambiguous);
     if (std::string json; cell != "{}" && loose.Any(json) && loose.IsAtEnd()) return json;
@@ -197,6 +201,18 @@ void Table::Translate(const Row& row, Translation& out) const {
     const std::size_t count = out.fields.size();
     LinePairs(StackTraces::Remove(cell), {}).AddTo(out.fields, depth_max_, out.ambiguous);
     for (LogField& pair : std::span(out.fields).subspan(count)) pair.rank = Rank::kCopy;
+  }
+}
+
+void Table::CheckBooleans(const Row& row, Translation& out) {
+  for (const std::size_t column : read_columns_) {
+    const std::optional<bool> truth = row.HasCell(column) ? BooleanOfCell(row.cells[column]) : std::nullopt;
+    if (!truth) continue;
+    std::string& first = boolean_spellings_.at(*truth ? 1 : 0);
+    if (first.empty()) first = row.cells[column];
+    if (first == row.cells[column] || out.doubt) continue;
+    out.Warn(DoubtKind::kBooleanSpelling,
+             "the cells `" + row.cells[column] + "` and `" + first + "` were read as the same value");
   }
 }
 

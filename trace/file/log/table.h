@@ -8,6 +8,7 @@
 // a column by its name, because nothing in a file proves that its first row is no data.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -60,6 +61,8 @@ class Table {
   // Requires: it is called for each row of the file, in order.
   [[nodiscard]] Role NextRole(const Row& row, std::string_view text);
   void Translate(const Row& row, Translation& out) const;
+  // Warns if columns that the caller reads spell one Boolean in two ways, which a place of strings would not equate.
+  void CheckBooleans(const Row& row, Translation& out);
   // Notes the lines of a row that would be whole rows if its quotes were mere characters.
   void AddInnerRows(std::string_view text, Translation& out) const;
 
@@ -80,6 +83,7 @@ class Table {
   std::size_t header_index_ = 0;
   std::size_t row_index_ = 0;
   Row header_;
+  std::array<std::string, 2> boolean_spellings_;  // the first of false and of true
 };
 
 }  // namespace kelpie::trace::file
