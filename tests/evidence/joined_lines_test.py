@@ -93,7 +93,8 @@ class Pieces(LogTest):
         entries = [{"MESSAGE": HELD[:-1]}, self.piece("op=acq", 1), self.piece("up", 1, line="q"),
                    self.piece("uire who=cy", 2, True)]
         self.expect(1, journal(*entries), "a.log:4")
-        exported = "".join("__CURSOR=c\n" + "".join(f"{key}={value}\n" for key, value in one.items()) + "\n" for one in entries)
+        exported = "".join("__CURSOR=c\n" + "".join(f"{key}={value}\n" for key, value in one.items()) + "\n"
+                           for one in entries)
         self.expect(1, exported, '"cy"')
         self.expect(1, journal(HELD, {"MESSAGE": "op=acq", "_LINE_BREAK": "line-max"}, "uire who=cy"), "a.log:3")
         self.expect(2, journal(HELD, self.piece("x", 1), self.piece("y", 3, True)), "[lost-lines]")
@@ -113,8 +114,10 @@ class LeftOut(LogTest):
     def test_lists_of_otlp(self):
         good = otlp_batch(("one", "a", [otlp_record(*event) for event in GOOD]))
         bad = otlp_batch(("one", "a", [otlp_record(*event) for event in BAD]))
-        self.expect(1, good + bad.replace("scopeLogs", "instrumentationLibraryLogs").replace("logRecords", "logs"), "a.log:2")
-        for key, other in (("logRecords", "log_records"), ("scopeLogs", "scope_logs"), ("resourceLogs", "resource_logs")):
+        self.expect(1, good + bad.replace("scopeLogs", "instrumentationLibraryLogs").replace("logRecords", "logs"),
+                    "a.log:2")
+        for key, other in (("logRecords", "log_records"), ("scopeLogs", "scope_logs"),
+                           ("resourceLogs", "resource_logs")):
             self.expect(2, good + bad.replace(key, other), "[unread-part]", other)
         dropped = {**otlp_record("tick", ""), "droppedAttributesCount": 1}
         self.expect(2, good + otlp_batch(("one", "a", [dropped])), "[lost-lines]")
@@ -142,7 +145,8 @@ class Steps(LogTest):
 
     @staticmethod
     def event(*steps):
-        return json.dumps({"spec": "Detail", "steps": [{"action": op, "args": {"who": who}} for op, who in steps]}) + "\n"
+        return json.dumps({"spec": "Detail",
+                           "steps": [{"action": op, "args": {"who": who}} for op, who in steps]}) + "\n"
 
     def test_a_mapping_sees_each_element(self):
         either = '\n  \\/ event.action = "toggle" /\\ (Acquire(event.args.who) \\/ Release(event.args.who))'

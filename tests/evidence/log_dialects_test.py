@@ -38,7 +38,8 @@ class StackTraces(LogTest):
             self.expect(1, lines(form, BAD[:3]) + "".join(TRACES) + lines(form, BAD[3:]), '"cy"')
 
     def test_between_indented_objects(self):
-        self.expect_text("".join(json.dumps({"op": op, "who": who}, indent=2) + "\n" + "".join(TRACES) for op, who in GOOD))
+        self.expect_text("".join(json.dumps({"op": op, "who": who}, indent=2) + "\n" + "".join(TRACES)
+                                 for op, who in GOOD))
 
     def test_other_source_lines_of_a_json_log(self):
         for trace in ('/app/x.js:3\n    send({"op": op, "who": who});\n    ^\n', 'failed\n    m = {"op": op}\n',
@@ -48,8 +49,10 @@ class StackTraces(LogTest):
     def test_in_a_collector(self):
         text = lines(JSON, GOOD[:1]) + TRACES[0] + TRACES[1] + lines(JSON, GOOD[1:])
         self.expect_text(json_lines({"log": line, "stream": "stdout"} for line in text.splitlines(True)))
-        self.expect_text("".join(f"2026-03-01T10:00:00.{i}Z stdout F {line}" for i, line in enumerate(text.splitlines(True), 100)))
-        self.expect_text(json_lines({"__CURSOR": "c", "MESSAGE": f"op={op} who={who}\n{TRACES[0]}"} for op, who in GOOD))
+        self.expect_text("".join(f"2026-03-01T10:00:00.{i}Z stdout F {line}"
+                                 for i, line in enumerate(text.splitlines(True), 100)))
+        self.expect_text(json_lines({"__CURSOR": "c", "MESSAGE": f"op={op} who={who}\n{TRACES[0]}"}
+                                    for op, who in GOOD))
 
     def test_an_indented_event_is_an_event(self):
         self.expect(1, lines(JSON, BAD[:3]) + TRACES[0] + lines("    op=OP who=WHO", BAD[3:]), "a.log:8")
@@ -79,17 +82,21 @@ class Tables(LogTest):
 
     def test_joined_tables_with_other_columns(self):
         for head, row in (("who,op,note", "WHO,OP,ok"), ("n,op,who", "1,OP,WHO"), ("op;who;note", "OP;WHO;ok")):
-            self.expect(1, "op,who,note\n" + lines("OP,WHO,ok", GOOD * 2) + head + "\n" + lines(row, BAD), "a.csv:14", name="a.csv")
-        self.expect(1, "#Fields: op who\n" + lines("OP WHO", GOOD) + "#Fields: who op\n" + lines("WHO OP", BAD), "a.log:10")
+            self.expect(1, "op,who,note\n" + lines("OP,WHO,ok", GOOD * 2) + head + "\n" + lines(row, BAD),
+                        "a.csv:14", name="a.csv")
+        self.expect(1, "#Fields: op who\n" + lines("OP WHO", GOOD) + "#Fields: who op\n" + lines("WHO OP", BAD),
+                    "a.log:10")
 
     def test_a_damaged_row_names_a_field_that_a_rule_reads(self):
-        self.expect(3, "ts,op,who,note\n1,acquire,ann,ok\n2,release,ann,late, again\n", 'needs the field "op"', name="a.csv")
+        self.expect(3, "ts,op,who,note\n1,acquire,ann,ok\n2,release,ann,late, again\n", 'needs the field "op"',
+                    name="a.csv")
 
 
 class Notations(LogTest):
     def test_those_that_are_read(self):
         inner = json.dumps(JSON)
-        for form in ("op='OP' who='WHO'", "INFO said='it's op=x' op='OP', who='WHO'", "op=OP, who=WHO", "op=OP; who=WHO;",
+        for form in ("op='OP' who='WHO'", "INFO said='it's op=x' op='OP', who='WHO'", "op=OP, who=WHO",
+                     "op=OP; who=WHO;",
                      '{"labels":{},"line":' + inner + ',"timestamp":"2026-03-01T10:00:00Z"}',
                      '{"timestamp":1772359200000,"message":"op=OP who=WHO","ingestionTime":1}',
                      '{"insertId":"i","textPayload":' + inner + ',"timestamp":"2026-03-01T10:00:00Z"}'):
@@ -97,14 +104,16 @@ class Notations(LogTest):
             self.expect(0, lines(form, GOOD), "checked 4 events")
 
     def test_those_that_are_named(self):
-        for form in ("INFO op: OP, who: WHO", "op=OP|who=WHO", "INFO op = OP who = WHO", "INFO {'op': 'OP', 'who': 'WHO'}",
+        for form in ("INFO op: OP, who: WHO", "op=OP|who=WHO", "INFO op = OP who = WHO",
+                     "INFO {'op': 'OP', 'who': 'WHO'}",
                      '{"body":' + json.dumps(JSON) + "}"):
             self.expect(3, lines(form, BAD), "a notation that is not read", "a.log:1")
         self.expect(0, "DEBUG op: acquire, who: cy\n" + lines("op=OP who=WHO", GOOD), strict=False)
 
     def test_the_counter_of_the_journal_is_a_number(self):
         self.write(mapping(log_fields="[seq |-> event.__SEQNUM]"))
-        entries = [{"__CURSOR": "c", "__SEQNUM": str(i), "MESSAGE": f"op={op} who={who}"} for i, (op, who) in enumerate(GOOD, 8)]
+        entries = [{"__CURSOR": "c", "__SEQNUM": str(i), "MESSAGE": f"op={op} who={who}"}
+                   for i, (op, who) in enumerate(GOOD, 8)]
         self.expect(0, json_lines(entries), "checked 4 events")
 
     def test_control_characters_in_the_first_line(self):
@@ -133,7 +142,8 @@ class Size(LogTest):
 
     def test_a_mapping_may_read_the_resource_in_both_forms(self):
         batch = otlp_batch(("one", "a", [otlp_record("acquire", "ann")]))
-        for field in ('event.resource["service.name"]', "event.resourceLogs[1].resource.attributes[1].value.stringValue"):
+        for field in ('event.resource["service.name"]',
+                      "event.resourceLogs[1].resource.attributes[1].value.stringValue"):
             self.write(mapping(f'Mapping == {field} = "one" /\\ Acquire(event.who)'))
             self.expect(0, batch, "checked 1 event", strict=False)
 

@@ -79,7 +79,8 @@ std::string ContainerLines(const LogMessage& message, bool is_docker, Choices& c
   constexpr std::size_t kPieceBytes = 16'384;
   if (message.text.size() < 2 || choices.Below(12) != 0 || (is_docker && !message.text.starts_with('{')))
     return piece(message.text, true);
-  std::string head = message.text.substr(0, is_docker ? 1 : 1 + choices.Below(message.text.size() - 1));
+  std::string head =
+      message.text.substr(0, is_docker ? message.text.size() - 1 : 1 + choices.Below(message.text.size() - 1));
   const std::string tail = message.text.substr(head.size());
   if (is_docker) head.resize(kPieceBytes, ' ');
   return piece(head, false) + piece(tail, true);
@@ -186,7 +187,8 @@ LogStyle LogStyle::PickForTrace(Choices& choices) {
 
 LogStyle LogStyle::Pick(Choices& choices) {
   LogStyle style = PickForTrace(choices);
-  style.notation = choices.Pick({"json", "json", "logfmt", "text", "prefixed", "edn", "array", "indented", "csv", "tsv"});
+  style.notation =
+      choices.Pick({"json", "json", "logfmt", "text", "prefixed", "edn", "array", "indented", "csv", "tsv"});
   if (!style.has_lines()) return style;
   style.collector = choices.Pick({"", "", "", "", "docker", "cri", "journal", "export", "otlp"});
   // The export format is binary.

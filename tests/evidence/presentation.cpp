@@ -18,8 +18,8 @@ using LogRecords = std::vector<LogRecord>;
 std::string InQuotes(const std::string& text) { return '"' + text + '"'; }
 
 std::string MappingWith(const std::string& log_fields) {
-  return "---- MODULE Map ----\nEXTENDS Lock\nVARIABLE event\nLogFields == " + log_fields + R"(
-IgnoredLines == event.op = "beat"
+  return "---- MODULE Map ----\nEXTENDS Lock, Kelpie\nVARIABLE event\nLogFields == " + log_fields + R"(
+IgnoredLines == event.op = "beat" \/ Matches(event.text, "^ +log[.]info")
 Mapping ==
   \/ event.op = "acquire" /\ Acquire(event.who)
   \/ event.op = "use" /\ Use(event.who)
@@ -131,8 +131,8 @@ class Presenter {
   }
 
   void SaveInParts(LogRecords records) {
-    const std::string scheme = choices_.Pick(
-        {"whole", "whole", "logrotate", "dated", "rising", "log4j", "dashed", "kubelet", "flexi", "swapped", "reversed"});
+    const std::string scheme = choices_.Pick({"whole", "whole", "logrotate", "dated", "rising", "log4j", "dashed",
+                                              "kubelet", "flexi", "swapped", "reversed"});
     saved_.description += scheme;
     saved_.is_certain = scheme == "whole" || scheme == "logrotate" || scheme == "dated";
     const auto at = [&](std::size_t index) { return records.begin() + static_cast<std::ptrdiff_t>(index); };
@@ -161,7 +161,8 @@ class Presenter {
       nodes.insert(nodes.begin() + static_cast<std::ptrdiff_t>(choices_.Below(nodes.size() + 1)), std::move(own));
     std::map<std::string, LogRecords> files;
     while (!nodes.empty()) {
-      const auto node = nodes.begin() + static_cast<std::ptrdiff_t>(layout == "mixed" ? choices_.Below(nodes.size()) : 0);
+      const auto node =
+          nodes.begin() + static_cast<std::ptrdiff_t>(layout == "mixed" ? choices_.Below(nodes.size()) : 0);
       const std::string name = layout == "one file each" ? "run/" + node->front().node
                                : layout == "two files"   ? (nodes.size() % 2 == 0 ? "run/east" : "run/west")
                                                          : "app";

@@ -80,7 +80,8 @@ TEST(PresentationLaws, HoldForEverySeed) {
     const Trial trial = Try(seed, {});
     correct_count += trial.is_correct ? 1 : 0;
     EXPECT_TRUE(trial.breach == Breach::kNone)
-        << (trial.is_correct ? "a correct run: " : "a wrong run: ") << trial.report << "\nreplay: KELPIE_LAW_SEED=" << seed
+        << (trial.is_correct ? "a correct run: " : "a wrong run: ") << trial.report
+        << "\nreplay: KELPIE_LAW_SEED=" << seed
         << " KELPIE_LAW_SEEDS=1 KELPIE_LAW_FILES=law-files ctest --test-dir build/release -R presentation_laws_test";
   }
   if (count < 100) return;

@@ -48,7 +48,8 @@ class OneFile(LogTest):
     def test_small_numbers_are_times_unless_the_mapping_reads_them(self):
         log = "".join(json.dumps({"ts": ts, "op": op, "who": who}) + "\n" for ts, (op, who) in zip([3, 4, 1, 2], GOOD))
         self.expect(2, log, BACK)
-        self.write(mapping('Mapping == event.ts # 0 /\\ IF event.op = "acquire" THEN Acquire(event.who) ELSE Release(event.who)'))
+        self.write(mapping('Mapping == event.ts # 0 /\\ '
+                           'IF event.op = "acquire" THEN Acquire(event.who) ELSE Release(event.who)'))
         self.expect(0, log)
 
     def test_parts_within_one_second(self):

@@ -23,9 +23,11 @@ void WithdrawViolationIfMisordered(refine::CheckResult& result) {
     const auto kind = trace::FindDoubtKind(one.code);
     return kind == trace::DoubtKind::kRunsBackwards || kind == trace::DoubtKind::kTimeGoesBack;
   });
-  if (result.verdict != refine::Verdict::kViolates || !refine::DependsOnOrder(result) || doubt == result.doubts.end()) return;
-  refine::VerdictBuilder::HitLimit(result, {"orders", 0, std::string(doubt->cure), "the time stamps contradict the order of the lines"},
-                                   result.failed_at);
+  if (result.verdict != refine::Verdict::kViolates || !refine::DependsOnOrder(result) || doubt == result.doubts.end())
+    return;
+  refine::VerdictBuilder::HitLimit(
+      result, {"orders", 0, std::string(doubt->cure), "the time stamps contradict the order of the lines"},
+      result.failed_at);
 }
 
 void WarnOfUnrecordedEvents(const EventStream& events, bool is_start_assumed, refine::CheckResult& result) {
