@@ -493,7 +493,10 @@ Json CaseToJson(const CheckCase& c) {
   Json diagnostics = DiagnosticsToJson(c.diagnostics, *c.sources);
   if (r.error) diagnostics.push_back(ErrorDiagnostic(*r.error, *c.sources));
   if (r.bad_input) diagnostics.push_back(BadInputDiagnostic(c));
-  for (const std::string& warning : r.warnings) diagnostics.push_back(WarningDiagnostic("warning", warning));
+  for (const std::string& warning : r.warnings) {
+    // The code that ends the text is in `doubts`.
+    diagnostics.push_back(WarningDiagnostic("warning", warning.substr(0, warning.rfind(" ["))));
+  }
   Json ignored = Json::array();
   for (const observe::IgnoredLines& lines : c.ignored) {
     ignored.push_back({{"kind", lines.kind},

@@ -89,7 +89,7 @@ class SarifTest(FormatTest):
             ("violation/invariant", "error", "specs/Shelf.tla", 25),
             ("evaluation-error", "error", "specs/Zero.tla", 25), ("bad-input", "error", "specs/Broken.tla", 10),
             ("bad-input", "error", "runs/damaged.jsonl", 2), ("inconclusive", "error", "specs/Shelf.tla", 1),
-            ("warning", "warning", "specs/Shelf.tla", 1)})
+            ("warning", "warning", "runs/torn.jsonl", 2)})
         [binary] = [one for one in run["results"] if one["properties"]["trace"] == "runs/bad.ktrace"]
         self.assertGreater(binary["relatedLocations"][1]["physicalLocation"]["region"]["byteOffset"], 0)
 

@@ -19,7 +19,7 @@ std::string InQuotes(const std::string& text) { return '"' + text + '"'; }
 
 std::string MappingWith(const std::string& log_fields) {
   return "---- MODULE Map ----\nEXTENDS Lock, Kelpie\nVARIABLE event\nLogFields == " + log_fields + R"(
-IgnoredLines == event.op = "beat" \/ Matches(event.text, "^ +log[.]info")
+IgnoredLines == event.op = "beat" \/ Matches(event.text, "    log[.]info")
 Mapping ==
   \/ event.op = "acquire" /\ Acquire(event.who)
   \/ event.op = "use" /\ Use(event.who)
