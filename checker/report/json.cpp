@@ -493,9 +493,9 @@ Json CaseToJson(const CheckCase& c) {
   Json diagnostics = DiagnosticsToJson(c.diagnostics, *c.sources);
   if (r.error) diagnostics.push_back(ErrorDiagnostic(*r.error, *c.sources));
   if (r.bad_input) diagnostics.push_back(BadInputDiagnostic(c));
-  for (const std::string& warning : r.warnings) {
-    // The code that ends the text is in `doubts`.
-    diagnostics.push_back(WarningDiagnostic("warning", warning.substr(0, warning.rfind(" ["))));
+  for (const trace::Doubt& doubt : r.doubts) {
+    // Scripts look for the code in the warning about a file, and compare the other warnings as a whole.
+    diagnostics.push_back(WarningDiagnostic("warning", doubt.place.file.empty() ? doubt.message : doubt.Text()));
   }
   Json ignored = Json::array();
   for (const observe::IgnoredLines& lines : c.ignored) {
