@@ -50,7 +50,8 @@ WordRole RoleOfWord(std::string_view option, const std::string& word, const std:
   if (std::filesystem::is_directory(word, ignored))
     return option == "--spec" || option == "--library" ? RoleOfFolder(word, named) : WordRole::kTrace;
   bool is_value = false;
-  if (option == "--spec" || option == "--map") is_value = word.ends_with(".tla");
+  if (option == "--spec" || option == "--map")
+    is_value = word.ends_with(".tla") || word.find(".tla@") != std::string::npos;
   if (option == "--covered" || option == "--explored") is_value = !HasTraceExtension(word, false);
   if (option == "--hidden")
     is_value = word.find_first_of("./") == std::string::npos && !std::filesystem::exists(word, ignored);

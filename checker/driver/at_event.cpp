@@ -97,8 +97,7 @@ class Expression {
       const EventStream events(c.trace, MergeOptionsOf(options));
       if (events.is_open()) header = events.merged().header();
     }
-    resolve::ModelOptions model_options;
-    for (const auto& [name, value] : header.constants) model_options.constants_supplied.insert(name);
+    const resolve::ModelOptions model_options = load::ModelOptionsOf(header);
     const std::lock_guard loading(load::LoadingMutex());
     tla::Diagnostics diagnostics;
     resolve::LoadOptions load;

@@ -28,7 +28,8 @@ std::optional<observe::BadInput> FindStrayConstant(const trace::Header& header, 
   if (!AreAllLoaded(sides) || header.specs.size() > sides.size()) return std::nullopt;
   for (const auto& constant : header.constants) {
     const auto declares = [&](const SpecSide& side) {
-      return side.loaded.program->spec->FindConstant(constant.first).has_value();
+      const program::Program& program = *side.loaded.program;
+      return program.spec->FindConstant(constant.first) || program.model->switches.contains(constant.first);
     };
     if (std::ranges::any_of(sides, declares)) continue;
     return observe::BadInput{"unknown-constant", "the trace's header gives a constant that no checked spec declares",
@@ -172,6 +173,12 @@ void CanonicalPass::AddRemarks(SpecSide& side) const {
     result.AddDoubt({trace::DoubtKind::kUnfinishedTrace,
                      "the trace goes on: this is about its first " + std::to_string(event_count_) + " events"});
   side.ListIgnored();
+  for (const auto& [asked, file] : input_.replaced_specs()) {
+    if (file != side.c.spec_file) continue;
+    result.AddDoubt({trace::DoubtKind::kReplacedSpec, "the trace has no events of " + asked +
+                                                          ", so neither it nor its model file was checked; " +
+                                                          result.spec + " was, which REPLACES it"});
+  }
   if (input_.is_complete_file()) {
     side.c.owed_since = OwedEvents(side, events_);
     if (!order_.has_logged_order()) side.c.stuck = StuckEvents(side, events_, input_.reading().lanes.reader);

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
-#include <set>
 #include <sstream>
 
 #include "checker/driver/log/log_lines.h"
 #include "checker/driver/log/mapped_lines.h"
+#include "checker/load/spec_choice.h"
 #include "checker/os/shell_quote.h"
 #include "checker/program/formula_parts.h"
 #include "checker/refine/coverage/alteration.h"
@@ -32,14 +32,19 @@ std::string DigestOf(const std::vector<std::string>& files, const std::string& m
 
 }  // namespace
 
-SpecSide SpecSide::Load(const std::string& file, const std::string& trace_path, const trace::Header& header,
+SpecSide SpecSide::Load(const std::string& target, const std::string& trace_path, const trace::Header& header,
                         const CheckOptions& options, const load::MappingFiles& mappings, tla::SourceMap& sources) {
   SpecSide side;
   side.search = SearchSettingsOf(options);
   tla::Diagnostics diagnostics;
-  std::set<std::string> supplied;
-  for (const auto& [name, value] : header.constants) supplied.insert(name);
-  side.loaded = mappings.LoadProgram(file, options.config, supplied, sources, diagnostics, options.library);
+  const auto [file, instance] = load::SplitTarget(target);
+  side.loaded =
+      mappings.LoadProgram(file, options.config, load::ModelOptionsOf(header), sources, diagnostics, options.library);
+  if (side.loaded.program && !instance.empty()) {
+    auto program = std::make_shared<program::Program>(*side.loaded.program);
+    program->instance = instance;
+    side.loaded.program = std::move(program);
+  }
   side.c.trace = trace_path;
   side.c.spec_file = file;
   side.c.config_file = side.loaded.config_file;

@@ -35,7 +35,8 @@ struct SpecSide {
   // Of a search over orders. Null: the checker has the repairs of the result.
   std::function<void(refine::CheckResult&)> add_repairs;
 
-  [[nodiscard]] static SpecSide Load(const std::string& file, const std::string& trace_path,
+  // `target`: as in load::SpecChoice::files.
+  [[nodiscard]] static SpecSide Load(const std::string& target, const std::string& trace_path,
                                      const trace::Header& header, const CheckOptions& options,
                                      const load::MappingFiles& mappings, tla::SourceMap& sources);
 

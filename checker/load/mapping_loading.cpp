@@ -131,26 +131,24 @@ std::vector<std::string> MappingFiles::ModulesFor(const std::string& spec_name) 
 }
 
 LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::string& config,
-                                     const std::set<std::string>& constants_supplied, tla::SourceMap& sources,
+                                     const resolve::ModelOptions& options, tla::SourceMap& sources,
                                      tla::Diagnostics& diagnostics, const std::vector<std::string>& library) const {
   const auto mapping = std::ranges::find(modules_, fs::path(spec_file).stem().string(), &Module::spec_name);
   if (mapping == modules_.end())
-    return load::LoadProgram(spec_file, config, true, constants_supplied, sources, diagnostics, library);
+    return load::LoadProgram(spec_file, config, true, options, sources, diagnostics, library);
   const resolve::ResolvedSpec& module = *mapping->module;
   const std::string own_config = config.empty() ? DefaultConfig(module.file, true) : "";
   const bool is_own_used =
       !own_config.empty() && (DefaultConfig(spec_file, true).empty() || module.FindDefinition("LogFields"));
   const tla::Diagnostics before = diagnostics;
-  LoadedSpec loaded = load::LoadProgram(spec_file, is_own_used ? own_config : config, true, constants_supplied, sources,
-                                        diagnostics, library);
+  LoadedSpec loaded =
+      load::LoadProgram(spec_file, is_own_used ? own_config : config, true, options, sources, diagnostics, library);
   loaded.mapping_config = own_config;
   program::LogWords words;
   if (loaded.program) words = observe::FindLogWords(*loaded.program->spec, *loaded.program->model, &module);
   if (!loaded.program && !loaded.config_file.empty()) {
     // The model file may name definitions of the mapping.
     tla::Diagnostics second = before;
-    resolve::ModelOptions options;
-    options.constants_supplied = constants_supplied;
     const auto spec = resolve::LoadSpec(spec_file, {.library_paths = library}, sources, second);
     if (!spec) return loaded;
     const auto model = resolve::LoadModel(loaded.config_file, module, options, sources, second);
@@ -174,8 +172,7 @@ std::unique_ptr<observe::Mapping> MappingFiles::Bind(const LoadedSpec& loaded, c
   const auto found = std::find_if(modules_.begin(), modules_.end(),
                                   [&](const Module& one) { return one.spec_name == loaded.program->spec->name; });
   if (found == modules_.end()) return nullptr;
-  resolve::ModelOptions model_options;
-  for (const auto& [name, value] : header.constants) model_options.constants_supplied.insert(name);
+  const resolve::ModelOptions model_options = ModelOptionsOf(header);
   const auto model = loaded.config_file.empty()
                          ? resolve::DefaultModel(*found->module, model_options, sources, diagnostics)
                          : resolve::LoadModel(loaded.config_file, *found->module, model_options, sources, diagnostics);

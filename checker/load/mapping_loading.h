@@ -37,7 +37,7 @@ class MappingFiles {
   // As load::LoadProgram for a trace. A spec that has a mapping carries that module's variables, and its model file may
   // be the one beside the mapping, and may name the mapping's definitions.
   [[nodiscard]] LoadedSpec LoadProgram(const std::string& spec_file, const std::string& config,
-                                       const std::set<std::string>& constants_supplied, tla::SourceMap& sources,
+                                       const resolve::ModelOptions& options, tla::SourceMap& sources,
                                        tla::Diagnostics& diagnostics, const std::vector<std::string>& library) const;
   // The mapping for this spec. Null with an error in `diagnostics` where it cannot be used.
   [[nodiscard]] std::unique_ptr<observe::Mapping> Bind(const LoadedSpec& loaded, const trace::Header& header,

@@ -37,28 +37,89 @@ std::string TextOf(const fs::path& path) {
   return text.str();
 }
 
-// The file itself, unless the header names a specification beside it that has taken its place in such traces.
-std::string FileOrSuccessor(const std::string& file, const trace::Header& header) {
+std::string WithoutInstance(const std::string& name) { return name.substr(0, name.find('@')); }
+
+// Adds the file itself, unless the header names a specification beside it that has taken its place in such traces.
+void AddFileOrSuccessor(const std::string& file, const trace::Header& header, SpecChoice& choice) {
   const std::string name = fs::path(file).stem().string();
-  if (std::ranges::any_of(header.specs, [&](const auto& spec) { return spec.name == name; })) return file;
+  const bool is_named =
+      std::ranges::any_of(header.specs, [&](const auto& spec) { return WithoutInstance(spec.name) == name; });
   for (const auto& spec : header.specs) {
-    if (spec.name.find('/') != std::string::npos) continue;
+    if (is_named || spec.name.find('/') != std::string::npos) continue;
     const std::string model = "\n" + TextOf(fs::path(file).replace_filename(spec.name + ".trace.cfg"));
     for (const char* const line_end : {"\n", "\r\n"}) {
-      if (model.find("\n\\* REPLACES " + name + line_end) != std::string::npos)
-        return fs::path(file).replace_filename(spec.name + ".tla").string();
+      if (model.find("\n\\* REPLACES " + name + line_end) == std::string::npos) continue;
+      choice.replaced[name] = fs::path(file).replace_filename(spec.name + ".tla").string();
+      return choice.files.push_back(choice.replaced[name]);
     }
   }
-  return file;
+  choice.files.push_back(file);
+}
+
+// Null after an error, which a check against the file reports.
+std::shared_ptr<const resolve::ResolvedSpec> LoadQuietly(const fs::path& file, tla::SourceMap& sources) {
+  tla::Diagnostics diagnostics;
+  return resolve::LoadSpec(file.string(), {}, sources, diagnostics);
+}
+
+// Whether the specification has `ASSUME S` or `ASSUME ~S`, and the header gives the switch S the other value.
+bool AssumesOtherSwitch(const resolve::ResolvedSpec& spec, const resolve::ModelOptions& header) {
+  return std::ranges::any_of(spec.assumptions, [&](const auto& assumption) {
+    const resolve::Expr& whole = spec.expr(assumption.body);
+    const bool is_negated = whole.kind == resolve::ExprKind::kBuiltin && whole.builtin == resolve::Builtin::kNot;
+    const resolve::Expr& name = is_negated ? spec.expr(whole.operands[0]) : whole;
+    if (name.kind != resolve::ExprKind::kApply || !resolve::IsSwitch(spec, name.definition)) return false;
+    const auto value = header.switches.find(spec.definition(name.definition).name);
+    return value != header.switches.end() && value->second == is_negated;
+  });
+}
+
+// The module's name and those of the modules that it extends, nearest first.
+std::vector<std::string> ExtendedModules(const resolve::ResolvedSpec* spec) {
+  if (spec == nullptr) return {};
+  std::vector<std::string> modules = {spec->name};
+  for (std::size_t i = 0; i < modules.size(); ++i) {
+    const auto extended = spec->imports.find(modules[i]);
+    if (extended == spec->imports.end()) continue;
+    for (const std::string& module : extended->second) {
+      if (std::find(modules.begin(), modules.end(), module) == modules.end()) modules.push_back(module);
+    }
+  }
+  return modules;
+}
+
+// A file is checked once for each instance of the nearest module that the header names.
+std::vector<std::string> WithInstances(const std::vector<std::string>& files, const trace::Header& header,
+                                       tla::SourceMap& sources) {
+  std::multimap<std::string, std::string> suffixes;
+  for (const auto& spec : header.specs)
+    suffixes.emplace(WithoutInstance(spec.name), spec.name.substr(WithoutInstance(spec.name).size()));
+  if (std::ranges::all_of(suffixes, [](const auto& one) { return one.second.empty(); })) return files;
+  std::vector<std::string> targets;
+  for (const std::string& file : files) {
+    std::vector<std::string> modules = {fs::path(file).stem().string()};
+    if (!suffixes.contains(modules.front())) modules = ExtendedModules(LoadQuietly(file, sources).get());
+    const auto named = std::ranges::find_if(modules, [&](const std::string& name) { return suffixes.contains(name); });
+    if (named == modules.end() || !SplitTarget(file).second.empty()) {
+      targets.push_back(file);
+      continue;
+    }
+    for (auto [one, end] = suffixes.equal_range(*named); one != end; ++one) targets.push_back(file + one->second);
+  }
+  return targets;
 }
 
 class Folder {
  public:
   // `named`: by claims; `in_header`: by the header, which says for what claims stand. `is_first_wanted`: of several
   // modules of one name the first folder's alone.
-  Folder(const std::set<std::string>& named, const std::set<std::string>& in_header, bool is_first_wanted,
-         tla::SourceMap& sources)
-      : named_(named), in_header_(in_header), is_first_wanted_(is_first_wanted), sources_(sources) {}
+  Folder(const std::set<std::string>& named, const std::set<std::string>& in_header, resolve::ModelOptions model,
+         bool is_first_wanted, tla::SourceMap& sources)
+      : named_(named),
+        in_header_(in_header),
+        model_(std::move(model)),
+        is_first_wanted_(is_first_wanted),
+        sources_(sources) {}
 
   // False: the folder has no module with a model file.
   bool Add(const std::string& folder, SpecChoice& choice) {
@@ -92,43 +153,38 @@ class Folder {
       return text.find(name) != std::string::npos;
     });
     if (!is_mentioned) return false;
-    tla::Diagnostics diagnostics;  // who checks against it says what is wrong with it
-    const auto spec = resolve::LoadSpec(file.string(), {}, sources_, diagnostics);
+    const auto spec = LoadQuietly(file, sources_);
     if (!spec) return true;
-    std::vector<std::string> modules = {spec->name};
-    for (std::size_t i = 0; i < modules.size(); ++i) {
-      if (in_header_.contains(modules[i])) return true;
-      const auto extended = spec->imports.find(modules[i]);
-      if (extended == spec->imports.end()) continue;
-      for (const std::string& module : extended->second) {
-        if (std::find(modules.begin(), modules.end(), module) == modules.end()) modules.push_back(module);
-      }
-    }
-    return false;
+    return !AssumesOtherSwitch(*spec, model_) &&
+           std::ranges::any_of(ExtendedModules(spec.get()),
+                               [&](const std::string& name) { return in_header_.contains(name); });
   }
 
   const std::set<std::string>& named_;
   const std::set<std::string>& in_header_;
+  resolve::ModelOptions model_;
   bool is_first_wanted_;
   std::set<std::string> met_;
   tla::SourceMap& sources_;
 };
 
-}  // namespace
-
-SpecChoice ChooseSpecs(const std::string& trace_path, const trace::Header& header, const WantedSpecs& wanted,
+SpecChoice ChooseFiles(const std::string& trace_path, const trace::Header& header, const WantedSpecs& wanted,
                        const std::vector<std::string>& mapped, tla::SourceMap& sources) {
   SpecChoice choice;
   std::error_code error;
-  const std::vector<std::string> given = wanted.is_all ? SpecFolders(trace_path) : wanted.files;
+  std::vector<std::string> given = wanted.is_all ? SpecFolders(trace_path) : wanted.files;
+  for (std::string& word : given) {
+    const bool is_name = word.find_first_of("./") == std::string::npos && !fs::exists(word, error);
+    if (std::string file = is_name ? FindSpecFile(word, trace_path) : ""; !file.empty()) word = std::move(file);
+  }
   const auto is_folder = [&](const std::string& path) { return fs::is_directory(path, error); };
   const bool is_any_folder = std::any_of(given.begin(), given.end(), is_folder);
   if (!given.empty() && !is_any_folder) {
-    for (const std::string& file : given) choice.files.push_back(FileOrSuccessor(file, header));
+    for (const std::string& file : given) AddFileOrSuccessor(file, header, choice);
     return choice;
   }
   std::set<std::string> names;
-  for (const auto& spec : header.specs) names.insert(spec.name);
+  for (const auto& spec : header.specs) names.insert(WithoutInstance(spec.name));
   const std::set<std::string> in_header = names;
   if (names.empty() && (mapped.empty() || is_any_folder) && !trace::file::IsReadOnce(trace_path)) {
     auto named = NamedSpecs(trace_path, wanted.reading);
@@ -138,10 +194,10 @@ SpecChoice ChooseSpecs(const std::string& trace_path, const trace::Header& heade
     }
     names = std::move(*named);
   }
-  Folder folder(names, in_header, wanted.is_all, sources);
+  Folder folder(names, in_header, ModelOptionsOf(header), wanted.is_all, sources);
   for (const std::string& one : given) {
     if (!is_folder(one)) {
-      choice.files.push_back(FileOrSuccessor(one, header));
+      AddFileOrSuccessor(one, header, choice);
     } else if (!folder.Add(one, choice) && !wanted.is_all && given.size() > 1) {
       choice.bad = {"no-spec", "a folder of --spec has no specification", one, "a module with a model file",
                     "name a trace before the options"};
@@ -177,6 +233,22 @@ SpecChoice ChooseSpecs(const std::string& trace_path, const trace::Header& heade
                   name, name + ".tla", "give its file with --spec"};
     break;
   }
+  return choice;
+}
+
+}  // namespace
+
+std::pair<std::string, std::string> SplitTarget(const std::string& target) {
+  constexpr std::string_view kMark = ".tla@";
+  const std::size_t at = target.rfind(kMark);
+  if (at == std::string::npos || target.find('/', at) != std::string::npos) return {target, ""};
+  return {target.substr(0, at + kMark.size() - 1), target.substr(at + kMark.size())};
+}
+
+SpecChoice ChooseSpecs(const std::string& trace_path, const trace::Header& header, const WantedSpecs& wanted,
+                       const std::vector<std::string>& mapped, tla::SourceMap& sources) {
+  SpecChoice choice = ChooseFiles(trace_path, header, wanted, mapped, sources);
+  choice.files = WithInstances(choice.files, header, sources);
   return choice;
 }
 

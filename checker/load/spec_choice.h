@@ -11,8 +11,10 @@
 // the trace names has to be there.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "checker/observe/pattern.h"
@@ -30,11 +32,15 @@ struct WantedSpecs {
 };
 
 struct SpecChoice {
-  std::vector<std::string> files;
+  std::vector<std::string> files;               // FILE.tla, or FILE.tla@INSTANCE for each instance that the trace has
+  std::map<std::string, std::string> replaced;  // by the name of a wanted specification: the file in its place
   std::vector<std::string> unseen;  // names of specifications in the folders that see no event of the trace
   std::optional<observe::BadInput> bad;
   std::optional<trace::Error> trace_error;
 };
+
+// The file and the instance, which may be empty, of an element of SpecChoice::files.
+[[nodiscard]] std::pair<std::string, std::string> SplitTarget(const std::string& target);
 
 [[nodiscard]] SpecChoice ChooseSpecs(const std::string& trace_path, const trace::Header& header,
                                      const WantedSpecs& wanted, const std::vector<std::string>& mapped,

@@ -44,16 +44,23 @@ std::shared_ptr<const resolve::Model> ModelWithoutFile(const std::string& spec_f
 
 }  // namespace
 
+resolve::ModelOptions ModelOptionsOf(const trace::Header& header) {
+  resolve::ModelOptions options;
+  for (const auto& [name, value] : header.constants) {
+    options.constants_supplied.insert(name);
+    if (value.kind() == trace::ValueKind::kBool) options.switches.emplace(name, value.as_bool());
+  }
+  return options;
+}
+
 LoadedSpec LoadProgram(const std::string& spec_file, const std::string& config, bool for_trace,
-                       const std::set<std::string>& constants_supplied, tla::SourceMap& sources,
-                       tla::Diagnostics& diagnostics, const std::vector<std::string>& library) {
+                       const resolve::ModelOptions& options, tla::SourceMap& sources, tla::Diagnostics& diagnostics,
+                       const std::vector<std::string>& library) {
   LoadedSpec loaded;
   loaded.spec_file = spec_file;
   loaded.config_file = config.empty() ? DefaultConfig(spec_file, for_trace) : config;
   const auto spec = resolve::LoadSpec(spec_file, {.library_paths = library}, sources, diagnostics);
   if (!spec) return loaded;
-  resolve::ModelOptions options;
-  options.constants_supplied = constants_supplied;
   const auto model = loaded.config_file.empty()
                          ? ModelWithoutFile(spec_file, *spec, options, sources, diagnostics)
                          : resolve::LoadModel(loaded.config_file, *spec, options, sources, diagnostics);

@@ -10,6 +10,7 @@
 
 #include "checker/program/program.h"
 #include "tla/resolve/load.h"
+#include "trace/value/event.h"
 
 namespace kelpie::load {
 
@@ -21,11 +22,14 @@ struct LoadedSpec {
   std::string mapping_config = {};  // the model file beside a mapping, used or not; empty: none was looked for or found
 };
 
+// What the header of a trace adds to the model file.
+[[nodiscard]] resolve::ModelOptions ModelOptionsOf(const trace::Header& header);
+
 // `config`: empty for the default beside the module: F.trace.cfg (only when `for_trace`), then
 // F.cfg, then none. `library`: folders of modules that are not beside it. Returns no program exactly when `diagnostics`
 // has errors.
 [[nodiscard]] LoadedSpec LoadProgram(const std::string& spec_file, const std::string& config, bool for_trace,
-                                     const std::set<std::string>& constants_supplied, tla::SourceMap& sources,
+                                     const resolve::ModelOptions& options, tla::SourceMap& sources,
                                      tla::Diagnostics& diagnostics, const std::vector<std::string>& library = {});
 
 // The model file beside a module, as LoadProgram finds it; empty: there is none.

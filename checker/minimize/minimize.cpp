@@ -23,7 +23,7 @@ tl::expected<MinimizeResult, std::string> Minimize(const report::CheckCase& refu
   trace.Run();
   // Judged as anybody would who is given the small trace. Where events are concurrent their order may have mattered.
   CheckOptions again = driver::ForVerdictOnly(check);
-  again.specs = {refused.spec_file};
+  again.specs = {refused.spec_file + refused.instance_suffix()};
   for (const bool is_chain : {false, true}) {
     if (const std::string error = trace.Write(is_chain); !error.empty()) return Failure(error);
     const std::vector<report::CheckCase> cases = driver::CheckTrace(options.folder, again);

@@ -94,6 +94,12 @@ bool HasModelValueName(const trace::Value& value, const program::LogWords& words
          std::ranges::any_of(value.entries(), [&](const auto& e) { return has(e.first) || has(e.second); });
 }
 
+// Whether `name` is another instance of the specification `own`, which no check would then see.
+bool IsUnlistedInstance(std::string_view name, std::string_view own, const trace::Header& header) {
+  return name.substr(0, name.find('@')) == own.substr(0, own.find('@')) &&
+         std::ranges::none_of(header.specs, [&](const auto& spec) { return spec.name == name; });
+}
+
 bool ClaimHas(const trace::Claim& claim, bool (*test)(const trace::Value&, const program::LogWords&),
               const program::LogWords& words) {
   const auto has = [&](const trace::Value& value) { return test(value, words); };
@@ -140,20 +146,21 @@ Result<eval::ConstantValues> ReadConstants(const program::Program& program, cons
 }
 
 std::string ClaimedSpec(const program::Program& program, const trace::Header& header) {
+  const std::string suffix = program.instance.empty() ? "" : "@" + program.instance;
   const auto is_named = [&](const std::string& name) {
-    return std::any_of(header.specs.begin(), header.specs.end(), [&](const auto& spec) { return spec.name == name; });
+    return std::ranges::any_of(header.specs, [&](const auto& spec) { return spec.name == name + suffix; });
   };
   const std::string& own = program.spec->name;
   std::vector<std::string> modules = {own};  // nearest first
   for (std::size_t i = 0; i < modules.size(); ++i) {
-    if (is_named(modules[i])) return modules[i];
+    if (is_named(modules[i])) return modules[i] + suffix;
     const auto extended = program.spec->imports.find(modules[i]);
     if (extended == program.spec->imports.end()) continue;
     for (const std::string& module : extended->second) {
       if (std::find(modules.begin(), modules.end(), module) == modules.end()) modules.push_back(module);
     }
   }
-  return own;
+  return own + suffix;
 }
 
 Observer::Observer(std::shared_ptr<const program::Program> program, const trace::Header& header,
@@ -162,7 +169,7 @@ Observer::Observer(std::shared_ptr<const program::Program> program, const trace:
       claimed_spec_(ClaimedSpec(*program_, header)),
       values_(ModelValueNames(*program_, header), evaluator, VariantTags::Of(*program_->spec)),
       evaluator_(evaluator),
-      header_{.constants = header.constants},
+      header_{.specs = header.specs, .constants = header.constants},
       may_have_word_as_text_(!values_.words().model_values.empty() && HasAnyText(*program_->spec)) {
   for (const auto& variable : program_->spec->variables) {
     const auto named = program_->spec->FindVariable(variable.name);
@@ -416,7 +423,11 @@ bool Observer::ReadClaims(const trace::Event& event, Observation& observation) {
   observation.is_seen = false;
   const trace::Claim* mine = nullptr;
   for (const trace::Claim& claim : event.claims) {
-    if (!claim.spec.empty() && claim.spec != claimed_spec_) continue;
+    if (!claim.spec.empty() && claim.spec != claimed_spec_) {
+      if (!IsUnlistedInstance(claim.spec, claimed_spec_, header_)) continue;
+      return Refuse({"unlisted-instance", "the event is of an instance that the header does not list", claim.spec,
+                     "one of the header's `specs`", "list every instance there"});
+    }
     if (mine != nullptr) {
       return Refuse({"two-claims", "one event claims twice for " + program_->spec->name, "", "one claim a spec",
                      "join several actions as `steps` of one claim"});

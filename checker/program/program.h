@@ -81,6 +81,9 @@ class Program {
   // The last variables are those of a mapping. Next does not mention them, and each of its steps leaves them unchanged.
   std::size_t carried_count = 0;
 
+  // A trace may hold several behaviors of one specification, whose claims name it as `Spec@instance`. Empty: one.
+  std::string instance;
+
   // By word, as the evaluator numbers them: how early it was read (checker/eval/reading_order.h). Empty: not asked for.
   std::vector<std::uint32_t> words_as_read;
   // For LogLines of the module Kelpie. Null: no mapping uses it.

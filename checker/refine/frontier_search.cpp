@@ -389,7 +389,9 @@ void FrontierSearch::Finish() {
   }
   if (!verdict_.is_final() && report.event_count == 0) {
     verdict_.RejectInput({"no-event", "the spec " + report.spec + " sees none of the trace's events", "",
-                          "events whose claims name " + report.claimed_spec, "check the claims' `spec`"},
+                          "events whose claims name " + report.claimed_spec,
+                          "check the claims' `spec`; for the events of another specification or an ordinary log, "
+                          "give a mapping with --map, which `kelpie init` drafts"},
                          std::nullopt);
   } else if (!verdict_.is_final() && !vacuity_.has_observed()) {
     verdict_.RejectInput({"nothing-observed", "no variable, action or argument of " + report.spec + " is ever observed",

@@ -54,6 +54,8 @@ std::vector<std::string> BasisLines(const CheckCase& c) {
     lines.push_back((basis.unread_fields.size() == 1 ? "no rule reads the field " : "no rule reads the fields ") +
                     FirstNames(basis.unread_fields, kNamesMax));
   }
+  if (c.program && !c.program->model->switches.empty())
+    lines.push_back("switches that the trace's header sets: " + FirstNames(c.program->model->switches, kNamesMax));
   return lines;
 }
 

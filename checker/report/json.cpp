@@ -512,6 +512,7 @@ Json CaseToJson(const CheckCase& c) {
   }
   return Json{{"trace", c.trace},
               {"spec", r.spec},
+              {"instance", TextOrNull(c.program ? c.program->instance : "")},
               {"verdict", refine::NameOf(r.verdict)},
               {"complete", r.is_complete},
               {"start", r.assumed_start ? "assumed" : "init"},

@@ -71,7 +71,7 @@ std::string WitnessLines(const std::vector<CheckCase>& cases, const WitnessSetti
     Json header = {{"format", has_edits ? "kelpie.witness/2" : "kelpie.witness/1"},
                    {"trace", c.trace},
                    {"spec", c.result.spec},
-                   {"spec_file", c.spec_file},
+                   {"spec_file", c.spec_file + c.instance_suffix()},
                    {"config", settings.config.empty() ? Json(nullptr) : Json(settings.config)},
                    {"hidden", bounds},
                    {"salvage", settings.is_salvaged}};

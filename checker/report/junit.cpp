@@ -154,7 +154,8 @@ std::string CheckJUnit(const std::vector<CheckCase>& cases) {
   std::vector<JUnitCheck> checks;
   for (const CheckCase& c : cases) {
     const int failed_check = c.result.check ? static_cast<int>(*c.result.check) : 0;
-    checks.push_back({c.name, c.trace, c.result.spec, c.result.verdict, failed_check, CheckText(c), c.seconds});
+    checks.push_back({c.name, c.trace, c.result.spec + c.instance_suffix(), c.result.verdict, failed_check,
+                      CheckText(c), c.seconds});
   }
   return CheckJUnit(checks);
 }

@@ -51,6 +51,11 @@ struct CheckCase {
   std::string name;                                // of the check in the project file; empty: there is none
   std::size_t position = 0;                        // of the trace in the call, or among those of all shards; from 1
   std::optional<trace::file::InputCounts> input;   // of a pass of a finished trace: the sums over its files
+
+  // "@" and the instance of the specification; empty if the trace has only one.
+  [[nodiscard]] std::string instance_suffix() const {
+    return program && !program->instance.empty() ? "@" + program->instance : "";
+  }
 };
 
 // The frontier of a check with --at.

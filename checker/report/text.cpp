@@ -309,6 +309,10 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
     out += ")";
   }
   out += "\n";
+  if (r.solver.queries > 0) {
+    const std::uint64_t answered = r.solver.queries - r.solver.unknown;
+    out += "  Z3 answered " + std::to_string(answered) + (answered == 1 ? " query\n" : " queries\n");
+  }
   for (const std::string& line : BasisLines(c)) out += "  " + line + "\n";
   if (c.is_config_of_mapping) out += "  model file: " + PrintableLine(c.config_file) + "\n";
   if (r.assumed_start == "LogInit" && r.verdict == refine::Verdict::kConforms)
@@ -365,7 +369,7 @@ void WriteViolation(const CheckCase& c, std::string& out) {
 
 std::string ResultText(const CheckCase& c, bool with_time) {
   const auto& r = c.result;
-  std::string out = PrintableLine(c.trace) + ": ";
+  std::string out = PrintableLine(c.trace + c.instance_suffix()) + ": ";
   switch (r.verdict) {
     case refine::Verdict::kConforms: out += "conforms to " + r.spec + "\n"; break;
     case refine::Verdict::kViolates:
@@ -484,7 +488,8 @@ std::string VerdictsText(const std::vector<CheckCase>& cases) {
       out += PrintableLine(first->trace) + ", judged by " + std::to_string(last - first) + " specifications:\n";
       for (auto c = first; c != last; ++c) {
         const refine::CheckResult& r = c->result;
-        out += "  " + Pad(refine::NameOf(r.verdict), 13) + (r.spec.empty() ? c->spec_file : r.spec);
+        out += "  " + Pad(refine::NameOf(r.verdict), 13) + (r.spec.empty() ? c->spec_file : r.spec) +
+               PrintableLine(c->instance_suffix());
         if (!conforms(*c) && r.failed_at && r.failed_at->index > 0) out += ", at " + EventText(*r.failed_at);
         out += "\n";
       }

@@ -50,7 +50,7 @@ std::shared_ptr<const program::Program> ShippedProgram(const std::string& spec, 
   std::set<std::string> supplied;
   for (const auto& [name, value] : header.constants) supplied.insert(name);
   const std::string file = std::string(kSourceDir) + "/tla/specs/" + spec + ".tla";
-  return load::LoadProgram(file, "", true, supplied, sources, diagnostics).program;
+  return load::LoadProgram(file, "", true, {.constants_supplied = supplied}, sources, diagnostics).program;
 }
 
 void Walk(const std::string& folder, const std::string& spec, Tally& tally) {

@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -38,6 +39,8 @@ struct LoadOptions {
 struct ModelOptions {
   std::set<std::string> constants_supplied;  // constants that a trace header gives
   std::size_t file_size_bytes_max = 4u << 20;
+  // The Booleans among them. One may name a switch: a definition that is just TRUE or FALSE, also in an INSTANCE.
+  std::map<std::string, bool> switches = {};
 };
 
 // Reads a model file and binds it to `spec`.

@@ -55,6 +55,7 @@ class Binder {
       if (i > 0) Duplicate("CHECK_DEADLOCK", file.check_deadlock[i].second);
       model_.check_deadlock = file.check_deadlock[i].first;
     }
+    SetSwitches();
     ReplaceInCopies(spec_, model_);
     if (model_.view && !DependsOnState(spec_, model_, *model_.view)) {
       Report(DiagnosticKind::kLevel, file.view.back().span,
@@ -76,6 +77,7 @@ class Binder {
       model_.init = plain("Init");
       model_.next = plain("Next");
     }
+    SetSwitches();
     DemandConstants({});
     return diagnostics_.has_errors() ? nullptr : std::make_shared<const Model>(std::move(model_));
   }
@@ -169,6 +171,23 @@ class Binder {
     if (was_found) return;
     Report(DiagnosticKind::kModelUnknownName, name.span,
            {.found = name.text, .expected = "definitions of module " + Quoted(module) + " here"});
+  }
+
+  void SetSwitches() {
+    if (options_.switches.empty()) return;
+    std::set<std::uint32_t> fixed = LetDefinitions();
+    // A trace cannot switch off what it is checked against.
+    for (const auto* list : {&model_.invariants, &model_.properties}) {
+      for (const DefinitionId id : *list) fixed.insert(id.index);
+    }
+    for (std::uint32_t i = 0; i < spec_.definitions.size(); ++i) {
+      const Definition& definition = spec_.definitions[i];
+      const auto value = options_.switches.find(definition.name.substr(definition.name.rfind('!') + 1));
+      if (value == options_.switches.end() || fixed.contains(i) || !IsSwitch(spec_, DefinitionId{i})) continue;
+      Replacement& replacement = model_.definitions[DefinitionId{i}] = {};
+      replacement.term = ModelTerm{.kind = ModelTerm::Kind::kBool, .integer = value->second ? 1 : 0};
+      model_.switches.insert(value->first);
+    }
   }
 
   [[nodiscard]] std::set<std::uint32_t> LetDefinitions() const {
@@ -380,6 +399,12 @@ class Binder {
 };
 
 }  // namespace
+
+bool IsSwitch(const ResolvedSpec& spec, DefinitionId id) {
+  const Definition& definition = spec.definition(id);
+  return definition.parameters.empty() && definition.body.is_valid() &&
+         spec.expr(definition.body).kind == ExprKind::kBool;
+}
 
 std::shared_ptr<const Model> LoadModel(const std::string& path, const ResolvedSpec& spec, const ModelOptions& options,
                                        tla::SourceMap& sources, tla::Diagnostics& diagnostics) {

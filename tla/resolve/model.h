@@ -69,6 +69,10 @@ struct Model {
   std::vector<DefinitionId> possible;    // _POSSIBLE: each is true in some state, or of some step
   std::optional<DefinitionId> periodic;  // _PERIODIC: true whenever it is asked on the way
   std::optional<bool> check_deadlock;    // absent: the default (TRUE)
+  std::set<std::string> switches;        // those of ModelOptions that the specification has
 };
+
+// Whether the definition has no parameters and is just TRUE or FALSE.
+[[nodiscard]] bool IsSwitch(const ResolvedSpec& spec, DefinitionId id);
 
 }  // namespace kelpie::resolve

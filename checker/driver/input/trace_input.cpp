@@ -131,6 +131,7 @@ TraceInput::Failure TraceInput::ChooseSpecs(Specs specs) {
   const bool may_name_none = specs == Specs::kOptional && options_.specs.empty();
   if (choice.bad && !(may_name_none && choice.bad->code == "no-spec")) return BadCase(std::move(*choice.bad));
   spec_files_ = std::move(choice.files);
+  replaced_specs_ = std::move(choice.replaced);
   unseen_specs_ = std::move(choice.unseen);
   return std::nullopt;
 }

@@ -11,6 +11,7 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -75,6 +76,8 @@ class TraceInput {
   // The header that the specifications get. It is empty under LogFields.
   [[nodiscard]] const trace::Header& header() const { return header_; }
   [[nodiscard]] const std::vector<std::string>& spec_files() const { return spec_files_; }
+  // By the name of a specification that was asked for: the file that is checked in its place.
+  [[nodiscard]] const std::map<std::string, std::string>& replaced_specs() const { return replaced_specs_; }
   // The specifications of a given folder that see no event of the trace.
   [[nodiscard]] const std::vector<std::string>& unseen_specs() const { return unseen_specs_; }
   [[nodiscard]] const std::shared_ptr<tla::SourceMap>& sources() const { return sources_; }
@@ -103,6 +106,7 @@ class TraceInput {
   bool has_narrowed_early_ = false;
   trace::Header header_;
   std::vector<std::string> spec_files_;
+  std::map<std::string, std::string> replaced_specs_;
   std::vector<std::string> unseen_specs_;
   std::optional<SpecSide> loaded_side_;  // that LogFields needed; the first LoadSide of its file takes it
 };

@@ -138,7 +138,7 @@ class CoverageTracker::Counter {
       result.possible_pairs = pairs_->possible();
       result.guards = guards_->Counts();
     }
-    RemoveTermination(*program_, result);
+    RemoveImpossibleActions(*program_, result);
   }
 
  private:

@@ -23,6 +23,25 @@ bool SaysDone(const program::Program& program, resolve::ExprId formula) {
          program.spec->variables[counter.variable.index].name == "pc";
 }
 
+// Whether the formula is a switch, or the negation of one, that has the value in this model.
+bool IsSwitchAt(const program::Program& program, resolve::ExprId formula, bool value) {
+  const resolve::Expr& e = program.expr(formula);
+  if (e.kind == resolve::ExprKind::kBuiltin && e.builtin == resolve::Builtin::kNot)
+    return IsSwitchAt(program, e.operands[0], !value);
+  if (e.kind != resolve::ExprKind::kApply || !resolve::IsSwitch(*program.spec, program.Effective(e.definition)))
+    return false;
+  const auto replaced = program.overrides.find(program.Effective(e.definition).index);
+  if (replaced == program.overrides.end()) return (program.expr(program.Body(e.definition)).integer != 0) == value;
+  const std::optional<resolve::ModelTerm>& term = replaced->second.term;
+  return term && term->kind == resolve::ModelTerm::Kind::kBool && (term->integer != 0) == value;
+}
+
+bool IsSwitchedOff(const program::Program& program, resolve::ExprId formula) {
+  const resolve::Expr& e = program.expr(formula);
+  if (e.kind != resolve::ExprKind::kAnd) return IsSwitchAt(program, formula, false);
+  return std::ranges::any_of(e.operands, [&](auto conjunct) { return IsSwitchedOff(program, conjunct); });
+}
+
 bool IsWithinSpan(const tla::Span& part, const tla::Span& whole) {
   return part.file == whole.file && std::tie(whole.line, whole.column) <= std::tie(part.line, part.column) &&
          std::tie(part.end_line, part.end_column) <= std::tie(whole.end_line, whole.end_column);
@@ -39,10 +58,11 @@ bool IsTermination(const program::Program& program, const program::ActionOperato
          });
 }
 
-void RemoveTermination(const program::Program& program, CheckResult& result) {
+void RemoveImpossibleActions(const program::Program& program, CheckResult& result) {
   for (const program::ActionOperator& action : program.actions) {
     const auto steps = result.coverage.find(action.name);
-    if (steps == result.coverage.end() || steps->second > 0 || !IsTermination(program, action)) continue;
+    if (steps == result.coverage.end() || steps->second > 0) continue;
+    if (!IsTermination(program, action) && !IsSwitchedOff(program, program.Body(action.definition))) continue;
     result.coverage.erase(steps);
     const tla::Span& text = program.spec->definition(action.definition).span;
     std::erase_if(result.truths, [&](const eval::TruthCount& truth) {

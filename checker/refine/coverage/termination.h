@@ -14,7 +14,8 @@ namespace kelpie::refine {
 // Terminating.
 [[nodiscard]] bool IsTermination(const program::Program& program, const program::ActionOperator& action);
 
-// Removes such actions, with their conditions, guards and pairs, from the coverage of a result that has not taken them.
-void RemoveTermination(const program::Program& program, CheckResult& result);
+// Removes such actions, and those with a conjunct that is a false switch (resolve::IsSwitch), from the coverage of a
+// result that has not taken them, with their conditions, guards and pairs.
+void RemoveImpossibleActions(const program::Program& program, CheckResult& result);
 
 }  // namespace kelpie::refine
