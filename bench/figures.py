@@ -59,6 +59,24 @@ class Figures:
             best, report = self.checker("check", form, "--spec", ROOT / "tla/specs/KelpieLease.tla")
             print_row(text, rounded(report["checks"][0]["events"] / best.seconds), best.peak_megabytes)
 
+    def guards(self) -> None:
+        print_header("a run of the whole node", "events", "Z3's queries", "evaluator (s)", "with Z3 (s)", "ratio")
+        runs = {}
+        for steps in (self.size(20_000), self.size(200_000)):
+            self.once("kelpie-simulate", "--system", "node", "--steps", steps, "--format", "ktrace", "--out", steps)
+            runs[str(steps)] = f"{steps:,} simulated steps"
+        if not self.is_tiny:
+            self.once("kelpie-node", "torture", "--minutes", 0, "--out", "torture")
+            runs["torture/trace"] = "one round of `torture`"
+        specs = ["--spec", "KelpieLease", "--spec", "KelpieClusterMembership", "--spec", "KelpieWAL"]
+        for folder, text in runs.items():
+            alone, _ = self.checker("check", folder, *specs)
+            both, report = self.checker("check", folder, *specs, "--guards", "both")
+            events = sum(check["events"] for check in report["checks"])
+            queries = sum(check["solver"]["queries"] for check in report["checks"])
+            print_row(text, f"{events:,}", f"{queries:,}", f"{alone.seconds:.2f}", f"{both.seconds:.1f}",
+                      f"{both.seconds / alone.seconds:.0f}")
+
     def cost(self, shape: scaling.Shape, n: int) -> scaling.Cost:
         options = argparse.Namespace(runs=self.runs, seconds=120)
         cost = scaling.measure(CHECKER, shape, 400 if self.is_tiny else n, options)
@@ -116,7 +134,7 @@ def main() -> int:
     agree = True
     with tempfile.TemporaryDirectory() as folder:
         figures = Figures(Path(folder), options.tiny)
-        for table in (figures.simulated_runs, figures.shapes, figures.layers):
+        for table in (figures.simulated_runs, figures.guards, figures.shapes, figures.layers):
             table()
             print()
     if options.porcupine:

@@ -66,7 +66,8 @@ kelpie_room(impl/wire
 kelpie_room(impl/node
   SOURCES event_writer.cpp store_witness.cpp lease_terms.cpp emit.cpp lease_node.cpp log_emit.cpp log_node.cpp
           migration_terms.cpp migration_emit.cpp membership_emit.cpp membership_node.cpp
-          derived_steps.cpp placement_claims.cpp ownership_emit.cpp projector.cpp node.cpp log_worker.cpp
+          derived_steps.cpp placement_claims.cpp ownership_emit.cpp projector.cpp causal_order.cpp log_instances.cpp
+          node.cpp log_worker.cpp
           node_lease_emit.cpp node_log_emit.cpp node_agent_emit.cpp node_emit.cpp
           agent_emit.cpp agent_node.cpp
           activation_claims.cpp registry_emit.cpp registry_node.cpp transaction_emit.cpp
@@ -118,7 +119,7 @@ if(KELPIE_NODE OR KELPIE_TESTS)
   kelpie_impl_proto(node_service server)
   target_link_libraries(kelpie_impl_server PRIVATE kelpie_impl_node_service_proto)
   kelpie_room(impl/torture
-    SOURCES proxy.cpp child_process.cpp history.cpp local_cluster.cpp workload.cpp unattended.cpp nemesis.cpp torture_run.cpp
+    SOURCES small_disk.cpp proxy.cpp child_process.cpp history.cpp local_cluster.cpp workload.cpp unattended.cpp nemesis.cpp torture_run.cpp
             torture_verb.cpp etcd_cluster.cpp tool_ledger.cpp namespaces.cpp
     DEPENDS impl/server impl/main impl/sim trace/options trace/file)
   add_executable(kelpie-node torture/kelpie_node_main.cpp)

@@ -33,6 +33,11 @@ eval::ProgramResult RunTool(const std::vector<std::string>& command) {
   return result;
 }
 
+// Whether Z3 decides the guards beside the evaluator.
+bool IsSolvedToo(const std::string& spec) {
+  return spec == "KelpieLease" || spec == "KelpieClusterMembership" || spec == "KelpieWAL";
+}
+
 struct FalseConjunct {
   tla::Span span;
   std::vector<Conjunct::Part> parts;
@@ -147,6 +152,10 @@ CleanRun Runner::RunClean(const System& system, int seed) const {
   const Json summary = Json::parse(Simulate(run.name(), seed, "--system", system.name)).at("summary");
   for (const System::Count& count : system.counts) run.counts.push_back(summary.at(count.field));
   std::vector<report::CheckCase> cases = Check(run.name(), "");
+  for (report::CheckCase& c : cases) {
+    if (seed == 1 && c.result.spec == system.spec && IsSolvedToo(system.spec))
+      c = Check(run.name(), system.spec).front();
+  }
   run.verdict = cases.front().result.verdict;
   for (const report::CheckCase& c : cases) {
     const int exit = report::ExitOf(run.verdict);
@@ -167,7 +176,8 @@ RealRun Runner::RunReal(bool is_wanted) const {
     return {.text = "skipped, because the node is not built; see docs/reference-system/node.md"};
   if (!is_wanted) return {.text = "skipped with --bug"};
   const std::string out = options_.out + "/real";
-  for (const char* const name : {"data", "logs", "records", "tools", "trace", "check.txt", "history.jsonl"})
+  for (const char* const name :
+       {"data", "logs", "records", "tools", "trace", "check.txt", "guards.txt", "history.jsonl"})
     fs::remove_all(fs::path(out) / name);
   const eval::ProgramResult tortured =
       RunTool({node, "torture", "--minutes", "0", "--faults", "kill", "--ttl-ms", "2000", "--out", out, "--json"});
@@ -177,7 +187,8 @@ RealRun Runner::RunReal(bool is_wanted) const {
   const Json result = Json::parse(tortured.out);
   return {result.at("verdict"), "3 processes, 1 killed; actors taken over: " + result.at("takeovers").dump() +
                                     ", calls: " + result.at("calls").at("committed").dump() + "; the trace " +
-                                    result.at("trace").get<std::string>()};
+                                    result.at("trace").get<std::string>() +
+                                    ", Z3 queries: " + result.at("queries").dump()};
 }
 
 DrivenRun Runner::Drive() const {
@@ -235,6 +246,10 @@ std::vector<report::CheckCase> Runner::Check(const std::string& run, const std::
     options.specs = {load::FindSpecFile(spec_name, trace)};
     if (options.specs.front().empty()) throw std::runtime_error("the shipped " + spec_name + ".tla is missing");
     replay += " --spec " + os::QuotePathForShell(options.specs.front());
+  }
+  if (IsSolvedToo(spec_name)) {
+    options.guards.engine = refine::GuardEngine::kBoth;
+    replay += " --guards both";
   }
   std::vector<report::CheckCase> cases = driver::CheckTrace(trace, options);
   for (report::CheckCase& c : cases) c.replay = replay;

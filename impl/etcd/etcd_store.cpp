@@ -297,6 +297,31 @@ tl::expected<HistoryState, std::string> EtcdStore::ReadHistoryState() {
   return HistoryState{holds.header().revision(), holds.kvs().empty() ? "" : holds.kvs(0).key()};
 }
 
+tl::expected<std::string, std::string> EtcdStore::FindForeignKey() {
+  // To etcd, a zero byte is the first key and, as the end of a range, no bound.
+  const std::string zero(1, '\0');
+  for (std::string from = zero;;) {
+    proto::Range request;
+    request.set_key(from);
+    request.set_range_end(zero);
+    request.set_limit(1);
+    const auto bytes = Maintain("/etcdserverpb.KV/Range", request.SerializeAsString());
+    if (!bytes) return tl::make_unexpected(bytes.error());
+    proto::RangeResult first;
+    if (!first.ParseFromString(*bytes) || (!first.kvs().empty() && first.kvs(0).key() < from))
+      return tl::make_unexpected("the reply does not answer its request");
+    if (first.kvs().empty()) return "";
+    const std::string& key = first.kvs(0).key();
+    if (key == descriptor_key_ || key == commit_key_) {
+      from = key + zero;
+    } else if (key.starts_with(row_prefix_) || key.starts_with(kHoldPrefix)) {
+      from = PrefixEnd(key.starts_with(row_prefix_) ? row_prefix_ : kHoldPrefix);
+    } else {
+      return key;
+    }
+  }
+}
+
 tl::expected<void, std::string> EtcdStore::Compact(std::int64_t revision) {
   proto::CompactionRequest request;
   request.set_revision(revision);

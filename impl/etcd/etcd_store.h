@@ -72,6 +72,8 @@ class EtcdStore final : public store::Store {
   // etcd has one history for all its users. A cluster that needs its own commits there takes a hold.
   [[nodiscard]] tl::expected<void, std::string> SetHistoryHold(bool is_held);
   [[nodiscard]] tl::expected<HistoryState, std::string> ReadHistoryState();
+  // A key of another user of this etcd; empty: there is none. Holds do not count.
+  [[nodiscard]] tl::expected<std::string, std::string> FindForeignKey();
   // Discards the history before the revision, for all users of this etcd. Holds are the caller's concern.
   [[nodiscard]] tl::expected<void, std::string> Compact(std::int64_t revision);
 

@@ -5,6 +5,8 @@
 #include <set>
 #include <string_view>
 
+#include "impl/node/lease_terms.h"
+#include "impl/node/log_emit.h"
 #include "impl/node/node_emit.h"
 #include "impl/node/ownership_emit.h"
 
@@ -14,6 +16,8 @@ namespace {
 bool IsAlwaysDerived(const trace::Claim& step) {
   static const std::map<std::string_view, std::set<std::string_view>> kActions = {
       {kNodeLeasesSpec, {"Lease!AdvanceClock", "Lease!NodeCrash", "Lease!NodeRestart", "Lease!DropMessage"}},
+      {kLeaseSpec, {"AdvanceClock", "NodeCrash", "NodeRestart", "DropMessage"}},
+      {kLogSpec, {"DropMessage", "DropAnswer", "Crash", "StartRecovery", "ForgetClient"}},
       {kMembershipSpec, {"AdvanceClock", "DropMessage"}},
       {kOwnershipSpec, {"PassTime", "LoseWrite"}},
       {kActivationSpec,
@@ -24,7 +28,7 @@ bool IsAlwaysDerived(const trace::Claim& step) {
         "ForgetClient"}},
       {kNodeAgentsSpec,
        {"StopAgent", "Agent!CompleteStartup", "Agent!EnqueueMessage", "ToolIsDone", "ToolHasNone", "DropReply"}}};
-  const auto actions = kActions.find(step.spec);
+  const auto actions = kActions.find(std::string_view(step.spec).substr(0, step.spec.find('@')));
   return actions != kActions.end() && actions->second.contains(step.action);
 }
 

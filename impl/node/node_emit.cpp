@@ -4,7 +4,7 @@
 
 namespace kelpie::node {
 
-void NodeRunNames::Add(const wire::RecordBody& record) {
+void NodeRunNames::Add(const std::string& node, const wire::RecordBody& record) {
   if (const auto* start = std::get_if<wire::RecordStart>(&record)) {
     if (!start->node.empty()) nodes.insert(start->node);
   } else if (const auto* migration = std::get_if<machines::MigrationFact>(&record)) {
@@ -12,6 +12,9 @@ void NodeRunNames::Add(const wire::RecordBody& record) {
   } else if (const auto* log = std::get_if<machines::WalFact>(&record)) {
     has_log = has_log || log->kind == machines::WalFactKind::kScan;
     calls.Add(*log);
+    if (log->kind == machines::WalFactKind::kScan) log_clients.try_emplace(node);
+    if (!log->operation.client.empty()) log_clients[node].insert(log->operation.client);
+    for (const machines::Operation& logged : log->log) log_clients[node].insert(logged.client);
   } else if (const auto* call = std::get_if<machines::CallFact>(&record)) {
     if (call->kind == machines::CallFactKind::kIntend) agents.insert(call->actor);
     if (call->call.client.empty()) return;
@@ -21,11 +24,14 @@ void NodeRunNames::Add(const wire::RecordBody& record) {
 }
 
 void NodeRunNames::Extend(trace::Header& header, std::uint64_t window) const {
-  header.specs.push_back({kNodeLeasesSpec, ""});
+  header.specs.insert(header.specs.end(), {{kNodeLeasesSpec, ""}, {kLeaseSpec, ""}});
+  header.constants.emplace_back("Migrating", trace::Value::Bool(true));
   if (has_log) {
     header.specs.push_back({kNodeLogsSpec, ""});
     for (auto& constant : calls.Constants(window)) header.constants.push_back(std::move(constant));
   }
+  for (const auto& [node, clients] : log_clients) header.specs.push_back({LogInstanceName(node), ""});
+  if (!log_clients.empty()) header.constants.emplace_back("SharedOwner", trace::Value::Bool(true));
   if (agents.empty()) return;
   header.specs.push_back({kNodeAgentsSpec, ""});
   header.constants.emplace_back("Agents", NamesTerm({agents.begin(), agents.end()}));

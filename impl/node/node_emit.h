@@ -1,7 +1,7 @@
 // What a run of nodes shows beyond OwnershipEmitter's events: leases, logs and agents.
 //
 //   NodeRunNames names;
-//   names.Add(record.body);                  // for every record, before the first event
+//   names.Add(node, record.body);            // for every record, before the first event
 //   NodeEmitter emitter(nodes, names, view, writer);
 //
 // Only the projector drives it, for simulated and real runs alike.
@@ -26,9 +26,11 @@ struct NodeRunNames {
   std::set<std::string> actors;
   std::set<std::string> agents;
   CallNames calls;
+  LogClients log_clients;
   bool has_log = false;
 
-  void Add(const wire::RecordBody& record);
+  // `node`: of the process that wrote the record.
+  void Add(const std::string& node, const wire::RecordBody& record);
   // Adds the specifications that the run has events of, and their constants.
   void Extend(trace::Header& header, std::uint64_t window) const;
 };
@@ -38,7 +40,7 @@ class NodeEmitter {
   // Requires: names, view and writer outlive the emitter.
   NodeEmitter(const std::vector<std::string>& nodes, const NodeRunNames& names, const WorldView& view,
               EventWriter& writer)
-      : leases_(nodes, view, writer), logs_(names.calls, writer), agents_(names.agents, writer) {}
+      : leases_(nodes, view, writer), logs_(names.calls, names.log_clients, writer), agents_(names.agents, writer) {}
 
   // A fact that announces the transaction. `commits`: it will take effect.
   void Request(const Tag& tag, const machines::MembershipFact& fact, const store::Transaction& transaction,

@@ -36,6 +36,15 @@ machines::LeaseRow StoredLease(const WorldView& view, const std::string& actor) 
 
 trace::Value HolderTerm(const std::string& node) { return NodeTerm(node.empty() ? kNoHolder : node); }
 
+// The same steps in KelpieLease, which has no row for activations.
+trace::Claim AsLeaseClaim(trace::Claim claim) {
+  claim.spec = kLeaseSpec;
+  claim.action.erase(0, claim.action.find('!') + 1);
+  std::erase_if(claim.updates, [](const trace::Update& update) { return update.location.variable == "activations"; });
+  for (trace::Claim& step : claim.steps) step = AsLeaseClaim(std::move(step));
+  return claim;
+}
+
 }  // namespace
 
 // A replaced process can write no more events, so the world shows what it asks of the store.
@@ -45,9 +54,10 @@ void NodeLeaseEmitter::Write(const Tag& tag, StepList& steps) {
     trace::Claim clock = ClockClaim(writer_, view_, nodes_);
     clock.spec = kNodeLeasesSpec;
     clock.action = "Lease!AdvanceClock";
-    writer_.Step(kWorldTag, std::move(clock));
+    writer_.Step(kWorldTag, {clock, AsLeaseClaim(clock)});
   }
-  steps.Write(writer_, writer_.IsReplaced(tag) ? kWorldTag : tag);
+  const trace::Claim claim = steps.Take();
+  writer_.Step(writer_.IsReplaced(tag) ? kWorldTag : tag, {claim, AsLeaseClaim(claim)});
 }
 
 void NodeLeaseEmitter::Request(const Tag& tag, const machines::MembershipRequest& request,
@@ -134,8 +144,8 @@ void NodeLeaseEmitter::Committed(const store::Transaction& transaction) {
   if (const auto pending = pending_.extract(transaction.operation); !pending.empty()) {
     AddCommit(steps, pending.mapped());
   } else if (process != processes_.end() && process->second.renewal_id == transaction.operation) {
-    AddUpdate(steps.Add(("Lease!" + transaction.label).c_str(), {{"n", NodeTerm(node)}}),
-              Place("sessions", {NodeTerm(node)}), SessionTerm(view_.RowAt(machines::SessionKey(node))));
+    AddUpdate(steps.Add("Lease!" + transaction.label, {{"n", NodeTerm(node)}}), Place("sessions", {NodeTerm(node)}),
+              SessionTerm(view_.RowAt(machines::SessionKey(node))));
   }
   Write(kStoreTag, steps);
 }

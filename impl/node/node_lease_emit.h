@@ -1,4 +1,4 @@
-// The events of KelpieNodeLeases in a run of nodes (docs/adr/0019-traces-of-the-node.md).
+// The events of KelpieLease and KelpieNodeLeases in a run of nodes (docs/adr/0019-traces-of-the-node.md).
 //
 //   emitter.Request(tag, fact.request, transaction, commits);
 //   emitter.Committed(transaction);

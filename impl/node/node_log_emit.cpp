@@ -72,7 +72,7 @@ void NodeLogEmitter::Fact(const Tag& tag, const machines::WalFact& fact) {
   const machines::Operation call = WithDigest(fact.operation);
   if (fact.kind == Kind::kDrop) {
     steps.Add("ReportDrop", ArgumentsOf(call));
-    return steps.Write(writer_, tag);
+    return Write(steps, tag);
   }
   switch (fact.kind) {
     case Kind::kScan: Recover(steps, log, fact); break;
@@ -97,7 +97,14 @@ void NodeLogEmitter::Fact(const Tag& tag, const machines::WalFact& fact) {
   }
   AddUpdate(steps.last(), Place("synced"), Count(fact.synced_count));
   if (fact.kind != Kind::kScan) log.synced = fact.synced_count;
-  steps.Write(writer_, tag);
+  Write(steps, tag);
+}
+
+void NodeLogEmitter::Write(StepList& steps, const Tag& tag) {
+  if (steps.empty()) return;
+  std::vector<trace::Claim> claims = instances_.ClaimsOf(focus_, steps.steps());
+  claims.insert(claims.begin(), steps.Take());
+  writer_.Step(tag, std::move(claims));
 }
 
 // The disk may have done a last checkpoint or append that the process did not live to hear of.
@@ -147,7 +154,7 @@ void NodeLogEmitter::Answered(const Tag& tag, const machines::CallFact& fact) {
     steps.Add("ForgetClient", {{"c", trace::Value::String(fact.call.client)}, {"key", Count(fact.call.key)}});
   }
   Answer(steps, fact.call, fact.verdict, false);
-  steps.Write(writer_, writer_.IsReplaced(tag) ? kWorldTag : tag);
+  Write(steps, writer_.IsReplaced(tag) ? kWorldTag : tag);
 }
 
 void NodeLogEmitter::Executed(const std::vector<machines::CallFact>& facts, const store::Transaction& transaction) {
@@ -161,7 +168,7 @@ void NodeLogEmitter::Executed(const std::vector<machines::CallFact>& facts, cons
     streams.insert(fact.call.client);
   }
   ShowResults(steps, streams, transaction);
-  steps.Write(writer_, kStoreTag);
+  Write(steps, kStoreTag);
 }
 
 void NodeLogEmitter::ShowResults(StepList& steps, const std::set<std::string>& streams,

@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "impl/machines/node/node_rows.h"
+#include "impl/node/log_instances.h"
 #include "impl/node/step_list.h"
 
 namespace kelpie::node {
@@ -41,8 +42,9 @@ class CallNames {
 
 class NodeLogEmitter {
  public:
-  // Requires: names and writer outlive the emitter.
-  NodeLogEmitter(const CallNames& names, EventWriter& writer) : names_(names), writer_(writer) {}
+  // Requires: the arguments outlive the emitter.
+  NodeLogEmitter(const CallNames& names, const LogClients& clients, EventWriter& writer)
+      : names_(names), writer_(writer), instances_(clients) {}
 
   void Fact(const Tag& tag, const machines::WalFact& fact);
   // Requires: the transaction has committed, and its rows are well formed.
@@ -57,12 +59,14 @@ class NodeLogEmitter {
 
   [[nodiscard]] trace::Value TermOf(const machines::Operation& call) const;
   [[nodiscard]] NamedValues ArgumentsOf(const machines::Operation& call) const;
+  void Write(StepList& steps, const Tag& tag);
   void Recover(StepList& steps, Log& log, const machines::WalFact& scan) const;
   void ShowResults(StepList& steps, const std::set<std::string>& streams, const store::Transaction& transaction);
   void Answer(StepList& steps, const machines::Operation& call, machines::Verdict verdict, bool completes) const;
 
   const CallNames& names_;
   EventWriter& writer_;
+  LogInstances instances_;
   std::string focus_;
   std::map<std::string, Log> logs_;  // by node
   std::set<std::pair<machines::Operation, machines::Verdict>> answered_;

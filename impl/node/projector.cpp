@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "impl/node/causal_order.h"
 #include "impl/node/derived_steps.h"
 #include "impl/node/ownership_emit.h"
 #include "impl/wire/schema.h"
@@ -14,10 +15,18 @@ namespace {
 
 constexpr std::int64_t kNsPerMs = 1'000'000;
 
+constexpr const char* kTimeGoesBack = "the time of a record is earlier than that of the one before";
+constexpr const char* kUnordered =
+    "the files were written on another machine or after another boot than each other, and some by a release that "
+    "recorded no causes; record the run again";
 constexpr const char* kMisplacedRecord = "the file has a record that its kind of process does not write";
 
 std::string LacksTransaction(const store::OperationId& operation) {
   return "the request " + store::ToString(operation) + " has no transaction";
+}
+
+std::string LacksCommit(std::uint64_t version) {
+  return "the store's records lack commit " + std::to_string(version) + ", which this process heard of";
 }
 
 std::vector<std::string> WithFound(std::vector<std::string> listed, std::set<std::string> found) {
@@ -30,12 +39,25 @@ std::vector<std::string> WithFound(std::vector<std::string> listed, std::set<std
 std::string DifferenceOf(const wire::RecordStart& first, const wire::RecordStart& other) {
   if (first.cluster != other.cluster || first.capacity != other.capacity) return "is of another cluster than";
   if (first.window != other.window) return "is of another kind of node, or has another window of results, than";
-  if (first.clock != other.clock) return "was written on another machine, or after another boot, than";
   if (first.ttl_ms != other.ttl_ms || first.rho_per_thousand != other.rho_per_thousand) {
     return "has another TTL or clock bound, of which the specifications have one each, than";
   }
   return "";
 }
+
+// Removes the time, which only counts the ticks of the nodes' clocks.
+class TimelessSink final : public EventSink {
+ public:
+  explicit TimelessSink(EventSink& sink) : sink_(sink) {}
+  void Write(const trace::Event& event) override {
+    trace::Event timeless = event;
+    timeless.true_ns.reset();
+    sink_.Write(timeless);
+  }
+
+ private:
+  EventSink& sink_;
+};
 
 // The world as far as the records have been replayed. Each Apply returns what is wrong with its record.
 class Replay final : private WorldView {
@@ -53,13 +75,19 @@ class Replay final : private WorldView {
     return std::visit([this](const auto& body) { return this->Apply(body); }, record.body);
   }
 
+  void SetClocks(const std::map<std::string, std::int64_t>& readings_ms) {
+    has_own_clocks_ = true;
+    for (const auto& [node, reading_ms] : readings_ms) clocks_us_[node] = reading_ms * 1000;
+  }
+
   [[nodiscard]] std::uint64_t events() const { return emitter_.events(); }
 
  private:
   [[nodiscard]] std::int64_t TrueMs() const override { return true_ms_; }
   [[nodiscard]] std::int64_t NodeClock(const std::string& node) const override {
     const auto found = clocks_us_.find(node);
-    return found == clocks_us_.end() ? true_ms_ * 1000 : found->second;
+    if (found != clocks_us_.end()) return found->second;
+    return has_own_clocks_ ? 0 : true_ms_ * 1000;
   }
   [[nodiscard]] store::Row RowAt(const store::Key& key) const override {
     const auto found = rows_.find(key);
@@ -70,7 +98,9 @@ class Replay final : private WorldView {
 
   [[nodiscard]] std::string Apply(const wire::Seen& seen) const {
     if (seen.commit_version <= commit_version_) return "";
-    return "the records lack commit " + std::to_string(seen.commit_version) + ", which is in etcd; name it with --etcd";
+    if (!committed_.empty()) return LacksCommit(seen.commit_version);
+    return "the records lack commit " + std::to_string(seen.commit_version) +
+           "; add the store's records, or name etcd with --etcd";
   }
 
   std::string Apply(const wire::Clocks& clocks) {
@@ -92,8 +122,7 @@ class Replay final : private WorldView {
   std::string Apply(const store::TransactionReply& reply) {
     // The trace would show a violation, although only the end of the store's records may be missing.
     if (reply.outcome == store::Outcome::kOk && reply.commit_version > commit_version_) {
-      return "the store's records lack commit " + std::to_string(reply.commit_version) +
-             ", which this process heard of";
+      return LacksCommit(reply.commit_version);
     }
     emitter_.Heard(reply);
     return "";
@@ -183,6 +212,7 @@ class Replay final : private WorldView {
   const wire::Cluster& cluster_;
   const std::set<store::OperationId>& committed_;
   std::int64_t true_ms_ = 0;
+  bool has_own_clocks_ = false;
   Tag process_;  // of the record that is being applied
   std::map<std::string, std::int64_t> clocks_us_;
   store::Rows rows_;
@@ -206,7 +236,9 @@ tl::expected<Projector, std::string> Projector::Open(std::vector<RecordFile> fil
   }
   if (projector.sources_.empty()) return tl::make_unexpected("there are no records");
   std::stable_sort(projector.sources_.begin(), projector.sources_.end(),
-                   [](const Source& a, const Source& b) { return a.start_ns < b.start_ns; });
+                   [&projector](const Source& a, const Source& b) {
+                     return projector.has_several_clocks_ ? a.number < b.number : a.start_ns < b.start_ns;
+                   });
   std::map<std::string, std::uint64_t> processes;
   for (Source& source : projector.sources_) source.process.second = ++processes[source.process.first];
   return projector;
@@ -225,15 +257,18 @@ std::string Projector::Add(RecordFile file) {
   } else if (const std::string difference = DifferenceOf(run_, *start); !difference.empty()) {
     return "the file " + difference + " " + sources_.front().file.name;
   }
-  found_.Add(*start);
+  has_several_clocks_ = has_several_clocks_ || start->clock != run_.clock;
+  has_unnumbered_file_ = has_unnumbered_file_ || start->process == 0;
+  if (has_several_clocks_ && has_unnumbered_file_) return kUnordered;
+  found_.Add(start->node, *start);
   while (start->node.empty() || start->window != 0) {
     const auto record = reader.Next();
     if (!record) return record.error();
     if (!record->has_value()) break;
     if (const auto* commit = std::get_if<store::CommitRecord>(&(*record)->body)) committed_.insert(commit->operation);
-    found_.Add((*record)->body);
+    found_.Add(start->node, (*record)->body);
   }
-  sources_.push_back({std::move(file), (*first)->time_ns, {start->node, 0}});
+  sources_.push_back({std::move(file), (*first)->time_ns, {start->node, 0}, start->process, start->clock});
   return "";
 }
 
@@ -244,6 +279,7 @@ MigrationNames Projector::Names() const {
 trace::Header Projector::header() const {
   trace::Header header = OwnershipHeader(Names(), run_.capacity, run_.ttl_ms, run_.rho_per_thousand);
   if (run_.window != 0) found_.Extend(header, run_.window);
+  if (has_several_clocks_) header.constants.emplace_back("OwnClocks", trace::Value::Bool(true));
   header.run = run_.cluster.id;
   header.nodes.push_back(kCommitsTag.first);
   header.specs.push_back({kStoreWitnessSpec, ""});
@@ -251,6 +287,39 @@ trace::Header Projector::header() const {
 }
 
 tl::expected<std::uint64_t, std::string> Projector::Project(EventSink& sink) const {
+  DerivedStepMarker marker(sink);
+  return has_several_clocks_ ? ProjectByCauses(marker) : ProjectByTime(marker);
+}
+
+tl::expected<std::uint64_t, std::string> Projector::ProjectByCauses(EventSink& sink) const {
+  std::vector<CausalOrder::Source> all;
+  for (const Source& source : sources_) {
+    std::vector<wire::Record>& records =
+        all.emplace_back(CausalOrder::Source{source.process.first, source.clock, {}}).records;
+    for (wire::RecordReader reader(source.file.bytes);;) {
+      auto record = reader.Next();
+      if (!record) return tl::make_unexpected(source.file.name + ": " + record.error());
+      std::optional<wire::Record>& next = *record;
+      if (!next) break;
+      if (!source.process.first.empty() && !records.empty() && next->time_ns < records.back().time_ns)
+        return tl::make_unexpected(source.file.name + ": " + kTimeGoesBack);
+      if (!std::holds_alternative<wire::RecordStart>(next->body)) records.push_back(std::move(*next));
+    }
+  }
+  CausalOrder order(run_, committed_, std::move(all));
+  TimelessSink timeless(sink);
+  Replay replay(run_, Names(), found_, committed_, timeless);
+  while (std::optional<CausalOrder::Item> item = order.Next()) {
+    const Source& source = sources_[item->source];
+    replay.SetClocks(order.clocks_ms());
+    item->record.time_ns = order.tick_count() * kNsPerMs;
+    if (const std::string problem = replay.Apply(source.process, item->record); !problem.empty())
+      return tl::make_unexpected(source.file.name + ": " + problem);
+  }
+  return replay.events();
+}
+
+tl::expected<std::uint64_t, std::string> Projector::ProjectByTime(EventSink& sink) const {
   std::vector<wire::RecordReader> readers;
   // The next record of each source. The records of one step have one time, so the index keeps them together.
   std::map<std::pair<std::int64_t, std::size_t>, wire::Record> next;
@@ -259,7 +328,7 @@ tl::expected<std::uint64_t, std::string> Projector::Project(EventSink& sink) con
     if (!record) return record.error();
     if (!record->has_value()) return "";
     const std::int64_t time_ns = (*record)->time_ns;
-    if (time_ns < from_ns) return "the time of a record is earlier than that of the one before";
+    if (time_ns < from_ns) return kTimeGoesBack;
     next.emplace(std::pair(time_ns, index), std::move(**record));
     return "";
   };
@@ -269,8 +338,7 @@ tl::expected<std::uint64_t, std::string> Projector::Project(EventSink& sink) con
       return tl::make_unexpected(sources_[index].file.name + ": " + problem);
     }
   }
-  DerivedStepMarker marker(sink);
-  Replay replay(run_, Names(), found_, committed_, marker);
+  Replay replay(run_, Names(), found_, committed_, sink);
   while (!next.empty()) {
     const auto first = next.extract(next.begin());
     const auto [time_ns, index] = first.key();

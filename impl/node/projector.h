@@ -4,10 +4,10 @@
 //   RunDirectory directory(options, projector->header());
 //   const auto events = projector->Project(directory);
 //
-// The projector merges the records by time, rebuilds the rows from the store's commits, and drives the emitters. It
-// repeats no guard of a specification and does not know which bug is planted. Records that are
-// damaged, incomplete or of different runs are an error that names the file.
-// Memory: the files, and O(commits).
+// The projector merges the records by time or, if they are of several clocks, by CausalOrder. It
+// rebuilds the rows from the store's commits, and drives the emitters. It repeats no guard of a specification and does
+// not know which bug is planted. Records that are damaged, incomplete or of different runs are an error that names the
+// file. Memory: the files, and O(commits).
 #pragma once
 
 #include <cstdint>
@@ -42,16 +42,22 @@ class Projector {
   struct Source {
     RecordFile file;
     std::int64_t start_ns = 0;
-    Tag process;  // the processes of a node count from 1; no node: the store or the simulator
+    Tag process;               // the processes of a node count from 1; no node: the store or the simulator
+    std::uint64_t number = 0;  // wire::RecordStart::process
+    std::string clock;
   };
 
   Projector() = default;
   [[nodiscard]] std::string Add(RecordFile file);
+  [[nodiscard]] tl::expected<std::uint64_t, std::string> ProjectByTime(EventSink& sink) const;
+  [[nodiscard]] tl::expected<std::uint64_t, std::string> ProjectByCauses(EventSink& sink) const;
   // Those that the cluster was founded with, and then those that the records have.
   [[nodiscard]] MigrationNames Names() const;
 
   std::vector<Source> sources_;  // in the order of their start
   wire::RecordStart run_;
+  bool has_several_clocks_ = false;
+  bool has_unnumbered_file_ = false;
   NodeRunNames found_;
   std::set<store::OperationId> committed_;
 };

@@ -17,13 +17,13 @@ using NamedValues = std::vector<std::pair<std::string, trace::Value>>;
 
 class StepList {
  public:
-  explicit StepList(const char* spec) { claim_.spec = spec; }
+  explicit StepList(std::string spec) { claim_.spec = std::move(spec); }
 
   // The reference is valid until the next Add.
-  trace::Claim& Add(const char* action, NamedValues args = {}) {
+  trace::Claim& Add(std::string action, NamedValues args = {}) {
     trace::Claim& step = claim_.steps.emplace_back();
     step.spec = claim_.spec;
-    step.action = action;
+    step.action = std::move(action);
     step.args.named = std::move(args);
     return step;
   }
@@ -31,9 +31,13 @@ class StepList {
   [[nodiscard]] trace::Claim& last() { return claim_.steps.back(); }
   [[nodiscard]] bool empty() const { return claim_.steps.empty(); }
 
+  [[nodiscard]] const std::vector<trace::Claim>& steps() const { return claim_.steps; }
+
+  // Requires: the list is not empty.
+  [[nodiscard]] trace::Claim Take() { return std::move(claim_.steps.size() == 1 ? claim_.steps.front() : claim_); }
   // An empty list writes no event.
   void Write(EventWriter& writer, const Tag& tag) {
-    if (!empty()) writer.Step(tag, std::move(claim_.steps.size() == 1 ? claim_.steps.front() : claim_));
+    if (!empty()) writer.Step(tag, Take());
   }
 
  private:

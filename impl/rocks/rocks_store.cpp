@@ -43,6 +43,15 @@ rocksdb::Status Truncate(rocksdb::Env& env, const std::string& path, std::uint64
   return status.ok() ? file->Close() : status;
 }
 
+// RocksDB's own log file fails an assertion when it is written again after an error, as on a full disk. Every error
+// that matters also comes back as a status.
+class SilentLogger final : public rocksdb::Logger {
+ public:
+  SilentLogger() : rocksdb::Logger(rocksdb::InfoLogLevel::HEADER_LEVEL) {}
+  using rocksdb::Logger::Logv;
+  void Logv(const char* /*format*/, va_list /*arguments*/) override {}
+};
+
 }  // namespace
 
 // The transactions of one sync: each sees the rows that those before it leave.
@@ -120,8 +129,7 @@ OpenedStore RocksStore::Open(const RocksOptions& options) {
   // This tolerates only a log that ends in the middle of a batch. LogMark decides about any other torn write.
   db_options.wal_recovery_mode = rocksdb::WALRecoveryMode::kTolerateCorruptedTailRecords;
   db_options.paranoid_checks = true;
-  db_options.info_log_level = rocksdb::InfoLogLevel::WARN_LEVEL;
-  db_options.keep_log_file_num = 4;
+  db_options.info_log = std::make_shared<SilentLogger>();
   // Rows are read by their whole key, one by one: README.md.
   rocksdb::BlockBasedTableOptions table_options;
   table_options.filter_policy.reset(rocksdb::NewBloomFilterPolicy(kFilterBitsAKey));
@@ -282,6 +290,7 @@ std::string RocksStore::Backup(const std::string& folder) const {
   if (!status.ok()) return "no backup " + folder + ": " + status.ToString();
   rocksdb::Options options;
   options.env = db_->GetEnv();
+  options.info_log = std::make_shared<SilentLogger>();
   rocksdb::DB* opened = nullptr;
   status = rocksdb::DB::Open(options, part, &opened);
   std::unique_ptr<rocksdb::DB> copy(opened);

@@ -61,10 +61,12 @@ class HostVerifier final : public tls_api::ExternalCertificateVerifier {
 std::shared_ptr<grpc::ChannelCredentials> CredentialsOf(const std::string& address, const std::optional<Tls>& tls) {
   if (!tls) return grpc::InsecureChannelCredentials();
   tls_api::TlsChannelCredentialsOptions options;
-  options.set_certificate_provider(std::make_shared<tls_api::StaticDataCertificateProvider>(
-      tls->authority, std::vector<tls_api::IdentityKeyCertPair>{{tls->key, tls->certificate}}));
+  std::vector<tls_api::IdentityKeyCertPair> identities;
+  if (!tls->certificate.empty()) identities.push_back({tls->key, tls->certificate});
+  options.set_certificate_provider(
+      std::make_shared<tls_api::StaticDataCertificateProvider>(tls->authority, identities));
   options.watch_root_certs();
-  options.watch_identity_key_cert_pairs();
+  if (!identities.empty()) options.watch_identity_key_cert_pairs();
   options.set_verify_server_certs(true);
   options.set_certificate_verifier(tls_api::ExternalCertificateVerifier::Create<HostVerifier>(address));
   options.set_check_call_host(false);

@@ -26,7 +26,10 @@ tl::expected<EtcdAccess, std::string> EtcdFlags::Load(const std::vector<std::str
   if (tls->has_value() && endpoints.empty()) return tl::make_unexpected("--etcd-ca needs --etcd");
   for (const std::string& endpoint : endpoints) {
     const auto address = rpc::ParseAddress(endpoint, tls->has_value());
-    if (!address) return tl::make_unexpected(address.error() + ": give --etcd-ca, --etcd-cert and --etcd-key");
+    if (!address)
+      return tl::make_unexpected(
+          address.error() +
+          ": give --etcd-ca, --etcd-cert and --etcd-key, or only the first if etcd asks for no certificate");
   }
   return EtcdAccess{WithSlash(prefix_), *tls};
 }

@@ -29,7 +29,7 @@ class EtcdFlags {
 
  private:
   std::string prefix_ = etcd::kDefaultPrefix;
-  TlsOptions tls_options_{"--etcd", "reach etcd over mutual TLS"};
+  TlsOptions tls_options_{"--etcd", "reach etcd over TLS", false};
 };
 
 }  // namespace kelpie::server

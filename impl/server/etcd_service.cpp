@@ -5,12 +5,15 @@
 
 #include "impl/server/posix.h"
 #include "impl/wire/schema.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::server {
 namespace {
 
 constexpr int kEtcdThreads = 64;  // requests in flight
 constexpr std::int64_t kEtcdIdleMs = 200;
+constexpr const char* kSharedAdvice =
+    "; give every node --etcd-compact-shared, or --etcd-history-ms 0 and start etcd with --auto-compaction-retention";
 constexpr const char* kEtcdFullReason =
     "etcd has reached its quota (database space exceeded) and takes no commit; run etcdctl compact, etcdctl defrag and "
     "etcdctl alarm disarm";
@@ -81,10 +84,21 @@ std::string EtcdService::Compact() {
   if (!state->hold.empty()) {
     return "a recorded run holds etcd's history; after kelpie project, delete the key " + state->hold;
   }
+  if (!options_.compacts_shared) {
+    const auto foreign = store_->FindForeignKey();
+    if (!foreign) return "cannot find out whether etcd has other users: " + foreign.error() + kSharedAdvice;
+    if (!foreign->empty()) {
+      return "etcd has keys outside " + store_->prefix() + ", such as " + trace::QuotedString(foreign->substr(0, 80)) +
+             ", and compaction would discard their history too" + kSharedAdvice;
+    }
+  }
   // A full etcd renews no session, so the cluster then has no primary.
   if (old_revision == 0 || !(options_.is_primary() || store_->is_full())) return "";
   const auto done = store_->Compact(old_revision);
-  return done ? "" : done.error();
+  if (done) return "";
+  if (done.error().find("permission denied") == std::string::npos) return "cannot compact: " + done.error();
+  return "this node's user may not compact, which etcd allows only the role root: " + done.error() +
+         "; grant it, or give --etcd-history-ms 0 and start etcd with --auto-compaction-retention";
 }
 
 }  // namespace kelpie::server

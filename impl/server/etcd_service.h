@@ -33,6 +33,7 @@ struct EtcdServiceOptions {
   std::int64_t timeout_ms = 0;
   std::int64_t history_ms = 0;       // the period of compaction; 0: none
   std::function<bool()> is_primary;  // called from another thread; the primary compacts
+  bool compacts_shared = false;      // also if etcd has keys outside the prefix
 };
 
 class EtcdService final : public StoreBackend {
@@ -44,8 +45,7 @@ class EtcdService final : public StoreBackend {
 
   void Submit(StoreRequest request, std::size_t size_bytes) override;
   void Stop() override;
-  // No reply so far has shown a later commit, and this one has happened.
-  [[nodiscard]] std::uint64_t seen_version() const { return store_->seen_version(); }
+  [[nodiscard]] std::uint64_t seen_version() const override { return store_->seen_version(); }
 
  private:
   struct Waiting {

@@ -15,11 +15,12 @@ constexpr std::int64_t kMetricsIntervalMs = 20;
 }  // namespace
 
 NodeLoop::NodeLoop(const machines::NodeOptions& options, std::optional<RecordWriter> records, NodeOutputs outputs,
-                   EventLog& log, Metrics& metrics)
+                   EventLog& log, Metrics& metrics, NodeClock clock)
     : records_(std::move(records)),
       outputs_(std::move(outputs)),
       log_(log),
       metrics_(metrics),
+      clock_(clock),
       random_(RandomBits()),
       node_(options, *this, MakeHooks()) {}
 
@@ -71,7 +72,7 @@ std::string NodeLoop::Run(const std::function<bool()>& should_stop) {
     LogChanges();
     if (NowMs() >= metrics_.stepped_ms + kMetricsIntervalMs) UpdateMetrics();
     if (!problem_.empty() || should_stop()) return problem_;
-    const std::int64_t now_ms = NowMs();
+    const std::int64_t now_ms = clock_.ReadMs();
     const std::int64_t wait_ms = std::clamp<std::int64_t>(wake_ms_ - now_ms, 0, kLoopIdleMs);
     idle_until_ms_ = now_ms + wait_ms;
     lock.unlock();
@@ -79,7 +80,7 @@ std::string NodeLoop::Run(const std::function<bool()>& should_stop) {
     lock.lock();
     idle_until_ms_.reset();
     for (const Task& task : tasks) Step(task);
-    if (NowMs() >= wake_ms_) {
+    if (clock_.ReadMs() >= wake_ms_) {
       wake_ms_ = std::numeric_limits<std::int64_t>::max();
       Step([this] { node_.OnWake(); });
     }
@@ -95,7 +96,7 @@ void NodeLoop::RunOrPost(Task task, std::size_t size_bytes) {
 }
 
 void NodeLoop::Step(const Task& task) {
-  now_ns_ = NowNs();
+  now_ns_ = clock_.ReadNs();
   task();
 }
 

@@ -19,6 +19,7 @@
 #include "impl/node/node.h"
 #include "impl/server/event_log.h"
 #include "impl/server/metrics.h"
+#include "impl/server/node_clock.h"
 #include "impl/server/record_files.h"
 #include "impl/server/work_queue.h"
 #include "impl/sim/random.h"
@@ -38,7 +39,7 @@ class NodeLoop final : private env::Env {
 
   // Requires: the log and the metrics outlive the loop.
   NodeLoop(const machines::NodeOptions& options, std::optional<RecordWriter> records, NodeOutputs outputs,
-           EventLog& log, Metrics& metrics);
+           EventLog& log, Metrics& metrics, NodeClock clock = {});
 
   // From any thread. The task is lost if too many wait.
   void Post(Task task, std::size_t size_bytes) {
@@ -75,6 +76,7 @@ class NodeLoop final : private env::Env {
   NodeOutputs outputs_;
   EventLog& log_;
   Metrics& metrics_;
+  NodeClock clock_;
   sim::Random random_;
   WorkQueue<Task> tasks_;
   std::mutex step_mutex_;                      // guards the records, the random bits, and all that follows

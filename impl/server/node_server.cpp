@@ -94,7 +94,8 @@ class NodeServer {
     NodeOutputs outputs{[this](const std::string& to, wire::Body body) { Route(to, std::move(body)); },
                         [this](machines::DiskCommand command) { wal_->Submit(std::move(command)); },
                         [this](machines::ToolRequest request) { tools_->Submit(std::move(request)); }};
-    loop_ = std::make_unique<NodeLoop>(options, std::move(startup->records), std::move(outputs), log_, metrics_);
+    loop_ = std::make_unique<NodeLoop>(options, std::move(startup->records), std::move(outputs), log_, metrics_,
+                                       config_.clock);
     StartServices(*startup, options);
     is_ready_ = true;
     service_.Start(options.address, [this](machines::ClientCall call, machines::CallDone done, std::size_t size_bytes) {
@@ -173,7 +174,7 @@ class NodeServer {
       store_ = std::move(startup.store);
     } else if (startup.etcd) {
       EtcdServiceOptions timing{EtcdTimeoutMs(config_), config_.etcd_history_ms,
-                                [this] { return metrics_.primary != 0; }};
+                                [this] { return metrics_.primary != 0; }, config_.compacts_shared_etcd};
       auto service =
           std::make_unique<EtcdService>(std::move(startup.etcd), std::move(timing), conditions_, log_, on_failure);
       etcd_ = service.get();
@@ -183,20 +184,25 @@ class NodeServer {
 
   // Of the node's own messages, on the loop's thread.
   void Route(const std::string& to, wire::Body body) {
-    if (to != env::kStoreEndpoint) return links_->Send(to, std::move(body));
+    if (to != env::kStoreEndpoint) return links_->Send(to, std::move(body), seen_version_);
     guard_->NoteRequest(body);
     if (!store_) return links_->Send(config_.join, std::move(body));
-    store_->Submit({std::move(body), [this](wire::Body reply) { Deliver(std::move(reply), 0); }}, 0);
+    store_->Submit(
+        {std::move(body), [this](wire::Body reply) { Deliver(std::move(reply), store_->seen_version(), 0); }}, 0);
   }
 
-  void Deliver(wire::Body body, std::size_t size_bytes) {
+  // On the loop's thread, before the node gets the message.
+  void NoteSeen(std::uint64_t version) {
+    if (version > seen_version_) loop_->Record(wire::Seen{seen_version_ = version});
+  }
+
+  // The caller reads `seen`, and not the loop, so that the commit is certain to precede the time of the step.
+  void Deliver(wire::Body body, std::uint64_t seen, std::size_t size_bytes) {
     CountStoreReply(body, metrics_);
-    // It is read here, and not by the loop, so that it is certain to precede the time of the step.
-    const std::uint64_t seen = etcd_ == nullptr ? 0 : etcd_->seen_version();
     loop_->Post(
         [this, seen, body = std::move(body)]() mutable {
           if (!Accepts(body)) return;
-          if (seen > recorded_version_) loop_->Record(wire::Seen{recorded_version_ = seen});
+          NoteSeen(seen);
           loop_->node().OnMessage("", wire::MessageOf(std::move(body)));
         },
         size_bytes);
@@ -206,7 +212,9 @@ class NodeServer {
   void TakeReply(rpc::Connection from, const tl::expected<wire::Envelope, std::string>& envelope) {
     if (envelope) CountStoreReply(envelope->body, metrics_);
     std::optional<wire::Body> reply = links_->Accept(from, envelope);
-    if (reply && Accepts(*reply)) loop_->node().OnMessage("", wire::MessageOf(std::move(*reply)));
+    if (!reply || !Accepts(*reply)) return;
+    NoteSeen(envelope->seen_commit_version);
+    loop_->node().OnMessage("", wire::MessageOf(std::move(*reply)));
   }
 
   // The rest runs on the transport's thread.
@@ -230,7 +238,7 @@ class NodeServer {
       problem = "the message is of another cluster than " + identity_.cluster.id;
     } else if (IsOneWay(envelope->body)) {
       problem = wire::CheckPeerMessage(envelope->body);
-      if (problem.empty()) Deliver(std::move(envelope->body), bytes.size());
+      if (problem.empty()) Deliver(std::move(envelope->body), envelope->seen_commit_version, bytes.size());
     } else {
       problem = std::visit([&](const auto& body) { return Serve(origin, body); }, envelope->body);
     }
@@ -248,8 +256,8 @@ class NodeServer {
   };
 
   // From any thread.
-  void Reply(const Origin& origin, wire::Body body) {
-    transport_.Send(origin.connection, wire::Encode({identity_.cluster.id, origin.request, std::move(body)}));
+  void Reply(const Origin& origin, wire::Body body, std::uint64_t seen = 0) {
+    transport_.Send(origin.connection, wire::Encode({identity_.cluster.id, origin.request, std::move(body), seen}));
   }
 
   // Each Serve returns why it rejects the request, or an empty string.
@@ -261,7 +269,8 @@ class NodeServer {
 
   std::string ServeByStore(const Origin& origin, wire::Body request) {
     if (!store_) return "the node " + identity_.node + " does not have the store";
-    store_->Submit({std::move(request), [this, origin](wire::Body reply) { Reply(origin, std::move(reply)); }},
+    store_->Submit({std::move(request),
+                    [this, origin](wire::Body reply) { Reply(origin, std::move(reply), store_->seen_version()); }},
                    origin.size_bytes);
     return "";
   }
@@ -339,7 +348,7 @@ class NodeServer {
   std::unique_ptr<ToolRunner> tools_;
   std::unique_ptr<StoreBackend> store_;  // null: another node has the store
   const EtcdService* etcd_ = nullptr;    // store_, if that is etcd
-  std::uint64_t recorded_version_ = 0;   // of the last wire::Seen; the loop's
+  std::uint64_t seen_version_ = 0;       // of the last wire::Seen; the loop's
   std::atomic<bool> is_ready_ = false;   // the members above are set
   ClientService service_;
   rpc::Transport transport_;  // last, because its handlers use the others

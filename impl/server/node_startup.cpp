@@ -281,13 +281,15 @@ std::string OpenGuard(NodeStartup& startup) {
 }
 
 std::string CreateRecords(const NodeConfig& config, wire::RecordStart start, NodeStartup& startup) {
+  start.process = startup.identity.process;
   if (startup.store) {
     auto writer = RecordWriter::Create(config.record, startup.identity.process, start);
     if (!writer) return writer.error();
     startup.store_records = std::move(*writer);
   }
   start.node = startup.identity.node;
-  auto writer = RecordWriter::Create(config.record, startup.identity.process, start);
+  start.clock += config.clock.suffix();
+  auto writer = RecordWriter::Create(config.record, startup.identity.process, start, config.clock);
   if (!writer) return writer.error();
   startup.records = std::move(*writer);
   return "";

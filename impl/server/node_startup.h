@@ -40,13 +40,15 @@ struct NodeConfig {
   std::vector<std::string> etcd;  // endpoints; with neither these nor `join`, this node has the store
   EtcdAccess etcd_access;
   std::int64_t etcd_history_ms = 30'000;  // the period of compaction; 0: none
-  std::vector<std::string> members;       // listed at the founding; empty: those of the cluster, or the default
-  std::vector<std::string> actors;        // likewise
-  std::string tools;                      // the program that carries out tool calls; empty: none
+  bool compacts_shared_etcd = false;
+  std::vector<std::string> members;  // listed at the founding; empty: those of the cluster, or the default
+  std::vector<std::string> actors;   // likewise
+  std::string tools;                 // the program that carries out tool calls; empty: none
   std::int64_t tool_timeout_ms = 5000;
   std::int64_t ttl_ms = 2000;
   std::int64_t rho_per_thousand = 10;
   std::string record;  // empty: nothing is recorded
+  NodeClock clock;
   std::optional<rpc::Tls> tls;
   machines::Bug bug = machines::Bug::kNone;
   const actors::Registry* types = &actors::SampleTypes();

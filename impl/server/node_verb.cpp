@@ -96,6 +96,10 @@ int RunNodeWith(const actors::Registry& types, int argc, const char* const* argv
       .ShowDefault()
       .Needs("--etcd");
   command
+      .AddFlag("--etcd-compact-shared", config.compacts_shared_etcd,
+               "also compact an etcd that has keys outside the prefix, whose users then lose their history too")
+      .Needs("--etcd");
+  command
       .Add("--members", config.members,
            "nodes that status lists before they join; any other may join too (default: n1,n2,n3)")
       .ValueName("LIST")
@@ -128,6 +132,10 @@ int RunNodeWith(const actors::Registry& types, int argc, const char* const* argv
     const auto found = FindNodeBug(name);
     return found ? "" : found.error();
   });
+  command.Add("--clock-offset-ms", config.clock.offset_ms, "for tests: add this to the node's clock")
+      .Range(0, 1'000'000'000'000);
+  command.Add("--clock-drift-ppm", config.clock.drift_ppm, "for tests: let the node's clock gain so many millionths")
+      .Range(-500'000, 500'000);
   command.SetExamples(
       {{"kelpie node", "Starts a cluster of one node."},
        {"kelpie node --name n2 --data n2 --listen 127.0.0.1:7402 --join 127.0.0.1:7400", "Adds a second node."}});

@@ -16,7 +16,7 @@ bool IsOneWay(const wire::Body& body) {
          std::holds_alternative<machines::PeerAnswer>(body) || std::holds_alternative<machines::MoveInput>(body);
 }
 
-void PeerLinks::Send(const std::string& address, wire::Body body) {
+void PeerLinks::Send(const std::string& address, wire::Body body, std::uint64_t seen_commit_version) {
   if (!links_.contains(address)) {
     // Restarted peers may have new addresses.
     std::erase_if(links_, [](const auto& entry) { return entry.second.connection.id == 0; });
@@ -28,7 +28,7 @@ void PeerLinks::Send(const std::string& address, wire::Body body) {
     if (!connection) return log_.Write("cannot_connect", {{"reason", connection.error()}});
     link.connection = *connection;
   }
-  wire::Envelope envelope{cluster_, ++last_request_, std::move(body)};
+  wire::Envelope envelope{cluster_, ++last_request_, std::move(body), seen_commit_version};
   transport_.Send(link.connection, wire::Encode(envelope));
   if (IsOneWay(envelope.body)) return;
   link.unanswered.emplace(envelope.request, std::move(envelope.body));

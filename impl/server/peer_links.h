@@ -28,7 +28,7 @@ class PeerLinks {
   PeerLinks(std::string cluster, rpc::Transport& transport, EventLog& log)
       : cluster_(std::move(cluster)), transport_(transport), log_(log) {}
 
-  void Send(const std::string& address, wire::Body body);
+  void Send(const std::string& address, wire::Body body, std::uint64_t seen_commit_version = 0);
   // None: there is nothing for the node. An error closes the connection.
   [[nodiscard]] std::optional<wire::Body> Accept(rpc::Connection connection,
                                                  tl::expected<wire::Envelope, std::string> envelope);

@@ -40,7 +40,8 @@ tl::expected<std::uint64_t, std::string> LastCommitIn(const std::string& bytes, 
     if (!record) return version;
     if (const auto* commit = std::get_if<store::CommitRecord>(&record->body)) version = commit->commit_version;
     const auto* earlier = std::get_if<wire::RecordStart>(&record->body);
-    if (earlier != nullptr && (earlier->cluster != start.cluster || earlier->clock != start.clock)) {
+    if (earlier != nullptr &&
+        (earlier->cluster != start.cluster || (earlier->process == 0 && earlier->clock != start.clock))) {
       return tl::make_unexpected("the file is of another cluster, machine or boot, so this recording cannot go on");
     }
   }
@@ -49,7 +50,7 @@ tl::expected<std::uint64_t, std::string> LastCommitIn(const std::string& bytes, 
 }  // namespace
 
 tl::expected<RecordWriter, std::string> RecordWriter::Create(const std::string& folder, std::uint64_t process,
-                                                             const wire::RecordStart& start) {
+                                                             const wire::RecordStart& start, NodeClock clock) {
   std::error_code error;
   std::filesystem::create_directories(folder, error);
   if (error) return tl::make_unexpected("cannot create " + folder + ": " + error.message());
@@ -57,7 +58,7 @@ tl::expected<RecordWriter, std::string> RecordWriter::Create(const std::string& 
   Descriptor file = CreateRecordFile(path);
   if (!file.is_open()) return tl::make_unexpected(SystemError("cannot create " + path));
   RecordWriter writer(path, std::move(file));
-  writer.Append(NowNs(), start);
+  writer.Append(clock.ReadNs(), start);
   if (std::string problem = writer.Flush(); !problem.empty()) return tl::make_unexpected(std::move(problem));
   return writer;
 }

@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "impl/node/projector.h"
+#include "impl/server/node_clock.h"
 #include "impl/server/posix.h"
 #include "impl/wire/record.h"
 
@@ -25,7 +26,8 @@ class RecordWriter {
  public:
   // Creates the folder if it is absent. An existing file is an error.
   [[nodiscard]] static tl::expected<RecordWriter, std::string> Create(const std::string& folder, std::uint64_t process,
-                                                                      const wire::RecordStart& start);
+                                                                      const wire::RecordStart& start,
+                                                                      NodeClock clock = {});
 
   void Append(std::int64_t time_ns, wire::RecordBody body) { wire::AppendRecord({time_ns, std::move(body)}, buffer_); }
   // Returns what went wrong, or an empty string. After a failure the caller must not act on what it appended.
@@ -41,7 +43,7 @@ class RecordWriter {
 };
 
 // The version of the last commit that the store's processes up to `last_process` recorded; 0: none. Records of another
-// cluster or clock are an error.
+// cluster are an error.
 [[nodiscard]] tl::expected<std::uint64_t, std::string> LastRecordedCommit(const std::string& folder,
                                                                           std::uint64_t last_process,
                                                                           const wire::RecordStart& start);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <string>
 
@@ -22,6 +23,8 @@ class StoreBackend {
   virtual ~StoreBackend() = default;
   // From any thread. The request is lost if too many wait.
   virtual void Submit(StoreRequest request, std::size_t size_bytes) = 0;
+  // From any thread. This commit has happened, and no reply so far has shown a later one.
+  [[nodiscard]] virtual std::uint64_t seen_version() const = 0;
   // Returns once no callback runs or will run.
   virtual void Stop() = 0;
 };

@@ -33,6 +33,7 @@ void StoreService::Start(std::optional<RecordWriter> records, StoreFailureHandle
   thread_ = std::thread([this, on_failure = std::move(on_failure)] {
     // What the previous process committed and did not record was shown to nobody, so it counts as committed now.
     std::string problem = RecordCommits();
+    if (problem.empty()) recorded_version_ = store_->commit_version();
     while (problem.empty() && !is_stopping_) problem = Serve(requests_.TakeAll(kStoreIdleMs));
     if (!problem.empty()) on_failure(problem);
   });
@@ -59,6 +60,7 @@ std::string StoreService::Serve(std::vector<StoreRequest> requests) {
   if (std::string problem = records_ ? records_->Flush() : ""; !problem.empty()) return problem;
   std::vector<store::TransactionReply> replies = store_->CommitAll(transactions);
   if (std::string problem = RecordCommits(); !problem.empty()) return problem;
+  recorded_version_ = store_->commit_version();
   for (std::size_t i = 0; i < replies.size(); ++i) waiting[i]->reply(std::move(replies[i]));
   const std::string failure = store_->failure();
   return failure.empty() ? "" : "the store has failed: " + failure;

@@ -45,6 +45,7 @@ class StoreService final : public StoreBackend {
     (void)requests_.Push(std::move(request), size_bytes);
   }
   void Stop() override;
+  [[nodiscard]] std::uint64_t seen_version() const override { return recorded_version_; }
   // See OpenedStore::torn_bytes.
   [[nodiscard]] std::uint64_t torn_bytes() const { return torn_bytes_; }
 
@@ -58,6 +59,7 @@ class StoreService final : public StoreBackend {
   std::unique_ptr<store::RocksStore> store_;
   std::optional<RecordWriter> records_;
   std::uint64_t forgotten_version_ = 0;
+  std::atomic<std::uint64_t> recorded_version_ = 0;
   std::uint64_t torn_bytes_ = 0;
   WorkQueue<StoreRequest> requests_;
   std::atomic<bool> is_stopping_ = false;

@@ -26,11 +26,13 @@ tl::expected<std::optional<rpc::Tls>, std::string> TlsOptions::Load() const {
   int given = 0;
   for (const char* option : {"-ca", "-cert", "-key"}) given += command_ && command_->IsGiven(stem_ + option);
   if (given == 0) return std::nullopt;
-  if (given != 3) {
+  const bool is_anonymous = !needs_certificate_ && given == 1 && command_ && command_->IsGiven(stem_ + "-ca");
+  if (given != 3 && !is_anonymous) {
     return tl::make_unexpected("mutual TLS needs all of " + stem_ + "-ca, " + stem_ + "-cert and " + stem_ + "-key");
   }
   const auto authority = ReadPem(authority_path_, "CERTIFICATE");
   if (!authority) return tl::make_unexpected(authority.error());
+  if (is_anonymous) return rpc::Tls{*authority, "", ""};
   const auto certificate = ReadPem(certificate_path_, "CERTIFICATE");
   if (!certificate) return tl::make_unexpected(certificate.error());
   const auto key = ReadPem(key_path_, "PRIVATE KEY");

@@ -18,8 +18,9 @@ namespace kelpie::server {
 class TlsOptions {
  public:
   // The options are STEM-ca, STEM-cert and STEM-key. `purpose` begins the help of the first.
-  explicit TlsOptions(std::string stem = "--tls", std::string purpose = "use mutual TLS")
-      : stem_(std::move(stem)), purpose_(std::move(purpose)) {}
+  // Without `needs_certificate`, the first may stand alone.
+  explicit TlsOptions(std::string stem = "--tls", std::string purpose = "use mutual TLS", bool needs_certificate = true)
+      : stem_(std::move(stem)), purpose_(std::move(purpose)), needs_certificate_(needs_certificate) {}
 
   // Requires: this outlives the command's Parse.
   void AddTo(trace::options::Command& command);
@@ -29,6 +30,7 @@ class TlsOptions {
  private:
   std::string stem_;
   std::string purpose_;
+  bool needs_certificate_;
   std::optional<trace::options::Command> command_;
   std::string authority_path_;
   std::string certificate_path_;

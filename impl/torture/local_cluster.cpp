@@ -7,6 +7,7 @@
 
 #include "impl/main/exit_codes.h"
 #include "impl/server/data_directory.h"
+#include "impl/sim/random.h"
 
 namespace kelpie::torture {
 namespace {
@@ -40,7 +41,10 @@ std::unique_ptr<Namespaces> MakeNamespaces(const LocalClusterOptions& options) {
 }  // namespace
 
 LocalCluster::LocalCluster(LocalClusterOptions options)
-    : options_(std::move(options)), namespaces_(MakeNamespaces(options_)) {
+    : options_(std::move(options)),
+      namespaces_(MakeNamespaces(options_)),
+      disk_(options_.has_small_disk ? SmallDisk::Mount(options_.folder + "/data/" + options_.members.front())
+                                    : nullptr) {
   if (namespaces_) client_tls_ = namespaces_->client_tls();
   std::filesystem::create_directories(options_.folder + "/logs");
   if (options_.uses_etcd) etcd_ = std::make_unique<EtcdCluster>(options_.folder, kEtcdMembers, namespaces_.get());
@@ -93,6 +97,17 @@ std::vector<std::string> LocalCluster::NetworkOptions(const std::string& node) c
   return words;
 }
 
+// Every other restart of a node is a boot, after which its clock has another offset and rate.
+std::vector<std::string> LocalCluster::ClockOptions(const std::string& node) const {
+  constexpr std::uint64_t kOffsetMsMax = 1'000'000'000;
+  constexpr std::int64_t kDriftPpmMax = 9'000;  // the nodes' --rho allows 10,000
+  if (!options_.clock_seed) return {};
+  sim::Random random = sim::Random(*options_.clock_seed).Split(node + " " + std::to_string(nodes_.at(node).starts / 2));
+  const std::string offset_ms = std::to_string(1 + random.Below(kOffsetMsMax));
+  const std::int64_t drift_ppm = static_cast<std::int64_t>(random.Below(2 * kDriftPpmMax + 1)) - kDriftPpmMax;
+  return {"--clock-offset-ms=" + offset_ms, "--clock-drift-ppm=" + std::to_string(drift_ppm)};
+}
+
 void LocalCluster::Start(const std::string& node) {
   Node& state = nodes_.at(node);
   std::vector<std::string> command = {options_.program, "node"};
@@ -107,6 +122,7 @@ void LocalCluster::Start(const std::string& node) {
   add("--tool-timeout-ms", std::to_string(options_.ttl_ms));
   add("--ttl-ms", std::to_string(options_.ttl_ms));
   for (std::string& word : NetworkOptions(node)) command.push_back(std::move(word));
+  for (std::string& word : ClockOptions(node)) command.push_back(std::move(word));
   if (!options_.bug.empty()) add("--bug", options_.bug);
   state.log_path = options_.folder + "/logs/" + node + "." + std::to_string(++state.starts) + ".log";
   state.process = std::make_unique<ChildProcess>(command, state.log_path,
@@ -141,17 +157,20 @@ bool LocalCluster::LimitFiles(const std::string& node, std::uint64_t slack_bytes
 }
 
 bool LocalCluster::FillDisk(const std::string& node, std::uint64_t slack_bytes) {
-  const bool is_limited = LimitFiles(node, slack_bytes);
+  const bool is_real = disk_ && node == options_.members.front();
+  const bool is_limited = is_real
+                              ? ProcessOf(node).Pause() && disk_->SetFreeBytes(slack_bytes) && ProcessOf(node).Resume()
+                              : LimitFiles(node, slack_bytes);
   Node& state = nodes_.at(node);
   const std::unique_ptr<ChildProcess> process = std::move(state.process);
   if (is_limited) Await(node + " to stop on its full disk", [&process] { return process->Poll().has_value(); });
   SetPort(node, 0);
-  if (!is_limited) return false;
+  if (!is_limited || (is_real && !disk_->SetFreeBytes(std::nullopt))) return false;
   if (process->Wait() != cluster::kExitBadInput) ThrowCrashed(node, process->Wait());
   const std::string log = server::ReadWholeFile(state.log_path).value_or("");
   const std::size_t failure = log.find(R"("event":"failed")");
   return log.find("/data/" + node + "/", failure) != std::string::npos &&
-         log.find("File too large", failure) != std::string::npos;
+         log.find(is_real ? "No space left on device" : "File too large", failure) != std::string::npos;
 }
 
 std::uint64_t LocalCluster::SetFault(const std::string& node, LinkFault fault) {

@@ -21,6 +21,7 @@
 #include "impl/torture/etcd_cluster.h"
 #include "impl/torture/namespaces.h"
 #include "impl/torture/proxy.h"
+#include "impl/torture/small_disk.h"
 
 namespace kelpie::torture {
 
@@ -46,6 +47,8 @@ struct LocalClusterOptions {
   bool is_bare = false;               // for benchmarks: nothing is recorded, and no link passes through the proxy
   std::string bug = {};               // empty: none
   bool uses_namespaces = false;
+  bool has_small_disk = false;  // the first node's directory is a file system of its own, if one can be mounted
+  std::optional<std::uint64_t> clock_seed = std::nullopt;  // each node has its own clock; none: all read the machine's
 };
 
 class LocalCluster {
@@ -71,10 +74,11 @@ class LocalCluster {
   void Start(const std::string& node);
   // Returns whether the process died of SIGKILL.
   bool Kill(const std::string& node);
-  // Makes the node's writes fail once its files exceed the size of its log by `slack_bytes`, and waits until the
-  // process has ended. Returns whether it reported a failed write to its data directory.
+  // Leaves `slack_bytes` free on the node's own file system, or else calls LimitFiles, and waits until the process has
+  // ended. Returns whether it reported a failed write to its data directory.
   bool FillDisk(const std::string& node, std::uint64_t slack_bytes);
-  // Like FillDisk, but it does not wait. ChildProcess::LimitFileSize lifts the limit.
+  // Makes the node's writes fail once its files exceed the size of its log by `slack_bytes`.
+  // ChildProcess::LimitFileSize lifts the limit.
   bool LimitFiles(const std::string& node, std::uint64_t slack_bytes);
   // Requires: the node has a process.
   [[nodiscard]] ChildProcess& ProcessOf(const std::string& node) { return *nodes_.at(node).process; }
@@ -104,11 +108,13 @@ class LocalCluster {
 
   // The options of a node that say where it listens, and how it reaches the store.
   [[nodiscard]] std::vector<std::string> NetworkOptions(const std::string& node) const;
+  [[nodiscard]] std::vector<std::string> ClockOptions(const std::string& node) const;
   void SetPort(const std::string& node, std::uint16_t port);
   [[noreturn]] void ThrowCrashed(const std::string& node, int exit) const;
 
   LocalClusterOptions options_;
   std::unique_ptr<Namespaces> namespaces_;  // before the proxy, whose thread must start in the new namespace
+  std::unique_ptr<SmallDisk> disk_;         // after them, which may give the right to mount, and before any thread
   std::optional<rpc::Tls> client_tls_;
   std::unique_ptr<EtcdCluster> etcd_;
   Proxy proxy_;

@@ -28,6 +28,7 @@ struct TortureReport {
   HistoryVerdict history;
   std::size_t tool_effects = 0;
   std::uint64_t events = 0;
+  std::uint64_t query_count = 0;  // that Z3 answered
   int checker_exit = cluster::kExitBadInput;
   std::string checker_output;  // or why there is no trace
 
@@ -113,6 +114,22 @@ void WriteHistory(const std::vector<ClientCall>& history, const std::string& pat
   if (!file) throw std::system_error(errno, std::generic_category(), "cannot write " + path);
 }
 
+// Z3 decides each guard of the three central specifications beside the evaluator.
+void CheckGuards(const std::string& checker, const std::string& folder, TortureReport& report) {
+  std::vector<std::string> command = {checker, "check", "--guards", "both", "--repairs", "0"};
+  for (const std::string name : {"KelpieLease", "KelpieClusterMembership", "KelpieWAL"})
+    command.insert(command.end(), {"--spec", name});
+  command.insert(command.end(), {"--", folder + "/trace"});
+  const int exit = ChildProcess(command, folder + "/guards.txt").Wait();
+  const std::string output = server::ReadWholeFile(folder + "/guards.txt").value_or("");
+  constexpr std::string_view kCount = "\n  Z3 answered ";
+  for (std::size_t at = output.find(kCount); at != std::string::npos; at = output.find(kCount, at + 1))
+    report.query_count += std::strtoull(output.c_str() + at + kCount.size(), nullptr, 10);
+  if (exit == cluster::kExitOk) return;
+  report.checker_output += "\nwith Z3:\n" + output;
+  if (report.checker_exit != server::kExitFailed) report.checker_exit = exit;
+}
+
 void CheckTrace(const std::string& checker, const std::string& folder, TortureReport& report) {
   const std::string trace = folder + "/trace";
   const auto events = server::ProjectRecords({.records = folder + "/records", .out = trace, .is_json_lines = false});
@@ -123,18 +140,19 @@ void CheckTrace(const std::string& checker, const std::string& folder, TortureRe
   report.events = *events;
   report.checker_exit = ChildProcess({checker, "check", "--all-specs", "--", trace}, folder + "/check.txt").Wait();
   report.checker_output = server::ReadWholeFile(folder + "/check.txt").value_or("");
+  CheckGuards(checker, folder, report);
 }
 
 void PrintReportJson(const TortureReport& report, const std::string& kept, std::ostream& out) {
   const auto or_null = [](const std::string& text) { return text.empty() ? "null" : trace::file::JsonString(text); };
   const TortureRun& run = report.run;
   out << R"({"format":"kelpie.torture/1","verdict":")" << report.Verdict() << R"(","trace":")" << report.TraceVerdict()
-      << R"(","events":)" << report.events << R"(,"history":")" << report.HistoryResult() << R"(","anomaly":)"
-      << or_null(report.history.anomaly) << R"(,"stall":)" << or_null(run.stall) << R"(,"crash":)" << or_null(run.crash)
-      << R"(,"calls":{"committed":)" << run.calls.committed << R"(,"accepted":)" << run.calls.accepted
-      << R"(,"unknown":)" << run.calls.unknown << R"(,"not_executed":)" << run.calls.not_executed << R"(},"takeovers":)"
-      << run.takeovers << R"(,"tool_effects":)" << report.tool_effects << R"(,"migrations":)" << run.migrations
-      << R"(,"faults":{)";
+      << R"(","events":)" << report.events << R"(,"queries":)" << report.query_count << R"(,"history":")"
+      << report.HistoryResult() << R"(","anomaly":)" << or_null(report.history.anomaly) << R"(,"stall":)"
+      << or_null(run.stall) << R"(,"crash":)" << or_null(run.crash) << R"(,"calls":{"committed":)"
+      << run.calls.committed << R"(,"accepted":)" << run.calls.accepted << R"(,"unknown":)" << run.calls.unknown
+      << R"(,"not_executed":)" << run.calls.not_executed << R"(},"takeovers":)" << run.takeovers
+      << R"(,"tool_effects":)" << report.tool_effects << R"(,"migrations":)" << run.migrations << R"(,"faults":{)";
   for (const FaultCount& fault : run.faults) {
     out << (&fault == run.faults.data() ? "\"" : ",\"") << fault.name << R"(":{"injected":)" << fault.injected
         << R"(,"with_evidence":)" << fault.with_evidence << "}";
@@ -155,7 +173,8 @@ void PrintReport(const TortureReport& report, const std::string& kept, std::ostr
       << report.tool_effects << " effects of tools\n"
       << "history: " << report.HistoryResult() << (report.history.anomaly.empty() ? "" : "; ") << report.history.anomaly
       << "\n"
-      << "trace: " << report.TraceVerdict() << ", " << report.events << " events\n";
+      << "trace: " << report.TraceVerdict() << ", " << report.events << " events; Z3 answered " << report.query_count
+      << " queries\n";
   if (!run.crash.empty()) out << "crash: " << run.crash << "\n";
   if (!run.stall.empty()) out << "stall: " << run.stall << "\n";
   if (!kept.empty()) out << "files: " << kept << "\n";
@@ -206,6 +225,7 @@ int RunTorture(int argc, const char* const* argv, std::ostream& out, std::ostrea
   std::uint32_t actors = 4;
   std::string store = "embedded";
   std::string network = "loopback";
+  std::string clocks = "shared";
   std::vector<std::string> faults;
   bool json = false;
   trace::options::Command command(
@@ -227,6 +247,9 @@ int RunTorture(int argc, const char* const* argv, std::ostream& out, std::ostrea
       .ShowDefault();
   command.Add("--network", network, "namespaces: each node and member of etcd is a host, and nftables cuts the links")
       .OneOf({"loopback", "namespaces"})
+      .ShowDefault();
+  command.Add("--clocks", clocks, "own: each node's clock has its own offset and rate, as on several hosts")
+      .OneOf({"shared", "own"})
       .ShowDefault();
   command.Add("--faults", faults, "only these kinds of fault (default: all)").ValueName("LIST").CommaSeparated();
   command.Add("--seed", options.seed, "selects the order of the faults and their random choices").ShowDefault();
@@ -252,6 +275,9 @@ int RunTorture(int argc, const char* const* argv, std::ostream& out, std::ostrea
     err << "torture: " << problem << "\n";
     return cluster::kExitBadInput;
   }
+  if (clocks == "own") options.cluster.clock_seed = options.seed;
+  options.cluster.has_small_disk = std::ranges::any_of(
+      options.faults, [](const Nemesis::Fault& fault) { return std::string_view(fault.name) == "full_disk"; });
   options.cluster.members = NumberedNames("n", nodes);
   options.cluster.actors = ActorNames(actors);
   options.duration_ms = minutes > 0 ? static_cast<std::int64_t>(minutes * 60'000) : 0;

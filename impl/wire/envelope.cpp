@@ -202,6 +202,7 @@ std::string Encode(const Envelope& envelope) {
   out.set_protocol(kProtocolVersion);
   out.set_cluster(envelope.cluster);
   out.set_request(envelope.request);
+  out.set_seen_commit_version(envelope.seen_commit_version);
   std::visit(BodyEncoder{out}, envelope.body);
   return out.SerializeAsString();
 }
@@ -217,7 +218,7 @@ tl::expected<Envelope, std::string> Decode(std::string_view bytes) {
                                ", and this program speaks version " + std::to_string(kProtocolVersion));
   }
   try {
-    return Envelope{in.cluster(), in.request(), DecodeBody(in)};
+    return Envelope{in.cluster(), in.request(), DecodeBody(in), in.seen_commit_version()};
   } catch (const MalformedError& error) {
     return tl::make_unexpected(error.what());
   }

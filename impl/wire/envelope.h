@@ -81,6 +81,7 @@ struct Envelope {
   std::string cluster;
   std::uint64_t request = 0;  // chosen by a client, and repeated in the reply
   Body body;
+  std::uint64_t seen_commit_version = 0;  // between nodes: the body rests on no later commit
 };
 
 [[nodiscard]] std::string Encode(const Envelope& envelope);

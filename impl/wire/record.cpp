@@ -50,6 +50,7 @@ struct RecordEncoder {
     start.set_ttl_ms(body.ttl_ms);
     start.set_rho_per_thousand(body.rho_per_thousand);
     start.set_window(body.window);
+    start.set_process(body.process);
   }
   void operator()(const machines::CallFact& body) const {
     proto::CallFact& fact = *out.mutable_call_fact();
@@ -132,8 +133,8 @@ RecordStart StartOf(const proto::RecordStart& start) {
     throw MalformedError("the records have format " + std::to_string(start.format()) +
                          ", and this program reads format " + std::to_string(kRecordFormat));
   }
-  return {start.clock(),  FromProto(start.cluster()), start.node(),  start.capacity(),
-          start.ttl_ms(), start.rho_per_thousand(),   start.window()};
+  return {start.clock(),  FromProto(start.cluster()), start.node(),   start.capacity(),
+          start.ttl_ms(), start.rho_per_thousand(),   start.window(), start.process()};
 }
 
 machines::CallFact FactOf(const proto::CallFact& fact) {

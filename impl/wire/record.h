@@ -34,7 +34,8 @@ struct RecordStart {
   std::uint64_t capacity = 0;  // actors that a node may have
   std::int64_t ttl_ms = 0;
   std::int64_t rho_per_thousand = 0;
-  std::uint64_t window = 0;  // machines::NodeOptions::window; 0: the process is an OwnershipNode
+  std::uint64_t window = 0;   // machines::NodeOptions::window; 0: the process is an OwnershipNode
+  std::uint64_t process = 0;  // its number among those of its node; 0: unknown, and the file may lack Seen records
 };
 
 // Of a node: the transactions that the following facts are about.
@@ -47,7 +48,7 @@ struct Received {
   store::Transaction transaction;
 };
 
-// Of a node on etcd: this commit has happened, and no reply that the node has had so far shows a later one.
+// Of a node: this commit has happened, and no reply or message that the node has had so far rests on a later one.
 struct Seen {
   std::uint64_t commit_version = 0;
 };

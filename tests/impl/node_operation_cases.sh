@@ -173,7 +173,7 @@ test_shared_etcd() {
   call_above a1 1
 
   # The second cluster's keys are inside the first one's prefix. It compacts only once the recording is released.
-  local second=("${etcd[@]}" --etcd-prefix kelpie/second --etcd-history-ms 100)
+  local second=("${etcd[@]}" --etcd-prefix kelpie/second --etcd-history-ms 100 --etcd-compact-shared)
   start other --name n1 "${second[@]}" "${tls[@]}"
   expect 0 '^1$' call a1 --node "${address[other]}" --timeout-ms 120000 "${tls[@]}"
   await other '"etcd_not_compacted".*delete the key kelpie-history-holds/kelpie/"'
@@ -194,6 +194,70 @@ test_shared_etcd() {
   start n2 --name n2 "${second[@]}" "${tls[@]}"
   await n2 '"certificate_refused".*of another authority'
   ! grep -q '"started"' n2.log || fail "a node of another authority started"
+}
+
+# etcd asks for no certificate, and gets another user.
+test_foreign_keys() {
+  local etcd etcd_host count revision
+  start_etcd --client-cert-auth=false --trusted-ca-file ''
+  etcd=(--etcd "$etcd_host:23790" --etcd-ca etcd_ca.pem --etcd-history-ms 100)
+  refused 'needs all of' new "${etcd[@]}" --etcd-cert member.pem
+  start n1 --name n1 "${etcd[@]}" --ttl-ms 1000
+  call_above a1 0
+  eventually is_compacted 2
+  control_etcd put zebra 1 --write-out json
+  await n1 '"etcd_not_compacted".*zebra.*--etcd-compact-shared'
+  control_etcd put zebra 2 --write-out json
+  revision=$(grep -oE '"revision":[0-9]+' output | cut -d: -f2)
+  for _ in {1..5}; do call_above a1 "$count" && sleep 0.2; done
+  control_etcd get zebra --rev "$revision" || fail "the history of another user was compacted"
+  stop n1 TERM
+  start n1 "${etcd[@]}" --ttl-ms 1000 --etcd-compact-shared
+  eventually is_compacted "$revision"
+}
+
+# The node's user, which its certificate names, may use only the cluster's keys.
+test_etcd_roles() {
+  local etcd etcd_host count user
+  start_etcd
+  user=$(openssl x509 -in member.pem -noout -subject | sed 's/.*CN *= *//')
+  eventually control_etcd user add root:secret
+  control_etcd user grant-role root root
+  control_etcd user add "$user:secret"
+  control_etcd role add cluster
+  control_etcd role grant-permission cluster --prefix readwrite kelpie
+  control_etcd user grant-role "$user" cluster
+  control_etcd auth enable
+  start n1 --name n1 "${etcd[@]}" --ttl-ms 1000 --etcd-history-ms 100
+  call_above a1 0
+  await n1 '"etcd_not_compacted".*whether etcd has other users.*permission denied'
+}
+
+test_full_disk() {
+  local isolate=(unshare --map-root-user --mount)
+  mkdir disk
+  "${isolate[@]}" mount -t tmpfs tmpfs disk 2>output || skip "cannot mount here: $(head -n 1 output)"
+  "${isolate[@]}" bash "$here/node_test.sh" "$programs" mounted_disk
+}
+
+# Only test_full_disk runs it, inside its namespace.
+test_mounted_disk() {
+  local count exit=0
+  mkdir n1
+  mount -t tmpfs -o size=8m tmpfs n1
+  start n1 --ttl-ms 5000
+  call_above a1 0
+  head -c 8M /dev/zero >n1/wal.fill 2>/dev/null || true
+  for _ in {1..400}; do kelpie call a1 --node "${address[n1]}" --timeout-ms 3000 >output 2>&1 || break; done
+  await n1 '"failed".*No space left on device'
+  wait "${pid[n1]}" || exit=$?
+  unset 'pid[n1]'
+  [ $exit = 3 ] || fail "the node ended with $exit"
+  rm n1/wal.fill
+  start n1 --ttl-ms 1000
+  call_above a1 "$count"
+  stop n1 TERM
+  umount n1
 }
 
 test_etcd_faults() {
@@ -285,7 +349,7 @@ is_unused() { ! grep -xFf <(printf '%s\n' "$@") <(readlink /proc/[0-9]*/ns/net 2
 test_torture_namespaces() {
   local before namespaces
   before=$(machine_network)
-  in_namespaces --store etcd --minutes 0 --faults cut,one_way_partition,isolate_etcd_leader --out run
+  in_namespaces --store etcd --clocks own --minutes 0 --faults cut,one_way_partition,isolate_etcd_leader --out run
   at_least takeovers 1
 
   # A script's background job ignores SIGINT unless it is told otherwise.
@@ -301,9 +365,9 @@ test_torture_namespaces() {
 }
 
 test_torture_namespaces_long() {
-  local store
-  for store in embedded etcd; do
-    in_namespaces --minutes 10 --store "$store" --out "$store"
+  local setup
+  for setup in embedded,shared etcd,shared etcd,own; do
+    in_namespaces --minutes 10 --store "${setup%,*}" --clocks "${setup#*,}" --out "$setup"
     at_least committed 5000
     at_least takeovers 20
   done

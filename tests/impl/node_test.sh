@@ -384,6 +384,7 @@ tortured() {
   at_least tool_effects 3
   at_least takeovers 1
   at_least migrations 1
+  at_least queries 1000
 }
 
 test_torture() { tortured embedded 16; }
@@ -395,7 +396,7 @@ test_torture_bug() {
 }
 
 # Repeats the rows of the manual's table. A real run never repeats exactly, so a bug gets up to three, each longer.
-test_torture_gaps() {
+catches_gaps() {
   local gap bug faults spec pattern minutes gaps=() page=$here/../../docs/reference-system/gaps.md
   while IFS='|' read -r _ gap bug faults spec _; do
     pattern="$spec violated"
@@ -403,13 +404,18 @@ test_torture_gaps() {
     for minutes in 0 0.3 0.9 0.9 0.9 missed; do
       [ $minutes != missed ] || fail "$bug was not caught"
       rm -rf run
-      kelpie torture --minutes $minutes --bug "$bug" --faults "$faults" --wait-ms 15000 --out run >output 2>&1 </dev/null || true
+      kelpie torture --minutes $minutes --bug "$bug" --faults "$faults" --wait-ms 15000 --out run "$@" >output 2>&1 </dev/null || true
       ! grep -qE -- "$pattern" output || break
     done
     echo "gap $gap: $bug was caught with --minutes $minutes; $(grep '^history:' output)"
     if grep -qE "^\| $gap: .* $spec \|$" "$page"; then gaps[gap]=1; fi
   done < <(grep -E '^\| [0-9]+ \|' "$page" | tr -d ' `')
   for gap in 1 2 3 {5..13} 15 16 17; do [ -n "${gaps[gap]:-}" ] || fail "no bug violates the specification of gap $gap"; done
+}
+
+test_torture_gaps() {
+  catches_gaps --clocks shared
+  catches_gaps --clocks own
 }
 
 # The workload provokes each of these bugs, and the check of the clients names it.

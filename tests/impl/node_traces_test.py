@@ -88,7 +88,7 @@ class NodeTracesTest(NodeTestCase):
         for event in sorted(self.events(trace), key=lambda event: event["versions"]["world"]):
             for claim in event.get("claims", [event]):
                 for step in claim.get("steps", [claim]):
-                    yield claim["spec"], step
+                    yield claim["spec"].partition("@")[0], step
 
     def values(self, spec, *path):
         found = [updates_of(step) for name, step in self.steps("trace") if name == spec]
@@ -99,7 +99,7 @@ class NodeTracesTest(NodeTestCase):
             records.extractall(self.folder)
         self.run_program("kelpie-node", "project", "records", "--out", "trace")
         report = self.run_program("kelpie-checker", "check", "trace")
-        self.assertEqual(report.count(": conforms to Kelpie"), 7, report)
+        self.assertEqual(report.count(": conforms to Kelpie"), 10, report)
         self.assertNotIn("was not read", report)
         # n1 claims a1 and moves it to n2, which restarts, claims it again and releases it. Then n1 claims it.
         tokens = [1, 2, 3, 3, 4]
@@ -162,7 +162,61 @@ class NodeTracesTest(NodeTestCase):
             self.run_program("kelpie-simulate", "--system", "node", "--steps", 600, "--out", folder, *bug)
             report = self.run_program("kelpie-checker", "check", folder, "--spec", SOURCE / "tla/specs/KelpieLease.tla",
                                       "--repairs", 0, exit_code=exit_code)
-            self.assertIn("KelpieNodeLeases", report)
+            self.assertRegex(report, r"(conforms to KelpieLease|KelpieLease violated)\b")
+            self.assertNotIn("KelpieNodeLeases", report)
+
+    def assert_named_specifications_are_checked(self):
+        for spec, count in (("KelpieLease", 1), ("KelpieClusterMembership", 1), ("KelpieWAL", 2)):
+            own = self.folder / spec
+            own.mkdir()
+            text = (SOURCE / f"tla/specs/{spec}.tla").read_text()
+            (own / f"{spec}.tla").write_text(re.sub("^=====", "Wrong == FALSE\n=====", text, flags=re.MULTILINE))
+            model = (SOURCE / f"tla/specs/{spec}.trace.cfg").read_text()
+            (own / f"{spec}.trace.cfg").write_text(model)
+            check = ("kelpie-checker", "check", "trace", "--spec", own / f"{spec}.tla", "--repairs", 0)
+            report = self.run_program(*check, "--guards", "both")
+            self.assertEqual(len(re.findall(f"conforms to {spec}\n(?:  .*\n)*?  Z3 answered", report)), count, report)
+            (own / f"{spec}.trace.cfg").write_text(model + "INVARIANT Wrong\n")
+            self.assertEqual(self.run_program(*check, exit_code=1).count(f"{spec} violated"), count)
+
+    def take_over(self):
+        self.ask(self.n2, "move", "a1", "n2")
+        self.ask(self.n2, "call", "a1", "--wait", "accepted")
+        self.ask(self.n1, "call", "a1")
+        self.n2.process.kill()
+        self.n2.process.wait()
+        self.ask(self.n1, "call", "a1")
+
+    def test_each_named_specification_is_checked_with_its_own_model(self):
+        self.cluster("--ttl-ms", "1000")
+        self.take_over()
+        self.n2 = self.join()
+        self.project()
+        self.assert_named_specifications_are_checked()
+
+    def hosts(self, *options):
+        self.options = ["--record", "records", "--ttl-ms", "1000", *options]
+        self.n1 = self.start("n1", *self.options, "--clock-offset-ms=900000000", "--clock-drift-ppm=9000")
+        self.n2 = self.start("n2", "--join", self.n1.address, *self.options, "--clock-drift-ppm=-9000",
+                             "--clock-offset-ms=500000000")
+
+    def test_records_of_several_hosts_and_boots(self):
+        self.hosts()
+        self.take_over()
+        self.n2 = self.join()  # its clock is far behind that of its first boot
+        self.ask(self.n2, "move", "a1", "n2")
+        self.project()
+        self.assertFalse(any("true_ns" in event for event in self.events("trace")))
+        self.run_program("kelpie-checker", "check", "trace", "--all-specs")
+        self.assert_named_specifications_are_checked()
+
+    def test_a_bug_on_several_hosts(self):
+        self.hosts("--bug", "no_rate_margin", "--rho", "300")
+        self.take_over()
+        self.n2 = self.join()
+        self.project()
+        self.run_program("kelpie-checker", "check", "trace", "--spec", SOURCE / "tla/specs/KelpieLease.tla",
+                         "--repairs", 0, exit_code=1)
 
     def test_the_manual_lists_the_derived_steps(self):
         page = (SOURCE / "docs/reference-system/traces.md").read_text()

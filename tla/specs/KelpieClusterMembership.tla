@@ -29,6 +29,9 @@ ASSUME /\ NoPrimary \notin Nodes
        /\ TtlMs \in Nat \ {0}
        /\ RhoPerThousand \in 0..999
 
+\* A switch, as in KelpieLease.
+OwnClocks == FALSE
+
 VARIABLES
     clock,            \* world: true time, ms
     nodeClocks,       \* node: [Nodes -> Int], thousandths of ms
@@ -308,7 +311,7 @@ Drain(n) ==
 \* The environment. A process that only stands still takes no step.
 
 Times == Nat
-Advances(d) == (d * (1000 - RhoPerThousand))..(d * (1000 + RhoPerThousand))
+Advances(d) == IF OwnClocks THEN Nat ELSE (d * (1000 - RhoPerThousand))..(d * (1000 + RhoPerThousand))
 ClockReadings(d) == Int
 
 AdvanceClock(t) ==

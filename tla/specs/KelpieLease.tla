@@ -30,6 +30,10 @@ ASSUME /\ NoHolder \notin Nodes
        /\ TtlMs \in Nat \ {0}
        /\ RhoPerThousand \in 0..999
 
+\* Switches, which a model file or the header of a trace may set.
+Migrating == FALSE   \* a belief begins with an activation and not with a reply, and leases move between nodes
+OwnClocks == FALSE   \* no true time is known: `clock' only counts, and each clock is the least that it can be
+
 VARIABLES
     clock,               \* world: true time, ms
     nodeClocks,          \* node: [Nodes -> Int], thousandths of ms
@@ -131,6 +135,7 @@ RequestLease(n, a) ==
 
 \* The belief ends before the request leaves.
 RequestRelease(n, a) ==
+    /\ ~Migrating
     /\ Believes(n, a)
     /\ Send([kind |-> "release", status |-> "sent", node |-> n,
              incarnation |-> nodeBeliefs[n].incarnation, sentAt |-> Reading(n),
@@ -139,10 +144,10 @@ RequestRelease(n, a) ==
     /\ UNCHANGED <<worldVars, observed, storeVars>>
 
 \* n does not know what became of its last write of a, which may still land. Exploring leaves that open and so has more
-\* behaviors; in a trace it is Unsettled.
+\* behaviors; in a trace it is Unsettled. A node with migrations settles it by another write, which compares the same version.
 InDoubt(n, a) == FALSE
 Unsettled(n, a) ==
-    \E request \in requests :
+    \E request \in IF Migrating THEN {} ELSE requests :
         /\ request.kind = "write" /\ request.status = "sent"
         /\ request.node = n /\ request.incarnation = nodeBeliefs[n].incarnation
         /\ request.actor = a /\ request.token = nodeBeliefs[n].tokens[a]
@@ -175,6 +180,7 @@ LearnSession(n) ==
 
 \* A grant counts only if the session has lived on since it was asked for.
 LearnLease(n, a) ==
+    /\ ~Migrating
     /\ SessionLive(n)
     /\ \E request \in requests :
           /\ request.kind = "acquire" /\ request.status = "done"
@@ -187,6 +193,7 @@ LearnLease(n, a) ==
 
 \* A refused write tells the node that it was superseded.
 LearnFenced(n, a) ==
+    /\ ~Migrating
     /\ nodeActuallyAlive[n]
     /\ \E request \in requests :
           /\ request.kind = "write" /\ request.status = "refused"
@@ -246,6 +253,7 @@ AcquireLease(n, a) ==
 
 \* The counter stays: the next holder's token is larger.
 ReleaseLease(n, a) ==
+    /\ ~Migrating
     /\ \E request \in requests :
           /\ Pending(request, "release", n)
           /\ request.actor = a
@@ -265,8 +273,9 @@ CommitWrite(n, a, token) ==
           /\ Reply(request, "done")
     /\ UNCHANGED <<worldVars, nodeVars, sessions, leases, fencingTokens>>
 
-\* A transaction whose comparison fails changes nothing.
+\* A transaction whose comparison fails changes nothing. With migrations it counts as lost.
 RefuseRequest(n) ==
+    /\ ~Migrating
     /\ \E request \in requests :
           /\ request.status = "sent" /\ request.node = n
           /\ CASE request.kind = "session" -> ~ (/\ request.version = sessions[n].version
@@ -281,6 +290,53 @@ RefuseRequest(n) ==
     /\ UNCHANGED <<worldVars, nodeVars, storeVars>>
 
 -----------------------------------------------------------------------------
+\* Steps of nodes whose actors migrate. Each but the first is one transaction, at its commit.
+
+AnswerRead(n, a) ==
+    /\ Migrating
+    /\ Believes(n, a)
+    /\ UNCHANGED vars
+
+\* An activation draws no token, so a node keeps its token when it returns from a lapse.
+Activate(n, a) ==
+    /\ Migrating
+    /\ leases[a].holder = n
+    /\ leases[a].incarnation = sessions[n].incarnation
+    /\ nodeBeliefs' = [nodeBeliefs EXCEPT ![n].tokens[a] = leases[a].token]
+    /\ UNCHANGED <<worldVars, observed, requests, storeVars>>
+
+StopSource(n, a) ==
+    /\ Migrating
+    /\ leases[a].holder = n
+    /\ nodeBeliefs' = [nodeBeliefs EXCEPT ![n].tokens[a] = 0]
+    /\ UNCHANGED <<worldVars, observed, requests, storeVars>>
+
+ReturnLease(n, a) ==
+    /\ Migrating
+    /\ leases[a].holder = n
+    /\ nodeBeliefs' = [nodeBeliefs EXCEPT ![n].tokens[a] = 0]
+    /\ leases' = [leases EXCEPT ![a] = Free]
+    /\ UNCHANGED <<worldVars, observed, requests, sessions, fencingTokens, writes>>
+
+\* The store cannot read a belief. KelpieNodeLeases decides this from a row, and refines this module.
+HolderHasStopped(a) == IF leases[a].holder = NoHolder THEN TRUE ELSE ~Believes(leases[a].holder, a)
+
+\* The target's process may have been replaced since the migration began.
+MoveLease(a, target, incarnation) ==
+    /\ Migrating
+    /\ HolderHasStopped(a)
+    /\ fencingTokens' = [fencingTokens EXCEPT ![a] = @ + 1]
+    /\ leases' = [leases EXCEPT ![a] = [holder |-> target, incarnation |-> incarnation, token |-> fencingTokens[a] + 1]]
+    /\ UNCHANGED <<worldVars, nodeVars, requests, sessions, writes>>
+
+\* A source that is still active may read on, but cannot write until it has activated the actor again.
+AbortMove(a) ==
+    /\ Migrating
+    /\ fencingTokens' = [fencingTokens EXCEPT ![a] = @ + 1]
+    /\ leases' = IF leases[a].holder = NoHolder THEN leases ELSE [leases EXCEPT ![a].token = @ + 1]
+    /\ UNCHANGED <<worldVars, nodeVars, requests, sessions, writes>>
+
+-----------------------------------------------------------------------------
 \* Steps of the environment.
 
 \* A request or its reply is lost, or the process it was meant for no longer wants it.
@@ -290,7 +346,7 @@ DropMessage(n) ==
 
 Times == Nat
 \* How far a clock may go in d ms of true time, in thousandths of a ms.
-Advances(d) == (d * (1000 - RhoPerThousand))..(d * (1000 + RhoPerThousand))
+Advances(d) == IF OwnClocks THEN Nat ELSE (d * (1000 - RhoPerThousand))..(d * (1000 + RhoPerThousand))
 \* In place of Advances, a configuration for clocks outside the envelope: stopped, jumping, but
 \* never going back.
 AnyAdvances(d) == Nat
@@ -330,6 +386,11 @@ Next ==
                 \/ LearnLease(n, a) \/ LearnFenced(n, a)
                 \/ AcquireLease(n, a) \/ ReleaseLease(n, a)
                 \/ \E token \in 1..fencingTokens[a] : CommitWrite(n, a, token)
+    \/ \E a \in IF Migrating THEN Actors ELSE {} :
+          \/ AbortMove(a)
+          \/ \E n \in Nodes :
+                \/ AnswerRead(n, a) \/ Activate(n, a) \/ StopSource(n, a) \/ ReturnLease(n, a)
+                \/ \E incarnation \in 1..sessions[n].incarnation : MoveLease(a, n, incarnation)
 
 Spec == Init /\ [][Next]_vars
 
@@ -363,12 +424,14 @@ LeaseUniqueness ==
     \A a \in Actors : \A n, m \in Nodes : Believes(n, a) /\ Believes(m, a) => n = m
 
 \* A belief is what the row says, until the row is taken with a larger token. Whether that may
-\* happen while the belief lives is judged by LeaseUniqueness.
+\* happen while the belief lives is judged by LeaseUniqueness. An aborted migration leaves a belief
+\* in an older token.
 BeliefConsistency ==
     \A n \in Nodes, a \in Actors : Believes(n, a) =>
         IF leases[a].holder = n
         THEN /\ leases[a].incarnation = nodeBeliefs[n].incarnation
-             /\ leases[a].token = nodeBeliefs[n].tokens[a]
+             /\ IF Migrating THEN leases[a].token >= nodeBeliefs[n].tokens[a]
+                             ELSE leases[a].token = nodeBeliefs[n].tokens[a]
         ELSE nodeBeliefs[n].tokens[a] < fencingTokens[a]
 
 \* Who believes in a session has a row that it opened itself.
@@ -394,7 +457,7 @@ RowTokenIsCounter ==
 
 \* The assumption about the world: no clock has left the cone around true time.
 ClockRateBound ==
-    \A n \in Nodes :
+    \A n \in IF OwnClocks THEN {} ELSE Nodes :
         /\ nodeClocks[n] >= clock * (1000 - RhoPerThousand)
         /\ nodeClocks[n] <= clock * (1000 + RhoPerThousand)
 

@@ -10,6 +10,8 @@
 (***************************************************************************)
 EXTENDS KelpieLease
 
+ASSUME ~Migrating
+
 Held(n, a) == [active |-> TRUE, token |-> nodeBeliefs[n].tokens[a], version |-> writes[a].version]
 NotHeld == [active |-> FALSE, token |-> 0, version |-> 0]
 NoMigration ==

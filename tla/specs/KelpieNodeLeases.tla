@@ -113,6 +113,9 @@ Fencing ==
     /\ Lease!FencedWrites /\ Lease!WritesNondecreasing
     /\ Lease!FencingTokenMonotonic /\ Lease!SessionVersionMonotonic
 
+\* With the switch Migrating on.
+RefinesLease == Lease!Spec
+
 \* For exploration only.
 ModelTimes == Lease!ModelTimes
 ModelClockReadings(d) == Lease!ModelClockReadings(d)

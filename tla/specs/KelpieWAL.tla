@@ -24,6 +24,9 @@ CONSTANTS
 
 ASSUME WindowSize \in Nat \ {0}
 
+\* A switch, which a model file or the header of a trace may set.
+SharedOwner == FALSE   \* the owner also serves other logs, and calls that pass no log
+
 VARIABLES
     wal,          \* process: the file as it reads it: a sequence of operations
     tornAt,       \* process: the record that a crash left half written, as a scan finds it; 0 for none
@@ -238,6 +241,29 @@ ExecuteOperation(op) ==
     /\ storage' = [storage EXCEPT ![op.client] = Keep(@, op)]
     /\ UNCHANGED <<fileVars, crashed, recovering, memoryVars, messageVars, replies>>
 
+ExecuteForOther(c, key, data) ==
+    /\ SharedOwner
+    /\ ~Decided(Op(c, key, data))
+    /\ Execute(Op(c, key, data))
+    /\ storage' = [storage EXCEPT ![c] = Keep(@, Op(c, key, data))]
+    /\ UNCHANGED <<fileVars, crashed, recovering, memoryVars, messageVars, replies>>
+
+\* Operations on other routes overtake one another, so a shared owner also remembers the gaps below its window.
+\* KelpieNodeLogs says how long.
+ExecuteLate(c, key, data) ==
+    /\ SharedOwner
+    /\ Expired(Op(c, key, data))
+    /\ \A op \in OfSameKey(Op(c, key, data)) : op \notin effects.all
+    /\ Execute(Op(c, key, data))
+    /\ UNCHANGED <<fileVars, crashed, recovering, memoryVars, messageVars, storage, replies>>
+
+\* A client makes way for others. This key, and all that were executed, are expired from then on.
+ForgetClient(c, key) ==
+    /\ SharedOwner
+    /\ LET keys == {key, storage[c].lowWater} \cup {op.idempotencyKey : op \in storage[c].window}
+       IN storage' = [storage EXCEPT ![c] = [window |-> {}, lowWater |-> CHOOSE k \in keys : \A other \in keys : other <= k]]
+    /\ UNCHANGED <<fileVars, crashed, recovering, memoryVars, messageVars, effects, replies>>
+
 \* Asked for an operation that is decided, the owner answers from committed state that it read, perhaps a while ago:
 \* what was executed stays executed when its key leaves the window.
 Truths(op) ==
@@ -281,14 +307,17 @@ Crash ==
 Next ==
     \/ \E c \in Clients, key \in Keys, data \in Payloads :
           \/ AppendToWal(c, key, data) \/ RefuseMismatch(c, key, data) \/ SayAccepted(c, key, data)
-    \/ \E i \in 1..Len(wal) : SubmitOperation(wal[i])
-    \/ \E i \in 1..Len(wal), said \in Verdicts : CompleteOperation(wal[i], said)
+    \/ \E op \in Records(wal) : SubmitOperation(op)
+    \/ \E op \in Records(wal), said \in Verdicts : CompleteOperation(op, said)
     \/ \E op \in submissions : ExecuteOperation(op) \/ DropMessage(op)
     \/ \E op \in submissions, said \in Verdicts : AnswerOperation(op, said)
     \/ \E answer \in answers : DropAnswer(answer)
     \/ SyncLog \/ SyncFails \/ ReopenLog \/ Cleanup
     \/ StartRecovery \/ ScanLog \/ RewriteTail \/ CompleteRecovery
     \/ Crash
+    \/ \E c \in IF SharedOwner THEN Clients ELSE {} : \E key \in Keys :
+          \/ ForgetClient(c, key)
+          \/ \E data \in Payloads : ExecuteForOther(c, key, data) \/ ExecuteLate(c, key, data)
 
 Spec == Init /\ [][Next]_vars
 

@@ -1,0 +1,140 @@
+#include "impl/node/causal_order.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "impl/machines/lease/lease_rows.h"
+
+namespace kelpie::node {
+namespace {
+
+std::int64_t ReadingOfRecord(const wire::Record& record) { return record.time_ns / 1'000'000; }
+
+// The request that the record announces; null if it is none.
+const store::OperationId* RequestOfRecord(const wire::RecordBody& body) {
+  if (const auto* fact = std::get_if<machines::MembershipFact>(&body))
+    return fact->kind == machines::MembershipFactKind::kRequest ? &fact->operation : nullptr;
+  if (const auto* fact = std::get_if<machines::MigrationFact>(&body))
+    return fact->kind == machines::MigrationFactKind::kRequest ? &fact->operation : nullptr;
+  const auto* fact = std::get_if<machines::CallFact>(&body);
+  return fact != nullptr && fact->kind == machines::CallFactKind::kRosterRequest ? &fact->operation : nullptr;
+}
+
+}  // namespace
+
+CausalOrder::CausalOrder(const wire::RecordStart& run, const std::set<store::OperationId>& committed,
+                         std::vector<Source> sources)
+    : committed_(committed),
+      holder_ms_(run.ttl_ms * (1000 - run.rho_per_thousand) / 1000),
+      claimer_ms_((run.ttl_ms * (1000 + run.rho_per_thousand) + 999) / 1000) {
+  for (std::size_t index = 0; index < sources.size(); ++index) {
+    Source& source = sources[index];
+    clock_names_.push_back(source.clock);
+    if (!source.node.empty() && clocks_ms_.emplace(source.node, 0).second) nodes_[source.node].clock = source.clock;
+    std::deque<Item>& items = source.node.empty() ? of_store_ : nodes_[source.node].items;
+    for (wire::Record& record : source.records) items.push_back({index, std::move(record)});
+  }
+}
+
+std::optional<CausalOrder::Item> CausalOrder::Next() {
+  const std::string* waiting = nullptr;
+  const std::string* unfinished = nullptr;
+  for (const auto& [name, node] : nodes_) {
+    if (node.items.empty()) continue;
+    unfinished = &name;
+    if (!HasSeenCommits(node)) continue;
+    if (const std::optional<Readings> readings = ReadingsAfter(name)) return TakeOfNode(name, *readings);
+    waiting = &name;
+  }
+  if (!of_store_.empty() && (waiting == nullptr || IsCommitRequested())) return TakeOfStore();
+  if (unfinished == nullptr) return std::nullopt;
+  // A wait that ends too early means that a clock broke its bound. The trace then shows what that did.
+  const std::string& name = waiting != nullptr ? *waiting : *unfinished;
+  return TakeOfNode(name, {{name, NextReading(nodes_.at(name)).value_or(0)}});
+}
+
+std::optional<std::int64_t> CausalOrder::NextReading(const Node& node) const {
+  if (node.items.empty() || clock_names_[node.items.front().source] != node.clock) return std::nullopt;
+  return ReadingOfRecord(node.items.front().record) + node.shift_ms;
+}
+
+bool CausalOrder::HasSeenCommits(const Node& node) const {
+  const auto* seen = std::get_if<wire::Seen>(&node.items.front().record.body);
+  return seen == nullptr || seen->commit_version <= commit_version_;
+}
+
+bool CausalOrder::IsCommitRequested() const {
+  const auto* commit = std::get_if<store::CommitRecord>(&of_store_.front().record.body);
+  return commit == nullptr || requested_.contains(commit->operation);
+}
+
+std::optional<CausalOrder::Readings> CausalOrder::ReadingsAfter(const std::string& name) const {
+  Readings readings = {{name, std::max(clocks_ms_.at(name), NextReading(nodes_.at(name)).value_or(0))}};
+  for (std::vector<std::string> open = {name}; !open.empty();) {
+    const std::string observer = std::move(open.back());
+    open.pop_back();
+    for (const auto& [peer, wait] : nodes_.at(observer).waits) {
+      const auto holder = nodes_.find(peer);
+      if (holder == nodes_.end() || readings.at(observer) < wait.at_ms) continue;
+      const Session& session = holder->second.session;
+      const auto raised = readings.find(peer);
+      const std::int64_t reading_ms = raised != readings.end() ? raised->second : clocks_ms_.at(peer);
+      if (wait.version != session.version || reading_ms >= session.at_ms) continue;
+      if (NextReading(holder->second).value_or(session.at_ms) < session.at_ms) return std::nullopt;
+      readings[peer] = session.at_ms;
+      open.push_back(peer);
+    }
+  }
+  return readings;
+}
+
+CausalOrder::Item CausalOrder::TakeOfNode(const std::string& name, const Readings& readings) {
+  bool has_ticked = false;
+  for (const auto& [other, reading_ms] : readings) {
+    if (reading_ms <= clocks_ms_.at(other)) continue;
+    clocks_ms_.at(other) = reading_ms;
+    has_ticked = true;
+  }
+  tick_count_ += has_ticked ? 1 : 0;
+  Node& node = nodes_.at(name);
+  Item item = std::move(node.items.front());
+  node.items.pop_front();
+  // Until a process on a new clock asks for its session, the node's clock stands still.
+  const std::string& clock = clock_names_[item.source];
+  if (clock != node.clock) node.shift_ms = clocks_ms_.at(name) - ReadingOfRecord(item.record);
+  const store::OperationId* request = RequestOfRecord(item.record.body);
+  if (request != nullptr && committed_.contains(*request)) requested_.insert(*request);
+  if (auto* fact = std::get_if<machines::MembershipFact>(&item.record.body)) NoteFact(name, *fact);
+  if (request != nullptr && deadlines_ms_.contains(*request)) node.clock = clock;
+  return item;
+}
+
+void CausalOrder::NoteFact(const std::string& name, machines::MembershipFact& fact) {
+  using Action = machines::MembershipAction;
+  Node& node = nodes_.at(name);
+  fact.reading_ms += node.shift_ms;
+  fact.request.sent_at_ms += node.shift_ms;
+  if (fact.kind == machines::MembershipFactKind::kObserveSession)
+    node.waits[fact.peer] = {fact.version, fact.reading_ms + claimer_ms_ + 1};
+  if (fact.kind != machines::MembershipFactKind::kRequest || !committed_.contains(fact.operation)) return;
+  if (fact.request.action == Action::kOpenSession) node.waits.clear();
+  if (fact.request.action == Action::kOpenSession || fact.request.action == Action::kRenewSession)
+    deadlines_ms_[fact.operation] = fact.request.sent_at_ms + holder_ms_;
+}
+
+CausalOrder::Item CausalOrder::TakeOfStore() {
+  Item item = std::move(of_store_.front());
+  of_store_.pop_front();
+  const auto* commit = std::get_if<store::CommitRecord>(&item.record.body);
+  if (commit == nullptr) return item;
+  commit_version_ = commit->commit_version;
+  requested_.erase(commit->operation);
+  const auto deadline = deadlines_ms_.extract(commit->operation);
+  const auto node = nodes_.find(commit->operation.client);
+  if (deadline.empty() || node == nodes_.end()) return item;
+  const auto version = commit->versions.find(machines::SessionKey(node->first));
+  if (version != commit->versions.end()) node->second.session = {version->second, deadline.mapped()};
+  return item;
+}
+
+}  // namespace kelpie::node
