@@ -66,7 +66,8 @@ void Register() {
   BENCHMARK_CAPTURE(ParseGenerated, 30_actions, 30)->Unit(benchmark::kMillisecond);
   BENCHMARK_CAPTURE(ParseGenerated, 1000_actions, 1000)->Unit(benchmark::kMillisecond);
   BENCHMARK_CAPTURE(LoadShipped, tiny, "bench/specs/Clocks.tla", "bench/specs/Clocks.cfg");
-  BENCHMARK_CAPTURE(LoadShipped, KelpieLease, "tla/specs/KelpieLease.tla", "tla/specs/KelpieLease.cfg")
+  // A fixed text, so that the count measures the front end and not the growth of the specification.
+  BENCHMARK_CAPTURE(LoadShipped, KelpieLease, "bench/released/KelpieLease.tla", "bench/released/KelpieLease.cfg")
       ->Unit(benchmark::kMillisecond);
 }
 const Suite kSuite("parse_bench", Register);
