@@ -17,7 +17,7 @@ constexpr std::int64_t kNsPerMs = 1'000'000;
 
 constexpr const char* kTimeGoesBack = "the time of a record is earlier than that of the one before";
 constexpr const char* kUnordered =
-    "the files were written on another machine or after another boot than each other, and some by a release that "
+    "the file was written on another machine or after another boot than the others, and some are of a release that "
     "recorded no causes; record the run again";
 constexpr const char* kMisplacedRecord = "the file has a record that its kind of process does not write";
 
@@ -100,7 +100,7 @@ class Replay final : private WorldView {
     if (seen.commit_version <= commit_version_) return "";
     if (!committed_.empty()) return LacksCommit(seen.commit_version);
     return "the records lack commit " + std::to_string(seen.commit_version) +
-           "; add the store's records, or name etcd with --etcd";
+           "; add the store's records or, if it is in etcd, name it with --etcd";
   }
 
   std::string Apply(const wire::Clocks& clocks) {

@@ -230,6 +230,11 @@ TEST_P(RefinementCoverage, EveryAbstractActionIsTaken) {
       if (std::regex_match(text, application)) taken[text] += condition["true"].get<std::uint64_t>();
     }
   }
+  // These steps of KelpieWAL need the switch SharedOwner, which only the node's traces and KelpieWAL_Shared.cfg set.
+  for (const char* action : {"ExecuteForOther(c, key, data)", "ExecuteLate(c, key, data)", "ForgetClient(c, key)"}) {
+    EXPECT_EQ(taken[action], 0U) << action;
+    taken.erase(action);
+  }
   EXPECT_EQ(taken.size(), refinement.action_count);
   for (const auto& [action, count] : taken) EXPECT_GT(count, 0U) << "no step is " << action;
 }

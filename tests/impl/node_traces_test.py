@@ -211,7 +211,7 @@ class NodeTracesTest(NodeTestCase):
         self.assert_named_specifications_are_checked()
 
     def test_a_bug_on_several_hosts(self):
-        self.hosts("--bug", "no_rate_margin", "--rho", "300")
+        self.hosts("--bug", "deadline_from_reply")
         self.take_over()
         self.n2 = self.join()
         self.project()

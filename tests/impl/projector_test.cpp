@@ -138,6 +138,8 @@ TEST(ProjectorTest, IncompleteOrMixedRecordsAreAnError) {
   altered[1] = RecordsOf(options)[1];
   EXPECT_THAT(ErrorOf(altered), HasSubstr("has another TTL"));
   wire::RecordStart start{.clock = "other", .cluster = {"c1", {"n1", "n2", "n3"}, {"a1", "a2", "a3"}}, .capacity = 2};
+  start.ttl_ms = options.lease.ttl_ms / 2;
+  start.rho_per_thousand = options.lease.rho_per_thousand;
   altered[1].bytes.clear();
   wire::AppendRecord({0, start}, altered[1].bytes);
   EXPECT_THAT(ErrorOf(altered), HasSubstr("was written on another machine"));

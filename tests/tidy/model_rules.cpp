@@ -218,7 +218,9 @@ Findings CheckMistakes(const std::string& root) {
       for (const DefinitionId read : ReadBy(*spec, id)) {
         const auto replaced = model->definitions.find(read);
         if (replaced == model->definitions.end()) continue;
-        if (allowed.contains(LineOf(text, spec->definition(read).name))) continue;
+        // A model file names a definition of an instance without the instance.
+        const std::string& name = spec->definition(read).name;
+        if (allowed.contains(LineOf(text, name.substr(name.rfind('!') + 1)))) continue;
         findings.push_back({SpecPath(config), 0,
                             "replaces `" + spec->definition(read).name + "`, which `" + spec->definition(id).name +
                                 "` reads: it asks something else"});

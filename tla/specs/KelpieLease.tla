@@ -290,7 +290,7 @@ RefuseRequest(n) ==
     /\ UNCHANGED <<worldVars, nodeVars, storeVars>>
 
 -----------------------------------------------------------------------------
-\* Steps of nodes whose actors migrate. Each but the first is one transaction, at its commit.
+\* Steps of nodes whose actors migrate. Each but the first, and each move below, is one transaction, at its commit.
 
 AnswerRead(n, a) ==
     /\ Migrating
@@ -318,7 +318,10 @@ ReturnLease(n, a) ==
     /\ leases' = [leases EXCEPT ![a] = Free]
     /\ UNCHANGED <<worldVars, observed, requests, sessions, fencingTokens, writes>>
 
-\* The store cannot read a belief. KelpieNodeLeases decides this from a row, and refines this module.
+-----------------------------------------------------------------------------
+\* The protocol of migrations, which is part of this module's environment.
+
+\* What it must ensure. KelpieNodeLeases decides this from a row of the store, and refines this module.
 HolderHasStopped(a) == IF leases[a].holder = NoHolder THEN TRUE ELSE ~Believes(leases[a].holder, a)
 
 \* The target's process may have been replaced since the migration began.
