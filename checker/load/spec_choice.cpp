@@ -74,20 +74,6 @@ bool AssumesOtherSwitch(const resolve::ResolvedSpec& spec, const resolve::ModelO
   });
 }
 
-// The module's name and those of the modules that it extends, nearest first.
-std::vector<std::string> ExtendedModules(const resolve::ResolvedSpec* spec) {
-  if (spec == nullptr) return {};
-  std::vector<std::string> modules = {spec->name};
-  for (std::size_t i = 0; i < modules.size(); ++i) {
-    const auto extended = spec->imports.find(modules[i]);
-    if (extended == spec->imports.end()) continue;
-    for (const std::string& module : extended->second) {
-      if (std::find(modules.begin(), modules.end(), module) == modules.end()) modules.push_back(module);
-    }
-  }
-  return modules;
-}
-
 // A file is checked once for each instance of the nearest module that the header names.
 std::vector<std::string> WithInstances(const std::vector<std::string>& files, const trace::Header& header,
                                        tla::SourceMap& sources) {
@@ -98,7 +84,8 @@ std::vector<std::string> WithInstances(const std::vector<std::string>& files, co
   std::vector<std::string> targets;
   for (const std::string& file : files) {
     std::vector<std::string> modules = {fs::path(file).stem().string()};
-    if (!suffixes.contains(modules.front())) modules = ExtendedModules(LoadQuietly(file, sources).get());
+    const auto spec = suffixes.contains(modules.front()) ? nullptr : LoadQuietly(file, sources);
+    if (spec) modules = spec->ImportClosure(spec->name);
     const auto named = std::ranges::find_if(modules, [&](const std::string& name) { return suffixes.contains(name); });
     if (named == modules.end() || !SplitTarget(file).second.empty()) {
       targets.push_back(file);
@@ -156,7 +143,7 @@ class Folder {
     const auto spec = LoadQuietly(file, sources_);
     if (!spec) return true;
     return !AssumesOtherSwitch(*spec, model_) &&
-           std::ranges::any_of(ExtendedModules(spec.get()),
+           std::ranges::any_of(spec->ImportClosure(spec->name),
                                [&](const std::string& name) { return in_header_.contains(name); });
   }
 

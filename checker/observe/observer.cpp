@@ -150,17 +150,9 @@ std::string ClaimedSpec(const program::Program& program, const trace::Header& he
   const auto is_named = [&](const std::string& name) {
     return std::ranges::any_of(header.specs, [&](const auto& spec) { return spec.name == name + suffix; });
   };
-  const std::string& own = program.spec->name;
-  std::vector<std::string> modules = {own};  // nearest first
-  for (std::size_t i = 0; i < modules.size(); ++i) {
-    if (is_named(modules[i])) return modules[i] + suffix;
-    const auto extended = program.spec->imports.find(modules[i]);
-    if (extended == program.spec->imports.end()) continue;
-    for (const std::string& module : extended->second) {
-      if (std::find(modules.begin(), modules.end(), module) == modules.end()) modules.push_back(module);
-    }
-  }
-  return own + suffix;
+  const std::vector<std::string> modules = program.spec->ImportClosure(program.spec->name);
+  const auto named = std::ranges::find_if(modules, is_named);
+  return (named != modules.end() ? *named : program.spec->name) + suffix;
 }
 
 Observer::Observer(std::shared_ptr<const program::Program> program, const trace::Header& header,

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "impl/machines/lease/lease_rows.h"
+#include "impl/machines/lease/lease_rules.h"
 
 namespace kelpie::node {
 namespace {
@@ -25,8 +26,8 @@ const store::OperationId* RequestOfRecord(const wire::RecordBody& body) {
 CausalOrder::CausalOrder(const wire::RecordStart& run, const std::set<store::OperationId>& committed,
                          std::vector<Source> sources)
     : committed_(committed),
-      holder_ms_(run.ttl_ms * (1000 - run.rho_per_thousand) / 1000),
-      claimer_ms_((run.ttl_ms * (1000 + run.rho_per_thousand) + 999) / 1000) {
+      holder_ms_(machines::HolderMs(run.ttl_ms, run.rho_per_thousand)),
+      claimer_ms_(machines::ClaimerMs(run.ttl_ms, run.rho_per_thousand)) {
   for (std::size_t index = 0; index < sources.size(); ++index) {
     Source& source = sources[index];
     clock_names_.push_back(source.clock);

@@ -47,10 +47,8 @@ class WholeJudge {
 std::shared_ptr<const program::Program> ShippedProgram(const std::string& spec, const trace::Header& header) {
   tla::SourceMap sources;
   tla::Diagnostics diagnostics;
-  std::set<std::string> supplied;
-  for (const auto& [name, value] : header.constants) supplied.insert(name);
   const std::string file = std::string(kSourceDir) + "/tla/specs/" + spec + ".tla";
-  return load::LoadProgram(file, "", true, {.constants_supplied = supplied}, sources, diagnostics).program;
+  return load::LoadProgram(file, "", true, load::ModelOptionsOf(header), sources, diagnostics).program;
 }
 
 void Walk(const std::string& folder, const std::string& spec, Tally& tally) {

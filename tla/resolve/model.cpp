@@ -150,7 +150,8 @@ class Binder {
   void AssignInModule(const ModelAssignment& assignment) {
     const ModelName& name = assignment.name;
     const std::string& module = assignment.module->text;
-    const std::set<std::string, std::less<>> imported = Imported(module);
+    const std::vector<std::string> closure = spec_.ImportClosure(module);
+    const std::set<std::string, std::less<>> imported(closure.begin(), closure.end());
     const std::set<std::uint32_t> in_let = LetDefinitions();
     bool was_found = false;
     for (std::uint32_t i = 0; i < spec_.definitions.size(); ++i) {
@@ -194,21 +195,6 @@ class Binder {
     std::set<std::uint32_t> all;
     for (const Expr& e : spec_.exprs) {
       for (const DefinitionId id : e.definitions) all.insert(id.index);
-    }
-    return all;
-  }
-
-  // The module and those whose names it imports.
-  [[nodiscard]] std::set<std::string, std::less<>> Imported(const std::string& module) const {
-    std::set<std::string, std::less<>> all{module};
-    std::vector<std::string> open{module};
-    while (!open.empty()) {
-      const auto found = spec_.imports.find(open.back());
-      open.pop_back();
-      if (found == spec_.imports.end()) continue;
-      for (const std::string& other : found->second) {
-        if (all.insert(other).second) open.push_back(other);
-      }
     }
     return all;
   }

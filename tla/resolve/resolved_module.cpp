@@ -4,6 +4,18 @@
 
 namespace kelpie::resolve {
 
+std::vector<std::string> ResolvedSpec::ImportClosure(const std::string& module) const {
+  std::vector<std::string> modules = {module};
+  for (std::size_t i = 0; i < modules.size(); ++i) {
+    const auto imported = imports.find(modules[i]);
+    if (imported == imports.end()) continue;
+    for (const std::string& other : imported->second) {
+      if (std::ranges::find(modules, other) == modules.end()) modules.push_back(other);
+    }
+  }
+  return modules;
+}
+
 std::optional<DefinitionId> ResolvedSpec::FindDefinition(std::string_view definition_name) const {
   const auto found = top_level.find(definition_name);
   if (found == top_level.end()) return std::nullopt;

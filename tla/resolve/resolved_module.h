@@ -179,6 +179,8 @@ class ResolvedSpec {
 
   [[nodiscard]] const Expr& expr(ExprId id) const { return exprs[id.index]; }
   [[nodiscard]] const Definition& definition(DefinitionId id) const { return definitions[id.index]; }
+  // The module and all that it imports, directly or not, nearest first.
+  [[nodiscard]] std::vector<std::string> ImportClosure(const std::string& module) const;
   [[nodiscard]] std::optional<DefinitionId> FindDefinition(std::string_view name) const;
   [[nodiscard]] std::optional<VariableId> FindVariable(std::string_view name) const;
   [[nodiscard]] std::optional<ConstantId> FindConstant(std::string_view name) const;
