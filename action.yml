@@ -10,10 +10,16 @@ inputs:
   sha256:
     description: The SHA-256 of the archive. A URL requires it.
     default: ''
+  token:
+    description: A token that may read the archive's URL, such as that of a release in a private repository.
+    default: ''
+  verbs:
+    description: Which of check, drive, diff and bench to run, separated by blanks. One summary reports them all.
+    default: check
   arguments:
     description: >-
-      Arguments of `kelpie check` or `kelpie report`, one on each line; options and their values may share a line.
-      No shell expands them.
+      Arguments of the verb, or of `kelpie report` if there are results or several verbs, one on each line; options
+      and their values may share a line. No shell expands them.
     default: ''
   working-directory:
     description: The folder to run in. Without arguments, Kelpie runs the checks of the nearest kelpie.toml.
@@ -60,6 +66,7 @@ runs:
       env:
         INPUT_ARCHIVE: ${{ inputs.archive }}
         INPUT_SHA256: ${{ inputs.sha256 }}
+        INPUT_TOKEN: ${{ inputs.token }}
       run: bash "$GITHUB_ACTION_PATH/command/action.sh" locate
     - id: cache
       if: steps.locate.outputs.cache-key != ''
@@ -81,6 +88,7 @@ runs:
       working-directory: ${{ inputs.working-directory }}
       env:
         INPUT_ARGUMENTS: ${{ inputs.arguments }}
+        INPUT_VERBS: ${{ inputs.verbs }}
         INPUT_SHARD: ${{ inputs.shard }}
         INPUT_RESULTS: ${{ inputs.results }}
         INPUT_COVERAGE: ${{ inputs.coverage }}

@@ -31,6 +31,7 @@
 #include "checker/os/worker_pool.h"
 #include "checker/program/formula_parts.h"
 #include "checker/refine/verdict_builder.h"
+#include "checker/report/required_coverage.h"
 #include "checker/symbolic/induction.h"
 #include "checker/value/symbol.h"
 
@@ -81,6 +82,7 @@ Result<T> RunComparison(const DiffOptions& options, const Compare& compare) {
 }
 
 void ApplyStrict(const CheckOptions& options, refine::CheckResult& result) {
+  if (options.is_coverage_joint) report::DeferUnusedRules(result);
   refine::VerdictBuilder::ApplyStrict(result, !options.is_coverage_joint);
 }
 

@@ -42,7 +42,7 @@ unpack() {
 }
 
 install_given_archive() {
-  local file=$INPUT_ARCHIVE expected found
+  local file=$INPUT_ARCHIVE expected found headers=
   # The whole line of a .sha256 file is accepted too.
   [[ ${INPUT_SHA256,,} =~ ^(([0-9a-f]{64})([[:space:]].*)?)?$ ]] || refuse 'the input sha256 must be 64 hexadecimal digits'
   expected=${BASH_REMATCH[2]}
@@ -50,7 +50,14 @@ install_given_archive() {
     [ -n "$expected" ] || refuse 'an archive from a URL needs the input sha256'
     type -P curl >/dev/null || refuse 'an archive from a URL needs curl; install it, or give a path'
     file=$RUNNER_TEMP/kelpie-download.tar.gz
+    # The token stays off the command line, and curl does not send it to another host after a redirect.
+    if [ -n "${INPUT_TOKEN:-}" ]; then
+      [[ $INPUT_ARCHIVE =~ ^(https://|http://127\.0\.0\.1[:/]) ]] || refuse 'the input token needs a URL with https'
+      [[ $INPUT_TOKEN =~ ^[[:graph:]]+$ ]] || refuse 'the input token has a blank or a line break'
+      headers="Authorization: Bearer $INPUT_TOKEN"$'\nAccept: application/octet-stream'
+    fi
     attempt 'the archive cannot be downloaded' curl --silent --show-error --fail --location --globoff --retry 3 \
+      --header @<(printf '%s\n' "$headers") \
       --max-time 300 --max-filesize 500M --output "$file" --url "$INPUT_ARCHIVE"
   elif [[ $file != /* ]]; then
     file=$GITHUB_WORKSPACE/$file
@@ -125,14 +132,37 @@ given() {
 # is_written OUTPUT: did this run write the output's file? One that the arguments name may be left from an earlier run.
 is_written() { [[ -f ${files[$1]:-} && ! ${files[$1]} -ot $folder/started ]]; }
 
+# run_verbs: each verb leaves its JSON result in $folder/results. One that gives none ends the step.
+run_verbs() {
+  local verb more
+  mkdir "$folder/results"
+  for verb in "${verbs[@]}"; do
+    more=()
+    [ ${#verbs[@]} != 1 ] || more=("${words[@]}")
+    [[ $INPUT_COVERAGE == false || $verb == diff || $verb == bench ]] || more=(--coverage "${more[@]}")
+    kelpie "$verb" --json "${more[@]}" >"$folder/results/$verb.json" 2>"$folder/$verb.txt" </dev/null || true
+    print_inert "$folder/$verb.txt"
+    grep -q '"text"' "$folder/results/$verb.json" || refuse "kelpie $verb gave no result; see its messages above"
+  done
+  [ ${#verbs[@]} != 1 ] || words=()
+}
+
 run() {
-  local folder line words=() options=() wanted=(json html) name option path code=0
+  local folder line words=() options=() verbs=() wanted=(json html) name option path code=0
+  read -ra verbs <<<"${INPUT_VERBS:-check}"
+  [[ " ${verbs[*]}" =~ ^( (check|drive|diff|bench))+$ ]] || refuse 'the input verbs must list check, drive, diff or bench'
+  [[ ${verbs[*]} == check || -z $INPUT_SHARD$INPUT_RESULTS ]] || refuse 'the inputs shard and results exclude the input verbs'
   case $INPUT_COVERAGE in true | false) ;; *) refuse 'the input coverage must be true or false' ;; esac
   [[ $INPUT_SHARD =~ ^([0-9]+/[0-9]+)?$ ]] || refuse 'the input shard must have the form I/N, such as 2/4'
   [[ -z $INPUT_SHARD || -z $INPUT_RESULTS ]] || refuse 'the inputs shard and results exclude each other'
   read_arguments
 
   folder=$(mktemp -d "$RUNNER_TEMP/kelpie.XXXXXX")
+  if [ "${verbs[*]}" != check ]; then
+    run_verbs
+    words+=(--partial)
+    INPUT_RESULTS=$folder/results
+  fi
   local -A files=() names=([json]=result.json [sarif]=kelpie.sarif [junit]=junit.xml [markdown]=summary.markdown
     [lcov]=lcov.info [html]=report.html)
   if [ -n "$INPUT_SHARD" ]; then

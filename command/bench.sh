@@ -15,13 +15,15 @@ Options:
   --against REV         build this git revision, and compare instruction counts and times
   --baseline FILE       compare instruction counts with this file
   --save-baseline FILE  write the instruction counts to this file
-  --config FILE         the file that lists the hot paths (default: bench.toml)
+  --config FILE         the file that lists the hot paths (default: bench.toml, or else kelpie.toml)
   --build-dir DIR       measure this existing build of the working tree
   --quick               measure only the paths that are marked quick
   --tolerance PERCENT   the change that is accepted (default: 3)
   --rounds N            timed runs of each side; 0 compares instruction counts only (default: 20)
   --html FILE           write a page with plots
   --json                print the result as JSON
+  --save-json FILE      write that JSON to a file, for `kelpie report`
+  --strict              exit with 2 if a warning could hide a slower path
 TEXT
 }
 

@@ -34,6 +34,9 @@ constexpr Rule kRules[] = {
     {"warning", "A check has a warning", "The verdict stands, but it may cover less than expected."},
     {"violation/input", "The system did not accept an input",
      "The system refused an input that the specification enables, or ended before it answered."},
+    {"violation/expected", "An expected violation is missing",
+     "The check tests the specification or the mapping with a wrong trace, and they do not reject it as expected."},
+    {"regression", "The head differs from the base", "The runs behave differently, or a hot path is slower."},
 };
 
 template <typename Item>
@@ -47,6 +50,11 @@ std::string NonzeroOfAll(const std::vector<Item>& items, std::uint64_t Item::*co
 std::span<const Rule> AllRules() { return kRules; }
 
 const Rule& RuleNamed(std::string_view id) { return *std::ranges::find(kRules, id, &Rule::id); }
+
+refine::Verdict VerdictOfExit(std::uint64_t exit) {
+  using enum refine::Verdict;
+  return exit == 0 ? kConforms : exit == 1 ? kViolates : exit == 2 ? kInconclusive : kBadInput;
+}
 
 int Model::exit() const {
   std::vector<int> exits;
@@ -72,7 +80,9 @@ std::vector<FindingGroup> GroupFindings(const Model& model) {
       if (checks.empty() || checks.back() != &check) checks.push_back(&check);
     }
   }
-  std::ranges::stable_sort(groups, {}, [](const FindingGroup& group) { return group.finding->rule; });
+  std::ranges::stable_sort(groups, {}, [](const FindingGroup& group) {
+    return std::pair(group.finding->rule->is_warning(), group.finding->rule);
+  });
   return groups;
 }
 

@@ -53,7 +53,7 @@ struct Finding {
   std::vector<Location> locations;  // at least one; the first is where a review shows the finding
 };
 
-// The result for one trace and one specification.
+// The result for one trace and one specification, or of one comparison: then `spec` is "diff" or "bench".
 struct Check {
   std::string name;  // in the project file, or empty
   std::string trace;
@@ -102,6 +102,9 @@ struct Model {
 
   [[nodiscard]] int exit() const;
 };
+
+// The verdict that stands for the exit code of `diff` or `bench`.
+[[nodiscard]] refine::Verdict VerdictOfExit(std::uint64_t exit);
 
 // Reads the text of `check --json`. The error names no file.
 [[nodiscard]] Expected<Model> ReadModel(const std::string& json, const SourceRoot& root);

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <iterator>
+#include <sstream>
 
 #include "checker/ci/json_fields.h"
 #include "checker/ci/model.h"
@@ -32,6 +33,7 @@ class ModelReader {
   [[nodiscard]] Model Read(const Json& json) const {
     Model model;
     for (const Json& check : ListField(json, "checks")) model.checks.push_back(ReadCheck(check));
+    for (const Json& one : json.value("comparisons", Json::array())) model.checks.push_back(ReadComparison(one));
     if (model.checks.empty()) throw MalformedResult("it has no check");
     for (const Json& unseen : ListField(json, "unseen")) {
       std::string specs;
@@ -173,8 +175,10 @@ class ModelReader {
     }
     if (check.verdict != refine::Verdict::kConforms) {
       if (!json.at("replay").is_null()) check.text += "  replay: " + LineField(json, "replay") + "\n";
-      check.findings.push_back({&RuleOfFailure(check, !ListField(json, "explanations").empty()),
-                                LineField(json, "summary"), WithPrimary(LocateFailure(json), json)});
+      const Rule& rule = json.value("expects_violation", false)
+                             ? RuleNamed("violation/expected")
+                             : RuleOfFailure(check, !ListField(json, "explanations").empty());
+      check.findings.push_back({&rule, LineField(json, "summary"), WithPrimary(LocateFailure(json), json)});
     }
     for (const Json& diagnostic : ListField(json, "diagnostics")) {
       // A result of an earlier release has its doubts only here, under this code.
@@ -186,6 +190,26 @@ class ModelReader {
                                 WithPrimary(std::move(locations), json)});
     }
     for (const Json& doubt : json.value("doubts", Json::array())) check.findings.push_back(ReadDoubt(doubt, json));
+    return check;
+  }
+
+  [[nodiscard]] Check ReadComparison(const Json& json) const {
+    constexpr std::size_t kBasisLinesMax = 12;
+    Check check{.name = LineField(json, "name"),
+                .trace = LineField(json, "file"),
+                .spec = LineField(json, "verb"),
+                .verdict = VerdictOfExit(CountField(json, "exit"))};
+    trace::AppendForTerminal(TextField(json, "text"), false, check.text);
+    if (!check.text.ends_with('\n')) check.text += '\n';
+    if (check.verdict != refine::Verdict::kConforms) {
+      const bool is_regression = check.verdict == refine::Verdict::kViolates;
+      check.findings.push_back({is_regression ? &RuleNamed("regression") : &RuleOfFailure(check, false),
+                                LineField(json, "summary"),
+                                {{.kind = Location::Kind::kWholeFile, .file = root_.Locate(TextField(json, "file"))}}});
+    }
+    std::istringstream lines(check.text);
+    for (std::string line; check.basis.size() < kBasisLinesMax && std::getline(lines >> std::ws, line);)
+      check.basis.push_back(report::OneLine(line));
     return check;
   }
 

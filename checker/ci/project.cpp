@@ -6,98 +6,29 @@
 #include <filesystem>
 #include <set>
 #include <span>
+#include <sstream>
 #include <string_view>
 #include <system_error>
 
 #include "checker/ci/glob.h"
 #include "checker/ci/input_file.h"
+#include "checker/ci/project_keys.h"
 #include "checker/ci/source_root.h"
 #include "tla/resolve/scope.h"
 #include "tla/source/text.h"
+#include "trace/value/digest.h"
 
 namespace kelpie::ci {
 
 namespace {
 
-enum class KeyType : std::uint8_t { kFlag, kNumber, kText, kTexts, kTextOrFlag, kPath, kPaths };
-
-struct ProjectKey {
-  std::string_view name;
-  KeyType type;
-};
-
-// --allow-exec and --allow-write are missing on purpose: a file in a checkout must not grant them to itself.
-constexpr ProjectKey kCheckKeys[] = {
-    {"spec", KeyType::kPaths},
-    {"config", KeyType::kPath},
-    {"map", KeyType::kPaths},
-    {"library", KeyType::kPaths},
-    {"explored", KeyType::kPaths},
-    {"hidden", KeyType::kTexts},
-    {"start", KeyType::kTextOrFlag},
-    {"order", KeyType::kText},
-    {"guards", KeyType::kText},
-    {"strict", KeyType::kFlag},
-    {"require-coverage", KeyType::kFlag},
-    {"all-specs", KeyType::kFlag},
-    {"salvage", KeyType::kFlag},
-    {"skip-text", KeyType::kFlag},
-    {"assume-order", KeyType::kFlag},
-    {"depth-first", KeyType::kFlag},
-    {"coverage", KeyType::kFlag},
-    {"sensitivity", KeyType::kFlag},
-    {"no-caches", KeyType::kFlag},
-    {"jobs", KeyType::kNumber},
-    {"list-hidden", KeyType::kNumber},
-    {"repairs", KeyType::kNumber},
-    {"unpacked-bytes-max", KeyType::kNumber},
-    {"max-back", KeyType::kNumber},
-    {"max-backtrack", KeyType::kNumber},
-    {"max-cuts", KeyType::kNumber},
-    {"max-depth", KeyType::kNumber},
-    {"max-exec", KeyType::kNumber},
-    {"max-explain", KeyType::kNumber},
-    {"max-forks", KeyType::kNumber},
-    {"max-frontier", KeyType::kNumber},
-    {"max-hidden", KeyType::kNumber},
-    {"max-lost", KeyType::kNumber},
-    {"max-open", KeyType::kNumber},
-    {"max-queries", KeyType::kNumber},
-    {"max-set", KeyType::kNumber},
-    {"max-terms", KeyType::kNumber},
-    {"max-text", KeyType::kNumber},
-    {"max-unknown-sequence", KeyType::kNumber},
-    {"max-witnesses", KeyType::kNumber},
-    {"solver-resources", KeyType::kNumber},
-    {"solver-timeout", KeyType::kNumber},
-};
-
-// Those that `check` has too, with the same meaning, so that [defaults] may give them.
-constexpr ProjectKey kSharedDriveKeys[] = {
-    {"spec", KeyType::kPaths},        {"config", KeyType::kPath},      {"map", KeyType::kPaths},
-    {"library", KeyType::kPaths},     {"explored", KeyType::kPaths},   {"hidden", KeyType::kTexts},
-    {"strict", KeyType::kFlag},       {"coverage", KeyType::kFlag},    {"no-caches", KeyType::kFlag},
-    {"repairs", KeyType::kNumber},    {"max-depth", KeyType::kNumber}, {"max-frontier", KeyType::kNumber},
-    {"max-hidden", KeyType::kNumber}, {"max-set", KeyType::kNumber},
-};
-
-constexpr ProjectKey kDriveKeys[] = {
-    {"runs", KeyType::kNumber},     {"depth", KeyType::kNumber},      {"seconds", KeyType::kNumber},
-    {"seed", KeyType::kNumber},     {"jobs", KeyType::kNumber},       {"timeout", KeyType::kNumber},
-    {"strategy", KeyType::kText},   {"goal", KeyType::kText},         {"covered", KeyType::kPaths},
-    {"out", KeyType::kPath},        {"max-states", KeyType::kNumber}, {"max-shrink", KeyType::kNumber},
-    {"max-line", KeyType::kNumber}, {"max-log", KeyType::kNumber},
-};
-
-constexpr ProjectKey kReportKeys[] = {
-    {"sarif", KeyType::kPath}, {"markdown", KeyType::kPath},   {"lcov", KeyType::kPath},      {"junit", KeyType::kPath},
-    {"html", KeyType::kPath},  {"html-title", KeyType::kText}, {"save-json", KeyType::kPath},
-};
+constexpr std::uint64_t kProjectMibMax = 1;
 
 const char* TypeText(KeyType type) {
   switch (type) {
     case KeyType::kFlag: return "true or false";
     case KeyType::kNumber: return "a whole number from 0 on";
+    case KeyType::kDecimal: return "a number";
     case KeyType::kText:
     case KeyType::kPath: return "a string";
     case KeyType::kTextOrFlag: return "a string, true or false";
@@ -118,6 +49,8 @@ std::string HintForKey(std::string_view name, const std::vector<std::string_view
   if (FindKey(kCheckKeys, name) != nullptr) return "this key belongs in a [[check]] table, or in [defaults]";
   if (name == "command" || name == "replay" || FindKey(kDriveKeys, name) != nullptr)
     return "this key belongs in a [[drive]] table";
+  if (name == "base" || name == "head" || name == "noise" || FindKey(kDiffKeys, name) != nullptr)
+    return "this key belongs in a [[diff]] table";
   if (FindKey(kReportKeys, name) != nullptr) return "this key belongs in the table [report]";
   resolve::NearestName nearest(name);
   std::string all;
@@ -203,6 +136,9 @@ class ProjectReader {
     } else if (key.type == KeyType::kNumber) {
       if (!value.is_integer() || value.as_integer()->get() < 0) RefuseType(key, value);
       setting.arguments.push_back(setting.option + "=" + std::to_string(value.as_integer()->get()));
+    } else if (key.type == KeyType::kDecimal) {
+      if (!value.is_number()) RefuseType(key, value);
+      setting.arguments.push_back(setting.option + "=" + std::to_string(value.value_or(0.0)));
     } else {
       for (const toml::node* element : ValuesOf(key, value)) {
         std::string text = ReadText(key, *element);
@@ -224,6 +160,48 @@ class ProjectReader {
     return settings;
   }
 
+  static std::vector<TracePattern> ReadPatterns(std::string_view name, const toml::table& table) {
+    const ProjectKey key = {name, KeyType::kPaths};
+    std::vector<TracePattern> patterns;
+    if (const toml::node* value = table.get(name)) {
+      for (const toml::node* pattern : ValuesOf(key, *value))
+        patterns.push_back({ReadText(key, *pattern), LineOf(*pattern)});
+    }
+    return patterns;
+  }
+
+  static std::string DigestOf(toml::table table, const toml::table& defaults, std::span<const ProjectKey> shared) {
+    for (const auto& [key, value] : defaults) {
+      if (FindKey(shared, key.str()) != nullptr) table.insert(key, value);
+    }
+    std::ostringstream text;
+    text << toml::json_formatter(table);
+    trace::Digest digest;
+    digest.Add(text.str());
+    return digest.Text();
+  }
+
+  [[nodiscard]] ProjectDiff ReadDiff(const toml::table& table, const toml::table& defaults) const {
+    constexpr ProjectKey kName = {"name", KeyType::kText};
+    std::vector<std::string_view> known = {kName.name, "base", "head", "noise"};
+    for (const ProjectKey& key : kSharedDiffKeys) known.push_back(key.name);
+    RefuseUnknownKeys(table, kDiffKeys, known);
+    ProjectDiff diff{{.line = LineOf(table),
+                      .traces = ReadPatterns("head", table),
+                      .settings = ReadSettings(kSharedDiffKeys, table, defaults),
+                      .digest = DigestOf(table, defaults, kSharedDiffKeys)},
+                     ReadPatterns("base", table),
+                     ReadPatterns("noise", table)};
+    for (Setting& setting : ReadSettings(kDiffKeys, table, empty_)) diff.settings.push_back(std::move(setting));
+    if (!table.contains(kName.name)) throw Mistake{diff.line, "the diff has no name", "add name = \"...\""};
+    diff.name = ReadText(kName, *table.get(kName.name));
+    if (diff.traces.empty()) throw Mistake{diff.line, "the diff has no head", "add head = \"runs/*.log\""};
+    if (diff.base.empty() != table.contains("baseline"))
+      throw Mistake{diff.line, "the diff needs either a base or a baseline",
+                    "give base = \"before/*.log\", or baseline = \"FILE\""};
+    return diff;
+  }
+
   [[nodiscard]] ProjectCheck ReadCheck(const toml::table& table, const toml::table& defaults) const {
     constexpr ProjectKey kName = {"name", KeyType::kText};
     constexpr ProjectKey kTraces = {"traces", KeyType::kPaths};
@@ -231,10 +209,8 @@ class ProjectReader {
     ProjectCheck check{.line = LineOf(table), .settings = ReadSettings(kCheckKeys, table, defaults)};
     if (!table.contains(kName.name)) throw Mistake{check.line, "the check has no name", "add name = \"...\""};
     check.name = ReadText(kName, *table.get(kName.name));
-    if (const toml::node* traces = table.get(kTraces.name)) {
-      for (const toml::node* pattern : ValuesOf(kTraces, *traces))
-        check.traces.push_back({ReadText(kTraces, *pattern), LineOf(*pattern)});
-    }
+    check.traces = ReadPatterns(kTraces.name, table);
+    check.digest = DigestOf(table, defaults, kCheckKeys);
     if (check.traces.empty()) throw Mistake{check.line, "the check has no traces", "add traces = \"runs/*.jsonl\""};
     return check;
   }
@@ -253,10 +229,7 @@ class ProjectReader {
     }
     if (!table.contains(kName.name)) throw Mistake{drive.line, "the drive has no name", "add name = \"...\""};
     drive.name = ReadText(kName, *table.get(kName.name));
-    if (const toml::node* replays = table.get(kReplay.name)) {
-      for (const toml::node* pattern : ValuesOf(kReplay, *replays))
-        drive.traces.push_back({ReadText(kReplay, *pattern), LineOf(*pattern)});
-    }
+    drive.traces = ReadPatterns(kReplay.name, table);
     if (const toml::node* command = table.get(kCommand.name)) {
       if (command->is_string()) drive.command = {"sh", "-c"};
       for (const toml::node* word : ValuesOf(kCommand, *command)) drive.command.push_back(ReadText(kCommand, *word));
@@ -267,10 +240,10 @@ class ProjectReader {
     return drive;
   }
 
-  // `kind`: "check" or "drive".
+  // `kind`: "check", "drive" or "diff".
   template <typename Entry, typename ReadEntry>
-  static std::vector<Entry> ReadEntries(const toml::table& root, const std::string& kind, bool is_used,
-                                        const ReadEntry& read) {
+  [[nodiscard]] std::vector<Entry> ReadEntries(const toml::table& root, const std::string& kind, bool is_used,
+                                               const ReadEntry& read) const {
     const toml::node* tables = root.get(kind);
     if (tables == nullptr && !is_used) return {};
     if (tables == nullptr || !tables->is_array_of_tables()) {
@@ -284,7 +257,7 @@ class ProjectReader {
       if (!names.insert(entry.name).second)
         throw Mistake{entry.line, "an earlier " + kind + " has the name " + tla::Quoted(entry.name)};
     }
-    return is_used ? entries : std::vector<Entry>();
+    return is_used || use_ == ProjectUse::kReports ? entries : std::vector<Entry>();
   }
 
   [[nodiscard]] const toml::table& OptionalTable(const toml::table& root, const std::string& name,
@@ -299,7 +272,7 @@ class ProjectReader {
   [[nodiscard]] Project ReadRoot(const toml::table& root) const {
     if (const toml::node* version = root.get("version"); version != nullptr && version->value_exact<int64_t>() != 1)
       throw Mistake{LineOf(*version), "this Kelpie reads only version 1 of the project file"};
-    RefuseUnknownKeys(root, {}, {"check", "defaults", "drive", "report", "version"});
+    RefuseUnknownKeys(root, {}, {"bench", "check", "defaults", "diff", "drive", "report", "version"});
     const toml::table& defaults = OptionalTable(root, "defaults", kCheckKeys);
     Project project{.file = file_,
                     .reports = ReadSettings(kReportKeys, OptionalTable(root, "report", kReportKeys), empty_)};
@@ -307,6 +280,9 @@ class ProjectReader {
                                                [&](const toml::table& table) { return ReadCheck(table, defaults); });
     project.drives = ReadEntries<ProjectDrive>(root, "drive", use_ == ProjectUse::kDrives,
                                                [&](const toml::table& table) { return ReadDrive(table, defaults); });
+    project.diffs = ReadEntries<ProjectDiff>(root, "diff", use_ == ProjectUse::kDiffs,
+                                             [&](const toml::table& table) { return ReadDiff(table, defaults); });
+    if (const toml::node* bench = root.get("bench")) project.bench_line = std::max<std::uint64_t>(LineOf(*bench), 1);
     return project;
   }
 
@@ -329,17 +305,32 @@ std::optional<std::string> FindProjectFile() {
 }
 
 Expected<Project> ReadProject(const std::string& file, ProjectUse use) {
-  constexpr std::uint64_t kSizeMibMax = 1;
-  return ReadInputFile(file, kSizeMibMax).and_then([&](const std::string& text) {
+  return ReadInputFile(file, kProjectMibMax).and_then([&](const std::string& text) {
     return ProjectReader(file, use).Read(text);
   });
 }
 
+std::map<std::string, std::string> ReadReportPaths(const std::string& file) {
+  std::map<std::string, std::string> paths;
+  try {
+    const toml::table root = toml::parse(file.empty() ? "" : ReadInputFile(file, kProjectMibMax).value_or(""));
+    for (const ProjectKey& key : kReportKeys) {
+      const std::optional<std::string> path = root["report"][key.name].value<std::string>();
+      if (path && key.type == KeyType::kPath)
+        paths["--" + std::string(key.name)] = std::filesystem::path(FolderOfProject(file)) / *path;
+    }
+  } catch (const toml::parse_error&) {
+    return {};
+  }
+  return paths;
+}
+
 Expected<Project> SelectChecks(Project project, const std::vector<std::string>& names) {
-  const std::string kind = project.drives.empty() ? "check" : "drive";
+  const std::string kind = !project.drives.empty() ? "drive" : !project.diffs.empty() ? "diff" : "check";
   std::vector<std::string> known;
   for (const ProjectCheck& check : project.checks) known.push_back(check.name);
   for (const ProjectCheck& drive : project.drives) known.push_back(drive.name);
+  for (const ProjectCheck& diff : project.diffs) known.push_back(diff.name);
   for (const std::string& name : names) {
     if (std::ranges::find(known, name) != known.end()) continue;
     std::string all;
@@ -352,6 +343,7 @@ Expected<Project> SelectChecks(Project project, const std::vector<std::string>& 
   };
   std::erase_if(project.checks, is_other);
   std::erase_if(project.drives, is_other);
+  std::erase_if(project.diffs, is_other);
   return project;
 }
 

@@ -8,6 +8,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -33,6 +34,7 @@ struct ProjectCheck {
   std::uint64_t line = 0;
   std::vector<TracePattern> traces;
   std::vector<Setting> settings;  // with those of [defaults] that the check does not replace
+  std::string digest = {};        // of its keys and those defaults, whatever the current folder
 };
 
 // A [[drive]] table. Its `traces` are the replays, and its settings are options of `drive`.
@@ -41,21 +43,31 @@ struct ProjectDrive : ProjectCheck {
   std::string folder;  // in which the command starts; empty: the current one
 };
 
+// A [[diff]] table. Its `traces` are the head, and its settings are options of `diff`.
+struct ProjectDiff : ProjectCheck {
+  std::vector<TracePattern> base;
+  std::vector<TracePattern> noise;
+};
+
 // Which tables a verb runs. The others are checked and dropped, so `check` never has a command to start.
-enum class ProjectUse : std::uint8_t { kChecks, kDrives, kReports };
+enum class ProjectUse : std::uint8_t { kChecks, kDrives, kDiffs, kReports };
 
 struct Project {
   std::string file;
-  std::vector<ProjectCheck> checks;  // at least one of these or of the drives, except with kReports
+  std::vector<ProjectCheck> checks;  // at least one entry of the kind that is used; with kReports all of every kind
   std::vector<ProjectDrive> drives;
   std::vector<Setting> reports;
+  std::vector<ProjectDiff> diffs = {};
+  std::uint64_t bench_line = 0;  // of the table [bench], which that verb reads itself; 0: there is none
 };
 
 // The nearest kelpie.toml in the current folder or above it, up to the root of the git repository.
 [[nodiscard]] std::optional<std::string> FindProjectFile();
 [[nodiscard]] Expected<Project> ReadProject(const std::string& file, ProjectUse use = ProjectUse::kChecks);
+// The options and files of [report], also of a file with mistakes. Nothing if the file is not TOML.
+[[nodiscard]] std::map<std::string, std::string> ReadReportPaths(const std::string& file);
 
-// Keeps the checks or drives with these names, in the order of the file. No name keeps all.
+// Keeps the entries with these names, in the order of the file. No name keeps all.
 [[nodiscard]] Expected<Project> SelectChecks(Project project, const std::vector<std::string>& names);
 // The traces of a check, each once. Fails if a pattern matches nothing, or if a file that a setting names is missing.
 [[nodiscard]] Expected<std::vector<std::string>> ExpandTraces(const Project& project, const ProjectCheck& check);

@@ -1,86 +1,19 @@
 #include "checker/ci/shard_merge.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <map>
 #include <set>
-#include <system_error>
 
-#include "checker/ci/glob.h"
 #include "checker/ci/input_file.h"
 #include "checker/ci/json_fields.h"
-#include "checker/ci/model.h"
 #include "checker/report/coverage_json.h"
-#include "checker/report/json.h"
 #include "checker/report/phrases.h"
-#include "checker/report/required_coverage.h"
 
 namespace kelpie::ci {
 
 namespace {
 
-constexpr const char* kResultHint = "expected what `kelpie check --json` prints, or what --save-json writes";
 constexpr const char* kSameCheckHint = "run every shard with the same command on the same revision";
-
-// Trees are copied and written recursively, so their depth is tested before they are built.
-bool IsNestedTooDeeply(std::string_view json) {
-  constexpr std::size_t kDepthMax = 10'000;
-  std::size_t depth = 0;
-  bool is_in_string = false;
-  for (std::size_t i = 0; i < json.size() && depth <= kDepthMax; ++i) {
-    const char c = json[i];
-    if (c == '"') is_in_string = !is_in_string;
-    if (c == '\\') ++i;
-    if (is_in_string) continue;
-    if (c == '[' || c == '{') ++depth;
-    if ((c == ']' || c == '}') && depth > 0) --depth;
-  }
-  return depth > kDepthMax;
-}
-
-Expected<Json> ReadResult(const std::string& file) {
-  constexpr std::uint64_t kSizeMibMax = 1024;
-  const Expected<std::string> text = ReadInputFile(file, kSizeMibMax);
-  if (!text) return tl::make_unexpected(text.error());
-  if (text->find_first_not_of(" \t\r\n") == std::string::npos)
-    return InputError(file, "the file is empty", "the check that should have written it failed; see its messages");
-  if (IsNestedTooDeeply(*text)) return InputError(file, "the values are nested too deeply", kResultHint);
-  Json json;
-  try {
-    json = Json::parse(*text);
-  } catch (const Json::exception& error) {
-    return InputError(file, "this is not one JSON object: " + report::Shorten(ProblemText(error), 200), kResultHint);
-  }
-  const Json format = json.is_object() ? json.value("format", Json()) : Json();
-  if (format != "kelpie.check/1") {
-    return InputError(
-        file, format.is_null() ? "there is no field `format`" : "the format is " + report::Shorten(format.dump(), 80),
-        kResultHint);
-  }
-  if (!json.contains("shard"))
-    return InputError(file, "an older Kelpie wrote this result, without the explanations", "run the check again");
-  if (const Expected<Model> model = ReadModel(*text, SourceRoot("")); !model)
-    return InputError(file, "the result is damaged: " + model.error(), kResultHint);
-  return json;
-}
-
-// `required`: the names of the checks that require coverage. Throws as json_fields.h.
-Json WithUncovered(Json checks, bool is_always_required, const std::set<std::string>& required) {
-  std::vector<report::TraceCoverage> traces;
-  for (const Json& check : checks) {
-    if (!is_always_required && !required.contains(TextField(check, "name"))) continue;
-    report::TraceCoverage& trace =
-        traces.emplace_back(report::TraceCoverage{.name = TextField(check, "name"),
-                                                  .spec = TextField(check, "spec"),
-                                                  .spec_file = TextField(check, "spec_file"),
-                                                  .conforms = check.at("verdict") == "conforms"});
-    check.at("coverage").get_to(trace.step_counts);
-    check.at("vacuity").at("trivial_invariants").get_to(trace.trivial_invariants);
-  }
-  const Json gaps = Json::parse(report::CheckJson(report::FindUncovered(traces)));
-  for (const Json& gap : ListField(gaps, "checks")) checks.push_back(gap);
-  return checks;
-}
 
 // NOLINTNEXTLINE(bugprone-exception-escape): clang-tidy takes the default constructor of Json for one that throws
 class ShardMerger {
@@ -88,10 +21,6 @@ class ShardMerger {
   // Throws as json_fields.h.
   [[nodiscard]] Expected<void> Add(const std::string& file, const Json& result) {
     const Json& shard = result.at("shard");
-    if (shard.is_null()) {
-      return InputError(file, "this is the result of a whole check, which cannot be merged with another file",
-                        "give it alone, or run each part with --shard I/N");
-    }
     if (first_.is_null()) {
       first_ = shard;
       first_file_ = file;
@@ -111,7 +40,7 @@ class ShardMerger {
     return {};
   }
 
-  [[nodiscard]] Expected<std::string> Finish(bool requires_coverage) {
+  [[nodiscard]] Expected<Json> Finish() {
     if (const std::string missing = MissingShards(); !missing.empty())
       return InputError("kelpie report", missing,
                         "give the result of every shard; a job that failed may have left none");
@@ -119,8 +48,10 @@ class ShardMerger {
     Json unseen = Json::array();
     for (const auto& [position, check] : checks_) checks.push_back(check);
     for (const auto& [position, entry] : unseen_) unseen.push_back(entry);
-    checks = WithUncovered(std::move(checks), requires_coverage, first_.value("required", std::set<std::string>()));
-    return report::CheckDocument(checks, std::move(unseen), coverage_.Finish(), nullptr);
+    return Json{{"checks", std::move(checks)},
+                {"unseen", std::move(unseen)},
+                {"exercised", coverage_.Finish()},
+                {"required", first_.value("required", std::set<std::string>())}};
   }
 
  private:
@@ -201,42 +132,14 @@ class ShardMerger {
 
 }  // namespace
 
-Expected<std::vector<std::string>> FindResultFiles(const std::vector<std::string>& paths) {
-  std::vector<std::string> files;
-  for (const std::string& path : paths) {
-    std::error_code ignored;
-    if (!std::filesystem::is_directory(path, ignored)) {
-      files.push_back(path);
-      continue;
-    }
-    const Expected<std::vector<std::string>> matches = ExpandGlob(path, "**/*.json");
-    if (!matches) return InputError(path, matches.error());
-    if (matches->empty()) return InputError(path, "the folder has no file *.json", kResultHint);
-    files.insert(files.end(), matches->begin(), matches->end());
-  }
-  return files;
-}
-
-Expected<std::string> MergeResults(const std::vector<std::string>& files, bool requires_coverage) {
+Expected<Json> MergeShards(const std::vector<ResultFile>& shards, std::string& current_file) {
   ShardMerger merger;
-  std::string current;
-  try {
-    for (const std::string& file : files) {
-      current = file;
-      const Expected<Json> result = ReadResult(file);
-      if (!result) return tl::make_unexpected(result.error());
-      if (files.size() == 1 && result->at("shard").is_null()) {
-        return report::CheckDocument(WithUncovered(result->at("checks"), requires_coverage, {}), result->at("unseen"),
-                                     result->at("exercised"), nullptr);
-      }
-      if (const Expected<void> added = merger.Add(file, *result); !added) return tl::make_unexpected(added.error());
-    }
-    return merger.Finish(requires_coverage);
-  } catch (const Json::exception& error) {
-    return InputError(current, "the result is damaged: " + ProblemText(error), kResultHint);
-  } catch (const MalformedResult& error) {
-    return InputError(current, "the result is damaged: " + ProblemText(error), kResultHint);
+  for (const ResultFile& shard : shards) {
+    current_file = shard.path;
+    if (const Expected<void> added = merger.Add(shard.path, shard.json); !added)
+      return tl::make_unexpected(added.error());
   }
+  return merger.Finish();
 }
 
 }  // namespace kelpie::ci

@@ -1,7 +1,4 @@
-// Merges the JSON results of `check --shard`.
-//
-//   const auto files = FindResultFiles({"results"});
-//   const auto json = MergeResults(*files);
+// Merges the JSON results of `check --shard`. Private to this library.
 //
 // Invariant: the merged result equals that of one call without --shard, except for the times.
 #pragma once
@@ -10,15 +7,18 @@
 #include <vector>
 
 #include "checker/ci/expected.h"
+#include "checker/ci/json_fields.h"
 
 namespace kelpie::ci {
 
-// Replaces each folder by the files *.json in and below it. A folder without any is an error.
-[[nodiscard]] Expected<std::vector<std::string>> FindResultFiles(const std::vector<std::string>& paths);
+// NOLINTNEXTLINE(bugprone-exception-escape): clang-tidy takes the default constructor of Json for one that throws
+struct ResultFile {
+  std::string path;
+  Json json;
+};
 
-// Takes all shards of one check, each once and in any order, or one result without shards. Returns a text that
-// ReadModel accepts. It decides --require-coverage for the checks whose shards had that option, or for all if
-// `requires_coverage`. Requires: `files` is not empty.
-[[nodiscard]] Expected<std::string> MergeResults(const std::vector<std::string>& files, bool requires_coverage = false);
+// Takes all shards of one call, each once and in any order. Returns the fields `checks`, `unseen` and `exercised`, and
+// `required`: the names of the checks with --require-coverage. Throws as json_fields.h, about `current_file`.
+[[nodiscard]] Expected<Json> MergeShards(const std::vector<ResultFile>& shards, std::string& current_file);
 
 }  // namespace kelpie::ci

@@ -121,6 +121,17 @@ void CheckArguments::AddInputOptions() {
   command_.Add("--jobs", check.jobs, "traces to check in parallel; the results are the same")
       .Range(1, 1024)
       .ShowDefault();
+  command_.AddFlag("--require-end", check.requires_end,
+                   "report inconclusive unless the run has ended; its liveness properties are then decided");
+  command_
+      .Add("--base-coverage", base_coverage,
+           "report inconclusive if no trace takes an action that those of this JSON result took")
+      .ValueName("FILE");
+  command_
+      .Add("--expect-violation", expected_text_,
+           "pass only if each trace violates, with this text in the one-line summary")
+      .ValueName("TEXT")
+      .OptionalValue();
   command_.Add("--shard", shard_, "check only every N-th trace, beginning with the I-th").ValueName("I/N");
   command_.AddFlag("--follow", check.follow,
                    "check a trace while it is being written, until its last `end` event, a violation or SIGINT");
@@ -292,6 +303,7 @@ bool CheckArguments::Finish(std::ostream& err) {
   }
   if (!expression.empty() && check.at == 0) return fail("--eval: at which event? Say so with --at N");
   if (command_.IsGiven("--start")) check.budget.start = start_predicate_;
+  if (IsGiven("--expect-violation")) expected_violation = expected_text_;
   check.budget.is_witness_wanted = !reports.witness.empty();
   check.budget.orders.keeps_order = !reports.order.empty() || check.at > 0;
   if (check.budget.is_witness_wanted && check.budget.start)
@@ -319,6 +331,7 @@ std::string CheckArguments::ReplayCommand(const std::string& trace) const {
 
 std::string CheckArguments::ResultOptions() const {
   std::string text = VerdictOptions() + GivenValues({"--repairs", "--max-explain", "--list-hidden"});
+  if (expected_violation) text += " --expect-violation=" + os::QuoteForShell(*expected_violation);
   if (check.with_coverage) text += " --coverage";
   for (const std::string& file : explored_files) text += " --explored " + os::QuotePathForShell(file);
   if (check.budget.is_sensitivity_wanted) text += " --sensitivity";
@@ -338,6 +351,7 @@ std::string CheckArguments::VerdictOptions() const {
     text += " --start" + (start_predicate_.empty() ? "" : "=" + os::QuoteForShell(start_predicate_));
   if (check.is_strict) text += " --strict";
   if (check.is_coverage_joint) text += " --require-coverage";
+  if (check.requires_end) text += " --require-end";
   if (check.salvage) text += " --salvage";
   if (check.assume_order) text += " --assume-order";
   if (check.skip_text) text += " --skip-text";

@@ -51,7 +51,9 @@ class CheckArguments {
   MinimizeOptions minimize;
   std::vector<std::string> explored_files;
   std::vector<std::string> covered_files;
-  std::string expression;  // --eval
+  std::string expression;                         // --eval
+  std::optional<std::string> expected_violation;  // a part of its summary
+  std::string base_coverage;
   bool is_json = false;
 
  private:
@@ -67,6 +69,7 @@ class CheckArguments {
   trace::options::Command command_;
   std::vector<std::string> hidden_;
   std::string start_predicate_;
+  std::string expected_text_;
   std::string order_;
   std::string shard_;
   std::string engine_ = "auto";

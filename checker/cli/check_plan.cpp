@@ -47,7 +47,7 @@ ci::Expected<CheckJob> MakeProjectJob(const ci::Project& project, const ci::Proj
   auto traces = ci::ExpandTraces(project, check);
   if (!traces) return tl::make_unexpected(traces.error());
   (*arguments)->traces = std::move(*traces);
-  return CheckJob{.name = check.name, .arguments = std::move(*arguments)};
+  return CheckJob{.name = check.name, .arguments = std::move(*arguments), .digest = check.digest};
 }
 
 // A pipe cannot be read a second time, so it has the digest of an empty file.
@@ -63,7 +63,10 @@ std::string DigestOfModule(const std::string& file) {
 
 std::optional<int> CheckPlan::Read(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
   auto arguments = std::make_unique<CheckArguments>();
-  if (const auto exit = arguments->Parse(argc, argv, out, err)) return exit;
+  const std::optional<int> exit = arguments->Parse(argc, argv, out, err);
+  if (arguments->traces.empty())
+    project_file_ = arguments->project_file.empty() ? ci::FindProjectFile().value_or("") : arguments->project_file;
+  if (exit) return exit;
   if (!arguments->CheckChoiceOfTraces(err) || !arguments->Finish(err)) return 3;
   ci::Expected<void> status;
   if (arguments->traces.empty()) {
@@ -78,7 +81,6 @@ std::optional<int> CheckPlan::Read(int argc, const char* const* argv, std::ostre
 }
 
 ci::Expected<void> CheckPlan::AddProjectJobs(const CheckArguments& command_line, std::span<const char* const> words) {
-  project_file_ = command_line.project_file.empty() ? ci::FindProjectFile().value_or("") : command_line.project_file;
   if (project_file_.empty()) {
     return ci::InputError("kelpie check", "no TRACE is given, and there is no kelpie.toml in this folder or above it",
                           "name a trace, or a project file with --project; --help lists the options");

@@ -24,6 +24,7 @@ struct CheckJob {
   std::unique_ptr<CheckArguments> arguments;  // has the traces of all shards
   std::vector<std::string> traces;            // of this shard; there may be none
   std::vector<std::size_t> positions;         // of those among the traces of all jobs and shards, from 1
+  std::string digest = {};                    // of its keys in the project file
 };
 
 class CheckPlan {

@@ -5,12 +5,15 @@
 
 #include "checker/base/assert.h"
 #include "checker/ci/formats.h"
+#include "checker/ci/project_results.h"
 #include "checker/cli/check_plan.h"
+#include "checker/cli/older_reports.h"
 #include "checker/cli/progress_display.h"
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
 #include "checker/os/result_folder.h"
 #include "checker/os/stack.h"
+#include "checker/report/expected_violation.h"
 #include "checker/report/json.h"
 #include "checker/report/merged_coverage.h"
 #include "checker/report/required_coverage.h"
@@ -28,6 +31,7 @@ void PlanCheckInputs(const CheckArguments& arguments, trace::io::OutputPlan& pla
     for (const std::string& path : *paths) plan.AddInput(path);
   }
   plan.AddInput(options.config);
+  plan.AddInput(arguments.base_coverage);
   if (options.checkpoint.file.empty()) plan.AddInput(options.checkpoint.resume);
   for (const std::string& file : arguments.explored_files) plan.AddInput(file);
   for (const std::string& file : arguments.covered_files) plan.AddInput(file);
@@ -65,6 +69,8 @@ struct Findings {
   std::optional<std::vector<report::MergedCoverage>> coverage;
   std::ostream* early_out = nullptr;  // gets the beginning of the text before repairs are searched for; may be null
   std::string printed = {};           // there
+  std::optional<ci::InputDigests> digests = {};  // of a project
+  bool is_reported = false;
 };
 
 Result<std::vector<TraceResult>> CheckWithProgress(const std::vector<std::string>& traces, CheckOptions options,
@@ -81,6 +87,13 @@ Result<std::vector<TraceResult>> CheckWithProgress(const std::vector<std::string
   return CheckTraces(traces, options);
 }
 
+std::vector<std::string> InputPathsOf(const TraceResult& c, const CheckOptions& options) {
+  std::vector<std::string> paths = {c.trace, c.spec_file, c.config_file};
+  paths.insert(paths.end(), options.maps.begin(), options.maps.end());
+  if (c.program) std::ranges::copy(c.program->spec->module_files, std::back_inserter(paths));
+  return paths;
+}
+
 // Appends the results of a job. Returns 0, or the exit code of an error that it has printed.
 int RunJob(const CheckJob& job, const report::OtherCoverage& other, Findings& findings, std::ostream& err) {
   const CheckArguments& arguments = *job.arguments;
@@ -93,7 +106,10 @@ int RunJob(const CheckJob& job, const report::OtherCoverage& other, Findings& fi
     c.position = job.positions[c.position - 1];
     if (!c.spec_file.empty()) c.replay = arguments.ReplayCommand(c.trace);
     if (c.program) AddSpecInputs(*c.program, c.config_file, *arguments.check.evaluation.outside.plan);
+    if (findings.digests) c.inputs = findings.digests->Describe(job.digest, InputPathsOf(c, arguments.check));
   }
+  if (arguments.expected_violation && arguments.check.at == 0)
+    *results = report::WithExpectedViolation(std::move(*results), *arguments.expected_violation);
   if (arguments.check.with_coverage)
     std::ranges::move(report::MergeCoverage(*results, other), std::back_inserter(*findings.coverage));
   std::ranges::move(*results, std::back_inserter(findings.results));
@@ -112,6 +128,24 @@ void RequireCoverage(CheckPlan& work, std::vector<TraceResult>& results, std::os
   } else if (!traces.empty()) {
     err << "note: a shard does not decide --require-coverage; `kelpie report` does, for all shards together\n";
   }
+}
+
+// Returns false after printing an error.
+bool CompareCoverage(const CheckArguments& arguments, const std::vector<report::TraceCoverage>& base,
+                     std::vector<TraceResult>& results, std::ostream& err) {
+  if (base.empty()) return true;
+  if (arguments.shard) {
+    err << "note: a shard does not decide --base-coverage; give the option to `kelpie report`\n";
+    return true;
+  }
+  std::vector<report::TraceCoverage> traces;
+  for (const TraceResult& c : results) {
+    if (c.position > 0) traces.push_back(report::TraceCoverage::Of(c));  // a gap in coverage is of no trace
+  }
+  auto lost = report::FindLostCoverage(std::move(traces), base);
+  if (lost) std::ranges::move(*lost, std::back_inserter(results));
+  if (!lost) err << ci::kOtherBaseError << "\n";
+  return lost.has_value();
 }
 
 // --at and --eval.
@@ -177,6 +211,7 @@ std::optional<bool> ReportFindings(Findings& findings, CheckPlan& work, ReportFi
                             : outputs.ForLog(is_project ? ci::TextSummary(*model) : FindingsText(findings), *model));
   out.flush();  // a report may go to the same file or terminal
   if (!Succeeded(arguments.check.evaluation.outside.plan->Check(), err)) return std::nullopt;
+  findings.is_reported = true;
   const bool are_files_written = files.Write(findings.results, arguments.check, err);
   return outputs.Write(*model, json, err) && are_files_written;
 }
@@ -203,12 +238,7 @@ int MinimizeFirst(const std::vector<TraceResult>& results, std::span<const Check
   return 0;
 }
 
-}  // namespace
-
-int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
-  os::ExitOnStackOverflow();
-  CheckPlan work;
-  if (const auto exit = work.Read(argc, argv, out, err)) return *exit;
+int RunPlan(CheckPlan& work, Findings& findings, std::ostream& out, std::ostream& err) {
   CheckArguments& arguments = work.shared();
   work.CreateReportFolders();
   if (!Succeeded(PlanCheckFiles(work)->Check(), err) || !MayMinimize(arguments.minimize, err)) return 3;
@@ -218,24 +248,43 @@ int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream&
     if (!other) return 3;
     other_coverage.push_back(std::move(*other));
   }
+  const auto base = arguments.base_coverage.empty() ? std::vector<report::TraceCoverage>()
+                                                    : ci::ReadTraceCoverage(arguments.base_coverage);
+  if (!base) {
+    err << base.error() << "\n";
+    return 3;
+  }
   ReportFiles files(arguments.reports);
   if (!files.Open(err) || !arguments.ci_outputs.Open(err)) return 3;
 
-  Findings findings;
+  if (!work.project_file().empty()) findings.digests.emplace(work.project_file());
   const bool is_plain_text =
       !arguments.is_json && arguments.check.at == 0 && work.project_file().empty() && !arguments.ci_outputs.wraps_log();
-  if (is_plain_text && work.jobs().size() == 1) findings.early_out = &out;
+  if (is_plain_text && work.jobs().size() == 1 && !arguments.expected_violation) findings.early_out = &out;
   for (std::size_t i = 0; i < work.jobs().size(); ++i) {
     if (const int exit = RunJob(work.jobs()[i], other_coverage[i], findings, err); exit != 0) return exit;
   }
   if (arguments.check.at > 0) return PrintStates(findings.results, arguments, out, err);
   RequireCoverage(work, findings.results, err);
+  if (!CompareCoverage(arguments, *base, findings.results, err)) return 3;
   const std::optional<bool> is_written = ReportFindings(findings, work, files, out, err);
   if (!is_written) return 3;
   std::vector<int> exits = {*is_written ? 0 : 3};
   for (const TraceResult& c : findings.results) exits.push_back(report::ExitOf(c.result.verdict));
   if (!arguments.minimize.folder.empty()) exits.push_back(MinimizeFirst(findings.results, work.jobs(), err));
   return report::WorstExit(exits);
+}
+
+}  // namespace
+
+int RunCheck(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
+  os::ExitOnStackOverflow();
+  CheckPlan work;
+  Findings findings;
+  const std::optional<int> early_exit = work.Read(argc, argv, out, err);
+  const int exit = early_exit ? *early_exit : RunPlan(work, findings, out, err);
+  if (exit >= 3 && !findings.is_reported) RemoveOlderReports({argv + 1, argv + argc}, work.project_file(), err);
+  return exit;
 }
 
 }  // namespace kelpie::cli

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <ostream>
 
+#include "checker/ci/project.h"
 #include "checker/cli/verb_support.h"
 #include "checker/diff/sets/baseline.h"
 
@@ -36,6 +37,11 @@ DiffArguments::DiffArguments()
       .ValueName("PATH");
   literal.DeclareShared(command_);
   command_.Add("--html", html, "also write an HTML report; not for runs as they are written").ValueName("FILE");
+  command_.Add("--save-json", saved_json, "also write what --json prints; not for runs as they are written")
+      .ValueName("FILE");
+  command_.BeginGroup("The diffs of kelpie.toml (no run is named)");
+  command_.Add("--project", project_file, "the project file (default: the nearest kelpie.toml)").ValueName("FILE");
+  command_.Add("--only", only, "run only the diff of this name").ValueName("NAME").SingleValue();
   command_.BeginGroup("Two runs as they are written");
   literal.DeclareOwn(command_);
   command_.BeginGroup("Two runs by meaning (--spec, --map or --by-meaning)");
@@ -74,6 +80,13 @@ void DiffArguments::AddSetOptions() {
       .ShowDefault();
   command_.AddFlag("--same-machine", options.sets.is_same_machine,
                    "report a shift of all latencies, which is otherwise taken for a slower or faster machine");
+  command_.AddFlag("--fail-faster", options.sets.fails_faster, "count a shorter latency as a finding");
+  command_
+      .Add("--noise", options.noise,
+           "a second batch of the base; a change within the two batches' difference is no finding")
+      .ValueName("PATH");
+  command_.Add("--accept", options.accepted_file, "a file of findings that are accepted, one on each line")
+      .ValueName("FILE");
   command_
       .Add("--latency", latencies_,
            "also compare the time from a step of the action FROM to the next one of TO with the same argument ARG")
@@ -115,6 +128,8 @@ void DiffArguments::AddSpecOptions() {
 std::optional<int> DiffArguments::Parse(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
   if (const auto exit = command_.Parse(argc, argv, out, err)) return exit;
   std::string problem = ChooseMode();
+  if (mode != Mode::kProject && !is_of_project && (IsGiven("--project") || IsGiven("--only")))
+    problem = "--project and --only exclude runs on the command line: the project file names them";
   if (problem.empty()) problem = FindUnusedOption();
   if (problem.empty()) problem = FillReadOptions();
   if (problem.empty()) return std::nullopt;
@@ -138,6 +153,11 @@ std::string DiffArguments::ChooseMode() {
     const bool is_rate = options.sets.false_alarm_rate >= 0.0001 && options.sets.false_alarm_rate <= 0.5;
     return is_rate ? "" : "--false-alarm-rate: expected a probability from 0.0001 to 0.5";
   }
+  if (traces.empty() && project_file.empty()) project_file = ci::FindProjectFile().value_or("");
+  if (traces.empty() && !project_file.empty()) {
+    mode = Mode::kProject;
+    return "";
+  }
   if (is_by_meaning_ || !options.check.specs.empty() || !options.check.maps.empty()) mode = Mode::kRuns;
   if (traces.size() > 2)
     return "diff compares two runs, and there are " + std::to_string(traces.size()) +
@@ -146,17 +166,18 @@ std::string DiffArguments::ChooseMode() {
 }
 
 std::string DiffArguments::FindUnusedOption() const {
+  if (mode == Mode::kProject) return "";  // each diff is parsed again, with its runs
   // By mode: literal, runs, sets, revisions.
   const std::vector<std::pair<std::string_view, std::vector<const char*>>> uses = {
       {"y---", {"--context", "--lookahead", "--any-first-seq", "--buffered-events-max"}},
       {"yyy-", {"--ignore", "--strict"}},
       {"-y--", {"--by-meaning", "--no-ids", "--max-reorder"}},
       {"-yy-", {"--spec", "--id"}},
-      {"-yyy", {"--html", "--map", "--config", "--library", "--hidden", "--order", "--skip-text"}},
+      {"-yyy", {"--html", "--save-json", "--map", "--config", "--library", "--hidden", "--order", "--skip-text"}},
       {"--yy", {"--jobs"}},
       {"--y-",
        {"--base", "--head", "--baseline", "--save-baseline", "--false-alarm-rate", "--min-change", "--latency",
-        "--same-machine", "--no-guards", "--top"}},
+        "--same-machine", "--no-guards", "--top", "--fail-faster", "--noise", "--accept"}},
   };
   constexpr std::array<const char*, 4> kModes = {"two runs as they are written, without --spec, --map or --by-meaning",
                                                  "two runs by meaning", "two sets of runs", "two revisions"};

@@ -1,4 +1,4 @@
-// The command line of `kelpie diff`, whose options select one of four comparisons.
+// The command line of `kelpie diff`, whose options select one of four comparisons, or those of the project file.
 //
 //   DiffArguments arguments;
 //   if (const auto exit = arguments.Parse(argc, argv, out, err)) return *exit;
@@ -19,7 +19,7 @@ namespace kelpie::cli {
 
 class DiffArguments {
  public:
-  enum class Mode : std::uint8_t { kLiteral, kRuns, kSets, kRevisions };
+  enum class Mode : std::uint8_t { kLiteral, kRuns, kSets, kRevisions, kProject };
 
   DiffArguments();
   DiffArguments(const DiffArguments&) = delete;
@@ -27,7 +27,9 @@ class DiffArguments {
 
   // As Command::Parse. An option that the comparison does not use is an error.
   [[nodiscard]] std::optional<int> Parse(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
+  [[nodiscard]] bool IsGiven(const std::string& option) const { return command_.IsGiven(option); }
 
+  bool is_of_project = false;  // set before Parse: the project file gave the runs
   Mode mode = Mode::kLiteral;
   std::vector<std::string> traces;
   trace::cli::LiteralDiff literal;
@@ -38,6 +40,9 @@ class DiffArguments {
   std::string saved_baseline;
   std::array<std::string, 2> revisions;
   std::string html;
+  std::string saved_json;
+  std::string project_file;
+  std::vector<std::string> only;
   std::size_t top = 10;
   const std::shared_ptr<trace::io::OutputPlan> plan = std::make_shared<trace::io::OutputPlan>();
 

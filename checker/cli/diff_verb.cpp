@@ -2,12 +2,16 @@
 #include <ostream>
 
 #include "checker/cli/diff_arguments.h"
+#include "checker/cli/diff_project.h"
+#include "checker/cli/older_reports.h"
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
 #include "checker/diff/number_text.h"
 #include "checker/diff/output/output.h"
 #include "checker/diff/sets/run_set.h"
 #include "checker/os/stack.h"
+#include "checker/report/json.h"
+#include "trace/file/json_builder.h"
 #include "trace/io/output_file.h"
 
 namespace kelpie::cli {
@@ -17,7 +21,8 @@ namespace {
 // What a comparison prints and writes.
 struct DiffOutput {
   int exit = 0;
-  std::string printed;
+  std::string text;
+  std::string json;
   std::string html;
   std::string baseline;
 };
@@ -35,8 +40,7 @@ Result<DiffOutput> OutputOfRuns(const DiffArguments& arguments) {
   return DiffRuns(arguments.traces[0], arguments.traces[1], arguments.options)
       .map([&](const diff::RunComparison& comparison) {
         const int exit = ExitOfDiff(comparison.is_equal(), comparison.warnings, arguments);
-        return DiffOutput{exit,
-                          arguments.literal.is_json() ? diff::RunsJson(comparison, exit) : diff::RunsText(comparison),
+        return DiffOutput{exit, diff::RunsText(comparison), diff::RunsJson(comparison, exit),
                           arguments.html.empty() ? "" : diff::RunsHtml(comparison), ""};
       });
 }
@@ -46,9 +50,8 @@ Result<DiffOutput> OutputOfRevisions(const DiffArguments& arguments) {
       .map([&](const diff::RevisionComparison& comparison) {
         const bool is_known = comparison.CountOf(diff::TraceVerdicts::Change::kUnknown) == 0;
         const int exit = comparison.changed_count() > 0 ? 1 : is_known ? 0 : 2;
-        return DiffOutput{
-            exit, arguments.literal.is_json() ? diff::RevisionsJson(comparison, exit) : diff::RevisionsText(comparison),
-            arguments.html.empty() ? "" : diff::RevisionsHtml(comparison), ""};
+        return DiffOutput{exit, diff::RevisionsText(comparison), diff::RevisionsJson(comparison, exit),
+                          arguments.html.empty() ? "" : diff::RevisionsHtml(comparison), ""};
       });
 }
 
@@ -58,16 +61,15 @@ Result<DiffOutput> OutputOfSets(const DiffArguments& arguments) {
                                     : LoadBaseline(arguments.baseline);
   if (!base) return tl::unexpected<Error>(base.error());
   const std::string baseline = arguments.saved_baseline.empty() ? "" : ToBaselineFile(*base);
-  const bool is_json = arguments.literal.is_json();
   if (arguments.head.empty()) {
     const std::string text = arguments.saved_baseline + ": the baseline of " + diff::CountText(base->run_count, "run") +
                              "\n" + trace::file::RenderWarnings(base->warnings);
     const int exit = ExitOfDiff(true, base->warnings, arguments);
-    return DiffOutput{exit, is_json ? diff::SavedJson(*base, exit) : text, "", baseline};
+    return DiffOutput{exit, text, diff::SavedJson(*base, exit), "", baseline};
   }
   return DiffSets(*base, arguments.head, arguments.options).map([&](const diff::SetComparison& comparison) {
     const int exit = ExitOfDiff(comparison.findings.empty(), comparison.warnings, arguments);
-    return DiffOutput{exit, is_json ? diff::SetsJson(comparison, exit) : diff::SetsText(comparison, arguments.top),
+    return DiffOutput{exit, diff::SetsText(comparison, arguments.top), diff::SetsJson(comparison, exit),
                       arguments.html.empty() ? "" : diff::SetsHtml(comparison), baseline};
   });
 }
@@ -75,7 +77,8 @@ Result<DiffOutput> OutputOfSets(const DiffArguments& arguments) {
 // Also replaces each folder of runs by its runs. Modules and model files are recognized by their content.
 diff::Result<void> PlanDiffFiles(DiffArguments& arguments) {
   trace::io::OutputPlan& plan = *arguments.plan;
-  for (std::vector<std::string>* const paths : {&arguments.base, &arguments.head, &arguments.traces}) {
+  for (std::vector<std::string>* const paths :
+       {&arguments.base, &arguments.head, &arguments.traces, &arguments.options.noise}) {
     if (arguments.mode != DiffArguments::Mode::kRuns) {
       diff::Result<std::vector<std::string>> runs = diff::ListRuns(*paths);
       if (!runs) return tl::unexpected<diff::Failure>(runs.error());
@@ -84,6 +87,8 @@ diff::Result<void> PlanDiffFiles(DiffArguments& arguments) {
     for (const std::string& run : *paths) plan.AddTraceInput(run);
   }
   plan.AddInput(arguments.baseline);
+  plan.AddInput(arguments.options.accepted_file);
+  plan.AddOutput({.option = "--save-json", .path = arguments.saved_json});
   plan.AddInput(arguments.options.check.config);
   plan.AddOutput({.option = "--html", .path = arguments.html});
   plan.AddOutput({.option = "--save-baseline", .path = arguments.saved_baseline});
@@ -110,28 +115,76 @@ Result<DiffOutput> DiffAndWrite(DiffArguments& arguments) {
   return output;
 }
 
-}  // namespace
+// Adds the fields that `kelpie report` reads. `job` is null without a project file.
+std::string ResultJson(const DiffOutput& output, const DiffJob* job) {
+  trace::file::JsonBuilder json;
+  json.Object().Key("summary").Text(output.text.substr(0, output.text.find('\n'))).Key("text").Text(output.text);
+  if (job != nullptr) {
+    json.Key("name").Text(job->name).Key("inputs").Object().Key("entry").Text(job->inputs.entry).Key("files").Object();
+    for (const auto& [name, digest] : job->inputs.files) json.Key(name).Text(digest);
+    json.End().End();
+  }
+  return output.json.substr(0, output.json.rfind('}')) + "," + json.End().text().substr(1);
+}
 
-int RunDiff(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
+Result<DiffOutput> DiffCommandLine(DiffArguments& arguments) {
+  Result<DiffOutput> output = DiffAndWrite(arguments);
+  if (output) output->json = ResultJson(*output, nullptr) + "\n";
+  return output;
+}
+
+Result<DiffOutput> DiffProject(const DiffArguments& command_line, const std::vector<std::string>& words) {
+  const ci::Expected<std::vector<DiffJob>> jobs = MakeDiffJobs(command_line, words);
+  if (!jobs) return tl::unexpected<Error>({.message = jobs.error(), .code = "bad-project"});
+  DiffOutput all;
+  trace::file::JsonBuilder results;
+  results.Array();
+  for (const DiffJob& job : *jobs) {
+    Result<DiffOutput> output = DiffAndWrite(*job.arguments);
+    if (!output) return output;
+    all.exit = report::WorstExit({all.exit, output->exit});
+    all.text += (all.text.empty() ? "" : "\n") + job.name + ": " + output->text;
+    results.Raw(ResultJson(*output, &job));
+  }
+  trace::file::JsonBuilder json;
+  json.Object().Key("format").Text(diff::kProjectFormat).Key("exit").Raw(std::to_string(all.exit));
+  all.json = json.Key("diffs").Raw(results.End().text()).End().text() + "\n";
+  return all;
+}
+
+int DiffAndPrint(DiffArguments& arguments, const std::vector<std::string>& words, std::ostream& out,
+                 std::ostream& err) {
   using Mode = DiffArguments::Mode;
-  os::ExitOnStackOverflow();
-  DiffArguments arguments;
-  if (const auto exit = arguments.Parse(argc, argv, out, err)) return *exit;
   if (arguments.mode == Mode::kLiteral)
     return arguments.literal.Run(arguments.traces[0], arguments.traces[1], out, err);
-  const Result<DiffOutput> output = DiffAndWrite(arguments);
+  const Result<DiffOutput> output =
+      arguments.mode == Mode::kProject ? DiffProject(arguments, words) : DiffCommandLine(arguments);
   if (output) {
-    out << output->printed;
-    return output->exit;
+    out << (arguments.literal.is_json() ? output->json : output->text) << std::flush;
+    const bool is_saved =
+        arguments.saved_json.empty() || Succeeded(trace::io::OutputFile(arguments.saved_json).Write(output->json), err);
+    return is_saved ? output->exit : 3;
   }
   const Error& error = output.error();
   if (error.kind != Error::Kind::kBadInput) return ReportError(error, err);
   err << error.message << "\n";
-  const char* const format = arguments.mode == Mode::kRuns   ? diff::kRunsFormat
-                             : arguments.mode == Mode::kSets ? diff::kSetsFormat
-                                                             : diff::kRevisionsFormat;
+  const char* const format = arguments.mode == Mode::kRuns        ? diff::kRunsFormat
+                             : arguments.mode == Mode::kRevisions ? diff::kRevisionsFormat
+                                                                  : diff::kSetsFormat;
   if (arguments.literal.is_json()) out << diff::FailureJson(format, {error.code, error.message + "\n"});
   return 3;
+}
+
+}  // namespace
+
+int RunDiff(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
+  os::ExitOnStackOverflow();
+  const std::vector<std::string> words(argv + 1, argv + argc);
+  DiffArguments arguments;
+  const std::optional<int> early_exit = arguments.Parse(argc, argv, out, err);
+  const int exit = early_exit ? *early_exit : DiffAndPrint(arguments, words, out, err);
+  if (exit >= 3) RemoveOlderReports(words, "", err);
+  return exit;
 }
 
 }  // namespace kelpie::cli

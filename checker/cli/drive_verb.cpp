@@ -9,6 +9,7 @@
 #include "checker/ci/input_file.h"
 #include "checker/ci/project.h"
 #include "checker/cli/drive_arguments.h"
+#include "checker/cli/older_reports.h"
 #include "checker/cli/progress_display.h"
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
@@ -190,21 +191,26 @@ int RunDrive(int argc, const char* const* argv, std::ostream& out, std::ostream&
   os::ExitOnStackOverflow();
   const std::vector<std::string> words(argv + 1, argv + argc);
   auto command_line = std::make_unique<DriveArguments>();
-  if (const auto exit = command_line->Parse(words, out, err)) return *exit;
+  // The words after -- are the adapter's.
+  const auto end = [&](int exit) {
+    if (exit >= 3) RemoveOlderReports({words.begin(), std::ranges::find(words, "--")}, "", err);
+    return exit;
+  };
+  if (const auto exit = command_line->Parse(words, out, err)) return end(*exit);
   const ci::Expected<DriveJobs> jobs = MakeDriveJobs(std::move(command_line), words);
   if (!jobs) {
     err << jobs.error() << "\n";
-    return 3;
+    return end(3);
   }
-  if (!Succeeded(PlanDriveFiles(*jobs)->Check(), err)) return 3;
+  if (!Succeeded(PlanDriveFiles(*jobs)->Check(), err)) return end(3);
   ReportFiles files(jobs->front()->reports);
-  if (!files.Open(err) || !jobs->front()->ci_outputs.Open(err)) return 3;
+  if (!files.Open(err) || !jobs->front()->ci_outputs.Open(err)) return end(3);
   std::vector<DriveResult> results;
   for (const auto& job : *jobs) {
     const auto other = ReadOtherCoverage(job->explored_files, job->covered_files, err);
-    if (!other) return 3;
+    if (!other) return end(3);
     Result<DriveResult> result = DriveWithProgress(*job, *other);
-    if (!result) return ReportError(result.error(), err);
+    if (!result) return end(ReportError(result.error(), err));
     if (results.emplace_back(std::move(*result)).is_interrupted) break;
   }
   return ReportDrives(results, *jobs, files, out, err);

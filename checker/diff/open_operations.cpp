@@ -3,33 +3,17 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/observe/operation_join.h"
+
 namespace kelpie::diff {
 
-namespace {
-
-void AddResult(const trace::Claim& result, trace::Claim& claim) {
-  if (claim.action.empty()) claim.action = result.action;
-  if (claim.args.positional.empty()) claim.args.positional = result.args.positional;
-  for (const trace::Value::Field& argument : result.args.named) {
-    const auto known = std::ranges::find(claim.args.named, argument.first, &trace::Value::Field::first);
-    if (known == claim.args.named.end()) {
-      claim.args.named.push_back(argument);
-    } else if (!argument.second.is_unknown()) {
-      known->second = argument.second;
-    }
-  }
-  claim.reads.insert(claim.reads.end(), result.reads.begin(), result.reads.end());
-  claim.updates.insert(claim.updates.end(), result.updates.begin(), result.updates.end());
-}
-
-}  // namespace
-
-bool OpenOperations::Call(trace::Event event, const refine::EventReference& where, Causality::Past past) {
+bool OpenOperations::Call(trace::Event event, const refine::EventReference& where, Causality::Past past,
+                          std::optional<std::int64_t> time_ns) {
   if (open_.contains(event.operation)) return false;
   if (is_mapped_) fields_.Note(event, where.file, where.line);
   const std::string name = event.operation;
   by_index_[where.index] = name;
-  open_[name] = {std::move(event), where, std::move(past)};
+  open_[name] = {std::move(event), where, std::move(past), time_ns};
   return true;
 }
 
@@ -61,8 +45,9 @@ OpenOperations::Operation OpenOperations::Take(const std::string& name, const tr
     const auto known = std::ranges::find(step.claims, more.spec, &trace::Claim::spec);
     if (known == step.claims.end()) {
       step.claims.push_back(more);
-    } else {
-      AddResult(more, *known);
+    } else if (auto bad = observe::AddResult(more, name, *known)) {
+      if (result->outcome.value_or(trace::Outcome::kOk) == trace::Outcome::kOk)
+        operation.contradiction = std::move(bad);
     }
   }
   if (is_mapped_) step = fields_.Complete(std::move(step));

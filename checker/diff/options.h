@@ -24,6 +24,7 @@ struct SetOptions {
   double false_alarm_rate = 0.01;  // --false-alarm-rate: of a whole comparison
   double change_min_percent = 10;  // --min-change: a smaller change of a latency or a number is not reported
   bool is_same_machine = false;    // --same-machine: a shift of all latencies is a finding, too
+  bool fails_faster = false;       // --fail-faster: a shorter latency is a finding, too
 };
 
 struct DiffOptions {
@@ -39,6 +40,8 @@ struct DiffOptions {
   std::vector<NamedLatency> latencies;  // --latency
   bool has_guards = true;               // --no-guards: false
   SetOptions sets;
+  std::vector<std::string> noise = {};  // --noise: a second batch of the base
+  std::string accepted_file = {};       // --accept
 };
 
 }  // namespace kelpie::diff

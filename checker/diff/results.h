@@ -98,6 +98,7 @@ enum class MeasureKind : std::uint8_t {
   kValue,     // share of a field's values
   kNumber,    // a count or a median
   kRelation,  // 1 if the outcome occurs, else 0
+  kIgnored,   // share of the lines of a log, by the kind that the mapping ignores
 };
 
 inline constexpr std::int64_t kWholeShare = 1'000'000;  // a share is in millionths
@@ -180,11 +181,15 @@ struct SetComparison {
   SetOptions options;
   std::size_t feature_count = 0;  // that vary between runs
   std::size_t noise_count = 0;
-  std::vector<Finding> findings;  // by kind, then by p-value
+  std::vector<Finding> findings;  // likely causes first
   std::vector<Finding> shifted;   // significant changes of latencies that a shift of all latencies explains
   std::vector<Finding> actions;   // the share of every action, significant or not
   std::vector<std::string> notes;
   trace::file::ReadWarnings warnings;
+  // Significant, and no findings:
+  std::vector<Finding> faster = {};
+  std::vector<Finding> accepted = {};  // by --accept
+  std::vector<Finding> noisy = {};     // the two batches of the base differ as much
 };
 
 // --- Two revisions of a specification

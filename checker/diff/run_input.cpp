@@ -10,6 +10,7 @@ namespace {
 
 CheckOptions FollowerOptions(CheckOptions options) {
   options = driver::ForVerdictOnly(std::move(options));
+  options.keeps_time_stamps = true;
   options.is_depth_first = false;
   options.is_frontier_only = true;
   options.budget.frontier_max = 1'000;  // beyond it the comparison goes on without states and guard measures

@@ -41,7 +41,8 @@ void SpecNames::Fix(const eval::Value& value) {
 std::optional<std::uint64_t> SpecNames::ClassOf(const eval::Value& value) const {
   if (!IsName(value)) return std::nullopt;
   const auto found = classes_.find(ScalarHash(value));
-  return found == classes_.end() ? std::optional<std::uint64_t>(0) : found->second;
+  if (found != classes_.end()) return found->second;
+  return DecimalOf(value) ? std::nullopt : std::optional<std::uint64_t>(0);
 }
 
 }  // namespace kelpie::diff

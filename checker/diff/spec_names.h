@@ -20,8 +20,9 @@ class SpecNames {
   // `mapping` may be null. Its text counts as a part of the specification's.
   SpecNames(eval::Evaluator& evaluator, const observe::Mapping* mapping);
 
-  // Nothing for a value that is no name, for a string or record field of the text, and for a name that a constant has
-  // other than as an element of its set. Otherwise the class says which of the constant sets hold the name.
+  // Nothing for a value that is no name, for a decimal number, for a string or record field of the text, and for a name
+  // that a constant has other than as an element of its set. Otherwise the class says which of the constant sets hold
+  // the name.
   [[nodiscard]] std::optional<std::uint64_t> ClassOf(const eval::Value& value) const;
 
  private:

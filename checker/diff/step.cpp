@@ -1,5 +1,6 @@
 #include "checker/diff/step.h"
 
+#include <charconv>
 #include <functional>
 
 #include "checker/report/phrases.h"
@@ -54,6 +55,15 @@ std::uint64_t ValueHash(const eval::Value& value) {
   for (std::size_t i = 0; i < value.size(); ++i)
     sum += eval::MixHash(value.is_set() ? 0 : ValueHash(value.Key(i)), ValueHash(value.item(i)));
   return sum;
+}
+
+std::optional<double> DecimalOf(const eval::Value& value) {
+  if (value.kind() != eval::ValueKind::kString) return std::nullopt;
+  const std::string& text = value.symbol().text();
+  if (text.find('.') == std::string::npos) return std::nullopt;
+  double number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  return error == std::errc() && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
 }
 
 }  // namespace kelpie::diff

@@ -68,6 +68,9 @@ struct Step {
 [[nodiscard]] std::uint64_t ScalarHash(const eval::Value& value);
 [[nodiscard]] std::uint64_t ValueHash(const eval::Value& value);
 
+// A log's number with a decimal point, which is a string in TLA+. It is an amount, and no id.
+[[nodiscard]] std::optional<double> DecimalOf(const eval::Value& value);
+
 [[nodiscard]] inline bool IsName(const eval::Value& value) {
   return value.kind() == eval::ValueKind::kString || value.kind() == eval::ValueKind::kModelValue;
 }

@@ -9,17 +9,6 @@
 
 namespace kelpie::diff {
 
-namespace {
-
-std::optional<std::int64_t> TimeOf(const trace::Event& event, const trace::diff::IgnoredFields& ignored) {
-  if (ignored.Has("time")) return std::nullopt;
-  if (event.true_ns && !ignored.Has("true_ns")) return event.true_ns;
-  if (event.hybrid_ns && !ignored.Has("hybrid_ns")) return event.hybrid_ns;
-  return ignored.Has("wall_ns") ? std::nullopt : event.wall_ns;
-}
-
-}  // namespace
-
 Result<std::unique_ptr<StepReader>> StepReader::Open(RunInput& input, const std::string& spec_file,
                                                      std::uint64_t horizon) {
   std::optional<driver::SpecSide> side;
@@ -38,6 +27,29 @@ StepReader::StepReader(RunInput& input, driver::EventStream events, std::optiona
       operations_(side_ && side_->mapper ? &side_->mapper->use() : nullptr) {
   if (side_) observer_.emplace(side_->loaded.program, events_.merged().header());
   if (horizon > 0) causality_.emplace(horizon);
+}
+
+std::optional<std::int64_t> StepReader::TimeOf(const trace::Event& event) const {
+  const trace::diff::IgnoredFields& ignored = input_.options().ignored;
+  if (ignored.Has("time")) return std::nullopt;
+  if (event.true_ns && !ignored.Has("true_ns")) return event.true_ns;
+  if (event.hybrid_ns && !ignored.Has("hybrid_ns")) return event.hybrid_ns;
+  if (event.wall_ns && !ignored.Has("wall_ns")) return event.wall_ns;
+  if (event.true_ns || event.hybrid_ns || event.wall_ns) return std::nullopt;
+  return events_.written().time ? events_.written().time : events_.written().stamp_ns;
+}
+
+trace::file::ReadWarnings StepReader::Warnings() const {
+  trace::file::ReadWarnings warnings = events_.merged().Warnings();
+  if (!side_ || !side_->mapping) return warnings;
+  for (trace::Doubt& doubt : side_->mapping->audit().SimilarLineWarnings()) warnings.push_back(std::move(doubt));
+  if (const auto& withheld = side_->mapper->withheld()) warnings.push_back(*withheld);
+  return warnings;
+}
+
+std::span<const observe::IgnoredLines> StepReader::ignored_lines() const {
+  if (!side_ || !side_->mapping) return {};
+  return side_->mapping->ignored();
 }
 
 Result<bool> StepReader::Next(Step& step) {
@@ -79,13 +91,14 @@ Result<bool> StepReader::ReadEvent(const trace::Event& event, Causality::Past& p
   }
   step.where = events_.where();
   Number(event, event, past, step);
+  step.time_ns = TimeOf(event);
   past.assign(1, step.number);
   return true;
 }
 
 Result<bool> StepReader::ReadOperationEnd(const trace::Event& event, Causality::Past& past, Step& step) {
   if (event.kind == trace::EventKind::kCall) {
-    if (operations_.Call(event, events_.where(), past)) return false;
+    if (operations_.Call(event, events_.where(), past, TimeOf(event))) return false;
     return Reject({"repeated-call", "an operation is called again before it returned", event.operation, "", ""});
   }
   const auto operation = operations_.Return(event, events_.where());
@@ -103,7 +116,14 @@ Result<bool> StepReader::ReadOperationEnd(const trace::Event& event, Causality::
 
 Result<bool> StepReader::ReadOperation(const OpenOperations::Operation& operation, const trace::Event* result,
                                        Step& step) {
+  if (operation.contradiction) return Reject(*operation.contradiction);
   Result<bool> is_step = Translate(operation.event, step);
+  // A failed operation has no effect, so `check` never asks the mapping for its result.
+  if (!is_step && operation.outcome == trace::Outcome::kFailed) {
+    step.action = "(failed operation)";
+    step.fields.clear();
+    is_step = true;
+  }
   if (!is_step || !*is_step) return is_step;
   step.where = operation.where;
   step.is_checkable = false;  // it takes effect anywhere between its ends
@@ -114,7 +134,8 @@ Result<bool> StepReader::ReadOperation(const OpenOperations::Operation& operatio
                            .is_text = true});
   }
   Number(operation.event, result != nullptr ? *result : operation.event, operation.past, step);
-  const std::optional<std::int64_t> begin_ns = TimeOf(operation.event, input_.options().ignored);
+  const std::optional<std::int64_t> begin_ns = operation.call_ns;
+  step.time_ns = result != nullptr ? TimeOf(*result) : begin_ns;
   std::int64_t duration_ns = 0;
   if (result != nullptr && begin_ns && step.time_ns && !__builtin_sub_overflow(*step.time_ns, *begin_ns, &duration_ns))
     step.duration_ns = duration_ns;
@@ -136,6 +157,7 @@ Result<bool> StepReader::Translate(const trace::Event& event, Step& step) {
                                                          report::ErrorText(translated.error(), *side_->c.sources)});
     }
     step.translated = std::move(translated.value());
+    side_->mapping->NoteIgnored(step.translated, events_.where().file, events_.where().line);
   }
   const trace::Event& claimed = side_->mapping ? step.translated.event : event;
   if (const auto bad = observer_->Observe(claimed, step.translated.terms, step.observation)) return Reject(*bad);
@@ -146,7 +168,6 @@ Result<bool> StepReader::Translate(const trace::Event& event, Step& step) {
 void StepReader::Number(const trace::Event& first, const trace::Event& last, const Causality::Past& past, Step& step) {
   step.number = ++step_count_;
   step.predecessors = past;
-  step.time_ns = TimeOf(last, input_.options().ignored);
   has_simulated_time_ = has_simulated_time_ || (last.true_ns && !input_.options().ignored.Has("true_ns"));
   step.duration_ns.reset();
   step.hybrid_ns = last.hybrid_ns;

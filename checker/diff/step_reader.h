@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 
 #include "checker/diff/causality.h"
@@ -35,7 +36,9 @@ class StepReader {
   [[nodiscard]] std::uint64_t step_count() const { return step_count_; }
   // Whether a step so far had `true_ns` as its time.
   [[nodiscard]] bool has_simulated_time() const { return has_simulated_time_; }
-  [[nodiscard]] trace::file::ReadWarnings Warnings() const { return events_.merged().Warnings(); }
+  [[nodiscard]] trace::file::ReadWarnings Warnings() const;
+  // By kind, so far.
+  [[nodiscard]] std::span<const observe::IgnoredLines> ignored_lines() const;
 
  private:
   // Each of these returns whether it made a step.
@@ -45,6 +48,8 @@ class StepReader {
                                            Step& step);
   [[nodiscard]] Result<bool> Translate(const trace::Event& event, Step& step);
 
+  // Requires: the event is the last one that was read.
+  [[nodiscard]] std::optional<std::int64_t> TimeOf(const trace::Event& event) const;
   void Number(const trace::Event& first, const trace::Event& last, const Causality::Past& past, Step& step);
   [[nodiscard]] tl::unexpected<Failure> Reject(const observe::BadInput& bad) const;
 

@@ -33,6 +33,7 @@ trace::order::MergeOptions MergeOptionsOf(const CheckOptions& options) {
   trace::order::MergeOptions reading;
   reading.allow_lost_causes = true;
   reading.lanes.reader.is_foreign = !options.maps.empty();
+  reading.lanes.reader.keeps_stamps = options.keeps_time_stamps;
   reading.lanes.reader.skip_text = options.skip_text;
   reading.lanes.reader.unpacked_bytes_max = options.unpacked_bytes_max;
   reading.lanes.is_file_order = options.order == LineOrder::kFile;

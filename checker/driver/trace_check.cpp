@@ -10,6 +10,7 @@
 #include "checker/driver/input/trace_input.h"
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/refine/verdict_builder.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::driver {
 
@@ -39,6 +40,22 @@ void AccountForInput(const EventStream& events, CheckCase& c) {
   }
 }
 
+void RequireEnd(const refine::RunEnd& end, refine::CheckResult& result) {
+  const std::optional<refine::RunEnd::OpenNode> open = end.FindOpenNode();
+  const auto pending =
+      std::ranges::find(result.liveness, liveness::LivenessStatus::kPending, &liveness::PropertyProgress::status);
+  if (!open && pending == result.liveness.end()) return;
+  const std::string cause =
+      !open ? "the property " + pending->name + " is pending in the order that explains the trace"
+            : "the last event" + (open->name.empty() ? "" : " of " + open->name) + " (" + open->file +
+                  (open->line > 0 ? ":" + std::to_string(open->line) : "") +
+                  R"() is no end; in a log, kind |-> "end" of LogFields marks the end of the line's node, )"
+                  "or of all nodes if the line has none";
+  refine::VerdictBuilder::LeaveUndecided(
+      result,
+      refine::LimitReached{NameOf(refine::LimitKind::kEnd), 0, "without --require-end", trace::PrintableLine(cause)});
+}
+
 Attempt CheckOnce(TraceInput& input) {
   const auto begin = std::chrono::steady_clock::now();
   const CheckOptions& options = input.options();
@@ -48,6 +65,7 @@ Attempt CheckOnce(TraceInput& input) {
     attempt.cases.push_back(std::move(events.error()));
     return attempt;
   }
+  if (options.requires_end) events->TrackEnd();
   CanonicalPass pass(input, *events);
   attempt.cases = pass.Run(begin);
   if (pass.has_run()) attempt.sides = pass.TakeSides();
@@ -73,6 +91,7 @@ Attempt CheckOnce(TraceInput& input) {
     WithdrawViolationIfMisordered(c.result);
     if (!c.result.bad_input) WarnOfUnrecordedEvents(*events, options.budget.start.has_value(), c.result);
     if (is_whole && Conforms(c) && options.windows.is_audited) AccountForInput(*events, c);
+    if (const auto& end = events->end(); end && options.at == 0 && Conforms(c)) RequireEnd(*end, c.result);
   }
   attempt.is_reordered_by_node = pass.has_left_file_order() && is_plain_log && trace.files().size() == 1 &&
                                  !trace.is_total() && options.order == LineOrder::kDefault;

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "checker/eval/reading_order.h"
+#include "checker/program/action_names.h"
 #include "checker/program/safety_parts.h"
 
 // Defined only in a program that links kelpie::checker of an installation (cmake/kelpie-config.cmake.in).
@@ -76,6 +77,7 @@ std::shared_ptr<const program::Program> MakeProgram(std::shared_ptr<const resolv
   auto program = std::make_shared<program::Program>(*built);
   program->words_as_read = eval::WordsAsRead(*program);
   program->draws_are_choices = for_trace;
+  if (for_trace) program::NameCallersOfHelpers(*program);
   if (for_trace) program::ExtractSafetyParts(*program);
   return program;
 }

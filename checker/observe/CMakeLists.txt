@@ -1,5 +1,5 @@
 kelpie_room(checker/observe
-  SOURCES pattern.cpp value_reader.cpp observation.cpp observer.cpp group_joiner.cpp event_value.cpp mapping.cpp
+  SOURCES pattern.cpp value_reader.cpp observation.cpp observer.cpp operation_join.cpp group_joiner.cpp event_value.cpp mapping.cpp
           mapping/mapping_uses.cpp mapping/mapping_formula.cpp mapping/mapped_states.cpp mapping/branch_selector.cpp mapping/branch_plan.cpp mapping/log_init.cpp
           mapping/candidate_ranking.cpp mapping/line_variables.cpp state_terms.cpp stuttering.cpp types/variants.cpp
           types/type_graph.cpp types/signatures.cpp types/type_inference.cpp types/conversion.cpp types/claim_conversion.cpp types/event_conversion.cpp

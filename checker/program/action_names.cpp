@@ -13,12 +13,13 @@ class ActionNamer {
  public:
   explicit ActionNamer(Program& program) : program_(program), tree_(ExpandNext(program)) {}
 
-  void Run() {
+  void Run(bool has_helpers) {
     if (tree_.nodes.empty()) return;
     // [][Next]_v applies Next, while NEXT in a model file gives its body.
     const bool is_applied = tree_.nodes[0].kind == Kind::kApplication && !program_.model->next;
     for (const Index text : is_applied ? tree_.nodes[0].children : std::vector<Index>{0}) ChooseInNext(text, false);
     for (const ActionTree::Node& node : tree_.nodes) ChooseSoleAction(node);
+    if (has_helpers) FindHelpers(is_applied ? 0 : ActionTree::kNone);
     AddNamed(0);
     AddOthers(0);
   }
@@ -72,10 +73,50 @@ class ActionNamer {
     return IsNamedOperand(program_, e, static_cast<std::size_t>(operand - e.operands.begin()));
   }
 
+  // The outermost applications that would name a step of the formula.
+  void AddApplications(Index index, std::vector<Index>& found) const {
+    const ActionTree::Node& node = tree_.nodes[index];
+    if (node.kind == Kind::kApplication) return found.push_back(index);
+    for (const Index child : node.children) {
+      if (PassesNames(node.kind) && IsNamedChild(node, child)) AddApplications(child, found);
+    }
+  }
+
+  // `next`: the application of Next itself, which is no caller.
+  void FindHelpers(Index next) {
+    struct Use {
+      std::set<DefinitionId> callers;
+      std::set<ExprId> calls;
+    };
+    std::map<DefinitionId, Use> uses;
+    for (Index index = 0; index < tree_.nodes.size(); ++index) {
+      const ActionTree::Node& caller = tree_.nodes[index];
+      if (caller.kind != Kind::kApplication || index == next || caller.children.empty()) continue;
+      std::vector<Index> called;
+      AddApplications(caller.children.front(), called);
+      // An operator that is passed as an argument, or that has actions of its own, is no helper.
+      const auto is_other = [&](Index one) {
+        return tree_.nodes[one].definition != tree_.nodes[called.front()].definition || CountActions(one) > 1;
+      };
+      if (called.empty() || std::ranges::any_of(called, is_other) || TakesAction(caller.definition)) continue;
+      Use& use = uses[tree_.nodes[called.front()].definition];
+      use.callers.insert(caller.definition);
+      for (const Index one : called) use.calls.insert(tree_.nodes[one].expr);
+    }
+    for (const auto& [helper, use] : uses) {
+      if (use.callers.size() > 1) program_.helper_calls.insert(use.calls.begin(), use.calls.end());
+    }
+  }
+
+  // As `Guarded(A) == guard /\ A`, whose body is an action only through its argument.
+  [[nodiscard]] bool TakesAction(DefinitionId definition) const {
+    return program_.expr(program_.Body(definition)).level < resolve::Level::kAction;
+  }
+
   // Returns whether the formula applies an operator that names steps.
   bool AddNamed(Index index) {
     const ActionTree::Node& node = tree_.nodes[index];
-    if (!PassesNames(node.kind)) return false;
+    if (!PassesNames(node.kind) || program_.helper_calls.contains(node.expr)) return false;
     const bool is_application = node.kind == Kind::kApplication;
     if (is_application && positions_.emplace(node.definition, program_.actions.size()).second) {
       program_.actions.push_back({node.definition, program_.spec->definition(node.named).name});
@@ -102,13 +143,19 @@ class ActionNamer {
   std::map<DefinitionId, std::size_t> positions_;  // of the operators met so far; those that name steps, in `actions`
 };
 
-}  // namespace
-
-void NameActions(Program& program) {
-  ActionNamer(program).Run();
+void NameAll(Program& program, bool has_helpers) {
+  program.actions.clear();
+  program.other_actions.clear();
+  ActionNamer(program).Run(has_helpers);
   if (const auto& next = program.model->next; next && !program.model->specification) {
     program.other_actions.push_back({program.Effective(*next), program.spec->definition(*next).name});
   }
 }
+
+}  // namespace
+
+void NameActions(Program& program) { NameAll(program, false); }
+
+void NameCallersOfHelpers(Program& program) { NameAll(program, true); }
 
 }  // namespace kelpie::program

@@ -14,4 +14,8 @@ namespace kelpie::program {
 // Sets Program::actions, other_actions and named_conjuncts. Requires: Program::next and let_of are set.
 void NameActions(Program& program);
 
+// Names the actions again. In `Start == Move("idle", "busy")` and `Finish == Move("busy", "idle")`, Move is a helper:
+// it is the only action of each of several operators, and those name the steps. TLC, and NameActions, call both Move.
+void NameCallersOfHelpers(Program& program);
+
 }  // namespace kelpie::program

@@ -111,6 +111,7 @@ struct Call {
   std::vector<SlotId> memo_slots;    // cleared on entry
   std::vector<NodeId> parameters;    // by parameter; kNoNode for those of operator kind
   std::vector<std::uint32_t> reads;  // of kFlagOfState: the variables that its value depends on
+  bool is_helper = false;            // Program::helper_calls has the application
 };
 
 // A piece of code with its own frame.

@@ -206,7 +206,7 @@ NodeId Compiler::ApplyDefinition(ExprId id, DefinitionId named, const std::vecto
 NodeId Compiler::Inline(ExprId id, DefinitionId named, DefinitionId effective, const std::vector<Argument>& args,
                         const Scope* outer, Mode mode) {
   const resolve::Definition& definition = spec_.definition(effective);
-  Call call{.definition = named, .effective = effective};
+  Call call{.definition = named, .effective = effective, .is_helper = program_.helper_calls.contains(id)};
   const Scope* inner = outer;
   for (std::size_t i = 0; i < args.size(); ++i) inner = BindParameter(effective, i, args[i], inner, mode, call);
   const bool is_constant = args.empty() && outer == nullptr && facts_.IsDrawn(definition.body);
@@ -364,7 +364,7 @@ NodeId Compiler::CallUnit(ExprId id, DefinitionId named, const std::vector<Argum
   }
   Nodes values;
   bool has_step_argument = false;
-  Call application{.definition = named, .effective = effective};
+  Call application{.definition = named, .effective = effective, .is_helper = program_.helper_calls.contains(id)};
   for (std::size_t i = 0; i < args.size(); ++i) {
     const bool is_value = definition.parameters[i].arity == 0;
     application.parameters.push_back(is_value ? CompileArgument(args[i], mode) : kNoNode);

@@ -75,6 +75,7 @@ class Program {
   std::vector<DefinitionId> action_constraints;
   std::vector<ActionOperator> actions;        // those that name steps, in text order of Next
   std::vector<ActionOperator> other_actions;  // an event may claim these too, but they name no step
+  std::set<ExprId> helper_calls;              // applications that leave the name of the step to their caller
   std::set<ExprId> named_conjuncts;           // see IsNamedOperand
   // Set for checking traces: a random draw may have any outcome, so a search tries them all.
   bool draws_are_choices = false;

@@ -1,7 +1,7 @@
 kelpie_room(checker/refine
   SOURCES
     branch_search.cpp checker.cpp event_stepper.cpp frontier.cpp frontier_search.cpp hidden_steps.cpp inversion.cpp
-    liveness_monitor.cpp property_checker.cpp rejected_input.cpp replay.cpp start.cpp stepper.cpp verdict.cpp
+    liveness_monitor.cpp run_end.cpp property_checker.cpp rejected_input.cpp replay.cpp start.cpp stepper.cpp verdict.cpp
     verdict_builder.cpp way.cpp
     backtrack/adaptive_search.cpp backtrack/name_classes.cpp backtrack/name_uses.cpp backtrack/orbit_frontier.cpp
     backtrack/path_search.cpp backtrack/symmetry.cpp

@@ -11,7 +11,7 @@ using liveness::LivenessStatus;
 using liveness::PropertyProgress;
 
 void LivenessMonitor::NoteLast(const trace::Event& event, const EventReference& where) {
-  is_node_open_[event.id.node] = event.kind != trace::EventKind::kEnd;
+  end_.Note(event, where.file, where.line);
   last_ = where;
 }
 
@@ -36,8 +36,7 @@ void LivenessMonitor::Finish(const Frontier& frontier, const std::function<void(
                              VerdictBuilder& verdict) {
   if (progress_ == nullptr) return;
   std::vector<PropertyProgress>& best = verdict.report().liveness;
-  const bool is_closed = !is_node_open_.empty() && std::none_of(is_node_open_.begin(), is_node_open_.end(),
-                                                                [](const auto& node) { return node.second; });
+  const bool is_closed = !end_.FindOpenNode();
   const auto tell_best = [&] {
     for (const Candidate& candidate : frontier) {
       std::vector<PropertyProgress> told = progress_->Tell(candidate.owed, candidate.state, is_closed);

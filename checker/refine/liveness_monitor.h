@@ -7,11 +7,10 @@
 #pragma once
 
 #include <functional>
-#include <map>
-#include <string>
 
 #include "checker/liveness/progress.h"
 #include "checker/refine/frontier.h"
+#include "checker/refine/run_end.h"
 #include "checker/refine/verdict_builder.h"
 
 namespace kelpie::refine {
@@ -33,7 +32,7 @@ class LivenessMonitor {
   void NoteLast(const trace::Event& event, const EventReference& where);
 
   liveness::Progress* progress_;
-  std::map<std::string, bool> is_node_open_;  // by node: its last event is not `end`
+  RunEnd end_;
   EventReference last_;
 };
 

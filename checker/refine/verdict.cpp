@@ -71,6 +71,7 @@ const char* NameOf(LimitKind kind) {
     case LimitKind::kMaxFrontier: return "max-frontier";
     case LimitKind::kUnsupported: return "unsupported";
     case LimitKind::kSolver: return "solver";
+    case LimitKind::kEnd: return "end";
   }
   return "";
 }

@@ -108,6 +108,7 @@ enum class LimitKind : std::uint8_t {
   kMaxFrontier,
   kUnsupported,
   kSolver,
+  kEnd,  // --require-end; `cause` says what has not ended
 };
 
 // The name in reports.

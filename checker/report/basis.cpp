@@ -38,6 +38,7 @@ std::vector<std::string> BasisLines(const CheckCase& c) {
   const refine::CheckResult& r = c.result;
   const bool fails_strict =
       r.limit && (r.limit->is(refine::LimitKind::kStrict) || r.limit->is(refine::LimitKind::kStrictDoubts));
+  if (!c.expectation.empty()) return {c.expectation};
   if (r.verdict != refine::Verdict::kConforms && !fails_strict) return {};
   const observe::Basis& basis = r.basis;
   const std::string share = std::to_string(basis.variables.size()) + " of " +

@@ -17,6 +17,7 @@ constexpr std::size_t kOpenMax = 3;  // more failures are a list to choose from
 
 std::string Headline(const CheckCase& c) {
   const refine::CheckResult& r = c.result;
+  if (!c.expectation.empty()) return c.trace + ": " + c.expectation;
   switch (r.verdict) {
     case Verdict::kConforms: return c.trace + " conforms to " + r.spec;
     case Verdict::kViolates:
@@ -74,7 +75,9 @@ void WriteSummary(const CheckCase& c, HtmlWriter& html) {
   const refine::CheckResult& r = c.result;
   const std::string name = c.name.empty() ? "" : " \u00b7 " + c.name;
   html.Open("summary").Put("h2", ColorOf(r.verdict), Headline(c));
-  if (r.verdict == Verdict::kConforms) {
+  if (!c.expectation.empty()) {
+    html.Put("p", "soft", "--expect-violation" + name);
+  } else if (r.verdict == Verdict::kConforms) {
     html.Put("p", "soft", Counted(r.event_count, "event") + " in " + Seconds(c.seconds) + name);
     for (const std::string& line : BasisLines(c)) html.Put("p", "soft", line);
     if (!r.warnings.empty()) html.Put("p", "open", Counted(r.warnings.size(), "warning"));
@@ -107,7 +110,7 @@ void WriteTraceCase(const CheckCase& c, bool is_open, HtmlWriter& html) {
   }
   WriteSummary(c, html);
   html.Open("div", "body");
-  if (c.result.verdict == Verdict::kViolates) {
+  if (c.result.verdict == Verdict::kViolates && c.expectation.empty()) {
     WriteExplanations(c, html);
     WriteStuckEvents(c, html);
     WriteStory(c, html);

@@ -549,6 +549,8 @@ Json CaseToJson(const CheckCase& c) {
               {"doubts", DoubtsToJson(r.doubts)},
               {"stuck", std::move(stuck)},
               {"name", TextOrNull(c.name)},
+              {"inputs", c.inputs ? Json{{"entry", c.inputs->entry}, {"files", c.inputs->files}} : Json()},
+              {"expects_violation", !c.expectation.empty()},
               {"spec_file", TextOrNull(c.spec_file)},
               {"summary", CheckSummary(c)},
               {"text", StoredCheckText(c)},

@@ -176,7 +176,9 @@ std::string LimitText(const refine::CheckResult& result) {
   if (limit.is(refine::LimitKind::kStrict)) return VacuityText("--strict", result.vacuity);
   if (limit.is(refine::LimitKind::kStrictDoubts))
     return VacuityText("--strict", {.unread_fields = result.vacuity.unread_fields});
-  if (limit.is(refine::LimitKind::kCoverage)) return VacuityText("--require-coverage", result.vacuity, 50);
+  if (limit.is(refine::LimitKind::kCoverage))
+    return VacuityText(limit.option.substr(limit.option.find("--")).c_str(), result.vacuity, 50);
+  if (limit.is(refine::LimitKind::kEnd)) return "no violation, but --require-end found that the run has not ended";
   std::string out = "the limit " + limit.name;
   if (limit.value > 0) out += " (" + std::to_string(limit.value) + ")";
   out += " was reached";

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/report/phrases.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::report {
 
@@ -20,18 +21,25 @@ struct JointCoverage {
     for (const auto& [action, count] : trace.step_counts) sum.step_counts[action] += count;
     std::erase_if(sum.trivial_invariants,
                   [&](const std::string& name) { return std::ranges::count(trace.trivial_invariants, name) == 0; });
+    std::erase_if(sum.unused_rules,
+                  [&](const std::string& rule) { return std::ranges::count(trace.unused_rules, rule) == 0; });
   }
 };
 
 }  // namespace
 
 TraceCoverage TraceCoverage::Of(const CheckCase& c) {
+  std::vector<std::string> unused_rules;
+  for (const trace::Doubt& doubt : c.result.doubts) {
+    if (trace::FindDoubtKind(doubt.code) == trace::DoubtKind::kRuleUnusedHere) unused_rules.push_back(doubt.message);
+  }
   return {.name = c.name,
           .spec = c.result.spec,
           .spec_file = c.spec_file,
           .conforms = c.result.verdict == refine::Verdict::kConforms,
           .step_counts = {c.result.coverage.begin(), c.result.coverage.end()},
-          .trivial_invariants = c.result.vacuity.trivial_invariants};
+          .trivial_invariants = c.result.vacuity.trivial_invariants,
+          .unused_rules = std::move(unused_rules)};
 }
 
 std::vector<CheckCase> FindUncovered(const std::vector<TraceCoverage>& traces) {
@@ -48,11 +56,13 @@ std::vector<CheckCase> FindUncovered(const std::vector<TraceCoverage>& traces) {
   }
   std::vector<CheckCase> gaps;
   for (const auto& [sum, trace_count] : specs) {
-    refine::Vacuity vacuity{.trivial_invariants = sum.trivial_invariants};
+    refine::Vacuity vacuity{.unread_fields = sum.unused_rules, .trivial_invariants = sum.trivial_invariants};
     for (const auto& [action, count] : sum.step_counts) {
       if (count == 0) vacuity.never_taken.push_back(action);
     }
-    if (!sum.conforms || (vacuity.never_taken.empty() && vacuity.trivial_invariants.empty())) continue;
+    if (!sum.conforms ||
+        (vacuity.never_taken.empty() && vacuity.trivial_invariants.empty() && sum.unused_rules.empty()))
+      continue;
     CheckCase& gap = gaps.emplace_back();
     gap.trace = "coverage of " + Counted(trace_count, "trace");
     gap.name = sum.name;
@@ -64,6 +74,40 @@ std::vector<CheckCase> FindUncovered(const std::vector<TraceCoverage>& traces) {
     gap.result.vacuity = std::move(vacuity);
   }
   return gaps;
+}
+
+std::optional<std::vector<CheckCase>> FindLostCoverage(std::vector<TraceCoverage> traces,
+                                                       const std::vector<TraceCoverage>& base) {
+  std::map<std::pair<std::string, std::string>, std::map<std::string, std::uint64_t>> taken;
+  for (const TraceCoverage& trace : base) {
+    auto& counts = taken[{trace.name, trace.spec}];
+    for (const auto& [action, count] : trace.step_counts) counts[action] += count;
+  }
+  const bool has_pass = std::ranges::any_of(traces, &TraceCoverage::conforms);
+  if (has_pass && std::ranges::none_of(traces, [&](const TraceCoverage& one) {
+        return taken.contains({one.name, one.spec});
+      }))
+    return std::nullopt;
+  for (TraceCoverage& trace : traces) {
+    auto& counts = taken[{trace.name, trace.spec}];
+    std::erase_if(trace.step_counts, [&](const auto& action) { return counts[action.first] == 0; });
+    trace.trivial_invariants.clear();
+    trace.unused_rules.clear();
+  }
+  std::vector<CheckCase> gaps = FindUncovered(traces);
+  for (CheckCase& gap : gaps) {
+    if (gap.result.limit) gap.result.limit->option = "without --base-coverage";
+  }
+  return gaps;
+}
+
+void DeferUnusedRules(refine::CheckResult& result) {
+  trace::Doubts doubts = result.doubts;
+  for (trace::Doubt& doubt : doubts) {
+    if (trace::FindDoubtKind(doubt.code) == trace::DoubtKind::kUnusedRule)
+      doubt = {trace::DoubtKind::kRuleUnusedHere, doubt.message};
+  }
+  result.SetDoubts(std::move(doubts));
 }
 
 }  // namespace kelpie::report

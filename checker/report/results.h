@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -25,6 +26,12 @@ namespace kelpie::report {
 struct StuckEvent {
   refine::EventReference event;
   std::string line_text;  // under a mapping: its line, as it is written
+};
+
+// What an entry of a project file read, so that `report` can notice a result of other inputs.
+struct ProjectInputs {
+  std::string entry;                              // the digest of its keys
+  std::map<std::string, std::string> files = {};  // digests, by the path from the project's folder
 };
 
 // One checked pair of trace and spec, with what is needed to show places and names.
@@ -51,6 +58,9 @@ struct CheckCase {
   std::string name;                                // of the check in the project file; empty: there is none
   std::size_t position = 0;                        // of the trace in the call, or among those of all shards; from 1
   std::optional<trace::file::InputCounts> input;   // of a pass of a finished trace: the sums over its files
+  std::optional<ProjectInputs> inputs = {};        // of a check in a project file
+  std::string expectation =
+      {};  // --expect-violation: the whole outcome; the verdict says whether it was the expected one
 
   // "@" and the instance of the specification; empty if the trace has only one.
   [[nodiscard]] std::string instance_suffix() const {

@@ -370,6 +370,7 @@ void WriteViolation(const CheckCase& c, std::string& out) {
 std::string ResultText(const CheckCase& c, bool with_time) {
   const auto& r = c.result;
   std::string out = PrintableLine(c.trace + c.instance_suffix()) + ": ";
+  if (!c.expectation.empty()) return out + PrintableLine(c.expectation) + "\n";
   switch (r.verdict) {
     case refine::Verdict::kConforms: out += "conforms to " + r.spec + "\n"; break;
     case refine::Verdict::kViolates:
@@ -514,6 +515,7 @@ std::string TextBeforeRepairs(const CheckCase& c) {
 std::string StoredCheckText(const CheckCase& c) { return ResultText(c, false); }
 
 std::string CheckSummary(const CheckCase& c) {
+  if (!c.expectation.empty()) return c.expectation;
   const refine::CheckResult& r = c.result;
   const bool has_event = r.failed_at && r.failed_at->index > 0;
   const std::string at = has_event ? " at event " + std::to_string(r.failed_at->index) : "";

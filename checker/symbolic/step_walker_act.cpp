@@ -15,6 +15,7 @@ void StepWalker::ActApplication(NodeId id, const Node& n, Role role, Continuatio
   };
   const bool recurs =
       n.op == Opcode::kCall && way_.action.is_valid() && e_.program().Effective(way_.action) == call.effective;
+  if (call.is_helper) role.is_named = false;
   const bool names = role.is_named && !recurs;
   const eval::ScopedValue action(way_.action, names ? call.definition : way_.action);
   const eval::ScopedValue parameters(way_.parameters, names ? ArgumentsOf(call) : way_.parameters);

@@ -9,16 +9,18 @@ from pathlib import Path
 from typing import NoReturn
 
 import baseline
+import callgrind
 import gate
-import measure
 import page
 import processes
 import report
 import trees
-from comparison import Comparison
-from config import Config, HotPath, read_config
+from comparison import Comparison, Row
+from config import Config, HotPath, find_config, read_config
+from doubts import Doubt
 from errors import InputError
 from files import OutputFile
+from origin import OriginCheck
 
 ROUNDS_MAX = 200
 
@@ -28,27 +30,42 @@ class _Parser(argparse.ArgumentParser):
         raise InputError(f"{message}; see --help")
 
 
-def _parse_options() -> argparse.Namespace:
+def _parse_options(arguments: list[str]) -> argparse.Namespace:
     parser = _Parser(add_help=False, allow_abbrev=False)
-    mode = parser.add_mutually_exclusive_group(required=True)
+    mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--against")
     mode.add_argument("--baseline", type=Path)
     mode.add_argument("--save-baseline", type=Path)
     parser.add_argument("filter", nargs="?", default="")
-    parser.add_argument("--config", type=Path, default=Path("bench.toml"))
+    parser.add_argument("--config", "--project", type=Path)
     parser.add_argument("--build-dir", type=Path)
     parser.add_argument("--quick", action="store_true")
     parser.add_argument("--tolerance", type=float, default=3.0)
     parser.add_argument("--rounds", type=int, default=20)
     parser.add_argument("--html", type=Path)
     parser.add_argument("--json", action="store_true")
-    options = parser.parse_args()
+    parser.add_argument("--save-json", type=Path)
+    parser.add_argument("--strict", action="store_true")
+    options = parser.parse_args(arguments)
     if not 0 <= options.tolerance < 100:
         parser.error("--tolerance must be at least 0 and less than 100")
     if not 0 <= options.rounds <= ROUNDS_MAX:
         parser.error(f"--rounds must be between 0 and {ROUNDS_MAX}")
-    if options.save_baseline and (options.html or options.json or options.filter):
-        parser.error("--save-baseline writes a whole baseline, and takes no FILTER, --html or --json")
+    if options.save_baseline and (options.html or options.json or options.save_json or options.filter):
+        parser.error("--save-baseline writes a whole baseline, and takes no FILTER, --html, --json or --save-json")
+    return options
+
+
+def _has_mode(options: argparse.Namespace) -> bool:
+    return any(mode is not None for mode in (options.against, options.baseline, options.save_baseline))
+
+
+def _with_file_options(given: argparse.Namespace, config: Config) -> argparse.Namespace:
+    """The command line replaces the options of the file."""
+    kept = [word for word in config.options if not (_has_mode(given) and word.startswith(("--against", "--baseline")))]
+    options = _parse_options(kept + sys.argv[1:])
+    if not _has_mode(options):
+        raise InputError("one of the arguments --against --baseline --save-baseline is required; see --help")
     return options
 
 
@@ -59,7 +76,7 @@ def _select_paths(config: Config, options: argparse.Namespace) -> list[HotPath]:
         raise InputError(f"'{options.filter}' is not a regular expression: {error}") from error
     paths = [path for path in config.paths if pattern.search(path.name) and (path.is_quick or not options.quick)]
     if not paths:
-        raise InputError(f"no path of {options.config} is selected; it has {', '.join(p.name for p in config.paths)}")
+        raise InputError(f"no path of {config.file} is selected; it has {', '.join(p.name for p in config.paths)}")
     return paths
 
 
@@ -81,19 +98,41 @@ def _built_head(config: Config, options: argparse.Namespace) -> trees.Tree:
     return head
 
 
+def _path_names(file: Path) -> list[str]:
+    """Another revision need not have the file."""
+    try:
+        return [path.name for path in read_config(file).paths]
+    except InputError:
+        return []
+
+
+def _removed(names: list[str], config: Config, options: argparse.Namespace) -> list[str]:
+    return [name for name in names if re.search(options.filter, name) and all(p.name != name for p in config.paths)]
+
+
 def _compare(config: Config, paths: list[HotPath], options: argparse.Namespace) -> Comparison:
     tolerance = options.tolerance / 100
     if options.against is not None:
         gate.check_rounds(options.rounds, len(paths))
         base = trees.check_out(config, options.against)
+        origins = OriginCheck(base)
         _build(config, base)
-        return gate.compare_trees(paths, base, _built_head(config, options), tolerance, options.rounds)
+        head = _built_head(config, options)
+        origins.end_builds()
+        comparison = gate.compare_trees(paths, base, head, origins, tolerance, options.rounds)
+        comparison.doubts += [Doubt("removed-path", f"{base.name} has the path '{name}', and the working tree has not")
+                              for name in _removed(_path_names(base.folder / config.file.name), config, options)]
+        return comparison
     kept = baseline.read_baseline(options.baseline)
     toolchain = baseline.current_toolchain(config)
     if kept.toolchain != toolchain:
         raise InputError(f"{options.baseline}: was counted with the toolchain '{kept.toolchain}', and this machine has "
                          f"'{toolchain}'; use --against, or write a baseline here with --save-baseline")
-    return gate.compare_with_baseline(paths, kept, _built_head(config, options), tolerance)
+    comparison = gate.compare_with_baseline(paths, kept, _built_head(config, options), tolerance)
+    comparison.rows += [Row(name, tolerance, base=kept.counts[name],
+                            problem=f"the baseline has this path, and {config.file} has not")
+                        for name in _removed(list(kept.counts), config, options)]
+    return comparison
 
 
 def _print(text: str) -> None:
@@ -105,21 +144,28 @@ def _print(text: str) -> None:
 
 
 def _run_verb() -> int:
-    options = _parse_options()
-    config = read_config(options.config)
+    options = _parse_options(sys.argv[1:])
+    reports = [(OutputFile(name, form), render) for name, form, render in
+               ((options.html, page.FORMAT, page.to_html), (options.save_json, report.FORMAT, report.to_json)) if name]
+    for file, _ in reports:
+        file.remove_older()
+    config = read_config(options.config or find_config())
+    options = _with_file_options(options, config)
     paths = _select_paths(config, options)
-    measure.require_valgrind()
+    callgrind.require_valgrind()
     if options.save_baseline:
         file = OutputFile(options.save_baseline, baseline.FORMAT)
         counts = gate.count_baseline(paths, _built_head(config, options))
         file.write(baseline.Baseline(baseline.current_toolchain(config), counts).to_text())
         _print(report.printable(f"wrote {options.save_baseline}\n"))
         return 0
-    html = OutputFile(options.html, page.FORMAT) if options.html else None
     comparison = _compare(config, paths, options)
+    comparison.is_strict = options.strict
+    if others := [path.name for path in config.paths if path not in paths]:
+        comparison.doubts.append(Doubt("unselected-path", f"not selected: {', '.join(others)}"))
     _print(report.to_json(comparison) if options.json else report.to_text(comparison))
-    if html:
-        html.write(page.to_html(comparison))
+    for file, render in reports:
+        file.write(render(comparison))
     return comparison.exit_code
 
 

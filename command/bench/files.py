@@ -9,15 +9,15 @@ from errors import InputError
 INPUT_BYTES_MAX = 1 << 20
 
 
-def read_text(path: Path) -> str:
+def read_text(path: Path, size_bytes_max: int = INPUT_BYTES_MAX) -> str:
     """Reads UTF-8, or UTF-16 with a byte order mark."""
     try:
         with path.open("rb") as file:
-            data = file.read(INPUT_BYTES_MAX + 1)
+            data = file.read(size_bytes_max + 1)
     except OSError as error:
         raise InputError(f"{path}: cannot be read: {error.strerror}") from error
-    if len(data) > INPUT_BYTES_MAX:
-        raise InputError(f"{path}: is larger than the limit of {INPUT_BYTES_MAX} bytes")
+    if len(data) > size_bytes_max:
+        raise InputError(f"{path}: is larger than the limit of {size_bytes_max} bytes")
     is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
     try:
         return data.decode("utf-16" if is_utf16 else "utf-8-sig")
@@ -45,6 +45,10 @@ class OutputFile:
             start = file.read(1024).replace(b"\0", b"")
         if start and f'"{format_name}"'.encode() not in start:
             raise InputError(f"{path}: exists and is not in the format {format_name}; choose another name or remove it")
+
+    def remove_older(self) -> None:
+        """A report of an earlier run must not stand for one that failed."""
+        self._target.unlink(missing_ok=True)
 
     def write(self, text: str) -> None:
         try:

@@ -1,6 +1,7 @@
 """The measurements of each mode of the verb."""
 import os
 import random
+from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 
 import intervals
@@ -8,57 +9,80 @@ import measure
 from baseline import Baseline
 from comparison import FALSE_ALARM_RATE, Comparison, Row
 from config import HotPath
+from counts import Count
+from doubts import Doubt
 from errors import InputError, RunError
+from origin import OriginCheck
 from trees import Tree
 
+ITERATIONS_MIN = 100  # for work that only some iterations do
 
-def _count_all(paths: list[HotPath], tree: Tree) -> list[int | RunError]:
-    def count(path: HotPath) -> int | RunError:
+
+def _count_all(paths: list[HotPath], tree: Tree, earlier: Sequence[Count | None]) -> list[Count | RunError]:
+    def count(path: HotPath, like: Count | None) -> Count | RunError:
         try:
-            return measure.count_instructions(path, tree)
+            return measure.count_instructions(path, tree, like)
         except RunError as error:
             return error
 
     with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
-        return list(pool.map(count, paths))
+        return list(pool.map(count, paths, earlier))
 
 
-def count_head(paths: list[HotPath], head: Tree) -> list[Row]:
-    rows = []
-    for path, count in zip(paths, _count_all(paths, head)):
+def _count_or_fail(paths: list[HotPath], tree: Tree, earlier: Sequence[Count | None]) -> list[Count]:
+    counts = []
+    for path, count in zip(paths, _count_all(paths, tree, earlier)):
         if isinstance(count, RunError):
             raise InputError(f"'{path.name}' cannot be measured: {count}")
-        rows.append(Row(path.name, count))
-    return rows
+        counts.append(count)
+    return counts
 
 
-def _least_count(path: HotPath, tree: Tree, first: int) -> int:
+def _least_count(path: HotPath, tree: Tree, first: Count, earlier: Count) -> Count:
     """A background thread sometimes adds instructions to a run, so the least of three counts is the right one."""
-    return min(first, *(row.head_instructions for row in count_head([path, path], tree)))
+    others = [_count_or_fail([path], tree, [earlier])[0] for _ in range(2)]
+    return min(first, *others, key=lambda count: count.total / count.iterations)
 
 
-def count_baseline(paths: list[HotPath], head: Tree) -> dict[str, int]:
-    return {path.name: _least_count(path, head, row.head_instructions)
-            for path, row in zip(paths, count_head(paths, head))}
+def count_baseline(paths: list[HotPath], head: Tree) -> dict[str, Count]:
+    return {path.name: _least_count(path, head, count, count)
+            for path, count in zip(paths, _count_or_fail(paths, head, [None] * len(paths)))}
 
 
-def _confirm_changes(comparison: Comparison, paths: list[HotPath], base: Tree | None, head: Tree) -> Comparison:
+def _count_rows(paths: list[HotPath], head: Tree, earlier: Sequence[Count | None], tolerance: float) -> list[Row]:
+    return [Row(path.name, tolerance if path.tolerance is None else path.tolerance, count, like)
+            for path, count, like in zip(paths, _count_or_fail(paths, head, earlier), earlier)]
+
+
+def _benchmark_doubts(name: str, count: Count) -> list[Doubt]:
+    doubts = []
+    if count.iterations < ITERATIONS_MIN:
+        counted = "one iteration" if count.iterations == 1 else f"{count.iterations} iterations"
+        doubts.append(Doubt("few-iterations", f"'{name}' was counted over {counted}, which can miss periodic work"))
+    if count.process_count > 1:
+        doubts.append(Doubt("uncounted-process", f"'{name}' ran {count.process_count} processes, and only the "
+                                                 "benchmark's own was counted"))
+    return doubts
+
+
+def _finish(comparison: Comparison, paths: list[HotPath], base: Tree | None, head: Tree) -> Comparison:
+    """Confirms each change, and notes what the counts leave out."""
     for path, row in zip(paths, comparison.rows):
-        if row.base_instructions is None or comparison.instruction_verdict(row) == "unchanged":
+        if row.head and path.benchmark:
+            comparison.doubts += _benchmark_doubts(path.name, row.head)
+        if not row.base or not row.head or row.instruction_verdict == "unchanged":
             continue
-        row.head_instructions = _least_count(path, head, row.head_instructions)
+        row.head = _least_count(path, head, row.head, row.base)
         if base:
-            row.base_instructions = _least_count(path, base, row.base_instructions)
+            row.base = _least_count(path, base, row.base, row.base)
     return comparison
 
 
 def compare_with_baseline(paths: list[HotPath], baseline: Baseline, head: Tree, tolerance: float) -> Comparison:
-    rows = count_head(paths, head)
+    rows = _count_rows(paths, head, [baseline.counts.get(path.name) for path in paths], tolerance)
     for row in rows:
-        row.base_instructions = baseline.instructions.get(row.name)
-        if row.base_instructions is None:
-            row.problem = "the baseline has no count for it"
-    return _confirm_changes(Comparison("the baseline", tolerance, rows, is_baseline=True), paths, None, head)
+        row.problem = "" if row.base else "the baseline has no count for it"
+    return _finish(Comparison("the baseline", tolerance, rows, is_baseline=True), paths, None, head)
 
 
 def check_rounds(rounds: int, path_count: int) -> None:
@@ -79,15 +103,18 @@ def _time_pairs(path: HotPath, row: Row, base: Tree, head: Tree, rounds: int) ->
         raise InputError(f"'{path.name}' cannot be timed: {error}") from error
 
 
-def compare_trees(paths: list[HotPath], base: Tree, head: Tree, tolerance: float, rounds: int) -> Comparison:
+def compare_trees(paths: list[HotPath], base: Tree, head: Tree, origins: OriginCheck, tolerance: float,
+                  rounds: int) -> Comparison:
     """A path that the base lacks is reported as not compared."""
-    rows = count_head(paths, head)
-    for path, row, count in zip(paths, rows, _count_all(paths, base)):
-        if isinstance(count, RunError):
-            row.problem = str(count)
+    results = _count_all(paths, base, [None] * len(paths))
+    rows = _count_rows(paths, head, [result if isinstance(result, Count) else None for result in results], tolerance)
+    comparison = Comparison(base.name, tolerance, rows)
+    for path, row, result in zip(paths, rows, results):
+        if not row.base or not row.head:
+            row.problem = str(result)
             continue
-        row.base_instructions = count
+        comparison.doubts += origins.check(path.name, row.base, row.head, head)
         if rounds > 0:
             _time_pairs(path, row, base, head, rounds)
             row.time_ratio = intervals.ratio_interval(row.base_seconds, row.head_seconds, FALSE_ALARM_RATE / len(paths))
-    return _confirm_changes(Comparison(base.name, tolerance, rows), paths, base, head)
+    return _finish(comparison, paths, base, head)

@@ -1,38 +1,55 @@
 """Measures one hot path in one tree, in instructions or in seconds."""
+import contextlib
+import dataclasses
+import functools
 import json
+import os
 import re
-import shutil
 import tempfile
 import time
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
+import callgrind
+import interpreters
 import processes
 from config import HotPath
-from errors import InputError, RunError, last_lines
+from counts import Count
+from errors import RunError, last_lines
 from trees import Tree
 
-# Google Benchmark calls these two around everything that it times, so the set-up of a benchmark is not counted.
-TIMED_REGIONS = ["--zero-before=benchmark::State::ResumeTiming()", "--dump-before=benchmark::State::PauseTiming()"]
 ONE_ITERATION_SECONDS = "0.000000001"
 TIMED_RUN_SECONDS = "0.05"
+ENDLESS_SECONDS = "10000000"  # every attempt is so much shorter that the next has ten times its iterations
 SECONDS_PER_UNIT = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1.0}
+# The limits of the attempt that is counted.
+ITERATIONS_MAX = 100_000
+INSTRUCTIONS_MAX = 200_000_000
+PAUSES_MAX = 300
+ENVIRONMENT = {"PYTHONHASHSEED": os.environ.get("PYTHONHASHSEED", "0")}
 
 
-def require_valgrind() -> None:
-    if not shutil.which("valgrind"):
-        raise InputError("counting instructions needs valgrind; install the package valgrind")
+@contextlib.contextmanager
+def _scratch() -> Iterator[Path]:
+    with tempfile.TemporaryDirectory(prefix="kelpie-bench-") as folder:
+        Path(folder, "tmp").mkdir()
+        yield Path(folder)
 
 
-def _run(path: HotPath, tree: Tree, scratch: Path, prefix: list[str], min_seconds: str) -> None:
-    (scratch / "tmp").mkdir()
+def _command(path: HotPath, tree: Tree, scratch: Path, min_seconds: str = "") -> list[str]:
     command = [word.replace("{build}", str(tree.build_dir)).replace("{tmp}", str(scratch / "tmp"))
                for word in path.command]
     if path.benchmark:
         name = re.sub(r"[][.*+?^$(){}|\\]", r"\\\g<0>", path.benchmark)
         command += [f"--benchmark_filter=^{name}(/|$)", f"--benchmark_min_time={min_seconds}",
                     f"--benchmark_out={scratch / 'result.json'}", "--benchmark_out_format=json"]
-    result = processes.run(prefix + command, tree.folder)
+    return command
+
+
+def _run(path: HotPath, tree: Tree, command: list[str], environment: dict[str, str] | None = None,
+         is_done: Callable[[], bool] | None = None) -> None:
+    result = processes.run(command, tree.folder, ENVIRONMENT | (environment or {}), is_done)
     if result.failure:
         raise RunError(f"in {tree.name}, {path.command[0]} {result.failure}" + last_lines(result.output, 5))
 
@@ -49,36 +66,91 @@ def _benchmark_result(path: HotPath, tree: Tree, scratch: Path) -> dict[str, Any
     return results[0]
 
 
-def _instructions_in(dump: Path) -> int:
-    found = re.search(rb"^totals: (\d+)", dump.read_bytes(), re.MULTILINE)
-    return int(found[1]) if found else 0
-
-
-def count_instructions(path: HotPath, tree: Tree) -> int:
-    """Counts the command with all its threads and child processes, or one iteration of the benchmark."""
-    with tempfile.TemporaryDirectory(prefix="kelpie-bench-") as folder:
-        scratch = Path(folder)
-        valgrind = ["valgrind", "--quiet", "--vgdb=no", "--tool=callgrind", "--trace-children=yes",
-                    "--dump-line=no", f"--callgrind-out-file={scratch}/count.%p"]
-        _run(path, tree, scratch, valgrind + (TIMED_REGIONS if path.benchmark else []), ONE_ITERATION_SECONDS)
-        if path.benchmark:
-            # The dump at the exit has no second suffix, and holds what ran after the last timed region.
-            iterations = int(_benchmark_result(path, tree, scratch)["iterations"])
-            count = sum(map(_instructions_in, scratch.glob("count.*.*"))) // iterations
-        else:
-            count = sum(map(_instructions_in, scratch.glob("count.*")))
-    if count == 0:
+def _count_of(profile: callgrind.Profile, iterations: int, tree: Tree, scratch: Path) -> Count:
+    if profile.total == 0:
         raise RunError(f"in {tree.name}, valgrind counted no instruction; do not strip a benchmark program")
-    return count
+    return Count(profile.total, iterations, functions=profile.functions,
+                 process_count=len(callgrind.process_ids(scratch)),
+                 files=frozenset(callgrind.used_files(scratch, tree.folder, profile)))
+
+
+def _is_last_attempt(attempt: callgrind.Profile, iterations: int, earlier: Count | None) -> bool:
+    if earlier:
+        return iterations >= earlier.iterations
+    return (10 * iterations > ITERATIONS_MAX or 10 * attempt.total > INSTRUCTIONS_MAX
+            or 10 * attempt.dump_count > PAUSES_MAX)
+
+
+def _count_iterations(path: HotPath, tree: Tree, earlier: Count | None) -> Count:
+    """Google Benchmark chooses iterations by time. Its attempts have 1, 10, 100, ... on any machine, so one of those counts."""
+    with _scratch() as scratch:
+        reader = callgrind.AttemptReader(scratch)
+
+        def last_index() -> int | None:
+            return next((i for i, one in enumerate(reader.read()) if _is_last_attempt(one, 10**i, earlier)), None)
+
+        _run(path, tree, callgrind.command_prefix(scratch, True) + _command(path, tree, scratch, ENDLESS_SECONDS),
+             {"TMPDIR": str(scratch / "tmp")}, lambda: last_index() is not None)
+        index = last_index()
+        if (scratch / "result.json").exists() and b'"error_occurred"' in (scratch / "result.json").read_bytes():
+            _benchmark_result(path, tree, scratch)
+        if index is None:
+            raise RunError(f"in {tree.name}, {path.benchmark} ended before it had run enough iterations")
+        return _count_of(reader.attempts[index], 10**index, tree, scratch)
+
+
+def _count_benchmark(path: HotPath, tree: Tree, earlier: Count | None) -> Count:
+    with _scratch() as scratch:
+        _run(path, tree, callgrind.command_prefix(scratch, True) + _command(path, tree, scratch, ONE_ITERATION_SECONDS))
+        result = _benchmark_result(path, tree, scratch)
+        attempts = callgrind.AttemptReader(scratch).read() or [callgrind.Profile()]
+        profile = attempts[-1]
+        for other in attempts[-int(result.get("threads", 1)):-1]:  # each thread ends the attempt
+            profile.total += other.total
+            profile.functions += other.functions
+        count = _count_of(profile, int(result["iterations"]), tree, scratch)
+    chooses_iterations = re.search("/(iterations|min_time|threads):|/manual_time", result["name"])
+    if chooses_iterations or _is_last_attempt(profile, 1, earlier):
+        return count
+    return _count_iterations(path, tree, earlier)
+
+
+def _count_processes(path: HotPath, tree: Tree, command_for: Callable[[Path], list[str]]) -> Count:
+    with _scratch() as scratch:
+        _run(path, tree, callgrind.command_prefix(scratch, False) + command_for(scratch))
+        if lost := callgrind.lost_process_count(scratch):
+            raise RunError(f"in {tree.name}, {lost} of {len(callgrind.process_ids(scratch))} processes left no count, "
+                           "because SIGKILL ended them or they still run; stop a server with SIGTERM, and wait for it")
+        return _count_of(callgrind.read_processes(scratch), 1, tree, scratch)
+
+
+@functools.cache
+def _source_profile(path: HotPath, tree: Tree) -> tuple[dict[str, int], int]:
+    """Returns the steps of an interpreted program, and the instructions of its start. The run also fills its caches."""
+    with _scratch() as scratch:
+        _run(path, tree, _command(path, tree, scratch),
+             interpreters.probe_environment(scratch, os.environ.get("PYTHONPATH", "")))
+        profile = interpreters.read_profiles(scratch, tree.folder.resolve())
+    return profile.steps, _count_processes(path, tree, lambda _: profile.start_command).total if profile.steps else 0
+
+
+def count_instructions(path: HotPath, tree: Tree, earlier: Count | None = None) -> Count:
+    """Counts the command with all its threads and child processes, or the benchmark, in the way of the earlier count."""
+    if path.benchmark:
+        return _count_benchmark(path, tree, earlier)
+    steps, start = _source_profile(path, tree)
+    adjust = list if earlier and not earlier.functions else interpreters.with_repeatable_counts
+    count = _count_processes(path, tree, lambda scratch: adjust(_command(path, tree, scratch)))
+    return dataclasses.replace(count, source_functions=steps, start=start)
 
 
 def time_seconds(path: HotPath, tree: Tree) -> float:
     """Returns the wall time of the command, or of one iteration of the benchmark."""
-    with tempfile.TemporaryDirectory(prefix="kelpie-bench-") as folder:
+    with _scratch() as scratch:
         begin = time.perf_counter()
-        _run(path, tree, Path(folder), [], TIMED_RUN_SECONDS)
+        _run(path, tree, _command(path, tree, scratch, TIMED_RUN_SECONDS))
         seconds = time.perf_counter() - begin
         if not path.benchmark:
             return seconds
-        result = _benchmark_result(path, tree, Path(folder))
+        result = _benchmark_result(path, tree, scratch)
         return float(result["real_time"]) * SECONDS_PER_UNIT[result["time_unit"]]

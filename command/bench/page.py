@@ -15,7 +15,7 @@ table { border-collapse: collapse; font-variant-numeric: tabular-nums }
 th, td { padding: .3rem .7rem; text-align: left; border-bottom: 1px solid #8884 }
 td.number { text-align: right }
 svg { display: block; fill: currentColor }
-pre { white-space: pre-wrap }
+pre { white-space: pre-wrap } li { overflow-wrap: anywhere }
 .slower { color: var(--slower); font-weight: 600 } .faster { color: var(--faster); font-weight: 600 }
 .base { color: var(--base) } .head { color: var(--head) }
 """
@@ -25,12 +25,12 @@ def _svg(label: str, shapes: str) -> str:
     return f'<svg width="{WIDTH}" height="28" role="img" aria-label="{escape(label)}">{shapes}</svg>'
 
 
-def _ratio_plot(comparison: Comparison, reach: float, low: float, estimate: float, high: float) -> str:
+def _ratio_plot(row: Row, reach: float, low: float, estimate: float, high: float) -> str:
     """Draws a ratio on a logarithmic axis that ends at exp(-reach) and exp(reach)."""
     def x(ratio: float) -> float:
         return round(WIDTH / 2 + math.log(ratio) / reach * (WIDTH / 2 - MARGIN), 1)
 
-    left, right = x(1 - comparison.tolerance), x(1 + comparison.tolerance)
+    left, right = x(1 - row.tolerance), x(1 + row.tolerance)
     return _svg(report.percent(estimate),
                 f'<rect x="{left}" width="{right - left:.1f}" height="28" fill="#8883"/>'
                 f'<rect x="{WIDTH / 2 - 0.5}" width="1" height="28" fill="#888"/>'
@@ -53,7 +53,7 @@ def _runs_cells(row: Row) -> str:
 
 
 def _reach(comparison: Comparison, ratios: list[float]) -> float:
-    return max(abs(math.log(ratio)) for ratio in [*ratios, 1 - comparison.tolerance, 1.1])
+    return max(abs(math.log(ratio)) for ratio in [*ratios, *(1 - row.tolerance for row in comparison.rows), 1.1])
 
 
 def _instruction_section(comparison: Comparison) -> str:
@@ -61,14 +61,14 @@ def _instruction_section(comparison: Comparison) -> str:
     html = ("<h2>Instructions</h2><p>The grey band is the tolerance. Right of it is slower.</p>"
             "<table><tr><th>path<th>base<th>working tree<th>change<th><th>verdict</tr>\n")
     for row in comparison.rows:
-        ratio, verdict = row.instruction_ratio, comparison.instruction_verdict(row)
-        plot = _ratio_plot(comparison, reach, ratio, ratio, ratio) if ratio else f"<pre>{escape(row.problem)}</pre>"
-        base = f"{row.base_instructions:,}" if row.base_instructions else ""
-        html += (f'<tr><td>{escape(row.name)}</td><td class="number">{base}</td>'
-                 f'<td class="number">{row.head_instructions:,}</td>'
+        ratio, verdict = row.instruction_ratio, row.instruction_verdict
+        plot = _ratio_plot(row, reach, ratio, ratio, ratio) if ratio else f"<pre>{escape(row.problem)}</pre>"
+        html += (f'<tr><td>{escape(row.name)}</td><td class="number">{report.instructions(row.base)}</td>'
+                 f'<td class="number">{report.instructions(row.head)}</td>'
                  f'<td class="number">{report.instruction_change(row)}</td>'
                  f'<td class="{verdict}">{plot}</td><td class="{verdict}">{verdict}</td></tr>\n')
-    return html + "</table>\n"
+    remarks = "".join(f"<li>{escape(line)}</li>" for line in report.remarks(comparison))
+    return html + f"</table>\n<ul>{remarks}</ul>\n"
 
 
 def _time_sections(comparison: Comparison) -> str:
@@ -80,9 +80,9 @@ def _time_sections(comparison: Comparison) -> str:
             "slower or faster if its whole interval lies outside the band.</p>"
             "<table><tr><th>path<th>change<th><th>verdict</tr>\n")
     for row, ratio in timed:
-        verdict = comparison.time_verdict(row)
+        verdict = row.time_verdict
         html += (f'<tr><td>{escape(row.name)}</td><td>{report.time_change(row)}</td><td class="{verdict}">'
-                 f'{_ratio_plot(comparison, reach, ratio.low, ratio.estimate, ratio.high)}</td>'
+                 f'{_ratio_plot(row, reach, ratio.low, ratio.estimate, ratio.high)}</td>'
                  f'<td class="{verdict}">{verdict}</td></tr>\n')
     html += ('</table>\n<h2>All runs</h2><p>The upper dots are <span class="base">the base</span>, and the lower ones '
              '<span class="head">the working tree</span>.</p><table><tr><th>path<th>fastest<th><th>slowest</tr>\n')

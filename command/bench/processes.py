@@ -4,10 +4,13 @@ import os
 import signal
 import subprocess
 import threading
+import time
+from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
 TIMEOUT_SECONDS = 3600
+POLL_SECONDS = 0.1
 
 _running: set[int] = set()  # process groups
 _stopped = threading.Event()
@@ -31,10 +34,29 @@ def stop_all() -> None:
         _kill(group)
 
 
-def run(command: list[str], folder: Path) -> Finished:
+def _wait(process: "subprocess.Popen[str]", is_done: Callable[[], bool] | None) -> Finished:
+    deadline = time.monotonic() + TIMEOUT_SECONDS
+    while time.monotonic() < deadline:
+        try:
+            output, _ = process.communicate(timeout=POLL_SECONDS if is_done else TIMEOUT_SECONDS)
+        except subprocess.TimeoutExpired:
+            if is_done and is_done():
+                _kill(process.pid)
+                return Finished("", "")
+            continue
+        code = process.returncode
+        return Finished("" if code == 0 else f"exited with {code}" if code > 0 else f"ended by signal {-code}", output)
+    _kill(process.pid)
+    return Finished(f"did not end within {TIMEOUT_SECONDS} s", "")
+
+
+def run(command: list[str], folder: Path, environment: dict[str, str] | None = None,
+        is_done: Callable[[], bool] | None = None) -> Finished:
+    """Adds the variables to this process's own, and ends the program as soon as is_done returns true."""
     try:
         process = subprocess.Popen(command, cwd=folder, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                                   stderr=subprocess.STDOUT, text=True, errors="replace", start_new_session=True)
+                                   stderr=subprocess.STDOUT, text=True, errors="replace", start_new_session=True,
+                                   env=os.environ | (environment or {}))
     except OSError as error:
         return Finished(f"could not be started: {error.strerror}", "")
     with process:
@@ -42,11 +64,6 @@ def run(command: list[str], folder: Path) -> Finished:
         if _stopped.is_set():
             _kill(process.pid)
         try:
-            output, _ = process.communicate(timeout=TIMEOUT_SECONDS)
-        except subprocess.TimeoutExpired:
-            _kill(process.pid)
-            return Finished(f"did not end within {TIMEOUT_SECONDS} s", "")
+            return _wait(process, is_done)
         finally:
             _running.discard(process.pid)
-    code = process.returncode
-    return Finished("" if code == 0 else f"exited with {code}" if code > 0 else f"ended by signal {-code}", output)

@@ -8,6 +8,7 @@ from config import Config
 from errors import InputError, last_lines
 
 CHECKOUT = "kelpie-bench"  # in the repository's .git folder, where no build or search of the project looks
+OWN_BUILD = ".kelpie-build"  # in that checkout, for a build folder that the two trees would share
 
 
 @dataclass(frozen=True)
@@ -15,6 +16,8 @@ class Tree:
     name: str
     folder: Path  # the counterpart of the folder that holds bench.toml
     build_dir: Path
+    root: Path  # of the checkout, without symbolic links
+    changed_files: frozenset[Path] = frozenset()  # of the working tree, that differ from this revision
 
 
 def _git(folder: Path, problem: str, *arguments: str) -> str:
@@ -25,7 +28,8 @@ def _git(folder: Path, problem: str, *arguments: str) -> str:
 
 
 def working_tree(config: Config, build_dir: Path | None) -> Tree:
-    return Tree("the working tree", config.folder, (build_dir or config.folder / config.build_dir).absolute())
+    return Tree("the working tree", config.folder, (build_dir or config.folder / config.build_dir).absolute(),
+                config.folder.resolve())
 
 
 def check_out(config: Config, revision: str) -> Tree:
@@ -43,11 +47,17 @@ def check_out(config: Config, revision: str) -> Tree:
     _git(clone, problem, "fetch", "--quiet", "--depth=1", "--no-tags", str(common_dir), commit)
     _git(clone, problem, "checkout", "--quiet", "--force", "--detach", commit)
     _git(clone, problem, "submodule", "--quiet", "update", "--init", "--recursive")
-    return Tree(revision, clone / subfolder, clone / subfolder / config.build_dir)
+    top = Path(_git(config.folder, problem, "rev-parse", "--show-toplevel")).resolve()
+    changed = _git(top, problem, "diff", "--name-only", "--no-renames", "-z", commit, "--").split("\0")
+    build_dir = clone / subfolder / config.build_dir
+    if not build_dir.resolve().is_relative_to(clone.resolve()):
+        build_dir = clone / OWN_BUILD
+    return Tree(revision, clone / subfolder, build_dir, clone.resolve(), frozenset(top / name for name in changed))
 
 
 def build(config: Config, tree: Tree) -> None:
     command = config.build.replace("{build}", shlex.quote(str(tree.build_dir)))
-    result = processes.run(["sh", "-c", command], tree.folder)
+    # A line or a part of a pipeline that fails would leave the last build's programs in place.
+    result = processes.run(["bash", "--posix", "-e", "-o", "pipefail", "-c", command], tree.folder)
     if result.failure:
         raise InputError(f"{tree.name} does not build: the build command {result.failure}" + last_lines(result.output))

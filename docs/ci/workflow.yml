@@ -1,5 +1,6 @@
 # One job records the traces, two shards check them, and a last job merges their results.
-# Replace OWNER/kelpie@REVISION and the two values of `env` with those of your copy of Kelpie.
+# Replace OWNER/kelpie@REVISION and the two values of `env` with those of your copy of Kelpie. If that copy is private,
+# put a token that may read its releases into the secret KELPIE_TOKEN.
 name: conformance
 on: [push, pull_request]
 permissions:
@@ -38,6 +39,7 @@ jobs:
         with:
           archive: ${{ env.KELPIE_ARCHIVE }}
           sha256: ${{ env.KELPIE_SHA256 }}
+          token: ${{ secrets.KELPIE_TOKEN }}
           shard: ${{ matrix.shard }}/2
           coverage: true
       - if: ${{ !cancelled() && steps.kelpie.outputs.json != '' }}
@@ -54,6 +56,7 @@ jobs:
     if: ${{ !cancelled() }}
     runs-on: ubuntu-latest
     permissions:
+      actions: read
       contents: read
       security-events: write
     steps:
@@ -67,9 +70,11 @@ jobs:
         with:
           archive: ${{ env.KELPIE_ARCHIVE }}
           sha256: ${{ env.KELPIE_SHA256 }}
+          token: ${{ secrets.KELPIE_TOKEN }}
           results: results
           coverage: true
-      - if: ${{ !cancelled() && steps.kelpie.outputs.sarif != '' }}
+      # A private repository has code scanning only if it pays for it; then remove the last condition.
+      - if: ${{ !cancelled() && steps.kelpie.outputs.sarif != '' && !github.event.repository.private }}
         uses: github/codeql-action/upload-sarif@v4
         with:
           sarif_file: ${{ steps.kelpie.outputs.sarif }}

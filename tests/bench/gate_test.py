@@ -14,6 +14,7 @@ from pathlib import Path
 
 COMMAND = Path(__file__).resolve().parents[2] / "command"
 sys.path.insert(0, str(COMMAND / "bench"))
+import doubts  # noqa: E402
 import intervals  # noqa: E402
 
 PROGRAM = """#include <unistd.h>
@@ -46,6 +47,25 @@ BENCHMARK(Timed)->Name("Timed/once");
 BENCHMARK(Timed)->Name("Timed/once_more")->Iterations(3);
 BENCHMARK_MAIN();
 """
+PERIODIC = """#include <benchmark/benchmark.h>
+__attribute__((noinline)) void Flush() { for (long i = 0; i < %d; ++i) benchmark::DoNotOptimize(i); }
+void Push(benchmark::State& state) {
+  long count = 0;
+  for (auto _ : state) if (++count %% 512 == 0) Flush();
+}
+BENCHMARK(Push);
+BENCHMARK_MAIN();
+"""
+PYTHON = """import json
+def steady():
+    return sum(i * i for i in range(10000))
+def hot():
+    total = 0
+    for i in range(%d):
+        total += i * i
+steady()
+hot()
+"""
 
 
 class ProjectTest(unittest.TestCase):
@@ -68,8 +88,8 @@ class ProjectTest(unittest.TestCase):
         subprocess.run(["git", "-c", "user.name=test", "-c", "user.email=test@example.invalid", *arguments],
                        cwd=self.folder, env=self.environment, check=True)
 
-    def commit(self):
-        self.git("add", "sum.c", "bench.toml")
+    def commit(self, *more):
+        self.git("add", "sum.c", "bench.toml", *more)
         self.git("commit", "-qn", "--no-gpg-sign", "-m", "change")
 
     def bench(self, exit_code, *arguments):
@@ -128,6 +148,71 @@ class ProjectTest(unittest.TestCase):
         self.assertEqual(len(counts), 2)
         for count in counts.values():
             self.assertTrue(200000 < count < 900000, count)
+
+    def test_periodic_work_counts_and_its_function_is_named(self):
+        self.write("bench.toml", 'build = "g++ -O1 -o push push.cpp -lbenchmark"\n'
+                                 '[[path]]\nname = "push"\ncommand = ["./push"]\nbenchmark = "Push"\n')
+        self.write("push.cpp", PERIODIC % 2000)
+        self.bench(0, "--save-baseline", "kept.json")
+        self.write("push.cpp", PERIODIC % 2400)
+        [path] = self.paths(1, "--baseline", "kept.json", "--html", "page.html")
+        self.assertEqual((path["iterations"], [one["name"] for one in path["functions"]]), (100000, ["Flush()"]))
+        self.assertIn("Flush() grew from", (self.folder / "page.html").read_text())
+        kept = json.loads((self.folder / "kept.json").read_text())
+        self.write("kept.json", json.dumps({"format": kept["format"], "toolchain": kept["toolchain"],
+                                            "instructions": {"push": 10**6}}))
+        self.assertIn("over one iteration, which can miss periodic work [few-iterations]",
+                      self.bench(1, "--baseline", "kept.json", "--build-dir", "."))
+
+    def test_a_python_program_is_compared_without_its_start(self):
+        self.write("bench.toml", f'[[path]]\nname = "python"\ncommand = ["{sys.executable}", "work.py"]\n')
+        self.write("work.py", PYTHON % 10000)
+        self.commit("work.py")
+        self.write("work.py", PYTHON % 11000)
+        [path] = self.paths(1, "--against", "main", "--rounds", "0")
+        self.assertTrue(1.04 < path["instruction_ratio"] < 1.06, path)
+        self.assertEqual([one["name"] for one in path["functions"]], ["hot (work.py)"])
+
+    def test_no_arrangement_of_a_slower_program_passes(self):
+        outside = self.enterContext(tempfile.TemporaryDirectory())
+        compile_to = "gcc -O2 -static -o '{}' sum.c".format
+        own = "mkdir -p {build}\ngcc -O2 -static -o {build}/sum sum.c"
+        for top, build, command, exit_code, message in (
+                (f'build_dir = "{outside}"', own, ["{build}/sum"], 1, "main grew from"),
+                ("", compile_to(f"{outside}/sum"), [f"{outside}/sum"], 3, "which one of the builds wrote"),
+                ("", own, [f"{self.folder}/build/sum"], 3, "which belongs to the working tree"),
+                ("", "", ["wc", f"{self.folder}/sum.c"], 3, "which belongs to the working tree"),
+                ("", "gcc absent.c\necho built", ["{build}/sum"], 3, "does not build"),
+                ("", "gcc absent.c 2>&1 | cat", ["{build}/sum"], 3, "does not build"),
+                ("", own, ["sh", "-c", "mkfifo \"$1\"; (\"$0\"; echo >\"$1\"; exec 2>&- >&-; read -r _ <\"$1\") & "
+                           "read -r _ <\"$1\"; kill -9 $!", "{build}/sum", "{tmp}/ready"], 3, "left no count"),
+                ("strict = true", "", ["true"], 2, "[no-own-code]")):
+            with self.subTest(build=build, command=command):
+                self.set_program(900000)
+                self.write("bench.toml", f"{top}\nbuild = {json.dumps(build)}\n"
+                                         f'[[path]]\nname = "sum"\ncommand = {json.dumps(command)}\n')
+                self.assertIn(message, self.bench(exit_code, "--against", "main", "--rounds", "0"))
+
+    def test_a_path_that_is_gone_is_named(self):
+        self.bench(0, "--save-baseline", "kept.json")
+        self.write("bench.toml", CONFIG.replace('"sum"', '"other"'))
+        self.assertIn("sum: the baseline has this path", self.bench(2, "--baseline", "kept.json"))
+        self.assertIn("[removed-path]", self.bench(2, "--against", "main", "--rounds", "0", "--strict"))
+
+    def test_the_project_file_has_paths_and_their_tolerances(self):
+        (self.folder / "bench.toml").unlink()
+        self.set_program(550000)
+        table = '[bench]\nagainst = "main"\nrounds = 0\n' + CONFIG.replace("[[path]]", "[[bench.path]]")
+        for tolerance, exit_code in ((20, 0), (2.5, 1), (-1, 3)):
+            self.write("kelpie.toml", f'[[check]]\nname = "x"\n{table}tolerance = {tolerance}\n')
+            output = self.bench(exit_code, "--save-json", "result.json")
+            self.assertIn("kelpie.toml:12: 'tolerance' must" if exit_code == 3 else f"more than {tolerance}%", output)
+            self.assertEqual((self.folder / "result.json").exists(), exit_code != 3)
+
+    def test_the_codes_are_those_of_the_checker(self):
+        kinds = (COMMAND.parent / "trace/value/doubt_kinds.def").read_text()
+        for code, (fails_strict, cure) in doubts.KINDS.items():
+            self.assertIn(f'"{code}", {"kMayHide" if fails_strict else "kNote"}, "{cure}"', kinds)
 
     def test_names_stay_text(self):
         name = '<script>x</script>"\x1b[2J'

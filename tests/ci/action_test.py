@@ -140,6 +140,21 @@ class RunTest(JobTest):
         self.assertEqual(level, "error")
         self.assertIn("shard 1/2 is missing", text)
 
+    def test_several_verbs_have_one_summary(self):
+        for side, action in (("base", "Open"), ("head", "Force")):
+            (self.root / side).mkdir()
+            for number in range(8):
+                (self.root / side / f"{number}.jsonl").write_text(json.dumps({"action": action}) + "\n")
+        (self.root / "kelpie.toml").write_text('[[check]]\nname = "door"\ntraces = "base/0.jsonl"\nspec = "Door.tla"\n'
+                                               '[[diff]]\nname = "drift"\nbase = "base/*"\nhead = "head/*"\n')
+        (self.root / "Door.tla").write_text("---- MODULE Door ----\nVARIABLE x\nInit == x = 0\nOpen == x' = 1\n"
+                                            "Force == x' = 2\nNext == Open \\/ Force\n====\n")
+        job = self.job(1, {"verbs": "check diff"})
+        self.assertRegex(job.summary, r"(?s)2 checks: 1 violates, 1 conforms.*gained +action Force")
+        self.assertIn("1 check: 1 violates", self.job(1, {"verbs": "diff", "arguments": "--only drift"}).summary)
+        self.assertIn("kelpie drive gave no result", self.job(3, {"verbs": "check drive"}).log)
+        self.assertIn("the input verbs must", self.job(3, {"verbs": "check; true"}).log)
+
     def test_no_input_is_read_as_shell_code_or_as_a_workflow_command(self):
         for step in ACTION["runs"]["steps"]:
             self.assertNotIn("${{", step.get("run", ""))
@@ -180,7 +195,9 @@ class InstallTest(JobTest):
 
         class Handler(http.server.BaseHTTPRequestHandler):
             def do_GET(self):
-                self.send_response({"/latest": 302, "/file": 200}.get(self.path, 404))
+                is_allowed = (self.headers["Authorization"], self.headers["Accept"]) == (
+                    "Bearer secret", "application/octet-stream")
+                self.send_response({"/latest": 302, "/file": 200, "/private": 302 if is_allowed else 404}.get(self.path, 404))
                 self.send_header("Location", "/file")
                 self.end_headers()
                 self.wfile.write(content if self.path == "/file" else b"")
@@ -204,7 +221,8 @@ class InstallTest(JobTest):
         self.write_program("../bin/kelpie", "exit 70")
         for inputs in [{"archive": "tools/my kelpie.tar.gz", "working-directory": "runs"},
                        {"archive": str(self.archive), "sha256": f"{self.sha256.upper()}  kelpie.tar.gz\n"},
-                       {"archive": self.serve() + "/latest", "sha256": self.sha256}]:
+                       {"archive": self.serve() + "/latest", "sha256": self.sha256},
+                       {"archive": self.serve() + "/private", "sha256": self.sha256, "token": "secret"}]:
             job = self.job(1, inputs)
             self.assertIn("1 violates", job.summary)
             self.assertNotIn("warning", job.levels())
@@ -213,6 +231,7 @@ class InstallTest(JobTest):
         url = self.serve()
         self.write_program("../too-new", "echo \"version 'GLIBC_2.35' not found\"; exit 1")
         for inputs, message in [
+                ({"archive": url + "/private", "sha256": self.sha256}, "cannot be downloaded"),
                 ({"archive": url + "/file"}, "needs the input sha256"),
                 ({"archive": url + "/file", "sha256": "0" * 64}, f"has the SHA-256 {self.sha256}"),
                 ({"archive": str(self.archive), "sha256": "0" * 64}, f"has the SHA-256 {self.sha256}"),

@@ -162,6 +162,7 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
   // A seq of the trace format counts without gaps, which confirms the order of its node.
   const bool is_numbered = line_.has_seq && (event.id.node.empty() || !direction_.is_file_order());
   if (options_.is_foreign && !has_header_ && !is_numbered) direction_.Note(out, input_.path(), record);
+  if (options_.keeps_stamps) out.stamp_ns = clock_.Read(event, record.source.resource == 0 ? record.text : "");
   if ((is_text || options_.is_verbatim) && event.id.node.empty()) event.id.node = options_.log.name;
   if (out.has_plain_clock && !options_.allows_plain_clocks) {
     return Error{.kind = ErrorKind::kMixedForms,

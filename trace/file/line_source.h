@@ -73,6 +73,7 @@ class LineSource final : public EventSource {
   std::map<std::string, std::int64_t> counters_;  // the last of each node
   std::map<std::string, std::pair<std::int64_t, std::uint64_t>> times_;  // the greatest of each node, and its line
   TimeDirection direction_{options_};
+  StampScale clock_{options_};
   std::set<std::string> calling_;                 // processes of a Jepsen history
   std::uint64_t skipped_count_ = 0;
   Place first_skipped_;

@@ -97,6 +97,7 @@ struct ReaderOptions {
   std::function<bool(const std::string& field)> reads_field;
   LogLimits log_limits;
   bool is_file_order = false;  // without an envelope: the order of a file holds between its nodes too
+  bool keeps_stamps = false;   // the lines of a log get LocatedEvent::stamp_ns
 };
 
 struct LocatedEvent {
@@ -110,6 +111,7 @@ struct LocatedEvent {
   std::optional<std::int64_t> time;
   std::optional<std::int64_t> end_time;  // the event is a call, and its line stands for the return too
   bool is_sorted_by_time = false;        // its place in the file means nothing
+  std::optional<std::int64_t> stamp_ns;  // a time in the line that nothing else reads; only differences have a meaning
 };
 
 // Where reading shall begin: at the n-th event of the file, counted from 1; at the event with

@@ -1,5 +1,7 @@
 #include "checker/diff/output/frame.h"
 
+#include <map>
+
 #include "checker/diff/number_text.h"
 #include "checker/diff/output/output.h"
 #include "checker/report/html_parts.h"
@@ -27,7 +29,17 @@ constexpr std::string_view kDiffStyle = R"css(
 std::string NotesText(const Notes& notes, const trace::file::ReadWarnings& warnings) {
   std::string text;
   for (const std::string& note : notes) text.append("note: ").append(trace::PrintableLine(note)).append("\n");
-  return text + trace::file::RenderWarnings(warnings);
+  // Each run of a set may have the same warning.
+  constexpr std::size_t kShownMax = 3;
+  std::map<std::string, std::size_t> counts;
+  for (const trace::Doubt& doubt : warnings) {
+    if (++counts[doubt.code] <= kShownMax) text += trace::file::RenderWarnings({doubt});
+  }
+  for (const auto& [code, count] : counts) {
+    if (count > kShownMax)
+      text += "warning: --json has " + std::to_string(count - kShownMax) + " more of [" + code + "]\n";
+  }
+  return text;
 }
 
 trace::file::JsonBuilder BeginJson(const char* format, const char* result, int exit) {

@@ -27,6 +27,7 @@ namespace kelpie::diff {
 inline constexpr const char* kRunsFormat = "kelpie.diff.runs/1";
 inline constexpr const char* kSetsFormat = "kelpie.diff.sets/1";
 inline constexpr const char* kRevisionsFormat = "kelpie.diff.revisions/1";
+inline constexpr const char* kProjectFormat = "kelpie.diffs/1";
 
 [[nodiscard]] std::string FailureJson(const char* format, const Failure& failure);
 // Of --save-baseline without --head.

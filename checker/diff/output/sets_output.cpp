@@ -8,6 +8,7 @@
 #include "checker/diff/number_text.h"
 #include "checker/diff/output/frame.h"
 #include "checker/diff/output/output.h"
+#include "checker/diff/sets/finding_text.h"
 #include "checker/report/phrases.h"
 #include "trace/value/printable.h"
 
@@ -17,28 +18,6 @@ namespace {
 
 constexpr std::array<const char*, 2> kSetSides = {"base", "head"};
 constexpr std::array<const char*, 4> kFindingChanges = {"lost", "gained", "higher", "lower"};
-
-const char* ChangeWord(const Finding& finding) {
-  const bool is_higher = finding.change == Finding::Change::kHigher;
-  if (finding.change <= Finding::Change::kGained || finding.measure.kind == MeasureKind::kNumber)
-    return kFindingChanges[static_cast<std::size_t>(finding.change)];
-  if (finding.measure.kind == MeasureKind::kLatency) return is_higher ? "slower" : "faster";
-  return is_higher ? "more" : "fewer";
-}
-
-std::string FindingTitle(const Finding& finding, const SetComparison& comparison) {
-  const MeasureKey& measure = finding.measure;
-  std::string title = measure.title;
-  if (measure.kind == MeasureKind::kAction) {
-    title += " " + finding.outcome;
-  } else if (IsLevel(measure.kind)) {
-    if (finding.outcome != "count")
-      title = finding.outcome + (measure.kind == MeasureKind::kNumber ? " of " : " ") + title;
-  } else {
-    title += ": " + finding.outcome;
-  }
-  return comparison.specs.size() > 1 ? title + " (" + measure.spec + ")" : title;
-}
 
 std::string AmountText(MeasureKind kind, double amount) {
   if (kind == MeasureKind::kRelation) return amount > 0 ? "occurs" : "never";
@@ -69,10 +48,27 @@ std::string AmountsText(const Finding& finding) {
 }
 
 std::string ExampleText(const Example& example) {
+  if (example.event == 0) return example.place;
   return example.place + ", event " + std::to_string(example.event) + ": " + example.text;
 }
 
+// The significant changes that are no findings, apart from those of a machine.
+struct OtherChanges {
+  const char* key;
+  const char* title;
+  const std::vector<Finding>& findings;
+};
+
+std::array<OtherChanges, 3> OtherChangesOf(const SetComparison& comparison) {
+  return {{{"faster", "Faster, which fails only with --fail-faster", comparison.faster},
+           {"accepted", "Accepted by --accept", comparison.accepted},
+           {"noisy", "Within the difference between the base and --noise", comparison.noisy}}};
+}
+
 std::string SetsHeadline(const SetComparison& comparison) {
+  if (comparison.findings.empty() &&
+      std::ranges::any_of(OtherChangesOf(comparison), [](const OtherChanges& one) { return !one.findings.empty(); }))
+    return "no regression was found";
   return comparison.findings.empty()
              ? "no difference between the head and the base was found"
              : "the head differs from the base: " + CountText(comparison.findings.size(), "finding");
@@ -199,6 +195,15 @@ std::string SetsText(const SetComparison& comparison, std::size_t shown_max) {
   if (shown.size() < comparison.findings.size())
     text += "  and " + std::to_string(comparison.findings.size() - shown.size()) +
             " more; --top N, --json and --html have them\n";
+  for (const OtherChanges& other : OtherChangesOf(comparison)) {
+    constexpr std::size_t kOthersMax = 3;
+    if (!other.findings.empty())
+      text += "\n" + std::string(other.title) + ": " + CountText(other.findings.size(), "change") + "\n";
+    for (const Finding* const finding : ChooseFindings(other.findings, kOthersMax)) {
+      text += "  " + report::Pad(ChangeWord(*finding), 8) + trace::PrintableLine(FindingTitle(*finding, comparison)) +
+              "\n          " + AmountsText(*finding) + "\n";
+    }
+  }
   return text + NotesText(comparison.notes, comparison.warnings);
 }
 
@@ -211,6 +216,10 @@ std::string SetsJson(const SetComparison& comparison, int exit) {
   for (const Finding& finding : comparison.findings) WriteFindingJson(finding, json);
   json.End().Key("shifted").Array();
   for (const Finding& finding : comparison.shifted) WriteFindingJson(finding, json);
+  for (const OtherChanges& other : OtherChangesOf(comparison)) {
+    json.End().Key(other.key).Array();
+    for (const Finding& finding : other.findings) WriteFindingJson(finding, json);
+  }
   return EndJson(comparison.notes, comparison.warnings, json.End());
 }
 
@@ -238,6 +247,11 @@ std::string SetsHtml(const SetComparison& comparison) {
   if (!comparison.shifted.empty()) html.Put("h3", "", "Latencies that changed only as the others did");
   for (const Finding* const finding : ChooseFindings(comparison.shifted, kFirstCount))
     WriteFinding(*finding, comparison, false, html);
+  for (const OtherChanges& other : OtherChangesOf(comparison)) {
+    if (!other.findings.empty()) html.Put("h3", "", other.title);
+    for (const Finding* const finding : ChooseFindings(other.findings, kFirstCount))
+      WriteFinding(*finding, comparison, false, html);
+  }
   html.Put("h3", "", "The share of each action");
   for (const Finding& action : comparison.actions) WriteFinding(action, comparison, false, html);
   return EndPage(comparison.notes, comparison.warnings, html);

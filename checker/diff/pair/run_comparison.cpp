@@ -9,6 +9,7 @@
 #include "checker/diff/pair/divergence.h"
 #include "checker/report/phrases.h"
 #include "trace/diff/event_diff.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::diff {
 
@@ -123,7 +124,23 @@ class PairComparer {
     for (const auto& side : sides) {
       for (trace::file::ReadWarning& warning : side->reader().Warnings()) pass.warnings.push_back(std::move(warning));
     }
+    for (std::size_t i = 0; i < 2 && !*stop; ++i)
+      WarnOfOtherLines(sides[i]->reader(), sides[1 - i]->reader(), pass.warnings);
     return pass;
+  }
+
+  // Equal steps may stand beside a new error message, which no rule takes.
+  static void WarnOfOtherLines(const StepReader& run, const StepReader& other, trace::file::ReadWarnings& warnings) {
+    constexpr std::size_t kKindsMax = 5;
+    std::size_t count = 0;
+    for (const observe::IgnoredLines& lines : run.ignored_lines()) {
+      if (lines.declared_count == lines.count ||
+          std::ranges::count(other.ignored_lines(), lines.kind, &observe::IgnoredLines::kind) > 0)
+        continue;
+      if (++count > kKindsMax) return;
+      warnings.emplace_back(trace::DoubtKind::kOtherIgnoredLines, trace::Place{.file = lines.file, .line = lines.line},
+                            "only this run has lines with " + lines.kind + ", and the mapping ignores them");
+    }
   }
 
   std::array<RunInput*, 2> inputs_;

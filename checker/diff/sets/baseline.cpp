@@ -4,12 +4,11 @@
 #include <charconv>
 #include <utility>
 
+#include "checker/diff/text_file.h"
 #include "checker/report/phrases.h"
-#include "trace/file/input.h"
 #include "trace/file/json_builder.h"
 #include "trace/file/json_read.h"
 #include "trace/file/run.h"
-#include "trace/file/sniff.h"
 
 namespace kelpie::diff {
 
@@ -145,23 +144,6 @@ class BaselineParser {
   std::size_t value_count_ = 0;
 };
 
-// At least `size_bytes` of the file as UTF-8, or all of it.
-Result<std::string> ReadStart(const std::string& path, std::size_t size_bytes) {
-  constexpr std::size_t kChunkBytes = 4'096;
-  trace::Result<trace::file::Input> input = trace::file::Input::Open(path, kChunkBytes);
-  if (!input.ok()) return Fail(input.error());
-  std::string text;
-  for (bool has_more = true, is_first = true; has_more && text.size() < size_bytes; is_first = false) {
-    const trace::Result<bool> read = input->Ensure(kChunkBytes);
-    if (!read.ok()) return Fail(read.error());
-    has_more = *read;
-    if (is_first) trace::file::SelectEncoding(*input);
-    text += input->data();
-    input->Consume(input->data().size());
-  }
-  return text;
-}
-
 }  // namespace
 
 std::string BaselineText(const RunSet& base) {
@@ -211,7 +193,7 @@ std::string BaselineText(const RunSet& base) {
 }
 
 Result<RunSet> ReadBaseline(const std::string& path) {
-  const Result<std::string> text = ReadStart(path, kBaselineBytesMax);
+  const Result<std::string> text = ReadTextStart(path, kBaselineBytesMax);
   if (!text) return tl::unexpected<Failure>(text.error());
   BaselineParser parser;
   std::size_t read_count = 0;
@@ -250,7 +232,7 @@ Result<RunSet> ReadBaseline(const std::string& path) {
 bool IsBaseline(const std::string& path) {
   constexpr std::size_t kStartBytes = 64;
   if (trace::file::IsReadOnce(path)) return false;
-  const Result<std::string> start = ReadStart(path, kStartBytes);
+  const Result<std::string> start = ReadTextStart(path, kStartBytes);
   return start && start->substr(0, kStartBytes).find("\"kelpie.baseline/") != std::string::npos;
 }
 

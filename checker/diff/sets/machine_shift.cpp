@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <set>
+#include <string>
 #include <utility>
 
 namespace kelpie::diff {
@@ -124,6 +126,11 @@ LatencyChange LatencyChange::Of(const Finding& latency, LatencySpan span) {
 bool IsExplainedByShift(const LatencyChange& changed, const std::vector<LatencyChange>& medians,
                         double change_min_percent) {
   if (changed.base_ns <= 0 || changed.span.last_action.empty()) return false;
+  // The latencies that end in one other action may all be waits for the changed step.
+  std::set<std::string> other_actions;
+  for (const LatencyChange& other : medians) other_actions.insert(other.span.last_action);
+  other_actions.erase(changed.span.last_action);
+  if (other_actions.size() < 2) return false;
   const double direction = changed.head_ns > changed.base_ns ? 1 : -1;
   const std::vector<Point> others = ListOthers(changed, medians, direction);
   const std::vector<Point> references(others.begin(), others.begin() + std::min(std::ssize(others), kReferencesMax));

@@ -9,8 +9,8 @@ namespace kelpie::diff {
 
 namespace {
 
-constexpr std::array<std::string_view, 7> kKindNames = {"action", "latency", "sequence", "guard",
-                                                        "value",  "number",  "relation"};
+constexpr std::array<std::string_view, 8> kKindNames = {"action", "latency", "sequence", "guard",
+                                                        "value",  "number",  "relation", "ignored"};
 
 std::int64_t ThreeDigits(std::int64_t value) {
   std::int64_t scale = 1;

@@ -26,6 +26,18 @@ namespace kelpie::diff {
   return kind == MeasureKind::kLatency || kind == MeasureKind::kNumber;
 }
 
+inline constexpr std::string_view kStepCountTitle = "steps in a run";
+inline constexpr std::string_view kArgumentsTitle = "arguments of ";                      // before an action
+inline constexpr std::string_view kPreviousTitle = ", compared with its previous value";  // after a field
+// After a latency of one step. It is a measure of its own, because short runs and older baselines lack it.
+inline constexpr std::string_view kTailTitle = " (tail)";
+
+// Whether the outcomes are the values of a field.
+[[nodiscard]] inline bool IsFieldValue(const MeasureKey& key) {
+  return key.kind == MeasureKind::kValue && !key.title.starts_with(kArgumentsTitle) &&
+         !key.title.ends_with(kPreviousTitle);
+}
+
 // Makes the example of a step when the first outcome asks for it.
 class LazyExample {
  public:
@@ -68,6 +80,7 @@ class Sample {
 
   void Add(std::int64_t value, LazyExample& step);
   [[nodiscard]] bool empty() const { return values_.empty(); }
+  [[nodiscard]] std::size_t size() const { return values_.size(); }
   // Requires: not empty.
   [[nodiscard]] std::int64_t Percentile(int percent) const;
   // Of the first few values, the one that is nearest to `value`.

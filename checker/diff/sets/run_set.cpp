@@ -23,6 +23,18 @@ struct ProfiledRun {
   trace::file::ReadWarnings warnings;
 };
 
+// Each run has the outcome for its steps, so that a run without ignored lines has the measure too.
+void AddIgnoredLines(const std::string& spec, const StepReader& reader, Profile& profile) {
+  std::map<std::string, Tally> tallies = {{"(none)", {reader.step_count(), nullptr}}};
+  for (const observe::IgnoredLines& lines : reader.ignored_lines()) {
+    Tally& tally = tallies[lines.kind];
+    tally.count += lines.count;
+    tally.example =
+        std::make_shared<const Example>(Example{PlaceText({.file = lines.file, .line = lines.line}), 0, ""});
+  }
+  profile.AddShares({spec, MeasureKind::kIgnored, "", "ignored lines"}, tallies);
+}
+
 Result<void> AddSpecProfile(RunInput& input, const std::string& spec_file, const DiffOptions& options,
                             ProfiledRun& run) {
   constexpr std::size_t kBatchSize = 64;
@@ -54,6 +66,7 @@ Result<void> AddSpecProfile(RunInput& input, const std::string& spec_file, const
   sequences.AddTo(spec, run.profile);
   if (reader.has_simulated_time()) run.profile.spans.clear();  // no machine shifts it
   values.AddTo(spec, run.profile);
+  if (reader.side() != nullptr && reader.side()->mapping) AddIgnoredLines(spec, reader, run.profile);
   if (guards && !guards->AddTo(spec, run.profile)) run.is_followed = false;
   run.specs.insert(spec);
   run.step_count += reader.step_count();

@@ -8,6 +8,7 @@ namespace kelpie::diff {
 namespace {
 
 constexpr std::size_t kActionsMax = 1'000;    // further ones are counted together
+constexpr std::size_t kTailValuesMin = 40;    // of a latency whose 95th percentile is measured
 constexpr std::size_t kNodeTimesMax = 1'000;  // a latency counts as spanning at most so many steps of a node
 
 void AddTimeBetween(std::optional<std::int64_t> from_ns, std::optional<std::int64_t> to_ns, LazyExample& example,
@@ -136,8 +137,8 @@ std::string SequenceMeasures::SubjectText(const Role& first, const Role& second)
 }
 
 void SequenceMeasures::AddTo(const std::string& spec, Profile& profile) const {
-  profile.AddLevel({spec, MeasureKind::kNumber, "", "steps in a run"}, "count", static_cast<std::int64_t>(step_count_),
-                   nullptr);
+  profile.AddLevel({spec, MeasureKind::kNumber, "", std::string(kStepCountTitle)}, "count",
+                   static_cast<std::int64_t>(step_count_), nullptr);
   profile.AddShares({spec, MeasureKind::kAction, "", "action"}, actions_);
   for (const Role& role : roles_) {
     profile.AddShares(
@@ -150,6 +151,10 @@ void SequenceMeasures::AddTo(const std::string& spec, Profile& profile) const {
     const std::string title = "time from " + first.action + " to " + second.action + SubjectText(first, second);
     AddPercentile({spec, MeasureKind::kLatency, second.action, title}, latency.times, 50, latency.SpanTo(second.action),
                   profile);
+    if (latency.times.size() >= kTailValuesMin && latency.step_counts.Percentile(95) == 1) {
+      AddPercentile({spec, MeasureKind::kLatency, second.action, title + std::string(kTailTitle)}, latency.times, 95,
+                    latency.SpanTo(second.action), profile);
+    }
   }
   for (const int percent : {50, 95}) {
     for (const auto& [action, sample] : durations_)

@@ -3,16 +3,20 @@
 #include <algorithm>
 #include <cmath>
 #include <numeric>
-#include <tuple>
 #include <utility>
 
 #include "checker/diff/number_text.h"
+#include "checker/diff/sets/acceptance.h"
 #include "checker/diff/sets/machine_shift.h"
 #include "checker/diff/sets/max_statistic.h"
+#include "checker/diff/sets/ranking.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::diff {
 
 namespace {
+
+constexpr double kTailFactorMin = 3;
 
 // One outcome of one measure in both sets. Pointers are null where a set does not have it.
 struct Feature {
@@ -76,8 +80,65 @@ Finding FindingOf(const Feature& feature, double correlation, double p_value) {
 
 bool IsLargeEnough(const Finding& finding, const SetOptions& options) {
   const double base = finding.sides[0].center;
-  return !IsLevel(finding.measure.kind) ||
-         std::abs(finding.sides[1].center - base) * 100 >= options.change_min_percent * std::abs(base);
+  const double head = finding.sides[1].center;
+  // How many heartbeats a run has depends on the machine.
+  if (finding.measure.kind == MeasureKind::kIgnored) return finding.change <= Finding::Change::kGained;
+  // So does a tail, within limits.
+  if (finding.measure.title.ends_with(kTailTitle) && head < kTailFactorMin * base && base < kTailFactorMin * head)
+    return false;
+  return !IsLevel(finding.measure.kind) || std::abs(head - base) * 100 >= options.change_min_percent * std::abs(base);
+}
+
+// Moves the findings for which `holds` to `others`.
+template <typename Predicate>
+void Separate(SetComparison& comparison, std::vector<Finding>& others, const Predicate& holds) {
+  for (Finding& finding : std::exchange(comparison.findings, {}))
+    (holds(finding) ? others : comparison.findings).push_back(std::move(finding));
+}
+
+// A finding stays if the head differs from the second batch too, and by more than the batches differ from each other.
+void SeparateNoise(const RunSet& noise, SetComparison& comparison) {
+  Separate(comparison, comparison.noisy, [&](const Finding& finding) {
+    const Measure* const measure = FindIn(&noise.measures, finding.measure);
+    if (measure == nullptr) return false;
+    const Finding::Side second = SideOf(finding.measure.kind, measure, FindIn(&measure->outcomes, finding.outcome));
+    const double base = finding.sides[0].center;
+    const double head = finding.sides[1].center;
+    const double beyond = head > base ? head - std::max(base, second.center) : std::min(base, second.center) - head;
+    return beyond <= std::abs(second.center - base);
+  });
+}
+
+bool HasLatency(const RunSet& set) {
+  return std::ranges::any_of(set.measures, [](const auto& one) { return one.first.kind == MeasureKind::kLatency; });
+}
+
+Result<void> CheckNamedLatencies(const RunSet& set, const std::string& side, const DiffOptions& options) {
+  for (const NamedLatency& latency : options.latencies) {
+    const auto is_it = [title = latency.Title()](const auto& measure) { return measure.first.title == title; };
+    if (std::ranges::any_of(set.measures, is_it)) continue;
+    return Fail("no-latency", "", "no " + side + " run has a " + latency.Title(),
+                "check the names; the events need true_ns, hybrid_ns or wall_ns, or a time in LogFields");
+  }
+  return {};
+}
+
+// A measure that one side lacks gives no finding, so it must not pass in silence.
+void WarnOfMissingMeasures(const RunSet& base, const RunSet& head, trace::Doubts& warnings) {
+  if (!HasLatency(base) && base.settings.find("--ignore time") == std::string::npos)
+    warnings.emplace_back(trace::DoubtKind::kNoTimes, "no latency was compared, because the base has no times");
+  if (HasLatency(base) && !HasLatency(head))
+    warnings.emplace_back(trace::DoubtKind::kMissingMeasure, "no latency was compared, because the head has no times");
+  for (const auto& [key, measure] : base.measures) {
+    const bool is_in_all_runs = std::ranges::count(measure.is_present, false) == 0;
+    if (key.kind != MeasureKind::kNumber || !is_in_all_runs || head.measures.contains(key)) continue;
+    // An action that is gone is a finding.
+    if (std::ranges::none_of(head.measures,
+                             [&, &action = key.action](const auto& one) { return one.first.action == action; }))
+      continue;
+    warnings.emplace_back(trace::DoubtKind::kMissingMeasure,
+                          key.title + " was not compared, because the head lacks it or it keeps growing there");
+  }
 }
 
 // The median latencies that most runs of both sides have, whether they changed or not.
@@ -98,13 +159,11 @@ std::vector<LatencyChange> MedianLatencies(const std::vector<Feature>& features)
 // Moves the findings that a shift of all latencies explains to `shifted`.
 void SeparateShift(const std::vector<Feature>& features, const RunSet& head, SetComparison& comparison) {
   const std::vector<LatencyChange> medians = MedianLatencies(features);
-  for (Finding& finding : std::exchange(comparison.findings, {})) {
-    const bool is_shifted = finding.measure.kind == MeasureKind::kLatency &&
-                            finding.change > Finding::Change::kGained &&
-                            IsExplainedByShift(LatencyChange::Of(finding, head.measures.at(finding.measure).span),
-                                               medians, comparison.options.change_min_percent);
-    (is_shifted ? comparison.shifted : comparison.findings).push_back(std::move(finding));
-  }
+  Separate(comparison, comparison.shifted, [&](const Finding& finding) {
+    return finding.measure.kind == MeasureKind::kLatency && finding.change > Finding::Change::kGained &&
+           IsExplainedByShift(LatencyChange::Of(finding, head.measures.at(finding.measure).span), medians,
+                              comparison.options.change_min_percent);
+  });
   if (comparison.shifted.empty()) return;
   const Finding& first = comparison.shifted.front();
   const std::size_t count = comparison.shifted.size();
@@ -113,13 +172,6 @@ void SeparateShift(const std::vector<Feature>& features, const RunSet& head, Set
       (first.change == Finding::Change::kHigher ? "slower" : "faster") + " machine, such as the " + first.outcome +
       " " + first.measure.title + " from " + DurationText(first.sides[0].center) + " to " +
       DurationText(first.sides[1].center) + "; --same-machine counts such changes as findings");
-}
-
-// All findings are significant, so those come first that say most directly what changed.
-auto RankOf(const Finding& finding) {
-  const bool is_all_or_nothing =
-      finding.change <= Finding::Change::kGained && finding.measure.kind < MeasureKind::kValue;
-  return std::tuple(!is_all_or_nothing, finding.measure.kind, -std::abs(finding.correlation));
 }
 
 std::string ListText(const std::set<std::string>& specs) {
@@ -203,9 +255,13 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
     if (p_value <= options.false_alarm_rate && IsLargeEnough(finding, options))
       comparison.findings.push_back(std::move(finding));
   }
-  std::stable_sort(comparison.findings.begin(), comparison.findings.end(),
-                   [](const Finding& a, const Finding& b) { return RankOf(a) < RankOf(b); });
+  RankFindings(comparison.findings);
   if (!options.is_same_machine) SeparateShift(features, head, comparison);
+  Separate(comparison, comparison.faster, [&](const Finding& finding) {
+    return !options.fails_faster && finding.measure.kind == MeasureKind::kLatency &&
+           finding.change == Finding::Change::kLower;
+  });
+  WarnOfMissingMeasures(base, head, comparison.warnings);
   if (base.unfollowed_count + head.unfollowed_count > 0) {
     comparison.notes.push_back("the guards of " + CountText(base.unfollowed_count, "base run") + " and " +
                                CountText(head.unfollowed_count, "head run") +
@@ -222,22 +278,37 @@ Result<RunSet> MeasureBase(const std::vector<std::string>& paths, std::size_t he
   });
   if (!base) return base;
   ForgetNoise(*base);
-  for (const NamedLatency& latency : options.latencies) {
-    const auto is_it = [title = latency.Title()](const auto& measure) { return measure.first.title == title; };
-    if (std::ranges::any_of(base->measures, is_it)) continue;
-    return Fail("no-latency", "", "no base run has a " + latency.Title(),
-                "check the names; the events need true_ns, hybrid_ns or wall_ns, or a time in LogFields");
-  }
-  return base;
+  return CheckNamedLatencies(*base, "base", options).and_then([&] { return std::move(base); });
 }
 
 Result<SetComparison> CompareWithBase(const RunSet& base, const std::vector<std::string>& paths,
                                       const DiffOptions& options) {
-  return ListRuns(paths).and_then([&](const std::vector<std::string>& runs) {
+  const auto accepted =
+      options.accepted_file.empty() ? std::vector<Acceptance>() : ReadAcceptances(options.accepted_file);
+  if (!accepted) return tl::unexpected<Failure>(accepted.error());
+  Result<SetComparison> comparison = ListRuns(paths).and_then([&](const std::vector<std::string>& runs) {
     return CheckRunCounts(base.run_count, runs.size(), options.sets.false_alarm_rate)
         .and_then([&] { return ReadRunSet(runs, options); })
-        .and_then([&](const RunSet& head) { return CompareSets(base, head, options.sets); });
+        .and_then([&](const RunSet& head) {
+          return CompareSets(base, head, options.sets).and_then([&](SetComparison&& found) {
+            // A head that lost the action has a finding, which says more than this error.
+            return (found.findings.empty() ? CheckNamedLatencies(head, "head", options) : Result<void>()).map([&] {
+              return std::move(found);
+            });
+          });
+        });
   });
+  if (!comparison) return comparison;
+  if (!options.noise.empty()) {
+    const Result<RunSet> noise = ListRuns(options.noise).and_then([&](const std::vector<std::string>& runs) {
+      return ReadRunSet(runs, options);
+    });
+    if (!noise) return tl::unexpected<Failure>(noise.error());
+    SeparateNoise(*noise, *comparison);
+    comparison->warnings.insert(comparison->warnings.end(), noise->warnings.begin(), noise->warnings.end());
+  }
+  SeparateAccepted(*accepted, *comparison);
+  return comparison;
 }
 
 }  // namespace kelpie::diff

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include <cmath>
 #include <tuple>
 #include <utility>
 
@@ -12,7 +13,8 @@ namespace {
 constexpr std::size_t kLeavesMax = 48;                 // of one step
 constexpr std::size_t kEntriesMax = 16;                // of a function that is taken apart
 constexpr std::size_t kRelationsMax = 4'096;           // of one run
-constexpr std::int64_t kTimeStampMin = 1'000'000'000;  // a larger integer is taken for a time stamp or an id
+constexpr std::int64_t kTimeStampMin = 1'000'000'000;  // a larger integer may be a time stamp or an id
+constexpr std::uint64_t kLargeValuesMin = 4;
 
 std::size_t Compared(std::int64_t a, std::int64_t b, bool is_ordered) {
   return a == b ? 1 : is_ordered && a > b ? 2 : 0;
@@ -121,7 +123,10 @@ void ValueMeasures::AddLeaf(std::uint32_t id, const eval::Value& value, std::uin
   leaves_.push_back(leaf);
   node.is_integer = node.is_integer || is_integer;
   const bool is_stamp = is_integer && (leaf.value >= kTimeStampMin || leaf.value <= -kTimeStampMin);
-  if (is_integer && !is_stamp) node.sample.Add(leaf.value, example);
+  if (is_integer) node.sample.Add(leaf.value, example);
+  node.large_count += is_stamp ? 1 : 0;
+  if (const std::optional<double> decimal = DecimalOf(value); decimal && std::abs(*decimal) < 1e15 && !node.is_id)
+    node.thousandths.Add(std::llround(*decimal * 1000), example);
   if (const auto previous = std::exchange(previous_[place], leaf.value))
     node.with_previous[Compared(leaf.value, *previous, is_integer)].Add(example);
   if (node.is_overflowed) return;
@@ -168,7 +173,7 @@ void ValueMeasures::AddNodeTo(const std::string& spec, const Node& node, Profile
   const auto key = [&](MeasureKind kind, std::string title) {
     return MeasureKey{spec, kind, node.action, std::move(title)};
   };
-  profile.AddShares(key(MeasureKind::kValue, "arguments of " + node.action),
+  profile.AddShares(key(MeasureKind::kValue, std::string(kArgumentsTitle) + node.action),
                     {{"new", node.repeats[0]}, {"as in an earlier step", node.repeats[1]}});
   std::map<std::string, Tally> values;
   for (const auto& [hash, value] : node.values) values.insert(value);
@@ -176,12 +181,16 @@ void ValueMeasures::AddNodeTo(const std::string& spec, const Node& node, Profile
   if (node.is_overflowed) profile.overflowed.insert(key(MeasureKind::kValue, name));
   const Comparisons& compared = node.with_previous;
   profile.AddShares(
-      key(MeasureKind::kValue, name + ", compared with its previous value"),
+      key(MeasureKind::kValue, name + std::string(kPreviousTitle)),
       {{node.is_integer ? "less" : "different", compared[0]}, {"the same", compared[1]}, {"greater", compared[2]}});
-  if (!node.sample.empty() && !node.sample.is_growing()) {
-    const std::int64_t median = node.sample.Percentile(50);
-    profile.AddLevel(key(MeasureKind::kNumber, name), "median", median, node.sample.ExampleNear(median));
-  }
+  const auto add_median = [&](const Sample& sample, const std::string& title) {
+    if (sample.empty() || sample.is_growing()) return;
+    const std::int64_t median = sample.Percentile(50);
+    profile.AddLevel(key(MeasureKind::kNumber, title), "median", median, sample.ExampleNear(median));
+  };
+  // A few time stamps would not show that they grow.
+  if (node.large_count == 0 || node.large_count >= kLargeValuesMin) add_median(node.sample, name);
+  add_median(node.thousandths, name + ", times 1000");
 }
 
 void ValueMeasures::AddTo(const std::string& spec, Profile& profile) const {

@@ -47,6 +47,8 @@ class ValueMeasures {
     bool is_overflowed = false;
     std::vector<std::pair<std::uint64_t, std::pair<std::string, Tally>>> values;
     Sample sample;
+    Sample thousandths;             // of decimal numbers
+    std::uint64_t large_count = 0;  // of the sample's values, those that could be time stamps
     Comparisons with_previous;
     std::array<Tally, 2> repeats;  // of an action: its arguments are new, or occurred before
   };

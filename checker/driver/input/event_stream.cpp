@@ -70,6 +70,7 @@ trace::file::LocatedEvent* EventStream::Read() {
   }
   if (*next != nullptr && (*next)->event.kind == trace::EventKind::kLost && !first_loss_)
     first_loss_ = trace::order::PlaceOf(**next);
+  if (end_ && *next != nullptr) end_->Note((*next)->event, (*next)->file, (*next)->line);
   return *next;
 }
 

@@ -15,6 +15,7 @@
 #include <string>
 
 #include "checker/observe/group_joiner.h"
+#include "checker/refine/run_end.h"
 #include "checker/refine/verdict.h"
 #include "trace/order/merged_trace.h"
 
@@ -47,6 +48,8 @@ class EventStream {
   // Only the end of a trace shows which event of a group is its last. With this, a stream that cannot rewind reads
   // ahead to its end at the first group; without it, that group is an error.
   void AllowReadingAhead() { may_read_ahead_ = true; }
+  // Call it before the first event, for end().
+  void TrackEnd() { end_.emplace(); }
 
   // The event that was returned last, as its file has it unless the caller changed it, and its place.
   [[nodiscard]] const trace::file::LocatedEvent& written() const { return *written_; }
@@ -58,6 +61,7 @@ class EventStream {
   [[nodiscard]] bool has_scattered_group() const { return groups_ && groups_->is_any_apart(); }
   // The first event so far that stands for lost ones.
   [[nodiscard]] const std::optional<trace::Place>& first_loss() const { return first_loss_; }
+  [[nodiscard]] const std::optional<refine::RunEnd>& end() const { return end_; }
   // The header, the files, the warnings and the order of the events so far. Requires: is_open().
   [[nodiscard]] const trace::order::MergedTrace& merged() const;
 
@@ -76,6 +80,7 @@ class EventStream {
   std::optional<StreamError> error_;
   std::optional<trace::Place> first_loss_;
   std::optional<observe::GroupJoiner> groups_;  // from the first group on
+  std::optional<refine::RunEnd> end_;
   trace::Event joined_;
   bool may_read_ahead_ = false;
   std::deque<trace::file::LocatedEvent> ahead_;  // if it is not empty, its front is written()

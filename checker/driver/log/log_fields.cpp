@@ -328,6 +328,8 @@ class LogFields final : public trace::file::Envelope {
     return {};
   }
 
+  bool reads_all_times = false;  // also where they order nothing
+
  private:
   // Fills in `line` from what the keys make of `seen`.
   void ReadKeys(const trace::Event& seen, trace::file::LocatedEvent& line) {
@@ -412,7 +414,7 @@ class LogFields final : public trace::file::Envelope {
     if (has_concurrent_lines_) {
       if (const auto clock = Get("vclock", true)) ReadClock(*clock, line);
       event.hybrid_ns = line.time = GetTime("time", !clock_error_.empty() || has_intervals_);
-    } else if (has_time && !problem_ && (checks_time() || line.line <= kPreviewedLines)) {
+    } else if (has_time && !problem_ && (checks_time() || reads_all_times || line.line <= kPreviewedLines)) {
       // In the order of the file a time only shows whether the log runs backwards, so it need not be readable.
       line.time = GetTime("time", false);
       problem_.reset();
@@ -458,8 +460,9 @@ class LogFields final : public trace::file::Envelope {
     using trace::EventKind;
     if (const auto kind = Get("kind", true)) {
       event.kind = trace::ParseEventKind(LogTextOf(*kind)).value_or(EventKind::kMark);
+      if (event.kind == EventKind::kEnd) return;
       if (event.kind != EventKind::kStep && event.kind != EventKind::kCall && event.kind != EventKind::kReturn)
-        return Refuse("kind", *kind, R"("step", "call" or "return")");
+        return Refuse("kind", *kind, R"("step", "call", "return" or "end")");
     }
     if (event.kind == EventKind::kStep) {
       if (const auto group = Get("group", false)) event.group = LogTextOf(*group);
@@ -536,6 +539,7 @@ trace::Status BindLogFields(const std::shared_ptr<const program::Program>& modul
                         .hint = "it reads the line from `event`"};
   }
   const auto fields = std::make_shared<LogFields>(module, module->Body(definition), options);
+  fields->reads_all_times = reading.lanes.reader.keeps_stamps;
   std::error_code ignored;
   trace::Status status = fields->Start(sources, order, std::filesystem::is_directory(path, ignored));
   if (!status.ok()) return status;

@@ -565,6 +565,7 @@ bool SuccessorGenerator::ActApplication(NodeId id, const Node& node, Value* f, C
   // Of a recursive operator the outermost application names the step.
   const bool recurs = node.op == Opcode::kCall && in_.now().action != kNoNode &&
                       in_.code().calls[in_.node(in_.now().action).b].effective == call.effective;
+  if (call.is_helper) role.is_named = false;
   const bool names_step = role.is_named && !recurs;
   const ScopedValue action(in_.now().action, names_step ? id : in_.now().action);
   const ScopedValue action_frame(in_.now().action_frame, names_step ? f : in_.now().action_frame);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/observe/operation_join.h"
 #include "checker/refine/coverage/alteration.h"
 
 namespace kelpie::refine {
@@ -26,36 +27,6 @@ std::vector<Claim> ClaimsFor(const Event& event, const std::string& spec) {
     if (one.spec.empty() || one.spec == spec) claims.push_back(one);
   }
   return claims;
-}
-
-// What the return says on top of what the call said.
-std::optional<BadInput> AddResult(const Claim& result, const std::string& operation, Claim& claim) {
-  const auto refuse = [&](const std::string& message, std::string found, std::string expected) {
-    return BadInput{"operation-contradiction", "call and return of the operation " + operation + " " + message,
-                    std::move(found), std::move(expected),
-                    "say a thing once: arguments at the call, results at the return"};
-  };
-  if (!result.action.empty() && !claim.action.empty() && result.action != claim.action)
-    return refuse("name different actions", result.action, claim.action);
-  if (claim.action.empty()) claim.action = result.action;
-  if (!result.args.positional.empty() && !claim.args.positional.empty())
-    return refuse("both give arguments by position", "two lists", "names for those of one of them");
-  if (!result.args.positional.empty()) claim.args.positional = result.args.positional;
-  for (const auto& [name, value] : result.args.named) {
-    const auto known = std::find_if(claim.args.named.begin(), claim.args.named.end(),
-                                    [&argument = name](const auto& one) { return one.first == argument; });
-    if (known == claim.args.named.end()) {
-      claim.args.named.emplace_back(name, value);
-    } else if (known->second.kind() == trace::ValueKind::kUnknown) {
-      known->second = value;
-    } else if (!(known->second == value)) {
-      return refuse("give the argument " + name + " different values", "", "");
-    }
-  }
-  claim.reads.insert(claim.reads.end(), result.reads.begin(), result.reads.end());
-  claim.updates.insert(claim.updates.end(), result.updates.begin(), result.updates.end());
-  claim.frame_closed.insert(result.frame_closed.begin(), result.frame_closed.end());
-  return std::nullopt;
 }
 
 }  // namespace
@@ -198,7 +169,7 @@ ItemReader::Failure ItemReader::AddEffect(Operation operation, const Event* resu
   if (effect.claims.empty()) {
     effect.claims = ClaimsFor(*result, claimed_spec());
   } else if (more != nullptr) {
-    if (auto bad = AddResult(*more, effect.operation, effect.claims.front())) return bad;
+    if (auto bad = observe::AddResult(*more, effect.operation, effect.claims.front())) return bad;
   }
   NewItem item;
   item.where = where;

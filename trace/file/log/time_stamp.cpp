@@ -390,4 +390,13 @@ void StampFinder::RememberMinute(std::string_view text, TimeStamp stamp) {
   for (std::size_t at = kPoint + 1; at < end; ++at) minute_.unit_ns /= 10;
 }
 
+std::optional<std::int64_t> StampScale::Read(const Event& event, std::string_view text) {
+  const std::optional<TimeStamp> stamp = stamps_.Find(event, text);
+  if (!stamp || !stamp->has_unit() || (last_ && last_->clock != stamp->clock)) return std::nullopt;
+  std::int64_t time_ns = stamp->value;
+  if (last_ && __builtin_add_overflow(last_ns_, TimeBetween(last_->value, *stamp), &time_ns)) return std::nullopt;
+  last_ = stamp;
+  return last_ns_ = time_ns;
+}
+
 }  // namespace kelpie::trace::file

@@ -86,4 +86,18 @@ class StampFinder {
   std::optional<bool> is_number_time_;   // such numbers are times all the same
 };
 
+// The stamps of a log on one scale that does not begin again at midnight.
+class StampScale {
+ public:
+  explicit StampScale(const ReaderOptions& options) : stamps_(options) {}
+
+  // Nothing if the line has no stamp with a unit, or one of another clock than the first.
+  [[nodiscard]] std::optional<std::int64_t> Read(const Event& event, std::string_view text);
+
+ private:
+  StampFinder stamps_;
+  std::optional<TimeStamp> last_;
+  std::int64_t last_ns_ = 0;
+};
+
 }  // namespace kelpie::trace::file

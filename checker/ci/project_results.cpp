@@ -1,0 +1,154 @@
+#include "checker/ci/project_results.h"
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+#include <fstream>
+#include <set>
+#include <system_error>
+
+#include "checker/ci/input_file.h"
+#include "tla/source/text.h"
+#include "trace/value/digest.h"
+
+namespace kelpie::ci {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+void AddContent(const fs::path& file, trace::Digest& digest) {
+  std::ifstream stream(file, std::ios::binary);
+  std::array<char, 1U << 16U> buffer{};
+  while (stream.read(buffer.data(), buffer.size()) || stream.gcount() > 0)
+    digest.Add({buffer.data(), static_cast<std::size_t>(stream.gcount())});
+}
+
+std::string DigestOfPath(const fs::path& path) {
+  std::error_code error;
+  trace::Digest digest;
+  if (fs::is_regular_file(path, error)) {
+    AddContent(path, digest);
+    return digest.Text();
+  }
+  if (!fs::is_directory(path, error)) return "";
+  std::set<fs::path> files;
+  for (fs::recursive_directory_iterator entry(path, error); !error && entry != fs::end(entry); entry.increment(error)) {
+    if (std::error_code ignored; entry->is_regular_file(ignored)) files.insert(entry->path());
+  }
+  for (const fs::path& file : files) {
+    digest.Add(file.lexically_relative(path).string() + '\0');
+    AddContent(file, digest);
+  }
+  return digest.Text();
+}
+
+class ResultVerifier {
+ public:
+  ResultVerifier(const Project& project, const std::vector<ResultOrigin>& origins, bool is_partial)
+      : project_(project), origins_(origins), is_partial_(is_partial), digests_(project.file) {}
+
+  [[nodiscard]] Expected<std::size_t> Run() {
+    Expected<void> status;
+    const auto verify_all = [&](const std::string& verb, const auto& entries) {
+      for (const ProjectCheck& entry : entries) status = status.and_then([&] { return VerifyEntry(verb, entry); });
+    };
+    verify_all("check", project_.checks);
+    verify_all("diff", project_.diffs);
+    if (HasResult("drive")) verify_all("drive", project_.drives);
+    if (!status) return tl::make_unexpected(status.error());
+    if (project_.bench_line > 0 && !is_partial_ && !HasResult("bench"))
+      return Missing(project_.bench_line, "the benchmarks have no result", "bench");
+    for (const ResultOrigin& origin : origins_) {
+      if (origin.inputs && !verified_.contains(&origin))
+        return Outdated(origin, project_.file + " has no " + origin.verb + " of that name");
+    }
+    return absent_.size();
+  }
+
+ private:
+  [[nodiscard]] bool HasResult(const std::string& verb) const {
+    return std::ranges::find(origins_, verb, &ResultOrigin::verb) != origins_.end();
+  }
+
+  [[nodiscard]] tl::unexpected<std::string> Missing(std::uint64_t line, const std::string& message,
+                                                    const std::string& verb) const {
+    return InputError(FileAndLine(project_.file, line), message,
+                      "add the JSON result of `kelpie " + verb + "`, or report a part of the project with --partial");
+  }
+
+  [[nodiscard]] static tl::unexpected<std::string> Outdated(const ResultOrigin& origin, const std::string& reason) {
+    return InputError(
+        origin.file,
+        "the result of the " + origin.verb + " " + tla::Quoted(origin.name) + " is of other inputs: " + reason,
+        "run `kelpie " + origin.verb + "` again");
+  }
+
+  [[nodiscard]] Expected<void> VerifyEntry(const std::string& verb, const ProjectCheck& entry) {
+    const ResultOrigin* last = nullptr;
+    std::set<std::string> names;
+    for (const ResultOrigin& origin : origins_) {
+      if (origin.verb != verb || origin.name != entry.name) continue;
+      if (last == nullptr || origin.inputs) last = &origin;
+      if (!origin.inputs) continue;
+      verified_.insert(&origin);
+      if (origin.inputs->entry != entry.digest)
+        return Outdated(origin, "its keys in " + project_.file + " have changed");
+      for (const auto& [name, digest] : origin.inputs->files) {
+        names.insert(name);
+        const std::string& present = digests_.DigestOf(name);
+        if (present.empty()) absent_.insert(name);
+        if (!present.empty() && present != digest) return Outdated(origin, name + " has changed");
+      }
+    }
+    if (last == nullptr && !is_partial_)
+      return Missing(entry.line, "the " + verb + " " + tla::Quoted(entry.name) + " has no result", verb);
+    if (last == nullptr || !last->inputs) return {};
+    // The job that writes the report need not have the traces.
+    for (const std::string& trace : ExpandTraces(project_, entry).value_or(std::vector<std::string>())) {
+      const std::string name = digests_.NameOf(trace);
+      if (!names.contains(name) && !digests_.DigestOf(name).empty()) return Outdated(*last, "it lacks " + name);
+    }
+    return {};
+  }
+
+  const Project& project_;
+  const std::vector<ResultOrigin>& origins_;
+  bool is_partial_;
+  InputDigests digests_;
+  std::set<const ResultOrigin*> verified_;
+  std::set<std::string> absent_;
+};
+
+}  // namespace
+
+InputDigests::InputDigests(const std::string& project_file) {
+  std::error_code ignored;
+  folder_ = fs::absolute(project_file, ignored).lexically_normal().parent_path();
+}
+
+std::string InputDigests::NameOf(const std::string& path) const {
+  std::error_code ignored;
+  return fs::absolute(path, ignored).lexically_normal().lexically_relative(folder_);
+}
+
+const std::string& InputDigests::DigestOf(const std::string& name) {
+  const auto [known, is_new] = digests_.try_emplace(name);
+  if (is_new) known->second = DigestOfPath(fs::path(folder_) / name);
+  return known->second;
+}
+
+report::ProjectInputs InputDigests::Describe(const std::string& entry_digest, const std::vector<std::string>& paths) {
+  report::ProjectInputs inputs{.entry = entry_digest};
+  for (const std::string& path : paths) {
+    const std::string name = path.empty() ? "" : NameOf(path);
+    if (!name.empty() && !DigestOf(name).empty()) inputs.files[name] = DigestOf(name);
+  }
+  return inputs;
+}
+
+Expected<std::size_t> VerifyResults(const Project& project, const std::vector<ResultOrigin>& origins, bool is_partial) {
+  return ResultVerifier(project, origins, is_partial).Run();
+}
+
+}  // namespace kelpie::ci

@@ -1,0 +1,49 @@
+// Reads the JSON results of `check`, `drive`, `diff` and `bench`, and joins them into one result.
+//
+//   const auto files = FindResultFiles({"results"});
+//   const auto merged = MergeResults(*files, {});
+//   const auto model = ReadModel(merged->json, root);
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checker/ci/expected.h"
+#include "checker/report/required_coverage.h"
+
+namespace kelpie::ci {
+
+// What one result is of.
+struct ResultOrigin {
+  std::string file;
+  std::string verb;
+  std::string name;                             // in the project file, or empty
+  std::optional<report::ProjectInputs> inputs;  // absent: the result does not record them
+};
+
+struct MergedResults {
+  std::string json;  // ReadModel accepts it
+  std::vector<ResultOrigin> origins;
+};
+
+struct MergeRequest {
+  bool requires_coverage = false;  // of all checks, and not only of those whose shards had that option
+  std::vector<report::TraceCoverage> base_coverage = {};
+};
+
+// Replaces each folder by the files *.json in and below it. A folder without any is an error.
+[[nodiscard]] Expected<std::vector<std::string>> FindResultFiles(const std::vector<std::string>& paths);
+
+// Takes all shards of one call of `check`, whole results of different entries of a project, and comparisons. A whole
+// check without a name excludes every other check. Requires: `files` is not empty.
+[[nodiscard]] Expected<MergedResults> MergeResults(const std::vector<std::string>& files, const MergeRequest& request);
+
+inline constexpr const char* kOtherBaseError =
+    "--base-coverage: the result is of none of these checks and specifications; give that of the same call on the base "
+    "revision";
+
+// What the traces of a result of `check` covered, for --base-coverage.
+[[nodiscard]] Expected<std::vector<report::TraceCoverage>> ReadTraceCoverage(const std::string& file);
+
+}  // namespace kelpie::ci

@@ -1,0 +1,61 @@
+#include "checker/cli/diff_project.h"
+
+#include <sstream>
+#include <utility>
+
+#include "checker/ci/input_file.h"
+#include "checker/ci/project_results.h"
+
+namespace kelpie::cli {
+
+namespace {
+
+ci::Expected<DiffJob> MakeDiffJob(const ci::Project& project, const ci::ProjectDiff& diff,
+                                  const DiffArguments& command_line, std::vector<std::string> words) {
+  std::vector<std::string> inputs;
+  for (const ci::Setting& setting : diff.settings) {
+    if (command_line.IsGiven(setting.option)) continue;
+    words.insert(words.end(), setting.arguments.begin(), setting.arguments.end());
+    if (setting.option != "--library") inputs.insert(inputs.end(), setting.paths.begin(), setting.paths.end());
+  }
+  for (const auto& [option, patterns] :
+       {std::pair("--base=", &diff.base), {"--head=", &diff.traces}, {"--noise=", &diff.noise}}) {
+    ci::ProjectCheck side = diff;
+    side.traces = *patterns;
+    const auto runs = ci::ExpandTraces(project, side);
+    if (!runs) return tl::make_unexpected(runs.error());
+    for (const std::string& run : *runs) words.push_back(option + inputs.emplace_back(run));
+  }
+  std::vector<const char*> argv = {"diff"};
+  for (const std::string& word : words) argv.push_back(word.c_str());
+  DiffJob job{diff.name, std::make_unique<DiffArguments>(),
+              ci::InputDigests(project.file).Describe(diff.digest, inputs)};
+  job.arguments->is_of_project = true;
+  job.arguments->plan->AddInput(project.file);
+  std::ostringstream problem;
+  if (!job.arguments->Parse(static_cast<int>(argv.size()), argv.data(), problem, problem)) return job;
+  const std::string text = problem.str();
+  return ci::InputError(ci::FileAndLine(project.file, diff.line), text.substr(0, text.find('\n')));
+}
+
+}  // namespace
+
+ci::Expected<std::vector<DiffJob>> MakeDiffJobs(const DiffArguments& command_line,
+                                                const std::vector<std::string>& words) {
+  const auto project =
+      ci::ReadProject(command_line.project_file, ci::ProjectUse::kDiffs).and_then([&](ci::Project all) {
+        return ci::SelectChecks(std::move(all), command_line.only);
+      });
+  if (!project) return tl::make_unexpected(project.error());
+  if (project->diffs.size() > 1 && !command_line.html.empty())
+    return ci::InputError("--html", "a page shows one diff", "select it with --only, or use `kelpie report --html`");
+  std::vector<DiffJob> jobs;
+  for (const ci::ProjectDiff& diff : project->diffs) {
+    auto job = MakeDiffJob(*project, diff, command_line, words);
+    if (!job) return tl::make_unexpected(job.error());
+    jobs.push_back(std::move(*job));
+  }
+  return jobs;
+}
+
+}  // namespace kelpie::cli

@@ -1,0 +1,66 @@
+#include "checker/diff/sets/acceptance.h"
+
+#include <algorithm>
+#include <array>
+#include <sstream>
+#include <string_view>
+
+#include "checker/diff/sets/finding_text.h"
+#include "checker/diff/text_file.h"
+#include "checker/report/phrases.h"
+#include "trace/value/doubt_kind.h"
+#include "trace/value/printable.h"
+
+namespace kelpie::diff {
+
+namespace {
+
+std::string WithSingleBlanks(const std::string& line) {
+  std::istringstream words(line);
+  std::string text;
+  for (std::string word; words >> word;) text.append(text.empty() ? "" : " ").append(word);
+  return text;
+}
+
+}  // namespace
+
+Result<std::vector<Acceptance>> ReadAcceptances(const std::string& path) {
+  constexpr std::size_t kSizeBytesMax = 1U << 20U;
+  constexpr std::array<std::string_view, 8> kWords = {"lost",   "gained", "higher", "lower",
+                                                      "slower", "faster", "more",   "fewer"};
+  const Result<std::string> text = ReadTextStart(path, kSizeBytesMax + 1);
+  if (!text) return tl::unexpected<Failure>(text.error());
+  if (text->size() > kSizeBytesMax) return Fail("bad-acceptance", path, "the file is larger than 1 MiB", "");
+  std::vector<Acceptance> acceptances;
+  std::istringstream lines(*text);
+  std::uint64_t number = 0;
+  for (std::string line; std::getline(lines, line);) {
+    ++number;
+    line = WithSingleBlanks(line);
+    if (line.empty() || line.starts_with('#')) continue;
+    if (std::ranges::count(kWords, line.substr(0, line.find(' '))) == 0) {
+      return Fail("bad-acceptance", path + ":" + std::to_string(number),
+                  "this line names no finding: " + report::Shorten(line, 60),
+                  "copy the first line of a finding, such as `gained action Retry`, or begin a comment with #");
+    }
+    acceptances.push_back({line, {.file = path, .line = number}});
+  }
+  return acceptances;
+}
+
+void SeparateAccepted(const std::vector<Acceptance>& acceptances, SetComparison& comparison) {
+  const auto text_of = [&](const Finding& finding) {
+    return WithSingleBlanks(ChangeWord(finding) + (" " + trace::PrintableLine(FindingTitle(finding, comparison))));
+  };
+  for (Finding& finding : std::exchange(comparison.findings, {})) {
+    const bool is_accepted = std::ranges::count(acceptances, text_of(finding), &Acceptance::text) > 0;
+    (is_accepted ? comparison.accepted : comparison.findings).push_back(std::move(finding));
+  }
+  for (const Acceptance& one : acceptances) {
+    if (std::ranges::count(comparison.accepted, one.text, text_of) == 0)
+      comparison.warnings.emplace_back(trace::DoubtKind::kUnusedAcceptance, one.place,
+                                       "no finding is `" + one.text + "`");
+  }
+}
+
+}  // namespace kelpie::diff

@@ -1,0 +1,30 @@
+#include "checker/diff/sets/finding_text.h"
+
+#include "checker/diff/sets/profile.h"
+
+namespace kelpie::diff {
+
+const char* ChangeWord(const Finding& finding) {
+  const bool is_higher = finding.change == Finding::Change::kHigher;
+  if (finding.change <= Finding::Change::kGained) return finding.change == Finding::Change::kLost ? "lost" : "gained";
+  if (finding.measure.kind == MeasureKind::kNumber) return is_higher ? "higher" : "lower";
+  if (finding.measure.kind == MeasureKind::kLatency) return is_higher ? "slower" : "faster";
+  return is_higher ? "more" : "fewer";
+}
+
+std::string FindingTitle(const Finding& finding, const SetComparison& comparison) {
+  const MeasureKey& measure = finding.measure;
+  std::string title = measure.title;
+  if (title.ends_with(kTailTitle)) title.resize(title.size() - kTailTitle.size());
+  if (measure.kind == MeasureKind::kAction) {
+    title += " " + finding.outcome;
+  } else if (IsLevel(measure.kind)) {
+    if (finding.outcome != "count")
+      title = finding.outcome + (measure.kind == MeasureKind::kNumber ? " of " : " ") + title;
+  } else {
+    title += ": " + finding.outcome;
+  }
+  return comparison.specs.size() > 1 ? title + " (" + measure.spec + ")" : title;
+}
+
+}  // namespace kelpie::diff

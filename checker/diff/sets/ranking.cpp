@@ -1,0 +1,53 @@
+#include "checker/diff/sets/ranking.h"
+
+#include <algorithm>
+#include <cmath>
+#include <cstdint>
+#include <tuple>
+
+#include "checker/diff/sets/profile.h"
+
+namespace kelpie::diff {
+
+namespace {
+
+enum class Tier : std::uint8_t {
+  kNewKind,       // of step or of ignored line
+  kNewValue,      // of a field
+  kEndsEarly,     // or an action is gone
+  kAllOrNothing,  // any other order, guard or value that only one side has
+  kUnevenValue,   // the share of a value has halved or doubled
+  kShift,
+};
+
+double FactorOf(const Finding& finding) {
+  const double base = std::abs(finding.sides[0].center);
+  const double head = std::abs(finding.sides[1].center);
+  return std::max(base, head) / std::max(std::min(base, head), 1e-9);
+}
+
+Tier TierOf(const Finding& finding) {
+  const MeasureKey& key = finding.measure;
+  const bool is_gained = finding.change == Finding::Change::kGained;
+  const bool is_lost = finding.change == Finding::Change::kLost;
+  if (is_gained && (key.kind == MeasureKind::kAction || key.kind == MeasureKind::kIgnored)) return Tier::kNewKind;
+  if (is_gained && IsFieldValue(key)) return Tier::kNewValue;
+  if (is_lost && key.kind == MeasureKind::kAction) return Tier::kEndsEarly;
+  if (key.title == kStepCountTitle && finding.change == Finding::Change::kLower) return Tier::kEndsEarly;
+  if ((is_gained || is_lost) && (key.kind < MeasureKind::kValue || IsFieldValue(key))) return Tier::kAllOrNothing;
+  return IsFieldValue(key) && FactorOf(finding) >= 2 ? Tier::kUnevenValue : Tier::kShift;
+}
+
+}  // namespace
+
+void RankFindings(std::vector<Finding>& findings) {
+  // Among findings that are about equally certain, the greatest change is nearest to the cause.
+  const auto rank = [](const Finding& finding) {
+    const bool is_latency = finding.measure.kind == MeasureKind::kLatency;
+    return std::tuple(TierOf(finding), finding.measure.kind, -std::round(std::abs(finding.correlation) * 10),
+                      is_latency ? -FactorOf(finding) : 0, -std::abs(finding.correlation));
+  };
+  std::ranges::stable_sort(findings, {}, rank);
+}
+
+}  // namespace kelpie::diff

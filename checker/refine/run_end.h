@@ -1,0 +1,38 @@
+// Whether a run has ended: the last event of every node is an `end` event.
+//
+//   end.Note(event, where);                               // each event
+//   if (const auto open = end.FindOpenNode()) ...
+//
+// In a log, an `end` line without a node ends all nodes, and other lines without a node count only if no line has one.
+// Memory: one entry for each node.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "trace/value/event.h"
+
+namespace kelpie::refine {
+
+class RunEnd {
+ public:
+  struct OpenNode {
+    std::string name;
+    std::string file;  // of its last event
+    std::uint64_t line = 0;
+  };
+
+  void Note(const trace::Event& event, const std::string& file, std::uint64_t line);
+  // Nothing if the run has ended. A run without events has not.
+  [[nodiscard]] std::optional<OpenNode> FindOpenNode() const;
+
+ private:
+  std::map<std::string, OpenNode> open_;
+  std::optional<OpenNode> last_common_end_;
+  bool has_event_ = false;
+  bool has_named_log_node_ = false;
+};
+
+}  // namespace kelpie::refine

@@ -1,0 +1,286 @@
+"""The gates for runs and regressions, and a law for each: no presentation of a crash or of a regression passes."""
+
+import gzip
+import json
+import os
+import random
+import unittest
+from datetime import datetime, timedelta
+
+from evidence_fixture import LOCK, LOCK_RULES, EvidenceTest, json_lines, mapping, run_verb
+
+ENDING = '[kind |-> IF event.op = "exit" THEN "end" ELSE "step"]'
+WITH_NODES = 'IF event.op = "exit" THEN [kind |-> "end"] ELSE [node |-> event.who]'
+RELEASED = {"Lock.tla": LOCK["Lock.tla"].replace("====", 'EndsFree == <>[](holder = "nobody")\n===='),
+            "Lock.cfg": LOCK["Lock.cfg"] + "PROPERTY EndsFree\n"}
+FORMS = ("json", "pairs", "text", "csv", "gzip", "epoch")
+SEEDS = range(int(os.environ.get("KELPIE_LAW_SEED", 0)),
+              int(os.environ.get("KELPIE_LAW_SEED", 0)) + int(os.environ.get("KELPIE_LAW_SEEDS", 24)))
+PROJECT = """[defaults]
+map = "M.tla"
+[[check]]
+name = "front"
+traces = "front*.log"
+[[check]]
+name = "back"
+traces = "back.log"
+[report]
+markdown = "summary.md"
+"""
+
+
+def lines(*steps):
+    return "".join(f"op={op} who={who}\n" for op, who in map(str.split, steps))
+
+
+def present(records, form):
+    """The bytes of a log with these (milliseconds, op, who). It may pass midnight."""
+    rows = [(datetime(2030, 1, 1, 23, 59, 59, 900000) + timedelta(milliseconds=ms), op, who) for ms, op, who in records]
+    if form in ("json", "gzip"):
+        text = json_lines({"time": at.isoformat(timespec="microseconds") + "Z", "op": op, "who": who}
+                          for at, op, who in rows)
+        return gzip.compress(text.encode()) if form == "gzip" else text.encode()
+    row = {"pairs": "ts={0:%Y-%m-%dT%H:%M:%S.%f}Z op={1} who={2}\r\n", "text": "{0:%H:%M:%S.%f} INFO op={1} who={2}\n",
+           "csv": "{0:%Y-%m-%d %H:%M:%S.%f},{1},{2}\n", "epoch": '{{"ts": {3:.6f}, "op": "{1}", "who": "{2}"}}\n'}[form]
+    return ("timestamp,op,who\n" * (form == "csv") + "".join(row.format(*one, one[0].timestamp()) for one in rows)).encode()
+
+
+def lock_run(numbers, change=""):
+    records, ms = [], 0.0
+    for _ in range(numbers.randint(20, 25) // (2 if change == "short" else 1)):
+        who = numbers.choice(("ann", "cy") if change == "value" else ("ann", "bob"))
+        for op, gap in (("acquire", 5), ("release", {"slow": 10, "fast": 2}.get(change, 5))):
+            ms += gap * numbers.uniform(0.9, 1.1)
+            records.append((ms, op, who))
+        if change == "line":
+            records.append((ms, "exception", who))
+    return records
+
+
+class GateTest(EvidenceTest):
+    def batch(self, name, change="", form="pairs", seed=0):
+        suffix = {"csv": "csv", "gzip": "log.gz"}.get(form, "log")
+        files = {f"{name}/{i}.{suffix}": present(lock_run(random.Random(f"{name}{seed} {i}"), change), form)
+                 for i in range(12)}
+        self.write(files)
+        return list(files)
+
+    def diff(self, exit_code, base, head, *options):
+        return self.run_verb(exit_code, "diff", "--map", "M.tla", "--base", *base, "--head", *head, *options)
+
+
+class RunsTest(GateTest):
+    def test_an_end_decides_liveness(self):
+        for fields in (ENDING, WITH_NODES):
+            self.write(RELEASED, mapping(log_fields=fields), {
+                "good.log": lines("acquire ann", "release ann", "exit main"), "held.log": lines("acquire ann", "exit main"),
+                "again.log": lines("acquire ann", "release ann", "exit main", "acquire bob")})
+            self.check(0, "good.log", "--map", "M.tla", "--require-end", "--strict")
+            self.assertIn("EndsFree", self.check(1, "held.log", "--map", "M.tla"))
+            self.check(0, "again.log", "--map", "M.tla")
+            self.assertIn("again.log:4) is no end", self.check(2, "again.log", "--map", "M.tla", "--require-end"))
+
+    def test_the_end_of_one_process_is_not_that_of_another(self):
+        self.write(LOCK, mapping(log_fields=ENDING.replace("[", "[node |-> event.who, ")),
+                   {"t.log": lines(*["acquire ann", "release ann"] * 6000, "acquire bob", "release bob", "exit bob")})
+        self.assertIn("the last event of ann (t.log:12000)", self.check(2, "t.log", "--map", "M.tla", "--require-end"))
+
+    def test_law_no_presentation_of_a_crashed_run_passes(self):
+        for seed in SEEDS:
+            numbers = random.Random(seed)
+            form = FORMS[seed % len(FORMS)]
+            run = lock_run(numbers)
+            run.append((run[-1][0], "exit", "main"))
+            name = "t.csv" if form == "csv" else "t.log"
+            self.write(RELEASED, mapping(log_fields=numbers.choice((ENDING, WITH_NODES))))
+            for records, exit_code in ((run, 0), (run[:numbers.randrange(3, len(run))], 2)):
+                with self.subTest(replay=f"KELPIE_LAW_SEED={seed} KELPIE_LAW_SEEDS=1"):
+                    self.write({name: present(records, form)})
+                    self.check(exit_code, name, "--map", "M.tla", "--require-end", "--strict")
+
+    def test_callers_of_a_shared_helper_are_the_actions(self):
+        self.write({"T.tla": """---- MODULE T ----
+VARIABLE s
+Init == s = 0
+Move(a, b) == s = a /\\ s' = b
+Start == Move(0, 1)
+Stop == Move(1, 0) \\/ Move(2, 0)
+Fail == s # 0 /\\ Move(1, 2)
+Reset == s' = 0
+Admin == Reset
+Next == Start \\/ Stop \\/ Fail \\/ Admin
+====
+""", "t.jsonl": json_lines([{"action": "Start"}, {"updates": {"s": 2}}, {"action": "Move", "args": [2, 0]}])})
+        self.assertEqual(self.check_json(0, "t.jsonl", "--spec", "T.tla")["coverage"],
+                         {"Start": 1, "Stop": 1, "Fail": 1, "Reset": 0})
+
+    def test_rules_count_over_all_traces(self):
+        self.write(LOCK, mapping(), {"a.log": lines("acquire ann", "release ann"), "b.log": lines("acquire bob")})
+        options = ("a.log", "b.log", "--map", "M.tla", "--strict", "--require-coverage")
+        self.check(0, *options)
+        self.write(mapping(LOCK_RULES + '  \\/ event.op = "drop" /\\ Release(event.who)\n'))
+        self.assertRegex(self.check(2, *options), "coverage of 2 traces: .*rule M.tla:8")
+        for shard in "12":
+            self.check(0, *options, "--shard", shard + "/2", "--save-json", shard + ".json")
+        self.assertIn("rule M.tla:8", self.run_verb(2, "report", "1.json", "2.json"))
+
+    def test_coverage_is_compared_with_the_base(self):
+        self.write(LOCK, mapping(), {"a.log": lines("acquire ann", "release ann"), "b.log": lines("acquire bob")})
+        for name in "ab":
+            self.check(0, name + ".log", "--map", "M.tla", "--save-json", name + ".json")
+        self.check(0, "b.log", "--map", "M.tla", "--base-coverage", "b.json")
+        for report in (self.check(2, "b.log", "--map", "M.tla", "--base-coverage", "a.json"),
+                       self.run_verb(2, "report", "b.json", "--base-coverage", "a.json")):
+            self.assertIn("--base-coverage found actions that were never taken: Release", report)
+        self.write({"c.json": (self.folder / "a.json").read_text().replace('"Lock"', '"Other"')})
+        self.assertIn("none of these checks", self.check(3, "b.log", "--map", "M.tla", "--base-coverage", "c.json"))
+
+    def test_a_violation_can_be_expected(self):
+        self.write(LOCK, mapping(), {"bad.log": lines("acquire ann", "acquire bob"), "good.log": lines("acquire ann")})
+        for log, option, exit_code, text in (("bad.log", "", 0, "as expected, Lock violated at event 2"),
+                                             ("bad.log", "=Acquire", 0, "as expected"),
+                                             ("bad.log", "=Release", 1, "with `Release` was expected"),
+                                             ("good.log", "", 1, "but the trace conforms"),
+                                             ("absent.log", "", 3, "absent.log")):
+            with self.subTest(log=log, option=option):
+                self.assertIn(text, self.check(exit_code, log, "--map", "M.tla", "--expect-violation" + option, "--html",
+                                               "r.html", "--junit", "r.xml", "--sarif", "r.sarif", "--save-json", "r.json"))
+                self.assertIn(text, self.run_verb(exit_code, "report", "r.json"))
+
+
+class ReportTest(GateTest):
+    def setUp(self):
+        super().setUp()
+        self.write(LOCK, mapping(), {"kelpie.toml": PROJECT, "front.log": lines("acquire ann"),
+                                     "back.log": lines("acquire bob")})
+        for name in ("front", "back"):
+            self.check(0, "--only", name, "--save-json", name + ".json")
+
+    def test_every_check_needs_one_result(self):
+        self.assertIn("2 checks: 2 conform", self.run_verb(0, "report", "front.json", "back.json"))
+        self.assertIn("kelpie.toml:6: error: the check `back` has no result", self.run_verb(3, "report", "front.json"))
+        self.assertFalse((self.folder / "summary.md").exists())
+        self.run_verb(0, "report", "front.json", "--partial")
+        self.assertIn("overlap", self.run_verb(3, "report", "front.json", "back.json", "front.json"))
+
+    def test_a_result_of_other_inputs_is_refused(self):
+        for name, text, reason in (("front.log", lines("release ann"), "front.log has changed"),
+                                   ("Lock.tla", RELEASED["Lock.tla"], "Lock.tla has changed"),
+                                   ("kelpie.toml", PROJECT.replace("[defaults]", "[defaults]\nstrict = true"), "its keys"),
+                                   ("kelpie.toml", PROJECT.replace('"back"', '"rear"'), "`rear` has no result")):
+            before = (self.folder / name).read_text()
+            self.write({name: text})
+            self.assertIn(reason, self.run_verb(3, "report", "front.json", "back.json"))
+            self.write({name: before})
+        (self.folder / "back.log").unlink()
+        self.assertIn("1 input that this machine lacks", self.run_verb(0, "report", "front.json", "back.json"))
+        self.write({"front2.log": lines("release ann")})
+        self.assertIn("it lacks front2.log", self.run_verb(3, "report", "front.json", "back.json"))
+
+    def test_no_older_report_outlives_a_call_without_a_result(self):
+        options = {"--html": "r.html", "--junit": "r.xml", "--sarif": "r.sarif", "--lcov": "r.info", "--save-json": "r.json"}
+        words = [word for pair in options.items() for word in pair]
+        for mistake, project in ((["--only", "none"], PROJECT), ([], PROJECT.replace("back.log", "none.log")),
+                                 ([], PROJECT + "typo = 1\n"), (["--typo"], PROJECT)):
+            with self.subTest(mistake=mistake, project=project):
+                self.write({"kelpie.toml": PROJECT})
+                self.check(0, *words)
+                self.write({"kelpie.toml": project})
+                self.check(3, *words, *mistake)
+                names = [*options.values(), "summary.md"]
+                self.assertEqual([name for name in names if (self.folder / name).exists()], [])
+        self.write({"notes.md": "mine\n"})
+        self.run_verb(3, "report", "front.json", "--markdown", "notes.md", "--save-json", "front.json")
+        self.assertTrue((self.folder / "notes.md").exists() and (self.folder / "front.json").exists())
+
+    def test_one_summary_has_checks_diffs_and_benchmarks(self):
+        self.batch("base")
+        self.batch("head", "line")
+        self.write({"kelpie.toml": PROJECT + '[[diff]]\nname = "drift"\nbase = "base/*"\nhead = "head/*"\n'
+                                             'min-change = 12.5\n[bench]\nbuild = "touch started"\n',
+                    "bench.json": json.dumps({"format": "kelpie.bench_comparison/1", "exit": 0, "summary": "No path",
+                                              "text": "No path is slower\n"})})
+        results = ["front.json", "back.json", "diff.json", "bench.json"]
+        self.assertIn("drift: the head differs", self.run_verb(1, "diff", "--save-json", "diff.json"))
+        self.assertIn("the diff `drift` has no result", self.run_verb(3, "report", *results[:2]))
+        self.assertIn("the benchmarks have no result", self.run_verb(3, "report", *results[:3]))
+        self.run_verb(1, "report", *results, "--save-json", "all.json", "--sarif", "r.sarif", "--html", "r.html")
+        self.assertRegex((self.folder / "summary.md").read_text(),
+                         '(?s)4 checks: 1 violates, 3 conform.*op = "exception".*No path is slower')
+        self.assertIn("4 checks: 1 violates", self.run_verb(1, "report", "all.json"))
+        self.batch("head")
+        self.assertIn("has changed", self.run_verb(3, "report", *results))
+        self.assertFalse((self.folder / "started").exists())
+
+
+class RegressionsTest(GateTest):
+    def setUp(self):
+        super().setUp()
+        self.write(LOCK, mapping())
+
+    def test_law_no_presentation_of_a_regression_is_equal(self):
+        causes = {"slow": "slower  median time from Acquire to Release", "line": 'gained  ignored lines: op = "exception"',
+                  "value": 'gained  w in (Acquire|Release): "cy"', "short": "lower   steps in a run"}
+        for seed in SEEDS:
+            form, change = FORMS[seed % len(FORMS)], list(causes)[seed // len(FORMS) % len(causes)]
+            fields = random.Random(seed).choice(("<<>>", "[node |-> event.who]"))
+            with self.subTest(replay=f"KELPIE_LAW_SEED={seed} KELPIE_LAW_SEEDS=1", form=form, change=change):
+                self.write(mapping(log_fields=fields))
+                self.assertRegex(self.diff(1, self.batch("base", "", form, seed), self.batch("head", change, form, seed),
+                                           "--top", "1"), causes[change])
+
+    def test_faster_fails_only_on_request(self):
+        base, head = self.batch("base"), self.batch("head", "fast")
+        self.assertIn("faster  median time from Acquire to Release", self.diff(0, base, head, "--strict"))
+        self.diff(1, base, head, "--fail-faster")
+
+    def test_a_second_batch_shows_the_noise(self):
+        base, head = self.batch("base"), self.batch("head", "slow")
+        self.assertIn("--noise", self.diff(0, base, head, "--noise", *self.batch("noisy", "slow")))
+        self.diff(1, base, head, "--noise", *self.batch("quiet"))
+
+    def test_one_finding_can_be_accepted(self):
+        base, head = self.batch("base"), self.batch("head", "line")
+        accepted = '# known\r\n  gained  ignored lines: op = "exception"\r\nlost action Gone\r\n'
+        for encoding in ("utf-8-sig", "utf-16"):
+            self.write({"ok.txt": accepted.encode(encoding)})
+            self.assertIn("ok.txt:3: no finding is", self.diff(0, base, head, "--accept", "ok.txt"))
+        self.assertIn("9 more of [similar-line]", self.diff(2, base, head, "--accept", "ok.txt", "--strict"))
+        self.diff(1, base, self.batch("head", "slow"), "--accept", "ok.txt")
+        self.write({"ok.txt": "\neverything\n"})
+        self.assertIn("ok.txt:2", self.diff(3, base, head, "--accept", "ok.txt"))
+
+    def test_a_measure_that_the_head_lacks_is_named(self):
+        base, head = self.batch("base"), self.batch("head")
+        self.write({name: lines(*(f"{op} {who}" for _, op, who in lock_run(random.Random(name)))) for name in head})
+        self.assertIn("[missing-measure]", self.diff(2, base, head, "--strict"))
+        self.assertIn("no head run has", self.diff(3, base, head, "--latency", "Acquire:Release"))
+
+    def test_large_and_decimal_numbers_are_amounts(self):
+        for draw in (lambda level: int(level * 10**9), lambda level: f"{level:.3f}"):
+            for side, level in (("base", 1.2), ("head", 7.2)):
+                numbers = random.Random(side)
+                self.write({f"{side}/{i}.jsonl": json_lines(
+                    {"action": "Use", "args": {"size": draw(level + numbers.random() / 10), "at": int(level * 10**12) + n}}
+                    for n in range(30)) for i in range(12)})
+            sides = [[f"{side}/{i}.jsonl" for i in range(12)] for side in ("base", "head")]
+            found = json.loads(run_verb(self.folder, "diff", "--json", "--base", *sides[0], "--head", *sides[1]).stdout)
+            numbers = [one["measure"].partition(",")[0] for one in found["findings"] if one["kind"] == "number"]
+            self.assertEqual(numbers, ["size in Use"])
+
+    def test_two_runs_are_read_as_check_reads_them(self):
+        self.write({"a.log": lines("acquire ann"), "b.log": lines("acquire ann", "panic ann")})
+        self.assertIn("[other-ignored-lines]", self.run_verb(2, "diff", "a.log", "b.log", "--map", "M.tla", "--strict"))
+        self.write({"a.log": lines("acquire 19.99"), "b.log": lines("acquire 1999.5")})
+        self.run_verb(1, "diff", "a.log", "b.log", "--map", "M.tla")
+        self.write(mapping(log_fields='[node |-> "n", kind |-> event.phase, outcome |-> "failed"]'),
+                   {"a.log": "phase=call op=acquire\nphase=return op=acquire\n"})
+        self.run_verb(0, "diff", "a.log", "a.log", "--map", "M.tla")
+        self.write({"t.jsonl": json_lines({"kind": kind, "operation": "1", "action": "Acquire", "args": {"w": who}}
+                                          for kind, who in (("call", "ann"), ("return", "bob")))})
+        for words in (["check"], ["diff", "t.jsonl"]):
+            self.assertIn("different values", self.run_verb(3, *words, "t.jsonl", "--spec", "Lock.tla"))
+
+
+if __name__ == "__main__":
+    unittest.main()
