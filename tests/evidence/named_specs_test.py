@@ -7,6 +7,9 @@ from evidence_fixture import LOCK, EvidenceTest, json_lines
 DOOR = {"Door.tla": """---- MODULE Door ----
 VARIABLE open
 Remote == FALSE
+ASSUME Remote \\in BOOLEAN
+Checked == TRUE
+Shut == Checked => ~open
 Init == open = FALSE
 Push == ~Remote /\\ open' = ~open
 Buzz == Remote /\\ open' = ~open
@@ -57,6 +60,12 @@ class NamedSpecsTest(EvidenceTest):
     def test_a_header_cannot_replace_an_invariant(self):
         self.write(DOOR, {"Door.cfg": "INIT Init NEXT Next INVARIANT Remote"},
                    trace(["Door"], [{"action": "Buzz"}], Remote=True))
+        self.assertIn("unknown-constant", self.check(3, "t.jsonl"))
+
+    def test_a_header_sets_no_definition_that_the_specification_does_not_offer(self):
+        self.write(DOOR, {"Door.cfg": "INIT Init NEXT Next INVARIANT Shut"}, trace(["Door"], [{"action": "Push"}]))
+        self.check(1, "t.jsonl")
+        self.write(trace(["Door"], [{"action": "Push"}], Checked=False))
         self.assertIn("unknown-constant", self.check(3, "t.jsonl"))
 
     def test_a_replaced_specification_is_a_doubt(self):

@@ -39,7 +39,7 @@ struct LoadOptions {
 struct ModelOptions {
   std::set<std::string> constants_supplied;  // constants that a trace header gives
   std::size_t file_size_bytes_max = 4u << 20;
-  // The Booleans among them. One may name a switch: a definition that is just TRUE or FALSE, also in an INSTANCE.
+  // The Booleans among them. One may name a switch (IsSwitch), also in an INSTANCE.
   std::map<std::string, bool> switches = {};
 };
 

@@ -176,7 +176,7 @@ class Binder {
 
   void SetSwitches() {
     if (options_.switches.empty()) return;
-    std::set<std::uint32_t> fixed = LetDefinitions();
+    std::set<std::uint32_t> fixed;
     // A trace cannot switch off what it is checked against.
     for (const auto* list : {&model_.invariants, &model_.properties}) {
       for (const DefinitionId id : *list) fixed.insert(id.index);
@@ -388,7 +388,7 @@ class Binder {
 
 bool IsSwitch(const ResolvedSpec& spec, DefinitionId id) {
   const Definition& definition = spec.definition(id);
-  return definition.parameters.empty() && definition.body.is_valid() &&
+  return definition.is_assumed_boolean && definition.parameters.empty() && definition.body.is_valid() &&
          spec.expr(definition.body).kind == ExprKind::kBool;
 }
 

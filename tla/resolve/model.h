@@ -72,7 +72,8 @@ struct Model {
   std::set<std::string> switches;        // those of ModelOptions that the specification has
 };
 
-// Whether the definition has no parameters and is just TRUE or FALSE.
+// Whether the definition is just TRUE or FALSE, and the specification allows both values with `ASSUME name \in
+// BOOLEAN`.
 [[nodiscard]] bool IsSwitch(const ResolvedSpec& spec, DefinitionId id);
 
 }  // namespace kelpie::resolve

@@ -142,6 +142,7 @@ struct Definition {
   Copy copy = Copy::kNone;
   Span span;  // the whole definition
   Span name_span;
+  bool is_assumed_boolean = false;  // the specification has `ASSUME name \in BOOLEAN`
 };
 
 struct Variable {

@@ -297,6 +297,14 @@ void Resolver::DeclareVariables(NodeId unit) {
 
 void Resolver::WalkAssume(NodeId unit) {
   const bool is_named = !text(unit).empty();
+  const NodeId formula = children(unit).front();
+  const auto sides = children(formula);
+  if (node(formula).kind == NodeKind::kInfix && text(formula) == "\\in" && text(sides[1]) == "BOOLEAN" &&
+      node(sides[0]).kind == NodeKind::kApply && node(sides[1]).kind == NodeKind::kApply) {
+    const Symbol* symbol = Find(text(sides[0]));
+    if (symbol != nullptr && symbol->kind == Symbol::Kind::kDefinition)
+      spec_->definitions[symbol->index].is_assumed_boolean = true;
+  }
   // An instance's assumptions are obligations of a proof, not of a model.
   if (frame().is_instance && !is_named) return;
   const std::vector<Parameter> outer_context = context_;

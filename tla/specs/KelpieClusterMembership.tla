@@ -31,6 +31,7 @@ ASSUME /\ NoPrimary \notin Nodes
 
 \* A switch, as in KelpieLease.
 OwnClocks == FALSE
+ASSUME OwnClocks \in BOOLEAN
 
 VARIABLES
     clock,            \* world: true time, ms

@@ -33,6 +33,8 @@ ASSUME /\ NoHolder \notin Nodes
 \* Switches, which a model file or the header of a trace may set.
 Migrating == FALSE   \* a belief begins with an activation and not with a reply, and leases move between nodes
 OwnClocks == FALSE   \* no true time is known: `clock' only counts, and each clock is the least that it can be
+ASSUME Migrating \in BOOLEAN
+ASSUME OwnClocks \in BOOLEAN
 
 VARIABLES
     clock,               \* world: true time, ms

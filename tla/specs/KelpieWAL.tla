@@ -26,6 +26,7 @@ ASSUME WindowSize \in Nat \ {0}
 
 \* A switch, which a model file or the header of a trace may set.
 SharedOwner == FALSE   \* the owner also serves other logs, and calls that pass no log
+ASSUME SharedOwner \in BOOLEAN
 
 VARIABLES
     wal,          \* process: the file as it reads it: a sequence of operations
