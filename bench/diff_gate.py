@@ -26,13 +26,15 @@ def record(folder: Path, *change: str) -> list[Path]:
     folder.mkdir(parents=True, exist_ok=True)
     logs = [folder / f"{number}.log" for number in range(20)]
     with ThreadPoolExecutor(10) as pool:
-        list(pool.map(lambda log: log.exists() or subprocess.run([sys.executable, EXAMPLE / "service.py", log, *change]),
+        service = EXAMPLE / "service.py"
+        list(pool.map(lambda log: log.exists() or subprocess.run([sys.executable, service, log, *change]),
                       logs))
     return logs
 
 
 def findings(checker: Path, base: list[Path], head: list[Path]) -> list[str]:
-    done = subprocess.run([checker, "diff", "--json", "--map", EXAMPLE / "JobsMap.tla", "--base", *base, "--head", *head],
+    mapping = EXAMPLE / "JobsMap.tla"
+    done = subprocess.run([checker, "diff", "--json", "--map", mapping, "--base", *base, "--head", *head],
                           stdout=subprocess.PIPE)
     return [f"{one['change']} {one['measure']} {one['outcome']}" for one in json.loads(done.stdout)["findings"]]
 
@@ -47,7 +49,8 @@ def measure(checker: Path, folder: Path) -> None:
     for (change, cause), head in zip(CAUSES.items(), changed):
         results = [findings(checker, base, head) for base in clean]
         ranked = sum(any(re.search(cause, finding) for finding in found[:2]) for found in results)
-        print(f"{change}: found against {sum(map(bool, results))} of {len(clean)} bases, among the first two in {ranked}; "
+        print(f"{change}: found against {sum(map(bool, results))} of {len(clean)} bases, "
+              f"among the first two in {ranked}; "
               f"{results[0][:2]}")
 
 

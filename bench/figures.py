@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures every figure of docs/performance.md, and prints the tables of that page.
 
-The run takes about five minutes without TLC. Exit 0; 1 if an answer is wrong; 3 if a program fails.
+The run takes about ten minutes without TLC. Exit 0; 1 if an answer is wrong; 3 if a program fails.
 """
 import argparse
 import json
@@ -62,7 +62,7 @@ class Figures:
     def guards(self) -> None:
         print_header("a run of the whole node", "events", "Z3's queries", "evaluator (s)", "with Z3 (s)", "ratio")
         runs = {}
-        for steps in (self.size(20_000), self.size(200_000)):
+        for steps in (self.size(4_000), self.size(40_000)):
             self.once("kelpie-simulate", "--system", "node", "--steps", steps, "--format", "ktrace", "--out", steps)
             runs[str(steps)] = f"{steps:,} simulated steps"
         if not self.is_tiny:

@@ -20,7 +20,8 @@ def _costliest(functions: dict[str, int]) -> dict[str, int]:
     """Keeps the costliest functions. A comparison takes the others as free, so those above 0.4 % all stay."""
     least = sum(functions.values()) / 250
     ranked = sorted(functions.items(), key=lambda item: (-item[1], item[0]))
-    return {name: cost for rank, (name, cost) in enumerate(ranked) if cost > 0 and (rank < FUNCTIONS_MAX or cost > least)}
+    return {name: cost for rank, (name, cost) in enumerate(ranked)
+            if cost > 0 and (rank < FUNCTIONS_MAX or cost > least)}
 
 
 @dataclass(frozen=True)

@@ -42,7 +42,8 @@ def _grown(before: dict[str, int], after: dict[str, int], unit: str, base: Count
     changes = [Growth(name, unit, round(before.get(name, 0) / base.iterations), round(count / head.iterations))
                for name, count in after.items()] if before else []
     changes.sort(key=lambda change: (change.base - change.head, change.name))
-    least = max(sum(before.values()) / base.iterations / 200, (changes[0].head - changes[0].base) / 10) if changes else 0
+    noise = sum(before.values()) / base.iterations / 200
+    least = max(noise, (changes[0].head - changes[0].base) / 10) if changes else 0
     return [change for change in changes[:LISTED_MAX] if change.head - change.base > least]
 
 

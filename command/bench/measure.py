@@ -82,7 +82,7 @@ def _is_last_attempt(attempt: callgrind.Profile, iterations: int, earlier: Count
 
 
 def _count_iterations(path: HotPath, tree: Tree, earlier: Count | None) -> Count:
-    """Google Benchmark chooses iterations by time. Its attempts have 1, 10, 100, ... on any machine, so one of those counts."""
+    """Google Benchmark chooses iterations by time. It tries 1, 10, 100, ... on any machine; one of those counts."""
     with _scratch() as scratch:
         reader = callgrind.AttemptReader(scratch)
 
@@ -135,12 +135,16 @@ def _source_profile(path: HotPath, tree: Tree) -> tuple[dict[str, int], int]:
 
 
 def count_instructions(path: HotPath, tree: Tree, earlier: Count | None = None) -> Count:
-    """Counts the command with all its threads and child processes, or the benchmark, in the way of the earlier count."""
+    """Counts the command with its threads and child processes, or the benchmark, as the earlier count did."""
     if path.benchmark:
         return _count_benchmark(path, tree, earlier)
     steps, start = _source_profile(path, tree)
-    adjust = list if earlier and not earlier.functions else interpreters.with_repeatable_counts
-    count = _count_processes(path, tree, lambda scratch: adjust(_command(path, tree, scratch)))
+
+    def command(scratch: Path) -> list[str]:
+        words = _command(path, tree, scratch)
+        return words if earlier and not earlier.functions else interpreters.with_repeatable_counts(words)
+
+    count = _count_processes(path, tree, command)
     return dataclasses.replace(count, source_functions=steps, start=start)
 
 

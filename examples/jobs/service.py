@@ -1,6 +1,6 @@
 """usage: service.py LOG [CHANGE]
 
-Four threads take jobs from a table in SQLite, and write an ordinary log. CHANGE plants one of the regressions in CHANGES.
+Four threads take jobs from a table in SQLite, and write an ordinary log. CHANGE plants a regression of CHANGES.
 """
 import logging
 import os

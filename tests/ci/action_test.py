@@ -197,7 +197,8 @@ class InstallTest(JobTest):
             def do_GET(self):
                 is_allowed = (self.headers["Authorization"], self.headers["Accept"]) == (
                     "Bearer secret", "application/octet-stream")
-                self.send_response({"/latest": 302, "/file": 200, "/private": 302 if is_allowed else 404}.get(self.path, 404))
+                codes = {"/latest": 302, "/file": 200, "/private": 302 if is_allowed else 404}
+                self.send_response(codes.get(self.path, 404))
                 self.send_header("Location", "/file")
                 self.end_headers()
                 self.wfile.write(content if self.path == "/file" else b"")

@@ -42,7 +42,8 @@ def present(records, form):
         return gzip.compress(text.encode()) if form == "gzip" else text.encode()
     row = {"pairs": "ts={0:%Y-%m-%dT%H:%M:%S.%f}Z op={1} who={2}\r\n", "text": "{0:%H:%M:%S.%f} INFO op={1} who={2}\n",
            "csv": "{0:%Y-%m-%d %H:%M:%S.%f},{1},{2}\n", "epoch": '{{"ts": {3:.6f}, "op": "{1}", "who": "{2}"}}\n'}[form]
-    return ("timestamp,op,who\n" * (form == "csv") + "".join(row.format(*one, one[0].timestamp()) for one in rows)).encode()
+    header = "timestamp,op,who\n" * (form == "csv")
+    return (header + "".join(row.format(*one, one[0].timestamp()) for one in rows)).encode()
 
 
 def lock_run(numbers, change=""):
@@ -73,7 +74,8 @@ class RunsTest(GateTest):
     def test_an_end_decides_liveness(self):
         for fields in (ENDING, WITH_NODES):
             self.write(RELEASED, mapping(log_fields=fields), {
-                "good.log": lines("acquire ann", "release ann", "exit main"), "held.log": lines("acquire ann", "exit main"),
+                "good.log": lines("acquire ann", "release ann", "exit main"),
+                "held.log": lines("acquire ann", "exit main"),
                 "again.log": lines("acquire ann", "release ann", "exit main", "acquire bob")})
             self.check(0, "good.log", "--map", "M.tla", "--require-end", "--strict")
             self.assertIn("EndsFree", self.check(1, "held.log", "--map", "M.tla"))
@@ -113,6 +115,9 @@ Next == Start \\/ Stop \\/ Fail \\/ Admin
 """, "t.jsonl": json_lines([{"action": "Start"}, {"updates": {"s": 2}}, {"action": "Move", "args": [2, 0]}])})
         self.assertEqual(self.check_json(0, "t.jsonl", "--spec", "T.tla")["coverage"],
                          {"Start": 1, "Stop": 1, "Fail": 1, "Reset": 0})
+        explored = self.run_verb(0, "explore", "T.tla", "--coverage", "--json")
+        self.assertIn('"Fail"', explored)
+        self.assertNotIn('"second": "Move"', explored)
 
     def test_rules_count_over_all_traces(self):
         self.write(LOCK, mapping(), {"a.log": lines("acquire ann", "release ann"), "b.log": lines("acquire bob")})
@@ -143,8 +148,9 @@ Next == Start \\/ Stop \\/ Fail \\/ Admin
                                              ("good.log", "", 1, "but the trace conforms"),
                                              ("absent.log", "", 3, "absent.log")):
             with self.subTest(log=log, option=option):
-                self.assertIn(text, self.check(exit_code, log, "--map", "M.tla", "--expect-violation" + option, "--html",
-                                               "r.html", "--junit", "r.xml", "--sarif", "r.sarif", "--save-json", "r.json"))
+                reports = ["--html", "r.html", "--junit", "r.xml", "--sarif", "r.sarif", "--save-json", "r.json"]
+                out = self.check(exit_code, log, "--map", "M.tla", "--expect-violation" + option, *reports)
+                self.assertIn(text, out)
                 self.assertIn(text, self.run_verb(exit_code, "report", "r.json"))
 
 
@@ -166,7 +172,8 @@ class ReportTest(GateTest):
     def test_a_result_of_other_inputs_is_refused(self):
         for name, text, reason in (("front.log", lines("release ann"), "front.log has changed"),
                                    ("Lock.tla", RELEASED["Lock.tla"], "Lock.tla has changed"),
-                                   ("kelpie.toml", PROJECT.replace("[defaults]", "[defaults]\nstrict = true"), "its keys"),
+                                   ("kelpie.toml", PROJECT.replace("[defaults]", "[defaults]\nstrict = true"),
+                                    "its keys"),
                                    ("kelpie.toml", PROJECT.replace('"back"', '"rear"'), "`rear` has no result")):
             before = (self.folder / name).read_text()
             self.write({name: text})
@@ -178,7 +185,8 @@ class ReportTest(GateTest):
         self.assertIn("it lacks front2.log", self.run_verb(3, "report", "front.json", "back.json"))
 
     def test_no_older_report_outlives_a_call_without_a_result(self):
-        options = {"--html": "r.html", "--junit": "r.xml", "--sarif": "r.sarif", "--lcov": "r.info", "--save-json": "r.json"}
+        options = {"--html": "r.html", "--junit": "r.xml", "--sarif": "r.sarif", "--lcov": "r.info",
+                   "--save-json": "r.json"}
         words = [word for pair in options.items() for word in pair]
         for mistake, project in ((["--only", "none"], PROJECT), ([], PROJECT.replace("back.log", "none.log")),
                                  ([], PROJECT + "typo = 1\n"), (["--typo"], PROJECT)):
@@ -219,14 +227,16 @@ class RegressionsTest(GateTest):
         self.write(LOCK, mapping())
 
     def test_law_no_presentation_of_a_regression_is_equal(self):
-        causes = {"slow": "slower  median time from Acquire to Release", "line": 'gained  ignored lines: op = "exception"',
+        causes = {"slow": "slower  median time from Acquire to Release",
+                  "line": 'gained  ignored lines: op = "exception"',
                   "value": 'gained  w in (Acquire|Release): "cy"', "short": "lower   steps in a run"}
         for seed in SEEDS:
             form, change = FORMS[seed % len(FORMS)], list(causes)[seed // len(FORMS) % len(causes)]
             fields = random.Random(seed).choice(("<<>>", "[node |-> event.who]"))
             with self.subTest(replay=f"KELPIE_LAW_SEED={seed} KELPIE_LAW_SEEDS=1", form=form, change=change):
                 self.write(mapping(log_fields=fields))
-                self.assertRegex(self.diff(1, self.batch("base", "", form, seed), self.batch("head", change, form, seed),
+                self.assertRegex(self.diff(1, self.batch("base", "", form, seed),
+                                           self.batch("head", change, form, seed),
                                            "--top", "1"), causes[change])
 
     def test_faster_fails_only_on_request(self):
@@ -261,7 +271,8 @@ class RegressionsTest(GateTest):
             for side, level in (("base", 1.2), ("head", 7.2)):
                 numbers = random.Random(side)
                 self.write({f"{side}/{i}.jsonl": json_lines(
-                    {"action": "Use", "args": {"size": draw(level + numbers.random() / 10), "at": int(level * 10**12) + n}}
+                    {"action": "Use", "args": {"size": draw(level + numbers.random() / 10),
+                                               "at": int(level * 10**12) + n}}
                     for n in range(30)) for i in range(12)})
             sides = [[f"{side}/{i}.jsonl" for i in range(12)] for side in ("base", "head")]
             found = json.loads(run_verb(self.folder, "diff", "--json", "--base", *sides[0], "--head", *sides[1]).stdout)

@@ -17,6 +17,7 @@ enum class Tier : std::uint8_t {
   kEndsEarly,     // or an action is gone
   kAllOrNothing,  // any other order, guard or value that only one side has
   kUnevenValue,   // the share of a value has halved or doubled
+  kTail,          // of the time of one step
   kShift,
 };
 
@@ -35,6 +36,7 @@ Tier TierOf(const Finding& finding) {
   if (is_lost && key.kind == MeasureKind::kAction) return Tier::kEndsEarly;
   if (key.title == kStepCountTitle && finding.change == Finding::Change::kLower) return Tier::kEndsEarly;
   if ((is_gained || is_lost) && (key.kind < MeasureKind::kValue || IsFieldValue(key))) return Tier::kAllOrNothing;
+  if (key.title.ends_with(kTailTitle)) return Tier::kTail;
   return IsFieldValue(key) && FactorOf(finding) >= 2 ? Tier::kUnevenValue : Tier::kShift;
 }
 

@@ -74,6 +74,7 @@ void SequenceMeasures::AddMention(const Step& step, const NamedArgument& mention
     AddTimeBetween(earlier->time_ns, step.time_ns, example, latency.times);
     const auto step_count = static_cast<std::int64_t>(position - earlier->position);
     const auto later = earlier->time_ns ? std::ranges::upper_bound(times, *earlier->time_ns) : times.end();
+    if (step_count == 1) AddTimeBetween(earlier->time_ns, step.time_ns, example, latency.single_step_times);
     latency.step_counts.Add(step_count, example);
     latency.node_step_counts.Add(std::max(step_count, times.end() - later), example);
     if (earlier->role == mention.role || is_node) break;
@@ -151,9 +152,9 @@ void SequenceMeasures::AddTo(const std::string& spec, Profile& profile) const {
     const std::string title = "time from " + first.action + " to " + second.action + SubjectText(first, second);
     AddPercentile({spec, MeasureKind::kLatency, second.action, title}, latency.times, 50, latency.SpanTo(second.action),
                   profile);
-    if (latency.times.size() >= kTailValuesMin && latency.step_counts.Percentile(95) == 1) {
-      AddPercentile({spec, MeasureKind::kLatency, second.action, title + std::string(kTailTitle)}, latency.times, 95,
-                    latency.SpanTo(second.action), profile);
+    if (latency.single_step_times.size() >= kTailValuesMin) {
+      AddPercentile({spec, MeasureKind::kLatency, second.action, title + std::string(kTailTitle)},
+                    latency.single_step_times, 95, latency.SpanTo(second.action), profile);
     }
   }
   for (const int percent : {50, 95}) {

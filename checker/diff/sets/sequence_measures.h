@@ -45,6 +45,7 @@ class SequenceMeasures {
   };
   struct Latency {
     Sample times;
+    Sample single_step_times;  // those without a step of the subject in between
     Sample step_counts;
     Sample node_step_counts;
 

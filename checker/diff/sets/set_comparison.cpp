@@ -78,7 +78,18 @@ Finding FindingOf(const Feature& feature, double correlation, double p_value) {
   return finding;
 }
 
-bool IsLargeEnough(const Finding& finding, const SetOptions& options) {
+// A clock that is rounded to milliseconds adds one to a sum of steps, although no step shows a change.
+double RoundingOf(const Finding& finding, const Measure* measure) {
+  constexpr double kTickNs = 1e6;
+  const auto is_rounded = [](const Finding::Side& side) {
+    return std::ranges::all_of(side.values, [](double value) { return std::fmod(value, kTickNs) == 0; });
+  };
+  const bool is_sum =
+      finding.measure.kind == MeasureKind::kLatency && measure != nullptr && measure->span.step_count > 1;
+  return is_sum && std::ranges::all_of(finding.sides, is_rounded) ? kTickNs : 0;
+}
+
+bool IsLargeEnough(const Finding& finding, double rounding, const SetOptions& options) {
   const double base = finding.sides[0].center;
   const double head = finding.sides[1].center;
   // How many heartbeats a run has depends on the machine.
@@ -86,7 +97,8 @@ bool IsLargeEnough(const Finding& finding, const SetOptions& options) {
   // So does a tail, within limits.
   if (finding.measure.title.ends_with(kTailTitle) && head < kTailFactorMin * base && base < kTailFactorMin * head)
     return false;
-  return !IsLevel(finding.measure.kind) || std::abs(head - base) * 100 >= options.change_min_percent * std::abs(base);
+  return !IsLevel(finding.measure.kind) ||
+         (std::abs(head - base) - rounding) * 100 >= options.change_min_percent * std::abs(base);
 }
 
 // Moves the findings for which `holds` to `others`.
@@ -252,7 +264,8 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
     if (p_value > options.false_alarm_rate && !is_action) continue;
     Finding finding = FindingOf(features[i], test.CorrelationOf(i), p_value);
     if (is_action) comparison.actions.push_back(finding);
-    if (p_value <= options.false_alarm_rate && IsLargeEnough(finding, options))
+    if (p_value <= options.false_alarm_rate &&
+        IsLargeEnough(finding, RoundingOf(finding, features[i].measures[1]), options))
       comparison.findings.push_back(std::move(finding));
   }
   RankFindings(comparison.findings);
