@@ -300,7 +300,7 @@ void Resolver::WalkAssume(NodeId unit) {
   const NodeId formula = children(unit).front();
   const auto sides = children(formula);
   if (node(formula).kind == NodeKind::kInfix && text(formula) == "\\in" && text(sides[1]) == "BOOLEAN" &&
-      node(sides[0]).kind == NodeKind::kApply && node(sides[1]).kind == NodeKind::kApply) {
+      node(sides[0]).kind == NodeKind::kName && node(sides[1]).kind == NodeKind::kName) {
     const Symbol* symbol = Find(text(sides[0]));
     if (symbol != nullptr && symbol->kind == Symbol::Kind::kDefinition)
       spec_->definitions[symbol->index].is_assumed_boolean = true;
