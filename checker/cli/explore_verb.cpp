@@ -8,7 +8,6 @@
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
 #include "checker/os/stack.h"
-#include "checker/program/action_names.h"
 #include "checker/report/coverage.h"
 #include "checker/report/graph.h"
 #include "checker/report/json.h"
@@ -257,12 +256,7 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
       "-workers, are accepted too. Exit code: 0 no violation, 1 violation, 2 inconclusive, 3 bad input.");
   ExploreArguments o;
   if (const auto exit = ParseExploreArguments(command, argc, argv, o, out, err)) return *exit;
-  Result<Spec> spec = LoadSpec(o.spec);
-  if (spec && o.explore.with_coverage) {  // with the names that the coverage of `check` has
-    auto program = std::make_shared<program::Program>(*spec->program);
-    program::NameCallersOfHelpers(*program);
-    spec->program = std::move(program);
-  }
+  const Result<Spec> spec = LoadSpec(o.spec);
   if (!spec && spec.error().kind != Error::Kind::kBadInput) return ReportError(spec.error(), err);
 
   const auto plan = o.explore.evaluation.outside.plan = std::make_shared<trace::io::OutputPlan>();

@@ -115,9 +115,6 @@ Next == Start \\/ Stop \\/ Fail \\/ Admin
 """, "t.jsonl": json_lines([{"action": "Start"}, {"updates": {"s": 2}}, {"action": "Move", "args": [2, 0]}])})
         self.assertEqual(self.check_json(0, "t.jsonl", "--spec", "T.tla")["coverage"],
                          {"Start": 1, "Stop": 1, "Fail": 1, "Reset": 0})
-        explored = self.run_verb(0, "explore", "T.tla", "--coverage", "--json")
-        self.assertIn('"Fail"', explored)
-        self.assertNotIn('"second": "Move"', explored)
 
     def test_rules_count_over_all_traces(self):
         self.write(LOCK, mapping(), {"a.log": lines("acquire ann", "release ann"), "b.log": lines("acquire bob")})
