@@ -195,10 +195,11 @@ void Sweep::ExpectCleanRunsToBeWorthChecking(const std::string& system, const st
     }
     for (const auto& [name, count] : summary["summary"].items()) totals[name] += count.get<std::uint64_t>();
     // What nobody tells: that nothing is left to do, and what became of claims that never took effect. Nor is there a
-    // claimer that does not wait.
-    for (const char* untold : {"KelpieFDBTransaction.Terminated", "KelpieSingleActivation.AbandonClaim",
-                               "KelpieSingleActivation.RefuseRequest", "KelpieSingleActivation.SettleByRow",
-                               "KelpieSingleActivation.SettleWrite", "KelpieOwnership.ActivateLate"}) {
+    // claimer that does not wait, or a node of the registry that leaves without failing.
+    for (const char* untold :
+         {"KelpieFDBTransaction.Terminated", "KelpieSingleActivation.AbandonClaim",
+          "KelpieSingleActivation.RefuseRequest", "KelpieSingleActivation.SettleByRow",
+          "KelpieSingleActivation.SettleWrite", "KelpieSingleActivation.NodeLeave", "KelpieOwnership.ActivateLate"}) {
       coverage.erase(untold);
     }
   }

@@ -241,6 +241,22 @@ class RegressionsTest(GateTest):
         self.assertIn("faster  median time from Acquire to Release", self.diff(0, base, head, "--strict"))
         self.diff(1, base, head, "--fail-faster")
 
+    def held_for(self, side, duration):
+        """Runs in which the lock is held for duration(n) whole milliseconds in its nth use."""
+        records = [(500 * n + (duration(n) if op == "release" else 0), op, "ann")
+                   for n in range(60) for op in ("acquire", "release")]
+        self.write({f"{side}/{i}.log": present(records, "text") for i in range(10)})
+        return [f"{side}/{i}.log" for i in range(10)]
+
+    def test_one_millisecond_of_a_rounded_clock_counts_only_for_a_short_step(self):
+        for before, after, exit_code in ((7, 8, 0), (7, 9, 1), (3, 4, 1)):
+            self.diff(exit_code, self.held_for("base", lambda n: before), self.held_for("head", lambda n: after))
+
+    def test_a_slow_tail_is_found(self):
+        head = self.held_for("head", lambda n: 100 if n % 8 == 0 else 7)
+        found = self.diff(1, self.held_for("base", lambda n: 7), head)
+        self.assertIn("95th percentile time from Acquire to Release", found)
+
     def test_a_second_batch_shows_the_noise(self):
         base, head = self.batch("base"), self.batch("head", "slow")
         self.assertIn("--noise", self.diff(0, base, head, "--noise", *self.batch("noisy", "slow")))

@@ -78,15 +78,19 @@ Finding FindingOf(const Feature& feature, double correlation, double p_value) {
   return finding;
 }
 
-// A clock that is rounded to milliseconds adds one to a sum of steps, although no step shows a change.
+// The part of a change that a clock of whole milliseconds may have made. A sum of steps can gain one although no step
+// shows a change. A single step can cross to the next one, which counts only for a very short step.
 double RoundingOf(const Finding& finding, const Measure* measure) {
   constexpr double kTickNs = 1e6;
+  constexpr double kShortNs = 4 * kTickNs;
   const auto is_rounded = [](const Finding::Side& side) {
     return std::ranges::all_of(side.values, [](double value) { return std::fmod(value, kTickNs) == 0; });
   };
-  const bool is_sum =
-      finding.measure.kind == MeasureKind::kLatency && measure != nullptr && measure->span.step_count > 1;
-  return is_sum && std::ranges::all_of(finding.sides, is_rounded) ? kTickNs : 0;
+  if (finding.measure.kind != MeasureKind::kLatency || measure == nullptr ||
+      !std::ranges::all_of(finding.sides, is_rounded))
+    return 0;
+  const auto [shorter, longer] = std::minmax(finding.sides[0].center, finding.sides[1].center);
+  return measure->span.step_count > 1 || (shorter > kShortNs && longer - shorter <= kTickNs) ? kTickNs : 0;
 }
 
 bool IsLargeEnough(const Finding& finding, double rounding, const SetOptions& options) {
