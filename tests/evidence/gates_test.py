@@ -252,6 +252,10 @@ class RegressionsTest(GateTest):
         for before, after, exit_code in ((7, 8, 0), (7, 9, 1), (3, 4, 1)):
             self.diff(exit_code, self.held_for("base", lambda n: before), self.held_for("head", lambda n: after))
 
+    def test_a_change_that_may_be_rounding_fails_strict(self):
+        base, head = self.held_for("base", lambda n: 5), self.held_for("head", lambda n: 6)
+        self.assertIn("changed from 5 ms to 6 ms", self.diff(2, base, head, "--strict"))
+
     def test_a_slow_tail_is_found(self):
         head = self.held_for("head", lambda n: 100 if n % 8 == 0 else 7)
         found = self.diff(1, self.held_for("base", lambda n: 7), head)

@@ -268,9 +268,16 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
     if (p_value > options.false_alarm_rate && !is_action) continue;
     Finding finding = FindingOf(features[i], test.CorrelationOf(i), p_value);
     if (is_action) comparison.actions.push_back(finding);
-    if (p_value <= options.false_alarm_rate &&
-        IsLargeEnough(finding, RoundingOf(finding, features[i].measures[1]), options))
+    if (p_value > options.false_alarm_rate || !IsLargeEnough(finding, 0, options)) continue;
+    if (IsLargeEnough(finding, RoundingOf(finding, features[i].measures[1]), options)) {
       comparison.findings.push_back(std::move(finding));
+    } else if (finding.change == Finding::Change::kHigher || options.fails_faster) {
+      comparison.warnings.emplace_back(
+          trace::DoubtKind::kMissingMeasure,
+          "the " + finding.outcome + " " + finding.measure.title + " changed from " +
+              DurationText(finding.sides[0].center) + " to " + DurationText(finding.sides[1].center) +
+              ", which whole milliseconds cannot separate from rounding; log more digits of the time");
+    }
   }
   RankFindings(comparison.findings);
   if (!options.is_same_machine) SeparateShift(features, head, comparison);
