@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/base/delta_debugging.h"
 #include "checker/driver/refusal.h"
 #include "checker/minimize/log_pieces.h"
 #include "checker/os/result_folder.h"
@@ -14,7 +15,7 @@ namespace kelpie::minimize {
 
 namespace {
 
-// Delta debugging over the units of a log (Zeller and Hildebrandt 2002), and then pairs, as a send with its receive.
+// Delta debugging over the units of a log.
 class SmallerLog {
  public:
   SmallerLog(const report::CheckCase& refused, const CheckOptions& check, const MinimizeOptions& options)
@@ -38,8 +39,11 @@ class SmallerLog {
     const std::vector<std::size_t> all = Removable();
     const std::size_t last = *std::max_element(units.begin(), units.begin() + static_cast<std::ptrdiff_t>(index_));
     TryWithout({std::ranges::upper_bound(all, last), all.end()});
-    RemoveRuns();
-    while (RemovePair()) RemoveRuns();
+    const base::DeltaDebugging search{[this] { return Removable(); },
+                                      [this](std::span<const std::size_t> some) { return TryWithout(some); }};
+    do {
+      for (std::size_t longest = Removable().size(); search.RemoveRanges(longest, 1);) longest = 1;
+    } while (search.RemovePair());
     const auto written = pieces_.Write(folder_.fresh(), is_kept_, index_);
     if (error_.empty()) error_ = written ? folder_.Commit(written->names) : written.error();
     if (!error_.empty()) return tl::unexpected(error_);
@@ -81,30 +85,6 @@ class SmallerLog {
     for (const std::size_t unit : units) is_kept_[unit] = false;
     if (Fails()) return true;
     for (const std::size_t unit : units) is_kept_[unit] = true;
-    return false;
-  }
-
-  // From the end, because a later line often needs an earlier one.
-  void RemoveRuns() {
-    for (std::size_t length = Removable().size(); length > 0 && !is_over();) {
-      const std::vector<std::size_t> units = Removable();
-      bool is_any_removed = false;
-      for (std::size_t end = units.size(); end > 0; end -= std::min(end, length)) {
-        const std::size_t count = std::min(end, length);
-        is_any_removed = TryWithout(std::span(units).subspan(end - count, count)) || is_any_removed;
-      }
-      if (length > 1 || !is_any_removed) length /= 2;
-    }
-  }
-
-  bool RemovePair() {
-    constexpr std::size_t kUnitsMax = 40;  // the tries grow with the square
-    const std::vector<std::size_t> units = Removable();
-    for (std::size_t i = 0; units.size() <= kUnitsMax && i < units.size(); ++i) {
-      for (std::size_t k = i + 1; k < units.size(); ++k) {
-        if (TryWithout(std::vector{units[i], units[k]})) return true;
-      }
-    }
     return false;
   }
 

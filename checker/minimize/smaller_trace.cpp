@@ -164,11 +164,8 @@ bool SmallerTrace::TellAgain() {
 
 // Who gives a thing back and who takes it again can go together.
 void SmallerTrace::LeaveOutPairs() {
-  constexpr std::size_t kKeptMax = 40;
-  for (std::size_t a = 0; a < end() && kept_count() <= kKeptMax; ++a) {
-    for (std::size_t b = a + 1; b < end() && is_kept_[a]; ++b) {
-      if (is_kept_[b]) Try([&](std::size_t i) { return i == a || i == b; });
-    }
+  const base::DeltaDebugging search = SearchAmong(nullptr);
+  while (search.RemovePair()) {
   }
 }
 
@@ -346,20 +343,23 @@ std::vector<std::string> SmallerTrace::ActionsByCount() const {
   return actions;
 }
 
-// Of all events or those of one action, in ever smaller pieces. From the end to the beginning: what is late has fewer
-// events that need it.
-void SmallerTrace::LeaveOutPieces(std::size_t largest, std::size_t smallest, const std::string* action) {
-  for (std::size_t size = std::max(largest, smallest); size >= smallest && !is_over(); size /= 2) {
+// Among all events, or those of one action.
+base::DeltaDebugging SmallerTrace::SearchAmong(const std::string* action) {
+  const auto list = [this, action] {
     std::vector<std::size_t> kept;
-    for (std::size_t i = 0; i < end(); ++i) {
+    for (std::size_t i = 0; i < end() && !is_over(); ++i) {
       if (is_kept_[i] && (action == nullptr || IsOf(i, *action))) kept.push_back(i);
     }
-    for (std::size_t last = kept.size(); last > 0 && !is_over(); last -= std::min(size, last)) {
-      const std::size_t first = kept[last - std::min(size, last)];
-      const std::size_t end = kept[last - 1];
-      Try([&](std::size_t i) { return i >= first && i <= end && (action == nullptr || IsOf(i, *action)); });
-    }
-  }
+    return kept;
+  };
+  const auto try_without = [this](std::span<const std::size_t> events) {
+    return Try([&](std::size_t i) { return std::ranges::binary_search(events, i); });
+  };
+  return {list, try_without};
+}
+
+void SmallerTrace::LeaveOutPieces(std::size_t largest, std::size_t smallest, const std::string* action) {
+  (void)SearchAmong(action).RemoveRanges(largest, smallest);
 }
 
 // What events show, all of an event at once, then one by one.

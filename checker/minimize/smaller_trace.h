@@ -17,6 +17,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/base/delta_debugging.h"
 #include "checker/minimize/minimize.h"
 #include "checker/driver/refusal.h"
 #include "checker/minimize/retelling.h"
@@ -68,6 +69,7 @@ class SmallerTrace {
   void LeaveOutGroups();
   [[nodiscard]] bool IsOf(std::size_t i, const std::string& action) const;
   [[nodiscard]] std::vector<std::string> ActionsByCount() const;
+  [[nodiscard]] base::DeltaDebugging SearchAmong(const std::string* action);
   void LeaveOutPieces(std::size_t largest, std::size_t smallest, const std::string* action);
   void LeaveOutFacts();
   // The refused event is never left out; where all orders are looked at, which one is refused may change.
