@@ -33,7 +33,7 @@ constexpr Rule kRules[] = {
      "The search reached a limit, or --strict or --require-coverage found a gap. The trace may or may not conform."},
     {"warning", "A check has a warning", "The verdict stands, but it may cover less than expected."},
     {"violation/input", "The system did not accept an input",
-     "The system refused an input that the specification enables, or ended before it answered."},
+     "The system refused an input that the specification enables, died, or was idle before a fair step."},
     {"violation/expected", "An expected violation is missing",
      "The check tests the specification or the mapping with a wrong trace, and they do not reject it as expected."},
     {"regression", "The head differs from the base", "The runs behave differently, or a hot path is slower."},

@@ -75,7 +75,7 @@ inline constexpr ProjectKey kDriveKeys[] = {
     {"seed", KeyType::kNumber},     {"jobs", KeyType::kNumber},       {"timeout", KeyType::kNumber},
     {"strategy", KeyType::kText},   {"goal", KeyType::kText},         {"covered", KeyType::kPaths},
     {"out", KeyType::kPath},        {"max-states", KeyType::kNumber}, {"max-shrink", KeyType::kNumber},
-    {"max-line", KeyType::kNumber}, {"max-log", KeyType::kNumber},
+    {"max-line", KeyType::kNumber}, {"max-log", KeyType::kNumber},    {"keep-going", KeyType::kFlag},
 };
 
 // [defaults] may give these too.

@@ -61,6 +61,7 @@ void DriveArguments::AddCommonOptions() {
   command_.Add("--jobs", drive.jobs, "adapters at a time, each with its own system and its number in KELPIE_JOB")
       .Range(1, 128)
       .ShowDefault();
+  command_.AddFlag("--keep-going", drive.keeps_going, "go on after a failure, and report one for each reason");
   command_.AddFlag("--strict", check.is_strict,
                    "report inconclusive if an action was never taken, an input was skipped, or an invariant held only "
                    "vacuously");
@@ -188,6 +189,7 @@ std::string DriveArguments::ReplayCommand(const std::string& file) const {
   if (file.empty()) {
     add_given({"--runs", "--depth", "--seconds", "--seed", "--strategy", "--goal", "--jobs", "--max-states"});
     add("--covered", covered_files);
+    if (drive.keeps_going) text += " --keep-going";
   } else {
     text += " --replay " + os::QuotePathForShell(file);
   }

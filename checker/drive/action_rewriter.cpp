@@ -2,216 +2,274 @@
 
 #include <algorithm>
 #include <map>
-#include <optional>
 #include <set>
+#include <span>
+#include <string>
 #include <utility>
 
 #include "checker/program/claim_arguments.h"
-#include "checker/program/expr_editor.h"
+#include "checker/program/term_writer.h"
 
 namespace kelpie::drive {
 
 namespace {
 
-using resolve::DefinitionId;
-using resolve::Expr;
+using program::ExpandedAction;
+using program::NameId;
+using program::Term;
+using resolve::Builtin;
 using resolve::ExprId;
 using resolve::ExprKind;
-using resolve::Level;
 
 class ActionRewriter {
  public:
-  ActionRewriter(const program::Program& program, const program::ClaimPaths& paths, Rewrite rewrite,
-                 const std::vector<ExprId>& marks)
-      : program_(program), paths_(paths), rewrite_(rewrite), marks_(marks), editor_(program) {}
+  ActionRewriter(const ActionForm& form, Rewrite rewrite)
+      : form_(form), rewrite_(rewrite), editor_(form.expander().program()), writer_(editor_, [this](NameId name) {
+          const auto found = value_of_name_.find(name);
+          return found != value_of_name_.end() ? found->second : Local(form_.expander().LocalOf(name));
+        }) {}
 
-  RewrittenAction Run(const std::vector<std::string>& arguments) {
-    result_.first_slot = static_cast<std::uint32_t>(program_.spec->variables.size());
-    for (const std::string& name : arguments) {
-      const std::size_t parameter = program::FindArgument(program_, paths_, name).value_or(program::kBoundArgument);
-      const std::uint32_t slot = AddSlot();
-      if (parameter == program::kBoundArgument) {
-        slot_of_name_[name] = slot;
-      } else {
-        slot_of_parameter_[parameter] = slot;
-      }
+  RewrittenAction Run() {
+    result_.first_slot = AddSlots(form_.parameters().size());
+    result_.given_slot = AddSlots(form_.parameters().size());
+    result_.guard_slot = AddSlots(1);
+    result_.output_slot = AddSlots(1);
+    result_.drawn_slot = AddSlots(1);
+    result_.mark_slot = AddSlots(form_.marks().size());
+    std::vector<ExprId> conjuncts = {Record(AddSlots(1), True())};  // it stays an action when it loses its effects
+    const resolve::DefinitionId action = form_.paths().definition;
+    const std::vector<resolve::Parameter>& parameters = form_.expander().program().spec->definition(action).parameters;
+    for (std::size_t i = 0; form_.is_body() && i < form_.parameters().size(); ++i) {
+      if (form_.parameters()[i] != program::kBoundArgument)
+        conjuncts.push_back(RecordInput(i, Local(parameters[form_.parameters()[i]].local)));
     }
-    result_.guard_slot = AddSlot();
-    const std::uint32_t entered_slot = AddSlot();  // keeps the body an action when it loses its effects
-    result_.mark_slot = entered_slot + 1;
-    for (std::size_t i = 0; i < marks_.size(); ++i) AddSlot();
-
-    const ExprId body = RewriteTarget(entered_slot);
-    const ExprId next = paths_.is_next ? body : Edit(program_.next, false).value_or(program_.next);
+    conjuncts.push_back(Write(form_.root()));
+    const ExprId formula = Join(ExprKind::kAnd, std::move(conjuncts));
     program::Program& rewritten = *editor_.program();
-    rewritten.next = next;
     const std::size_t slot_count = rewritten.spec->variables.size();
-    rewritten.carried_count += slot_count - result_.first_slot;
-    if (rewrite_ != Rewrite::kSteps) rewritten.carried_count = slot_count;
+    rewritten.carried_count = has_effects() ? rewritten.carried_count + slot_count - result_.first_slot : slot_count;
+    if (form_.is_body()) {
+      editor_.SetBody(action, formula);
+      result_.paths = program::FindClaimPaths(rewritten, action);
+    } else {
+      rewritten.next = formula;
+    }
     result_.program = editor_.program();
-    result_.paths = program::FindClaimPaths(rewritten, paths_.definition);
     return std::move(result_);
   }
 
  private:
-  // Nothing: the formula records nothing and has no guard that matters.
-  using Edited = std::optional<ExprId>;
+  using Lists = Rewrite::Lists;
+  using Kind = ExpandedAction::Kind;
+  using Bounds = std::span<const ExpandedAction::Argument>;
 
-  std::uint32_t AddSlot() { return editor_.AddVariable("(input " + std::to_string(++added_count_) + ")", {}); }
+  [[nodiscard]] bool has_effects() const { return rewrite_.lists <= Lists::kDrawnSteps; }
+  [[nodiscard]] bool has_guards() const { return rewrite_.lists != Lists::kArguments; }
+
+  std::uint32_t AddSlots(std::size_t count) {
+    const std::size_t first = editor_.program()->spec->variables.size();
+    for (std::size_t i = 0; i < count; ++i) editor_.AddVariable("(input " + std::to_string(first + i) + ")", {});
+    return static_cast<std::uint32_t>(first);
+  }
   ExprId True() { return editor_.Add({.kind = ExprKind::kBool, .integer = 1}); }
+  ExprId Number(std::int64_t value) { return editor_.Add({.kind = ExprKind::kInt, .integer = value}); }
   ExprId Local(resolve::LocalId local) { return editor_.Add({.kind = ExprKind::kLocal, .local = local}); }
-  ExprId Record(std::uint32_t slot, ExprId value) {
-    const ExprId primed = editor_.Add(ExprKind::kPrime, {editor_.Variable(slot, {})}, {});
-    return editor_.Add(resolve::Builtin::kEqual, {primed, value}, {});
+  ExprId Primed(std::uint32_t slot) { return editor_.Add(ExprKind::kPrime, {editor_.Variable(slot, {})}, {}); }
+  ExprId Given(std::size_t input) {
+    return editor_.Variable(result_.given_slot + static_cast<std::uint32_t>(input), {});
   }
-  ExprId Conjoin(std::vector<ExprId> records, ExprId formula) {
-    records.push_back(formula);
-    return editor_.Add(ExprKind::kAnd, std::move(records), editor_.expr(formula).span);
+  ExprId Apply(Builtin op, ExprId a, ExprId b) { return editor_.Add(op, {a, b}, editor_.expr(b).span); }
+  ExprId If(ExprId condition, ExprId a, ExprId b) {
+    return editor_.Add(ExprKind::kIf, {condition, a, b}, editor_.expr(condition).span);
   }
-  [[nodiscard]] bool Reaches(ExprId id) const { return paths_.reaches[id.index] != 0; }
-  [[nodiscard]] bool IsAction(ExprId id) const { return program_.expr(id).level >= Level::kAction; }
-
-  // What stands for a formula that has not been edited.
-  ExprId Plain(ExprId id) { return rewrite_ == Rewrite::kSteps || Reaches(id) || !IsAction(id) ? id : True(); }
-
-  ExprId RewriteTarget(std::uint32_t entered_slot) {
-    const resolve::Definition& target = program_.spec->definition(paths_.definition);
-    is_edited_[paths_.definition] = true;
-    std::vector<ExprId> records = {Record(entered_slot, True())};
-    for (const auto& [parameter, slot] : slot_of_parameter_)
-      records.push_back(Record(slot, Local(target.parameters[parameter].local)));
-    const Edited edited = Edit(target.body, true);
-    const ExprId body = Conjoin(std::move(records), edited                        ? *edited
-                                                    : rewrite_ == Rewrite::kSteps ? target.body
-                                                                                  : True());
-    editor_.SetBody(paths_.definition, body);
-    return body;
+  ExprId Record(std::uint32_t slot, ExprId value) { return Apply(Builtin::kEqual, Primed(slot), value); }
+  ExprId Join(ExprKind junction, std::vector<ExprId> parts) {
+    if (parts.empty()) return editor_.Add({.kind = ExprKind::kBool, .integer = junction == ExprKind::kAnd ? 1 : 0});
+    const tla::Span span = editor_.expr(parts.back()).span;
+    return parts.size() == 1 ? parts.front() : editor_.Add(junction, std::move(parts), span);
+  }
+  ExprId RecordInput(std::size_t input, ExprId value) {
+    const ExprId record = Record(result_.first_slot + static_cast<std::uint32_t>(input), value);
+    return rewrite_.is_given ? Join(ExprKind::kAnd, {Apply(Builtin::kEqual, value, Given(input)), record}) : record;
   }
 
-  // `is_taken`: the formula is part of the step, and not a choice on the way to the action.
-  Edited Edit(ExprId id, bool is_taken) {
-    if (!IsAction(id) || (!is_taken && !Reaches(id))) return std::nullopt;
-    const Edited edited = EditParts(id, is_taken);
-    const auto mark = static_cast<std::size_t>(std::ranges::find(marks_, id) - marks_.begin());
-    if (mark == marks_.size()) return edited;
-    return Conjoin({Record(result_.mark_slot + static_cast<std::uint32_t>(mark), True())}, edited.value_or(id));
+  // A formula that reads an output without a value may be true.
+  [[nodiscard]] bool IsOpen(const Term& term) const {
+    return std::ranges::any_of(term.free, [this](NameId name) { return open_names_.contains(name); });
   }
 
-  Edited EditParts(ExprId id, bool is_taken) {
-    Expr e = program_.expr(id);
-    std::vector<ExprId*> branches;
-    switch (e.kind) {
-      case ExprKind::kAnd: return EditConjunction(std::move(e), is_taken);
-      case ExprKind::kExists: return EditExists(std::move(e), is_taken);
-      case ExprKind::kApply: return EditDefinition(e, is_taken) ? Edited(id) : std::nullopt;
-      case ExprKind::kOr:
-        for (ExprId& operand : e.operands) branches.push_back(&operand);
-        break;
-      case ExprKind::kIf: branches = {&e.operands[1], &e.operands[2]}; break;
-      case ExprKind::kCase:
-        for (resolve::CaseArm& arm : e.arms) branches.push_back(&arm.value);
-        break;
-      case ExprKind::kLet:
-      case ExprKind::kLabel: branches = {&e.operands.front()}; break;
-      default: break;
+  // Whether the node records something, binds a name in a special way, or has a guard that is probed.
+  [[nodiscard]] bool NeedsRewriting(const ExpandedAction& node) const {
+    if (node.term->has_claim || (has_effects() && std::ranges::count(form_.marks(), node.term->id) > 0)) return true;
+    const auto is_special = [this](const ExpandedAction::Argument& bound) {
+      return form_.role(bound.name).input || (has_effects() && form_.role(bound.name).large);
+    };
+    const auto needs_rewriting = [&](const ExpandedAction& child) {
+      return form_.IsGuard(node, child) ? has_guards() : NeedsRewriting(child);
+    };
+    return std::ranges::any_of(node.arguments, is_special) || std::ranges::any_of(node.children, needs_rewriting);
+  }
+
+  ExprId WriteCondition(const ExpandedAction& node) {
+    const Term& term = *node.term;
+    if (!has_effects() && (term.level >= resolve::Level::kAction || IsOpen(term))) return True();
+    if (node.is_negated) return editor_.Add(Builtin::kNot, {writer_.Write(term)}, {});
+    // The evaluator assigns only to the left side of an equation.
+    if (term.Is(Builtin::kEqual) && term[1].form == Term::Form::kName &&
+        editor_.expr(writer_.Write(term[1])).kind == ExprKind::kPrime)
+      return Apply(Builtin::kEqual, writer_.Write(term[1]), writer_.Write(term[0]));
+    return writer_.Write(term);
+  }
+
+  ExprId Write(const ExpandedAction& node) {
+    if (node.is_condition || node.term->level < resolve::Level::kAction) return WriteCondition(node);
+    if (!NeedsRewriting(node)) return has_effects() ? writer_.Write(*node.term) : True();
+    std::vector<ExprId> conjuncts;
+    for (std::uint32_t i = 0; has_effects() && i < form_.marks().size(); ++i) {
+      if (form_.marks()[i] == node.term->id) conjuncts.push_back(Record(result_.mark_slot + i, True()));
     }
-    bool is_any_edited = false;
-    for (ExprId* const branch : branches) {
-      const Edited edited = Edit(*branch, is_taken);
-      is_any_edited = is_any_edited || edited;
-      *branch = edited ? *edited : Plain(*branch);
+    switch (node.kind) {
+      case Kind::kAll: conjuncts.push_back(WriteConjuncts(node, 0)); break;
+      case Kind::kAny: conjuncts.push_back(WriteChoice(node)); break;
+      case Kind::kExists: conjuncts.push_back(WriteBounds(node, node.arguments)); break;
+      case Kind::kClaimed: conjuncts.push_back(WriteClaimed(node)); break;
+      default: conjuncts.push_back(writer_.Write(*node.term));
     }
-    return is_any_edited ? Edited(editor_.Add(std::move(e))) : std::nullopt;
+    return Join(ExprKind::kAnd, std::move(conjuncts));
   }
 
-  // An operator that takes actions as arguments stays as it is: its text does not show which conjuncts are guards.
-  bool EditDefinition(const Expr& application, bool is_taken) {
-    const DefinitionId definition = program_.Effective(application.definition);
-    if (const auto known = is_edited_.find(definition); known != is_edited_.end()) return known->second;
-    const auto is_action = [this](ExprId argument) { return IsAction(argument); };
-    if (program_.IsReplacedByValue(definition) || std::ranges::any_of(application.operands, is_action)) return false;
-    is_edited_[definition] = false;
-    const Edited body = Edit(program_.Body(definition), is_taken);
-    if (body) editor_.SetBody(definition, *body);
-    return is_edited_[definition] = body.has_value();
-  }
-
-  void AddGuards(ExprId guard, std::vector<ExprId>& conjuncts) {
-    const Expr& e = program_.expr(guard);
-    if (e.kind == ExprKind::kAnd) {
-      for (const ExprId part : e.operands) AddGuards(part, conjuncts);
-      return;
+  // A branch of an IF, and the stuttering step of [A]_v, have no term of their own.
+  ExprId WriteChoice(const ExpandedAction& node) {
+    std::vector<ExprId> branches;
+    for (const ExpandedAction& child : node.children) {
+      if (child.term != node.term) {
+        branches.push_back(Write(child));
+      } else if (child.kind == Kind::kAll) {
+        branches.push_back(WriteConjuncts(child, 0));
+      } else {
+        branches.push_back(editor_.Add(ExprKind::kUnchanged, {writer_.Write((*node.term)[1])}, {}));
+      }
     }
-    const ExprId number = editor_.Add({.kind = ExprKind::kInt, .integer = guard.index});
-    conjuncts.push_back(editor_.Add(ExprKind::kIf, {guard, True(), Record(result_.guard_slot, number)}, e.span));
+    return Join(ExprKind::kOr, std::move(branches));
   }
 
   // A second false guard compares the slot with another number, which ends the branch.
-  Edited EditConjunction(Expr e, bool is_taken) {
-    bool is_any_edited = false;
-    for (const ExprId conjunct : std::exchange(e.operands, {})) {
-      if (IsAction(conjunct) || rewrite_ == Rewrite::kSteps) {
-        const Edited edited = Edit(conjunct, is_taken || !Reaches(conjunct));
-        is_any_edited = is_any_edited || edited;
-        e.operands.push_back(edited ? *edited : Plain(conjunct));
-      } else if (rewrite_ == Rewrite::kProbes) {
-        is_any_edited = true;
-        AddGuards(conjunct, e.operands);
-      } else {
-        e.operands.push_back(True());
+  ExprId WriteConjuncts(const ExpandedAction& node, std::size_t first) {
+    std::vector<ExprId> conjuncts;
+    for (std::size_t i = first; i < node.children.size(); ++i) {
+      const ExpandedAction& child = node.children[i];
+      if (has_effects() || !node.term->Is(ExprKind::kAnd) || child.term->level >= resolve::Level::kAction) {
+        conjuncts.push_back(Write(child));
+      } else if (!form_.IsGuard(node, child)) {
+        conjuncts.push_back(WriteConjuncts(child, 0));
+      } else if (has_guards()) {
+        const bool ends_here = rewrite_.lists == Lists::kFirstGuards;
+        const ExprId rest = ends_here ? WriteConjuncts(node, i + 1) : True();
+        conjuncts.push_back(If(WriteCondition(child), rest, Record(result_.guard_slot, Number(child.written.index))));
+        if (ends_here) break;
       }
     }
-    return is_any_edited ? Edited(editor_.Add(std::move(e))) : std::nullopt;
+    return Join(ExprKind::kAnd, std::move(conjuncts));
   }
 
-  [[nodiscard]] std::optional<std::uint32_t> SlotOfBound(resolve::LocalId local) const {
-    const auto name = paths_.bound_names.find(local.index);
-    const auto slot = name == paths_.bound_names.end() ? slot_of_name_.end() : slot_of_name_.find(name->second);
-    return slot == slot_of_name_.end() ? std::nullopt : std::optional(slot->second);
-  }
-
-  [[nodiscard]] bool IsOutput(resolve::LocalId local, bool is_taken) const {
-    if (SlotOfBound(local)) return false;
-    const auto parameter = paths_.parameter_of_binder.find(local.index);
-    return parameter == paths_.parameter_of_binder.end() ? is_taken : !slot_of_parameter_.contains(parameter->second);
-  }
-
-  Edited EditExists(Expr e, bool is_taken) {
-    std::vector<ExprId> records;
-    for (resolve::Bound& bound : e.bounds) {
-      for (const resolve::LocalId local : bound.locals) {
-        if (const auto slot = SlotOfBound(local)) records.push_back(Record(*slot, Local(local)));
-      }
-      const auto is_output = [&](resolve::LocalId local) { return IsOutput(local, is_taken); };
-      if (rewrite_ != Rewrite::kArguments || !std::ranges::all_of(bound.locals, is_output)) continue;
-      bound.is_tuple = false;
-      bound.set = editor_.Add(ExprKind::kSetEnumeration, {True()}, bound.span);
+  ExprId WriteClaimed(const ExpandedAction& node) {
+    std::vector<ExprId> conjuncts;
+    std::vector<ExprId> outputs;
+    for (const ExpandedAction::Argument& parameter : node.arguments) {
+      const ExprId value = value_of_name_[parameter.name] = writer_.Write(*parameter.source);
+      const ActionForm::Role& role = form_.role(parameter.name);
+      if (IsOpen(*parameter.source)) open_names_.insert(parameter.name);
+      if (role.input) conjuncts.push_back(RecordInput(*role.input, value));
+      if (role.is_output && parameter.source->form == Term::Form::kName) outputs.push_back(value);
     }
-    const Edited edited = Edit(e.operands.front(), is_taken);
-    if (!edited && records.empty()) return std::nullopt;
-    const ExprId body = edited ? *edited : Plain(e.operands.front());
-    e.operands.front() = records.empty() ? body : Conjoin(std::move(records), body);
-    return editor_.Add(std::move(e));
+    conjuncts.push_back(Write(node.children.front()));
+    if (rewrite_.is_given && has_effects())
+      conjuncts.push_back(Record(result_.output_slot, editor_.Add(ExprKind::kTuple, std::move(outputs), {})));
+    return Join(ExprKind::kAnd, std::move(conjuncts));
   }
 
-  const program::Program& program_;
-  const program::ClaimPaths& paths_;
+  // Binds the first variable or tuple of `bounds` around the others.
+  ExprId WriteBounds(const ExpandedAction& node, Bounds bounds) {
+    if (bounds.empty()) return Write(node.children.front());
+    const ExpandedAction::Argument& first = bounds.front();
+    const ActionForm::Role& role = form_.role(first.name);
+    const Bounds own = bounds.first(first.is_component ? TupleSize(node, first.name) : 1);
+    const auto write_body = [&] {
+      std::vector<ExprId> conjuncts;
+      for (const ExpandedAction::Argument& one : own) {
+        const ActionForm::Role& its = form_.role(one.name);
+        if (its.input && its.is_recorded) conjuncts.push_back(RecordInput(*its.input, value_of_name_[one.name]));
+      }
+      conjuncts.push_back(WriteBounds(node, bounds.subspan(own.size())));
+      return Join(ExprKind::kAnd, std::move(conjuncts));
+    };
+    const ExprId set = first.source != nullptr ? writer_.Write(*first.source) : ExprId();
+    const auto is_in_set = [&](ExprId value) { return set.is_valid() ? Apply(Builtin::kIn, value, set) : True(); };
+    const bool are_outputs =
+        std::ranges::all_of(own, [this](const auto& one) { return form_.role(one.name).is_output; });
+    if (are_outputs && !has_effects() &&
+        (role.large || !has_guards() || first.source == nullptr || IsOpen(*first.source))) {
+      for (const ExpandedAction::Argument& one : own) value_of_name_[*open_names_.insert(one.name).first] = True();
+      return write_body();
+    }
+    if (role.input && rewrite_.is_given && !first.is_component)
+      return Join(ExprKind::kAnd, {is_in_set(value_of_name_[first.name] = Given(*role.input)), write_body()});
+    if (are_outputs && role.large && rewrite_.lists == Lists::kSolvedSteps) {
+      const ExprId value = value_of_name_.try_emplace(first.name, Primed(AddSlots(1))).first->second;
+      return Join(ExprKind::kAnd, {write_body(), is_in_set(value)});
+    }
+    resolve::Bound bound{.is_tuple = first.is_component, .set = set, .span = node.term->expr->span};
+    for (const ExpandedAction::Argument& one : own) bound.locals.push_back(LocalFor(one.name));
+    std::vector<ExprId> body;
+    if (role.large && (role.input || rewrite_.lists == Lists::kDrawnSteps)) {
+      bound.set = WritePool(first, body);
+      body.push_back(is_in_set(value_of_name_[first.name]));
+    }
+    body.push_back(write_body());
+    return editor_.Add({.kind = ExprKind::kExists,
+                        .span = bound.span,
+                        .operands = {Join(ExprKind::kAnd, std::move(body))},
+                        .bounds = {bound}});
+  }
+
+  [[nodiscard]] std::size_t TupleSize(const ExpandedAction& exists, NameId first) const {
+    const auto begins_with = [&](const resolve::Bound& bound) {
+      return bound.locals.front() == form_.expander().LocalOf(first);
+    };
+    return std::ranges::find_if(exists.term->expr->bounds, begins_with)->locals.size();
+  }
+
+  // The uses of a definition without parameters share their names.
+  resolve::LocalId LocalFor(NameId name) {
+    const std::string& text = form_.expander().program().spec->local_names[form_.expander().LocalOf(name).index];
+    return editor_.expr(value_of_name_.try_emplace(name, Local(editor_.AddLocal(text))).first->second).local;
+  }
+
+  // The set that replaces a large one.
+  ExprId WritePool(const ExpandedAction::Argument& bound, std::vector<ExprId>& body) {
+    result_.pools.push_back({bound.name, AddSlots(1)});
+    const ExprId pool = editor_.Variable(result_.pools.back().slot, {});
+    if (!form_.role(bound.name).is_state_range) return pool;
+    const ExprId low = writer_.Write((*bound.source)[0]);
+    const ExprId high = writer_.Write((*bound.source)[1]);
+    const ExprId middle = Apply(Builtin::kDiv, Apply(Builtin::kPlus, low, high), Number(2));
+    const ExprId is_small = Apply(Builtin::kLess, Apply(Builtin::kMinus, high, low), Number(DrawnSet::kListedRangeMax));
+    body.push_back(If(is_small, True(), Record(result_.drawn_slot, True())));
+    const ExprId landmarks = editor_.Add(ExprKind::kSetEnumeration, {low, middle, high}, {});
+    return If(is_small, writer_.Write(*bound.source), Apply(Builtin::kUnion2, pool, landmarks));
+  }
+
+  const ActionForm& form_;
   const Rewrite rewrite_;
-  const std::vector<ExprId>& marks_;
   program::ExprEditor editor_;
+  program::TermWriter writer_;
   RewrittenAction result_;
-  std::size_t added_count_ = 0;
-  std::map<std::size_t, std::uint32_t> slot_of_parameter_;
-  std::map<std::string, std::uint32_t> slot_of_name_;  // of bound variables
-  std::map<DefinitionId, bool> is_edited_;             // definitions are edited in place, once
+  std::map<NameId, ExprId> value_of_name_;  // without the parameters of a form that is a body
+  std::set<NameId> open_names_;
 };
 
 }  // namespace
 
-RewrittenAction RewriteAction(const program::Program& program, const program::ClaimPaths& paths,
-                              const std::vector<std::string>& arguments, Rewrite rewrite,
-                              const std::vector<resolve::ExprId>& marks) {
-  return ActionRewriter(program, paths, rewrite, marks).Run(arguments);
-}
+RewrittenAction RewriteAction(const ActionForm& form, Rewrite rewrite) { return ActionRewriter(form, rewrite).Run(); }
 
 }  // namespace kelpie::drive

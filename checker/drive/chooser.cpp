@@ -49,9 +49,9 @@ std::optional<PairCoverage> Strategies::FinishCoverage(bool are_runs_complete) {
   return coverage;
 }
 
-void Chooser::BeginRun(std::uint64_t number) {
+void Chooser::BeginRun(std::uint64_t number, std::uint64_t depth) {
   number_ = number;
-  remaining_ = shared_.depth_max;
+  remaining_ = depth;
   has_tried_new_ = false;
   trip_.reset();
   position_.reset();
@@ -79,7 +79,7 @@ void Chooser::Start(const Position& position) {
   shared_.aim.Earn(request_count * kLinksPerRequest);
   const bool aims =
       shared_.strategy == Strategy::kAim || (shared_.strategy == Strategy::kCoverAndAim && number_ % 2 == 0);
-  if (aims) trip_ = shared_.aim.Plan(remaining_);
+  if (aims) trip_ = shared_.aim.Plan(shared_.depth_max);
 }
 
 const Choice* Chooser::Next(std::span<const trace::Event> answer, const PositionRef& position) {
@@ -114,7 +114,8 @@ const Choice* Chooser::Choose(const Position& position) {
     if (const Choice* const choice = FollowTrip(position)) return choice;
     trip_.reset();
   }
-  if (shared_.strategy == Strategy::kCover || shared_.strategy == Strategy::kCoverAndAim) return Cover(position);
+  const bool covers = shared_.strategy == Strategy::kCover || shared_.strategy == Strategy::kCoverAndAim;
+  if (covers && !position.has_drawn) return Cover(position);
   return Draw(position, [](const Choice&) { return true; });
 }
 
@@ -124,7 +125,7 @@ const Choice* Chooser::FollowTrip(const Position& position) {
   if (path.empty() || graph_.links()[path.back()].from != position.node) {
     const Choice* last = nullptr;
     for (const Choice& choice : position.choices) {
-      const bool reaches = choice.kind != InputKind::kOutOfBounds && std::ranges::count(choice.goals, trip_->goal) > 0;
+      const bool reaches = IsSequential(choice.kind) && std::ranges::count(choice.goals, trip_->goal) > 0;
       if (reaches && (last == nullptr || TriesOf(choice) < TriesOf(*last))) last = &choice;
     }
     if (last != nullptr) {
@@ -157,15 +158,16 @@ const Choice* Chooser::Cover(const Position& position) {
   if (choice != nullptr || (is_alone && has_tried_new_)) return choice;
   std::uint32_t least = UINT32_MAX;
   for (const Choice& one : position.choices) {
-    if (one.kind != InputKind::kOutOfBounds) least = std::min(least, TriesOf(one));
+    if (IsSequential(one.kind)) least = std::min(least, TriesOf(one));
   }
   return Draw(position, [&](const Choice& one) { return TriesOf(one) == least; });
 }
 
 template <typename IsEligible>
-const Choice* Chooser::Draw(const Position& position, const IsEligible& is_eligible) {
+const Choice* Chooser::Draw(const Position& position, const IsEligible& is_eligible, bool may_block) {
   const auto group_of = [&](const Choice& choice) {
-    if (choice.kind == InputKind::kOutOfBounds || !is_eligible(choice)) return weights_.size();
+    const bool may_be_sent = IsSequential(choice.kind) || (may_block && choice.kind == InputKind::kBlocking);
+    if (!may_be_sent || !is_eligible(choice)) return weights_.size();
     if (IsObserve(choice)) return weights_.size() - 1;
     return std::size_t{2} * choice.input->action + (choice.kind == InputKind::kProbe ? 1 : 0);
   };
@@ -180,6 +182,11 @@ const Choice* Chooser::Draw(const Position& position, const IsEligible& is_eligi
   std::size_t skipped = shared_.random.Below(counts_[group]);
   return &*std::ranges::find_if(position.choices,
                                 [&](const Choice& choice) { return group_of(choice) == group && skipped-- == 0; });
+}
+
+const Choice* Chooser::DrawForClient(const Position& position) {
+  return Draw(
+      position, [](const Choice& choice) { return !IsObserve(choice); }, true);
 }
 
 std::uint32_t Chooser::TriesOf(const Choice& choice) const {

@@ -2,7 +2,7 @@
 //
 //   Strategies strategies(graph, options);
 //   Chooser chooser(strategies);                 // one for each adapter
-//   chooser.BeginRun(number);
+//   chooser.BeginRun(number, depth);
 //   while (const Choice* choice = chooser.Next(answer, position)) ...
 //
 // Invariant: the choices depend on the seed and on the answers, and never on a clock.
@@ -14,7 +14,7 @@
 
 #include "checker/drive/aim_planner.h"
 #include "checker/drive/cover_planner.h"
-#include "checker/drive/input_source.h"
+#include "checker/drive/input_graph.h"
 #include "checker/drive/options.h"
 
 namespace kelpie::drive {
@@ -39,14 +39,17 @@ struct Strategies {
   std::uint64_t last_new_run = 0;   // that tried a pair for the first time
 };
 
-class Chooser : public InputSource {
+class Chooser {
  public:
   // The strategies outlive the object.
   explicit Chooser(Strategies& shared) : shared_(shared), graph_(shared.graph) {}
 
   // `number` counts from 1.
-  void BeginRun(std::uint64_t number);
-  [[nodiscard]] const Choice* Next(std::span<const trace::Event> answer, const PositionRef& position) override;
+  void BeginRun(std::uint64_t number, std::uint64_t depth);
+  // `answer`: the events for the last request, which have led to `position`. Null: no input follows.
+  [[nodiscard]] const Choice* Next(std::span<const trace::Event> answer, const PositionRef& position);
+  // By the weights of this run alone, and blocking inputs too. Null: there is no input.
+  [[nodiscard]] const Choice* DrawForClient(const Position& position);
 
  private:
   void Start(const Position& position);
@@ -55,7 +58,7 @@ class Chooser : public InputSource {
   [[nodiscard]] const Choice* Cover(const Position& position);
   // Among the choices that `is_eligible` accepts, by the weights of this run. Null: there is none.
   template <typename IsEligible>
-  [[nodiscard]] const Choice* Draw(const Position& position, const IsEligible& is_eligible);
+  [[nodiscard]] const Choice* Draw(const Position& position, const IsEligible& is_eligible, bool may_block = false);
   [[nodiscard]] std::uint32_t TriesOf(const Choice& choice) const;
 
   Strategies& shared_;

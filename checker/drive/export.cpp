@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <set>
 #include <utility>
 
 #include "checker/base/assert.h"
@@ -18,24 +19,27 @@ using trace::file::JsonBuilder;
 
 constexpr std::size_t kInitialStatesMax = 10'000;  // among which a run chooses
 
-void WriteItfValue(const eval::Value& value, JsonBuilder& json) {
+// A function over strings is a record only if the specification uses each of them as one of its `fields`.
+void WriteItfValue(const std::set<std::string>& fields, const eval::Value& value, JsonBuilder& json) {
+  const auto is_field = [&](const eval::Value& key) { return fields.contains(key.symbol().text()); };
   if (value.is_bool()) {
     json.Boolean(value.as_bool());
   } else if (value.is_integer()) {
     json.Object().Key("#bigint").Text(eval::ToString(value)).End();
   } else if (value.is_scalar()) {
     json.Text(value.symbol().text());
-  } else if (value.is_record()) {
+  } else if (value.is_record() && std::ranges::all_of(value.domain_ref().items(), is_field)) {
     json.Object();
-    for (std::size_t i = 0; i < value.size(); ++i) WriteItfValue(value.item(i), json.Key(value.Key(i).symbol().text()));
+    for (std::size_t i = 0; i < value.size(); ++i)
+      WriteItfValue(fields, value.item(i), json.Key(value.Key(i).symbol().text()));
     json.End();
   } else {
     const bool is_map = !value.is_set() && !value.is_sequence();
     if (!value.is_sequence()) json.Object().Key(is_map ? "#map" : "#set");
     json.Array();
     for (std::size_t i = 0; i < value.size(); ++i) {
-      if (is_map) WriteItfValue(value.Key(i), json.Array());
-      WriteItfValue(value.item(i), json);
+      if (is_map) WriteItfValue(fields, value.Key(i), json.Array());
+      WriteItfValue(fields, value.item(i), json);
       if (is_map) json.End();
     }
     json.End();
@@ -61,6 +65,10 @@ Hello AllActionsOf(const program::Program& program) {
 class ItfRun {
  public:
   explicit ItfRun(const program::Program& program) : spec_(*program.spec) {
+    for (const resolve::Expr& e : spec_.exprs) {
+      fields_.insert(e.fields.begin(), e.fields.end());
+      if (e.kind == resolve::ExprKind::kField) fields_.insert(e.text);
+    }
     json_.Object().Key("#meta").Object().Key("format").Text("ITF").Key("source").Text(spec_.name).End();
     json_.Key("vars").Array();
     for (const resolve::Variable& variable : spec_.variables) json_.Text(variable.name);
@@ -73,7 +81,7 @@ class ItfRun {
   void Add(const eval::State& state, const InputAction& action, const eval::Value& arguments) {
     json_.Object().Key("#meta").Object().Key("index").Number(state_count_++).End();
     for (std::size_t slot = 0; slot < state.size(); ++slot)
-      WriteItfValue(state[slot], json_.Key(spec_.variables[slot].name));
+      WriteItfValue(fields_, state[slot], json_.Key(spec_.variables[slot].name));
     if (!spec_.FindVariable("action_taken")) json_.Key("action_taken").Text(action.name);
     if (!spec_.FindVariable("nondet_picks")) AddPicks("nondet_picks", action, arguments, false);
     json_.Key("mbt::actionTaken").Text(action.name);
@@ -90,13 +98,14 @@ class ItfRun {
     for (std::size_t i = 0; i < action.arguments.size(); ++i) {
       json_.Key(action.arguments[i]);
       if (as_options) json_.Object().Key("tag").Text("Some").Key("value");
-      WriteItfValue(arguments.item(i), json_);
+      WriteItfValue(fields_, arguments.item(i), json_);
       if (as_options) json_.End();
     }
     json_.End();
   }
 
   const resolve::ResolvedSpec& spec_;
+  std::set<std::string> fields_;
   JsonBuilder json_;
   std::uint64_t state_count_ = 0;
 };
@@ -116,17 +125,15 @@ class Exporter {
     ItfRun run(lister_.evaluator().program());
     eval::State state = initial[strategies_.random.Below(initial.size())];
     run.Add(state, {"init"}, {});
-    chooser_.BeginRun(++result_.run_count);
+    chooser_.BeginRun(++result_.run_count, strategies_.depth_max);
     while (true) {
       const eval::Result<PositionRef> position = graph_.Locate({state});
       if (!position.ok()) return position.error();
       const Choice* const choice = chooser_.Next({}, position.value());
       if (choice == nullptr || choice->input == lister_.observe()) return run.Finish();
-      if (eval::Status error = lister_.List({&state, 1}, listed_)) return std::move(*error);
       const InputAction& action = lister_.hello()[choice->input->action];
-      const auto same =
-          std::ranges::find(listed_, choice->input->text, [](const auto& one) { return one.input->text; });
-      if (same == listed_.end() || same->successors.empty()) {
+      const std::optional<Offer> same = lister_.Decide(state, *choice->input);
+      if (!same || same->successors.empty()) {
         return eval::EvalError{eval::ErrorKind::kNotEnumerable,
                                "the steps of " + action.name + " cannot be listed",
                                {},
@@ -152,7 +159,6 @@ class Exporter {
   Strategies strategies_;
   Chooser chooser_{strategies_};
   DriveResult& result_;
-  std::vector<ListedInput> listed_;
 };
 
 eval::Status WriteRuns(const DriveOptions& options, InputLister& lister, RunFiles& files, DriveResult& result) {
@@ -191,7 +197,7 @@ tl::expected<DriveResult, std::string> ExportRuns(const DriveOptions& options) {
   if (!wanted) return tl::make_unexpected(wanted.error());
   const Hello hello = AllActionsOf(*side->loaded.program);
   if (hello.empty()) return tl::make_unexpected("--export: Next names no action; define its disjuncts as operators");
-  const auto lister = InputLister::Make(*side, hello, std::move(*wanted));
+  const auto lister = InputLister::Make(*side, {hello}, std::move(*wanted), options.seed);
   if (!lister) return tl::make_unexpected("--export: " + lister.error().message + ": " + lister.error().found);
   DriveResult result{.seed = options.seed};
   if (eval::Status error = WriteRuns(options, **lister, files, result)) {

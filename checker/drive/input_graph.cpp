@@ -72,7 +72,7 @@ std::vector<PairId> InputGraph::PairsOfListed(NodeId node, const Fingerprints::C
   for (std::uint32_t i = 0; i < nodes_[node].pair_count; ++i)
     by_key.emplace(pairs_[nodes_[node].first_pair + i].key, nodes_[node].first_pair + i);
   for (std::size_t i = 0; i < listed_.size(); ++i) {
-    if (listed_[i].kind == InputKind::kOutOfBounds) continue;
+    if (!IsSequential(listed_[i].kind)) continue;
     const Input& input = *listed_[i].input;
     const std::uint64_t key = eval::MixHash(fingerprints_.OfInput(canonical, input.arguments), input.action);
     PairId& pair = by_key.try_emplace(key, kNoId).first->second;
@@ -89,12 +89,27 @@ eval::Result<PositionRef> InputGraph::Locate(std::vector<eval::State> frontier) 
   }
   std::uint64_t hash = 0;
   for (const eval::State& state : frontier) hash = eval::MixHash(hash, eval::HashState(state));
-  PositionRef& cached = positions_[hash];
-  if (cached && std::ranges::equal(cached->frontier, frontier, eval::SameState)) return cached;
+  const auto cached = positions_.find(hash);
+  if (cached != positions_.end() && std::ranges::equal(cached->second->frontier, frontier, eval::SameState))
+    return cached->second;
   if (eval::Status error = lister_.List(frontier, listed_)) return std::move(*error);
+  has_gaps_ = has_gaps_ || lister_.has_drawn();
+  if (lister_.has_drawn()) return MakePosition(std::move(frontier), false);
+  cached_size_ += listed_.size() + 4 * frontier.size();
+  return positions_[hash] = MakePosition(std::move(frontier), states_max_ > 0);
+}
+
+eval::Result<PositionRef> InputGraph::Sample(std::vector<eval::State> frontier) {
+  if (eval::Status error = lister_.List({&frontier[sample_count_++ % frontier.size()], 1}, listed_))
+    return std::move(*error);
+  return MakePosition(std::move(frontier), false);
+}
+
+PositionRef InputGraph::MakePosition(std::vector<eval::State> frontier, bool has_node) {
   auto position = std::make_shared<Position>();
+  position->has_drawn = lister_.has_drawn();
   Fingerprints::Canonical canonical;
-  if (states_max_ > 0) {
+  if (has_node) {
     canonical = fingerprints_.OfStates(frontier);
     position->node = FindOrAdd(canonical.fingerprint, frontier.front());
   }
@@ -103,9 +118,8 @@ eval::Result<PositionRef> InputGraph::Locate(std::vector<eval::State> frontier) 
   for (std::size_t i = 0; i < listed_.size(); ++i)
     position->choices.push_back({std::move(listed_[i].input), listed_[i].kind, pairs[i], std::move(listed_[i].goals)});
   position->goal = lister_.GoalOfStates(frontier);
-  cached_size_ += listed_.size() + 4 * frontier.size();
   position->frontier = std::move(frontier);
-  return cached = std::move(position);
+  return position;
 }
 
 void InputGraph::Enqueue(NodeId node, std::uint32_t depth) {
@@ -159,7 +173,7 @@ void InputGraph::Explore(std::uint64_t input_count) {
     const std::uint32_t depth = nodes_[node].depth + 1;
     if (nodes_[node].first_pair == kNoId) {
       // The error is reported if a run gets there.
-      const bool is_listed = !lister_.List({&state, 1}, listed_);
+      const bool is_listed = !lister_.List({&state, 1}, listed_) && !lister_.has_drawn();
       if (is_listed) (void)PairsOfListed(node, fingerprints_.OfStates({&state, 1}));
       has_gaps_ = has_gaps_ || !is_listed;
       spent += listed_.size();
@@ -189,6 +203,11 @@ void InputGraph::ListUnreached(PairCoverage& coverage) {
   std::vector<const Pair*> nearest(lister_.hello().size());  // by action
   for (const Pair& pair : pairs_) {
     if (pair.try_count > 0 || pair.action == Input::kNoAction) continue;
+    if (nodes_[pair.from].depth == kNoId) {
+      ++coverage.beyond_depth_count;
+      coverage.depth_max = depth_max_;
+      continue;
+    }
     ++coverage.unreached[lister_.hello()[pair.action].name];
     const Pair*& known = nearest[pair.action];
     if (known == nullptr || nodes_[pair.from].depth < nodes_[known->from].depth) known = &pair;

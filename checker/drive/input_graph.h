@@ -40,6 +40,7 @@ struct Position {
   NodeId node = kNoId;
   std::vector<Choice> choices;  // `observe` is the last, if it is one
   std::optional<GoalId> goal;   // that the frontier satisfies
+  bool has_drawn = false;       // some arguments were drawn; such a position has no node
 };
 using PositionRef = std::shared_ptr<const Position>;
 
@@ -78,6 +79,8 @@ class InputGraph {
       : lister_(lister), fingerprints_(std::move(fingerprints)), states_max_(states_max), depth_max_(depth_max) {}
 
   [[nodiscard]] eval::Result<PositionRef> Locate(std::vector<eval::State> frontier);
+  // The inputs of one of the states, which the others need not allow. The graph learns nothing from it.
+  [[nodiscard]] eval::Result<PositionRef> Sample(std::vector<eval::State> frontier);
   void NoteStart(NodeId node);
   // Returns whether the pair was untried.
   bool NoteSent(const Choice& choice);
@@ -114,6 +117,8 @@ class InputGraph {
  private:
   [[nodiscard]] NodeId FindOrAdd(std::uint64_t fingerprint, const eval::State& state);
   [[nodiscard]] NodeId FindOrAdd(const eval::State& state);
+  // With the inputs in `listed_`.
+  [[nodiscard]] PositionRef MakePosition(std::vector<eval::State> frontier, bool has_node);
   // The pair of each input in `listed_`. Adds them if the node has none yet.
   [[nodiscard]] std::vector<PairId> PairsOfListed(NodeId node, const Fingerprints::Canonical& canonical);
   PairId AddPair(NodeId node, std::uint64_t key, const ListedInput& listed);
@@ -131,6 +136,7 @@ class InputGraph {
   std::unordered_map<std::uint64_t, NodeId> node_of_fingerprint_;
   std::unordered_map<std::uint64_t, PositionRef> positions_;  // a cache, by the hash of the frontier
   std::size_t cached_size_ = 0;
+  std::size_t sample_count_ = 0;
   std::vector<ListedInput> listed_;
   std::deque<NodeId> unexplored_;
   NodeId start_ = kNoId;

@@ -4,13 +4,15 @@
 #include <set>
 #include <utility>
 
-#include "checker/program/claim_arguments.h"
-#include "checker/program/expr_editor.h"
+#include "checker/observe/exchange.h"
 #include "checker/report/phrases.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::drive {
 
 namespace {
+
+constexpr std::size_t kGuardTextMax = 64;
 
 // The search for inputs is no part of the check: it prints nothing, counts nothing, and needs one step of the solver.
 refine::Stepper MakeListingStepper(const driver::SpecSide& side) {
@@ -50,29 +52,6 @@ std::optional<observe::BadInput> FindUnknownName(const program::Program& program
   return std::nullopt;
 }
 
-bool IsFiniteValue(const eval::Value& value) {
-  if (value.is_lazy() || value.is_unset()) return false;
-  return value.is_scalar() || std::ranges::all_of(value.items(), IsFiniteValue);
-}
-
-// The specification need not use a constant that is only there for the adapter, so each gets an expression.
-InputRef MakeInitInput(refine::Stepper& stepper) {
-  const std::vector<resolve::Constant>& constants = stepper.program().spec->constants;
-  program::ExprEditor editor(stepper.program());
-  std::map<std::string, resolve::ExprId> uses;
-  for (std::uint32_t i = 0; i < constants.size(); ++i) {
-    if (constants[i].arity == 0)
-      uses.emplace(constants[i].name, editor.Add({.kind = resolve::ExprKind::kConstant, .constant = {i}}));
-  }
-  eval::Evaluator evaluator(editor.program(), stepper.constants(), stepper.evaluator().options());
-  std::vector<trace::Value::Field> fields;
-  for (const auto& [name, use] : uses) {
-    const eval::Result<eval::Value> value = evaluator.Evaluate(use);
-    if (value.ok() && IsFiniteValue(value.value())) fields.emplace_back(name, ToPlainValue(value.value()));
-  }
-  return std::make_shared<const Input>(Input::kNoAction, eval::Value(), InitRequest(fields), InitLine(fields));
-}
-
 // Leaves in `offers` what holds for one more candidate, too. An input in `enabled_somewhere` cannot become a probe.
 void IntersectOffers(std::vector<Offer>& offers, const std::vector<Offer>& others,
                      std::set<eval::Value, eval::ValueLess>& enabled_somewhere) {
@@ -88,7 +67,7 @@ void IntersectOffers(std::vector<Offer>& offers, const std::vector<Offer>& other
     if (offer.kind != InputKind::kProbe) enabled_somewhere.insert(offer.arguments);
     if ((offer.kind == InputKind::kProbe) != (other_kind == InputKind::kProbe)) continue;
     // A constraint bounds the choice only if it does so whatever the real state is.
-    if (other_kind == InputKind::kEnabled) offer.kind = other_kind;
+    if (other_kind != InputKind::kOutOfBounds && offer.kind != InputKind::kUndecided) offer.kind = other_kind;
     kept.push_back(std::move(offer));
   }
   for (const auto& [arguments, other] : by_arguments) {
@@ -100,21 +79,36 @@ void IntersectOffers(std::vector<Offer>& offers, const std::vector<Offer>& other
 }  // namespace
 
 tl::expected<std::unique_ptr<InputLister>, observe::BadInput> InputLister::Make(const driver::SpecSide& side,
-                                                                                const Hello& hello,
-                                                                                WantedGoals wanted) {
-  for (const InputAction& input : hello) {
+                                                                                const Greeting& greeting,
+                                                                                WantedGoals wanted,
+                                                                                std::uint64_t seed) {
+  for (const InputAction& input : greeting.inputs) {
     if (auto bad = FindUnknownName(*side.loaded.program, input)) return tl::make_unexpected(std::move(*bad));
   }
-  return std::unique_ptr<InputLister>(new InputLister(side, hello, std::move(wanted)));
+  for (const std::string& name : greeting.initial) {
+    if (side.loaded.program->spec->FindVariable(name) && !side.mapping) continue;
+    return tl::make_unexpected(observe::BadInput{"bad-hello", "`init` lists a name that Kelpie cannot choose", name,
+                                                 "a variable of the specification, in a drive without --map", ""});
+  }
+  std::unique_ptr<InputLister> lister(new InputLister(side, greeting, std::move(wanted), seed));
+  for (std::uint32_t action = 0; action < greeting.inputs.size(); ++action) {
+    auto bad = lister->SelectGuards(action, greeting.inputs[action].blocks, InputKind::kBlocking);
+    if (!bad) bad = lister->SelectGuards(action, greeting.inputs[action].probes, InputKind::kProbe);
+    if (bad) return tl::make_unexpected(std::move(*bad));
+  }
+  return lister;
 }
 
-InputLister::InputLister(const driver::SpecSide& side, Hello hello, WantedGoals wanted)
+InputLister::InputLister(const driver::SpecSide& side, const Greeting& greeting, WantedGoals wanted, std::uint64_t seed)
     : sources_(*side.c.sources),
-      hello_(std::move(hello)),
+      hello_(greeting.inputs),
+      client_count_(side.mapping ? 1 : greeting.client_count),
       wanted_(std::move(wanted)),
       stepper_(MakeListingStepper(side)),
       constraints_(stepper_.evaluator()),
-      init_(MakeInitInput(stepper_)),
+      drawer_(stepper_.evaluator(), seed),
+      initial_(stepper_, drawer_, greeting.initial),
+      reader_(observe::ModelValueNames(stepper_.program(), {})),
       observe_(std::make_shared<const Input>(Input::kNoAction, eval::Value(), ObserveRequest(), kObserveLine)),
       interned_(hello_.size()) {
   const program::Program& program = stepper_.program();
@@ -124,7 +118,7 @@ InputLister::InputLister(const driver::SpecSide& side, Hello hello, WantedGoals 
   std::set<resolve::DefinitionId> listed;
   for (const InputAction& input : hello_) {
     const resolve::DefinitionId definition = program.Effective(program.FindClaimable(input.name)->definition);
-    actions_.emplace_back(stepper_, program::FindClaimPaths(program, definition), input, wanted_.gaps);
+    actions_.emplace_back(stepper_, drawer_, program::FindClaimPaths(program, definition), input, wanted_.gaps);
     listed.insert(definition);
   }
   for (const program::ActionOperator& action : program.actions) {
@@ -134,19 +128,117 @@ InputLister::InputLister(const driver::SpecSide& side, Hello hello, WantedGoals 
   }
 }
 
+std::string InputLister::TextOf(resolve::ExprId formula) const {
+  return report::OneLine(sources_.TextOf(stepper_.program().expr(formula).span));
+}
+
+std::optional<observe::BadInput> InputLister::SelectGuards(std::uint32_t action, const std::vector<std::string>& texts,
+                                                           InputKind kind) {
+  for (const std::string& text : texts) {
+    if (text.empty()) kind_of_guard_.try_emplace({action, {}}, kind);
+    bool is_found = text.empty();
+    std::set<std::string> known;
+    for (const auto& [guard, reads_output] : actions_[action].form().guards()) {
+      if (!known.insert(TextOf(guard)).first->starts_with(text)) continue;
+      is_found = true;
+      // A guard that is named counts more than its whole action.
+      if (!kind_of_guard_.try_emplace({action, guard}, kind).second && !text.empty())
+        kind_of_guard_[{action, guard}] = kind;
+    }
+    if (is_found) continue;
+    return observe::BadInput{"bad-hello", "the adapter names a guard that " + hello_[action].name + " does not have",
+                             text, known.empty() ? "no guard" : "the beginning of one of " + JoinedNames(known), ""};
+  }
+  return std::nullopt;
+}
+
+bool InputLister::Classify(std::uint32_t action, Offer& offer) const {
+  if (offer.kind != InputKind::kProbe) return offer.kind != InputKind::kUndecided;
+  const auto found = kind_of_guard_.find({action, offer.guard});
+  if (found == kind_of_guard_.end()) return false;
+  offer.kind = found->second;
+  return offer.kind == InputKind::kProbe || client_count_ > 1;
+}
+
+std::optional<Offer> InputLister::Decide(const eval::State& state, const Input& input) {
+  std::optional<Offer> offer = actions_[input.action].Decide(state, input.arguments);
+  if (offer && !Classify(input.action, *offer)) offer.reset();
+  return offer;
+}
+
+bool InputLister::MustBeRefused(std::span<const eval::State> frontier, const Input& input) {
+  const InputAction& action = hello_[input.action];
+  const auto is_forbidden = [&](const eval::State& state) {
+    return actions_[input.action].IsForbiddenByGuards(state, input.arguments);
+  };
+  return action.blocks.empty() && std::ranges::count(action.probes, "") > 0 &&
+         std::ranges::all_of(frontier, is_forbidden);
+}
+
+InputRef InputLister::Find(const trace::Value& request) {
+  const trace::Claim claim = observe::RequestedClaim(request);
+  const auto action = std::ranges::find(hello_, claim.action, &InputAction::name);
+  if (action == hello_.end() || action->arguments.size() != claim.args.named.size()) return nullptr;
+  std::vector<eval::Value> arguments;
+  for (const std::string& name : action->arguments) {
+    const auto given = std::ranges::find(claim.args.named, name, &trace::Value::Field::first);
+    if (given == claim.args.named.end() || arguments.emplace_back(reader_.TryExact(given->second)).is_unset())
+      return nullptr;
+  }
+  return Intern(static_cast<std::uint32_t>(action - hello_.begin()), eval::Value::Sequence(std::move(arguments)));
+}
+
+bool InputLister::IsDrawn(const std::string& action, const std::string& argument) const {
+  if (!drawn_actions_.contains(action)) return false;
+  const auto input = std::ranges::find(hello_, action, &InputAction::name);
+  return actions_[input - hello_.begin()].form().IsLargeInput(std::ranges::find(input->arguments, argument) -
+                                                              input->arguments.begin());
+}
+
+std::set<std::string> InputLister::OutputsOf(std::uint32_t action) const {
+  const ActionForm& form = actions_[action].form();
+  std::set<std::string> names;
+  for (const auto& [binder, parameter] : form.paths().parameter_of_binder) {
+    const auto bound = form.paths().bound_names.find(binder);
+    const bool is_sent =
+        bound != form.paths().bound_names.end() && std::ranges::count(hello_[action].arguments, bound->second) > 0;
+    if (!is_sent && std::ranges::count(form.parameters(), parameter) == 0)
+      names.insert(stepper_.program().spec->definition(form.paths().definition).parameters[parameter].name);
+  }
+  return names;
+}
+
+trace::Doubts InputLister::Doubts() const {
+  trace::Doubts doubts;
+  for (std::uint32_t action = 0; action < actions_.size(); ++action) {
+    const std::string& name = hello_[action].name;
+    std::string unprobed;
+    for (const auto& [guard, reads_output] : actions_[action].form().guards()) {
+      if (reads_output || kind_of_guard_.contains({action, guard})) continue;
+      unprobed.append(unprobed.empty() ? "" : "; ").append(report::Shorten(TextOf(guard), kGuardTextMax));
+    }
+    if (!unprobed.empty())
+      doubts.emplace_back(trace::DoubtKind::kUnprobedGuard,
+                          (name + " was not probed, and sent only where this holds: ").append(unprobed));
+    if (actions_[action].has_undecided())
+      doubts.emplace_back(trace::DoubtKind::kUndecidedInput,
+                          name + " was not sent in states in which no value for its outputs was found");
+  }
+  return doubts;
+}
+
 GoalId InputLister::AddGoal(GoalCount::Kind kind, const std::string& prefix, resolve::ExprId formula, bool is_wanted) {
-  constexpr std::size_t kTextMax = 64;
   GoalCount& count = goals_.emplace_back(Goal{{kind, prefix}, is_wanted}).count;
   if (formula.is_valid()) {
     const tla::Span& span = stepper_.program().expr(formula).span;
-    count.text += report::Shorten(report::OneLine(sources_.TextOf(span)), kTextMax);
+    count.text += report::Shorten(TextOf(formula), kGuardTextMax);
     count.place = report::PlaceText(sources_, span);
   }
   return static_cast<GoalId>(goals_.size() - 1);
 }
 
 InputRef InputLister::Intern(std::uint32_t action, const eval::Value& arguments) {
-  constexpr std::size_t kInternedMax = 100'000;  // ids make new inputs without end
+  constexpr std::size_t kInternedMax = 10'000;  // ids and drawn values make new inputs without end
   if (interned_[action].size() == kInternedMax) interned_[action].clear();
   InputRef& input = interned_[action][arguments];
   if (input) return input;
@@ -186,18 +278,29 @@ void InputLister::AddGoalsOf(std::uint32_t action, const Offer& offer, ListedInp
 eval::Status InputLister::ListAction(std::size_t action, std::span<const eval::State> frontier) {
   if (eval::Status error = actions_[action].List(frontier.front(), offers_)) return error;
   std::set<eval::Value, eval::ValueLess> enabled_somewhere;
+  bool has_drawn = actions_[action].has_drawn();
   for (const eval::State& state : frontier.subspan(1)) {
-    if (eval::Status error = actions_[action].List(state, other_offers_)) return error;
+    if (eval::Status error = has_drawn ? std::nullopt : actions_[action].List(state, other_offers_)) return error;
+    has_drawn = has_drawn || actions_[action].has_drawn();
+    if (has_drawn) other_offers_.clear();
+    for (std::size_t i = 0; has_drawn && i < offers_.size(); ++i) {
+      if (auto offer = actions_[action].Decide(state, offers_[i].arguments)) other_offers_.push_back(std::move(*offer));
+    }
     IntersectOffers(offers_, other_offers_, enabled_somewhere);
   }
+  if (has_drawn) drawn_actions_.insert(hello_[action].name);
+  has_drawn_ = has_drawn_ || has_drawn;
   return std::nullopt;
 }
 
 eval::Status InputLister::List(std::span<const eval::State> frontier, std::vector<ListedInput>& listed) {
   listed.clear();
+  has_drawn_ = false;
   for (std::uint32_t action = 0; action < actions_.size(); ++action) {
     if (eval::Status error = ListAction(action, frontier)) return error;
     for (Offer& offer : offers_) {
+      if (!Classify(action, offer)) continue;
+      if (actions_[action].has_drawn_outputs()) offer.successors.clear();
       const std::size_t count = offer.successors.size();
       if (offer.kind == InputKind::kEnabled && (count == 0 || count == ActionInputs::kSuccessorsMax))
         has_all_successors_ = false;

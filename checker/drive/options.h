@@ -56,6 +56,7 @@ struct DriveOptions {
   // SIGINT and SIGTERM end the call with the limit "interrupted". Only one call at a time may ask for that.
   bool handles_signals = false;
   std::function<void(const Progress&)> progress;  // called about five times a second
+  bool keeps_going = false;                       // --keep-going
 };
 
 }  // namespace kelpie::drive

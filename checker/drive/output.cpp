@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "checker/drive/protocol.h"
+#include "checker/driver/driven/driven_run.h"
 #include "checker/observe/exchange.h"
 #include "checker/report/phrases.h"
 #include "trace/file/json_builder.h"
@@ -66,6 +67,9 @@ std::string PairsText(const PairCoverage& pairs) {
     unreached.append(unreached.empty() ? "" : ", ").append(to_string(count)).append(" with ").append(action);
   if (!unreached.empty()) out += "  the system never let a run reach " + unreached + "; the nearest:\n";
   for (const std::string& example : pairs.unreached_examples) out += "    " + trace::PrintableLine(example) + "\n";
+  if (pairs.beyond_depth_count > 0)
+    out += "  --depth " + to_string(pairs.depth_max) + " keeps runs from " + Counted(pairs.beyond_depth_count, "pair") +
+           " and all that follow\n";
   return out;
 }
 
@@ -124,30 +128,101 @@ std::string AnswerText(const trace::Event& event) {
   return text;
 }
 
-std::string FailureText(const FailedRun& failure) {
+// A column for each client: + is a call, | an open call, and * its return.
+class Timeline {
+ public:
+  explicit Timeline(const std::vector<trace::Event>& events) {
+    for (const trace::Event& event : events) {
+      if (event.kind != trace::EventKind::kCall || !event.has_input()) continue;
+      inputs_[event.operation] = event.input;
+      while (columns_.size() <= ColumnOf(event.input)) columns_ += ". ";
+    }
+  }
+
+  [[nodiscard]] bool empty() const { return columns_.empty(); }
+
+  // The request and the answer that the next event shows.
+  std::pair<std::string, std::string> Row(trace::Event event) {
+    const bool is_call = event.kind == trace::EventKind::kCall;
+    const auto input = inputs_.find(event.operation);
+    if (input == inputs_.end())
+      return {columns_ + (event.has_input() ? RequestText(event.input) : "a further step"),
+              is_call ? "" : AnswerText(event)};
+    event.input = input->second;
+    char& mark = columns_[ColumnOf(event.input)];
+    mark = is_call ? '+' : '*';
+    std::string request = columns_ + RequestText(event.input);
+    mark = is_call ? '|' : '.';
+    if (is_call) return {std::move(request), ""};
+    // A return has only the outputs.
+    event.input = ActionRequest(observe::RequestedClaim(event.input).action, {});
+    const std::string answer = AnswerText(event);
+    return {std::move(request), answer.empty() ? "ok" : answer};
+  }
+
+ private:
+  static std::size_t ColumnOf(const trace::Value& input) {
+    return 2 * static_cast<std::size_t>(driver::FieldOrUnknown(input, "client").as_int());
+  }
+
+  std::map<std::string, trace::Value> inputs_;  // by operation
+  std::string columns_;
+};
+
+std::string EventsText(const std::vector<trace::Event>& events) {
   constexpr std::size_t kShownMax = 60;
   constexpr std::size_t kRequestWidthMax = 48;
-  std::string out = "\n" + (failure.number == 0 ? "the replay" : "run " + to_string(failure.number)) +
-                    " failed after " + Counted(failure.input_count, "input");
-  if (failure.attempt_count > 0 && failure.reproduced_count > 0)
-    out += "; shrunk to " + to_string(failure.shrunk_input_count) + " in " + Counted(failure.attempt_count, "run");
-  out += failure.events.empty() ? "\n" : ":\n";
-  const std::size_t first = failure.events.size() - std::min(failure.events.size(), kShownMax);
-  if (first > 0) out += "  ...\n";
+  Timeline timeline(events);
+  std::vector<std::pair<std::string, std::string>> rows;
   std::size_t width = 0;
-  for (const trace::Event& event : failure.events) width = std::max(width, RequestText(event.input).size());
-  for (std::size_t i = first; i < failure.events.size(); ++i) {
-    const std::string request = report::Shorten(RequestText(failure.events[i].input), kShownTextMax);
-    const std::string answer = report::Shorten(AnswerText(failure.events[i]), kShownTextMax);
+  for (const trace::Event& event : events) width = std::max(width, rows.emplace_back(timeline.Row(event)).first.size());
+  std::string out = timeline.empty() ? "" : "      each client has a column: + call, | open, * return\n";
+  const std::size_t first = rows.size() - std::min(rows.size(), kShownMax);
+  if (first > 0) out += "  ...\n";
+  for (std::size_t i = first; i < rows.size(); ++i) {
+    if (driver::IsIdleEvent(events[i]) && i + 1 < rows.size()) continue;
+    const std::string request = report::Shorten(rows[i].first, kShownTextMax);
+    const std::string answer = report::Shorten(rows[i].second, kShownTextMax);
     out += "  " + Pad(to_string(i + 1), 3) + " " +
            (answer.empty() ? request : Pad(request, std::min(width, kRequestWidthMax)) + "  -> " + answer) + "\n";
   }
+  return out;
+}
+
+std::string ChoicesText(const DriveResult& result) {
+  std::string overlaps;
+  for (const auto& [actions, count] : result.overlaps)
+    overlaps += (overlaps.empty() ? "" : ", ") + actions.first + " and " + actions.second + " " + to_string(count);
+  std::string out = overlaps.empty()
+                        ? ""
+                        : "  " + Counted(result.round_count, "round") + "; calls that overlapped: " + overlaps + "\n";
+  std::string drawn;
+  for (const std::string& action : result.drawn) drawn.append(drawn.empty() ? "" : ", ").append(action);
+  if (!drawn.empty()) out += "  arguments were drawn from large sets for " + drawn + "\n";
+  for (const Replay& replay : result.replays) {
+    if (replay.repeat_count > 1)
+      out += "  " + trace::PrintableLine(replay.file) + " was sent " + Counted(replay.repeat_count, "time") + "\n";
+  }
+  return out;
+}
+
+std::string FailureText(const FailedRun& failure) {
+  std::string out = "\n" + (failure.number == 0 ? "the replay" : "run " + to_string(failure.number)) +
+                    " failed after " + Counted(failure.input_count, "input");
+  if (failure.shrunk_input_count < failure.input_count || failure.reproduced_count > 0)
+    out += "; shrunk to " + to_string(failure.shrunk_input_count) + " in " + Counted(failure.attempt_count, "run");
+  out += failure.events.empty() ? "\n" : ":\n";
+  out += EventsText(failure.events);
   if (failure.replay_count > 0) {
     out += "  reproduced in " + to_string(failure.reproduced_count) + " of " + Counted(failure.replay_count, "replay");
     out += failure.reproduced_count == failure.replay_count ? "\n"
            : failure.reproduced_count > 0                   ? ": the failure is flaky\n"
                                           : ": the failure is flaky, or `init` does not undo the earlier runs\n";
   }
+  if (failure.is_confirmed == false)
+    out += "  a new adapter process does not reproduce it as the old one did; does `init` undo the earlier runs?\n";
+  if (failure.alike_count > 0)
+    out += "  " + Counted(failure.alike_count, "later run") + " failed for the same reason\n";
   if (failure.is_shrinking_cut_off) out += "  shrinking stopped early, at --max-shrink, a timeout or an interrupt\n";
   return out;
 }
@@ -169,6 +244,8 @@ void WriteFailureJson(const FailedRun& failure, trace::file::JsonBuilder& json) 
   json.Object().Key("run").Number(failure.number).Key("inputs").Number(failure.input_count);
   json.Key("shrunk_inputs").Number(failure.shrunk_input_count).Key("attempts").Number(failure.attempt_count);
   json.Key("cut_off").Boolean(failure.is_shrinking_cut_off).Key("replays").Number(failure.replay_count);
+  json.Key("alike").Number(failure.alike_count).Key("confirmed");
+  (void)(failure.is_confirmed ? json.Boolean(*failure.is_confirmed) : json.Null());
   json.Key("reproduced").Number(failure.reproduced_count).Key("adapter_exit");
   (failure.adapter_exit.empty() ? json.Null() : json.Text(failure.adapter_exit)).Key("events").Array();
   for (const trace::Event& event : failure.events) json.Json(event);
@@ -177,6 +254,7 @@ void WriteFailureJson(const FailedRun& failure, trace::file::JsonBuilder& json) 
 
 void WritePairsJson(const PairCoverage& pairs, trace::file::JsonBuilder& json) {
   json.Object().Key("states").Number(pairs.state_count).Key("pairs").Number(pairs.pair_count);
+  json.Key("beyond_depth").Number(pairs.beyond_depth_count);
   json.Key("tried").Number(pairs.tried_count).Key("complete").Boolean(pairs.is_model_complete).Key("exhausted_after");
   (pairs.exhausted_after == 0 ? json.Null() : json.Number(pairs.exhausted_after)).Key("unreached").Object();
   for (const auto& [action, count] : pairs.unreached) json.Key(action).Number(count);
@@ -212,11 +290,25 @@ void WriteDriveJson(const DriveResult& result, trace::file::JsonBuilder& json) {
   json.End().Key("replays").Array();
   for (const Replay& replay : result.replays) {
     json.Object().Key("file").Text(trace::PrintableLine(replay.file)).Key("sent").Number(replay.sent_count);
-    WriteTextsJson(replay.skipped, json.Key("skipped"));
+    WriteTextsJson(replay.skipped, json.Key("repeats").Number(replay.repeat_count).Key("skipped"));
     json.End();
   }
   json.End().Key("failure");
   result.failure ? WriteFailureJson(*result.failure, json) : (void)json.Null();
+  json.Key("further_failures").Array();
+  for (const FailedRun& failure : result.further_failures) WriteFailureJson(failure, json);
+  json.End().Key("rounds").Number(result.round_count).Key("overlaps").Array();
+  for (const auto& [actions, count] : result.overlaps)
+    json.Object()
+        .Key("actions")
+        .Array()
+        .Text(actions.first)
+        .Text(actions.second)
+        .End()
+        .Key("count")
+        .Number(count)
+        .End();
+  WriteTextsJson(result.drawn, json.End().Key("drawn"));
   std::string log;
   trace::AppendForTerminal(
       std::string_view(result.log).substr(result.log.size() - std::min(result.log.size(), kLogBytesMax)), false, log);
@@ -232,10 +324,11 @@ std::string RunsText(const DriveResult& result) {
   if (!result.replays.empty()) out += Counted(result.replays.size(), "replay") + ", ";
   if (result.run_count > 0) out += Counted(result.run_count, "run") + " with seed " + to_string(result.seed) + ", ";
   out += Counted(SumOf(result.inputs, &InputCounts::sent), "input") + " in " + report::Seconds(result.seconds) + "\n";
-  out += InputsText(result.inputs);
+  out += InputsText(result.inputs) + ChoicesText(result);
   if (result.pairs && !result.failure) out += PairsText(*result.pairs);
   if (!result.failure) out += GoalsText(result.goals);
   if (result.failure) out += FailureText(*result.failure);
+  for (const FailedRun& failure : result.further_failures) out += FailureText(failure);
   return out + (result.cases.empty() ? "" : "\n");
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/driver/driven/driven_run.h"
 #include "checker/observe/exchange.h"
 #include "checker/report/phrases.h"
 #include "trace/file/json_write.h"
@@ -12,6 +13,7 @@ namespace kelpie::drive {
 
 namespace {
 
+using driver::FieldOrUnknown;
 using trace::EventKind;
 using trace::Outcome;
 using trace::ValueKind;
@@ -39,12 +41,6 @@ std::optional<std::vector<std::string>> ReadDistinctNames(const trace::Value& li
     names.push_back(name.text());
   }
   return names;
-}
-
-const trace::Value& FieldOrUnknown(const trace::Value& record, std::string_view name) {
-  static const trace::Value kAbsent;
-  const auto found = std::ranges::find(record.fields(), name, &trace::Value::Field::first);
-  return found != record.fields().end() ? found->second : kAbsent;
 }
 
 // Puts the arguments of the request in front of those of the answer. Returns the name of one on which they differ.
@@ -80,9 +76,78 @@ std::string SpacedObject(const std::vector<trace::Value::Field>& fields) {
   return text + "}";
 }
 
+// Reads a list of "Action" or "Action: guard". Returns what is wrong with it, or an empty text.
+std::string ReadGuardList(const trace::Value& list, std::vector<std::string> InputAction::*guards, Hello& hello) {
+  const auto entries = ReadDistinctNames(list);
+  if (!entries) return "is no list of distinct names";
+  for (const std::string& entry : *entries) {
+    const std::string name = entry.substr(0, entry.find(':'));
+    const auto action = std::ranges::find(hello, name, &InputAction::name);
+    if (action == hello.end()) return "names " + name + ", which is no input";
+    ((*action).*guards).push_back(entry.substr(std::min(entry.size(), entry.find_first_not_of(": ", name.size()))));
+  }
+  return "";
+}
+
+// `session` is the name of an argument, or a record with one for some actions.
+bool ReadSessions(const trace::Value& session, Hello& hello) {
+  std::size_t count = 0;
+  for (InputAction& action : hello) {
+    const trace::Value& name = session.kind() == ValueKind::kRecord ? FieldOrUnknown(session, action.name) : session;
+    const auto argument = std::ranges::find(action.arguments, name.text());
+    if (argument == action.arguments.end()) continue;
+    action.session = argument - action.arguments.begin();
+    ++count;
+  }
+  return session.kind() == ValueKind::kRecord ? count == session.fields().size() : count > 0 || session.is_unknown();
+}
+
+// Reads an object, and returns it without the fields whose values `takes` reads.
+std::string TakeFields(trace::file::JsonCursor& cursor, std::string_view line,
+                       eval::FunctionRef<bool(const std::string&)> takes) {
+  std::string rest;
+  std::string_view view;
+  for (cursor.EnterObject(); cursor.NextKey(view);) {
+    const std::string key(view);
+    const std::size_t begin = cursor.position();
+    if (takes(key) || !cursor.SkipAny()) continue;
+    rest.append(rest.empty() ? "" : ", ").append(trace::file::JsonString(key)).append(":");
+    rest.append(line.substr(begin, cursor.position() - begin));
+  }
+  return "{" + rest + "}";
+}
+
+void ReadHistory(trace::file::JsonCursor& cursor, std::string_view line, std::vector<HistoryEntry>& history) {
+  if (cursor.Peek() == trace::file::JsonCursor::Kind::kNull) return (void)cursor.SkipAny();
+  for (cursor.EnterArray(); cursor.NextElement();) {
+    HistoryEntry& entry = history.emplace_back();
+    const std::size_t begin = cursor.position();
+    std::string kind;
+    entry.answer = TakeFields(cursor, line, [&](const std::string& key) {
+      if (key != "kind" && key != "operation") return false;
+      if (std::string_view text; cursor.ReadString(text)) (key == "kind" ? kind : entry.operation) = text;
+      return true;
+    });
+    entry.is_call = kind == "call";
+    if ((entry.is_call || kind == "return") && !entry.operation.empty()) continue;
+    cursor.Fail({.position = begin,
+                 .message = "an entry of the history is neither a call nor a return",
+                 .expected = R"({"kind": "call" or "return", "operation": "5", ...})"});
+  }
+}
+
+// The variables that Kelpie has chosen are facts of the initial state, unless the answer shows them too.
+void AddChosenState(const trace::Value& request, trace::Event& init) {
+  for (const auto& [name, value] : FieldOrUnknown(request, "state").fields()) {
+    init.claims.resize(1);
+    const trace::Update chosen{{name, {}}, trace::UpdateOp::kSet, value};
+    if (std::ranges::count(init.claims.front().updates, chosen) == 0) init.claims.front().updates.push_back(chosen);
+  }
+}
+
 }  // namespace
 
-tl::expected<Hello, observe::BadInput> ReadHello(std::string_view line) {
+tl::expected<Greeting, observe::BadInput> ReadGreeting(std::string_view line) {
   const auto fail = [&](std::string message, std::string expected) {
     return tl::make_unexpected(LineError("bad-hello", line, std::move(message), std::move(expected)));
   };
@@ -96,26 +161,43 @@ tl::expected<Hello, observe::BadInput> ReadHello(std::string_view line) {
   const bool is_newer = format.starts_with(std::string(kProtocolName) + ".");
   if (format != kProtocolName && !is_newer)
     return fail("the first line of the adapter does not name this protocol", R"("format": "kelpie.drive/1")");
+  Greeting greeting{.is_extended = is_newer};
   for (const auto& [name, field] : value.fields()) {
-    if (name != "format" && name != "inputs" && name != "probes" && !is_newer)
-      return fail("the first line of the adapter has the unknown field " + name, "format, inputs and probes");
+    if (name == "format" || name == "inputs" || name == "probes") continue;
+    if (!is_newer) {
+      return fail("the first line of the adapter has the unknown field " + name,
+                  "format, inputs and probes; with kelpie.drive/1.1 also clients, blocking, session and init");
+    }
+    if (name != "clients" && name != "blocking" && name != "session" && name != "init")
+      greeting.unknown_fields.push_back(name);
   }
   const char* const inputs_form = R"("inputs": {"Action": ["argument", ...], ...})";
-  Hello hello;
+  Hello& hello = greeting.inputs;
   for (const auto& [action, list] : FieldOrUnknown(value, "inputs").fields()) {
     std::optional<std::vector<std::string>> arguments = ReadDistinctNames(list);
     if (!arguments) return fail("the arguments of " + action + " are no list of distinct names", inputs_form);
     hello.push_back({action, std::move(*arguments)});
   }
   if (hello.empty()) return fail("the adapter lists no input", inputs_form);
-  const auto probed = ReadDistinctNames(FieldOrUnknown(value, "probes"));
-  if (!probed) return fail("`probes` is no list of distinct names", R"("probes": ["Action", ...])");
-  for (const std::string& name : *probed) {
-    const auto action = std::ranges::find(hello, name, &InputAction::name);
-    if (action == hello.end()) return fail("`probes` names " + name + ", which is no input", "an action of `inputs`");
-    action->is_probed = true;
+  for (const auto& [field, guards] :
+       {std::pair("probes", &InputAction::probes), std::pair("blocking", &InputAction::blocks)}) {
+    const std::string error = ReadGuardList(FieldOrUnknown(value, field), guards, hello);
+    if (!error.empty())
+      return fail(std::string("`") + field + "` " + error, R"(["Action", "Action: the beginning of a guard", ...])");
   }
-  return hello;
+  if (const trace::Value& clients = FieldOrUnknown(value, "clients"); !clients.is_unknown()) {
+    if (clients.kind() != ValueKind::kInt || clients.as_int() < 1 || clients.as_int() > Greeting::kClientsMax)
+      return fail("`clients` is no number of clients", "1 to " + std::to_string(Greeting::kClientsMax));
+    greeting.client_count = static_cast<std::size_t>(clients.as_int());
+  } else if (!FieldOrUnknown(value, "blocking").elements().empty()) {
+    return fail("a call that blocks needs another client to release it", R"("clients": 3 beside `blocking`)");
+  }
+  if (!ReadSessions(FieldOrUnknown(value, "session"), hello))
+    return fail("`session` names no argument of an input", R"("session": "argument", or {"Action": "argument", ...})");
+  auto initial = ReadDistinctNames(FieldOrUnknown(value, "init"));
+  if (!initial) return fail("`init` is no list of distinct names", R"("init": ["variable", ...])");
+  greeting.initial = std::move(*initial);
+  return greeting;
 }
 
 trace::Value ToPlainValue(const eval::Value& value) {
@@ -142,20 +224,25 @@ trace::Value ToPlainValue(const eval::Value& value) {
   return trace::Value::Record(std::move(fields));
 }
 
-trace::Value InitRequest(std::vector<trace::Value::Field> constants) {
-  return trace::Value::Record(
-      {{"kind", trace::Value::String("init")}, {"constants", trace::Value::Record(std::move(constants))}});
+trace::Value InitRequest(std::vector<trace::Value::Field> constants, std::vector<trace::Value::Field> state) {
+  std::vector<trace::Value::Field> fields = {{"kind", trace::Value::String("init")},
+                                             {"constants", trace::Value::Record(std::move(constants))}};
+  if (!state.empty()) fields.emplace_back("state", trace::Value::Record(std::move(state)));
+  return trace::Value::Record(std::move(fields));
 }
 
-trace::Value ObserveRequest() { return trace::Value::Record({{"kind", trace::Value::String("observe")}}); }
+trace::Value RequestOfKind(const char* kind) { return trace::Value::Record({{"kind", trace::Value::String(kind)}}); }
+
+trace::Value ObserveRequest() { return RequestOfKind("observe"); }
 
 trace::Value ActionRequest(const std::string& action, std::vector<trace::Value::Field> arguments) {
   return trace::Value::Record(
       {{"action", trace::Value::String(action)}, {"args", trace::Value::Record(std::move(arguments))}});
 }
 
-std::string InitLine(const std::vector<trace::Value::Field>& constants) {
-  return R"({"kind": "init", "constants": )" + SpacedObject(constants) + "}";
+std::string InitLine(const std::vector<trace::Value::Field>& constants, const std::vector<trace::Value::Field>& state) {
+  return R"({"kind": "init", "constants": )" + SpacedObject(constants) +
+         (state.empty() ? "" : R"(, "state": )" + SpacedObject(state)) + "}";
 }
 
 std::string ActionLine(const std::string& action, const std::vector<trace::Value::Field>& arguments) {
@@ -208,7 +295,8 @@ bool IsSameArgument(const trace::Value::Field& requested, const trace::Value::Fi
 
 std::string RequestText(const trace::Value& request) {
   const EventKind kind = KindOfRequest(request);
-  return kind == EventKind::kStep ? ClaimText(observe::RequestedClaim(request)) : std::string(NameOf(kind));
+  return kind == EventKind::kStep ? ClaimText(observe::RequestedClaim(request))
+                                  : FieldOrUnknown(request, "kind").text();
 }
 
 trace::Event DeathEvent(const trace::Value& request) {
@@ -230,7 +318,7 @@ AnswerReader::AnswerReader(bool has_mapping)
           .depth_max = kAnswerDepthMax, .is_foreign = has_mapping, .own_fields = other_fields_, .is_driven = true} {}
 
 std::optional<observe::BadInput> AnswerReader::Parse(std::string_view line) {
-  const char* const fields = "args, reads, updates, frame, action, steps, outcome or kind";
+  const char* const fields = "args, reads, updates, frame, action, steps, outcome, idle or kind";
   // The reader of traces takes `refused` only beside an input, so the line gets one.
   const std::size_t first = line.find_first_not_of(" \t\r", 1);
   const bool is_empty = first == std::string_view::npos || line[first] == '}';
@@ -290,7 +378,30 @@ tl::expected<std::vector<trace::Event>, observe::BadInput> AnswerReader::Read(co
     if (auto bad = outcome ? observe::FindExchangeError(event) : std::nullopt) return fail(bad->message, bad->expected);
   }
   if (kind == EventKind::kEnd) add(EventKind::kEnd);
+  if (asked == EventKind::kInit) AddChosenState(request, events.front());
   return events;
+}
+
+tl::expected<Answer, observe::BadInput> AnswerReader::ReadExtended(const trace::Value& request, std::string_view line) {
+  Answer answer;
+  bool has_history = false;
+  trace::file::JsonCursor cursor(line, kAnswerDepthMax);
+  const std::string rest = TakeFields(cursor, line, [&](const std::string& key) {
+    if (key == "idle") cursor.ReadBool(answer.is_idle);
+    if (key == "history") ReadHistory(cursor, line, answer.history);
+    has_history = has_history || key == "history";
+    return key == "idle" || key == "history";
+  });
+  if (!cursor.ExpectEnd()) return tl::make_unexpected(JsonError("bad-answer", line, cursor.failure()));
+  const bool is_round = FieldOrUnknown(request, "kind").text() == "round";
+  if (is_round && !has_history)
+    return tl::make_unexpected(
+        LineError("bad-answer", line, "the answer to a round has no history", R"({"history": [...]})"));
+  if (is_round && rest == "{}") return answer;
+  auto events = Read(request, rest);
+  if (!events) return tl::make_unexpected(std::move(events.error()));
+  answer.events = std::move(*events);
+  return answer;
 }
 
 }  // namespace kelpie::drive

@@ -1,65 +1,52 @@
-// Sends the requests of a recorded run again.
+// Sends the requests of a recorded run again, with the ids of the new run.
 //
-//   const Script script = MakeScript(events, lines, program);
-//   Replayer replayer(script, lister);
+//   Replayer replayer(script, lister, true);
 //   runner.RunToEnd(replayer);
 //
-// A request that is neither enabled nor a probe any more is skipped. A string that first appeared in an answer is an id
-// of the system, and later requests get what the new answer has in its place.
+// A request that may not be sent any more is skipped, or replaced by the nearest input of its action.
 #pragma once
 
-#include <cstdint>
-#include <map>
-#include <set>
+#include <cstddef>
 #include <span>
-#include <string>
 #include <vector>
 
-#include "checker/drive/input_source.h"
+#include "checker/drive/round_builder.h"
+#include "checker/drive/script.h"
 
 namespace kelpie::drive {
 
-struct RecordedRequest {
-  trace::Value request;
-  trace::Value answer;
-  std::set<std::string> ids;  // the strings that first appear in this answer
-  std::uint64_t line = 0;
-};
-
-struct Script {
-  RecordedRequest init;
-  std::vector<RecordedRequest> requests;
-};
-
-// `lines`: of the events; empty: they have none. Events without an input are left out.
-[[nodiscard]] Script MakeScript(std::span<const trace::Event> events, std::span<const std::uint64_t> lines,
-                                const program::Program& program);
-
 class Replayer : public InputSource {
  public:
-  // Both outlive the object.
-  Replayer(const Script& script, const InputLister& lister) : script_(script), observe_{lister.observe()} {}
+  struct Skipped {
+    const RecordedRequest* request = nullptr;
+    InputRef nearest = nullptr;  // null: its action has no input
+    bool is_replaced = false;
+  };
 
-  [[nodiscard]] const Choice* Next(std::span<const trace::Event> answer, const PositionRef& position) override;
+  // The script and the lister outlive the object.
+  Replayer(const Script& script, InputLister& lister, bool sends_nearest)
+      : script_(script), lister_(lister), sends_nearest_(sends_nearest) {}
 
-  [[nodiscard]] const std::vector<const RecordedRequest*>& skipped() const { return skipped_; }
+  [[nodiscard]] InputRef First() override;
+  [[nodiscard]] Turn Next(const Situation& situation) override;
+
+  [[nodiscard]] const std::vector<Skipped>& skipped() const { return skipped_; }
   // The requests that the run did not come to.
   [[nodiscard]] std::span<const RecordedRequest> unsent() const { return std::span(script_.requests).subspan(next_); }
-  // By the number of events before a request: the position in which it was chosen.
-  [[nodiscard]] const std::map<std::size_t, PositionRef>& positions() const { return positions_; }
+  // For each action that was requested: the position in which that happened.
+  [[nodiscard]] const std::vector<PositionRef>& positions() const { return positions_; }
 
  private:
-  void MatchIds(const trace::Value& recorded, const trace::Value& fresh);
-  [[nodiscard]] trace::Value WithNewIds(const trace::Value& value) const;
+  [[nodiscard]] Turn TakeTurn(const Situation& situation);
 
   const Script& script_;
-  Choice observe_;
-  const RecordedRequest* sent_ = &script_.init;
+  InputLister& lister_;
+  bool sends_nearest_;
+  NewIds ids_{script_};
   std::size_t next_ = 0;
-  std::size_t event_count_ = 0;
-  std::map<std::string, std::string> new_ids_;
-  std::vector<const RecordedRequest*> skipped_;
-  std::map<std::size_t, PositionRef> positions_;
+  eval::State before_;
+  std::vector<Skipped> skipped_;
+  std::vector<PositionRef> positions_;
 };
 
 }  // namespace kelpie::drive

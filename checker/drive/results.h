@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "checker/report/merged_coverage.h"
@@ -36,6 +37,8 @@ struct PairCoverage {
   // If it is exhausted: the untried pairs by action, and some of the nearest as text.
   std::map<std::string, std::uint64_t> unreached;
   std::vector<std::string> unreached_examples;
+  std::uint64_t beyond_depth_count = 0;  // untried pairs that only --depth keeps runs from; not among `unreached`
+  std::uint64_t depth_max = 0;
 };
 
 struct GoalCount {
@@ -46,23 +49,26 @@ struct GoalCount {
   std::uint64_t reached_count = 0;
 };
 
-// The run that ended the search, with a violation, a limit or bad input.
+// A run that ended with a violation, a limit or bad input.
 struct FailedRun {
   std::uint64_t number = 0;          // from 1; 0: a replay
   std::uint64_t input_count = 0;     // before shrinking
   std::vector<trace::Event> events;  // after shrinking
   std::uint64_t shrunk_input_count = 0;
-  std::uint64_t attempt_count = 0;     // runs for shrinking; 0: it was not shrunk
-  bool is_shrinking_cut_off = false;   // by --max-shrink, an interrupt, or an adapter that keeps hanging
-  std::uint64_t replay_count = 0;      // of `events`, at the end
-  std::uint64_t reproduced_count = 0;  // of these
-  std::string adapter_exit;            // how the adapter died; empty: it did not
+  std::uint64_t attempt_count = 0;        // runs for shrinking; 0: it was not shrunk
+  bool is_shrinking_cut_off = false;      // by --max-shrink, an interrupt, or an adapter that keeps hanging
+  std::uint64_t replay_count = 0;         // of `events`, at the end
+  std::uint64_t reproduced_count = 0;     // of these
+  std::string adapter_exit;               // how the adapter died; empty: it did not
+  std::optional<bool> is_confirmed = {};  // a new adapter process reproduced `events`; absent: that was not tried
+  std::uint64_t alike_count = 0;          // with --keep-going: later runs that failed for the same reason
 };
 
 struct Replay {
   std::string file;
   std::uint64_t sent_count = 0;
   std::vector<std::string> skipped;  // "line 4: Commit(t = t1)"
+  std::uint64_t repeat_count = 1;    // a flaky run is sent until it fails, or as often as its rate needs
 };
 
 struct DriveResult {
@@ -82,7 +88,11 @@ struct DriveResult {
   std::string log;                   // of the adapter that failed, or else of the first
   bool is_adapter_at_fault = false;  // it died, hung or broke the protocol
   bool is_interrupted = false;
-  std::vector<std::string> files;  // that --out or --export wrote
+  std::vector<std::string> files;                // that --out or --export wrote
+  std::vector<FailedRun> further_failures = {};  // with --keep-going: one for each other reason, each with a case
+  std::uint64_t round_count = 0;                 // with several clients
+  std::map<std::pair<std::string, std::string>, std::uint64_t> overlaps = {};  // calls open at once, by their actions
+  std::vector<std::string> drawn = {};  // the actions whose arguments were drawn from large sets
 };
 
 }  // namespace kelpie::drive

@@ -2,13 +2,12 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cmath>
 #include <deque>
 #include <utility>
 
 #include "checker/base/assert.h"
-#include "checker/drive/chooser.h"
-#include "checker/drive/driven_spec.h"
+#include "checker/drive/round_chooser.h"
+#include "checker/drive/saved_runs.h"
 #include "checker/drive/shrinker.h"
 #include "checker/drive/totals.h"
 #include "checker/os/interrupt.h"
@@ -23,24 +22,21 @@ using refine::Verdict;
 using refine::VerdictBuilder;
 using report::CheckCase;
 
-// Makes a fault of the adapter the verdict, unless it is a death, which the saved run shows itself.
-void ReportFault(const AdapterFault& fault, const DriveOptions& options, refine::CheckResult& result,
-                 std::optional<refine::EventReference> last) {
-  result.explanations.clear();
-  if (fault.kind == AdapterFault::Kind::kBadInput) {
-    const refine::EventReference line{.file = kAdapterOutputName, .line = fault.line};
-    VerdictBuilder::RejectInput(result, fault.error, fault.line > 0 ? std::optional(line) : std::nullopt);
-    return;
+constexpr std::uint64_t kHangsMax = 3;  // with --keep-going, since each takes the whole --timeout
+
+// Lists what a replay has not sent as it was recorded.
+void ReportSkipped(const Replayer& replayer, bool is_complete, Replay& replay, refine::CheckResult& result) {
+  std::vector<Replayer::Skipped> skipped = replayer.skipped();
+  for (const RecordedRequest& request : is_complete ? replayer.unsent() : std::span<const RecordedRequest>()) {
+    if (KindOfRequest(request.request) == trace::EventKind::kStep) skipped.push_back({&request});
   }
-  result.check.reset();
-  refine::LimitReached limit{"interrupted", result.event_count, "the same command"};
-  if (fault.kind == AdapterFault::Kind::kTimeout) {
-    limit = {
-        "timeout", static_cast<std::uint64_t>(std::floor(options.timeout_seconds)), "--timeout",
-        std::string(last ? "the adapter did not answer in time" : "the adapter did not write its first line in time") +
-            "; does it end each line with a line break, and flush its output?"};
+  for (const Replayer::Skipped& one : skipped) {
+    const std::string& text = replay.skipped.emplace_back("line " + std::to_string(one.request->line) + ": " +
+                                                          RequestText(one.request->request));
+    std::string message = std::string("skipped the input at ").append(replay.file).append(", ").append(text);
+    if (one.is_replaced) message += ", and sent " + RequestText(one.nearest->request);
+    result.AddDoubt({trace::DoubtKind::kSkippedInput, {}, message, "the input at " + text});
   }
-  VerdictBuilder::HitLimit(result, std::move(limit), std::move(last));
 }
 
 class Session {
@@ -52,9 +48,12 @@ class Session {
     if (!files_.error().empty()) return tl::make_unexpected(files_.error());
     if (Prepare()) {
       for (std::size_t i = 0; i < scripts_.size() && !os::Interrupt::is_met(); ++i) ReplayOne(i);
-      Conclude(result_.failure || options_.runs_max == 0 ? nullptr : Search());
+      if (options_.runs_max > 0 && (failures_.empty() || options_.keeps_going)) Search();
+      Conclude();
     }
     StopAdapters();
+    for (auto& [reasons, failure] : failures_)
+      (result_.failure ? result_.further_failures.emplace_back() : result_.failure.emplace()) = std::move(failure);
     if (!error_.empty()) return tl::make_unexpected(error_);
     result_.files = files_.Commit();
     if (!files_.error().empty()) return tl::make_unexpected(files_.error());
@@ -67,6 +66,11 @@ class Session {
   }
 
  private:
+  struct Failure {
+    std::vector<Reason> reasons;  // before and after shrinking
+    FailedRun run;
+  };
+
   [[nodiscard]] double Seconds() const {
     return std::chrono::duration<double>(std::chrono::steady_clock::now() - begin_).count();
   }
@@ -86,7 +90,7 @@ class Session {
     auto wanted = spec_.ReadGoals(sides.front());
     if (!wanted) error_ = wanted.error();
     if (!wanted || !ReadReplays() || !StartAdapters(jobs)) return false;
-    auto lister = InputLister::Make(sides.front(), adapters_.front().hello(), std::move(*wanted));
+    auto lister = InputLister::Make(sides.front(), adapters_.front().hello(), std::move(*wanted), options_.seed);
     if (!lister) return Blame(0, {.error = std::move(lister.error()), .line = adapters_.front().hello_line()});
     lister_ = std::move(*lister);
     Fingerprints fingerprints;
@@ -97,8 +101,9 @@ class Session {
     }
     graph_.emplace(*lister_, std::move(fingerprints), needs_graph ? options_.states_max : 0, options_.depth_max);
     strategies_.emplace(*graph_, options_, lister_->hello().size());
+    tally_.emplace(*lister_, !options_.check.maps.empty());
     for (std::size_t job = 0; job < jobs; ++job)
-      runners_.emplace_back(adapters_[job], std::move(sides[job]), *lister_, *graph_);
+      runners_.emplace_back(adapters_[job], std::move(sides[job]), spec_.HeaderOf(""), *lister_, *graph_, *tally_);
     return true;
   }
 
@@ -118,23 +123,13 @@ class Session {
 
   bool ReadReplays() {
     for (const std::string& file : options_.replays) {
-      driver::EventStream stream(file, driver::MergeOptionsOf(options_.check));
-      std::vector<trace::Event> events;
-      std::vector<std::uint64_t> lines;
-      while (const trace::Event* const event = stream.NextAsWritten()) {
-        events.push_back(*event);
-        lines.push_back(stream.where().line > 0 ? stream.where().line : stream.where().index);
+      auto run = saved_.Read(file, *blank_.program);
+      if (run) {
+        scripts_.push_back(std::move(*run));
+        continue;
       }
-      std::optional<driver::StreamError> error = stream.error();
-      if (!error && std::ranges::none_of(events, &trace::Event::has_input)) {
-        error = {
-            {"no-input", "no event of the trace has an `input`", "", "a run that `kelpie drive --out` has saved", ""},
-            {.file = file, .line = 1}};
-      }
-      scripts_.push_back(MakeScript(events, lines, *blank_.program));
-      if (!error) continue;
       blank_.trace = file;
-      VerdictBuilder::RejectInput(blank_.result, std::move(error->bad), std::move(error->where));
+      VerdictBuilder::RejectInput(blank_.result, std::move(run.error().bad), std::move(run.error().where));
       return Fail(blank_);
     }
     return true;
@@ -154,93 +149,83 @@ class Session {
     const auto conforms = [](const CheckCase& c) { return c.result.verdict == Verdict::kConforms; };
     for (Adapter& adapter : adapters_) adapter.CloseInput();
     for (std::size_t job = 0; job < adapters_.size(); ++job) {
+      const bool has_run = adapters_[job].is_running() && job < runners_.size() && runners_[job].run().conforms;
       const std::optional<AdapterFault> fault = adapters_[job].Stop();
-      if (fault && std::ranges::all_of(result_.cases, conforms)) {
+      if ((fault || (has_run && adapters_[job].has_bad_exit() && !os::Interrupt::is_met())) &&
+          std::ranges::all_of(result_.cases, conforms)) {
         std::erase_if(result_.cases, [](const CheckCase& c) { return c.trace == kAllRunsName; });
-        Blame(job, *fault);
+        if (fault) Blame(job, *fault);
+        if (!fault) ReportBadExit(runners_[job]);
       }
       files_.Write(adapters_.size() == 1 ? "adapter.log" : "adapter-" + std::to_string(job) + ".log",
                    adapters_[job].log());
     }
-    if (!adapters_.empty() && !result_.failure) result_.log = adapters_[shown_job_].latest_log();
+    if (!adapters_.empty() && failures_.empty()) result_.log = adapters_[shown_job_].latest_log();
   }
 
-  void ReportProgress() {
+  // The saved run is the adapter's last one, although any of them may be the cause.
+  void ReportBadExit(Runner& runner) {
+    Run run{.events = runner.run().events, .fault = AdapterFault{AdapterFault::Kind::kDied}};
+    if (run.events.back().kind == trace::EventKind::kEnd) run.events.pop_back();
+    const std::uint64_t seq = run.events.size() + 1;
+    run.events.emplace_back(DeathEvent(RequestOfKind("exit"))).id.seq = seq;
+    NoteFailure(runner.adapter(), run, {}, result_.run_count);
+    CheckCase& c =
+        result_.cases.emplace_back(saved_.Check("run.jsonl", "the last run", run, {.verdict = Verdict::kViolates}));
+    for (refine::Explanation& explanation : c.result.explanations)
+      explanation.remark = "at the end of its input, the adapter ended with " + runner.adapter().exit();
+  }
+
+  // `shrunk`: the failure that is being shrunk.
+  void ReportProgress(const FailedRun* shrunk = nullptr) {
     constexpr double kIntervalSeconds = 0.2;
     if (!options_.progress || Seconds() < next_progress_seconds_) return;
     next_progress_seconds_ = Seconds() + kIntervalSeconds;
     const PairCoverage pairs = graph_->Coverage();
     Progress progress{
         .run_count = result_.run_count, .pair_count = pairs.pair_count, .tried_pair_count = pairs.tried_count};
-    for (const InputCounts& counts : result_.failure ? result_.inputs : AddUpInputs(runners_)) {
+    for (const InputCounts& counts : tally_->counts()) {
       progress.input_count += counts.sent;
       ++progress.action_count;
       progress.taken_action_count += counts.taken > 0 ? 1 : 0;
     }
-    if (result_.failure) {
-      progress.shrunk_length = result_.failure->shrunk_input_count;
-      progress.attempt_count = result_.failure->attempt_count;
+    if (shrunk != nullptr) {
+      progress.shrunk_length = shrunk->shrunk_input_count;
+      progress.attempt_count = shrunk->attempt_count;
     }
     options_.progress(progress);
   }
 
-  // Saves a run and checks the file. `live`: the verdict that the run got while it was made.
-  CheckCase CheckRun(const std::string& file, const std::string& name, const Run& run, Verdict live) {
-    files_.Save(file, spec_.HeaderOf(name), run.events);
-    if (!files_.error().empty()) return blank_;
-    CheckCase c = files_.Check(file, spec_.check_options());
-    std::optional<refine::EventReference> last;
-    if (!run.events.empty()) last = {run.events.back().id, run.events.size(), c.trace, 0, run.events.size() + 1};
-    if (run.listing_error) {
-      c.result.bad_input.reset();
-      VerdictBuilder::Fail(c.result, *run.listing_error, last);
-    } else if (run.fault && run.fault->kind != AdapterFault::Kind::kDied) {
-      ReportFault(*run.fault, options_, c.result, last);
-    } else if (!run.conforms && !os::Interrupt::is_met()) {
-      KELPIE_ASSERT(c.result.verdict != Verdict::kConforms &&
-                        (c.result.verdict == Verdict::kViolates) == (live == Verdict::kViolates),
-                    "the check of a saved run repeats its verdict");
+  FailedRun& NoteFailure(const Adapter& adapter, const Run& run, const Reason& reason, std::uint64_t number) {
+    if (!result_.is_adapter_at_fault) {
+      result_.log = adapter.latest_log();
+      result_.is_adapter_at_fault =
+          run.fault ? !run.has(AdapterFault::Kind::kInterrupted) : reason.verdict == Verdict::kBadInput;
     }
-    return c;
-  }
-
-  static Verdict VerdictOf(Runner& runner) {
-    const Run& run = runner.run();
-    if (run.conforms) return Verdict::kConforms;
-    const bool is_checked = !run.listing_error && !runner.side().mapping_error &&
-                            (!run.fault || run.fault->kind == AdapterFault::Kind::kDied);
-    return is_checked ? runner.side().checker->Finish().verdict : Verdict::kInconclusive;
-  }
-
-  void NoteFailure(Runner& runner, std::uint64_t number) {
-    const Run& run = runner.run();
-    const bool has_died = run.fault && run.fault->kind == AdapterFault::Kind::kDied;
     const std::uint64_t input_count = CountInputs(run.events);
-    result_.failure = {.number = number,
-                       .input_count = input_count,
-                       .events = run.events,
-                       .shrunk_input_count = input_count,
-                       .adapter_exit = has_died ? runner.adapter().exit() : ""};
-    result_.log = runner.adapter().latest_log();
-    result_.is_adapter_at_fault = run.fault ? run.fault->kind != AdapterFault::Kind::kInterrupted
-                                            : !run.listing_error && VerdictOf(runner) == Verdict::kBadInput;
+    failures_.push_back({{reason},
+                         {.number = number,
+                          .input_count = input_count,
+                          .events = run.events,
+                          .shrunk_input_count = input_count,
+                          .adapter_exit = run.has(AdapterFault::Kind::kDied) ? adapter.exit() : ""}});
+    return failures_.back().run;
   }
 
   void ReplayOne(std::size_t index) {
     const std::string& file = options_.replays[index];
     Runner& runner = runners_.front();
-    Replayer replayer(scripts_[index], *lister_);
-    const Run& run = runner.RunToEnd(replayer);
+    const Run& run = runner.run();
+    std::unique_ptr<Replayer> replayer;
+    std::uint64_t count = 0;
+    do {
+      replayer = std::make_unique<Replayer>(scripts_[index].script, *lister_, true);
+      runner.RunToEnd(*replayer);
+    } while (++count < scripts_[index].repeat_count && run.conforms);
     if (!run.conforms) runner.RuleOutShiftedAnswers();
-    Replay& replay = result_.replays.emplace_back(Replay{file, CountInputs(run.events)});
-    std::vector<const RecordedRequest*> skipped = replayer.skipped();
-    for (const RecordedRequest& request : run.conforms ? replayer.unsent() : std::span<const RecordedRequest>()) {
-      if (KindOfRequest(request.request) == trace::EventKind::kStep) skipped.push_back(&request);
-    }
-    for (const RecordedRequest* const request : skipped)
-      replay.skipped.push_back("line " + std::to_string(request->line) + ": " + RequestText(request->request));
+    Replay& replay = result_.replays.emplace_back(Replay{file, CountInputs(run.events), {}, count});
     const std::string name = "replay-" + std::to_string(index + 1) + ".jsonl";
-    CheckCase& c = result_.cases.emplace_back(CheckRun(name, "replay", run, VerdictOf(runner)));
+    CheckCase& c = result_.cases.emplace_back(saved_.Check(name, "replay", run, runner.Result()));
     if (options_.out.empty()) c.trace = file;
     // What the replays leave untested is for the runs to test.
     if (options_.runs_max > 0) {
@@ -250,19 +235,18 @@ class Session {
         return trace::FindDoubtKind(doubt.code) == trace::DoubtKind::kUnusedRule;
       });
       c.result.SetDoubts(std::move(doubts));
+    } else {
+      tally_->Report(result_, c.result);
     }
-    for (const std::string& text : replay.skipped) {
-      const std::string message = std::string("skipped the input at ").append(file).append(", ").append(text);
-      c.result.AddDoubt({trace::DoubtKind::kSkippedInput, {}, message, "the input at " + text});
-    }
-    if (!run.conforms && !result_.failure) NoteFailure(runner, 0);
+    ReportSkipped(*replayer, run.conforms, replay, c.result);
+    if (!run.conforms && (failures_.empty() || options_.keeps_going))
+      NoteFailure(runner.adapter(), run, Reason::OfLastRun(runner), 0);
     ReportProgress();
   }
 
-  // Returns the runner whose run does not conform, or null.
-  Runner* Search() {
-    std::deque<Chooser> choosers;
-    while (choosers.size() < runners_.size()) choosers.emplace_back(*strategies_);
+  void Search() {
+    std::deque<RoundChooser> choosers;
+    while (choosers.size() < runners_.size()) choosers.emplace_back(*strategies_, *lister_);
     std::vector<std::uint64_t> numbers(runners_.size());
     const double end_seconds = Seconds() + options_.seconds_max;
     for (bool is_any_open = true; is_any_open; ReportProgress()) {
@@ -280,54 +264,94 @@ class Session {
           continue;
         }
         is_any_open = true;
-        if (runner.is_open() || runner.run().conforms) continue;
-        runner.RuleOutShiftedAnswers();
-        NoteFailure(runner, numbers[job]);
-        return &runner;
+        if (!runner.is_open() && !runner.run().conforms && !ReportFailure(runner, numbers[job])) return;
       }
+    }
+  }
+
+  // Counts the run if one of the first `count` failures has its reason.
+  Failure* FindAlike(const Reason& reason, std::size_t count) {
+    for (Failure& known : std::span(failures_).first(count)) {
+      if (std::ranges::none_of(known.reasons, [&](const Reason& one) { return one.IsLike(reason); })) continue;
+      ++known.run.alike_count;
+      return &known;
     }
     return nullptr;
   }
 
-  void Conclude(Runner* failed) {
-    const bool is_interrupted = os::Interrupt::is_met();
+  // Returns whether the search goes on.
+  bool ReportFailure(Runner& runner, std::uint64_t number) {
+    Reason reason = Reason::OfLastRun(runner);
+    hang_count_ += reason.is_hang ? 1 : 0;
+    if (reason.is_shrinkable() && FindAlike(reason, failures_.size()) != nullptr) return hang_count_ < kHangsMax;
+    runner.RuleOutShiftedAnswers();
+    reason = Reason::OfLastRun(runner);
+    if (os::Interrupt::is_met() && reason.verdict != Verdict::kViolates) return false;
+    const std::string ending = failures_.empty() ? ".jsonl" : "-" + std::to_string(failures_.size() + 1) + ".jsonl";
+    const std::string name = "seed " + std::to_string(options_.seed) + ", run " + std::to_string(number);
+    const Run& run = runner.run();
+    const refine::CheckResult live = runner.Result();
+    const bool shows_log = !result_.is_adapter_at_fault;
+    FailedRun& failure = NoteFailure(runner.adapter(), run, reason, number);
+    if (!reason.is_shrinkable() || options_.shrink_runs_max == 0) {
+      result_.cases.push_back(saved_.Check("run" + ending, name, run, live));
+    } else if (Failure* const known = FindAlike(ShrinkLastFailure(runner.adapter(), shows_log), failures_.size() - 1)) {
+      known->reasons.push_back(reason);
+      failures_.pop_back();
+    } else {
+      saved_.Save("run" + ending, name + RateText(failure), run.events);
+      result_.cases.push_back(saved_.Check("shrunk" + ending, name + ", shrunk" + RateText(failure),
+                                           {.events = failure.events, .fault = run.fault}, live));
+    }
+    return options_.keeps_going && reason.is_shrinkable() && hang_count_ < kHangsMax && !os::Interrupt::is_met();
+  }
+
+  // The attempts have a checker and a tally of their own, so that they count for nothing. Returns the last reason.
+  Reason ShrinkLastFailure(Adapter& adapter, bool shows_log) {
+    Failure& failure = failures_.back();
+    auto side = spec_.Load();
+    if (!side) return failure.reasons.front();
+    Tally tally = *tally_;
+    Runner runner(adapter, std::move(*side), spec_.HeaderOf(""), *lister_, *graph_, tally);
+    Reproducer reproducer(runner, *lister_, failure.reasons.front(), options_.shrink_runs_max, failure.run,
+                          [&] { ReportProgress(&failure.run); });
+    Shrink(reproducer);
+    if (shows_log) result_.log = reproducer.log();
+    return failure.reasons.emplace_back(reproducer.last_reason());
+  }
+
+  void AddDoubts(refine::CheckResult& all) {
+    for (const GoalCount& goal : result_.goals) {
+      if (goal.kind == GoalCount::Kind::kPredicate && goal.reached_count == 0)
+        all.AddDoubt({trace::DoubtKind::kMissedGoal, {}, "no run reached the goal " + goal.text, "--goal"});
+    }
+    for (trace::Doubt& doubt : lister_->Doubts()) all.AddDoubt(std::move(doubt));
+    const Greeting& greeting = adapters_.front().hello();
+    for (const std::string& field : greeting.unknown_fields)
+      all.AddDoubt({trace::DoubtKind::kUnknownFields, "the first line of the adapter has the unknown field " + field});
+    if (greeting.client_count > 1 && result_.overlaps.empty()) {
+      all.AddDoubt({trace::DoubtKind::kNoOverlap, lister_->client_count() > 1
+                                                      ? "no two calls were ever open at the same time"
+                                                      : "a drive with --map uses only one client"});
+    }
+  }
+
+  void Conclude() {
     if (std::ranges::none_of(runners_, &Runner::is_used)) {
       if (result_.cases.empty()) Blame(0, {AdapterFault::Kind::kInterrupted});
       return;
     }
-    const Verdict live = failed != nullptr ? VerdictOf(*failed) : Verdict::kConforms;
-    CheckCase all = AddUpRuns(runners_, options_, result_);
-    if (result_.run_count > 0) result_.pairs = strategies_->FinishCoverage(failed == nullptr);
-    for (const InputLister::Goal& goal : lister_->goals()) {
-      if (result_.run_count == 0) break;
-      result_.goals.push_back(goal.count);
-      if (goal.count.kind == GoalCount::Kind::kPredicate && goal.count.reached_count == 0) {
-        all.result.AddDoubt(
-            {trace::DoubtKind::kMissedGoal, {}, "no run reached the goal " + goal.count.text, "--goal"});
-      }
+    const bool is_interrupted = os::Interrupt::is_met();
+    CheckCase all = AddUpRuns(runners_, *tally_, options_, result_);
+    if (result_.run_count > 0) {
+      result_.pairs = strategies_->FinishCoverage(failures_.empty() && !is_interrupted);
+      result_.drawn.assign(lister_->drawn_actions().begin(), lister_->drawn_actions().end());
+      for (const InputLister::Goal& goal : lister_->goals()) result_.goals.push_back(goal.count);
     }
-    const bool is_cut_short = is_interrupted && live != Verdict::kViolates;
-    if (is_cut_short) {
-      if (failed != nullptr) result_.failure.reset();
-      ReportFault({AdapterFault::Kind::kInterrupted}, options_, all.result, std::nullopt);
-    } else if (failed != nullptr) {
-      return ReportFailure(*failed, live);
-    }
-    if (result_.run_count > 0 || is_cut_short) result_.cases.push_back(std::move(all));
-  }
-
-  void ReportFailure(Runner& runner, Verdict live) {
-    FailedRun& failure = *result_.failure;
-    const std::string name = "seed " + std::to_string(options_.seed) + ", run " + std::to_string(failure.number);
-    if (live != Verdict::kViolates || options_.shrink_runs_max == 0) {
-      result_.cases.push_back(CheckRun("run.jsonl", name, runner.run(), live));
-      return;
-    }
-    files_.Save("run.jsonl", spec_.HeaderOf(name), failure.events);
-    Shrinker shrinker(runner, *lister_, options_.shrink_runs_max, failure, [this] { ReportProgress(); });
-    shrinker.Shrink();
-    result_.log = shrinker.log();
-    result_.cases.push_back(CheckRun("shrunk.jsonl", name + ", shrunk", {.events = failure.events}, live));
+    if (!failures_.empty() || (result_.run_count == 0 && !is_interrupted)) return;
+    AddDoubts(all.result);
+    if (is_interrupted) ReportFault({AdapterFault::Kind::kInterrupted}, options_, all.result, std::nullopt);
+    result_.cases.push_back(std::move(all));
   }
 
   const DriveOptions& options_;
@@ -335,14 +359,18 @@ class Session {
   double next_progress_seconds_ = 0.1;
   DrivenSpec spec_;
   RunFiles files_;
+  SavedRuns saved_{options_, spec_, files_};
   CheckCase blank_;  // names the specification, and has no verdict
-  std::vector<Script> scripts_;
+  std::vector<SavedRun> scripts_;
   std::deque<Adapter> adapters_;
   std::size_t shown_job_ = 0;  // whose log the result has
   std::unique_ptr<InputLister> lister_;
   std::optional<InputGraph> graph_;
   std::optional<Strategies> strategies_;
+  std::optional<Tally> tally_;
   std::deque<Runner> runners_;
+  std::vector<Failure> failures_;
+  std::uint64_t hang_count_ = 0;
   DriveResult result_;
   std::string error_;
 };

@@ -12,28 +12,10 @@ namespace kelpie::drive {
 
 namespace {
 
-void KeepCommon(std::vector<std::string>& names, const std::vector<std::string>& others) {
-  std::erase_if(names, [&](const std::string& name) { return std::ranges::count(others, name) == 0; });
-}
-
 void AddMissing(std::vector<std::string>& texts, const std::vector<std::string>& others) {
   for (const std::string& text : others) {
     if (std::ranges::count(texts, text) == 0) texts.push_back(text);
   }
-}
-
-void AddResult(const refine::CheckResult& more, refine::CheckResult& all) {
-  all.event_count += more.event_count;
-  all.ignored_count += more.ignored_count;
-  all.frontier_max = std::max(all.frontier_max, more.frontier_max);
-  all.is_complete = all.is_complete && more.is_complete;
-  for (const auto& [action, count] : more.coverage) all.coverage[action] += count;
-  all.basis.variables.insert(more.basis.variables.begin(), more.basis.variables.end());
-  for (const auto& [action, names] : more.basis.arguments)
-    all.basis.arguments[action].insert(names.begin(), names.end());
-  KeepCommon(all.vacuity.never_taken, more.vacuity.never_taken);
-  KeepCommon(all.vacuity.trivial_invariants, more.vacuity.trivial_invariants);
-  for (const trace::Doubt& doubt : more.doubts) all.AddDoubt(doubt);
 }
 
 // A rule is unused only if it is so for every adapter.
@@ -48,25 +30,14 @@ void ShareRuleCounts(std::deque<Runner>& runners) {
 
 }  // namespace
 
-std::vector<InputCounts> AddUpInputs(const std::deque<Runner>& runners) {
-  std::vector<InputCounts> all = runners.front().counts();
-  for (std::size_t job = 1; job < runners.size(); ++job) {
-    for (std::size_t i = 0; i < all.size(); ++i) {
-      for (const auto count : {&InputCounts::sent, &InputCounts::probes, &InputCounts::taken, &InputCounts::replaced,
-                               &InputCounts::refused, &InputCounts::failed, &InputCounts::unknown})
-        all[i].*count += runners[job].counts()[i].*count;
-    }
-  }
-  return all;
-}
-
-report::CheckCase AddUpRuns(std::deque<Runner>& runners, const DriveOptions& options, DriveResult& result) {
+report::CheckCase AddUpRuns(std::deque<Runner>& runners, const Tally& tally, const DriveOptions& options,
+                            DriveResult& result) {
   ShareRuleCounts(runners);
   std::vector<report::CheckCase> cases;
   for (Runner& runner : runners) {
     if (!runner.is_used()) continue;
     driver::SpecSide& side = runner.side();
-    side.c.result = side.checker->Finish();
+    side.c.result = runner.checker().Totals();
     side.mapping_error.reset();  // the result of the run that had it reports it
     if (!side.CloseMapping(true)) side.ListIgnored();
     cases.emplace_back(side.c).trace = kAllRunsName;
@@ -82,7 +53,7 @@ report::CheckCase AddUpRuns(std::deque<Runner>& runners, const DriveOptions& opt
   all.result.hidden_unlisted = 0;
   // What the last run still owed says nothing about the others.
   for (liveness::PropertyProgress& property : all.result.liveness) property.owed.clear();
-  result.inputs = AddUpInputs(runners);
+  tally.Report(result, all.result);
   result.steps = all.result.coverage;
   for (const InputCounts& counts : result.inputs) {
     if (counts.taken > 0) continue;

@@ -6,4 +6,5 @@ kelpie_room(checker/driver
           witness_trace.cpp log/log_fields.cpp log/log_lines.cpp log/log_time.cpp log/operation_fields.cpp
           log/ambiguous_fields.cpp log/line_listing.cpp log/line_steps.cpp log/other_readings.cpp log/line_use.cpp
           log/mapped_lines.cpp witness_mapping.cpp refusal.cpp sensitivity_orders.cpp
+          driven/driven_run.cpp driven/fair_steps.cpp driven/possible_states.cpp
   DEPENDS checker/load checker/os checker/report checker/recheck trace/order trace/io)

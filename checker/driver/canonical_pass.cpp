@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "checker/driver/driven/driven_run.h"
 #include "checker/driver/events_around.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/log/mapped_lines.h"
@@ -149,6 +150,7 @@ void CanonicalPass::Conclude(SpecSide& side) {
   }
   if (result.orders || !order_.IsOneOrder()) SearchOrdersOfAlterations(events_, options_, side);
   AddRemarks(side);
+  if (IsExtendedRun(input_.header())) CheckExtendedRun(events_, side);
 }
 
 bool CanonicalPass::CloseCheckpoints(refine::CheckResult& result) const {

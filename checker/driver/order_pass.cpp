@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "checker/base/assert.h"
+#include "checker/driver/driven/driven_run.h"
 #include "checker/os/interrupt.h"
 #include "checker/refine/order/all_orders.h"
 #include "checker/refine/verdict_builder.h"
@@ -124,6 +125,7 @@ refine::ReadEnd FeedAll(EventStream& events, const CheckOptions& options, NodeSu
   pass.set_open_nodes([&] { return open.Get(); });
   while (trace::Event* const event = events.Next()) {
     open.Note(events.written().event);
+    if (event->has_input() && IsExtendedRun(events.merged().header())) WeakenForOrders(*event);
     if (!FeedMapped(*event, events, side, pass) || events.where().index == options.at) break;
   }
   pass.set_open_nodes(nullptr);

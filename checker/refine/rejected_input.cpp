@@ -31,11 +31,13 @@ std::optional<bool> IsInputEnabled(Stepper& stepper, const eval::State& state, c
     is_enabled = true;
     return false;
   });
-  if (own.error && own.error->kind == eval::ErrorKind::kNotEnumerable && stepper.may_solve()) {
-    own.error.reset();
-    Frontier next;
-    stepper.Expand(state, input, Stepper::Pinned(state.size()), {where}, own, next);
-    is_enabled = !next.empty() || own.furthest_failed >= Check::kInvariant;
+  const auto has_error = [&own](eval::ErrorKind kind) { return own.error && own.error->kind == kind; };
+  if ((has_error(eval::ErrorKind::kNotEnumerable) || has_error(eval::ErrorKind::kSize)) && stepper.may_solve()) {
+    const symbolic::GuardAnswer answer =
+        stepper.Solver().Solve(state, input, Stepper::Pinned(state.size()), QueryName(where, input));
+    is_enabled = !answer.steps.empty();
+    own.error = answer.error;
+    if (answer.incomplete) own.AddGap(*answer.incomplete, where);
   }
   if (is_enabled) return true;
   stepper.NoteSampledDraw(where, own);

@@ -204,7 +204,7 @@ const char* Question(refine::Check check) {
     case refine::Check::kCompletion: return "check 5: the unobserved cannot be completed";
     case refine::Check::kInvariant: return "check 6: an invariant does not hold";
     case refine::Check::kActionProperty: return "check 7: an action property does not hold";
-    case refine::Check::kInput: return "check 8: the system did not accept an input";
+    case refine::Check::kInput: return "check 8: the system did not accept an input, or take a fair step";
   }
   return "";
 }

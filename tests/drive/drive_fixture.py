@@ -74,9 +74,9 @@ class DriveTest(unittest.TestCase):
         self.write("Spec.tla", f"---- MODULE Spec ----\n{textwrap.dedent(body)}\n====\n")
         self.write("Spec.cfg", f"INIT Init\nNEXT Next\n{model}\n")
 
-    def adapter(self, inputs, *bodies, probes=()):
+    def adapter(self, inputs, *bodies, probes=(), **fields):
         body = "".join(textwrap.indent(textwrap.dedent(one), "    ") + "\n" for one in bodies)
-        hello = {"format": "kelpie.drive/1", "inputs": inputs, "probes": list(probes)}
+        hello = {"format": "kelpie.drive/1", "inputs": inputs, "probes": list(probes), **fields}
         self.write("adapter.py", ADAPTER.format(body=body or "    pass", hello=hello))
 
     def counter(self, first="", probes=()):
@@ -125,5 +125,5 @@ class DriveTest(unittest.TestCase):
 
 def shrunk(result):
     """The inputs of the shrunk run, such as ["Add 1", "Read"]."""
-    inputs = [event["input"] for event in result["failure"]["events"] if "action" in event["input"]]
+    inputs = [event["input"] for event in result["failure"]["events"] if "action" in event.get("input", {})]
     return [" ".join([one["action"], *map(str, one["args"].values())]) for one in inputs]

@@ -86,7 +86,7 @@ class RequestsTest(DriveTest):
         """)
         self.assertGreater(self.drive(0)["inputs"]["Win"]["taken"], 0)
 
-    def test_an_output_may_range_over_an_infinite_set_and_an_input_may_not(self):
+    def test_an_output_may_range_over_an_infinite_set_and_so_may_an_input(self):
         self.spec(r"""
             EXTENDS Naturals
             VARIABLE clock
@@ -97,7 +97,9 @@ class RequestsTest(DriveTest):
         self.adapter({"Tick": ["by"]}, "if action == 'Tick': s.n += 2; return {'args': {'now': s.n}}")
         self.assertEqual(shrunk(self.violation("--depth", 5)), ["Tick 2"])
         self.adapter({"Tick": ["now"]})
-        self.assertIn("need small finite sets", self.text(3))
+        self.assertEqual(self.drive(0)["drawn"], ["Tick"])
+        self.write("Spec.tla", (self.root / "Spec.tla").read_text().replace(": Tick(by, now)", ": Tick(by, 2 * now)"))
+        self.assertIn("bound the set in the model file", self.text(3))
 
 
 class OutcomesTest(DriveTest):

@@ -1,0 +1,261 @@
+#include "checker/driver/driven/possible_states.h"
+
+#include <algorithm>
+#include <unordered_map>
+#include <utility>
+
+#include "checker/driver/driven/driven_run.h"
+#include "checker/observe/exchange.h"
+#include "checker/observe/operation_join.h"
+#include "checker/refine/rejected_input.h"
+#include "checker/refine/verdict_builder.h"
+#include "checker/value/value_order.h"
+#include "trace/value/doubt_kind.h"
+
+namespace kelpie::driver {
+
+namespace {
+
+eval::EvalOptions WithoutPrintsAndCounts(eval::EvalOptions options) {
+  options.print = nullptr;
+  options.counts_truths = false;
+  return options;
+}
+
+}  // namespace
+
+PossibleStates::PossibleStates(SpecSide& side, const trace::Header& header)
+    : side_(side),
+      stepper_(side.loaded.program, side.constants, side.search.budget, WithoutPrintsAndCounts(side.search.eval),
+               side.search.guards),
+      observer_(side.loaded.program, header, &stepper_.evaluator()) {
+  observer_.AllowRejectedInputs();
+}
+
+// The searches report an event that cannot be read.
+observe::Observation PossibleStates::Observe(const trace::Event& event, const observe::EventTerms& terms) {
+  observe::Observation observation;
+  if (!observer_.Observe(event, terms, observation)) return observation;
+  now_.is_complete = false;
+  return {.steps = {{.is_disjunct = false}}, .is_seen = true};
+}
+
+observe::Observation PossibleStates::ObserveStep(trace::Claim claim) {
+  trace::Event step;
+  step.claims.push_back(std::move(claim));
+  return Observe(step);
+}
+
+void PossibleStates::Start(const observe::Observation& first) {
+  const observe::ObservedStep* const shown =
+      first.is_seen && first.kind == trace::EventKind::kInit ? &first.steps.front() : nullptr;
+  refine::StepResult result;
+  const auto add = [&](const eval::State& state) {
+    if (shown == nullptr || refine::Stepper::IsObservedIn(state, *shown, result)) now_.candidates.push_back({state});
+    return now_.candidates.size() <= stepper_.budget().frontier_max;
+  };
+  if (const auto& start = stepper_.budget().log_start) {
+    std::ranges::for_each(start->states, add);
+  } else {
+    refine::Stepper::Pinned pinned(stepper_.program().spec->variables.size());
+    if (shown != nullptr) observe::FindPinnedValues(*shown, pinned);
+    if (stepper_.evaluator().InitialStates(add, {.pinned = &pinned})) now_.candidates.clear();
+  }
+  if (result.error || now_.candidates.empty() || now_.candidates.size() > stepper_.budget().frontier_max)
+    now_.is_complete = false;
+}
+
+void PossibleStates::Take(const trace::Event& event) {
+  observe::Observation observation;
+  if (!side_.mapper) {
+    observation = Observe(event);
+  } else if (const EventMapper::Mapped mapped = side_.mapper->MapLine(event, where_); mapped.ok()) {
+    observation = Observe(mapped.value().event, mapped.value().terms);
+  } else {
+    now_.is_complete = false;
+  }
+  if (where_.index == 1) Start(observation);
+  if (!observation.is_seen || event.kind == trace::EventKind::kInit) return;
+  for (const Candidate& from : std::exchange(now_.candidates, {})) {
+    for (refine::Candidate& next : steps_.After(from.state, observation, where_))
+      now_.candidates.push_back({std::move(next.state), from.applied});
+  }
+  if (event.outcome == trace::Outcome::kRefused) ExcludeEnabling(observer_.rejected_input());
+  if (IsIdleEvent(event)) ExcludeBusy(event);
+}
+
+void PossibleStates::Open(std::span<const trace::Event> events) {
+  const trace::Event& event = events.front();
+  if (where_.index == 1 || side_.mapper || event.claims.empty()) {
+    now_.is_complete = false;
+    return;
+  }
+  trace::Claim claim = event.claims.front();
+  Call& call = now_.calls[event.operation] = {observe::RequestedClaim(event.input)};
+  const auto end = std::ranges::find(events.begin() + 1, events.end(), event.operation, &trace::Event::operation);
+  const trace::Outcome outcome =
+      end == events.end() ? trace::Outcome::kUnknown : end->outcome.value_or(trace::Outcome::kOk);
+  if (outcome == trace::Outcome::kOk && !end->claims.empty() &&
+      observe::AddResult(end->claims.front(), event.operation, claim))
+    now_.is_complete = false;
+  if (outcome == trace::Outcome::kOk || outcome == trace::Outcome::kUnknown)
+    call.effect = ObserveStep(std::move(claim));
+}
+
+void PossibleStates::Close(const trace::Event& returned) {
+  const auto call = now_.calls.find(returned.operation);
+  if (call == now_.calls.end()) return;
+  call->second.is_open = false;
+  if (returned.outcome == trace::Outcome::kUnknown) return;
+  if (call->second.effect)
+    std::erase_if(now_.candidates, [&](const Candidate& one) { return !one.applied.contains(call->first); });
+  for (Candidate& candidate : now_.candidates) candidate.applied.erase(call->first);
+  now_.calls.erase(call);
+}
+
+void PossibleStates::ApplyCalls() {
+  std::vector<Candidate>& all = now_.candidates;
+  std::unordered_map<std::uint64_t, std::vector<std::size_t>> by_hash;
+  const auto add = [&](Candidate added) {
+    std::vector<std::size_t>& alike = by_hash[eval::HashState(added.state)];
+    const auto is_same = [&](std::size_t i) {
+      return all[i].applied == added.applied && eval::SameState(all[i].state, added.state);
+    };
+    if (std::ranges::any_of(alike, is_same)) return;
+    alike.push_back(all.size());
+    all.push_back(std::move(added));
+  };
+  for (Candidate& candidate : std::exchange(all, {})) add(std::move(candidate));
+  const std::uint64_t count_max = stepper_.budget().frontier_max;
+  for (std::size_t i = 0; i < all.size() && all.size() <= count_max; ++i) {
+    for (const auto& [operation, call] : now_.calls) {
+      if (!call.effect || all[i].applied.contains(operation)) continue;
+      std::set<std::string> applied = all[i].applied;
+      applied.insert(operation);
+      for (refine::Candidate& next : steps_.After(all[i].state, *call.effect, where_))
+        add({std::move(next.state), applied});
+    }
+  }
+  if (all.size() <= count_max) return;
+  all.clear();
+  now_.is_complete = false;
+}
+
+void PossibleStates::NoteExclusion(const std::string& action, const eval::State& state, std::string remark) {
+  if (std::exchange(now_.excluding_event, where_.index) == where_.index) return;
+  const program::Program& program = stepper_.program();
+  now_.exclusion = {.check = refine::Check::kInput, .action = action, .remark = std::move(remark), .before = state};
+  if (const program::ActionOperator* const found = program.FindClaimable(action))
+    now_.exclusion.span = program.spec->definition(found->definition).name_span;
+}
+
+void PossibleStates::ExcludeEnabling(const observe::ObservedStep& refused) {
+  std::erase_if(now_.candidates, [&](const Candidate& one) {
+    refine::StepResult result;
+    const std::optional<bool> is_enabled = refine::IsInputEnabled(stepper_, one.state, refused, where_, result);
+    has_undecided_step_ = has_undecided_step_ || !is_enabled;
+    if (is_enabled != true) return false;
+    now_.excluding_event = where_.index;
+    now_.exclusion = refine::ExplainRefusal(stepper_.program(), refused, {{.state = one.state}});
+    return true;
+  });
+}
+
+bool PossibleStates::HasFairStep(const eval::State& state, const trace::Claim& claim) {
+  trials_.Reset();
+  const refine::Frontier steps = trials_.After(state, ObserveStep(claim), where_, refine::HiddenSteps::Use::kNone);
+  if (std::ranges::any_of(steps, [&](const auto& next) { return fair_.IsFair(state, next.state); })) return true;
+  const bool has_missed_steps = trials_.error() || trials_.incomplete() != nullptr;
+  has_undecided_step_ = has_undecided_step_ || (has_missed_steps && fair_.Mentions(claim.action));
+  return false;
+}
+
+void PossibleStates::ExcludeBusy(const trace::Event& idle) {
+  if (!own_actions_) {
+    std::vector<std::string> inputs;
+    for (const trace::Value& name : FieldOrUnknown(idle.input, "inputs").elements()) inputs.push_back(name.text());
+    own_actions_ = fair_.OwnActions(inputs);
+  }
+  const std::vector<std::string>& own_actions = *own_actions_;
+  std::erase_if(now_.candidates, [&](const Candidate& one) {
+    for (const auto& [operation, call] : now_.calls) {
+      const std::string& action = call.request.action;
+      if (!call.is_open || !fair_.Mentions(action)) continue;
+      if (!one.applied.contains(operation) && !HasFairStep(one.state, call.request)) continue;
+      NoteExclusion(action, one.state,
+                    "the system is idle, but an open call of the fair action " + action + " can return");
+      return true;
+    }
+    const auto due = std::ranges::find_if(
+        own_actions, [&](const std::string& action) { return HasFairStep(one.state, {.action = action}); });
+    if (due == own_actions.end()) return false;
+    NoteExclusion(*due, one.state, "the system is idle, but the fair action " + *due + " is enabled");
+    return true;
+  });
+  has_undecided_step_ = has_undecided_step_ || !fair_.is_complete();
+}
+
+void PossibleStates::Follow(std::span<const trace::Event> events) {
+  if (now_.event_count == events.size()) return;
+  // A return adds outputs to its call, so the events since the first open call are taken again.
+  if (now_.event_count != settled_.event_count) now_ = settled_;
+  while (now_.event_count < events.size()) {
+    const std::span<const trace::Event> rest = events.subspan(now_.event_count);
+    where_.index = ++now_.event_count;
+    where_.line = where_.index + 1;
+    steps_.Reset();
+    switch (rest.front().kind) {
+      case trace::EventKind::kCall: Open(rest); break;
+      case trace::EventKind::kReturn: Close(rest.front()); break;
+      case trace::EventKind::kLost: now_.is_complete = false; break;
+      default: Take(rest.front());
+    }
+    ApplyCalls();
+    if (steps_.error() || steps_.incomplete() != nullptr) now_.is_complete = false;
+    if (std::ranges::none_of(now_.calls, [](const auto& call) { return call.second.is_open; })) settled_ = now_;
+  }
+}
+
+std::vector<eval::State> PossibleStates::States() const {
+  if (!now_.is_complete) return {};
+  refine::Frontier frontier;
+  for (const Candidate& candidate : now_.candidates) frontier.emplace_back().state = candidate.state;
+  refine::MergeEqual(frontier);
+  return refine::StatesOf(frontier);
+}
+
+bool PossibleStates::IsReturnDue() {
+  return !now_.candidates.empty() && std::ranges::all_of(now_.candidates, [this](const Candidate& one) {
+    return std::ranges::any_of(now_.calls, [&](const auto& entry) {
+      const Call& call = entry.second;
+      if (!call.is_open || !call.effect) return false;
+      return one.applied.contains(entry.first) ||
+             !trials_.After(one.state, *call.effect, where_, refine::HiddenSteps::Use::kNone).empty();
+    });
+  });
+}
+
+void PossibleStates::Conclude(std::span<const trace::Event> events, refine::CheckResult& result) {
+  const auto violate = [&](refine::Explanation explanation, std::size_t index) {
+    refine::VerdictBuilder verdict;
+    verdict.report() = std::move(result);
+    verdict.Violate(std::move(explanation), refine::EventReference{.id = events[index - 1].id, .index = index});
+    result = verdict.Build();
+    result.orders.reset();
+  };
+  if (is_refuted() && now_.excluding_event > 0) return violate(now_.exclusion, now_.excluding_event);
+  if (const auto death = std::ranges::find_if(events, observe::HasSystemDied); death != events.end()) {
+    const observe::ObservedStep input{.action_name = observe::RequestedClaim(death->input).action};
+    return violate(refine::ExplainDeath(stepper_.program(), input),
+                   static_cast<std::size_t>(death - events.begin()) + 1);
+  }
+  const auto needs_states = [](const trace::Event& event) {
+    return IsIdleEvent(event) || event.outcome == trace::Outcome::kRefused;
+  };
+  if (has_undecided_step_ || (now_.candidates.empty() && std::ranges::any_of(events, needs_states))) {
+    result.AddDoubt({trace::DoubtKind::kUncheckedAnswer,
+                     "a refusal or an idle event was not checked, because the states or steps cannot be listed"});
+  }
+}
+
+}  // namespace kelpie::driver

@@ -1,0 +1,140 @@
+"""What a pass leaves unchecked, idle systems, and failures that a replay must find again."""
+import json
+import unittest
+
+from drive_fixture import COUNTER, COUNTER_INPUTS, DriveTest, shrunk
+
+WAITERS = r"""
+    VARIABLE state
+    Init == state = "free"
+    Ask == state = "free" /\ state' = "asked"
+    Grant == state = "asked" /\ state' = "held"
+    Free == state = "held" /\ state' = "free"
+    Expire == state = "held" /\ state' = "free"
+    Next == Ask \/ Grant \/ Free \/ Expire
+    Spec == Init /\ [][Next]_state /\ WF_state(Grant) /\ WF_state(Free)
+"""
+
+
+class PassesTest(DriveTest):
+    def test_a_missing_output_is_a_doubt(self):
+        for condition in "s.n == 3", "True":
+            self.counter(f"if action == 'Read' and {condition}: return")
+            self.assertIn("the output v of Read is missing", self.text(2, "--strict"))
+
+    def test_guards_without_probes_are_named(self):
+        self.counter(probes=["Add: n + k"])
+        text = self.text(0, "--strict")
+        self.assertIn("Reset was not probed, and sent only where this holds: n > 0", text)
+        self.assertEqual(text.count("not probed"), 1)
+
+    def test_a_single_guard_is_probed(self):
+        self.spec(COUNTER.replace("n + k <= 6", "k # 2 /\\ n + k <= 6"))
+        self.counter(probes=["Add: n + k"])
+        self.assertGreater(self.drive(0)["inputs"]["Add"]["probes"], 0)
+        self.counter(probes=["Add: k # 2"])
+        self.assertEqual(shrunk(self.violation()), ["Add 2"])
+
+    def test_a_bad_exit_is_a_violation(self):
+        self.counter()
+        self.command = ["sh", "-c", '"$@"; echo cannot close >&2; exit 7', "sh", *self.command]
+        text = self.text(1, "--out", "out")
+        self.assertIn("ended with exit code 7", text)
+        self.assertIn("| cannot close", text)
+        self.text(1, "--replay", "out/run.jsonl")
+
+    def test_the_depth_is_not_blamed_on_the_system(self):
+        self.counter()
+        pairs = self.drive(0, "--depth", 1)["pairs"]
+        self.assertEqual((pairs["unreached"], pairs["beyond_depth"]), ({}, 15))
+
+    def test_an_idle_system_has_taken_its_fair_steps(self):
+        self.spec(WAITERS)
+        self.write("Spec.cfg", "SPECIFICATION Spec")
+        grant = "if action == 'Ask' and %s: return {'steps': [{'action': 'Ask'}, {'action': 'Grant'}], 'idle': True}"
+        for last in {"idle": True}, {"kind": "end"}:
+            observe = f"if action == 'observe': return {last}"
+            self.adapter({"Ask": [], "Free": []}, grant % "True", observe)
+            self.drive(0)
+            self.adapter({"Ask": [], "Free": []}, grant % "'Free' not in s.history", observe)
+            result = self.violation()
+            self.assertEqual(shrunk(result), ["Ask", "Free", "Ask"])
+            self.assertIn("the fair action Grant is enabled", result["explanations"][0]["remark"])
+            self.drive(0, "--hidden", "Grant")
+        self.adapter({"Ask": [], "Free": []})
+        self.drive(0)
+
+    def test_keep_going_reports_each_reason_once(self):
+        self.counter("""
+            if action == "Read" and s.n == 1:
+                return REFUSED
+            if action == "Read" and s.n == 6:
+                return {"args": {"v": 0}}
+        """)
+        result = self.drive(1, "--keep-going", "--runs", 100, "--out", "out")
+        self.assertEqual((result["runs"], sorted(one["check"] for one in result["checks"])), (100, [3, 8]))
+        self.assertGreater(result["failure"]["alike"], 0)
+        self.assertEqual(len(result["further_failures"]), 1)
+        self.text(1, "--replay", "out/shrunk-2.jsonl")
+
+    def test_a_hang_is_shrunk(self):
+        self.counter("if action == 'Reset' and s.n == 3: time.sleep(1000)")
+        for seconds in 2, 30:  # the limit also applies to the start of the adapter
+            result = self.drive(2, "--timeout", seconds, "--depth", 8)
+            if result["failure"] and result["failure"]["confirmed"]:
+                break
+        self.assertEqual(shrunk(result)[-1], "Reset")
+        self.assertEqual({text.split()[0] for text in shrunk(result)[:-1]}, {"Add"})
+        self.assertLess(result["failure"]["shrunk_inputs"], result["failure"]["inputs"])
+
+    def test_a_function_over_strings_is_exported_as_a_map(self):
+        self.spec('VARIABLE f\nInit == f = [n \\in {"n1"} |-> [up |-> TRUE]]\nGo == UNCHANGED f\nNext == Go')
+        self.kelpie(0, "drive", "--spec", "Spec.tla", "--export", "runs", "--runs", 1)
+        states = json.loads((self.root / "runs/run-1.itf.json").read_text())["states"]
+        self.assertEqual(states[0]["f"], {"#map": [["n1", {"up": True}]]})
+
+
+class ReplaysTest(DriveTest):
+    COUNT_RUNS = "if action == 'init': globals()['runs'] = globals().get('runs', 0) + 1\n"
+
+    def test_a_flaky_run_is_replayed_as_often_as_its_rate_needs(self):
+        self.counter(self.COUNT_RUNS + "if action == 'Read' and runs % 20 == 0: return REFUSED")
+        self.violation()
+        self.assertEqual(self.drive(1, "--replay", "out/shrunk.jsonl")["replays"][0]["repeats"], 20)
+
+    def test_a_shrunk_run_is_confirmed_in_a_new_process(self):
+        self.counter(self.COUNT_RUNS + "if action == 'Read' and runs > 20: return REFUSED")
+        self.assertIn("a new adapter process does not reproduce it", self.text(1))
+        self.adapter(COUNTER_INPUTS, "if action == 'Read': return REFUSED")
+        self.assertTrue(self.drive(1)["failure"]["confirmed"])
+
+    def test_integer_ids_are_translated(self):
+        self.spec(r"""
+            EXTENDS Naturals
+            VARIABLE rows
+            Init == rows = {}
+            Insert(id) == id \notin rows /\ rows' = rows \cup {id}
+            Remove(row) == rows' = rows \ {row}
+            Next == (\E id \in Nat : Insert(id)) \/ \E id \in rows : Remove(id)
+        """)
+        self.adapter({"Insert": [], "Remove": ["row"]}, """
+            if action == "Insert":
+                s.items.append(random.getrandbits(50))
+                return {"args": {"id": s.items[-1]}}
+            if action == "Remove" and s.items.index(row) == 2:
+                return REFUSED
+        """)
+        result = self.violation()
+        self.assertEqual((len(shrunk(result)), result["failure"]["replays"]), (4, 10))
+        self.assertEqual(self.drive(1, "--replay", "out/shrunk.jsonl")["replays"][0]["skipped"], [])
+
+    def test_fresh_values_shrink(self):
+        self.spec("EXTENDS Naturals\nVARIABLE n\nInit == n = 1\nPush(v) == n' = n + 1\nFlip == n' = n + 1\n"
+                  "Next == Push(n) \\/ Flip")
+        self.adapter({"Push": ["v"], "Flip": []},
+                     "if s.history[-4:] == ['Push', 'Flip', 'Flip', 'Push']: return REFUSED")
+        self.assertEqual(shrunk(self.violation("--strategy", "random")), ["Push 1", "Flip", "Flip", "Push 4"])
+
+
+if __name__ == "__main__":
+    unittest.main()
