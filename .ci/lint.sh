@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Runs clang-format and clang-tidy on C++ files, shellcheck on shell scripts, and flake8 and mypy on Python. Any finding fails.
+# Runs clang-format and clang-tidy on C++ files, shellcheck on shell scripts, flake8 and mypy on Python, and eslint and
+# tsc on JavaScript. Any finding fails.
 # usage: .ci/lint.sh [FILE...]   Without arguments: every file that .ci/lint-exempt.txt does not list.
 #        .ci/lint.sh --changed FILE...   Those of the files that it would check without arguments.
 #        .ci/lint.sh --since-release   Of those, the files that differ from the revision in .ci/last-release.txt.
@@ -16,7 +17,7 @@ list_sources() {
   find . \( -path ./build -o -path ./out -o -path ./.git -o -path ./.cache \) -prune -o -type f -printf '%P\n' |
     while IFS= read -r file; do
       case ${file##*/} in
-        *.cpp | *.h | *.sh | *.py) echo "$file" ;;
+        *.cpp | *.h | *.sh | *.py | *.js) echo "$file" ;;
         *.*) ;;
         *) if [ "$(head -c 19 "$file" | tr -d '\0')" = '#!/usr/bin/env bash' ]; then echo "$file"; fi ;;
       esac
@@ -75,12 +76,13 @@ if [ -n "$is_listing" ]; then
   exit $failed
 fi
 
-sources=() headers=() scripts=() python=()
+sources=() headers=() scripts=() python=() javascript=()
 for file in "${files[@]}"; do
   case $file in
     *.cpp) sources+=("$file") ;;
     *.h) headers+=("$file") ;;
     *.py) python+=("$file") ;;
+    *.js) javascript+=("$file") ;;
     *) scripts+=("$file") ;;
   esac
 done
@@ -113,10 +115,19 @@ run_python_linters() {
   mapfile -t typed < <(printf '%s\n' "${python[@]}" | grep -vE '^(tests|examples)/')
   mapfile -t examples < <(printf '%s\n' "${python[@]}" | grep '^examples/')
   flake8 --max-line-length=120 "${python[@]}" || return 1
-  [ ${#examples[@]} = 0 ] || "${mypy[@]}" --explicit-package-bases "${examples[@]}" || return 1
+  [ ${#examples[@]} = 0 ] ||
+    MYPYPATH=examples/drive/adapters "${mypy[@]}" --explicit-package-bases "${examples[@]}" || return 1
   [ ${#typed[@]} = 0 ] || "${mypy[@]}" "${typed[@]}"
 }
 
+# The types are in JSDoc comments. Only Debian's own node finds Debian's modules without NODE_PATH.
+run_javascript_linters() {
+  local -x NODE_PATH=/usr/share/nodejs:/usr/lib/nodejs
+  eslint --format unix --no-eslintrc --config .ci/eslint.json "${javascript[@]}" &&
+    tsc --noEmit --allowJs --checkJs --strict --target es2020 --lib es2020 --moduleResolution node .ci/node.d.ts "${javascript[@]}"
+}
+
+if [ ${#javascript[@]} -gt 0 ]; then run_javascript_linters || failed=1; fi
 if [ ${#python[@]} -gt 0 ]; then run_python_linters || failed=1; fi
 if [ ${#scripts[@]} -gt 0 ]; then shellcheck "${scripts[@]}" || failed=1; fi
 if [ $((${#sources[@]} + ${#headers[@]})) -gt 0 ]; then
@@ -125,5 +136,5 @@ if [ $((${#sources[@]} + ${#headers[@]})) -gt 0 ]; then
   run_clang_tidy || failed=1
 fi
 if [ $failed = 0 ]; then result=clean; else result="FAILED (clang-format -i FILE fixes the layout)"; fi
-echo "lint: ${#sources[@]} source files, ${#headers[@]} headers, $((${#scripts[@]} + ${#python[@]})) scripts: $result"
+echo "lint: ${#sources[@]} source files, ${#headers[@]} headers, $((${#scripts[@]} + ${#python[@]} + ${#javascript[@]})) scripts: $result"
 exit $failed

@@ -11,7 +11,7 @@ usage: ./kelpie test [release|fuzz|lint|all] [ctest options]
   release   all tests that are not labelled nightly
   fuzz      under address and undefined behavior sanitizers (built by clang, which is installed then): the
             tests of tla and trace, and a short run of their libFuzzer harnesses from a fixed seed
-  lint      clang-format, clang-tidy, shellcheck, flake8 and mypy on every file that .ci/lint-exempt.txt does not list
+  lint      clang-format, clang-tidy, shellcheck, flake8, mypy, eslint and tsc on every file that .ci/lint-exempt.txt does not list
   all       release, then fuzz, and beside them lint on the files that differ from the last release
   With none of them: all; with ctest options alone: release.
   nightly   one of these stages, or all four; with ctest options alone: long

@@ -65,6 +65,7 @@ write_npm_manifest() {
   "description": "Check recorded executions against TLA+ specifications",
   "private": true,
   "bin": {"kelpie": "bin/kelpie"},
+  "exports": {"./drive": "./share/kelpie/examples/drive/adapters/kelpie_drive.js", "./*": "./*"},
   "os": ["linux"],
   "cpu": ["$cpu"],
   "libc": ["glibc"]

@@ -130,6 +130,7 @@ test_npm() {
   unpack
   diff -r "$prefix" node_modules/kelpie || fail "npm changed the files"
   [ -x node_modules/kelpie/share/kelpie/vscode/bin/java ] || fail "the wrapper for VS Code is not executable"
+  node -e 'require("kelpie/drive").serve({}, () => {})' </dev/null | grep -F kelpie.drive/1.1
   npm run --silent conform -- "${solver_check[@]}" | grep 'conforms to Counter'
   cd node_modules/kelpie/share/kelpie/docs/ten-minutes
   local code=0
