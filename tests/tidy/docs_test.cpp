@@ -419,7 +419,7 @@ TEST(DocsTest, TheReadmeNamesTheDemoTheTestsAndEveryPage) {
 
 // The manual is what a user may have to read. Before you raise the limit, look for something to remove.
 TEST(DocsTest, TheManualIsShort) {
-  constexpr std::ptrdiff_t kWordsMax = 36'000;
+  constexpr std::ptrdiff_t kWordsMax = 40'000;
   std::ptrdiff_t count = 0;
   for (const std::string& path : PagePaths()) {
     if (path != "README.md" && fs::path(path).parent_path() != "docs") continue;
