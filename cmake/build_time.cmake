@@ -20,7 +20,7 @@ endfunction()
 # Small cold libraries that share one unit, because a unit costs seconds however little it holds. No library outside a
 # group may lie between two of its members. Their targets are interfaces of the library kelpie_unit_<first member>.
 set(kelpie_shared_units
-  "tla/source tla/ast tla/pluscal"
+  "tla/source tla/ast"
   "checker/base checker/program"
   "checker/recheck checker/os checker/load"
   "checker/monitor checker/minimize"

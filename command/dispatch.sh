@@ -15,6 +15,7 @@ verbs=(
   'explore|kelpie-checker explore|model-check a specification, breadth first'
   'tlc|kelpie-checker tlc|model-check with the command line, output and exit codes of TLC'
   'parse|kelpie-checker parse|report syntax and name errors in specifications'
+  'pcal|kelpie-checker pcal|write the translation of a PlusCal algorithm into its module'
   'trace|kelpie-trace trace|print, verify, convert, merge and recover traces'
   'diff|kelpie-checker diff|compare two runs, two sets of runs, or two revisions of a specification'
   'bench|bench.sh|compare the hot paths of a project with another revision or a baseline'

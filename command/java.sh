@@ -54,9 +54,14 @@ case $main in
   version) echo 'Kelpie in place of Java, version "17"' >&2 ;;
   tla2sany.SANY) exec "$kelpie" tlc --parse "${properties[@]}" "$@" ;;
   pcal.trans)
-    # The extension translates every module before it parses it, and shows a line of this form as an error.
+    # The extension translates every module before it parses it, and shows a line that begins with " --" as an error.
     if [ $# -gt 0 ] && grep -qsE -- '--(algorithm|fair)\b' "${!#}"; then
-      echo ' -- Kelpie does not translate PlusCal, and there is no Java to do it. Install Java, or set JAVA_HOME.'
+      errors=$("$kelpie" pcal "$@" 2>&1) && exit 0
+      errors=${errors%%$'\n'*}
+      if [[ $errors =~ :([0-9]+):([0-9]+):\ error:\ (.*) ]]; then
+        errors="${BASH_REMATCH[3]}"$'\n'"    at line ${BASH_REMATCH[1]}, column ${BASH_REMATCH[2]}."
+      fi
+      echo " -- $errors"
       exit 255
     fi
     ;;

@@ -1,6 +1,6 @@
 # Rooms of tla/, bottom up; docs/contributing/architecture.md has the table.
 
-kelpie_room(tla/source SOURCES source.cpp diagnostic.cpp)
+kelpie_room(tla/source SOURCES source.cpp origins.cpp diagnostic.cpp)
 
 kelpie_room(tla/ast SOURCES ast.cpp DEPENDS tla/source)
 
@@ -40,7 +40,10 @@ kelpie_room(tla/syntax
   DEPENDS tla/ast tla/source
   LINKS kelpie_tla_grammar)
 
-kelpie_room(tla/pluscal SOURCES stale_translation.cpp algorithm.cpp words.cpp DEPENDS tla/source)
+kelpie_room(tla/pluscal
+  SOURCES outline.cpp options.cpp scanner.cpp parser.cpp macros.cpp labels.cpp symbols.cpp text_writer.cpp step_writer.cpp
+          spec_writer.cpp translator.cpp comparison.cpp module.cpp
+  DEPENDS tla/syntax tla/ast tla/source)
 
 kelpie_room(tla/resolve
   SOURCES resolved_module.cpp builtins.cpp scope.cpp modules.cpp text_modules.cpp resolver.cpp resolve_definitions.cpp

@@ -23,7 +23,8 @@ int Dispatch(int argc, const char* const* argv, std::ostream& out, std::ostream&
   if (verb == "explore") return kelpie::cli::RunExplore(argc - 1, argv + 1, out, err);
   if (verb == "tlc") return kelpie::tlc::RunTlc(argc - 1, argv + 1, out, err);
   if (verb == "parse") return kelpie::cli::RunParse(argc - 1, argv + 1, out, err);
-  err << "usage: kelpie check|drive|report|init|lines|recheck|explore|tlc|parse ... (each has --help)\n";
+  if (verb == "pcal") return kelpie::cli::RunPcal(argc - 1, argv + 1, out, err);
+  err << "usage: kelpie check|drive|report|init|lines|recheck|explore|tlc|parse|pcal ... (each has --help)\n";
   return 3;
 }
 

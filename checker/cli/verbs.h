@@ -15,6 +15,7 @@ int RunLines(int argc, const char* const* argv, std::ostream& out, std::ostream&
 int RunDiff(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
 int RunRecheck(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
 int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
+int RunPcal(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
 int RunParse(int argc, const char* const* argv, std::ostream& out, std::ostream& err);
 
 }  // namespace kelpie::cli

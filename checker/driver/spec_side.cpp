@@ -147,13 +147,18 @@ void SpecSide::ListIgnored() {
   if (!model.postconditions.empty()) ignored.emplace_back("POSTCONDITION");
   if (!model.possible.empty()) ignored.emplace_back("_POSSIBLE");
   if (model.periodic) ignored.emplace_back("_PERIODIC");
+  for (const tla::Diagnostic& one : c.diagnostics) {
+    if (one.kind != tla::DiagnosticKind::kStaleTranslation) continue;
+    const tla::Place place = c.sources->PlaceOf(one.span);
+    c.result.AddDoubt({trace::DoubtKind::kStaleTranslation, {.file = place.file, .line = place.line}, one.message});
+  }
   const program::Program& program = *loaded.program;
   const auto is_fairness = [&](resolve::ExprId conjunct) { return program::IsFairness(program, conjunct); };
   if (std::any_of(program.fairness.begin(), program.fairness.end(), is_fairness)) ignored.emplace_back("fairness");
   for (const resolve::ExprId conjunct : program.fairness) {
     if (is_fairness(conjunct)) continue;
     c.result.AddDoubt({trace::DoubtKind::kUncheckedFormula, "the temporal conjunct of the SPECIFICATION at line " +
-                                                                std::to_string(program.expr(conjunct).span.line) +
+                                                                std::to_string(c.sources->PlaceOf(program.expr(conjunct).span).line) +
                                                                 " is not checked; list it as a PROPERTY"});
   }
 }

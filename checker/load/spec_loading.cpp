@@ -82,22 +82,18 @@ std::shared_ptr<const program::Program> MakeProgram(std::shared_ptr<const resolv
   return program;
 }
 
-// An algorithm in a comment is nothing until it was translated, and exploring nothing finds no error. What is explored
-// has variables, wherever they are declared; where there is no program, the text tells.
+// An algorithm with a wrong header, or outside the module, stays a comment, and exploring nothing finds no error.
 void ReportUntranslated(const LoadedSpec& loaded, const tla::SourceMap& sources, tla::Diagnostics& diagnostics) {
   constexpr tla::FileId kSpecification{0};
   const std::string_view text = sources.text(kSpecification);
   const std::size_t at = std::min(text.find("--algorithm"), text.find("--fair algorithm"));
-  const bool is_translated = loaded.program ? !loaded.program->spec->variables.empty()
-                                            : text.find("BEGIN TRANSLATION") != std::string_view::npos ||
-                                                  text.find("\nVARIABLE") != std::string_view::npos;
-  if (at == std::string_view::npos || is_translated) return;
+  if (at == std::string_view::npos || !loaded.program || !loaded.program->spec->variables.empty()) return;
   const auto line =
       static_cast<std::uint32_t>(std::count(text.begin(), text.begin() + static_cast<long>(at), '\n') + 1);
   diagnostics.Add(
       tla::DiagnosticKind::kModelIncomplete, {kSpecification, line, 1, line, 2},
       {.found = "the PlusCal algorithm was not translated",
-       .expected = "translate it first: `java -cp tla2tools.jar pcal.trans FILE` writes it behind the comment",
+       .expected = "`kelpie pcal FILE` says why",
        .hint = ""});
 }
 

@@ -13,6 +13,7 @@ namespace kelpie::report {
 // What the JSON shows of a condition or a guard beside its counts.
 struct CoveredExpr {
   tla::Place place;
+  tla::Place as_read;  // identifies it; one place in an algorithm may have several expressions in the translation
   UntrueCondition spans;          // `parent` and `body` only if the condition was never true
   std::string text;               // only if it was never true or never false
   std::set<std::string> actions;  // only if it was never true
@@ -46,6 +47,7 @@ CoveredExprs DescribeExprs(const MergedCoverage& coverage) {
     const tla::Span& span = program.expr(id).span;
     exprs[id.index] = !span.is_known() ? CoveredExpr()
                                        : CoveredExpr{.place = coverage.sources->PlaceOf(span),
+ .as_read = coverage.sources->PlaceAsRead(span),
                                                      .spans = {.span = span},
                                                      .text = std::string(coverage.sources->TextOf(span))};
   };
@@ -60,6 +62,12 @@ CoveredExprs DescribeExprs(const MergedCoverage& coverage) {
   return exprs;
 }
 
+void AddTranslatedPlace(const CoveredExpr& expr, Json& json) {
+  if (Json place = PlaceToJson(expr.as_read); place != json["place"]) json["translated_place"] = std::move(place);
+}
+
+tla::Place ReadTranslatedPlace(const Json& json) { return ReadPlace(json.value("translated_place", json.at("place"))); }
+
 void WriteConditions(const CoverageCounts& counts, const CoveredExprs& exprs, Json& json) {
   Json conditions = Json::array();
   std::vector<UntrueCondition> untrue;
@@ -67,6 +75,7 @@ void WriteConditions(const CoverageCounts& counts, const CoveredExprs& exprs, Js
     const CoveredExpr& expr = exprs.at(truth.expr.index);
     conditions.push_back(
         {{"place", PlaceToJson(expr.place)}, {"evaluated", truth.evaluated_count}, {"true", truth.held_count}});
+    AddTranslatedPlace(expr, conditions.back());
     if (truth.held_count == 0 && expr.spans.span.is_known())
       untrue.emplace_back(expr.spans).place = {truth.expr, truth.evaluated_count > 0};
   }
@@ -92,6 +101,7 @@ void WriteGuards(const CoverageCounts& counts, const CoveredExprs& exprs, Json& 
                       {"place", place},
                       {"evaluated", guard.evaluated_count},
                       {"false", guard.false_count}});
+    AddTranslatedPlace(expr, guards.back());
     if (guard.false_count == 0)
       never_false.push_back({{"action", guard.action}, {"text", expr.text}, {"place", place}});
   }
@@ -148,12 +158,12 @@ EarlierCoverage ReadEarlierCoverage(const Json& json) {
   for (const Json& pair : json.at("pairs")) earlier.pairs[ReadPair(pair)] += ReadCount(pair.at("events"));
   for (const Json& one : json.at("conditions")) {
     earlier.truths.push_back({{}, ReadCount(one.at("evaluated")), ReadCount(one.at("true"))});
-    earlier.truth_places.push_back(ReadPlace(one.at("place")));
+    earlier.truth_places.push_back(ReadTranslatedPlace(one));
   }
   for (const Json& one : json.value("guards", Json::array())) {
     earlier.guards.push_back(
         {one.at("action").get<std::string>(), {}, ReadCount(one.at("evaluated")), ReadCount(one.at("false"))});
-    earlier.guard_places.push_back(ReadPlace(one.at("place")));
+    earlier.guard_places.push_back(ReadTranslatedPlace(one));
   }
   return earlier;
 }
@@ -162,6 +172,7 @@ EarlierCoverage ReadEarlierCoverage(const Json& json) {
 // describes all of them here, and the sum works the list out again.
 Json ShardCoverageToJson(const MergedCoverage& coverage) {
   const CoveredExprs exprs = DescribeExprs(coverage);
+  const auto as_read = [&](const tla::Span& span) { return span.is_known() ? PlaceToJson(coverage.sources->PlaceAsRead(span)) : Json(); };
   Json untrue = Json::array();
   Json condition_ids = Json::array();
   for (const eval::TruthCount& truth : coverage.truths) {
@@ -170,8 +181,8 @@ Json ShardCoverageToJson(const MergedCoverage& coverage) {
     if (truth.held_count > 0 || !expr.spans.span.is_known()) continue;
     untrue.push_back({{"id", truth.expr.index},
                       {"text", expr.text},
-                      {"parent", PlaceOrNull(*coverage.sources, expr.spans.parent)},
-                      {"body", PlaceOrNull(*coverage.sources, expr.spans.body)},
+                      {"parent", as_read(expr.spans.parent)},
+                      {"body", as_read(expr.spans.body)},
                       {"actions", expr.actions}});
   }
   Json guard_ids = Json::array();
@@ -202,16 +213,17 @@ struct ShardCoverageSum::OfSpec {                             // NOLINT(bugprone
   void Add(const Json& coverage, const Json& details) {
     if (first.is_null()) first = coverage;
     EarlierCoverage shard = ReadEarlierCoverage(coverage);
-    const auto identify = [this](auto& all, const std::vector<tla::Place>& places, const Json& ids) {
+    const auto identify = [this](auto& all, const Json& listed, const Json& ids) {
       for (std::size_t i = 0; i < all.size(); ++i) {
         all[i].expr = resolve::ExprId{ids.at(i).get<std::uint32_t>()};
         CoveredExpr& expr = exprs[all[i].expr.index];
-        expr.place = places[i];
-        expr.spans.span = SpanAt(places[i]);
+        expr.place = ReadPlace(listed.at(i).at("place"));
+ expr.as_read = ReadTranslatedPlace(listed.at(i));
+        expr.spans.span = SpanAt(expr.as_read);
       }
     };
-    identify(shard.truths, shard.truth_places, details.at("condition_ids"));
-    identify(shard.guards, shard.guard_places, details.at("guard_ids"));
+    identify(shard.truths, coverage.at("conditions"), details.at("condition_ids"));
+    identify(shard.guards, coverage.value("guards", Json::array()), details.at("guard_ids"));
     counts.Add(shard);
     std::size_t never_false_count = 0;
     for (const refine::GuardCount& guard : shard.guards) {

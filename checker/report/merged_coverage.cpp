@@ -49,7 +49,7 @@ std::map<std::pair<std::string, PlaceKey>, std::uint32_t> ConditionsByPlace(cons
   const auto add = [&](std::uint32_t index) {
     const tla::Span& span = coverage.program->spec->exprs[index].span;
     if (!span.is_known()) return;
-    const tla::Place place = coverage.sources->PlaceOf(span);
+    const tla::Place place = coverage.sources->PlaceAsRead(span);
     found.try_emplace({FileNameIn(place.file), PlaceKey{place.line, place.column, place.end_line, place.end_column}},
                       index);
   };

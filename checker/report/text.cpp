@@ -454,11 +454,10 @@ std::string ErrorText(const eval::EvalError& error, const tla::SourceMap& source
   }
   out += std::string("error[evaluation-") + eval::NameOf(error.kind) + "]: " + error.message + "\n";
   if (error.span.is_known()) {
-    out += "  | " + std::string(sources.Line(error.span.file, error.span.line)) + "\n  | ";
-    out.append(error.span.column > 0 ? error.span.column - 1 : 0, ' ');
-    const std::uint32_t width = error.span.end_line == error.span.line && error.span.end_column > error.span.column
-                                    ? error.span.end_column - error.span.column
-                                    : 1;
+    const tla::Place at = sources.PlaceOf(error.span);
+    out += "  | " + std::string(sources.CitedLine(error.span)) + "\n  | ";
+    out.append(at.column > 0 ? at.column - 1 : 0, ' ');
+    const std::uint32_t width = at.end_line == at.line && at.end_column > at.column ? at.end_column - at.column : 1;
     out.append(width, '^');
     out += "\n";
   }

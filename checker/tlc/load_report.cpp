@@ -42,8 +42,9 @@ class ParserLog {
       if (!IsSyntaxError(one)) continue;
       Enter(ModuleOf(sources_, one.span));
       messages_.Line("***Parse Error***");
-      messages_.Line("Syntax error at line " + std::to_string(one.span.line) + ", column " +
-                     std::to_string(one.span.column) + " of module " + module_ + ": " + WithHint(one) + "\n");
+      const tla::Span at = sources_.origins().InFile(one.span);
+      messages_.Line("Syntax error at line " + std::to_string(at.line) + ", column " +
+                     std::to_string(at.column) + " of module " + module_ + ": " + WithHint(one) + "\n");
     }
   }
 
@@ -59,7 +60,7 @@ class ParserLog {
       for (; first != end; ++first) {
         if (first->span.is_known()) {
           Enter(ModuleOf(sources_, first->span));
-          messages_.Line(LocationText(first->span, module_) + "\n");
+          messages_.Line(LocationText(sources_.origins().InFile(first->span), module_) + "\n");
         }
         messages_.Line(WithHint(*first) + "\n");
       }

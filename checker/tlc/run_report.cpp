@@ -94,7 +94,7 @@ void RunReport::PrintProgress(const explore::Progress& p) {
 }
 
 std::string RunReport::LocationOf(const tla::Span& span) const {
-  return span.is_known() ? LocationText(span, ModuleOf(*spec_.sources, span)) : "an unknown location";
+  return span.is_known() ? LocationText(spec_.sources->origins().InFile(span), ModuleOf(*spec_.sources, span)) : "an unknown location";
 }
 
 // The result names a false assumption. One that fails is the innermost around the error, or around a caller.
@@ -104,7 +104,7 @@ std::string RunReport::AssumptionLocation(const explore::ExploreResult& result) 
     const auto contains = [&](const tla::Span& inner) {
       return inner.file == span.file && tla::Cover(span, inner) == span;
     };
-    const std::string name = assumption.name.empty() ? "ASSUME at line " + std::to_string(span.line) : assumption.name;
+    const std::string name = assumption.name.empty() ? "ASSUME at line " + std::to_string(spec_.sources->origins().InFile(span).line) : assumption.name;
     const bool is_it =
         !result.error ? name == result.violated
                       : contains(result.error->frames.empty() ? result.error->span : result.error->frames.back().span);
@@ -261,7 +261,7 @@ void RunReport::PrintPositions(const eval::EvalError& error) {
   if (spans.empty()) return;
   std::string text = "The error occurred in these nested expressions:\n";
   for (std::size_t i = 0; i < spans.size(); ++i) {
-    const tla::Span& span = spans[i];
+    const tla::Span span = spec_.sources->origins().InFile(spans[i]);
     text += std::to_string(i) + ". Line " + std::to_string(span.line) + ", column " + std::to_string(span.column) +
             " to line " + std::to_string(span.end_line) + ", column " + std::to_string(span.end_column - 1) + " in " +
             ModuleOf(*spec_.sources, span) + "\n";
@@ -289,7 +289,7 @@ void RunReport::PrintCoverage(const explore::ExploreResult& result) {
                          std::uint64_t generated_count) {
     const resolve::Definition& definition = program_.spec->definition(id);
     messages_.Info(code, "<" + name.substr(name.rfind('!') + 1) + " " +
-                             LocationText(definition.name_span, definition.module) +
+                             LocationText(spec_.sources->origins().InFile(definition.name_span), definition.module) +
                              ">: " + std::to_string(distinct_count) + ":" + std::to_string(generated_count));
   };
   messages_.Info(Code::kCoverageStart, "The coverage statistics at " + Now());

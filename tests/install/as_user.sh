@@ -148,7 +148,7 @@ test_command() {
   fi
 
   gzip -dc "$prefix/share/man/man1/kelpie.1.gz" | sed 's/\\-/-/g' >manual
-  for verb in check drive report init lines recheck explore tlc parse trace 'trace cat' diff bench demo simulate wal 'wal repair' completion \
+  for verb in check drive report init lines recheck explore tlc parse pcal trace 'trace cat' diff bench demo simulate wal 'wal repair' completion \
     "${node_verbs[@]}"; do
     # shellcheck disable=SC2086  # a verb may be two words
     expect 0 Usage kelpie help $verb

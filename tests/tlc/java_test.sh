@@ -58,7 +58,11 @@ expect 0 'version "17"' -version
 expect 0 "^Parsing file .*/lib/Hours.tla" "${library[@]}" tla2sany.SANY Clock.tla
 expect 150 '^line 2, col 6 to line 2, col 6 of module Typo$' "${library[@]}" tla2sany.SANY Typo.tla
 expect 0 '' "${jvm[@]}" pcal.trans -nocfg Clock.tla
-expect 255 '^ -- Kelpie does not translate PlusCal' "${jvm[@]}" pcal.trans -nocfg Algorithm.tla
+expect 0 '' "${jvm[@]}" pcal.trans -nocfg Algorithm.tla
+grep -q '^Next ==' Algorithm.tla
+module Lost '(* --algorithm A begin goto far; end algorithm *)'
+expect 255 '^ -- .* has no label .far' "${jvm[@]}" pcal.trans -nocfg Lost.tla
+grep -q 'at line 2, column 29\.$' output
 expect 1 'XMLExporter needs Java' "${library[@]}" tla2sany.xml.XMLExporter -o -u -r Clock.tla
 expect 1 '-debugger is not supported' "${debug[@]}"
 

@@ -302,6 +302,10 @@ class Binder {
     for (std::uint32_t i = 0; i < spec_.constants.size(); ++i) {
       const Constant& constant = spec_.constants[i];
       if (assigned_.contains(constant.name) || options_.constants_supplied.contains(constant.name)) continue;
+      if (constant.name == "defaultInitValue" && constant.arity == 0) {  // of PlusCal's uninitialised variables
+        model_.constants[ConstantId{i}].term = Term({.text = constant.name});
+        continue;
+      }
       Report(DiagnosticKind::kModelConstantMissing, whole.is_known() ? whole : constant.span,
              {.found = constant.name,
               .hint = constant.arity == 0 ? "CONSTANT " + constant.name + " = ..."

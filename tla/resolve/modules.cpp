@@ -9,7 +9,7 @@
 #include <string_view>
 #include <system_error>
 
-#include "tla/pluscal/stale_translation.h"
+#include "tla/pluscal/module.h"
 #include "tla/resolve/builtins.h"
 #include "tla/resolve/text_modules.h"
 #include "tla/source/utf16_text.h"
@@ -263,8 +263,11 @@ const LoadedModule* ModuleLibrary::Load(const std::string& path, std::string_vie
     loaded.syntax.reset();
     return nullptr;
   }
-  pluscal::WarnIfStale(file, sources_, diagnostics_);
-  return &loaded;
+  const pluscal::Reading reading = pluscal::ReadAlgorithm(file, *loaded.syntax, sources_, diagnostics_);
+  if (reading == pluscal::Reading::kFailed) loaded.syntax.reset();
+  if (reading == pluscal::Reading::kInserted)
+    loaded.syntax = syntax::ParseModule(file, sources_, {.nesting_depth_max = options_.nesting_depth_max}, diagnostics_);
+  return loaded.syntax ? &loaded : nullptr;
 }
 
 }  // namespace kelpie::resolve

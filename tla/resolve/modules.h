@@ -39,6 +39,8 @@ class ModuleLibrary {
   ModuleLibrary(const LoadOptions& options, tla::SourceMap& sources, tla::Diagnostics& diagnostics)
       : options_(options), sources_(sources), diagnostics_(diagnostics) {}
 
+  [[nodiscard]] const tla::Origins& origins() const { return sources_.origins(); }
+
   // The root. Null after reporting.
   const LoadedModule* LoadRoot(const std::string& path);
 

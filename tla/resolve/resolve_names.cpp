@@ -86,7 +86,7 @@ std::string Resolver::HintFor(std::string_view name) const {
 
 std::string Resolver::DescribeOrigin(const Symbol& symbol) const {
   if (symbol.span.is_known()) {
-    const std::string line = "line " + std::to_string(symbol.span.line);
+    const std::string line = "line " + std::to_string(library_.origins().Cite(symbol.span).line);
     return symbol.module.empty() ? line : line + " of module " + std::string(symbol.module);
   }
   return symbol.module.empty() ? "part of the language" : "standard module " + std::string(symbol.module);

@@ -167,6 +167,7 @@ class ResolvedSpec {
   std::string name;                       // root module
   std::string file;                       // path of the root module as given
   std::vector<std::string> module_files;  // paths of all user modules read, root first
+  tla::Origins origins;                   // for messages that cite a line without the SourceMap
   std::vector<Expr> exprs;
   std::vector<Definition> definitions;  // top-level and LET definitions of all modules
   std::vector<Variable> variables;

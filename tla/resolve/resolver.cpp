@@ -26,6 +26,7 @@ std::shared_ptr<ResolvedSpec> Resolver::Run(const LoadedModule& root) {
     }
   }
   spec_->module_files = library_.paths();
+  spec_->origins = library_.origins();
   return spec_;
 }
 

@@ -87,8 +87,7 @@ std::string_view Columns(std::string_view line, std::uint32_t first, std::uint32
   return line.substr(std::min(begin, end), end - std::min(begin, end));
 }
 
-void RenderExcerpt(const SourceMap& sources, const Span& span, std::string& out) {
-  std::string_view line = sources.Line(span.file, span.line);
+void RenderExcerpt(const SourceMap& sources, const Span& span, std::string_view line, std::string& out) {
   if (line.empty() && span.column <= 1 && sources.text(span.file).empty()) return;
   std::uint32_t column = span.column;
   const std::uint32_t end_of_line = CodePointCount(line) + 1;
@@ -130,13 +129,13 @@ void Diagnostics::Add(DiagnosticKind kind, const Span& span, DiagnosticDetail de
 std::string Render(const SourceMap& sources, const std::vector<Diagnostic>& list) {
   std::string out;
   for (const Diagnostic& diagnostic : list) {
-    const Span& span = diagnostic.span;
+    const Span span = sources.origins().Cite(diagnostic.span);
     if (span.is_known()) {
       out += sources.name(span.file) + ":" + std::to_string(span.line) + ":" + std::to_string(span.column) + ": ";
     }
     out += diagnostic.severity == Severity::kError ? "error: " : "warning: ";
     out += diagnostic.message + " [" + std::string(CodeOf(diagnostic.kind)) + "]\n";
-    if (span.is_known()) RenderExcerpt(sources, span, out);
+    if (span.is_known()) RenderExcerpt(sources, span, sources.CitedLine(diagnostic.span), out);
     // Found and expected are lines of their own only where the message leaves them out.
     const auto add_line = [&](std::string_view label, const std::string& text) {
       if (!text.empty() && diagnostic.message.find(text) == std::string::npos)

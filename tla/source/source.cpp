@@ -22,15 +22,22 @@ std::size_t OffsetOfColumn(std::string_view line, std::uint32_t column) {
 }  // namespace
 
 FileId SourceMap::Add(std::string name, std::string text) {
-  File file{.name = std::move(name), .text = std::move(text), .line_starts = {0}};
+  const FileId id{static_cast<std::uint32_t>(files_.size())};
+  files_.emplace_back().name = std::move(name);
+  Replace(id, std::move(text));
+  return id;
+}
+
+void SourceMap::Replace(FileId id, std::string text) {
+  File& file = files_.at(id.index);
+  file.text = std::move(text);
+  file.line_starts.assign(1, 0);
   // Ends of lines are \n, \r\n and a lone \r.
   for (std::size_t i = 0; i < file.text.size(); ++i) {
     const char c = file.text[i];
     const bool is_lone_cr = c == '\r' && (i + 1 == file.text.size() || file.text[i + 1] != '\n');
     if (c == '\n' || is_lone_cr) file.line_starts.push_back(static_cast<std::uint32_t>(i + 1));
   }
-  files_.push_back(std::move(file));
-  return FileId{static_cast<std::uint32_t>(files_.size() - 1)};
 }
 
 const std::string& SourceMap::name(FileId file) const {
@@ -52,13 +59,15 @@ std::string_view SourceMap::Line(FileId file, std::uint32_t line) const {
   return std::string_view(f.text).substr(begin, end - begin);
 }
 
-Place SourceMap::PlaceOf(const Span& span) const {
+Place SourceMap::PlaceOf(const Span& span) const { return PlaceAsRead(origins_.Cite(span)); }
+
+Place SourceMap::PlaceAsRead(const Span& span) const {
   if (!span.is_known()) return {};
-  return {.file = name(span.file),
-          .line = span.line,
-          .column = span.column,
-          .end_line = span.end_line,
-          .end_column = span.end_column};
+  return {name(span.file), span.line, span.column, span.end_line, span.end_column};
+}
+
+std::string_view SourceMap::CitedLine(const Span& span) const {
+  return Line(span.file, origins_.LineAsRead(span.file, origins_.Cite(span).line));
 }
 
 std::string_view SourceMap::TextOf(const Span& span) const {

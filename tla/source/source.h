@@ -14,26 +14,10 @@
 #include <string_view>
 #include <vector>
 
+#include "tla/source/origins.h"
+#include "tla/source/span.h"
+
 namespace kelpie::tla {
-
-// Index of a file in its SourceMap.
-struct FileId {
-  std::uint32_t index = 0;
-  friend bool operator==(FileId, FileId) = default;
-};
-
-// A piece of one file. Lines and columns are 1-based, columns count code points
-// (a tab is one), the end is exclusive. line == 0 means "no place" (built-ins).
-struct Span {
-  FileId file;
-  std::uint32_t line = 0;
-  std::uint32_t column = 0;
-  std::uint32_t end_line = 0;
-  std::uint32_t end_column = 0;
-
-  [[nodiscard]] bool is_known() const { return line != 0; }
-  friend bool operator==(const Span&, const Span&) = default;
-};
 
 // A Span with its file's name written out, as reports and JSON show it.
 struct Place {
@@ -49,13 +33,23 @@ class SourceMap {
  public:
   // Takes a file's whole text. Cost: O(text) for the line index.
   FileId Add(std::string name, std::string text);
+  // Gives a file another text. Earlier spans and views of the file lose their meaning.
+  void Replace(FileId id, std::string text);
+
+  [[nodiscard]] Origins& origins() { return origins_; }
+  [[nodiscard]] const Origins& origins() const { return origins_; }
 
   [[nodiscard]] std::size_t file_count() const { return files_.size(); }
   [[nodiscard]] const std::string& name(FileId file) const;
   [[nodiscard]] std::string_view text(FileId file) const;
   // A line without its end-of-line characters; empty when out of range. `line` is 1-based.
   [[nodiscard]] std::string_view Line(FileId file, std::uint32_t line) const;
+  // The line in which PlaceOf(span) begins.
+  [[nodiscard]] std::string_view CitedLine(const Span& span) const;
+  // For a span in the translation of an algorithm, the place in the algorithm.
   [[nodiscard]] Place PlaceOf(const Span& span) const;
+  // The span itself, which counts the lines of an inserted translation.
+  [[nodiscard]] Place PlaceAsRead(const Span& span) const;
   // The exact source text of a span, line breaks kept. Empty for unknown spans.
   [[nodiscard]] std::string_view TextOf(const Span& span) const;
 
@@ -66,6 +60,7 @@ class SourceMap {
     std::vector<std::uint32_t> line_starts;  // byte offset of each line
   };
   std::deque<File> files_;
+  Origins origins_;
 };
 
 // The smallest span that covers both. Requires: same file, or one of them unknown.

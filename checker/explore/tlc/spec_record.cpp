@@ -19,7 +19,9 @@ using Fields = std::vector<std::pair<eval::Symbol, Value>>;
 Value Number(std::uint64_t number) { return Value::Int(static_cast<std::int64_t>(number)); }
 
 // TLC's last column is the last of the text; a span ends behind it.
-Value Named(const std::string& name, const std::string& module, const tla::Span& span) {
+Value Named(const program::Program& program, const std::string& name, const std::string& module,
+            const tla::Span& as_read) {
+  const tla::Span span = program.spec->origins.InFile(as_read);
   return Value::Record({{Intern("name"), Value::String(name)},
                         {Intern("location"), Value::Record({{Intern("beginLine"), Number(span.line)},
                                                             {Intern("beginColumn"), Number(span.column)},
@@ -35,7 +37,7 @@ class Definitions {
   void Add(const std::string& name, resolve::DefinitionId id, bool is_whole = false) {
     const resolve::Definition& definition = program_.spec->definition(program_.Effective(id));
     records_.push_back(
-        Named(name, definition.module, is_whole ? definition.span : program_.expr(definition.body).span));
+        Named(program_, name, definition.module, is_whole ? definition.span : program_.expr(definition.body).span));
   }
   void Add(const std::string& name) {
     if (const auto id = program_.spec->FindDefinition(name)) Add(name, *id);
@@ -111,7 +113,7 @@ Value SpecRecord(const program::Program& program) {
   end("temporals");
   std::vector<Value> variables;
   for (const resolve::Variable& variable : program.spec->variables) {
-    variables.push_back(Named(variable.name, program.spec->name, variable.span));
+    variables.push_back(Named(program, variable.name, program.spec->name, variable.span));
   }
   fields.emplace_back(Intern("variables"), *eval::MakeSet(std::move(variables)));
   return Value::Record(std::move(fields));
@@ -126,11 +128,11 @@ Value InitRecord(const program::Program& program) {
 Value ActionRecord(const program::Program& program, const eval::ActionInstance& action) {
   if (!action.definition.is_valid()) {
     const std::string name = program.model->next ? program.spec->definition(*program.model->next).name : "Next";
-    return Named(name, program.spec->name, action.span.is_known() ? action.span : program.expr(program.next).span);
+    return Named(program, name, program.spec->name, action.span.is_known() ? action.span : program.expr(program.next).span);
   }
   const resolve::Definition& definition = program.spec->definition(program.Effective(action.definition));
   const Value named =
-      Named(program.spec->definition(action.definition).name, definition.module, program.expr(definition.body).span);
+      Named(program, program.spec->definition(action.definition).name, definition.module, program.expr(definition.body).span);
   if (action.arguments.empty()) return named;
   Fields fields{{Intern("name"), *named.Apply(Value::String("name"))},
                 {Intern("location"), *named.Apply(Value::String("location"))}};

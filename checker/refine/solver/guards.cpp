@@ -53,7 +53,8 @@ symbolic::GuardRequest Guards::Request(const State& state, const ObservedStep& s
 }
 
 std::string Guards::TextOf(const tla::Span& span) const {
-  return span.is_known() ? "line " + std::to_string(span.line) + ", column " + std::to_string(span.column) : "";
+  const tla::Span at = program_->spec->origins.Cite(span);
+  return at.is_known() ? "line " + std::to_string(at.line) + ", column " + std::to_string(at.column) : "";
 }
 
 GuardAnswer Guards::Solve(const State& state, const ObservedStep& step, const Pinned& pinned, const std::string& event,

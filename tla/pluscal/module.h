@@ -1,0 +1,27 @@
+// What the rest of the program does with a module that holds a PlusCal algorithm.
+//
+//   if (ReadAlgorithm(file, module, sources, diagnostics) == Reading::kInserted) module = ParseModule(file, ...);
+//   std::optional<std::string> text = WithTranslation(file, sources, {}, diagnostics);
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "tla/pluscal/options.h"
+#include "tla/ast/ast.h"
+#include "tla/source/diagnostic.h"
+
+namespace kelpie::pluscal {
+
+enum class Reading { kUnchanged, kInserted, kFailed };
+
+// Inserts a missing translation into the text in `sources`, or warns if the present one is stale, and records its
+// origins. `module` is the parsed file. kFailed exactly when an error was reported. O(text) without an algorithm.
+[[nodiscard]] Reading ReadAlgorithm(tla::FileId file, const ast::Module& module, tla::SourceMap& sources,
+                                    tla::Diagnostics& diagnostics);
+
+// The file's text with a fresh translation between the markers. Nothing exactly when an error was reported.
+[[nodiscard]] std::optional<std::string> WithTranslation(tla::FileId file, const tla::SourceMap& sources,
+                                                         const Options& options, tla::Diagnostics& diagnostics);
+
+}  // namespace kelpie::pluscal
