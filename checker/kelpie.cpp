@@ -56,6 +56,8 @@ Result<T> RunGuarded(const Body& body) {
     return std::move(*result);
   } catch (const os::ThreadStartError& error) {
     return Failure(error.what(), Error::Kind::kNoThread);
+  } catch (const std::bad_alloc&) {
+    return Failure("out of memory", Error::Kind::kNoMemory);
   } catch (const std::exception& error) {
     return Failure(error.what(), Error::Kind::kInternal);
   }
@@ -152,6 +154,8 @@ explore::ExploreResult ExploreStates(eval::Evaluator& evaluator, const ExploreOp
   search.check_deadlock = options.check_deadlock;
   search.check_liveness = options.check_liveness;
   search.continues = options.continues;
+  search.is_depth_first = options.is_depth_first;
+  search.listed_violations_max = options.listed_violations_max;
   search.refine_all = options.refine_all;
   search.liveness = options.liveness;
   search.progress = options.progress;
@@ -173,6 +177,11 @@ std::vector<report::Warning> WarningsOf(const program::Program& program, bool ch
                                               program.liveness.front().name +
                                               ": it is checked on all states, which takes time and memory as without "
                                               "SYMMETRY"});
+  }
+  if (checks_liveness && program.model->view && !program.liveness.empty()) {
+    warnings.push_back({"model-view", "the liveness property " + program.liveness.front().name +
+                                          " is checked on one state for each value of the VIEW; the result may be wrong "
+                                          "if the property or fairness reads what the VIEW omits"});
   }
   for (const std::string& module : program.spec->module_files) {
     std::string text = load::JavaOverrideOf(module);
@@ -332,6 +341,7 @@ Result<ExploreResult> Explore(const Spec& spec, const ExploreOptions& options) {
   const bool is_simulation = options.behavior_count > 0 || options.replay;
   if (options.checkpoint.is_wanted() && (is_simulation || options.with_coverage))
     return Failure("--checkpoint and --resume cannot be used with a simulation, --load-trace or --coverage");
+  if (options.checkpoint.is_wanted() && options.is_depth_first) return Failure("a depth-first search has no checkpoints");
   return RunGuarded<ExploreResult>([&]() -> Result<ExploreResult> {
     eval::EvalOptions eval_options = EvalOptionsOf(options.evaluation, options.with_coverage);
     std::optional<monitor::CheckpointFiles> checkpoints;

@@ -38,7 +38,8 @@ struct Error {
   enum class Kind : std::uint8_t {
     kBadInput,  // a specification, an expression or an option cannot be used
     kNoThread,  // the system refused to start a thread
-    kInternal,  // a bug in Kelpie, or no memory is left
+    kInternal,  // a bug in Kelpie
+    kNoMemory,  // the system has no more
   };
   Kind kind = Kind::kBadInput;
   std::string message;                            // without a final line break
@@ -211,6 +212,8 @@ struct ExploreOptions {
   std::optional<explore::RecordedBehavior> replay;
   // TLC's stopAfter: after this time a search or simulation ends as it does after TLCSet("exit", TRUE).
   std::optional<double> stop_seconds;
+  bool is_depth_first = false;            // TLC's StateDeque: one worker, and no checkpoints
+  std::size_t listed_violations_max = 0;  // with `continues`: so many violations get a behavior, also of one kind
 };
 
 using ExploreResult = report::Exploration;

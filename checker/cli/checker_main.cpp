@@ -1,6 +1,7 @@
 // Verbs check, report, init, recheck, explore and parse. Runs them on a thread with a large stack, since specs may
 // recurse as deep as --max-depth allows.
 #include <exception>
+#include <new>
 #include <ostream>
 #include <string_view>
 
@@ -35,6 +36,9 @@ int ExitCodeOf(std::ostream& err, const Body& body) {
   } catch (const kelpie::os::ThreadStartError& error) {
     err << "kelpie: " << error.what() << "\n  hint: lower --workers or --jobs, or raise `ulimit -v` or `ulimit -u`\n";
     return 3;
+  } catch (const std::bad_alloc&) {
+    err << "kelpie: limit reached: out of memory\n";
+    return 2;
   } catch (const std::exception& error) {
     err << "kelpie: internal error: " << error.what() << "\n";
     return 70;

@@ -57,6 +57,7 @@ std::optional<refine::HiddenAction> ReadHidden(const std::string& text) {
 int ReportError(const Error& error, std::ostream& err) {
   switch (error.kind) {
     case Error::Kind::kBadInput: err << error.message << "\n"; return 3;
+    case Error::Kind::kNoMemory: err << "kelpie: limit reached: " << error.message << "\n"; return 2;
     case Error::Kind::kNoThread:
       err << "kelpie: " << error.message
           << "\n  hint: lower --workers or --jobs, or raise `ulimit -v` or `ulimit -u`\n";

@@ -35,10 +35,12 @@ Expansion Expander::Expand(std::uint32_t index, std::uint32_t end, ExpansionLog&
 
 void Expander::FindAllSteps(std::uint32_t index, const State& state, ExpansionLog& log) {
   bool goes_on = true;
+  // The explorer has set the queue's length, and each new state adds to it.
+  const std::uint64_t begun_count = running_ != nullptr ? store_.size() - running_->queue_count : 0;
   const auto look_at_state = [&] {
     if (running_ == nullptr) return;
     running_->LookAt(store_.level(index));
-    running_->queue_count = store_.size() - index - 1;
+    running_->queue_count = store_.size() - begun_count;
   };
   look_at_state();
   const auto status = evaluator_.Successors(state, {.count_ways = true}, [&](const eval::Successor& next) {

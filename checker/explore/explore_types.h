@@ -126,6 +126,7 @@ struct ExploreResult {
   std::uint64_t value_bytes = 0;       // of those and their parts, in memory_bytes
   std::uint64_t collected_count = 0;   // values that were given back, because no state needed them any more
   std::uint64_t collection_count = 0;  // how often
+  bool is_safety_violation = false;    // with `loop_to`: a finite part of the behavior already breaks the property
 };
 
 }  // namespace kelpie::explore

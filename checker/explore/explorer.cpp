@@ -1,9 +1,11 @@
 #include "checker/explore/explorer.h"
 
 #include <algorithm>
+#include <new>
 #include <utility>
 
 #include "checker/explore/checkpoint/search_snapshot.h"
+#include "checker/explore/depth_first_order.h"
 #include "checker/explore/found_behaviors.h"
 #include "checker/explore/kept_steps.h"
 #include "checker/explore/liveness_judge.h"
@@ -76,10 +78,23 @@ class Exploration {
     return std::move(result_);
   }
 
+  // After std::bad_alloc, which may have left the tables half changed.
+  [[nodiscard]] ExploreResult OutOfMemory() {
+    ExploreResult result;
+    FailAtLimit(result, "memory", store_.size());
+    result.generated_count = result_.generated_count;
+    result.distinct_count = store_.size();
+    result.queue_count = store_.size() - std::min<std::size_t>(store_.size(), expanded_count_);
+    result.depth = result_.depth;
+    if (worker_count_ > 1) CopyValues(result_);
+    result.violations = std::move(result_.violations);
+    return result;
+  }
+
  private:
   // Effects are seen in their order, and truths are counted by one evaluator.
   [[nodiscard]] bool MayBeSeveral(const eval::Evaluator& evaluator) const {
-    return !has_effects_ && !evaluator.counts_truths();
+    return !has_effects_ && !evaluator.counts_truths() && !options_.is_depth_first;
   }
 
   // Something was violated in the last state of a behavior: from an initial state to `parent`, and on to `next`. True:
@@ -89,7 +104,9 @@ class Exploration {
       behaviors_.WriteTo(parent, next, result_.trace);
       return Fail(result_, outcome, violated);
     }
-    Violation& violation = CountViolation(result_, outcome, violated);
+    const bool is_listed = outcome != Outcome::kDeadlock && result_.violations.size() < options_.listed_violations_max;
+    Violation& violation = is_listed ? result_.violations.emplace_back(Violation{outcome, violated, 1, {}})
+                                     : CountViolation(result_, outcome, violated);
     if (violation.count == 1) behaviors_.WriteTo(parent, next, violation.trace);
     return true;
   }
@@ -272,16 +289,31 @@ class Exploration {
   bool ExpandAll() {
     kept_.behavior().initial = initial_;
     kept_.behavior().load = [this](std::uint32_t i, State& state) { store_.Load(i, state); };
+    if (options_.is_depth_first) return ExpandDepthFirst();
     // Where effects are seen, properties are evaluated at the end only, and violations that are gone past come first.
     judges_on_the_way_ = has_liveness_ && !has_effects_ && !options_.continues && !program_.model->symmetry;
     // A resumed search may have stopped just before this was due.
     if (judges_on_the_way_ && !liveness_judge_.JudgeSoFar(kept_.behavior())) return false;
     if (workers_.size() > 1) return ExpandTogether();
     for (auto i = static_cast<std::uint32_t>(expanded_count_); i < store_.size(); ++i) {
-      if (!IsWithinDepth(i) || (IsPauseDue() && !Pause())) return false;
-      expanding_ = i;
-      if (!MergeOne(i, workers_.ExpandAlone(i)) || !memory_.Fits(let_go_)) return false;
+      if (!ExpandOne(i)) return false;
     }
+    return true;
+  }
+
+  [[gnu::always_inline]] bool ExpandOne(std::uint32_t index) {
+    if (!IsWithinDepth(index) || (IsPauseDue() && !Pause())) return false;
+    expanding_ = index;
+    if (has_effects_) running_.queue_count = store_.size() - expanded_count_ - 1;
+    return MergeOne(index, workers_.ExpandAlone(index)) && memory_.Fits(let_go_);
+  }
+
+  bool ExpandDepthFirst() {
+    DepthFirstOrder order;
+    while (const std::optional<std::uint32_t> next = order.Next(store_.size())) {
+      if (!ExpandOne(*next)) return false;
+    }
+    if (has_liveness_) std::move(order).Renumber(kept_.behavior());
     return true;
   }
 
@@ -320,7 +352,7 @@ class Exploration {
     // What ended it may be of a state whose key is known by now, and which nobody asks about then.
     const bool is_expanded_again = workers_.size() > 1 && !workers_.checker().is_plain() && expansion.is_cut_off();
     if (!Merge(index, is_expanded_again ? workers_.ExpandAlone(index) : expansion)) return false;
-    expanded_count_ = index + 1;
+    ++expanded_count_;
     return !IsStopped() && IsWithinStates() && (!judges_on_the_way_ || liveness_judge_.JudgeSoFar(kept_.behavior()));
   }
 
@@ -468,7 +500,12 @@ class Exploration {
 }  // namespace
 
 ExploreResult Explore(eval::Evaluator& evaluator, const ExploreOptions& options) {
-  return Exploration(evaluator, options).Run();
+  Exploration exploration(evaluator, options);
+  try {
+    return exploration.Run();
+  } catch (const std::bad_alloc&) {
+    return exploration.OutOfMemory();
+  }
 }
 
 }  // namespace kelpie::explore

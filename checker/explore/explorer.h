@@ -51,6 +51,9 @@ struct ExploreOptions {
   std::uint64_t collect_every = UINT64_MAX;
   // Shown the graph at the end, as far as it was found; absent: no steps are kept.
   std::function<void(const StateGraph&)> show_graph;
+  bool is_depth_first = false;  // depth_first_order.h; one worker, and no checkpoints
+  // With `continues`: so many violations get an entry and a behavior of their own, also if they are of one kind.
+  std::size_t listed_violations_max = 0;
 };
 
 // What an error of evaluation makes of an exploration, as TLC has it: an Assert that is false is found like a violated

@@ -10,14 +10,19 @@ namespace kelpie::explore {
 
 namespace {
 
-// By state: how many states waited to be expanded when it had been. States are numbered as they are found.
+// By state: how many states waited to be expanded when it had been. States are numbered as they are expanded.
 std::vector<std::uint32_t> WaitingBehind(const liveness::BehaviorGraph& graph) {
-  std::uint32_t last = graph.initial.empty() ? 0 : *std::max_element(graph.initial.begin(), graph.initial.end());
+  std::vector<bool> is_found(graph.size());
+  std::uint32_t found_count = 0;
+  const auto find = [&](std::uint32_t state) {
+    if (!is_found[state]) ++found_count;
+    is_found[state] = true;
+  };
+  for (const std::uint32_t state : graph.initial) find(state);
   std::vector<std::uint32_t> waiting(graph.size());
   for (std::uint32_t s = 0; s < graph.size(); ++s) {
-    for (std::uint64_t step = graph.offsets[s]; step < graph.offsets[s + 1]; ++step)
-      last = std::max(last, graph.targets[step]);
-    waiting[s] = last - s;
+    for (std::uint64_t step = graph.offsets[s]; step < graph.offsets[s + 1]; ++step) find(graph.targets[step]);
+    waiting[s] = found_count - s - 1;
   }
   return waiting;
 }
@@ -73,6 +78,7 @@ bool LivenessJudge::Judge(const liveness::BehaviorGraph& graph) {
 bool LivenessJudge::TellViolation(const liveness::BehaviorGraph& graph, const liveness::LivenessResult& found) {
   is_decided_ = true;
   for (const std::uint32_t index : found.lasso.states) behaviors_.Add(graph.state(index), result_.trace);
+  result_.is_safety_violation = found.is_safety;
   result_.loop_to = found.lasso.loop_to;
   result_.loop_action = ActionOfStep(evaluator_, result_.trace.back().state, result_.trace[*result_.loop_to].state);
   return Fail(result_, Outcome::kProperty, found.violated);

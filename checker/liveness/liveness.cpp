@@ -16,6 +16,23 @@ bool Fail(const eval::EvalError& error, LivenessResult& result) {
   return false;
 }
 
+// True if the negation only waits for states, and demands nothing for ever.
+bool IsSafety(const TemporalFormula& property) {
+  FormulaTable table;
+  std::vector<FormulaId> open = {table.Add(property, true)};
+  std::vector<bool> is_seen(table.size());
+  while (!open.empty()) {
+    const FormulaId id = open.back();
+    open.pop_back();
+    if (is_seen[id]) continue;
+    is_seen[id] = true;
+    const Formula& f = table[id];
+    if (f.op == FormulaOp::kRelease || f.is_step) return false;
+    if (f.op != FormulaOp::kLiteral) open.insert(open.end(), {f.a, f.b});
+  }
+  return true;
+}
+
 }  // namespace
 
 LivenessResult LivenessChecker::Check(const BehaviorGraph& graph) {
@@ -37,6 +54,7 @@ LivenessResult LivenessChecker::Check(const BehaviorGraph& graph) {
       if (!lasso) continue;
       result.outcome = LivenessOutcome::kViolated;
       result.violated = properties[i].name;
+      result.is_safety = broken.is_safety;
       result.lasso = std::move(*lasso);
       return result;
     }
@@ -106,7 +124,7 @@ bool LivenessChecker::Prepare(const program::LivenessProperty& property, Livenes
     result.violated = property.name;
     return false;
   }
-  broken_.push_back({std::move(*tableau), std::move(recurrences)});
+  broken_.push_back({std::move(*tableau), std::move(recurrences), IsSafety(formula.value())});
   return true;
 }
 

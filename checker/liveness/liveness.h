@@ -28,6 +28,7 @@ struct LivenessResult {
   Lasso lasso;                           // kViolated
   std::optional<eval::EvalError> error;  // kEvaluation
   std::optional<std::uint32_t> state;    // kEvaluation: where, unless the formula itself is wrong
+  bool is_safety = false;                // kViolated: by its form, only a finite behavior can break the property
 };
 
 [[nodiscard]] LivenessResult CheckLiveness(eval::Evaluator& evaluator, const BehaviorGraph& graph,

@@ -25,6 +25,7 @@ class LivenessChecker {
   struct Broken {
     Tableau tableau;
     std::vector<Recurrence> recurrences;
+    bool is_safety = false;
   };
 
   // False: the result tells why not.

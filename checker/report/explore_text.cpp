@@ -145,6 +145,8 @@ std::string ExploreText(const explore::ExploreResult& result, const program::Pro
   std::string out = program.spec->name + ": ";
   if (result.outcome == Outcome::kLimit && result.limit_name == "interrupted") {
     out += "interrupted\n";
+  } else if (result.outcome == Outcome::kLimit && result.limit_name == "memory") {
+    out += "limit reached: the system has no more memory; lower --max-memory and use --spill, or bound the model\n";
   } else if (result.outcome == Outcome::kLimit) {
     out += "limit reached: " + result.limit_name + " " + std::to_string(result.limit_value) + "\n";
   } else {

@@ -28,7 +28,7 @@ std::vector<bool> InitialOf(const explore::StateGraph& graph) {
   return is_initial;
 }
 
-std::string GraphToDot(const explore::StateGraph& graph, const program::Program& program) {
+std::string GraphToDot(const explore::StateGraph& graph, const program::Program& program, const StepLabels& labels) {
   std::string out = "digraph \"" + DotText(program.spec->name) + "\" {\n  node [shape=box, fontname=\"monospace\"];\n";
   const std::vector<bool> is_initial = InitialOf(graph);
   for (std::uint32_t i = 0; i < graph.store.size(); ++i) {
@@ -40,9 +40,10 @@ std::string GraphToDot(const explore::StateGraph& graph, const program::Program&
     out += is_initial[i] ? "\", style=filled];\n" : "\"];\n";
   }
   for (const explore::GraphStep& step : graph.steps) {
-    out += "  " + std::to_string(step.from + 1) + " -> " + std::to_string(step.to + 1);
-    const std::string name = NameOf(step, program);
-    out += name.empty() ? ";\n" : " [label=\"" + DotText(name) + "\"];\n";
+    for (const std::string& name : labels ? labels(step) : std::set{NameOf(step, program)}) {
+      out += "  " + std::to_string(step.from + 1) + " -> " + std::to_string(step.to + 1);
+      out += name.empty() ? ";\n" : " [label=\"" + DotText(name) + "\"];\n";
+    }
   }
   return out + "}\n";
 }

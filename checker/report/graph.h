@@ -7,6 +7,8 @@
 // {var:v}}],"steps":[{from,to,action}]}; index counts from 1, action is null for an unnamed disjunct.
 #pragma once
 
+#include <functional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -14,7 +16,11 @@
 
 namespace kelpie::report {
 
-[[nodiscard]] std::string GraphToDot(const explore::StateGraph& graph, const program::Program& program);
+using StepLabels = std::function<std::set<std::string>(const explore::GraphStep&)>;
+
+// A step has an edge for each of its `labels`; by default one, with the name of its action.
+[[nodiscard]] std::string GraphToDot(const explore::StateGraph& graph, const program::Program& program,
+                                     const StepLabels& labels = {});
 [[nodiscard]] std::string GraphToJson(const explore::StateGraph& graph, const program::Program& program);
 
 // For both forms: the name of a step's action, empty if it has none; and, by state, whether it is initial.

@@ -14,6 +14,7 @@
 namespace kelpie::tlc {
 
 inline constexpr const char* kStopAfter = "-Dtlc2.TLC.stopAfter";
+inline constexpr const char* kStateQueue = "-Dtlc2.tool.queue.IStateQueue";
 
 enum class Support : std::uint8_t {
   kFull,

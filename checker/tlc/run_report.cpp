@@ -128,7 +128,7 @@ ExitCode RunReport::Verdict(const explore::ExploreResult& result) {
       if (!result.violations.empty()) break;
       if (!result.loop_to) return PrintViolation(result.outcome, result.violated, result.trace);
       PrintLasso(result);
-      return kExitLiveness;
+      return result.is_safety_violation ? kExitSafety : kExitLiveness;
     case Outcome::kAssumption:
       messages_.Error(Code::kAssumptionFalse, "Assumption " + AssumptionLocation(result) + " is false.");
       return kExitAssumption;
@@ -144,6 +144,10 @@ ExitCode RunReport::Verdict(const explore::ExploreResult& result) {
       if (result.limit_name == explore::kInterrupted) {
         messages_.Error(Code::kGeneral, "The search was interrupted.");
         return kExitInterrupted;
+      }
+      if (result.limit_name == "memory") {
+        messages_.Error(Code::kGeneral, "The search is incomplete: the system has no more memory.");
+        return kExitTooLarge;
       }
       messages_.Error(Code::kGeneral, "The search is incomplete: it reached the limit " + result.limit_name + " " +
                                           std::to_string(result.limit_value) + ".");

@@ -13,6 +13,7 @@ namespace {
 
 constexpr std::int64_t kWorkerCountMax = 256;
 constexpr std::uint64_t kStepCountDefault = 100;
+constexpr std::size_t kListedViolationsMax = 10'000;
 
 // Keeps the first error.
 class NumberReader {
@@ -103,7 +104,8 @@ std::string ApplyOption(const Option& option, NumberReader& numbers, Settings& s
   } else if (name == "-dump") {
     settings.is_dump_dot = option.values.size() > 1;
     settings.dump_file = WithExtension(value, settings.is_dump_dot ? ".dot" : ".dump");
-    if (settings.is_dump_dot && option.values[0] != "dot")
+    settings.has_action_labels = settings.is_dump_dot && option.values[0].find("actionlabels") != std::string::npos;
+    if (settings.is_dump_dot && option.values[0] != "dot" && option.values[0] != "dot,actionlabels")
       settings.ignored.push_back("-dump " + option.values[0].substr(4));
   }
   return numbers.error();
@@ -124,6 +126,7 @@ std::string ApplyCommandLine(const CommandLine& line, const std::string& spec, S
   ExploreOptions& explore = settings.explore;
   if (line.Has("-deadlock")) explore.check_deadlock = false;
   explore.continues = line.Has("-continue");
+  explore.listed_violations_max = kListedViolationsMax;
   explore.refine_all = true;
   explore.progress_seconds = 60;
   if (line.Has("-simulate file") && !line.Has("-simulate num"))
@@ -139,6 +142,11 @@ std::string ApplyCommandLine(const CommandLine& line, const std::string& spec, S
     }
     if (line.Has("-checkpoint")) settings.needless.emplace_back("-checkpoint");
     settings.dump_file.clear();
+  } else if (line.Value(kStateQueue) == "StateDeque") {
+    if (line.Has("-recover")) return "-recover cannot be used with StateDeque";
+    if (line.Has("-checkpoint") && line.Value("-checkpoint") != "0") settings.ignored.emplace_back("-checkpoint with StateDeque");
+    explore.is_depth_first = true;
+    explore.worker_count = 1;
   } else {
     explore.checkpoint = CheckpointsOf(line);
     // An editor stops each run with a signal, and must not find a checkpoint after each.

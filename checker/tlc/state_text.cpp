@@ -52,12 +52,15 @@ std::string StateText(const program::Program& program, const explore::TraceState
   return text;
 }
 
+std::string ArgumentsText(const eval::ActionInstance& action) {
+  std::string text;
+  for (const auto& [name, value] : action.arguments) text += (text.empty() ? "(" : ",") + eval::ToString(value);
+  return text.empty() ? "" : text + ")";
+}
+
 std::string ActionLabel(const program::Program& program, const std::optional<eval::ActionInstance>& action) {
   if (!action) return "<Unknown action>";
-  std::string arguments;
-  for (const auto& [name, value] : action->arguments)
-    arguments += (arguments.empty() ? "(" : ",") + eval::ToString(value);
-  return LabelOf(explore::ActionRecord(program, *action), arguments.empty() ? "" : arguments + ")");
+  return LabelOf(explore::ActionRecord(program, *action), ArgumentsText(*action));
 }
 
 std::string InitLabel(const program::Program& program) { return LabelOf(explore::InitRecord(program), ""); }

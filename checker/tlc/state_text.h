@@ -24,4 +24,7 @@ namespace kelpie::tlc {
 // "line 7, col 11 to line 7, col 98 of module M"
 [[nodiscard]] std::string LocationText(const tla::Span& span, const std::string& module);
 
+// "(1,a)"; empty without arguments.
+[[nodiscard]] std::string ArgumentsText(const eval::ActionInstance& action);
+
 }  // namespace kelpie::tlc

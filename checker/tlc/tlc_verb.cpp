@@ -9,6 +9,7 @@
 #include "checker/explore/store/state_store.h"
 #include "checker/os/stack.h"
 #include "checker/report/graph.h"
+#include "checker/tlc/edge_labels.h"
 #include "checker/tlc/load_report.h"
 #include "checker/tlc/run_report.h"
 #include "checker/tlc/state_text.h"
@@ -52,6 +53,8 @@ Options of TLC:
   -suppressMessages CODES     do not print the messages with these codes
   -DTLA-Library=DIRS          further folders to search for modules
   -Dtlc2.TLC.stopAfter=N      end a search or simulation after N seconds
+  -Dtlc2.tool.queue.IStateQueue=StateDeque
+                              search depth first, with one worker
 
 Exit status:
   0                           no error
@@ -113,6 +116,7 @@ void PrintBanner(const Settings& settings, Messages& messages) {
   std::string banner = "Kelpie, with the command line and output of TLC";
   for (std::size_t i = 0; i < settings.needless.size(); ++i)
     banner += (i == 0 ? "\nOptions without effect in Kelpie: " : ", ") + settings.needless[i];
+  if (settings.explore.is_depth_first) banner += "\nStateDeque: the state that was found last is expanded first";
   messages.Info(Code::kVersion, banner);
   const ExploreOptions& explore = settings.explore;
   const std::string seed = "seed " + std::to_string(static_cast<std::int64_t>(explore.seed));
@@ -147,7 +151,10 @@ class ModelRun {
     options.observe = [&report](const explore::Progress& progress) { report.Observe(progress); };
     options.evaluation.print = [this](const std::string& text) { Print(text); };
     const Result<ExploreResult> explored = Explore(spec_, options);
-    if (!explored) return Fail(explored.error().message);
+    if (!explored) {
+      Fail(explored.error().message);
+      return explored.error().kind == Error::Kind::kNoMemory ? kExitTooLarge : kExitOther;
+    }
     const explore::ExploreResult& result = explored->result;
     for (const report::Warning& warning : explored->warnings) messages_.Warning(Code::kGeneral, warning.text);
     if (const std::string mismatch = traces_.ReplayMismatch(result); !mismatch.empty())
@@ -182,9 +189,15 @@ class ModelRun {
     if (!settings_.user_file.empty() && !Succeeded(user_file_.emplace(settings_.user_file).Append(""))) return false;
     if (settings_.dump_file.empty()) return true;
     options.show_graph = [this](const explore::StateGraph& graph) {
-      dump_ = (settings_.is_dump_dot ? report::GraphToDot : DumpText)(graph, *spec_.program);
+      dump_ = settings_.is_dump_dot ? DotOf(graph) : DumpText(graph, *spec_.program);
     };
     return Succeeded(dump_file_.emplace(settings_.dump_file).Prepare());
+  }
+
+  [[nodiscard]] std::string DotOf(const explore::StateGraph& graph) const {
+    if (!settings_.has_action_labels) return report::GraphToDot(graph, *spec_.program);
+    eval::Evaluator evaluator(spec_.program, {}, {.limits = settings_.explore.evaluation.limits});
+    return report::GraphToDot(graph, *spec_.program, EdgeLabels(graph, evaluator));
   }
 
   void Print(const std::string& text) {
@@ -194,8 +207,11 @@ class ModelRun {
   }
 
   bool CommitFiles(const explore::ExploreResult& result) {
-    for (const std::string& path : traces_.WriteCounterexample(result))
-      messages_.Line("\"CounterExample written: " + path + "\"");
+    for (const std::string& path : traces_.WriteCounterexample(result)) {
+      // After TLC's line, an editor offers the file to TLC's debugger, which cannot read it.
+      const bool is_for_debugger = messages_.is_tool() && path.ends_with(".tlc");
+      messages_.Line(is_for_debugger ? "Saved for -loadTrace: " + path : "\"CounterExample written: " + path + "\"");
+    }
     if (!traces_.error().empty()) Fail(traces_.error());
     const bool is_out_of_time = result.is_stopped && settings_.explore.stop_seconds;
     if (result.outcome != explore::Outcome::kLimit && !is_out_of_time) RemoveCheckpoint();

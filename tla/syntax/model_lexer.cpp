@@ -43,7 +43,7 @@ Lexeme ModelLexer::Next() {
   if (c == '"') {
     lexeme.kind = ModelToken::kString;
     do Advance();
-    while (offset_ < text_.size() && text_[offset_] != '"' && text_[offset_] != '\n');
+    while (offset_ < text_.size() && text_[offset_] != '"' && text_[offset_] != '\n' && text_[offset_] != '\r');
     if (offset_ < text_.size() && text_[offset_] == '"') {
       Advance();
     } else {
@@ -93,10 +93,11 @@ void ModelLexer::SkipSpace() {
   while (offset_ < text_.size()) {
     const std::string_view rest = text_.substr(offset_);
     if (rest.starts_with("\\*")) {
-      while (offset_ < text_.size() && text_[offset_] != '\n') Advance();
+      while (offset_ < text_.size() && text_[offset_] != '\n' && text_[offset_] != '\r') Advance();
     } else if (rest.starts_with("(*")) {
       SkipComment();
-    } else if (std::isspace(static_cast<unsigned char>(rest.front())) != 0) {
+    } else if (std::isspace(static_cast<unsigned char>(rest.front())) != 0 || rest.starts_with("\u00A0") ||
+               rest.starts_with("\uFEFF")) {
       Advance();
     } else {
       return;
