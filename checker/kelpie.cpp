@@ -16,6 +16,7 @@
 #include "checker/drive/export.h"
 #include "checker/drive/session.h"
 #include "checker/driver/at_event.h"
+#include "checker/driver/constant_repair.h"
 #include "checker/driver/live_check.h"
 #include "checker/driver/settings.h"
 #include "checker/driver/trace_check.h"
@@ -100,6 +101,7 @@ TraceResults CheckInParallel(const std::vector<std::string>& traces, const Check
     for (std::size_t i = next++; i < traces.size(); i = next++) {
       own.budget.progress = i < options.progress.size() ? &options.progress[i] : nullptr;
       by_trace[i] = driver::CheckTrace(traces[i], own);
+      driver::AddConstantRepairs(traces[i], own, by_trace[i]);
       for (TraceResult& result : by_trace[i]) result.position = i + 1;
       if (own.budget.progress != nullptr) own.budget.progress->set_phase(refine::SearchProgress::Phase::kDone);
     }
@@ -179,9 +181,10 @@ std::vector<report::Warning> WarningsOf(const program::Program& program, bool ch
                                               "SYMMETRY"});
   }
   if (checks_liveness && program.model->view && !program.liveness.empty()) {
-    warnings.push_back({"model-view", "the liveness property " + program.liveness.front().name +
-                                          " is checked on one state for each value of the VIEW; the result may be wrong "
-                                          "if the property or fairness reads what the VIEW omits"});
+    warnings.push_back(
+        {"model-view", "the liveness property " + program.liveness.front().name +
+                           " is checked on one state for each value of the VIEW; the result may be wrong "
+                           "if the property or fairness reads what the VIEW omits"});
   }
   for (const std::string& module : program.spec->module_files) {
     std::string text = load::JavaOverrideOf(module);
@@ -323,8 +326,8 @@ Result<Spec> LoadSpec(const SpecOptions& options) {
     const std::lock_guard loading(load::LoadingMutex());
     const auto sources = std::make_shared<tla::SourceMap>();
     tla::Diagnostics diagnostics;
-    const load::LoadedSpec loaded =
-        load::LoadProgram(options.file, options.config, false, {}, *sources, diagnostics, options.library);
+    const load::LoadedSpec loaded = load::LoadProgram(options.file, options.config, false, {.given = options.constants},
+                                                      *sources, diagnostics, options.library);
     load::ReportUntranslated(loaded, *sources, diagnostics);
     if (loaded.program && !diagnostics.has_errors())
       return Spec{loaded.config_file, loaded.program, sources, diagnostics.list()};
@@ -341,7 +344,8 @@ Result<ExploreResult> Explore(const Spec& spec, const ExploreOptions& options) {
   const bool is_simulation = options.behavior_count > 0 || options.replay;
   if (options.checkpoint.is_wanted() && (is_simulation || options.with_coverage))
     return Failure("--checkpoint and --resume cannot be used with a simulation, --load-trace or --coverage");
-  if (options.checkpoint.is_wanted() && options.is_depth_first) return Failure("a depth-first search has no checkpoints");
+  if (options.checkpoint.is_wanted() && options.is_depth_first)
+    return Failure("a depth-first search has no checkpoints");
   return RunGuarded<ExploreResult>([&]() -> Result<ExploreResult> {
     eval::EvalOptions eval_options = EvalOptionsOf(options.evaluation, options.with_coverage);
     std::optional<monitor::CheckpointFiles> checkpoints;

@@ -165,8 +165,9 @@ using RecheckResult = report::WitnessVerdict;
 
 struct SpecOptions {
   std::string file;
-  std::string config;                // --config; empty: F.cfg beside the specification
-  std::vector<std::string> library;  // --library
+  std::string config;                       // --config; empty: F.cfg beside the specification
+  std::vector<std::string> library;         // --library
+  std::vector<std::string> constants = {};  // --constant: NAME=VALUE
 };
 
 // A specification with its model, compiled.

@@ -48,5 +48,5 @@ kelpie_room(tla/pluscal
 kelpie_room(tla/resolve
   SOURCES resolved_module.cpp builtins.cpp scope.cpp modules.cpp text_modules.cpp resolver.cpp resolve_definitions.cpp
           resolve_instances.cpp resolve_expressions.cpp resolve_labels.cpp resolve_selection.cpp resolve_binders.cpp resolve_names.cpp resolve_qualified.cpp levels.cpp shown_parameters.cpp load.cpp
-          model.cpp counting_assignments.cpp copied_replacements.cpp depends_on_state.cpp dump.cpp
+          model.cpp given_constants.cpp counting_assignments.cpp copied_replacements.cpp depends_on_state.cpp dump.cpp
   DEPENDS tla/pluscal tla/syntax tla/ast tla/source)

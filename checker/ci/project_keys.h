@@ -17,6 +17,7 @@ struct ProjectKey {
 inline constexpr ProjectKey kCheckKeys[] = {
     {"spec", KeyType::kPaths},
     {"config", KeyType::kPath},
+    {"constant", KeyType::kTexts},
     {"map", KeyType::kPaths},
     {"library", KeyType::kPaths},
     {"explored", KeyType::kPaths},
@@ -67,7 +68,7 @@ inline constexpr ProjectKey kSharedDriveKeys[] = {
     {"library", KeyType::kPaths},     {"explored", KeyType::kPaths},   {"hidden", KeyType::kTexts},
     {"strict", KeyType::kFlag},       {"coverage", KeyType::kFlag},    {"no-caches", KeyType::kFlag},
     {"repairs", KeyType::kNumber},    {"max-depth", KeyType::kNumber}, {"max-frontier", KeyType::kNumber},
-    {"max-hidden", KeyType::kNumber}, {"max-set", KeyType::kNumber},
+    {"max-hidden", KeyType::kNumber}, {"max-set", KeyType::kNumber},   {"constant", KeyType::kTexts},
 };
 
 inline constexpr ProjectKey kDriveKeys[] = {
@@ -82,7 +83,7 @@ inline constexpr ProjectKey kDriveKeys[] = {
 inline constexpr ProjectKey kSharedDiffKeys[] = {
     {"spec", KeyType::kPaths},     {"config", KeyType::kPath},  {"map", KeyType::kPaths},
     {"library", KeyType::kPaths},  {"hidden", KeyType::kTexts}, {"order", KeyType::kText},
-    {"skip-text", KeyType::kFlag}, {"strict", KeyType::kFlag},
+    {"skip-text", KeyType::kFlag}, {"strict", KeyType::kFlag},  {"constant", KeyType::kTexts},
 };
 
 inline constexpr ProjectKey kDiffKeys[] = {

@@ -97,6 +97,7 @@ void CheckArguments::AddInputOptions() {
       .AddFlag("--all-specs", check.is_all_specs,
                "also check the specifications, beside the trace or shipped, that extend one that the trace names")
       .Excludes("--spec");
+  AddConstantOption(command_, check.constants);
   AddLibraryOption(command_, check.library).SingleValue();
   command_
       .Add("--start", start_predicate_,
@@ -344,6 +345,7 @@ std::string CheckArguments::VerdictOptions() const {
   for (const std::string& spec : check.specs) text += " --spec " + os::QuotePathForShell(spec);
   if (check.is_all_specs) text += " --all-specs";
   if (!check.config.empty()) add_values({"--config"});
+  for (const std::string& constant : check.constants) text += " --constant " + os::QuoteForShell(constant);
   for (const std::string& folder : check.library) text += " --library " + os::QuotePathForShell(folder);
   for (const std::string& map : check.maps) text += " --map " + os::QuotePathForShell(map);
   for (const std::string& action : hidden_) text += " --hidden " + os::QuoteForShell(action);

@@ -105,6 +105,7 @@ void DiffArguments::AddSpecOptions() {
       .ValueName("FILE")
       .SingleValue();
   command_.Add("--config", options.check.config, "the model file (default: as for check)").ValueName("FILE");
+  AddConstantOption(command_, options.check.constants);
   command_.Add("--library", options.check.library, "a further folder to search for modules")
       .ValueName("DIR")
       .SingleValue()
@@ -173,7 +174,8 @@ std::string DiffArguments::FindUnusedOption() const {
       {"yyy-", {"--ignore", "--strict"}},
       {"-y--", {"--by-meaning", "--no-ids", "--max-reorder"}},
       {"-yy-", {"--spec", "--id"}},
-      {"-yyy", {"--html", "--save-json", "--map", "--config", "--library", "--hidden", "--order", "--skip-text"}},
+      {"-yyy",
+       {"--html", "--save-json", "--map", "--config", "--constant", "--library", "--hidden", "--order", "--skip-text"}},
       {"--yy", {"--jobs"}},
       {"--y-",
        {"--base", "--head", "--baseline", "--save-baseline", "--false-alarm-rate", "--min-change", "--latency",

@@ -47,6 +47,7 @@ void DriveArguments::AddCommonOptions() {
       .SingleValue();
   command_.Add("--hidden", hidden_, "allow up to N unreported steps of this action between two events (default: N = 1)")
       .ValueName("ACTION[:N]");
+  AddConstantOption(command_, check.constants);
   AddLibraryOption(command_, check.library);
   command_.Add("--out", drive.out, "keep the failing run, its shrunk form and the adapter's log in this folder")
       .ValueName("DIR");
@@ -177,6 +178,7 @@ std::string DriveArguments::ReplayCommand(const std::string& file) const {
     add("--spec", drive.check.specs);
     add_given({"--config"});
     add("--map", drive.check.maps);
+    add("--constant", drive.check.constants);
     add("--library", drive.check.library);
     add("--hidden", hidden_);
     add_given(

@@ -77,6 +77,7 @@ void AddExploreOptions(trace::options::Command& command, ExploreArguments& o) {
   AddJsonOption(command, o.is_json);
 
   command.BeginGroup("What to check");
+  AddConstantOption(command, o.spec.constants);
   AddLibraryOption(command, o.spec.library);
   command.AddOffFlag("--skip-liveness", o.explore.check_liveness, "do not check liveness properties");
   command

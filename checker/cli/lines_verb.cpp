@@ -83,6 +83,7 @@ int RunLines(int argc, const char* const* argv, std::ostream& out, std::ostream&
   command.Add("--spec", options.specs, "the specification (default: the one that the mapping extends)")
       .ValueName("FILE");
   command.Add("--config", options.config, "the model file (default: the one that `check` uses)").ValueName("FILE");
+  AddConstantOption(command, options.constants);
   AddLibraryOption(command, options.library);
   command.Add("--order", order, "the order of the lines, as for `check`")
       .OneOf({"file", "causal"})

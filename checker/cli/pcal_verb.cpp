@@ -57,28 +57,33 @@ std::optional<std::string> Utf8PrefixOf(const std::string& file, std::string_vie
 }
 
 // Returns what was done, or nothing after an error in `diagnostics` or `err`.
-std::optional<std::string> TranslateFile(const std::string& file, const pluscal::Options& options, tla::SourceMap& sources,
-                                         tla::Diagnostics& diagnostics, std::ostream& err) {
-  const std::optional<std::string> text = resolve::ReadFile(file, resolve::LoadOptions().file_size_bytes_max, {}, diagnostics);
+std::optional<std::string> TranslateFile(const std::string& file, const pluscal::Options& options,
+                                         tla::SourceMap& sources, tla::Diagnostics& diagnostics, std::ostream& err) {
+  const std::optional<std::string> text =
+      resolve::ReadFile(file, resolve::LoadOptions().file_size_bytes_max, {}, diagnostics);
   if (!text) return std::nullopt;
-  const std::optional<std::string> translated = pluscal::WithTranslation(sources.Add(file, *text), sources, options, diagnostics);
+  const std::optional<std::string> translated =
+      pluscal::WithTranslation(sources.Add(file, *text), sources, options, diagnostics);
   if (!translated) return std::nullopt;
   if (*translated == *text) return "the translation is up to date";
   const std::optional<std::string> prefix = Utf8PrefixOf(file, *text);
   if (!prefix) {
-    diagnostics.Add(tla::DiagnosticKind::kFileUnreadable, {}, {.found = file, .expected = "TLC reads no UTF-16; save it as UTF-8"});
+    diagnostics.Add(tla::DiagnosticKind::kFileUnreadable, {},
+                    {.found = file, .expected = "TLC reads no UTF-16; save it as UTF-8"});
     return std::nullopt;
   }
   if (!Succeeded(trace::io::OutputFile(file).Write(*prefix + *translated), err)) return std::nullopt;
   const bool has_default = translated->find("CONSTANT defaultInitValue") != std::string::npos;
-  return has_default ? "translated; TLC needs `CONSTANT defaultInitValue = defaultInitValue` in the model file" : "translated";
+  return has_default ? "translated; TLC needs `CONSTANT defaultInitValue = defaultInitValue` in the model file"
+                     : "translated";
 }
 
 }  // namespace
 
 int RunPcal(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
   trace::options::Command command("kelpie pcal",
-      "Writes the TLA+ translation of a PlusCal algorithm into its module, for other tools. Exit code: 0 done, 3 errors.");
+                                  "Writes the TLA+ translation of a PlusCal algorithm into its module, for other "
+                                  "tools. Exit code: 0 done, 3 errors.");
   std::vector<std::string> files;
   bool is_json = false;
   command.Add("SPEC", files, "the modules").ValueName("FILE").Required();

@@ -14,6 +14,12 @@ void AddJsonOption(trace::options::Command& command, bool& is_json) {
   command.AddFlag("--json", is_json, "print the result as one JSON object");
 }
 
+void AddConstantOption(trace::options::Command& command, std::vector<std::string>& constants) {
+  command.Add("--constant", constants, "set a constant in place of the model file, as in N=3 or Ids=1..4")
+      .ValueName("NAME=VALUE")
+      .SingleValue();
+}
+
 trace::options::Option AddLibraryOption(trace::options::Command& command, std::vector<std::string>& library) {
   return command.Add("--library", library, "a further folder to search for modules")
       .ValueName("DIR")

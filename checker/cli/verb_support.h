@@ -13,6 +13,7 @@ namespace kelpie::cli {
 
 void AddJsonOption(trace::options::Command& command, bool& is_json);
 trace::options::Option AddLibraryOption(trace::options::Command& command, std::vector<std::string>& library);
+void AddConstantOption(trace::options::Command& command, std::vector<std::string>& constants);
 // Begins the group "Evaluation".
 void AddEvaluationOptions(trace::options::Command& command, EvaluationOptions& options);
 void AddNoCachesOption(trace::options::Command& command, EvaluationOptions& options);

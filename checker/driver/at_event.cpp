@@ -97,7 +97,8 @@ class Expression {
       const EventStream events(c.trace, MergeOptionsOf(options));
       if (events.is_open()) header = events.merged().header();
     }
-    const resolve::ModelOptions model_options = load::ModelOptionsOf(header);
+    const resolve::ModelOptions model_options =
+        c.program ? load::ModelOptionsOf(header, *c.program->model) : load::ModelOptionsOf(header);
     const std::lock_guard loading(load::LoadingMutex());
     tla::Diagnostics diagnostics;
     resolve::LoadOptions load;

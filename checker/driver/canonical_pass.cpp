@@ -39,6 +39,19 @@ std::optional<observe::BadInput> FindStrayConstant(const trace::Header& header, 
   return std::nullopt;
 }
 
+std::optional<observe::BadInput> FindStrayGiven(const CheckOptions& options, const std::vector<SpecSide>& sides) {
+  if (!AreAllLoaded(sides)) return std::nullopt;
+  for (const std::string& text : options.constants) {
+    std::string name = text.substr(0, text.find_first_of("=<"));
+    std::erase(name, ' ');
+    const auto has = [&](const SpecSide& side) { return side.loaded.program->model->given.contains(name); };
+    if (std::ranges::any_of(sides, has)) continue;
+    return observe::BadInput{"unknown-constant", "--constant sets a constant that no checked spec declares", name,
+                             "a declared CONSTANT", ""};
+  }
+  return std::nullopt;
+}
+
 std::optional<observe::BadInput> FindStrayHidden(const refine::HiddenOptions& hidden,
                                                  const std::vector<SpecSide>& sides) {
   if (!AreAllLoaded(sides)) return std::nullopt;
@@ -61,6 +74,7 @@ CanonicalPass::CanonicalPass(TraceInput& input, EventStream& events)
 std::vector<report::CheckCase> CanonicalPass::Run(std::chrono::steady_clock::time_point begin) {
   for (const std::string& file : input_.spec_files()) sides_.push_back(input_.LoadSide(file));
   std::optional<observe::BadInput> bad = FindStrayConstant(input_.header(), sides_);
+  if (!bad) bad = FindStrayGiven(options_, sides_);
   if (!bad) bad = FindStrayHidden(options_.budget.hidden, sides_);
   if (!bad) bad = BeginCheckpoints();
   if (bad) return {input_.BadCase(std::move(*bad))};

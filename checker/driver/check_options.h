@@ -73,8 +73,9 @@ struct CheckOptions {
   // strings of a trace are then freed after use. Otherwise each distinct string is kept until the process ends.
   bool is_sole_user = false;
   WindowOptions windows;
-  bool requires_end = false;       // --require-end
-  bool keeps_time_stamps = false;  // `diff` wants the time of each line of a log
+  bool requires_end = false;                // --require-end
+  bool keeps_time_stamps = false;           // `diff` wants the time of each line of a log
+  std::vector<std::string> constants = {};  // --constant: NAME=VALUE; overrides the model file and the header
 };
 
 struct RecheckOptions {

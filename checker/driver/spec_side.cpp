@@ -33,13 +33,17 @@ std::string DigestOf(const std::vector<std::string>& files, const std::string& m
 }  // namespace
 
 SpecSide SpecSide::Load(const std::string& target, const std::string& trace_path, const trace::Header& header,
-                        const CheckOptions& options, const load::MappingFiles& mappings, tla::SourceMap& sources) {
+                        const CheckOptions& options, const load::MappingFiles& mappings, tla::SourceMap& sources,
+                        bool is_one_of_several) {
   SpecSide side;
   side.search = SearchSettingsOf(options);
   tla::Diagnostics diagnostics;
   const auto [file, instance] = load::SplitTarget(target);
+  resolve::ModelOptions model = load::ModelOptionsOf(header);
+  model.given = options.constants;
+  model.is_one_of_several = is_one_of_several;
   side.loaded =
-      mappings.LoadProgram(file, options.config, load::ModelOptionsOf(header), sources, diagnostics, options.library);
+      mappings.LoadProgram(file, options.config, model, sources, diagnostics, options.library);
   if (side.loaded.program && !instance.empty()) {
     auto program = std::make_shared<program::Program>(*side.loaded.program);
     program->instance = instance;
@@ -157,8 +161,9 @@ void SpecSide::ListIgnored() {
   if (std::any_of(program.fairness.begin(), program.fairness.end(), is_fairness)) ignored.emplace_back("fairness");
   for (const resolve::ExprId conjunct : program.fairness) {
     if (is_fairness(conjunct)) continue;
+    const std::uint32_t line = c.sources->PlaceOf(program.expr(conjunct).span).line;
     c.result.AddDoubt({trace::DoubtKind::kUncheckedFormula, "the temporal conjunct of the SPECIFICATION at line " +
-                                                                std::to_string(c.sources->PlaceOf(program.expr(conjunct).span).line) +
+                                                                std::to_string(line) +
                                                                 " is not checked; list it as a PROPERTY"});
   }
 }
@@ -215,6 +220,7 @@ CheckedBy SpecSide::JudgedBy(const trace::Header& header, const load::MappingFil
     given += name + " ";
     trace::file::AppendJson(value, given);
   }
+  for (const auto& [name, text] : loaded.program->model->given) given += " " + text;
   CheckedBy by{spec.name, DigestOf(spec.module_files), DigestOf({loaded.config_file}, given), ""};
   if (mapping) by.mapping = DigestOf(mappings.ModulesFor(spec.name));
   return by;

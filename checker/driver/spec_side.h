@@ -38,7 +38,8 @@ struct SpecSide {
   // `target`: as in load::SpecChoice::files.
   [[nodiscard]] static SpecSide Load(const std::string& target, const std::string& trace_path,
                                      const trace::Header& header, const CheckOptions& options,
-                                     const load::MappingFiles& mappings, tla::SourceMap& sources);
+                                     const load::MappingFiles& mappings, tla::SourceMap& sources,
+                                     bool is_one_of_several);
 
   [[nodiscard]] bool is_judged() const { return !checker || checker->is_final() || mapping_error; }
   [[nodiscard]] bool is_over() const { return !checker || !checker->wants_more() || mapping_error; }

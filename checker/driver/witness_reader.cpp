@@ -109,6 +109,7 @@ class Reader {
     check.maps = options_.maps.empty() ? header.value("maps", std::vector<std::string>()) : options_.maps;
     const std::string order = header.value("order", "");
     check.order = order == "file" ? LineOrder::kFile : order == "causal" ? LineOrder::kCausal : LineOrder::kDefault;
+    check.constants = header.value("constants", std::vector<std::string>());
     check.salvage = header.value("salvage", false);
     check.skip_text = header.value("skip_text", false);
     check.evaluation = options_.evaluation;

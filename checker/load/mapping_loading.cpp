@@ -172,7 +172,7 @@ std::unique_ptr<observe::Mapping> MappingFiles::Bind(const LoadedSpec& loaded, c
   const auto found = std::find_if(modules_.begin(), modules_.end(),
                                   [&](const Module& one) { return one.spec_name == loaded.program->spec->name; });
   if (found == modules_.end()) return nullptr;
-  const resolve::ModelOptions model_options = ModelOptionsOf(header);
+  const resolve::ModelOptions model_options = ModelOptionsOf(header, *loaded.program->model);
   const auto model = loaded.config_file.empty()
                          ? resolve::DefaultModel(*found->module, model_options, sources, diagnostics)
                          : resolve::LoadModel(loaded.config_file, *found->module, model_options, sources, diagnostics);

@@ -54,6 +54,12 @@ resolve::ModelOptions ModelOptionsOf(const trace::Header& header) {
   return options;
 }
 
+resolve::ModelOptions ModelOptionsOf(const trace::Header& header, const resolve::Model& model) {
+  resolve::ModelOptions options = ModelOptionsOf(header);
+  for (const auto& [name, text] : model.given) options.given.push_back(text);
+  return options;
+}
+
 LoadedSpec LoadProgram(const std::string& spec_file, const std::string& config, bool for_trace,
                        const resolve::ModelOptions& options, tla::SourceMap& sources, tla::Diagnostics& diagnostics,
                        const std::vector<std::string>& library) {

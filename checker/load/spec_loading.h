@@ -24,6 +24,8 @@ struct LoadedSpec {
 
 // What the header of a trace adds to the model file.
 [[nodiscard]] resolve::ModelOptions ModelOptionsOf(const trace::Header& header);
+// The same, for a module that extends the specification of `model` and must have the same constants.
+[[nodiscard]] resolve::ModelOptions ModelOptionsOf(const trace::Header& header, const resolve::Model& model);
 
 // `config`: empty for the default beside the module: F.trace.cfg (only when `for_trace`), then
 // F.cfg, then none. `library`: folders of modules that are not beside it. Returns no program exactly when `diagnostics`

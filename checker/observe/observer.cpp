@@ -132,6 +132,7 @@ Result<eval::ConstantValues> ReadConstants(const program::Program& program, cons
     for (const auto& [name, value] : header.constants) {
       const auto id = program.spec->FindConstant(name);
       if (!id) continue;  // of another spec of the same run; the caller knows whether nobody has it
+      if (program.model->given.contains(name)) continue;
       if (HasTextKey(value, reader.words()) != has_keys) continue;
       Result<Value> read = reader.ReadExact(value, "the constant ", name);
       if (!read.ok()) return read.error();

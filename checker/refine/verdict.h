@@ -131,7 +131,7 @@ struct Gap {
   bool overrides = false;    // its limit is reported in place of an earlier gap's
 };
 
-enum class RepairKind : std::uint8_t { kValue, kArgument, kSwap, kWithout, kHidden, kOtherAction };
+enum class RepairKind : std::uint8_t { kValue, kArgument, kSwap, kWithout, kHidden, kOtherAction, kConstant };
 
 struct Repair {
   RepairKind kind = RepairKind::kValue;

@@ -13,9 +13,9 @@ namespace kelpie::report {
 // What the JSON shows of a condition or a guard beside its counts.
 struct CoveredExpr {
   tla::Place place;
-  tla::Place as_read;  // identifies it; one place in an algorithm may have several expressions in the translation
-  UntrueCondition spans;          // `parent` and `body` only if the condition was never true
-  std::string text;               // only if it was never true or never false
+  tla::Place as_read;     // identifies it; one place in an algorithm may have several expressions in the translation
+  UntrueCondition spans;  // `parent` and `body` only if the condition was never true
+  std::string text;       // only if it was never true or never false
   std::set<std::string> actions;  // only if it was never true
 };
 using CoveredExprs = std::map<std::uint32_t, CoveredExpr>;  // by expression
@@ -47,7 +47,7 @@ CoveredExprs DescribeExprs(const MergedCoverage& coverage) {
     const tla::Span& span = program.expr(id).span;
     exprs[id.index] = !span.is_known() ? CoveredExpr()
                                        : CoveredExpr{.place = coverage.sources->PlaceOf(span),
- .as_read = coverage.sources->PlaceAsRead(span),
+                                                     .as_read = coverage.sources->PlaceAsRead(span),
                                                      .spans = {.span = span},
                                                      .text = std::string(coverage.sources->TextOf(span))};
   };
@@ -172,7 +172,9 @@ EarlierCoverage ReadEarlierCoverage(const Json& json) {
 // describes all of them here, and the sum works the list out again.
 Json ShardCoverageToJson(const MergedCoverage& coverage) {
   const CoveredExprs exprs = DescribeExprs(coverage);
-  const auto as_read = [&](const tla::Span& span) { return span.is_known() ? PlaceToJson(coverage.sources->PlaceAsRead(span)) : Json(); };
+  const auto as_read = [&](const tla::Span& span) {
+    return span.is_known() ? PlaceToJson(coverage.sources->PlaceAsRead(span)) : Json();
+  };
   Json untrue = Json::array();
   Json condition_ids = Json::array();
   for (const eval::TruthCount& truth : coverage.truths) {
@@ -218,7 +220,7 @@ struct ShardCoverageSum::OfSpec {                             // NOLINT(bugprone
         all[i].expr = resolve::ExprId{ids.at(i).get<std::uint32_t>()};
         CoveredExpr& expr = exprs[all[i].expr.index];
         expr.place = ReadPlace(listed.at(i).at("place"));
- expr.as_read = ReadTranslatedPlace(listed.at(i));
+        expr.as_read = ReadTranslatedPlace(listed.at(i));
         expr.spans.span = SpanAt(expr.as_read);
       }
     };

@@ -86,7 +86,8 @@ void WriteFormula(const refine::Explanation& explanation, const CheckCase& c, st
   }
   for (const SideDifference& difference : SideDifferences(*explanation.formula, c))
     out += "      " + PrintableLine(difference.text) + "\n";
-  if (!explanation.constant.empty() && !c.config_file.empty())
+  if (!explanation.constant.empty() && !c.config_file.empty() &&
+      !c.program->model->given.contains(explanation.constant))
     out += "        the model file " + PrintableLine(c.config_file) + " sets " + explanation.constant + "\n";
   const observe::Candidates& candidates = explanation.formula->candidates;
   if (candidates.nearest.empty()) return;
@@ -198,7 +199,7 @@ void WriteRepairs(const refine::CheckResult& r, std::string& out) {
   for (const refine::Repair& repair : r.repairs) {
     if (!repair.helps) {
       in_vain += "    " + PrintableLine(repair.text) + "\n";
-    } else if (++helps <= kShownMax) {
+    } else if (repair.kind == refine::RepairKind::kConstant || ++helps <= kShownMax) {
       out += "  accepted if " + RepairText(repair) + "\n";
     }
   }

@@ -36,7 +36,8 @@ void StepWalker::NoteGap(const Unsupported& gap) {
   // A way that no assignment takes has no gaps.
   if (!e_.IsFeasible({way_.condition})) return;
   if (incomplete_) return;
-  const std::string place = gap.span.is_known() ? " at line " + std::to_string(gap.span.line) : "";
+  const Span at = e_.program().spec->origins.Cite(gap.span);
+  const std::string place = at.is_known() ? " at line " + std::to_string(at.line) : "";
   incomplete_ = Incomplete{"unsupported", 0, "", gap.what + place};
 }
 

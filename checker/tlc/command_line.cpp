@@ -105,7 +105,9 @@ Option JavaOption(const std::string& word) {
   const std::string name = word.substr(0, word.find('='));
   return {name,
           {word.substr(std::min(name.size() + 1, word.size()))},
-          name == "-DTLA-Library" || name == kStopAfter || word == std::string(kStateQueue) + "=StateDeque" ? Support::kFull : Support::kNeedless};
+          name == "-DTLA-Library" || name == kStopAfter || word == std::string(kStateQueue) + "=StateDeque"
+              ? Support::kFull
+              : Support::kNeedless};
 }
 
 }  // namespace

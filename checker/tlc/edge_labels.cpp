@@ -21,7 +21,8 @@ std::set<std::string> EdgeLabels::operator()(const explore::GraphStep& step) {
   const eval::State target = graph_.store.state(step.to);
   std::set<std::string> labels;
   for (const Edge& edge : edges_) {
-    if (edge.definition == step.definition && eval::SameState(edge.target, target)) labels.insert(name + edge.arguments);
+    if (edge.definition == step.definition && eval::SameState(edge.target, target))
+      labels.insert(name + edge.arguments);
   }
   if (labels.empty() || name.empty()) return {name};
   return labels;

@@ -43,8 +43,8 @@ class ParserLog {
       Enter(ModuleOf(sources_, one.span));
       messages_.Line("***Parse Error***");
       const tla::Span at = sources_.origins().InFile(one.span);
-      messages_.Line("Syntax error at line " + std::to_string(at.line) + ", column " +
-                     std::to_string(at.column) + " of module " + module_ + ": " + WithHint(one) + "\n");
+      messages_.Line("Syntax error at line " + std::to_string(at.line) + ", column " + std::to_string(at.column) +
+                     " of module " + module_ + ": " + WithHint(one) + "\n");
     }
   }
 

@@ -94,7 +94,8 @@ void RunReport::PrintProgress(const explore::Progress& p) {
 }
 
 std::string RunReport::LocationOf(const tla::Span& span) const {
-  return span.is_known() ? LocationText(spec_.sources->origins().InFile(span), ModuleOf(*spec_.sources, span)) : "an unknown location";
+  return span.is_known() ? LocationText(spec_.sources->origins().InFile(span), ModuleOf(*spec_.sources, span))
+                         : "an unknown location";
 }
 
 // The result names a false assumption. One that fails is the innermost around the error, or around a caller.
@@ -104,7 +105,9 @@ std::string RunReport::AssumptionLocation(const explore::ExploreResult& result) 
     const auto contains = [&](const tla::Span& inner) {
       return inner.file == span.file && tla::Cover(span, inner) == span;
     };
-    const std::string name = assumption.name.empty() ? "ASSUME at line " + std::to_string(spec_.sources->origins().InFile(span).line) : assumption.name;
+    const std::string name = assumption.name.empty()
+                                 ? "ASSUME at line " + std::to_string(spec_.sources->origins().InFile(span).line)
+                                 : assumption.name;
     const bool is_it =
         !result.error ? name == result.violated
                       : contains(result.error->frames.empty() ? result.error->span : result.error->frames.back().span);

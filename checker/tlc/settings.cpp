@@ -144,7 +144,8 @@ std::string ApplyCommandLine(const CommandLine& line, const std::string& spec, S
     settings.dump_file.clear();
   } else if (line.Value(kStateQueue) == "StateDeque") {
     if (line.Has("-recover")) return "-recover cannot be used with StateDeque";
-    if (line.Has("-checkpoint") && line.Value("-checkpoint") != "0") settings.ignored.emplace_back("-checkpoint with StateDeque");
+    if (line.Has("-checkpoint") && line.Value("-checkpoint") != "0")
+      settings.ignored.emplace_back("-checkpoint with StateDeque");
     explore.is_depth_first = true;
     explore.worker_count = 1;
   } else {

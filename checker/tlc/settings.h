@@ -19,7 +19,7 @@ struct Settings {
   ModelRequest model;
   ExploreOptions explore;  // without callbacks
   TraceFileOptions traces;
-  std::string dump_file;  // of -dump; empty: none
+  std::string dump_file;           // of -dump; empty: none
   bool has_action_labels = false;  // -dump dot,actionlabels
   bool is_dump_dot = false;
   std::string user_file;

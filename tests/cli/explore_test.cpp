@@ -204,9 +204,9 @@ TEST_F(ExploreLimits, ModulesMayBeElsewhere) {
   EXPECT_EQ(Explore({Path("Steps.tla"), "--library", Path("shared"), "--json"}).json()["states_distinct"], 2);
 }
 
-TEST_F(ExploreLimits, AnAlgorithmThatWasNotTranslatedIsNoSpecification) {
+TEST_F(ExploreLimits, AnAlgorithmWithAWrongHeaderIsNoSpecification) {
   Write("Adds.tla",
-        "---- MODULE Adds ----\nEXTENDS Naturals\n(*\n--algorithm Adds {\n variable x = 0;\n { x := x + 1 "
+        "---- MODULE Adds ----\nEXTENDS Naturals\n(*\n--algorithm Adds Up {\n variable x = 0;\n { x := x + 1 "
         "}\n}\n*)\n====\n");
   const VerbRun run = Explore({Path("Adds.tla")});
   EXPECT_EQ(run.exit, 3);

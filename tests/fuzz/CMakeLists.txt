@@ -49,6 +49,7 @@ function(kelpie_fuzz name)
 endfunction()
 
 kelpie_fuzz(spec RUNS 3000 DEPENDS tla/resolve tla/syntax SEEDS ${PROJECT_SOURCE_DIR}/tests/tla/testdata)
+kelpie_fuzz(pluscal RUNS 2000 DEPENDS tla/pluscal tla/syntax)
 kelpie_fuzz(cfg RUNS 20000 DEPENDS tla/resolve tla/syntax)
 kelpie_fuzz(json RUNS 20000 DEPENDS trace/file trace/value)
 kelpie_fuzz(log RUNS 20000 DEPENDS trace/order trace/file trace/value)

@@ -288,7 +288,7 @@ const std::map<std::string, Lines>& HelpByVerb() {
                          "simulate",    "trace cat",  "trace stats", "trace verify", "trace convert", "trace recover",
                          "trace merge", "wal verify", "wal dump",    "wal repair",   "demo",          "node",
                          "call",        "status",     "move",        "drain",        "project",       "torture",
-                         "tlc",         "report",     "lines",       "drive"};
+                         "tlc",         "report",     "lines",       "drive",        "pcal"};
     Lines commands;
     for (const std::string& verb : verbs) commands.push_back("kelpie " + verb + " --help");
     const std::vector<CommandResult> results = RunInShell(commands);

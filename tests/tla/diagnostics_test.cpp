@@ -57,6 +57,9 @@ const std::vector<Case>& Cases() {
       {"LabelOfNumber", {{"M.tla", Module("x == 1 + 2 :: 3")}}, "syntax 3:12"},
       {"PrecedencePrime", {{"M.tla", Module("VARIABLE x\ny == UNCHANGED x'")}}, "precedence-conflict 4:17"},
       {"Deep", {{"M.tla", Nested(2000)}}, "nesting-too-deep 3:506"},
+      // --- PlusCal
+      {"NoLabel", {{"M.tla", Module("(* --algorithm A { { skip; a: skip } } *)")}}, "missing-label 3:22"},
+      {"NoTarget", {{"M.tla", Module("(* --algorithm A { { goto a } } *)")}}, "bad-algorithm 3:27"},
       // --- modules
       {"NoSuchModule", {{"M.tla", Module("x == 1", "M", "Naturls")}}, "module-not-found 2:9"},
       {"WrongName", {{"M.tla", Module("x == 1", "N")}}, "module-name-mismatch 1:1"},

@@ -1,4 +1,4 @@
-// The warning about a stale PlusCal translation. testdata/Pool.tla has a current one.
+// Translations in files, and the lines that reports cite. testdata/Pool.tla has the Java translator's output.
 #include "tests/tlc/tlc_fixture.h"
 
 namespace kelpie::tlc::pluscal_test {
@@ -37,8 +37,11 @@ TEST_F(StaleTranslation, AChangedAlgorithmIsReported) {
                                                         {"Append(log, what)", "<<what>>"},
                                                         {"Idle == free = 2", "Idle == free = 1"},
                                                         {"back:", "home:"},
+                                                        {"fair process", "fair+ process"},
+                                                        {"print n };", "print n }; goto take;"},
                                                         {"variable mine = 0", "variable mine = 0, extra"}}) {
-    EXPECT_THAT(WarningsAfter(old, replacement), HasSubstr("the PlusCal algorithm has changed")) << replacement;
+    EXPECT_THAT(WarningsAfter(old, replacement), HasSubstr("the PlusCal algorithm or its translation has changed"))
+        << replacement;
   }
   EXPECT_THAT(WarningsAfter("free > 0", "free > 1"), HasSubstr("Pool.tla:14:"));
   Write("Pool.cfg", "SPECIFICATION Spec CONSTANT defaultInitValue = none");
@@ -46,12 +49,16 @@ TEST_F(StaleTranslation, AChangedAlgorithmIsReported) {
 }
 
 TEST_F(StaleTranslation, AnEditedTranslationIsReported) {
-  EXPECT_THAT(WarningsAfter("Next ==", "Next  =="), HasSubstr("translation of the PlusCal algorithm has changed"));
+  EXPECT_THAT(WarningsAfter("/\\ free > 0", "/\\ free > 1"), HasSubstr("they differ in `take`"));
+  EXPECT_THAT(WarningsAfter("Next ==", "Extra == 1 Next =="), HasSubstr("they differ in `Extra`"));
+  EXPECT_EQ(WarningsAfter("Next ==", "Next  =="), "");
 }
 
-TEST_F(StaleTranslation, WithoutChecksumsNothingIsCompared) {
+TEST_F(StaleTranslation, OnlyTheMarkerCanConfirmAnEdit) {
   const std::size_t begin = text_.find(" (chksum");
   text_.erase(begin, text_.find('\n', begin) - begin);
+  EXPECT_THAT(WarningsAfter("free > 0", "free > 1"), HasSubstr("[stale-translation]"));
+  text_.insert(begin, R"( (chksum(pcal) \in STRING /\ chksum(tla) \in STRING))");
   EXPECT_EQ(WarningsAfter("free > 0", "free > 1"), "");
 }
 
@@ -68,11 +75,98 @@ vars == << pc, n >>
 Init == n = 0 /\ pc = "more"
 more == pc = "more" /\ IF n < 3 THEN n' = n + 1 /\ pc' = "more" ELSE pc' = "Done" /\ n' = n
 Next == more
+Spec == Init /\ [][Next]_vars
 \* END TRANSLATION
 ====
 )";
   EXPECT_EQ(WarningsAfter("do n", "do\n n"), "");
   EXPECT_THAT(WarningsAfter("n := n + 1", "skip"), HasSubstr("[stale-translation]"));
+}
+
+TEST_F(StaleTranslation, IsADoubt) {
+  Write("run.jsonl", R"({"action": "take"})"
+                     "\n");
+  (void)WarningsAfter("free > 0", "free > 2");
+  const VerbRun run = Check({"run.jsonl", "--spec", "Pool.tla", "--json"});
+  EXPECT_EQ(run.exit, 0);
+  EXPECT_THAT(run.json()["results"][0]["doubts"].dump(), HasSubstr("stale-translation"));
+}
+
+class Translations : public StaleTranslation {
+ protected:
+  static VerbRun Pcal(std::vector<std::string> args) { return Call(cli::RunPcal, std::move(args)); }
+
+  std::string head_ = text_.substr(0, text_.find("\\* BEGIN"));  // 22 lines
+};
+
+TEST_F(Translations, ReportsCiteTheAlgorithm) {
+  Write("run.jsonl", R"({"action": "use", "args": {"self": 1}})"
+                     "\n");
+  Write("Pool.tla", head_ + "====\n");
+  ASSERT_EQ(Pcal({"Pool"}).exit, 0);
+  for (const std::string& text : {Read("Pool.tla"), text_, head_ + "====\n"}) {
+    Write("Pool.tla", text);
+    const VerbRun run = Check({"run.jsonl", "--spec", "Pool.tla"});
+    EXPECT_EQ(run.exit, 1) << run.err;
+    EXPECT_THAT(run.out, testing::ContainsRegex("\"use\" +FALSE +Pool.tla:18"));
+    const nlohmann::json explored = Explore({"Pool.tla", "--coverage", "--json"}).json();
+    ASSERT_FALSE(explored["conditions"].empty());
+    for (const auto& condition : explored["conditions"]) EXPECT_LE(condition["place"]["line"], 22) << condition;
+  }
+}
+
+TEST_F(Translations, LinesBehindTheAlgorithmKeepTheirNumbers) {
+  Write("Pool.tla", head_ + "Inv == frei\n====\n");
+  EXPECT_THAT(Parse({"Pool.tla"}).err, testing::AllOf(HasSubstr("Pool.tla:23:8"), HasSubstr("23 | Inv == frei")));
+  Write("Pool.tla", head_ + "ASSUME FALSE\n====\n");
+  Write("Pool.cfg", "SPECIFICATION Spec");
+  EXPECT_THAT(Tlc({"Pool"}).out, HasSubstr("Assumption line 23, col 8"));
+  Write("Pool.tla", head_.replace(head_.find("free > 0"), 8, "log[7]") + "====\n");
+  EXPECT_THAT(Explore({"Pool.tla"}).out, HasSubstr("|     take: await log[7];\n  |                 ^^^^^^\n"));
+}
+
+TEST_F(Translations, CoverageKeepsTheUsesOfAMacroApart) {
+  WriteModule("M",
+              R"((* --algorithm M { variable x = 0; macro Test() { if (x = 0) x := 1 } { a: Test(); b: Test() } } *))");
+  Write("run.jsonl", "{\"action\": \"a\"}\n{\"action\": \"b\"}\n");
+  const VerbRun first = Check({"run.jsonl", "--spec", "M.tla", "--coverage", "--json"});
+  Write("first.json", first.out);
+  nlohmann::json doubled = first.json()["exercised"][0]["conditions"];
+  ASSERT_FALSE(doubled.empty());
+  for (auto& condition : doubled) {
+    for (const char* count : {"evaluated", "true"}) condition[count] = 2 * condition[count].get<int>();
+  }
+  const VerbRun both = Check({"run.jsonl", "--spec", "M.tla", "--coverage", "--json", "--covered", "first.json"});
+  EXPECT_EQ(both.json()["exercised"][0]["conditions"], doubled);
+}
+
+TEST_F(Translations, PcalChangesOnlyTheTranslation) {
+  const std::string head = "\xEF\xBB\xBF---- MODULE M ----\r\n(* --algorithm M {\t{ skip } } *)  \r\n";
+  const std::string tail = "\tInv == TRUE \r\n====\r\nnotes";
+  Write("M.tla", head + tail);
+  ASSERT_EQ(Pcal({"-wf", "-labelRoot", "Step", "M.tla"}).exit, 0);
+  const std::string written = Read("M.tla");
+  EXPECT_THAT(written, testing::StartsWith(head + "\\* BEGIN TRANSLATION\r\n"));
+  EXPECT_THAT(written, testing::EndsWith("\\* END TRANSLATION\r\n" + tail));
+  EXPECT_THAT(written, testing::AllOf(HasSubstr("WF_vars(Next)\r\n"), HasSubstr("Step1 ==")));
+  EXPECT_EQ(Parse({"M.tla"}).err, "");
+  EXPECT_THAT(Pcal({"-wf", "-labelRoot", "Step", "M.tla"}).out, HasSubstr("up to date"));
+  EXPECT_NE(WarningsAfter("free > 0", "free > 1"), "");
+  ASSERT_EQ(Pcal({"Pool.tla"}).exit, 0);
+  EXPECT_EQ(Parse({"Pool.tla"}).err, "");
+  EXPECT_THAT(Read("Pool.tla"), Not(HasSubstr("chksum")));
+}
+
+TEST_F(Translations, PcalLeavesAWrongFileAlone) {
+  for (const char* body :
+       {"A == 1", "(* --algorithm M { { print 1 + } } *)", "(* --algorithm M { { skip } } *)\nVARIABLE x",
+        "(* --algorithm M { { skip } } *)\n\\* BEGIN TRANSLATION\nA == 1",
+        "\\* BEGIN TRANSLATION\n(* --algorithm M { { skip } } *)\n\\* END TRANSLATION"}) {
+    WriteModule("M", body);
+    const std::string before = Read("M.tla");
+    EXPECT_EQ(Pcal({"M.tla", "--json"}).json()["exit"], 3) << body;
+    EXPECT_EQ(Read("M.tla"), before);
+  }
 }
 
 }  // namespace

@@ -14,9 +14,9 @@
 
 namespace kelpie::pluscal {
 
-constexpr std::size_t kNestingMax = 200;                 // of statements and macro calls
-constexpr std::size_t kTokenCountMax = 1'000'000;        // also after the expansion of macros
-constexpr std::size_t kNameCountMax = 5'000;             // variables, labels, procedures and processes
+constexpr std::size_t kNestingMax = 200;           // of statements and macro calls
+constexpr std::size_t kTokenCountMax = 1'000'000;  // also after the expansion of macros
+constexpr std::size_t kNameCountMax = 5'000;       // variables, labels, procedures and processes
 constexpr std::size_t kTranslationBytesMax = 8U << 20U;
 
 struct Token;
@@ -51,17 +51,31 @@ struct Statement;
 using Block = std::vector<Statement>;
 
 struct Statement {
-  enum class Kind { kAssign, kIf, kWhile, kEither, kWith, kAwait, kPrint, kAssert, kSkip, kGoto, kCall, kReturn, kMacro };
+  enum class Kind {
+    kAssign,
+    kIf,
+    kWhile,
+    kEither,
+    kWith,
+    kAwait,
+    kPrint,
+    kAssert,
+    kSkip,
+    kGoto,
+    kCall,
+    kReturn,
+    kMacro
+  };
 
   Kind kind = Kind::kSkip;
-  tla::Span span;     // of the first token
-  Name label;         // empty: none
-  char fairness = 0;  // '+' or '-' behind the label
-  Name target;        // of goto, call and a macro call
+  tla::Span span;              // of the first token
+  Name label;                  // empty: none
+  char fairness = 0;           // '+' or '-' behind the label
+  Name target;                 // of goto, call and a macro call
   std::vector<Expr> operands;  // the condition, or the arguments
   std::vector<Assignment> assignments;
   std::vector<Declaration> bindings;
-  std::vector<Block> blocks;  // `if` has two, which may be empty
+  std::vector<Block> blocks;           // `if` has two, which may be empty
   std::vector<tla::Span> macro_calls;  // through which the statement came here, outermost first
 
   [[nodiscard]] bool has_label() const { return !label.text.empty(); }
@@ -118,7 +132,8 @@ struct Rejection {
 };
 
 [[noreturn]] inline void Reject(const tla::Span& span, std::string situation, std::string rule) {
-  throw Rejection{tla::DiagnosticKind::kBadAlgorithm, span, {.found = std::move(situation), .expected = std::move(rule)}};
+  throw Rejection{
+      tla::DiagnosticKind::kBadAlgorithm, span, {.found = std::move(situation), .expected = std::move(rule)}};
 }
 
 }  // namespace kelpie::pluscal

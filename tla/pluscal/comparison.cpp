@@ -71,19 +71,22 @@ Term Normalise(const ast::Module& module, NodeId id) {
   std::vector<Term>& parts = term.parts;
   for (const NodeId child : module.children(id)) parts.push_back(Normalise(module, child));
   if (term.kind == NodeKind::kParentheses) return Unwrap(parts[0], term.span);
-  if (term.kind == NodeKind::kConjunction || term.kind == NodeKind::kConjunctionList || term.Is(NodeKind::kName, "TRUE"))
+  if (term.kind == NodeKind::kConjunction || term.kind == NodeKind::kConjunctionList ||
+      term.Is(NodeKind::kName, "TRUE"))
     return Junction(NodeKind::kConjunction, std::move(parts), term.span);
   if (term.kind == NodeKind::kDisjunction || term.kind == NodeKind::kDisjunctionList)
     return Junction(NodeKind::kDisjunction, std::move(parts), term.span);
   if (term.Is(NodeKind::kPrefix, "UNCHANGED")) return Unchanged(std::move(parts[0]), term.span);
-  if (term.Is(NodeKind::kInfix, "=") && parts[0].Is(NodeKind::kPostfix, "'") && CompareTerms(parts[0].parts[0], parts[1]) == 0)
+  if (term.Is(NodeKind::kInfix, "=") && parts[0].Is(NodeKind::kPostfix, "'") &&
+      CompareTerms(parts[0].parts[0], parts[1]) == 0)
     return Unchanged(std::move(parts[1]), term.span);
   // Older translations give a single set of processes its first label by a CASE.
   if (term.kind == NodeKind::kCase && parts.size() == 1 && parts[0].parts.back().kind == NodeKind::kString)
     return Unwrap(parts[0].parts.back(), term.span);
   if (term.Is(NodeKind::kApply, "Assert") && parts.size() == 2) parts.pop_back();
   if (term.kind == NodeKind::kRecord) std::stable_sort(parts.begin(), parts.end(), IsBefore);
-  if (term.Is(NodeKind::kOperatorDefinition, "vars")) std::stable_sort(parts.back().parts.begin(), parts.back().parts.end(), IsBefore);
+  if (term.Is(NodeKind::kOperatorDefinition, "vars"))
+    std::stable_sort(parts.back().parts.begin(), parts.back().parts.end(), IsBefore);
   if (term.Is(NodeKind::kOperatorDefinition, "Next") && parts.back().kind == NodeKind::kDisjunction) {
     std::erase_if(parts.back().parts, IsTerminating);
     parts.back() = Junction(NodeKind::kDisjunction, std::move(parts.back().parts), parts.back().span);
@@ -107,7 +110,8 @@ std::vector<Term> UnitsOf(const ast::Module& module, std::uint32_t first_line, s
 }
 
 // Requires: the terms are equal. Inner links come first.
-void LinkTerms(const Term& written, const Term& fresh, const tla::Origins& origins, std::vector<tla::Origins::Link>& links) {
+void LinkTerms(const Term& written, const Term& fresh, const tla::Origins& origins,
+               std::vector<tla::Origins::Link>& links) {
   for (std::size_t i = 0; i < written.parts.size(); ++i) LinkTerms(written.parts[i], fresh.parts[i], origins, links);
   const tla::Span origin = origins.Cite(fresh.span);
   links.push_back({written.span, origin});
@@ -120,8 +124,9 @@ const Term& FindChange(const Term& written, const Term& fresh) {
   const auto first_unmatched = [](const Term& of, const Term& other) -> const Term* {
     const bool is_sorted = of.kind == NodeKind::kConjunction || of.kind == NodeKind::kDisjunction;
     for (std::size_t i = 0; i < of.parts.size(); ++i) {
-      const bool is_matched = is_sorted ? std::binary_search(other.parts.begin(), other.parts.end(), of.parts[i], IsBefore)
-                                        : i < other.parts.size() && CompareTerms(of.parts[i], other.parts[i]) == 0;
+      const bool is_matched = is_sorted
+                                  ? std::binary_search(other.parts.begin(), other.parts.end(), of.parts[i], IsBefore)
+                                  : i < other.parts.size() && CompareTerms(of.parts[i], other.parts[i]) == 0;
       if (!is_matched) return &of.parts[i];
     }
     return nullptr;
@@ -133,11 +138,14 @@ const Term& FindChange(const Term& written, const Term& fresh) {
 }
 
 // Whether a translation has these depends on its age and options.
-bool IsOptional(const Term& unit) { return unit.text == "Terminating" || unit.text == "Termination" || unit.text == "defaultInitValue"; }
+bool IsOptional(const Term& unit) {
+  return unit.text == "Terminating" || unit.text == "Termination" || unit.text == "defaultInitValue";
+}
 
 }  // namespace
 
-Comparison Compare(const ast::Module& module, std::uint32_t first_line, std::uint32_t end_line, const ParsedTranslation& fresh) {
+Comparison Compare(const ast::Module& module, std::uint32_t first_line, std::uint32_t end_line,
+                   const ParsedTranslation& fresh) {
   std::multimap<std::string_view, Term> written;
   for (Term& unit : UnitsOf(module, first_line, end_line)) {
     const std::string_view name = unit.text;

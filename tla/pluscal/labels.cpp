@@ -39,8 +39,10 @@ class Labeller {
       if (i > 0 && JumpAfterCall(block, i - 1) != nullptr) continue;
       if (statement.kind == Kind::kWhile) Require(statement, "it is a `while`", is_in_with);
       if (i > 0 && block[i - 1].kind != Kind::kWhile && MayEndStep(block[i - 1])) {
-        Require(statement, block[i - 1].is_jump() ? "it follows `call`, `return` or `goto`"
-                    : "the statement before it holds a label, `call`, `return` or `goto`", is_in_with);
+        Require(statement,
+                block[i - 1].is_jump() ? "it follows `call`, `return` or `goto`"
+                                       : "the statement before it holds a label, `call`, `return` or `goto`",
+                is_in_with);
       }
       Assigned own = statement.kind == Kind::kWith ? Walk(statement.blocks[0], {}, true) : AssignedBy(statement);
       if (const Statement* jump = JumpAfterCall(block, i); jump != nullptr && jump->kind == Kind::kReturn) {

@@ -20,7 +20,8 @@ class MacroExpander {
     Block expanded;
     for (Statement& statement : block) {
       if (depth > kNestingMax)
-        throw Rejection{tla::DiagnosticKind::kNestingTooDeep, statement.span, {.expected = std::to_string(kNestingMax)}};
+        throw Rejection{
+            tla::DiagnosticKind::kNestingTooDeep, statement.span, {.expected = std::to_string(kNestingMax)}};
       Count(1 + calls_.size(), statement.span);
       statement.macro_calls = calls_;
       for (Expr& operand : statement.operands) Substitute(operand, arguments);
@@ -55,7 +56,8 @@ class MacroExpander {
   void Substitute(Expr& expr, const Arguments& arguments) {
     Count(expr.size(), expr.front().span);
     for (Token& token : expr) {
-      if (const auto found = arguments.find(token.text); found != arguments.end() && token.is_name()) token.argument = found->second;
+      if (const auto found = arguments.find(token.text); found != arguments.end() && token.is_name())
+        token.argument = found->second;
     }
   }
 
@@ -76,7 +78,8 @@ class MacroExpander {
   void Count(std::size_t tokens, const tla::Span& span) {
     token_count_ += tokens;
     if (token_count_ > kTokenCountMax)
-      Reject(span, "the macros expand to more than " + std::to_string(kTokenCountMax) + " tokens", "use procedures or definitions");
+      Reject(span, "the macros expand to more than " + std::to_string(kTokenCountMax) + " tokens",
+             "use procedures or definitions");
   }
 
   const Algorithm& algorithm_;

@@ -27,11 +27,14 @@ bool HasOwnBehavior(const ast::Module& module) {
 // The options with which a translation may have been made. Other tools do not record those of their command line.
 std::vector<Options> PossibleOptions(std::string_view translation) {
   const std::string_view line = translation.substr(0, translation.find_first_of("\r\n"));
-  if (Options options; line.starts_with(kSignature) && ReadOptions(line.substr(kSignature.size()), options).empty()) return {options};
+  if (Options options; line.starts_with(kSignature) && ReadOptions(line.substr(kSignature.size()), options).empty())
+    return {options};
   return {{"", true}, {"wf", true}, {"sf", true}, {"wfNext", true}};
 }
 
-std::uint32_t LineOfOffset(std::string_view text, std::size_t offset) { return SpanOfBytes({}, text, offset, offset).line; }
+std::uint32_t LineOfOffset(std::string_view text, std::size_t offset) {
+  return SpanOfBytes({}, text, offset, offset).line;
+}
 
 void CheckTranslation(tla::FileId file, const ast::Module& module, const Outline& outline, Range lines,
                       tla::SourceMap& sources, tla::Diagnostics& diagnostics) {
@@ -49,7 +52,8 @@ void CheckTranslation(tla::FileId file, const ast::Module& module, const Outline
     tla::Diagnostics errors;
     const std::optional<Translation> fresh = Translate(file, text, outline, options, errors);
     const std::optional<ParsedTranslation> parsed = fresh ? ParseTranslation(*fresh, errors) : std::nullopt;
-    if (!parsed) return warn(errors.list().front().span, "the algorithm has an error: " + errors.list().front().message);
+    if (!parsed)
+      return warn(errors.list().front().span, "the algorithm has an error: " + errors.list().front().message);
     Comparison comparison = Compare(module, LineOfOffset(text, lines.begin), LineOfOffset(text, lines.end), *parsed);
     if (!best || comparison.differences.empty()) best = std::move(comparison);
     if (best->differences.size() != 1 || best->differences.front().name != "Spec") break;
@@ -60,18 +64,21 @@ void CheckTranslation(tla::FileId file, const ast::Module& module, const Outline
   sources.origins().Add({.file = file, .links = std::move(best->links)});
 }
 
-void ReportNoMarkers(tla::FileId file, std::string_view text, const Outline& outline, std::string situation, tla::Diagnostics& diagnostics) {
+void ReportNoMarkers(tla::FileId file, std::string_view text, const Outline& outline, std::string situation,
+                     tla::Diagnostics& diagnostics) {
   const Range at = outline.begin_marker.value_or(outline.end_marker.value_or(outline.algorithm));
-  diagnostics.Add(DiagnosticKind::kBadAlgorithm, SpanOfBytes(file, text, at.begin, at.end),
-                  {.found = std::move(situation),
-                   .expected = "mark the translation's place with the lines `\\* BEGIN TRANSLATION` and `\\* END TRANSLATION`"});
+  diagnostics.Add(
+      DiagnosticKind::kBadAlgorithm, SpanOfBytes(file, text, at.begin, at.end),
+      {.found = std::move(situation),
+       .expected = "mark the translation's place with the lines `\\* BEGIN TRANSLATION` and `\\* END TRANSLATION`"});
 }
 
 // Checksums of the previous translation would make TLC warn.
 void RemoveChecksums(std::string& text, const std::optional<Range>& marker) {
   if (!marker) return;
   const std::string_view comment = marker->In(text);
-  const std::size_t at = std::min({comment.find(" (chksum"), comment.find(" (checksum"), comment.find(" - the hash"), comment.size()});
+  const std::size_t at =
+      std::min({comment.find(" (chksum"), comment.find(" (checksum"), comment.find(" - the hash"), comment.size()});
   text.erase(marker->begin + at, comment.size() - at);
 }
 
@@ -84,7 +91,8 @@ std::string WithLineEndsOf(std::string_view model, std::string_view lines) {
 
 }  // namespace
 
-Reading ReadAlgorithm(tla::FileId file, const ast::Module& module, tla::SourceMap& sources, tla::Diagnostics& diagnostics) {
+Reading ReadAlgorithm(tla::FileId file, const ast::Module& module, tla::SourceMap& sources,
+                      tla::Diagnostics& diagnostics) {
   const std::string_view text = sources.text(file);
   const std::optional<Outline> outline = FindAlgorithm(text);
   if (!outline || !outline->translation) return Reading::kUnchanged;
@@ -107,15 +115,20 @@ std::optional<std::string> WithTranslation(tla::FileId file, const tla::SourceMa
   const std::optional<Outline> outline = FindAlgorithm(text);
   const bool is_marked = outline && outline->begin_marker;
   // A marked translation is replaced even if it does not parse.
-  const std::optional<ast::Module> module = is_marked ? std::nullopt : syntax::ParseModule(file, sources, {}, diagnostics);
+  const std::optional<ast::Module> module =
+      is_marked ? std::nullopt : syntax::ParseModule(file, sources, {}, diagnostics);
   if (!is_marked && !module) return std::nullopt;
   if (!outline) {
-    diagnostics.Add(DiagnosticKind::kBadAlgorithm, {file, 1, 1, 1, 1},
-                    {.found = "the file has no PlusCal algorithm", .expected = "one begins with `(* --algorithm Name`"});
+    diagnostics.Add(
+        DiagnosticKind::kBadAlgorithm, {file, 1, 1, 1, 1},
+        {.found = "the file has no PlusCal algorithm", .expected = "one begins with `(* --algorithm Name`"});
     return std::nullopt;
   }
   if (!outline->translation || (module && HasOwnBehavior(*module))) {
-    ReportNoMarkers(file, text, *outline, outline->translation ? "the module has its own variables, Init or Next" : "the translation has no place", diagnostics);
+    ReportNoMarkers(
+        file, text, *outline,
+        outline->translation ? "the module has its own variables, Init or Next" : "the translation has no place",
+        diagnostics);
     return std::nullopt;
   }
   const Range lines = *outline->translation;

@@ -7,8 +7,8 @@
 #include <optional>
 #include <string>
 
-#include "tla/pluscal/options.h"
 #include "tla/ast/ast.h"
+#include "tla/pluscal/options.h"
 #include "tla/source/diagnostic.h"
 
 namespace kelpie::pluscal {

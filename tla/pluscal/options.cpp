@@ -17,7 +17,8 @@ std::string ReadOptions(std::string_view text, Options& options) {
   std::string_view fairness;
   for (std::string_view word = next(); !word.empty(); word = next()) {
     if (word == "wf" || word == "sf" || word == "wfNext" || word == "nof") {
-      if (!fairness.empty() && fairness != word) return "the options " + tla::Quoted(fairness) + " and " + tla::Quoted(word) + " exclude each other";
+      if (!fairness.empty() && fairness != word)
+        return "the options " + tla::Quoted(fairness) + " and " + tla::Quoted(word) + " exclude each other";
       options.fairness = fairness = word;
     } else if (word == "termination") {
       if (options.fairness.empty()) options.fairness = "wf";
@@ -27,10 +28,12 @@ std::string ReadOptions(std::string_view text, Options& options) {
       options.has_done_disjunct = false;
     } else if (word == "labelRoot") {
       options.label_root = next();
-      if (options.label_root.empty() || !std::ranges::all_of(options.label_root, IsWordCharacter)) return "the option `labelRoot` needs a name";
+      if (options.label_root.empty() || !std::ranges::all_of(options.label_root, IsWordCharacter))
+        return "the option `labelRoot` needs a name";
     } else if (word == "lineWidth" || word == "version") {
       const std::string_view number = next();
-      if (number.empty() || number.find_first_not_of("0123456789.") != std::string_view::npos) return "the option " + tla::Quoted(word) + " needs a number";
+      if (number.empty() || number.find_first_not_of("0123456789.") != std::string_view::npos)
+        return "the option " + tla::Quoted(word) + " needs a number";
     } else if (word != "nocfg" && word != "unixEOL") {
       return tla::Quoted(word) + " is no PlusCal option";
     }

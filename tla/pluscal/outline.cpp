@@ -61,10 +61,12 @@ class OutlineFinder {
     const std::size_t header = FindHeader(text_, 0);
     const std::size_t end = WalkModule(header);
     const std::size_t next_header = FindHeader(text_, end);
-    if (Search({0, header}) || Search({end, next_header}) || outline_.begin_marker || outline_.end_marker) outline_.translation.reset();
+    if (Search({0, header}) || Search({end, next_header}) || outline_.begin_marker || outline_.end_marker)
+      outline_.translation.reset();
     if (outline_.algorithm.end == 0) return std::nullopt;
     if (outline_.begin_marker && outline_.end_marker)
-      outline_.translation = {NextLine(text_, outline_.begin_marker->end), text_.find_last_of("\r\n", outline_.end_marker->begin) + 1};
+      outline_.translation = {NextLine(text_, outline_.begin_marker->end),
+                              text_.find_last_of("\r\n", outline_.end_marker->begin) + 1};
     outline_.options = FindOptions(text_.substr(0, next_header));
     return outline_;
   }
@@ -116,7 +118,8 @@ class OutlineFinder {
       if (word != "algorithm") continue;
       TakeWord(text, at);
       word = TakeWord(text, at);
-      for (const std::string_view opening : {"{", "variable", "variables", "define", "macro", "procedure", "fair", "process", "begin"})
+      for (const std::string_view opening :
+           {"{", "variable", "variables", "define", "macro", "procedure", "fair", "process", "begin"})
         outline_.is_evident = outline_.is_evident || word == opening;
       if (!outline_.is_evident && outline_.algorithm.end > 0) continue;
       outline_.algorithm = {begin, range.end};

@@ -17,9 +17,9 @@ struct Range {
 };
 
 struct Outline {
-  Range algorithm;          // from `--` to the end of its comment
-  bool is_evident = false;  // a name and a keyword or `{` follow `--algorithm`, so this is no prose
-  Range options;            // in `PlusCal options (...)`
+  Range algorithm;                    // from `--` to the end of its comment
+  bool is_evident = false;            // a name and a keyword or `{` follow `--algorithm`, so this is no prose
+  Range options;                      // in `PlusCal options (...)`
   std::optional<Range> begin_marker;  // the comment `\* BEGIN TRANSLATION`
   std::optional<Range> end_marker;
   // The whole lines between the markers. Without markers, an empty range behind the algorithm's comment. Nothing if a

@@ -11,8 +11,9 @@ namespace {
 
 bool IsReserved(const Token& token) {
   static const std::set<std::string_view> kWords = {
-      "assert", "await", "begin", "call", "define", "do", "either", "else", "elsif", "end", "goto", "if", "macro", "or",
-      "print", "procedure", "process", "return", "skip", "then", "variable", "variables", "when", "while", "with"};
+      "assert", "await", "begin",    "call",      "define", "do",    "either",    "else",    "elsif",
+      "end",    "goto",  "if",       "macro",     "or",     "print", "procedure", "process", "return",
+      "skip",   "then",  "variable", "variables", "when",   "while", "with"};
   return !token.is_field && kWords.contains(token.text);
 }
 
@@ -21,12 +22,18 @@ class TokenReader {
  public:
   explicit TokenReader(const std::vector<Token>& tokens) : tokens_(tokens) {}
 
-  [[nodiscard]] const Token& Peek(std::size_t ahead = 0) const { return tokens_[std::min(at_ + ahead, tokens_.size() - 1)]; }
+  [[nodiscard]] const Token& Peek(std::size_t ahead = 0) const {
+    return tokens_[std::min(at_ + ahead, tokens_.size() - 1)];
+  }
   [[nodiscard]] bool At(std::string_view symbol) const { return Peek().symbol() == symbol; }
   // Elsewhere `fair` is a name.
-  [[nodiscard]] bool AtFair(std::string_view next) const { return At("fair") && Peek(Peek(1).text == "+" ? 2 : 1).text == next; }
+  [[nodiscard]] bool AtFair(std::string_view next) const {
+    return At("fair") && Peek(Peek(1).text == "+" ? 2 : 1).text == next;
+  }
   [[nodiscard]] bool AtProcess() const { return At("process") || AtFair("process"); }
-  [[nodiscard]] bool AtName() const { return Peek().is_name() && !IsReserved(Peek()) && !AtProcess() && !AtFair("{") && !AtFair("begin"); }
+  [[nodiscard]] bool AtName() const {
+    return Peek().is_name() && !IsReserved(Peek()) && !AtProcess() && !AtFair("{") && !AtFair("begin");
+  }
 
   bool Accept(std::string_view symbol) {
     if (!At(symbol)) return false;
@@ -54,8 +61,11 @@ class TokenReader {
     std::size_t open_quantifiers = 0;  // a comma before their colon ends nothing
     std::size_t open_lets = 0;         // in them, a definition follows an operand
     while (!AtEndOfExpr() && (open_quantifiers > 0 || !At(","))) {
-      if (open_lets == 0 && !expr.empty() && (AtName() || At("{")) && syntax::EndsOperand(expr.back().kind) && !expr.back().text.ends_with('_')) break;
-      if (Peek().kind == syntax::TokenKind::kForAll || Peek().kind == syntax::TokenKind::kExists || At("CHOOSE")) ++open_quantifiers;
+      if (open_lets == 0 && !expr.empty() && (AtName() || At("{")) && syntax::EndsOperand(expr.back().kind) &&
+          !expr.back().text.ends_with('_'))
+        break;
+      if (Peek().kind == syntax::TokenKind::kForAll || Peek().kind == syntax::TokenKind::kExists || At("CHOOSE"))
+        ++open_quantifiers;
       if (At(":") && open_quantifiers > 0) --open_quantifiers;
       if (At("LET")) ++open_lets;
       if (At("IN") && open_lets > 0) --open_lets;
@@ -73,13 +83,15 @@ class TokenReader {
 
   Expr ReadDefinitions() {
     Expr expr;
-    while (!At("") && !At(";") && !syntax::IsClosing(Peek().kind) && !(At("end") && Peek(1).text == "define")) ReadBalanced(expr);
+    while (!At("") && !At(";") && !syntax::IsClosing(Peek().kind) && !(At("end") && Peek(1).text == "define"))
+      ReadBalanced(expr);
     return expr;
   }
 
  private:
   [[nodiscard]] bool AtEndOfExpr() const {
-    return At("") || At(";") || At("||") || At(":=") || syntax::IsClosing(Peek().kind) || IsReserved(Peek()) || AtProcess();
+    return At("") || At(";") || At("||") || At(":=") || syntax::IsClosing(Peek().kind) || IsReserved(Peek()) ||
+           AtProcess();
   }
 
   // One token, or a pair of brackets with its content.
@@ -88,7 +100,9 @@ class TokenReader {
     std::size_t depth = 0;
     do {
       if (At("") || At(";"))
-        throw Rejection{tla::DiagnosticKind::kUnclosed, first.span, {.found = tla::Quoted(first.text), .expected = "its closing bracket"}};
+        throw Rejection{tla::DiagnosticKind::kUnclosed,
+                        first.span,
+                        {.found = tla::Quoted(first.text), .expected = "its closing bracket"}};
       if (syntax::IsOpening(Peek().kind)) ++depth;
       if (syntax::IsClosing(Peek().kind)) --depth;
       expr.push_back(tokens_[at_++]);
@@ -278,7 +292,8 @@ class AlgorithmParser {
       if (!has_braces_) ExpectEnd("either");
     } else if (is("with", Kind::kWith)) {
       ReadWith(statement);
-    } else if (is("await", Kind::kAwait) || is("when", Kind::kAwait) || is("print", Kind::kPrint) || is("assert", Kind::kAssert)) {
+    } else if (is("await", Kind::kAwait) || is("when", Kind::kAwait) || is("print", Kind::kPrint) ||
+               is("assert", Kind::kAssert)) {
       statement.operands.push_back(in_.ReadExpr());
     } else if (is("goto", Kind::kGoto)) {
       statement.target = in_.Accept("\"Done\"") ? Name{"Done", statement.span} : in_.ReadName("a label");
@@ -339,7 +354,8 @@ class AlgorithmParser {
   void ReadAssignments(Statement& statement) {
     do {
       Assignment assignment{.variable = in_.ReadName("a statement")};
-      if (Expr selectors = in_.ReadSelectors(); !selectors.empty()) assignment.selectors.push_back(std::move(selectors));
+      if (Expr selectors = in_.ReadSelectors(); !selectors.empty())
+        assignment.selectors.push_back(std::move(selectors));
       in_.Expect(":=");
       assignment.value = in_.ReadExpr();
       statement.assignments.push_back(std::move(assignment));

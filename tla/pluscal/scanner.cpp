@@ -77,7 +77,9 @@ void MarkFields(std::vector<Token>& tokens) {
 
 }  // namespace
 
-bool IsWordCharacter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_'; }
+bool IsWordCharacter(char c) {
+  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
+}
 
 std::size_t SkipComment(std::string_view text, std::size_t at) {
   if (text.substr(at, 2) == "\\*") return std::min(text.find_first_of("\r\n", at), text.size());

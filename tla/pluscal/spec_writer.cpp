@@ -36,7 +36,8 @@ class SpecWriter {
  public:
   SpecWriter(const Algorithm& algorithm, const Symbols& symbols, const Options& options, TextWriter& out)
       : algorithm_(algorithm), symbols_(symbols), options_(options), out_(out) {
-    for (const Routine& routine : algorithm.routines) (routine.is_procedure() ? procedures_ : processes_).push_back(&routine);
+    for (const Routine& routine : algorithm.routines)
+      (routine.is_procedure() ? procedures_ : processes_).push_back(&routine);
   }
 
   void Write() {
@@ -45,7 +46,8 @@ class SpecWriter {
     for (const Routine& routine : algorithm_.routines) WriteActions(routine);
     const bool may_terminate = MayTerminate(algorithm_);
     const bool has_done_disjunct = may_terminate && options_.has_done_disjunct;
-    const std::string done = algorithm_.has_processes() ? R"(\A self \in ProcSet : pc[self] = "Done")" : R"(pc = "Done")";
+    const std::string done =
+        algorithm_.has_processes() ? R"(\A self \in ProcSet : pc[self] = "Done")" : R"(pc = "Done")";
     if (has_done_disjunct) {
       List list = Paragraph().Put("Terminating == ").BeginList();
       out_.Item(list).Put(done).Item(list).Put("UNCHANGED vars");
@@ -66,7 +68,8 @@ class SpecWriter {
   // An action of `routine` as `process` takes it.
   TextWriter& PutAction(const std::string& name, const Routine& routine, const Routine& process) {
     out_.Put(name);
-    return algorithm_.has_processes() && routine.kind != Kind::kProcess ? out_.Put("(").PutSelf(&process).Put(")") : out_;
+    return algorithm_.has_processes() && routine.kind != Kind::kProcess ? out_.Put("(").PutSelf(&process).Put(")")
+                                                                        : out_;
   }
 
   void WriteDeclarations() {
@@ -193,7 +196,8 @@ class SpecWriter {
     out_.Item(list).Put("Init").Item(list).Put("[][Next]_vars");
     const std::string& option = options_.fairness;
     if (option == "nof") return;
-    if (algorithm_.is_fair || option == "wfNext" || (!algorithm_.has_processes() && !option.empty())) out_.Item(list).Put("WF_vars(Next)");
+    if (algorithm_.is_fair || option == "wfNext" || (!algorithm_.has_processes() && !option.empty()))
+      out_.Item(list).Put("WF_vars(Next)");
     if (!algorithm_.has_processes()) return;
     const Fairness by_option = option == "wf" ? Fairness::kWeak : option == "sf" ? Fairness::kStrong : Fairness::kNone;
     for (const Routine* process : processes_) {
@@ -206,7 +210,8 @@ class SpecWriter {
         PutIdentity(*process).Put(" : ");
       }
       List inner = out_.BeginList();
-      for (const Routine* routine : RoutinesRunBy(algorithm_, *process)) WriteFairness(*routine, *process, fairness, is_set ? inner : list);
+      for (const Routine* routine : RoutinesRunBy(algorithm_, *process))
+        WriteFairness(*routine, *process, fairness, is_set ? inner : list);
     }
   }
 
@@ -214,8 +219,10 @@ class SpecWriter {
     std::string unfair;
     std::vector<std::string> strong;
     ForEachStatement(routine.body, [&](const Statement& statement) {
-      if (statement.fairness == '-') unfair += (unfair.empty() ? "\"" : ", \"") + symbols_.LabelName(statement.label, routine) + "\"";
-      if (statement.fairness == '+' && fairness == Fairness::kWeak) strong.push_back(symbols_.LabelName(statement.label, routine));
+      if (statement.fairness == '-')
+        unfair += (unfair.empty() ? "\"" : ", \"") + symbols_.LabelName(statement.label, routine) + "\"";
+      if (statement.fairness == '+' && fairness == Fairness::kWeak)
+        strong.push_back(symbols_.LabelName(statement.label, routine));
     });
     out_.Item(list).Put(fairness == Fairness::kWeak ? "WF_vars(" : "SF_vars(");
     if (!unfair.empty()) {

@@ -21,7 +21,8 @@ std::string ExitOf(const Step& at, const Routine& routine, const Symbols& symbol
 void CollectSteps(Step at, const Routine& routine, const Symbols& symbols, std::vector<Step>& steps) {
   for (; at.index < at.block->size(); ++at.index) {
     if (at.first().has_label()) steps.push_back(at);
-    for (const Block& inner : at.first().blocks) CollectSteps({&inner, 0, ExitOf(at, routine, symbols)}, routine, symbols, steps);
+    for (const Block& inner : at.first().blocks)
+      CollectSteps({&inner, 0, ExitOf(at, routine, symbols)}, routine, symbols, steps);
   }
 }
 
@@ -57,14 +58,16 @@ class StepWriter {
   [[nodiscard]] std::vector<Step> BranchesOf(const Step& at) const {
     std::vector<Step> branches;
     for (const Block& block : at.first().blocks) branches.push_back({&block, 0, ExitOf(at, routine_, symbols_)});
-    if (at.first().kind == Kind::kWhile && !at.first().is_endless_loop()) branches.push_back({at.block, at.index + 1, at.exit});
+    if (at.first().kind == Kind::kWhile && !at.first().is_endless_loop())
+      branches.push_back({at.block, at.index + 1, at.exit});
     return branches;
   }
 
   [[nodiscard]] const Variable& TargetOf(const Assignment& assignment) const {
     const Variable* variable = symbols_.FindVariable(assignment.variable.text, &routine_);
     if (variable == nullptr || variable == symbols_.pc())
-      Reject(assignment.variable.span, tla::Quoted(assignment.variable.text) + " is no variable of the algorithm", "declare it behind `variables`");
+      Reject(assignment.variable.span, tla::Quoted(assignment.variable.text) + " is no variable of the algorithm",
+             "declare it behind `variables`");
     return *variable;
   }
 
@@ -121,7 +124,8 @@ class StepWriter {
       case Kind::kAssign: return WriteAssignments(statement, list);
       case Kind::kIf:
       case Kind::kWhile:
-      case Kind::kEither: return statement.is_endless_loop() ? WriteSequence(BranchesOf(at)[0], list) : WriteChoice(at, list);
+      case Kind::kEither:
+        return statement.is_endless_loop() ? WriteSequence(BranchesOf(at)[0], list) : WriteChoice(at, list);
       case Kind::kWith: return WriteWith(at, list);
       case Kind::kAwait: out_.Item(list).Put(statement.operands[0], scope_); return;
       case Kind::kPrint: out_.Item(list).Put("PrintT(").Put(statement.operands[0], scope_).Put(")"); return;
@@ -136,8 +140,12 @@ class StepWriter {
 
   void WriteAssert(const Statement& statement, List& list) {
     std::string position = PositionText(statement.span);
-    if (!statement.macro_calls.empty()) position += " of macro called at " + PositionText(statement.macro_calls.front());
-    out_.Item(list).Put("Assert(").Put(statement.operands[0], scope_).Put(", \"Failure of assertion at " + position + ".\")");
+    if (!statement.macro_calls.empty())
+      position += " of macro called at " + PositionText(statement.macro_calls.front());
+    out_.Item(list)
+        .Put("Assert(")
+        .Put(statement.operands[0], scope_)
+        .Put(", \"Failure of assertion at " + position + ".\")");
   }
 
   void WriteChoice(const Step& at, List& list) {
@@ -183,7 +191,8 @@ class StepWriter {
 
   void BeginUpdate(const Variable& variable, List& list) {
     if (!scope_.assigned.insert(&variable).second)
-      Reject(current_, "the step assigns to " + tla::Quoted(variable.name) + " twice", "put a label between the assignments");
+      Reject(current_, "the step assigns to " + tla::Quoted(variable.name) + " twice",
+             "put a label between the assignments");
     out_.Item(list).Put(variable.name + "' = ");
   }
 
@@ -198,7 +207,8 @@ class StepWriter {
   void WriteAssignments(const Statement& statement, List& list) {
     const Scope before = scope_;
     std::map<std::string_view, std::vector<const Assignment*>> by_variable;
-    for (const Assignment& assignment : statement.assignments) by_variable[TargetOf(assignment).name].push_back(&assignment);
+    for (const Assignment& assignment : statement.assignments)
+      by_variable[TargetOf(assignment).name].push_back(&assignment);
     for (const auto& entry : by_variable) {
       const std::vector<const Assignment*>& parts = entry.second;
       const Variable& variable = TargetOf(*parts[0]);
@@ -211,7 +221,8 @@ class StepWriter {
       const std::uint32_t column = out_.Put("[" + variable.name + " EXCEPT ").column();
       for (const Assignment* part : parts) {
         if (part->selectors.empty())
-          Reject(part->variable.span, "the statement assigns to " + tla::Quoted(part->variable.text) + " twice", "`||` can repeat a variable only with an index or a field");
+          Reject(part->variable.span, "the statement assigns to " + tla::Quoted(part->variable.text) + " twice",
+                 "`||` can repeat a variable only with an index or a field");
         if (part != parts[0]) out_.Put(",").NewLine(column);
         out_.Put("!");
         if (variable.is_per_process) out_.Put("[").PutSelf(&routine_).Put("]");
@@ -260,8 +271,10 @@ class StepWriter {
     const Routine& callee = CalleeOf(algorithm_, at.first());
     Scope before = scope_;
     for (std::size_t i = 0; i < callee.parameters.size(); ++i)
-      WriteUpdate(LocalOf(callee, callee.parameters[i]), list, [&] { out_.PutOperand(at.first().operands[i], before); });
-    if (!IsTailCall(at) || &callee != &routine_) WriteUpdate(symbols_.stack(), list, [&] { PutPushedStack(at, callee); });
+      WriteUpdate(LocalOf(callee, callee.parameters[i]), list,
+                  [&] { out_.PutOperand(at.first().operands[i], before); });
+    if (!IsTailCall(at) || &callee != &routine_)
+      WriteUpdate(symbols_.stack(), list, [&] { PutPushedStack(at, callee); });
     if (IsTailCall(at) && &callee != &routine_) {
       for (const Declaration& local : routine_.variables) WriteRestore(LocalOf(routine_, local), list);
     }
@@ -290,7 +303,8 @@ std::vector<Step> StepsOf(const Routine& routine, const Symbols& symbols) {
   return steps;
 }
 
-void WriteStep(const Algorithm& algorithm, const Symbols& symbols, const Routine& routine, const Step& step, TextWriter& out) {
+void WriteStep(const Algorithm& algorithm, const Symbols& symbols, const Routine& routine, const Step& step,
+               TextWriter& out) {
   StepWriter(algorithm, symbols, routine, out).Write(step);
 }
 

@@ -20,6 +20,7 @@ struct Step {
 [[nodiscard]] std::vector<Step> StepsOf(const Routine& routine, const Symbols& symbols);
 
 // Writes the body of the action's definition. Throws a Rejection.
-void WriteStep(const Algorithm& algorithm, const Symbols& symbols, const Routine& routine, const Step& step, TextWriter& out);
+void WriteStep(const Algorithm& algorithm, const Symbols& symbols, const Routine& routine, const Step& step,
+               TextWriter& out);
 
 }  // namespace kelpie::pluscal

@@ -12,7 +12,8 @@ namespace {
 
 bool IsOneRepeatedStep(const Routine& routine) {
   const Statement& first = routine.body.front();
-  return !routine.is_procedure() && routine.body.size() == 1 && first.is_endless_loop() && first.fairness == 0 && !MayEndStep(first);
+  return !routine.is_procedure() && routine.body.size() == 1 && first.is_endless_loop() && first.fairness == 0 &&
+         !MayEndStep(first);
 }
 
 [[noreturn]] void RejectDuplicate(const Name& name) {
@@ -23,7 +24,8 @@ bool IsOneRepeatedStep(const Routine& routine) {
 
 Symbols::Symbols(const Algorithm& algorithm) {
   const bool has_processes = algorithm.has_processes();
-  if (!std::ranges::all_of(algorithm.routines, IsOneRepeatedStep)) Declare({.name = "pc", .is_per_process = has_processes});
+  if (!std::ranges::all_of(algorithm.routines, IsOneRepeatedStep))
+    Declare({.name = "pc", .is_per_process = has_processes});
   for (const Declaration& global : algorithm.variables) Declare({global.name.text, &global});
   if (algorithm.routines.front().is_procedure()) Declare({.name = "stack", .is_per_process = has_processes});
   std::set<std::pair<bool, std::string_view>> names;
@@ -32,7 +34,8 @@ Symbols::Symbols(const Algorithm& algorithm) {
     if (routine.kind != Routine::Kind::kMain) routines_[&routine] = routine.name.text;
     DeclareMembers(routine, has_processes);
     if (variables_.size() + labels_.size() + routines_.size() > kNameCountMax)
-      Reject(routine.name.span, "the algorithm is too large", "it may have " + std::to_string(kNameCountMax) + " variables, labels, procedures and processes");
+      Reject(routine.name.span, "the algorithm is too large",
+             "it may have " + std::to_string(kNameCountMax) + " variables, labels, procedures and processes");
   }
   Disambiguate(algorithm);
 }
@@ -59,15 +62,17 @@ void Symbols::DeclareMembers(const Routine& routine, bool has_processes) {
   ForEachStatement(routine.body, [&](const Statement& statement) {
     const std::string& label = statement.label.text;
     if (label.empty()) return;
-    if (label == "Done" || label == "Error" || !labels_.try_emplace({&routine, label}, label).second) RejectDuplicate(statement.label);
+    if (label == "Done" || label == "Error" || !labels_.try_emplace({&routine, label}, label).second)
+      RejectDuplicate(statement.label);
   });
 }
 
-// Invariants mention these names, so they are those that other translations have: of several namesakes, all but the last
-// get `_` and as much of their routine's name as makes them unique.
+// Invariants mention these names, so they are those that other translations have: of several namesakes, all but the
+// last get `_` and as much of their routine's name as makes them unique.
 void Symbols::Disambiguate(const Algorithm& algorithm) {
   std::vector<std::pair<std::string*, std::string_view>> renamable;
-  for (auto& [key, name] : labels_) renamable.emplace_back(&name, key.first->kind == Routine::Kind::kMain ? std::string_view() : key.first->name.text);
+  for (auto& [key, name] : labels_)
+    renamable.emplace_back(&name, key.first->kind == Routine::Kind::kMain ? std::string_view() : key.first->name.text);
   for (auto& [routine, name] : routines_) renamable.emplace_back(&name, "");
   const auto add_locals = [&](bool of_procedures, std::vector<Declaration> Routine::*list) {
     for (const Routine& routine : algorithm.routines) {
@@ -107,7 +112,8 @@ std::string Symbols::LabelName(const Name& label, const Routine& scope) const {
   if (label.text == "Done" || label.text == "Error") return label.text;
   const auto found = labels_.find({&scope, label.text});
   if (found == labels_.end())
-    Reject(label.span, tla::Quoted(scope.name.text) + " has no label " + tla::Quoted(label.text), "`goto` cannot leave its process or procedure");
+    Reject(label.span, tla::Quoted(scope.name.text) + " has no label " + tla::Quoted(label.text),
+           "`goto` cannot leave its process or procedure");
   return found->second;
 }
 

@@ -34,7 +34,9 @@ class Symbols {
   [[nodiscard]] const Variable* FindVariable(std::string_view name, const Routine* scope) const;
   // Throws a Rejection if `scope` has no such label.
   [[nodiscard]] std::string LabelName(const Name& label, const Routine& scope) const;
-  [[nodiscard]] std::string FirstLabel(const Routine& routine) const { return LabelName(routine.body.front().label, routine); }
+  [[nodiscard]] std::string FirstLabel(const Routine& routine) const {
+    return LabelName(routine.body.front().label, routine);
+  }
   [[nodiscard]] const std::string& RoutineName(const Routine& routine) const { return routines_.at(&routine); }
 
  private:

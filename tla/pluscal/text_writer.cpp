@@ -15,7 +15,8 @@ bool BindsTighterThanEquality(const Expr& expr) {
   std::size_t depth = 0;
   for (const Token& token : expr) {
     if (syntax::IsOpening(token.kind)) ++depth;
-    const bool is_tight = token.op != nullptr ? token.op->low > equality : token.kind == kDot || syntax::EndsOperand(token.kind);
+    const bool is_tight =
+        token.op != nullptr ? token.op->low > equality : token.kind == kDot || syntax::EndsOperand(token.kind);
     if (depth == 0 && !is_tight) return false;
     if (syntax::IsClosing(token.kind)) --depth;
   }
@@ -70,7 +71,10 @@ TextWriter& TextWriter::Put(const Expr& expr, const Scope& scope) {
 void TextWriter::PutToken(const Token& token, const Scope& scope) {
   const tla::Span outer = origin_;
   if (!keeps_origin_) origin_ = token.span;
-  const Variable* variable = token.is_name() && !scope.is_verbatim ? symbols_.FindVariable(token.text, scope.callee != nullptr ? scope.callee : scope.routine) : nullptr;
+  const Variable* variable =
+      token.is_name() && !scope.is_verbatim
+          ? symbols_.FindVariable(token.text, scope.callee != nullptr ? scope.callee : scope.routine)
+          : nullptr;
   if (token.argument) {
     const bool is_bare = token.argument->size() == 1 || IsPath(*token.argument);
     Put(is_bare ? "" : "(").Put(*token.argument, scope).Put(is_bare ? "" : ")");

@@ -18,8 +18,8 @@ using VariableSet = std::set<const Variable*>;
 struct Scope {
   const Routine* routine = nullptr;
   const Routine* callee = nullptr;  // if set, the names are those of this procedure, which `routine` calls
-  VariableSet assigned;      // earlier in the step, so they are read with a prime
-  bool is_verbatim = false;  // names stay as they are
+  VariableSet assigned;             // earlier in the step, so they are read with a prime
+  bool is_verbatim = false;         // names stay as they are
 };
 
 class TextWriter {

@@ -24,7 +24,8 @@ std::optional<Translation> Translate(tla::FileId file, std::string_view text, co
                                      tla::Diagnostics& diagnostics) {
   try {
     if (const std::string error = ReadOptions(outline.options.In(text), options); !error.empty())
-      Reject(SpanOfBytes(file, text, outline.options.begin, outline.options.end), error, "`kelpie pcal --help` lists the options");
+      Reject(SpanOfBytes(file, text, outline.options.begin, outline.options.end), error,
+             "`kelpie pcal --help` lists the options");
     Algorithm algorithm = ParseAlgorithm(Scan(file, text, outline.algorithm.begin, outline.algorithm.end));
     ExpandMacros(algorithm);
     CompleteLabels(algorithm, options);

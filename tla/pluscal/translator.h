@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
+#include "tla/ast/ast.h"
 #include "tla/pluscal/options.h"
 #include "tla/pluscal/outline.h"
-#include "tla/ast/ast.h"
 #include "tla/source/diagnostic.h"
 
 namespace kelpie::pluscal {
@@ -35,6 +35,7 @@ struct ParsedTranslation {
 };
 
 // Reports syntax errors at their place in the algorithm, and then returns nothing.
-[[nodiscard]] std::optional<ParsedTranslation> ParseTranslation(const Translation& translation, tla::Diagnostics& diagnostics);
+[[nodiscard]] std::optional<ParsedTranslation> ParseTranslation(const Translation& translation,
+                                                                tla::Diagnostics& diagnostics);
 
 }  // namespace kelpie::pluscal

@@ -41,6 +41,8 @@ struct ModelOptions {
   std::size_t file_size_bytes_max = 4u << 20;
   // The Booleans among them. One may name a switch (IsSwitch), also in an INSTANCE.
   std::map<std::string, bool> switches = {};
+  std::vector<std::string> given = {};  // --constant: NAME=VALUE
+  bool is_one_of_several = false;       // so a given constant may be another specification's
 };
 
 // Reads a model file and binds it to `spec`.

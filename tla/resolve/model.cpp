@@ -7,6 +7,7 @@
 #include "tla/resolve/copied_replacements.h"
 #include "tla/resolve/counting_assignments.h"
 #include "tla/resolve/depends_on_state.h"
+#include "tla/resolve/given_constants.h"
 #include "tla/resolve/levels.h"
 #include "tla/resolve/load.h"
 #include "tla/resolve/modules.h"
@@ -30,8 +31,11 @@ std::string Arguments(std::size_t count) {
 
 class Binder {
  public:
-  Binder(const ResolvedSpec& spec, const ModelOptions& options, tla::Diagnostics& diagnostics)
-      : spec_(spec), options_(options), diagnostics_(diagnostics) {}
+  Binder(const ResolvedSpec& spec, const ModelOptions& options, tla::SourceMap& sources, tla::Diagnostics& diagnostics)
+      : spec_(spec), options_(options), diagnostics_(diagnostics) {
+    model_.has_supplied_constants = !options.constants_supplied.empty();
+    for (const GivenConstant& given : ReadGivenConstants(options.given, sources, diagnostics)) AssignGiven(given);
+  }
 
   std::shared_ptr<const Model> Run(std::string path, const syntax::ModelFile& file, const Span& whole) {
     model_.file = std::move(path);
@@ -77,6 +81,7 @@ class Binder {
       model_.init = plain("Init");
       model_.next = plain("Next");
     }
+    TakeValuesOfOthers();
     SetSwitches();
     DemandConstants({});
     return diagnostics_.has_errors() ? nullptr : std::make_shared<const Model>(std::move(model_));
@@ -99,8 +104,22 @@ class Binder {
 
   // --- constants
 
+  void AssignGiven(const GivenConstant& given) {
+    const ModelName& name = given.assignment.name;
+    if (spec_.FindConstant(name.text)) {
+      Assign(given.assignment);
+      model_.given[name.text] = given.text;
+    } else if (!options_.is_one_of_several) {
+      Report(DiagnosticKind::kModelConflict, name.span,
+             {.found = spec_.name + " declares no constant " + Quoted(name.text),
+              .expected = "--constant sets a CONSTANT",
+              .hint = HintFor(name.text)});
+    }
+  }
+
   void Assign(const ModelAssignment& assignment) {
     const ModelName& name = assignment.name;
+    if (model_.given.contains(name.text) && (!assignment.module || assignment.module->text == spec_.name)) return;
     const std::string key = assignment.module ? assignment.module->text + "!" + name.text : name.text;
     const bool is_new = assigned_.insert(key).second;
     if (assignment.arguments.empty()) {
@@ -404,12 +423,12 @@ std::shared_ptr<const Model> LoadModel(const std::string& path, const ResolvedSp
   const syntax::ModelFile syntax = syntax::ParseModelFile(file, sources, diagnostics);
   // Statements that were not understood would only look like missing ones.
   if (diagnostics.has_errors()) return nullptr;
-  return Binder(spec, options, diagnostics).Run(path, syntax, Span{file, 1, 1, 1, 1});
+  return Binder(spec, options, sources, diagnostics).Run(path, syntax, Span{file, 1, 1, 1, 1});
 }
 
-std::shared_ptr<const Model> DefaultModel(const ResolvedSpec& spec, const ModelOptions& options, tla::SourceMap&,
-                                          tla::Diagnostics& diagnostics) {
-  return Binder(spec, options, diagnostics).RunDefault();
+std::shared_ptr<const Model> DefaultModel(const ResolvedSpec& spec, const ModelOptions& options,
+                                          tla::SourceMap& sources, tla::Diagnostics& diagnostics) {
+  return Binder(spec, options, sources, diagnostics).RunDefault();
 }
 
 }  // namespace kelpie::resolve

@@ -70,6 +70,8 @@ struct Model {
   std::optional<DefinitionId> periodic;  // _PERIODIC: true whenever it is asked on the way
   std::optional<bool> check_deadlock;    // absent: the default (TRUE)
   std::set<std::string> switches;        // those of ModelOptions that the specification has
+  std::map<std::string, std::string> given;  // by name: those of ModelOptions::given that the specification declares
+  bool has_supplied_constants = false;       // ModelOptions::constants_supplied is not empty
 };
 
 // Whether the definition is just TRUE or FALSE, and the specification allows both values with `ASSUME name \in

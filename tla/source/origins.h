@@ -3,8 +3,9 @@
 //   origins.Add({.file = file, .links = {{conjunct, statement}}});
 //   Span cited = origins.Cite(span);
 //
-// A translation stands in the user's file, or is inserted into the text that was read from it. The spans of syntax trees
-// count inserted lines. The spans that this class returns do not: they are for people, never for SourceMap::TextOf.
+// A translation stands in the user's file, or is inserted into the text that was read from it. The spans of syntax
+// trees count inserted lines. The spans that this class returns do not: they are for people, never for
+// SourceMap::TextOf.
 #pragma once
 
 #include <cstdint>

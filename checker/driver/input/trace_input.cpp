@@ -85,7 +85,7 @@ bool TraceInput::NeedsAllStates(const std::vector<report::CheckCase>& cases) {
 SpecSide TraceInput::LoadSide(const std::string& spec_file) {
   if (loaded_side_ && loaded_side_->c.spec_file == spec_file) return *std::exchange(loaded_side_, std::nullopt);
   const std::lock_guard loading(load::LoadingMutex());
-  SpecSide side = SpecSide::Load(spec_file, path_, header_, options_, mappings(), *sources_);
+  SpecSide side = SpecSide::Load(spec_file, path_, header_, options_, mappings(), *sources_, spec_files_.size() > 1);
   side.c.sources = sources_;
   if (side.checker && allows_early_narrowing_) side.checker->AllowEarlyNarrowing(has_narrowed_early_);
   return side;

@@ -128,11 +128,13 @@ Value InitRecord(const program::Program& program) {
 Value ActionRecord(const program::Program& program, const eval::ActionInstance& action) {
   if (!action.definition.is_valid()) {
     const std::string name = program.model->next ? program.spec->definition(*program.model->next).name : "Next";
-    return Named(program, name, program.spec->name, action.span.is_known() ? action.span : program.expr(program.next).span);
+    return Named(program, name, program.spec->name,
+                 action.span.is_known() ? action.span : program.expr(program.next).span);
   }
   const resolve::Definition& definition = program.spec->definition(program.Effective(action.definition));
   const Value named =
-      Named(program, program.spec->definition(action.definition).name, definition.module, program.expr(definition.body).span);
+      Named(program, program.spec->definition(action.definition).name, definition.module,
+            program.expr(definition.body).span);
   if (action.arguments.empty()) return named;
   Fields fields{{Intern("name"), *named.Apply(Value::String("name"))},
                 {Intern("location"), *named.Apply(Value::String("location"))}};

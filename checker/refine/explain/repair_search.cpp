@@ -31,6 +31,7 @@ const char* NameOf(RepairKind kind) {
     case RepairKind::kWithout: return "without";
     case RepairKind::kHidden: return "hidden";
     case RepairKind::kOtherAction: return "other_action";
+    case RepairKind::kConstant: return "constant";
   }
   return "";
 }
