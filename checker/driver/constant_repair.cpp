@@ -1,6 +1,7 @@
 #include "checker/driver/constant_repair.h"
 
 #include <algorithm>
+#include <charconv>
 #include <filesystem>
 #include <map>
 
@@ -36,18 +37,26 @@ struct ShownValues {
   std::vector<std::int64_t> numbers;
   std::vector<std::string> words;
 
-  explicit ShownValues(const refine::Explanation& explanation) {
+  explicit ShownValues(const refine::CheckResult& result) {
+    const refine::Explanation& explanation = result.explanations.front();
     if (explanation.mismatch) Add(explanation.mismatch->found_value);
     if (explanation.mismatch) Add(explanation.mismatch->expected);
     if (const auto& formula = explanation.formula) {
       if (formula->sides) AddParts({formula->sides->logged, formula->sides->computed});
       AddParts(formula->parts);
     }
-    for (const auto& argument : explanation.arguments) Add(argument.second);
+    for (const auto& [name, text] : result.failed_at.value_or(refine::EventReference()).arguments) AddPrinted(text);
     for (const eval::ConjunctValue& conjunct : explanation.conjuncts) {
       if (conjunct.truth == eval::ConjunctValue::Truth::kFalse) AddParts(conjunct.parts);
       for (const eval::ConjunctValue::Cause& cause : conjunct.causes) AddParts(cause.parts);
     }
+  }
+
+  void AddPrinted(const std::string& text) {
+    std::int64_t number = 0;
+    if (std::from_chars(text.data(), text.data() + text.size(), number).ec == std::errc())
+      return Add(eval::Value::Int(number));
+    Add(eval::Value::String(text.starts_with('"') ? text.substr(1, text.size() - 2) : text));
   }
 
   void AddParts(const std::vector<eval::ConjunctValue::Part>& parts) {
@@ -60,7 +69,7 @@ struct ShownValues {
       if (list.size() < kCountMax && std::ranges::count(list, one) == 0) list.push_back(one);
     };
     if (value && value->is_int() && IsSmallNumber(value->as_int())) add(numbers, value->as_int());
-    if (value && value->is_string()) add(words, value->symbol().text());
+    if (value && value->kind() == eval::ValueKind::kString) add(words, value->symbol().text());
   }
 };
 
@@ -150,7 +159,7 @@ class ConstantSearch {
 
   // Each constant gets its nearest candidate before any gets its second.
   bool Improve() {
-    const ShownValues shown(best_.explanations.front());
+    const ShownValues shown(best_);
     std::multimap<std::size_t, std::pair<Constant*, ModelTerm>> by_rank;
     for (Constant& constant : constants_) {
       std::size_t rank = constant.value.elements.empty() ? 1 : 0;

@@ -63,8 +63,8 @@ TEST_F(Algorithm, MacroArgumentsAreExpressionsOrPlaces) {
 
 TEST_F(Algorithm, ProceduresRestoreTheirVariables) {
   ExpectStates(9, R"({ variable sum = 0;
-    procedure Add(n) variable twice = 2 * n; { p: if (n > 0) call Add(n - 1); q: sum := sum + twice; return }
-    { a: call Add(2); b: assert sum = 6 /\ n = defaultInitValue } })");
+    procedure Add(n = 7) variable twice = 2 * n; { p: if (n > 0) call Add(n - 1); q: sum := sum + twice; return }
+    { a: call Add(2); b: assert sum = 6 /\ n = 7 } })");
   ExpectStates(6, R"({ procedure Down(n) { p: if (n > 0) { call Down(n - 1); return } else { call Last(); return } }
     procedure Last() { l: return }
     process (P = "p") { a: call Down(2); goto Done; b: assert FALSE } })",

@@ -87,9 +87,9 @@ TEST_F(StaleTranslation, IsADoubt) {
   Write("run.jsonl", R"({"action": "take"})"
                      "\n");
   (void)WarningsAfter("free > 0", "free > 2");
-  const VerbRun run = Check({"run.jsonl", "--spec", "Pool.tla", "--json"});
-  EXPECT_EQ(run.exit, 0);
-  EXPECT_THAT(run.json()["results"][0]["doubts"].dump(), HasSubstr("stale-translation"));
+  const VerbRun run = Check({"run.jsonl", "--spec", "Pool.tla", "--strict"});
+  EXPECT_EQ(run.exit, 2);
+  EXPECT_THAT(run.out, HasSubstr("stale-translation Pool.tla:14"));
 }
 
 class Translations : public StaleTranslation {

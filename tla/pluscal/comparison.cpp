@@ -17,7 +17,7 @@ struct Term {
   std::string_view text;
   std::vector<Term> parts;
   tla::Span span;
-  std::vector<tla::Span> dropped;  // of parentheses and bullets around it
+  std::vector<tla::Span> dropped;  // of what the normal form omits, such as parentheses; cited as this term
 
   [[nodiscard]] bool Is(NodeKind other, std::string_view name) const { return kind == other && text == name; }
 };
@@ -88,6 +88,9 @@ Term Normalise(const ast::Module& module, NodeId id) {
   if (term.Is(NodeKind::kOperatorDefinition, "vars"))
     std::stable_sort(parts.back().parts.begin(), parts.back().parts.end(), IsBefore);
   if (term.Is(NodeKind::kOperatorDefinition, "Next") && parts.back().kind == NodeKind::kDisjunction) {
+    for (const Term& part : parts.back().parts) {
+      if (IsTerminating(part)) parts.front().dropped.push_back(part.span);
+    }
     std::erase_if(parts.back().parts, IsTerminating);
     parts.back() = Junction(NodeKind::kDisjunction, std::move(parts.back().parts), parts.back().span);
   }
