@@ -103,6 +103,13 @@ TEST_F(Algorithm, FairnessDecidesLiveness) {
   EXPECT_THAT(ExploreAlgorithm("{ { skip } } PlusCal options (noDoneDisjunct)").out, HasSubstr("deadlock"));
 }
 
+TEST_F(Algorithm, AnEndlessProcessLeavesTheNameTerminationFree) {
+  const VerbRun run = ExploreAlgorithm("{ process (P = 1) { p: while (TRUE) skip } fair process (Q = 2) { q: skip } }",
+                                       "PROPERTY Termination", "Termination == <>(pc[2] = \"Done\")");
+  EXPECT_EQ(run.exit, 0) << run.err;
+  ExpectStates(2, "{ { a: while (TRUE) goto Done } }");
+}
+
 TEST_F(Algorithm, MistakesAreNamed) {
   for (const auto& [body, message] : std::vector<std::pair<std::string, std::string>>{
            {"skip; a: skip", "it is the first of its body"},

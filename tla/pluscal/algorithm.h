@@ -102,6 +102,10 @@ struct Routine {
   Block body;
 
   [[nodiscard]] bool is_procedure() const { return kind == Kind::kProcedure; }
+  // This decides whether `pc` and Termination exist. As in other translations, extra parentheses around TRUE keep them.
+  [[nodiscard]] bool is_one_endless_loop() const {
+    return !is_procedure() && body.size() == 1 && body[0].is_endless_loop() && body[0].operands[0].size() == 1;
+  }
 };
 
 struct Algorithm {

@@ -9,11 +9,10 @@ namespace kelpie::pluscal {
 
 namespace {
 
-// False if every process begins with `while (TRUE)` and nothing jumps to Done.
+// False if some process is an endless loop and nothing jumps to Done.
 bool MayTerminate(const Algorithm& algorithm) {
-  bool may = false;
+  bool may = std::ranges::none_of(algorithm.routines, &Routine::is_one_endless_loop);
   for (const Routine& routine : algorithm.routines) {
-    may = may || (!routine.is_procedure() && !routine.body.front().is_endless_loop());
     ForEachStatement(routine.body, [&](const Statement& statement) { may = may || statement.target.text == "Done"; });
   }
   return may;

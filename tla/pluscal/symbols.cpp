@@ -12,8 +12,7 @@ namespace {
 
 bool IsOneRepeatedStep(const Routine& routine) {
   const Statement& first = routine.body.front();
-  return !routine.is_procedure() && routine.body.size() == 1 && first.is_endless_loop() && first.fairness == 0 &&
-         !MayEndStep(first);
+  return routine.is_one_endless_loop() && first.fairness == 0 && !MayEndStep(first);
 }
 
 [[noreturn]] void RejectDuplicate(const Name& name) {
