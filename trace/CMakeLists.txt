@@ -21,6 +21,9 @@ kelpie_room(trace/value
   SOURCES value.cpp result.cpp doubt.cpp event_names.cpp printable.cpp proto_encode.cpp proto_decode.cpp
           value_decoder.cpp
   LINKS kelpie_trace_proto)
+# Headers only, and no installed header includes them.
+find_path(PROTOZERO_INCLUDE_DIR protozero/pbf_writer.hpp REQUIRED)
+target_include_directories(kelpie_trace_value SYSTEM PRIVATE ${PROTOZERO_INCLUDE_DIR})
 
 add_subdirectory(file)
 

@@ -256,4 +256,14 @@ Result<Header> ReferenceDecodeHeader(std::string_view bytes, const DecodeLimits&
   return Decode<Header, v1::Header>(bytes, limits);
 }
 
+std::string ReferenceRewriteEvent(const std::string& bytes) {
+  v1::Event message;
+  return message.ParseFromString(bytes) ? message.SerializeAsString() : "no message";
+}
+
+std::string ReferenceRewriteHeader(const std::string& bytes) {
+  v1::Header message;
+  return message.ParseFromString(bytes) ? message.SerializeAsString() : "no message";
+}
+
 }  // namespace kelpie::trace::test

@@ -10,5 +10,8 @@ namespace kelpie::trace::test {
 
 [[nodiscard]] Result<Event> ReferenceDecodeEvent(std::string_view bytes, const DecodeLimits& limits = {});
 [[nodiscard]] Result<Header> ReferenceDecodeHeader(std::string_view bytes, const DecodeLimits& limits = {});
+// The bytes that the generated classes write for the message that they read from `bytes`.
+[[nodiscard]] std::string ReferenceRewriteEvent(const std::string& bytes);
+[[nodiscard]] std::string ReferenceRewriteHeader(const std::string& bytes);
 
 }  // namespace kelpie::trace::test

@@ -303,6 +303,23 @@ TEST(Proto, AMessageFieldThatOccursTwiceIsMerged) {
   EXPECT_FALSE(DecodeEvent(event_with(WireField(3, "\x10") + WireField(3, "\x02"))).ok());
 }
 
+TEST(Encoding, GivesTheBytesOfTheGeneratedClasses) {
+  test::Rng rng(5);
+  const Arguments edges{.positional = {Value::Set({}), Value::Record({}), Value::Map({}), Value::String(""),
+                                       Value::Int(0), Value::Unknown(), Value::String(std::string(20'000, 'x'))}};
+  std::vector<Event> events = {{.id = {"", 0, 1}, .claims = {Claim(), Claim{.args = edges}}, .wall_ns = 0}};
+  for (std::uint64_t seq = 1; seq <= 1000; ++seq) events.push_back(test::RandomEvent(rng, {"n1", seq % 2, seq}));
+  for (const Event& event : events) {
+    const std::string bytes = EncodeEvent(event);
+    ASSERT_EQ(bytes, test::ReferenceRewriteEvent(bytes));
+    ASSERT_EQ(event, *test::ReferenceDecodeEvent(bytes));
+  }
+  const Header header{
+      .nodes = {"", "n1"}, .specs = {{}, {"S", "d"}}, .constants = {{"N", Value::Int(-1)}}, .clock_error_ns = 0};
+  EXPECT_EQ(EncodeHeader(header), test::ReferenceRewriteHeader(EncodeHeader(header)));
+  EXPECT_EQ(header, *test::ReferenceDecodeHeader(EncodeHeader(header)));
+}
+
 TEST(Errors, RenderNamesPlaceAndCure) {
   const Error error{.kind = ErrorKind::kNullValue,
                     .place = {.file = "a.jsonl", .line = 3, .column = 7, .offset = 90},

@@ -142,9 +142,9 @@ Result<bool> Drain::TakeFront(RingState& ring) {
       if (!written.ok()) return written.TakeError();
     }
     if (seq != stream.next_seq) return false;
-    Result<Event> event = DecodeRecord(*front, definitions_);
-    if (!event.ok()) return Damage(ring, event.TakeError());
-    Status written = WriteEvent(stream, std::move(*event));
+    Status decoded = DecodeRecord(*front, definitions_, event_);
+    if (!decoded.ok()) return Damage(ring, decoded.TakeError());
+    Status written = WriteEvent(stream, event_);
     if (!written.ok()) return written.TakeError();
     ++counters_.event_count;
     ++unpublished_;
@@ -153,7 +153,7 @@ Result<bool> Drain::TakeFront(RingState& ring) {
   return true;
 }
 
-Status Drain::WriteEvent(StreamState& stream, Event event) {
+Status Drain::WriteEvent(StreamState& stream, Event& event) {
   event.id = {.node = stream.header.node, .incarnation = stream.header.incarnation, .seq = stream.next_seq};
   Status written = stream.writer->Append(event);
   if (!written.ok() && written.error().kind == ErrorKind::kUnwritable) {

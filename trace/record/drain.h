@@ -75,7 +75,7 @@ class Drain {
   Status Resume(const std::string& path, StreamState& stream);
   Result<bool> TakeFront(RingState& ring);  // false: it waits for an earlier seq
   Result<std::string_view> Front(const RingState& ring);
-  Status WriteEvent(StreamState& stream, Event event);
+  Status WriteEvent(StreamState& stream, Event& event);
   Status WriteLost(StreamState& stream, std::uint64_t count);
   Status Publish();
   Result<std::uint64_t> Sweep();
@@ -90,6 +90,7 @@ class Drain {
 
   std::string directory_;
   const Definitions& definitions_;
+  Event event_;  // the last one, for its memory
   std::vector<std::unique_ptr<StreamState>> streams_;
   std::vector<RingState> rings_;
   std::uint64_t unpublished_ = 0;  // events written since the rings were told

@@ -45,32 +45,39 @@ class PartReader {
     return definition->texts[0];
   }
 
-  Value TakeScalar() { return ScalarOf(Take<std::uint8_t>()); }
+  void TakeScalar(Value& out) { TakeScalar(Take<std::uint8_t>(), out); }
 
-  Value ScalarOf(std::uint8_t kind) {
+  void TakeScalar(std::uint8_t kind, Value& out) {
     const auto bits = Take<std::uint64_t>();
     switch (static_cast<ScalarKind>(kind)) {
-      case ScalarKind::kFalse: return Value::Bool(false);
-      case ScalarKind::kTrue: return Value::Bool(true);
-      case ScalarKind::kInt: return Value::Int(static_cast<std::int64_t>(bits));
+      case ScalarKind::kFalse: return out.AssignBool(false);
+      case ScalarKind::kTrue: return out.AssignBool(true);
+      case ScalarKind::kInt: return out.AssignInt(static_cast<std::int64_t>(bits));
       case ScalarKind::kUnsigned:
-        if (bits <= std::numeric_limits<std::int64_t>::max()) return Value::Int(static_cast<std::int64_t>(bits));
-        return Value::BigInt(std::to_string(bits));
-      case ScalarKind::kName: return Value::String(TextOf(DefinitionKind::kName, bits));
-      case ScalarKind::kModelName: return Value::Model(TextOf(DefinitionKind::kName, bits));
-      case ScalarKind::kText: return Value::String(TakeText(bits));
-      case ScalarKind::kModelText: return Value::Model(TakeText(bits));
-      case ScalarKind::kUnknown: return Value::Unknown();
+        if (bits <= std::numeric_limits<std::int64_t>::max()) return out.AssignInt(static_cast<std::int64_t>(bits));
+        out = Value::BigInt(std::to_string(bits));
+        return;
+      case ScalarKind::kName: return out.AssignText(ValueKind::kString, TextOf(DefinitionKind::kName, bits));
+      case ScalarKind::kModelName: return out.AssignText(ValueKind::kModelValue, TextOf(DefinitionKind::kName, bits));
+      case ScalarKind::kText: return out.AssignText(ValueKind::kString, TakeText(bits));
+      case ScalarKind::kModelText: return out.AssignText(ValueKind::kModelValue, TakeText(bits));
+      case ScalarKind::kUnknown: return out.AssignUnknown();
     }
     Fail("a value is of no kind");
-    return {};
   }
 
-  Location TakeLocation(std::uint8_t path_count) {
-    Location location;
-    location.variable = TextOf(DefinitionKind::kVariable, Take<std::uint32_t>());
-    for (unsigned i = 0; i < path_count && !failed(); ++i) location.path.push_back(TakeScalar());
-    return location;
+  std::string TakeScalarText() {
+    Value value;
+    TakeScalar(value);
+    return value.text();
+  }
+
+  void TakeFact(Location& location, Value& value) {
+    const auto path_count = Take<std::uint8_t>();
+    RefillText(location.variable, TextOf(DefinitionKind::kVariable, Take<std::uint32_t>()));
+    location.path.resize(path_count);
+    for (Value& step : location.path) TakeScalar(step);
+    TakeScalar(value);
   }
 
   void Fail(const char* why) {
@@ -78,13 +85,13 @@ class PartReader {
   }
 
  private:
-  std::string TakeText(std::uint64_t size) {
+  std::string_view TakeText(std::uint64_t size) {
     if (failed() || size > bytes_.size() - at_) {
       Fail("a text is longer than the record");
       return {};
     }
     at_ += size;
-    return std::string(bytes_.substr(at_ - size, size));
+    return bytes_.substr(at_ - size, size);
   }
 
   std::string_view bytes_;
@@ -93,40 +100,71 @@ class PartReader {
   const char* failure_ = nullptr;
 };
 
-// The claim, which is there as soon as a part needs it.
-Claim& ClaimOf(Event& event) {
-  if (event.claims.empty()) event.claims.emplace_back();
-  return event.claims.front();
-}
-
-void AddArgument(Value value, const Definition* action, std::size_t& argument_count, PartReader& reader, Event& event) {
-  constexpr std::size_t kFirstParameter = 2;
-  const std::size_t index = argument_count++;
-  Arguments& args = ClaimOf(event).args;
-  if (action == nullptr || action->texts.size() == kFirstParameter) {
-    args.positional.push_back(std::move(value));
-  } else if (kFirstParameter + index >= action->texts.size()) {
-    reader.Fail("it has more arguments than its action has parameters");
-  } else if (!value.is_unknown()) {
-    args.named.emplace_back(action->texts[kFirstParameter + index], std::move(value));
+// Overwrites a claim with the parts of a record. What an earlier record left is gone when the object is.
+class ClaimFiller {
+ public:
+  // `action` may be null.
+  ClaimFiller(const Definition* action, PartReader& reader, Claim& claim)
+      : action_(action),
+        reader_(reader),
+        named_(claim.args.named),
+        positional_(claim.args.positional),
+        reads_(claim.reads),
+        updates_(claim.updates) {
+    RefillText(claim.spec, action != nullptr ? action->texts[0] : std::string_view());
+    RefillText(claim.action, action != nullptr ? action->texts[1] : std::string_view());
+    claim.frame_closed.clear();
+    claim.steps.clear();
   }
-}
 
-void AddPart(PartTag tag, PartReader& reader, Event& event) {
+  void AddArgument(std::uint8_t kind) {
+    constexpr std::size_t kFirstParameter = 2;
+    const std::size_t parameter = kFirstParameter + argument_count_++;
+    if (action_ == nullptr || action_->texts.size() == kFirstParameter) {
+      reader_.TakeScalar(kind, positional_.Add());
+    } else if (parameter >= action_->texts.size()) {
+      reader_.Fail("it has more arguments than its action has parameters");
+    } else if (static_cast<ScalarKind>(kind) == ScalarKind::kUnknown) {
+      reader_.Take<std::uint64_t>();
+    } else {
+      auto& [name, value] = named_.Add();
+      RefillText(name, action_->texts[parameter]);
+      reader_.TakeScalar(kind, value);
+    }
+  }
+
+  void AddUpdate() {
+    const auto op = reader_.Take<std::uint8_t>();
+    if (op > static_cast<std::uint8_t>(UpdateOp::kAppend)) return reader_.Fail("an update is of no kind");
+    Update& update = updates_.Add();
+    update.op = static_cast<UpdateOp>(op);
+    reader_.TakeFact(update.location, update.value);
+  }
+
+  void AddRead() {
+    reader_.Take<std::uint8_t>();
+    Read& read = reads_.Add();
+    reader_.TakeFact(read.location, read.value);
+  }
+
+  [[nodiscard]] bool is_empty() const {
+    return action_ == nullptr && argument_count_ + reads_.count() + updates_.count() == 0;
+  }
+
+ private:
+  const Definition* action_;
+  PartReader& reader_;
+  Refill<Value::Field> named_;
+  Refill<Value> positional_;
+  Refill<Read> reads_;
+  Refill<Update> updates_;
+  std::size_t argument_count_ = 0;
+};
+
+void AddPart(PartTag tag, PartReader& reader, ClaimFiller& claim, Event& event) {
   switch (tag) {
-    case PartTag::kUpdate: {
-      const auto op = reader.Take<std::uint8_t>();
-      if (op > static_cast<std::uint8_t>(UpdateOp::kAppend)) return reader.Fail("an update is of no kind");
-      Location location = reader.TakeLocation(reader.Take<std::uint8_t>());
-      ClaimOf(event).updates.push_back({std::move(location), static_cast<UpdateOp>(op), reader.TakeScalar()});
-      return;
-    }
-    case PartTag::kRead: {
-      reader.Take<std::uint8_t>();
-      Location location = reader.TakeLocation(reader.Take<std::uint8_t>());
-      ClaimOf(event).reads.push_back({std::move(location), reader.TakeScalar()});
-      return;
-    }
+    case PartTag::kUpdate: return claim.AddUpdate();
+    case PartTag::kRead: return claim.AddRead();
     case PartTag::kVersion: {
       const std::string& object = reader.TextOf(DefinitionKind::kName, reader.Take<std::uint32_t>());
       event.versions[object] = reader.Take<std::uint64_t>();
@@ -141,8 +179,8 @@ void AddPart(PartTag tag, PartReader& reader, Event& event) {
     case PartTag::kHybridNs: event.hybrid_ns = reader.Take<std::int64_t>(); return;
     case PartTag::kWallNs: event.wall_ns = reader.Take<std::int64_t>(); return;
     case PartTag::kTrueNs: event.true_ns = reader.Take<std::int64_t>(); return;
-    case PartTag::kOperation: event.operation = reader.TakeScalar().text(); return;
-    case PartTag::kGroup: event.group = reader.TakeScalar().text(); return;
+    case PartTag::kOperation: event.operation = reader.TakeScalarText(); return;
+    case PartTag::kGroup: event.group = reader.TakeScalarText(); return;
     case PartTag::kOutcome: {
       const auto outcome = reader.Take<std::uint64_t>();
       if (outcome > static_cast<std::uint64_t>(Outcome::kUnknown)) return reader.Fail("an outcome is of no kind");
@@ -154,32 +192,31 @@ void AddPart(PartTag tag, PartReader& reader, Event& event) {
   reader.Fail("a part is of no kind");
 }
 
-Result<Event> DecodeParts(std::string_view bytes, const RecordHead& head, const Definitions& definitions) {
+Status DecodeParts(std::string_view bytes, const RecordHead& head, const Definitions& definitions, Event& event) {
   PartReader reader(bytes, definitions);
-  Event event;
+  std::vector<Claim> claims = std::move(event.claims);
+  claims.resize(1);
+  event = Event();
   const Definition* action = nullptr;
   if (head.event_kind > static_cast<std::uint8_t>(EventKind::kEnd)) reader.Fail("an event is of no kind");
   event.kind = static_cast<EventKind>(head.event_kind);
   if (head.action != 0) {
     action = definitions.Find(DefinitionKind::kAction, head.action);
-    if (action == nullptr) {
-      reader.Fail("its action was not defined");
-    } else {
-      event.claims.push_back({.spec = action->texts[0], .action = action->texts[1]});
-    }
+    if (action == nullptr) reader.Fail("its action was not defined");
   }
-  std::size_t argument_count = 0;
+  ClaimFiller claim(action, reader, claims.front());
   while (!reader.failed()) {
     const auto tag = reader.Take<std::uint8_t>();
     if (tag == static_cast<std::uint8_t>(PartTag::kEnd)) break;
     if (tag < static_cast<std::uint8_t>(PartTag::kUpdate)) {
-      AddArgument(reader.ScalarOf(tag), action, argument_count, reader, event);
+      claim.AddArgument(tag);
     } else {
-      AddPart(static_cast<PartTag>(tag), reader, event);
+      AddPart(static_cast<PartTag>(tag), reader, claim, event);
     }
   }
   if (reader.failed()) return reader.TakeError();
-  return event;
+  if (!claim.is_empty()) event.claims.swap(claims);
+  return {};
 }
 
 }  // namespace
@@ -190,13 +227,13 @@ RecordHead HeadOf(std::string_view bytes) {
   return head;
 }
 
-Result<Event> DecodeRecord(std::string_view bytes, const Definitions& definitions) {
+Status DecodeRecord(std::string_view bytes, const Definitions& definitions, Event& out) {
   const RecordHead head = HeadOf(bytes);
   switch (head.type) {
-    case RecordType::kParts: return DecodeParts(bytes, head, definitions);
+    case RecordType::kParts: return DecodeParts(bytes, head, definitions, out);
     case RecordType::kEvent:
       if (head.payload_bytes <= bytes.size() - sizeof head) {
-        return DecodeEvent(bytes.substr(sizeof head, head.payload_bytes));
+        return DecodeEvent(bytes.substr(sizeof head, head.payload_bytes), {}, out);
       }
       break;
   }

@@ -1,6 +1,6 @@
 // A binary record to the event it stands for.
 //
-//   Result<Event> event = DecodeRecord({data, size}, definitions);     // id is the caller's to fill in
+//   Status decoded = DecodeRecord({data, size}, definitions, event);     // id is the caller's to fill in
 //
 // Bytes of a file may be anything: every length and id is checked, and what is wrong is
 // kBadFrame with the byte in the record.
@@ -18,7 +18,7 @@ namespace kelpie::trace::record {
 // Requires: bytes.size() >= sizeof(RecordHead).
 [[nodiscard]] RecordHead HeadOf(std::string_view bytes);
 
-// Requires: `bytes` is one record, as long as its head says.
-[[nodiscard]] Result<Event> DecodeRecord(std::string_view bytes, const Definitions& definitions);
+// Overwrites `out`, and uses its memory again. Requires: `bytes` is one record, as long as its head says.
+[[nodiscard]] Status DecodeRecord(std::string_view bytes, const Definitions& definitions, Event& out);
 
 }  // namespace kelpie::trace::record
