@@ -91,21 +91,30 @@ void ApplyStrict(const CheckOptions& options, refine::CheckResult& result) {
 
 // The results are in the order of the traces, whichever thread finishes first.
 TraceResults CheckInParallel(const std::vector<std::string>& traces, const CheckOptions& options) {
-  const std::size_t jobs = std::clamp<std::size_t>(options.jobs, 1, traces.size());
-  std::optional<eval::CountedStrings> strings;
-  if (jobs == 1 && options.is_sole_user) strings.emplace();
+  constexpr std::size_t kKeptStringsMax = 1'000'000;
   std::vector<TraceResults> by_trace(traces.size());
   std::atomic<std::size_t> next = 0;
-  os::WorkerPool(jobs).Run(jobs, [&](std::size_t) {
-    CheckOptions own = options;
-    for (std::size_t i = next++; i < traces.size(); i = next++) {
-      own.budget.progress = i < options.progress.size() ? &options.progress[i] : nullptr;
-      by_trace[i] = driver::CheckTrace(traces[i], own);
-      driver::AddConstantRepairs(traces[i], own, by_trace[i]);
-      for (TraceResult& result : by_trace[i]) result.position = i + 1;
-      if (own.budget.progress != nullptr) own.budget.progress->set_phase(refine::SearchProgress::Phase::kDone);
-    }
-  });
+  const auto check_traces = [&](std::size_t jobs, std::size_t strings_max) {
+    os::WorkerPool(jobs).Run(jobs, [&](std::size_t) {
+      CheckOptions own = options;
+      own.jobs = jobs;
+      while (eval::CountedStrings::TableSize() < strings_max) {
+        const std::size_t i = next++;
+        if (i >= traces.size()) return;
+        own.budget.progress = i < options.progress.size() ? &options.progress[i] : nullptr;
+        by_trace[i] = driver::CheckTrace(traces[i], own);
+        driver::AddConstantRepairs(traces[i], own, by_trace[i]);
+        for (TraceResult& result : by_trace[i]) result.position = i + 1;
+        if (own.budget.progress != nullptr) own.budget.progress->set_phase(refine::SearchProgress::Phase::kDone);
+      }
+    });
+  };
+  // Only a single thread can free strings, so it takes over when they pile up.
+  if (const std::size_t jobs = std::min(options.jobs, traces.size()); jobs > 1)
+    check_traces(jobs, options.is_sole_user ? kKeptStringsMax : SIZE_MAX);
+  std::optional<eval::CountedStrings> strings;
+  if (options.is_sole_user) strings.emplace();
+  check_traces(1, SIZE_MAX);
   TraceResults results;
   for (TraceResults& of_trace : by_trace) std::move(of_trace.begin(), of_trace.end(), std::back_inserter(results));
   return results;

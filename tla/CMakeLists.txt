@@ -49,4 +49,5 @@ kelpie_room(tla/resolve
   SOURCES resolved_module.cpp builtins.cpp scope.cpp modules.cpp text_modules.cpp resolver.cpp resolve_definitions.cpp
           resolve_instances.cpp resolve_expressions.cpp resolve_labels.cpp resolve_selection.cpp resolve_binders.cpp resolve_names.cpp resolve_qualified.cpp levels.cpp shown_parameters.cpp load.cpp
           model.cpp given_constants.cpp counting_assignments.cpp copied_replacements.cpp depends_on_state.cpp dump.cpp
+          parse_cache.cpp spec_cache.cpp
   DEPENDS tla/pluscal tla/syntax tla/ast tla/source)

@@ -119,9 +119,8 @@ void CheckArguments::AddInputOptions() {
   command_.AddFlag("--assume-order", check.assume_order, "check only the canonical order of concurrent events");
 
   command_.BeginGroup("Many, long or live traces");
-  command_.Add("--jobs", check.jobs, "traces to check in parallel; the results are the same")
-      .Range(1, 1024)
-      .ShowDefault();
+  command_.Add("--jobs", check.jobs, "traces to check in parallel, by default one a core; the results are the same")
+      .Range(1, 1024);
   command_.AddFlag("--require-end", check.requires_end,
                    "report inconclusive unless the run has ended; its liveness properties are then decided");
   command_

@@ -7,6 +7,9 @@
 #include <system_error>
 
 #include "checker/ci/input_file.h"
+#include "checker/cli/default_jobs.h"
+#include "checker/os/stack.h"
+#include "checker/os/worker_pool.h"
 #include "trace/value/digest.h"
 
 namespace kelpie::cli {
@@ -59,6 +62,22 @@ std::string DigestOfModule(const std::string& file) {
   return digest.Text();
 }
 
+// The jobs are sized together, because the threads of one keep those before it from freeing their strings.
+void ChooseThreads(std::span<CheckJob> jobs) {
+  std::vector<std::string> traces;
+  for (const CheckJob& job : jobs) traces.insert(traces.end(), job.traces.begin(), job.traces.end());
+  bool has_later_threads = false;
+  for (std::size_t i = jobs.size(); i-- > 0;) {
+    CheckOptions& check = jobs[i].arguments->check;
+    const bool is_given = jobs[i].arguments->IsGiven("--jobs");
+    const bool has_several = jobs[i].traces.size() > 1;
+    if (has_several && !is_given) check.jobs = DefaultJobCount(traces, check, {os::CoreCount(), os::MemoryBytesMax()});
+    const bool has_threads = has_several && check.jobs > 1;
+    check.is_sole_user = !has_later_threads && !(has_threads && is_given);
+    has_later_threads = has_later_threads || has_threads;
+  }
+}
+
 }  // namespace
 
 std::optional<int> CheckPlan::Read(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
@@ -75,9 +94,12 @@ std::optional<int> CheckPlan::Read(int argc, const char* const* argv, std::ostre
     jobs_.push_back({.arguments = std::move(arguments)});
   }
   if (status) status = SelectShard();
-  if (status) return std::nullopt;
-  err << status.error() << "\n";
-  return 3;
+  if (!status) {
+    err << status.error() << "\n";
+    return 3;
+  }
+  ChooseThreads(jobs_);
+  return std::nullopt;
 }
 
 ci::Expected<void> CheckPlan::AddProjectJobs(const CheckArguments& command_line, std::span<const char* const> words) {
@@ -98,10 +120,6 @@ ci::Expected<void> CheckPlan::AddProjectJobs(const CheckArguments& command_line,
     if (!command_line.IsGiven(setting.option))
       project_reports_.insert(project_reports_.end(), setting.paths.begin(), setting.paths.end());
   }
-  // The results of one job are alive while the threads of the next one run.
-  const bool has_threads =
-      std::ranges::any_of(jobs_, [](const CheckJob& job) { return job.arguments->check.jobs > 1; });
-  for (CheckJob& job : jobs_) job.arguments->check.is_sole_user = !has_threads;
   return {};
 }
 

@@ -43,7 +43,6 @@ std::string AboutExpression(std::string text, const std::string& file, const std
 // The file of the mapping that extends the specification, because the model file may name its definitions. Without
 // one, the file of the specification.
 std::string OutermostModule(const report::CheckCase& c, const CheckOptions& options) {
-  const std::lock_guard loading(load::LoadingMutex());
   tla::SourceMap sources;
   tla::Diagnostics reported_before;
   std::vector<std::string> places = options.library;

@@ -93,6 +93,13 @@ std::vector<report::CheckCase> CanonicalPass::Run(std::chrono::steady_clock::tim
   return cases;
 }
 
+void CanonicalPass::SkipToEnd() {
+  if (last_order_pass_ && !last_order_pass_->error() && !events_.error() &&
+      last_order_pass_->where().index > events_.where().index)
+    std::swap(events_, *last_order_pass_);
+  events_.SkipToEnd();
+}
+
 std::optional<observe::BadInput> CanonicalPass::BeginCheckpoints() {
   const bool is_any_unusable = std::ranges::any_of(sides_, [](const SpecSide& side) { return !side.checker; });
   if (!options_.checkpoint.is_wanted() || is_any_unusable) return std::nullopt;
@@ -158,7 +165,7 @@ void CanonicalPass::Conclude(SpecSide& side) {
   if (!error && refine::DependsOnOrder(result)) error = order_.ReadOnWhileTotal();
   if (error) return VerdictBuilder::RejectInput(result, std::move(error->bad), std::move(error->where));
   if (NeedsOrders(side, order_.IsOneOrder()) || (events_.has_scattered_group() && !options_.assume_order)) {
-    if (!SearchOrders(events_, options_, std::move(canonical), side)) return;
+    if (!SearchOrders(events_, options_, std::move(canonical), side, &last_order_pass_)) return;
     has_searched_orders_ = true;
     has_seen_all_ = !os::Interrupt::is_met();
   }

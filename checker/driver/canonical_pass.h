@@ -25,6 +25,8 @@ class CanonicalPass {
   // `begin`: the start of the time that the cases report.
   [[nodiscard]] std::vector<report::CheckCase> Run(std::chrono::steady_clock::time_point begin);
 
+  // After Run: brings `events` to its end. If a search over orders has read further, its stream takes that place.
+  void SkipToEnd();
   // After Run: the sides of the cases. Their checkers have not looked for repairs.
   [[nodiscard]] std::vector<SpecSide> TakeSides() { return std::move(sides_); }
   // After Run: whether it came to read events.
@@ -46,6 +48,7 @@ class CanonicalPass {
   TraceInput& input_;
   const CheckOptions& options_;
   EventStream& events_;
+  std::optional<EventStream> last_order_pass_;
   OrderEvidence order_;
   std::vector<SpecSide> sides_;
   std::optional<os::Interrupt> interrupt_;

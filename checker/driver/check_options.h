@@ -69,8 +69,8 @@ struct CheckOptions {
   std::span<refine::SearchProgress> progress;
   // Gets the results of a trace with a violation, on the thread that checked it, before the search for repairs starts.
   std::function<void(std::span<const report::CheckCase>)> before_repairs;
-  // True promises that no other thread uses the checker during the call or while its results live. With one job the
-  // strings of a trace are then freed after use. Otherwise each distinct string is kept until the process ends.
+  // True promises that no other thread uses the checker during the call or while its results live. One job then frees
+  // the strings of a trace after use. Several jobs keep them, and leave the remaining traces to one after a million.
   bool is_sole_user = false;
   WindowOptions windows;
   bool requires_end = false;                // --require-end

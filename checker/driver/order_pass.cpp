@@ -140,7 +140,7 @@ bool NeedsOrders(const SpecSide& side, bool is_one_order) {
 }
 
 bool SearchOrders(const EventStream& first_pass, const CheckOptions& options, refine::CheckResult canonical,
-                  SpecSide& side) {
+                  SpecSide& side, std::optional<EventStream>* last_pass) {
   KELPIE_ASSERT(side.checker && !side.mapping_error, "the first pass ended without an error");
   refine::CheckResult& result = side.c.result;
   if (!first_pass.can_rewind()) {
@@ -164,6 +164,7 @@ bool SearchOrders(const EventStream& first_pass, const CheckOptions& options, re
     const refine::ReadEnd end = FeedAll(events, options, survey, side, pass);
     error = events.error();
     last = events.where();
+    if (last_pass != nullptr) last_pass->emplace(std::move(events));
     return end;
   };
   if (auto outcome = refine::CheckAllOrders(std::move(setup), read, {{std::move(canonical), side.c.frontier}})) {

@@ -3,6 +3,8 @@
 //   if (NeedsOrders(side, evidence.IsOneOrder())) SearchOrders(events, options, canonical, side);
 #pragma once
 
+#include <optional>
+
 #include "checker/driver/input/event_stream.h"
 #include "checker/driver/spec_side.h"
 
@@ -14,8 +16,9 @@ namespace kelpie::driver {
 // Replaces the result of `side`, and with --at its states. For a pipe that result is inconclusive. In a trace that is
 // still being written, a violation is reported once no later event can undo it. Returns false if the trace or the
 // mapping failed, which the result then reports. Requires: `side` has checked `first_pass`, and its
-// checker's result was `canonical`.
+// checker's result was `canonical`. `last_pass`, if given, gets the stream that was read last.
 [[nodiscard]] bool SearchOrders(const EventStream& first_pass, const CheckOptions& options,
-                                refine::CheckResult canonical, SpecSide& side);
+                                refine::CheckResult canonical, SpecSide& side,
+                                std::optional<EventStream>* last_pass = nullptr);
 
 }  // namespace kelpie::driver

@@ -94,7 +94,6 @@ void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& opt
     return Fail({"bad-mapping", "the mapping cannot be used", "", "", "see the diagnostics"});
   }
   const auto bind = [spec = loaded, header, eval = search.eval, &mappings, &sources] {
-    const std::lock_guard loading(load::LoadingMutex());
     tla::Diagnostics reported_before;
     return mappings.Bind(spec, header, eval, sources, reported_before);
   };
@@ -128,10 +127,13 @@ void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& opt
 
 void SpecSide::Feed(const trace::Event& event, const refine::EventReference& where) {
   if (!mapping) return (void)checker->Feed(event, where);
-  const eval::Result<observe::SaidEvent> said = mapper->MapLine(event, where);
+  eval::Result<observe::SaidEvent> said = mapper->MapLine(event, where);
   if (said.ok() && !checker->is_final()) mapping->NoteIgnored(said.value(), where.file, where.line);
   const bool was_final = checker->is_final();  // then the event only serves to say more of a refused one
-  if (said.ok()) (void)checker->Feed(said.value().event, where, said.value().terms);
+  if (said.ok()) {
+    (void)checker->Feed(said.value().event, where, said.value().terms);
+    mapping->Recycle(std::move(said.value()));
+  }
   if (was_final || (said.ok() && !checker->is_final())) return;
   c.line_text = FieldsText(event);
   if (said.ok()) return;

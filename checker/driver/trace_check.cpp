@@ -80,7 +80,7 @@ Attempt CheckOnce(TraceInput& input) {
   const bool is_whole = !options.follow && options.at == 0 && std::ranges::any_of(attempt.cases, Conforms);
   // Any verdict may rest on an order that an event near the end of a file overturns.
   const bool may_be_late = pass.has_run() && trace.may_have_late_events() && input.is_complete_file();
-  if (may_disown || is_whole || (may_be_late && !os::Interrupt::is_met())) events->SkipToEnd();
+  if (may_disown || is_whole || (may_be_late && !os::Interrupt::is_met())) pass.SkipToEnd();
   const trace::Doubts doubts = trace.Warnings();
   for (CheckCase& c : attempt.cases) AddReadWarnings(doubts, c.result);
   for (std::size_t i = 0; i < attempt.sides.size() && !options.skip_text; ++i) {

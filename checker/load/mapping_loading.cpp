@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "checker/load/pattern_check.h"
+#include "checker/load/shared_specs.h"
 #include "checker/observe/mapping/line_variables.h"
 #include "checker/observe/mapping/word_rewriting.h"
 #include "checker/program/expr_editor.h"
@@ -75,7 +76,7 @@ MappingFiles::MappingFiles(const std::vector<std::string>& files, const std::vec
   std::replace(options.library_paths.begin(), options.library_paths.end(), std::string(), std::string("."));
   for (const std::string& file : files) {
     Module mapping;
-    mapping.module = resolve::LoadSpec(file, options, sources, diagnostics);
+    mapping.module = LoadSharedSpec(file, options, sources, diagnostics);
     if (!mapping.module) continue;
     CheckPatterns(*mapping.module, diagnostics);
     const auto imports = mapping.module->imports.find(mapping.module->name);
@@ -149,7 +150,7 @@ LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::st
   if (!loaded.program && !loaded.config_file.empty()) {
     // The model file may name definitions of the mapping.
     tla::Diagnostics second = before;
-    const auto spec = resolve::LoadSpec(spec_file, {.library_paths = library}, sources, second);
+    const auto spec = LoadSharedSpec(spec_file, {.library_paths = library}, sources, second);
     if (!spec) return loaded;
     const auto model = resolve::LoadModel(loaded.config_file, module, options, sources, second);
     if (model) {

@@ -6,6 +6,7 @@
 #include <set>
 #include <sstream>
 
+#include "checker/load/shared_specs.h"
 #include "checker/load/spec_loading.h"
 #include "trace/file/run.h"
 #include "trace/order/merged_trace.h"
@@ -59,7 +60,7 @@ void AddFileOrSuccessor(const std::string& file, const trace::Header& header, Sp
 // Null after an error, which a check against the file reports.
 std::shared_ptr<const resolve::ResolvedSpec> LoadQuietly(const fs::path& file, tla::SourceMap& sources) {
   tla::Diagnostics diagnostics;
-  return resolve::LoadSpec(file.string(), {}, sources, diagnostics);
+  return LoadSharedSpec(file.string(), {}, sources, diagnostics);
 }
 
 // Whether the specification has `ASSUME S` or `ASSUME ~S`, and the header gives the switch S the other value.

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "checker/eval/reading_order.h"
+#include "checker/load/shared_specs.h"
 #include "checker/program/action_names.h"
 #include "checker/program/safety_parts.h"
 
@@ -66,7 +67,7 @@ LoadedSpec LoadProgram(const std::string& spec_file, const std::string& config, 
   LoadedSpec loaded;
   loaded.spec_file = spec_file;
   loaded.config_file = config.empty() ? DefaultConfig(spec_file, for_trace) : config;
-  const auto spec = resolve::LoadSpec(spec_file, {.library_paths = library}, sources, diagnostics);
+  const auto spec = LoadSharedSpec(spec_file, {.library_paths = library}, sources, diagnostics);
   if (!spec) return loaded;
   const auto model = loaded.config_file.empty()
                          ? ModelWithoutFile(spec_file, *spec, options, sources, diagnostics)
@@ -109,8 +110,8 @@ std::string JavaOverrideOf(const std::string& module_file) {
   return fs::exists(java, error) ? java.string() : "";
 }
 
-std::mutex& LoadingMutex() {
-  static std::mutex mutex;
+std::recursive_mutex& LoadingMutex() {
+  static std::recursive_mutex mutex;
   return mutex;
 }
 

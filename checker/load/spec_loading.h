@@ -48,8 +48,8 @@ void ReportUntranslated(const LoadedSpec& loaded, const tla::SourceMap& sources,
 // The .class file beside a module, whose operators TLC would use in place of the module's; empty: there is none.
 [[nodiscard]] std::string JavaOverrideOf(const std::string& module_file);
 
-// Specifications are loaded by one thread at a time, which holds this mutex.
-[[nodiscard]] std::mutex& LoadingMutex();
+// Modules are parsed by one thread at a time, which holds this mutex. This library locks it where it parses.
+[[nodiscard]] std::recursive_mutex& LoadingMutex();
 
 // Folders that specs of a trace are looked for in, most wanted first: its own, then those of the shipped ones.
 [[nodiscard]] std::vector<std::string> SpecFolders(const std::string& trace_path);

@@ -75,6 +75,16 @@ trace::Event WithoutClaims(const trace::Event& event) {
           versions, hybrid_ns, wall_ns, true_ns,   group,   log,        input};
 }
 
+// `out = ToTrace(value)`, in the memory that `out` has.
+void AssignFromEvaluated(const Value& value, trace::Value& out) {
+  switch (value.kind()) {
+    case eval::ValueKind::kInt: return out.AssignInt(value.as_int());
+    case eval::ValueKind::kString: return out.AssignText(trace::ValueKind::kString, value.symbol().text());
+    case eval::ValueKind::kModelValue: return out.AssignText(trace::ValueKind::kModelValue, value.symbol().text());
+    default: out = ToTrace(value);
+  }
+}
+
 }  // namespace
 
 std::unique_ptr<Mapping> Mapping::Make(std::shared_ptr<const Program> spec, std::shared_ptr<const Program> module,
@@ -211,33 +221,57 @@ eval::Status Mapping::Select(Action& action, const trace::LogLine* log) {
   return std::nullopt;
 }
 
-// Leaves out what has no value, and returns the first such failure.
+// Overwrites the action, arguments and facts. Leaves out what has no value, and returns the first such failure.
 std::optional<StateTerms::Failure> Mapping::Claim(const PlannedStep& step, trace::Claim& claim) {
   std::optional<StateTerms::Failure> failure;
   bool is_whole = true;
-  const auto evaluate = [&](ExprId expr) {
+  const auto evaluate = [&](ExprId expr, trace::Value& out) {
     const eval::Result<Value> value = states_->Evaluate(expr, frame_, frame_);
-    if (value.ok() && !value.value().is_unset()) return ToTrace(value.value());
+    if (value.ok() && !value.value().is_unset()) return AssignFromEvaluated(value.value(), out);
     is_whole = false;
     if (!value.ok() && !failure) failure = {value.error(), expr};
-    return trace::Value::Unknown();
+    out.AssignUnknown();
   };
-  claim.action = step.action;
-  for (const auto& [parameter, argument] : step.arguments) claim.args.named.emplace_back(parameter, evaluate(argument));
-  for (const RuleFact& fact : step.facts) {
+  const auto add_fact = [&](const RuleFact& fact, auto& facts, std::size_t& count) {
+    auto& out = count < facts.size() ? facts[count] : facts.emplace_back();
     is_whole = true;
-    trace::Location place{module_->spec->variables[fact.path.slot].name, {}};
-    for (const RulePath::Step& index : fact.path.steps)
-      place.path.push_back(index.expr.is_valid() ? evaluate(index.expr) : trace::Value::String(index.field));
-    trace::Value value = evaluate(fact.value);
-    if (!is_whole) continue;
+    trace::RefillText(out.location.variable, module_->spec->variables[fact.path.slot].name);
+    trace::Refill<trace::Value> path(out.location.path);
+    for (const RulePath::Step& index : fact.path.steps) {
+      if (index.expr.is_valid()) {
+        evaluate(index.expr, path.Add());
+      } else {
+        path.Add().AssignText(trace::ValueKind::kString, index.field);
+      }
+    }
+    evaluate(fact.value, out.value);
+    if (is_whole) ++count;
+  };
+  trace::RefillText(claim.action, step.action);
+  claim.args.named.reserve(step.arguments.size());
+  trace::Refill<trace::Value::Field> arguments(claim.args.named);
+  for (const auto& [parameter, argument] : step.arguments) {
+    auto& [name, value] = arguments.Add();
+    trace::RefillText(name, parameter);
+    evaluate(argument, value);
+  }
+  std::size_t update_count = 0;
+  std::size_t read_count = 0;
+  for (const RuleFact& fact : step.facts) {
     if (fact.path.is_after) {
-      claim.updates.push_back({std::move(place), trace::UpdateOp::kSet, std::move(value)});
+      add_fact(fact, claim.updates, update_count);
     } else {
-      claim.reads.push_back({std::move(place), std::move(value)});
+      add_fact(fact, claim.reads, read_count);
     }
   }
+  claim.updates.resize(update_count);
+  claim.reads.resize(read_count);
   return failure;
+}
+
+void Mapping::Recycle(SaidEvent&& said) {
+  std::vector<trace::Claim>& claims = said.event.claims;
+  if (said.terms.is_mapped && claims.size() == 1 && claims.front().steps.empty()) spare_claims_.swap(claims);
 }
 
 eval::Status Mapping::SayClaim(const std::shared_ptr<const BranchPlan>& plan, bool may_stutter, SaidEvent& said) {
@@ -403,8 +437,10 @@ eval::Status Mapping::SayTaken(const trace::Event& event, SaidEvent& said) {
     said.event.kind = trace::EventKind::kStep;
   }
   said.terms.is_mapped = true;
-  said.event.claims.emplace_back().spec = observer_.claimed_spec();
-  if (plans_.size() == 1 && plans_.front()->is_claim && !keeps_branches_) {
+  const bool is_claim = plans_.size() == 1 && plans_.front()->is_claim && !keeps_branches_;
+  if (is_claim && plans_.front()->steps.size() == 1) said.event.claims.swap(spare_claims_);
+  if (said.event.claims.empty()) said.event.claims.emplace_back().spec = observer_.claimed_spec();
+  if (is_claim) {
     if (eval::Status error = SayClaim(plans_.front(), MayStutter(event), said)) return error;
   } else {
     auto branches = SayBranches(*rules_, MayStutter(event), true);

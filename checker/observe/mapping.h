@@ -48,6 +48,8 @@ class Mapping {
   // An error has its place in the mapping module. With OtherLines == "error", a line that no rule takes and that
   // IgnoredLines does not describe is an error too.
   [[nodiscard]] eval::Result<SaidEvent> Translate(const trace::Event& event, LinePlace place = {});
+  // Takes back a result of Translate, so that the next one overwrites its claim and allocates nothing.
+  void Recycle(SaidEvent&& said);
   // The line, if the last error of Translate is of that kind. Otherwise null.
   [[nodiscard]] const OtherLine* OtherLineOf(const eval::EvalError& error) const {
     return error.message.starts_with(kOtherLineMessage) ? &other_line_ : nullptr;
@@ -142,6 +144,7 @@ class Mapping {
   std::optional<EventValues> events_;
   eval::State frame_;  // with the line at hand
   Plans plans_;
+  std::vector<trace::Claim> spare_claims_;  // none, or one of a single step
   bool keeps_branches_ = false;
 };
 

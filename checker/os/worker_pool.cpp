@@ -1,12 +1,15 @@
 #include "checker/os/worker_pool.h"
 
 #include <sched.h>
+#include <unistd.h>
 
 #include <atomic>
 #include <condition_variable>
 #include <deque>
 #include <exception>
+#include <fstream>
 #include <mutex>
+#include <string>
 
 #include "checker/os/stack.h"
 
@@ -109,6 +112,13 @@ void WorkerPool::Run(std::size_t count, const std::function<void(std::size_t)>& 
 std::size_t CoreCount() {
   cpu_set_t cores;
   return sched_getaffinity(0, sizeof cores, &cores) == 0 ? static_cast<std::size_t>(CPU_COUNT(&cores)) : 1;
+}
+
+bool HasIdleCore() {
+  std::string average;
+  int runnable_count = 0;
+  std::ifstream("/proc/loadavg") >> average >> average >> average >> runnable_count;
+  return runnable_count < sysconf(_SC_NPROCESSORS_ONLN);
 }
 
 }  // namespace kelpie::os

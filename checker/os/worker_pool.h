@@ -14,6 +14,8 @@ namespace kelpie::os {
 
 // The cores on which this process may run; at least 1.
 [[nodiscard]] std::size_t CoreCount();
+// Whether the machine has fewer runnable threads than cores at this moment; true if it does not say.
+[[nodiscard]] bool HasIdleCore();
 
 class WorkerPool {
  public:

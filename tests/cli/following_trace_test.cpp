@@ -4,6 +4,7 @@
 #include <functional>
 #include <thread>
 
+#include "checker/cli/default_jobs.h"
 #include "checker/driver/following.h"
 #include "checker/os/interrupt.h"
 #include "tests/cli/cli_fixture.h"
@@ -147,12 +148,29 @@ TEST_F(TracesTest, JobsChangeNothing) {
     args.push_back(Write("run-" + std::to_string(i) + ".jsonl", text));
   }
   args.insert(args.end(), {"--spec", Path("Count.tla"), "--json"});
+  const VerbRun by_default = Check(args);
+  args.insert(args.end(), {"--jobs", "1"});
   const VerbRun one = Check(args);
-  args.insert(args.end(), {"--jobs", "4"});
+  args.back() = "4";
   const VerbRun four = Check(args);
   EXPECT_EQ(one.exit, 1);
   EXPECT_EQ(four.exit, 1);
   EXPECT_EQ(WithoutSeconds(one.json()), WithoutSeconds(four.json()));
+  EXPECT_EQ(WithoutSeconds(one.json()), WithoutSeconds(by_default.json()));
+}
+
+TEST_F(TracesTest, TheDefaultIsAJobForEachCoreThatIsSafe) {
+  constexpr std::uint64_t kGib = 1U << 30U;
+  const std::vector<std::string> traces(6, Write("run/a.jsonl", Up(1)));
+  EXPECT_EQ(DefaultJobCount(traces, {}, {4, 64 * kGib}), 4U);
+  EXPECT_EQ(DefaultJobCount(traces, {}, {8, 64 * kGib}), 6U);
+  EXPECT_EQ(DefaultJobCount(traces, {}, {4, kGib / 2}), 1U);
+  EXPECT_EQ(DefaultJobCount({traces[0], "-"}, {}, {4, 64 * kGib}), 1U);
+  EXPECT_EQ(DefaultJobCount(traces, {.evaluation = {.outside = {.may_execute = true}}}, {4, 64 * kGib}), 1U);
+  const std::vector<std::string> folders = {Path("run"), Path("missing")};
+  EXPECT_EQ(DefaultJobCount(folders, {}, {4, 3 * kGib}), 2U);
+  std::filesystem::resize_file(traces[0], kGib / 32);
+  EXPECT_EQ(DefaultJobCount(folders, {}, {4, 3 * kGib}), 1U);
 }
 
 TEST_F(TracesTest, ShardsShareTheTraces) {

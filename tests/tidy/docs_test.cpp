@@ -463,7 +463,7 @@ TEST(HelpTest, StatesDefaultsAndConstraintsInWords) {
 $ kelpie help check | tr -s ' \n' ' ' > help.txt
 $ grep -oE -- '--(jobs N|checkpoint-every|all-specs also)[^)]*[)]' help.txt | sed 's/ .*(/ (/'
 --all-specs (not with --spec)
---jobs (default: 1; from 1 to 1024)
+--jobs (from 1 to 1024)
 --checkpoint-every (default: 30; only with --checkpoint)
 $ kelpie help | sed -n '/^Verbs of the reference system/,/^$/p' | grep -oE '^  (check|demo|torture) '
   demo

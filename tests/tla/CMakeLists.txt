@@ -1,7 +1,7 @@
 kelpie_test_program(tla_tests)
 kelpie_test(tla_golden_test SOURCES golden_test.cpp DEPENDS tla/resolve tla/syntax LINKS kelpie_test_golden LABELS tla)
 kelpie_test(tla_diagnostics_test SOURCES diagnostics_test.cpp DEPENDS tla/resolve LABELS tla)
-kelpie_test(tla_resolve_test SOURCES resolve_test.cpp DEPENDS tla/resolve LABELS tla)
+kelpie_test(tla_resolve_test SOURCES resolve_test.cpp spec_cache_test.cpp DEPENDS tla/resolve LABELS tla)
 kelpie_test(tla_model_test SOURCES model_test.cpp DEPENDS tla/resolve LABELS tla)
 kelpie_test(tla_robustness_test SOURCES robustness_test.cpp DEPENDS tla/resolve tla/syntax LABELS tla)
 kelpie_test(tla_source_test SOURCES source_test.cpp DEPENDS tla/source LABELS tla)

@@ -112,6 +112,30 @@ std::vector<Golden> Goldens() {
   return all;
 }
 
+TEST(ForeignLines, KeepNothingOfTheLineBefore) {
+  const std::vector<std::string> lines = {R"({"a":{"x":[1]},"b":3.0,"c":"long enough for the heap"})",
+                                          R"({"b":"3.0"})",
+                                          R"({"a":null,"args":{"z":1},"":2})",
+                                          R"({"args":{"a":1},"\u0062":"\n"})",
+                                          R"({"args":[1]})",
+                                          R"({"claims":[{"args":{"q":1}}]})",
+                                          R"({"node":null,"action":"A"})",
+                                          R"({"a":1,"a":2})",
+                                          "{}"};
+  const auto read = [](const std::string& text, ParsedLine& line) {
+    JsonFailure failure;
+    return ReadJsonLine(text, LineOptions{.is_foreign = true}, line, failure) ? JsonOf(line.event) : failure.message;
+  };
+  for (const std::string& first : lines) {
+    for (const std::string& second : lines) {
+      ParsedLine used;
+      ParsedLine unused;
+      read(first, used);
+      EXPECT_EQ(read(second, used), read(second, unused)) << first << " before " << second;
+    }
+  }
+}
+
 TEST(JsonGolden, EveryFieldReadsAndWrites) {
   for (const Golden& golden : Goldens()) {
     EXPECT_EQ(JsonOf(golden.event), golden.json) << golden.what;

@@ -15,6 +15,15 @@ std::string_view NameOf(NodeKind kind) {
   return kNames[static_cast<std::size_t>(kind)];
 }
 
+Module Module::InFile(tla::FileId file) const {
+  Module copy = *this;
+  for (Node& node : copy.nodes_) {
+    if (node.span.is_known()) node.span.file = file;
+    if (node.name_span.is_known()) node.name_span.file = file;
+  }
+  return copy;
+}
+
 ModuleBuilder::ModuleBuilder() {
   module_.texts_.emplace_back();
   text_index_.emplace(std::string(), 0u);

@@ -60,6 +60,8 @@ class Module {
   [[nodiscard]] NodeId child(NodeId id, std::size_t index) const { return children(id)[index]; }
   [[nodiscard]] std::size_t node_count() const { return nodes_.size(); }
   [[nodiscard]] std::string_view name() const { return text(root_); }
+  // The tree of the same text in another file. Cost: a copy.
+  [[nodiscard]] Module InFile(tla::FileId file) const;
 
  private:
   friend class ModuleBuilder;

@@ -13,7 +13,6 @@
 #include "tla/resolve/builtins.h"
 #include "tla/resolve/text_modules.h"
 #include "tla/source/utf16_text.h"
-#include "tla/syntax/parse.h"
 
 namespace kelpie::resolve {
 namespace {
@@ -191,6 +190,13 @@ void ModuleLibrary::CheckShadowed(std::string_view name, const std::string& dire
 
 const LoadedModule* ModuleLibrary::Find(std::string_view name, const std::string& directory, const tla::Span& span,
                                         bool& was_found) {
+  const LoadedModule* const module = Search(name, directory, span, was_found);
+  lookups_.push_back({std::string(name), directory, span, was_found, module != nullptr ? module->path : ""});
+  return module;
+}
+
+const LoadedModule* ModuleLibrary::Search(std::string_view name, const std::string& directory, const tla::Span& span,
+                                          bool& was_found) {
   const std::string path = FindFile(name, directory);
   was_found = !path.empty();
   const bool is_standard = FindStandardModule(name) != nullptr && !IsLibraryModule(name);
@@ -224,8 +230,7 @@ const LoadedModule* ModuleLibrary::FindBehindRoot(std::string_view name, const t
   loaded.directory = DirectoryOf(paths_.front());
   // What a module needs is looked for as the root sees it.
   const tla::FileId file = begin ? *root_ : sources_.Add(key + ".tla", given);
-  loaded.syntax = syntax::ParseModule(file, sources_, {.nesting_depth_max = options_.nesting_depth_max}, diagnostics_,
-                                      begin.value_or(0));
+  loaded.syntax = trees_.Parse(file, sources_, options_.nesting_depth_max, diagnostics_, begin.value_or(0));
   return loaded.syntax ? &loaded : nullptr;
 }
 
@@ -250,7 +255,7 @@ const LoadedModule* ModuleLibrary::Load(const std::string& path, std::string_vie
   const tla::FileId file = sources_.Add(path, std::move(*text));
   if (paths_.empty()) root_ = file;
   paths_.push_back(path);
-  loaded.syntax = syntax::ParseModule(file, sources_, {.nesting_depth_max = options_.nesting_depth_max}, diagnostics_);
+  loaded.syntax = trees_.Parse(file, sources_, options_.nesting_depth_max, diagnostics_, 0);
   if (!loaded.syntax) return nullptr;
   loaded.name = loaded.syntax->name();
   if (loaded.name != expected_name) {
@@ -266,7 +271,7 @@ const LoadedModule* ModuleLibrary::Load(const std::string& path, std::string_vie
   const pluscal::Reading reading = pluscal::ReadAlgorithm(file, *loaded.syntax, sources_, diagnostics_);
   if (reading == pluscal::Reading::kFailed) loaded.syntax.reset();
   if (reading == pluscal::Reading::kInserted)
-    loaded.syntax = syntax::ParseModule(file, sources_, {.nesting_depth_max = options_.nesting_depth_max}, diagnostics_);
+    loaded.syntax = trees_.Parse(file, sources_, options_.nesting_depth_max, diagnostics_, 0);
   return loaded.syntax ? &loaded : nullptr;
 }
 

@@ -1,6 +1,6 @@
 // Finds and parses the modules a specification needs.
 //
-//   ModuleLibrary library({"specs"}, options, sources, diagnostics);
+//   ModuleLibrary library(options, trees, sources, diagnostics);
 //   const LoadedModule* m = library.Find("Counter", directory);
 //
 // The order of search is: the folder of the module that names it, the library paths, the root's folder, the working
@@ -17,6 +17,7 @@
 
 #include "tla/ast/ast.h"
 #include "tla/resolve/load.h"
+#include "tla/resolve/parse_cache.h"
 #include "tla/source/diagnostic.h"
 #include "tla/source/source.h"
 
@@ -29,6 +30,16 @@ struct LoadedModule {
   std::optional<ast::Module> syntax;  // nothing when the file has errors, which were reported
 };
 
+// A call of ModuleLibrary::Find, and its result.
+struct ModuleLookup {
+  std::string name;
+  std::string directory;
+  tla::Span span;
+  bool was_found = false;
+  std::string path;  // empty: the result was null
+  friend bool operator==(const ModuleLookup&, const ModuleLookup&) = default;
+};
+
 // Reads a whole file of at most `size_bytes_max` bytes, without a byte order mark. Nothing after
 // reporting at `span` (an unknown span: about the path alone).
 [[nodiscard]] std::optional<std::string> ReadFile(const std::string& path, std::size_t size_bytes_max,
@@ -36,8 +47,8 @@ struct LoadedModule {
 
 class ModuleLibrary {
  public:
-  ModuleLibrary(const LoadOptions& options, tla::SourceMap& sources, tla::Diagnostics& diagnostics)
-      : options_(options), sources_(sources), diagnostics_(diagnostics) {}
+  ModuleLibrary(const LoadOptions& options, ParseCache& trees, tla::SourceMap& sources, tla::Diagnostics& diagnostics)
+      : options_(options), trees_(trees), sources_(sources), diagnostics_(diagnostics) {}
 
   [[nodiscard]] const tla::Origins& origins() const { return sources_.origins(); }
 
@@ -50,8 +61,12 @@ class ModuleLibrary {
   const LoadedModule* Find(std::string_view name, const std::string& directory, const tla::Span& span, bool& was_found);
 
   [[nodiscard]] const std::vector<std::string>& paths() const { return paths_; }
+  [[nodiscard]] const std::vector<ModuleLookup>& lookups() const { return lookups_; }
+  void ClearLookups() { lookups_.clear(); }
 
  private:
+  const LoadedModule* Search(std::string_view name, const std::string& directory, const tla::Span& span,
+                             bool& was_found);
   // Empty: there is none.
   [[nodiscard]] std::string FindFile(std::string_view name, const std::string& directory) const;
   // Reports the files that take the place of a module which the built-in `name` is written with, and lack what it uses.
@@ -60,10 +75,12 @@ class ModuleLibrary {
   const LoadedModule* FindBehindRoot(std::string_view name, const tla::Span& span, bool& was_found);
 
   const LoadOptions& options_;
+  ParseCache& trees_;
   tla::SourceMap& sources_;
   tla::Diagnostics& diagnostics_;
   std::map<std::string, std::unique_ptr<LoadedModule>, std::less<>> by_path_;
   std::vector<std::string> paths_;
+  std::vector<ModuleLookup> lookups_;
   std::vector<std::string> folders_;  // searched after the module's own
   std::set<std::string, std::less<>> checked_builtins_;
   std::optional<tla::FileId> root_;

@@ -53,10 +53,9 @@ class FieldReader {
  protected:
   // Goes to the next field of the object and says which of `names` it is; false at the end of
   // the object, and on a failure: a key that is not there, unless the options pass over it, or
-  // that came before. With `foreign` a key that is not there is told by it, and by N.
+  // that came before.
   template <std::size_t N>
-  bool NextField(const std::array<std::string_view, N>& names, Seen& seen, std::size_t& index,
-                 std::string* foreign = nullptr) {
+  bool NextField(const std::array<std::string_view, N>& names, Seen& seen, std::size_t& index) {
     static_assert(N < 32);
     std::string_view key;
     while (cursor_.NextKey(key)) {
@@ -65,10 +64,6 @@ class FieldReader {
       if (index < N) {
         if ((seen & (1U << index)) != 0) return values_.FailDuplicate(key);
         seen |= 1U << index;
-        return true;
-      }
-      if (foreign != nullptr) {
-        foreign->assign(key);
         return true;
       }
       if (!options_.skip_unknown) return FailUnknown(key, names);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <charconv>
 #include <string>
 #include <utility>
@@ -28,6 +29,26 @@ constexpr std::array<std::string_view, 3> kIdFields = {"node", "incarnation", "s
 
 constexpr Seen kClaimMask = (1U << kClaimFields.size()) - 1;
 
+consteval Seen EventBit(std::string_view name) { return Bit(kEventFields, name); }
+
+// By their first byte, the fields of an event. Most keys of a log need no comparison of texts.
+constexpr auto kEventFieldsByInitial = [] {
+  std::array<Seen, 256> fields{};
+  for (const std::string_view name : kEventFields)
+    fields[static_cast<unsigned char>(name[0])] |= Bit(kEventFields, name);
+  return fields;
+}();
+
+// IndexOf(kEventFields, key).
+std::size_t FindEventField(std::string_view key) {
+  Seen candidates = key.empty() ? 0 : kEventFieldsByInitial[static_cast<unsigned char>(key[0])];
+  for (; candidates != 0; candidates &= candidates - 1) {
+    const auto field = static_cast<std::size_t>(std::countr_zero(candidates));
+    if (kEventFields[field] == key) return field;
+  }
+  return kEventFields.size();
+}
+
 class LineReader : public ClaimReader {
  public:
   using ClaimReader::ClaimReader;
@@ -51,21 +72,8 @@ class LineReader : public ClaimReader {
     if (!cursor_.EnterObject()) return false;
     Event& event = out.event;
     Seen seen = 0;
-    std::size_t field = 0;
-    std::string name;
     std::vector<Value::Field> foreign;
-    while (NextField(kEventFields, seen, field, options_.is_foreign ? &name : nullptr)) {
-      if (options_.is_foreign && IsArgument(field)) {
-        if (field < kEventFields.size()) name = kEventFields[field];
-        seen &= ~(1U << field);
-        if (!ReadForeign(name, foreign)) return false;
-      } else if (!ReadEventField(field, out)) {
-        return BlameField(kEventFields[field], out);
-      }
-      if (out.is_header && seen != Bit(kEventFields, "header"))
-        return FailBeside("header", "a header shares its line with other fields", out);
-    }
-    if (cursor_.failed() || !cursor_.ExpectEnd()) return false;
+    if (!ReadMembers(out, seen, foreign) || !cursor_.ExpectEnd()) return false;
     if (out.is_header)
       return foreign.empty() || FailBeside("header", "a header shares its line with other fields", out);
     if (out.has_numeric_node) {
@@ -75,35 +83,57 @@ class LineReader : public ClaimReader {
       foreign.emplace_back("node", Value::BigInt(event.id.node));
     }
     const bool is_short = (seen & kClaimMask) != 0 || !foreign.empty();
-    if (is_short && (seen & Bit(kEventFields, "claims")) != 0) {
+    if (is_short && (seen & EventBit("claims")) != 0) {
       return FailBeside("claims", "an event has `claims` and the fields of a single claim beside it", out);
     }
     if (is_short) {
       event.claims.resize(1);
       ResetUnseen(seen & kClaimMask, event.claims[0]);
       if (!foreign.empty() && !AddForeign(std::move(foreign), event.claims[0].args)) return BlameField("args", out);
-    } else if ((seen & Bit(kEventFields, "claims")) == 0) {
+    } else if ((seen & EventBit("claims")) == 0) {
       event.claims.clear();
     }
-    if ((seen & Bit(kEventFields, "causes")) == 0) event.causes.clear();
-    if ((seen & Bit(kEventFields, "vclock")) == 0) event.vclock.clear();
-    if ((seen & Bit(kEventFields, "versions")) == 0) event.versions.clear();
+    if ((seen & EventBit("causes")) == 0) event.causes.clear();
+    if ((seen & EventBit("vclock")) == 0) event.vclock.clear();
+    if ((seen & EventBit("versions")) == 0) event.versions.clear();
     if (event.lost_count && event.kind != EventKind::kLost) {
       return FailBeside("lost_count", "lost_count belongs to events of kind lost", out);
     }
     if (event.outcome == Outcome::kRefused && !event.has_input())
       return FailBeside("outcome", "the outcome refused belongs to events with an input", out);
     out.fields = seen;
-    out.has_node = (seen & Bit(kEventFields, "node")) != 0;
-    out.has_incarnation = (seen & Bit(kEventFields, "incarnation")) != 0;
-    out.has_seq = (seen & Bit(kEventFields, "seq")) != 0;
+    out.has_node = (seen & EventBit("node")) != 0;
+    out.has_incarnation = (seen & EventBit("incarnation")) != 0;
+    out.has_seq = (seen & EventBit("seq")) != 0;
     return true;
   }
 
  private:
+  bool ReadMembers(ParsedLine& out, Seen& seen, std::vector<Value::Field>& foreign) {
+    Refill<Value::Field> arguments(foreign);
+    for (std::string_view key; cursor_.NextKey(key);) {
+      const std::size_t field = FindEventField(key);
+      if ((seen >> field & 1U) != 0) return values_.FailDuplicate(key);
+      if (options_.is_foreign && IsArgument(field)) {
+        if (foreign.empty() && (seen & (EventBit("args") | EventBit("claims"))) == 0 && !out.event.claims.empty())
+          foreign.swap(out.event.claims[0].args.named);  // an earlier line's, for their memory
+        if (!ReadForeign(key, arguments)) return false;
+      } else if (field == kEventFields.size()) {
+        if (!options_.skip_unknown) return FailUnknown(key, kEventFields);
+        if (!cursor_.Skip()) return false;
+      } else {
+        seen |= 1U << field;
+        if (!ReadEventField(field, out)) return BlameField(kEventFields[field], out);
+      }
+      if (out.is_header && seen != EventBit("header"))
+        return FailBeside("header", "a header shares its line with other fields", out);
+    }
+    return !cursor_.failed();
+  }
+
   // In a foreign line, null in a reserved field is an absent value like any other.
   bool IsArgument(std::size_t field) {
-    if (field == IndexOf(kEventFields, "input") && !options_.is_driven) return true;
+    if (1U << field == EventBit("input") && !options_.is_driven) return true;
     return field == kEventFields.size() || (options_.own_fields >> field & 1U) != 0 ||
            cursor_.Peek() == JsonCursor::Kind::kNull;
   }
@@ -122,12 +152,14 @@ class LineReader : public ClaimReader {
     return BlameField(field, out);
   }
 
-  bool ReadForeign(const std::string& name, std::vector<Value::Field>& fields) {
-    const bool is_known =
-        std::any_of(fields.begin(), fields.end(), [&](const Value::Field& field) { return field.first == name; });
-    if (is_known) return values_.FailDuplicate(name);
+  bool ReadForeign(std::string_view key, Refill<Value::Field>& fields) {
+    for (std::size_t i = 0; i < fields.count(); ++i) {
+      if (fields[i].first == key) return values_.FailDuplicate(key);
+    }
+    auto& [name, value] = fields.Add();
+    RefillText(name, key);
     values_.set_foreign(true);
-    const bool read = values_.Read(fields.emplace_back(name, Value()).second);
+    const bool read = values_.Read(value);
     values_.set_foreign(false);
     return read;
   }
@@ -135,6 +167,10 @@ class LineReader : public ClaimReader {
   bool AddForeign(std::vector<Value::Field> fields, Arguments& args) {
     if (!args.positional.empty())
       return FailMixed("an event has arguments by position and fields of its own beside them");
+    if (args.named.empty()) {
+      args.named = std::move(fields);
+      return true;
+    }
     for (Value::Field& field : fields) {
       const bool is_known = std::any_of(args.named.begin(), args.named.end(),
                                         [&](const Value::Field& known) { return known.first == field.first; });
@@ -434,15 +470,15 @@ bool ReadJsonFields(std::string_view text, int depth_max, ParsedLine& out, JsonF
 }
 
 Seen FieldsThatNeed(std::string_view field) {
-  constexpr Seen kOfNode = Bit(kEventFields, "incarnation") | Bit(kEventFields, "seq") | Bit(kEventFields, "causes") |
-                           Bit(kEventFields, "vclock");
+  constexpr Seen kOfNode = EventBit("incarnation") | EventBit("seq") | EventBit("causes") |
+                           EventBit("vclock");
   return Bit(kEventFields, field) | (field == "node" ? kOfNode : 0);
 }
 
 Seen FieldsNamed(const std::vector<std::string>& names) {
   Seen fields = 0;
   for (const std::string& name : names) fields |= Bit(kEventFields, name);
-  return fields & ((1U << kEventFields.size()) - 1) & ~Bit(kEventFields, "input");
+  return fields & ((1U << kEventFields.size()) - 1) & ~EventBit("input");
 }
 
 std::vector<std::string> NamesOfFields(Seen fields) {

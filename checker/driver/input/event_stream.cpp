@@ -51,7 +51,12 @@ void EventStream::SkipToEnd() {
 
 EventStream EventStream::Rewind() const {
   KELPIE_ASSERT(can_rewind(), "a pipe is read only once");
-  return {path_, reading_};
+  // A later pass mostly searches or only reads, so a reading thread has too little to overlap with.
+  trace::order::MergeOptions reading = reading_;
+  reading.thread_after = 0;
+  EventStream again(path_, std::move(reading));
+  if (end_) again.TrackEnd();
+  return again;
 }
 
 bool EventStream::can_rewind() const { return !trace::file::IsReadOnce(path_); }

@@ -1,7 +1,6 @@
 #include "checker/driver/input/trace_input.h"
 
 #include <algorithm>
-#include <mutex>
 #include <utility>
 #include <vector>
 
@@ -43,7 +42,7 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
   reading_.is_scattered = is_scattered_;
   was_scattered_ = is_scattered_ && *is_scattered_;
   constexpr std::uint64_t kThreadAfter = 2'000;  // events; a shorter trace gains nothing
-  if (os::CoreCount() >= 2 * options_.jobs) reading_.thread_after = kThreadAfter;
+  if (os::CoreCount() >= 2 * options_.jobs && os::HasIdleCore()) reading_.thread_after = kThreadAfter;
   own_field_count_ = own_fields_->count();
   if (following_ != nullptr) (void)following_->WaitForStart(path_);  // if it fails, the error says what is missing
   Failure failure = LoadMappings();
@@ -84,7 +83,6 @@ bool TraceInput::NeedsAllStates(const std::vector<report::CheckCase>& cases) {
 
 SpecSide TraceInput::LoadSide(const std::string& spec_file) {
   if (loaded_side_ && loaded_side_->c.spec_file == spec_file) return *std::exchange(loaded_side_, std::nullopt);
-  const std::lock_guard loading(load::LoadingMutex());
   SpecSide side = SpecSide::Load(spec_file, path_, header_, options_, mappings(), *sources_, spec_files_.size() > 1);
   side.c.sources = sources_;
   if (side.checker && allows_early_narrowing_) side.checker->AllowEarlyNarrowing(has_narrowed_early_);
@@ -112,7 +110,6 @@ report::CheckCase TraceInput::BadCase(observe::BadInput bad, std::optional<refin
 bool TraceInput::is_complete_file() const { return !options_.follow && !trace::file::IsReadOnce(path_); }
 
 TraceInput::Failure TraceInput::LoadMappings() {
-  const std::lock_guard loading(load::LoadingMutex());
   tla::Diagnostics diagnostics;
   std::vector<std::string> places = options_.specs;
   places.insert(places.end(), options_.library.begin(), options_.library.end());
@@ -124,7 +121,6 @@ TraceInput::Failure TraceInput::LoadMappings() {
 }
 
 TraceInput::Failure TraceInput::ChooseSpecs(Specs specs) {
-  const std::lock_guard loading(load::LoadingMutex());
   load::SpecChoice choice = load::ChooseSpecs(path_, header_, {options_.specs, options_.is_all_specs, reading_},
                                               mappings().SpecFiles(), *sources_);
   if (choice.trace_error) return UnreadableCase(ToStreamError(*choice.trace_error));
