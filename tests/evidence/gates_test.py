@@ -254,7 +254,46 @@ class RegressionsTest(GateTest):
 
     def test_a_change_that_may_be_rounding_fails_strict(self):
         base, head = self.held_for("base", lambda n: 5), self.held_for("head", lambda n: 6)
-        self.assertIn("changed from 5 ms to 6 ms", self.diff(2, base, head, "--strict"))
+        found = self.diff(2, base, head, "--strict")
+        self.assertIn("changed from 5 ms to 6 ms", found)
+        self.assertIn("[rounded-times]", found)
+
+    def pipeline(self, side, duration, threads=4, clock="wall_ns"):
+        """Runs of one node, whose threads take jobs through four stages of duration(stage, numbers) milliseconds."""
+        for run in range(12):
+            numbers, events = random.Random(f"{side} {run}"), []
+            for thread in range(threads):
+                ms = 0
+                for job in range(80 // threads):
+                    for stage in "ABCD":
+                        ms += duration(stage, numbers)
+                        events.append({"action": stage, "args": {"job": f"j{run}.{thread}.{job}"},
+                                       clock: int(ms * 10**6)})
+            self.write({f"{side}/{run}/log.jsonl": json_lines(sorted(events, key=lambda event: event[clock]))})
+        return [f"--{side}", side]
+
+    def test_simulated_time_is_not_rounded(self):
+        for clock, exit_code in (("wall_ns", 0), ("true_ns", 1)):
+            self.run_verb(exit_code, "diff", *self.pipeline("base", lambda *_: 7, 1, clock),
+                          *self.pipeline("head", lambda stage, _: 7 + (stage == "B"), 1, clock))
+
+    def test_load_is_no_finding_but_fails_strict_and_hides_no_slower_step(self):
+        def under_load(wait, factor=1.0):
+            return lambda stage, numbers: 8 * (factor if stage == "C" else 1) + numbers.expovariate(1 / wait)
+        base, head = self.pipeline("base", under_load(2)), self.pipeline("head", under_load(16))
+        self.run_verb(0, "diff", *base, *head)
+        self.assertIn("[slower-machine]", self.run_verb(2, "diff", "--strict", *base, *head))
+        self.run_verb(0, "diff", "--strict", "--base", "head", "--head", "base")
+        self.pipeline("head", under_load(16, 1.3))
+        self.assertIn("slower  shortest time from B to C", self.run_verb(1, "diff", *base, *head, "--top", "1"))
+
+    def test_the_next_step_of_a_node_counts_unless_it_interleaves_in_both_sets(self):
+        def duration(_, numbers):
+            return numbers.uniform(2, 14)
+        base, head = self.pipeline("base", duration, 8), self.pipeline("head", duration, 4)
+        self.assertIn("interleaves independent work", self.run_verb(0, "diff", *base, *head))
+        self.assertIn("on the same node", self.run_verb(1, "diff", *base, *head, "--same-machine"))
+        self.assertIn("on the same node", self.run_verb(1, "diff", *base, *self.pipeline("head", duration, 1)))
 
     def test_a_slow_tail_is_found(self):
         head = self.held_for("head", lambda n: 100 if n % 8 == 0 else 7)

@@ -8,7 +8,6 @@
 #include "checker/diff/sets/finding_text.h"
 #include "checker/diff/text_file.h"
 #include "checker/report/phrases.h"
-#include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::diff {
@@ -48,19 +47,8 @@ Result<std::vector<Acceptance>> ReadAcceptances(const std::string& path) {
   return acceptances;
 }
 
-void SeparateAccepted(const std::vector<Acceptance>& acceptances, SetComparison& comparison) {
-  const auto text_of = [&](const Finding& finding) {
-    return WithSingleBlanks(ChangeWord(finding) + (" " + trace::PrintableLine(FindingTitle(finding, comparison))));
-  };
-  for (Finding& finding : std::exchange(comparison.findings, {})) {
-    const bool is_accepted = std::ranges::count(acceptances, text_of(finding), &Acceptance::text) > 0;
-    (is_accepted ? comparison.accepted : comparison.findings).push_back(std::move(finding));
-  }
-  for (const Acceptance& one : acceptances) {
-    if (std::ranges::count(comparison.accepted, one.text, text_of) == 0)
-      comparison.warnings.emplace_back(trace::DoubtKind::kUnusedAcceptance, one.place,
-                                       "no finding is `" + one.text + "`");
-  }
+std::string AcceptanceText(const Finding& finding, const SetComparison& comparison) {
+  return WithSingleBlanks(ChangeWord(finding) + (" " + trace::PrintableLine(FindingTitle(finding, comparison))));
 }
 
 }  // namespace kelpie::diff

@@ -1,7 +1,7 @@
 // The file of --accept: findings that a team has decided to live with, one on each line as reports print them.
 //
 //   const auto accepted = ReadAcceptances("accepted.txt");
-//   SeparateAccepted(*accepted, comparison);
+//   if (accepted->front().text == AcceptanceText(finding, comparison)) ...
 #pragma once
 
 #include <string>
@@ -18,7 +18,7 @@ struct Acceptance {
 };
 
 [[nodiscard]] Result<std::vector<Acceptance>> ReadAcceptances(const std::string& path);
-// Moves the findings to SetComparison::accepted, and adds a doubt for each line that names none.
-void SeparateAccepted(const std::vector<Acceptance>& acceptances, SetComparison& comparison);
+// The line that accepts this finding.
+[[nodiscard]] std::string AcceptanceText(const Finding& finding, const SetComparison& comparison);
 
 }  // namespace kelpie::diff

@@ -14,8 +14,7 @@ const char* ChangeWord(const Finding& finding) {
 
 std::string FindingTitle(const Finding& finding, const SetComparison& comparison) {
   const MeasureKey& measure = finding.measure;
-  std::string title = measure.title;
-  if (title.ends_with(kTailTitle)) title.resize(title.size() - kTailTitle.size());
+  std::string title = PlainTitle(measure.title);
   if (measure.kind == MeasureKind::kAction) {
     title += " " + finding.outcome;
   } else if (IsLevel(measure.kind)) {

@@ -70,10 +70,10 @@ struct Shift {
 };
 
 // The nearest in size come first.
-std::vector<Point> ListOthers(const LatencyChange& changed, const std::vector<LatencyChange>& medians,
+std::vector<Point> ListOthers(const LatencyChange& changed, const std::vector<LatencyChange>& latencies,
                               double direction) {
   std::vector<Point> references;
-  for (const LatencyChange& other : medians) {
+  for (const LatencyChange& other : latencies) {
     if (other.base_ns > 0 && other.span.step_count == 1 && other.span.last_action != changed.span.last_action)
       references.push_back(PointOf(other, direction));
   }
@@ -123,16 +123,19 @@ LatencyChange LatencyChange::Of(const Finding& latency, LatencySpan span) {
   return {std::move(span), base.center, head.center, std::hypot(ErrorOfMedian(base), ErrorOfMedian(head))};
 }
 
-bool IsExplainedByShift(const LatencyChange& changed, const std::vector<LatencyChange>& medians,
-                        double change_min_percent) {
-  if (changed.base_ns <= 0 || changed.span.last_action.empty()) return false;
-  // The latencies that end in one other action may all be waits for the changed step.
+// The latencies that end in one other action may all be waits for the changed step.
+bool CanFitShift(const LatencyChange& changed, const std::vector<LatencyChange>& latencies) {
   std::set<std::string> other_actions;
-  for (const LatencyChange& other : medians) other_actions.insert(other.span.last_action);
+  for (const LatencyChange& other : latencies) other_actions.insert(other.span.last_action);
   other_actions.erase(changed.span.last_action);
-  if (other_actions.size() < 2) return false;
+  return other_actions.size() >= 2;
+}
+
+bool IsExplainedByShift(const LatencyChange& changed, const std::vector<LatencyChange>& latencies,
+                        double change_min_percent) {
+  if (changed.base_ns <= 0 || changed.span.last_action.empty() || !CanFitShift(changed, latencies)) return false;
   const double direction = changed.head_ns > changed.base_ns ? 1 : -1;
-  const std::vector<Point> others = ListOthers(changed, medians, direction);
+  const std::vector<Point> others = ListOthers(changed, latencies, direction);
   const std::vector<Point> references(others.begin(), others.begin() + std::min(std::ssize(others), kReferencesMax));
   const std::vector<Shift> shifts = CandidateShifts(references);
   const Shift best = std::ranges::min(shifts, {}, [&](const Shift& shift) { return shift.LossOf(references); });

@@ -1,6 +1,6 @@
 // Separates a change of one latency from a shift of all of them, as a slower or faster machine causes it.
 //
-//   std::vector<LatencyChange> all = ...;        // the medians, significant or not
+//   std::vector<LatencyChange> all = ...;        // of one percentile, significant or not
 //   if (IsExplainedByShift(changed, all, 10)) ...
 //
 // A machine multiplies a latency by a factor, and adds a constant for each step that it spans. For one
@@ -27,8 +27,10 @@ struct LatencyChange {
   [[nodiscard]] static LatencyChange Of(const Finding& latency, LatencySpan span);
 };
 
-// `change_min_percent`: by how much the latency must exceed the shift. Cost: O(n log n) in the size of `medians`.
-[[nodiscard]] bool IsExplainedByShift(const LatencyChange& changed, const std::vector<LatencyChange>& medians,
+// Whether enough of them end in other actions.
+[[nodiscard]] bool CanFitShift(const LatencyChange& changed, const std::vector<LatencyChange>& latencies);
+// `change_min_percent`: by how much the latency must exceed the shift. Cost: O(n log n) in the size of `latencies`.
+[[nodiscard]] bool IsExplainedByShift(const LatencyChange& changed, const std::vector<LatencyChange>& latencies,
                                       double change_min_percent);
 
 }  // namespace kelpie::diff

@@ -31,6 +31,14 @@ inline constexpr std::string_view kArgumentsTitle = "arguments of ";            
 inline constexpr std::string_view kPreviousTitle = ", compared with its previous value";  // after a field
 // After a latency of one step. It is a measure of its own, because short runs and older baselines lack it.
 inline constexpr std::string_view kTailTitle = " (tail)";
+inline constexpr std::string_view kShortestTitle = " (shortest)";  // likewise
+inline constexpr std::string_view kSameNodeTitle = " on the same node";
+
+// The title of the median of the same latency; any other title as it is.
+[[nodiscard]] inline std::string PlainTitle(const std::string& title) {
+  const bool has_suffix = title.ends_with(kTailTitle) || title.ends_with(kShortestTitle);
+  return has_suffix ? title.substr(0, title.rfind(" (")) : title;
+}
 
 // Whether the outcomes are the values of a field.
 [[nodiscard]] inline bool IsFieldValue(const MeasureKey& key) {

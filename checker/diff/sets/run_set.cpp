@@ -64,7 +64,10 @@ Result<void> AddSpecProfile(RunInput& input, const std::string& spec_file, const
     if (guards) guards->Add(std::span(batch).first(count));
   }
   sequences.AddTo(spec, run.profile);
-  if (reader.has_simulated_time()) run.profile.spans.clear();  // no machine shifts it
+  if (reader.has_simulated_time()) {  // no machine shifts it, and no load
+    run.profile.spans.clear();
+    std::erase_if(run.profile.measures, [](const auto& one) { return one.first.title.ends_with(kShortestTitle); });
+  }
   values.AddTo(spec, run.profile);
   if (reader.side() != nullptr && reader.side()->mapping) AddIgnoredLines(spec, reader, run.profile);
   if (guards && !guards->AddTo(spec, run.profile)) run.is_followed = false;

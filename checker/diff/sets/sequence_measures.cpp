@@ -7,9 +7,9 @@ namespace kelpie::diff {
 
 namespace {
 
-constexpr std::size_t kActionsMax = 1'000;    // further ones are counted together
-constexpr std::size_t kTailValuesMin = 40;    // of a latency whose 95th percentile is measured
-constexpr std::size_t kNodeTimesMax = 1'000;  // a latency counts as spanning at most so many steps of a node
+constexpr std::size_t kActionsMax = 1'000;     // further ones are counted together
+constexpr std::size_t kExtremeValuesMin = 40;  // of a latency whose tail and shortest time are measured
+constexpr std::size_t kNodeTimesMax = 1'000;   // a latency counts as spanning at most so many steps of a node
 
 void AddTimeBetween(std::optional<std::int64_t> from_ns, std::optional<std::int64_t> to_ns, LazyExample& example,
                     Sample& sample) {
@@ -21,8 +21,24 @@ void AddPercentile(const MeasureKey& key, const Sample& sample, int percent, Lat
   if (sample.empty()) return;
   profile.spans[key] = std::move(span);
   const std::int64_t value = sample.Percentile(percent);
-  profile.AddLevel(key, percent == 50 ? "median" : std::to_string(percent) + "th percentile", value,
-                   sample.ExampleNear(value));
+  const std::string name = percent == 0    ? "shortest"
+                           : percent == 50 ? "median"
+                                           : std::to_string(percent) + "th percentile";
+  profile.AddLevel(key, name, value, sample.ExampleNear(value));
+}
+
+// Other processes only add waits to a step, and rarely to each of its occurrences, so its shortest time stays when
+// they move its median. That fails for a latency that hides several steps, as one does that spans far more steps of its
+// node than is usual. A shortest time far below the median says nothing about the usual step.
+void AddExtremes(const MeasureKey& median, const Sample& times, const LatencySpan& span, std::uint64_t usual_step_count,
+                 Profile& profile) {
+  if (times.size() < kExtremeValuesMin) return;
+  const auto key = [&](std::string_view suffix) {
+    return MeasureKey{median.spec, median.kind, median.action, median.title + std::string(suffix)};
+  };
+  AddPercentile(key(kTailTitle), times, 95, span, profile);
+  if (span.node_step_count <= 2 * usual_step_count && times.Percentile(0) > times.Percentile(50) / 4)
+    AddPercentile(key(kShortestTitle), times, 0, {span.last_action, 1, span.node_step_count}, profile);
 }
 
 }  // namespace
@@ -131,8 +147,18 @@ LatencySpan SequenceMeasures::SpanOf(const NamedLatency& named) const {
   return span;
 }
 
+std::uint64_t SequenceMeasures::UsualNodeStepCount() const {
+  std::vector<std::uint64_t> counts;
+  for (const auto& [roles, latency] : latencies_) {
+    if (!roles_[roles / kRolesMax].argument.empty() && latency.single_step_times.size() >= kExtremeValuesMin)
+      counts.push_back(static_cast<std::uint64_t>(latency.node_step_counts.Percentile(50)));
+  }
+  std::ranges::sort(counts);
+  return counts.empty() ? 1 : counts[(counts.size() - 1) / 2];
+}
+
 std::string SequenceMeasures::SubjectText(const Role& first, const Role& second) {
-  if (first.argument.empty()) return " on the same node";
+  if (first.argument.empty()) return std::string(kSameNodeTitle);
   if (first.argument == second.argument) return " for the same " + first.argument;
   return " whose " + second.argument + " is that " + first.argument;
 }
@@ -146,16 +172,14 @@ void SequenceMeasures::AddTo(const std::string& spec, Profile& profile) const {
         {spec, MeasureKind::kSequence, role.action, "step after " + role.action + SubjectText(role, role)},
         role.followers);
   }
+  const std::uint64_t usual_step_count = UsualNodeStepCount();
   for (const auto& [roles, latency] : latencies_) {
     const Role& first = roles_[roles / kRolesMax];
     const Role& second = roles_[roles % kRolesMax];
     const std::string title = "time from " + first.action + " to " + second.action + SubjectText(first, second);
-    AddPercentile({spec, MeasureKind::kLatency, second.action, title}, latency.times, 50, latency.SpanTo(second.action),
-                  profile);
-    if (latency.single_step_times.size() >= kTailValuesMin) {
-      AddPercentile({spec, MeasureKind::kLatency, second.action, title + std::string(kTailTitle)},
-                    latency.single_step_times, 95, latency.SpanTo(second.action), profile);
-    }
+    const MeasureKey key{spec, MeasureKind::kLatency, second.action, title};
+    AddPercentile(key, latency.times, 50, latency.SpanTo(second.action), profile);
+    AddExtremes(key, latency.single_step_times, latency.SpanTo(second.action), usual_step_count, profile);
   }
   for (const int percent : {50, 95}) {
     for (const auto& [action, sample] : durations_)

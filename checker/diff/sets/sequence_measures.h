@@ -65,6 +65,8 @@ class SequenceMeasures {
   [[nodiscard]] std::string FollowerName(const Subject& subject, std::uint32_t role) const;
   void AddNamed(const Step& step, LazyExample& example);
   [[nodiscard]] LatencySpan SpanOf(const NamedLatency& named) const;
+  // The median, over the frequent single steps of an argument, of the steps that their node takes meanwhile.
+  [[nodiscard]] std::uint64_t UsualNodeStepCount() const;
   [[nodiscard]] static std::string SubjectText(const Role& first, const Role& second);
 
   const std::set<std::string>& id_names_;

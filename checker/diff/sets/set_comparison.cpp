@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <cmath>
 #include <numeric>
+#include <set>
 #include <utility>
 
 #include "checker/diff/number_text.h"
 #include "checker/diff/sets/acceptance.h"
+#include "checker/diff/sets/interleaving.h"
 #include "checker/diff/sets/machine_shift.h"
 #include "checker/diff/sets/max_statistic.h"
 #include "checker/diff/sets/ranking.h"
@@ -17,6 +19,7 @@ namespace kelpie::diff {
 namespace {
 
 constexpr double kTailFactorMin = 3;
+constexpr double kTailBeyondShiftPercent = 50;  // load lengthens tails unevenly
 
 // One outcome of one measure in both sets. Pointers are null where a set does not have it.
 struct Feature {
@@ -50,6 +53,25 @@ std::vector<Feature> ListFeatures(const RunSet& base, const RunSet& head) {
   return features;
 }
 
+bool IsShortest(const MeasureKey& key) { return key.title.ends_with(kShortestTitle); }
+
+// Requires: a measure of the head. Simulated time has no spans.
+bool IsRealLatency(const Measure& measure) { return !measure.span.last_action.empty(); }
+
+// Removes the features that a real scheduler decides, and returns a note if there are any.
+std::vector<std::string> DropScheduledFeatures(const RunSet& base, const RunSet& head, std::vector<Feature>& features) {
+  if (std::ranges::none_of(head.measures, [](const auto& one) { return IsRealLatency(one.second); })) return {};
+  std::size_t count = 0;
+  for (const std::string& spec : head.specs) {
+    if (HasInterleavedNodes(base, spec) && HasInterleavedNodes(head, spec))
+      count += std::erase_if(features, [&](const Feature& one) { return one.key->spec == spec && IsOfNode(*one.key); });
+  }
+  if (count == 0) return {};
+  return {
+      "steps were related by their arguments and not by their node, which interleaves independent work; "
+      "--same-machine does both"};
+}
+
 Finding::Side SideOf(MeasureKind kind, const Measure* measure, const Series* series) {
   Finding::Side side;
   const double unit = IsLevel(kind) || kind == MeasureKind::kRelation ? 1 : kWholeShare;
@@ -79,16 +101,17 @@ Finding FindingOf(const Feature& feature, double correlation, double p_value) {
 }
 
 // The part of a change that a clock of whole milliseconds may have made. A sum of steps can gain one although no step
-// shows a change. A single step can cross to the next one, which counts only for a very short step.
+// shows a change. A single step can cross to the next one, which counts only for the median of a very short one.
 double RoundingOf(const Finding& finding, const Measure* measure) {
   constexpr double kTickNs = 1e6;
   constexpr double kShortNs = 4 * kTickNs;
   const auto is_rounded = [](const Finding::Side& side) {
     return std::ranges::all_of(side.values, [](double value) { return std::fmod(value, kTickNs) == 0; });
   };
-  if (finding.measure.kind != MeasureKind::kLatency || measure == nullptr ||
+  if (finding.measure.kind != MeasureKind::kLatency || measure == nullptr || !IsRealLatency(*measure) ||
       !std::ranges::all_of(finding.sides, is_rounded))
     return 0;
+  if (IsShortest(finding.measure)) return kTickNs;
   const auto [shorter, longer] = std::minmax(finding.sides[0].center, finding.sides[1].center);
   return measure->span.step_count > 1 || (shorter > kShortNs && longer - shorter <= kTickNs) ? kTickNs : 0;
 }
@@ -125,6 +148,29 @@ void SeparateNoise(const RunSet& noise, SetComparison& comparison) {
   });
 }
 
+void SeparateAccepted(const std::vector<Acceptance>& acceptances, SetComparison& comparison) {
+  const auto text_of = [&](const Finding& finding) { return AcceptanceText(finding, comparison); };
+  Separate(comparison, comparison.accepted, [&](const Finding& finding) {
+    return std::ranges::count(acceptances, text_of(finding), &Acceptance::text) > 0;
+  });
+  for (const Acceptance& one : acceptances) {
+    if (std::ranges::count(comparison.accepted, one.text, text_of) == 0)
+      comparison.warnings.emplace_back(trace::DoubtKind::kUnusedAcceptance, one.place,
+                                       "no finding is `" + one.text + "`");
+  }
+}
+
+// A shortest time adds nothing to a median that is a finding itself.
+void DropRepeatedShortest(std::vector<Finding>& findings) {
+  std::set<std::pair<MeasureKey, Finding::Change>> found;
+  for (const Finding& finding : findings) found.emplace(finding.measure, finding.change);
+  std::erase_if(findings, [&](const Finding& finding) {
+    MeasureKey median = finding.measure;
+    median.title = PlainTitle(median.title);
+    return IsShortest(finding.measure) && found.contains({median, finding.change});
+  });
+}
+
 bool HasLatency(const RunSet& set) {
   return std::ranges::any_of(set.measures, [](const auto& one) { return one.first.kind == MeasureKind::kLatency; });
 }
@@ -157,37 +203,50 @@ void WarnOfMissingMeasures(const RunSet& base, const RunSet& head, trace::Doubts
   }
 }
 
-// The median latencies that most runs of both sides have, whether they changed or not.
-std::vector<LatencyChange> MedianLatencies(const std::vector<Feature>& features) {
+// By their percentile, the latencies that most runs of both sides have, whether they changed or not.
+std::map<std::string, std::vector<LatencyChange>> CommonLatencies(const std::vector<Feature>& features) {
   const auto is_common = [](const Measure* measure) {
     return measure != nullptr && 2 * std::ranges::count(measure->is_present, true) > std::ssize(measure->is_present);
   };
-  std::vector<LatencyChange> medians;
+  std::map<std::string, std::vector<LatencyChange>> latencies;
   for (const Feature& feature : features) {
-    if (feature.key->kind == MeasureKind::kLatency && *feature.outcome == "median" &&
-        std::ranges::all_of(feature.measures, is_common)) {
-      medians.push_back(LatencyChange::Of(FindingOf(feature, 0, 1), feature.measures[1]->span));
-    }
+    if (feature.key->kind == MeasureKind::kLatency && std::ranges::all_of(feature.measures, is_common))
+      latencies[*feature.outcome].push_back(LatencyChange::Of(FindingOf(feature, 0, 1), feature.measures[1]->span));
   }
-  return medians;
+  return latencies;
 }
 
-// Moves the findings that a shift of all latencies explains to `shifted`.
+// Moves the findings that a shift of all latencies explains to `shifted`. Load moves tails more than medians, and
+// shortest times less, so each is compared with its like.
 void SeparateShift(const std::vector<Feature>& features, const RunSet& head, SetComparison& comparison) {
-  const std::vector<LatencyChange> medians = MedianLatencies(features);
+  auto latencies = CommonLatencies(features);
   Separate(comparison, comparison.shifted, [&](const Finding& finding) {
-    return finding.measure.kind == MeasureKind::kLatency && finding.change > Finding::Change::kGained &&
-           IsExplainedByShift(LatencyChange::Of(finding, head.measures.at(finding.measure).span), medians,
-                              comparison.options.change_min_percent);
+    if (finding.measure.kind != MeasureKind::kLatency || finding.change <= Finding::Change::kGained) return false;
+    const LatencyChange changed = LatencyChange::Of(finding, head.measures.at(finding.measure).span);
+    const std::vector<LatencyChange>& like = latencies[finding.outcome];
+    const double percent = std::max(comparison.options.change_min_percent,
+                                    finding.measure.title.ends_with(kTailTitle) ? kTailBeyondShiftPercent : 0);
+    return IsExplainedByShift(changed, CanFitShift(changed, like) ? like : latencies["median"], percent);
   });
-  if (comparison.shifted.empty()) return;
-  const Finding& first = comparison.shifted.front();
-  const std::size_t count = comparison.shifted.size();
-  comparison.notes.push_back(
-      std::to_string(count) + (count == 1 ? " latency" : " latencies") + " changed only as the others did, as on a " +
-      (first.change == Finding::Change::kHigher ? "slower" : "faster") + " machine, such as the " + first.outcome +
-      " " + first.measure.title + " from " + DurationText(first.sides[0].center) + " to " +
-      DurationText(first.sides[1].center) + "; --same-machine counts such changes as findings");
+}
+
+// A slower program can look like a slower machine, so that is a warning.
+void ReportShift(SetComparison& comparison) {
+  const std::vector<Finding>& shifted = comparison.shifted;
+  if (shifted.empty()) return;
+  const auto slower = std::ranges::find(shifted, Finding::Change::kHigher, &Finding::change);
+  const bool is_slower = slower != shifted.end();
+  const Finding& first = is_slower ? *slower : shifted.front();
+  std::string text = std::to_string(shifted.size()) + (shifted.size() == 1 ? " latency" : " latencies") +
+                     " changed only as the others did, as on a " + (is_slower ? "slower" : "faster") +
+                     " machine, such as the " + first.outcome + " " + PlainTitle(first.measure.title) + " from " +
+                     DurationText(first.sides[0].center) + " to " + DurationText(first.sides[1].center) +
+                     "; --same-machine counts such changes as findings";
+  if (is_slower) {
+    comparison.warnings.emplace_back(trace::DoubtKind::kSlowerMachine, std::move(text));
+  } else {
+    comparison.notes.push_back(std::move(text));
+  }
 }
 
 std::string ListText(const std::set<std::string>& specs) {
@@ -231,7 +290,9 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
   }
   if (Result<void> enough = CheckRunCounts(base.run_count, head.run_count, options.false_alarm_rate); !enough)
     return tl::unexpected<Failure>(enough.error());
-  const std::vector<Feature> features = ListFeatures(base, head);
+  std::vector<Feature> features = ListFeatures(base, head);
+  std::vector<std::string> notes;
+  if (!options.is_same_machine) notes = DropScheduledFeatures(base, head, features);
   PermutationTest test(base.run_count, head.run_count);
   for (const Feature& feature : features) {
     std::vector<std::int64_t> values(base.run_count + head.run_count);
@@ -260,6 +321,7 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
                            .feature_count = test.varying_count(),
                            .noise_count = base.noise_count,
                            .warnings = base.warnings};
+  comparison.notes = std::move(notes);
   std::erase(comparison.specs, "");
   comparison.warnings.insert(comparison.warnings.end(), head.warnings.begin(), head.warnings.end());
   for (std::size_t i = 0; i < features.size(); ++i) {
@@ -271,9 +333,9 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
     if (p_value > options.false_alarm_rate || !IsLargeEnough(finding, 0, options)) continue;
     if (IsLargeEnough(finding, RoundingOf(finding, features[i].measures[1]), options)) {
       comparison.findings.push_back(std::move(finding));
-    } else if (finding.change == Finding::Change::kHigher || options.fails_faster) {
+    } else if (!IsShortest(finding.measure) && (finding.change == Finding::Change::kHigher || options.fails_faster)) {
       comparison.warnings.emplace_back(
-          trace::DoubtKind::kMissingMeasure,
+          trace::DoubtKind::kRoundedTimes,
           "the " + finding.outcome + " " + finding.measure.title + " changed from " +
               DurationText(finding.sides[0].center) + " to " + DurationText(finding.sides[1].center) +
               ", which whole milliseconds cannot separate from rounding; log more digits of the time");
@@ -281,6 +343,8 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
   }
   RankFindings(comparison.findings);
   if (!options.is_same_machine) SeparateShift(features, head, comparison);
+  ReportShift(comparison);
+  DropRepeatedShortest(comparison.findings);
   Separate(comparison, comparison.faster, [&](const Finding& finding) {
     return !options.fails_faster && finding.measure.kind == MeasureKind::kLatency &&
            finding.change == Finding::Change::kLower;
