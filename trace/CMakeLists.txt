@@ -24,6 +24,8 @@ kelpie_room(trace/value
 # Headers only, and no installed header includes them.
 find_path(PROTOZERO_INCLUDE_DIR protozero/pbf_writer.hpp REQUIRED)
 target_include_directories(kelpie_trace_value SYSTEM PRIVATE ${PROTOZERO_INCLUDE_DIR})
+# g++ limits inlining by the size of a unit, and protozero would use up the share of the decoder.
+target_compile_options(kelpie_trace_value PRIVATE $<$<CXX_COMPILER_ID:GNU>:--param=large-unit-insns=40000>)
 
 add_subdirectory(file)
 
