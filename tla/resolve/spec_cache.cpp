@@ -8,16 +8,20 @@
 
 namespace kelpie::resolve {
 
+SpecCache::File SpecCache::File::At(std::size_t index, const tla::SourceMap& sources) {
+  constexpr std::uint32_t kBeyondEnd = UINT32_MAX / 2;
+  const tla::FileId file{static_cast<std::uint32_t>(index)};
+  return {sources.name(file), std::string(sources.text(file)),
+          sources.origins().LineAsRead(file, kBeyondEnd) - kBeyondEnd};
+}
+
 // The resolver depends only on the results of its lookups. This repeats them, and stops at the first difference, so the
 // library loads nothing that a new resolution would not ask for.
 bool SpecCache::Entry::IsCurrent(ModuleLibrary& library, const tla::SourceMap& sources) const {
   std::size_t compared = 0;
   const auto has_same_files = [&] {
     for (; first_file + compared < sources.file_count(); ++compared) {
-      const tla::FileId file{static_cast<std::uint32_t>(first_file + compared)};
-      if (compared == files.size() || files[compared].first != sources.name(file) ||
-          files[compared].second != sources.text(file))
-        return false;
+      if (compared == files.size() || files[compared] != File::At(first_file + compared, sources)) return false;
     }
     return true;
   };
@@ -37,7 +41,7 @@ std::shared_ptr<const ResolvedSpec> SpecCache::Load(const std::string& path, con
   const LoadedModule* const root = library.LoadRoot(path);
   if (root == nullptr) return nullptr;
   const auto known = std::ranges::find_if(
-      entries_, [&](const Entry& entry) { return entry.first_file == first_file && entry.files[0].first == path; });
+      entries_, [&](const Entry& entry) { return entry.first_file == first_file && entry.files[0].name == path; });
   if (known != entries_.end()) {
     if (known->IsCurrent(library, sources)) return diagnostics.has_errors() ? nullptr : known->spec;
     entries_.erase(known);
@@ -53,8 +57,8 @@ std::shared_ptr<const ResolvedSpec> SpecCache::Load(const std::string& path, con
   if (AddedCount(diagnostics) > count_before) return spec;  // the next call must give these warnings too
 
   Entry entry{first_file, {}, library.lookups(), spec};
-  for (auto index = static_cast<std::uint32_t>(first_file); index < sources.file_count(); ++index)
-    entry.files.emplace_back(sources.name({index}), sources.text({index}));
+  for (std::size_t index = first_file; index < sources.file_count(); ++index)
+    entry.files.push_back(File::At(index, sources));
   if (entries_.size() == kEntriesMax) entries_.pop_front();
   entries_.push_back(std::move(entry));
   return spec;

@@ -8,10 +8,10 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <deque>
 #include <memory>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "tla/resolve/modules.h"
@@ -27,9 +27,17 @@ class SpecCache {
  private:
   static constexpr std::size_t kEntriesMax = 32;
 
+  struct File {
+    std::string name;
+    std::string text;
+    std::uint32_t inserted_line_count = 0;  // of a PlusCal translation that the file on disk lacks
+
+    [[nodiscard]] static File At(std::size_t index, const tla::SourceMap& sources);
+    friend bool operator==(const File&, const File&) = default;
+  };
   struct Entry {
-    std::size_t first_file = 0;                              // the spans of `spec` need the root at this index
-    std::vector<std::pair<std::string, std::string>> files;  // names and texts, from the root on
+    std::size_t first_file = 0;  // the spans of `spec` need the root at this index
+    std::vector<File> files;     // from the root on
     std::vector<ModuleLookup> lookups;
     std::shared_ptr<const ResolvedSpec> spec;
 
