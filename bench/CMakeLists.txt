@@ -64,6 +64,11 @@ add_test(NAME scaling_smoke
   COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/scaling.py --tiny --runs 1 --bin $<TARGET_FILE_DIR:kelpie-checker>)
 set_tests_properties(scaling_smoke PROPERTIES LABELS bench_smoke TIMEOUT 120)
 kelpie_covers(scaling_smoke TARGETS kelpie-checker ONLY bench PATHS bench/scaling.py)
+# The verdicts of runs that are longer than one window; no time is compared.
+add_test(NAME order_workloads_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/orders.py --scale 0.7)
+set_tests_properties(order_workloads_test PROPERTIES TIMEOUT 600 ENVIRONMENT KELPIE_BIN=$<TARGET_FILE_DIR:kelpie-checker>)
+kelpie_covers(order_workloads_test TARGETS kelpie-checker ONLY checker/refine checker/program
+  PATHS bench/orders.py bench/order_workloads.py)
 if(TARGET node_bench AND TARGET ring_adapter)
   add_test(NAME figures_smoke COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/figures.py --tiny)
   set_tests_properties(figures_smoke PROPERTIES LABELS bench_smoke TIMEOUT 300

@@ -48,7 +48,7 @@ set(kelpie_hot_state_sources
   "checker/eval/action/(assignments|claimed_action|reads|successor_generator)"
   "checker/eval/modules/(library|std_.*|text_pattern|tlc_runtime)"
   "checker/eval/modules/lib_(functions|kelpie|orders|relations|sequences|sets|subsequences)"
-  "checker/refine/([^/]*|(backtrack|order)/.*|coverage/(antecedents|coverage_tracker)|explain/(history|writers))")
+  "checker/refine/([^/]*|(backtrack|footprint|order)/.*|coverage/(antecedents|coverage_tracker)|explain/(history|writers))")
 # -O2, with the inlining of the above: what reads, orders or maps every event.
 set(kelpie_hot_event_sources
   "trace/(file|order)/.*"
@@ -58,7 +58,7 @@ set(kelpie_hot_step_sources
   "checker/liveness/.*" "impl/(actors|cluster|env|machines|node|rocks|sim|store|wal|wire)/.*")
 # Files in the folders above that run once per specification, or only for a violation.
 set(kelpie_cold_sources
-  "checker/refine/(start|backtrack/name_uses|order/(order_check|footprint))"
+  "checker/refine/(start|backtrack/name_uses|footprint/(hidden_parts|relaxed_step)|order/(all_orders|focus_search|order_check|pending_stepper))"
   "checker/observe/(.*/)?(candidate_ranking|formula_inspector|predicate_import|word_rewriting)"
   "checker/observe/(.*/)?(signatures|type_graph|type_inference)"
   "checker/observe/(.*/)?(branch_plan|(mapping_)?(declarations|formula))")

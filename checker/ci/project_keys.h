@@ -38,6 +38,7 @@ inline constexpr ProjectKey kCheckKeys[] = {
     {"sensitivity", KeyType::kFlag},
     {"no-caches", KeyType::kFlag},
     {"jobs", KeyType::kNumber},
+    {"seconds", KeyType::kNumber},
     {"list-hidden", KeyType::kNumber},
     {"repairs", KeyType::kNumber},
     {"unpacked-bytes-max", KeyType::kNumber},

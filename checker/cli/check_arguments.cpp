@@ -121,6 +121,7 @@ void CheckArguments::AddInputOptions() {
   command_.BeginGroup("Many, long or live traces");
   command_.Add("--jobs", check.jobs, "traces to check in parallel, by default one a core; the results are the same")
       .Range(1, 1024);
+  command_.Add("--seconds", seconds_max, "stop after this time; a trace that is not decided by then is inconclusive");
   command_.AddFlag("--require-end", check.requires_end,
                    "report inconclusive unless the run has ended; its liveness properties are then decided");
   command_
@@ -216,11 +217,10 @@ void CheckArguments::AddSearchOptions() {
            "hidden steps of all actions between two events (default: the largest N of --hidden, at least 10)")
       .AtLeastOne();
   command_
-      .Add(
-          "--max-cuts", budget.orders.cuts_max,
-          "pairs of a position in the trace and a state that the depth-first search or the search over orders may hold")
-      .AtLeastOne()
-      .ShowDefault();
+      .Add("--max-cuts", budget.orders.cuts_max,
+           "pairs of a position in the trace and a state that the depth-first search or the search over orders may "
+           "hold (default: 1000000, and for orders ten times as many while they fit in about 1 GiB)")
+      .AtLeastOne();
   command_.Add("--max-open", budget.orders.events_max, "events that the search over orders may hold in memory")
       .AtLeastOne()
       .ShowDefault();
@@ -309,6 +309,13 @@ bool CheckArguments::Finish(std::ostream& err) {
   if (check.budget.is_witness_wanted && check.budget.start)
     return fail("--witness: a behavior begins in an initial state, and with --start nobody knows one");
   if (!order_.empty()) check.order = order_ == "file" ? driver::LineOrder::kFile : driver::LineOrder::kCausal;
+  constexpr double kSecondsMax = 1e9;
+  if (IsGiven("--seconds") && (check.follow || !(seconds_max > 0 && seconds_max <= kSecondsMax))) {
+    err << (check.follow ? "--seconds cannot end --follow; send it SIGTERM, as `timeout` does\n"
+                         : "--seconds: expected a number above 0\n");
+    return false;
+  }
+  if (!IsGiven("--max-cuts")) check.budget.orders.memory_max = std::uint64_t{1} << 30U;
   check.is_frontier_only = command_.IsGiven("--max-frontier");
   check.is_hidden_limited = command_.IsGiven("--max-hidden");
   check.guards.engine = FindEngine(engine_).value_or(refine::GuardEngine::kAuto);
@@ -358,9 +365,9 @@ std::string CheckArguments::VerdictOptions() const {
   if (check.skip_text) text += " --skip-text";
   add_values({"--order", "--unpacked-bytes-max"});
   if (check.is_depth_first) text += " --depth-first";
-  add_values({"--max-frontier", "--max-hidden", "--max-cuts", "--max-open", "--max-lost", "--max-witnesses",
-              "--max-forks", "--max-unknown-sequence", "--max-terms", "--max-queries", "--max-back", "--max-backtrack",
-              "--solver-resources", "--solver-timeout"});
+  add_values({"--seconds", "--max-frontier", "--max-hidden", "--max-cuts", "--max-open", "--max-lost",
+              "--max-witnesses", "--max-forks", "--max-unknown-sequence", "--max-terms", "--max-queries", "--max-back",
+              "--max-backtrack", "--solver-resources", "--solver-timeout"});
   if (engine_ != "auto") add_values({"--guards"});
   if (check.evaluation.outside.may_execute) text += " --allow-exec";
   add_values({"--max-depth", "--max-set", "--max-text", "--max-exec", "--allow-write"});

@@ -54,6 +54,7 @@ class CheckArguments {
   std::string expression;                         // --eval
   std::optional<std::string> expected_violation;  // a part of its summary
   std::string base_coverage;
+  double seconds_max = 0;  // 0: no limit
   bool is_json = false;
 
  private:

@@ -13,6 +13,7 @@
 #include "checker/cli/verbs.h"
 #include "checker/os/result_folder.h"
 #include "checker/os/stack.h"
+#include "checker/refine/time_limit.h"
 #include "checker/report/expected_violation.h"
 #include "checker/report/json.h"
 #include "checker/report/merged_coverage.h"
@@ -73,8 +74,15 @@ struct Findings {
   bool is_reported = false;
 };
 
-Result<std::vector<TraceResult>> CheckWithProgress(const std::vector<std::string>& traces, CheckOptions options,
-                                                   Findings& findings) {
+Result<std::vector<TraceResult>> CheckWithProgress(const std::vector<std::string>& traces,
+                                                   const CheckArguments& arguments, Findings& findings) {
+  CheckOptions options = arguments.check;
+  refine::TimeLimit time_limit(arguments.seconds_max);
+  std::optional<os::Ticker> alarm;
+  if (arguments.seconds_max > 0) {
+    options.budget.time_limit = &time_limit;
+    alarm.emplace(static_cast<std::uint64_t>(arguments.seconds_max * 1'000) + 1, [&] { time_limit.MarkReached(); });
+  }
   std::optional<ProgressDisplay> display;
   if (!options.follow) options.progress = display.emplace(traces).progress();
   if (findings.early_out != nullptr && traces.size() == 1) {
@@ -99,7 +107,7 @@ int RunJob(const CheckJob& job, const report::OtherCoverage& other, Findings& fi
   const CheckArguments& arguments = *job.arguments;
   if (arguments.check.with_coverage && !findings.coverage) findings.coverage.emplace();
   if (job.traces.empty()) return 0;
-  auto results = CheckWithProgress(job.traces, arguments.check, findings);
+  auto results = CheckWithProgress(job.traces, arguments, findings);
   if (!results) return ReportError(results.error(), err);
   for (TraceResult& c : *results) {
     c.name = job.name;

@@ -59,6 +59,7 @@ void SearchOrdersOfAlterations(const EventStream& events, const CheckOptions& op
   budget.is_sensitivity_wanted = budget.is_witness_wanted = budget.orders.keeps_order = false;
   const std::uint64_t cuts = real.result.orders ? real.result.orders->cuts : real.result.event_count;
   budget.orders.cuts_max = std::min(budget.orders.cuts_max, std::max(kCutsMin, kCutsFactor * cuts));
+  budget.orders.memory_max = 0;
   const auto print = std::exchange(side.search.eval.print, nullptr);
   if (side.mapping) side.mapping->StopAlteringLines();
   for (Alteration& one : tried) {

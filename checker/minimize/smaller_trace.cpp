@@ -59,6 +59,7 @@ SmallerTrace::SmallerTrace(const report::CheckCase& refused, const CheckOptions&
   if (!refused.result.orders) return;
   const std::uint64_t cuts_max = 2 * std::max<std::uint64_t>(refused.result.orders->cuts, 100);
   check_.budget.orders.cuts_max = std::min(check_.budget.orders.cuts_max, cuts_max);
+  if (check_.budget.orders.cuts_max == cuts_max) check_.budget.orders.memory_max = 0;
   check_.budget.orders.is_order_assumed = check.assume_order;
 }
 

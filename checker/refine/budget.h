@@ -13,12 +13,16 @@ namespace kelpie::refine {
 
 // Of the search over orders (order/all_orders.h); reaching a limit is inconclusive.
 struct OrderBudget {
+  static constexpr std::uint64_t kCutsFactor = 10;
+
   std::uint64_t cuts_max = 1'000'000;  // --max-cuts: cuts with a state, in one window
   std::uint64_t events_max = 200'000;  // --max-open: events in the widest window
   std::uint64_t lost_max = 4;          // --max-lost: steps in the place of one lost event
   bool is_order_assumed = false;       // --assume-order: events follow each other as the trace has them
   bool is_still_written = false;       // --follow
   bool keeps_order = true;             // OrderReport::order is wanted: memory grows with the trace then
+  // While it holds fewer bytes than this, the search over orders may look at kCutsFactor times cuts_max.
+  std::uint64_t memory_max = 0;
 };
 
 // How one order of events is searched (backtrack/adaptive_search.h).
@@ -29,6 +33,7 @@ enum class Strategy : std::uint8_t {
 };
 
 struct Alterations;  // coverage/alteration.h
+class TimeLimit;     // time_limit.h
 
 struct Budget {
   Strategy strategy = Strategy::kFrontier;
@@ -52,6 +57,7 @@ struct Budget {
   OrderBudget orders;
   SearchProgress* progress = nullptr;                  // null: nobody watches
   std::shared_ptr<Alterations> alterations = nullptr;  // of --sensitivity; null: only their counts are wanted
+  const TimeLimit* time_limit = nullptr;               // --seconds; reached: inconclusive
 };
 
 }  // namespace kelpie::refine

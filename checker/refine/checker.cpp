@@ -11,6 +11,7 @@
 #include "checker/refine/order/item_reader.h"
 #include "checker/refine/rejected_input.h"
 #include "checker/refine/stepper.h"
+#include "checker/refine/time_limit.h"
 
 namespace kelpie::refine {
 
@@ -48,6 +49,8 @@ bool Checker::Feed(const trace::Event& event, const EventReference& where, const
 void Checker::FeedEvent(const trace::Event& event, const EventReference& where, const observe::EventTerms& terms) {
   FrontierSearch& search = *search_;
   VerdictBuilder& verdict = search.verdict();
+  if (const TimeLimit* const limit = stepper_->budget().time_limit; TimeLimit::IsReached(limit))
+    return verdict.HitLimit(limit->Describe(), where);
   search.NoteEvent(event, where, event.has_input());
   needs_orders_ = IsBeyondOneOrder(event, observer_.claimed_spec());
   if (needs_orders_) return verdict.HitLimit({"orders", 0, "a file in place of -"}, where);

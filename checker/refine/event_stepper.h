@@ -26,6 +26,7 @@ class EventStepper {
   [[nodiscard]] Frontier After(const eval::State& from, const observe::Observation& event, const EventReference& where,
                                HiddenSteps::Use hidden = HiddenSteps::Use::kAny);
   [[nodiscard]] bool has_hidden_steps() const { return !hidden_.empty(); }
+  [[nodiscard]] HiddenSteps& hidden() { return hidden_; }
 
   // Why successors may have been missed since the last Reset(): a limit, and the first error.
   [[nodiscard]] const LimitReached* incomplete() const { return result_.gap ? &result_.gap->limit : nullptr; }

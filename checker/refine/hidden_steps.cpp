@@ -47,6 +47,11 @@ class ReachedStates {
     by_hash_.emplace(hash, all_.size());
     all_.push_back(std::move(reached));
   }
+  [[nodiscard]] bool Has(const State& state) const {
+    const auto [first, last] = by_hash_.equal_range(eval::HashState(state));
+    return std::any_of(first, last,
+                       [&](const auto& entry) { return eval::SameState(all_[entry.second].candidate.state, state); });
+  }
   [[nodiscard]] std::size_t size() const { return all_.size(); }
   // By value: adding moves them.
   [[nodiscard]] Reached at(std::size_t i) const { return all_[i]; }
@@ -118,6 +123,7 @@ HiddenSteps::HiddenSteps(Stepper& stepper) : stepper_(stepper), options_(stepper
     eval::ClaimedAction claim;
     claim.paths = paths_.back().get();
     claim.parameters.resize(program.spec->definition(action->definition).parameters.size());
+    all_.push_back({claims_.size(), claim});
     claims_.push_back(std::move(claim));
   }
 }
@@ -199,14 +205,17 @@ void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const
   for (std::size_t i = 0; i < reached.size() && reached.size() <= reached_max; ++i) {
     const Reached from = reached.at(i);
     std::optional<std::set<State, StateLess>> allowed;  // by the rule; found when a step needs it
-    for (std::size_t action = 0; action < claims_.size(); ++action) {
-      if (from.taken[action] == options_.actions[action].times_max) continue;
+    for (const Instance& instance : restriction_ != nullptr ? *restriction_ : all_) {
+      const std::size_t action = instance.action;
+      const bool is_at_bound = from.taken[action] == options_.actions[action].times_max;
+      if (is_at_bound && (restriction_ == nullptr || has_met_bound_)) continue;
       if (allowed && HasUnnamedStep(*rule)) allowed.reset();
       eval::SuccessorRequest request;
-      request.claim = &claims_[action];
+      request.claim = &instance.claim;
       const auto take = [&](const State& next, const eval::ClaimedAction& claim, resolve::DefinitionId taken,
                             std::vector<std::pair<std::string, Value>> arguments) {
         if (eval::SameState(from.candidate.state, next)) return true;
+        if (is_at_bound) return !(has_met_bound_ = !reached.Has(next));
         const eval::State& state = from.candidate.state;
         if (rule && !allowed) allowed = SuccessorsBy(stepper_, *rule, claims_[action], state, context, result);
         if (allowed && !allowed->contains(next)) return true;
@@ -234,6 +243,10 @@ void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const
         return take(successor.state, claims_[action], successor.definition, successor.action().arguments);
       };
       const auto status = stepper_.evaluator().Successors(from.candidate.state, request, visit);
+      if (is_at_bound) {
+        has_met_bound_ = has_met_bound_ || status.has_value();
+        continue;
+      }
       const bool is_endless = status && status->kind == eval::ErrorKind::kNotEnumerable;
       if (!is_endless || !stepper_.may_solve()) {
         if (status) result.error = status;
@@ -247,7 +260,7 @@ void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const
       const program::ActionOperator* const named = stepper_.program().FindAction(options_.actions[action].name);
       const resolve::DefinitionId taken =
           named != nullptr && named->is_leaf ? named->definition : resolve::DefinitionId();
-      for (const symbolic::Behavior& way : StepsEnabling(from.candidate.state, claims_[action], *next_event, where))
+      for (const symbolic::Behavior& way : StepsEnabling(from.candidate.state, instance.claim, *next_event, where))
         (void)take(way.states[1], way.steps.front(), taken, ArgumentsOf(way.steps.front(), *stepper_.program().spec));
     }
   }

@@ -8,6 +8,7 @@
 
 #include <memory>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "checker/refine/stepper.h"
@@ -18,6 +19,12 @@ class HiddenSteps {
  public:
   // Whether hidden steps may come before an event.
   enum class Use : bool { kNone, kAny };
+  // A declared action with some of its arguments.
+  struct Instance {
+    std::size_t action = 0;
+    eval::ClaimedAction claim;
+  };
+  using Instances = std::vector<Instance>;
 
   // The stepper outlives the object.
   explicit HiddenSteps(Stepper& stepper);
@@ -27,6 +34,11 @@ class HiddenSteps {
   [[nodiscard]] bool empty() const { return claims_.empty(); }
   // By declared action, without arguments.
   [[nodiscard]] const std::vector<eval::ClaimedAction>& claims() const { return claims_; }
+  [[nodiscard]] bool has_rule() const { return options_.last_rule != nullptr; }
+  // From now on only these instances are taken; null: all. They stay valid until the next call.
+  void Restrict(const Instances* instances) { restriction_ = instances; }
+  // Whether the bound of an action has kept a restricted closure from a state, since the last call.
+  [[nodiscard]] bool TakeHasMetBound() { return std::exchange(has_met_bound_, false); }
 
   // Adds all states that hidden steps lead to before the event `where`. Of an action with infinitely many steps it adds
   // a few that enable `next_event` (null: none), and a gap. `is_counted`: the steps count for coverage.
@@ -49,6 +61,9 @@ class HiddenSteps {
   const HiddenOptions& options_;
   std::vector<std::unique_ptr<program::ClaimPaths>> paths_;  // by declared action
   std::vector<eval::ClaimedAction> claims_;
+  Instances all_;  // the claims
+  const Instances* restriction_ = nullptr;
+  bool has_met_bound_ = false;
   std::optional<observe::BadInput> bad_input_;
 };
 

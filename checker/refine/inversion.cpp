@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checker/program/expanded_action.h"
 #include "checker/value/integer.h"
 #include "checker/value/value_order.h"
 
@@ -10,36 +11,37 @@ namespace kelpie::refine {
 using eval::State;
 using eval::Value;
 using observe::Fact;
+using program::Term;
 using resolve::Builtin;
-using resolve::Expr;
-using resolve::ExprId;
 using resolve::ExprKind;
 using Path = std::vector<Value>;
 
-namespace {
+struct Inversion::Action {
+  struct Conjunct {
+    std::uint32_t slot = 0;
+    const Term* value = nullptr;  // of the variable in the next state
+  };
 
-// Whether the operator's body says what it means and can be unfolded to its end.
-bool HasPlainBody(const program::Program& program, resolve::DefinitionId id) {
-  return !program.IsReplacedByValue(id) && !program.spec->definition(program.Effective(id)).is_recursive;
-}
-
-}  // namespace
+  program::TermExpander expander;
+  std::vector<Conjunct> conjuncts = {};
+  std::unordered_map<program::NameId, std::size_t> parameters = {};
+  std::unordered_map<program::NameId, std::string> bound = {};  // inside, by a name that no other has
+};
 
 // One claim, read against what its event shows.
 class Inversion::Telling {
  public:
-  Telling(const program::Program& program, const Action& action, const State& before, const std::vector<Fact>& updates,
-          eval::ClaimedAction claim)
-      : program_(program), action_(action), before_(before), updates_(updates), claim_(std::move(claim)) {}
+  Telling(const Action& action, const State& before, const std::vector<Fact>& updates, eval::ClaimedAction claim)
+      : action_(action), before_(before), updates_(updates), claim_(std::move(claim)) {}
 
   // A key that one conjunct tells may be what another one needs.
   std::optional<eval::ClaimedAction> Run() {
     constexpr int kRoundsMax = 4;
     for (int round = 0; round < kRoundsMax; ++round) {
       const std::size_t told_before = told_;
-      for (const Conjunct& conjunct : action_.conjuncts) {
+      for (const Action::Conjunct& conjunct : action_.conjuncts) {
         slot_ = conjunct.slot;
-        Tell(conjunct.value, {}, nullptr);
+        Tell(*conjunct.value, {}, {});
       }
       if (told_ == told_before) break;
     }
@@ -47,6 +49,12 @@ class Inversion::Telling {
   }
 
  private:
+  // An @, and its value; null where it has none.
+  struct Old {
+    program::NameId name = UINT32_MAX;
+    const Value* value = nullptr;
+  };
+
   // What the event shows of a place of the next state; null: nothing, or not all of it.
   const Value* Seen(const Path& path) const {
     for (const Fact& fact : updates_) {
@@ -64,95 +72,80 @@ class Inversion::Telling {
     return nullptr;
   }
 
-  // What stands for a parameter of an operator on the way.
-  const Expr& ExprOf(ExprId id) const {
-    const Expr* e = &program_.expr(id);
-    while (e->kind == ExprKind::kLocal) {
-      const auto passed = action_.passed.find(e->local.index);
-      if (passed == action_.passed.end() || !passed->second.is_valid()) break;
-      e = &program_.expr(passed->second);
-    }
-    return *e;
+  static bool IsBinaryBuiltin(const Term& e) { return e.Is(ExprKind::kBuiltin) && e.parts.size() == 2; }
+
+  // A literal, a variable of the state, an entry of one, @, or an argument that is known.
+  std::optional<Value> Known(const Term& e, const Old& old) const {
+    if (e.IsName(old.name)) return old.value != nullptr ? std::optional(*old.value) : std::nullopt;
+    if (e.form == Term::Form::kName) return Argument(e.names[0]);
+    if (e.Is(ExprKind::kInt)) return e.expr->text.empty() ? Value::Int(e.expr->integer) : Value::BigInt(e.expr->text);
+    if (e.Is(ExprKind::kString)) return Value::String(e.expr->text);
+    if (e.Is(ExprKind::kVariable)) return before_[e.expr->variable.index];
+    if (!e.Is(ExprKind::kFunctionApply) && !e.Is(ExprKind::kField)) return std::nullopt;
+    const std::optional<Value> function = Known(e[0], old);
+    const std::optional<Value> key = e.Is(ExprKind::kField) ? Value::String(e.expr->text) : Known(e[1], old);
+    const Value* const entry = function && key && function->is_function() ? function->Apply(*key) : nullptr;
+    return entry != nullptr ? std::optional(*entry) : std::nullopt;
   }
 
-  // A built-in that the model file replaces means something else.
-  bool IsBinaryBuiltin(const Expr& e) const {
-    return e.kind == ExprKind::kBuiltin && e.operands.size() == 2 &&
-           program_.Replaces(e.builtin, e.is_instanced) == nullptr;
-  }
-
-  // A literal, a variable of the state, @, or an argument that is known.
-  std::optional<Value> Known(ExprId id, const Value* old) const {
-    const Expr& e = ExprOf(id);
-    switch (e.kind) {
-      case ExprKind::kInt: return e.text.empty() ? Value::Int(e.integer) : Value::BigInt(e.text);
-      case ExprKind::kString: return Value::String(e.text);
-      case ExprKind::kVariable: return before_[e.variable.index];
-      case ExprKind::kAt: return old != nullptr ? std::optional(*old) : std::nullopt;
-      case ExprKind::kLocal: {
-        const auto parameter = action_.parameters.find(e.local.index);
-        if (parameter != action_.parameters.end()) return claim_.parameters[parameter->second];
-        const auto bound = action_.bound.find(e.local.index);
-        if (bound == action_.bound.end()) return std::nullopt;
-        for (const auto& [name, value] : claim_.bound) {
-          if (name == bound->second) return value;
-        }
-        return std::nullopt;
-      }
-      default: return std::nullopt;
+  std::optional<Value> Argument(program::NameId id) const {
+    const auto parameter = action_.parameters.find(id);
+    if (parameter != action_.parameters.end()) return claim_.parameters[parameter->second];
+    const auto bound = action_.bound.find(id);
+    if (bound == action_.bound.end()) return std::nullopt;
+    for (const auto& [name, value] : claim_.bound) {
+      if (name == bound->second) return value;
     }
+    return std::nullopt;
   }
 
   // True: the name is one that the claim leaves out.
-  bool IsMissing(ExprId id) const {
-    const Expr& e = ExprOf(id);
-    const bool is_argument = e.kind == ExprKind::kLocal &&
-                             (action_.parameters.contains(e.local.index) || action_.bound.contains(e.local.index));
-    return is_argument && !Known(id, nullptr);
+  bool IsMissing(const Term& e) const {
+    const bool is_argument = e.form == Term::Form::kName &&
+                             (action_.parameters.contains(e.names[0]) || action_.bound.contains(e.names[0]));
+    return is_argument && !Argument(e.names[0]);
   }
 
-  void Give(ExprId id, Value value) {
-    const std::uint32_t local = ExprOf(id).local.index;
+  void Give(const Term& name, Value value) {
     ++told_;
-    const auto parameter = action_.parameters.find(local);
+    const auto parameter = action_.parameters.find(name.names[0]);
     if (parameter != action_.parameters.end()) {
       claim_.parameters[parameter->second] = std::move(value);
     } else if (claim_.bound.size() < eval::ClaimedAction::kBoundMax) {
-      claim_.bound.emplace_back(action_.bound.at(local), std::move(value));
+      claim_.bound.emplace_back(action_.bound.at(name.names[0]), std::move(value));
     }
   }
 
-  // The expression is what the place has in the next state; `old` is what it has now, null where it has nothing.
-  void Tell(ExprId id, const Path& path, const Value* old) {
-    const Expr& e = ExprOf(id);
+  // The expression is what the place has in the next state.
+  void Tell(const Term& e, const Path& path, const Old& old) {
     const auto inside = [&](Value step) {
       Path longer = path;
       longer.push_back(std::move(step));
       return longer;
     };
-    if (IsMissing(id)) {
-      if (const Value* seen = Seen(path)) Give(id, *seen);
+    if (IsMissing(e)) {
+      if (const Value* seen = Seen(path)) Give(e, *seen);
       return;
     }
-    if (e.kind == ExprKind::kRecord) {
-      for (std::size_t i = 0; i < e.fields.size(); ++i)
-        Tell(e.operands[i], inside(Value::String(e.fields[i])), nullptr);
-    } else if (e.kind == ExprKind::kTuple) {
-      for (std::size_t i = 0; i < e.operands.size(); ++i)
-        Tell(e.operands[i], inside(Value::Int(static_cast<std::int64_t>(i) + 1)), nullptr);
-    } else if (e.kind == ExprKind::kExcept) {
+    if (e.Is(ExprKind::kRecord)) {
+      for (std::size_t i = 0; i < e.expr->fields.size(); ++i)
+        Tell(e[i], inside(Value::String(e.expr->fields[i])), old);
+    } else if (e.Is(ExprKind::kTuple)) {
+      for (std::size_t i = 0; i < e.parts.size(); ++i)
+        Tell(e[i], inside(Value::Int(static_cast<std::int64_t>(i) + 1)), old);
+    } else if (e.Is(ExprKind::kExcept)) {
       TellExcept(e, path, old);
-    } else if (e.kind == ExprKind::kApply && e.operands.empty() && HasPlainBody(program_, e.definition)) {
-      Tell(program_.Body(e.definition), path, old);
+    } else if (e.Is(Builtin::kMergeFunctions) && e[0].Is(Builtin::kMakeFunction)) {
+      if (std::optional<Value> key = Known(e[0][0], old)) Tell(e[0][1], inside(std::move(*key)), old);
     } else if (IsBinaryBuiltin(e)) {
-      TellByElements(id, path, old);
+      TellByElements(e, path, old);
       TellOperation(e, path, old);
     }
   }
 
   // --- what joined a set, or left it
 
-  void TellByElements(ExprId set, const Path& path, const Value* old) {
+  void TellByElements(const Term& e, const Path& path, const Old& old) {
     for (const Fact& fact : updates_) {
       const bool is_about = fact.path.slot == slot_ && fact.pattern.is_exact() &&
                             (fact.op == trace::UpdateOp::kAdd || fact.op == trace::UpdateOp::kRemove) &&
@@ -160,76 +153,75 @@ class Inversion::Telling {
                                        [](const Value& a, const Value& b) { return eval::Same(a, b); });
       if (!is_about) continue;
       if (fact.op == trace::UpdateOp::kAdd) {
-        TellMember(set, fact.pattern.value(), old);
+        TellMember(e, fact.pattern.value(), old);
       } else {
-        TellAbsent(set, fact.pattern.value(), old);
+        TellAbsent(e, fact.pattern.value(), old);
       }
     }
   }
 
   // The element is in the set: where all but one of its parts lack it, it is in that one.
-  void TellMember(ExprId set, const Value& element, const Value* old) {
-    const Expr& e = ExprOf(set);
-    if (e.kind == ExprKind::kSetEnumeration && e.operands.size() == 1) return TellValue(e.operands[0], element);
+  void TellMember(const Term& e, const Value& element, const Old& old) {
+    if (e.Is(ExprKind::kSetEnumeration) && e.parts.size() == 1) return TellValue(e[0], element);
     if (!IsBinaryBuiltin(e)) return;
-    if (e.builtin == Builtin::kSetMinus || (e.builtin == Builtin::kUnion2 && Lacks(e.operands[1], element, old))) {
-      TellMember(e.operands[0], element, old);
-    } else if (e.builtin == Builtin::kUnion2 && Lacks(e.operands[0], element, old)) {
-      TellMember(e.operands[1], element, old);
+    if (e.Is(Builtin::kSetMinus) || (e.Is(Builtin::kUnion2) && Lacks(e[1], element, old))) {
+      TellMember(e[0], element, old);
+    } else if (e.Is(Builtin::kUnion2) && Lacks(e[0], element, old)) {
+      TellMember(e[1], element, old);
     }
   }
 
   // It is not: what has it and gives it up has given up this one.
-  void TellAbsent(ExprId set, const Value& element, const Value* old) {
-    const Expr& e = ExprOf(set);
+  void TellAbsent(const Term& e, const Value& element, const Old& old) {
     if (!IsBinaryBuiltin(e)) return;
-    if (e.builtin == Builtin::kUnion2) {
-      TellAbsent(e.operands[0], element, old);
-      TellAbsent(e.operands[1], element, old);
-    } else if (e.builtin == Builtin::kSetMinus) {
-      const std::optional<Value> base = Known(e.operands[0], old);
-      if (base && base->is_set() && base->Contains(element)) TellMember(e.operands[1], element, old);
+    if (e.Is(Builtin::kUnion2)) {
+      TellAbsent(e[0], element, old);
+      TellAbsent(e[1], element, old);
+    } else if (e.Is(Builtin::kSetMinus)) {
+      const std::optional<Value> base = Known(e[0], old);
+      if (base && base->is_set() && base->Contains(element)) TellMember(e[1], element, old);
     }
   }
 
   // Certainly.
-  bool Lacks(ExprId set, const Value& element, const Value* old) const {
-    const Expr& e = ExprOf(set);
-    if (IsBinaryBuiltin(e) && e.builtin == Builtin::kSetMinus) return Lacks(e.operands[0], element, old);
-    const std::optional<Value> known = Known(set, old);
+  bool Lacks(const Term& e, const Value& element, const Old& old) const {
+    if (IsBinaryBuiltin(e) && e.Is(Builtin::kSetMinus)) return Lacks(e[0], element, old);
+    const std::optional<Value> known = Known(e, old);
     return known && known->is_set() && !known->Contains(element);
   }
 
   // The expression has this value.
-  void TellValue(ExprId id, const Value& value) {
-    const Expr& e = ExprOf(id);
-    if (IsMissing(id)) return Give(id, value);
-    if (!value.is_function() || (e.kind != ExprKind::kRecord && e.kind != ExprKind::kTuple)) return;
-    for (std::size_t i = 0; i < e.operands.size(); ++i) {
-      const bool is_record = e.kind == ExprKind::kRecord;
-      const Value key = is_record ? Value::String(e.fields[i]) : Value::Int(static_cast<std::int64_t>(i) + 1);
-      if (const Value* part = value.Apply(key)) TellValue(e.operands[i], *part);
+  void TellValue(const Term& e, const Value& value) {
+    if (IsMissing(e)) return Give(e, value);
+    if (!value.is_function() || (!e.Is(ExprKind::kRecord) && !e.Is(ExprKind::kTuple))) return;
+    for (std::size_t i = 0; i < e.parts.size(); ++i) {
+      const bool is_record = e.Is(ExprKind::kRecord);
+      const Value key = is_record ? Value::String(e.expr->fields[i]) : Value::Int(static_cast<std::int64_t>(i) + 1);
+      if (const Value* part = value.Apply(key)) TellValue(e[i], *part);
     }
   }
 
   // --- other operations
 
-  void TellExcept(const Expr& e, const Path& path, const Value* old) {
-    const std::optional<Value> base = Known(e.operands[0], old);
+  void TellExcept(const Term& e, const Path& path, const Old& old) {
+    const std::optional<Value> base = Known(e[0], old);
     if (!base) return;
     std::vector<Path> places;
     const Value* at = nullptr;
-    for (const auto& update : e.updates) {
+    std::size_t part = 0;
+    for (const auto& update : e.expr->updates) {
       Path place = path;
       at = &*base;
-      for (const ExprId step : update.path) {
-        if (e.updates.size() == 1 && IsMissing(step)) TellKey(step, place, at);
-        const std::optional<Value> key = Known(step, nullptr);
+      for (std::size_t i = 0; i < update.path.size(); ++i) {
+        const Term& step = e[++part];
+        if (e.expr->updates.size() == 1 && IsMissing(step)) TellKey(step, place, at);
+        const std::optional<Value> key = Known(step, {});
         if (!key) return;
         place.push_back(*key);
         at = at != nullptr && at->is_function() ? at->Apply(*key) : nullptr;
       }
       places.push_back(std::move(place));
+      ++part;
     }
     // Of several updates the last one stands, and its @ is what the others left alone.
     const auto is_apart = [&](const Path& other) {
@@ -237,11 +229,11 @@ class Inversion::Telling {
       return !std::equal(other.begin(), other.begin() + static_cast<std::ptrdiff_t>(shared), places.back().begin(),
                          [](const Value& a, const Value& b) { return eval::Same(a, b); });
     };
-    if (std::all_of(places.begin(), places.end() - 1, is_apart)) Tell(e.updates.back().value, places.back(), at);
+    if (std::all_of(places.begin(), places.end() - 1, is_apart)) Tell(e[part], places.back(), {e.names.back(), at});
   }
 
   // The key whose entry is another one than before. Where none is, any may have been written.
-  void TellKey(ExprId key, const Path& path, const Value* old) {
+  void TellKey(const Term& key, const Path& path, const Value* old) {
     const Value* const seen = Seen(path);
     if (old == nullptr || !old->is_function()) return;
     if (seen == nullptr || !seen->is_function()) return TellKeyByPath(key, path, *old);
@@ -269,7 +261,7 @@ class Inversion::Telling {
   }
 
   // The event shows another entry than the old one: it is the one that was written.
-  void TellKeyByPath(ExprId key, const Path& path, const Value& base) {
+  void TellKeyByPath(const Term& key, const Path& path, const Value& base) {
     for (const Fact& fact : updates_) {
       const std::vector<Value>& steps = fact.path.steps;
       const bool is_below = fact.path.slot == slot_ && fact.op == trace::UpdateOp::kSet && fact.pattern.is_exact() &&
@@ -284,27 +276,27 @@ class Inversion::Telling {
     }
   }
 
-  void TellOperation(const Expr& e, const Path& path, const Value* old) {
+  void TellOperation(const Term& e, const Path& path, const Old& old) {
     const Value* const seen = Seen(path);
     if (seen == nullptr) return;
-    const ExprId a = e.operands[0];
-    const ExprId b = e.operands[1];
-    if (e.builtin == Builtin::kAppend && seen->is_sequence() && seen->size() > 0) {
+    const Term& a = e[0];
+    const Term& b = e[1];
+    if (e.Is(Builtin::kAppend) && seen->is_sequence() && seen->size() > 0) {
       Path last = path;
       last.push_back(Value::Int(static_cast<std::int64_t>(seen->size())));
-      Tell(b, last, nullptr);
-    } else if (e.builtin == Builtin::kUnion2 && seen->is_set()) {
-      const Expr& added = program_.expr(b);
+      Tell(b, last, old);
+    } else if (e.Is(Builtin::kUnion2) && seen->is_set()) {
+      const Term& added = b;
       const std::optional<Value> base = Known(a, old);
-      const bool is_one = added.kind == ExprKind::kSetEnumeration && added.operands.size() == 1;
-      if (is_one && base && base->is_set() && IsMissing(added.operands[0]))
-        TellElement(added.operands[0], *base, *seen);
-    } else if (e.builtin == Builtin::kPlus || e.builtin == Builtin::kMinus) {
+      const bool is_one = added.Is(ExprKind::kSetEnumeration) && added.parts.size() == 1;
+      if (is_one && base && base->is_set() && IsMissing(added[0]))
+        TellElement(added[0], *base, *seen);
+    } else if (e.Is(Builtin::kPlus) || e.Is(Builtin::kMinus)) {
       const bool is_left = IsMissing(a);
       if (!is_left && !IsMissing(b)) return;
       const std::optional<Value> other = Known(is_left ? b : a, old);
       if (!other || !other->is_integer() || !seen->is_integer()) return;
-      const bool is_sum = e.builtin == Builtin::kPlus;
+      const bool is_sum = e.Is(Builtin::kPlus);
       // p + o = s, p - o = s, o - p = s
       const std::optional<Value> result = is_sum    ? ComputeInteger(eval::IntegerOp::kSubtract, *seen, *other)
                                           : is_left ? ComputeInteger(eval::IntegerOp::kAdd, *seen, *other)
@@ -313,14 +305,13 @@ class Inversion::Telling {
     }
   }
 
-  void TellElement(ExprId element, const Value& before, const Value& after) {
+  void TellElement(const Term& element, const Value& before, const Value& after) {
     if (after.size() != before.size() + 1) return;  // it may have been in the set before
     for (const Value& candidate : after.items()) {
       if (!before.Contains(candidate)) return Give(element, candidate);
     }
   }
 
-  const program::Program& program_;
   const Action& action_;
   const State& before_;
   const std::vector<Fact>& updates_;
@@ -329,59 +320,32 @@ class Inversion::Telling {
   std::size_t told_ = 0;
 };
 
-// Conjuncts `x' = e` that each way through the formula has.
-void Inversion::Collect(ExprId id, Action& action, std::size_t depth) const {
-  constexpr std::size_t kDepthMax = 50;
-  const Expr& e = program_.expr(id);
-  if (depth > kDepthMax || e.level < resolve::Level::kAction) return;
-  switch (e.kind) {
-    case ExprKind::kExists:
-      for (const auto& bound : e.bounds) {
-        for (const resolve::LocalId local : bound.locals)
-          action.bound.emplace(local.index, program_.spec->local_names[local.index]);
-      }
-      return Collect(e.operands[0], action, depth + 1);
-    case ExprKind::kAnd:
-    case ExprKind::kLabel:
-    case ExprKind::kLet:
-      for (const ExprId operand : e.operands) Collect(operand, action, depth + 1);
-      return;
-    case ExprKind::kApply: {
-      if (!HasPlainBody(program_, e.definition)) return;
-      const auto& parameters = program_.spec->definition(program_.Effective(e.definition)).parameters;
-      bool is_again = false;
-      for (std::size_t i = 0; i < parameters.size() && i < e.operands.size(); ++i) {
-        const auto [passed, is_new] = action.passed.try_emplace(parameters[i].local.index, e.operands[i]);
-        if (!is_new) passed->second = {};
-        is_again = !is_new;
-      }
-      // A parameter that stands for several expressions tells nothing.
-      if (!is_again) Collect(program_.Body(e.definition), action, depth + 1);
-      return;
-    }
-    case ExprKind::kBuiltin: {
-      if (e.builtin != Builtin::kEqual) return;
-      const Expr& left = program_.expr(e.operands[0]);
-      if (left.kind != ExprKind::kPrime || program_.expr(e.operands[1]).level > resolve::Level::kState) return;
-      const Expr& variable = program_.expr(left.operands[0]);
-      if (variable.kind == ExprKind::kVariable) action.conjuncts.push_back({variable.variable.index, e.operands[1]});
-      return;
-    }
-    default: return;
-  }
-}
+Inversion::Inversion(const program::Program& program) : program_(program) {}
+
+Inversion::~Inversion() = default;
 
 const Inversion::Action& Inversion::ActionOf(const program::ClaimPaths& paths) {
-  const auto [known, is_new] = actions_.try_emplace(paths.definition.index);
-  Action& action = known->second;
-  if (!is_new) return action;
+  using program::ExpandedAction;
+  std::unique_ptr<Action>& known = actions_[paths.definition.index];
+  if (known) return *known;
+  Action& action = *(known = std::make_unique<Action>(Action{program::TermExpander(program_)}));
   const resolve::Definition& definition = program_.spec->definition(paths.definition);
-  for (std::size_t i = 0; i < definition.parameters.size(); ++i)
-    action.parameters.emplace(definition.parameters[i].local.index, i);
-  Collect(definition.body, action, 0);
+  const Term& body = action.expander.Expand(definition.body);
+  for (const program::NameId name : body.free) {
+    for (std::size_t i = 0; i < definition.parameters.size(); ++i) {
+      if (definition.parameters[i].local == action.expander.LocalOf(name)) action.parameters.emplace(name, i);
+    }
+  }
+  program::ForEachCommonNode(program::ExpandAction(body), [&](const ExpandedAction& node) {
+    for (const ExpandedAction::Argument& argument : node.arguments)
+      action.bound.emplace(argument.name, program_.spec->local_names[action.expander.LocalOf(argument.name).index]);
+    if (node.kind == ExpandedAction::Kind::kAssignment && node.value().level <= resolve::Level::kState)
+      action.conjuncts.push_back({node.slots[0], &node.value()});
+  });
   // A claim gives bound variables by name, so that one of two of the same name cannot be told.
   std::erase_if(action.bound, [&](const auto& one) {
-    return !paths.bound_names.contains(one.first) || paths.repeated_names.contains(one.second) ||
+    return !paths.bound_names.contains(action.expander.LocalOf(one.first).index) ||
+           paths.repeated_names.contains(one.second) ||
            std::count_if(paths.bound_names.begin(), paths.bound_names.end(),
                          [&](const auto& other) { return other.second == one.second; }) != 1;
   });
@@ -390,12 +354,13 @@ const Inversion::Action& Inversion::ActionOf(const program::ClaimPaths& paths) {
 
 std::optional<eval::ClaimedAction> Inversion::Complete(const eval::ClaimedAction& claim, const State& before,
                                                        const std::vector<Fact>& updates) {
+  if (updates.empty()) return std::nullopt;
   const Action& action = ActionOf(*claim.paths);
   const bool is_any_missing =
       std::any_of(claim.parameters.begin(), claim.parameters.end(), [](const auto& value) { return !value; }) ||
       claim.bound.size() < action.bound.size();
-  if (!is_any_missing || updates.empty() || action.conjuncts.empty()) return std::nullopt;
-  return Telling(program_, action, before, updates, claim).Run();
+  if (!is_any_missing || action.conjuncts.empty()) return std::nullopt;
+  return Telling(action, before, updates, claim).Run();
 }
 
 }  // namespace kelpie::refine

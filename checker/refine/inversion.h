@@ -10,8 +10,8 @@
 // Cost: O(conjuncts `x' = e`) where something is missing, once an action for those that bind nothing.
 #pragma once
 
+#include <memory>
 #include <optional>
-#include <string>
 #include <unordered_map>
 #include <vector>
 
@@ -22,7 +22,8 @@ namespace kelpie::refine {
 
 class Inversion {
  public:
-  explicit Inversion(const program::Program& program) : program_(program) {}
+  explicit Inversion(const program::Program& program);
+  ~Inversion();
 
   // The claim with all that can be told; nothing: nothing can. `updates` are about the state behind `before`.
   [[nodiscard]] std::optional<eval::ClaimedAction> Complete(const eval::ClaimedAction& claim, const eval::State& before,
@@ -30,22 +31,11 @@ class Inversion {
 
  private:
   class Telling;
-  struct Conjunct {
-    std::uint32_t slot = 0;
-    resolve::ExprId value;  // of the variable in the next state
-  };
-  struct Action {
-    std::vector<Conjunct> conjuncts;
-    std::unordered_map<std::uint32_t, std::size_t> parameters;  // by LocalId
-    std::unordered_map<std::uint32_t, std::string> bound;       // by LocalId: inside, by a name that no other has
-    // Of operators on the way: what stands for a parameter, by LocalId. Invalid: it is applied twice.
-    std::unordered_map<std::uint32_t, resolve::ExprId> passed;
-  };
+  struct Action;
   const Action& ActionOf(const program::ClaimPaths& paths);
-  void Collect(resolve::ExprId id, Action& action, std::size_t depth) const;
 
   const program::Program& program_;
-  std::unordered_map<std::uint32_t, Action> actions_;  // by definition
+  std::unordered_map<std::uint32_t, std::unique_ptr<Action>> actions_;  // by definition
 };
 
 }  // namespace kelpie::refine

@@ -21,6 +21,10 @@ kelpie_nightly(law_nightly_test OF law_test FILTER Laws.* TIMEOUT 7200 ENVIRONME
 
 kelpie_nightly(order_law_nightly_test OF law_test FILTER OrderLaws.*
   TIMEOUT 14400 ENVIRONMENT KELPIE_ORDER_CASES=100000)
+kelpie_test(reduction_law_test SOURCES reduction_law_test.cpp spelling_test.cpp workload_case.cpp order_case.cpp order_judge.cpp order_spec.cpp order_oracle.cpp
+  DEPENDS checker/driver LINKS kelpie_test_laws LABELS laws)
+kelpie_nightly(reduction_law_nightly_test OF reduction_law_test FILTER ReductionLaws.*
+  TIMEOUT 14400 ENVIRONMENT KELPIE_ORDER_CASES=20000)
 
 # A thousand single faults in traces; results as JSON where KELPIE_MUTATION_RESULTS says.
 kelpie_nightly(mutation_nightly_test OF law_test FILTER Mutations.* TIMEOUT 7200 ENVIRONMENT KELPIE_MUTATIONS=1000)

@@ -29,6 +29,7 @@ struct OrderCase {
   LawSpec spec;
   std::vector<OrderEvent> events;  // in canonical order
   refine::HiddenOptions hidden;
+  bool reduces_at_once = false;  // as OrderSetup has it
   [[nodiscard]] std::string Text() const;
 };
 
@@ -46,6 +47,9 @@ struct OrderCase {
 [[nodiscard]] Judgement JudgeInWindows(const OrderCase& one, std::uint64_t window, std::uint64_t window_max);
 // Whether the Refuter alone finds that no order is explained.
 [[nodiscard]] bool IsRefuted(const OrderCase& one, std::uint64_t window, refine::OverlookedDependence overlooked = {});
+// The same with hidden steps in parts, and around a focus. The suspect is the property that the listed steps break.
+[[nodiscard]] bool IsRefutedLocally(const OrderCase& one, std::optional<std::uint64_t> focus, std::uint64_t radius,
+                                    std::uint64_t window);
 // The order of the list alone, which is what `check` walks first: what it accepts conforms.
 [[nodiscard]] Judgement JudgeByWalk(const OrderCase& one);
 

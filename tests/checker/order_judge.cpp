@@ -82,7 +82,10 @@ refine::Budget BudgetOf(const OrderCase& one) {
 }
 
 refine::OrderSetup SetupOf(const OrderCase& one, refine::OverlookedDependence overlooked = {}) {
-  return {.program = one.spec.program, .budget = BudgetOf(one), .overlooked = overlooked};
+  refine::OrderSetup setup{.program = one.spec.program, .budget = BudgetOf(one), .overlooked = overlooked};
+  setup.reduces_at_once = one.reduces_at_once;
+  if (one.reduces_at_once && one.events.size() % 2 == 0) setup.budget.strategy = refine::Strategy::kDepthFirst;
+  return setup;
 }
 
 refine::CheckResult Walk(const OrderCase& one) {
@@ -128,11 +131,26 @@ bool IsRefuted(const OrderCase& one, std::uint64_t window, refine::OverlookedDep
   const refine::CheckResult walked = Walk(one);
   const refine::Explanation* const suspect = walked.explanations.empty() ? nullptr : &walked.explanations.front();
   const auto refutes = [&](bool checks_at_end) {
-    refine::Refuter refuter(setup, {.window = window, .suspect = suspect, .checks_at_end = checks_at_end});
+    refine::Refuter refuter(setup, {.window = window, .relaxation = {suspect, checks_at_end}});
     FeedPass(refuter, one);
     return refuter.Finish().has_value();
   };
   return refutes(false) || (walked.check == refine::Check::kInvariant && refutes(true));
+}
+
+bool IsRefutedLocally(const OrderCase& one, std::optional<std::uint64_t> focus, std::uint64_t radius,
+                      std::uint64_t window) {
+  OrderCase listed = one;  // each operation takes effect at its call
+  for (OrderEvent& event : listed.events) {
+    if (event.json["kind"] == "call") event.json = {{"kind", "step"}, {"claims", event.json["claims"]}};
+    if (event.json["kind"] == "return") event.json.erase("claims");
+  }
+  const refine::CheckResult walked = Walk(listed);
+  const refine::Explanation* const suspect = walked.explanations.empty() ? nullptr : &walked.explanations.front();
+  const refine::OrderSetup setup = SetupOf(one);
+  refine::Refuter refuter(setup, {window, {.suspect = suspect, .splits_hidden = true, .focus = focus, .radius = radius}});
+  FeedPass(refuter, one);
+  return refuter.Finish().has_value();
 }
 
 Judgement JudgeByWalk(const OrderCase& one) { return JudgementOf(Walk(one)); }

@@ -313,10 +313,18 @@ class TextHistories : public CliTest {
     events_.push_back(
         ReturnOf(events_.back()["operation"], {{"reads", {{{"path", {"value", key}}, {"value", text}}}}}));
   }
-  json Run() {
+  // `is_hard`: the specification hides from the look-ahead that a text only grows.
+  json Run(bool is_hard = true) {
+    Write("Hard.cfg", "CONSTANT Key = {} Extend <- Rewrite SPECIFICATION Spec\n");
+    const std::string hard = Write("Hard.tla", R"(---- MODULE Hard ----
+EXTENDS KeyValue
+Rewrite(k, v) == value' = [value EXCEPT ![k] = "" \o @ \o v]
+====
+)");
+    const std::string folder = std::string(kSourceDir) + "/docs/histories";
     const std::string header = R"({"header":{"constants":{"Key":{"#set":["x","y","z"]}}}})";
     const std::string file = Write("run.jsonl", header + "\n" + Lines(std::exchange(events_, {})));
-    return Check({file, "--spec", std::string(kSourceDir) + "/docs/histories/KeyValue.tla", "--max-cuts", "50000",
+    return Check({file, "--spec", is_hard ? hard : folder + "/KeyValue.tla", "--library", folder, "--max-cuts", "50000",
                   "--json"})
         .json();
   }
@@ -337,6 +345,9 @@ TEST_F(TextHistories, AKeyThatIsTooHardIsInconclusive) {
   ExtendAtOnce("x");
   Get("x", "none");
   EXPECT_EQ(Run()["limit"]["option"], "--max-cuts");
+  ExtendAtOnce("x");
+  Get("x", "none");
+  EXPECT_EQ(Run(false)["failed_at"], 26);
 }
 
 TEST_F(TextHistories, AHardKeyNeitherHidesTheViolationOfAnotherNorHasAThirdBlamed) {

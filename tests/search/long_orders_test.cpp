@@ -281,6 +281,28 @@ Next == Done \/ \E w \in 1..24 : Leave(w))");
     EXPECT_THAT(run.out, HasSubstr(part));
 }
 
+// Neither search can end by itself: they have 30! orders and about 2^39 states.
+TEST_F(LongOrdersTest, TheTimeLimitEndsASearchAndIsNoPass) {
+  Spec(R"(VARIABLE x
+Init == x = <<>>
+Push(v) == x' = <<v>> \o x
+Flip == \E v \in 0..1 : x' = <<v>> \o x
+Done == Len(x) > 50 /\ UNCHANGED x
+Next == Done \/ Flip \/ \E v \in 1..30 : Push(v))");
+  std::string concurrent;
+  for (int v = 1; v <= 30; ++v)
+    concurrent += json{{"node", std::to_string(v)}, {"action", "Push"}, {"args", {v}}}.dump() + "\n";
+  concurrent += R"({"node":"1","action":"Done"})";
+  for (const std::string& trace : {concurrent, Repeat(R"({"action":"Flip"})", 39) + "\n" + R"({"action":"Done"})"}) {
+    const VerbRun run = Text(trace, {"--seconds", "0.5", "--max-cuts", "1000000000"});
+    EXPECT_EQ(run.exit, 2) << run.out;
+    EXPECT_THAT(run.out, HasSubstr("raise it with --seconds"));
+  }
+  EXPECT_EQ(Text(R"({"action":"Flip"})", {"--seconds", "3600"}).exit, 0);
+  EXPECT_EQ(Text(R"({"action":"Done"})", {"--seconds", "3600"}).exit, 1);
+  for (const char* bad : {"0", "-1", "nan", "soon"}) EXPECT_EQ(Text(concurrent, {"--seconds", bad}).exit, 3) << bad;
+}
+
 TEST_F(LongOrdersTest, ALossThatWasCutOffShowsTheFalseGuard) {
   Spec(R"(VARIABLE x
 Init == x = 0

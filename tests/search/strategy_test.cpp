@@ -217,7 +217,10 @@ Add(v) == list' = Append(list, v)
 Next == Get(list) \/ \E v \in Int : Add(v))");
   const std::string calls = TimedOut("Add", 25);
   EXPECT_EQ(Text(calls + R"({"kind":"observe","updates":{"list":[20,3]}})").exit, 0);
-  const VerbRun run = Text(calls + R"({"kind":"observe","updates":{"list":[99]}})", {"--max-cuts", "2000"});
+  EXPECT_EQ(Text(calls + R"({"kind":"observe","updates":{"list":[99]}})", {"--max-cuts", "2000"}).exit, 1);
+  // The look-ahead cannot use a single entry of the list.
+  const VerbRun run =
+      Text(calls + R"({"kind":"observe","updates":[{"path":["list",2],"value":99}]})", {"--max-cuts", "2000"});
   EXPECT_EQ(run.exit, 2);
   EXPECT_THAT(run.out, HasSubstr("25 operations have an unknown outcome, the first at event 1"));
 }

@@ -11,6 +11,7 @@
 #include "checker/load/spec_choice.h"
 #include "checker/os/interrupt.h"
 #include "checker/os/worker_pool.h"
+#include "checker/refine/time_limit.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/file/run.h"
 
@@ -78,7 +79,7 @@ bool TraceInput::NeedsAllStates(const std::vector<report::CheckCase>& cases) {
   };
   if (!std::exchange(has_narrowed_early_, false) || std::ranges::all_of(cases, is_decided)) return false;
   allows_early_narrowing_ = false;
-  return !os::Interrupt::is_met();
+  return !os::Interrupt::is_met() && !refine::TimeLimit::IsReached(options_.budget.time_limit);
 }
 
 SpecSide TraceInput::LoadSide(const std::string& spec_file) {

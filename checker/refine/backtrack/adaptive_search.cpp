@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/refine/explain/branching.h"
+#include "checker/refine/time_limit.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::refine {
@@ -186,6 +187,7 @@ std::optional<LimitReached> AdaptiveSearch::LimitOf(PathSearch::Outcome outcome)
   const bool is_spent = outcome == PathSearch::Outcome::kSpent || (gap != nullptr && gap->name == "max-frontier");
   if (is_spent) {
     limit = {"max-cuts", budget_.orders.cuts_max, "--max-cuts"};
+    if (TimeLimit::IsReached(budget_.time_limit)) limit = budget_.time_limit->Describe();
   } else if (gap != nullptr) {
     return *gap;
   } else if (is_narrowed_) {

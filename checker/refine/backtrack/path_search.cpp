@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/refine/backtrack/orbit_frontier.h"
+#include "checker/refine/time_limit.h"
 
 namespace kelpie::refine {
 
@@ -31,7 +32,9 @@ PathSearch::Outcome PathSearch::ReachNextLevel(bool stops_at_gap) {
   const std::uint64_t cost_before = cost();
   std::uint64_t orbit_work = stepper_.budget().orbit_work_min;
   const auto is_at_gap = [&] { return stops_at_gap && gap() != nullptr; };
-  const auto is_spent = [&] { return state_count_ > stepper_.budget().orders.cuts_max; };
+  const auto is_spent = [&] {
+    return state_count_ > stepper_.budget().orders.cuts_max || TimeLimit::IsReached(stepper_.budget().time_limit);
+  };
   const auto are_orbits_due = [&] { return cost() - cost_before > orbit_work; };
   // A state of the next level counts even if it is beyond a limit.
   const auto is_stuck = [&] { return has_dead_end_ && levels_.back().states.size() == 0; };

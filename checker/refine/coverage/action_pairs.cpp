@@ -56,7 +56,7 @@ void ActionPairs::Note(resolve::DefinitionId taken, const observe::ObservedStep&
   const Footprint footprint = footprints_.Of(step.action ? step : AnyStepOf(taken));
   for (std::size_t slot = 0; footprint.is_all && slot < places.size(); ++slot) read(places[slot].whole);
   for (const Access& access : footprint.accesses) {
-    if (access.is_write) continue;
+    if (access.is_write && !access.reads_old) continue;
     const Place& place = places[access.slot];
     const auto part = access.key ? place.parts.find(*access.key) : place.parts.end();
     if (part != place.parts.end()) read(part->second);
@@ -84,7 +84,10 @@ std::set<ActionPairs::Pair> ActionPairs::possible() {
       slots.read.insert(slot);
       slots.written.insert(slot);
     }
-    for (const Access& access : footprint.accesses) (access.is_write ? slots.written : slots.read).insert(access.slot);
+    for (const Access& access : footprint.accesses) {
+      if (access.is_write) slots.written.insert(access.slot);
+      if (!access.is_write || access.reads_old) slots.read.insert(access.slot);
+    }
   }
   std::set<Pair> pairs;
   for (const auto& [first, one] : by_action) {

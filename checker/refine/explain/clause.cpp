@@ -4,6 +4,7 @@
 #include <optional>
 #include <tuple>
 
+#include "checker/program/expanded_action.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -21,32 +22,30 @@ class ClauseFinder {
   ClauseFinder(const program::Program& program, const observe::StatePath& path, const std::vector<Part>& parts)
       : program_(program), path_(path), parts_(parts) {}
 
-  tla::Span Find(ExprId id, std::size_t depth = 0) const {
-    constexpr std::size_t kDepthMax = 100;  // a deeper action is shown without the clause
-    const Expr& e = program_.expr(id);
-    if (depth > kDepthMax || e.level < resolve::Level::kAction) return {};
-    if (e.kind == ExprKind::kBuiltin) return Assigns(e) ? RightSide(e) : tla::Span{};
-    if (e.kind == ExprKind::kUnchanged) return Lists(e.operands[0], depth) ? e.span : tla::Span{};
-    if (e.kind == ExprKind::kApply) {
-      const auto& definition = program_.spec->definition(program_.Effective(e.definition));
-      return Find(definition.body, depth + 1).is_known() ? e.span : tla::Span{};
+  tla::Span Find(const program::ExpandedAction& action) const {
+    const program::Term& term = *action.term;
+    tla::Span found;
+    for (std::size_t i = 0; i < action.children.size() && !found.is_known(); ++i) found = Find(action.children[i]);
+    if (action.children.empty()) {
+      if (Assigns(term)) {
+        found = RightSide(*term.expr);
+      } else if (term.Is(ExprKind::kUnchanged) && std::ranges::count(action.slots, path_.slot) > 0) {
+        found = term.expr->span;
+      } else if (action.kind == program::ExpandedAction::Kind::kOther && !term.parts.empty()) {
+        found = Find(program::ExpandAction(term[0]));
+      }
     }
-    for (const ExprId operand : e.operands) {
-      if (const tla::Span found = Find(operand, depth + 1); found.is_known()) return found;
-    }
-    for (const auto& arm : e.arms) {
-      if (const tla::Span found = Find(arm.value, depth + 1); found.is_known()) return found;
-    }
-    return {};
+    if (!found.is_known() || !action.written.is_valid()) return found;
+    const Expr* written = &program_.expr(action.written);
+    while (written->kind == ExprKind::kLet || written->kind == ExprKind::kLabel)
+      written = &program_.expr(written->operands[0]);
+    return written == term.expr ? found : written->span;
   }
 
  private:
-  bool Assigns(const Expr& e) const {
-    if (e.operands.size() != 2) return false;
-    const Expr& left = program_.expr(e.operands[0]);
-    if (left.kind != ExprKind::kPrime) return false;
-    const Expr& variable = program_.expr(left.operands[0]);
-    return variable.kind == ExprKind::kVariable && variable.variable.index == path_.slot;
+  bool Assigns(const program::Term& term) const {
+    return term.Is(ExprKind::kBuiltin) && term.parts.size() == 2 && term[0].Is(ExprKind::kPrime) &&
+           term[0][0].IsVariable(path_.slot);
   }
 
   // Nothing: the value was not met.
@@ -87,16 +86,6 @@ class ClauseFinder {
     return certain.is_known() ? certain : possible.is_known() ? possible : e.span;
   }
 
-  bool Lists(ExprId id, std::size_t depth) const {
-    const Expr& e = program_.expr(id);
-    if (e.kind == ExprKind::kVariable) return e.variable.index == path_.slot;
-    if (e.kind == ExprKind::kApply && e.operands.empty() && depth < 100) {
-      return Lists(program_.Body(e.definition), depth + 1);
-    }
-    if (e.kind != ExprKind::kTuple) return false;
-    return std::any_of(e.operands.begin(), e.operands.end(), [&](ExprId operand) { return Lists(operand, depth + 1); });
-  }
-
   const program::Program& program_;
   const observe::StatePath& path_;
   const std::vector<Part>& parts_;
@@ -111,7 +100,8 @@ bool IsWithin(const tla::Span& inner, const tla::Span& outer) {
 
 Clause FindClause(const program::Program& program, const observe::StatePath& path, ExprId in,
                   const std::vector<Part>& parts) {
-  Clause clause{ClauseFinder(program, path, parts).Find(in), {}};
+  program::TermExpander expander(program);
+  Clause clause{ClauseFinder(program, path, parts).Find(program::ExpandAction(expander.Expand(in), in)), {}};
   if (!clause.span.is_known()) return clause;
   std::copy_if(parts.begin(), parts.end(), std::back_inserter(clause.parts),
                [&](const Part& part) { return IsWithin(part.span, clause.span); });

@@ -15,6 +15,7 @@
 #include "checker/refine/explain/explainer.h"
 #include "checker/refine/explain/field_changes.h"
 #include "checker/refine/explain/trial_steps.h"
+#include "checker/refine/time_limit.h"
 #include "checker/value/value_order.h"
 #include "trace/value/doubt_kind.h"
 
@@ -608,6 +609,8 @@ void FindRepairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier
   report.repairs = search.Find();
   if (eval::WorkLimit::is_reached())
     report.AddDoubt({trace::DoubtKind::kIncompleteReport, WorkLimitWarning("not all repairs were tried", budget)});
+  if (TimeLimit::IsReached(budget.time_limit))
+    report.AddDoubt({trace::DoubtKind::kIncompleteReport, "not all repairs were tried: the time of --seconds is over"});
   if (search.is_out_of_queries()) {
     report.AddDoubt({trace::DoubtKind::kIncompleteReport, "not all repairs were tried: the solver is asked at most " +
                                                               std::to_string(TrialSteps::kQueriesMax) +

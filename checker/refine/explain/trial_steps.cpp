@@ -6,6 +6,7 @@
 
 #include "checker/eval/work_limit.h"
 #include "checker/refine/replay.h"
+#include "checker/refine/time_limit.h"
 
 namespace kelpie::refine {
 
@@ -19,7 +20,9 @@ TrialSteps::~TrialSteps() {
   if (stepper_.solver_counts().queries_max) stepper_.Solver().counts().queries_max.reset();
 }
 
-bool TrialSteps::is_spent() const { return is_out_of_states() || eval::WorkLimit::is_reached(); }
+bool TrialSteps::is_spent() const {
+  return is_out_of_states() || eval::WorkLimit::is_reached() || TimeLimit::IsReached(stepper_.budget().time_limit);
+}
 
 bool TrialSteps::MaySeeMore() {
   ++seen_count_;

@@ -25,19 +25,22 @@ PathId AccessIndex::Intern(const Access& access) {
   return known->second;
 }
 
-void AccessIndex::Describe(const Footprint& footprint, PendingItem& item) {
-  const auto add = [&](PathId path, bool is_write) {
+void AccessIndex::Describe(PendingItem& item) {
+  const Footprint& footprint = item.footprint;
+  const auto add = [&](PathId path, UseMode mode) {
     const auto known = std::ranges::find(item.uses, path, &PathUse::path);
-    PathUse& use = known != item.uses.end() ? *known : item.uses.emplace_back(PathUse{.path = path, .item = &item});
-    use.is_write = use.is_write || is_write;
-    item.is_quiet = item.is_quiet && !is_write;
+    PathUse& use = known != item.uses.end() ? *known : item.uses.emplace_back(PathUse{path, mode, &item});
+    if (use.mode != mode) use.mode = UseMode::kWrite;
+    item.is_quiet = item.is_quiet && !use.is_write();
   };
   item.uses.reserve(2 * footprint.accesses.size());
-  for (std::uint32_t slot = 0; footprint.is_all && slot < slots_.size(); ++slot) add(WholeOf(slot), true);
+  for (std::uint32_t slot = 0; footprint.is_all && slot < slots_.size(); ++slot) add(WholeOf(slot), UseMode::kWrite);
   for (std::size_t i = 0; !footprint.is_all && i < footprint.accesses.size(); ++i) {
     const Access& access = footprint.accesses[i];
-    add(Intern(access), access.is_write);
-    if (access.key) add(AnyKeyOf(access.slot), access.is_write);
+    const bool commutes = item.relaxed && item.relaxed->Commutes(access);
+    const UseMode mode = commutes ? UseMode::kAdd : access.is_write ? UseMode::kWrite : UseMode::kRead;
+    add(Intern(access), mode);
+    if (access.key) add(AnyKeyOf(access.slot), mode);
   }
 }
 
@@ -66,9 +69,9 @@ void AccessIndex::JoinParts(const PendingItem& item) {
 
 AccessIndex::Lane& AccessIndex::LaneOf(const PathUse& use, std::uint32_t chain) {
   std::vector<Lane>& lanes = nodes_[use.path].lanes;
-  const auto known = std::ranges::find_if(
-      lanes, [&](const Lane& lane) { return lane.chain == chain && lane.is_write == use.is_write; });
-  return known != lanes.end() ? *known : lanes.emplace_back(Lane{.chain = chain, .is_write = use.is_write});
+  const auto known =
+      std::ranges::find_if(lanes, [&](const Lane& lane) { return lane.chain == chain && lane.mode == use.mode; });
+  return known != lanes.end() ? *known : lanes.emplace_back(Lane{.chain = chain, .mode = use.mode});
 }
 
 void AccessIndex::Add(PendingItem& item) {
@@ -96,7 +99,7 @@ void AccessIndex::ForEachConflict(const PathUse& use, const Visit& visit) const 
   const Path& path = nodes_[use.path].path;
   for (const PathId other : {use.path, path.key ? WholeOf(path.slot) : AnyKeyOf(path.slot)}) {
     for (const Lane& lane : nodes_[other].lanes) {
-      if (use.is_write || lane.is_write) visit(lane);
+      if (use.mode == UseMode::kWrite || use.mode != lane.mode) visit(lane);
     }
   }
 }
@@ -108,7 +111,7 @@ bool AccessIndex::IsLate(const PendingItem& item, std::optional<PathId> part) {
   for (const PathUse& use : item.uses) {
     // The keys of a variable join the part of the whole only when an item that uses the whole is added.
     const Path& path = nodes_[use.path].path;
-    if (part && (!use.is_write || (path.key && PartOf(use.path) != PartOf(*part)))) continue;
+    if (part && (!use.is_write() || (path.key && PartOf(use.path) != PartOf(*part)))) continue;
     ForEachConflict(use, [&](const Lane& lane) {
       is_late = is_late || (lane.taken_count > 0 && !item.stamp->Follows(lane.chain, lane.taken_count - 1));
     });
@@ -133,7 +136,6 @@ bool AccessIndex::AddRaces(std::vector<PendingItem*>& races, std::size_t count_m
     };
     for (const PathUse& use : member.uses) ForEachConflict(use, add);
   }
-  NoteTaken(races);
   return races.size() <= count_max;
 }
 
@@ -144,7 +146,7 @@ void AccessIndex::NoteTaken(const std::vector<PendingItem*>& races) {
     for (const PathUse& use : member->uses) {
       // Whatever follows the due item follows its predecessors, so their marks are no longer needed.
       std::vector<Lane>& lanes = nodes_[use.path].lanes;
-      if (use.is_write && lanes.size() > kLanesMin && is_real(use.path)) {
+      if (use.mode == UseMode::kWrite && lanes.size() > kLanesMin && is_real(use.path)) {
         std::erase_if(lanes, [&](const Lane& lane) {
           return lane.first == nullptr && (lane.taken_count == 0 || due.Follows(lane.chain, lane.taken_count - 1));
         });

@@ -12,11 +12,13 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <unordered_map>
 #include <vector>
 
-#include "checker/refine/order/footprint.h"
+#include "checker/refine/footprint/relaxed_step.h"
+#include "checker/refine/hidden_steps.h"
 #include "checker/refine/order/item_reader.h"
 #include "checker/value/value_order.h"
 
@@ -25,16 +27,26 @@ namespace kelpie::refine {
 using PathId = std::uint32_t;
 struct PendingItem;
 
+// Two reads commute, and so do two additions of relaxed steps.
+enum class UseMode : std::uint8_t { kRead, kAdd, kWrite };
+
 // An access of an item, and a node in the list of its path.
 struct PathUse {
   PathId path = 0;
-  bool is_write = false;
+  UseMode mode = UseMode::kRead;
   PendingItem* item = nullptr;
   PathUse* next = nullptr;
+
+  [[nodiscard]] bool is_write() const { return mode != UseMode::kRead; }
 };
 
 struct PendingItem : ItemContent {
   ItemRef stamp;
+  Footprint footprint;
+  std::unique_ptr<RelaxedStep> relaxed;            // null: it keeps all its guards
+  const HiddenSteps::Instances* hidden = nullptr;  // that may come before it; null: all
+  bool is_near = false;                            // the focus of a local refutation
+  bool checks_suspect = false;
   std::vector<PathUse> uses;
   bool is_quiet = true;                  // it writes nothing
   bool is_done = false;                  // it has happened in all configurations
@@ -52,7 +64,7 @@ class AccessIndex {
   explicit AccessIndex(std::size_t slot_count);
 
   // Sets the uses of an item.
-  void Describe(const Footprint& footprint, PendingItem& item);
+  void Describe(PendingItem& item);
   // Would the item have been among the races of one that was taken before it was known? `part`: only its writes into
   // that part count.
   [[nodiscard]] bool IsLate(const PendingItem& item, std::optional<PathId> part = std::nullopt);
@@ -63,6 +75,8 @@ class AccessIndex {
   // `races` has the item that is due, the earliest required one. Appends the items that may come before it and conflict
   // with it, or with one that was appended. Returns false if they are more than `count_max`.
   [[nodiscard]] bool AddRaces(std::vector<PendingItem*>& races, std::size_t count_max, bool is_transitive);
+  // The due item is taken with these races.
+  void NoteTaken(const std::vector<PendingItem*>& races);
 
   // Makes one part of the item's paths, or of two.
   void JoinParts(const PendingItem& item);
@@ -81,7 +95,7 @@ class AccessIndex {
   // The readers or the writers of a path that are in one chain, in their order.
   struct Lane {
     std::uint32_t chain = 0;
-    bool is_write = false;
+    UseMode mode = UseMode::kRead;
     std::uint32_t taken_count = 0;  // of the chain: up to the last due item that had such an access among its races
     PathUse* first = nullptr;
     PathUse* last = nullptr;
@@ -102,7 +116,6 @@ class AccessIndex {
   [[nodiscard]] Lane& LaneOf(const PathUse& use, std::uint32_t chain);
   template <typename Visit>
   void ForEachConflict(const PathUse& use, const Visit& visit) const;
-  void NoteTaken(const std::vector<PendingItem*>& races);
 
   std::vector<Slot> slots_;
   std::vector<Node> nodes_;  // by PathId: each variable whole, each variable at some key, and then single keys

@@ -55,21 +55,24 @@ class AllOrders {
     if (canonical) first_rejected_ = IndexOf(canonical->result);
     // A trace that is still written is worth waiting for only once.
     window_ = budget.is_still_written ? budget.events_max : std::min(setup_.window, budget.events_max);
-    is_first_try_ = !budget.is_still_written;
+    if (budget.is_still_written) stall_max_ = CutBudget::kUnlimited;
     if (canonical && IsRejection(canonical->result)) {
       canonical->result.orders = OrderReport{.cuts = 0, .order = {}, .is_canonical = true};
       furthest_ = std::move(canonical);
-      if (is_first_try_ && DecidesCanonical()) return Conclude();
+      if (!budget.is_still_written && DecidesCanonical()) return Conclude();
     }
     while (true) {
       if (std::optional<OrderOutcome> outcome = FindOrder(); outcome || has_failed_) return outcome;
       if (!is_interrupted_ && furthest_ && !refutation_) Refute(UINT64_MAX);
       if (has_failed_) return std::nullopt;
-      if (is_interrupted_ || IsFurthestRefuted() || !Widen()) return Conclude();
+      if (is_interrupted_ || is_overdue() || IsFurthestRefuted() || !Widen()) return Conclude();
     }
   }
 
  private:
+  static constexpr std::uint64_t kFirstStallMax = 30'000;  // cuts without progress; then the Refuter has its turn
+  static constexpr std::uint64_t kGrowth = 8;
+
   // Most failing runs end here, after one more reading. A short trace is still searched for its largest cut.
   bool DecidesCanonical() {
     constexpr std::uint64_t kShortTraceMax = 150;  // items
@@ -80,11 +83,8 @@ class AllOrders {
 
   // Returns a result that needs no further pass.
   std::optional<OrderOutcome> FindOrder() {
-    constexpr std::uint64_t kCutsOfFirstTry = 250'000;      // then the Refuter has its turn
-    constexpr std::uint64_t kCutsAfterRefutation = 30'000;  // the search only improves the report
-    OrderCheck::Options options{.window = window_};
+    OrderCheck::Options options{.window = window_, .stall_max = stall_max_};
     if (setup_.budget.orders.is_still_written) options.looks_from = first_rejected_;
-    if (is_first_try_) options.cuts_max = refutation_ ? kCutsAfterRefutation : kCutsOfFirstTry;
     auto check = std::make_shared<OrderCheck>(setup_, options);
     ReadEnd end = read_(*check);
     // A violation stands if the events before the damage prove it.
@@ -102,6 +102,7 @@ class AllOrders {
       throw Disagreement("the search over orders found one after all had been refuted");
     if (!check->unproved()) return outcome;
     has_calls_ = check->has_calls();
+    splits_hidden_ = check->splits_hidden();
     is_whole_ = !check->has_moved();
     const CheckResult& unproved = *check->unproved();
     if (IsRejection(unproved) && (!furthest_ || IsFurther(unproved)))
@@ -119,45 +120,82 @@ class AllOrders {
     return refutation_ && (!refutation_->event || refutation_->event->index == IndexOf(furthest_->result));
   }
 
+  [[nodiscard]] bool is_refuting_over() const { return refutation_ || has_failed_ || is_overdue(); }
+  [[nodiscard]] bool is_overdue() const { return TimeLimit::IsReached(setup_.budget.time_limit); }
+
   void Refute(std::uint64_t last_index) {
     const Explanation& suspect = furthest_->result.explanations.front();
-    if (!may_refute_ && suspect.name == refuted_property_) return;
-    Refuter::Options options{.window = window_, .suspect = &suspect};
-    options.last_index = last_index;
-    const bool has_abandoned = RunRefuter(options);
-    if (!refutation_ && !has_failed_ && has_abandoned && suspect.check == Check::kInvariant) {
-      options.checks_at_end = true;
-      options.last_index = UINT64_MAX;
-      RunRefuter(options);
+    Refuter::Options options{
+        .window = window_, .relaxation = {.suspect = &suspect}, .last_index = last_index, .cuts_max = 4 * stall_max_};
+    options.relaxation.splits_hidden = splits_hidden_;
+    if (may_refute_ || suspect.name != refuted_property_) {
+      may_refute_ = last_index != UINT64_MAX;
+      refuted_property_ = suspect.name;
+      RefuteWithAllGuards(options);
     }
-    may_refute_ = last_index != UINT64_MAX;
-    refuted_property_ = suspect.name;
+    if (has_abandoned_ && (setup_.budget.hidden.actions.empty() || splits_hidden_)) RefuteLocally(options);
   }
 
-  // Returns whether it has abandoned a part.
-  bool RunRefuter(const Refuter::Options& options) {
-    setup_.overtakings.clear();
-    Refuter refuter(setup_, options);
+  void RefuteWithAllGuards(Refuter::Options options) {
+    const auto run = [&] {
+      setup_.overtakings.clear();
+      Refuter refuter(setup_, options);
+      if (!RunRefuter(refuter)) return false;
+      // A short trace is searched whole, and needs no proposal.
+      if (!is_whole_ && last_ && !refuter.has_abandoned()) setup_.overtakings = refuter.TakeOvertakings();
+      has_new_order_ = !setup_.overtakings.empty();
+      has_late_race_ = refuter.has_late_race();
+      return refuter.has_abandoned();
+    };
+    has_abandoned_ = run();
+    // The violation may rest on the bound of a hidden action.
+    if (std::exchange(options.relaxation.splits_hidden, false) && !is_refuting_over()) run();
+    if (is_refuting_over() || !has_abandoned_ || options.relaxation.suspect->check != Check::kInvariant) return;
+    options.relaxation.checks_at_end = true;
+    options.last_index = UINT64_MAX;
+    run();
+  }
+
+  void RefuteLocally(Refuter::Options options) {
+    options.relaxation.focus = options.last_index = IndexOf(furthest_->result);
+    const std::tuple attempt(options.last_index, stall_max_, window_, is_surveyed_);
+    if (std::exchange(local_attempt_, attempt) == attempt) return;
+    for (const std::uint64_t radius : {0U, 8U, 32U, 128U, 512U}) {
+      if (is_refuting_over()) return;
+      options.relaxation.radius = radius;
+      Refuter refuter(setup_, options);
+      if (!RunRefuter(refuter) || !refuter.has_reached_focus() || radius >= options.last_index) return;
+    }
+  }
+
+  // Returns whether the trace could be read.
+  bool RunRefuter(Refuter& refuter) {
     const ReadEnd end = read_(refuter);
     has_failed_ = end == ReadEnd::kFailed;
     if (end != ReadEnd::kComplete) return false;
     refutation_ = refuter.Finish();
-    // A short trace is searched whole, and needs no proposal.
-    if (!is_whole_ && last_ && !refuter.has_abandoned()) setup_.overtakings = refuter.TakeOvertakings();
-    has_new_order_ = !setup_.overtakings.empty();
-    has_late_race_ = refuter.has_late_race();
+    is_refuter_spent_ = is_refuter_spent_ || refuter.is_spent();
     refuter_work_ += refuter.work();
     read_item_count_ = refuter.reader().item_count();
     read_counts_ = {refuter.reader().seen_count(), refuter.reader().ignored_count()};
-    return refuter.has_abandoned();
+    return true;
+  }
+
+  // Lets the next passes go on for longer where they get no further. False: that changes nothing.
+  bool Persist() {
+    const bool is_spent = last_->result.limit && last_->result.limit->is(LimitKind::kMaxCuts);
+    if (stall_max_ == CutBudget::kUnlimited || (!is_spent && !is_refuter_spent_)) return false;
+    // After a refutation the search only improves the report.
+    if (refutation_ && stall_max_ > kFirstStallMax) return false;
+    may_refute_ = std::exchange(is_refuter_spent_, false) || may_refute_;
+    stall_max_ = stall_max_ == kFirstStallMax ? kGrowth * stall_max_ : CutBudget::kUnlimited;
+    return true;
   }
 
   // Prepares the next try. False: there is none.
   bool Widen() {
-    constexpr std::uint64_t kFactor = 8;
     const std::uint64_t window_max = setup_.budget.orders.events_max;
-    const bool is_spent = last_->result.limit && last_->result.limit->is(LimitKind::kMaxCuts);
-    if (is_whole_) return std::exchange(is_first_try_, false) && is_spent;
+    if (is_whole_) return Persist();
     if (std::exchange(has_new_order_, false)) return true;
     if (has_calls_ && !setup_.budget.orders.is_still_written && !std::exchange(is_surveyed_, true)) {
       CallSurvey survey;
@@ -168,14 +206,19 @@ class AllOrders {
         return true;
       }
     }
-    if (window_ == window_max) return std::exchange(is_first_try_, false) && is_spent;
-    window_ = window_ > window_max / kFactor ? window_max : window_ * kFactor;
+    if (window_ == window_max) return Persist();
+    window_ = window_ > window_max / kGrowth ? window_max : window_ * kGrowth;
     may_refute_ = may_refute_ || has_late_race_;
-    is_first_try_ = false;
+    Persist();
     return true;
   }
 
   OrderOutcome Conclude() {
+    if (is_overdue() && last_ && last_->result.limit) {
+      LimitReached limit = setup_.budget.time_limit->Describe();
+      limit.cause = last_->result.limit->cause;
+      last_->result.limit = std::move(limit);
+    }
     if (!furthest_) return std::move(*last_);
     CheckResult& result = furthest_->result;
     result.orders->cuts += refuter_work_;
@@ -204,7 +247,8 @@ class AllOrders {
   const ReadTrace& read_;
   std::uint64_t first_rejected_ = 0;  // by the canonical order
   std::uint64_t window_ = 0;
-  bool is_first_try_ = true;  // the search for an order gets only a part of its budget
+  std::uint64_t stall_max_ = kFirstStallMax;
+  bool splits_hidden_ = false;
   bool has_failed_ = false;
   bool is_interrupted_ = false;
   bool has_calls_ = false;
@@ -217,6 +261,9 @@ class AllOrders {
   std::optional<Refuter::Refutation> refutation_;
   bool may_refute_ = true;        // another pass of the Refuter may have another result
   std::string refuted_property_;  // that the last one checked
+  bool has_abandoned_ = false;    // with all guards it has left a part undecided
+  bool is_refuter_spent_ = false;
+  std::tuple<std::uint64_t, std::uint64_t, std::uint64_t, bool> local_attempt_;  // what the last local one depended on
   bool has_late_race_ = false;
   bool has_new_order_ = false;  // no search has tried its overtakings yet
   std::uint64_t refuter_work_ = 0;

@@ -13,30 +13,10 @@ using eval::Value;
 
 namespace {
 
-// The value of a function at the key, or whether a set has it. Unset: there is none.
-Value ValueOfPath(const State& state, const AccessIndex::Path& path) {
-  const Value& whole = state[path.slot];
-  if (!path.key) return whole;
-  if (whole.is_set()) return Value::Bool(whole.Contains(*path.key));
-  const Value* const value = whole.is_function() ? whole.Apply(*path.key) : nullptr;
-  return value != nullptr ? *value : Value::Unset();
-}
-
-// Only a write of the whole variable changes its kind or its domain.
-void SetPath(const AccessIndex::Path& path, const Value& value, State& state) {
-  if (value.is_unset() || value.is_same_object(ValueOfPath(state, path))) return;
-  Value& whole = state[path.slot];
-  if (!path.key) {
-    whole = value;
-  } else if (whole.is_set()) {
-    whole = value.as_bool() ? whole.WithElement(*path.key) : whole.WithoutElement(*path.key);
-  } else {
-    whole = whole.With(*path.key, value);
-  }
-}
+Value ValueAt(const State& state, const AccessIndex::Path& path) { return ValueOfPath(state[path.slot], path.key); }
 
 bool AgreeAt(const State& a, const State& b, const AccessIndex::Path& path) {
-  return a[path.slot].is_same_object(b[path.slot]) || eval::Same(ValueOfPath(a, path), ValueOfPath(b, path));
+  return a[path.slot].is_same_object(b[path.slot]) || eval::Same(ValueAt(a, path), ValueAt(b, path));
 }
 
 constexpr std::uint64_t BitOf(std::size_t item) { return std::uint64_t{1} << item; }
@@ -105,7 +85,7 @@ class FactoredFrontier::Interleaver {
     const AccessIndex& index = frontier_.index_;
     std::uint64_t hash = 0;
     for (const PathId path : product_.paths) {
-      const Value value = ValueOfPath(state, index.path(path));
+      const Value value = ValueAt(state, index.path(path));
       hash = eval::MixHash(hash, value.is_unset() ? 0 : value.hash());
     }
     const auto is_it = [&](std::uint32_t known) {
@@ -122,7 +102,7 @@ class FactoredFrontier::Interleaver {
     const std::size_t at = state * needs_.size() + item;
     if (ranges_[at].first != kNone) return ranges_[at];
     const PendingItem& taken = *product_.items[item];
-    Frontier found = frontier_.steps_.After(states_[state], taken.observation, taken.where);
+    Frontier found = frontier_.steps_.After(states_[state], taken);
     const Range range{static_cast<std::uint32_t>(successors_.size()), static_cast<std::uint32_t>(found.size())};
     for (Candidate& next : found) successors_.push_back(taken.is_quiet ? state : Intern(std::move(next.state)));
     return ranges_[at] = range;
@@ -186,7 +166,7 @@ class FactoredFrontier::Interleaver {
   eval::IdTable alike_table_;
 };
 
-FactoredFrontier::FactoredFrontier(AccessIndex& index, EventStepper& steps, const std::vector<State>& initial_states)
+FactoredFrontier::FactoredFrontier(AccessIndex& index, PendingStepper& steps, const std::vector<State>& initial_states)
     : index_(index), steps_(steps) {
   Factor product;
   for (std::uint32_t slot = 0; slot < initial_states.front().size(); ++slot)
@@ -199,13 +179,12 @@ FactoredFrontier::FactoredFrontier(AccessIndex& index, EventStepper& steps, cons
 }
 
 FactoredFrontier::Outcome FactoredFrontier::Take(const std::vector<PendingItem*>& races) {
-  const auto is_exact = [&] { return steps_.incomplete() == nullptr && !steps_.error(); };
   steps_.Reset();
   const std::vector<FactorId> ids = FactorsOf(races);
   if (PendingItem& due = *races.front(); races.size() == 1 && ids.empty()) {
     ++work_;
-    Frontier found = steps_.After(state_, due.observation, due.where);
-    if (!is_exact()) return Outcome::kUnknown;
+    Frontier found = steps_.After(state_, due);
+    if (!steps_.is_exact()) return Outcome::kUnknown;
     if (found.empty()) return Outcome::kEmpty;
     due.is_done = found.size() == 1;
     if (due.is_done) state_ = std::move(found.front().state);
@@ -216,7 +195,7 @@ FactoredFrontier::Outcome FactoredFrontier::Take(const std::vector<PendingItem*>
   if (!fits) return Outcome::kUnknown;
   for (const PendingItem* item : races) {
     for (const PathUse& use : item->uses) {
-      if (use.is_write && index_.is_real(use.path)) product.paths.push_back(use.path);
+      if (use.is_write() && index_.is_real(use.path)) product.paths.push_back(use.path);
     }
   }
   // Whole variables come first, and cover their keys.
@@ -228,7 +207,7 @@ FactoredFrontier::Outcome FactoredFrontier::Take(const std::vector<PendingItem*>
       product.paths.push_back(path);
   }
   std::optional<std::vector<Config>> results = Interleaver(*this, product, races.size()).Run();
-  if (!results || !is_exact()) return Outcome::kUnknown;
+  if (!results || !steps_.is_exact()) return Outcome::kUnknown;
   if (results->empty()) return Outcome::kEmpty;
   for (const FactorId id : ids) Erase(id);
   product.configs = std::move(*results);
@@ -247,6 +226,20 @@ std::optional<std::vector<State>> FactoredFrontier::States(const std::vector<boo
   states.reserve(product.configs.size());
   for (Config& config : product.configs) states.push_back(std::move(config.state));
   return states;
+}
+
+std::optional<FactoredFrontier::Starts> FactoredFrontier::StartsOf(const std::vector<PendingItem*>& items) const {
+  Factor product{.paths = {}, .items = {}, .configs = {{0, state_}}};
+  if (!std::ranges::all_of(FactorsOf(items), [&](FactorId id) { return Multiply(factors_.at(id), product); }))
+    return std::nullopt;
+  Starts starts;
+  for (Config& config : product.configs) {
+    std::vector<std::uint64_t> done;
+    for (Mask rest = config.done; rest != 0; rest &= rest - 1)
+      done.push_back(product.items[std::countr_zero(rest)]->stamp->number);
+    starts[done].push_back(std::move(config.state));
+  }
+  return starts;
 }
 
 // --- factors
@@ -298,8 +291,10 @@ bool FactoredFrontier::Multiply(const Factor& factor, Factor& product) const {
         Append(own.trail, both.trail->overtakings);
       }
       for (Mask rest = own.done; rest != 0; rest &= rest - 1) both.done |= BitOf(positions[std::countr_zero(rest)]);
-      for (std::size_t i = 0; i < factor.paths.size(); ++i)
-        SetPath(index_.path(factor.paths[i]), own.state[i], both.state);
+      for (std::size_t i = 0; i < factor.paths.size(); ++i) {
+        const AccessIndex::Path& path = index_.path(factor.paths[i]);
+        SetPath(path.key, own.state[i], both.state[path.slot]);
+      }
     }
   }
   product.configs = std::move(configs);
@@ -330,8 +325,7 @@ void FactoredFrontier::Store(Factor&& product) {
     const AccessIndex::Path& path = index_.path(id);
     if (std::ranges::all_of(configs, [&](const Config& config) { return AgreeAt(config.state, state_, path); }))
       continue;
-    for (std::size_t i = 0; i < configs.size(); ++i)
-      factor.configs[i].state.push_back(ValueOfPath(configs[i].state, path));
+    for (std::size_t i = 0; i < configs.size(); ++i) factor.configs[i].state.push_back(ValueAt(configs[i].state, path));
     factor.paths.push_back(id);
     factor_of_path_[id] = factor_count_;
   }

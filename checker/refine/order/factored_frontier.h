@@ -19,8 +19,7 @@
 #include <utility>
 #include <vector>
 
-#include "checker/refine/event_stepper.h"
-#include "checker/refine/order/access_index.h"
+#include "checker/refine/order/pending_stepper.h"
 
 namespace kelpie::refine {
 
@@ -35,13 +34,16 @@ class FactoredFrontier {
   };
 
   // `index` and `steps` outlive the object. Joins the parts in which the initial states differ.
-  FactoredFrontier(AccessIndex& index, EventStepper& steps, const std::vector<eval::State>& initial_states);
+  FactoredFrontier(AccessIndex& index, PendingStepper& steps, const std::vector<eval::State>& initial_states);
 
   // `races`: as AccessIndex::AddRaces has them. Afterwards the first one has happened in all configurations. Sets
   // PendingItem::is_done of all of which that is true. An item must stay at its address until it is done.
   [[nodiscard]] Outcome Take(const std::vector<PendingItem*>& races);
   // The states, as far as they differ in these variables. Nothing: they are too many.
   [[nodiscard]] std::optional<std::vector<eval::State>> States(const std::vector<bool>& slots) const;
+  // The states, as far as they differ for these items, by the numbers of the pending items that have happened in them.
+  using Starts = std::map<std::vector<std::uint64_t>, std::vector<eval::State>>;
+  [[nodiscard]] std::optional<Starts> StartsOf(const std::vector<PendingItem*>& items) const;
   // Of one configuration, sorted by item. Call it once, after the last step.
   [[nodiscard]] std::vector<Overtaking> TakeOvertakings();
   // Configurations that were looked at.
@@ -82,7 +84,7 @@ class FactoredFrontier {
   void Store(Factor&& product);
 
   AccessIndex& index_;
-  EventStepper& steps_;
+  PendingStepper& steps_;
   eval::State state_;  // of one configuration
   std::map<FactorId, Factor> factors_;
   std::unordered_map<PathId, FactorId> factor_of_path_;

@@ -21,12 +21,10 @@ const Claim* ClaimFor(const Event& event, const std::string& spec) {
   return claim != event.claims.end() ? &*claim : nullptr;
 }
 
-std::vector<Claim> ClaimsFor(const Event& event, const std::string& spec) {
-  std::vector<Claim> claims;
-  for (const Claim& one : event.claims) {
-    if (one.spec.empty() || one.spec == spec) claims.push_back(one);
-  }
-  return claims;
+void CopyClaimsFor(const Event& event, const std::string& spec, std::vector<Claim>& claims) {
+  const auto is_own = [&](const Claim& one) { return one.spec.empty() || one.spec == spec; };
+  claims.resize(std::ranges::count_if(event.claims, is_own));
+  std::ranges::copy_if(event.claims, claims.begin(), is_own);
 }
 
 }  // namespace
@@ -68,8 +66,10 @@ ItemReader::Failure ItemReader::Add(const Event& event, const EventReference& wh
   if (!item.observation.is_seen && !is_initial) ++ignored_count_;
   if (open != open_.end()) open_.erase(open);
   // The return alone may claim the step.
-  if (event.kind == EventKind::kCall && !event.operation.empty() && !item.observation.is_seen)
-    open_.insert_or_assign(event.operation, OperationOf(event, item));
+  if (event.kind == EventKind::kCall && !event.operation.empty() && !item.observation.is_seen) {
+    open_.erase(event.operation);
+    Open(event, item);
+  }
   item.group = group;
   PushEvent(event, std::move(item), items);
   return std::nullopt;
@@ -79,6 +79,7 @@ NewItem ItemReader::BeginEvent(const Event& event, const EventReference& where) 
   const bool is_order_assumed = setup_.budget.orders.is_order_assumed;
   NewItem item;
   item.where = where;
+  item.after.reserve(3);  // a return follows the previous event, its call and its effect
   precedence_.Add(event, item.stamp, item.after);
   if (is_order_assumed) {
     // A loss is known to lie between the events of its node, and no more.
@@ -103,23 +104,35 @@ ItemReader::Failure ItemReader::Observe(const Event& event, const observe::Event
   return std::nullopt;
 }
 
-ItemReader::Operation ItemReader::OperationOf(const Event& call, const NewItem& item) const {
-  Operation operation{.call = {}, .where = item.where, .item = item.stamp};
+ItemReader::Failure ItemReader::ObserveMapped(const Event& effect, NewItem& item) {
+  const auto mapped = read_operation_(effect);
+  if (!mapped.ok()) return mapped.error();
+  DescribeClaim(*setup_.program, claimed_spec(), mapped.value().event, item.where);
+  return Observe(mapped.value().event, mapped.value().terms, item);
+}
+
+ItemReader::Operation& ItemReader::Open(const Event& call, const NewItem& item) {
+  if (closed_.empty()) closed_.push_back(open_.extract(open_.try_emplace(call.operation).first));
+  closed_.back().key() = call.operation;
+  Operation& operation = open_.insert(std::move(closed_.back())).position->second;
+  closed_.pop_back();
+  operation.where = item.where;
+  operation.item = item.stamp;
+  operation.has_effect = operation.is_counted = false;
   operation.call.id = call.id;
   operation.call.kind = call.kind;
   operation.call.operation = call.operation;
-  operation.call.claims = ClaimsFor(call, claimed_spec());
+  CopyClaimsFor(call, claimed_spec(), operation.call.claims);
   return operation;
 }
 
 ItemReader::Failure ItemReader::AddCall(const Event& event, NewItem&& item, Items& items) {
-  const auto [open, is_new] = open_.try_emplace(event.operation);
-  if (!is_new) {
+  if (open_.contains(event.operation)) {
     return BadInput{"repeated-call", "an operation is called again before it returned", event.operation,
                     "a name of its own for each operation that is under way", ""};
   }
   has_calls_ = true;
-  Operation& operation = open->second = OperationOf(event, item);
+  Operation& operation = Open(event, item);
   PushEvent(event, std::move(item), items);
   operation.has_effect = setup_.unanswered_calls.contains(where_.index);
   operation.is_counted = true;
@@ -132,8 +145,7 @@ ItemReader::Failure ItemReader::AddReturn(const Event& event, NewItem&& item, It
     return BadInput{"return-without-call", "an operation returns that was not called", event.operation,
                     "its call before it, in the order of the trace", "name the call as a cause of the return"};
   }
-  Operation operation = std::move(open->second);
-  open_.erase(open);
+  Operation& operation = closed_.emplace_back(open_.extract(open)).mapped();
   const trace::Outcome outcome = event.outcome.value_or(trace::Outcome::kOk);
   const Claim* const returned = ClaimFor(event, claimed_spec());
   if (returned != nullptr && !returned->steps.empty()) {
@@ -146,28 +158,27 @@ ItemReader::Failure ItemReader::AddReturn(const Event& event, NewItem&& item, It
     item.after.push_back(operation.item);
     if (outcome == trace::Outcome::kOk) {
       const std::size_t known = items.size();
-      if (auto bad = AddEffect(std::move(operation), &event, item.where, items, counted, ignored_count_)) return bad;
+      if (auto bad = AddEffect(operation, &event, item.where, items, counted, ignored_count_)) return bad;
       if (items.size() > known) item.after.push_back(items.back().stamp);
     }
   } else if (!operation.has_effect) {
     // The effect may still come, as after no return. If the call claimed nothing, the return claims the effect.
     const bool is_silent = ClaimFor(operation.call, claimed_spec()) == nullptr;
     const EventReference where = is_silent ? item.where : operation.where;
-    if (auto bad = AddEffect(std::move(operation), is_silent ? &event : nullptr, where, items, counted, ignored_count_))
+    if (auto bad = AddEffect(operation, is_silent ? &event : nullptr, where, items, counted, ignored_count_))
       return bad;
   }
   PushEvent(event, std::move(item), items);
   return std::nullopt;
 }
 
-ItemReader::Failure ItemReader::AddEffect(Operation operation, const Event* result, const EventReference& where,
+ItemReader::Failure ItemReader::AddEffect(Operation& operation, const Event* result, const EventReference& where,
                                           Items& items, std::uint64_t counted, std::uint64_t& ignored_count) {
-  Event effect = std::move(operation.call);
-  effect.kind = EventKind::kStep;
+  Event& effect = operation.call;
   const Claim* more = result != nullptr ? ClaimFor(*result, claimed_spec()) : nullptr;
   if (effect.claims.empty() && more == nullptr) return std::nullopt;
   if (effect.claims.empty()) {
-    effect.claims = ClaimsFor(*result, claimed_spec());
+    CopyClaimsFor(*result, claimed_spec(), effect.claims);
   } else if (more != nullptr) {
     if (auto bad = observe::AddResult(*more, effect.operation, effect.claims.front())) return bad;
   }
@@ -178,17 +189,12 @@ ItemReader::Failure ItemReader::AddEffect(Operation operation, const Event* resu
     if (item.where.action.empty()) item.where.action = call.action;
     item.where.arguments.insert(item.where.arguments.begin(), call.arguments.begin(), call.arguments.end());
   }
-  observe::EventTerms terms;
-  if (read_operation_) {
-    auto mapped = read_operation_(effect);
-    if (!mapped.ok()) return mapped.error();
-    effect = std::move(mapped.value().event);
-    terms = std::move(mapped.value().terms);
-    DescribeClaim(*setup_.program, claimed_spec(), effect, item.where);
-  }
-  if (auto bad = Observe(effect, terms, item)) return bad;
+  effect.kind = EventKind::kStep;
+  Failure bad = read_operation_ ? ObserveMapped(effect, item) : Observe(effect, {}, item);
+  effect.kind = EventKind::kCall;
+  if (bad) return bad;
   if (!item.observation.is_seen) ignored_count += counted;
-  item.after = {std::move(operation.item)};
+  item.after.push_back(operation.item);
   item.is_effect = true;
   item.is_optional = result == nullptr || result->outcome == trace::Outcome::kUnknown;
   Push(std::move(item), items);
@@ -197,7 +203,7 @@ ItemReader::Failure ItemReader::AddEffect(Operation operation, const Event* resu
 
 ItemReader::Failure ItemReader::AddOpenEffects(Items& items) {
   ignored_open_count_ = 0;
-  for (const auto& [name, operation] : open_) {
+  for (auto& [name, operation] : open_) {
     if (operation.has_effect) continue;
     const std::uint64_t counted = operation.is_counted ? 1 : 0;
     if (auto bad = AddEffect(operation, nullptr, operation.where, items, counted, ignored_open_count_)) return bad;

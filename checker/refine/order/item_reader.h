@@ -111,14 +111,17 @@ class ItemReader {
   [[nodiscard]] NewItem BeginEvent(const trace::Event& event, const EventReference& where);
   [[nodiscard]] Failure AddCall(const trace::Event& event, NewItem&& item, Items& items);
   [[nodiscard]] Failure AddReturn(const trace::Event& event, NewItem&& item, Items& items);
-  // If no rule takes the operation, adds to `ignored_count` its `counted` events, which count as seen until then.
-  [[nodiscard]] Failure AddEffect(Operation operation, const trace::Event* result, const EventReference& where,
+  // Adds the result to the operation's claim. If no rule takes the operation, adds to `ignored_count` its `counted`
+  // events, which count as seen until then.
+  [[nodiscard]] Failure AddEffect(Operation& operation, const trace::Event* result, const EventReference& where,
                                   Items& items, std::uint64_t counted, std::uint64_t& ignored_count);
-  [[nodiscard]] Operation OperationOf(const trace::Event& call, const NewItem& item) const;
+  // Requires: no operation of that name is open.
+  Operation& Open(const trace::Event& call, const NewItem& item);
   void AddLost(const trace::Event& event, NewItem&& item, Items& items);
   // Events that this one names and nobody recorded: their nodes lost them.
   void AddUnrecorded(const trace::Event& event, Items& items);
   [[nodiscard]] Failure Observe(const trace::Event& event, const observe::EventTerms& terms, NewItem& item);
+  [[nodiscard]] Failure ObserveMapped(const trace::Event& effect, NewItem& item);
   void Push(NewItem&& item, Items& items);
   // The item that is the event itself.
   void PushEvent(const trace::Event& event, NewItem&& item, Items& items);
@@ -131,6 +134,7 @@ class ItemReader {
   std::optional<Initial> initial_;
   std::vector<ItemRef> last_in_turn_;      // of an assumed order: the last event that is no loss, and the losses since
   std::map<std::string, Operation> open_;  // by operation
+  std::vector<decltype(open_)::node_type> closed_;  // kept for their memory
   std::map<std::string, ItemRef> last_of_node_;
   std::map<std::string, std::vector<ItemRef>> lost_of_node_;  // since the node's last event
   std::uint64_t item_count_ = 0;

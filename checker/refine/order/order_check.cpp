@@ -5,38 +5,13 @@
 #include <utility>
 
 #include "checker/refine/explain/branching.h"
-#include "checker/refine/order/order_split.h"
-#include "checker/value/value_order.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::refine {
 
-using eval::State;
 using observe::Observation;
 
 namespace {
-
-// Numbers and strings, in the order of their first meeting.
-class Supposed {
- public:
-  void Add(const eval::Value& value) {
-    constexpr std::size_t kMax = 32;  // of each kind
-    const bool is_string = value.kind() == eval::ValueKind::kString;
-    if ((value.is_integer() && numbers_.size() < kMax) || (is_string && strings_.size() < kMax))
-      (is_string ? strings_ : numbers_).insert(value);
-    if (!value.is_set() && !value.is_function()) return;
-    for (const eval::Value& item : value.items()) Add(item);
-  }
-  [[nodiscard]] std::vector<eval::Value> Get() const {
-    std::vector<eval::Value> all(numbers_.begin(), numbers_.end());
-    all.insert(all.end(), strings_.begin(), strings_.end());
-    return all;
-  }
-
- private:
-  std::set<eval::Value, eval::ValueLess> numbers_;
-  std::set<eval::Value, eval::ValueLess> strings_;
-};
 
 // When to look whether the events so far are enough: soon, and ever more rarely, since each look is at all of them.
 std::uint64_t NextLook(std::uint64_t index, std::uint64_t rejected, bool is_still_written) {
@@ -58,25 +33,21 @@ OrderCheck::OrderCheck(const OrderSetup& setup, Options options)
     : setup_(setup),
       budget_(setup.budget),
       options_(options),
-      search_stepper_(setup.program, setup.constants, OfSteps(budget_), setup.options, setup.guards),
-      steps_(search_stepper_),
-      reader_(setup, search_stepper_.evaluator(), read_operation(), EventsWithEdges(setup, options.window)),
+      search_(setup),
+      reader_(setup, search_.evaluator(), read_operation(), EventsWithEdges(setup, options.window)),
       walk_(setup, reader_.claimed_spec(), items_),
       verdict_(walk_.search().verdict()) {
   options_.window = std::min(options_.window, budget_.orders.events_max);
-  options_.cuts_max = std::min(options_.cuts_max, budget_.orders.cuts_max);
   if (const auto from = options_.looks_from) next_look_ = NextLook(*from, *from, budget_.orders.is_still_written);
-}
-
-// Of one step from one state each candidate is a cut, and counts there.
-Budget OrderCheck::OfSteps(Budget budget) {
-  budget.frontier_max = std::max(budget.frontier_max, budget.orders.cuts_max);
-  return budget;
 }
 
 bool OrderCheck::Feed(const trace::Event& event, const EventReference& where, const observe::EventTerms& terms,
                       const std::string& group) {
   if (verdict_.is_final()) return false;
+  if (TimeLimit::IsReached(budget_.time_limit)) {
+    verdict_.HitLimit(*(doubt_ = budget_.time_limit->Describe()), where);
+    return false;
+  }
   if (items_.all().size() - left_count_ >= options_.window && !Slide()) return false;
   added_.clear();
   walk_.audit().Add(event, where.index);
@@ -94,26 +65,6 @@ bool OrderCheck::Feed(const trace::Event& event, const EventReference& where, co
 }
 
 // --- the search
-
-// An argument of a set without end that nobody reported: of all that it may be, what other events show will do mostly.
-void OrderCheck::Suppose(const std::vector<OrderItem>& items) {
-  if (!search_stepper_.may_solve()) return;
-  Supposed supposed;
-  for (const OrderItem& item : items) {
-    for (const observe::ObservedStep& step : item.observation.steps) {
-      for (const auto* facts : {&step.reads, &step.updates}) {
-        for (const observe::Fact& fact : *facts) {
-          if (fact.pattern.is_exact()) supposed.Add(fact.pattern.value());
-        }
-      }
-      if (!step.action) continue;
-      for (const auto& [name, value] : step.action->bound) {
-        if (value.kind() == eval::ValueKind::kString) supposed.Add(value);
-      }
-    }
-  }
-  search_stepper_.Suppose(supposed.Get());
-}
 
 // What an event says that comes before all others: what it read is known of the first state. Else nothing.
 Observation OrderCheck::First() const {
@@ -142,38 +93,12 @@ void OrderCheck::Begin() {
   is_start_sampled_ = walk_.search().is_sample();
 }
 
-OrderAnswer OrderCheck::Search(const std::vector<OrderItem>& items, CutBudget budget, bool is_refutation) {
-  Suppose(items);
-  FootprintFinder finder(*setup_.program, search_stepper_.evaluator());
-  std::vector<Footprint> footprints(items.size());
-  std::vector<bool> is_quiet(items.size());
-  for (ItemId id = 0; id < items.size(); ++id) {
-    const OrderItem& item = items[id];
-    Footprint& footprint = footprints[id];
-    footprint.is_all = item.is_lost || item.is_closing;
-    if (item.is_chosen() && !footprint.is_all) footprint = finder.OfEvent(item.observation, budget_.hidden);
-    is_quiet[id] =
-        !footprint.is_all && !item.is_optional && std::ranges::none_of(footprint.accesses, &Access::is_write);
+CutBudget OrderCheck::NewBudget() const {
+  if (budget_.progress != nullptr) {
+    budget_.progress->set_phase(SearchProgress::Phase::kOrders);
+    if (!has_moved_) budget_.progress->set_event(0);
   }
-  const auto parts = SplitItems(items, std::exchange(footprints, {}), finder.Judged(), setup_.overlooked);
-  SearchProgress* const progress = budget.progress = budget_.progress;
-  if (progress != nullptr) {
-    progress->set_phase(SearchProgress::Phase::kOrders);
-    if (!has_moved_) progress->set_event(0);
-  }
-  const PartSearch::FindSteps find_steps = [&](const State& state, ItemId item) {
-    const EventReference& where = items[item].where;
-    if (progress != nullptr && where.index > progress->event()) progress->set_event(where.index);
-    Frontier successors = steps_.After(state, items[item].observation, where);
-    if (successors.size() > widest_.successor_count)
-      widest_ = {state, items[item].observation, where, successors.size()};
-    return successors;
-  };
-  budget.use_caches = search_stepper_.evaluator().uses_caches() && !program::HasEffects(*setup_.program);
-  OrderSearch search(items, parts, is_quiet, find_steps, budget);
-  OrderAnswer answer = is_refutation ? search.Refute(States()) : search.Run(States());
-  cuts_ += answer.cuts;
-  return answer;
+  return {.cuts_max = budget_.orders.cuts_max, .memory_max = budget_.orders.memory_max, .stall_max = options_.stall_max, .progress = budget_.progress, .time_limit = budget_.time_limit};
 }
 
 // --- the window
@@ -186,7 +111,7 @@ LimitReached OrderCheck::WindowLimit() const {
 // wrong choices in time, and the last one has the events that may be needed earlier than they are listed.
 bool OrderCheck::Slide() {
   const std::size_t count = items_.all().size() - left_count_;
-  CutBudget budget{.cuts_max = options_.cuts_max};
+  CutBudget budget = NewBudget();
   budget.goal = static_cast<ItemId>(left_count_ + std::max<std::size_t>(count * 3 / 4, 1));
   budget.horizon = std::max(budget.goal, static_cast<ItemId>(left_count_ + count * 7 / 8));
   const auto stop = [this] {
@@ -198,8 +123,7 @@ bool OrderCheck::Slide() {
   OrderAnswer answer{.kind = OrderAnswer::Kind::kFound, .order = {}};
   if (reader_.has_seen_step()) Begin();
   if (verdict_.is_final()) return budget_.start && stop();  // with --start a later event may be the first
-  steps_.Reset();
-  if (reader_.has_seen_step()) answer = Search(items_.all(), budget, false);
+  if (reader_.has_seen_step()) answer = search_.Run(items_.all(), States(), budget);
   if (answer.kind != OrderAnswer::Kind::kFound && !has_moved_ && Look()) return false;
   has_moved_ = true;
   walk_.Begin();
@@ -254,9 +178,10 @@ bool OrderCheck::IsRefuted(const std::set<std::string>& nodes, std::uint64_t ind
   Begin();
   if (verdict_.is_final() || is_start_sampled_) return false;
   open.LeaveOpen(*settled);
-  steps_.Reset();
-  const OrderAnswer answer = Search(open.all(), {.cuts_max = std::min(kCutsMax, options_.cuts_max)}, true);
-  const bool is_sure = steps_.incomplete() == nullptr && !steps_.error() && !reader_.is_loss_cut_off();
+  CutBudget budget = NewBudget();
+  budget.Shorten(kCutsMax);
+  const OrderAnswer answer = search_.Run(open.all(), States(), budget, true);
+  const bool is_sure = search_.steps().incomplete() == nullptr && !search_.steps().error() && !reader_.is_loss_cut_off();
   if (answer.kind != OrderAnswer::Kind::kNone || !is_sure) return false;
   items_ = std::move(open);
   is_refuted_ = true;
@@ -265,18 +190,15 @@ bool OrderCheck::IsRefuted(const std::set<std::string>& nodes, std::uint64_t ind
 
 // --- verdicts
 
-std::string OrderCheck::DescribeCuts() {
-  std::string text = DescribeOrders(items_.all());
-  if (widest_.successor_count < 2) return text;
-  if (!text.empty()) text += "; ";
-  return text + DescribeBranching(search_stepper_, {widest_.state}, widest_.observation, widest_.where);
-}
-
 std::optional<LimitReached> OrderCheck::LimitOf(const OrderAnswer& answer) {
   if (is_start_sampled_) return LimitReached{"start", 0, "an event that shows the first state"};
-  if (answer.kind == OrderAnswer::Kind::kSpent && !is_refuted_ && (!has_moved_ || answer.cuts >= options_.cuts_max))
-    return LimitReached{"max-cuts", budget_.orders.cuts_max, "--max-cuts", DescribeCuts()};
-  if (steps_.incomplete() != nullptr) return *steps_.incomplete();
+  if (answer.kind == OrderAnswer::Kind::kSpent && !is_refuted_ && (!has_moved_ || answer.is_at_limit)) {
+    LimitReached limit{"max-cuts", budget_.orders.cuts_max, "--max-cuts"};
+    if (budget_.orders.memory_max > 0) limit.value *= std::max<std::uint64_t>(answer.cuts / limit.value, 1);
+    limit.cause = search_.DescribeCuts(items_.all());
+    return limit;
+  }
+  if (search_.steps().incomplete() != nullptr) return *search_.steps().incomplete();
   if (reader_.is_loss_cut_off()) return LimitReached{"max-lost", budget_.orders.lost_max, "--max-lost"};
   if (has_moved_) return WindowLimit();
   return std::nullopt;
@@ -288,7 +210,7 @@ void OrderCheck::Blame(const OrderAnswer& answer) {
   is_largest_ = answer.is_largest;
   const std::vector<OrderItem>& items = items_.all();
   for (ItemId open = 0; !verdict_.is_final() && (open = walk_.FirstOpen(open)) < items.size();) {
-    if (!doubt_ && steps_.error()) return verdict_.Fail(*steps_.error(), items[open].where);
+    if (!doubt_ && search_.steps().error()) return verdict_.Fail(*search_.steps().error(), items[open].where);
     walk_.Take(open);
   }
   if (verdict_.is_final()) return;
@@ -308,7 +230,7 @@ void OrderCheck::Decide() {
   walk_.Begin();
   if (reader_.has_seen_step() || reader_.initial()) Begin();
   if (verdict_.is_final() || !reader_.has_seen_step()) return;
-  const OrderAnswer answer = Search(items_.all(), {.cuts_max = options_.cuts_max}, false);
+  const OrderAnswer answer = search_.Run(items_.all(), States(), NewBudget());
   walk_.Follow(answer.order, kNoItem);
   if (answer.kind != OrderAnswer::Kind::kFound) {
     Blame(answer);
@@ -338,7 +260,7 @@ CheckResult OrderCheck::Finish() {
   CheckResult& report = verdict_.report();
   report.event_count = reader_.seen_count();
   report.ignored_count = reader_.ignored_count();
-  walk_.Finish(cuts_);
+  walk_.Finish(search_.cuts());
   if (verdict_.kind() == Verdict::kConforms && reader_.has_seen_step() && setup_.is_audited) {
     if (const auto fault = walk_.audit().Finish())
       throw Disagreement("the audit rejects the order that the search found: " + *fault);

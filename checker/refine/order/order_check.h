@@ -16,10 +16,9 @@
 #include <string>
 #include <vector>
 
-#include "checker/refine/event_stepper.h"
 #include "checker/refine/order/order_items.h"
-#include "checker/refine/order/order_search.h"
 #include "checker/refine/order/order_walk.h"
+#include "checker/refine/order/window_search.h"
 
 namespace kelpie::refine {
 
@@ -27,7 +26,7 @@ class OrderCheck : public OrderPass {
  public:
   struct Options {
     std::uint64_t window = UINT64_MAX;  // items; at most OrderBudget::events_max
-    std::uint64_t cuts_max = UINT64_MAX;  // of one window; at most OrderBudget::cuts_max
+    std::uint64_t stall_max = CutBudget::kUnlimited;
     // From this event on it asks now and then whether the events so far are a violation already.
     std::optional<std::uint64_t> looks_from = std::nullopt;
   };
@@ -49,15 +48,13 @@ class OrderCheck : public OrderPass {
   // After Finish: the result as it stands if no other order exists. Absent: a wider search would not change it.
   [[nodiscard]] const std::optional<CheckResult>& unproved() const { return unproved_; }
   [[nodiscard]] bool has_calls() const { return reader_.has_calls(); }
+  [[nodiscard]] bool splits_hidden() const { return search_.splits_hidden(); }
   [[nodiscard]] bool has_moved() const { return has_moved_; }
 
  private:
-  [[nodiscard]] static Budget OfSteps(Budget budget);
-  void Suppose(const std::vector<OrderItem>& items);
   void Begin();
   [[nodiscard]] observe::Observation First() const;
-  // `is_refutation`: whether there is one, kSpent when there may be.
-  [[nodiscard]] OrderAnswer Search(const std::vector<OrderItem>& items, CutBudget budget, bool is_refutation);
+  [[nodiscard]] CutBudget NewBudget() const;
   // Makes space in a full window. False: no further event is needed.
   [[nodiscard]] bool Slide();
   void DropWalked(ItemId goal);
@@ -68,15 +65,12 @@ class OrderCheck : public OrderPass {
   void Blame(const OrderAnswer& answer);
   [[nodiscard]] std::optional<LimitReached> LimitOf(const OrderAnswer& answer);
   [[nodiscard]] LimitReached WindowLimit() const;
-  [[nodiscard]] std::string DescribeCuts();  // as LimitReached::cause
   void DoubtLiveness();
 
   const OrderSetup& setup_;
   const Budget& budget_;
   Options options_;
-  // The search has a stepper of its own, so that its steps count neither for coverage nor for the solver's statistics.
-  Stepper search_stepper_;
-  EventStepper steps_;
+  WindowSearch search_;
   ItemReader reader_;
   ItemReader::Items added_;  // kept for its memory
   OrderItems items_;
@@ -84,7 +78,6 @@ class OrderCheck : public OrderPass {
   VerdictBuilder& verdict_;     // of the walk
   std::size_t left_count_ = 0;  // the first items are optional ones that earlier windows left unused
   std::uint64_t next_look_ = UINT64_MAX;
-  std::uint64_t cuts_ = 0;
   bool is_begun_ = false;    // the walk has its initial states
   bool is_start_sampled_ = false;  // there are more of them than it has
   bool has_moved_ = false;   // a part of an order was walked before the search had seen all events
@@ -92,14 +85,6 @@ class OrderCheck : public OrderPass {
   bool is_largest_ = true;   // as OrderAnswer has it
   std::optional<LimitReached> doubt_;  // why a rejection is no violation
   std::optional<CheckResult> unproved_;
-  // The step of the search that had the most successors.
-  struct Widest {
-    eval::State state;
-    observe::Observation observation;
-    EventReference where;
-    std::size_t successor_count = 1;
-  };
-  Widest widest_;
 };
 
 }  // namespace kelpie::refine

@@ -20,15 +20,14 @@ std::uint64_t RankAmong(const std::vector<Overtaking>& overtakings, std::uint64_
 }  // namespace
 
 void OrderItems::Add(NewItem&& added) {
-  OrderItem item;
-  static_cast<ItemContent&>(item) = std::move(static_cast<ItemContent&>(added));
+  const auto id = static_cast<ItemId>(items_.size());
+  OrderItem& item = items_.emplace_back(std::move(static_cast<ItemContent&>(added)));
   item.number = added.stamp->number;
   item.is_closing = !added.closes.empty();
-  item.after.reserve(added.after.size());
   for (const ItemRef& before : added.after) {
-    if (const ItemId id = Find(*before); id != kNoItem) item.after.push_back(id);
+    if (const ItemId held = Find(*before); held != kNoItem) item.after.push_back(held);
   }
-  const ItemId id = Push(std::move(item));
+  Place(item);
   for (const ItemRef& lost : added.closes) {
     if (const ItemId step = Find(*lost); step != kNoItem) items_[step].closed_by = id;
   }
@@ -52,26 +51,19 @@ void OrderItems::Drop(const std::vector<bool>& is_dropped) {
   Renumber(kept);
 }
 
-ItemId OrderItems::Push(OrderItem&& item) {
-  std::sort(item.after.begin(), item.after.end());
-  item.after.erase(std::unique(item.after.begin(), item.after.end()), item.after.end());
-  Place(item);
-  items_.push_back(std::move(item));
-  return static_cast<ItemId>(items_.size() - 1);
-}
-
 // Into a chain of which all items come before it, if there is one.
 void OrderItems::Place(OrderItem& item) {
-  item.clock.assign(chain_lengths_.size(), 0);
+  item.after.SortUnique();
+  item.clock.resize(0);
+  item.clock.resize(chain_lengths_.size());
+  std::uint32_t* const clock = item.clock.begin();
   for (const ItemId before : item.after) {
     const OrderItem& one = items_[before];
-    for (std::size_t chain = 0; chain < one.clock.size(); ++chain)
-      item.clock[chain] = std::max(item.clock[chain], one.clock[chain]);
-    item.clock[one.chain] = std::max(item.clock[one.chain], one.position + 1);
+    std::transform(one.clock.begin(), one.clock.end(), clock, clock, std::ranges::max);
+    clock[one.chain] = std::max(clock[one.chain], one.position + 1);
   }
   const auto fits = [&](std::uint32_t chain) {
-    return is_chain_optional_[chain] == item.is_optional && chain_lengths_[chain] > 0 &&
-           item.clock[chain] == chain_lengths_[chain];
+    return clock[chain] == chain_lengths_[chain] && (is_chain_optional_[chain] != 0) == item.is_optional;
   };
   item.chain = static_cast<std::uint32_t>(chain_lengths_.size());
   for (std::uint32_t chain = 0; chain < chain_lengths_.size() && item.chain == chain_lengths_.size(); ++chain) {
@@ -121,7 +113,7 @@ std::optional<observe::BadInput> OrderItems::Prepare(bool is_in_time, const std:
 
 bool OrderItems::IsBefore(ItemId first, ItemId second) const {
   const OrderItem& one = items_[first];
-  const std::vector<std::uint32_t>& clock = items_[second].clock;
+  const NumberList& clock = items_[second].clock;
   return one.chain < clock.size() && clock[one.chain] > one.position;
 }
 
@@ -142,7 +134,7 @@ std::optional<observe::BadInput> OrderItems::JoinGroups(EventReference& where) {
   std::vector<std::vector<ItemId>> behind(items_.size());
   std::vector<std::size_t> waits_for(items_.size());
   for (ItemId id = 0; id < items_.size(); ++id) {
-    std::vector<ItemId>& after = items_[id].after;
+    NumberList& after = items_[id].after;
     for (std::size_t i = 0, count = after.size(); i < count; ++i) {
       if (step_of[after[i]] != kNoItem) after.push_back(step_of[after[i]]);
     }
@@ -151,9 +143,8 @@ std::optional<observe::BadInput> OrderItems::JoinGroups(EventReference& where) {
     if (step_of[member] != kNoItem) items_[step_of[member]].after.push_back(member);
   }
   for (ItemId id = 0; id < items_.size(); ++id) {
-    std::vector<ItemId>& after = items_[id].after;
-    std::sort(after.begin(), after.end());
-    after.erase(std::unique(after.begin(), after.end()), after.end());
+    NumberList& after = items_[id].after;
+    after.SortUnique();
     for (const ItemId before : after) behind[before].push_back(id);
     waits_for[id] = after.size();
   }
@@ -196,9 +187,9 @@ void OrderItems::Renumber(const std::vector<ItemId>& order) {
   is_chain_optional_.clear();
   for (OrderItem& item : items) {
     for (ItemId& before : item.after) before = number[before];
-    std::erase(item.after, kNoItem);
+    item.after.resize(std::remove(item.after.begin(), item.after.end(), kNoItem) - item.after.begin());
     if (item.closed_by != kNoItem) item.closed_by = number[item.closed_by];
-    Push(std::move(item));
+    Place(items_.emplace_back(std::move(item)));
   }
 }
 

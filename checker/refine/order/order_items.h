@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "checker/refine/order/item_reader.h"
+#include "checker/refine/order/number_list.h"
 
 namespace kelpie::refine {
 
@@ -23,13 +24,15 @@ using ItemId = std::uint32_t;
 inline constexpr ItemId kNoItem = UINT32_MAX;
 
 struct OrderItem : ItemContent {
+  explicit OrderItem(ItemContent&& content) : ItemContent(std::move(content)) {}
+
   std::uint64_t number = 0;    // ItemStamp::number
-  std::vector<ItemId> after;   // direct predecessors
+  NumberList after;            // direct predecessors
   ItemId closed_by = kNoItem;  // of a lost one: cannot happen behind this item
   bool is_closing = false;
   std::uint32_t chain = 0;
   std::uint32_t position = 0;        // in its chain
-  std::vector<std::uint32_t> clock;  // by chain; chains behind its end have none before it
+  NumberList clock;                  // by chain; chains behind its end have none before it
   std::uint64_t rank = 0;            // where a search puts it first
 
   [[nodiscard]] bool is_chosen() const { return observation.is_seen || is_closing; }  // else it happens once it can
@@ -63,7 +66,6 @@ class OrderItems {
  private:
   // kNoItem: it is not held.
   [[nodiscard]] ItemId Find(const ItemStamp& stamp) const;
-  ItemId Push(OrderItem&& item);
   void Place(OrderItem& item);
   [[nodiscard]] std::optional<observe::BadInput> JoinGroups(EventReference& where);
   [[nodiscard]] bool IsBefore(ItemId first, ItemId second) const;
@@ -72,7 +74,7 @@ class OrderItems {
   std::vector<OrderItem> items_;
   std::map<std::string, std::vector<ItemId>> groups_;  // the last one is the step
   std::vector<std::uint32_t> chain_lengths_;
-  std::vector<bool> is_chain_optional_;
+  std::vector<std::uint8_t> is_chain_optional_;
 };
 
 }  // namespace kelpie::refine

@@ -29,7 +29,13 @@ enum class OverlookedDependence : std::uint8_t {
   kWrites,
   kLateRaces,
   kIndirectRaces,
-  kOldEdges
+  kOldEdges,
+  kLaterChanges,  // a step that changes nothing in this state is taken at once
+  kTwinReturns,   // the twin that was called first is taken
+  kTwinFutures,   // the first twin is taken, whatever waits for the other
+  kOtherReaders,  // values are merged although a guard or a property reads them
+  kWrongGuesses,  // a failure of the guesses refutes
+  kHiddenBounds,  // a part refutes although it has met the bound of a hidden action
 };
 
 // In an order that the Refuter has found possible, an item comes before an earlier one. Both are ItemStamp::number.
@@ -53,7 +59,8 @@ struct OrderSetup {
   std::set<std::uint64_t> unanswered_calls = {};
   // Sorted by item. The search tries this order first, so a choice that shows only after many windows is right.
   std::vector<Overtaking> overtakings = {};
-  bool is_audited = true;  // false only in tests of the audits
+  bool is_audited = true;        // false only in tests of the audits
+  bool reduces_at_once = false;  // for tests: the reductions of a hard search apply to every search
 };
 
 class OrderPass {

@@ -9,19 +9,17 @@
 
 namespace kelpie::refine {
 
-OrderSearch::OrderSearch(const std::vector<OrderItem>& items, const std::vector<std::vector<ItemId>>& parts,
-                         const std::vector<bool>& is_quiet, const PartSearch::FindSteps& find_steps,
-                         CutBudget budget)
-    : items_(items),
+OrderSearch::OrderSearch(const OrderProblem& problem, const std::vector<std::vector<ItemId>>& parts, CutBudget budget)
+    : problem_(problem),
+      items_(problem.items),
       ids_(parts),
-      is_quiet_(is_quiet),
-      find_steps_(find_steps),
       budget_(budget),
-      part_of_(items.size()),
-      behind_first_(items.size() + 2) {
+      part_of_(items_.size()),
+      behind_first_(items_.size() + 2) {
+  const std::vector<OrderItem>& items = items_;
   for (const std::vector<ItemId>& part : parts) {
     for (const ItemId item : part) part_of_[item] = parts_.size();
-    parts_.push_back(std::make_unique<PartSearch>(items, part, nullptr, is_quiet, find_steps, budget_));
+    parts_.push_back(std::make_unique<PartSearch>(problem, part, nullptr, budget_));
   }
   // Counted two places behind their own, the places come to stand where they belong as they are filled.
   for (const OrderItem& item : items) {
@@ -36,6 +34,7 @@ OrderSearch::OrderSearch(const std::vector<OrderItem>& items, const std::vector<
 
 OrderAnswer OrderSearch::Run(const std::vector<eval::State>& initial_states) {
   OrderAnswer answer;
+  budget_.has_choices = budget_.has_choices || initial_states.size() > 1;
   for (const eval::State& initial : initial_states) {
     const Kind kind = FindFrom(initial, answer.order);
     if (kind == Kind::kNone) continue;
@@ -43,6 +42,7 @@ OrderAnswer OrderSearch::Run(const std::vector<eval::State>& initial_states) {
     break;
   }
   answer.cuts = budget_.cuts;
+  answer.is_at_limit = budget_.is_spent() || budget_.has_stalled;
   if (answer.kind != Kind::kFound) FindLargest(initial_states, answer);
   return answer;
 }
@@ -59,27 +59,40 @@ OrderAnswer OrderSearch::Refute(const std::vector<eval::State>& initial_states) 
 // By turns: one without an order refutes all, however long the others would take.
 OrderSearch::Kind OrderSearch::SearchEach(const eval::State& initial) {
   std::deque<std::pair<PartSearch*, PartSearch::Attempt>> open;
-  for (const auto& part : parts_) open.emplace_back(part.get(), part->AttemptFrom(part->Root(initial)));
+  for (const auto& part : parts_) open.emplace_back(part.get(), part->AttemptFrom(initial));
+  Kind kind = Kind::kFound;
   for (; !open.empty(); open.pop_front()) {
     auto& [part, attempt] = open.front();
     if (part->GoOn(attempt)) {
       open.push_back(std::move(open.front()));
-    } else if (attempt.is_viable != true) {
-      return attempt.is_viable.has_value() ? Kind::kNone : Kind::kSpent;
+    } else if (attempt.is_viable == false) {
+      return Kind::kNone;
+    } else if (!attempt.is_viable.has_value()) {
+      kind = Kind::kSpent;
+      if (budget_.is_spent()) break;
     }
   }
-  return Kind::kFound;
+  return kind;
 }
 
-PlacedItem OrderSearch::Placed(const Step& step) const {
-  PlacedItem placed{step.step.item, std::nullopt};
-  if (items_[step.step.item].is_lost || parts_.size() == 1) placed.state = parts_[step.part]->StateOf(step.step.next);
-  return placed;
+void OrderSearch::JoinStates(eval::State state, std::vector<PlacedItem>& order) const {
+  for (PlacedItem& placed : order) {
+    for (const Access& access : problem_.footprints[placed.item].accesses) {
+      if (access.is_write)
+        SetPath(access.key, ValueOfPath((*placed.state)[access.slot], access.key), state[access.slot]);
+    }
+    placed.state = state;
+  }
 }
 
-std::vector<PlacedItem> OrderSearch::PlacedOrder(const std::vector<Step>& steps) const {
+std::vector<PlacedItem> OrderSearch::PlacedOrder(const eval::State& initial, const std::vector<Step>& steps) const {
   std::vector<PlacedItem> order;
-  for (const Step& step : steps) order.push_back(Placed(step));
+  order.reserve(steps.size());
+  for (const auto& [part, step] : steps) {
+    order.push_back({step.item, std::nullopt});
+    if (budget_.has_choices || items_[step.item].is_lost) order.back().state = parts_[part]->StateOf(step.next);
+  }
+  if (budget_.has_choices && parts_.size() > 1) JoinStates(initial, order);
   return order;
 }
 
@@ -94,9 +107,13 @@ OrderSearch::Kind OrderSearch::FindFrom(const eval::State& initial, std::vector<
       groups.back().order.push_back({part, step});
   }
   while (true) {
-    order.clear();
-    const std::optional<std::vector<std::size_t>> stuck = PutTogether(groups, order);
-    if (!stuck) return Kind::kFound;
+    std::vector<Step> steps;
+    const std::optional<std::vector<std::size_t>> stuck = PutTogether(groups, steps);
+    if (!stuck) {
+      order = PlacedOrder(initial, steps);
+      return Kind::kFound;
+    }
+    budget_.Shorten(8 * budget_.stall_max);  // a search over several parts has no measure of its progress
     const std::vector<std::size_t>& circle = *stuck;
     if (circle.size() < 2) return Kind::kSpent;
     if (groups.size() == parts_.size()) {
@@ -198,7 +215,7 @@ OrderSearch::Kind OrderSearch::SolveTogether(Group& group, const Configs& roots)
 }
 
 std::optional<std::vector<std::size_t>> OrderSearch::PutTogether(const std::vector<Group>& groups,
-                                                                 std::vector<PlacedItem>& order) const {
+                                                                 std::vector<Step>& order) const {
   std::vector<std::size_t> waits_for(items_.size());
   std::vector<bool> is_done(items_.size(), false);
   std::vector<std::size_t> at(groups.size(), 0);
@@ -241,7 +258,7 @@ std::optional<std::vector<std::size_t>> OrderSearch::PutTogether(const std::vect
     const std::size_t group = ready.begin()->second;
     ready.erase(ready.begin());
     const Step& step = groups[group].order[at[group]++];
-    order.push_back(Placed(step));
+    order.push_back(step);
     finish(step.step.item);
     look_at(group);
   }
@@ -292,20 +309,20 @@ struct OrderSearch::Turns {
   std::vector<std::vector<ItemId>> after;  // by item, beside OrderItem::after
   Clocks clocks;
   std::vector<ItemId> order;  // all items, by what comes before them and then by rank
-  std::vector<bool> is_taken;
+  std::vector<std::optional<eval::State>> states;  // by item that is taken: of its part
 
-  explicit Turns(const OrderSearch& all) : search(all), after(all.items_.size()), is_taken(all.items_.size(), false) {
+  explicit Turns(const OrderSearch& all) : search(all), after(all.items_.size()), states(all.items_.size()) {
     Sort();
   }
 
   // Items that change nothing may stand anywhere between the same two that may.
-  void Obey(const std::vector<PartSearch::Step>& steps) {
+  void Obey(const PartSearch& part, ConfigId root) {
     ItemId last = kNoItem;
     std::vector<ItemId> quiet;
-    for (const PartSearch::Step& step : steps) {
-      is_taken[step.item] = true;
+    for (const PartSearch::Step& step : part.LongestFrom(root)) {
+      states[step.item] = part.StateOf(step.next);
       if (last != kNoItem) after[step.item].push_back(last);
-      if (search.is_quiet_[step.item]) {
+      if (search.problem_.is_quiet[step.item]) {
         quiet.push_back(step.item);
         continue;
       }
@@ -336,7 +353,7 @@ struct OrderSearch::Turns {
       order.push_back(id);
       const std::uint32_t chain = items[id].chain;
       for (const ItemId next : behind[id]) {
-        std::vector<std::uint32_t>& clock = clocks[next];
+        NumberList& clock = clocks[next];
         clock.resize(std::max<std::size_t>({clock.size(), clocks[id].size(), chain + 1}));
         for (std::size_t i = 0; i < clocks[id].size(); ++i) clock[i] = std::max(clock[i], clocks[id][i]);
         clock[chain] = std::max(clock[chain], items[id].position + 1);
@@ -355,16 +372,17 @@ std::optional<std::vector<PlacedItem>> OrderSearch::FindInTurn(const eval::State
     Turns turns(*this);
     std::size_t turn = 0;
     for (; turn < sequence.size(); ++turn) {
-      PartSearch part(items_, ids_[sequence[turn]], &turns.clocks, is_quiet_, find_steps_, budget_);
+      PartSearch part(problem_, ids_[sequence[turn]], &turns.clocks, budget_);
       const ConfigId root = part.Root(initial);
       if (!part.IsViable(root, kEffortMax).value_or(false)) break;
-      turns.Obey(part.LongestFrom(root));
+      turns.Obey(part, root);
     }
     if (turn == sequence.size()) {
       std::vector<PlacedItem> order;
       for (const ItemId item : turns.order) {
-        if (turns.is_taken[item]) order.push_back({item, std::nullopt});
+        if (turns.states[item]) order.push_back({item, std::move(turns.states[item])});
       }
+      JoinStates(initial, order);
       return order;
     }
     std::rotate(sequence.begin(), sequence.begin() + static_cast<std::ptrdiff_t>(turn),
@@ -406,13 +424,13 @@ OrderSearch::Extent OrderSearch::ExtentOf(const std::vector<Step>& order) const 
 ItemId OrderSearch::SearchUpToFailure(const eval::State& initial) {
   ItemId failure = kNoItem;
   std::deque<std::pair<PartSearch*, PartSearch::Attempt>> open;
-  for (const auto& part : parts_) open.emplace_back(part.get(), part->AttemptFrom(part->Root(initial)));
+  for (const auto& part : parts_) open.emplace_back(part.get(), part->AttemptFrom(initial));
   for (; !open.empty(); open.pop_front()) {
     auto& [part, attempt] = open.front();
     if (attempt.spent > 0 && part->ReachFrom(attempt.config) > failure) continue;
     if (part->GoOn(attempt)) {
       open.push_back(std::move(open.front()));
-    } else if (attempt.is_viable == false) {
+    } else if (part->Approach(attempt.config, failure) && attempt.is_viable == false) {
       failure = std::min(failure, part->ReachFrom(attempt.config));
     }
   }
@@ -509,14 +527,14 @@ class OrderSearch::AllCuts {
   bool Look(const eval::State& initial, Extent& largest, std::vector<Step>& order) {
     Configs roots;
     for (const auto& part : search_.parts_) roots.push_back(part->Root(initial));
-    struct Cut {
+    struct Node {
       Configs at;
       std::vector<Step> choices;
     };
-    std::vector<Cut> stack;
+    std::vector<Node> stack;
     std::vector<Step> taken;
     const auto begin = [&](Configs at) {
-      Cut cut{std::move(at), {}};
+      Node cut{std::move(at), {}};
       cut.choices = StepsFrom(cut.at);
       if (cut.choices.empty()) {
         const Extent extent = search_.ExtentOf(taken);
@@ -530,7 +548,7 @@ class OrderSearch::AllCuts {
     if (seen_.insert(roots).second) begin(std::move(roots));
     while (!stack.empty()) {
       if (takes_ > kTakesMax || looks_ > kLooksMax) return false;
-      Cut& top = stack.back();
+      Node& top = stack.back();
       if (top.choices.empty()) {
         stack.pop_back();
         if (!taken.empty()) taken.pop_back();
@@ -570,6 +588,7 @@ class OrderSearch::AllCuts {
 
 void OrderSearch::FindLargest(const std::vector<eval::State>& initial_states, OrderAnswer& answer) {
   std::vector<Step> order;
+  const eval::State* start = &initial_states.front();  // of that order
   Extent largest = {0, 0};
   ItemId failure = 0;  // no order from any initial state gets behind it
   for (const eval::State& initial : initial_states) {
@@ -580,6 +599,7 @@ void OrderSearch::FindLargest(const std::vector<eval::State>& initial_states, Or
       if (extent <= largest) continue;
       largest = extent;
       order = std::move(one);
+      start = &initial;
     }
   }
   answer.is_largest = answer.kind == Kind::kNone;
@@ -587,18 +607,20 @@ void OrderSearch::FindLargest(const std::vector<eval::State>& initial_states, Or
   const bool is_at_failure = initial_states.size() == 1 && largest.second == failure && AreEventsInTurn();
   if (is_at_failure || items_.size() > kItemsMax) {
     // A single part was searched to its end, and where it has no effects its items are the events.
-    const bool is_counted = parts_.size() == 1 && std::none_of(items_.begin(), items_.end(),
-                                                               [](const OrderItem& item) { return item.is_effect; });
+    const bool is_counted = parts_.size() == 1 && !parts_.front()->has_looked_ahead() &&
+                            std::ranges::none_of(items_, &OrderItem::is_effect);
     answer.is_largest = answer.is_largest && (is_at_failure || is_counted);
-    answer.order = PlacedOrder(order);
+    answer.order = PlacedOrder(*start, order);
     return;
   }
   AllCuts cuts(*this);
   for (const eval::State& initial : initial_states) {
+    const Extent known = largest;
     answer.is_largest = answer.is_largest && cuts.Look(initial, largest, order);
+    if (largest > known) start = &initial;
     if (!answer.is_largest) break;
   }
-  answer.order = PlacedOrder(order);
+  answer.order = PlacedOrder(*start, order);
 }
 
 }  // namespace kelpie::refine

@@ -1,6 +1,6 @@
 // Is there an order of a trace's items, one that respects their partial order, that the spec explains?
 //
-//   OrderSearch search(items, parts, is_quiet, find_steps, {cuts_max});
+//   OrderSearch search(problem, parts, {cuts_max});
 //   OrderAnswer answer = search.Run(initial_states);
 //   if (answer.kind == OrderAnswer::Kind::kFound) ... answer.order ...
 //
@@ -27,7 +27,7 @@ namespace kelpie::refine {
 
 struct PlacedItem {
   ItemId item = kNoItem;
-  std::optional<eval::State> state;  // behind it; of a step that nobody reported, and where one part is all
+  std::optional<eval::State> state;  // behind it; absent: the order leaves no choice of states
 };
 
 struct OrderAnswer {
@@ -36,13 +36,13 @@ struct OrderAnswer {
   std::vector<PlacedItem> order;  // kFound: of all that happened. Else: of as many as an order could be found for
   bool is_largest = true;         // of kNone: no order explains more
   std::uint64_t cuts = 0;         // configurations looked at
+  bool is_at_limit = false;       // of kSpent: more cuts may decide
 };
 
 class OrderSearch {
  public:
   // All references outlive the object.
-  OrderSearch(const std::vector<OrderItem>& items, const std::vector<std::vector<ItemId>>& parts,
-              const std::vector<bool>& is_quiet, const PartSearch::FindSteps& find_steps, CutBudget budget);
+  OrderSearch(const OrderProblem& problem, const std::vector<std::vector<ItemId>>& parts, CutBudget budget);
 
   [[nodiscard]] OrderAnswer Run(const std::vector<eval::State>& initial_states);
   // kNone when a part has no order from any initial state; else kSpent, and whether there is one is not looked for.
@@ -85,15 +85,16 @@ class OrderSearch {
   // All orders as one, and nothing; or the groups that wait for each other in a circle. Fewer than two: a group waits
   // for an item beyond the horizon.
   [[nodiscard]] std::optional<std::vector<std::size_t>> PutTogether(const std::vector<Group>& groups,
-                                                                    std::vector<PlacedItem>& order) const;
+                                                                    std::vector<Step>& order) const;
   [[nodiscard]] std::vector<std::size_t> FindCircle(const std::vector<Group>& groups,
                                                     const std::vector<std::size_t>& at,
                                                     const std::vector<bool>& is_done) const;
   [[nodiscard]] std::span<const ItemId> Behind(ItemId item) const {
     return {behind_.data() + behind_first_[item], behind_.data() + behind_first_[item + 1]};
   }
-  [[nodiscard]] PlacedItem Placed(const Step& step) const;
-  [[nodiscard]] std::vector<PlacedItem> PlacedOrder(const std::vector<Step>& steps) const;
+  [[nodiscard]] std::vector<PlacedItem> PlacedOrder(const eval::State& initial, const std::vector<Step>& steps) const;
+  // Makes states of the whole from those of the parts.
+  void JoinStates(eval::State state, std::vector<PlacedItem>& order) const;
   // How much can be explained when not all can.
   using Extent = std::pair<std::size_t, ItemId>;  // events of the cut, the first item outside
   void FindLargest(const std::vector<eval::State>& initial_states, OrderAnswer& answer);
@@ -103,10 +104,9 @@ class OrderSearch {
   [[nodiscard]] Extent ExtentOf(const std::vector<Step>& order) const;
   class AllCuts;
 
+  const OrderProblem& problem_;
   const std::vector<OrderItem>& items_;
   const std::vector<std::vector<ItemId>>& ids_;  // by part
-  const std::vector<bool>& is_quiet_;
-  const PartSearch::FindSteps& find_steps_;
   CutBudget budget_;
   std::vector<std::unique_ptr<PartSearch>> parts_;
   std::vector<std::size_t> part_of_;  // by item

@@ -2,6 +2,7 @@
 
 #include <map>
 #include <numeric>
+#include <unordered_map>
 #include <utility>
 
 #include "checker/value/value_order.h"
@@ -36,7 +37,7 @@ struct Uses {
     std::vector<ItemId> writers;
     std::vector<ItemId> readers;
   };
-  std::map<eval::Value, AtKey, eval::ValueLess> at;
+  std::unordered_map<eval::Value, AtKey, eval::ValueHash, eval::ValueSame> at;
 };
 
 void JoinUsers(const Uses& uses, Joined& joined) {
@@ -132,13 +133,13 @@ std::vector<std::vector<ItemId>> SplitItems(const std::vector<OrderItem>& items,
     if (overlooked != OverlookedDependence::kJudged) JoinWriters(one, uses, joined);
   }
   std::vector<std::vector<ItemId>> parts;
-  std::map<ItemId, std::size_t> part_of_root;
+  std::vector<std::size_t> part_of_root(items.size(), SIZE_MAX);
   for (ItemId item = 0; item < items.size(); ++item) {
     if (!items[item].is_chosen()) continue;
     const ItemId root = is_any_all ? 0 : joined.Root(item);
-    const auto [part, is_new] = part_of_root.try_emplace(root, parts.size());
-    if (is_new) parts.emplace_back();
-    parts[part->second].push_back(item);
+    std::size_t& part = part_of_root[root] = std::min(part_of_root[root], parts.size());
+    if (part == parts.size()) parts.emplace_back();
+    parts[part].push_back(item);
   }
   return parts;
 }

@@ -39,7 +39,7 @@ bool OrderWalk::WalkPredecessors(ItemId id) {
   const std::vector<OrderItem>& items = items_.all();
   path_.assign(1, id);
   while (true) {
-    const std::vector<ItemId>& after = items[path_.back()].after;
+    const NumberList& after = items[path_.back()].after;
     const auto before = std::ranges::find_if(after, [&](ItemId one) { return !is_done_[one]; });
     if (before != after.end()) {
       if (items[*before].is_chosen()) return false;
@@ -86,13 +86,17 @@ void OrderWalk::WalkStep(const PlacedItem& placed) {
   const WitnessKind kind = item.is_lost     ? WitnessKind::kLost
                            : item.is_effect ? WitnessKind::kEffect
                                             : WitnessKind::kStep;
+  const Budget& budget = stepper_.budget();
+  // Only a liveness property needs all states.
+  if (budget.strategy == Strategy::kAdaptive && search_.width() > budget.small_frontier_max &&
+      stepper_.program().liveness.empty())
+    follows_states_ = true;
   if (placed.state && (item.is_lost || follows_states_)) {
     is_narrowed_ = true;
     return search_.AdvanceTo(*placed.state, item.observation, item.where, kind);
   }
   observe::Observation observation = items_.TakeObservation(placed.item);
-  if (!placed.state || stepper_.budget().strategy == Strategy::kFrontier)
-    return search_.Advance(observation, item.where, kind);
+  if (!placed.state || budget.strategy == Strategy::kFrontier) return search_.Advance(observation, item.where, kind);
   if (search_.TryAdvance(observation, item.where, kind)) return;
   follows_states_ = is_narrowed_ = true;
   search_.AdvanceTo(*placed.state, observation, item.where, kind);

@@ -1,0 +1,51 @@
+// Finds configurations of a part that a later read rules out, and values that no later step can tell apart.
+//
+//   LookAhead ahead(problem, order);
+//   if (const ItemId read = ahead.FindUnreachable(cut, state, last, horizon); read != kNoItem) ...
+//
+// It uses each path of which all writers in the part have a known effect (path_outlook.h). Hidden steps are in the
+// footprints of the items that they may precede, and optional items count as writers that may happen.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <vector>
+
+#include "checker/refine/order/order_problem.h"
+#include "checker/refine/order/path_outlook.h"
+
+namespace kelpie::refine {
+
+class LookAhead {
+ public:
+  // Both outlive the object.
+  LookAhead(const OrderProblem& problem, const PartOrder& order);
+
+  // A required read before `horizon` that no order from here explains, the first that is found; else kNoItem. It looks
+  // at the next reads of the paths that the item `last` has written, or at all reads for kNoLocal.
+  [[nodiscard]] ItemId FindUnreachable(Cut cut, const eval::State& state, LocalId last, ItemId horizon) const;
+  // The state with one fixed value at the paths whose values no read, guard or property depends on any more. States
+  // with the same result have the same orders after the cut. Empty: there is no such path.
+  [[nodiscard]] eval::State WithoutUnread(Cut cut, const eval::State& state) const;
+  // It knows every path that the part writes.
+  [[nodiscard]] bool is_complete() const { return is_complete_; }
+
+ private:
+  struct Path {
+    const Access* access = nullptr;
+    std::unique_ptr<PathOutlook> outlook;
+    LaneUses required_reads = {};
+  };
+
+  [[nodiscard]] ItemId FindUnreachableOn(const Path& path, Cut cut, const eval::State& state, LocalId last,
+                                         ItemId horizon) const;
+
+  const PartOrder& order_;
+  std::vector<Path> paths_;
+  std::vector<std::vector<std::uint32_t>> written_;  // by item: indexes of paths_
+  std::vector<std::uint32_t> compared_only_;         // paths that are only compared with logged values
+  eval::Value unread_ = eval::Value::ModelValue("an unread value");
+  bool is_complete_ = true;
+};
+
+}  // namespace kelpie::refine

@@ -1,0 +1,141 @@
+#include "checker/refine/order/window_search.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "checker/refine/explain/branching.h"
+#include "checker/refine/order/order_split.h"
+
+namespace kelpie::refine {
+
+namespace {
+
+// Numbers and strings, in the order of their first meeting.
+class Supposed {
+ public:
+  void Add(const eval::Value& value) {
+    constexpr std::size_t kMax = 32;  // of each kind
+    const bool is_string = value.kind() == eval::ValueKind::kString;
+    if ((value.is_integer() && numbers_.size() < kMax) || (is_string && strings_.size() < kMax))
+      (is_string ? strings_ : numbers_).insert(value);
+    if (!value.is_set() && !value.is_function()) return;
+    for (const eval::Value& item : value.items()) Add(item);
+  }
+  [[nodiscard]] std::vector<eval::Value> Get() const {
+    std::vector<eval::Value> all(numbers_.begin(), numbers_.end());
+    all.insert(all.end(), strings_.begin(), strings_.end());
+    return all;
+  }
+
+ private:
+  std::set<eval::Value, eval::ValueLess> numbers_;
+  std::set<eval::Value, eval::ValueLess> strings_;
+};
+
+// Of one step from one state each candidate is a cut, and counts there.
+Budget BudgetOfSteps(Budget budget) {
+  budget.frontier_max = std::max(budget.frontier_max, budget.orders.cuts_max);
+  return budget;
+}
+
+}  // namespace
+
+WindowSearch::WindowSearch(const OrderSetup& setup)
+    : setup_(setup),
+      stepper_(setup.program, setup.constants, BudgetOfSteps(setup.budget), setup.options, setup.guards),
+      steps_(stepper_),
+      probe_steps_(stepper_),
+      finder_(*setup.program, stepper_.evaluator()),
+      properties_(finder_.Judged()),
+      hidden_parts_(finder_, steps_.hidden(), properties_) {}
+
+// An argument of a set without end that nobody reported: of all that it may be, what other events show will do mostly.
+void WindowSearch::Suppose(const std::vector<OrderItem>& items) {
+  if (!stepper_.may_solve()) return;
+  Supposed supposed;
+  for (const OrderItem& item : items) {
+    for (const observe::ObservedStep& step : item.observation.steps) {
+      for (const auto* facts : {&step.reads, &step.updates}) {
+        for (const observe::Fact& fact : *facts) {
+          if (fact.pattern.is_exact()) supposed.Add(fact.pattern.value());
+        }
+      }
+      if (!step.action) continue;
+      for (const auto& [name, value] : step.action->bound) {
+        if (value.kind() == eval::ValueKind::kString) supposed.Add(value);
+      }
+    }
+  }
+  stepper_.Suppose(supposed.Get());
+}
+
+Frontier WindowSearch::Step(const eval::State& state, const OrderItem& item) {
+  SearchProgress* const progress = setup_.budget.progress;
+  if (progress != nullptr && item.where.index > progress->event()) progress->set_event(item.where.index);
+  Frontier successors = steps_.After(state, item.observation, item.where);
+  if (successors.size() > widest_.successor_count) widest_ = {state, item.observation, item.where, successors.size()};
+  return successors;
+}
+
+OrderProblem WindowSearch::Pose(const std::vector<OrderItem>& items, bool splits_hidden) {
+  OrderProblem problem{.setup = setup_, .items = items, .properties = properties_};
+  problem.footprints.resize(items.size());
+  problem.is_quiet.resize(items.size());
+  hidden_.assign(items.size(), nullptr);
+  for (ItemId id = 0; id < items.size(); ++id) {
+    const OrderItem& item = items[id];
+    if (!item.is_chosen()) continue;
+    Footprint& footprint = problem.footprints[id];
+    footprint.is_all = item.is_lost || item.is_closing || (steps_.has_hidden_steps() && !splits_hidden);
+    if (!footprint.is_all) footprint = finder_.OfEvent(item.observation);
+    if (splits_hidden) hidden_[id] = &hidden_parts_.Join(footprint);
+    problem.is_quiet[id] = !item.is_optional && !footprint.has_write();
+  }
+  problem.find_steps = [this, &items](const eval::State& state, ItemId item) {
+    steps_.hidden().Restrict(hidden_[item]);
+    return Step(state, items[item]);
+  };
+  if (finder_.is_opaque()) return problem;
+  problem.probe_state = &*initial_state_;
+  problem.probe_steps = [this, &items](const eval::State& state, ItemId item) {
+    return probe_steps_.After(state, items[item].observation, items[item].where, HiddenSteps::Use::kNone);
+  };
+  return problem;
+}
+
+OrderAnswer WindowSearch::Run(const std::vector<OrderItem>& items, const std::vector<eval::State>& states,
+                              CutBudget budget, bool only_refutes) {
+  if (!initial_state_) initial_state_ = states.front();
+  Suppose(items);
+  budget.use_caches = evaluator().uses_caches() && !finder_.is_opaque();
+  budget.has_choices = steps_.has_hidden_steps();
+  const auto search = [&](bool splits_hidden) {
+    steps_.Reset();
+    const OrderProblem problem = Pose(items, splits_hidden);
+    const auto parts = SplitItems(items, problem.footprints, properties_, setup_.overlooked);
+    OrderSearch orders(problem, parts, budget);
+    OrderAnswer answer = only_refutes ? orders.Refute(states) : orders.Run(states);
+    cuts_ += answer.cuts;
+    return answer;
+  };
+  OrderAnswer by_parts = search(hidden_parts_.is_split());
+  const bool has_met_bound =
+      steps_.hidden().TakeHasMetBound() && setup_.overlooked != OverlookedDependence::kHiddenBounds;
+  if (!hidden_parts_.is_split() || by_parts.kind == OrderAnswer::Kind::kFound ||
+      (!has_met_bound && steps_.incomplete() == nullptr))
+    return by_parts;
+  OrderAnswer answer = search(false);
+  if (answer.kind == OrderAnswer::Kind::kSpent && by_parts.order.size() > answer.order.size())
+    answer.order = std::move(by_parts.order);
+  return answer;
+}
+
+std::string WindowSearch::DescribeCuts(const std::vector<OrderItem>& items) {
+  std::string text = DescribeOrders(items);
+  if (widest_.successor_count < 2) return text;
+  if (!text.empty()) text += "; ";
+  return text + DescribeBranching(stepper_, {widest_.state}, widest_.observation, widest_.where);
+}
+
+}  // namespace kelpie::refine

@@ -1,0 +1,65 @@
+// Searches the orders of the items in one window, with the steps of the specification.
+//
+//   WindowSearch search(setup);
+//   const OrderAnswer answer = search.Run(items, states, budget);
+//
+// It has a stepper of its own, so that its steps count neither for coverage nor for the solver's statistics.
+// Hidden steps are first tried only in their own parts (hidden_parts.h). If that finds no order and has met the bound
+// of a hidden action, the search is repeated with all of them before every item.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checker/refine/event_stepper.h"
+#include "checker/refine/footprint/hidden_parts.h"
+#include "checker/refine/order/order_search.h"
+
+namespace kelpie::refine {
+
+class WindowSearch {
+ public:
+  // `setup` outlives the object.
+  explicit WindowSearch(const OrderSetup& setup);
+
+  // `only_refutes`: the answer is kSpent if there may be an order. Requires: the first call has the initial states.
+  [[nodiscard]] OrderAnswer Run(const std::vector<OrderItem>& items, const std::vector<eval::State>& states,
+                                CutBudget budget, bool only_refutes = false);
+  // What made the search large, as LimitReached::cause.
+  [[nodiscard]] std::string DescribeCuts(const std::vector<OrderItem>& items);
+
+  [[nodiscard]] eval::Evaluator& evaluator() { return stepper_.evaluator(); }
+  // Has the limits and errors of the last search.
+  [[nodiscard]] const EventStepper& steps() const { return steps_; }
+  [[nodiscard]] bool splits_hidden() const { return hidden_parts_.is_split(); }
+  [[nodiscard]] std::uint64_t cuts() const { return cuts_; }
+
+ private:
+  // The step of the search that had the most successors.
+  struct Widest {
+    eval::State state;
+    observe::Observation observation;
+    EventReference where;
+    std::size_t successor_count = 1;
+  };
+
+  void Suppose(const std::vector<OrderItem>& items);
+  [[nodiscard]] OrderProblem Pose(const std::vector<OrderItem>& items, bool splits_hidden);
+  [[nodiscard]] Frontier Step(const eval::State& state, const OrderItem& item);
+
+  const OrderSetup& setup_;
+  Stepper stepper_;
+  EventStepper steps_;
+  EventStepper probe_steps_;
+  FootprintFinder finder_;
+  std::vector<Footprint> properties_;
+  HiddenParts hidden_parts_;
+  std::vector<const HiddenSteps::Instances*> hidden_;  // by item of the present search
+  std::optional<eval::State> initial_state_;
+  std::uint64_t cuts_ = 0;
+  Widest widest_;
+};
+
+}  // namespace kelpie::refine

@@ -1,0 +1,30 @@
+// The limit of --seconds. The searches have no clock: whoever owns the limit marks it as reached, from any thread.
+#pragma once
+
+#include <atomic>
+#include <cmath>
+#include <cstdint>
+
+#include "checker/refine/verdict.h"
+
+namespace kelpie::refine {
+
+class TimeLimit {
+ public:
+  explicit TimeLimit(double seconds) : seconds_(seconds) {}
+
+  void MarkReached() { is_reached_.store(true, std::memory_order_relaxed); }
+  // `limit`: null if there is none.
+  [[nodiscard]] static bool IsReached(const TimeLimit* limit) {
+    return limit != nullptr && limit->is_reached_.load(std::memory_order_relaxed);
+  }
+  [[nodiscard]] LimitReached Describe() const {
+    return {"seconds", static_cast<std::uint64_t>(std::ceil(seconds_)), "--seconds"};
+  }
+
+ private:
+  double seconds_;
+  std::atomic<bool> is_reached_ = false;
+};
+
+}  // namespace kelpie::refine
