@@ -9,6 +9,7 @@
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/trace_input.h"
 #include "checker/driver/log/mapped_lines.h"
+#include "checker/refine/time_limit.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/value/printable.h"
 
@@ -80,7 +81,8 @@ Attempt CheckOnce(TraceInput& input) {
   const bool is_whole = !options.follow && options.at == 0 && std::ranges::any_of(attempt.cases, Conforms);
   // Any verdict may rest on an order that an event near the end of a file overturns.
   const bool may_be_late = pass.has_run() && trace.may_have_late_events() && input.is_complete_file();
-  if (may_disown || is_whole || (may_be_late && !os::Interrupt::is_met())) pass.SkipToEnd();
+  const bool is_out_of_time = refine::TimeLimit::IsReached(options.budget.time_limit) && std::ranges::all_of(attempt.cases, [](const CheckCase& c) { return c.result.verdict == refine::Verdict::kInconclusive; });
+  if (!is_out_of_time && (may_disown || is_whole || (may_be_late && !os::Interrupt::is_met()))) pass.SkipToEnd();
   const trace::Doubts doubts = trace.Warnings();
   for (CheckCase& c : attempt.cases) AddReadWarnings(doubts, c.result);
   for (std::size_t i = 0; i < attempt.sides.size() && !options.skip_text; ++i) {

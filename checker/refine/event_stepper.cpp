@@ -1,6 +1,7 @@
 #include "checker/refine/event_stepper.h"
 
 #include <algorithm>
+#include <span>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -40,11 +41,21 @@ Frontier EventStepper::After(const eval::State& from, const observe::Observation
     frontier.resize(std::min(frontier.size(), kKeptMax));
   };
   result_.error.reset();
-  frontier.emplace_back().state = from;
-  if (!hidden_.empty() && hidden == HiddenSteps::Use::kAny) hidden_.Closure(frontier, where, &event, result_);
-  if (result_.limit) keep_some();
   const bool is_step = event.kind != trace::EventKind::kObserve && event.kind != trace::EventKind::kInit;
-  for (const observe::ObservedStep& step : event.steps) {
+  const bool has_hidden = !hidden_.empty() && hidden == HiddenSteps::Use::kAny;
+  std::span<const observe::ObservedStep> steps = event.steps;
+  if (is_step && !has_hidden && !steps.empty() && steps.front().is_disjunct) {  // it needs no copy of `from`
+    observe::FindPinnedValues(steps.front(), pinned_);
+    stepper_.Expand(from, steps.front(), pinned_, {where}, result_, frontier);
+    MergeEqual(frontier);
+    if (frontier.size() > stepper_.budget().frontier_max) keep_some();
+    steps = steps.subspan(1);
+  } else {
+    frontier.emplace_back().state = from;
+    if (has_hidden) hidden_.Closure(frontier, where, &event, result_);
+    if (result_.limit) keep_some();
+  }
+  for (const observe::ObservedStep& step : steps) {
     const StepContext context{.where = where, .is_one_of_many = frontier.size() > 1};
     Frontier next;
     observe::FindPinnedValues(step, pinned_);

@@ -22,6 +22,7 @@ bool AddBranches(const ExpandedAction& action, bool has_alternative, TermEvaluat
     case ExpandedAction::Kind::kOther: collector.AddReads(*action.term); return true;
     case ExpandedAction::Kind::kUnchanged: return true;
     case ExpandedAction::Kind::kAny: {
+      if (action.children.size() == 1) return AddBranches(action.children.front(), has_alternative, terms, found);
       const std::size_t first = found.accesses.size();
       std::size_t possible_count = 0;
       for (const ExpandedAction& child : action.children) {

@@ -21,6 +21,10 @@ std::uint64_t RankAmong(const std::vector<Overtaking>& overtakings, std::uint64_
 
 void OrderItems::Add(NewItem&& added) {
   const auto id = static_cast<ItemId>(items_.size());
+  // Items are costly to move, and a few more than a window are the usual number.
+  constexpr std::size_t kFewItems = 256;
+  constexpr std::size_t kUsualItems = 8'500;
+  if (id == kFewItems) items_.reserve(kUsualItems);
   OrderItem& item = items_.emplace_back(std::move(static_cast<ItemContent&>(added)));
   item.number = added.stamp->number;
   item.is_closing = !added.closes.empty();

@@ -36,6 +36,7 @@ void PartSearch::StartReductions() {
 std::vector<ItemId> PartSearch::Available(ConfigId config) {
   order_.FindAvailable(graph_.CutOf(config), available_);
   std::vector<ItemId> ids;
+  ids.reserve(available_.size());
   for (const LocalId local : available_) ids.push_back(order_[local].item);
   return ids;
 }
