@@ -38,9 +38,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   for (std::string_view rest(reinterpret_cast<const char*>(data), size); !rest.empty();) {
     const std::string_view line = rest.substr(0, rest.find('\n'));
     rest.remove_prefix(std::min(line.size() + 1, rest.size()));
-    const auto hello = drive::ReadHello(line);
-    Require(!hello || !hello->empty(), "an adapter has an input");
-    for (const trace::Value& request : {drive::InitRequest({}), drive::ObserveRequest(),
+    const auto hello = drive::ReadGreeting(line);
+    Require(!hello || !hello->inputs.empty(), "an adapter has an input");
+    const auto round = drive::AnswerReader(false).ReadExtended(drive::RequestOfKind("round"), line);
+    Require(round || !round.error().message.empty(), "an error in a round has a message");
+    for (const trace::Value& request : {drive::InitRequest({}, {}), drive::ObserveRequest(),
                                         drive::ActionRequest("Put", {{"k", trace::Value::Int(1)}})}) {
       for (const bool has_mapping : {false, true}) ReadAnswer(request, line, has_mapping);
     }
