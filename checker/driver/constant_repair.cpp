@@ -41,6 +41,8 @@ struct ShownValues {
     const refine::Explanation& explanation = result.explanations.front();
     if (explanation.mismatch) Add(explanation.mismatch->found_value);
     if (explanation.mismatch) Add(explanation.mismatch->expected);
+    // A stale read is no sign of a set that is too small, and each candidate costs a whole check.
+    if (explanation.check == refine::Check::kGuard) words.clear();
     if (const auto& formula = explanation.formula) {
       if (formula->sides) AddParts({formula->sides->logged, formula->sides->computed});
       AddParts(formula->parts);

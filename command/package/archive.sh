@@ -14,7 +14,7 @@ trap 'rm -rf "$work"' EXIT
 prefix=$work/prefix
 programs=$prefix/libexec/kelpie
 # Libraries that consist of headers or are linked statically. A test compares this list with what the compiler read.
-compiled_in=(libantlr4-runtime-dev libcli11-dev libexpected-dev libprotozero-dev nlohmann-json3-dev)
+compiled_in=(libantlr4-runtime-dev libcli11-dev libexpected-dev libprotobuf-dev libprotozero-dev nlohmann-json3-dev)
 
 # Debian 12's libstdc++.so.6 needs glibc 2.36 for one function. This links the same code again, from libstdc++.a, with
 # the symbol versions of the original and with a private copy of that function.
