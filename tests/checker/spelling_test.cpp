@@ -32,7 +32,7 @@ const std::vector<Spellings>& AllSpellings() {
        {"f' = [f EXCEPT ![k] = @ + v] /\\ s' = s", "f' = [f EXCEPT ![k] = v + f[k]] /\\ s' = s",
         "f' = (k :> f[k] - (-v)) @@ f /\\ s' = s",
         "LET Change(Op(_)) == [f EXCEPT ![k] = Op(@)] IN f' = Change(LAMBDA old : old + v * 1) /\\ s' = s",
-        "LET Up(Op(_, _)) == [f EXCEPT ![k] = @ + Op(v, 0)] IN f' = Up(+) /\\ s' = s"}},
+        "LET Up(Op(_, _)) == [f EXCEPT ![k] = @ + Op(v, 0)] IN f' = Up( + ) /\\ s' = s"}},
       {"f[1] = 2, s[1] written",
        {R"(f[k] = v /\ s' = s \cup {k} /\ f' = f)", R"(v = f[k] /\ s' = {k} \cup s /\ f' = [f EXCEPT ![k] = @])",
         R"(IF f[k] # v THEN FALSE ELSE s' = s \cup (k..k) /\ f' = f)"}},
