@@ -5,11 +5,13 @@
 #include <filesystem>
 #include <map>
 
+#include "checker/driver/input/event_stream.h"
 #include "checker/driver/settings.h"
 #include "checker/driver/trace_check.h"
 #include "checker/eval/work_limit.h"
 #include "checker/os/shell_quote.h"
 #include "trace/file/run.h"
+#include "trace/value/reserved_names.h"
 
 namespace kelpie::driver {
 
@@ -203,6 +205,14 @@ class ConstantSearch {
   std::vector<Constant> constants_;
 };
 
+// A run states its constants in its header, and a driven system receives them from Kelpie.
+bool HasKnownConstants(const std::string& path, const report::CheckCase& checked) {
+  if (checked.program->model->has_supplied_constants) return true;
+  if (!checked.reading) return false;
+  const EventStream stream(path, *checked.reading);
+  return stream.is_open() && stream.merged().header().run.starts_with(trace::kDrivenRunPrefix);
+}
+
 }  // namespace
 
 void AddConstantRepairs(const std::string& path, const CheckOptions& options, std::vector<report::CheckCase>& cases) {
@@ -213,7 +223,7 @@ void AddConstantRepairs(const std::string& path, const CheckOptions& options, st
     refine::CheckResult& result = cases[i].result;
     if (result.verdict != refine::Verdict::kViolates || !result.failed_at || trace::file::IsReadOnce(path)) continue;
     const refine::EventReference rejected = *result.failed_at;
-    if (cases[i].program->model->has_supplied_constants) continue;  // the run has stated its sizes
+    if (HasKnownConstants(path, cases[i])) continue;
     const eval::WorkLimit limit(options.budget.explain_work_max / 4);
     std::optional<refine::Repair> repair = ConstantSearch(path, options, cases[i], i).Run();
     if (!repair) continue;
