@@ -10,6 +10,7 @@
 #include "checker/driver/trace_check.h"
 #include "checker/eval/work_limit.h"
 #include "checker/os/shell_quote.h"
+#include "tla/resolve/dump.h"
 #include "trace/file/run.h"
 #include "trace/value/reserved_names.h"
 
@@ -17,20 +18,8 @@ namespace kelpie::driver {
 
 namespace {
 
+using resolve::DumpModelTerm;
 using resolve::ModelTerm;
-
-std::string ModelText(const ModelTerm& term) {
-  switch (term.kind) {
-    case ModelTerm::Kind::kInt: return term.text.empty() ? std::to_string(term.integer) : term.text;
-    case ModelTerm::Kind::kBool: return term.integer != 0 ? "TRUE" : "FALSE";
-    case ModelTerm::Kind::kString: return "\"" + term.text + "\"";
-    case ModelTerm::Kind::kModelValue: return term.text;
-    case ModelTerm::Kind::kSet: break;
-  }
-  std::string text;
-  for (const ModelTerm& element : term.elements) text += (text.empty() ? "" : ", ") + ModelText(element);
-  return "{" + text + "}";
-}
 
 bool IsSmallNumber(std::int64_t number) { return number > INT32_MIN && number < INT32_MAX; }
 
@@ -93,7 +82,7 @@ std::vector<ModelTerm> OtherValues(const ModelTerm& term, const ShownValues& sho
   }
   if (term.elements.empty()) return others;
   const auto add_element = [&](const ModelTerm& element) {
-    if (std::ranges::count(term.elements, ModelText(element), ModelText) == 0)
+    if (std::ranges::count(term.elements, DumpModelTerm(element), DumpModelTerm) == 0)
       others.emplace_back(term).elements.push_back(element);
   };
   const ModelTerm::Kind kind = term.elements.front().kind;
@@ -129,7 +118,7 @@ class ConstantSearch {
     for (const auto& [id, replacement] : c.program->model->constants) {
       const resolve::Constant& constant = c.program->spec->constants[id.index];
       if (replacement.term && constant.arity == 0)
-        constants_.push_back({constant.name, ModelText(*replacement.term), *replacement.term});
+        constants_.push_back({constant.name, DumpModelTerm(*replacement.term), *replacement.term});
     }
   }
 
@@ -139,7 +128,7 @@ class ConstantSearch {
     refine::Repair repair{.kind = refine::RepairKind::kConstant, .helps = true};
     std::string flags;
     for (const Constant& constant : constants_) {
-      const std::string value = ModelText(constant.value);
+      const std::string value = DumpModelTerm(constant.value);
       if (value == constant.original) continue;
       repair.text += (flags.empty() ? "the model's constant " : ", and ") + constant.name + " were " + value +
                      " instead of " + constant.original;
@@ -183,7 +172,7 @@ class ConstantSearch {
     --trials_left_;
     CheckOptions options = options_;
     for (const Constant& constant : constants_) {
-      if (const std::string value = ModelText(constant.value); value != constant.original)
+      if (const std::string value = DumpModelTerm(constant.value); value != constant.original)
         options.constants.push_back(constant.name + "=" + value);
     }
     std::vector<report::CheckCase> cases = CheckTrace(path_, options);

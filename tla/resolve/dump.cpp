@@ -210,6 +210,8 @@ std::string_view NameOf(ExprKind kind) {
 
 std::string DumpResolved(const ResolvedSpec& spec) { return Dumper(spec).Run(); }
 
+std::string DumpModelTerm(const ModelTerm& term) { return Term(term); }
+
 std::string DumpModel(const Model& model, const ResolvedSpec& spec) {
   std::string out;
   for (const auto& [id, replacement] : model.constants) {

@@ -17,6 +17,9 @@ namespace kelpie::resolve {
 // what it refers to, level unless constant, place. Locals are written name#id. Deterministic.
 [[nodiscard]] std::string DumpResolved(const ResolvedSpec& spec);
 
+// A value as a model file spells it.
+[[nodiscard]] std::string DumpModelTerm(const ModelTerm& term);
+
 // What a model file gave, one line a fact.
 [[nodiscard]] std::string DumpModel(const Model& model, const ResolvedSpec& spec);
 
