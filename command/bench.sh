@@ -28,7 +28,7 @@ TEXT
 }
 
 for argument in "$@"; do
-  case $argument in --help | -h) usage; exit 0 ;; esac
+  case $argument in --help | --help-all | -h) usage; exit 0 ;; esac
 done
 if ! python3 -c 'import tomllib' 2>/dev/null; then
   echo "kelpie bench: Python 3.11 or later is needed; install the package python3" >&2

@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154
 # The verb `completion`; dispatch.sh sources it. The script for a shell only passes the typed words back to
-# `kelpie completion --words`, which reads the candidates from --help, so no list of options exists twice.
+# `kelpie completion --words`, which reads the candidates from --help-all, so no list of options exists twice.
 
 completion_usage() {
   cat <<TEXT
@@ -21,7 +21,7 @@ candidates() {
   local current=${*: -1} previous='' path=() word help has_arguments=''
   [ $# -lt 2 ] || previous=${*: -2:1}
   help=$(usage)
-  # Only listed verbs and subcommands are run, and only with --help.
+  # Only listed verbs and subcommands are run, and only with --help-all.
   for word in "${@:1:$#-1}"; do
     [ "$word" != help ] || [ ${#path[@]} -gt 0 ] || continue
     subcommands <<<"$help" | grep -qxF -- "$word" || { has_arguments=yes; break; }
@@ -46,7 +46,7 @@ candidates() {
 completion() {
   case ${1:-} in
     --words) [ $# -lt 2 ] || candidates "${@:2}" ;;
-    --help | -h) completion_usage ;;
+    --help | --help-all | -h) completion_usage ;;
     bash)
       cat <<'SCRIPT'
 _kelpie() {

@@ -32,11 +32,16 @@ verbs=(
   'completion|completion|print the completion script for bash, zsh or fish'
 )
 
+# has_program PROGRAM: whether the help lists its verbs. An installation that may lack programs redefines this.
+has_program() { true; }
+
 # list_verbs yes|no: the verbs that belong to the reference system, or the others.
 list_verbs() {
-  local row is_reference
+  local row program is_reference
   for row in "${verbs[@]}"; do
-    case ${row#*|} in kelpie-demo* | kelpie-simulate* | kelpie-wal* | kelpie-node*) is_reference=yes ;; *) is_reference=no ;; esac
+    program=${row#*|} program=${program%%[ |]*}
+    case $program in kelpie-demo | kelpie-simulate | kelpie-wal | kelpie-node) is_reference=yes ;; *) is_reference=no ;; esac
+    [ $is_reference = no ] || has_program "$program" || continue
     if [ $is_reference = "$1" ]; then printf '  %-12s%s\n' "${row%%|*}" "${row##*|}"; fi
   done
 }
@@ -69,7 +74,7 @@ dispatch() {
   shift $(($# > 0))
   case $verb in
     --version) echo "kelpie $version"; exit ;;
-    --help | -h) usage; exit ;;
+    --help | --help-all | -h) usage; exit ;;
     help)
       case ${1:-help} in help | -*) usage; exit ;; esac
       dispatch "$@" --help
@@ -91,8 +96,8 @@ dispatch() {
   exit 3
 }
 
-# help_of WORD...: the help text of `kelpie WORD...`.
-help_of() { (dispatch "$@" --help) 2>/dev/null </dev/null; }
+# help_of WORD...: the whole help text of `kelpie WORD...`.
+help_of() { (dispatch "$@" --help-all) 2>/dev/null </dev/null; }
 
 # Reads a help text and prints the verbs or subcommands that it lists.
 subcommands() { awk '/^[^ ]/ { is_listed = /^(Verbs|Subcommands).*:$/ } is_listed && /^  [a-z]/ { print $1 }'; }

@@ -38,7 +38,7 @@ to_roff() {
 section() {
   local help word
   if ! help=$(help_of "$@") || [ -z "$help" ]; then
-    echo "generate.sh: kelpie $* --help failed" >&2
+    echo "generate.sh: kelpie $* --help-all failed" >&2
     exit 1
   fi
   echo ".SH KELPIE ${*^^}"

@@ -10,6 +10,8 @@ programs=${self%/*}/../libexec/kelpie
 # shellcheck source=/dev/null
 source "$programs/dispatch.sh" || exit 70
 
+has_program() { [ -x "$programs/$1" ]; }
+
 run_program() {
   [ ! -x "$programs/$1" ] || exec "$programs/$1" "${@:2}"
   case $1 in

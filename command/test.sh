@@ -149,7 +149,7 @@ end_run() {
 test_verb() {
   local kind=all revision=HEAD
   case ${1:-} in
-    --help | -h) test_usage; exit 0 ;;
+    --help | --help-all | -h) test_usage; exit 0 ;;
     changed | release | nightly | fuzz | lint | all) kind=$1; shift ;;
     -*) kind=release ;;
     ?*) say "no tests '$1'"; test_usage >&2; exit 3 ;;

@@ -45,6 +45,8 @@ CheckArguments::CheckArguments()
   AddEvaluationOptions(command_, check.evaluation);
   AddNoCachesOption(command_, check.evaluation);
   command_.BeginGroup("Help");
+  command_.SetShortHelp({"--spec", "--config", "--constant", "--map", "--hidden", "--strict", "--coverage", "--html",
+                         "--minimize", "--json"});
   command_.SetExamples({
       {"kelpie check", "Run the checks that the nearest kelpie.toml names."},
       {"kelpie check run-7", "Check a folder of trace files against the specifications that they name."},
@@ -248,7 +250,7 @@ void CheckArguments::AddSolverOptions() {
       .ShowDefault();
   add_limit("--max-terms", guards.limits.terms_max, "terms in the queries for one step");
   add_limit("--max-queries", guards.queries_max, "queries for one event when the possible states cannot be listed");
-  add_limit("--max-back", guards.back_max, "events to backtrack over in that case");
+  add_limit("--max-back", guards.back_max, "events that Z3 can go back when the possible states cannot be listed");
   command_.Add("--solver-resources", guards.limits.solver.resource_max, "Z3 resource units for one query; 0: no limit")
       .ShowDefault();
   command_

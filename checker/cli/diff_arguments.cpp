@@ -56,6 +56,8 @@ DiffArguments::DiffArguments()
   command_.Add("--head-spec", revisions[1], "the specification after it").ValueName("FILE");
   AddSpecOptions();
   command_.BeginGroup("Help");
+  command_.SetShortHelp(
+      {"--spec", "--map", "--base", "--head", "--base-spec", "--head-spec", "--ignore", "--html", "--json"});
   command_.SetExamples({
       {"kelpie diff run-7 replay-7", "Find the first event that a replay wrote differently."},
       {"kelpie diff --spec Queue.tla a.jsonl b.jsonl", "Find the first step that differs, apart from ids and order."},

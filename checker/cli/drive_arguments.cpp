@@ -23,6 +23,8 @@ DriveArguments::DriveArguments()
   AddEvaluationOptions(command_, drive.check.evaluation);
   AddNoCachesOption(command_, drive.check.evaluation);
   command_.BeginGroup("Help");
+  command_.SetShortHelp({"--spec", "--config", "--constant", "--runs", "--depth", "--seconds", "--seed", "--jobs",
+                         "--out", "--replay", "--html", "--json"});
   command_.SetExamples({
       {"kelpie drive --spec Lock.tla --out failure -- python3 adapter.py",
        "Make 1,000 runs, and keep the first one that fails with its shrunk form."},

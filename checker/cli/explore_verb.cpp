@@ -142,6 +142,8 @@ void AddExploreOptions(trace::options::Command& command, ExploreArguments& o) {
   AddEvaluationOptions(command, o.explore.evaluation);
   AddNoCachesOption(command, o.explore.evaluation);
   command.BeginGroup("Help");
+  command.SetShortHelp({"--config", "--constant", "--workers", "--deadlock", "--simulate", "--depth", "--continue",
+                        "--coverage", "--json"});
   command.SetExamples({
       {"kelpie explore Queue.tla", "Check all reachable states of the model in Queue.cfg."},
       {"kelpie explore Queue.tla --config Large.cfg --workers auto", "Check another model on all processors."},

@@ -31,16 +31,21 @@ Options of TLC:
   -deadlock                   do not check for deadlock
   -continue                   continue after a violation
   -difftrace                  print only the changed variables in a counterexample
-  -tool                       print messages in the form that editors read
   -simulate [num=N,file=PREFIX]
                               check random behaviors instead of all states
-  -generate                   like -simulate
   -depth N                    the length of a random behavior
   -seed N                     the random seed
+  -dumpTrace FORMAT FILE      write the counterexample
+)";
+
+// Only --help-all has this part.
+constexpr const char* kMoreTlcOptionsHelp = R"(
+More options of TLC:
+  -tool                       print messages in the form that editors read
+  -generate                   like -simulate
   -inv EXPR                   also check this invariant
   -invlevel N                 stop with a behavior that reaches this level
   -postCondition MODULE!OP    evaluate this operator after the search
-  -dumpTrace FORMAT FILE      write the counterexample
   -loadTrace FORMAT FILE      check only the behavior in this file
   -dump [dot] FILE            write all states, or the state graph
   -coverage MINUTES           print the coverage of actions
@@ -55,7 +60,9 @@ Options of TLC:
   -Dtlc2.TLC.stopAfter=N      end a search or simulation after N seconds
   -Dtlc2.tool.queue.IStateQueue=StateDeque
                               search depth first, with one worker
+)";
 
+constexpr const char* kTlcHelpEnd = R"(
 Exit status:
   0                           no error
   10, 11, 12, 13, 14          a false assumption, a deadlock, a violated invariant, a violated
@@ -89,6 +96,7 @@ std::optional<int> ReadCommandLine(const CommandLine& line, Settings& settings, 
       .ExistingDirectory()
       .Needs("--max-memory");
   command.AddFlag("--parse", settings.model.only_modules, "only print the errors of the modules, as SANY does");
+  command.SetShortHelp({"--max-memory"});
 
   std::string error = line.error;
   std::vector<const char*> words = {"kelpie tlc"};
@@ -100,7 +108,7 @@ std::optional<int> ReadCommandLine(const CommandLine& line, Settings& settings, 
   if (error.empty()) {
     std::ostringstream complaint;
     if (command.Parse(static_cast<int>(words.size()), words.data(), out, complaint) == 0) {
-      out << kTlcOptionsHelp;
+      out << kTlcOptionsHelp << (command.IsGiven("--help-all") ? kMoreTlcOptionsHelp : "") << kTlcHelpEnd;
       return kExitSuccess;
     }
     error = complaint.str().substr(0, complaint.str().find('\n'));

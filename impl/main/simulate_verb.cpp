@@ -117,6 +117,8 @@ void Declare(trace::options::Command& command, SimulateOptions& o) {
   command.Add("--format", o.format, "the format of the trace files").OneOf({"jsonl", "ktrace"}).ShowDefault();
   command.AddFlag("--adapter", o.is_adapter,
                   "for lease, membership and log: be the adapter of `kelpie drive`, which then schedules the system");
+  command.SetShortHelp({"--out", "--force", "--system", "--seed", "--steps", "--runs", "--nodes", "--bug",
+                        "--list-bugs", "--json"});
   command.SetExamples({
       {"kelpie simulate --seed 7 --out run-7", "Write a trace of the lease protocol, for `kelpie check run-7`."},
       {"kelpie simulate --bug heartbeat_ownership --out buggy", "Write a trace of a run with a planted bug."},

@@ -136,6 +136,8 @@ int RunNodeWith(const actors::Registry& types, int argc, const char* const* argv
       .Range(0, 1'000'000'000'000);
   command.Add("--clock-drift-ppm", config.clock.drift_ppm, "for tests: let the node's clock gain so many millionths")
       .Range(-500'000, 500'000);
+  command.SetShortHelp({"--data", "--name", "--listen", "--advertise", "--http", "--join", "--etcd", "--tls-ca",
+                        "--tls-cert", "--tls-key", "--record"});
   command.SetExamples(
       {{"kelpie node", "Starts a cluster of one node."},
        {"kelpie node --name n2 --data n2 --listen 127.0.0.1:7402 --join 127.0.0.1:7400", "Adds a second node."}});

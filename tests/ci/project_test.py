@@ -125,12 +125,12 @@ class ProjectTest(RepositoryTest):
         command_line_only = {
             "help", "json", "github", "source-root", "project", "only", "shard", "allow-exec", "allow-write", "follow",
             "checkpoint", "checkpoint-every", "resume", "at", "eval", "witness", "write-order", "covered", "minimize",
-            "minimize-events", "minimize-tries", "base-coverage"}
+            "minimize-events", "minimize-tries", "base-coverage", "help-all"}
         keys = set()
         for table in ["defaults", "report"]:
             self.write("kelpie.toml", f"[{table}]\nqqqqqq = 1")
             keys |= set(re.search("the keys are (.*)", self.kelpie(3, "check").stderr)[1].split(", "))
-        options = re.findall(r"^  (?:-h,)?--([a-z-]+)", self.kelpie(0, "check", "--help").stdout, re.MULTILINE)
+        options = re.findall(r"^  (?:-h,)?--([a-z-]+)", self.kelpie(0, "check", "--help-all").stdout, re.MULTILINE)
         self.assertEqual(set(options), keys | command_line_only)
 
 

@@ -151,7 +151,7 @@ test_command() {
   for verb in check drive report init lines recheck explore tlc parse pcal trace 'trace cat' diff bench demo simulate wal 'wal repair' completion \
     "${node_verbs[@]}"; do
     # shellcheck disable=SC2086  # a verb may be two words
-    expect 0 Usage kelpie help $verb
+    expect 0 Usage kelpie $verb --help-all
     sed -n "/^\.SH KELPIE ${verb^^}\$/,/^\.SH/p" manual >section
     [ -s section ] || fail "the man page has no section for $verb"
     while read -r option; do
@@ -247,6 +247,8 @@ test_other_verbs() {
   expect 0 . kelpie init "$tutorial/tickets.jsonl" --spec "$tutorial/Tickets.tla"
   expect 0 . kelpie trace convert "$tutorial/tickets.jsonl" tickets.ktrace
   expect 1 . kelpie diff tickets.ktrace "$tutorial/tickets-broken.jsonl" --spec "$tutorial/Tickets.tla"
+  expect 0 '^  drive ' kelpie --help
+  if grep -E 'simulate|reference' output; then fail "the help lists verbs that the archive lacks"; fi
   expect 3 'this installation has no reference system' kelpie demo
   expect 3 'this installation has no node' kelpie node
 }

@@ -3,7 +3,7 @@
 //   ```console   The lines that begin with `$ ` are run by one bash for each page, in a scratch copy of docs/. The
 //                lines below a command are its output; `...` stands for any lines, and durations are not compared. A
 //                command that exits with another code than 0 must be followed by `$ echo $?`.
-//   ```sh        Not run. The options of its kelpie commands must be in the verb's --help.
+//   ```sh        Not run. The options of its kelpie commands must be in the verb's --help-all.
 //   `path`:      A paragraph of this form says that the next block is the text of that file.
 //   as `name`:   A paragraph that ends so says that the commands of the page find the next block in that file.
 //
@@ -290,7 +290,7 @@ const std::map<std::string, Lines>& HelpByVerb() {
                          "call",        "status",     "move",        "drain",        "project",       "torture",
                          "tlc",         "report",     "lines",       "drive",        "pcal"};
     Lines commands;
-    for (const std::string& verb : verbs) commands.push_back("kelpie " + verb + " --help");
+    for (const std::string& verb : verbs) commands.push_back("kelpie " + verb + " --help-all");
     const std::vector<CommandResult> results = RunInShell(commands);
     std::map<std::string, Lines> found;
     for (std::size_t i = 0; i < verbs.size(); ++i) found[verbs[i]] = results.at(i).output;
@@ -458,9 +458,21 @@ TEST(HelpTest, ShowsNoNotationOfTheParser) {
   }
 }
 
+TEST(HelpTest, FitsOnOneScreenAndSaysWhereTheRestIs) {
+  constexpr std::size_t kScreenLines = 40;
+  for (const auto& [verb, all] : HelpByVerb()) {
+    const CommandResult help = RunInShell({"kelpie " + verb + " --help"}).at(0);
+    EXPECT_EQ(help.exit, 0) << verb;
+    EXPECT_LE(help.output.size(), kScreenLines) << verb;
+    if (help.output == all) continue;
+    EXPECT_GT(all.size(), kScreenLines) << verb;
+    EXPECT_THAT(help.output, testing::Contains(HasSubstr("--help-all"))) << verb;
+  }
+}
+
 TEST(HelpTest, StatesDefaultsAndConstraintsInWords) {
   EXPECT_THAT(CheckTranscripts(ParsePage("help", R"(```console
-$ kelpie help check | tr -s ' \n' ' ' > help.txt
+$ kelpie check --help-all | tr -s ' \n' ' ' > help.txt
 $ grep -oE -- '--(jobs N|checkpoint-every|all-specs also)[^)]*[)]' help.txt | sed 's/ .*(/ (/'
 --all-specs (not with --spec)
 --jobs (from 1 to 1024)

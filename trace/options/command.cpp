@@ -14,6 +14,7 @@ namespace {
 
 constexpr std::size_t kHelpColumns = 100;
 constexpr std::size_t kTextColumn = 30;  // where the text of an option begins
+constexpr int kShortHelpExamples = 3;
 
 // CLI11 appends the description of each validator to the name of the value, after a colon. These two have one.
 constexpr std::string_view kRangeMark = ":from ";  // "UINT:from 1 to 8"
@@ -82,13 +83,13 @@ class HelpFormatter : public CLI::Formatter {
  public:
   HelpFormatter() { label("Positionals", "Arguments"); }
 
-  std::string make_help(const CLI::App* app, std::string name, CLI::AppFormatMode mode) const override {
+  std::string make_help(const CLI::App* app, std::string name, CLI::AppFormatMode /*mode*/) const override {
     std::string text = make_description(app) + make_usage(app, std::move(name)) + make_positionals(app);
-    text += make_subcommands(app, mode);
+    text += make_subcommands(app, CLI::AppFormatMode::Normal);
     for (const std::string& group : app->get_groups()) {
       const auto options = app->get_options(
           [&group](const CLI::Option* option) { return option->get_group() == group && option->nonpositional(); });
-      if (!options.empty()) text += make_group(group, false, options);
+      if (!group.empty() && !options.empty()) text += make_group(group, false, options);
     }
     return app->get_footer().empty() ? text : text + "\n" + make_footer(app);
   }
@@ -114,6 +115,35 @@ class HelpFormatter : public CLI::Formatter {
     return term + WrapLines(TextOfOption(*option), kTextColumn);
   }
 };
+
+// For a verb whose options do not fit on one screen.
+class ShortHelpFormatter : public HelpFormatter {
+ public:
+  explicit ShortHelpFormatter(std::vector<const CLI::Option*> options) : options_(std::move(options)) {}
+
+  std::string make_help(const CLI::App* app, std::string name, CLI::AppFormatMode mode) const override {
+    if (mode == CLI::AppFormatMode::All) return HelpFormatter::make_help(app, std::move(name), mode);
+    std::string text = make_description(app) + make_usage(app, std::move(name)) + make_positionals(app);
+    text += make_group("Options", false, options_) + make_option(app->get_help_all_ptr(), false);
+    std::istringstream examples(app->get_footer());
+    std::string line;
+    // A heading, and two lines for each example.
+    for (int i = 0; i <= 2 * kShortHelpExamples && std::getline(examples, line); ++i)
+      text.append(i == 0 ? "\n" : "").append(line).append("\n");
+    return text;
+  }
+
+ private:
+  std::vector<const CLI::Option*> options_;
+};
+
+// Every verb accepts --help-all, but only one with a short help lists it.
+void AddHelpFlags(CLI::App& app) {
+  const bool is_short = dynamic_cast<const ShortHelpFormatter*>(app.get_formatter().get()) != nullptr;
+  app.set_help_flag("-h,--help", is_short ? "print the main options and exit" : "print this help and exit");
+  CLI::Option* all = app.set_help_all_flag("--help-all", "print all options and exit");
+  if (!is_short) all->group("");
+}
 
 template <typename Value>
 Option AddValue(CLI::App& app, const std::string& name, Value& value, const std::string& help) {
@@ -215,6 +245,13 @@ void Command::SetExamples(const std::vector<Example>& examples) {
   app_->footer(text);
 }
 
+void Command::SetShortHelp(const std::vector<std::string>& names) {
+  std::vector<const CLI::Option*> options;
+  options.reserve(names.size());
+  for (const std::string& name : names) options.push_back(app_->get_option(name));
+  app_->formatter(std::make_shared<ShortHelpFormatter>(std::move(options)));
+}
+
 Option Command::Add(const std::string& name, std::string& value, const std::string& help) {
   return AddValue(*app_, name, value, help);
 }
@@ -257,7 +294,7 @@ std::optional<int> Command::Parse(int argc, const char* const* argv, std::ostrea
   // Declared anew, --help comes last and does not open a group of its own in front of the others.
   std::vector<CLI::App*> apps = app_->get_subcommands({});
   apps.push_back(app_.get());
-  for (CLI::App* app : apps) app->set_help_flag("-h,--help", "print this help and exit");
+  for (CLI::App* app : apps) AddHelpFlags(*app);
   try {
     app_->parse(argc, argv);
   } catch (const CLI::ParseError& error) {

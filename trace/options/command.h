@@ -69,6 +69,9 @@ class Command {
   void BeginGroup(const std::string& heading);
   // The end of --help.
   void SetExamples(const std::vector<Example>& examples);
+  // --help shows only these options and the first three examples; --help-all shows everything.
+  // Requires: the options are declared already.
+  void SetShortHelp(const std::vector<std::string>& names);
 
   // A name without dashes declares a positional argument.
   Option Add(const std::string& name, std::string& value, const std::string& help);
