@@ -32,6 +32,7 @@ compile() {
   ninja -C "$1"
   { ninja -C "$1" -t deps && ninja -C "$1" -t commands; } >"$1/inputs"
   if grep -F -e " $source/" -e "-I$source" -e " $build/" "$1/inputs"; then fail "$1 uses the checkout"; fi
+  if grep -F /protozero/ "$1/inputs"; then fail "$1 needs protozero"; fi
 }
 
 test_tutorial() {
@@ -254,7 +255,7 @@ test_other_verbs() {
 }
 
 test_fetch() {
-  configure fetched fetch -DKELPIE_URL="file://$PWD/repository"
+  configure fetched fetch -DKELPIE_URL="file://$PWD/repository" -DPROTOZERO_INCLUDE_DIR=OFF
   compile fetch
   if grep -E -- '-Werror' fetch/inputs; then fail "the parent project gets -Werror"; fi
   if grep -iE '^(antlr|z3|rocksdb|gtest|benchmark|cpack|kelpie_(tests|werror))' fetch/CMakeCache.txt; then
