@@ -69,7 +69,8 @@ build_preset() {
 # stage NAME COMMAND...: runs the command in a subshell, records its result and its times, and returns its exit code.
 stage() {
   local TIMEFORMAT='%0R %0U %0S' times=$records/times.$BASHPID code
-  ({ time ("${@:2}" 2>&3); } 3>&2 2>"$times")
+  # With `time (...)`, a command that calls exit would print its times to its own standard error.
+  ({ time { ("${@:2}") 2>&3; }; } 3>&2 2>"$times")
   code=$?
   printf '%s\t%s\t%s\n' "$1" "$code" "$(tail -n 1 "$times")" >>"$records/stages"
   [ "$code" = 0 ] || failed=$((failed == 70 || code == 70 ? 70 : 1))

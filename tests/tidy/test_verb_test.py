@@ -168,7 +168,7 @@ class StagesTest(FolderTest):
         install_packages() { :; }
         provide_servers() { :; }
         provide_actionlint() { :; }
-        build() { echo "build $*" >>calls; }
+        build() { echo "build $*" >>calls; [ "${FAILING:-}" != build ] || exit 70; }
         build_preset() { echo "preset $1" >>calls; [ "$1" != "${FAILING:-}" ]; }
         ctest() { echo "ctest ${2##*/} $4 $5" "${@:12}" >>calls; }
         test_verb "$@"
@@ -187,6 +187,12 @@ class StagesTest(FolderTest):
         self.write("calls")
         self.run_here("env", f"FAILING={failing}", "bash", "-c", self.STUBS, "kelpie", *arguments, code=code)
         return (self.root / "calls").read_text().splitlines()
+
+    def test_a_failed_build_is_in_the_summary(self):
+        result = subprocess.run(["env", "FAILING=build", "bash", "-c", self.STUBS, "kelpie", "release"], cwd=self.root,
+                                text=True, capture_output=True)
+        self.assertEqual((result.returncode, result.stderr), (70, ""))
+        self.assertRegex(result.stdout, r"release build +FAILED +\d+:\d\d")
 
     def test_ci_lints_what_differs_from_the_release(self):
         self.assertCountEqual(self.calls(), ["lint --since-release", "build all", "ctest release -LE nightly",
