@@ -40,7 +40,9 @@ install(PROGRAMS command/java.sh DESTINATION share/kelpie/vscode/bin RENAME java
 install(DIRECTORY command/bench DESTINATION libexec/kelpie FILES_MATCHING PATTERN "*.py")
 install(FILES command/dispatch.sh command/completion.sh DESTINATION libexec/kelpie)
 install(DIRECTORY tla/specs docs DESTINATION share/kelpie)
-install(DIRECTORY examples DESTINATION share/kelpie USE_SOURCE_PERMISSIONS)
+install(DIRECTORY examples DESTINATION share/kelpie USE_SOURCE_PERMISSIONS
+  PATTERN __pycache__ EXCLUDE PATTERN .pytest_cache EXCLUDE PATTERN target EXCLUDE PATTERN Cargo.lock EXCLUDE)
+install(DIRECTORY python DESTINATION share/kelpie PATTERN __pycache__ EXCLUDE PATTERN build EXCLUDE PATTERN *.egg-info EXCLUDE)
 install(FILES README.md trace/value/trace.proto DESTINATION share/kelpie)
 install(FILES ${kelpie_command_dir}/kelpie.1.gz DESTINATION share/man/man1)
 install(FILES ${kelpie_command_dir}/completion.bash DESTINATION share/bash-completion/completions RENAME kelpie)

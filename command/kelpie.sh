@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The installed command: runs the program of a verb from ../libexec/kelpie. CMake fills in the version.
+# The installed command: runs the program of a verb from ../libexec/kelpie. CMake fills in the version and the CPU.
 # shellcheck disable=SC2034  # dispatch.sh reads name and version
 set -u
 name=kelpie version=@PROJECT_VERSION@
@@ -13,7 +13,14 @@ source "$programs/dispatch.sh" || exit 70
 has_program() { [ -x "$programs/$1" ]; }
 
 run_program() {
-  [ ! -x "$programs/$1" ] || exec "$programs/$1" "${@:2}"
+  if has_program "$1"; then
+    shopt -s execfail
+    # shellcheck disable=SC2093  # with execfail, it returns if the program does not start
+    exec "$programs/$1" "${@:2}"
+    echo "kelpie: $1 did not start. It needs Linux with glibc on @CMAKE_SYSTEM_PROCESSOR@;" \
+      "on other systems use the container image (share/kelpie/docs/install.md)" >&2
+    exit 3
+  fi
   case $1 in
     kelpie-node)
       echo "kelpie: this installation has no node; install the Debian package kelpie-node, or build with -DKELPIE_NODE=ON" >&2

@@ -15,7 +15,7 @@ usage: ./kelpie test [release|fuzz|lint|all] [ctest options]
   all       release, then fuzz, and beside them lint on the files that differ from the last release
   With none of them: all; with ctest options alone: release.
   nightly   one of these stages, or all four; with ctest options alone: long
-    long       the tests that are labelled nightly: long sweeps, and a build from a fresh clone
+    long       the tests that are labelled nightly: long sweeps, the JUnit example, and a build from a fresh clone
     lint       as above
     sanitized  fuzz, and under the same sanitizers the tests of the checker and its verbs, none of them shortened
     threads    the tests that run several threads, under the thread sanitizer
@@ -166,10 +166,11 @@ test_verb() {
   packages+=("${test_packages[@]}")
   case $kind in
     changed | release | long | nightly | all)
-      packages+=("${ci_packages[@]}" "${docs_packages[@]}" "${bench_packages[@]}" "${drive_packages[@]}")
+      packages+=("${ci_packages[@]}" "${docs_packages[@]}" "${bench_packages[@]}" "${drive_packages[@]}" "${team_packages[@]}")
       type -P npm >/dev/null || packages+=(npm)  # Debian's would remove a Node.js from elsewhere
       ;;
   esac
+  case $kind in long | nightly) packages+=("${junit_packages[@]}") ;; esac
   case $kind in fuzz | sanitized | nightly | all) packages+=("${fuzz_packages[@]}") ;; esac
   case $kind in changed | lint | nightly | all) packages+=("${lint_packages[@]}") ;; esac
   failed=0 lint=

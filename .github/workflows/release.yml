@@ -1,4 +1,4 @@
-# A tag vVERSION builds the archive and the Debian packages, tries the archive, and drafts a release with them.
+# A tag vVERSION builds the archive, the image and the Debian packages, tries the first two, and drafts a release with them.
 name: release
 on:
   push:
@@ -56,6 +56,11 @@ jobs:
           arguments: tests/install/counter.jsonl --spec tests/install/Counter.tla
       - if: matrix.container == ''
         run: bash tests/install/archive_test.sh npm out
+      - if: matrix.container == ''
+        run: |
+          docker load --input out/*.oci.tar
+          docker run --rm --init -v "$PWD/tests/install:/work" "localhost/kelpie:$(kelpie --version | cut -d' ' -f2)" \
+            check counter.jsonl --spec Counter.tla
 
   draft:
     needs: try

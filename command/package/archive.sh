@@ -8,6 +8,8 @@ set -euo pipefail
 export LC_ALL=C
 umask 022
 here=${BASH_SOURCE[0]%/*}
+# shellcheck source=/dev/null
+source "$here/packing.sh"
 build=$1 out=$2
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -30,34 +32,16 @@ link_libstdcxx() {
     -Wl,--whole-archive "$("$compiler" -print-file-name=libstdc++.a)" -Wl,--no-whole-archive -lm -lc -lgcc_s -lgcc
 }
 
-# write_notices PACKAGE...
-write_notices() {
-  local folder=$prefix/share/kelpie/notices package license
-  mkdir -p "$folder/common-licenses"
-  for package in "$@"; do cp "/usr/share/doc/$package/copyright" "$folder/$package.txt"; done
-  while read -r license; do
-    cp "/usr/share/$license" "$folder/$license.txt"
-  done < <(grep -hoE 'common-licenses/[A-Za-z0-9.-]*[A-Za-z0-9]' "$folder"/*.txt | sort -u)
-  {
-    cat <<'TEXT'
-This archive contains code of the Debian packages below. PACKAGE.txt has the copyright notices and the license of each,
-and common-licenses has the texts to which those files refer. `apt-get source SOURCE=VERSION` gets a package's source.
-
-The shared libraries in libexec/kelpie can be replaced. They are Debian's files, except that libstdc++.so.6 is linked
-from Debian's libstdc++.a so that it runs on glibc 2.35.
-
-These notices do not cover Kelpie's own code.
-
-TEXT
-    printf '%-24s%-20s%s\n' PACKAGE SOURCE VERSION
-    dpkg-query --show --showformat '${Package;-24}${source:Package;-20}${source:Version}\n' "$@" | sort -u
-  } >"$folder/README.txt"
+# pip installs a wheel without a network. Debian's Python is the one that has Debian's setuptools.
+write_wheel() {
+  cp -rL "$prefix/share/kelpie/python" "$work/python"
+  env -C "$work/python" /usr/bin/python3 -I -c 'from setuptools import build_meta; build_meta.build_wheel("dist")' >"$work/wheel.log"
+  cp "$work/python/dist/kelpie-$version-py3-none-any.whl" "$prefix/share/kelpie/python"
 }
 
-# With this file, npm installs the archive as it is. "private" keeps it from being published.
+# With this file, npm installs the archive as it is. "private" keeps it from being published. It names no "os" or
+# "cpu", because `npm ci` would then fail for the whole project on another system.
 write_npm_manifest() {
-  local cpu
-  case $(uname -m) in x86_64) cpu=x64 ;; aarch64) cpu=arm64 ;; *) cpu=$(uname -m) ;; esac
   cat >"$prefix/package.json" <<JSON
 {
   "name": "kelpie",
@@ -65,10 +49,7 @@ write_npm_manifest() {
   "description": "Check recorded executions against TLA+ specifications",
   "private": true,
   "bin": {"kelpie": "bin/kelpie"},
-  "exports": {"./drive": "./share/kelpie/examples/drive/adapters/kelpie_drive.js", "./*": "./*"},
-  "os": ["linux"],
-  "cpu": ["$cpu"],
-  "libc": ["glibc"]
+  "exports": {"./drive": "./share/kelpie/examples/drive/adapters/kelpie_drive.js", "./*": "./*"}
 }
 JSON
 }
@@ -81,18 +62,20 @@ mapfile -t libraries < <(env -u LD_LIBRARY_PATH -u LD_PRELOAD ldd "$programs"/ke
   awk '$2 == "=>" && $1 !~ /^lib(c|m|dl|rt|pthread)\.so/ { print $3 }' | sort -u)
 cp --dereference --no-preserve=mode "${libraries[@]}" "$programs"
 link_libstdcxx
-# dpkg knows a file under /lib or under /usr/lib, whichever name the loader uses.
-libraries=("${libraries[@]#/usr}")
-owners=$(dpkg-query --search "${libraries[@]/#/*}" | cut -d: -f1)
+owners=$(owners_of "${libraries[@]}")
 # shellcheck disable=SC2086  # names of packages
-write_notices $owners "${compiled_in[@]}"
+write_notices "$prefix/share/kelpie/notices" $owners "${compiled_in[@]}" <<'TEXT'
+The shared libraries in libexec/kelpie can be replaced. They are Debian's files, except that libstdc++.so.6 is linked
+from Debian's libstdc++.a so that it runs on glibc 2.35.
+TEXT
+write_wheel
 write_npm_manifest
 
-# npm drops links, so the archive has none. Fixed times and owners make the checksum depend on the build alone.
+# npm drops links, so the archive has none.
 name=kelpie-$version-linux-$(uname -m).tar.gz
 mv "$prefix" "$work/kelpie-$version"
-tar -C "$work" --create --dereference --hard-dereference --sort=name --owner=0 --group=0 --numeric-owner \
-  --mode=u+w,go-w,a+rX --mtime="@${SOURCE_DATE_EPOCH:-946684800}" "kelpie-$version" | gzip --no-name >"$work/$name"
+reproducible_tar -C "$work" --dereference --hard-dereference --mode=u+w,go-w,a+rX "kelpie-$version" |
+  gzip --no-name >"$work/$name"
 env -C "$work" sha256sum "$name" >"$work/$name.sha256"
 mkdir -p -- "$out"
 mv -- "$work/$name" "$work/$name.sha256" "$out/"

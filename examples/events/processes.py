@@ -1,27 +1,15 @@
 """A client, an office and a till. With --bug, the client pays before it has reserved."""
-import json
-import os
 import sys
 from multiprocessing import Pipe, Process
 from multiprocessing.connection import Connection
-from typing import Any
+from pathlib import Path
 
-
-class Trace:
-    def __init__(self, node: str) -> None:
-        self.node, self.seq = node, 0
-        self.file = open(f"{sys.argv[1]}/{node}.jsonl", "wb", buffering=0)
-
-    def emit(self, **event: Any) -> list[Any]:
-        """Logs a step, and returns its id."""
-        self.seq += 1
-        event.update(node=self.node, incarnation=1, seq=self.seq)
-        self.file.write(json.dumps(event).encode() + b"\n")
-        return [self.node, 1, self.seq]
+sys.path.insert(0, str(Path(__file__).resolve().parent / "../../python"))  # or install the package
+from kelpie import EventId, Recorder  # noqa: E402
 
 
 def office(client: Connection) -> None:
-    trace, free = Trace("office"), 5
+    trace, free = Recorder(sys.argv[1], "office"), 5
     while request := client.recv():
         args, causes = request
         free -= args["n"]
@@ -29,7 +17,7 @@ def office(client: Connection) -> None:
 
 
 def till(client: Connection) -> None:
-    trace, sold = Trace("till"), 0
+    trace, sold = Recorder(sys.argv[1], "till"), 0
     while request := client.recv():
         args, causes = request
         sold += args["n"]
@@ -37,14 +25,14 @@ def till(client: Connection) -> None:
 
 
 if __name__ == "__main__":
-    os.makedirs(sys.argv[1])
+    Path(sys.argv[1]).mkdir(parents=True)
     servers = []
     for serve in [till, office] if "--bug" in sys.argv else [office, till]:
         ours, theirs = Pipe()
         Process(target=serve, args=(theirs,)).start()
         servers.append(ours)
     for buyer, seats in [("ann", 2), ("bob", 1), ("cleo", 2)]:
-        causes: list[Any] = []
+        causes: list[EventId] = []
         for server in servers:
             server.send(({"b": buyer, "n": seats}, causes))
             causes = [server.recv()]  # the next request depends on this reply

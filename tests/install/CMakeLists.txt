@@ -18,11 +18,22 @@ kelpie_covers(install_package_test install_prefix_test TARGETS kelpie_installed 
 kelpie_covers(install_package_test PATHS examples/node/ impl/server/node_ impl/actors/)
 kelpie_covers(install_fetch_test PATHS trace/CMakeLists.txt trace/record/ trace/file/CMakeLists.txt)
 
-foreach(variant pack files root npm)
+foreach(variant pack files root npm image)
   add_test(NAME archive_${variant}_test COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/archive_test.sh ${variant}
     ${CMAKE_CURRENT_BINARY_DIR}/archive ${PROJECT_BINARY_DIR})
   set_tests_properties(archive_${variant}_test PROPERTIES LABELS install TIMEOUT 900 SKIP_RETURN_CODE 77)
   kelpie_covers(archive_${variant}_test TARGETS kelpie_command docs_test ONLY command PATHS command/)
 endforeach()
 set_tests_properties(archive_pack_test PROPERTIES FIXTURES_SETUP archive)
-set_tests_properties(archive_files_test archive_root_test archive_npm_test PROPERTIES FIXTURES_REQUIRED archive)
+set_tests_properties(archive_files_test archive_root_test archive_npm_test archive_image_test PROPERTIES FIXTURES_REQUIRED archive)
+
+find_program(KELPIE_SYSTEM_PYTHON python3 HINTS /usr/bin)
+foreach(runner Python Go Cargo Junit)
+  string(TOLOWER runners_${runner}_test name)
+  add_test(NAME ${name} COMMAND ${KELPIE_SYSTEM_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/runners_test.py
+    ${CMAKE_CURRENT_BINARY_DIR}/archive ${runner}Test)
+  set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 900 FIXTURES_REQUIRED archive)
+  kelpie_covers(${name} TARGETS kelpie_command docs_test ONLY command PATHS examples/test-runners/)
+endforeach()
+kelpie_covers(runners_python_test PATHS python/ command/package/ examples/drive/adapters/kelpie_drive.py)
+kelpie_make_nightly(runners_junit_test TIMEOUT 1800 LABELS install)

@@ -5,7 +5,8 @@
 #           commands of the README with it
 #   files   what each of its files needs from the system, and the GitHub action with it
 #   root    as_user.sh, as an ordinary user in debootstrap's minimal root
-#   npm     `npm install` of the file
+#   npm     `npm install` of the file, and `npm ci` as on other systems
+#   image   builds its container image, reads that with skopeo and umoci, and runs it
 set -euo pipefail
 variant=$1 folder=$(realpath -m "$2") build=$(realpath "${3:-.}")
 source=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../..")
@@ -136,6 +137,62 @@ test_npm() {
   local code=0
   "$work/my project/node_modules/.bin/kelpie" check >"$work/check.log" || code=$?
   [ $code = 1 ] || fail "a violation exits with $code: $(cat "$work/check.log")"
+  cd "$work/my project"
+  test_npm_elsewhere
+}
+
+# npm takes the system from Node, so this changes what Node reports.
+test_npm_elsewhere() {
+  local system code=0
+  for system in darwin win32; do
+    echo "require('child_process'); require('os');
+      Object.defineProperties(process, {platform: {value: '$system'}, arch: {value: 'arm64'}});" >"$work/system.js"
+    NODE_OPTIONS="--require $work/system.js" npm ci || fail "npm ci fails on $system"
+    node -e 'require("kelpie/drive")'
+  done
+  tar -tzf ./*.tar.gz | sed 's|/$||' >names
+  if sort -f names | uniq -di | grep .; then fail "these names differ only in case"; fi
+  if grep -iE '[<>:"|?*\]|/(aux|con|nul|prn)(\.|$)' names; then fail "Windows does not allow these names"; fi
+  # Byte 18 of a program names its CPU.
+  printf '\0' | dd of=node_modules/kelpie/libexec/kelpie/kelpie-checker bs=1 seek=18 conv=notrunc status=none
+  node_modules/kelpie/bin/kelpie check 2>foreign.log || code=$?
+  [[ $code = 3 && $(<foreign.log) == *'use the container image'* ]] || fail "a foreign program gives $code: $(<foreign.log)"
+}
+
+# in_container ARGUMENT...: runs the unpacked image with its own entry point, environment and working folder.
+in_container() {
+  python3 -c 'import json, os, sys
+process = json.load(open("bundle/config.json"))["process"]
+os.execvp("unshare", ["unshare", *sys.argv[1].split(), "--root=bundle/rootfs", "--wd=" + process["cwd"],
+                      "/usr/bin/env", "-i", *process["env"], *process["args"], *sys.argv[2:]])' "${isolation[*]}" "$@"
+}
+
+test_image() {
+  local image name transport code=0 isolation=(--mount --net --pid --fork --mount-proc)
+  type -P skopeo umoci >/dev/null || skip "skopeo or umoci is not installed"
+  mkdir first 'second try' layout
+  cp "$folder"/*.tar.gz first
+  cp "$folder"/*.tar.gz 'second try'
+  image=$(bash "$source/command/package/image.sh" first/*.tar.gz)
+  for transport in oci-archive docker-archive; do skopeo --insecure-policy copy --quiet "$transport:$image" "dir:$transport"; done
+  cmp "$image" "$(umask 077 && bash "$source/command/package/image.sh" 'second try'/*.tar.gz)" || fail "two builds differ"
+  tar -xf "$image" -C layout
+  name=$(umoci list --layout layout)
+  grep -qF "$name " "$source/docs/install.md" || fail "the manual does not name the image $name"
+  umoci unpack --rootless --image "layout:$name" bundle  # verifies each digest
+  [ -s bundle/rootfs/notices/libc6.txt ] || fail "the image has no notice of glibc"
+
+  if [ "$(id -u)" = 0 ]; then isolation+=(--setuid 1000 --setgid 1000); else isolation+=(--map-root-user); fi
+  unshare "${isolation[@]}" true || skip "the image is valid, but this machine allows no namespace to run it in"
+  install -m 644 "$source"/tests/install/{[Cc]ounter.*,ring_adapter.sh} "$source"/docs/ten-minutes/[Tt]ickets* \
+    "$source"/examples/drive/ring/Ring.* bundle/rootfs/work
+  install -m 666 /dev/null bundle/rootfs/dev/null  # a runtime provides the device
+  in_container | grep 'Exit status'
+  in_container check counter.jsonl --spec Counter.tla | grep 'conforms to Counter'
+  in_container trace convert tickets-broken.jsonl broken.ktrace
+  in_container check broken.ktrace --spec Tickets.tla --html report.html >check.log || code=$?
+  [[ $code = 1 && -s bundle/rootfs/work/report.html ]] || fail "a violation exits with $code: $(cat check.log)"
+  in_container drive --spec Ring.tla --runs 5 -- bash ring_adapter.sh | grep 'conforms to Ring'
 }
 
 "test_$variant"

@@ -151,6 +151,7 @@ std::vector<CommandResult> RunInShell(const Lines& commands, const std::vector<B
   fs::permissions(scratch.Write("root/kelpie", kLauncher), fs::perms::owner_all);
   fs::copy(fs::path(kSourceDir) / "docs", scratch.File("root/docs"), fs::copy_options::recursive);
   fs::copy(fs::path(kSourceDir) / "examples", scratch.File("root/examples"), fs::copy_options::recursive);
+  fs::copy(fs::path(kSourceDir) / "python", scratch.File("root/python"), fs::copy_options::recursive);
   fs::create_directory_symlink(fs::path(kSourceDir) / "tla", scratch.File("root/tla"));
   for (const Block& block : blocks) {
     if (block.saved_as.empty()) continue;

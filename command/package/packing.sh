@@ -1,0 +1,33 @@
+# shellcheck shell=bash
+# What archive.sh and image.sh share.
+
+# Fixed times and owners make a checksum depend on the files alone.
+export SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-946684800}
+reproducible_tar() { tar --create --sort=name --owner=0 --group=0 --numeric-owner --mtime="@$SOURCE_DATE_EPOCH" "$@"; }
+
+# owners_of FILE...: their Debian packages. dpkg knows a file under /lib or under /usr/lib, whichever name the loader uses.
+owners_of() {
+  local files=("${@#/usr}")
+  dpkg-query --search "${files[@]/#/*}" | cut -d: -f1 | sort -u
+}
+
+# write_notices FOLDER PACKAGE...: reads a paragraph for README.txt.
+write_notices() {
+  local folder=$1 package license
+  shift
+  mkdir -p "$folder/common-licenses"
+  for package in "$@"; do cp "/usr/share/doc/$package/copyright" "$folder/$package.txt"; done
+  while read -r license; do
+    cp "/usr/share/$license" "$folder/$license.txt"
+  done < <(grep -hoE 'common-licenses/[A-Za-z0-9.-]*[A-Za-z0-9]' "$folder"/*.txt | sort -u)
+  {
+    cat <<'TEXT'
+This archive contains code of the Debian packages below. PACKAGE.txt has the copyright notices and the license of each,
+and common-licenses has the texts to which those files refer. `apt-get source SOURCE=VERSION` gets a package's source.
+
+TEXT
+    cat
+    printf "\nThese notices do not cover Kelpie's own code.\n\n%-24s%-20s%s\n" PACKAGE SOURCE VERSION
+    dpkg-query --show --showformat '${Package;-24}${source:Package;-20}${source:Version}\n' "$@" | sort -u
+  } >"$folder/README.txt"
+}

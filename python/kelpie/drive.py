@@ -1,0 +1,1 @@
+../../examples/drive/adapters/kelpie_drive.py

@@ -1,0 +1,166 @@
+"""The examples of examples/test-runners and the Python package, from the archive and with Debian's tools.
+
+usage: runners_test.py FOLDER CLASS      FOLDER has the archive.
+"""
+import json
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+import textwrap
+import unittest
+from pathlib import Path
+
+ARCHIVE, = Path(sys.argv.pop(1)).resolve().glob("*.tar.gz")
+
+
+class ArchiveTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.top = Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="a team ")))
+        subprocess.run(["tar", "-xzf", ARCHIVE, "-C", cls.top, "--strip-components", "1"], check=True)
+        cls.share = cls.top / "share/kelpie"
+        cls.environment = {"PATH": f"{cls.top}/bin:/usr/bin:/bin", "HOME": str(cls.top), "TMPDIR": str(cls.top),
+                           "LC_ALL": "C.UTF-8"}
+
+    def setUp(self):
+        self.project = shutil.copytree(self.share / "examples/test-runners", self.top / self.id())
+
+    def expect(self, passes, command, *texts, **environment):
+        result = subprocess.run(command, cwd=self.project, env=self.environment | environment, text=True, timeout=600,
+                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        self.assertEqual(result.returncode == 0, passes, result.stdout)
+        for text in texts:
+            self.assertIn(text, result.stdout)
+        return result.stdout
+
+    def check_runner(self, command, passed, failed):
+        self.expect(True, command, passed)
+        self.expect(False, command, failed, "Seats violated at event 3", "> n <= free", "set by event 2", OVERSELL="1")
+        self.edit("Seats.tla", "n <= free", "n < free")
+        self.expect(False, command, failed, "Seats violated at event 3", "> n < free")
+
+    def edit(self, name, old, new):
+        path = self.project / "specs" / name
+        path.write_text(path.read_text().replace(old, new))
+
+
+class GoTest(ArchiveTest):
+    COMMAND = ["go", "test", "./..."]
+
+    def test_example(self):
+        self.check_runner(self.COMMAND, "ok ", "--- FAIL: TestOffice")
+
+    def test_a_changed_model_file_ends_a_cached_pass(self):
+        self.expect(True, self.COMMAND)
+        self.expect(True, self.COMMAND, "(cached)")
+        self.edit("Seats.cfg", "5", "6")
+        self.expect(False, self.COMMAND, "Seats violated at event 1")
+
+
+class CargoTest(ArchiveTest):
+    def test_example(self):
+        self.check_runner(["cargo", "test", "--offline"], "1 passed", "1 failed")
+
+
+class JunitTest(ArchiveTest):
+    def test_example(self):
+        # Maven writes into its repository, so it gets links to Debian's. Debian 12 has its own version of Surefire.
+        subprocess.run(["cp", "-rs", "/usr/share/maven-repo", self.top / "repository"], check=True)
+        command = ["mvn", "--offline", "--batch-mode", f"-Dmaven.repo.local={self.top}/repository",
+                   "-Dsurefire.version=2.22.3", f"-DargLine='-Djava.io.tmpdir={self.top}'", "test"]
+        self.check_runner(command, "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0", "Tests run: 1, Failures: 1")
+
+
+class PythonTest(ArchiveTest):
+    PYTEST = ["python3", "-m", "pytest", "--strict-markers", "-rA"]
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        wheel, = cls.share.glob("python/*.whl")
+        for command in (["venv", "--system-site-packages", "--without-pip", cls.top],
+                        ["pip", "install", "--quiet", "--no-index", wheel]):
+            subprocess.run(["python3", "-m", *command], env=cls.environment, check=True)
+
+    def save(self, name, text):
+        (self.project / name).write_text(textwrap.dedent(text))
+        return name
+
+    def test_example(self):
+        self.check_runner(self.PYTEST, "1 passed", "= 1 failed in")
+
+    def test_a_missing_checker_fails(self):
+        self.expect(False, [self.top / "bin/python3", "-m", "pytest"], "kelpie is not on the PATH", PATH=os.curdir)
+
+    def test_only_a_checked_trace_passes(self):
+        name = self.save("specs/test_cases.py", """
+            import pytest
+            from kelpie import Recorder
+            seats = pytest.mark.kelpie("--spec", "Seats.tla", "--strict")
+
+            def test_good_unrelated(): pass
+            @seats
+            def test_good_other_nodes(kelpie_trace):
+                causes = []
+                for node, incarnation, free in [("z/1", 1, 4), (".a", 1, 3), (".a", 2, 2)]:
+                    with Recorder(kelpie_trace.folder, node, incarnation) as trace:
+                        causes = [trace.emit("Reserve", [1], updates={"free": free}, causes=causes)]
+
+            def test_bad_no_mark(kelpie_trace): kelpie_trace.emit("Reserve", [1])
+            @seats
+            def test_bad_no_fixture(): pass
+            @seats
+            def test_bad_no_event(kelpie_trace): pass
+            @pytest.mark.kelpie("--spec", "Seats.tla", strict=True)
+            def test_bad_keyword(kelpie_trace): kelpie_trace.emit("Reserve", [1])
+            @seats
+            @pytest.mark.kelpie("--spec", "Seats.tla", "--require-end")
+            @seats
+            def test_bad_inconclusive(kelpie_trace): kelpie_trace.emit("Reserve", [1])
+            @seats
+            def test_bad_by_itself(kelpie_trace): raise ValueError("its own reason")
+            """)
+        output = self.expect(False, [*self.PYTEST, name], "6 failed, 2 passed in", "exited with 2", "exited with 3",
+                             "ValueError: its own reason")
+        self.assertNotRegex(output, "PASSED .*test_bad")
+
+    def test_recorder(self):
+        self.expect(True, ["python3", self.save("record.py", """
+            import collections, concurrent.futures, enum, os, sys, pytest
+            from kelpie import Recorder
+            trace = Recorder("run")
+            pytest.raises(FileExistsError, Recorder, "run")
+            pytest.raises(TypeError, trace.emit, "A", [object()])
+            pytest.raises(TypeError, trace.emit, "A", seq=7)
+            trace.emit("A", [{"b", "a"}, {(1, 2): True}, collections.deque([2**70]), enum.Enum("E", {"X": "é"}).X])
+            sys.setswitchinterval(1e-6)
+            list(concurrent.futures.ThreadPoolExecutor(4).map(trace.emit, ["B"] * 2000))
+            os._exit(0)
+            """)])
+        events = self.expect(True, ["kelpie", "trace", "cat", "run", "--no-header"]).splitlines()
+        self.assertEqual(len(events), 2001)
+        self.assertEqual(json.loads(events[0])["args"],
+                         [{"#set": ["a", "b"]}, {"#map": [[[1, 2], True]]}, [{"#bigint": str(2**70)}], "é"])
+
+    def test_adapter_loop(self):
+        adapter = self.save("adapter.py", """
+            from kelpie.drive import serve
+            def apply(name, args, client):
+                global free
+                free = args["Capacity"] if name == "init" else free - min(args.get("n", 0), 4)
+                return {"updates": {"free": free}}
+            serve({"inputs": {"Reserve": ["n"]}}, apply)
+            """)
+        drive = ["kelpie", "drive", "--spec", "specs/Seats.tla", "--runs", "20"]
+        self.expect(True, [*drive, "--constant", "Capacity=4", "--", "python3", adapter], "conforms to Seats")
+        self.expect(False, [*drive, "--", "python3", adapter], "Seats violated", "Reserve(n = 5)")
+
+    def test_type_checkers_see_the_types(self):
+        name = self.save("wrong.py", "import kelpie.drive\nkelpie.Recorder(1)\nkelpie.drive.serve({}, 2)\n")
+        self.expect(False, ["python3", "-m", "mypy", name], '1 to "Recorder"', '2 to "serve"', "Found 2 errors")
+
+
+if __name__ == "__main__":
+    unittest.main()
