@@ -35,7 +35,8 @@ link_libstdcxx() {
 # pip installs a wheel without a network. Debian's Python is the one that has Debian's setuptools.
 write_wheel() {
   cp -rL "$prefix/share/kelpie/python" "$work/python"
-  env -C "$work/python" /usr/bin/python3 -I -c 'from setuptools import build_meta; build_meta.build_wheel("dist")' >"$work/wheel.log"
+  env -C "$work/python" /usr/bin/python3 -I -W 'ignore:Support for' \
+    -c 'from setuptools import build_meta; build_meta.build_wheel("dist")' >"$work/wheel.log"
   cp "$work/python/dist/kelpie-$version-py3-none-any.whl" "$prefix/share/kelpie/python"
 }
 
