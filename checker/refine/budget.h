@@ -58,6 +58,7 @@ struct Budget {
   SearchProgress* progress = nullptr;                  // null: nobody watches
   std::shared_ptr<Alterations> alterations = nullptr;  // of --sensitivity; null: only their counts are wanted
   const TimeLimit* time_limit = nullptr;               // --seconds; reached: inconclusive
+  std::uint64_t kept_steps_min = 0;                    // --html: the last steps that CheckResult::way keeps; 0: none
 };
 
 }  // namespace kelpie::refine

@@ -30,6 +30,16 @@ const Candidate* BestCandidate(const Frontier& frontier) {
   return fewest != frontier.end() ? &*fewest : nullptr;
 }
 
+// The way to the state that the report explains, or else one with the fewest hidden steps.
+[[gnu::cold]] Way ReportedWay(const Frontier& frontier, const std::vector<Explanation>& explanations) {
+  const eval::State* const explained = explanations.empty() ? nullptr : &explanations.front().before;
+  for (const Candidate& one : frontier) {
+    if (one.way && explained != nullptr && !explained->empty() && eval::SameState(one.state, *explained))
+      return one.way;
+  }
+  return frontier.empty() ? nullptr : BestCandidate(frontier)->way;
+}
+
 [[gnu::cold]] Explanation ExplainNoDisjunct(const resolve::ResolvedSpec& spec, const std::string& action) {
   Explanation explanation;
   explanation.check = Check::kDisjunct;
@@ -62,6 +72,25 @@ void FrontierSearch::Start(const observe::Observation& first, const EventReferen
   const ObservedStep* const initial = first.kind == trace::EventKind::kInit ? &first.steps.front() : nullptr;
   frontier_ = stepper_.budget().start ? start.FromPredicate(first, where) : start.FromInit(initial);
   if (verdict_.is_final()) verdict_.report().failed_at = where;
+  if (keeps_ways()) StartWays(0);
+}
+
+void FrontierSearch::StartWays(std::uint64_t event_count) {
+  for (Candidate& candidate : frontier_) candidate.way = StartWay(candidate.state, event_count);
+  NoteOpenSlots();
+}
+
+void FrontierSearch::NoteOpenSlots() {
+  if (frontier_.empty() || is_narrowed_ || is_sample() || verdict_.incomplete() || verdict_.is_final()) return;
+  const eval::State& first = frontier_.front().state;
+  const auto slots = std::make_shared<std::vector<std::uint32_t>>();
+  for (std::uint32_t slot = 0; slot < first.size(); ++slot) {
+    const auto differs = [&](const Candidate& other) { return !eval::Same(other.state[slot], first[slot]); };
+    if (std::ranges::any_of(frontier_, differs)) slots->push_back(slot);
+  }
+  for (const Candidate& candidate : frontier_) {
+    if (candidate.way) candidate.way->open_slots = slots;
+  }
 }
 
 bool FrontierSearch::TryAdvance(observe::Observation& observation, const EventReference& where, WitnessKind kind) {
@@ -78,6 +107,7 @@ bool FrontierSearch::TryAdvance(observe::Observation& observation, const EventRe
 
 void FrontierSearch::AdvanceTo(const eval::State& after, const observe::Observation& observation,
                                const EventReference& where, WitnessKind kind, HiddenSteps::Use hidden) {
+  is_narrowed_ = true;
   observe::Observation pinned = observation;
   for (std::uint32_t slot = 0; slot < after.size(); ++slot)
     pinned.steps.back().updates.push_back({{slot, {}}, trace::UpdateOp::kSet, observe::Pattern::Exact(after[slot])});
@@ -86,12 +116,14 @@ void FrontierSearch::AdvanceTo(const eval::State& after, const observe::Observat
 }
 
 void FrontierSearch::Narrow(const eval::State& state) {
+  is_narrowed_ = true;
   const auto is_other = [&](const Candidate& candidate) { return !eval::SameState(candidate.state, state); };
   if (!std::ranges::all_of(frontier_, is_other)) std::erase_if(frontier_, is_other);
 }
 
 void FrontierSearch::AddCandidates(const std::vector<eval::State>& states) {
   Candidate added = frontier_.front();
+  added.way = nullptr;
   for (const eval::State& state : states) {
     added.state = state;
     frontier_.push_back(added);
@@ -280,10 +312,11 @@ void FrontierSearch::MoveOn() {
   history_.KeepFrontier(next_);
   if (!next_.empty()) stepper_.Recycle(next_.front().state);
   next_.clear();
+  if (keeps_ways()) NoteOpenSlots();
 }
 
 void FrontierSearch::NotePlace(const EventReference& where) {
-  if (!stepper_.budget().is_witness_wanted) return;
+  if (!stepper_.budget().is_witness_wanted && !keeps_ways()) return;
   for (Candidate& candidate : frontier_) {
     const Candidate from = candidate;
     stepper_.Link(from, WitnessKind::kPlace, std::nullopt, where, candidate);
@@ -312,6 +345,7 @@ void FrontierSearch::RefuseInput(const ObservedStep& input, const EventReference
   verdict_.NoteGap(result.gap);
   if (!kept.empty()) {
     frontier_ = std::move(kept);
+    if (keeps_ways()) NoteOpenSlots();
     return verdict_.NoteError(result.error, &where);
   }
   if (verdict_.StopIfIncomplete(result.error, where) || verdict_.FailWithEarlierError(where)) return;
@@ -398,6 +432,7 @@ void FrontierSearch::Finish() {
                           "", "at least one action name or update", ""},
                          std::nullopt);
   }
+  if (keeps_ways()) report.way = ReportedWay(frontier_, report.explanations);
   report.solver = stepper_.solver_counts();  // without the queries for repairs
   if (verdict_.kind() == Verdict::kConforms) {
     FinishConforming();
@@ -455,6 +490,7 @@ void FrontierSearch::Restore(Checkpoint checkpoint) {
   cut_ = std::move(checkpoint.cut);
   cut_of_node_ = {};
   frontier_ = std::move(checkpoint.frontier);
+  if (keeps_ways()) StartWays(checkpoint.event_count + checkpoint.ignored_count);
   coverage_.Restore(checkpoint.coverage, nullptr);
   for (std::size_t i = 0; i < checkpoint.coverage_by_candidate.size() && i < frontier_.size(); ++i)
     coverage_.Restore(checkpoint.coverage_by_candidate[i], &frontier_[i]);

@@ -120,6 +120,10 @@ class FrontierSearch {
                     const StepContext& context, StepResult& result);
   [[gnu::cold]] void RejectBranches(const observe::ObservedStep& line, const StepContext& context);
   void MoveOn();
+  [[nodiscard]] bool keeps_ways() const { return stepper_.budget().kept_steps_min > 0; }
+  [[gnu::cold]] void StartWays(std::uint64_t event_count);
+  // Sets WayStep::open_slots, if the frontier has all possible states.
+  [[gnu::cold]] void NoteOpenSlots();
   void Conclude(SymbolicFrontier::Outcome outcome, const observe::ObservedStep& step, const StepContext& context,
                 StepResult& result);
   // The step has no successor.
@@ -146,6 +150,7 @@ class FrontierSearch {
   std::size_t closure_size_ = 0;
   bool is_started_ = false;
   bool defers_repairs_ = false;
+  bool is_narrowed_ = false;  // another search has chosen among the states
   Overflow overflow_ = Overflow::kIsLimit;
   std::map<std::string, Position> cut_;        // by node: its last event that is explained
   observe::NameTable<Position*> cut_of_node_;  // in cut_

@@ -224,6 +224,7 @@ struct CheckResult {
   std::optional<observe::BadInput> bad_input;  // kBadInput
   trace::Doubts doubts;
   std::vector<std::string> warnings;  // the text of each doubt
+  Way way;                            // with Budget::kept_steps_min: one behavior, as far as the search came
 
   // Keeps `warnings` and `vacuity.unread_fields` in step with `doubts`. A doubt that the result has is not repeated.
   void AddDoubt(trace::Doubt doubt);

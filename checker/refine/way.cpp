@@ -34,8 +34,18 @@ WayStep::~WayStep() {
   while (next && next.use_count() == 1) next = std::exchange(next->earlier, nullptr);
 }
 
+Way StartWay(const eval::State& state, std::uint64_t event_count) {
+  auto start = std::make_shared<WayStep>();
+  start->index = event_count;
+  start->edits = WholeStateEdits(state);
+  start->state = state;
+  start->snapshot = start.get();
+  return start;
+}
+
 Way ExtendWay(const Way& way, const eval::State& before, const eval::State& after, WitnessKind kind,
-              const std::optional<eval::ClaimedAction>& claim, std::uint64_t index, const trace::EventId& event) {
+              const std::optional<eval::ClaimedAction>& claim, std::uint64_t index, const trace::EventId& event,
+              resolve::DefinitionId action, std::uint64_t kept_min) {
   auto step = std::make_shared<WayStep>();
   step->kind = kind;
   step->index = index;
@@ -47,6 +57,17 @@ Way ExtendWay(const Way& way, const eval::State& before, const eval::State& afte
     auto initial = std::make_shared<WayStep>();
     initial->edits = WholeStateEdits(before);
     step->earlier = std::move(initial);
+  } else if (way->snapshot != nullptr) {
+    constexpr std::size_t kEditsPerStep = 16;
+    step->action = action;
+    step->snapshot = way->snapshot;
+    step->distance = way->distance + 1 + step->edits.size() / kEditsPerStep;
+    if (kind == WitnessKind::kPlace) step->open_slots = way->open_slots;
+    if (kept_min > 0 && step->distance >= kept_min) {
+      std::exchange(step->snapshot, step.get())->earlier = nullptr;
+      step->state = after;
+      step->distance = 0;
+    }
   }
   return step;
 }

@@ -1,4 +1,4 @@
-// The behavior that leads to a candidate, kept for who wants a witness (--witness).
+// The behavior that leads to a candidate, kept for who wants a witness (--witness) or a page (--html).
 //
 //   Budget budget{.is_witness_wanted = true};
 //   for (const WitnessStep& step : result.witness) ...        // of a trace that conforms, from the initial state on
@@ -49,6 +49,13 @@ struct WayStep {
   std::shared_ptr<const eval::ClaimedAction> claim;  // null: any step of Next
   std::vector<StateEdit> edits;
   mutable std::shared_ptr<const WayStep> earlier;
+  // The rest is set only in a way that StartWay began. Its oldest step always has `state`.
+  resolve::DefinitionId action = {};
+  eval::State state;                  // after the step; empty in most steps
+  const WayStep* snapshot = nullptr;  // the last step up to this one that has `state`
+  std::uint64_t distance = 0;         // from that step; a step with many edits counts several times
+  // The variables in which the possible states after this step differ. Null: the search did not list those states.
+  mutable std::shared_ptr<const std::vector<std::uint32_t>> open_slots;
 
   WayStep() = default;
   WayStep(const WayStep&) = delete;
@@ -59,10 +66,13 @@ using Way = std::shared_ptr<const WayStep>;
 
 class Inversion;
 
-// `way`, which ends in `before`, and one more step. Null: `before` is the initial state.
+// A way without steps, which begins after `event_count` events.
+[[nodiscard]] Way StartWay(const eval::State& state, std::uint64_t event_count);
+// `way`, which ends in `before`, and one more step. Null: `before` is the initial state. If `kept_min` is not 0, a way
+// that StartWay began keeps between one and two times that many steps.
 [[nodiscard]] Way ExtendWay(const Way& way, const eval::State& before, const eval::State& after, WitnessKind kind,
                             const std::optional<eval::ClaimedAction>& claim, std::uint64_t index,
-                            const trace::EventId& event);
+                            const trace::EventId& event, resolve::DefinitionId action = {}, std::uint64_t kept_min = 0);
 // The behavior that ends in the state `last`. Cost: each step is evaluated once more, for its action and arguments.
 [[nodiscard]] std::vector<WitnessStep> WitnessOf(const Way& end, const eval::State& last, eval::Evaluator& evaluator,
                                                  Inversion& inversion);

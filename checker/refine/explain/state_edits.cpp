@@ -31,11 +31,12 @@ Value Subsequence(const Value& sequence, std::size_t begin, std::size_t end) {
 // Collects the edits of one variable.
 class ValueDiffer {
  public:
-  ValueDiffer(std::uint32_t slot, std::vector<StateEdit>& edits) : slot_(slot), edits_(edits) {}
+  ValueDiffer(std::uint32_t slot, std::size_t whole_max, std::vector<StateEdit>& edits)
+      : slot_(slot), whole_max_(whole_max), edits_(edits) {}
 
   void Diff(const Value& before, const Value& after) {
     if (before.is_same_object(after)) return;
-    if (std::size_t parts_left = kWholeValueMax; FitsIn(after, parts_left)) {
+    if (std::size_t parts_left = whole_max_; FitsIn(after, parts_left)) {
       if (!eval::Same(before, after)) Add(EditKind::kSet, after);
     } else if (before.is_set() && after.is_set()) {
       after.ForEachDifference(before, [&](const Value& element, bool is_in) {
@@ -78,20 +79,11 @@ class ValueDiffer {
   }
 
   void DiffEntries(const Value& before, const Value& after) {
-    after.Domain().ForEachDifference(before.Domain(), [&](const Value& key, bool is_in) {
-      if (!is_in) DiffEntry(key, nullptr, nullptr);
-      return true;
-    });
-    // Both DOMAINs are sorted, so one pass finds the old entry of each key.
-    for (std::size_t i = 0, old = 0; i < after.size(); ++i) {
-      const Value key = after.Key(i);
-      int order = 1;
-      while (old < before.size() && (order = eval::Compare(before.Key(old), key)) < 0) ++old;
-      if (order != 0) {
-        DiffEntry(key, nullptr, &after.item(i));
-      } else if (const Value& item = before.item(old++); !item.is_same_object(after.item(i))) {
-        DiffEntry(key, &item, &after.item(i));
-      }
+    for (const bool is_deletion : {true, false}) {
+      eval::ForEachEntryChange(before, after, [&](const Value& key, const Value* was, const Value* is) {
+        if ((is == nullptr) == is_deletion) DiffEntry(key, was, is);
+        return true;
+      });
     }
   }
 
@@ -134,23 +126,18 @@ class ValueDiffer {
   }
 
   std::uint32_t slot_;
+  std::size_t whole_max_;
   std::vector<Value> path_;
   std::vector<StateEdit>& edits_;
 };
 
-// The function with a new key, or without one of its keys where `item` is null.
-Value WithOtherDomain(const Value& function, const Value& key, const Value* item) {
+Value WithoutKey(const Value& function, const Value& key) {
   const Value domain = function.Domain();
   std::vector<Value> keys(domain.items().begin(), domain.items().end());
   std::vector<Value> items(function.items().begin(), function.items().end());
   const auto position = std::lower_bound(keys.begin(), keys.end(), key, eval::ValueLess()) - keys.begin();
-  if (item != nullptr) {
-    keys.insert(keys.begin() + position, key);
-    items.insert(items.begin() + position, *item);
-  } else {
-    keys.erase(keys.begin() + position);
-    items.erase(items.begin() + position);
-  }
+  keys.erase(keys.begin() + position);
+  items.erase(items.begin() + position);
   return Value::Function(Value::SetFromSorted(std::move(keys)), std::move(items));
 }
 
@@ -184,9 +171,9 @@ std::optional<Value> Edited(const Value& value, const StateEdit& edit, std::size
   const bool is_last = depth + 1 == edit.path.size();
   if (index == Value::kNowhere) {
     if (!is_last || edit.kind != EditKind::kSet) return std::nullopt;
-    return WithOtherDomain(value, key, &edit.value);
+    return value.WithEntry(key, edit.value);
   }
-  if (is_last && edit.kind == EditKind::kDelete) return WithOtherDomain(value, key, nullptr);
+  if (is_last && edit.kind == EditKind::kDelete) return WithoutKey(value, key);
   std::optional<Value> item = Edited(value.item(index), edit, depth + 1);
   if (!item) return std::nullopt;
   // The same blocks as the evaluator makes, so that comparing with its result skips what both share.
@@ -215,9 +202,10 @@ std::optional<EditKind> FindEditKind(std::string_view name) {
   return std::nullopt;
 }
 
-std::vector<StateEdit> DiffStates(const eval::State& before, const eval::State& after) {
+std::vector<StateEdit> DiffStates(const eval::State& before, const eval::State& after, std::size_t whole_max) {
   std::vector<StateEdit> edits;
-  for (std::uint32_t slot = 0; slot < after.size(); ++slot) ValueDiffer(slot, edits).Diff(before[slot], after[slot]);
+  for (std::uint32_t slot = 0; slot < after.size(); ++slot)
+    ValueDiffer(slot, whole_max, edits).Diff(before[slot], after[slot]);
   return edits;
 }
 

@@ -42,7 +42,8 @@ struct StateEdit {
 
 // Cost: O(changes * log size) where `after` was made from `before` by EXCEPT, Append or a set's union and difference
 // with a few elements; else O(size of the values that differ).
-[[nodiscard]] std::vector<StateEdit> DiffStates(const eval::State& before, const eval::State& after);
+[[nodiscard]] std::vector<StateEdit> DiffStates(const eval::State& before, const eval::State& after,
+                                                std::size_t whole_max = kWholeValueMax);
 
 // False, with the state unchanged: the edit does not fit the value that is there.
 bool ApplyEdit(const StateEdit& edit, eval::State& state);

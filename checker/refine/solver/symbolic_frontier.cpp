@@ -218,6 +218,8 @@ Frontier SymbolicFrontier::Settle(const symbolic::FoundBehaviors& found, std::si
       return eval::SameState(one.state, behavior.states.front());
     });
     Candidate at = from != begun.end() ? *from : Candidate{behavior.states.front()};
+    if (!at.way && stepper_.budget().kept_steps_min > 0)
+      at.way = StartWay(at.state, begin < window_->events.size() ? window_->events[begin].where.index - 1 : 0);
     std::size_t step = 0;
     for (std::size_t i = begin; i < window_->events.size(); ++i) {
       Window::Event& event = window_->events[i];
