@@ -123,8 +123,15 @@ run_python_linters() {
 # The types are in JSDoc comments. Only Debian's own node finds Debian's modules without NODE_PATH.
 run_javascript_linters() {
   local -x NODE_PATH=/usr/share/nodejs:/usr/lib/nodejs
-  eslint --format unix --no-eslintrc --config .ci/eslint.json "${javascript[@]}" &&
-    tsc --noEmit --allowJs --checkJs --strict --target es2020 --lib es2020 --moduleResolution node .ci/node.d.ts "${javascript[@]}"
+  local pages programs eslint=(eslint --format unix --no-eslintrc --config .ci/eslint.json)
+  local tsc=(tsc --noEmit --allowJs --checkJs --strict --target es2020 --moduleResolution node)
+  mapfile -t pages < <(printf '%s\n' "${javascript[@]}" | grep '^checker/report/page/')
+  mapfile -t programs < <(printf '%s\n' "${javascript[@]}" | grep -v '^checker/report/page/')
+  if [ ${#pages[@]} -gt 0 ]; then
+    "${eslint[@]}" --env browser --parser-options sourceType:module --rule 'max-len: [2, 120]' "${pages[@]}" || return 1
+    "${tsc[@]}" --lib es2020,dom,dom.iterable "${pages[@]}" || return 1
+  fi
+  [ ${#programs[@]} = 0 ] || { "${eslint[@]}" "${programs[@]}" && "${tsc[@]}" --lib es2020 .ci/node.d.ts "${programs[@]}"; }
 }
 
 if [ ${#javascript[@]} -gt 0 ]; then run_javascript_linters || failed=1; fi

@@ -102,6 +102,7 @@ TraceResults CheckInParallel(const std::vector<std::string>& traces, const Check
         const std::size_t i = next++;
         if (i >= traces.size()) return;
         own.budget.progress = i < options.progress.size() ? &options.progress[i] : nullptr;
+        own.page.shows_pass = options.page.shows_pass && i < PageOptions::kPassesMax;
         by_trace[i] = driver::CheckTrace(traces[i], own);
         driver::AddConstantRepairs(traces[i], own, by_trace[i]);
         for (TraceResult& result : by_trace[i]) result.position = i + 1;

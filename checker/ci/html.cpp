@@ -1,35 +1,19 @@
 #include <algorithm>
 
 #include "checker/ci/formats.h"
-#include "checker/report/html_parts.h"
+#include "checker/report/html_page.h"
 #include "checker/report/phrases.h"
 
 namespace kelpie::ci {
 
 namespace {
 
-using report::HtmlWriter;
+using report::HtmlPage;
 
-const char* ColorOf(refine::Verdict verdict) {
-  if (verdict == refine::Verdict::kConforms) return "good";
-  return verdict == refine::Verdict::kViolates ? "bad" : "open";
-}
-
-// Opens two elements: the box and its summary.
-void BeginBox(const std::string& classes, bool is_open, HtmlWriter& html) {
-  if (is_open) {
-    html.Open("details", classes, {{"open", ""}});
-  } else {
-    html.Open("details", classes);
-  }
-  html.Open("summary");
-}
-
-void WriteCheck(const Check& check, bool is_open, HtmlWriter& html) {
+void WriteCheck(const Check& check, bool is_open, HtmlPage& html) {
   const bool conforms = check.verdict == refine::Verdict::kConforms;
-  BeginBox(std::string("check ") + refine::NameOf(check.verdict), is_open, html);
-  html.Put("h2", ColorOf(check.verdict),
-           conforms ? check.trace + " conforms to " + check.spec : check.findings.front().message);
+  html.BeginBox(check.verdict, conforms ? check.trace + " conforms to " + check.spec : check.findings.front().message,
+                is_open);
   html.Put("p", "soft",
            (conforms ? report::Counted(check.event_count, "event") : check.trace) +
                (check.name.empty() ? "" : " \u00b7 " + check.name));
@@ -37,7 +21,7 @@ void WriteCheck(const Check& check, bool is_open, HtmlWriter& html) {
   const auto is_warning = [](const Finding& finding) { return finding.rule->is_warning(); };
   if (const auto count = std::ranges::count_if(check.findings, is_warning); count > 0)
     html.Put("p", "open", report::Counted(count, "warning"));
-  html.Close().Open("div", "body").Put("pre", "", check.text);
+  html.BeginBody().Put("pre", "", check.text);
   if (!conforms) {
     html.Open("ul", "plain");
     for (const Location& location : check.findings.front().locations) {
@@ -46,10 +30,10 @@ void WriteCheck(const Check& check, bool is_open, HtmlWriter& html) {
     }
     html.Close();
   }
-  html.Close().Close();
+  html.EndBox();
 }
 
-void WriteCoverage(const Coverage& coverage, HtmlWriter& html) {
+void WriteCoverage(const Coverage& coverage, HtmlPage& html) {
   html.Put("h3", "",
            "Coverage of " + SpecLabel(coverage.name, coverage.spec) + " over " +
                report::Counted(coverage.trace_count, "trace"));
@@ -68,24 +52,21 @@ void WriteCoverage(const Coverage& coverage, HtmlWriter& html) {
 }  // namespace
 
 std::string Html(const Model& model, const std::string& title) {
-  constexpr std::size_t kOpenMax = 3;  // further failures are folded
   std::vector<const Check*> checks;
   checks.reserve(model.checks.size());
   for (const Check& check : model.checks) checks.push_back(&check);
   std::ranges::stable_sort(checks, {}, [](const Check* check) {
     return std::pair(check->verdict != refine::Verdict::kViolates, check->verdict == refine::Verdict::kConforms);
   });
-  HtmlWriter html;
-  html.Open("main").Open("header").Put("h1", "", title);
-  html.Open("p", "tally").Put("b", ColorOf(checks.front()->verdict), TallyText(model)).Close().Close();
+  HtmlPage html(title);
+  html.Open("p", "tally").Put("b", report::ColorOf(checks.front()->verdict), TallyText(model)).Close();
   for (std::size_t i = 0; i < checks.size(); ++i)
-    WriteCheck(*checks[i], i < kOpenMax && checks[i]->verdict != refine::Verdict::kConforms, html);
+    WriteCheck(*checks[i], i < HtmlPage::kOpenBoxesMax && checks[i]->verdict != refine::Verdict::kConforms, html);
   for (const std::string& line : model.unseen) html.Put("p", "soft", line);
   if (model.coverage) {
     for (const Coverage& coverage : *model.coverage) WriteCoverage(coverage, html);
   }
-  html.Close();
-  return report::HtmlDocument(title, "", html);
+  return html.Finish();
 }
 
 }  // namespace kelpie::ci

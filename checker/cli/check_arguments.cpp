@@ -161,7 +161,9 @@ void CheckArguments::AddReportOptions() {
 
   command_.BeginGroup("Debugging a violation");
   command_.Add("--at", check.at, "stop after event N and print the possible states").ValueName("N").AtLeastOne();
-  command_.Add("--eval", expression, "with --at: print the value of a TLA+ expression in each state").ValueName("EXPR");
+  command_.Add("--eval", check.page.expressions, "a TLA+ expression to show in each state, with --html or --at")
+      .ValueName("EXPR")
+      .SingleValue();
   command_.Add("--repairs", check.budget.repairs_max, "states to search for a change that repairs the trace; 0: none")
       .ShowDefault();
   command_
@@ -303,7 +305,7 @@ bool CheckArguments::Finish(std::ostream& err) {
     if (!action) return fail("--hidden " + text + ": expected ACTION or ACTION:N, where N is a number from 1 to 1000");
     check.budget.hidden.Allow(*action);
   }
-  if (!expression.empty() && check.at == 0) return fail("--eval: at which event? Say so with --at N");
+  check.page.is_wanted = !reports.html.empty() && check.at == 0;
   if (command_.IsGiven("--start")) check.budget.start = start_predicate_;
   if (IsGiven("--expect-violation")) expected_violation = expected_text_;
   check.budget.is_witness_wanted = !reports.witness.empty();

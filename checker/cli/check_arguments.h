@@ -51,7 +51,6 @@ class CheckArguments {
   MinimizeOptions minimize;
   std::vector<std::string> explored_files;
   std::vector<std::string> covered_files;
-  std::string expression;                         // --eval
   std::optional<std::string> expected_violation;  // a part of its summary
   std::string base_coverage;
   double seconds_max = 0;  // 0: no limit

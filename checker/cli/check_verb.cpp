@@ -176,13 +176,17 @@ int PrintStates(const std::vector<TraceResult>& results, const CheckArguments& a
       exit = 3;
       continue;
     }
-    report::StatesAt& states = shown.emplace_back(report::StatesAt{&c});
-    if (!arguments.expression.empty()) {
-      auto values = Evaluate(c, arguments.expression, arguments.check);
+    const std::vector<std::string>& expressions = arguments.check.page.expressions;
+    const auto show = [&](report::StatesAt states, const std::string& label) {
+      if (!arguments.is_json) out << label << report::StatesAtText(states);
+      shown.push_back(std::move(states));
+    };
+    if (expressions.empty()) show({&c}, "");
+    for (const std::string& expression : expressions) {
+      auto values = Evaluate(c, expression, arguments.check);
       if (!values) return ReportError(values.error(), err);
-      states.values = std::move(*values);
+      show({&c, std::move(*values)}, expressions.size() > 1 ? expression + " in " : "");
     }
-    if (!arguments.is_json) out << report::StatesAtText(states);
   }
   if (arguments.is_json) out << report::StatesAtJson(shown, exit);
   return exit;
@@ -248,6 +252,10 @@ int MinimizeFirst(const std::vector<TraceResult>& results, std::span<const Check
 
 int RunPlan(CheckPlan& work, Findings& findings, std::ostream& out, std::ostream& err) {
   CheckArguments& arguments = work.shared();
+  if (!arguments.check.page.expressions.empty() && !arguments.check.page.is_wanted && arguments.check.at == 0) {
+    err << "--eval needs --at N for one event, or --html FILE for all\n";
+    return 3;
+  }
   work.CreateReportFolders();
   if (!Succeeded(PlanCheckFiles(work)->Check(), err) || !MayMinimize(arguments.minimize, err)) return 3;
   std::vector<report::OtherCoverage> other_coverage;

@@ -50,6 +50,10 @@ DiffArguments::DiffArguments()
   command_.Add("--max-reorder", options.window_max, "steps that are read ahead to find a step's partner")
       .Range(16, 10'000'000)
       .ShowDefault();
+  command_.Add("--eval", options.check.page.expressions, "a TLA+ expression to show in each state, with --html")
+      .ValueName("EXPR")
+      .SingleValue()
+      .Needs("--html");
   AddSetOptions();
   command_.BeginGroup("Two revisions of a specification");
   command_.Add("--base-spec", revisions[0], "the specification before the change").ValueName("FILE");
@@ -174,7 +178,7 @@ std::string DiffArguments::FindUnusedOption() const {
   const std::vector<std::pair<std::string_view, std::vector<const char*>>> uses = {
       {"y---", {"--context", "--lookahead", "--any-first-seq", "--buffered-events-max"}},
       {"yyy-", {"--ignore", "--strict"}},
-      {"-y--", {"--by-meaning", "--no-ids", "--max-reorder"}},
+      {"-y--", {"--by-meaning", "--no-ids", "--max-reorder", "--eval"}},
       {"-yy-", {"--spec", "--id"}},
       {"-yyy",
        {"--html", "--save-json", "--map", "--config", "--constant", "--library", "--hidden", "--order", "--skip-text"}},

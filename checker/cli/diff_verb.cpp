@@ -4,6 +4,7 @@
 #include "checker/cli/diff_arguments.h"
 #include "checker/cli/diff_project.h"
 #include "checker/cli/older_reports.h"
+#include "checker/cli/report_files.h"
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
 #include "checker/diff/number_text.h"
@@ -11,6 +12,7 @@
 #include "checker/diff/sets/run_set.h"
 #include "checker/os/stack.h"
 #include "checker/report/json.h"
+#include "checker/report/text.h"
 #include "trace/file/json_builder.h"
 #include "trace/io/output_file.h"
 
@@ -36,13 +38,47 @@ tl::unexpected<Error> ErrorOf(diff::Failure failure) {
   return tl::unexpected<Error>({.message = std::move(failure.text), .code = std::move(failure.code)});
 }
 
+// Checks one run for its explorer. `at`: the last event that is checked; 0: all.
+Result<TraceResult> CheckForPage(const diff::RunComparison& comparison, std::size_t side, CheckOptions options,
+                                 std::uint64_t at) {
+  options.specs = {comparison.specs.front().spec_file};
+  options.page.is_wanted = true;
+  options.page.run_count = 2;
+  options.budget.repairs_max = 0;
+  options.evaluation.print = nullptr;
+  options.at = at;
+  return CheckTraces({comparison.runs[side]}, options).map([](std::vector<TraceResult> all) {
+    return std::move(all.front());
+  });
+}
+
+Result<std::string> PageOfRuns(const diff::RunComparison& comparison, const CheckOptions& options) {
+  constexpr std::uint64_t kLaterEventsMax = 100;
+  diff::ExploredRuns runs;
+  std::vector<TraceResult> results;
+  for (std::size_t side = 0; side < 2; ++side) {
+    const std::uint64_t event = diff::DivergingEvent(comparison.specs.front(), side);
+    Result<TraceResult> c = CheckForPage(comparison, side, options, 0);
+    if (c && c->run && !comparison.is_equal() && c->run->first_event > std::max<std::uint64_t>(event, 1))
+      c = CheckForPage(comparison, side, options, event + kLaterEventsMax);
+    if (!c) return tl::unexpected<Error>(c.error());
+    runs[side] =
+        c->run ? c->run
+               : std::make_shared<const report::PackedRun>(report::PackedRun{.omission = report::CheckSummary(*c)});
+    results.push_back(std::move(*c));
+  }
+  if (std::string error = FindExpressionError(results); !error.empty())
+    return ErrorOf({"bad-expression", std::move(error)});
+  return diff::RunsHtml(comparison, runs);
+}
+
 Result<DiffOutput> OutputOfRuns(const DiffArguments& arguments) {
-  return DiffRuns(arguments.traces[0], arguments.traces[1], arguments.options)
-      .map([&](const diff::RunComparison& comparison) {
-        const int exit = ExitOfDiff(comparison.is_equal(), comparison.warnings, arguments);
-        return DiffOutput{exit, diff::RunsText(comparison), diff::RunsJson(comparison, exit),
-                          arguments.html.empty() ? "" : diff::RunsHtml(comparison), ""};
-      });
+  const Result<diff::RunComparison> comparison = DiffRuns(arguments.traces[0], arguments.traces[1], arguments.options);
+  if (!comparison) return tl::unexpected<Error>(comparison.error());
+  Result<std::string> page = arguments.html.empty() ? std::string() : PageOfRuns(*comparison, arguments.options.check);
+  if (!page) return tl::unexpected<Error>(page.error());
+  const int exit = ExitOfDiff(comparison->is_equal(), comparison->warnings, arguments);
+  return DiffOutput{exit, diff::RunsText(*comparison), diff::RunsJson(*comparison, exit), std::move(*page), ""};
 }
 
 Result<DiffOutput> OutputOfRevisions(const DiffArguments& arguments) {

@@ -89,6 +89,10 @@ void DriveArguments::AddStrategyOptions() {
 void DriveArguments::AddReportOptions() {
   command_.BeginGroup("Reports");
   command_.Add("--html", reports.html, "also write an HTML report").ValueName("FILE");
+  command_.Add("--eval", drive.check.page.expressions, "a TLA+ expression to show in each state, with --html")
+      .ValueName("EXPR")
+      .SingleValue()
+      .Needs("--html");
   command_.Add("--html-title", reports.html_title, "the title of the HTML report");
   command_.Add("--junit", reports.junit, "also write the results as JUnit XML").ValueName("FILE");
   command_.AddFlag("--coverage", drive.check.with_coverage,

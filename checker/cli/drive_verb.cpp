@@ -129,6 +129,7 @@ std::shared_ptr<trace::io::OutputPlan> PlanDriveFiles(const DriveJobs& jobs) {
 Result<DriveResult> DriveWithProgress(const DriveArguments& job, const report::OtherCoverage& other) {
   StatusLine status;
   DriveOptions options = job.drive;
+  options.check.page.is_wanted = !job.reports.html.empty();
   if (!job.covered_files.empty() || !job.explored_files.empty()) options.other_coverage = &other;
   if (status.is_terminal())
     options.progress = [&status](const drive::Progress& progress) { status.Show(drive::ProgressText(progress)); };

@@ -4,9 +4,9 @@
 
 #include "checker/cli/order_file.h"
 #include "checker/cli/verb_support.h"
-#include "checker/driver/events_around.h"
 #include "checker/report/html.h"
 #include "checker/report/junit.h"
+#include "checker/report/packed_run.h"
 #include "checker/report/witness.h"
 
 namespace kelpie::cli {
@@ -18,6 +18,21 @@ std::vector<trace::io::PlannedOutput> ReportPaths::outputs() const {
   return outputs;
 }
 
+std::string FindExpressionError(const std::vector<TraceResult>& cases) {
+  std::vector<std::string> errors;
+  for (const TraceResult& c : cases) {
+    if (!c.run) continue;
+    const std::vector<std::string>& own = c.run->expression_errors;
+    if (errors.empty()) errors = own;
+    for (std::size_t i = 0; i < own.size() && i < errors.size(); ++i) {
+      if (own[i].empty()) errors[i].clear();
+    }
+  }
+  std::string text;
+  for (const std::string& error : errors) text += error;
+  return text;
+}
+
 bool ReportFiles::Open(std::ostream& err) {
   const auto prepare = [&err](const std::string& path, std::optional<trace::io::OutputFile>& file) {
     return path.empty() || Succeeded(file.emplace(path).Prepare(), err);
@@ -26,15 +41,13 @@ bool ReportFiles::Open(std::ostream& err) {
          prepare(paths_.witness, witness_file_) && prepare(paths_.order, order_file_);
 }
 
-bool ReportFiles::Write(std::vector<TraceResult>& cases, const CheckOptions& options, std::ostream& err) {
+bool ReportFiles::Write(const std::vector<TraceResult>& cases, const CheckOptions& options, std::ostream& err) {
   bool is_written = !junit_file_ || Succeeded(junit_file_->Write(report::CheckJUnit(cases)), err);
   if (order_file_) is_written &= Succeeded(WriteOrders(cases, *order_file_, err), err);
   if (html_file_) {
-    for (report::CheckCase& c : cases) {
-      const bool is_refused = c.result.verdict == refine::Verdict::kViolates && c.result.failed_at;
-      if (is_refused && c.around.empty() && CanBeReadAgain(c.trace))
-        c.around = driver::EventsAround(c.trace, c.result.failed_at->index, *c.reading);
-    }
+    const std::string error = FindExpressionError(cases);
+    err << error;
+    is_written &= error.empty();
     is_written &= Succeeded(html_file_->Write(report::CheckHtml(cases, paths_.html_title)), err);
   }
   if (witness_file_) {

@@ -29,12 +29,14 @@ struct ReportPaths {
   [[nodiscard]] std::vector<trace::io::PlannedOutput> outputs() const;
 };
 
+// The errors of the expressions of --eval that fit none of the specifications on a page. Empty: there are none.
+[[nodiscard]] std::string FindExpressionError(const std::vector<TraceResult>& cases);
+
 class ReportFiles {
  public:
   explicit ReportFiles(ReportPaths paths) : paths_(std::move(paths)) {}
   [[nodiscard]] bool Open(std::ostream& err);
-  // Reads what a page shows of a trace beyond its result, too.
-  [[nodiscard]] bool Write(std::vector<TraceResult>& cases, const CheckOptions& options, std::ostream& err);
+  [[nodiscard]] bool Write(const std::vector<TraceResult>& cases, const CheckOptions& options, std::ostream& err);
 
  private:
   ReportPaths paths_;

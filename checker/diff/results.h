@@ -76,6 +76,8 @@ struct SpecComparison {
   std::vector<RenamedId> first_renamed;
   std::vector<std::pair<std::uint64_t, std::uint64_t>> alignment;  // event numbers of some pairs
   std::optional<Divergence> divergence;
+  std::array<std::uint64_t, 2> last_paired = {};  // the greatest event number of a paired step, in each run
+  std::string spec_file = {};
 };
 
 struct RunComparison {

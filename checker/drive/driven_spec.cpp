@@ -50,6 +50,7 @@ std::optional<report::CheckCase> DrivenSpec::Open() {
   CheckOptions options = options_.check;
   options.is_frontier_only = true;
   options.is_depth_first = false;
+  options.page = {};
   options.budget.repairs_max = 0;
   options.budget.is_witness_wanted = options.budget.is_sensitivity_wanted = false;
   // A saved run names its specification.

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "checker/base/assert.h"
-#include "checker/driver/events_around.h"
 #include "checker/driver/trace_check.h"
 #include "trace/file/json_write.h"
 
@@ -64,8 +63,6 @@ report::CheckCase RunFiles::Check(const std::string& name, const CheckOptions& o
   std::vector<report::CheckCase> cases = driver::CheckTrace(staging_ + name, options);
   KELPIE_ASSERT(cases.size() == 1, "a run has one specification");
   report::CheckCase& c = cases.front();
-  if (c.result.verdict == refine::Verdict::kViolates && c.result.failed_at)
-    c.around = driver::EventsAround(c.trace, c.result.failed_at->index, *c.reading);
   NameRejectedStep(c.result);
   Rename(c);
   return std::move(c);

@@ -7,4 +7,5 @@ kelpie_room(checker/driver
           constant_repair.cpp log/ambiguous_fields.cpp log/line_listing.cpp log/line_steps.cpp log/other_readings.cpp log/line_use.cpp
           log/mapped_lines.cpp witness_mapping.cpp refusal.cpp sensitivity_orders.cpp
           driven/driven_run.cpp driven/fair_steps.cpp driven/possible_states.cpp
+          page/event_table.cpp page/pack_run.cpp page/result_fields.cpp page/step_table.cpp
   DEPENDS checker/load checker/os checker/report checker/recheck trace/order trace/io)

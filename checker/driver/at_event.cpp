@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
+#include <set>
 
 #include "checker/driver/input/event_stream.h"
 #include "checker/driver/settings.h"
@@ -66,11 +67,7 @@ class Expression {
       return;
     }
     file_ = (fs::path(folder->path()) / (std::string(kModule) + ".tla")).string();
-    const fs::path extended = OutermostModule(c, options);
-    std::ofstream(file_, std::ios::binary)
-        << "---- MODULE " << kModule << " ----\nEXTENDS " << extended.stem().string() << "\nKelpieValue ==\n"
-        << text << "\n====\n";
-    Load(c, extended, options);
+    Load(c, text, OutermostModule(c, options), options);
   }
 
   [[nodiscard]] bool is_ready() const { return evaluator_ != nullptr; }
@@ -90,13 +87,37 @@ class Expression {
   }
 
  private:
-  void Load(const report::CheckCase& c, const fs::path& extended, const CheckOptions& options) {
+  // A name that is undefined and a model value becomes a constant of the module. So a bound variable may have that name.
+  std::shared_ptr<const resolve::ResolvedSpec> LoadModule(const std::string& text, const fs::path& extended,
+                                                          const resolve::LoadOptions& load,
+                                                          const program::LogWords& words,
+                                                          tla::Diagnostics& diagnostics) {
+    while (true) {
+      std::string constants;
+      for (const std::string& name : model_values_) constants += " CONSTANT " + name;
+      std::ofstream(file_, std::ios::binary)
+          << "---- MODULE " << kModule << " ----\nEXTENDS " << extended.stem().string() << constants
+          << "\nKelpieValue ==\n" << text << "\n====\n";
+      diagnostics = tla::Diagnostics();
+      sources_ = tla::SourceMap();
+      auto spec = resolve::LoadSpec(file_, load, sources_, diagnostics);
+      const std::size_t known_count = model_values_.size();
+      for (const tla::Diagnostic& one : diagnostics.list()) {
+        const std::string_view name = sources_.TextOf(one.span);
+        if (one.kind == tla::DiagnosticKind::kUndefinedName && words.model_values.contains(name))
+          model_values_.emplace(name);
+      }
+      if (model_values_.size() == known_count) return spec;
+    }
+  }
+
+  void Load(const report::CheckCase& c, const std::string& text, const fs::path& extended, const CheckOptions& options) {
     trace::Header header;
     if (!trace::file::IsReadOnce(c.trace)) {
       const EventStream events(c.trace, MergeOptionsOf(options));
       if (events.is_open()) header = events.merged().header();
     }
-    const resolve::ModelOptions model_options =
+    resolve::ModelOptions model_options =
         c.program ? load::ModelOptionsOf(header, *c.program->model) : load::ModelOptionsOf(header);
     const std::lock_guard loading(load::LoadingMutex());
     tla::Diagnostics diagnostics;
@@ -104,7 +125,9 @@ class Expression {
     for (const fs::path& beside : {extended.parent_path(), fs::path(c.spec_file).parent_path()})
       load.library_paths.push_back(beside.empty() ? "." : beside.string());
     load.library_paths.insert(load.library_paths.end(), options.library.begin(), options.library.end());
-    const auto spec = resolve::LoadSpec(file_, load, sources_, diagnostics);
+    const program::LogWords words = c.program ? observe::ModelValueNames(*c.program, header) : program::LogWords();
+    const auto spec = LoadModule(text, extended, load, words, diagnostics);
+    model_options.constants_supplied.insert(model_values_.begin(), model_values_.end());
     const auto model = !spec ? nullptr
                        : c.config_file.empty()
                            ? resolve::DefaultModel(*spec, model_options, sources_, diagnostics)
@@ -126,6 +149,8 @@ class Expression {
       error_ = constants.error().message + "\n";
       return;
     }
+    for (const std::string& name : model_values_)
+      constants.value()[spec->FindConstant(name)->index] = eval::Value::ModelValue(name);
     evaluator_ = std::make_unique<eval::Evaluator>(program_, std::move(constants.value()),
                                                    EvalOptionsOf(options.evaluation));
   }
@@ -134,6 +159,7 @@ class Expression {
   tla::SourceMap sources_;
   std::string file_;
   std::string error_;
+  std::set<std::string> model_values_;  // that the expression names
   std::shared_ptr<const program::Program> program_;
   std::unique_ptr<eval::Evaluator> evaluator_;
 };

@@ -1,6 +1,7 @@
 // The value of an expression in the states that explain a trace up to an event (--at N --eval EXPR).
 //
 // The expression is TLA+ over the names of the specification: it is read as a definition of a module that extends it.
+// It may also name the model values of the model file and of the trace's header.
 #pragma once
 
 #include <functional>

@@ -38,6 +38,17 @@ struct WindowOptions {
   bool is_audited = true;
 };
 
+// What a check keeps for the explorer of report::CheckHtml.
+struct PageOptions {
+  static constexpr std::uint64_t kEventsMax = 120'000;  // up to the rejected event, or to the end
+  static constexpr std::size_t kPassesMax = 20;         // later traces of a call have an explorer only if they fail
+
+  bool is_wanted = false;                     // --html
+  bool shows_pass = true;                     // false: a trace that conforms gets no explorer
+  std::size_t run_count = 1;                  // each run gets at most this part of a page
+  std::vector<std::string> expressions = {};  // --eval
+};
+
 struct CheckOptions {
   std::vector<std::string> specs;    // --spec: files or folders; empty: the specifications that the trace names
   bool is_all_specs = false;         // --all-specs
@@ -76,6 +87,7 @@ struct CheckOptions {
   bool requires_end = false;                // --require-end
   bool keeps_time_stamps = false;           // `diff` wants the time of each line of a log
   std::vector<std::string> constants = {};  // --constant: NAME=VALUE; overrides the model file and the header
+  PageOptions page = {};
 };
 
 struct RecheckOptions {

@@ -14,6 +14,8 @@ SearchSettings SearchSettingsOf(const CheckOptions& options) {
   settings.budget.strategy = options.is_depth_first ? refine::Strategy::kDepthFirst
                              : needs_frontier       ? refine::Strategy::kFrontier
                                                     : refine::Strategy::kAdaptive;
+  // An operation has three steps for its two events, and hidden steps have no event.
+  if (options.page.is_wanted) settings.budget.kept_steps_min = 2 * PageOptions::kEventsMax;
   auto& is_interrupted = settings.guards.limits.solver.is_interrupted;
   if (!is_interrupted) is_interrupted = &os::Interrupt::is_met;
   return settings;
@@ -53,6 +55,7 @@ trace::order::MergeOptions MergeOptionsOf(const CheckOptions& options) {
 CheckOptions ForVerdictOnly(CheckOptions options) {
   options.follow = false;
   options.checkpoint = {};
+  options.page = {};
   options.with_coverage = false;
   options.evaluation.print = nullptr;
   options.budget.repairs_max = 0;

@@ -9,6 +9,7 @@
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/trace_input.h"
 #include "checker/driver/log/mapped_lines.h"
+#include "checker/driver/page/pack_run.h"
 #include "checker/refine/time_limit.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/value/printable.h"
@@ -150,6 +151,8 @@ std::vector<CheckCase> CheckInput(TraceInput&& input) {
   Attempt attempt = CheckWithRestarts(input);
   if (attempt.is_reordered_by_node) CompareWithFileOrder(input, attempt.cases);
   AddRepairs(input.options(), attempt);
+  for (std::size_t i = 0; input.options().page.is_wanted && i < attempt.sides.size(); ++i)
+    AddPackedRun(attempt.sides[i], input.options(), attempt.cases[i]);
   return std::move(attempt.cases);
 }
 

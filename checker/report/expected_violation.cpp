@@ -23,6 +23,7 @@ CheckCase ExpectationOf(std::span<const CheckCase> verdicts, const std::string& 
   if (!is_met) shown = std::ranges::find_if(verdicts, IsViolation);
   const CheckCase& c = shown != verdicts.end() ? *shown : verdicts.front();
   CheckCase test{.trace = c.trace, .spec_file = c.spec_file, .replay = c.replay, .sources = c.sources};
+  test.run = c.run;
   test.name = c.name;
   test.position = c.position;
   test.seconds = c.seconds;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checker/report/basis.h"
+#include "checker/report/html_page.h"
 #include "checker/report/html_parts.h"
 #include "checker/report/phrases.h"
 #include "checker/report/text.h"
@@ -12,8 +13,6 @@ namespace kelpie::report {
 using refine::Verdict;
 
 namespace {
-
-constexpr std::size_t kOpenMax = 3;  // more failures are a list to choose from
 
 std::string Headline(const CheckCase& c) {
   const refine::CheckResult& r = c.result;
@@ -27,10 +26,6 @@ std::string Headline(const CheckCase& c) {
     case Verdict::kBadInput: return c.trace + " cannot be checked" + (r.spec.empty() ? "" : " against " + r.spec);
   }
   return "";
-}
-
-const char* ColorOf(Verdict verdict) {
-  return verdict == Verdict::kConforms ? "good" : verdict == Verdict::kViolates ? "bad" : "open";
 }
 
 // Worst first: what somebody has to look at stands where the eye begins.
@@ -74,7 +69,6 @@ void WriteTally(const std::vector<const CheckCase*>& cases, HtmlWriter& html) {
 void WriteSummary(const CheckCase& c, HtmlWriter& html) {
   const refine::CheckResult& r = c.result;
   const std::string name = c.name.empty() ? "" : " \u00b7 " + c.name;
-  html.Open("summary").Put("h2", ColorOf(r.verdict), Headline(c));
   if (!c.expectation.empty()) {
     html.Put("p", "soft", "--expect-violation" + name);
   } else if (r.verdict == Verdict::kConforms) {
@@ -91,7 +85,6 @@ void WriteSummary(const CheckCase& c, HtmlWriter& html) {
   } else {
     html.Put("p", "reason", NoVerdictReason(c)).Put("p", "soft", c.trace + name);
   }
-  html.Close();
 }
 
 void WriteStuckEvents(const CheckCase& c, HtmlWriter& html) {
@@ -101,26 +94,20 @@ void WriteStuckEvents(const CheckCase& c, HtmlWriter& html) {
   html.Close();
 }
 
-void WriteTraceCase(const CheckCase& c, bool is_open, HtmlWriter& html) {
-  const std::string classes = std::string("check ") + refine::NameOf(c.result.verdict);
-  if (is_open) {
-    html.Open("details", classes, {{"open", ""}});
-  } else {
-    html.Open("details", classes);
-  }
-  WriteSummary(c, html);
-  html.Open("div", "body");
+void WriteTraceCase(const CheckCase& c, bool is_open, HtmlPage& html) {
+  WriteSummary(c, html.BeginBox(c.result.verdict, Headline(c), is_open));
+  html.BeginBody();
+  if (c.run) html.AddExplorer(*c.run);
   if (c.result.verdict == Verdict::kViolates && c.expectation.empty()) {
     WriteExplanations(c, html);
     WriteStuckEvents(c, html);
-    WriteStory(c, html);
     WriteStates(c, html);
   } else if (c.result.verdict != Verdict::kConforms) {
     html.Put("pre", "", CheckText(c));
   }
   if (c.program) WriteExercised(c, html);
   if (!c.replay.empty()) html.Put("h3", "", "Run it again").Put("pre", "replay", c.replay);
-  html.Close().Close();
+  html.EndBox();
 }
 
 void WriteList(const char* what, const std::vector<std::string>& items, HtmlWriter& html) {
@@ -169,16 +156,13 @@ std::string CheckHtml(const std::vector<CheckCase>& cases, const std::string& ti
   });
   const auto failing = static_cast<std::size_t>(std::count_if(
       cases.begin(), cases.end(), [](const CheckCase& c) { return c.result.verdict != Verdict::kConforms; }));
-  HtmlWriter html;
-  html.Open("main").Open("header").Put("h1", "", title);
+  HtmlPage html(title);
   WriteTally(sorted, html);
-  html.Close();
   for (const CheckCase* c : sorted) {
     const bool is_failure = c->result.verdict != Verdict::kConforms;
-    WriteTraceCase(*c, cases.size() == 1 || (is_failure && failing <= kOpenMax), html);
+    WriteTraceCase(*c, cases.size() == 1 || (is_failure && failing <= HtmlPage::kOpenBoxesMax), html);
   }
-  html.Close();
-  return HtmlDocument(title, "", html);
+  return html.Finish();
 }
 
 }  // namespace kelpie::report

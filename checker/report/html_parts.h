@@ -6,16 +6,18 @@
 
 namespace kelpie::report {
 
+// The files of page/, which the build embeds.
 [[nodiscard]] std::string_view PageStyle();
-// A whole page with PageStyle() and `more_style`. The pages of `check`, `diff` and `demo` are all made here.
-[[nodiscard]] std::string HtmlDocument(std::string_view title, std::string_view more_style, const HtmlWriter& body);
+[[nodiscard]] std::string_view ExplorerStyle();
+[[nodiscard]] std::string_view ExplorerScript();
+// A whole page with PageStyle() and `more_style`.
+[[nodiscard]] std::string HtmlDocument(std::string_view title, std::string_view more_style, const HtmlWriter& body,
+                                       std::string_view script = {});
 
 // One sentence: why the trace is refused, with the values that decide it.
 void WriteReason(const CheckCase& c, HtmlWriter& html);
 // Each conjunct with its truth, place and values; what was observed against what the spec has; repairs.
 void WriteExplanations(const CheckCase& c, HtmlWriter& html);
-// The events that led there, a lane for each node, time downwards.
-void WriteStory(const CheckCase& c, HtmlWriter& html);
 // What the event says of each place, before and after; the whole state.
 void WriteStates(const CheckCase& c, HtmlWriter& html);
 // Actions by how often they were taken; what the trace says nothing about.

@@ -10,7 +10,6 @@
 
 #include "checker/explore/explore_types.h"
 #include "checker/refine/verdict.h"
-#include "checker/report/story.h"
 #include "checker/symbolic/solver_types.h"
 #include "tla/source/diagnostic.h"
 #include "trace/file/input_counts.h"
@@ -21,6 +20,8 @@ struct MergeOptions;
 }
 
 namespace kelpie::report {
+
+struct PackedRun;  // packed_run.h
 
 // The first event of a node that the search did not explain.
 struct StuckEvent {
@@ -52,7 +53,7 @@ struct CheckCase {
   bool is_config_of_mapping = false;           // the model file was found beside the mapping
   std::uint64_t at = 0;                        // --at: the last event that was looked at
   std::vector<eval::State> frontier;           // --at: the states that explain the events up to there
-  std::vector<PlacedEvent> around;             // the refused event, where somebody wants to see them (--html)
+  std::shared_ptr<const PackedRun> run;        // with CheckOptions::page: what its explorer shows
   std::vector<refine::EventReference> owed_since;  // events since which liveness properties are owed something
   std::vector<StuckEvent> stuck;                   // of the other nodes, if nothing says which one had to go first
   std::string name;                                // of the check in the project file; empty: there is none

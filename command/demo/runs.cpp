@@ -7,7 +7,6 @@
 
 #include "checker/drive/output.h"
 #include "checker/drive/session.h"
-#include "checker/driver/events_around.h"
 #include "checker/driver/trace_check.h"
 #include "checker/load/spec_loading.h"
 #include "checker/os/process.h"
@@ -198,6 +197,7 @@ DrivenRun Runner::Drive() const {
   drive::DriveOptions options{.command = {options_.programs + "/kelpie-simulate", "--adapter", "--bug", run.bug},
                               .timeout_seconds = kTimeoutSeconds,
                               .out = options_.out + "/drive"};
+  options.check.page.is_wanted = true;
   options.check.specs = {load::FindSpecFile("KelpieLease", options.out)};
   for (const char* const share : {"/../share", "/../../share"}) {  // from bin, and from libexec/kelpie
     const fs::path model = options_.programs + share + "/kelpie/examples/drive/reference/KelpieLease.cfg";
@@ -240,7 +240,7 @@ std::string Runner::Simulate(const std::string& run, int seed, const std::string
 
 std::vector<report::CheckCase> Runner::Check(const std::string& run, const std::string& spec_name) const {
   const std::string trace = options_.out + "/" + run;
-  CheckOptions options;
+  CheckOptions options{.page = {.is_wanted = !spec_name.empty(), .shows_pass = false}};
   std::string replay = "kelpie check " + os::QuotePathForShell(trace);
   if (!spec_name.empty()) {
     options.specs = {load::FindSpecFile(spec_name, trace)};
@@ -258,10 +258,6 @@ std::vector<report::CheckCase> Runner::Check(const std::string& run, const std::
 
 void Runner::WriteResults(const std::string& run, const std::string& title,
                           std::vector<report::CheckCase>& cases) const {
-  for (report::CheckCase& c : cases) {
-    if (c.result.verdict == refine::Verdict::kViolates && c.result.failed_at)
-      c.around = driver::EventsAround(c.trace, c.result.failed_at->index, *c.reading);
-  }
   Write(run + ".check.json", report::CheckJson(cases));
   Write(run + ".html", report::CheckHtml(cases, title));
 }

@@ -1,16 +1,16 @@
 """The HTML report in headless Chromium: what a reader sees, and that hostile text stays text."""
 import html
 import json
-import os
 import re
-import shutil
 
+from chromium import chromium_command
 from fixture import HOSTILE_TEXTS, SOURCE, RepositoryTest, main
 
 # Loads each report in a frame, and writes what it finds there into its own body.
 PROBE = """<!DOCTYPE html><body><pre id="found"></pre>FRAMES<script>
 function describe(frame) {
-  const page = frame.contentDocument, all = [...page.querySelectorAll("*")];
+  const page = frame.contentDocument, own = "body > script[type=module], .explorer > script[type='text/plain']";
+  const all = [...page.querySelectorAll("*")].filter(element => !element.matches(own));
   const found = {
     title: page.title,
     visible: page.body.innerText,
@@ -36,14 +36,8 @@ class BrowserTest(RepositoryTest):
         """Takes pairs of a file and a width in pixels."""
         frames = "".join(f'<iframe src="{name}" width="{width}" height="800"></iframe>' for name, width in pages)
         probe = self.write("probe.html", PROBE.replace("FRAMES", frames))
-        browser = shutil.which("chromium")
-        self.assertTrue(browser, "chromium is not on the PATH")
-        options = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-                   "--disable-component-update", "--disable-sync", "--host-resolver-rules=MAP * ~NOTFOUND",
-                   "--allow-file-access-from-files", f"--user-data-dir={self.scratch}/profile"]
-        if os.geteuid() == 0:
-            options.append("--no-sandbox")
-        dom = self.run_program(0, browser, *options, "--dump-dom", probe.as_uri()).stdout
+        command = chromium_command(self.scratch / "profile")
+        dom = self.run_program(0, *command, "--allow-file-access-from-files", "--dump-dom", probe.as_uri()).stdout
         return json.loads(html.unescape(re.search('<pre id="found">(.*?)</pre>', dom, re.DOTALL)[1]))
 
     def test_reports(self):

@@ -177,26 +177,9 @@ TEST_F(Html, EventsOfNodesAreNamedBesideTheirNumbers) {
   for (const char* part : {"set by event 1 (b/1/1), Sell(i = apple, q = 2)", "swapping events 1 (b/1/1) and 2 (a/1/1)"})
     EXPECT_NE(run.out.find(part), std::string::npos) << run.out;
   EXPECT_NE(AllText(OfClass(Page(), "reason").at(0)).find("(by event 1 (b/1/1), Sell)"), std::string::npos);
-  EXPECT_NE(AllText(OfClass(Page(), "events").at(0)).find("b/1/1"), std::string::npos);
   const json repairs = Check({trace, "--json"}).json()["explanations"][0]["repairs"];
   ASSERT_FALSE(repairs.empty());
   for (const json& repair : repairs) EXPECT_EQ(repair["event_id"], repair["event"] == 1 ? "b/1/1" : "a/1/1");
-}
-
-TEST_F(Html, TheDiagramHasALaneForEachNodeAndMarksTheRefusedEvent) {
-  const std::string trace =
-      Trace("nodes.jsonl",
-            R"({"node":"a","incarnation":1,"seq":1,"action":"Sell","args":{"i":"apple","q":2}})"
-            "\n"
-            R"({"node":"b","incarnation":1,"seq":1,"action":"Sell","args":{"i":"apple","q":2},"causes":[["a",1,1]]})"
-            "\n");
-  EXPECT_EQ(Check({trace, "--assume-order", "--html", Path("report.html")}).exit, 1) << Text();
-  const XmlElement page = Page();
-  EXPECT_EQ(OfClass(page, "lane").size(), 2U);
-  EXPECT_EQ(OfClass(page, "dot").size(), 2U);
-  ASSERT_EQ(OfClass(page, "refused").size(), 2U) << "a dot and its label";
-  EXPECT_EQ(OfClass(page, "link").size(), 2U) << "it heard from the other, which also wrote what it met";
-  EXPECT_NE(AllText(OfClass(page, "part").back()).size(), 0U);
 }
 
 TEST_F(Html, ValuesAndNamesOfAnyBytesStayText) {
@@ -205,14 +188,14 @@ TEST_F(Html, ValuesAndNamesOfAnyBytesStayText) {
                                            "\n");
   EXPECT_NE(Check({trace, "--html", Path("report.html"), "--html-title", "<b>&"}).exit, 0);
   EXPECT_EQ(OfClass(Page(), "check").size(), 1U);
-  EXPECT_EQ(Text().find("<script"), std::string::npos);
+  EXPECT_EQ(Text().find("<script>"), std::string::npos);
   EXPECT_NE(Text().find("&lt;b&gt;&amp;"), std::string::npos);
 }
 
 TEST_F(Html, NothingIsLoadedFromElsewhere) {
   const std::string guard = Trace("guard.jsonl", sell_ + sell_);
   EXPECT_EQ(Check({guard, "--html", Path("report.html")}).exit, 1);
-  for (const char* word : {"src=", "href=", "url(", "@import", "<script", "<link"})
+  for (const char* word : {"src=", "href=", "url(", "@import", "\nimport", "fetch(", "<link"})
     EXPECT_EQ(Text().find(word), std::string::npos) << word;
 }
 

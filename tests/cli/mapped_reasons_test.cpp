@@ -176,19 +176,6 @@ Next == Serve(0) \/ \E p \in {1, 2} : Ask(p))");
   }
 }
 
-TEST_F(MappedReasons, LanesOfNodesWithLongNamesDiffer) {
-  const auto page = [this](const std::string& one, const std::string& other) {
-    const auto line = [](const std::string& node) {
-      return R"({"node":")" + node + R"(","action":"IncX","updates":{"x":1}})" + "\n";
-    };
-    EXPECT_EQ(CheckText(line(one) + line(other), {"--html", Path("page.html")}).exit, 1);
-    return BytesOf(Path("page.html"));
-  };
-  EXPECT_THAT(page("worker-01", "worker-02"), AllOf(HasSubstr(">01<title>"), HasSubstr(">02<title>")));
-  EXPECT_THAT(page("east.db.example", "east.db2.example"),
-              AllOf(HasSubstr(">#2<title>"), HasSubstr("#2 is <code>east.db2.example</code>")));
-}
-
 TEST_F(MappedReasons, ALineOfSeveralRecordsIsQuotedByItsRecord) {
   Spec(kStack);
   EXPECT_THAT(Text("Push(event.v)", R"([{"v":1},{"v":0,"s":"}\""},{"v":2}])"), HasSubstr(R"({"v":0,"s":"}\""})"

@@ -253,7 +253,7 @@ TEST_F(RunsDiffTest, UsersTextStaysText) {
   const VerbRun run = DiffLines({Begin(hostile)}, {Double("a1")}, {"--html", Path("report.html")});
   EXPECT_THAT(run.out, Not(HasSubstr("\x1b")));
   EXPECT_THAT(Read("report.html"), HasSubstr("&lt;script&gt;"));
-  EXPECT_THAT(Read("report.html"), Not(HasSubstr("<script")));
+  EXPECT_THAT(Read("report.html"), Not(HasSubstr("<script>")));
 }
 
 TEST_F(RunsDiffTest, BadInput) {

@@ -4,27 +4,9 @@
 
 #include "checker/diff/number_text.h"
 #include "checker/diff/output/output.h"
-#include "checker/report/html_parts.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::diff {
-
-namespace {
-
-// Added to the style of the check's page, whose colors it uses.
-constexpr std::string_view kDiffStyle = R"css(
-.plot { display: block; width: 100%; max-width: 34rem; height: auto; font: 11px system-ui, sans-serif; }
-.plot text { fill: var(--soft); } .plot .axis { stroke: var(--line); } .plot .center { stroke: var(--text); stroke-width: 2; }
-.plot .base { fill: var(--link); fill-opacity: .55; } .plot .head { fill: var(--open); fill-opacity: .65; }
-.plot .pair { fill: var(--link); } .plot .stop { fill: var(--bad); }
-.plot .accepted { stroke: var(--good); stroke-width: 6; } .plot .undecided { stroke: var(--open); stroke-width: 6; }
-.finding { display: grid; grid-template-columns: minmax(0, 1fr) 24rem; gap: .25rem 1.25rem; padding: .7rem 0; border-top: 1px solid var(--line); align-items: center; }
-.finding p, h2, .tally, li { overflow-wrap: anywhere; } .finding .soft { font-size: .85rem; }
-.steps th:first-child { width: 4rem; }
-@media (max-width: 48rem) { .finding { grid-template-columns: minmax(0, 1fr); } }
-)css";
-
-}  // namespace
 
 std::string NotesText(const Notes& notes, const trace::file::ReadWarnings& warnings) {
   std::string text;
@@ -75,21 +57,19 @@ void WriteEventPlace(const refine::EventReference& where, trace::file::JsonBuild
   json.Key("line").Raw(where.line > 0 ? std::to_string(where.line) : "null");
 }
 
-report::HtmlWriter BeginPage(const std::string& headline, bool is_bad, const std::string& subtitle) {
-  report::HtmlWriter html;
-  html.Open("main").Open("header").Put("h1", "", "Kelpie diff").Put("h2", is_bad ? "bad" : "good", headline);
-  html.Put("p", "tally", subtitle).Close();
-  return html;
+void BeginComparison(const std::string& headline, bool is_bad, const std::string& subtitle, report::HtmlPage& html) {
+  html.BeginBox(is_bad ? refine::Verdict::kViolates : refine::Verdict::kConforms, headline, true)
+      .Put("p", "soft", subtitle);
+  html.BeginBody();
 }
 
-std::string EndPage(const Notes& notes, const trace::file::ReadWarnings& warnings, report::HtmlWriter& html) {
+void WriteNotes(const Notes& notes, const trace::file::ReadWarnings& warnings, report::HtmlWriter& html) {
   if (!notes.empty() || !warnings.empty()) {
     html.Put("h3", "", "Notes").Open("ul", "plain");
     for (const std::string& note : notes) html.Put("li", "", note);
     for (const trace::file::ReadWarning& warning : warnings) html.Put("li", "", warning.Text());
     html.Close();
   }
-  return report::HtmlDocument("Kelpie diff", kDiffStyle, html.Close());
 }
 
 void BeginPlot(int width, int height, const std::string& label, report::HtmlWriter& html) {

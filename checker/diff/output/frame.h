@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "checker/refine/verdict.h"
-#include "checker/report/html_writer.h"
+#include "checker/report/html_page.h"
 #include "trace/file/json_builder.h"
 #include "trace/file/read_warning.h"
 
@@ -22,9 +22,10 @@ using Notes = std::vector<std::string>;
 void WriteEventPlace(const refine::EventReference& where, trace::file::JsonBuilder& json);
 void WriteTextOrNull(const std::string& text, trace::file::JsonBuilder& json);
 
-[[nodiscard]] report::HtmlWriter BeginPage(const std::string& headline, bool is_bad, const std::string& subtitle);
-[[nodiscard]] std::string EndPage(const Notes& notes, const trace::file::ReadWarnings& warnings,
-                                  report::HtmlWriter& html);
+inline constexpr const char* kPageTitle = "Kelpie diff";
+// Begins the body of an open box.
+void BeginComparison(const std::string& headline, bool is_bad, const std::string& subtitle, report::HtmlPage& html);
+void WriteNotes(const Notes& notes, const trace::file::ReadWarnings& warnings, report::HtmlWriter& html);
 // Opens an svg element that scales to its container. `label` is for screen readers.
 void BeginPlot(int width, int height, const std::string& label, report::HtmlWriter& html);
 // `anchor`: start, middle or end.

@@ -1,19 +1,26 @@
 // The results of the three comparisons as text, JSON (docs/diff.md) and HTML. Each string ends with a line break.
 //
-// The text fits a screen and may leave things out; it then says so. The pages have no script and load nothing.
+// The text fits a screen and may leave things out; it then says so. The pages load nothing.
 #pragma once
 
+#include <array>
+#include <memory>
 #include <string>
 
 #include "checker/diff/pair/run_comparison.h"
 #include "checker/diff/revisions.h"
 #include "checker/diff/sets/set_comparison.h"
+#include "checker/report/packed_run.h"
 
 namespace kelpie::diff {
 
 [[nodiscard]] std::string RunsText(const RunComparison& comparison);
 [[nodiscard]] std::string RunsJson(const RunComparison& comparison, int exit);
-[[nodiscard]] std::string RunsHtml(const RunComparison& comparison);
+// The two runs under the first specification of their comparison. A run that is null gets no explorer.
+using ExploredRuns = std::array<std::shared_ptr<const report::PackedRun>, 2>;
+[[nodiscard]] std::string RunsHtml(const RunComparison& comparison, const ExploredRuns& runs = {});
+// The event of one run that differs from the other run, or else its last equal one. 0: there is none.
+[[nodiscard]] std::uint64_t DivergingEvent(const SpecComparison& spec, std::size_t side);
 
 // `shown_max`: findings.
 [[nodiscard]] std::string SetsText(const SetComparison& comparison, std::size_t shown_max);

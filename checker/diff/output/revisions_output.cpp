@@ -137,9 +137,10 @@ std::string RevisionsJson(const RevisionComparison& comparison, int exit) {
 }
 
 std::string RevisionsHtml(const RevisionComparison& comparison) {
-  report::HtmlWriter html = BeginPage(RevisionsHeadline(comparison),
-                                      comparison.CountOf(TraceVerdicts::Change::kNone) < comparison.traces.size(),
-                                      "base: " + comparison.spec_files[0] + ", head: " + comparison.spec_files[1]);
+  report::HtmlPage html(kPageTitle);
+  BeginComparison(RevisionsHeadline(comparison),
+                  comparison.CountOf(TraceVerdicts::Change::kNone) < comparison.traces.size(),
+                  "base: " + comparison.spec_files[0] + ", head: " + comparison.spec_files[1], html);
   for (const auto& [cause, traces] : GroupByCause(comparison)) {
     html.Put("h3", "", cause);
     for (const TraceVerdicts* const one : traces) {
@@ -148,7 +149,8 @@ std::string RevisionsHtml(const RevisionComparison& comparison) {
       html.Close();
     }
   }
-  return EndPage(comparison.notes, {}, html);
+  WriteNotes(comparison.notes, {}, html);
+  return html.EndBox().Finish();
 }
 
 }  // namespace kelpie::diff

@@ -187,7 +187,20 @@ void WriteDivergence(const Divergence& divergence, trace::file::JsonBuilder& jso
   json.End().End();
 }
 
-void WriteDivergence(const Divergence& divergence, report::HtmlWriter& html) {
+void WriteExplorers(const RunComparison& comparison, const ExploredRuns& runs, report::HtmlPage& html) {
+  html.Open("div", "sides");
+  for (std::size_t i = 0; i < 2; ++i) {
+    if (!runs[i]) continue;
+    const SpecComparison& spec = comparison.specs.front();
+    html.Open("div", spec.divergence && !spec.divergence->sides[i].step ? "no-step" : "");
+    html.Put("h3", "", kRunSides[i] + (": " + comparison.runs[i]));
+    html.AddExplorer(*runs[i], DivergingEvent(spec, i));
+    html.Close();
+  }
+  html.Close();
+}
+
+void WriteDivergingSteps(const Divergence& divergence, report::HtmlWriter& html) {
   html.Put("p", "reason", DivergenceSentence(divergence)).Open("table", "steps");
   for (std::size_t i = 0; i < 2; ++i) {
     const Divergence::Side& side = divergence.sides[i];
@@ -201,6 +214,9 @@ void WriteDivergence(const Divergence& divergence, report::HtmlWriter& html) {
     html.Close().Close();
   }
   html.Close();
+}
+
+void WriteDifferences(const Divergence& divergence, report::HtmlWriter& html) {
   const auto begin_table = [&html](const char* heading, std::initializer_list<const char*> columns) {
     html.Put("h3", "", heading).Open("table", "state").Open("tr");
     for (const char* column : columns) html.Put("th", "", column);
@@ -289,16 +305,26 @@ std::string RunsJson(const RunComparison& comparison, int exit) {
   return EndJson(comparison.notes, comparison.warnings, json.End());
 }
 
-std::string RunsHtml(const RunComparison& comparison) {
-  report::HtmlWriter html = BeginPage(RunsHeadline(comparison.specs.front()), !comparison.is_equal(),
-                                      "left: " + comparison.runs[0] + ", right: " + comparison.runs[1]);
+std::string RunsHtml(const RunComparison& comparison, const ExploredRuns& runs) {
+  report::HtmlPage html(kPageTitle);
   for (const SpecComparison& spec : comparison.specs) {
-    if (&spec != comparison.specs.data()) html.Put("h3", spec.divergence ? "bad" : "good", RunsHeadline(spec));
+    BeginComparison(RunsHeadline(spec), spec.divergence.has_value(),
+                    "left: " + comparison.runs[0] + ", right: " + comparison.runs[1], html);
     html.Put("p", "soft", AllowancesText(spec));
-    if (spec.divergence) WriteDivergence(*spec.divergence, html);
+    if (spec.divergence) WriteDivergingSteps(*spec.divergence, html);
+    if (&spec == comparison.specs.data()) WriteExplorers(comparison, runs, html);
+    if (spec.divergence) WriteDifferences(*spec.divergence, html);
     PlotAlignment(spec, html);
+    html.EndBox();
   }
-  return EndPage(comparison.notes, comparison.warnings, html);
+  WriteNotes(comparison.notes, comparison.warnings, html);
+  return html.Finish();
+}
+
+std::uint64_t DivergingEvent(const SpecComparison& spec, std::size_t side) {
+  if (!spec.divergence) return 0;
+  const std::optional<ShownStep>& step = spec.divergence->sides[side].step;
+  return step ? step->where.index : spec.last_paired[side];
 }
 
 }  // namespace kelpie::diff

@@ -231,9 +231,9 @@ std::string SavedJson(const RunSet& base, int exit) {
 std::string SetsHtml(const SetComparison& comparison) {
   constexpr std::size_t kFirstCount = 12;
   constexpr std::size_t kPlotsMax = 500;
-  report::HtmlWriter html =
-      BeginPage(SetsHeadline(comparison), !comparison.findings.empty(),
-                SetsScope(comparison) + "; " + FalseAlarmText(comparison) + ". Each dot is a run.");
+  report::HtmlPage html(kPageTitle);
+  BeginComparison(SetsHeadline(comparison), !comparison.findings.empty(),
+                  SetsScope(comparison) + "; " + FalseAlarmText(comparison) + ". Each dot is a run.", html);
   const std::vector<const Finding*> first = ChooseFindings(comparison.findings, kFirstCount);
   for (const Finding* const finding : first) WriteFinding(*finding, comparison, true, html);
   if (first.size() < comparison.findings.size()) {
@@ -254,7 +254,8 @@ std::string SetsHtml(const SetComparison& comparison) {
   }
   html.Put("h3", "", "The share of each action");
   for (const Finding& action : comparison.actions) WriteFinding(action, comparison, false, html);
-  return EndPage(comparison.notes, comparison.warnings, html);
+  WriteNotes(comparison.notes, comparison.warnings, html);
+  return html.EndBox().Finish();
 }
 
 }  // namespace kelpie::diff

@@ -199,6 +199,7 @@ void Matcher::Pair(Slot& left, Slot& right) {
     alignment_stride_ *= 2;
   }
   ++matched_count_;
+  last_paired_ = {std::max(last_paired_[0], left.step.where.index), std::max(last_paired_[1], right.step.where.index)};
   const auto edit = edits_.find(NodeOf(left));
   side(true).Take(left);
   side(false).Take(right);

@@ -57,6 +57,7 @@ class Matcher {
   [[nodiscard]] bool has_chosen() const { return has_chosen_; }
   // The event numbers of evenly spaced pairs.
   [[nodiscard]] const std::vector<std::pair<std::uint64_t, std::uint64_t>>& alignment() const { return alignment_; }
+  [[nodiscard]] std::array<std::uint64_t, 2> last_paired() const { return last_paired_; }
 
  private:
   struct Trial {
@@ -95,6 +96,7 @@ class Matcher {
   std::optional<MatchPoint> borrowed_at_;    // the first changed step of a node that then got partners of other nodes
   std::vector<std::pair<std::uint64_t, std::uint64_t>> alignment_;
   std::uint64_t alignment_stride_ = 1;
+  std::array<std::uint64_t, 2> last_paired_ = {};
 };
 
 }  // namespace kelpie::diff

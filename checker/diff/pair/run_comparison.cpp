@@ -111,7 +111,9 @@ class PairComparer {
                    matcher.renaming().renamed_count(),
                    matcher.renaming().first_renamed(),
                    matcher.alignment(),
-                   std::nullopt};
+                   std::nullopt,
+                   matcher.last_paired(),
+                   sides[0]->reader().side()->c.spec_file};
     pass.has_chosen = matcher.has_chosen();
     if (!match.stop_at) pass.earlier_cause = matcher.FindEarlierCause(*stop);
     pass.constants = CompareConstants(*sides[0], *sides[1], matcher.renaming());

@@ -38,12 +38,15 @@ std::string FieldsText(const trace::Event& event) {
   return text;
 }
 
+std::string QuoteRecord(const std::string& text) {
+  const std::string_view line = std::string_view(text).substr(0, text.find('\n'));
+  return report::ShortenLines(FirstElement(std::string(line.substr(0, line.find('\r')))), kQuotedBytesMax);
+}
+
 std::string LineOf(const refine::EventReference& event, const trace::file::ReaderOptions& options) {
-  constexpr std::size_t kLineBytesMax = 2'000;
   if (event.line == 0) return "";
-  const auto raw = trace::file::ReadRawText(event.file, options, event.offset, kLineBytesMax + 1);
-  if (!raw.ok()) return "";
-  return report::ShortenLines(FirstElement(raw->text.substr(0, raw->text.find_first_of("\r\n"))), kLineBytesMax);
+  const auto raw = trace::file::ReadRawText(event.file, options, event.offset, kQuotedBytesMax + 1);
+  return raw.ok() ? QuoteRecord(raw->text) : "";
 }
 
 void QuoteFailedLine(report::CheckCase& c, const trace::file::ReaderOptions& options) {

@@ -22,6 +22,9 @@ void WarnOfExcludedLines(report::CheckCase& c, const tla::SourceMap& sources);
 // Adds what the verdict rests on, and the warnings of the audit.
 void AddAudit(observe::MappingAudit& audit, const tla::SourceMap& sources, refine::CheckResult& result);
 
+inline constexpr std::size_t kQuotedBytesMax = 2'000;
+// The first line of a text, or the first of that line's records, shortened.
+[[nodiscard]] std::string QuoteRecord(const std::string& text);
 // The line of an event as it is written, shortened. Empty if its file has no lines or cannot be read.
 [[nodiscard]] std::string LineOf(const refine::EventReference& event, const trace::file::ReaderOptions& options);
 

@@ -1,0 +1,110 @@
+#include "checker/driver/page/event_table.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+
+#include "checker/driver/input/event_stream.h"
+#include "checker/driver/log/mapped_lines.h"
+#include "checker/observe/exchange.h"
+#include "checker/report/phrases.h"
+#include "checker/report/story.h"
+#include "trace/file/raw_text.h"
+#include "trace/file/run.h"
+#include "trace/value/event_names.h"
+#include "trace/value/printable.h"
+
+namespace kelpie::driver {
+
+namespace {
+
+// Under a mapping only a request of `drive` is known to name an action.
+std::string ClaimTextOf(const report::CheckCase& c, const trace::Event& event, bool is_mapped) {
+  refine::EventReference claim;
+  if (!is_mapped) refine::DescribeClaim(*c.program, c.result.claimed_spec, event, claim);
+  if (claim.action.empty() && event.has_input())
+    refine::DescribeClaim(*c.program, c.result.claimed_spec, {.claims = {observe::RequestedClaim(event.input)}}, claim);
+  return claim.action.empty() ? "" : report::EventName(claim);
+}
+
+std::string ClientTextOf(const trace::Event& event) {
+  const auto client = std::ranges::find(event.input.fields(), "client", &trace::Value::Field::first);
+  return client == event.input.fields().end() ? "" : refine::ScalarText(client->second);
+}
+
+}  // namespace
+
+EventTable::EventTable(const report::CheckCase& c, const Options& options,
+                       const std::unordered_set<std::uint64_t>& named_events)
+    : trace_(c.trace) {
+  if (trace::file::IsReadOnce(c.trace)) return;
+  EventStream stream(c.trace, *c.reading);
+  report::CauseFinder causes;
+  std::map<std::string, std::size_t> file_numbers;
+  while (const trace::Event* const event = stream.NextAsWritten()) {
+    const refine::EventReference& where = stream.where();
+    has_later_ = where.index > options.last;
+    if (has_later_) break;
+    if (where.index < options.first) continue;
+    const auto [file, is_new] = file_numbers.try_emplace(where.file, files_.size());
+    if (is_new) files_.push_back(where.file);
+    trace::file::JsonBuilder json;
+    json.Array().Text(trace::PrintableLine(event->id.node)).Number(event->id.incarnation).Number(file->second);
+    json.Text(trace::NameOf(event->kind)).Number(event->id.seq);
+    json.Raw(where.line == 0 ? "null" : std::to_string(static_cast<std::int64_t>(where.line - event->id.seq))).Array();
+    for (const std::uint64_t cause : causes.Add(*event, where.index)) json.Number(where.index - cause);
+    json.End().Text(named_events.contains(where.index) ? "" : ClaimTextOf(c, *event, options.is_mapped));
+    if (!event->operation.empty() || event->outcome)
+      json.Text(event->operation).Text(event->outcome ? trace::NameOf(*event->outcome) : "").Text(ClientTextOf(*event));
+    Row& row = rows_.emplace_back(Row{where.index, file->second, where.offset, json.End().text(), ""});
+    if (where.line > 0) continue;
+    std::string line;
+    trace::file::AppendJson(*event, line);
+    row.line = report::Shorten(line, kQuotedBytesMax);
+  }
+  ReadLines(c.reading->lanes.reader);
+}
+
+void EventTable::ReadLines(const trace::file::ReaderOptions& reader) {
+  std::vector<std::vector<Row*>> by_file(files_.size());
+  for (Row& row : rows_) {
+    if (row.line.empty()) by_file[row.file].push_back(&row);
+  }
+  for (std::size_t file = 0; file < files_.size(); ++file) {
+    std::ranges::stable_sort(by_file[file], {}, &Row::offset);
+    auto text = trace::file::RawTextReader::Open(files_[file], reader);
+    if (!text.ok()) continue;
+    for (Row* const row : by_file[file]) {
+      const auto raw = text->Read(row->offset, kQuotedBytesMax + 1);
+      row->line = raw.ok() ? trace::PrintableLine(QuoteRecord(raw->text)) : "(the line cannot be read again)";
+    }
+  }
+}
+
+void EventTable::Write(std::uint64_t first, trace::file::JsonBuilder& json) const {
+  json.Key("hasLater").Boolean(has_later_).Key("logs").Array();
+  const std::string folder = (std::filesystem::path(trace_) / "").string();
+  for (const std::string& file : files_)
+    json.Text(trace::PrintableLine(file.substr(file.starts_with(folder) ? folder.size() : file.rfind('/') + 1)));
+  json.End().Key("events").Array();
+  for (const Row& row : rows_) {
+    if (row.index >= first) json.Raw(row.json);
+  }
+  json.End();
+}
+
+std::string EventTable::Lines(std::uint64_t first) const {
+  std::string text;
+  for (const Row& row : rows_) {
+    if (row.index >= first) text.append(row.line).append("\n");
+  }
+  return text;
+}
+
+std::size_t EventTable::SizeBytes(std::uint64_t first) const {
+  std::size_t size_bytes = 0;
+  for (const Row& row : rows_) size_bytes += row.index >= first ? row.json.size() + row.line.size() : 0;
+  return size_bytes;
+}
+
+}  // namespace kelpie::driver

@@ -1,0 +1,53 @@
+// The events that a page shows, with their lines, read again from the trace. report/page/data.js has the format.
+//
+//   const EventTable events(c, {.first = 1, .last = 500}, named_events);
+//   events.Write(first, json);
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <string>
+#include <unordered_set>
+#include <vector>
+
+#include "checker/report/results.h"
+#include "trace/file/json_builder.h"
+#include "trace/file/located_event.h"
+
+namespace kelpie::driver {
+
+class EventTable {
+ public:
+  struct Options {
+    std::uint64_t first = 1;
+    std::uint64_t last = 0;
+    bool is_mapped = false;  // the fields of a line are no claim
+  };
+
+  // The table is empty for a pipe. `named_events` have a step that names their action, so their claims are left out.
+  EventTable(const report::CheckCase& c, const Options& options, const std::unordered_set<std::uint64_t>& named_events);
+
+  // The next three leave out the events before `first`.
+  // Adds fields to the open object.
+  void Write(std::uint64_t first, trace::file::JsonBuilder& json) const;
+  [[nodiscard]] std::string Lines(std::uint64_t first) const;
+  [[nodiscard]] std::size_t SizeBytes(std::uint64_t first) const;
+
+ private:
+  struct Row {
+    std::uint64_t index = 0;
+    std::size_t file = 0;
+    std::uint64_t offset = 0;
+    std::string json;
+    std::string line;
+  };
+
+  void ReadLines(const trace::file::ReaderOptions& reader);
+
+  std::string trace_;
+  std::vector<std::string> files_;
+  std::deque<Row> rows_;
+  bool has_later_ = false;
+};
+
+}  // namespace kelpie::driver

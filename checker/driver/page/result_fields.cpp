@@ -1,0 +1,98 @@
+#include "checker/driver/page/result_fields.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "checker/report/phrases.h"
+
+namespace kelpie::driver {
+
+namespace {
+
+// Writes ranges of lines, and then the files that they are in.
+class CitedFiles {
+ public:
+  explicit CitedFiles(const tla::SourceMap& sources) : sources_(sources) {}
+
+  void WriteRange(const tla::Span& span, trace::file::JsonBuilder& json) {
+    if (std::ranges::find(files_, span.file) == files_.end()) files_.push_back(span.file);
+    const tla::Place place = sources_.PlaceOf(span);
+    json.Array().Number(static_cast<std::uint64_t>(std::ranges::find(files_, span.file) - files_.begin()));
+    json.Number(place.line).Number(place.end_line).End();
+  }
+
+  // The lines are those of the user's file, without an inserted translation of PlusCal.
+  void WriteFiles(trace::file::JsonBuilder& json) const {
+    json.Key("sources").Array();
+    for (const tla::FileId file : files_) {
+      const std::string& name = sources_.name(file);
+      json.Object().Key("name").Text(name.substr(name.rfind('/') + 1)).Key("lines").Array();
+      const auto line_count = std::ranges::count(sources_.text(file), '\n') + 1;
+      for (std::uint32_t line = 1; sources_.origins().LineAsRead(file, line) <= line_count; ++line)
+        json.Text(sources_.Line(file, sources_.origins().LineAsRead(file, line)));
+      json.End().End();
+    }
+    json.End();
+  }
+
+ private:
+  const tla::SourceMap& sources_;
+  std::vector<tla::FileId> files_;
+};
+
+std::vector<tla::Span> FalseSpansOf(const report::CheckCase& c) {
+  if (c.result.explanations.empty()) return {};
+  const refine::Explanation& explanation = c.result.explanations.front();
+  std::vector<tla::Span> spans;
+  for (const eval::ConjunctValue& conjunct : explanation.conjuncts) {
+    if (conjunct.truth == eval::ConjunctValue::Truth::kFalse) spans.push_back(c.program->expr(conjunct.expr).span);
+  }
+  if (explanation.formula) spans.push_back(explanation.formula->span);
+  if (spans.empty()) spans.push_back(explanation.clause);
+  std::erase_if(spans, [](const tla::Span& span) { return !span.is_known(); });
+  return spans;
+}
+
+void WriteStopFields(const report::CheckCase& c, const refine::EventReference& event, CitedFiles& files,
+                     trace::file::JsonBuilder& json) {
+  const std::vector<refine::Explanation>& explanations = c.result.explanations;
+  json.Key("stop").Object().Key("event").Number(event.index).Key("isRejected").Boolean(!explanations.empty());
+  json.Key("action").Text(event.action.empty() ? "" : report::EventName(event)).Key("falseLines").Array();
+  for (const tla::Span& span : FalseSpansOf(c)) files.WriteRange(span, json);
+  json.End().Key("writers").Array();
+  if (!explanations.empty()) {
+    for (const refine::Writer& writer : explanations.front().written_by) {
+      json.Object().Key("place").Text(
+          report::Shorten(writer.container.empty() ? writer.location : writer.container, 200));
+      json.Key("event").Number(writer.event.index).Key("action").Text(writer.event.action).End();
+    }
+  }
+  json.End().End();
+}
+
+}  // namespace
+
+void WriteResultFields(const report::CheckCase& c, std::map<std::string, tla::Span> actions,
+                       trace::file::JsonBuilder& json) {
+  const refine::CheckResult& result = c.result;
+  const resolve::ResolvedSpec& spec = *c.program->spec;
+  CitedFiles files(*c.sources);
+  json.Key("verdict").Text(refine::NameOf(result.verdict));
+  json.Key("isReordered").Boolean(result.orders && !result.orders->is_canonical).Key("variables").Array();
+  for (const resolve::Variable& variable : spec.variables) json.Text(variable.name);
+  json.End();
+  if (result.failed_at && result.failed_at->index > 0) {
+    WriteStopFields(c, *result.failed_at, files, json);
+    if (const auto action = spec.FindDefinition(result.failed_at->action))
+      actions.try_emplace(result.failed_at->action, spec.definition(*action).span);
+  }
+  json.Key("actions").Array();
+  for (const auto& [name, span] : actions) {
+    if (!span.is_known()) continue;
+    files.WriteRange(span, json.Array().Text(name));
+    json.End();
+  }
+  files.WriteFiles(json.End());
+}
+
+}  // namespace kelpie::driver

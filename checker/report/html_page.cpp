@@ -1,0 +1,70 @@
+#include "checker/report/html_page.h"
+
+#include <utility>
+
+#include "checker/report/html_parts.h"
+
+namespace kelpie::report {
+
+const char* ColorOf(refine::Verdict verdict) {
+  if (verdict == refine::Verdict::kConforms) return "good";
+  return verdict == refine::Verdict::kViolates ? "bad" : "open";
+}
+
+// The comments around CDATA let parsers of both HTML and XML read the script.
+std::string HtmlDocument(std::string_view title, std::string_view more_style, const HtmlWriter& body,
+                         std::string_view script) {
+  return "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"/>"
+         "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"/><style>" +
+         std::string(PageStyle()).append(more_style) + "</style>" + HtmlWriter().Put("title", "", title).text() +
+         "</head>\n<body>" + body.text() +
+         (script.empty() ? "" : "\n<script type=\"module\">//<![CDATA[\n" + std::string(script) + "//]]></script>") +
+         "</body></html>\n";
+}
+
+HtmlPage::HtmlPage(std::string title) : title_(std::move(title)) { Open("main").Put("h1", "", title_); }
+
+HtmlPage& HtmlPage::BeginBox(refine::Verdict verdict, std::string_view headline, bool is_open) {
+  const std::string classes = std::string("check ") + refine::NameOf(verdict);
+  if (is_open) {
+    Open("details", classes, {{"open", ""}});
+  } else {
+    Open("details", classes);
+  }
+  Open("summary").Put("h2", ColorOf(verdict), headline);
+  return *this;
+}
+
+HtmlPage& HtmlPage::BeginBody() {
+  Close().Open("div", "body");
+  return *this;
+}
+
+HtmlPage& HtmlPage::EndBox() {
+  Close().Close();
+  return *this;
+}
+
+void HtmlPage::AddExplorer(const PackedRun& run, std::uint64_t divergence) {
+  if (!run.omission.empty() || run_bytes_ + run.size_bytes() > PackedRun::kPageBytesMax) {
+    Put("p", "open omission",
+        "The steps of this run are left out. " +
+            (run.omission.empty() ? "The page is full; check this trace and specification alone to see them."
+                                  : run.omission));
+    return;
+  }
+  run_bytes_ += run.size_bytes();
+  Open("section", "explorer", {{"data-divergence", std::to_string(divergence)}});
+  Put("p", "soft",
+      "Loading the steps of the run. They need JavaScript; if your CI server blocks it, download this page.");
+  for (const std::string* packed : {&run.tables, &run.lines}) Put("script", "", *packed, {{"type", "text/plain"}});
+  Close();
+}
+
+std::string HtmlPage::Finish() {
+  Close();
+  return run_bytes_ > 0 ? HtmlDocument(title_, ExplorerStyle(), *this, ExplorerScript())
+                        : HtmlDocument(title_, "", *this);
+}
+
+}  // namespace kelpie::report
