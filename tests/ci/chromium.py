@@ -85,7 +85,7 @@ class Chromium:
         self.call("Page.navigate", url=f"{address}?{self.count}{mark}{fragment}")
         while not self.events_of("Page.loadEventFired"):
             self.receive()
-        self.wait_for("!document.querySelector('details[open] .explorer script')")
+        self.wait_for("!document.querySelector('details[open] .explorer:not([aria-busy=false])')")
 
     def press(self, *keys):
         for key in keys:

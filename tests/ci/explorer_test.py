@@ -163,6 +163,7 @@ class ExplorerTest(RepositoryTest):
         self.assert_shows(action="Put(n = 4)")
         self.assertEqual(self.text(".entry .line"), 'stock?4|note""')
         self.assertIn("one of several", self.text(".uncertain"))
+        self.assertIn("one behavior", self.text(".notes"))
         self.page.press("j")
         self.assertEqual(self.text(".uncertain"), "")
         self.explore(0, trace, *SHELF, "--depth-first")
@@ -197,6 +198,19 @@ class ExplorerTest(RepositoryTest):
         self.explore(1, "--spec", f"{ring}/Ring.tla", "--timeout", "120", "--", sys.executable, "-B",
                      f"{ring}/adapter.py", "--bug", verb="drive")
         self.assert_shows(at="Event 6", actions="|Put|Get|Clear|Put|Get")
+
+    def test_diff_keeps_an_early_difference_of_long_runs(self):
+        rest = [put(1), take(1)] * 61_000
+        self.explore(1, self.write_trace("left.jsonl", put(2), *rest), self.write_trace("right.jsonl", put(3), *rest),
+                     *SHELF, verb="diff")
+        self.assert_shows(at="Event 1|Event 1", state='2|""|3|""')
+        self.assertIn("after event 101 are left out", self.text(".notes"))
+
+    def test_values_that_the_solver_finds(self):
+        spec = self.write_spec("Guess", COUNTER + " \\/ \\E k \\in Int : n' = 2 * k")
+        trace = self.write_trace("t.jsonl", {"action": "Next"}, {"action": "Up", "updates": {"n": 43}})
+        self.explore(0, trace, *spec, "--eval", "n")
+        self.assert_shows(cells="0|42|43")
 
     def test_hostile_text_stays_text(self):
         self.write("specs/Shelf.tla", self.read("specs/Shelf.tla").replace("# s", "# s \\* " + HOSTILE_TEXTS[1]))

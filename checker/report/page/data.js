@@ -33,7 +33,6 @@
  * @property {StepData[]} steps the first one stands for `state`
  * @property {number} firstEvent the number of events[0]
  * @property {EventData[]} events none if the trace was a pipe
- * @property {string[]} lines one for each event
  * @property {boolean} hasLater more events follow in the trace
  * @property {string[]} logs
  * @property {{event: number, isRejected: boolean, action: string, falseLines: LineRange[], writers: Writer[]}} [stop]
@@ -44,18 +43,51 @@
  * @property {{name: string, lines: string[]}[]} sources
  */
 
-/** @param {Element} holder of a text of report::PackText */
-function unpack(holder) {
-  const binary = atob(holder.textContent || "");
-  const bytes = new Uint8Array(binary.length);
-  for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i);
+/**
+ * Yields the text of report::PackText in pieces, which a browser decodes faster than the whole.
+ * @param {Element} holder
+ */
+async function* unpack(holder) {
+  const PIECE_LENGTH = 1 << 16;
+  const packed = holder.textContent || "";
+  let at = 0;
+  const source = new ReadableStream({
+    pull(stream) {
+      if (at >= packed.length) return stream.close();
+      const binary = atob(packed.slice(at, (at += PIECE_LENGTH)));
+      const bytes = new Uint8Array(binary.length);
+      for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i);
+      stream.enqueue(bytes);
+    },
+  });
   // The declarations of Debian's TypeScript lack this class.
-  const inflate = new /** @type {any} */ (window).DecompressionStream("deflate");
-  return new Response(new Blob([bytes]).stream().pipeThrough(inflate)).text();
+  const {DecompressionStream} = /** @type {any} */ (window);
+  const reader = source.pipeThrough(new DecompressionStream("deflate")).getReader();
+  const decoder = new TextDecoder();
+  for (let piece = await reader.read(); !piece.done; piece = await reader.read())
+    yield decoder.decode(piece.value, {stream: true});
 }
 
-/** @param {Element} root @returns {Promise<RunData>} */
-export async function readRunData(root) {
-  const [tables, lines] = await Promise.all([...root.querySelectorAll("script")].map(unpack));
-  return {...JSON.parse(tables), lines: lines.split("\n")};
+/** @param {Element} holder @returns {Promise<RunData>} */
+export async function readRunData(holder) {
+  let text = "";
+  for await (const piece of unpack(holder)) text += piece;
+  return JSON.parse(text);
+}
+
+/**
+ * One for each event.
+ * @param {Element} holder
+ */
+export async function readLines(holder) {
+  const PIECES_PER_TASK = 16; // keys and frames get their turn between tasks
+  const lines = [""];
+  let count = 0;
+  for await (const piece of unpack(holder)) {
+    const [rest, ...others] = piece.split("\n");
+    lines[lines.length - 1] += rest;
+    for (const line of others) lines.push(line);
+    if (++count % PIECES_PER_TASK === 0) await new Promise(resolve => setTimeout(resolve));
+  }
+  return lines;
 }

@@ -71,6 +71,14 @@ export class Explorer {
     (same || this.timeline.root).focus({preventScroll: true});
   }
 
+  /** @param {string[]} lines one for each event */
+  showLines(lines) {
+    this.run.events.forEach((event, i) => (event.text = lines[i]));
+    if (this.shown.length < this.run.rows.length) this.filter();
+    this.timeline.draw();
+    this.step.update();
+  }
+
   /** @param {Row} row */
   linkTo(row) {
     const offset = row.position - (this.run.rowOf(row.number) || this.run.rows[0]).position;

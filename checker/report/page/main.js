@@ -1,5 +1,5 @@
 // Starts the explorer of each box when it is opened, and follows the link in the address.
-import {readRunData} from "./data.js";
+import {readLines, readRunData} from "./data.js";
 import {element, fill} from "./dom.js";
 import {Explorer} from "./explorer.js";
 import {Run} from "./run.js";
@@ -16,12 +16,20 @@ function boxOf(root) {
 /** @param {number} index */
 async function load(index) {
   const root = roots[index];
+  const [tables, lines] = root.querySelectorAll("script");
+  root.setAttribute("aria-busy", "true");
+  root.tabIndex = -1;
   try {
-    const explorer = new Explorer(root, new Run(await readRunData(root)), index + 1);
-    root.tabIndex = -1;
+    const explorer = new Explorer(root, new Run(await readRunData(tables)), index + 1);
     root.addEventListener("keydown", event => {
       if (!event.ctrlKey && !event.metaKey && !event.altKey && explorer.handleKey(event)) event.preventDefault();
     });
+    // The lines are most of the data, so the first frame does not wait for them.
+    const addLines = async () => {
+      explorer.showLines(await readLines(lines));
+      root.setAttribute("aria-busy", "false");
+    };
+    requestAnimationFrame(() => setTimeout(addLines));
     return explorer;
   } catch (error) {
     fill(root, element("p", "open", `This browser cannot show the steps of the run: ${error}`));

@@ -36,7 +36,7 @@ export function readEvents(data) {
         isRestart,
         log: data.logs[log],
         line: lineDelta === null ? 0 : seq + lineDelta,
-        text: data.lines[i],
+        text: "…", // until the lines are read
         partner: 0, // the return of a call, or the call of a return
         lane: 0,
         color: "",
@@ -117,7 +117,8 @@ export function joinRows(data, events) {
 
 /** @param {Row} row */
 export function actionName(row) {
-  return row.action.split("(", 1)[0];
+  const end = row.action.indexOf("(");
+  return end < 0 ? row.action : row.action.slice(0, end);
 }
 
 /**

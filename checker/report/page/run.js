@@ -15,12 +15,12 @@ export class Run {
       data.state,
       this.steps.map(step => step[4]),
     );
-    const events = readEvents(data);
-    pairOperations(events);
-    this.rows = joinRows(data, events);
+    this.events = readEvents(data);
+    pairOperations(this.events);
+    this.rows = joinRows(data, this.events);
     // Calls that the check skips belong to another specification.
     this.showsCalls = !this.rows.some(({kind, event}) => kind === "skipped" && event && event.kind === "call");
-    this.lanes = assignLanes(events, this.showsCalls);
+    this.lanes = assignLanes(this.events, this.showsCalls);
     /**
      * The last row of each event, but an operation's effect only if it has no other.
      * @type {Map<number, Row>}
@@ -107,6 +107,9 @@ export class Run {
         (verdict === "conforms"
           ? "The steps are in an order that the search found. Others may fit too."
           : "The steps are in the order in which the search came furthest."),
+      !isReordered && this.lanes.owners.length > 1 && "If events are concurrent, this is one of their orders.",
+      this.steps.some(step => !step[3] || step[3].length > 0) &&
+        "The rows and columns show one behavior. Others may fit the events too.",
       this.lanes.areShared && "There are more nodes than lanes, so some share one.",
       ...expressions.map(({text, error}) => error && `${text} has no column: ${error.split("\n")[0]}`),
     ].filter(note => note);

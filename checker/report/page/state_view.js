@@ -32,7 +32,7 @@ export class StateView {
     const stopTitle = row.hasStep
       ? "State after the rejected step"
       : isRejected
-        ? "State before this event"
+        ? "State before the rejected step"
         : "Last state";
     fill(
       this.root,

@@ -88,7 +88,7 @@ export class StepView {
 
   /** @private @param {Row} row */
   drawSource(row) {
-    const CONTEXT_LINES = 100;
+    const CONTEXT_LINES = 30;
     const {data, stop} = this.explorer.run;
     const falseLines = row === stop && data.stop ? data.stop.falseLines : [];
     const definition = this.definitions.get(actionName(row));

@@ -12,6 +12,8 @@ export class Timeline {
   constructor(explorer) {
     this.explorer = explorer;
     this.diagram = new LaneDiagram(explorer.run);
+    /** @type {Map<string, number>} */
+    this.shares = new Map();
     this.head = element("div", "row head");
     this.screen = element("div", "screen");
     this.track = element("div", "track", this.screen);
@@ -54,7 +56,18 @@ export class Timeline {
     return [{title: followed.title, text}, ...columns];
   }
 
-  /** @private */
+  /**
+   * A column with long texts gets more of the width. It never shrinks, so that the table stays calm.
+   * @private
+   * @param {Column} column
+   */
+  shareOf({title, text}) {
+    const value = text(Math.max(0, this.explorer.selected.step));
+    const length = Math.max(title.length, value.startsWith("!") ? 0 : value.length);
+    this.shares.set(title, Math.max(this.shares.get(title) || 1, Math.min(Math.ceil(length / 10), 4)));
+    return this.shares.get(title);
+  }
+
   draw() {
     const {run, shown, selected} = this.explorer;
     const columns = this.columns();
@@ -64,7 +77,7 @@ export class Timeline {
       "--columns",
       `${this.diagram.width}px ${numberLength}ch ${Math.min(ownerLength, 14)}ch ` +
         "minmax(18ch, 4fr)" +
-        " minmax(9ch, 1fr)".repeat(columns.length),
+        columns.map(column => ` minmax(9ch, ${this.shareOf(column)}fr)`).join(""),
     );
     this.root.style.setProperty(
       "--width",
