@@ -4,9 +4,9 @@
 #include <memory>
 #include <utility>
 
+#include "checker/observe/audit/other_value.h"
 #include "checker/observe/event_value.h"
 #include "checker/observe/types/value_text.h"
-#include "checker/value/integer.h"
 
 namespace kelpie::observe {
 
@@ -33,28 +33,7 @@ void ReplaceInParts(trace::Event& event, std::string_view part, const trace::Val
 }  // namespace
 
 trace::Value LineAlterer::OtherValue(const trace::Value& value, const Field& field) {
-  switch (value.kind()) {
-    case trace::ValueKind::kBool: return trace::Value::Bool(!value.as_bool());
-    case trace::ValueKind::kInt:
-    case trace::ValueKind::kBigInt: {
-      const auto number = eval::ParseInteger(value.text().empty() ? std::to_string(value.as_int()) : value.text());
-      const eval::Value step = eval::Value::Int(field.sights % 2 == 0 ? 1 : -1);
-      const auto other = number ? ComputeInteger(eval::IntegerOp::kAdd, *number, step) : std::nullopt;
-      return other ? ToTrace(*other) : trace::Value::Unknown();
-    }
-    case trace::ValueKind::kSet: {
-      std::vector<trace::Value> elements = value.elements();
-      if (elements.empty()) return {};
-      elements.erase(elements.begin() + static_cast<std::ptrdiff_t>(field.sights % elements.size()));
-      return trace::Value::Set(std::move(elements));
-    }
-    default: break;
-  }
-  for (std::size_t i = 0; IsNameValue(value) && i < field.names.size(); ++i) {
-    const trace::Value& other = field.names[(field.sights + i) % field.names.size()];
-    if (other != value) return other;
-  }
-  return {};
+  return observe::OtherValue(value, field.names, field.sights).value_or(trace::Value::Unknown());
 }
 
 // Every field of a record, and one item of any other function.

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/observe/audit/other_value.h"
 #include "checker/observe/state_terms.h"
 #include "checker/refine/hidden_steps.h"
-#include "checker/value/integer.h"
 #include "checker/value/value_order.h"
 #include "trace/value/event_names.h"
 
@@ -73,35 +73,13 @@ void SensitivityProbe::Alter(const Value& value, const std::string& name, std::s
     }
     return;
   }
-  Place* place = Due(name);
-  switch (value.kind()) {
-    case ValueKind::kBool:
-      if (place != nullptr) Ask(*place, judge, rebuild(Value::Bool(!value.as_bool())));
-      return;
-    case ValueKind::kInt:
-    case ValueKind::kBigInt:
-      if (place == nullptr) return;
-      if (const auto other = ComputeInteger(eval::IntegerOp::kAdd, value, Value::Int(place->sights % 2 == 0 ? 1 : -1)))
-        Ask(*place, judge, rebuild(*other));
-      return;
-    case ValueKind::kString:
-    case ValueKind::kModelValue: {
-      std::vector<Value>& others = places_[name].others;
-      const bool is_known =
-          std::any_of(others.begin(), others.end(), [&](const Value& other) { return eval::Same(other, value); });
-      if (!is_known && others.size() < kOthersMax) others.push_back(value);
-      if (place == nullptr) return;
-      for (std::size_t i = 0; i < others.size(); ++i) {
-        const Value& other = others[(place->sights + i) % others.size()];
-        if (!eval::Same(other, value)) return Ask(*place, judge, rebuild(other));
-      }
-      return;
-    }
-    case ValueKind::kSet:
-      if (place == nullptr || value.size() == 0) return;
-      return Ask(*place, judge, rebuild(value.WithoutElement(value.items()[place->sights % value.size()])));
-    default: return;
-  }
+  std::vector<Value>& others = places_[name].others;
+  const bool is_name = value.kind() == ValueKind::kString || value.kind() == ValueKind::kModelValue;
+  const auto is_same = [&](const Value& other) { return eval::Same(other, value); };
+  if (is_name && others.size() < kOthersMax && std::ranges::none_of(others, is_same)) others.push_back(value);
+  const Place* const place = Due(name);
+  if (place == nullptr) return;
+  if (const auto other = observe::OtherValue(value, others, place->sights)) Ask(*place, judge, rebuild(*other));
 }
 
 void SensitivityProbe::Try(const ObservedStep& step, const Judge& judge) {
