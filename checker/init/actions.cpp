@@ -5,6 +5,7 @@
 
 #include "checker/init/log_sample.h"
 #include "checker/init/names.h"
+#include "checker/program/formula_parts.h"
 #include "tla/resolve/expr_parts.h"
 
 namespace kelpie::init {
@@ -16,15 +17,24 @@ using resolve::Expr;
 using resolve::ExprId;
 using resolve::ExprKind;
 
-Domain::Type TypeOfElements(const std::set<std::string>& listed) {
-  const auto type_of = [](const std::string& text) {
-    if (text.front() == '"') return Domain::Type::kName;
-    return text == "TRUE" || text == "FALSE" ? Domain::Type::kBoolean : Domain::Type::kInteger;
-  };
-  if (listed.empty()) return Domain::Type::kUnknown;
-  const Domain::Type type = type_of(*listed.begin());
-  const bool is_uniform = std::ranges::all_of(listed, [&](const std::string& text) { return type_of(text) == type; });
-  return is_uniform ? type : Domain::Type::kUnknown;
+// The end of an interval, as in 0..N-1.
+void DescribeEnd(const program::Program& program, ExprId end, Parameter& parameter) {
+  program::TermExpander expander(program);
+  const program::Term* term = &expander.Expand(end);
+  for (; (term->Is(Builtin::kPlus) || term->Is(Builtin::kMinus)) && (*term)[1].Is(ExprKind::kInt); term = &(*term)[0])
+    parameter.domain.overhang += (term->Is(Builtin::kPlus) ? 1 : -1) * (*term)[1].expr->integer;
+  if (!term->Is(ExprKind::kConstant)) return;
+  parameter.domain.upper_bound = term->expr->constant;
+  parameter.aliases.push_back(program.spec->constants[term->expr->constant.index].name);
+}
+
+void DescribeBody(const resolve::ResolvedSpec& spec, const program::Term& term, bool is_primed, Action& action) {
+  if (term.Is(ExprKind::kString)) action.words.insert(term.expr->text);
+  if (term.Is(ExprKind::kConstant)) action.words.insert(spec.constants[term.expr->constant.index].name);
+  if (is_primed && term.Is(ExprKind::kVariable)) action.written.insert(term.expr->variable.index);
+  if (term.level == resolve::Level::kAction) action.written.insert(term.variables.begin(), term.variables.end());
+  for (const program::Term* part : term.parts)
+    DescribeBody(spec, *part, is_primed || term.Is(ExprKind::kPrime), action);
 }
 
 std::set<std::string> ListedLiterals(const program::Program& program, const Expr& enumeration) {
@@ -67,6 +77,29 @@ std::set<std::string> WithSiblingFields(const resolve::ResolvedSpec& spec, const
   return common.value_or(selected);
 }
 
+// The argument of a label is also known by the name of its process.
+void NameProcesses(std::vector<Action>& actions) {
+  for (const Action& process : actions) {
+    for (Action& part : actions) {
+      const bool has_self =
+          process.parameters.size() == 1 && part.parameters.size() == 1 && part.parameters[0].name == "self";
+      if (has_self && !process.is_leaf && std::ranges::includes(process.leaves, part.leaves))
+        part.parameters[0].aliases.push_back(process.name);
+    }
+  }
+}
+
+// The type has the fields of all messages. The fields that the body selects say which of them the action takes.
+Parameter ParameterOf(const program::Program& program, ExprId body, const resolve::Parameter& declared,
+                      observe::TypeInference& types) {
+  const observe::ValueType* const type = types.OfLocals({&declared.local.index, 1});
+  Parameter parameter{declared.name, {}, {TypeOf(type)}, FieldTypesOf(type), FreshName(*program.spec, declared.name)};
+  const std::set<std::string> own = WithSiblingFields(*program.spec, SelectedFields(program, body, declared.local));
+  std::erase_if(parameter.fields, [&](const auto& field) { return !own.empty() && !own.contains(field.first); });
+  for (const std::string& field : own) parameter.fields.try_emplace(field);
+  return parameter;
+}
+
 std::map<std::uint32_t, ExprId> SetsOfBoundVariables(const resolve::ResolvedSpec& spec) {
   std::map<std::uint32_t, ExprId> sets;
   for (const Expr& e : spec.exprs) {
@@ -94,6 +127,7 @@ std::string NameOfExpression(const resolve::ResolvedSpec& spec, ExprId id) {
 void DescribeSet(const program::Program& program, ExprId set, Parameter& parameter) {
   constexpr int kStepsMax = 20;
   Domain& domain = parameter.domain;
+  domain.set = set;
   for (int step = 0; step < kStepsMax && set.is_valid(); ++step) {
     const Expr& e = program.expr(set);
     set = {};
@@ -114,27 +148,25 @@ void DescribeSet(const program::Program& program, ExprId set, Parameter& paramet
       break;
     } else if (e.builtin == Builtin::kSetMinus) {
       set = e.operands.front();
-    } else if (e.builtin == Builtin::kBooleanSet) {
-      domain.type = Domain::Type::kBoolean;
-    } else if (e.builtin == Builtin::kStringSet) {
-      domain.type = Domain::Type::kName;
-    } else if (e.builtin == Builtin::kNat || e.builtin == Builtin::kIntSet) {
-      domain.type = Domain::Type::kInteger;
     } else if (e.builtin == Builtin::kInterval) {
-      domain.type = Domain::Type::kInteger;
-      if (const Expr& high = program.expr(e.operands.back()); high.kind == ExprKind::kConstant) {
-        domain.upper_bound = high.constant;
-        parameter.aliases.push_back(program.spec->constants[high.constant.index].name);
-      }
+      DescribeEnd(program, e.operands.back(), parameter);
     }
   }
-  if (!domain.listed.empty()) domain.type = TypeOfElements(domain.listed);
 }
 
 std::string FreshName(const resolve::ResolvedSpec& spec, std::string name) {
   while (name == "event" || spec.FindDefinition(name) || spec.FindVariable(name) || spec.FindConstant(name))
     name += '_';
   return name;
+}
+
+std::string WithFreshNames(const resolve::ResolvedSpec& spec, std::string text) {
+  for (std::size_t at = 0; (at = text.find('$', at)) != std::string::npos; ++at) {
+    std::size_t length = 0;
+    while (at + 1 + length < text.size() && IsWordCharacter(text[at + 1 + length])) ++length;
+    if (length > 0) text.replace(at, length + 1, FreshName(spec, text.substr(at + 1, length)));
+  }
+  return text;
 }
 
 std::string NextText(const program::Program& program) {
@@ -183,7 +215,8 @@ std::set<std::string> ListedElements(const program::Program& program, resolve::C
   return listed;
 }
 
-std::vector<Action> ActionsOf(const program::Program& program) {
+std::vector<Action> ActionsOf(const program::Program& program, observe::TypeInference& types) {
+  program::TermExpander expander(program);
   const resolve::ResolvedSpec& spec = *program.spec;
   const std::map<std::uint32_t, ExprId> sets = SetsOfBoundVariables(spec);
   std::vector<Action> actions;
@@ -195,11 +228,13 @@ std::vector<Action> ActionsOf(const program::Program& program) {
       if (!std::ranges::all_of(definition.parameters, is_plain)) continue;
       Action action{named.name, {}, named.is_leaf && list == &program.actions};
       for (const resolve::Parameter& one : definition.parameters)
-        action.parameters.push_back({one.name,
-                                     {},
-                                     {},
-                                     WithSiblingFields(spec, SelectedFields(program, definition.body, one.local)),
-                                     FreshName(spec, one.name)});
+        action.parameters.push_back(ParameterOf(program, definition.body, one, types));
+      DescribeBody(spec, expander.Expand(definition.body), false, action);
+      if (action.is_leaf) action.leaves = {action.name};
+      for (const program::ActionOperator& leaf : program.actions) {
+        if (!action.is_leaf && leaf.is_leaf && program::MayApply(program, definition.body, leaf.definition))
+          action.leaves.insert(leaf.name);
+      }
       const program::ClaimPaths paths = program::FindClaimPaths(program, named.definition);
       const std::map<std::uint32_t, std::size_t> binders(paths.parameter_of_binder.begin(),
                                                          paths.parameter_of_binder.end());
@@ -212,6 +247,7 @@ std::vector<Action> ActionsOf(const program::Program& program) {
       actions.push_back(std::move(action));
     }
   }
+  NameProcesses(actions);
   return actions;
 }
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/init/draft.h"
+#include "checker/init/readings.h"
 
 namespace kelpie::init {
 
@@ -14,12 +14,13 @@ namespace kelpie::init {
 struct Candidate {
   std::string form;  // equal for the same way in different rules
   std::map<std::size_t, Binding> by_rule;
+  std::string way = {};  // equal for different fields that are compared at the same keys and side of the step
 };
 
 struct LoggedField {
   // Why the field has candidates. Fields are tried in this order.
   enum class Role : std::uint8_t {
-    kPart,     // it has the name of a field of a record parameter
+    kPart,     // it has the name of a field of a record parameter, or of the records in a collection
     kNamed,    // it has the name of a variable
     kResult,   // an operation returns it
     kSimilar,  // its name resembles that of a variable
@@ -32,10 +33,11 @@ struct LoggedField {
   std::map<std::size_t, std::string> presence = {};             // the test for it, by rule; empty: all events have it
   std::vector<Candidate> candidates = {};                       // the most likely first
   // Of the first candidate, by rule: as Rule::keys.
-  std::map<std::size_t, std::vector<std::pair<resolve::ConstantId, Column>>> keys = {};
+  std::map<std::size_t, std::vector<std::pair<resolve::ConstantId, FieldValues>>> keys = {};
 };
 
-// For the active rules. Limit: 16 candidates for a field in a rule, and 6 if no name supports them.
-[[nodiscard]] std::vector<LoggedField> ProposeBindings(const Inputs& inputs, const std::vector<Rule>& rules);
+// For the active rules. Limit: 16 candidates for a field in a rule, and 10 if no name supports them.
+[[nodiscard]] std::vector<LoggedField> ProposeBindings(const Inputs& inputs, const Readings& readings,
+                                                       const std::vector<Rule>& rules);
 
 }  // namespace kelpie::init

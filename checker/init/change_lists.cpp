@@ -116,8 +116,10 @@ class Entries {
     ChangeGroup group;
     group.variable = variable_ != nullptr ? variable_->At(entries[0])->text() : list_.name;
     if (operation_ != nullptr) group.operation = operation_->At(entries[0])->text();
-    group.scope = "\\A " + nth + " \\in DOMAIN " + list_.expression + " : LET " + FreshName(spec_, "entry") +
-                  " == " + list_.expression + "[" + nth + "] IN " + test + " => ";
+    group.list = list_.Among({});
+    group.binder = nth + " \\in DOMAIN " + list_.expression;
+    group.entry = "LET " + FreshName(spec_, "entry") + " == " + list_.expression + "[" + nth + "] IN ";
+    group.test = test;
     group.keys = PartsOf(keys_, HasKeyArrays(), entries);
     group.arguments = PartsOf(value_, value_->name.starts_with("arg"), entries);
     for (const std::size_t i : entries) {

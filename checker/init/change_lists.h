@@ -16,7 +16,10 @@ namespace kelpie::init {
 struct ChangeGroup {
   std::string variable;   // as the log names it
   std::string operation;  // as the log names it, and may be empty; "old" for the values that writes replace
-  std::string scope;      // precedes a formula about one entry, and makes it one about all entries of the group
+  Column list;            // without its values
+  std::string binder;     // ranges over the positions of the list
+  std::string entry;      // the LET that names the entry at that position
+  std::string test;       // whether the entry is in the group
   std::vector<Column> keys;
   std::vector<Column> arguments;
   std::vector<std::size_t> lines;  // that have such an entry

@@ -1,5 +1,7 @@
 #include "checker/init/check_call.h"
 
+#include <utility>
+
 #include "checker/driver/log/line_listing.h"
 #include "checker/driver/trace_check.h"
 #include "checker/eval/work_limit.h"
@@ -24,6 +26,8 @@ CheckOptions OptionsOf(const CheckCall& call) {
   options.budget.explain_work_max = 20'000;
   options.budget.is_vacuity_wanted = false;
   options.budget.orders.cuts_max = call.cuts_max;
+  options.budget.checks_properties = call.checks_properties;
+  if (call.is_in_file_order) options.order = driver::LineOrder::kFile;
   return options;
 }
 
@@ -42,6 +46,20 @@ std::string ReasonOf(const report::CheckCase& checked) {
            eval::ShortText(*nearest.mismatch->expected);
   }
   return nearest.name.empty() ? "" : nearest.name + " is violated";
+}
+
+std::optional<std::int64_t> ExcessOf(const refine::CheckResult& result) {
+  const auto small = [](const std::optional<eval::Value>& value) {
+    return value && value->is_int() && std::in_range<std::int32_t>(value->as_int()) ? std::optional(value->as_int())
+                                                                                    : std::nullopt;
+  };
+  for (const refine::Explanation& explanation : result.explanations) {
+    if (!explanation.mismatch) continue;
+    const auto found = small(explanation.mismatch->found_value);
+    const auto expected = small(explanation.mismatch->expected);
+    if (found && expected) return *found - *expected;
+  }
+  return std::nullopt;
 }
 
 FirstMapping::Verdict VerdictOf(const refine::CheckResult& result) {
@@ -70,6 +88,7 @@ CheckAnswer CallCheck(const CheckCall& call) {
     const refine::CheckResult& result = cases.front().result;
     answer.verdict = VerdictOf(result);
     answer.reason = ReasonOf(cases.front());
+    answer.excess = ExcessOf(result);
     answer.hidden_count = result.hidden.size();
     answer.ignored_count = result.ignored_count;
     if (result.failed_at && result.failed_at->line > 0) {

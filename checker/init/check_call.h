@@ -21,6 +21,8 @@ struct CheckCall {
   std::vector<std::string> library;
   std::uint64_t work_max = 0;  // in the units of eval::WorkLimit; reaching it is inconclusive
   std::uint64_t cuts_max = 0;  // --max-cuts
+  bool checks_properties = true;
+  bool is_in_file_order = false;  // --order file
 };
 
 struct LinePlace {
@@ -37,6 +39,7 @@ struct CheckAnswer {
   std::set<std::string> taken;                      // the actions of the steps
   std::size_t hidden_count = 0;                     // places with hidden steps
   std::uint64_t ignored_count = 0;
+  std::optional<std::int64_t> excess;  // of the logged integer over that of the specification, where they differ
   std::uint64_t work = 0;
   std::uint64_t cuts = 0;
 };

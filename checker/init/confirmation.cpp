@@ -40,19 +40,23 @@ class FieldConfirmation {
         draft_(draft),
         current_(current),
         open_(UnboundRules(draft, field)),
-        total_(Held(current, open_)) {}
+        total_(Held(current, open_)) {
+    for (const auto& [rule, events] : field.events) bound_count_ += open_.contains(rule) ? 0 : Held(current, {rule});
+  }
 
   std::optional<FirstMapping::Refuted> Run() {
     if (total_ >= (IsSupportedByName(field_) ? 1 : 3)) Search();
     if (open_.empty() && !(best_ && IsResult())) return std::nullopt;
+    WithdrawIfRare();
     if (!best_ || !best_->outcome.failed) {
-      const bool was_tried = total_ > 0 && trials_.points_left() > 0;
-      if (field_.role <= LoggedField::Role::kResult && !was_tried)
-        Comment(field_.candidates.front(), "The replay did not get far enough to confirm this:");
+      if (IsSupportedByName(field_)) ReportUndecided();
       return std::nullopt;
     }
     return Refutation(*best_);
   }
+
+  // Whether it left out a binding that no line refutes.
+  [[nodiscard]] bool is_undecided() const { return is_undecided_; }
 
  private:
   struct Attempt {
@@ -96,6 +100,27 @@ class FieldConfirmation {
     std::erase_if(open_, [&](std::size_t rule) { return attempt.rules.contains(rule); });
   }
 
+  // A binding that holds on two lines among many holds by chance.
+  void WithdrawIfRare() {
+    const std::size_t refuted = Held(current_, open_);
+    const std::size_t held = bound_count_ + total_ - refuted;
+    if (IsResult() || held > 2 || held * 3 >= refuted || (best_ && best_->held > 2)) return;
+    for (const auto& [rule, events] : field_.events) {
+      if (std::erase_if(draft_.rules[rule].bindings, [&](const Binding& one) { return one.field == field_.name; }) > 0)
+        open_.insert(rule);
+    }
+  }
+
+  void ReportUndecided() {
+    for (const std::size_t rule : open_) {
+      const auto first =
+          std::ranges::find_if(field_.candidates, [&](const Candidate& one) { return one.by_rule.contains(rule); });
+      if (first != field_.candidates.end())
+        draft_.rules[rule].unconfirmed.push_back({first->by_rule.at(rule), "No replay could decide this:"});
+    }
+    is_undecided_ = true;
+  }
+
   void Search() {
     TryCandidates();
     if (!best_ || open_.empty() || IsResult()) return;
@@ -109,7 +134,8 @@ class FieldConfirmation {
     for (const Candidate& candidate : field_.candidates) {
       if (open_.empty()) return;
       Attempt attempt = !is_first && &candidate == best_->candidate ? Attempt() : Try(candidate, open_);
-      if (AcceptIfConfirmed(attempt) || !is_first || !attempt.outcome.is_violation()) continue;
+      if (AcceptIfConfirmed(attempt) || !is_first || !attempt.outcome.failed) continue;
+      if (!attempt.outcome.is_violation() && (best_ || IsResult() || !attempt.outcome.is_error())) continue;
       if (!attempt.outcome.IsAsGoodAs(current_) && (!best_ || attempt.held > best_->held)) best_ = std::move(attempt);
     }
   }
@@ -118,12 +144,12 @@ class FieldConfirmation {
   bool AcceptForOtherRules(Attempt attempt) {
     if (attempt.held == 0 && field_.role > LoggedField::Role::kNamed) return false;
     // If it held on a line of the rule that refutes it, it is no mere chance in the others.
-    const std::optional<std::size_t> first = trials_.RuleOf(attempt.outcome.failed);
+    const std::optional<std::size_t> first = RuleOfLine(inputs_, draft_, attempt.outcome.failed);
     const bool is_doubtful = !first || !attempt.rules.contains(*first) || Held(attempt.outcome, {*first}) < 3;
     const Outcome refuting = attempt.outcome;
     std::erase_if(attempt.rules, [&](std::size_t rule) { return !open_.contains(rule); });
     while (attempt.outcome.is_violation()) {
-      const std::optional<std::size_t> failed = trials_.RuleOf(attempt.outcome.failed);
+      const std::optional<std::size_t> failed = RuleOfLine(inputs_, draft_, attempt.outcome.failed);
       if (!failed || attempt.rules.erase(*failed) == 0) return false;
       if (is_doubtful && Held(current_, attempt.rules) * 4 < total_) return false;
       attempt = Try(*attempt.candidate, attempt.rules);
@@ -141,26 +167,28 @@ class FieldConfirmation {
   }
 
   std::optional<FirstMapping::Refuted> Refutation(const Attempt& attempt) {
-    const std::size_t held = attempt.held + held_elsewhere_;
+    const std::size_t held = attempt.held + held_elsewhere_ + bound_count_;
+    const std::size_t total = total_ + bound_count_;
     // A bug may come early in a long log.
-    const bool is_suspect = attempt.held >= 10 || (held * 2 >= total_ && held >= (IsSupportedByName(field_) ? 1 : 2));
+    const bool is_suspect = attempt.held >= 10 || (held * 2 >= total && (attempt.held > 0 || total_ < 3) &&
+                                                   held >= (IsSupportedByName(field_) ? 1 : 2));
     // A result is all that an operation shows, and the search over orders allows for its timing. So it stays a
     // conjunct, and the check reports the line.
     const std::string& label = draft_.rules[field_.events.begin()->first].kind->label;
     const bool is_only_reading = inputs_.spec().variables.size() == 1 && Similarity(label, "read") > 0;
     const bool stays = IsResult() && !open_.empty() && (is_suspect || is_only_reading);
-    if (!is_suspect && !stays && (field_.role > LoggedField::Role::kNamed || open_.empty())) return std::nullopt;
-    const std::size_t rule = trials_.RuleOf(attempt.outcome.failed).value_or(0);
+    if (!is_suspect && !stays && (!IsSupportedByName(field_) || open_.empty())) return std::nullopt;
+    const std::size_t rule = RuleOfLine(inputs_, draft_, attempt.outcome.failed).value_or(0);
     const auto& by_rule = attempt.candidate->by_rule;
     const Binding& binding = (by_rule.contains(rule) ? by_rule.find(rule) : by_rule.begin())->second;
     const std::string& place = inputs_.sample.lines[attempt.outcome.failed.value_or(0)].place;
     if (stays) {
       Accept(attempt);
     } else {
-      Comment(*attempt.candidate, "This holds on " + std::to_string(held) + " of " + std::to_string(total_) +
+      Comment(*attempt.candidate, "This holds on " + std::to_string(held) + " of " + std::to_string(total) +
                                       " lines and fails at " + place + (is_suspect ? ", which may be a bug:" : ":"));
     }
-    return FirstMapping::Refuted{binding.comparison,  held, total_, place, attempt.outcome.reason,
+    return FirstMapping::Refuted{binding.comparison,  held, total, place, attempt.outcome.reason,
                                  is_suspect || stays, stays};
   }
 
@@ -170,29 +198,27 @@ class FieldConfirmation {
   Draft& draft_;
   Outcome& current_;  // of `draft_`
   RuleSet open_;
+  bool is_undecided_ = false;
   std::size_t total_;               // lines that have the field and are explained without it
+  std::size_t bound_count_ = 0;     // lines of the rules that had a binding for it before
   std::optional<Attempt> best_;     // the refuted candidate that held longest
   std::size_t held_elsewhere_ = 0;  // later lines of other rules on which that one holds
 };
 
 }  // namespace
 
-Draft WithLikelyBindings(Draft draft, const std::vector<LoggedField>& fields) {
-  for (const LoggedField& field : fields) {
-    if (field.role > LoggedField::Role::kNamed) continue;
-    const RuleSet rules = UnboundRules(draft, field);
-    draft = WithCandidate(std::move(draft), field.candidates.front(), rules);
-  }
-  return draft;
-}
-
 std::vector<FirstMapping::Refuted> ConfirmBindings(const Inputs& inputs, const std::vector<LoggedField>& fields,
                                                    Trials& trials, Draft& draft) {
   std::vector<FirstMapping::Refuted> refuted;
   Outcome current = trials.RunOrShorten(draft);
+  std::vector<std::string> undecided;
   for (const LoggedField& field : fields) {
-    if (auto one = FieldConfirmation(inputs, field, trials, draft, current).Run()) refuted.push_back(std::move(*one));
+    FieldConfirmation confirmation(inputs, field, trials, draft, current);
+    if (auto one = confirmation.Run()) refuted.push_back(std::move(*one));
+    if (confirmation.is_undecided()) undecided.push_back(field.name);
   }
+  if (!undecided.empty())
+    draft.notes.push_back("no replay could test some comparisons, which are comments: " + Listed(undecided));
   return refuted;
 }
 

@@ -8,9 +8,6 @@
 
 namespace kelpie::init {
 
-// The draft with the first candidate of each field that a name supports. One trial can confirm them all.
-[[nodiscard]] Draft WithLikelyBindings(Draft draft, const std::vector<LoggedField>& fields);
-
 // Tries the fields that `draft` does not bind yet, one after another. A binding is confirmed if the draft explains as
 // many lines with it as without it. It may be confirmed for some rules only.
 [[nodiscard]] std::vector<FirstMapping::Refuted> ConfirmBindings(const Inputs& inputs,

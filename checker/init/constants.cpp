@@ -18,6 +18,9 @@ struct Sightings {
   Literals elements;
   std::optional<std::int64_t> greatest;
   std::string field;
+  std::vector<FieldValues> fields;
+  std::int64_t overhang = 0;   // as in Domain
+  bool is_of_process = false;  // the values name processes, or the keys of a variable
 };
 
 void AddLiteral(const trace::Value& value, Literals& literals) {
@@ -31,32 +34,36 @@ trace::Value SetOf(const Literals& literals) {
   return trace::Value::Set(std::move(elements));
 }
 
-std::map<resolve::ConstantId, Sightings> SightingsOf(const std::vector<Rule>& rules) {
-  std::map<resolve::ConstantId, Sightings> all;
+void AddSighting(const FieldValues& values, const Domain& domain, Sightings& seen) {
+  const Column& column = *values.column;
+  if (seen.field.empty()) {
+    seen.field = column.path.empty() ? "the text" : column.expression;
+    seen.overhang = domain.overhang;
+  }
+  if (seen.overhang != domain.overhang) return;
+  seen.fields.push_back(values);
+  const auto is_seen = [&](const std::string& literal) { return seen.elements.contains(literal); };
+  if (!domain.constant) {
+    seen.greatest = std::max(seen.greatest, GreatestOf(column));
+  } else if (!std::ranges::all_of(column.DistinctScalars(), is_seen)) {
+    for (const auto& [line, value] : column.values) AddLiteral(value, seen.elements);
+  }
+}
+
+void AddSightings(const std::vector<Rule>& rules, std::map<resolve::ConstantId, Sightings>& all) {
   for (const Rule& rule : rules) {
-    for (const auto& [constant, column] : rule.keys) {
-      if (all[constant].field.empty()) all[constant].field = column.expression;
-      for (const auto& [line, value] : column.values) AddLiteral(value, all[constant].elements);
-    }
-    for (std::size_t i = 0; rule.is_active() && i < rule.arguments.size(); ++i) {
+    if (!rule.is_active()) continue;
+    for (std::size_t i = 0; i < rule.arguments.size(); ++i) {
       const Domain& domain = rule.action->parameters[i].domain;
       const Column* const column = rule.arguments[i].whole;
       const std::optional<resolve::ConstantId> constant = domain.constant ? domain.constant : domain.upper_bound;
       if (column == nullptr || !constant) continue;
-      Sightings& seen = all[*constant];
-      if (seen.field.empty()) seen.field = column->path.empty() ? "the text" : column->expression;
-      const auto is_seen = [&](const std::string& literal) { return seen.elements.contains(literal); };
-      if (domain.constant && std::ranges::all_of(column->DistinctScalars(), is_seen)) continue;
-      for (const auto& [line, value] : column->values) {
-        if (domain.constant) {
-          AddLiteral(value, seen.elements);
-        } else if (value.kind() == trace::ValueKind::kInt) {
-          seen.greatest = std::max(seen.greatest.value_or(value.as_int()), value.as_int());
-        }
-      }
+      AddSighting({rule.kind, column}, domain, all[*constant]);
+      all[*constant].is_of_process |= rule.action->parameters[i].name == "self" || IsNodeName(*column);
     }
+    for (const auto& [constant, values] : rule.keys) AddSighting(values, {.constant = constant}, all[constant]);
+    AddSightings(rule.others, all);
   }
-  return all;
 }
 
 // The value of a term, with the scalars that `renamed` has replaced.
@@ -82,12 +89,17 @@ std::optional<ConstantProposal> FromElements(const program::Program& program, re
                                              Sightings seen) {
   const std::set<std::string> listed = ListedElements(program, constant);
   const auto known = std::ranges::count_if(seen.elements, [&](const auto& one) { return listed.contains(one.first); });
-  if (static_cast<std::size_t>(known) == seen.elements.size()) return std::nullopt;
+  const bool is_covered = static_cast<std::size_t>(known) == seen.elements.size();
+  // A set of numbers that name nothing is a limit, such as the permitted amounts.
+  if (is_covered && !seen.is_of_process && !listed.begin()->starts_with('"')) return std::nullopt;
   const std::string& name = program.spec->constants[constant.index].name;
-  if (known == 0) return ConstantProposal{name, SetOf(seen.elements), "the values of " + seen.field};
-  for (const resolve::ModelTerm& term : ModelOf(program, constant)->term->elements)
-    seen.elements.insert_or_assign(LiteralOf(ValueOf(term)).value_or(""), ValueOf(term));
-  return ConstantProposal{name, SetOf(seen.elements), "the model's values and those of " + seen.field};
+  ConstantOrigin origin{ConstantOrigin::Form::kAll, seen.fields};
+  if (known == 0) return ConstantProposal{name, SetOf(seen.elements), "the values of " + seen.field, origin};
+  origin.base = ValueOf(*ModelOf(program, constant)->term);
+  for (const trace::Value& element : origin.base.elements())
+    seen.elements.insert_or_assign(LiteralOf(element).value_or(""), element);
+  return ConstantProposal{name, SetOf(seen.elements), "the model's values and those of " + seen.field, origin,
+                          is_covered};
 }
 
 // If a set of names got other elements, the constants that mention the former ones follow: first for first, and so on.
@@ -106,8 +118,13 @@ void RenameInOtherConstants(const program::Program& program, std::vector<Constan
   for (const auto& [constant, model] : program.model->constants) {
     const std::string& name = program.spec->constants[constant.index].name;
     if (!model.term || std::ranges::count(proposals, name, &ConstantProposal::name) > 0) continue;
-    if (trace::Value value = ValueOf(*model.term, renamed); !(value == ValueOf(*model.term)))
-      proposals.push_back({name, std::move(value), "the model's value with the log's names, taken in order"});
+    trace::Value value = ValueOf(*model.term, renamed);
+    if (value == ValueOf(*model.term)) continue;
+    // These names must then stay in their sets, also for a log that lacks them.
+    for (ConstantProposal& proposal : proposals) {
+      if (proposal.origin.base.is_unknown()) proposal.origin.base = proposal.value;
+    }
+    proposals.push_back({name, std::move(value), "the model's value with the log's names, taken in order"});
   }
 }
 
@@ -115,15 +132,20 @@ void RenameInOtherConstants(const program::Program& program, std::vector<Constan
 std::optional<ConstantProposal> FromNamedField(const std::string& name, bool has_value,
                                                const std::vector<Column>& columns) {
   for (const Column& column : columns) {
-    if (column.position > 0 || (has_value ? column.name != name : Similarity(column.name, name) < kSameName)) continue;
+    const bool is_header = column.values.size() == 1 && column.values.begin()->first == 0;
+    if (column.position > 0 ||
+        (has_value && !is_header ? column.name != name : Similarity(column.name, name) < kSameName))
+      continue;
     const trace::Value& first = column.values.begin()->second;
     if (!std::ranges::all_of(column.values, [&](const auto& entry) { return entry.second == first; })) continue;
-    if (first.kind() == trace::ValueKind::kInt || first.kind() == trace::ValueKind::kBool)
-      return ConstantProposal{name, first, column.expression};
+    const auto stated = [&](const trace::Value& value) {
+      return ConstantProposal{
+          name, value, column.expression, {ConstantOrigin::Form::kStated, {{nullptr, &column}}, value}};
+    };
+    if (first.kind() == trace::ValueKind::kInt || first.kind() == trace::ValueKind::kBool) return stated(first);
     Literals elements;
     for (const trace::Value& element : first.elements()) AddLiteral(element, elements);
-    if (!elements.empty() && elements.size() == first.elements().size())
-      return ConstantProposal{name, SetOf(elements), column.expression};
+    if (!elements.empty() && elements.size() == first.elements().size()) return stated(SetOf(elements));
   }
   return std::nullopt;
 }
@@ -156,17 +178,23 @@ std::optional<ConstantProposal> ProposeConstant(const program::Program& program,
   if (model != nullptr && !model->term) return std::nullopt;
   if (program.spec->constants[constant.index].arity == 0) {
     if (auto named = FromNamedField(name, model != nullptr, columns)) {
-      const bool is_same =
-          model != nullptr && model->term->kind == TermKind::kInt && named->value == ValueOf(*model->term);
-      return is_same ? std::nullopt : named;
+      const bool is_set = model != nullptr ? model->term->kind == TermKind::kSet : !seen.elements.empty();
+      named->is_as_in_model = model != nullptr && named->value == ValueOf(*model->term);
+      const auto is_argument = [&](const FieldValues& one) { return one.column->expression == named->reason; };
+      if ((!is_set || named->value.kind() == trace::ValueKind::kSet) && std::ranges::none_of(seen.fields, is_argument))
+        return named;
     }
   }
   if (!seen.elements.empty()) return FromElements(program, constant, seen);
-  if (seen.greatest) {
-    // Only a bound that keeps the model small is raised. A log that exceeds another one may show a bug.
-    const bool is_too_low = model != nullptr && HasWord(name, {"max"}) && model->term->integer < *seen.greatest;
-    if (model == nullptr || is_too_low)
-      return ConstantProposal{name, trace::Value::Int(*seen.greatest), "the greatest value of " + seen.field};
+  // Only a bound that keeps the model small is raised. A log that exceeds another one may show a bug.
+  if (seen.greatest && (model == nullptr || seen.is_of_process || HasWord(name, {"max"}))) {
+    const std::int64_t needed = *seen.greatest - seen.overhang;
+    const std::int64_t least = model != nullptr ? model->term->integer : needed;
+    return ConstantProposal{name,
+                            trace::Value::Int(std::max(needed, least)),
+                            "by the greatest value of " + seen.field,
+                            {ConstantOrigin::Form::kGreatest, seen.fields, trace::Value::Int(least), -seen.overhang},
+                            model != nullptr && needed <= least};
   }
   if (model != nullptr) return std::nullopt;
   if (IsOnlyAName(*program.spec, constant) && !HasWord(name, {"max", "min", "init", "initial", "limit"}))
@@ -188,9 +216,16 @@ trace::Value WithModelValues(const trace::Value& set, const resolve::ResolvedSpe
 
 }  // namespace
 
-std::vector<ConstantProposal> ProposeConstants(const program::Program& program, const std::vector<Column>& columns,
-                                               const std::vector<Rule>& rules, bool names_model_values) {
-  std::map<resolve::ConstantId, Sightings> sightings = SightingsOf(rules);
+std::vector<ConstantProposal> ProposeConstants(const program::Program& program, const std::vector<Variable>& variables,
+                                               const std::vector<Column>& columns, const std::vector<Rule>& rules,
+                                               bool names_model_values) {
+  std::map<resolve::ConstantId, Sightings> sightings;
+  AddSightings(rules, sightings);
+  for (const Variable& variable : variables) {
+    for (const Domain& key : variable.keys) {
+      if (key.constant) sightings[*key.constant].is_of_process = true;
+    }
+  }
   std::vector<ConstantProposal> proposals;
   for (resolve::ConstantId id{0}; id.index < program.spec->constants.size(); ++id.index) {
     std::optional<ConstantProposal> proposal = ProposeConstant(program, id, sightings[id], columns);
@@ -202,6 +237,16 @@ std::vector<ConstantProposal> ProposeConstants(const program::Program& program, 
   }
   RenameInOtherConstants(program, proposals);
   return proposals;
+}
+
+std::optional<std::int64_t> GreatestOf(const Column& column) {
+  constexpr std::int64_t kSizeMax = INT64_MAX / 4;  // so that an offset can be added
+  std::optional<std::int64_t> greatest;
+  for (const auto& [line, value] : (column.as_integer ? *column.as_integer : column).values) {
+    if (value.kind() == trace::ValueKind::kInt)
+      greatest = std::max(greatest, std::optional(std::clamp(value.as_int(), -kSizeMax, kSizeMax)));
+  }
+  return greatest;
 }
 
 std::string ModelTextOf(const trace::Value& value) {

@@ -3,125 +3,117 @@
 #include <algorithm>
 
 #include "checker/init/confirmation.h"
+#include "checker/init/draft_search.h"
 #include "checker/init/module_text.h"
 #include "checker/init/names.h"
-#include "checker/init/pairing_search.h"
-#include "checker/init/repairs.h"
+#include "checker/init/review.h"
 
 namespace kelpie::init {
 
 namespace {
 
-// A history that names no key is about one object.
-bool IsUnnamedKey(const Parameter& parameter, const std::vector<Rule>& rules, const resolve::ResolvedSpec& spec) {
-  const std::optional<resolve::ConstantId> constant = parameter.domain.constant;
-  if (!constant || !IsNameOfKeys(spec.constants[constant->index].name)) return false;
-  return std::ranges::none_of(rules, [&](const Rule& rule) {
-    for (std::size_t p = 0; rule.is_active() && p < rule.arguments.size(); ++p) {
-      if (rule.arguments[p].whole != nullptr && rule.action->parameters[p].domain.constant == constant) return true;
+// The lines for which the draft names no single action or process, and one more for each hidden action.
+std::size_t VagueLineCount(const Draft& draft) {
+  std::size_t count = draft.hidden.size();
+  for (const Rule& rule : draft.rules) {
+    const bool is_vague = !rule.is_active() || rule.evidence == Rule::Evidence::kState || !rule.others.empty();
+    count += is_vague && !rule.kind->is_aborted ? rule.kind->lines.size() : 0;
+  }
+  return count;
+}
+
+// The second division of the lines is tried if the first leaves something open, and must then do better.
+Draft BestDraft(const Inputs& inputs, RuleChoices& choices, Trials& trials) {
+  FoundDraft first = SearchDraft(inputs, inputs.divisions.front(), choices, trials, trials.points_left() * 3 / 5);
+  const Kinds& other = inputs.divisions.back();
+  const auto is_divided = [&](const Rule& rule) {
+    return std::ranges::count(other.all, rule.kind->condition, &Kind::condition) == 0 &&
+           (!first.conforms || (rule.evidence != Rule::Evidence::kName && other.all.size() > first.draft.rules.size()));
+  };
+  if (std::ranges::none_of(first.draft.rules, is_divided)) return first.draft;
+  FoundDraft second = SearchDraft(inputs, other, choices, trials, trials.points_left() / 3);
+  const bool is_better = second.conforms &&
+                         VagueLineCount(second.draft) < VagueLineCount(first.draft) + (first.conforms ? 0 : 1) &&
+                         NamedLeaves(second.draft).size() >= NamedLeaves(first.draft).size();
+  return is_better ? second.draft : first.draft;
+}
+
+// Each constant whose definition gives the sample the same result as its value.
+void TakeConstantsFromLog(const Inputs& inputs, Trials& trials, Draft& draft) {
+  if (!trials.can_read_log_again()) return;
+  Draft all = draft;
+  for (const resolve::Constant& constant : inputs.spec().constants) all.logged_constants.insert(constant.name);
+  std::optional<Outcome> before;
+  for (const ConstantProposal& constant : ConstantsOf(inputs, all)) {
+    if (constant.definition.empty()) continue;
+    if (!before) before = trials.RunOn(draft, inputs.sample.lines);
+    draft.logged_constants.insert(constant.name);
+    const Outcome after = trials.RunOn(draft, inputs.sample.lines);
+    if (after.verdict == before->verdict && (!after.is_violation() || after.progress == before->progress)) continue;
+    draft.logged_constants.erase(constant.name);
+    draft.notes.push_back(constant.name + " has a fixed value, so another run may need --constant");
+  }
+}
+
+// A step that chooses its amount leaves the value before it open.
+void NoteUncertainStarts(const Inputs& inputs, Trials& trials, Draft& draft) {
+  for (const auto& [slot, value] : draft.start) {
+    const std::optional<std::int64_t> number = IntegerOf(value.common);
+    for (const int change : {1, -1}) {
+      Draft other = draft;
+      other.start[slot].common = std::to_string(number.value_or(0) + change);
+      if (!number || !trials.Run(other).conforms()) continue;
+      draft.notes.push_back("several first values of " + inputs.variables[slot].name +
+                            " fit the log; put the real one into LogInit");
+      break;
     }
-    return false;
-  });
-}
-
-// Fills in the arguments that follow from the form of a history.
-void CompleteOperations(const Inputs& inputs, Draft& draft) {
-  const std::string nothing = NameOfNothing(inputs.spec());
-  for (Rule& rule : draft.rules) {
-    for (std::size_t p = 0; rule.is_active() && p < rule.arguments.size(); ++p) {
-      Argument& argument = rule.arguments[p];
-      const Parameter& parameter = rule.action->parameters[p];
-      if (argument.whole != nullptr) {
-        if (!argument.whole->IsUnder("return") || !IsResultName(*argument.whole)) continue;
-        const std::string test = argument.whole->NullTest();
-        if (nothing.empty()) {
-          rule.extra_condition += " /\\ " + test;
-        } else {
-          argument.text = Listed({"IF", test, "THEN", argument.whole->expression, "ELSE", nothing}, " ");
-        }
-      } else if (parameter.domain.type == Domain::Type::kBoolean) {
-        // An operation that failed reaches no rule.
-        if (HasWord(parameter.name, {"ok", "done", "success", "succeeded", "swapped"})) argument.text = "TRUE";
-      } else if (parameter.domain.constant && IsUnnamedKey(parameter, draft.rules, inputs.spec())) {
-        const std::string& set = inputs.spec().constants[parameter.domain.constant->index].name;
-        argument.text = Listed({"CHOOSE", parameter.open_name, "\\in", set, ": TRUE"}, " ");
-      }
-    }
   }
 }
 
-// A kind without an action allows any step if its lines carry state. Lines with none of these fields stay ignored.
-void ActivateStateRules(const Inputs& inputs, Draft& draft) {
-  std::vector<Rule> tentative = draft.rules;
-  for (Rule& rule : tentative) {
-    const bool is_selectable = !rule.kind->is_aborted && rule.kind->condition != "FALSE";
-    const bool may_be_step = !rule.is_active() && is_selectable && !inputs.envelope.has_operations;
-    rule = {rule.kind, nullptr, {}, may_be_step ? Rule::Evidence::kState : Rule::Evidence::kNone};
+void NoteAssumptions(const Inputs& inputs, RuleChoices& choices, Draft& draft) {
+  std::vector<std::string> hidden;
+  for (const auto& [name, bound] : HiddenActionsOf(inputs, draft)) hidden.push_back(name);
+  if (!hidden.empty())
+    draft.notes.push_back("the log fits only if steps of " + Listed(hidden) +
+                          " happen without a line, so Hidden has them");
+  for (const auto& [slot, value] : draft.start)
+    draft.notes.push_back("the run does not begin in Init; LogInit assumes " + StartText(inputs, slot, value));
+  for (const auto& [name, constant] : draft.fitted_constants)
+    draft.notes.push_back(name +
+                          " was changed to fit the logged state; if the model's value is right, the log shows a bug");
+  const std::vector<Rule> named = PairByName(draft.kinds->all, inputs.actions);
+  for (std::size_t r = 0; r < named.size(); ++r) {
+    const auto compares = [](const RuleChoice& one) { return !one.rule.bindings.empty(); };
+    if (!draft.rules[r].is_active() && std::ranges::any_of(choices.Of(*named[r].kind), compares))
+      draft.notes.push_back("the kind " + named[r].kind->label +
+                            " seems to show state, but no step was confirmed for it, so it is ignored");
+    if (named[r].is_active() && named[r].action != draft.rules[r].action)
+      draft.notes.push_back("the kind " + named[r].kind->label + " is named like " + named[r].action->name +
+                            ", but the logged state fits another step; that may be a bug");
   }
-  std::map<std::size_t, std::set<std::string>> tests;
-  for (const LoggedField& field : ProposeBindings(inputs, tentative)) {
-    if (field.role > LoggedField::Role::kSimilar) continue;
-    for (const auto& [rule, test] : field.presence) tests[rule].insert(test);
-    for (const auto& [rule, keys] : field.keys)
-      tentative[rule].keys.insert(tentative[rule].keys.end(), keys.begin(), keys.end());
-  }
-  for (const auto& [rule, of_rule] : tests) {
-    draft.rules[rule] = std::move(tentative[rule]);
-    if (of_rule.contains("")) continue;
-    draft.rules[rule].extra_condition = " /\\ ((" + Listed({of_rule.begin(), of_rule.end()}, ") \\/ (") + "))";
-  }
-}
-
-// Whether rules that allow any step leave more states than a trial can search, and their bindings do not help.
-bool IsTooOpen(const Inputs& inputs, Trials& trials, const Draft& draft) {
-  return std::ranges::count(draft.rules, Rule::Evidence::kState, &Rule::evidence) > 0 &&
-         !trials.Run(WithLikelyBindings(draft, ProposeBindings(inputs, draft.rules))).conforms() &&
-         trials.Run(draft).verdict == FirstMapping::Verdict::kInconclusive;
-}
-
-FinishedDraft Complete(const Inputs& inputs, Trials& trials, Draft draft) {
-  RepairErrors(inputs, trials, draft);
-  PairByReplay(inputs, trials, draft);
-  PassNodes(trials, draft);
-  const std::vector<LoggedField> fields = ProposeBindings(inputs, draft.rules);
-  if (Draft likely = WithLikelyBindings(draft, fields); trials.Run(likely).conforms()) {
-    draft = std::move(likely);
-  } else {
-    RepairRefusal(inputs, trials, draft);
-  }
-  std::vector<FirstMapping::Refuted> refuted = ConfirmBindings(inputs, fields, trials, draft);
-  return {std::move(draft), std::move(refuted)};
 }
 
 }  // namespace
 
 FinishedDraft MakeDraft(const Inputs& inputs, Trials& trials) {
-  Draft named{PairByName(inputs.kinds.all, inputs.actions)};
-  if (inputs.envelope.has_operations) CompleteOperations(inputs, named);
-  Draft draft = named;
-  ActivateStateRules(inputs, draft);
-  if (IsTooOpen(inputs, trials, draft) && std::ranges::any_of(named.rules, &Rule::is_active)) draft = named;
-  FinishedDraft finished = Complete(inputs, trials, draft);
-
+  RuleChoices choices(inputs);
+  FinishedDraft finished{BestDraft(inputs, choices, trials), {}};
+  Draft& draft = finished.draft;
+  RemoveUntestedBindings(inputs, trials, draft);
   const auto lacks_value = [](const ConstantProposal& one) { return one.value.is_unknown(); };
-  if (std::ranges::any_of(ConstantsOf(inputs, finished.draft), lacks_value)) {
-    finished.draft.notes.emplace_back(
+  if (std::ranges::any_of(ConstantsOf(inputs, draft), lacks_value)) {
+    draft.notes.emplace_back(
         "no binding could be tried; give each constant a value, and run init again with that file as --config");
     return finished;
   }
-
-  // A rule that allows any step and compares nothing would only hide violations.
-  bool is_changed = false;
-  for (std::size_t r = 0; r < draft.rules.size(); ++r) {
-    const Rule& rule = finished.draft.rules[r];
-    if (rule.evidence != Rule::Evidence::kState || !rule.bindings.empty()) continue;
-    const auto is_suspect = [](const FirstMapping::Refuted& one) { return one.is_suspect; };
-    if (!rule.unconfirmed.empty() && std::ranges::any_of(finished.refuted, is_suspect)) continue;
-    draft.rules[r] = named.rules[r];
-    is_changed = true;
-  }
-  if (is_changed) finished = Complete(inputs, trials, draft);
-  NarrowSteps(inputs, trials, finished.draft);
+  (void)trials.RunOrShorten(draft);
+  ReviewGuessedSteps(inputs, choices, trials, draft);
+  RemoveNeedlessAssumptions(inputs, trials, draft);
+  FillOpenArguments(inputs, trials, draft);
+  finished.refuted = ConfirmBindings(inputs, choices.FieldsOf(draft.rules), trials, draft);
+  NoteUncertainStarts(inputs, trials, draft);
+  TakeConstantsFromLog(inputs, trials, draft);
+  NoteAssumptions(inputs, choices, draft);
   return finished;
 }
 

@@ -1,4 +1,4 @@
-// The order of the stages that turn the rules paired by name into the final draft.
+// The order of the stages that make a draft.
 #pragma once
 
 #include <vector>

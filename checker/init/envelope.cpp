@@ -41,9 +41,10 @@ const Column* FindColumn(const std::vector<Column>& columns, std::size_t line_co
 // How many phases the field distinguishes; 0 unless it has calls and returns and nothing else.
 std::size_t PhaseCount(const Column& column) {
   std::set<Phase> phases;
-  for (const auto& [line, value] : column.values) phases.insert(PhaseOf(&value));
-  const bool is_phase = phases.contains(Phase::kCall) && phases.contains(Phase::kOk) && !phases.contains(Phase::kOther);
-  return is_phase ? phases.size() : 0;
+  for (const auto& [line, value] : column.values) {
+    if (*phases.insert(PhaseOf(&value)).first == Phase::kOther) return 0;
+  }
+  return phases.contains(Phase::kCall) && phases.contains(Phase::kOk) ? phases.size() : 0;
 }
 
 // Whether each value is on one call and on at most one return after it.
@@ -180,7 +181,20 @@ bool ProposeTextOperations(const LogSample& sample, const resolve::ResolvedSpec&
   return true;
 }
 
-bool ProposeVectorClock(std::size_t count, const resolve::ResolvedSpec& spec, EnvelopeProposal& envelope) {
+// The counters of a cause have a smaller sum than those of its effect.
+void SortByClock(const Column& clock, std::vector<Line>& lines) {
+  std::vector<std::uint64_t> sums(lines.size());
+  for (const auto& [line, counters] : clock.values) {
+    for (const auto& [node, counter] : counters.fields()) sums[line] += counter.as_int();
+    for (const trace::Value& pair : counters.elements())
+      sums[line] += pair.elements().empty() ? 0 : pair.elements().back().as_int();
+  }
+  std::ranges::stable_sort(lines, {}, [&](const Line& line) { return sums[line.first]; });
+  for (std::size_t i = 0; i < lines.size(); ++i) lines[i].first = lines[i].last = i;
+}
+
+bool ProposeVectorClock(LogSample& sample, const resolve::ResolvedSpec& spec, EnvelopeProposal& envelope) {
+  const std::size_t count = sample.lines.size();
   const std::vector<Column>& columns = envelope.columns;
   const Column* node = nullptr;
   const Column* const clock = FindColumn(columns, count, [&](const Column& column) {
@@ -206,13 +220,16 @@ bool ProposeVectorClock(std::size_t count, const resolve::ResolvedSpec& spec, En
   envelope.without_clock = {{{"node", node->expression}, {"order", "\"causal\""}},
                             "Only the lines of each node are in order."};
   envelope.consumed.insert(clock->expression);
+  SortByClock(*clock, sample.lines);
+  envelope.columns = ColumnsOf(sample.lines);
+  envelope.has_prefixes = true;
   return true;
 }
 
-void ProposeOrder(const LogSample& sample, const resolve::ResolvedSpec& spec, EnvelopeProposal& envelope) {
+void ProposeOrder(LogSample& sample, const resolve::ResolvedSpec& spec, EnvelopeProposal& envelope) {
   const std::vector<Column>& columns = envelope.columns;
   const std::size_t count = sample.lines.size();
-  if (ProposeVectorClock(count, spec, envelope)) return;
+  if (ProposeVectorClock(sample, spec, envelope)) return;
   if (sample.log_count > 1) {
     envelope.order.reason = "Each file is a node. Kelpie searches the orders in which their lines can interleave.";
     if (const Column* const time = FindColumn(columns, count, IsTime)) {
@@ -246,13 +263,14 @@ bool IsBookkeeping(const std::string& name, const resolve::ResolvedSpec& spec) {
          (IsTimeName(name) || IsOneOf(name, {"level", "lvl", "severity", "caller", "logger", "stacktrace"}));
 }
 
-EnvelopeProposal ProposeEnvelope(const LogSample& sample, const resolve::ResolvedSpec& spec) {
+EnvelopeProposal ProposeEnvelope(LogSample& sample, const resolve::ResolvedSpec& spec) {
   EnvelopeProposal envelope;
   envelope.is_file_order = false;
+  envelope.has_prefixes = sample.log_count == 1;
   if (!ProposeOperations(sample.lines, "", envelope) && !ProposeTextOperations(sample, spec, envelope)) {
-    envelope.events = sample.lines;
     envelope.columns = ColumnsOf(sample.lines);
     ProposeOrder(sample, spec, envelope);
+    envelope.events = sample.lines;
   }
   std::erase_if(envelope.columns, [&](const Column& column) {
     const auto holds_it = [&](const std::string& whole) { return IsPartOf(column.expression, whole); };

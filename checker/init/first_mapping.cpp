@@ -37,11 +37,12 @@ tl::expected<Inputs, std::string> ReadInputs(const InitOptions& options, const s
   if (sample->lines.empty())
     return tl::unexpected(options.log + ": the log has no lines\n  hint: give a log of a run that did some work");
   Inputs inputs{options, std::move(*model), std::move(*sample)};
-  inputs.actions = ActionsOf(inputs.program());
-  inputs.variables = VariablesOf(inputs.program());
+  observe::TypeInference types(inputs.program(), nullptr, {.is_of_mapping = true});
+  inputs.actions = ActionsOf(inputs.program(), types);
+  inputs.variables = VariablesOf(inputs.program(), types);
   inputs.envelope = ProposeEnvelope(inputs.sample, inputs.spec());
   inputs.change_lists = FindChangeLists(inputs.envelope, inputs.spec());
-  inputs.kinds = FindKinds(inputs.envelope, inputs.change_lists, inputs.actions, inputs.program());
+  inputs.divisions = FindKinds(inputs.envelope, inputs.change_lists, inputs.actions, inputs.program());
   return inputs;
 }
 
@@ -94,11 +95,14 @@ tl::expected<FirstMapping, std::string> ProposeMapping(const InitOptions& option
   mapping.lines_read = inputs.sample.lines.size();
   mapping.is_log_read_whole = inputs.sample.is_whole;
   mapping.warnings = trace::file::RenderWarnings(inputs.sample.warnings);
-  mapping.kind_field = inputs.kinds.field;
+  mapping.kind_field = draft.kinds->field;
+  for (const std::string& second : draft.kinds->second_fields)
+    mapping.kind_field = Listed({mapping.kind_field, second}, " with ");
   mapping.order = OrderOf(inputs, draft).reason;
   for (const Rule& rule : draft.rules) mapping.kinds.push_back(SummaryOf(rule, inputs.program()));
   for (const ConstantProposal& one : constants)
-    mapping.constants.push_back({one.name, ModelTextOf(one.value), one.reason});
+    mapping.constants.push_back({one.name, ModelTextOf(one.value),
+                                 one.reason + (one.definition.empty() ? "" : ", read from each log that is checked")});
   mapping.notes = inputs.model.repairs;
   mapping.notes.insert(mapping.notes.end(), written.notes.begin(), written.notes.end());
   if (trials.points_left() == 0) mapping.notes.emplace_back("init used up its trials, so some bindings were not tried");

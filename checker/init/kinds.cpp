@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "checker/init/names.h"
+#include "checker/init/sentences.h"
 #include "checker/init/variables.h"
 
 namespace kelpie::init {
@@ -13,89 +14,73 @@ namespace kelpie::init {
 namespace {
 
 constexpr std::size_t kKindsMax = 200;
+constexpr std::size_t kSecondValuesMax = 6;
 
-// A text with its variable words taken out.
-struct Sentence {
-  std::string label;
-  std::string pattern;
-  std::vector<std::pair<std::string, std::string>> variables;  // each with the word before it
-};
-
-// The end of the word at `begin`. A word may contain single dots, colons and hyphens, as times and host names do.
-std::size_t EndOfWord(std::string_view text, std::size_t begin) {
-  std::size_t end = begin;
-  while (end < text.size() && IsWordCharacter(text[end])) {
-    ++end;
-    const bool is_joined = end + 1 < text.size() && (text[end] == '.' || text[end] == ':' || text[end] == '-');
-    if (is_joined && IsWordCharacter(text[end + 1])) ++end;
-  }
-  return end;
+bool IsUsualKindName(const std::string& name) {
+  return HasWord(name, {"event", "ev", "action", "op", "operation", "type", "kind", "name", "f", "cmd", "command",
+                        "method", "msg", "message", "text", "what", "step"});
 }
 
-Sentence SentenceOf(std::string_view text, const std::set<std::string>& names) {
-  Sentence sentence;
-  std::string previous;
-  for (std::size_t at = 0; at < text.size();) {
-    const std::size_t end = std::max(EndOfWord(text, at), at + 1);
-    const std::string word(text.substr(at, end - at));
-    at = end;
-    if (word.find_first_of("0123456789") != std::string::npos || names.contains(word)) {
-      sentence.pattern += "([-.:\\w]+)";
-      sentence.variables.emplace_back(previous, word);
-      previous.clear();
-      continue;
-    }
-    for (const char c : word) {
-      if (std::string_view("\\^$.|?*+()[]{}").find(c) != std::string_view::npos) sentence.pattern += '\\';
-      sentence.pattern += c;
-    }
-    if (!IsWordCharacter(word.front())) continue;
-    if (!IsOneOf(word, {"is", "was", "now"})) previous = word;
-    if (!IsOneOf(word, {"info", "debug", "warn", "trace", "a", "an", "the", "at", "in", "of", "for", "by", "to"}))
-      sentence.label.append(sentence.label.empty() ? "" : " ").append(word);
-  }
-  sentence.pattern = "^" + sentence.pattern + "$";
-  return sentence;
+bool IsLikeVariable(const std::string& word, const resolve::ResolvedSpec& spec) {
+  return std::ranges::any_of(spec.variables, [&](const auto& one) { return Similarity(word, one.name) >= 80; });
 }
 
-// Adds the variable words of a line to the columns of its kind.
-void AddCaptures(const Sentence& sentence, const std::string& captures, std::size_t line, Kind& kind) {
-  for (std::size_t i = 0; i < sentence.variables.size(); ++i) {
-    const auto& [name, word] = sentence.variables[i];
-    if (kind.columns.size() == i)
-      kind.columns.push_back({name, captures + "[" + std::to_string(i + 1) + "]", 1, 0, {}});
-    kind.columns[i].values.emplace(line, trace::Value::String(word));
-  }
+// A value is named by its prefix as in "worker-3", by a variable after it as in "3 free", or by the word before it.
+std::string NameOfCapture(const Sentence::Capture& capture, const resolve::ResolvedSpec& spec) {
+  const std::size_t prefix = capture.word.find_first_of("-_0123456789");
+  const bool is_named = IsLikeVariable(capture.before, spec) || IsNodeName({capture.before});
+  if (!is_named && prefix > 2 && prefix != std::string::npos) return capture.word.substr(0, prefix);
+  return !is_named && IntegerOf(capture.word) && IsLikeVariable(capture.after, spec) ? capture.after : capture.before;
+}
+
+// Gives the kind an operator for the values of its sentences, and a column for each.
+void DefineCaptures(const Sentence& sentence, const std::string& name, const Column& texts,
+                    const resolve::ResolvedSpec& spec, Kind& kind) {
+  const std::string text = FreshName(spec, "text");
+  const std::string pattern = LiteralOf(trace::Value::String(sentence.pattern)).value_or("");
+  const std::string captures = name + "(" + texts.expression + ")";
+  kind.definition = name + "(" + text + ") == Captures(" + text + ", " + pattern + ")\n";
+  kind.condition = captures + " # <<>>";
+  for (const Sentence::Capture& capture : sentence.captures)
+    kind.columns.push_back(
+        {NameOfCapture(capture, spec), captures + "[" + std::to_string(kind.columns.size() + 1) + "]", 1, 0, {}});
 }
 
 // Groups are strings. Those that always hold an integer are read as one.
 void ConvertIntegerCaptures(Kind& kind) {
   for (Column& column : kind.columns) {
-    const auto is_integer = [](const auto& entry) { return IntegerOf(entry.second.text()).has_value(); };
-    if (!std::ranges::all_of(column.values, is_integer)) continue;
-    column.expression = "atoi(" + column.expression + ")";
-    for (auto& [line, value] : column.values) value = trace::Value::Int(IntegerOf(value.text()).value_or(0));
+    column = column.Among(kind.lines);
+    if (column.as_integer && IntegerOf(column.values.begin()->second.text())) column = Column(*column.as_integer);
   }
 }
 
+Sentence SentenceIn(const trace::Value& value, const std::set<std::string>& names) {
+  return value.text().find(' ') != std::string::npos ? SentenceOf(value.text(), names) : Sentence{value.text()};
+}
+
+std::string ConditionFor(const std::string& field, const trace::Value& value, const Sentence& sentence) {
+  const auto literal = LiteralOf(sentence.varies ? trace::Value::String(sentence.pattern) : value);
+  if (!literal) return "";
+  return sentence.varies ? "Matches(" + field + ", " + *literal + ")" : field + " = " + *literal;
+}
+
 // The kinds that one field makes of the lines that have it.
-Kinds SplitBy(const Column& column, const std::set<std::string>& names) {
+Kinds SplitBy(const Column& column, const std::set<std::string>& names, const resolve::ResolvedSpec& spec) {
   Kinds kinds{column.expression, {}};
   std::map<std::string, std::size_t> index_of;
   for (const auto& [line, value] : column.values) {
     if (value.kind() != trace::ValueKind::kString) continue;
-    const bool has_words = value.text().find(' ') != std::string::npos;
-    const Sentence sentence = has_words ? SentenceOf(value.text(), names) : Sentence();
-    const bool is_pattern = !sentence.variables.empty();
-    const auto literal = LiteralOf(is_pattern ? trace::Value::String(sentence.pattern) : value);
-    if (!literal) continue;
-    const std::string arguments = "(" + column.expression + ", " + *literal + ")";
-    const std::string condition = is_pattern ? "Matches" + arguments : column.expression + " = " + *literal;
+    const Sentence sentence = SentenceIn(value, names);
+    const std::string condition = ConditionFor(column.expression, value, sentence);
+    if (condition.empty()) continue;
     const auto [entry, is_new] = index_of.emplace(condition, kinds.all.size());
-    if (is_new) kinds.all.push_back({has_words ? sentence.label : value.text(), condition, {}, {}});
+    if (is_new) kinds.all.push_back({sentence.label, condition, {}, {}});
     Kind& kind = kinds.all[entry->second];
+    if (is_new && !sentence.captures.empty())
+      DefineCaptures(sentence, FreshName(spec, "Words" + std::to_string(kinds.all.size())), column, spec, kind);
     kind.lines.push_back(line);
-    AddCaptures(sentence, "Captures" + arguments, line, kind);
+    for (std::size_t i = 0; i < sentence.captures.size(); ++i)
+      kind.columns[i].values.emplace(line, trace::Value::String(sentence.captures[i].word));
   }
   return kinds;
 }
@@ -131,8 +116,7 @@ double KindScore(const Column& column, const Kinds& kinds, const std::vector<Act
   }
   double by_values = 0;
   for (const int similarity : best_of_action) by_values += similarity >= kSameName / 2 ? similarity : 0;
-  const bool is_usual = HasWord(column.name, {"event", "ev", "action", "op", "operation", "type", "kind", "name", "f",
-                                              "cmd", "command", "method", "msg", "message", "text", "what", "step"});
+  const bool is_usual = IsUsualKindName(column.name);
   const bool has_few_values = kinds.all.size() > 1 && kinds.all.size() * 4 <= column.values.size();
   if (by_values == 0 && !is_usual && !has_few_values) return 0;
   const double share = static_cast<double>(column.values.size()) / static_cast<double>(shapes.size());
@@ -165,6 +149,7 @@ void SeparateAborted(const Column& flag, std::vector<Kind>& kinds) {
   Kind aborted{"(aborted)", flag.expression, {}, {}, {}, true};
   for (Kind& kind : kinds) {
     kind.condition = (kind.condition == "TRUE" ? "~" : kind.condition + " /\\ ~") + flag.expression;
+    kind.selectors.push_back(flag.Among({}));
     std::erase_if(kind.lines, [&](std::size_t line) { return flag.At(line)->as_bool(); });
   }
   std::erase_if(kinds, [](const Kind& kind) { return kind.lines.empty(); });
@@ -195,7 +180,13 @@ void AddColumns(const std::vector<Column>& columns, const EnvelopeProposal& enve
                 Kind& kind) {
   for (const Column& column : columns) {
     Column part = column.Among(kind.lines);
-    if (part.values.empty() || column.expression == field) continue;
+    if (part.values.empty()) continue;
+    if (column.expression == field) {
+      kind.selectors.push_back(std::move(part));
+      continue;
+    }
+    // A pair key=value in a sentence is a field already, and the whole text is none.
+    std::erase_if(kind.columns, [&](const Column& one) { return one.path.empty() && one.name == part.name; });
     const bool is_common = std::ranges::all_of(
         kind.lines, [&](std::size_t line) { return part.At(line) != nullptr || !envelope.events[line].is_complete; });
     // A result may be null, and the rule tests for it.
@@ -210,17 +201,88 @@ void AddColumns(const std::vector<Column>& columns, const EnvelopeProposal& enve
   DropRepeatedFields(kind);
 }
 
-}  // namespace
-
-std::string KindCondition(const std::string& field, const trace::Value& value, const std::set<std::string>& names) {
-  const Kinds kinds = SplitBy({"", field, 1, 0, {{0, value}}}, names);
-  if (!kinds.all.empty()) return kinds.all.front().condition;
-  const std::optional<std::string> literal = LiteralOf(value);
-  return literal ? field + " = " + *literal : "";
+// The evidence that a field divides a kind: 2 if names support that, 1 if only a replay can, 0 if it is no such field.
+int SecondFieldScore(const Kind& kind, const Column& column, const std::vector<Action>& actions) {
+  const std::set<std::string>& values = column.DistinctScalars();
+  const bool is_word = column.HasOnly(trace::ValueKind::kString) && !column.as_integer;
+  if ((!is_word && !column.HasOnly(trace::ValueKind::kBool)) || values.size() > kSecondValuesMax || values.empty() ||
+      (kind.label.empty() ? column.values.size() < 2 : column.values.size() < kind.lines.size()) ||
+      column.position > 0 || IsNodeName(column) || column.name == "text" ||
+      !std::ranges::all_of(column.values, [](const auto& entry) { return LiteralOf(entry.second).has_value(); }))
+    return 0;
+  int alone = 0;
+  int together = 0;
+  for (const Action& action : actions) {
+    alone = std::max(alone, Similarity(kind.label, action.name));
+    for (const std::string& value : values) {
+      together = std::max(together, Similarity(kind.label + " " + value, action.name));
+      const auto takes_it = [&](const Parameter& one) { return one.domain.listed.contains(value); };
+      if (std::ranges::any_of(action.parameters, takes_it)) return 0;
+    }
+  }
+  if (together > alone && together >= kSameName / 2) return 2;
+  // The lines without the first field get their label from the second.
+  if (IsUsualKindName(column.name) && alone < kSameName && (values.size() > 1 || kind.label.empty())) return 2;
+  return values.size() > 1 && values.size() < kind.lines.size() ? 1 : 0;
 }
 
-Kinds FindKinds(const EnvelopeProposal& envelope, const std::vector<ChangeList>& lists,
-                const std::vector<Action>& actions, const program::Program& program) {
+// Without a literal: the lines that lack the second field.
+Kind PartOfKind(const Kind& kind, const Column& second, const std::optional<std::string>& literal) {
+  Kind part{kind.label, kind.condition + " /\\ ", {}, {}, {}, false, {}, kind.state_names, kind.definition};
+  std::ranges::copy_if(kind.lines, std::back_inserter(part.lines), [&](std::size_t line) {
+    return (second.At(line) != nullptr ? LiteralOf(*second.At(line)) : std::nullopt) == literal;
+  });
+  if (literal) {
+    const trace::Value& value = *second.At(part.lines.front());
+    const std::string flag = (value.as_bool() ? "" : "not ") + second.name;
+    part.label = Listed({kind.label, value.kind() == trace::ValueKind::kBool ? flag : value.text()}, " ");
+    if (second.values.size() < kind.lines.size()) part.condition += second.PathTest(0) + " /\\ ";
+    part.condition += second.expression + " = " + *literal;
+    part.selectors = {second.Among(part.lines)};
+  } else {
+    part.condition += "~(" + second.PathTest(0) + ")";
+  }
+  for (const Column& column : kind.selectors) part.selectors.push_back(column.Among(part.lines));
+  for (const Column& column : kind.columns) {
+    if (&column != &second && !column.Among(part.lines).values.empty())
+      part.columns.push_back(column.Among(part.lines));
+  }
+  for (const Column& column : kind.optional) {
+    Column own = column.Among(part.lines);
+    if (!own.values.empty() && &column != &second)
+      (own.values.size() == part.lines.size() ? part.columns : part.optional).push_back(std::move(own));
+  }
+  return part;
+}
+
+// Divides each kind by its best second field, if that has at least this score.
+Kinds Refined(const Kinds& coarse, int score_min, const std::vector<Action>& actions, const program::Program& program) {
+  const std::set<std::string> words = WordsOfSpec(program);
+  Kinds fine{coarse.field, {}};
+  for (const Kind& kind : coarse.all) {
+    const auto score = [&](const Column& one) {
+      return HoldsVariable(one, *program.spec, words) ? 0 : SecondFieldScore(kind, one, actions);
+    };
+    const Column* second = nullptr;
+    for (const auto* const columns : {&kind.columns, &kind.optional}) {
+      for (const Column& column : *columns) {
+        if (score(column) >= (second == nullptr ? score_min : score(*second) + 1)) second = &column;
+      }
+    }
+    if (kind.is_aborted || kind.condition == "FALSE" || second == nullptr) {
+      fine.all.push_back(kind);
+      continue;
+    }
+    fine.second_fields.insert(second->expression);
+    if (second->values.size() < kind.lines.size()) fine.all.push_back(PartOfKind(kind, *second, std::nullopt));
+    for (const std::string& literal : second->DistinctScalars()) fine.all.push_back(PartOfKind(kind, *second, literal));
+  }
+  std::ranges::stable_sort(fine.all, {}, [](const Kind& kind) { return kind.lines.front(); });
+  return fine;
+}
+
+Kinds KindsByOneField(const EnvelopeProposal& envelope, const std::vector<ChangeList>& lists,
+                      const std::vector<Action>& actions, const program::Program& program) {
   const std::vector<Line>& lines = envelope.events;
   std::vector<Column> columns = envelope.columns;
   std::erase_if(columns, [&](const Column& column) {
@@ -228,7 +290,14 @@ Kinds FindKinds(const EnvelopeProposal& envelope, const std::vector<ChangeList>&
         lists, [&](const ChangeList& list) { return IsPartOf(column.expression, list.list.expression); });
   });
   const std::vector<std::size_t> shapes = ShapesOf(columns, lines.size());
-  const std::set<std::string> names(program.model->words.begin(), program.model->words.end());
+  std::set<std::string> names(program.model->words.begin(), program.model->words.end());
+  for (const Action& action : actions) {
+    for (const Parameter& parameter : action.parameters) {
+      for (const std::string& literal : parameter.domain.listed) {
+        if (literal.starts_with('"')) names.insert(literal.substr(1, literal.size() - 2));
+      }
+    }
+  }
   const std::set<std::string> words = WordsOfSpec(program);
   std::vector<std::size_t> all_lines(lines.size());
   std::iota(all_lines.begin(), all_lines.end(), 0);
@@ -237,7 +306,7 @@ Kinds FindKinds(const EnvelopeProposal& envelope, const std::vector<ChangeList>&
   std::string presence;
   for (const Column& column : columns) {
     if (HoldsVariable(column, *program.spec, words) || (envelope.has_operations && !column.IsUnder("call"))) continue;
-    Kinds kinds = SplitBy(column, names);
+    Kinds kinds = SplitBy(column, WithVaryingWords(names, column, actions), *program.spec);
     if (const double score = KindScore(column, kinds, actions, shapes); score > best_score) {
       best = std::move(kinds);
       best_score = score;
@@ -260,8 +329,29 @@ Kinds FindKinds(const EnvelopeProposal& envelope, const std::vector<ChangeList>&
   for (Kind& kind : best.all) {
     ConvertIntegerCaptures(kind);
     AddColumns(columns, envelope, best.field, kind);
+    for (const Column& column : kind.columns) {
+      if (IsLikeVariable(column.name, *program.spec)) kind.state_names.insert(column.name);
+    }
   }
   return best;
+}
+
+}  // namespace
+
+std::string KindCondition(const std::string& field, const trace::Value& value, const std::set<std::string>& names) {
+  return ConditionFor(field, value, SentenceIn(value, names));
+}
+
+std::vector<Kinds> FindKinds(const EnvelopeProposal& envelope, const std::vector<ChangeList>& lists,
+                             const std::vector<Action>& actions, const program::Program& program) {
+  std::vector<Kinds> divisions = {KindsByOneField(envelope, lists, actions, program)};
+  if (divisions[0].all.size() > kKindsMax) return divisions;
+  if (Kinds named = Refined(divisions[0], 2, actions, program); !named.second_fields.empty()) {
+    divisions.insert(divisions.begin(), std::move(named));
+  } else if (Kinds unnamed = Refined(divisions[0], 1, actions, program); !unnamed.second_fields.empty()) {
+    divisions.push_back(std::move(unnamed));
+  }
+  return divisions;
 }
 
 }  // namespace kelpie::init

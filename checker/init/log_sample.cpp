@@ -61,6 +61,23 @@ std::string TestsFrom(const std::vector<Selector>& path, std::size_t first) {
   return Listed(tests, " /\\ ");
 }
 
+// Reads "7" and "worker-7" as 7.
+std::shared_ptr<const Column> IntegersIn(const Column& column) {
+  if (column.values.empty() || !column.HasOnly(ValueKind::kString)) return nullptr;
+  const std::string& first = column.values.begin()->second.text();
+  const std::string prefix = IntegerOf(first) ? "" : first.substr(0, first.find_first_of("0123456789"));
+  const std::string digits =
+      prefix.empty() ? column.expression : "Captures(" + column.expression + R"re(, "(\\d+)$")[1])re";
+  Column integers{column.name, "atoi(" + digits + ")", column.depth, column.position, {}, column.path};
+  for (const auto& [line, value] : column.values) {
+    const auto integer =
+        value.text().starts_with(prefix) ? IntegerOf(value.text().substr(prefix.size())) : std::nullopt;
+    if (!integer || prefix.find(' ') != std::string::npos) return nullptr;
+    integers.values.emplace(line, trace::Value::Int(*integer));
+  }
+  return std::make_shared<const Column>(std::move(integers));
+}
+
 class ColumnBuilder {
  public:
   explicit ColumnBuilder(std::string parser) : parser_(std::move(parser)) {}
@@ -165,7 +182,10 @@ const std::set<std::string>& Column::DistinctScalars() const {
 }
 
 bool Column::HasOnly(ValueKind kind) const {
-  return std::ranges::all_of(values, [&](const auto& entry) { return entry.second.kind() == kind; });
+  if (kinds_cache.empty()) {
+    for (const auto& [line, value] : values) kinds_cache.insert(value.kind());
+  }
+  return kinds_cache.size() == kinds_cache.count(kind);
 }
 
 const trace::Value* Column::At(std::size_t line) const {
@@ -177,16 +197,10 @@ bool Column::IsUnder(std::string_view field) const { return !path.empty() && pat
 
 Column Column::Among(const std::vector<std::size_t>& lines) const {
   Column part{name, expression, depth, position, {}, path};
-  Column integers{name, "atoi(" + expression + ")", depth, position, {}, path};
   for (const std::size_t line : lines) {
-    const trace::Value* const value = At(line);
-    if (value == nullptr) continue;
-    part.values.emplace(line, *value);
-    const auto integer = value->kind() == ValueKind::kString ? IntegerOf(value->text()) : std::nullopt;
-    if (integer) integers.values.emplace(line, trace::Value::Int(*integer));
+    if (const trace::Value* const value = At(line)) part.values.emplace(line, *value);
   }
-  if (!part.values.empty() && integers.values.size() == part.values.size())
-    part.as_integer = std::make_shared<const Column>(std::move(integers));
+  part.as_integer = IntegersIn(part);
   return part;
 }
 
@@ -201,7 +215,7 @@ std::string Column::PresenceTest(const std::vector<Line>& all, const std::vector
   return TestsFrom(path, common);
 }
 
-std::string Column::NullTest() const { return TestsFrom(path, 1); }
+std::string Column::PathTest(std::size_t skipped) const { return TestsFrom(path, skipped); }
 
 std::vector<Column> ColumnsOf(const std::vector<Line>& lines, const std::string& root, const std::string& parser) {
   ColumnBuilder builder(parser);

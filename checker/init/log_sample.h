@@ -54,11 +54,13 @@ struct Column {
   std::size_t position = 0;                    // in an array, from 1; 0: it is no element of one
   std::map<std::size_t, trace::Value> values;  // by the index of the line
   std::vector<Selector> path = {};
-  std::shared_ptr<const Column> as_integer = {};  // the column under atoi, if all its values are strings of digits
+  std::shared_ptr<const Column> as_integer = {};  // if all values are digits, perhaps after one and the same name
   mutable std::optional<std::set<std::string>> distinct_cache = {};
+  mutable std::set<trace::ValueKind> kinds_cache = {};
 
   // As TLA+ text. Records, arrays and sets are left out. Requires: `values` does not change after the first call.
   [[nodiscard]] const std::set<std::string>& DistinctScalars() const;
+  // Requires the same.
   [[nodiscard]] bool HasOnly(trace::ValueKind kind) const;
   [[nodiscard]] const trace::Value* At(std::size_t line) const;
   // Whether the path begins with that field.
@@ -67,8 +69,8 @@ struct Column {
   [[nodiscard]] Column Among(const std::vector<std::size_t>& lines) const;
   // The tests that must precede a use of the column in these lines, joined by /\. Empty if all of them have it.
   [[nodiscard]] std::string PresenceTest(const std::vector<Line>& all, const std::vector<std::size_t>& lines) const;
-  // The tests for every field of the path below the first.
-  [[nodiscard]] std::string NullTest() const;
+  // The tests for every field of the path, without the first `skipped`.
+  [[nodiscard]] std::string PathTest(std::size_t skipped) const;
 };
 
 // In the order of their expressions. `root` is the expression of a line. If `parser` is given, that operator is applied

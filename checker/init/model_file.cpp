@@ -138,16 +138,21 @@ std::set<std::string> PureLivenessNames(const program::Program& program) {
   return names;
 }
 
+std::string AssignmentText(const ConstantProposal& constant) {
+  return constant.name +
+         (constant.definition.empty() ? " = " + ModelTextOf(constant.value) : " <- " + constant.definition);
+}
+
 }  // namespace
 
 tl::expected<LoadedModel, std::string> LoadAndRepairModel(const InitOptions& options, const std::string& folder) {
   const std::lock_guard loading(load::LoadingMutex());
-  tla::SourceMap sources;
+  LoadedModel model;
+  tla::SourceMap& sources = *model.sources;
   tla::Diagnostics diagnostics;
   const auto spec = resolve::LoadSpec(options.spec, {.library_paths = options.library}, sources, diagnostics);
   if (!spec) return tl::unexpected(tla::Render(sources, diagnostics.list()));
   ModelLoader loader(spec, sources);
-  LoadedModel model;
   diagnostics = loader.Load(options.config.empty() ? load::DefaultConfig(options.spec, true) : options.config, model);
   const auto reload = [&] {
     std::ofstream(folder + "/repaired.cfg") << model.text;
@@ -181,9 +186,9 @@ std::string WithConstants(const std::string& model_text, const std::vector<Const
   for (const syntax::ModelAssignment& assignment : syntax::ParseModelFile(file, sources, ignored).assignments) {
     const auto proposal = std::ranges::find(proposals, assignment.name.text, &ConstantProposal::name);
     if (proposal == proposals.end() || proposal->value.is_unknown() || !assignment.value) continue;
-    const std::string_view old = sources.TextOf(assignment.value->span);
+    const std::string_view old = sources.TextOf(tla::Cover(assignment.name.span, assignment.value->span));
     const auto begin = static_cast<std::size_t>(old.data() - original.data());
-    text.append(original.substr(copied, begin - copied)).append(ModelTextOf(proposal->value));
+    text.append(original.substr(copied, begin - copied)).append(AssignmentText(*proposal));
     copied = begin + old.size();
     replaced.insert(proposal->name);
   }
@@ -191,7 +196,7 @@ std::string WithConstants(const std::string& model_text, const std::vector<Const
   for (const ConstantProposal& proposal : proposals) {
     if (replaced.contains(proposal.name)) continue;
     text += proposal.value.is_unknown() ? "\\* Give this constant a value: CONSTANT " + proposal.name + " = ...\n"
-                                        : "CONSTANT " + proposal.name + " = " + ModelTextOf(proposal.value) + "\n";
+                                        : "CONSTANT " + AssignmentText(proposal) + "\n";
   }
   return text;
 }

@@ -17,6 +17,7 @@ struct LoadedModel {
   // The same without the properties that no finite log violates. No limit bounds the work of following them.
   std::string trial_text;
   std::vector<std::string> repairs;  // a sentence for each
+  std::shared_ptr<tla::SourceMap> sources = std::make_shared<tla::SourceMap>();
 };
 
 // It removes names that the specification does not define, chooses the behavior if none is given, and replaces an

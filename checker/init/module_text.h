@@ -23,10 +23,15 @@ namespace kelpie::init {
 [[nodiscard]] std::vector<std::string> UnpairedActions(const Inputs& inputs, const Draft& draft,
                                                        const std::set<std::string>& taken);
 
+// A conjunct of LogInit.
+[[nodiscard]] std::string StartText(const Inputs& inputs, std::uint32_t slot, const StartValue& value);
+
+// An expression of the specification as it is written, in one line.
+[[nodiscard]] std::string SourceText(const Inputs& inputs, resolve::ExprId id);
+
+// It leaves out the kinds that the first `lines_max` lines of the sample lack.
 // Limit: the 50 most frequent kinds without an active rule get a comment.
 [[nodiscard]] std::string ModuleText(const Inputs& inputs, const Draft& draft,
-                                     const std::vector<std::string>& unpaired = {});
-
-[[nodiscard]] std::vector<ConstantProposal> ConstantsOf(const Inputs& inputs, const Draft& draft);
+                                     const std::vector<std::string>& unpaired = {}, std::size_t lines_max = SIZE_MAX);
 
 }  // namespace kelpie::init

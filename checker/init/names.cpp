@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <unordered_map>
 
 namespace kelpie::init {
 
@@ -92,6 +93,25 @@ bool IsAcronym(const std::vector<std::string>& one, const std::vector<std::strin
          std::ranges::equal(one.front(), other, [](char c, const std::string& word) { return c == word.front(); });
 }
 
+int ComputeSimilarity(std::string_view one, std::string_view other) {
+  const std::vector<std::string> words = WordsOf(one);
+  std::vector<std::string> unmatched = WordsOf(other);
+  if (words.empty() || unmatched.empty()) return 0;
+  if (StemOf(Concatenated(words)) == StemOf(Concatenated(unmatched))) return kSameName;
+  if (IsAcronym(words, unmatched) || IsAcronym(unmatched, words)) return 80;
+  // The Dice coefficient of the two lists of words.
+  const int word_count = static_cast<int>(words.size() + unmatched.size());
+  int sum = 0;
+  for (const std::string& word : words) {
+    const auto similarity = [&](const std::string& candidate) { return WordSimilarity(word, candidate); };
+    const auto best = std::ranges::max_element(unmatched, {}, similarity);
+    if (best == unmatched.end() || similarity(*best) == 0) continue;
+    sum += similarity(*best);
+    unmatched.erase(best);
+  }
+  return std::min(2 * sum / word_count, kSameName - 1);
+}
+
 }  // namespace
 
 bool IsWordCharacter(char c) { return IsUpper(c) || IsLower(c) || (c >= '0' && c <= '9') || c == '_'; }
@@ -113,23 +133,14 @@ std::vector<std::string> WordsOf(std::string_view name) {
   return words;
 }
 
+// Every field of every kind is compared with the same names once for each action.
 int Similarity(std::string_view one, std::string_view other) {
-  const std::vector<std::string> words = WordsOf(one);
-  std::vector<std::string> unmatched = WordsOf(other);
-  if (words.empty() || unmatched.empty()) return 0;
-  if (StemOf(Concatenated(words)) == StemOf(Concatenated(unmatched))) return kSameName;
-  if (IsAcronym(words, unmatched) || IsAcronym(unmatched, words)) return 80;
-  // The Dice coefficient of the two lists of words.
-  const int word_count = static_cast<int>(words.size() + unmatched.size());
-  int sum = 0;
-  for (const std::string& word : words) {
-    const auto similarity = [&](const std::string& candidate) { return WordSimilarity(word, candidate); };
-    const auto best = std::ranges::max_element(unmatched, {}, similarity);
-    if (best == unmatched.end() || similarity(*best) == 0) continue;
-    sum += similarity(*best);
-    unmatched.erase(best);
-  }
-  return std::min(2 * sum / word_count, kSameName - 1);
+  constexpr std::size_t kCachedMax = 50'000;
+  thread_local std::unordered_map<std::string, int> cache;
+  if (cache.size() == kCachedMax) cache.clear();
+  const auto [entry, is_new] = cache.try_emplace(std::to_string(one.size()).append(" ").append(one).append(other));
+  if (is_new) entry->second = ComputeSimilarity(one, other);
+  return entry->second;
 }
 
 bool IsOneOf(std::string_view name, std::initializer_list<std::string_view> list) {

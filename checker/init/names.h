@@ -30,6 +30,11 @@ inline constexpr int kSameName = 100;
 // Whether the name is a usual one for the absence of a value, such as Nil or NoVal.
 [[nodiscard]] bool IsNameOfNothing(std::string_view name);
 
+// The same, or PlusCal's value of a variable that nothing has set.
+[[nodiscard]] inline bool IsNameOfNoValue(std::string_view name) {
+  return IsNameOfNothing(name) || name == "defaultInitValue";
+}
+
 // Separated by commas, unless another separator is given.
 [[nodiscard]] std::string Listed(const std::vector<std::string>& items, std::string_view separator = ", ");
 

@@ -36,9 +36,15 @@ std::string Reading::StateText(const std::string& state) const { return Applied(
 Readings::Readings(const Inputs& inputs)
     : spec_(inputs.spec()), words_(WordsOfSpec(inputs.program())), nothing_(NameOfNothing(spec_)) {}
 
-std::vector<Reading> Readings::Of(const Column& column, Variable::Type type) const {
+const std::vector<Reading>& Readings::Of(const Column& column, Type type) const {
+  const auto [entry, is_new] = cache_.try_emplace({&column, type});
+  if (is_new) entry->second = OfValues(column, type);
+  return entry->second;
+}
+
+std::vector<Reading> Readings::OfValues(const Column& column, Type type) const {
   using trace::ValueKind;
-  using enum Variable::Type;
+  using enum Type;
   if (column.HasOnly(ValueKind::kString)) return OfText(column, type);
   const bool is_integer = column.HasOnly(ValueKind::kInt);
   if (is_integer && type == kSet) return {{"", "Cardinality"}};
@@ -52,20 +58,23 @@ std::vector<Reading> Readings::Of(const Column& column, Variable::Type type) con
   return fits || type == kUnknown ? std::vector<Reading>(1) : std::vector<Reading>();
 }
 
-std::vector<Reading> Readings::OfText(const Column& column, Variable::Type type) const {
-  using enum Variable::Type;
+std::vector<Reading> Readings::OfText(const Column& column, Type type) const {
+  using enum Type;
   std::set<std::string> texts;
   for (const auto& [line, value] : column.values) texts.insert(value.text());
   const auto all = [&](const auto& predicate) { return std::ranges::all_of(texts, predicate); };
-  const auto may_be = [&](Variable::Type wanted) { return type == wanted || type == kUnknown; };
+  const auto may_be = [&](Type wanted) { return type == wanted || type == kUnknown; };
   std::vector<Reading> readings;
   if (may_be(kInteger) && all([](const std::string& text) { return IntegerOf(text).has_value(); }))
     readings.push_back({"atoi"});
   if (may_be(kBoolean) && all([](const std::string& text) { return IsOneOf(text, {"true", "false"}); }))
     readings.push_back(Defined(spec_, "IsTrue", R"(Matches($, "(?i)true"))"));
   if (all([](const std::string& text) { return text.find_first_of("<{[(") == 0; })) {
-    if (type != kName && type != kInteger && type != kBoolean) return {{"", "ToString"}, {}};
+    if (type != kName && type != kInteger && type != kBoolean) return {{}, {"", "ToString"}};
   }
+  // A variable of any type may begin as a model value.
+  const auto is_placeholder = [&](const std::string& text) { return IsWord(text) && IsNameOfNoValue(text); };
+  if (!may_be(kName) && std::ranges::any_of(texts, is_placeholder)) readings.emplace_back();
   if (!may_be(kName)) return readings;
   const auto is_word = [&](const std::string& text) { return words_.contains(text); };
   const auto ends_in_word = [&](const std::string& text) { return !is_word(text) && is_word(LastWordOf(text)); };

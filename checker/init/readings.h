@@ -25,10 +25,14 @@ class Readings {
   explicit Readings(const Inputs& inputs);
 
   // The most likely first. Empty if the values of the column cannot be of that type.
-  [[nodiscard]] std::vector<Reading> Of(const Column& column, Variable::Type type) const;
+  // The column outlives the object.
+  [[nodiscard]] const std::vector<Reading>& Of(const Column& column, Type type) const;
+  // Whether the specification or its model has that string or name.
+  [[nodiscard]] bool IsWord(const std::string& text) const { return words_.contains(text); }
 
  private:
-  [[nodiscard]] std::vector<Reading> OfText(const Column& column, Variable::Type type) const;
+  [[nodiscard]] std::vector<Reading> OfValues(const Column& column, Type type) const;
+  [[nodiscard]] std::vector<Reading> OfText(const Column& column, Type type) const;
   [[nodiscard]] std::string WordLike(const std::string& logged) const;
   [[nodiscard]] Reading NameTable(const std::set<std::string>& texts) const;
 
@@ -36,6 +40,7 @@ class Readings {
   std::set<std::string> words_;
   std::string nothing_;
   mutable std::map<std::string, std::string> table_names_;  // by the rows of the table
+  mutable std::map<std::pair<const Column*, Type>, std::vector<Reading>> cache_;
 };
 
 }  // namespace kelpie::init

@@ -5,6 +5,7 @@
 #include <span>
 
 #include "checker/init/names.h"
+#include "checker/observe/audit/other_value.h"
 
 namespace kelpie::init {
 
@@ -21,12 +22,13 @@ struct Spot {
   std::size_t line = 0;
   std::vector<std::size_t> path;  // the positions of fields and elements
   Value value;
+  const Kind* sentence = nullptr;  // if the value is a sentence of that kind
 };
 
 using Spots = std::map<std::string, std::vector<Spot>>;  // by field, with [*] for the elements of an array
 
 void AddSpots(const Value& value, const std::string& field, Spot& spot, const Inputs& inputs, Spots& spots) {
-  if (field == inputs.kinds.field || inputs.envelope.consumed.contains(field)) return;
+  if (inputs.envelope.consumed.contains(field)) return;
   // The text of an operation ends in its value, if it has one.
   const bool is_operation = field == "event.text" && inputs.envelope.has_operations;
   const std::size_t end = value.text().find_last_not_of(" \t])");
@@ -34,9 +36,7 @@ void AddSpots(const Value& value, const std::string& field, Spot& spot, const In
   if (LiteralOf(value)) spots[field].push_back({spot.line, spot.path, value});
   spot.path.push_back(0);
   for (const auto& [name, part] : value.fields()) {
-    const bool gives_kind = inputs.envelope.has_operations && inputs.kinds.field.ends_with("." + name);
-    if (!gives_kind && !IsBookkeeping(name, inputs.spec()))
-      AddSpots(part, Listed({field, name}, "."), spot, inputs, spots);
+    if (!IsBookkeeping(name, inputs.spec())) AddSpots(part, Listed({field, name}, "."), spot, inputs, spots);
     ++spot.path.back();
   }
   for (const Value& element : value.elements()) {
@@ -59,20 +59,48 @@ Value WithValueAt(const Value& whole, std::span<const std::size_t> path, const V
                                                 : Value::Sequence(std::move(elements));
 }
 
-// The next number, the negation, or another string of the same field. In a text, the last digit changes.
-Value WrongValue(const Spot& spot, const std::vector<Spot>& others, std::size_t offset) {
-  const Value& value = spot.value;
-  if (value.kind() == trace::ValueKind::kBool) return Value::Bool(!value.as_bool());
-  if (value.kind() == trace::ValueKind::kInt) return Value::Int(value.as_int() == INT64_MAX ? 0 : value.as_int() + 1);
+// In a text the last number changes. A name that is the only one of its field gets a suffix.
+Value WrongValue(const Value& value, const std::vector<Spot>& others, std::uint64_t turn) {
   std::string text = value.text();
-  const std::size_t digit = text.find_last_of("0123456789");
-  const bool is_name = std::ranges::none_of(text, [](char c) { return c == ' ' || c == '\t'; }) && !IntegerOf(text);
-  for (std::size_t i = 0; i < others.size() && (is_name || digit == std::string::npos); ++i) {
-    if (const Value& other = others[(offset + i) % others.size()].value; !(other == value)) return other;
+  const std::size_t end = text.find_last_of("0123456789") + 1;
+  if (end > 0 && (text.find_first_of(" \t") != std::string::npos || IntegerOf(text))) {
+    const std::size_t begin = text.find_last_not_of("0123456789", end - 1) + 1;
+    const Value number = Value::Int(IntegerOf(text.substr(begin, end - begin)).value_or(0));
+    return Value::String(text.replace(begin, end - begin, LiteralOf(WrongValue(number, {}, 0)).value_or("")));
   }
-  if (digit == std::string::npos) return Value::String(text + "x");
-  text[digit] = text[digit] == '9' ? '8' : static_cast<char>(text[digit] + 1);
-  return Value::String(text);
+  std::vector<Value> names;
+  std::ranges::transform(others, std::back_inserter(names), &Spot::value);
+  return observe::OtherValue(value, names, turn).value_or(Value::String(text + "x"));
+}
+
+// Changes one of the values in a sentence. Nothing if they are all fields of their own.
+std::optional<Value> WrongSentence(const Spot& spot, const Kind& kind, std::uint64_t turn) {
+  std::vector<const Column*> captures;
+  for (const Column& column : kind.columns) {
+    if (column.path.empty() && column.At(spot.line) != nullptr) captures.push_back(&column);
+  }
+  const auto word_of = [](const Value& value) {
+    return value.text().empty() ? LiteralOf(value).value_or("") : value.text();
+  };
+  std::string text = spot.value.text();
+  std::size_t at = text.size();
+  for (std::size_t i = captures.size(); i-- > 0 && at > 0;) {
+    const Value& value = *captures[i]->At(spot.line);
+    at = text.rfind(word_of(value), at - 1);
+    if (at == std::string::npos) break;
+    if (i != turn % captures.size()) continue;
+    std::vector<Spot> others;
+    for (const auto& [line, other] : captures[i]->values) others.push_back({line, {}, other});
+    return Value::String(
+        text.replace(at, word_of(value).size(), word_of(WrongValue(value, others, turn / captures.size()))));
+  }
+  return std::nullopt;
+}
+
+bool GivesKind(const std::string& field, const Kind& kind) {
+  return std::ranges::any_of(kind.selectors, [&](const Column& one) {
+    return one.expression == field || (one.IsUnder("call") && "event." + one.name == field);
+  });
 }
 
 Spots SpotsOf(const Inputs& inputs, const Draft& draft, const Outcome& outcome, std::size_t lines_max) {
@@ -83,12 +111,12 @@ Spots SpotsOf(const Inputs& inputs, const Draft& draft, const Outcome& outcome, 
       if (!rule.is_active() || !event.is_complete || !outcome.Explains(event) || event.last >= lines_max) continue;
       for (const std::size_t line : std::set{event.first, event.last}) {
         Spot spot{line, {}, {}};
-        AddSpots(inputs.sample.lines[line].fields, "event", spot, inputs, spots);
-        // The values of a sentence are in the field that gives its kind.
-        const std::vector<Value::Field>& fields = inputs.sample.lines[line].fields.fields();
-        for (std::size_t i = 0; i < fields.size() && rule.kind->condition.find("Matches(") != std::string::npos; ++i) {
-          if ("event." + fields[i].first == inputs.kinds.field)
-            spots[inputs.kinds.field].push_back({line, {i}, fields[i].second});
+        Spots of_line;
+        AddSpots(inputs.sample.lines[line].fields, "event", spot, inputs, of_line);
+        for (auto& [field, found] : of_line) {
+          const bool is_sentence = field == draft.kinds->field && !rule.kind->definition.empty();
+          if (is_sentence) found.front().sentence = rule.kind;
+          if (is_sentence || !GivesKind(field, *rule.kind)) std::ranges::move(found, std::back_inserter(spots[field]));
         }
       }
     }
@@ -115,8 +143,11 @@ FirstMapping::Edits TrySeededEdits(const Inputs& inputs, const Draft& draft, con
       std::swap(left[random() % left.size()], left.back());
       const Spot spot = std::move(left.back());
       left.pop_back();
+      const std::optional<Value> wrong = spot.sentence != nullptr ? WrongSentence(spot, *spot.sentence, random())
+                                                                  : WrongValue(spot.value, all.at(field), random());
+      if (!wrong) continue;
       Value& fields = lines[spot.line].fields;
-      fields = WithValueAt(fields, spot.path, WrongValue(spot, all.at(field), random()));
+      fields = WithValueAt(fields, spot.path, *wrong);
       const Outcome edited = trials.RunOn(draft, lines);
       fields = inputs.sample.lines[spot.line].fields;
       points += edited.points;

@@ -92,11 +92,7 @@ std::string ParserText(const std::string& parser, const WordOrder& order, const 
   text += R"(      IF $rest = <<>> THEN <<>>
       ELSE [value |-> IF Len($rest) = 1 THEN $Value($rest[1]) ELSE [$nth \in DOMAIN $rest |-> $Value($rest[$nth])]]
 )";
-  for (const std::string name : {"line", "words", "word", "rest", "Value", "nth"}) {
-    for (std::size_t at = 0; (at = text.find("$" + name, at)) != std::string::npos;)
-      text.replace(at, name.size() + 1, FreshName(spec, name));
-  }
-  return text;
+  return WithFreshNames(spec, text);
 }
 
 }  // namespace

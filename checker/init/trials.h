@@ -28,7 +28,8 @@ struct Outcome {
   std::set<std::string> taken = {};
   std::size_t hidden_count = 0;
   std::uint64_t ignored_count = 0;
-  std::uint64_t points = 0;  // what the trial cost
+  std::uint64_t points = 0;                 // what the trial cost
+  std::optional<std::int64_t> excess = {};  // as in CheckAnswer
 
   [[nodiscard]] bool conforms() const { return verdict == FirstMapping::Verdict::kConforms; }
   [[nodiscard]] bool is_error() const { return verdict == FirstMapping::Verdict::kError; }
@@ -46,6 +47,7 @@ class Trials {
   Trials(const Inputs& inputs, std::string folder);
 
   // On the first lines of the sample. It is not run if a constant has no value, or if the budget is spent.
+  // It checks no invariant or property, so that no rule is chosen for avoiding their violation.
   [[nodiscard]] Outcome Run(const Draft& draft, std::size_t lines_max = SIZE_MAX);
   // As Run. But if the work ends in the middle of a log in file order, this and all later trials take only half of the
   // lines that were explained.
@@ -59,26 +61,27 @@ class Trials {
   void ReadLog(const Draft& draft, const std::function<bool(const MappedLine&)>& visit);
   [[nodiscard]] bool can_read_log_again() const;
 
-  // The rule that takes a line of the sample.
-  [[nodiscard]] std::optional<std::size_t> RuleOf(std::optional<std::size_t> line) const;
   [[nodiscard]] std::uint64_t points_left() const { return points_left_; }
 
  private:
+  enum class Purpose : std::uint8_t { kChoice, kEdit, kResult };
   using LineIndex = std::map<std::pair<std::string, std::uint64_t>, std::size_t>;  // by file and line number
 
   [[nodiscard]] std::string WriteLog(const std::vector<Line>& lines, std::size_t count);
   // Nothing if a constant has no value.
-  [[nodiscard]] std::optional<CheckCall> WriteDraft(const Draft& draft, const std::string& log) const;
-  [[nodiscard]] Outcome Check(const Draft& draft, const std::string& log, const LineIndex& index,
-                              std::uint64_t work_factor);
+  [[nodiscard]] std::optional<CheckCall> WriteDraft(const Draft& draft, const std::string& log,
+                                                    std::size_t lines_max = SIZE_MAX) const;
+  [[nodiscard]] Outcome Check(const Draft& draft, const std::string& log, const LineIndex& index, Purpose purpose);
 
   const Inputs& inputs_;
   std::string folder_;
-  std::map<std::size_t, std::size_t> rule_of_line_;
   LineIndex copied_;       // of the lines in the folder
   std::string copy_;       // its path, if it holds the first lines of the sample
   std::size_t lines_max_;  // of Run
   std::uint64_t points_left_;
+  // Once a search over orders was expensive, Run takes lines with vector clocks in the order of the sample. What it
+  // accepts then, the check accepts too.
+  bool is_one_order_ = false;
   std::map<std::string, Outcome> outcomes_;  // of Run, by the text of the draft
 };
 

@@ -4,6 +4,7 @@
 
 #include "checker/init/log_sample.h"
 #include "checker/init/names.h"
+#include "checker/program/formula_parts.h"
 
 namespace kelpie::init {
 
@@ -13,103 +14,75 @@ using resolve::Builtin;
 using resolve::Expr;
 using resolve::ExprId;
 using resolve::ExprKind;
-using Type = Variable::Type;
 
-constexpr int kNestingMax = 20;
-
-Domain DomainOfSet(const program::Program& program, ExprId set) {
+void AddKey(const program::Program& program, ExprId set, Variable& variable) {
   Parameter described;
   DescribeSet(program, set, described);
-  return described.domain;
+  variable.keys.push_back(described.domain);
 }
 
-Type TypeOfConstant(const program::Program& program, resolve::ConstantId constant) {
-  using Kind = resolve::ModelTerm::Kind;
-  const resolve::Replacement* const model = ModelOf(program, constant);
-  // A variable that begins as Nil may hold anything later.
-  if (model == nullptr || !model->term || IsNameOfNothing(program.spec->constants[constant.index].name) ||
-      model->term->text == "defaultInitValue")
-    return Type::kUnknown;
-  switch (model->term->kind) {
-    case Kind::kInt: return Type::kInteger;
-    case Kind::kBool: return Type::kBoolean;
-    case Kind::kSet: return Type::kSet;
-    default: return Type::kName;
+// From `variable = term` or `variable \in term` in Init.
+void DescribeFirstValue(const program::Program& program, const program::Term& term, Variable& variable) {
+  const Expr* const e = term.expr;
+  if (term.Is(ExprKind::kFunction) && e->bounds.size() == 1 && e->bounds[0].locals.size() == 1) {
+    variable.is_local |= program.spec->local_names[e->bounds[0].locals[0].index] == "self";
+    AddKey(program, e->bounds[0].set, variable);
+    DescribeFirstValue(program, term[0], variable);
+  } else if (term.Is(ExprKind::kFunctionSet)) {
+    AddKey(program, e->operands[0], variable);
+    DescribeFirstValue(program, term[1], variable);
+  } else if (term.Is(ExprKind::kSetFilter) || term.Is(ExprKind::kIf) || term.Is(ExprKind::kCase)) {
+    DescribeFirstValue(program, term[1], variable);
+  } else if (term.Is(ExprKind::kInt) && e->text.empty()) {
+    variable.initial = std::to_string(e->integer);
+  } else if (term.Is(ExprKind::kString)) {
+    variable.initial = LiteralOf(trace::Value::String(e->text)).value_or("");
+  } else if (term.Is(ExprKind::kConstant)) {
+    variable.initial_constant = e->constant;
   }
 }
 
-// From `variable = value` in Init.
-void DescribeValue(const program::Program& program, ExprId value, Variable& variable) {
-  for (int step = 0; step < kNestingMax && value.is_valid(); ++step) {
-    const Expr& e = program.expr(value);
-    value = {};
-    switch (e.kind) {
-      case ExprKind::kFunction:
-        if (e.bounds.size() > 1 || e.bounds[0].locals.size() > 1) return;
-        variable.keys.push_back(DomainOfSet(program, e.bounds[0].set));
-        value = e.operands[0];
-        break;
-      case ExprKind::kApply:
-        if (!program.IsReplacedByValue(e.definition)) value = program.Body(e.definition);
-        break;
-      case ExprKind::kIf: value = e.operands[1]; break;
-      case ExprKind::kCase: value = e.arms[0].value; break;
-      case ExprKind::kBool: variable.type = Type::kBoolean; break;
-      case ExprKind::kInt:
-        variable.type = Type::kInteger;
-        if (e.text.empty()) variable.initial = std::to_string(e.integer);
-        break;
-      case ExprKind::kString:
-        variable.type = IsNameOfNothing(e.text) ? Type::kUnknown : Type::kName;
-        variable.initial = LiteralOf(trace::Value::String(e.text)).value_or("");
-        break;
-      case ExprKind::kConstant: variable.type = TypeOfConstant(program, e.constant); break;
-      case ExprKind::kSetEnumeration:
-      case ExprKind::kSetFilter:
-      case ExprKind::kSetMap: variable.type = Type::kSet; break;
-      case ExprKind::kTuple: variable.type = Type::kSequence; break;
-      case ExprKind::kRecord: variable.type = Type::kRecord; break;
-      default: break;
-    }
+void DescribeInit(const program::Program& program, const program::Term& term, std::set<std::uint32_t>& described,
+                  std::vector<Variable>& variables) {
+  if (!term.Is(Builtin::kEqual) && !term.Is(Builtin::kIn)) {
+    for (const program::Term* part : term.parts) DescribeInit(program, *part, described, variables);
+  } else if (term[0].Is(ExprKind::kVariable) && described.insert(term[0].expr->variable.index).second) {
+    DescribeFirstValue(program, term[1], variables[term[0].expr->variable.index]);
   }
 }
 
-// From `variable \in set` in Init.
-void DescribeElement(const program::Program& program, ExprId set, Variable& variable) {
-  for (int step = 0; step < kNestingMax; ++step) {
-    const Expr& e = program.expr(set);
-    if (e.kind == ExprKind::kSetFilter) {
-      set = e.bounds[0].set;
-    } else if (e.kind == ExprKind::kFunctionSet) {
-      variable.keys.push_back(DomainOfSet(program, e.operands[0]));
-      set = e.operands[1];
-    }
+Elements ElementsOfType(const resolve::ResolvedSpec& spec, const observe::ValueType* type) {
+  using enum Elements::Form;
+  if (type == nullptr || (TypeOf(type) != Type::kSet && TypeOf(type) != Type::kSequence)) return {};
+  const Elements::Form form = TypeOf(type) == Type::kSet ? kSet : FieldTypesOf(type->key).empty() ? kSequence : kBag;
+  const observe::ValueType* const element = form == kSet ? type->element : form == kBag ? type->key : type->item;
+  Elements elements{form, TypeOf(element), FieldTypesOf(element)};
+  const auto is_field = [&](const std::string& name) { return elements.fields.contains(name); };
+  for (ExprId id{0}; id.index < spec.exprs.size(); ++id.index) {
+    if (spec.expr(id).kind == ExprKind::kRecord && std::ranges::all_of(spec.expr(id).fields, is_field))
+      elements.constructors.push_back(id);
   }
-  const Domain::Type type = DomainOfSet(program, set).type;
-  if (type == Domain::Type::kBoolean) variable.type = Type::kBoolean;
-  if (type == Domain::Type::kInteger) variable.type = Type::kInteger;
-  if (type == Domain::Type::kName) variable.type = Type::kName;
+  return elements;
 }
 
-void DescribeInit(const program::Program& program, std::vector<Variable>& variables) {
-  std::set<std::uint32_t> described;
-  std::set<ExprId> visited;
-  for (std::vector<ExprId> open = program.init; !open.empty();) {
-    const ExprId id = open.back();
-    open.pop_back();
-    if (!visited.insert(id).second) continue;
-    const Expr& e = program.expr(id);
-    if (e.kind == ExprKind::kApply && !program.IsReplacedByValue(e.definition)) {
-      open.push_back(program.Body(e.definition));
-    } else if (e.kind != ExprKind::kBuiltin) {
-      open.insert(open.end(), e.operands.begin(), e.operands.end());
-    } else if (e.builtin == Builtin::kEqual || e.builtin == Builtin::kIn) {
-      const Expr& left = program.expr(e.operands[0]);
-      if (left.kind != ExprKind::kVariable || !described.insert(left.variable.index).second) continue;
-      const auto describe = e.builtin == Builtin::kEqual ? DescribeValue : DescribeElement;
-      describe(program, e.operands[1], variables[left.variable.index]);
-    }
+// Returns the fields of the variable's records.
+std::vector<Variable> DescribeType(const resolve::ResolvedSpec& spec, const observe::ValueType* type,
+                                   Variable& variable) {
+  for (Domain& key : variable.keys) {
+    if (type == nullptr) return {};
+    key.type = TypeOf(type->key);
+    type = type->item;
   }
+  // A variable that begins as "none" may later hold the elements of a constant that the log gives.
+  variable.type = IsNameOfNothing(variable.initial) ? Type::kUnknown : TypeOf(type);
+  const std::string first = variable.initial_constant ? spec.constants[variable.initial_constant->index].name : "nil";
+  const bool has_only_model_values = type != nullptr && (type->kinds & ~observe::ValueType::kModelValue) == 0;
+  if (has_only_model_values && !IsNameOfNoValue(first)) variable.type = Type::kName;
+  variable.elements = ElementsOfType(spec, type);
+  std::vector<Variable> fields;
+  for (const auto& [name, of_field] : FieldTypesOf(type))
+    fields.push_back({variable.name, variable.keys, of_field, "", false, variable.slots, name});
+  return fields;
 }
 
 }  // namespace
@@ -117,22 +90,37 @@ void DescribeInit(const program::Program& program, std::vector<Variable>& variab
 std::string Variable::TextAt(const std::vector<std::string>& index, bool is_primed) const {
   const std::string prime = is_primed ? "'" : "";
   if (is_operator) return name + (index.empty() ? "" : "(" + Listed(index) + ")") + prime;
-  return name + prime + (index.empty() ? "" : "[" + Listed(index, "][") + "]");
+  return name + prime + (index.empty() ? "" : "[" + Listed(index, "][") + "]") + (field.empty() ? "" : "." + field);
 }
 
-std::vector<Variable> VariablesOf(const program::Program& program) {
+bool Variable::IsWrittenBy(const Action& action) const {
+  return std::ranges::any_of(slots, [&](std::uint32_t slot) { return action.written.contains(slot); });
+}
+
+std::vector<Variable> VariablesOf(const program::Program& program, observe::TypeInference& types) {
   const resolve::ResolvedSpec& spec = *program.spec;
   std::vector<Variable> variables;
   variables.reserve(spec.variables.size());
   for (const resolve::Variable& variable : spec.variables) variables.push_back({variable.name, {}});
-  DescribeInit(program, variables);
+  program::TermExpander expander(program);
+  std::set<std::uint32_t> described;
+  for (const ExprId init : program.init) DescribeInit(program, expander.Expand(init), described, variables);
+  for (std::uint32_t slot = 0; slot < spec.variables.size(); ++slot) {
+    variables[slot].slots = {slot};
+    std::ranges::move(DescribeType(spec, types.OfVariable(slot), variables[slot]), std::back_inserter(variables));
+  }
   for (const auto& [name, id] : spec.top_level) {
     const resolve::Definition& definition = spec.definition(id);
     const bool is_plain =
         definition.parameters.empty() || (definition.parameters.size() == 1 && definition.parameters[0].arity == 0);
-    if (definition.level == resolve::Level::kState && is_plain && std::ranges::all_of(name, IsWordCharacter) &&
-        spec.expr(definition.body).kind != ExprKind::kAnd)
-      variables.push_back({name, std::vector<Domain>(definition.parameters.size()), Type::kUnknown, "", true});
+    if (definition.level != resolve::Level::kState || !is_plain || !std::ranges::all_of(name, IsWordCharacter) ||
+        spec.expr(definition.body).kind == ExprKind::kAnd)
+      continue;
+    variables.push_back({name, std::vector<Domain>(definition.parameters.size()), Type::kUnknown, "", true});
+    const std::vector<bool> is_read = program::VariablesRead(program, definition.body);
+    for (std::uint32_t slot = 0; slot < is_read.size(); ++slot) {
+      if (is_read[slot]) variables.back().slots.insert(slot);
+    }
   }
   return variables;
 }

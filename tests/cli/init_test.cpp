@@ -99,7 +99,7 @@ TEST_F(InitTest, PairsByNameAndTakesConstantsFromTheLog) {
   const std::string second = R"({"level": "info", "ts": 3.5, "data": {"ev": "car_entered", "plate": "K-7"}}
 )";
   ExpectMappingFor(first + leaves + second, first + second);
-  EXPECT_THAT(Text("Map.cfg"), HasSubstr(R"(Car = {"B-1", "K-7"})"));
+  EXPECT_THAT(Text("Map.cfg"), HasSubstr("Car <- LoggedCar"));
   EXPECT_THAT(Text("Map.tla"), HasSubstr(R"(\* \/ event.data.ev = "heartbeat" /\ ...)"));
   EXPECT_THAT(Text("Map.tla"), HasSubstr(R"(log:2: {"data":{"ev":"heartbeat"})"));
 }
@@ -110,7 +110,7 @@ TEST_F(InitTest, PairsUnlikeNamesByTheOrderOfTheLines) {
                    "op=up who=a\nop=down who=b\n");
   EXPECT_THAT(Text("Map.tla"), HasSubstr("\n  \\/ event.op = \"up\" /\\ Enter(event.who)"));
   EXPECT_THAT(Text("Map.tla"), HasSubstr(R"(\* \/ event.op = "ping")"));
-  EXPECT_FALSE(Exists("Map.cfg"));
+  EXPECT_EQ(CheckLog("op=up who=c\n").exit, 0);
 }
 
 TEST_F(InitTest, KeepsAPairingByNameThatTheLogViolates) {
@@ -192,7 +192,7 @@ Small == round < 9
        "CONSTANTS MaxRound = 2  \\* small\n  Capacity = 3 Peer = {p1}\nINVARIANT Small");
   ASSERT_EQ(Init("op=vote peer=p1 round=9 load=4\nop=vote peer=p2 round=1 load=1\n").exit, 0);
   EXPECT_EQ(Text("Map.cfg"),
-            "INIT Init\nNEXT Next\nCONSTANTS MaxRound = 9  \\* small\n  Capacity = 3 Peer = {p1, \"p2\"}\n"
+            "INIT Init\nNEXT Next\nCONSTANTS MaxRound <- LoggedMaxRound  \\* small\n  Capacity = 3 Peer <- LoggedPeer\n"
             "INVARIANT Small\n");
   EXPECT_EQ(CheckLog("op=vote peer=p1 round=8 load=3\nop=vote peer=p2 round=1 load=1\n").exit, 0);
   EXPECT_EQ(CheckLog("op=vote peer=p1 round=9 load=3\n").exit, 1);
@@ -272,7 +272,7 @@ TEST_F(InitTest, SaysThatItReadOnlyAPart) {
   Spec(kGate);
   const VerbRun init = Init("op=enter car=a\nop=leave car=a\nop=enter car=b\n", {"--max-lines", "2"});
   EXPECT_THAT(init.out, HasSubstr("the first 2 lines"));
-  EXPECT_THAT(Text("Map.cfg"), HasSubstr(R"(Car = {"a"})"));
+  EXPECT_THAT(init.out, HasSubstr(R"(Car = {"a"})"));
 }
 
 TEST_F(InitTest, ComparesAStateFieldAndCountsTheEditsThatItNotices) {
@@ -444,8 +444,8 @@ Next == Drop \/ \E job \in Job : Take(job)
 Fine == TRUE
 )",
        "CONSTANT Job = {1, 2}\nINVARIANTS Gone Fine");
-  ExpectMappingFor("op=take job=j1\nop=drop\nop=take job=j2\n", "op=take job=j1\nop=take job=j2\n");
-  EXPECT_EQ(Text("Map.cfg"), "INIT Init\nNEXT Next\nCONSTANT Job = {j1, j2}\nINVARIANT Fine\nCONSTANT None = None\n");
+  ExpectMappingFor("op=take job=ja\nop=drop\nop=take job=jb\n", "op=take job=ja\nop=take job=jb\n");
+  EXPECT_EQ(Text("Map.cfg"), "INIT Init\nNEXT Next\nCONSTANT Job = {ja, jb}\nINVARIANT Fine\nCONSTANT None = None\n");
 }
 
 TEST_F(InitTest, HidesAnActionOnlyIfTheLogNeedsItMoreThanOnce) {
@@ -454,6 +454,7 @@ TEST_F(InitTest, HidesAnActionOnlyIfTheLogNeedsItMoreThanOnce) {
   EXPECT_THAT(Init(log).out, HasSubstr("one step of Leave without a line would explain the log"));
   EXPECT_EQ(CheckLog(log).exit, 1);
   std::filesystem::remove(Path("Map.tla"));
+  std::filesystem::remove(Path("Map.cfg"));
   EXPECT_THAT(Init(log + log).out, HasSubstr("only if steps of Leave happen without a line"));
   EXPECT_EQ(CheckLog(log + log).exit, 0);
 }
