@@ -8,8 +8,10 @@
 #pragma once
 
 #include <cstdint>
+#include <vector>
 
 #include "checker/drive/chooser.h"
+#include "checker/drive/input_effects.h"
 #include "checker/drive/input_source.h"
 
 namespace kelpie::drive {
@@ -24,14 +26,21 @@ class RoundChooser : public InputSource {
   [[nodiscard]] Turn Next(const Situation& situation) override;
 
  private:
+  [[nodiscard]] const Choice* Draw(const Position& position);
+  // Writes, and a fault that one client sends as soon as its write has returned. Requires: two inputs remain.
+  [[nodiscard]] Turn ChooseFaultRound(const Situation& situation);
+  void PlanSuffix(const Position& position);
   [[nodiscard]] Turn ChooseRound(const Situation& situation);
   [[nodiscard]] Turn ChooseSingle(const Situation& situation);
-  // An input with an output that leaves the state as it is. Null: none was found.
+  // Null: none was found.
   [[nodiscard]] const Choice* FindRead(const Position& position);
 
   Strategies& shared_;
   InputLister& lister_;
   Chooser chooser_;
+  InputEffects effects_{lister_, shared_.random};
+  eval::State before_round_;
+  std::vector<InputRef> due_reads_;  // of what the last round has changed
   bool has_rounds_ = false;
   bool is_in_prefix_ = true;
   bool follows_round_ = false;
