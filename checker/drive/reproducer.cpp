@@ -17,8 +17,8 @@ constexpr std::uint64_t kFlakyReplayCount = 40;
 constexpr std::uint64_t kRareReplayCount = 1'000;  // while there are fewer failures than the next constant
 constexpr std::uint64_t kRareFailureCount = 4;
 constexpr std::uint64_t kTimeoutsMax = 3;
-constexpr double kSecondsPerAttempt = 0.012;
-constexpr double kMeasuringShare = 0.25;  // of the time
+constexpr double kSecondsPerAttempt = 0.024;
+constexpr double kMeasuringShare = 0.125;  // of the time
 
 // The requests, and those among them that share a round with the one before.
 std::pair<std::size_t, std::size_t> SizeOf(const Script& script) {
@@ -26,6 +26,21 @@ std::pair<std::size_t, std::size_t> SizeOf(const Script& script) {
   for (std::size_t i = 1; i < script.requests.size(); ++i)
     racing_count += script.requests[i].round != 0 && script.requests[i].round == script.requests[i - 1].round ? 1 : 0;
   return {script.requests.size(), racing_count};
+}
+
+// It is the same in whichever order the clients of a round have made their calls.
+std::string TextOfRequests(const Script& script) {
+  std::map<std::pair<std::size_t, std::int64_t>, std::string> lanes;  // by turn and client
+  std::size_t turn = 0;
+  std::int64_t round = 0;
+  for (const RecordedRequest& one : script.requests) {
+    if (std::exchange(round, one.round) != one.round || round == 0) ++turn;
+    trace::file::AppendJson(one.request, lanes[{turn, one.client}]);
+  }
+  std::string text;
+  trace::file::AppendJson(script.init.request, text);
+  for (const auto& [lane, requests] : lanes) text.append(std::to_string(lane.first)).append(requests);
+  return text;
 }
 
 }  // namespace
@@ -110,15 +125,14 @@ bool Reproducer::Adopt(const Replayer& replayer, bool must_be_smaller) {
   return true;
 }
 
-void Reproducer::MeasureRate() {
+void Reproducer::MeasureRate(bool is_rough) {
   std::uint64_t& replayed = failure_.replay_count;
   std::uint64_t& reproduced = failure_.reproduced_count;
-  replayed = reproduced = 0;
   const double end_seconds = Seconds() + kMeasuringShare * seconds_max_;
   const auto needs_more = [&] {
     if (reproduced == replayed) return replayed < (reason_.is_hang ? kSteadyHangCount : kSteadyReplayCount);
     return Seconds() < end_seconds &&
-           replayed < (reproduced < kRareFailureCount ? kRareReplayCount : kFlakyReplayCount);
+           replayed < (reproduced < kRareFailureCount && !is_rough ? kRareReplayCount : kFlakyReplayCount);
   };
   const Script script = script_;
   while (!is_stopped_ && needs_more()) {
@@ -130,29 +144,49 @@ void Reproducer::MeasureRate() {
   }
 }
 
-void Reproducer::SetRepeats(std::uint64_t count) {
+void Reproducer::SetRepeats(std::uint64_t count, bool is_thorough) {
   repeat_count_ = count;
+  is_thorough_ = is_thorough;
   tried_.clear();
 }
 
+bool Reproducer::MayGoOn() {
+  const bool is_late = (repeat_count_ > 1 || reason_.is_hang) && Seconds() > seconds_max_;
+  if (is_late || failure_.attempt_count >= attempts_max_) failure_.is_shrinking_cut_off = true;
+  return !failure_.is_shrinking_cut_off;
+}
+
+std::uint64_t Reproducer::RepeatsOf(const Script& sent) const {
+  const auto has_rejected_action = [this](const Script& script) {
+    return std::ranges::any_of(script.requests, [this](const RecordedRequest& one) {
+      return observe::RequestedClaim(one.request).action == reason_.refusal.action;
+    });
+  };
+  const bool is_unlikely = (SizeOf(script_).second > 0 && SizeOf(sent).second == 0) ||
+                           (has_rejected_action(script_) && !has_rejected_action(sent));
+  return is_unlikely && !is_thorough_ ? 1 : repeat_count_;
+}
+
 bool Reproducer::Try(const Script& candidate, bool must_be_smaller) {
-  std::string text;
-  trace::file::AppendJson(candidate.init.request, text);
-  for (const RecordedRequest& one : candidate.requests)
-    trace::file::AppendJson(one.request, text += std::to_string(one.round));
-  if (!tried_.insert(std::move(text)).second) return false;
-  // A request that lacks what a removed one gave it is skipped in one run, and replaced in the next.
-  bool sends_nearest = false;
-  for (std::uint64_t i = 0; i < repeat_count_ || sends_nearest; ++i) {
-    const bool is_late = (repeat_count_ > 1 || reason_.is_hang) && Seconds() > seconds_max_;
-    failure_.is_shrinking_cut_off = failure_.is_shrinking_cut_off || is_late || failure_.attempt_count >= attempts_max_;
-    if (failure_.is_shrinking_cut_off) return false;
-    Replayer replayer(candidate, lister_, sends_nearest);
-    const bool has_failed = Reproduces(replayer);
-    const std::vector<Replayer::Skipped>& skipped = replayer.skipped();
-    if (has_failed && Adopt(replayer, must_be_smaller || !skipped.empty())) return true;
-    const auto has_nearest = [](const Replayer::Skipped& one) { return one.nearest != nullptr; };
-    sends_nearest = !sends_nearest && must_be_smaller && std::ranges::any_of(skipped, has_nearest);
+  if (!tried_.insert(TextOfRequests(candidate)).second) return false;
+  // A request that lacks what a removed one gave it is first skipped, and then replaced.
+  for (const bool sends_nearest : {false, true}) {
+    bool has_nearest = false;
+    for (std::uint64_t i = 0; i < repeat_count_ && MayGoOn(); ++i) {
+      Replayer replayer(candidate, lister_, sends_nearest);
+      const bool has_failed = Reproduces(replayer);
+      const Script sent = MakeScript(runner_.run().events, {}, *runner_.side().loaded.program);
+      const std::uint64_t run_count = ++run_counts_[TextOfRequests(sent)];
+      if (has_failed && Adopt(replayer, must_be_smaller || !replayer.skipped().empty())) {
+        // A rare failure may not come again while its rate is measured.
+        failure_.reproduced_count = repeat_count_ > 1 ? 1 : 0;
+        failure_.replay_count = repeat_count_ > 1 ? run_count : 0;
+        return true;
+      }
+      for (const Replayer::Skipped& one : replayer.skipped()) has_nearest = has_nearest || one.nearest != nullptr;
+      if (run_count >= RepeatsOf(sent)) break;
+    }
+    if (!has_nearest || !must_be_smaller) break;
   }
   return false;
 }
@@ -178,6 +212,7 @@ void Reproducer::Confirm() {
     failure_.reproduced_count = failure_.replay_count = 0;
     failure_.is_confirmed.reset();
   } else if (failure_.is_confirmed == false) {
+    failure_.reproduced_count = failure_.replay_count = 0;
     MeasureRate();  // which is the one that --replay will meet
   }
 }

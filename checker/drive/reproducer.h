@@ -10,6 +10,7 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -47,10 +48,12 @@ class Reproducer {
   Reproducer(Runner& runner, InputLister& lister, Reason reason, std::uint64_t attempts_max, FailedRun& failure,
              std::function<void()> on_attempt);
 
-  // Replays the present script until it is known how often it fails.
-  void MeasureRate();
-  // Each later candidate gets this many runs, also one that was tried before.
-  void SetRepeats(std::uint64_t count);
+  // Replays the present script until it is known how often it fails. Earlier runs of it count.
+  // `is_rough`: a rare failure gets no further replays.
+  void MeasureRate(bool is_rough = false);
+  // Each later candidate is run until the same requests have been sent this often, for whichever candidate.
+  // `is_thorough`: also one that has lost the last race, or the rejected action.
+  void SetRepeats(std::uint64_t count, bool is_thorough);
   // Adopts the candidate's run if it fails. `must_be_smaller`: false if the candidate is simpler in its values.
   bool Try(const Script& candidate, bool must_be_smaller);
   // Replays the present script in a new adapter process, with the whole --timeout.
@@ -71,6 +74,8 @@ class Reproducer {
   }
   [[nodiscard]] bool Reproduces(Replayer& replayer);
   bool Adopt(const Replayer& replayer, bool must_be_smaller);
+  [[nodiscard]] bool MayGoOn();
+  [[nodiscard]] std::uint64_t RepeatsOf(const Script& sent) const;
 
   Runner& runner_;
   InputLister& lister_;
@@ -85,8 +90,10 @@ class Reproducer {
   Script script_;  // of failure_.events
   std::vector<PositionRef> positions_;
   std::string log_;
-  std::set<std::string> tried_;  // the requests of earlier candidates
+  std::set<std::string> tried_;                      // the requests of earlier candidates
+  std::map<std::string, std::uint64_t> run_counts_;  // by the requests that were really sent
   std::uint64_t repeat_count_ = 1;
+  bool is_thorough_ = true;
   std::uint64_t timeout_count_ = 0;
   bool is_stopped_ = false;
 };

@@ -56,6 +56,18 @@ class Shrinker {
     return is_shrunk;
   }
 
+  // Tries the endings of a flaky run in turns. They are quicker to repeat than the whole run, whose rate is unknown.
+  void KeepEnding() {
+    constexpr std::uint64_t kRepeatsMax = 512;
+    const FailedRun& failure = reproducer_.failure();
+    const std::uint64_t last =
+        failure.reproduced_count == 0 ? kRepeatsMax : RepeatsFor(failure.reproduced_count, failure.replay_count, 3);
+    for (std::uint64_t repeats = 2; repeats <= last; repeats += repeats / 2) {
+      reproducer_.SetRepeats(repeats, false);
+      if (RemoveBeginning()) return;
+    }
+  }
+
  private:
   [[nodiscard]] bool is_over() const { return reproducer_.failure().is_shrinking_cut_off; }
 
@@ -82,7 +94,7 @@ class Shrinker {
     for (std::size_t begin = 0; begin < script_.requests.size(); begin = EndOfRound(begin)) {
       if (EndOfRound(begin) > begin + 1) last = begin;
     }
-    for (std::size_t kept = 0; kept < last; kept = 2 * kept + 1) {
+    for (std::size_t kept = 0; kept < last; kept = std::max<std::size_t>(2 * kept, 1)) {
       if (TryWithout(base::FirstUnits(last - kept))) return true;
     }
     return false;
@@ -216,15 +228,22 @@ class Shrinker {
 
 void Shrink(Reproducer& reproducer) {
   constexpr int kPassesMax = 4;
+  constexpr std::uint64_t kThoroughRepeatsMin = 20;  // a smaller run often has a lower rate
   const FailedRun& failure = reproducer.failure();
-  reproducer.MeasureRate();
+  reproducer.MeasureRate(true);
+  if (failure.reproduced_count < failure.replay_count) {
+    Shrinker(reproducer).KeepEnding();
+    reproducer.MeasureRate();
+  }
   // The first pass takes the cheap gains. With three times the mean wait, 19 of 20 good candidates are recognized. A
   // shrunk run may fail more rarely than the first one did.
   std::uint64_t last_repeats = 0;
   for (int pass = 0; pass < kPassesMax && failure.reproduced_count > 0; ++pass) {
-    const std::uint64_t repeats = RepeatsFor(failure.reproduced_count, failure.replay_count, pass == 0 ? 1 : 3);
-    if (repeats <= std::exchange(last_repeats, repeats)) break;
-    reproducer.SetRepeats(repeats);
+    std::uint64_t repeats = RepeatsFor(failure.reproduced_count, failure.replay_count, pass == 0 ? 1 : 3);
+    if (pass > 0 && repeats > 1) repeats = std::max(repeats, kThoroughRepeatsMin);
+    if (repeats <= last_repeats) break;
+    last_repeats = pass == 0 ? 1 : repeats;
+    reproducer.SetRepeats(repeats, pass > 0);
     if (Shrinker(reproducer).Run()) reproducer.MeasureRate();
   }
   reproducer.Confirm();
