@@ -29,6 +29,7 @@ ActionForm::ActionForm(refine::Stepper& stepper, program::ClaimPaths paths, std:
   for (const std::string& name : arguments_)
     parameters_.push_back(program::FindArgument(program, paths_, name).value_or(program::kBoundArgument));
   // A name that is bound twice makes a claim indirect, but does no harm here. So the expanded form itself decides.
+  // tests/drive/laws_test.py compares the inputs of indirect claims.
   const bool is_direct = std::exchange(paths_.is_direct, true);
   root_ = program::ExpandAction(expander_.ExpandClaim(paths_));
   paths_.is_direct = is_direct;

@@ -20,6 +20,11 @@ trace::Event CallEvent(std::uint64_t number, const History::Operation& operation
           .input = trace::Value::Record(std::move(fields))};
 }
 
+bool IsAsRequested(const trace::Claim& step, const trace::Claim& requested) {
+  const auto is_kept = [&](const auto& argument) { return std::ranges::count(step.args.named, argument) > 0; };
+  return step.action == requested.action && std::ranges::all_of(requested.args.named, is_kept);
+}
+
 // An operation is one step. So each further step of an answer becomes an operation that spans the same time.
 void AddReturnEvents(const std::string& operation, const trace::Event& answer, std::vector<trace::Event>& events) {
   using trace::EventKind;
@@ -33,9 +38,7 @@ void AddReturnEvents(const std::string& operation, const trace::Event& answer, s
       answer.claims.front().steps.empty() ? answer.claims : answer.claims.front().steps;
   const auto call = std::ranges::find(events, operation, &trace::Event::operation) - events.begin();
   trace::Claim& requested = events[call].claims.front();
-  const auto is_kept = [&](const auto& argument) { return std::ranges::count(steps.front().args.named, argument) > 0; };
-  if (steps.front().action != requested.action || !std::ranges::all_of(requested.args.named, is_kept))
-    requested = {.action = steps.front().action};
+  if (!IsAsRequested(steps.front(), requested)) requested = {.action = steps.front().action};
   trace::Claim outputs = steps.front();
   for (const trace::Value::Field& argument : requested.args.named) std::erase(outputs.args.named, argument);
   events.push_back({.kind = EventKind::kReturn, .claims = {std::move(outputs)}, .operation = operation});
@@ -53,6 +56,8 @@ void History::BeginRun() {
   earlier_count_ = operation_count_;
   round_count_ = 0;
   open_.clear();
+  refused_actions_.clear();
+  diverted_rounds_.clear();
 }
 
 std::string History::Request(const std::vector<Call>& calls, std::uint64_t wait_ms) {
@@ -95,9 +100,31 @@ std::optional<observe::BadInput> History::Add(const HistoryEntry& entry, std::ve
   auto answer = answers_.Read(operation.call.input->request, entry.answer);
   if (!answer) return std::move(answer.error());
   AddReturnEvents(std::to_string(number - earlier_count_), answer->front(), events);
+  NoteReturn(operation, answer->front());
   returned.emplace_back(std::move(operation.call), std::move(answer->front()));
   open_.erase(found);
   return std::nullopt;
+}
+
+// Call::kind considers only the requests up to the call's round. An abort in place of a write also forbids a commit.
+void History::NoteReturn(const Operation& operation, const trace::Event& answer) {
+  const Call& call = operation.call;
+  if (answer.outcome == trace::Outcome::kRefused && call.kind == InputKind::kEnabled && operation.round == round_count_)
+    refused_actions_[operation.round] = call.input->action;
+  if (answer.outcome || answer.kind != trace::EventKind::kStep) return;
+  const trace::Claim& claim = answer.claims.front();
+  if (IsAsRequested(claim.steps.size() == 1 ? claim.steps.front() : claim,
+                    observe::RequestedClaim(call.input->request)))
+    return;
+  for (std::uint64_t round = operation.round; round <= round_count_; ++round) diverted_rounds_.insert(round);
+}
+
+std::set<std::uint32_t> History::UnexplainedRefusals() const {
+  std::set<std::uint32_t> actions;
+  for (const auto& [round, action] : refused_actions_) {
+    if (!diverted_rounds_.contains(round)) actions.insert(action);
+  }
+  return actions;
 }
 
 void History::AddUnreportedCalls(std::vector<trace::Event>& events) {

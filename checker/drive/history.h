@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -29,8 +30,8 @@ class History {
   using Returned = std::vector<std::pair<Call, trace::Event>>;
 
   // `operation_count` belongs to the adapter, and outlives the object.
-  History(std::size_t client_count, std::uint64_t& operation_count)
-      : client_count_(client_count), operation_count_(operation_count) {}
+  History(std::size_t client_count, std::uint64_t& operation_count, bool has_mapping)
+      : client_count_(client_count), operation_count_(operation_count), answers_(has_mapping) {}
 
   void BeginRun();
   // The line of a round. Without calls it asks for the open ones.
@@ -43,14 +44,20 @@ class History {
 
   // The operations that have not returned, by their numbers.
   [[nodiscard]] const std::map<std::uint64_t, Operation>& open() const { return open_; }
+  // The actions that the system refused, although no order of the steps of their round forbids them.
+  [[nodiscard]] std::set<std::uint32_t> UnexplainedRefusals() const;
 
  private:
+  void NoteReturn(const Operation& operation, const trace::Event& answer);
+
   std::size_t client_count_;
   std::uint64_t& operation_count_;
   std::uint64_t earlier_count_ = 0;  // operations of earlier runs
   std::uint64_t round_count_ = 0;
   std::map<std::uint64_t, Operation> open_;
-  AnswerReader answers_{false};
+  std::map<std::uint64_t, std::uint32_t> refused_actions_;  // by round; every order of its requests enables them
+  std::set<std::uint64_t> diverted_rounds_;                 // the system reported a step in them that was not requested
+  AnswerReader answers_;
 };
 
 }  // namespace kelpie::drive

@@ -102,7 +102,7 @@ tl::expected<std::unique_ptr<InputLister>, observe::BadInput> InputLister::Make(
 InputLister::InputLister(const driver::SpecSide& side, const Greeting& greeting, WantedGoals wanted, std::uint64_t seed)
     : sources_(*side.c.sources),
       hello_(greeting.inputs),
-      client_count_(side.mapping ? 1 : greeting.client_count),
+      client_count_(greeting.client_count),
       wanted_(std::move(wanted)),
       stepper_(MakeListingStepper(side)),
       constraints_(stepper_.evaluator()),

@@ -6,7 +6,7 @@
 
 #include "checker/base/assert.h"
 #include "checker/driver/driven/driven_run.h"
-#include "checker/driver/refusal.h"
+#include "checker/driver/order_pass.h"
 
 namespace kelpie::drive {
 
@@ -74,10 +74,8 @@ std::vector<eval::State> RunChecker::States(const std::vector<trace::Event>& eve
   return states.empty() && !has_calls_ && !possible.is_refuted() ? side_.checker->States() : std::move(states);
 }
 
-refine::CheckResult RunChecker::SearchOrders(std::vector<trace::Event> events) {
-  std::ranges::for_each(events, driver::WeakenForOrders);
-  refine::CheckResult result =
-      driver::EventJudge(side_.c, side_.search, header_).JudgeOrders(events, std::vector(events.size(), true));
+refine::CheckResult RunChecker::SearchOrders(const std::vector<trace::Event>& events) {
+  refine::CheckResult result = driver::SearchOrdersOfRun(events, header_, where_.index, side_);
   if (result.verdict != refine::Verdict::kConforms) return result;
   // The side's checker has counted the prefix.
   refine::CheckResult rest{.event_count = events.size() - where_.index,

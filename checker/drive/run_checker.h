@@ -42,7 +42,7 @@ class RunChecker {
 
  private:
   driver::PossibleStates& Follow(const std::vector<trace::Event>& events);
-  [[nodiscard]] refine::CheckResult SearchOrders(std::vector<trace::Event> events);
+  [[nodiscard]] refine::CheckResult SearchOrders(const std::vector<trace::Event>& events);
 
   driver::SpecSide side_;
   trace::Header header_;

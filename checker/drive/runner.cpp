@@ -27,7 +27,7 @@ Runner::Runner(Adapter& adapter, driver::SpecSide side, trace::Header header, In
       lister_(lister),
       graph_(graph),
       tally_(tally),
-      history_(lister.client_count(), adapter.operation_count()),
+      history_(lister.client_count(), adapter.operation_count(), checker_.side().mapping != nullptr),
       round_(std::make_shared<const Input>(Input::kNoAction, eval::Value(), RequestOfKind("round"), "")) {
   const program::Program& program = *checker_.side().loaded.program;
   std::vector<std::string> inputs;
@@ -102,10 +102,6 @@ std::optional<AdapterFault> Runner::TakeAnswer(const Call& sent) {
   for (const auto& [call, event] : returned) {
     NoteAnswer(call, event);
     if (event.outcome == trace::Outcome::kUnknown) situation_.uncertain.push_back(call.input);
-    if (event.outcome != trace::Outcome::kRefused || call.kind != InputKind::kEnabled) continue;
-    tally_.NoteDoubt(trace::DoubtKind::kUncheckedAnswer,
-                     "the system refused " + lister_.hello()[call.input->action].name +
-                         " in a round that enables it in every order; a refusal in a round counts as failed");
   }
   if (sent.input != round_) NoteAnswer(sent, answer->events.front());
   const bool has_ended = !answer->events.empty() && answer->events.back().kind == trace::EventKind::kEnd;
@@ -200,6 +196,11 @@ void Runner::SendNext(const Input& answered) {
 void Runner::EndRun() {
   for (const auto& [number, operation] : history_.open())
     tally_.NoteAnswer(operation.call, {.outcome = trace::Outcome::kUnknown});
+  for (const std::uint32_t action : history_.UnexplainedRefusals()) {
+    tally_.NoteDoubt(trace::DoubtKind::kUncheckedAnswer,
+                     "the system refused " + lister_.hello()[action].name +
+                         " in a round that enables it in every order; a refusal in a round counts as failed");
+  }
   if (checker_.has_calls()) tally_.NoteOverlaps(run_.events);
   if (!run_.listing_error && (!run_.fault || run_.has(AdapterFault::Kind::kDied)))
     run_.conforms = checker_.EndRun(run_.events);

@@ -329,11 +329,8 @@ class Session {
     const Greeting& greeting = adapters_.front().hello();
     for (const std::string& field : greeting.unknown_fields)
       all.AddDoubt({trace::DoubtKind::kUnknownFields, "the first line of the adapter has the unknown field " + field});
-    if (greeting.client_count > 1 && result_.overlaps.empty()) {
-      all.AddDoubt({trace::DoubtKind::kNoOverlap, lister_->client_count() > 1
-                                                      ? "no two calls were ever open at the same time"
-                                                      : "a drive with --map uses only one client"});
-    }
+    if (greeting.client_count > 1 && result_.overlaps.empty())
+      all.AddDoubt({trace::DoubtKind::kNoOverlap, "no two calls were ever open at the same time"});
   }
 
   void Conclude() {

@@ -95,20 +95,30 @@ refine::OrderPass::ReadOperation OperationReader(SpecSide& side) {
   };
 }
 
+struct EventContext {
+  const refine::EventReference& where;
+  const std::string& group;
+  bool is_driven = false;   // IsExtendedRun
+  bool is_counted = false;  // already, if the mapping ignores it
+};
+
 // Returns false if the mapping fails, or if the pass takes no more events.
-bool FeedMapped(trace::Event& event, const EventStream& events, SpecSide& side, refine::OrderPass& pass) {
-  const refine::EventReference& where = events.where();
-  const std::string& group = events.written().event.group;
-  if (!side.mapper) return pass.Feed(event, where, {}, group);
+bool FeedMapped(trace::Event& event, const EventContext& context, SpecSide& side, refine::OrderPass& pass) {
+  const refine::EventReference& where = context.where;
+  const auto feed = [&](trace::Event& fed, const observe::EventTerms& terms) {
+    if (context.is_driven) WeakenForOrders(fed);
+    return pass.Feed(fed, where, terms, context.group);
+  };
+  if (!side.mapper) return feed(event, {});
   side.mapper->NoteOperation(event, where);
-  const EventMapper::Mapped mapped = side.mapper->MapLine(event, where);
+  EventMapper::Mapped mapped = side.mapper->MapLine(event, where);
   if (!mapped.ok()) {
     side.mapping_error = mapped.error();
     side.erred_at = where;
     return false;
   }
-  side.mapping->NoteIgnored(mapped.value(), where.file, where.line);
-  return pass.Feed(mapped.value().event, where, mapped.value().terms, group);
+  if (!context.is_counted) side.mapping->NoteIgnored(mapped.value(), where.file, where.line);
+  return feed(mapped.value().event, mapped.value().terms);
 }
 
 // Feeds events until the trace ends, or until the pass needs no more.
@@ -123,14 +133,19 @@ refine::ReadEnd FeedAll(EventStream& events, const CheckOptions& options, NodeSu
   }
   OpenNodes open(events.merged(), survey);
   pass.set_open_nodes([&] { return open.Get(); });
+  const bool is_driven = IsExtendedRun(events.merged().header());
   while (trace::Event* const event = events.Next()) {
     open.Note(events.written().event);
-    if (event->has_input() && IsExtendedRun(events.merged().header())) WeakenForOrders(*event);
-    if (!FeedMapped(*event, events, side, pass) || events.where().index == options.at) break;
+    const EventContext context{events.where(), events.written().event.group, is_driven};
+    if (!FeedMapped(*event, context, side, pass) || events.where().index == options.at) break;
   }
   pass.set_open_nodes(nullptr);
   if (events.error() || (side.mapping_error && side.erred_at.index > 0)) return refine::ReadEnd::kFailed;
   return os::Interrupt::is_met() ? refine::ReadEnd::kInterrupted : refine::ReadEnd::kComplete;
+}
+
+refine::OrderSetup OrderSetupOf(const SpecSide& side, const trace::Header& header) {
+  return {side.loaded.program, header, side.constants, side.search.budget, side.search.eval, side.search.guards};
 }
 
 }  // namespace
@@ -148,8 +163,7 @@ bool SearchOrders(const EventStream& first_pass, const CheckOptions& options, re
     refine::VerdictBuilder::HitLimit(result, {"orders", 0, "a file in place of -"}, result.failed_at);
     return !side.CloseMapping(true);
   }
-  refine::OrderSetup setup{side.loaded.program, first_pass.merged().header(), side.constants,
-                           side.search.budget,  side.search.eval,             side.search.guards};
+  refine::OrderSetup setup = OrderSetupOf(side, first_pass.merged().header());
   setup.budget.orders.is_order_assumed = options.assume_order;
   setup.budget.orders.is_still_written = options.follow;
   if (options.windows.events > 0) setup.window = options.windows.events;
@@ -176,6 +190,22 @@ bool SearchOrders(const EventStream& first_pass, const CheckOptions& options, re
   }
   if (error) refine::VerdictBuilder::RejectInput(result, error->bad, error->where);
   return !side.CloseMapping(!result.bad_input) && !error;
+}
+
+refine::CheckResult SearchOrdersOfRun(std::span<const trace::Event> events, const trace::Header& header,
+                                      std::size_t fed_count, SpecSide& side) {
+  const refine::ReadTrace read = [&](refine::OrderPass& pass) {
+    if (side.mapper) pass.set_read_operation(OperationReader(side));
+    refine::EventReference where;
+    for (trace::Event event : events) {
+      where.id = event.id;
+      where.line = ++where.index + 1;
+      if (!FeedMapped(event, {where, "", true, where.index <= fed_count}, side, pass)) break;
+    }
+    return side.mapping_error ? refine::ReadEnd::kFailed : refine::ReadEnd::kComplete;
+  };
+  std::optional<refine::OrderOutcome> outcome = refine::CheckAllOrders(OrderSetupOf(side, header), read);
+  return outcome ? std::move(outcome->result) : refine::CheckResult{.verdict = refine::Verdict::kBadInput};
 }
 
 }  // namespace kelpie::driver

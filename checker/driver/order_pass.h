@@ -3,7 +3,9 @@
 //   if (NeedsOrders(side, evidence.IsOneOrder())) SearchOrders(events, options, canonical, side);
 #pragma once
 
+#include <cstddef>
 #include <optional>
+#include <span>
 
 #include "checker/driver/input/event_stream.h"
 #include "checker/driver/spec_side.h"
@@ -20,5 +22,10 @@ namespace kelpie::driver {
 [[nodiscard]] bool SearchOrders(const EventStream& first_pass, const CheckOptions& options,
                                 refine::CheckResult canonical, SpecSide& side,
                                 std::optional<EventStream>* last_pass = nullptr);
+
+// The same for a run of `drive` in memory, of which `side` has had the first `fed_count` events. The result has no
+// repairs, and is bad input if the mapping fails.
+[[nodiscard]] refine::CheckResult SearchOrdersOfRun(std::span<const trace::Event> events, const trace::Header& header,
+                                                    std::size_t fed_count, SpecSide& side);
 
 }  // namespace kelpie::driver

@@ -5,7 +5,7 @@ add_executable(tickets_adapter ${PROJECT_SOURCE_DIR}/examples/drive/adapters/tic
 target_link_libraries(tickets_adapter PRIVATE kelpie_warnings)
 target_compile_options(tickets_adapter PRIVATE -O0)
 
-foreach(name protocol adapter_faults search ring passes values rounds languages)
+foreach(name protocol adapter_faults search ring passes values rounds laws languages)
   add_test(NAME drive_${name}_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
   set_tests_properties(drive_${name}_test PROPERTIES LABELS drive TIMEOUT 600
     ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

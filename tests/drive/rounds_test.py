@@ -58,6 +58,25 @@ LOCK = r"""
     Spec == Init /\ [][Next]_holder /\ \A c \in Client : WF_holder(Lock(c))
 """
 
+REGISTER = r"""
+    VARIABLE n
+    Init == n = 0
+    Put(k) == n' = k
+    Get(v) == v = n /\ UNCHANGED n
+    Crash == UNCHANGED n
+    Next == Crash \/ \E k \in {0, 1, 2} : Put(k) \/ Get(k)
+"""
+
+MAPPING = r"""
+    ---- MODULE Log ----
+    EXTENDS Spec
+    VARIABLE event
+    Mapping == \/ event.action = "Add" /\ Add(event.k)
+               \/ event.action = "Read" /\ Read(event.body.count)
+               \/ event.action = "Reset" /\ Reset
+    ====
+"""
+
 
 class RoundsTest(DriveTest):
     def clients(self, inputs, *bodies, after_round="pass", **fields):
@@ -112,6 +131,95 @@ class RoundsTest(DriveTest):
         self.counter("if action == 'Read' and clients: return REFUSED")
         self.assertIn("[unchecked-answer]", self.text(2, "--strict"))
 
+    def test_a_refusal_that_another_step_explains_is_no_doubt(self):
+        self.spec(r"""
+            VARIABLE open
+            Init == open = {}
+            Write(c) == open' = open \cup {c}
+            Commit(c) == c \in open /\ open' = open \ {c}
+            Abort(c) == open' = open \ {c}
+            Next == \E c \in {"a", "b"} : Write(c) \/ Commit(c) \/ Abort(c)
+        """)
+        self.clients({"Write": ["c"], "Commit": ["c"]}, """
+            if action == "Commit" and c not in s.busy: return REFUSED
+            s.busy = [other for other in s.busy if other != c]
+            if action == "Write" and random.random() < 0.5: return {"action": "Abort", "args": {"c": c}}
+            if action == "Write": s.busy.append(c)
+        """, probes=["Commit"], session="c")
+        self.drive(0, "--strict")
+
+    def test_a_mapping_reads_the_operations_of_a_round(self):
+        self.write("Log.tla", MAPPING)
+        mapped, read = ["--map", "Log.tla"], "if action == 'Read': return {'body': {'count': s.n}}\n"
+        self.counter(read, probes=["Add", "Reset"])
+        result = self.drive(0, "--strict", *mapped)
+        self.assertGreater(result["rounds"], 50)
+        self.assertEqual(result["sent"], 900)
+        self.assertEqual(result["steps"], {name: counts["taken"] for name, counts in result["inputs"].items()})
+        cut = "if action in ('Add', 'Read') and random.random() < 0.1: return {'outcome': 'unknown'}\n"
+        self.counter(cut + read)
+        self.drive(0, "--strict", *mapped)
+        self.counter(read + "if action == 'Add': n = s.n; yield; s.n = n + k; return\n"
+                            "if action == 'Reset': return {'steps': []}")
+        self.assertEqual(shrunk(self.violation(check=mapped)), ["Add 1", "Add 1", "Read"])
+        self.counter("if action == 'Read' and s.disk: return REFUSED\n" + read, after_round="s.disk = 1")
+        self.assertEqual(self.violation(check=mapped)["check"], 8)
+        self.counter(read, after_round="os._exit(5)")
+        self.violation(check=mapped)
+        self.counter("if action == 'Read' and clients: return {'body': {}}\n" + read)
+        self.assertIn("count", self.text(3, *mapped))
+
+    def test_a_mapping_reads_open_calls(self):
+        self.write("Log.tla", r"""
+            ---- MODULE Log ----
+            EXTENDS Spec
+            VARIABLE event
+            Mapping == (event.action = "Lock" /\ Lock(event.c)) \/ (event.action = "Unlock" /\ Unlock(event.c))
+            ====
+        """)
+        self.lock(["while s.holder: yield WAIT"], "answer['idle'] = True")
+        self.drive(0, "--strict", "--map", "Log.tla")
+        self.lock(["first = s.holder", "while first: yield WAIT"], "answer['idle'] = True")
+        self.assertEqual(len(shrunk(self.violation(check=["--map", "Log.tla"]))), 3)
+
+    def test_a_rare_race_is_shrunk(self):
+        self.counter("""
+            if action == "Add":
+                n = s.n
+                if random.random() < 0.03: yield
+                s.n = n + k
+                return
+            if action == "Reset": return {"steps": []}
+        """)
+        result = self.violation("--runs", 2000, "--max-shrink", 2000)
+        self.assertEqual([text.split()[0] for text in shrunk(result)], ["Add", "Add", "Read"])
+
+    def test_a_fault_follows_a_write_whose_key_is_then_read(self):
+        self.spec(r"""
+            EXTENDS Naturals
+            VARIABLE rows
+            Init == rows = [k \in 1..40 |-> 0]
+            Put(k) == rows' = [rows EXCEPT ![k] = @ + 1]
+            Get(k, v) == v = rows[k] /\ UNCHANGED rows
+            Crash == UNCHANGED rows
+            Next == Crash \/ \E k \in 1..40 : Put(k) \/ \E v \in Nat : Get(k, v)
+        """)
+        # A write reaches the disk when its round ends.
+        self.clients({"Put": ["k"], "Get": ["k"], "Crash": []}, """
+            if action == "Put": s.busy.append(k)
+            if not clients: s.disk = len(s.busy)
+            if action == "Crash": del s.busy[s.disk:]
+            if action == "Get": return {"args": {"v": s.busy.count(k)}}
+        """)
+        for seed in range(1, 6):
+            self.drive(1, "--runs", 2, "--seed", seed, "--max-shrink", 0)
+
+    def test_a_run_ends_soon_when_only_probes_are_left(self):
+        self.spec("VARIABLE n\nInit == n = 0\nUse == n = 0 /\\ n' = 1\nNext == Use")
+        self.clients({"Use": []}, "if s.n and action == 'Use': return REFUSED\nif action == 'Use': s.n = 1",
+                     probes=["Use"])
+        self.assertLess(self.drive(0)["rounds"], 40)
+
     def test_a_return_may_report_other_steps(self):
         reads = "[{'action': 'Read', 'args': {'v': s.n}}, {'action': 'Read', 'args': {'v': %s}}]"
         self.counter("if action == 'Add' and k == 3 and clients: return {'steps': %s}" % (reads % "s.n"))
@@ -135,14 +243,7 @@ class RoundsTest(DriveTest):
         self.assertIn("no SPECIFICATION with WF or SF", self.text(2, "--strict", "--runs", 4))
 
     def test_a_crash_in_a_round_loses_an_acknowledged_write(self):
-        self.spec(r"""
-            VARIABLE n
-            Init == n = 0
-            Put(k) == n' = k
-            Get(v) == v = n /\ UNCHANGED n
-            Crash == UNCHANGED n
-            Next == Crash \/ \E k \in {0, 1, 2} : Put(k) \/ Get(k)
-        """)
+        self.spec(REGISTER)
         store = """
             if action == "Put":
                 crashes = len(s.busy)

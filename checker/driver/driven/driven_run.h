@@ -3,7 +3,7 @@
 //   if (IsExtendedRun(header)) WeakenForOrders(event);          // before the search over orders gets it
 //   if (IsExtendedRun(header)) CheckExtendedRun(events, side);  // after the searches
 //
-// docs/trace-format.md defines the events. Each of them is about all possible states, and a search finds only one.
+// docs/trace-format.md defines the events. ADR 0029 says why the searches do not take them.
 #pragma once
 
 #include <string>

@@ -16,18 +16,21 @@ namespace kelpie::driver {
 
 namespace {
 
-eval::EvalOptions WithoutPrintsAndCounts(eval::EvalOptions options) {
+refine::Stepper MakeSilentStepper(const SpecSide& side, bool checks_properties) {
+  refine::Budget budget = side.search.budget;
+  budget.checks_properties = budget.checks_properties && checks_properties;
+  eval::EvalOptions options = side.search.eval;
   options.print = nullptr;
   options.counts_truths = false;
-  return options;
+  return {side.loaded.program, side.constants, std::move(budget), std::move(options), side.search.guards};
 }
 
 }  // namespace
 
 PossibleStates::PossibleStates(SpecSide& side, const trace::Header& header)
     : side_(side),
-      stepper_(side.loaded.program, side.constants, side.search.budget, WithoutPrintsAndCounts(side.search.eval),
-               side.search.guards),
+      stepper_(MakeSilentStepper(side, true)),
+      unchecked_stepper_(MakeSilentStepper(side, false)),
       observer_(side.loaded.program, header, &stepper_.evaluator()) {
   observer_.AllowRejectedInputs();
 }
@@ -44,6 +47,24 @@ observe::Observation PossibleStates::ObserveStep(trace::Claim claim) {
   trace::Event step;
   step.claims.push_back(std::move(claim));
   return Observe(step);
+}
+
+observe::Observation PossibleStates::ObserveMapped(const EventMapper::Mapped& mapped) {
+  if (mapped.ok()) return Observe(mapped.value().event, mapped.value().terms);
+  now_.is_complete = false;
+  return {};
+}
+
+observe::Observation PossibleStates::ObserveOperation(trace::Event call, std::optional<trace::Event> returned) {
+  if (side_.mapper) side_.mapper->NoteOperation(call, where_);
+  if (side_.mapper && returned) side_.mapper->NoteOperation(*returned, where_);
+  trace::Event step{.id = call.id, .claims = {std::move(call.claims.front())}};
+  if (returned && !returned->claims.empty() &&
+      observe::AddResult(returned->claims.front(), call.operation, step.claims.front()))
+    now_.is_complete = false;
+  if (!side_.mapper) return Observe(step);
+  step.operation = call.operation;
+  return ObserveMapped(side_.mapper->MapOperation(side_.mapper->JoinOperation(std::move(step))));
 }
 
 void PossibleStates::Start(const observe::Observation& first) {
@@ -66,14 +87,8 @@ void PossibleStates::Start(const observe::Observation& first) {
 }
 
 void PossibleStates::Take(const trace::Event& event) {
-  observe::Observation observation;
-  if (!side_.mapper) {
-    observation = Observe(event);
-  } else if (const EventMapper::Mapped mapped = side_.mapper->MapLine(event, where_); mapped.ok()) {
-    observation = Observe(mapped.value().event, mapped.value().terms);
-  } else {
-    now_.is_complete = false;
-  }
+  const observe::Observation observation =
+      side_.mapper ? ObserveMapped(side_.mapper->MapLine(event, where_)) : Observe(event);
   if (where_.index == 1) Start(observation);
   if (!observation.is_seen || event.kind == trace::EventKind::kInit) return;
   for (const Candidate& from : std::exchange(now_.candidates, {})) {
@@ -86,20 +101,18 @@ void PossibleStates::Take(const trace::Event& event) {
 
 void PossibleStates::Open(std::span<const trace::Event> events) {
   const trace::Event& event = events.front();
-  if (where_.index == 1 || side_.mapper || event.claims.empty()) {
+  if (where_.index == 1 || event.claims.empty()) {
     now_.is_complete = false;
     return;
   }
-  trace::Claim claim = event.claims.front();
   Call& call = now_.calls[event.operation] = {observe::RequestedClaim(event.input)};
   const auto end = std::ranges::find(events.begin() + 1, events.end(), event.operation, &trace::Event::operation);
   const trace::Outcome outcome =
       end == events.end() ? trace::Outcome::kUnknown : end->outcome.value_or(trace::Outcome::kOk);
-  if (outcome == trace::Outcome::kOk && !end->claims.empty() &&
-      observe::AddResult(end->claims.front(), event.operation, claim))
-    now_.is_complete = false;
-  if (outcome == trace::Outcome::kOk || outcome == trace::Outcome::kUnknown)
-    call.effect = ObserveStep(std::move(claim));
+  if (outcome != trace::Outcome::kOk && outcome != trace::Outcome::kUnknown) return;
+  observe::Observation effect =
+      ObserveOperation(event, outcome == trace::Outcome::kOk ? std::optional(*end) : std::nullopt);
+  if (effect.is_seen) call.effect = std::move(effect);
 }
 
 void PossibleStates::Close(const trace::Event& returned) {
@@ -162,10 +175,10 @@ void PossibleStates::ExcludeEnabling(const observe::ObservedStep& refused) {
 }
 
 bool PossibleStates::HasFairStep(const eval::State& state, const trace::Claim& claim) {
-  trials_.Reset();
-  const refine::Frontier steps = trials_.After(state, ObserveStep(claim), where_, refine::HiddenSteps::Use::kNone);
+  fair_trials_.Reset();
+  const refine::Frontier steps = fair_trials_.After(state, ObserveStep(claim), where_, refine::HiddenSteps::Use::kNone);
   if (std::ranges::any_of(steps, [&](const auto& next) { return fair_.IsFair(state, next.state); })) return true;
-  const bool has_missed_steps = trials_.error() || trials_.incomplete() != nullptr;
+  const bool has_missed_steps = fair_trials_.error() || fair_trials_.incomplete() != nullptr;
   has_undecided_step_ = has_undecided_step_ || (has_missed_steps && fair_.Mentions(claim.action));
   return false;
 }

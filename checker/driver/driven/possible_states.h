@@ -5,7 +5,8 @@
 //   ... choose inputs in possible.States() ...
 //   possible.Conclude(events, result);           // of a run that the search accepts
 //
-// The searches decide whether steps have an order. This class decides only what needs every state (driven_run.h).
+// The searches decide whether steps have an order. This class decides only the events of driven_run.h, and
+// tests/drive/laws_test.py holds its verdicts to those of the search over orders.
 // Cost: exponential in the calls that are open at once, up to --max-frontier states.
 #pragma once
 
@@ -48,7 +49,7 @@ class PossibleStates {
   };
   struct Call {
     trace::Claim request;
-    std::optional<observe::Observation> effect;  // with the outputs of its return; absent: it fails
+    std::optional<observe::Observation> effect;  // with the outputs of its return; absent: it is no step
     bool is_open = true;                         // false: its outcome is unknown, so it may take effect at any time
   };
   struct Progress {
@@ -63,6 +64,9 @@ class PossibleStates {
 
   [[nodiscard]] observe::Observation Observe(const trace::Event& event, const observe::EventTerms& terms = {});
   [[nodiscard]] observe::Observation ObserveStep(trace::Claim claim);
+  [[nodiscard]] observe::Observation ObserveMapped(const EventMapper::Mapped& mapped);
+  // The step of a call, with the outputs of its return if there is one.
+  [[nodiscard]] observe::Observation ObserveOperation(trace::Event call, std::optional<trace::Event> returned);
   void Start(const observe::Observation& first);
   void Take(const trace::Event& event);
   // `events` begins with the call.
@@ -78,7 +82,9 @@ class PossibleStates {
   SpecSide& side_;
   refine::Stepper stepper_;
   refine::EventStepper steps_{stepper_};
-  refine::EventStepper trials_{stepper_};  // for steps that no event claims
+  refine::EventStepper trials_{stepper_};  // for calls that have not returned
+  refine::Stepper unchecked_stepper_;      // a fair step is enabled even if it would break an invariant
+  refine::EventStepper fair_trials_{unchecked_stepper_};
   observe::Observer observer_;
   FairSteps fair_{stepper_.evaluator()};
   std::optional<std::vector<std::string>> own_actions_;
