@@ -9,7 +9,7 @@ import unittest
 from importlib.util import find_spec
 from pathlib import Path
 
-from example_fixture import ExampleTest, main
+from example_fixture import BIN, SOURCE, ExampleTest, main
 
 INITDB = shutil.which("initdb") or shutil.which("/usr/lib/postgresql/15/bin/initdb")
 
@@ -97,6 +97,21 @@ class EtcdTest(ExampleTest):
 
     def test_revisions_and_leases_conform(self):
         self.assert_conforms(self.drive("Revisions.tla", "--strategy random --runs 15"))
+
+
+@unittest.skipUnless(find_spec("grpc") and find_spec("grpc_tools"), "needs python3-grpcio and python3-grpc-tools")
+class ClusterTest(ExampleTest):
+    folder = "cluster"
+    adapter = (sys.executable, "-B", "adapter.py", BIN / "kelpie-node", SOURCE / "impl/server/node_service.proto")
+
+    def test_correct_nodes_conform(self):
+        report = self.drive("Counters.tla", "--runs 3", self.adapter)
+        self.assertEqual(report["verdict"], "conforms", report["drives"][0]["failure"])
+        self.assertGreater(report["drives"][0]["inputs"]["Add"]["taken"], 0)
+
+    def test_a_repeated_call_is_executed_again(self):
+        report = self.drive("Counters.tla", "--runs 40 --max-shrink 0", (*self.adapter, "--bug", "runs_each_delivery"))
+        self.assertEqual((report["verdict"], report["drives"][0]["failure"]["adapter_exit"]), ("violates", None))
 
 
 if __name__ == "__main__":
