@@ -205,7 +205,11 @@ refine::CheckResult SearchOrdersOfRun(std::span<const trace::Event> events, cons
     return side.mapping_error ? refine::ReadEnd::kFailed : refine::ReadEnd::kComplete;
   };
   std::optional<refine::OrderOutcome> outcome = refine::CheckAllOrders(OrderSetupOf(side, header), read);
-  return outcome ? std::move(outcome->result) : refine::CheckResult{.verdict = refine::Verdict::kBadInput};
+  if (outcome) return std::move(outcome->result);
+  refine::CheckResult result;
+  refine::VerdictBuilder::RejectInput(result, {"bad-mapping", "the mapping cannot read an event", "", "", ""},
+                                      side.erred_at);
+  return result;
 }
 
 }  // namespace kelpie::driver
