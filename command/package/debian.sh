@@ -13,7 +13,7 @@ trap 'rm -rf "$work"' EXIT
 architecture=$(dpkg --print-architecture)
 parts='kelpie-checker, kelpie-node, kelpie-dev'
 # What a program needs to link kelpie::record or kelpie::checker, and what it needs besides for kelpie::node.
-link_packages='libprotobuf-dev, libisal-dev, libzstd-dev, libantlr4-runtime-dev, libgmp-dev, libre2-dev, libexpected-dev'
+link_packages='libprotobuf-dev, libisal-dev, libzstd-dev, libantlr4-runtime-dev, libgmp-dev, libre2-dev, libexpected-dev, zlib1g-dev'
 node_link_packages='libgrpc++-dev, librocksdb-dev, libmicrohttpd-dev'
 
 # stage PACKAGE OPTION...
