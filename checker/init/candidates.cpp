@@ -546,6 +546,8 @@ class BindingProposer {
 
 }  // namespace
 
+bool Candidate::is_value_after_step() const { return way.ends_with(kAfter.text); }
+
 std::vector<LoggedField> ProposeBindings(const Inputs& inputs, const Readings& readings,
                                          const std::vector<Rule>& rules) {
   BindingProposer proposer(inputs, readings);

@@ -15,6 +15,8 @@ struct Candidate {
   std::string form;  // equal for the same way in different rules
   std::map<std::size_t, Binding> by_rule;
   std::string way = {};  // equal for different fields that are compared at the same keys and side of the step
+
+  [[nodiscard]] bool is_value_after_step() const;
 };
 
 struct LoggedField {

@@ -205,6 +205,22 @@ class FieldConfirmation {
   std::size_t held_elsewhere_ = 0;  // later lines of other rules on which that one holds
 };
 
+// The field as one rule has it. Nothing if it has too few values there to confirm a binding that no name supports.
+std::optional<LoggedField> FieldOfRule(const Draft& draft, LoggedField field, std::size_t rule) {
+  constexpr std::size_t kDistinctValuesMin = 3;
+  std::erase_if(field.events, [&](const auto& entry) { return entry.first != rule; });
+  std::erase_if(field.candidates, [&](const Candidate& one) { return !one.by_rule.contains(rule); });
+  if (field.candidates.empty()) return std::nullopt;
+  const Column* const column = field.candidates.front().by_rule.at(rule).values.column;
+  if (column == nullptr || column->DistinctScalars().size() < kDistinctValuesMin) return std::nullopt;
+  // Ids that count up also equal the size of the set that collects them.
+  const auto is_element = [&](const Binding& one) { return one.field == field.name && !one.binder.empty(); };
+  if (std::ranges::any_of(draft.rules, [&](const Rule& one) { return std::ranges::any_of(one.bindings, is_element); }))
+    std::ranges::stable_sort(field.candidates, {},
+                             [&](const Candidate& one) { return !is_element(one.by_rule.at(rule)); });
+  return field;
+}
+
 }  // namespace
 
 std::vector<FirstMapping::Refuted> ConfirmBindings(const Inputs& inputs, const std::vector<LoggedField>& fields,
@@ -212,10 +228,22 @@ std::vector<FirstMapping::Refuted> ConfirmBindings(const Inputs& inputs, const s
   std::vector<FirstMapping::Refuted> refuted;
   Outcome current = trials.RunOrShorten(draft);
   std::vector<std::string> undecided;
-  for (const LoggedField& field : fields) {
+  const auto confirm = [&](const LoggedField& field) {
     FieldConfirmation confirmation(inputs, field, trials, draft, current);
-    if (auto one = confirmation.Run()) refuted.push_back(std::move(*one));
+    const std::optional<FirstMapping::Refuted> one = confirmation.Run();
+    if (one) refuted.push_back(*one);
     if (confirmation.is_undecided()) undecided.push_back(field.name);
+    return !one;
+  };
+  std::vector<const LoggedField*> shared;
+  for (const LoggedField& field : fields) {
+    if (confirm(field) && !IsSupportedByName(field) && field.events.size() > 1) shared.push_back(&field);
+  }
+  // One field may show another variable in each kind, as a task does that moves from a queue to a set.
+  for (const LoggedField* const field : shared) {
+    for (const std::size_t rule : UnboundRules(draft, *field)) {
+      if (const std::optional<LoggedField> own = FieldOfRule(draft, *field, rule)) confirm(*own);
+    }
   }
   if (!undecided.empty())
     draft.notes.push_back("no replay could test some comparisons, which are comments: " + Listed(undecided));

@@ -107,9 +107,10 @@ FinishedDraft MakeDraft(const Inputs& inputs, Trials& trials) {
     return finished;
   }
   (void)trials.RunOrShorten(draft);
+  FitInitialConstants(inputs, choices, trials, draft);
   ReviewGuessedSteps(inputs, choices, trials, draft);
   RemoveNeedlessAssumptions(inputs, trials, draft);
-  FillOpenArguments(inputs, trials, draft);
+  FillOpenArguments(inputs, choices, trials, draft);
   finished.refuted = ConfirmBindings(inputs, choices.FieldsOf(draft.rules), trials, draft);
   NoteUncertainStarts(inputs, trials, draft);
   TakeConstantsFromLog(inputs, trials, draft);

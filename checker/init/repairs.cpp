@@ -68,6 +68,7 @@ class RuleRepairer {
                                                     std::ranges::any_of(rule_.bindings, shows_label)))
       Widen();
     if (failure_.held < kTrustedLinesMin && rule_.kind->lines.size() > failure_.held + 1) Replace();
+    if (failure_.held > 0 && binding_ == nullptr && rule_.evidence == Rule::Evidence::kReplay) MoveAction();
   }
 
  private:
@@ -119,6 +120,7 @@ class RuleRepairer {
     std::vector<Binding>& bindings = Add(is_late ? cost::kLateMismatch : cost::kEarlyMismatch).rules[index_].bindings;
     bindings.erase(bindings.begin() + static_cast<std::ptrdiff_t>(failing));
     repairs_.back().binding_count = failing;
+    WithdrawInitialConstant(inputs_, *binding_, failure_.held, repairs_.back().draft);
     // Little is left of a rule without any binding, so another step that keeps them is better.
     if (bindings.empty() && failure_.held < kTrustedLinesMin) repairs_.back().cost = cost::kEarlyMismatch;
   }
@@ -219,6 +221,25 @@ class RuleRepairer {
     }
   }
 
+  // A guess may have taken the action of a neighboring line. It goes to a kind that has no step, and this kind gets
+  // an action that was hidden.
+  void MoveAction() {
+    const std::map<std::string, int> hidden = HiddenActionsOf(inputs_, draft_);
+    for (std::size_t r = 0; r < draft_.rules.size(); ++r) {
+      const Rule& other = draft_.rules[r];
+      if (!other.Leaves().empty() || FirstLineOf(inputs_, *other.kind) > failure_.line) continue;
+      const std::vector<RuleChoice>& all = choices_.Of(*other.kind);
+      const auto moved =
+          std::ranges::find(all, rule_.Leaves(), [](const RuleChoice& one) { return one.rule.Leaves(); });
+      if (moved == all.end()) continue;
+      for (const auto& [own, price] : choices_.Of(*rule_.kind)) {
+        if (own.Leaves().size() != 1 || !hidden.contains(own.action->name)) continue;
+        AddStep(own, 0);
+        repairs_.back().draft.rules[r] = moved->rule;
+      }
+    }
+  }
+
   // Other arguments, or against its name another step that the logged state confirms.
   void Replace() {
     if (rule_.action == nullptr || !rule_.others.empty()) return;
@@ -248,6 +269,8 @@ class RuleRepairer {
 std::vector<Repair> RepairsOf(const Inputs& inputs, RuleChoices& choices, const Draft& draft, const Failure& failure) {
   std::vector<Repair> repairs = ValueRepairs(inputs, draft, failure);
   if (failure.outcome.is_error() && !failure.binding) AddModelRepairs(inputs, draft, failure, repairs);
+  if (failure.outcome.is_violation() && failure.rule)
+    std::ranges::move(InitialConstantRepairs(inputs, choices, draft, failure.line + 1), std::back_inserter(repairs));
   if (failure.rule) RuleRepairer(inputs, choices, draft, failure, *failure.rule, repairs).Run();
   return repairs;
 }

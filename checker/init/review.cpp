@@ -5,6 +5,7 @@
 #include "checker/init/confirmation.h"
 #include "checker/init/failure.h"
 #include "checker/init/names.h"
+#include "checker/init/value_repairs.h"
 
 namespace kelpie::init {
 
@@ -66,16 +67,34 @@ void ReviewRivals(const Inputs& inputs, RuleChoices& choices, Trials& trials, st
   }
 }
 
+// The bindings that had the open argument as a key get the field in its place.
+Rule WithArgument(const RuleChoices& choices, Rule rule, std::size_t parameter, const Column* column) {
+  std::map<std::pair<std::string, std::string>, Binding*> by_form;
+  for (const LoggedField& field : choices.FieldsOf({rule})) {
+    for (const Candidate& candidate : field.candidates) {
+      const auto bound = std::ranges::find(rule.bindings, candidate.by_rule.at(0).comparison, &Binding::comparison);
+      if (bound != rule.bindings.end()) by_form[{field.name, candidate.form}] = &*bound;
+    }
+  }
+  rule.arguments[parameter].whole = column;
+  for (const LoggedField& field : choices.FieldsOf({rule})) {
+    for (const Candidate& candidate : field.candidates) {
+      if (Binding* const bound = by_form[{field.name, candidate.form}]) *bound = candidate.by_rule.at(0);
+    }
+  }
+  return rule;
+}
+
 // Nothing if no field fits, or two with different values do.
-const Column* OnlyFittingField(Trials& trials, const Draft& draft, std::size_t index, std::size_t parameter) {
+const Column* OnlyFittingField(const RuleChoices& choices, Trials& trials, const Draft& draft, std::size_t index,
+                               std::size_t parameter) {
   const Column* fitting = nullptr;
   for (const Column* const column : FieldsForArgument(draft.rules[index], parameter)) {
     if (fitting != nullptr && fitting->values == column->values) continue;
     // A field that never changes fits by chance.
     if (column->DistinctScalars().size() < 2 && !IsNodeName(*column)) continue;
-    Draft changed = draft;
-    changed.rules[index].arguments[parameter].whole = column;
-    const Outcome outcome = trials.Run(changed);
+    const Outcome outcome =
+        trials.Run(WithRule(draft, index, WithArgument(choices, draft.rules[index], parameter, column)));
     if (!outcome.was_run() || (outcome.conforms() && fitting != nullptr)) return nullptr;
     if (outcome.conforms()) fitting = column;
   }
@@ -95,6 +114,7 @@ void RemoveUntestedBindings(const Inputs& inputs, Trials& trials, Draft& draft) 
     if (std::ranges::none_of(rule.kind->lines, is_explained)) {
       rule.bindings.clear();
     } else if (failure.rule == r && failure.binding && outcome.verdict != FirstMapping::Verdict::kInconclusive) {
+      WithdrawInitialConstant(inputs, rule.bindings[*failure.binding], failure.held, draft);
       rule.bindings.resize(*failure.binding);
     }
   }
@@ -133,12 +153,23 @@ void ReviewGuessedSteps(const Inputs& inputs, RuleChoices& choices, Trials& tria
   }
 }
 
-void FillOpenArguments(const Inputs& inputs, Trials& trials, Draft& draft) {
+void FitInitialConstants(const Inputs& inputs, const RuleChoices& choices, Trials& trials, Draft& draft) {
+  // Any constant fits one line, so a draft that fails early confirms none.
+  if (!trials.Run(draft).conforms()) return;
+  for (Repair& repair : InitialConstantRepairs(inputs, choices, draft, SIZE_MAX)) {
+    if (KeepIfAsGood(std::move(repair.draft), trials, draft))
+      return FitInitialConstants(inputs, choices, trials, draft);
+  }
+}
+
+void FillOpenArguments(const Inputs& inputs, const RuleChoices& choices, Trials& trials, Draft& draft) {
   if (inputs.envelope.has_operations || !trials.Run(draft).conforms()) return;
   for (std::size_t r = 0; r < draft.rules.size(); ++r) {
     Rule& rule = draft.rules[r];
     for (std::size_t p = 0; rule.is_active() && p < rule.arguments.size(); ++p) {
-      if (rule.arguments[p].is_open()) rule.arguments[p].whole = OnlyFittingField(trials, draft, r, p);
+      if (!rule.arguments[p].is_open()) continue;
+      if (const Column* const column = OnlyFittingField(choices, trials, draft, r, p))
+        rule = WithArgument(choices, rule, p, column);
     }
   }
 }

@@ -19,6 +19,9 @@ void RemoveNeedlessAssumptions(const Inputs& inputs, Trials& trials, Draft& draf
 void ReviewGuessedSteps(const Inputs& inputs, RuleChoices& choices, Trials& trials, Draft& draft);
 
 // Gives an open argument the one field with which the log is accepted.
-void FillOpenArguments(const Inputs& inputs, Trials& trials, Draft& draft);
+void FillOpenArguments(const Inputs& inputs, const RuleChoices& choices, Trials& trials, Draft& draft);
+
+// Takes each of InitialConstantRepairs that the whole sample confirms.
+void FitInitialConstants(const Inputs& inputs, const RuleChoices& choices, Trials& trials, Draft& draft);
 
 }  // namespace kelpie::init

@@ -25,6 +25,21 @@ std::string KeyTextAt(const Binding& binding, std::size_t line) {
   return has_key ? LiteralOf(*binding.key->At(line)).value_or("") : "";
 }
 
+std::optional<std::int64_t> NumberAt(const Column& column, std::size_t line) {
+  const trace::Value* const value = column.At(line);
+  if (value == nullptr || (value->kind() != trace::ValueKind::kInt && !IntegerOf(value->text()))) return std::nullopt;
+  return GreatestOf(column.Among({line}));
+}
+
+std::optional<std::int64_t> ModelNumber(const Inputs& inputs, resolve::ConstantId constant) {
+  for (const auto& [id, model] : inputs.program().model->constants) {
+    if (id == constant && model.term && model.term->kind == resolve::ModelTerm::Kind::kInt &&
+        std::in_range<std::int32_t>(model.term->integer))
+      return model.term->integer;
+  }
+  return std::nullopt;
+}
+
 Appearances AppearancesOf(const Draft& draft, const Binding& failing, std::size_t failing_line) {
   Appearances seen;
   for (const Rule& rule : draft.rules) {
@@ -60,6 +75,28 @@ std::string ItemText(const Inputs& inputs, const Elements& elements, const std::
   return "";
 }
 
+// The integers of the lines that occur once, before `line`. Each may state a constant.
+std::multimap<std::int64_t, FieldValues> StatedNumbers(const Draft& draft, std::size_t line) {
+  std::multimap<std::int64_t, FieldValues> numbers;
+  for (const Kind& kind : draft.kinds->all) {
+    if (kind.lines.size() > 1 || kind.lines[0] >= line) continue;
+    for (const Column& column : kind.columns) {
+      if (const std::optional<std::int64_t> number = NumberAt(column, kind.lines[0]))
+        numbers.emplace(*number, FieldValues{&kind, column.as_integer ? column.as_integer.get() : &column});
+    }
+  }
+  return numbers;
+}
+
+ConstantProposal FittedConstant(const Inputs& inputs, const Draft& draft, const std::string& name, std::int64_t number,
+                                std::size_t line) {
+  const trace::Value value = trace::Value::Int(number);
+  ConstantOrigin origin{ConstantOrigin::Form::kStated, {}, value};
+  if (const auto stated = StatedNumbers(draft, line); stated.count(number) == 1)
+    origin.fields.push_back(stated.find(number)->second);
+  return {name, value, "the logged state at " + inputs.sample.lines[line].place + " needs it", origin};
+}
+
 // The proposals from one binding of the failing rule.
 class ValueFitter {
  public:
@@ -73,16 +110,13 @@ class ValueFitter {
         repairs_(repairs) {
     if (binding.values.group != nullptr || !binding.binder.empty()) return;
     logged_ = binding.values.column->At(failure.line);
-    if (logged_ != nullptr && (logged_->kind() == trace::ValueKind::kInt || IntegerOf(logged_->text())))
-      number_ = GreatestOf(binding.values.column->Among({failure.line}));
+    number_ = NumberAt(*binding.values.column, failure.line);
   }
 
   void Run() {
     if (seen_.line_count < kConfirmingLinesMin) return;
     for (const auto& [constant, model] : inputs_.program().model->constants) {
-      if (model.term && model.term->kind == resolve::ModelTerm::Kind::kInt &&
-          std::in_range<std::int32_t>(model.term->integer))
-        FitConstant(constant, model.term->integer);
+      if (const std::optional<std::int64_t> given = ModelNumber(inputs_, constant)) FitConstant(constant, *given);
     }
     if (logged_ == nullptr || !binding_.variable->field.empty()) return;
     for (const std::uint32_t slot : binding_.variable->slots) {
@@ -109,44 +143,26 @@ class ValueFitter {
     return numbers;
   }
 
-  // A line that occurs once, before the failure, may state the value.
-  [[nodiscard]] ConstantOrigin OriginOf(const trace::Value& value) const {
-    ConstantOrigin origin{ConstantOrigin::Form::kStated, {}, value};
-    for (const Kind& kind : draft_.kinds->all) {
-      if (kind.lines.size() > 1 || kind.lines[0] >= failure_.line) continue;
-      for (const Column& column : kind.columns) {
-        if (column.values.begin()->second == value) origin.fields.push_back({&kind, &column});
-      }
-    }
-    if (origin.fields.size() > 1) origin.fields.clear();
-    return origin;
-  }
-
   void FitConstant(resolve::ConstantId constant, std::int64_t given) {
     const std::string& name = inputs_.spec().constants[constant.index].name;
     if (draft_.fitted_constants.contains(name)) return;
-    const std::string reason = "the logged state at " + inputs_.sample.lines[failure_.line].place + " needs it";
     const auto uses_it = [&](const Action& one) {
       return one.words.contains(name) && binding_.variable->IsWrittenBy(one);
     };
     const bool is_first_value = seen_.is_first && binding_.variable->initial_constant == constant;
     const bool is_operand = failure_.binding && std::ranges::any_of(inputs_.actions, uses_it);
     if (is_first_value || (is_operand && failure_.held == 0 && failure_.outcome.excess)) {
-      for (const std::int64_t number : FirstNumbers(given)) {
-        const trace::Value value = trace::Value::Int(number);
-        Add(cost::kConstant).fitted_constants[name] = {name, value, reason, OriginOf(value)};
-      }
+      for (const std::int64_t number : FirstNumbers(given))
+        Add(cost::kConstant).fitted_constants[name] = FittedConstant(inputs_, draft_, name, number, failure_.line);
     }
     // A counter that wraps around in the model, and not as early in the run.
     FieldValues values = binding_.values;
     const std::optional<std::int64_t> greatest = GreatestOf(*values.column);
     if (!is_operand || !greatest || *greatest < given || !IsModulus(constant)) return;
     if (values.column->as_integer) values.column = values.column->as_integer.get();
-    Add(cost::kConstant).fitted_constants[name] = {
-        name,
-        trace::Value::Int(*greatest + 1),
-        reason,
-        {ConstantOrigin::Form::kGreatest, {values}, trace::Value::Int(given), 1}};
+    ConstantProposal modulus = FittedConstant(inputs_, draft_, name, *greatest + 1, failure_.line);
+    modulus.origin = {ConstantOrigin::Form::kGreatest, {values}, trace::Value::Int(given), 1};
+    Add(cost::kConstant).fitted_constants[name] = std::move(modulus);
   }
 
   [[nodiscard]] bool IsModulus(resolve::ConstantId constant) const {
@@ -193,7 +209,70 @@ class ValueFitter {
   std::vector<Repair>& repairs_;
 };
 
+bool IsBound(const Draft& draft, const Variable& variable) {
+  return std::ranges::any_of(draft.rules, [&](const Rule& rule) {
+    return std::ranges::count(rule.bindings, &variable, &Binding::variable) > 0;
+  });
+}
+
+// Adds the binding to the rule, with each value of the variable's initial constant that may lead to its first line.
+void AddInitialConstants(const Inputs& inputs, const Draft& draft, std::size_t rule, const Binding& binding,
+                         std::size_t line_count, std::vector<Repair>& repairs) {
+  const Variable* const variable = binding.variable;
+  if (variable == nullptr || !variable->initial_constant || IsBound(draft, *variable) ||
+      binding.values.group != nullptr)
+    return;
+  const Column& column = *binding.values.column;
+  if (column.DistinctScalars().size() < kConfirmingLinesMin || column.values.begin()->first >= line_count) return;
+  const std::size_t line = column.values.begin()->first;
+  const std::string& name = inputs.spec().constants[variable->initial_constant->index].name;
+  const std::optional<std::int64_t> given = ModelNumber(inputs, *variable->initial_constant);
+  const std::optional<std::int64_t> first = NumberAt(column, line);
+  if (!given || !first || !std::in_range<std::int32_t>(*first) || draft.fitted_constants.contains(name)) return;
+  std::map<std::int64_t, int> prices;
+  for (const auto& [number, field] : StatedNumbers(draft, line)) prices.emplace(number, cost::kConstant);
+  // The step may have changed the variable by an amount that the line shows, or by one.
+  std::map<std::int64_t, int> nearby;
+  for (const Column& other : draft.rules[rule].kind->columns) {
+    const std::optional<std::int64_t> amount = NumberAt(other, line);
+    if (&other == &column || !amount || !std::in_range<std::int32_t>(*amount)) continue;
+    nearby.insert({{*first + *amount, cost::kStart}, {*first - *amount, cost::kStart}});
+  }
+  for (const int amount : {-1, 0, 1}) nearby.emplace(*first + amount, cost::kStart + cost::kHint);
+  // Otherwise the field may merely be taken before the step.
+  if (!nearby.contains(*given)) prices.merge(nearby);
+  prices.erase(*given);
+  for (const auto& [number, price] : prices) {
+    Draft& changed = repairs.emplace_back(Repair{draft, price, SIZE_MAX, false, true}).draft;
+    changed.rules[rule].bindings.push_back(binding);
+    changed.fitted_constants[name] = FittedConstant(inputs, draft, name, number, line);
+  }
+}
+
 }  // namespace
+
+std::vector<Repair> InitialConstantRepairs(const Inputs& inputs, const RuleChoices& choices, const Draft& draft,
+                                           std::size_t line_count) {
+  std::vector<Repair> repairs;
+  const auto is_open = [&](const Variable& one) {
+    return one.initial_constant && ModelNumber(inputs, *one.initial_constant) && !IsBound(draft, one);
+  };
+  if (inputs.envelope.has_operations || std::ranges::none_of(inputs.variables, is_open)) return repairs;
+  for (const LoggedField& field : choices.FieldsOf(draft.rules)) {
+    for (const Candidate& candidate : field.candidates) {
+      if (field.role != LoggedField::Role::kUnnamed || !candidate.is_value_after_step()) continue;
+      for (const auto& [rule, binding] : candidate.by_rule)
+        AddInitialConstants(inputs, draft, rule, binding, line_count, repairs);
+    }
+  }
+  std::ranges::stable_sort(repairs, {}, &Repair::cost);
+  return repairs;
+}
+
+void WithdrawInitialConstant(const Inputs& inputs, const Binding& binding, std::size_t held, Draft& draft) {
+  if (binding.variable != nullptr && binding.variable->initial_constant && held < kConfirmingLinesMin)
+    draft.fitted_constants.erase(inputs.spec().constants[binding.variable->initial_constant->index].name);
+}
 
 std::vector<Repair> ValueRepairs(const Inputs& inputs, const Draft& draft, const Failure& failure) {
   std::vector<Repair> repairs;

@@ -466,5 +466,83 @@ TEST_F(InitTest, SaysWhenItsDraftStopsWithAnError) {
   EXPECT_THAT(init.out, HasSubstr("stops with an error"));
 }
 
+TEST_F(InitTest, AFieldMayShowAnotherVariableInEachKind) {
+  Spec(R"(EXTENDS Naturals, Sequences
+VARIABLES queue, done, count
+Init == queue = <<>> /\ done = 0 /\ count = 10
+Put == queue' = Append(queue, count) /\ count' = count + 3 /\ UNCHANGED done
+Finish == queue # <<>> /\ done' = 2 * Head(queue) /\ queue' = Tail(queue) /\ UNCHANGED count
+Next == Put \/ Finish
+)");
+  std::string log;
+  for (int task = 10; task < 22; task += 3)
+    log += "op=put task=" + std::to_string(task) + "\nop=finish task=" + std::to_string(2 * task) + "\n";
+  ExpectMappingFor(log, Replaced(log, "task=32", "task=33"));
+  EXPECT_EQ(CheckLog(Replaced(log, "task=16", "task=17")).exit, 1);
+}
+
+constexpr const char* kPurse = R"(EXTENDS Integers
+CONSTANT Start
+VARIABLE cash
+Init == cash = Start
+Pay(amount) == cash >= amount /\ cash' = cash - amount
+Next == \E amount \in 1..50 : Pay(amount)
+)";
+constexpr const char* kPayments = "op=pay amount=7 rest=93\nop=pay amount=3 rest=90\nop=pay amount=40 rest=50\n";
+
+TEST_F(InitTest, AFieldOfAnotherNameGivesTheInitialConstant) {
+  for (const std::string start : {"5", "20", "1000"}) {
+    std::filesystem::remove(Path("Map.tla"));
+    std::filesystem::remove(Path("Map.cfg"));
+    Spec(kPurse, "CONSTANT Start = " + start);
+    ExpectMappingFor(kPayments, Replaced(kPayments, "rest=90", "rest=91"));
+    EXPECT_THAT(Text("Map.cfg"), HasSubstr("Start = 100"));
+  }
+}
+
+TEST_F(InitTest, AnUnrelatedNumberDoesNotRaiseTheInitialConstant) {
+  Spec(kPurse, "CONSTANT Start = 20");
+  const std::string log =
+      "op=boot port=8080\nop=pay amount=7 took=930\nop=pay amount=3 took=412\nop=pay amount=40 took=77\n";
+  ASSERT_EQ(Init(log).exit, 0);
+  EXPECT_THAT(CheckLog(log).out, HasSubstr("violated at event 4")) << Text("Map.tla");
+}
+
+TEST_F(InitTest, OneLineDoesNotConfirmAnInitialConstant) {
+  Spec(kPurse, "CONSTANT Start = 5");
+  const std::string log = "op=pay amount=7 took=930\nop=pay amount=3 took=412\nop=pay amount=40 took=77\n";
+  ASSERT_EQ(Init(log).exit, 0);
+  EXPECT_THAT(CheckLog(log).out, HasSubstr("violated at event 1")) << Text("Map.tla");
+}
+
+TEST_F(InitTest, AnActionMovesToTheLineThatReportsIt) {
+  Spec(R"(EXTENDS Integers, Sequences
+CONSTANTS Buyers, Stock
+(* --algorithm Shop {
+variables stock = Stock, lock = "free", orders = <<>>;
+process (buyer \in Buyers) variable seen = 0; {
+  Loop: while (TRUE) {
+    Acq: await lock = "free"; lock := self;
+    Rd: seen := stock;
+    Dec: if (seen > 0) { Wr: stock := seen - 1; orders := Append(orders, self) };
+    Rel: lock := "free" } } } *)
+)",
+       R"(CONSTANTS Buyers = {"a"} Stock = 3)");
+  const auto log_of = [](int stock) {
+    std::string log = "INFO service started with " + std::to_string(stock) + " items\n";
+    for (int round = 1; round <= stock + 4; ++round) {
+      const std::string who = "INFO [worker-" + std::to_string(round % 3) + "] ";
+      const int left = stock - round;
+      log += who + "got the mutex\n";
+      log += who + "inventory shows " + std::to_string(std::max(0, left + 1)) + " items\n";
+      if (left >= 0) log += who + "placed order " + std::to_string(round) + ", " + std::to_string(left) + " left\n";
+      log += who + "mutex given back\n";
+    }
+    return log;
+  };
+  ExpectMappingFor(log_of(12), Replaced(log_of(12), "5 left", "6 left"));
+  EXPECT_EQ(CheckLog(log_of(40)).exit, 0);
+}
+
 }  // namespace
 }  // namespace kelpie::cli::init_test
