@@ -21,7 +21,7 @@ Workload = tuple[str, Callable[[Recording], None], Recording]
 
 def list_workloads() -> list[Workload]:
     listed: list[Workload] = [
-        ("queue", workloads.queue, Recording(64, 2000)),
+        ("queue, crowded", workloads.queue, Recording(64, 2000)),
         ("queue, 1 % timeouts", workloads.queue, Recording(16, 2000, timeout_share=0.01)),
         ("queue, five values", workloads.queue, Recording(16, 2000, variety=5)),
     ]
@@ -30,6 +30,7 @@ def list_workloads() -> list[Workload]:
             ("counter", workloads.counter, Recording(16, 5000, fault, variety=3)),
             ("counter, crowded", workloads.counter, Recording(64, 5000, fault, variety=3)),
             ("counter, 1,000 amounts", workloads.counter, Recording(16, 5000, fault, variety=1000)),
+            ("queue", workloads.queue, Recording(16, 2000, fault)),
             ("pool", workloads.pool, Recording(16, 5000, fault)),
             ("appends to five keys", workloads.appends, Recording(50, 5000, fault)),
             ("flushed buffer", workloads.buffer, Recording(16, 5000, fault)),

@@ -2,16 +2,17 @@
 
 #include <algorithm>
 #include <charconv>
-#include <filesystem>
 #include <map>
 
 #include "checker/driver/input/event_stream.h"
+#include "checker/driver/repeated_check.h"
 #include "checker/driver/settings.h"
 #include "checker/driver/trace_check.h"
 #include "checker/eval/work_limit.h"
 #include "checker/os/shell_quote.h"
 #include "tla/resolve/dump.h"
 #include "trace/file/run.h"
+#include "trace/value/doubt_kind.h"
 #include "trace/value/reserved_names.h"
 
 namespace kelpie::driver {
@@ -97,12 +98,8 @@ std::vector<ModelTerm> OtherValues(const ModelTerm& term, const ShownValues& sho
 std::uint64_t TrialsAllowedFor(const std::string& path) {
   constexpr std::uint64_t kTrialsMax = 64;
   constexpr std::uint64_t kBytesMax = 32U << 20U;
-  std::error_code error;
-  std::uint64_t bytes = std::filesystem::is_regular_file(path, error) ? std::filesystem::file_size(path, error) : 0;
-  for (const auto& entry : std::filesystem::directory_iterator(path, error)) {
-    if (entry.is_regular_file(error)) bytes += entry.file_size(error);
-  }
-  return bytes == 0 ? 0 : std::min(kTrialsMax, kBytesMax / bytes);
+  const std::uint64_t bytes = EstimateTraceBytes(path);
+  return std::min(kTrialsMax, kBytesMax / std::max<std::uint64_t>(bytes, 1));
 }
 
 class ConstantSearch {
@@ -121,6 +118,8 @@ class ConstantSearch {
         constants_.push_back({constant.name, DumpModelTerm(*replacement.term), *replacement.term});
     }
   }
+
+  [[nodiscard]] bool is_too_large() const { return trials_left_ == 0 && !constants_.empty(); }
 
   std::optional<refine::Repair> Run() {
     while (best_.verdict == refine::Verdict::kViolates && !best_.explanations.empty() && Improve()) {
@@ -205,16 +204,21 @@ bool HasKnownConstants(const std::string& path, const report::CheckCase& checked
 }  // namespace
 
 void AddConstantRepairs(const std::string& path, const CheckOptions& options, std::vector<report::CheckCase>& cases) {
-  const os::OutsideOptions& outside = options.evaluation.outside;
-  const bool has_effects = outside.may_execute || !outside.write_folder.empty();
-  if (options.budget.repairs_max == 0 || options.follow || options.checkpoint.is_wanted() || has_effects) return;
+  if (options.budget.repairs_max == 0 || options.follow || options.checkpoint.is_wanted() || AllowsSideEffects(options))
+    return;
   for (std::size_t i = 0; i < cases.size(); ++i) {
     refine::CheckResult& result = cases[i].result;
     if (result.verdict != refine::Verdict::kViolates || !result.failed_at || trace::file::IsReadOnce(path)) continue;
     const refine::EventReference rejected = *result.failed_at;
     if (HasKnownConstants(path, cases[i])) continue;
     const eval::WorkLimit limit(options.budget.explain_work_max / 4);
-    std::optional<refine::Repair> repair = ConstantSearch(path, options, cases[i], i).Run();
+    ConstantSearch search(path, options, cases[i], i);
+    if (search.is_too_large()) {
+      result.AddDoubt({trace::DoubtKind::kIncompleteReport,
+                       "other values of the model's constants were not tried, because the trace has over 32 MiB; "
+                       "--constant sets one"});
+    }
+    std::optional<refine::Repair> repair = search.Run();
     if (!repair) continue;
     repair->event = rejected.index;
     repair->event_id = rejected.id;

@@ -22,7 +22,7 @@ Refusal RefusalOf(const report::CheckCase& c, const refine::CheckResult& result)
   for (const auto& conjunct : explanation.conjuncts) {
     if (conjunct.truth != eval::ConjunctValue::Truth::kFalse) continue;
     refusal.conjunct = conjunct.expr.index;
-    if (!conjunct.causes.empty()) refusal.cause = conjunct.causes.back().expr.index;
+    if (const auto* const cause = eval::DecidingCause(conjunct.causes)) refusal.cause = cause->expr.index;
     break;
   }
   return refusal;

@@ -9,7 +9,7 @@ kelpie_room(checker/eval
     cache/expression_cache.cpp cache/expression_shape.cpp cache/loop_cache.cpp cache/operator_cache.cpp
     cache/interval_cache.cpp cache/result_table.cpp
     action/assignments.cpp action/claimed_action.cpp action/group_planner.cpp action/miss.cpp action/reads.cpp
-    action/successor_generator.cpp
+    action/conjunct_explainer.cpp action/part_collector.cpp action/successor_generator.cpp
     analysis/code_footprint.cpp analysis/code_places.cpp analysis/comparisons.cpp analysis/frame_conditions.cpp
     analysis/captured_slots.cpp analysis/increment.cpp analysis/loop_guards.cpp analysis/mirrored.cpp analysis/straight_parts.cpp
     incremental/change_finder.cpp incremental/derived_since.cpp incremental/given_step.cpp

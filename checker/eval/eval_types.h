@@ -47,13 +47,27 @@ struct ConjunctValue {
     std::string variable;
     std::vector<Value> path;
     bool is_primed = false;
-    bool is_local = false;  // a parameter or bound variable
+    bool is_local = false;     // a parameter or bound variable
+    bool is_indirect = false;  // a path that an operator or a quantifier reads; reports name it by its keys
   };
-  // What made a false conjunct false: a conjunct of the operator it applies, and so on inwards.
+  // A formula that decides the truth of the one before it, or that has chosen a branch on the way.
   struct Cause {
-    ExprId expr;
+    enum class Role : std::uint8_t {
+      kReason,
+      kOperand,  // of a false disjunction or a true conjunction, which needs all its operands
+      kIf,
+      kCase,
+      kPremise,  // of an implication
+    };
+    ExprId expr;  // invalid in a formula of a mapping
     std::vector<Part> parts;
+    tla::Span span = {};
+    bool is_true = false;
+    Role role = Role::kReason;
+    std::uint8_t depth = 0;  // the causes of any role but kReason have their own causes after them, one level deeper
   };
+  static constexpr std::size_t kCausesMax = 16;
+
   ExprId expr;
   Truth truth = Truth::kUnknown;
   std::vector<Part> parts;
@@ -62,6 +76,16 @@ struct ConjunctValue {
   std::optional<std::uint32_t> slot;
   std::optional<Value> expected;
 };
+
+// The innermost false formula that alone makes the whole one false. Null: that is the whole one.
+[[nodiscard]] inline const ConjunctValue::Cause* DecidingCause(const std::vector<ConjunctValue::Cause>& causes) {
+  const ConjunctValue::Cause* deciding = nullptr;
+  for (const ConjunctValue::Cause& cause : causes) {
+    if (cause.role != ConjunctValue::Cause::Role::kReason || cause.is_true) break;
+    deciding = &cause;
+  }
+  return deciding;
+}
 
 // How often an expression that is a truth value by its place was evaluated, and held: in an action, for some way on.
 struct TruthCount {

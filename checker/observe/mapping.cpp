@@ -269,9 +269,9 @@ std::optional<StateTerms::Failure> Mapping::Claim(const PlannedStep& step, trace
   return failure;
 }
 
-void Mapping::Recycle(SaidEvent&& said) {
-  std::vector<trace::Claim>& claims = said.event.claims;
-  if (said.terms.is_mapped && claims.size() == 1 && claims.front().steps.empty()) spare_claims_.swap(claims);
+void Mapping::Recycle(SaidEvent&& mapped) {
+  std::vector<trace::Claim>& claims = mapped.event.claims;
+  if (mapped.terms.is_mapped && claims.size() == 1 && claims.front().steps.empty()) spare_claims_.swap(claims);
 }
 
 eval::Status Mapping::SayClaim(const std::shared_ptr<const BranchPlan>& plan, bool may_stutter, SaidEvent& said) {

@@ -49,7 +49,7 @@ class Mapping {
   // IgnoredLines does not describe is an error too.
   [[nodiscard]] eval::Result<SaidEvent> Translate(const trace::Event& event, LinePlace place = {});
   // Takes back a result of Translate, so that the next one overwrites its claim and allocates nothing.
-  void Recycle(SaidEvent&& said);
+  void Recycle(SaidEvent&& mapped);
   // The line, if the last error of Translate is of that kind. Otherwise null.
   [[nodiscard]] const OtherLine* OtherLineOf(const eval::EvalError& error) const {
     return error.message.starts_with(kOtherLineMessage) ? &other_line_ : nullptr;

@@ -148,10 +148,7 @@ struct Candidates {
 
 // A formula of a mapping that a step does not satisfy, with the values in it.
 struct FalseFormula {
-  struct Cause {
-    tla::Span span;
-    std::vector<eval::ConjunctValue::Part> parts;
-  };
+  using Cause = eval::ConjunctValue::Cause;
   // Of an equation. `logged` is the side that depends more on the line.
   struct Sides {
     eval::ConjunctValue::Part computed;
@@ -162,7 +159,7 @@ struct FalseFormula {
   bool is_guard = false;  // about the state before the step alone
   std::vector<eval::ConjunctValue::Part> parts;
   Candidates candidates = {};
-  std::vector<Cause> causes = {};   // the false parts inside it, outermost first
+  std::vector<Cause> causes = {};   // outermost first
   std::optional<Sides> sides = {};  // of the innermost false part
 };
 

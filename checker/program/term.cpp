@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "checker/base/assert.h"
-
 namespace kelpie::program {
 
 using resolve::Expr;
@@ -27,7 +25,6 @@ const Term& TermExpander::Expand(ExprId id) {
 }
 
 const Term& TermExpander::ExpandClaim(const ClaimPaths& paths) {
-  KELPIE_ASSERT(paths.is_direct, "the text of Next shows where the claim leads");
   claim_ = &paths;
   visits_left_ = kSizeMax;
   return *Visit({program_.next, nullptr, !paths.is_next});

@@ -78,7 +78,8 @@ class TermExpander {
 
   // A free local of the expression becomes a name.
   [[nodiscard]] const Term& Expand(ExprId id);
-  // The branches of Next that apply one operator. Requires: paths.is_direct.
+  // The branches of Next that apply one operator. Unless paths.is_direct, some of them may be excluded, or have the
+  // application without Form::kClaimed.
   [[nodiscard]] const Term& ExpandClaim(const ClaimPaths& paths);
 
   [[nodiscard]] const Program& program() const { return program_; }

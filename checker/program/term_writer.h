@@ -24,9 +24,10 @@ class TermWriter {
   TermWriter(ExprEditor& editor, WriteName write_name) : editor_(editor), write_name_(std::move(write_name)) {}
 
   [[nodiscard]] ExprId Write(const Term& term);
+  // An expression as it is written in that scope.
+  [[nodiscard]] ExprId Close(ExprId id, const TermScope* scope);
 
  private:
-  [[nodiscard]] ExprId Close(ExprId id, const TermScope* scope);
   [[nodiscard]] DefinitionId DefineOperator(const TermScope& link);
 
   ExprEditor& editor_;

@@ -13,11 +13,11 @@ kelpie_room(checker/refine
     explain/impossible_path.cpp explain/ambiguous_value.cpp explain/open_arguments.cpp explain/repair_search.cpp explain/state_edits.cpp
     explain/trial_steps.cpp explain/writers.cpp
     footprint/access.cpp footprint/access_collector.cpp footprint/hidden_parts.cpp footprint/relaxed_step.cpp
-    footprint/term_evaluator.cpp
+    footprint/fixed_domain.cpp footprint/term_evaluator.cpp footprint/value_flow.cpp
     order/access_index.cpp order/all_orders.cpp order/factored_frontier.cpp order/footprint.cpp order/item_reader.cpp
     order/order_check.cpp order/order_items.cpp order/order_search.cpp order/order_split.cpp order/order_walk.cpp
     order/part_search.cpp order/refuter.cpp order/walk_audit.cpp order/config_graph.cpp order/focus_search.cpp
     order/guessed_descent.cpp order/known_failures.cpp order/look_ahead.cpp order/order_guess.cpp order/part_order.cpp
-    order/path_outlook.cpp order/pending_stepper.cpp order/twins.cpp order/window_search.cpp
+    order/merged_refuter.cpp order/path_outlook.cpp order/pending_stepper.cpp order/twins.cpp order/window_search.cpp
     solver/guards.cpp solver/known_places.cpp solver/symbolic_frontier.cpp
   DEPENDS checker/observe checker/liveness checker/symbolic trace/order)

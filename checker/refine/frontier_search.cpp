@@ -159,6 +159,7 @@ void FrontierSearch::Take(observe::Observation& observation, const EventReferenc
   history_.BeginEvent(observation.steps.size() == 1 && !has_branches);
   StepResult result;
   if (!hidden_.empty()) {
+    history_.NoteHiddenRule(observation);
     if (hidden == HiddenSteps::Use::kAny) TakeHidden(where, &observation, result);
     closure_size_ = frontier_.size();
     if (is_stopped()) return;
@@ -203,7 +204,7 @@ void FrontierSearch::Step(const ObservedStep& step, const ObservedStep& reported
     history_.BeginEvent(false);
     return Conclude(symbolic_.Advance(frontier_, step, context, result), step, context, result);
   }
-  if (probe_) ProbeStep(stepper_, hidden_, frontier_, reported, context, *probe_);
+  if (probe_) ProbeStep(stepper_, hidden_, history_.HiddenRule(), frontier_, reported, context, *probe_);
   if (is_step) {
     context.may_be_unbounded = symbolic_.is_available() && !step.terms && !step.formulas && !step.may_stutter;
     stepper_.Step(frontier_, step, context, result, next_);
@@ -242,7 +243,7 @@ void FrontierSearch::StepBranches(const ObservedStep& line, const ObservedStep& 
     symbolic_.Abandon();
     result.AddGap({{"mapping-branches", 0, "events that show the variables before a rule with several branches"}});
   }
-  if (probe_) ProbeStep(stepper_, hidden_, frontier_, reported, context, *probe_);
+  if (probe_) ProbeStep(stepper_, hidden_, history_.HiddenRule(), frontier_, reported, context, *probe_);
   std::optional<ObservedStep> named;  // the last step that leads to the first successor
   BranchSearch search(&stepper_, line, context, result);
   search.set_linker([&](const Candidate& from, const ObservedStep* step, Candidate& to) {

@@ -253,7 +253,7 @@ void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const
         continue;
       }
       result.AddGap({.limit = {"hidden", 0, "events that show what " + options_.actions[action].name + " did"}});
-      if (next_event == nullptr || CanFollow(from.candidate.state, *next_event, context, result)) continue;
+      if (next_event == nullptr || next_event->steps.empty() || CanFollow(from.candidate.state, *next_event, context, result)) continue;
       for (std::size_t one = 0; !is_any_ready && one < told_count; ++one)
         is_any_ready = CanFollow(reached.at(one).candidate.state, *next_event, context, result);
       if (is_any_ready) continue;

@@ -41,8 +41,8 @@ class HiddenSteps {
   [[nodiscard]] bool TakeHasMetBound() { return std::exchange(has_met_bound_, false); }
 
   // Adds all states that hidden steps lead to before the event `where`. Of an action with infinitely many steps it adds
-  // a few that enable `next_event` (null: none), and a gap. `is_counted`: the steps count for coverage.
-  // Requires: !empty().
+  // a few that enable `next_event` (null, or without steps: none), and a gap. `is_counted`: the steps count for
+  // coverage. Requires: !empty().
   void Closure(Frontier& frontier, const EventReference& where, const observe::Observation* next_event,
                StepResult& result, bool is_counted = false);
   // Asks the solver for a few steps of `action` after which the event can happen.

@@ -82,6 +82,7 @@ struct Explanation {
   std::optional<observe::FalseFormula> formula;         // of the mapping
   tla::Span clause;                                     // the part of the action that decides the place of the mismatch
   std::vector<eval::ConjunctValue::Part> clause_parts;  // its values
+  std::vector<eval::ConjunctValue::Cause> clause_causes;
   std::vector<Writer> written_by;
   std::string remark;
   eval::State before;                // the candidate

@@ -2,7 +2,7 @@ find_library(KELPIE_ZLIB_LIBRARY z REQUIRED)
 kelpie_room(checker/report
   SOURCES json.cpp json_files.cpp coverage_json.cpp induction_text.cpp text.cpp explore_text.cpp coverage.cpp merged_coverage.cpp
           basis.cpp graph.cpp part_name.cpp phrases.cpp xml.cpp junit.cpp story.cpp html.cpp html_page.cpp
-          html_reason.cpp html_states.cpp packed_run.cpp required_coverage.cpp expected_violation.cpp
+          html_reason.cpp html_states.cpp cause_finder.cpp packed_run.cpp required_coverage.cpp expected_violation.cpp
   DEPENDS checker/refine trace/file
   LINKS ${KELPIE_ZLIB_LIBRARY})
 

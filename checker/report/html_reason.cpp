@@ -50,6 +50,7 @@ bool WriteDecidingValues(const std::vector<Part>& parts, const tla::Span& whole,
   std::vector<std::string> shown;
   for (const Part& part : parts) {
     const bool is_detail =
+        (part.is_indirect && shown.size() > 1) ||
         std::any_of(parts.begin(), parts.end(), [&](const Part& other) { return IsPartOf(part.span, other.span); });
     const std::string text = PartName(part, c);
     const std::string value = eval::ToString(part.value);
@@ -109,9 +110,18 @@ void WriteValues(const std::vector<Part>& parts, const tla::Span& whole, const r
   if (!shown.empty()) html.Close().Close();
 }
 
-void OpenCause(const tla::Span& span, const CheckCase& c, HtmlWriter& html) {
-  html.Open("div", "cause").Text("because ").Put("code", "bad", OneLine(c.sources->TextOf(span))).Text(" is FALSE ");
-  html.Put("span", "place", PlaceText(*c.sources, span));
+void AddCauses(const std::vector<eval::ConjunctValue::Cause>& causes, const refine::Explanation& explanation,
+               const CheckCase& c, HtmlWriter& html) {
+  std::size_t open_count = 0;
+  for (const eval::ConjunctValue::Cause& cause : causes) {
+    for (; open_count > cause.depth; --open_count) html.Close();
+    ++open_count;
+    html.Open("div", "cause").Text(CauseLead(cause) + " ");
+    html.Put("code", cause.is_true ? "" : "bad", OneLine(c.sources->TextOf(cause.span)));
+    html.Text(cause.is_true ? " is TRUE " : " is FALSE ").Put("span", "place", PlaceText(*c.sources, cause.span));
+    WriteValues(cause.parts, cause.span, explanation, c, html, !cause.expr.is_valid());
+  }
+  for (; open_count > 0; --open_count) html.Close();
 }
 
 void AddConjunct(const eval::ConjunctValue& conjunct, const refine::Explanation& explanation, const CheckCase& c,
@@ -129,12 +139,7 @@ void AddConjunct(const eval::ConjunctValue& conjunct, const refine::Explanation&
   html.Put("code", "", OneLine(c.sources->TextOf(span))).Put("span", "place", PlaceText(*c.sources, span)).Close();
   html.Open("div", "inside");
   WriteValues(conjunct.parts, span, explanation, c, html);
-  for (const auto& cause : conjunct.causes) {
-    const tla::Span& inner = c.program->expr(cause.expr).span;
-    OpenCause(inner, c, html);
-    WriteValues(cause.parts, inner, explanation, c, html);
-    html.Close();
-  }
+  AddCauses(conjunct.causes, explanation, c, html);
   if (conjunct.expected) {
     html.Open("p").Text("the specification says ").Put("code", "", Shorten(eval::ToString(*conjunct.expected), 2'000));
     html.Close();
@@ -160,11 +165,7 @@ void AddFormula(const refine::Explanation& explanation, const CheckCase& c, Html
   html.Put("span", "truth", TruthName(Truth::kFalse)).Put("code", "", OneLine(c.sources->TextOf(span)));
   html.Put("span", "place", PlaceText(*c.sources, span)).Close().Open("div", "inside");
   WriteValues(explanation.formula->parts, span, explanation, c, html);
-  for (const observe::FalseFormula::Cause& cause : explanation.formula->causes) {
-    OpenCause(cause.span, c, html);
-    WriteValues(cause.parts, cause.span, explanation, c, html, true);
-    html.Close();
-  }
+  AddCauses(explanation.formula->causes, explanation, c, html);
   for (const SideDifference& difference : SideDifferences(*explanation.formula, c))
     html.Put("div", "cause", difference.text);
   AddCandidates(explanation.formula->candidates, c, html);
@@ -178,6 +179,7 @@ void WriteClause(const refine::Explanation& explanation, const CheckCase& c, Htm
   html.Put("span", "place", PlaceText(*c.sources, explanation.clause)).Close();
   html.Open("div", "inside").Text("of the step that was observed");
   WriteValues(explanation.clause_parts, explanation.clause, explanation, c, html);
+  AddCauses(explanation.clause_causes, explanation, c, html);
   html.Close().Close().Close().Close();
 }
 
@@ -259,8 +261,8 @@ void WriteReason(const CheckCase& c, HtmlWriter& html) {
   if (explanation.mismatch) {
     WriteMismatchSentence(explanation, c, html);
   } else if (conjunct != nullptr) {
-    const bool has_cause = !conjunct->causes.empty();
-    const tla::Span& span = c.program->expr(has_cause ? conjunct->causes.back().expr : conjunct->expr).span;
+    const auto* const cause = eval::DecidingCause(conjunct->causes);
+    const tla::Span& span = cause != nullptr ? cause->span : c.program->expr(conjunct->expr).span;
     if (explanation.name.empty()) {
       html.Text(who + " needs ");
     } else {
@@ -268,14 +270,15 @@ void WriteReason(const CheckCase& c, HtmlWriter& html) {
       html.Text(", which needs ");
     }
     html.Put("code", "", Shorten(OneLine(c.sources->TextOf(span)), 160));
-    WriteDecidingValues(has_cause ? conjunct->causes.back().parts : conjunct->parts, span, explanation, c, html);
+    WriteDecidingValues(cause != nullptr ? cause->parts : conjunct->parts, span, explanation, c, html);
     html.Text(".");
   } else if (explanation.formula) {
     const observe::FalseFormula& formula = *explanation.formula;
-    const tla::Span& span = formula.causes.empty() ? formula.span : formula.causes.back().span;
+    const auto* const cause = eval::DecidingCause(formula.causes);
+    const tla::Span& span = cause != nullptr ? cause->span : formula.span;
     html.Text(who + " needs ").Put("code", "", Shorten(OneLine(c.sources->TextOf(span)), 160));
-    const bool has_values = WriteDecidingValues(formula.causes.empty() ? formula.parts : formula.causes.back().parts,
-                                                span, explanation, c, html);
+    const bool has_values =
+        WriteDecidingValues(cause != nullptr ? cause->parts : formula.parts, span, explanation, c, html);
     html.Text(has_values ? "." : ", which is false.");
   } else if (!explanation.name.empty()) {
     WriteBroken(who, explanation, html);
@@ -290,7 +293,7 @@ void WriteExplanations(const CheckCase& c, HtmlWriter& html) {
   bool is_first = true;
   for (const refine::Explanation& explanation : c.result.explanations) {
     html.Open("section", "explanation")
-        .Put("h3", "", is_first ? "Why it was refused" : "Another state that explained the events before");
+        .Put("h3", "", is_first ? "Why it was rejected" : "Another state that explained the events before");
     if (is_first && !c.line_text.empty()) html.Put("pre", "line", c.line_text);
     if (is_first && explanation.rule.is_known()) {
       html.Open("p", "rule").Text("The rule ").Put("code", "", OneLine(c.sources->TextOf(explanation.rule)));

@@ -319,8 +319,31 @@ Json CoreMark(const refine::Explanation& explanation, resolve::ExprId expr) {
 Json BindingsToJson(const std::vector<eval::ConjunctValue::Part>& parts, const CheckCase& c) {
   Json bindings = Json::object();
   for (const auto& part : parts)
-    bindings[WithPrime(std::string(c.sources->TextOf(part.span)), part)] = ToItf(part.value);
+    bindings[part.is_indirect ? PartName(part, c) : WithPrime(std::string(c.sources->TextOf(part.span)), part)] = ToItf(part.value);
   return bindings;
+}
+
+// `causes` is the chain from the formula inwards, and `other_causes` has the rest.
+Json WithCauses(Json formula, const std::vector<eval::ConjunctValue::Cause>& causes, const CheckCase& c) {
+  constexpr std::array kRoles = {"reason", "operand", "if", "case", "premise"};
+  formula["causes"] = Json::array();
+  formula["other_causes"] = Json::array();
+  for (const eval::ConjunctValue::Cause& cause : causes) {
+    const bool is_in_chain = cause.role == eval::ConjunctValue::Cause::Role::kReason && cause.depth == 0;
+    Json& all = formula[is_in_chain ? "causes" : "other_causes"];
+    Json bindings = BindingsToJson(cause.parts, c);
+    for (const auto& part : cause.parts) {
+      const std::string place = cause.expr.is_valid() ? "" : PlaceName(part, c);
+      if (!place.empty()) bindings[place] = ToItf(part.value);
+    }
+    all.push_back({{"text", c.sources->TextOf(cause.span)},
+                   {"place", PlaceOrNull(*c.sources, cause.span)},
+                   {"bindings", std::move(bindings)},
+                   {"value", cause.is_true},
+                   {"role", kRoles.at(static_cast<std::size_t>(cause.role))},
+                   {"depth", cause.depth}});
+  }
+  return formula;
 }
 
 Json ConjunctToJson(const eval::ConjunctValue& conjunct, const refine::Explanation& explanation, const CheckCase& c) {
@@ -328,19 +351,12 @@ Json ConjunctToJson(const eval::ConjunctValue& conjunct, const refine::Explanati
   const auto& span = c.program->expr(conjunct.expr).span;
   Json value = TruthText(conjunct.truth);
   if (conjunct.truth == Truth::kTrue || conjunct.truth == Truth::kFalse) value = conjunct.truth == Truth::kTrue;
-  Json causes = Json::array();
-  for (const auto& cause : conjunct.causes) {
-    const auto& cause_span = c.program->expr(cause.expr).span;
-    causes.push_back({{"text", c.sources->TextOf(cause_span)},
-                      {"place", PlaceOrNull(*c.sources, cause_span)},
-                      {"bindings", BindingsToJson(cause.parts, c)}});
-  }
-  return Json{{"text", c.sources->TextOf(span)},
+  Json result{{"text", c.sources->TextOf(span)},
               {"place", PlaceOrNull(*c.sources, span)},
               {"value", std::move(value)},
               {"core", CoreMark(explanation, conjunct.expr)},
-              {"bindings", BindingsToJson(conjunct.parts, c)},
-              {"causes", std::move(causes)}};
+              {"bindings", BindingsToJson(conjunct.parts, c)}};
+  return WithCauses(std::move(result), conjunct.causes, c);
 }
 
 Json CandidatesToJson(const refine::Explanation& explanation, const CheckCase& c) {
@@ -367,27 +383,17 @@ Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& 
                          {"place", PlaceOrNull(*c.sources, explanation.clause)},
                          {"value", false},
                          {"core", nullptr},
-                         {"bindings", BindingsToJson(explanation.clause_parts, c)},
-                         {"causes", Json::array()}});
+                         {"bindings", BindingsToJson(explanation.clause_parts, c)}});
+    conjuncts.back() = WithCauses(std::move(conjuncts.back()), explanation.clause_causes, c);
   }
   if (explanation.formula) {
     const auto& span = explanation.formula->span;
-    Json causes = Json::array();
-    for (const observe::FalseFormula::Cause& cause : explanation.formula->causes) {
-      Json bindings = BindingsToJson(cause.parts, c);
-      for (const auto& part : cause.parts) {
-        if (const std::string place = PlaceName(part, c); !place.empty()) bindings[place] = ToItf(part.value);
-      }
-      causes.push_back({{"text", c.sources->TextOf(cause.span)},
-                        {"place", PlaceOrNull(*c.sources, cause.span)},
-                        {"bindings", std::move(bindings)}});
-    }
     conjuncts.push_back({{"text", c.sources->TextOf(span)},
                          {"place", PlaceOrNull(*c.sources, span)},
                          {"value", false},
                          {"core", nullptr},
-                         {"bindings", BindingsToJson(explanation.formula->parts, c)},
-                         {"causes", std::move(causes)}});
+                         {"bindings", BindingsToJson(explanation.formula->parts, c)}});
+    conjuncts.back() = WithCauses(std::move(conjuncts.back()), explanation.formula->causes, c);
     for (const SideDifference& one : SideDifferences(*explanation.formula, c)) {
       conjuncts.back()["differences"].push_back(
           {{"path", one.path}, {"expected", ToItf(one.computed)}, {"found", ToItf(one.logged)}});

@@ -17,6 +17,7 @@ std::string WithPrime(std::string text, const eval::ConjunctValue::Part& part) {
 }
 
 std::string PartName(const eval::ConjunctValue::Part& part, const CheckCase& c) {
+  if (part.is_indirect) return observe::PathText(part.variable + (part.is_primed ? "'" : ""), part.path);
   return WithPrime(OneLine(c.sources->TextOf(part.span)), part);
 }
 
@@ -24,6 +25,16 @@ std::string PlaceName(const eval::ConjunctValue::Part& part, const CheckCase& c)
   if (part.variable.empty() || PartName(part, c).find('[') == std::string::npos) return "";
   std::string name = observe::PathText(part.variable + (part.is_primed ? "'" : ""), part.path);
   return name == PartName(part, c) ? "" : name;
+}
+
+std::string CauseLead(const eval::ConjunctValue::Cause& cause) {
+  using Role = eval::ConjunctValue::Cause::Role;
+  switch (cause.role) {
+    case Role::kIf: return cause.is_true ? "IF takes THEN:" : "IF takes ELSE:";
+    case Role::kCase: return cause.is_true ? "CASE takes the arm" : "CASE skips the arm";
+    case Role::kPremise: return "under the premise";
+    default: return "because";
+  }
 }
 
 std::vector<SideDifference> SideDifferences(const observe::FalseFormula& formula, const CheckCase& c) {

@@ -25,4 +25,7 @@ struct SideDifference {
 // The first few. Empty if the formula has no false equation, or if its sides are easy to compare.
 [[nodiscard]] std::vector<SideDifference> SideDifferences(const observe::FalseFormula& formula, const CheckCase& c);
 
+// The words before the formula of a cause.
+[[nodiscard]] std::string CauseLead(const eval::ConjunctValue::Cause& cause);
+
 }  // namespace kelpie::report

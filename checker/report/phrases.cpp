@@ -141,7 +141,7 @@ std::string RepairText(const refine::Repair& repair) {
   const std::string text = trace::PrintableLine(repair.text);
   if (repair.refused_then == 0) return text;
   return text + "; event " + trace::PrintableLine(refine::EventNumber(repair.refused_then, repair.refused_then_id)) +
-         " is refused then";
+         " is rejected then";
 }
 
 std::string SinceText(const liveness::Obligation& owed, const std::vector<refine::EventReference>& known) {

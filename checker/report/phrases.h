@@ -38,7 +38,7 @@ namespace kelpie::report {
 // How to write what was meant, where an event shows a sequence for a set, or one entry for the whole function; else
 // empty.
 [[nodiscard]] std::string WritingHint(const observe::Mismatch& mismatch, const program::Program& program);
-// What would have to be otherwise, and what is refused then if anything of what was tried is.
+// What would have to be otherwise, and what is rejected then if anything of what was tried is.
 [[nodiscard]] std::string RepairText(const refine::Repair& repair);
 // "event 2 (n1/1/2), Ask(m = 2)", of those that are known; "the beginning".
 [[nodiscard]] std::string SinceText(const liveness::Obligation& owed, const std::vector<refine::EventReference>& known);

@@ -10,6 +10,7 @@
 
 #include "checker/explore/explore_types.h"
 #include "checker/refine/verdict.h"
+#include "checker/report/story.h"
 #include "checker/symbolic/solver_types.h"
 #include "tla/source/diagnostic.h"
 #include "trace/file/input_counts.h"
@@ -53,7 +54,7 @@ struct CheckCase {
   bool is_config_of_mapping = false;           // the model file was found beside the mapping
   std::uint64_t at = 0;                        // --at: the last event that was looked at
   std::vector<eval::State> frontier;           // --at: the states that explain the events up to there
-  std::shared_ptr<const PackedRun> run;        // with CheckOptions::page: what its explorer shows
+  std::vector<PlacedEvent> around;             // for TellStory; an embedding program fills it with EventsAround
   std::vector<refine::EventReference> owed_since;  // events since which liveness properties are owed something
   std::vector<StuckEvent> stuck;                   // of the other nodes, if nothing says which one had to go first
   std::string name;                                // of the check in the project file; empty: there is none
@@ -62,6 +63,7 @@ struct CheckCase {
   std::optional<ProjectInputs> inputs = {};        // of a check in a project file
   std::string expectation =
       {};  // --expect-violation: the whole outcome; the verdict says whether it was the expected one
+  std::shared_ptr<const PackedRun> run = {};  // with CheckOptions::page: what its explorer shows
 
   // "@" and the instance of the specification; empty if the trace has only one.
   [[nodiscard]] std::string instance_suffix() const {

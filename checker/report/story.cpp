@@ -1,46 +1,153 @@
 #include "checker/report/story.h"
 
-#include "trace/file/json_write.h"
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "checker/refine/event_number.h"
+#include "checker/report/cause_finder.h"
+#include "checker/report/phrases.h"
 
 namespace kelpie::report {
 
-std::vector<std::uint64_t> CauseFinder::Add(const trace::Event& event, std::uint64_t index) {
-  std::set<std::uint64_t> causes;
-  const auto add = [&](const trace::EventId& id) {
-    if (const auto known = index_of_.find(id); known != index_of_.end()) causes.insert(known->second);
+namespace {
+
+constexpr std::size_t kHeardMax = 8;       // of events that others were heard from
+constexpr std::size_t kNeighboursMax = 3;  // on each side of the refused event
+
+std::string ArgumentsText(const trace::Claim& claim) {
+  std::string text;
+  const auto add = [&](const std::string& name, const trace::Value& value) {
+    const std::string shown = refine::ScalarText(value);
+    if (shown.empty()) return;
+    text += (text.empty() ? "" : ", ") + (name.empty() ? "" : name + " = ") + Shorten(shown, 40);
   };
-  for (const trace::EventId& cause : event.causes) add(cause);
-  for (const auto& [node, at] : event.vclock) {
-    if (std::exchange(clock_of_[event.id.node][node], at) != at && node != event.id.node)
-      add({node, at.first, at.second});
-  }
-  for (const auto& [name, version] : event.versions) {
-    Object& object = objects_[name];
-    if (object.event_count > 0 && object.event_count < event_count_) causes.insert(object.last_event);
-    object = {index, object.event_count + 1};
-  }
-  for (const trace::Claim& claim : event.claims) AddElements(claim, index, causes);
-  causes.erase(index);
-  index_of_[event.id] = index;
-  ++event_count_;
-  return {causes.begin(), causes.end()};
+  for (const auto& [name, value] : claim.args.named) add(name, value);
+  for (const trace::Value& value : claim.args.positional) add("", value);
+  return text;
 }
 
-void CauseFinder::AddElements(const trace::Claim& claim, std::uint64_t index, std::set<std::uint64_t>& causes) {
-  for (const trace::UpdateOp op : {trace::UpdateOp::kRemove, trace::UpdateOp::kAdd}) {
-    for (const trace::Update& update : claim.updates) {
-      if (update.op != op || update.value.is_unknown()) continue;
-      std::string key = claim.spec + ' ' + update.location.variable;
-      for (const trace::Value& step : update.location.path) trace::file::AppendJson(step, key += ' ');
-      trace::file::AppendJson(update.value, key += ' ');
-      if (op == trace::UpdateOp::kAdd) {
-        added_by_[std::move(key)] = index;
-      } else if (const auto added = added_by_.extract(key)) {
-        causes.insert(added.mapped());
+class Teller {
+ public:
+  Teller(const std::vector<PlacedEvent>& window, const refine::CheckResult& result) : window_(window), result_(result) {
+    CauseFinder finder;
+    for (const PlacedEvent& one : window) causes_[one.index] = finder.Add(one.event, one.index);
+  }
+
+  Story Tell() {
+    StoryEvent& refused = Add(*result_.failed_at);
+    refused.is_refused = refused.is_part = true;
+    const std::uint64_t end = refused.index;
+    AddWriters(end);
+    AddHeard(end);
+    AddNeighbours(end);
+    std::set<std::string> nodes;
+    for (auto& [index, event] : events_) {
+      nodes.insert(event.id.node);
+      story_.events.push_back(std::move(event));
+    }
+    story_.nodes.assign(nodes.begin(), nodes.end());
+    return std::move(story_);
+  }
+
+ private:
+  // The event's claim for the spec at hand; null: the spec does not see it.
+  [[nodiscard]] const trace::Claim* ClaimOf(const trace::Event& event) const {
+    for (const trace::Claim& claim : event.claims) {
+      if (claim.spec.empty() || claim.spec == result_.claimed_spec) return &claim;
+    }
+    return nullptr;
+  }
+
+  const PlacedEvent* Placed(std::uint64_t index) const {
+    const auto at = std::lower_bound(window_.begin(), window_.end(), index,
+                                     [](const PlacedEvent& one, std::uint64_t i) { return one.index < i; });
+    return at != window_.end() && at->index == index ? &*at : nullptr;
+  }
+
+  StoryEvent& Add(const refine::EventReference& where) {
+    StoryEvent& event = events_[where.index];
+    if (event.index != 0) return event;
+    event.index = where.index;
+    event.id = where.id;
+    event.action = where.action;
+    for (const auto& [name, value] : where.arguments) {
+      if (value == "..." || value == "?") continue;
+      event.arguments += (event.arguments.empty() ? "" : ", ") + name + " = " + Shorten(value, 40);
+    }
+    return event;
+  }
+
+  StoryEvent& Add(const PlacedEvent& placed) {
+    StoryEvent& event = events_[placed.index];
+    if (event.index != 0) return event;
+    event.index = placed.index;
+    event.id = placed.event.id;
+    if (const trace::Claim* claim = ClaimOf(placed.event)) {
+      const bool is_observation = placed.event.kind == trace::EventKind::kObserve;
+      event.action = claim->action.empty() && is_observation ? "an observation" : claim->action;
+      event.arguments = ArgumentsText(*claim);
+    }
+    return event;
+  }
+
+  void AddWriters(std::uint64_t end) {
+    for (const refine::Explanation& explanation : result_.explanations) {
+      for (const refine::Writer& writer : explanation.written_by) {
+        if (writer.event.index == 0 || writer.event.index >= end) continue;
+        StoryEvent& event = Add(writer.event);
+        event.is_part = true;
+        event.roles.push_back("wrote " + Shorten(writer.location, 60));
+        story_.links.push_back({event.index, end, true});
+      }
+      return;  // the nearest explanation's alone: the page shows no other
+    }
+  }
+
+  void AddHeard(std::uint64_t end) {
+    std::vector<std::uint64_t> todo = {end};
+    for (std::size_t i = 0; i < todo.size(); ++i) {
+      for (const std::uint64_t from : causes_[todo[i]]) {
+        const PlacedEvent* placed = Placed(from);
+        if (placed == nullptr || from > todo[i]) continue;
+        const bool is_new = std::find(todo.begin(), todo.end(), from) == todo.end();
+        if (is_new && todo.size() > kHeardMax) continue;
+        StoryEvent& event = Add(*placed);
+        event.is_part = true;
+        event.roles.push_back("heard by event " + refine::EventNumber(todo[i], events_[todo[i]].id));
+        story_.links.push_back({from, todo[i], false});
+        if (is_new) todo.push_back(from);
       }
     }
   }
-  for (const trace::Claim& step : claim.steps) AddElements(step, index, causes);
+
+  void AddNeighbours(std::uint64_t end) {
+    std::size_t before = 0;
+    std::size_t after = 0;
+    for (auto one = window_.rbegin(); one != window_.rend() && before < kNeighboursMax; ++one) {
+      if (one->index >= end || ClaimOf(one->event) == nullptr) continue;
+      ++before;
+      Add(*one);
+    }
+    for (const PlacedEvent& one : window_) {
+      if (one.index <= end || after == kNeighboursMax - 1 || ClaimOf(one.event) == nullptr) continue;
+      ++after;
+      Add(one);
+    }
+  }
+
+  const std::vector<PlacedEvent>& window_;
+  const refine::CheckResult& result_;
+  std::map<std::uint64_t, std::vector<std::uint64_t>> causes_;
+  std::map<std::uint64_t, StoryEvent> events_;
+  Story story_;
+};
+
+}  // namespace
+
+Story TellStory(const std::vector<PlacedEvent>& window, const refine::CheckResult& result) {
+  if (!result.failed_at || result.failed_at->index == 0) return {};
+  return Teller(window, result).Tell();
 }
 
 }  // namespace kelpie::report

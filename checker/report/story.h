@@ -1,42 +1,52 @@
-// The earlier events that an event depends on, for the arrows of the explorer.
+// The events that led to a refused one: who wrote the values it met, whom it heard from, and its neighbours.
 //
-//   CauseFinder finder;
-//   for (...) std::vector<std::uint64_t> causes = finder.Add(event, index);
+//   Story story = TellStory(window, result);
+//   for (const StoryEvent& event : story.events) Draw(event);
 //
-// An event depends on another if it names it as a cause or in a vector clock, removes a set element that the other
-// added, or has the next version of an object. An object that all events name is the order of the run, and is skipped.
-// Memory: O(events).
+// One event heard from another if it names it as a cause or by a vector clock, takes an element out of a set that the
+// other put there, or names the next version of an object. An object that every event names is an order of the run,
+// not a message, and says nothing. Writers outside the window are known by reference alone, and shown too.
+// Cost: O(window) in time and memory.
 #pragma once
 
 #include <cstdint>
-#include <map>
-#include <set>
 #include <string>
-#include <utility>
 #include <vector>
 
+#include "checker/refine/verdict.h"
 #include "trace/value/event.h"
 
 namespace kelpie::report {
 
-class CauseFinder {
- public:
-  // Takes the events in canonical order. Returns the numbers of earlier events, ascending.
-  [[nodiscard]] std::vector<std::uint64_t> Add(const trace::Event& event, std::uint64_t index);
-
- private:
-  struct Object {
-    std::uint64_t last_event = 0;
-    std::uint64_t event_count = 0;
-  };
-
-  void AddElements(const trace::Claim& claim, std::uint64_t index, std::set<std::uint64_t>& causes);
-
-  std::uint64_t event_count_ = 0;
-  std::map<trace::EventId, std::uint64_t> index_of_;
-  std::map<std::string, std::map<std::string, std::pair<std::uint64_t, std::uint64_t>>> clock_of_;
-  std::map<std::string, Object> objects_;
-  std::map<std::string, std::uint64_t> added_by_;  // by set and element
+// An event at its place in the canonical order, 1-based.
+struct PlacedEvent {
+  std::uint64_t index = 0;
+  trace::Event event;
 };
+
+struct StoryEvent {
+  std::uint64_t index = 0;
+  trace::EventId id;
+  std::string action;
+  std::string arguments;           // those that are short
+  std::vector<std::string> roles;  // "wrote stock[apple]", "heard by event 41"
+  bool is_refused = false;
+  bool is_part = false;  // false: a neighbour, shown for orientation
+};
+
+struct StoryLink {
+  std::uint64_t from = 0;  // indexes of events
+  std::uint64_t to = 0;
+  bool is_writing = false;  // `from` wrote what `to` met; else a message or cause
+};
+
+struct Story {
+  std::vector<std::string> nodes;  // in the order of their names
+  std::vector<StoryEvent> events;  // by index
+  std::vector<StoryLink> links;
+};
+
+// `window`: events around the refused one, by index; may be empty.
+[[nodiscard]] Story TellStory(const std::vector<PlacedEvent>& window, const refine::CheckResult& result);
 
 }  // namespace kelpie::report

@@ -1,7 +1,9 @@
 #include "checker/report/text.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
+#include <utility>
 
 #include "checker/liveness/progress.h"
 #include "checker/refine/coverage/sensitivity.h"
@@ -25,19 +27,23 @@ std::string SetBy(const refine::Writer& writer, const CheckCase& c) {
          (is_refused ? "this event" : EventText(writer.event) + ", " + EventName(writer.event));
 }
 
+// By name: the value that was printed last. Inside an operator the same name may have another one.
+using ShownValues = std::map<std::string, std::string>;
+
 // Values of a false formula's parts, those that say nothing new left out.
 void WriteParts(const std::vector<eval::ConjunctValue::Part>& parts, const tla::Span& whole,
-                const refine::Explanation& explanation, const CheckCase& c, std::vector<std::string>& shown,
-                std::string& out, bool names_places = false) {
+                const refine::Explanation& explanation, const CheckCase& c, ShownValues& shown,
+                std::string& out, bool names_places = false, std::size_t indent = 0) {
   for (const auto& part : parts) {
     const std::string text = PartName(part, c);
-    if (part.span == whole || std::find(shown.begin(), shown.end(), text) != shown.end()) continue;
-    shown.push_back(text);
-    out += "        " + Pad(Shorten(text, 40), 28) + " = " + Shorten(eval::ToString(part.value), 120);
+    const std::string value = eval::ToString(part.value);
+    const std::string location = observe::PathText(part.variable, part.path);
+    if (part.span == whole && part.variable.empty()) continue;
+    if (std::exchange(shown[text], value + location) == value + location) continue;
+    out += std::string(8 + indent, ' ') + Pad(Shorten(text, 40), 28 - indent) + " = " + Shorten(value, 120);
     if (const std::string place = names_places ? PlaceName(part, c) : ""; !place.empty())
       out += "   that is " + Shorten(place, 80);
     if (!part.variable.empty() && !part.is_primed) {
-      const std::string location = observe::PathText(part.variable, part.path);
       for (const auto& writer : explanation.written_by) {
         if (writer.location == location) out += "   " + SetBy(writer, c);
       }
@@ -46,9 +52,15 @@ void WriteParts(const std::vector<eval::ConjunctValue::Part>& parts, const tla::
   }
 }
 
-void WriteCause(const tla::Span& span, const CheckCase& c, std::string& out) {
-  out += "      because " + Pad(Shorten(OneLine(c.sources->TextOf(span)), 56), 56) + Pad(" FALSE", 8) +
-         PlaceText(*c.sources, span) + "\n";
+void WriteCauses(const std::vector<eval::ConjunctValue::Cause>& causes, const refine::Explanation& explanation,
+                 const CheckCase& c, ShownValues& shown, std::string& out) {
+  for (const eval::ConjunctValue::Cause& cause : causes) {
+    const std::size_t indent = std::min(2 * cause.depth, 8);
+    const std::string lead = std::string(6 + indent, ' ') + CauseLead(cause) + " ";
+    out += Pad(lead + Shorten(OneLine(c.sources->TextOf(cause.span)), 70 - lead.size()), 70) +
+           Pad(cause.is_true ? " TRUE" : " FALSE", 8) + PlaceText(*c.sources, cause.span) + "\n";
+    WriteParts(cause.parts, cause.span, explanation, c, shown, out, !cause.expr.is_valid(), indent);
+  }
 }
 
 void WriteConjunct(const eval::ConjunctValue& conjunct, const refine::Explanation& explanation, const CheckCase& c,
@@ -63,13 +75,9 @@ void WriteConjunct(const eval::ConjunctValue& conjunct, const refine::Explanatio
   out += Pad(Shorten(OneLine(c.sources->TextOf(span)), 64), 66);
   out += is_false ? Pad(truth, 7) + PlaceText(*c.sources, span) + "\n" : std::string(truth) + "\n";
   if (!is_false) return;
-  std::vector<std::string> shown;
+  ShownValues shown;
   WriteParts(conjunct.parts, span, explanation, c, shown, out);
-  for (const auto& cause : conjunct.causes) {
-    const tla::Span& inner = c.program->expr(cause.expr).span;
-    WriteCause(inner, c, out);
-    WriteParts(cause.parts, inner, explanation, c, shown, out);
-  }
+  WriteCauses(conjunct.causes, explanation, c, shown, out);
   if (conjunct.expected) out += "        the spec says " + Shorten(eval::ToString(*conjunct.expected), 200) + "\n";
 }
 
@@ -78,12 +86,9 @@ void WriteFormula(const refine::Explanation& explanation, const CheckCase& c, st
   const tla::Span& span = explanation.formula->span;
   out += "  > " + Pad(Shorten(OneLine(c.sources->TextOf(span)), 64), 66) + Pad("FALSE", 7) +
          PlaceText(*c.sources, span) + "\n";
-  std::vector<std::string> shown;
+  ShownValues shown;
   WriteParts(explanation.formula->parts, span, explanation, c, shown, out);
-  for (const observe::FalseFormula::Cause& cause : explanation.formula->causes) {
-    WriteCause(cause.span, c, out);
-    WriteParts(cause.parts, cause.span, explanation, c, shown, out, true);
-  }
+  WriteCauses(explanation.formula->causes, explanation, c, shown, out);
   for (const SideDifference& difference : SideDifferences(*explanation.formula, c))
     out += "      " + PrintableLine(difference.text) + "\n";
   if (!explanation.constant.empty() && !c.config_file.empty() &&
@@ -158,8 +163,9 @@ void WriteExplanation(const refine::Explanation& explanation, const CheckCase& c
   if (explanation.clause.is_known() && explanation.conjuncts.empty()) {
     out += "  > " + Pad(Shorten(OneLine(c.sources->TextOf(explanation.clause)), 64), 66) + Pad("FALSE", 7) +
            PlaceText(*c.sources, explanation.clause) + "\n";
-    std::vector<std::string> shown;
+    ShownValues shown;
     WriteParts(explanation.clause_parts, explanation.clause, explanation, c, shown, out);
+    WriteCauses(explanation.clause_causes, explanation, c, shown, out);
   }
   if (explanation.mismatch) WriteDifference(*explanation.mismatch, explanation, c, out);
   for (const observe::Mismatch& more : explanation.also) WriteDifference(more, explanation, c, out);

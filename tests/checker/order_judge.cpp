@@ -6,6 +6,7 @@
 #include "checker/observe/group_joiner.h"
 #include "checker/refine/checker.h"
 #include "checker/refine/order/all_orders.h"
+#include "checker/refine/order/merged_refuter.h"
 #include "checker/refine/order/order_check.h"
 #include "checker/refine/order/refuter.h"
 #include "tests/checker/order_case.h"
@@ -151,6 +152,12 @@ bool IsRefutedLocally(const OrderCase& one, std::optional<std::uint64_t> focus, 
   refine::Refuter refuter(setup, {window, {.suspect = suspect, .splits_hidden = true, .focus = focus, .radius = radius}});
   FeedPass(refuter, one);
   return refuter.Finish().has_value();
+}
+
+std::uint64_t RefuteByMerging(const OrderCase& one, std::uint64_t focus, refine::OverlookedDependence overlooked) {
+  refine::MergedRefuter refuter(SetupOf(one, overlooked), focus);
+  FeedPass(refuter, one);
+  return refuter.Finish().value_or(refine::EventReference()).index;
 }
 
 Judgement JudgeByWalk(const OrderCase& one) { return JudgementOf(Walk(one)); }

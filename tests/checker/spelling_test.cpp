@@ -73,12 +73,12 @@ LawSpec Spell(const std::string& action, const Wrapping& wrapping) {
                   wrapping.model);
 }
 
-std::string FootprintText(const LawSpec& spec) {
+std::string FootprintText(const LawSpec& spec, bool starts_in_init = true) {
   const program::Program& program = *spec.program;
   eval::Evaluator evaluator(spec.program, {}, {});
   const program::ClaimPaths paths = program::FindClaimPaths(program, program.FindClaimable("A")->definition);
   const eval::ClaimedAction claim{&paths, {eval::Value::Int(1), eval::Value::Int(2)}, {}};
-  const refine::Footprint footprint = refine::FootprintFinder(program, evaluator).Of({.action = claim});
+  const refine::Footprint footprint = refine::FootprintFinder(program, evaluator, starts_in_init).Of({.action = claim});
   std::set<std::string> uses;
   for (const Access& access : footprint.accesses) {
     std::string use = program.SlotName(access.slot) + (access.key ? "[" + eval::ToString(*access.key) + "]" : "");
@@ -137,6 +137,20 @@ TEST(Spellings, ThatOnlyLookAlikeTouchMore) {
   };
   for (const auto& [action, footprint] : actions)
     EXPECT_EQ(FootprintText(Spell("s' = s /\\ " + action, AllWrappings().front())), footprint) << action;
+}
+
+TEST(Spellings, OverAConstantSetWriteOneKeyIfThatIsAlwaysTheDomain) {
+  const std::string action = R"(s' = s /\ f' = [j \in 1..2 |-> IF j = k THEN v ELSE f[j]])";
+  const auto beside = [&](const std::string& other) {
+    return Spell(action, {"A(k, v) == ", "", "", "A(k, v) \\/ (s' = s /\\ " + other + ")"});
+  };
+  for (const char* keeps_it : {"f' = <<0, 0>>", "f' = [j \\in DOMAIN f |-> k]", "f' = [f EXCEPT ![7] = 1]"}) {
+    EXPECT_EQ(FootprintText(beside(keeps_it)), "f[1] := 2") << keeps_it;
+    EXPECT_EQ(Verdicts(beside(keeps_it)), Verdicts(Spell(AllSpellings()[0].actions[0], AllWrappings()[0])));
+    EXPECT_EQ(FootprintText(beside(keeps_it), false), "f read, f written");
+  }
+  for (const char* changes_it : {"f' = Append(f, 1)", "f' = [j \\in 1..k + 1 |-> 0]", "f' \\in {f, <<>>}", "k > 0"})
+    EXPECT_EQ(FootprintText(beside(changes_it)), "f read, f written") << changes_it;
 }
 
 TEST(Spellings, ThatAreTooLargeToExpandReadEverything) {

@@ -102,6 +102,21 @@ Swap(k, v, ok) == UNCHANGED x /\ CASE y[k] = v -> ok /\ y' = [y EXCEPT ![k] = 0]
 H(k) == x' = [x EXCEPT ![k] = 0] /\ y' = y
 Next == \E k \in 1..2 : H(k) \/ Place(k) \/ Copy(k) \/ \E v \in 1..2, ok \in BOOLEAN : Swap(k, v, ok))",
              "\\A k \\in 1..2 : x[k] + y[k] < 4", "[][y'[1] >= y[2]]_y"},
+    Workload{R"(VARIABLES x, y
+Init == x = <<>> /\ y = {}
+Put(v) == v \notin y /\ x' = Append(x, v) /\ y' = y \cup {v}
+Get(v) == IF x = <<>> THEN v = 0 /\ UNCHANGED <<x, y>> ELSE v = Head(x) /\ x' = Tail(x) /\ y' = y
+H == y' = {} /\ x' = x
+Next == H \/ (\E v \in 1..6 : Put(v)) \/ \E v \in 0..6 : Get(v))",
+             "Len(x) < 3", "[][y' # {1}]_y"},
+    Workload{R"(VARIABLES x, y
+Init == x = [k \in 1..2 |-> <<>>] /\ y = {}
+Put(k, v) == x' = [j \in 1..2 |-> IF j = k THEN Append(x[j], [body |-> v]) ELSE x[j]] /\ y' = y
+Get(k, m) == x' = [x EXCEPT ![k] = Tail(@)] /\ y' = y \cup {m.body}
+Got(s) == UNCHANGED <<x, y>>
+H(k) == x' = [x EXCEPT ![k] = SubSeq(@, 1, Len(@) - 1)] /\ y' = y
+Next == Got(y) \/ \E k \in 1..2 : H(k) \/ (x[k] # <<>> /\ Get(k, x[k][1])) \/ \E v \in 1..5 : Put(k, v))",
+             "Len(x[1]) < 3", "[][y' # {1}]_y"},
 };
 
 const LawSpec& SpecOfWorkload(std::size_t index, std::size_t variant) {

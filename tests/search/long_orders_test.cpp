@@ -133,6 +133,38 @@ TEST_F(LongOrdersTest, AWrongValueAmongVersionedRowsCostsOneStepForEachEvent) {
   EXPECT_EQ(result["events"], 3'000);
 }
 
+// In each round twelve workers insert at once, and then remove at once.
+TEST_F(LongOrdersTest, AValueThatOvertakesAnotherInAQueueIsFound) {
+  Spec(R"(VARIABLE q
+Init == q = <<>>
+Put(v) == q' = Append(q, v)
+Get(v) == q # <<>> /\ v = Head(q) /\ q' = Tail(q)
+Next == \E v \in Nat : Put(v) \/ Get(v))");
+  std::string lines;
+  const auto overlap = [&](const std::string& action, int first, int count) {
+    for (int v = first; v < first + count; ++v)
+      lines +=
+          json{{"kind", "call"}, {"operation", std::to_string(v)}, {"action", action}, {"args", {v}}}.dump() + "\n";
+    for (int v = first; v < first + count; ++v)
+      lines += json{{"kind", "return"}, {"operation", std::to_string(v)}}.dump() + "\n";
+  };
+  for (int first = 100; first <= 500; first += 100) {
+    overlap("Put", first, 12);
+    overlap("Get", first, 12);
+  }
+  overlap("Put", 1, 1);
+  overlap("Put", 2, 1);
+  const std::string before = lines;
+  overlap("Get", 1, 2);
+  EXPECT_EQ(Result(lines)["verdict"], "conforms");
+  lines = before;
+  overlap("Get", 2, 1);
+  overlap("Get", 1, 1);
+  const json result = Result(lines, {"--repairs", "0"});
+  EXPECT_EQ(result["verdict"], "violates") << result["text"];
+  EXPECT_EQ(result["failed_at"], 5 * 48 + 6);
+}
+
 TEST_F(LongOrdersTest, AnInvariantOfOneRowIsRefutedBesideOneOverAllRows) {
   const json result = Bank(3'000, Fault::kOverdraft, Order::kVersions);
   ExpectFaultFound(result);
@@ -287,7 +319,7 @@ TEST_F(LongOrdersTest, TheTimeLimitEndsASearchAndIsNoPass) {
 Init == x = <<>>
 Push(v) == x' = <<v>> \o x
 Flip == \E v \in 0..1 : x' = <<v>> \o x
-Done == Len(x) > 50 /\ UNCHANGED x
+Done == Len(x) > 0 /\ x[1] + x[Len(x)] > 60 /\ UNCHANGED x
 Next == Done \/ Flip \/ \E v \in 1..30 : Push(v))");
   std::string concurrent;
   for (int v = 1; v <= 30; ++v)

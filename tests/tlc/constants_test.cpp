@@ -66,6 +66,13 @@ constant = ["Size=50", "Readers={ann, bob}"]
   EXPECT_EQ(project.exit, 0) << project.out << project.err;
 }
 
+TEST_F(GivenConstants, AreNotTriedOnALargeTraceAndTheReportSaysSo) {
+  std::string log = "who=ann left=49\n";
+  while (log.size() <= 32U << 20U) log += "who=ann left=48 note=" + std::string(100'000, 'x') + "\n";
+  Write("run.log", log);
+  EXPECT_THAT(CheckLog().out, HasSubstr("other values of the model's constants were not tried"));
+}
+
 TEST_F(GivenConstants, AreProposedForAViolation) {
   const std::string repair = "accepted if the model's constant Size were 50 instead of 2, and Readers were {ann, bob}";
   const VerbRun run = CheckLog();
@@ -73,7 +80,7 @@ TEST_F(GivenConstants, AreProposedForAViolation) {
   EXPECT_THAT(run.out, HasSubstr(repair));
   EXPECT_THAT(CheckLog({"--repairs", "0"}).out, Not(HasSubstr(repair)));
   Write("run.log", "who=ann left=49\nwho=bob left=48\nwho=bob left=48\n");
-  EXPECT_THAT(CheckLog().out, HasSubstr("bob}'); event 3 is refused then"));
+  EXPECT_THAT(CheckLog().out, HasSubstr("bob}'); event 3 is rejected then"));
   Write("run.log", "who=ann left=1\nwho=ann left=1\n");
   EXPECT_THAT(CheckLog().out, Not(HasSubstr("constant ")));
 }

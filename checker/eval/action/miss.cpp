@@ -5,190 +5,19 @@
 #include <utility>
 #include <vector>
 
-#include "checker/eval/expr/quantifiers.h"
+#include "checker/eval/action/conjunct_explainer.h"
 #include "checker/eval/interpreter.h"
+#include "checker/eval/scoped_value.h"
 #include "checker/eval/work_limit.h"
 
 namespace kelpie::eval {
 
 namespace {
 
-void CollectParts(Interpreter& in, NodeId id, Value* f, std::vector<ConjunctValue::Part>& parts, std::size_t depth);
-
-// May a described set be made to be shown? Not where it is put together of subsets, functions or products.
-bool IsListed(const Code& code, NodeId id) {
-  const Node& node = code.nodes[id];
-  switch (node.op) {
-    case Opcode::kPowerSet:
-    case Opcode::kNatSet:
-    case Opcode::kIntSet:
-    case Opcode::kStringSet:
-    case Opcode::kAnySet:
-    case Opcode::kFunctionSet:
-    case Opcode::kRecordSet:
-    case Opcode::kCross:
-    case Opcode::kSeqSet:
-    case Opcode::kBigUnion: return false;
-    case Opcode::kUnion:
-    case Opcode::kIntersect:
-    case Opcode::kSetMinus: return IsListed(code, node.a) && IsListed(code, node.b);
-    case Opcode::kSetFilter: {
-      const NodeId set = code.binders[node.b].set;
-      return set != program::kNoNode && IsListed(code, set);
-    }
-    case Opcode::kInline: return IsListed(code, node.a);
-    case Opcode::kConstant:
-    case Opcode::kMemo:
-    case Opcode::kOnce: return node.b == program::kNoNode || IsListed(code, node.b);
-    default: return true;
-  }
-}
-
-// A variable, or f[i].g... over one: its value and its place in the state.
-bool AddPlace(Interpreter& in, NodeId id, Value* f, std::vector<ConjunctValue::Part>& parts) {
-  std::vector<NodeId> steps;
-  NodeId root = id;
-  while (in.node(root).op == Opcode::kApply) {
-    steps.push_back(root);
-    root = in.node(root).a;
-  }
-  const Node& base = in.node(root);
-  if (base.op != Opcode::kVariable && base.op != Opcode::kNextVariable) return false;
-  ConjunctValue::Part part;
-  part.span = in.SpanOf(id);
-  part.is_primed = base.op == Opcode::kNextVariable && !in.now().is_init;
-  part.variable = in.program().SlotName(base.a);
-  for (auto step = steps.rbegin(); step != steps.rend(); ++step) part.path.push_back(in.Finite(in.node(*step).b, f));
-  part.value = in.Finite(id, f);
-  parts.push_back(std::move(part));
-  for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
-    if (in.node(in.node(*step).b).op != Opcode::kLiteral) CollectParts(in, in.node(*step).b, f, parts, 1);
-  }
-  return true;
-}
-
-void CollectParts(Interpreter& in, NodeId id, Value* f, std::vector<ConjunctValue::Part>& parts, std::size_t depth) {
-  constexpr std::size_t kDepthMax = 12;  // deeper parts help nobody read a report
-  constexpr std::size_t kPartsMax = 24;
-  if (depth > kDepthMax || parts.size() >= kPartsMax) return;
-  const Node& node = in.node(id);
-  try {
-    if ((node.flags & program::kFlagName) != 0) {
-      ConjunctValue::Part part{.span = in.SpanOf(id), .value = in.Finite(id, f)};
-      part.is_local = true;
-      parts.push_back(std::move(part));
-      return;
-    }
-    const resolve::ExprKind kind = in.program().expr(node.origin).kind;
-    // What a LET calls a set that is described.
-    const bool is_let_set = kind == resolve::ExprKind::kApply && node.is_described() && node.op != Opcode::kInline;
-    if (is_let_set && !node.is_step() && IsListed(in.code(), id))
-      parts.push_back({.span = in.SpanOf(id), .value = in.Finite(id, f)});
-    switch (node.op) {
-      case Opcode::kVariable:
-      case Opcode::kNextVariable:
-      case Opcode::kApply:
-        if (AddPlace(in, id, f, parts)) return;
-        if (node.op == Opcode::kApply) parts.push_back({.span = in.SpanOf(id), .value = in.Finite(id, f)});
-        break;
-      case Opcode::kMemo:  // of a LET: where it comes from is told, too
-        if (kind == resolve::ExprKind::kApply && !node.is_step())
-          parts.push_back({.span = in.SpanOf(id), .value = in.Finite(id, f)});
-        break;
-      case Opcode::kOnce:
-      case Opcode::kConstant:
-      case Opcode::kCall:
-      case Opcode::kInline: {
-        if (node.op == Opcode::kInline && !in.code().calls[node.b].definition.is_valid()) return;
-        const bool is_name = kind == resolve::ExprKind::kConstant || kind == resolve::ExprKind::kApply;
-        if (is_name && !node.is_step() && (!node.is_described() || IsListed(in.code(), id)))
-          parts.push_back({.span = in.SpanOf(id), .value = in.Finite(id, f)});
-        if (node.op == Opcode::kInline) {
-          // The operator was not entered if its result was cached.
-          for (const SlotId slot : in.code().calls[node.b].memo_slots) f[slot] = Value::Unset();
-          for (const NodeId argument : in.code().calls[node.b].parameters) {
-            if (argument != kNoNode) CollectParts(in, argument, f, parts, depth + 1);
-          }
-          return;
-        }
-        if (node.op != Opcode::kCall) return;
-        break;
-      }
-      case Opcode::kForAll:
-      case Opcode::kExists:
-      case Opcode::kChoose:
-      case Opcode::kSetFilter:
-      case Opcode::kSetMap:
-      case Opcode::kFunction:
-      case Opcode::kRecursiveFunction:
-        // The bodies are about names that have no value here.
-        for (const Binder& binder : in.code().bound(node)) {
-          if (binder.set != kNoNode) CollectParts(in, binder.set, f, parts, depth + 1);
-        }
-        return;
-      case Opcode::kLambda: return;
-      default: break;
-    }
-  } catch (const EvalFailure&) {
-    return;  // a part without a value is left out
-  }
-  program::ForEachChild(in.code(), node, [&](NodeId child) { CollectParts(in, child, f, parts, depth + 1); });
-}
-
-// Follows a false state predicate inwards to the first part of it that is false: through
-// conjunctions, the conclusion of an implication, LET and the operators that it applies.
-void CollectCauses(Interpreter& in, NodeId id, Value* f, std::vector<ConjunctValue::Cause>& causes) {
-  constexpr std::size_t kCausesMax = 6;
-  const Node& node = in.node(id);
-  const auto follow = [&](NodeId part) {
-    if (causes.size() >= kCausesMax) return;
-    ConjunctValue::Cause cause{in.node(part).origin, {}};
-    CollectParts(in, part, f, cause.parts, 0);
-    causes.push_back(std::move(cause));
-    CollectCauses(in, part, f, causes);
-  };
-  try {
-    if (node.op == Opcode::kAnd) {
-      for (const NodeId operand : in.code().list(node)) {
-        if (in.Test(operand, f)) continue;
-        follow(operand);
-        return;
-      }
-    } else if (node.op == Opcode::kImplies) {
-      follow(node.b);
-    } else if (node.op == Opcode::kForAll) {
-      // The frame keeps the binding that decided: it is the one to name.
-      if (HasDecisive(in, node, f, false)) follow(node.a);
-    } else if (node.op == Opcode::kNot) {
-      NodeId exists = node.a;
-      while (in.node(exists).op == Opcode::kInline || in.node(exists).op == Opcode::kCount) exists = in.node(exists).a;
-      if (in.node(exists).op != Opcode::kExists || !HasDecisive(in, in.node(exists), f, true)) return;
-      ConjunctValue::Cause cause{node.origin, {}};
-      CollectParts(in, in.node(exists).a, f, cause.parts, 0);
-      causes.push_back(std::move(cause));
-    } else if (node.op == Opcode::kCount) {
-      CollectCauses(in, node.a, f, causes);
-    } else if (node.op == Opcode::kInline) {
-      const program::Call& call = in.code().calls[node.b];
-      for (const SlotId slot : call.memo_slots) f[slot] = Value::Unset();
-      const Opcode body = in.node(node.a).op;
-      if (!call.definition.is_valid() || body == Opcode::kAnd || body == Opcode::kInline) {
-        CollectCauses(in, node.a, f, causes);
-      } else {
-        follow(node.a);
-      }
-    }
-  } catch (const EvalFailure&) {
-    return;  // the causes found so far are still right
-  }
-}
-
 ConjunctValue Describe(Interpreter& in, NodeId id, Value* f, ConjunctValue::Truth truth) {
   ConjunctValue conjunct;
-  conjunct.expr = in.node(id).origin;
   conjunct.truth = truth;
-  CollectParts(in, id, f, conjunct.parts, 0);
-  if (truth == ConjunctValue::Truth::kFalse && !in.node(id).is_step()) CollectCauses(in, id, f, conjunct.causes);
+  ConjunctExplainer(in, conjunct).Describe(id, f);
   return conjunct;
 }
 
@@ -260,12 +89,24 @@ void MissRecorder::Record(NodeId id, Value* f, std::optional<std::uint32_t> slot
   }
   if (!conjuncts.empty() && conjuncts.back().expr == in_.node(id).origin) conjuncts.pop_back();
   ConjunctValue missed = Describe(in_, id, f, ConjunctValue::Truth::kFalse);
+  for (const Choice* choice = choice_; choice != nullptr; choice = choice->outer) {
+    if (choice->request == saved) ConjunctExplainer(in_, missed).AddConditions(choice->node, choice->frame);
+  }
   missed.slot = slot;
   missed.expected = std::move(expected);
   conjuncts.push_back(std::move(missed));
   AddRemaining(in_, conjuncts);
   in_.now().request = saved;
   best.conjuncts = std::move(conjuncts);
+}
+
+bool MissRecorder::InBranch(NodeId choice, Value* f, Continuation k, FunctionRef<bool(Continuation)> take) {
+  const Choice inner{choice, f, in_.now().request, choice_};
+  const ScopedValue inside(choice_, &inner);
+  return take([&] {
+    const ScopedValue after(choice_, inner.outer);
+    return k();
+  });
 }
 
 void MissRecorder::MissError(const EvalError& error) {

@@ -33,6 +33,8 @@ class MissRecorder {
     passed_.pop_back();
     return goes_on;
   }
+  // Calls `take` for the branch of an IF, a CASE or an implication. A miss inside it shows the condition.
+  bool InBranch(NodeId choice, Value* f, Continuation k, FunctionRef<bool(Continuation)> take);
   // The branch ends at a false conjunct. `slot`, `expected`: as in ConjunctValue.
   void Miss(NodeId id, Value* f, std::optional<std::uint32_t> slot = {}, std::optional<Value> expected = {}) {
     if (is_wanted()) Record(id, f, slot, std::move(expected));
@@ -47,10 +49,18 @@ class MissRecorder {
   void Resume(Branch branch) { passed_ = std::move(branch); }
 
  private:
+  struct Choice {
+    NodeId node;
+    Value* frame;
+    const SuccessorRequest* request;  // of the search that has made it
+    const Choice* outer;
+  };
+
   void Record(NodeId id, Value* f, std::optional<std::uint32_t> slot, std::optional<Value> expected);
 
   Interpreter& in_;
   Branch passed_;
+  const Choice* choice_ = nullptr;  // the innermost one around the present conjunct
 };
 
 // The operator that names the current branch, with its arguments.

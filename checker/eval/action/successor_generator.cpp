@@ -363,7 +363,8 @@ bool SuccessorGenerator::ActOther(NodeId id, const Node& node, Value* f, Continu
     case Opcode::kApply: return ActApply(id, node, f, k, role);
     case Opcode::kImplies:
       // As for TLC: P is a truth, Q takes part in the step.
-      return in_.Test(node.a, f) ? Act(node.b, f, k, role.Unnamed()) : role.has_claim || misses_.Passed(id, f, k);
+      return in_.Test(node.a, f) ? ActBranch(id, node.b, f, k, role.Unnamed())
+                                 : role.has_claim || misses_.Passed(id, f, k);
     case Opcode::kMemo:  // an action as the argument of a LAMBDA
       if (node.is_step()) return Act(node.b, f, k, role);
       break;
@@ -555,6 +556,8 @@ bool SuccessorGenerator::ActBranch(NodeId id, NodeId taken, Value* f, Continuati
     misses_.Miss(id, f);
     return true;
   }
+  if (misses_.is_wanted() && !role.has_claim) [[unlikely]]
+    return misses_.InBranch(id, f, k, [&](Continuation rest) { return Act(taken, f, rest, role); });
   return Act(taken, f, k, role);
 }
 

@@ -96,6 +96,26 @@ std::uint32_t FormulaInspector::AddVariable(Sources sources) {
   return editor_.AddVariable("(bound)", {});
 }
 
+std::vector<FormulaInspector::ExprId> FormulaInspector::AddVariables(const resolve::Bound& bound, ExprId set,
+                                                                     std::vector<Quantifier::Variable>& variables) {
+  std::vector<ExprId> values;
+  const Sources of_set = set.is_valid() ? SourcesOf(set) : 0;
+  const Sources sources = kBound | (of_set & kLine) | ((of_set & (kState | kBoundByState)) != 0 ? kBoundByState : 0);
+  ExprId variable;
+  for (std::size_t i = 0; i < bound.locals.size(); ++i) {
+    if (i == 0 || !bound.is_tuple) {
+      const std::uint32_t slot = AddVariable(sources);
+      variable = editor_.Variable(slot, {});
+      variables.push_back({slot, bound.is_tuple ? std::nullopt : std::optional(bound.locals[i]), bound.span, set,
+                           set.is_valid() ? editor_.Add(Builtin::kIn, {variable, set}, {}) : set});
+    }
+    const Expr position{.kind = ExprKind::kInt, .integer = static_cast<std::int64_t>(i + 1)};
+    values.emplace_back() =
+        bound.is_tuple ? editor_.Add(ExprKind::kFunctionApply, {variable, editor_.Add(position)}, {}) : variable;
+  }
+  return values;
+}
+
 const FormulaInspector::Quantifier& FormulaInspector::Open(ExprId id) {
   const auto [known, is_new] = quantifiers_.try_emplace(id);
   Quantifier& opened = known->second;
@@ -104,21 +124,8 @@ const FormulaInspector::Quantifier& FormulaInspector::Open(ExprId id) {
   KELPIE_ASSERT(!e.bounds.empty(), "only an expression that binds names is opened");
   program::ExprEditor::Scope scope;
   for (const resolve::Bound& bound : e.bounds) {
-    const ExprId set = editor_.Substitute(bound.set, scope);
-    const Sources of_set = set.is_valid() ? SourcesOf(set) : 0;
-    const Sources sources = kBound | (of_set & kLine) | ((of_set & (kState | kBoundByState)) != 0 ? kBoundByState : 0);
-    ExprId variable;
-    for (std::size_t i = 0; i < bound.locals.size(); ++i) {
-      if (i == 0 || !bound.is_tuple) {
-        const std::uint32_t slot = AddVariable(sources);
-        variable = editor_.Variable(slot, {});
-        opened.variables.push_back({slot, bound.is_tuple ? std::nullopt : std::optional(bound.locals[i]), bound.span,
-                                    set, set.is_valid() ? editor_.Add(Builtin::kIn, {variable, set}, {}) : set});
-      }
-      const Expr position{.kind = ExprKind::kInt, .integer = static_cast<std::int64_t>(i + 1)};
-      scope.locals[bound.locals[i].index] =
-          bound.is_tuple ? editor_.Add(ExprKind::kFunctionApply, {variable, editor_.Add(position)}, {}) : variable;
-    }
+    const std::vector<ExprId> values = AddVariables(bound, editor_.Substitute(bound.set, scope), opened.variables);
+    for (std::size_t i = 0; i < values.size(); ++i) scope.locals[bound.locals[i].index] = values[i];
   }
   opened.body = editor_.Substitute(e.operands[0], scope);
   return opened;
@@ -188,7 +195,7 @@ bool FormulaInspector::FindBinding(Term term, const Quantifier& quantifier, std:
          });
 }
 
-// --- the false part
+// --- witnesses and comparisons
 
 std::optional<FormulaInspector::Term> FormulaInspector::FindWitness(Term term, bool truth, std::vector<Part>& bound) {
   const Quantifier& quantifier = Open(term.id);
@@ -213,47 +220,6 @@ void FormulaInspector::AddUses(ExprId id, std::uint32_t slot, std::vector<Part>&
   resolve::ForEachPart(e, [&](ExprId part) {
     if (parts.size() == count) AddUses(part, slot, parts);
   });
-}
-
-std::optional<FormulaInspector::Term> FormulaInspector::FalsePartOf(Term term, std::vector<Part>& bound) {
-  const Expr e = expr(term.id);
-  const auto is_false = [&](ExprId part) { return TruthOf(term.With(part)) == false; };
-  if (e.kind == ExprKind::kForAll) return FindWitness(term, false, bound);
-  if (IsBuiltin(e, Builtin::kImplies)) return term.With(e.operands[1]);
-  if (e.kind == ExprKind::kAnd) {
-    const auto first = std::ranges::find_if(e.operands, is_false);
-    return first != e.operands.end() ? std::optional(term.With(*first)) : std::nullopt;
-  }
-  const std::optional<Term> inner = Enter(term);
-  return inner && TruthOf(*inner) == false ? inner : std::nullopt;
-}
-
-FalseFormula FormulaInspector::Describe(ExprId formula) {
-  constexpr std::size_t kCausesMax = 6;
-  constexpr std::size_t kDepthMax = 60;
-  FalseFormula found{expr(formula).span, expr(formula).level < resolve::Level::kAction, {}};
-  Term at{formula};
-  AddParts(at, found.parts);
-  if (TruthOf(at) != false) return found;
-  std::vector<Part> bound;
-  for (std::size_t depth = 0; depth < kDepthMax && found.causes.size() < kCausesMax; ++depth) {
-    const std::optional<Term> inner = FalsePartOf(at, bound);
-    if (!inner) break;
-    at = *inner;
-    const Expr e = expr(at.id);
-    const bool only_holds_others = e.kind == ExprKind::kPrime || e.kind == ExprKind::kLabel ||
-                                   e.kind == ExprKind::kLet || e.kind == ExprKind::kAnd;
-    if (only_holds_others || !e.span.is_known() || e.span == found.span) continue;
-    AddParts(at, bound);
-    found.causes.push_back({e.span, std::exchange(bound, {})});
-  }
-  const Expr last = expr(at.id);
-  if (IsBuiltin(last, Builtin::kNot) && expr(last.operands[0]).kind == ExprKind::kExists) {
-    std::vector<Part>& parts = found.causes.empty() ? found.parts : found.causes.back().parts;
-    if (const std::optional<Term> body = FindWitness(at.With(last.operands[0]), true, parts)) AddParts(*body, parts);
-  }
-  found.sides = SidesOf(at);
-  return found;
 }
 
 std::optional<FalseFormula::Sides> FormulaInspector::SidesOf(Term term) {

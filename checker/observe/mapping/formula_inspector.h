@@ -2,7 +2,7 @@
 //
 //   FormulaInspector inspector(program, constants, options, sources);
 //   inspector.SetStates(before, after);
-//   const FalseFormula why = inspector.Describe(formula);
+//   if (inspector.TruthOf({formula}) == false) inspector.AddParts({formula}, parts);
 //
 // A bound name becomes a variable of a copy of the program. An evaluation that fails gives no value, and is no error.
 // Cost: a copy of the program, and a new evaluator whenever a formula is opened for the first time. It is not meant for
@@ -62,8 +62,6 @@ class FormulaInspector {
                    std::vector<Sources> sources);
 
   void SetStates(eval::State before, eval::State after);
-  // An expression with the values in it. If it is false, also the false parts inside it.
-  [[nodiscard]] FalseFormula Describe(ExprId formula);
   // Visits the first few hundred conjuncts inside the formula, one for each element of a \A: as they are in the step,
   // and as they would be if nothing changed.
   void ForEachComparison(ExprId formula, const std::function<void(const Comparison&, const Comparison&)>& visit);
@@ -84,6 +82,14 @@ class FormulaInspector {
   // Requires: `id` binds names in its operand, as \A, \E, CHOOSE and constructors do. The reference stays valid.
   [[nodiscard]] const Quantifier& Open(ExprId id);
   void Assign(std::uint32_t slot, const eval::Value& value) { before_[slot] = after_[slot] = value; }
+  // Binds the variables so that the body has that truth, and adds their values. Nothing: no binding does.
+  [[nodiscard]] std::optional<Term> FindWitness(Term term, bool truth, std::vector<Part>& bound);
+  // Nothing unless it is an equation.
+  [[nodiscard]] std::optional<FalseFormula::Sides> SidesOf(Term term);
+  // Appends the variables for the names of one bound, and returns the value of each name.
+  std::vector<ExprId> AddVariables(const resolve::Bound& bound, ExprId set,
+                                   std::vector<Quantifier::Variable>& variables);
+  [[nodiscard]] program::ExprEditor& editor() { return editor_; }
 
  private:
   struct Application {
@@ -96,16 +102,12 @@ class FormulaInspector {
   [[nodiscard]] Term EnterApplication(Term term);
   // Binds the variables from `index` on, until `visit` returns true. Returns whether it did.
   bool FindBinding(Term term, const Quantifier& quantifier, std::size_t index, const std::function<bool()>& visit);
-  // Binds the variables so that the body has that truth, and adds their values. Nothing: no binding does.
-  [[nodiscard]] std::optional<Term> FindWitness(Term term, bool truth, std::vector<Part>& bound);
-  [[nodiscard]] std::optional<Term> FalsePartOf(Term term, std::vector<Part>& bound);
   void AddUses(ExprId id, std::uint32_t slot, std::vector<Part>& parts);
   void VisitComparisons(Term term, std::size_t& left,
                         const std::function<void(const Comparison&, const Comparison&)>& visit);
   [[nodiscard]] std::optional<Part> PartOf(Term term);
   bool FindPlace(Term term, Part& part);
   [[nodiscard]] bool IsComputed(ExprId id) const;
-  [[nodiscard]] std::optional<FalseFormula::Sides> SidesOf(Term term);
 
   program::ExprEditor editor_;
   eval::ConstantValues constants_;

@@ -5,6 +5,7 @@
 
 #include "checker/observe/audit/field_reads.h"
 #include "checker/observe/mapping/candidate_ranking.h"
+#include "checker/observe/mapping/formula_causes.h"
 #include "checker/value/integer.h"
 #include "checker/value/value_order.h"
 #include "tla/resolve/expr_parts.h"
@@ -347,7 +348,7 @@ std::unique_ptr<FormulaInspector> MappedStates::MakeInspector() const {
 FalseFormula MappedStates::Explain(ExprId expr, const State& before, const State& after) {
   const std::unique_ptr<FormulaInspector> inspector = MakeInspector();
   inspector->SetStates(before, after);
-  FalseFormula found = inspector->Describe(expr);
+  FalseFormula found = DescribeFormula(*inspector, expr);
   found.is_guard = !KnownOf(expr).uses->reads_next();
   const auto existential = std::ranges::find(existentials_, expr, &MappingFormula::Existential::leaf);
   if (existential != existentials_.end()) found.candidates = RankValues(*existential, before, after);

@@ -204,12 +204,13 @@ SensitivityProbe::Judge JudgeFrom(Stepper& stepper, const Frontier& frontier, co
 
 }  // namespace
 
-void ProbeStep(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier, const ObservedStep& step,
+void ProbeStep(Stepper& stepper, HiddenSteps& hidden, const observe::Observation& hidden_rule, const Frontier& frontier,
+               const ObservedStep& step,
                const StepContext& context, SensitivityProbe& probe) {
   probe.BeginStep(context.where.index);
   probe.Follow(frontier, [&](Frontier from) -> std::optional<Frontier> {
     StepResult result;
-    if (!hidden.empty()) hidden.Closure(from, context.where, nullptr, result);
+    if (!hidden.empty()) hidden.Closure(from, context.where, &hidden_rule, result);
     if (result.limit) return std::nullopt;
     Frontier behind = FewSuccessors(stepper, from, step, context, result);
     if (result.error || behind.size() > kBehindMax) return std::nullopt;

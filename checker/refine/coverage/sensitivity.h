@@ -89,7 +89,8 @@ struct EventReference;
 struct StepContext;
 
 // Before a step is taken from the frontier: follows the earlier alterations over it, and tries its own.
-void ProbeStep(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier, const observe::ObservedStep& step,
+void ProbeStep(Stepper& stepper, HiddenSteps& hidden, const observe::Observation& hidden_rule, const Frontier& frontier,
+               const observe::ObservedStep& step,
                const StepContext& context, SensitivityProbe& probe);
 // After a line has been taken from the frontier `before`: tries its variants.
 void ProbeLine(Stepper& stepper, const Frontier& before, const std::vector<observe::LineVariant>& variants,

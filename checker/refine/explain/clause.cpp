@@ -98,13 +98,27 @@ bool IsWithin(const tla::Span& inner, const tla::Span& outer) {
          std::tie(inner.end_line, inner.end_column) <= std::tie(outer.end_line, outer.end_column);
 }
 
+std::vector<eval::ConjunctValue::Cause> CausesOfClause(const tla::Span& clause, const tla::Span& conjunct,
+                                                       std::vector<eval::ConjunctValue::Cause> causes) {
+  bool is_of_other = false;
+  std::erase_if(causes, [&](const eval::ConjunctValue::Cause& cause) {
+    if (cause.depth == 0)
+      is_of_other = IsWithin(clause, conjunct) && IsWithin(cause.span, conjunct) && !IsWithin(cause.span, clause);
+    return is_of_other;
+  });
+  return causes;
+}
+
 Clause FindClause(const program::Program& program, const observe::StatePath& path, ExprId in,
                   const std::vector<Part>& parts) {
   program::TermExpander expander(program);
   Clause clause{ClauseFinder(program, path, parts).Find(program::ExpandAction(expander.Expand(in), in)), {}};
   if (!clause.span.is_known()) return clause;
-  std::copy_if(parts.begin(), parts.end(), std::back_inserter(clause.parts),
-               [&](const Part& part) { return IsWithin(part.span, clause.span); });
+  bool is_within = false;  // the paths that an operator reads follow its application
+  for (const Part& part : parts) {
+    is_within = IsWithin(part.span, clause.span) || (is_within && part.is_indirect);
+    if (is_within) clause.parts.push_back(part);
+  }
   if (clause.parts.empty()) clause.parts = parts;  // they are those of an operator that is applied
   return clause;
 }

@@ -21,6 +21,10 @@ struct Clause {
 [[nodiscard]] Clause FindClause(const program::Program& program, const observe::StatePath& path, resolve::ExprId in,
                                 const std::vector<eval::ConjunctValue::Part>& parts);
 
+// The causes of the conjunct, without those that stand in its other clauses.
+[[nodiscard]] std::vector<eval::ConjunctValue::Cause> CausesOfClause(const tla::Span& clause, const tla::Span& conjunct,
+                                                                     std::vector<eval::ConjunctValue::Cause> causes);
+
 [[nodiscard]] bool IsWithin(const tla::Span& inner, const tla::Span& outer);
 
 }  // namespace kelpie::refine

@@ -79,6 +79,12 @@ const eval::ConjunctValue* FirstFalseOf(const std::vector<eval::ConjunctValue>& 
   return found != conjuncts.end() ? &*found : nullptr;
 }
 
+// A claim of Next, or of another disjunction of actions, leaves open which of them was meant.
+bool ClaimsOneAction(const program::Program& program, const ObservedStep& step) {
+  const program::ActionOperator* const named = step.action ? program.FindAction(step.action_name) : nullptr;
+  return step.action && (named == nullptr || named->is_leaf);
+}
+
 // What people would read twice: the values may be others.
 bool IsAlike(const Explanation& a, const Explanation& b) {
   const auto of = [](const Explanation& e) {
@@ -158,7 +164,10 @@ Explanation Explainer::ExplainCandidate(const State& state, const ObservedStep& 
     explanation.remark = "the state is not what the event observed";
     return explanation;
   }
-  ExplainMiss(state, said, explanation);
+  ObservedStep step = said;
+  if (step.action && step.action->paths->is_next && step.action->bound.empty() && !program_.FindAction(step.action_name))
+    step.action.reset();  // every step is one of Next
+  ExplainMiss(state, step, explanation);
   return explanation;
 }
 
@@ -203,7 +212,7 @@ void Explainer::ExplainMiss(const State& state, const ObservedStep& said, Explan
   const bool is_any_pinned = std::any_of(pinned.begin(), pinned.end(), [](const auto& one) { return one.has_value(); });
   if (!best.check && is_any_pinned) Look(state, said, nullptr, nullptr, meter, best);
   const bool is_effect = best.check ? *best.check == Check::kEffect : !nearest.is_guard;
-  if (!said.action && (is_effect || !best.check) && meter.is_informative()) {
+  if (!ClaimsOneAction(program_, said) && (is_effect || !best.check) && meter.is_informative()) {
     const Nearness enabled = best.check ? best.nearness : meter.Of(state);
     if (ExplainUnclaimed(state, said, meter, enabled, explanation)) return;
   }
@@ -222,7 +231,7 @@ void Explainer::ExplainMiss(const State& state, const ObservedStep& said, Explan
 
 void Explainer::NameNearestAction(const ObservedStep& said, const eval::ActionInstance& action,
                                   Explanation& explanation) const {
-  if (!said.action && action.definition.is_valid())
+  if (!ClaimsOneAction(program_, said) && action.definition.is_valid())
     explanation.nearest_action = program_.spec->definition(action.definition).name;
 }
 
@@ -281,6 +290,7 @@ void Explainer::ExplainEffect(const State& state, const ObservedStep& said, cons
                              wrong != nullptr ? wrong->parts : std::vector<eval::ConjunctValue::Part>());
   explanation.clause = clause.span;
   explanation.clause_parts = std::move(clause.parts);
+  if (wrong != nullptr) explanation.clause_causes = CausesOfClause(clause.span, program.expr(wrong->expr).span, wrong->causes);
 }
 
 void Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMiss nearest, const Pinned& pinned,
@@ -344,10 +354,10 @@ bool Explainer::ExplainUnclaimed(const State& state, const ObservedStep& said, N
     explanation.check = Check::kGuard;
     explanation.conjuncts = std::move(nearest.conjuncts);
     const std::string instance = InstanceText(program_.spec->definition(action.definition).name, action);
-    explanation.remark = is_exact ? "no action is claimed; it would be " + instance + ", if that were enabled"
-                                  : "no action is claimed; " + instance +
-                                        " is nearest to what the event changed, but it is not enabled, and it would "
-                                        "give other values";
+    explanation.remark = said.action ? said.action_name + " has several actions; " : "no action is claimed; ";
+    explanation.remark += is_exact ? "it would be " + instance + ", if that were enabled"
+                                   : instance + " is nearest to what the event changed, but it is not enabled, and it "
+                                                "would give other values";
     explanation.span = action.span;
     NameNearestAction(said, action, explanation);
     explanation.arguments = std::move(action.arguments);
@@ -417,6 +427,7 @@ void Explainer::AddWriters(Explanation& explanation) {
     for (const auto& cause : explanation.formula->causes) add_parts(cause.parts);
   }
   add_parts(explanation.clause_parts);
+  for (const auto& cause : explanation.clause_causes) add_parts(cause.parts);
   const auto add_place = [&](const Mismatch& m) {
     if (MattersFor(m, explanation)) add(program_.spec->variables[m.path.slot].name, m.path.steps);
   };

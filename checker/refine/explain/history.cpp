@@ -59,7 +59,7 @@ void History::NoteHiddenSteps(const Candidate& first, const Frontier& frontier, 
 }
 
 void History::Reject(const observe::ObservedStep& step, const EventReference& where, bool is_observation) {
-  refused_.event = MetEvent{where.index, is_observation, step, {}, where.id};
+  refused_.event = MetEvent{where.index, is_observation, step, {}, where.id, recent_.present().hidden};
 }
 
 bool History::wants_look_ahead() const {
@@ -75,7 +75,7 @@ void History::LookAhead(observe::Observation observation, const EventReference& 
   refused_.is_closed = observation.steps.size() != 1 || (!is_step && !is_observation) ||
                        observe::BranchesOf(observation.steps.front()) != nullptr;
   if (refused_.is_closed) return;
-  refused_.ahead.push_back({where.index, is_observation, std::move(observation.steps.front()), {}, where.id});
+  refused_.ahead.push_back({where.index, is_observation, std::move(observation.steps.front()), {}, where.id, observation.hidden});
 }
 
 }  // namespace kelpie::refine

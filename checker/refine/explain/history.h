@@ -30,6 +30,9 @@ class History {
   void KeepFrontier(Frontier& frontier) { frontier.swap(recent_.present().frontier); }
   // Keeps the event's step, and leaves an earlier one in its place.
   void EndEvent(observe::Observation& observation, const EventReference& where);
+  void NoteHiddenRule(const observe::Observation& observation) { recent_.present().hidden = observation.hidden; }
+  // The present event without its steps, for HiddenSteps::Closure.
+  [[nodiscard]] observe::Observation HiddenRule() { return {.hidden = recent_.present().hidden}; }
   void ForgetEvents() { recent_.Forget(); }
 
   void NoteStep(const eval::State& before, const eval::State& after, const observe::ObservedStep& step,

@@ -54,6 +54,29 @@ std::string ListOf(const std::set<std::string>& names) {
   return text;
 }
 
+// The states after each instance of an action. A line that claims the instance would leave all of them possible.
+struct InstanceStates {
+  struct Instance {
+    std::string name;
+    std::vector<std::pair<std::string, eval::Value>> arguments;
+    Frontier states = {};
+  };
+
+  // Returns true, so that the search goes on.
+  bool Add(const std::string& name, const eval::Successor& successor) {
+    Instance instance{name, successor.action().arguments};
+    std::vector<eval::Value> key = {eval::Value::String(name)};
+    for (const auto& [parameter, value] : instance.arguments) key.push_back(value);
+    const auto [known, is_new] = positions.try_emplace(eval::Value::Sequence(std::move(key)), all.size());
+    if (is_new) all.push_back(std::move(instance));
+    all[known->second].states.push_back({successor.state, nullptr});
+    return true;
+  }
+
+  std::vector<Instance> all;
+  std::map<eval::Value, std::size_t, eval::ValueLess> positions;
+};
+
 class Repairs {
  public:
   Repairs(Stepper& stepper, HiddenSteps& hidden, const Frontier& frontier, const History& history);
@@ -67,6 +90,9 @@ class Repairs {
   struct Unreported {
     std::string name;
     program::ClaimPaths paths;
+    bool is_listed = false;  // all its steps before the rejected event have been tried
+    bool is_in_vain = false;
+    bool helps = false;
   };
   struct WalkEnd {
     std::size_t at = 0;      // the first event that is not explained; the end of the line: all are
@@ -82,6 +108,8 @@ class Repairs {
   };
 
   [[nodiscard]] Frontier Behind(const Frontier& from, const MetEvent& event);
+  // The states after the event before this one.
+  [[nodiscard]] Frontier BeforeHidden(std::size_t at);
   // How far the events from `at` on are explained. `from` is behind an event: hidden steps may come first.
   [[nodiscard]] WalkEnd Walk(Frontier from, std::size_t at);
   // The same where `from` has the hidden steps before that event already.
@@ -99,7 +127,7 @@ class Repairs {
   void TryArgument(std::size_t at, const Argument& argument);
   void TrySwap(std::size_t at);  // with the one before it
   void TryWithout(std::size_t at);
-  void TryHidden(std::size_t at);
+  void TryHidden(std::size_t at, bool asks_solver);
   void TryHiddenBounds();
   void NoteBounds(const std::vector<std::uint64_t>& taken, WalkEnd end);
   void TryOtherAction(std::size_t at);
@@ -158,10 +186,19 @@ Frontier Repairs::Behind(const Frontier& from, const MetEvent& event) {
   return reached;
 }
 
+Frontier Repairs::BeforeHidden(std::size_t at) {
+  if (!hidden_.empty() && at > 0) return Behind(line_[at - 1]->frontier, *line_[at - 1]);
+  // Of two ways to one state only one is kept, which may be the one with hidden steps here.
+  if (!hidden_.empty() && line_[at]->index > 1) steps_.NoteGap();
+  Frontier states = at == refused_ ? frontier_ : line_[at]->frontier;
+  std::erase_if(states, [&](const Candidate& one) { return one.hidden && one.hidden->before == line_[at]->index; });
+  return states;
+}
+
 Repairs::WalkEnd Repairs::Walk(Frontier from, std::size_t at) {
   if (at == line_.size()) return {at};
   const std::uint64_t gaps_before = steps_.gap_count();
-  WalkEnd end = WalkAfterHidden(steps_.WithHidden(std::move(from), line_[at]->index), at);
+  WalkEnd end = WalkAfterHidden(steps_.WithHidden(std::move(from), *line_[at]), at);
   end.is_certain = steps_.gap_count() == gaps_before;
   return end;
 }
@@ -249,7 +286,10 @@ void Repairs::TryEvent(std::size_t at) {
   if (at == refused_ && at + 1 < line_.size()) TrySwap(at + 1);
   if (at + 1 != refused_) TryWithout(at);
   if (at == refused_ && at > 0) TryWithout(at - 1);  // before anything else about that event
-  TryHidden(at);
+  TryHidden(at, false);
+  // To start the solver takes longer than most checks, so a guess that helps is enough.
+  const auto is_guessed = [](const Unreported& action) { return action.helps && !action.is_listed; };
+  if (at == refused_ && std::ranges::none_of(unreported_, is_guessed)) TryHidden(at, true);
 }
 
 void Repairs::TryValues(std::size_t at) {
@@ -407,11 +447,12 @@ void Repairs::TrySwap(std::size_t at) {
   const std::string events =
       "events " + EventNumber(first.index, first.id) + " and " + EventNumber(second.index, second.id);
   const std::uint64_t gaps_before = steps_.gap_count();
-  Frontier between = Behind(at - 1 == refused_ ? frontier_ : first.frontier, second);
-  Frontier behind = Behind(steps_.WithHidden(std::move(between), first.index), first);
+  Frontier between = Behind(steps_.WithHidden(BeforeHidden(at - 1), second), second);
+  Frontier behind = Behind(steps_.WithHidden(std::move(between), first), first);
   if (!behind.empty()) {
+    const std::size_t end = Walk(std::move(behind), at + 1).at;
     Note({RepairKind::kSwap, true, events + " were swapped", second.index, "", {}, 0, 0},
-         Walk(std::move(behind), at + 1));
+         {end, steps_.gap_count() == gaps_before});
   }
   if (at == refused_) NoteInVain(RepairKind::kSwap, "swapping " + events, gaps_before);
 }
@@ -419,7 +460,7 @@ void Repairs::TrySwap(std::size_t at) {
 void Repairs::TryWithout(std::size_t at) {
   const MetEvent& event = *line_[at];
   const std::uint64_t gaps_before = steps_.gap_count();
-  const WalkEnd end = WalkAfterHidden(at == refused_ ? frontier_ : event.frontier, at + 1);
+  const WalkEnd end = {Walk(BeforeHidden(at), at + 1).at, steps_.gap_count() == gaps_before};
   // Without the refused event itself nothing is refused there: that says something only of those behind it.
   if (at == refused_ && (end.at < line_.size() || at + 1 == line_.size())) return;
   const std::string name = event.step.action_name.empty() ? "" : ", " + event.step.action_name + ",";
@@ -436,31 +477,39 @@ void Repairs::TryWithout(std::size_t at) {
 }
 
 // One step of Next that nobody reported. Of each action the instance that explains the most is named.
-void Repairs::TryHidden(std::size_t at) {
-  std::set<std::string> tried;
-  for (const Unreported& action : unreported_) {
+void Repairs::TryHidden(std::size_t at, bool asks_solver) {
+  for (Unreported& action : unreported_) {
+    if (asks_solver && action.is_listed) continue;
     ObservedStep hidden;
     hidden.action.emplace();
     hidden.action->paths = &action.paths;
     hidden.action->parameters.resize(program_.spec->definition(action.paths.definition).parameters.size());
     const std::uint64_t gaps_before = steps_.gap_count();
-    std::vector<std::pair<State, std::vector<std::pair<std::string, eval::Value>>>> reached;
+    InstanceStates reached;
     for (const Candidate& candidate : at == refused_ ? frontier_ : line_[at]->frontier) {
       steps_.ForEachBefore(at == refused_ ? line_[at] : nullptr, candidate.state, hidden,
-                           [&](const eval::Successor& successor) {
-                             reached.emplace_back(successor.state, successor.action().arguments);
-                             return true;
-                           });
+                           [&](const eval::Successor& successor) { return reached.Add(action.name, successor); }, asks_solver);
     }
-    for (const auto& [state, arguments] : reached) {
+    const bool is_complete = steps_.gap_count() == gaps_before;
+    for (const InstanceStates::Instance& one : reached.all) {
+      // The step itself has to help, and not the further gap for hidden steps that a line for it would open.
+      if (!hidden_.empty() && WalkAfterHidden(one.states, at).at <= refused_) continue;
+      const WalkEnd end = Walk(one.states, at);
+      if (end.at <= refused_) continue;
+      action.helps = true;
       Note({RepairKind::kHidden, true,
-            ActionText(action.name, arguments) + " had happened before " + NameOfEvent(at) + ", unreported",
-            line_[at]->index, action.name, arguments, 0, 0},
-           WalkAfterHidden({Candidate{state, nullptr}}, at));
+            ActionText(one.name, one.arguments) + " had happened before " + NameOfEvent(at) + ", unreported",
+            line_[at]->index, one.name, one.arguments, 0, 0},
+           {end.at, end.is_certain && is_complete});
     }
-    if (!reached.empty() && steps_.gap_count() == gaps_before) tried.insert(action.name);
+    action.is_listed = is_complete;
+    action.is_in_vain = !reached.all.empty() && steps_.gap_count() == gaps_before;
   }
-  if (at == refused_ && !tried.empty())
+  std::set<std::string> tried;
+  for (const Unreported& action : unreported_) {
+    if (action.is_in_vain) tried.insert(action.name);
+  }
+  if (asks_solver && !tried.empty())
     NoteInVain(RepairKind::kHidden, "one unreported step before it (" + ListOf(tried) + ")", steps_.gap_count());
 }
 
@@ -499,7 +548,7 @@ void Repairs::TryHiddenBounds() {
     const HiddenWay way = ways[i];
     if (i >= explained) {
       const WalkEnd end = WalkAfterHidden({Candidate{way.state, nullptr}}, refused_);
-      if (end.at > refused_) return NoteBounds(way.taken, end);
+      if (end.at > refused_) return NoteBounds(way.taken, {end.at, false});  // later gaps had the old bounds
     }
     for (std::size_t action = 0; action < declared.size(); ++action) {
       ObservedStep hidden;
@@ -520,14 +569,19 @@ void Repairs::TryHiddenBounds() {
 void Repairs::NoteBounds(const std::vector<std::uint64_t>& taken, WalkEnd end) {
   const std::vector<HiddenAction>& declared = stepper_.budget().hidden.actions;
   std::string text;
+  std::set<std::string> names;
   for (std::size_t i = 0; i < declared.size(); ++i) {
+    if (taken[i] > 0) names.insert(declared[i].name);
     if (taken[i] <= declared[i].times_max) continue;
     text += (text.empty() ? "" : " and ") + declared[i].name + " up to " + std::to_string(taken[i]) + " times (now " +
             std::to_string(declared[i].times_max) + ")";
   }
+  if (!text.empty()) text.insert(0, "there might be unreported, between two events, ");
+  if (hidden_.has_rule()) text += (text.empty() ? "" : ", and ") + ("HiddenStep allowed " + ListOf(names)) + " before it";
+  if (text.empty()) return;
   Note({RepairKind::kHidden,
         true,
-        "there might be unreported, between two events, " + text,
+        text,
         line_[refused_]->index,
         "bounds",
         {},
@@ -574,26 +628,20 @@ void Repairs::TryOtherAction(std::size_t at) {
   if (event.is_observation || !event.step.action) return;
   ObservedStep open = event.step;
   open.action.reset();
-  struct Instance {
-    std::string name;
-    std::vector<std::pair<std::string, eval::Value>> arguments;
-    State state;
-  };
   const std::uint64_t gaps_before = steps_.gap_count();
-  std::vector<Instance> reached;
+  InstanceStates reached;
   for (const Candidate& candidate : frontier_) {
     steps_.ForEach(candidate.state, open, [&](const eval::Successor& successor) {
       const eval::ActionInstance action = successor.action();
       if (!action.definition.is_valid()) return true;
       const std::string& name = program_.spec->definition(action.definition).name;
-      if (name != event.step.action_name) reached.push_back({name, action.arguments, successor.state});
-      return true;
+      return name == event.step.action_name || reached.Add(name, successor);
     });
   }
-  for (const Instance& one : reached) {
+  for (const InstanceStates::Instance& one : reached.all) {
     Note({RepairKind::kOtherAction, true, "it were " + ActionText(one.name, one.arguments), event.index, one.name,
           one.arguments, 0, 0},
-         Walk({Candidate{one.state, nullptr}}, at + 1));
+         Walk(one.states, at + 1));
   }
   NoteInVain(RepairKind::kOtherAction, "reading it as another action", gaps_before);
 }

@@ -34,6 +34,7 @@ struct MetEvent {
   observe::ObservedStep step;
   Frontier frontier;  // in front of it, hidden steps taken; empty for those behind the refused one
   trace::EventId id = {};
+  std::shared_ptr<const observe::ObservedStep> hidden = {};  // the mapping's HiddenStep before it
 };
 
 // The last events that were explained. Memory: as many frontiers.

@@ -2,11 +2,13 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "checker/eval/work_limit.h"
 #include "checker/refine/replay.h"
 #include "checker/refine/time_limit.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::refine {
 
@@ -81,11 +83,34 @@ void TrialSteps::ForEach(const State& state, const ObservedStep& step, const Vis
   }
 }
 
+// Each parameter takes each value of the event, as the write does that a read has seen.
+void TrialSteps::ForEachGuess(const ObservedStep& event, const State& state, ObservedStep step, const Visitor& visit) {
+  constexpr std::size_t kGuessesMax = 64;
+  std::set<eval::Value, eval::ValueLess> values;
+  for (std::size_t i = 0; event.action && i < event.action->parameters.size(); ++i) {
+    if (const std::optional<eval::Value>& value = event.action->parameters[i]) values.insert(*value);
+  }
+  for (const observe::Fact& fact : event.reads) {
+    values.insert(fact.path.steps.begin(), fact.path.steps.end());
+    if (fact.pattern.is_exact()) values.insert(fact.pattern.value());
+  }
+  for (std::size_t guess = 0; guess < kGuessesMax && !values.empty() && step.action; ++guess) {
+    std::size_t digits = guess;
+    for (std::optional<eval::Value>& parameter : step.action->parameters) {
+      parameter = *std::next(values.begin(), static_cast<std::ptrdiff_t>(digits % values.size()));
+      digits /= values.size();
+    }
+    if (digits > 0 || !Enumerate(state, step, visit)) return;
+  }
+}
+
 void TrialSteps::ForEachBefore(const MetEvent* event, const State& state, const ObservedStep& step,
-                               const Visitor& visit) {
+                               const Visitor& visit, bool asks_solver) {
   if (Enumerate(state, step, visit)) return;
   NoteGap();
-  if (event == nullptr || !step.action || !MaySolve()) return;
+  if (event == nullptr || !step.action) return;
+  if (!asks_solver) return ForEachGuess(event->step, state, step, visit);
+  if (!MaySolve()) return;
   observe::Observation awaited;
   awaited.kind = event->is_observation ? trace::EventKind::kObserve : trace::EventKind::kStep;
   awaited.steps.push_back(event->step);
@@ -102,10 +127,11 @@ bool TrialSteps::IsObserved(const State& state, const ObservedStep& observation)
   return is_observed;
 }
 
-Frontier TrialSteps::WithHidden(Frontier from, std::uint64_t event) {
+Frontier TrialSteps::WithHidden(Frontier from, const MetEvent& event) {
   if (hidden_.empty() || from.empty()) return from;
   StepResult result;
-  hidden_.Closure(from, {.index = event}, nullptr, result);
+  const observe::Observation rule{.hidden = event.hidden};
+  hidden_.Closure(from, {.index = event.index}, &rule, result);
   if (result.limit || result.gap || result.error) NoteGap();
   return from;
 }

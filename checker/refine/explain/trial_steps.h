@@ -28,12 +28,13 @@ class TrialSteps {
 
   // The steps from a state that agree with what was observed and break no invariant or property.
   void ForEach(const eval::State& state, const observe::ObservedStep& step, const Visitor& visit);
-  // The same of an unreported action. Of infinitely many steps it visits a few that enable `event`; null: none.
+  // The same of an unreported action. Of infinitely many steps it visits a few for `event` (null: none): those with
+  // its values as arguments, or those that the solver finds to enable it.
   void ForEachBefore(const MetEvent* event, const eval::State& state, const observe::ObservedStep& step,
-                     const Visitor& visit);
+                     const Visitor& visit, bool asks_solver = false);
   [[nodiscard]] bool IsObserved(const eval::State& state, const observe::ObservedStep& observation);
   // The states, and those that declared hidden steps lead to before an event.
-  [[nodiscard]] Frontier WithHidden(Frontier from, std::uint64_t event);
+  [[nodiscard]] Frontier WithHidden(Frontier from, const MetEvent& event);
 
   void NoteGap() { ++gap_count_; }
   // From here on an infinite set is a gap.
@@ -45,6 +46,8 @@ class TrialSteps {
   [[nodiscard]] bool is_spent() const;
 
  private:
+  void ForEachGuess(const observe::ObservedStep& event, const eval::State& state, observe::ObservedStep step,
+                    const Visitor& visit);
   [[nodiscard]] bool MaySeeMore();
   [[nodiscard]] bool MaySolve();
   [[nodiscard]] Visitor Checked(const eval::State& state, const observe::ObservedStep& step, const Visitor& visit);

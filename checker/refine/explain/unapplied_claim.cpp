@@ -6,10 +6,11 @@
 #include <utility>
 #include <vector>
 
-#include "checker/observe/mapping/formula_inspector.h"
+#include "checker/observe/mapping/formula_causes.h"
+#include "checker/program/expanded_action.h"
+#include "checker/program/term_writer.h"
 #include "checker/refine/explain/differences.h"
 #include "checker/value/value_order.h"
-#include "tla/resolve/expr_parts.h"
 
 namespace kelpie::refine {
 
@@ -48,12 +49,14 @@ class ObstacleFinder {
       : stepper_(stepper),
         claim_(claim),
         inspector_(stepper.program(), stepper.constants(), stepper.evaluator().options(),
-                   std::vector<Inspector::Sources>(state.size(), Inspector::kState)) {
+                   std::vector<Inspector::Sources>(state.size(), Inspector::kState)),
+        expander_(stepper.program()),
+        writer_(inspector_.editor(), [this](program::NameId name) { return names_.at(name); }) {
     inspector_.SetStates(state, state);
   }
 
   std::optional<Obstacle> Find() {
-    Walk(stepper_.program().next);
+    Walk(program::ExpandAction(expander_.ExpandClaim(*claim_.paths), stepper_.program().next));
     if (is_unexplained_ || !best_) return std::nullopt;
     best_->is_in_every_state = is_in_every_state_ && visits_left_ > 0;
     return std::move(best_);
@@ -62,61 +65,45 @@ class ObstacleFinder {
  private:
   using Inspector = observe::FormulaInspector;
   using Variable = Inspector::Quantifier::Variable;
+  using Action = program::ExpandedAction;
   using ExprId = resolve::ExprId;
   using ExprKind = resolve::ExprKind;
 
   // What is false on the way to the present expression.
   struct Failure {
-    ExprId condition;    // invalid: `variable` has no value that fits
-    ExprId choice = {};  // valid: the condition is true, so this IF or CASE takes another branch
+    ExprId condition;                       // invalid: `variable` has no value that fits
+    const resolve::Expr* choice = nullptr;  // the IF or CASE that takes another branch, because the condition is true
     const Variable* variable = nullptr;
     std::optional<eval::Value> claimed = {};  // for the variable; nothing: its set is empty
   };
 
-  [[nodiscard]] bool AppliesClaim(const resolve::Expr& e) const {
-    return e.kind == ExprKind::kApply && (e.definition == claim_.paths->definition ||
-                                          stepper_.program().Effective(e.definition) == claim_.paths->definition);
+  // An expression of the term, as the inspector can evaluate it.
+  ExprId Write(ExprId id, const program::Term& around) {
+    ExprId& written = written_[{id, around.scope}];
+    if (!written.is_valid()) written = writer_.Close(id, around.scope);
+    while (inspector_.expr(written).kind == ExprKind::kLet) written = inspector_.Expand(written);
+    return written;
   }
 
-  bool Reaches(ExprId id) {
-    const auto [known, is_new] = reaches_.try_emplace(id, false);
-    if (!is_new) return known->second;
-    const resolve::Expr e = inspector_.expr(id);
-    bool reaches = AppliesClaim(e) || (e.kind == ExprKind::kApply && Reaches(inspector_.program().Body(e.definition)));
-    resolve::ForEachPart(e, [&](ExprId part) { reaches = reaches || Reaches(part); });
-    return known->second = reaches && e.kind != ExprKind::kEnabled;
-  }
-
-  void Walk(ExprId id) {
-    constexpr std::size_t kDepthMax = 200;
-    if (is_unexplained_ || visits_left_ == 0 || !Reaches(id)) return;
+  void Walk(const Action& action) {
+    if (is_unexplained_ || visits_left_ == 0) return;
+    if (action.written.is_valid() && claim_.paths->reaches[action.written.index] == 0) return;
     --visits_left_;
-    is_unexplained_ = ++depth_ > kDepthMax;
     const std::size_t failure_count = failures_.size();
-    Visit(id, inspector_.expr(id));
-    failures_.resize(failure_count);
-    --depth_;
-  }
-
-  void Visit(ExprId id, const resolve::Expr& e) {
-    if (AppliesClaim(e)) return Compare(e);
-    switch (e.kind) {
-      case ExprKind::kAnd:
-        for (const ExprId operand : e.operands) Require(operand);
+    switch (action.term->has_claim ? action.kind : Action::Kind::kOther) {
+      case Action::Kind::kAll:
+        for (const Action& child : action.children) Require(child, *action.term);
         [[fallthrough]];
-      case ExprKind::kOr:
-        for (const ExprId operand : e.operands) Walk(operand);
-        return;
-      case ExprKind::kSquareAction:
-      case ExprKind::kAngleAction: return Walk(e.operands[0]);
-      case ExprKind::kIf: return Choose(id, {{e.operands[0], e.operands[1]}, {{}, e.operands[2]}});
-      case ExprKind::kCase: return Choose(id, e.arms);
-      case ExprKind::kExists: return Bind(inspector_.Open(id), 0);
-      default: break;
+      case Action::Kind::kAny:
+        for (const Action& child : action.children) Walk(child);
+        break;
+      case Action::Kind::kExists: Bind(action, 0); break;
+      case Action::Kind::kClaimed: Compare(*action.term); break;
+      default:
+        is_unexplained_ = !action.term->Is(ExprKind::kAngleAction);
+        if (!is_unexplained_) Walk(program::ExpandAction((*action.term)[0]));
     }
-    const std::optional<Inspector::Term> inner = inspector_.Enter({id});
-    if (inner) return Walk(inner->id);
-    is_unexplained_ = true;
+    failures_.resize(failure_count);
   }
 
   // Nothing if it depends on the next state.
@@ -124,18 +111,11 @@ class ObstacleFinder {
     return inspector_.expr(id).level <= resolve::Level::kState ? inspector_.TruthOf({id}) : std::nullopt;
   }
 
-  void Require(ExprId condition) {
-    if (TruthOf(condition) == false) failures_.push_back({condition});
-  }
-
-  void Choose(ExprId choice, const std::vector<resolve::CaseArm>& arms) {
-    for (const resolve::CaseArm& arm : arms) {
-      const std::size_t failure_count = failures_.size();
-      if (arm.guard.is_valid()) Require(arm.guard);
-      Walk(arm.value);
-      failures_.resize(failure_count);
-      if (arm.guard.is_valid() && TruthOf(arm.guard) == true) failures_.push_back({arm.guard, choice});
-    }
+  void Require(const Action& conjunct, const program::Term& around) {
+    if (conjunct.term->level > resolve::Level::kState) return;
+    const ExprId condition = Write(conjunct.written, around);
+    if (TruthOf(condition) == conjunct.is_negated)
+      failures_.push_back({condition, conjunct.is_negated ? around.expr : nullptr});
   }
 
   [[nodiscard]] std::string NameOf(const Variable& variable) const {
@@ -152,9 +132,21 @@ class ObstacleFinder {
     return named != claim_.bound.end() ? std::optional(named->second) : std::nullopt;
   }
 
-  void Bind(const Inspector::Quantifier& quantifier, std::size_t index) {
-    if (index == quantifier.variables.size()) return Walk(quantifier.body);
-    const Variable& variable = quantifier.variables[index];
+  const std::vector<Variable>& VariablesOf(const program::Term& binder) {
+    const auto [known, is_new] = binders_.try_emplace(&binder);
+    auto name = binder.names.begin();
+    for (std::size_t i = 0; is_new && i < binder.expr->bounds.size(); ++i) {
+      const resolve::Bound& bound = binder.expr->bounds[i];
+      const ExprId set = bound.set.is_valid() ? Write(bound.set, binder) : bound.set;
+      for (const ExprId value : inspector_.AddVariables(bound, set, known->second)) names_[*name++] = value;
+    }
+    return known->second;
+  }
+
+  void Bind(const Action& quantifier, std::size_t index) {
+    const std::vector<Variable>& variables = VariablesOf(*quantifier.term);
+    if (index == variables.size()) return Walk(quantifier.children.front());
+    const Variable& variable = variables[index];
     const std::optional<eval::Value> claimed = ClaimedFor(variable);
     const std::optional<eval::Value> set = variable.set.is_valid() ? inspector_.ValueOf({variable.set}) : std::nullopt;
     const bool is_listed = set && set->is_set();
@@ -178,7 +170,8 @@ class ObstacleFinder {
 
   bool IsFixed(ExprId id) { return (inspector_.SourcesOf(id) & (Inspector::kState | Inspector::kBoundByState)) == 0; }
 
-  void Compare(const resolve::Expr& application) {
+  void Compare(const program::Term& term) {
+    const resolve::Expr& application = *term.expr;
     const auto& parameters = stepper_.program().spec->definition(claim_.paths->definition).parameters;
     std::string applied;
     std::string claimed;
@@ -186,7 +179,7 @@ class ObstacleFinder {
     std::uint64_t distance = 0;
     for (std::size_t i = 0; i < application.operands.size() && i < claim_.parameters.size(); ++i) {
       const std::optional<eval::Value>& given = claim_.parameters[i];
-      const ExprId operand = application.operands[i];
+      const ExprId operand = Write(application.operands[i], term);
       const bool is_known = given && inspector_.expr(operand).level <= resolve::Level::kState;
       const std::optional<eval::Value> value = is_known ? inspector_.ValueOf({operand}) : std::nullopt;
       if (!value || !given || eval::Same(*value, *given)) continue;
@@ -217,12 +210,16 @@ class ObstacleFinder {
   }
 
   Obstacle Describe(const Failure& failure) {
-    if (failure.choice.is_valid()) {
-      Obstacle other_branch{{inspector_.expr(failure.choice).span, true, {}}, "Next takes another branch here"};
+    if (failure.choice != nullptr) {
+      Obstacle other_branch{{failure.choice->span, true, {}}, "Next takes another branch here"};
       inspector_.AddParts({failure.condition}, other_branch.formula.parts);
+      using Role = observe::FalseFormula::Cause::Role;
+      const Role role = failure.choice->kind == ExprKind::kIf ? Role::kIf : Role::kCase;
+      observe::AddCondition(inspector_, failure.condition, role, other_branch.formula);
       return other_branch;
     }
-    if (failure.variable == nullptr) return {inspector_.Describe(failure.condition), "this condition is false"};
+    if (failure.variable == nullptr)
+      return {observe::DescribeFormula(inspector_, failure.condition), "this condition is false"};
     const Variable& variable = *failure.variable;
     const std::string source = "the set from which Next takes " + NameOf(variable);
     Obstacle lacking{
@@ -243,10 +240,13 @@ class ObstacleFinder {
   Stepper& stepper_;
   const eval::ClaimedAction& claim_;
   Inspector inspector_;
-  std::map<ExprId, bool> reaches_;
+  program::TermExpander expander_;
+  program::TermWriter writer_;
+  std::map<program::NameId, ExprId> names_;
+  std::map<std::pair<ExprId, const program::TermScope*>, ExprId> written_;
+  std::map<const program::Term*, std::vector<Variable>> binders_;
   std::vector<Failure> failures_;
   std::size_t visits_left_ = 20'000;
-  std::size_t depth_ = 0;
   std::optional<Obstacle> best_;
   std::tuple<std::size_t, std::size_t, std::uint64_t> best_rank_;
   bool is_unexplained_ = false;

@@ -2,8 +2,9 @@
 //
 //   if (auto obstacle = FindObstacle(stepper, *step.action, state)) explanation.formula = obstacle->formula;
 //
-// It follows Next to each application of the operator, also past false conditions, and takes the application with the
-// fewest wrong arguments, and then with the fewest false conditions. Cost: at most 20,000 visits of an expression.
+// It follows the expanded Next to each application of the operator, also past false conditions, and takes the
+// application with the fewest wrong arguments, and then with the fewest false conditions. Cost: at most 20,000 visits
+// of a node.
 #pragma once
 
 #include <optional>

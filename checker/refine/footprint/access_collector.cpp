@@ -299,7 +299,8 @@ bool AccessCollector::WriteEntries(std::uint32_t slot, const Term& function) {
   return true;
 }
 
-// [j \in D |-> f[j]] or [j \in D |-> IF j = k THEN v ELSE f[j]], where D is DOMAIN f with or without known keys.
+// [j \in D |-> f[j]] or [j \in D |-> IF j = k THEN v ELSE f[j]], where D is the domain of f, with or without known
+// keys.
 bool AccessCollector::WriteRebuilt(std::uint32_t slot, const Term& function) {
   const program::NameId name = function.names[0];
   const auto is_domain = [&](const Term& set) { return set.Is(Builtin::kDomain) && set[0].IsVariable(slot); };
@@ -320,9 +321,10 @@ bool AccessCollector::WriteRebuilt(std::uint32_t slot, const Term& function) {
     return false;
   }
   const Term& set = function[1];
+  if (terms_.IsDomainOf(set, slot)) return true;
   if (set.Is(Builtin::kSetMinus)) return is_domain(set[0]) && WriteElements(slot, set[1]);
   if (set.Is(ExprKind::kSetFilter)) return WriteFiltered(slot, set) && is_domain(set[1]);
-  if (!set.Is(Builtin::kUnion2)) return is_domain(set);
+  if (!set.Is(Builtin::kUnion2)) return false;
   const std::size_t base = is_domain(set[0]) ? 0 : 1;
   const Value added = terms_.Known(set[1 - base]);
   return is_domain(set[base]) && added.is_set() && added.size() == 1 && eval::Same(added.item(0), key);

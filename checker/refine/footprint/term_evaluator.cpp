@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checker/refine/footprint/fixed_domain.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -121,12 +122,36 @@ resolve::ExprId TermEvaluator::Write(const Term& term) {
   }
   edited_evaluator_.reset();
   known->second = writer_->Write(term);
+  ResetEvaluator();
+  return known->second;
+}
+
+void TermEvaluator::ResetEvaluator() {
   frame_.resize(editor_->program()->spec->variables.size());
   edited_evaluator_ = std::make_unique<eval::Evaluator>(editor_->program(), ConstantsOf(evaluator_),
                                                         eval::EvalOptions{.limits = evaluator_.options().limits,
                                                                           .outside = evaluator_.options().outside,
                                                                           .use_caches = evaluator_.uses_caches()});
-  return known->second;
+}
+
+bool TermEvaluator::Contains(const Term& set, const Value& value) {
+  const resolve::ExprId id = Write(set);
+  if (!id.is_valid()) return false;
+  edited_evaluator_.reset();
+  const std::uint32_t slot = editor_->AddVariable("(element)", {});
+  const resolve::ExprId membership = editor_->Add(resolve::Builtin::kIn, {editor_->Variable(slot, {}), id}, {});
+  ResetEvaluator();
+  frame_[slot] = value;
+  const eval::Result<bool> holds = edited_evaluator_->Holds(membership, &frame_);
+  return holds.ok() && holds.value();
+}
+
+bool TermEvaluator::IsDomainOf(const Term& set, std::uint32_t slot) {
+  if (set.Is(resolve::Builtin::kDomain) && set[0].IsVariable(slot)) return true;
+  if (!is_reachable_ || set.reads_state || !set.free.empty()) return false;
+  const auto [known, is_new] = fixed_domains_.try_emplace(slot);
+  if (is_new) known->second = FindFixedDomain(*this, slot);
+  return known->second.is_set() && Known(set).is_set() && eval::Same(Known(set), known->second);
 }
 
 Value TermEvaluator::In(const Term& term, const eval::State& state) {

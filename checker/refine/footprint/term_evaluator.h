@@ -30,6 +30,13 @@ class TermEvaluator {
   TermEvaluator(const program::Program& program, eval::Evaluator& evaluator)
       : evaluator_(evaluator), expander_(program) {}
 
+  // From now on all states are reachable from Init.
+  void AssumeReachable() { is_reachable_ = true; }
+  // Whether the set is the domain of that variable in all states.
+  [[nodiscard]] bool IsDomainOf(const Term& set, std::uint32_t slot);
+  // Whether a constant set, which may be infinite, is known to have the value.
+  [[nodiscard]] bool Contains(const Term& set, const eval::Value& value);
+
   [[nodiscard]] const Term& Expand(resolve::ExprId formula);
   // The branches of Next that the claim allows, or all for null. The claim stays valid until the next call.
   [[nodiscard]] const program::ExpandedAction& Begin(const eval::ClaimedAction* claim);
@@ -52,6 +59,7 @@ class TermEvaluator {
 
  private:
   [[nodiscard]] eval::Value Construct(const Term& term);
+  void ResetEvaluator();
   [[nodiscard]] bool HasEnabled(const Term& term);
   // Invalid: the term cannot be evaluated with variables in place of its names.
   [[nodiscard]] resolve::ExprId Write(const Term& term);
@@ -64,6 +72,8 @@ class TermEvaluator {
   std::vector<eval::Value> values_;  // by name
   std::unordered_map<const Term*, eval::Value> constants_;
   std::function<eval::Value(resolve::ExprId)> read_event_;
+  bool is_reachable_ = false;
+  std::map<std::uint32_t, eval::Value> fixed_domains_;  // by slot
 
   // A copy of the program, which has a variable for each name.
   std::unique_ptr<program::ExprEditor> editor_;

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "checker/refine/event_number.h"
+#include "checker/refine/order/merged_refuter.h"
 #include "checker/refine/order/order_check.h"
 #include "checker/refine/order/refuter.h"
 #include "trace/value/doubt_kind.h"
@@ -64,6 +65,7 @@ class AllOrders {
     while (true) {
       if (std::optional<OrderOutcome> outcome = FindOrder(); outcome || has_failed_) return outcome;
       if (!is_interrupted_ && furthest_ && !refutation_) Refute(UINT64_MAX);
+      if (!is_interrupted_ && furthest_) RefuteByMerging();
       if (has_failed_) return std::nullopt;
       if (is_interrupted_ || is_overdue() || IsFurthestRefuted() || !Widen()) return Conclude();
     }
@@ -134,6 +136,22 @@ class AllOrders {
       RefuteWithAllGuards(options);
     }
     if (has_abandoned_ && (setup_.budget.hidden.actions.empty() || splits_hidden_)) RefuteLocally(options);
+  }
+
+  void RefuteByMerging() {
+    const std::uint64_t focus = IndexOf(furthest_->result);
+    const bool is_spent = last_->result.limit && last_->result.limit->is(LimitKind::kMaxCuts);
+    if (is_refuting_over() || !is_spent || setup_.budget.orders.is_still_written ||
+        furthest_->result.explanations.front().check > Check::kEffect || std::exchange(merged_focus_, focus) == focus)
+      return;
+    MergedRefuter refuter(setup_, focus);
+    const ReadEnd end = read_(refuter);
+    has_failed_ = end == ReadEnd::kFailed;
+    if (const std::optional<EventReference> event = end == ReadEnd::kComplete ? refuter.Finish() : std::nullopt) {
+      refutation_ = {event};
+      setup_.refuted_event = event->index;
+    }
+    refuter_work_ += refuter.work();
   }
 
   void RefuteWithAllGuards(Refuter::Options options) {
@@ -264,6 +282,7 @@ class AllOrders {
   bool has_abandoned_ = false;    // with all guards it has left a part undecided
   bool is_refuter_spent_ = false;
   std::tuple<std::uint64_t, std::uint64_t, std::uint64_t, bool> local_attempt_;  // what the last local one depended on
+  std::uint64_t merged_focus_ = 0;
   bool has_late_race_ = false;
   bool has_new_order_ = false;  // no search has tried its overtakings yet
   std::uint64_t refuter_work_ = 0;

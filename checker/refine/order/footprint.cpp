@@ -47,8 +47,10 @@ bool AddBranches(const ExpandedAction& action, bool has_alternative, TermEvaluat
 
 }  // namespace
 
-FootprintFinder::FootprintFinder(const program::Program& program, eval::Evaluator& evaluator)
-    : program_(program), is_opaque_(program::HasEffects(program)), terms_(std::make_unique<TermEvaluator>(program, evaluator)) {}
+FootprintFinder::FootprintFinder(const program::Program& program, eval::Evaluator& evaluator, bool starts_in_init)
+    : program_(program), is_opaque_(program::HasEffects(program)), terms_(std::make_unique<TermEvaluator>(program, evaluator)) {
+  if (starts_in_init) terms_->AssumeReachable();
+}
 
 FootprintFinder::~FootprintFinder() = default;
 

@@ -23,8 +23,9 @@ class TermEvaluator;
 
 class FootprintFinder {
  public:
-  // The evaluator gives constants their values; it outlives the object.
-  FootprintFinder(const program::Program& program, eval::Evaluator& evaluator);
+  // The evaluator gives constants their values; it outlives the object. `starts_in_init`: the footprints need to hold
+  // only in the states that are reachable from Init.
+  FootprintFinder(const program::Program& program, eval::Evaluator& evaluator, bool starts_in_init = false);
   ~FootprintFinder();
 
   [[nodiscard]] Footprint Of(const observe::ObservedStep& step) { return OfStep(step, true); }

@@ -62,13 +62,13 @@ class OrderItems {
   // After Prepare(): can what is seen happen in this order alone?
   [[nodiscard]] bool is_one_order() const;
   [[nodiscard]] bool has_groups() const { return !groups_.empty(); }
+  [[nodiscard]] bool IsBefore(ItemId first, ItemId second) const;
 
  private:
   // kNoItem: it is not held.
   [[nodiscard]] ItemId Find(const ItemStamp& stamp) const;
   void Place(OrderItem& item);
   [[nodiscard]] std::optional<observe::BadInput> JoinGroups(EventReference& where);
-  [[nodiscard]] bool IsBefore(ItemId first, ItemId second) const;
   void Renumber(const std::vector<ItemId>& order);
 
   std::vector<OrderItem> items_;

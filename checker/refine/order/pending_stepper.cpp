@@ -5,6 +5,7 @@
 
 #include "checker/observe/state_terms.h"
 #include "checker/program/formula_parts.h"
+#include "checker/refine/frontier_search.h"
 
 namespace kelpie::refine {
 
@@ -62,7 +63,7 @@ PendingStepper::PendingStepper(const OrderSetup& setup, const Relaxation& relaxa
       setup_(Relaxed(setup, relaxation)),
       stepper_(setup_.program, setup_.constants, setup_.budget, setup_.options, setup_.guards),
       steps_(stepper_),
-      finder_(*setup_.program, stepper_.evaluator()) {
+      finder_(*setup_.program, stepper_.evaluator(), setup.starts_in_init()) {
   if (!relaxation.checks_at_end && setup.overlooked != OverlookedDependence::kJudged) properties_ = finder_.Judged();
   is_property_wide_ = std::ranges::any_of(properties_, [](const Footprint& property) {
     return property.is_all ||
@@ -75,6 +76,19 @@ PendingStepper::PendingStepper(const OrderSetup& setup, const Relaxation& relaxa
   eval::Evaluator& evaluator =
       suspect_evaluator_.emplace(WithSuspectAlone(setup, relaxation.suspect), setup_.constants, setup_.options);
   for (const Footprint& reads : FootprintFinder(evaluator.program(), evaluator).Judged()) suspect_reads_.Join(reads);
+}
+
+std::vector<eval::State> PendingStepper::InitialStates(ItemReader& reader) {
+  FrontierSearch start(stepper_, reader.claimed_spec());
+  if (auto& initial = reader.initial()) {
+    start.Advance(initial->observation, initial->where);
+  } else {
+    start.Start({}, reader.where());
+  }
+  VerdictBuilder& verdict = start.verdict();
+  const bool is_unknown =
+      verdict.is_final() || verdict.incomplete() || start.is_sample() || verdict.FailWithEarlierError({});
+  return is_unknown ? std::vector<eval::State>() : StatesOf(start.frontier());
 }
 
 bool PendingStepper::ChecksSuspect(const PendingItem& item) const {

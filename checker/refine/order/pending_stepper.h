@@ -43,6 +43,8 @@ class PendingStepper {
   [[nodiscard]] bool is_property_wide() const { return is_property_wide_; }
   [[nodiscard]] const OrderSetup& setup() const { return setup_; }
   [[nodiscard]] Stepper& stepper() { return stepper_; }
+  // Empty: they cannot all be listed.
+  [[nodiscard]] std::vector<eval::State> InitialStates(ItemReader& reader);
 
  private:
   [[nodiscard]] bool ChecksSuspect(const PendingItem& item) const;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "checker/refine/frontier_search.h"
 #include "checker/refine/order/focus_search.h"
 
 namespace kelpie::refine {
@@ -24,7 +23,7 @@ Refuter::Refuter(const OrderSetup& setup, Options options)
 
 bool Refuter::Feed(const trace::Event& event, const EventReference& where, const observe::EventTerms& terms,
                    const std::string& group) {
-  if (is_over_ || is_settled_) return false;
+  if (is_over_ || has_read_enough_) return false;
   added_.clear();
   is_over_ = reader_.Add(event, where, terms, group, added_).has_value() || reader_.is_loss_cut_off() ||
              TimeLimit::IsReached(setup_.budget.time_limit);
@@ -34,13 +33,13 @@ bool Refuter::Feed(const trace::Event& event, const EventReference& where, const
                                                kItemsPerShare;
   if (!is_over_ && has_stopped() && where.index >= next_look_) {
     next_look_ = where.index + 1 + (where.index - (refuted_ ? refuted_.get() : focus_)->where.index) / 4;
-    is_settled_ = IsSettled();
+    has_read_enough_ = HasReadEnough();
   }
-  return !is_over_ && !is_settled_;
+  return !is_over_ && !has_read_enough_;
 }
 
 std::optional<Refuter::Refutation> Refuter::Finish() {
-  if (!is_over_ && !is_settled_) {
+  if (!is_over_ && !has_read_enough_) {
     added_.clear();
     is_over_ = reader_.AddOpenEffects(added_).has_value();
     for (NewItem& added : added_) Add(std::move(added));
@@ -114,15 +113,9 @@ void Refuter::Add(NewItem&& added) {
 // --- due items
 
 void Refuter::Begin() {
-  FrontierSearch start(steps_.stepper(), reader_.claimed_spec());
-  if (auto& initial = reader_.initial()) {
-    start.Advance(initial->observation, initial->where);
-  } else {
-    start.Start({}, reader_.where());
-  }
-  VerdictBuilder& verdict = start.verdict();
-  is_over_ = verdict.is_final() || verdict.incomplete() || start.is_sample() || verdict.FailWithEarlierError({});
-  if (!is_over_) frontier_.emplace(index_, steps_, StatesOf(start.frontier()));
+  const std::vector<eval::State> states = steps_.InitialStates(reader_);
+  is_over_ = states.empty();
+  if (!is_over_) frontier_.emplace(index_, steps_, states);
 }
 
 void Refuter::TakeDue() {
@@ -193,7 +186,7 @@ bool Refuter::IsIrrelevant(const ItemStamp& item) const {
   return true;
 }
 
-bool Refuter::IsSettled() const {
+bool Refuter::HasReadEnough() const {
   const auto nodes = FindOpenNodes();
   const auto last_items = nodes && !nodes->empty() ? reader_.LastItemsOf(*nodes) : std::nullopt;
   const auto is_after = [&](const ItemRef& item) { return IsIrrelevant(*item); };

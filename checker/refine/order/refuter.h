@@ -79,7 +79,7 @@ class Refuter : public OrderPass {
   void NoteRelevant(const ItemStamp& item);
   [[nodiscard]] bool RefutesFocus();
   // All later events are irrelevant.
-  [[nodiscard]] bool IsSettled() const;
+  [[nodiscard]] bool HasReadEnough() const;
   [[nodiscard]] bool BreaksInvariantAtEnd();
 
   Options options_;
@@ -96,9 +96,9 @@ class Refuter : public OrderPass {
   const PendingItem* focus_ = nullptr;
   bool is_at_focus_ = false;
   std::uint64_t focus_work_ = 0;
-  std::uint64_t next_look_ = 0;  // the event at which IsSettled is asked again
+  std::uint64_t next_look_ = 0;  // the event at which HasReadEnough is asked again
   bool is_over_ = false;         // it has given up
-  bool is_settled_ = false;
+  bool has_read_enough_ = false;
   bool is_spent_ = false;
   bool has_abandoned_ = false;
   bool has_late_race_ = false;

@@ -46,7 +46,7 @@ WindowSearch::WindowSearch(const OrderSetup& setup)
       stepper_(setup.program, setup.constants, BudgetOfSteps(setup.budget), setup.options, setup.guards),
       steps_(stepper_),
       probe_steps_(stepper_),
-      finder_(*setup.program, stepper_.evaluator()),
+      finder_(*setup.program, stepper_.evaluator(), setup.starts_in_init()),
       properties_(finder_.Judged()),
       hidden_parts_(finder_, steps_.hidden(), properties_) {}
 

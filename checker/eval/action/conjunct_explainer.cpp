@@ -1,0 +1,154 @@
+#include "checker/eval/action/conjunct_explainer.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/eval/action/part_collector.h"
+#include "checker/eval/expr/enumeration.h"
+#include "checker/eval/scoped_value.h"
+
+namespace kelpie::eval {
+
+void ConjunctExplainer::Describe(NodeId id, Value* f) {
+  conjunct_.expr = in_.node(id).origin;
+  conjunct_.parts =
+      conjunct_.truth == ConjunctValue::Truth::kFalse ? Explain(id, f, false) : CollectParts(in_, id, f, nullptr);
+}
+
+// The values of a formula that has no further cause are followed into the operators that it applies.
+std::vector<ConjunctValue::Part> ConjunctExplainer::Explain(NodeId id, Value* f, bool truth) {
+  const std::size_t count = conjunct_.causes.size();
+  try {
+    if (!in_.node(id).is_step()) Follow(id, f, truth);
+  } catch (const EvalFailure&) {
+    // The causes that were found so far are still right.
+  }
+  if (conjunct_.causes.size() > count) return CollectParts(in_, id, f, nullptr);
+  return CollectParts(in_, id, f, [&](NodeId choice) { AddConditions(choice, f); });
+}
+
+bool ConjunctExplainer::AddCause(NodeId id, Value* f, bool truth, Cause::Role role) {
+  if (is_full()) return false;
+  const std::size_t index = conjunct_.causes.size();
+  conjunct_.causes.push_back({in_.node(id).origin, {}, in_.SpanOf(id), truth, role, depth_});
+  const ScopedValue depth(depth_, static_cast<std::uint8_t>(depth_ + (role == Cause::Role::kReason ? 0 : 1)));
+  std::vector<ConjunctValue::Part> parts = Explain(id, f, truth);
+  conjunct_.causes[index].parts = std::move(parts);
+  return true;
+}
+
+void ConjunctExplainer::AddConditions(NodeId choice, Value* f) {
+  const Node& node = in_.node(choice);
+  try {
+    if (node.op != Opcode::kCase) {
+      AddCause(node.a, f, in_.Test(node.a, f), node.op == Opcode::kIf ? Cause::Role::kIf : Cause::Role::kPremise);
+      return;
+    }
+    // The guard of the arm that is taken, or else all guards.
+    const auto arms = in_.code().list(node);
+    const NodeId taken = in_.CaseArm(choice, node, f);
+    for (std::size_t i = 0; i < arms.size(); i += 2) {
+      if (taken == arms[i + 1] || taken == node.a) AddCause(arms[i], f, taken != node.a, Cause::Role::kCase);
+    }
+  } catch (const EvalFailure&) {
+    // A condition without a value is left out.
+  }
+}
+
+bool ConjunctExplainer::HasInnerFormula(NodeId id) const {
+  const Node& node = in_.node(id);
+  switch (node.op) {
+    case Opcode::kCount:
+    case Opcode::kNot: return HasInnerFormula(node.a);
+    case Opcode::kAnd:
+    case Opcode::kOr:
+      return std::ranges::any_of(in_.code().list(node), [&](NodeId operand) { return HasInnerFormula(operand); });
+    case Opcode::kImplies: return HasInnerFormula(node.a) || HasInnerFormula(node.b);
+    case Opcode::kInline:
+    case Opcode::kCall:
+    case Opcode::kMemo:
+    case Opcode::kForAll:
+    case Opcode::kExists:
+    case Opcode::kIf:
+    case Opcode::kCase: return true;
+    default: return false;
+  }
+}
+
+bool ConjunctExplainer::FollowJunction(const Node& node, Value* f, bool truth) {
+  const auto operands = in_.code().list(node);
+  if ((node.op == Opcode::kOr) == truth) {
+    const auto first = std::ranges::find_if(operands, [&](NodeId operand) { return in_.Test(operand, f) == truth; });
+    return first != operands.end() && AddCause(*first, f, truth);
+  }
+  if (!HasInnerFormula(in_.IdOf(node)) || conjunct_.causes.size() + 2 * operands.size() > ConjunctValue::kCausesMax)
+    return false;
+  for (const NodeId operand : operands) AddCause(operand, f, truth, Cause::Role::kOperand);
+  return true;
+}
+
+bool ConjunctExplainer::FollowImplication(NodeId id, Value* f, bool truth) {
+  const Node& node = in_.node(id);
+  if (!in_.Test(node.a, f)) return AddCause(node.a, f, false);
+  AddCause(node.b, f, truth);
+  if (HasInnerFormula(node.a)) AddConditions(id, f);
+  return true;
+}
+
+// A body that only holds another formula gets no line of its own.
+bool ConjunctExplainer::FollowBody(const Node& name, NodeId body, Value* f, bool truth) {
+  while (in_.node(body).op == Opcode::kCount) body = in_.node(body).a;
+  const Node& inner = in_.node(body);
+  if (inner.origin == name.origin || in_.program().expr(name.origin).kind == resolve::ExprKind::kLet)
+    return Follow(body, f, truth);
+  const bool only_holds_others = inner.op == Opcode::kAnd || inner.op == Opcode::kInline;
+  return (only_holds_others && Follow(body, f, truth)) || AddCause(body, f, truth);
+}
+
+bool ConjunctExplainer::FollowCall(const Node& call, Value* f, bool truth) {
+  const program::Unit& unit = in_.code().units[call.a];
+  const Interpreter::CallScope scope(in_, in_.IdOf(call), unit.name);
+  const std::size_t caller_size = in_.frame_size();
+  const Interpreter::FrameScope frame(in_, unit.frame_size);
+  in_.set_frame_size(caller_size);
+  in_.PassArguments(unit, call, f, frame.get());
+  in_.set_frame_size(unit.frame_size);
+  return FollowBody(call, unit.body, frame.get(), truth);
+}
+
+bool ConjunctExplainer::Follow(NodeId id, Value* f, bool truth) {
+  const Node& node = in_.node(id);
+  if (is_full()) return false;
+  switch (node.op) {
+    case Opcode::kCount: return Follow(node.a, f, truth);
+    case Opcode::kNot: return Follow(node.a, f, !truth);
+    case Opcode::kAnd:
+    case Opcode::kOr: return FollowJunction(node, f, truth);
+    case Opcode::kImplies: return FollowImplication(id, f, truth);
+    case Opcode::kForAll:
+    case Opcode::kExists: {
+      if ((node.op == Opcode::kExists) != truth) return false;
+      bool has_witness = false;
+      ForEachBinding(in_, in_.code().bound(node), f, id, [&] {
+        has_witness = in_.Test(node.a, f) == truth && AddCause(node.a, f, truth);
+        return !has_witness;
+      });
+      return has_witness;
+    }
+    case Opcode::kIf:
+    case Opcode::kCase: {
+      if (!IsWrittenChoice(in_, node)) return false;
+      AddCause(BranchOf(in_, id, f), f, truth);
+      AddConditions(id, f);
+      return true;
+    }
+    case Opcode::kMemo: return FollowBody(node, node.b, f, truth);
+    case Opcode::kInline:
+      for (const SlotId slot : in_.code().calls[node.b].memo_slots) f[slot] = Value::Unset();
+      return FollowBody(node, node.a, f, truth);
+    case Opcode::kCall: return FollowCall(node, f, truth);
+    default: return false;
+  }
+}
+
+}  // namespace kelpie::eval
