@@ -43,12 +43,12 @@ class FormulaWriter {
 
   // The text with a LET for each free name. `bound` has the values of the quantifiers' variables.
   [[nodiscard]] std::string Close(std::string text, std::map<std::string, std::string> bound) const {
-    for (auto name = meanings_.rbegin(); name != meanings_.rend(); ++name) {
+    for (std::size_t i = meanings_.size(); i-- > 0;) {
       const auto has = [&](const std::string& part) { return text.find(part) != std::string::npos; };
-      const std::string& word = name->first;
+      const auto& [word, meaning] = meanings_[i];
       bound.try_emplace(word, "1");  // a report that does not show the value claims that it makes no difference
       if (has(word) && !has(word + " ==") && !has(word + "  \\in"))
-        text.insert(0, "LET " + word + " == " + (name->second.empty() ? bound[word] : name->second) + " IN ");
+        text.insert(0, "LET " + word + " == " + (meaning.empty() ? bound[word] : meaning) + " IN ");
     }
     return "(LET k == 1 IN " + text + ")";
   }
