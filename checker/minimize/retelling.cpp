@@ -235,7 +235,7 @@ std::vector<trace::Update> Retelling::ShownAtReason(const Counterparts& counterp
       const std::size_t common = std::min(one->path.steps.size(), fact.path.steps.size());
       return one->path.slot == fact.path.slot &&
              std::equal(fact.path.steps.begin(), fact.path.steps.begin() + static_cast<std::ptrdiff_t>(common),
-                        one->path.steps.begin(), eval::Same);
+                        one->path.steps.begin(), eval::ValueSame());
     });
     if (!is_wrong) continue;
     trace::Update update = said.claim->updates[i];

@@ -170,7 +170,7 @@ std::optional<std::size_t> SortDistinct(std::span<Value> elements) {
   while (count < elements.size() && is_less(elements[count - 1], elements[count])) ++count;
   if (count < elements.size()) {
     std::sort(elements.begin(), elements.end(), is_less);
-    count = static_cast<std::size_t>(std::unique(elements.begin(), elements.end(), Same) - elements.begin());
+    count = static_cast<std::size_t>(std::unique(elements.begin(), elements.end(), ValueSame()) - elements.begin());
   }
   return refused ? std::nullopt : std::optional(count);
 }

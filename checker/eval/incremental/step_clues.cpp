@@ -63,7 +63,7 @@ void StepClues::AddWithParts(const Value& value, std::size_t depth) {
 const std::vector<Value>& StepClues::elements() {
   if (!std::exchange(is_sorted_, true)) {
     std::sort(elements_.begin(), elements_.end(), ValueLess());
-    elements_.erase(std::unique(elements_.begin(), elements_.end(), Same), elements_.end());
+    elements_.erase(std::unique(elements_.begin(), elements_.end(), ValueSame()), elements_.end());
   }
   return elements_;
 }
