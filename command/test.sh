@@ -47,6 +47,13 @@ provide_servers() {
   provide_server redis /usr/bin redis-server redis-server redis-tools
 }
 
+# The tests start Python very often, and a version manager's wrapper makes each start several times slower.
+provide_python() {
+  local folder=$root/build/python
+  mkdir -p "$folder" && ln -sf /usr/bin/python3 "$folder/python3" || exit 70
+  PATH=$folder:$PATH
+}
+
 # Debian has no actionlint. Where micromamba cannot get conda-forge's, the test that needs it is skipped.
 provide_actionlint() {
   local folder=$root/build/actionlint
@@ -177,7 +184,7 @@ test_verb() {
   records=$(mktemp -d) || exit 70
   trap end_run EXIT
   install_packages
-  case $kind in changed | release | long | nightly | all) provide_servers ;; esac
+  case $kind in changed | release | long | nightly | all) provide_servers; provide_python ;; esac
   case $kind in changed | release | all) provide_actionlint ;; esac
   case $kind in
     changed) test_changed "$revision" "$@" ;;
