@@ -114,7 +114,7 @@ function(kelpie_nightly name)
   endif()
   add_test(NAME ${name} COMMAND ${command})
   kelpie_make_nightly(${name} TIMEOUT ${ARG_TIMEOUT})
-  set_tests_properties(${name} PROPERTIES ENVIRONMENT "${ARG_ENVIRONMENT}")
+  set_tests_properties(${name} PROPERTIES ENVIRONMENT "${ARG_ENVIRONMENT}" FAIL_REGULAR_EXPRESSION "Running 0 tests")
 endfunction()
 
 # kelpie_threads_test(name SOURCES ... DEPENDS ... LINKS ... [FILTER gtest-filter] [ENVIRONMENT VAR=value...]): tests that

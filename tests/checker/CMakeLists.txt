@@ -19,8 +19,13 @@ kelpie_test(law_test
 kelpie_test(name_law_test SOURCES name_law_test.cpp DEPENDS checker/driver LINKS kelpie_test_laws LABELS laws)
 kelpie_nightly(law_nightly_test OF law_test FILTER Laws.* TIMEOUT 7200 ENVIRONMENT KELPIE_LAW_CASES=5000)
 
-kelpie_nightly(order_law_nightly_test OF law_test FILTER OrderLaws.*
-  TIMEOUT 14400 ENVIRONMENT KELPIE_ORDER_CASES=100000)
+# Together these laws take longer than the time limit, so they run as three tests.
+set(long_order_run OF law_test TIMEOUT 14400 ENVIRONMENT KELPIE_ORDER_CASES=100000)
+set(step_laws OrderLaws.AStepOfSeveralNodes*)
+set(window_laws OrderLaws.WindowsOf*:OrderLaws.WhatTheRefuter*)
+kelpie_nightly(order_law_nightly_test FILTER OrderLaws.*-${step_laws}:${window_laws} ${long_order_run})
+kelpie_nightly(order_step_law_nightly_test FILTER ${step_laws} ${long_order_run})
+kelpie_nightly(order_window_law_nightly_test FILTER ${window_laws} ${long_order_run})
 kelpie_test(reduction_law_test SOURCES reduction_law_test.cpp spelling_test.cpp workload_case.cpp order_case.cpp order_judge.cpp order_spec.cpp order_oracle.cpp
   DEPENDS checker/driver LINKS kelpie_test_laws LABELS laws)
 kelpie_nightly(reduction_law_nightly_test OF reduction_law_test FILTER ReductionLaws.*
