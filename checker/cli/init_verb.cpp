@@ -6,7 +6,7 @@
 
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
-#include "checker/init/summary.h"
+#include "checker/init/result/summary.h"
 #include "checker/os/shell_quote.h"
 #include "checker/os/stack.h"
 #include "trace/io/output_file.h"

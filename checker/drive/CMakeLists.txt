@@ -1,8 +1,11 @@
 kelpie_room(checker/drive
-  SOURCES action_form.cpp action_inputs.cpp action_rewriter.cpp aim_planner.cpp chooser.cpp cover_planner.cpp drawn_set.cpp
-          fingerprints.cpp initial_states.cpp input_effects.cpp input_graph.cpp input_lister.cpp round_builder.cpp
-          round_chooser.cpp
-          adapter.cpp driven_spec.cpp export.cpp history.cpp output.cpp protocol.cpp replayer.cpp reproducer.cpp
-          run_checker.cpp run_files.cpp runner.cpp saved_runs.cpp script.cpp session.cpp shrinker.cpp simpler_values.cpp
-          tally.cpp totals.cpp
+  SOURCES driven_spec.cpp export.cpp output.cpp session.cpp
+          inputs/action_form.cpp inputs/action_inputs.cpp inputs/action_rewriter.cpp inputs/drawn_set.cpp
+          inputs/initial_states.cpp inputs/input_effects.cpp inputs/input_lister.cpp
+          strategy/aim_planner.cpp strategy/chooser.cpp strategy/cover_planner.cpp strategy/fingerprints.cpp
+          strategy/input_graph.cpp strategy/round_builder.cpp strategy/round_chooser.cpp
+          run/adapter.cpp run/history.cpp run/protocol.cpp run/run_checker.cpp run/runner.cpp run/tally.cpp
+          run/totals.cpp
+          replay/replayer.cpp replay/reproducer.cpp replay/run_files.cpp replay/saved_runs.cpp replay/script.cpp
+          replay/shrinker.cpp replay/simpler_values.cpp
   DEPENDS checker/driver)

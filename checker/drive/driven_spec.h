@@ -9,9 +9,9 @@
 #include <string>
 #include <tl/expected.hpp>
 
-#include "checker/drive/input_lister.h"
+#include "checker/drive/inputs/input_lister.h"
 #include "checker/drive/options.h"
-#include "checker/drive/run_files.h"
+#include "checker/drive/replay/run_files.h"
 #include "checker/driver/input/trace_input.h"
 
 namespace kelpie::drive {

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "checker/base/assert.h"
-#include "checker/drive/chooser.h"
 #include "checker/drive/driven_spec.h"
+#include "checker/drive/strategy/chooser.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/file/json_builder.h"
 

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <utility>
 
-#include "checker/drive/protocol.h"
+#include "checker/drive/run/protocol.h"
 #include "checker/driver/driven/driven_run.h"
 #include "checker/observe/exchange.h"
 #include "checker/report/phrases.h"

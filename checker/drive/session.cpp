@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "checker/base/assert.h"
-#include "checker/drive/round_chooser.h"
-#include "checker/drive/saved_runs.h"
-#include "checker/drive/shrinker.h"
-#include "checker/drive/totals.h"
+#include "checker/drive/replay/saved_runs.h"
+#include "checker/drive/replay/shrinker.h"
+#include "checker/drive/run/totals.h"
+#include "checker/drive/strategy/round_chooser.h"
 #include "checker/os/interrupt.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/value/doubt_kind.h"

@@ -1,7 +1,11 @@
 kelpie_room(checker/init
-  SOURCES actions.cpp candidates.cpp change_lists.cpp check_call.cpp confirmation.cpp constants.cpp draft.cpp
-          draft_search.cpp drafting.cpp element_sets.cpp envelope.cpp failure.cpp first_mapping.cpp ignored_lines.cpp
-          kinds.cpp log_sample.cpp logged_constants.cpp model_file.cpp module_text.cpp names.cpp pairing.cpp
-          readings.cpp repairs.cpp review.cpp rule_choices.cpp seeded_edits.cpp sentences.cpp summary.cpp
-          text_history.cpp trials.cpp types.cpp value_repairs.cpp variables.cpp
+  SOURCES spec/actions.cpp spec/model_file.cpp spec/types.cpp spec/variables.cpp
+          log/change_lists.cpp log/envelope.cpp log/kinds.cpp log/log_sample.cpp log/sentences.cpp log/text_history.cpp
+          proposal/candidates.cpp proposal/constants.cpp proposal/element_sets.cpp proposal/logged_constants.cpp
+          proposal/names.cpp proposal/pairing.cpp proposal/readings.cpp proposal/rule_choices.cpp
+          trial/check_call.cpp trial/draft.cpp trial/module_text.cpp trial/trials.cpp
+          search/confirmation.cpp search/draft_search.cpp search/drafting.cpp search/failure.cpp search/repairs.cpp
+          search/review.cpp search/value_repairs.cpp
+          result/ignored_lines.cpp result/seeded_edits.cpp result/summary.cpp
+          first_mapping.cpp
   DEPENDS checker/driver checker/load trace/file trace/io)

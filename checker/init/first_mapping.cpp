@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "checker/init/drafting.h"
-#include "checker/init/ignored_lines.h"
-#include "checker/init/module_text.h"
-#include "checker/init/names.h"
-#include "checker/init/seeded_edits.h"
+#include "checker/init/proposal/names.h"
+#include "checker/init/result/ignored_lines.h"
+#include "checker/init/result/seeded_edits.h"
+#include "checker/init/search/drafting.h"
+#include "checker/init/trial/module_text.h"
 #include "trace/io/temporary_path.h"
 
 namespace kelpie::init {

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "checker/drive/protocol.h"
+#include "checker/drive/run/protocol.h"
 #include "tests/fuzz/fuzz.h"
 #include "trace/file/json_write.h"
 

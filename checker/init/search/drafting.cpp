@@ -1,0 +1,121 @@
+#include "checker/init/search/drafting.h"
+
+#include <algorithm>
+
+#include "checker/init/proposal/names.h"
+#include "checker/init/search/confirmation.h"
+#include "checker/init/search/draft_search.h"
+#include "checker/init/search/review.h"
+#include "checker/init/trial/module_text.h"
+
+namespace kelpie::init {
+
+namespace {
+
+// The lines for which the draft names no single action or process, and one more for each hidden action.
+std::size_t VagueLineCount(const Draft& draft) {
+  std::size_t count = draft.hidden.size();
+  for (const Rule& rule : draft.rules) {
+    const bool is_vague = !rule.is_active() || rule.evidence == Rule::Evidence::kState || !rule.others.empty();
+    count += is_vague && !rule.kind->is_aborted ? rule.kind->lines.size() : 0;
+  }
+  return count;
+}
+
+// The second division of the lines is tried if the first leaves something open, and must then do better.
+Draft BestDraft(const Inputs& inputs, RuleChoices& choices, Trials& trials) {
+  FoundDraft first = SearchDraft(inputs, inputs.divisions.front(), choices, trials, trials.points_left() * 3 / 5);
+  const Kinds& other = inputs.divisions.back();
+  const auto is_divided = [&](const Rule& rule) {
+    return std::ranges::count(other.all, rule.kind->condition, &Kind::condition) == 0 &&
+           (!first.conforms || (rule.evidence != Rule::Evidence::kName && other.all.size() > first.draft.rules.size()));
+  };
+  if (std::ranges::none_of(first.draft.rules, is_divided)) return first.draft;
+  FoundDraft second = SearchDraft(inputs, other, choices, trials, trials.points_left() / 3);
+  const bool is_better = second.conforms &&
+                         VagueLineCount(second.draft) < VagueLineCount(first.draft) + (first.conforms ? 0 : 1) &&
+                         NamedLeaves(second.draft).size() >= NamedLeaves(first.draft).size();
+  return is_better ? second.draft : first.draft;
+}
+
+// Each constant whose definition gives the sample the same result as its value.
+void TakeConstantsFromLog(const Inputs& inputs, Trials& trials, Draft& draft) {
+  if (!trials.can_read_log_again()) return;
+  Draft all = draft;
+  for (const resolve::Constant& constant : inputs.spec().constants) all.logged_constants.insert(constant.name);
+  std::optional<Outcome> before;
+  for (const ConstantProposal& constant : ConstantsOf(inputs, all)) {
+    if (constant.definition.empty()) continue;
+    if (!before) before = trials.RunOn(draft, inputs.sample.lines);
+    draft.logged_constants.insert(constant.name);
+    const Outcome after = trials.RunOn(draft, inputs.sample.lines);
+    if (after.verdict == before->verdict && (!after.is_violation() || after.progress == before->progress)) continue;
+    draft.logged_constants.erase(constant.name);
+    draft.notes.push_back(constant.name + " has a fixed value, so another run may need --constant");
+  }
+}
+
+// A step that chooses its amount leaves the value before it open.
+void NoteUncertainStarts(const Inputs& inputs, Trials& trials, Draft& draft) {
+  for (const auto& [slot, value] : draft.start) {
+    const std::optional<std::int64_t> number = IntegerOf(value.common);
+    for (const int change : {1, -1}) {
+      Draft other = draft;
+      other.start[slot].common = std::to_string(number.value_or(0) + change);
+      if (!number || !trials.Run(other).conforms()) continue;
+      draft.notes.push_back("several first values of " + inputs.variables[slot].name +
+                            " fit the log; put the real one into LogInit");
+      break;
+    }
+  }
+}
+
+void NoteAssumptions(const Inputs& inputs, RuleChoices& choices, Draft& draft) {
+  std::vector<std::string> hidden;
+  for (const auto& [name, bound] : HiddenActionsOf(inputs, draft)) hidden.push_back(name);
+  if (!hidden.empty())
+    draft.notes.push_back("the log fits only if steps of " + Listed(hidden) +
+                          " happen without a line, so Hidden has them");
+  for (const auto& [slot, value] : draft.start)
+    draft.notes.push_back("the run does not begin in Init; LogInit assumes " + StartText(inputs, slot, value));
+  for (const auto& [name, constant] : draft.fitted_constants)
+    draft.notes.push_back(name +
+                          " was changed to fit the logged state; if the model's value is right, the log shows a bug");
+  const std::vector<Rule> named = PairByName(draft.kinds->all, inputs.actions);
+  for (std::size_t r = 0; r < named.size(); ++r) {
+    const auto compares = [](const RuleChoice& one) { return !one.rule.bindings.empty(); };
+    if (!draft.rules[r].is_active() && std::ranges::any_of(choices.Of(*named[r].kind), compares))
+      draft.notes.push_back("the kind " + named[r].kind->label +
+                            " seems to show state, but no step was confirmed for it, so it is ignored");
+    if (named[r].is_active() && named[r].action != draft.rules[r].action)
+      draft.notes.push_back("the kind " + named[r].kind->label + " is named like " + named[r].action->name +
+                            ", but the logged state fits another step; that may be a bug");
+  }
+}
+
+}  // namespace
+
+FinishedDraft MakeDraft(const Inputs& inputs, Trials& trials) {
+  RuleChoices choices(inputs);
+  FinishedDraft finished{BestDraft(inputs, choices, trials), {}};
+  Draft& draft = finished.draft;
+  RemoveUntestedBindings(inputs, trials, draft);
+  const auto lacks_value = [](const ConstantProposal& one) { return one.value.is_unknown(); };
+  if (std::ranges::any_of(ConstantsOf(inputs, draft), lacks_value)) {
+    draft.notes.emplace_back(
+        "no binding could be tried; give each constant a value, and run init again with that file as --config");
+    return finished;
+  }
+  (void)trials.RunOrShorten(draft);
+  FitInitialConstants(inputs, choices, trials, draft);
+  ReviewGuessedSteps(inputs, choices, trials, draft);
+  RemoveNeedlessAssumptions(inputs, trials, draft);
+  FillOpenArguments(inputs, choices, trials, draft);
+  finished.refuted = ConfirmBindings(inputs, choices.FieldsOf(draft.rules), trials, draft);
+  NoteUncertainStarts(inputs, trials, draft);
+  TakeConstantsFromLog(inputs, trials, draft);
+  NoteAssumptions(inputs, choices, draft);
+  return finished;
+}
+
+}  // namespace kelpie::init

@@ -1,0 +1,62 @@
+#include "checker/init/trial/draft.h"
+
+#include <algorithm>
+
+namespace kelpie::init {
+
+std::optional<std::size_t> RuleOfLine(const Inputs& inputs, const Draft& draft, std::optional<std::size_t> line) {
+  const auto has_line = [&](std::size_t event) {
+    return inputs.envelope.events[event].first == line || inputs.envelope.events[event].last == line;
+  };
+  for (std::size_t r = 0; line && r < draft.rules.size(); ++r) {
+    if (std::ranges::any_of(draft.rules[r].kind->lines, has_line)) return r;
+  }
+  return std::nullopt;
+}
+
+std::size_t FirstLineOf(const Inputs& inputs, const Kind& kind) {
+  return inputs.envelope.events[kind.lines.front()].first;
+}
+
+std::set<std::string> NamedLeaves(const Draft& draft) {
+  std::set<std::string> leaves;
+  for (const Rule& rule : draft.rules) leaves.merge(rule.Leaves());
+  return leaves;
+}
+
+bool IsLabel(const Inputs& inputs, const Action& action) {
+  const auto counter = inputs.spec().FindVariable("pc");
+  return counter && action.is_leaf && action.written.contains(counter->index) && action.words.contains(action.name);
+}
+
+bool IsLocalLabel(const Inputs& inputs, const Action& action) {
+  return IsLabel(inputs, action) && std::ranges::all_of(action.written, [&](std::uint32_t slot) {
+           return inputs.variables[slot].is_local || inputs.variables[slot].name == "pc";
+         });
+}
+
+std::map<std::string, int> HiddenActionsOf(const Inputs& inputs, const Draft& draft) {
+  std::map<std::string, int> hidden = draft.hidden;
+  for (const Action& action : inputs.actions) {
+    if (draft.hides_labels && IsLocalLabel(inputs, action)) hidden.emplace(action.name, 1);
+  }
+  for (const std::string& name : NamedLeaves(draft)) hidden.erase(name);
+  return hidden;
+}
+
+std::vector<ConstantProposal> ConstantsOf(const Inputs& inputs, const Draft& draft) {
+  std::vector<ConstantProposal> constants = ProposeConstants(
+      inputs.program(), inputs.variables, inputs.envelope.columns, draft.rules, draft.names_model_values);
+  std::erase_if(constants, [&](const ConstantProposal& one) {
+    return draft.kept_constants.contains(one.name) || draft.fitted_constants.contains(one.name) ||
+           (one.is_as_in_model && !draft.logged_constants.contains(one.name));
+  });
+  for (const auto& [name, constant] : draft.fitted_constants) constants.push_back(constant);
+  for (ConstantProposal& constant : constants) {
+    if (draft.logged_constants.contains(constant.name) && !constant.origin.fields.empty())
+      constant.definition = FreshName(inputs.spec(), "Logged" + constant.name);
+  }
+  return constants;
+}
+
+}  // namespace kelpie::init
