@@ -362,6 +362,8 @@ void WriteRejection(const CheckCase& c, std::string& out) {
   for (const auto& explanation : r.explanations) WriteExplanation(explanation, c, out);
 }
 
+std::string Heading(const CheckCase& c) { return PrintableLine(c.trace + c.instance_suffix()) + ": "; }
+
 void WriteViolation(const CheckCase& c, std::string& out) {
   const auto& r = c.result;
   out += r.spec + " violated at event " + std::to_string(r.failed_at ? r.failed_at->index : 0);
@@ -376,12 +378,12 @@ void WriteViolation(const CheckCase& c, std::string& out) {
 
 std::string ResultText(const CheckCase& c, bool with_time) {
   const auto& r = c.result;
-  std::string out = PrintableLine(c.trace + c.instance_suffix()) + ": ";
-  if (!c.expectation.empty()) return out + PrintableLine(c.expectation) + "\n";
+  if (!c.expectation.empty()) return Heading(c) + PrintableLine(c.expectation) + "\n";
+  // `check` may have printed the beginning of a violation already, so only one function renders it.
+  std::string out = r.verdict == refine::Verdict::kViolates ? TextBeforeRepairs(c) : Heading(c);
   switch (r.verdict) {
     case refine::Verdict::kConforms: out += "conforms to " + r.spec + "\n"; break;
     case refine::Verdict::kViolates:
-      WriteViolation(c, out);
       WriteRepairs(r, out);
       if (r.event_count == 1 && !r.assumed_start && r.check == refine::Check::kGuard)
         out += "  hint: if the run had begun before this trace, --start PREDICATE says what held then\n";
@@ -513,7 +515,7 @@ std::string CheckText(const CheckCase& c) {
 
 std::string TextBeforeRepairs(const CheckCase& c) {
   if (c.result.verdict != refine::Verdict::kViolates) return "";
-  std::string out = PrintableLine(c.trace) + ": ";
+  std::string out = Heading(c);
   WriteViolation(c, out);
   return out;
 }
