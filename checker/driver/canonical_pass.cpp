@@ -6,6 +6,7 @@
 
 #include "checker/driver/driven/driven_run.h"
 #include "checker/driver/events_around.h"
+#include "checker/driver/header_overrides.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/driver/order_pass.h"
@@ -196,6 +197,9 @@ void CanonicalPass::AddRemarks(SpecSide& side) const {
     result.AddDoubt({trace::DoubtKind::kUnfinishedTrace,
                      "the trace goes on: this is about its first " + std::to_string(event_count_) + " events"});
   side.ListIgnored();
+  for (const trace::Doubt& doubt : FindHeaderOverrides(side.loaded, input_.header(), side.constants, side.search.eval,
+                                                       *side.c.sources, !options_.config.empty()))
+    result.AddDoubt(doubt);
   for (const auto& [asked, file] : input_.replaced_specs()) {
     if (file != side.c.spec_file) continue;
     result.AddDoubt({trace::DoubtKind::kReplacedSpec, "the trace has no events of " + asked +

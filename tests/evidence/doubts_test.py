@@ -48,6 +48,30 @@ class Doubts(EvidenceTest):
             self.assertEqual(self.codes(0), [(code, True)])
             self.assertEqual(self.codes(2, "--strict"), [(code, True)])
 
+    def test_a_header_overrides_no_model_file_silently(self):
+        spec = LOCK["Lock.tla"].replace("VARIABLE", "CONSTANT Users\nLax == FALSE\nASSUME Lax \\in BOOLEAN\nVARIABLE")
+        spec = spec.replace('{"ann", "bob", "cy"}', "Users")
+        model = LOCK["Lock.cfg"] + 'CONSTANTS Users = {"bob", "ann"} Lax = FALSE\n'
+        self.write({"Lock.tla": spec, "Lock.cfg": model})
+
+        def codes(constants, exit_code, *options):
+            header = {"header": {"format": "kelpie.trace/1", "constants": constants}}
+            self.write({"t.jsonl": json_lines([header, *STEPS])})
+            return self.codes(exit_code, "--strict", *options)
+
+        users = {"Users": {"#set": ["ann"]}}
+        overridden = [("overridden-model", True)]
+        self.assertEqual(codes({"Users": {"#set": ["ann", "bob"]}, "Lax": False}, 0, "--config", "Lock.cfg"), [])
+        self.assertEqual(codes({"Lax": True}, 2), overridden)
+        self.assertEqual(codes(users, 0), [("header-constant", False)])
+        self.assertEqual(codes(users, 2, "--config", "Lock.cfg"), overridden)
+        self.write({"Lock.trace.cfg": model})
+        self.assertEqual(codes(users, 2), overridden)
+        self.assertIn('overrides Lock.trace.cfg: Users is {"ann"}, not {', self.check(0, "t.jsonl", "--spec", "Lock.tla"))
+        self.assertEqual(codes(users, 0, "--constant", 'Users={"ann", "cy"}'), [])
+        self.write({"Lock.trace.cfg": LOCK["Lock.cfg"]})
+        self.assertEqual(codes({**users, "Lax": True}, 0), [])
+
     def test_a_cause_before_an_assumed_start_is_a_note(self):
         lines = [{**STEPS[0], "seq": 7, "causes": [["m", 0, 4]]}, {**STEPS[1], "seq": 8}]
         self.write(LOCK, {"t.jsonl": json_lines(lines)})
