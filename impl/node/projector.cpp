@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "impl/node/causal_order.h"
+#include "impl/node/clock_rates.h"
 #include "impl/node/derived_steps.h"
 #include "impl/node/ownership_emit.h"
 #include "impl/wire/schema.h"
@@ -241,6 +242,7 @@ tl::expected<Projector, std::string> Projector::Open(std::vector<RecordFile> fil
                    });
   std::map<std::string, std::uint64_t> processes;
   for (Source& source : projector.sources_) source.process.second = ++processes[source.process.first];
+  if (projector.has_several_clocks_) projector.clock_breach_ = projector.FindClockBreach();
   return projector;
 }
 
@@ -272,6 +274,17 @@ std::string Projector::Add(RecordFile file) {
   return "";
 }
 
+std::string Projector::FindClockBreach() const {
+  ClockRates rates(run_.rho_per_thousand);
+  for (const Source& source : sources_) {
+    wire::RecordReader reader(source.file.bytes);
+    // Project reports a damaged record.
+    while (const std::optional<wire::Record> record = reader.Next().value_or(std::nullopt))
+      rates.Add(source.process.first, source.clock, *record);
+  }
+  return rates.FindBreach();
+}
+
 MigrationNames Projector::Names() const {
   return {WithFound(run_.cluster.members, found_.nodes), WithFound(run_.cluster.actors, found_.actors)};
 }
@@ -280,6 +293,7 @@ trace::Header Projector::header() const {
   trace::Header header = OwnershipHeader(Names(), run_.capacity, run_.ttl_ms, run_.rho_per_thousand);
   if (run_.window != 0) found_.Extend(header, run_.window);
   if (has_several_clocks_) header.constants.emplace_back("OwnClocks", trace::Value::Bool(true));
+  if (!clock_breach_.empty()) header.constants.emplace_back("ClocksBeyondRho", trace::Value::Bool(true));
   header.run = run_.cluster.id;
   header.nodes.push_back(kCommitsTag.first);
   header.specs.push_back({kStoreWitnessSpec, ""});

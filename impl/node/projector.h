@@ -35,6 +35,8 @@ class Projector {
   [[nodiscard]] static tl::expected<Projector, std::string> Open(std::vector<RecordFile> files);
 
   [[nodiscard]] trace::Header header() const;
+  // What proves that a clock broke the bound on rates; the header then says so. Empty: nothing does.
+  [[nodiscard]] const std::string& clock_breach() const { return clock_breach_; }
   // Returns the number of events.
   [[nodiscard]] tl::expected<std::uint64_t, std::string> Project(EventSink& sink) const;
 
@@ -49,6 +51,7 @@ class Projector {
 
   Projector() = default;
   [[nodiscard]] std::string Add(RecordFile file);
+  [[nodiscard]] std::string FindClockBreach() const;
   [[nodiscard]] tl::expected<std::uint64_t, std::string> ProjectByTime(EventSink& sink) const;
   [[nodiscard]] tl::expected<std::uint64_t, std::string> ProjectByCauses(EventSink& sink) const;
   // Those that the cluster was founded with, and then those that the records have.
@@ -60,6 +63,7 @@ class Projector {
   bool has_unnumbered_file_ = false;
   NodeRunNames found_;
   std::set<store::OperationId> committed_;
+  std::string clock_breach_;
 };
 
 }  // namespace kelpie::node

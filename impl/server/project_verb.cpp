@@ -38,6 +38,8 @@ tl::expected<std::uint64_t, std::string> ProjectRecords(const ProjectOptions& op
   if (std::string problem = directory.Publish(ProjectionJson(*events)); !problem.empty()) {
     return tl::make_unexpected(std::move(problem));
   }
+  if (options.warnings != nullptr && !projector->clock_breach().empty())
+    *options.warnings << "project: warning: " << projector->clock_breach() << "; the trace violates ClockRateBound\n";
   return events;
 }
 
@@ -61,6 +63,7 @@ int RunProject(int argc, const char* const* argv, std::ostream& out, std::ostrea
   command.AddFlag("--json", json, "print the result as one JSON object");
   if (const auto exit = command.Parse(argc, argv, out, err)) return *exit;
   options.is_json_lines = format == "jsonl";
+  options.warnings = &err;
   const auto events = etcd_flags.Load(options.etcd).and_then([&options](const EtcdAccess& access) {
     options.etcd_access = access;
     return ProjectRecords(options);

@@ -38,6 +38,7 @@ struct ProjectOptions {
   bool force = false;
   std::vector<std::string> etcd;  // endpoints, if the commits are in its history
   EtcdAccess etcd_access = {};
+  std::ostream* warnings = nullptr;  // gets a line if a clock broke its bound; may be null
 };
 // Returns the number of events.
 [[nodiscard]] tl::expected<std::uint64_t, std::string> ProjectRecords(const ProjectOptions& options);

@@ -71,7 +71,7 @@ class NodeTracesTest(NodeTestCase):
     def project(self):
         self.n2.stop()
         self.n1.stop()
-        self.run_program("kelpie-node", "project", "records", "--out", "trace")
+        return self.run_program("kelpie-node", "project", "records", "--out", "trace")
 
     def assert_violated(self, spec, conjunct):
         self.project()
@@ -209,6 +209,23 @@ class NodeTracesTest(NodeTestCase):
         self.assertFalse(any("true_ns" in event for event in self.events("trace")))
         self.run_program("kelpie-checker", "check", "trace", "--all-specs")
         self.assert_named_specifications_are_checked()
+
+    def test_clocks_beyond_rho_give_no_pass(self):
+        self.options = ["--record", "records", "--ttl-ms", "1000"]
+        self.n1 = self.start("n1", *self.options)
+        self.n2 = self.start("n2", "--join", self.n1.address, *self.options, "--clock-drift-ppm=-500000")
+        end = time.monotonic() + 1.5
+        while time.monotonic() < end:
+            for node, actor in (self.n1, "a1"), (self.n2, "a2"):
+                self.ask(node, "call", actor)
+            time.sleep(0.1)
+        self.assertRegex(self.project(), r"the clock of n1 advanced by \d+ ms while that of n2 advanced by at most")
+        self.assertIn("conforms to KelpieStoreWitness", self.run_program("kelpie-checker", "check", "trace", exit_code=1))
+        for spec in "KelpieLease", "KelpieNodeLeases", "KelpieClusterMembership":
+            report = self.run_program("kelpie-checker", "check", "trace", "--spec", spec, exit_code=1)
+            self.assertIn("> ~ClocksBeyondRho", report)
+        self.run_program("kelpie-checker", "check", "trace", "--spec", "KelpieLease",
+                         "--config", SOURCE / "tla/specs/KelpieLease_ClockFault.trace.cfg")
 
     def test_a_bug_on_several_hosts(self):
         self.hosts("--bug", "deadline_from_reply")

@@ -348,7 +348,12 @@ Spec == Init /\ [][Next]_vars
 
 States == {"Left", "Joining", "Admitted", "Active", "Leaving", "Failed"}
 
+\* A switch, as in KelpieLease. Such clocks are outside this specification, whose AdvanceClock keeps the bound.
+ClocksBeyondRho == FALSE
+ASSUME ClocksBeyondRho \in BOOLEAN
+
 TypeOK ==
+    /\ ~ClocksBeyondRho
     /\ clock \in Nat
     /\ nodeClocks \in [Nodes -> Nat]
     /\ deadline \in [Nodes -> Nat]

@@ -460,11 +460,16 @@ RowTokenIsCounter ==
     \A a \in Actors :
         IF leases[a].holder = NoHolder THEN leases[a] = Free ELSE leases[a].token = fencingTokens[a]
 
+\* A switch for runs without a true time: the records of two clocks prove that one left its cone.
+ClocksBeyondRho == FALSE
+ASSUME ClocksBeyondRho \in BOOLEAN
+
 \* The assumption about the world: no clock has left the cone around true time.
 ClockRateBound ==
-    \A n \in IF OwnClocks THEN {} ELSE Nodes :
-        /\ nodeClocks[n] >= clock * (1000 - RhoPerThousand)
-        /\ nodeClocks[n] <= clock * (1000 + RhoPerThousand)
+    /\ ~ClocksBeyondRho
+    /\ \A n \in IF OwnClocks THEN {} ELSE Nodes :
+          /\ nodeClocks[n] >= clock * (1000 - RhoPerThousand)
+          /\ nodeClocks[n] <= clock * (1000 + RhoPerThousand)
 
 \* What must hold in every step.
 
