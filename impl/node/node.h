@@ -68,7 +68,7 @@ class Node final : public env::Process {
   [[nodiscard]] bool has_session() const { return member_.incarnation() != 0; }
   [[nodiscard]] const machines::NodeCounts& counts() const { return counts_; }
   [[nodiscard]] std::size_t open_calls() const { return router_.size(); }
-  // Calls in the log that have no verdict; nothing until the log is recovered. Cost: O(calls in the log).
+  // Calls in the log that have no verdict; nothing until the log is recovered.
   [[nodiscard]] std::optional<std::size_t> undecided_in_log() const { return log_.CountUndecided(); }
   // Cost: O(actors in memory).
   [[nodiscard]] std::size_t CountActiveActors() const { return host_.CountActive(); }

@@ -41,7 +41,8 @@ struct Connection {
   friend bool operator==(const Connection&, const Connection&) = default;
 };
 
-enum class Code : std::uint8_t { kOk = 0, kInvalidArgument = 3, kUnavailable = 14 };  // gRPC's status codes
+// gRPC's status codes.
+enum class Code : std::uint8_t { kOk = 0, kInvalidArgument = 3, kUnavailable = 14, kResourceExhausted = 8 };
 
 struct UnaryResult {
   Code code = Code::kOk;

@@ -35,6 +35,7 @@ std::string ParseCallRequest(const std::string& bytes, const actors::Registry& t
 }
 
 rpc::UnaryResult CallReplyOf(const machines::CallResult& result) {
+  if (result.is_refused) return {rpc::Code::kResourceExhausted, kLogIsFull};
   api::CallReply reply;
   switch (result.outcome) {
     case machines::CallOutcome::kRejected:

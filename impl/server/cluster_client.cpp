@@ -135,6 +135,7 @@ RequestResult<machines::CallResult> ClusterClient::Call(const machines::ClientCa
   bool may_have_arrived = false;
   auto result = Repeat(deadline_ms, [&]() -> RequestResult<machines::CallResult> {
     auto reply = client_.Ask<machines::CallResult>(address_, call, deadline_ms - NowMs());
+    if (reply && reply->is_refused) return NotYet(kLogIsFull);
     if (reply && reply->outcome == machines::CallOutcome::kUnknown) {
       reply =
           tl::make_unexpected(RequestError{RequestError::kUnknown, "no owner of " + call.actor + " answered in time"});

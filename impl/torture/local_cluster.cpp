@@ -192,15 +192,17 @@ std::uint64_t LocalCluster::ResetLinks(const std::string& node) {
   return count;
 }
 
+void LocalCluster::Stop(const std::string& node) {
+  SetPort(node, 0);
+  const std::unique_ptr<ChildProcess> process = std::move(nodes_.at(node).process);
+  if (!process) return;
+  process->Terminate();
+  Await(node + " to stop after SIGTERM", [&process] { return process->Poll().has_value(); });
+  if (process->Wait() != 0) ThrowCrashed(node, process->Wait());
+}
+
 void LocalCluster::Shutdown() {
-  for (auto& [name, state] : nodes_) {
-    SetPort(name, 0);
-    const std::unique_ptr<ChildProcess> process = std::move(state.process);
-    if (!process) continue;
-    process->Terminate();
-    Await(name + " to stop after SIGTERM", [&process] { return process->Poll().has_value(); });
-    if (process->Wait() != 0) ThrowCrashed(name, process->Wait());
-  }
+  for (const auto& [name, state] : nodes_) Stop(name);
 }
 
 void LocalCluster::KillAll() {

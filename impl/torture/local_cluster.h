@@ -74,6 +74,8 @@ class LocalCluster {
   void Start(const std::string& node);
   // Returns whether the process died of SIGKILL.
   bool Kill(const std::string& node);
+  // Sends SIGTERM to the node's process, if it has one, and requires exit code 0.
+  void Stop(const std::string& node);
   // Leaves `slack_bytes` free on the node's own file system, or else calls LimitFiles, and waits until the process has
   // ended. Returns whether it reported a failed write to its data directory.
   bool FillDisk(const std::string& node, std::uint64_t slack_bytes);
@@ -88,7 +90,7 @@ class LocalCluster {
   std::uint64_t SetFault(const std::string& node, LinkFault fault);
   std::uint64_t ResetLinks(const std::string& node);
 
-  // Sends SIGTERM to every node, and requires exit code 0.
+  // Stops every node.
   void Shutdown();
   void KillAll();
 

@@ -10,14 +10,21 @@ using server::NowMs;
 using server::SleepMs;
 
 std::vector<Nemesis::Fault> Nemesis::Faults(const LocalClusterOptions& options) {
-  std::vector<Fault> faults = {
-      {"kill", &Nemesis::KillOwner},           {"kill_primary", &Nemesis::KillPrimary},
-      {"restart", &Nemesis::RestartAtOnce},    {"kill_in_migration", &Nemesis::KillInMigration},
-      {"pause", &Nemesis::PauseOwner},         {"pause_primary", &Nemesis::PausePrimary},
-      {"short_pause", &Nemesis::PauseBriefly}, {"cut", &Nemesis::CutOwner},
-      {"short_cut", &Nemesis::CutBriefly},     {"delay", &Nemesis::DelayLinks},
-      {"reset", &Nemesis::ResetLinks},         {"drain", &Nemesis::DrainAndRejoin},
-      {"full_wal", &Nemesis::FillWal},         {"kill_with_backlog", &Nemesis::KillWithBacklog}};
+  std::vector<Fault> faults = {{"kill", &Nemesis::KillOwner},
+                               {"kill_primary", &Nemesis::KillPrimary},
+                               {"restart", &Nemesis::RestartAtOnce},
+                               {"kill_in_migration", &Nemesis::KillInMigration},
+                               {"pause", &Nemesis::PauseOwner},
+                               {"pause_primary", &Nemesis::PausePrimary},
+                               {"short_pause", &Nemesis::PauseBriefly},
+                               {"cut", &Nemesis::CutOwner},
+                               {"short_cut", &Nemesis::CutBriefly},
+                               {"delay", &Nemesis::DelayLinks},
+                               {"reset", &Nemesis::ResetLinks},
+                               {"drain", &Nemesis::DrainAndRejoin},
+                               {"full_wal", &Nemesis::FillWal},
+                               {"kill_with_backlog", &Nemesis::KillWithBacklog},
+                               {"outage_with_backlog", &Nemesis::AcceptInOutage}};
   if (options.uses_namespaces) {
     std::erase_if(faults, [](const Fault& fault) { return fault.inject == &Nemesis::ResetLinks; });
     faults.push_back({"partition", &Nemesis::Partition});
@@ -77,6 +84,40 @@ bool Nemesis::KillWithBacklog() {
   cluster_.SetFault(victim, {});
   cluster_.Start(victim);
   return has_died;
+}
+
+// Only this fault calls the counter, so its count must equal the calls that were accepted.
+bool Nemesis::AcceptInOutage() {
+  constexpr const char* kCounter = "backlog";
+  constexpr std::uint64_t kCalls = 300;
+  constexpr std::uint64_t kClients = 4;
+  const std::string victim = PrepareVictim();
+  server::Client client(cluster_.client_tls());
+  const auto complete = [&](const std::string& what, const machines::ClientCall& call, machines::CallOutcome wanted) {
+    std::string reply;
+    cluster_.Await(victim + " to " + what, [&] {
+      const auto result = client.Ask<machines::CallResult>(cluster_.ClientAddress(victim), call, options_.ttl_ms);
+      if (result) reply = result->reply;
+      return result && result->outcome == wanted;
+    });
+    return reply;
+  };
+  cluster_.SetFault(victim, {.holds_requests = true, .holds_replies = true});
+  for (const std::uint64_t end = backlog_count_ + kCalls; backlog_count_ < end; ++backlog_count_) {
+    const std::string name = "nemesis" + std::to_string(backlog_count_ % kClients);
+    complete("accept a call without the store", {kCounter, name, backlog_count_ / kClients + 1, "add", true},
+             machines::CallOutcome::kAccepted);
+  }
+  cluster_.Stop(victim);
+  const bool was_cut_off = cluster_.SetFault(victim, {}) > 0;
+  cluster_.Start(victim);
+  cluster_.Await(victim + " to drain its backlog", [&] { return cluster_.CountLogged(victim, "wal_replayed") > 0; });
+  const std::string count = complete("answer a read", {kCounter, "", 0, "get"}, machines::CallOutcome::kCommitted);
+  if (count != std::to_string(backlog_count_) && backlog_anomaly_.empty()) {
+    backlog_anomaly_ = std::string(kCounter) + ": " + std::to_string(backlog_count_) +
+                       " calls were accepted during outages, and the count is " + count;
+  }
+  return was_cut_off;
 }
 
 bool Nemesis::KillStore() {

@@ -38,12 +38,15 @@ class Nemesis {
   [[nodiscard]] std::uint64_t takeover_count() const { return takeover_count_; }
   // Of all actors, as the store last showed them.
   [[nodiscard]] std::uint64_t MigrationCount() const;
+  // How a drained backlog differed from the accepted calls. Empty: none did.
+  [[nodiscard]] const std::string& backlog_anomaly() const { return backlog_anomaly_; }
 
  private:
   bool KillOwner();
   bool KillPrimary();
   bool RestartAtOnce();
   bool KillWithBacklog();
+  bool AcceptInOutage();
   bool KillStore();
   bool FillDisk();
   bool FillWal();
@@ -94,6 +97,8 @@ class Nemesis {
   server::ClusterStatus status_;
   std::uint64_t takeover_count_ = 0;
   std::uint64_t filler_count_ = 0;
+  std::uint64_t backlog_count_ = 0;
+  std::string backlog_anomaly_;
 };
 
 }  // namespace kelpie::torture

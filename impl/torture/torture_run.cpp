@@ -48,6 +48,7 @@ void InjectFaults(const TortureOptions& options, LocalCluster& cluster, Workload
       progress << "torture: " << (server::NowMs() - begin_ms) / 1000 << " s: " << count.name << "\n" << std::flush;
       ++count.injected;
       if ((nemesis.*options.faults[index].inject)()) ++count.with_evidence;
+      run.backlog = nemesis.backlog_anomaly();
       await_recovery("the fault " + count.name);
     }
   }

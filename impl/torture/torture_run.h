@@ -41,6 +41,7 @@ struct TortureRun {
   std::string stall;       // what did not happen in time, or which fault never left evidence; empty: nothing
   std::string unfinished;  // work that stood still for want of a call; empty: none
   std::string crash;       // which process ended by itself; empty: none
+  std::string backlog;     // how a drained backlog differed from the accepted calls; empty: none did
 };
 
 // Writes a line to `progress` for each fault. Throws std::system_error if the machine refuses a file, port or process,

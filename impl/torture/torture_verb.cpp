@@ -205,7 +205,7 @@ int Torture(TortureOptions options, bool json, std::ostream& out, std::ostream& 
   report.tool_effects = effects.size();
   report.history = CheckClients(report.run.history, effects);
   for (const std::string& anomaly :
-       {CheckToolKills(ReadToolKills(folder), options.cluster.ttl_ms), report.run.unfinished}) {
+       {CheckToolKills(ReadToolKills(folder), options.cluster.ttl_ms), report.run.unfinished, report.run.backlog}) {
     if (report.history.anomaly.empty()) report.history.anomaly = anomaly;
   }
   CheckTrace(checker, folder, report);

@@ -24,6 +24,7 @@ void EncodeResult(const machines::CallResult& result, proto::CallResult& out) {
   out.set_outcome(NumberOf(result.outcome));
   out.set_reply(result.reply);
   out.set_was_executed(result.was_executed);
+  out.set_is_refused(result.is_refused);
 }
 
 machines::ClientCall DecodeCall(const proto::ClientCall& call) {
@@ -31,7 +32,8 @@ machines::ClientCall DecodeCall(const proto::ClientCall& call) {
 }
 
 machines::CallResult DecodeResult(const proto::CallResult& result) {
-  return {EnumOf(result.outcome(), machines::CallOutcome::kRejected), result.reply(), result.was_executed()};
+  return {EnumOf(result.outcome(), machines::CallOutcome::kRejected), result.reply(), result.was_executed(),
+          result.is_refused()};
 }
 
 struct BodyEncoder {

@@ -3,10 +3,11 @@
 usage: node_service_test.py PROGRAMS
 """
 import shutil
+import subprocess
 import unittest
 
 import grpc
-from node_process import HANG_SECONDS, Node, NodeTestCase, api
+from node_process import HANG_SECONDS, PROGRAMS, Node, NodeTestCase, api
 
 
 class NodeServiceTest(NodeTestCase):
@@ -61,6 +62,28 @@ class NodeServiceTest(NodeTestCase):
         n2.call("a3", b"add", 1, wait=api.WAIT_ACCEPTED)
         self.assertEqual(n2.stop(), 0)
         self.assertTrue(open_call.exception() or open_call.result().outcome == api.OUTCOME_UNKNOWN)
+
+    def test_a_full_log_refuses_calls(self):
+        n2 = self.join()
+        self.assertEqual(self.n1.stop(), 0)
+
+        def accept(sequence):
+            request = api.CallRequest(actor="a1", message=b"x" * 16000, client="shop", sequence=sequence,
+                                      wait=api.WAIT_ACCEPTED)
+            return n2.stub.Call.future(request, timeout=HANG_SECONDS)
+
+        def fill():
+            for first in range(1, 10_000, 100):  # the log takes about 4,200 of these calls
+                for call in [accept(sequence) for sequence in range(first, first + 100)]:
+                    call.result()
+
+        self.assert_fails("RESOURCE_EXHAUSTED", "write-ahead log takes no more calls", fill)
+        self.assertEqual(accept(1).result().outcome, api.OUTCOME_ACCEPTED)
+        call = subprocess.run([PROGRAMS / "kelpie-node", "call", "a1", "x" * 16000, "--wait", "accepted", "--node",
+                               n2.address, "--timeout-ms", "2000"], capture_output=True, text=True)
+        self.assertIn(call.returncode, (1, 2))  # 2 if the time ran out during an attempt
+        self.assertIn("write-ahead log takes no more calls", call.stderr)
+        self.assertEqual(n2.stop(), 0)
 
     def test_status_names_a_rollback_also_without_the_store(self):
         self.assertEqual(self.n1.stop(), 0)

@@ -1,7 +1,7 @@
 # The whole node (impl/node/node.h) in the simulator.
 kelpie_test_program(whole_node_tests)
 kelpie_test(whole_node_test SOURCES node_test.cpp node_rows_test.cpp results_test.cpp resume_test.cpp
-  clock_rates_test.cpp
+  clock_rates_test.cpp backlog_test.cpp
   DEPENDS impl/cluster impl/node impl/wire)
 kelpie_test(whole_node_sweep_test SOURCES node_sweep_test.cpp DEPENDS impl/main impl/cluster)
 add_dependencies(whole_node_tests kelpie-checker)

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include <list>
 #include <map>
 #include <memory>
 #include <optional>
@@ -22,6 +23,22 @@ using machines::CallResult;
 using machines::ClientCall;
 
 inline constexpr std::int64_t kTtlMs = 1000;
+
+// Loses what a process sends to the store while that is down.
+class StoreLink final : public env::Env {
+ public:
+  StoreLink(env::Env& env, const bool& is_store_down) : env_(env), is_store_down_(is_store_down) {}
+
+  env::Moment Now() override { return env_.Now(); }
+  void Send(const std::string& to, env::MessagePtr message) override {
+    if (to != env::kStoreEndpoint || !is_store_down_) env_.Send(to, std::move(message));
+  }
+  void WakeAt(std::int64_t reading_ms) override { env_.WakeAt(reading_ms); }
+
+ private:
+  env::Env& env_;
+  const bool& is_store_down_;
+};
 
 class NodeTest : public testing::Test {
  protected:
@@ -51,7 +68,11 @@ class NodeTest : public testing::Test {
       };
       hooks.tool = [this](const machines::ToolRequest& request) { tool_requests_.push_back(request); };
       hooks.dropped = [this](const machines::DroppedCall& dropped) { dropped_.push_back(dropped); };
-      return std::make_unique<node::Node>(options, env, hooks);
+      hooks.record = [this](const wire::RecordBody& record) {
+        const auto* fact = std::get_if<machines::WalFact>(&record);
+        submissions_ += fact != nullptr && fact->kind == machines::WalFactKind::kSubmit ? 1 : 0;
+      };
+      return std::make_unique<node::Node>(options, links_.emplace_back(env, is_store_down_), hooks);
     });
   }
   void StartAll() {
@@ -93,12 +114,15 @@ class NodeTest : public testing::Test {
 
   machines::NodeOptions options_{.cluster = "c1", .ttl_ms = kTtlMs, .tool_timeout_ms = kTtlMs};
   std::map<std::string, sim::Disk> disks_;
+  std::list<StoreLink> links_;
+  bool is_store_down_ = false;
   cluster::Stage stage_{1, sim::NoFaults(10), {"n1", "n2", "n3"}};
   std::vector<machines::ToolRequest> tool_requests_;
   std::vector<machines::DroppedCall> dropped_;
   std::uint64_t keys_read_ = 0;
   std::uint64_t commits_ = 0;
   std::uint64_t conflicts_ = 0;
+  std::uint64_t submissions_ = 0;  // that the logs recorded
 };
 
 }  // namespace kelpie::node_test

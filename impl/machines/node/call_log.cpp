@@ -8,23 +8,27 @@
 namespace kelpie::machines {
 
 void CallLog::Request(const env::Moment& now, const ClientCall& call, CallDone done) {
-  if (std::max(clients_.size(), inputs_.size()) >= options_.calls_max) {
-    out_.results.emplace_back(std::move(done), CallResult{});
+  const Operation operation = LogOperationOf(call);
+  const bool is_full = machine_.CountBacklog() + appending_.size() + inputs_.size() >= options_.backlog_max;
+  if (std::max(clients_.size(), inputs_.size()) >= options_.calls_max || (is_full && !machine_.Knows(operation))) {
+    out_.results.emplace_back(std::move(done), CallResult{.is_refused = true});
     return;
   }
-  const Operation operation = LogOperationOf(call);
   clients_[++last_client_] = {operation, now.reading_ms + options_.call_timeout_ms, std::move(done)};
   clients_of_.emplace(operation, last_client_);
   inputs_.emplace_back(RequestInput{operation});
 }
 
 void CallLog::TakeDisk(const env::Moment& now, const WalInput& result) {
-  is_appending_ = false;
+  const std::vector<Operation> group = std::exchange(appending_, {});
+  if (const auto* appended = std::get_if<AppendedInput>(&result)) {
+    for (std::size_t i = appended->entries.size(); i < group.size(); ++i) AnswerClients(group[i], {.is_refused = true});
+  }
   Step(now, result);
 }
 
 void CallLog::Pursue(const env::Moment& now) {
-  while (!is_appending_ && !inputs_.empty()) {
+  while (appending_.empty() && !inputs_.empty()) {
     Step(now, inputs_.front());
     inputs_.pop_front();
   }
@@ -33,8 +37,8 @@ void CallLog::Pursue(const env::Moment& now) {
     decided_ = 0;
     cleanup_ms_ = kNeverMs;
   }
-  if (!is_appending_ && now.reading_ms >= wake_ms_) Step(now, WalWakeInput{});
-  for (const std::string& actor : std::exchange(ready_, {})) Route(now, actor);
+  if (appending_.empty() && now.reading_ms >= wake_ms_) Step(now, WalWakeInput{});
+  Route(now);
   while (!clients_.empty() && clients_.begin()->second.deadline_ms <= now.reading_ms) {
     auto client = clients_.extract(clients_.begin());
     clients_of_.erase(clients_of_.lower_bound(client.mapped().operation));  // the oldest one of its operation
@@ -43,13 +47,13 @@ void CallLog::Pursue(const env::Moment& now) {
 }
 
 std::int64_t CallLog::due_ms() const {
-  return std::min(is_appending_ ? kNeverMs : wake_ms_,
+  return std::min(appending_.empty() ? wake_ms_ : kNeverMs,
                   clients_.empty() ? kNeverMs : clients_.begin()->second.deadline_ms);
 }
 
 void CallLog::Step(const env::Moment& now, const WalInput& input) {
   WalOutputs outputs = machine_.Step(now, input);
-  // Other inputs must not put off a wake-up that is due for a resubmission.
+  // Other inputs must not put off a wake-up that is due for a cleanup or a reopening.
   wake_ms_ = std::holds_alternative<WalWakeInput>(input) ? outputs.wake_at_ms : std::min(wake_ms_, outputs.wake_at_ms);
   if (std::holds_alternative<AnswerInput>(input) && decided_++ == 0) {
     cleanup_ms_ = now.reading_ms + kDecidedTtlsMax * options_.ttl_ms;
@@ -61,20 +65,22 @@ void CallLog::Step(const env::Moment& now, const WalInput& input) {
     Enqueue(operation.client);
   }
   for (DiskCommand& command : outputs.commands) {
-    is_appending_ = is_appending_ || command.kind == DiskCommandKind::kAppend;
+    if (command.kind == DiskCommandKind::kAppend) appending_ = command.operations;
     out_.disk.push_back(std::move(command));
   }
 }
 
 // A verdict needs no reply: its client has had kAccepted.
 void CallLog::Reply(const WalReply& reply) {
-  if (reply.verdict != Verdict::kAccepted && reply.verdict != Verdict::kConflict) return;
-  const bool is_accepted = reply.verdict == Verdict::kAccepted;
-  const auto [first, last] = clients_of_.equal_range(reply.operation);
+  if (reply.verdict == Verdict::kAccepted) AnswerClients(reply.operation, {CallOutcome::kAccepted, ""});
+  if (reply.verdict == Verdict::kConflict) AnswerClients(reply.operation, {CallOutcome::kConflict, ""});
+}
+
+void CallLog::AnswerClients(const Operation& operation, const CallResult& result) {
+  const auto [first, last] = clients_of_.equal_range(operation);
   for (auto entry = first; entry != last; ++entry) {
-    counts_.accepted += is_accepted ? 1 : 0;
-    out_.results.emplace_back(std::move(clients_.extract(entry->second).mapped().done),
-                              CallResult{is_accepted ? CallOutcome::kAccepted : CallOutcome::kConflict, ""});
+    counts_.accepted += result.outcome == CallOutcome::kAccepted ? 1 : 0;
+    out_.results.emplace_back(std::move(clients_.extract(entry->second).mapped().done), result);
   }
   clients_of_.erase(first, last);
 }
@@ -84,34 +90,49 @@ void CallLog::Enqueue(const std::string& stream) {
   if (first == submitted_.end() || first->client != stream || !busy_.insert(stream).second) return;
   const ClientCall call = LoggedCallOf({stream, 0, ""});
   backlogs_[call.actor].streams.emplace(TimeOfClient(call.client), ++arrivals_, stream);
-  ready_.push_back(call.actor);
+  Schedule(call.actor);
 }
 
-void CallLog::Route(const env::Moment& now, const std::string& actor) {
-  Backlog& backlog = backlogs_[actor];
-  for (; backlog.routed < kRoutedMax && !backlog.streams.empty(); ++backlog.routed) {
+void CallLog::Schedule(const std::string& actor) {
+  Backlog& backlog = backlogs_.at(actor);
+  if (backlog.streams.empty()) {
+    if (backlog.routed == 0) backlogs_.erase(actor);
+  } else if (backlog.routed < kRoutedOfActorMax && !std::exchange(backlog.is_ready, true)) {
+    ready_.push_back(actor);
+  }
+}
+
+// A full router would return each call at once.
+void CallLog::Route(const env::Moment& now) {
+  for (; !ready_.empty() && routed_ < kRoutedMax && router_.size() < options_.calls_max; ++routed_) {
+    const std::string actor = std::move(ready_.front());
+    ready_.pop_front();
+    Backlog& backlog = backlogs_.at(actor);
+    backlog.is_ready = false;
+    ++backlog.routed;
     const std::string stream = std::get<std::string>(backlog.streams.extract(backlog.streams.begin()).value());
     const Operation& operation = *submitted_.lower_bound({stream, 0, ""});
     router_.Start(now, LoggedCallOf(operation),
                   [this, operation](const CallResult& result) { Routed(operation, result); });
+    Schedule(actor);
   }
-  if (backlog.routed == 0) backlogs_.erase(actor);
 }
 
-// Without a verdict the call is routed again when the machine next submits it.
 void CallLog::Routed(const Operation& operation, const CallResult& result) {
-  ClientCall call = LoggedCallOf(operation);
+  const ClientCall call = LoggedCallOf(operation);
   busy_.erase(operation.client);
+  --routed_;
   --backlogs_.at(call.actor).routed;
-  ready_.push_back(call.actor);
-  if (result.outcome == CallOutcome::kUnknown) return;
-  if (result.outcome != CallOutcome::kCommitted && !result.was_executed) {
-    out_.log_facts.push_back({.kind = WalFactKind::kDrop, .operation = operation});
-    out_.dropped.push_back({std::move(call), result.outcome});
+  if (result.outcome != CallOutcome::kUnknown) {
+    if (result.outcome != CallOutcome::kCommitted && !result.was_executed) {
+      out_.log_facts.push_back({.kind = WalFactKind::kDrop, .operation = operation});
+      out_.dropped.push_back({call, result.outcome});
+    }
+    inputs_.emplace_back(AnswerInput{operation, VerdictOf(result.outcome)});
+    submitted_.erase(operation);
   }
-  inputs_.emplace_back(AnswerInput{operation, VerdictOf(result.outcome)});
-  submitted_.erase(operation);
   Enqueue(operation.client);
+  Schedule(call.actor);
 }
 
 }  // namespace kelpie::machines

@@ -8,6 +8,9 @@
 // calls of one client to one actor are submitted one at a time, and those of temporary clients oldest first, so that
 // a backlog does not expire itself. A call that gets a verdict without having been executed is reported as dropped.
 // Decided calls soon leave the log: a restart submits all that it finds, and the actor may have forgotten them by then.
+//
+// A window of calls is at the router, and the actors take turns to fill it. A call that comes back without a verdict
+// waits for its next turn. So the work of an outage does not grow with the backlog. Cost: O(log backlog) a call.
 #pragma once
 
 #include <cstdint>
@@ -38,14 +41,16 @@ class CallLog {
   [[nodiscard]] std::optional<std::size_t> CountUndecided() const { return machine_.CountUndecided(); }
 
  private:
-  static constexpr std::size_t kRoutedMax = 128;      // calls of one actor at the router; they fit into its mailbox
-  static constexpr std::size_t kDecidedMax = 1024;    // then they leave the log
-  static constexpr std::int64_t kDecidedTtlsMax = 5;  // and after so many TTLs
+  static constexpr std::size_t kRoutedMax = 512;         // calls at the router
+  static constexpr std::size_t kRoutedOfActorMax = 128;  // they fit into its mailbox
+  static constexpr std::size_t kDecidedMax = 1024;       // then they leave the log
+  static constexpr std::int64_t kDecidedTtlsMax = 5;     // and after so many TTLs
 
   // The streams of one actor that have a call to route.
   struct Backlog {
     std::set<std::tuple<std::uint64_t, std::uint64_t, std::string>> streams;  // by the client's time, then by arrival
     std::size_t routed = 0;
+    bool is_ready = false;  // the actor is in ready_
   };
   struct Client {
     Operation operation;
@@ -54,8 +59,11 @@ class CallLog {
   };
   void Step(const env::Moment& now, const WalInput& input);
   void Reply(const WalReply& reply);
+  void AnswerClients(const Operation& operation, const CallResult& result);
   void Enqueue(const std::string& stream);
-  void Route(const env::Moment& now, const std::string& actor);
+  // Gives the actor a turn if it has a call to route, and forgets it if it has none at all.
+  void Schedule(const std::string& actor);
+  void Route(const env::Moment& now);
   void Routed(const Operation& operation, const CallResult& result);
 
   const NodeOptions& options_;
@@ -64,7 +72,7 @@ class CallLog {
   Router& router_;
   WalMachine machine_;
   std::deque<WalInput> inputs_ = {WalStartInput{}};
-  bool is_appending_ = false;
+  std::vector<Operation> appending_;  // at the disk
   std::int64_t wake_ms_ = kNeverMs;
   std::map<std::uint64_t, Client> clients_;  // in the order of their deadlines
   std::multimap<Operation, std::uint64_t> clients_of_;
@@ -72,7 +80,8 @@ class CallLog {
   std::set<Operation> submitted_;            // and without a verdict
   std::set<std::string> busy_;               // streams in a backlog, or with a call at the router
   std::map<std::string, Backlog> backlogs_;  // by actor
-  std::vector<std::string> ready_;           // actors that may have a call to route
+  std::deque<std::string> ready_;            // actors that wait for their turn
+  std::size_t routed_ = 0;
   std::uint64_t arrivals_ = 0;
   std::size_t decided_ = 0;  // since the last cleanup
   std::int64_t cleanup_ms_ = kNeverMs;

@@ -31,7 +31,10 @@ MigrationOptions HostOptionsOf(const NodeOptions& options) {
           .bug = options.bug};
 }
 
-WalOptions WalOptionsOf(const NodeOptions& options) { return {.resubmit_ms = options.ttl_ms / 2, .bug = options.bug}; }
+// CallLog repeats a submission until it has a verdict.
+WalOptions WalOptionsOf(const NodeOptions& options) {
+  return {.resubmit_ms = options.ttl_ms / 2, .bug = options.bug, .resubmit_window = 0};
+}
 
 Verdict VerdictOf(CallOutcome outcome) {
   if (outcome == CallOutcome::kCommitted) return Verdict::kCommitted;

@@ -45,6 +45,7 @@ struct NodeOptions {
   std::size_t calls_max = 16'384;       // open calls of this node; further ones end at once as kUnknown
   const actors::Registry* types = &actors::SampleTypes();
   Bug bug = Bug::kNone;
+  std::size_t backlog_max = 200'000;  // accepted calls without a verdict; further ones are refused
 };
 
 [[nodiscard]] MembershipOptions MemberOptionsOf(const NodeOptions& options);
@@ -78,6 +79,7 @@ struct CallResult {
   CallOutcome outcome = CallOutcome::kUnknown;
   std::string reply;
   bool was_executed = false;  // of kExpired: the actor knows that it has executed a call with this id
+  bool is_refused = false;    // of kUnknown: the log has no room, so this attempt had no effect
 };
 
 // An accepted call that will not be executed.

@@ -34,8 +34,9 @@ WalMachine::Key WalMachine::KeyOf(const Operation& operation) const {
   return {Has(Bug::key_of_anybody) ? "" : operation.client, operation.key};
 }
 
+// While the log serves, at most one group is not synced.
 std::uint64_t WalMachine::SyncedCount() const {
-  return static_cast<std::uint64_t>(std::distance(log_.begin(), log_.upper_bound(synced_)));
+  return log_.size() - static_cast<std::uint64_t>(std::distance(log_.upper_bound(synced_), log_.end()));
 }
 
 // Of the operations at the front of the log.
@@ -49,9 +50,14 @@ std::uint64_t WalMachine::Settled() const {
   return settled;
 }
 
-std::int64_t WalMachine::NextWake(std::int64_t reading_ms) const {
+std::ranges::subrange<std::map<std::uint64_t, WalMachine::Kept>::iterator> WalMachine::Window() {
+  const std::uint64_t first = undecided_.empty() ? 0 : *undecided_.begin();
+  return {log_.lower_bound(first), log_.lower_bound(first + options_.resubmit_window)};
+}
+
+std::int64_t WalMachine::NextWake(std::int64_t reading_ms) {
   std::int64_t next = is_poisoned_ || is_refused_ ? reopen_at_ms_ : reading_ms + options_.resubmit_ms;
-  for (const auto& [number, kept] : log_) {
+  for (const auto& [number, kept] : Window()) {
     if (!kept.is_completed && IsSynced(number)) next = std::min(next, kept.submitted_ms + options_.resubmit_ms);
   }
   return std::max(next, reading_ms + 1);
@@ -87,7 +93,10 @@ bool WalMachine::IsTaken(const Context& c, bool ok) {
 
 void WalMachine::Take(Context& c, const ScannedInput& input) {
   if (phase_ != Phase::kScanning || !IsTaken(c, input.ok)) return;
-  for (const LogEntry& entry : input.entries) log_[entry.number].operation = entry.operation;
+  for (const LogEntry& entry : input.entries) {
+    log_[entry.number].operation = entry.operation;
+    undecided_.insert(entry.number);
+  }
   if (!Has(Bug::no_index_rebuild)) {
     for (const LogEntry& entry : input.entries) index_[KeyOf(entry.operation)] = entry.number;
   }
@@ -105,6 +114,7 @@ void WalMachine::Take(Context& c, const BegunInput& input) {
   for (auto& [number, kept] : log_) {
     if (Has(Bug::found_is_settled)) {
       kept.is_completed = true;
+      undecided_.erase(number);
     } else {
       Submit(c, kept);
     }
@@ -117,6 +127,7 @@ void WalMachine::Reopen(Context& c) {
   is_poisoned_ = false;
   log_.clear();
   index_.clear();
+  undecided_.clear();
   waiting_.clear();
   synced_ = 0;
   wants_cleanup_ = false;
@@ -132,7 +143,7 @@ void WalMachine::Take(Context& c, const WalWakeInput&) {
     c.out.commands.push_back({phase_ == Phase::kScanning ? DiskCommandKind::kScan : DiskCommandKind::kBegin});
   }
   if (phase_ != Phase::kServing) return;
-  for (auto& [number, kept] : log_) {
+  for (auto& [number, kept] : Window()) {
     const bool is_pending = IsSynced(number) && !kept.is_completed;
     if (is_pending && c.now.reading_ms >= kept.submitted_ms + options_.resubmit_ms) Submit(c, kept);
   }
@@ -195,6 +206,7 @@ void WalMachine::Take(Context& c, const AppendedInput& input) {
     Kept& kept = log_[entry.number];
     kept.operation = entry.operation;
     index_[KeyOf(entry.operation)] = entry.number;
+    undecided_.insert(entry.number);
     AddFact(c, WalFactKind::kAppend, entry.operation);
     if (Has(Bug::ack_before_sync)) SayAccepted(c, entry.operation);
     if (Has(Bug::submit_before_sync)) Submit(c, kept);
@@ -239,6 +251,7 @@ void WalMachine::CleanUp(Context& c, std::uint64_t checkpoint) {
     const Operation operation = log_.begin()->second.operation;
     const auto known = index_.find(KeyOf(operation));
     if (known != index_.end() && known->second == log_.begin()->first) index_.erase(known);
+    undecided_.erase(log_.begin()->first);
     log_.erase(log_.begin());
     AddFact(c, WalFactKind::kCleanup, operation);
   }
@@ -251,6 +264,7 @@ void WalMachine::Take(Context& c, const AnswerInput& input) {
   Kept& kept = log_.at(known->second);
   if (kept.is_completed || kept.operation != input.operation) return;
   kept.is_completed = true;
+  undecided_.erase(known->second);
   AddFact(c, WalFactKind::kComplete, input.operation).verdict = input.verdict;
   c.out.replies.push_back({input.operation, input.verdict});
 }

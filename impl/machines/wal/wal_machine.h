@@ -8,15 +8,16 @@
 // the one before; `accepted` and the submission behind the sync; a poisoned log opened again as after a crash; before
 // serving, the log is scanned, its keys are known, and its end is written anew. INVARIANTS: at most one command that
 // waits for the disk is under way; nothing is appended meanwhile. Who carries out kAppend answers at once.
-// No threads, clocks or files: state, input and moment determine the outputs. Cost: O(operations in
-// the log) an input.
+// No threads, clocks or files: state, input and moment determine the outputs. Cost: O(log operations) for each operation
+// that an input concerns or that is in the window of resubmission, and O(settled operations at the front) a sync.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <deque>
 #include <map>
 #include <optional>
+#include <ranges>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -38,9 +39,12 @@ class WalMachine {
   // Operations in the log without a verdict. Nothing while the log is being recovered.
   [[nodiscard]] std::optional<std::size_t> CountUndecided() const {
     if (phase_ != Phase::kServing) return std::nullopt;
-    return static_cast<std::size_t>(
-        std::count_if(log_.begin(), log_.end(), [](const auto& entry) { return !entry.second.is_completed; }));
+    return undecided_.size();
   }
+  // Operations without a verdict, in the log or waiting for the next group.
+  [[nodiscard]] std::size_t CountBacklog() const { return undecided_.size() + waiting_.size(); }
+  // The log has an operation with this client and key.
+  [[nodiscard]] bool Knows(const Operation& operation) const { return index_.contains(KeyOf(operation)); }
 
  private:
   enum class Phase : std::uint8_t { kDown, kScanning, kBeginning, kServing };
@@ -75,7 +79,8 @@ class WalMachine {
   void Reopen(Context& c);
   // What came of a scan or an opening. False: refused, and it is tried again.
   bool IsTaken(const Context& c, bool ok);
-  [[nodiscard]] std::int64_t NextWake(std::int64_t reading_ms) const;
+  [[nodiscard]] std::ranges::subrange<std::map<std::uint64_t, Kept>::iterator> Window();
+  [[nodiscard]] std::int64_t NextWake(std::int64_t reading_ms);
   [[nodiscard]] Key KeyOf(const Operation& operation) const;
   void CleanUp(Context& c, std::uint64_t checkpoint);
   [[nodiscard]] std::uint64_t Settled() const;
@@ -95,6 +100,7 @@ class WalMachine {
   std::int64_t reopen_at_ms_ = 0;
   std::map<std::uint64_t, Kept> log_;   // by number
   std::map<Key, std::uint64_t> index_;  // numbers by client and key
+  std::set<std::uint64_t> undecided_;   // numbers of those that are not completed
   std::uint64_t synced_ = 0;            // number of the last one that is known to be durable
   std::deque<Operation> waiting_;       // for the next group
 };

@@ -18,6 +18,9 @@ struct WalOptions {
   std::int64_t reopen_ms = 20;     // pause before a poisoned log is opened again, or a refused opening repeated
   std::size_t group_max = 64;      // operations of one sync
   Bug bug = Bug::kNone;
+  // Only so many records, from the oldest one without a verdict on, are submitted again. 0: the receiver of the
+  // submissions repeats them itself.
+  std::uint64_t resubmit_window = 256;
 };
 
 // How the log is to treat its files (wal::LogPolicy).
