@@ -114,4 +114,8 @@ foreach(name node_service_test node_traces_test)
   kelpie_covers(${name} TARGETS kelpie-node ONLY impl PATHS tests/impl/${name}.py tests/impl/node_process.py)
 endforeach()
 kelpie_covers(node_traces_test TARGETS kelpie-checker kelpie-simulate PATHS docs/reference-system/traces.md)
+add_test(NAME node_bugs_test
+  COMMAND ${KELPIE_SYSTEM_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/node_bugs_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+set_tests_properties(node_bugs_test PROPERTIES TIMEOUT 900)
+kelpie_covers(node_bugs_test TARGETS kelpie-checker kelpie-simulate PATHS tests/impl/node_bugs_test.py)
 kelpie_covers(impl_sources_test PATHS impl/)
