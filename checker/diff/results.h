@@ -105,11 +105,24 @@ enum class MeasureKind : std::uint8_t {
 
 inline constexpr std::int64_t kWholeShare = 1'000'000;  // a share is in millionths
 
+// What sets a measure apart from the others of its kind.
+enum class MeasureAspect : std::uint8_t {
+  kPlain,
+  kStepCount,  // kNumber: the steps of a run
+  kArguments,  // kValue: whether the arguments of a step are new
+  kPrevious,   // kValue: a field compared with its previous value
+  kTail,       // kLatency: the 95th percentile of one step
+  kShortest,   // kLatency: the shortest time of one step
+};
+
 struct MeasureKey {
   std::string spec;
   MeasureKind kind = MeasureKind::kAction;
   std::string action;  // that the measure is about; may be empty
   std::string title;
+  // The title differs where these do, so they take no part in the order.
+  MeasureAspect aspect = MeasureAspect::kPlain;
+  bool is_of_node = false;  // it relates steps by their node, and not by an argument
 
   friend bool operator<(const MeasureKey& a, const MeasureKey& b) {
     return std::tie(a.spec, a.kind, a.action, a.title) < std::tie(b.spec, b.kind, b.action, b.title);
@@ -158,6 +171,7 @@ struct RunSet {
   // Not stored in a baseline.
   std::set<MeasureKey> overflowed;  // in any run
   trace::file::ReadWarnings warnings;
+  bool ignores_time = false;  // --ignore time
 };
 
 struct Finding {

@@ -299,9 +299,9 @@ class Session {
       known->reasons.push_back(reason);
       failures_.pop_back();
     } else {
-      saved_.Save("run" + ending, name + RateText(failure), run.events);
-      result_.cases.push_back(saved_.Check("shrunk" + ending, name + ", shrunk" + RateText(failure),
-                                           {.events = failure.events, .fault = run.fault}, live));
+      saved_.Save("run" + ending, name, run.events, failure);
+      result_.cases.push_back(saved_.Check("shrunk" + ending, name + ", shrunk",
+                                           {.events = failure.events, .fault = run.fault}, live, failure));
     }
     return options_.keeps_going && reason.is_shrinkable() && hang_count_ < kHangsMax && !os::Interrupt::is_met();
   }

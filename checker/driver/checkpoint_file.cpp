@@ -42,7 +42,8 @@ Json ToJson(const Writing& writing) {
   Json arguments = Json::array();
   for (const auto& [name, value] : writing.arguments) arguments.push_back({name.text(), ToItf(value)});
   return {writing.index,       writing.incarnation, writing.seq,           writing.offset,      writing.line,
-          writing.node.text(), writing.file.text(), writing.action.text(), std::move(arguments)};
+          writing.node.text(), writing.file.text(), writing.action.text(), std::move(arguments),
+          writing.is_hidden_step};
 }
 
 Json ToJson(const std::vector<eval::Value>& values) {
@@ -196,6 +197,8 @@ class CheckpointReader {
     writing->file = symbol(json.at(6));
     writing->action = symbol(json.at(7));
     for (const Json& one : json.at(8)) writing->arguments.emplace_back(symbol(one.at(0)), ReadValue(one.at(1)));
+    // Older checkpoints mark a hidden step only in the name of its action.
+    writing->is_hidden_step = json.size() > 9 ? json.at(9).get<bool>() : writing->action.text().starts_with("hidden ");
     return writing;
   }
 

@@ -44,12 +44,22 @@ struct ErrorFrame {
   std::vector<std::string> arguments;  // as text; empty: it had no value yet, or is long
 };
 
+// Errors that callers treat apart from the others of their kind.
+enum class ErrorCause : std::uint8_t {
+  kOther,
+  kEmptyChoice,  // the operator CHOOSE itself found no element
+  kAbsentField,  // a mapping read a field that the line lacks
+  kOtherLine,    // no rule of a mapping takes the line, and OtherLines makes that an error
+};
+
 struct EvalError {
   ErrorKind kind = ErrorKind::kType;
   std::string message;
   tla::Span span;
   std::string hint;
   std::vector<ErrorFrame> frames;
+  ErrorCause cause = ErrorCause::kOther;
+  std::string subject = {};  // the path of an absent field; the second argument of a false Assert, as text
 };
 
 // Thrown only inside checker/eval; never leaves the room.

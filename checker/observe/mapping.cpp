@@ -47,10 +47,9 @@ bool IsNullField(const std::vector<trace::Value::Field>& fields, std::string_vie
 // Adds to "the line has no field x" the fields that it has.
 eval::EvalError WithFieldsOf(const trace::Event& event, eval::EvalError error) {
   constexpr std::size_t kNamesMax = 12;
-  constexpr std::string_view kAbsent = "the line has no field ";
-  if (!error.message.starts_with(kAbsent) || event.claims.size() != 1) return error;
+  if (error.cause != eval::ErrorCause::kAbsentField || event.claims.size() != 1) return error;
   const auto& fields = event.claims.front().args.named;
-  const std::string path = error.message.substr(kAbsent.size());
+  const std::string& path = error.subject;
   if (IsNullField(fields, path) || (event.log && IsNullField(event.log->parts, path))) {
     error.message = "the field " + path + " is null in this line";
     error.hint = "test for it: with EXTENDS Kelpie, write event." + path + " = LogNull";

@@ -52,7 +52,7 @@ class Mapping {
   void Recycle(SaidEvent&& mapped);
   // The line, if the last error of Translate is of that kind. Otherwise null.
   [[nodiscard]] const OtherLine* OtherLineOf(const eval::EvalError& error) const {
-    return error.message.starts_with(kOtherLineMessage) ? &other_line_ : nullptr;
+    return error.cause == eval::ErrorCause::kOtherLine ? &other_line_ : nullptr;
   }
   [[nodiscard]] bool refuses_other_lines() const { return other_lines_.is_known(); }
 

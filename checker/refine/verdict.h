@@ -49,6 +49,7 @@ struct EventReference {
   std::string action;  // what it claimed
   std::vector<std::pair<std::string, std::string>> arguments;
   trace::EventKind kind = trace::EventKind::kStep;
+  bool is_hidden_step = false;  // `action` and `arguments` are those of a hidden step before the event
 };
 
 // Into `where`: the kind of the event, and the action and arguments that it claims for `claimed_spec`.
@@ -121,6 +122,7 @@ struct LimitReached {
   std::uint64_t value = 0;
   std::string option;
   std::string cause = {};  // what multiplied the candidates, and what the log could show to prevent that; may be empty
+  std::string required_by = {};  // of a limit on coverage: the option that asks for it
 
   [[nodiscard]] bool is(LimitKind kind) const { return name == NameOf(kind); }
 };

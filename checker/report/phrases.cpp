@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <functional>
+#include <map>
 
 #include "checker/refine/event_number.h"
 #include "checker/value/value_order.h"
@@ -176,8 +177,7 @@ std::string LimitText(const refine::CheckResult& result) {
   if (limit.is(refine::LimitKind::kStrict)) return VacuityText("--strict", result.vacuity);
   if (limit.is(refine::LimitKind::kStrictDoubts))
     return VacuityText("--strict", {.unread_fields = result.vacuity.unread_fields});
-  if (limit.is(refine::LimitKind::kCoverage))
-    return VacuityText(limit.option.substr(limit.option.find("--")).c_str(), result.vacuity, 50);
+  if (limit.is(refine::LimitKind::kCoverage)) return VacuityText(limit.required_by.c_str(), result.vacuity, 50);
   if (limit.is(refine::LimitKind::kEnd)) return "no violation, but --require-end found that the run has not ended";
   std::string out = "the limit " + limit.name;
   if (limit.value > 0) out += " (" + std::to_string(limit.value) + ")";
@@ -195,18 +195,30 @@ std::string BoundText(const liveness::Obligation& owed) {
   return text;
 }
 
-const char* Question(refine::Check check) {
+const char* FailureOf(refine::Check check) {
   switch (check) {
-    case refine::Check::kWellFormed: return "check 1: the event is not about this spec";
-    case refine::Check::kDisjunct: return "check 2: the claimed operator is no disjunct of Next";
-    case refine::Check::kGuard: return "check 3: the guard does not hold";
-    case refine::Check::kEffect: return "check 4: the effect is not what was observed";
-    case refine::Check::kCompletion: return "check 5: the unobserved cannot be completed";
-    case refine::Check::kInvariant: return "check 6: an invariant does not hold";
-    case refine::Check::kActionProperty: return "check 7: an action property does not hold";
-    case refine::Check::kInput: return "check 8: the system did not accept an input, or take a fair step";
+    case refine::Check::kWellFormed: return "the event is not about this spec";
+    case refine::Check::kDisjunct: return "the claimed operator is no disjunct of Next";
+    case refine::Check::kGuard: return "the guard does not hold";
+    case refine::Check::kEffect: return "the effect is not what was observed";
+    case refine::Check::kCompletion: return "the unobserved cannot be completed";
+    case refine::Check::kInvariant: return "an invariant does not hold";
+    case refine::Check::kActionProperty: return "an action property does not hold";
+    case refine::Check::kInput: return "the system did not accept an input, or take a fair step";
   }
   return "";
+}
+
+const char* Question(refine::Check check) {
+  static const auto texts = [] {
+    std::map<refine::Check, std::string> all;
+    for (int number = 1; number <= static_cast<int>(refine::Check::kInput); ++number) {
+      const auto one = static_cast<refine::Check>(number);
+      all[one] = "check " + std::to_string(number) + ": " + FailureOf(one);
+    }
+    return all;
+  }();
+  return texts.at(check).c_str();
 }
 
 }  // namespace kelpie::report

@@ -48,5 +48,7 @@ namespace kelpie::report {
 [[nodiscard]] std::string BoundText(const liveness::Obligation& owed);
 // The numbered check, and what its failure means.
 [[nodiscard]] const char* Question(refine::Check check);
+// The same without the number of the check.
+[[nodiscard]] const char* FailureOf(refine::Check check);
 
 }  // namespace kelpie::report

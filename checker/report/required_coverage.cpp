@@ -26,6 +26,10 @@ struct JointCoverage {
   }
 };
 
+refine::LimitReached CoverageLimit(std::uint64_t trace_count, const std::string& option) {
+  return {.name = "coverage", .value = trace_count, .option = "without " + option, .required_by = option};
+}
+
 }  // namespace
 
 TraceCoverage TraceCoverage::Of(const CheckCase& c) {
@@ -70,7 +74,7 @@ std::vector<CheckCase> FindUncovered(const std::vector<TraceCoverage>& traces) {
     gap.sources = std::make_shared<tla::SourceMap>();
     gap.result.spec = sum.spec;
     gap.result.verdict = refine::Verdict::kInconclusive;
-    gap.result.limit = refine::LimitReached{"coverage", trace_count, "without --require-coverage"};
+    gap.result.limit = CoverageLimit(trace_count, "--require-coverage");
     gap.result.vacuity = std::move(vacuity);
   }
   return gaps;
@@ -96,7 +100,7 @@ std::optional<std::vector<CheckCase>> FindLostCoverage(std::vector<TraceCoverage
   }
   std::vector<CheckCase> gaps = FindUncovered(traces);
   for (CheckCase& gap : gaps) {
-    if (gap.result.limit) gap.result.limit->option = "without --base-coverage";
+    if (gap.result.limit) gap.result.limit = CoverageLimit(gap.result.limit->value, "--base-coverage");
   }
   return gaps;
 }

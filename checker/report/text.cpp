@@ -21,8 +21,8 @@ using Truth = eval::ConjunctValue::Truth;
 namespace {
 
 std::string SetBy(const refine::Writer& writer, const CheckCase& c) {
-  const bool is_refused = c.result.failed_at && c.result.failed_at->index == writer.event.index &&
-                          !writer.event.action.starts_with("hidden ");
+  const bool is_refused =
+      c.result.failed_at && c.result.failed_at->index == writer.event.index && !writer.event.is_hidden_step;
   return (writer.container.empty() ? "set by " : PrintableLine(writer.container) + " was last changed by ") +
          (is_refused ? "this event" : EventText(writer.event) + ", " + EventName(writer.event));
 }
@@ -449,8 +449,7 @@ std::string ViolationReason(const CheckCase& c) {
   if (const tla::Span part = FalsePart(first, c); part.is_known())
     return Shorten(OneLine(c.sources->TextOf(part)), 120) + " is false";
   if (first.mismatch) return Shorten(observe::PathText(*c.program, first.mismatch->path), 120) + " has another value";
-  const std::string question = Question(first.check);
-  return first.remark.empty() ? question.substr(question.find(": ") + 2) : Shorten(first.remark, 400);
+  return first.remark.empty() ? FailureOf(first.check) : Shorten(first.remark, 400);
 }
 
 }  // namespace

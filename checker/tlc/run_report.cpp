@@ -232,8 +232,8 @@ ExitCode RunReport::PrintError(const explore::ExploreResult& result) {
 ExitCode RunReport::PrintErrorInSearch(const explore::ExploreResult& result, const std::string& text) {
   const eval::EvalError& error = *result.error;
   if (result.outcome == Outcome::kAssert) {
-    messages_.Error(Code::kAssertFailed, "The first argument of Assert evaluated to FALSE; the second argument was:\n" +
-                                             error.message.substr(error.message.find(": ") + 2));
+    messages_.Error(Code::kAssertFailed,
+                    "The first argument of Assert evaluated to FALSE; the second argument was:\n" + error.subject);
     return kExitAssert;
   }
   if (error.kind == eval::ErrorKind::kIncompleteState) {

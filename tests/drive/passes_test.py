@@ -102,6 +102,16 @@ class ReplaysTest(DriveTest):
         self.violation()
         self.assertEqual(self.drive(1, "--replay", "out/shrunk.jsonl")["replays"][0]["repeats"], 20)
 
+    def test_the_rate_is_read_from_the_header_or_else_from_the_name_of_an_older_run(self):
+        self.counter(self.COUNT_RUNS + "if action == 'Read' and runs % 20 == 0: return REFUSED")
+        self.violation()
+        first, *events = self.events("out/shrunk.jsonl")
+        renamed = {**first["header"], "run": "kelpie.drive/1 renamed"}
+        older = {key: value for key, value in first["header"].items() if not key.endswith("_count")}
+        for header in renamed, older:
+            self.write("edited.jsonl", "".join(json.dumps(line) + "\n" for line in [{"header": header}, *events]))
+            self.assertEqual(self.drive(1, "--replay", "edited.jsonl")["replays"][0]["repeats"], 20)
+
     def test_a_shrunk_run_is_confirmed_in_a_new_process(self):
         self.counter(self.COUNT_RUNS + "if action == 'Read' and runs > 20: return REFUSED")
         self.assertIn("a new adapter process does not reproduce it", self.text(1))

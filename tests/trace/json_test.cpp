@@ -203,11 +203,14 @@ TEST(JsonGolden, Header) {
   header.specs = {{.name = "M", .digest = "sha256:ab"}, {.name = "K"}};
   header.constants = {{"N", Value::Int(3)}, {"Nodes", Value::Set({Value::Model("n1")})}};
   header.clock_error_ns = 5;
+  header.replay_count = 40;
+  header.reproduced_count = 13;
   std::string text;
   AppendJson(header, text);
   EXPECT_EQ(text, R"({"header":{"format":"kelpie.trace/1","run":"r","node":"n1","incarnation":2,"nodes":["n1","n2"],)"
                   R"("specs":[{"name":"M","digest":"sha256:ab"},{"name":"K"}],)"
-                  R"("constants":{"N":3,"Nodes":{"#set":[{"#model":"n1"}]}},"clock_error_ns":5}})");
+                  R"("constants":{"N":3,"Nodes":{"#set":[{"#model":"n1"}]}},"clock_error_ns":5,)"
+                  R"("replay_count":40,"reproduced_count":13}})");
   const ParsedLine line = Parse(text);
   EXPECT_TRUE(line.is_header);
   EXPECT_EQ(line.header, header);

@@ -124,6 +124,8 @@ class Decoder {
     }
     NamedValues(message.constants(), header.constants, "constant");
     if (message.has_clock_error_ns()) header.clock_error_ns = message.clock_error_ns();
+    header.replay_count = message.replay_count();
+    header.reproduced_count = message.reproduced_count();
     return header;
   }
 

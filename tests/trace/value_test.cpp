@@ -315,7 +315,8 @@ TEST(Encoding, GivesTheBytesOfTheGeneratedClasses) {
     ASSERT_EQ(event, *test::ReferenceDecodeEvent(bytes));
   }
   const Header header{
-      .nodes = {"", "n1"}, .specs = {{}, {"S", "d"}}, .constants = {{"N", Value::Int(-1)}}, .clock_error_ns = 0};
+      .nodes = {"", "n1"}, .specs = {{}, {"S", "d"}}, .constants = {{"N", Value::Int(-1)}}, .clock_error_ns = 0,
+      .replay_count = 40, .reproduced_count = 13};
   EXPECT_EQ(EncodeHeader(header), test::ReferenceRewriteHeader(EncodeHeader(header)));
   EXPECT_EQ(header, *test::ReferenceDecodeHeader(EncodeHeader(header)));
 }

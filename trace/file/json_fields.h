@@ -29,6 +29,8 @@ struct LineOptions {
   Seen own_fields = 0;
   // With is_foreign: `kelpie drive` wrote the file, so `input` and the outcome `refused` have their reserved meaning.
   bool is_driven = false;
+  // The line answers an input that the caller knows. So it may be `refused`, and may have no `input` of its own.
+  bool is_answer = false;
 };
 
 template <std::size_t N>

@@ -22,8 +22,9 @@ constexpr std::array<std::string_view, 24> kEventFields = {
     "node",   "incarnation", "seq",      "kind",      "claims",  "operation", "outcome", "lost_count",
     "causes", "vclock",      "versions", "hybrid_ns", "wall_ns", "true_ns",   "group",   "header",
     "input"};
-constexpr std::array<std::string_view, 8> kHeaderFields = {"format", "run",   "node",      "incarnation",
-                                                           "nodes",  "specs", "constants", "clock_error_ns"};
+constexpr std::array<std::string_view, 10> kHeaderFields = {
+    "format", "run",       "node",           "incarnation",  "nodes",
+    "specs",  "constants", "clock_error_ns", "replay_count", "reproduced_count"};
 constexpr std::array<std::string_view, 2> kSpecFields = {"name", "digest"};
 constexpr std::array<std::string_view, 3> kIdFields = {"node", "incarnation", "seq"};
 
@@ -71,7 +72,7 @@ class LineReader : public ClaimReader {
     Reset(out);
     if (!cursor_.EnterObject()) return false;
     Event& event = out.event;
-    Seen seen = 0;
+    Seen seen = options_.is_answer ? EventBit("input") : 0;
     std::vector<Value::Field> foreign;
     if (!ReadMembers(out, seen, foreign) || !cursor_.ExpectEnd()) return false;
     if (out.is_header)
@@ -99,7 +100,7 @@ class LineReader : public ClaimReader {
     if (event.lost_count && event.kind != EventKind::kLost) {
       return FailBeside("lost_count", "lost_count belongs to events of kind lost", out);
     }
-    if (event.outcome == Outcome::kRefused && !event.has_input())
+    if (event.outcome == Outcome::kRefused && !event.has_input() && !options_.is_answer)
       return FailBeside("outcome", "the outcome refused belongs to events with an input", out);
     out.fields = seen;
     out.has_node = (seen & EventBit("node")) != 0;
@@ -416,6 +417,8 @@ class LineReader : public ClaimReader {
       case IndexOf(kHeaderFields, "incarnation"): return values_.ReadUnsigned(header.incarnation);
       case IndexOf(kHeaderFields, "constants"): return values_.ReadNamed(header.constants, 1);
       case IndexOf(kHeaderFields, "clock_error_ns"): return values_.ReadSigned(header.clock_error_ns.emplace());
+      case IndexOf(kHeaderFields, "replay_count"): return values_.ReadUnsigned(header.replay_count);
+      case IndexOf(kHeaderFields, "reproduced_count"): return values_.ReadUnsigned(header.reproduced_count);
       case IndexOf(kHeaderFields, "nodes"):
         if (!cursor_.EnterArray()) return false;
         while (cursor_.NextElement()) {

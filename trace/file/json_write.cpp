@@ -274,6 +274,12 @@ void AppendJson(const Header& header, std::string& out) {
     AppendNamed(header.constants, out);
   }
   AppendTime("clock_error_ns", header.clock_error_ns, commas, out);
+  if (header.replay_count != 0 || header.reproduced_count != 0) {
+    commas.Key("replay_count");
+    AppendInteger(header.replay_count, out);
+    commas.Key("reproduced_count");
+    AppendInteger(header.reproduced_count, out);
+  }
   out += "}}";
 }
 

@@ -31,7 +31,8 @@ class TraceReader::Impl {
                    .message = options_.is_verbatim
                                   ? "the mapping defines LogFields, but this file is no log of text lines"
                                   : "a part of a rotated log is no log of text lines",
-                   .hint = "ITF and the binary formats state nodes and order themselves"};
+                   .hint = "ITF and the binary formats state nodes and order themselves",
+                   .needs_text_log = options_.is_verbatim};
     }
     return sniffed.ok() && source_ ? source_->Start() : std::move(sniffed);
   }

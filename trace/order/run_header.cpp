@@ -30,6 +30,10 @@ Status AddHeader(const FileFacts& file, Header& all) {
     return Contradiction(file, "run", header.run, all.run);
   }
   if (all.run.empty()) all.run = header.run;
+  if (all.replay_count == 0) {
+    all.replay_count = header.replay_count;
+    all.reproduced_count = header.reproduced_count;
+  }
   for (const SpecReference& spec : header.specs) {
     const auto same = [&spec](const SpecReference& other) { return other.name == spec.name; };
     const auto known = std::find_if(all.specs.begin(), all.specs.end(), same);

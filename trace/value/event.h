@@ -132,6 +132,9 @@ struct Header {
   std::vector<SpecReference> specs;
   std::vector<std::pair<std::string, Value>> constants;  // override the model file
   std::optional<std::int64_t> clock_error_ns;            // absent: hybrid time orders nothing
+  // Of a flaky run that `kelpie drive` saved: how often it was replayed, and how many of those replays failed.
+  std::uint64_t replay_count = 0;
+  std::uint64_t reproduced_count = 0;
   friend bool operator==(const Header&, const Header&) = default;
 };
 

@@ -78,6 +78,8 @@ class Decoder : public ValueDecoder {
         case NumberTag(v1::Header::kClockErrorNsFieldNumber):
           header.clock_error_ns = static_cast<std::int64_t>(in.Varint());
           break;
+        case NumberTag(v1::Header::kReplayCountFieldNumber): header.replay_count = in.Varint(); break;
+        case NumberTag(v1::Header::kReproducedCountFieldNumber): header.reproduced_count = in.Varint(); break;
         default: SkipUnknown(in);
       }
     }

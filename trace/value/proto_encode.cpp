@@ -77,6 +77,8 @@ class Encoder {
     }
     PutNamedValues(out, v1::Header::kConstantsFieldNumber, header.constants);
     if (header.clock_error_ns) out.add_int64(v1::Header::kClockErrorNsFieldNumber, *header.clock_error_ns);
+    PutNumber(out, v1::Header::kReplayCountFieldNumber, header.replay_count);
+    PutNumber(out, v1::Header::kReproducedCountFieldNumber, header.reproduced_count);
   }
 
  private:

@@ -45,6 +45,7 @@ struct Error {
   std::string found;    // may be empty, as the next two
   std::string expected;
   std::string hint;
+  bool needs_text_log = false;  // the file is a trace, and the reader was told to take it as lines of text
 
   // "file:line:column: error[code]: message" and one indented line each for found, expected
   // and hint; the offset instead of line and column where there are no lines.

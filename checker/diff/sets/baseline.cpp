@@ -83,6 +83,19 @@ trace::Value FieldOf(const trace::Value& record, std::string_view name) {
   return found != record.fields().end() ? found->second : trace::Value();
 }
 
+// The format identifies a measure by its title, and has no other place for the remaining fields of its key.
+MeasureKey StoredKey(MeasureKey key, const std::string& title) {
+  key.title = title;
+  if (key.kind == MeasureKind::kNumber && title == kStepCountTitle) key.aspect = MeasureAspect::kStepCount;
+  if (key.kind == MeasureKind::kValue && title.starts_with(kArgumentsTitle)) key.aspect = MeasureAspect::kArguments;
+  if (key.kind == MeasureKind::kValue && title.ends_with(kPreviousTitle)) key.aspect = MeasureAspect::kPrevious;
+  if (key.kind == MeasureKind::kLatency && title.ends_with(kTailTitle)) key.aspect = MeasureAspect::kTail;
+  if (key.kind == MeasureKind::kLatency && title.ends_with(kShortestTitle)) key.aspect = MeasureAspect::kShortest;
+  key.is_of_node = (key.kind == MeasureKind::kSequence || key.kind == MeasureKind::kLatency) &&
+                   MedianKeyOf(key).title.ends_with(kSameNodeTitle);
+  return key;
+}
+
 class BaselineParser {
  public:
   // Each of these returns whether the line is valid.
@@ -120,8 +133,7 @@ class BaselineParser {
 
  private:
   bool ReadMeasure(const std::vector<trace::Value>& line) {
-    about_->title = line[0].text();
-    const auto [entry, is_new] = set.measures.try_emplace(*about_);
+    const auto [entry, is_new] = set.measures.try_emplace(StoredKey(*about_, line[0].text()));
     Measure& measure = entry->second;
     for (std::size_t i = 1; i < line.size(); ++i) {
       const std::vector<trace::Value>& outcome = line[i].elements();

@@ -14,11 +14,11 @@ const char* ChangeWord(const Finding& finding) {
 
 std::string FindingTitle(const Finding& finding, const SetComparison& comparison) {
   const MeasureKey& measure = finding.measure;
-  std::string title = PlainTitle(measure.title);
+  std::string title = MedianKeyOf(measure).title;
   if (measure.kind == MeasureKind::kAction) {
     title += " " + finding.outcome;
   } else if (IsLevel(measure.kind)) {
-    if (finding.outcome != "count")
+    if (measure.aspect != MeasureAspect::kStepCount)
       title = finding.outcome + (measure.kind == MeasureKind::kNumber ? " of " : " ") + title;
   } else {
     title += ": " + finding.outcome;

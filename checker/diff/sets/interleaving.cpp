@@ -4,8 +4,6 @@
 #include <map>
 #include <numeric>
 
-#include "checker/diff/sets/profile.h"
-
 namespace kelpie::diff {
 
 namespace {
@@ -25,10 +23,7 @@ double MissRateOf(const Measure& followers) {
 
 }  // namespace
 
-bool IsOfNode(const MeasureKey& key) {
-  return (key.kind == MeasureKind::kSequence || key.kind == MeasureKind::kLatency) &&
-         key.title.find(kSameNodeTitle) != std::string::npos;
-}
+bool IsOfNode(const MeasureKey& key) { return key.is_of_node; }
 
 bool HasInterleavedNodes(const RunSet& set, const std::string& spec) {
   struct Action {

@@ -36,6 +36,13 @@ const ExamplePointer& LazyExample::Get() {
   return example_;
 }
 
+MeasureKey MedianKeyOf(MeasureKey key) {
+  if (key.aspect != MeasureAspect::kTail && key.aspect != MeasureAspect::kShortest) return key;
+  key.title.resize(key.title.size() - (key.aspect == MeasureAspect::kTail ? kTailTitle : kShortestTitle).size());
+  key.aspect = MeasureAspect::kPlain;
+  return key;
+}
+
 void Profile::AddShares(const MeasureKey& key, const std::map<std::string, Tally>& tallies) {
   std::uint64_t total = 0;
   for (const auto& [name, tally] : tallies) total += tally.count;

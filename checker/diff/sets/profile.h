@@ -34,16 +34,12 @@ inline constexpr std::string_view kTailTitle = " (tail)";
 inline constexpr std::string_view kShortestTitle = " (shortest)";  // likewise
 inline constexpr std::string_view kSameNodeTitle = " on the same node";
 
-// The title of the median of the same latency; any other title as it is.
-[[nodiscard]] inline std::string PlainTitle(const std::string& title) {
-  const bool has_suffix = title.ends_with(kTailTitle) || title.ends_with(kShortestTitle);
-  return has_suffix ? title.substr(0, title.rfind(" (")) : title;
-}
+// Of a tail or a shortest time: the key of the median of the same latency. Any other key as it is.
+[[nodiscard]] MeasureKey MedianKeyOf(MeasureKey key);
 
 // Whether the outcomes are the values of a field.
 [[nodiscard]] inline bool IsFieldValue(const MeasureKey& key) {
-  return key.kind == MeasureKind::kValue && !key.title.starts_with(kArgumentsTitle) &&
-         !key.title.ends_with(kPreviousTitle);
+  return key.kind == MeasureKind::kValue && key.aspect == MeasureAspect::kPlain;
 }
 
 // Makes the example of a step when the first outcome asks for it.

@@ -34,9 +34,9 @@ Tier TierOf(const Finding& finding) {
   if (is_gained && (key.kind == MeasureKind::kAction || key.kind == MeasureKind::kIgnored)) return Tier::kNewKind;
   if (is_gained && IsFieldValue(key)) return Tier::kNewValue;
   if (is_lost && key.kind == MeasureKind::kAction) return Tier::kEndsEarly;
-  if (key.title == kStepCountTitle && finding.change == Finding::Change::kLower) return Tier::kEndsEarly;
+  if (key.aspect == MeasureAspect::kStepCount && finding.change == Finding::Change::kLower) return Tier::kEndsEarly;
   if ((is_gained || is_lost) && (key.kind < MeasureKind::kValue || IsFieldValue(key))) return Tier::kAllOrNothing;
-  if (key.title.ends_with(kTailTitle)) return Tier::kTail;
+  if (key.aspect == MeasureAspect::kTail) return Tier::kTail;
   return IsFieldValue(key) && FactorOf(finding) >= 2 ? Tier::kUnevenValue : Tier::kShift;
 }
 

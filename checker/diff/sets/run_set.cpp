@@ -66,7 +66,7 @@ Result<void> AddSpecProfile(RunInput& input, const std::string& spec_file, const
   sequences.AddTo(spec, run.profile);
   if (reader.has_simulated_time()) {  // no machine shifts it, and no load
     run.profile.spans.clear();
-    std::erase_if(run.profile.measures, [](const auto& one) { return one.first.title.ends_with(kShortestTitle); });
+    std::erase_if(run.profile.measures, [](const auto& one) { return one.first.aspect == MeasureAspect::kShortest; });
   }
   values.AddTo(spec, run.profile);
   if (reader.side() != nullptr && reader.side()->mapping) AddIgnoredLines(spec, reader, run.profile);
@@ -165,6 +165,7 @@ Result<std::vector<std::string>> ListRuns(const std::vector<std::string>& paths)
 Result<RunSet> ReadRunSet(const std::vector<std::string>& runs, const DiffOptions& options) {
   KELPIE_ASSERT(!runs.empty(), "a set has a run");
   RunSet set{.run_count = runs.size(), .settings = SettingsText(options)};
+  set.ignores_time = std::ranges::count(options.ignored.names(), "time") > 0;
   const std::size_t jobs = std::clamp<std::size_t>(options.check.jobs, 1, runs.size());
   os::WorkerPool pool(jobs);
   // A few runs at a time, so that only their profiles are held apart from the table.

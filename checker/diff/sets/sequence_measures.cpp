@@ -33,12 +33,16 @@ void AddPercentile(const MeasureKey& key, const Sample& sample, int percent, Lat
 void AddExtremes(const MeasureKey& median, const Sample& times, const LatencySpan& span, std::uint64_t usual_step_count,
                  Profile& profile) {
   if (times.size() < kExtremeValuesMin) return;
-  const auto key = [&](std::string_view suffix) {
-    return MeasureKey{median.spec, median.kind, median.action, median.title + std::string(suffix)};
+  const auto key = [&](MeasureAspect aspect, std::string_view suffix) {
+    MeasureKey extreme = median;
+    extreme.title += suffix;
+    extreme.aspect = aspect;
+    return extreme;
   };
-  AddPercentile(key(kTailTitle), times, 95, span, profile);
+  AddPercentile(key(MeasureAspect::kTail, kTailTitle), times, 95, span, profile);
   if (span.node_step_count <= 2 * usual_step_count && times.Percentile(0) > times.Percentile(50) / 4)
-    AddPercentile(key(kShortestTitle), times, 0, {span.last_action, 1, span.node_step_count}, profile);
+    AddPercentile(key(MeasureAspect::kShortest, kShortestTitle), times, 0, {span.last_action, 1, span.node_step_count},
+                  profile);
 }
 
 }  // namespace
@@ -164,20 +168,21 @@ std::string SequenceMeasures::SubjectText(const Role& first, const Role& second)
 }
 
 void SequenceMeasures::AddTo(const std::string& spec, Profile& profile) const {
-  profile.AddLevel({spec, MeasureKind::kNumber, "", std::string(kStepCountTitle)}, "count",
+  profile.AddLevel({spec, MeasureKind::kNumber, "", std::string(kStepCountTitle), MeasureAspect::kStepCount}, "count",
                    static_cast<std::int64_t>(step_count_), nullptr);
   profile.AddShares({spec, MeasureKind::kAction, "", "action"}, actions_);
   for (const Role& role : roles_) {
-    profile.AddShares(
-        {spec, MeasureKind::kSequence, role.action, "step after " + role.action + SubjectText(role, role)},
-        role.followers);
+    const std::string title = "step after " + role.action + SubjectText(role, role);
+    profile.AddShares({spec, MeasureKind::kSequence, role.action, title, MeasureAspect::kPlain, role.argument.empty()},
+                      role.followers);
   }
   const std::uint64_t usual_step_count = UsualNodeStepCount();
   for (const auto& [roles, latency] : latencies_) {
     const Role& first = roles_[roles / kRolesMax];
     const Role& second = roles_[roles % kRolesMax];
     const std::string title = "time from " + first.action + " to " + second.action + SubjectText(first, second);
-    const MeasureKey key{spec, MeasureKind::kLatency, second.action, title};
+    const MeasureKey key{spec,  MeasureKind::kLatency, second.action,
+                         title, MeasureAspect::kPlain, first.argument.empty()};
     AddPercentile(key, latency.times, 50, latency.SpanTo(second.action), profile);
     AddExtremes(key, latency.single_step_times, latency.SpanTo(second.action), usual_step_count, profile);
   }

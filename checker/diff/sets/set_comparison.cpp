@@ -53,7 +53,7 @@ std::vector<Feature> ListFeatures(const RunSet& base, const RunSet& head) {
   return features;
 }
 
-bool IsShortest(const MeasureKey& key) { return key.title.ends_with(kShortestTitle); }
+bool IsShortest(const MeasureKey& key) { return key.aspect == MeasureAspect::kShortest; }
 
 // Requires: a measure of the head. Simulated time has no spans.
 bool IsRealLatency(const Measure& measure) { return !measure.span.last_action.empty(); }
@@ -122,7 +122,7 @@ bool IsLargeEnough(const Finding& finding, double rounding, const SetOptions& op
   // How many heartbeats a run has depends on the machine.
   if (finding.measure.kind == MeasureKind::kIgnored) return finding.change <= Finding::Change::kGained;
   // So does a tail, within limits.
-  if (finding.measure.title.ends_with(kTailTitle) && head < kTailFactorMin * base && base < kTailFactorMin * head)
+  if (finding.measure.aspect == MeasureAspect::kTail && head < kTailFactorMin * base && base < kTailFactorMin * head)
     return false;
   return !IsLevel(finding.measure.kind) ||
          (std::abs(head - base) - rounding) * 100 >= options.change_min_percent * std::abs(base);
@@ -165,9 +165,7 @@ void DropRepeatedShortest(std::vector<Finding>& findings) {
   std::set<std::pair<MeasureKey, Finding::Change>> found;
   for (const Finding& finding : findings) found.emplace(finding.measure, finding.change);
   std::erase_if(findings, [&](const Finding& finding) {
-    MeasureKey median = finding.measure;
-    median.title = PlainTitle(median.title);
-    return IsShortest(finding.measure) && found.contains({median, finding.change});
+    return IsShortest(finding.measure) && found.contains({MedianKeyOf(finding.measure), finding.change});
   });
 }
 
@@ -187,7 +185,7 @@ Result<void> CheckNamedLatencies(const RunSet& set, const std::string& side, con
 
 // A measure that one side lacks gives no finding, so it must not pass in silence.
 void WarnOfMissingMeasures(const RunSet& base, const RunSet& head, trace::Doubts& warnings) {
-  if (!HasLatency(base) && base.settings.find("--ignore time") == std::string::npos)
+  if (!HasLatency(base) && !head.ignores_time)
     warnings.emplace_back(trace::DoubtKind::kNoTimes, "no latency was compared, because the base has no times");
   if (HasLatency(base) && !HasLatency(head))
     warnings.emplace_back(trace::DoubtKind::kMissingMeasure, "no latency was compared, because the head has no times");
@@ -225,7 +223,7 @@ void SeparateShift(const std::vector<Feature>& features, const RunSet& head, Set
     const LatencyChange changed = LatencyChange::Of(finding, head.measures.at(finding.measure).span);
     const std::vector<LatencyChange>& like = latencies[finding.outcome];
     const double percent = std::max(comparison.options.change_min_percent,
-                                    finding.measure.title.ends_with(kTailTitle) ? kTailBeyondShiftPercent : 0);
+                                    finding.measure.aspect == MeasureAspect::kTail ? kTailBeyondShiftPercent : 0);
     return IsExplainedByShift(changed, CanFitShift(changed, like) ? like : latencies["median"], percent);
   });
 }
@@ -239,7 +237,7 @@ void ReportShift(SetComparison& comparison) {
   const Finding& first = is_slower ? *slower : shifted.front();
   std::string text = std::to_string(shifted.size()) + (shifted.size() == 1 ? " latency" : " latencies") +
                      " changed only as the others did, as on a " + (is_slower ? "slower" : "faster") +
-                     " machine, such as the " + first.outcome + " " + PlainTitle(first.measure.title) + " from " +
+                     " machine, such as the " + first.outcome + " " + MedianKeyOf(first.measure).title + " from " +
                      DurationText(first.sides[0].center) + " to " + DurationText(first.sides[1].center) +
                      "; --same-machine counts such changes as findings";
   if (is_slower) {

@@ -170,10 +170,10 @@ void ValueMeasures::AddRelations(LazyExample& example) {
 
 void ValueMeasures::AddNodeTo(const std::string& spec, const Node& node, Profile& profile) {
   const std::string name = node.text + node.suffix + " in " + node.action;
-  const auto key = [&](MeasureKind kind, std::string title) {
-    return MeasureKey{spec, kind, node.action, std::move(title)};
+  const auto key = [&](MeasureKind kind, std::string title, MeasureAspect aspect = MeasureAspect::kPlain) {
+    return MeasureKey{spec, kind, node.action, std::move(title), aspect};
   };
-  profile.AddShares(key(MeasureKind::kValue, std::string(kArgumentsTitle) + node.action),
+  profile.AddShares(key(MeasureKind::kValue, std::string(kArgumentsTitle) + node.action, MeasureAspect::kArguments),
                     {{"new", node.repeats[0]}, {"as in an earlier step", node.repeats[1]}});
   std::map<std::string, Tally> values;
   for (const auto& [hash, value] : node.values) values.insert(value);
@@ -181,7 +181,7 @@ void ValueMeasures::AddNodeTo(const std::string& spec, const Node& node, Profile
   if (node.is_overflowed) profile.overflowed.insert(key(MeasureKind::kValue, name));
   const Comparisons& compared = node.with_previous;
   profile.AddShares(
-      key(MeasureKind::kValue, name + std::string(kPreviousTitle)),
+      key(MeasureKind::kValue, name + std::string(kPreviousTitle), MeasureAspect::kPrevious),
       {{node.is_integer ? "less" : "different", compared[0]}, {"the same", compared[1]}, {"greater", compared[2]}});
   const auto add_median = [&](const Sample& sample, const std::string& title) {
     if (sample.empty() || sample.is_growing()) return;

@@ -23,16 +23,21 @@ constexpr std::string_view kRateLabel = ", reproduced ";
 
 bool IsCallEvent(const trace::Event& event) { return event.kind == trace::EventKind::kCall; }
 
+// Runs that were saved before the header had the counts state them only in their name.
+trace::Header WithRateOfName(trace::Header header) {
+  std::string word;
+  if (const std::size_t at = header.run.rfind(kRateLabel); at != std::string::npos && header.replay_count == 0) {
+    std::istringstream(header.run.substr(at + kRateLabel.size())) >> header.reproduced_count >> word >>
+        header.replay_count;
+  }
+  return header;
+}
+
 // With five times the mean wait, an unrepaired system passes less than 1 of 100 times.
-std::uint64_t RepeatsOfSavedRun(const std::string& name, const std::vector<trace::Event>& events) {
+std::uint64_t RepeatsOfSavedRun(const trace::Header& header, const std::vector<trace::Event>& events) {
   constexpr std::uint64_t kFactor = 5;
   constexpr std::uint64_t kRaceRepeatsMin = 10;
-  std::uint64_t reproduced = 0;
-  std::uint64_t replayed = 0;
-  std::string word;
-  if (const std::size_t at = name.rfind(kRateLabel); at != std::string::npos)
-    std::istringstream(name.substr(at + kRateLabel.size())) >> reproduced >> word >> replayed;
-  return std::max(RepeatsFor(reproduced, replayed, kFactor),
+  return std::max(RepeatsFor(header.reproduced_count, header.replay_count, kFactor),
                   std::ranges::any_of(events, IsCallEvent) ? kRaceRepeatsMin : 1);
 }
 
@@ -65,16 +70,22 @@ void ReportFault(const AdapterFault& fault, const DriveOptions& options, refine:
   VerdictBuilder::HitLimit(result, std::move(limit), std::move(last));
 }
 
-void SavedRuns::Save(const std::string& file, const std::string& name, const std::vector<trace::Event>& events) {
-  trace::Header header = spec_.HeaderOf(name);
+void SavedRuns::Save(const std::string& file, const std::string& name, const std::vector<trace::Event>& events,
+                     const FailedRun& failure) {
+  const std::string shown_name = name + RateText(failure);
+  trace::Header header = spec_.HeaderOf(shown_name);
+  if (failure.reproduced_count != failure.replay_count) {
+    header.replay_count = failure.replay_count;
+    header.reproduced_count = failure.reproduced_count;
+  }
   if (std::ranges::any_of(events, IsCallEvent) || std::ranges::any_of(events, driver::IsIdleEvent))
-    header.run = std::string(driver::kExtendedRunPrefix) + name;
+    header.run = std::string(driver::kExtendedRunPrefix) + shown_name;
   files_.Save(file, header, events);
 }
 
 report::CheckCase SavedRuns::Check(const std::string& file, const std::string& name, const Run& run,
-                                   const refine::CheckResult& live) {
-  Save(file, name, run.events);
+                                   const refine::CheckResult& live, const FailedRun& failure) {
+  Save(file, name, run.events, failure);
   if (!files_.error().empty()) return {};
   report::CheckCase c = files_.Check(file, spec_.check_options());
   std::optional<refine::EventReference> last;
@@ -110,7 +121,8 @@ tl::expected<SavedRun, driver::StreamError> SavedRuns::Read(const std::string& f
         {"no-input", "no event of the trace has an `input`", "", "a run that `kelpie drive --out` has saved", ""},
         {.file = file, .line = 1}});
   }
-  return SavedRun{MakeScript(events, lines, program), RepeatsOfSavedRun(stream.merged().header().run, events)};
+  const trace::Header header = WithRateOfName(stream.merged().header());
+  return SavedRun{MakeScript(events, lines, program), RepeatsOfSavedRun(header, events)};
 }
 
 }  // namespace kelpie::drive

@@ -4,7 +4,7 @@
 //   report::CheckCase c = saved.Check("run.jsonl", "seed 1, run 4", run, live);
 //   const auto replay = saved.Read("failure/shrunk.jsonl", program);
 //
-// The `run` in the header of a flaky run ends with its rate: ", reproduced 13 of 40".
+// The header of a flaky run has the counts of its replays. Its name repeats them: ", reproduced 13 of 40".
 #pragma once
 
 #include <cstdint>
@@ -37,10 +37,12 @@ class SavedRuns {
   SavedRuns(const DriveOptions& options, const DrivenSpec& spec, RunFiles& files)
       : options_(options), spec_(spec), files_(files) {}
 
-  void Save(const std::string& file, const std::string& name, const std::vector<trace::Event>& events);
+  // `failure` gives the counts of the replays, if there were any.
+  void Save(const std::string& file, const std::string& name, const std::vector<trace::Event>& events,
+            const FailedRun& failure = {});
   // Saves a run and checks the file. `live`: the result that the run got while it was made.
   [[nodiscard]] report::CheckCase Check(const std::string& file, const std::string& name, const Run& run,
-                                        const refine::CheckResult& live);
+                                        const refine::CheckResult& live, const FailedRun& failure = {});
   [[nodiscard]] tl::expected<SavedRun, driver::StreamError> Read(const std::string& file,
                                                                  const program::Program& program) const;
 

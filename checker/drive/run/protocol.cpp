@@ -314,20 +314,18 @@ AnswerReader::AnswerReader(bool has_mapping)
       other_fields_(
           trace::file::FieldsNamed({"spec", "node", "incarnation", "seq", "claims", "operation", "lost_count", "causes",
                                     "vclock", "versions", "hybrid_ns", "wall_ns", "true_ns", "group", "header"})),
-      options_{
-          .depth_max = kAnswerDepthMax, .is_foreign = has_mapping, .own_fields = other_fields_, .is_driven = true} {}
+      options_{.depth_max = kAnswerDepthMax,
+               .is_foreign = has_mapping,
+               .own_fields = other_fields_,
+               .is_driven = true,
+               .is_answer = true} {}
 
 std::optional<observe::BadInput> AnswerReader::Parse(std::string_view line) {
   const char* const fields = "args, reads, updates, frame, action, steps, outcome, idle or kind";
-  // The reader of traces takes `refused` only beside an input, so the line gets one.
-  const std::size_t first = line.find_first_not_of(" \t\r", 1);
-  const bool is_empty = first == std::string_view::npos || line[first] == '}';
-  const std::string prefix = is_empty ? "{" : R"({"input":{},)";
   trace::file::JsonFailure failure;
-  if (!trace::file::ReadJsonLine(prefix + std::string(line.substr(1)), options_, parsed_, failure)) {
-    failure.position -= std::min(failure.position, prefix.size() - 1);
-    if (failure.kind == trace::ErrorKind::kUnknownField && failure.expected.find("vclock") != std::string::npos)
-      failure.expected = fields;
+  if (!trace::file::ReadJsonLine(line, options_, parsed_, failure)) {
+    // An unknown field within another one is a misfit of that one.
+    if (failure.kind == trace::ErrorKind::kUnknownField && parsed_.misfit.empty()) failure.expected = fields;
     if (parsed_.misfit == "outcome") failure.expected = "refused, failed or unknown";
     return JsonError("bad-answer", line, failure);
   }

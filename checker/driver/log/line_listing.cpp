@@ -65,6 +65,7 @@ class RuleTrial {
 
   // Replaces a return by its whole operation.
   std::string Try(trace::Event& event, const refine::EventReference& where) {
+    is_other_ = false;
     EventMapper& mapper = *side_.mapper;
     mapper.NoteOperation(event, where);
     if (event.kind == trace::EventKind::kCall) {
@@ -85,6 +86,9 @@ class RuleTrial {
     return has_failed ? "ignored" : Describe(mapper.MapOperation(event));
   }
 
+  // Whether OtherLines made an error of the line of the last Try.
+  [[nodiscard]] bool is_other() const { return is_other_; }
+
   // Asks about the operations without a return. Returns the report of the first line that OtherLines makes an error.
   std::string Finish() {
     for (auto& [operation, call] : calls_) {
@@ -97,6 +101,7 @@ class RuleTrial {
  private:
   [[nodiscard]] std::string Describe(const EventMapper::Mapped& mapped) {
     const observe::OtherLine* const other = mapped.ok() ? nullptr : side_.mapping->OtherLineOf(mapped.error());
+    is_other_ = other != nullptr;
     if (other != nullptr && other_line_.empty()) {
       other_line_ = trace::PrintableLine(other->file) + ":" + std::to_string(other->line) + ": error[" +
                     other->bad.code + "]: " + mapped.error().message + "\n  hint: " + other->bad.hint + "\n";
@@ -115,6 +120,7 @@ class RuleTrial {
   SpecSide& side_;
   std::map<std::string, trace::Event> calls_;  // that have not returned
   std::string other_line_;
+  bool is_other_ = false;
 };
 
 // `trial` may be null.
@@ -127,7 +133,10 @@ Listing ListStream(EventStream& events, RuleTrial* trial, const std::function<bo
     if (event->log) line.prefix = event->log->prefix;
     // The lines of a group are one event, which stands at the last of them.
     const bool is_member = event->claims.empty() && event->log && event->log->is_verbatim;
-    if (trial != nullptr && !is_member) line.rules = trial->Try(*event, where);
+    if (trial != nullptr && !is_member) {
+      line.rules = trial->Try(*event, where);
+      line.is_other = trial->is_other();
+    }
     line.event = record.Of(is_member ? events.written().event : *event);
     if (!visit(line)) break;
   }

@@ -27,6 +27,7 @@ struct ListedLine {
   // What the rules make of the line: an action, "taken", "ignored" or "error: ...". Empty without a mapping, and for a
   // call, whose return has the whole operation.
   std::string rules;
+  bool is_other = false;  // no rule takes it, and OtherLines makes that an error
 };
 
 struct Listing {

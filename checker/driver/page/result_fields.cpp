@@ -64,7 +64,8 @@ void WriteStopFields(const report::CheckCase& c, const refine::EventReference& e
     for (const refine::Writer& writer : explanations.front().written_by) {
       json.Object().Key("place").Text(
           report::Shorten(writer.container.empty() ? writer.location : writer.container, 200));
-      json.Key("event").Number(writer.event.index).Key("action").Text(writer.event.action).End();
+      json.Key("event").Number(writer.event.index).Key("action").Text(writer.event.action);
+      json.Key("isHidden").Boolean(writer.event.is_hidden_step).End();
     }
   }
   json.End().End();

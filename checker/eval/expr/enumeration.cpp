@@ -351,7 +351,10 @@ Value EvalChoose(Interpreter& in, NodeId id, const Node& node, Value* f) {
     if (value == nullptr || value->is_unset() || value->is_lazy()) continue;
     told += ", " + in.spec().local_names[in.spec().expr(in.node(name).origin).local.index] + " = " + ShortText(*value);
   }
-  in.Fail(ErrorKind::kNoWitness, "CHOOSE found no element of {" + set + "} with the property" + told, id);
+  throw EvalFailure{{.kind = ErrorKind::kNoWitness,
+                     .message = "CHOOSE found no element of {" + set + "} with the property" + told,
+                     .span = in.SpanOf(id),
+                     .cause = ErrorCause::kEmptyChoice}};
 }
 
 }  // namespace kelpie::eval

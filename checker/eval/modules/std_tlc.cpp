@@ -286,8 +286,13 @@ Value EvalModuleOperator(Interpreter& in, NodeId id, const Node& node, Value* f)
     }
     case Builtin::kPrintT: print(text_of(args[0])); return Value::Bool(true);
     case Builtin::kAssert:
-      if (!in.Test(args[0], f))
-        in.Fail(ErrorKind::kAssert, "the assertion is false: " + ToString(in.Finite(args[1], f)), id);
+      if (!in.Test(args[0], f)) {
+        const std::string subject = ToString(in.Finite(args[1], f));
+        throw EvalFailure{{.kind = ErrorKind::kAssert,
+                           .message = "the assertion is false: " + subject,
+                           .span = in.SpanOf(id),
+                           .subject = subject}};
+      }
       return Value::Bool(true);
     case Builtin::kToString: return Value::String(text_of(args[0]));
     case Builtin::kTlcEval: return in.Finite(args[0], f);

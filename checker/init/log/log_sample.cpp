@@ -38,8 +38,7 @@ bool CanFollowDot(std::string_view name) {
 
 // The reader's message about a trace that is no text would speak of a mapping that does not exist yet.
 trace::Error WithHintForTraces(trace::Error error) {
-  if (error.kind != trace::ErrorKind::kUnknownFormat || error.message.find("LogFields") == std::string::npos)
-    return error;
+  if (!error.needs_text_log) return error;
   error.message = "init reads logs of text lines, and this file is an ITF or binary trace";
   error.hint = "`kelpie check` needs no mapping if the trace has the names of the specification";
   return error;

@@ -5,7 +5,6 @@
 #include "checker/driver/log/line_listing.h"
 #include "checker/driver/trace_check.h"
 #include "checker/eval/work_limit.h"
-#include "checker/observe/audit/other_line.h"
 #include "checker/refine/solver/guards.h"
 
 namespace kelpie::init {
@@ -117,8 +116,7 @@ void CallMapping(const CheckCall& call, const std::function<bool(const MappedLin
   // A log or a mapping that cannot be read is reported by the check of the draft.
   (void)driver::ListLines(call.log, OptionsOf(call), [&](const driver::ListedLine& line) {
     const std::string place = line.file.substr(line.file.rfind('/') + 1) + ":" + std::to_string(line.line);
-    return line.rules.empty() ||
-           visit({place, line.event, line.rules.find(observe::kOtherLineMessage) != std::string::npos});
+    return line.rules.empty() || visit({place, line.event, line.is_other});
   });
 }
 

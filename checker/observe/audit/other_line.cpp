@@ -33,7 +33,11 @@ std::string TextOfOtherLine(const trace::Event& event, const trace::Claim& claim
 }  // namespace
 
 eval::EvalError OtherLine::AsError(const tla::Span& declaration) const {
-  return {eval::ErrorKind::kNoCase, bad.message + ": " + trace::PrintableLine(bad.found), declaration, bad.hint, {}};
+  return {.kind = eval::ErrorKind::kNoCase,
+          .message = bad.message + ": " + trace::PrintableLine(bad.found),
+          .span = declaration,
+          .hint = bad.hint,
+          .cause = eval::ErrorCause::kOtherLine};
 }
 
 OtherLine DescribeOtherLine(const trace::Event& event, const trace::Claim& claim, const std::string& kind,

@@ -54,11 +54,12 @@ eval::EvalError AbsentFieldError(const FieldPath& field) {
   FieldPath record = field;
   record.names.pop_back();
   const std::string owner = record.names.empty() ? "event" : "event." + record.Text();
-  return {eval::ErrorKind::kOutsideDomain,
-          "the line has no field " + field.Text(),
-          field.span,
-          "if the field is optional, test for it: \"" + last + "\" \\in DOMAIN " + owner,
-          {}};
+  return {.kind = eval::ErrorKind::kOutsideDomain,
+          .message = "the line has no field " + field.Text(),
+          .span = field.span,
+          .hint = "if the field is optional, test for it: \"" + last + "\" \\in DOMAIN " + owner,
+          .cause = eval::ErrorCause::kAbsentField,
+          .subject = field.Text()};
 }
 
 MappedStates::MappedStates(std::shared_ptr<const Program> module, UseFinder uses, std::uint32_t result_slot,

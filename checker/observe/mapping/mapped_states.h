@@ -84,8 +84,7 @@ class MappedStates {
   // From now on a value or a false formula that depends on a null is an error, unless the mapping has a value for null.
   void ExpectNulls() { refuses_nulls_ = module_->log_words->refuses_nulls(); }
   [[nodiscard]] bool IsEmptyChoice(const eval::EvalError& error) const {
-    return error.kind == eval::ErrorKind::kNoWitness && error.message.starts_with("CHOOSE") &&
-           uses_.IsOwnText(error.span);
+    return error.cause == eval::ErrorCause::kEmptyChoice && uses_.IsOwnText(error.span);
   }
   // The first field that the expression reads and the event lacks; null: there is none.
   [[nodiscard]] const FieldPath* AbsentField(ExprId expr, const eval::State& frame);

@@ -28,6 +28,7 @@ void NoteHiddenWriting(const Candidate& candidate, const EventReference& where, 
     steps.push_back(step);
   for (std::size_t i = steps.size(); i-- > 0;) {
     std::shared_ptr<Writing> writing = writers.Write(where, "hidden " + steps[i]->action);
+    writing->is_hidden_step = true;
     for (const auto& [name, value] : steps[i]->arguments)
       writing->arguments.emplace_back(writers.SymbolOf(name), value);
     writers.Note(steps[i]->from, i > 0 ? steps[i - 1]->from : candidate.state, writing);

@@ -146,6 +146,7 @@ std::optional<EventReference> Writers::Tell(const Place& place) {
   event.offset = writing.offset;
   event.line = writing.line;
   event.action = writing.action.text();
+  event.is_hidden_step = writing.is_hidden_step;
   for (const auto& [name, value] : writing.arguments) event.arguments.emplace_back(name.text(), ScalarOrDots(value));
   return event;
 }

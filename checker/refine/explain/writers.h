@@ -31,6 +31,7 @@ struct Writing {
   eval::Symbol action;
   using Argument = std::pair<eval::Symbol, eval::Value>;
   std::vector<Argument, eval::PoolAllocator<Argument>> arguments;
+  bool is_hidden_step = false;
 };
 
 // A place that was written, and by whom last.

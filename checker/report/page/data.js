@@ -21,7 +21,7 @@
  *     causes: number[], claim: string, operation?: string, outcome?: string, client?: string]} EventData
  *
  * @typedef {[source: number, first: number, last: number]} LineRange
- * @typedef {{place: string, event: number, action: string}} Writer
+ * @typedef {{place: string, event: number, action: string, isHidden: boolean}} Writer
  */
 
 /**

@@ -130,7 +130,7 @@ export class Run {
   /** @private @param {import("./data.js").Writer} writer */
   findWrite(writer) {
     const slot = String(this.data.variables.indexOf(writer.place.split(/[.[]/)[0]));
-    const isHidden = writer.action.startsWith("hidden ");
+    const {isHidden} = writer;
     const rows = this.rows.filter(
       row => row.number === writer.event && row.step >= 0 && (row.kind === "hidden") === isHidden,
     );

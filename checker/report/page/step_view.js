@@ -75,11 +75,7 @@ export class StepView {
     const {partner = 0, kind = ""} = row.event || {};
     return [
       ...(row === run.stop ? run.blamed : []).map(({writer, row: target}) =>
-        reference(
-          `${writer.place} was written ${writer.action.startsWith("hidden ") ? "before" : "by"}`,
-          writer.event,
-          target,
-        ),
+        reference(`${writer.place} was written ${writer.isHidden ? "before" : "by"}`, writer.event, target),
       ),
       partner > 0 && reference(kind === "call" ? "Returns at" : "Called at", partner, run.rowOf(partner)),
       ...run.causesOf(row).map(cause => reference("Depends on", cause.number, cause)),
