@@ -132,7 +132,8 @@ given() {
 # is_written OUTPUT: did this run write the output's file? One that the arguments name may be left from an earlier run.
 is_written() { [[ -f ${files[$1]:-} && ! ${files[$1]} -ot $folder/started ]]; }
 
-# run_verbs: each verb leaves its JSON result in $folder/results. One that gives none ends the step.
+# run_verbs: each verb leaves its JSON result in $folder/results. One that prints nothing ends the step;
+# `kelpie report` rejects any other output that is no result.
 run_verbs() {
   local verb more
   mkdir "$folder/results"
@@ -142,7 +143,7 @@ run_verbs() {
     [[ $INPUT_COVERAGE == false || $verb == diff || $verb == bench ]] || more=(--coverage "${more[@]}")
     kelpie "$verb" --json "${more[@]}" >"$folder/results/$verb.json" 2>"$folder/$verb.txt" </dev/null || true
     print_inert "$folder/$verb.txt"
-    grep -q '"text"' "$folder/results/$verb.json" || refuse "kelpie $verb gave no result; see its messages above"
+    [ -s "$folder/results/$verb.json" ] || refuse "kelpie $verb gave no result; see its messages above"
   done
   [ ${#verbs[@]} != 1 ] || words=()
 }

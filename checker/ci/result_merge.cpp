@@ -196,22 +196,21 @@ class ResultMerger {
       if (!lost) return tl::make_unexpected(std::string(kOtherBaseError));
       gaps.insert(gaps.end(), lost->begin(), lost->end());
     }
-    const Json results = Json::parse(report::CheckJson(gaps));
+    const Json results = report::CheckTree(gaps);
     for (const Json& gap : ListField(results, "checks")) checks_.push_back(gap);
     return {};
   }
 
   [[nodiscard]] std::string Document() const {
-    std::string text = report::CheckDocument(checks_, unseen_, exercised_, nullptr);
-    if (comparisons_.empty()) return text;
-    Json root = Json::parse(text);
+    Json root = report::JoinChecks(checks_, unseen_, exercised_, nullptr);
+    if (comparisons_.empty()) return report::JsonDocument(root);
     std::vector<int> exits = {checks_.empty() ? 0 : root.at("exit").get<int>()};
     for (const Json& one : comparisons_) exits.push_back(report::ExitOf(VerdictOfExit(CountField(one, "exit"))));
     const int exit = report::WorstExit(exits);
     if (root.at("exit") != exit) root["verdict"] = refine::NameOf(VerdictOfExit(static_cast<std::uint64_t>(exit)));
     root["exit"] = exit;
     root["comparisons"] = comparisons_;
-    return root.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+    return report::JsonDocument(root);
   }
 
   Json checks_ = Json::array();

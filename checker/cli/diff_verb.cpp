@@ -8,6 +8,7 @@
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
 #include "checker/diff/number_text.h"
+#include "checker/diff/output/open_json.h"
 #include "checker/diff/output/output.h"
 #include "checker/diff/sets/run_set.h"
 #include "checker/os/stack.h"
@@ -24,7 +25,7 @@ namespace {
 struct DiffOutput {
   int exit = 0;
   std::string text;
-  std::string json;
+  trace::file::JsonBuilder json;  // an open object
   std::string html;
   std::string baseline;
 };
@@ -78,7 +79,7 @@ Result<DiffOutput> OutputOfRuns(const DiffArguments& arguments) {
   Result<std::string> page = arguments.html.empty() ? std::string() : PageOfRuns(*comparison, arguments.options.check);
   if (!page) return tl::unexpected<Error>(page.error());
   const int exit = ExitOfDiff(comparison->is_equal(), comparison->warnings, arguments);
-  return DiffOutput{exit, diff::RunsText(*comparison), diff::RunsJson(*comparison, exit), std::move(*page), ""};
+  return DiffOutput{exit, diff::RunsText(*comparison), diff::OpenRunsJson(*comparison, exit), std::move(*page), ""};
 }
 
 Result<DiffOutput> OutputOfRevisions(const DiffArguments& arguments) {
@@ -86,7 +87,7 @@ Result<DiffOutput> OutputOfRevisions(const DiffArguments& arguments) {
       .map([&](const diff::RevisionComparison& comparison) {
         const bool is_known = comparison.CountOf(diff::TraceVerdicts::Change::kUnknown) == 0;
         const int exit = comparison.changed_count() > 0 ? 1 : is_known ? 0 : 2;
-        return DiffOutput{exit, diff::RevisionsText(comparison), diff::RevisionsJson(comparison, exit),
+        return DiffOutput{exit, diff::RevisionsText(comparison), diff::OpenRevisionsJson(comparison, exit),
                           arguments.html.empty() ? "" : diff::RevisionsHtml(comparison), ""};
       });
 }
@@ -101,11 +102,11 @@ Result<DiffOutput> OutputOfSets(const DiffArguments& arguments) {
     const std::string text = arguments.saved_baseline + ": the baseline of " + diff::CountText(base->run_count, "run") +
                              "\n" + trace::file::RenderWarnings(base->warnings);
     const int exit = ExitOfDiff(true, base->warnings, arguments);
-    return DiffOutput{exit, text, diff::SavedJson(*base, exit), "", baseline};
+    return DiffOutput{exit, text, diff::OpenSavedJson(*base, exit), "", baseline};
   }
   return DiffSets(*base, arguments.head, arguments.options).map([&](const diff::SetComparison& comparison) {
     const int exit = ExitOfDiff(comparison.findings.empty(), comparison.warnings, arguments);
-    return DiffOutput{exit, diff::SetsText(comparison, arguments.top), diff::SetsJson(comparison, exit),
+    return DiffOutput{exit, diff::SetsText(comparison, arguments.top), diff::OpenSetsJson(comparison, exit),
                       arguments.html.empty() ? "" : diff::SetsHtml(comparison), baseline};
   });
 }
@@ -152,20 +153,18 @@ Result<DiffOutput> DiffAndWrite(DiffArguments& arguments) {
 }
 
 // Adds the fields that `kelpie report` reads. `job` is null without a project file.
-std::string ResultJson(const DiffOutput& output, const DiffJob* job) {
-  trace::file::JsonBuilder json;
-  json.Object().Key("summary").Text(output.text.substr(0, output.text.find('\n'))).Key("text").Text(output.text);
-  if (job != nullptr) {
-    json.Key("name").Text(job->name).Key("inputs").Object().Key("entry").Text(job->inputs.entry).Key("files").Object();
-    for (const auto& [name, digest] : job->inputs.files) json.Key(name).Text(digest);
-    json.End().End();
-  }
-  return output.json.substr(0, output.json.rfind('}')) + "," + json.End().text().substr(1);
+void AddReportFields(const DiffJob* job, DiffOutput& output) {
+  trace::file::JsonBuilder& json = output.json;
+  json.Key("summary").Text(output.text.substr(0, output.text.find('\n'))).Key("text").Text(output.text);
+  if (job == nullptr) return;
+  json.Key("name").Text(job->name).Key("inputs").Object().Key("entry").Text(job->inputs.entry).Key("files").Object();
+  for (const auto& [name, digest] : job->inputs.files) json.Key(name).Text(digest);
+  json.End().End();
 }
 
 Result<DiffOutput> DiffCommandLine(DiffArguments& arguments) {
   Result<DiffOutput> output = DiffAndWrite(arguments);
-  if (output) output->json = ResultJson(*output, nullptr) + "\n";
+  if (output) AddReportFields(nullptr, *output);
   return output;
 }
 
@@ -180,11 +179,11 @@ Result<DiffOutput> DiffProject(const DiffArguments& command_line, const std::vec
     if (!output) return output;
     all.exit = report::WorstExit({all.exit, output->exit});
     all.text += (all.text.empty() ? "" : "\n") + job.name + ": " + output->text;
-    results.Raw(ResultJson(*output, &job));
+    AddReportFields(&job, *output);
+    results.Raw(output->json.End().text());
   }
-  trace::file::JsonBuilder json;
-  json.Object().Key("format").Text(diff::kProjectFormat).Key("exit").Raw(std::to_string(all.exit));
-  all.json = json.Key("diffs").Raw(results.End().text()).End().text() + "\n";
+  all.json.Object().Key("format").Text(diff::kProjectFormat).Key("exit").Raw(std::to_string(all.exit));
+  all.json.Key("diffs").Raw(results.End().text());
   return all;
 }
 
@@ -196,9 +195,10 @@ int DiffAndPrint(DiffArguments& arguments, const std::vector<std::string>& words
   const Result<DiffOutput> output =
       arguments.mode == Mode::kProject ? DiffProject(arguments, words) : DiffCommandLine(arguments);
   if (output) {
-    out << (arguments.literal.is_json() ? output->json : output->text) << std::flush;
+    const std::string json = diff::CloseJson(output->json);
+    out << (arguments.literal.is_json() ? json : output->text) << std::flush;
     const bool is_saved =
-        arguments.saved_json.empty() || Succeeded(trace::io::OutputFile(arguments.saved_json).Write(output->json), err);
+        arguments.saved_json.empty() || Succeeded(trace::io::OutputFile(arguments.saved_json).Write(json), err);
     return is_saved ? output->exit : 3;
   }
   const Error& error = output.error();

@@ -159,21 +159,17 @@ int ReportDrives(const std::vector<DriveResult>& results, const DriveJobs& jobs,
                  std::ostream& err) {
   DriveArguments& shared = *jobs.front();
   std::vector<TraceResult> cases;
-  std::vector<report::MergedCoverage> coverage;
   std::string text;
   for (const DriveResult& result : results) {
     std::ranges::copy(result.cases, std::back_inserter(cases));
-    std::ranges::copy(result.coverage, std::back_inserter(coverage));
     text += (text.empty() ? "" : "\n") + DriveText(result);
   }
+  const bool with_coverage = std::ranges::any_of(jobs, [](const auto& job) { return job->drive.check.with_coverage; });
+  const std::string json = drive::DriveJson(results, with_coverage);
   if (cases.empty()) {  // --export has no verdict
-    out << (shared.is_json ? drive::WithDrivesJson("{\n  \"format\": \"kelpie.export/1\",\n  \"exit\": 0\n}", results)
-                           : text);
+    out << (shared.is_json ? json : text);
     return 0;
   }
-  const bool with_coverage = std::ranges::any_of(jobs, [](const auto& job) { return job->drive.check.with_coverage; });
-  const std::string json =
-      drive::WithDrivesJson(report::CheckJson(cases, with_coverage ? &coverage : nullptr), results);
   CiOutputs& outputs = shared.ci_outputs;
   const ci::Expected<ci::Model> model = outputs.is_wanted() ? ci::ReadModel(json, outputs.root()) : ci::Model();
   if (!model) throw std::logic_error("the result of the drive cannot be read back: " + model.error());

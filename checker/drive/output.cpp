@@ -8,6 +8,7 @@
 #include "checker/drive/run/protocol.h"
 #include "checker/driver/driven/driven_run.h"
 #include "checker/observe/exchange.h"
+#include "checker/report/json_value.h"
 #include "checker/report/phrases.h"
 #include "trace/file/json_builder.h"
 #include "trace/value/event_names.h"
@@ -349,12 +350,23 @@ std::string ClosingText(const DriveResult& result) {
   return out + "\n";
 }
 
-std::string WithDrivesJson(std::string check_json, const std::vector<DriveResult>& results) {
+std::string RunsJson(const std::vector<DriveResult>& results) {
   trace::file::JsonBuilder json;
   json.Array();
   for (const DriveResult& result : results) WriteDriveJson(result, json);
-  check_json.resize(check_json.find_last_not_of(" \n", check_json.rfind('}') - 1) + 1);
-  return check_json + ",\n  \"drives\": " + json.End().text() + "\n}\n";
+  return json.End().text();
+}
+
+std::string DriveJson(const std::vector<DriveResult>& results, bool with_coverage) {
+  std::vector<report::CheckCase> cases;
+  std::vector<report::MergedCoverage> coverage;
+  for (const DriveResult& result : results) {
+    cases.insert(cases.end(), result.cases.begin(), result.cases.end());
+    coverage.insert(coverage.end(), result.coverage.begin(), result.coverage.end());
+  }
+  const report::Json verdicts = cases.empty() ? report::Json{{"format", "kelpie.export/1"}, {"exit", 0}}
+                                              : report::CheckTree(cases, with_coverage ? &coverage : nullptr);
+  return report::JsonDocument(verdicts, "drives", RunsJson(results));
 }
 
 std::string ProgressText(const Progress& progress) {

@@ -13,8 +13,10 @@ namespace kelpie::drive {
 [[nodiscard]] std::string RunsText(const DriveResult& result);
 // The end of the adapter's log if it is at fault, and the files that were kept. It may be empty.
 [[nodiscard]] std::string ClosingText(const DriveResult& result);
-// `check_json`, the text of report::CheckJson, with the field `drives`.
-[[nodiscard]] std::string WithDrivesJson(std::string check_json, const std::vector<DriveResult>& results);
+// What `drive --json` prints: the fields of report::CheckJson, or those of an export, and `drives`.
+[[nodiscard]] std::string DriveJson(const std::vector<DriveResult>& results, bool with_coverage);
+// The value of `drives`, without a line break.
+[[nodiscard]] std::string RunsJson(const std::vector<DriveResult>& results);
 // One line, without a line break.
 [[nodiscard]] std::string ProgressText(const Progress& progress);
 

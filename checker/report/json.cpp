@@ -141,9 +141,22 @@ tla::Place ReadPlace(const Json& json) {
   return place;
 }
 
-namespace {
-
 std::string JsonDocument(const Json& json) { return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n"; }
+
+std::string JsonDocument(const Json& object, const std::string& last_key, const std::string& last_value) {
+  std::string text = "{\n";
+  for (const auto& [key, value] : object.items()) {
+    text += "  " + Json(key).dump() + ": ";
+    for (const char c : value.dump(2, ' ', false, Json::error_handler_t::replace)) {
+      text += c;
+      if (c == '\n') text += "  ";
+    }
+    text += ",\n";
+  }
+  return text + "  " + Json(last_key).dump() + ": " + last_value + "\n}\n";
+}
+
+namespace {
 
 Json TextOrNull(const std::string& text) { return text.empty() ? Json(nullptr) : Json(text); }
 
@@ -623,6 +636,10 @@ const char* InductionName(symbolic::InductionResult::Kind kind) {
 
 std::string CheckJson(const std::vector<CheckCase>& cases, const std::vector<MergedCoverage>* coverage,
                       const Shard* shard) {
+  return JsonDocument(CheckTree(cases, coverage, shard));
+}
+
+Json CheckTree(const std::vector<CheckCase>& cases, const std::vector<MergedCoverage>* coverage, const Shard* shard) {
   Json exercised;
   if (coverage != nullptr) {
     exercised = Json::array();
@@ -634,11 +651,11 @@ std::string CheckJson(const std::vector<CheckCase>& cases, const std::vector<Mer
     checks.push_back(CaseToJson(c));
     if (!c.unseen_specs.empty()) unseen.push_back({{"trace", c.trace}, {"specs", c.unseen_specs}});
   }
-  return CheckDocument(checks, std::move(unseen), std::move(exercised),
-                       shard != nullptr ? ShardToJson(*shard, cases, coverage) : Json());
+  return JoinChecks(checks, std::move(unseen), std::move(exercised),
+                    shard != nullptr ? ShardToJson(*shard, cases, coverage) : Json());
 }
 
-std::string CheckDocument(const Json& checks, Json unseen, Json exercised, Json shard) {
+Json JoinChecks(const Json& checks, Json unseen, Json exercised, Json shard) {
   std::vector<int> exits;
   for (const Json& check : checks) exits.push_back(ExitOf(VerdictNamed(check.at("verdict").get<std::string>()).value()));
   const int exit = checks.empty() ? 3 : WorstExit(exits);
@@ -655,7 +672,7 @@ std::string CheckDocument(const Json& checks, Json unseen, Json exercised, Json 
       if (key != "verdict") root[key] = value;
     }
   }
-  return JsonDocument(root);
+  return root;
 }
 
 std::string StatesAtJson(const std::vector<StatesAt>& checks, int exit) {

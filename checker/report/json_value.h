@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "checker/program/program.h"
+#include "checker/report/json.h"
 #include "checker/value/value.h"
 #include "tla/source/source.h"
 
@@ -20,7 +21,16 @@ using Json = nlohmann::ordered_json;
 [[nodiscard]] Json PlaceOrNull(const tla::SourceMap& sources, const tla::Span& span);
 // Null is a place without a line. Throws Json::exception.
 [[nodiscard]] tla::Place ReadPlace(const Json& json);
-// The text of `check --json` with these fields. Requires: each of `checks` has the name of a verdict.
-[[nodiscard]] std::string CheckDocument(const Json& checks, Json unseen, Json exercised, Json shard);
+
+// What CheckJson prints.
+[[nodiscard]] Json CheckTree(const std::vector<CheckCase>& cases, const std::vector<MergedCoverage>* coverage = nullptr,
+                             const Shard* shard = nullptr);
+// The result of `check --json` with these fields. Requires: each of `checks` has the name of a verdict.
+[[nodiscard]] Json JoinChecks(const Json& checks, Json unseen, Json exercised, Json shard);
+
+// Indented, with a final line break.
+[[nodiscard]] std::string JsonDocument(const Json& json);
+// The same for an object with one more field, on one line. `last_value` is a whole JSON value, as JsonBuilder makes it.
+[[nodiscard]] std::string JsonDocument(const Json& object, const std::string& last_key, const std::string& last_value);
 
 }  // namespace kelpie::report

@@ -153,6 +153,7 @@ class RunTest(JobTest):
         self.assertRegex(job.summary, r"(?s)2 checks: 1 violates, 1 conforms.*gained +action Force")
         self.assertIn("1 check: 1 violates", self.job(1, {"verbs": "diff", "arguments": "--only drift"}).summary)
         self.assertIn("kelpie drive gave no result", self.job(3, {"verbs": "check drive"}).log)
+        self.assertIn("the comparison failed", self.job(3, {"verbs": "diff", "arguments": "--only absent"}).log)
         self.assertIn("the input verbs must", self.job(3, {"verbs": "check; true"}).log)
 
     def test_no_input_is_read_as_shell_code_or_as_a_workflow_command(self):

@@ -83,13 +83,7 @@ std::string StatsJson(const Totals& totals, const order::MergedTrace& trace, int
   }
   json.End().Key("total_order").Boolean(trace.is_total()).Key("unordered_pairs").Number(trace.unordered_pairs());
   json.Key("missing_causes").Number(trace.missing_causes());
-  json.Key("header").Raw([&trace] {
-    std::string header;
-    file::AppendJson(trace.header(), header);
-    // {"header":{..}}: the object inside.
-    constexpr std::size_t kWrapperBytes = std::string_view("{\"header\":").size();
-    return header.substr(kWrapperBytes, header.size() - kWrapperBytes - 1);
-  }());
+  json.Key("header").Raw(file::HeaderFieldsJson(trace.header()));
   json.Key("files").Array();
   for (const order::FileFacts& file : trace.files()) {
     json.Object().Key("file").Text(file.path).Key("events").Number(file.event_count).Key("torn_offset");

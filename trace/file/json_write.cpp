@@ -233,7 +233,13 @@ void AppendJson(const Event& event, std::string& out) {
 }
 
 void AppendJson(const Header& header, std::string& out) {
-  out += "{\"header\":{";
+  out += "{\"header\":";
+  out += HeaderFieldsJson(header);
+  out += '}';
+}
+
+std::string HeaderFieldsJson(const Header& header) {
+  std::string out = "{";
   Commas commas(out);
   commas.Key("format");
   AppendJsonString(header.format, out);
@@ -280,7 +286,7 @@ void AppendJson(const Header& header, std::string& out) {
     commas.Key("reproduced_count");
     AppendInteger(header.reproduced_count, out);
   }
-  out += "}}";
+  return out + '}';
 }
 
 }  // namespace kelpie::trace::file

@@ -19,6 +19,7 @@ namespace kelpie::trace::file {
 // Require: CheckWritable(event or header).ok().
 void AppendJson(const Event& event, std::string& out);
 void AppendJson(const Header& header, std::string& out);  // {"header":{..}}
+[[nodiscard]] std::string HeaderFieldsJson(const Header& header);  // the inner object of that
 void AppendJson(const Value& value, std::string& out);
 void AppendJsonString(std::string_view text, std::string& out);
 [[nodiscard]] std::string JsonString(std::string_view text);

@@ -30,11 +30,11 @@ trace::file::JsonBuilder BeginJson(const char* format, const char* result, int e
   return json;
 }
 
-std::string EndJson(const Notes& notes, const trace::file::ReadWarnings& warnings, trace::file::JsonBuilder& json) {
+void WriteNoteFields(const Notes& notes, const trace::file::ReadWarnings& warnings, trace::file::JsonBuilder& json) {
   json.Key("notes").Array();
   for (const std::string& note : notes) json.Text(note);
   trace::file::AppendWarnings(warnings, json.End().Key("warnings"));
-  return json.Key("error").Null().End().text() + "\n";
+  json.Key("error").Null();
 }
 
 std::string FailureJson(const char* format, const Failure& failure) {

@@ -16,9 +16,8 @@ using Notes = std::vector<std::string>;
 [[nodiscard]] std::string NotesText(const Notes& notes, const trace::file::ReadWarnings& warnings);
 
 [[nodiscard]] trace::file::JsonBuilder BeginJson(const char* format, const char* result, int exit);
-[[nodiscard]] std::string EndJson(const Notes& notes, const trace::file::ReadWarnings& warnings,
-                                  trace::file::JsonBuilder& json);
-// The fields of the open object.
+// These two write fields of the open object.
+void WriteNoteFields(const Notes& notes, const trace::file::ReadWarnings& warnings, trace::file::JsonBuilder& json);
 void WriteEventPlace(const refine::EventReference& where, trace::file::JsonBuilder& json);
 void WriteTextOrNull(const std::string& text, trace::file::JsonBuilder& json);
 

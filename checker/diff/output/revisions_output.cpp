@@ -3,6 +3,7 @@
 
 #include "checker/diff/number_text.h"
 #include "checker/diff/output/frame.h"
+#include "checker/diff/output/open_json.h"
 #include "checker/diff/output/output.h"
 #include "checker/report/phrases.h"
 #include "trace/value/printable.h"
@@ -106,7 +107,7 @@ std::string RevisionsText(const RevisionComparison& comparison) {
   return text + NotesText(comparison.notes, {});
 }
 
-std::string RevisionsJson(const RevisionComparison& comparison, int exit) {
+trace::file::JsonBuilder OpenRevisionsJson(const RevisionComparison& comparison, int exit) {
   trace::file::JsonBuilder json = BeginJson(kRevisionsFormat,
                                             exit == 0   ? "equal"
                                             : exit == 1 ? "differs"
@@ -133,7 +134,12 @@ std::string RevisionsJson(const RevisionComparison& comparison, int exit) {
     }
     json.End();
   }
-  return EndJson(comparison.notes, {}, json.End());
+  WriteNoteFields(comparison.notes, {}, json.End());
+  return json;
+}
+
+std::string RevisionsJson(const RevisionComparison& comparison, int exit) {
+  return CloseJson(OpenRevisionsJson(comparison, exit));
 }
 
 std::string RevisionsHtml(const RevisionComparison& comparison) {

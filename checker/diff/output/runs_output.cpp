@@ -3,6 +3,7 @@
 
 #include "checker/diff/number_text.h"
 #include "checker/diff/output/frame.h"
+#include "checker/diff/output/open_json.h"
 #include "checker/diff/output/output.h"
 #include "checker/report/phrases.h"
 #include "trace/value/printable.h"
@@ -289,7 +290,7 @@ std::string RunsText(const RunComparison& comparison) {
   return text + NotesText(comparison.notes, comparison.warnings);
 }
 
-std::string RunsJson(const RunComparison& comparison, int exit) {
+trace::file::JsonBuilder OpenRunsJson(const RunComparison& comparison, int exit) {
   trace::file::JsonBuilder json = BeginJson(kRunsFormat, comparison.is_equal() ? "equal" : "differs", exit);
   json.Key("left").Text(comparison.runs[0]).Key("right").Text(comparison.runs[1]).Key("specs").Array();
   for (const SpecComparison& spec : comparison.specs) {
@@ -302,8 +303,11 @@ std::string RunsJson(const RunComparison& comparison, int exit) {
     }
     json.End();
   }
-  return EndJson(comparison.notes, comparison.warnings, json.End());
+  WriteNoteFields(comparison.notes, comparison.warnings, json.End());
+  return json;
 }
+
+std::string RunsJson(const RunComparison& comparison, int exit) { return CloseJson(OpenRunsJson(comparison, exit)); }
 
 std::string RunsHtml(const RunComparison& comparison, const ExploredRuns& runs) {
   report::HtmlPage html(kPageTitle);

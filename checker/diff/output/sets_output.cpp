@@ -7,6 +7,7 @@
 
 #include "checker/diff/number_text.h"
 #include "checker/diff/output/frame.h"
+#include "checker/diff/output/open_json.h"
 #include "checker/diff/output/output.h"
 #include "checker/diff/sets/finding_text.h"
 #include "checker/report/phrases.h"
@@ -207,7 +208,7 @@ std::string SetsText(const SetComparison& comparison, std::size_t shown_max) {
   return text + NotesText(comparison.notes, comparison.warnings);
 }
 
-std::string SetsJson(const SetComparison& comparison, int exit) {
+trace::file::JsonBuilder OpenSetsJson(const SetComparison& comparison, int exit) {
   trace::file::JsonBuilder json = BeginJson(kSetsFormat, comparison.findings.empty() ? "equal" : "differs", exit);
   json.Key("base_runs").Number(comparison.run_counts[0]).Key("head_runs").Number(comparison.run_counts[1]);
   json.Key("false_alarm_rate").Raw(NumberText(comparison.options.false_alarm_rate));
@@ -220,13 +221,19 @@ std::string SetsJson(const SetComparison& comparison, int exit) {
     json.End().Key(other.key).Array();
     for (const Finding& finding : other.findings) WriteFindingJson(finding, json);
   }
-  return EndJson(comparison.notes, comparison.warnings, json.End());
+  WriteNoteFields(comparison.notes, comparison.warnings, json.End());
+  return json;
 }
 
-std::string SavedJson(const RunSet& base, int exit) {
+std::string SetsJson(const SetComparison& comparison, int exit) { return CloseJson(OpenSetsJson(comparison, exit)); }
+
+trace::file::JsonBuilder OpenSavedJson(const RunSet& base, int exit) {
   trace::file::JsonBuilder json = BeginJson(kSetsFormat, "saved", exit);
-  return EndJson({}, base.warnings, json.Key("base_runs").Number(base.run_count));
+  WriteNoteFields({}, base.warnings, json.Key("base_runs").Number(base.run_count));
+  return json;
 }
+
+std::string SavedJson(const RunSet& base, int exit) { return CloseJson(OpenSavedJson(base, exit)); }
 
 std::string SetsHtml(const SetComparison& comparison) {
   constexpr std::size_t kFirstCount = 12;
