@@ -250,6 +250,8 @@ bool TraceChecker::Feed(const trace::Event& event) { return state_->live.Append(
 
 Result<TraceResults> TraceChecker::Finish() {
   if (const trace::Status& closed = state_->live.Close(); !closed.ok()) return Failure(closed.error().Render());
+  if (const std::exception_ptr& disagreement = state_->live.disagreement())
+    return RunGuarded<TraceResults>([&]() -> TraceResults { std::rethrow_exception(disagreement); });
   return CheckTraces({state_->live.path()}, state_->options);
 }
 

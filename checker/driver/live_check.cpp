@@ -8,6 +8,7 @@
 #include "checker/base/assert.h"
 #include "checker/driver/following.h"
 #include "checker/driver/settings.h"
+#include "checker/refine/solver/guards.h"
 
 namespace kelpie::driver {
 
@@ -58,6 +59,8 @@ void LiveCheck::Watch(const CheckOptions& options) {
     is_violated = std::ranges::any_of(FollowTrace(path_, options, following), [](const report::CheckCase& c) {
       return c.result.verdict == refine::Verdict::kViolates;
     });
+  } catch (const refine::Disagreement&) {
+    disagreement_ = std::current_exception();
   } catch (const std::exception&) {
     // The caller has called Close, or the check failed. The check of the complete file reports such a failure.
   }

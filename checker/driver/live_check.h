@@ -9,6 +9,7 @@
 #pragma once
 
 #include <condition_variable>
+#include <exception>
 #include <mutex>
 #include <optional>
 #include <string>
@@ -31,6 +32,8 @@ class LiveCheck {
   bool Append(const trace::Event& event);
   // Ends the watching and completes the file. Returns the first error of storing.
   [[nodiscard]] const trace::Status& Close();
+  // The refine::Disagreement that ended the watching, or null. Requires: Close was called.
+  [[nodiscard]] const std::exception_ptr& disagreement() const { return disagreement_; }
   [[nodiscard]] const std::string& path() const { return path_; }
 
  private:
@@ -43,6 +46,7 @@ class LiveCheck {
   std::string path_;
   std::optional<trace::file::TraceWriter> writer_;
   trace::Status status_;
+  std::exception_ptr disagreement_;
   std::mutex mutex_;
   std::condition_variable changed_;
   bool is_waiting_ = false;  // the watching thread has used all events

@@ -2,7 +2,9 @@
 
 #include <utility>
 
+#include "checker/eval/work_limit.h"
 #include "checker/refine/checkpoint.h"
+#include "checker/refine/solver/guards.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::refine {
@@ -41,6 +43,16 @@ void VerdictBuilder::Fail(eval::EvalError error, const EventReference& where) {
 void VerdictBuilder::LeaveUndecided(std::optional<LimitReached> limit) {
   LeaveUndecided(report_, std::move(limit));
   Close();
+}
+
+void VerdictBuilder::Contradict(const std::string& what) {
+  Contradict(report_, what);
+  Close();
+}
+
+void VerdictBuilder::Contradict(CheckResult& result, const std::string& what) {
+  if (!eval::WorkLimit::is_reached()) throw Disagreement(what);
+  HitLimit(result, {"work", 0, "more evaluation work"}, result.failed_at);
 }
 
 void VerdictBuilder::RejectInput(CheckResult& result, observe::BadInput error, Where where) {

@@ -41,6 +41,9 @@ class VerdictBuilder {
   bool StopIfIncomplete(const eval::Status& error, const EventReference& where);
   // A branch that failed to evaluate earlier may have had valid successors. False: none failed.
   bool FailWithEarlierError(const EventReference& where);
+  // Two searches have given different answers. If the eval::WorkLimit is reached, one of them was cut short, and the
+  // check ends at that limit. Otherwise one of them is unsound, and this throws Disagreement.
+  [[gnu::cold]] void Contradict(const std::string& what);
   // Makes the present verdict final.
   void Close() { is_final_ = true; }
 
@@ -50,6 +53,7 @@ class VerdictBuilder {
   [[gnu::cold]] static void HitLimit(CheckResult& result, LimitReached limit, Where where);
   [[gnu::cold]] static void Fail(CheckResult& result, eval::EvalError error, Where where);
   static void LeaveUndecided(CheckResult& result, std::optional<LimitReached> limit);
+  [[gnu::cold]] static void Contradict(CheckResult& result, const std::string& what);
   // --strict: a pass becomes inconclusive if it has a doubt that could hide a violation, or, with `needs_coverage`,
   // an action that was never taken or an invariant that held only vacuously.
   static void ApplyStrict(CheckResult& result, bool needs_coverage);

@@ -2,6 +2,7 @@
 kelpie_test_program(search_test IN verb_tests)
 kelpie_test(search_test SANITIZED
   SOURCES solver_limits_test.cpp hints_test.cpp long_orders_test.cpp long_trace_test.cpp strategy_test.cpp
+          work_limit_test.cpp
   DEPENDS checker/cli)
 kelpie_test(strategy_law_test SOURCES strategy_law_test.cpp DEPENDS checker/cli LABELS laws)
 kelpie_nightly(strategy_law_nightly_test OF strategy_law_test TIMEOUT 3600 ENVIRONMENT KELPIE_STRATEGY_CASES=20000)

@@ -5,7 +5,6 @@
 #include "checker/driver/log/line_listing.h"
 #include "checker/driver/trace_check.h"
 #include "checker/eval/work_limit.h"
-#include "checker/refine/solver/guards.h"
 
 namespace kelpie::init {
 
@@ -74,13 +73,7 @@ FirstMapping::Verdict VerdictOf(const refine::CheckResult& result) {
 
 CheckAnswer CallCheck(const CheckCall& call) {
   const eval::WorkLimit limit(call.work_max);
-  std::vector<report::CheckCase> cases;
-  try {
-    cases = driver::CheckTrace(call.log, OptionsOf(call));
-  } catch (const refine::Disagreement&) {
-    // Two searches disagree if the work ends between them.
-    if (!eval::WorkLimit::is_reached()) throw;
-  }
+  const std::vector<report::CheckCase> cases = driver::CheckTrace(call.log, OptionsOf(call));
   CheckAnswer answer;
   answer.work = call.work_max - eval::WorkLimit::units_left();
   if (!cases.empty()) {

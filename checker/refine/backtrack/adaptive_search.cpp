@@ -152,8 +152,8 @@ void AdaptiveSearch::FollowPath(std::size_t kept_count) {
     root_ = std::move(event.after);
     if (is_final()) DescribeFrontierLimit(event.observation, event.where);
     if (search_.verdict().kind() == Verdict::kViolates) {
-      throw Disagreement("the depth-first search found a path that is rejected at event " +
-                         std::to_string(event.where.index));
+      search_.verdict().Contradict("the depth-first search found a path that is rejected at event " +
+                                   std::to_string(event.where.index));
     }
   }
 }
@@ -235,8 +235,8 @@ void AdaptiveSearch::Reject(const std::vector<eval::State>& candidates) {
   if (budget_.hidden.actions.empty()) search_.AddCandidates(candidates);
   search_.Advance(event.observation, event.where);
   if (!is_final()) {
-    throw Disagreement("the depth-first search found no path to event " + std::to_string(event.where.index) +
-                       ", and the frontier accepts it");
+    search_.verdict().Contradict("the depth-first search found no path to event " + std::to_string(event.where.index) +
+                                 ", and the frontier accepts it");
   }
 }
 

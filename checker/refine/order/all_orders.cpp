@@ -11,6 +11,7 @@
 #include "checker/refine/order/merged_refuter.h"
 #include "checker/refine/order/order_check.h"
 #include "checker/refine/order/refuter.h"
+#include "checker/refine/verdict_builder.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::refine {
@@ -101,7 +102,7 @@ class AllOrders {
     OrderOutcome outcome{check->Finish(), check->States()};
     outcome.add_repairs = [setup = shared_setup_, check](CheckResult& result) { check->AddRepairs(result); };
     if (refutation_ && outcome.result.verdict == Verdict::kConforms)
-      throw Disagreement("the search over orders found one after all had been refuted");
+      VerdictBuilder::Contradict(outcome.result, "the search over orders found one after all had been refuted");
     if (!check->unproved()) return outcome;
     has_calls_ = check->has_calls();
     splits_hidden_ = check->splits_hidden();

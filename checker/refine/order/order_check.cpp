@@ -214,7 +214,7 @@ void OrderCheck::Blame(const OrderAnswer& answer) {
     walk_.Take(open);
   }
   if (verdict_.is_final()) return;
-  if (!doubt_) throw Disagreement("the search found no order of the events, and a walk finds one");
+  if (!doubt_) verdict_.Contradict("the search found no order of the events, and a walk finds one");
   doubt_.reset();
 }
 
@@ -235,10 +235,10 @@ void OrderCheck::Decide() {
   if (answer.kind != OrderAnswer::Kind::kFound) {
     Blame(answer);
   } else if (verdict_.kind() == Verdict::kViolates) {
-    throw Disagreement("the search over orders found one that the walk refuses at event " +
-                       std::to_string(verdict_.report().failed_at->index));
+    verdict_.Contradict("the search over orders found one that the walk refuses at event " +
+                        std::to_string(verdict_.report().failed_at->index));
   } else if (!verdict_.is_final() && walk_.FirstOpen() < items_.all().size()) {
-    throw Disagreement("the search over orders found one that leaves out events");
+    verdict_.Contradict("the search over orders found one that leaves out events");
   }
 }
 
@@ -263,7 +263,7 @@ CheckResult OrderCheck::Finish() {
   walk_.Finish(search_.cuts());
   if (verdict_.kind() == Verdict::kConforms && reader_.has_seen_step() && setup_.is_audited) {
     if (const auto fault = walk_.audit().Finish())
-      throw Disagreement("the audit rejects the order that the search found: " + *fault);
+      verdict_.Contradict("the audit rejects the order that the search found: " + *fault);
   }
   if (verdict_.kind() == Verdict::kViolates && report.explanations.empty()) DoubtLiveness();
   if (verdict_.kind() == Verdict::kViolates && !is_largest_ && !doubt_)

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checker/eval/work_limit.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::refine {
@@ -70,6 +71,10 @@ GuardAnswer Guards::Solve(const State& state, const ObservedStep& step, const Pi
     request.likely = likely_;
     answer = solver_.Solve(request);
   }
+  if (answer.disagreement && eval::WorkLimit::is_reached()) {
+    // The evaluator had no work left to confirm the solver's steps.
+    return {.incomplete = symbolic::Incomplete{"work", 0, "", "more evaluation work"}};
+  }
   if (answer.disagreement) {
     const std::string place = TextOf(answer.disagreement->span);
     throw Disagreement("the two guard engines disagree at " + event + (place.empty() ? "" : ", conjunct at " + place) +
@@ -121,6 +126,7 @@ std::string Guards::Obstacle(const State& state, const ObservedStep& step, const
 void Guards::Compare(const State& state, const ObservedStep& step, const Pinned& pinned, const std::string& event,
                      const std::vector<State>& concrete, const eval::Status& concrete_status,
                      const GuardAnswer& answer) {
+  if (eval::WorkLimit::is_reached()) return;  // either engine may have been cut short
   std::vector<State> solved;
   for (const symbolic::FoundStep& found : answer.steps) {
     if (!observe::FirstUpdateMismatch(step, state, found.next)) solved.push_back(found.next);

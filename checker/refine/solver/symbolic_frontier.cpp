@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "checker/eval/work_limit.h"
 #include "checker/observe/mapping/predicate_import.h"
 #include "checker/refine/solver/known_places.h"
 #include "checker/symbolic/unknown_states.h"
@@ -174,6 +175,7 @@ symbolic::FoundBehaviors SymbolicFrontier::FindFrom(std::size_t place, symbolic:
   }
   symbolic::FoundBehaviors found = states.Find(kSettledMax);
   if (const auto& disagreement = states.disagreement()) {
+    if (eval::WorkLimit::is_reached()) return {};  // the evaluator had no work left to confirm the behaviors
     throw Disagreement("the two guard engines disagree at event " + std::to_string(context.where.index) + ": " +
                        disagreement->values);
   }
