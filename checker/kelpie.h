@@ -29,6 +29,7 @@
 #include "checker/init/first_mapping.h"
 #include "checker/minimize/minimize_options.h"
 #include "checker/report/results.h"
+#include "checker/value/value_order.h"
 #include "trace/order/merged_trace.h"
 
 namespace kelpie {

@@ -2,14 +2,15 @@ find_library(KELPIE_ZLIB_LIBRARY z REQUIRED)
 kelpie_room(checker/report
   SOURCES json.cpp json_files.cpp coverage_json.cpp induction_text.cpp text.cpp explore_text.cpp coverage.cpp merged_coverage.cpp
           basis.cpp graph.cpp part_name.cpp phrases.cpp xml.cpp junit.cpp story.cpp html.cpp html_page.cpp
-          html_reason.cpp html_states.cpp cause_finder.cpp packed_run.cpp required_coverage.cpp expected_violation.cpp
+          html_reason.cpp html_states.cpp html_story.cpp cause_finder.cpp packed_run.cpp
+          required_coverage.cpp expected_violation.cpp
   DEPENDS checker/refine trace/file
   LINKS ${KELPIE_ZLIB_LIBRARY})
 
 # A module comes after those that it imports.
 set(page_scripts dom.js data.js state.js rows.js lanes.js run.js timeline.js state_view.js step_view.js toolbar.js
   explorer.js main.js)
-set(page_files page.css explorer.css ${page_scripts} embed.cmake)
+set(page_files page.css explorer.css story.css ${page_scripts} embed.cmake)
 list(TRANSFORM page_files PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/page/)
 set(page_source ${CMAKE_CURRENT_BINARY_DIR}/page_files.cpp)
 add_custom_command(OUTPUT ${page_source} DEPENDS ${page_files} VERBATIM

@@ -101,6 +101,7 @@ void WriteTraceCase(const CheckCase& c, bool is_open, HtmlPage& html) {
   if (c.result.verdict == Verdict::kViolates && c.expectation.empty()) {
     WriteExplanations(c, html);
     WriteStuckEvents(c, html);
+    if (!c.run && !c.around.empty()) WriteStory(c, html);
     WriteStates(c, html);
   } else if (c.result.verdict != Verdict::kConforms) {
     html.Put("pre", "", CheckText(c));

@@ -9,6 +9,7 @@ namespace kelpie::report {
 // The files of page/, which the build embeds.
 [[nodiscard]] std::string_view PageStyle();
 [[nodiscard]] std::string_view ExplorerStyle();
+[[nodiscard]] std::string_view StoryStyle();
 [[nodiscard]] std::string_view ExplorerScript();
 // A whole page with PageStyle() and `more_style`.
 [[nodiscard]] std::string HtmlDocument(std::string_view title, std::string_view more_style, const HtmlWriter& body,
@@ -18,6 +19,8 @@ namespace kelpie::report {
 void WriteReason(const CheckCase& c, HtmlWriter& html);
 // Each conjunct with its truth, place and values; what was observed against what the spec has; repairs.
 void WriteExplanations(const CheckCase& c, HtmlWriter& html);
+// The events of CheckCase::around that led there, with a lane for each node. An explorer shows more.
+void WriteStory(const CheckCase& c, HtmlWriter& html);
 // What the event says of each place, before and after; the whole state.
 void WriteStates(const CheckCase& c, HtmlWriter& html);
 // Actions by how often they were taken; what the trace says nothing about.

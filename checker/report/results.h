@@ -54,7 +54,7 @@ struct CheckCase {
   bool is_config_of_mapping = false;           // the model file was found beside the mapping
   std::uint64_t at = 0;                        // --at: the last event that was looked at
   std::vector<eval::State> frontier;           // --at: the states that explain the events up to there
-  std::vector<PlacedEvent> around;             // for TellStory; an embedding program fills it with EventsAround
+  std::vector<PlacedEvent> around;             // for a page without an explorer; callers fill it with EventsAround
   std::vector<refine::EventReference> owed_since;  // events since which liveness properties are owed something
   std::vector<StuckEvent> stuck;                   // of the other nodes, if nothing says which one had to go first
   std::string name;                                // of the check in the project file; empty: there is none

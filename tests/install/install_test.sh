@@ -3,6 +3,7 @@
 # usage: install_test.sh VARIANT BUILD
 #   package   the Debian packages of BUILD, unpacked; it also runs the commands of four pages of the manual
 #   prefix    `cmake --install BUILD`, moved to another folder afterwards
+#   api       `cmake --install BUILD`; builds and runs only the programs of api/CMakeLists.txt
 #   fetch     FetchContent of the recorder from a git URL
 #   clone     a clone of that URL, built, installed and deleted; runs the whole demo
 # For clone, KELPIE_DEMO_OPTIONS holds options of the demo, and CMAKE_TOOLCHAIN_FILE can choose faster compiler flags.
@@ -43,6 +44,11 @@ case $variant in
     cmake --install "$build" --prefix first >install.log
     prefix="$work/moved prefix"
     mv first "$prefix"
+    ;;
+  api)
+    cmake --install "$build" --prefix prefix >install.log
+    bash api/run.sh "$work/prefix" "$source"
+    exit
     ;;
   fetch)
     make_repository

@@ -80,6 +80,29 @@ TEST(TidyTest, TheFacadeIncludesNoEngine) {
   }
 }
 
+TEST(TidyTest, PublicHeadersIncludeOnlyPublicHeaders) {
+  const std::vector<std::string>& listed = Repository().Find("cmake/public_headers.txt")->lines;
+  EXPECT_GT(listed.size(), 100U);
+  for (const std::string& path : listed) {
+    if (path.starts_with('#')) continue;
+    const SourceFile* const header = Repository().Find(path);
+    ASSERT_NE(header, nullptr) << path;
+    for (const std::string& line : header->lines) {
+      if (!line.starts_with("#include \"")) continue;
+      EXPECT_EQ(std::ranges::count(listed, Split(line, '"').at(1)), 1) << path << " makes a header public: " << line;
+    }
+  }
+}
+
+TEST(TidyTest, ReleasedHeadersStayAvailable) {
+  const std::vector<std::string>& listed = Repository().Find("checker/compat/released_headers.txt")->lines;
+  EXPECT_EQ(listed.size(), 762U) << "the list is closed";
+  for (const std::string& line : listed) {
+    EXPECT_TRUE(line.starts_with('#') || Repository().Find(Split(line, ' ').back()) != nullptr)
+        << line << " is gone; see checker/compat/README.md";
+  }
+}
+
 TEST(TidyTest, TheDemoHasTheGapsOfTheManual) {
   const std::vector<std::string>& lines = Repository().Find(kGapPage)->lines;
   const auto expect_row = [&lines](const std::string& begin, const std::string& end) {

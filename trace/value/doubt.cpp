@@ -26,25 +26,29 @@ constexpr std::array kDoubtRows = {
 
 }  // namespace
 
-Doubt::Doubt(DoubtKind kind, Place where, std::string cause, std::string what)
-    : place(std::move(where)), message(std::move(cause)), subject(std::move(what)) {
-  const DoubtRow& row = kDoubtRows[static_cast<std::size_t>(kind)];
-  code = row.code;
-  is_note = row.effect == DoubtEffect::kNote;
-  cure = row.cure;
+DoubtCode::DoubtCode(DoubtKind of_kind) : is_of_kind_(true) {
+  const DoubtRow& row = kDoubtRows[static_cast<std::size_t>(of_kind)];
+  assign(row.code);
+  is_note_ = row.effect == DoubtEffect::kNote;
+  cure_ = row.cure;
 }
+
+Doubt::Doubt(DoubtKind kind, Place where, std::string cause, std::string what)
+    : DoubtFields{kind, std::move(where), std::move(cause), std::move(what)} {}
 
 Doubt::Doubt(DoubtKind kind, std::string cause) : Doubt(kind, {}, std::move(cause)) {}
 
-std::string Doubt::PlaceText() const {
+std::string DoubtFields::PlaceText() const {
   return place.line == 0 ? place.file : place.file + ":" + std::to_string(place.line);
 }
 
-std::string Doubt::Text() const { return (place.file.empty() ? "" : PlaceText() + ": ") + message + " [" + code + "]"; }
+std::string DoubtFields::Text() const {
+  return (place.file.empty() ? "" : PlaceText() + ": ") + message + " [" + code + "]";
+}
 
-std::string Doubt::SubjectText() const {
+std::string DoubtFields::SubjectText() const {
   if (!subject.empty()) return subject;
-  return place.file.empty() ? code : code + " " + PlaceText();
+  return code + (place.file.empty() ? "" : " " + PlaceText());
 }
 
 bool FailsStrict(std::span<const Doubt> doubts) { return !std::ranges::all_of(doubts, &Doubt::is_note); }

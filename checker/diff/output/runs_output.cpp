@@ -309,7 +309,7 @@ trace::file::JsonBuilder OpenRunsJson(const RunComparison& comparison, int exit)
 
 std::string RunsJson(const RunComparison& comparison, int exit) { return CloseJson(OpenRunsJson(comparison, exit)); }
 
-std::string RunsHtml(const RunComparison& comparison, const ExploredRuns& runs) {
+std::string ExploredRunsHtml(const RunComparison& comparison, const ExploredRuns& runs) {
   report::HtmlPage html(kPageTitle);
   for (const SpecComparison& spec : comparison.specs) {
     BeginComparison(RunsHeadline(spec), spec.divergence.has_value(),

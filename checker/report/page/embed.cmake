@@ -17,5 +17,6 @@ endfunction()
 
 embed(PageStyle "[<&]" page.css)
 embed(ExplorerStyle "[<&]" explorer.css)
+embed(StoryStyle "[<>&]" story.css)
 embed(ExplorerScript "</?script|<!--|]]>" ${SCRIPTS})
 file(WRITE ${OUTPUT} "${source}}\n")
