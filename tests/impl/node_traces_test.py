@@ -220,7 +220,8 @@ class NodeTracesTest(NodeTestCase):
                 self.ask(node, "call", actor)
             time.sleep(0.1)
         self.assertRegex(self.project(), r"the clock of n1 advanced by \d+ ms while that of n2 advanced by at most")
-        self.assertIn("conforms to KelpieStoreWitness", self.run_program("kelpie-checker", "check", "trace", exit_code=1))
+        report = self.run_program("kelpie-checker", "check", "trace", exit_code=1)
+        self.assertIn("conforms to KelpieStoreWitness", report)
         for spec in "KelpieLease", "KelpieNodeLeases", "KelpieClusterMembership":
             report = self.run_program("kelpie-checker", "check", "trace", "--spec", spec, exit_code=1)
             self.assertIn("> ~ClocksBeyondRho", report)
