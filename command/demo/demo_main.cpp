@@ -10,6 +10,7 @@
 #include <functional>
 #include <mutex>
 #include <ostream>
+#include <stdexcept>
 #include <thread>
 
 #include "checker/os/stack.h"
@@ -68,6 +69,17 @@ void RunAll(const char* label, std::size_t count, std::size_t jobs, const std::f
   if (is_terminal) err << '\r' << std::string(40, ' ') << '\r' << std::flush;
 }
 
+// One for each of KelpieLease, KelpieClusterMembership and KelpieWAL.
+void AddBugsOfNode(std::vector<Bug>& bugs) {
+  for (const char* const name : {"deadline_from_reply", "elected_by_silence", "ack_before_sync"}) {
+    const auto listed = std::ranges::find(bugs, name, &Bug::name);
+    if (listed == bugs.end()) throw std::runtime_error(std::string("the planted bug ") + name + " is not listed");
+    Bug bug = *listed;
+    bug.is_in_node = true;
+    bugs.push_back(std::move(bug));
+  }
+}
+
 // With some of the bugs: one correct run of each of their systems.
 std::vector<CleanRun> PlanCleanRuns(const std::vector<BugRun>& bugs, bool has_all_bugs) {
   std::vector<CleanRun> runs;
@@ -106,6 +118,7 @@ int RunDemo(Arguments arguments, std::ostream& out, std::ostream& err) {
   const bool has_all_bugs = arguments.bugs.empty();
   if (!has_all_bugs)
     std::erase_if(bugs, [&](const Bug& bug) { return std::ranges::count(arguments.bugs, bug.name) == 0; });
+  if (has_all_bugs) AddBugsOfNode(bugs);
   if (!PrepareFolder(checkout, summary.options.out)) {
     err << "kelpie demo: cannot write to " << summary.options.out << "; name another folder with --out\n";
     return 3;

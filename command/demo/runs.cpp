@@ -133,12 +133,14 @@ std::vector<Bug> Runner::ListBugs() const {
 
 BugRun Runner::Catch(const Bug& bug) const {
   BugRun run{.bug = bug};
+  std::vector<std::string> choice = {"--bug", bug.name};
+  if (bug.is_in_node) choice.insert(choice.end(), {"--system", "node"});
   std::vector<report::CheckCase> cases;
   const auto has_passed = [&cases] {
     return cases.empty() || cases.front().result.verdict == refine::Verdict::kConforms;
   };
   for (int seed = 1; seed <= kBugSeedCount && has_passed(); ++seed) {
-    Json::parse(Simulate(run.name(), seed, "--bug", bug.name)).at("system").get_to(run.system);
+    Json::parse(Simulate(run.name(), seed, choice)).at("system").get_to(run.system);
     cases = Check(run.name(), bug.spec);
     NoteIfCaught(cases.front(), seed, run);
   }
@@ -148,7 +150,7 @@ BugRun Runner::Catch(const Bug& bug) const {
 
 CleanRun Runner::RunClean(const System& system, int seed) const {
   CleanRun run{.system = &system, .seed = seed};
-  const Json summary = Json::parse(Simulate(run.name(), seed, "--system", system.name)).at("summary");
+  const Json summary = Json::parse(Simulate(run.name(), seed, {"--system", system.name})).at("summary");
   for (const System::Count& count : system.counts) run.counts.push_back(summary.at(count.field));
   std::vector<report::CheckCase> cases = Check(run.name(), "");
   for (report::CheckCase& c : cases) {
@@ -227,11 +229,18 @@ void Runner::Write(const std::string& name, const std::string& text) const {
   if (!written.ok()) throw std::runtime_error(written.error().Render());
 }
 
-std::string Runner::Simulate(const std::string& run, int seed, const std::string& option,
-                             const std::string& value) const {
-  const eval::ProgramResult simulated = RunTool({options_.programs + "/kelpie-simulate", "--seed", std::to_string(seed),
-                                                 "--steps", std::to_string(options_.step_count), option, value,
-                                                 "--force", "--out", options_.out + "/" + run, "--json"});
+std::string Runner::Simulate(const std::string& run, int seed, const std::vector<std::string>& choice) const {
+  std::vector<std::string> command = {options_.programs + "/kelpie-simulate",
+                                      "--seed",
+                                      std::to_string(seed),
+                                      "--steps",
+                                      std::to_string(options_.step_count),
+                                      "--force",
+                                      "--out",
+                                      options_.out + "/" + run,
+                                      "--json"};
+  command.insert(command.end(), choice.begin(), choice.end());
+  const eval::ProgramResult simulated = RunTool(command);
   if (simulated.exit_code != 0)
     throw std::runtime_error("the simulation failed: " + run + ", seed " + std::to_string(seed) + "\n" + simulated.err);
   Write(run + ".run.json", simulated.out);

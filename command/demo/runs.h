@@ -39,6 +39,7 @@ struct Bug {
   int check = 0;
   std::string action;
   std::string conjunct;
+  bool is_in_node = false;  // it is planted in the whole node, and not in the system of its protocol
 };
 
 struct BugRun {
@@ -49,7 +50,7 @@ struct BugRun {
   std::uint64_t event = 0;
   std::string excerpt;  // the false conjunct with two of its values
 
-  [[nodiscard]] std::string name() const { return "bug-" + bug.name; }
+  [[nodiscard]] std::string name() const { return (bug.is_in_node ? "node-bug-" : "bug-") + bug.name; }
 };
 
 struct CleanRun {
@@ -100,8 +101,7 @@ class Runner {
 
  private:
   // Returns the simulator's JSON.
-  [[nodiscard]] std::string Simulate(const std::string& run, int seed, const std::string& option,
-                                     const std::string& value) const;
+  [[nodiscard]] std::string Simulate(const std::string& run, int seed, const std::vector<std::string>& choice) const;
   // `spec_name` empty: all specifications that the trace names.
   [[nodiscard]] std::vector<report::CheckCase> Check(const std::string& run, const std::string& spec_name) const;
   void WriteResults(const std::string& run, const std::string& title, std::vector<report::CheckCase>& cases) const;

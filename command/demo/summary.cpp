@@ -144,7 +144,8 @@ void WriteTableHead(std::initializer_list<std::string_view> titles, HtmlWriter& 
 
 void WriteBugCells(const BugRun& run, HtmlWriter& html) {
   const Bug& bug = run.bug;
-  html.Open("td").Put("a", "", bug.name, {{"href", run.name() + ".html"}}).Put("p", "", bug.description).Close();
+  const std::string label = bug.name + (bug.is_in_node ? " in the whole node" : "");
+  html.Open("td").Put("a", "", label, {{"href", run.name() + ".html"}}).Put("p", "", bug.description).Close();
   html.Open("td");
   if (run.is_caught) {
     html.Text("Event " + to_string(run.event) + ", ");
@@ -243,7 +244,7 @@ std::string SummaryJson(const Summary& summary) {
     json.Key("seed").Raw(run.is_caught ? to_string(run.seed) : "null");
     json.Key("event").Raw(run.is_caught ? to_string(run.event) : "null");
     json.Key("check").Number(run.bug.check).Key("action").Text(run.bug.action);
-    json.Key("conjunct").Text(run.bug.conjunct).End();
+    json.Key("conjunct").Text(run.bug.conjunct).Key("system").Text(run.system).End();
   }
   const char* const driven = summary.driven.bug.empty() ? "skipped" : summary.driven.is_caught ? "caught" : "missed";
   return json.End().Key("real").Text(summary.real.verdict).Key("drive").Text(driven).End().text() + "\n";
