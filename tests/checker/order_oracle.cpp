@@ -34,8 +34,10 @@ class AllOrders {
       if (kept.ok() && kept.value()) Add({}, NumberOf(state));
       return true;
     });
-    for (std::size_t i = 0; i < queue_.size(); ++i) {
-      const Point at = queue_[i];
+    // Depth first, so that a trace that has an order ends the search early.
+    while (!queue_.empty() && largest_.first < count_) {
+      const Point at = std::move(queue_.back());
+      queue_.pop_back();
       Visit(at);
     }
     if (largest_.first == count_) return {};
