@@ -1,5 +1,6 @@
 // Verbs check, report, init, recheck, explore and parse. Runs them on a thread with a large stack, since specs may
 // recurse as deep as --max-depth allows.
+#include <csignal>
 #include <exception>
 #include <new>
 #include <ostream>
@@ -45,6 +46,25 @@ int ExitCodeOf(std::ostream& err, const Body& body) {
   }
 }
 
+// Blocks the signals that end the program in the calling thread, until a thread calls Accept.
+class EndSignals {
+ public:
+  EndSignals() {
+    sigset_t blocked;
+    sigemptyset(&blocked);
+    for (const int signal : kelpie::trace::io::kEndSignals) sigaddset(&blocked, signal);
+    pthread_sigmask(SIG_BLOCK, &blocked, &earlier_mask_);
+  }
+  EndSignals(const EndSignals&) = delete;
+  EndSignals& operator=(const EndSignals&) = delete;
+  ~EndSignals() { Accept(); }
+
+  void Accept() const { pthread_sigmask(SIG_SETMASK, &earlier_mask_, nullptr); }
+
+ private:
+  sigset_t earlier_mask_{};
+};
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -52,8 +72,14 @@ int main(int argc, char** argv) {
     return ExitCodeOf(err, [&] {
       int exit = 70;
       {
-        const kelpie::os::LargeStackThread thread(
-            [&] { exit = ExitCodeOf(err, [&] { return Dispatch(argc, argv, out, err); }); }, 1);
+        // The verb's thread takes the signals. Beside a handler in this thread it would go on: the Ctrl-C that also ends
+        // the writer of its pipe would give a verdict and reports for a part of the trace.
+        const EndSignals signals;
+        const auto run = [&] {
+          signals.Accept();
+          exit = ExitCodeOf(err, [&] { return Dispatch(argc, argv, out, err); });
+        };
+        const kelpie::os::LargeStackThread thread(run, 1);
       }
       return exit;
     });

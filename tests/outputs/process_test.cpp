@@ -59,6 +59,21 @@ TEST_F(Process, ASignalLeavesNoTemporaryFile) {
   }
 }
 
+// Ctrl-C ends the writer of a pipe too, so the input ends right after the signal. Standard error is a full pipe here, which
+// holds up the handler's message as a busy machine would.
+TEST_F(Process, AnInterruptedCheckWritesNoReportForTheInputSoFar) {
+  ASSERT_EQ(Shell("mkfifo pipe errors").exit, 0);
+  const auto before = Snapshot();
+  const ShellRun run = Shell(R"(exec 4<>errors
+dd if=/dev/zero of=errors bs=1 oflag=nonblock 2>&-
+(exec 3>pipe; cat good.jsonl >&3; kill -INT $(cat ../pid); exec 3>&-; sleep 1; head -c 8192 <&4 >../drained) &
+sh -c 'echo $$ >../pid; exec env --default-signal kelpie check pipe --spec Say.tla --junit r.xml 2>errors'
+code=$?; wait; exit $code)");
+  EXPECT_EQ(run.exit, 130);
+  EXPECT_EQ(run.out, "");
+  EXPECT_EQ(Snapshot(), before);
+}
+
 TEST_F(Process, AnInterruptSaysHowFarTheCheckCame) {
   std::string events;
   for (int i = 0; i < 200'000; ++i) events += "{\"updates\":{\"x\":" + std::to_string(1 - i % 2) + "}}\n";

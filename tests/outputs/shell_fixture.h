@@ -12,6 +12,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <functional>
 #include <map>
 #include <sstream>
 #include <string>
@@ -77,12 +78,13 @@ Next == \E s \in STRING : Say(s)
     return text.str();
   }
 
-  // The name of everything in the folder, with the content of each regular file.
-  [[nodiscard]] std::map<std::string, std::string> Snapshot() const {
-    std::map<std::string, std::string> files;
+  // The name of everything in the folder, with a digest of each regular file. GoogleTest needs gigabytes to show the
+  // difference of two long texts.
+  [[nodiscard]] std::map<std::string, std::size_t> Snapshot() const {
+    std::map<std::string, std::size_t> files;
     for (const fs::directory_entry& entry : fs::recursive_directory_iterator(root_ / "work")) {
       const std::string name = entry.path().lexically_relative(root_ / "work").string();
-      files[name] = fs::is_regular_file(entry.symlink_status()) ? Read(name) : "";
+      files[name] = fs::is_regular_file(entry.symlink_status()) ? std::hash<std::string>()(Read(name)) : 0;
     }
     return files;
   }

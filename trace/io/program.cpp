@@ -85,7 +85,7 @@ int RunProgram(const std::function<int(std::ostream& out, std::ostream& err)>& v
   constexpr int kExitInternalError = 70;
   constexpr std::size_t kBufferSizeBytes = std::size_t{1} << 16U;
   OccupyClosedDescriptors();
-  for (const int signal : {SIGHUP, SIGINT, SIGQUIT, SIGTERM}) HandleUnlessIgnored(signal, EndBySignal);
+  for (const int signal : kEndSignals) HandleUnlessIgnored(signal, EndBySignal);
   // An empty handler, because programs that a specification runs would inherit SIG_IGN.
   for (const int signal : {SIGPIPE, SIGXFSZ}) HandleUnlessIgnored(signal, [](int) {});
 

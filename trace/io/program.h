@@ -9,10 +9,14 @@
 // do not end it: the write fails.
 #pragma once
 
+#include <array>
+#include <csignal>
 #include <functional>
 #include <iosfwd>
 
 namespace kelpie::trace::io {
+
+inline constexpr std::array kEndSignals = {SIGHUP, SIGINT, SIGQUIT, SIGTERM};
 
 // Returns the exit code of `verb`, or 3 with a message if a write to standard output failed.
 [[nodiscard]] int RunProgram(const std::function<int(std::ostream& out, std::ostream& err)>& verb);
