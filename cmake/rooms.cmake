@@ -8,6 +8,9 @@ target_compile_options(kelpie_warnings INTERFACE -Wall -Wextra -Wpedantic -Wshad
 # g++ 12 reports false positives inside its own std::string and std::variant at -O2.
 target_compile_options(kelpie_warnings INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict -Wno-maybe-uninitialized>
   $<$<AND:$<CXX_COMPILER_ID:Clang>,$<VERSION_GREATER_EQUAL:$<CXX_COMPILER_VERSION>,18>>:-Wno-missing-designated-field-initializers>)
+# g++ 13 and later take every reference that a temporary returns, such as symbol().text(), for one into the temporary.
+target_compile_options(kelpie_warnings INTERFACE
+  $<$<AND:$<CXX_COMPILER_ID:GNU>,$<VERSION_GREATER_EQUAL:$<CXX_COMPILER_VERSION>,13>>:-Wno-dangling-reference>)
 if(KELPIE_WERROR)
   target_compile_options(kelpie_warnings INTERFACE -Werror)
 endif()

@@ -78,7 +78,7 @@ class ShardMerger {
     if (differs("traces_digest")) return "the traces have other names, or another order, than for " + first_file_;
     for (const auto& [path, digest] : shard.at("files").items()) {
       const auto& [known, witness] = digests_.try_emplace(path, digest.get<std::string>(), file).first->second;
-      if (known != digest) return std::string(path).append(" has another text than for ").append(witness);
+      if (digest != known) return std::string(path).append(" has another text than for ").append(witness);
     }
     return "";
   }

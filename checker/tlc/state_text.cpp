@@ -70,10 +70,10 @@ std::string ModuleOf(const tla::SourceMap& sources, const tla::Span& span) {
   return stem.substr(stem.rfind(' ') + 1);  // "built-in Apalache"
 }
 
-std::string LocationText(const tla::Span& span, const std::string& module) {
+std::string LocationText(const tla::Span& span, const std::string& module_name) {
   return "line " + std::to_string(span.line) + ", col " + std::to_string(span.column) + " to line " +
          std::to_string(span.end_line) + ", col " + std::to_string(std::max(span.end_column, 2U) - 1) + " of module " +
-         module;
+         module_name;
 }
 
 }  // namespace kelpie::tlc

@@ -22,7 +22,7 @@ namespace kelpie::tlc {
 // The module in the file of a span.
 [[nodiscard]] std::string ModuleOf(const tla::SourceMap& sources, const tla::Span& span);
 // "line 7, col 11 to line 7, col 98 of module M"
-[[nodiscard]] std::string LocationText(const tla::Span& span, const std::string& module);
+[[nodiscard]] std::string LocationText(const tla::Span& span, const std::string& module_name);
 
 // "(1,a)"; empty without arguments.
 [[nodiscard]] std::string ArgumentsText(const eval::ActionInstance& action);

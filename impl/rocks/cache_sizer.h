@@ -10,6 +10,9 @@
 #include <rocksdb/db.h>
 #include <rocksdb/listener.h>
 #include <rocksdb/table_properties.h>
+#if __has_include(<rocksdb/advanced_cache.h>)  // defines Cache from RocksDB 8 on
+#include <rocksdb/advanced_cache.h>
+#endif
 
 #include <algorithm>
 #include <cstddef>

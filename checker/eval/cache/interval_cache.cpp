@@ -24,7 +24,7 @@ Value IntervalCache::Make(std::int64_t low, std::size_t size) {
     while (set.size() < size) set = set.WithElement(at(set.size()));
   }
   const bool is_known = nearest != nullptr && nearest->set.size() == size;
-  (is_known ? *nearest : *std::ranges::min_element(entries_, {}, &Entry::last_use)) = {low, set, ++use_count_};
+  (is_known ? *nearest : *std::ranges::min_element(entries_, {}, &Entry::last_use)) = Entry{low, set, ++use_count_};
   return set;
 }
 
