@@ -4,9 +4,14 @@
 #
 # kelpie-checker, kelpie-node and kelpie-dev share the files out among them. `kelpie` has all the files itself, because
 # apt cannot find the dependencies of a local file beside it.
+#
+# The packages install on the release of Debian that built them and on the next one. They therefore contain the libraries
+# that change their name or their interface with each release, and depend on the others.
 set -euo pipefail
 export LC_ALL=C
 umask 022
+# shellcheck source=/dev/null
+source "${BASH_SOURCE[0]%/*}/packing.sh"
 build=$1 out=$2
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -16,13 +21,32 @@ parts='kelpie-checker, kelpie-node, kelpie-dev'
 link_packages='libprotobuf-dev, libisal-dev, libzstd-dev, libantlr4-runtime-dev, libgmp-dev, libre2-dev, libexpected-dev, zlib1g-dev'
 node_link_packages='libgrpc++-dev, librocksdb-dev, libmicrohttpd-dev'
 
+packed_libraries='^lib(absl_.*|address_sorting|gpr|grpc.*|protobuf.*|re2|rocksdb|upb.*)[.]so'
+
 # stage PACKAGE OPTION...
 stage() { DESTDIR='' cmake --install "$build" --prefix "$work/$1/usr" --strip "${@:2}" >/dev/null; }
 
-# shared_libraries PACKAGE: the packages that its programs need, as a list for Depends.
+# add_libraries PACKAGE: copies those of packed_libraries that its programs load, unless kelpie-checker has them.
+add_libraries() {
+  local programs=$work/$1/usr/libexec/kelpie libraries=() library
+  while read -r library; do
+    [ -e "$work/kelpie-checker/usr/libexec/kelpie/${library##*/}" ] || libraries+=("$library")
+  done < <(env -u LD_LIBRARY_PATH -u LD_PRELOAD ldd "$programs"/kelpie-* |
+    awk -v packed="$packed_libraries" '$2 == "=>" && $1 ~ packed { print $3 }' | sort -u)
+  cp --dereference --no-preserve=mode "${libraries[@]}" "$programs"
+  # shellcheck disable=SC2046  # names of packages
+  write_notices "$work/$1/usr/share/kelpie/notices/$1" $(owners_of "${libraries[@]}") \
+    <<<"The shared libraries in libexec/kelpie are Debian's files, and can be replaced."
+  cp -al --remove-destination "$work/$1/usr" "$work/kelpie"
+}
+
+# shared_libraries PACKAGE: the packages that its programs and libraries need, as a list for Depends. It reads the same
+# files in `kelpie`, where each finds the packed libraries beside itself.
 shared_libraries() {
-  mkdir "$work/$1/DEBIAN"  # marks the package's root
-  env -C "$work" dpkg-shlibdeps -O --warnings=0 "$work/$1"/usr/libexec/kelpie/kelpie-* | sed -n 's/^shlibs:Depends=//p'
+  local files=("$work/$1"/usr/libexec/kelpie/{kelpie-*,lib*})
+  mkdir -p "$work/kelpie/DEBIAN"  # marks the package's root
+  env -C "$work" dpkg-shlibdeps -O --warnings=0 --ignore-missing-info -l"$work/kelpie/usr/libexec/kelpie" \
+    "${files[@]/#"$work/$1"/$work/kelpie}" | sed -n 's/^shlibs:Depends=//p'
 }
 
 # pack PACKAGE: reads the fields that are the package's own.
@@ -53,6 +77,8 @@ stage kelpie-node --component node
 cp -al "$work/kelpie" "$work/kelpie-dev"
 find "$work"/kelpie-{checker,node} ! -type d -printf '%P\0' | env -C "$work/kelpie-dev" xargs -0 rm
 find "$work/kelpie-dev" -type d -empty -delete
+add_libraries kelpie-checker
+add_libraries kelpie-node
 version=$("$work/kelpie/usr/bin/kelpie" --version | cut -d' ' -f2)
 checker_libraries=$(shared_libraries kelpie-checker)
 node_libraries=$(shared_libraries kelpie-node)

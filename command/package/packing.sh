@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What archive.sh and image.sh share.
+# What the scripts of this folder share.
 
 # Fixed times and owners make a checksum depend on the files alone.
 export SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-946684800}
@@ -22,7 +22,7 @@ write_notices() {
   done < <(grep -hoE 'common-licenses/[A-Za-z0-9.-]*[A-Za-z0-9]' "$folder"/*.txt | sort -u)
   {
     cat <<'TEXT'
-This archive contains code of the Debian packages below. PACKAGE.txt has the copyright notices and the license of each,
+This distribution contains code of the Debian packages below. PACKAGE.txt has the copyright notices and the license of each,
 and common-licenses has the texts to which those files refer. `apt-get source SOURCE=VERSION` gets a package's source.
 
 TEXT

@@ -189,9 +189,12 @@ declares() {
 test_dependencies() {
   local files package
   for package in kelpie kelpie-checker kelpie-node; do
-    mapfile -t files < <(readelf -d "unpacked/$package"/usr/libexec/kelpie/kelpie-* 2>/dev/null |
-      sed -n 's/.*(NEEDED).*\[\(.*\)\]/\1/p' | sort -u)
+    mapfile -t files < <(readelf -d "unpacked/$package"/usr/libexec/kelpie/{kelpie-*,lib*} 2>/dev/null |
+      sed -n 's/.*(NEEDED).*\[\(.*\)\]/\1/p' | sort -u | comm -23 - <(find unpacked/kelpie -name 'lib*.so*' -printf '%f\n' | sort))
     declares $package Depends "${files[@]}"
+    if dpkg-deb --field debian/"$package"_*.deb Depends | grep -E 'absl|grpc|re2|rocksdb'; then
+      fail "$package depends on a package that the next release of Debian lacks"
+    fi
   done
   mapfile -t files < <(grep -oE ' /usr/lib/[^ ]+\.(so|a)\b' both/inputs | sed 's|.*/||' | sort -u)
   declares kelpie Recommends "${files[@]}"
