@@ -14,22 +14,32 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 # Programs find the modules that they load when they need them beside themselves.
 set(CMAKE_BUILD_RPATH "$ORIGIN")
 set(CMAKE_INSTALL_RPATH "$ORIGIN")
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  # The packages put libraries there too. With this option the path also holds for the libraries that those load.
+  add_link_options(LINKER:--disable-new-dtags)
+endif()
 
 if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release)
 endif()
 
-option(KELPIE_WERROR "Treat warnings as errors" ON)
-option(KELPIE_TESTS "Build the tests" ON)
+option(KELPIE_WERROR "Treat warnings as errors" OFF)
+set(KELPIE_TESTS ON CACHE STRING "Build the tests: ON, OFF, or QUICK for those that need no gRPC and no RocksDB")
 option(KELPIE_BENCH "Build the benchmarks" ON)
-option(KELPIE_NODE "Build the real node, which needs gRPC and RocksDB; the tests always build it" OFF)
+option(KELPIE_NODE "Build the real node, which needs gRPC and RocksDB; KELPIE_TESTS=ON builds it too" OFF)
 option(KELPIE_FUZZ "Link the harnesses of tests/fuzz with libFuzzer; needs clang" OFF)
 set(KELPIE_SANITIZE "" CACHE STRING "Sanitizers for all our code, e.g. address,undefined or thread")
+
+if(KELPIE_TESTS AND NOT KELPIE_TESTS STREQUAL "QUICK")
+  set(kelpie_has_all_tests ON)
+  set(KELPIE_NODE ON)
+endif()
 
 find_program(CCACHE ccache)
 if(CCACHE)
   set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 ${CCACHE})
 endif()
+list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER sh ${PROJECT_SOURCE_DIR}/cmake/keep_warnings.sh)
 # __FILE__ is relative to the checkout, so that messages name no local path and all checkouts share one ccache.
 add_compile_options(-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
 

@@ -3,7 +3,9 @@
 #
 #   kelpie_test_program(cli_tests)
 #   kelpie_test(cli_hidden_test SOURCES hidden_test.cpp orders_test.cpp DEPENDS checker/cli)
-#   kelpie_nightly(hidden_long_test OF cli_hidden_test TIMEOUT 3600 ENVIRONMENT KELPIE_CASES=1000)
+#   kelpie_law(hidden_long_test OF cli_hidden_test FILTER HiddenLaws.*)
+#
+# tests/tiers.cmake says when a test runs.
 
 # clang 14's LeakSanitizer takes a thread's block of a loaded library (Z3 has some) for one of an older glibc when it
 # begins 16 bytes behind a page, reads its place where there is none, and dies at the end of a test that passed. Blocks
@@ -29,7 +31,8 @@ set(kelpie_test_optimisation $<IF:$<AND:$<CONFIG:Release,RelWithDebInfo>,$<NOT:$
 function(kelpie_add_test_executable program is_optimised)
   add_executable(${program})
   target_include_directories(${program} PRIVATE ${PROJECT_SOURCE_DIR})
-  target_link_libraries(${program} PRIVATE kelpie_test_main kelpie_warnings kelpie_places GTest::gtest GTest::gmock)
+  target_link_libraries(${program} PRIVATE kelpie_test_main kelpie_test_seeds kelpie_warnings kelpie_places
+    GTest::gtest GTest::gmock)
   target_compile_options(${program} PRIVATE $<IF:$<BOOL:${is_optimised}>,${kelpie_test_optimisation},-O0>)
 endfunction()
 
@@ -83,7 +86,7 @@ function(kelpie_test name)
 
   list(FILTER ARG_SOURCES INCLUDE REGEX "_test\\.cpp$")
   list(JOIN ARG_SOURCES "," files)
-  set_property(GLOBAL PROPERTY KELPIE_COMMAND_OF_${name} ${program} --sources=${files})
+  set_property(GLOBAL PROPERTY KELPIE_COMMAND_OF_${name} $<TARGET_FILE:${program}> --sources=${files})
   add_test(NAME ${name} COMMAND ${program} --sources=${files})
   if(NOT ARG_TIMEOUT)
     set(ARG_TIMEOUT 600)
@@ -105,16 +108,30 @@ function(kelpie_test name)
   endif()
 endfunction()
 
-# kelpie_nightly(name OF test [FILTER gtest-filter] TIMEOUT seconds ENVIRONMENT VAR=value...): a longer run of a test.
+# kelpie_nightly(name OF test [FILTER gtest-filter | COMMAND word...] [LAUNCHER word...] TIMEOUT seconds
+# ENVIRONMENT VAR=value...): a longer run of a test. A test that kelpie_test did not declare needs COMMAND.
 function(kelpie_nightly name)
-  cmake_parse_arguments(ARG "" "OF;FILTER;TIMEOUT" "ENVIRONMENT" ${ARGN})
+  cmake_parse_arguments(PARSE_ARGV 1 ARG "" "OF;FILTER;TIMEOUT" "COMMAND;LAUNCHER;ENVIRONMENT")
   get_property(command GLOBAL PROPERTY KELPIE_COMMAND_OF_${ARG_OF})
   if(ARG_FILTER)
     list(APPEND command --gtest_filter=${ARG_FILTER})
   endif()
-  add_test(NAME ${name} COMMAND ${command})
+  add_test(NAME ${name} COMMAND ${ARG_LAUNCHER} ${command} ${ARG_COMMAND})
   kelpie_make_nightly(${name} TIMEOUT ${ARG_TIMEOUT})
-  set_tests_properties(${name} PROPERTIES ENVIRONMENT "${ARG_ENVIRONMENT}" FAIL_REGULAR_EXPRESSION "Running 0 tests")
+  set_property(TEST ${name} PROPERTY ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${ARG_ENVIRONMENT})
+  set_property(GLOBAL PROPERTY KELPIE_ORIGINAL_OF_${name} ${ARG_OF})
+endfunction()
+
+# kelpie_law(name [SECONDS n] arguments of kelpie_nightly...): at night, each law that it selects runs for this CPU time
+# (default: 45) from new seeds. tests/support/seeds.h says how a law takes its seeds.
+function(kelpie_law name)
+  cmake_parse_arguments(PARSE_ARGV 1 ARG "" "SECONDS" "")
+  if(NOT ARG_SECONDS)
+    set(ARG_SECONDS 45)
+  endif()
+  kelpie_nightly(${name} ${ARG_UNPARSED_ARGUMENTS} TIMEOUT 7200
+    LAUNCHER bash ${PROJECT_SOURCE_DIR}/tests/support/new_seeds.sh ${ARG_SECONDS})
+  set_property(GLOBAL PROPERTY KELPIE_TIER_OF_${name} laws)
 endfunction()
 
 # kelpie_threads_test(name SOURCES ... DEPENDS ... LINKS ... [FILTER gtest-filter] [ENVIRONMENT VAR=value...]): tests that
@@ -130,8 +147,6 @@ function(kelpie_threads_test name)
     list(APPEND ARG_ENVIRONMENT GTEST_FILTER=${ARG_FILTER})
   endif()
   set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT ${ARG_ENVIRONMENT})
-  # A filter that selects nothing would pass.
-  set_property(TEST ${name} PROPERTY FAIL_REGULAR_EXPRESSION "Running 0 tests")
   set_property(GLOBAL APPEND PROPERTY KELPIE_THREADS_TESTS ${name})
 endfunction()
 

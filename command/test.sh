@@ -1,66 +1,45 @@
 # shellcheck shell=bash disable=SC2154
 # The verb `test` of a checkout. ./kelpie sources this file, and defines root, build, the lists of packages and the
-# functions that build.
+# functions that build. tests/tiers.cmake puts each test into a tier or a slice.
+
+# shellcheck source=/dev/null
+source "$root/command/testing/packages.sh"
+
+sanitized_part_count=6
+slices=(extended laws tables examples torture-gaps torture-long torture-hosts debian13 compilers threads lint)
+for ((part = 1; part <= sanitized_part_count; ++part)); do slices+=("sanitized-$part"); done
 
 test_usage() {
-  cat <<'TEXT'
-usage: ./kelpie test [release|fuzz|lint|all] [ctest options]
+  cat <<TEXT
+usage: ./kelpie test [quick|ci|release|fuzz|lint|all] [ctest options]
        ./kelpie test changed [REVISION] [ctest options]
-       ./kelpie test nightly [long|lint|sanitized|threads] [ctest options]
-  changed   the release tests that cover a file which differs from REVISION (default: HEAD), and lint on those files
-  release   all tests that are not labelled nightly
-  fuzz      under address and undefined behavior sanitizers (built by clang, which is installed then): the
-            tests of tla and trace, and a short run of their libFuzzer harnesses from a fixed seed
+       ./kelpie test nightly [SLICE|long|sanitized] [ctest options]
+The three tiers:
+  quick     the default: the checker, and the simulated node against its specifications
+  ci        what CI runs after quick, and lint on the files that differ from the last release
+  nightly   all slices, or one of them:
+    extended       the remaining tests of release, and fuzz
+    laws           each law and each fuzzer for a time, from new seeds
+    tables         all cases of the tests that otherwise take a sample
+    examples       long searches of drive and diff, the JUnit example, and a build from a fresh clone
+    torture-gaps, torture-long, torture-hosts   real nodes under faults
+    debian13       the README's commands, the node and the packages in a Debian 13 root
+    compilers      the checker with conda-forge's g++ and clang
+    threads        the tests that run several threads, under the thread sanitizer
+    lint           as below
+    sanitized-1 to sanitized-$sanitized_part_count   fuzz, and the tests of the checker under the same sanitizers, unshortened
+Selections across the tiers:
+  changed   the tests of release and fuzz that cover a file which differs from REVISION (default: HEAD), and lint on it
+  release   all tests that are not labelled nightly; the default with ctest options alone
+  fuzz      under clang's address and undefined behavior sanitizers: the tests of tla and trace, and a short run of
+            their libFuzzer harnesses from a fixed seed
   lint      clang-format, clang-tidy, shellcheck, flake8, mypy, eslint and tsc on every file that .ci/lint-exempt.txt does not list
   all       release, then fuzz, and beside them lint on the files that differ from the last release
-  With none of them: all; with ctest options alone: release.
-  nightly   one of these stages, or all four; with ctest options alone: long
-    long       the tests that are labelled nightly: long sweeps, the JUnit example, and a build from a fresh clone
-    lint       as above
-    sanitized  fuzz, and under the same sanitizers the tests of the checker and its verbs, none of them shortened
-    threads    the tests that run several threads, under the thread sanitizer
-Each run ends with the time of its stages, and with each skipped test and the reason.
+  nightly long        the tests that are labelled nightly; the default with ctest options alone
+  nightly sanitized   all parts of that slice
+A run fails on a compiler warning, on a filter that selects nothing, and on a skip that tests/skips.tsv does not list.
+It ends with the time of its stages, and with each skipped test and the reason.
 TEXT
-}
-
-# provide_server NAME FOLDER PROGRAMS PACKAGE...: puts the programs, which Debian keeps in FOLDER, on the PATH.
-# Installing a server would start a system service, so missing packages are only unpacked, into build/NAME.
-provide_server() {
-  local folder=$root/build/$1 programs deb
-  read -ra programs <<<"$3"
-  PATH=$PATH:$2:$folder$2
-  type -P "${programs[@]}" >/dev/null && return 0
-  say "unpacking ${*:4} into build/$1"
-  rm -rf "$folder"
-  mkdir -p "$folder"
-  local download=(env -C "$folder" apt-get download -qq "${@:4}")
-  if ! { "${download[@]}" || { [ "$(id -u)" = 0 ] && apt-get update -qq && "${download[@]}"; }; } >&2; then
-    say "the packages could not be downloaded; run apt-get update and try again"
-    exit 70
-  fi
-  for deb in "$folder"/*.deb; do dpkg-deb --extract "$deb" "$folder" || exit 70; done
-}
-
-provide_servers() {
-  provide_server etcd /usr/bin 'etcd etcdctl' etcd-server etcd-client
-  provide_server postgresql /usr/lib/postgresql/15/bin 'initdb postgres' postgresql-15
-  provide_server redis /usr/bin redis-server redis-server redis-tools
-}
-
-# The tests start Python very often, and a version manager's wrapper makes each start several times slower.
-provide_python() {
-  local folder=$root/build/python
-  mkdir -p "$folder" && ln -sf /usr/bin/python3 "$folder/python3" || exit 70
-  PATH=$folder:$PATH
-}
-
-# Debian has no actionlint. Where micromamba cannot get conda-forge's, the test that needs it is skipped.
-provide_actionlint() {
-  local folder=$root/build/actionlint
-  PATH=$PATH:$folder/bin
-  if type -P actionlint >/dev/null || ! type -P micromamba >/dev/null; then return 0; fi
-  timeout 120 micromamba create -q -y -p "$folder" --override-channels -c conda-forge actionlint >&2 ||
-    say "actionlint could not be installed"
 }
 
 # build_preset PRESET: a build directory of its own for what the release build cannot show.
@@ -86,25 +65,87 @@ stage() {
 
 # run_ctest NAME FOLDER CTEST OPTION...: the results, with each test's whole output, stay for the summary.
 run_ctest() {
-  local labels=(-LE nightly)
-  [ "$1" != nightly ] || labels=(-L nightly)
   say "tests: $1"
-  stage "$1 tests" ctest --test-dir "$2" --output-on-failure "${labels[@]}" -j "$(nproc)" \
+  stage "$1 tests" ctest --test-dir "$2" --output-on-failure --no-tests=error -j "$(nproc)" \
     --output-junit "$records/$1.xml" --test-output-size-passed 10000000 "${@:3}"
 }
 
-test_release() { stage 'release build' build all && run_ctest release "$build" "$@"; }
+# check_warnings TARGET...: cmake/keep_warnings.sh has kept those of each object file, also from an earlier build.
+check_warnings() {
+  local object code=0
+  while IFS= read -r object; do
+    if [ -s "$build/$object.warnings" ]; then cat "$build/$object.warnings" >&2; code=1; fi
+  done < <(ninja -C "$build" -t commands "$@" | sed -n 's/.* -o \([^ ]*\.o\) .*/\1/p')
+  [ "$code" = 0 ] || say "the compiler printed the warnings above, and the tests allow none"
+  return "$code"
+}
 
-test_long() { stage 'release build' build all && run_ctest nightly "$build" "$@"; }
+# build_and_run NAME TARGETS CTEST OPTION...: after a warning, the tests still run.
+build_and_run() {
+  local targets
+  read -ra targets <<<"$2"
+  if [ ${#targets[@]} -gt 0 ]; then
+    stage "$1 build" build "${targets[@]}" || return
+    stage "$1 warnings" check_warnings "${targets[@]}"
+  fi
+  run_ctest "$1" "$build" "${@:3}"
+}
 
-# test_preset PRESET LABEL CTEST OPTION...
-test_preset() { stage "$2 build" build_preset "$1" && run_ctest "$2" "$root/build/$1" -L "$2" "${@:3}"; }
+# configure_tests TIER: the quick tier leaves out what needs the node's libraries, unless the build already has it.
+configure_tests() {
+  local options=(-DKELPIE_TESTS=ON -DKELPIE_BENCH=ON)
+  if [ "$1" = quick ]; then
+    options=(-DKELPIE_TESTS=QUICK)
+    ! grep -qsx 'KELPIE_TESTS:[A-Z]*=ON' "$build/CMakeCache.txt" || options=()
+  fi
+  mkdir -p "$build"
+  configure "$records/configure.log" "${options[@]}"
+}
 
-test_fuzz() { test_preset fuzz sanitized "$@"; }
+# select_tests ARGUMENT...: writes the targets to build and the pattern of the tests to run.
+select_tests() { python3 -B "$root/command/testing/select_tests.py" "$build/tests.tsv" "$records" "$@"; }
 
-test_sanitized() { test_preset sanitize-all sanitized "$@"; }
+# select_tier TIER CTEST OPTION...: only the tests that the options select are built.
+select_tier() {
+  local names
+  configure_tests "$1"
+  mapfile -t names < <(ctest --test-dir "$build" --show-only "${@:2}" | sed -n 's/^ *Test *#[0-9]*: //p')
+  select_tests --tier "$1" "${names[@]}"
+}
 
-test_threads() { test_preset tsan threads "$@"; }
+select_changed() { configure_tests changed && select_tests --changed "$@"; }
+
+# test_tier TIER CTEST OPTION...: the pattern and the range come last, to replace the options that it was selected by.
+test_tier() {
+  stage "$1 selection" select_tier "$@" &&
+    build_and_run "$1" "$(<"$records/targets")" "${@:2}" -I 1,,1 -R "$(<"$records/pattern")"
+}
+
+test_release() { build_and_run release all -LE nightly "$@"; }
+
+test_long() { build_and_run long all -L nightly "$@"; }
+
+# test_preset NAME PRESET CTEST OPTION...
+test_preset() { stage "$1 build" build_preset "$2" && run_ctest "$1" "$root/build/$2" "${@:3}"; }
+
+test_fuzz() { test_preset fuzz fuzz -LE nightly -L sanitized "$@"; }
+
+# test_sanitized NAME CTEST OPTION...
+test_sanitized() { test_preset "$1" sanitize-all -LE nightly -L sanitized "${@:2}"; }
+
+# test_slice SLICE CTEST OPTION...: with options, a slice runs only its tests of the release build.
+test_slice() {
+  case $1 in
+    extended) test_tier "$@"; [ $# -gt 1 ] || test_fuzz ;;
+    laws) test_tier "$@"; [ $# -gt 1 ] || test_preset fuzzers fuzz -L nightly -L fuzz ;;
+    sanitized) test_sanitized "$@" ;;
+    sanitized-*) test_sanitized "$1" -I "${1#*-},,$sanitized_part_count" "${@:2}" ;;
+    threads) test_preset threads tsan -LE nightly -L threads "${@:2}" ;;
+    lint) stage lint bash "$root/.ci/lint.sh" ;;
+    long) test_long "${@:2}" ;;
+    *) test_tier "$@" ;;
+  esac
+}
 
 # The builds and tests leave a core idle at times, so lint runs beside them at the lowest priority.
 start_lint() {
@@ -123,7 +164,7 @@ wait_for_lint() {
 
 # test_changed REVISION CTEST OPTION...
 test_changed() {
-  local files targets
+  local files
   git -C "$root" rev-parse --verify --quiet "$1^{commit}" >/dev/null ||
     { say "'$1' is no revision of this checkout"; exit 3; }
   mapfile -d '' -t files < <(git -C "$root" diff -z --name-only --no-renames "$1" -- &&
@@ -133,65 +174,71 @@ test_changed() {
     return
   fi
   start_lint --changed "${files[@]}"
-  if stage selection select_tests "${files[@]}"; then
-    mapfile -t targets <"$records/targets"
-    stage 'release build' build "${targets[@]}" && run_ctest release "$build" -R "$(<"$records/pattern")" "${@:2}"
+  if stage selection select_changed "${files[@]}"; then
+    build_and_run changed "$(<"$records/targets")" -R "$(<"$records/pattern")" "${@:2}"
+    if [ -e "$records/sanitized" ] && [ $# = 1 ]; then test_fuzz; fi
   fi
   wait_for_lint
 }
 
-# select_tests FILE...: writes the targets to build and the pattern of the tests to run.
-select_tests() {
-  mkdir -p "$build"
-  logged_build "$records/configure.log" cmake -S "$root" -B "$build" -G Ninja -DCMAKE_BUILD_TYPE=Release \
-    -DKELPIE_TESTS=ON -DKELPIE_BENCH=ON
-  python3 -B "$root/command/testing/select_tests.py" "$build/tests.tsv" "$records" "$@"
+# A skip that is not listed fails a run that has passed so far.
+end_run() {
+  local code=$?
+  [ -z "$lint" ] || kill -- "-$lint" 2>/dev/null
+  if [ -s "$records/stages" ]; then
+    python3 -B "$root/command/testing/summarize_run.py" "$records" "$SECONDS" "$root/tests/skips.tsv" || code=$((code ? code : 1))
+  fi
+  rm -rf "$records"
+  exit "$code"
 }
 
-end_run() {
-  [ -z "$lint" ] || kill -- "-$lint" 2>/dev/null
-  [ ! -s "$records/stages" ] || python3 -B "$root/command/testing/summarize_run.py" "$records" "$SECONDS"
-  rm -rf "$records"
+provide_for() {
+  case $1 in
+    quick) provide quick ;;
+    ci) provide test ci docs runner lint ;;
+    release) provide test ci docs runner extended ;;
+    extended) provide test ci docs runner extended fuzz ;;
+    changed | all) provide test ci docs runner extended fuzz lint ;;
+    long | examples) provide test ci docs runner extended junit ;;
+    nightly) provide test ci docs runner extended junit fuzz lint ;;
+    torture-* | debian13) provide test ci extended ;;
+    fuzz | laws | sanitized*) provide test fuzz ;;
+    lint) provide test lint ;;
+    *) provide test ;;
+  esac
 }
 
 test_verb() {
-  local kind=all revision=HEAD
+  local kind=quick revision=HEAD slice
   case ${1:-} in
     --help | --help-all | -h) test_usage; exit 0 ;;
-    changed | release | nightly | fuzz | lint | all) kind=$1; shift ;;
+    quick | ci | changed | release | nightly | fuzz | lint | all) kind=$1; shift ;;
     -*) kind=release ;;
     ?*) say "no tests '$1'"; test_usage >&2; exit 3 ;;
   esac
   if [ "$kind" = changed ] && [[ ${1:--} != -* ]]; then revision=$1; shift; fi
-  if [ "$kind" = nightly ]; then
-    case ${1:-} in
-      long | lint | sanitized | threads) kind=$1; shift ;;
-      -*) kind=long ;;
-      ?*) say "no nightly stage '$1'"; test_usage >&2; exit 3 ;;
-    esac
+  if [ "$kind" = nightly ] && [ $# -gt 0 ]; then
+    if [[ $1 == -* ]]; then
+      kind=long
+    elif printf '%s\n' long sanitized "${slices[@]}" | grep -qxF -- "$1"; then
+      kind=$1
+      shift
+    else
+      say "no nightly slice '$1'"; test_usage >&2; exit 3
+    fi
   fi
-  packages+=("${test_packages[@]}")
-  case $kind in
-    changed | release | long | nightly | all)
-      packages+=("${ci_packages[@]}" "${docs_packages[@]}" "${bench_packages[@]}" "${drive_packages[@]}" "${team_packages[@]}")
-      type -P npm >/dev/null || packages+=(npm)  # Debian's would remove a Node.js from elsewhere
-      ;;
-  esac
-  case $kind in long | nightly) packages+=("${junit_packages[@]}") ;; esac
-  case $kind in fuzz | sanitized | nightly | all) packages+=("${fuzz_packages[@]}") ;; esac
-  case $kind in changed | lint | nightly | all) packages+=("${lint_packages[@]}") ;; esac
   failed=0 lint=
   records=$(mktemp -d) || exit 70
   trap end_run EXIT
-  install_packages
-  case $kind in changed | release | long | nightly | all) provide_servers; provide_python ;; esac
-  case $kind in changed | release | all) provide_actionlint ;; esac
+  provide_for "$kind"
   case $kind in
+    quick) test_tier quick "$@" ;;
+    ci) start_lint --since-release; test_tier ci "$@"; wait_for_lint ;;
     changed) test_changed "$revision" "$@" ;;
-    release | fuzz | long | sanitized | threads) "test_$kind" "$@" ;;
-    lint) stage lint bash "$root/.ci/lint.sh" ;;
+    release | fuzz) "test_$kind" "$@" ;;
     all) start_lint --since-release; test_release "$@"; test_fuzz "$@"; wait_for_lint ;;
-    nightly) start_lint; test_long "$@"; test_sanitized "$@"; test_threads "$@"; wait_for_lint ;;
+    nightly) for slice in "${slices[@]}"; do test_slice "$slice"; done ;;
+    *) test_slice "$kind" "$@" ;;
   esac
   exit "$failed"
 }

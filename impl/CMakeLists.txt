@@ -12,7 +12,7 @@ kelpie_room(impl/store
   SOURCES transaction.cpp ranges.cpp memory_store.cpp comparisons.cpp sim_store.cpp
   DEPENDS impl/sim impl/env)
 # A library of its own, so that what does without RocksDB does not load it.
-if(KELPIE_NODE OR KELPIE_TESTS OR KELPIE_BENCH)
+if(KELPIE_NODE OR KELPIE_BENCH)
   find_path(ROCKSDB_INCLUDE_DIR rocksdb/db.h REQUIRED)
   find_library(ROCKSDB_LIBRARY rocksdb REQUIRED)
   kelpie_room(impl/rocks
@@ -92,7 +92,7 @@ add_executable(kelpie-wal main/kelpie_wal_main.cpp)
 target_link_libraries(kelpie-wal PRIVATE kelpie_impl_main kelpie_warnings)
 
 # The real node is a program of its own, so that no other one needs gRPC or RocksDB.
-if(KELPIE_NODE OR KELPIE_TESTS)
+if(KELPIE_NODE)
   find_path(GRPC_INCLUDE_DIR grpcpp/grpcpp.h REQUIRED)
   # gRPC's own CMake package needs the protoc plugins, which the generic API does without.
   foreach(library grpc++ grpc gpr absl_synchronization)

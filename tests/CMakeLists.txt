@@ -3,11 +3,15 @@
 block()
   kelpie_test_program(verb_tests)
 endblock()
-foreach(folder support naive serial tidy tla trace impl checker cli tlc embedding inputs outputs diff search oracle guards actors ci drive evidence examples bench node install fuzz)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
-    add_subdirectory(${folder})
-  endif()
+# KELPIE_TESTS=QUICK leaves out the second list.
+set(folders support naive tidy tla checker tlc inputs outputs search evidence node)
+if(kelpie_has_all_tests)
+  list(APPEND folders serial trace impl cli embedding oracle guards actors ci drive examples bench install systems fuzz)
+endif()
+foreach(folder IN LISTS folders ITEMS diff)  # diff adds a test to a program of cli
+  add_subdirectory(${folder})
 endforeach()
+include(tiers.cmake)
 
 # What the presets fuzz and sanitize-all build.
 get_property(sanitized GLOBAL PROPERTY KELPIE_SANITIZED_TESTS)

@@ -8,26 +8,29 @@ permissions:
 
 jobs:
   test:
-    name: ${{ matrix.stage }}
+    name: ${{ matrix.slice }}
     runs-on: ubuntu-latest
-    timeout-minutes: 360
+    timeout-minutes: 180
     strategy:
       fail-fast: false
       matrix:
-        # With -I, a job runs every third or every second test.
-        stage: ['long -I 1,,3', 'long -I 2,,3', 'long -I 3,,3', lint, 'sanitized -I 1,,2', 'sanitized -I 2,,2', threads]
+        slice: [extended, laws, tables, examples, torture-gaps, torture-long, torture-hosts, debian13, compilers, threads, lint,
+                sanitized-1, sanitized-2, sanitized-3, sanitized-4, sanitized-5, sanitized-6]
     container:
       image: debian:12
       options: --init --privileged  # tests make mount and network namespaces
     env:
       CCACHE_DIR: /var/cache/ccache
+      CCACHE_MAXSIZE: 500M
     steps:
       - run: apt-get update -qq && apt-get install -y -qq --no-install-recommends ca-certificates git
       - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/cache/restore@v6
+      - uses: actions/cache@v6
         with:
           path: ${{ env.CCACHE_DIR }}
-          key: ccache-${{ github.sha }}
-          restore-keys: ccache-
-      - run: ./kelpie test nightly ${{ matrix.stage }}
+          key: nightly-${{ matrix.slice }}-${{ github.sha }}
+          restore-keys: |
+            nightly-${{ matrix.slice }}-
+            ccache-
+      - run: ./kelpie test nightly ${{ matrix.slice }}

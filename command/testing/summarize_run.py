@@ -1,19 +1,22 @@
 """Prints the end of a run of `./kelpie test`: each stage with its times, and each skipped test with its reason.
 
-usage: summarize_run.py FOLDER SECONDS
+usage: summarize_run.py FOLDER SECONDS SKIPS
 
-FOLDER has the file `stages` and ctest's JUnit files, as command/test.sh writes them.
+FOLDER has the file `stages` and ctest's JUnit files, as command/test.sh writes them. The exit code is 1 if a skip
+is not listed in the table SKIPS.
 """
 
 import re
 import sys
 from collections.abc import Iterator
+from dataclasses import dataclass
 from pathlib import Path
 from xml.etree import ElementTree
 
 # GoogleTest prints the reason between these two lines. Scripts print one line, "skipped: REASON".
 GTEST_SKIP = re.compile(r": Skipped\n(?P<reason>(?:(?!\[ ).*\n)*)\[  SKIPPED \] (?P<case>[^\s,]+)")
 SCRIPT_SKIP = re.compile(r"^skipped: (.*)$", re.MULTILINE)
+UNITTEST_SKIP = re.compile(r"^OK \(.*skipped=", re.MULTILINE)
 NO_REASON = "it gives no reason"
 
 
@@ -22,38 +25,64 @@ def duration(seconds: int) -> str:
 
 
 def stage_lines(stages: str, total_seconds: int) -> Iterator[str]:
-    yield f"{'stage':<18}{'result':<8}{'elapsed':>8}{'CPU':>8}"
+    yield f"{'stage':<24}{'result':<8}{'elapsed':>8}{'CPU':>8}"
     total_cpu = 0
     for line in stages.splitlines():
         name, code, times = line.split("\t")
         elapsed, user, system = map(int, times.split())
         total_cpu += user + system
-        yield f"{name:<18}{'passed' if code == '0' else 'FAILED':<8}{duration(elapsed):>8}{duration(user + system):>8}"
-    yield f"{'in all':<26}{duration(total_seconds):>8}{duration(total_cpu):>8}"
+        yield f"{name:<24}{'passed' if code == '0' else 'FAILED':<8}{duration(elapsed):>8}{duration(user + system):>8}"
+    yield f"{'in all':<32}{duration(total_seconds):>8}{duration(total_cpu):>8}"
 
 
-def skip_lines(results: Path) -> Iterator[str]:
+@dataclass(frozen=True)
+class Skip:
+    stage: str
+    test: str
+    reason: str
+    cases: tuple[str, ...] = ()
+
+    def __str__(self) -> str:
+        cases = f" ({', '.join(self.cases)})" if self.cases else ""
+        return f"{self.stage} {self.test}{cases}: {self.reason}"
+
+
+def skips_in(results: Path) -> Iterator[Skip]:
     for test in ElementTree.parse(results).iter("testcase"):
-        name = f"{results.stem} {test.get('name')}"
+        name = test.get("name", "")
         output = test.findtext("system-out", "")
         cases_by_reason: dict[str, list[str]] = {}
         for match in GTEST_SKIP.finditer(output):
             cases_by_reason.setdefault(" ".join(match["reason"].split()) or NO_REASON, []).append(match["case"])
         for reason, cases in cases_by_reason.items():
-            yield f"{name} ({', '.join(cases)}): {reason}"
+            yield Skip(results.stem, name, reason, tuple(cases))
         reasons = SCRIPT_SKIP.findall(output)
         if not reasons and test.find("skipped") is not None:
             reasons = [" ".join(output.strip().splitlines()[:1]) or NO_REASON]
+        elif not reasons and UNITTEST_SKIP.search(output):
+            reasons = [NO_REASON]
         for reason in reasons:
-            yield f"{name}: {reason}"
+            yield Skip(results.stem, name, reason)
 
 
-def main(folder: str, seconds: str) -> None:
+def is_listed(skip: Skip, table: Path) -> bool:
+    rows = (line.split("\t") for line in table.read_text().splitlines() if line and not line.startswith("#"))
+    return any(re.fullmatch(tests, skip.test) and reason in skip.reason for tests, reason in rows)
+
+
+def main(folder: str, seconds: str, table: str) -> None:
     print("", *stage_lines(Path(folder, "stages").read_text(), int(seconds)), sep="\n")
     results = sorted(Path(folder).glob("*.xml"))
-    skipped = [line for one in results for line in skip_lines(one)]
-    if results:
-        print("Skipped:" if skipped else "No test was skipped.", *(f"  {line}" for line in skipped), sep="\n")
+    skips = [skip for one in results for skip in skips_in(one)]
+    listed = [skip for skip in skips if is_listed(skip, Path(table))]
+    unlisted = [skip for skip in skips if skip not in listed]
+    if results and not skips:
+        print("No test was skipped.")
+    if listed:
+        print("Skipped:", *listed, sep="\n  ")
+    if unlisted:
+        print(f"FAILED: these skips are not listed in {table}. Provide what is missing:", *unlisted, sep="\n  ")
+        sys.exit(1)
 
 
 if __name__ == "__main__":

@@ -1,7 +1,7 @@
 # The laws, for this folder and for tests/cli.
 add_library(kelpie_test_laws STATIC laws.cpp law_case.cpp law_sample.cpp law_spec.cpp ../trace/support.cpp)
 target_link_libraries(kelpie_test_laws PUBLIC kelpie_checker_driver kelpie_checker_explore
-  PRIVATE kelpie_places kelpie_warnings GTest::gtest)
+  PRIVATE kelpie_places kelpie_test_seeds kelpie_warnings GTest::gtest)
 target_compile_options(kelpie_test_laws PRIVATE ${kelpie_test_optimisation})
 kelpie_unity(kelpie_test_laws)
 
@@ -12,35 +12,30 @@ kelpie_test(tableau_test SOURCES tableau_test.cpp DEPENDS checker/liveness)
 kelpie_test(expression_test SOURCES expression_test.cpp DEPENDS checker/eval)
 kelpie_test(outside_test SOURCES outside_test.cpp DEPENDS checker/os)
 
-# Laws over generated specs and behaviors: 300 cases in CI, thousands for the night.
+# Laws over generated specs and behaviors.
 kelpie_test(law_test
   SOURCES law_test.cpp hidden_law_test.cpp last_cut_test.cpp order_law_test.cpp mutation_test.cpp mutation_specs.cpp order_case.cpp order_judge.cpp order_spec.cpp order_oracle.cpp random_models.cpp
   DEPENDS checker/driver checker/explore LINKS kelpie_test_laws kelpie_naive LABELS laws)
 kelpie_test(name_law_test SOURCES name_law_test.cpp DEPENDS checker/driver LINKS kelpie_test_laws LABELS laws)
-kelpie_nightly(law_nightly_test OF law_test FILTER Laws.* TIMEOUT 7200 ENVIRONMENT KELPIE_LAW_CASES=5000)
+kelpie_law(law_nightly_test OF law_test FILTER Laws.*:HiddenLaws.TheChecker*:LastCut.*)
+kelpie_law(name_law_nightly_test OF name_law_test)
 
-# Together these laws take longer than the time limit, so they run as three tests.
-set(long_order_run OF law_test TIMEOUT 14400 ENVIRONMENT KELPIE_ORDER_CASES=100000)
-set(step_laws OrderLaws.AStepOfSeveralNodes*)
-set(window_laws OrderLaws.WindowsOf*:OrderLaws.WhatTheRefuter*)
-kelpie_nightly(order_law_nightly_test FILTER OrderLaws.*-${step_laws}:${window_laws} ${long_order_run})
-kelpie_nightly(order_step_law_nightly_test FILTER ${step_laws} ${long_order_run})
-kelpie_nightly(order_window_law_nightly_test FILTER ${window_laws} ${long_order_run})
+kelpie_law(order_law_nightly_test OF law_test FILTER OrderLaws.TheChecker*:OrderLaws.AViolationThat* SECONDS 90)
+kelpie_law(order_step_law_nightly_test OF law_test FILTER OrderLaws.AStepOfSeveralNodes* SECONDS 90)
+kelpie_law(order_window_law_nightly_test OF law_test FILTER OrderLaws.WindowsOf*:OrderLaws.WhatTheRefuter* SECONDS 90)
 kelpie_test(reduction_law_test SOURCES reduction_law_test.cpp spelling_test.cpp workload_case.cpp order_case.cpp order_judge.cpp order_spec.cpp order_oracle.cpp
   DEPENDS checker/driver LINKS kelpie_test_laws LABELS laws)
-kelpie_nightly(reduction_law_nightly_test OF reduction_law_test FILTER ReductionLaws.*
-  TIMEOUT 14400 ENVIRONMENT KELPIE_ORDER_CASES=20000)
+kelpie_law(reduction_law_nightly_test OF reduction_law_test FILTER ReductionLaws.TheVerdict*:ReductionLaws.WhatIs* SECONDS 90)
 
 # A thousand single faults in traces; results as JSON where KELPIE_MUTATION_RESULTS says.
-kelpie_nightly(mutation_nightly_test OF law_test FILTER Mutations.* TIMEOUT 7200 ENVIRONMENT KELPIE_MUTATIONS=1000)
+kelpie_law(mutation_nightly_test OF law_test FILTER Mutations.* ENVIRONMENT KELPIE_MUTATIONS=1000)
 
 kelpie_test(differential_test SOURCES differential_test.cpp random_expressions.cpp DEPENDS checker/eval LINKS kelpie_naive)
 kelpie_test(increment_test SOURCES increment_test.cpp increments.cpp random_models.cpp DEPENDS checker/eval tla/resolve)
-kelpie_nightly(differential_nightly_test OF differential_test TIMEOUT 3600 ENVIRONMENT KELPIE_RANDOM_SEEDS=400)
+kelpie_law(differential_nightly_test OF differential_test FILTER RandomDifferential.*)
 kelpie_test(random_models_test SOURCES random_models_test.cpp random_liveness_test.cpp random_clocks_test.cpp caches_test.cpp random_models.cpp random_symmetric_model.cpp DEPENDS checker/explore tla/resolve LINKS kelpie_naive)
-kelpie_nightly(random_models_nightly_test OF random_models_test TIMEOUT 3600 ENVIRONMENT KELPIE_RANDOM_SEEDS=10000)
-kelpie_nightly(increment_nightly_test OF increment_test FILTER *RandomModels
-  TIMEOUT 3600 ENVIRONMENT KELPIE_RANDOM_SEEDS=10000)
+kelpie_law(random_models_nightly_test OF random_models_test FILTER *Random*)
+kelpie_law(increment_nightly_test OF increment_test FILTER *RandomModels)
 kelpie_test(state_store_test SOURCES state_store_test.cpp DEPENDS checker/explore)
 kelpie_test(collection_test SOURCES collection_test.cpp DEPENDS checker/explore)
 kelpie_test(large_table_test SOURCES large_table_test.cpp DEPENDS checker/explore)
@@ -64,7 +59,7 @@ endif()
 kelpie_test(step_cache_test SOURCES step_cache_test.cpp step_groups_test.cpp frame_conditions_test.cpp mirrored_test.cpp changed_value_test.cpp recursion_test.cpp DEPENDS checker/explore)
 kelpie_test(expression_cache_test SOURCES expression_cache_test.cpp loop_cache_test.cpp DEPENDS checker/explore)
 kelpie_test(purity_test SOURCES purity_test.cpp random_models.cpp DEPENDS checker/explore checker/refine)
-kelpie_nightly(purity_nightly_test OF purity_test FILTER *RandomModels* TIMEOUT 3600 ENVIRONMENT KELPIE_RANDOM_SEEDS=10000)
+kelpie_law(purity_nightly_test OF purity_test FILTER *RandomModels*)
 kelpie_test(simulator_test SOURCES simulator_test.cpp random_models.cpp DEPENDS checker/explore)
 kelpie_test(predicate_memo_test SOURCES predicate_memo_test.cpp predicate_trees_test.cpp DEPENDS checker/explore)
 kelpie_test(program_golden_test SOURCES program_golden_test.cpp DEPENDS checker/load LINKS kelpie_test_golden)
@@ -72,17 +67,16 @@ kelpie_test(symbolic_agreement_test SOURCES symbolic_agreement_test.cpp DEPENDS 
 kelpie_test(symbolic_term_test SOURCES symbolic_term_test.cpp DEPENDS checker/symbolic)
 kelpie_test(growth_test SOURCES growth_test.cpp DEPENDS checker/refine tla/resolve)
 kelpie_test(register_history_test SOURCES register_history_test.cpp DEPENDS checker/refine tla/resolve)
-kelpie_nightly(register_history_nightly_test OF register_history_test FILTER *IsBlamed
-  TIMEOUT 3600 ENVIRONMENT KELPIE_HISTORIES=20000)
+kelpie_law(register_history_nightly_test OF register_history_test FILTER *IsBlamed)
 kelpie_test(symbolic_guard_test SOURCES symbolic_guard_test.cpp DEPENDS checker/refine tla/resolve)
 
 kelpie_threads_test(value_races_test SOURCES value_test.cpp DEPENDS checker/eval FILTER *Threads*)
 kelpie_threads_test(collection_races_test SOURCES collection_test.cpp DEPENDS checker/explore FILTER *OfTwoWorkers*)
 
-kelpie_shorten(law_test KELPIE_LAW_CASES=60 KELPIE_ORDER_CASES=100 GTEST_FILTER=-OrderLaws.ARace*)
-kelpie_shorten(name_law_test KELPIE_LAW_CASES=60)
+kelpie_shorten(law_test KELPIE_CASES=60 GTEST_FILTER=-OrderLaws.ARace*)
+kelpie_shorten(name_law_test KELPIE_CASES=60)
 kelpie_shorten(increment_test GTEST_FILTER=-*.OfMappingsOfRandomModels)
-kelpie_shorten(random_models_test KELPIE_RANDOM_SEEDS=40)
+kelpie_shorten(random_models_test KELPIE_CASES=40)
 kelpie_shorten(step_cache_test GTEST_FILTER=-StepGroups.GiveByElements*:StepGroups.DependOn*)
 kelpie_shorten(collection_test GTEST_FILTER=-Collection.OfOneWorker*:Collection.ChangesNo*:*ChangesNoViolations)
 kelpie_shorten(symbolic_agreement_test GTEST_FILTER=Agreement.*:*BothDomainsAgree/0)

@@ -6,6 +6,7 @@
 #include "explore_text.h"
 #include "load_program.h"
 #include "random_models.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::explore::caches_test {
 namespace {
@@ -49,11 +50,11 @@ TEST_F(Caches, ChangeNoResultOfTheRepositorysModels) {
 }
 
 TEST_F(Caches, ChangeNoResultOfRandomModels) {
-  const test::Seeds seeds = test::SeedsToTry(15);
-  for (std::uint64_t seed = seeds.first; seed < seeds.end(); ++seed) {
+  test::Seeds seeds(1, 15);
+  for (const std::uint64_t seed : seeds) {
     for (const auto make : {test::MakeRandomModel, test::MakeMappedModel, test::MakeSymmetricModel}) {
       const test::RandomModel model = make(seed);
-      SCOPED_TRACE(test::Replay(seed, model));
+      SCOPED_TRACE(model.module);
       const auto program = Load(model.module, model.config);
       ASSERT_NE(program, nullptr);
       const std::string expected = ExpectSameResult(program, {.states_max = 1'000});

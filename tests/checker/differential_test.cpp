@@ -11,6 +11,7 @@
 #include "tests/checker/random_expressions.h"
 #include "tests/naive/evaluator.h"
 #include "tests/support/places.h"
+#include "tests/support/seeds.h"
 #include "tla/resolve/load.h"
 
 namespace kelpie::test::differential_test {
@@ -83,9 +84,6 @@ Init == x = 2 /\ s = {1, 2, 4} /\ f = [n \in 1..3 |-> n + 1] /\ q = <<3, 1, 2>> 
 Next == UNCHANGED <<x, s, f, q, r>>
 )";
 
-// Nightly: KELPIE_RANDOM_SEEDS seeds of 250 expressions each.
-std::uint64_t SeedCount() { return test::FromEnvironment("KELPIE_RANDOM_SEEDS", 12); }
-
 struct Tally {
   std::size_t value_count = 0;
   std::size_t error_count = 0;
@@ -144,7 +142,9 @@ class RandomDifferential : public Differential {
 
 TEST_F(RandomDifferential, WellTypedExpressions) {
   Tally tally;
-  for (std::uint64_t seed = 1; seed <= SeedCount(); ++seed) CompareSeed(seed, 0, tally);
+  Seeds seeds(1, 12);
+  for (const std::uint64_t seed : seeds) CompareSeed(seed, 0, tally);
+  if (seeds.count() < 12) return;
   // A generator of nonsense would compare errors only.
   EXPECT_GT(tally.value_count, tally.error_count);
   EXPECT_GT(tally.error_count, 0U);
@@ -154,7 +154,9 @@ TEST_F(RandomDifferential, WellTypedExpressions) {
 // differ there in a few expressions in a thousand, and so would TLC from either. Values never differ.
 TEST_F(RandomDifferential, IllTypedExpressions) {
   Tally tally;
-  for (std::uint64_t seed = 1001; seed <= 1000 + SeedCount(); ++seed) CompareSeed(seed, 25, tally);
+  Seeds seeds(1001, 12);
+  for (const std::uint64_t seed : seeds) CompareSeed(seed, 25, tally);
+  if (seeds.count() < 12) return;
   EXPECT_GT(tally.error_count, tally.value_count / 20);
   EXPECT_LE(tally.one_sided_count * 200, tally.value_count + tally.error_count);
 }

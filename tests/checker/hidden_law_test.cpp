@@ -1,10 +1,9 @@
 // Hidden steps, held against an oracle that takes all of them plainly: on random specifications, and traces of which
 // events were taken away.
-//
-// KELPIE_LAW_SEED is the first seed and KELPIE_LAW_CASES how many follow it.
 #include <gtest/gtest.h>
 
 #include "tests/checker/laws.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::laws::hidden_law_test {
 namespace {
@@ -43,9 +42,8 @@ struct Tally {
 
 TEST(HiddenLaws, TheCheckerSaysWhatTheOracleSays) {
   Tally tally;
-  const std::uint64_t first = FromEnvironment("KELPIE_LAW_SEED", 1);
-  const std::uint64_t count = FromEnvironment("KELPIE_LAW_CASES", 400);
-  for (std::uint64_t seed = first; seed < first + count; ++seed) {
+  test::Seeds seeds(1, 400);
+  for (const std::uint64_t seed : seeds) {
     const LawSpec spec = LoadLawSpec(RandomSpec(seed));
     ASSERT_TRUE(spec.program) << spec.diagnostics;
     Rng rng(seed);
@@ -76,7 +74,7 @@ TEST(HiddenLaws, TheCheckerSaysWhatTheOracleSays) {
       tally.conforms_only_hidden += is_plain ? 0 : 1;
     }
   }
-  if (count < 100) return;
+  if (!seeds.are_fixed()) return;
   EXPECT_GT(tally.conforms_only_hidden, 30);
   EXPECT_GE(tally.conforms_with_hidden, tally.conforms_only_hidden);
   EXPECT_GT(tally.violates, 100);

@@ -9,6 +9,7 @@
 #include "tests/checker/increments.h"
 #include "tests/checker/random_models.h"
 #include "tests/support/places.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::test::increment_test {
 namespace {
@@ -88,22 +89,23 @@ TEST(Increments, OfWhatHasNoValueNow) {
   EXPECT_FALSE(evaluator.FirstFalse({&formula, 1}, next, &known).ok());
 }
 
-// Formulas that nobody thought of: invariants and actions of random models. More: KELPIE_RANDOM_SEEDS.
+// Formulas that nobody thought of: invariants and actions of random models.
 TEST(Increments, OfRandomModels) {
   const test::TempDir folder;
-  const Seeds seeds = SeedsToTry(60);
+  Seeds seeds(1, 60);
   std::size_t broken_count = 0;
   std::map<std::string, StepTally> tallies;
-  for (std::uint64_t seed = seeds.first; seed < seeds.end() && !HasFatalFailure(); ++seed) {
+  for (const std::uint64_t seed : seeds) {
     const RandomModel model = MakeRandomModel(seed);
     const auto program =
         Load(std::filesystem::path(WriteModel(folder, model.module, model.config)).replace_extension(".tla"));
-    ASSERT_NE(program, nullptr) << Replay(seed, model);
+    ASSERT_NE(program, nullptr) << model.module;
     const std::string name = "seed " + std::to_string(seed);
     CompareIncrements(program, name, broken_count);
     CompareStepIncrements(program, name, tallies);
-    if (HasFatalFailure()) std::cout << Replay(seed, model);
+    if (HasFatalFailure()) std::cout << model.module;
   }
+  if (!seeds.are_fixed()) return;
   EXPECT_GT(broken_count, 1000U);
   EXPECT_GT(tallies.size(), 20U);
 }
@@ -133,22 +135,23 @@ void CompareDerived(const std::shared_ptr<const program::Program>& program, std:
 
 TEST(Increments, OfMappingsOfRandomModels) {
   const test::TempDir folder;
-  const Seeds seeds = SeedsToTry(60);
+  Seeds seeds(1, 60);
   std::size_t broken_count = 0;
   std::map<std::string, StepTally> tallies;
   std::uint64_t whole_cost = 0;
   std::uint64_t cost = 0;
-  for (std::uint64_t seed = seeds.first; seed < seeds.end() && !HasFatalFailure(); ++seed) {
+  for (const std::uint64_t seed : seeds) {
     const RandomModel model = MakeMappedModel(seed);
     const auto program =
         Load(std::filesystem::path(WriteModel(folder, model.module, model.config)).replace_extension(".tla"));
-    ASSERT_NE(program, nullptr) << Replay(seed, model);
+    ASSERT_NE(program, nullptr) << model.module;
     CompareDerived(program, whole_cost, cost);
     // OfRandomModels has compared the formulas that this model shares with the random model of its seed.
     CompareIncrements(program, "mapped", broken_count, model.invariant_count);
     CompareStepIncrements(program, "mapped", tallies, model.property_count);
-    if (HasFatalFailure()) std::cout << Replay(seed, model);
+    if (HasFatalFailure()) std::cout << model.module;
   }
+  if (!seeds.are_fixed()) return;
   EXPECT_NE(cost, whole_cost) << "nothing was made of what it was";
   EXPECT_GT(broken_count, 1000U);
   EXPECT_GT(tallies["mapped, Refines1"].true_count, 1000U);

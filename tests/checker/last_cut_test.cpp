@@ -8,6 +8,7 @@
 #include "checker/report/json_value.h"
 #include "tests/checker/laws.h"
 #include "tests/naive/evaluator.h"
+#include "tests/support/seeds.h"
 #include "trace/file/json_read.h"
 
 namespace kelpie::laws::last_cut_test {
@@ -67,10 +68,10 @@ class NaiveJudge {
 };
 
 TEST(LastCut, NoStateOfItExplainsTheRefusedEvent) {
-  const std::uint64_t first_seed = FromEnvironment("KELPIE_LAW_SEED", 1);
+  test::Seeds seeds(1, 300);
   std::size_t refused = 0;
   std::size_t explained = 0;  // the event as it was before it was altered
-  for (std::uint64_t seed = first_seed; seed < first_seed + FromEnvironment("KELPIE_LAW_CASES", 300); ++seed) {
+  for (const std::uint64_t seed : seeds) {
     const LawSpec spec = LoadLawSpec(RandomSpec(seed));
     ASSERT_TRUE(spec.program) << spec.diagnostics;
     Rng rng(seed);
@@ -102,7 +103,7 @@ TEST(LastCut, NoStateOfItExplainsTheRefusedEvent) {
         std::equal(events.begin(), events.begin() + static_cast<std::ptrdiff_t>(at), whole.begin());
     if (is_altered_here) explained += judge.IsExplained(whole[at], step_of(whole[at]), states) ? 1 : 0;
   }
-  if (FromEnvironment("KELPIE_LAW_CASES", 300) < 100) return;
+  if (!seeds.are_fixed()) return;
   EXPECT_GT(refused, 60U);
   EXPECT_GT(explained, refused / 4) << "a judge that explains nothing would find no fault";
 }

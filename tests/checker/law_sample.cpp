@@ -2,9 +2,10 @@
 
 #include <gtest/gtest.h>
 
-#include <cerrno>
 #include <map>
 #include <vector>
+
+#include "tests/support/seeds.h"
 
 namespace kelpie::laws {
 
@@ -29,9 +30,6 @@ const LawSpec& SpecOf(std::uint64_t seed) {
 
 }  // namespace
 
-std::uint64_t FirstSeed() { return FromEnvironment("KELPIE_LAW_SEED", 1); }
-std::uint64_t CaseCount() { return FromEnvironment("KELPIE_LAW_CASES", 300); }
-
 Sample SampleOf(std::uint64_t seed) {
   Sample sample{.spec = SpecOf(seed), .behavior = std::nullopt, .error = ""};
   if (!sample.spec.program) {
@@ -43,18 +41,12 @@ Sample SampleOf(std::uint64_t seed) {
   return sample;
 }
 
-std::string Replay(std::uint64_t seed) {
-  const auto* test = ::testing::UnitTest::GetInstance()->current_test_info();
-  return "\nreplay: KELPIE_LAW_SEED=" + std::to_string(seed) + " KELPIE_LAW_CASES=1 " + program_invocation_name +
-         " --gtest_filter=" + test->test_suite_name() + "." + test->name();
-}
-
 void ExpectAgreementThroughFiles(const Judge& judge) {
-  for (std::uint64_t seed = FirstSeed(); seed < FirstSeed() + (CaseCount() + 9) / 10; ++seed) {
+  for (const std::uint64_t seed : test::Seeds(1, 30)) {
     const Sample sample = SampleOf(seed);
     if (!sample.behavior || sample.behavior->steps.empty()) continue;
     const Complaint complaint = Agreement({sample.spec, *sample.behavior, seed}, judge);
-    EXPECT_FALSE(complaint) << *complaint << "\n" << sample.spec.text.module << Replay(seed);
+    EXPECT_FALSE(complaint) << *complaint << "\n" << sample.spec.text.module;
   }
 }
 

@@ -1,7 +1,7 @@
 // The specifications and behaviors on which the laws are tested, one for each seed.
 //
-//   const Sample sample = SampleOf(FirstSeed());
-//   EXPECT_FALSE(Prefix({sample.spec, *sample.behavior, FirstSeed()}, JudgeInMemory)) << Replay(FirstSeed());
+//   const Sample sample = SampleOf(seed);
+//   EXPECT_FALSE(Prefix({sample.spec, *sample.behavior, seed}, JudgeInMemory));
 #pragma once
 
 #include <cstdint>
@@ -12,9 +12,6 @@
 
 namespace kelpie::laws {
 
-[[nodiscard]] std::uint64_t FirstSeed();  // KELPIE_LAW_SEED
-[[nodiscard]] std::uint64_t CaseCount();  // KELPIE_LAW_CASES
-
 struct Sample {
   const LawSpec& spec;  // valid until the next call of SampleOf
   std::optional<Behavior> behavior;
@@ -22,9 +19,6 @@ struct Sample {
 };
 
 [[nodiscard]] Sample SampleOf(std::uint64_t seed);
-
-// A line with the command that repeats the current test on one seed.
-[[nodiscard]] std::string Replay(std::uint64_t seed);
 
 // The agreement law for a judge that writes files. That is slower, so it gets a tenth of the cases.
 void ExpectAgreementThroughFiles(const Judge& judge);

@@ -1,6 +1,4 @@
 // The laws over generated specs and behaviors, and for each law a wrong judge that it must catch.
-//
-// KELPIE_LAW_SEED is the first seed and KELPIE_LAW_CASES how many follow it; a failure prints both.
 #include <gtest/gtest.h>
 
 #include <set>
@@ -9,35 +7,35 @@
 #include "tests/checker/law_sample.h"
 #include "tests/checker/laws.h"
 #include "tests/checker/random_models.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::laws::law_test {
 namespace {
 
 using refine::Verdict;
 
-// Every case of the run; stops after three complaints, which are enough to read.
 void Hold(Law law, const Judge& judge) {
   std::uint64_t looked_at = 0;
-  int complaints = 0;
-  for (std::uint64_t seed = FirstSeed(); seed < FirstSeed() + CaseCount() && complaints < 3; ++seed) {
+  test::Seeds seeds(1, 300);
+  for (const std::uint64_t seed : seeds) {
     const Sample sample = SampleOf(seed);
-    EXPECT_EQ(sample.error, "") << sample.spec.text.module << Replay(seed);
+    EXPECT_EQ(sample.error, "") << sample.spec.text.module;
     if (!sample.behavior || sample.behavior->steps.empty()) continue;
     ++looked_at;
     const Complaint complaint = law({sample.spec, *sample.behavior, seed}, judge);
     if (!complaint) continue;
-    ++complaints;
-    ADD_FAILURE() << *complaint << "\n" << sample.spec.text.module << Replay(seed);
+    ADD_FAILURE() << *complaint << "\n" << sample.spec.text.module;
   }
-  if (CaseCount() >= 100) {
-    EXPECT_GT(looked_at * 4, CaseCount() * 3) << "too many behaviors without a step";
+  if (seeds.are_fixed()) {
+    EXPECT_GT(looked_at * 4, seeds.count() * 3) << "too many behaviors without a step";
   }
 }
 
 // Invariants and properties that nobody thought of, and behaviors that may break them.
 TEST(Laws, AgreementOnRandomModels) {
   std::size_t broken = 0;
-  for (std::uint64_t seed = FirstSeed(); seed < FirstSeed() + CaseCount() && !::testing::Test::HasFailure(); ++seed) {
+  test::Seeds seeds(1, 300);
+  for (const std::uint64_t seed : seeds) {
     kelpie::test::RandomModel model = kelpie::test::MakeRandomModel(seed);
     model.config.erase(model.config.find("CONSTRAINT"), sizeof("CONSTRAINT Constraint"));
     const LawSpec spec = LoadLawSpec({"R", model.module, model.config});
@@ -49,10 +47,10 @@ TEST(Laws, AgreementOnRandomModels) {
     if (!behavior || behavior->steps.empty()) continue;
     broken += JudgeByOracle(spec, Observe(spec, *behavior)).verdict == Verdict::kViolates ? 1 : 0;
     const Complaint complaint = Agreement({spec, *behavior, seed}, JudgeInMemory);
-    if (complaint) ADD_FAILURE() << *complaint << "\n" << model.module << Replay(seed);
+    if (complaint) ADD_FAILURE() << *complaint << "\n" << model.module;
   }
-  if (CaseCount() >= 100) {
-    EXPECT_GT(broken, CaseCount() / 10);
+  if (seeds.are_fixed()) {
+    EXPECT_GT(broken, seeds.count() / 10);
   }
 }
 
@@ -65,11 +63,11 @@ TEST(Laws, Agreement) { Hold(Agreement, JudgeInMemory); }
 TEST(Laws, AgreementOfTheDriver) { ExpectAgreementThroughFiles(JudgeByDriver); }
 
 TEST(Laws, ExplorationFindsAllThatSuccessorsReach) {
-  for (std::uint64_t seed = FirstSeed(); seed < FirstSeed() + (CaseCount() + 4) / 5; ++seed) {
+  for (const std::uint64_t seed : test::Seeds(1, 60)) {
     const LawSpec spec = LoadLawSpec(RandomSpec(seed));
     ASSERT_TRUE(spec.program) << spec.diagnostics << spec.text.module;
     const Complaint complaint = ExplorationAgrees(spec, 400);
-    EXPECT_FALSE(complaint) << *complaint << "\n" << spec.text.module << Replay(seed);
+    EXPECT_FALSE(complaint) << *complaint << "\n" << spec.text.module;
   }
 }
 

@@ -15,6 +15,7 @@
 #include "checker/report/json_value.h"
 #include "tests/checker/mutations.h"
 #include "tests/support/places.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::laws::mutation_test {
 namespace {
@@ -170,8 +171,10 @@ TEST(Mutations, OfTracesAreLocatedAndNamed) {
   std::map<std::string, Count> counts;
   Count& all = counts["all"];
   std::string missed;
-  for (std::uint64_t seed = 1; static_cast<std::uint64_t>(all.faults) < wanted; ++seed) {
-    ASSERT_LT(seed, 20 * wanted + 1000) << "the behaviors are too short";
+  test::Seeds seeds(1, 20 * wanted + 1000);
+  const auto has_enough = [&] { return static_cast<std::uint64_t>(all.faults) >= wanted; };
+  for (const std::uint64_t seed : seeds) {
+    if (seeds.are_fixed() && has_enough()) break;
     const LawSpec& spec = Specs()[seed % Specs().size()];
     ASSERT_TRUE(spec.program) << spec.diagnostics;
     Rng rng(seed);
@@ -211,6 +214,8 @@ TEST(Mutations, OfTracesAreLocatedAndNamed) {
   }
   if (std::getenv("KELPIE_MUTATIONS_MISSED") != nullptr) std::cout << missed;
   WriteResults(ToJson(counts));
+  ASSERT_TRUE(has_enough() || !seeds.are_fixed()) << "the behaviors are too short";
+  if (!has_enough()) return;
   EXPECT_GE(all.located * 100, all.violating * 95);
   EXPECT_GE(all.named * 100, all.violating * 80);
   EXPECT_GT(all.violating * 2, all.faults);

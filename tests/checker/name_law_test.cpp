@@ -8,6 +8,7 @@
 #include <map>
 
 #include "tests/checker/laws.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::laws::name_law_test {
 namespace {
@@ -75,10 +76,9 @@ Events WithoutArguments(Events events, Rng& rng) {
 }
 
 TEST(NameLaws, WhatIsLeftOutOfAnEndlessSetIsDecidedAsTheOracleDoes) {
-  const std::uint64_t first = FromEnvironment("KELPIE_LAW_SEED", 1);
-  const std::uint64_t count = FromEnvironment("KELPIE_LAW_CASES", 150);
+  test::Seeds seeds(1, 150);
   std::map<std::pair<Verdict, Verdict>, std::uint64_t> verdicts;  // of the oracle and the checker
-  for (std::uint64_t seed = first; seed < first + count && !HasFailure(); ++seed) {
+  for (const std::uint64_t seed : seeds) {
     const NameSpecs specs(seed);
     const LawSpec small = LoadLawSpec(specs.With(R"({"a", "b", "c"})"));
     const LawSpec listed = LoadLawSpec(specs.With(R"({"a", "b", "c", "other 1", "other 2", "other 3"})"));
@@ -100,14 +100,15 @@ TEST(NameLaws, WhatIsLeftOutOfAnEndlessSetIsDecidedAsTheOracleDoes) {
     for (const Json& event : events) lines += event.dump() + "\n";
     EXPECT_TRUE(found == expected) << refine::NameOf(found.verdict) << " at " << found.failed_at << " in place of "
                                    << refine::NameOf(expected.verdict) << " at " << expected.failed_at << "\n"
-                                   << lines << endless.text.module << "KELPIE_LAW_SEED=" << seed;
+                                   << lines << endless.text.module;
   }
   const std::uint64_t conforming = verdicts[{Verdict::kConforms, Verdict::kConforms}];
   const std::uint64_t refused = verdicts[{Verdict::kViolates, Verdict::kViolates}];
   std::cout << conforming << " conform, " << refused
             << " violate; inconclusive: " << verdicts[{Verdict::kConforms, Verdict::kInconclusive}]
             << " that conform and " << verdicts[{Verdict::kViolates, Verdict::kInconclusive}] << " that violate\n";
-  if (count < 100) return;
+  if (!seeds.are_fixed()) return;
+  const std::uint64_t count = seeds.count();
   EXPECT_GT(conforming, count / 3);
   EXPECT_GT(refused, count / 20);
   const std::uint64_t undecided = verdicts[{Verdict::kConforms, Verdict::kInconclusive}];

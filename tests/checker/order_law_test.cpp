@@ -1,12 +1,11 @@
 // The search over orders, held against all orders tried plainly, on random small traces.
-//
-// KELPIE_LAW_SEED is the first seed and KELPIE_ORDER_CASES how many follow it.
 #include <gtest/gtest.h>
 
 #include <map>
 #include <stdexcept>
 
 #include "tests/checker/order_case.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::laws::order_law_test {
 namespace {
@@ -15,12 +14,11 @@ using refine::OverlookedDependence;
 using refine::Verdict;
 
 TEST(OrderLaws, TheCheckerSaysWhatAllOrdersSay) {
-  const std::uint64_t first = FromEnvironment("KELPIE_LAW_SEED", 1);
-  const std::uint64_t count = FromEnvironment("KELPIE_ORDER_CASES", 400);
+  test::Seeds seeds(1, 400);
   std::map<Verdict, int> tally;
   std::map<std::string, int> kinds;
   int walked = 0;
-  for (std::uint64_t seed = first; seed < first + count; ++seed) {
+  for (const std::uint64_t seed : seeds) {
     const OrderCase one = RandomOrderCase(seed);
     ASSERT_TRUE(one.spec.program) << one.spec.diagnostics << one.spec.text.module;
     if (one.events.empty()) continue;
@@ -44,7 +42,8 @@ TEST(OrderLaws, TheCheckerSaysWhatAllOrdersSay) {
   RecordProperty("violates", tally[Verdict::kViolates]);
   RecordProperty("conforms", tally[Verdict::kConforms]);
   RecordProperty("conforms_as_listed", walked);
-  if (count < 400) return;
+  if (!seeds.are_fixed()) return;
+  const std::uint64_t count = seeds.count();
   EXPECT_GT(tally[Verdict::kViolates], static_cast<int>(count / 6));
   EXPECT_GT(tally[Verdict::kConforms], static_cast<int>(count / 4));
   EXPECT_GT(tally[Verdict::kConforms], walked + static_cast<int>(count / 50)) << "too few need another order";
@@ -53,10 +52,10 @@ TEST(OrderLaws, TheCheckerSaysWhatAllOrdersSay) {
 
 // Some events of two nodes are one step.
 TEST(OrderLaws, AStepOfSeveralNodesStandsWhereAllOrdersHaveIt) {
-  const std::uint64_t count = FromEnvironment("KELPIE_ORDER_CASES", 400);
+  test::Seeds seeds(1, 400);
   std::map<Verdict, int> tally;
   int changed = 0;
-  for (std::uint64_t seed = 1; seed <= count; ++seed) {
+  for (const std::uint64_t seed : seeds) {
     const OrderCase one = GroupedOrderCase(seed);
     if (one.events.empty()) continue;
     const Judgement expected = JudgeAllOrders(one);
@@ -66,7 +65,8 @@ TEST(OrderLaws, AStepOfSeveralNodesStandsWhereAllOrdersHaveIt) {
     ++tally[judgement.verdict];
     changed += JudgeAllOrders(RandomOrderCase(seed)).verdict != expected.verdict ? 1 : 0;
   }
-  if (count < 400) return;
+  if (!seeds.are_fixed()) return;
+  const std::uint64_t count = seeds.count();
   EXPECT_GT(tally[Verdict::kViolates], static_cast<int>(count / 6));
   EXPECT_GT(tally[Verdict::kConforms], static_cast<int>(count / 6));
   EXPECT_GT(changed, 0) << "the other event never matters";
@@ -74,10 +74,10 @@ TEST(OrderLaws, AStepOfSeveralNodesStandsWhereAllOrdersHaveIt) {
 
 // What is told before the end is what all orders say.
 TEST(OrderLaws, AViolationThatIsToldEarlyIsOne) {
-  const std::uint64_t count = FromEnvironment("KELPIE_ORDER_CASES", 400);
+  test::Seeds seeds(1, 400);
   int violations = 0;
   int early = 0;
-  for (std::uint64_t seed = 1; seed <= count; ++seed) {
+  for (const std::uint64_t seed : seeds) {
     const OrderCase one = RandomOrderCase(seed);
     if (one.events.size() < 2) continue;
     const Judgement expected = JudgeAllOrders(one);
@@ -88,16 +88,15 @@ TEST(OrderLaws, AViolationThatIsToldEarlyIsOne) {
     violations += expected.verdict == Verdict::kViolates ? 1 : 0;
     early += is_early ? 1 : 0;
   }
-  if (count < 400) return;
+  if (!seeds.are_fixed()) return;
   EXPECT_GT(early, violations / 10);
 }
 
 // A window of a few items may leave a trace undecided, unless it can grow. It never gives another verdict.
 TEST(OrderLaws, WindowsOfAFewEventsAgreeWithAllOrders) {
-  const std::uint64_t first = FromEnvironment("KELPIE_LAW_SEED", 1);
-  const std::uint64_t count = FromEnvironment("KELPIE_ORDER_CASES", 400);
+  test::Seeds seeds(1, 400);
   std::map<Verdict, int> tally;  // of traces that are longer than the widest window
-  for (std::uint64_t seed = first; seed < first + count; ++seed) {
+  for (const std::uint64_t seed : seeds) {
     const OrderCase one = seed % 8 == 0 ? GroupedOrderCase(seed) : RandomOrderCase(seed);
     const std::uint64_t window = 1 + seed % 4;
     if (one.events.size() <= window) continue;
@@ -110,17 +109,17 @@ TEST(OrderLaws, WindowsOfAFewEventsAgreeWithAllOrders) {
     if (fixed.verdict == Verdict::kInconclusive && fixed.remark == "max-open") continue;
     ASSERT_EQ(fixed.verdict, expected) << "seed " << seed << " " << fixed.remark << "\n" << one.Text();
   }
-  if (count < 400) return;
+  if (!seeds.are_fixed()) return;
+  const std::uint64_t count = seeds.count();
   EXPECT_GT(tally[Verdict::kConforms], static_cast<int>(count / 5));
   EXPECT_GT(tally[Verdict::kViolates], static_cast<int>(count / 20));
 }
 
 TEST(OrderLaws, WhatTheRefuterRefutesHasNoOrder) {
-  const std::uint64_t first = FromEnvironment("KELPIE_LAW_SEED", 1);
-  const std::uint64_t count = FromEnvironment("KELPIE_ORDER_CASES", 400);
+  test::Seeds seeds(1, 400);
   int violation_count = 0;
   int refuted_count = 0;
-  for (std::uint64_t seed = first; seed < first + count; ++seed) {
+  for (const std::uint64_t seed : seeds) {
     const OrderCase one = seed % 8 == 0 ? GroupedOrderCase(seed) : RandomOrderCase(seed);
     if (one.events.empty()) continue;
     const bool violates = JudgeAllOrders(one).verdict == Verdict::kViolates;
@@ -129,6 +128,7 @@ TEST(OrderLaws, WhatTheRefuterRefutesHasNoOrder) {
     for (const std::uint64_t window : {0U, 1U, 2U, 100U})
       ASSERT_TRUE(violates || !IsRefuted(one, window)) << "seed " << seed << ", window " << window << "\n" << one.Text();
   }
+  if (!seeds.are_fixed()) return;
   EXPECT_GT(refuted_count, violation_count * 2 / 3);
 }
 

@@ -11,6 +11,7 @@
 #include "explore_text.h"
 #include "load_program.h"
 #include "random_models.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::explore::purity_test {
 namespace {
@@ -154,21 +155,21 @@ TEST_F(PurityTest, FactsDoNotDependOnWhatIsAskedFirst) {
 }
 
 TEST_F(PurityTest, CachesChangeNoResultOfImpureRandomModels) {
-  const test::Seeds seeds = test::SeedsToTry(300);
+  test::Seeds seeds(1, 300);
   std::map<std::string, std::size_t> counts;
-  for (std::uint64_t seed = seeds.first; seed < seeds.end() && !HasFailure(); ++seed) {
+  for (const std::uint64_t seed : seeds) {
     const test::RandomModel model = test::MakeImpureModel(seed);
-    SCOPED_TRACE(test::Replay(seed, model) + model.config);
+    SCOPED_TRACE(model.module + model.config);
     const ProgramPtr program = LoadProgram(test::WriteModel(folder_, model.module, model.config));
     ASSERT_NE(program, nullptr);
     ++counts[Explored(program)];
     const std::string checked = Checked(program);
     ++counts["check " + checked.substr(0, checked.find(' '))];
   }
-  if (seeds.count < 50) return;
+  if (!seeds.are_fixed()) return;
   for (const char* outcome :
        {NameOf(Outcome::kInvariant), NameOf(Outcome::kEvaluation), "check violated", "check error"})
-    EXPECT_GT(counts[outcome], seeds.count / 50) << outcome;
+    EXPECT_GT(counts[outcome], seeds.count() / 50) << outcome;
 }
 
 }  // namespace

@@ -10,6 +10,7 @@
 #include "load_program.h"
 #include "tests/checker/random_models.h"
 #include "tests/support/chance.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::test::random_clocks_test {
 namespace {
@@ -94,10 +95,10 @@ State Moved(const State& at, std::mt19937_64& random) {
 
 TEST(RandomClocks, AreLookedAtAgainInTime) {
   const test::TempDir folder;
-  const Seeds seeds = SeedsToTry(60);
+  Seeds seeds(1, 60);
   std::size_t true_count = 0;
   std::size_t false_count = 0;
-  for (std::uint64_t seed = seeds.first; seed < seeds.end() && !HasFatalFailure(); ++seed) {
+  for (const std::uint64_t seed : seeds) {
     ClockFormulas formulas(seed);
     RandomModel model;
     model.module =
@@ -112,7 +113,7 @@ TEST(RandomClocks, AreLookedAtAgainInTime) {
     }
     model.module += "====\n";
     const auto program = explore::LoadProgram(WriteModel(folder, model.module, model.config));
-    ASSERT_NE(program, nullptr) << Replay(seed, model);
+    ASSERT_NE(program, nullptr) << model.module;
     for (const auto& part : program::SplitInvariants(*program)) {
       eval::Evaluator walker(program, {}, {});
       eval::Evaluator judge(program, {}, {});
@@ -122,19 +123,19 @@ TEST(RandomClocks, AreLookedAtAgainInTime) {
       std::mt19937_64 random(seed);
       for (int step = 0; step < 400; ++step, at = Moved(at, random)) {
         const auto holds = judge.Holds(part.expr, &at);
-        ASSERT_TRUE(holds.ok()) << holds.error().message << "\n" << Replay(seed, model);
+        ASSERT_TRUE(holds.ok()) << holds.error().message << "\n" << model.module;
         const auto broken = walker.FirstFalse({&part.expr, 1}, at, good ? &*good : nullptr);
-        ASSERT_TRUE(broken.ok()) << broken.error().message << "\n" << Replay(seed, model);
+        ASSERT_TRUE(broken.ok()) << broken.error().message << "\n" << model.module;
         ASSERT_EQ(broken.value().has_value(), !holds.value())
-            << "Inv" << part.source + 1 << ", step " << step << ", " << Replay(seed, model);
+            << "Inv" << part.source + 1 << ", step " << step << ", " << model.module;
         ++(holds.value() ? true_count : false_count);
         if (holds.value()) good = at;
       }
     }
   }
-  if (seeds.count > 20) {
-    EXPECT_GT(true_count, seeds.count * 500);
-    EXPECT_GT(false_count, seeds.count * 500);
+  if (seeds.are_fixed()) {
+    EXPECT_GT(true_count, seeds.count() * 500);
+    EXPECT_GT(false_count, seeds.count() * 500);
   }
 }
 

@@ -12,6 +12,7 @@
 #include "load_program.h"
 #include "tests/checker/random_models.h"
 #include "tests/naive/evaluator.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::test::random_liveness_test {
 namespace {
@@ -140,25 +141,25 @@ bool IsBroken(Graph& graph, const RandomModel& model) {
 
 TEST(RandomLiveness, IsJudgedAsAPlainSearchDoes) {
   const test::TempDir folder;
-  const Seeds seeds = SeedsToTry(300);
+  Seeds seeds(1, 300);
   std::map<bool, std::size_t> seen;  // broken or not
-  for (std::uint64_t seed = seeds.first; seed < seeds.end() && !HasFailure(); ++seed) {
+  for (const std::uint64_t seed : seeds) {
     const RandomModel model = MakeRandomModel(seed);
     const auto program = explore::LoadProgram(WriteModel(folder, model.module, model.live_config));
-    ASSERT_NE(program, nullptr) << Replay(seed, model);
+    ASSERT_NE(program, nullptr) << model.module;
     Graph graph(program, 120);
     if (!graph.is_whole()) continue;
     const bool is_broken = IsBroken(graph, model);
     eval::Evaluator evaluator(program, {}, {});
     const auto result = explore::Explore(evaluator, {.check_deadlock = false});
     const auto expected = is_broken ? explore::Outcome::kProperty : explore::Outcome::kOk;
-    EXPECT_EQ(explore::NameOf(result.outcome), std::string(explore::NameOf(expected))) << Replay(seed, model);
+    EXPECT_EQ(explore::NameOf(result.outcome), std::string(explore::NameOf(expected))) << model.module;
     ++seen[is_broken];
   }
   std::cout << "  " << seen[true] << " broken, " << seen[false] << " not\n";
-  if (seeds.count > 100) {
-    EXPECT_GT(seen[true], seeds.count / 20);
-    EXPECT_GT(seen[false], seeds.count / 20);
+  if (seeds.are_fixed()) {
+    EXPECT_GT(seen[true], seeds.count() / 20);
+    EXPECT_GT(seen[false], seeds.count() / 20);
   }
 }
 

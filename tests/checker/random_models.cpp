@@ -355,12 +355,4 @@ std::string WriteModel(const test::TempDir& folder, const std::string& module, c
   return folder.Write("R.cfg", config);
 }
 
-Seeds SeedsToTry(std::uint64_t usual_count) {
-  return {test::FromEnvironment("KELPIE_RANDOM_FIRST", 1), test::FromEnvironment("KELPIE_RANDOM_SEEDS", usual_count)};
-}
-
-std::string Replay(std::uint64_t seed, const RandomModel& model) {
-  return "KELPIE_RANDOM_SEEDS=1 KELPIE_RANDOM_FIRST=" + std::to_string(seed) + "\n" + model.module;
-}
-
 }  // namespace kelpie::test

@@ -46,14 +46,4 @@ struct RandomModel {
 // As files of a folder: the path of R.cfg, with R.tla beside it.
 std::string WriteModel(const test::TempDir& folder, const std::string& module, const std::string& config);
 
-// Which seeds a test takes: KELPIE_RANDOM_FIRST and KELPIE_RANDOM_SEEDS, or 1 and `usual_count'.
-struct Seeds {
-  std::uint64_t first = 1;
-  std::uint64_t count = 0;
-  [[nodiscard]] std::uint64_t end() const { return first + count; }
-};
-[[nodiscard]] Seeds SeedsToTry(std::uint64_t usual_count);
-// What repeats one seed of a test alone, and its model.
-[[nodiscard]] std::string Replay(std::uint64_t seed, const RandomModel& model);
-
 }  // namespace kelpie::test

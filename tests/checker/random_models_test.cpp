@@ -15,6 +15,7 @@
 #include "load_program.h"
 #include "tests/checker/random_models.h"
 #include "tests/naive/evaluator.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::test::random_models_test {
 namespace {
@@ -155,27 +156,27 @@ Counts Explored(const std::shared_ptr<const program::Program>& program, std::siz
 
 void CompareModels(RandomModel make(std::uint64_t seed), std::uint64_t usual_count) {
   const test::TempDir folder;
-  const Seeds seeds = SeedsToTry(usual_count);
+  Seeds seeds(1, usual_count);
   std::size_t compared = 0;
   std::size_t violated = 0;
   std::uint64_t distinct = 0;
-  for (std::uint64_t seed = seeds.first; seed < seeds.end() && !::testing::Test::HasFailure(); ++seed) {
+  for (const std::uint64_t seed : seeds) {
     const RandomModel model = make(seed);
     const auto program = explore::LoadProgram(WriteModel(folder, model.module, model.config));
-    ASSERT_NE(program, nullptr) << Replay(seed, model);
+    ASSERT_NE(program, nullptr) << model.module;
     const auto plain = PlainSearch(program, model).Run(1500);
     if (!plain) continue;
-    EXPECT_EQ(Explored(program, 1), *plain) << Replay(seed, model);
-    EXPECT_EQ(Explored(program, 2), *plain) << "two workers, " << Replay(seed, model);
+    EXPECT_EQ(Explored(program, 1), *plain) << model.module;
+    EXPECT_EQ(Explored(program, 2), *plain) << "two workers, " << model.module;
     ++compared;
     violated += plain->violations.empty() ? 0 : 1;
     distinct += plain->distinct;
   }
-  std::cout << "  " << compared << " of " << seeds.count << " models compared, " << violated << " with violations, "
+  std::cout << "  " << compared << " of " << seeds.count() << " models compared, " << violated << " with violations, "
             << distinct << " states\n";
-  if (seeds.count >= 50) {
-    EXPECT_GT(compared, seeds.count / 2);
-    EXPECT_GT(violated, seeds.count / 10);
+  if (seeds.are_fixed()) {
+    EXPECT_GT(compared, seeds.count() / 2);
+    EXPECT_GT(violated, seeds.count() / 10);
   }
 }
 

@@ -5,6 +5,7 @@
 #include <stdexcept>
 
 #include "tests/checker/workload_case.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::laws::reduction_law_test {
 namespace {
@@ -17,21 +18,21 @@ OrderCase Reduced(OrderCase one) {
   return one;
 }
 
+// Returns whether the cases were the fixed ones.
 template <typename Check>
-void ForEachCase(const Check& check) {
-  const std::uint64_t first = FromEnvironment("KELPIE_LAW_SEED", 1);
-  const std::uint64_t count = 3 * FromEnvironment("KELPIE_ORDER_CASES", 400);
-  for (std::uint64_t seed = first; seed < first + count && !testing::Test::HasFailure(); ++seed) {
+bool ForEachCase(const Check& check) {
+  test::Seeds seeds(1, 1'200);
+  for (const std::uint64_t seed : seeds) {
     const OrderCase one = Reduced(seed % 23 == 0 ? RandomOrderCase(seed) : WorkloadCase(seed));
-    SCOPED_TRACE("replay: KELPIE_LAW_SEED=" + std::to_string(seed) +
-                 " checker_tests --gtest_filter='ReductionLaws.*'\n" + one.Text());
+    SCOPED_TRACE(one.Text());
     if (one.events.size() > 3) check(one, JudgeAllOrders(one), seed);
   }
+  return seeds.are_fixed();
 }
 
 TEST(ReductionLaws, TheVerdictAndTheEventAreThoseOfAllOrders) {
   std::map<Verdict, int> tally;
-  ForEachCase([&](const OrderCase& one, const Judgement& expected, std::uint64_t seed) {
+  const bool are_fixed = ForEachCase([&](const OrderCase& one, const Judgement& expected, std::uint64_t seed) {
     const Judgement whole = JudgeByOrderCheck(one);
     if (whole.remark.find("ever observed") != std::string::npos) return;
     EXPECT_EQ(whole.verdict, expected.verdict) << whole.remark;
@@ -44,6 +45,7 @@ TEST(ReductionLaws, TheVerdictAndTheEventAreThoseOfAllOrders) {
     EXPECT_EQ(JudgeEarly(one, is_early).verdict, expected.verdict);
     ++tally[expected.verdict];
   });
+  if (!are_fixed) return;
   EXPECT_GT(8 * tally[Verdict::kViolates], tally[Verdict::kConforms]);
   EXPECT_GT(2 * tally[Verdict::kConforms], tally[Verdict::kViolates]);
 }
@@ -51,7 +53,7 @@ TEST(ReductionLaws, TheVerdictAndTheEventAreThoseOfAllOrders) {
 TEST(ReductionLaws, WhatIsRefutedLocallyHasNoOrder) {
   int violation_count = 0;
   int refuted_count = 0;
-  ForEachCase([&](const OrderCase& one, const Judgement& expected, std::uint64_t seed) {
+  const bool are_fixed = ForEachCase([&](const OrderCase& one, const Judgement& expected, std::uint64_t seed) {
     if (expected.verdict == Verdict::kViolates) {
       ++violation_count;
       refuted_count += IsRefutedLocally(one, expected.failed_at, 0, 100) ? 1 : 0;
@@ -64,12 +66,13 @@ TEST(ReductionLaws, WhatIsRefutedLocallyHasNoOrder) {
           << "focus " << focus;
     }
   });
+  if (!are_fixed) return;
   EXPECT_GT(2 * refuted_count, violation_count);
 }
 
 TEST(ReductionLaws, WhatIsRefutedByMergingHasNoOrder) {
   int refuted_count = 0;
-  ForEachCase([&](const OrderCase& one, const Judgement& expected, std::uint64_t seed) {
+  const bool are_fixed = ForEachCase([&](const OrderCase& one, const Judgement& expected, std::uint64_t seed) {
     const bool violates = expected.verdict == Verdict::kViolates;
     const std::uint64_t refuted = RefuteByMerging(one, violates ? expected.failed_at : one.events.size() - seed % 3);
     if (refuted == 0) return;
@@ -77,6 +80,7 @@ TEST(ReductionLaws, WhatIsRefutedByMergingHasNoOrder) {
     EXPECT_TRUE(violates);
     EXPECT_GE(refuted, expected.failed_at);
   });
+  if (!are_fixed) return;
   EXPECT_GT(refuted_count, 20);
 }
 

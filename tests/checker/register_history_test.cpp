@@ -7,6 +7,7 @@
 #include "bench/register_histories.h"
 #include "checker/refine/order/all_orders.h"
 #include "tests/support/chance.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::register_history_test {
 namespace {
@@ -80,9 +81,9 @@ std::uint64_t FirstRefused(const std::vector<RegisterOperation>& history, const 
 
 // Too long for all cuts to be compared, and with writes that may take effect at any later time, or never.
 TEST_F(RegisterHistories, TheFirstReturnThatNothingExplainsIsBlamed) {
-  const std::uint64_t count = test::FromEnvironment("KELPIE_HISTORIES", 300);
+  test::Seeds seeds(1, 300);
   std::uint64_t refused = 0;
-  for (std::uint64_t seed = 1; seed <= count; ++seed) {
+  for (const std::uint64_t seed : seeds) {
     auto history =
         bench::MakeHistory({.seed = seed, .clients = 3 + seed % 5, .operations = 60, .keys = 1 + seed % kKeys});
     for (const std::uint64_t at : {seed * 7, seed * 11 + 3, seed * 13 + 5}) {
@@ -101,6 +102,8 @@ TEST_F(RegisterHistories, TheFirstReturnThatNothingExplainsIsBlamed) {
     for (const std::string& warning : result.warnings)
       ASSERT_FALSE(warning.starts_with("another order")) << "seed " << seed;
   }
+  if (!seeds.are_fixed()) return;
+  const std::uint64_t count = seeds.count();
   EXPECT_GT(refused, count / 5);
   EXPECT_LT(refused, count - count / 5);
 }

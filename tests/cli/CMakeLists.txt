@@ -3,6 +3,7 @@ kelpie_test(cli_conformance_test SANITIZED SOURCES conformance_test.cpp DEPENDS 
 kelpie_test(cli_configurations_test SOURCES configurations_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_liveness_test SANITIZED SOURCES liveness_test.cpp endless_liveness_test.cpp owed_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_liveness_random_test SOURCES liveness_random_test.cpp DEPENDS checker/cli)
+kelpie_law(liveness_random_nightly_test OF cli_liveness_random_test)
 kelpie_test(cli_bad_input_test SANITIZED SOURCES bad_input_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_community_test SOURCES community_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_hidden_test SANITIZED SOURCES hidden_test.cpp orders_test.cpp DEPENDS checker/cli)
@@ -11,9 +12,9 @@ kelpie_test(cli_mapping_action_test SANITIZED SOURCES mapping_action_test.cpp DE
 kelpie_test(cli_mapped_log_test SANITIZED SOURCES log_words_test.cpp mapping_complete_test.cpp basis_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_mapped_reasons_test SANITIZED SOURCES mapped_reasons_test.cpp DEPENDS checker/cli trace/cli)
 kelpie_test(cli_mapping_random_test SOURCES mapping_random_test.cpp DEPENDS checker/cli)
-kelpie_nightly(mapping_random_long_test OF cli_mapping_random_test TIMEOUT 3600 ENVIRONMENT KELPIE_CASES=30000)
+kelpie_law(mapping_random_long_test OF cli_mapping_random_test SECONDS 90)
 kelpie_test(cli_law_test SANITIZED SOURCES law_verb_test.cpp DEPENDS checker/cli LINKS kelpie_test_laws LABELS laws)
-kelpie_nightly(cli_law_nightly_test OF cli_law_test TIMEOUT 3600 ENVIRONMENT KELPIE_LAW_CASES=5000)
+kelpie_law(cli_law_nightly_test OF cli_law_test)
 kelpie_test(cli_init_test SANITIZED SOURCES init_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_early_test SANITIZED SOURCES early_test.cpp sure_verdicts_test.cpp foreign_log_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_claims_test SANITIZED SOURCES claims_test.cpp model_meaning_test.cpp DEPENDS checker/cli)
@@ -22,24 +23,8 @@ kelpie_test(cli_witness_test SANITIZED SOURCES witness_test.cpp checkpoint_test.
 kelpie_test(cli_sensitivity_test SANITIZED SOURCES sensitivity_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_guards_test SANITIZED SOURCES guards_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_unknown_test SANITIZED SOURCES unknown_test.cpp partial_run_test.cpp DEPENDS checker/cli)
-kelpie_test(cli_guard_sweep_test SOURCES guard_sweep_test.cpp clock_fault_test.cpp DEPENDS checker/cli impl/main)
 kelpie_test(cli_explanations_test SOURCES explanations_test.cpp reasons_test.cpp DEPENDS checker/cli LINKS kelpie_test_golden)
 kelpie_test(cli_junit_test SOURCES junit_test.cpp html_test.cpp minimize_test.cpp first_trace_test.cpp DEPENDS checker/cli LINKS kelpie_test_xml)
-kelpie_test(cli_simulate_options_test SOURCES simulate_options_test.cpp DEPENDS checker/cli impl/main)
-# As many seeds as it takes to exercise each specification in CI; 500 at night.
-kelpie_test(sweep_test SOURCES sweep_test.cpp comparisons_test.cpp shrink_test.cpp judged_run.cpp shrink.cpp DEPENDS checker/cli impl/main TIMEOUT 1200)
-set_tests_properties(sweep_test PROPERTIES COST 200)  # the longest test starts first
-kelpie_nightly(sweep_500_test OF sweep_test FILTER Sweep.* TIMEOUT 7200 ENVIRONMENT KELPIE_SWEEP_SEEDS=500)
-kelpie_nightly(shrink_all_test OF sweep_test FILTER ShrinkTest.* TIMEOUT 7200 ENVIRONMENT KELPIE_SHRINK_ALL=1)
-kelpie_nightly(comparisons_all_test OF sweep_test FILTER *Comparisons*
-  TIMEOUT 7200 ENVIRONMENT KELPIE_COMPARISONS_ALL=1)
-kelpie_test(cli_whole_judgement_test SOURCES whole_judgement_test.cpp DEPENDS checker/cli impl/main)
-kelpie_test(cli_left_out_test SOURCES left_out_test.cpp DEPENDS checker/cli impl/main TIMEOUT 600)
-kelpie_test(cli_store_witness_test SOURCES store_witness_test.cpp DEPENDS checker/cli impl/main)
-kelpie_test(cli_small_traces_test SOURCES small_traces_test.cpp DEPENDS checker/cli impl/main)
-kelpie_test(cli_steering_test SOURCES steering_test.cpp DEPENDS checker/cli impl/main)
-kelpie_test(cli_store_process_test SOURCES store_process_test.cpp DEPENDS checker/cli impl/main impl/rocks)
-kelpie_test(cli_store_trace_test SOURCES store_trace_test.cpp DEPENDS checker/cli impl/main impl/rocks)
 kelpie_test(cli_explore_options_test SANITIZED SOURCES explore_options_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_coverage_test SANITIZED SOURCES coverage_test.cpp false_guards_test.cpp DEPENDS checker/cli)
 kelpie_test(cli_auxiliary_test SOURCES auxiliary_test.cpp DEPENDS checker/cli)
@@ -62,11 +47,29 @@ kelpie_nightly(explore_large_test OF explore_test FILTER Tlc/ExploreLarge.*
   TIMEOUT 7200 ENVIRONMENT KELPIE_EXPLORE_ALL=1)
 kelpie_test(broken_models_test SOURCES broken_models_test.cpp DEPENDS checker/cli)
 kelpie_nightly(broken_models_whole_test OF broken_models_test TIMEOUT 7200 ENVIRONMENT KELPIE_EXPLORE_ALL=1)
-kelpie_test(cli_epoch_test SOURCES epoch_test.cpp DEPENDS checker/cli impl/rocks impl/store)
 
-# These test the reference system, with the checker as their tool. The test `demo` covers the two together.
-kelpie_covers(sweep_test cli_simulate_options_test cli_steering_test cli_store_witness_test cli_store_process_test
-  cli_store_trace_test cli_epoch_test ONLY impl)
 # These never check a trace.
 kelpie_covers(explore_test broken_models_test cli_explore_options_test cli_workers_test cli_running_test cli_memory_test
   cli_simulate_test cli_liveness_random_test ONLY ${kelpie_model_checker})
+
+# The checker on runs of the reference system.
+kelpie_test_program(reference_tests)
+kelpie_test(cli_guard_sweep_test SOURCES guard_sweep_test.cpp clock_fault_test.cpp DEPENDS checker/cli impl/main)
+kelpie_test(cli_simulate_options_test SOURCES simulate_options_test.cpp DEPENDS checker/cli impl/main)
+kelpie_test(sweep_test SOURCES sweep_test.cpp comparisons_test.cpp shrink_test.cpp judged_run.cpp shrink.cpp DEPENDS checker/cli impl/main TIMEOUT 1200)
+set_tests_properties(sweep_test PROPERTIES COST 200)  # the longest test starts first
+kelpie_law(sweep_500_test OF sweep_test FILTER Sweep.Clean*)
+kelpie_nightly(shrink_all_test OF sweep_test FILTER ShrinkTest.* TIMEOUT 7200 ENVIRONMENT KELPIE_SHRINK_ALL=1)
+kelpie_nightly(comparisons_all_test OF sweep_test FILTER *Comparisons*
+  TIMEOUT 7200 ENVIRONMENT KELPIE_COMPARISONS_ALL=1)
+kelpie_test(cli_whole_judgement_test SOURCES whole_judgement_test.cpp DEPENDS checker/cli impl/main)
+kelpie_test(cli_left_out_test SOURCES left_out_test.cpp DEPENDS checker/cli impl/main TIMEOUT 600)
+kelpie_test(cli_store_witness_test SOURCES store_witness_test.cpp DEPENDS checker/cli impl/main)
+kelpie_test(cli_small_traces_test SOURCES small_traces_test.cpp DEPENDS checker/cli impl/main)
+kelpie_test(cli_steering_test SOURCES steering_test.cpp DEPENDS checker/cli impl/main)
+kelpie_test(cli_store_process_test SOURCES store_process_test.cpp DEPENDS checker/cli impl/main impl/rocks)
+kelpie_test(cli_store_trace_test SOURCES store_trace_test.cpp DEPENDS checker/cli impl/main impl/rocks)
+kelpie_test(cli_epoch_test SOURCES epoch_test.cpp DEPENDS checker/cli impl/rocks impl/store)
+# These test the reference system, with the checker as their tool. The test `demo` covers the two together.
+kelpie_covers(sweep_test cli_simulate_options_test cli_steering_test cli_store_witness_test cli_store_process_test
+  cli_store_trace_test cli_epoch_test ONLY impl)

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "tests/support/chance.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::cli::liveness_random_test {
 namespace {
@@ -218,11 +219,11 @@ class Case {
 class LivenessRandom : public CliTest {};
 
 TEST_F(LivenessRandom, AgreesWithTheDefinition) {
-  const std::uint64_t count = test::FromEnvironment("KELPIE_LIVENESS_CASES", 400);
+  test::Seeds seeds(1, 400);
   const std::string config = Write("R.cfg", "SPECIFICATION Spec\nPROPERTY Property\nCHECK_DEADLOCK FALSE\n");
   std::size_t violated_count = 0;
   std::size_t limit_count = 0;
-  for (std::uint64_t seed = 1; seed <= count; ++seed) {
+  for (const std::uint64_t seed : seeds) {
     const Case c(seed);
     const std::string spec = Write("R.tla", c.Spec());
     const VerbRun run = Explore({spec, "--config", config, "--json", "--max-tableau", "1000"});
@@ -249,6 +250,8 @@ TEST_F(LivenessRandom, AgreesWithTheDefinition) {
     ASSERT_TRUE(c.IsCounterexample(l)) << "seed " << seed << ": what was found is no counterexample\n"
                                        << c.Spec() << run.out;
   }
+  if (!seeds.are_fixed()) return;
+  const std::uint64_t count = seeds.count();
   // Both answers have to come up often, or nothing was tested.
   EXPECT_GT(violated_count, count / 5);
   EXPECT_LT(violated_count, count - count / 10);

@@ -13,6 +13,7 @@
 #include <tuple>
 
 #include "tests/cli/cli_fixture.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::cli::mapping_random_test {
 
@@ -613,15 +614,12 @@ Files Respelled(Files files, Generator& generator) {
 class MappingRandomTest : public CliTest {};
 
 TEST_F(MappingRandomTest, EveryRewritingHasTheVerdictOfTheOracle) {
-  const char* const wanted = std::getenv("KELPIE_CASES");
-  const char* const first = std::getenv("KELPIE_SEED");
-  const int count = wanted != nullptr ? std::atoi(wanted) : 400;
-  const int begin = first != nullptr ? std::atoi(first) : 0;
+  test::Seeds seeds(0, 400);
   const std::vector<std::string> options = {"", "", "--depth-first", "--coverage", "--no-caches", "--sensitivity"};
   Write("S.tla", kSpec);
-  std::map<int, int> exits;
-  for (int seed = begin; seed < begin + count; ++seed) {
-    Generator generator(seed);
+  std::map<int, std::uint64_t> exits;
+  for (const std::uint64_t seed : seeds) {
+    Generator generator(static_cast<unsigned>(seed));
     const Case c = MakeCase(generator);
     ++exits[c.exit];
     for (int variant = 0; variant < (c.branches.size() <= 100 ? 4 : 3); ++variant) {
@@ -644,6 +642,8 @@ TEST_F(MappingRandomTest, EveryRewritingHasTheVerdictOfTheOracle) {
       ASSERT_EQ(recheck.exit, 0) << recheck.out << recheck.err;
     }
   }
+  if (!seeds.are_fixed()) return;
+  const std::uint64_t count = seeds.count();
   EXPECT_GT(exits[0], count / 10);
   EXPECT_GT(exits[1], count / 10);
   EXPECT_GT(exits[3], count / 100);

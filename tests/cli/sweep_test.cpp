@@ -6,6 +6,7 @@
 #include "tests/cli/cli_fixture.h"
 #include "tests/cli/shrink.h"
 #include "tests/support/places.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::cli::sweep_test {
 namespace {
@@ -33,8 +34,8 @@ std::string GuardName(const std::string& spec, const std::string& action, const 
 class GuardSweep {
  public:
   // A few runs have shown most, and the others are asked while something is left.
-  [[nodiscard]] std::vector<std::string> OptionsOf(int seed) const {
-    constexpr int kSeedsMin = 5;
+  [[nodiscard]] std::vector<std::string> OptionsOf(std::uint64_t seed) const {
+    constexpr std::uint64_t kSeedsMin = 5;
     return seed <= kSeedsMin || !Unexplained().empty() ? std::vector<std::string>{"--coverage"}
                                                        : std::vector<std::string>();
   }
@@ -97,7 +98,7 @@ class GuardSweep {
 class Sweep : public CliTest {
  protected:
   // The run's summary; the run is in Path("run").
-  json Simulate(int seed, const std::string& bug, const std::string& system = "lease", int steps = 3000) {
+  json Simulate(std::uint64_t seed, const std::string& bug, const std::string& system = "lease", int steps = 3000) {
     std::vector<std::string> args{"--seed",   std::to_string(seed),
                                   "--steps",  std::to_string(steps),
                                   "--nodes",  "3",
@@ -116,29 +117,29 @@ class Sweep : public CliTest {
     return Check(args);
   }
   void ExpectCleanRunsToBeWorthChecking(const std::string& system, const std::vector<std::string>& specs, int steps);
-  static std::string Replay(int seed, const std::string& bug, const std::string& system = "lease", int steps = 3000) {
+  static std::string Replay(std::uint64_t seed, const std::string& bug, const std::string& system = "lease",
+                            int steps = 3000) {
     return "replay: ./kelpie simulate --system " + system + " --seed " + std::to_string(seed) + " --steps " +
            std::to_string(steps) + " --nodes 3" + (bug.empty() ? "" : " --bug " + bug) +
            " --out run && ./kelpie check run";
   }
   // How to have the failure again, and the smallest run that shows it.
-  std::string Small(int exit, int seed, const std::string& system, int steps) {
+  std::string Small(int exit, std::uint64_t seed, const std::string& system, int steps) {
     const std::string replay = Replay(seed, "", system, steps);
     if (exit != 1) return replay;  // nothing is violated
     cluster::SystemOptions options;
     options.system = system;
-    options.lease.seed = static_cast<std::uint64_t>(seed);
+    options.lease.seed = seed;
     options.lease.steps = static_cast<std::uint64_t>(steps);
     return replay + "\nsmall: " + Shrink(JudgedRuns(Path("small")), options).Text();
   }
 };
 
-// Further seeds of an exercised system repeat its code, so CI stops there. The label nightly sets the number.
-bool IsSeedWanted(int seed, bool is_exercised) {
-  constexpr int kSeedsMin = 10;
-  constexpr int kSeedsMax = 50;
-  const char* count = std::getenv("KELPIE_SWEEP_SEEDS");
-  return seed <= (count != nullptr ? std::atoi(count) : is_exercised ? kSeedsMin : kSeedsMax);
+// Further seeds of an exercised system repeat its code, so a run on the fixed seeds stops there.
+constexpr std::uint64_t kExercisedSeedsMin = 10;
+constexpr std::uint64_t kFixedSeedsMax = 50;
+bool HasEnough(const test::Seeds& seeds, bool is_exercised) {
+  return seeds.are_fixed() && seeds.count() > kExercisedSeedsMin && is_exercised;
 }
 
 bool AreAllPositive(const std::map<std::string, std::uint64_t>& counts) {
@@ -149,7 +150,9 @@ TEST_F(Sweep, CleanSeedsConformAndAreWorthChecking) {
   std::map<std::string, std::vector<std::uint64_t>> counts;
   std::map<std::string, std::uint64_t> coverage;
   GuardSweep guards;
-  for (int seed = 1; IsSeedWanted(seed, AreAllPositive(coverage) && guards.is_complete()); ++seed) {
+  test::Seeds seeds(1, kFixedSeedsMax);
+  for (const std::uint64_t seed : seeds) {
+    if (HasEnough(seeds, AreAllPositive(coverage) && guards.is_complete())) break;
     const json summary = Simulate(seed, "");
     const VerbRun run = CheckRun("KelpieLease", guards.OptionsOf(seed));
     ASSERT_EQ(run.exit, 0) << Small(run.exit, seed, "lease", 3000) << "\n" << run.out.substr(0, 4000);
@@ -160,6 +163,7 @@ TEST_F(Sweep, CleanSeedsConformAndAreWorthChecking) {
       counts[name].push_back(summary["summary"][name].get<std::uint64_t>());
     }
   }
+  if (!seeds.are_fixed()) return;
   for (const auto& [action, count] : coverage) EXPECT_GT(count, 0U) << action << " never happened";
   guards.ExpectAllFalseOrExplained();
   for (auto& [name, values] : counts) {
@@ -179,8 +183,9 @@ void Sweep::ExpectCleanRunsToBeWorthChecking(const std::string& system, const st
   std::map<std::string, std::uint64_t> totals;
   std::map<std::string, std::uint64_t> coverage;
   GuardSweep guards;
-  for (int seed = 1; IsSeedWanted(seed, AreAllPositive(coverage) && AreAllPositive(totals) && guards.is_complete());
-       ++seed) {
+  test::Seeds seeds(1, kFixedSeedsMax);
+  for (const std::uint64_t seed : seeds) {
+    if (HasEnough(seeds, AreAllPositive(coverage) && AreAllPositive(totals) && guards.is_complete())) break;
     const json summary = Simulate(seed, "", system, steps);
     for (const std::string& spec : specs) {
       // Members come and go more in a system of their own.
@@ -203,6 +208,7 @@ void Sweep::ExpectCleanRunsToBeWorthChecking(const std::string& system, const st
       coverage.erase(untold);
     }
   }
+  if (!seeds.are_fixed()) return;
   for (const auto& [action, count] : coverage) EXPECT_GT(count, 0U) << action << " never happened";
   for (const auto& [name, count] : totals) EXPECT_GT(count, 0U) << name << " never happened";
   guards.ExpectAllFalseOrExplained();

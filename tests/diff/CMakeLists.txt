@@ -4,8 +4,12 @@ kelpie_test(meaning_diff_test SANITIZED
   SOURCES runs_test.cpp sets_test.cpp revisions_test.cpp
   DEPENDS checker/cli)
 kelpie_test(diff_law_test SOURCES random_runs_test.cpp statistics_test.cpp DEPENDS checker/cli LABELS laws)
-# In the program that links the reference system anyway.
-kelpie_test(diff_reference_test IN cli_tests SOURCES reference_test.cpp DEPENDS checker/cli impl/main)
+kelpie_law(diff_law_nightly_test OF diff_law_test FILTER RandomRunsTest.*)
+if(NOT kelpie_has_all_tests)
+  return()
+endif()
+
+kelpie_test(diff_reference_test IN reference_tests SOURCES reference_test.cpp DEPENDS checker/cli impl/main)
 
 find_program(KELPIE_PYTHON python3)
 if(KELPIE_PYTHON)
@@ -15,5 +19,6 @@ if(KELPIE_PYTHON)
   add_test(NAME diff_shift_nightly_test COMMAND ${KELPIE_PYTHON} ${PROJECT_SOURCE_DIR}/bench/diff_shift.py
     --bin ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
   kelpie_make_nightly(diff_shift_nightly_test TIMEOUT 3600)
+  kelpie_covers(diff_nightly_test diff_shift_nightly_test TARGETS kelpie-checker kelpie-simulate kelpie-trace)
 endif()
 kelpie_covers(diff_reference_test ONLY checker/diff impl)

@@ -3,6 +3,7 @@
 
 #include "tests/diff/diff_fixture.h"
 #include "tests/support/chance.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::cli::random_runs_test {
 namespace {
@@ -69,53 +70,57 @@ class RandomRunsTest : public DiffTest {
     return lines;
   }
 
-  static int CaseCount(int count) { return static_cast<int>(test::FromEnvironment("KELPIE_DIFF_CASES", count)); }
+  void Reseed(std::uint64_t seed) { random_ = test::Choices(seed); }
 
   test::Choices random_{1};
 };
 
 TEST_F(RandomRunsTest, AThousandLinearExtensionsAreEqual) {
-  const Run run = MakeRun(60);
-  for (int i = 0; i < CaseCount(1'000); ++i) {
-    const Form form = i % 2 == 0 ? Form::kPlain : Form::kNodes;
-    const Lines other = LinesOf(Interleave(run), form, i % 4 < 2 ? "r" : "other");
-    ASSERT_EQ(DivergenceOf(LinesOf(run, form, "r"), other), "equal") << "case " << i;
+  for (const std::uint64_t seed : test::Seeds(0, 1'000)) {
+    Reseed(seed);
+    const Run run = MakeRun(60);
+    const Form form = seed % 2 == 0 ? Form::kPlain : Form::kNodes;
+    const Lines other = LinesOf(Interleave(run), form, seed % 4 < 2 ? "r" : "other");
+    ASSERT_EQ(DivergenceOf(LinesOf(run, form, "r"), other), "equal");
   }
 }
 
 TEST_F(RandomRunsTest, OneChangedValueIsFoundAtItsEvent) {
-  for (int i = 0; i < CaseCount(300); ++i) {
-    const Form form = i % 2 == 0 ? Form::kPlain : Form::kNodes;
+  test::Seeds seeds(0, 300);
+  for (const std::uint64_t seed : seeds) {
+    Reseed(seed);
+    const Form form = seed % 2 == 0 ? Form::kPlain : Form::kNodes;
     const Run run = MakeRun(60);
-    const bool is_interleaved = i % 4 < 2;
+    const bool is_interleaved = seed % 4 < 2;
     Run other = is_interleaved ? Interleave(run) : run;
     std::size_t at = Below(other.size());
     while (other[at].action != "Deposit" && other[at].action != "End") at = Below(other.size());
     // In the same order the new value is one that other steps have, too. In another order it could then be theirs.
     other[at].amount = is_interleaved ? 9 : 1 + other[at].amount % 5;
-    const bool is_renamed = i % 8 >= 4;
+    const bool is_renamed = seed % 8 >= 4;
     const std::string found = DivergenceOf(LinesOf(run, form, "r"), LinesOf(other, form, is_renamed ? "other" : "r"));
     const std::string line = " " + std::to_string(at + 1);
     if (!is_interleaved) {
-      EXPECT_EQ(found, std::string("changed").append(line).append(line)) << "case " << i;
+      EXPECT_EQ(found, std::string("changed").append(line).append(line));
     } else if (!is_renamed || form == Form::kNodes) {
-      EXPECT_THAT(found, testing::EndsWith(line)) << "case " << i;
+      EXPECT_THAT(found, testing::EndsWith(line));
     } else {
       // Nothing shows which request is which, so the step that is left over may be one of another request.
-      EXPECT_THAT(found, testing::ContainsRegex("^(changed|only)")) << "case " << i;
+      // Rarely the ids are even paired so that two earlier steps look reordered (docs/limits.md).
+      EXPECT_THAT(found, testing::ContainsRegex(seeds.are_fixed() ? "^(changed|only)" : "^(changed|only|reordered)"));
     }
   }
 }
 
 TEST_F(RandomRunsTest, ADepositThatPassesADoublingIsADifference) {
-  for (int i = 0; i < CaseCount(100); ++i) {
+  for (const std::uint64_t seed : test::Seeds(0, 100)) {
+    Reseed(seed);
     Run run = MakeRun(40);
     const auto at = static_cast<std::ptrdiff_t>(Below(run.size()));
     run.insert(run.begin() + at, {{0, "Deposit", "", 7}, {0, "Double", "", 0}});
     Run other = run;
     std::iter_swap(other.begin() + at, other.begin() + at + 1);
-    EXPECT_EQ(DiffLines(LinesOf(run, Form::kPlain, "r"), LinesOf(Interleave(other), Form::kPlain, "x")).exit, 1)
-        << "case " << i;
+    EXPECT_EQ(DiffLines(LinesOf(run, Form::kPlain, "r"), LinesOf(Interleave(other), Form::kPlain, "x")).exit, 1);
   }
 }
 

@@ -13,5 +13,6 @@ foreach(name protocol adapter_faults search ring passes values rounds laws langu
     ONLY checker/drive checker/driver checker/os checker/cli checker/ci checker/observe checker/program checker/refine
     PATHS tests/drive/${name}_test.py)
 endforeach()
+kelpie_law(drive_law_nightly_test OF drive_laws_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/laws_test.py -k refusals)
 kelpie_covers(drive_ring_test TARGETS ring_adapter PATHS examples/drive/ring/)
 kelpie_covers(drive_languages_test TARGETS tickets_adapter PATHS examples/drive/adapters/)

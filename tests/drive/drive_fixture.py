@@ -8,6 +8,8 @@ import textwrap
 import unittest
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))  # for seeds.py
+
 SOURCE = Path(__file__).resolve().parents[2]
 RING = SOURCE / "examples/drive/ring"
 CHECKER = os.environ["KELPIE_BIN"] + "/kelpie-checker"

@@ -4,6 +4,7 @@ import random
 import unittest
 
 from drive_fixture import DriveTest
+from seeds import are_fixed, for_each_seed
 
 # Refused and Idle restate a refusal and an idle event as ordinary steps, which the search over orders decides.
 POOL = r"""
@@ -70,13 +71,16 @@ class VerdictLawTest(DriveTest):
 
     def test_refusals_and_idle_events_get_the_verdict_of_the_search(self):
         self.spec(POOL)
-        driven, plain, bare = zip(*(generate(random.Random(seed)) for seed in range(300)))
+        for_each_seed(self, 1, self.compare_batch)
+
+    def compare_batch(self, batch):
+        driven, plain, bare = zip(*(generate(random.Random(300 * batch + run)) for run in range(300)))
         for model, *options in [""], ["", "--hidden", "Spill"], ["INVARIANT NeverOne"], ["PROPERTY NoJump"]:
-            with self.subTest(model=model, options=options):
-                self.write("Spec.cfg", f"SPECIFICATION Spec\n{model}")
-                expected = self.verdicts(plain, "plain", options)
-                for seed, verdict in enumerate(self.verdicts(driven, "kelpie.drive/1.1 law", options)):
-                    self.assertEqual(verdict, expected[seed], driven[seed])
+            self.write("Spec.cfg", f"SPECIFICATION Spec\n{model}")
+            expected = self.verdicts(plain, "plain", options)
+            for run, verdict in enumerate(self.verdicts(driven, "kelpie.drive/1.1 law", options)):
+                self.assertEqual(verdict, expected[run], (model, options, driven[run]))
+            if are_fixed():
                 pairs = list(zip(self.verdicts(bare, "bare", options), expected))
                 self.assertGreater(pairs.count(("conforms", "violates")), 10, "these events decide some verdicts")
                 self.assertGreater(pairs.count(("conforms", "conforms")), 50)

@@ -7,9 +7,9 @@ foreach(file IN LISTS files)
   kelpie_covers(${name} TARGETS kelpie-checker kelpie-trace PATHS tests/evidence/${file}
     ONLY trace checker/observe checker/refine checker/driver checker/report checker/ci checker/init checker/cli)
 endforeach()
+kelpie_law(gates_law_nightly_test OF evidence_gates_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/gates_test.py -k _law_)
 
 kelpie_test(presentation_laws_test SOURCES presentation_laws_test.cpp presentation.cpp log_style.cpp lock_run.cpp
   DEPENDS checker/cli LINKS ${ISAL_LIBRARY} ${ZSTD_LIBRARY} LABELS evidence)
 kelpie_link_optimised_first(presentation_laws_test)
-kelpie_nightly(presentation_laws_long_test OF presentation_laws_test FILTER *HoldForEverySeed TIMEOUT 7200
-  ENVIRONMENT KELPIE_LAW_SEED=1500 KELPIE_LAW_SEEDS=100000)
+kelpie_law(presentation_laws_long_test OF presentation_laws_test FILTER *HoldForEverySeed SECONDS 90)

@@ -3,9 +3,12 @@
 import json
 import os
 import subprocess
+import sys
 import tempfile
 import unittest
 from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))  # for seeds.py
 
 BIN = Path(os.environ["KELPIE_BIN"]).resolve()
 

@@ -2,20 +2,18 @@
 
 import gzip
 import json
-import os
 import random
 import unittest
 from datetime import datetime, timedelta
 
 from evidence_fixture import LOCK, LOCK_RULES, EvidenceTest, json_lines, mapping, run_verb
+from seeds import for_each_seed
 
 ENDING = '[kind |-> IF event.op = "exit" THEN "end" ELSE "step"]'
 WITH_NODES = 'IF event.op = "exit" THEN [kind |-> "end"] ELSE [node |-> event.who]'
 RELEASED = {"Lock.tla": LOCK["Lock.tla"].replace("====", 'EndsFree == <>[](holder = "nobody")\n===='),
             "Lock.cfg": LOCK["Lock.cfg"] + "PROPERTY EndsFree\n"}
 FORMS = ("json", "pairs", "text", "csv", "gzip", "epoch")
-SEEDS = range(int(os.environ.get("KELPIE_LAW_SEED", 0)),
-              int(os.environ.get("KELPIE_LAW_SEED", 0)) + int(os.environ.get("KELPIE_LAW_SEEDS", 24)))
 PROJECT = """[defaults]
 map = "M.tla"
 [[check]]
@@ -88,7 +86,7 @@ class RunsTest(GateTest):
         self.assertIn("the last event of ann (t.log:12000)", self.check(2, "t.log", "--map", "M.tla", "--require-end"))
 
     def test_law_no_presentation_of_a_crashed_run_passes(self):
-        for seed in SEEDS:
+        def law(seed):
             numbers = random.Random(seed)
             form = FORMS[seed % len(FORMS)]
             run = lock_run(numbers)
@@ -96,9 +94,10 @@ class RunsTest(GateTest):
             name = "t.csv" if form == "csv" else "t.log"
             self.write(RELEASED, mapping(log_fields=numbers.choice((ENDING, WITH_NODES))))
             for records, exit_code in ((run, 0), (run[:numbers.randrange(3, len(run))], 2)):
-                with self.subTest(replay=f"KELPIE_LAW_SEED={seed} KELPIE_LAW_SEEDS=1"):
-                    self.write({name: present(records, form)})
-                    self.check(exit_code, name, "--map", "M.tla", "--require-end", "--strict")
+                self.write({name: present(records, form)})
+                self.check(exit_code, name, "--map", "M.tla", "--require-end", "--strict")
+
+        for_each_seed(self, 24, law)
 
     def test_callers_of_a_shared_helper_are_the_actions(self):
         self.write({"T.tla": """---- MODULE T ----
@@ -227,14 +226,15 @@ class RegressionsTest(GateTest):
         causes = {"slow": "slower  median time from Acquire to Release",
                   "line": 'gained  ignored lines: op = "exception"',
                   "value": 'gained  w in (Acquire|Release): "cy"', "short": "lower   steps in a run"}
-        for seed in SEEDS:
+
+        def law(seed):
             form, change = FORMS[seed % len(FORMS)], list(causes)[seed // len(FORMS) % len(causes)]
             fields = random.Random(seed).choice(("<<>>", "[node |-> event.who]"))
-            with self.subTest(replay=f"KELPIE_LAW_SEED={seed} KELPIE_LAW_SEEDS=1", form=form, change=change):
-                self.write(mapping(log_fields=fields))
-                self.assertRegex(self.diff(1, self.batch("base", "", form, seed),
-                                           self.batch("head", change, form, seed),
-                                           "--top", "1"), causes[change])
+            self.write(mapping(log_fields=fields))
+            self.assertRegex(self.diff(1, self.batch("base", "", form, seed), self.batch("head", change, form, seed),
+                                       "--top", "1"), causes[change])
+
+        for_each_seed(self, 24, law)
 
     def test_faster_fails_only_on_request(self):
         base, head = self.batch("base"), self.batch("head", "fast")

@@ -11,6 +11,7 @@
 #include "checker/kelpie.h"
 #include "checker/report/text.h"
 #include "tests/evidence/presentation.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::test::presentation_laws {
 namespace {
@@ -73,18 +74,16 @@ Trial Try(std::uint64_t seed, WindowOptions windows) {
 }
 
 TEST(PresentationLaws, HoldForEverySeed) {
-  const std::uint64_t first = FromEnvironment("KELPIE_LAW_SEED", 0);
-  const std::uint64_t count = FromEnvironment("KELPIE_LAW_SEEDS", 1'500);
+  test::Seeds seeds(0, 1'500);
   std::uint64_t correct_count = 0;
-  for (std::uint64_t seed = first; seed < first + count; ++seed) {
+  for (const std::uint64_t seed : seeds) {
     const Trial trial = Try(seed, {});
     correct_count += trial.is_correct ? 1 : 0;
     EXPECT_TRUE(trial.breach == Breach::kNone)
-        << (trial.is_correct ? "a correct run: " : "a wrong run: ") << trial.report
-        << "\nreplay: KELPIE_LAW_SEED=" << seed
-        << " KELPIE_LAW_SEEDS=1 KELPIE_LAW_FILES=law-files ctest --test-dir build/release -R presentation_laws_test";
+        << (trial.is_correct ? "a correct run: " : "a wrong run: ") << trial.report;
   }
-  if (count < 100) return;
+  if (!seeds.are_fixed()) return;
+  const std::uint64_t count = seeds.count();
   EXPECT_GT(correct_count, count / 4);
   EXPECT_LT(correct_count, count * 3 / 4);
 }

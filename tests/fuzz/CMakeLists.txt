@@ -10,7 +10,7 @@ add_custom_target(fuzzers)
 
 # kelpie_fuzz(name DEPENDS rooms... SEEDS more folders of inputs): <name>_fuzz.cpp, corpus/<name>, <name>.dict.
 # One that links the checker has the label `sanitized` only at night, like tests/checker.
-# The smoke run counts inputs, not seconds, from a fixed seed: the same everywhere.
+# The smoke run counts inputs, not seconds, from a fixed seed: the same everywhere. The night runs for a time.
 function(kelpie_fuzz name)
   cmake_parse_arguments(ARG "" "RUNS" "DEPENDS;SEEDS" ${ARGN})
   set(program ${name}_fuzz)
@@ -34,13 +34,19 @@ function(kelpie_fuzz name)
       set(dict -dict=${CMAKE_CURRENT_SOURCE_DIR}/${name}.dict)
     endif()
     # What an earlier run found would change what this one does.
-    set(arguments -seed=1 -runs=${ARG_RUNS} -max_len=2048 -timeout=20 -rss_limit_mb=2048 -print_final_stats=1
+    set(arguments -max_len=2048 -timeout=20 -rss_limit_mb=2048 -print_final_stats=1
       -artifact_prefix=${CMAKE_CURRENT_BINARY_DIR}/ ${dict} ${found} ${corpus})
     list(JOIN arguments " " arguments)
-    add_test(NAME ${program}_smoke
-      COMMAND sh -c "rm -rf ${found} && mkdir -p ${found} && exec $<TARGET_FILE:${program}> ${arguments}")
+    set(run "rm -rf ${found} && mkdir -p ${found} && exec $<TARGET_FILE:${program}> ${arguments}")
+    add_test(NAME ${program}_smoke COMMAND sh -c "${run} -seed=1 -runs=${ARG_RUNS}")
     set_tests_properties(${program}_smoke PROPERTIES LABELS "${labels}" TIMEOUT 2400
       ENVIRONMENT "${kelpie_sanitizer_environment}")
+    if("sanitized" IN_LIST labels)
+      kelpie_law(${program}_nightly OF ${program}_smoke ENVIRONMENT ${kelpie_sanitizer_environment}
+        COMMAND sh -c "${run} -seed=$((KELPIE_SEED % 4294967291)) -max_total_time=$KELPIE_SECONDS")
+      set_property(TEST ${program}_nightly APPEND PROPERTY LABELS fuzz)
+      set_tests_properties(${program}_smoke ${program}_nightly PROPERTIES RESOURCE_LOCK ${program})
+    endif()
   else()
     add_test(NAME ${program}_replay COMMAND ${program} ${corpus})
     set_tests_properties(${program}_replay PROPERTIES LABELS "${labels}" TIMEOUT 300)

@@ -79,7 +79,7 @@ kelpie_test(impl_wal_verb_test SOURCES wal_verb_test.cpp DEPENDS impl/main impl/
 
 # The real node. Its tests start their own servers, on free ports of the loopback interface.
 kelpie_test(impl_wire_test SOURCES wire_test.cpp projector_test.cpp DEPENDS impl/main impl/cluster impl/wire)
-kelpie_nightly(projector_all_test OF impl_wire_test FILTER ProjectorTest.* TIMEOUT 3600 ENVIRONMENT KELPIE_SWEEP_SEEDS=20)
+kelpie_law(projector_all_test OF impl_wire_test FILTER ProjectorTest.*BothWays)
 kelpie_test(impl_server_test SOURCES server_test.cpp rollback_guard_test.cpp DEPENDS impl/torture impl/server)
 function(kelpie_node_test name)
   add_test(NAME node_${name}_test

@@ -15,6 +15,7 @@
 #include "impl/main/run_directory.h"
 #include "impl/main/system.h"
 #include "tests/support/places.h"
+#include "tests/support/seeds.h"
 #include "tests/support/temp_dir.h"
 
 namespace kelpie::impl_test::projector_test {
@@ -22,11 +23,6 @@ namespace {
 
 using testing::HasSubstr;
 using Files = std::vector<node::RecordFile>;
-
-std::uint64_t SeedsMin() {
-  const char* seeds = std::getenv("KELPIE_SWEEP_SEEDS");
-  return seeds == nullptr ? 1 : std::stoull(seeds);
-}
 
 cluster::SystemOptions OwnershipRun(std::uint64_t seed, machines::Bug bug = machines::Bug::kNone) {
   cluster::SystemOptions options;
@@ -75,7 +71,7 @@ std::string CommonVerdict(const cluster::SystemOptions& options) {
 }
 
 TEST(ProjectorTest, CleanRunsConformBothWays) {
-  for (std::uint64_t seed = 1; seed <= 8 * SeedsMin(); ++seed) {
+  for (const std::uint64_t seed : test::Seeds(1, 8)) {
     cluster::SystemOptions options = OwnershipRun(seed);
     options.lease.extra_faults = {seed % 2 == 0, seed % 4 >= 2};
     EXPECT_EQ(CommonVerdict(options),
@@ -89,18 +85,21 @@ TEST(ProjectorTest, CleanRunsConformBothWays) {
 // of `ownership` are certain to show in its workload.
 TEST(ProjectorTest, EveryBugHasTheSameVerdictBothWays) {
   int caught = 0;
-  for (const machines::BugInfo& info : machines::AllBugs()) {
-    const std::string system = cluster::SystemOf(info);
-    if (system != "ownership" && system != "membership" && system != "migration") continue;
-    SCOPED_TRACE(info.name);
-    const bool must_show = system == "ownership";
-    bool is_caught = false;
-    for (std::uint64_t seed = 1; seed <= SeedsMin() || (must_show && !is_caught && seed <= 8); ++seed) {
-      is_caught = CommonVerdict(OwnershipRun(seed, info.bug)).starts_with("exit 1") || is_caught;
+  test::Seeds seeds(1, 1);
+  for (const std::uint64_t first : seeds) {
+    for (const machines::BugInfo& info : machines::AllBugs()) {
+      const std::string system = cluster::SystemOf(info);
+      if (system != "ownership" && system != "membership" && system != "migration") continue;
+      SCOPED_TRACE(info.name);
+      const bool must_show = system == "ownership" && seeds.are_fixed();
+      bool is_caught = false;
+      for (std::uint64_t seed = first; !is_caught && seed < first + (must_show ? 8 : 1); ++seed)
+        is_caught = CommonVerdict(OwnershipRun(seed, info.bug)).starts_with("exit 1");
+      EXPECT_TRUE(is_caught || !must_show);
+      caught += is_caught ? 1 : 0;
     }
-    EXPECT_TRUE(is_caught || !must_show);
-    caught += is_caught ? 1 : 0;
   }
+  if (!seeds.are_fixed()) return;
   EXPECT_GE(caught, 15);
   RecordProperty("caught", caught);
 }

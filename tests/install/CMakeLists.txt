@@ -18,9 +18,10 @@ foreach(variant api package prefix fetch clone)
 endforeach()
 kelpie_make_nightly(install_clone_test TIMEOUT 7200 LABELS install)
 kelpie_covers(install_api_test TARGETS kelpie_installed PATHS cmake/ docs/embedding.md)
+kelpie_covers(install_clone_test PATHS tests/install/install_test.sh)
 kelpie_covers(install_package_test install_prefix_test TARGETS kelpie_installed ONLY trace/record PATHS command/)
-kelpie_covers(install_package_test PATHS examples/node/ impl/server/node_ impl/actors/)
-kelpie_covers(install_fetch_test PATHS trace/CMakeLists.txt trace/record/ trace/file/CMakeLists.txt)
+kelpie_covers(install_package_test TARGETS docs_test PATHS examples/node/ impl/server/node_ impl/actors/)
+kelpie_covers(install_fetch_test TARGETS kelpie_command ONLY trace/record PATHS trace/CMakeLists.txt trace/record/ trace/file/CMakeLists.txt)
 
 foreach(variant pack files root npm image)
   add_test(NAME archive_${variant}_test COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/archive_test.sh ${variant}

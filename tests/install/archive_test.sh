@@ -86,33 +86,16 @@ test_files() {
   grep -q conforms summary || fail "the action wrote no summary"
 }
 
-# make_root FOLDER: unpacks Debian's minimal set of packages, from the mirror that apt uses here. Configuring them
-# would take as long again and add no library.
-make_root() {
-  local mirror proxy=''
-  [ "$(id -u)" = 0 ] || skip "debootstrap needs root"
-  PATH=$PATH:/usr/sbin:/sbin
-  type -P debootstrap >/dev/null || skip "debootstrap is not installed"
-  unshare --mount --pid --fork --mount-proc true || skip "this machine allows no mount namespace"
-  # shellcheck disable=SC2016  # a field of apt
-  mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Origin: Debian' 'Codename: bookworm' | sed -n 1p)
-  [ -n "$mirror" ] || skip "apt knows no mirror of Debian 12; run apt-get update"
-  eval "$(apt-config shell proxy "Acquire::${mirror%%:*}::Proxy")"
-  [[ $proxy != *://* ]] || export http_proxy=$proxy https_proxy=$proxy
-  timeout 600 debootstrap --variant=minbase --foreign bookworm "$1" "$mirror" >debootstrap.log 2>&1 ||
-    skip "debootstrap could not make the root: $(tail -n 1 debootstrap.log)"
-}
-
 test_root() {
   local top=$work/minimal user='/tmp/a user'
-  make_root "$top"
+  # shellcheck source=/dev/null
+  source "$source/tests/support/debian_root.sh"
+  make_debian_root bookworm "$top" --foreign  # configuring the packages would take as long again, and add no library
   # apt and coreutils bring these. The archive must not rely on them.
   rm "$top"/usr/lib/*-linux-gnu/lib{stdc++,gcc_s,gmp,zstd}.so*
   mkdir "$top$user"
   cp -r "$source/tests/install/." "$folder"/*.tar.gz "$top$user"
   chown -R 1000:1000 "$top$user"
-  # The loader finds $ORIGIN through /proc, which debootstrap makes a link when it runs in a container.
-  if [ -L "$top/proc" ]; then rm "$top/proc" && mkdir "$top/proc"; fi
   # shellcheck disable=SC2016
   unshare --mount --pid --fork --mount-proc="$top/proc" chroot --userspec=1000:1000 --groups=1000 "$top" \
     env -i -C "$user" PATH=/usr/bin:/bin bash -ec 'echo "user $(id -u) in $PWD"; tar -xzf ./*.tar.gz

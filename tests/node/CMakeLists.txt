@@ -5,9 +5,16 @@ kelpie_test(whole_node_test SOURCES node_test.cpp node_rows_test.cpp results_tes
   DEPENDS impl/cluster impl/node impl/wire)
 kelpie_test(whole_node_sweep_test SOURCES node_sweep_test.cpp DEPENDS impl/main impl/cluster)
 add_dependencies(whole_node_tests kelpie-checker)
-kelpie_nightly(whole_node_all_test OF whole_node_sweep_test TIMEOUT 3600 ENVIRONMENT KELPIE_SWEEP_SEEDS=500)
+kelpie_law(whole_node_all_test OF whole_node_sweep_test FILTER *.CleanRunsConform:*.ClientsAndTools* SECONDS 120)
 kelpie_covers(whole_node_test whole_node_sweep_test ONLY impl)
 
+add_test(NAME node_named_specs_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/named_specs_test.py)
+set_tests_properties(node_named_specs_test PROPERTIES TIMEOUT 600 ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+kelpie_covers(node_named_specs_test TARGETS kelpie-simulate kelpie-checker PATHS tests/node/named_specs_test.py)
+
+if(NOT kelpie_has_all_tests)
+  return()
+endif()
 # Real nodes.
 kelpie_test_program(node_soak_tests)
 kelpie_test(node_soak_test SOURCES soak_test.cpp DEPENDS impl/torture impl/server)

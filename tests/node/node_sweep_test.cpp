@@ -18,6 +18,7 @@
 #include "impl/main/run_directory.h"
 #include "impl/main/system.h"
 #include "tests/support/places.h"
+#include "tests/support/seeds.h"
 #include "tests/support/temp_dir.h"
 
 namespace kelpie::node_sweep_test {
@@ -25,11 +26,6 @@ namespace {
 
 using machines::CallOutcome;
 using testing::HasSubstr;
-
-std::uint64_t SeedCount() {
-  const char* seeds = std::getenv("KELPIE_SWEEP_SEEDS");
-  return seeds == nullptr ? 12 : std::stoull(seeds);
-}
 
 cluster::SystemOptions NodeRun(std::uint64_t seed) {
   cluster::SystemOptions options;
@@ -73,7 +69,8 @@ Checked SimulateAndCheck(const cluster::SystemOptions& options, const std::strin
 
 TEST(NodeSweepTest, CleanRunsConform) {
   std::map<std::string, std::uint64_t> totals;
-  for (std::uint64_t seed = 1; seed <= SeedCount(); ++seed) {
+  test::Seeds seeds(1, 12);
+  for (const std::uint64_t seed : seeds) {
     SCOPED_TRACE(Replay(CleanRun(seed)));
     const Checked run = SimulateAndCheck(CleanRun(seed));
     ASSERT_EQ(run.exit, 0) << run.output;
@@ -83,10 +80,11 @@ TEST(NodeSweepTest, CleanRunsConform) {
     }
     for (const auto& [name, count] : run.counts) totals[name] += count;
   }
-  EXPECT_GE(totals["calls_committed"], 50 * SeedCount());
-  EXPECT_GE(totals["calls_accepted"], 30 * SeedCount());
-  EXPECT_GE(totals["tool_calls"], 8 * SeedCount());
-  EXPECT_GE(totals["ActivateTarget"], 3 * SeedCount() / 2);
+  if (!seeds.are_fixed()) return;
+  EXPECT_GE(totals["calls_committed"], 50 * seeds.count());
+  EXPECT_GE(totals["calls_accepted"], 30 * seeds.count());
+  EXPECT_GE(totals["tool_calls"], 8 * seeds.count());
+  EXPECT_GE(totals["ActivateTarget"], 3 * seeds.count() / 2);
   for (const char* name : {"crashes", "partitions", "calls_expired", "calls_mismatch", "calls_conflict",
                            "MarkNodeFailed", "NodeLeaveComplete", "ReleaseActor", "AbortMigration"}) {
     EXPECT_GT(totals[name], 0U) << name;
@@ -141,7 +139,7 @@ void ExpectNoWorkLeft(const store::Rows& rows) {
 
 // Uses neither the records nor a specification.
 TEST(NodeSweepTest, ClientsAndToolsSeeWhatWasPromised) {
-  for (std::uint64_t seed = 1; seed <= SeedCount(); ++seed) {
+  for (const std::uint64_t seed : test::Seeds(1, 12)) {
     SCOPED_TRACE(Replay(CleanRun(seed)));
     cluster::NodeCluster cluster(CleanRun(seed).whole());
     (void)cluster.Run();

@@ -16,5 +16,4 @@ target_compile_options(graph_oracle PRIVATE ${kelpie_test_optimisation})
 
 kelpie_test(oracle_test SOURCES oracle_test.cpp LINKS kelpie_test_oracle)
 add_dependencies(oracle_test kelpie-checker graph_oracle)
-add_test(NAME oracle_long_test COMMAND graph_oracle --seed 1000 --systems 1000)
-kelpie_make_nightly(oracle_long_test TIMEOUT 7200)
+kelpie_law(oracle_long_test OF oracle_test FILTER Generated.Equivalent* SECONDS 180)

@@ -8,6 +8,7 @@
 #include "tests/oracle/files.h"
 #include "tests/oracle/generator/generated_run.h"
 #include "tests/oracle/models/model_run.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::oracle {
 namespace {
@@ -94,8 +95,13 @@ TEST(Generated, EquivalentFormsGiveTheSameGraphAndVerdicts) {
   const Checker checker(DefaultCheckerProgram());
   WorkFolder folder;
   GeneratedRun run(checker, {}, folder.path());
-  for (std::uint64_t seed = 1; seed <= 21; ++seed) run.Add(seed);
-  ExpectPass(run.report(), folder);
+  test::Seeds seeds(1, 21);
+  for (const std::uint64_t seed : seeds) {
+    run.Add(seed);
+    EXPECT_TRUE(run.report().failures.empty());
+  }
+  if (seeds.count() >= 21 || HasFailure()) ExpectPass(run.report(), folder);
+  if (!seeds.are_fixed()) return;
   for (const std::string& rewrite : run.rewrites().offered) {
     EXPECT_TRUE(run.rewrites().taken.contains(rewrite)) << "these seeds leave a rewrite untested: " << rewrite;
   }

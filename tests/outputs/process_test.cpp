@@ -59,8 +59,8 @@ TEST_F(Process, ASignalLeavesNoTemporaryFile) {
   }
 }
 
-// Ctrl-C ends the writer of a pipe too, so the input ends right after the signal. Standard error is a full pipe here, which
-// holds up the handler's message as a busy machine would.
+// Ctrl-C ends the writer of a pipe too, so the input ends right after the signal. Standard error is a full pipe here,
+// which holds up the handler's message as a busy machine would.
 TEST_F(Process, AnInterruptedCheckWritesNoReportForTheInputSoFar) {
   ASSERT_EQ(Shell("mkfifo pipe errors").exit, 0);
   const auto before = Snapshot();

@@ -5,6 +5,6 @@ kelpie_test(search_test SANITIZED
           work_limit_test.cpp
   DEPENDS checker/cli)
 kelpie_test(strategy_law_test SOURCES strategy_law_test.cpp DEPENDS checker/cli LABELS laws)
-kelpie_nightly(strategy_law_nightly_test OF strategy_law_test TIMEOUT 3600 ENVIRONMENT KELPIE_STRATEGY_CASES=20000)
+kelpie_law(strategy_law_nightly_test OF strategy_law_test)
 kelpie_test(report_law_test SANITIZED SOURCES explanation_law_test.cpp repair_law_test.cpp DEPENDS checker/cli LABELS laws)
-kelpie_nightly(report_law_nightly_test OF report_law_test TIMEOUT 3600 ENVIRONMENT KELPIE_REPORT_CASES=3000)
+kelpie_law(report_law_nightly_test OF report_law_test FILTER *.EachPrintedValue*:*.TheEditedLog*)

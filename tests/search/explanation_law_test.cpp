@@ -11,6 +11,7 @@
 
 #include "tests/search/search_fixture.h"
 #include "tests/support/chance.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::cli::explanation_law_test {
 namespace {
@@ -161,10 +162,9 @@ std::vector<std::string> ClaimsOf(const json& conjuncts, const FormulaWriter& wr
 }
 
 TEST_F(ExplanationLawTest, EachPrintedValueIsThatOfItsExpression) {
-  const std::uint64_t first = test::FromEnvironment("KELPIE_LAW_SEED", 1);
-  const std::uint64_t count = test::FromEnvironment("KELPIE_REPORT_CASES", 150);
+  test::Seeds seeds(1, 150);
   std::set<std::string> roles;
-  for (std::uint64_t seed = first; seed < first + count; ++seed) {
+  for (const std::uint64_t seed : seeds) {
     FormulaWriter writer(seed);
     std::string formula = writer.Write('B', 3);
     // A condition of Next is explained as the formulas of a mapping are.
@@ -177,8 +177,7 @@ TEST_F(ExplanationLawTest, EachPrintedValueIsThatOfItsExpression) {
       formula.insert(0, "~");
       result = check();
     }
-    SCOPED_TRACE("replay: KELPIE_LAW_SEED=" + std::to_string(seed) + " verb_tests --gtest_filter='ExplanationLaw*'\n" +
-                 writer.definitions() + formula + "\n" + result["text"].get<std::string>());
+    SCOPED_TRACE(writer.definitions() + formula + "\n" + result["text"].get<std::string>());
     ASSERT_EQ(result["failed_at"], 2);
     const std::vector<std::string> claims = ClaimsOf(result["explanations"][0]["conjuncts"], writer, roles);
     ASSERT_FALSE(claims.empty());
@@ -188,6 +187,7 @@ TEST_F(ExplanationLawTest, EachPrintedValueIsThatOfItsExpression) {
         Text(kTrace, {"--at", "1", "--eval", "LET all == <<" + all + ">> IN {i \\in DOMAIN all : ~all[i]}"});
     ASSERT_THAT(truths.out, HasSubstr("\n  {}\n")) << truths.err << all;
   }
+  if (!seeds.are_fixed()) return;
   EXPECT_EQ(roles, (std::set<std::string>{"case", "if", "operand", "premise", "reason"}));
 }
 

@@ -9,6 +9,7 @@
 
 #include "tests/search/search_fixture.h"
 #include "tests/support/chance.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::cli::repair_law_test {
 namespace {
@@ -99,17 +100,15 @@ bool Edit(const json& repair, Log& log) {
 
 TEST_F(RepairLawTest, TheEditedLogGetsAsFarAsTheRepairSays) {
   WriteSpec();
-  const std::uint64_t first = test::FromEnvironment("KELPIE_LAW_SEED", 1);
-  const std::uint64_t count = test::FromEnvironment("KELPIE_REPORT_CASES", 150);
+  test::Seeds seeds(1, 150);
   std::map<std::string, int> kinds;
-  for (std::uint64_t seed = first; seed < first + count; ++seed) {
+  for (const std::uint64_t seed : seeds) {
     test::Choices rng(seed);
     const Log log = RandomLog(rng);
     const auto form = static_cast<Form>(seed % 3);
     const json result = CheckLog(log, form, {});
     if (result["verdict"] == "conforms") continue;
-    SCOPED_TRACE("replay: KELPIE_LAW_SEED=" + std::to_string(seed) + " verb_tests --gtest_filter='RepairLaw*'\n" +
-                 result["text"].get<std::string>());
+    SCOPED_TRACE(result["text"].get<std::string>());
     ASSERT_EQ(result["verdict"], "violates");
     for (const json& repair : result["explanations"][0]["repairs"]) {
       Log edited = log;
@@ -122,6 +121,7 @@ TEST_F(RepairLawTest, TheEditedLogGetsAsFarAsTheRepairSays) {
       ASSERT_TRUE(rejected.is_null() || rejected > result["failed_at"]);
     }
   }
+  if (!seeds.are_fixed()) return;
   EXPECT_EQ(kinds.size(), 6) << json(kinds);
 }
 

@@ -11,6 +11,7 @@
 #include "checker/kelpie.h"
 #include "tests/search/search_fixture.h"
 #include "tests/support/chance.h"
+#include "tests/support/seeds.h"
 
 namespace kelpie::cli::strategy_law_test {
 namespace {
@@ -149,10 +150,10 @@ std::vector<Variant> Variants() {
 }
 
 TEST_F(StrategyLawTest, AllStrategiesAgreeWithTheFrontier) {
-  const std::uint64_t count = test::FromEnvironment("KELPIE_STRATEGY_CASES", 200);
+  test::Seeds seeds(1, 200);
   std::map<Verdict, std::uint64_t> verdicts;
   std::uint64_t undecided = 0;
-  for (std::uint64_t seed = 1; seed <= count; ++seed) {
+  for (const std::uint64_t seed : seeds) {
     test::Choices choices(seed);
     RandomSpec(choices);
     CheckOptions options;
@@ -182,6 +183,8 @@ TEST_F(StrategyLawTest, AllStrategiesAgreeWithTheFrontier) {
       ASSERT_EQ(event_of(result), event_of(expected)) << variant.name << ", seed " << seed << "\n" << lines;
     }
   }
+  if (!seeds.are_fixed()) return;
+  const std::uint64_t count = seeds.count();
   EXPECT_GT(verdicts[Verdict::kConforms], count / 5);
   EXPECT_GT(verdicts[Verdict::kViolates], count / 5);
   EXPECT_GT(undecided, 0U);

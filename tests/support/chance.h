@@ -1,6 +1,6 @@
 // What random tests ask for: how many cases, and choices from a seed.
 //
-//   const std::uint64_t count = FromEnvironment("KELPIE_RANDOM_SEEDS", 150);
+//   const std::uint64_t count = FromEnvironment("KELPIE_MUTATIONS", 120);
 //   Choices choices(seed);  choices.Pick({"a", "b"});
 #pragma once
 

@@ -1,6 +1,8 @@
 // The main function of every test program. It adds one option to those of GoogleTest:
 //
 //   cli_tests --sources=hidden_test.cpp,orders_test.cpp    runs only the tests that these files define
+//
+// A program fails if it selects no test.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -63,5 +65,8 @@ int main(int argc, char** argv) {
     const std::string argument = argv[i];
     if (argument.starts_with(kSourcesOption) && !SelectSources(argument.substr(kSourcesOption.size()))) return 1;
   }
-  return RUN_ALL_TESTS();
+  const int exit = RUN_ALL_TESTS();
+  if (exit != 0 || testing::UnitTest::GetInstance()->test_to_run_count() > 0) return exit;
+  std::cerr << "The filter '" << GTEST_FLAG_GET(filter) << "' selects no test. --gtest_list_tests shows the names.\n";
+  return 1;
 }

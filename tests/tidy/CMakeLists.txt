@@ -11,7 +11,10 @@ kelpie_test(tidy_test
 
 # The examples of the README and of docs, and the demo itself, run as a reader would run them.
 kelpie_test(docs_test ALONE SOURCES docs_test.cpp LABELS tidy)
-add_dependencies(docs_test kelpie-checker kelpie-trace kelpie-simulate kelpie-wal kelpie-node kelpie-demo)
+add_dependencies(docs_test kelpie-checker kelpie-trace kelpie-simulate kelpie-wal kelpie-demo)
+if(TARGET kelpie-node)
+  add_dependencies(docs_test kelpie-node)
+endif()
 kelpie_covers(docs_test PATHS kelpie command/)
 add_test(NAME demo COMMAND kelpie-demo --out ${CMAKE_BINARY_DIR}/demo)
 set_tests_properties(demo PROPERTIES LABELS demo TIMEOUT 900)
@@ -25,4 +28,4 @@ endforeach()
 
 add_test(NAME test_verb_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_verb_test.py ${PROJECT_BINARY_DIR}/tests.tsv)
 kelpie_covers(test_verb_test PATHS command/testing/ command/test.sh .ci/ .clang-tidy .github/workflows/nightly.yml
-  bench/released/)
+  bench/released/ kelpie tests/tiers.cmake tests/skips.tsv)

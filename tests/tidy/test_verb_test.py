@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -13,19 +14,60 @@ ROOT = Path(__file__).resolve().parents[2]
 SCRIPTS = ROOT / "command" / "testing"
 TABLE = Path(sys.argv.pop(1))
 
+TIERS = dict(line.split("\t")[:2] for line in TABLE.read_text().splitlines())
+
 
 def run_script(name, *arguments):
-    command = [sys.executable, "-B", SCRIPTS / name, *arguments]
-    return subprocess.run(command, check=True, text=True, capture_output=True).stdout
+    return subprocess.run([sys.executable, "-B", SCRIPTS / name, *arguments], text=True, capture_output=True)
 
 
-def select(*files):
+def select(*arguments, mode="--changed"):
+    """The tests, with `sanitizers` among them if that stage is selected, and the targets."""
     with tempfile.TemporaryDirectory() as folder:
-        run_script("select_tests.py", TABLE, folder, *files)
-        return set(Path(folder, "pattern").read_text()[2:-2].split("|")), Path(folder, "targets").read_text().split()
+        run_script("select_tests.py", TABLE, folder, mode, *arguments).check_returncode()
+        tests = set(Path(folder, "pattern").read_text()[2:-2].split("|"))
+        stages = {"sanitizers"} if Path(folder, "sanitized").exists() else set()
+        return tests | stages, Path(folder, "targets").read_text().split()
+
+
+def slices():
+    script = 'root=$1; source "$root/command/test.sh"; echo "${slices[@]}"'
+    return subprocess.check_output(["bash", "-c", script, "-", ROOT], text=True).split()
+
+
+class TiersTest(unittest.TestCase):
+    def test_each_test_of_ctest_is_in_a_tier_that_the_verb_runs(self):
+        listing = subprocess.check_output(["ctest", "--test-dir", TABLE.parent, "--show-only"], text=True)
+        self.assertCountEqual(re.findall(r"Test +#\d+: (.*)", listing), TIERS)
+        self.assertLessEqual(set(TIERS.values()), {"quick", "ci", *slices()})
+
+    def test_the_quick_tier_has_the_main_job_and_needs_no_real_node(self):
+        tests, targets = select("quick", *TIERS, mode="--tier")
+        self.assertLessEqual({"node_named_specs_test", "law_test", "tla_sany_test", "tidy_test"}, tests)
+        self.assertFalse({"all", "kelpie-node", "docs_test", "impl_tests", "reference_tests"} & set(targets))
+
+    def test_options_narrow_a_tier_and_must_leave_a_test(self):
+        self.assertEqual(select("quick", "law_test", "docs_test", mode="--tier"), ({"law_test"}, ["checker_tests"]))
+        self.assertRaises(subprocess.CalledProcessError, select, "quick", "docs_test", mode="--tier")
+
+    def test_each_law_runs_from_new_seeds_at_night(self):
+        rows = [line.split("\t") for line in TABLE.read_text().splitlines()]
+        covered = {path for _, tier, _, paths, _ in rows if tier == "laws" for path in paths.split()}
+        laws = {str(file.relative_to(ROOT)) for file in ROOT.glob("tests/*/*_test.*")
+                if re.search(r"include .tests/support/seeds[.]h|^from seeds import", file.read_text(), re.MULTILINE)}
+        self.assertGreater(len(laws), 20)
+        self.assertEqual(laws - covered, {"tests/support/seeds_test.cpp"})
 
 
 class SelectionTest(unittest.TestCase):
+    def test_a_change_selects_from_all_tiers(self):
+        tests, _ = select("impl/machines/lease/lease_actor.cpp")
+        self.assertEqual({TIERS[test] for test in tests}, {"quick", "ci", "extended"})
+
+    def test_a_reader_selects_the_sanitizers(self):
+        self.assertIn("sanitizers", select("trace/file/input.cpp")[0])
+        self.assertNotIn("sanitizers", select("trace/README.md", "tla/specs/KelpieWAL.tla", "checker/kelpie.h")[0])
+
     def test_a_library_selects_the_tests_above_it(self):
         tests, targets = select("checker/refine/stepper.cpp")
         self.assertLessEqual({"law_test", "oracle_test", "cli_mapping_test", "demo", "tidy_test"}, tests)
@@ -54,7 +96,7 @@ class SelectionTest(unittest.TestCase):
         self.assertEqual(select("checker/refine/README.md")[0], {"tidy_test"})
 
     def test_a_shared_or_unknown_file_selects_all(self):
-        every = {line.split("\t")[0] for line in TABLE.read_text().splitlines()}
+        every = {test for test, tier in TIERS.items() if tier in ("quick", "ci", "extended")}
         for file in ("cmake/tests.cmake", "checker/kelpie.h", "new/file.cpp"):
             self.assertEqual(select(file)[0], every, file)
 
@@ -165,28 +207,31 @@ class StagesTest(FolderTest):
         root=$PWD build=$PWD/build/release
         source command/test.sh
         say() { :; }
-        install_packages() { :; }
-        provide_servers() { :; }
-        provide_actionlint() { :; }
+        provide() { echo "$*" >needs; }
+        select_tier() { echo "$1_target" >"$records/targets"; echo "$1_tests" >"$records/pattern"; }
         build() { echo "build $*" >>calls; [ "${FAILING:-}" != build ] || exit 70; }
         build_preset() { echo "preset $1" >>calls; [ "$1" != "${FAILING:-}" ]; }
-        ctest() { echo "ctest ${2##*/} $4 $5" "${@:12}" >>calls; }
+        ninja() { echo "c++ -MF a.o.d -o a.o -c a.cpp"; }
+        ctest() { echo "ctest ${2##*/}" "${@:11}" >>calls; [ ! -f results.xml ] || cp results.xml "$8"; }
         test_verb "$@"
     """
-    LONG = ["build all", "ctest release -L nightly"]
-    SANITIZED = ["preset sanitize-all", "ctest sanitize-all -LE nightly -L sanitized"]
-    THREADS = ["preset tsan", "ctest tsan -LE nightly -L threads"]
+    RELEASE = ["build all", "ctest release -LE nightly"]
+    FUZZ = ["preset fuzz", "ctest fuzz -LE nightly -L sanitized"]
 
     def setUp(self):
         super().setUp()
         shutil.copytree(SCRIPTS, self.root / "command/testing")
         shutil.copy(ROOT / "command/test.sh", self.root / "command")
         self.write(".ci/lint.sh", 'echo lint "$@" >>calls\n')
+        self.write("tests/skips.tsv", "a\tneeds root\n")
 
     def calls(self, *arguments, failing="", code=0):
         self.write("calls")
-        self.run_here("env", f"FAILING={failing}", "bash", "-c", self.STUBS, "kelpie", *arguments, code=code)
+        self.output = self.run_here("env", f"FAILING={failing}", "bash", "-uc", self.STUBS, "-", *arguments, code=code)
         return (self.root / "calls").read_text().splitlines()
+
+    def tier(self, name):
+        return [f"build {name}_target", f"ctest release -I 1,,1 -R {name}_tests"]
 
     def test_a_failed_build_is_in_the_summary(self):
         result = subprocess.run(["env", "FAILING=build", "bash", "-c", self.STUBS, "kelpie", "release"], cwd=self.root,
@@ -194,23 +239,80 @@ class StagesTest(FolderTest):
         self.assertEqual((result.returncode, result.stderr), (70, ""))
         self.assertRegex(result.stdout, r"release build +FAILED +\d+:\d\d")
 
-    def test_ci_lints_what_differs_from_the_release(self):
-        self.assertCountEqual(self.calls(), ["lint --since-release", "build all", "ctest release -LE nightly",
-                                             "preset fuzz", "ctest fuzz -LE nightly -L sanitized"])
+    def test_the_default_is_the_quick_tier(self):
+        self.assertEqual(self.calls(), self.tier("quick"))
+        self.assertEqual((self.root / "needs").read_text(), "quick\n")
+
+    def test_ci_runs_both_tiers_and_lints_what_differs_from_the_release(self):
+        self.assertCountEqual(self.calls("ci"), ["lint --since-release", *self.tier("ci")])
+        shutil.copy(ROOT / ".ci/run", self.root / ".ci")
+        for failing in "test", "test ci":
+            self.write("kelpie", f'#!/bin/sh\necho "$*"; [ "$*" != "{failing}" ]\n')
+            (self.root / "kelpie").chmod(0o755)
+            self.assertEqual(self.run_here("bash", ".ci/run", code=1), "test\ntest ci\n")
+
+    def test_the_released_words_keep_their_meaning(self):
+        self.assertCountEqual(self.calls("all"), ["lint --since-release", *self.RELEASE, *self.FUZZ])
+        self.assertEqual(self.calls("release"), self.RELEASE)
+        self.assertEqual(self.calls("-R", "x"), ["build all", "ctest release -LE nightly -R x"])
+        self.assertEqual(self.calls("fuzz"), self.FUZZ)
         self.assertEqual(self.calls("lint"), ["lint"])
-
-    def test_the_night_runs_every_stage_even_after_a_failure(self):
-        self.assertCountEqual(self.calls("nightly"), ["lint", *self.LONG, *self.SANITIZED, *self.THREADS])
-        self.assertCountEqual(self.calls("nightly", failing="sanitize-all", code=1),
-                              ["lint", *self.LONG, self.SANITIZED[0], *self.THREADS])
-
-    def test_each_stage_of_the_night_runs_alone_and_has_a_job(self):
-        workflow = (ROOT / ".github/workflows/nightly.yml").read_text()
-        for stage, calls in dict(long=self.LONG, lint=["lint"], sanitized=self.SANITIZED, threads=self.THREADS).items():
-            self.assertEqual(self.calls("nightly", stage), calls)
-            self.assertRegex(workflow, rf"stage: \[.*\b{stage}\b")
+        self.assertEqual(self.calls("nightly", "lint"), ["lint"])
+        self.assertEqual(self.calls("nightly", "long"), ["build all", "ctest release -L nightly"])
         self.assertEqual(self.calls("nightly", "-R", "x"), ["build all", "ctest release -L nightly -R x"])
+        self.assertEqual(self.calls("nightly", "sanitized"),
+                         ["preset sanitize-all", "ctest sanitize-all -LE nightly -L sanitized"])
+        self.assertEqual(self.calls("nightly", "threads"), ["preset tsan", "ctest tsan -LE nightly -L threads"])
+
+    def test_the_night_runs_every_slice_even_after_a_failure(self):
+        every = [call for name in slices() for call in self.calls("nightly", name)]
+        self.assertEqual(self.calls("nightly"), every)
+        self.assertEqual(self.calls("nightly", failing="fuzz", code=1),
+                         [call for call in every if not call.startswith("ctest fuzz")])
+
+    def test_each_slice_runs_alone_and_has_a_job(self):
+        workflow = (ROOT / ".github/workflows/nightly.yml").read_text()
+        self.assertEqual(re.search(r"slice: \[(.*?)\]", workflow, re.DOTALL)[1].replace(",", " ").split(), slices())
+        self.assertEqual(self.calls("nightly", "extended"), self.tier("extended") + self.FUZZ)
+        self.assertEqual(self.calls("nightly", "tables"), self.tier("tables"))
+        parts = [self.calls("nightly", name)[1].split()[-1] for name in slices() if name.startswith("sanitized")]
+        self.assertEqual(parts, [f"{part + 1},,{len(parts)}" for part in range(len(parts))])
         self.assertEqual(self.calls("nightly", "other", code=3), [])
+
+    def test_a_warning_of_an_earlier_build_fails_the_run(self):
+        self.write("build/release/unused.o.warnings", "warning")
+        self.calls()
+        self.write("a.cpp", "void f() { int unused; }\n")
+        command = ["sh", ROOT / "cmake/keep_warnings.sh", "c++", "-Wall", "-o", "build/release/a.o", "-c", "a.cpp"]
+        self.run_here(*command)
+        self.assertEqual(self.calls(code=1), self.tier("quick"))
+        self.write("a.cpp", "error\n")
+        self.run_here(*command, code=1)
+        self.write("a.cpp")
+        self.run_here(*command)
+        self.calls()
+
+    def test_a_skip_fails_the_run_unless_it_is_listed(self):
+        for name, output, code in (("a", "skipped: needs root", 0), ("a", "skipped: needs go", 1),
+                                   ("ab", "skipped: needs root", 1), ("a", "OK (skipped=1)", 1)):
+            self.write("results.xml", f'<testcase name="{name}"><system-out>{output}</system-out></testcase>')
+            self.calls(code=code)
+            self.assertEqual("FAILED: these skips are not listed" in self.output, code == 1)
+
+
+class WithoutDpkgTest(FolderTest):
+    def test_the_command_names_what_it_needs_and_goes_on_to_cmake(self):
+        shutil.copytree(ROOT / "command", self.root / "command")
+        for name in "kelpie", "CMakeLists.txt":
+            shutil.copy(ROOT / name, self.root)
+        self.write("bin/cmake", '#!/bin/sh\necho "cmake was called with $*"; exit 1\n')
+        (self.root / "bin/cmake").chmod(0o755)
+        for name in "bash cksum cut dirname flock fold mkdir paste sed sort tail tee".split():
+            (self.root / "bin" / name).symlink_to(shutil.which(name))
+        done = subprocess.run([self.root / "kelpie", "demo"], env={"PATH": str(self.root / "bin")}, text=True,
+                              capture_output=True)
+        self.assertEqual(done.returncode, 70, done.stderr)
+        self.assertRegex(done.stderr, r"(?s)no dpkg.* libz3-dev .*cmake was called with .*-DKELPIE_WERROR=OFF")
 
 
 class ReleaseTest(unittest.TestCase):
@@ -233,7 +335,10 @@ needs ptrace
 <testcase name="b"><skipped/><system-out>s
 skipped: no schema</system-out></testcase>
 <testcase name="c"><system-out>fine</system-out></testcase></testsuite>""")
-            lines = [" ".join(line.split()) for line in run_script("summarize_run.py", folder, "70").splitlines()]
+            Path(folder, "skips").write_text("# a comment\na|b\tneeds ptrace\nb\tschema\n")
+            done = run_script("summarize_run.py", folder, "70", Path(folder, "skips"))
+        lines = [" ".join(line.split()) for line in done.stdout.splitlines()]
+        self.assertEqual(done.returncode, 0)
         self.assertEqual(lines[2:], ["release build passed 1:01 2:01", "lint FAILED 0:05 0:04", "in all 1:10 2:05",
                                      "Skipped:", "release a (A.One): needs ptrace", "release b: no schema"])
 

@@ -1,0 +1,33 @@
+"""The seeds on which a law is tested. seeds.h describes the variables of the environment that choose them."""
+
+import os
+import sys
+import unittest
+from collections.abc import Callable
+
+
+def are_fixed() -> bool:
+    return not any(name in os.environ for name in ("KELPIE_SEED", "KELPIE_CASES", "KELPIE_SECONDS"))
+
+
+def cpu_seconds() -> float:
+    return sum(os.times()[:4])
+
+
+def for_each_seed(test: unittest.TestCase, count: int, law: Callable[[int], None]) -> None:
+    """Tests the law on the seeds from 0 to count - 1, or on those of the environment, until one fails."""
+    first = int(os.environ.get("KELPIE_SEED", 0))
+    end = cpu_seconds() + float(os.environ.get("KELPIE_SECONDS", "inf"))
+    count = int(os.environ.get("KELPIE_CASES", sys.maxsize - first if "KELPIE_SECONDS" in os.environ
+                               else 1 if "KELPIE_SEED" in os.environ else count))
+    test.assertGreater(count, 0, "KELPIE_CASES selects no seed")
+    for seed in range(first, first + count):
+        try:
+            law(seed)
+        except Exception:
+            print(f"replay: KELPIE_SEED={seed} KELPIE_BIN={os.environ['KELPIE_BIN']} python3", sys.argv[0],
+                  test.id().partition(".")[2])
+            raise
+        if cpu_seconds() >= end:
+            break
+    print(f"  seeds {first} to {seed}")

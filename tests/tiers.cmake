@@ -1,0 +1,33 @@
+# When each test runs; docs/contributing/testing.md describes the tiers. A pattern matches whole names. A test that is not
+# listed is in the tier `ci`, and kelpie_law puts its tests into the slice `laws`.
+
+# `./kelpie test`. These are in the folders that KELPIE_TESTS=QUICK adds, and need only GoogleTest, Python and git.
+kelpie_tier(quick
+  # tests/support, tests/tidy and tests/tla
+  golden_machinery_test seeds_test tidy_test "(checker|simulate)_libraries" tla_.*_test
+  # tests/checker
+  "(value|json|tableau|expression|outside|differential|increment|random_models|simulator|growth|purity)_test"
+  "(name_|reduction_)?law_test" "(state_store|collection|large_table|step_cache|expression_cache|predicate_memo)_test"
+  program_golden_test symbolic_.*_test register_history_test
+  # the verbs
+  "(inputs|outputs|search|strategy_law|report_law|meaning_diff|diff_law|pluscal|constants)_test"
+  "tlc_(verb|language|long_runs|java)_test" evidence_.*_test
+  # the simulated node
+  node_named_specs_test)
+
+# The slices of the night. The tests of `extended` take too long for CI; the others have the label nightly.
+kelpie_tier(extended
+  "impl_(.*_)?cluster_test" sweep_test guards_test node_bugs_test cli_small_traces_test cli_auxiliary_test diff_reference_test
+  "node_torture_(etcd|bug|namespaces)_test" node_soak_test
+  "examples_(postgresql|pysyncobj|redis|reference|original_specs)_test"
+  "install_(package|prefix|fetch)_test" "archive_(root|npm|image)_test" "runners_(go|cargo)_test"
+  "bench_(gate|baseline)_test" ".*_bench_smoke" "(scaling|figures)_smoke")
+kelpie_tier(tables shrink_all_test comparisons_all_test guards_all_test power_failures_nightly_test explore_large_test
+  broken_models_whole_test)
+kelpie_tier(examples examples_cluster_test examples_reference_nightly_test diff_nightly_test diff_shift_nightly_test
+  runners_junit_test install_clone_test)
+kelpie_tier(torture-gaps node_torture_gaps_test node_torture_calls_test)
+kelpie_tier(torture-long node_torture_long_test node_soak_million_test)
+kelpie_tier(torture-hosts node_torture_namespaces_long_test)
+kelpie_tier(debian13 debian13_test)
+kelpie_tier(compilers conda_.*_test)
