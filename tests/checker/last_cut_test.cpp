@@ -45,7 +45,7 @@ class NaiveJudge {
  private:
   [[nodiscard]] bool IsClaimed(const Json& claim, const eval::ActionInstance& action) const {
     if (!claim.contains("action")) return true;
-    if (!action.definition.is_valid() || program_.spec->definition(action.definition).name != claim["action"])
+    if (!action.definition.is_valid() || claim["action"] != program_.spec->definition(action.definition).name)
       return false;
     return !claim.contains("args") ||
            std::all_of(action.arguments.begin(), action.arguments.end(), [&](const auto& argument) {

@@ -48,7 +48,7 @@ bool Agrees(const Json& claim, const char* field, const WrittenState& state) {
 
 bool IsClaimed(const Json& claim, const program::Program& program, const eval::ActionInstance& action) {
   if (!claim.contains("action")) return true;
-  if (!action.definition.is_valid() || program.spec->definition(action.definition).name != claim["action"])
+  if (!action.definition.is_valid() || claim["action"] != program.spec->definition(action.definition).name)
     return false;
   if (!claim.contains("args")) return true;
   for (const auto& [name, value] : claim["args"].items()) {

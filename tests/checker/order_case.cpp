@@ -268,7 +268,7 @@ OrderCase RandomOrderCase(std::uint64_t seed) {
     // A call is before its return wherever they stand.
     for (std::size_t call = 0; call < i; ++call) {
       if (one.events[i].json["kind"] == "return" &&
-          one.events[call].json.value("operation", "") == one.events[i].json["operation"])
+          one.events[i].json["operation"] == one.events[call].json.value("operation", ""))
         one.events[i].causes.push_back(call);
     }
   }
