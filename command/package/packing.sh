@@ -8,7 +8,7 @@ reproducible_tar() { tar --create --sort=name --owner=0 --group=0 --numeric-owne
 # owners_of FILE...: their Debian packages. dpkg knows a file under /lib or under /usr/lib, whichever name the loader uses.
 owners_of() {
   local files=("${@#/usr}")
-  dpkg-query --search "${files[@]/#/*}" | cut -d: -f1 | sort -u
+  dpkg-query --search "${files[@]/#/*}" | grep -v "^diversion " | cut -d: -f1 | sort -u
 }
 
 # write_notices FOLDER PACKAGE...: reads a paragraph for README.txt.
