@@ -132,6 +132,8 @@ class Z3Solver final : public Solver {
     reason_ = failure_;
     cause_ = counts_.is_interrupted ? StopCause::kInterrupted : StopCause::kUndecided;
     if (!failure_.empty() || counts_.is_interrupted) return Answer::kUnknown;
+    // Z3 4.13 can say "incomplete" when a nonlinear query runs out of resources, so these are counted too.
+    std::optional<unsigned> units_before;
     try {
       HoldLifted();
       z3::expr_vector literals(context_);
@@ -140,6 +142,7 @@ class Z3Solver final : public Solver {
         const z3::expr literal = Literal(assumptions[i]);
         if (position.emplace(literal.id(), i).second) literals.push_back(literal);
       }
+      if (is_nonlinear_ && limits_.resource_max > 0) units_before = ResourceUnits();
       watchdog_.Begin(limits_, is_nonlinear_, [this] { Z3_solver_interrupt(context_, solver_); });
       const z3::check_result result = solver_.check(literals);
       if (result != z3::unknown) (void)watchdog_.End();
@@ -156,6 +159,7 @@ class Z3Solver final : public Solver {
     }
     // Z3 says "canceled" whatever stopped it.
     const bool is_spent = reason_ == "unknown" ||  // it was stopped before the search began
+                          (units_before && ResourceUnits() - *units_before >= limits_.resource_max) ||
                           reason_.find("canceled") != std::string::npos || reason_.find("resource") != std::string::npos;
     cause_ = watchdog_.End().value_or(is_spent ? StopCause::kResources : StopCause::kUndecided);
     if (cause_ == StopCause::kResources) reason_ = "its resources are used up";
@@ -163,6 +167,17 @@ class Z3Solver final : public Solver {
     if (cause_ == StopCause::kInterrupted) reason_ = "it was interrupted";
     counts_.is_interrupted = cause_ == StopCause::kInterrupted;
     return Answer::kUnknown;
+  }
+
+  // Those that this thread's context has used, modulo 2^32.
+  unsigned ResourceUnits() const {
+    const z3::stats statistics = solver_.statistics();
+    for (unsigned i = 0; i < statistics.size(); ++i) {
+      if (statistics.key(i) != "rlimit count") continue;
+      if (statistics.is_uint(i)) return statistics.uint_value(i);
+      return static_cast<unsigned>(static_cast<std::uint64_t>(statistics.double_value(i)));
+    }
+    return 0;
   }
 
   struct Level {
