@@ -96,7 +96,7 @@ configure_tests() {
   local options=(-DKELPIE_TESTS=ON -DKELPIE_BENCH=ON)
   if [ "$1" = quick ]; then
     options=(-DKELPIE_TESTS=QUICK)
-    ! grep -qsx 'KELPIE_TESTS:[A-Z]*=ON' "$build/CMakeCache.txt" || options=()
+    if [ -f "$build/build.ninja" ] && grep -qx 'KELPIE_TESTS:[A-Z]*=ON' "$build/CMakeCache.txt"; then options=(); fi
   fi
   mkdir -p "$build"
   configure "$records/configure.log" "${options[@]}"
