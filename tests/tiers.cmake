@@ -7,7 +7,7 @@ kelpie_tier(quick
   golden_machinery_test seeds_test tidy_test "(checker|simulate)_libraries" tla_.*_test
   # tests/checker
   "(value|json|tableau|expression|outside|differential|increment|random_models|simulator|growth|purity)_test"
-  "(name_|reduction_)?law_test" "(state_store|collection|large_table|step_cache|expression_cache|predicate_memo)_test"
+  "(name_|reduction_)?law_test" "(state_store|large_table|step_cache|expression_cache|predicate_memo)_test"
   program_golden_test symbolic_.*_test register_history_test
   # the verbs
   "(inputs|outputs|search|strategy_law|report_law|meaning_diff|diff_law|pluscal|constants)_test"
@@ -18,6 +18,7 @@ kelpie_tier(quick
 # The slices of the night. The tests of `extended` take too long for CI; the others have the label nightly.
 kelpie_tier(extended
   "impl_(.*_)?cluster_test" sweep_test guards_test node_bugs_test cli_small_traces_test cli_auxiliary_test diff_reference_test
+  collection_test cli_workers_test broken_models_test order_workloads_test
   "node_torture_(etcd|bug|namespaces)_test" node_soak_test
   "examples_(postgresql|pysyncobj|redis|reference|original_specs)_test"
   "install_(package|prefix|fetch)_test" "archive_(root|npm|image)_test" "runners_(go|cargo)_test"

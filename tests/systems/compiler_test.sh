@@ -15,6 +15,7 @@ PATH=$prefix/bin:$PATH
 "x86_64-conda-linux-gnu-$compiler" --version
 # conda-forge has no protozero, and CMake must not find this machine's. Without optimisation the build takes half as long.
 cmake -S "$source" -B "$build" -G Ninja -DCMAKE_CXX_COMPILER="x86_64-conda-linux-gnu-$compiler" -DCMAKE_PREFIX_PATH="$prefix" \
+  -DCMAKE_CXX_FLAGS="-isystem $prefix/include" -DCMAKE_EXE_LINKER_FLAGS="-L$prefix/lib -Wl,-rpath,$prefix/lib" \
   -DCMAKE_BUILD_TYPE=None -DKELPIE_TESTS=OFF -DKELPIE_BENCH=OFF -DKELPIE_WERROR=ON -DPROTOZERO_INCLUDE_DIR=OFF
 ninja -C "$build" -k 0 -j "$(nproc)" kelpie-checker
 
