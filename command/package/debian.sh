@@ -45,7 +45,7 @@ add_libraries() {
 shared_libraries() {
   local files=("$work/$1"/usr/libexec/kelpie/{kelpie-*,lib*})
   mkdir -p "$work/kelpie/DEBIAN"  # marks the package's root
-  env -C "$work" dpkg-shlibdeps -O --warnings=0 --ignore-missing-info -l"$work/kelpie/usr/libexec/kelpie" \
+  env -C "$work" dpkg-shlibdeps -O --warnings=0 --ignore-missing-info -l/usr/libexec/kelpie \
     "${files[@]/#"$work/$1"/$work/kelpie}" | sed -n 's/^shlibs:Depends=//p'
 }
 
