@@ -77,7 +77,8 @@ OrderGuess::OrderGuess(const OrderProblem& problem, const PartOrder& order, Conf
 Frontier OrderGuess::Step(const eval::State& state, LocalId local) {
   graph_.AddCuts(1);
   const ItemId item = order_[local].item;
-  return problem_.items[item].observation.is_seen ? problem_.probe_steps(state, item) : Frontier{{state}};
+  if (problem_.items[item].observation.is_seen) return problem_.probe_steps(state, item);
+  return Frontier{{state}};
 }
 
 void OrderGuess::AssignRoles(const Value& value, const std::vector<LocalId>& mentions) {
