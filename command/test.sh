@@ -30,12 +30,12 @@ The three tiers:
     sanitized-1 to sanitized-$sanitized_part_count   fuzz, and the tests of the checker under the same sanitizers, unshortened
 Selections across the tiers:
   changed   the tests of release and fuzz that cover a file which differs from REVISION (default: HEAD), and lint on it
-  release   all tests that are not labelled nightly; the default with ctest options alone
+  release   all tests that are not labelled nightly; \`test\` with ctest options alone means this
   fuzz      under clang's address and undefined behavior sanitizers: the tests of tla and trace, and a short run of
             their libFuzzer harnesses from a fixed seed
   lint      clang-format, clang-tidy, shellcheck, flake8, mypy, eslint and tsc on every file that .ci/lint-exempt.txt does not list
   all       release, then fuzz, and beside them lint on the files that differ from the last release
-  nightly long        the tests that are labelled nightly; the default with ctest options alone
+  nightly long        the tests that are labelled nightly; \`test nightly\` with ctest options alone means this
   nightly sanitized   all parts of that slice
 A run fails on a compiler warning, on a filter that selects nothing, and on a skip that tests/skips.tsv does not list.
 It ends with the time of its stages, and with each skipped test and the reason.

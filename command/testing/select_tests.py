@@ -80,7 +80,7 @@ def main(table: str, folder: str, mode: str, *arguments: str) -> None:
     if mode == "--tier":
         selected = [test for test in tests if test.tier == arguments[0] and test.name in arguments[1:]]
         if not selected:
-            sys.exit(f"kelpie: the options select no test of '{arguments[0]}'; {table} has the tier of each test")
+            sys.exit(f"kelpie: the options select no test of '{arguments[0]}'; tests/tiers.cmake lists the tiers")
     else:
         selected = select_changed(list(arguments), tests)
         if any(map(needs_sanitizers, arguments)):
