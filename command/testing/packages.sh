@@ -1,12 +1,12 @@
 # shellcheck shell=bash disable=SC2154,SC2034  # provide reads the lists by name
 # The packages and programs that the tests need. test.sh sources this file; ./kelpie defines root and the other lists.
 
-ci_packages=(chromium cmark-gfm curl iproute2 lcov openssl python3-grpcio python3-grpc-tools python3-yaml)
-docs_packages=(golang-go rustc)
+ci_packages=(chromium cmark-gfm curl iproute2 lcov nodejs openssl python3-grpcio python3-grpc-tools python3-yaml tzdata)
+docs_packages=(golang-go rustc "${bench_packages[@]}")
 runner_packages=(mypy python3-pip python3-pytest)
 # The clients of the examples of `drive`, and the libraries of the servers that provide_server unpacks.
-drive_packages=(nodejs python3-psycopg2 python3-pysyncobj python3-redis libatomic1 libicu-dev libjemalloc2 liblzf1 libxml2 tzdata)
-extended_packages=(cargo debootstrap nftables skopeo umoci "${drive_packages[@]}" "${bench_packages[@]}")
+drive_packages=(python3-psycopg2 python3-pysyncobj python3-redis libatomic1 libicu-dev libjemalloc2 liblzf1 libxml2)
+extended_packages=(cargo debootstrap nftables skopeo umoci "${drive_packages[@]}")
 junit_packages=(default-jdk-headless junit5 maven libmaven-compiler-plugin-java libmaven-resources-plugin-java libsurefire-java)
 fuzz_packages=(clang libclang-rt-dev)
 lint_packages=(clang clang-format clang-tidy shellcheck mypy flake8 python3-pytest eslint node-typescript)
