@@ -36,7 +36,7 @@ Selections across the tiers:
   lint      clang-format, clang-tidy, shellcheck, flake8, mypy, eslint and tsc on every file that .ci/lint-exempt.txt does not list
   all       release, then fuzz, and beside them lint on the files that differ from the last release
   nightly long        the tests that are labelled nightly; \`test nightly\` with ctest options alone means this
-  nightly sanitized   all parts of that slice
+  nightly sanitized   sanitized-1 to sanitized-$sanitized_part_count in one run
 A run fails on a compiler warning, on a filter that selects nothing, and on a skip that tests/skips.tsv does not list.
 It ends with the time of its stages, and with each skipped test and the reason.
 TEXT
@@ -123,8 +123,6 @@ test_tier() {
 
 test_release() { build_and_run release all -LE nightly "$@"; }
 
-test_long() { build_and_run long all -L nightly "$@"; }
-
 # test_preset NAME PRESET CTEST OPTION...
 test_preset() { stage "$1 build" build_preset "$2" && run_ctest "$1" "$root/build/$2" "${@:3}"; }
 
@@ -133,16 +131,21 @@ test_fuzz() { test_preset fuzz fuzz -LE nightly -L sanitized "$@"; }
 # test_sanitized NAME CTEST OPTION...
 test_sanitized() { test_preset "$1" sanitize-all -LE nightly -L sanitized "${@:2}"; }
 
-# test_slice SLICE CTEST OPTION...: with options, a slice runs only its tests of the release build.
+# unless_options COUNT COMMAND...: runs a stage of the preset fuzz, unless the user gave COUNT > 0 ctest options.
+unless_options() {
+  if [ "$1" = 0 ]; then "${@:2}"; else say "the sanitized tests are left out, because ctest options were given"; fi
+}
+
+# test_slice SLICE CTEST OPTION...
 test_slice() {
   case $1 in
-    extended) test_tier "$@"; [ $# -gt 1 ] || test_fuzz ;;
-    laws) test_tier "$@"; [ $# -gt 1 ] || test_preset fuzzers fuzz -L nightly -L fuzz ;;
+    extended) test_tier "$@"; unless_options $(($# - 1)) test_fuzz ;;
+    laws) test_tier "$@"; unless_options $(($# - 1)) test_preset fuzzers fuzz -L nightly -L fuzz ;;
     sanitized) test_sanitized "$@" ;;
     sanitized-*) test_sanitized "$1" -I "${1#*-},,$sanitized_part_count" "${@:2}" ;;
     threads) test_preset threads tsan -LE nightly -L threads "${@:2}" ;;
     lint) stage lint bash "$root/.ci/lint.sh" ;;
-    long) test_long "${@:2}" ;;
+    long) build_and_run long all -L nightly "${@:2}" ;;
     *) test_tier "$@" ;;
   esac
 }
@@ -176,7 +179,7 @@ test_changed() {
   start_lint --changed "${files[@]}"
   if stage selection select_changed "${files[@]}"; then
     build_and_run changed "$(<"$records/targets")" -R "$(<"$records/pattern")" "${@:2}"
-    if [ -e "$records/sanitized" ] && [ $# = 1 ]; then test_fuzz; fi
+    if [ -e "$records/sanitized" ]; then unless_options $(($# - 1)) test_fuzz; fi
   fi
   wait_for_lint
 }
