@@ -72,8 +72,8 @@ int main(int argc, char** argv) {
     return ExitCodeOf(err, [&] {
       int exit = 70;
       {
-        // The verb's thread takes the signals. Beside a handler in this thread it would go on: the Ctrl-C that also ends
-        // the writer of its pipe would give a verdict and reports for a part of the trace.
+        // The verb's thread takes the signals. If this thread handled them, the verb would keep running meanwhile.
+        // Ctrl-C also ends the writer of a pipe, so the verb could then report a verdict for part of the trace.
         const EndSignals signals;
         const auto run = [&] {
           signals.Accept();

@@ -169,7 +169,7 @@ class Z3Solver final : public Solver {
     return Answer::kUnknown;
   }
 
-  // Those that this thread's context has used, modulo 2^32.
+  // The resource units that this thread's context has used, modulo 2^32.
   unsigned ResourceUnits() const {
     const z3::stats statistics = solver_.statistics();
     for (unsigned i = 0; i < statistics.size(); ++i) {

@@ -79,7 +79,7 @@ struct CallResult {
   CallOutcome outcome = CallOutcome::kUnknown;
   std::string reply;
   bool was_executed = false;  // of kExpired: the actor knows that it has executed a call with this id
-  bool is_refused = false;    // of kUnknown: the log has no room, so this attempt had no effect
+  bool is_refused = false;    // of kUnknown: the log is full, so this attempt had no effect
 };
 
 // An accepted call that will not be executed.
