@@ -88,16 +88,18 @@ struct CheckOptions {
   bool keeps_time_stamps = false;           // `diff` wants the time of each line of a log
   std::vector<std::string> constants = {};  // --constant: NAME=VALUE; overrides the model file and the header
   PageOptions page = {};
+  std::vector<std::string> accepted_doubts = {};  // their codes
 };
 
 struct RecheckOptions {
-  std::string trace;                 // --trace; empty: the one that the witness names
-  std::string spec;                  // --spec; empty: the one that the witness names
-  std::vector<std::string> maps;     // --map; empty: those that the witness names
-  std::string config;                // --config
-  std::vector<std::string> library;  // --library
-  bool is_strict = false;            // --strict
-  EvaluationOptions evaluation;      // use_caches is ignored
+  std::string trace;                              // --trace; empty: the one that the witness names
+  std::string spec;                               // --spec; empty: the one that the witness names
+  std::vector<std::string> maps;                  // --map; empty: those that the witness names
+  std::string config;                             // --config
+  std::vector<std::string> library;               // --library
+  bool is_strict = false;                         // --strict
+  EvaluationOptions evaluation;                   // use_caches is ignored
+  std::vector<std::string> accepted_doubts = {};  // their codes
 };
 
 }  // namespace kelpie

@@ -22,6 +22,7 @@ struct MergeOptions;
 
 namespace kelpie::report {
 
+struct Basis;      // basis.h
 struct PackedRun;  // packed_run.h
 
 // The first event of a node that the search did not explain.
@@ -64,6 +65,7 @@ struct CheckCase {
   std::string expectation =
       {};  // --expect-violation: the whole outcome; the verdict says whether it was the expected one
   std::shared_ptr<const PackedRun> run = {};  // with CheckOptions::page: what its explorer shows
+  std::shared_ptr<const Basis> basis = {};    // of a pass
 
   // "@" and the instance of the specification; empty if the trace has only one.
   [[nodiscard]] std::string instance_suffix() const {

@@ -19,6 +19,7 @@ namespace kelpie::trace::file {
 enum class Format : std::uint8_t { kJsonLines, kKtrace, kItf, kDelimited, kTlcJson };  // the last two are only read
 
 struct LocatedEvent;
+struct StampOrder;  // log/stamp_order.h
 
 // Says what in a verbatim line of a log is its node, kind and order. The checker implements it with LogFields.
 class Envelope {
@@ -98,6 +99,9 @@ struct ReaderOptions {
   LogLimits log_limits;
   bool is_file_order = false;  // without an envelope: the order of a file holds between its nodes too
   bool keeps_stamps = false;   // the lines of a log get LocatedEvent::stamp_ns
+  // Not null: the time stamps order the lines of a log.
+  std::shared_ptr<const StampOrder> stamp_order;
+  std::vector<std::string> left_out;  // logs of a folder that are not read
 };
 
 struct LocatedEvent {

@@ -51,7 +51,9 @@ std::string DoubtFields::SubjectText() const {
   return code + (place.file.empty() ? "" : " " + PlaceText());
 }
 
-bool FailsStrict(std::span<const Doubt> doubts) { return !std::ranges::all_of(doubts, &Doubt::is_note); }
+bool FailsStrict(std::span<const Doubt> doubts) {
+  return std::ranges::any_of(doubts, [](const Doubt& doubt) { return !doubt.is_note && !doubt.is_accepted; });
+}
 
 std::optional<DoubtKind> FindDoubtKind(std::string_view code) {
   const auto* const row = std::ranges::find(kDoubtRows, code, &DoubtRow::code);

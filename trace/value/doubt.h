@@ -50,6 +50,7 @@ struct DoubtFields {
   std::string subject;                 // a short name of what was not checked; empty: the code and the place name it
   bool is_note = code.is_note_;        // it cannot hide a violation, or the user asked for it
   std::string_view cure = code.cure_;  // what the user can do about any doubt of this kind
+  bool is_accepted = false;            // the user has accepted doubts of this kind, so it does not fail --strict
 
   // "file:line", or the file alone.
   [[nodiscard]] std::string PlaceText() const;
