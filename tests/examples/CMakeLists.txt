@@ -26,3 +26,8 @@ kelpie_example_test(reference_nightly reference_test.py SearchTest)
 kelpie_make_nightly(examples_reference_nightly_test TIMEOUT 3600)
 kelpie_example_test(original_specs original_specs_test.py OriginalSpecsTest)
 kelpie_covers(examples_original_specs_test TARGETS kelpie-simulate kelpie-trace kelpie-node PATHS examples/original-specs/)
+
+add_test(NAME examples_shop_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/shop_test.py)
+set_tests_properties(examples_shop_test PROPERTIES LABELS evidence TIMEOUT 600 ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+kelpie_covers(examples_shop_test TARGETS kelpie-checker PATHS tests/examples/shop_test.py examples/shop/
+  ONLY trace checker/observe checker/refine checker/driver checker/report checker/ci checker/cli)
