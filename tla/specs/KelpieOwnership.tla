@@ -27,6 +27,10 @@ CONSTANTS
 
 ASSUME WaitsAreLong \in BOOLEAN /\ Unheard \in Nat
 
+\* A switch, which the header of a trace may set: the trace shows a node's transactions only if they commit, and claimers wait.
+NodeRecords == FALSE
+ASSUME NodeRecords \in BOOLEAN
+
 VARIABLES
     believing,         \* memory: the nodes that believe in their session
     expired,           \* store: the nodes whose session stood still for as long as a claimer waits
@@ -127,6 +131,7 @@ ActivateActor(n, a) ==
 
 \* Where nobody waits, a node may learn of its claim when the actor is somebody else's again.
 ActivateLate(n, a) ==
+    /\ ~NodeRecords
     /\ ~WaitsAreLong
     /\ ~Active(n, a)
     /\ \E token \in 1..(leases[a].token - 1) :
@@ -165,6 +170,7 @@ LandWrite(a, token) ==
 
 \* Lost, refused, or never sent.
 LoseWrite(a, token) ==
+    /\ ~NodeRecords
     /\ token \in unsettled[a]
     /\ unsettled' = [unsettled EXCEPT ![a] = @ \ {token}]
     /\ UNCHANGED <<sessionVars, actor_activation, storeVars>>

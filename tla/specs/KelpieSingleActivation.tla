@@ -30,6 +30,10 @@ CONSTANTS
 ASSUME /\ NoHolder \notin Nodes
        /\ Capacity \in Nat
 
+\* A switch, which the header of a trace may set: the trace shows a node's transactions only if they commit, and no sessions.
+NodeRecords == FALSE
+ASSUME NodeRecords \in BOOLEAN
+
 VARIABLES
     incarnation,        \* memory: of the process that each node runs
     node_state,         \* memory: how far each node is with each actor
@@ -126,6 +130,7 @@ ReadFDB(n, a) ==
     /\ UNCHANGED <<incarnation, node_read_version, unsettled, storeVars>>
 
 AbandonClaim(n, a) ==
+    /\ ~NodeRecords
     /\ node_state[n][a] = "Reading"
     /\ Set(n, a, IF unsettled[n][a] THEN "Committing" ELSE "Idle")
     /\ UNCHANGED <<incarnation, node_read_version, actor_activation, unsettled, requests, storeVars>>
@@ -152,6 +157,7 @@ LearnClaim(n, a) ==
 \* No answer came, and the row is read. It has moved on, so that nothing of what was asked can
 \* take effect any more; it says whether something has.
 SettleByRow(n, a) ==
+    /\ ~NodeRecords
     /\ node_state[n][a] \in {"Committing", "Writing", "Releasing"}
     /\ leases[a].token > actor_activation[n][a].token
     /\ IF IsMine(n, a)
@@ -188,6 +194,7 @@ LearnWrite(n, a) ==
 
 \* No answer came, and the state's row is read: it names this write.
 SettleWrite(n, a) ==
+    /\ ~NodeRecords
     /\ node_state[n][a] = "Writing"
     /\ actor_state[a].token = actor_activation[n][a].token
     /\ actor_state[a].version = actor_activation[n][a].version + 1
@@ -260,6 +267,7 @@ CommitRelease(n, a, request) ==
 
 \* A transaction whose comparison fails changes nothing.
 RefuseRequest(request) ==
+    /\ ~NodeRecords
     /\ request \in requests
     /\ request.status = "sent"
     /\ ~ComparisonsHold(request)
@@ -277,11 +285,13 @@ DropMessage(n, a) ==
     /\ UNCHANGED <<memoryVars, storeVars>>
 
 OpenSession(n) ==
+    /\ ~NodeRecords
     /\ incarnation[n] > sessions[n].incarnation
     /\ sessions' = [sessions EXCEPT ![n] = [incarnation |-> incarnation[n], version |-> @.version + 1]]
     /\ UNCHANGED <<memoryVars, requests, members, capacity, leases, actor_state>>
 
 RenewSession(n) ==
+    /\ ~NodeRecords
     /\ incarnation[n] = sessions[n].incarnation
     /\ sessions' = [sessions EXCEPT ![n].version = @ + 1]
     /\ UNCHANGED <<memoryVars, requests, members, capacity, leases, actor_state>>
@@ -298,6 +308,7 @@ NodeJoinComplete(n) == ChangeMember(n, {"Failed"}, "Active")
 
 \* A process dies and the next one knows nothing; what was sent may still take effect.
 NodeRestart(n) ==
+    /\ ~NodeRecords
     /\ incarnation' = [incarnation EXCEPT ![n] = @ + 1]
     /\ node_state' = [node_state EXCEPT ![n] = [a \in Actors |-> "Idle"]]
     /\ node_read_version' = [node_read_version EXCEPT ![n] = [a \in Actors |-> 0]]
