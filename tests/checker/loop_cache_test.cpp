@@ -159,6 +159,40 @@ TEST_F(LoopCacheTest, ChangesNoValueAndNoErrorAlongRandomBehaviors) {
   }
 }
 
+TEST_F(LoopCacheTest, AFilterVisitsOnlyTheElementsWhoseEntriesChanged) {
+  const std::vector<std::string> by_entry = {R"([n \in 0..2 |-> {x \in msgs : bag[x] = n}])",
+                                             R"({x \in msgs : bag[x] > 0 /\ log[x].t < bag[x]})"};
+  std::vector<std::string> expressions = by_entry;
+  expressions.insert(
+      expressions.end(),
+      {R"({x \in msgs : bag[x] = k})", R"({x \in msgs : bag[x] = bag[1]})", R"({x \in msgs : bag[x] < bag[x + 1]})",
+       R"({x \in msgs : \E y \in 1..3 : bag[y] > bag[x]})", R"({x \in msgs : x > 3 \/ 2 \div bag[x] = 1})",
+       R"({x \in msgs : x \in Range(bag)})", R"(LET At(f, x) == f[x] IN {x \in msgs : At(bag, x) = At(bag, 2)})"});
+  Load(expressions, R"(IF msgs = {}
+    THEN msgs' = 1..60 /\ bag' = [x \in 1..61 |-> 1] /\ log' = [x \in 1..60 |-> [t |-> 0]] /\ k' = 0
+    ELSE \E x \in {1, 2, 3, 60, 61}, n \in 0..2 :
+           /\ UNCHANGED msgs /\ bag' = [bag EXCEPT ![x] = n]
+           /\ \/ UNCHANGED <<log, k>>
+              \/ log' = [log EXCEPT ![4 - n].t = 1 - @] /\ k' = n)");
+  ASSERT_NE(program_, nullptr);
+  test::Choices choices(1);
+  Evaluator cached(program_, {}, AlongBehaviors({}));
+  Evaluator counted(program_, {}, AlongBehaviors({}));
+  Evaluator general(program_, {}, {.use_caches = false});
+  State state = InitialState(general);
+  constexpr std::uint64_t kStepCount = 300;
+  for (std::uint64_t step = 0; step < kStepCount; ++step) {
+    const std::vector<State> next = SuccessorsOf(general, state);
+    state = next[choices.Below(next.size())];
+    ASSERT_EQ(ValuesIn(cached, state), ValuesIn(general, state)) << "step " << step;
+    for (const resolve::Definition& definition : program_->spec->definitions) {
+      if (definition.name != "E0" && definition.name != "E1") continue;
+      ASSERT_TRUE(counted.Evaluate(definition.body, &state, nullptr).ok());
+    }
+  }
+  EXPECT_LT(counted.asked_count(), 20 * kStepCount) << "the four filters have 240 elements";
+}
+
 // Long enough for search trees and shared intervals. The keys of `bag` arrive nearly in order, so that it is a sequence
 // at times.
 TEST_F(LoopCacheTest, ChangesNoValueAlongLongBehaviors) {

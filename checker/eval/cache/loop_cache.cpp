@@ -2,14 +2,18 @@
 
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 #include "checker/eval/analysis/code_footprint.h"
+#include "checker/eval/analysis/increment.h"
 #include "checker/value/function_changes.h"
 #include "checker/value/value_order.h"
 
 namespace kelpie::eval {
 
 namespace {
+
+constexpr std::size_t kStaleMax = 64;  // with more changed entries, a filter starts over
 
 // Do `depth` applications that succeeded on `earlier` give the same values on `now`?
 bool Extends(const Value& now, const Value& earlier, std::size_t depth, const ExpressionShape& body) {
@@ -28,6 +32,23 @@ bool Extends(const Value& now, const Value& earlier, std::size_t depth, const Ex
   return ForEachEntryChange(earlier, now, [&](const Value&, const Value* was, const Value* is) {
     return was == nullptr || (is != nullptr && Extends(*is, *was, depth - 1, body));
   });
+}
+
+// Whether the loop is a filter that reads the input, a variable, only at its own element, as in {x \in S : v[x].f = n}.
+bool IsReadAtElement(Interpreter& in, const Loop& loop, NodeId input) {
+  const Node& filter = in.node(loop.id);
+  const Node& variable = in.node(input);
+  if (loop.binder == Loop::kMembership || filter.op != Opcode::kSetFilter) return false;
+  if (variable.op != Opcode::kVariable && variable.op != Opcode::kNextVariable) return false;
+  const Binder& binder = in.code().bound(filter)[0];
+  if (binder.is_tuple) return false;
+  const auto variable_count = static_cast<std::uint32_t>(in.spec().variables.size());
+  const std::uint32_t slot = variable.a + (variable.op == Opcode::kNextVariable ? variable_count : 0);
+  const Increment::Access at_element{.index = binder.slots[0]};
+  const auto reads = FindReads(in.code(), filter.a, {binder.slots[0]}, variable_count);
+  return reads && std::ranges::all_of(*reads, [&](const Increment::Read& read) {
+           return read.slot != slot || (!read.place.empty() && read.place.front() == at_element);
+         });
 }
 
 // A key only chooses an entry, so it leaves out what may grow or takes long to hash.
@@ -124,15 +145,26 @@ LoopRun::LoopRun(Interpreter& in, const Loop& loop, const LoopElements& elements
   if (found == site_.entries.end()) return;
   const LoopCache::Entry& earlier = found->second;
   if (in.now().depth + earlier.depth >= in.options().limits.depth_max) return;
+  const Value& set = elements.value();
+  const bool is_same_set = set.is_set() && set.is_same_object(earlier.elements.value());
+  Value stale = Value::SetFromSorted({});  // the elements whose entries have changed
   for (std::size_t i = 0; i < site_.body->inputs.size(); ++i) {
-    if (!Extends(inputs_[i], earlier.inputs[i], site_.body->applied_counts[i], *site_.body)) return;
+    const Value& input = inputs_[i];
+    if (Extends(input, earlier.inputs[i], site_.body->applied_counts[i], *site_.body)) continue;
+    if (!is_same_set || !HaveOneDomain(earlier.inputs[i], input) || !IsReadAtElement(in, loop, site_.body->inputs[i]))
+      return;
+    input.ForEachChange(earlier.inputs[i], [&](std::size_t place) {
+      if (const Value key = input.Key(place); set.Contains(key)) stale = stale.WithElement(key);
+      return stale.size() <= kStaleMax;
+    });
+    if (stale.size() > kStaleMax) return;
   }
   const std::optional<std::int64_t> crossed = FirstCrossed(earlier);
   const bool is_range = elements.value().is_unset();
   if (!crossed || (*crossed != INT64_MAX && !is_range)) return;
   const std::optional<LoopElements::Change>& change = in.loops().ChangeOf(earlier.elements, elements);
   if (!change) return;
-  change_ = *change;
+  change_ = stale.size() > 0 ? LoopElements::Change{LoopElements(stale), stale} : *change;
   if (*crossed != INT64_MAX) change_.added = elements.RangeFrom(*crossed, change_.added);
   earlier_result_ = earlier.result;
   in.cache().NoteDepth(in.now().depth + earlier.depth);

@@ -229,7 +229,10 @@ Value EvalSetFilter(Interpreter& in, NodeId id, const Node& node, Value* f) {
     in.Bind(binder, 0, element, f);
     return in.Test(node.a, f);
   };
-  if (LoopRun::IsWorthIt(in, binder.set, base)) return FilterNewElements(in, id, base, f, is_kept);
+  // A constant set gains no elements, but along a behavior few of the entries that the filter reads change.
+  const bool is_followed = in.options().follows_changes() && base.value().is_set();
+  if (is_followed ? LoopRun::IsWorthIt(in, base.size()) : LoopRun::IsWorthIt(in, binder.set, base))
+    return FilterNewElements(in, id, base, f, is_kept);
   if (!base.value().is_set()) {
     ValueBuilder numbers(base.size());
     (void)base.ForEach(in, f, [&](const Value& number) {
