@@ -82,14 +82,8 @@ void PlacementClaims::ShowRows(Claim& claim, const std::string& actor, const sto
 Claim PlacementClaims::Learned(const std::string& node, const std::string& actor) const {
   Claim claim = PlacementStep("", {});
   const auto last = last_.find({node, actor});
-  if (last == last_.end()) return claim;
-  const auto learn = [&](const char* action) { claim.steps.push_back(PlacementStep(action, PlaceOf(node, actor))); };
-  switch (last->second) {
-    case Last::kGiven: learn("LearnClaim"); break;
-    case Last::kWritten: learn("LearnWrite"); break;
-    case Last::kGivenBack: learn("LearnRelease"); break;
-    case Last::kActivated: break;
-  }
+  if (last != last_.end() && last->second == Last::kGiven)
+    claim.steps.push_back(PlacementStep("LearnClaim", PlaceOf(node, actor)));
   return claim;
 }
 
@@ -120,23 +114,28 @@ Claim PlacementClaims::Given(const std::string& node, const std::string& actor, 
 Claim PlacementClaims::GivenBack(const std::string& node, const std::string& actor,
                                  const store::Transaction& transaction) {
   Prepare(node, actor, false);
-  Claim claim = PlacementStep("CommitRelease", PlaceOf(node, actor));
-  ShowRows(claim, actor, transaction);
+  Claim claim = PlacementStep("", {});
+  claim.steps.push_back(PlacementStep("CommitRelease", PlaceOf(node, actor)));
+  ShowRows(claim.steps.back(), actor, transaction);
+  claim.steps.push_back(PlacementStep("LearnRelease", PlaceOf(node, actor)));
   return claim;
 }
 
 std::optional<Claim> PlacementClaims::Activated(const std::string& node, const std::string& actor) {
   Claim claim = Learned(node, actor);
-  const auto last = last_.find({node, actor});
-  const bool is_active = last != last_.end() && (last->second == Last::kActivated || last->second == Last::kWritten);
+  Last& last = last_[{node, actor}];
+  const Last before = std::exchange(last, Last::kActivated);
+  if (before == Last::kActivated) return std::nullopt;
   // A node that starts the actor again without a new grant is still active for the specification.
+  const bool is_active = before == Last::kWritten;
   if (!is_active) claim.steps.push_back(PlacementStep("ActivateActor", PlaceOf(node, actor)));
-  if (claim.steps.empty()) return std::nullopt;
   const auto row = machines::DecodeActivation(row_at_(machines::ActivationKey(actor)));
-  AddUpdate(claim.steps.back(), Place("actor_activation", {NodeTerm(node), ActorTerm(actor), Value::String("version")}),
+  AddUpdate(is_active ? claim : claim.steps.back(),
+            Place("actor_activation", {NodeTerm(node), ActorTerm(actor), Value::String("version")}),
             Count(row.value_or(machines::ActivationRow{}).version));
-  last_[{node, actor}] = Last::kActivated;
-  return claim;
+  if (!is_active) return claim;
+  writer_.Observe(kStoreTag, std::move(claim));
+  return std::nullopt;
 }
 
 Claim PlacementClaims::Written(const std::string& node, const std::string& actor) {
@@ -145,6 +144,8 @@ Claim PlacementClaims::Written(const std::string& node, const std::string& actor
   claim.steps.push_back(PlacementStep("CommitWrite", PlaceOf(node, actor)));
   AddUpdate(claim.steps.back(), Place("actor_state", {ActorTerm(actor), Value::String("version")}),
             Count(machines::DecodeActorState(row_at_(machines::StateKey(actor))).version));
+  // At once, or the specification would keep an answer for each idle actor, and search them all in every step.
+  claim.steps.push_back(PlacementStep("LearnWrite", PlaceOf(node, actor)));
   last_[{node, actor}] = Last::kWritten;
   return claim;
 }

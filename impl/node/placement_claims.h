@@ -46,7 +46,7 @@ class PlacementClaims {
 
  private:
   enum class Last : std::uint8_t { kGiven, kActivated, kWritten, kGivenBack };
-  // The steps by which the node learns the outcome of its last transaction.
+  // The step by which the node learns of a grant, if that is still open.
   [[nodiscard]] trace::Claim Learned(const std::string& node, const std::string& actor) const;
   void Prepare(const std::string& node, const std::string& actor, bool is_claim);
   void ShowRows(trace::Claim& claim, const std::string& actor, const store::Transaction& transaction);
