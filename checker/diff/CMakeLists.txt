@@ -1,6 +1,6 @@
 kelpie_room(checker/diff
-  SOURCES causality.cpp number_text.cpp open_operations.cpp rejection.cpp revisions.cpp run_input.cpp spec_names.cpp
-          step.cpp step_fields.cpp step_reader.cpp step_runner.cpp text_file.cpp
+  SOURCES causality.cpp clock_names.cpp number_text.cpp open_operations.cpp rejection.cpp revisions.cpp run_input.cpp
+          spec_names.cpp step.cpp step_fields.cpp step_reader.cpp step_runner.cpp text_file.cpp
           pair/divergence.cpp pair/id_rules.cpp pair/matcher.cpp pair/renaming.cpp pair/run_comparison.cpp
           pair/run_side.cpp pair/state_table.cpp pair/step_window.cpp
           sets/baseline.cpp sets/guard_measures.cpp sets/machine_shift.cpp sets/max_statistic.cpp sets/profile.cpp

@@ -45,6 +45,8 @@ struct Step {
   observe::SaidEvent translated;
   observe::Observation observation;
   bool is_checkable = false;
+  // The steps just before this one that only advance clocks (clock_names.h). They have no number.
+  std::vector<Step> ticks;
 
   // The causal order. Steps are numbered from 1.
   std::uint64_t number = 0;

@@ -55,6 +55,7 @@ std::span<const observe::IgnoredLines> StepReader::ignored_lines() const {
 Result<bool> StepReader::Next(Step& step) {
   while (trace::Event* const next = events_.Next()) {
     trace::Event& event = *next;
+    if (causality_ && side_ && !side_->mapping) clocks_.Learn(event);
     Causality::Past past = causality_ ? causality_->PastOf(event) : Causality::Past();
     Result<bool> is_step = ReadEvent(event, past, step);
     if (!is_step) return is_step;
@@ -62,10 +63,12 @@ Result<bool> StepReader::Next(Step& step) {
     if (!*is_step) continue;
     // The next event is read into the memory of the one that this step held.
     if (step.is_checkable && !side_->mapping) std::swap(step.translated.event, event);
+    step.ticks = std::exchange(ticks_, {});
     return true;
   }
   if (const auto& error = events_.error()) return Fail(input_.trace().UnreadableCase(*error));
   while (const auto operation = operations_.TakeOldest()) {
+    step.ticks.clear();
     Result<bool> is_step = ReadOperation(*operation, nullptr, step);
     if (!is_step || *is_step) return is_step;
   }
@@ -88,6 +91,14 @@ Result<bool> StepReader::ReadEvent(const trace::Event& event, Causality::Past& p
   } else {
     Result<bool> is_step = Translate(event, step);
     if (!is_step || !*is_step) return is_step;
+    const Result<bool> is_tick = RemoveReadings(event, step);
+    if (!is_tick) return is_tick;
+    if (*is_tick) {
+      ticks_.push_back(std::exchange(step, {}));
+      ticks_.back().where = events_.where();
+      ticks_.back().translated.event = event;
+      return false;
+    }
   }
   step.where = events_.where();
   Number(event, event, past, step);
@@ -125,6 +136,7 @@ Result<bool> StepReader::ReadOperation(const OpenOperations::Operation& operatio
     is_step = true;
   }
   if (!is_step || !*is_step) return is_step;
+  if (const Result<bool> removed = RemoveReadings(operation.event, step); !removed) return removed;
   step.where = operation.where;
   step.is_checkable = false;  // it takes effect anywhere between its ends
   if (!input_.options().ignored.Has("outcome")) {
@@ -163,6 +175,17 @@ Result<bool> StepReader::Translate(const trace::Event& event, Step& step) {
   if (const auto bad = observer_->Observe(claimed, step.translated.terms, step.observation)) return Reject(*bad);
   if (step.observation.is_seen) DescribeObserved(*side_->loaded.program, ignored, step);
   return step.observation.is_seen;
+}
+
+Result<bool> StepReader::RemoveReadings(const trace::Event& event, Step& step) {
+  if (clocks_.names().empty() || step.fields.empty()) return false;
+  Step compared;
+  if (const auto bad = observer_->Observe(clocks_.WithoutReadings(event), {}, compared.observation))
+    return Reject(*bad);
+  DescribeObserved(*side_->loaded.program, input_.options().ignored, compared);
+  const bool has_update = std::ranges::count(step.fields, Field::Kind::kUpdate, &Field::kind) > 0;
+  step.fields = std::move(compared.fields);
+  return has_update && step.fields.empty() && step.observation.steps.size() == 1;
 }
 
 void StepReader::Number(const trace::Event& first, const trace::Event& last, const Causality::Past& past, Step& step) {

@@ -9,10 +9,12 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 
 #include "checker/diff/causality.h"
+#include "checker/diff/clock_names.h"
 #include "checker/diff/open_operations.h"
 #include "checker/diff/run_input.h"
 #include "checker/diff/step.h"
@@ -22,7 +24,7 @@ namespace kelpie::diff {
 class StepReader {
  public:
   // `spec_file` empty: the claims are taken as they are written. `horizon`: the distance in steps up to which
-  // Step::predecessors is wanted; 0: not at all.
+  // Step::predecessors is wanted; 0: not at all, and the steps keep their readings of clocks.
   [[nodiscard]] static Result<std::unique_ptr<StepReader>> Open(RunInput& input, const std::string& spec_file,
                                                                 std::uint64_t horizon);
   StepReader(RunInput& input, driver::EventStream events, std::optional<driver::SpecSide> side, std::uint64_t horizon);
@@ -36,6 +38,8 @@ class StepReader {
   [[nodiscard]] std::uint64_t step_count() const { return step_count_; }
   // Whether a step so far had `true_ns` as its time.
   [[nodiscard]] bool has_simulated_time() const { return has_simulated_time_; }
+  // Those that the run has declared so far, and that its steps lack.
+  [[nodiscard]] const std::set<std::string>& clock_names() const { return clocks_.names(); }
   [[nodiscard]] trace::file::ReadWarnings Warnings() const;
   // By kind, so far.
   [[nodiscard]] std::span<const observe::IgnoredLines> ignored_lines() const;
@@ -47,6 +51,8 @@ class StepReader {
   [[nodiscard]] Result<bool> ReadOperation(const OpenOperations::Operation& operation, const trace::Event* result,
                                            Step& step);
   [[nodiscard]] Result<bool> Translate(const trace::Event& event, Step& step);
+  // Removes the readings of clocks from the step's fields. Returns whether the step only advances clocks.
+  [[nodiscard]] Result<bool> RemoveReadings(const trace::Event& event, Step& step);
 
   // Requires: the event is the last one that was read.
   [[nodiscard]] std::optional<std::int64_t> TimeOf(const trace::Event& event) const;
@@ -60,6 +66,8 @@ class StepReader {
   observe::ValueReader written_values_{{}};
   std::optional<Causality> causality_;
   OpenOperations operations_;
+  ClockNames clocks_;
+  std::vector<Step> ticks_;  // since the last step
   std::uint64_t step_count_ = 0;
   bool has_simulated_time_ = false;
 };

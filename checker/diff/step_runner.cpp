@@ -52,6 +52,9 @@ std::optional<States> StepRunner::After(const States& states, const Step& step) 
 bool Follow(StepReader& reader, const Step& step) {
   if (!step.is_checkable) return false;
   refine::Checker& checker = *reader.side()->checker;
+  for (const Step& tick : step.ticks) {
+    if (!Follow(reader, tick)) return false;
+  }
   (void)checker.Feed(step.translated.event, step.where, step.translated.terms);
   return !checker.is_final();
 }

@@ -1,5 +1,6 @@
 #include <ostream>
 #include <utility>
+#include <vector>
 
 #include "impl/main/exit_codes.h"
 #include "impl/main/run_directory.h"
@@ -14,6 +15,26 @@ namespace {
 std::string ProjectionJson(std::uint64_t events) {
   return R"({"format":"kelpie.project/1","events":)" + std::to_string(events) + "}\n";
 }
+
+// Declares in the first event which values are readings of real clocks, so that `diff` does not compare them.
+class ClockDeclarer final : public node::EventSink {
+ public:
+  explicit ClockDeclarer(node::EventSink& sink) : sink_(sink) {}
+
+  void Write(const trace::Event& event) override {
+    if (event.claims.empty() || std::exchange(has_declared_, true)) return sink_.Write(event);
+    std::vector<trace::Value> names;
+    for (const char* name : {"at", "clock", "deadline", "nodeClocks", "sentAt", "t"})
+      names.push_back(trace::Value::String(name));
+    trace::Event first = event;
+    node::AddUpdate(first.claims.front(), node::Place("__clocks"), trace::Value::Set(std::move(names)));
+    sink_.Write(first);
+  }
+
+ private:
+  node::EventSink& sink_;
+  bool has_declared_ = false;
+};
 
 }  // namespace
 
@@ -30,7 +51,8 @@ tl::expected<std::uint64_t, std::string> ProjectRecords(const ProjectOptions& op
   cluster::RunDirectory directory({.path = options.out, .json_lines = options.is_json_lines, .force = options.force},
                                   projector->header());
   if (std::string problem = directory.Open(); !problem.empty()) return tl::make_unexpected(std::move(problem));
-  auto events = projector->Project(directory);
+  ClockDeclarer declarer(directory);
+  auto events = projector->Project(declarer);
   if (!events) {
     directory.Discard();
     return events;

@@ -9,6 +9,10 @@ if(NOT kelpie_has_all_tests)
   return()
 endif()
 
+add_test(NAME diff_clocks_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/clocks_test.py)
+set_tests_properties(diff_clocks_test PROPERTIES ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+kelpie_covers(diff_clocks_test TARGETS kelpie-checker ONLY checker/diff PATHS tests/diff/clocks_test.py)
+
 kelpie_test(diff_reference_test IN reference_tests SOURCES reference_test.cpp DEPENDS checker/cli impl/main)
 
 find_program(KELPIE_PYTHON python3)

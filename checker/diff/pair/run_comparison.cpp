@@ -28,6 +28,7 @@ struct Pass {
   bool is_isolated = false;
   std::vector<Renaming::NewPair> proposed_pairs;
   ConstantsByName constants;
+  std::set<std::string> clock_names;
   trace::file::ReadWarnings warnings;
 
   [[nodiscard]] bool is_equal() const { return !result.divergence && !earlier_cause; }
@@ -124,6 +125,7 @@ class PairComparer {
       pass.result.divergence = pass.earlier_cause ? Divergence() : Describe(**stop, *sides[0], *sides[1], matcher);
     }
     for (const auto& side : sides) {
+      pass.clock_names.insert(side->reader().clock_names().begin(), side->reader().clock_names().end());
       for (trace::file::ReadWarning& warning : side->reader().Warnings()) pass.warnings.push_back(std::move(warning));
     }
     for (std::size_t i = 0; i < 2 && !*stop; ++i)
@@ -192,12 +194,14 @@ Result<RunComparison> CompareRuns(const std::string& left, const std::string& ri
   ConstantsByName constants;
   const std::vector<std::string> spec_files = SpecFilesOfBoth(left_input, right_input);
   std::set<std::string> warned;
+  std::set<std::string> clock_names;
   for (const std::string& file : spec_files) {
     Result<Pass> pass = PairComparer(left_input, right_input, file, options).Compare();
     if (!pass) return tl::unexpected<Failure>(pass.error());
     for (trace::file::ReadWarning& warning : pass->warnings) {
       if (warned.insert(warning.Text()).second) comparison.warnings.push_back(std::move(warning));
     }
+    clock_names.merge(pass->clock_names);
     for (auto& [name, values] : pass->constants) {
       if (constants[name].are_equal) constants[name] = std::move(values);
     }
@@ -210,6 +214,10 @@ Result<RunComparison> CompareRuns(const std::string& left, const std::string& ri
                 "compare the events with the specification or the mapping: kelpie lines TRACE");
   }
   comparison.notes = ConstantNotes(left_input, right_input, std::move(constants));
+  std::string clocks;
+  for (const std::string& name : clock_names) clocks += (clocks.empty() ? "" : ", ") + name;
+  if (!clocks.empty())
+    comparison.notes.push_back("readings of real clocks were not compared: " + report::Shorten(clocks, 200));
   const auto position = [](const SpecComparison& one) {
     if (!one.divergence) return UINT64_MAX;
     const auto& sides = one.divergence->sides;

@@ -27,7 +27,11 @@ RunSide::RunSide(std::unique_ptr<StepReader> reader, bool renames)
       window_(*reader_, rules_) {}
 
 void RunSide::Take(Slot& slot) {
-  has_states_ = has_states_ && Follow(*reader_, slot.step);
+  slot.is_matched = true;
+  if (!keeps_order()) has_states_ = has_states_ && Follow(*reader_, slot.step);
+  for (const Slot* next = window_.head(); keeps_order() && next != nullptr && next->is_matched;
+       next = window_.Find(next->step.number + 1))
+    has_states_ = has_states_ && Follow(*reader_, next->step);
   window_.MarkMatched(slot);
 }
 
@@ -99,7 +103,11 @@ Slot* RunSide::FindBlockerInStates(const Slot& slot, const std::vector<Slot*>& c
   auto next = conflicting.rbegin();
   if (states->size() > StepRunner::kStatesMax) return *next;
   for (Slot* earlier = window_.head(); next != conflicting.rend(); earlier = window_.Find(earlier->step.number + 1)) {
-    if (earlier->is_matched) continue;
+    if (earlier->is_matched && !keeps_order()) continue;
+    for (const Step& tick : earlier->step.ticks) {
+      states = runner_.After(*states, tick);
+      if (!states) return *next;
+    }
     std::optional<States> after = runner_.After(*states, earlier->step);
     if (!after || after->empty()) return *next;
     if (earlier == *next) {

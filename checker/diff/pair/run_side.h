@@ -3,6 +3,8 @@
 //   if (side.FindBlocker(*slot) == nullptr) side.Take(*slot);
 //
 // The checker gets the steps in the order in which they are taken, so both sides have the same history behind them.
+// Readings of a real clock fit only the run's own order, so the checker of such a run stops at the first unmatched
+// step.
 #pragma once
 
 #include <memory>
@@ -37,6 +39,7 @@ class RunSide {
   [[nodiscard]] bool has_states() const { return has_states_; }
 
  private:
+  [[nodiscard]] bool keeps_order() const { return !reader_->clock_names().empty(); }
   [[nodiscard]] const refine::Footprint& FootprintOf(Slot& slot);
   [[nodiscard]] bool MayConflict(Slot& first, Slot& second);
   // `conflicting`: the steps to test, the latest first.
