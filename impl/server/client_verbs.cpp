@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <array>
 #include <iomanip>
 #include <optional>
 #include <ostream>
@@ -181,22 +182,36 @@ void PrintStatusJson(const ClusterStatus& status, const std::vector<ReportedCond
   out << "]}\n";
 }
 
+// The store has no row for a listed node that never ran, and that reads as the state Left.
+std::string StateTextOf(const MemberStatus& member) {
+  const bool has_never_run = member.address.empty() && member.row.state == machines::MemberState::kLeft;
+  return has_never_run ? "NeverJoined" : ToString(member.row.state);
+}
+
 void PrintStatus(const ClusterStatus& status, const std::vector<ReportedCondition>& conditions, std::ostream& out) {
-  const auto cell = [&out](const std::string& text) { out << std::left << std::setw(10) << text << ' '; };
+  using Row = std::array<std::string, 3>;
   const auto or_dash = [](const std::string& text) { return text.empty() ? "-" : text; };
-  out << "cluster " << status.id << ", view " << status.view << ", primary " << or_dash(status.primary.holder)
-      << " in term " << status.primary.term << "\n\nmember     state      address\n";
-  for (const MemberStatus& member : status.members) {
-    cell(member.name);
-    cell(ToString(member.row.state));
-    out << or_dash(member.address) << "\n";
-  }
-  out << "\nactor      owner      state\n";
+  std::vector<Row> members = {{"member", "state", "address"}};
+  for (const MemberStatus& member : status.members)
+    members.push_back({member.name, StateTextOf(member), or_dash(member.address)});
+  std::vector<Row> actors = {{"actor", "owner", "state"}};
   for (const ActorStatus& actor : status.actors) {
-    cell(actor.name);
-    cell(or_dash(actor.owner));
-    out << (IsCounter(actor.name) ? CountOf(actor.name, actor.state) : JsonString(actor.state))
-        << (IsOpen(actor.migration) ? "  moving to " : "") << MigrationTarget(actor) << "\n";
+    actors.push_back({actor.name, or_dash(actor.owner),
+                      (IsCounter(actor.name) ? CountOf(actor.name, actor.state) : JsonString(actor.state)) +
+                          (IsOpen(actor.migration) ? "  moving to " : "") + MigrationTarget(actor)});
+  }
+  std::array<int, 2> widths = {10, 10};
+  for (const std::vector<Row>* table : {&members, &actors}) {
+    for (const Row& row : *table) {
+      for (std::size_t i = 0; i < widths.size(); ++i) widths[i] = std::max(widths[i], static_cast<int>(row[i].size()));
+    }
+  }
+  out << "cluster " << status.id << ", view " << status.view << ", primary " << or_dash(status.primary.holder)
+      << " in term " << status.primary.term << "\n";
+  for (const std::vector<Row>* table : {&members, &actors}) {
+    out << "\n" << std::left;
+    for (const Row& row : *table)
+      out << std::setw(widths[0]) << row[0] << ' ' << std::setw(widths[1]) << row[1] << ' ' << row[2] << "\n";
   }
   if (!conditions.empty()) out << "\nconditions\n";
   for (const ReportedCondition& one : conditions) out << TextOf(one) << "\n";

@@ -82,12 +82,14 @@ test_cluster() {
   call_above a1 "$count"
   expect 0 '^a1 +n[12] +[0-9]+$' status --node "${address[n2]}" --timeout-ms 120000
   ask 0 "\"name\":\"n2\",\"state\":\"[A-Za-z]+\",\"address\":\"${address[n2]}\"" status --json
+  ask 0 '^n3 {25}NeverJoined -$' status account:with-a-longer-name
   ask 3 'the cluster has no member n9' move a1 n9
   expect 2 '"outcome":"unfinished"' move a1 n3 --json --node "${address[n1]}" --timeout-ms 3000
 
   ask 0 '^n2 has left$' drain n2
   call_above a1 "$count"
   ask 0 '^a1 +n1 ' status
+  ask 0 '^n2 +Left ' status
   expect 2 'has not finished' drain n1 --node "${address[n1]}" --timeout-ms 3000
   ask 0 '^n1 is active$' drain n1 --undo
   ask 0 '^n2 is active$' drain n2 --undo
