@@ -68,7 +68,7 @@ kelpie_room(impl/node
           migration_terms.cpp migration_emit.cpp membership_emit.cpp membership_node.cpp
           derived_steps.cpp placement_claims.cpp ownership_emit.cpp projector.cpp causal_order.cpp log_instances.cpp
           node.cpp log_worker.cpp clock_rates.cpp
-          node_lease_emit.cpp node_log_emit.cpp node_agent_emit.cpp node_emit.cpp
+          node_lease_emit.cpp node_log_emit.cpp node_agent_emit.cpp node_call_emit.cpp node_fence_emit.cpp node_emit.cpp
           agent_emit.cpp agent_node.cpp
           activation_claims.cpp registry_emit.cpp registry_node.cpp transaction_emit.cpp
   DEPENDS impl/wire impl/machines impl/store impl/wal impl/env trace/value)

@@ -200,6 +200,8 @@ void CanonicalPass::AddRemarks(SpecSide& side) const {
   for (const trace::Doubt& doubt : FindHeaderOverrides(side.loaded, input_.header(), side.constants, side.search.eval,
                                                        *side.c.sources, !options_.config.empty()))
     result.AddDoubt(doubt);
+  for (const trace::Doubt& doubt : FindMissingDigests(side.loaded, input_.header(), *side.c.sources))
+    result.AddDoubt(doubt);
   for (const auto& [asked, file] : input_.replaced_specs()) {
     if (file != side.c.spec_file) continue;
     result.AddDoubt({trace::DoubtKind::kReplacedSpec, "the trace has no events of " + asked +

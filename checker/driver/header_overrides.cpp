@@ -1,7 +1,9 @@
 #include "checker/driver/header_overrides.h"
 
+#include <algorithm>
 #include <set>
 #include <string>
+#include <string_view>
 
 #include "checker/value/value_order.h"
 #include "tla/syntax/model_file.h"
@@ -62,6 +64,23 @@ trace::Doubts FindHeaderOverrides(const load::LoadedSpec& loaded, const trace::H
                              (written.ok() ? ", not " + eval::ShortText(written.value()) : "")));
   }
   return doubts;
+}
+
+trace::Doubts FindMissingDigests(const load::LoadedSpec& loaded, const trace::Header& header,
+                                 const tla::SourceMap& sources) {
+  constexpr std::string_view kDirective = "\n\\* DIGESTS ";
+  for (std::uint32_t file = 0; !header.specs.empty() && file < sources.file_count(); ++file) {
+    if (sources.name(tla::FileId{file}) != loaded.config_file) continue;
+    const std::string text = "\n" + std::string(sources.text(tla::FileId{file}));
+    const std::size_t line = text.find(kDirective);
+    if (line == std::string::npos) break;
+    const std::size_t begin = line + kDirective.size();
+    const std::string name = text.substr(begin, text.find_first_of(" \r\n", begin) - begin);
+    if (std::ranges::count(header.specs, name, &trace::SpecReference::name) > 0) break;
+    return {{trace::DoubtKind::kNoDigests, "the trace has no digests of states and replies, so " +
+                                               trace::PrintableLine(name) + " cannot check them"}};
+  }
+  return {};
 }
 
 }  // namespace kelpie::driver

@@ -18,4 +18,9 @@ namespace kelpie::driver {
                                                 const eval::ConstantValues& constants, eval::EvalOptions options,
                                                 const tla::SourceMap& sources, bool is_config_named);
 
+// A model file's line `\* DIGESTS B` says that the specification B checks the data of such a trace. Returns a note if
+// the header names specifications, and B is not among them. Requires: `sources` has the files of `loaded`.
+[[nodiscard]] trace::Doubts FindMissingDigests(const load::LoadedSpec& loaded, const trace::Header& header,
+                                               const tla::SourceMap& sources);
+
 }  // namespace kelpie::driver

@@ -13,6 +13,9 @@ namespace {
 constexpr std::size_t kSimulatedWindow = 3;
 constexpr std::uint64_t kSimulatedSegmentBytes = 512;
 constexpr const char* kSimulatedCluster = "c1";
+constexpr std::int64_t kScanFailurePerThousand = 100;  // in a run with failing syncs
+
+std::string EndpointOf(const sim::Host& host) { return host.node() + "/" + std::to_string(host.incarnation()); }
 
 std::vector<std::string> NodeNames(std::size_t count) {
   std::vector<std::string> names;
@@ -39,7 +42,6 @@ sim::FaultOptions NodeFaults(const NodeClusterOptions& options) {
   faults.late_per_thousand /= 2;
   faults.late_ms_max = options.ttl_ms;
   faults.overtaken_ms_max = options.ttl_ms / 2;
-  faults.down_ms_max /= 2;
   faults.pause_gap_ms *= 2;
   return sim::With(options.faults.value_or(faults), options.extra_faults);
 }
@@ -55,7 +57,8 @@ NodeCluster::NodeCluster(const NodeClusterOptions& options)
                   .capacity = NodeCapacity(options),
                   .ttl_ms = options.ttl_ms,
                   .rho_per_thousand = options.rho_per_thousand,
-                  .window = kSimulatedWindow},
+                  .window = kSimulatedWindow,
+                  .has_digests = true},
                  stage_),
       disk_random_(stage_.random.Split("disk faults")),
       clients_(stage_.world, stage_.random.Split("calls"),
@@ -67,7 +70,7 @@ NodeCluster::NodeCluster(const NodeClusterOptions& options)
                 .wanted_at_first = options.nodes,
                 .ask_gap_ms = std::max<std::int64_t>(1, options.ttl_ms / 5),
                 .wish_gap_ms = options.ttl_ms,
-                .leave_per_thousand = 200,
+                .leave_per_thousand = 350,
                 .resign_gap_ms = 3 * options.ttl_ms},
                DoorsOfOperators()) {
   IMPL_CHECK(options.nodes > 0 && options.actors > 0, "a cluster needs nodes and actors");
@@ -80,7 +83,7 @@ NodeCluster::NodeCluster(const NodeClusterOptions& options)
 
 machines::NodeOptions NodeCluster::OptionsOf(const std::string& node, std::uint64_t process) const {
   return {.node = node,
-          .address = node + "/" + std::to_string(process),
+          .address = machines_.at(node).address,
           .process = process,
           .cluster = machines_.at(node).cluster,
           .is_founder = node == nodes_.front(),
@@ -106,8 +109,10 @@ node::NodeHooks NodeCluster::HooksOf(sim::Host& host, std::uint64_t process) {
 
 void NodeCluster::StartProcess(sim::Host& host) {
   host.Start([this, &host](env::Env& env, std::uint64_t process) {
-    const machines::NodeOptions options = OptionsOf(host.node(), process);
     Machine& machine = machines_.at(host.node());
+    if (machine.address.empty() || host.has_abandoned()) machine.address = EndpointOf(host);
+    stage_.network.Inherit(machine.address, EndpointOf(host));
+    const machines::NodeOptions options = OptionsOf(host.node(), process);
     machine.worker =
         std::make_unique<node::LogWorker>(options, machine.disk, kSimulatedCluster, kSimulatedSegmentBytes);
     return std::make_unique<node::Node>(options, env, HooksOf(host, process));
@@ -125,6 +130,10 @@ void NodeCluster::StartHost(sim::Host& host) {
     clients_.Restarted(host.node());
   };
   hooks.has_session = [&host] { return static_cast<node::Node&>(*host.process()).has_session(); };
+  hooks.awaits_peer = [&host] {
+    const auto& node = static_cast<node::Node&>(*host.process());
+    return node.counts().forwarded > 0 && node.open_calls() > 0;
+  };
   stage_.driver.Drive(host, std::move(hooks));
 }
 
@@ -140,7 +149,13 @@ void NodeCluster::UseDisk(sim::Host& host, std::uint64_t process, const machines
     if (!host.alive() || host.incarnation() != process) return;
     Machine& machine = machines_.at(host.node());
     if (DiskFaultStrikes("sync", stage_.faults.sync_failure_per_thousand)) machine.disk.FailNextSync();
+    if (command.kind == machines::DiskCommandKind::kScan && stage_.faults.sync_failure_per_thousand > 0 &&
+        DiskFaultStrikes("scan", kScanFailurePerThousand)) {
+      machine.disk.FailNextList();
+    }
     Post(host.node(), [result = machine.worker->Execute(command)](node::Node& node) { node.OnDisk(result); });
+    if (log_failure_.empty() && !machine.worker->failure().empty())
+      log_failure_ = "the log of " + host.node() + " cannot be read: " + machine.worker->failure();
   });
 }
 
@@ -168,6 +183,14 @@ NodeDoors NodeCluster::DoorsOfClients() {
   };
   doors.move = [this](const std::string& at, const std::string& actor, const std::string& target) {
     Post(at, [actor, target](node::Node& node) { node.Move(actor, target); });
+  };
+  doors.is_serving = [this](const std::string& at) {
+    const sim::Host& host = *stage_.hosts.at(at);
+    return host.alive() && !host.paused() && static_cast<node::Node&>(*host.process()).Ask().is_serving;
+  };
+  doors.stall = [this](const std::string& at, std::int64_t ms) {
+    if (stage_.faults.delay_ms_max > stage_.faults.delay_ms_min && stage_.world.Strikes("stall:" + at + ":1"))
+      stage_.network.Stall(env::kStoreEndpoint, EndpointOf(*stage_.hosts.at(at)), stage_.world.now_ms() + ms);
   };
   return doors;
 }

@@ -5,7 +5,8 @@
 //   const auto projector = node::Projector::Open(cluster.files());
 //
 // The nodes write raw records as real processes do, and the projector makes the trace. No node is told the names of the
-// others or of any actor, and the last one starts late. The seed and the options determine every byte of the run.
+// others or of any actor, and the last one starts late. A restarted node has its old address, unless the old process
+// still lives. The seed and the options determine every byte of the run.
 #pragma once
 
 #include <cstddef>
@@ -50,6 +51,8 @@ class NodeCluster {
   void Settle(std::int64_t ms);
 
   [[nodiscard]] const std::vector<node::RecordFile>& files() const { return recording_.files(); }
+  // Why a node's log could not be read back, which would end a real node. Empty: all could.
+  [[nodiscard]] const std::string& log_failure() const { return log_failure_; }
   [[nodiscard]] const NodeClients& clients() const { return clients_; }
   [[nodiscard]] const NodeTools& tools() const { return tools_; }
   [[nodiscard]] store::SimStore& store() { return stage_.store; }
@@ -60,6 +63,7 @@ class NodeCluster {
   struct Machine {
     sim::Disk disk;
     std::string cluster;
+    std::string address;
     std::unique_ptr<node::LogWorker> worker;  // of the present process
   };
 
@@ -85,6 +89,7 @@ class NodeCluster {
   NodeTools tools_;
   MembershipWorkload members_;
   std::uint64_t disk_faults_ = 0;
+  std::string log_failure_;
 };
 
 }  // namespace kelpie::cluster

@@ -1,13 +1,26 @@
 #include "impl/cluster/node_workload.h"
 
 #include <algorithm>
+#include <iterator>
 #include <memory>
 
 #include "impl/machines/node/node_rows.h"
 
 namespace kelpie::cluster {
+namespace {
+
+machines::ClientCall ReadCallOf(const std::string& actor, const std::string& client) {
+  const std::string_view type = actors::TypeNameOf(actor);
+  return {actor, client, 0, type == "counter" ? "get" : type == "account" ? "balance" : "status"};
+}
+
+}  // namespace
 
 void NodeClients::Start() {
+  if (options_.actors.size() > 2 && options_.nodes.size() > 1) {
+    RaceForNewActor(options_.actors.back(), 20);
+    options_.actors.pop_back();
+  }
   for (std::size_t i = 1; i <= options_.clients; ++i) CallAgainAndAgain("c" + std::to_string(i));
   MoveAgainAndAgain();
 }
@@ -17,6 +30,26 @@ void NodeClients::CallAgainAndAgain(const std::string& client) {
     if (is_finished_) return;
     random_.Chance(30) ? OvertakeOwnCall(client) : Send(NextCall(client), kAttemptsMax);
     CallAgainAndAgain(client);
+  });
+}
+
+// It waits for two nodes that serve. The stall is just shorter than a node waits for a reply.
+void NodeClients::RaceForNewActor(const std::string& actor, int tries) {
+  world_.Schedule(world_.now_ms() + options_.ttl_ms / 10 + 1, [this, actor, tries] {
+    if (is_finished_) return;
+    std::vector<std::string> serving;
+    std::ranges::copy_if(options_.nodes, std::back_inserter(serving), doors_.is_serving);
+    if (serving.size() < 2 && tries > 1) return RaceForNewActor(actor, tries - 1);
+    options_.actors.push_back(actor);
+    if (serving.size() < 2) return;
+    const std::int64_t stall_ms = options_.ttl_ms / 6;
+    doors_.stall(serving.front(), stall_ms);
+    for (const std::int64_t after_ms : {std::int64_t{0}, stall_ms - 1}) {
+      world_.Schedule(world_.now_ms() + std::max<std::int64_t>(after_ms, 0),
+                      [this, actor, node = serving.front()] { SendTo(node, ReadCallOf(actor, "c1"), 1); });
+    }
+    std::vector<machines::ClientCall>& sent = sent_[machines::StreamOf({actor, "c1"})];
+    SendTo(serving.back(), sent.emplace_back(machines::ClientCall{actor, "c1", 1, MessageFor(actor)}), kAttemptsMax);
   });
 }
 
@@ -49,7 +82,7 @@ std::string NodeClients::NewTemporaryClient() {
 }
 
 void NodeClients::MoveAgainAndAgain() {
-  world_.Schedule(world_.now_ms() + random_.Between(1, options_.ttl_ms / 2), [this] {
+  world_.Schedule(world_.now_ms() + random_.Between(1, options_.ttl_ms / 4), [this] {
     if (is_finished_) return;
     const std::string& node = Any(options_.nodes);
     const std::string& actor = Any(options_.actors);
@@ -67,11 +100,7 @@ std::string NodeClients::MessageFor(const std::string& actor) {
 
 machines::ClientCall NodeClients::NextCall(const std::string& client) {
   machines::ClientCall call{.actor = Any(options_.actors), .client = client};
-  const std::string_view type = actors::TypeNameOf(call.actor);
-  if (random_.Chance(type == "agent" ? 500 : 300)) {
-    call.message = type == "counter" ? "get" : type == "account" ? "balance" : "status";
-    return call;
-  }
+  if (random_.Chance(actors::TypeNameOf(call.actor) == "agent" ? 500 : 300)) return ReadCallOf(call.actor, client);
   std::vector<machines::ClientCall>& sent = sent_[machines::StreamOf(call)];
   if (!sent.empty() && random_.Chance(200)) {
     call = sent[random_.Chance(500) ? sent.size() - 1 : random_.Below(sent.size())];
@@ -85,8 +114,10 @@ machines::ClientCall NodeClients::NextCall(const std::string& client) {
 }
 
 void NodeClients::Restarted(const std::string& node) {
+  if (is_finished_) return;
+  for (int reads = 0; reads < 3; ++reads) SendTo(node, ReadCallOf(Any(options_.actors), "c1"), 1);
   const auto last = last_accepted_.find(node);
-  if (last == last_accepted_.end() || is_finished_) return;
+  if (last == last_accepted_.end()) return;
   for (const std::int64_t after_ms : {8, 16, 24}) {
     world_.Schedule(world_.now_ms() + after_ms, [this, node, call = last->second] { SendTo(node, call, 1); });
   }

@@ -7,7 +7,7 @@
 // A client calls any node, and repeats a call at another one until it has a verdict. Some calls are sent twice at once,
 // again long after their verdict, or with another message under the same sequence. Some are held back until later calls
 // have overtaken them: more than the window holds, more than leave their gaps open, or those of younger temporary
-// clients.
+// clients. The last of three or more actors gets its first call at one node while another one is asked to read it.
 #pragma once
 
 #include <cstddef>
@@ -36,6 +36,9 @@ struct NodeDoors {
   // `done` is never called if the node is down or dies.
   std::function<void(const std::string& node, const machines::ClientCall& call, machines::CallDone done)> call;
   std::function<void(const std::string& node, const std::string& actor, const std::string& target)> move;
+  std::function<bool(const std::string& node)> is_serving;
+  // The store's replies to the node are held back for so long.
+  std::function<void(const std::string& node, std::int64_t ms)> stall;
 };
 
 struct CallRecord {
@@ -51,7 +54,8 @@ class NodeClients {
       : world_(world), random_(random), options_(std::move(options)), doors_(std::move(doors)) {}
 
   void Start();
-  // The client of the last call that the node accepted repeats it there, while the node recovers its log.
+  // The client of the last call that the node accepted repeats it there, while the node recovers its log. Others
+  // have waited to read there.
   void Restarted(const std::string& node);
   // No further calls, repetitions or moves.
   void Finish() { is_finished_ = true; }
@@ -62,6 +66,7 @@ class NodeClients {
 
   void CallAgainAndAgain(const std::string& client);
   void MoveAgainAndAgain();
+  void RaceForNewActor(const std::string& actor, int tries);
   void OvertakeOwnCall(const std::string& client);
   // Its results share a row with those of all others.
   [[nodiscard]] std::string NewTemporaryClient();

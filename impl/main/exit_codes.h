@@ -4,6 +4,7 @@
 namespace kelpie::cluster {
 
 inline constexpr int kExitOk = 0;
+inline constexpr int kExitFailed = 1;
 inline constexpr int kExitBadInput = 3;
 inline constexpr int kExitInternal = 70;
 

@@ -247,7 +247,11 @@ int Write(const SimulateOptions& o, Written& written, std::ostream& err) {
     err << "simulate: " << problem << "\n";
     return kExitBadInput;
   }
-  return kExitOk;
+  if (written.run.failure.empty()) return kExitOk;
+  // A planted bug is meant to do harm.
+  err << "simulate: " << (o.bug.empty() ? "" : "warning: ") << written.run.failure << "; the run is in "
+      << o.directory.path << "\n";
+  return o.bug.empty() ? kExitFailed : kExitOk;
 }
 
 // Of so many seeds from `first` on, the one whose run shows most of what is missing; the first of equals. `shown`: what

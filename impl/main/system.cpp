@@ -36,7 +36,8 @@ void Prepare(const SystemOptions& options, SomeCluster& cluster) {
 node::Projector RunNodes(const SystemOptions& options, SystemRun& run) {
   NodeCluster cluster(options.whole());
   Prepare(options, cluster);
-  run = {cluster.Run(), cluster.store().comparisons(), cluster.world().fault_list(), cluster.store().table().rows()};
+  run = {cluster.Run(), cluster.store().comparisons(), cluster.world().fault_list(), cluster.store().table().rows(),
+         cluster.log_failure()};
   auto projector = node::Projector::Open(cluster.files());
   IMPL_CHECK(projector.has_value(), projector.error());
   return std::move(*projector);
@@ -172,7 +173,7 @@ std::string SystemOf(std::string_view spec) {
   if (spec == node::kAgentSpec) return "agent";
   if (spec == node::kRegistrySpec || spec == node::kLifecycleSpec || spec == node::kActivationSpec) return "registry";
   if (spec == node::kTransactionSpec) return "store";
-  if (spec == node::kNodeLogsSpec || spec == node::kNodeAgentsSpec) return "node";
+  if (spec == node::kNodeLogsSpec || spec == node::kNodeAgentsSpec || spec == node::kNodeCallsSpec) return "node";
   return spec == node::kLogSpec ? "log" : "";
 }
 

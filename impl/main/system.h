@@ -71,6 +71,7 @@ struct SystemRun {
   std::set<std::string> comparisons;  // that transactions made
   std::vector<std::string> faults;    // that happened, if they were to be listed
   store::Rows rows;                   // what the store holds at the end
+  std::string failure;                // why a real node would have ended; empty: none would
 };
 [[nodiscard]] SystemRun RunSystem(const SystemOptions& options, node::EventSink& sink);
 

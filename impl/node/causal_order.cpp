@@ -21,6 +21,22 @@ const store::OperationId* RequestOfRecord(const wire::RecordBody& body) {
   return fact != nullptr && fact->kind == machines::CallFactKind::kRosterRequest ? &fact->operation : nullptr;
 }
 
+// The same for an owner's answer and for a reply that may rest on it: a call, or a read with the digest of its reply.
+auto AnswerKeyOf(const machines::CallFact& fact) {
+  using Key = std::tuple<std::string, std::uint64_t, std::uint64_t, std::uint64_t>;
+  if (!fact.call.client.empty()) return Key{fact.call.client, fact.call.key, 0, 0};
+  return Key{fact.operation.client, fact.operation.incarnation, fact.operation.number, fact.reply};
+}
+
+// Null if the record is none.
+const machines::CallFact* AnswerOfRecord(const wire::RecordBody& body) {
+  using Kind = machines::CallFactKind;
+  const auto* fact = std::get_if<machines::CallFact>(&body);
+  if (fact == nullptr) return nullptr;
+  return fact->kind == Kind::kAnswer || fact->kind == Kind::kRead || fact->kind == Kind::kReadWithoutOwner ? fact
+                                                                                                           : nullptr;
+}
+
 }  // namespace
 
 CausalOrder::CausalOrder(const wire::RecordStart& run, const std::set<store::OperationId>& committed,
@@ -33,7 +49,10 @@ CausalOrder::CausalOrder(const wire::RecordStart& run, const std::set<store::Ope
     clock_names_.push_back(source.clock);
     if (!source.node.empty() && clocks_ms_.emplace(source.node, 0).second) nodes_[source.node].clock = source.clock;
     std::deque<Item>& items = source.node.empty() ? of_store_ : nodes_[source.node].items;
-    for (wire::Record& record : source.records) items.push_back({index, std::move(record)});
+    for (wire::Record& record : source.records) {
+      if (const auto* answer = AnswerOfRecord(record.body)) untaken_answers_.insert(AnswerKeyOf(*answer));
+      items.push_back({index, std::move(record)});
+    }
   }
 }
 
@@ -43,7 +62,7 @@ std::optional<CausalOrder::Item> CausalOrder::Next() {
   for (const auto& [name, node] : nodes_) {
     if (node.items.empty()) continue;
     unfinished = &name;
-    if (!HasSeenCommits(node)) continue;
+    if (!HasCauses(node)) continue;
     if (const std::optional<Readings> readings = ReadingsAfter(name)) return TakeOfNode(name, *readings);
     waiting = &name;
   }
@@ -59,8 +78,11 @@ std::optional<std::int64_t> CausalOrder::NextReading(const Node& node) const {
   return ReadingOfRecord(node.items.front().record) + node.shift_ms;
 }
 
-bool CausalOrder::HasSeenCommits(const Node& node) const {
-  const auto* seen = std::get_if<wire::Seen>(&node.items.front().record.body);
+bool CausalOrder::HasCauses(const Node& node) const {
+  const wire::RecordBody& body = node.items.front().record.body;
+  if (const auto* fact = std::get_if<machines::CallFact>(&body))
+    return fact->kind != machines::CallFactKind::kReply || !untaken_answers_.contains(AnswerKeyOf(*fact));
+  const auto* seen = std::get_if<wire::Seen>(&body);
   return seen == nullptr || seen->commit_version <= commit_version_;
 }
 
@@ -103,6 +125,7 @@ CausalOrder::Item CausalOrder::TakeOfNode(const std::string& name, const Reading
   // Until a process on a new clock asks for its session, the node's clock stands still.
   const std::string& clock = clock_names_[item.source];
   if (clock != node.clock) node.shift_ms = clocks_ms_.at(name) - ReadingOfRecord(item.record);
+  if (const auto* answer = AnswerOfRecord(item.record.body)) untaken_answers_.erase(AnswerKeyOf(*answer));
   const store::OperationId* request = RequestOfRecord(item.record.body);
   if (request != nullptr && committed_.contains(*request)) requested_.insert(*request);
   if (auto* fact = std::get_if<machines::MembershipFact>(&item.record.body)) NoteFact(name, *fact);

@@ -3,7 +3,8 @@
 //   CausalOrder order(run, committed, std::move(sources));
 //   while (const std::optional<CausalOrder::Item> item = order.Next()) Apply(item->record, order.clocks_ms());
 //
-// A node's record follows its earlier ones and the commits that it has seen, itself or through a message. A commit
+// A node's record follows its earlier ones and the commits that it has seen, itself or through a message. A reply to
+// a client follows the owner's answer. A commit
 // follows its request, and comes as late as that allows. The end of a wait follows the end of the session that it
 // waited for, which the bound on clock rates guarantees. No reading of one clock is ever compared with that of another.
 // Memory: the records.
@@ -16,6 +17,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "impl/wire/record.h"
@@ -61,7 +63,8 @@ class CausalOrder {
 
   // None: the node has no further record on its present clock.
   [[nodiscard]] std::optional<std::int64_t> NextReading(const Node& node) const;
-  [[nodiscard]] bool HasSeenCommits(const Node& node) const;
+  // The commits and the answer that its next record rests on have been taken.
+  [[nodiscard]] bool HasCauses(const Node& node) const;
   [[nodiscard]] bool IsCommitRequested() const;
   // The readings that follow if the node takes its next record. None: an earlier record of another node comes first.
   [[nodiscard]] std::optional<Readings> ReadingsAfter(const std::string& name) const;
@@ -77,6 +80,7 @@ class CausalOrder {
   std::deque<Item> of_store_;
   std::uint64_t commit_version_ = 0;
   std::set<store::OperationId> requested_;
+  std::set<std::tuple<std::string, std::uint64_t, std::uint64_t, std::uint64_t>> untaken_answers_;
   std::map<store::OperationId, std::int64_t> deadlines_ms_;  // of the requests for sessions that will commit
   Readings clocks_ms_;
   std::int64_t tick_count_ = 0;

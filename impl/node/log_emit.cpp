@@ -65,7 +65,9 @@ void LogEmitter::Fact(const Tag& tag, const WalFact& fact) {
     case WalFactKind::kSayAccepted:
     case WalFactKind::kSubmit:
     case WalFactKind::kComplete: return Told(tag, fact);
-    case WalFactKind::kDrop: break;
+    case WalFactKind::kDrop:
+    case WalFactKind::kScanFails:
+    case WalFactKind::kScanFindsDamage: break;
   }
 }
 

@@ -48,6 +48,7 @@ machines::ScannedInput LogWorker::Scan() {
   scanned.ok = Opens(log_.Scan([&scanned](const wal::Entry& entry) {
     scanned.entries.push_back({entry.number, machines::OperationOf(entry.payload)});
   }));
+  scanned.is_damaged = opening_.trouble == wal::Trouble::kDamaged || opening_.trouble == wal::Trouble::kMissing;
   std::erase_if(scanned.entries, [this](const machines::LogEntry& entry) { return entry.number <= log_.checkpoint(); });
   return scanned;
 }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "impl/env/check.h"
+#include "impl/machines/node/node_rows.h"
 #include "impl/store/messages.h"
 
 namespace kelpie::node {
@@ -30,6 +31,7 @@ Node::Node(const machines::NodeOptions& options, env::Env& env, NodeHooks hooks)
       resume_(options_, outbox_, router_),
       primary_(options_, resume_),
       log_(options_, outbox_, counts_, router_) {
+  options_.has_digests = static_cast<bool>(hooks_.record);
   member_.SetNodes(roster_.names());
 }
 
@@ -87,9 +89,28 @@ void Node::Call(machines::ClientCall call, machines::CallDone done) {
   if (call.is_logged && !is_read_only) {
     log_.Request(env_.Now(), call, std::move(done));
   } else {
+    if (hooks_.record) done = WithRecord(call, is_read_only, std::move(done));
     router_.Start(env_.Now(), std::move(call), std::move(done));
   }
   Flush();
+}
+
+machines::CallDone Node::WithRecord(const machines::ClientCall& call, bool is_read_only, machines::CallDone done) {
+  machines::CallFact fact{.kind = machines::CallFactKind::kReply, .actor = call.actor};
+  if (is_read_only) {
+    fact.operation = machines::ReadIdOf(options_.address, router_.next_id());
+  } else {
+    fact.call = {machines::StreamOf(call), call.sequence, ""};
+  }
+  fact.call.data = machines::DigestOf(call.message);
+  return [this, fact = std::move(fact), done = std::move(done)](const machines::CallResult& result) mutable {
+    if (result.outcome == machines::CallOutcome::kCommitted || result.outcome == machines::CallOutcome::kMismatch) {
+      fact.verdict = machines::VerdictOf(result.outcome);
+      fact.reply = machines::TraceDigestOf(result.reply);
+      hooks_.record(std::move(fact));
+    }
+    done(result);
+  };
 }
 
 void Node::Move(const std::string& actor, const std::string& target) {

@@ -74,6 +74,9 @@ class Node final : public env::Process {
   [[nodiscard]] std::size_t CountActiveActors() const { return host_.CountActive(); }
 
  private:
+  // Requires: the router starts the call next.
+  [[nodiscard]] machines::CallDone WithRecord(const machines::ClientCall& call, bool is_read_only,
+                                              machines::CallDone done);
   void StepMember(const machines::MembershipInput& input);
   void StepHost(const machines::OnDemandInput& input);
   void StepPrimary(const machines::PrimaryInput& input);

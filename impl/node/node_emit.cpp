@@ -6,7 +6,12 @@ namespace kelpie::node {
 
 void NodeRunNames::Add(const std::string& node, const wire::RecordBody& record) {
   if (const auto* start = std::get_if<wire::RecordStart>(&record)) {
-    if (!start->node.empty()) nodes.insert(start->node);
+    if (start->node.empty()) return;
+    nodes.insert(start->node);
+    has_digests = has_digests && start->has_digests;
+  } else if (std::holds_alternative<machines::MembershipFact>(record)) {
+    has_request =
+        has_request || std::get<machines::MembershipFact>(record).kind == machines::MembershipFactKind::kRequest;
   } else if (const auto* migration = std::get_if<machines::MigrationFact>(&record)) {
     if (!migration->request.actor.empty()) actors.insert(migration->request.actor);
   } else if (const auto* log = std::get_if<machines::WalFact>(&record)) {
@@ -17,7 +22,7 @@ void NodeRunNames::Add(const std::string& node, const wire::RecordBody& record) 
     for (const machines::Operation& logged : log->log) log_clients[node].insert(logged.client);
   } else if (const auto* call = std::get_if<machines::CallFact>(&record)) {
     if (call->kind == machines::CallFactKind::kIntend) agents.insert(call->actor);
-    if (call->call.client.empty()) return;
+    if (call->call.client.empty() || call->kind == machines::CallFactKind::kReply) return;
     has_log = true;
     calls.Add(call->call);
   }
@@ -26,6 +31,9 @@ void NodeRunNames::Add(const std::string& node, const wire::RecordBody& record) 
 void NodeRunNames::Extend(trace::Header& header, std::uint64_t window) const {
   header.specs.insert(header.specs.end(), {{kNodeLeasesSpec, ""}, {kLeaseSpec, ""}});
   header.constants.emplace_back("Migrating", trace::Value::Bool(true));
+  header.constants.emplace_back("NodeRecords", trace::Value::Bool(true));
+  if (has_digests) header.specs.push_back({kNodeCallsSpec, ""});
+  if (has_digests && has_request) header.specs.push_back({kNodeFencesSpec, ""});
   if (has_log) {
     header.specs.push_back({kNodeLogsSpec, ""});
     for (auto& constant : calls.Constants(window)) header.constants.push_back(std::move(constant));
@@ -37,13 +45,23 @@ void NodeRunNames::Extend(trace::Header& header, std::uint64_t window) const {
   header.constants.emplace_back("Agents", NamesTerm({agents.begin(), agents.end()}));
 }
 
+NodeEmitter::NodeEmitter(const std::vector<std::string>& nodes, const NodeRunNames& names, const WorldView& view,
+                         EventWriter& writer)
+    : leases_(nodes, view, writer), logs_(names.calls, names.log_clients, writer), agents_(names.agents, writer) {
+  if (!names.has_digests) return;
+  calls_.emplace(view, writer);
+  fences_.emplace(writer);
+}
+
 void NodeEmitter::Request(const Tag& tag, const machines::MembershipFact& fact, const store::Transaction& transaction,
                           bool commits) {
+  if (fences_) fences_->Request(tag, "", transaction);
   leases_.Request(tag, fact.request, transaction, commits);
 }
 
 void NodeEmitter::Request(const Tag& tag, const machines::MigrationFact& fact, const store::Transaction& transaction,
                           bool commits) {
+  if (fences_) fences_->Request(tag, fact.request.actor, transaction);
   leases_.Request(tag, fact.request, transaction, commits);
   if (!commits) {
     commits_.erase(fact.operation);
@@ -58,8 +76,9 @@ void NodeEmitter::Fact(const Tag& tag, const machines::CallFact& fact) {
   using Kind = machines::CallFactKind;
   if (fact.kind <= Kind::kAdopt) return commits_[fact.operation].steps.push_back(fact);
   if (fact.kind == Kind::kAnswer) return logs_.Answered(tag, fact);
-  if (fact.kind == Kind::kRead) return leases_.Read(tag, fact.actor);
-  agents_.Fact(tag, fact);
+  if (fact.kind == Kind::kRead) leases_.Read(tag, fact.actor);
+  if (fact.kind != Kind::kRead && fact.kind < Kind::kReceiveRead) return agents_.Fact(tag, fact);
+  if (calls_) calls_->Fact(tag, fact);
 }
 
 void NodeEmitter::Committed(const store::Transaction& transaction) {
@@ -72,6 +91,9 @@ void NodeEmitter::Committed(const store::Transaction& transaction) {
     agents_.Activated(commit.node, commit.request.actor);
   }
   logs_.Executed(commit.steps, transaction);
+  if (calls_ && commit.request.action == machines::MigrationAction::kWriteState) {
+    calls_->Committed(commit.request.actor, commit.steps);
+  }
   agents_.Committed(commit.node, commit.steps);
 }
 

@@ -1,4 +1,4 @@
-// What a run of nodes shows beyond OwnershipEmitter's events: leases, logs and agents.
+// What a run of nodes shows beyond OwnershipEmitter's events: leases, logs, agents, the data of calls, and fences.
 //
 //   NodeRunNames names;
 //   names.Add(node, record.body);            // for every record, before the first event
@@ -9,11 +9,14 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "impl/node/node_agent_emit.h"
+#include "impl/node/node_call_emit.h"
+#include "impl/node/node_fence_emit.h"
 #include "impl/node/node_lease_emit.h"
 #include "impl/node/node_log_emit.h"
 #include "impl/wire/record.h"
@@ -28,6 +31,8 @@ struct NodeRunNames {
   CallNames calls;
   LogClients log_clients;
   bool has_log = false;
+  bool has_digests = true;  // in the records of every node
+  bool has_request = false;
 
   // `node`: of the process that wrote the record.
   void Add(const std::string& node, const wire::RecordBody& record);
@@ -39,8 +44,7 @@ class NodeEmitter {
  public:
   // Requires: names, view and writer outlive the emitter.
   NodeEmitter(const std::vector<std::string>& nodes, const NodeRunNames& names, const WorldView& view,
-              EventWriter& writer)
-      : leases_(nodes, view, writer), logs_(names.calls, names.log_clients, writer), agents_(names.agents, writer) {}
+              EventWriter& writer);
 
   // A fact that announces the transaction. `commits`: it will take effect.
   void Request(const Tag& tag, const machines::MembershipFact& fact, const store::Transaction& transaction,
@@ -64,6 +68,8 @@ class NodeEmitter {
   NodeLeaseEmitter leases_;
   NodeLogEmitter logs_;
   NodeAgentEmitter agents_;
+  std::optional<NodeCallEmitter> calls_;  // none, as the next: the records have no digests
+  std::optional<NodeFenceEmitter> fences_;
   std::map<store::OperationId, Commit> commits_;
 };
 

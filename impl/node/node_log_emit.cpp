@@ -63,9 +63,7 @@ NamedValues NodeLogEmitter::ArgumentsOf(const machines::Operation& call) const {
 
 void NodeLogEmitter::Fact(const Tag& tag, const machines::WalFact& fact) {
   using Kind = machines::WalFactKind;
-  const bool is_shown_by_scan =
-      fact.kind == Kind::kStartRecovery || fact.kind == Kind::kSyncFails || fact.kind == Kind::kReopen;
-  if (is_shown_by_scan || writer_.IsReplaced(tag)) return;
+  if (fact.kind == Kind::kStartRecovery || writer_.IsReplaced(tag)) return;
   StepList steps(kNodeLogsSpec);
   if (std::exchange(focus_, tag.first) != tag.first) steps.Add("Switch", {{"n", NodeTerm(tag.first)}});
   Log& log = logs_[tag.first];
@@ -74,8 +72,23 @@ void NodeLogEmitter::Fact(const Tag& tag, const machines::WalFact& fact) {
     steps.Add("ReportDrop", ArgumentsOf(call));
     return Write(steps, tag);
   }
+  if (fact.kind == Kind::kScanFails || fact.kind == Kind::kScanFindsDamage) {
+    steps.Add("ScanFails", {{"isDamaged", trace::Value::Bool(fact.kind == Kind::kScanFindsDamage)}});
+    if (fact.kind == Kind::kScanFindsDamage) {  // to KelpieWAL, this is a scan that does not end with a scanned log
+      ShowCrash(steps, log, log.calls);
+      AddUpdate(steps.Add("WAL!ScanLog"), Place("scanned"), trace::Value::Bool(false));
+    }
+    return Write(steps, tag);
+  }
   switch (fact.kind) {
-    case Kind::kScan: Recover(steps, log, fact); break;
+    case Kind::kScan: Recover(steps, log, fact, std::exchange(log.reopened_by, 0) == tag.second); break;
+    case Kind::kSyncFails:
+      AddUpdate(steps.Add("WAL!SyncFails"), Place("poisoned"), trace::Value::Bool(fact.is_poisoned));
+      break;
+    case Kind::kReopen:
+      steps.Add("WAL!ReopenLog");
+      log.reopened_by = tag.second;
+      break;
     case Kind::kRewrite: steps.Add("WAL!RewriteTail"); break;
     case Kind::kCompleteRecovery: steps.Add("WAL!CompleteRecovery"); break;
     case Kind::kSync: steps.Add("WAL!SyncLog"); break;
@@ -107,11 +120,19 @@ void NodeLogEmitter::Write(StepList& steps, const Tag& tag) {
   writer_.Step(tag, std::move(claims));
 }
 
-// The disk may have done a last checkpoint or append that the process did not live to hear of.
-void NodeLogEmitter::Recover(StepList& steps, Log& log, const machines::WalFact& scan) const {
+void NodeLogEmitter::Recover(StepList& steps, Log& log, const machines::WalFact& scan, bool is_reopened) const {
   std::deque<machines::Operation> found;
+  for (const machines::Operation& logged : scan.log) found.push_back(WithDigest(logged));
+  if (!is_reopened || found != log.calls) ShowCrash(steps, log, std::move(found));
+  std::vector<trace::Value> index;
+  for (const machines::Operation& logged : scan.index) index.push_back(TermOf(WithDigest(logged)));
+  AddUpdate(steps.Add("WAL!ScanLog"), Place("keyIndex"), trace::Value::Set(std::move(index)));
+}
+
+// The disk may have done a last checkpoint or append that the process did not live to hear of.
+void NodeLogEmitter::ShowCrash(StepList& steps, Log& log, std::deque<machines::Operation> found) const {
   std::vector<trace::Value> records;
-  for (const machines::Operation& logged : scan.log) records.push_back(TermOf(found.emplace_back(WithDigest(logged))));
+  for (const machines::Operation& call : found) records.push_back(TermOf(call));
   for (; log.synced > 0 && !log.calls.empty() && (found.empty() || log.calls.front() != found.front()); --log.synced) {
     MarkDerived(steps.Add("WAL!Cleanup"));
     log.calls.pop_front();
@@ -124,9 +145,6 @@ void NodeLogEmitter::Recover(StepList& steps, Log& log, const machines::WalFact&
   AddUpdate(crash, Place("wal"), trace::Value::Sequence(std::move(records)));
   AddUpdate(crash, Place("tornAt"), Count(0));
   steps.Add("WAL!StartRecovery");
-  std::vector<trace::Value> index;
-  for (const machines::Operation& logged : scan.index) index.push_back(TermOf(WithDigest(logged)));
-  AddUpdate(steps.Add("WAL!ScanLog"), Place("keyIndex"), trace::Value::Set(std::move(index)));
 }
 
 void NodeLogEmitter::Answer(StepList& steps, const machines::Operation& call, machines::Verdict verdict,

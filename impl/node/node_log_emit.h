@@ -3,8 +3,9 @@
 //   emitter.Fact(tag, wal_fact);
 //   emitter.Executed(steps_of_the_commit, transaction);
 //
-// Nobody records a crash. When a log is scanned, the emitter shows the crash that left what the scan found; a failed
-// sync counts as such a crash. Messages are shown only at the moment when they have an effect.
+// Nobody records a crash. When a log is scanned, the emitter shows the crash that left what the scan found; so it
+// does if a log that was reopened after a failed sync has lost records. Messages are shown only at the moment when they
+// have an effect.
 #pragma once
 
 #include <cstddef>
@@ -55,12 +56,14 @@ class NodeLogEmitter {
   struct Log {
     std::deque<machines::Operation> calls;
     std::size_t synced = 0;
+    std::uint64_t reopened_by = 0;  // the process that will scan it again; 0: none
   };
 
   [[nodiscard]] trace::Value TermOf(const machines::Operation& call) const;
   [[nodiscard]] NamedValues ArgumentsOf(const machines::Operation& call) const;
   void Write(StepList& steps, const Tag& tag);
-  void Recover(StepList& steps, Log& log, const machines::WalFact& scan) const;
+  void Recover(StepList& steps, Log& log, const machines::WalFact& scan, bool is_reopened) const;
+  void ShowCrash(StepList& steps, Log& log, std::deque<machines::Operation> found) const;
   void ShowResults(StepList& steps, const std::set<std::string>& streams, const store::Transaction& transaction);
   void Answer(StepList& steps, const machines::Operation& call, machines::Verdict verdict, bool completes) const;
 

@@ -37,6 +37,8 @@ class Projector {
   [[nodiscard]] trace::Header header() const;
   // What proves that a clock broke the bound on rates; the header then says so. Empty: nothing does.
   [[nodiscard]] const std::string& clock_breach() const { return clock_breach_; }
+  // The run is of whole nodes, and one of them recorded no digests. The trace then has none.
+  [[nodiscard]] bool lacks_digests() const { return run_.window != 0 && !found_.has_digests; }
   // Returns the number of events.
   [[nodiscard]] tl::expected<std::uint64_t, std::string> Project(EventSink& sink) const;
 

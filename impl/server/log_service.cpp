@@ -23,9 +23,9 @@ LogService::LogService(std::unique_ptr<env::Folder> folder, const machines::Node
       const std::optional<machines::DiskCommand> command = commands_.TakeOne(kLogIdleMs);
       if (!command) continue;
       machines::WalInput result = worker_.Execute(*command);
+      if (worker_.failure().empty()) LogAvailability(*command, result);
+      handlers_.on_result(std::move(result));  // the node records a failed scan before it ends
       if (!worker_.failure().empty()) return handlers_.on_failure(worker_.failure());
-      LogAvailability(*command, result);
-      handlers_.on_result(std::move(result));
     }
   });
 }

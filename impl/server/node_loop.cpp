@@ -101,7 +101,7 @@ void NodeLoop::Step(const Task& task) {
 }
 
 void NodeLoop::ReleaseOutputs() {
-  if (problem_.empty() && records_) problem_ = records_->Flush();
+  if (std::string problem = records_ ? records_->Flush() : ""; problem_.empty()) problem_ = std::move(problem);
   if (!problem_.empty()) return;
   for (const Task& output : std::exchange(held_outputs_, {})) output();
 }

@@ -326,6 +326,7 @@ tl::expected<NodeStartup, std::string> PrepareNode(const NodeConfig& config, con
                           .ttl_ms = config.ttl_ms,
                           .rho_per_thousand = config.rho_per_thousand};
   start.window = machines::NodeOptions().window;
+  start.has_digests = true;
   // The store and the log are never without the identity that names their cluster. The identity counts a process only
   // when both exist, so the next process knows that they must.
   std::string problem = startup.directory.identity() ? "" : startup.directory.Save(startup.identity);

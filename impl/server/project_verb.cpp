@@ -62,6 +62,9 @@ tl::expected<std::uint64_t, std::string> ProjectRecords(const ProjectOptions& op
   }
   if (options.warnings != nullptr && !projector->clock_breach().empty())
     *options.warnings << "project: warning: " << projector->clock_breach() << "; the trace violates ClockRateBound\n";
+  if (options.warnings != nullptr && projector->lacks_digests())
+    *options.warnings
+        << "project: note: records of an earlier release have no digests, so states and replies cannot be checked\n";
   return events;
 }
 

@@ -156,6 +156,7 @@ std::string Disk::Decay(Random& random) {
 
 FileStatus Disk::List(std::vector<std::string>& names) {
   names.clear();
+  if (std::exchange(fails_list_, false)) return {FileTrouble::kFailed, "cannot list: the disk reports an error"};
   for (const auto& [name, content] : files_) names.push_back(name);
   return {};
 }

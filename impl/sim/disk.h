@@ -29,6 +29,7 @@ class Disk final : public env::Folder {
 
   // The next sync, or the one after `others` more, fails.
   void FailNextSync(std::uint64_t others = 0) { failing_sync_ = syncs_ + others + 1; }
+  void FailNextList() { fails_list_ = true; }
   // Nothing more can be made or made larger, until there is room again.
   void SetFull(bool is_full) { is_full_ = is_full; }
   // Changes (making, writing, syncing, removing; publishing is two, a renaming and a sync of the folder) from this one
@@ -83,6 +84,7 @@ class Disk final : public env::Folder {
   std::uint64_t failing_sync_ = 0;
   std::uint64_t crash_at_ = UINT64_MAX;
   bool is_full_ = false;
+  bool fails_list_ = false;
 };
 
 }  // namespace kelpie::sim

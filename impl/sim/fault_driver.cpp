@@ -92,7 +92,18 @@ void FaultDriver::CrashNow(Driven& driven) {
     world_.Schedule(world_.now_ms() + kLookMs, [this, &driven] { CrashNow(driven); });
     return;
   }
-  const std::int64_t down_ms = driven.random.Between(1, std::max<std::int64_t>(1, faults_.down_ms_max));
+  Kill(driven, driven.random.Between(1, std::max<std::int64_t>(1, faults_.down_ms_max)));
+}
+
+// The answers to the killed process then reach the next one.
+void FaultDriver::CrashAgain(Driven& driven, std::int64_t until_ms) {
+  if (is_stopped_) return;
+  if (driven.hooks.awaits_peer()) return Kill(driven, 1);
+  if (world_.now_ms() >= until_ms) return PlanCrash(driven);
+  world_.Schedule(world_.now_ms() + 1, [this, &driven, until_ms] { CrashAgain(driven, until_ms); });
+}
+
+void FaultDriver::Kill(Driven& driven, std::int64_t down_ms) {
   if (!world_.Strikes("crash:" + driven.host->node() + ":" + std::to_string(++driven.crashes_drawn))) {
     world_.Schedule(world_.now_ms() + down_ms, [this, &driven] { PlanCrash(driven); });
     return;
@@ -105,7 +116,8 @@ void FaultDriver::CrashNow(Driven& driven) {
   world_.Schedule(world_.now_ms() + down_ms, [this, &driven] {
     ++world_.faults().restarts;
     driven.hooks.restart();
-    PlanCrash(driven);
+    const bool crashes_again = driven.hooks.awaits_peer && driven.random.Chance(500);
+    crashes_again ? CrashAgain(driven, world_.now_ms() + faults_.pivot_ms / 2) : PlanCrash(driven);
   });
 }
 

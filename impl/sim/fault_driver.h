@@ -23,6 +23,8 @@ struct ProcessHooks {
   std::function<bool()> is_at_work = {};
   // May be empty; then no process gets a successor while it lives. True: the host's process has opened its session.
   std::function<bool()> has_session = {};
+  // May be empty. Half of the restarted processes are killed again when this is first true, and are restarted at once.
+  std::function<bool()> awaits_peer = {};
 };
 
 class FaultDriver {
@@ -48,6 +50,8 @@ class FaultDriver {
   void PlanCrash(Driven& driven);
   void PauseNow(Driven& driven);
   void CrashNow(Driven& driven);
+  void CrashAgain(Driven& driven, std::int64_t until_ms);
+  void Kill(Driven& driven, std::int64_t down_ms);
   [[nodiscard]] bool GetsSuccessor(Driven& driven);
   void StartSuccessor(Driven& driven);
   void ResumeBesideSuccessor(Driven& driven);

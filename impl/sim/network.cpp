@@ -44,6 +44,7 @@ void Network::Send(const std::string& from, const std::string& to, env::MessageP
   const std::int64_t late_ms =
       way.random.Between(faults_.late_ms_min, std::max(faults_.late_ms_min, faults_.late_ms_max));
   std::int64_t arrival_ms = world_.now_ms() + way.random.Between(faults_.delay_ms_min, faults_.delay_ms_max);
+  arrival_ms = std::max(arrival_ms, way.stalled_until_ms);
   const bool is_copied = way.copies.Chance(faults_.copied_per_thousand);
   const std::int64_t copy_ms = way.copies.Between(
       1, way.copies.Chance(500) ? faults_.delay_ms_max : std::max<std::int64_t>(1, faults_.late_ms_max));
@@ -85,7 +86,9 @@ void Network::Arrive(const std::string& from, const std::string& to, const env::
 }
 
 void Network::Deliver(const std::string& from, const std::string& to, const env::MessagePtr& message) {
-  const auto found = handlers_.find(to);
+  // The store replies on the connection of the request, which ends with its process.
+  const auto heir = from == env::kStoreEndpoint ? heirs_.end() : heirs_.find(to);
+  const auto found = handlers_.find(heir == heirs_.end() ? to : heir->second);
   if (found == handlers_.end()) {
     ++world_.faults().to_the_dead;
     return Lose(message);

@@ -6,7 +6,7 @@
 //   network.Send("n1/1", "store", message);
 //
 // A message arrives at most once, unless it may be copied, and not while a partition is in its way. An endpoint is one
-// process, not one machine: what is sent to a process that died reaches nobody, also when the node has a new one. The
+// process, not one machine: what is sent to a process that died reaches nobody, unless a later one inherits its address. The
 // loss of a message is told to OnLost when it is decided; nobody inside the world may act on it but the witness.
 // What happens to the n-th message from one endpoint to another depends on nothing but the seed.
 #pragma once
@@ -36,6 +36,12 @@ class Network {
   void Register(const std::string& endpoint, Handler handler);
   // Whatever is still on its way to the endpoint will be lost on arrival.
   void Unregister(const std::string& endpoint);
+  // What arrives at the address, which an earlier process had, goes to this endpoint from now on.
+  void Inherit(const std::string& address, const std::string& endpoint) { heirs_[address] = endpoint; }
+  // What is sent on this way from now on arrives at that time at the earliest.
+  void Stall(const std::string& from, const std::string& to, std::int64_t until_ms) {
+    WayOf(from, to).stalled_until_ms = until_ms;
+  }
   void OnLost(Witness handler) { on_lost_ = std::move(handler); }
   // From now on messages between nodes may arrive twice, and whoever counts them is told of each that will. Those to
   // and from the store never do.
@@ -59,6 +65,7 @@ class Network {
     Random copies;  // of messages that come twice
     std::uint64_t messages = 0;
     std::int64_t last_arrival_ms = 0;
+    std::int64_t stalled_until_ms = 0;
   };
   [[nodiscard]] Way& WayOf(const std::string& from, const std::string& to);
   void Arrive(const std::string& from, const std::string& to, const env::MessagePtr& message);
@@ -72,6 +79,7 @@ class Network {
   Witness on_copied_;
   std::function<env::MessagePtr(const env::Message&)> transform_;
   std::map<std::string, Handler> handlers_;
+  std::map<std::string, std::string> heirs_;  // by address
   std::map<std::string, std::map<std::string, Way>> ways_;  // by sender, then receiver; who is dead does not send
 };
 

@@ -42,7 +42,7 @@ struct RecordEncoder {
 
   void operator()(const RecordStart& body) const {
     proto::RecordStart& start = *out.mutable_start();
-    start.set_format(kRecordFormat);
+    start.set_format(body.has_digests ? kRecordFormat : 1);
     start.set_clock(body.clock);
     ToProto(body.cluster, *start.mutable_cluster());
     start.set_node(body.node);
@@ -64,6 +64,9 @@ struct RecordEncoder {
     fact.set_is_late(body.is_late);
     fact.set_attempt(body.attempt);
     fact.set_outcome(NumberOf(body.outcome));
+    fact.set_before(body.before);
+    fact.set_after(body.after);
+    fact.set_reply(body.reply);
   }
   void operator()(const machines::WalFact& body) const {
     proto::WalFact& fact = *out.mutable_wal_fact();
@@ -129,16 +132,17 @@ struct RecordEncoder {
 };
 
 RecordStart StartOf(const proto::RecordStart& start) {
-  if (start.format() != kRecordFormat) {
+  if (start.format() == 0 || start.format() > kRecordFormat) {
     throw MalformedError("the records have format " + std::to_string(start.format()) +
-                         ", and this program reads format " + std::to_string(kRecordFormat));
+                         ", and this program reads formats 1 to " + std::to_string(kRecordFormat));
   }
-  return {start.clock(),  FromProto(start.cluster()), start.node(),   start.capacity(),
-          start.ttl_ms(), start.rho_per_thousand(),   start.window(), start.process()};
+  return {start.clock(),     FromProto(start.cluster()), start.node(),   start.capacity(),
+          start.ttl_ms(),    start.rho_per_thousand(),   start.window(), start.process(),
+          start.format() > 1};
 }
 
 machines::CallFact FactOf(const proto::CallFact& fact) {
-  return {.kind = EnumOf(fact.kind(), machines::CallFactKind::kRosterReturn),
+  return {.kind = EnumOf(fact.kind(), machines::CallFactKind::kReply),
           .actor = fact.actor(),
           .operation = FromProto(fact.operation()),
           .call = DecodeOperation(fact.call()),
@@ -147,11 +151,14 @@ machines::CallFact FactOf(const proto::CallFact& fact) {
           .is_known = fact.is_known(),
           .attempt = fact.attempt(),
           .outcome = EnumOf(fact.outcome(), store::Outcome::kUnknown),
-          .is_late = fact.is_late()};
+          .is_late = fact.is_late(),
+          .before = fact.before(),
+          .after = fact.after(),
+          .reply = fact.reply()};
 }
 
 machines::WalFact FactOf(const proto::WalFact& fact) {
-  machines::WalFact out{.kind = EnumOf(fact.kind(), machines::WalFactKind::kDrop),
+  machines::WalFact out{.kind = EnumOf(fact.kind(), machines::WalFactKind::kScanFindsDamage),
                         .operation = DecodeOperation(fact.operation()),
                         .verdict = EnumOf(fact.verdict(), machines::Verdict::kConflict),
                         .synced_count = fact.synced_count(),

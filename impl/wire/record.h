@@ -25,7 +25,8 @@
 
 namespace kelpie::wire {
 
-inline constexpr std::uint32_t kRecordFormat = 1;
+// A file without digests has the format 1.
+inline constexpr std::uint32_t kRecordFormat = 2;
 
 struct RecordStart {
   std::string clock;  // names the clock of all times in the file; only times of one clock can be compared
@@ -36,6 +37,7 @@ struct RecordStart {
   std::int64_t rho_per_thousand = 0;
   std::uint64_t window = 0;   // machines::NodeOptions::window; 0: the process is an OwnershipNode
   std::uint64_t process = 0;  // its number among those of its node; 0: unknown, and the file may lack Seen records
+  bool has_digests = false;   // its facts have the digests of states and replies, and show reads and replies
 };
 
 // Of a node: the transactions that the following facts are about.

@@ -15,61 +15,69 @@ MACHINES = pathlib.Path(__file__).resolve().parents[2] / "impl/machines"
 
 # By bug: the seed and the length of a run that provokes it, and the specifications that must reject the run.
 CAUGHT = {
-    "abandon_slow_source": (1, 3000, "NodeLeases Ownership"),
+    "abandon_slow_source": (2, 3000, "Lease NodeLeases Ownership"),
     "ack_before_sync": (1, 800, "NodeLogs WAL"),
     "activate_when_shipped": (1, 800, "Lease NodeLeases Ownership SingleActivation"),
     "active_before_view": (1, 800, "ClusterMembership"),
     "admit_from_memory": (1, 800, "ClusterMembership"),
     "adopt_any_tool": (4, 3000, "NodeAgents"),
-    "answers_before_commit": (1, 800, "NodeLogs WAL"),
-    "blind_election": (1, 3000, "ClusterMembership Ownership"),
-    "blind_move": (11, 3000, "Lease NodeLeases Ownership"),
-    "blind_to_return": (1, 3000, "Lease NodeLeases"),
+    "answer_for_predecessor": (3, 3000, "NodeCalls"),
+    "answers_before_commit": (1, 800, "NodeCalls NodeLogs WAL"),
+    "blind_election": (6, 3000, "ClusterMembership NodeFences Ownership"),
+    "blind_move": (11, 3000, "Lease NodeLeases Ownership SingleActivation"),
+    "blind_step_down": (1, 3000, "NodeFences"),
+    "blind_to_return": (1, 3000, "Lease NodeLeases Ownership"),
     "call_before_intent": (1, 800, "NodeAgents"),
     "call_for_predecessor": (1, 3000, "NodeAgents"),
     "call_until_answered": (2, 3000, "NodeAgents"),
     "check_then_append": (3, 3000, "NodeLogs WAL"),
     "claim_without_row": (1, 800, "ClusterMembership"),
     "cleanup_of_pending": (1, 3000, "NodeLogs WAL"),
-    "commit_by_state": (6, 3000, "Lease NodeLeases Ownership SingleActivation"),
+    "command_without_term": (1, 3000, "NodeFences"),
+    "commit_by_state": (10, 3000, "Lease NodeFences NodeLeases Ownership SingleActivation"),
     "deadline_from_reply": (1, 800, "ClusterMembership Lease NodeLeases"),
     "elected_by_silence": (1, 3000, "ClusterMembership"),
-    "found_is_settled": (1, 3000, "NodeLogs WAL"),
+    "found_is_settled": (2, 3000, "NodeLogs WAL"),
     "founds_when_alone": (1, 800, "ClusterMembership"),
-    "hasty_takeover": (1, 3000, "Lease NodeLeases Ownership"),
-    "heartbeat_ownership": (1, 3000, "Lease NodeLeases Ownership"),
-    "join_without_admission": (1, 800, "ClusterMembership"),
-    "journal_in_memory": (1, 3000, "Ownership"),
+    "hasty_takeover": (2, 3000, "Lease NodeLeases Ownership"),
+    "heartbeat_ownership": (2, 3000, "Lease NodeLeases Ownership"),
+    "join_without_admission": (1, 800, "ClusterMembership NodeFences"),
+    "journal_in_memory": (3, 3000, "Ownership"),
     "key_of_anybody": (1, 800, "NodeLogs WAL"),
-    "lapsed_eviction": (9, 3000, "ClusterMembership"),
-    "lapsed_primary": (1, 3000, "ClusterMembership"),
+    "lapsed_eviction": (4, 3000, "ClusterMembership"),
+    "lapsed_primary": (4, 3000, "ClusterMembership"),
     "leave_as_primary": (3, 3000, "ClusterMembership"),
     "leave_without_drain": (1, 3000, "ClusterMembership"),
-    "leaves_with_actors": (2, 3000, "ClusterMembership"),
+    "leaves_with_actors": (1, 3000, "ClusterMembership"),
     "move_keeps_token": (1, 800, "Lease NodeLeases Ownership"),
     "move_without_stop": (1, 800, "Lease NodeLeases Ownership SingleActivation"),
-    "no_index_rebuild": (1, 800, "NodeLogs WAL"),
-    "overtaken_call_expires": (3, 3000, "NodeLogs"),
-    "placement_by_opinion": (2, 3000, "Lease NodeLeases Ownership SingleActivation"),
-    "primary_for_ever": (1, 3000, "Ownership"),
+    "no_index_rebuild": (1, 3000, "NodeLogs WAL"),
+    "outdated_state": (1, 3000, "NodeAgents NodeCalls"),
+    "overtaken_call_expires": (1, 3000, "NodeLogs"),
+    "placement_by_opinion": (7, 3000, "ClusterMembership Lease NodeFences NodeLeases Ownership SingleActivation"),
+    "primary_for_ever": (3, 3000, "Ownership"),
+    "read_from_older_rows": (3, 3000, "NodeCalls"),
     "renew_without_ownership": (2, 3000, "ClusterMembership Lease NodeLeases"),
-    "rollback_after_move": (1, 800, "Ownership"),
-    "runs_each_delivery": (1, 800, "NodeLogs WAL"),
+    "rollback_after_move": (1, 3000, "Ownership"),
+    "runs_each_delivery": (1, 800, "NodeCalls NodeLogs WAL"),
     "same_term": (1, 3000, "ClusterMembership Ownership"),
     "serve_while_recovering": (2, 3000, "NodeLogs WAL"),
-    "serves_what_it_was_given": (1, 3000, "Lease NodeLeases Ownership"),
-    "shipped_state": (2, 3000, "Ownership SingleActivation"),
-    "snapshot_before_stop": (1, 3000, "Lease NodeLeases Ownership SingleActivation"),
+    "serves_what_it_was_given": (3, 3000, "Lease NodeLeases Ownership"),
+    "shipped_state": (6, 3000, "Lease NodeLeases Ownership SingleActivation"),
+    "snapshot_before_stop": (3, 3000, "Lease NodeLeases Ownership SingleActivation"),
+    "start_without_term": (1, 3000, "NodeFences"),
+    "state_not_stored": (1, 3000, "NodeCalls"),
     "submit_before_sync": (1, 800, "NodeLogs WAL"),
     "suspicion_evicts": (1, 800, "ClusterMembership"),
-    "target_that_left": (1, 800, "ClusterMembership SingleActivation"),
+    "target_that_left": (1, 800, "ClusterMembership NodeFences SingleActivation"),
     "term_reset": (1, 3000, "ClusterMembership Ownership"),
     "token_reset": (2, 3000, "Lease NodeLeases Ownership"),
-    "trusted_scan": (1, 800, "NodeLogs WAL"),
+    "trusted_scan": (1, 3000, "NodeLogs WAL"),
+    "write_of_the_dead": (1, 3000, "NodeFences"),
+    "write_under_old_token": (1, 3000, "Lease NodeFences NodeLeases Ownership"),
 }
-# The first twelve seeds of the node's workload do not provoke these. Their protocols' own systems do.
-UNPROVOKED = {"blind_step_down", "command_without_term", "start_without_term", "stop_on_any_order",
-              "write_of_the_dead", "write_under_old_token"}
+# The first twelve seeds of the node's workload do not provoke this. Its protocol's own system does.
+UNPROVOKED = {"stop_on_any_order"}
 # They break no specification; the clients' history in `torture` shows them.
 UNSPECIFIED = {"tool_time_includes_wait", "waits_for_call"}
 
@@ -110,6 +118,21 @@ class NodeBugsTest(unittest.TestCase):
     def test_each_bug_is_caught(self):
         for bug in CAUGHT:
             self.assert_caught(bug)
+
+    def test_bugs_in_the_data_of_calls_break_their_conjuncts(self):
+        rows = re.findall(r'KELPIE_BUG\((\w+), KelpieNodeCalls, ".*",\s+3, "\w+", "(.*)"\)',
+                          (MACHINES / "node/node_bugs.def").read_text())
+        self.assertEqual(len(rows), 4)
+        for bug, conjunct in rows:
+            self.simulate(bug, *CAUGHT[bug][:2])
+            report = self.run_program("kelpie-checker", "check", "run", "--spec", "KelpieNodeCalls").stdout
+            self.assertIn(f"  > {conjunct}", report)
+
+    def test_a_batch_of_correct_runs_takes_every_action(self):
+        self.run_program("kelpie-simulate", "--system", "node", "--runs", 24, "--format", "ktrace", "--out", "runs")
+        runs = sorted(pathlib.Path(self.folder).glob("runs/*"))
+        checked = self.run_program("kelpie-checker", "check", *runs, "--strict", "--require-coverage")
+        self.assertEqual(checked.returncode, 0, checked.stdout[-2000:] + checked.stderr)
 
 
 if __name__ == "__main__":

@@ -97,8 +97,9 @@ class NodeTracesTest(NodeTestCase):
     def test_all_specifications_get_the_stored_values(self):
         with tarfile.open(SOURCE / "tests/impl/testdata/node-format-2-records.tar.gz") as records:
             records.extractall(self.folder)
-        self.run_program("kelpie-node", "project", "records", "--out", "trace")
+        self.assertIn("have no digests", self.run_program("kelpie-node", "project", "records", "--out", "trace"))
         report = self.run_program("kelpie-checker", "check", "trace")
+        self.assertEqual(report.count("[no-digests]"), 1, report)
         self.assertEqual(report.count(": conforms to Kelpie"), 10, report)
         self.assertNotIn("was not read", report)
         # n1 claims a1 and moves it to n2, which restarts, claims it again and releases it. Then n1 claims it.
@@ -110,6 +111,54 @@ class NodeTracesTest(NodeTestCase):
         self.assertEqual([write["token"] for write in self.values("KelpieNodeLeases", "writes", "a1")], [1, 2, 3, 4])
         terms = [row["term"] for row in self.values("KelpieClusterMembership", "primary")]
         self.assertEqual(self.values("KelpieOwnership", "primaryTerm"), sorted(set(terms)))
+
+    def call_both_nodes(self):
+        """The second node forwards to the first, whose name comes earlier, and then the reverse."""
+        for actor, nodes in ("account:ann", (self.n1, self.n2)), ("account:bob", (self.n2, self.n1)):
+            nodes[1].call(actor, b"balance")
+            for sequence in range(1, 7):
+                nodes[(sequence + 1) % 2].call(actor, b"deposit 7654321", sequence)
+                nodes[sequence % 2].call(actor, b"balance")
+            self.assertEqual(nodes[1].call(actor, b"deposit 1", 1)[0], "NOT_EXECUTED")
+
+    def assert_calls_conform(self):
+        self.call_both_nodes()
+        self.assertNotIn("digests", self.project())
+        report = self.run_program("kelpie-checker", "check", "trace")
+        self.assertRegex(report, r"conforms to KelpieNodeCalls\n.* 8 of 9 actions seen \(never: ResumeCall\)")
+        self.assertNotIn("no-digests", report)
+        for file in (self.folder / "trace").iterdir():
+            self.assertNotRegex(file.read_text(), r"deposit|balance|\b7654321\b")
+
+    def test_the_data_of_calls_conforms_and_is_not_in_the_trace(self):
+        self.cluster()
+        self.assert_calls_conform()
+
+    def test_a_reply_follows_its_answer_on_several_hosts(self):
+        self.hosts()
+        self.assert_calls_conform()
+
+    def test_a_call_starts_from_an_outdated_state(self):
+        self.cluster("--bug", "outdated_state")
+        for sequence in range(1, 9):
+            self.n1.call("account:ann", b"deposit 1", sequence)
+        self.assert_violated("KelpieNodeCalls", "StartsFromLastState(a, before)")
+
+    def test_a_state_is_not_stored(self):
+        self.cluster("--bug", "state_not_stored")
+        self.ask(self.n2, "call", "a1")
+        self.assert_violated("KelpieNodeCalls", "StoresWhatWasComputed(a, state)")
+
+    def test_a_log_that_cannot_be_read_is_a_violation(self):
+        self.cluster()
+        self.ask(self.n2, "call", "a1", "--wait", "accepted")
+        self.n2.stop()
+        segment = max((self.folder / "n2/wal").iterdir(), key=lambda file: file.stat().st_size)
+        segment.write_bytes(bytes(128) + segment.read_bytes()[128:])
+        self.run_program("kelpie-node", "node", "--data", "n2", "--listen", "127.0.0.1:0", "--join", self.n1.address,
+                         *self.options, exit_code=3)
+        self.assert_violated("KelpieNodeLogs", "~isDamaged")
+        self.run_program("kelpie-checker", "check", "trace", "--spec", "KelpieWAL", exit_code=1)
 
     def test_gap_5_a_restarted_process_renews_the_old_session(self):
         self.cluster("--bug", "renew_without_ownership")
@@ -225,6 +274,7 @@ class NodeTracesTest(NodeTestCase):
         for spec in "KelpieLease", "KelpieNodeLeases", "KelpieClusterMembership":
             report = self.run_program("kelpie-checker", "check", "trace", "--spec", spec, exit_code=1)
             self.assertIn("> ~ClocksBeyondRho", report)
+        self.assertIn("ClockRateBound", report)
         self.run_program("kelpie-checker", "check", "trace", "--spec", "KelpieLease",
                          "--config", SOURCE / "tla/specs/KelpieLease_ClockFault.trace.cfg")
 

@@ -75,7 +75,7 @@ TEST(NodeSweepTest, CleanRunsConform) {
     const Checked run = SimulateAndCheck(CleanRun(seed));
     ASSERT_EQ(run.exit, 0) << run.output;
     for (const std::string spec : {"NodeLeases", "ClusterMembership", "Ownership", "SingleActivation", "NodeLogs",
-                                   "NodeAgents", "StoreWitness"}) {
+                                   "NodeAgents", "NodeCalls", "NodeFences", "StoreWitness"}) {
       EXPECT_THAT(run.output, HasSubstr("conforms to Kelpie" + spec + "\n"));
     }
     for (const auto& [name, count] : run.counts) totals[name] += count;

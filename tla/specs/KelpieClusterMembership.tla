@@ -348,12 +348,18 @@ Spec == Init /\ [][Next]_vars
 
 States == {"Left", "Joining", "Admitted", "Active", "Leaving", "Failed"}
 
-\* A switch, as in KelpieLease. Such clocks are outside this specification, whose AdvanceClock keeps the bound.
+\* A switch, as in KelpieLease.
 ClocksBeyondRho == FALSE
 ASSUME ClocksBeyondRho \in BOOLEAN
 
-TypeOK ==
+\* The assumption about the world: no clock has left the cone around true time.
+ClockRateBound ==
     /\ ~ClocksBeyondRho
+    /\ \A n \in IF OwnClocks THEN {} ELSE Nodes :
+          /\ nodeClocks[n] >= clock * (1000 - RhoPerThousand)
+          /\ nodeClocks[n] <= clock * (1000 + RhoPerThousand)
+
+TypeOK ==
     /\ clock \in Nat
     /\ nodeClocks \in [Nodes -> Nat]
     /\ deadline \in [Nodes -> Nat]

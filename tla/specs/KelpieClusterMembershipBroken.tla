@@ -109,4 +109,7 @@ BootstrapWhenAlone(n) ==
     /\ views' = <<[members |-> {n}, term |-> primary.term]>>
     /\ nodeState' = [nodeState EXCEPT ![n] = "Admitted"]
     /\ UNCHANGED <<worldVars, memoryVars, commands, sessions, primary, hosting>>
+
+\* For Advances: clocks run at any rate.
+AnyAdvances(d) == Nat
 =============================================================================

@@ -41,12 +41,17 @@ ToolHasNone(n, a, attempt) ==
 
 DropReply(n, a, attempt) == \E status \in {"done", "absent"} : Agent!DropMessage(Agent!Message(n, a, attempt, status))
 
+\* The node has no pauses.  StopAgent stands for its crashes and fences, and a tool's replies for the tool's steps.
 NextOfNodes ==
-    \/ Agent!Next
+    \/ \E a \in Agents : Agent!EnqueueMessage(a)
     \/ \E n \in Nodes, a \in Agents :
-          \/ StopAgent(n, a)
+          \/ StopAgent(n, a) \/ Agent!StartAgent(n, a) \/ Agent!CompleteStartup(n, a)
+          \/ Agent!CommitAnswer(n, a) \/ Agent!AdoptIntent(n, a) \/ Agent!CallTool(n, a) \/ Agent!QueryTool(n, a)
+          \/ \E tool \in Agent!Tools : Agent!CommitIntent(n, a, tool)
+          \/ \E result \in Agent!Results : Agent!CommitResult(n, a, result)
           \/ \E attempt \in 1..Agent!Belief(n, a).attempt :
-                ToolIsDone(n, a, attempt) \/ ToolHasNone(n, a, attempt) \/ DropReply(n, a, attempt)
+                \/ ToolIsDone(n, a, attempt) \/ ToolHasNone(n, a, attempt) \/ DropReply(n, a, attempt)
+                \/ Agent!ReceiveResult(n, a, attempt) \/ Agent!ReceiveAbsence(n, a, attempt)
 
 SpecOfNodes == Agent!Init /\ [][NextOfNodes]_vars
 

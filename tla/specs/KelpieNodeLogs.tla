@@ -104,8 +104,27 @@ ReportDrop(c, key, data) ==
 
 NoSilentLoss == {op \in completed' \ completed : ~KeyWasExecuted(op) /\ op \notin dropped} = {}
 
+\* The system may refuse to read a log for a while.  No crash leaves one that is damaged.
+ScanFails(isDamaged) ==
+    /\ ~isDamaged
+    /\ UNCHANGED vars
+
+\* The steps of KelpieWAL without SharedOwner, whose steps this module has in its own form.
+NextOfLog ==
+    \/ \E c \in Clients, key \in WAL!Keys, data \in Payloads :
+          WAL!AppendToWal(c, key, data) \/ WAL!RefuseMismatch(c, key, data) \/ WAL!SayAccepted(c, key, data)
+    \/ \E op \in WAL!Records(wal) : WAL!SubmitOperation(op)
+    \/ \E op \in WAL!Records(wal), said \in WAL!Verdicts : WAL!CompleteOperation(op, said)
+    \/ \E op \in submissions : WAL!ExecuteOperation(op) \/ WAL!DropMessage(op)
+    \/ \E op \in submissions, said \in WAL!Verdicts : WAL!AnswerOperation(op, said)
+    \/ \E answer \in answers : WAL!DropAnswer(answer)
+    \/ WAL!SyncLog \/ WAL!SyncFails \/ WAL!ReopenLog \/ WAL!Cleanup
+    \/ WAL!StartRecovery \/ WAL!ScanLog \/ WAL!RewriteTail \/ WAL!CompleteRecovery
+    \/ WAL!Crash
+
 NextOfAll ==
-    \/ WAL!Next /\ NoSilentLoss /\ UNCHANGED <<lossVars, focus, parked>>
+    \/ NextOfLog /\ NoSilentLoss /\ UNCHANGED <<lossVars, focus, parked>>
+    \/ \E isDamaged \in BOOLEAN : ScanFails(isDamaged)
     \/ \E c \in Clients, key \in WAL!Keys, data \in Payloads : RouteOperation(c, key, data)
     \/ \E op \in submissions : ExecuteLate(op)
     \/ \E c \in Clients, key \in WAL!Keys : CloseGaps(c, key) \/ ForgetClient(c, key)

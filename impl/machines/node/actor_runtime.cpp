@@ -24,7 +24,7 @@ ResultsRow* ActorRuntime::Activity::ResultsOf(const Waiting& waiting) {
   return &results.emplace(waiting.key, DecodeResults(row->second, waiting.from.call.client)).first->second;
 }
 
-bool ActorRuntime::Add(const PeerCall& call) {
+bool ActorRuntime::Add(const PeerCall& call, bool is_active) {
   const actors::ActorType* type = options_.types->TypeOf(call.call.actor);
   if (type == nullptr || (call.call.client.empty() && !type->IsReadOnly(call.call.message))) {
     Refuse(call, "");
@@ -42,6 +42,10 @@ bool ActorRuntime::Add(const PeerCall& call) {
   }
   const bool is_read_only = type->IsReadOnly(call.call.message);
   calls.push_back(is_read_only ? Waiting{call} : Waiting{call, ResultsKey(call.call), DigestOf(call.call.message)});
+  if (is_read_only && !is_active) {
+    out_.actor_facts.push_back(
+        {.kind = CallFactKind::kReceiveRead, .actor = call.call.actor, .operation = ReadIdOf(call.reply_to, call.id)});
+  }
   return true;
 }
 
@@ -102,9 +106,9 @@ bool ActorRuntime::AnswerWithoutOwner(const std::string& actor, const store::Row
     return !waiting.key.empty() || waiting.from.call.places_actor;
   };
   if (std::any_of(calls.begin(), calls.end(), needs_owner)) return false;
-  const std::string state = DataOf(rows, actor).state;
-  for (; !calls.empty() && calls.front().precedes_read; calls.pop_front()) {
-    AnswerRead(calls.front(), *options_.types->TypeOf(actor), state, "");
+  const DataRow data = DataOf(rows, actor);
+  for (; !calls.empty() && (calls.front().precedes_read || Has(Bug::read_from_older_rows)); calls.pop_front()) {
+    AnswerRead(calls.front(), *options_.types->TypeOf(actor), data, CallFactKind::kReadWithoutOwner);
   }
   if (!calls.empty()) return true;
   mailboxes_.erase(found);
@@ -143,8 +147,7 @@ Turn ActorRuntime::Run(const env::Moment& now, const std::string& actor, const s
 bool ActorRuntime::Answer(Activity& activity, const Waiting& waiting) {
   const ClientCall& call = waiting.from.call;
   if (waiting.key.empty()) {
-    out_.actor_facts.push_back({.kind = CallFactKind::kRead, .actor = activity.actor});
-    AnswerRead(waiting, activity.type, activity.data.state, options_.address);
+    AnswerRead(waiting, activity.type, activity.data, CallFactKind::kRead);
     return true;
   }
   ResultsRow* row = activity.ResultsOf(waiting);
@@ -169,11 +172,20 @@ bool ActorRuntime::Answer(Activity& activity, const Waiting& waiting) {
   return true;
 }
 
-void ActorRuntime::AnswerRead(const Waiting& waiting, const actors::ActorType& type, const std::string& state,
-                              const std::string& owner) {
+void ActorRuntime::AnswerRead(const Waiting& waiting, const actors::ActorType& type, const DataRow& data,
+                              CallFactKind kind) {
   ++counts_.reads;
   const PeerCall& from = waiting.from;
-  CallResult result{CallOutcome::kCommitted, actors::Execute(type, state, from.call.message).reply};
+  CallResult result{CallOutcome::kCommitted, actors::Execute(type, data.state, from.call.message).reply};
+  if (options_.has_digests) {
+    out_.actor_facts.push_back({.kind = kind,
+                                .actor = from.call.actor,
+                                .operation = ReadIdOf(from.reply_to, from.id),
+                                .call = {.data = DigestOf(from.call.message)},
+                                .before = TraceDigestOf(data),
+                                .reply = TraceDigestOf(result.reply)});
+  }
+  const std::string owner = kind == CallFactKind::kRead ? options_.address : "";
   out_.answers.emplace_back(from.reply_to, PeerAnswer{from.id, from.attempt, std::move(result), owner});
 }
 
@@ -211,6 +223,7 @@ Turn ActorRuntime::ExecuteCalls(Activity& activity, Mailbox& mailbox) {
   }
   if (batches.empty()) return {.needs_rows = true};
   Turn turn{.writes = {{DataKey(activity.actor), Encode(activity.data)}}};
+  if (Has(Bug::state_not_stored) && !activity.data.open) turn.writes.clear();
   for (const auto& [key, batch] : batches) {
     ResultsRow& row = activity.results.at(key);
     row.Trim(batch.callers, options_.window);
@@ -231,21 +244,22 @@ std::size_t ActorRuntime::Execute(Activity& activity, Waiting& waiting, StreamRo
   CallFact& fact = AddStep(activity, CallFactKind::kExecute);
   fact.call = {StreamOf(call), call.sequence, waiting.digest};
   fact.is_late = stream.IsInGap(call.sequence);
+  if (options_.has_digests) fact.reply = TraceDigestOf(step.reply);
   stream.Add(call.sequence, {waiting.digest, std::move(step.reply)}, options_.window);
   if (Has(Bug::overtaken_call_expires)) stream.gaps.clear();
-  Apply(activity, std::move(step));
+  Apply(activity, std::move(step), fact);
   return reply_bytes;
 }
 
-void ActorRuntime::Apply(Activity& activity, actors::Step step) {
+void ActorRuntime::Apply(Activity& activity, actors::Step step, CallFact& fact) {
   ++counts_.executed;
   DataRow& data = activity.data;
-  data.state = std::move(step.state);
-  data.open.reset();
-  if (!step.intent) return;
-  ++data.tool_calls;
-  data.open = OpenIntent{std::move(*step.intent), activity.token, activity.token};
-  AddStep(activity, CallFactKind::kIntend).tool = ToolClassOf(activity.type, *data.open);
+  if (options_.has_digests) fact.before = TraceDigestOf(data);
+  DataRow next{std::move(step.state), data.tool_calls + (step.intent ? 1 : 0), std::nullopt};
+  if (step.intent) next.open = OpenIntent{std::move(*step.intent), activity.token, activity.token};
+  if (options_.has_digests) fact.after = TraceDigestOf(next);
+  data = std::move(next);
+  if (data.open) AddStep(activity, CallFactKind::kIntend).tool = ToolClassOf(activity.type, *data.open);
 }
 
 Turn ActorRuntime::PursueIntent(const env::Moment& now, Activity& activity, Mailbox& mailbox) {
@@ -258,8 +272,9 @@ Turn ActorRuntime::PursueIntent(const env::Moment& now, Activity& activity, Mail
     if (!mailbox.tool || mailbox.tool->number() != activity.data.tool_calls) mailbox.tool = ToolCallOf(activity);
     const std::optional<actors::ToolResult> result = mailbox.tool->Pursue(now.reading_ms, options_, slots_, out_);
     if (!result) return {};
-    AddStep(activity, CallFactKind::kResume).is_known = result->outcome == actors::ToolOutcome::kDone;
-    Apply(activity, actors::Resume(activity.type, activity.data.state, *result));
+    CallFact& fact = AddStep(activity, CallFactKind::kResume);
+    fact.is_known = result->outcome == actors::ToolOutcome::kDone;
+    Apply(activity, actors::Resume(activity.type, activity.data.state, *result), fact);
   }
   return {.writes = {{DataKey(activity.actor), Encode(activity.data)}}};
 }

@@ -34,7 +34,7 @@ class ActorRuntime {
       : options_(options), out_(out), counts_(counts) {}
 
   // False: the call was refused.
-  bool Add(const PeerCall& call);
+  bool Add(const PeerCall& call, bool is_active);
   void Refuse(const PeerCall& call, const std::string& owner);
   // Returns the actors that can go on: the reply's, and one that has waited for a tool to end.
   [[nodiscard]] std::vector<std::string> Take(const ToolReply& reply);
@@ -89,14 +89,15 @@ class ActorRuntime {
 
   // False: the rows do not decide the call.
   bool Answer(Activity& activity, const Waiting& waiting);
-  void AnswerRead(const Waiting& waiting, const actors::ActorType& type, const std::string& state,
-                  const std::string& owner);
+  // `kind` is kRead or kReadWithoutOwner.
+  void AnswerRead(const Waiting& waiting, const actors::ActorType& type, const DataRow& data, CallFactKind kind);
   void SendVerdict(const Waiting& waiting, CallResult result);
   [[nodiscard]] Turn ExecuteCalls(Activity& activity, Mailbox& mailbox);
   // Returns the size of the reply.
   std::size_t Execute(Activity& activity, Waiting& waiting, StreamRow& stream);
   [[nodiscard]] Turn PursueIntent(const env::Moment& now, Activity& activity, Mailbox& mailbox);
-  void Apply(Activity& activity, actors::Step step);
+  // `fact`: of the step.
+  void Apply(Activity& activity, actors::Step step, CallFact& fact);
   [[nodiscard]] ToolCall ToolCallOf(const Activity& activity) const;
   CallFact& AddStep(const Activity& activity, CallFactKind kind);
   [[nodiscard]] bool Has(Bug bug) const { return options_.bug == bug; }

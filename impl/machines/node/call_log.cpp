@@ -24,6 +24,9 @@ void CallLog::TakeDisk(const env::Moment& now, const WalInput& result) {
   if (const auto* appended = std::get_if<AppendedInput>(&result)) {
     for (std::size_t i = appended->entries.size(); i < group.size(); ++i) AnswerClients(group[i], {.is_refused = true});
   }
+  if (const auto* scanned = std::get_if<ScannedInput>(&result); scanned != nullptr && !scanned->ok) {
+    out_.log_facts.push_back({.kind = scanned->is_damaged ? WalFactKind::kScanFindsDamage : WalFactKind::kScanFails});
+  }
   Step(now, result);
 }
 

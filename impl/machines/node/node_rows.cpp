@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <charconv>
+#include <cstring>
 #include <limits>
 #include <utility>
 
@@ -81,6 +83,26 @@ std::uint64_t HashOf(std::string_view bytes) {
   std::uint64_t hash = 0xcbf29ce484222325U;
   for (const char byte : bytes) hash = (hash ^ static_cast<unsigned char>(byte)) * 0x100000001b3U;
   return hash;
+}
+
+constexpr unsigned kTraceDigestShift = 12;
+
+std::uint64_t MixWord(std::uint64_t hash, std::uint64_t word) {
+  hash = (hash ^ word) * 0x9e3779b97f4a7c15U;
+  return hash ^ (hash >> 32U);
+}
+
+// Eight bytes at a time, because a state can have 256 KiB.
+std::uint64_t MixBytes(std::uint64_t hash, std::string_view bytes) {
+  static_assert(std::endian::native == std::endian::little, "all machines of a run must compute the same digests");
+  hash = MixWord(hash, bytes.size() + 1);
+  std::uint64_t word = 0;
+  for (; bytes.size() >= sizeof word; bytes.remove_prefix(sizeof word)) {
+    std::memcpy(&word, bytes.data(), sizeof word);
+    hash = MixWord(hash, word);
+  }
+  for (const char byte : bytes) word = (word << 8U) | static_cast<unsigned char>(byte);
+  return MixWord(MixWord(hash, word), 0);
 }
 
 template <typename Row>
@@ -216,6 +238,15 @@ std::set<std::string> DecodeRoster(const store::Row& row) {
 }
 
 std::string DigestOf(std::string_view message) { return std::to_string(HashOf(message)); }
+
+std::uint64_t TraceDigestOf(std::string_view bytes) { return MixBytes(0, bytes) >> kTraceDigestShift; }
+
+std::uint64_t TraceDigestOf(const DataRow& data) {
+  if (data.state.empty() && data.tool_calls == 0 && !data.open) return 0;
+  std::uint64_t hash = MixBytes(MixWord(0, data.tool_calls), data.state);
+  if (data.open) hash = MixBytes(MixBytes(hash, data.open->intent.tool), data.open->intent.argument);
+  return hash >> kTraceDigestShift;
+}
 
 // The log's text has no room for blanks and zero bytes, so these, and all that is not printable, become %xx.
 Operation LogOperationOf(const ClientCall& call) {

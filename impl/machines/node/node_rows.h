@@ -65,6 +65,10 @@ struct DataRow {
 
 // 64 bits of FNV-1a. It detects a client's mistake, not a forgery.
 [[nodiscard]] std::string DigestOf(std::string_view message);
+// For records and traces: 52 bits, which a JSON number holds exactly. That of a state covers the open tool call but not
+// its tokens, and is 0 for a new actor.
+[[nodiscard]] std::uint64_t TraceDigestOf(std::string_view bytes);
+[[nodiscard]] std::uint64_t TraceDigestOf(const DataRow& data);
 // A call as the write-ahead log keeps it, and back.
 [[nodiscard]] Operation LogOperationOf(const ClientCall& call);
 [[nodiscard]] ClientCall LoggedCallOf(const Operation& operation);

@@ -46,6 +46,7 @@ struct NodeOptions {
   const actors::Registry* types = &actors::SampleTypes();
   Bug bug = Bug::kNone;
   std::size_t backlog_max = 200'000;  // accepted calls without a verdict; further ones are refused
+  bool has_digests = false;           // facts carry digests of states and replies
 };
 
 [[nodiscard]] MembershipOptions MemberOptionsOf(const NodeOptions& options);
@@ -146,20 +147,31 @@ enum class CallFactKind : std::uint8_t {
   kToolAbsent,
   kRosterRequest,  // a transaction of the roster is about to leave
   kRosterReturn,
+  kReceiveRead,       // a read-only message reaches a node where its actor is not active
+  kReadWithoutOwner,  // that node answers it
+  kReply,             // the node that was called gives its client a reply, or the verdict of a mismatch
 };
 
+// In the facts about a read, `operation` is its ReadIdOf, and `call` has only the digest of its message.
 struct CallFact {
   CallFactKind kind = CallFactKind::kExecute;
   std::string actor;
   store::OperationId operation;
-  Operation call;                                     // of kExecute and kAnswer; its data is the message's digest
-  Verdict verdict = Verdict::kCommitted;              // of kAnswer
+  Operation call;                                     // of kExecute, kAnswer and kReply; its data is a digest
+  Verdict verdict = Verdict::kCommitted;              // of kAnswer and kReply
   actors::ToolClass tool = actors::ToolClass::kOnce;  // of kIntend
   bool is_known = false;                              // of kResume: the tool has replied
   std::uint64_t attempt = 0;                          // of kToolDone and kToolAbsent
   store::Outcome outcome = store::Outcome::kUnknown;  // of kRosterReturn
   bool is_late = false;                               // of kExecute: the call fills a gap below the client's window
+  std::uint64_t before = 0;                           // the digest of the state that a step or a read began with
+  std::uint64_t after = 0;                            // of the state that a step computed
+  std::uint64_t reply = 0;                            // of the reply
 };
+
+[[nodiscard]] inline store::OperationId ReadIdOf(const std::string& reply_to, const RouteId& id) {
+  return {reply_to, id.process, id.number};
+}
 
 struct NodeCounts {
   std::uint64_t executed = 0;  // steps of actors, including those whose commit was rejected

@@ -86,12 +86,12 @@ void OnDemandHost::Take(Context& c, const PeerCall& call) {
   if (Has(Bug::serves_what_it_was_given) && known != works_.end()) {
     Work& work = known->second;
     if (work.held.is_active && work.rows_are_current && work.phase == Phase::kIdle && !MayAct(c)) {
-      if (runtime_.Add(call)) Serve(c, actor, work);
+      if (runtime_.Add(call, true)) Serve(c, actor, work);
       return Note(actor, work);
     }
   }
   if (!MayServe(c)) return runtime_.Refuse(call, "");
-  if (runtime_.Add(call)) Wake(c, actor, works_[actor]);
+  if (runtime_.Add(call, known != works_.end() && known->second.held.is_active)) Wake(c, actor, works_[actor]);
 }
 
 void OnDemandHost::Take(Context& c, const ToolReply& reply) {
@@ -224,6 +224,7 @@ void OnDemandHost::Accepted(Context& c, const std::string& actor, Work& work, co
   const bool is_write = action == MigrationAction::kWriteState;
   if (is_write || action == MigrationAction::kClaimActor || action == MigrationAction::kReleaseActor) {
     for (store::Write& write : writes_.at(actor)) {
+      if (Has(Bug::outdated_state) && write.key == DataKey(actor)) continue;
       work.rows[write.key] = {reply.versions.at(write.key), std::move(write.value), reply.operation};
     }
     ExchangeShared(work.rows);

@@ -30,7 +30,8 @@ void Router::Schedule(std::uint64_t number, Route& route, std::int64_t at_ms) {
 
 void Router::Take(const env::Moment& now, const PeerAnswer& answer) {
   const auto found = routes_.find(answer.id.number);
-  if (answer.id.process != options_.process || found == routes_.end()) return;
+  if (answer.id.process != options_.process && options_.bug != Bug::answer_for_predecessor) return;
+  if (found == routes_.end()) return;
   Route& route = found->second;
   const bool is_final = answer.result.outcome != CallOutcome::kUnknown;
   if (!is_final && (answer.attempt != route.attempt || !route.next.empty())) return;

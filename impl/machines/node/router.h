@@ -40,6 +40,8 @@ class Router {
   void Wake(const env::Moment& now);
 
   [[nodiscard]] std::int64_t due_ms() const { return agenda_.empty() ? kNeverMs : agenda_.begin()->first; }
+  // Of the call that starts next.
+  [[nodiscard]] RouteId next_id() const { return {options_.process, last_number_ + 1}; }
   [[nodiscard]] std::size_t size() const { return routes_.size(); }
 
  private:

@@ -48,6 +48,7 @@ struct AnswerInput {
 struct ScannedInput {
   bool ok = false;
   std::vector<LogEntry> entries;
+  bool is_damaged = false;  // of a failure: something that was durable is not whole, or not there
 };
 struct BegunInput {
   bool ok = false;
@@ -79,6 +80,8 @@ enum class WalFactKind : std::uint8_t {
   kComplete,
   kCleanup,
   kDrop,  // of a CallLog: it reports that the operation will not be executed
+  kScanFails,        // of a CallLog, as the next
+  kScanFindsDamage,
 };
 
 struct WalFact {
