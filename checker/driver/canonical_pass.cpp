@@ -214,6 +214,9 @@ void CanonicalPass::AddRemarks(SpecSide& side) const {
   }
   if (order_.has_unused_clock() && (result.orders || !trace.is_total()) && !result.bad_input)
     WarnOfUnusedClock(input_.has_log_fields(), result);
+  if (const auto& place = order_.untimed_event(); place && !order_.has_logged_order() && !trace.is_total())
+    result.AddDoubt({trace::DoubtKind::kUntimedNode, *place,
+                     "clocks order this run, and this event has no hybrid_ns, so it was tried at any time"});
   ListUnreadDigest(trace.header(), result);
 }
 

@@ -31,6 +31,7 @@ class CanonicalPass {
   [[nodiscard]] std::vector<SpecSide> TakeSides() { return std::move(sides_); }
   // After Run: whether it came to read events.
   [[nodiscard]] bool has_run() const { return has_run_; }
+  [[nodiscard]] const OrderEvidence& order() const { return order_; }
   // After Run: whether it took lines out of the order of their file, though no logged cause demands that.
   [[nodiscard]] bool has_left_file_order() const {
     return (has_searched_orders_ || order_.has_reordered_lines()) && !order_.has_logged_order();

@@ -1,5 +1,6 @@
 #include "checker/driver/order_evidence.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace kelpie::driver {
@@ -16,7 +17,8 @@ bool LeavesOrderUnknown(trace::ErrorKind kind) {
 OrderEvidence::OrderEvidence(EventStream& events, const CheckOptions& options)
     : events_(events),
       is_order_assumed_(options.assume_order),
-      has_clock_error_(events.merged().header().clock_error_ns.has_value()) {
+      has_clock_error_(events.merged().header().clock_error_ns.has_value()),
+      has_header_(std::ranges::any_of(events.merged().files(), &trace::order::FileFacts::has_header)) {
   if (options.follow) watermark_.emplace(events.merged());
 }
 
@@ -26,6 +28,11 @@ void OrderEvidence::Note(const trace::file::LocatedEvent& located) {
   has_reordered_lines_ |= located.line < std::exchange(last_line_, located.line);
   has_idle_clock_ |= event.hybrid_ns && !has_clock_error_ && !event.id.node.empty();
   has_logged_order_ |= !event.causes.empty() || !event.vclock.empty() || !event.versions.empty();
+  has_operations_ |= event.kind == trace::EventKind::kCall;
+  names_nodes_ |= !event.id.node.empty();
+  if (has_clock_error_ && !event.hybrid_ns && !untimed_event_ && !event.claims.empty() && !event.log &&
+      event.kind != trace::EventKind::kInit && has_header_) [[unlikely]]
+    untimed_event_ = {.file = located.file, .line = located.line};
 }
 
 void OrderEvidence::NoteEffects(const trace::file::LocatedEvent& located) {
@@ -44,7 +51,11 @@ std::optional<StreamError> OrderEvidence::ReadOnWhileTotal() {
   while ((trace.is_total() || IsOneOrder()) && !(watermark_ && watermark_->is_passed())) {
     if (events_.NextAsWritten() == nullptr) {
       const std::optional<StreamError>& error = events_.error();
-      return error && error->cause && LeavesOrderUnknown(error->cause->kind) ? error : std::nullopt;
+      // The unread lines of a file of several nodes may be of another node, and concurrent with the rejected event.
+      const auto is_shared = [](const trace::order::FileFacts& file) { return file.header.node.empty(); };
+      const bool may_hide_node =
+          names_nodes_ && !is_order_assumed_ && !trace.is_as_written() && std::ranges::any_of(trace.files(), is_shared);
+      return error && error->cause && (may_hide_node || LeavesOrderUnknown(error->cause->kind)) ? error : std::nullopt;
     }
     NoteEffects(events_.written());
   }

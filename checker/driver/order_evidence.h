@@ -35,6 +35,9 @@ class OrderEvidence {
   [[nodiscard]] bool has_unused_clock() const { return has_idle_clock_ && !has_logged_order_; }
   // An event came before one of an earlier line.
   [[nodiscard]] bool has_reordered_lines() const { return has_reordered_lines_; }
+  [[nodiscard]] bool has_operations() const { return has_operations_; }
+  // The first event that nothing orders, in a run whose header says that clocks order it.
+  [[nodiscard]] const std::optional<trace::Place>& untimed_event() const { return untimed_event_; }
 
  private:
   void NoteEffects(const trace::file::LocatedEvent& located);
@@ -42,6 +45,7 @@ class OrderEvidence {
   EventStream& events_;
   bool is_order_assumed_;
   bool has_clock_error_;
+  bool has_header_;
   std::optional<Watermark> watermark_;  // of a trace that is still being written
   std::set<std::string> silent_calls_;  // open operations whose call claims nothing
   bool has_lost_events_ = false;        // their steps may belong elsewhere than the `lost` event
@@ -49,6 +53,9 @@ class OrderEvidence {
   bool has_logged_order_ = false;
   bool has_idle_clock_ = false;
   bool has_reordered_lines_ = false;
+  bool has_operations_ = false;
+  bool names_nodes_ = false;
+  std::optional<trace::Place> untimed_event_;
   std::uint64_t last_line_ = 0;
 };
 

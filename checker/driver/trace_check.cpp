@@ -2,16 +2,20 @@
 
 #include <algorithm>
 #include <chrono>
+#include <filesystem>
 #include <utility>
 
 #include "checker/base/assert.h"
 #include "checker/driver/canonical_pass.h"
+#include "checker/driver/guesses.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/input/trace_input.h"
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/driver/page/pack_run.h"
+#include "checker/driver/pass_basis.h"
 #include "checker/refine/time_limit.h"
 #include "checker/refine/verdict_builder.h"
+#include "trace/value/doubt_kind.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::driver {
@@ -26,7 +30,8 @@ struct Attempt {
   std::vector<CheckCase> cases;
   std::vector<SpecSide> sides;        // one for each case, if events were read
   bool has_new_files = false;         // a followed run has gained files, without which its verdict is not certain
-  bool is_reordered_by_node = false;  // only the field `node` of a file without a header allowed another order
+  OrderFacts order;
+  bool has_header = false;
 };
 
 // The merge has compared its events with the readers' records, and each reader its records with the bytes of its file.
@@ -73,8 +78,8 @@ Attempt CheckOnce(TraceInput& input) {
   if (pass.has_run()) attempt.sides = pass.TakeSides();
   const trace::order::MergedTrace& trace = events->merged();
   attempt.has_new_files = options.follow && pass.has_run() && Following::HasNewFiles(input.path(), trace.files());
-  const bool is_plain_log =
-      !input.has_log_fields() && std::ranges::none_of(trace.files(), &trace::order::FileFacts::has_header);
+  attempt.has_header = std::ranges::any_of(trace.files(), &trace::order::FileFacts::has_header);
+  const bool is_plain_log = !input.has_log_fields() && !attempt.has_header;
   // The pass may have stopped anywhere. The rest of the trace may have warnings, and a later line of a log may show
   // that a field was the log's own all along.
   const bool may_disown =
@@ -91,13 +96,18 @@ Attempt CheckOnce(TraceInput& input) {
     if (mapping && mapping->refuses_other_lines()) RejectSkippedText(attempt.cases[i].result);
   }
   for (CheckCase& c : attempt.cases) {
-    WithdrawViolationIfMisordered(c.result);
     if (!c.result.bad_input) WarnOfUnrecordedEvents(*events, options.budget.start.has_value(), c.result);
     if (is_whole && Conforms(c) && options.windows.is_audited) AccountForInput(*events, c);
     if (const auto& end = events->end(); end && options.at == 0 && Conforms(c)) RequireEnd(*end, c.result);
   }
-  attempt.is_reordered_by_node = pass.has_left_file_order() && is_plain_log && trace.files().size() == 1 &&
-                                 !trace.is_total() && options.order == LineOrder::kDefault;
+  const bool is_unordered = options.order == LineOrder::kDefault && !trace.is_total() &&
+                            !pass.order().has_logged_order() && !trace.header().clock_error_ns;
+  attempt.order.has_unordered_nodes = is_unordered || (input.has_log_fields() && trace.files().size() > 1 && !trace.header().clock_error_ns);
+  attempt.order.has_left_file_order = is_unordered && pass.has_left_file_order() && trace.files().size() == 1 &&
+                                      (is_plain_log || (!input.has_log_fields() && pass.order().has_operations()));
+  for (CheckCase& c : attempt.cases) {
+    if (Conforms(c)) c.basis = BasisOfPass(c, input, trace, pass.order());
+  }
   return attempt;
 }
 
@@ -112,21 +122,29 @@ Attempt CheckWithRestarts(TraceInput& input) {
   return attempt;
 }
 
-// A log's own field `node` makes its lines concurrent, which may hide a violation in the order of the file.
-void CompareWithFileOrder(const TraceInput& input, std::vector<CheckCase>& cases) {
-  if (input.options().at > 0 || std::ranges::none_of(cases, Conforms)) return;
-  std::vector<CheckCase> in_file_order;
-  if (input.is_complete_file()) {
-    CheckOptions options = ForVerdictOnly(input.options());
-    options.order = LineOrder::kFile;
-    TraceInput as_written(input.path(), std::move(options));
-    as_written.ShareOwnFields(input);
-    in_file_order = CheckWithRestarts(as_written).cases;
+// The logs of a folder are concurrent unless the user says otherwise. An order that follows their time stamps is one of
+// those orders, and far cheaper to find. Nothing: the folder has no such stamps, or does not conform in their order.
+std::optional<Attempt> CheckInStampOrder(TraceInput& input, Guesses& guesses) {
+  std::error_code ignored;
+  if (!input.may_check_again() || input.options().maps.empty() || !std::filesystem::is_directory(input.path(), ignored) ||
+      !input.Open() || !guesses.stamps())
+    return std::nullopt;
+  auto order = std::make_shared<trace::file::StampOrder>(guesses.stamps().value_or(trace::file::StampOrder()));
+  if (order->clocks.size() < 2) return std::nullopt;
+  order->sorts_lines = false;
+  input.Adjust([order](trace::file::ReaderOptions& reader) { reader.stamp_order = order; });
+  Attempt attempt = CheckWithRestarts(input);
+  if (!std::ranges::all_of(attempt.cases, Conforms)) {
+    input.Adjust(nullptr);
+    return std::nullopt;
   }
-  for (std::size_t i = 0; i < cases.size(); ++i) {
-    if (Conforms(cases[i]))
-      WarnOfFileOrder(input.path(), i < in_file_order.size() ? &in_file_order[i].result : nullptr, cases[i].result);
+  for (CheckCase& c : attempt.cases) {
+    // Stamps that order nothing are no guess. Where they order all files, it does not matter which of them are nodes.
+    if (TakeDoubt(c.result, trace::DoubtKind::kEqualTimes) || order->clocks.size() < order->log_count) continue;
+    TakeDoubt(c.result, trace::DoubtKind::kGuessedNodes);
+    TakeDoubt(c.result, trace::DoubtKind::kPartsAsNodes);
   }
+  return attempt;
 }
 
 // The verdicts are final here.
@@ -148,8 +166,13 @@ void AddRepairs(const CheckOptions& options, Attempt& attempt) {
 }
 
 std::vector<CheckCase> CheckInput(TraceInput&& input) {
-  Attempt attempt = CheckWithRestarts(input);
-  if (attempt.is_reordered_by_node) CompareWithFileOrder(input, attempt.cases);
+  input.AllowOtherReadings();
+  Guesses guesses(input, [](TraceInput& other) { return CheckWithRestarts(other).cases; });
+  std::optional<Attempt> by_stamps = CheckInStampOrder(input, guesses);
+  Attempt attempt = by_stamps ? std::move(*by_stamps) : CheckWithRestarts(input);
+  guesses.CompareOrder(attempt.order, attempt.cases);
+  if (!attempt.has_header) guesses.CompareFiles(attempt.cases);
+  guesses.CompareSets(attempt.cases);
   AddRepairs(input.options(), attempt);
   for (std::size_t i = 0; input.options().page.is_wanted && i < attempt.sides.size(); ++i)
     AddPackedRun(attempt.sides[i], input.options(), attempt.cases[i]);

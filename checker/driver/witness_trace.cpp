@@ -44,6 +44,7 @@ std::unique_ptr<WitnessTrace> WitnessTrace::Read(EventStream& events) {
   trace->header_ = merged.header();
   trace->warnings_ = merged.Warnings();
   trace->is_total_ = merged.is_total() || merged.is_as_written();
+  if (!merged.is_as_written()) trace->clock_error_ns_ = merged.header().clock_error_ns;
   trace->LinkGroups(groups);
   trace->AddUnrecorded();
   return trace;
@@ -173,6 +174,12 @@ std::optional<std::string> WitnessTrace::KeepOrder(const trace::Event& event) {
   if (last_.count(event.id.node) > 0 && here <= last_[event.id.node])
     return name + " comes after a later one of its node";
   if (here <= heard_[event.id.node]) return name + " comes after an event that knew of it";
+  if (clock_error_ns_ >= 0 && event.hybrid_ns) {
+    latest_ns_ = std::max(latest_ns_, *event.hybrid_ns);
+    const std::uint64_t lag_ns = static_cast<std::uint64_t>(latest_ns_) - static_cast<std::uint64_t>(*event.hybrid_ns);
+    if (lag_ns > static_cast<std::uint64_t>(clock_error_ns_.value_or(0)))
+      return name + " comes after an event that is later by more than the clock error";
+  }
   last_[event.id.node] = here;
   Hear(event);
   for (const auto& [object, version] : event.versions) {

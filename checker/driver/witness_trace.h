@@ -95,6 +95,8 @@ class WitnessTrace {
   std::map<trace::EventId, Entry> events_;
   std::vector<trace::EventId> order_;  // canonical
   bool is_total_ = false;              // the trace allows no other order
+  std::optional<std::int64_t> clock_error_ns_;  // set if hybrid times order the events
+  std::int64_t latest_ns_ = INT64_MIN;          // of the events that were taken
   std::uint64_t last_index_ = 0;       // of the last event that was taken
   WitnessMapping* mapping_ = nullptr;
   std::optional<observe::Observer> observer_;

@@ -1,6 +1,8 @@
 #include "checker/report/basis.h"
 
 #include <algorithm>
+#include <array>
+#include <sstream>
 
 #include "checker/report/phrases.h"
 
@@ -20,7 +22,26 @@ std::string FirstNames(const Names& names, std::size_t shown_max) {
   return text;
 }
 
+// Empty where the order is obvious, or is the one that the trace states.
+std::string OrderText(const Basis& basis) {
+  constexpr double kNsPerMs = 1e6;
+  if (basis.order == Basis::Order::kUnordered) return "any, because nothing orders the events of different nodes";
+  if (basis.order != Basis::Order::kStamps) return "";
+  std::ostringstream text;
+  text << "the time stamps of ";
+  if (basis.stamped_file_count < basis.file_count) text << basis.stamped_file_count << " of ";
+  text << Counted(basis.file_count, "file");
+  if (basis.clock_error_ns > 0)
+    text << "; clock error " << static_cast<double>(basis.clock_error_ns.value_or(0)) / kNsPerMs << " ms";
+  return text.str();
+}
+
 }  // namespace
+
+const char* NameOf(Basis::Order order) {
+  constexpr std::array kNames = {"total", "causes", "times", "time_stamps", "none"};
+  return kNames[static_cast<std::size_t>(order)];
+}
 
 std::vector<std::string> UncomparedVariables(const CheckCase& c) {
   std::vector<std::string> names;
@@ -57,6 +78,11 @@ std::vector<std::string> BasisLines(const CheckCase& c) {
   }
   if (c.program && !c.program->model->switches.empty())
     lines.push_back("switches that the trace's header sets: " + FirstNames(c.program->model->switches, kNamesMax));
+  if (!c.basis) return lines;
+  if (const std::string order = OrderText(*c.basis); !order.empty()) lines.push_back("order: " + order);
+  std::vector<std::string> sets;
+  for (const auto& [name, size] : c.basis->logged_sets) sets.push_back(name + " has " + Counted(size, "element"));
+  if (!sets.empty()) lines.push_back("from the log: " + FirstNames(sets, kNamesMax));
   return lines;
 }
 

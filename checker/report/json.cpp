@@ -459,6 +459,37 @@ Json ExplanationToJson(const refine::Explanation& explanation, const CheckCase& 
               {"remark", TextOrNull(explanation.remark)}};
 }
 
+Json BasisOfModelToJson(const CheckCase& c) {
+  if (!c.program) return nullptr;
+  const auto names_of = [&](const std::vector<resolve::DefinitionId>& definitions) {
+    Json names = Json::array();
+    for (const resolve::DefinitionId id : definitions) names.push_back(c.program->spec->definition(id).name);
+    return names;
+  };
+  return Json{{"file", TextOrNull(c.config_file)},
+              {"invariants", names_of(c.program->model->invariants)},
+              {"properties", names_of(c.program->model->properties)},
+              {"logged_sets", c.basis ? Json(c.basis->logged_sets) : Json::object()}};
+}
+
+Json BasisOfLinesToJson(const CheckCase& c) {
+  std::uint64_t declared_count = 0;
+  for (const observe::IgnoredLines& lines : c.ignored)
+    declared_count += lines.declared_count * (lines.is_operation ? 2 : 1);
+  declared_count = std::min(declared_count, c.result.ignored_count);
+  return Json{{"checked", c.result.event_count},
+              {"declared_noise", declared_count},
+              {"others", c.result.ignored_count - declared_count}};
+}
+
+Json BasisOfOrderToJson(const Basis* basis) {
+  if (basis == nullptr) return nullptr;
+  return Json{{"by", NameOf(basis->order)},
+              {"files", basis->file_count},
+              {"stamped_files", basis->stamped_file_count},
+              {"clock_error_ns", basis->clock_error_ns ? Json(*basis->clock_error_ns) : Json(nullptr)}};
+}
+
 Json BasisToJson(const CheckCase& c) {
   const std::vector<std::string> lines = BasisLines(c);
   if (lines.empty()) return nullptr;
@@ -467,7 +498,10 @@ Json BasisToJson(const CheckCase& c) {
               {"uncompared_variables", UncomparedVariables(c)},
               {"arguments", basis.arguments},
               {"unread_fields", basis.unread_fields},
-              {"text", lines}};
+              {"text", lines},
+              {"model", BasisOfModelToJson(c)},
+              {"lines", BasisOfLinesToJson(c)},
+              {"order", BasisOfOrderToJson(c.basis.get())}};
 }
 
 Json DoubtsToJson(const trace::Doubts& doubts) {

@@ -37,36 +37,37 @@ MILLIS = FORMS[0]
 
 
 class OneFile(LogTest):
-    def test_files_joined_in_the_wrong_order(self):
+    def test_joined_files_are_a_doubt_if_their_stamps_show_a_violation(self):
         for form in FORMS:
-            self.expect(2, stamped([2, 3, 0, 1], form=form), BACK, "a.log:3")
-            self.expect(0, stamped([0, 2, 1, 3], form=form))
+            self.expect(2, stamped([0, 2, 1, 3], form=form), BACK, "a.log:3")
+            self.expect(0, stamped([2, 3, 0, 1], form=form))
 
     def test_a_table_with_date_and_time(self):
-        self.expect(2, "op,who,date,time\n" + stamped([86400, 86401, 2, 3], form="OP,WHO,%Y-%m-%d,%H:%M:%S"), BACK)
+        self.expect(2, "op,who,date,time\n" + stamped([0, 86401, 2, 86403], form="OP,WHO,%Y-%m-%d,%H:%M:%S"), BACK)
 
     def test_small_numbers_are_times_unless_the_mapping_reads_them(self):
-        log = "".join(json.dumps({"ts": ts, "op": op, "who": who}) + "\n" for ts, (op, who) in zip([3, 4, 1, 2], GOOD))
+        log = "".join(json.dumps({"ts": ts, "op": op, "who": who}) + "\n" for ts, (op, who) in zip([1, 3, 2, 4], GOOD))
         self.expect(2, log, BACK)
         self.write(mapping('Mapping == event.ts # 0 /\\ '
                            'IF event.op = "acquire" THEN Acquire(event.who) ELSE Release(event.who)'))
         self.expect(0, log)
 
-    def test_parts_within_one_second(self):
+    def test_a_declared_order_gets_no_other_reading_so_lines_that_are_late_in_a_row_are_a_doubt(self):
+        self.write(mapping(log_fields='[order |-> "file"]'))
+        self.expect(0, stamped([i / 1000 + (0.004 if i % 3 == 0 else 0) for i in range(100)], form=MILLIS))
         ms = [i / 1000 for i in range(200)]
         self.expect(2, stamped(ms[:40] + ms[80:120] + ms[40:80] + ms[120:], form=MILLIS), BACK, "a.log:81")
         self.expect(2, stamped(ms[4:8] + ms[:4] + ms[8:], form=MILLIS), BACK, "a.log:5")
 
     def test_late_in_a_long_log(self):
-        self.expect(2, stamped([*range(100, 1300), 0, 1, 1300, 1301]), BACK, "a.log:1201", "1299 s")
+        self.expect(2, stamped([*range(100, 1300), 0, 101, 1300, 1301]), BACK, "a.log:1201", "1299 s")
 
     def test_backwards_with_a_late_line(self):
         self.expect(2, stamped([20, 21, *range(19, 1, -1)]), "[runs-backwards]")
 
     def test_ordinary_things_are_no_doubt(self):
-        self.expect(0, stamped([i / 1000 + (0.004 if i % 3 == 0 else 0) for i in range(100)], form=MILLIS))
         midnight = 14 * 3600
-        self.expect(0, stamped([midnight - 2, midnight, midnight - 1, midnight + 3], form="%H:%M:%S op=OP who=WHO"))
+        self.expect(0, stamped([midnight, midnight + 3, midnight - 2, midnight - 1], form="%H:%M:%S op=OP who=WHO"))
         rest = [f" op={op} who={who}\n" for op, who in GOOD]
         for stamps in (["Dec 31 23:59:58", "Dec 31 23:59:59", "Jan  1 00:00:00", "Jan  1 00:00:01"],
                        ["2026-10-25 02:59:58", "2026-10-25 02:59:59", "2026-10-25 02:00:00", "2026-10-25 02:00:01"],
@@ -76,15 +77,15 @@ class OneFile(LogTest):
             self.expect(0, "".join(stamp + text for stamp, text in zip(stamps, rest)))
 
     def test_nodes_one_after_the_other(self):
-        log = stamped([60, 61, 0, 1], form='{"time":EPOCH,"node":"WHO","op":"OP","who":"WHO"}')
-        for fields, exit_code in ((None, 0), ('[node |-> event.node, order |-> "causal"]', 0),
+        log = stamped([0, 61, 1, 60], form='{"time":EPOCH,"node":"WHO","op":"OP","who":"WHO"}')
+        for fields, exit_code in ((None, 2), ('[node |-> event.node, order |-> "causal"]', 0),
                                   ("[node |-> event.node]", 2), ("[seq |-> LineNumber]", 0)):
             self.write(mapping(log_fields=fields, extends="Lock, Kelpie"))
             self.expect(exit_code, log)
 
     def test_one_node_goes_back_among_concurrent_ones(self):
         self.write(mapping(log_fields=None))
-        self.expect(2, stamped([60, 61, 0, 1], form='{"time":EPOCH,"node":"n","op":"OP","who":"WHO"}'), BACK)
+        self.expect(2, stamped([0, 61, 1, 60], form='{"time":EPOCH,"node":"n","op":"OP","who":"WHO"}'), BACK)
 
 
 class Folders(LogTest):
@@ -109,7 +110,7 @@ class Folders(LogTest):
         self.expect(1, parts, "app.1.log:1")
 
     def test_names_and_times_that_disagree_otherwise(self):
-        self.expect(2, {"app.log.1": stamped([1, 1]), "app.log": stamped([0, 1])}, BACK)
+        self.expect(2, {"app.log.1": stamped([1, 3]), "app.log": stamped([0, 2], GOOD[2:])}, BACK)
 
     def test_daily_parts_with_a_time_of_day(self):
         day = stamped([0, 7200], form="%H:%M:%S op=OP who=WHO")
@@ -132,10 +133,11 @@ class Folders(LogTest):
 
     def test_files_that_overlap_are_nodes(self):
         for names in (["n1.log", "n2.log"], ["w-2026-03-01_100000.log", "w-2026-03-01_100001.log"]):
-            self.expect(0, dict(zip(names, [stamped([0, 2]), stamped([1, 3], GOOD[2:])])), "concurrent nodes")
+            self.expect(0, dict(zip(names, [stamped([0, 1, 4, 5]), stamped([2, 3], GOOD[2:])])), "stamps of 2 files")
+            self.expect(2, dict(zip(names, [stamped([0, 2]), stamped([1, 3], GOOD[2:])])), "[stamp-order]")
 
     def test_confirmed_nodes_stay_nodes(self):
-        self.write(mapping(log_fields="[node |-> LineFile]", extends="Lock, Kelpie"))
+        self.write(mapping(log_fields='[node |-> LineFile, order |-> "causal"]', extends="Lock, Kelpie"))
         self.expect(0, {"0.log": self.HELD, "1.log": self.OTHER, "2.log": self.FREED})
 
 

@@ -13,6 +13,11 @@ namespace kelpie::trace::file {
 LineSource::LineSource(Input& input, ReaderOptions options) : input_(input), options_(std::move(options)) {
   if (options_.log.is_node) header_.node = options_.log.name;
   if (options_.envelope) header_.clock_error_ns = options_.envelope->clock_error_ns;
+  if (const StampOrder* const order = options_.stamp_order.get()) {
+    stamps_.emplace(options_, path_);
+    header_.clock_error_ns = order->clock_error_ns;
+    if (order->sorts_lines) header_.node.clear();
+  }
   if (options_.is_verbatim) log_ = std::make_shared<const LogLine>(LogLine{.is_verbatim = true});
   records_.set_reads_text(options_.is_foreign || options_.skip_text);
   if (!options_.own_fields) return;
@@ -161,8 +166,11 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
   }
   // A seq of the trace format counts without gaps, which confirms the order of its node.
   const bool is_numbered = line_.has_seq && (event.id.node.empty() || !direction_.is_file_order());
-  if (options_.is_foreign && !has_header_ && !is_numbered) direction_.Note(out, input_.path(), record);
-  if (options_.keeps_stamps) out.stamp_ns = clock_.Read(event, record.source.resource == 0 ? record.text : "");
+  const bool is_sorted = stamps_ && options_.stamp_order->sorts_lines;
+  if (options_.is_foreign && !has_header_ && !is_numbered && !is_sorted) direction_.Note(out, input_.path(), record);
+  const std::string_view text = record.source.resource == 0 ? record.text : std::string_view();
+  if (options_.keeps_stamps) out.stamp_ns = clock_.Read(event, text);
+  if (stamps_) stamps_->Apply(out, text, is_numbered);
   if ((is_text || options_.is_verbatim) && event.id.node.empty()) event.id.node = options_.log.name;
   if (out.has_plain_clock && !options_.allows_plain_clocks) {
     return Error{.kind = ErrorKind::kMixedForms,
@@ -243,7 +251,7 @@ Status LineSource::CheckTime(const LocatedEvent& out) {
                .message = "the log runs backwards: the time of this line is before that of line " +
                           std::to_string(line) + " of its node, by more than `clock_error`",
                .hint = "put the oldest line first, for example with `tac`; if only the time stamps are out of order, "
-                       "raise `clock_error` or remove it from LogFields"};
+                       "raise `clock_error`, or remove `time` from LogFields, so that the lines are sorted"};
 }
 
 void LineSource::ReadJepsenKind(Event& event) {

@@ -20,6 +20,7 @@
 #include "trace/file/input.h"
 #include "trace/file/json_read.h"
 #include "trace/file/log/record_reader.h"
+#include "trace/file/log/stamp_order.h"
 #include "trace/file/log/time_direction.h"
 
 namespace kelpie::trace::file {
@@ -74,6 +75,7 @@ class LineSource final : public EventSource {
   std::map<std::string, std::pair<std::int64_t, std::uint64_t>> times_;  // the greatest of each node, and its line
   TimeDirection direction_{options_};
   StampScale clock_{options_};
+  std::optional<LineStamps> stamps_;  // with ReaderOptions::stamp_order
   std::set<std::string> calling_;                 // processes of a Jepsen history
   std::uint64_t skipped_count_ = 0;
   Place first_skipped_;

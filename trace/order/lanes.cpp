@@ -52,6 +52,7 @@ Result<Lanes> Lanes::Open(const std::vector<std::string>& paths, const LaneOptio
     of_parts.insert(of_parts.end(), logs->warnings.begin(), logs->warnings.end());
     for (file::Log& log : logs->all) {
       std::vector<std::string>& later_parts = log.options.log.later_parts;
+      if (std::ranges::count(options.reader.left_out, log.path) > 0) continue;
       if (options.fault == PlantedFault::kSwapsParts && !later_parts.empty()) std::swap(log.path, later_parts.back());
       Status added = lanes.AddFile(log.path, log.options.log);
       if (!added.ok()) return added.TakeError();
@@ -474,9 +475,10 @@ Status Lanes::SortByTime(std::vector<Held> first_lines) {
     openers[file] = [path = facts_[file].path, options] { return file::TraceReader::Open(path, options); };
   }
   by_time_ = std::make_unique<TimeSort>(
-      std::move(openers), TimeSort::Options{.clock_error = options_.reader.envelope->clock_error_ns.value_or(0),
+      std::move(openers), TimeSort::Options{.clock_error = facts_.front().header.clock_error_ns.value_or(0),
                                             .window_lines = options_.time_window_lines,
-                                            .held_lines_max = options_.sorted_events_max});
+                                            .held_lines_max = options_.sorted_events_max,
+                                            .has_intervals = !options_.reader.stamp_order});
   Status status;
   for (std::size_t i = 0; i < first_lines.size() && status.ok(); ++i)
     status = by_time_->Note(first_lines[i].file, std::move(first_lines[i].located));

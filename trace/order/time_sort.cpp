@@ -141,6 +141,7 @@ Status TimeSort::ReadLine(std::size_t file) {
 
 TimeSort::Line TimeSort::TakeFirstLine() {
   Line line = std::move(lines_.extract(lines_.begin()).mapped());
+  if (!options_.has_intervals) return line;
   Event& event = line->event;
   if (event.kind == EventKind::kCall)
     event.operation = line->file + ":" + std::to_string(line->line) + "#" + std::to_string(++call_count_);

@@ -34,6 +34,7 @@ class TimeSort {
     std::int64_t clock_error = 0;
     std::size_t window_lines = 4'096;        // of all files together
     std::size_t held_lines_max = 2'000'000;  // more is kTooManyBuffered
+    bool has_intervals = true;               // false: calls and returns are lines of their own
   };
 
   TimeSort(std::vector<Opener> files, const Options& options);

@@ -18,6 +18,25 @@ void AddReadWarnings(const trace::file::ReadWarnings& warnings, refine::CheckRes
   if (warnings.size() > 1) hint.append(", and " + std::to_string(warnings.size() - 1) + " more warnings: see --json");
 }
 
+bool HasDoubt(const refine::CheckResult& result, trace::DoubtKind kind) {
+  return std::ranges::any_of(result.doubts,
+                             [&](const trace::Doubt& one) { return trace::FindDoubtKind(one.code) == kind; });
+}
+
+std::optional<trace::Doubt> TakeDoubt(refine::CheckResult& result, trace::DoubtKind kind) {
+  std::optional<trace::Doubt> taken;
+  trace::Doubts others;
+  for (const trace::Doubt& doubt : result.doubts) {
+    if (trace::FindDoubtKind(doubt.code) != kind) {
+      others.push_back(doubt);
+    } else if (!taken) {
+      taken = doubt;
+    }
+  }
+  if (taken) result.SetDoubts(std::move(others));
+  return taken;
+}
+
 void WithdrawViolationIfMisordered(refine::CheckResult& result) {
   const auto doubt = std::ranges::find_if(result.doubts, [](const trace::Doubt& one) {
     const auto kind = trace::FindDoubtKind(one.code);

@@ -11,6 +11,10 @@ namespace kelpie::driver {
 
 void AddReadWarnings(const trace::file::ReadWarnings& warnings, refine::CheckResult& result);
 
+[[nodiscard]] bool HasDoubt(const refine::CheckResult& result, trace::DoubtKind kind);
+// Removes the doubts of that kind, and returns the first of them.
+std::optional<trace::Doubt> TakeDoubt(refine::CheckResult& result, trace::DoubtKind kind);
+
 // A violation that depends on the order of the lines is not proved if their time stamps contradict that order.
 void WithdrawViolationIfMisordered(refine::CheckResult& result);
 

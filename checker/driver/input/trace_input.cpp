@@ -40,6 +40,9 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
   sources_ = std::make_shared<tla::SourceMap>();
   reading_ = MergeOptionsOf(options_);
   reading_.lanes.reader.own_fields = own_fields_;
+  if (may_check_again() && !options_.maps.empty() && options_.order == LineOrder::kDefault)
+    reading_.lanes.reader.log_limits.late_lines_max = 0;
+  if (adjust_) adjust_(reading_.lanes.reader);
   reading_.is_scattered = is_scattered_;
   was_scattered_ = is_scattered_ && *is_scattered_;
   constexpr std::uint64_t kThreadAfter = 2'000;  // events; a shorter trace gains nothing
@@ -106,6 +109,11 @@ report::CheckCase TraceInput::BadCase(observe::BadInput bad, std::optional<refin
   c.sources = sources_;
   refine::VerdictBuilder::RejectInput(c.result, std::move(bad), std::move(where));
   return c;
+}
+
+bool TraceInput::may_check_again() const {
+  return allows_other_readings_ && is_complete_file() && options_.at == 0 && !options_.checkpoint.is_wanted() &&
+         !os::Interrupt::is_met();
 }
 
 bool TraceInput::is_complete_file() const { return !options_.follow && !trace::file::IsReadOnce(path_); }

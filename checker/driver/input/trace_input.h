@@ -11,6 +11,7 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -28,6 +29,7 @@ class TraceInput {
  public:
   // The error is a result with the verdict kBadInput.
   using Opened = tl::expected<EventStream, report::CheckCase>;
+  using Adjustment = std::function<void(trace::file::ReaderOptions&)>;
   enum class Specs : std::uint8_t { kRequired, kOptional };
 
   // `following`: waits at the end of files that are still being written; it outlives the object and its streams.
@@ -52,6 +54,16 @@ class TraceInput {
   [[nodiscard]] bool FoundScattered();
   // Takes over the log's own fields from another input of the same trace. Requires: Open was not called yet.
   void ShareOwnFields(const TraceInput& other) { own_fields_ = other.own_fields_; }
+  // Chooses another reading of the files for each later Open. Null: the usual one.
+  void Adjust(Adjustment adjust) { adjust_ = std::move(adjust); }
+  [[nodiscard]] const Adjustment& adjustment() const { return adjust_; }
+  // Makes every late line a doubt, unless the user has said what orders the lines. The caller has to resolve that doubt
+  // by the other reading (guesses.h).
+  void AllowOtherReadings() { allows_other_readings_ = true; }
+  // Whether the whole trace may be checked once more.
+  [[nodiscard]] bool may_check_again() const;
+  // After Open: the log may be read in the order of its time stamps too.
+  [[nodiscard]] bool is_order_guessed() const { return reading_.lanes.reader.log_limits.late_lines_max == 0; }
 
   // The next four require that Open succeeded.
   // A new checker and a new mapping, which refer to this object.
@@ -101,6 +113,8 @@ class TraceInput {
   trace::order::MergeOptions reading_;
   std::shared_ptr<tla::SourceMap> sources_;
   std::optional<load::MappingFiles> mappings_;
+  Adjustment adjust_;
+  bool allows_other_readings_ = false;
   bool has_log_fields_ = false;
   bool allows_early_narrowing_ = false;
   bool has_narrowed_early_ = false;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <filesystem>
 #include <optional>
 #include <set>
@@ -16,6 +17,7 @@
 #include "checker/observe/observer.h"
 #include "checker/value/value_order.h"
 #include "trace/file/log/log_folder.h"
+#include "trace/file/log/stamp_order.h"
 #include "trace/file/run.h"
 #include "trace/value/event_names.h"
 
@@ -278,10 +280,22 @@ class LogFields final : public trace::file::Envelope {
                     "file order");
     }
     const auto at = ReadConstant("clock_error", clock_error_);
-    if (form_.Has("clock_error") && (at || !has_time || clock_.Duration(clock_error_).value_or(-1) < 0)) {
+    const bool uses_stamps = form_.Has("clock_error") && !has_time;
+    if (form_.Has("clock_error") && (at || clock_.Duration(clock_error_).value_or(-1) < 0)) {
       return refuse(at.value_or(form_.body()), "`clock_error` of LogFields cannot be used",
-                    R"(beside `time`, one number for all lines, such as 5 or "0.05", in the unit of `time`)");
+                    R"(one number for all lines, such as 5 or "0.05", in the unit of `time`, or else in seconds)");
     }
+    if (uses_stamps && (form_.Has("seq") || form_.Has("vclock") || stated == "file")) {
+      return refuse(form_.body(), "`clock_error` of LogFields cannot be used",
+                    "`time` beside it, if LogFields has seq, vclock or file order");
+    }
+    if (uses_stamps) {
+      if (order != LineOrder::kFile) stamp_error_ns = LogClock::Seconds(clock_error_);
+      clock_error_.clear();
+      stated = "causal";
+    }
+    states_order = !stated.empty() || !clock_error_.empty() || has_intervals_ || form_.Has("vclock") ||
+                   form_.Has("seq") || (has_time && is_folder);
     names_node = form_.Has("node");
     is_causal = order == LineOrder::kDefault ? stated == "causal" || (stated.empty() && form_.Has("vclock"))
                                              : order == LineOrder::kCausal;
@@ -329,6 +343,8 @@ class LogFields final : public trace::file::Envelope {
   }
 
   bool reads_all_times = false;  // also where they order nothing
+  bool states_order = false;
+  std::optional<std::int64_t> stamp_error_ns;  // `clock_error` without `time`: the stamps of the lines order them
 
  private:
   // Fills in `line` from what the keys make of `seen`.
@@ -408,8 +424,12 @@ class LogFields final : public trace::file::Envelope {
       event.id.node = LogTextOf(*node);
     }
     if (const auto seq = Get("seq", is_causal)) {
-      if (seq->is_int()) line.counter = seq->as_int();
-      if (!seq->is_int()) Refuse("seq", *seq, "an integer");
+      // Some formats, such as the journal's, write every value as a string.
+      const std::string digits = LogTextOf(*seq);
+      std::int64_t counter = 0;
+      const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), counter);
+      if (error == std::errc() && end == digits.data() + digits.size()) line.counter = counter;
+      if (!line.counter) Refuse("seq", *seq, "an integer");
     }
     if (has_concurrent_lines_) {
       if (const auto clock = Get("vclock", true)) ReadClock(*clock, line);
@@ -427,7 +447,12 @@ class LogFields final : public trace::file::Envelope {
     const std::optional<eval::Value> value = Get(key, is_needed);
     if (!value) return std::nullopt;
     const std::optional<std::int64_t> time = clock_.Read(LogTextOf(*value));
-    if (!time) Refuse(key, *value, "like the first time of the log: ISO 8601, or a number of about the same size");
+    // A line of a stack trace has other words where a record has its time.
+    if (!time && !has_intervals_ && LogTextOf(*value).find_first_not_of("0123456789") == 0) {
+      if (is_needed && lack_.empty()) lack_ = "`time` of LogFields is no time for it: " + eval::ToString(*value);
+    } else if (!time) {
+      Refuse(key, *value, "like the first time of the log: ISO 8601, or a number of about the same size");
+    }
     return time;
   }
 
@@ -525,6 +550,25 @@ trace::Status PreviewTimes(const std::string& path, trace::file::ReaderOptions o
   return {};
 }
 
+trace::Status OrderByStamps(const std::string& path, std::int64_t clock_error_ns, trace::file::ReaderOptions& options) {
+  std::error_code ignored;
+  if (path != "-" && !std::filesystem::exists(path, ignored)) return {};  // the reader reports that
+  std::optional<trace::file::StampOrder> order = trace::file::FindStampOrder(path, options);
+  if (!order || !order->clocks.begin()->second.first.has_unit()) {
+    const bool is_pipe = trace::file::IsReadOnce(path);
+    return trace::Error{
+        .kind = trace::ErrorKind::kLogFields,
+        .place = {.file = path},
+        .message = is_pipe ? "a log with `clock_error` is read twice, and a pipe cannot be"
+                           : "LogFields has `clock_error`, but no time stamp was found in the log",
+        .hint = is_pipe ? "write it to a file first" : "name the time of a line by `time` in LogFields"};
+  }
+  order->clock_error_ns = clock_error_ns;
+  order->is_declared = true;
+  options.stamp_order = std::make_shared<const trace::file::StampOrder>(std::move(*order));
+  return {};
+}
+
 }  // namespace
 
 trace::Status BindLogFields(const std::shared_ptr<const program::Program>& module, const tla::SourceMap& sources,
@@ -545,7 +589,11 @@ trace::Status BindLogFields(const std::shared_ptr<const program::Program>& modul
   if (!status.ok()) return status;
   reading.lanes.reader.is_verbatim = true;
   reading.lanes.reader.envelope = fields;
-  reading.lanes.is_file_order = !fields->is_causal;
+  trace::file::ReaderOptions& reader = reading.lanes.reader;
+  if (fields->states_order) reader.log_limits.late_lines_max = trace::file::LogLimits().late_lines_max;
+  if (fields->stamp_error_ns) status = OrderByStamps(path, *fields->stamp_error_ns, reader);
+  if (!status.ok()) return status;
+  reading.lanes.is_file_order = !fields->is_causal && !(reader.stamp_order && reader.stamp_order->sorts_lines);
   status = PreviewTimes(path, reading.lanes.reader, *fields);
   fields->ScaleClockError();
   return status;

@@ -96,6 +96,10 @@ std::optional<std::int64_t> LogClock::Read(std::string_view text) {
   return is_iso_ ? ReadIsoTime(text) : Duration(text);
 }
 
+std::int64_t LogClock::Seconds(std::string_view text) {
+  return ScaleDecimal(text, kNanosecondDecimals).value_or(INT64_MAX);
+}
+
 std::optional<std::int64_t> LogClock::Duration(std::string_view text) const {
   return ScaleDecimal(text, decimals_.value_or(0));
 }

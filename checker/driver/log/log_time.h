@@ -20,6 +20,8 @@ class LogClock {
   [[nodiscard]] std::optional<std::int64_t> Read(std::string_view text);
   // Takes a number in the log's unit, which is seconds for ISO 8601.
   [[nodiscard]] std::optional<std::int64_t> Duration(std::string_view text) const;
+  // A number of seconds, in nanoseconds.
+  [[nodiscard]] static std::int64_t Seconds(std::string_view text);
   [[nodiscard]] bool has_unit() const { return decimals_.has_value(); }
 
  private:

@@ -101,7 +101,12 @@ class LogLister {
       const LogOrigin origin = OriginOf(log.path, log.options);
       if (origin.has_header) continue;
       log.options.log.is_node = !origin.names_node && !origin.has_ids;
-      if (log.options.log.is_node) guessed.push_back({name, FamilyNameOf(name), logs_.all.size() - 1});
+      const auto is_empty = [](const std::string& part) {
+        std::error_code ignored;
+        return std::filesystem::is_empty(part, ignored);
+      };
+      if (log.options.log.is_node && !std::ranges::all_of(PathsOf(log), is_empty))
+        guessed.push_back({name, FamilyNameOf(name), logs_.all.size() - 1});
       log.options.log.name = log.options.log.is_node && stems[StemOf(name)] == 1 ? StemOf(name) : name;
     }
     const Envelope* const envelope = options_.envelope.get();
@@ -230,8 +235,10 @@ class LogLister {
     if ((!has_days && IsDated(parts[0])) || std::ranges::adjacent_find(firsts, is_not_later) == firsts.end()) return;
     const std::vector<TimeSpan> spans = times_.SpansOf(paths);
     if (std::ranges::is_sorted(spans, {}, &TimeSpan::index)) return;
+    // The part without a number is the newest, but may be the oldest if each day has its own log.
+    const bool is_plain_first = parts[spans.front().index].is_newest() && FamilyNameOf(parts[0].log).suggests_part;
     const auto upwards = [&](const TimeSpan& span) {
-      return parts[span.index].is_newest() ? INT64_MAX : parts[span.index].number;
+      return parts[span.index].is_newest() && !is_plain_first ? INT64_MAX : parts[span.index].number;
     };
     const auto is_undated = [](const LogPart& part) { return part.date.empty(); };
     const auto is_overlap = [&](const TimeSpan& older, const TimeSpan& newer) {
@@ -239,7 +246,7 @@ class LogLister {
     };
     if (has_days && std::ranges::all_of(parts, is_undated) && std::ranges::is_sorted(spans, {}, upwards) &&
         std::ranges::adjacent_find(spans, is_overlap) == spans.end()) {
-      std::reverse(parts.begin(), parts.end() - (parts.back().is_newest() ? 1 : 0));
+      std::reverse(parts.begin(), parts.end() - (parts.back().is_newest() && !is_plain_first ? 1 : 0));
       logs_.warnings.push_back(
           {DoubtKind::kOrderedByTime,
            {.file = PathOf(parts[0])},
@@ -302,7 +309,8 @@ class LogLister {
       const LogPart& older = parts[i - 1];
       const LogPart& part = parts[i];
       std::int64_t missing = older.count >= 0 && part.count > older.count + 1 ? older.count + 1 : -1;
-      if (is_rising && part.number > older.number + 1) missing = older.number + 1;
+      const std::int64_t next = std::max<std::int64_t>(older.number, 0) + 1;
+      if (is_rising && part.number > next) missing = next;
       if (!is_rising && older.number > std::max<std::int64_t>(part.number, 0) + 1) missing = older.number - 1;
       if (missing < 0) continue;
       logs_.warnings.push_back({DoubtKind::kMissingPart,

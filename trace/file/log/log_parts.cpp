@@ -64,6 +64,11 @@ LogPart LogPartOf(const std::string& file, const std::set<std::string>& names) {
   const std::string name = WithoutCompression(file);
   const std::string extension = ExtensionOf(name);
   const std::string stem = name.substr(0, name.size() - extension.size());
+  // app-2024-01-31.log beside app-2024-01-31.log.1 is a log with parts of its own.
+  const auto next = names.upper_bound(name);
+  if (next != names.end() && next->starts_with(name + ".") &&
+      next->find_first_not_of("0123456789", name.size() + 1) == std::string::npos && IsLogName(name))
+    return {.log = name, .file = file};
   if (std::optional<LogPart> part = InfixedPartOf(file, stem, extension); part && !IsOwnTraceName(name))
     return std::move(*part);
   for (std::size_t at = stem.find_first_of(".-_", 1); at != std::string::npos; at = stem.find_first_of(".-_", at + 1)) {
@@ -86,7 +91,7 @@ LogPart LogPartOf(const std::string& file, const std::set<std::string>& names) {
 bool IsOwnTraceName(std::string_view name) { return EndsWithAny(name, {".ktrace", ".jsonl", ".ndjson"}); }
 bool IsLogName(std::string_view name) { return IsOwnTraceName(name) || EndsWithAny(name, {".log", ".edn", ".logfmt"}); }
 
-PartsByLog LogPartsIn(const std::string& folder) {
+PartsByLog LogPartsIn(const std::string& folder, std::string_view prefix) {
   std::set<std::string> files;
   std::set<std::string> names;
   std::error_code error;
@@ -94,7 +99,7 @@ PartsByLog LogPartsIn(const std::string& folder) {
        !error && entry != std::filesystem::directory_iterator(); entry.increment(error)) {
     std::error_code ignored;
     const std::string file = entry->path().filename().string();
-    if (entry->is_directory(ignored)) continue;
+    if (!file.starts_with(prefix) || entry->is_directory(ignored)) continue;
     files.insert(file);
     names.insert(WithoutCompression(file));
   }

@@ -25,7 +25,8 @@ struct LogPart {
 
 using PartsByLog = std::map<std::string, std::vector<LogPart>>;  // oldest first
 
-[[nodiscard]] PartsByLog LogPartsIn(const std::string& folder);
+// Only the files whose names begin with `prefix`.
+[[nodiscard]] PartsByLog LogPartsIn(const std::string& folder, std::string_view prefix = "");
 
 [[nodiscard]] bool IsOwnTraceName(std::string_view name);
 [[nodiscard]] bool IsLogName(std::string_view name);

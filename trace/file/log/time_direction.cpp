@@ -117,9 +117,10 @@ void TimeDirection::Report(const Series& series) {
   const std::string before = series.late_begin.line > series.greatest_line
                                  ? "line " + std::to_string(series.greatest_line)
                                  : "a line that was read earlier";
-  goes_back_ = {DoubtKind::kTimeGoesBack, series.late_begin,
-                "the time stamp of this line is " + LatenessText(series.lateness_ns) + "before that of " + before +
-                    ", so the lines may have been checked in the wrong order"};
+  goes_back_ = {
+      DoubtKind::kTimeGoesBack, series.late_begin,
+      "the time stamp of this line is " + LatenessText(series.lateness_ns) + "before that of " + before +
+          (options_.log_limits.late_lines_max == 0 ? "" : ", so the lines may have been checked in the wrong order")};
 }
 
 std::optional<ReadWarning> TimeDirection::warning() const {

@@ -34,7 +34,10 @@ class StampParser {
                             &StampParser::LevelFirst, &StampParser::AmbiguousDate, &StampParser::NoDate}) {
       at_ = 0;
       year_ = month_ = day_ = 0;
-      if ((this->*date)() && TimeOfDay()) return Finish();
+      if (!(this->*date)() || !TimeOfDay()) continue;
+      std::optional<TimeStamp> stamp = Finish();
+      if (stamp) stamp->tick_ns = tick_ns_;
+      return stamp;
     }
     return std::nullopt;
   }
@@ -118,14 +121,19 @@ class StampParser {
   // After a comma, digits may also be the next cell of a table.
   std::int64_t Fraction() {
     const std::size_t begin = at_;
+    tick_ns_ = kNsPerSecond;
     const bool is_comma = Take(",");
     if (!is_comma && !Take(".")) return 0;
     std::int64_t fraction = 0;
-    for (std::int64_t unit = kNsPerSecond; at_ < text_.size() && IsStampDigit(text_[at_]); ++at_) {
+    std::int64_t unit = kNsPerSecond;
+    for (; at_ < text_.size() && IsStampDigit(text_[at_]); ++at_) {
       unit /= 10;
       fraction += unit * (text_[at_] - '0');
     }
-    if (at_ > begin + 1 && (!is_comma || (at_ == begin + 4 && !text_.substr(at_).starts_with(',')))) return fraction;
+    if (at_ > begin + 1 && (!is_comma || (at_ == begin + 4 && !text_.substr(at_).starts_with(',')))) {
+      tick_ns_ = std::max<std::int64_t>(unit, 1);
+      return fraction;
+    }
     at_ = begin;
     return 0;
   }
@@ -163,6 +171,7 @@ class StampParser {
   int month_ = 0;
   int day_ = 0;
   std::int64_t time_ns_ = 0;
+  std::int64_t tick_ns_ = 1;
 };
 
 // The whole part and the billionths of a number without a sign or an exponent, and its size.
@@ -235,6 +244,18 @@ bool MayPrecedeStamp(std::string_view word, std::string_view rest) {
           rest.substr(std::min(rest.find_first_not_of(' '), rest.size())).starts_with('|'));
 }
 
+// grep begins each line with the name of its file and perhaps its number, and no blank: app.log:12:2026-03-01 ...
+std::size_t SkipGrepPrefix(std::string_view line) {
+  const std::size_t end = line.find_first_of(": \t=[{\"");
+  const bool is_file = end != std::string_view::npos && line[end] == ':' && !IsStampDigit(line[0]) &&
+                       line.substr(0, end).find_first_of("./") != std::string_view::npos;
+  if (!is_file) return 0;
+  const std::size_t number_end = std::min(line.find_first_not_of("0123456789", end + 1), line.size());
+  const bool is_numbered =
+      line.substr(number_end).starts_with(':') && StampParser(line.substr(number_end + 1)).Read().has_value();
+  return (is_numbered ? number_end : end) + 1;
+}
+
 }  // namespace
 
 std::int64_t TimeBetween(std::int64_t from, const TimeStamp& to) {
@@ -263,7 +284,7 @@ std::optional<LeadingStamp> FindLeadingStamp(std::string_view line) {
   constexpr std::size_t kBytesMax = 128;
   line = line.substr(0, kBytesMax);
   if (line.find(':') == std::string_view::npos) return std::nullopt;
-  std::size_t at = line.starts_with('<') ? line.find('>') + 1 : 0;
+  std::size_t at = line.starts_with('<') ? line.find('>') + 1 : SkipGrepPrefix(line);
   for (int i = 0; i < kWordsMax; ++i) {
     at = line.find_first_not_of(" \t[(\"", at);
     if (at == std::string_view::npos) break;
@@ -350,7 +371,7 @@ std::optional<TimeStamp> StampFinder::OfNumber(std::string_view name, std::int64
     // A counter that began in the range of dates soon leaves it.
     if (seconds >= kEpochSecondsMax) unit_ns_ = 0;
     if (seconds >= kEpochSecondsMax || whole <= 0 || (seconds < kEpochSecondsMin && unit != 1000)) return std::nullopt;
-    return TimeStamp{StampClock::kUtc, whole * unit + billionths / (kNsPerSecond / unit)};
+    return TimeStamp{StampClock::kUtc, whole * unit + billionths / (kNsPerSecond / unit), billionths == 0 ? unit : 1};
   }
   // A small `time` may be a duration, and a time stamp that the mapping reads may be one of the protocol.
   if (name != "ts" && !name.ends_with("imestamp")) return std::nullopt;
@@ -374,7 +395,7 @@ std::optional<TimeStamp> StampFinder::InSameMinute(std::string_view text) const 
       return std::nullopt;
     }
   }
-  return TimeStamp{minute_.begin.clock, minute_.begin.value + digits * minute_.unit_ns};
+  return TimeStamp{minute_.begin.clock, minute_.begin.value + digits * minute_.unit_ns, minute_.unit_ns};
 }
 
 void StampFinder::RememberMinute(std::string_view text, TimeStamp stamp) {

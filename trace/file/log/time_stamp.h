@@ -29,7 +29,8 @@ struct TimeStamp {
     kStated,     // the `time` of LogFields
   };
   Clock clock = Clock::kUtc;
-  std::int64_t value = 0;  // nanoseconds, if has_unit()
+  std::int64_t value = 0;    // nanoseconds, if has_unit()
+  std::int64_t tick_ns = 1;  // of its last digit
 
   [[nodiscard]] bool has_unit() const { return clock < Clock::kNumber; }
   [[nodiscard]] bool has_year() const { return clock < Clock::kYearless; }
@@ -50,7 +51,7 @@ struct LeadingStamp {
   std::size_t end = 0;
 };
 
-// A date or time of day at the beginning of the line, or after a level or a word in brackets.
+// A date or time of day at the beginning of the line, or after a level, a word in brackets or grep's file name.
 [[nodiscard]] std::optional<LeadingStamp> FindLeadingStamp(std::string_view line);
 
 class StampFinder {

@@ -1,0 +1,206 @@
+#include "checker/driver/guesses.h"
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+#include <utility>
+
+#include "checker/driver/input/read_warnings.h"
+#include "checker/driver/logged_sets.h"
+#include "checker/refine/verdict_builder.h"
+#include "trace/file/log/related_logs.h"
+#include "trace/value/doubt_kind.h"
+
+namespace kelpie::driver {
+
+namespace {
+
+using refine::Verdict;
+using trace::DoubtKind;
+
+bool IsDecided(const report::CheckCase& c) {
+  return c.result.verdict == Verdict::kConforms || c.result.verdict == Verdict::kViolates;
+}
+
+std::string FailedPlaceOf(const refine::CheckResult& result) {
+  if (!result.failed_at || result.failed_at->line == 0) return "";
+  return result.failed_at->file + ":" + std::to_string(result.failed_at->line);
+}
+
+std::string FileNameOf(const std::string& path) { return std::filesystem::path(path).filename().string(); }
+
+// The result of the same specification under the other reading. If that reading failed as a whole, it has one result.
+const refine::CheckResult& Counterpart(const Guesses::Cases& others, std::size_t index) {
+  return others[std::min(index, others.size() - 1)].result;
+}
+
+// `doubt` names the guess and ends with the other reading, as in "...; without it". True: the verdicts differ.
+bool CompareVerdicts(refine::CheckResult& result, const refine::CheckResult& other, trace::Doubt doubt) {
+  const std::string place = FailedPlaceOf(other);
+  const bool is_same = result.verdict == other.verdict;
+  if (is_same && (result.verdict == Verdict::kConforms || place == FailedPlaceOf(result))) return false;
+  if (other.verdict == Verdict::kConforms) {
+    doubt.message += " the log conforms";
+  } else if (other.verdict == Verdict::kViolates) {
+    doubt.message += " the log violates" + (place.empty() ? "" : " at " + place);
+  } else {
+    doubt.message += " the log could not be decided" + (other.bad_input ? ": " + other.bad_input->message : "");
+  }
+  if (doubt.place.file.empty() && !place.empty() && other.verdict == Verdict::kViolates)
+    doubt.place = {.file = other.failed_at->file, .line = other.failed_at->line};
+  if (!is_same && result.verdict == Verdict::kViolates) {
+    refine::VerdictBuilder::HitLimit(
+        result, {"orders", 0, std::string(doubt.cure), "the verdict depends on how the log is read"}, result.failed_at);
+  }
+  result.AddDoubt(std::move(doubt));
+  return !is_same;
+}
+
+}  // namespace
+
+Guesses::Guesses(const TraceInput& input, Check check) : input_(input), check_(std::move(check)) {}
+
+const std::optional<trace::file::StampOrder>& Guesses::stamps() {
+  if (!std::exchange(has_surveyed_, true) && input_.is_order_guessed())
+    stamps_ = trace::file::FindStampOrder(input_.path(), input_.reading().lanes.reader);
+  return stamps_;
+}
+
+Guesses::Cases Guesses::CheckAs(const std::string& path, CheckOptions options, TraceInput::Adjustment adjust) const {
+  options.requires_end = false;
+  TraceInput other(path, ForVerdictOnly(std::move(options)));
+  other.ShareOwnFields(input_);
+  other.Adjust(std::move(adjust));
+  return check_(other);
+}
+
+Guesses::Cases Guesses::CheckByStamps(std::int64_t clock_error_ns) {
+  auto order = std::make_shared<trace::file::StampOrder>(stamps().value_or(trace::file::StampOrder()));
+  order->clock_error_ns = clock_error_ns;
+  return CheckAs(input_.path(), input_.options(), [order](trace::file::ReaderOptions& reader) {
+    reader.stamp_order = order;
+    reader.keeps_stamps = true;
+  });
+}
+
+void Guesses::CompareOrder(const OrderFacts& facts, Cases& cases) {
+  const auto has_late_line = [](const report::CheckCase& c) { return HasDoubt(c.result, DoubtKind::kTimeGoesBack); };
+  const auto is_unproved = [&](const report::CheckCase& c) {
+    return facts.has_unordered_nodes &&
+           (c.result.verdict == Verdict::kConforms || c.result.verdict == Verdict::kInconclusive);
+  };
+  const bool needs_stamps = std::ranges::any_of(cases, has_late_line) || std::ranges::any_of(cases, is_unproved);
+  if (needs_stamps && stamps()) return CompareWithStamps(facts.has_unordered_nodes, cases);
+  for (report::CheckCase& c : cases) WithdrawViolationIfMisordered(c.result);
+  if (facts.has_left_file_order) CompareWithFileOrder(cases);
+}
+
+void Guesses::CompareWithStamps(bool has_unordered_nodes, Cases& cases) {
+  const Cases by_stamps = CheckByStamps(0);
+  for (std::size_t i = 0; i < cases.size(); ++i) {
+    refine::CheckResult& result = cases[i].result;
+    const refine::CheckResult& other = Counterpart(by_stamps, i);
+    const bool is_open = result.verdict == Verdict::kInconclusive && other.verdict == Verdict::kViolates;
+    if (!IsDecided(cases[i]) && !is_open) continue;
+    std::optional<trace::Doubt> late = TakeDoubt(result, DoubtKind::kTimeGoesBack);
+    WithdrawViolationIfMisordered(result);
+    if (result.verdict == Verdict::kViolates && !refine::DependsOnOrder(result)) continue;
+    if (late && (!has_unordered_nodes || result.verdict == Verdict::kViolates)) {
+      late->message += "; in the order of the time stamps";
+      (void)CompareVerdicts(result, other, std::move(*late));
+    } else if (has_unordered_nodes && result.verdict != Verdict::kViolates) {
+      const std::string advice = other.verdict == Verdict::kViolates && !is_open ? ClockErrorAdvice(i) : "";
+      (void)CompareVerdicts(result, other,
+                            {DoubtKind::kStampOrder, "nothing orders the nodes, so any order of them may pass" +
+                                                         advice + "; in the order of the time stamps"});
+    }
+  }
+}
+
+std::string Guesses::ClockErrorAdvice(std::size_t index) {
+  std::int64_t error_ns = trace::file::kNsPerMs;
+  std::string too_small;
+  for (const std::string seconds : {"0.001", "0.01", "0.1", "1"}) {
+    const Verdict verdict = Counterpart(CheckByStamps(error_ns), index).verdict;
+    if (verdict == Verdict::kConforms) return ", as one does with clock_error |-> \"" + seconds + "\" in LogFields";
+    if (verdict != Verdict::kViolates) break;
+    too_small = ", but only if the clocks differ by more than " + seconds + " s";
+    error_ns *= 10;
+  }
+  return too_small;
+}
+
+void Guesses::CompareWithFileOrder(Cases& cases) const {
+  const auto conforms = [](const report::CheckCase& c) { return c.result.verdict == Verdict::kConforms; };
+  if (input_.options().at > 0 || std::ranges::none_of(cases, conforms)) return;
+  CheckOptions options = input_.options();
+  options.order = LineOrder::kFile;
+  const Cases as_written = input_.is_complete_file() ? CheckAs(input_.path(), options, nullptr) : Cases();
+  for (std::size_t i = 0; i < cases.size(); ++i) {
+    if (conforms(cases[i]))
+      WarnOfFileOrder(input_.path(), as_written.empty() ? nullptr : &Counterpart(as_written, i), cases[i].result);
+  }
+}
+
+void Guesses::CompareFiles(Cases& cases) {
+  if (!input_.may_check_again() || input_.options().maps.empty() || std::ranges::none_of(cases, IsDecided)) return;
+  std::error_code ignored;
+  if (std::filesystem::is_directory(input_.path(), ignored)) return CompareWithoutCopies(cases);
+  if (!cases.front().result.assumed_start) CompareWithOlderParts(cases);
+}
+
+// Without stamps, two processes may well write the same lines.
+void Guesses::CompareWithoutCopies(Cases& cases) {
+  const trace::file::ReaderOptions& reader = input_.reading().lanes.reader;
+  const trace::file::StampOrder* const order = stamps() ? &*stamps_ : reader.stamp_order.get();
+  if (order == nullptr || (reader.envelope && reader.envelope->names_node)) return;
+  trace::Result<trace::file::Logs> logs = trace::file::ListLogs(input_.path(), reader);
+  if (!logs.ok()) return;
+  std::erase_if(logs->all, [&](const trace::file::Log& log) { return !order->clocks.contains(log.path); });
+  const std::vector<trace::file::CopiedLog> copies = trace::file::FindCopiedLogs(logs->all);
+  if (copies.empty()) return;
+  const Cases without = CheckAs(input_.path(), input_.options(), [&copies](trace::file::ReaderOptions& other) {
+    for (const trace::file::CopiedLog& copy : copies) other.left_out.push_back(copy.path);
+  });
+  const trace::Doubt doubt(DoubtKind::kCopiedLines, {.file = copies[0].path},
+                           "each line of this file is also in " + FileNameOf(copies[0].original) +
+                               ", with the same time stamp, and was checked twice; without this file");
+  for (std::size_t i = 0; i < cases.size(); ++i) {
+    if (IsDecided(cases[i])) (void)CompareVerdicts(cases[i].result, Counterpart(without, i), doubt);
+  }
+}
+
+void Guesses::CompareWithOlderParts(Cases& cases) const {
+  std::vector<std::string> parts = trace::file::FindOlderParts(input_.path());
+  if (parts.empty()) return;
+  trace::Doubt doubt(DoubtKind::kMissingPart, {.file = input_.path()},
+                     FileNameOf(parts.back()) + " is named like an older part of this log, and was not read; with " +
+                         (parts.size() == 1 ? "it" : "the " + std::to_string(parts.size()) + " older parts"));
+  parts.push_back(input_.path());
+  const Cases whole = CheckAs(parts.front(), input_.options(), [&parts](trace::file::ReaderOptions& reader) {
+    reader.log.later_parts.assign(parts.begin() + 1, parts.end());
+  });
+  for (std::size_t i = 0; i < cases.size(); ++i) {
+    if (IsDecided(cases[i])) (void)CompareVerdicts(cases[i].result, Counterpart(whole, i), doubt);
+  }
+}
+
+void Guesses::CompareSets(Cases& cases) {
+  for (std::size_t i = 0; i < cases.size() && input_.may_check_again(); ++i) {
+    if (cases[i].result.verdict != Verdict::kConforms) continue;
+    CheckOptions options = input_.options();
+    std::string sizes;
+    for (const LoggedSet& set : FindLoggedSets(cases[i], options)) {
+      if (set.padded.empty()) continue;
+      options.constants.push_back(set.name + "=" + set.padded);
+      sizes += (sizes.empty() ? "" : ", and ") + set.name + " " + std::to_string(set.size) + " of the " +
+               std::to_string(set.model_size) + " elements that it has in " + FileNameOf(set.model_file);
+    }
+    if (sizes.empty()) continue;
+    const Cases padded = CheckAs(input_.path(), std::move(options), input_.adjustment());
+    (void)CompareVerdicts(cases[i].result, Counterpart(padded, i),
+                          {DoubtKind::kSmallerSet, "the log gives " + sizes + "; with all of them"});
+  }
+}
+
+}  // namespace kelpie::driver

@@ -1,0 +1,31 @@
+#include "checker/driver/pass_basis.h"
+
+#include "checker/driver/logged_sets.h"
+#include "trace/file/log/stamp_order.h"
+
+namespace kelpie::driver {
+
+std::shared_ptr<const report::Basis> BasisOfPass(const report::CheckCase& c, const TraceInput& input,
+                                                 const trace::order::MergedTrace& trace,
+                                                 const OrderEvidence& evidence) {
+  using Order = report::Basis::Order;
+  auto basis = std::make_shared<report::Basis>();
+  basis->file_count = trace.files().size();
+  if (const auto& stamps = input.reading().lanes.reader.stamp_order) {
+    basis->order = Order::kStamps;
+    basis->file_count = stamps->log_count;
+    basis->stamped_file_count = stamps->clocks.size();
+    basis->clock_error_ns = stamps->clock_error_ns;
+  } else if (trace.is_total() || trace.is_as_written()) {
+    basis->order = Order::kOne;
+  } else if (trace.header().clock_error_ns) {
+    basis->order = Order::kTimes;
+  } else {
+    basis->order = evidence.has_logged_order() ? Order::kLogged : Order::kUnordered;
+  }
+  if (!input.may_check_again()) return basis;
+  for (const LoggedSet& set : FindLoggedSets(c, input.options())) basis->logged_sets.emplace(set.name, set.size);
+  return basis;
+}
+
+}  // namespace kelpie::driver

@@ -1,0 +1,69 @@
+// Orders the lines of a log, or of the logs in a folder, by the time stamps that they have anyway.
+//
+//   std::optional<StampOrder> order = FindStampOrder("logs", options);
+//   options.stamp_order = std::make_shared<const StampOrder>(*order);   // readers now give each line a hybrid time
+//
+// Each log has one clock, the most frequent among its first lines. A line without a stamp of that clock has the time of
+// the line before it. Lines with equal times keep the order of their file, unless a stamp decreases between them.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "trace/file/located_event.h"
+#include "trace/file/log/time_stamp.h"
+
+namespace kelpie::trace::file {
+
+struct StampOrder {
+  struct Clock {
+    TimeStamp first;
+    std::int64_t first_ns = 0;  // the same on the scale that all logs share
+  };
+
+  std::map<std::string, Clock> clocks;  // by the path of a log's oldest part; a log without stamps has none
+  std::size_t log_count = 0;            // that have lines
+  std::int64_t tick_ns = 1;             // of the coarsest clock; times are rounded down to it
+  std::int64_t clock_error_ns = 0;
+  // False: a late line stays in its place, so each order of this reading is also one of the reading without stamps.
+  bool sorts_lines = true;
+  bool is_declared = false;                      // by LogFields, so no rule may take a line of a log without stamps
+  std::function<void(const TimeStamp&)> survey;  // if set, it gets each stamp, and the lines get no times
+};
+
+// Reads the first lines of each log. Nothing if no log has stamps, if one can be read only once, or if the lines state
+// an order of their own.
+[[nodiscard]] std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOptions& options);
+
+// Applies ReaderOptions::stamp_order to the lines of one log.
+class LineStamps {
+ public:
+  // `options` must outlive this. Requires: `options.stamp_order`.
+  LineStamps(const ReaderOptions& options, const std::string& path);
+
+  // `is_numbered`: the line's seq confirms its place on its node.
+  void Apply(LocatedEvent& line, std::string_view text, bool is_numbered);
+
+ private:
+  void Advance(const TimeStamp& stamp);
+  // The number of the lane for the present line. Within a lane, time does not decrease.
+  [[nodiscard]] std::size_t TakeLane(std::int64_t time_ns);
+
+  const ReaderOptions& options_;
+  const StampOrder& order_;
+  StampFinder finder_{options_};
+  bool is_file_order_;
+  bool may_rename_;
+  std::optional<TimeStamp> last_;  // absent: the log has no clock
+  std::int64_t last_ns_ = 0;
+  std::map<std::string, std::int64_t> greatest_ns_;  // by node, where lines stay in their places
+  std::vector<std::int64_t> lane_ends_ns_;
+  std::size_t lane_ = 0;
+};
+
+}  // namespace kelpie::trace::file
