@@ -122,28 +122,46 @@ Attempt CheckWithRestarts(TraceInput& input) {
   return attempt;
 }
 
-// The logs of a folder are concurrent unless the user says otherwise. An order that follows their time stamps is one of
-// those orders, and far cheaper to find. Nothing: the folder has no such stamps, or does not conform in their order.
-std::optional<Attempt> CheckInStampOrder(TraceInput& input, Guesses& guesses) {
+bool MayGuessOrderOfFiles(const TraceInput& input) {
   std::error_code ignored;
-  if (!input.may_check_again() || input.options().maps.empty() || !std::filesystem::is_directory(input.path(), ignored) ||
-      !input.Open() || !guesses.stamps())
-    return std::nullopt;
-  auto order = std::make_shared<trace::file::StampOrder>(guesses.stamps().value_or(trace::file::StampOrder()));
-  if (order->clocks.size() < 2) return std::nullopt;
+  return !input.options().maps.empty() && input.options().order == LineOrder::kDefault && input.is_complete_file() &&
+         std::filesystem::is_directory(input.path(), ignored);
+}
+
+Attempt CheckInStampOrder(TraceInput& input, const trace::file::StampOrder& stamps) {
+  auto order = std::make_shared<trace::file::StampOrder>(stamps);
   order->sorts_lines = false;
   input.Adjust([order](trace::file::ReaderOptions& reader) { reader.stamp_order = order; });
   Attempt attempt = CheckWithRestarts(input);
-  if (!std::ranges::all_of(attempt.cases, Conforms)) {
-    input.Adjust(nullptr);
-    return std::nullopt;
-  }
   for (CheckCase& c : attempt.cases) {
     // Stamps that order nothing are no guess. Where they order all files, it does not matter which of them are nodes.
     if (TakeDoubt(c.result, trace::DoubtKind::kEqualTimes) || order->clocks.size() < order->log_count) continue;
     TakeDoubt(c.result, trace::DoubtKind::kGuessedNodes);
     TakeDoubt(c.result, trace::DoubtKind::kPartsAsNodes);
   }
+  return attempt;
+}
+
+// The logs of a folder are concurrent unless the user says otherwise. An order that follows their time stamps is one of
+// those orders and far cheaper to find. If no order conforms, it is the one in which the guilty line fails first.
+Attempt CheckInBestOrder(TraceInput& input, Guesses& guesses) {
+  const bool is_open = input.may_check_again() && MayGuessOrderOfFiles(input) && input.Open();
+  const std::optional<trace::file::StampOrder> stamps = is_open ? guesses.stamps() : std::nullopt;
+  if (!stamps || stamps->clocks.size() < 2) return CheckWithRestarts(input);
+  const auto verdicts_of = [](const Attempt& attempt) {
+    std::vector<refine::Verdict> verdicts;
+    verdicts.reserve(attempt.cases.size());
+    for (const CheckCase& c : attempt.cases) verdicts.push_back(c.result.verdict);
+    return verdicts;
+  };
+  Attempt attempt = CheckInStampOrder(input, *stamps);
+  if (std::ranges::all_of(attempt.cases, Conforms)) return attempt;
+  const std::vector<refine::Verdict> by_stamps = verdicts_of(attempt);
+  input.Adjust(nullptr);
+  attempt = CheckWithRestarts(input);
+  const bool do_agree = by_stamps == verdicts_of(attempt) && std::ranges::count(by_stamps, refine::Verdict::kViolates) > 0;
+  if (do_agree && !refine::TimeLimit::IsReached(input.options().budget.time_limit) && !os::Interrupt::is_met())
+    return CheckInStampOrder(input, *stamps);
   return attempt;
 }
 
@@ -168,8 +186,7 @@ void AddRepairs(const CheckOptions& options, Attempt& attempt) {
 std::vector<CheckCase> CheckInput(TraceInput&& input) {
   input.AllowOtherReadings();
   Guesses guesses(input, [](TraceInput& other) { return CheckWithRestarts(other).cases; });
-  std::optional<Attempt> by_stamps = CheckInStampOrder(input, guesses);
-  Attempt attempt = by_stamps ? std::move(*by_stamps) : CheckWithRestarts(input);
+  Attempt attempt = CheckInBestOrder(input, guesses);
   guesses.CompareOrder(attempt.order, attempt.cases);
   if (!attempt.has_header) guesses.CompareFiles(attempt.cases);
   guesses.CompareSets(attempt.cases);
@@ -179,10 +196,28 @@ std::vector<CheckCase> CheckInput(TraceInput&& input) {
   return std::move(attempt.cases);
 }
 
+// --at counts events as the report of the whole check does.
+void ReadAsWholeCheck(TraceInput& input) {
+  CheckOptions options = ForVerdictOnly(input.options());
+  options.at = 0;
+  const auto reading = CheckInput(TraceInput(input.path(), std::move(options))).front().reading;
+  if (!reading || !reading->lanes.reader.stamp_order || reading->lanes.reader.stamp_order->is_declared) return;
+  input.Adjust([reading](trace::file::ReaderOptions& reader) { reader.stamp_order = reading->lanes.reader.stamp_order; });
+}
+
 }  // namespace
 
+std::vector<CheckCase> CheckTraceAsDeclared(const std::string& path, const CheckOptions& options) {
+  TraceInput input(path, options);
+  return CheckWithRestarts(input).cases;
+}
+
 std::vector<CheckCase> CheckTrace(const std::string& path, const CheckOptions& options) {
-  if (!options.follow) return CheckInput(TraceInput(path, options));
+  if (!options.follow) {
+    TraceInput input(path, options);
+    if (options.at > 0 && MayGuessOrderOfFiles(input)) ReadAsWholeCheck(input);
+    return CheckInput(std::move(input));
+  }
   Following following;
   return FollowTrace(path, options, following);
 }

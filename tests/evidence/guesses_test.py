@@ -54,6 +54,12 @@ class Nodes(GuessTest):
             self.assertRegex(text, r'clock_error \|-> "0.01".*violates at logs/bob.log:3 \[stamp-order\]')
         self.check(0, "logs", *CHECK, "--strict", "--order", "causal")
 
+    def test_a_violation_in_every_order_is_reported_in_that_of_the_stamps(self):
+        self.use({"logs/ann.log": holds("ann", (0, 10), (40, 50), (60, 70)),
+                  "logs/bob.log": f"{stamp(20)} INFO op=release who=bob\n"})
+        self.assertRegex(self.check(1, "logs", *CHECK), r"violated at event 3 .*bob.log:1")
+        self.assertIn("before event 3, which is refused", self.check(0, "logs", *CHECK, "--at", "3"))
+
     def test_clock_error_alone_lets_the_stamps_decide(self):
         self.use(self.AT_ONCE, '[clock_error |-> "0.004"]')
         self.check(1, "logs", *CHECK)

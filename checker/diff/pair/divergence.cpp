@@ -18,7 +18,7 @@ States CheckUpTo(RunSide& side, std::uint64_t index) {
   options.specs = {side.reader().side()->c.spec_file};
   options.at = index;
   options.budget.repairs_max = 0;
-  report::CheckCase checked = std::move(driver::CheckTrace(input.path(), options).front());
+  report::CheckCase checked = std::move(driver::CheckTraceAsDeclared(input.path(), options).front());
   return checked.result.verdict == refine::Verdict::kConforms ? std::move(checked.frontier) : States();
 }
 
