@@ -35,6 +35,7 @@
 #include "checker/report/required_coverage.h"
 #include "checker/symbolic/induction.h"
 #include "checker/value/symbol.h"
+#include "trace/value/accepted_doubts.h"
 
 namespace kelpie {
 
@@ -77,6 +78,9 @@ Result<T> RunComparison(const DiffOptions& options, const Compare& compare) {
     std::optional<eval::CountedStrings> strings;
     if (options.check.jobs == 1 && options.check.is_sole_user) strings.emplace();
     diff::Result<T> result = compare();
+    if constexpr (requires { result->warnings; }) {
+      if (result) trace::AcceptDoubts(options.check.accepted_doubts, result->warnings);
+    }
     if (result) return std::move(*result);
     tl::unexpected<Error> failure = Failure(std::move(result.error().text));
     failure.value().code = std::move(result.error().code);
@@ -84,7 +88,13 @@ Result<T> RunComparison(const DiffOptions& options, const Compare& compare) {
   });
 }
 
-void ApplyStrict(const CheckOptions& options, refine::CheckResult& result) {
+// Marks the accepted doubts, and applies --strict to the others.
+void WeighDoubts(const CheckOptions& options, refine::CheckResult& result) {
+  if (!options.accepted_doubts.empty()) {
+    trace::AcceptDoubts(options.accepted_doubts, result.doubts);
+    result.SetDoubts(result.doubts);
+  }
+  if (!options.is_strict || options.at > 0) return;
   if (options.is_coverage_joint) report::DeferUnusedRules(result);
   refine::VerdictBuilder::ApplyStrict(result, !options.is_coverage_joint);
 }
@@ -217,9 +227,7 @@ Result<TraceResults> CheckTraces(const std::vector<std::string>& traces, const C
     return Failure("following and checkpoints take one trace at a time");
   return RunGuarded<TraceResults>([&] {
     TraceResults results = CheckInParallel(traces, options);
-    for (TraceResult& checked : results) {
-      if (options.is_strict && options.at == 0) ApplyStrict(options, checked.result);
-    }
+    for (TraceResult& checked : results) WeighDoubts(options, checked.result);
     return results;
   });
 }
@@ -287,7 +295,7 @@ Result<DriveResult> Drive(const DriveOptions& options) {
     Result<DriveResult> result = WithError(is_export ? drive::ExportRuns(options) : drive::DriveSystem(options));
     for (std::size_t i = 0; result && i < result->cases.size(); ++i) {
       result->cases[i].position = i + 1;
-      if (check.is_strict) ApplyStrict(check, result->cases[i].result);
+      WeighDoubts(check, result->cases[i].result);
     }
     return result;
   });
@@ -327,6 +335,7 @@ Result<FirstMapping> ProposeMapping(const InitOptions& options) {
 Result<RecheckResult> Recheck(const std::string& witness_file, const RecheckOptions& options) {
   return RunGuarded<RecheckResult>([&] {
     RecheckResult result = driver::RecheckWitness(witness_file, options);
+    trace::AcceptDoubts(options.accepted_doubts, result.warnings);
     if (options.is_strict && result.outcome == RecheckResult::Outcome::kHolds && trace::FailsStrict(result.warnings))
       result.outcome = RecheckResult::Outcome::kInconclusive;
     return result;

@@ -38,6 +38,7 @@ endif()
 install(PROGRAMS command/bench.sh DESTINATION libexec/kelpie)
 install(PROGRAMS command/java.sh DESTINATION share/kelpie/vscode/bin RENAME java)
 install(DIRECTORY command/bench DESTINATION libexec/kelpie FILES_MATCHING PATTERN "*.py")
+install(FILES trace/value/doubt_kinds.def DESTINATION libexec/kelpie/bench)
 install(FILES command/dispatch.sh command/completion.sh DESTINATION libexec/kelpie)
 install(DIRECTORY tla/specs docs DESTINATION share/kelpie)
 install(DIRECTORY examples DESTINATION share/kelpie USE_SOURCE_PERMISSIONS

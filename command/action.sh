@@ -135,16 +135,22 @@ is_written() { [[ -f ${files[$1]:-} && ! ${files[$1]} -ot $folder/started ]]; }
 # run_verbs: each verb leaves its JSON result in $folder/results. One that prints nothing ends the step;
 # `kelpie report` rejects any other output that is no result.
 run_verbs() {
-  local verb more
+  local verb more word previous='' accepted=() others=()
   mkdir "$folder/results"
+  # The verbs decide --strict, so they get --accept-doubt, and `kelpie report` gets the other arguments.
+  for word in "${words[@]}"; do
+    if [[ ${word%%=*} == --accept-doubt || $previous == --accept-doubt ]]; then accepted+=("$word"); else others+=("$word"); fi
+    previous=$word
+  done
   for verb in "${verbs[@]}"; do
-    more=()
+    more=("${accepted[@]}")
     [ ${#verbs[@]} != 1 ] || more=("${words[@]}")
     [[ $INPUT_COVERAGE == false || $verb == diff || $verb == bench ]] || more=(--coverage "${more[@]}")
     kelpie "$verb" --json "${more[@]}" >"$folder/results/$verb.json" 2>"$folder/$verb.txt" </dev/null || true
     print_inert "$folder/$verb.txt"
     [ -s "$folder/results/$verb.json" ] || refuse "kelpie $verb gave no result; see its messages above"
   done
+  words=("${others[@]}")
   [ ${#verbs[@]} != 1 ] || words=()
 }
 

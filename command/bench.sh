@@ -24,6 +24,7 @@ Options:
   --json                print the result as JSON
   --save-json FILE      write that JSON to a file, for `kelpie report`
   --strict              exit with 2 if a warning could hide a slower path
+  --accept-doubt CODE   report doubts with this code as accepted, and let --strict pass with them
 TEXT
 }
 

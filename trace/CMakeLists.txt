@@ -64,7 +64,7 @@ kelpie_room(trace/diff
 
 kelpie_room(trace/cli
   SOURCES trace_verbs.cpp cat.cpp convert.cpp damage.cpp trace_output.cpp stats.cpp verify.cpp recover.cpp failure.cpp
-          literal_diff.cpp
+          literal_diff.cpp strict.cpp
   DEPENDS trace/options trace/record trace/diff trace/order trace/io trace/file trace/value)
 
 add_executable(kelpie-trace cli/kelpie_trace_main.cpp)

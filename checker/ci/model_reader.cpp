@@ -145,7 +145,7 @@ class ModelReader {
   }
 
   [[nodiscard]] Finding ReadDoubt(const Json& doubt, const Json& check) const {
-    const std::string code = " [" + LineField(doubt, "code") + "]";
+    const std::string code = " [" + LineField(doubt, "code") + (doubt.value("accepted", false) ? "] (accepted)" : "]");
     const std::string file = TextField(doubt, "file");
     const std::uint64_t line = CountField(doubt, "line");
     Locations locations;

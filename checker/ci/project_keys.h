@@ -26,6 +26,7 @@ inline constexpr ProjectKey kCheckKeys[] = {
     {"order", KeyType::kText},
     {"guards", KeyType::kText},
     {"strict", KeyType::kFlag},
+    {"accept-doubt", KeyType::kTexts},
     {"require-coverage", KeyType::kFlag},
     {"require-end", KeyType::kFlag},
     {"expect-violation", KeyType::kTextOrFlag},
@@ -65,11 +66,12 @@ inline constexpr ProjectKey kCheckKeys[] = {
 
 // Those that `check` has too, with the same meaning, so that [defaults] may give them.
 inline constexpr ProjectKey kSharedDriveKeys[] = {
-    {"spec", KeyType::kPaths},        {"config", KeyType::kPath},      {"map", KeyType::kPaths},
-    {"library", KeyType::kPaths},     {"explored", KeyType::kPaths},   {"hidden", KeyType::kTexts},
-    {"strict", KeyType::kFlag},       {"coverage", KeyType::kFlag},    {"no-caches", KeyType::kFlag},
-    {"repairs", KeyType::kNumber},    {"max-depth", KeyType::kNumber}, {"max-frontier", KeyType::kNumber},
-    {"max-hidden", KeyType::kNumber}, {"max-set", KeyType::kNumber},   {"constant", KeyType::kTexts},
+    {"spec", KeyType::kPaths},         {"config", KeyType::kPath},      {"map", KeyType::kPaths},
+    {"library", KeyType::kPaths},      {"explored", KeyType::kPaths},   {"hidden", KeyType::kTexts},
+    {"strict", KeyType::kFlag},        {"coverage", KeyType::kFlag},    {"no-caches", KeyType::kFlag},
+    {"repairs", KeyType::kNumber},     {"max-depth", KeyType::kNumber}, {"max-frontier", KeyType::kNumber},
+    {"max-hidden", KeyType::kNumber},  {"max-set", KeyType::kNumber},   {"constant", KeyType::kTexts},
+    {"accept-doubt", KeyType::kTexts},
 };
 
 inline constexpr ProjectKey kDriveKeys[] = {
@@ -82,9 +84,10 @@ inline constexpr ProjectKey kDriveKeys[] = {
 
 // [defaults] may give these too.
 inline constexpr ProjectKey kSharedDiffKeys[] = {
-    {"spec", KeyType::kPaths},     {"config", KeyType::kPath},  {"map", KeyType::kPaths},
-    {"library", KeyType::kPaths},  {"hidden", KeyType::kTexts}, {"order", KeyType::kText},
-    {"skip-text", KeyType::kFlag}, {"strict", KeyType::kFlag},  {"constant", KeyType::kTexts},
+    {"spec", KeyType::kPaths},         {"config", KeyType::kPath},  {"map", KeyType::kPaths},
+    {"library", KeyType::kPaths},      {"hidden", KeyType::kTexts}, {"order", KeyType::kText},
+    {"skip-text", KeyType::kFlag},     {"strict", KeyType::kFlag},  {"constant", KeyType::kTexts},
+    {"accept-doubt", KeyType::kTexts},
 };
 
 inline constexpr ProjectKey kDiffKeys[] = {

@@ -8,6 +8,7 @@
 #include "checker/cli/list_words.h"
 #include "checker/cli/verb_support.h"
 #include "checker/os/shell_quote.h"
+#include "trace/cli/strict.h"
 
 namespace kelpie::cli {
 
@@ -84,6 +85,7 @@ void CheckArguments::AddCommonOptions() {
   command_.AddFlag("--strict", check.is_strict,
                    "report inconclusive if a doubt could hide a violation, an action was never taken, or an "
                    "invariant held only vacuously");
+  trace::cli::AddAcceptDoubtOption(command_, check.accepted_doubts);
   command_.AddFlag("--require-coverage", check.is_coverage_joint,
                    "report inconclusive unless the traces together take every action and meet the premise of every "
                    "invariant; --strict then does not ask that of each trace");
@@ -362,6 +364,7 @@ std::string CheckArguments::VerdictOptions() const {
   if (check.budget.start)
     text += " --start" + (start_predicate_.empty() ? "" : "=" + os::QuoteForShell(start_predicate_));
   if (check.is_strict) text += " --strict";
+  for (const std::string& code : check.accepted_doubts) text += " --accept-doubt " + code;
   if (check.is_coverage_joint) text += " --require-coverage";
   if (check.requires_end) text += " --require-end";
   if (check.salvage) text += " --salvage";

@@ -177,7 +177,7 @@ std::string DiffArguments::FindUnusedOption() const {
   // By mode: literal, runs, sets, revisions.
   const std::vector<std::pair<std::string_view, std::vector<const char*>>> uses = {
       {"y---", {"--context", "--lookahead", "--any-first-seq", "--buffered-events-max"}},
-      {"yyy-", {"--ignore", "--strict"}},
+      {"yyy-", {"--ignore", "--strict", "--accept-doubt"}},
       {"-y--", {"--by-meaning", "--no-ids", "--max-reorder", "--eval"}},
       {"-yy-", {"--spec", "--id"}},
       {"-yyy",
@@ -213,6 +213,7 @@ std::string DiffArguments::FillReadOptions() {
   if (!order_.empty()) options.check.order = order_ == "file" ? driver::LineOrder::kFile : driver::LineOrder::kCausal;
   options.check.evaluation.outside.plan = plan;
   options.check.is_sole_user = true;
+  options.check.accepted_doubts = literal.accepted_doubts();
   options.ignored = literal.options().ignored;
   options.id_names = {id_names_.begin(), id_names_.end()};
   return "";

@@ -16,6 +16,7 @@
 #include "checker/report/text.h"
 #include "trace/file/json_builder.h"
 #include "trace/io/output_file.h"
+#include "trace/value/accepted_doubts.h"
 
 namespace kelpie::cli {
 
@@ -32,6 +33,11 @@ struct DiffOutput {
 
 int ExitOfDiff(bool is_equal, const trace::file::ReadWarnings& warnings, const DiffArguments& arguments) {
   return trace::file::ExitWithWarnings(is_equal ? 0 : 1, warnings, arguments.literal.options().lanes.is_strict);
+}
+
+// Only --strict makes a comparison of runs inconclusive.
+std::string StrictAdvice(int exit, const trace::file::ReadWarnings& warnings) {
+  return exit == 2 ? trace::AcceptanceAdvice(warnings) + "\n" : "";
 }
 
 tl::unexpected<Error> ErrorOf(diff::Failure failure) {
@@ -79,7 +85,8 @@ Result<DiffOutput> OutputOfRuns(const DiffArguments& arguments) {
   Result<std::string> page = arguments.html.empty() ? std::string() : PageOfRuns(*comparison, arguments.options.check);
   if (!page) return tl::unexpected<Error>(page.error());
   const int exit = ExitOfDiff(comparison->is_equal(), comparison->warnings, arguments);
-  return DiffOutput{exit, diff::RunsText(*comparison), diff::OpenRunsJson(*comparison, exit), std::move(*page), ""};
+  return DiffOutput{exit, diff::RunsText(*comparison) + StrictAdvice(exit, comparison->warnings),
+                    diff::OpenRunsJson(*comparison, exit), std::move(*page), ""};
 }
 
 Result<DiffOutput> OutputOfRevisions(const DiffArguments& arguments) {
@@ -102,12 +109,13 @@ Result<DiffOutput> OutputOfSets(const DiffArguments& arguments) {
     const std::string text = arguments.saved_baseline + ": the baseline of " + diff::CountText(base->run_count, "run") +
                              "\n" + trace::file::RenderWarnings(base->warnings);
     const int exit = ExitOfDiff(true, base->warnings, arguments);
-    return DiffOutput{exit, text, diff::OpenSavedJson(*base, exit), "", baseline};
+    return DiffOutput{exit, text + StrictAdvice(exit, base->warnings), diff::OpenSavedJson(*base, exit), "", baseline};
   }
   return DiffSets(*base, arguments.head, arguments.options).map([&](const diff::SetComparison& comparison) {
     const int exit = ExitOfDiff(comparison.findings.empty(), comparison.warnings, arguments);
-    return DiffOutput{exit, diff::SetsText(comparison, arguments.top), diff::OpenSetsJson(comparison, exit),
-                      arguments.html.empty() ? "" : diff::SetsHtml(comparison), baseline};
+    return DiffOutput{exit, diff::SetsText(comparison, arguments.top) + StrictAdvice(exit, comparison.warnings),
+                      diff::OpenSetsJson(comparison, exit), arguments.html.empty() ? "" : diff::SetsHtml(comparison),
+                      baseline};
   });
 }
 

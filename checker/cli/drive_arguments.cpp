@@ -7,6 +7,7 @@
 
 #include "checker/cli/verb_support.h"
 #include "checker/os/shell_quote.h"
+#include "trace/cli/strict.h"
 
 namespace kelpie::cli {
 
@@ -68,6 +69,7 @@ void DriveArguments::AddCommonOptions() {
   command_.AddFlag("--strict", check.is_strict,
                    "report inconclusive if an action was never taken, an input was skipped, or an invariant held only "
                    "vacuously");
+  trace::cli::AddAcceptDoubtOption(command_, check.accepted_doubts);
   AddJsonOption(command_, is_json);
 }
 

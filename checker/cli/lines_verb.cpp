@@ -6,6 +6,7 @@
 #include "checker/cli/verbs.h"
 #include "checker/driver/log/line_listing.h"
 #include "checker/os/stack.h"
+#include "trace/cli/strict.h"
 #include "trace/file/json_builder.h"
 #include "trace/value/printable.h"
 
@@ -93,6 +94,7 @@ int RunLines(int argc, const char* const* argv, std::ostream& out, std::ostream&
   command.Add("--unpacked-bytes-max", options.unpacked_bytes_max, "maximum content of a gzip or zstd file")
       .ShowDefault();
   command.AddFlag("--strict", options.is_strict, "exit with 2 if a part of the log was not read");
+  trace::cli::AddAcceptDoubtOption(command, options.accepted_doubts);
   command.AddFlag("--json", is_json, "print one JSON object for each line");
   command.SetExamples({
       {"kelpie lines app.log", "Show the fields that a mapping can read."},
@@ -101,12 +103,14 @@ int RunLines(int argc, const char* const* argv, std::ostream& out, std::ostream&
   if (const auto exit = command.Parse(argc, argv, out, err)) return *exit;
   if (!order.empty()) options.order = order == "file" ? driver::LineOrder::kFile : driver::LineOrder::kCausal;
 
-  const driver::Listing listing = driver::ListLines(path, options, [&](const driver::ListedLine& line) {
+  driver::Listing listing = driver::ListLines(path, options, [&](const driver::ListedLine& line) {
     return static_cast<bool>(out << (is_json ? ListedJson(line) : ListedText(line)));
   });
   out.flush();
+  const int exit = trace::cli::ApplyStrict(listing.error.empty() ? 0 : 3, listing.warnings, options.is_strict,
+                                           options.accepted_doubts, err);
   err << trace::file::RenderWarnings(listing.warnings) << listing.error;
-  return listing.error.empty() ? trace::file::ExitWithWarnings(0, listing.warnings, options.is_strict) : 3;
+  return exit;
 }
 
 }  // namespace kelpie::cli

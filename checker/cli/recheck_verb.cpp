@@ -5,6 +5,8 @@
 #include "checker/os/stack.h"
 #include "checker/report/json.h"
 #include "checker/report/text.h"
+#include "trace/cli/strict.h"
+#include "trace/value/accepted_doubts.h"
 
 namespace kelpie::cli {
 
@@ -24,6 +26,7 @@ int RunRecheck(int argc, const char* const* argv, std::ostream& out, std::ostrea
   command.Add("--map", options.maps, "the mapping (default: the one that the witness names)").ValueName("FILE");
   AddLibraryOption(command, options.library);
   command.AddFlag("--strict", options.is_strict, "report inconclusive if a part of the trace was not read");
+  trace::cli::AddAcceptDoubtOption(command, options.accepted_doubts);
   AddJsonOption(command, is_json);
   AddEvaluationOptions(command, options.evaluation);
   command.BeginGroup("Options");
@@ -31,6 +34,9 @@ int RunRecheck(int argc, const char* const* argv, std::ostream& out, std::ostrea
   const Result<RecheckResult> result = Recheck(file, options);
   if (!result) return ReportError(result.error(), err);
   err << result->diagnostics << trace::file::RenderWarnings(result->warnings);
+  const bool is_undecided = result->outcome == RecheckResult::Outcome::kInconclusive;
+  if (options.is_strict && is_undecided && trace::FailsStrict(result->warnings))
+    err << trace::AcceptanceAdvice(result->warnings) << "\n";
   out << (is_json ? report::RecheckJson(*result) : report::RecheckText(file, *result));
   return report::ExitOf(result->outcome);
 }

@@ -79,7 +79,7 @@ const char* NameOf(LimitKind kind) {
 void CheckResult::AddDoubt(trace::Doubt doubt) {
   if (std::ranges::find(doubts, doubt) != doubts.end()) return;
   warnings.push_back(doubt.Text());
-  if (!doubt.is_note) vacuity.unread_fields.push_back(doubt.SubjectText());
+  if (!doubt.is_note && !doubt.is_accepted) vacuity.unread_fields.push_back(doubt.SubjectText());
   doubts.push_back(std::move(doubt));
 }
 

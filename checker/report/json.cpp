@@ -512,7 +512,8 @@ Json DoubtsToJson(const trace::Doubts& doubts) {
                     {"line", doubt.place.line > 0 ? Json(doubt.place.line) : Json(nullptr)},
                     {"message", doubt.message},
                     {"hint", doubt.cure},
-                    {"fails_strict", !doubt.is_note}});
+                    {"fails_strict", !doubt.is_note && !doubt.is_accepted},
+                    {"accepted", doubt.is_accepted}});
   }
   return list;
 }

@@ -108,7 +108,7 @@ std::optional<std::vector<CheckCase>> FindLostCoverage(std::vector<TraceCoverage
 void DeferUnusedRules(refine::CheckResult& result) {
   trace::Doubts doubts = result.doubts;
   for (trace::Doubt& doubt : doubts) {
-    if (trace::FindDoubtKind(doubt.code) == trace::DoubtKind::kUnusedRule)
+    if (trace::FindDoubtKind(doubt.code) == trace::DoubtKind::kUnusedRule && !doubt.is_accepted)
       doubt = {trace::DoubtKind::kRuleUnusedHere, doubt.message};
   }
   result.SetDoubts(std::move(doubts));

@@ -11,6 +11,7 @@
 #include "checker/report/basis.h"
 #include "checker/report/part_name.h"
 #include "checker/report/phrases.h"
+#include "trace/value/accepted_doubts.h"
 #include "trace/value/printable.h"
 
 namespace kelpie::report {
@@ -334,9 +335,10 @@ void WriteCoverage(const CheckCase& c, bool with_time, std::string& out) {
   if (!r.limit || !(r.limit->is(refine::LimitKind::kStrict) || r.limit->is(refine::LimitKind::kStrictDoubts))) return;
   std::set<std::string> codes;
   for (const trace::Doubt& doubt : r.doubts) {
-    if (!doubt.is_note && codes.insert(doubt.code).second)
+    if (!doubt.is_note && !doubt.is_accepted && codes.insert(doubt.code).second)
       out.append("  to resolve ").append(doubt.code).append(": ").append(doubt.cure).append("\n");
   }
+  if (!codes.empty()) out += "  " + trace::AcceptanceAdvice(r.doubts) + "\n";
 }
 
 void WriteBadInput(const CheckCase& c, std::string& out) {

@@ -1,5 +1,6 @@
 """The verb `bench`: parses the options, and prints the result. ../bench.sh has the help text."""
 import argparse
+import dataclasses
 import os
 import re
 import signal
@@ -17,7 +18,7 @@ import report
 import trees
 from comparison import Comparison, Row
 from config import Config, HotPath, find_config, read_config
-from doubts import Doubt
+from doubts import Doubt, check_codes
 from errors import InputError
 from files import OutputFile
 from origin import OriginCheck
@@ -46,7 +47,10 @@ def _parse_options(arguments: list[str]) -> argparse.Namespace:
     parser.add_argument("--json", action="store_true")
     parser.add_argument("--save-json", type=Path)
     parser.add_argument("--strict", action="store_true")
+    parser.add_argument("--accept-doubt", action="extend", type=lambda text: text.split(","), default=[])
     options = parser.parse_args(arguments)
+    if problem := check_codes(options.accept_doubt):
+        parser.error(f"--accept-doubt: {problem}")
     if not 0 <= options.tolerance < 100:
         parser.error("--tolerance must be at least 0 and less than 100")
     if not 0 <= options.rounds <= ROUNDS_MAX:
@@ -64,6 +68,7 @@ def _with_file_options(given: argparse.Namespace, config: Config) -> argparse.Na
     """The command line replaces the options of the file."""
     kept = [word for word in config.options if not (_has_mode(given) and word.startswith(("--against", "--baseline")))]
     options = _parse_options(kept + sys.argv[1:])
+    options.accept_doubt = given.accept_doubt or list(config.accepted_doubts)
     if not _has_mode(options):
         raise InputError("one of the arguments --against --baseline --save-baseline is required; see --help")
     return options
@@ -163,6 +168,8 @@ def _run_verb() -> int:
     comparison.is_strict = options.strict
     if others := [path.name for path in config.paths if path not in paths]:
         comparison.doubts.append(Doubt("unselected-path", f"not selected: {', '.join(others)}"))
+    comparison.doubts = [dataclasses.replace(doubt, is_accepted=doubt.code in options.accept_doubt)
+                         for doubt in comparison.doubts]
     _print(report.to_json(comparison) if options.json else report.to_text(comparison))
     for file, render in reports:
         file.write(render(comparison))

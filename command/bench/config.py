@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, NoReturn
 
+from doubts import check_codes
 from errors import InputError
 from files import read_text
 
@@ -28,11 +29,13 @@ class Config:
     toolchain: str  # a shell command that prints the compiler's version
     paths: tuple[HotPath, ...]
     options: tuple[str, ...]  # arguments of the verb that the file gives
+    accepted_doubts: tuple[str, ...]  # their codes
 
 
 PROJECT_FILE = "kelpie.toml"
 OPTION_KEYS: dict[str, type] = {"against": str, "baseline": str, "tolerance": float, "rounds": int, "strict": bool}
-TOP_KEYS: dict[str, type] = {"build": str, "build_dir": str, "toolchain": str, "path": list} | OPTION_KEYS
+TOP_KEYS: dict[str, type] = {"build": str, "build_dir": str, "toolchain": str, "path": list,
+                             "accept-doubt": object} | OPTION_KEYS
 PATH_KEYS: dict[str, type] = {"name": str, "command": list, "benchmark": str, "quick": bool, "tolerance": float}
 TYPE_NAMES: dict[type, str] = {str: "a string", list: "a list", bool: "true or false", float: "a number",
                                int: "a whole number"}
@@ -59,10 +62,21 @@ class _Table:
                 near = difflib.get_close_matches(key, types, 1)
                 advice = f"did you mean '{near[0]}'?" if near else f"the keys are {', '.join(types)}"
                 self.fail(key, f"unknown key '{key}'; {advice}")
-            if type(value) is not types[key] and (type(value), types[key]) != (int, float):
+            if types[key] not in (type(value), object) and (type(value), types[key]) != (int, float):
                 self.fail(key, f"'{key}' must be {TYPE_NAMES[types[key]]}")
         if not 0 <= self.values.get("tolerance", 0) < 100:
             self.fail("tolerance", "'tolerance' must be at least 0 and less than 100")
+
+
+def _read_accepted_doubts(table: _Table) -> tuple[str, ...]:
+    value = table.values.get("accept-doubt", [])
+    texts = value if isinstance(value, list) else [value]
+    if not all(isinstance(text, str) for text in texts):
+        table.fail("accept-doubt", "'accept-doubt' must be a string or a list of strings")
+    codes = [code for text in texts for code in text.split(",")]
+    if problem := check_codes(codes):
+        table.fail("accept-doubt", problem)
+    return tuple(codes)
 
 
 def _read_path(table: _Table) -> HotPath:
@@ -102,6 +116,7 @@ def read_config(file: Path) -> Config:
         raise InputError(f"{file}: {error}") from error
     lines = text.split("\n")
     start = next((i for i, line in enumerate(lines) if re.match(r"\s*\[+\s*bench\b", line)), 0)
+    defaults = values.get("defaults")
     if file.name == PROJECT_FILE or "bench" in values:
         values = values.get("bench", {})
         if not isinstance(values, dict) or not values:
@@ -109,6 +124,9 @@ def read_config(file: Path) -> Config:
                              "name and a command")
     top = _Table(file, lines, start, values)
     top.check_keys(TOP_KEYS)
+    has_default = "accept-doubt" not in values and isinstance(defaults, dict)
+    defaults_start = next((i for i, line in enumerate(lines) if re.match(r"\s*\[\s*defaults\b", line)), 0)
+    accepted = _read_accepted_doubts(_Table(file, lines, defaults_start, defaults or {}) if has_default else top)
     entries = values.get("path", [])
     if not entries or not all(isinstance(entry, dict) for entry in entries):
         top.fail("path", "the file lists no hot path; add a [[path]] with a name and a command")
@@ -122,4 +140,4 @@ def read_config(file: Path) -> Config:
             table.fail("name", f"two paths have the name '{path.name}'")
         paths[path.name] = path
     return Config(file, file.absolute().parent, values.get("build", ""), values.get("build_dir", "build"),
-                  values.get("toolchain", ""), tuple(paths.values()), _options_of(file, values))
+                  values.get("toolchain", ""), tuple(paths.values()), _options_of(file, values), accepted)

@@ -64,7 +64,8 @@ def summary(comparison: Comparison) -> list[str]:
     if not slower:
         lines.append(f"No {'other ' if missing else ''}path is slower than {limit(comparison.rows)}.")
     if comparison.fails_strict:
-        lines.append("--strict does not accept the warnings above.")
+        codes = ",".join(sorted({doubt.code for doubt in comparison.doubts if not doubt.is_note}))
+        lines.append(f"--strict does not accept the warnings above. To let it pass with them: --accept-doubt {codes}")
     if comparison.is_baseline and comparison.exit_code != 0:
         lines.append("If the change is intended, write the baseline again with --save-baseline and commit it.")
     return lines

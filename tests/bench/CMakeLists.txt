@@ -1,7 +1,7 @@
 # The verb bench on a small project in git, with real builds and valgrind.
 add_test(NAME bench_gate_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/gate_test.py)
 set_tests_properties(bench_gate_test PROPERTIES TIMEOUT 900)
-kelpie_covers(bench_gate_test PATHS command/bench/ command/bench.sh)
+kelpie_covers(bench_gate_test PATHS command/bench/ command/bench.sh trace/value/doubt_kinds.def)
 
 if(KELPIE_BENCH AND CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT KELPIE_SANITIZE)
   add_test(NAME bench_baseline_test WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}

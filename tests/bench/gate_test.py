@@ -14,7 +14,6 @@ from pathlib import Path
 
 COMMAND = Path(__file__).resolve().parents[2] / "command"
 sys.path.insert(0, str(COMMAND / "bench"))
-import doubts  # noqa: E402
 import intervals  # noqa: E402
 
 PROGRAM = """#include <unistd.h>
@@ -209,10 +208,25 @@ class ProjectTest(unittest.TestCase):
             self.assertIn("kelpie.toml:12: 'tolerance' must" if exit_code == 3 else f"more than {tolerance}%", output)
             self.assertEqual((self.folder / "result.json").exists(), exit_code != 3)
 
-    def test_the_codes_are_those_of_the_checker(self):
-        kinds = (COMMAND.parent / "trace/value/doubt_kinds.def").read_text()
-        for code, (fails_strict, cure) in doubts.KINDS.items():
-            self.assertIn(f'"{code}", {"kMayHide" if fails_strict else "kNote"}, "{cure}"', kinds)
+    def test_a_doubt_is_accepted_by_its_code(self):
+        second = '\n[[path]]\nname = "second"\ncommand = ["true"]\n'
+        self.write("bench.toml", CONFIG + second)
+        strict = ["--against", "main", "--rounds", "0", "--strict"]
+        self.commit()
+        self.write("bench.toml", CONFIG)
+        self.assertIn("--accept-doubt removed-path", self.bench(2, *strict, "--accept-doubt", "cut-off"))
+        self.assertIn("[removed-path] (accepted)", self.bench(0, *strict, "--accept-doubt", "cut-off,removed-path"))
+        self.assertIn("the nearest is `removed-path`", self.bench(3, *strict, "--accept-doubt", "removed_paths"))
+
+    def test_the_defaults_of_the_project_file_accept_doubts(self):
+        (self.folder / "bench.toml").unlink()
+        table = '[bench]\nrounds = 0\n' + CONFIG.replace("[[path]]", "[[bench.path]]") + "quick = true\n"
+        table += '[[bench.path]]\nname = "slow"\ncommand = ["true"]\n'
+        for value, exit_code, text in (('["unselected-path"]', 0, "[unselected-path] (accepted)"),
+                                       ('"unselected"', 3, "kelpie.toml:2: no doubt has the code"),
+                                       ("1", 3, "kelpie.toml:2: 'accept-doubt' must be")):
+            self.write("kelpie.toml", f"[defaults]\naccept-doubt = {value}\n{table}")
+            self.assertIn(text, self.bench(exit_code, "--against", "main", "--quick"))
 
     def test_names_stay_text(self):
         name = '<script>x</script>"\x1b[2J'

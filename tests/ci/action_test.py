@@ -152,6 +152,11 @@ class RunTest(JobTest):
         job = self.job(1, {"verbs": "check diff"})
         self.assertRegex(job.summary, r"(?s)2 checks: 1 violates, 1 conforms.*gained +action Force")
         self.assertIn("1 check: 1 violates", self.job(1, {"verbs": "diff", "arguments": "--only drift"}).summary)
+        with (self.root / "base/0.jsonl").open("a") as log:
+            log.write('{"act')
+        job = self.job(1, {"verbs": "check diff", "arguments": "--accept-doubt cut-off"})
+        self.assertEqual(job.log.count("[cut-off] (accepted)"), job.log.count("[cut-off]"))
+        self.assertIn("[cut-off] (accepted)", job.log)
         self.assertIn("kelpie drive gave no result", self.job(3, {"verbs": "check drive"}).log)
         self.assertIn("the comparison failed", self.job(3, {"verbs": "diff", "arguments": "--only absent"}).log)
         self.assertIn("the input verbs must", self.job(3, {"verbs": "check; true"}).log)

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "trace/cli/commands.h"
+#include "trace/cli/strict.h"
 #include "trace/file/json_write.h"
 #include "trace/file/run.h"
 #include "trace/value/event_names.h"
@@ -211,10 +212,9 @@ Result<file::Position> ParsePosition(const std::string& text) {
 int Cat(const ReadOptions& options, std::ostream& out, std::ostream& err) {
   file::ReadWarnings warnings;
   const Status status = CatAll(options, out, warnings);
-  err << file::RenderWarnings(warnings);
-  if (status.ok()) return file::ExitWithWarnings(kExitOk, warnings, options.merge.lanes.is_strict);
-  err << status.error().Render();
-  return kExitBadInput;
+  const int exit = ApplyStrict(status.ok() ? kExitOk : kExitBadInput, warnings, options.merge.lanes.is_strict, options.accepted_doubts, err);
+  err << file::RenderWarnings(warnings) << (status.ok() ? "" : status.error().Render());
+  return exit;
 }
 
 }  // namespace kelpie::trace::cli

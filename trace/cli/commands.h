@@ -28,6 +28,7 @@ struct ReadOptions {
   bool with_header = true;  // cat
   std::string from;         // cat: the first event shown, and the last; ParsePosition reads them
   std::string to;
+  std::vector<std::string> accepted_doubts = {};  // their codes
 };
 
 struct WriteOptions {

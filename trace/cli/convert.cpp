@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "trace/cli/commands.h"
+#include "trace/cli/strict.h"
 #include "trace/cli/trace_output.h"
 #include "trace/file/run.h"
 
@@ -165,10 +166,10 @@ Status MergeAll(const ReadOptions& options, const WriteOptions& write, Copied& c
   return output->Commit();
 }
 
-int Report(std::string_view format, const Copied& copied, const ReadOptions& options, const WriteOptions& write,
+int Report(std::string_view format, Copied& copied, const ReadOptions& options, const WriteOptions& write,
            std::ostream& out, std::ostream& err) {
+  const int exit = ApplyStrict(kExitOk, copied.warnings, options.merge.lanes.is_strict, options.accepted_doubts, err);
   err << file::RenderWarnings(copied.warnings);
-  const int exit = file::ExitWithWarnings(kExitOk, copied.warnings, options.merge.lanes.is_strict);
   if (copied.is_itf && copied.unknown_count != 0) {
     err << copied.unknown_count << " values of states are unknown, since no event gives them; they are written "
         << "{\"#unserializable\":\"unknown\"}\n";

@@ -3,6 +3,7 @@
 #include <ostream>
 
 #include "trace/cli/commands.h"
+#include "trace/cli/strict.h"
 
 namespace kelpie::trace::cli {
 
@@ -16,6 +17,7 @@ void LiteralDiff::DeclareShared(options::Command& command) {
       });
   command.AddFlag("--strict", options_.lanes.is_strict,
                   "exit with 2 if a part of a trace or of its folder was not read");
+  AddAcceptDoubtOption(command, accepted_doubts_);
   command.AddFlag("--json", is_json_, "print the result as one JSON object");
 }
 
@@ -33,8 +35,10 @@ void LiteralDiff::DeclareOwn(options::Command& command) {
 }
 
 int LiteralDiff::Run(const std::string& left, const std::string& right, std::ostream& out, std::ostream& err) const {
-  const Result<diff::RunDifference> difference = diff::CompareRuns({left}, {right}, options_);
+  Result<diff::RunDifference> difference = diff::CompareRuns({left}, {right}, options_);
   if (!difference.ok()) return FailVerb("kelpie.diff/1", difference.error(), is_json_, out, err);
+  difference->exit = ApplyStrict(difference->equal ? kExitOk : kExitDiffers, difference->warnings,
+                                 options_.lanes.is_strict, accepted_doubts_, err);
   out << (is_json_ ? RenderJson(*difference) + "\n" : RenderText(*difference));
   return difference->exit;
 }

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "trace/cli/commands.h"
+#include "trace/cli/strict.h"
 #include "trace/value/event_names.h"
 #include "trace/value/printable.h"
 
@@ -62,7 +63,7 @@ void JsonCounts(const Counts& counts, file::JsonBuilder& json) {
   JsonTime("hybrid_ns_last", counts.hybrid_last, json);
 }
 
-std::string StatsJson(const Totals& totals, const order::MergedTrace& trace, int exit) {
+std::string StatsJson(const Totals& totals, const order::MergedTrace& trace, const file::ReadWarnings& warnings, int exit) {
   file::JsonBuilder json;
   json.Object().Key("format").Text("kelpie.trace.stats/1").Key("result").Text(exit == kExitOk ? "ok" : "inconclusive");
   json.Key("exit").Number(exit);
@@ -90,7 +91,7 @@ std::string StatsJson(const Totals& totals, const order::MergedTrace& trace, int
     json.Raw(file.torn_tail ? std::to_string(file.torn_offset) : "null");
     json.Key("dropped_bytes").Number(file.dropped_bytes).End();
   }
-  file::AppendWarnings(trace.Warnings(), json.End().Key("warnings"));
+  file::AppendWarnings(warnings, json.End().Key("warnings"));
   json.Key("error").Null().End();
   return json.text();
 }
@@ -126,7 +127,6 @@ void PrintStats(const Totals& totals, const order::MergedTrace& trace, std::ostr
     Line(out, trace.unordered_pairs(), "neighbours that nothing orders; shown in canonical order");
   }
   if (trace.missing_causes() != 0) Line(out, trace.missing_causes(), "causes that no file holds");
-  out << file::RenderWarnings(trace.Warnings());
 }
 
 }  // namespace
@@ -142,11 +142,13 @@ int Stats(const ReadOptions& options, std::ostream& out, std::ostream& err) {
     if (!next->has_value()) break;
     Add((*next)->event, totals);
   }
-  const int exit = file::ExitWithWarnings(kExitOk, trace->Warnings(), options.merge.lanes.is_strict);
+  file::ReadWarnings warnings = trace->Warnings();
+  const int exit = ApplyStrict(kExitOk, warnings, options.merge.lanes.is_strict, options.accepted_doubts, err);
   if (options.json) {
-    out << StatsJson(totals, *trace, exit) << "\n";
+    out << StatsJson(totals, *trace, warnings, exit) << "\n";
   } else {
     PrintStats(totals, *trace, out);
+    out << file::RenderWarnings(warnings);
   }
   return exit;
 }

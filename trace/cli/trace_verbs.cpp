@@ -7,6 +7,7 @@
 
 #include "trace/cli/commands.h"
 #include "trace/cli/literal_diff.h"
+#include "trace/cli/strict.h"
 #include "trace/cli/trace_output.h"
 #include "trace/options/command.h"
 
@@ -31,6 +32,7 @@ void AddReading(Command& verb, ReadOptions& options, bool can_salvage) {
   order::LaneOptions& lanes = options.merge.lanes;
   verb.BeginGroup("Reading");
   AddStrict(verb, lanes);
+  AddAcceptDoubtOption(verb, options.accepted_doubts);
   verb.AddFlag("--any-first-seq", lanes.reader.any_first_seq,
                "let seq begin at any number, for a part of a longer trace");
   verb.AddFlag("--skip-text", lanes.reader.skip_text, "skip lines of text, and the text around the JSON of a line");

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "trace/cli/commands.h"
+#include "trace/cli/strict.h"
 #include "trace/file/run.h"
 
 namespace kelpie::trace::cli {
@@ -204,7 +205,7 @@ void PrintFindings(const RunReport& run, std::ostream& out, std::ostream& err) {
 
 int Verify(const ReadOptions& options, std::ostream& out, std::ostream& err) {
   RunReport run = VerifyRun(options);
-  run.exit = file::ExitWithWarnings(run.exit, run.warnings, options.merge.lanes.is_strict);
+  run.exit = ApplyStrict(run.exit, run.warnings, options.merge.lanes.is_strict, options.accepted_doubts, err);
   if (options.json) {
     out << FindingsJson(run) << "\n";
   } else {

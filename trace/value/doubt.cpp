@@ -2,8 +2,11 @@
 
 #include <algorithm>
 #include <array>
+#include <numeric>
+#include <set>
 #include <utility>
 
+#include "trace/value/accepted_doubts.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::trace {
@@ -24,6 +27,19 @@ constexpr std::array kDoubtRows = {
 #undef KELPIE_DOUBT
 };
 
+// The edit distance, in which a part of the code costs less than other text of its length.
+std::size_t DistanceToCode(std::string_view text, std::string_view code) {
+  if (code.find(text) != std::string_view::npos) return 1;
+  std::vector<std::size_t> row(code.size() + 1);
+  std::iota(row.begin(), row.end(), 0);
+  for (const char c : text) {
+    std::size_t diagonal = row[0]++;
+    for (std::size_t i = 1; i < row.size(); ++i)
+      diagonal = std::exchange(row[i], std::min({row[i] + 1, row[i - 1] + 1, diagonal + (c == code[i - 1] ? 0 : 1)}));
+  }
+  return row.back();
+}
+
 }  // namespace
 
 DoubtCode::DoubtCode(DoubtKind of_kind) : is_of_kind_(true) {
@@ -43,7 +59,7 @@ std::string DoubtFields::PlaceText() const {
 }
 
 std::string DoubtFields::Text() const {
-  return (place.file.empty() ? "" : PlaceText() + ": ") + message + " [" + code + "]";
+  return (place.file.empty() ? "" : PlaceText() + ": ") + message + " [" + code + (is_accepted ? "] (accepted)" : "]");
 }
 
 std::string DoubtFields::SubjectText() const {
@@ -59,6 +75,32 @@ std::optional<DoubtKind> FindDoubtKind(std::string_view code) {
   const auto* const row = std::ranges::find(kDoubtRows, code, &DoubtRow::code);
   if (row == kDoubtRows.end()) return std::nullopt;
   return static_cast<DoubtKind>(row - kDoubtRows.begin());
+}
+
+std::string CheckDoubtCode(std::string_view code) {
+  constexpr std::size_t kComparedBytesMax = 64;
+  if (FindDoubtKind(code)) return "";
+  const auto distance = [&](const DoubtRow& row) {
+    return DistanceToCode(code.substr(0, kComparedBytesMax), row.code);
+  };
+  return "no doubt has the code `" + std::string(code) + "`; the nearest is `" +
+         std::string(std::ranges::min_element(kDoubtRows, {}, distance)->code) + "`, and docs/doubts.md lists all";
+}
+
+void AcceptDoubts(std::span<const std::string> codes, std::span<Doubt> doubts) {
+  for (Doubt& doubt : doubts) {
+    if (std::ranges::find(codes, doubt.code) != codes.end()) doubt.is_accepted = true;
+  }
+}
+
+std::string AcceptanceAdvice(std::span<const Doubt> doubts) {
+  std::set<std::string> codes;
+  for (const Doubt& doubt : doubts) {
+    if (!doubt.is_note) codes.insert(doubt.code);
+  }
+  std::string list;
+  for (const std::string& code : codes) list += (list.empty() ? "" : ",") + code;
+  return "to let --strict pass with such doubts: --accept-doubt " + list;
 }
 
 }  // namespace kelpie::trace
