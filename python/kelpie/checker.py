@@ -5,8 +5,10 @@
 from __future__ import annotations
 
 import os
-import shutil
-import subprocess
+
+# Imported by name, so that a test which replaces them in their modules does not answer for Kelpie.
+from shutil import which
+from subprocess import DEVNULL, PIPE, STDOUT, Popen
 
 
 class CheckFailed(AssertionError):
@@ -23,11 +25,16 @@ class CheckFailed(AssertionError):
 
 def check(*arguments: str | os.PathLike[str], cwd: str | os.PathLike[str] | None = None) -> str:
     """Returns the report of a pass, and raises CheckFailed for every other result."""
-    program = shutil.which("kelpie")
+    program = which("kelpie")
     if program is None:
         raise FileNotFoundError("kelpie is not on the PATH; add the folder bin of Kelpie's archive to it")
-    result = subprocess.run([os.path.abspath(program), "check", *arguments], cwd=cwd, stdin=subprocess.DEVNULL,
-                            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", errors="replace")
-    if result.returncode != 0:
-        raise CheckFailed(result.returncode, result.stdout)
-    return result.stdout
+    with Popen([os.path.abspath(program), "check", *arguments], cwd=cwd, stdin=DEVNULL, stdout=PIPE, stderr=STDOUT,
+               encoding="utf-8", errors="replace") as process:
+        try:
+            report, _ = process.communicate()
+        except BaseException:  # such as the time limit of a test
+            process.kill()
+            raise
+    if process.returncode != 0:
+        raise CheckFailed(process.returncode, report)
+    return report

@@ -126,6 +126,41 @@ class PythonTest(ArchiveTest):
                              "ValueError: its own reason")
         self.assertNotRegex(output, "PASSED .*test_bad")
 
+    def test_the_check_comes_after_all_teardown_and_no_mock_answers_it(self):
+        name = self.save("specs/test_late.py", """
+            import subprocess, unittest.mock, kelpie, pytest
+            pytestmark = pytest.mark.kelpie("--spec", "Seats.tla", "--require-end")
+
+            @pytest.fixture
+            def last_steps():
+                steps = []
+                yield steps
+                for step in steps: step()
+
+            def end(trace, count):
+                trace.emit("Reserve", [count])
+                trace.emit(kind="end")
+
+            def test_good_end_in_teardown(last_steps, kelpie_trace): last_steps.append(lambda: end(kelpie_trace, 1))
+            def test_bad_step_in_teardown(last_steps, kelpie_trace): last_steps.append(lambda: end(kelpie_trace, 6))
+            @pytest.mark.xfail(strict=True)
+            def test_known_violation(kelpie_trace): end(kelpie_trace, 6)
+            def test_bad_mock_that_stays(kelpie_trace):
+                for name in ("run", "Popen"):
+                    unittest.mock.patch.object(subprocess, name, lambda *words, **options:
+                                               subprocess.CompletedProcess(words, 0, "", "")).start()
+                end(kelpie_trace, 6)
+                pytest.raises(kelpie.CheckFailed, kelpie.check, kelpie_trace.folder, "--spec", "specs/Seats.tla")
+            """)
+        output = self.expect(False, [*self.PYTEST, name], "2 failed, 1 passed, 1 xfailed in", "conforms to Seats")
+        self.assertNotRegex(output, "PASSED .*test_bad|DID NOT RAISE")
+        self.save("conftest.py", """
+            import pytest, _pytest.runner
+            pytest_runtest_protocol = pytest.hookimpl(tryfirst=True)(
+                lambda item, nextitem: _pytest.runner.pytest_runtest_protocol(item, nextitem))
+            """)
+        self.expect(False, [*self.PYTEST, name, "-k", "bad_step"], "1 error", "Seats violated")
+
     def test_recorder(self):
         self.expect(True, ["python3", self.save("record.py", """
             import collections, concurrent.futures, enum, os, sys, pytest
