@@ -84,6 +84,7 @@ std::vector<report::CheckCase> CanonicalPass::Run(std::chrono::steady_clock::tim
   std::vector<report::CheckCase> cases;
   for (SpecSide& side : sides_) {
     Conclude(side);
+    input_.KeepRotatedParts();
     if (side.mapper && side.mapper->withheld()) AddReadWarnings({*side.mapper->withheld()}, side.c.result);
     WarnOfExcludedLines(side.c, *side.c.sources);
     if (side.mapping) QuoteFailedLine(side.c, input_.reading().lanes.reader);
@@ -91,14 +92,38 @@ std::vector<report::CheckCase> CanonicalPass::Run(std::chrono::steady_clock::tim
     cases.push_back(std::move(side.c));
   }
   cases.back().unseen_specs = input_.unseen_specs();
+  WarnOfUnusedEvents(cases);
   return cases;
 }
 
 void CanonicalPass::SkipToEnd() {
+  TakeFurthestStream();
+  events_.SkipToEnd();
+}
+
+void CanonicalPass::TakeFurthestStream() {
   if (last_order_pass_ && !last_order_pass_->error() && !events_.error() &&
       last_order_pass_->where().index > events_.where().index)
     std::swap(events_, *last_order_pass_);
-  events_.SkipToEnd();
+}
+
+void CanonicalPass::WarnOfUnusedEvents(std::vector<report::CheckCase>& cases) {
+  const auto conforms = [](const report::CheckCase& c) { return c.result.verdict == refine::Verdict::kConforms; };
+  if (options_.at > 0 || std::ranges::none_of(cases, conforms)) return;
+  TakeFurthestStream();
+  std::vector<std::string> checked_specs;
+  for (const report::CheckCase& c : cases) {
+    if (c.program) checked_specs.push_back(observe::ClaimedSpec(*c.program, input_.header()));
+  }
+  // A mapping gets the claims for any specification, and the report lists those that it ignores.
+  const bool is_mapped = std::ranges::any_of(sides_, [](const SpecSide& side) { return side.mapping != nullptr; });
+  for (report::CheckCase& c : cases) {
+    if (!conforms(c)) continue;
+    if (!is_mapped) WarnOfUncheckedClaims(events_, checked_specs, c.result);
+    if (options_.follow && !has_seen_all_) continue;
+    WarnOfSilentNodes(events_, c.result);
+    if (options_.follow) WarnOfUnknownEnd(input_.path(), events_, c.result);
+  }
 }
 
 std::optional<observe::BadInput> CanonicalPass::BeginCheckpoints() {
@@ -169,6 +194,8 @@ void CanonicalPass::Conclude(SpecSide& side) {
     if (!SearchOrders(events_, options_, std::move(canonical), side, &last_order_pass_)) return;
     has_searched_orders_ = true;
     has_seen_all_ = !os::Interrupt::is_met();
+  } else if (order_.is_cut_short()) {
+    WithdrawViolationOfPrefix(result);
   }
   if (result.orders || !order_.IsOneOrder()) SearchOrdersOfAlterations(events_, options_, side);
   AddRemarks(side);

@@ -45,6 +45,9 @@ class CanonicalPass {
   // True if the check has no verdict about the whole trace.
   [[nodiscard]] bool CloseCheckpoints(refine::CheckResult& result) const;
   void AddRemarks(SpecSide& side) const;
+  void TakeFurthestStream();
+  // Claims and listed nodes on which a pass does not rest.
+  void WarnOfUnusedEvents(std::vector<report::CheckCase>& cases);
 
   TraceInput& input_;
   const CheckOptions& options_;

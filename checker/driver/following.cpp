@@ -63,11 +63,17 @@ bool HasAllNodes(const std::vector<std::string>& files) {
 
 }  // namespace
 
-bool Following::HasNewFiles(const std::string& path, const std::vector<trace::order::FileFacts>& known) {
-  const auto files = trace::file::OpenRun(path);
+bool Following::HasNewFiles(const std::string& path, const std::vector<trace::order::FileFacts>& known,
+                            const trace::file::Follower::Wait& wait) {
+  const auto files = trace::file::Follower::ListFiles(wait, path);
   return files.ok() && std::any_of(files->begin(), files->end(), [&](const std::string& file) {
            return std::none_of(known.begin(), known.end(), [&](const auto& facts) { return facts.path == file; });
          });
+}
+
+trace::file::Follower Following::NewFollower(const std::string& path) {
+  return {path, [this](const std::string& file) { return Wait(file); },
+          [handles_signals = interrupt_.has_value()] { return handles_signals && os::Interrupt::is_met(); }};
 }
 
 bool Following::WaitForStart(const std::string& path) const {

@@ -2,7 +2,7 @@
 //
 //   auto following = std::make_shared<Following>();                 // SIGINT and SIGTERM end the waiting
 //   if (!following->WaitForStart("run")) ...
-//   options.lanes.reader.wait = [following](const std::string& file) { return following->Wait(file); };
+//   options.lanes.reader.wait = following->NewFollower("run");
 //
 // A file ends when it says so (`end`, the trailer of a .ktrace file), when a process was started in the place of the
 // one that wrote it, or with a signal: then what is there is read, and judged.
@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "checker/os/interrupt.h"
+#include "trace/file/follower.h"
 #include "trace/order/merged_trace.h"
 
 namespace kelpie::driver {
@@ -29,7 +30,10 @@ class Following {
   // Until there is a trace at that path, with a file of every node that its headers list; false: a signal came first.
   [[nodiscard]] bool WaitForStart(const std::string& path) const;
   // Has the run files more than those? What was said of it without them is not sure.
-  [[nodiscard]] static bool HasNewFiles(const std::string& path, const std::vector<trace::order::FileFacts>& known);
+  [[nodiscard]] static bool HasNewFiles(const std::string& path, const std::vector<trace::order::FileFacts>& known,
+                                        const trace::file::Follower::Wait& wait = nullptr);
+  // For all readers of the trace at that path. The object outlives their waiting.
+  [[nodiscard]] trace::file::Follower NewFollower(const std::string& path);
   // Blocks for a moment at the end of a file. True: there may be more.
   [[nodiscard]] bool Wait(const std::string& file);
 

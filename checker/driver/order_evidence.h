@@ -29,6 +29,8 @@ class OrderEvidence {
   [[nodiscard]] std::optional<StreamError> ReadOnWhileTotal();
 
   [[nodiscard]] bool IsOneOrder() const;
+  // After ReadOnWhileTotal: a signal ended the reading before every node had logged a later event or its end.
+  [[nodiscard]] bool is_cut_short() const { return is_cut_short_; }
   // Events name causes, or have vector clocks or versions.
   [[nodiscard]] bool has_logged_order() const { return has_logged_order_; }
   // Events have hybrid times, and nothing else orders the nodes, but no clock error makes those times usable.
@@ -50,6 +52,7 @@ class OrderEvidence {
   std::set<std::string> silent_calls_;  // open operations whose call claims nothing
   bool has_lost_events_ = false;        // their steps may belong elsewhere than the `lost` event
   bool has_late_claim_ = false;         // only the return of an operation claims its step
+  bool is_cut_short_ = false;
   bool has_logged_order_ = false;
   bool has_idle_clock_ = false;
   bool has_reordered_lines_ = false;

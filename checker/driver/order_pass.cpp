@@ -7,6 +7,8 @@
 
 #include "checker/base/assert.h"
 #include "checker/driver/driven/driven_run.h"
+#include "checker/driver/input/read_warnings.h"
+#include "checker/driver/input/return_audit.h"
 #include "checker/os/interrupt.h"
 #include "checker/refine/order/all_orders.h"
 #include "checker/refine/verdict_builder.h"
@@ -48,6 +50,9 @@ class OpenNodes {
     said.is_over = event.kind == trace::EventKind::kEnd;
   }
 
+  // No further event will be read. From now on the nodes are those that are known, and each is over behind its `end`.
+  void Stop() { is_stopped_ = true; }
+
   // Nothing: a file of several nodes does not tell which. A node is over behind its last process's `end`; one that
   // only stops may have lost events, which others may still name.
   [[nodiscard]] std::optional<std::set<std::string>> Get() const {
@@ -57,7 +62,7 @@ class OpenNodes {
     const bool is_nodeless = trace_.files().size() == 1 && said_.contains("");
     for (const trace::order::FileFacts& file : trace_.files()) {
       const std::string& node = file.header.node;
-      if (node.empty() && file.header.nodes.empty() && !is_nodeless) return std::nullopt;
+      if (node.empty() && file.header.nodes.empty() && !is_nodeless && !IsKnown(file)) return std::nullopt;
       is_any_mixed = is_any_mixed || node.empty();
       if (!node.empty()) last[node] = std::max(last[node], file.header.incarnation);
     }
@@ -66,12 +71,15 @@ class OpenNodes {
     for (const auto& [node, said] : said_) nodes.insert(node);
     for (const auto& [node, said] : said_) {
       const auto own = last.find(node);
-      if (said.is_over && !is_any_mixed && own != last.end() && said.incarnation >= own->second) nodes.erase(node);
+      const bool is_last = own != last.end() ? said.incarnation >= own->second : is_stopped_;
+      if (said.is_over && (!is_any_mixed || is_stopped_) && is_last) nodes.erase(node);
     }
     return nodes;
   }
 
  private:
+  [[nodiscard]] bool IsKnown(const trace::order::FileFacts& file) const { return is_stopped_ && file.event_count > 0; }
+
   struct Said {
     std::uint64_t incarnation = 0;
     bool is_over = false;
@@ -79,16 +87,19 @@ class OpenNodes {
   const trace::order::MergedTrace& trace_;
   NodeSurvey& survey_;
   std::map<std::string, Said> said_;
+  bool is_stopped_ = false;
 };
 
-refine::OrderPass::ReadOperation OperationReader(SpecSide& side) {
-  return [&side](const trace::Event& effect) -> observe::Result<observe::SaidEvent> {
+refine::OrderPass::ReadOperation OperationReader(SpecSide& side, ReturnAudit* returns = nullptr) {
+  return [&side, returns](const trace::Event& effect) -> observe::Result<observe::SaidEvent> {
     const trace::Event operation = side.mapper->JoinOperation(effect);
     EventMapper::Mapped mapped = side.mapper->MapOperation(operation);
     if (!mapped.ok()) {
       side.mapping_error = mapped.error();
       return observe::BadInput{"bad-mapping", "the mapping cannot read an operation", "", "", ""};
     }
+    if (returns != nullptr && (!operation.log || operation.log->is_result_unknown) && !mapped.value().event.claims.empty())
+      returns->NoteTaken(operation.operation);
     if (operation.log)
       side.mapping->NoteIgnored(mapped.value(), operation.log->call_file, operation.log->call_line, true);
     return std::move(mapped.value());
@@ -121,23 +132,36 @@ bool FeedMapped(trace::Event& event, const EventContext& context, SpecSide& side
   return feed(mapped.value().event, mapped.value().terms);
 }
 
+// What the last reading of the trace has shown.
+struct Reading {
+  ReturnAudit returns;
+  bool is_cut_short = false;  // a signal ended a followed trace, and later events may change the verdict
+};
+
 // Feeds events until the trace ends, or until the pass needs no more.
 refine::ReadEnd FeedAll(EventStream& events, const CheckOptions& options, NodeSurvey& survey, SpecSide& side,
-                        refine::OrderPass& pass) {
+                        refine::OrderPass& pass, Reading& reading) {
   if (!events.is_open()) return refine::ReadEnd::kFailed;
   side.mapping_error.reset();
   side.erred_at = {};
   if (side.mapper) {
     side.mapper->Rewind();
-    pass.set_read_operation(OperationReader(side));
+    pass.set_read_operation(OperationReader(side, &reading.returns));
   }
   OpenNodes open(events.merged(), survey);
   pass.set_open_nodes([&] { return open.Get(); });
   const bool is_driven = IsExtendedRun(events.merged().header());
-  while (trace::Event* const event = events.Next()) {
+  trace::Event* event = nullptr;
+  while ((event = events.Next()) != nullptr) {
     open.Note(events.written().event);
+    if (!is_driven) reading.returns.Note(*event, events.where());
     const EventContext context{events.where(), events.written().event.group, is_driven};
     if (!FeedMapped(*event, context, side, pass) || events.where().index == options.at) break;
+  }
+  if (options.follow && event == nullptr && !events.error() && os::Interrupt::is_met()) {
+    open.Stop();
+    const auto nodes = open.Get();
+    reading.is_cut_short = !(nodes && nodes->empty()) && !pass.IsFinalSoFar();
   }
   pass.set_open_nodes(nullptr);
   if (events.error() || (side.mapping_error && side.erred_at.index > 0)) return refine::ReadEnd::kFailed;
@@ -163,7 +187,7 @@ bool SearchOrders(const EventStream& first_pass, const CheckOptions& options, re
     refine::VerdictBuilder::HitLimit(result, {"orders", 0, "a file in place of -"}, result.failed_at);
     return !side.CloseMapping(true);
   }
-  refine::OrderSetup setup = OrderSetupOf(side, first_pass.merged().header());
+  refine::OrderSetup setup = OrderSetupOf(side, first_pass.CheckedHeader());
   setup.budget.orders.is_order_assumed = options.assume_order;
   setup.budget.orders.is_still_written = options.follow;
   if (options.windows.events > 0) setup.window = options.windows.events;
@@ -173,9 +197,12 @@ bool SearchOrders(const EventStream& first_pass, const CheckOptions& options, re
   NodeSurvey survey(first_pass, options);
   std::optional<StreamError> error;
   refine::EventReference last;  // that was read
+  const Reading unread{ReturnAudit(observe::ClaimedSpec(*side.loaded.program, setup.header), side.mapper != nullptr)};
+  Reading reading = unread;
   const refine::ReadTrace read = [&](refine::OrderPass& pass) {
     EventStream events = first_pass.Rewind();
-    const refine::ReadEnd end = FeedAll(events, options, survey, side, pass);
+    reading = unread;
+    const refine::ReadEnd end = FeedAll(events, options, survey, side, pass, reading);
     error = events.error();
     last = events.where();
     if (last_pass != nullptr) last_pass->emplace(std::move(events));
@@ -187,6 +214,8 @@ bool SearchOrders(const EventStream& first_pass, const CheckOptions& options, re
     side.add_repairs = std::move(outcome->add_repairs);
     if (side.mapping_error) side.erred_at = result.bad_input ? result.failed_at.value_or(last) : last;
     error.reset();
+    if (reading.is_cut_short) WithdrawViolationOfPrefix(result);
+    if (result.verdict == refine::Verdict::kConforms) AddReadWarnings(reading.returns.Doubts(), result);
   }
   if (error) refine::VerdictBuilder::RejectInput(result, error->bad, error->where);
   return !side.CloseMapping(!result.bad_input) && !error;

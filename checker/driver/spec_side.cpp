@@ -97,7 +97,7 @@ void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& opt
     tla::Diagnostics reported_before;
     return mappings.Bind(spec, header, eval, sources, reported_before);
   };
-  if (mapping) mapper = std::make_unique<EventMapper>(*mapping, bind);
+  if (mapping) mapper = std::make_unique<EventMapper>(*mapping, bind, observe::ClaimedSpec(program, header));
   refine::Budget& budget = search.budget;
   budget.holds_unknown = !options.checkpoint.is_wanted();
   if (budget.is_sensitivity_wanted) budget.alterations = std::make_shared<refine::Alterations>();

@@ -54,6 +54,7 @@ void RequireEnd(const refine::RunEnd& end, refine::CheckResult& result) {
   if (!open && pending == result.liveness.end()) return;
   const std::string cause =
       !open ? "the property " + pending->name + " is pending in the order that explains the trace"
+      : open->file.empty() && !open->name.empty() ? "a header lists the node " + open->name + ", which has no event"
             : "the last event" + (open->name.empty() ? "" : " of " + open->name) + " (" + open->file +
                   (open->line > 0 ? ":" + std::to_string(open->line) : "") +
                   R"() is no end; in a log, kind |-> "end" of LogFields marks the end of the line's node, )"
@@ -77,7 +78,7 @@ Attempt CheckOnce(TraceInput& input) {
   attempt.cases = pass.Run(begin);
   if (pass.has_run()) attempt.sides = pass.TakeSides();
   const trace::order::MergedTrace& trace = events->merged();
-  attempt.has_new_files = options.follow && pass.has_run() && Following::HasNewFiles(input.path(), trace.files());
+  attempt.has_new_files = pass.has_run() && input.HasNewFiles(trace.files());
   attempt.has_header = std::ranges::any_of(trace.files(), &trace::order::FileFacts::has_header);
   const bool is_plain_log = !input.has_log_fields() && !attempt.has_header;
   // The pass may have stopped anywhere. The rest of the trace may have warnings, and a later line of a log may show

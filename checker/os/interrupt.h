@@ -1,4 +1,5 @@
-// SIGINT and SIGTERM as a question, for work that wants to end in good order. A second signal kills.
+// SIGINT and SIGTERM as a question, for work that wants to end in good order. A signal that comes more than a
+// second after the first one kills. An earlier one is the same request: `timeout` signals a process and then its group.
 //
 //   const Interrupt interrupt;
 //   while (!Interrupt::is_met()) ...

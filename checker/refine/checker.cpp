@@ -30,6 +30,7 @@ Checker::Checker(std::shared_ptr<const program::Program> program, const trace::H
       search_(std::make_unique<FrontierSearch>(*stepper_, observer_.claimed_spec())),
       adaptive_(std::make_unique<AdaptiveSearch>(*stepper_, *search_)) {
   observer_.AllowRejectedInputs();
+  search_->ExpectNodes(header);
 }
 
 Checker::~Checker() = default;

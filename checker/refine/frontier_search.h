@@ -49,6 +49,8 @@ class FrontierSearch {
   // TakeTotals of a search with the same stepper.
   FrontierSearch(Stepper& stepper, const std::string& claimed_spec, std::unique_ptr<Totals> earlier = nullptr);
 
+  // Before the first event: the nodes without whose ends the trace is not closed.
+  void ExpectNodes(const trace::Header& header) { liveness_.ExpectNodes(header); }
   // For every event of the trace, in canonical order, also those that the spec does not see.
   void NoteEvent(const trace::Event& event, const EventReference& where, bool is_operation_read) {
     vacuity_.NoteFields(event, is_operation_read);

@@ -20,6 +20,7 @@ class LivenessMonitor {
   // `progress` outlives the object. Null: the model has no liveness property, and the monitor does nothing.
   explicit LivenessMonitor(liveness::Progress* progress) : progress_(progress) {}
 
+  void ExpectNodes(const trace::Header& header) { end_.Expect(header); }
   void NoteEvent(const trace::Event& event, const EventReference& where) {
     if (progress_ != nullptr) NoteLast(event, where);
   }

@@ -2,14 +2,21 @@
 
 namespace kelpie::refine {
 
+void RunEnd::Expect(const trace::Header& header) {
+  if (!header.node.empty()) return;
+  for (const std::string& node : header.nodes) open_.try_emplace(node);
+}
+
 void RunEnd::Note(const trace::Event& event, const std::string& file, std::uint64_t line) {
   const std::string& node = event.id.node;
   has_event_ = true;
   has_named_log_node_ = has_named_log_node_ || (event.log && !node.empty());
   if (event.kind == trace::EventKind::kEnd) {
     open_.erase(node);
-    if (!event.log || !node.empty()) return;
-    open_.clear();
+    if (!node.empty()) return;
+    // A trace without nodes has one end, whichever nodes its header lists.
+    std::erase_if(open_, [&](const auto& one) { return event.log || one.second.file.empty(); });
+    if (!event.log) return;
     last_common_end_ = {node, file, line};
     return;
   }

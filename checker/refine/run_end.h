@@ -20,10 +20,12 @@ class RunEnd {
  public:
   struct OpenNode {
     std::string name;
-    std::string file;  // of its last event
+    std::string file;  // of its last event; empty: it has none
     std::uint64_t line = 0;
   };
 
+  // Before the first event. A node that the header lists is open until its end, unless the trace is that of one node.
+  void Expect(const trace::Header& header);
   void Note(const trace::Event& event, const std::string& file, std::uint64_t line);
   // Nothing if the run has ended. A run without events has not.
   [[nodiscard]] std::optional<OpenNode> FindOpenNode() const;

@@ -7,7 +7,7 @@ kelpie_room(trace/file
           json_write_value.cpp frame.cpp frame_block.cpp frame_index.cpp frame_source.cpp line_source.cpp
           states/json_document.cpp states/tla_text.cpp states/tlc_source.cpp
           itf_source.cpp itf_writer.cpp observed_state.cpp format_version.cpp input.cpp output.cpp sniff.cpp
-          sequence_check.cpp trace_reader.cpp trace_writer.cpp run.cpp
+          followed_file.cpp follower.cpp sequence_check.cpp trace_reader.cpp trace_writer.cpp run.cpp
           delimited_source.cpp event_source.cpp states/itf_events.cpp states/itf_values.cpp raw_text.cpp read_warning.cpp log/utf16.cpp
           decompressor.cpp log/edn.cpp log/log_folder.cpp log/record_reader.cpp log/text_line.cpp
           log/collected_log.cpp log/field_list.cpp log/line_pairs.cpp log/log_text.cpp log/loose_json.cpp log/otlp.cpp log/table.cpp

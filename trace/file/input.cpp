@@ -1,6 +1,8 @@
 #include "trace/file/input.h"
 
 #include <fcntl.h>
+#include <poll.h>
+#include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -9,6 +11,9 @@
 #include <cstring>
 #include <system_error>
 #include <utility>
+
+#include "trace/file/followed_file.h"
+#include "trace/file/follower.h"
 
 namespace kelpie::trace::file {
 
@@ -19,19 +24,31 @@ std::string ReasonOf(int error) { return std::generic_category().message(error);
 }  // namespace
 
 Result<Input> Input::Open(const std::string& path, std::size_t buffer_bytes, Wait wait) {
-  if (path == "-") return Input("<stdin>", dup(STDIN_FILENO), buffer_bytes, false, nullptr);
-  const int descriptor = open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  if (descriptor < 0) {
+  const Follower* const follower = Follower::Of(wait);
+  const bool is_named = path != "-";
+  if (std::shared_ptr<FollowedFile> file = follower != nullptr && is_named ? follower->Open(path) : nullptr) {
+    Input input(path, -1, buffer_bytes, true, std::move(wait));
+    input.followed_ = std::make_unique<Followed>(Followed{std::move(file)});
+    return input;
+  }
+  const int descriptor = is_named ? open(path.c_str(), O_RDONLY | O_CLOEXEC) : dup(STDIN_FILENO);
+  if (descriptor < 0 && is_named) {
     return Error{.kind = ErrorKind::kCannotOpen,
                  .place = {.file = path},
                  .message = "the trace cannot be opened",
                  .found = ReasonOf(errno),
                  .expected = "a readable file, a directory of them, or - for standard input"};
   }
-  Input input(path, descriptor, buffer_bytes, true, std::move(wait));
+  Input input(is_named ? path : "<stdin>", descriptor, buffer_bytes, is_named, nullptr);
   struct stat facts {};
-  if (fstat(descriptor, &facts) == 0 && !S_ISREG(facts.st_mode)) input.StopWaiting();  // the end of a pipe is final
-  if (S_ISDIR(facts.st_mode)) {
+  (void)fstat(descriptor, &facts);
+  // The end of a pipe is final, but a signal may come before it.
+  if (!S_ISREG(facts.st_mode) && follower != nullptr) {
+    input.pipe_wait_ = std::move(wait);
+  } else if (S_ISREG(facts.st_mode) && is_named) {
+    input.wait_ = std::move(wait);
+  }
+  if (is_named && S_ISDIR(facts.st_mode)) {
     return Error{.kind = ErrorKind::kCannotOpen,
                  .place = {.file = path},
                  .message = "the trace is a directory where one file belongs",
@@ -53,7 +70,10 @@ Input::Input(Input&& other) noexcept
       ended_(other.ended_),
       utf16_(other.utf16_),
       packed_(std::move(other.packed_)),
-      counts_(other.counts_) {}
+      counts_(other.counts_),
+      followed_(std::move(other.followed_)),
+      pipe_wait_(std::move(other.pipe_wait_)),
+      pipe_end_(other.pipe_end_) {}
 
 Input& Input::operator=(Input&& other) noexcept {
   if (this == &other) return *this;
@@ -71,6 +91,9 @@ Input& Input::operator=(Input&& other) noexcept {
   utf16_ = other.utf16_;
   packed_ = std::move(other.packed_);
   counts_ = other.counts_;
+  followed_ = std::move(other.followed_);
+  pipe_wait_ = std::move(other.pipe_wait_);
+  pipe_end_ = other.pipe_end_;
   return *this;
 }
 
@@ -98,6 +121,8 @@ Result<bool> Input::Ensure(std::size_t count) {
 }
 
 Result<std::size_t> Input::ReadFile(char* out, std::size_t size) {
+  if (followed_) return ReadFollowed(out, size);
+  if (pipe_wait_) size = AwaitPipe(size);
   while (true) {
     const ssize_t got = read(descriptor_, out, size);
     if (got < 0 && errno == EINTR) continue;
@@ -106,6 +131,42 @@ Result<std::size_t> Input::ReadFile(char* out, std::size_t size) {
     if (got > 0 || !wait_ || !wait_(path_)) return static_cast<std::size_t>(got);
     if (FileBytes() < file_offset_) return ShrunkError();
   }
+}
+
+Result<std::size_t> Input::ReadFollowed(char* out, std::size_t size) {
+  Result<std::size_t> got = followed_->file->Read(file_offset_, out, size);
+  // Bytes may have come just before the wait ended.
+  for (bool may_grow = static_cast<bool>(wait_); may_grow && got.ok() && *got == 0;) {
+    may_grow = wait_(path_);
+    got = followed_->file->Read(file_offset_, out, size);
+  }
+  if (!got.ok() || *got == 0) return got;
+  if (followed_->file->BeginsLaterPart(file_offset_)) followed_->parts.emplace_back(file_offset_, followed_->line_count);
+  followed_->line_count += static_cast<std::uint64_t>(std::count(out, out + *got, '\n'));
+  file_offset_ += *got;
+  return got;
+}
+
+std::uint64_t Input::LinesBeforePartOf(std::uint64_t offset) const {
+  if (!followed_) return 0;
+  const auto& parts = followed_->parts;
+  const auto next = std::ranges::upper_bound(parts, std::pair(offset, UINT64_MAX));
+  return next == parts.begin() ? 0 : std::prev(next)->second;
+}
+
+std::size_t Input::AwaitPipe(std::size_t size) {
+  constexpr int kPollMs = 20;
+  pollfd pipe{.fd = descriptor_, .events = POLLIN, .revents = 0};
+  while (!pipe_end_) {
+    if (Follower::Of(pipe_wait_)->is_stopped()) {
+      int waiting_bytes = 0;
+      (void)ioctl(descriptor_, FIONREAD, &waiting_bytes);
+      pipe_end_ = file_offset_ + static_cast<std::uint64_t>(waiting_bytes);
+    } else if (poll(&pipe, 1, kPollMs) > 0) {
+      return size;
+    }
+  }
+  return std::min<std::uint64_t>(size, *pipe_end_ - file_offset_);
 }
 
 Status Input::DetectCompression(std::uint64_t bytes_max) {

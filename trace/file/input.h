@@ -24,11 +24,13 @@
 
 namespace kelpie::trace::file {
 
+class FollowedFile;
+
 class Input {
  public:
   using Wait = std::function<bool(const std::string& path)>;  // true: there may be more than the end that was met
 
-  // "-" is standard input. Without `wait` the file ends where it ends.
+  // "-" is standard input. Without `wait` the file ends where it ends. With a Follower it includes its rotations.
   [[nodiscard]] static Result<Input> Open(const std::string& path, std::size_t buffer_bytes, Wait wait = nullptr);
   Input(Input&& other) noexcept;
   Input& operator=(Input&& other) noexcept;
@@ -53,6 +55,8 @@ class Input {
   [[nodiscard]] bool ends_inside_character() const { return ended_ && utf16_ && utf16_->is_inside_character(); }
   // Nothing will be written behind what is there.
   void StopWaiting() { wait_ = nullptr; }
+  // The line ends in the parts of a followed log before the one that holds this offset.
+  [[nodiscard]] std::uint64_t LinesBeforePartOf(std::uint64_t offset) const;
   // Size of a file that can be read at any byte; 0 for pipes, standard input and compressed files.
   [[nodiscard]] std::uint64_t SeekableBytes() const;
   // `count` bytes at `offset`, whatever is buffered; false when there are not so many. Requires:
@@ -90,9 +94,18 @@ class Input {
     std::string problem;  // reported after the bytes before it
   };
 
-  // Both return 0 at the end of the file only.
+  struct Followed {
+    std::shared_ptr<FollowedFile> file;
+    std::uint64_t line_count = 0;
+    std::vector<std::pair<std::uint64_t, std::uint64_t>> parts = {};  // the offset of each later one, and the lines before
+  };
+
+  // These return 0 at the end of the file only.
   [[nodiscard]] Result<std::size_t> ReadFile(char* out, std::size_t size);
+  [[nodiscard]] Result<std::size_t> ReadFollowed(char* out, std::size_t size);
   [[nodiscard]] Result<std::size_t> ReadPacked(char* out, std::size_t size);
+  // Waits until a followed pipe has bytes or has ended. Returns how many of `size` to read; 0: it is read no further.
+  [[nodiscard]] std::size_t AwaitPipe(std::size_t size);
   [[nodiscard]] std::uint64_t FileBytes() const;
   // Replaces the bytes of the buffer from `from` on by their UTF-8 form.
   void Transcode(std::size_t from);
@@ -118,6 +131,9 @@ class Input {
   std::optional<Utf16Decoder> utf16_;
   std::unique_ptr<Packed> packed_;
   InputCounts counts_;
+  std::unique_ptr<Followed> followed_;  // then there is no descriptor
+  Wait pipe_wait_;                      // a Follower, in place of wait_
+  std::optional<std::uint64_t> pipe_end_;  // the offset at which it was stopped
 };
 
 }  // namespace kelpie::trace::file

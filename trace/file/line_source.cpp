@@ -5,6 +5,7 @@
 
 #include "trace/file/json_write.h"
 #include "trace/file/log/log_text.h"
+#include "trace/file/unusable_return.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/reserved_names.h"
 
@@ -272,7 +273,7 @@ void LineSource::ReadJepsenKind(Event& event) {
     event.outcome = type == "ok" ? Outcome::kOk : type == "fail" ? Outcome::kFailed : Outcome::kUnknown;
   } else {
     LogLine log = event.log ? *event.log : LogLine();
-    log.lack = "it is a return, and its process has no open call";
+    log.lack = LackOfReturn(type == "info" ? Outcome::kUnknown : Outcome::kOk, "its process has no open call");
     event.log = std::make_shared<const LogLine>(std::move(log));
     return;
   }

@@ -2,12 +2,13 @@
 
 #include <algorithm>
 
+#include "trace/file/follower.h"
 #include "trace/file/sniff.h"
 
 namespace kelpie::trace::file {
 
 Result<RawTextReader> RawTextReader::Open(const std::string& path, const ReaderOptions& options) {
-  Result<Input> input = Input::Open(path, options.buffer_bytes);
+  Result<Input> input = Input::Open(path, options.buffer_bytes, Follower::WithoutWaiting(options.wait));
   if (!input.ok()) return input.TakeError();
   if (Status detected = input->DetectCompression(options.unpacked_bytes_max); !detected.ok()) return detected.error();
   if (Result<bool> head = input->Ensure(4); !head.ok()) return head.TakeError();

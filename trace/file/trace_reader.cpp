@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "trace/file/delimited_source.h"
+#include "trace/file/follower.h"
 #include "trace/file/frame_source.h"
 #include "trace/file/input.h"
 #include "trace/file/itf_source.h"
@@ -51,7 +52,10 @@ class TraceReader::Impl {
       Status accepted = Accept(out);
       if (!accepted.ok()) return Failed(accepted.TakeError());
       ++event_count_;
-      if (options_.wait) NoteClosing(out.event);
+      if (options_.wait) [[unlikely]] {
+        NoteClosing(out.event);
+        CountLineInPart(out.offset, out.line);
+      }
       return true;
     }
   }
@@ -99,7 +103,13 @@ class TraceReader::Impl {
   std::uint64_t dropped_bytes_ = 0;
 
  private:
+  // Each part of a rotated log has its own line numbers.
+  void CountLineInPart(std::uint64_t offset, std::uint64_t& line) const {
+    if (const std::uint64_t before = input_.LinesBeforePartOf(offset); line > before) line -= before;
+  }
+
   Error Failed(Error error) {
+    CountLineInPart(error.place.offset, error.place.line);
     failure_ = std::make_unique<Error>(error);
     return error;
   }
@@ -108,11 +118,16 @@ class TraceReader::Impl {
     return {.file = input_.path(), .line = event.line, .column = 0, .offset = event.offset};
   }
 
-  // The last word of each node is an `end`.
+  // The last word of each node is an `end`. A file that holds the whole trace may still get an event of a new node,
+  // unless its header says which nodes there are.
   void NoteClosing(const Event& event) {
+    const Header& header = source_->header();
+    if (event.kind == EventKind::kEnd && event.id.node.empty()) return input_.StopWaiting();
+    const Follower* const follower = Follower::Of(options_.wait);
+    if (header.node.empty() && header.nodes.empty() && follower != nullptr && follower->is_whole_trace(input_.path()))
+      return;
     if (event_count_ == 1) {
-      for (const std::string& node :
-           source_->header().node.empty() ? source_->header().nodes : std::vector<std::string>())
+      for (const std::string& node : header.node.empty() ? header.nodes : std::vector<std::string>())
         is_node_closed_.emplace(node, false);
     }
     is_node_closed_[event.id.node] = event.kind == EventKind::kEnd;

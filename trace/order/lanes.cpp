@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "trace/file/follower.h"
 #include "trace/file/log/log_folder.h"
 #include "trace/file/run.h"
 #include "trace/order/log_order.h"
@@ -34,7 +35,7 @@ void NoteEnd(const file::TraceReader& reader, FileFacts& facts) {
 
 file::ReadWarnings Lanes::Warnings() const {
   // The folder of a run that is still written changes while it is read.
-  file::ReadWarnings all = options_.reader.wait ? file::UnreadEntries(paths_) : unread_entries_;
+  file::ReadWarnings all = options_.reader.wait ? file::UnreadEntries(paths_, file::Follower::EarlierFiles(options_.reader.wait)) : unread_entries_;
   for (std::size_t i = 0; i < facts_.size(); ++i) {
     const file::ReadWarnings own = sources_[i].reader ? sources_[i].reader->Warnings() : facts_[i].warnings;
     all.insert(all.end(), own.begin(), own.end());
@@ -101,7 +102,7 @@ Status Lanes::AddFile(const std::string& path, const file::LogOptions& log) {
 
 Status Lanes::AddNewFiles() {
   for (const std::string& path : paths_) {
-    Result<std::vector<std::string>> files = file::OpenRun(path);
+    Result<std::vector<std::string>> files = file::Follower::ListFiles(options_.reader.wait, path);
     if (!files.ok()) return files.TakeError();
     for (const std::string& name : *files) {
       const bool is_known =
@@ -312,7 +313,7 @@ Result<bool> Lanes::LeaveToCursor(std::size_t lane, std::size_t file, const Even
   }
   file::ReaderOptions options = options_.reader;
   options.log = sources_[file].log;
-  options.wait = nullptr;
+  options.wait = file::Follower::WithoutWaiting(options.wait);
   const auto open = [path = facts_[file].path, options] { return file::TraceReader::Open(path, options); };
   own.cursor = std::make_unique<NodeCursor>(open, id, options_.is_file_order);
   own.cursor->Count();

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "trace/file/unusable_return.h"
 #include "trace/order/lanes.h"
 #include "trace/order/plain_clocks.h"
 
@@ -85,7 +86,7 @@ Status OperationPairs::Pair(file::LocatedEvent& line) {
     return {};
   }
   LogLine log = event.log ? *event.log : LogLine();
-  log.lack = "it is a return, and its node has no open call";
+  log.lack = file::LackOfReturn(event.outcome, "its node has no open call");
   event.log = std::make_shared<const LogLine>(std::move(log));
   event.kind = EventKind::kStep;
   event.outcome.reset();

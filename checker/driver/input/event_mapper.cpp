@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <utility>
 #include <vector>
 
@@ -106,6 +107,10 @@ EventMapper::Mapped EventMapper::MapNoted(const trace::Event& event, observe::Li
 }
 
 EventMapper::Mapped EventMapper::Translate(const trace::Event& event, observe::LinePlace place) {
+  if ((event.claims.size() > 1 || IsPartOfOperation(event)) && HasOnlyOtherClaims(event)) [[unlikely]] {
+    if (event.kind == trace::EventKind::kStep) return TranslateSteps(event, place);
+    if (!withheld_) NoteIfClaimWithheld(event, place);
+  }
   for (const trace::Claim& claim : event.claims) {
     if (!claim.steps.empty()) [[unlikely]]
       return TranslateSteps(event, place);
@@ -115,12 +120,15 @@ EventMapper::Mapped EventMapper::Translate(const trace::Event& event, observe::L
 
 EventMapper::Mapped EventMapper::TranslateSteps(const trace::Event& event, observe::LinePlace place) {
   const auto may_read = [this](const char* field) { return use_.MayRead(field); };
-  const std::vector<trace::Event> steps = StepsOf(event);
+  const std::vector<trace::Event> steps = PartsOf(event);
   const auto has_read_argument = [this](const trace::Claim& step) {
     return std::ranges::any_of(step.args.named, [this](const auto& field) { return use_.MayRead(field.first); });
   };
-  const bool reads_steps = std::ranges::any_of(std::array{"action", "args", "reads", "updates"}, may_read) ||
-                           std::ranges::any_of(observe::ClaimOfLine(event, "").steps, has_read_argument);
+  const bool reads_steps =
+      std::ranges::any_of(std::array{"action", "args", "reads", "updates"}, may_read) ||
+      std::ranges::any_of(observe::ClaimOfLine(event, "").steps, has_read_argument) ||
+      (event.claims.size() > 1 && HasOnlyOtherClaims(event) &&
+       std::ranges::any_of(steps, [&](const trace::Event& part) { return has_read_argument(part.claims[0]); }));
   if (event.kind != trace::EventKind::kStep || steps.empty() || !reads_steps) return mapping_->Translate(event, place);
   // A claim that names the specification needs no rule.
   const std::optional<observe::SaidEvent> whole = Try(event, place);
@@ -156,6 +164,39 @@ EventMapper::Mapped EventMapper::TranslateSteps(const trace::Event& event, obser
   std::optional<observe::SaidEvent> joined = taken.empty() ? std::move(ignored) : JoinSteps(std::move(taken));
   if (joined) return std::move(*joined);
   return Reject("more than 10,000 branches take the `steps` of this line", "write the steps as events of their own");
+}
+
+bool EventMapper::HasOnlyOtherClaims(const trace::Event& event) const {
+  const auto is_other = [this](const trace::Claim& claim) { return !claim.spec.empty() && claim.spec != spec_; };
+  return !event.claims.empty() && std::ranges::all_of(event.claims, is_other);
+}
+
+std::vector<trace::Event> EventMapper::PartsOf(const trace::Event& event) const {
+  if (!HasOnlyOtherClaims(event)) return StepsOf(event);
+  std::vector<trace::Event> parts;
+  for (const trace::Claim& claim : event.claims) {
+    trace::Event single = event;
+    single.claims = {claim};
+    if (claim.steps.empty()) {
+      parts.push_back(std::move(single));
+    } else {
+      std::ranges::move(StepsOf(single), std::back_inserter(parts));
+    }
+  }
+  return parts;
+}
+
+// The rules get such claims only of a step.
+void EventMapper::NoteIfClaimWithheld(const trace::Event& event, observe::LinePlace place) {
+  for (trace::Event& part : PartsOf(event)) {
+    part.kind = trace::EventKind::kStep;
+    if (!WouldTake(part, place)) continue;
+    withheld_ = {trace::DoubtKind::kUncheckedClaim, DoubtPlaceOf(place),
+                 "a rule would take the claim for " + trace::QuotedString(part.claims[0].spec) +
+                     ", but the mapping gets it of an event of kind `" + std::string(trace::NameOf(event.kind)) +
+                     "` only if it is the one claim and has no `spec`"};
+    return;
+  }
 }
 
 eval::EvalError EventMapper::Reject(std::string message, std::string hint) const {

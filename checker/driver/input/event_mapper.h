@@ -4,7 +4,8 @@
 //   eval::Result<observe::SaidEvent> mapped = mapper.MapLine(*event, events.where());
 //
 // Beside what the rules do, it rejects a line that a rule would read wrongly, and notices a line that its `kind` or
-// its reader keeps from the rules. The rules get each element of `steps` by itself.
+// its reader keeps from the rules. The rules get each element of `steps` by itself, and each of several claims
+// for other specifications.
 #pragma once
 
 #include <cstdint>
@@ -29,7 +30,9 @@ class EventMapper {
   using Bind = std::function<std::unique_ptr<observe::Mapping>()>;
 
   // `mapping` outlives the object.
-  EventMapper(observe::Mapping& mapping, Bind bind) : mapping_(&mapping), bind_(std::move(bind)) {}
+  // `spec`: the name by which claims address the specification directly.
+  EventMapper(observe::Mapping& mapping, Bind bind, std::string spec = {})
+      : mapping_(&mapping), bind_(std::move(bind)), spec_(std::move(spec)) {}
 
   [[nodiscard]] Mapped MapLine(const trace::Event& event, const refine::EventReference& where);
 
@@ -59,6 +62,10 @@ class EventMapper {
   void RejectIfMisread(const trace::Event& event, observe::LinePlace place, Mapped& mapped);
   [[nodiscard]] Mapped Translate(const trace::Event& event, observe::LinePlace place);
   [[nodiscard]] Mapped TranslateSteps(const trace::Event& event, observe::LinePlace place);
+  [[nodiscard]] bool HasOnlyOtherClaims(const trace::Event& event) const;
+  // The elements of the line's `steps`, or its claims if all are for other specifications, as events.
+  [[nodiscard]] std::vector<trace::Event> PartsOf(const trace::Event& event) const;
+  void NoteIfClaimWithheld(const trace::Event& event, observe::LinePlace place);
   [[nodiscard]] eval::EvalError Reject(std::string message, std::string hint) const;
   void NoteIfOtherNotation(const trace::Event& event, observe::LinePlace place);
   // Nothing if no rule takes the event.
@@ -70,6 +77,7 @@ class EventMapper {
 
   observe::Mapping* mapping_;
   Bind bind_;
+  std::string spec_;
   LineUse use_{*mapping_->module()->spec};
   std::unique_ptr<observe::Mapping> trial_mapping_;  // bound when it is first needed
   OperationFields operations_{use_};

@@ -1,11 +1,25 @@
 #include "checker/driver/input/event_stream.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "checker/base/assert.h"
 #include "trace/file/run.h"
 
 namespace kelpie::driver {
+
+namespace {
+
+std::map<std::string, std::string> ListedNodesOf(const trace::order::MergedTrace& trace) {
+  std::map<std::string, std::string> nodes;
+  for (const trace::order::FileFacts& file : trace.files()) {
+    if (file.has_header && !file.header.node.empty()) nodes[file.header.node] = file.path;
+    for (const std::string& node : file.header.nodes) nodes.try_emplace(node, file.path);
+  }
+  return nodes;
+}
+
+}  // namespace
 
 StreamError ToStreamError(const trace::Error& error) {
   StreamError converted{
@@ -22,6 +36,7 @@ EventStream::EventStream(std::string path, trace::order::MergeOptions reading)
   auto merged = trace::order::MergedTrace::Open({path_}, reading_);
   if (merged.ok()) {
     merged_.emplace(std::move(*merged));
+    if (merged_->header().node.empty()) silent_nodes_ = ListedNodesOf(*merged_);
   } else {
     error_ = ToStreamError(merged.error());
   }
@@ -59,6 +74,18 @@ EventStream EventStream::Rewind() const {
   return again;
 }
 
+void EventStream::TrackEnd() {
+  end_.emplace();
+  if (merged_) end_->Expect(CheckedHeader());
+}
+
+trace::Header EventStream::CheckedHeader() const {
+  trace::Header header = merged().header();
+  const std::map<std::string, std::string> listed = ListedNodesOf(merged());
+  std::erase_if(header.nodes, [&](const std::string& node) { return !listed.contains(node); });
+  return header;
+}
+
 bool EventStream::can_rewind() const { return !trace::file::IsReadOnce(path_); }
 
 const trace::order::MergedTrace& EventStream::merged() const {
@@ -73,10 +100,25 @@ trace::file::LocatedEvent* EventStream::Read() {
     error_ = ToStreamError(next.error());
     return nullptr;
   }
-  if (*next != nullptr && (*next)->event.kind == trace::EventKind::kLost && !first_loss_)
-    first_loss_ = trace::order::PlaceOf(**next);
-  if (end_ && *next != nullptr) end_->Note((*next)->event, (*next)->file, (*next)->line);
+  if (*next == nullptr) return nullptr;
+  const trace::Event& event = (*next)->event;
+  if (event.kind == trace::EventKind::kLost && !first_loss_) first_loss_ = trace::order::PlaceOf(**next);
+  has_end_event_ = has_end_event_ || event.kind == trace::EventKind::kEnd;
+  // Events without a node may be of any node.
+  if (!silent_nodes_.empty() && silent_nodes_.erase(event.id.node) == 0 && event.id.node.empty()) silent_nodes_.clear();
+  for (const trace::Claim& claim : event.claims) {
+    if (!claim.spec.empty()) NoteSpec(claim.spec, **next);
+  }
+  if (end_) end_->Note(event, (*next)->file, (*next)->line);
   return *next;
+}
+
+void EventStream::NoteSpec(const std::string& spec, const trace::file::LocatedEvent& located) {
+  constexpr std::size_t kUnlistedSpecsMax = 100;
+  const std::vector<trace::SpecReference>& listed = merged().header().specs;
+  if (std::ranges::find(listed, spec, &trace::SpecReference::name) != listed.end()) return;
+  if (unlisted_specs_.size() < kUnlistedSpecsMax && !unlisted_specs_.contains(spec))
+    unlisted_specs_.emplace(spec, trace::order::PlaceOf(located));
 }
 
 trace::Event* EventStream::Join(const trace::Event& member) {

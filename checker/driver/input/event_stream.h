@@ -11,6 +11,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -49,7 +50,7 @@ class EventStream {
   // ahead to its end at the first group; without it, that group is an error.
   void AllowReadingAhead() { may_read_ahead_ = true; }
   // Call it before the first event, for end().
-  void TrackEnd() { end_.emplace(); }
+  void TrackEnd();
 
   // The event that was returned last, as its file has it unless the caller changed it, and its place.
   [[nodiscard]] const trace::file::LocatedEvent& written() const { return *written_; }
@@ -62,12 +63,20 @@ class EventStream {
   // The first event so far that stands for lost ones.
   [[nodiscard]] const std::optional<trace::Place>& first_loss() const { return first_loss_; }
   [[nodiscard]] const std::optional<refine::RunEnd>& end() const { return end_; }
+  // The nodes that a header lists and that have no event so far, each with that header's file.
+  [[nodiscard]] const std::map<std::string, std::string>& silent_nodes() const { return silent_nodes_; }
+  [[nodiscard]] bool has_end_event() const { return has_end_event_; }
+  // The first 100 names of specifications in claims that the header does not list, each with its first place.
+  [[nodiscard]] const std::map<std::string, trace::Place>& unlisted_specs() const { return unlisted_specs_; }
+  // The merged header, without the nodes that only the names of logs suggest. Requires: is_open().
+  [[nodiscard]] trace::Header CheckedHeader() const;
   // The header, the files, the warnings and the order of the events so far. Requires: is_open().
   [[nodiscard]] const trace::order::MergedTrace& merged() const;
 
  private:
   // Null at the end and at an error of the files.
   trace::file::LocatedEvent* Read();
+  void NoteSpec(const std::string& spec, const trace::file::LocatedEvent& located);
   [[nodiscard]] trace::Event* Join(const trace::Event& member);
   [[nodiscard]] observe::GroupSizes CountGroups();
   void DisownGroupField(const trace::Event& member) const;
@@ -81,6 +90,9 @@ class EventStream {
   std::optional<trace::Place> first_loss_;
   std::optional<observe::GroupJoiner> groups_;  // from the first group on
   std::optional<refine::RunEnd> end_;
+  std::map<std::string, std::string> silent_nodes_;
+  std::map<std::string, trace::Place> unlisted_specs_;
+  bool has_end_event_ = false;
   trace::Event joined_;
   bool may_read_ahead_ = false;
   std::deque<trace::file::LocatedEvent> ahead_;  // if it is not empty, its front is written()

@@ -1,10 +1,13 @@
 #include "checker/driver/input/read_warnings.h"
 
 #include <algorithm>
+#include <cctype>
+#include <filesystem>
 #include <string>
 
 #include "checker/refine/verdict_builder.h"
 #include "trace/value/doubt_kind.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::driver {
 
@@ -58,6 +61,54 @@ void WarnOfUnrecordedEvents(const EventStream& events, bool is_start_assumed, re
   result.AddDoubt(
       {is_before_start ? trace::DoubtKind::kCauseBeforeStart : trace::DoubtKind::kMissingCause,
        std::to_string(missing_count) + " times an event names an earlier one that no file holds: its node lost it"});
+}
+
+void WarnOfSilentNodes(const EventStream& events, refine::CheckResult& result) {
+  if (events.silent_nodes().empty()) return;
+  const auto& [node, file] = *events.silent_nodes().begin();
+  const std::size_t others = events.silent_nodes().size() - 1;
+  trace::Doubt doubt(trace::DoubtKind::kSilentNode, {.file = file},
+                     "the header lists the node " + node + ", which has no event" +
+                         (others > 0 ? " (nor have " + std::to_string(others) + " more)" : "") +
+                         (events.has_end_event() ? ", not even an end like other nodes" : ""));
+  doubt.is_note = !events.has_end_event();
+  result.AddDoubt(std::move(doubt));
+}
+
+void WarnOfUncheckedClaims(const EventStream& events, const std::vector<std::string>& checked_specs,
+                           refine::CheckResult& result) {
+  const auto lower = [](unsigned char c) { return std::tolower(c); };
+  const bool has_list = !events.merged().header().specs.empty();
+  for (const auto& [spec, place] : events.unlisted_specs()) {
+    const auto is_alike = [&, &name = spec](const std::string& checked) {
+      return std::ranges::equal(name, checked, {}, lower, lower);
+    };
+    const auto alike = std::ranges::find_if(checked_specs, is_alike);
+    if (std::ranges::count(checked_specs, spec) > 0 || (!has_list && alike == checked_specs.end())) continue;
+    result.AddDoubt({trace::DoubtKind::kUncheckedClaim, place,
+                     "nothing checks the claims for the specification " + trace::QuotedString(spec) +
+                         (has_list ? ", which the header does not list" : "") +
+                         (alike != checked_specs.end() ? "; did you mean " + *alike + "?" : "")});
+  }
+}
+
+void WarnOfUnknownEnd(const std::string& path, const EventStream& events, refine::CheckResult& result) {
+  const auto lists_nodes = [](const trace::order::FileFacts& file) { return !file.header.nodes.empty(); };
+  std::error_code ignored;
+  if (!std::filesystem::is_directory(path, ignored) || std::ranges::any_of(events.merged().files(), lists_nodes))
+    return;
+  result.AddDoubt({trace::DoubtKind::kUnendedNode,
+                   {.file = path},
+                   "all files have ended, but no header lists the nodes, so another node may still begin"});
+}
+
+void WithdrawViolationOfPrefix(refine::CheckResult& result) {
+  if (!refine::DependsOnOrder(result)) return;
+  refine::VerdictBuilder::HitLimit(
+      result,
+      {"orders", 0, "a later event or the end of each node, or a check without --follow",
+       "a node that has not ended may still log an event that comes before this one"},
+      result.failed_at);
 }
 
 void ListUnreadDigest(const trace::Header& header, refine::CheckResult& result) {

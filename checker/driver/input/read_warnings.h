@@ -3,6 +3,9 @@
 //   AddReadWarnings(trace.Warnings(), result);
 #pragma once
 
+#include <string>
+#include <vector>
+
 #include "checker/driver/input/event_stream.h"
 #include "checker/refine/verdict.h"
 #include "trace/file/read_warning.h"
@@ -20,6 +23,20 @@ void WithdrawViolationIfMisordered(refine::CheckResult& result);
 
 // Events that were lost, or that others name as their cause and no file holds. The check may invent steps for them.
 void WarnOfUnrecordedEvents(const EventStream& events, bool is_start_assumed, refine::CheckResult& result);
+
+// Nodes that a header lists, and that have no event. It is a note unless other nodes have logged their ends.
+void WarnOfSilentNodes(const EventStream& events, refine::CheckResult& result);
+
+// Claims for a specification that is none of `checked_specs`, and that the user cannot have left out on purpose: the
+// header lists others, or its name differs from a checked one only in case.
+void WarnOfUncheckedClaims(const EventStream& events, const std::vector<std::string>& checked_specs,
+                           refine::CheckResult& result);
+
+// Of a followed folder whose files have all ended. Only a list of the nodes shows that no further file will come.
+void WarnOfUnknownEnd(const std::string& path, const EventStream& events, refine::CheckResult& result);
+
+// Of a followed trace that was stopped: the rejection of an event is not proved while a node may still explain it.
+void WithdrawViolationOfPrefix(refine::CheckResult& result);
 
 // The digest of the specification in a header is not compared.
 void ListUnreadDigest(const trace::Header& header, refine::CheckResult& result);

@@ -32,6 +32,7 @@ auto FieldsReadBy(const load::MappingFiles& mappings) {
 TraceInput::TraceInput(std::string path, CheckOptions options, Following* following)
     : path_(std::move(path)), options_(std::move(options)), following_(following) {
   KELPIE_ASSERT(options_.follow == (following != nullptr), "exactly a followed trace has something to wait with");
+  if (following_ != nullptr) follower_ = following_->NewFollower(path_);
 }
 
 TraceInput::Opened TraceInput::Open(Specs specs) {
@@ -60,7 +61,7 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
   if (const std::optional<StreamError>& error = events.error()) return tl::make_unexpected(UnreadableCase(*error));
   failure = FindMissingNode(events.merged());
   if (!failure && !has_log_fields_) {
-    header_ = events.merged().header();
+    header_ = events.CheckedHeader();
     failure = ChooseSpecs(specs);
   }
   if (!failure) return events;
@@ -173,7 +174,7 @@ trace::order::MergeOptions TraceInput::WaitingOptions() const {
   if (following_ == nullptr) return reading;
   reading.adds_lost_nodes = false;  // their files may still come
   reading.shared_window = 1;
-  reading.lanes.reader.wait = [following = following_](const std::string& file) { return following->Wait(file); };
+  reading.lanes.reader.wait = follower_;
   return reading;
 }
 

@@ -52,6 +52,12 @@ class TraceInput {
   void AllowWindowedMerge() { is_scattered_ = std::make_shared<std::atomic<bool>>(false); }
   // True once after a stream failed because its window was too small, if the trace can be read again.
   [[nodiscard]] bool FoundScattered();
+  // After a pass over a followed trace: lets reading() find the parts that rotations have moved away.
+  void KeepRotatedParts() { reading_.lanes.reader.wait = trace::file::Follower::WithoutWaiting(follower_); }
+  // Whether a followed run has more files than these.
+  [[nodiscard]] bool HasNewFiles(const std::vector<trace::order::FileFacts>& known) const {
+    return following_ != nullptr && Following::HasNewFiles(path_, known, follower_);
+  }
   // Takes over the log's own fields from another input of the same trace. Requires: Open was not called yet.
   void ShareOwnFields(const TraceInput& other) { own_fields_ = other.own_fields_; }
   // Chooses another reading of the files for each later Open. Null: the usual one.
@@ -106,6 +112,7 @@ class TraceInput {
   std::string path_;
   CheckOptions options_;
   Following* following_;
+  trace::file::Follower::Wait follower_;  // of following_; it keeps the files from one Open to the next
   std::shared_ptr<trace::file::OwnFields> own_fields_ = std::make_shared<trace::file::OwnFields>();
   std::size_t own_field_count_ = 0;  // when the trace was opened, or LearnedOwnField was last called
   std::shared_ptr<std::atomic<bool>> is_scattered_;

@@ -19,6 +19,7 @@
 #include "trace/file/log/log_folder.h"
 #include "trace/file/log/stamp_order.h"
 #include "trace/file/run.h"
+#include "trace/file/unusable_return.h"
 #include "trace/value/event_names.h"
 
 namespace kelpie::driver {
@@ -333,7 +334,7 @@ class LogFields final : public trace::file::Envelope {
     }
     if (lack_.empty()) return {};
     trace::LogLine log = *event.log;
-    log.lack = lack_;
+    log.lack = event.kind == trace::EventKind::kReturn ? trace::file::LackOfReturn(event.outcome, lack_) : lack_;
     event.log = std::make_shared<const trace::LogLine>(std::move(log));
     event.kind = trace::EventKind::kStep;
     event.operation.clear();

@@ -37,6 +37,7 @@ OrderCheck::OrderCheck(const OrderSetup& setup, Options options)
       reader_(setup, search_.evaluator(), read_operation(), EventsWithEdges(setup, options.window)),
       walk_(setup, reader_.claimed_spec(), items_),
       verdict_(walk_.search().verdict()) {
+  walk_.search().ExpectNodes(setup.header);
   options_.window = std::min(options_.window, budget_.orders.events_max);
   if (const auto from = options_.looks_from) next_look_ = NextLook(*from, *from, budget_.orders.is_still_written);
 }

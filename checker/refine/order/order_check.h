@@ -36,6 +36,7 @@ class OrderCheck : public OrderPass {
 
   bool Feed(const trace::Event& event, const EventReference& where, const observe::EventTerms& terms,
             const std::string& group) override;
+  [[nodiscard]] bool IsFinalSoFar() override { return verdict_.is_final() || Look(); }
   // Of a trace that goes on, with events of these nodes: does no order explain the events that precede all theirs?
   // `index`: of the first event that the canonical order rejected. After true only Finish() is called.
   [[nodiscard]] bool IsRefuted(const std::set<std::string>& nodes, std::uint64_t index);

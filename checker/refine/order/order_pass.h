@@ -86,6 +86,8 @@ class OrderPass {
   // step, which the last of them claims.
   virtual bool Feed(const trace::Event& event, const EventReference& where, const observe::EventTerms& terms,
                     const std::string& group) = 0;
+  // After the last event that is known of a trace that goes on: whether the verdict holds whatever follows.
+  [[nodiscard]] virtual bool IsFinalSoFar() { return false; }
 
  protected:
   [[nodiscard]] const ReadOperation& read_operation() const { return read_operation_; }

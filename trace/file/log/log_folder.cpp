@@ -8,6 +8,7 @@
 #include <string_view>
 #include <utility>
 
+#include "trace/file/follower.h"
 #include "trace/file/log/field_use.h"
 #include "trace/file/log/file_times.h"
 #include "trace/file/log/log_family.h"
@@ -335,7 +336,7 @@ Result<Logs> ListLogs(const std::string& path, const ReaderOptions& options) {
     Result<Logs> logs = LogLister(path, options).List();
     if (!logs.ok() || !logs->all.empty()) return logs;
   }
-  Result<std::vector<std::string>> files = OpenRun(path);
+  Result<std::vector<std::string>> files = Follower::ListFiles(options.wait, path);
   if (!files.ok()) return files.TakeError();
   Logs logs;
   for (std::string& file : *files) logs.all.push_back({std::move(file), options});

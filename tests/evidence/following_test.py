@@ -1,0 +1,209 @@
+"""`check --follow` across rotations, at signals, and where the end of a run is not known."""
+
+import contextlib
+import gzip
+import json
+import os
+import shutil
+import signal
+import subprocess
+import time
+import unittest
+from pathlib import Path
+
+from evidence_fixture import BIN, EvidenceTest, json_lines, mapping
+
+COUNT = {
+    "Count.tla": """---- MODULE Count ----
+EXTENDS Integers
+VARIABLE x
+Init == x = 0
+Up(n) == n = x + 1 /\\ x' = n
+Next == \\E n \\in 1..99 : Up(n)
+====
+""",
+    "Count.cfg": "INIT Init\nNEXT Next\n",
+}
+END = '{"kind": "end"}\n'
+
+
+def ups(*numbers, **fields):
+    return json_lines({"action": "Up", "args": [number], **fields} for number in numbers)
+
+
+def header(**fields):
+    return json_lines([{"header": fields}])
+
+
+def end_of(node):
+    return json_lines([{"kind": "end", "node": node}])
+
+
+class FollowingTest(EvidenceTest):
+    def start(self, files, trace="log.jsonl", options=("--spec", "Count.tla"), **pipes):
+        self.write(COUNT, files)
+        self.checker = subprocess.Popen([BIN / "kelpie-checker", "check", trace, "--follow", "--json", *options],
+                                        cwd=self.folder, stdout=subprocess.PIPE, text=True, **pipes)
+        self.addCleanup(self.checker.communicate)
+        self.addCleanup(self.checker.kill)
+        self.await_idle()
+
+    def await_idle(self):
+        """Returns when the checker has paused several times at the end of its input, or has ended."""
+        process, pauses = Path(f"/proc/{self.checker.pid}"), 0
+        deadline = time.monotonic() + 120
+        while pauses < 4 and self.checker.poll() is None:
+            self.assertLess(time.monotonic(), deadline)
+            time.sleep(0.03)
+            with contextlib.suppress(OSError):
+                states = [(task / "stat").read_text().rsplit(") ", 1)[1][0] for task in (process / "task").iterdir()]
+                pauses = pauses + 1 if set(states) == {"S"} else 0
+
+    @contextlib.contextmanager
+    def unseen(self):
+        """The checker sees only the result of the block."""
+        self.checker.send_signal(signal.SIGSTOP)
+        os.waitpid(self.checker.pid, os.WUNTRACED)
+        yield
+        self.checker.send_signal(signal.SIGCONT)
+        self.await_idle()
+
+    def append(self, name, text):
+        with (self.folder / name).open("a") as file:
+            file.write(text)
+
+    def result(self, exit_code):
+        output = self.checker.stdout.read() if self.checker.wait(120) is not None else ""
+        self.assertEqual(self.checker.returncode, exit_code, output)
+        return json.loads(output)["checks"][0]
+
+    def stop(self, exit_code):
+        self.await_idle()
+        self.assertIsNone(self.checker.poll(), "it has not waited")
+        self.checker.terminate()
+        return self.result(exit_code)
+
+
+class Rotation(FollowingTest):
+    def rotate(self, way, name="log.jsonl", old_name=None):
+        log, old = self.folder / name, self.folder / (old_name or f"{name}.1")
+        for suffix in ("", ".gz"):
+            with contextlib.suppress(FileNotFoundError):
+                (self.folder / f"{name}.1{suffix}").rename(self.folder / f"{name}.2{suffix}")
+        if "copy" in way:
+            shutil.copy(log, old)
+            log.write_bytes(bytes(log.stat().st_size if "hole" in way else 0))
+        else:
+            log.rename(old)
+        if "gzip" in way:
+            Path(f"{old}.gz").write_bytes(gzip.compress(old.read_bytes()))
+            old.unlink()
+
+    def test_no_line_is_lost_or_repeated(self):
+        for way in ("rename", "copy", "rename gzip", "copy gzip", "copy hole"):
+            for rotation_count in (1, 2):
+                with self.subTest(way=way, rotation_count=rotation_count):
+                    self.setUp()
+                    self.start({"log.jsonl": ups(1, 2)})
+                    with self.unseen():
+                        self.append("log.jsonl", ups(3))
+                        for lines in (ups(4, 5), ups(6, 7, 8, 9))[:rotation_count] if "hole" not in way else [ups(4)]:
+                            self.rotate(way)
+                            self.append("log.jsonl", lines)
+                    self.append("log.jsonl", END)
+                    count = 4 if "hole" in way else (5, 9)[rotation_count - 1]
+                    self.assertEqual(self.result(0)["events"], count)
+
+    def test_a_violation_has_the_line_and_the_text_of_its_part(self):
+        self.write(mapping('Mapping == event.op = "up" /\\ Up(event.n)', None, "Count"))
+        self.start({"log.jsonl": json_lines({"op": "up", "n": n} for n in (1, 2, 3))}, options=("--map", "M.tla"))
+        self.rotate("copy", old_name="log.old")
+        self.append("log.jsonl", json_lines({"op": "up", "n": n} for n in (4, 7)))
+        result = self.result(1)
+        self.assertEqual((result["failed_at"], result["event"]["line"]), (5, 2))
+        self.assertEqual(result["line_text"], '{"op": "up", "n": 7}')
+
+    def test_the_writer_keeps_the_renamed_file_for_a_while(self):
+        self.start({"log.jsonl": ups(1)})
+        self.rotate("rename")
+        self.append("log.jsonl", "")
+        self.await_idle()
+        self.append("log.jsonl.1", ups(2))
+        self.append("log.jsonl", ups(3))
+        self.await_idle()
+        self.assertIsNone(self.checker.poll())
+        self.append("log.jsonl.1", ups(4))
+        self.assertIn("the order of their lines is unknown", self.result(3)["text"])
+
+    def test_a_longer_copy_in_its_place_is_the_same_log(self):
+        self.start({"log.jsonl": ups(1), "next": ups(1, 2) + END})
+        (self.folder / "next").replace(self.folder / "log.jsonl")
+        self.assertEqual(self.result(0)["events"], 2)
+
+    def test_a_truncation_without_a_copy_is_an_error(self):
+        for lines in (ups(3), ups(3, 4, 5)):
+            self.start({"log.jsonl": ups(1, 2)})
+            with self.unseen():
+                self.write({"log.jsonl": lines})
+            self.assertIn("no file beside it is a complete copy", self.result(3)["text"])
+
+    def test_the_search_over_orders_reads_the_rotated_parts_of_a_folder(self):
+        for old_name in ("run/a.jsonl.1", "run/a.1.jsonl"):
+            self.setUp()
+            self.start({f"run/{node}.jsonl": header(node=node, nodes=["a", "b"]) + lines
+                        for node, lines in (("a", ups(1)), ("b", ups(2)))}, "run", ("--spec", "Count.tla", "--strict"))
+            self.rotate("rename", "run/a.jsonl", old_name)
+            self.append("run/a.jsonl", ups(3) + END)
+            self.append("run/b.jsonl", END)
+            result = self.result(0)
+            self.assertEqual((result["events"], result["doubts"]), (3, []))
+
+
+class Stopping(FollowingTest):
+    def test_a_repeated_signal_is_one_request(self):
+        self.start({"log.jsonl": ups(1, 2)})
+        deadline = time.monotonic() + 0.3
+        while self.checker.poll() is None and time.monotonic() < deadline:
+            self.checker.terminate()
+        self.assertEqual(self.result(0)["events"], 2)
+
+    def test_a_signal_ends_the_waiting_for_a_pipe(self):
+        reader, writer = os.pipe()
+        self.addCleanup(os.close, writer)
+        os.write(writer, ups(1, 2).encode())
+        self.start({}, "-", stdin=reader)
+        os.close(reader)
+        self.assertEqual(self.stop(0)["events"], 2)
+
+    def test_no_event_is_blamed_that_a_lagging_node_may_explain(self):
+        after = {"causes": [["a", 0, 1]]}
+        for lines_of_a, lines_of_b, exit_code in ((ups(2), "", 2), (ups(3), ups(1), 2), (ups(3) + END, ups(1), 2),
+                                                  (ups(3), ups(1) + END, 1),
+                                                  (ups(3), ups(1) + json_lines([{"kind": "mark", **after}]), 1)):
+            with self.subTest(a=lines_of_a, b=lines_of_b):
+                self.start({f"run/{node}.jsonl": header(node=node, nodes=["a", "b"]) + lines
+                            for node, lines in (("a", lines_of_a), ("b", lines_of_b))}, "run")
+                self.checker.terminate()
+                self.assertIn("not proved at event" if exit_code == 2 else "violated", self.result(exit_code)["summary"])
+
+    def test_a_file_without_a_list_of_nodes_goes_on_after_an_end(self):
+        for number, ending, exit_code in ((2, end_of("b"), 0), (5, end_of("b"), 1)):
+            self.start({"log.jsonl": ups(1, node="a") + end_of("a")})
+            self.append("log.jsonl", ups(number, node="b") + ending)
+            self.assertEqual(self.stop(exit_code)["failed_at"], 3 if exit_code else None)
+
+    def test_the_end_of_a_folder_without_a_list_of_nodes_is_a_doubt(self):
+        for nodes, exit_code, codes in (([], 2, ["unknown-end"]), (["a"], 0, [])):
+            self.start({"run/a.jsonl": header(node="a", nodes=nodes) + ups(1) + END}, "run",
+                       ("--spec", "Count.tla", "--strict"))
+            self.assertEqual([doubt["code"] for doubt in self.result(exit_code)["doubts"]], codes)
+
+    def test_an_end_that_only_the_search_over_orders_reads(self):
+        self.start({f"run/{node}.jsonl": header(node=node, nodes=["a", "b"]) + lines + END
+                    for node, lines in (("a", ups(2, 4)), ("b", ups(1, 3)))}, "run",
+                   ("--spec", "Count.tla", "--require-end"))
+        self.result(0)
+
+
+if __name__ == "__main__":
+    unittest.main()
