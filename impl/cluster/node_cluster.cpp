@@ -94,7 +94,8 @@ machines::NodeOptions NodeCluster::OptionsOf(const std::string& node, std::uint6
           .tool_timeout_ms = options_.ttl_ms / 5,
           .capacity = NodeCapacity(options_),
           .window = kSimulatedWindow,
-          .bug = options_.bug};
+          .bug = options_.bug,
+          .renewals_per_ttl = options_.renews_eagerly ? 9 : 3};
 }
 
 node::NodeHooks NodeCluster::HooksOf(sim::Host& host, std::uint64_t process) {

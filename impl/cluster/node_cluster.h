@@ -39,6 +39,7 @@ struct NodeClusterOptions {
   machines::Bug bug = machines::Bug::kNone;
   std::optional<sim::FaultOptions> faults;  // none: drawn from the seed
   sim::ExtraFaults extra_faults;
+  bool renews_eagerly = false;  // a regression that conforms
 };
 
 class NodeCluster {

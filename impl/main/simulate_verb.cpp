@@ -60,8 +60,9 @@ void Declare(trace::options::Command& command, SimulateOptions& o) {
   command.Add("--bug", o.bug, "turn on this planted bug").ValueName("NAME");
   command
       .Add("--regression", o.regression,
-           "for the system lease: turn on a change for the worse that conforms, for `kelpie diff` to find")
-      .OneOf({"retry_storm", "slow_takeover", "no_release"});
+           "turn on a change for the worse that conforms, for `kelpie diff` to find; eager_renewal is of the system "
+           "node, the others of lease")
+      .OneOf({"retry_storm", "slow_takeover", "no_release", "eager_renewal"});
   command.AddFlag("--list-bugs", o.list_bugs, "list the planted bugs and exit");
   command.AddFlag("--json", o.json, "print the result as one JSON object");
 
@@ -380,8 +381,11 @@ int Simulate(const trace::options::Command& command, SimulateOptions& o, std::os
         << " never leave the envelope\n";
     return kExitBadInput;
   }
-  if (!o.regression.empty() && o.run.system != "lease") {
-    err << "simulate: only the system lease has --regression, and this run is of the system " << o.run.system << "\n";
+  o.run.renews_eagerly = o.regression == "eager_renewal";
+  const std::string regressed = o.run.renews_eagerly ? "node" : "lease";
+  if (!o.regression.empty() && o.run.system != regressed) {
+    err << "simulate: only the system " << regressed << " has --regression " << o.regression
+        << ", and this run is of the system " << o.run.system << "\n";
     return kExitBadInput;
   }
   if (o.regression == "retry_storm") o.run.lease.regression = machines::LeaseRegression::kRetryStorm;

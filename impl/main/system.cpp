@@ -80,6 +80,7 @@ SystemRun Run(const SystemOptions& options, Options own, node::EventSink& sink) 
 NodeClusterOptions SystemOptions::whole() const {
   auto options = OptionsFrom<NodeClusterOptions>(lease);
   if (clients != 0) options.clients = clients;
+  options.renews_eagerly = renews_eagerly;
   options.ttl_ms = lease.ttl_ms;
   options.rho_per_thousand = lease.rho_per_thousand;
   return options;

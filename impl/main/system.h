@@ -43,6 +43,7 @@ struct SystemOptions {
   bool lists_faults = false;
   // For tests: what the trace then shows must not be taken for a run. Not for the system `store`.
   std::optional<Meddling> meddling;
+  bool renews_eagerly = false;  // of the node
   [[nodiscard]] NodeClusterOptions whole() const;
   [[nodiscard]] LogClusterOptions log() const;
   [[nodiscard]] MigrationClusterOptions migration() const;

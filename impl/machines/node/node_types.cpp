@@ -7,6 +7,7 @@ namespace kelpie::machines {
 
 MembershipOptions MemberOptionsOf(const NodeOptions& options) {
   MembershipOptions member = MembershipOptionsFor(options.ttl_ms, options.rho_per_thousand);
+  member.renew_every_ms = std::max<std::int64_t>(2, options.ttl_ms / options.renewals_per_ttl);
   member.node = options.node;
   member.nodes = {options.node};
   member.process = options.process;

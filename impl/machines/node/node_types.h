@@ -47,6 +47,7 @@ struct NodeOptions {
   Bug bug = Bug::kNone;
   std::size_t backlog_max = 200'000;  // accepted calls without a verdict; further ones are refused
   bool has_digests = false;           // facts carry digests of states and replies
+  std::int64_t renewals_per_ttl = 3;  // of the session; at least 3
 };
 
 [[nodiscard]] MembershipOptions MemberOptionsOf(const NodeOptions& options);
