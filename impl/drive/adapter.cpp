@@ -59,7 +59,7 @@ class Dialog {
     }
     target_->Apply(action, args);
     trace::Event event;
-    event.claims.emplace_back().steps = steps_.Take();
+    event.claims.emplace_back().steps = steps_.TakeSteps();
     if (event.claims.front().steps.empty()) return R"({"outcome":"failed"})";
     std::string text;
     trace::file::AppendJson(event, text);

@@ -55,7 +55,7 @@ class LogTarget final : public Target, private node::LogView {
     log().DiskDone();
     log().DiskDone();
     IMPL_CHECK(steps_.Has("CompleteRecovery"), "an empty log does not open");
-    (void)steps_.Take();
+    (void)steps_.TakeSteps();
   }
 
   void Apply(const std::string& action, const Fields& args) override {

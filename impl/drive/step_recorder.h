@@ -2,7 +2,7 @@
 //
 //   StepRecorder steps("KelpieWAL");
 //   node::LogEmitter emitter(view, steps);
-//   std::vector<trace::Claim> taken = steps.Take();
+//   std::vector<trace::Claim> taken = steps.TakeSteps();
 #pragma once
 
 #include <algorithm>
@@ -27,7 +27,7 @@ class StepRecorder final : public node::EventSink {
   [[nodiscard]] bool Has(const std::string& action) const {
     return std::ranges::any_of(steps_, [&](const trace::Claim& step) { return step.action == action; });
   }
-  [[nodiscard]] std::vector<trace::Claim> Take() { return std::exchange(steps_, {}); }
+  [[nodiscard]] std::vector<trace::Claim> TakeSteps() { return std::exchange(steps_, {}); }
 
  private:
   std::string spec_;

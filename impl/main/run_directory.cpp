@@ -62,9 +62,9 @@ std::string RunDirectory::Open() {
   return "";
 }
 
-void RunDirectory::Write(const trace::Event& event) {
+void RunDirectory::Take(trace::Event&& event) {
   if (!failure_.empty()) return;
-  const auto id = recorder_->Record(event);
+  const auto id = recorder_->Record(std::move(event));
   if (!id.ok()) failure_ = id.error().Render();
 }
 

@@ -38,7 +38,8 @@ class RunDirectory final : public node::EventSink {
   void Discard();
 
   // After the first failure nothing more is written; Publish reports it.
-  void Write(const trace::Event& event) override;
+  void Write(const trace::Event& event) override { Take(trace::Event(event)); }
+  void Take(trace::Event&& event) override;
 
  private:
   [[nodiscard]] std::string CheckTarget() const;

@@ -1,9 +1,9 @@
 #include "impl/node/derived_steps.h"
 
-#include <algorithm>
 #include <map>
 #include <set>
 #include <string_view>
+#include <utility>
 
 #include "impl/node/lease_terms.h"
 #include "impl/node/log_emit.h"
@@ -32,24 +32,18 @@ bool IsAlwaysDerived(const trace::Claim& step) {
   return actions != kActions.end() && actions->second.contains(step.action);
 }
 
-bool HasDerivedStep(const trace::Claim& claim) {
-  return IsAlwaysDerived(claim) || std::any_of(claim.steps.begin(), claim.steps.end(), IsAlwaysDerived);
-}
-
 }  // namespace
 
 void MarkDerived(trace::Claim& step) { AddUpdate(step, Place(kDerivedMark), trace::Value::Bool(true)); }
 
-void DerivedStepMarker::Write(const trace::Event& event) {
-  if (std::none_of(event.claims.begin(), event.claims.end(), HasDerivedStep)) return sink_.Write(event);
-  trace::Event marked = event;
-  for (trace::Claim& claim : marked.claims) {
+void DerivedStepMarker::Take(trace::Event&& event) {
+  for (trace::Claim& claim : event.claims) {
     if (IsAlwaysDerived(claim)) MarkDerived(claim);
     for (trace::Claim& step : claim.steps) {
       if (IsAlwaysDerived(step)) MarkDerived(step);
     }
   }
-  sink_.Write(marked);
+  sink_.Take(std::move(event));
 }
 
 }  // namespace kelpie::node

@@ -19,7 +19,8 @@ class DerivedStepMarker final : public EventSink {
   // Requires: the sink outlives the marker.
   explicit DerivedStepMarker(EventSink& sink) : sink_(sink) {}
 
-  void Write(const trace::Event& event) override;
+  void Write(const trace::Event& event) override { Take(trace::Event(event)); }
+  void Take(trace::Event&& event) override;
 
  private:
   EventSink& sink_;

@@ -13,6 +13,8 @@ class EventSink {
  public:
   virtual ~EventSink() = default;
   virtual void Write(const trace::Event& event) = 0;
+  // The same for an event that the caller no longer needs, which saves a copy.
+  virtual void Take(trace::Event&& event) { Write(event); }
 };
 
 // Keeps everything; for tests.

@@ -31,7 +31,7 @@ void EventWriter::Write(const Tag& tag, Event event) {
 void EventWriter::WriteNow(const Tag& tag, Event event) {
   event.id = {tag.first, tag.second, ++sequence_[tag]};
   event.versions["world"] = ++world_version_;
-  sink_.Write(event);
+  sink_.Take(std::move(event));
 }
 
 bool EventWriter::IsReplaced(const Tag& tag) const {

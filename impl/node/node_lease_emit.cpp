@@ -56,8 +56,10 @@ void NodeLeaseEmitter::Write(const Tag& tag, StepList& steps) {
     clock.action = "Lease!AdvanceClock";
     writer_.Step(kWorldTag, {clock, AsLeaseClaim(clock)});
   }
-  const trace::Claim claim = steps.Take();
-  writer_.Step(writer_.IsReplaced(tag) ? kWorldTag : tag, {claim, AsLeaseClaim(claim)});
+  std::vector<trace::Claim> claims(2);
+  claims[0] = steps.Take();
+  claims[1] = AsLeaseClaim(claims[0]);
+  writer_.Step(writer_.IsReplaced(tag) ? kWorldTag : tag, std::move(claims));
 }
 
 void NodeLeaseEmitter::Request(const Tag& tag, const machines::MembershipRequest& request,

@@ -52,9 +52,14 @@ trace::Value CallNames::PayloadOf(const machines::Operation& call) const {
 }
 
 trace::Value NodeLogEmitter::TermOf(const machines::Operation& call) const {
-  return trace::Value::Record({{"client", trace::Value::String(call.client)},
-                               {"idempotencyKey", Count(call.key)},
-                               {"data", names_.PayloadOf(call)}});
+  // A call makes about twenty of these, so the fields are built in place and in their order.
+  trace::Value term;
+  std::vector<trace::Value::Field>& fields = term.AssignFields();
+  fields.reserve(3);
+  fields.emplace_back("client", trace::Value::String(call.client));
+  fields.emplace_back("data", names_.PayloadOf(call));
+  fields.emplace_back("idempotencyKey", Count(call.key));
+  return term;
 }
 
 NamedValues NodeLogEmitter::ArgumentsOf(const machines::Operation& call) const {
@@ -205,9 +210,10 @@ void NodeLogEmitter::ShowResults(StepList& steps, const std::set<std::string>& s
     std::vector<trace::Value> window;
     for (const auto& [sequence, result] : stream.window.results)
       window.push_back(TermOf({name, sequence, result.digest}));
-    AddUpdate(steps.last(), Place("storage", {client}),
-              trace::Value::Record(
-                  {{"window", trace::Value::Set(std::move(window))}, {"lowWater", Count(stream.window.low_water)}}));
+    std::vector<trace::Value::Field> fields;  // a list in braces would copy the window
+    fields.emplace_back("lowWater", Count(stream.window.low_water));
+    fields.emplace_back("window", trace::Value::Set(std::move(window)));
+    AddUpdate(steps.last(), Place("storage", {client}), trace::Value::Record(std::move(fields)));
     // A row without gaps has its floor from the first format, where it was the mark.
     if (std::exchange(floors_[name], stream.floor) != stream.floor && !stream.gaps.empty()) {
       steps.Add("CloseGaps", {{"c", client}, {"key", Count(stream.floor)}});

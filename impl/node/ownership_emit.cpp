@@ -1,6 +1,7 @@
 #include "impl/node/ownership_emit.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "impl/machines/lease/lease_rows.h"
 #include "impl/machines/membership/membership_rows.h"
@@ -115,7 +116,9 @@ void OwnershipEmitter::ShowUnsettled(Claim& claim) {
   std::vector<Value::Entry> entries;
   for (const std::string& actor : names_.actors) {
     std::vector<Value> tokens;
-    for (const std::int64_t token : unsettled_[actor]) tokens.push_back(Value::Int(token));
+    // No entry is added for a settled actor, because CatchUp visits all entries for each record.
+    if (const auto found = unsettled_.find(actor); found != unsettled_.end())
+      std::ranges::transform(found->second, std::back_inserter(tokens), Value::Int);
     entries.emplace_back(ActorTerm(actor), Value::Set(std::move(tokens)));
   }
   AddUpdate(claim, Place("unsettled"), Value::Map(std::move(entries)));

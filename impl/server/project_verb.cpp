@@ -21,14 +21,14 @@ class ClockDeclarer final : public node::EventSink {
  public:
   explicit ClockDeclarer(node::EventSink& sink) : sink_(sink) {}
 
-  void Write(const trace::Event& event) override {
-    if (event.claims.empty() || std::exchange(has_declared_, true)) return sink_.Write(event);
+  void Write(const trace::Event& event) override { Take(trace::Event(event)); }
+  void Take(trace::Event&& event) override {
+    if (event.claims.empty() || std::exchange(has_declared_, true)) return sink_.Take(std::move(event));
     std::vector<trace::Value> names;
     for (const char* name : {"at", "clock", "deadline", "nodeClocks", "sentAt", "t"})
       names.push_back(trace::Value::String(name));
-    trace::Event first = event;
-    node::AddUpdate(first.claims.front(), node::Place("__clocks"), trace::Value::Set(std::move(names)));
-    sink_.Write(first);
+    node::AddUpdate(event.claims.front(), node::Place("__clocks"), trace::Value::Set(std::move(names)));
+    sink_.Take(std::move(event));
   }
 
  private:
