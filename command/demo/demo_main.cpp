@@ -69,23 +69,31 @@ void RunAll(const char* label, std::size_t count, std::size_t jobs, const std::f
   if (is_terminal) err << '\r' << std::string(40, ' ') << '\r' << std::flush;
 }
 
-// One for each of KelpieLease, KelpieClusterMembership and KelpieWAL.
-void AddBugsOfNode(std::vector<Bug>& bugs) {
-  for (const char* const name : {"deadline_from_reply", "elected_by_silence", "ack_before_sync"}) {
-    const auto listed = std::ranges::find(bugs, name, &Bug::name);
-    if (listed == bugs.end()) throw std::runtime_error(std::string("the planted bug ") + name + " is not listed");
+// One correct run of the whole node, and one run with a bug for each of its specifications.
+void RunWholeNode(const std::vector<Bug>& bugs, std::size_t jobs, Summary& summary, std::ostream& err) {
+  const Runner runner(summary.options);
+  summary.node_bugs.resize(kNodeSpecs.size());
+  const auto run = [&](std::size_t i) {
+    if (i == kNodeSpecs.size()) {
+      summary.node = runner.RunClean(*std::ranges::find(Systems(), "node", &System::name), 1);
+      return;
+    }
+    const auto listed = std::ranges::find(bugs, kNodeSpecs[i].bug, &Bug::name);
+    if (listed == bugs.end() || listed->spec != kNodeSpecs[i].name)
+      throw std::runtime_error(std::string(kNodeSpecs[i].bug) + " is no planted bug of " + kNodeSpecs[i].name);
     Bug bug = *listed;
     bug.is_in_node = true;
-    bugs.push_back(std::move(bug));
-  }
+    summary.node_bugs[i] = runner.Catch(bug);
+  };
+  RunAll("the whole node", kNodeSpecs.size() + 1, jobs, run, err);
 }
 
 // With some of the bugs: one correct run of each of their systems.
 std::vector<CleanRun> PlanCleanRuns(const std::vector<BugRun>& bugs, bool has_all_bugs) {
   std::vector<CleanRun> runs;
   for (const System& system : Systems()) {
-    const bool has_bug = std::ranges::count(bugs, system.name, &BugRun::system) > 0;
-    const int count = has_all_bugs ? system.clean_run_count : static_cast<int>(has_bug);
+    if (std::ranges::count(bugs, system.name, &BugRun::system) == 0) continue;
+    const int count = has_all_bugs ? system.clean_run_count : 1;
     for (int seed = 1; seed <= count; ++seed) runs.push_back({.system = &system, .seed = seed});
   }
   return runs;
@@ -118,7 +126,6 @@ int RunDemo(Arguments arguments, std::ostream& out, std::ostream& err) {
   const bool has_all_bugs = arguments.bugs.empty();
   if (!has_all_bugs)
     std::erase_if(bugs, [&](const Bug& bug) { return std::ranges::count(arguments.bugs, bug.name) == 0; });
-  if (has_all_bugs) AddBugsOfNode(bugs);
   if (!PrepareFolder(checkout, summary.options.out)) {
     err << "kelpie demo: cannot write to " << summary.options.out << "; name another folder with --out\n";
     return 3;
@@ -129,6 +136,10 @@ int RunDemo(Arguments arguments, std::ostream& out, std::ostream& err) {
        << " nodes with crashes and lost messages, and checks each trace\n"
        << "against TLA+ specifications. Correct runs must conform; a run with a planted bug must not.\n"
        << std::flush;
+  if (has_all_bugs) {
+    RunWholeNode(bugs, arguments.jobs, summary, err);
+    text << NodeText(summary) << std::flush;
+  }
   const Runner runner(summary.options);
   summary.bugs.resize(bugs.size());
   const auto catch_bug = [&](std::size_t i) { summary.bugs[i] = runner.Catch(bugs[i]); };

@@ -33,8 +33,10 @@ eval::ProgramResult RunTool(const std::vector<std::string>& command) {
 }
 
 // Whether Z3 decides the guards beside the evaluator.
-bool IsSolvedToo(const std::string& spec) {
-  return spec == "KelpieLease" || spec == "KelpieClusterMembership" || spec == "KelpieWAL";
+bool IsSolvedToo(const std::string& spec) { return std::ranges::count(kNodeSpecs, spec, &NodeSpec::name) > 0; }
+
+refine::Verdict WorseOf(refine::Verdict a, refine::Verdict b) {
+  return report::WorstExit({report::ExitOf(a), report::ExitOf(b)}) == report::ExitOf(a) ? a : b;
 }
 
 struct FalseConjunct {
@@ -137,12 +139,14 @@ BugRun Runner::Catch(const Bug& bug) const {
   if (bug.is_in_node) choice.insert(choice.end(), {"--system", "node"});
   std::vector<report::CheckCase> cases;
   const auto has_passed = [&cases] {
-    return cases.empty() || cases.front().result.verdict == refine::Verdict::kConforms;
+    return std::ranges::all_of(cases, [](const auto& c) { return c.result.verdict == refine::Verdict::kConforms; });
   };
   for (int seed = 1; seed <= kBugSeedCount && has_passed(); ++seed) {
     Json::parse(Simulate(run.name(), seed, choice)).at("system").get_to(run.system);
     cases = Check(run.name(), bug.spec);
-    NoteIfCaught(cases.front(), seed, run);
+    for (const report::CheckCase& c : cases) {
+      if (!run.is_caught) NoteIfCaught(c, seed, run);
+    }
   }
   WriteResults(run.name(), "Planted bug " + bug.name + ": " + bug.description, cases);
   return run;
@@ -153,14 +157,22 @@ CleanRun Runner::RunClean(const System& system, int seed) const {
   const Json summary = Json::parse(Simulate(run.name(), seed, {"--system", system.name})).at("summary");
   for (const System::Count& count : system.counts) run.counts.push_back(summary.at(count.field));
   std::vector<report::CheckCase> cases = Check(run.name(), "");
-  for (report::CheckCase& c : cases) {
-    if (seed == 1 && c.result.spec == system.spec && IsSolvedToo(system.spec))
-      c = Check(run.name(), system.spec).front();
+  for (const NodeSpec& spec : kNodeSpecs) {
+    if (seed != 1 || (system.name != "node" && system.spec != spec.name)) continue;
+    SolvedCheck& solved = run.solved.emplace_back(SolvedCheck{.spec = spec.name});
+    for (report::CheckCase& c : Check(run.name(), spec.name)) {
+      solved.verdict = WorseOf(solved.verdict, c.result.verdict);
+      solved.event_count += c.result.event_count;
+      solved.query_count += c.result.solver.queries;
+      const auto same = std::ranges::find_if(cases, [&](const report::CheckCase& one) {
+        return one.result.spec == c.result.spec && one.instance_suffix() == c.instance_suffix();
+      });
+      (same != cases.end() ? *same : cases.emplace_back()) = std::move(c);
+    }
   }
   run.verdict = cases.front().result.verdict;
   for (const report::CheckCase& c : cases) {
-    const int exit = report::ExitOf(run.verdict);
-    if (report::WorstExit({exit, report::ExitOf(c.result.verdict)}) != exit) run.verdict = c.result.verdict;
+    run.verdict = WorseOf(run.verdict, c.result.verdict);
     if (c.result.spec != system.spec) continue;
     run.event_count = c.result.event_count;
     run.seconds = c.seconds;

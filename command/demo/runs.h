@@ -6,6 +6,7 @@
 // The methods throw std::runtime_error if a program fails or a file cannot be written. Threads: any.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -16,6 +17,15 @@ namespace kelpie::demo {
 
 inline constexpr int kNodeCount = 3;
 inline constexpr int kBugSeedCount = 8;
+
+// The specifications of the whole node that the demo begins with, each with a bug that it must catch there.
+struct NodeSpec {
+  const char* name;
+  const char* bug;
+};
+inline constexpr std::array kNodeSpecs = {NodeSpec{"KelpieLease", "deadline_from_reply"},
+                                          NodeSpec{"KelpieClusterMembership", "elected_by_silence"},
+                                          NodeSpec{"KelpieWAL", "ack_before_sync"}};
 
 struct System {
   struct Count {
@@ -53,6 +63,14 @@ struct BugRun {
   [[nodiscard]] std::string name() const { return (bug.is_in_node ? "node-bug-" : "bug-") + bug.name; }
 };
 
+// The check of a correct run against one specification, with Z3 deciding the guards beside the evaluator.
+struct SolvedCheck {
+  std::string spec;
+  refine::Verdict verdict = refine::Verdict::kConforms;  // the worst of its instances
+  std::uint64_t event_count = 0;
+  std::uint64_t query_count = 0;
+};
+
 struct CleanRun {
   const System* system = nullptr;
   int seed = 0;
@@ -60,6 +78,7 @@ struct CleanRun {
   std::uint64_t event_count = 0;                         // this and the time are of the main specification
   double seconds = 0;
   std::vector<std::uint64_t> counts;  // as in `system`
+  std::vector<SolvedCheck> solved;
 
   [[nodiscard]] std::string name() const;
 };

@@ -51,15 +51,28 @@ struct Problem {
 
 bool Conforms(const CleanRun& run) { return run.verdict == refine::Verdict::kConforms; }
 
+std::vector<CleanRun> AllCleanRuns(const Summary& summary) {
+  std::vector<CleanRun> runs = summary.clean;
+  if (!summary.node_bugs.empty()) runs.push_back(summary.node);
+  return runs;
+}
+
+std::vector<BugRun> AllBugRuns(const Summary& summary) {
+  std::vector<BugRun> runs = summary.bugs;
+  runs.insert(runs.end(), summary.node_bugs.begin(), summary.node_bugs.end());
+  return runs;
+}
+
 std::vector<Problem> ProblemsOf(const Summary& summary) {
   std::vector<Problem> problems;
-  for (const CleanRun& run : summary.clean) {
+  for (const CleanRun& run : AllCleanRuns(summary)) {
     if (!Conforms(run))
       problems.push_back({run.name(), "the correct run " + run.name() + " does not conform: " + NameOf(run.verdict)});
   }
-  for (const BugRun& run : summary.bugs) {
+  for (const BugRun& run : AllBugRuns(summary)) {
     if (!run.is_caught) {
-      problems.push_back({run.name(), "the bug " + run.bug.name + " was not caught at its conjunct"});
+      problems.push_back({run.name(), "the bug " + run.bug.name + " was not caught at its conjunct" +
+                                          (run.bug.is_in_node ? " in the whole node" : "")});
     }
   }
   if (!summary.driven.bug.empty() && !summary.driven.is_caught)
@@ -87,23 +100,27 @@ struct Tally {
   }
 };
 
-// The correct runs and the bugs of one system, or with an empty name of all.
+// The correct runs and the bugs of one system, or with an empty name of all. A bug that is also planted in the whole
+// node counts once, and as caught only if both runs are.
 std::pair<Tally, Tally> TalliesOf(const Summary& summary, const std::string& system) {
   std::pair<Tally, Tally> tallies;
-  for (const CleanRun& run : summary.clean) {
+  for (const CleanRun& run : AllCleanRuns(summary)) {
     if (system.empty() || run.system->name == system) tallies.first.Add(Conforms(run));
   }
   for (const BugRun& run : summary.bugs) {
-    if (system.empty() || run.system == system) tallies.second.Add(run.is_caught);
+    const auto is_missed = [&](const BugRun& one) { return one.bug.name == run.bug.name && !one.is_caught; };
+    if (system.empty() || run.system == system)
+      tallies.second.Add(run.is_caught && std::ranges::none_of(summary.node_bugs, is_missed));
   }
   return tallies;
 }
 
 std::string SystemsText(const Summary& summary) {
-  std::string text = "  " + Pad("system", 56) + Pad("correct runs", 17) + "planted bugs\n";
+  std::string text = summary.node_bugs.empty() ? "" : "Each protocol by itself, with all its planted bugs:\n";
+  text += "  " + Pad("system", 56) + Pad("correct runs", 17) + "planted bugs\n";
   for (const System& system : Systems()) {
     const auto [clean, bugs] = TalliesOf(summary, system.name);
-    if (clean.count == 0) continue;
+    if (bugs.count == 0) continue;
     text += "  " + Pad(system.name, 12) + Pad(system.description, 44) + clean.Text() + " conform   " + bugs.Text(2) +
             " caught\n";
   }
@@ -144,8 +161,7 @@ void WriteTableHead(std::initializer_list<std::string_view> titles, HtmlWriter& 
 
 void WriteBugCells(const BugRun& run, HtmlWriter& html) {
   const Bug& bug = run.bug;
-  const std::string label = bug.name + (bug.is_in_node ? " in the whole node" : "");
-  html.Open("td").Put("a", "", label, {{"href", run.name() + ".html"}}).Put("p", "", bug.description).Close();
+  html.Open("td").Put("a", "", bug.name, {{"href", run.name() + ".html"}}).Put("p", "", bug.description).Close();
   html.Open("td");
   if (run.is_caught) {
     html.Text("Event " + to_string(run.event) + ", ");
@@ -179,12 +195,31 @@ void WriteBugsOfGap(const Summary& summary, const Gap* gap, HtmlWriter& html) {
   html.Close();
 }
 
+constexpr const char* kNodeIntroduction =
+    "The whole node against its three specifications. Z3 decides every guard beside the evaluator";
+
+void WriteNode(const Summary& summary, HtmlWriter& html) {
+  html.Put("h2", "", "The whole node").Put("p", "", std::string(kNodeIntroduction) + ".").Open("table");
+  WriteTableHead({"Specification", "Correct run", "Events", "Z3's queries", "Planted bug", "Caught at"}, html);
+  html.Open("tbody");
+  for (std::size_t i = 0; i < summary.node_bugs.size(); ++i) {
+    const SolvedCheck& check = summary.node.solved[i];
+    html.Open("tr").Put("td", "", check.spec).Open("td");
+    html.Put("a", check.verdict == refine::Verdict::kConforms ? "good" : "bad", NameOf(check.verdict),
+             {{"href", summary.node.name() + ".html"}});
+    html.Close().Put("td", "", to_string(check.event_count)).Put("td", "", to_string(check.query_count));
+    WriteBugCells(summary.node_bugs[i], html);
+    html.Close();
+  }
+  html.Close().Close().Put("h2", "", "Each protocol by itself");
+}
+
 void WriteCleanRuns(const Summary& summary, HtmlWriter& html) {
   html.Put("h2", "", "Correct runs", {{"id", "correct"}});
   html.Put("p", "", "These runs have the same faults and no planted bug.").Open("table");
   WriteTableHead({"Run", "Verdict", "Events checked", "What happened"}, html);
   html.Open("tbody");
-  for (const CleanRun& run : summary.clean) {
+  for (const CleanRun& run : AllCleanRuns(summary)) {
     std::string counts;
     for (std::size_t i = 0; i < run.counts.size(); ++i)
       counts += (i > 0 ? ", " : "") + run.system->counts[i].words + ": " + to_string(run.counts[i]);
@@ -199,6 +234,21 @@ void WriteCleanRuns(const Summary& summary, HtmlWriter& html) {
 }  // namespace
 
 int ExitOf(const Summary& summary) { return ProblemsOf(summary).empty() ? 0 : 1; }
+
+std::string NodeText(const Summary& summary) {
+  const auto row = [](const std::array<std::string, 5>& cells) {
+    return "  " + Pad(cells[0], 25) + Pad(cells[1], 13) + Pad(cells[2], 8) + Pad(cells[3], 12) + cells[4] + "\n";
+  };
+  std::string text = std::string("\n") + kNodeIntroduction + ":\n";
+  text += row({"specification", "correct run", "events", "Z3 queries", "planted bug"});
+  for (std::size_t i = 0; i < summary.node_bugs.size(); ++i) {
+    const SolvedCheck& check = summary.node.solved[i];
+    const BugRun& run = summary.node_bugs[i];
+    text += row({check.spec, NameOf(check.verdict), to_string(check.event_count), to_string(check.query_count),
+                 run.bug.name + (run.is_caught ? " caught at event " + to_string(run.event) : " NOT CAUGHT")});
+  }
+  return text;
+}
 
 std::string SummaryText(const Summary& summary) {
   const std::vector<Problem> problems = ProblemsOf(summary);
@@ -233,18 +283,23 @@ std::string SummaryJson(const Summary& summary) {
     json.End();
   }
   json.Key("more").Array();
-  for (const CleanRun& run : summary.clean) {
+  for (const CleanRun& run : AllCleanRuns(summary)) {
     if (std::ranges::count(kCleanLists, run.system->name, &CleanList::system) > 0) continue;
     WriteCleanFields(run, json.Object().Key("system").Text(run.system->name));
     json.End();
   }
   json.End().Key("bugs").Array();
-  for (const BugRun& run : summary.bugs) {
+  for (const BugRun& run : AllBugRuns(summary)) {
     json.Object().Key("name").Text(run.bug.name).Key("caught").Boolean(run.is_caught);
     json.Key("seed").Raw(run.is_caught ? to_string(run.seed) : "null");
     json.Key("event").Raw(run.is_caught ? to_string(run.event) : "null");
     json.Key("check").Number(run.bug.check).Key("action").Text(run.bug.action);
     json.Key("conjunct").Text(run.bug.conjunct).Key("system").Text(run.system).End();
+  }
+  json.End().Key("node").Array();
+  for (const SolvedCheck& check : summary.node.solved) {
+    json.Object().Key("spec").Text(check.spec).Key("verdict").Text(NameOf(check.verdict));
+    json.Key("events").Number(check.event_count).Key("queries").Number(check.query_count).End();
   }
   const char* const driven = summary.driven.bug.empty() ? "skipped" : summary.driven.is_caught ? "caught" : "missed";
   return json.End().Key("real").Text(summary.real.verdict).Key("drive").Text(driven).End().text() + "\n";
@@ -265,6 +320,7 @@ std::string SummaryHtml(const Summary& summary) {
            "Each run simulates " + to_string(kNodeCount) + " nodes for " + to_string(summary.options.step_count) +
                " steps, with crashes and lost messages. A planted bug changes one decision in the code and reproduces "
                "a known gap between a specification and its implementation. Select a bug to see the explanation.");
+  if (!summary.node_bugs.empty()) WriteNode(summary, html);
   WriteTableHead({"Gap", "Bug", "Caught at"}, html.Open("table", "", {{"id", "bugs"}}));
   for (const Gap& gap : kGaps) WriteBugsOfGap(summary, &gap, html);
   WriteBugsOfGap(summary, nullptr, html);

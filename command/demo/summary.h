@@ -12,7 +12,9 @@ namespace kelpie::demo {
 struct Summary {
   std::string command;  // `kelpie`, as the user types it
   RunOptions options;
-  std::vector<BugRun> bugs;  // not empty
+  std::vector<BugRun> node_bugs;  // as in kNodeSpecs; empty: the whole node was not run
+  CleanRun node;
+  std::vector<BugRun> bugs;  // not empty; each in the system of its protocol
   std::vector<CleanRun> clean;
   RealRun real;
   DrivenRun driven;
@@ -21,6 +23,8 @@ struct Summary {
 
 // 1 if a bug was not caught or a correct run does not conform, else 0.
 [[nodiscard]] int ExitOf(const Summary& summary);
+// Requires: the whole node was run.
+[[nodiscard]] std::string NodeText(const Summary& summary);
 [[nodiscard]] std::string SummaryText(const Summary& summary);
 [[nodiscard]] std::string SummaryJson(const Summary& summary);
 [[nodiscard]] std::string SummaryHtml(const Summary& summary);

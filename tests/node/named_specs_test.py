@@ -42,6 +42,11 @@ class NamedSpecsTest(unittest.TestCase):
                 texts = (result["text"] for code, results in runs if code == 1 for result in results)
                 self.assertTrue(any(f"  > {conjunct}" in text for text in texts), f"{bug} was not caught in 8 seeds")
 
+    def test_the_manual_has_the_number_of_bugs_that_the_demo_plants(self):
+        listed = subprocess.run([BIN / "kelpie-simulate", "--list-bugs", "--json"], check=True, capture_output=True)
+        page = (Path(__file__).resolve().parents[2] / "docs/reference-system/README.md").read_text()
+        self.assertIn(f"each of {len(json.loads(listed.stdout)['bugs'])} planted bugs", page)
+
 
 if __name__ == "__main__":
     unittest.main()
