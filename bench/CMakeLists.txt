@@ -52,12 +52,20 @@ kelpie_bench(process_bench IN checker_benches)
 add_dependencies(process_bench kelpie-checker kelpie-trace kelpie-simulate)
 kelpie_link_optimised_first(checker_benches)
 
+# A program of its own, so that the node's gate (examples/node-checks) builds little else.
+add_executable(node_step_bench node_step_bench.cpp)
+target_link_libraries(node_step_bench PRIVATE kelpie_impl_node kelpie_impl_rocks kelpie_warnings benchmark::benchmark
+  ${ROCKSDB_LIBRARY})
+target_include_directories(node_step_bench PRIVATE ${PROJECT_SOURCE_DIR})
+kelpie_link_optimised_first(node_step_bench)
+kelpie_bench_smoke(node_step_bench)
+
 # A program of its own: it starts itself as a server, and no other suite needs gRPC.
 if(TARGET kelpie-node)
   add_executable(node_bench node_bench.cpp)
   target_link_libraries(node_bench PRIVATE kelpie_impl_torture kelpie_places kelpie_warnings benchmark::benchmark
     ${ROCKSDB_LIBRARY})
-  add_dependencies(node_bench kelpie-node)
+  add_dependencies(node_bench kelpie-node kelpie-checker)
   kelpie_bench_smoke(node_bench)
 endif()
 add_test(NAME scaling_smoke

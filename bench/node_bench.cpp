@@ -1,6 +1,7 @@
 // Real nodes, each figure next to its bare baseline in the same run. The counter `ratio` compares the two.
 #include <benchmark/benchmark.h>
 #include <rocksdb/db.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -34,7 +35,7 @@ double SecondsSince(std::int64_t begin_ns) { return static_cast<double>(NowNs() 
 
 class BenchCluster {
  public:
-  BenchCluster(const std::vector<std::string>& members, bool uses_etcd, std::int64_t ttl_ms)
+  BenchCluster(const std::vector<std::string>& members, bool uses_etcd, std::int64_t ttl_ms, bool records = false)
       : cluster_({.program = OwnProgram().parent_path() / "kelpie-node",
                   .folder = folder_.Path("run"),
                   .members = members,
@@ -42,7 +43,7 @@ class BenchCluster {
                   .uses_etcd = uses_etcd,
                   .ttl_ms = ttl_ms,
                   .wait_ms_max = kHangMs,
-                  .is_bare = true}) {
+                  .is_bare = !records}) {
     for (const std::string& node : members) {
       cluster_.Start(node);
       cluster_.Await(node + " to serve", [&] { return cluster_.CountLogged(node, "serving") > 0; });
@@ -272,6 +273,65 @@ void TakeOver(benchmark::State& state, std::size_t actors) {
   }
 }
 
+// Runs a program of this build, which must succeed. Returns its CPU seconds.
+double RunProgram(BenchCluster& cluster, std::vector<std::string> command) {
+  const auto children_seconds = [] {
+    rusage usage{};
+    getrusage(RUSAGE_CHILDREN, &usage);
+    return static_cast<double>(usage.ru_utime.tv_sec + usage.ru_stime.tv_sec) +
+           static_cast<double>(usage.ru_utime.tv_usec + usage.ru_stime.tv_usec) / 1e6;
+  };
+  const double before = children_seconds();
+  command.front() = OwnProgram().parent_path() / command.front();
+  torture::ChildProcess process(command, cluster->options().folder + "/" + command[1] + ".txt");
+  bench::Require(process.Wait() == 0, command[1] + " has failed");
+  return children_seconds() - before;
+}
+
+// In CPU seconds.
+struct CheckCost {
+  double node = 0;
+  double project = 0;
+  double check = 0;
+};
+
+// Records the calls of one node, projects the records, and checks the trace.
+CheckCost CostOfCheck(std::size_t count, bool is_each_new, const std::vector<std::string>& check_options) {
+  BenchCluster cluster({"n1"}, false, 20'000, true);
+  CallActors(cluster, "n1", "add", kWriters, count, is_each_new);
+  CheckCost cost{.node = UsageOf(cluster->ProcessOf("n1").pid()).cpu_ns / 1e9};
+  cluster->Stop("n1");
+  const std::string folder = cluster->options().folder;
+  const std::string trace = folder + "/trace";
+  cost.project =
+      RunProgram(cluster, {"kelpie-node", "project", folder + "/records", "--format=ktrace", "--out", trace});
+  std::vector<std::string> check = {"kelpie-checker", "check", trace};
+  check.insert(check.end(), check_options.begin(), check_options.end());
+  cost.check = RunProgram(cluster, check);
+  return cost;
+}
+
+// The ratio is the CPU time of `project` and of `check` with all specifications, to that of the node.
+void CheckCalls(benchmark::State& state, std::size_t count) {
+  for (auto _ : state) {
+    const CheckCost cost = CostOfCheck(count, false, {});
+    state.SetIterationTime(cost.project + cost.check);
+    state.counters["node_seconds"] = cost.node;
+    state.counters["project_seconds"] = cost.project;
+    state.counters["ratio"] = (cost.project + cost.check) / cost.node;
+  }
+}
+
+// Each actor is called once. The ratio is the CPU time of the check with four times the actors, to that with `actors`.
+void CheckActors(benchmark::State& state, std::size_t actors) {
+  for (auto _ : state) {
+    const double few = CostOfCheck(actors, true, {"--spec", "KelpieSingleActivation"}).check;
+    const double many = CostOfCheck(4 * actors, true, {"--spec", "KelpieSingleActivation"}).check;
+    state.SetIterationTime(many);
+    state.counters["ratio"] = many / few;
+  }
+}
+
 void Once(benchmark::internal::Benchmark* benchmark) {
   benchmark->Iterations(1)->UseManualTime()->Unit(benchmark::kMillisecond);
 }
@@ -289,6 +349,10 @@ BENCHMARK_CAPTURE(IdleActors, 10000, 10'000, 4000)->Apply(Once);
 BENCHMARK_CAPTURE(IdleActors, 100000, 100'000, 8000)->Apply(Once);
 BENCHMARK_CAPTURE(TakeOver, tiny, 2)->Apply(Once);
 BENCHMARK_CAPTURE(TakeOver, 100_actors, 100)->Apply(Once);
+BENCHMARK_CAPTURE(CheckCalls, tiny, 128)->Apply(Once);
+BENCHMARK_CAPTURE(CheckCalls, 64_actors, 16'000)->Apply(Once);
+BENCHMARK_CAPTURE(CheckActors, tiny, 64)->Apply(Once);
+BENCHMARK_CAPTURE(CheckActors, 1000, 1000)->Apply(Once);
 
 }  // namespace
 }  // namespace kelpie

@@ -42,7 +42,8 @@ install(FILES trace/value/doubt_kinds.def DESTINATION libexec/kelpie/bench)
 install(FILES command/dispatch.sh command/completion.sh DESTINATION libexec/kelpie)
 install(DIRECTORY tla/specs docs DESTINATION share/kelpie)
 install(DIRECTORY examples DESTINATION share/kelpie USE_SOURCE_PERMISSIONS
-  PATTERN __pycache__ EXCLUDE PATTERN .pytest_cache EXCLUDE PATTERN target EXCLUDE PATTERN Cargo.lock EXCLUDE)
+  PATTERN __pycache__ EXCLUDE PATTERN .pytest_cache EXCLUDE PATTERN target EXCLUDE PATTERN Cargo.lock EXCLUDE
+  PATTERN out EXCLUDE)
 install(DIRECTORY python DESTINATION share/kelpie PATTERN __pycache__ EXCLUDE PATTERN build EXCLUDE PATTERN *.egg-info EXCLUDE)
 install(FILES README.md trace/value/trace.proto DESTINATION share/kelpie)
 install(FILES ${kelpie_command_dir}/kelpie.1.gz DESTINATION share/man/man1)

@@ -15,6 +15,10 @@ kelpie_covers(node_named_specs_test TARGETS kelpie-simulate kelpie-checker PATHS
 if(NOT kelpie_has_all_tests)
   return()
 endif()
+add_test(NAME node_strict_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/strict_test.py)
+set_tests_properties(node_strict_test PROPERTIES TIMEOUT 900 ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+kelpie_covers(node_strict_test TARGETS kelpie-simulate kelpie-checker ONLY impl PATHS tests/node/strict_test.py)
+
 # Real nodes.
 kelpie_test_program(node_soak_tests)
 kelpie_test(node_soak_test SOURCES soak_test.cpp DEPENDS impl/torture impl/server)
