@@ -7,6 +7,8 @@
 #include "checker/cli/tlc_options.h"
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
+#include "checker/driver/settings.h"
+#include "checker/explore/step_instances.h"
 #include "checker/os/stack.h"
 #include "checker/report/coverage.h"
 #include "checker/report/graph.h"
@@ -297,7 +299,11 @@ int RunExplore(int argc, const char* const* argv, std::ostream& out, std::ostrea
   std::string graph;
   if (!o.graph_form.empty()) {
     o.explore.show_graph = [&](const explore::StateGraph& found) {
-      graph = o.graph_form == "dot" ? report::GraphToDot(found, program) : report::GraphToJson(found, program);
+      // This evaluator may read files, and nothing else.
+      eval::Evaluator evaluator(spec->program, {}, driver::EvalOptionsOf({.limits = o.explore.evaluation.limits}));
+      explore::StepInstances instances(found, evaluator);
+      const auto actions = [&](const explore::GraphStep& step) { return instances.Of(step); };
+      graph = o.graph_form == "dot" ? report::GraphToDot(found, program) : report::GraphToJson(found, program, actions);
     };
   }
   const Result<ExploreResult> explored = Explore(*spec, o.explore);

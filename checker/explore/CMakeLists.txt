@@ -2,7 +2,7 @@ kelpie_room(checker/explore
   SOURCES
     action_counter.cpp action_of_step.cpp expander.cpp explorer.cpp found_behaviors.cpp
     graph_maker.cpp liveness_judge.cpp outcome.cpp predicate_judge.cpp simulator.cpp successor_checker.cpp
-    recorded_path.cpp walked_graph.cpp workers.cpp
+    recorded_path.cpp step_instances.cpp walked_graph.cpp workers.cpp
     checkpoint/search_snapshot.cpp checkpoint/value_stream.cpp
     cache/changed_value.cpp cache/place_numbers.cpp cache/place_tree.cpp
     cache/predicate_memo.cpp cache/predicate_trees.cpp cache/step_answers.cpp cache/step_cache.cpp

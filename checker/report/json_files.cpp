@@ -98,7 +98,7 @@ std::string OrderLine(const CheckCase& c, const refine::OrderedEvent& one) {
   return Line(line);
 }
 
-std::string GraphToJson(const explore::StateGraph& graph, const program::Program& program) {
+std::string GraphToJson(const explore::StateGraph& graph, const program::Program& program, const StepActions& instances) {
   const auto line = [](const Json& value) { return value.dump(-1, ' ', false, Json::error_handler_t::replace); };
   std::string out = "{\"format\":\"kelpie.graph/1\",\"spec\":" + line(program.spec->name) +
                     ",\"complete\":" + (graph.is_complete ? "true" : "false") + ",\"states\":[";
@@ -116,7 +116,15 @@ std::string GraphToJson(const explore::StateGraph& graph, const program::Program
     out += is_first ? "\n" : ",\n";
     is_first = false;
     const std::string name = NameOf(step, program);
-    out += line({{"from", step.from + 1}, {"to", step.to + 1}, {"action", name.empty() ? Json(nullptr) : Json(name)}});
+    Json json{{"from", step.from + 1}, {"to", step.to + 1}, {"action", name.empty() ? Json(nullptr) : Json(name)}};
+    if (instances) {
+      Json& lists = json["args"] = Json::array();
+      for (const eval::ActionInstance& action : instances(step)) {
+        Json& args = lists.emplace_back(Json::object());
+        for (const auto& [parameter, value] : action.arguments) args[parameter] = ToItf(value);
+      }
+    }
+    out += line(json);
   }
   return out + "\n]}\n";
 }

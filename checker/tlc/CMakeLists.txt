@@ -1,5 +1,5 @@
 kelpie_room(checker/tlc
-  SOURCES command_line.cpp edge_labels.cpp load_report.cpp messages.cpp model_loading.cpp run_report.cpp settings.cpp state_text.cpp
+  SOURCES command_line.cpp dot_graph.cpp load_report.cpp messages.cpp model_loading.cpp run_report.cpp settings.cpp state_text.cpp
           tlc_json.cpp tlc_verb.cpp trace_files.cpp
   DEPENDS trace/options)
 target_link_libraries(kelpie_checker_tlc PUBLIC kelpie_checker)

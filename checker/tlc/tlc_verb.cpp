@@ -8,8 +8,7 @@
 
 #include "checker/explore/store/state_store.h"
 #include "checker/os/stack.h"
-#include "checker/report/graph.h"
-#include "checker/tlc/edge_labels.h"
+#include "checker/tlc/dot_graph.h"
 #include "checker/tlc/load_report.h"
 #include "checker/tlc/run_report.h"
 #include "checker/tlc/state_text.h"
@@ -203,9 +202,9 @@ class ModelRun {
   }
 
   [[nodiscard]] std::string DotOf(const explore::StateGraph& graph) const {
-    if (!settings_.has_action_labels) return report::GraphToDot(graph, *spec_.program);
     eval::Evaluator evaluator(spec_.program, {}, {.limits = settings_.explore.evaluation.limits});
-    return report::GraphToDot(graph, *spec_.program, EdgeLabels(graph, evaluator));
+    explore::StepInstances instances(graph, evaluator);
+    return DotGraph(graph, *spec_.program, settings_.has_action_labels ? &instances : nullptr);
   }
 
   void Print(const std::string& text) {

@@ -59,8 +59,28 @@ TEST_F(TlcSearch, ContinuePrintsEachBehavior) {
 TEST_F(TlcSearch, EdgesShowTheirArguments) {
   WriteWalk("");
   EXPECT_THAT(Tlc({"-dump", "dot,actionlabels", "g.dot", "Walk"}).out, Not(HasSubstr("ignored")));
-  EXPECT_THAT(Read("g.dot"),
-              HasSubstr("1 -> 2 [label=\"Up\"];\n  1 -> 3 [label=\"Right(1)\"];\n  1 -> 4 [label=\"Right(2)\"]"));
+  for (const char* line : {R"(1 [label="/\\ x = 0\n/\\ y = 0",style = filled])", R"(1 -> 2 [label="Up",)",
+                           R"x(1 -> 3 [label="Right(1)",)x", R"x(1 -> 4 [label="Right(2)",)x"})
+    EXPECT_THAT(Read("g.dot"), HasSubstr(std::string("\n") + line));
+}
+
+TEST_F(TlcSearch, StepsOfTheJsonGraphHaveTheirArguments) {
+  WriteModule("Ring",
+              "VARIABLE x\nInit == x = 0\nSet(v, by) == x = 0 /\\ x' = v\nBack == x = 1 /\\ x' = 0\n"
+              "Next == Back \\/ \\E by \\in {\"ann\", \"bob\"} : Set(1, by)");
+  EXPECT_EQ(Explore({"Ring.tla", "--dump-graph", "json"}).json()["steps"], nlohmann::json::parse(R"([
+    {"from": 1, "to": 2, "action": "Set", "args": [{"v": 1, "by": "ann"}, {"v": 1, "by": "bob"}]},
+    {"from": 2, "to": 1, "action": "Back", "args": [{}]}])"));
+}
+
+TEST_F(TlcSearch, SerializeAppendsLinesOfJson) {
+  WriteModule("Save", R"(EXTENDS IOUtils
+ASSUME Serialize(<<[n |-> 1], <<"a">>>>, "out.ndjson",
+                 [format |-> "NDJSON", charset |-> "UTF-8", openOptions |-> <<"CREATE", "APPEND">>]))");
+  Write("Save.cfg", "");
+  Write("out.ndjson", "0\n");
+  EXPECT_EQ(Tlc({"--allow-write", ".", "Save"}).exit, 0);
+  EXPECT_EQ(Read("out.ndjson"), "0\n{\"n\":1}\n[\"a\"]\n");
 }
 
 TEST_F(TlcSearch, LivenessUnderAViewHasAWarning) {

@@ -3,6 +3,7 @@
 #include <charconv>
 #include <sstream>
 
+#include "checker/eval/modules/json_text.h"
 #include "checker/eval/modules/library.h"
 #include "checker/eval/outside.h"
 #include "checker/value/integer.h"
@@ -140,27 +141,35 @@ Value TextOutcome(std::int64_t exit_code, const std::string& out, const std::str
 
 namespace {
 
-void CheckTextFormat(Operands& o, std::size_t i) {
-  const Value options = o.Record(i);
-  const Value format = o.Apply(options, Value::String("format"));
+Value FormatAt(Operands& o, std::size_t i) { return o.Apply(o.Record(i), Value::String("format")); }
+
+void RequireText(Operands& o, const Value& format, const char* known) {
   if (!Same(format, Value::String("TXT")))
-    o.Fail(ErrorKind::kUnsupported,
-           std::string(o.name()) + " knows the format \"TXT\" only, found " + ToString(format));
+    o.Fail(ErrorKind::kUnsupported, std::string(o.name()) + " knows " + known + " only, found " + ToString(format));
 }
 
+// As in TLC, NDJSON writes a line for each item of a sequence, and its result is TRUE.
 Value Serialize(Operands& o) {
-  CheckTextFormat(o, 2);
-  const std::string text = o.Text(0);
+  const Value format = FormatAt(o, 2);
+  const bool is_json = Same(format, Value::String("NDJSON"));
+  std::string text;
+  if (is_json) {
+    const Value lines = o.Sequence(0);
+    for (const Value& line : lines.items()) text += JsonText(line) + "\n";
+  } else {
+    RequireText(o, format, R"(the formats "TXT" and "NDJSON")");
+    text = o.Text(0);
+  }
   bool is_appended = false;
   const Value options = o.Record(2);
   const Value open = o.Apply(options, Value::String("openOptions"));
   for (const Value& option : open.items()) is_appended = is_appended || Same(option, Value::String("APPEND"));
   WriteFile(o, o.Text(1), text, is_appended);
-  return TextOutcome(0, "", "");
+  return is_json ? Value::Bool(true) : TextOutcome(0, "", "");
 }
 
 Value Deserialize(Operands& o) {
-  CheckTextFormat(o, 1);
+  RequireText(o, FormatAt(o, 1), R"(the format "TXT")");
   const std::string path = o.Text(0);
   const std::optional<std::string> text = ReadFile(o, path);
   return text ? TextOutcome(0, *text, "") : TextOutcome(1, "", "there is no file `" + path + "`");
