@@ -71,6 +71,15 @@ TEST_F(Algorithm, ProceduresRestoreTheirVariables) {
                "Len(stack.p) <= 1");
 }
 
+TEST_F(Algorithm, ATailCallRestoresTheParametersOfAnOuterCall) {
+  ExpectStates(7, R"({ procedure Flush() { f: return }
+    procedure Walk(depth) { w: if (depth = 1) { call Flush(); return }; x: call Walk(1); y: assert depth = 0; return }
+    { a: call Walk(0) } })");
+  ExpectStates(8, R"({ procedure Flush() { f: return } procedure Again() { g: call Walk(1); return }
+    procedure Walk(depth) { w: if (depth = 1) { call Flush(); return }; x: call Again(); y: assert depth = 0; return }
+    { a: call Walk(0) } })");
+}
+
 TEST_F(Algorithm, NamesakesAreRenamed) {
   ExpectStates(8, R"({ process (P = 1) variable v = 1; { a: assert v = 1 }
     process (Q \in {2}) variable v \in {self}; { a: assert v = 2 }

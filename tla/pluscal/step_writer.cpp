@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <set>
 
 #include "tla/pluscal/labels.h"
 #include "tla/pluscal/macros.h"
@@ -28,6 +29,28 @@ void CollectSteps(Step at, const Routine& routine, const Symbols& symbols, std::
 
 std::string PositionText(const tla::Span& span) {
   return "line " + std::to_string(span.line) + ", column " + std::to_string(span.column);
+}
+
+bool IsTailCall(const Step& at) {
+  const Statement* jump = JumpAfterCall(*at.block, at.index);
+  return jump != nullptr && jump->kind == Statement::Kind::kReturn;
+}
+
+void CollectCallees(const Algorithm& algorithm, const Block& block, bool with_tail_calls,
+                    std::set<const Routine*>& callees) {
+  for (std::size_t i = 0; i < block.size(); ++i) {
+    for (const Block& inner : block[i].blocks) CollectCallees(algorithm, inner, with_tail_calls, callees);
+    if (block[i].kind != Statement::Kind::kCall || (!with_tail_calls && IsTailCall({&block, i}))) continue;
+    const Routine& callee = CalleeOf(algorithm, block[i]);
+    if (callees.insert(&callee).second) CollectCallees(algorithm, callee.body, true, callees);
+  }
+}
+
+// Whether the procedure may run while an earlier call of it waits to go on.
+bool IsReentered(const Algorithm& algorithm, const Routine& procedure) {
+  std::set<const Routine*> callees;
+  CollectCallees(algorithm, procedure.body, false, callees);
+  return callees.contains(&procedure);
 }
 
 class StepWriter {
@@ -84,9 +107,11 @@ class StepWriter {
     return frame;
   }
 
-  static bool IsTailCall(const Step& at) {
-    const Statement* jump = JumpAfterCall(*at.block, at.index);
-    return jump != nullptr && jump->kind == Kind::kReturn;
+  // What a tail call restores. The Java translator never restores parameters; this does where a caller may read them.
+  [[nodiscard]] std::vector<const Variable*> RestoredByTailCall() const {
+    std::vector<const Variable*> frame = FrameOf(routine_);
+    if (!IsReentered(algorithm_, routine_)) frame.resize(routine_.variables.size());
+    return frame;
   }
 
   // Adds the variables to which a branch may assign in this step, except `pc`, which all branches set or none.
@@ -100,7 +125,7 @@ class StepWriter {
       for (const Variable* variable : FrameOf(procedure)) assigned.insert(variable);
       if (!IsTailCall(at) || &procedure != &routine_) assigned.insert(&symbols_.stack());
       if (IsTailCall(at)) {
-        for (const Declaration& local : routine_.variables) assigned.insert(&LocalOf(routine_, local));
+        for (const Variable* variable : RestoredByTailCall()) assigned.insert(variable);
       }
       return;
     }
@@ -276,7 +301,7 @@ class StepWriter {
     if (!IsTailCall(at) || &callee != &routine_)
       WriteUpdate(symbols_.stack(), list, [&] { PutPushedStack(at, callee); });
     if (IsTailCall(at) && &callee != &routine_) {
-      for (const Declaration& local : routine_.variables) WriteRestore(LocalOf(routine_, local), list);
+      for (const Variable* variable : RestoredByTailCall()) WriteRestore(*variable, list);
     }
     before.callee = &callee;
     for (const Declaration& local : callee.variables) {
