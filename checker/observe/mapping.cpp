@@ -5,6 +5,7 @@
 
 #include "checker/observe/mapping/log_init.h"
 #include "checker/observe/mapping/mapping_declarations.h"
+#include "checker/observe/types/captured_groups.h"
 #include "trace/value/printable.h"
 #include "trace/value/reserved_names.h"
 
@@ -84,6 +85,26 @@ void AssignFromEvaluated(const Value& value, trace::Value& out) {
   }
 }
 
+void AddLeaves(const MappingFormula& formula, std::vector<ExprId>& leaves) {
+  for (const MappingFormula::Node& node : formula.nodes) {
+    if (node.uses != nullptr) leaves.push_back(node.expr);
+  }
+}
+
+// Those of the specification have been checked before.
+void CheckOwnAssumptions(const Program& spec, MappedStates& states, tla::Diagnostics& diagnostics) {
+  const std::vector<resolve::Assumption>& all = states.module().spec->assumptions;
+  if (all.size() == spec.spec->assumptions.size()) return;
+  for (const resolve::Assumption& assumption : all) {
+    const eval::Result<bool> holds = states.evaluator().Holds(assumption.body);
+    if (holds.ok() && holds.value()) continue;
+    diagnostics.Add(DiagnosticKind::kModelConflict, states.module().expr(assumption.body).span,
+                    {.found = holds.ok() ? "this assumption of the mapping is false"
+                                         : "this assumption of the mapping has no value: " + holds.error().message,
+                     .expected = "give the constants values for which every ASSUME holds"});
+  }
+}
+
 }  // namespace
 
 std::unique_ptr<Mapping> Mapping::Make(std::shared_ptr<const Program> spec, std::shared_ptr<const Program> module,
@@ -142,9 +163,15 @@ void Mapping::Compile(eval::ConstantValues constants, const eval::EvalOptions& o
     fail(log_init->name_span, "LogInit is no predicate about one state", "write it without primes, as Init is");
   if (diagnostics.has_errors()) return;
   constants_ = constants;
+  std::vector<ExprId> leaves;
+  AddLeaves(rules, leaves);
+  if (hidden) AddLeaves(*hidden, leaves);
+  if (log_init != nullptr) leaves.push_back(log_init->body);
+  ConvertCapturedGroups(editor, uses, constants_, leaves);
   const std::uint32_t result_slot = editor.AddVariable("(result)", span_);
   states_ = std::make_shared<MappedStates>(editor.program(), std::move(uses), result_slot,
                                            std::move(rules.existentials), std::move(constants), options);
+  CheckOwnAssumptions(*spec_, *states_, diagnostics);
   taken_.assign(rules.rules.size(), 0);
   conversion_.emplace(*states_, constants_);
   rules_ = std::make_unique<Action>(std::move(rules), *states_, *conversion_);

@@ -18,9 +18,10 @@ StateTerms::StateTerms(std::shared_ptr<MappedStates> states, std::shared_ptr<con
       failure_(std::move(failure)),
       comparisons_(std::move(comparisons)) {}
 
-std::shared_ptr<const StateTerms> StateTerms::Solved(State frame) const {
+std::shared_ptr<const StateTerms> StateTerms::Solved(State frame, const DeferredError* deferred) const {
   auto solved = std::make_shared<StateTerms>(states_, plan_, std::move(frame), failure_, comparisons_);
   solved->is_solved_ = true;
+  if (deferred != nullptr) solved->deferred_ = *deferred;
   return solved;
 }
 
@@ -31,11 +32,15 @@ eval::Status StateTerms::AddComputed(const State& state, ObservedStep& step, Exp
   }
   eval::Status error;
   const auto compute = [&](ExprId expr) {
-    if (error) return Value();
-    eval::Result<Value> value = states_->Evaluate(culprit = expr, state, state);
+    const auto is_unbound = [&](std::uint32_t slot) { return states_->uses().Of(expr).bound.contains(slot); };
+    if (deferred_ && std::ranges::any_of(deferred_->unbound, is_unbound)) return Value::Unset();
+    eval::Result<Value> value = states_->Evaluate(expr, state, state);
     if (value.ok()) return std::move(value.value());
-    error = value.error();
-    return Value();
+    if (!error) {
+      culprit = expr;
+      error = value.error();
+    }
+    return Value::Unset();
   };
   for (const RuleArgument& argument : plan_->computed_arguments) {
     Value value = compute(argument.value);
@@ -57,12 +62,14 @@ eval::Status StateTerms::AddComputed(const State& state, ObservedStep& step, Exp
 
 eval::Result<bool> StateTerms::Bind(const State& state, ObservedStep& step, ExprId& culprit) const {
   eval::Status error;
+  if (deferred_) error = deferred_->error;
   for (std::size_t i = 0; !is_solved_ && i < plan_->goals.size(); ++i) {
     const eval::Result<bool> holds = states_->Holds(culprit = plan_->goals[i].expr, state, state);
     if (holds.ok() && !holds.value()) return false;
     if (!holds.ok() && !error) error = holds.error();
   }
-  if (!error) error = AddComputed(state, step, culprit);
+  // The arguments that have a value say which instance of the action is meant, also after an error.
+  if (eval::Status later = AddComputed(state, step, culprit); later && !error) error = std::move(later);
   if (!error) return true;
   if (states_->IsEmptyChoice(*error)) return false;
   return std::move(*error);
@@ -77,12 +84,19 @@ eval::Result<std::optional<ObservedStep>> StateTerms::In(const State& before, co
   ExprId culprit;
   const State state = states_->Make(before, frame_);
   const eval::Result<bool> is_bound = Bind(state, said, culprit);
-  if (!is_bound.ok()) return is_bound.error();
+  if (!is_bound.ok()) {
+    // What the line lacks is a fault of the mapping in every state.
+    if (failure_ || is_bound.error().cause == eval::ErrorCause::kAbsentField) return is_bound.error();
+    const DeferredError deferred{is_bound.error()};
+    said.formulas = Solved(frame_, &deferred);
+    return std::optional(std::move(said));
+  }
   if (comparisons_ && is_bound.value() && !said.formulas) comparisons_->Count(frame_, &state, nullptr);
   return is_bound.value() ? std::optional(std::move(said)) : std::nullopt;
 }
 
 eval::Result<bool> StateTerms::Hold(const State& before, const State& after) const {
+  if (deferred_) return deferred_->error;
   const State from = states_->Make(before, frame_);
   const State to = states_->Make(after, frame_);
   eval::Result<bool> all = true;
@@ -96,7 +110,7 @@ eval::Result<bool> StateTerms::Hold(const State& before, const State& after) con
 }
 
 std::optional<FalseFormula> StateTerms::FirstFalse(const State& before, const State* after) const {
-  if (branches_) return std::nullopt;
+  if (branches_ || deferred_) return std::nullopt;
   const State from = states_->Make(before, frame_);
   if (after == nullptr) {
     ObservedStep unused;

@@ -6,12 +6,13 @@
 // Values that follow from the state before the step become arguments and updates as if the event had told them, so that
 // the search, its explanations and the solver treat them alike. A line that is more than one claim has branches() in
 // place of all that; refine/branch_search.h evaluates them. Invariants: a formula without a value neither accepts nor
-// refuses a step, unless another one is false; its error has a place in the mapping module. Threads: one mapping, one
-// thread. Cost: a copy of the state for each question.
+// refuses a step, unless another one is false or the action has no step; its error has a place in the mapping module.
+// Threads: one mapping, one thread. Cost: a copy of the state for each question.
 #pragma once
 
 #include <memory>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "checker/observe/mapping/branch_plan.h"
@@ -31,6 +32,12 @@ class StateTerms {
     eval::EvalError error;
     ExprId expr;
   };
+  // An error in the state before the step, as of Head(q). It counts only once the action has a step, because the
+  // action's guard may be what keeps q from being empty.
+  struct DeferredError {
+    eval::EvalError error;
+    std::set<std::uint32_t> unbound = {};  // the slots of bound variables that it has left without a value
+  };
   // `comparisons`: of the branch that this step ends; they are counted when it holds. Null: nothing is counted.
   StateTerms(std::shared_ptr<MappedStates> states, std::shared_ptr<const PlannedStep> plan, eval::State frame,
              std::optional<Failure> failure = std::nullopt, std::shared_ptr<BranchComparisons> comparisons = nullptr);
@@ -46,7 +53,8 @@ class StateTerms {
   // Why one of them does not; `after` absent: why In gives nothing.
   [[nodiscard]] std::optional<FalseFormula> FirstFalse(const eval::State& before, const eval::State* after) const;
   // The same terms once the goals are solved, with the values of the bound variables in `frame`.
-  [[nodiscard]] std::shared_ptr<const StateTerms> Solved(eval::State frame) const;
+  [[nodiscard]] std::shared_ptr<const StateTerms> Solved(eval::State frame,
+                                                         const DeferredError* deferred = nullptr) const;
   // The same terms for another line.
   [[nodiscard]] std::shared_ptr<const StateTerms> WithFrame(eval::State frame) const {
     return std::make_shared<const StateTerms>(states_, plan_, std::move(frame), failure_);
@@ -67,6 +75,7 @@ class StateTerms {
   eval::State frame_;
   std::optional<Failure> failure_;
   std::shared_ptr<BranchComparisons> comparisons_;
+  std::optional<DeferredError> deferred_;
   bool is_solved_ = false;
   std::optional<Branches> branches_;
 };

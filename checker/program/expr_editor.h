@@ -11,6 +11,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "checker/program/program.h"
@@ -40,6 +41,8 @@ class ExprEditor {
   // Its body may follow by SetBody, so that it can apply the definition itself.
   DefinitionId AddDefinition(resolve::Definition definition);
   void SetBody(DefinitionId definition, ExprId body) { spec_->definitions[definition.index].body = body; }
+  // The one exception to the rule above: every use of `id` then means `e`.
+  void Replace(ExprId id, resolve::Expr e) { spec_->exprs[id.index] = std::move(e); }
 
   // A variable without a span takes that of each name that it replaces.
   ExprId Substitute(ExprId id, const Scope& scope);

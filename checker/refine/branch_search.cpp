@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "checker/eval/action/false_assertion.h"
 #include "checker/observe/mapping/candidate_ranking.h"
 #include "checker/value/value_order.h"
 
@@ -56,13 +57,13 @@ void BranchSearch::Enter(std::size_t at, const Candidate& from) {
     if (miss != nullptr && is_impossible) miss->impossible = observe::FirstReadMismatch(step.reads, from.state);
     return;
   }
-  const auto take = [&] { Take(at, from); };
+  const auto take = [&] { Take(at, from, nullptr); };
   Solve({at, from, step.terms->plan().goals, false, take}, 0, nullptr);
 }
 
-void BranchSearch::Take(std::size_t at, const Candidate& from) {
+void BranchSearch::Take(std::size_t at, const Candidate& from, const observe::StateTerms::DeferredError* deferred) {
   ObservedStep solved = (*steps_)[at];
-  solved.terms = solved.terms->Solved(frame_);
+  solved.terms = solved.terms->Solved(frame_, deferred);
   if (default_action_ != nullptr && !solved.action) solved.action = *default_action_;
   StepResult own;
   std::optional<ObservedStep> computed;
@@ -123,11 +124,7 @@ void BranchSearch::Leave(std::size_t at, const Candidate& from, const ObservedSt
 // `pending`: the error of an earlier test, which counts only if no later one is false.
 void BranchSearch::Solve(const Phase& phase, std::size_t index, const eval::EvalError* pending) {
   if (is_stopped_) return;
-  if (index == phase.goals.size()) {
-    if (pending == nullptr) return phase.then();
-    result_.error = *pending;
-    return;
-  }
+  if (index == phase.goals.size()) return pending == nullptr ? phase.then() : FailAt(phase, index, *pending);
   const Goal& goal = phase.goals[index];
   if (goal.kind == Goal::Kind::kTest) {
     const State before = ModuleState(goal.from);
@@ -139,7 +136,7 @@ void BranchSearch::Solve(const Phase& phase, std::size_t index, const eval::Eval
   const eval::Result<std::vector<Value>> values =
       goal.kind == Goal::Kind::kArguments ? ArgumentsOf((*steps_)[phase.at], goal) : ValuesOf(goal);
   if (!values.ok() && !mapped_->IsEmptyChoice(values.error())) {
-    result_.error = pending != nullptr ? *pending : values.error();
+    FailAt(phase, index, pending != nullptr ? *pending : values.error());
   } else if (values.ok() && !values.value().empty()) {
     if (nearest_ != nullptr && NoteNearestValue(phase, index, values.value())) return;
     for (const Value& value : values.value()) {
@@ -152,6 +149,21 @@ void BranchSearch::Solve(const Phase& phase, std::size_t index, const eval::Eval
   } else {
     NoteFalseGoal(phase, index);
   }
+}
+
+void BranchSearch::FailAt(const Phase& phase, std::size_t index, const eval::EvalError& error) {
+  // Without a list of its arguments, the action cannot be searched either.
+  if (phase.is_late || error.kind == eval::ErrorKind::kNotEnumerable) {
+    result_.error = error;
+    return;
+  }
+  observe::StateTerms::DeferredError deferred{error};
+  for (const Goal& goal : phase.goals.subspan(index)) {
+    if (goal.source.is_valid()) deferred.unbound.insert(goal.slot);
+    for (const observe::RuleArgument& unknown : goal.unknown)
+      deferred.unbound.insert(mapped_->module().expr(unknown.value).variable.index);
+  }
+  Take(phase.at, phase.from, &deferred);
 }
 
 eval::Result<std::vector<Value>> BranchSearch::ValuesOf(const Goal& goal) {
@@ -191,7 +203,7 @@ eval::Result<std::vector<Value>> BranchSearch::ArgumentsOf(const ObservedStep& s
   for (const observe::RuleArgument& unknown : goal.unknown) listing.positions.push_back(unknown.position);
   const eval::Status error = stepper_->evaluator().Successors(
       states_[goal.from], {.claim = &claim, .listing = &listing}, [](const eval::Successor&) { return true; });
-  if (error) return *error;
+  if (error && !eval::IsFalseAssertion(stepper_->program(), *error)) return *error;
   stepper_->NoteSampledDraw(context_.where, result_);
   const std::set<Value, eval::ValueLess> distinct(listing.tuples.begin(), listing.tuples.end());
   std::vector<Value> tuples;

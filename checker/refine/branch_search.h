@@ -64,9 +64,11 @@ class BranchSearch {
   };
 
   void Enter(std::size_t at, const Candidate& from);
-  void Take(std::size_t at, const Candidate& from);
+  void Take(std::size_t at, const Candidate& from, const observe::StateTerms::DeferredError* deferred);
   void Leave(std::size_t at, const Candidate& from, const observe::ObservedStep& step, Candidate to);
   void Solve(const Phase& phase, std::size_t index, const eval::EvalError* pending);
+  // The goals from `index` on stay unsolved.
+  void FailAt(const Phase& phase, std::size_t index, const eval::EvalError& error);
   eval::Result<std::vector<eval::Value>> ValuesOf(const observe::Goal& goal);
   eval::Result<std::vector<eval::Value>> ArgumentsOf(const observe::ObservedStep& step, const observe::Goal& goal);
   void Assign(const observe::Goal& goal, const eval::Value& value);

@@ -6,6 +6,7 @@
 #include <unordered_map>
 #include <utility>
 
+#include "checker/eval/action/false_assertion.h"
 #include "checker/refine/branch_search.h"
 #include "checker/refine/coverage/coverage_tracker.h"
 #include "checker/refine/solver/known_places.h"
@@ -242,7 +243,8 @@ void HiddenSteps::Closure(Frontier& frontier, const EventReference& where, const
       const auto visit = [&](const eval::Successor& successor) {
         return take(successor.state, claims_[action], successor.definition, successor.action().arguments);
       };
-      const auto status = stepper_.evaluator().Successors(from.candidate.state, request, visit);
+      eval::Status status = stepper_.evaluator().Successors(from.candidate.state, request, visit);
+      eval::DropFalseAssertion(stepper_.program(), status);
       if (is_at_bound) {
         has_met_bound_ = has_met_bound_ || status.has_value();
         continue;

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "checker/eval/action/false_assertion.h"
 #include "checker/eval/analysis/comparisons.h"
 
 namespace kelpie::refine {
@@ -36,6 +37,10 @@ std::optional<std::string> PropertyChecker::FirstFalse(const State& state, const
   if (conjuncts_.empty()) return std::nullopt;
   const auto first = evaluator_.FirstFalse(conjuncts_, state, known);
   if (!first.ok()) {
+    for (std::size_t i = 0; eval::IsFalseAssertion(program_, first.error()) && i < conjuncts_.size(); ++i) {
+      const eval::Result<bool> holds = evaluator_.Holds(conjuncts_[i], &state);
+      if (!holds.ok() || !holds.value()) return program_.invariants[invariant_of_[i]].name;
+    }
     error = first.error();
     return "";
   }
@@ -78,11 +83,11 @@ std::optional<std::string> PropertyChecker::BrokenProperty(const State& state, c
       }
     }
     const auto broken = evaluator_.FirstBroken({&properties[i], 1}, state, next);
-    if (!broken.ok()) {
+    if (!broken.ok() && !eval::IsFalseAssertion(program_, broken.error())) {
       error = broken.error();
       return "";
     }
-    if (broken.value()) return properties[i].name;
+    if (!broken.ok() || broken.value()) return properties[i].name;
   }
   return std::nullopt;
 }

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "checker/eval/action/false_assertion.h"
+
 namespace kelpie::refine {
 
 namespace {
@@ -31,6 +33,7 @@ std::optional<bool> IsInputEnabled(Stepper& stepper, const eval::State& state, c
     is_enabled = true;
     return false;
   });
+  eval::DropFalseAssertion(stepper.program(), own.error);
   const auto has_error = [&own](eval::ErrorKind kind) { return own.error && own.error->kind == kind; };
   if ((has_error(eval::ErrorKind::kNotEnumerable) || has_error(eval::ErrorKind::kSize)) && stepper.may_solve()) {
     const symbolic::GuardAnswer answer =

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/eval/action/draw_enumerator.h"
+#include "checker/eval/action/false_assertion.h"
 #include "checker/eval/analysis/comparisons.h"
 #include "checker/observe/state_terms.h"
 #include "checker/refine/branch_search.h"
@@ -141,7 +142,13 @@ void Stepper::Expand(const State& state, const ObservedStep& step, const Pinned&
     MergeEqual(next, found_before);
     return next.size() - found_before <= budget_.frontier_max;
   };
-  const auto search = [&] { return evaluator_.Successors(state, request, std::cref(visit)); };
+  const auto search = [&] {
+    eval::Status status = evaluator_.Successors(state, request, std::cref(visit));
+    // As with an invariant, the specification itself has a fault if another branch explains the event.
+    if (eval::DropFalseAssertion(*program_, status))
+      result.furthest_failed = std::max(result.furthest_failed, std::optional(Check::kInvariant));
+    return status;
+  };
   const SearchErrors errors = SearchPinned(request, RetryOn::kAnyError, search, [&] { next.resize(found_before); });
   const eval::Status& status = errors.pinned;
   if (status && status->kind == eval::ErrorKind::kNotEnumerable && may_solve()) {
@@ -250,7 +257,11 @@ void Stepper::CompareEngines(const State& state, const ObservedStep& step, const
     if (!observe::FirstUpdateMismatch(step, state, successor.state)) states.push_back(successor.state);
     return true;
   };
-  const auto search = [&] { return evaluator_.Successors(state, request, visit); };
+  const auto search = [&] {
+    eval::Status status = evaluator_.Successors(state, request, visit);
+    eval::DropFalseAssertion(*program_, status);
+    return status;
+  };
   const eval::Status status = SearchPinned(request, RetryOn::kAnyError, search, [&] { states.clear(); }).last();
   // What cannot be listed cannot be compared: the solver alone goes on then.
   if (status && status->kind == eval::ErrorKind::kNotEnumerable) return;

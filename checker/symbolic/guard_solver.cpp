@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checker/eval/action/false_assertion.h"
 #include "checker/symbolic/confirm.h"
 #include "checker/value/value_order.h"
 
@@ -208,6 +209,8 @@ std::optional<Term> GuardSolver::Impl::AreLikely(const Way& way, const std::vect
 // are many that cannot happen: fields that only other records of a set have, behind a guard.
 void GuardSolver::Impl::CheckErrors(const GuardRequest& request, GuardAnswer& answer) {
   if (answer.error || answer.disagreement) return;
+  std::erase_if(symbolic_.errors(),
+                [&](const ErrorCase& possible) { return eval::IsFalseAssertion(symbolic_.program(), possible.error); });
   std::vector<Term> all;
   for (const ErrorCase& possible : symbolic_.errors()) all.push_back(possible.when);
   const Term any = pool().Or(std::move(all));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "checker/eval/action/false_assertion.h"
 #include "checker/symbolic/unknown_parts.h"
 
 namespace kelpie::symbolic {
@@ -105,6 +106,8 @@ void UnknownStates::Impl::Agree(const std::vector<PlaceFact>& places) {
 }
 
 void UnknownStates::Impl::NoteErrors() {
+  std::erase_if(e_.errors(),
+                [&](const ErrorCase& possible) { return eval::IsFalseAssertion(e_.program(), possible.error); });
   // One query tells mostly that none can happen.
   std::vector<Term> any;
   for (const ErrorCase& possible : e_.errors()) any.push_back(possible.when);

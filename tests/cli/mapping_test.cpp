@@ -213,9 +213,9 @@ TEST_F(MappingTest, AWrongChangeIsRefusedWithWhatTheStateHas) {
   ExpectText(Run({kMore1, kTook1, Line("total", R"("who":"c1","sum":2)")}, kChanges), 1,
              {"violated at event 3", "> grants[event.who] + Len(queue) = event.sum", "grants[event.who]",
               "set by event 2, Grant"});
-  // Nobody waits, and the mapping asks who is first: its own error, and no violation.
-  ExpectText(Run({kMore1, kTook1, Line("next", R"("who":"c2")")}, kChanges), 3,
-             {"cannot be evaluated at event 3", "outside its DOMAIN", "owner' = queue[1]"});
+  // Nobody waits, and the mapping asks who is first: the guard is false, so that needs no value.
+  ExpectText(Run({kMore1, kTook1, Line("next", R"("who":"c2")")}, kChanges), 1,
+             {"violated at event 3", "check 3", "because queue # <<>>"});
   ExpectText(Run({Line("done", "")}, kChanges), 1, {"check 3"});
   ExpectText(Run({Line("either", R"("who":"c3")")}, kChanges), 1, {"check 3", "Ask(c = \"c3\")"});
   ExpectText(Run({Line("one of", R"("who":"c3","or":"c4")")}, kChanges), 1, {"check 3", "Ask(c = \"c3\")"});

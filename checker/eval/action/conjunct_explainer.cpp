@@ -9,6 +9,13 @@
 
 namespace kelpie::eval {
 
+NodeId AssertedCondition(const Interpreter& in, NodeId id) {
+  const Node& node = in.node(id);
+  if (node.op == Opcode::kCount) return AssertedCondition(in, node.a);
+  const bool is_assert = node.op == Opcode::kModuleOperator && in.code().builtins[node.a] == resolve::Builtin::kAssert;
+  return is_assert ? in.code().list(node).front() : kNoNode;
+}
+
 void ConjunctExplainer::Describe(NodeId id, Value* f) {
   conjunct_.expr = in_.node(id).origin;
   conjunct_.parts =
@@ -147,6 +154,10 @@ bool ConjunctExplainer::Follow(NodeId id, Value* f, bool truth) {
       for (const SlotId slot : in_.code().calls[node.b].memo_slots) f[slot] = Value::Unset();
       return FollowBody(node, node.a, f, truth);
     case Opcode::kCall: return FollowCall(node, f, truth);
+    case Opcode::kModuleOperator: {
+      const NodeId condition = AssertedCondition(in_, id);
+      return !truth && condition != kNoNode && AddCause(condition, f, false);
+    }
     default: return false;
   }
 }

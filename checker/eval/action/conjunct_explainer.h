@@ -43,4 +43,7 @@ class ConjunctExplainer {
   std::uint8_t depth_ = 0;  // as in Cause
 };
 
+// The first argument if the node is an Assert, and otherwise kNoNode.
+[[nodiscard]] NodeId AssertedCondition(const Interpreter& in, NodeId id);
+
 }  // namespace kelpie::eval

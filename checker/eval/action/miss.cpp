@@ -64,11 +64,11 @@ ActionInstance CurrentAction(Interpreter& in) {
 
 // Keeps the way that passed the most conjuncts below the claimed operator; ties keep the
 // first, which is the first in text order.
-void MissRecorder::Record(NodeId id, Value* f, std::optional<std::uint32_t> slot, std::optional<Value> expected) {
-  if (in_.now().request->claim != nullptr && !in_.now().is_entered) return;
+bool MissRecorder::Record(NodeId id, Value* f, std::optional<std::uint32_t> slot, std::optional<Value> expected) {
+  if (in_.now().request->claim != nullptr && !in_.now().is_entered) return false;
   NearestMiss& best = *in_.now().request->nearest;
   const bool is_first = best.conjuncts.empty() && !best.error;
-  if (!is_first && passed_.size() <= best.passed_count) return;
+  if (!is_first && passed_.size() <= best.passed_count) return false;
   best = NearestMiss{};
   best.passed_count = passed_.size();
   // An \E is missed when its set has no element that the claim allows, whatever its body says of the next state.
@@ -98,6 +98,13 @@ void MissRecorder::Record(NodeId id, Value* f, std::optional<std::uint32_t> slot
   AddRemaining(in_, conjuncts);
   in_.now().request = saved;
   best.conjuncts = std::move(conjuncts);
+  return true;
+}
+
+void MissRecorder::MissAssertion(NodeId id, Value* f, const EvalError& assertion) {
+  if (!is_wanted()) return;
+  const NodeId condition = AssertedCondition(in_, id);
+  if (Record(condition != kNoNode ? condition : id, f, {}, {})) MissError(assertion);
 }
 
 bool MissRecorder::InBranch(NodeId choice, Value* f, Continuation k, FunctionRef<bool(Continuation)> take) {

@@ -39,6 +39,8 @@ class MissRecorder {
   void Miss(NodeId id, Value* f, std::optional<std::uint32_t> slot = {}, std::optional<Value> expected = {}) {
     if (is_wanted()) Record(id, f, slot, std::move(expected));
   }
+  // The branch ends at a false Assert in this conjunct. The nearest miss then has both conjuncts and an error.
+  void MissAssertion(NodeId id, Value* f, const EvalError& assertion);
   // The branch ends in an error.
   void MissError(const EvalError& error);
 
@@ -56,7 +58,8 @@ class MissRecorder {
     const Choice* outer;
   };
 
-  void Record(NodeId id, Value* f, std::optional<std::uint32_t> slot, std::optional<Value> expected);
+  // False: another branch came as far.
+  bool Record(NodeId id, Value* f, std::optional<std::uint32_t> slot, std::optional<Value> expected);
 
   Interpreter& in_;
   Branch passed_;

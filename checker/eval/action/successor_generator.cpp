@@ -13,6 +13,7 @@
 
 #include "checker/eval/action/assignments.h"
 #include "checker/eval/action/draw_enumerator.h"
+#include "checker/eval/action/false_assertion.h"
 #include "checker/eval/action/group_planner.h"
 #include "checker/eval/action/miss.h"
 #include "checker/eval/expr/enumeration.h"
@@ -228,8 +229,21 @@ void SuccessorGenerator::BeginSearch(Buffer& buffer, const SuccessorRequest& req
   }
 }
 
+// A false assertion is rare, so only a second search pays for going on after it.
 Status SuccessorGenerator::Successors(const State& state, const SuccessorRequest& request,
                                       const Evaluator::SuccessorVisitor& visit) {
+  const ScopedValue outer(passes_assertions_, false);
+  Status status = Search(state, request, visit);
+  if (status && IsFalseAssertion(in_.program(), *status)) [[unlikely]] {
+    passes_assertions_ = true;
+    if (request.nearest != nullptr) *request.nearest = {};
+    if (Status other = Search(state, request, visit)) status = std::move(other);
+  }
+  return status;
+}
+
+inline Status SuccessorGenerator::Search(const State& state, const SuccessorRequest& request,
+                                         const Evaluator::SuccessorVisitor& visit) {
   Interpreter::Entry entry(in_);
   MissRecorder::Branch outer = misses_.Suspend();
   Status status;
@@ -329,6 +343,24 @@ Status SuccessorGenerator::InitialStates(const SuccessorRequest& request, const 
 }
 
 bool SuccessorGenerator::Act(NodeId id, Value* f, Continuation k, Role role) {
+  if (passes_assertions_) [[unlikely]]
+    return ActPastAssertions(id, f, k, role);
+  return ActNode(id, f, k, role);
+}
+
+// Each conjunct that follows has a call of its own, so what is caught here was thrown by this formula.
+bool SuccessorGenerator::ActPastAssertions(NodeId id, Value* f, Continuation k, Role role) {
+  try {
+    return ActNode(id, f, k, role);
+  } catch (const EvalFailure& failure) {
+    // ENABLED has no request, and no value if an assertion in it is false.
+    if (failure.error.kind != ErrorKind::kAssert || in_.now().request == nullptr) throw;
+    misses_.MissAssertion(id, f, failure.error);
+    return true;
+  }
+}
+
+[[gnu::always_inline]] inline bool SuccessorGenerator::ActNode(NodeId id, Value* f, Continuation k, Role role) {
   const Node& node = in_.node(id);
   // A guard has one truth; only who counts as TLC does splits it into its ways.
   const bool is_counted = in_.now().request != nullptr && in_.now().request->count_ways;
@@ -410,7 +442,8 @@ bool SuccessorGenerator::ActConjunct(NodeId id, Value* f, Continuation k, Role r
 // into what is left. Where a miss has to be named, every conjunct is met one inside the other.
 bool SuccessorGenerator::ActAnd(NodeId id, const Node& node, std::size_t index, Value* f, Continuation k, Role role) {
   const SuccessorRequest* request = in_.now().request;
-  if ((request != nullptr && request->nearest != nullptr) || in_.program().slot_count() > StraightPart::kSlotsMax) {
+  if ((request != nullptr && request->nearest != nullptr) || passes_assertions_ ||
+      in_.program().slot_count() > StraightPart::kSlotsMax) {
     return ActAndNamingMisses(id, node, index, f, k, role);
   }
   std::uint64_t given = 0;  // variables that got their next value here

@@ -41,12 +41,15 @@ class SuccessorGenerator {
     std::vector<std::uint8_t> assigned;
   };
 
+  Status Search(const State& state, const SuccessorRequest& request, const Evaluator::SuccessorVisitor& visit);
   Buffer& TakeBuffer(std::size_t slot_count);
   void BeginSearch(Buffer& buffer, const SuccessorRequest& request);
   bool FinishInit(const Evaluator::StateVisitor& visit, std::size_t conjunct);
 
   // Connectives and quantifiers.
   bool Act(NodeId id, Value* f, Continuation k, Role role);
+  bool ActNode(NodeId id, Value* f, Continuation k, Role role);
+  [[gnu::noinline, gnu::cold]] bool ActPastAssertions(NodeId id, Value* f, Continuation k, Role role);
   [[gnu::noinline]] bool ActOther(NodeId id, const Node& node, Value* f, Continuation k, Role role);
   [[gnu::noinline]] bool ActAngle(const Node& node, Value* f, Continuation k, Role role);
   [[gnu::noinline]] bool ActConjunct(NodeId id, Value* f, Continuation k, Role role);
@@ -85,6 +88,7 @@ class SuccessorGenerator {
   MissRecorder misses_;
   std::vector<std::unique_ptr<Buffer>> buffers_;  // one for each nested search
   std::uint64_t between_count_ = 0;
+  bool passes_assertions_ = false;  // a false Assert ends only its branch
 };
 
 }  // namespace kelpie::eval

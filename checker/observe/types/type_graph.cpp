@@ -226,6 +226,9 @@ void TypeGraph::FillFrozen(const std::vector<Id>& ids, ValueType& type) {
   type.key = collect(&Node::key, nullptr);
   type.item = collect(&Node::item, nullptr);
   for (const Value& key : keys) type.fields.emplace_back(key, collect(&Node::item, &key));
+  // A joined string may have quotes or brackets at its ends. A sequence would have items.
+  if (type.Has(ValueType::kString) && type.Has(ValueType::kJoined) && type.item == nullptr)
+    type.kinds |= ValueType::kValueText;
 }
 
 const ValueType* TypeGraph::Freeze(std::vector<Id> ids) {

@@ -67,7 +67,7 @@ class TypeInference::Signature {
     if (first == 'B') return inference_.TypeOfValue(Value::Bool(true));
     if (first == 'S') {
       if (sequence_ != TypeGraph::kNone) return sequence_;
-      sequence_ = graph().Add();
+      sequence_ = graph().Add(ValueType::kJoined);
       graph().Unify(graph().Key(sequence_), graph().Add(ValueType::kInteger));
       graph().Item(sequence_);
       return sequence_;

@@ -39,6 +39,7 @@ struct ValueType {
   static constexpr std::uint32_t kAnyText = 1U << 15U;        // any string, as of STRING
   static constexpr std::uint32_t kModelValue = 1U << 16U;     // those of `model_values`
   static constexpr std::uint32_t kAnyModelValue = 1U << 17U;  // a mapping computes it from a string
+  static constexpr std::uint32_t kJoined = 1U << 18U;         // an operand or the result of \o or SubSeq
 
   std::uint32_t kinds = 0;
   const ValueType* element = nullptr;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/eval/action/false_assertion.h"
 #include "checker/observe/audit/other_value.h"
 #include "checker/observe/state_terms.h"
 #include "checker/refine/hidden_steps.h"
@@ -186,7 +187,7 @@ Frontier FewSuccessors(Stepper& stepper, const Frontier& from, const ObservedSte
         behind.push_back({successor.state, nullptr});
       return behind.size() <= kBehindMax;
     });
-    if (status) result.error = status;
+    if (status && !eval::IsFalseAssertion(stepper.program(), *status)) result.error = status;
   }
   return behind;
 }

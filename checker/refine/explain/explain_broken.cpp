@@ -77,8 +77,9 @@ void ExplainBroken(Stepper& stepper, const State& before, const State& after, Ex
   if (!formula.is_valid()) return;
   for (const resolve::ExprId conjunct : program::ConjunctsOf(program, formula)) {
     const auto holds = stepper.evaluator().Holds(conjunct, is_invariant ? &after : &before, &after);
-    if (!holds.ok()) return;
-    if (!holds.value()) {
+    if (!holds.ok() && holds.error().kind != eval::ErrorKind::kAssert) return;
+    if (!holds.ok()) explanation.remark = holds.error().message;
+    if (!holds.ok() || !holds.value()) {
       explanation.conjuncts.push_back(
           DescribeFalse(stepper.evaluator(), stepper.constants(), conjunct, is_invariant ? after : before, after));
       return;

@@ -85,6 +85,10 @@ bool ClaimsOneAction(const program::Program& program, const ObservedStep& step) 
   return step.action && (named == nullptr || named->is_leaf);
 }
 
+bool EndsAtAssertion(const eval::NearestMiss& nearest) {
+  return nearest.error && nearest.error->kind == eval::ErrorKind::kAssert;
+}
+
 // What people would read twice: the values may be others.
 bool IsAlike(const Explanation& a, const Explanation& b) {
   const auto of = [](const Explanation& e) {
@@ -209,6 +213,7 @@ void Explainer::ExplainMiss(const State& state, const ObservedStep& said, Explan
   Refused best;
   NearnessMeter meter(said, state);
   Look(state, said, &pinned, &nearest, meter, best);
+  if (!best.check && EndsAtAssertion(nearest)) return ExplainGuard(said, std::move(nearest), pinned, explanation);
   const bool is_any_pinned = std::any_of(pinned.begin(), pinned.end(), [](const auto& one) { return one.has_value(); });
   if (!best.check && is_any_pinned) Look(state, said, nullptr, nullptr, meter, best);
   const bool is_effect = best.check ? *best.check == Check::kEffect : !nearest.is_guard;
@@ -299,7 +304,10 @@ void Explainer::ExplainGuard(const ObservedStep& said, eval::NearestMiss nearest
   explanation.span = nearest.action.span;
   NameNearestAction(said, nearest.action, explanation);
   explanation.check = nearest.is_guard ? Check::kGuard : Check::kEffect;
-  if (nearest.conjuncts.empty() && nearest.error) {
+  if (EndsAtAssertion(nearest)) {
+    explanation.check = Check::kGuard;
+    explanation.remark = nearest.error->message;
+  } else if (nearest.conjuncts.empty() && nearest.error) {
     explanation.remark = "no step agrees with the event; no conjunct is shown, because " + nearest.error->message;
   } else if (nearest.conjuncts.empty() && said.action) {
     explanation.remark =

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "checker/eval/action/false_assertion.h"
 #include "checker/eval/work_limit.h"
 #include "checker/refine/replay.h"
 #include "checker/refine/time_limit.h"
@@ -62,7 +63,7 @@ bool TrialSteps::Enumerate(const State& state, const ObservedStep& step, const V
   request.pinned = &pinned;
   const eval::Status status = stepper_.evaluator().Successors(state, request, Checked(state, step, visit));
   if (status && status->kind == eval::ErrorKind::kNotEnumerable) return false;
-  if (status) NoteGap();
+  if (status && !eval::IsFalseAssertion(stepper_.program(), *status)) NoteGap();
   return true;
 }
 

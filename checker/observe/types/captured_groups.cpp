@@ -1,0 +1,84 @@
+#include "checker/observe/types/captured_groups.h"
+
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "checker/observe/types/type_inference.h"
+
+namespace kelpie::observe {
+
+using resolve::Builtin;
+using resolve::Expr;
+using resolve::ExprKind;
+
+namespace {
+
+bool GivesCaptures(const Program& module, ExprId id) {
+  const Expr& e = module.expr(id);
+  if (e.kind == ExprKind::kLet) return GivesCaptures(module, e.operands[0]);
+  if (e.kind != ExprKind::kApply) return e.kind == ExprKind::kBuiltin && e.builtin == Builtin::kCaptures;
+  return !module.spec->definition(module.Effective(e.definition)).is_recursive &&
+         !module.IsReplacedByValue(e.definition) && GivesCaptures(module, module.Body(e.definition));
+}
+
+// The groups of the line at hand that the mapping does not convert itself.
+std::set<ExprId> FindPlainGroups(const Program& module, UseFinder& uses) {
+  std::set<ExprId> groups;
+  for (std::uint32_t i = 0; i < module.spec->exprs.size(); ++i) {
+    const Expr& e = module.spec->exprs[i];
+    if (e.kind == ExprKind::kFunctionApply && GivesCaptures(module, e.operands[0]) && uses.Of({i}).reads_event)
+      groups.insert({i});
+  }
+  for (const Expr& e : module.spec->exprs) {
+    if (e.kind == ExprKind::kBuiltin && e.builtin == Builtin::kAtoi) groups.erase(e.operands[0]);
+  }
+  return groups;
+}
+
+// Puts IF Matches(group, pattern) THEN convert(group) ELSE group in the place of the group.
+template <typename Convert>
+void ConvertGroupIf(program::ExprEditor& editor, ExprId id, const char* pattern, const Convert& convert) {
+  const Expr written = editor.expr(id);
+  const ExprId group = editor.Add(written);
+  const auto matches = [&](const char* text) {
+    return editor.Add(Builtin::kMatches, {group, editor.Add({.kind = ExprKind::kString, .text = text})}, {});
+  };
+  const ExprId test = matches(pattern);
+  const ExprId value = convert(group, matches);
+  editor.Replace(
+      id, {.kind = ExprKind::kIf, .level = written.level, .span = written.span, .operands = {test, value, group}});
+}
+
+}  // namespace
+
+void ConvertCapturedGroups(program::ExprEditor& editor, UseFinder& uses, const eval::ConstantValues& constants,
+                           std::span<const ExprId> formulas) {
+  const Program& module = *editor.program();
+  const std::set<ExprId> groups = FindPlainGroups(module, uses);
+  if (groups.empty()) return;
+  // A variable in the place of a group gets the type of what the group meets.
+  program::ExprEditor probe(module);
+  std::map<ExprId, std::uint32_t> slots;
+  for (const ExprId group : groups) {
+    slots[group] = probe.AddVariable("(group)", {});
+    probe.Replace(group, {.kind = ExprKind::kVariable, .level = resolve::Level::kState, .variable = {slots[group]}});
+  }
+  TypeInference types(*probe.program(), nullptr, {*module.log_words, constants, true});
+  const std::uint32_t event = uses.SlotsOf(UseFinder::Slot::kEvent).front();
+  for (const ExprId formula : formulas) types.AddFormula(formula, event);
+  for (const auto& [id, slot] : slots) {
+    const ValueType* const type = types.OfVariable(slot);
+    if (type == nullptr || type->Has(ValueType::kOpen | ValueType::kAnyText)) continue;
+    if (type->Has(ValueType::kInteger) && !type->Has(ValueType::kNumberText)) {
+      ConvertGroupIf(editor, id, R"(^[-+]?\d{1,18}$)",
+                     [&](ExprId group, const auto&) { return editor.Add(Builtin::kAtoi, {group}, {}); });
+    } else if (type->Has(ValueType::kBoolean) && !type->Has(ValueType::kBooleanText)) {
+      ConvertGroupIf(editor, id, "^(true|True|TRUE|false|False|FALSE)$",
+                     [](ExprId, const auto& matches) { return matches("^[tT]"); });
+    }
+  }
+}
+
+}  // namespace kelpie::observe
