@@ -19,6 +19,7 @@ class ActionNamer {
     const bool is_applied = tree_.nodes[0].kind == Kind::kApplication && !program_.model->next;
     for (const Index text : is_applied ? tree_.nodes[0].children : std::vector<Index>{0}) ChooseInNext(text, false);
     for (const ActionTree::Node& node : tree_.nodes) ChooseSoleAction(node);
+    if (has_helpers) ChooseGroups();
     if (has_helpers) FindHelpers(is_applied ? 0 : ActionTree::kNone);
     AddNamed(0);
     AddOthers(0);
@@ -63,6 +64,51 @@ class ActionNamer {
     if (node.kind != Kind::kConjunction || node.children.size() != 1) return;
     if (program_.expr(node.expr).level < resolve::Level::kAction) {
       program_.named_conjuncts.insert(tree_.nodes[node.children[0]].expr);
+    }
+  }
+
+  // The applications between which a formula chooses with \/ and \E. Empty: one of its branches applies no operator.
+  [[nodiscard]] std::vector<Index> AlternativesOf(Index index) const {
+    const ActionTree::Node& node = tree_.nodes[index];
+    const resolve::ExprKind form = program_.expr(node.expr).kind;
+    std::vector<Index> all;
+    if (!PassesNames(node.kind) || form == resolve::ExprKind::kIf || form == resolve::ExprKind::kCase) return all;
+    for (const Index child : node.children) {
+      const std::vector<Index> own = AlternativesOf(child);
+      if (node.kind == Kind::kConjunction && node.children.size() > 1) {
+        if (own.size() > std::max<std::size_t>(all.size(), 1)) all = own;
+      } else if (own.empty()) {
+        all.clear();
+        break;
+      } else {
+        all.insert(all.end(), own.begin(), own.end());
+      }
+    }
+    return node.kind == Kind::kApplication && all.size() < 2 ? std::vector{index} : all;
+  }
+
+  // In `Normal == (Open \/ Shut) /\ Tick` the group names the steps, as it would in the text of Next. A group whose
+  // operators all stand in other places too is a helper, as `Deliver(m) \/ Lose(m)` is of all that send.
+  void ChooseGroups() {
+    std::map<DefinitionId, std::size_t> totals;                  // applications in all of Next
+    std::map<ExprId, std::map<DefinitionId, std::size_t>> owns;  // by conjunct
+    for (const ActionTree::Node& node : tree_.nodes) {
+      if (node.kind == Kind::kApplication) ++totals[node.definition];
+      const auto is_named = [&](Index child) { return IsNamedChild(node, child); };
+      if (node.kind != Kind::kConjunction || std::ranges::any_of(node.children, is_named)) continue;
+      ExprId conjunct;
+      std::vector<Index> largest;
+      for (const Index child : node.children) {
+        std::vector<Index> group = AlternativesOf(child);
+        if (group.size() <= largest.size()) continue;
+        conjunct = tree_.nodes[child].expr;
+        largest = std::move(group);
+      }
+      for (const Index one : largest) ++owns[conjunct][tree_.nodes[one].definition];
+    }
+    for (const auto& [conjunct, counts] : owns) {
+      const auto is_only_here = [&](const auto& own) { return own.second == totals[own.first]; };
+      if (counts.size() > 1 && std::ranges::any_of(counts, is_only_here)) program_.named_conjuncts.insert(conjunct);
     }
   }
 

@@ -16,6 +16,7 @@ void NameActions(Program& program);
 
 // Names the actions again. In `Start == Move("idle", "busy")` and `Finish == Move("busy", "idle")`, Move is a helper:
 // it is the only action of each of several operators, and those name the steps. TLC, and NameActions, call both Move.
+// Likewise Open and Shut, and not Normal, name the steps of `Normal == (Open \/ Shut) /\ Tick`.
 void NameCallersOfHelpers(Program& program);
 
 }  // namespace kelpie::program
