@@ -9,6 +9,7 @@
 #include "checker/driver/header_overrides.h"
 #include "checker/driver/input/read_warnings.h"
 #include "checker/driver/log/mapped_lines.h"
+#include "checker/driver/misspelt_names.h"
 #include "checker/driver/order_pass.h"
 #include "checker/driver/sensitivity_orders.h"
 #include "checker/os/shell_quote.h"
@@ -23,6 +24,14 @@ using refine::VerdictBuilder;
 
 bool AreAllLoaded(const std::vector<SpecSide>& sides) {
   return std::ranges::all_of(sides, [](const SpecSide& side) { return side.loaded.program != nullptr; });
+}
+
+std::vector<const resolve::ResolvedSpec*> SpecsOf(const std::vector<SpecSide>& sides) {
+  std::vector<const resolve::ResolvedSpec*> specs;
+  for (const SpecSide& side : sides) {
+    if (side.loaded.program) specs.push_back(side.loaded.program->spec.get());
+  }
+  return specs;
 }
 
 std::optional<observe::BadInput> FindStrayConstant(const trace::Header& header, const std::vector<SpecSide>& sides) {
@@ -228,6 +237,8 @@ void CanonicalPass::AddRemarks(SpecSide& side) const {
                                                        *side.c.sources, !options_.config.empty()))
     result.AddDoubt(doubt);
   for (const trace::Doubt& doubt : FindMissingDigests(side.loaded, input_.header(), *side.c.sources))
+    result.AddDoubt(doubt);
+  for (const trace::Doubt& doubt : FindMisspeltConstants(side.loaded, input_.header(), input_.path(), SpecsOf(sides_)))
     result.AddDoubt(doubt);
   for (const auto& [asked, file] : input_.replaced_specs()) {
     if (file != side.c.spec_file) continue;

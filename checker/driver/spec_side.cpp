@@ -7,9 +7,9 @@
 
 #include "checker/driver/log/log_lines.h"
 #include "checker/driver/log/mapped_lines.h"
+#include "checker/driver/misspelt_names.h"
 #include "checker/load/spec_choice.h"
 #include "checker/os/shell_quote.h"
-#include "checker/program/formula_parts.h"
 #include "checker/refine/coverage/alteration.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/file/json_write.h"
@@ -28,6 +28,19 @@ std::string DigestOf(const std::vector<std::string>& files, const std::string& m
   }
   digest.Add(more);
   return digest.Text();
+}
+
+void ReportOtherModel(const load::OtherModel& other, const std::string& config_file, refine::CheckResult& result) {
+  for (const std::string& name : other.left_out) result.config_ignored.push_back(name + " of " + other.file);
+  for (const std::string& part : other.unused) {
+    result.AddDoubt({trace::DoubtKind::kUnusedConfig,
+                     other.file + " was not used in full: " + part + "; choose a model file with --config"});
+  }
+  const std::string cure = "; --config " + os::QuotePathForShell(config_file) + " leaves it out";
+  for (refine::Explanation& explanation : result.explanations) {
+    if (std::ranges::find(other.added, explanation.name) == other.added.end()) continue;
+    explanation.remark += (explanation.remark.empty() ? "" : "; ") + other.file + " lists " + explanation.name + cure;
+  }
 }
 
 }  // namespace
@@ -158,16 +171,10 @@ void SpecSide::ListIgnored() {
     const tla::Place place = c.sources->PlaceOf(one.span);
     c.result.AddDoubt({trace::DoubtKind::kStaleTranslation, {.file = place.file, .line = place.line}, one.message});
   }
-  const program::Program& program = *loaded.program;
-  const auto is_fairness = [&](resolve::ExprId conjunct) { return program::IsFairness(program, conjunct); };
-  if (std::any_of(program.fairness.begin(), program.fairness.end(), is_fairness)) ignored.emplace_back("fairness");
-  for (const resolve::ExprId conjunct : program.fairness) {
-    if (is_fairness(conjunct)) continue;
-    const std::uint32_t line = c.sources->PlaceOf(program.expr(conjunct).span).line;
-    c.result.AddDoubt({trace::DoubtKind::kUncheckedFormula, "the temporal conjunct of the SPECIFICATION at line " +
-                                                                std::to_string(line) +
-                                                                " is not checked; list it as a PROPERTY"});
-  }
+  for (const trace::Doubt& doubt : FindMisspeltOverrides(*loaded.program, c.diagnostics, *c.sources))
+    c.result.AddDoubt(doubt);
+  if (!loaded.program->fairness.empty()) ignored.emplace_back("fairness");
+  if (loaded.other_model) ReportOtherModel(*loaded.other_model, loaded.config_file, c.result);
 }
 
 bool SpecSide::CloseMapping(bool is_read_whole) {
@@ -188,11 +195,6 @@ bool SpecSide::CloseMapping(bool is_read_whole) {
     return true;
   }
   c.ignored = mapping->ignored();
-  if (!loaded.mapping_config.empty() && !c.is_config_of_mapping) {
-    r.AddDoubt({trace::DoubtKind::kUnusedConfig, loaded.mapping_config +
-                                                     " was not used, because the specification has the model file " +
-                                                     loaded.config_file + "; choose one with --config"});
-  }
   const std::vector<tla::Span> unused = mapping->UnusedRules();
   const bool has_events = r.verdict != refine::Verdict::kViolates && is_read_whole;
   if (unused.size() == mapping->rule_count() && has_events) {
@@ -223,6 +225,9 @@ CheckedBy SpecSide::JudgedBy(const trace::Header& header, const load::MappingFil
     trace::file::AppendJson(value, given);
   }
   for (const auto& [name, text] : loaded.program->model->given) given += " " + text;
+  if (loaded.other_model) {
+    for (const std::string& name : loaded.other_model->added) given += " " + name;
+  }
   CheckedBy by{spec.name, DigestOf(spec.module_files), DigestOf({loaded.config_file}, given), ""};
   if (mapping) by.mapping = DigestOf(mappings.ModulesFor(spec.name));
   return by;

@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "checker/load/pattern_check.h"
+#include "checker/load/second_model.h"
 #include "checker/load/shared_specs.h"
 #include "checker/observe/mapping/line_variables.h"
 #include "checker/observe/mapping/word_rewriting.h"
@@ -38,6 +39,13 @@ std::shared_ptr<const resolve::ResolvedSpec> WithDefinitionsOf(const resolve::Re
     merged->local_names.push_back(name);
   }
   return merged;
+}
+
+// F.trace.cfg is the user's choice for traces, so what only F.cfg checks is merely listed.
+std::optional<OtherModel> ChecksOfExploration(const std::string& spec_file, const std::string& used) {
+  const std::string file = DefaultConfig(spec_file, false);
+  if (file.empty() || file == used) return std::nullopt;
+  return OtherModel{.file = fs::path(file).filename().string(), .left_out = SecondModel(file, used).ExtraChecks()};
 }
 
 // `program` with the variables that only the mapping declares, but for `event`.
@@ -135,31 +143,43 @@ LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::st
                                      const resolve::ModelOptions& options, tla::SourceMap& sources,
                                      tla::Diagnostics& diagnostics, const std::vector<std::string>& library) const {
   const auto mapping = std::ranges::find(modules_, fs::path(spec_file).stem().string(), &Module::spec_name);
-  if (mapping == modules_.end())
-    return load::LoadProgram(spec_file, config, true, options, sources, diagnostics, library);
-  const resolve::ResolvedSpec& module = *mapping->module;
-  const std::string own_config = config.empty() ? DefaultConfig(module.file, true) : "";
-  const bool is_own_used =
-      !own_config.empty() && (DefaultConfig(spec_file, true).empty() || module.FindDefinition("LogFields"));
+  const bool has_mapping = mapping != modules_.end();
+  const std::string spec_config = config.empty() ? DefaultConfig(spec_file, true) : "";
+  std::string own_config = config.empty() && has_mapping ? DefaultConfig(mapping->module->file, true) : "";
+  const bool is_own_used = !own_config.empty() && (spec_config.empty() || mapping->module->FindDefinition("LogFields"));
   const tla::Diagnostics before = diagnostics;
   LoadedSpec loaded =
       load::LoadProgram(spec_file, is_own_used ? own_config : config, true, options, sources, diagnostics, library);
-  loaded.mapping_config = own_config;
+  std::optional<SecondModel> second;
+  if (!own_config.empty() && !spec_config.empty()) {
+    second.emplace(is_own_used ? spec_config : own_config, loaded.config_file);
+  } else if (!spec_config.empty()) {
+    loaded.other_model = ChecksOfExploration(spec_file, spec_config);
+  }
+  if (!has_mapping) return loaded;
+  loaded.mapping_config = std::move(own_config);
+  const resolve::ResolvedSpec& module = *mapping->module;
+  const std::vector<std::string> extra = second ? second->ExtraChecks() : std::vector<std::string>();
   program::LogWords words;
   if (loaded.program) words = observe::FindLogWords(*loaded.program->spec, *loaded.program->model, &module);
-  if (!loaded.program && !loaded.config_file.empty()) {
-    // The model file may name definitions of the mapping.
-    tla::Diagnostics second = before;
-    const auto spec = LoadSharedSpec(spec_file, {.library_paths = library}, sources, second);
+  if (!loaded.config_file.empty() && (!loaded.program || !extra.empty())) {
+    tla::Diagnostics again = before;
+    const auto spec = LoadSharedSpec(spec_file, {.library_paths = library}, sources, again);
     if (!spec) return loaded;
-    const auto model = resolve::LoadModel(loaded.config_file, module, options, sources, second);
-    if (model) {
-      words = observe::FindLogWords(*spec, *model, &module);
-      const auto merged = WithDefinitionsOf(*observe::WithLogWords(module, *spec, words), *spec);
-      loaded.program = MakeProgram(merged, model, true, second);
-    }
-    diagnostics = std::move(second);
+    // A model file may name definitions of the mapping.
+    const auto is_of_mapping = [&](const auto& name) { return module.FindDefinition(name) && !spec->FindDefinition(name); };
+    const bool needs_module = !loaded.program || std::ranges::any_of(extra, is_of_mapping);
+    const resolve::ResolvedSpec& names = needs_module ? module : *spec;
+    auto model = resolve::LoadModel(loaded.config_file, names, options, sources, again);
+    if (model && second) model = second->AddChecks(*model, names);
+    if (model) words = observe::FindLogWords(*spec, *model, &module);
+    const auto checked = needs_module ? WithDefinitionsOf(*observe::WithLogWords(module, *spec, words), *spec) : spec;
+    loaded.program = model ? MakeProgram(checked, model, true, again) : nullptr;
+    diagnostics = std::move(again);
   }
+  // The mapping's own file is there to differ from the specification's.
+  if (second && loaded.program && !is_own_used) second->CompareSettings(*loaded.program->model, options);
+  if (second) loaded.other_model = second->report();
   if (!loaded.program) return loaded;
   auto program = std::make_shared<program::Program>(*loaded.program);
   program->log_words = std::make_shared<const program::LogWords>(std::move(words));

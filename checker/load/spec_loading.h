@@ -14,12 +14,21 @@
 
 namespace kelpie::load {
 
+// A second model file that could count, where --config has chosen none (second_model.h).
+struct OtherModel {
+  std::string file;
+  std::vector<std::string> added = {};     // its invariants and properties that the program has from it alone
+  std::vector<std::string> left_out = {};  // those of F.cfg that F.trace.cfg does not list
+  std::vector<std::string> unused = {};    // what else it says that could hide a violation, each as a clause
+};
+
 // A loaded specification, or diagnostics that say why there is none.
 struct LoadedSpec {
   std::string spec_file;
   std::string config_file;  // empty: no model file, the default behavior
   std::shared_ptr<const program::Program> program;
   std::string mapping_config = {};  // the model file beside a mapping, used or not; empty: none was looked for or found
+  std::optional<OtherModel> other_model = {};
 };
 
 // What the header of a trace adds to the model file.

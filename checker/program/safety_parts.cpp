@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/program/formula_parts.h"
+
 namespace kelpie::program {
 namespace {
 
@@ -17,28 +19,41 @@ class SafetyExtractor {
       : program_(program), spec_(std::make_shared<resolve::ResolvedSpec>(*program.spec)) {}
 
   void Run() {
-    for (const LivenessProperty& property : std::exchange(program_.liveness, {})) {
-      const ExprId initial = Select(property.expr, Part::kInitial);
-      const ExprId invariant = Select(property.expr, Part::kInvariant);
-      const ExprId step = Select(property.expr, Part::kStep);
-      if (initial.is_valid()) {
-        program_.initial_properties.push_back(property.name);
-        program_.initial_property_exprs.push_back(initial);
+    for (const LivenessProperty& property : std::exchange(program_.liveness, {})) Split(property, false);
+    for (const ExprId conjunct : std::exchange(program_.fairness, {})) {
+      if (IsFairness(program_, conjunct)) {
+        program_.fairness.push_back(conjunct);
+        continue;
       }
-      if (invariant.is_valid()) {
-        program_.invariants.push_back(
-            {property.name, spec_->FindDefinition(property.name).value_or(DefinitionId{}), invariant});
-      }
-      if (step.is_valid()) program_.action_properties.push_back({property.name, step, AllVariables(step)});
-      const bool is_split = initial.is_valid() || invariant.is_valid() || step.is_valid();
-      const ExprId rest = is_split ? Select(property.expr, Part::kLiveness) : property.expr;
-      if (rest.is_valid()) program_.liveness.push_back({property.name, rest});
+      Split({spec_->definition(program_.model->specification.value()).name, conjunct}, true);
+      if (const ExprId fair = Select(conjunct, Part::kFairness); fair.is_valid()) program_.fairness.push_back(fair);
     }
     program_.spec = std::move(spec_);
   }
 
  private:
-  enum class Part : std::uint8_t { kInitial, kInvariant, kStep, kLiveness };
+  // The last two are the parts of kLiveness.
+  enum class Part : std::uint8_t { kInitial, kInvariant, kStep, kLiveness, kFairness, kOtherLiveness };
+
+  void Split(const LivenessProperty& property, bool drops_fairness) {
+    const ExprId initial = Select(property.expr, Part::kInitial);
+    const ExprId invariant = Select(property.expr, Part::kInvariant);
+    const ExprId step = Select(property.expr, Part::kStep);
+    if (initial.is_valid()) {
+      program_.initial_properties.push_back(property.name);
+      program_.initial_property_exprs.push_back(initial);
+    }
+    if (invariant.is_valid()) {
+      program_.invariants.push_back(
+          {property.name, spec_->FindDefinition(property.name).value_or(DefinitionId{}), invariant});
+    }
+    if (step.is_valid()) program_.action_properties.push_back({property.name, step, AllVariables(step)});
+    const bool is_split = initial.is_valid() || invariant.is_valid() || step.is_valid();
+    const ExprId rest = drops_fairness ? Select(property.expr, Part::kOtherLiveness)
+                        : is_split     ? Select(property.expr, Part::kLiveness)
+                                       : property.expr;
+    if (rest.is_valid()) program_.liveness.push_back({property.name, rest});
+  }
 
   ExprId Add(Expr e) {
     spec_->exprs.push_back(std::move(e));
@@ -68,7 +83,7 @@ class SafetyExtractor {
       if (always.kind == ExprKind::kSquareAction) return part == Part::kStep ? e.operands[0] : ExprId{};
       if (always.level <= Level::kState) return part == Part::kInvariant ? e.operands[0] : ExprId{};
     }
-    e.level = part == Part::kLiveness ? Level::kTemporal : part == Part::kStep ? Level::kAction : Level::kState;
+    e.level = part >= Part::kLiveness ? Level::kTemporal : part == Part::kStep ? Level::kAction : Level::kState;
     if (e.kind == ExprKind::kAnd) {
       for (ExprId& operand : e.operands) operand = Select(operand, part, is_rigid);
       std::erase(e.operands, ExprId{});
@@ -91,7 +106,8 @@ class SafetyExtractor {
       spec_->definitions.push_back(std::move(definition));
       return Add(std::move(e));
     }
-    return part == Part::kLiveness ? id : ExprId{};
+    if (part <= Part::kLiveness) return part == Part::kLiveness ? id : ExprId{};
+    return IsFairness(program_, id) == (part == Part::kFairness) ? id : ExprId{};
   }
 
   [[nodiscard]] bool CanUnfold(const Expr& application) const {
@@ -109,7 +125,8 @@ class SafetyExtractor {
 }  // namespace
 
 void ExtractSafetyParts(Program& program) {
-  if (!program.liveness.empty()) SafetyExtractor(program).Run();
+  const auto is_fairness = [&](ExprId conjunct) { return IsFairness(program, conjunct); };
+  if (!program.liveness.empty() || !std::ranges::all_of(program.fairness, is_fairness)) SafetyExtractor(program).Run();
 }
 
 }  // namespace kelpie::program

@@ -51,10 +51,10 @@ TEST_F(ModelMeaning, AnAssumedStartReportsThatInitialConditionsAreNotChecked) {
   EXPECT_THAT(run.out, HasSubstr("the initial condition of Refines is not checked"));
 }
 
-TEST_F(ModelMeaning, TemporalConjunctsOfTheSpecificationAreReportedAsNotChecked) {
+TEST_F(ModelMeaning, TemporalConjunctsOfTheSpecificationAreCheckedExceptForFairness) {
   Specify(std::string(kCounter) + R"(Spec == Init /\ [][Next]_x /\ \A n \in {2} : [][x' # n]_x)", "SPECIFICATION Spec");
-  const VerbRun run = Run(R"({"action":"Inc"})");
-  EXPECT_THAT(run.out, HasSubstr("conjunct of the SPECIFICATION at line 8 is not checked"));
+  ExpectExit(0, R"({"action":"Inc","updates":{"x":1}})");
+  ExpectExit(1, "{\"action\":\"Inc\",\"updates\":{\"x\":1}}\n{\"action\":\"Inc\"}");
   Specify(std::string(kCounter) + R"(Spec == Init /\ [][Next]_x /\ \A n \in {2} : WF_x(Inc))", "SPECIFICATION Spec");
   const nlohmann::json fair = Run(R"({"action":"Inc"})", {"--json"}).json();
   EXPECT_EQ(fair["config_ignored"], nlohmann::json({"fairness"}));

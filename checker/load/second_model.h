@@ -1,0 +1,42 @@
+// The model file that a check does not start from, where two could count and the user has chosen none.
+//
+//   SecondModel second("Pool.cfg", "PoolMap.cfg");
+//   model = second.AddChecks(*model, spec);
+//   loaded.other_model = second.report();
+//
+// Of the model files beside a specification and beside its mapping, the invariants and properties of both count. So a
+// copy cannot hide what its original has gained since.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "checker/load/spec_loading.h"
+#include "tla/syntax/model_file.h"
+
+namespace kelpie::load {
+
+class SecondModel {
+ public:
+  // Reads both files. `first`: the one that gives the behavior and the constants.
+  SecondModel(const std::string& file, const std::string& first);
+
+  // The names of its invariants and properties that the first file lacks.
+  [[nodiscard]] std::vector<std::string> ExtraChecks() const;
+  // `model`: the first file, bound to `spec`.
+  [[nodiscard]] std::shared_ptr<const resolve::Model> AddChecks(const resolve::Model& model,
+                                                                const resolve::ResolvedSpec& spec);
+  // Notes where its behavior or constants differ, except for the constants that a header or --constant gives.
+  void CompareSettings(const resolve::Model& model, const resolve::ModelOptions& options);
+
+  [[nodiscard]] const OtherModel& report() const { return report_; }
+
+ private:
+  syntax::ModelFile own_;
+  syntax::ModelFile first_;
+  std::string first_name_;
+  OtherModel report_;
+};
+
+}  // namespace kelpie::load

@@ -1,0 +1,169 @@
+"""Each entry of a model file, assumption, conjunct of the specification and constant of a header is used or reported."""
+
+import unittest
+
+from evidence_fixture import EvidenceTest, json_lines, mapping
+
+
+def pool(more=""):
+    return {"Pool.tla": r"""---- MODULE Pool ----
+EXTENDS Integers, FiniteSets
+CONSTANTS Size, Client
+VARIABLE out
+Spare == 0
+Init == out = {}
+Take(c) == c \notin out /\ out' = out \cup {c}
+Give(c) == c \in out /\ out' = out \ {c}
+Next == \E c \in Client : Take(c) \/ Give(c)
+Base == Init /\ [][Next]_out
+Bounded == Cardinality(out) <= Size + Spare
+Grows == [][out \subseteq out']_out
+""" + more + "\n====\n"}
+
+
+def model(more="", size=2, clients='"a", "b", "c"', behavior="Base"):
+    return f"SPECIFICATION {behavior}\nCONSTANTS Size = {size} Client = {{{clients}}}\n{more}\n"
+
+
+RULES = r"""Mapping ==
+  \/ event.op = "Take" /\ Take(event.who)
+  \/ event.op = "Give" /\ Give(event.who)
+"""
+GOOD = [("Take", "a"), ("Give", "a"), ("Take", "a"), ("Take", "b")]
+BAD = GOOD + [("Take", "c")]
+
+
+def log(run):
+    return {"t.jsonl": json_lines({"op": action, "who": who} for action, who in run)}
+
+
+def trace(run, *last, **header):
+    first = [{"header": {"format": "kelpie.trace/1", **header}}] if header else []
+    return {"t.jsonl": json_lines([*first, *({"action": action, "args": [who]} for action, who in run), *last])}
+
+
+class TwoModelFilesTest(EvidenceTest):
+    def check_mapped(self, exit_code, *options):
+        return self.check(exit_code, "t.jsonl", "--map", "M.tla", "--strict", *options)
+
+    def test_the_invariants_and_properties_of_both_count(self):
+        for log_fields, first, second in (("<<>>", "M.cfg", "Pool.cfg"), (None, "Pool.cfg", "M.cfg")):
+            with self.subTest(first=first):
+                self.write(pool(), mapping(RULES, log_fields, "Pool"), log(GOOD),
+                           {first: model(), second: model("INVARIANT Bounded", clients='"c", "b", "a"')})
+                self.assertNotIn("warning", self.check_mapped(0))
+                self.write(log(BAD))
+                self.assertIn(f"{second} lists Bounded; --config {first} leaves it out", self.check_mapped(1))
+                self.check_mapped(0, "--config", first)
+                self.write({second: model("PROPERTY Grows")})
+                self.assertIn("Grows", self.check_mapped(1))
+
+    def test_the_second_file_may_name_a_definition_of_the_mapping(self):
+        self.write(pool(), mapping(RULES + 'NoC == "c" \\notin out', None, "Pool"), log(GOOD),
+                   {"Pool.cfg": model(), "M.cfg": "INVARIANT NoC"})
+        self.check_mapped(0)
+        self.write(log(BAD))
+        self.assertIn("NoC", self.check_mapped(1))
+
+    def test_what_cannot_count_is_a_doubt(self):
+        self.write(pool("Other == Base"), mapping(RULES, None, "Pool"), log(GOOD), {"Pool.cfg": model()})
+        for text, cause in ((model(size=1), "differs in Size"), (model(behavior="Other"), "its behavior is Other"),
+                            ("CONSTANT Spare = 1", "differs in Spare"), ("INVARIANT Bouned", "Bouned is not defined"),
+                            ("INVARIANT Grows", "cannot be checked"), ("CONSTANT =", "no valid model file")):
+            with self.subTest(text=text):
+                self.write({"M.cfg": text})
+                self.assertRegex(self.check_mapped(2), cause + r".*\[unused-config]")
+                self.check_mapped(0, "--config", "Pool.cfg")
+        self.write({"M.cfg": model(size=1)})
+        self.check_mapped(0, "--constant", "Size=3")
+
+    def test_the_file_of_a_mapping_may_have_other_constants(self):
+        self.write(pool(), mapping(RULES, "<<>>", "Pool"), log(BAD),
+                   {"Pool.cfg": model("INVARIANT Bounded"), "M.cfg": model(size=3)})
+        self.check_mapped(0)
+
+    def test_what_the_model_for_traces_leaves_out_is_listed(self):
+        self.write(pool(), trace(BAD), {"Pool.cfg": model("INVARIANT Bounded"), "Pool.trace.cfg": model()})
+        self.assertIn("not checked: Bounded of Pool.cfg", self.check(0, "t.jsonl", "--spec", "Pool.tla", "--strict"))
+
+
+class EntriesTest(EvidenceTest):
+    def check_pool(self, exit_code, *options):
+        return self.check(exit_code, "t.jsonl", "--spec", "Pool.tla", "--strict", *options)
+
+    def test_the_assumptions_of_a_mapping_hold(self):
+        self.write(pool(), log(GOOD), {"Pool.cfg": model()})
+        for assumption, exit_code in (("Size = 2", 0), ("Size = 1", 3), ("Size", 3)):
+            self.write(mapping(f"ASSUME {assumption}\n{RULES}", extends="Pool"))
+            self.assertEqual("M.tla:5" in self.check(exit_code, "t.jsonl", "--map", "M.tla"), exit_code == 3)
+        self.write({"Sizes.tla": "---- MODULE Sizes ----\nEXTENDS Pool\nASSUME Size = 1\n====\n"},
+                   mapping(RULES, extends="Pool, Sizes"))
+        self.assertIn("Sizes.tla:3", self.check(3, "t.jsonl", "--map", "M.tla", "--spec", "Pool.tla"))
+
+    def test_a_temporal_conjunct_of_the_specification_is_checked(self):
+        end = {"kind": "end"}
+        self.write({"Pool.cfg": model(behavior="Spec")})
+        for conjunct in ("<>[](out = {})", r"\A c \in Client : WF_out(Take(c)) /\ <>[](c \notin out)"):
+            with self.subTest(conjunct=conjunct):
+                self.write(pool(f"Spec == Base /\\ {conjunct}"), trace(GOOD[:2], end))
+                self.assertEqual("not checked: fairness" in self.check_pool(0, "--require-end"), "WF" in conjunct)
+                self.write(trace(GOOD, end))
+                self.check_pool(1)
+                self.write(trace(GOOD))
+                self.check_pool(0)
+        self.write(pool(r"""Spec == Base /\ \A c \in {"c"} : [][c \notin out']_out"""), trace(BAD))
+        self.assertIn("violated at event 5", self.check_pool(1))
+
+    def test_a_misspelt_constant_of_a_header_is_a_doubt(self):
+        self.write(pool(), {"Pool.cfg": model()})
+        for constants, exit_code in (({"size": 1}, 2), ({"SIZE_": 1}, 2), ({"Clients": ["a"]}, 2), ({"Rate": 1}, 0),
+                                     ({"size": 1, "Size": 2}, 0)):
+            with self.subTest(constants=constants):
+                self.write(trace(GOOD, specs=["Pool", "Other"], constants=constants))
+                self.assertEqual("[unknown-constant]" in self.check_pool(exit_code), exit_code == 2)
+        self.write(trace(GOOD, specs=["Pool", "Other"], constants={"size": 1}),
+                   {"Other.tla": "---- MODULE Other ----\nCONSTANT size\n====\n"})
+        self.check_pool(0)
+
+    def test_a_misspelt_override_of_a_model_file_is_a_doubt(self):
+        self.write(pool(), trace(GOOD), {"Pool.cfg": model("CONSTANT spare = 1")})
+        self.assertRegex(self.check_pool(2), r"Pool defines Spare.*\[unknown-constant]")
+        self.write({"Pool.cfg": model("CONSTANT Rate = 1")})
+        self.check_pool(0)
+
+
+DOOR = r"""---- MODULE Door ----
+EXTENDS Naturals
+VARIABLES pos, moves
+Init == pos = "shut" /\ moves = 0
+Open == pos = "shut" /\ pos' = "open"
+Shut == pos = "open" /\ pos' = "shut"
+Bolt == pos = "shut" /\ pos' = "bolted"
+Tick == moves' = moves + 1
+Reset == pos' = "shut" /\ moves' = 0
+"""
+
+
+class ActionNamesTest(EvidenceTest):
+    def coverage(self, text):
+        self.write({"Door.tla": DOOR + text + "\n====\n",
+                    "t.jsonl": json_lines([{"action": "Open"}, {"action": "Reset"}])})
+        return self.check_json(0, "t.jsonl", "--spec", "Door.tla")["coverage"]
+
+    def test_coverage_names_the_same_actions_however_next_is_factored(self):
+        for text in (r"Next == ((Open \/ Shut \/ Bolt) /\ Tick) \/ Reset",
+                     r"Normal == (Open \/ Shut \/ Bolt) /\ Tick  Next == Normal \/ Reset",
+                     r"Move == Open \/ Shut  Normal == Tick /\ (Move \/ Bolt)  Next == Reset \/ Normal",
+                     r"Move == (Open \/ Shut \/ Bolt) /\ pos' # pos  Normal == moves < 9 /\ Move /\ Tick"
+                     r"  Next == Normal \/ Reset",
+                     r"Normal(n) == (Open \/ Shut \/ Bolt) /\ moves' = n  Next == Reset \/ \E n \in 1..2 : Normal(n)"):
+            with self.subTest(text=text):
+                self.assertEqual(self.coverage(text), {"Open": 1, "Shut": 0, "Bolt": 0, "Reset": 1})
+
+    def test_a_group_that_several_actions_share_names_no_step(self):
+        text = r"Move == Open \/ Shut  Push == Move /\ Tick  Pull == Move /\ moves' = 7  Next == Push \/ Pull \/ Reset"
+        self.assertEqual(sorted(self.coverage(text)), ["Pull", "Push", "Reset"])
+
+
+if __name__ == "__main__":
+    unittest.main()
