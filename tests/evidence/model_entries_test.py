@@ -1,4 +1,4 @@
-"""Each entry of a model file, assumption, conjunct of the specification and constant of a header is used or reported."""
+"""Each entry of a model file, assumption, temporal conjunct and constant of a header is used or reported."""
 
 import unittest
 
