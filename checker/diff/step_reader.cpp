@@ -91,7 +91,7 @@ Result<bool> StepReader::ReadEvent(const trace::Event& event, Causality::Past& p
   } else {
     Result<bool> is_step = Translate(event, step);
     if (!is_step || !*is_step) return is_step;
-    const Result<bool> is_tick = RemoveReadings(event, step);
+    Result<bool> is_tick = RemoveReadings(event, step);
     if (!is_tick) return is_tick;
     if (*is_tick) {
       ticks_.push_back(std::exchange(step, {}));
@@ -136,7 +136,7 @@ Result<bool> StepReader::ReadOperation(const OpenOperations::Operation& operatio
     is_step = true;
   }
   if (!is_step || !*is_step) return is_step;
-  if (const Result<bool> removed = RemoveReadings(operation.event, step); !removed) return removed;
+  if (Result<bool> removed = RemoveReadings(operation.event, step); !removed) return removed;
   step.where = operation.where;
   step.is_checkable = false;  // it takes effect anywhere between its ends
   if (!input_.options().ignored.Has("outcome")) {
