@@ -14,9 +14,13 @@ namespace fs = std::filesystem;
 
 namespace {
 
-void Pause() {
-  constexpr int kPauseMs = 20;  // as long as nobody notices, and as seldom as nobody pays for
-  (void)poll(nullptr, 0, kPauseMs);
+constexpr int kPauseMs = 20;  // as long as nobody notices, and as seldom as nobody pays for
+
+void Pause() { (void)poll(nullptr, 0, kPauseMs); }
+
+bool PauseUnlessReadable(int descriptor) {
+  pollfd pipe{.fd = descriptor, .events = POLLIN, .revents = 0};
+  return poll(&pipe, 1, kPauseMs) > 0;
 }
 
 // n1.2.jsonl -> n1 and 2; 0: the name has no incarnation.
@@ -73,7 +77,8 @@ bool Following::HasNewFiles(const std::string& path, const std::vector<trace::or
 
 trace::file::Follower Following::NewFollower(const std::string& path) {
   return {path, [this](const std::string& file) { return Wait(file); },
-          [handles_signals = interrupt_.has_value()] { return handles_signals && os::Interrupt::is_met(); }};
+          [handles_signals = interrupt_.has_value()] { return handles_signals && os::Interrupt::is_met(); },
+          PauseUnlessReadable};
 }
 
 bool Following::WaitForStart(const std::string& path) const {

@@ -35,7 +35,8 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
     if item.get_closest_marker("kelpie") is None:
         return None
     item.ihook.pytest_runtest_logstart(nodeid=item.nodeid, location=item.location)
-    failures = item.stash[FAILURES] = []
+    failures: list[pytest.TestReport] = []
+    item.stash[FAILURES] = failures
     for report in runtestprotocol(item, log=False, nextitem=nextitem):
         item.ihook.pytest_runtest_logreport(report=failures[0] if failures and report.when == "call" else report)
     item.ihook.pytest_runtest_logfinish(nodeid=item.nodeid, location=item.location)

@@ -11,7 +11,8 @@ STEPS = json_lines({"node": "n", "action": action, "args": {"w": "ann"}} for act
 CUT = STEPS + '{"node": "n", "act'
 MARK = "[cut-off] (accepted)"
 ADAPTER = """import json, sys
-print(json.dumps({"format": "kelpie.drive/1.9", "inputs": {"Acquire": ["w"], "Release": ["w"]}, "colour": "red"}), flush=True)
+print(json.dumps({"format": "kelpie.drive/1.9",
+                  "inputs": {"Acquire": ["w"], "Release": ["w"]}, "colour": "red"}), flush=True)
 for line in sys.stdin:
     print("{}", flush=True)
 """
@@ -27,7 +28,8 @@ class AcceptedDoubts(EvidenceTest):
         self.write({f"{side}/{i}.jsonl": CUT for side in ("base", "head") for i in range(5)})
         base = " ".join(f"base/{i}.jsonl" for i in range(5))
         for command in ("check t.jsonl --spec Lock.tla", "recheck w.json", "lines t.jsonl", "diff t.jsonl t.jsonl",
-                        "diff t.jsonl whole.jsonl --spec Lock.tla", f"diff --base {base} --head {base.replace('base', 'head')} --spec Lock.tla",
+                        "diff t.jsonl whole.jsonl --spec Lock.tla",
+                        f"diff --base {base} --head {base.replace('base', 'head')} --spec Lock.tla",
                         f"diff --base {base} --save-baseline b.jsonl --spec Lock.tla", "trace cat t.jsonl",
                         "trace stats t.jsonl", "trace verify t.jsonl", "trace convert t.jsonl -",
                         "trace merge t.jsonl -o -"):

@@ -184,7 +184,8 @@ class Stopping(FollowingTest):
                 self.start({f"run/{node}.jsonl": header(node=node, nodes=["a", "b"]) + lines
                             for node, lines in (("a", lines_of_a), ("b", lines_of_b))}, "run")
                 self.checker.terminate()
-                self.assertIn("not proved at event" if exit_code == 2 else "violated", self.result(exit_code)["summary"])
+                summary = self.result(exit_code)["summary"]
+                self.assertIn("not proved at event" if exit_code == 2 else "violated", summary)
 
     def test_a_file_without_a_list_of_nodes_goes_on_after_an_end(self):
         for number, ending, exit_code in ((2, end_of("b"), 0), (5, end_of("b"), 1)):

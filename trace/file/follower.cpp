@@ -8,8 +8,9 @@
 
 namespace kelpie::trace::file {
 
-Follower::Follower(const std::string& trace, Wait wait, std::function<bool()> is_stopped)
-    : shared_(std::make_shared<Shared>(Shared{trace, std::move(is_stopped)})), wait_(std::move(wait)) {}
+Follower::Follower(const std::string& trace, Wait wait, std::function<bool()> is_stopped, AwaitPipe await_pipe)
+    : shared_(std::make_shared<Shared>(Shared{trace, std::move(is_stopped), {}, std::move(await_pipe)})),
+      wait_(std::move(wait)) {}
 
 Follower::Wait Follower::WithoutWaiting(const Wait& wait) {
   const Follower* const follower = Of(wait);

@@ -1,6 +1,6 @@
 // What all readers of one followed trace share: its files with their rotated parts, and the way to wait for more.
 //
-//   options.wait = Follower("run-7", pause, is_stopped);
+//   options.wait = Follower("run-7", pause, is_stopped, await_pipe);
 //   Result<std::vector<std::string>> files = Follower::ListFiles(options.wait, "run-7");
 //
 // Copies share the files. Threads: one at a time.
@@ -22,9 +22,11 @@ class FollowedFile;
 class Follower {
  public:
   using Wait = std::function<bool(const std::string& file)>;  // as ReaderOptions::wait
+  // Blocks for a moment. True: a read of the pipe will not block.
+  using AwaitPipe = std::function<bool(int descriptor)>;
 
   // Once `is_stopped` is true, each file is read only as far as it goes then.
-  Follower(const std::string& trace, Wait wait, std::function<bool()> is_stopped);
+  Follower(const std::string& trace, Wait wait, std::function<bool()> is_stopped, AwaitPipe await_pipe);
 
   // Null if `wait` holds another function.
   [[nodiscard]] static const Follower* Of(const Wait& wait) { return wait.target<Follower>(); }
@@ -41,12 +43,14 @@ class Follower {
   [[nodiscard]] std::shared_ptr<FollowedFile> Open(const std::string& file) const;
   [[nodiscard]] bool is_whole_trace(const std::string& file) const { return file == shared_->trace; }
   [[nodiscard]] bool is_stopped() const { return shared_->is_stopped(); }
+  [[nodiscard]] bool IsPipeReady(int descriptor) const { return shared_->await_pipe(descriptor); }
 
  private:
   struct Shared {
     std::string trace;
     std::function<bool()> is_stopped;
-    std::map<std::string, std::shared_ptr<FollowedFile>> files = {};
+    std::map<std::string, std::shared_ptr<FollowedFile>> files;
+    AwaitPipe await_pipe;
   };
 
   std::shared_ptr<Shared> shared_;

@@ -1,7 +1,6 @@
 #include "trace/file/input.h"
 
 #include <fcntl.h>
-#include <poll.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -155,14 +154,13 @@ std::uint64_t Input::LinesBeforePartOf(std::uint64_t offset) const {
 }
 
 std::size_t Input::AwaitPipe(std::size_t size) {
-  constexpr int kPollMs = 20;
-  pollfd pipe{.fd = descriptor_, .events = POLLIN, .revents = 0};
+  const Follower& follower = *Follower::Of(pipe_wait_);
   while (!pipe_end_) {
-    if (Follower::Of(pipe_wait_)->is_stopped()) {
+    if (follower.is_stopped()) {
       int waiting_bytes = 0;
       (void)ioctl(descriptor_, FIONREAD, &waiting_bytes);
       pipe_end_ = file_offset_ + static_cast<std::uint64_t>(waiting_bytes);
-    } else if (poll(&pipe, 1, kPollMs) > 0) {
+    } else if (follower.IsPipeReady(descriptor_)) {
       return size;
     }
   }
