@@ -71,6 +71,8 @@ int RunInit(int argc, const char* const* argv, std::ostream& out, std::ostream& 
       .ValueName("FILE");
   command.Add("-o,--out", module_file, "the mapping to write (default: FMap.tla in the working folder)")
       .ValueName("FILE");
+  command.Add("--kind", options.kind, "the field that gives the kind of a line, or `text` for its constant words")
+      .ValueName("FIELD");
   command.Add("--max-lines", options.lines_max, "lines of the log to read").AtLeastOne().ShowDefault();
   AddLibraryOption(command, options.library);
   AddJsonOption(command, is_json);

@@ -43,7 +43,8 @@ trace::file::ReadWarnings StepReader::Warnings() const {
   trace::file::ReadWarnings warnings = events_.merged().Warnings();
   if (!side_ || !side_->mapping) return warnings;
   for (trace::Doubt& doubt : side_->mapping->audit().SimilarLineWarnings()) warnings.push_back(std::move(doubt));
-  if (const auto& withheld = side_->mapper->withheld()) warnings.push_back(*withheld);
+  warnings = side_->mapper->line_doubts().WithoutDeclared(std::move(warnings));
+  for (trace::Doubt& doubt : side_->mapper->Doubts()) warnings.push_back(std::move(doubt));
   return warnings;
 }
 

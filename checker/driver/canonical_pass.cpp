@@ -94,7 +94,7 @@ std::vector<report::CheckCase> CanonicalPass::Run(std::chrono::steady_clock::tim
   for (SpecSide& side : sides_) {
     Conclude(side);
     input_.KeepRotatedParts();
-    if (side.mapper && side.mapper->withheld()) AddReadWarnings({*side.mapper->withheld()}, side.c.result);
+    if (side.mapper) AddLineDoubts(*side.mapper, options_, side.c.result);
     WarnOfExcludedLines(side.c, *side.c.sources);
     if (side.mapping) QuoteFailedLine(side.c, input_.reading().lanes.reader);
     side.c.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();

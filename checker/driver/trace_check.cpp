@@ -91,7 +91,11 @@ Attempt CheckOnce(TraceInput& input) {
   const bool is_out_of_time = refine::TimeLimit::IsReached(options.budget.time_limit) && std::ranges::all_of(attempt.cases, [](const CheckCase& c) { return c.result.verdict == refine::Verdict::kInconclusive; });
   if (!is_out_of_time && (may_disown || is_whole || (may_be_late && !os::Interrupt::is_met()))) pass.SkipToEnd();
   const trace::Doubts doubts = trace.Warnings();
-  for (CheckCase& c : attempt.cases) AddReadWarnings(doubts, c.result);
+  for (std::size_t i = 0; i < attempt.cases.size(); ++i) {
+    const bool is_mapped = i < attempt.sides.size() && attempt.sides[i].mapper;
+    AddReadWarnings(is_mapped ? attempt.sides[i].mapper->line_doubts().WithoutDeclared(doubts) : doubts,
+                    attempt.cases[i].result);
+  }
   for (std::size_t i = 0; i < attempt.sides.size() && !options.skip_text; ++i) {
     const std::unique_ptr<observe::Mapping>& mapping = attempt.sides[i].mapping;
     if (mapping && mapping->refuses_other_lines()) RejectSkippedText(attempt.cases[i].result);

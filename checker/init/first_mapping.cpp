@@ -9,6 +9,7 @@
 #include "checker/init/search/drafting.h"
 #include "checker/init/trial/module_text.h"
 #include "trace/io/temporary_path.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::init {
 
@@ -42,7 +43,15 @@ tl::expected<Inputs, std::string> ReadInputs(const InitOptions& options, const s
   inputs.variables = VariablesOf(inputs.program(), types);
   inputs.envelope = ProposeEnvelope(inputs.sample, inputs.spec());
   inputs.change_lists = FindChangeLists(inputs.envelope, inputs.spec());
-  inputs.divisions = FindKinds(inputs.envelope, inputs.change_lists, inputs.actions, inputs.program());
+  inputs.divisions = FindKinds(inputs.envelope, inputs.change_lists, inputs.actions, inputs.program(), options.kind);
+  if (!options.kind.empty() && inputs.divisions.front().field.empty()) {
+    std::set<std::string> names;
+    for (const Column& column : inputs.envelope.columns) names.insert(column.name);
+    return tl::unexpected(options.log + ": no line has a word or a number in the field `" + options.kind +
+                          "` of --kind\n  hint: the lines have " +
+                          trace::PrintableLine(Shortened(Listed({names.begin(), names.end()}), 200)) +
+                          "; `kelpie lines` shows them");
+  }
   return inputs;
 }
 
@@ -92,7 +101,7 @@ tl::expected<FirstMapping, std::string> ProposeMapping(const InitOptions& option
   mapping.module_text = ModuleText(inputs, written, mapping.unpaired_actions);
   if (!constants.empty() || !options.config.empty() || !inputs.model.repairs.empty())
     mapping.model_text = WithConstants(inputs.model.text, constants);
-  mapping.lines_read = inputs.sample.lines.size();
+  mapping.lines_read = inputs.sample.lines.size() + inputs.sample.continued_count;
   mapping.is_log_read_whole = inputs.sample.is_whole;
   mapping.warnings = trace::file::RenderWarnings(inputs.sample.warnings);
   mapping.kind_field = draft.kinds->field;

@@ -18,6 +18,7 @@ struct InitOptions {
   std::string config = {};                // --config; empty: the model file that `check` would take, if there is one
   std::vector<std::string> library = {};  // --library
   std::uint64_t lines_max = 20'000;       // --max-lines
+  std::string kind = {};                  // --kind: the field that gives the kind of a line; empty: init chooses
 };
 
 struct FirstMapping {

@@ -389,6 +389,16 @@ eval::Result<SaidEvent> Mapping::Translate(const trace::Event& event, LinePlace 
   return said;
 }
 
+eval::Result<SaidEvent> Mapping::TranslateContinuation(const trace::Event& event, LinePlace place, bool is_indented) {
+  eval::Status error = ReadLine(event, place);
+  if (error) return WithFieldsOf(event, std::move(*error));
+  SaidEvent said{.event = WithoutClaims(event), .ignored_kind = "text that continues a record"};
+  said.is_declared = audit_->IsDeclaredIgnored(frame_);
+  if (!said.is_declared && !is_indented) error = CheckOtherLine(event, place, said.ignored_kind);
+  if (error) return std::move(*error);
+  return said;
+}
+
 // An answer that reports no step leaves only the request, which is in the words of the specification.
 eval::Result<SaidEvent> Mapping::SayRequest(const trace::Event& event, LinePlace place) {
   eval::Status error = start_ && start_->states.empty() ? ReadLine(event, place) : std::nullopt;
@@ -443,10 +453,14 @@ void Mapping::NoteTaken(const trace::Event& event, LinePlace place) {
       planned.is_data_read = audit_->ReadsData(*planned.plan);
       planned.comparisons = std::make_shared<BranchComparisons>(audit_->counter(), planned.plan);
     }
+    if (selected.front().rule != selected.back().rule) [[unlikely]]
+      audit_->NoteSharedLine(selected[i].rule, planned.plan, planned.comparisons);
     if (planned.comparisons && planned.comparisons->is_complete()) planned.comparisons.reset();
     is_data_read = is_data_read || *planned.is_data_read;
   }
+  if (selected.front().rule == selected.back().rule) audit_->counter()->NoteHeld(selected.front().rule);
   audit_->NoteTaken(event, ClaimOfLine(event, observer_.claimed_spec()), place, is_data_read);
+  if (taken_[selected.front().rule] <= SimilarLines::kLinesOfRuleMax) audit_->NoteTemplate(frame_, place);
 }
 
 eval::Status Mapping::SayTaken(const trace::Event& event, SaidEvent& said) {

@@ -217,7 +217,9 @@ TEST_F(MappingActionTest, ALineThatAnInnerConditionExcludesIsAWarning) {
   Expect(Run(log, "FALSE"), 0, {"`FALSE` (Map.tla:7)"});
   Expect(Run(log, "vars # vars"), 1, {"violated at event 3"});
   Expect(Run(log, "Little(event.n)", R"(Little(n) == n < 4 /\ \E m : Take(m))", {"--strict"}), 2, {"`n < 4`"});
-  Expect(Run(log, R"(event.n < 4 /\ \E m : Take(m))", "", {"--strict"}), 0, {"(3 ignored)"});
+  const std::string outer = R"(event.n < 4 /\ \E m : Take(m))";
+  Expect(Run(log, outer, "", {"--strict"}), 2, {"(3 ignored)", "[similar-line]"});
+  Expect(Run(log, outer, "IgnoredLines == event.n >= 4", {"--strict"}), 0, {"(3 ignored)"});
 }
 
 TEST_F(MappingActionTest, ARuleWithoutConditionsIgnoresALineWithNoneOfItsFields) {

@@ -55,9 +55,10 @@ TEST_F(KelpieModule, RulesReadPlainText) {
   EXPECT_TRUE(Exits(Map(kTextRules, "starting\nlocked by a\nunlocked by b\n"), 1, "app.log:3"));
 }
 
-TEST_F(KelpieModule, IgnoredTextIsListedByItsBeginning) {
-  const VerbRun run = Map(kTextRules, "10:01 n1 sent a ping to n2\nlocked by a\n10:02 n2 sent a ping again\nport 80\n");
-  EXPECT_TRUE(Exits(run, 0, R"(2 lines with text like "* sent a ping ...", first app.log:1)"));
+TEST_F(KelpieModule, IgnoredTextIsListedByItsTemplate) {
+  const VerbRun run =
+      Map(kTextRules, "10:01 n1 sent a ping to n2\nlocked by a\n10:02 n2 sent a ping to n10\nport 80\n");
+  EXPECT_TRUE(Exits(run, 0, R"(2 lines with text like "* sent a ping to *", first app.log:1)"));
   EXPECT_TRUE(Exits(run, 0, R"(1 line with text like "port *")"));
 }
 

@@ -162,8 +162,21 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
   if (options_.envelope) {
     out.file = input_.path();
     Status read = options_.envelope->Read(out);
-    if (!read.ok()) return read;
+    const Continuation continuation = record.translation != nullptr ? record.translation->continuation : Continuation();
+    if (!read.ok() && continuation.role == Continuation::Role::kRecord) return read;
+    const bool is_read = read.ok();
+    if (!is_read) {
+      // LogFields is written for the prefix that this line lacks, so that matters only if a rule takes it.
+      LogLine log = *event.log;
+      log.lack = read.TakeError().message;
+      event.log = std::make_shared<const LogLine>(std::move(log));
+    }
     left_out.node = event.id.node.empty();
+    if (!is_read || !continuation.is_record()) {
+      event.kind = EventKind::kStep;
+      event.operation = event.group = "";
+      event.outcome.reset();
+    }
   }
   // A seq of the trace format counts without gaps, which confirms the order of its node.
   const bool is_numbered = line_.has_seq && (event.id.node.empty() || !direction_.is_file_order());
@@ -226,6 +239,9 @@ LogLine LineSource::DescribeLine(const Event& event) const {
 
 void LineSource::AddInnerLines(const Translation& translation, LogLine& log) const {
   if (translation.tie && !(options_.envelope && options_.envelope->is_causal)) AddReaderNote(*translation.tie, log);
+  if (translation.continuation.role != Continuation::Role::kRecord) AddReaderNote(translation.continuation, log);
+  if (translation.has_carriage_return || translation.doubt == DoubtKind::kDamagedLine)
+    AddReaderNote(translation.has_carriage_return ? DoubtKind::kCarriageReturn : DoubtKind::kDamagedLine, log);
   InnerLines inner{translation.inner_cause};
   for (const std::string& json : translation.inner_json) {
     ParsedLine line;

@@ -9,6 +9,7 @@
 #include "checker/driver/log/ambiguous_fields.h"
 #include "checker/driver/log/line_steps.h"
 #include "checker/driver/log/other_readings.h"
+#include "trace/file/log/table.h"
 #include "trace/value/doubt_kind.h"
 #include "trace/value/event_names.h"
 #include "trace/value/printable.h"
@@ -38,6 +39,13 @@ EventMapper::Mapped EventMapper::MapLine(const trace::Event& event, const refine
   return Map(event, {where.file, where.line});
 }
 
+trace::Doubts EventMapper::Doubts() const {
+  trace::Doubts doubts;
+  if (const auto& first = withheld_ || has_taken_ ? withheld_ : other_notation_) doubts.emplace_back(*first);
+  for (trace::Doubt& doubt : line_doubts_.OfContinuedLines()) doubts.push_back(std::move(doubt));
+  return doubts;
+}
+
 void EventMapper::Rewind() {
   operations_ = OperationFields(use_);
   mapping_->ignored().clear();
@@ -54,8 +62,9 @@ EventMapper::Mapped EventMapper::Map(const trace::Event& event, observe::LinePla
   Mapped mapped = Translate(event, place);
   if (!has_taken_) [[unlikely]] {
     has_taken_ = !mapped.ok() || !mapped.value().event.claims.empty() || IsPartOfOperation(event);
-    if (!has_taken_ && !other_notation_) NoteIfOtherNotation(event, place);
+    if (!has_taken_) NoteIfOtherNotation(event, place);
   }
+  if (mapped.ok() && mapped.value().terms.is_mapped) line_doubts_.NoteTaken();
   if (event.log) RejectIfMisread(event, place, mapped);
   return mapped;
 }
@@ -84,10 +93,19 @@ void EventMapper::RejectIfMisread(const trace::Event& event, observe::LinePlace 
 
 EventMapper::Mapped EventMapper::MapNoted(const trace::Event& event, observe::LinePlace place) {
   using Cause = trace::file::InnerLines::Cause;
+  const trace::file::Continuation continuation = trace::file::ContinuationOf(event);
   const trace::Event line = trace::file::WithoutReaderNotes(event);
-  Mapped mapped = Map(line, place);
+  Mapped mapped = continuation.is_record() ? Map(line, place) : MapContinuation(event, place);
+  if (!mapped.ok()) return mapped;
+  const auto doubt = trace::file::ReaderDoubtOf(event);
+  if (doubt && mapped.value().is_declared) line_doubts_.NoteDeclared(*doubt, DoubtPlaceOf(place));
+  if (!continuation.is_record()) return mapped;
+  const OtherReadings readings(use_, [&](const trace::Event& reading) { return Try(reading, place); });
+  if (continuation.role != trace::file::Continuation::Role::kRecord && mapped.value().terms.is_mapped)
+    line_doubts_.NoteUnprefixed(continuation.role, line_doubts_.has_unprefixed_step() || readings.IsTaken(line),
+                                DoubtPlaceOf(place));
   // The notes of an operation are those of its call, which was asked about them.
-  if (!mapped.ok() || event.log->call_line != 0) return mapped;
+  if (event.log->call_line != 0) return mapped;
   if (const auto tie = trace::file::TimeTieOf(event); tie && !mapped.value().event.claims.empty()) {
     if (last_tie_ && last_tie_->first == tie->time && last_tie_->second != tie->logger && !withheld_) {
       withheld_ = {trace::DoubtKind::kEqualTimes, DoubtPlaceOf(place),
@@ -96,13 +114,31 @@ EventMapper::Mapped EventMapper::MapNoted(const trace::Event& event, observe::Li
     last_tie_ = {tie->time, tie->logger};
   }
   const std::optional<trace::file::InnerLines> inner = trace::file::InnerLinesOf(event);
-  const OtherReadings readings(use_, [&](const trace::Event& reading) { return Try(reading, place); });
   if (!inner || !readings.IsMisread(line, *inner)) return mapped;
   const std::string message =
       DescribeInnerLines(inner->cause) + std::string(", and a rule would take a part by itself");
   if (!IsPartOfOperation(line) && (inner->cause == Cause::kSecondBeginning || inner->cause == Cause::kRepeatedKeys))
     return Reject(message, "two writers may have shared the file; put each event on a line of its own");
-  if (!withheld_) withheld_ = {trace::DoubtKind::kJoinedLines, DoubtPlaceOf(place), message};
+  if (withheld_) return mapped;
+  if (inner->cause == Cause::kSpanEvents) {
+    withheld_ = {trace::DoubtKind::kUnreadPart, DoubtPlaceOf(place),
+                 message + "; export them as log records, or let a rule read event.events"};
+  } else {
+    withheld_ = {trace::DoubtKind::kJoinedLines, DoubtPlaceOf(place), message};
+  }
+  return mapped;
+}
+
+EventMapper::Mapped EventMapper::MapContinuation(const trace::Event& event, observe::LinePlace place) {
+  const trace::file::Continuation continuation = trace::file::ContinuationOf(event);
+  const trace::Event line = trace::file::WithoutReaderNotes(event);
+  const OtherReadings readings(use_, [&](const trace::Event& reading) { return Try(reading, place); });
+  if (!continuation.is_indented && readings.TakesException(line)) return Map(line, place);
+  Mapped mapped = mapping_->TranslateContinuation(line, place, continuation.is_indented);
+  if (!mapped.ok()) return mapped;
+  const std::optional<trace::file::InnerLines> inner = trace::file::InnerLinesOf(event);
+  const bool is_wanted = inner && !mapped.value().is_declared && readings.TakesOneOf(line, *inner);
+  line_doubts_.NoteContinuation(continuation.role, is_wanted, DoubtPlaceOf(place));
   return mapped;
 }
 
@@ -204,6 +240,16 @@ eval::EvalError EventMapper::Reject(std::string message, std::string hint) const
 }
 
 void EventMapper::NoteIfOtherNotation(const trace::Event& event, observe::LinePlace place) {
+  const bool is_text = event.log && event.log->is_text;
+  if (std::exchange(has_only_text_, has_only_text_ && is_text) && !is_text && lacks_header_) other_notation_.reset();
+  if (other_notation_) return;
+  lacks_header_ = has_only_text_ && !use_.MayRead("text") && trace::file::IsTableName(place.path);
+  if (lacks_header_) {
+    other_notation_ = {trace::DoubtKind::kUnreadPart, DoubtPlaceOf(place),
+                       "this table seems to have no header, so its rows were read as text; put a row with the names "
+                       "of the columns above it"};
+    return;
+  }
   const OtherReadings readings(use_, [&](const trace::Event& reading) { return Try(reading, place); });
   if (const std::optional<std::string> example = readings.FindOtherNotation(event)) {
     other_notation_ = {trace::DoubtKind::kUnreadPart, DoubtPlaceOf(place),

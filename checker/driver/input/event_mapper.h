@@ -15,6 +15,7 @@
 #include <string>
 #include <utility>
 
+#include "checker/driver/log/line_doubts.h"
 #include "checker/driver/log/line_use.h"
 #include "checker/driver/log/operation_fields.h"
 #include "checker/observe/mapping.h"
@@ -50,15 +51,15 @@ class EventMapper {
   void Rewind();
 
   [[nodiscard]] const LineUse& use() const { return use_; }
-  // The first line that a rule would have taken, or taken otherwise, but for its `kind` or the way it was read.
-  [[nodiscard]] const std::optional<trace::file::ReadWarning>& withheld() const {
-    return withheld_ || has_taken_ ? withheld_ : other_notation_;
-  }
+  // The first lines that a rule would have taken, or taken otherwise, but for their `kind` or the way they were read.
+  [[nodiscard]] trace::Doubts Doubts() const;
+  [[nodiscard]] const LineDoubts& line_doubts() const { return line_doubts_; }
 
  private:
   [[nodiscard]] Mapped Map(const trace::Event& event, observe::LinePlace place);
   // The event has notes of its reader (trace/file/log/inner_lines.h).
   [[nodiscard]] Mapped MapNoted(const trace::Event& event, observe::LinePlace place);
+  [[nodiscard]] Mapped MapContinuation(const trace::Event& event, observe::LinePlace place);
   void RejectIfMisread(const trace::Event& event, observe::LinePlace place, Mapped& mapped);
   [[nodiscard]] Mapped Translate(const trace::Event& event, observe::LinePlace place);
   [[nodiscard]] Mapped TranslateSteps(const trace::Event& event, observe::LinePlace place);
@@ -83,7 +84,10 @@ class EventMapper {
   OperationFields operations_{use_};
   std::optional<trace::file::ReadWarning> withheld_;
   std::optional<trace::file::ReadWarning> other_notation_;  // it explains why no rule takes any line
+  LineDoubts line_doubts_;
   bool has_taken_ = false;
+  bool has_only_text_ = true;                                      // before a line is taken
+  bool lacks_header_ = false;                                      // `other_notation_` says so
   std::optional<std::pair<std::int64_t, std::int64_t>> last_tie_;  // its time and logger, of a line that was taken
 };
 

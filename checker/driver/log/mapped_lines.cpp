@@ -57,6 +57,17 @@ void QuoteFailedLine(report::CheckCase& c, const trace::file::ReaderOptions& opt
   c.line_text = has_failed && r.failed_at ? LineOf(*r.failed_at, options) : "";
 }
 
+void AddLineDoubts(const EventMapper& mapper, const CheckOptions& options, refine::CheckResult& result) {
+  AddReadWarnings(mapper.Doubts(), result);
+  const trace::Doubt doubt(trace::DoubtKind::kContinuedLine, "");
+  if (result.verdict != refine::Verdict::kViolates || !mapper.line_doubts().may_check_error_text() ||
+      std::ranges::count(options.accepted_doubts, doubt.code) > 0)
+    return;
+  refine::VerdictBuilder::HitLimit(
+      result, {"readings", 0, std::string(doubt.cure), "a checked line may only continue the record before it"},
+      result.failed_at);
+}
+
 void AddAudit(observe::MappingAudit& audit, const tla::SourceMap& sources, refine::CheckResult& result) {
   audit.AddBasis(result.basis);
   if (result.bad_input) return;
@@ -64,6 +75,7 @@ void AddAudit(observe::MappingAudit& audit, const tla::SourceMap& sources, refin
   AddReadWarnings(audit.ComparisonWarnings(sources), result);
   const bool conforms = result.verdict == refine::Verdict::kConforms;
   AddReadWarnings(conforms ? audit.InputWarnings() : audit.SimilarLineWarnings(), result);
+  if (conforms) AddReadWarnings(audit.RuleWarnings(sources), result);
 }
 
 void RejectSkippedText(refine::CheckResult& result) {
@@ -91,7 +103,7 @@ void WarnOfExcludedLines(report::CheckCase& c, const tla::SourceMap& sources) {
                               report::Shorten(report::OneLine(sources.TextOf(first->condition)), 80) + "` (" +
                               report::PlaceText(sources, first->condition) + ") excludes it, so it was not checked" +
                               (count > 1 ? " (" + std::to_string(count) + " such lines in all)" : "") +
-                              "; give such lines a branch, or exclude them by an outer condition";
+                              "; give such lines a branch, or describe them in IgnoredLines";
   AddReadWarnings({{trace::DoubtKind::kExcludedLine, {.file = first->file, .line = first->line}, message}}, c.result);
 }
 

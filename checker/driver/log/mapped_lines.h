@@ -4,6 +4,8 @@
 
 #include <string>
 
+#include "checker/driver/check_options.h"
+#include "checker/driver/input/event_mapper.h"
 #include "checker/observe/audit/mapping_audit.h"
 #include "checker/report/results.h"
 #include "trace/file/located_event.h"
@@ -18,6 +20,10 @@ void QuoteFailedLine(report::CheckCase& c, const trace::file::ReaderOptions& opt
 
 // Such a line looks as if a rule took it, so the user must learn that it was not checked.
 void WarnOfExcludedLines(report::CheckCase& c, const tla::SourceMap& sources);
+
+// Adds the doubts about the lines that the mapper has read. A violation that may rest on a line which is no record
+// becomes inconclusive.
+void AddLineDoubts(const EventMapper& mapper, const CheckOptions& options, refine::CheckResult& result);
 
 // Adds what the verdict rests on, and the warnings of the audit.
 void AddAudit(observe::MappingAudit& audit, const tla::SourceMap& sources, refine::CheckResult& result);

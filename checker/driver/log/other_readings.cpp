@@ -81,7 +81,20 @@ bool OtherReadings::HasSeveralOperations(const trace::file::InnerLines& inner) c
   return !are_copies && std::ranges::count_if(inner.lines, has_fields) > 1;
 }
 
+// An event that only has the fields of its span is no further step.
+bool OtherReadings::HasTakenEvent(const trace::Event& span, const trace::file::InnerLines& events) const {
+  if (span.claims.size() != 1 || use_.MayRead("events") || use_.Selects("resourceSpans")) return false;
+  const auto adds_to_span = [&](const trace::Value::Field& field) {
+    const trace::Value* const value = FindInReading(span.claims[0].args.named, field.first);
+    return use_.MayRead(field.first) && (value == nullptr || *value != field.second);
+  };
+  return std::ranges::any_of(events.lines, [&](const trace::Value& event) {
+    return std::ranges::any_of(event.fields(), adds_to_span) && IsTaken(ReadingOf(span, event.fields()));
+  });
+}
+
 bool OtherReadings::IsMisread(const trace::Event& line, const trace::file::InnerLines& inner) const {
+  if (inner.cause == InnerCause::kSpanEvents) return HasTakenEvent(line, inner);
   if (line.kind == trace::EventKind::kCall || line.kind == trace::EventKind::kReturn)
     return HasSeveralOperations(inner);
   if (line.claims.size() != 1) return false;
@@ -97,6 +110,21 @@ bool OtherReadings::IsMisread(const trace::Event& line, const trace::file::Inner
   if (!taken) return inner.cause == InnerCause::kRepetition && IsTaken(line);
   const bool differs = Differ(*taken, line);
   return IsTaken(line) ? is_likely && differs : is_likely || differs;
+}
+
+bool OtherReadings::TakesException(const trace::Event& line) const {
+  if (line.claims.size() != 1 || !IsTaken(line)) return false;
+  ReadingFields fields = line.claims[0].args.named;
+  for (auto& [name, value] : fields) {
+    if (const std::size_t colon = value.text().find(": "); colon != std::string::npos)
+      value = trace::Value::String(value.text().substr(colon + 2));
+  }
+  return !IsTaken(ReadingOf(line, std::move(fields)));
+}
+
+bool OtherReadings::TakesOneOf(const trace::Event& line, const trace::file::InnerLines& inner) const {
+  return std::ranges::any_of(inner.lines,
+                             [&](const trace::Value& one) { return IsTaken(ReadingOf(line, one.fields())); });
 }
 
 std::optional<std::string> OtherReadings::FindOtherNotation(const trace::Event& line) const {
@@ -119,6 +147,8 @@ const char* DescribeInnerLines(InnerCause cause) {
     case InnerCause::kPieces: return "records without a line feed were joined into this line";
     case InnerCause::kRepetition: return "syslog has written this line for several equal ones";
     case InnerCause::kIndentedObject: return "the JSON object that begins here was read as lines of text";
+    case InnerCause::kSpanEvents: return "the events of this span are no lines";
+    case InnerCause::kContinuation: return "this line seems to continue the record before it";
   }
   return "";
 }

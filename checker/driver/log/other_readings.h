@@ -27,12 +27,16 @@ class OtherReadings {
 
   // Whether the rules would make something else of the inner lines than of the line as a whole.
   [[nodiscard]] bool IsMisread(const trace::Event& line, const trace::file::InnerLines& inner) const;
+  [[nodiscard]] bool IsTaken(const trace::Event& line) const;
+  // Whether a rule takes the line of an exception for its name, and not for a step that its message quotes.
+  [[nodiscard]] bool TakesException(const trace::Event& line) const;
+  [[nodiscard]] bool TakesOneOf(const trace::Event& line, const trace::file::InnerLines& inner) const;
   // A pair such as `op: lock`, if a rule would take the line with pairs of that notation for its fields.
   [[nodiscard]] std::optional<std::string> FindOtherNotation(const trace::Event& line) const;
 
  private:
-  [[nodiscard]] bool IsTaken(const trace::Event& line) const;
   [[nodiscard]] bool Differ(const trace::Event& inner, const trace::Event& other) const;
+  [[nodiscard]] bool HasTakenEvent(const trace::Event& span, const trace::file::InnerLines& events) const;
   [[nodiscard]] bool HasSeveralOperations(const trace::file::InnerLines& inner) const;
 
   const LineUse& use_;

@@ -4,9 +4,12 @@
 #include <map>
 #include <optional>
 
+#include "checker/driver/log/log_time.h"
 #include "checker/init/log/text_history.h"
 #include "checker/init/proposal/names.h"
 #include "checker/init/spec/actions.h"
+#include "trace/file/log/time_stamp.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::init {
 
@@ -23,9 +26,12 @@ Phase PhaseOf(const trace::Value* value) {
   return IsOneOf(text, {"info", "timeout", "unknown"}) ? Phase::kUnknown : Phase::kOther;
 }
 
+bool IsStampName(const std::string& name) {
+  return IsOneOf(name, {"ts", "time", "timestamp", "asctime", "datetime", "date", "wallns", "timens", "timems"});
+}
+
 bool IsTimeName(const std::string& name) {
-  return IsOneOf(name, {"ts", "time", "timestamp", "datetime", "date", "wallns", "timens", "timems", "starttime",
-                        "endtime", "elapsed", "latency", "duration"});
+  return IsStampName(name) || IsOneOf(name, {"starttime", "endtime", "elapsed", "latency", "duration"});
 }
 
 bool IsTime(const Column& column) { return IsTimeName(column.name); }
@@ -226,11 +232,69 @@ bool ProposeVectorClock(LogSample& sample, const resolve::ResolvedSpec& spec, En
   return true;
 }
 
+// The stamps that LogFields can read.
+constexpr const char* kStampPattern =
+    R"re((\\d{4}[-/]\\d\\d[-/]\\d\\d[T ]\\d\\d:\\d\\d:\\d\\d(?:[.,]\\d+)?(?:Z|[+-]\\d\\d:?\\d\\d)?))re";
+
+std::string StampInText(const Line& line) {
+  const auto own = std::ranges::find(line.fields.fields(), "text", &trace::Value::Field::first);
+  const std::string& text = own != line.fields.fields().end() ? own->second.text() : line.text;
+  const std::optional<trace::file::LeadingStamp> stamp = trace::file::FindLeadingStamp(text);
+  return stamp ? text.substr(stamp->begin, stamp->end - stamp->begin) : "";
+}
+
+// A line without a stamp gets that of the line before it. Empty unless each log has stamps, and they never decrease.
+template <typename StampOf>
+std::vector<std::int64_t> TimesOfLines(const LogSample& sample, const StampOf& stamp_of) {
+  driver::LogClock clock;
+  std::vector<std::int64_t> times;
+  std::map<std::size_t, std::int64_t> last;  // by log
+  for (std::size_t i = 0; i < sample.lines.size(); ++i) {
+    std::int64_t& time = last.try_emplace(sample.lines[i].log, INT64_MIN).first->second;
+    times.push_back(clock.Read(stamp_of(i)).value_or(time));
+    if (times.back() < std::exchange(time, times.back())) return {};
+  }
+  return std::ranges::any_of(last, [](const auto& log) { return log.second == INT64_MIN; }) ? decltype(times)() : times;
+}
+
+bool ProposeStampOrder(LogSample& sample, EnvelopeProposal& envelope) {
+  std::string expression = "Captures(event.text, \"" + std::string(kStampPattern) + "\")[1]";
+  std::vector<std::int64_t> times = TimesOfLines(sample, [&](std::size_t i) { return StampInText(sample.lines[i]); });
+  envelope.reads_text = !times.empty();
+  for (const Column& column : envelope.columns) {
+    if (!times.empty() || !IsStampName(column.name)) continue;
+    expression = column.expression;
+    times = TimesOfLines(sample, [&](std::size_t i) {
+      const trace::Value* const value = column.At(i);
+      return value == nullptr                          ? ""
+             : value->kind() == trace::ValueKind::kInt ? std::to_string(value->as_int())
+                                                       : value->text();
+    });
+  }
+  if (times.empty()) return false;
+  std::ranges::stable_sort(sample.lines, {}, [&](const Line& line) { return times[line.first]; });
+  std::ranges::sort(times);
+  for (std::size_t i = 0; i < sample.lines.size(); ++i) {
+    sample.lines[i].first = sample.lines[i].last = i;
+    sample.lines[i].is_tied = i > 0 && times[i] == times[i - 1];
+  }
+  envelope.order = {
+      {{"node", "LineFile"}, {"time", expression}, {"clock_error", "0"}},
+      "Time stamps order the files. Raise clock_error if their clocks differ, or if steps are logged late."};
+  std::erase_if(sample.warnings, [](const trace::Doubt& one) {
+    return trace::FindDoubtKind(one.code) == trace::DoubtKind::kGuessedNodes;
+  });
+  envelope.columns = ColumnsOf(sample.lines);
+  envelope.has_prefixes = true;
+  return true;
+}
+
 void ProposeOrder(LogSample& sample, const resolve::ResolvedSpec& spec, EnvelopeProposal& envelope) {
   const std::vector<Column>& columns = envelope.columns;
   const std::size_t count = sample.lines.size();
   if (ProposeVectorClock(sample, spec, envelope)) return;
   if (sample.log_count > 1) {
+    if (ProposeStampOrder(sample, envelope)) return;
     envelope.order.reason = "Each file is a node. Kelpie searches the orders in which their lines can interleave.";
     if (const Column* const time = FindColumn(columns, count, IsTime)) {
       envelope.order.alternative = {{"time", time->expression}, {"clock_error", "0"}};

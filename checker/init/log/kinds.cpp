@@ -65,12 +65,14 @@ std::string ConditionFor(const std::string& field, const trace::Value& value, co
 }
 
 // The kinds that one field makes of the lines that have it.
-Kinds SplitBy(const Column& column, const std::set<std::string>& names, const resolve::ResolvedSpec& spec) {
+Kinds SplitBy(const Column& column, const std::set<std::string>& names, const resolve::ResolvedSpec& spec,
+              bool takes_numbers) {
   Kinds kinds{column.expression, {}};
   std::map<std::string, std::size_t> index_of;
   for (const auto& [line, value] : column.values) {
-    if (value.kind() != trace::ValueKind::kString) continue;
-    const Sentence sentence = SentenceIn(value, names);
+    const bool is_string = value.kind() == trace::ValueKind::kString;
+    if (!is_string && !takes_numbers) continue;
+    const Sentence sentence = is_string ? SentenceIn(value, names) : Sentence{LiteralOf(value).value_or("")};
     const std::string condition = ConditionFor(column.expression, value, sentence);
     if (condition.empty()) continue;
     const auto [entry, is_new] = index_of.emplace(condition, kinds.all.size());
@@ -282,7 +284,7 @@ Kinds Refined(const Kinds& coarse, int score_min, const std::vector<Action>& act
 }
 
 Kinds KindsByOneField(const EnvelopeProposal& envelope, const std::vector<ChangeList>& lists,
-                      const std::vector<Action>& actions, const program::Program& program) {
+                      const std::vector<Action>& actions, const program::Program& program, const std::string& chosen) {
   const std::vector<Line>& lines = envelope.events;
   std::vector<Column> columns = envelope.columns;
   std::erase_if(columns, [&](const Column& column) {
@@ -305,9 +307,14 @@ Kinds KindsByOneField(const EnvelopeProposal& envelope, const std::vector<Change
   double best_score = 0;
   std::string presence;
   for (const Column& column : columns) {
-    if (HoldsVariable(column, *program.spec, words) || (envelope.has_operations && !column.IsUnder("call"))) continue;
-    Kinds kinds = SplitBy(column, WithVaryingWords(names, column, actions), *program.spec);
-    if (const double score = KindScore(column, kinds, actions, shapes); score > best_score) {
+    const bool is_path = column.expression == chosen || column.expression == "event." + chosen;
+    const bool is_candidate =
+        chosen.empty() ? !HoldsVariable(column, *program.spec, words) : is_path || column.name == chosen;
+    if (!is_candidate || (envelope.has_operations && !column.IsUnder("call"))) continue;
+    Kinds kinds = SplitBy(column, WithVaryingWords(names, column, actions), *program.spec, !chosen.empty());
+    if (kinds.all.empty()) continue;
+    if (const double score = !chosen.empty() ? (is_path ? 2 : 1) : KindScore(column, kinds, actions, shapes);
+        score > best_score) {
       best = std::move(kinds);
       best_score = score;
       presence = column.PresenceTest(lines, all_lines);
@@ -343,8 +350,9 @@ std::string KindCondition(const std::string& field, const trace::Value& value, c
 }
 
 std::vector<Kinds> FindKinds(const EnvelopeProposal& envelope, const std::vector<ChangeList>& lists,
-                             const std::vector<Action>& actions, const program::Program& program) {
-  std::vector<Kinds> divisions = {KindsByOneField(envelope, lists, actions, program)};
+                             const std::vector<Action>& actions, const program::Program& program,
+                             const std::string& chosen) {
+  std::vector<Kinds> divisions = {KindsByOneField(envelope, lists, actions, program, chosen)};
   if (divisions[0].all.size() > kKindsMax) return divisions;
   if (Kinds named = Refined(divisions[0], 2, actions, program); !named.second_fields.empty()) {
     divisions.insert(divisions.begin(), std::move(named));

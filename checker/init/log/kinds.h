@@ -32,8 +32,10 @@ struct Kinds {
 // The division by one field, and perhaps one that a second field refines. The more likely one comes first.
 // Limits: a second field has at most 6 values in a kind. A field with more than 200 kinds is not chosen, unless its
 // values are sentences.
+// `chosen`: the name or the path of the first field; empty: the best one.
 [[nodiscard]] std::vector<Kinds> FindKinds(const EnvelopeProposal& envelope, const std::vector<ChangeList>& lists,
-                                           const std::vector<Action>& actions, const program::Program& program);
+                                           const std::vector<Action>& actions, const program::Program& program,
+                                           const std::string& chosen);
 
 // The condition for the kind of a value in a field: a pattern for a sentence, and otherwise an equation. Empty if the
 // value has parts, or TLA+ cannot write it. `names`: words that vary in a sentence.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checker/init/proposal/names.h"
+#include "trace/file/log/inner_lines.h"
 #include "trace/file/log/log_folder.h"
 #include "trace/file/trace_reader.h"
 #include "trace/value/doubt_kind.h"
@@ -153,11 +154,18 @@ trace::Result<LogSample> ReadSample(const std::string& path, std::uint64_t lines
         sample.is_whole = false;
         break;
       }
+      if (!trace::file::ContinuationOf(read.event).is_record()) {
+        ++sample.continued_count;
+        continue;
+      }
       const std::string file = read.file.substr(read.file.rfind('/') + 1);
       if (read.event.claims.empty()) read.event.claims.emplace_back();
       const std::size_t index = sample.lines.size();
       sample.lines.push_back({RecordOf(read.event.claims[0].args.named), file + ":" + std::to_string(read.line),
                               sample.log_count, true, index, index});
+      for (std::size_t i = 0; read.event.log && i < read.event.log->parts.size(); ++i) {
+        if (const auto& [name, part] = read.event.log->parts[i]; name == "text") sample.lines.back().text = part.text();
+      }
     }
     for (const auto& warning : reader->Warnings()) sample.warnings.push_back(warning);
     ++sample.log_count;

@@ -28,6 +28,8 @@ struct Line {
   // Indexes into LogSample::lines. They differ only for an operation: its call and its return.
   std::size_t first = 0;
   std::size_t last = 0;
+  std::string text = {};  // the line as it is written, if `fields` lacks it
+  bool is_tied = false;   // the logs are ordered by their stamps, and the line before it has the same one
 };
 
 struct LogSample {
@@ -35,6 +37,7 @@ struct LogSample {
   std::size_t log_count = 0;
   bool is_whole = true;
   trace::file::ReadWarnings warnings;
+  std::size_t continued_count = 0;  // lines that continue a record; `lines` lacks them
 };
 
 // `path` is a file or a folder. The logs of a folder share `lines_max` equally.

@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "checker/init/proposal/names.h"
+#include "trace/value/line_template.h"
 
 namespace kelpie::init {
 
@@ -13,31 +14,28 @@ namespace {
 constexpr std::size_t kSentencesMax = 200;
 constexpr std::size_t kSentenceWordsMax = 40;
 
-bool IsDigitAt(std::string_view text, std::size_t at) { return at < text.size() && text[at] >= '0' && text[at] <= '9'; }
+using TokenKind = trace::LineToken::Kind;
 
-// A word may contain single dots and hyphens, as host names do, and the punctuation of a time.
-std::size_t EndOfWord(std::string_view text, std::size_t begin) {
-  const bool has_sign = text[begin] == '-' && IsDigitAt(text, begin + 1);
-  std::size_t end = begin + (has_sign ? 1 : 0);
-  for (bool is_time = false; end < text.size() && IsWordCharacter(text[end]);) {
-    if (++end + 1 >= text.size() || !IsWordCharacter(text[end + 1])) continue;
-    const bool joins_time =
-        IsDigitAt(text, end - 1) && IsDigitAt(text, end + 1) && (text[end] == ':' || (is_time && text[end] == ','));
-    is_time = is_time || joins_time;
-    if (joins_time || text[end] == '.' || text[end] == '-') ++end;
+std::string PatternOf(const trace::LineToken& token) {
+  switch (token.kind) {
+    case TokenKind::kTime: return "[-.,:\\w]+";
+    case TokenKind::kName: return "([-.:\\w]+)";
+    case TokenKind::kBare: return "(\\S*)";
+    case TokenKind::kEnclosed: return "(.*?)";
+    default: break;
   }
-  return std::max(end, begin + 1);
+  std::string pattern;
+  for (const char c : token.text) {
+    if (std::string_view("\\^$.|?*+()[]{}").find(c) != std::string_view::npos) pattern += '\\';
+    pattern += c;
+  }
+  return pattern;
 }
 
-bool IsTimeStamp(const std::string& word) {
-  const bool is_date = word.size() >= 10 && word[4] == '-' && word[7] == '-';
-  return IsDigitAt(word, 0) && (is_date || word.find(':') == 2 || word.find(',') != std::string::npos);
-}
-
-bool IsMarkedAsValue(std::string_view text, std::size_t begin, std::size_t end) {
-  if (begin == 0 || !IsWordCharacter(text[begin])) return false;
-  const char mark = text[begin - 1];
-  return mark == '=' || ((mark == '\'' || mark == '"') && end < text.size() && text[end] == mark);
+bool IsFiller(const std::string& word) {
+  const bool is_logger = word.find('.') != std::string::npos || word.starts_with("__");
+  return is_logger || IsOneOf(word, {"info", "debug", "warn", "warning", "trace", "root", "a", "an", "the", "at", "in",
+                                     "of", "for", "by", "to"});
 }
 
 bool MayNameStep(const std::string& word, const std::vector<Action>& actions) {
@@ -50,30 +48,29 @@ bool MayNameStep(const std::string& word, const std::vector<Action>& actions) {
 Sentence SentenceOf(std::string_view text, const std::set<std::string>& names) {
   Sentence sentence;
   std::string previous;
-  for (std::size_t at = 0, end = 0; at < text.size(); at = end) {
-    end = EndOfWord(text, at);
-    const std::string word(text.substr(at, end - at));
-    if (word.find_first_of("0123456789") != std::string::npos || names.contains(word) ||
-        IsMarkedAsValue(text, at, end)) {
-      sentence.pattern += IsTimeStamp(word) ? "[-.,:\\w]+" : "([-.:\\w]+)";
-      if (!IsTimeStamp(word)) sentence.captures.push_back({word, previous});
+  std::string keys;
+  const std::vector<trace::LineToken> tokens = trace::TokensOf(text, names);
+  for (std::size_t i = 0; i < tokens.size(); ++i) {
+    const trace::LineToken& token = tokens[i];
+    const std::string word(token.text);
+    // A date may pad its day with a blank.
+    const bool is_padding =
+        word == " " && i > 0 && tokens[i - 1].kind == TokenKind::kTime && tokens[i - 1].text[0] > '9';
+    if (word != " " || !sentence.pattern.ends_with(" +")) sentence.pattern += is_padding ? " +" : PatternOf(token);
+    if (token.is_value()) {
+      if (token.kind != TokenKind::kTime) sentence.captures.push_back({word, previous});
       sentence.varies = true;
       previous.clear();
       continue;
     }
-    for (const char c : word) {
-      if (std::string_view("\\^$.|?*+()[]{}").find(c) != std::string_view::npos) sentence.pattern += '\\';
-      sentence.pattern += c;
-    }
-    if (!IsWordCharacter(word.front()) || IsOneOf(word, {"is", "was", "now"})) continue;
-    if (previous.empty() && !sentence.captures.empty() && text[at - 1] == ' ' && IsWordCharacter(text[at - 2]))
-      sentence.captures.back().after = word;
+    if (token.kind == TokenKind::kMark || IsOneOf(word, {"is", "was", "now"})) continue;
+    const bool is_after_word = i > 1 && tokens[i - 1].text == " " && tokens[i - 2].kind != TokenKind::kMark;
+    if (previous.empty() && !sentence.captures.empty() && is_after_word) sentence.captures.back().after = word;
     previous = word;
-    if (word.find('.') != std::string::npos || word.starts_with("__")) continue;  // the name of a logger
-    if (!IsOneOf(word, {"info", "debug", "warn", "warning", "trace", "root", "a", "an", "the", "at", "in", "of", "for",
-                        "by", "to"}))
-      sentence.label.append(sentence.label.empty() ? "" : " ").append(word);
+    std::string& list = token.kind == TokenKind::kKey ? keys : sentence.label;
+    if (!IsFiller(word)) list.append(list.empty() ? "" : " ").append(word);
   }
+  if (sentence.label.empty()) sentence.label = keys;
   sentence.pattern = "^" + sentence.pattern + "$";
   return sentence;
 }

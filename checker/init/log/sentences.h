@@ -1,4 +1,4 @@
-// Separates the fixed words of a line of text from its values.
+// The template of a line of text (trace/value/line_template.h) as a label and a pattern.
 //
 //   SentenceOf("worker 2 took a lock", {}).label == "worker took lock"
 #pragma once
@@ -20,13 +20,13 @@ struct Sentence {
     std::string after = {};  // likewise
   };
 
-  std::string label;    // the fixed words
+  std::string label;    // the fixed words; without any, the keys
   std::string pattern;  // with a group for each capture
   std::vector<Capture> captures;
   bool varies = false;  // it has a capture or a time stamp
 };
 
-// A word is a value if it has a digit, stands in quotes or after `=`, or is among `names`.
+// `names`: further words that are values.
 [[nodiscard]] Sentence SentenceOf(std::string_view text, const std::set<std::string>& names);
 
 // Adds the words that replace each other in otherwise equal sentences, unless they look like verbs or like actions.

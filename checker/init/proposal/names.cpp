@@ -77,7 +77,7 @@ int WordSimilarity(const std::string& one, const std::string& other) {
   std::string shorter = StemOf(one);
   std::string longer = StemOf(other);
   if (shorter.size() > longer.size()) std::swap(shorter, longer);
-  if (shorter == longer) return kSameName;
+  if (shorter == longer || (shorter == "id" && longer == "ids")) return kSameName;
   if (shorter.size() >= 3 && longer.starts_with(shorter)) return 80;
   return AreSynonyms(shorter, longer) || Abbreviates(shorter, longer) ? 70 : 0;
 }

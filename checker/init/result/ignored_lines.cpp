@@ -5,6 +5,8 @@
 #include <map>
 #include <utility>
 
+#include "checker/init/proposal/names.h"
+
 namespace kelpie::init {
 
 namespace {
@@ -23,12 +25,18 @@ struct LogSurvey {
 LogSurvey SurveyLog(const Inputs& inputs, const Draft& draft, Trials& trials) {
   const LogSample& sample = inputs.sample;
   const bool is_only_sample = sample.is_whole || !trials.can_read_log_again();
-  std::set<std::string> places;
-  for (const Line& line : sample.lines) places.insert(line.place);
+  const auto split = [](const std::string& place) {
+    return std::pair(place.substr(0, place.rfind(':')), std::stoull(place.substr(place.rfind(':') + 1)));
+  };
+  std::map<std::string, std::uint64_t> last_lines;  // of the sample, by file
+  for (const Line& line : sample.lines) {
+    const auto [file, number] = split(line.place);
+    last_lines[file] = std::max<std::uint64_t>(last_lines[file], number);
+  }
   LogSurvey survey{{}, {}, "", sample.is_whole || !is_only_sample};
   std::uint64_t later_count = 0;
   trials.ReadLog(draft, [&](const MappedLine& line) {
-    if (is_only_sample || places.contains(line.place)) {
+    if (const auto [file, number] = split(line.place); is_only_sample || number <= last_lines[file]) {
       if (line.is_other) survey.others.insert(survey.lines.size());
       survey.lines.push_back({line.fields, line.place});
       return true;
@@ -41,11 +49,15 @@ LogSurvey SurveyLog(const Inputs& inputs, const Draft& draft, Trials& trials) {
   return survey;
 }
 
+// The lines that lack the field of the kind have nothing in common, so DescribeByValues takes them.
 std::vector<std::string> ConditionsOfKinds(const Draft& draft) {
   constexpr std::string_view kAnd = " /\\ ";
   std::vector<std::string> conditions;
   for (const Rule& rule : draft.rules) {
     const std::string& kind = rule.kind->condition;
+    if (rule.kind->label.empty() && (rule.action == nullptr || !rule.is_active()) &&
+        (kind == "TRUE" || kind.starts_with('~')))
+      continue;
     if (!rule.is_active()) {
       if (kind != "TRUE" && kind != "FALSE") conditions.push_back(kind);
     } else if (!rule.extra_condition.empty()) {
@@ -73,22 +85,25 @@ LinesByCondition ValuesOfOthers(const Column& column, const LogSurvey& survey, c
   return found;
 }
 
-// Takes the field that describes most lines with each condition, until none helps. Returns the remaining lines.
+// Takes the message, the text, and then the field that describes most lines with each condition, until none helps.
+// Returns the remaining lines.
 std::set<std::size_t> DescribeByValues(const Inputs& inputs, const LogSurvey& survey,
                                        std::vector<std::string>& conditions) {
   const std::set<std::string> names(inputs.program().model->words.begin(), inputs.program().model->words.end());
-  std::vector<std::pair<double, LinesByCondition>> fields;
+  std::vector<std::pair<std::pair<int, double>, LinesByCondition>> fields;
   for (const Column& column : ColumnsOf(survey.lines)) {
     // Numbers count and measure, so they would describe single lines.
     if (column.HasOnly(trace::ValueKind::kInt) || IsBookkeeping(column.name, inputs.spec())) continue;
     LinesByCondition values = ValuesOfOthers(column, survey, names);
     double line_count = 0;
     for (const auto& [condition, lines] : values) line_count += static_cast<double>(lines.size());
-    if (!values.empty()) fields.emplace_back(line_count / static_cast<double>(values.size()), std::move(values));
+    const int rank = IsOneOf(column.name, {"msg", "message"}) ? 2 : column.name == "text" ? 1 : 0;
+    if (!values.empty())
+      fields.emplace_back(std::pair(rank, line_count / static_cast<double>(values.size())), std::move(values));
   }
   std::ranges::stable_sort(fields, std::greater<>(), [](const auto& field) { return field.first; });
   std::set<std::size_t> rest = survey.others;
-  for (const auto& [lines_per_value, values] : fields) {
+  for (const auto& [rank, values] : fields) {
     for (const auto& [condition, lines] : values) {
       std::size_t erased = 0;
       for (const std::size_t line : lines) erased += rest.erase(line);

@@ -135,9 +135,11 @@ class DraftSearch {
     tried_.emplace(node.decided, text);
     if (node.repaired && node.change.is_evidence) node.credit += node.change.cost + cost::kHint;
     const bool is_complete = node.decided == undecided_.size();
-    const std::size_t horizon = is_complete                     ? inputs_.sample.lines.size()
-                                : inputs_.envelope.has_prefixes ? FirstLineOf(inputs_, UndecidedKind(node.decided))
-                                                                : 0;
+    std::size_t horizon = is_complete                     ? inputs_.sample.lines.size()
+                          : inputs_.envelope.has_prefixes ? FirstLineOf(inputs_, UndecidedKind(node.decided))
+                                                          : 0;
+    // Of lines with the same stamp, a later one may be the cause of an earlier one.
+    while (!is_complete && inputs_.sample.lines[horizon].is_tied) --horizon;
     const auto is_reached = [&](const Rule& rule) {
       return rule.is_active() && FirstLineOf(inputs_, *rule.kind) < horizon;
     };

@@ -22,6 +22,12 @@ std::size_t VagueLineCount(const Draft& draft) {
   return count;
 }
 
+std::ptrdiff_t SimilarNameCount(const Draft& draft) {
+  return std::ranges::count_if(draft.rules, [](const Rule& rule) {
+    return rule.is_active() && rule.action != nullptr && Similarity(rule.kind->label, rule.action->name) > 0;
+  });
+}
+
 // The second division of the lines is tried if the first leaves something open, and must then do better.
 Draft BestDraft(const Inputs& inputs, RuleChoices& choices, Trials& trials) {
   FoundDraft first = SearchDraft(inputs, inputs.divisions.front(), choices, trials, trials.points_left() * 3 / 5);
@@ -32,8 +38,10 @@ Draft BestDraft(const Inputs& inputs, RuleChoices& choices, Trials& trials) {
   };
   if (std::ranges::none_of(first.draft.rules, is_divided)) return first.draft;
   FoundDraft second = SearchDraft(inputs, other, choices, trials, trials.points_left() / 3);
+  const bool wins_tie = !first.conforms || (SimilarNameCount(second.draft) > SimilarNameCount(first.draft) &&
+                                            NamedLeaves(second.draft).size() > NamedLeaves(first.draft).size());
   const bool is_better = second.conforms &&
-                         VagueLineCount(second.draft) < VagueLineCount(first.draft) + (first.conforms ? 0 : 1) &&
+                         VagueLineCount(second.draft) < VagueLineCount(first.draft) + (wins_tie ? 1 : 0) &&
                          NamedLeaves(second.draft).size() >= NamedLeaves(first.draft).size();
   return is_better ? second.draft : first.draft;
 }

@@ -27,6 +27,8 @@ Failure Diagnose(const Inputs& inputs, Trials& trials, const Draft& draft, const
   failure.rule = index;
   const EnvelopeProposal& envelope = inputs.envelope;
   if (envelope.has_prefixes && !envelope.has_operations) failure.lines_max = failure.line + 1;
+  while (failure.lines_max < inputs.sample.lines.size() && inputs.sample.lines[failure.lines_max].is_tied)
+    ++failure.lines_max;
   failure.held = std::ranges::count_if(rule.kind->lines,
                                        [&](std::size_t event) { return envelope.events[event].last < failure.line; });
   // A rule without an action needs one binding to say anything.

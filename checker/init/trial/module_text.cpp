@@ -106,8 +106,9 @@ std::string ExtendsText(const resolve::ResolvedSpec& spec, const std::string& bo
     if (text.find(use) != std::string::npos && !spec.FindDefinition(name) && std::ranges::count(modules, module) == 0)
       modules.emplace_back(module);
   }
-  if (text.find("LogLines[") != std::string::npos && std::ranges::count(modules, "Kelpie") == 0)
-    modules.emplace_back("Kelpie");
+  const bool reads_lines =
+      text.find("LogLines[") != std::string::npos || text.find("|-> LineFile") != std::string::npos;
+  if (reads_lines && std::ranges::count(modules, "Kelpie") == 0) modules.emplace_back("Kelpie");
   return "EXTENDS " + Listed(modules) + "\n";
 }
 

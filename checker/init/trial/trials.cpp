@@ -114,7 +114,13 @@ std::string Trials::WriteLog(const std::vector<Line>& lines, std::size_t count) 
   for (std::size_t i = 0; i < count; ++i) {
     const std::string name = NameOfCopy(lines[i].log);
     auto& [text, line_count] = files[name];
-    trace::file::AppendJson(lines[i].fields, text);
+    if (inputs_.envelope.reads_text && !lines[i].text.empty()) {
+      std::vector<trace::Value::Field> fields = lines[i].fields.fields();
+      fields.emplace_back("text", trace::Value::String(lines[i].text));
+      trace::file::AppendJson(trace::Value::Record(std::move(fields)), text);
+    } else {
+      trace::file::AppendJson(lines[i].fields, text);
+    }
     text += '\n';
     copied_.emplace(std::pair(name, ++line_count), i);
   }

@@ -296,7 +296,7 @@ BranchComparisons::BranchComparisons(std::shared_ptr<ComparisonCounter> counter,
 
 bool BranchComparisons::is_complete() const {
   const Basis& counted = counter_->basis_;
-  return std::ranges::includes(counted.variables, possible_.variables) &&
+  return awaiting_.empty() && std::ranges::includes(counted.variables, possible_.variables) &&
          std::ranges::all_of(possible_.arguments, [&](const auto& action) {
            const auto names = counted.arguments.find(action.first);
            return names != counted.arguments.end() && std::ranges::includes(names->second, action.second);
@@ -304,6 +304,8 @@ bool BranchComparisons::is_complete() const {
 }
 
 void BranchComparisons::Count(const eval::State& frame, const eval::State* before, const eval::State* after) {
+  for (const std::size_t rule : awaiting_) counter_->NoteHeld(rule);
+  awaiting_.clear();
   // The formulas of a composition are about other states than those of its last step.
   if (plan_->steps.size() > 1) before = after = nullptr;
   if (!is_complete()) ComparisonCounter::Walk(*counter_, &frame, before, after).Run(*plan_, counter_->basis_);

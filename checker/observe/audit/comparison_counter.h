@@ -13,7 +13,9 @@
 
 #include <memory>
 #include <optional>
+#include <set>
 #include <utility>
+#include <vector>
 
 #include "checker/observe/mapping/branch_plan.h"
 
@@ -22,10 +24,15 @@ namespace kelpie::observe {
 class ComparisonCounter {
  public:
   // `states` outlives the object.
-  explicit ComparisonCounter(MappedStates& states) : states_(states) {}
+  ComparisonCounter(MappedStates& states, std::size_t rule_count) : states_(states), rule_uses_(rule_count) {}
 
   // `variables` and `arguments`, of the lines so far.
   [[nodiscard]] Basis& basis() { return basis_; }
+
+  // Whether a rule has explained a line. One that takes a line alone must hold for the log to conform.
+  enum class RuleUse : std::uint8_t { kNone, kMatched, kHeld };
+  [[nodiscard]] std::vector<RuleUse>& rule_uses() { return rule_uses_; }
+  void NoteHeld(std::size_t rule) { rule_uses_[rule] = RuleUse::kHeld; }
 
  private:
   friend class BranchComparisons;
@@ -35,6 +42,7 @@ class ComparisonCounter {
   std::unique_ptr<FormulaInspector> inspector_;  // made for the first formula that has a guard or binds a name
   std::optional<UseFinder> inspected_uses_;      // of its program
   Basis basis_;
+  std::vector<RuleUse> rule_uses_;  // by rule
 };
 
 class BranchComparisons {
@@ -43,6 +51,8 @@ class BranchComparisons {
 
   // Whether no line can add to the count through this branch.
   [[nodiscard]] bool is_complete() const;
+  // The rule has held when this branch does.
+  void Await(std::size_t rule) { awaiting_.insert(rule); }
   // All are states of the module. A guard that reads one that is null counts as both true and false.
   void Count(const eval::State& frame, const eval::State* before, const eval::State* after);
 
@@ -50,6 +60,7 @@ class BranchComparisons {
   std::shared_ptr<ComparisonCounter> counter_;
   std::shared_ptr<const BranchPlan> plan_;
   Basis possible_;  // if every guard were passed and every field present
+  std::set<std::size_t> awaiting_;
 };
 
 }  // namespace kelpie::observe

@@ -67,11 +67,12 @@ trace::Doubt NeverEqualWarning(const tla::SourceMap& sources, const tla::Span& s
 
 MappingAudit::MappingAudit(const Program& spec, const MappingFormula& formula, MappedStates& states,
                            EventConversion& conversion, Declarations declarations)
-    : states_(states),
+    : formula_(formula),
+      states_(states),
       conversion_(conversion),
       declarations_(std::move(declarations)),
       unread_(AllFieldReads(declarations_), FindNamesakes(spec)),
-      similar_(formula, states, VisibleActions(spec, declarations_.hidden)) {
+      similar_(formula, states, VisibleActions(spec, declarations_.hidden), spec.model->words) {
   for (const MappingFormula::Node& node : formula.nodes) {
     if (node.kind != MappingFormula::Kind::kCondition) continue;
     for (const FieldPath& field : node.uses->fields) condition_reads_.insert(field.Text());
@@ -94,9 +95,31 @@ bool MappingAudit::ReadsData(const BranchPlan& plan) {
 }
 
 void MappingAudit::NoteTaken(const trace::Event& event, const trace::Claim& claim, LinePlace place, bool is_data_read) {
-  if (has_captures_ && event.log && event.log->is_text) return;
   const std::uint64_t shape = unread_.Note(event, claim, place);
-  if (is_data_read) similar_.NoteTaken(shape, place);
+  if (is_data_read && !(has_captures_ && event.log && event.log->is_text)) similar_.NoteTaken(shape, place);
+}
+
+void MappingAudit::NoteSharedLine(std::size_t rule, const std::shared_ptr<const BranchPlan>& plan,
+                                  std::shared_ptr<BranchComparisons>& comparisons) {
+  ComparisonCounter::RuleUse& use = counter_->rule_uses()[rule];
+  if (use == ComparisonCounter::RuleUse::kHeld) return;
+  use = ComparisonCounter::RuleUse::kMatched;
+  if (!comparisons) comparisons = std::make_shared<BranchComparisons>(counter_, plan);
+  comparisons->Await(rule);
+}
+
+// A pattern reads a pair in the text by its key, or by its place. Then the check has compared its namesake.
+bool MappingAudit::MayBeCaptured(const std::string& name, const UnreadFields::Field& field) const {
+  if (!has_captures_ || !field.is_of_text) return false;
+  const auto has_key = [&](const Expr& e) {
+    return e.kind == ExprKind::kString && e.text.find(name + "=") != std::string::npos;
+  };
+  const Basis& compared = counter_->basis();
+  const auto is_namesake = [&](const std::string& one) { return PlainName(one) == PlainName(name); };
+  return std::ranges::any_of(states_.module().spec->exprs, has_key) ||
+         std::ranges::any_of(compared.variables, is_namesake) ||
+         std::ranges::any_of(compared.arguments,
+                             [&](const auto& action) { return std::ranges::any_of(action.second, is_namesake); });
 }
 
 bool MappingAudit::IsDeclaredIgnored(const eval::State& frame) {
@@ -126,7 +149,9 @@ void MappingAudit::AddBasis(Basis& basis) {
   const Basis& counted = counter_->basis();
   basis.variables.insert(counted.variables.begin(), counted.variables.end());
   for (const auto& [action, names] : counted.arguments) basis.arguments[action].insert(names.begin(), names.end());
-  for (const auto& [name, field] : unread_.found()) basis.unread_fields.insert(name);
+  for (const auto& [name, field] : unread_.found()) {
+    if (!MayBeCaptured(name, field)) basis.unread_fields.insert(name);
+  }
 }
 
 trace::Doubts MappingAudit::ComparisonWarnings(const tla::SourceMap& sources) {
@@ -149,7 +174,8 @@ trace::Doubts MappingAudit::ComparisonWarnings(const tla::SourceMap& sources) {
 trace::Doubts MappingAudit::InputWarnings() {
   trace::Doubts warnings;
   for (const auto& [name, field] : unread_.found()) {
-    if (field.namesake.empty() || CoversField(declarations_.unread, name) || warnings.size() == kWarningsOfCodeMax)
+    if (field.namesake.empty() || CoversField(declarations_.unread, name) || warnings.size() == kWarningsOfCodeMax ||
+        MayBeCaptured(name, field))
       continue;
     warnings.push_back({trace::DoubtKind::kUnreadField,
                         {.file = field.file, .line = field.line},
@@ -173,6 +199,22 @@ trace::Doubts MappingAudit::SimilarLineWarnings() {
   return warnings;
 }
 
+trace::Doubts MappingAudit::RuleWarnings(const tla::SourceMap& sources) const {
+  trace::Doubts warnings;
+  for (std::size_t rule = 0; rule < formula_.rules.size(); ++rule) {
+    if (counter_->rule_uses()[rule] != ComparisonCounter::RuleUse::kMatched) continue;
+    const tla::Place place = sources.PlaceOf(formula_.rules[rule].span);
+    const std::string name = place.file.substr(place.file.rfind('/') + 1) + ":" + std::to_string(place.line);
+    warnings.push_back({trace::DoubtKind::kUnusedRule,
+                        {},
+                        "the mapping's rule " + name +
+                            " held for none of its lines, and other rules explained them; a line needs only one rule, "
+                            "so make a further demand a conjunct of those rules",
+                        "mapping rule " + name});
+  }
+  return warnings;
+}
+
 MappingAudit::Rows MappingAudit::Save() {
   Rows rows;
   const auto add_line = [&](const char* table, const std::string& key, const SimilarLines::Line& line) {
@@ -183,7 +225,12 @@ MappingAudit::Rows MappingAudit::Save() {
     for (const std::string& name : names) rows.push_back({"argument", action, name});
   }
   for (const auto& [index, values] : comparisons_) rows.push_back({"comparison", std::to_string(index), values});
-  for (const auto& [name, field] : unread_.found()) add_line("unread", name, {field.file, field.line, field.namesake});
+  for (const auto& [name, field] : unread_.found())
+    add_line("unread", name, {field.file, field.line, field.namesake, field.is_of_text ? "text" : ""});
+  for (std::size_t rule = 0; rule < formula_.rules.size(); ++rule)
+    rows.push_back({"rule", std::to_string(rule), std::to_string(static_cast<int>(counter_->rule_uses()[rule]))});
+  for (const auto& [key, line] : similar_.tables().taken_templates) add_line("taken template", key, line);
+  for (const auto& [key, line] : similar_.tables().ignored_templates) add_line("ignored template", key, line);
   for (const auto& [shape, line] : similar_.tables().taken) add_line("taken", std::to_string(shape), line);
   for (const auto& [shape, line] : similar_.tables().ignored) add_line("ignored", std::to_string(shape), line);
   for (const auto& [kind, line] : similar_.tables().misspelled) add_line("misspelled", kind, line);
@@ -202,7 +249,11 @@ void MappingAudit::Restore(const Rows& rows) {
     if (table == "argument") counter_->basis().arguments[key].insert(row[2]);
     if (table == "comparison" && number(key) < states_.module().spec->exprs.size())
       comparisons_[static_cast<std::uint32_t>(number(key))] = row[2];
-    if (table == "unread") unread_.found()[key] = {line.kind, line.file, line.line};
+    if (table == "unread") unread_.found()[key] = {line.kind, line.file, line.line, !line.reason.empty()};
+    if (table == "rule" && number(key) < formula_.rules.size())
+      counter_->rule_uses()[number(key)] = static_cast<ComparisonCounter::RuleUse>(number(row[2]));
+    if (table == "taken template") similar_.tables().taken_templates[key] = line;
+    if (table == "ignored template") similar_.tables().ignored_templates[key] = line;
     if (table == "taken") similar_.tables().taken[number(key)] = line;
     if (table == "ignored") similar_.tables().ignored[number(key)] = line;
     if (table == "misspelled") similar_.tables().misspelled[key] = line;

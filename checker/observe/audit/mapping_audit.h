@@ -44,6 +44,11 @@ class MappingAudit {
   [[nodiscard]] bool ReadsData(const BranchPlan& plan);
   [[nodiscard]] const std::shared_ptr<ComparisonCounter>& counter() const { return counter_; }
   void NoteTaken(const trace::Event& event, const trace::Claim& claim, LinePlace place, bool is_data_read);
+  // Of a line that a rule takes. `frame`: with the line.
+  void NoteTemplate(const eval::State& frame, LinePlace place) { similar_.NoteTemplate(states_.EventOf(frame), place); }
+  // Other rules take the line too, so this one is used only when its branch holds. `comparisons`: of that branch.
+  void NoteSharedLine(std::size_t rule, const std::shared_ptr<const BranchPlan>& plan,
+                      std::shared_ptr<BranchComparisons>& comparisons);
   // `frame`: with the line. Requires: IgnoredLines does not describe it.
   void NoteIgnored(const eval::State& frame, const trace::Claim& claim, const std::string& kind, LinePlace place);
   // Takes the comparisons that the conditions have made for a line.
@@ -59,16 +64,22 @@ class MappingAudit {
   // Unread fields, and those lines.
   [[nodiscard]] trace::Doubts InputWarnings();
 
+  // Rules that took lines only together with others, and held for none.
+  [[nodiscard]] trace::Doubts RuleWarnings(const tla::SourceMap& sources) const;
+
   [[nodiscard]] Rows Save();
   void Restore(const Rows& rows);
 
  private:
+  [[nodiscard]] bool MayBeCaptured(const std::string& name, const UnreadFields::Field& field) const;
+
+  const MappingFormula& formula_;
   MappedStates& states_;
   EventConversion& conversion_;
   Declarations declarations_;
   FieldNames condition_reads_;
   bool has_captures_ = false;  // they may read the pairs at the end of a line of text
-  std::shared_ptr<ComparisonCounter> counter_ = std::make_shared<ComparisonCounter>(states_);
+  std::shared_ptr<ComparisonCounter> counter_ = std::make_shared<ComparisonCounter>(states_, formula_.rules.size());
   UnreadFields unread_;
   SimilarLines similar_;
   std::map<std::uint32_t, std::string> comparisons_;  // by ExprId: why it was false; empty: it was true at times

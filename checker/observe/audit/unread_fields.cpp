@@ -4,15 +4,11 @@
 
 namespace kelpie::observe {
 
-namespace {
-
 std::uint64_t HashOfFieldName(const std::string& name) {
   std::uint64_t hash = 0;
   for (const char c : name) hash = eval::MixHash(hash, static_cast<unsigned char>(c));
   return hash;
 }
-
-}  // namespace
 
 std::uint64_t ShapeOfLine(const trace::Claim& claim) {
   std::uint64_t shape = 0;
@@ -60,8 +56,8 @@ void UnreadFields::NoteValue(Node& node, const trace::Value& value, std::size_t 
     if (is_partly_read ? is_whole : is_whole || namesake != nullptr) {
       node.is_settled = !is_partly_read;
       if (node.is_settled)
-        found_.try_emplace(node.name,
-                           Field{namesake != nullptr ? *namesake : "", std::string(place_.path), place_.line});
+        found_.try_emplace(
+            node.name, Field{namesake != nullptr ? *namesake : "", std::string(place_.path), place_.line, is_text_});
       return;
     }
   }
@@ -70,6 +66,7 @@ void UnreadFields::NoteValue(Node& node, const trace::Value& value, std::size_t 
 
 std::uint64_t UnreadFields::Note(const trace::Event& event, const trace::Claim& claim, LinePlace place) {
   place_ = place;
+  is_text_ = event.log && event.log->is_text;
   Node& line = nodes_.front();
   const auto note = [&](Node& parent, const std::string& key) {
     Node* const child = Child(parent, key);

@@ -21,6 +21,7 @@
 
 namespace kelpie::observe {
 
+[[nodiscard]] std::uint64_t HashOfFieldName(const std::string& name);
 // Equal for lines that have the same names of fields.
 [[nodiscard]] std::uint64_t ShapeOfLine(const trace::Claim& claim);
 
@@ -33,6 +34,7 @@ class UnreadFields {
     std::string namesake;  // "the variable level"; empty if there is none
     std::string file;      // of its first line
     std::uint64_t line = 0;
+    bool is_of_text = false;  // it is a pair in a line of text
   };
   using Found = std::map<std::string, Field>;
 
@@ -62,6 +64,7 @@ class UnreadFields {
   std::deque<Node> nodes_;  // the first is the line
   Found found_;
   LinePlace place_;
+  bool is_text_ = false;
 };
 
 }  // namespace kelpie::observe

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "checker/value/value_order.h"
+#include "trace/value/line_template.h"
 
 namespace kelpie::observe {
 
@@ -17,29 +18,12 @@ bool IsFieldOfEveryEvent(const std::string& name) {
   return std::ranges::find(kNames, name) != kNames.end();
 }
 
-// Time stamps and names of nodes would make each line of text a kind of its own. So only the beginning of such a text
-// counts, and a * stands for the words with digits.
+// Time stamps and names of nodes would make each line of text a kind of its own.
 std::string KindOfField(const std::string& name, const eval::Value& value) {
-  constexpr int kWordsMax = 2;
-  const auto has = [](std::string_view text, std::string_view any) {
-    return text.find_first_of(any) != std::string_view::npos;
-  };
-  constexpr std::string_view kDigits = "0123456789";
-  std::string_view rest = value.kind() == eval::ValueKind::kString ? std::string_view(value.symbol().text()) : "";
-  if (!has(rest, " ") || !has(rest, kDigits)) return name + " = " + eval::ShortText(value);
-  std::string shape;
-  for (int words = 0; !rest.empty() && words < kWordsMax;) {
-    const std::string_view word = rest.substr(0, rest.find(' '));
-    rest.remove_prefix(std::min(word.size() + 1, rest.size()));
-    if (has(word, kDigits)) {
-      if (!shape.ends_with("* ")) shape += "* ";
-    } else if (!word.empty()) {
-      shape.append(word).append(" ");
-      words += word.size() > 1 ? 1 : 0;
-    }
-  }
-  shape = rest.empty() ? shape.substr(0, shape.size() - 1) : shape + "...";
-  return name + " like " + eval::ShortText(eval::Value::String(shape));
+  const std::string_view text = value.kind() == eval::ValueKind::kString ? std::string_view(value.symbol().text()) : "";
+  const std::string kind = text.find(' ') != std::string_view::npos ? trace::TemplateOf(text) : "";
+  if (kind.find('*') == std::string::npos) return name + " = " + eval::ShortText(value);
+  return name + " like " + eval::ToString(eval::Value::String(kind));
 }
 
 }  // namespace

@@ -301,7 +301,8 @@ CollectedLog::Outcome CollectedLog::Finish(Streams::iterator stream, bool may_be
              "this record has no line feed, so it waited for its rest, and was read after later ones");
   }
   const std::size_t wrapper_count = out.fields.size();
-  if (!(whole.collector == Collector::kCri ? lines_.Read(message_, may_be_cut, record, out, failure)
+  const std::size_t margin = message_.find(' ') + std::string_view(" stdout F ").size();
+  if (!(whole.collector == Collector::kCri ? lines_.Read(message_, may_be_cut, record, out, failure, margin)
                                            : lines_.ReadMessage(message_, may_be_cut, record, out, failure)))
     return Outcome::kFailed;
   LineSplit split{InnerLines::Cause::kPieces};

@@ -11,6 +11,8 @@ namespace {
 
 constexpr std::string_view kInnerLinesNote = "#lines";
 constexpr std::string_view kTimeTieNote = "#tie";
+constexpr std::string_view kContinuationNote = "#continuation";
+constexpr std::string_view kDoubtNote = "#doubt";
 
 const std::vector<Value>* FindReaderNote(const Event& event, std::string_view name) {
   if (!HasReaderNotes(event)) return nullptr;
@@ -19,6 +21,16 @@ const std::vector<Value>* FindReaderNote(const Event& event, std::string_view na
 }
 
 }  // namespace
+
+void AddReaderNote(Continuation continuation, LogLine& line) {
+  line.parts.emplace(line.parts.begin(), kContinuationNote,
+                     Value::Sequence({Value::Int(static_cast<std::int64_t>(continuation.role)),
+                                      Value::Bool(continuation.is_indented)}));
+}
+
+void AddReaderNote(DoubtKind doubt, LogLine& line) {
+  line.parts.emplace(line.parts.begin(), kDoubtNote, Value::Sequence({Value::Int(static_cast<std::int64_t>(doubt))}));
+}
 
 void AddReaderNote(InnerLines inner, LogLine& line) {
   inner.lines.push_back(Value::Int(static_cast<std::int64_t>(inner.cause)));
@@ -38,6 +50,17 @@ std::optional<InnerLines> InnerLinesOf(const Event& event) {
 std::optional<TimeTie> TimeTieOf(const Event& event) {
   const std::vector<Value>* const note = FindReaderNote(event, kTimeTieNote);
   return note == nullptr ? std::nullopt : std::optional(TimeTie{note->front().as_int(), note->back().as_int()});
+}
+
+Continuation ContinuationOf(const Event& event) {
+  const std::vector<Value>* const note = FindReaderNote(event, kContinuationNote);
+  if (note == nullptr) return {};
+  return {static_cast<Continuation::Role>(note->front().as_int()), note->back().as_bool()};
+}
+
+std::optional<DoubtKind> ReaderDoubtOf(const Event& event) {
+  const std::vector<Value>* const note = FindReaderNote(event, kDoubtNote);
+  return note == nullptr ? std::nullopt : std::optional(static_cast<DoubtKind>(note->front().as_int()));
 }
 
 Event WithoutReaderNotes(Event event) {

@@ -3,13 +3,14 @@
 //   if (const std::optional<InnerLines> inner = InnerLinesOf(event)) TryEach(inner->lines);
 //   Translate(WithoutReaderNotes(event));
 //
-// Both notes travel at the front of LogLine::parts, under names that begin with `#`.
+// The notes travel at the front of LogLine::parts, under names that begin with `#`.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <vector>
 
+#include "trace/value/doubt.h"
 #include "trace/value/event.h"
 
 namespace kelpie::trace::file {
@@ -23,6 +24,8 @@ struct InnerLines {
     kPieces,           // records without a line feed were joined
     kRepetition,       // syslog has written one line for several equal ones
     kIndentedObject,   // a JSON object over several lines was read as text
+    kSpanEvents,       // a span of OpenTelemetry has events
+    kContinuation,     // the line continues the record before it, so its fields were not read
   };
   Cause cause = Cause::kLineEnds;
   std::vector<Value> lines;  // records of their fields, with `text`
@@ -34,6 +37,26 @@ struct TimeTie {
   std::int64_t logger = 0;
 };
 
+// How a line of text relates to the record before it.
+struct Continuation {
+  enum class Role : std::uint8_t {
+    kRecord,
+    kUnprefixed,  // it is read as a record, although it lacks the prefix of the one before it
+    kAfterError,  // the same, and that record is an error or a warning
+    // The rest are no records.
+    kPart,   // it seems to describe an error; a frame below it confirms that
+    kTrace,  // the source code below a frame, or the exception after it
+    kFrame,  // of a stack trace
+  };
+  Role role = Role::kRecord;
+  bool is_indented = false;
+
+  [[nodiscard]] bool is_record() const { return role < Role::kPart; }
+};
+
+void AddReaderNote(Continuation continuation, LogLine& line);
+// The reader has raised this doubt about the line, and a mapping's IgnoredLines settles it.
+void AddReaderNote(DoubtKind doubt, LogLine& line);
 void AddReaderNote(InnerLines inner, LogLine& line);
 void AddReaderNote(const TimeTie& tie, LogLine& line);
 
@@ -42,6 +65,8 @@ void AddReaderNote(const TimeTie& tie, LogLine& line);
 }
 [[nodiscard]] std::optional<InnerLines> InnerLinesOf(const Event& event);
 [[nodiscard]] std::optional<TimeTie> TimeTieOf(const Event& event);
+[[nodiscard]] Continuation ContinuationOf(const Event& event);
+[[nodiscard]] std::optional<DoubtKind> ReaderDoubtOf(const Event& event);
 [[nodiscard]] Event WithoutReaderNotes(Event event);
 
 }  // namespace kelpie::trace::file

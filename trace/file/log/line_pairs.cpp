@@ -15,6 +15,7 @@ namespace {
 bool IsWordEnd(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; }
 bool IsOpeningBracket(char c) { return c == '(' || c == '[' || c == '{'; }
 bool IsClosingBracket(char c) { return c == ')' || c == ']' || c == '}'; }
+bool IsPrefixEnd(char c) { return c == ':' || c == ']' || c == '|'; }
 
 std::size_t LogKeySize(std::string_view text) {
   const auto begins = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c == '@'; };
@@ -110,7 +111,7 @@ LinePairs::Word LinePairs::ReadWord() {
     at_ += word.key.size() + 1;
     ReadValue(word);
   } else {
-    // In text a pair may follow a bracket, as in lock{who=a}.
+    // In text a pair may follow a bracket, as in lock{who=a}, or a prefix, as in INFO:root:who=a.
     for (bool is_done = false; !is_done && at_ < line_.size() && !IsWordEnd(line_[at_]);) {
       const std::size_t before = at_;
       Step(word);
@@ -118,6 +119,7 @@ LinePairs::Word LinePairs::ReadWord() {
       if (IsClosingBracket(line_[before]) && open_brackets_ > 0) --open_brackets_;
       is_done = IsOpeningBracket(line_[before]);
       open_brackets_ += is_done ? 1 : 0;
+      is_done = is_done || (IsPrefixEnd(line_[before]) && !PairKey(line_.substr(at_)).empty());
     }
     word.value = line_.substr(word.begin, at_ - word.begin);
   }

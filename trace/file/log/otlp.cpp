@@ -45,6 +45,21 @@ class OtlpConverter {
     return fields;
   }
 
+  // Each event of a span, with the fields of the span that it does not have itself.
+  std::vector<std::string> EventsOf(const FieldList& span) {
+    std::vector<std::string> events;
+    const LogField* const list = FindField(span, "events");
+    if (list == nullptr) return events;
+    for (const std::string_view element : ElementsOf(list->json)) {
+      FieldList fields = MembersOf(element);
+      for (const LogField& field : span) {
+        if (&field != list) fields.push_back({field.key, field.json, LogField::Rank::kCopy});
+      }
+      events.push_back(JoinFields(fields, ambiguous_));
+    }
+    return events;
+  }
+
   std::string Object(std::string_view json) { return JoinFields(Message(json), ambiguous_); }
 
  private:
@@ -285,6 +300,10 @@ OtlpBatch::Taken OtlpBatch::Take(Translation& out) {
   if (const LogField* const dropped = FindField(out.fields, "droppedAttributesCount");
       dropped != nullptr && dropped->json != "0")
     out.Warn(DoubtKind::kLostLines, "this record says that " + dropped->json + " of its attributes were dropped");
+  if (std::vector<std::string> unused; entry.signal != 0) {
+    out.inner_cause = InnerLines::Cause::kSpanEvents;
+    out.inner_json = OtlpConverter(depth_max_, unused).EventsOf(out.fields);
+  }
   const Context& resource = ContextOf(entry.resource);
   const Context& scope = ContextOf(entry.scope);
   for (const auto& [key, context] : {std::pair("resource", &resource), std::pair("scope", &scope)}) {

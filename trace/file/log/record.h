@@ -56,6 +56,9 @@ struct Translation {
   InnerLines::Cause inner_cause = InnerLines::Cause::kLineEnds;
   std::vector<std::string> inner_json;  // the fields of each inner line
   std::optional<TimeTie> tie;
+  Continuation continuation;
+  bool is_continued = false;  // an indented line follows, so a quote may stay open
+  bool has_carriage_return = false;
   std::string line;
   std::string line_without_trace;
   std::string json;
@@ -68,6 +71,8 @@ struct Translation {
     doubt.reset();
     inner_json.clear();
     tie.reset();
+    continuation = {};
+    is_continued = has_carriage_return = false;
   }
   void Warn(DoubtKind kind, std::string message) {
     doubt = kind;

@@ -104,7 +104,7 @@ Result<bool> RecordReader::NextUnwrapped() {
     if (std::exchange(is_piece_, false)) continue;
     const bool is_json = record_.form == Record::Form::kJson && record_.prefix.empty();
     if (*found && !is_in_batch && (probes_left_ == 0 || !is_json)) [[likely]] {
-      if (is_json) lines_.counts().Add(lines_.counts().with_object);
+      if (is_json) lines_.NoteObject();
       return found;
     }
     JsonFailure failure;
@@ -122,7 +122,7 @@ Result<bool> RecordReader::NextUnwrapped() {
       record_offset_ = place.offset;
       is_terminated_ = false;
     }
-    if (outcome == Outcome::kOther) lines_.counts().Add(lines_.counts().with_object);
+    if (outcome == Outcome::kOther) lines_.NoteObject();
     if (outcome == Outcome::kOther && translation_.doubt) Warn(*translation_.doubt, translation_.warning);
     if (outcome == Outcome::kEarlierRecord) {
       is_held_ = true;
@@ -433,18 +433,32 @@ Result<bool> RecordReader::ReadOtherLine() {
   const bool is_json =
       text.starts_with("{\"") || (text.starts_with('{') && !text.starts_with("{:") && !lines_.reads_pairs());
   if (!reads_text_ || (is_json && !lines_.IsQuotedSource(written_))) return true;
+  translation_.Clear();
   Result<bool> checked = CheckEncoding();
   if (checked.ok()) checked = CheckLineEnds();
   if (!checked.ok()) return checked;
   JsonFailure failure;
-  translation_.Clear();
   if (text == "{" && written_.starts_with('{') && lines_.reads_pairs()) checked = NoteIndentedObject();
   if (!checked.ok()) return checked;
   Outcome outcome = collected_.UnwrapCri(written_, {record_line_, record_offset_}, record_, translation_, failure);
-  if (outcome == Outcome::kOther && !lines_.Read(written_, !is_terminated_, record_, translation_, failure))
-    outcome = Outcome::kFailed;
+  if (outcome == Outcome::kOther && !lines_.Read(written_, !is_terminated_, record_, translation_, failure)) {
+    const bool is_read = failure.kind == ErrorKind::kInvalidText && failure.at_end && ReadIfContinued(failure);
+    if (!is_read) outcome = Outcome::kFailed;
+  }
   is_piece_ = outcome == Outcome::kPiece;
   return outcome == Outcome::kFailed ? Refuse(std::move(failure)) : true;
+}
+
+// A logger may write the line ends of a stack trace inside a quoted value.
+bool RecordReader::ReadIfContinued(JsonFailure& failure) {
+  const auto begin = static_cast<std::size_t>(written_.data() - input_.data().data());
+  const bool has_more = is_terminated_ && input_.Ensure(record_bytes_ + 2).ok();
+  written_ = input_.data().substr(begin, written_.size());
+  const std::string_view next = input_.data().substr(std::min(record_bytes_, input_.data().size()));
+  if (!has_more || !(next.starts_with("  ") || next.starts_with('\t'))) return false;
+  translation_.Clear();
+  translation_.is_continued = true;
+  return lines_.Read(written_, false, record_, translation_, failure);
 }
 
 // A log that begins with text is read line by line. An indented object in it may be a dump, or an event.
@@ -479,6 +493,7 @@ Result<bool> RecordReader::CheckLineEnds() {
                    .message = "the file has carriage returns where its lines seem to end",
                    .hint = kLineEndHint});
   }
+  translation_.has_carriage_return = true;
   if (lines_.reads_pairs()) Warn(DoubtKind::kCarriageReturn, std::string("this was read as one line: ") + kLineEndHint);
   return true;
 }

@@ -100,6 +100,7 @@ class RecordReader {
   [[nodiscard]] Result<bool> CheckLineEnds();
   [[nodiscard]] Result<bool> CheckEncoding();
   [[nodiscard]] Result<bool> NoteIndentedObject();
+  [[nodiscard]] bool ReadIfContinued(JsonFailure& failure);
   void Warn(DoubtKind kind, std::string message) const;
   [[nodiscard]] Status OpenNextPart();
   [[nodiscard]] Result<bool> NextLine();

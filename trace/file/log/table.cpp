@@ -4,11 +4,11 @@
 #include <span>
 #include <utility>
 
+#include "trace/file/log/continued_lines.h"
 #include "trace/file/log/line_pairs.h"
 #include "trace/file/log/line_split.h"
 #include "trace/file/log/log_text.h"
 #include "trace/file/log/loose_json.h"
-#include "trace/file/log/stack_trace.h"
 #include "trace/file/log/table_header.h"
 #include "trace/value/doubt_kind.h"
 
@@ -199,7 +199,7 @@ void Table::Translate(const Row& row, Translation& out) const {
                           CellValue(cell, depth_max_, out.ambiguous), is_shifted ? Rank::kDamaged : Rank::kPlain});
     if (cell.find('=') == std::string::npos || !out.fields.back().json.starts_with('"')) continue;
     const std::size_t count = out.fields.size();
-    LinePairs(StackTraces::Remove(cell), {}).AddTo(out.fields, depth_max_, out.ambiguous);
+    LinePairs(ContinuedLines::WithoutTraces(cell), {}).AddTo(out.fields, depth_max_, out.ambiguous);
     for (LogField& pair : std::span(out.fields).subspan(count)) pair.rank = Rank::kCopy;
   }
 }

@@ -60,7 +60,8 @@ class LineParser {
     bool reads_pairs = true;
     bool reserves_names = false;
     bool may_be_cut = false;
-    std::string_view text;  // the field `text`, if it is more than the line
+    std::string_view text;       // the field `text`, if it is more than the line
+    bool begins_object = false;  // it is the first brace of an object over several lines
   };
 
   LineParser(std::string_view line, const Options& options, LineCounts& counts, Translation& out)
@@ -121,7 +122,7 @@ class LineParser {
         at = ReadJson(at);
       } else if (!is_logfmt_ && line_.substr(at).starts_with("{:")) {
         at = ReadEdn(at);
-      } else if (IsFirst(at) && is_json_log() && IsDamagedOpening(line_)) {
+      } else if (IsFirst(at) && is_json_log() && IsDamagedOpening(line_) && !options_.begins_object) {
         damage_ = {JsonDamage(at)};
       } else {
         ++at;
@@ -198,7 +199,8 @@ class LineParser {
   [[nodiscard]] bool IsFatal(const Damage& damage) const {
     if (damage.failure.kind == ErrorKind::kTooDeep) return true;
     if (!options_.reads_pairs || (options_.may_be_cut && damage.failure.at_end)) return true;
-    if (damage.is_logfmt) return counts_.IsHalf(counts_.logfmt);
+    if (TrimBlanks(line_) == "{") return false;  // the program has printed an object over several lines
+    if (damage.is_logfmt) return counts_.IsHalf(counts_.logfmt) && !out_.is_continued;
     if (!is_json_log()) return false;
     if (damage.begin <= first_ || damage.failure.at_end || counts_.first_keys.empty()) return true;
     // A message may quote something that only looks like JSON. It does not begin like an event.
@@ -326,23 +328,32 @@ bool TextLineReader::ReadPrefixedObject(std::string_view line, Record& record) {
 }
 
 bool TextLineReader::Read(std::string_view line, bool may_be_cut, Record& record, Translation& out,
-                          JsonFailure& failure) {
+                          JsonFailure& failure, std::size_t margin) {
   record = {};
   if (const std::size_t zero = line.find('\0'); zero != kNowhere) {
     failure = LineDamage(zero, line, "the line has a zero byte");
     return false;
   }
   line = WithoutColours(line, out.line);
-  if (ReadStackTrace(line, record, out) || (out.fields.empty() && ReadPrefixedObject(line, record))) return true;
+  if (ReadContinuation(line, margin, record, out)) return true;
+  const bool has_note = out.continuation.role != Continuation::Role::kRecord;
+  if (!has_note && out.fields.empty() && ReadPrefixedObject(line, record)) return true;
   const std::size_t wrapper_count = out.fields.size();
-  LineParser parser(line, {depth_max_, reads_pairs_, !is_verbatim_, may_be_cut}, counts_, out);
+  const bool begins_object =
+      !out.inner_json.empty() || (reads_pairs_ && line.starts_with(' ') && TrimBlanks(line) == "{");
+  LineParser parser(line, {depth_max_, reads_pairs_, !is_verbatim_, may_be_cut, {}, begins_object}, counts_, out);
   if (!parser.Read(record, failure)) return false;
   AddInnerLines(parser.split(), wrapper_count, line, out);
   return true;
 }
 
-bool TextLineReader::ReadStackTrace(std::string_view line, Record& record, Translation& out) {
-  if (!traces_.Note(line, counts_.with_object > counts_.logfmt + counts_.text_with_pairs)) return false;
+bool TextLineReader::ReadContinuation(std::string_view line, std::size_t margin, Record& record, Translation& out) {
+  using Role = Continuation::Role;
+  out.continuation = continued_.Note(line.substr(std::min(margin, line.size())));
+  if (!reads_pairs_ && out.continuation.is_record()) out.continuation = {};
+  if (out.continuation.is_record()) return false;
+  if (out.continuation.role == Role::kPart)
+    AddInnerLines({InnerLines::Cause::kContinuation, {line}}, out.fields.size(), line, out);
   counts_.Add(counts_.text);
   record = {.form = Record::Form::kText, .text = line};
   out.fields.push_back({"text", LogString(line), LogField::Rank::kFirm});
@@ -376,8 +387,8 @@ bool TextLineReader::ReadMessage(std::string_view message, bool may_be_cut, Reco
   record = {};
   const std::string_view line = WithoutColours(message, out.line);
   const bool has_lines = line.find('\n') != kNowhere;
-  if (has_lines) out.line_without_trace = StackTraces::Remove(line);
-  if (has_lines || !ReadStackTrace(line, record, out)) {
+  if (has_lines) out.line_without_trace = ContinuedLines::WithoutTraces(line);
+  if (has_lines || !ReadContinuation(line, 0, record, out)) {
     const std::size_t wrapper_count = out.fields.size();
     LineParser parser(has_lines ? out.line_without_trace : line, {depth_max_, true, false, may_be_cut, line}, counts_,
                       out);

@@ -15,9 +15,9 @@
 
 #include "trace/file/json_cursor.h"
 #include "trace/file/located_event.h"
+#include "trace/file/log/continued_lines.h"
 #include "trace/file/log/line_split.h"
 #include "trace/file/log/record.h"
-#include "trace/file/log/stack_trace.h"
 
 namespace kelpie::trace::file {
 
@@ -47,8 +47,9 @@ class TextLineReader {
   [[nodiscard]] LineCounts& counts() { return counts_; }
 
   // `record` refers to `line` and `out`, whose fields it includes. `may_be_cut`: no line end follows the line.
+  // `margin`: the size of what a collector has put before the program's text.
   [[nodiscard]] bool Read(std::string_view line, bool may_be_cut, Record& record, Translation& out,
-                          JsonFailure& failure);
+                          JsonFailure& failure, std::size_t margin = 0);
   // The same for the message in a record of a log collector. No name in it is reserved.
   [[nodiscard]] bool ReadMessage(std::string_view message, bool may_be_cut, Record& record, Translation& out,
                                  JsonFailure& failure);
@@ -56,11 +57,16 @@ class TextLineReader {
   // for `message`.
   void AddInnerLines(const LineSplit& split, std::size_t wrapper_count, std::string_view message,
                      Translation& out) const;
-  [[nodiscard]] bool IsQuotedSource(std::string_view line) const { return traces_.IsQuotedSource(line); }
+  [[nodiscard]] bool IsQuotedSource(std::string_view line) const { return continued_.IsQuotedSource(line); }
+  // Counts a line that is one JSON object, and was read without this class.
+  void NoteObject() {
+    counts_.Add(counts_.with_object);
+    continued_.NoteObject();
+  }
 
  private:
-  // Reads the line as mere text if it is part of a stack trace.
-  [[nodiscard]] bool ReadStackTrace(std::string_view line, Record& record, Translation& out);
+  // Reads the line as mere text if it continues a record. `margin`: the size of what a collector has put before it.
+  [[nodiscard]] bool ReadContinuation(std::string_view line, std::size_t margin, Record& record, Translation& out);
   // Spares the usual line of a JSON log, a prefix without pairs and one object, a second parse.
   [[nodiscard]] bool ReadPrefixedObject(std::string_view line, Record& record);
 
@@ -68,7 +74,7 @@ class TextLineReader {
   bool is_verbatim_;
   bool reads_pairs_;
   LineCounts counts_;
-  StackTraces traces_;
+  ContinuedLines continued_;
 };
 
 }  // namespace kelpie::trace::file
