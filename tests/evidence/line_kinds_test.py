@@ -70,7 +70,8 @@ class ContinuedLines(LogTest):
     def test_log_fields_need_not_fit_a_trace(self):
         self.write(mapping(extends="Lock, Kelpie", log_fields='[node |-> LineFile, clock_error |-> 0, '
                            'time |-> Captures(event.text, "^([^ ]+ [^ ]+)")[1]]'))
-        self.expect(0, {"a.log": lines(STAMPED, GOOD[:2]) + FAILED + TRACES[0], "b.log": lines(STAMPED.replace(":00,", ":01,"), GOOD[2:])})
+        self.expect(0, {"a.log": lines(STAMPED, GOOD[:2]) + FAILED + TRACES[0],
+                        "b.log": lines(STAMPED.replace(":00,", ":01,"), GOOD[2:])})
 
     def test_only_indented_lines_need_no_declaration(self):
         closed = LOCK_RULES + 'OtherLines == "error"\nIgnoredLines == Matches(event.text, "ERROR")'
@@ -90,12 +91,14 @@ class Reading(LogTest):
             self.expect(1, lines(form, BAD), "a.log:4")
 
     def test_a_printed_object(self):
-        text = lines('{"op": "OP", "who": "WHO"}', BAD[:3]) + '{\n  "id": 4\n}\n' + json_lines([{"op": "acquire", "who": "cy"}])
+        text = lines('{"op": "OP", "who": "WHO"}', BAD[:3]) + '{\n  "id": 4\n}\n'
+        text += json_lines([{"op": "acquire", "who": "cy"}])
         self.expect(1, text, "a.log:7")
         self.expect(1, json_lines({"log": line, "stream": "stdout"} for line in text.splitlines(True)), "a.log:7")
 
     def test_a_trace_inside_a_quoted_value(self):
-        text = 'level=error exception="Traceback:\n  File \\"a.py\\", line 9, in f\n    send(op=release, who=bob)\nKeyError: 4"\n'
+        text = 'level=error exception="Traceback:\n  File \\"a.py\\", line 9, in f\n'
+        text += '    send(op=release, who=bob)\nKeyError: 4"\n'
         self.expect(2, around(text, form="op=OP who=WHO"), "checked 4 events", "[damaged-line]")
 
     def test_a_table_without_a_header(self):
@@ -138,7 +141,8 @@ class Audit(LogTest):
         self.expect(0, json_lines({"op": op, "who": who, "ok": who != "cy"} for op, who in BAD))
 
     def test_a_record_around_all_fields(self):
-        self.use(LOCK_RULES.replace("event.op", '"op" \\in DOMAIN event.data /\\ event.data.op').replace("event.who", "event.data.who"))
+        rules = LOCK_RULES.replace("event.op", '"op" \\in DOMAIN event.data /\\ event.data.op')
+        self.use(rules.replace("event.who", "event.data.who"))
         steps = json_lines({"data": {"op": op, "who": who}} for op, who in GOOD)
         self.expect(0, steps + '{"data": {"hits": 3}}\n')
         self.expect(2, steps + '{"data": {"verb": "release", "who": "cy"}}\n', "[similar-line]")
@@ -153,7 +157,8 @@ class Audit(LogTest):
         log = "2026-03-01T10:00:00Z INFO op=acquire who=ann holder=cy\n2026-03-01T10:00:00Z INFO op=release who=ann\n"
         self.use(TEXT_RULES)
         self.expect(2, log, "`holder`", "[unread-field]")
-        self.use(TEXT_RULES.replace("Acquire(m[1])", 'Acquire(m[1]) /\\ holder\' = Captures(event.text, "(\\\\w+)$")[1]'))
+        self.use(TEXT_RULES.replace("Acquire(m[1])",
+                                    'Acquire(m[1]) /\\ holder\' = Captures(event.text, "(\\\\w+)$")[1]'))
         self.expect(0, log.replace("holder=cy", "holder=ann"))
 
 
@@ -180,7 +185,8 @@ class Drafts(EvidenceTest):
         self.assertIn("event.text gives the kind", out)
 
     def test_the_user_names_the_kind(self):
-        files = {"run": json_lines({"op": "lock", "code": 1 if op == "acquire" else 2, "who": who} for op, who in GOOD * 2)}
+        files = {"run": json_lines({"op": "lock", "code": 1 if op == "acquire" else 2, "who": who}
+                                   for op, who in GOOD * 2)}
         self.assertIn("event.code gives the kind", self.init(files, "--kind", "code"))
         self.assertIn("the lines have code, op, who", self.init(files, "--kind", "cod", exit_code=3))
 
