@@ -140,7 +140,8 @@ Result<std::size_t> Input::ReadFollowed(char* out, std::size_t size) {
     got = followed_->file->Read(file_offset_, out, size);
   }
   if (!got.ok() || *got == 0) return got;
-  if (followed_->file->BeginsLaterPart(file_offset_)) followed_->parts.emplace_back(file_offset_, followed_->line_count);
+  if (followed_->file->BeginsLaterPart(file_offset_))
+    followed_->parts.emplace_back(file_offset_, followed_->line_count);
   followed_->line_count += static_cast<std::uint64_t>(std::count(out, out + *got, '\n'));
   file_offset_ += *got;
   return got;

@@ -104,11 +104,10 @@ void WarnOfUnknownEnd(const std::string& path, const EventStream& events, refine
 
 void WithdrawViolationOfPrefix(refine::CheckResult& result) {
   if (!refine::DependsOnOrder(result)) return;
-  refine::VerdictBuilder::HitLimit(
-      result,
-      {"orders", 0, "a later event or the end of each node, or a check without --follow",
-       "a node that has not ended may still log an event that comes before this one"},
-      result.failed_at);
+  refine::VerdictBuilder::HitLimit(result,
+                                   {"orders", 0, "a later event or the end of each node, or a check without --follow",
+                                    "a node that has not ended may still log an event that comes before this one"},
+                                   result.failed_at);
 }
 
 void ListUnreadDigest(const trace::Header& header, refine::CheckResult& result) {
