@@ -150,7 +150,8 @@ void NodeTools::Execute(const machines::ToolRequest& request, const Reply& reply
   world_.CountStep();
   Runs& runs = runs_[{request.actor, request.call}];
   runs = {request.tool, runs.count + (request.is_query ? 0 : 1)};
-  const machines::ToolReply answer{request.actor, request.call, request.token, request.attempt, runs.count == 0, "ok"};
+  const machines::ToolReply answer{request.actor,   request.call,    request.token,
+                                   request.attempt, runs.count == 0, "ok" + std::to_string(request.call)};
   const std::int64_t lot = random_.Between(1, 100);
   for (int replies = lot <= 12 ? 0 : lot <= 24 ? 2 : 1; replies > 0; --replies) {
     world_.Schedule(DrawArrivalMs(), [reply, answer] { reply(answer); });

@@ -81,7 +81,8 @@ std::optional<std::int64_t> CausalOrder::NextReading(const Node& node) const {
 bool CausalOrder::HasCauses(const Node& node) const {
   const wire::RecordBody& body = node.items.front().record.body;
   if (const auto* fact = std::get_if<machines::CallFact>(&body))
-    return fact->kind != machines::CallFactKind::kReply || !untaken_answers_.contains(AnswerKeyOf(*fact));
+    return fact->kind != machines::CallFactKind::kReply || fact->verdict == machines::Verdict::kAccepted ||
+           !untaken_answers_.contains(AnswerKeyOf(*fact));
   const auto* seen = std::get_if<wire::Seen>(&body);
   return seen == nullptr || seen->commit_version <= commit_version_;
 }

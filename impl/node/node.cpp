@@ -36,8 +36,8 @@ Node::Node(const machines::NodeOptions& options, env::Env& env, NodeHooks hooks)
 }
 
 template <typename Body>
-void Node::Record(const Body& body) {
-  if (hooks_.record) hooks_.record(body);
+void Node::Record(Body&& body) {
+  if (hooks_.record) hooks_.record(std::forward<Body>(body));
 }
 
 template <typename Body>
@@ -50,7 +50,7 @@ void Node::Send(const std::string& address, Body body) {
 template <typename Outputs>
 void Node::RecordAndAsk(Outputs& outputs) {
   if (hooks_.record && !outputs.transactions.empty()) Record(wire::Requests{outputs.transactions});
-  for (const auto& fact : outputs.facts) Record(fact);
+  for (auto& fact : outputs.facts) Record(std::move(fact));
   for (store::Transaction& transaction : outputs.transactions) Send(env::kStoreEndpoint, std::move(transaction));
   for (store::ReadRequest& read : outputs.reads) Send(env::kStoreEndpoint, std::move(read));
 }
@@ -77,6 +77,12 @@ void Node::OnDisk(const machines::WalInput& result) {
 }
 
 void Node::OnTool(const machines::ToolReply& reply) {
+  if (hooks_.record && !reply.has_failed && !reply.is_absent) {
+    Record(machines::CallFact{.kind = machines::CallFactKind::kToolReply,
+                              .actor = reply.actor,
+                              .reply = machines::TraceDigestOf(reply.value),
+                              .tool_call = reply.call});
+  }
   StepHost(reply);
   Flush();
 }
@@ -86,10 +92,10 @@ void Node::Call(machines::ClientCall call, machines::CallDone done) {
   if (type == nullptr) return done({machines::CallOutcome::kRejected, ""});
   const bool is_read_only = type->IsReadOnly(call.message);
   if (!is_read_only && (call.client.empty() || call.sequence == 0)) return done({machines::CallOutcome::kRejected, ""});
+  if (hooks_.record) done = WithRecord(call, is_read_only, std::move(done));
   if (call.is_logged && !is_read_only) {
     log_.Request(env_.Now(), call, std::move(done));
   } else {
-    if (hooks_.record) done = WithRecord(call, is_read_only, std::move(done));
     router_.Start(env_.Now(), std::move(call), std::move(done));
   }
   Flush();
@@ -104,8 +110,10 @@ machines::CallDone Node::WithRecord(const machines::ClientCall& call, bool is_re
   }
   fact.call.data = machines::DigestOf(call.message);
   return [this, fact = std::move(fact), done = std::move(done)](const machines::CallResult& result) mutable {
-    if (result.outcome == machines::CallOutcome::kCommitted || result.outcome == machines::CallOutcome::kMismatch) {
-      fact.verdict = machines::VerdictOf(result.outcome);
+    using machines::CallOutcome;
+    const bool is_accepted = result.outcome == CallOutcome::kAccepted;
+    if (is_accepted || result.outcome == CallOutcome::kCommitted || result.outcome == CallOutcome::kMismatch) {
+      fact.verdict = is_accepted ? machines::Verdict::kAccepted : machines::VerdictOf(result.outcome);
       fact.reply = machines::TraceDigestOf(result.reply);
       hooks_.record(std::move(fact));
     }
@@ -181,7 +189,8 @@ void Node::StepHost(const machines::OnDemandInput& input) {
   machines::MigrationOutputs outputs = host_.Step(env_.Now(), member_, input);
   host_wake_ms_ = outputs.wake_at_ms;
   // The steps of a commit are recorded before it can take effect.
-  for (const machines::CallFact& fact : std::exchange(outbox_.actor_facts, {})) Record(fact);
+  for (machines::CallFact& fact : outbox_.actor_facts) Record(std::move(fact));
+  outbox_.actor_facts.clear();
   Carry(outputs);
 }
 
@@ -215,6 +224,11 @@ void Node::Flush() {
 
 bool Node::FlushOutbox() {
   machines::Outbox out = std::exchange(outbox_, {});
+  // The report precedes the log's fact that the call is settled.
+  for (const machines::DroppedCall& dropped : out.dropped) {
+    Record(machines::WalFact{.kind = machines::WalFactKind::kDrop, .operation = LogOperationOf(dropped.call)});
+    if (hooks_.dropped) hooks_.dropped(dropped);
+  }
   for (const machines::WalFact& fact : out.log_facts) Record(fact);
   RecordAndAsk(out);
   for (auto& [address, call] : out.calls) Send(address, std::move(call));
@@ -224,9 +238,6 @@ bool Node::FlushOutbox() {
   counts_.tool_requests += out.tools.size();
   for (machines::ToolRequest& request : out.tools) hooks_.tool(std::move(request));
   for (machines::DiskCommand& command : out.disk) hooks_.disk(std::move(command));
-  for (const machines::DroppedCall& dropped : out.dropped) {
-    if (hooks_.dropped) hooks_.dropped(dropped);
-  }
   for (const auto& [done, result] : out.results) done(result);
   for (const std::string& actor : out.inspections) StepHost(machines::InspectInput{actor});
   return !out.results.empty() || !out.inspections.empty();

@@ -74,7 +74,7 @@ class Node final : public env::Process {
   [[nodiscard]] std::size_t CountActiveActors() const { return host_.CountActive(); }
 
  private:
-  // Requires: the router starts the call next.
+  // Requires: if the call is a read, the router starts it next.
   [[nodiscard]] machines::CallDone WithRecord(const machines::ClientCall& call, bool is_read_only,
                                               machines::CallDone done);
   void StepMember(const machines::MembershipInput& input);
@@ -87,7 +87,7 @@ class Node final : public env::Process {
   template <typename Outputs>
   void RecordAndAsk(Outputs& outputs);
   template <typename Body>
-  void Record(const Body& body);
+  void Record(Body&& body);
   template <typename Body>
   void Send(const std::string& address, Body body);
   // Acts on the outbox and on messages to this process, until both are empty.

@@ -8,10 +8,11 @@
 namespace kelpie::node {
 namespace {
 
-trace::Value MessageTerm(const machines::CallFact& fact) { return Count(machines::TraceDigestOf(fact.call.data)); }
+trace::Value MessageDigest(const machines::CallFact& fact) { return Count(machines::TraceDigestOf(fact.call.data)); }
 
 NamedValues CallArguments(const machines::CallFact& fact) {
-  return {{"c", trace::Value::String(fact.call.client)}, {"key", Count(fact.call.key)}, {"message", MessageTerm(fact)}};
+  return {
+      {"c", trace::Value::String(fact.call.client)}, {"key", Count(fact.call.key)}, {"message", MessageDigest(fact)}};
 }
 
 }  // namespace
@@ -28,9 +29,12 @@ void NodeCallEmitter::Committed(const std::string& actor, const std::vector<mach
   for (const machines::CallFact& fact : facts) {
     const bool is_call = fact.kind == machines::CallFactKind::kExecute;
     if (!is_call && fact.kind != machines::CallFactKind::kResume) continue;
-    NamedValues args = is_call ? CallArguments(fact) : NamedValues{};
-    args.insert(args.end(), {{"a", name}, {"before", Count(fact.before)}, {"after", Count(fact.after)}});
-    if (is_call) args.emplace_back("reply", Count(fact.reply));
+    NamedValues args =
+        is_call ? CallArguments(fact)
+                : NamedValues{{"call", Count(fact.tool_call)}, {"isKnown", trace::Value::Bool(fact.is_known)}};
+    args.insert(
+        args.end(),
+        {{"a", name}, {"before", Count(fact.before)}, {"after", Count(fact.after)}, {"reply", Count(fact.reply)}});
     steps.Add(is_call ? "ExecuteCall" : "ResumeCall", std::move(args));
   }
   const store::Row row = view_.RowAt(machines::DataKey(actor));
@@ -44,7 +48,9 @@ void NodeCallEmitter::Fact(const Tag& tag, const machines::CallFact& fact) {
   using Kind = machines::CallFactKind;
   const trace::Value actor = trace::Value::String(fact.actor);
   StepList steps(kNodeCallsSpec);
-  if (fact.verdict == machines::Verdict::kMismatch) {
+  if (fact.kind == Kind::kToolReply) {
+    steps.Add("ReceiveToolReply", {{"a", actor}, {"call", Count(fact.tool_call)}, {"reply", Count(fact.reply)}});
+  } else if (fact.verdict == machines::Verdict::kMismatch) {
     steps.Add("ReturnMismatch", CallArguments(fact));
   } else if (!fact.call.client.empty()) {
     NamedValues args = CallArguments(fact);
@@ -54,7 +60,7 @@ void NodeCallEmitter::Fact(const Tag& tag, const machines::CallFact& fact) {
     NamedValues args = {{"read", Count(reads_.try_emplace(fact.operation, reads_.size() + 1).first->second)},
                         {"a", actor}};
     if (fact.kind != Kind::kReceiveRead)
-      args.insert(args.end(), {{"message", MessageTerm(fact)}, {"reply", Count(fact.reply)}});
+      args.insert(args.end(), {{"message", MessageDigest(fact)}, {"reply", Count(fact.reply)}});
     const bool is_answer = fact.kind == Kind::kRead || fact.kind == Kind::kReadWithoutOwner;
     if (is_answer) args.emplace_back("state", Count(fact.before));
     const char* answer = fact.kind == Kind::kRead ? "ReadAtOwner" : "ReadWithoutOwner";

@@ -27,7 +27,7 @@ class NodeCallEmitter {
 
   // Requires: the view has the rows after the commit, and they are well formed.
   void Committed(const std::string& actor, const std::vector<machines::CallFact>& facts);
-  // Requires: the fact is kRead, kReceiveRead, kReadWithoutOwner or kReply.
+  // Requires: the fact is kRead, kReceiveRead, kReadWithoutOwner, kReply or kToolReply.
   void Fact(const Tag& tag, const machines::CallFact& fact);
 
  private:

@@ -22,7 +22,7 @@ void NodeRunNames::Add(const std::string& node, const wire::RecordBody& record) 
     for (const machines::Operation& logged : log->log) log_clients[node].insert(logged.client);
   } else if (const auto* call = std::get_if<machines::CallFact>(&record)) {
     if (call->kind == machines::CallFactKind::kIntend) agents.insert(call->actor);
-    if (call->call.client.empty() || call->kind == machines::CallFactKind::kReply) return;
+    if (call->call.client.empty()) return;
     has_log = true;
     calls.Add(call->call);
   }
@@ -76,6 +76,7 @@ void NodeEmitter::Fact(const Tag& tag, const machines::CallFact& fact) {
   using Kind = machines::CallFactKind;
   if (fact.kind <= Kind::kAdopt) return commits_[fact.operation].steps.push_back(fact);
   if (fact.kind == Kind::kAnswer) return logs_.Answered(tag, fact);
+  if (fact.verdict == machines::Verdict::kAccepted) return logs_.Accepted(tag, fact);
   if (fact.kind == Kind::kRead) leases_.Read(tag, fact.actor);
   if (fact.kind != Kind::kRead && fact.kind < Kind::kReceiveRead) return agents_.Fact(tag, fact);
   if (calls_) calls_->Fact(tag, fact);

@@ -166,6 +166,13 @@ void NodeLogEmitter::Answer(StepList& steps, const machines::Operation& call, ma
   steps.Add("WAL!DropMessage", {{"op", op}});
 }
 
+void NodeLogEmitter::Accepted(const Tag& tag, const machines::CallFact& fact) {
+  if (writer_.IsReplaced(tag)) return;
+  StepList steps(kNodeLogsSpec);
+  steps.Add("ReturnAccepted", ArgumentsOf(fact.call));
+  steps.Write(writer_, tag);
+}
+
 // A verdict that was true stays true, so it is shown once.
 void NodeLogEmitter::Answered(const Tag& tag, const machines::CallFact& fact) {
   if (!answered_.emplace(fact.call, fact.verdict).second) return;

@@ -50,6 +50,8 @@ class NodeLogEmitter {
   void Fact(const Tag& tag, const machines::WalFact& fact);
   // Requires: the transaction has committed, and its rows are well formed.
   void Executed(const std::vector<machines::CallFact>& facts, const store::Transaction& transaction);
+  // A client is told so.
+  void Accepted(const Tag& tag, const machines::CallFact& fact);
   void Answered(const Tag& tag, const machines::CallFact& fact);
 
  private:

@@ -2,6 +2,7 @@
 
 #include <isa-l/crc.h>
 
+#include <array>
 #include <limits>
 
 #include "impl/wire/store_proto.h"
@@ -67,6 +68,7 @@ struct RecordEncoder {
     fact.set_before(body.before);
     fact.set_after(body.after);
     fact.set_reply(body.reply);
+    fact.set_tool_call(body.tool_call);
   }
   void operator()(const machines::WalFact& body) const {
     proto::WalFact& fact = *out.mutable_wal_fact();
@@ -142,7 +144,7 @@ RecordStart StartOf(const proto::RecordStart& start) {
 }
 
 machines::CallFact FactOf(const proto::CallFact& fact) {
-  return {.kind = EnumOf(fact.kind(), machines::CallFactKind::kReply),
+  return {.kind = EnumOf(fact.kind(), machines::CallFactKind::kToolReply),
           .actor = fact.actor(),
           .operation = FromProto(fact.operation()),
           .call = DecodeOperation(fact.call()),
@@ -154,7 +156,8 @@ machines::CallFact FactOf(const proto::CallFact& fact) {
           .is_late = fact.is_late(),
           .before = fact.before(),
           .after = fact.after(),
-          .reply = fact.reply()};
+          .reply = fact.reply(),
+          .tool_call = fact.tool_call()};
 }
 
 machines::WalFact FactOf(const proto::WalFact& fact) {
@@ -229,13 +232,23 @@ RecordBody DecodeRecord(const proto::Record& in) {
 }  // namespace
 
 void AppendRecord(const Record& record, std::string& bytes) {
-  proto::Record out;
+  // A call has about ten records, so their messages are not allocated one by one.
+  alignas(std::max_align_t) std::array<char, 4096> block;  // NOLINT(*-member-init): the arena writes before it reads
+  google::protobuf::ArenaOptions options;
+  options.initial_block = block.data();
+  options.initial_block_size = block.size();
+  google::protobuf::Arena arena(options);
+  proto::Record& out = *proto::Record::default_instance().New(&arena);
   out.set_time_ns(record.time_ns);
   std::visit(RecordEncoder{out}, record.body);
-  const std::string payload = out.SerializeAsString();
+  const std::size_t begin = bytes.size();
+  bytes.append(kFrameHeaderBytes, '\0');
+  (void)out.AppendToString(&bytes);
+  const std::string_view payload = std::string_view(bytes).substr(begin + kFrameHeaderBytes);
   const auto size = static_cast<std::uint32_t>(payload.size());
-  for (const std::uint32_t word : {size, ~size, ChecksumOf(payload)}) AppendWord(word, bytes);
-  bytes += payload;
+  std::string header;
+  for (const std::uint32_t word : {size, ~size, ChecksumOf(payload)}) AppendWord(word, header);
+  bytes.replace(begin, kFrameHeaderBytes, header);
 }
 
 tl::expected<std::optional<Record>, std::string> RecordReader::Next() {

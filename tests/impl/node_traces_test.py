@@ -125,7 +125,7 @@ class NodeTracesTest(NodeTestCase):
         self.call_both_nodes()
         self.assertNotIn("digests", self.project())
         report = self.run_program("kelpie-checker", "check", "trace")
-        self.assertRegex(report, r"conforms to KelpieNodeCalls\n.* 8 of 9 actions seen \(never: ResumeCall\)")
+        self.assertRegex(report, r"conforms to KelpieNodeCalls\n.* \(never: ReceiveToolReply, ResumeCall\)")
         self.assertNotIn("no-digests", report)
         for file in (self.folder / "trace").iterdir():
             self.assertNotRegex(file.read_text(), r"deposit|balance|\b7654321\b")

@@ -17,7 +17,7 @@ EXTENDS Naturals, TLC
 \* A model puts finite sets in their place.
 ActorNames == STRING
 ClientNames == STRING
-Numbers == Nat       \* of calls and of reads
+Numbers == Nat       \* of calls, reads and tool calls
 Digests == Nat
 
 VARIABLES
@@ -27,10 +27,11 @@ VARIABLES
     unrevealed,   \* network: by actor, the calls of its last commit and the state before, until an answer shows it
     early,        \* network: the reads that reached a node before their actor's first commit
     answers,      \* network: the replies to reads
+    toolReplies,  \* network: the replies of tools that have reached a node
     lastRead,     \* world: the last read that was answered, if any
     lastReply     \* world: the last reply to a call, if any
 
-commitVars == <<stored, results, draft>>
+commitVars == <<stored, results, draft, toolReplies>>
 readVars == <<early, answers, lastRead>>
 vars == <<commitVars, unrevealed, readVars, lastReply>>
 
@@ -52,7 +53,7 @@ Result(message, reply) == [message |-> message, reply |-> reply]
 Answer(read, a, message, reply) == [read |-> read, actor |-> a, message |-> message, reply |-> reply]
 
 Init ==
-    /\ stored = Nothing /\ results = Nothing /\ draft = NoDraft /\ unrevealed = Nothing
+    /\ stored = Nothing /\ results = Nothing /\ draft = NoDraft /\ unrevealed = Nothing /\ toolReplies = {}
     /\ early = {} /\ answers = {} /\ lastRead = {} /\ lastReply = {}
 
 -----------------------------------------------------------------------------
@@ -70,13 +71,16 @@ ExecuteCall(a, c, key, message, before, after, reply) ==
     /\ StartsFromLastState(a, before)
     /\ <<c, key>> \notin DOMAIN results /\ <<c, key>> \notin DOMAIN draft.results
     /\ Compute(a, before, after, <<c, key>> :> Result(message, reply))
-    /\ UNCHANGED <<stored, results, unrevealed, readVars, lastReply>>
+    /\ UNCHANGED <<stored, results, toolReplies, unrevealed, readVars, lastReply>>
 
-\* The actor gets the result of a tool.
-ResumeCall(a, before, after) ==
+IsOwnToolReply(a, call, reply) == <<a, call, reply>> \in toolReplies
+
+\* The actor gets the reply to its tool call of this number, or learns that the outcome is unknown.
+ResumeCall(a, call, isKnown, reply, before, after) ==
     /\ StartsFromLastState(a, before)
+    /\ isKnown => IsOwnToolReply(a, call, reply)
     /\ Compute(a, before, after, Nothing)
-    /\ UNCHANGED <<stored, results, unrevealed, readVars, lastReply>>
+    /\ UNCHANGED <<stored, results, toolReplies, unrevealed, readVars, lastReply>>
 
 StoreState(a, state) ==
     /\ draft.actor \in {"", a}
@@ -85,10 +89,14 @@ StoreState(a, state) ==
     /\ results' = draft.results @@ results
     /\ unrevealed' = With(unrevealed, a, [calls |-> DOMAIN draft.results, states |-> {StateOf(a)}])
     /\ draft' = NoDraft
-    /\ UNCHANGED <<readVars, lastReply>>
+    /\ UNCHANGED <<toolReplies, readVars, lastReply>>
 
 -----------------------------------------------------------------------------
-\* Reads.
+\* Replies of tools, and reads.
+
+ReceiveToolReply(a, call, reply) ==
+    /\ toolReplies' = toolReplies \cup {<<a, call, reply>>}
+    /\ UNCHANGED <<stored, results, draft, unrevealed, readVars, lastReply>>
 
 IsNotStale(a, state) == state = StateOf(a) \/ state \in Unrevealed(a).states
 
@@ -144,7 +152,10 @@ Next ==
           \/ \E c \in ClientNames, key \in Numbers, message \in Digests, reply \in Digests :
                 \/ \E before \in Digests, after \in Digests : ExecuteCall(a, c, key, message, before, after, reply)
                 \/ ReturnReply(a, c, key, message, reply)
-          \/ \E before \in Digests, after \in Digests : ResumeCall(a, before, after)
+          \/ \E call \in Numbers, reply \in Digests :
+                \/ ReceiveToolReply(a, call, reply)
+                \/ \E isKnown \in BOOLEAN, before \in Digests, after \in Digests :
+                      ResumeCall(a, call, isKnown, reply, before, after)
           \/ \E state \in Digests : StoreState(a, state)
           \/ \E read \in Numbers :
                 \/ ReceiveRead(read, a)
@@ -178,5 +189,7 @@ ModelClients == {"c1"}
 ModelNumbers == {1}
 ModelDigests == {0, 1}
 
-StateConstraint == \A one \in answers : one.message = 0 /\ one.reply = 0
+StateConstraint ==
+    /\ \A one \in answers : one.message = 0 /\ one.reply = 0
+    /\ \A one \in toolReplies : one[3] = 0
 =============================================================================

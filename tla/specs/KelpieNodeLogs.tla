@@ -104,6 +104,11 @@ ReportDrop(c, key, data) ==
 
 NoSilentLoss == {op \in completed' \ completed : ~KeyWasExecuted(op) /\ op \notin dropped} = {}
 
+\* The node passes on to a client what its log has said.
+ReturnAccepted(c, key, data) ==
+    /\ WAL!Accepted(WAL!Op(c, key, data))
+    /\ UNCHANGED vars
+
 \* The system may refuse to read a log for a while.  No crash leaves one that is damaged.
 ScanFails(isDamaged) ==
     /\ ~isDamaged
@@ -128,7 +133,7 @@ NextOfAll ==
     \/ \E c \in Clients, key \in WAL!Keys, data \in Payloads : RouteOperation(c, key, data)
     \/ \E op \in submissions : ExecuteLate(op)
     \/ \E c \in Clients, key \in WAL!Keys : CloseGaps(c, key) \/ ForgetClient(c, key)
-    \/ \E c \in Clients, key \in WAL!Keys, data \in Payloads : ReportDrop(c, key, data)
+    \/ \E c \in Clients, key \in WAL!Keys, data \in Payloads : ReportDrop(c, key, data) \/ ReturnAccepted(c, key, data)
     \/ \E n \in Nodes : Switch(n)
 
 SpecOfAll == InitOfAll /\ [][NextOfAll]_vars

@@ -274,6 +274,8 @@ Turn ActorRuntime::PursueIntent(const env::Moment& now, Activity& activity, Mail
     if (!result) return {};
     CallFact& fact = AddStep(activity, CallFactKind::kResume);
     fact.is_known = result->outcome == actors::ToolOutcome::kDone;
+    fact.tool_call = activity.data.tool_calls;
+    if (options_.has_digests) fact.reply = TraceDigestOf(result->value);
     Apply(activity, actors::Resume(activity.type, activity.data.state, *result), fact);
   }
   return {.writes = {{DataKey(activity.actor), Encode(activity.data)}}};

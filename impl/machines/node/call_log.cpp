@@ -128,7 +128,6 @@ void CallLog::Routed(const Operation& operation, const CallResult& result) {
   --backlogs_.at(call.actor).routed;
   if (result.outcome != CallOutcome::kUnknown) {
     if (result.outcome != CallOutcome::kCommitted && !result.was_executed) {
-      out_.log_facts.push_back({.kind = WalFactKind::kDrop, .operation = operation});
       out_.dropped.push_back({call, result.outcome});
     }
     inputs_.emplace_back(AnswerInput{operation, VerdictOf(result.outcome)});

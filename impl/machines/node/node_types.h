@@ -150,7 +150,8 @@ enum class CallFactKind : std::uint8_t {
   kRosterReturn,
   kReceiveRead,       // a read-only message reaches a node where its actor is not active
   kReadWithoutOwner,  // that node answers it
-  kReply,             // the node that was called gives its client a reply, or the verdict of a mismatch
+  kReply,             // the node that was called tells its client that the call is committed, accepted or a mismatch
+  kToolReply,         // a tool's reply with a value reaches the node
 };
 
 // In the facts about a read, `operation` is its ReadIdOf, and `call` has only the digest of its message.
@@ -167,7 +168,8 @@ struct CallFact {
   bool is_late = false;                               // of kExecute: the call fills a gap below the client's window
   std::uint64_t before = 0;                           // the digest of the state that a step or a read began with
   std::uint64_t after = 0;                            // of the state that a step computed
-  std::uint64_t reply = 0;                            // of the reply
+  std::uint64_t reply = 0;                            // of the reply; of kResume and kToolReply: of the tool's
+  std::uint64_t tool_call = 0;                        // of these two: its number
 };
 
 [[nodiscard]] inline store::OperationId ReadIdOf(const std::string& reply_to, const RouteId& id) {

@@ -79,7 +79,7 @@ enum class WalFactKind : std::uint8_t {
   kSubmit,
   kComplete,
   kCleanup,
-  kDrop,  // of a CallLog: it reports that the operation will not be executed
+  kDrop,  // of a Node: it reports that the operation will not be executed
   kScanFails,        // of a CallLog, as the next
   kScanFindsDamage,
 };
