@@ -6,7 +6,7 @@
 source "$root/command/testing/packages.sh"
 
 sanitized_part_count=6
-slices=(extended laws tables examples torture-gaps torture-long torture-hosts debian13 compilers threads lint)
+slices=(extended laws tables examples mutants torture-gaps torture-long torture-hosts debian13 compilers threads lint)
 for ((part = 1; part <= sanitized_part_count; ++part)); do slices+=("sanitized-$part"); done
 
 test_usage() {
@@ -22,6 +22,7 @@ The three tiers:
     laws           each law and each fuzzer for a time, from new seeds
     tables         all cases of the tests that otherwise take a sample
     examples       long searches of drive and diff, the JUnit example, and a build from a fresh clone
+    mutants        random mutants of the node, which check must reject
     torture-gaps, torture-long, torture-hosts   real nodes under faults
     debian13       the README's commands, the node and the packages in a Debian 13 root
     compilers      the checker with conda-forge's g++ and clang

@@ -6,7 +6,7 @@ endblock()
 # KELPIE_TESTS=QUICK leaves out the second list.
 set(folders support naive tidy tla checker tlc inputs outputs search evidence node)
 if(kelpie_has_all_tests)
-  list(APPEND folders serial trace impl cli embedding oracle guards actors ci drive examples bench install systems fuzz)
+  list(APPEND folders serial trace impl cli embedding oracle guards mutants actors ci drive examples bench install systems fuzz)
 endif()
 foreach(folder IN LISTS folders ITEMS diff)  # diff adds a test to a program of cli
   add_subdirectory(${folder})
