@@ -103,19 +103,22 @@ def call_of(fields: Json) -> Json:
 
 def log_check(name: str, events: list[Json]) -> Check:
     lines: list[Json] = []
-    found: list[Json] = []
-    length = longest = 0
+    log: list[Json] = []
+    longest = 0
     for event, step, shown in steps_of(events, name):
         action, arguments = step["action"], step.get("args", {})
         line = {"action": "Execute" if action.startswith("Execute") else action, "event": event["versions"]["world"]}
         if "op" in arguments or "data" in arguments:
             line["call"] = call_of(arguments.get("op", arguments))
         if action in ("Crash", "ScanLog") and "wal" in shown:
-            found = [call_of(record) for record in shown["wal"]]
+            log = [call_of(record) for record in shown["wal"]]
         if action == "ScanLog":
-            line["found"], length = found, len(found)
-        length += (action == "AppendToWal") - (action == "Cleanup")
-        longest = max(longest, length)
+            line["found"] = list(log)  # a log that is reopened after a failed sync is shown only if it lost records
+        if action == "AppendToWal":
+            log.append(line["call"])
+        if action == "Cleanup":
+            del log[:1]
+        longest = max(longest, len(log))
         lines.append(line)
     model = f"""CONSTANTS Clients <- Slots MaxEntries = {longest + 1} MaxOperations = 1
 SPECIFICATION SafetySpec
