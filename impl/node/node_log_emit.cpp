@@ -137,6 +137,7 @@ void NodeLogEmitter::Recover(StepList& steps, Log& log, const machines::WalFact&
 // The disk may have done a last checkpoint or append that the process did not live to hear of.
 void NodeLogEmitter::ShowCrash(StepList& steps, Log& log, std::deque<machines::Operation> found) const {
   std::vector<trace::Value> records;
+  records.reserve(found.size());
   for (const machines::Operation& call : found) records.push_back(TermOf(call));
   for (; log.synced > 0 && !log.calls.empty() && (found.empty() || log.calls.front() != found.front()); --log.synced) {
     MarkDerived(steps.Add("WAL!Cleanup"));
