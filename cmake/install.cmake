@@ -45,7 +45,7 @@ install(DIRECTORY examples DESTINATION share/kelpie USE_SOURCE_PERMISSIONS
   PATTERN __pycache__ EXCLUDE PATTERN .pytest_cache EXCLUDE PATTERN target EXCLUDE PATTERN Cargo.lock EXCLUDE
   PATTERN out EXCLUDE)
 install(DIRECTORY python DESTINATION share/kelpie PATTERN __pycache__ EXCLUDE PATTERN build EXCLUDE PATTERN *.egg-info EXCLUDE)
-install(FILES README.md trace/value/trace.proto DESTINATION share/kelpie)
+install(FILES README.md UPGRADING.md trace/value/trace.proto DESTINATION share/kelpie)
 install(FILES ${kelpie_command_dir}/kelpie.1.gz DESTINATION share/man/man1)
 install(FILES ${kelpie_command_dir}/completion.bash DESTINATION share/bash-completion/completions RENAME kelpie)
 install(FILES ${kelpie_command_dir}/completion.zsh DESTINATION share/zsh/vendor-completions RENAME _kelpie)

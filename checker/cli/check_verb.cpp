@@ -11,6 +11,7 @@
 #include "checker/cli/progress_display.h"
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
+#include "checker/load/spec_loading.h"
 #include "checker/os/result_folder.h"
 #include "checker/os/stack.h"
 #include "checker/refine/time_limit.h"
@@ -98,6 +99,11 @@ Result<std::vector<TraceResult>> CheckWithProgress(const std::vector<std::string
 std::vector<std::string> InputPathsOf(const TraceResult& c, const CheckOptions& options) {
   std::vector<std::string> paths = {c.trace, c.spec_file, c.config_file};
   paths.insert(paths.end(), options.maps.begin(), options.maps.end());
+  // Without --config, the model files beside the specification and beside a mapping both count.
+  if (options.config.empty() && !options.maps.empty() && !c.spec_file.empty()) {
+    paths.push_back(load::DefaultConfig(c.spec_file, true));
+    for (const std::string& map : options.maps) paths.push_back(load::DefaultConfig(map, true));
+  }
   if (c.program) std::ranges::copy(c.program->spec->module_files, std::back_inserter(paths));
   return paths;
 }

@@ -171,7 +171,8 @@ struct RunSet {
   // Not stored in a baseline.
   std::set<MeasureKey> overflowed;  // in any run
   trace::file::ReadWarnings warnings;
-  bool ignores_time = false;  // --ignore time
+  bool ignores_time = false;     // --ignore time
+  bool has_older_kinds = false;  // a baseline without `templates`: see sets/older_kinds.h
 };
 
 struct Finding {

@@ -108,6 +108,7 @@ class BaselineParser {
     set.settings = fields[1].text();
     set.unfollowed_count = static_cast<std::size_t>(fields[2].as_int());
     set.noise_count = static_cast<std::size_t>(fields[3].as_int());
+    set.has_older_kinds = FieldOf(header, "templates").kind() != trace::ValueKind::kInt;
     line_count = static_cast<std::size_t>(fields[4].as_int());
     const trace::Value specs = FieldOf(header, "specs");
     for (const trace::Value& spec : specs.elements()) set.specs.insert(spec.text());
@@ -200,6 +201,7 @@ std::string BaselineText(const RunSet& base) {
   for (const std::string& spec : base.specs) header.Text(spec);
   header.End().Key("settings").Text(base.settings).Key("unfollowed").Number(base.unfollowed_count);
   header.Key("noise").Number(base.noise_count);
+  if (!base.has_older_kinds) header.Key("templates").Number(std::uint64_t{1});
   header.Key("lines").Number(static_cast<std::uint64_t>(std::ranges::count(lines, '\n'))).End();
   return header.text() + "\n" + lines;
 }

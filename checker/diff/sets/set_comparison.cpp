@@ -11,6 +11,7 @@
 #include "checker/diff/sets/interleaving.h"
 #include "checker/diff/sets/machine_shift.h"
 #include "checker/diff/sets/max_statistic.h"
+#include "checker/diff/sets/older_kinds.h"
 #include "checker/diff/sets/ranking.h"
 #include "trace/value/doubt_kind.h"
 
@@ -375,8 +376,10 @@ Result<SetComparison> CompareWithBase(const RunSet& base, const std::vector<std:
   Result<SetComparison> comparison = ListRuns(paths).and_then([&](const std::vector<std::string>& runs) {
     return CheckRunCounts(base.run_count, runs.size(), options.sets.false_alarm_rate)
         .and_then([&] { return ReadRunSet(runs, options); })
-        .and_then([&](const RunSet& head) {
-          return CompareSets(base, head, options.sets).and_then([&](SetComparison&& found) {
+        .and_then([&](RunSet&& head) {
+          std::optional<RunSet> matched;
+          if (base.has_older_kinds) MatchOlderKinds(matched.emplace(base), head);
+          return CompareSets(matched ? *matched : base, head, options.sets).and_then([&](SetComparison&& found) {
             // A head that lost the action has a finding, which says more than this error.
             return (found.findings.empty() ? CheckNamedLatencies(head, "head", options) : Result<void>()).map([&] {
               return std::move(found);

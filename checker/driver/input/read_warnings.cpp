@@ -97,7 +97,7 @@ void WarnOfUnknownEnd(const std::string& path, const EventStream& events, refine
   std::error_code ignored;
   if (!std::filesystem::is_directory(path, ignored) || std::ranges::any_of(events.merged().files(), lists_nodes))
     return;
-  result.AddDoubt({trace::DoubtKind::kUnendedNode,
+  result.AddDoubt({trace::DoubtKind::kUnknownEnd,
                    {.file = path},
                    "all files have ended, but no header lists the nodes, so another node may still begin"});
 }
