@@ -200,6 +200,8 @@ class Drafts(EvidenceTest):
                 self.assertIn("Time stamps order the files", self.init(run(1, 2, 2, 3)))
                 self.check_draft(0, run(3, 4, 1, 3))
                 self.check_draft(1, run(1, 3, 2, 4))
+                late = {name: "".join(reversed(text.splitlines(True))) for name, text in run(1, 2, 3, 4).items()}
+                self.check_draft(0, late)
 
 
 if __name__ == "__main__":

@@ -232,10 +232,6 @@ bool ProposeVectorClock(LogSample& sample, const resolve::ResolvedSpec& spec, En
   return true;
 }
 
-// The stamps that LogFields can read.
-constexpr const char* kStampPattern =
-    R"re((\\d{4}[-/]\\d\\d[-/]\\d\\d[T ]\\d\\d:\\d\\d:\\d\\d(?:[.,]\\d+)?(?:Z|[+-]\\d\\d:?\\d\\d)?))re";
-
 std::string StampInText(const Line& line) {
   const auto own = std::ranges::find(line.fields.fields(), "text", &trace::Value::Field::first);
   const std::string& text = own != line.fields.fields().end() ? own->second.text() : line.text;
@@ -243,7 +239,7 @@ std::string StampInText(const Line& line) {
   return stamp ? text.substr(stamp->begin, stamp->end - stamp->begin) : "";
 }
 
-// A line without a stamp gets that of the line before it. Empty unless each log has stamps, and they never decrease.
+// A line without a stamp gets that of the line before it. Empty unless each log has stamps.
 template <typename StampOf>
 std::vector<std::int64_t> TimesOfLines(const LogSample& sample, const StampOf& stamp_of) {
   driver::LogClock clock;
@@ -251,14 +247,15 @@ std::vector<std::int64_t> TimesOfLines(const LogSample& sample, const StampOf& s
   std::map<std::size_t, std::int64_t> last;  // by log
   for (std::size_t i = 0; i < sample.lines.size(); ++i) {
     std::int64_t& time = last.try_emplace(sample.lines[i].log, INT64_MIN).first->second;
-    times.push_back(clock.Read(stamp_of(i)).value_or(time));
-    if (times.back() < std::exchange(time, times.back())) return {};
+    time = clock.Read(stamp_of(i)).value_or(time);
+    times.push_back(time);
   }
   return std::ranges::any_of(last, [](const auto& log) { return log.second == INT64_MIN; }) ? decltype(times)() : times;
 }
 
 bool ProposeStampOrder(LogSample& sample, EnvelopeProposal& envelope) {
-  std::string expression = "Captures(event.text, \"" + std::string(kStampPattern) + "\")[1]";
+  constexpr std::int64_t kDateMin = 1'400'000'000'000'000;  // a count since 1970, in any unit of LogClock
+  std::string expression;  // of `time`; empty: `check` finds the stamps itself, and then sorts late lines too
   std::vector<std::int64_t> times = TimesOfLines(sample, [&](std::size_t i) { return StampInText(sample.lines[i]); });
   envelope.reads_text = !times.empty();
   for (const Column& column : envelope.columns) {
@@ -270,6 +267,9 @@ bool ProposeStampOrder(LogSample& sample, EnvelopeProposal& envelope) {
              : value->kind() == trace::ValueKind::kInt ? std::to_string(value->as_int())
                                                        : value->text();
     });
+    const bool is_usual = column.name == "ts" || column.name == "time" || column.name == "timestamp" ||
+                          column.name == "@timestamp" || column.name == "asctime";
+    if (is_usual && !times.empty() && std::ranges::max(times) >= kDateMin) expression.clear();
   }
   if (times.empty()) return false;
   std::ranges::stable_sort(sample.lines, {}, [&](const Line& line) { return times[line.first]; });
@@ -278,9 +278,11 @@ bool ProposeStampOrder(LogSample& sample, EnvelopeProposal& envelope) {
     sample.lines[i].first = sample.lines[i].last = i;
     sample.lines[i].is_tied = i > 0 && times[i] == times[i - 1];
   }
-  envelope.order = {
-      {{"node", "LineFile"}, {"time", expression}, {"clock_error", "0"}},
-      "Time stamps order the files. Raise clock_error if their clocks differ, or if steps are logged late."};
+  const char* const comment =
+      "Time stamps order the files. Raise clock_error if their clocks differ, or if steps are logged late.";
+  envelope.order = {{{"node", "LineFile"}, {"clock_error", "0"}}, comment};
+  if (!expression.empty())
+    envelope.order = {{{"node", "LineFile"}, {"time", expression}, {"clock_error", "0"}}, comment};
   std::erase_if(sample.warnings, [](const trace::Doubt& one) {
     return trace::FindDoubtKind(one.code) == trace::DoubtKind::kGuessedNodes;
   });

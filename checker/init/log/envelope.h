@@ -29,7 +29,7 @@ struct EnvelopeProposal {
   std::string definitions;             // of the operators that the keys and the columns apply
   bool is_file_order = true;           // the lines are steps, and each follows the one before it
   bool has_operations = false;
-  bool reads_text = false;   // `order` does, also of lines whose fields lack it
+  bool reads_text = false;   // the order needs the stamps in it, also of lines whose fields lack it
   bool has_prefixes = true;  // the first lines of the sample are a run of their own
 
   // What the rules see: the lines, or for each call a record with the fields `call` and `return`.
