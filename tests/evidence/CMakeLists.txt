@@ -13,3 +13,4 @@ kelpie_test(presentation_laws_test SOURCES presentation_laws_test.cpp presentati
   DEPENDS checker/cli LINKS ${ISAL_LIBRARY} ${ZSTD_LIBRARY} LABELS evidence)
 kelpie_link_optimised_first(presentation_laws_test)
 kelpie_law(presentation_laws_long_test OF presentation_laws_test FILTER *HoldForEverySeed SECONDS 90)
+kelpie_law(draft_laws_long_test OF evidence_draft_laws_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/draft_laws_test.py)
