@@ -99,8 +99,11 @@ tl::expected<FirstMapping, std::string> ProposeMapping(const InitOptions& option
   FirstMapping mapping;
   mapping.unpaired_actions = UnpairedActions(inputs, draft, outcome.taken);
   mapping.module_text = ModuleText(inputs, written, mapping.unpaired_actions);
-  if (!constants.empty() || !options.config.empty() || !inputs.model.repairs.empty())
+  if (!options.config.empty() || !inputs.model.repairs.empty()) {
     mapping.model_text = WithConstants(inputs.model.text, constants);
+  } else if (!constants.empty()) {
+    mapping.model_text = WithConstants(WithoutInheritedConstants(inputs.model, constants), constants);
+  }
   mapping.lines_read = inputs.sample.lines.size() + inputs.sample.continued_count;
   mapping.is_log_read_whole = inputs.sample.is_whole;
   mapping.warnings = trace::file::RenderWarnings(inputs.sample.warnings);

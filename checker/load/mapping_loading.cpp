@@ -147,9 +147,14 @@ LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::st
   const std::string spec_config = config.empty() ? DefaultConfig(spec_file, true) : "";
   std::string own_config = config.empty() && has_mapping ? DefaultConfig(mapping->module->file, true) : "";
   const bool is_own_used = !own_config.empty() && (spec_config.empty() || mapping->module->FindDefinition("LogFields"));
+  resolve::ModelOptions overlaid = options;
+  if (is_own_used && !spec_config.empty()) {
+    for (std::string& constant : InheritedConstants(spec_config, own_config, *mapping->module, options))
+      overlaid.given.push_back(std::move(constant));
+  }
   const tla::Diagnostics before = diagnostics;
   LoadedSpec loaded =
-      load::LoadProgram(spec_file, is_own_used ? own_config : config, true, options, sources, diagnostics, library);
+      load::LoadProgram(spec_file, is_own_used ? own_config : config, true, overlaid, sources, diagnostics, library);
   std::optional<SecondModel> second;
   if (!own_config.empty() && !spec_config.empty()) {
     second.emplace(is_own_used ? spec_config : own_config, loaded.config_file);
@@ -170,7 +175,7 @@ LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::st
     const auto is_of_mapping = [&](const auto& name) { return module.FindDefinition(name) && !spec->FindDefinition(name); };
     const bool needs_module = !loaded.program || std::ranges::any_of(extra, is_of_mapping);
     const resolve::ResolvedSpec& names = needs_module ? module : *spec;
-    auto model = resolve::LoadModel(loaded.config_file, names, options, sources, again);
+    auto model = resolve::LoadModel(loaded.config_file, names, overlaid, sources, again);
     if (model && second) model = second->AddChecks(*model, names);
     if (model) words = observe::FindLogWords(*spec, *model, &module);
     const auto checked = needs_module ? WithDefinitionsOf(*observe::WithLogWords(module, *spec, words), *spec) : spec;
@@ -178,7 +183,7 @@ LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::st
     diagnostics = std::move(again);
   }
   // The mapping's own file is there to differ from the specification's.
-  if (second && loaded.program && !is_own_used) second->CompareSettings(*loaded.program->model, options);
+  if (second && loaded.program && !is_own_used) second->CompareSettings(*loaded.program->model, overlaid);
   if (second) loaded.other_model = second->report();
   if (!loaded.program) return loaded;
   auto program = std::make_shared<program::Program>(*loaded.program);

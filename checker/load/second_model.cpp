@@ -61,7 +61,31 @@ std::string BehaviorOf(const ModelFile& file) {
   return text;
 }
 
+std::string WrittenText(const ModelValue& value) {
+  if (value.kind == ModelValue::Kind::kBool) return value.integer != 0 ? "TRUE" : "FALSE";
+  if (value.kind == ModelValue::Kind::kString) return "\"" + value.text + "\"";
+  if (value.kind != ModelValue::Kind::kSet) return value.text.empty() ? std::to_string(value.integer) : value.text;
+  std::string text;
+  for (const ModelValue& element : value.elements) text += (text.empty() ? "" : ", ") + WrittenText(element);
+  return "{" + text + "}";
+}
+
 }  // namespace
+
+std::vector<std::string> InheritedConstants(const std::string& file, const std::string& own,
+                                            const resolve::ResolvedSpec& spec, const resolve::ModelOptions& options) {
+  std::set<std::string> assigned = options.constants_supplied;
+  for (const std::string& given : options.given) assigned.insert(given.substr(0, given.find_first_of("=< ")));
+  for (const auto& [name, texts] : AssignmentsOf(ReadModelFile(own).value_or(ModelFile()))) assigned.insert(name);
+  std::vector<std::string> inherited;
+  const ModelFile original = ReadModelFile(file).value_or(ModelFile());
+  for (const syntax::ModelAssignment& one : original.assignments) {
+    const std::string& name = one.name.text;
+    if (one.value && one.arguments.empty() && !one.module && spec.FindConstant(name) && !assigned.contains(name))
+      inherited.push_back(name + "=" + WrittenText(*one.value));
+  }
+  return inherited;
+}
 
 SecondModel::SecondModel(const std::string& file, const std::string& first)
     : first_(ReadModelFile(first).value_or(ModelFile())), first_name_(first), report_{file} {

@@ -17,6 +17,12 @@
 
 namespace kelpie::load {
 
+// What the specification's model file `file` assigns to the constants of `spec` that nothing else sets, neither the
+// mapping's model file `own` nor `options`. Each is in the form of ModelOptions::given.
+[[nodiscard]] std::vector<std::string> InheritedConstants(const std::string& file, const std::string& own,
+                                                          const resolve::ResolvedSpec& spec,
+                                                          const resolve::ModelOptions& options);
+
 class SecondModel {
  public:
   // Reads both files. `first`: the one that gives the behavior and the constants.

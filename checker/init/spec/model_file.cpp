@@ -175,6 +175,26 @@ tl::expected<LoadedModel, std::string> LoadAndRepairModel(const InitOptions& opt
   return model;
 }
 
+std::string WithoutInheritedConstants(const LoadedModel& model, const std::vector<ConstantProposal>& proposals) {
+  tla::SourceMap sources;
+  tla::Diagnostics ignored;
+  const tla::FileId file = sources.Add("", model.text);
+  const std::string_view original = sources.text(file);
+  std::string text;
+  std::size_t copied = 0;
+  for (const syntax::ModelAssignment& one : syntax::ParseModelFile(file, sources, ignored).assignments) {
+    if (!one.value || !one.arguments.empty() || one.module || !model.program->spec->FindConstant(one.name.text) ||
+        std::ranges::count(proposals, one.name.text, &ConstantProposal::name) > 0)
+      continue;
+    const std::string_view old = sources.TextOf(tla::Cover(one.name.span, one.value->span));
+    const auto begin = static_cast<std::size_t>(old.data() - original.data());
+    text.append(original.substr(copied, begin - copied));
+    text.append("(* " + one.name.text + ": as in the specification's model file *)");
+    copied = begin + old.size();
+  }
+  return text.append(original.substr(copied));
+}
+
 std::string WithConstants(const std::string& model_text, const std::vector<ConstantProposal>& proposals) {
   tla::SourceMap sources;
   tla::Diagnostics ignored;

@@ -29,7 +29,8 @@ class RawLines {
     for (line_.clear(); line_.empty();) {
       file_.getline(piece.data(), piece.size());
       if (file_.gcount() > 0) {
-        line_.assign(piece.data());
+        // A whole line counts its end, which is not stored. Compressed files have zero bytes.
+        line_.assign(piece.data(), static_cast<std::size_t>(file_.gcount()) - (file_.good() ? 1 : 0));
         file_.clear();
       } else if (next_part_ < parts_.size()) {
         file_ = std::ifstream(parts_[next_part_++], std::ios::binary);
