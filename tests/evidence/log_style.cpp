@@ -38,6 +38,7 @@ std::string LineOf(const LogRecord& record, const std::string& notation) {
     line += line.empty() ? "" : " ";
     line += notation == "edn" ? ":" + name.append(" ").append(json) : name.append("=").append(Unquoted(json));
   }
+  if (notation == "grepped") return record.node + ".log:" + IsoTime(record.time_ms) + " INFO " + line;
   if (notation == "text") return IsoTime(record.time_ms) + " \x1b[32mINFO\x1b[0m [main] a step " + line;
   return notation == "edn" ? "{" + line + "}" : line;
 }
@@ -101,7 +102,7 @@ std::string OtlpBatches(const std::vector<LogMessage>& messages, Choices& choice
     for (const std::size_t end = std::min(messages.size(), at + 1 + choices.Below(30)); at < end; ++at) {
       const LogRecord& record = *messages[at].record;
       // The collector's clock shows a pong after its ping.
-      const std::int64_t time_ms = record.time_ms + (record.time_ms % 1'000 == 0 ? 0 : 500);
+      const std::int64_t time_ms = record.time_ms + (record.is_stamped_early ? 500 : 0);
       by_logger[record.node].push_back({{"timeUnixNano", std::to_string((kFirstDayMs + time_ms) * 1'000'000)},
                                         {"body", {{"stringValue", messages[at].text}}}});
     }
@@ -188,7 +189,7 @@ LogStyle LogStyle::PickForTrace(Choices& choices) {
 LogStyle LogStyle::Pick(Choices& choices) {
   LogStyle style = PickForTrace(choices);
   style.notation =
-      choices.Pick({"json", "json", "logfmt", "text", "prefixed", "edn", "array", "indented", "csv", "tsv"});
+      choices.Pick({"json", "json", "logfmt", "text", "grepped", "prefixed", "edn", "array", "indented", "csv", "tsv"});
   if (!style.has_lines()) return style;
   style.collector = choices.Pick({"", "", "", "", "docker", "cri", "journal", "export", "otlp"});
   // The export format is binary.

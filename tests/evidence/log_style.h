@@ -18,16 +18,17 @@ struct LogRecord {
     std::string json;  // a string without escapes, a number, an array or an object
   };
   std::vector<Field> fields;  // all records of a table have the same names
-  std::string node;           // these two are for collectors
+  std::string node;           // these two are for prefixes and collectors
   std::int64_t time_ms = 0;
+  bool is_stamped_early = false;  // before the record that it follows
 };
 
 // "2026-03-01T00:00:01.000Z". Requires: the time is within a day.
 [[nodiscard]] std::string IsoTime(std::int64_t time_ms);
 
 struct LogStyle {
-  // The first five have one record in each line, and a collector may wrap them.
-  std::string notation = "json";  // json, logfmt, text, prefixed, edn, array, indented, csv, tsv
+  // The first six have one record in each line, and a collector may wrap them.
+  std::string notation = "json";  // json, logfmt, text, grepped, prefixed, edn, array, indented, csv, tsv
   std::string collector;          // docker, cri, journal, export, otlp; empty: none
   std::string encoding;           // crlf, bom, utf16, utf16be; empty: UTF-8 with line feeds
   std::string compression;        // gzip, zstd; empty: none

@@ -18,7 +18,8 @@ using LogRecords = std::vector<LogRecord>;
 std::string InQuotes(const std::string& text) { return '"' + text + '"'; }
 
 std::string MappingWith(const std::string& log_fields) {
-  return "---- MODULE Map ----\nEXTENDS Lock, Kelpie\nVARIABLE event\nLogFields == " + log_fields + R"(
+  const std::string definition = log_fields.empty() ? "" : "LogFields == " + log_fields;
+  return "---- MODULE Map ----\nEXTENDS Lock, Kelpie\nVARIABLE event\n" + definition + R"(
 IgnoredLines == event.op = "beat" \/ Matches(event.text, "    log[.]info")
 Mapping ==
   \/ event.op = "acquire" /\ Acquire(event.who)
@@ -30,7 +31,21 @@ Mapping ==
 )";
 }
 
-// `carrier`: file, time, vclock or interval.
+// The steps are evenly spaced, so that their stamps alone give the order.
+void StampEvery(std::int64_t interval_ms, LockRun& run) {
+  std::int64_t time_ms = 0;
+  for (LockStep& step : run) step.time_ms = time_ms += interval_ms;
+}
+
+// `clock`: "buffered" for lines that are written long after their stamps, or "ahead" for another time zone.
+void StampNoise(const std::string& clock, LockRun& run) {
+  constexpr std::int64_t kHourMs = 3'600'000;
+  for (LockStep& step : run) {
+    if (step.action == "Beat") step.time_ms = clock == "buffered" ? step.time_ms / 4 : step.time_ms + kHourMs;
+  }
+}
+
+// `carrier`: file, stamps, time, vclock or interval.
 LogRecords LogRecordsOf(const LockRun& run, const std::string& carrier) {
   LogRecords records;
   std::map<std::string, int> counters;
@@ -38,6 +53,7 @@ LogRecords LogRecordsOf(const LockRun& run, const std::string& carrier) {
     std::string op = step.action;
     op[0] = static_cast<char>(std::tolower(op[0]));
     LogRecord& record = records.emplace_back(LogRecord{.node = step.node, .time_ms = step.time_ms});
+    record.is_stamped_early = step.action == "Pong" && step.time_ms < records[records.size() - 2].time_ms;
     record.fields = {{"ts", InQuotes(IsoTime(step.time_ms))}, {"op", InQuotes(op)}, {"who", InQuotes(step.node)}};
     if (carrier == "interval") record.fields.push_back({"done", InQuotes(IsoTime(step.time_ms + kClockErrorMs))});
     if (carrier != "vclock") continue;
@@ -78,25 +94,34 @@ class Presenter {
  public:
   Presenter(Choices& choices, const TempDir& dir) : choices_(choices), dir_(dir) {}
 
-  Presentation Run(const LockRun& run) {
+  Presentation Run(LockRun run) {
     saved_.options = {"--spec", dir_.Write("Lock.tla", kLockSpec)};
     dir_.Write("Lock.cfg", "INIT Init\nNEXT Next\n");
-    const std::string carrier =
-        choices_.Pick({"file", "file", "file", "time", "vclock", "interval", "hybrid", "causes", "versions"});
+    const std::string carrier = choices_.Pick({"file", "file", "file", "stamps", "stamps", "stamps", "time", "vclock",
+                                               "interval", "hybrid", "causes", "versions"});
     const bool is_trace = carrier == "hybrid" || carrier == "causes" || carrier == "versions";
     style_ = is_trace ? LogStyle::PickForTrace(choices_) : LogStyle::Pick(choices_);
+    if (carrier == "stamps") {  // the search for copied files misreads zero bytes
+      style_.compression.clear();
+      if (style_.encoding.starts_with("utf16")) style_.encoding.clear();
+    }
     extension_ = is_trace ? ".jsonl" : style_.extension();
     saved_.description = "order by " + carrier + "; " + style_.Describe() + "; ";
     if (carrier == "hybrid") {
       const std::string error = std::to_string(kClockErrorMs);
       header_ = {{.fields = {{"header", R"({"format":"kelpie.trace/1","clock_error_ns":)" + error + "}"}}}};
     }
-    if (!is_trace) WriteMapping(carrier);
+    if (!is_trace) {
+      WriteMapping(carrier);
+      Restamp(carrier, run);
+    }
     const LogRecords records = is_trace ? TraceRecordsOf(run, carrier) : LogRecordsOf(run, carrier);
     if (carrier == "file") {
       SaveInParts(records);
+    } else if (carrier == "stamps") {
+      SaveByProcesses(records);
     } else {
-      SaveByNodes(records);
+      SaveByNodes(records, choices_.Pick({"in turn", "joined", "joined", "mixed", "one file each", "two files"}));
     }
     return std::move(saved_);
   }
@@ -108,7 +133,26 @@ class Presenter {
         {"time", R"([node |-> event.who, time |-> event.ts, clock_error |-> "0.2", order |-> "causal"])"},
         {"vclock", "[node |-> event.who, vclock |-> event.clock]"},
         {"interval", "[node |-> event.who, start |-> event.ts, end |-> event.done]"}};
-    saved_.options.insert(saved_.options.end(), {"--map", dir_.Write("Map.tla", MappingWith(kLogFields.at(carrier)))});
+    const std::string log_fields = carrier == "stamps"
+                                       ? choices_.Pick({"", "<<>>", "[node |-> event.who]", "[node |-> LineFile]"})
+                                       : kLogFields.at(carrier);
+    if (carrier == "stamps") saved_.description += "LogFields " + (log_fields.empty() ? "absent" : log_fields) + "; ";
+    saved_.options.insert(saved_.options.end(), {"--map", dir_.Write("Map.tla", MappingWith(log_fields))});
+  }
+
+  void Restamp(const std::string& carrier, LockRun& run) {
+    has_early_stamp_ = carrier == "file" ? choices_.Below(4) == 0 : carrier != "stamps";
+    if (has_early_stamp_) {
+      saved_.description += "an early pong; ";
+    } else {
+      const std::string interval_ms = choices_.Pick({"1", "10", "1000"});
+      saved_.description += interval_ms + " ms a step; ";
+      StampEvery(std::stoi(interval_ms), run);
+    }
+    const std::string clock = choices_.Pick({"", "", "", "", "buffered", "ahead"});
+    if (clock.empty() || carrier == "time") return;  // `time` must not decrease on a node, even in noise
+    saved_.description += clock + " noise; ";
+    StampNoise(clock, run);
   }
 
   void Save(const std::string& name, LogRecords records) {
@@ -131,27 +175,38 @@ class Presenter {
   }
 
   void SaveInParts(LogRecords records) {
-    const std::string scheme = choices_.Pick({"whole", "whole", "logrotate", "dated", "rising", "log4j", "dashed",
-                                              "kubelet", "flexi", "swapped", "reversed"});
+    std::vector<std::string> schemes = {"whole", "whole",  "logrotate", "dated", "rising",
+                                        "log4j", "dashed", "kubelet",   "flexi"};
+    // With an early stamp too, neither the lines nor their stamps would have the order of the run.
+    if (!has_early_stamp_) schemes.insert(schemes.end(), {"swapped", "reversed"});
+    const std::string scheme = choices_.Pick(schemes);
     saved_.description += scheme;
-    saved_.is_certain = scheme == "whole" || scheme == "logrotate" || scheme == "dated";
+    saved_.must_violate = scheme == "whole" || scheme == "logrotate" || scheme == "dated";
+    saved_.must_pass = saved_.must_violate && !has_early_stamp_;
     const auto at = [&](std::size_t index) { return records.begin() + static_cast<std::ptrdiff_t>(index); };
     if (scheme == "reversed") std::ranges::reverse(records);
-    // Each half is longer than a line may be late.
     if (scheme == "swapped") std::rotate(at(0), at(records.size() / 2), records.end());
     if (scheme == "whole" || scheme == "reversed" || scheme == "swapped") return Save("app" + extension_, records);
     const std::size_t count = 2 + choices_.Below(3);
     std::size_t begin = 0;
     for (std::size_t part = 0; part < count; ++part) {
       std::size_t end = records.size() * (part + 1) / count;
-      if (end < records.size() && records[end].node == "p") ++end;  // a pong is stamped before its ping
+      if (end < records.size() && records[end].node == "p") ++end;  // a pong may be stamped before its ping
       Save("run/" + NameOfPart(scheme, part, count), {at(begin), at(end)});
       begin = end;
     }
   }
 
-  void SaveByNodes(const LogRecords& records) {
-    const std::string layout = choices_.Pick({"in turn", "joined", "joined", "mixed", "one file each", "two files"});
+  // Nothing declares the order, so a race may be only a doubt. So may a correct log whose lines go back in time.
+  void SaveByProcesses(const LogRecords& records) {
+    const std::string layout =
+        choices_.Pick({"one file each", "one file each", "joined", "joined", "in turn", "mixed", "two files"});
+    saved_.must_pass = layout == "one file each" || layout == "in turn";
+    saved_.must_violate = false;
+    SaveByNodes(records, layout);
+  }
+
+  void SaveByNodes(const LogRecords& records, const std::string& layout) {
     saved_.description += layout;
     if (layout == "in turn") return Save("app" + extension_, records);
     std::map<std::string, std::deque<LogRecord>> by_name;
@@ -178,6 +233,7 @@ class Presenter {
   LogStyle style_;
   std::string extension_;
   LogRecords header_;
+  bool has_early_stamp_ = false;  // a pong is stamped before its ping
   Presentation saved_;
 };
 

@@ -3,8 +3,8 @@
 //   const Presentation saved = Present(run, choices, dir);
 //   kelpie check saved.trace saved.options...
 //
-// A presentation chooses what carries the order (the file, times, causes, versions, vector clocks or intervals), how
-// the records are spread over files, and a LogStyle.
+// A presentation chooses what carries the order (the file, times, causes, versions, vector clocks, intervals, or stamps
+// that the mapping does not mention), how the records are spread over files, the stamps of the noise, and a LogStyle.
 #pragma once
 
 #include <string>
@@ -19,9 +19,9 @@ struct Presentation {
   std::string trace;                 // a file or a folder
   std::vector<std::string> options;  // each option with its value
   std::string description;
-  // The manual promises that it is read as the run. Otherwise only time stamps speak against a wrong reading, and the
-  // checker may refuse a verdict.
-  bool is_certain = true;
+  // Otherwise only time stamps speak against a wrong reading, and the checker may refuse that verdict.
+  bool must_pass = true;     // if the run is correct
+  bool must_violate = true;  // if it is not
 };
 
 [[nodiscard]] Presentation Present(const LockRun& run, Choices& choices, const TempDir& dir);

@@ -39,10 +39,10 @@ std::vector<std::string> CommandLine(const Presentation& saved, Choices& choices
   return words;
 }
 
-Breach Classify(Verdict verdict, bool is_correct, bool is_certain) {
+Breach Classify(Verdict verdict, bool is_correct, const Presentation& saved) {
   if (verdict == Verdict::kConforms) return is_correct ? Breach::kNone : Breach::kFalsePass;
   if (verdict == Verdict::kViolates) return is_correct ? Breach::kFalseViolation : Breach::kNone;
-  return is_certain ? Breach::kNoVerdict : Breach::kNone;
+  return (is_correct ? saved.must_pass : saved.must_violate) ? Breach::kNoVerdict : Breach::kNone;
 }
 
 // One seed in 200 keeps the real windows, and pads its run beyond them.
@@ -68,7 +68,7 @@ Trial Try(std::uint64_t seed, WindowOptions windows) {
   arguments.check.windows = windows;
   const auto results = CheckTraces(arguments.traces, arguments.check);
   if (!results) return {Breach::kInternalError, trial.is_correct, trial.report + results.error().message};
-  trial.breach = Classify(results->front().result.verdict, trial.is_correct, saved.is_certain);
+  trial.breach = Classify(results->front().result.verdict, trial.is_correct, saved);
   if (trial.breach != Breach::kNone) trial.report += report::CheckText(results->front());
   return trial;
 }
