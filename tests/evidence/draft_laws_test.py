@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from evidence_fixture import run_verb, write_files
 from seeds import for_each_seed
 
-CHANGES = ("none", "invariant", "property", "guard", "clients")
+CHANGES = ("none", "invariant", "property", "constant", "guard", "clients")
 LAYOUTS = ("one file", "a file each")
 FORMS = ('{{"ts": "{0}", "op": "{1}", "who": "{2}"}}\n', "ts={0} op={1} who={2}\n", "{0} INFO op={1} who={2}\n")
 
@@ -30,7 +30,7 @@ class Model:
         guard = "Cardinality(group) < 2" if self.change == "guard" else "TRUE"
         config = ("SPECIFICATION Spec\nINVARIANT Fits\n"
                   f"CONSTANT Client = {{{', '.join(f'c{i}' for i in range(self.clients()))}}}\n"
-                  "CONSTANT Size = 3\n")
+                  f"CONSTANT Size = {2 if self.change == 'constant' else 3}\n")
         config += {"invariant": "INVARIANT Small\n", "property": "PROPERTY StaysSmall\n"}.get(self.change, "")
         return {"Group.cfg": config, "Group.tla": rf"""---- MODULE Group ----
 EXTENDS Integers, FiniteSets

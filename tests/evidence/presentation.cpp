@@ -101,10 +101,6 @@ class Presenter {
                                                "interval", "hybrid", "causes", "versions"});
     const bool is_trace = carrier == "hybrid" || carrier == "causes" || carrier == "versions";
     style_ = is_trace ? LogStyle::PickForTrace(choices_) : LogStyle::Pick(choices_);
-    if (carrier == "stamps") {  // the search for copied files misreads zero bytes
-      style_.compression.clear();
-      if (style_.encoding.starts_with("utf16")) style_.encoding.clear();
-    }
     extension_ = is_trace ? ".jsonl" : style_.extension();
     saved_.description = "order by " + carrier + "; " + style_.Describe() + "; ";
     if (carrier == "hybrid") {
