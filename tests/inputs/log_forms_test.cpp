@@ -93,7 +93,8 @@ TEST_F(LogForms, ALogThatRunsBackwardsIsNamed) {
   EXPECT_TRUE(Exits(Map(backwards, "[time |-> event.ts, clock_error |-> 0]"), 3, "log:2: error[time-order]"));
   const std::string jitter = "at=5 op=set v=1\nat=4 op=get v=1\nat=6 op=get v=1\n";
   EXPECT_TRUE(Exits(Map(jitter, "[time |-> event.at, clock_error |-> 1]", {"--strict"}), 0));
-  EXPECT_TRUE(Exits(Map(jitter + "at=noon op=get v=1\n", "[time |-> event.at]", {"--strict"}), 0));
+  EXPECT_TRUE(Exits(Map(jitter, "[time |-> event.at]", {"--strict"}), 2, "[time-goes-back]"));
+  EXPECT_TRUE(Exits(Map("at=5 op=set v=1\nat=noon op=get v=1\n", "[time |-> event.at]", {"--strict"}), 0));
 }
 
 TEST_F(LogForms, FilesAreNodesByAGuessThatTheReportStates) {

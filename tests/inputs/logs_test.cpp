@@ -146,7 +146,7 @@ TEST_F(Logs, LogFieldsThatCannotBeUsedAreNamed) {
            {"3", "not supported"},
            {"[node |-> holder]", "reads the state"},
            {"[order |-> event.op]", "no order"},
-           {"[clock_error |-> 1]", "beside `time`"},
+           {"[clock_error |-> 1]", "no time stamp was found"},
            {"[kind |-> event.op]", "log:1"},
            {"[node |-> <<1>>]", "a string or an integer"},
            {"[node |-> event.op + 1]", "cannot be evaluated"},

@@ -450,7 +450,8 @@ class LogFields final : public trace::file::Envelope {
     const std::optional<std::int64_t> time = clock_.Read(LogTextOf(*value));
     // A line of a stack trace has other words where a record has its time.
     if (!time && !has_intervals_ && LogTextOf(*value).find_first_not_of("0123456789") == 0) {
-      if (is_needed && lack_.empty()) lack_ = "`time` of LogFields is no time for it: " + eval::ToString(*value);
+      if (has_concurrent_lines_ && lack_.empty())
+        lack_ = "`time` of LogFields is no time for it: " + eval::ToString(*value);
     } else if (!time) {
       Refuse(key, *value, "like the first time of the log: ISO 8601, or a number of about the same size");
     }
