@@ -9,6 +9,7 @@
 #include "checker/driver/logged_sets.h"
 #include "checker/refine/verdict_builder.h"
 #include "trace/file/log/related_logs.h"
+#include "trace/file/run.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::driver {
@@ -58,7 +59,14 @@ bool CompareVerdicts(refine::CheckResult& result, const refine::CheckResult& oth
 
 }  // namespace
 
-Guesses::Guesses(const TraceInput& input, Check check) : input_(input), check_(std::move(check)) {}
+Guesses::Guesses(const TraceInput& input, Check check) : input_(input), check_(std::move(check)) {
+  if (!input.options().follow) return;
+  const trace::Result<std::vector<std::string>> files = trace::file::OpenRun(input.path());
+  for (std::size_t i = 0; files.ok() && i < files->size() && skipped_part_.empty(); ++i) {
+    const std::vector<std::string> parts = trace::file::FindOlderParts((*files)[i]);
+    if (!parts.empty()) skipped_part_ = parts.back();
+  }
+}
 
 const std::optional<trace::file::StampOrder>& Guesses::stamps() {
   if (!std::exchange(has_surveyed_, true) && input_.is_order_guessed())
@@ -142,7 +150,22 @@ void Guesses::CompareWithFileOrder(Cases& cases) const {
   }
 }
 
+void Guesses::DoubtSkippedPart(Cases& cases) const {
+  const trace::Doubt doubt(DoubtKind::kMissingPart, {.file = skipped_part_},
+                           "this part was rotated before --follow began, and was not read");
+  for (report::CheckCase& c : cases) {
+    if (!IsDecided(c) || c.result.assumed_start) continue;
+    if (c.result.verdict == Verdict::kViolates) {
+      refine::VerdictBuilder::HitLimit(
+          c.result, {"orders", 0, "the folder, without --follow", "the beginning of the log was not read"},
+          c.result.failed_at);
+    }
+    c.result.AddDoubt(doubt);
+  }
+}
+
 void Guesses::CompareFiles(Cases& cases) {
+  if (!skipped_part_.empty()) return DoubtSkippedPart(cases);
   if (!input_.may_check_again() || input_.options().maps.empty() || std::ranges::none_of(cases, IsDecided)) return;
   std::error_code ignored;
   if (std::filesystem::is_directory(input_.path(), ignored)) return CompareWithoutCopies(cases);

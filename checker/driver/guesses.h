@@ -29,7 +29,7 @@ class Guesses {
   using Cases = std::vector<report::CheckCase>;
   using Check = std::function<Cases(TraceInput&)>;
 
-  // `input` was opened, and outlives the object. `check` makes no guesses of its own.
+  // `input` outlives the object, and is opened before the methods are called. `check` makes no guesses of its own.
   Guesses(const TraceInput& input, Check check);
 
   // The time stamps of the log, if the user has not said what orders its lines.
@@ -50,9 +50,11 @@ class Guesses {
   void CompareWithFileOrder(Cases& cases) const;
   void CompareWithoutCopies(Cases& cases);
   void CompareWithOlderParts(Cases& cases) const;
+  void DoubtSkippedPart(Cases& cases) const;
 
   const TraceInput& input_;
   Check check_;
+  std::string skipped_part_;  // of a followed log: one that was rotated before the check began
   bool has_surveyed_ = false;
   std::optional<trace::file::StampOrder> stamps_;
 };

@@ -154,6 +154,17 @@ class Files(GuessTest):
         self.write({"app.log.1": older, "app.log": newer})
         self.assertEqual(self.doubts(2, "app.log"), ["missing-part"])
 
+    def test_follow_does_not_blame_a_log_for_a_part_that_it_has_not_read(self):
+        older, newer = holds("ann", (20, 30)).splitlines(True)
+        self.use({"app.log.1": older, "app.log": newer}, "<<>>")
+        self.assertRegex(self.check(2, "app.log", *CHECK, "--follow"), r"app.log.1: .*\[missing-part\]")
+
+    def test_follow_names_what_it_cannot_read(self):
+        self.use({"logs/app.log": holds("ann", (0,)) + holds("bob", (1,))}, "[clock_error |-> 0]")
+        self.assertIn("without --follow", self.check(3, "logs", *CHECK, "--follow"))
+        self.assertIn("--order file", self.check(3, "logs/app.log", *CHECK, "--follow"))
+        self.check(1, "logs/app.log", *CHECK, "--follow", "--order", "file")
+
     def test_an_empty_part_changes_nothing(self):
         self.use({"logs/app.1.log": holds("ann", (0, 10)), "logs/app.2.log": holds("bob", (20, 30)),
                   "logs/app.3.log": ""})

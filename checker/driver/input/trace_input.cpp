@@ -13,6 +13,7 @@
 #include "checker/os/worker_pool.h"
 #include "checker/refine/time_limit.h"
 #include "checker/refine/verdict_builder.h"
+#include "trace/file/log/log_folder.h"
 #include "trace/file/run.h"
 
 namespace kelpie::driver {
@@ -25,6 +26,10 @@ auto FieldsReadBy(const load::MappingFiles& mappings) {
   return [uses = std::move(uses)](const std::string& field) {
     return std::ranges::any_of(uses, [&](const LineUse& use) { return use.MayRead(field); });
   };
+}
+
+bool HasOnlyLogs(const std::string& folder) {
+  return !trace::file::LogNamedFiles(folder).empty() && !trace::file::OpenRun(folder).ok();
 }
 
 }  // namespace
@@ -49,6 +54,12 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
   constexpr std::uint64_t kThreadAfter = 2'000;  // events; a shorter trace gains nothing
   if (os::CoreCount() >= 2 * options_.jobs && os::HasIdleCore()) reading_.thread_after = kThreadAfter;
   own_field_count_ = own_fields_->count();
+  if (following_ != nullptr && !options_.maps.empty() && HasOnlyLogs(path_)) {
+    return tl::make_unexpected(
+        BadCase({"cannot-follow", "--follow reads only the *.jsonl, *.ndjson and *.ktrace files of a folder", path_,
+                 "one log, or a folder with such files",
+                 "follow a log that all processes write to, or check the folder without --follow"}));
+  }
   if (following_ != nullptr) (void)following_->WaitForStart(path_);  // if it fails, the error says what is missing
   Failure failure = LoadMappings();
   if (!failure) reading_.lanes.reader.reads_field = FieldsReadBy(mappings());
@@ -154,6 +165,10 @@ TraceInput::Failure TraceInput::UseLogFields() {
   const trace::Status bound =
       BindLogFields(side.mapping->module(), *sources_, side.search.eval, options_.order, path_, reading_);
   if (!bound.ok()) return UnreadableCase(ToStreamError(bound.error()));
+  if (following_ != nullptr && reading_.lanes.reader.stamp_order) {
+    return BadCase({"cannot-follow", "`clock_error` of LogFields sorts the lines, which needs the whole log",
+                    "--follow", "a finished log", "add --order file to follow the lines as they are written"});
+  }
   loaded_side_ = std::move(side);
   return std::nullopt;
 }
