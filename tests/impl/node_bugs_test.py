@@ -129,7 +129,8 @@ class NodeBugsTest(unittest.TestCase):
             self.assertIn(f"  > {conjunct}", report)
 
     def test_a_batch_of_correct_runs_takes_every_action(self):
-        self.run_program("kelpie-simulate", "--system", "node", "--runs", 24, "--format", "ktrace", "--out", "runs")
+        self.run_program("kelpie-simulate", "--system", "node", "--seed", 121, "--runs", 24, "--store-errors",
+                         "--format", "ktrace", "--out", "runs")
         runs = sorted(pathlib.Path(self.folder).glob("runs/*"))
         checked = self.run_program("kelpie-checker", "check", *runs, "--strict", "--require-coverage")
         self.assertEqual(checked.returncode, 0, checked.stdout[-2000:] + checked.stderr)

@@ -184,7 +184,7 @@ constexpr GapBug kGapBugs[] = {
     {9, "runs_each_delivery", "KelpieNodeLogs", "~Decided(op)"},
     {11, "token_reset", "KelpieNodeLeases", "UNCHANGED <<otherVars, fencingTokens>>"},
     {11, "move_keeps_token", "KelpieNodeLeases", "fencingTokens' = [fencingTokens EXCEPT ![a] = @ + 1]"},
-    {12, "journal_in_memory", "KelpieOwnership", "Migration!StartMigration(a, target, term)"},
+    {12, "journal_in_memory", "KelpieOwnership", "~IsOpen(a)"},
     {13, "serves_what_it_was_given", "KelpieNodeLeases", "Believes(n, a)"},
     {13, "answers_before_commit", "KelpieNodeLogs", "Decided(op)"},
     {17, "call_before_intent", "KelpieNodeAgents", "HasIntent(Row(n, a))"},

@@ -7,7 +7,7 @@
 namespace kelpie::trace::cli {
 
 void AddAcceptDoubtOption(options::Command& command, std::vector<std::string>& codes) {
-  command.Add("--accept-doubt", codes, "report doubts with this code as accepted, and let --strict pass with them")
+  command.Add("--accept-doubt", codes, "let --strict pass with doubts of this code")
       .ValueName("CODE")
       .SingleValue()
       .CommaSeparated()

@@ -49,7 +49,7 @@ void AddReading(Command& verb, ReadOptions& options, bool can_salvage) {
   verb.Add("--block-bytes-max", lanes.reader.block_bytes_max, "maximum length of a block after decompression")
       .ShowDefault();
   verb.Add("--itf-bytes-max", lanes.reader.itf_bytes_max, "maximum length of an ITF file").ShowDefault();
-  verb.Add("--buffered-events-max", lanes.buffered_events_max, "events that may be read ahead to find the causal order")
+  verb.Add("--buffered-events-max", lanes.buffered_events_max, "events to read ahead for the causal order")
       .ShowDefault();
   if (can_salvage) {
     verb.Add("--damage-reports-max", lanes.reader.damage_reports_max, "damaged regions to report for each file")
