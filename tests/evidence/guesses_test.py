@@ -217,7 +217,8 @@ class Traces(EvidenceTest):
     def test_a_history_whose_clients_nothing_orders_is_compared_with_its_file(self):
         calls = [("ann", "Acquire"), ("bob", "Acquire"), ("ann", "Release"), ("bob", "Release")]
         events = [event for i, (who, action) in enumerate(calls) for event in (
-            self.step(who, action, kind="call", operation=str(i)), {"node": who, "kind": "return", "operation": str(i)})]
+            self.step(who, action, kind="call", operation=str(i)),
+            {"node": who, "kind": "return", "operation": str(i)})]
         self.write(LOCK, {"t.jsonl": self.trace(events)})
         self.assertIn("[file-order]", self.check(2, "t.jsonl", *self.SPEC, "--strict"))
         self.check(1, "t.jsonl", *self.SPEC, "--order", "file")

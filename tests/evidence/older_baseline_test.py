@@ -33,7 +33,8 @@ class OlderBaseline(EvidenceTest):
         del header["templates"]
         [ignored] = [line for line in lines if line[0] == "ignored lines"]
         [receipts] = [outcome for outcome in ignored[1:] if "receipt" in outcome[0]]
-        ignored[1:] = [one for one in ignored[1:] if one[0] == "(none)"] + [[kind, *receipts[1:]] for kind in OLDER_KINDS]
+        ignored[1:] = [one for one in ignored[1:] if one[0] == "(none)"]
+        ignored += [[kind, *receipts[1:]] for kind in OLDER_KINDS]
         self.write({"b.jsonl": "".join(json.dumps(line) + "\n" for line in [header, *lines])})
         compare = ("diff", "--baseline", "b.jsonl", "--head", *runs, *options, "--strict")
         self.assertIn("first two words", self.run_verb(0, *compare))

@@ -204,7 +204,7 @@ class NodeTracesTest(NodeTestCase):
         self.n1.call("a1", b"add", 1)
         other = "n1" if self.n1.status("a1").actors[0].owner == "n2" else "n2"
         self.move_until(other, lambda actor: actor.owner == other)
-        self.assert_violated("KelpieOwnership", "Migration!StartMigration(a, target, term)")
+        self.assert_violated("KelpieOwnership", "~IsOpen(a)")
 
     def test_a_check_against_kelpie_lease_still_decides(self):
         for folder, bug, exit_code in (("clean", [], 0), ("wrong", ["--bug", "deadline_from_reply"], 1)):
