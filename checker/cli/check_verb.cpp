@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <filesystem>
 #include <iterator>
 #include <ostream>
 #include <stdexcept>
@@ -108,6 +109,18 @@ std::vector<std::string> InputPathsOf(const TraceResult& c, const CheckOptions& 
   return paths;
 }
 
+// `logs/*.log` makes each process's log a run of its own, which lacks the steps of the others.
+void SuggestFolder(const std::vector<std::string>& traces, const std::vector<TraceResult>& results, std::ostream& err) {
+  const std::filesystem::path folder = std::filesystem::path(traces.front()).parent_path();
+  const auto is_log_there = [&](const std::filesystem::path& trace) {
+    return trace.extension() == ".log" && trace.parent_path() == folder;
+  };
+  const auto violates = [](const TraceResult& c) { return c.result.verdict == refine::Verdict::kViolates; };
+  if (traces.size() < 2 || !std::ranges::all_of(traces, is_log_there) || std::ranges::count_if(results, violates) < 2)
+    return;
+  err << "note: each file was checked as a run of its own; if they are the logs of one run, name their folder\n";
+}
+
 // Appends the results of a job. Returns 0, or the exit code of an error that it has printed.
 int RunJob(const CheckJob& job, const report::OtherCoverage& other, Findings& findings, std::ostream& err) {
   const CheckArguments& arguments = *job.arguments;
@@ -122,6 +135,7 @@ int RunJob(const CheckJob& job, const report::OtherCoverage& other, Findings& fi
     if (c.program) AddSpecInputs(*c.program, c.config_file, *arguments.check.evaluation.outside.plan);
     if (findings.digests) c.inputs = findings.digests->Describe(job.digest, InputPathsOf(c, arguments.check));
   }
+  if (!arguments.expected_violation) SuggestFolder(job.traces, *results, err);
   if (arguments.expected_violation && arguments.check.at == 0)
     *results = report::WithExpectedViolation(std::move(*results), *arguments.expected_violation);
   if (arguments.check.with_coverage)

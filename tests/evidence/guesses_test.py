@@ -165,6 +165,11 @@ class Files(GuessTest):
         self.assertIn("--order file", self.check(3, "logs/app.log", *CHECK, "--follow"))
         self.check(1, "logs/app.log", *CHECK, "--follow", "--order", "file")
 
+    def test_the_files_of_one_run_as_separate_traces_get_a_hint(self):
+        self.use({f"logs/{who}.log": f"op=release who={who}\n" for who in ("ann", "bob")})
+        self.assertIn("name their folder", self.check(1, "logs/ann.log", "logs/bob.log", *CHECK))
+        self.assertNotIn("name their folder", self.check(1, "logs/ann.log", *CHECK))
+
     def test_an_empty_part_changes_nothing(self):
         self.use({"logs/app.1.log": holds("ann", (0, 10)), "logs/app.2.log": holds("bob", (20, 30)),
                   "logs/app.3.log": ""})

@@ -184,6 +184,10 @@ class Drafts(EvidenceTest):
             for op, who in GOOD * 2)})
         self.assertIn("event.text gives the kind", out)
 
+    def test_the_one_machine_of_a_log_is_no_argument(self):
+        self.init({"run": json_lines({"hostname": "ann", "op": op} for op, _ in GOOD[:2] * 4)})
+        self.assertNotIn("event.hostname", (self.folder / "LockMap.tla").read_text())
+
     def test_the_user_names_the_kind(self):
         files = {"run": json_lines({"op": "lock", "code": 1 if op == "acquire" else 2, "who": who}
                                    for op, who in GOOD * 2)}

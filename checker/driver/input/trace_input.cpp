@@ -167,7 +167,8 @@ TraceInput::Failure TraceInput::UseLogFields() {
   if (!bound.ok()) return UnreadableCase(ToStreamError(bound.error()));
   if (following_ != nullptr && reading_.lanes.reader.stamp_order) {
     return BadCase({"cannot-follow", "`clock_error` of LogFields sorts the lines, which needs the whole log",
-                    "--follow", "a finished log", "add --order file to follow the lines as they are written"});
+                    "--follow", "a finished log",
+                    "check it without --follow; with --order file, one file is followed as it is written"});
   }
   loaded_side_ = std::move(side);
   return std::nullopt;

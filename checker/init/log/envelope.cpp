@@ -340,7 +340,10 @@ EnvelopeProposal ProposeEnvelope(LogSample& sample, const resolve::ResolvedSpec&
   }
   std::erase_if(envelope.columns, [&](const Column& column) {
     const auto holds_it = [&](const std::string& whole) { return IsPartOf(column.expression, whole); };
-    return IsBookkeeping(column.name, spec) || std::ranges::any_of(envelope.consumed, holds_it);
+    // pino and bunyan name the machine in every line. If it is always the same one, it identifies nothing.
+    const auto is_first_value = [&](const auto& one) { return one.second == column.values.begin()->second; };
+    const bool is_one_machine = column.name == "hostname" && std::ranges::all_of(column.values, is_first_value);
+    return is_one_machine || IsBookkeeping(column.name, spec) || std::ranges::any_of(envelope.consumed, holds_it);
   });
   return envelope;
 }
