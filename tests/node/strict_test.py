@@ -13,7 +13,7 @@ class StrictTest(unittest.TestCase):
     def test_a_long_run_passes(self):
         with tempfile.TemporaryDirectory() as folder:
             for seed in range(4, 24):
-                subprocess.run([BIN / "kelpie-simulate", "--system", "node", "--seed", str(seed), "--steps", "40000",
+                subprocess.run([BIN / "kelpie-simulate", "--system", "node", "--seed", str(seed), "--steps", "60000",
                                 "--store-errors", "--format", "ktrace", "--force", "--out", "run"],
                                cwd=folder, check=True, stdout=subprocess.PIPE)
                 done = subprocess.run([BIN / "kelpie-checker", "check", "run", "--strict"], cwd=folder, text=True,
