@@ -59,6 +59,7 @@ struct Budget {
   std::shared_ptr<Alterations> alterations = nullptr;  // of --sensitivity; null: only their counts are wanted
   const TimeLimit* time_limit = nullptr;               // --seconds; reached: inconclusive
   std::uint64_t kept_steps_min = 0;                    // --html: the last steps that CheckResult::way keeps; 0: none
+  bool finds_writers = true;  // a violating trace may be checked again with kept_steps_min, for exact writers
 };
 
 }  // namespace kelpie::refine

@@ -100,7 +100,7 @@ void Stepper::Link(const Candidate& from, WitnessKind kind, const std::optional<
   if (from.owed && kind != WitnessKind::kObserve && kind != WitnessKind::kPlace)
     to.owed = progress_->After(from.owed, from.state, to.state, where.index);
   if (budget_.is_witness_wanted || from.way) [[unlikely]] {
-    to.way = ExtendWay(from.way, from.state, to.state, kind, claim, where.index, where.id, to.action,
+    to.way = ExtendWay(from.way, from.state, to.state, kind, claim, where, to.action,
                        budget_.is_witness_wanted ? 0 : budget_.kept_steps_min);
   }
 }

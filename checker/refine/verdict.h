@@ -50,6 +50,9 @@ struct EventReference {
   std::vector<std::pair<std::string, std::string>> arguments;
   trace::EventKind kind = trace::EventKind::kStep;
   bool is_hidden_step = false;  // `action` and `arguments` are those of a hidden step before the event
+  // If the event is several steps: the one that `action` and `arguments` describe, from 1 on, and their number.
+  std::uint16_t part = 0;
+  std::uint16_t part_count = 0;
 };
 
 // Into `where`: the kind of the event, and the action and arguments that it claims for `claimed_spec`.
@@ -61,6 +64,44 @@ struct Writer {
   std::string location;
   EventReference event;
   std::string container = {};  // not empty: only the last writer of this place around `location` is known
+  // The event added or removed the first element that Explanation::elements has for `location`. Later events may have
+  // changed other elements.
+  bool is_of_element = false;
+  std::string former_location = {};  // not empty: the event wrote it here, and items of a sequence have moved since
+};
+
+// An element of a set, a key of a table or an item of a sequence that a false formula asks about.
+struct BlamedElement {
+  enum class Kind : std::uint8_t { kMember, kKey, kItem };
+  enum class Origin : std::uint8_t {
+    kEvent,    // `event` added it, or removed it if it is absent
+    kInitial,  // no step added or removed it
+    kUnknown,  // the steps that were kept do not show it
+  };
+  std::string location;     // of the set, table or sequence
+  observe::StatePath path;  // the same
+  Kind kind = Kind::kMember;
+  eval::Value value;
+  std::uint64_t position = 0;  // of an item, from 1 on
+  bool is_present = false;
+  Origin origin = Origin::kUnknown;
+  EventReference event = {};
+};
+
+// The last steps before the rejected one that have one of its arguments, such as the id of an order.
+struct EntityHistory {
+  std::string name;  // of the rejected step's parameter
+  eval::Value value;
+  std::vector<EventReference> events = {};  // the oldest first
+  bool is_whole = false;                    // there are no others
+};
+
+// A path that an UNCHANGED forbids to change.
+struct ForbiddenChange {
+  std::string location;
+  std::optional<eval::Value> before;  // nothing: the key or element is new
+  std::optional<eval::Value> after;   // nothing: it is gone
+  bool is_element = false;            // of the set at `location`
 };
 
 // Why the nearest candidate died.
@@ -89,6 +130,10 @@ struct Explanation {
   eval::State before;                // the candidate
   std::optional<eval::State> after;  // where the spec goes from it, if it goes anywhere
   std::uint64_t alike_count = 0;     // other candidates that died in the same way; they are not told again
+  std::vector<BlamedElement> elements = {};
+  std::optional<EntityHistory> entity = {};
+  std::vector<ForbiddenChange> changes = {};
+  bool lacks_behavior = false;  // a search with Budget::kept_steps_min could name the writers more exactly
 };
 
 // What an event before the refused one left open, and every value of it that explains the events up to there.
@@ -147,6 +192,7 @@ struct Repair {
   std::uint64_t refused_then = 0;  // the first one that is not; 0: none of those that were tried
   trace::EventId event_id = {};
   trace::EventId refused_then_id = {};
+  bool is_partly_tried = false;  // the trace may go on after the `behind` events
 };
 
 struct SensitivityCount {
@@ -176,6 +222,7 @@ struct OrderReport {
   std::uint64_t cuts = 0;           // cuts with a state that were looked at
   std::vector<OrderedEvent> order;  // that explains the trace, or as much of it as one does
   bool is_canonical = false;        // the result is that of the canonical order, which `order` does not repeat
+  std::uint64_t waiting_event = 0;  // not 0: the first stuck event, which only waits for the one that is reported
 };
 
 // Of steps that nobody took, which were tried (false_guards.h).

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checker/refine/replay.h"
+#include "checker/refine/verdict.h"
 
 namespace kelpie::refine {
 
@@ -44,12 +45,15 @@ Way StartWay(const eval::State& state, std::uint64_t event_count) {
 }
 
 Way ExtendWay(const Way& way, const eval::State& before, const eval::State& after, WitnessKind kind,
-              const std::optional<eval::ClaimedAction>& claim, std::uint64_t index, const trace::EventId& event,
+              const std::optional<eval::ClaimedAction>& claim, const EventReference& where,
               resolve::DefinitionId action, std::uint64_t kept_min) {
   auto step = std::make_shared<WayStep>();
   step->kind = kind;
-  step->index = index;
-  step->event = event;
+  step->index = where.index;
+  step->event = where.id;
+  step->file = eval::Intern(where.file);
+  step->offset = where.offset;
+  step->line = where.line;
   if (claim) step->claim = std::make_shared<const eval::ClaimedAction>(*claim);
   step->edits = DiffStates(before, after);
   step->earlier = way;

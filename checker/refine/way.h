@@ -18,6 +18,10 @@
 #include "checker/refine/explain/state_edits.h"
 #include "trace/value/event.h"
 
+namespace kelpie::eval {
+class Evaluator;
+}  // namespace kelpie::eval
+
 namespace kelpie::refine {
 
 enum class WitnessKind : std::uint8_t {
@@ -46,6 +50,9 @@ struct WayStep {
   WitnessKind kind = WitnessKind::kInitial;
   std::uint64_t index = 0;
   trace::EventId event;
+  eval::Symbol file;  // of the event
+  std::uint64_t offset = 0;
+  std::uint64_t line = 0;
   std::shared_ptr<const eval::ClaimedAction> claim;  // null: any step of Next
   std::vector<StateEdit> edits;
   mutable std::shared_ptr<const WayStep> earlier;
@@ -65,14 +72,15 @@ struct WayStep {
 using Way = std::shared_ptr<const WayStep>;
 
 class Inversion;
+struct EventReference;
 
 // A way without steps, which begins after `event_count` events.
 [[nodiscard]] Way StartWay(const eval::State& state, std::uint64_t event_count);
 // `way`, which ends in `before`, and one more step. Null: `before` is the initial state. If `kept_min` is not 0, a way
 // that StartWay began keeps between one and two times that many steps.
 [[nodiscard]] Way ExtendWay(const Way& way, const eval::State& before, const eval::State& after, WitnessKind kind,
-                            const std::optional<eval::ClaimedAction>& claim, std::uint64_t index,
-                            const trace::EventId& event, resolve::DefinitionId action = {}, std::uint64_t kept_min = 0);
+                            const std::optional<eval::ClaimedAction>& claim, const EventReference& where,
+                            resolve::DefinitionId action = {}, std::uint64_t kept_min = 0);
 // The behavior that ends in the state `last`. Cost: each step is evaluated once more, for its action and arguments.
 [[nodiscard]] std::vector<WitnessStep> WitnessOf(const Way& end, const eval::State& last, eval::Evaluator& evaluator,
                                                  Inversion& inversion);
