@@ -223,6 +223,8 @@ struct OrderReport {
   std::vector<OrderedEvent> order;  // that explains the trace, or as much of it as one does
   bool is_canonical = false;        // the result is that of the canonical order, which `order` does not repeat
   std::uint64_t waiting_event = 0;  // not 0: the first stuck event, which only waits for the one that is reported
+  // Of a rejection: the part of CheckResult::event_count that this order has, with the rejected event. 0: unknown.
+  std::uint64_t reached_count = 0;
 };
 
 // Of steps that nobody took, which were tried (false_guards.h).
