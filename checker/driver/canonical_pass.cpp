@@ -200,9 +200,8 @@ void CanonicalPass::Conclude(SpecSide& side) {
   if (!error && refine::DependsOnOrder(result)) error = order_.ReadOnWhileTotal();
   if (error) return VerdictBuilder::RejectInput(result, std::move(error->bad), std::move(error->where));
   if (NeedsOrders(side, order_.IsOneOrder()) || (events_.has_scattered_group() && !options_.assume_order)) {
-    bool has_logged_order = false;
-    if (!SearchOrders(events_, options_, std::move(canonical), side, &last_order_pass_, &has_logged_order)) return;
-    if (has_logged_order) order_.NoteLoggedOrder();
+    if (!SearchOrders(events_, options_, std::move(canonical), side, &last_order_pass_)) return;
+    if (last_order_pass_ && last_order_pass_->has_logged_order()) order_.NoteLoggedOrder();
     has_searched_orders_ = true;
     has_seen_all_ = !os::Interrupt::is_met();
   } else if (order_.is_cut_short()) {

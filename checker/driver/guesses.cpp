@@ -23,6 +23,10 @@ bool IsDecided(const report::CheckCase& c) {
   return c.result.verdict == Verdict::kConforms || c.result.verdict == Verdict::kViolates;
 }
 
+bool ViolatesByOrder(const report::CheckCase& c) {
+  return c.result.verdict == Verdict::kViolates && refine::DependsOnOrder(c.result);
+}
+
 std::string FailedPlaceOf(const refine::CheckResult& result) {
   if (!result.failed_at || result.failed_at->line == 0) return "";
   return result.failed_at->file + ":" + std::to_string(result.failed_at->line);
@@ -35,11 +39,11 @@ const refine::CheckResult& Counterpart(const Guesses::Cases& others, std::size_t
   return others[std::min(index, others.size() - 1)].result;
 }
 
-// `doubt` names the guess and ends with the other reading, as in "...; without it". True: the verdicts differ.
-bool CompareVerdicts(refine::CheckResult& result, const refine::CheckResult& other, trace::Doubt doubt) {
+// `doubt` names the guess and ends with the other reading, as in "...; without it".
+void CompareVerdicts(refine::CheckResult& result, const refine::CheckResult& other, trace::Doubt doubt) {
   const std::string place = FailedPlaceOf(other);
   const bool is_same = result.verdict == other.verdict;
-  if (is_same && (result.verdict == Verdict::kConforms || place == FailedPlaceOf(result))) return false;
+  if (is_same && (result.verdict == Verdict::kConforms || place == FailedPlaceOf(result))) return;
   if (other.verdict == Verdict::kConforms) {
     doubt.message += " the log conforms";
   } else if (other.verdict == Verdict::kViolates) {
@@ -54,12 +58,11 @@ bool CompareVerdicts(refine::CheckResult& result, const refine::CheckResult& oth
         result, {"orders", 0, std::string(doubt.cure), "the verdict depends on how the log is read"}, result.failed_at);
   }
   result.AddDoubt(std::move(doubt));
-  return !is_same;
 }
 
 }  // namespace
 
-Guesses::Guesses(const TraceInput& input, Check check) : input_(input), check_(std::move(check)) {
+Guesses::Guesses(TraceInput& input, Check check) : input_(input), check_(std::move(check)) {
   if (!input.options().follow) return;
   const trace::Result<std::vector<std::string>> files = trace::file::OpenRun(input.path());
   for (std::size_t i = 0; files.ok() && i < files->size() && skipped_part_.empty(); ++i) {
@@ -69,8 +72,7 @@ Guesses::Guesses(const TraceInput& input, Check check) : input_(input), check_(s
 }
 
 const std::optional<trace::file::StampOrder>& Guesses::stamps() {
-  if (!std::exchange(has_surveyed_, true) && input_.is_order_guessed())
-    stamps_ = trace::file::FindStampOrder(input_.path(), input_.reading().lanes.reader);
+  if (!std::exchange(has_surveyed_, true) && input_.is_order_guessed()) stamps_ = input_.FindStampOrder();
   return stamps_;
 }
 
@@ -82,13 +84,24 @@ Guesses::Cases Guesses::CheckAs(const std::string& path, CheckOptions options, T
   return check_(other);
 }
 
-Guesses::Cases Guesses::CheckByStamps(std::int64_t clock_error_ns) {
-  auto order = std::make_shared<trace::file::StampOrder>(stamps().value_or(trace::file::StampOrder()));
-  order->clock_error_ns = clock_error_ns;
-  return CheckAs(input_.path(), input_.options(), [order](trace::file::ReaderOptions& reader) {
-    reader.stamp_order = order;
+Guesses::Cases Guesses::CheckInOrder(trace::file::StampOrder order) const {
+  const auto shared = std::make_shared<const trace::file::StampOrder>(std::move(order));
+  const std::string path = input_.finished_path();
+  Cases cases = CheckAs(path, input_.options(), [shared](trace::file::ReaderOptions& reader) {
+    reader.stamp_order = shared;
     reader.keeps_stamps = true;
   });
+  for (report::CheckCase& c : cases) {
+    if (c.result.failed_at && !input_.is_complete_file())
+      c.result.failed_at->file = input_.path() == "-" ? "<stdin>" : input_.path();
+  }
+  return cases;
+}
+
+Guesses::Cases Guesses::CheckByStamps(std::int64_t clock_error_ns) {
+  trace::file::StampOrder order = stamps().value_or(trace::file::StampOrder());
+  order.clock_error_ns = clock_error_ns;
+  return CheckInOrder(std::move(order));
 }
 
 void Guesses::CompareOrder(const OrderFacts& facts, Cases& cases) {
@@ -115,12 +128,12 @@ void Guesses::CompareWithStamps(bool has_unordered_nodes, Cases& cases) {
     if (result.verdict == Verdict::kViolates && !refine::DependsOnOrder(result)) continue;
     if (late && (!has_unordered_nodes || result.verdict == Verdict::kViolates)) {
       late->message += "; in the order of the time stamps";
-      (void)CompareVerdicts(result, other, std::move(*late));
+      CompareVerdicts(result, other, std::move(*late));
     } else if (has_unordered_nodes && result.verdict != Verdict::kViolates) {
       const std::string advice = other.verdict == Verdict::kViolates && !is_open ? ClockErrorAdvice(i) : "";
-      (void)CompareVerdicts(result, other,
-                            {DoubtKind::kStampOrder, "nothing orders the nodes, so any order of them may pass" +
-                                                         advice + "; in the order of the time stamps"});
+      CompareVerdicts(result, other,
+                      {DoubtKind::kStampOrder, "nothing orders the nodes, so any order of them may pass" + advice +
+                                                   "; in the order of the time stamps"});
     }
   }
 }
@@ -130,12 +143,33 @@ std::string Guesses::ClockErrorAdvice(std::size_t index) {
   std::string too_small;
   for (const std::string seconds : {"0.001", "0.01", "0.1", "1"}) {
     const Verdict verdict = Counterpart(CheckByStamps(error_ns), index).verdict;
-    if (verdict == Verdict::kConforms) return ", as one does with clock_error |-> \"" + seconds + "\" in LogFields";
+    if (verdict == Verdict::kConforms)
+      return " (the log conforms with clock_error |-> \"" + seconds + "\" in LogFields)";
     if (verdict != Verdict::kViolates) break;
     too_small = ", but only if the clocks differ by more than " + seconds + " s";
     error_ns *= 10;
   }
   return too_small;
+}
+
+void Guesses::CompareProcesses(Cases& cases) {
+  if (std::ranges::none_of(cases, ViolatesByOrder) || input_.options().order != LineOrder::kDefault) return;
+  const trace::file::StampOrder* const declared = input_.reading().lanes.reader.stamp_order.get();
+  const bool is_declared = declared != nullptr && declared->is_declared && input_.may_check_again();
+  std::optional<trace::file::StampOrder> order = is_declared ? *declared : stamps();
+  if (!order || order->process_field.empty()) return;
+  const std::string field = order->process_field;
+  order->separates_processes = true;
+  const Cases apart = CheckInOrder(std::move(*order));
+  const trace::Doubt doubt(DoubtKind::kSharedLog, {.file = input_.path()},
+                           "processes may share a log, and their lines of one instant may have any order; by the "
+                           "time stamps and with node |-> event." +
+                               field + " in LogFields");
+  for (std::size_t i = 0; i < cases.size(); ++i) {
+    const refine::CheckResult& other = Counterpart(apart, i);
+    if (ViolatesByOrder(cases[i]) && other.verdict != Verdict::kViolates && !other.bad_input)
+      CompareVerdicts(cases[i].result, other, doubt);
+  }
 }
 
 void Guesses::CompareWithFileOrder(Cases& cases) const {
@@ -168,8 +202,26 @@ void Guesses::CompareFiles(Cases& cases) {
   if (!skipped_part_.empty()) return DoubtSkippedPart(cases);
   if (!input_.may_check_again() || input_.options().maps.empty() || std::ranges::none_of(cases, IsDecided)) return;
   std::error_code ignored;
-  if (std::filesystem::is_directory(input_.path(), ignored)) return CompareWithoutCopies(cases);
-  if (!cases.front().result.assumed_start) CompareWithOlderParts(cases);
+  const bool is_folder = std::filesystem::is_directory(input_.path(), ignored);
+  if (is_folder) CompareWithoutCopies(cases);
+  if (cases.front().result.assumed_start) return;
+  is_folder ? NoteRotatedStart(cases) : CompareWithOlderParts(cases);
+}
+
+// Nothing in a log shows that rotation has deleted its oldest part, so there is no other reading to check.
+void Guesses::NoteRotatedStart(Cases& cases) const {
+  if (std::ranges::none_of(cases, ViolatesByOrder)) return;
+  const trace::Result<trace::file::Logs> logs = trace::file::ListLogs(input_.path(), input_.reading().lanes.reader);
+  if (!logs.ok()) return;
+  const auto is_rotated = [](const trace::file::Log& log) { return !log.options.log.later_parts.empty(); };
+  const auto rotated = std::ranges::find_if(logs->all, is_rotated);
+  for (report::CheckCase& c : cases) {
+    if (rotated == logs->all.end() || !ViolatesByOrder(c)) continue;
+    c.result.AddDoubt({DoubtKind::kLateStart,
+                       {.file = rotated->path},
+                       "this is the oldest part of a rotated log, and was taken for the beginning of the run; if "
+                       "rotation has deleted older parts, keep more of them or give --start"});
+  }
 }
 
 // Without stamps, two processes may well write the same lines.
@@ -189,7 +241,7 @@ void Guesses::CompareWithoutCopies(Cases& cases) {
                            "each line of this file is also in " + FileNameOf(copies[0].original) +
                                ", with the same time stamp, and was checked twice; without this file");
   for (std::size_t i = 0; i < cases.size(); ++i) {
-    if (IsDecided(cases[i])) (void)CompareVerdicts(cases[i].result, Counterpart(without, i), doubt);
+    if (IsDecided(cases[i])) CompareVerdicts(cases[i].result, Counterpart(without, i), doubt);
   }
 }
 
@@ -204,7 +256,7 @@ void Guesses::CompareWithOlderParts(Cases& cases) const {
     reader.log.later_parts.assign(parts.begin() + 1, parts.end());
   });
   for (std::size_t i = 0; i < cases.size(); ++i) {
-    if (IsDecided(cases[i])) (void)CompareVerdicts(cases[i].result, Counterpart(whole, i), doubt);
+    if (IsDecided(cases[i])) CompareVerdicts(cases[i].result, Counterpart(whole, i), doubt);
   }
 }
 
@@ -221,8 +273,8 @@ void Guesses::CompareSets(Cases& cases) {
     }
     if (sizes.empty()) continue;
     const Cases padded = CheckAs(input_.path(), std::move(options), input_.adjustment());
-    (void)CompareVerdicts(cases[i].result, Counterpart(padded, i),
-                          {DoubtKind::kSmallerSet, "the log gives " + sizes + "; with all of them"});
+    CompareVerdicts(cases[i].result, Counterpart(padded, i),
+                    {DoubtKind::kSmallerSet, "the log gives " + sizes + "; with all of them"});
   }
 }
 

@@ -30,13 +30,15 @@ class Guesses {
   using Check = std::function<Cases(TraceInput&)>;
 
   // `input` outlives the object, and is opened before the methods are called. `check` makes no guesses of its own.
-  Guesses(const TraceInput& input, Check check);
+  Guesses(TraceInput& input, Check check);
 
   // The time stamps of the log, if the user has not said what orders its lines.
   [[nodiscard]] const std::optional<trace::file::StampOrder>& stamps();
 
   // Late lines, and nodes that nothing orders.
   void CompareOrder(const OrderFacts& facts, Cases& cases);
+  // Processes that share a log may write the lines of one instant in any order.
+  void CompareProcesses(Cases& cases);
   // A file that copies lines of another one, and rotated parts beside a named file.
   void CompareFiles(Cases& cases);
   // A set of the model that the log makes smaller.
@@ -44,15 +46,17 @@ class Guesses {
 
  private:
   [[nodiscard]] Cases CheckAs(const std::string& path, CheckOptions options, TraceInput::Adjustment adjust) const;
+  [[nodiscard]] Cases CheckInOrder(trace::file::StampOrder order) const;
   [[nodiscard]] Cases CheckByStamps(std::int64_t clock_error_ns);
   [[nodiscard]] std::string ClockErrorAdvice(std::size_t index);
   void CompareWithStamps(bool has_unordered_nodes, Cases& cases);
   void CompareWithFileOrder(Cases& cases) const;
   void CompareWithoutCopies(Cases& cases);
   void CompareWithOlderParts(Cases& cases) const;
+  void NoteRotatedStart(Cases& cases) const;
   void DoubtSkippedPart(Cases& cases) const;
 
-  const TraceInput& input_;
+  TraceInput& input_;
   Check check_;
   std::string skipped_part_;  // of a followed log: one that was rotated before the check began
   bool has_surveyed_ = false;

@@ -17,17 +17,13 @@
 
 namespace kelpie::driver {
 
-[[nodiscard]] inline bool HasLoggedOrder(const trace::Event& event) {
-  return !event.causes.empty() || !event.vclock.empty() || !event.versions.empty();
-}
-
 class OrderEvidence {
  public:
   // `events` is open and outlives the object.
   OrderEvidence(EventStream& events, const CheckOptions& options);
 
   void Note(const trace::file::LocatedEvent& located);
-  // A later pass has read an event for which HasLoggedOrder is true.
+  // A later pass has read an event with causes, a vector clock or versions.
   void NoteLoggedOrder() { has_logged_order_ = true; }
   // The event after a rejected one may be concurrent with it, so only the rest of the trace shows whether the order is
   // total. Of a trace that is still being written it is enough that every node has logged a later event. Returns an

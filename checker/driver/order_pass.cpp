@@ -137,7 +137,6 @@ bool FeedMapped(trace::Event& event, const EventContext& context, SpecSide& side
 struct Reading {
   ReturnAudit returns;
   bool is_cut_short = false;  // a signal ended a followed trace, and later events may change the verdict
-  bool has_logged_order = false;
 };
 
 // Feeds events until the trace ends, or until the pass needs no more.
@@ -156,7 +155,6 @@ refine::ReadEnd FeedAll(EventStream& events, const CheckOptions& options, NodeSu
   trace::Event* event = nullptr;
   while ((event = events.Next()) != nullptr) {
     open.Note(events.written().event);
-    reading.has_logged_order |= HasLoggedOrder(events.written().event);
     if (!is_driven) reading.returns.Note(*event, events.where());
     const EventContext context{events.where(), events.written().event.group, is_driven};
     if (!FeedMapped(*event, context, side, pass) || events.where().index == options.at) break;
@@ -182,7 +180,7 @@ bool NeedsOrders(const SpecSide& side, bool is_one_order) {
 }
 
 bool SearchOrders(const EventStream& first_pass, const CheckOptions& options, refine::CheckResult canonical,
-                  SpecSide& side, std::optional<EventStream>* last_pass, bool* has_logged_order) {
+                  SpecSide& side, std::optional<EventStream>* last_pass) {
   KELPIE_ASSERT(side.checker && !side.mapping_error, "the first pass ended without an error");
   refine::CheckResult& result = side.c.result;
   if (!first_pass.can_rewind()) {
@@ -206,7 +204,6 @@ bool SearchOrders(const EventStream& first_pass, const CheckOptions& options, re
     EventStream events = first_pass.Rewind();
     reading = unread;
     const refine::ReadEnd end = FeedAll(events, options, survey, side, pass, reading);
-    if (has_logged_order != nullptr) *has_logged_order |= reading.has_logged_order;
     error = events.error();
     last = events.where();
     if (last_pass != nullptr) last_pass->emplace(std::move(events));

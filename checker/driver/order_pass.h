@@ -18,11 +18,10 @@ namespace kelpie::driver {
 // Replaces the result of `side`, and with --at its states. For a pipe that result is inconclusive. In a trace that is
 // still being written, a violation is reported once no later event can undo it. Returns false if the trace or the
 // mapping failed, which the result then reports. Requires: `side` has checked `first_pass`, and its
-// checker's result was `canonical`. `last_pass`, if given, gets the stream that was read last, and
-// `has_logged_order` becomes true if an event has causes, a vector clock or versions.
+// checker's result was `canonical`. `last_pass`, if given, gets the stream that was read last.
 [[nodiscard]] bool SearchOrders(const EventStream& first_pass, const CheckOptions& options,
                                 refine::CheckResult canonical, SpecSide& side,
-                                std::optional<EventStream>* last_pass = nullptr, bool* has_logged_order = nullptr);
+                                std::optional<EventStream>* last_pass = nullptr);
 
 // The same for a run of `drive` in memory, of which `side` has had the first `fed_count` events. The result has no
 // repairs, and is bad input if the mapping fails.

@@ -193,6 +193,7 @@ std::vector<CheckCase> CheckInput(TraceInput&& input) {
   Guesses guesses(input, [](TraceInput& other) { return CheckWithRestarts(other).cases; });
   Attempt attempt = CheckInBestOrder(input, guesses);
   guesses.CompareOrder(attempt.order, attempt.cases);
+  guesses.CompareProcesses(attempt.cases);
   if (!attempt.has_header) guesses.CompareFiles(attempt.cases);
   guesses.CompareSets(attempt.cases);
   AddRepairs(input.options(), attempt);

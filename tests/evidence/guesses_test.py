@@ -1,9 +1,10 @@
 """Where Kelpie guesses how a log is meant, a verdict that depends on the guess is no plain pass and no violation."""
 
 import json
+import os
 import unittest
 
-from evidence_fixture import LOCK, EvidenceTest, json_lines, mapping
+from evidence_fixture import LOCK, LOCK_RULES, EvidenceTest, json_lines, mapping, run_verb
 
 CHECK = ("--map", "M.tla")
 NOISE = 'IgnoredLines == "op" \\notin DOMAIN event\n'
@@ -99,6 +100,88 @@ class Nodes(GuessTest):
         self.check(0, "t.jsonl", *CHECK, "--strict", "--order", "causal")
 
 
+class Clocks(GuessTest):
+    """The lines that rules take choose the clock of a log."""
+
+    def use_with_noise(self, files, log_fields=None):
+        self.write(LOCK, mapping(LOCK_RULES + NOISE, log_fields, "Lock, Kelpie"), files)
+
+    def test_noise_at_the_beginning_hides_no_overlap(self):
+        for noise in ("".join(f"09:00:{i % 60:02} tick\n" for i in range(70)), "starting\n" * 1100):
+            for log_fields, exit_code in ((None, 2), ("[clock_error |-> 0]", 1)):
+                self.use_with_noise({"logs/ann.log": holds("ann", (0, 5000)),
+                                     "logs/bob.log": noise + holds("bob", (2000, 7000))}, log_fields)
+                self.assertRegex(self.check(exit_code, "logs", *CHECK, "--strict"), "violate[sd] at")
+                self.write({"logs/bob.log": noise + holds("bob", (6000, 7000))})
+                self.assertIn("the time stamps of 2 files", self.check(0, "logs", *CHECK, "--strict"))
+
+    def test_the_coarse_clock_of_a_log_without_steps_hides_no_overlap(self):
+        self.use_with_noise({**Nodes.AT_ONCE, "logs/access.log": f"{stamp(0)[:-4]} GET /\n"}, "[clock_error |-> 0]")
+        self.check(1, "logs", *CHECK)
+
+    def test_a_step_with_another_clock_is_not_given_the_time_of_its_neighbour(self):
+        first = holds("bob", *((2 * i, 2 * i + 1) for i in range(40)))
+        files = {"logs/ann.log": holds("ann", (1000, 5000)),
+                 "logs/bob.log": first + holds("bob", (2000, 3000), form=lambda ms: stamp(ms)[11:])}
+        self.use(files)
+        self.assertEqual(self.doubts(2, "logs", "--strict")[-1:], ["stamp-order"])
+        self.use({}, "[clock_error |-> 0]")
+        self.assertRegex(self.check(3, "logs", *CHECK), r"(?s)bob.log:81.*another form")
+
+    def test_noise_needs_no_time_that_log_fields_can_read(self):
+        fields = r'[node |-> LineFile, clock_error |-> 0, time |-> Captures(event.text, "^(\\S+ \\S+)")[1]]'
+        self.use_with_noise({**Nodes.IN_TURNS, "logs/cy.log": "09:00:00 tick\n"}, fields)
+        self.check(0, "logs", *CHECK, "--strict")
+        self.write({"logs/cy.log": "09:00:00 INFO op=acquire who=cy\n"})
+        self.assertRegex(self.check(3, "logs", *CHECK), r"(?s)cy.log:1.*ISO 8601")
+
+
+class Processes(GuessTest):
+    @staticmethod
+    def shared(*lines):
+        return {"t.jsonl": json_lines([{"time": 1772445600000 + ms, "pid": pid, "op": op, "who": who}
+                                       for ms, pid, op, who in lines])}
+
+    TIE = ((0, 7, "acquire", "ann"), (5, 8, "acquire", "bob"), (5, 7, "release", "ann"), (9, 8, "release", "bob"))
+
+    def test_lines_of_two_processes_in_one_millisecond_are_no_violation(self):
+        for log_fields in (None, "[clock_error |-> 0]"):
+            self.use(self.shared(*self.TIE), log_fields)
+            self.assertRegex(self.check(2, "t.jsonl", *CHECK), r"event.pid in LogFields the log conforms \[shared-log")
+        self.check(1, "t.jsonl", *CHECK, "--order", "file")
+        self.use({}, "[node |-> event.pid, clock_error |-> 0]")
+        self.check(0, "t.jsonl", *CHECK, "--strict")
+
+    def test_one_process_or_different_stamps_are_a_violation(self):
+        self.use(self.shared(*((ms, 7, op, who) for ms, _, op, who in self.TIE)))
+        self.assertEqual(self.doubts(1, "t.jsonl"), [])
+        self.use(self.shared(*((ms + i, pid, op, who) for i, (ms, pid, op, who) in enumerate(self.TIE))))
+        self.assertEqual(self.doubts(1, "t.jsonl"), [])
+
+
+class Pipes(GuessTest):
+    def piped(self, lines, *options):
+        self.use({})
+        temporary = self.folder / "temporary"
+        temporary.mkdir(exist_ok=True)
+        done = run_verb(self.folder, "check", "-", *CHECK, *options, input=lines,
+                        env={**os.environ, "TMPDIR": str(temporary)})
+        self.assertEqual(list(temporary.iterdir()), [])
+        return done.returncode, done.stdout + done.stderr
+
+    def test_joined_logs_on_a_pipe_get_the_result_of_a_file(self):
+        exit_code, text = self.piped(holds("ann", (0, 2)) + holds("bob", (1, 3)), "--strict")
+        self.assertEqual(exit_code, 2)
+        self.assertIn("violates at <stdin>:3 [time-goes-back]", text)
+        self.assertEqual(self.piped(holds("ann", (0, 10), (40000, 50000)) + holds("bob", (20, 30)), "--strict")[0], 0)
+
+    def test_a_line_that_was_written_late_is_no_violation(self):
+        ann, bob = holds("ann", (0, 1)).splitlines(True), holds("bob", (2, 3)).splitlines(True)
+        exit_code, text = self.piped(ann[0] + bob[0] + ann[1] + bob[1])
+        self.assertEqual(exit_code, 2)
+        self.assertIn("the log conforms [time-goes-back]", text)
+
+
 class LateLines(GuessTest):
     def test_joined_logs_that_conform_in_both_orders_pass(self):
         self.use({"t.log": holds("ann", (0, 10), (40000, 50000)) + holds("bob", (20, 30))})
@@ -137,6 +220,11 @@ class Files(GuessTest):
         lines = holds("ann", (0, 10), (20, 30))
         self.use({"logs/combined.log": lines, "logs/error.log": lines.splitlines(True)[1]})
         self.assertIn("without this file the log conforms [copied-lines]", self.check(2, "logs", *CHECK))
+
+    def test_a_violation_in_a_rotated_log_names_the_part_that_was_taken_for_its_beginning(self):
+        lines = holds("ann", (0, 10), (20, 30)).splitlines(True)
+        self.use({"logs/app.log.1": "".join(lines[1:3]), "logs/app.log": lines[3]})
+        self.assertRegex(self.check(1, "logs", *CHECK), r"app.log.1: this is the oldest part.*late-start")
 
     def test_copied_noise_is_no_doubt(self):
         noise = f"{stamp(15)} ERROR timeout\n"

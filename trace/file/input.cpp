@@ -61,6 +61,7 @@ Input::Input(Input&& other) noexcept
       descriptor_(std::exchange(other.descriptor_, -1)),
       is_named_(other.is_named_),
       wait_(std::move(other.wait_)),
+      copy_(std::move(other.copy_)),
       buffer_(std::move(other.buffer_)),
       begin_(other.begin_),
       end_(other.end_),
@@ -81,6 +82,7 @@ Input& Input::operator=(Input&& other) noexcept {
   descriptor_ = std::exchange(other.descriptor_, -1);
   is_named_ = other.is_named_;
   wait_ = std::move(other.wait_);
+  copy_ = std::move(other.copy_);
   buffer_ = std::move(other.buffer_);
   begin_ = other.begin_;
   end_ = other.end_;
@@ -127,6 +129,7 @@ Result<std::size_t> Input::ReadFile(char* out, std::size_t size) {
     if (got < 0 && errno == EINTR) continue;
     if (got < 0) return ReadError(file_offset_);
     file_offset_ += static_cast<std::size_t>(got);
+    if (copy_ && size > 0) copy_({out, static_cast<std::size_t>(got)});
     if (got > 0 || !wait_ || !wait_(path_)) return static_cast<std::size_t>(got);
     if (FileBytes() < file_offset_) return ShrunkError();
   }

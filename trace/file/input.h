@@ -53,6 +53,8 @@ class Input {
   void DecodeUtf16(bool is_big_endian);
   [[nodiscard]] const std::optional<Utf16Decoder>& utf16() const { return utf16_; }
   [[nodiscard]] bool ends_inside_character() const { return ended_ && utf16_ && utf16_->is_inside_character(); }
+  // See ReaderOptions::copy. Requires: nothing was read.
+  void CopyTo(std::function<void(std::string_view)> copy) { copy_ = std::move(copy); }
   // Nothing will be written behind what is there.
   void StopWaiting() { wait_ = nullptr; }
   // The line ends in the parts of a followed log before the one that holds this offset.
@@ -122,6 +124,7 @@ class Input {
   int descriptor_ = -1;
   bool is_named_ = true;  // and so begins at its byte 0
   Wait wait_;
+  std::function<void(std::string_view)> copy_;
   std::vector<char> buffer_;
   std::size_t begin_ = 0;
   std::size_t end_ = 0;

@@ -8,6 +8,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -102,6 +103,9 @@ struct ReaderOptions {
   // Not null: the time stamps order the lines of a log.
   std::shared_ptr<const StampOrder> stamp_order;
   std::vector<std::string> left_out;  // logs of a folder that are not read
+  bool reports_each_late_line = false;  // as time-goes-back, whatever `log_limits` allows
+  // If set, it gets the bytes of the file as they are read, and then an empty view at its end.
+  std::function<void(std::string_view bytes)> copy;
 };
 
 struct LocatedEvent {

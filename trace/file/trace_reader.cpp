@@ -318,6 +318,7 @@ Result<TraceReader> TraceReader::Open(const std::string& path, const ReaderOptio
   constexpr std::size_t kBufferMin = 64;
   Result<Input> input = Input::Open(path, std::max(options.buffer_bytes, kBufferMin), options.wait);
   if (!input.ok()) return input.TakeError();
+  input->CopyTo(options.copy);
   auto impl = std::make_unique<Impl>(std::move(*input), options);
   Status started = impl->Start();
   if (!started.ok()) return started.TakeError();

@@ -269,13 +269,24 @@ void EventMapper::NoteIfWithheld(const trace::Event& event, const refine::EventR
                    "\", so it was not checked; if the field is the log's own, define LogFields in the mapping"};
 }
 
-std::optional<observe::SaidEvent> EventMapper::Try(const trace::Event& event, observe::LinePlace place) {
+std::optional<EventMapper::Mapped> EventMapper::TranslateOnTrial(const trace::Event& event, observe::LinePlace place) {
   if (!trial_mapping_) trial_mapping_ = bind_();
   if (!trial_mapping_) return std::nullopt;
   trial_mapping_->SkipLogInit();
-  Mapped mapped = trial_mapping_->Translate(event, place);
-  if (!mapped.ok() || mapped.value().event.claims.empty()) return std::nullopt;
-  return std::move(mapped.value());
+  return trial_mapping_->Translate(event, place);
+}
+
+std::optional<observe::SaidEvent> EventMapper::Try(const trace::Event& event, observe::LinePlace place) {
+  std::optional<Mapped> mapped = TranslateOnTrial(event, place);
+  if (!mapped || !mapped->ok() || mapped->value().event.claims.empty()) return std::nullopt;
+  return std::move(mapped->value());
+}
+
+bool EventMapper::IsStep(const trace::file::LocatedEvent& line) {
+  if (line.event.kind != trace::EventKind::kStep) return IsPartOfOperation(line.event);
+  if (!trace::file::ContinuationOf(line.event).is_record()) return false;
+  std::optional<Mapped> mapped = TranslateOnTrial(trace::file::WithoutReaderNotes(line.event), {line.file, line.line});
+  return !mapped || !mapped->ok() || !mapped->value().event.claims.empty();
 }
 
 bool EventMapper::WouldTake(const trace::Event& event, observe::LinePlace place) {

@@ -20,6 +20,7 @@
 #include "checker/driver/log/operation_fields.h"
 #include "checker/observe/mapping.h"
 #include "checker/refine/verdict.h"
+#include "trace/file/located_event.h"
 #include "trace/file/read_warning.h"
 
 namespace kelpie::driver {
@@ -50,6 +51,9 @@ class EventMapper {
   // Forgets the open operations and the ignored lines, for another pass over the trace.
   void Rewind();
 
+  // Whether the line is part of an operation, or a rule takes it or fails on it. Nothing is counted.
+  [[nodiscard]] bool IsStep(const trace::file::LocatedEvent& line);
+
   [[nodiscard]] const LineUse& use() const { return use_; }
   // The first lines that a rule would have taken, or taken otherwise, but for their `kind` or the way they were read.
   [[nodiscard]] trace::Doubts Doubts() const;
@@ -69,6 +73,8 @@ class EventMapper {
   void NoteIfClaimWithheld(const trace::Event& event, observe::LinePlace place);
   [[nodiscard]] eval::EvalError Reject(std::string message, std::string hint) const;
   void NoteIfOtherNotation(const trace::Event& event, observe::LinePlace place);
+  // Nothing if the mapping cannot be bound again.
+  [[nodiscard]] std::optional<Mapped> TranslateOnTrial(const trace::Event& event, observe::LinePlace place);
   // Nothing if no rule takes the event.
   [[nodiscard]] std::optional<observe::SaidEvent> Try(const trace::Event& event, observe::LinePlace place);
   void NoteIfWithheld(const trace::Event& event, const refine::EventReference& where);

@@ -66,6 +66,8 @@ class EventStream {
   // The nodes that a header lists and that have no event so far, each with that header's file.
   [[nodiscard]] const std::map<std::string, std::string>& silent_nodes() const { return silent_nodes_; }
   [[nodiscard]] bool has_end_event() const { return has_end_event_; }
+  // An event that was read names causes, or has a vector clock or versions.
+  [[nodiscard]] bool has_logged_order() const { return has_logged_order_; }
   // The first 100 names of specifications in claims that the header does not list, each with its first place.
   [[nodiscard]] const std::map<std::string, trace::Place>& unlisted_specs() const { return unlisted_specs_; }
   // The merged header, without the nodes that only the names of logs suggest. Requires: is_open().
@@ -93,6 +95,7 @@ class EventStream {
   std::map<std::string, std::string> silent_nodes_;
   std::map<std::string, trace::Place> unlisted_specs_;
   bool has_end_event_ = false;
+  bool has_logged_order_ = false;
   trace::Event joined_;
   bool may_read_ahead_ = false;
   std::deque<trace::file::LocatedEvent> ahead_;  // if it is not empty, its front is written()

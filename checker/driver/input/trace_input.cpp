@@ -46,8 +46,9 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
   sources_ = std::make_shared<tla::SourceMap>();
   reading_ = MergeOptionsOf(options_);
   reading_.lanes.reader.own_fields = own_fields_;
-  if (may_check_again() && !options_.maps.empty() && options_.order == LineOrder::kDefault)
-    reading_.lanes.reader.log_limits.late_lines_max = 0;
+  reading_.lanes.reader.reports_each_late_line =
+      pipe_copy_ || (may_check_again() && !options_.maps.empty() && options_.order == LineOrder::kDefault);
+  if (pipe_copy_) reading_.lanes.reader.copy = PipeCopy::Writer(pipe_copy_);
   if (adjust_) adjust_(reading_.lanes.reader);
   reading_.is_scattered = is_scattered_;
   was_scattered_ = is_scattered_ && *is_scattered_;
@@ -123,6 +124,31 @@ report::CheckCase TraceInput::BadCase(observe::BadInput bad, std::optional<refin
   return c;
 }
 
+void TraceInput::AllowOtherReadings() {
+  allows_other_readings_ = true;
+  const bool is_whole_check = !options_.follow && options_.at == 0 && !options_.checkpoint.is_wanted();
+  if (is_whole_check && trace::file::IsReadOnce(path_) && !options_.maps.empty() &&
+      options_.order == LineOrder::kDefault)
+    pipe_copy_ = PipeCopy::Create(path_);
+}
+
+std::string TraceInput::finished_path() const {
+  if (is_complete_file()) return path_;
+  return pipe_copy_ && pipe_copy_->is_whole() ? pipe_copy_->path() : "";
+}
+
+std::optional<trace::file::StampOrder> TraceInput::FindStampOrder() {
+  if (finished_path().empty()) return std::nullopt;
+  trace::file::ReaderOptions reader = reading_.lanes.reader;
+  reader.copy = nullptr;
+  // A trace with a header needs no side.
+  std::vector<SpecSide> sides;
+  return trace::file::FindStampOrder(finished_path(), reader, [&](const trace::file::LocatedEvent& line) {
+    while (sides.size() < spec_files_.size()) sides.push_back(LoadSide(spec_files_[sides.size()]));
+    return std::ranges::any_of(sides, [&](SpecSide& side) { return !side.mapper || side.mapper->IsStep(line); });
+  });
+}
+
 bool TraceInput::may_check_again() const {
   return allows_other_readings_ && is_complete_file() && options_.at == 0 && !options_.checkpoint.is_wanted() &&
          !os::Interrupt::is_met();
@@ -162,8 +188,9 @@ TraceInput::Failure TraceInput::UseLogFields() {
                     std::to_string(spec_files_.size()) + " specifications", "the one that the mapping extends",
                     "check the log against each in a call of its own"});
   }
+  const auto is_step = [&side](const trace::file::LocatedEvent& line) { return side.mapper->IsStep(line); };
   const trace::Status bound =
-      BindLogFields(side.mapping->module(), *sources_, side.search.eval, options_.order, path_, reading_);
+      BindLogFields(side.mapping->module(), *sources_, side.search.eval, options_.order, path_, is_step, reading_);
   if (!bound.ok()) return UnreadableCase(ToStreamError(bound.error()));
   if (following_ != nullptr && reading_.lanes.reader.stamp_order) {
     return BadCase({"cannot-follow", "`clock_error` of LogFields sorts the lines, which needs the whole log",

@@ -21,7 +21,9 @@
 
 #include "checker/driver/following.h"
 #include "checker/driver/input/event_stream.h"
+#include "checker/driver/input/pipe_copy.h"
 #include "checker/driver/spec_side.h"
+#include "trace/file/log/stamp_order.h"
 
 namespace kelpie::driver {
 
@@ -65,17 +67,21 @@ class TraceInput {
   [[nodiscard]] const Adjustment& adjustment() const { return adjust_; }
   // Makes every late line a doubt, unless the user has said what orders the lines. The caller has to resolve that doubt
   // by the other reading (guesses.h).
-  void AllowOtherReadings() { allows_other_readings_ = true; }
+  void AllowOtherReadings();
   // Whether the whole trace may be checked once more.
   [[nodiscard]] bool may_check_again() const;
   // After Open: the log may be read in the order of its time stamps too.
-  [[nodiscard]] bool is_order_guessed() const { return reading_.lanes.reader.log_limits.late_lines_max == 0; }
+  [[nodiscard]] bool is_order_guessed() const { return reading_.lanes.reader.reports_each_late_line; }
+  // Where another reading finds the lines: the path, or the copy of a pipe. Empty if the pipe has no whole copy.
+  [[nodiscard]] std::string finished_path() const;
 
-  // The next four require that Open succeeded.
+  // The following require that Open succeeded.
   // A new checker and a new mapping, which refer to this object.
   [[nodiscard]] SpecSide LoadSide(const std::string& spec_file);
   // The trace from its first event, once more. Requires: it is no pipe.
   [[nodiscard]] EventStream Reopen() const;
+  // The order of the log's time stamps, by the clocks of the lines that rules take.
+  [[nodiscard]] std::optional<trace::file::StampOrder> FindStampOrder();
   [[nodiscard]] const load::MappingFiles& mappings() const;
   [[nodiscard]] bool has_log_fields() const { return has_log_fields_; }
 
@@ -121,6 +127,7 @@ class TraceInput {
   std::shared_ptr<tla::SourceMap> sources_;
   std::optional<load::MappingFiles> mappings_;
   Adjustment adjust_;
+  std::shared_ptr<PipeCopy> pipe_copy_;
   bool allows_other_readings_ = false;
   bool has_log_fields_ = false;
   bool allows_early_narrowing_ = false;

@@ -448,10 +448,11 @@ class LogFields final : public trace::file::Envelope {
     const std::optional<eval::Value> value = Get(key, is_needed);
     if (!value) return std::nullopt;
     const std::optional<std::int64_t> time = clock_.Read(LogTextOf(*value));
-    // A line of a stack trace has other words where a record has its time.
-    if (!time && !has_intervals_ && LogTextOf(*value).find_first_not_of("0123456789") == 0) {
+    // Noise and the lines of a stack trace have other words where a step has its time.
+    if (!time && !has_intervals_) {
       if (has_concurrent_lines_ && lack_.empty())
-        lack_ = "`time` of LogFields is no time for it: " + eval::ToString(*value);
+        lack_ = "its `time` of LogFields, " + eval::ToString(*value) +
+                ", is not like the first time of the log: ISO 8601, or a number of about the same size";
     } else if (!time) {
       Refuse(key, *value, "like the first time of the log: ISO 8601, or a number of about the same size");
     }
@@ -552,10 +553,12 @@ trace::Status PreviewTimes(const std::string& path, trace::file::ReaderOptions o
   return {};
 }
 
-trace::Status OrderByStamps(const std::string& path, std::int64_t clock_error_ns, trace::file::ReaderOptions& options) {
+trace::Status OrderByStamps(const std::string& path, std::int64_t clock_error_ns, const trace::file::IsStep& is_step,
+                            trace::file::ReaderOptions& options) {
+  if (options.stamp_order && options.stamp_order->is_declared) return {};  // another reading has brought it
   std::error_code ignored;
   if (path != "-" && !std::filesystem::exists(path, ignored)) return {};  // the reader reports that
-  std::optional<trace::file::StampOrder> order = trace::file::FindStampOrder(path, options);
+  std::optional<trace::file::StampOrder> order = trace::file::FindStampOrder(path, options, is_step);
   if (!order || !order->clocks.begin()->second.first.has_unit()) {
     const bool is_pipe = trace::file::IsReadOnce(path);
     return trace::Error{
@@ -575,7 +578,7 @@ trace::Status OrderByStamps(const std::string& path, std::int64_t clock_error_ns
 
 trace::Status BindLogFields(const std::shared_ptr<const program::Program>& module, const tla::SourceMap& sources,
                             const eval::EvalOptions& options, LineOrder order, const std::string& path,
-                            trace::order::MergeOptions& reading) {
+                            const trace::file::IsStep& is_step, trace::order::MergeOptions& reading) {
   const resolve::DefinitionId definition = module->spec->FindDefinition("LogFields").value_or(resolve::DefinitionId());
   if (!module->spec->definition(definition).parameters.empty()) {
     const tla::Place place = sources.PlaceOf(module->spec->definition(definition).name_span);
@@ -592,8 +595,8 @@ trace::Status BindLogFields(const std::shared_ptr<const program::Program>& modul
   reading.lanes.reader.is_verbatim = true;
   reading.lanes.reader.envelope = fields;
   trace::file::ReaderOptions& reader = reading.lanes.reader;
-  if (fields->states_order) reader.log_limits.late_lines_max = trace::file::LogLimits().late_lines_max;
-  if (fields->stamp_error_ns) status = OrderByStamps(path, *fields->stamp_error_ns, reader);
+  if (fields->states_order) reader.reports_each_late_line = false;
+  if (fields->stamp_error_ns) status = OrderByStamps(path, *fields->stamp_error_ns, is_step, reader);
   if (!status.ok()) return status;
   reading.lanes.is_file_order = !fields->is_causal && !(reader.stamp_order && reader.stamp_order->sorts_lines);
   status = PreviewTimes(path, reading.lanes.reader, *fields);

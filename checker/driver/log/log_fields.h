@@ -1,6 +1,6 @@
 // The definition LogFields of a mapping, which says what in a line of a log is its node, kind and order.
 //
-//   trace::Status bound = BindLogFields(module, sources, eval_options, order, "app.log", reading);
+//   trace::Status bound = BindLogFields(module, sources, eval_options, order, "app.log", is_step, reading);
 //   EventStream events("app.log", reading);
 //
 // Each key is evaluated by itself, so a line may lack the fields of some. Such a line becomes a step with
@@ -12,6 +12,7 @@
 
 #include "checker/driver/log/line_order.h"
 #include "checker/eval/evaluator.h"
+#include "trace/file/log/stamp_order.h"
 #include "trace/order/merged_trace.h"
 
 namespace kelpie::driver {
@@ -20,7 +21,7 @@ namespace kelpie::driver {
 // its place in the mapping. Requires: `module` defines LogFields and has the variable `event`.
 [[nodiscard]] trace::Status BindLogFields(const std::shared_ptr<const program::Program>& module,
                                           const tla::SourceMap& sources, const eval::EvalOptions& options,
-                                          LineOrder order, const std::string& path,
+                                          LineOrder order, const std::string& path, const trace::file::IsStep& is_step,
                                           trace::order::MergeOptions& reading);
 
 }  // namespace kelpie::driver

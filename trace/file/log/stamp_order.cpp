@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <set>
 #include <utility>
 
 #include "trace/file/log/field_use.h"
@@ -14,33 +15,68 @@ namespace kelpie::trace::file {
 namespace {
 
 constexpr std::size_t kSurveyedStampsMax = 64;
-constexpr std::size_t kSurveyedLinesMax = 1'024;
+constexpr std::size_t kSurveyedStepsMax = 1'024;
 
 struct LogSurvey {
   bool has_lines = false;
   bool has_own_order = false;
-  std::vector<TimeStamp> stamps;
+  std::size_t step_count = 0;
+  std::vector<TimeStamp> step_stamps;
+  std::vector<TimeStamp> other_stamps;
+  std::string process_field;
+  std::set<std::string> processes;
 };
 
+// Nothing if the line has no such field.
+std::optional<std::string> TextOfField(const Event& event, std::string_view name) {
+  if (event.claims.size() != 1) return std::nullopt;
+  const std::vector<Value::Field>& fields = event.claims[0].args.named;
+  const auto field = std::ranges::find(fields, name, &Value::Field::first);
+  if (field == fields.end()) return std::nullopt;
+  return field->second.kind() == ValueKind::kInt ? std::to_string(field->second.as_int()) : field->second.text();
+}
+
+void NoteProcess(const Event& event, LogSurvey& survey) {
+  for (const char* name : {"pid", "process", "process_id"}) {
+    const std::optional<std::string> process = TextOfField(event, name);
+    if (!process || (!survey.process_field.empty() && survey.process_field != name)) continue;
+    survey.process_field = name;
+    survey.processes.insert(*process);
+  }
+}
+
+void ForbidAsStep(Event& event, std::string reason) {
+  LogLine log = event.log ? *event.log : LogLine();
+  if (log.lack.empty()) log.lack = std::move(reason);
+  event.log = std::make_shared<const LogLine>(std::move(log));
+}
+
 // A file that cannot be read has no stamps; the check reports why.
-LogSurvey SurveyLog(const Log& log) {
+LogSurvey SurveyLog(const Log& log, const IsStep& is_step) {
   LogSurvey survey;
+  std::optional<TimeStamp> stamp;
   ReaderOptions options = log.options;
   options.own_fields = nullptr;
   options.allows_plain_clocks = options.keeps_stamps = true;
-  options.stamp_order = std::make_shared<const StampOrder>(
-      StampOrder{.survey = [&survey](const TimeStamp& stamp) { survey.stamps.push_back(stamp); }});
+  options.stamp_order =
+      std::make_shared<const StampOrder>(StampOrder{.survey = [&stamp](const TimeStamp& found) { stamp = found; }});
   Result<TraceReader> reader = TraceReader::Open(log.path, options);
   if (!reader.ok()) return survey;
   survey.has_own_order = reader->has_header();
   LocatedEvent line;
-  for (std::size_t i = 0; i < kSurveyedLinesMax && survey.stamps.size() < kSurveyedStampsMax; ++i) {
+  while (survey.step_count < kSurveyedStepsMax && survey.step_stamps.size() < kSurveyedStampsMax) {
+    stamp.reset();
     const Result<bool> more = survey.has_own_order ? Result<bool>(false) : reader->Next(line);
     if (!more.ok() || !*more) break;
     const Event& event = line.event;
     survey.has_lines = true;
-    survey.has_own_order = !event.causes.empty() || !event.vclock.empty() || !event.versions.empty() ||
-                           event.hybrid_ns || event.id.incarnation != 0 || line.counter || line.is_sorted_by_time;
+    survey.has_own_order =
+        HasLoggedOrder(event) || event.hybrid_ns || event.id.incarnation != 0 || line.counter || line.is_sorted_by_time;
+    const bool is_taken = is_step(line);
+    std::vector<TimeStamp>& stamps = is_taken ? survey.step_stamps : survey.other_stamps;
+    if (stamp && stamps.size() < kSurveyedStampsMax) stamps.push_back(*stamp);
+    survey.step_count += is_taken ? 1 : 0;
+    if (is_taken && (event.id.node.empty() || event.id.node == options.log.name)) NoteProcess(event, survey);
   }
   return survey;
 }
@@ -60,11 +96,12 @@ void ShareScale(StampOrder& order) {
   constexpr std::int64_t kDayNs = 86'400'000 * kNsPerMs;
   std::erase_if(order.clocks, [](const auto& one) { return !one.second.first.has_unit(); });
   if (order.clocks.empty()) return;
-  const std::int64_t origin_ns = std::ranges::min_element(order.clocks, {}, [](const auto& one) {
-                                   return one.second.first.clock;
-                                 })->second.first_ns;
+  const StampOrder::Clock origin = std::ranges::min_element(order.clocks, {}, [](const auto& one) {
+                                     return std::pair(!one.second.has_steps, one.second.first.clock);
+                                   })->second;
+  const std::int64_t origin_ns = origin.first_ns;
   for (auto& [path, clock] : order.clocks) {
-    order.tick_ns = std::max(order.tick_ns, clock.first.tick_ns);
+    if (clock.has_steps || !origin.has_steps) order.tick_ns = std::max(order.tick_ns, clock.first.tick_ns);
     if (clock.first.has_year()) continue;
     const std::int64_t lead_ns = (clock.first.value % kDayNs - origin_ns % kDayNs + kDayNs) % kDayNs;
     clock.first_ns = origin_ns + lead_ns - (lead_ns > kDayNs / 2 ? kDayNs : 0);
@@ -73,18 +110,20 @@ void ShareScale(StampOrder& order) {
 
 }  // namespace
 
-std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOptions& options) {
+std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOptions& options, const IsStep& is_step) {
   Result<Logs> logs = ListLogs(path, options);
   if (!logs.ok()) return std::nullopt;
   StampOrder order;
   for (const Log& log : logs->all) {
     if (IsReadOnce(log.path)) return std::nullopt;
-    const LogSurvey survey = SurveyLog(log);
+    const LogSurvey survey = SurveyLog(log, is_step);
     if (survey.has_own_order) return std::nullopt;
     order.log_count += survey.has_lines ? 1 : 0;
-    if (survey.stamps.empty()) continue;
-    const TimeStamp first = FirstOfMainClock(survey.stamps);
-    order.clocks.emplace(log.path, StampOrder::Clock{first, first.value});
+    if (survey.processes.size() > (logs->all.size() == 1 ? 0 : 1)) order.process_field = survey.process_field;
+    const std::vector<TimeStamp>& stamps = survey.step_stamps.empty() ? survey.other_stamps : survey.step_stamps;
+    if (stamps.empty()) continue;
+    const TimeStamp first = FirstOfMainClock(stamps);
+    order.clocks.emplace(log.path, StampOrder::Clock{first, first.value, survey.step_count > 0});
   }
   if (order.log_count > 1) ShareScale(order);
   return order.clocks.empty() ? std::nullopt : std::optional(std::move(order));
@@ -110,19 +149,24 @@ void LineStamps::Apply(LocatedEvent& line, std::string_view text, bool is_number
   const bool names_node = !event.id.node.empty();
   if (!names_node) event.id.node = options_.log.name;
   if (!last_) {
-    if (!order_.is_declared) return;
-    LogLine log = event.log ? *event.log : LogLine();
-    log.lack = "its file has no time stamps by which `clock_error` could order it";
-    event.log = std::make_shared<const LogLine>(std::move(log));
+    if (order_.is_declared || (stamp && stamp->has_unit()))
+      ForbidAsStep(event, "the first steps of its file have no time stamps by which they could be ordered");
     return;
   }
-  if (stamp && stamp->clock == last_->clock) Advance(*stamp);
+  if (stamp && stamp->clock == last_->clock) {
+    Advance(*stamp);
+  } else if (stamp) {
+    ForbidAsStep(event, "its time stamp has another form than those of the first steps of its file");
+  }
   std::int64_t time_ns = last_ns_ - (last_ns_ % order_.tick_ns + order_.tick_ns) % order_.tick_ns;
   if (!order_.sorts_lines || is_numbered) {
     std::int64_t& greatest_ns = greatest_ns_.try_emplace(is_file_order_ ? "" : event.id.node, time_ns).first->second;
     time_ns = greatest_ns = std::max(greatest_ns, time_ns);
   } else if (!names_node && may_rename_ && event.kind == EventKind::kStep) {
-    if (const std::size_t lane = TakeLane(time_ns); lane > 0) event.id.node += "#" + std::to_string(lane + 1);
+    Lanes& lanes = LanesOf(event);
+    TakeLane(lanes, time_ns);
+    event.id.node += lanes.suffix;
+    if (lanes.current > 0) event.id.node += "#" + std::to_string(lanes.current + 1);
   }
   event.hybrid_ns = time_ns;
 }
@@ -135,19 +179,28 @@ void LineStamps::Advance(const TimeStamp& stamp) {
     last_ns_ = sum_ns;
 }
 
+// Further processes keep the order of the file among themselves.
+LineStamps::Lanes& LineStamps::LanesOf(const Event& event) {
+  constexpr std::size_t kProcessesMax = 64;
+  const std::optional<std::string> process =
+      order_.separates_processes ? TextOfField(event, order_.process_field) : std::nullopt;
+  if (!process || (process_lanes_.size() == kProcessesMax && !process_lanes_.contains(*process))) return lanes_;
+  return process_lanes_.try_emplace(*process, Lanes{.suffix = "@" + *process}).first->second;
+}
+
 // Where time decreases, another thread or the next of several joined logs begins.
-std::size_t LineStamps::TakeLane(std::int64_t time_ns) {
+void LineStamps::TakeLane(Lanes& lanes, std::int64_t time_ns) const {
   constexpr std::size_t kLanesMax = 64;
-  if (lane_ends_ns_.empty() || time_ns < lane_ends_ns_[lane_]) {
+  std::vector<std::int64_t>& ends_ns = lanes.ends_ns;
+  if (ends_ns.empty() || time_ns < ends_ns[lanes.current]) {
     const auto has_ended = [&](std::int64_t end_ns) {
       return TimeBetween(end_ns, {TimeStamp::Clock::kNumber, time_ns}) > order_.clock_error_ns;
     };
-    const auto free = static_cast<std::size_t>(std::ranges::find_if(lane_ends_ns_, has_ended) - lane_ends_ns_.begin());
-    lane_ = free < kLanesMax ? free : (lane_ + 1) % kLanesMax;
-    lane_ends_ns_.resize(std::max(lane_ends_ns_.size(), lane_ + 1));
+    const auto free = static_cast<std::size_t>(std::ranges::find_if(ends_ns, has_ended) - ends_ns.begin());
+    lanes.current = free < kLanesMax ? free : (lanes.current + 1) % kLanesMax;
+    ends_ns.resize(std::max(ends_ns.size(), lanes.current + 1));
   }
-  lane_ends_ns_[lane_] = time_ns;
-  return lane_;
+  ends_ns[lanes.current] = time_ns;
 }
 
 }  // namespace kelpie::trace::file

@@ -1,10 +1,11 @@
 // Orders the lines of a log, or of the logs in a folder, by the time stamps that they have anyway.
 //
-//   std::optional<StampOrder> order = FindStampOrder("logs", options);
+//   std::optional<StampOrder> order = FindStampOrder("logs", options, is_step);
 //   options.stamp_order = std::make_shared<const StampOrder>(*order);   // readers now give each line a hybrid time
 //
-// Each log has one clock, the most frequent among its first lines. A line without a stamp of that clock has the time of
-// the line before it. Lines with equal times keep the order of their file, unless a stamp decreases between them.
+// Each log has one clock, the most frequent among its first steps. A line without a stamp has the time of the line
+// before it, and so has one with a stamp of another clock, which no rule may take. Lines with equal times keep the
+// order of their file, unless a stamp decreases between them.
 #pragma once
 
 #include <cstdint>
@@ -24,6 +25,7 @@ struct StampOrder {
   struct Clock {
     TimeStamp first;
     std::int64_t first_ns = 0;  // the same on the scale that all logs share
+    bool has_steps = true;      // false: the log is noise, so its clock sets neither the scale nor the tick
   };
 
   std::map<std::string, Clock> clocks;  // by the path of a log's oldest part; a log without stamps has none
@@ -34,11 +36,21 @@ struct StampOrder {
   bool sorts_lines = true;
   bool is_declared = false;                      // by LogFields, so no rule may take a line of a log without stamps
   std::function<void(const TimeStamp&)> survey;  // if set, it gets each stamp, and the lines get no times
+  std::string process_field;                     // of logs that several processes may share; empty: there is none
+  bool separates_processes = false;              // each value of that field is a node
 };
 
-// Reads the first lines of each log. Nothing if no log has stamps, if one can be read only once, or if the lines state
-// an order of their own.
-[[nodiscard]] std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOptions& options);
+[[nodiscard]] inline bool HasLoggedOrder(const Event& event) {
+  return !event.causes.empty() || !event.vclock.empty() || !event.versions.empty();
+}
+
+// Whether a rule takes the line.
+using IsStep = std::function<bool(const LocatedEvent& line)>;
+
+// Reads each log up to its 64th step with a stamp, or its 1,024th step. Nothing if no log has stamps, if one can be
+// read only once, or if the lines state an order of their own.
+[[nodiscard]] std::optional<StampOrder> FindStampOrder(const std::string& path, const ReaderOptions& options,
+                                                       const IsStep& is_step);
 
 // Applies ReaderOptions::stamp_order to the lines of one log.
 class LineStamps {
@@ -50,9 +62,17 @@ class LineStamps {
   void Apply(LocatedEvent& line, std::string_view text, bool is_numbered);
 
  private:
+  // The lines of one process. Within a lane, time does not decrease.
+  struct Lanes {
+    std::string suffix;  // of the node
+    std::vector<std::int64_t> ends_ns;
+    std::size_t current = 0;
+  };
+
   void Advance(const TimeStamp& stamp);
-  // The number of the lane for the present line. Within a lane, time does not decrease.
-  [[nodiscard]] std::size_t TakeLane(std::int64_t time_ns);
+  [[nodiscard]] Lanes& LanesOf(const Event& event);
+  // Chooses the lane for the present line.
+  void TakeLane(Lanes& lanes, std::int64_t time_ns) const;
 
   const ReaderOptions& options_;
   const StampOrder& order_;
@@ -62,8 +82,8 @@ class LineStamps {
   std::optional<TimeStamp> last_;  // absent: the log has no clock
   std::int64_t last_ns_ = 0;
   std::map<std::string, std::int64_t> greatest_ns_;  // by node, where lines stay in their places
-  std::vector<std::int64_t> lane_ends_ns_;
-  std::size_t lane_ = 0;
+  Lanes lanes_;
+  std::map<std::string, Lanes> process_lanes_;  // by the value of the process field
 };
 
 }  // namespace kelpie::trace::file

@@ -86,7 +86,7 @@ void TimeDirection::NoteLate(Series& series, const TimeStamp& stamp, const Locat
   series.is_before_first = series.is_before_first && series.last < 0;
   const bool is_far = stamp.has_unit() && lateness / kNsPerMs > options_.log_limits.late_run_ms_max;
   series.far_count = is_far ? series.far_count + 1 : 0;
-  if (clock_error || IsTooLate(series, stamp, source)) Report(series);
+  if (clock_error || options_.reports_each_late_line || IsTooLate(series, stamp, source)) Report(series);
 }
 
 bool TimeDirection::IsTooLate(const Series& series, const TimeStamp& stamp, const RecordSource& source) const {
@@ -117,10 +117,9 @@ void TimeDirection::Report(const Series& series) {
   const std::string before = series.late_begin.line > series.greatest_line
                                  ? "line " + std::to_string(series.greatest_line)
                                  : "a line that was read earlier";
-  goes_back_ = {
-      DoubtKind::kTimeGoesBack, series.late_begin,
-      "the time stamp of this line is " + LatenessText(series.lateness_ns) + "before that of " + before +
-          (options_.log_limits.late_lines_max == 0 ? "" : ", so the lines may have been checked in the wrong order")};
+  goes_back_ = {DoubtKind::kTimeGoesBack, series.late_begin,
+                "the time stamp of this line is " + LatenessText(series.lateness_ns) + "before that of " + before +
+                    (options_.reports_each_late_line ? "" : ", so the lines may have been checked in the wrong order")};
 }
 
 std::optional<ReadWarning> TimeDirection::warning() const {

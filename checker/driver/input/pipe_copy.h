@@ -1,0 +1,44 @@
+// A temporary copy of the bytes that are read from a pipe, so that they can be checked under another reading.
+//
+//   std::shared_ptr<PipeCopy> copy = PipeCopy::Create(path);
+//   reader_options.copy = PipeCopy::Writer(copy);
+//   ... read the pipe ...
+//   if (copy->is_whole()) check(copy->path());
+//
+// A pipe of more than 1 GiB has no whole copy. Threads: one may write, and another may ask once the reader is gone.
+#pragma once
+
+#include <cstdint>
+#include <fstream>
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include "trace/io/temporary_path.h"
+
+namespace kelpie::driver {
+
+class PipeCopy {
+ public:
+  PipeCopy(trace::io::TemporaryPath folder, const std::string& pipe);
+
+  // Null if no temporary file can be made.
+  [[nodiscard]] static std::shared_ptr<PipeCopy> Create(const std::string& pipe);
+  // The function does not keep the copy alive.
+  [[nodiscard]] static std::function<void(std::string_view)> Writer(const std::shared_ptr<PipeCopy>& copy);
+
+  [[nodiscard]] bool is_whole() const { return is_whole_; }
+  [[nodiscard]] const std::string& path() const { return path_; }
+
+ private:
+  void Append(std::string_view bytes);
+
+  trace::io::TemporaryPath folder_;
+  std::string path_;
+  std::ofstream file_;
+  std::uint64_t byte_count_ = 0;
+  bool is_whole_ = false;
+};
+
+}  // namespace kelpie::driver
