@@ -135,11 +135,11 @@ is_written() { [[ -f ${files[$1]:-} && ! ${files[$1]} -ot $folder/started ]]; }
 # run_verbs: each verb leaves its JSON result in $folder/results. One that prints nothing ends the step;
 # `kelpie report` rejects any other output that is no result.
 run_verbs() {
-  local verb more word previous='' accepted=() others=()
+  local verb more word previous='' accepted=()
   mkdir "$folder/results"
-  # The verbs decide --strict, so they get --accept-doubt, and `kelpie report` gets the other arguments.
+  # The verbs decide --strict, so they get --accept-doubt too. `kelpie report` gets all arguments.
   for word in "${words[@]}"; do
-    if [[ ${word%%=*} == --accept-doubt || $previous == --accept-doubt ]]; then accepted+=("$word"); else others+=("$word"); fi
+    if [[ ${word%%=*} == --accept-doubt || $previous == --accept-doubt ]]; then accepted+=("$word"); fi
     previous=$word
   done
   for verb in "${verbs[@]}"; do
@@ -150,8 +150,7 @@ run_verbs() {
     print_inert "$folder/$verb.txt"
     [ -s "$folder/results/$verb.json" ] || refuse "kelpie $verb gave no result; see its messages above"
   done
-  words=("${others[@]}")
-  [ ${#verbs[@]} != 1 ] || words=()
+  [ ${#verbs[@]} != 1 ] || words=("${accepted[@]}")
 }
 
 run() {

@@ -261,11 +261,12 @@ class ProjectReader {
   }
 
   [[nodiscard]] const toml::table& OptionalTable(const toml::table& root, const std::string& name,
-                                                 std::span<const ProjectKey> keys) const {
+                                                 std::span<const ProjectKey> keys,
+                                                 const std::vector<std::string_view>& other_keys = {}) const {
     const toml::node* node = root.get(name);
     if (node == nullptr) return empty_;
     if (!node->is_table()) throw Mistake{LineOf(*node), tla::Quoted(name) + " must be a table", "write [" + name + "]"};
-    RefuseUnknownKeys(*node->as_table(), keys);
+    RefuseUnknownKeys(*node->as_table(), keys, other_keys);
     return *node->as_table();
   }
 
@@ -274,8 +275,11 @@ class ProjectReader {
       throw Mistake{LineOf(*version), "this Kelpie reads only version 1 of the project file"};
     RefuseUnknownKeys(root, {}, {"bench", "check", "defaults", "diff", "drive", "report", "version"});
     const toml::table& defaults = OptionalTable(root, "defaults", kCheckKeys);
-    Project project{.file = file_,
-                    .reports = ReadSettings(kReportKeys, OptionalTable(root, "report", kReportKeys), empty_)};
+    constexpr ProjectKey kAccepted = {"accept-doubt", KeyType::kTexts};
+    const toml::table& report = OptionalTable(root, "report", kReportKeys, {kAccepted.name});
+    Project project{.file = file_, .reports = ReadSettings(kReportKeys, report, empty_)};
+    for (Setting& setting : ReadSettings({&kAccepted, 1}, report, defaults))
+      project.accepted_doubts = std::move(setting);
     project.checks = ReadEntries<ProjectCheck>(root, "check", use_ == ProjectUse::kChecks,
                                                [&](const toml::table& table) { return ReadCheck(table, defaults); });
     project.drives = ReadEntries<ProjectDrive>(root, "drive", use_ == ProjectUse::kDrives,

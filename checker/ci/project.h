@@ -59,6 +59,8 @@ struct Project {
   std::vector<Setting> reports;
   std::vector<ProjectDiff> diffs = {};
   std::uint64_t bench_line = 0;  // of the table [bench], which that verb reads itself; 0: there is none
+  // The key accept-doubt of [report], or else of [defaults]. Only the verb `report` takes it.
+  Setting accepted_doubts = {};
 };
 
 // The nearest kelpie.toml in the current folder or above it, up to the root of the git repository.

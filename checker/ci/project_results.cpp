@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
 #include <filesystem>
 #include <fstream>
 #include <set>
 #include <system_error>
 
 #include "checker/ci/input_file.h"
+#include "checker/ci/source_root.h"
 #include "tla/source/text.h"
 #include "trace/value/digest.h"
 
@@ -17,7 +19,33 @@ namespace {
 
 namespace fs = std::filesystem;
 
-void AddContent(const fs::path& file, trace::Digest& digest) {
+// That of zlib. The verb `bench` is written in Python, which computes it quickly.
+class Crc32 {
+ public:
+  void Add(std::string_view text) {
+    for (const char c : text) bits_ = kTable[(bits_ ^ static_cast<unsigned char>(c)) & 0xffU] ^ (bits_ >> 8U);
+  }
+  [[nodiscard]] std::string Text() const {
+    std::string text(8, '0');
+    for (std::size_t i = 0; i < text.size(); ++i) text[i] = "0123456789abcdef"[(~bits_ >> (28 - 4 * i)) & 15U];
+    return text;
+  }
+
+ private:
+  static constexpr std::array<std::uint32_t, 256> kTable = [] {
+    std::array<std::uint32_t, 256> table{};
+    for (std::uint32_t byte = 0; byte < table.size(); ++byte) {
+      table[byte] = byte;
+      for (int bit = 0; bit < 8; ++bit) table[byte] = (table[byte] >> 1U) ^ ((table[byte] & 1U) * 0xedb88320U);
+    }
+    return table;
+  }();
+
+  std::uint32_t bits_ = ~0U;
+};
+
+template <typename Digest>
+void AddContent(const fs::path& file, Digest& digest) {
   std::ifstream stream(file, std::ios::binary);
   std::array<char, 1U << 16U> buffer{};
   while (stream.read(buffer.data(), buffer.size()) || stream.gcount() > 0)
@@ -43,12 +71,17 @@ std::string DigestOfPath(const fs::path& path) {
   return digest.Text();
 }
 
+StaleResult Stale(const ResultOrigin& origin, const std::string& reason) {
+  const std::string what = origin.verb == "bench" ? "benchmarks" : origin.verb + " " + tla::Quoted(origin.name);
+  return {origin, "the result of the " + what + " is of other inputs: " + reason};
+}
+
 class ResultVerifier {
  public:
   ResultVerifier(const Project& project, const std::vector<ResultOrigin>& origins, bool is_partial)
       : project_(project), origins_(origins), is_partial_(is_partial), digests_(project.file) {}
 
-  [[nodiscard]] Expected<std::size_t> Run() {
+  [[nodiscard]] Expected<Freshness> Run() {
     Expected<void> status;
     const auto verify_all = [&](const std::string& verb, const auto& entries) {
       for (const ProjectCheck& entry : entries) status = status.and_then([&] { return VerifyEntry(verb, entry); });
@@ -60,10 +93,10 @@ class ResultVerifier {
     if (project_.bench_line > 0 && !is_partial_ && !HasResult("bench"))
       return Missing(project_.bench_line, "the benchmarks have no result", "bench");
     for (const ResultOrigin& origin : origins_) {
-      if (origin.inputs && !verified_.contains(&origin))
-        return Outdated(origin, project_.file + " has no " + origin.verb + " of that name");
+      if (origin.inputs && origin.verb != "bench" && !verified_.contains(&origin))
+        AddStale(origin, project_.file + " has no " + origin.verb + " of that name");
     }
-    return absent_.size();
+    return Freshness{stale_, absent_.size()};
   }
 
  private:
@@ -77,11 +110,8 @@ class ResultVerifier {
                       "add the JSON result of `kelpie " + verb + "`, or report a part of the project with --partial");
   }
 
-  [[nodiscard]] static tl::unexpected<std::string> Outdated(const ResultOrigin& origin, const std::string& reason) {
-    return InputError(
-        origin.file,
-        "the result of the " + origin.verb + " " + tla::Quoted(origin.name) + " is of other inputs: " + reason,
-        "run `kelpie " + origin.verb + "` again");
+  void AddStale(const ResultOrigin& origin, const std::string& reason) {
+    if (reported_.insert(&origin).second) stale_.push_back(Stale(origin, reason));
   }
 
   [[nodiscard]] Expected<void> VerifyEntry(const std::string& verb, const ProjectCheck& entry) {
@@ -92,13 +122,12 @@ class ResultVerifier {
       if (last == nullptr || origin.inputs) last = &origin;
       if (!origin.inputs) continue;
       verified_.insert(&origin);
-      if (origin.inputs->entry != entry.digest)
-        return Outdated(origin, "its keys in " + project_.file + " have changed");
+      if (origin.inputs->entry != entry.digest) AddStale(origin, "its keys in " + project_.file + " have changed");
       for (const auto& [name, digest] : origin.inputs->files) {
         names.insert(name);
         const std::string& present = digests_.DigestOf(name);
         if (present.empty()) absent_.insert(name);
-        if (!present.empty() && present != digest) return Outdated(origin, name + " has changed");
+        if (!present.empty() && present != digest) AddStale(origin, name + " has changed");
       }
     }
     if (last == nullptr && !is_partial_)
@@ -107,7 +136,7 @@ class ResultVerifier {
     // The job that writes the report need not have the traces.
     for (const std::string& trace : ExpandTraces(project_, entry).value_or(std::vector<std::string>())) {
       const std::string name = digests_.NameOf(trace);
-      if (!names.contains(name) && !digests_.DigestOf(name).empty()) return Outdated(*last, "it lacks " + name);
+      if (!names.contains(name) && !digests_.DigestOf(name).empty()) AddStale(*last, "it lacks " + name);
     }
     return {};
   }
@@ -117,6 +146,8 @@ class ResultVerifier {
   bool is_partial_;
   InputDigests digests_;
   std::set<const ResultOrigin*> verified_;
+  std::set<const ResultOrigin*> reported_;
+  std::vector<StaleResult> stale_;
   std::set<std::string> absent_;
 };
 
@@ -147,8 +178,31 @@ report::ProjectInputs InputDigests::Describe(const std::string& entry_digest, co
   return inputs;
 }
 
-Expected<std::size_t> VerifyResults(const Project& project, const std::vector<ResultOrigin>& origins, bool is_partial) {
+Expected<Freshness> VerifyResults(const Project& project, const std::vector<ResultOrigin>& origins, bool is_partial) {
   return ResultVerifier(project, origins, is_partial).Run();
+}
+
+void VerifyBenchResults(const std::string& project_file, const std::vector<ResultOrigin>& origins,
+                        Freshness& freshness) {
+  const fs::path folder = fs::path(".") / fs::path(project_file).parent_path();
+  const fs::path root = FindRepositoryRoot(folder).value_or(folder);
+  for (const ResultOrigin& origin : origins) {
+    if (origin.verb != "bench" || !origin.inputs) continue;
+    std::error_code ignored;
+    // Without the file that lists the hot paths, this is another project, whose files may have the same names.
+    const bool is_checkout = fs::exists(root / origin.inputs->entry, ignored);
+    for (const auto& [name, digest] : origin.inputs->files) {
+      if (!is_checkout || !fs::is_regular_file(root / name, ignored)) {
+        ++freshness.absent_count;
+        continue;
+      }
+      Crc32 present;
+      AddContent(root / name, present);
+      if (present.Text() == digest) continue;
+      freshness.stale.push_back(Stale(origin, trace::PrintableLine(name) + " has changed"));
+      break;
+    }
+  }
 }
 
 }  // namespace kelpie::ci

@@ -1,7 +1,7 @@
 // Whether results are those of a project file as it is now: all of its entries, on the inputs that are here.
 //
 //   c.inputs = digests.Describe(check, {c.trace, c.spec_file});          // when the check runs
-//   const auto absent_count = VerifyResults(project, merged, false);     // when `report` reads its result
+//   const auto freshness = VerifyResults(project, merged, false);        // when `report` reads its result
 #pragma once
 
 #include <cstddef>
@@ -31,9 +31,17 @@ class InputDigests {
   std::map<std::string, std::string> digests_;
 };
 
-// Fails if a result is of other inputs or, unless `is_partial`, if an entry of the project has none. Drives count only
-// if one of them has a result. Returns the number of inputs that are not here, and so could not be compared.
-[[nodiscard]] Expected<std::size_t> VerifyResults(const Project& project, const std::vector<ResultOrigin>& origins,
-                                                  bool is_partial);
+struct Freshness {
+  std::vector<StaleResult> stale;  // each result once
+  std::size_t absent_count = 0;    // of the inputs that are not here, and so could not be compared
+};
+
+// Unless `is_partial`, fails if an entry of the project has no result. Drives count only if one of them has a result.
+[[nodiscard]] Expected<Freshness> VerifyResults(const Project& project, const std::vector<ResultOrigin>& origins,
+                                                bool is_partial);
+// Compares the results of `bench` with the git repository of the project file, or else of the current folder.
+// `project_file` may be empty.
+void VerifyBenchResults(const std::string& project_file, const std::vector<ResultOrigin>& origins,
+                        Freshness& freshness);
 
 }  // namespace kelpie::ci

@@ -12,6 +12,7 @@
 #include "checker/ci/shard_merge.h"
 #include "checker/report/json.h"
 #include "checker/report/phrases.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::ci {
 
@@ -68,6 +69,8 @@ Expected<Json> ReadResult(const std::string& file) {
         file, format.is_null() ? "there is no field `format`" : "the format is " + report::Shorten(format.dump(), 80),
         kResultHint);
   }
+  if (json.contains("error") && !json.contains("checks"))
+    return InputError(file, "this is no result: the call that wrote it failed", "see its messages, and run it again");
   if (!json.contains("shard"))
     return InputError(file, "an older Kelpie wrote this result, without the explanations", "run the check again");
   if (const Expected<Model> model = ReadModel(*text, SourceRoot("")); !model)
@@ -89,8 +92,8 @@ report::TraceCoverage TraceCoverageOf(const Json& check) {
   return trace;
 }
 
-ResultOrigin OriginOf(const std::string& file, const std::string& verb, const Json& result) {
-  ResultOrigin origin{file, verb, result.contains("name") ? TextField(result, "name") : "", std::nullopt};
+ResultOrigin OriginOf(const std::string& file, const std::string& verb, const Json& result, std::size_t index) {
+  ResultOrigin origin{file, verb, result.contains("name") ? TextField(result, "name") : "", std::nullopt, index};
   if (const Json inputs = result.value("inputs", Json()); !inputs.is_null()) {
     origin.inputs = {TextField(inputs, "entry"), inputs.at("files").get<std::map<std::string, std::string>>()};
   }
@@ -131,7 +134,7 @@ class ResultMerger {
       current_file = other.path;
       if (const Expected<void> added = Add(other); !added) return tl::make_unexpected(added.error());
     }
-    return AddGaps(request).map([&] { return MergedResults{Document(), std::move(origins_)}; });
+    return AddGaps(request).map([&] { return MergedResults{Document(), std::move(origins_), failing_doubts_}; });
   }
 
   std::string current_file;
@@ -158,10 +161,17 @@ class ResultMerger {
     return {};
   }
 
+  void AddFailingDoubts(const Json& result) {
+    for (const Json& doubt : result.value("doubts", result.value("warnings", Json::array()))) {
+      if (doubt.is_object() && doubt.value("fails_strict", false)) failing_doubts_.insert(TextField(doubt, "code"));
+    }
+  }
+
   void AddChecks(const ResultFile& result, const std::string& verb) {
     for (const Json& check : ListField(result.json, "checks")) {
+      origins_.push_back(OriginOf(result.path, verb, check, checks_.size()));
       checks_.push_back(check);
-      origins_.push_back(OriginOf(result.path, verb, check));
+      if (check.at("verdict") == "inconclusive") AddFailingDoubts(check);
     }
     for (const Json& entry : ListField(result.json, "unseen")) unseen_.push_back(entry);
     if (const Json& exercised = result.json.at("exercised"); !exercised.is_null()) {
@@ -173,7 +183,8 @@ class ResultMerger {
   }
 
   void AddComparison(const std::string& file, const std::string& verb, const Json& result) {
-    origins_.push_back(OriginOf(file, verb, result));
+    origins_.push_back(OriginOf(file, verb, result, comparisons_.size()));
+    if (result.at("exit") == 2) AddFailingDoubts(result);
     comparisons_.push_back({{"verb", verb},
                             {"name", result.value("name", Json())},
                             {"file", file},
@@ -218,6 +229,7 @@ class ResultMerger {
   Json exercised_;
   Json comparisons_ = Json::array();
   std::set<std::string> required_;
+  std::set<std::string> failing_doubts_;
   std::vector<ResultOrigin> origins_;
   std::map<std::pair<std::string, std::string>, std::size_t> first_origins_;  // by verb and name
 };
@@ -255,6 +267,36 @@ Expected<std::vector<std::string>> FindResultFiles(const std::vector<std::string
 Expected<MergedResults> MergeResults(const std::vector<std::string>& files, const MergeRequest& request) {
   ResultMerger merger;
   return Guarded(merger.current_file, [&] { return merger.Merge(files, request); });
+}
+
+std::string WithAcceptedStaleness(const std::string& json, const std::vector<StaleResult>& results) {
+  Json root = Json::parse(json);
+  for (const auto& [origin, message] : results) {
+    trace::Doubt doubt(trace::DoubtKind::kOtherSources, message);
+    doubt.is_accepted = true;
+    const bool is_comparison = origin.verb == "diff" || origin.verb == "bench";
+    Json& result = root.at(is_comparison ? "comparisons" : "checks").at(origin.index);
+    std::string text = TextField(result, "text");
+    const std::string line = "warning: " + doubt.Text() + "\n";
+    if (text.find(line) != std::string::npos) continue;
+    // A summary shows only the first lines of a comparison.
+    result["text"] = is_comparison ? text.insert(0, line) : text.append("  ").append(line);
+    if (is_comparison) continue;
+    result["doubts"].push_back({{"code", std::string(doubt.code)},
+                                {"file", nullptr},
+                                {"line", nullptr},
+                                {"message", message},
+                                {"hint", doubt.cure},
+                                {"fails_strict", false},
+                                {"accepted", true}});
+    if (root.at("checks").size() == 1) root.update({{"text", text}, {"doubts", result.at("doubts")}});
+  }
+  return report::JsonDocument(root);
+}
+
+std::string FailureJson(const std::string& message) {
+  const Json error = {{"code", "bad-input"}, {"message", message}};
+  return report::JsonDocument({{"format", kCheckFormat}, {"verdict", "bad_input"}, {"exit", 3}, {"error", error}});
 }
 
 Expected<std::vector<report::TraceCoverage>> ReadTraceCoverage(const std::string& file) {

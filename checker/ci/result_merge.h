@@ -5,7 +5,9 @@
 //   const auto model = ReadModel(merged->json, root);
 #pragma once
 
+#include <cstddef>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -20,11 +22,19 @@ struct ResultOrigin {
   std::string verb;
   std::string name;                             // in the project file, or empty
   std::optional<report::ProjectInputs> inputs;  // absent: the result does not record them
+  std::size_t index = 0;                        // among the checks, or among the comparisons
+};
+
+// A result whose inputs have changed since it was written.
+struct StaleResult {
+  ResultOrigin origin;
+  std::string message;
 };
 
 struct MergedResults {
   std::string json;  // ReadModel accepts it
   std::vector<ResultOrigin> origins;
+  std::set<std::string> failing_doubts = {};  // the codes of the doubts that fail --strict in inconclusive results
 };
 
 struct MergeRequest {
@@ -38,6 +48,12 @@ struct MergeRequest {
 // Takes all shards of one call of `check`, whole results of different entries of a project, and comparisons. A whole
 // check without a name excludes every other check. Requires: `files` is not empty.
 [[nodiscard]] Expected<MergedResults> MergeResults(const std::vector<std::string>& files, const MergeRequest& request);
+
+// Adds the accepted doubt `other-sources` to these results. Requires: they and `json` are of one MergedResults.
+[[nodiscard]] std::string WithAcceptedStaleness(const std::string& json, const std::vector<StaleResult>& results);
+
+// What --json prints in place of a result.
+[[nodiscard]] std::string FailureJson(const std::string& message);
 
 inline constexpr const char* kOtherBaseError =
     "--base-coverage: the result is of none of these checks and specifications; give that of the same call on the base "

@@ -4,9 +4,9 @@
 
 namespace kelpie::ci {
 
-std::optional<std::filesystem::path> FindRepositoryRoot() {
+std::optional<std::filesystem::path> FindRepositoryRoot(const std::filesystem::path& start) {
   std::error_code ignored;
-  for (std::filesystem::path folder = std::filesystem::current_path(ignored);; folder = folder.parent_path()) {
+  for (std::filesystem::path folder = std::filesystem::canonical(start, ignored);; folder = folder.parent_path()) {
     if (std::filesystem::exists(folder / ".git", ignored)) return folder;
     if (folder == folder.parent_path()) return std::nullopt;
   }

@@ -9,7 +9,7 @@
 namespace kelpie::ci {
 
 // The nearest folder with a `.git`, from the current folder upwards.
-[[nodiscard]] std::optional<std::filesystem::path> FindRepositoryRoot();
+[[nodiscard]] std::optional<std::filesystem::path> FindRepositoryRoot(const std::filesystem::path& start = ".");
 
 class SourceRoot {
  public:

@@ -1,15 +1,20 @@
 #include <algorithm>
 #include <filesystem>
 #include <ostream>
+#include <sstream>
 #include <system_error>
 
 #include "checker/ci/formats.h"
+#include "checker/ci/input_file.h"
 #include "checker/ci/project_results.h"
 #include "checker/cli/ci_outputs.h"
 #include "checker/cli/older_reports.h"
 #include "checker/cli/verb_support.h"
 #include "checker/cli/verbs.h"
 #include "checker/report/phrases.h"
+#include "trace/cli/strict.h"
+#include "trace/value/accepted_doubts.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::cli {
 
@@ -29,9 +34,46 @@ void AddProjectReports(const ci::Project& project, const std::vector<std::string
   }
 }
 
-}  // namespace
+ci::Expected<std::vector<std::string>> AcceptedDoubtsOf(const ci::Project& project) {
+  const ci::Setting& setting = project.accepted_doubts;
+  std::vector<std::string> codes;
+  for (const std::string& argument : setting.arguments) {
+    std::istringstream list(argument.substr(setting.option.size() + 1));
+    for (std::string code; std::getline(list, code, ',');) {
+      if (const std::string problem = trace::CheckDoubtCode(code); !problem.empty())
+        return ci::InputError(ci::FileAndLine(project.file, setting.line), problem);
+      codes.push_back(code);
+    }
+  }
+  return codes;
+}
 
-int RunReport(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
+// Fails if a result is stale, unless that doubt is accepted; then it marks the result.
+ci::Expected<void> WeighDoubts(const ci::Freshness& freshness, const std::vector<std::string>& accepted_codes,
+                               ci::MergedResults& merged, std::ostream& err) {
+  if (!freshness.stale.empty()) {
+    const std::string code = trace::DoubtCode(trace::DoubtKind::kOtherSources);
+    const auto& [origin, message] = freshness.stale.front();
+    if (std::ranges::count(accepted_codes, code) == 0) {
+      return ci::InputError(origin.file, message + " [" + code + "]",
+                            "run `kelpie " + origin.verb + "` again, or keep the result with --accept-doubt " + code);
+    }
+    merged.json = ci::WithAcceptedStaleness(merged.json, freshness.stale);
+  }
+  if (freshness.absent_count > 0)
+    err << "note: the results name " << report::Counted(freshness.absent_count, "input")
+        << " that this machine lacks, so a change would not be noticed\n";
+  // A result does not record all that its verdict would have depended on, such as --expect-violation.
+  for (const std::string& code : merged.failing_doubts) {
+    if (std::ranges::count(accepted_codes, code) > 0)
+      err << "note: a saved verdict stays as it is; give --accept-doubt " << code << " to the verb that wrote it\n";
+  }
+  return {};
+}
+
+// Sets `has_printed` once standard output has the result.
+int Report(int argc, const char* const* argv, std::ostream& out, std::ostream& err, bool& has_printed) {
+  std::vector<std::string> accepted_codes;
   std::vector<std::string> paths;
   std::string project_file;
   bool is_json = false;
@@ -60,6 +102,7 @@ int RunReport(int argc, const char* const* argv, std::ostream& out, std::ostream
            "require the results that this file names, and write its reports (default: the nearest kelpie.toml, if a "
            "result is of a project file)")
       .ValueName("FILE");
+  trace::cli::AddAcceptDoubtOption(command, accepted_codes);
   outputs.AddOptions(command, true);
   command.SetExamples({
       {"kelpie report shard-1.json shard-2.json", "Print the results of both shards, with one exit code."},
@@ -81,24 +124,33 @@ int RunReport(int argc, const char* const* argv, std::ostream& out, std::ostream
     if (!base) return fail(base.error());
     request.base_coverage = std::move(*base);
   }
-  const auto merged = ci::MergeResults(*files, request);
+  auto merged = ci::MergeResults(*files, request);
   if (!merged) return fail(merged.error());
-  const auto model = ci::ReadModel(merged->json, outputs.root());
-  if (!model) return fail("kelpie report: error: the results are damaged: " + model.error());
 
   // Only the entries of a project file have names.
   is_of_project = std::ranges::any_of(merged->origins, [](const ci::ResultOrigin& one) { return !one.name.empty(); });
   if (project_file.empty() && is_of_project) project_file = ci::FindProjectFile().value_or("");
+  ci::Freshness freshness;
   if (!project_file.empty()) {
     const auto project = ci::ReadProject(project_file, ci::ProjectUse::kReports);
     if (!project) return fail(project.error());
-    const auto absent_count = ci::VerifyResults(*project, merged->origins, is_partial || !is_of_project);
-    if (!absent_count) return fail(absent_count.error());
-    if (*absent_count > 0)
-      err << "note: the results name " << report::Counted(*absent_count, "input")
-          << " that this machine lacks, so a change would not be noticed\n";
+    auto verified = ci::VerifyResults(*project, merged->origins, is_partial || !is_of_project);
+    if (!verified) return fail(verified.error());
+    freshness = std::move(*verified);
+    auto codes = AcceptedDoubtsOf(*project);
+    if (!codes) return fail(codes.error());
+    if (accepted_codes.empty()) accepted_codes = std::move(*codes);
     AddProjectReports(*project, *files, command, outputs);
   }
+  ci::VerifyBenchResults(project_file, merged->origins, freshness);
+  if (project_file.empty() && accepted_codes.empty() && !freshness.stale.empty()) {
+    // A result of `bench` alone asks for no project file, but the nearest one may accept the doubt.
+    const auto nearest = ci::ReadProject(ci::FindProjectFile().value_or(""), ci::ProjectUse::kReports);
+    accepted_codes = nearest.and_then(AcceptedDoubtsOf).value_or(std::vector<std::string>());
+  }
+  if (const auto weighed = WeighDoubts(freshness, accepted_codes, *merged, err); !weighed) return fail(weighed.error());
+  const auto model = ci::ReadModel(merged->json, outputs.root());
+  if (!model) return fail("kelpie report: error: the results are damaged: " + model.error());
   if (outputs.needs_coverage() && !model->coverage)
     return fail("--lcov: the results have no coverage; run the check with --coverage");
   trace::io::OutputPlan plan;
@@ -108,8 +160,22 @@ int RunReport(int argc, const char* const* argv, std::ostream& out, std::ostream
   for (const trace::io::PlannedOutput& output : outputs.outputs()) plan.AddOutput(output);
   if (!Succeeded(plan.Check(), err) || !outputs.Open(err)) return fail("");
   out << (is_json ? merged->json : outputs.ForLog(ci::TextSummary(*model), *model));
+  has_printed = true;
   out.flush();  // a report may go to the same file or terminal
   return outputs.Write(*model, merged->json, err) || model->exit() == 1 ? model->exit() : 3;
+}
+
+}  // namespace
+
+int RunReport(int argc, const char* const* argv, std::ostream& out, std::ostream& err) {
+  const auto* const end = std::find(argv + 1, argv + argc, std::string_view("--"));
+  bool has_printed = false;
+  if (std::find(argv + 1, end, std::string_view("--json")) == end) return Report(argc, argv, out, err, has_printed);
+  std::ostringstream messages;
+  const int exit = Report(argc, argv, out, messages, has_printed);
+  err << messages.str();
+  if (exit != 0 && !has_printed) out << ci::FailureJson(messages.str());
+  return exit;
 }
 
 }  // namespace kelpie::cli

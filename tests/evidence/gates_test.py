@@ -180,6 +180,34 @@ class ReportTest(GateTest):
         self.write({"front2.log": lines("release ann")})
         self.assertIn("it lacks front2.log", self.run_verb(3, "report", "front.json", "back.json"))
 
+    def test_a_result_of_other_inputs_can_be_accepted(self):
+        self.write({"front.log": lines("release ann")})
+        results, mark = ["front.json", "back.json"], "front.log has changed [other-sources] (accepted)"
+        self.assertIn("--accept-doubt other-sources", self.run_verb(3, "report", *results, "--accept-doubt", "cut-off"))
+        output = self.run_verb(0, "report", *results, "--accept-doubt", "cut-off,other-sources", "--sarif", "r.sarif")
+        for text in (output, *((self.folder / name).read_text() for name in ("summary.md", "r.sarif"))):
+            self.assertIn(mark, text.replace("\\", ""))
+        for code, exit_code, text in (("other-sources", 0, mark), ("other-source", 3, "kelpie.toml:11: ")):
+            self.write({"kelpie.toml": PROJECT + f'accept-doubt = ["{code}"]\n'})
+            self.assertIn(text, self.run_verb(exit_code, "report", *results))
+        self.check(0, "--only", "back")
+
+    def test_a_saved_verdict_is_not_changed_by_accepting_its_doubt(self):
+        self.write({"t.jsonl": json_lines({"action": name, "args": {"w": "ann"}} for name in ("Acquire", "Release"))
+                    + '{"act'})
+        self.check(2, "t.jsonl", "--spec", "Lock.tla", "--strict", "--save-json", "t.json")
+        self.assertIn("give --accept-doubt cut-off to the verb that wrote it",
+                      self.run_verb(2, "report", "t.json", "--accept-doubt", "cut-off"))
+
+    def test_a_failure_is_one_json_object_and_no_result(self):
+        for words, text in ((["absent.json"], "absent.json"), (["front.json"], "`back` has no result"),
+                            (["front.json", "--typo"], "--typo")):
+            done = run_verb(self.folder, "report", *words, "--json")
+            self.assertEqual((done.returncode, json.loads(done.stdout)["exit"]), (3, 3))
+            self.assertIn(text, json.loads(done.stdout)["error"]["message"])
+        self.write({"failed.json": done.stdout})
+        self.assertIn("the call that wrote it failed", self.run_verb(3, "report", "failed.json"))
+
     def test_no_older_report_outlives_a_call_without_a_result(self):
         options = {"--html": "r.html", "--junit": "r.xml", "--sarif": "r.sarif", "--lcov": "r.info",
                    "--save-json": "r.json"}
