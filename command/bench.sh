@@ -12,7 +12,7 @@ Arguments:
 
 Options:
   -h,--help             print this help
-  --against REV         build this git revision, and compare instruction counts and times
+  --against REV         build this git revision, or else origin/REV, and compare instruction counts and times
   --baseline FILE       compare instruction counts with this file
   --save-baseline FILE  write the instruction counts to this file
   --config FILE         the file that lists the hot paths (default: bench.toml, or else kelpie.toml)
@@ -24,7 +24,7 @@ Options:
   --json                print the result as JSON
   --save-json FILE      write that JSON to a file, for `kelpie report`
   --strict              exit with 2 if a warning could hide a slower path
-  --accept-doubt CODE   report doubts with this code as accepted, and let --strict pass with them
+  --accept-doubt CODE   let --strict pass with doubts of this code
 TEXT
 }
 

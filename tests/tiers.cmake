@@ -22,7 +22,7 @@ kelpie_tier(extended
   "node_torture_(etcd|bug|namespaces)_test" node_soak_test
   "examples_(postgresql|pysyncobj|redis|reference|original_specs)_test"
   "install_(package|prefix|fetch)_test" "archive_(root|npm|image)_test" "runners_(go|cargo)_test"
-  "bench_(gate|baseline)_test" "node_(slowdown|strict)_test" ".*_bench_smoke" "(scaling|figures)_smoke")
+  "bench_(gate|baseline|origins|runtimes|python313)_test" "node_(slowdown|strict)_test" ".*_bench_smoke" "(scaling|figures)_smoke")
 kelpie_tier(tables shrink_all_test comparisons_all_test guards_all_test power_failures_nightly_test explore_large_test
   broken_models_whole_test)
 kelpie_tier(examples examples_cluster_test examples_reference_nightly_test diff_nightly_test diff_shift_nightly_test

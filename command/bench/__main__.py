@@ -1,5 +1,6 @@
 """The verb `bench`: parses the options, and prints the result. ../bench.sh has the help text."""
 import argparse
+import contextlib
 import dataclasses
 import os
 import re
@@ -22,6 +23,7 @@ from doubts import Doubt, check_codes
 from errors import InputError
 from files import OutputFile
 from origin import OriginCheck
+from sources import Sources
 
 ROUNDS_MAX = 200
 
@@ -115,25 +117,30 @@ def _removed(names: list[str], config: Config, options: argparse.Namespace) -> l
     return [name for name in names if re.search(options.filter, name) and all(p.name != name for p in config.paths)]
 
 
-def _compare(config: Config, paths: list[HotPath], options: argparse.Namespace) -> Comparison:
+def _compare(config: Config, paths: list[HotPath], repository: trees.Repository,
+             options: argparse.Namespace) -> Comparison:
     tolerance = options.tolerance / 100
     if options.against is not None:
         gate.check_rounds(options.rounds, len(paths))
         base = trees.check_out(config, options.against)
-        origins = OriginCheck(base)
+        origins = OriginCheck(base, repository)
         _build(config, base)
         head = _built_head(config, options)
         origins.end_builds()
         comparison = gate.compare_trees(paths, base, head, origins, tolerance, options.rounds)
         comparison.doubts += [Doubt("removed-path", f"{base.name} has the path '{name}', and the working tree has not")
                               for name in _removed(_path_names(base.folder / config.file.name), config, options)]
+        if base.is_working_tree:
+            comparison.doubts.append(Doubt(
+                "same-revision", f"no tracked file differs from {base.name}, so it was compared with itself",
+                "after a push or a merge, use --against HEAD~1"))
         return comparison
     kept = baseline.read_baseline(options.baseline)
     toolchain = baseline.current_toolchain(config)
     if kept.toolchain != toolchain:
         raise InputError(f"{options.baseline}: was counted with the toolchain '{kept.toolchain}', and this machine has "
                          f"'{toolchain}'; use --against, or write a baseline here with --save-baseline")
-    comparison = gate.compare_with_baseline(paths, kept, _built_head(config, options), tolerance)
+    comparison = gate.compare_with_baseline(paths, kept, _built_head(config, options), repository, tolerance)
     comparison.rows += [Row(name, tolerance, base=kept.counts[name],
                             problem=f"the baseline has this path, and {config.file} has not")
                         for name in _removed(list(kept.counts), config, options)]
@@ -164,15 +171,23 @@ def _run_verb() -> int:
         file.write(baseline.Baseline(baseline.current_toolchain(config), counts).to_text())
         _print(report.printable(f"wrote {options.save_baseline}\n"))
         return 0
-    comparison = _compare(config, paths, options)
+    repository = trees.find_repository(config)
+    sources = Sources(config, repository)
+    comparison = _compare(config, paths, repository, options)
+    if options.json or options.save_json:
+        used = frozenset(file for row in comparison.rows if row.head for file in row.head.files)
+        comparison.inputs = sources.to_fields(used, filter(None, [options.baseline]))
     comparison.is_strict = options.strict
     if others := [path.name for path in config.paths if path not in paths]:
         comparison.doubts.append(Doubt("unselected-path", f"not selected: {', '.join(others)}"))
     comparison.doubts = [dataclasses.replace(doubt, is_accepted=doubt.code in options.accept_doubt)
                          for doubt in comparison.doubts]
-    _print(report.to_json(comparison) if options.json else report.to_text(comparison))
+    if not options.json:
+        _print(report.to_text(comparison))
     for file, render in reports:
         file.write(render(comparison))
+    if options.json:  # only now, since a failure prints an object of its own
+        _print(report.to_json(comparison))
     return comparison.exit_code
 
 
@@ -191,6 +206,9 @@ def main() -> int:
         return _run_verb()
     except InputError as error:
         print(f"kelpie bench: {report.printable(str(error))}", file=sys.stderr)
+        if "--json" in sys.argv[1:]:
+            with contextlib.suppress(InputError):
+                _print(report.failure_json(str(error)))
         return 3
     except Exception:
         traceback.print_exc()

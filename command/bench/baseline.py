@@ -7,7 +7,7 @@ from typing import Any
 
 import processes
 from config import Config
-from counts import Count
+from counts import METHOD, Count
 from errors import InputError, last_lines
 from files import read_text
 
@@ -31,7 +31,8 @@ class Baseline:
 
     def to_text(self) -> str:
         profiles = [{"name": name, "total": count.total, "iterations": count.iterations, "start": count.start,
-                     "functions": _costliest(count.functions), "source_functions": _costliest(count.source_functions)}
+                     "functions": _costliest(count.functions), "source_functions": _costliest(count.source_functions),
+                     "method": count.method}
                     for name, count in self.counts.items()]
         fields = {"format": FORMAT, "toolchain": self.toolchain,
                   "instructions": {name: count.instructions for name, count in self.counts.items()},
@@ -42,10 +43,11 @@ class Baseline:
 def _read_count(instructions: int, profile: Any) -> Count:
     """Raises TypeError, KeyError or AttributeError for a damaged profile."""
     if profile is None:
-        return Count(instructions)
+        return Count(instructions, method=1)
     count = Count(*(profile[key] for key in ("total", "iterations", "start", "functions", "source_functions")))
+    count = replace(count, method=profile.get("method", 1))
     numbers = [count.total - 1, count.iterations - 1, count.start, *count.functions.values(),
-               *count.source_functions.values()]
+               *count.source_functions.values(), count.method - 1, METHOD - count.method]
     if any(type(number) is not int or number < 0 for number in numbers) or count.iterations > 10**9:
         raise TypeError
     # A person may have edited the count.

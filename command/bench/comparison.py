@@ -54,6 +54,7 @@ class Comparison:
     is_baseline: bool = False
     is_strict: bool = False
     doubts: list[Doubt] = field(default_factory=list)
+    inputs: dict[str, object] | None = None  # see sources.py
 
     def rows_with(self, verdict: str) -> list[Row]:
         return [row for row in self.rows if verdict in (row.instruction_verdict, row.time_verdict)]

@@ -36,6 +36,7 @@ PROJECT_FILE = "kelpie.toml"
 OPTION_KEYS: dict[str, type] = {"against": str, "baseline": str, "tolerance": float, "rounds": int, "strict": bool}
 TOP_KEYS: dict[str, type] = {"build": str, "build_dir": str, "toolchain": str, "path": list,
                              "accept-doubt": object} | OPTION_KEYS
+DEFAULT_KEYS = ("strict", "accept-doubt")  # of [defaults]; the others are options of other verbs
 PATH_KEYS: dict[str, type] = {"name": str, "command": list, "benchmark": str, "quick": bool, "tolerance": float}
 TYPE_NAMES: dict[type, str] = {str: "a string", list: "a list", bool: "true or false", float: "a number",
                                int: "a whole number"}
@@ -116,7 +117,7 @@ def read_config(file: Path) -> Config:
         raise InputError(f"{file}: {error}") from error
     lines = text.split("\n")
     start = next((i for i, line in enumerate(lines) if re.match(r"\s*\[+\s*bench\b", line)), 0)
-    defaults = values.get("defaults")
+    defaults = values["defaults"] if isinstance(values.get("defaults"), dict) else {}
     if file.name == PROJECT_FILE or "bench" in values:
         values = values.get("bench", {})
         if not isinstance(values, dict) or not values:
@@ -124,9 +125,11 @@ def read_config(file: Path) -> Config:
                              "name and a command")
     top = _Table(file, lines, start, values)
     top.check_keys(TOP_KEYS)
-    has_default = "accept-doubt" not in values and isinstance(defaults, dict)
+    inherited = {key: defaults[key] for key in DEFAULT_KEYS if key in defaults and key not in values}
     defaults_start = next((i for i, line in enumerate(lines) if re.match(r"\s*\[\s*defaults\b", line)), 0)
-    accepted = _read_accepted_doubts(_Table(file, lines, defaults_start, defaults or {}) if has_default else top)
+    defaults_table = _Table(file, lines, defaults_start, inherited)
+    defaults_table.check_keys(TOP_KEYS)
+    accepted = _read_accepted_doubts(defaults_table) or _read_accepted_doubts(top)
     entries = values.get("path", [])
     if not entries or not all(isinstance(entry, dict) for entry in entries):
         top.fail("path", "the file lists no hot path; add a [[path]] with a name and a command")
@@ -140,4 +143,4 @@ def read_config(file: Path) -> Config:
             table.fail("name", f"two paths have the name '{path.name}'")
         paths[path.name] = path
     return Config(file, file.absolute().parent, values.get("build", ""), values.get("build_dir", "build"),
-                  values.get("toolchain", ""), tuple(paths.values()), _options_of(file, values), accepted)
+                  values.get("toolchain", ""), tuple(paths.values()), _options_of(file, inherited | values), accepted)

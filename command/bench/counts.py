@@ -3,6 +3,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 LISTED_MAX = 3
+# How whole commands are counted. Method 1 counts a parent's work again in each forked child, leaves out the work before
+# `exec`, includes the shims of a version manager, and does not steady Go's runtime. Its baselines are compared by it.
+METHOD = 2
 
 
 @dataclass(frozen=True)
@@ -13,7 +16,11 @@ class Count:
     functions: dict[str, int] = field(default_factory=dict)  # empty: an earlier release counted
     source_functions: dict[str, int] = field(default_factory=dict)  # the steps of a Python or Node program
     process_count: int = 1
-    files: frozenset[Path] = frozenset()
+    files: frozenset[Path] = frozenset()  # that ran, or that a system call named
+    objects: frozenset[Path] = frozenset()  # the programs and libraries among them
+    compiled_files: frozenset[Path] = frozenset()  # the sources of those, if they have debug information
+    repeated_max: int = 0  # how much of the total may be a parent's work that its forked children repeat
+    method: int = METHOD
 
     @property
     def instructions(self) -> int:

@@ -28,7 +28,12 @@ def check_codes(codes: list[str]) -> str:
 class Doubt:
     code: str
     message: str
+    own_cure: str = ""  # in place of that of its kind
     is_accepted: bool = False
+
+    @property
+    def cure(self) -> str:
+        return self.own_cure or KINDS[self.code][1]
 
     @property
     def is_note(self) -> bool:
@@ -42,5 +47,5 @@ class Doubt:
         return f"warning: {self.message} [{self.code}]{' (accepted)' if self.is_accepted else ''}"
 
     def to_fields(self) -> dict[str, object]:
-        return {"code": self.code, "file": None, "line": None, "message": self.message, "hint": KINDS[self.code][1],
+        return {"code": self.code, "file": None, "line": None, "message": self.message, "hint": self.cure,
                 "fails_strict": self.fails_strict, "accepted": self.is_accepted}

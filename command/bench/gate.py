@@ -1,4 +1,5 @@
 """The measurements of each mode of the verb."""
+import dataclasses
 import os
 import random
 from collections.abc import Sequence
@@ -9,13 +10,14 @@ import measure
 from baseline import Baseline
 from comparison import FALSE_ALARM_RATE, Comparison, Row
 from config import HotPath
-from counts import Count
+from counts import METHOD, Count
 from doubts import Doubt
 from errors import InputError, RunError
-from origin import OriginCheck
-from trees import Tree
+from origin import OriginCheck, installed_copy_doubts
+from trees import Repository, Tree
 
 ITERATIONS_MIN = 100  # for work that only some iterations do
+MISCOUNTED_MAX = 0.1  # of a count; that much shows a change of 3.3 % as 3 %
 
 
 def _count_all(paths: list[HotPath], tree: Tree, earlier: Sequence[Count | None]) -> list[Count | RunError]:
@@ -65,11 +67,27 @@ def _benchmark_doubts(name: str, count: Count) -> list[Doubt]:
     return doubts
 
 
+def _process_doubts(path: HotPath, head: Tree, count: Count) -> list[Doubt]:
+    if count.method < METHOD:
+        right = _count_or_fail([path], head, [dataclasses.replace(count, method=METHOD)])[0].total
+        if abs(count.total - right) <= MISCOUNTED_MAX * right:
+            return []
+        return [Doubt("uncounted-process", f"an earlier release wrote the baseline of '{path.name}'. Its way to count "
+                      f"gives {count.total:,} instructions in place of {right:,}, which can hide a change",
+                      "write the baseline again with --save-baseline")]
+    if count.repeated_max <= MISCOUNTED_MAX * count.total:
+        return []
+    return [Doubt("uncounted-process", f"the forked children of '{path.name}' are counted with their parent's work "
+                  "before the fork, which can hide a change",
+                  "do not strip a static program; measure a Go program and one that forks as two paths")]
+
+
 def _finish(comparison: Comparison, paths: list[HotPath], base: Tree | None, head: Tree) -> Comparison:
     """Confirms each change, and notes what the counts leave out."""
     for path, row in zip(paths, comparison.rows):
-        if row.head and path.benchmark:
-            comparison.doubts += _benchmark_doubts(path.name, row.head)
+        if row.head:
+            comparison.doubts += (_benchmark_doubts(path.name, row.head) if path.benchmark
+                                  else _process_doubts(path, head, row.head))
         if not row.base or not row.head or row.instruction_verdict == "unchanged":
             continue
         row.head = _least_count(path, head, row.head, row.base)
@@ -78,11 +96,13 @@ def _finish(comparison: Comparison, paths: list[HotPath], base: Tree | None, hea
     return comparison
 
 
-def compare_with_baseline(paths: list[HotPath], baseline: Baseline, head: Tree, tolerance: float) -> Comparison:
+def compare_with_baseline(paths: list[HotPath], baseline: Baseline, head: Tree, repository: Repository,
+                          tolerance: float) -> Comparison:
     rows = _count_rows(paths, head, [baseline.counts.get(path.name) for path in paths], tolerance)
     for row in rows:
         row.problem = "" if row.base else "the baseline has no count for it"
-    return _finish(Comparison("the baseline", tolerance, rows, is_baseline=True), paths, None, head)
+    doubts = [doubt for row in rows if row.head for doubt in installed_copy_doubts(row.name, row.head, repository)]
+    return _finish(Comparison("the baseline", tolerance, rows, is_baseline=True, doubts=doubts), paths, None, head)
 
 
 def check_rounds(rounds: int, path_count: int) -> None:

@@ -13,9 +13,10 @@ from typing import Any
 
 import callgrind
 import interpreters
+import process_tree
 import processes
 from config import HotPath
-from counts import Count
+from counts import METHOD, Count
 from errors import RunError, last_lines
 from trees import Tree
 
@@ -28,6 +29,8 @@ ITERATIONS_MAX = 100_000
 INSTRUCTIONS_MAX = 200_000_000
 PAUSES_MAX = 300
 ENVIRONMENT = {"PYTHONHASHSEED": os.environ.get("PYTHONHASHSEED", "0")}
+
+_go_paths: set[HotPath] = set()  # those that have started a Go program
 
 
 @contextlib.contextmanager
@@ -69,9 +72,8 @@ def _benchmark_result(path: HotPath, tree: Tree, scratch: Path) -> dict[str, Any
 def _count_of(profile: callgrind.Profile, iterations: int, tree: Tree, scratch: Path) -> Count:
     if profile.total == 0:
         raise RunError(f"in {tree.name}, valgrind counted no instruction; do not strip a benchmark program")
-    return Count(profile.total, iterations, functions=profile.functions,
-                 process_count=len(callgrind.process_ids(scratch)),
-                 files=frozenset(callgrind.used_files(scratch, tree.folder, profile)))
+    logs = list(scratch.glob("log.*"))
+    return callgrind.count_of(profile, logs, tree.folder, len(logs), iterations)
 
 
 def _is_last_attempt(attempt: callgrind.Profile, iterations: int, earlier: Count | None) -> bool:
@@ -79,6 +81,10 @@ def _is_last_attempt(attempt: callgrind.Profile, iterations: int, earlier: Count
         return iterations >= earlier.iterations
     return (10 * iterations > ITERATIONS_MAX or 10 * attempt.total > INSTRUCTIONS_MAX
             or 10 * attempt.dump_count > PAUSES_MAX)
+
+
+def _counted_benchmark(path: HotPath, tree: Tree, scratch: Path, min_seconds: str) -> list[str]:
+    return callgrind.command_prefix(scratch, callgrind.TIMED_REGIONS) + _command(path, tree, scratch, min_seconds)
 
 
 def _count_iterations(path: HotPath, tree: Tree, earlier: Count | None) -> Count:
@@ -89,7 +95,7 @@ def _count_iterations(path: HotPath, tree: Tree, earlier: Count | None) -> Count
         def last_index() -> int | None:
             return next((i for i, one in enumerate(reader.read()) if _is_last_attempt(one, 10**i, earlier)), None)
 
-        _run(path, tree, callgrind.command_prefix(scratch, True) + _command(path, tree, scratch, ENDLESS_SECONDS),
+        _run(path, tree, _counted_benchmark(path, tree, scratch, ENDLESS_SECONDS),
              {"TMPDIR": str(scratch / "tmp")}, lambda: last_index() is not None)
         index = last_index()
         if (scratch / "result.json").exists() and b'"error_occurred"' in (scratch / "result.json").read_bytes():
@@ -101,7 +107,7 @@ def _count_iterations(path: HotPath, tree: Tree, earlier: Count | None) -> Count
 
 def _count_benchmark(path: HotPath, tree: Tree, earlier: Count | None) -> Count:
     with _scratch() as scratch:
-        _run(path, tree, callgrind.command_prefix(scratch, True) + _command(path, tree, scratch, ONE_ITERATION_SECONDS))
+        _run(path, tree, _counted_benchmark(path, tree, scratch, ONE_ITERATION_SECONDS))
         result = _benchmark_result(path, tree, scratch)
         attempts = callgrind.AttemptReader(scratch).read() or [callgrind.Profile()]
         profile = attempts[-1]
@@ -115,37 +121,47 @@ def _count_benchmark(path: HotPath, tree: Tree, earlier: Count | None) -> Count:
     return _count_iterations(path, tree, earlier)
 
 
-def _count_processes(path: HotPath, tree: Tree, command_for: Callable[[Path], list[str]]) -> Count:
+def _count_processes(path: HotPath, tree: Tree, command_for: Callable[[Path], list[str]], method: int = METHOD,
+                     environment: dict[str, str] | None = None) -> Count:
     with _scratch() as scratch:
-        _run(path, tree, callgrind.command_prefix(scratch, False) + command_for(scratch))
-        if lost := callgrind.lost_process_count(scratch):
-            raise RunError(f"in {tree.name}, {lost} of {len(callgrind.process_ids(scratch))} processes left no count, "
-                           "because SIGKILL ended them or they still run; stop a server with SIGTERM, and wait for it")
-        return _count_of(callgrind.read_processes(scratch), 1, tree, scratch)
+        def run(prefix: list[str], variables: dict[str, str], is_done: Callable[[], bool]) -> None:
+            _run(path, tree, prefix + command_for(scratch), (environment or {}) | variables, is_done)
+
+        count = process_tree.count(run, scratch, tree.folder, tree.name, path in _go_paths, method)
+    if count:
+        return count
+    _go_paths.add(path)
+    return _count_processes(path, tree, command_for, method, environment)
 
 
 @functools.cache
-def _source_profile(path: HotPath, tree: Tree) -> tuple[dict[str, int], int]:
+def _source_profile(path: HotPath, tree: Tree) -> tuple[interpreters.SourceProfile, int]:
     """Returns the steps of an interpreted program, and the instructions of its start. The run also fills its caches."""
+    def count_start(command: tuple[str, ...]) -> int:
+        return _count_processes(path, tree, lambda _: list(command)).total
+
     with _scratch() as scratch:
         _run(path, tree, _command(path, tree, scratch),
              interpreters.probe_environment(scratch, os.environ.get("PYTHONPATH", "")))
         profile = interpreters.read_profiles(scratch, tree.folder.resolve())
-    return profile.steps, _count_processes(path, tree, lambda _: profile.start_command).total if profile.steps else 0
+    return profile, sum(times * count_start(command) for command, times in profile.starts.items() if profile.steps)
 
 
 def count_instructions(path: HotPath, tree: Tree, earlier: Count | None = None) -> Count:
     """Counts the command with its threads and child processes, or the benchmark, as the earlier count did."""
     if path.benchmark:
         return _count_benchmark(path, tree, earlier)
-    steps, start = _source_profile(path, tree)
+    profile, start = _source_profile(path, tree)
+    method = earlier.method if earlier else METHOD
 
     def command(scratch: Path) -> list[str]:
         words = _command(path, tree, scratch)
         return words if earlier and not earlier.functions else interpreters.with_repeatable_counts(words)
 
-    count = _count_processes(path, tree, command)
-    return dataclasses.replace(count, source_functions=steps, start=start)
+    count = _count_processes(path, tree, command, method, interpreters.without_shims(profile) if method > 1 else {})
+    has_comparable_steps = method > 1 or not profile.uses_monitoring
+    return dataclasses.replace(count, source_functions=profile.steps if has_comparable_steps else {}, start=start,
+                               method=method)
 
 
 def time_seconds(path: HotPath, tree: Tree) -> float:

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 TIMEOUT_SECONDS = 3600
-POLL_SECONDS = 0.1
+POLL_SECONDS = 0.02
 
 _running: set[int] = set()  # process groups
 _stopped = threading.Event()

@@ -44,7 +44,8 @@ def remarks(comparison: Comparison) -> list[str]:
                          "interpreter and import its standard library")
         lines += [f"{row.name}: {one.name} grew from {one.base:,} to {one.head:,} {one.unit}"
                   for one in row.grown_functions]
-    return lines + [doubt.to_text() for doubt in comparison.doubts]
+    cures = {f"to resolve {doubt.code}: {doubt.cure}": None for doubt in comparison.doubts if doubt.fails_strict}
+    return [*lines, *(doubt.to_text() for doubt in comparison.doubts), *cures]
 
 
 def summary(comparison: Comparison) -> list[str]:
@@ -97,4 +98,9 @@ def to_json(comparison: Comparison) -> str:
     return json.dumps({"format": FORMAT, "exit": comparison.exit_code, "base": comparison.base_name,
                        "tolerance": comparison.tolerance, "paths": list(map(_path_fields, comparison.rows)),
                        "doubts": [doubt.to_fields() for doubt in comparison.doubts],
-                       "summary": " ".join(summary(comparison)), "text": to_text(comparison)}, indent=2) + "\n"
+                       "summary": " ".join(summary(comparison)), "text": to_text(comparison),
+                       "error": None, "inputs": comparison.inputs}, indent=2) + "\n"
+
+
+def failure_json(message: str) -> str:
+    return json.dumps({"format": FORMAT, "exit": 3, "error": {"code": "bad-input", "message": message}}) + "\n"

@@ -46,13 +46,14 @@ provide_python() {
   PATH=$folder:$PATH
 }
 
-# Debian has no actionlint. Where micromamba cannot get conda-forge's, the test that needs it is skipped.
-provide_actionlint() {
-  local folder=$root/build/actionlint
+# provide_from_conda PROGRAM PACKAGE: for a program that Debian lacks. Where micromamba cannot get conda-forge's, the test
+# that needs it is skipped.
+provide_from_conda() {
+  local folder=$root/build/$1
   PATH=$PATH:$folder/bin
-  if type -P actionlint >/dev/null || ! type -P micromamba >/dev/null; then return 0; fi
-  timeout 120 micromamba create -q -y -p "$folder" --override-channels -c conda-forge actionlint >&2 ||
-    say "actionlint could not be installed"
+  if type -P "$1" >/dev/null || ! type -P micromamba >/dev/null; then return 0; fi
+  timeout 120 micromamba create -q -y -p "$folder" --override-channels -c conda-forge "$2" >&2 ||
+    say "$1 could not be installed"
 }
 
 # provide NEED...: installs and unpacks what the tests need. Each need is the name of a list above, without `_packages`.
@@ -68,7 +69,10 @@ provide() {
   provide_python
   if [[ " $* " == *' ci '* ]]; then
     provide_server etcd /usr/bin 'etcd etcdctl' etcd-server etcd-client
-    provide_actionlint
+    provide_from_conda actionlint actionlint
   fi
-  if [[ " $* " == *' extended '* ]]; then provide_databases; fi
+  if [[ " $* " == *' extended '* ]]; then
+    provide_databases
+    provide_from_conda python3.13 python=3.13
+  fi
 }

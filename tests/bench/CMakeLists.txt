@@ -1,7 +1,17 @@
 # The verb bench on a small project in git, with real builds and valgrind.
 add_test(NAME bench_gate_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/gate_test.py)
 set_tests_properties(bench_gate_test PROPERTIES TIMEOUT 900)
-kelpie_covers(bench_gate_test PATHS command/bench/ command/bench.sh trace/value/doubt_kinds.def)
+kelpie_covers(bench_gate_test PATHS command/bench/ command/bench.sh trace/value/doubt_kinds.def tests/bench/project.py)
+
+# Each file is one test. Go is Debian's, and command/testing/packages.sh provides Python 3.13.
+foreach(name IN ITEMS origins runtimes python313)
+  add_test(NAME bench_${name}_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
+  set_tests_properties(bench_${name}_test PROPERTIES TIMEOUT 900 SKIP_RETURN_CODE 77
+    ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+endforeach()
+kelpie_covers(bench_origins_test TARGETS kelpie-checker ONLY checker/ci checker/cli PATHS command/bench/ tests/bench/ kelpie)
+kelpie_covers(bench_runtimes_test PATHS command/bench/ tests/bench/)
+kelpie_covers(bench_python313_test PATHS command/bench/ tests/bench/)
 
 if(KELPIE_BENCH AND CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT KELPIE_SANITIZE)
   add_test(NAME bench_baseline_test WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
