@@ -9,6 +9,6 @@ kelpie_room(checker/driver
           log/mapped_lines.cpp witness_mapping.cpp refusal.cpp sensitivity_orders.cpp header_overrides.cpp
           guesses.cpp logged_sets.cpp misspelt_names.cpp pass_basis.cpp
           driven/driven_run.cpp driven/fair_steps.cpp driven/possible_states.cpp
-          page/event_table.cpp page/pack_run.cpp page/result_fields.cpp page/step_table.cpp
+          page/event_table.cpp page/operation_text.cpp page/pack_run.cpp page/result_fields.cpp page/step_table.cpp
           input/pipe_copy.cpp input/return_audit.cpp
   DEPENDS checker/load checker/os checker/report checker/recheck trace/order trace/io)

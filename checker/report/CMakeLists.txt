@@ -8,9 +8,10 @@ kelpie_room(checker/report
   LINKS ${KELPIE_ZLIB_LIBRARY})
 
 # A module comes after those that it imports.
-set(page_scripts dom.js data.js state.js rows.js lanes.js run.js timeline.js state_view.js step_view.js toolbar.js
+set(page_scripts dom.js unpack.js data.js ids.js state.js actions.js rows.js operations.js times.js lanes.js run.js
+  table.js columns.js mentions.js row_view.js timeline.js overview.js chart.js state_view.js step_view.js toolbar.js
   explorer.js main.js)
-set(page_files page.css explorer.css story.css ${page_scripts} embed.cmake)
+set(page_files page.css explorer.css story.css ${page_scripts} loader.js embed.cmake)
 list(TRANSFORM page_files PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/page/)
 set(page_source ${CMAKE_CURRENT_BINARY_DIR}/page_files.cpp)
 add_custom_command(OUTPUT ${page_source} DEPENDS ${page_files} VERBATIM

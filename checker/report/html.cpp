@@ -1,6 +1,7 @@
 #include "checker/report/html.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "checker/report/basis.h"
 #include "checker/report/html_page.h"
@@ -54,6 +55,10 @@ std::string VerdictCount(std::size_t count, Verdict verdict) {
 
 void WriteTally(const std::vector<const CheckCase*>& cases, HtmlWriter& html) {
   html.Open("p", "tally");
+  if (cases.size() == 1) {
+    html.Text(cases[0]->trace).Close();
+    return;
+  }
   bool is_first = true;
   for (std::size_t i = 0; i < cases.size();) {
     const Verdict verdict = cases[i]->result.verdict;
@@ -63,7 +68,7 @@ void WriteTally(const std::vector<const CheckCase*>& cases, HtmlWriter& html) {
     is_first = false;
     i = end;
   }
-  html.Text(cases.size() == 1 ? " (one check)" : " of " + std::to_string(cases.size()) + " checks").Close();
+  html.Text(" of " + std::to_string(cases.size()) + " checks").Close();
 }
 
 void WriteSummary(const CheckCase& c, HtmlWriter& html) {
@@ -94,9 +99,7 @@ void WriteStuckEvents(const CheckCase& c, HtmlWriter& html) {
   html.Close();
 }
 
-void WriteTraceCase(const CheckCase& c, bool is_open, HtmlPage& html) {
-  WriteSummary(c, html.BeginBox(c.result.verdict, Headline(c), is_open));
-  html.BeginBody();
+void WriteDetails(const CheckCase& c, HtmlPage& html) {
   if (c.run) html.AddExplorer(*c.run);
   if (c.result.verdict == Verdict::kViolates && c.expectation.empty()) {
     WriteExplanations(c, html);
@@ -109,6 +112,39 @@ void WriteTraceCase(const CheckCase& c, bool is_open, HtmlPage& html) {
   if (c.program) WriteExercised(c, html);
   if (!c.replay.empty()) html.Put("h3", "", "Run it again").Put("pre", "replay", c.replay);
   html.EndBox();
+}
+
+bool IsPlainPass(const CheckCase* c) { return c->result.verdict == Verdict::kConforms && c->expectation.empty(); }
+
+// A row for each pass, which unfolds. What holds for all of them is said once.
+void WritePasses(const std::vector<const CheckCase*>& passes, HtmlPage& html) {
+  std::vector<std::string> common = BasisLines(*passes.front());
+  for (const CheckCase* c : passes) {
+    const std::vector<std::string> own = BasisLines(*c);
+    std::erase_if(common, [&](const std::string& line) { return std::ranges::count(own, line) == 0; });
+  }
+  html.Open("section", "passes").Put("h2", "good", Counted(passes.size(), "check") + " conform");
+  for (const std::string& line : common) html.Put("p", "soft", line);
+  html.Open("div", "columns");
+  for (const char* title : {"trace", "specification", "events", "actions", "warnings", "time"})
+    html.Put("span", "", title);
+  html.Close();
+  for (const CheckCase* c : passes) {
+    const refine::CheckResult& r = c->result;
+    const auto taken = std::ranges::count_if(r.coverage, [](const auto& one) { return one.second > 0; });
+    html.Open("details", "check conforms").Open("summary", "columns");
+    html.Put("span", "trace", c->trace + (c->name.empty() ? "" : " \u00b7 " + c->name)).Put("span", "", r.spec);
+    html.Put("span", "", std::to_string(r.event_count));
+    html.Put("span", "", std::to_string(taken) + " of " + std::to_string(r.coverage.size()));
+    html.Put("span", r.warnings.empty() ? "soft" : "open", std::to_string(r.warnings.size()));
+    html.Put("span", "", Seconds(c->seconds));
+    html.BeginBody();
+    for (const std::string& line : BasisLines(*c)) {
+      if (std::ranges::count(common, line) == 0) html.Put("p", "soft", line);
+    }
+    WriteDetails(*c, html);
+  }
+  html.Close();
 }
 
 void WriteList(const char* what, const std::vector<std::string>& items, HtmlWriter& html) {
@@ -159,10 +195,18 @@ std::string CheckHtml(const std::vector<CheckCase>& cases, const std::string& ti
       cases.begin(), cases.end(), [](const CheckCase& c) { return c.result.verdict != Verdict::kConforms; }));
   HtmlPage html(title);
   WriteTally(sorted, html);
+  constexpr std::size_t kPassBoxesMax = 2;  // more are a table
+  std::vector<const CheckCase*> passes;
+  std::ranges::copy_if(sorted, std::back_inserter(passes), IsPlainPass);
+  const bool has_table = passes.size() > kPassBoxesMax;
   for (const CheckCase* c : sorted) {
+    if (has_table && IsPlainPass(c)) continue;
     const bool is_failure = c->result.verdict != Verdict::kConforms;
-    WriteTraceCase(*c, cases.size() == 1 || (is_failure && failing <= HtmlPage::kOpenBoxesMax), html);
+    const bool is_open = cases.size() == 1 || (is_failure && failing <= HtmlPage::kOpenBoxesMax);
+    WriteSummary(*c, html.BeginBox(c->result.verdict, Headline(*c), is_open));
+    WriteDetails(*c, html.BeginBody());
   }
+  if (has_table) WritePasses(passes, html);
   return html.Finish();
 }
 

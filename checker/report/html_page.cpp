@@ -6,6 +6,13 @@
 
 namespace kelpie::report {
 
+namespace {
+
+constexpr std::string_view kLoadingText =
+    "Loading the steps of the run. They need JavaScript; if your CI server blocks it, download this page.";
+
+}  // namespace
+
 const char* ColorOf(refine::Verdict verdict) {
   if (verdict == refine::Verdict::kConforms) return "good";
   return verdict == refine::Verdict::kViolates ? "bad" : "open";
@@ -53,18 +60,32 @@ void HtmlPage::AddExplorer(const PackedRun& run, std::uint64_t divergence) {
                                   : run.omission));
     return;
   }
-  run_bytes_ += run.size_bytes();
-  Open("section", "explorer", {{"data-divergence", std::to_string(divergence)}});
-  Put("p", "soft",
-      "Loading the steps of the run. They need JavaScript; if your CI server blocks it, download this page.");
-  for (const std::string* packed : {&run.tables, &run.lines}) Put("script", "", *packed, {{"type", "text/plain"}});
+  Open("section", "explorer", {{"data-divergence", std::to_string(divergence)}}).Put("p", "soft", kLoadingText);
+  PutRun(run);
   Close();
+}
+
+bool HtmlPage::AddAlignedRuns(const PackedRun& left, const PackedRun& right, std::string_view pairing) {
+  if (!left.omission.empty() || !right.omission.empty() ||
+      run_bytes_ + left.size_bytes() + right.size_bytes() > PackedRun::kPageBytesMax)
+    return false;
+  Open("section", "explorer aligned").Put("p", "soft", kLoadingText);
+  PutRun(left);
+  PutRun(right);
+  Put("script", "", PackText(pairing), {{"type", "text/plain"}}).Close();
+  return true;
+}
+
+void HtmlPage::PutRun(const PackedRun& run) {
+  run_bytes_ += run.size_bytes();
+  for (const std::string* packed : {&run.tables, &run.lines}) Put("script", "", *packed, {{"type", "text/plain"}});
 }
 
 std::string HtmlPage::Finish() {
   Close();
-  return run_bytes_ > 0 ? HtmlDocument(title_, ExplorerStyle(), *this, ExplorerScript())
-                        : HtmlDocument(title_, "", *this);
+  if (run_bytes_ == 0) return HtmlDocument(title_, "", *this);
+  Put("script", "", PackText(ExplorerScript()), {{"type", "text/plain"}});
+  return HtmlDocument(title_, ExplorerStyle(), *this, LoaderScript());
 }
 
 }  // namespace kelpie::report

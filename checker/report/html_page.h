@@ -34,9 +34,14 @@ class HtmlPage : public HtmlWriter {
   HtmlPage& EndBox();
   // Writes a sentence instead if the page is full. `divergence`: the event at which another run differs, or 0.
   void AddExplorer(const PackedRun& run, std::uint64_t divergence = 0);
+  // One table for two runs. `pairing`: PairingData of page/data.js. False: a run is left out or does not fit, and
+  // nothing was written.
+  [[nodiscard]] bool AddAlignedRuns(const PackedRun& left, const PackedRun& right, std::string_view pairing);
   [[nodiscard]] std::string Finish();
 
  private:
+  void PutRun(const PackedRun& run);
+
   std::string title_;
   std::size_t run_bytes_ = 0;
 };

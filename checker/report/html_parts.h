@@ -11,6 +11,7 @@ namespace kelpie::report {
 [[nodiscard]] std::string_view ExplorerStyle();
 [[nodiscard]] std::string_view StoryStyle();
 [[nodiscard]] std::string_view ExplorerScript();
+[[nodiscard]] std::string_view LoaderScript();  // starts the packed ExplorerScript()
 // A whole page with PageStyle() and `more_style`.
 [[nodiscard]] std::string HtmlDocument(std::string_view title, std::string_view more_style, const HtmlWriter& body,
                                        std::string_view script = {});

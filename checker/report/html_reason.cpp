@@ -6,6 +6,7 @@
 #include "checker/report/html_parts.h"
 #include "checker/report/part_name.h"
 #include "checker/report/phrases.h"
+#include "checker/value/value_order.h"
 
 namespace kelpie::report {
 
@@ -31,7 +32,56 @@ const refine::Writer* WriterOf(const Part& part, const refine::Explanation& expl
 
 std::string ByEvent(const refine::Writer& writer) {
   return EventText(writer.event) + (writer.event.action.empty() ? "" : ", " + writer.event.action) +
-         (writer.container.empty() ? "" : ", the last change of " + writer.container);
+         (writer.event.part_count > 1 ? ", step " + std::to_string(writer.event.part) : "") +
+         (writer.container.empty() ? "" : ", the last change of " + writer.container) +
+         (writer.former_location.empty() ? "" : ", as " + Shorten(writer.former_location, 80));
+}
+
+// The first element in question of the set, table or sequence that the part reads.
+const refine::BlamedElement* ElementOf(const Part& part, const refine::Explanation& explanation) {
+  if (part.variable.empty() || part.is_primed) return nullptr;
+  const auto element = std::ranges::find(explanation.elements, observe::PathText(part.variable, part.path),
+                                         &refine::BlamedElement::location);
+  return element == explanation.elements.end() ? nullptr : &*element;
+}
+
+// "charged has "o1" (added by event 22, Charge)"
+void WriteElementClause(const refine::BlamedElement& element, HtmlWriter& html) {
+  using Origin = refine::BlamedElement::Origin;
+  const bool is_key = element.kind == refine::BlamedElement::Kind::kKey;
+  html.Put("code", "", Shorten(element.location, 80)).Text(element.is_present ? " has " : " lacks ");
+  html.Text(is_key ? "the key " : "").Put("code", "", Shorten(eval::ToString(element.value), 120));
+  const bool is_item = element.kind == refine::BlamedElement::Kind::kItem;
+  if (is_item) html.Text(" at " + std::to_string(element.position));
+  if (element.origin == Origin::kInitial) html.Text(element.is_present ? " (since the start)" : " (never added)");
+  const char* const deed = is_item ? " (written by " : element.is_present ? " (added by " : " (removed by ";
+  if (element.origin == Origin::kEvent) html.Text(deed + ByEvent({"", element.event}) + ")");
+}
+
+void WriteElementRow(const refine::BlamedElement& element, HtmlWriter& html) {
+  WriteElementClause(element, html.Open("tr").Put("td", "", "").Open("td", "from", {{"colspan", "2"}}));
+  html.Close().Close();
+}
+
+// A long set begins with the element in question, and ends after a few others.
+void WritePartValue(const eval::Value& value, const refine::BlamedElement* element, HtmlWriter& html) {
+  constexpr std::size_t kWholeMax = 200;
+  const std::string whole = eval::ToString(value);
+  if (!value.is_set() || whole.size() <= kWholeMax || value.size() < 2) {
+    html.Put("td", "value", Shorten(whole, 2'000));
+    return;
+  }
+  const bool is_marked = element != nullptr && value.Contains(element->value);
+  html.Open("td", "value").Text("{");
+  if (is_marked) html.Put("mark", "", Shorten(eval::ToString(element->value), 2'000));
+  std::size_t count = is_marked ? 1 : 0;
+  for (std::size_t i = 0, length = 0; i < value.size() && length < kWholeMax; ++i) {
+    if (is_marked && eval::Same(value.items()[i], element->value)) continue;
+    const std::string item = (count++ > 0 ? ", " : "") + Shorten(eval::ToString(value.items()[i]), 2'000);
+    html.Text(item);
+    length += item.size();
+  }
+  html.Text(count < value.size() ? ", and " + std::to_string(value.size() - count) + " more}" : "}").Close();
 }
 
 const eval::ConjunctValue* FalseOne(const refine::Explanation& explanation) {
@@ -48,8 +98,20 @@ bool WriteDecidingValues(const std::vector<Part>& parts, const tla::Span& whole,
   constexpr std::size_t kShownMax = 3;
   constexpr std::size_t kLengthMax = 40;
   std::vector<std::string> shown;
+  // The element in question says more than its name and its container.
+  std::vector<const refine::BlamedElement*> elements;
+  for (const Part& part : parts) {
+    const refine::BlamedElement* const element = ElementOf(part, explanation);
+    if (element == nullptr || element->kind == refine::BlamedElement::Kind::kItem || shown.size() == kShownMax ||
+        std::ranges::count(elements, element) > 0)
+      continue;
+    WriteElementClause(*element, html.Text(shown.empty() ? ", but " : " and "));
+    elements.push_back(element);
+    shown.push_back(PartName(part, c));
+  }
   for (const Part& part : parts) {
     const bool is_detail =
+        std::ranges::any_of(elements, [&](const auto* one) { return eval::Same(one->value, part.value); }) ||
         (part.is_indirect && shown.size() > 1) ||
         std::any_of(parts.begin(), parts.end(), [&](const Part& other) { return IsPartOf(part.span, other.span); });
     const std::string text = PartName(part, c);
@@ -103,9 +165,11 @@ void WriteValues(const std::vector<Part>& parts, const tla::Span& whole, const r
     if (part.span == whole || std::find(shown.begin(), shown.end(), text) != shown.end()) continue;
     if (shown.empty()) html.Open("table", "values").Open("tbody");
     shown.push_back(text);
-    html.Open("tr").Put("td", "name", text).Put("td", "value", Shorten(eval::ToString(part.value), 2'000));
+    const refine::BlamedElement* const element = ElementOf(part, explanation);
+    WritePartValue(part.value, element, html.Open("tr").Put("td", "name", text));
     const refine::Writer* writer = WriterOf(part, explanation);
-    html.Put("td", "from", writer != nullptr ? "written by " + ByEvent(*writer) : "").Close();
+    html.Put("td", "from", writer != nullptr && !writer->is_of_element ? "written by " + ByEvent(*writer) : "").Close();
+    if (element != nullptr) WriteElementRow(*element, html);
   }
   if (!shown.empty()) html.Close().Close();
 }
@@ -192,8 +256,11 @@ void WriteMismatch(const observe::Mismatch& m, const refine::Explanation& explan
   html.Open("tr").Put("td", "from", "the specification has");
   html.Put("td", "expected", m.expected ? Shorten(eval::ToString(*m.expected), 2'000) : "no such place").Close();
   for (const refine::Writer& writer : explanation.written_by) {
-    if (writer.location != path) continue;
+    if (writer.location != path || writer.is_of_element) continue;
     html.Open("tr").Put("td", "from", "written by").Put("td", "from", ByEvent(writer)).Close();
+  }
+  for (const refine::BlamedElement& element : explanation.elements) {
+    if (element.location == path) WriteElementRow(element, html);
   }
   html.Close().Close();
 }

@@ -9,7 +9,7 @@ from fixture import HOSTILE_TEXTS, SOURCE, RepositoryTest, main
 # Loads each report in a frame, and writes what it finds there into its own body.
 PROBE = """<!DOCTYPE html><body><pre id="found"></pre>FRAMES<script>
 function describe(frame) {
-  const page = frame.contentDocument, own = "body > script[type=module], .explorer > script[type='text/plain']";
+  const page = frame.contentDocument, own = "body > script, .explorer > script[type='text/plain']";
   const all = [...page.querySelectorAll("*")].filter(element => !element.matches(own));
   const found = {
     title: page.title,
@@ -19,7 +19,7 @@ function describe(frame) {
     attributes: [...new Set(all.flatMap(element => element.getAttributeNames()))],
     headings: page.querySelectorAll("h1").length,
     links: [...page.querySelectorAll("[href]")].map(element => element.getAttribute("href")),
-    checks: [...page.querySelectorAll("main > details.check")].map(check => [check.className, check.open]),
+    checks: [...page.querySelectorAll("main > details.check, main > .passes > details.check")].map(check => [check.className, check.open]),
     overflow: page.documentElement.scrollWidth - page.documentElement.clientWidth,
   };
   for (const summary of page.querySelectorAll("details:not([open]) > summary")) summary.click();

@@ -3,6 +3,7 @@ import gzip
 import json
 import random
 import sys
+import uuid
 from xml.etree import ElementTree
 
 from chromium import Chromium
@@ -27,6 +28,9 @@ Flip(k) == r' = [r EXCEPT !.a = IF k \in @ THEN @ \ {k} ELSE @ \cup {k}] /\ UNCH
 Copy(k) == r' = [r EXCEPT !.b = IF k > 2 THEN f ELSE q] /\ UNCHANGED <<f, q>>
 Next == \E k \in 1..4 : Set(k) \/ Drop(k) \/ Push(k) \/ Cut(k) \/ Flip(k) \/ Copy(k)"""
 COUNTER = "VARIABLE n\nInit == n = 0\nUp == n' = n + 1\nNext == Up"
+
+SHOP = ("--map", f"{SOURCE}/examples/shop/ShopLog.tla")
+JEPSEN = (*REGISTER, "--map", f"{SOURCE}/docs/logs/Jepsen.tla")
 
 
 class ExplorerTest(RepositoryTest):
@@ -60,6 +64,110 @@ class ExplorerTest(RepositoryTest):
     def choose(self, menu, value):
         self.page.evaluate(f"""{{ const menu = document.querySelector("select.{menu}");
             menu.value = {json.dumps(value)}; menu.dispatchEvent(new Event("input")) }}""")
+
+    def write_shop(self, folder, seed=0, charged_again=None, overcharged=None):
+        """The logs of twelve orders, with a line every 10 ms. Returns the ids of the orders."""
+        draw = random.Random(seed)
+        orders = [str(uuid.UUID(int=draw.getrandbits(128))) for _ in range(12)]
+        lines = []
+        for i, order in enumerate(orders):
+            lines += [("stock", "item restocked item=book left=4")] if i % 4 == 0 else []
+            lines += [("gateway", f"order placed order={order} item=book quantity=1"),
+                      ("stock", f"stock reserved order={order} item=book left={3 - i % 4}"),
+                      ("payments", f"card charged order={order} amount={1750 if i == overcharged else 1250}"),
+                      ("payments", f"receipt sent order={order}")]
+        if charged_again is not None:
+            lines.append(("payments", f"card charged order={orders[charged_again]} amount=1250"))
+        for node in "gateway", "stock", "payments":
+            self.write(f"{folder}/{node}.log", "".join(
+                f"2024-05-01 10:00:00,{10 * i:03} INFO {text}\n" for i, (owner, text) in enumerate(lines)
+                if owner == node))
+        return orders
+
+    def visible(self, selector):
+        """As `text`, but what a reader sees of ids, and no element that is clipped or below the first screen."""
+        return "|".join(self.page.evaluate(f"""[...document.querySelectorAll({json.dumps(selector)})].flatMap(one => {{
+            const box = one.getBoundingClientRect();
+            const hit = document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
+            if (!one.contains(hit) || one.scrollWidth > Math.ceil(box.width)) return [];
+            const copy = one.cloneNode(true), cuts = copy.querySelectorAll(".cut");
+            one.querySelectorAll(".cut").forEach((cut, i) => cut.offsetWidth === 0 && cuts[i].replaceWith("~"));
+            return copy.textContent }})"""))
+
+    def test_ids_are_short_and_lead_to_their_history(self):
+        orders = self.write_shop("run", charged_again=1)
+        self.explore(1, "run", *SHOP)
+        order = orders[1]
+        self.assertEqual(self.text(".tally"), "run")
+        self.assertEqual(self.visible(".step .action"), f'Charge(order = "{order[:8]}~", amount = 1250)')
+        self.assertEqual(set(self.page.texts(".id.same")), {order})
+        self.assertIn(order, self.page.evaluate("""
+            getSelection().selectAllChildren(document.querySelector(".step .action")), String(getSelection())"""))
+        self.assertEqual(self.page.evaluate(f"getSelection().empty(), window.find('{orders[-1]}')"), True)
+        self.page.click(".screen .id", orders[-1])
+        self.assert_shows(actions="Place|Reserve|Charge|", numbers="48|49|50|51")
+        self.page.click(".reason .id")
+        self.assert_shows(actions="Place|Reserve|Charge||Charge", numbers="6|7|8|9|52")
+        self.assertEqual(self.visible(".history code"), order)
+        self.page.press("Escape", "v", "i")
+        self.assert_shows(numbers="6|7|8|9|52")
+        self.page.press("Escape", "/", *orders[0][-12:])
+        self.assert_shows(numbers="2|3|4|5")
+
+    def test_no_two_ids_look_alike(self):
+        texts = ["order-00000000000017", "order-00000000000018", "0123456789ab-left-0123456789ab",
+                 "0123456789ab-lift-0123456789ab", "01234567ffffffffffff", "a_long_name_without_digits", "o1", "o17"]
+        self.explore(0, self.write_trace("t.jsonl", *map(label, texts)), *SHELF)
+        self.assertEqual(self.visible(".screen .id").split("|"),
+                         ["~00000017", "~00000018", "~eft-0123456789ab", "~ift-0123456789ab", "~ffffffff", "o1", "o17"])
+        self.page.click(".screen .id", "o1")
+        self.assert_shows(numbers="7")
+
+    def test_a_large_state_begins_with_what_the_step_names(self):
+        orders = self.write_shop("run")
+        self.explore(0, "run", *SHOP)
+        self.open("#event=50")
+        order = f'"{orders[-1]}"'
+        self.assertEqual(self.page.texts(".named > *"),
+                         [f'status[{order}] = "open"', f'basket[{order}] = [item |-> "book", quantity |-> 1]',
+                          f"reserved has {order}", f"shipped, refunded, failed lack {order}"])
+        self.page.click(".entry .name", "charged")
+        self.choose("kind", "Changes")
+        self.assertEqual(self.page.texts(".cell.changed"), [f'+ "{order}"' for order in orders])
+
+    def test_times_and_the_overview(self):
+        self.write_shop("run", charged_again=1)
+        self.explore(1, "run", *SHOP)
+        self.assertEqual(self.text("[aria-selected=true] .time") + self.text(".overview"), "0.510" "0" "0.510 s")
+        self.page.click(".strip")
+        self.assertIn(self.text("[aria-selected=true] .time"), ["0.250", "0.260"])
+        events = [{"wall_ns": time, **put(1)} for time in (5_000_000_000, 5_002_000_000, 70_000_000_000)]
+        self.explore(0, self.write_trace("t.jsonl", *events), *SHELF)
+        self.assertEqual(self.text(".screen .time"), "|0:00.000|0:00.002|1:05.000")
+        # Nothing says in which unit this log counts.
+        self.explore(1, f"{SOURCE}/docs/logs/history.edn", *JEPSEN)
+        self.assertEqual(self.text(".time"), "")
+
+    def test_a_phone(self):
+        self.write_shop("left")
+        self.write_shop("right", seed=1, overcharged=9)
+        for verb, runs, names in ("check", ["right"], "Charge"), ("diff", ["left", "right"], "Charge|Charge"):
+            self.kelpie(1, verb, "--html", "page.html", *runs, *SHOP)
+            self.open(width=420)
+            self.assertEqual(self.visible("[aria-selected=true] .what b"), names)
+            self.assertIn("1750)", self.visible("[aria-selected=true] .rest"))
+            self.assertEqual(self.page.evaluate("""[document.documentElement, document.querySelector(".timeline")]
+                .map(one => one.scrollWidth - one.clientWidth)"""), [0, 0])
+
+    def test_many_passes_are_a_table(self):
+        traces = [self.write_trace(f"t{count}.jsonl", *[put(1)] * count) for count in (1, 2, 3)]
+        self.explore(1, *traces, "runs/bad.jsonl", *SHELF)
+        self.assertEqual(self.text(".passes summary > :is(:nth-child(1), :nth-child(3))"),
+                         "t1.jsonl|1|t2.jsonl|2|t3.jsonl|3")
+        self.assertEqual(self.text(".passes").count("compared with the log"), 1)
+        self.page.click(".passes summary", "t3.jsonl")
+        self.page.wait_for("document.querySelector('.passes [aria-busy=false]')")
+        self.assertEqual(self.text(".passes .screen .number"), "|1|2|3")
 
     def test_keys_and_links(self):
         trace = self.write_trace("t.jsonl", put(2), label("a"), take(3), put(1))
@@ -180,20 +288,53 @@ class ExplorerTest(RepositoryTest):
 
     def test_a_history_shows_the_blamed_write(self):
         self.explore(1, f"{SOURCE}/docs/histories/stale.jsonl", *REGISTER)
-        self.assert_shows(at="Event 5", numbers="|1|6|2|3|3|4|5|6")
-        self.assertEqual([len(self.page.texts(f".lanes .{part}")) for part in ("lane", "call", "blame")], [2, 3, 1])
+        self.assert_shows(at="Event 5", numbers="|1–6|2–3|4–5")
+        self.assertEqual(self.visible(".chart .bar"), 'Write("x", 1) → ok|Read("x") → 1|Read("x") → 0')
+        self.assertEqual([len(self.page.texts(f".{part} .blame")) for part in ("chart", "timeline")], [1, 1])
+        write, first, second = self.page.evaluate("""[...document.querySelectorAll(".chart .bar")]
+            .map(bar => [bar.offsetLeft, bar.offsetLeft + bar.offsetWidth])""")
+        self.assertEqual([write[0], *first, *second, write[1]], sorted({*write, *first, *second}))
         self.page.press("c")
-        self.assert_shows(action='Write(k = "x", v = 1)', changes="value.x 0 → 1")
+        self.assert_shows(action='Write(k = "x", v = 1) → ok', changes="value.x 0 → 1")
         self.open(self.page.evaluate("document.querySelector('.where a').hash"))
         self.assert_shows(changes="value.x 0 → 1")
+
+    def test_a_mapped_history_has_results_and_no_arrows_of_file_order(self):
+        self.explore(1, f"{SOURCE}/docs/logs/history.edn", *JEPSEN)
+        self.assertEqual(self.text(".chart .bar"), 'Write("x", 3) → unknown|Read("x") → 3|Read("x") → 0')
+        self.assertEqual(self.page.texts(".cause"), [])
+        self.page.click(".chart .bar", "→ 3")
+        self.assert_shows(action='Read(k = "x") → value = 3')
+        self.assertEqual(self.text(".step .text").count(":process 1"), 2)
+
+    def test_a_diff_aligns_equal_steps(self):
+        def event(node, claim):
+            return {"node": node, "incarnation": 1, "seq": 1, **claim}
+        spec = self.write_spec("Bag", "VARIABLE s\nInit == s = {}\nAdd(n) == s' = s \\cup {n}\n"
+                               "Next == \\E n \\in 1..20 : Add(n)")
+        for name, numbers in ("left", [1, 2, 7, 3]), ("right", [1, 2, 17, 3]):
+            events = [event(node, {"action": "Add", "args": {"n": n}}) for node, n in zip("abcd", numbers)]
+            events[2]["causes"], events[3]["causes"] = [["a", 1, 1], ["b", 1, 1]], [["c", 1, 1]]
+            if name == "right":
+                events[:2] = events[1], {**events[0], "causes": [["b", 1, 1]]}
+            self.write_trace(name + ".jsonl", *events)
+        self.explore(1, "left.jsonl", "right.jsonl", *spec, verb="diff")
+        self.assert_shows(numbers="||1|2|2|1|3|3|4|4", at="Event 3|Event 3")
+        self.assertEqual(self.text(".screen .sign") + " " + self.visible(".screen mark"), "|=|=|≠|· 7|17")
+        self.assertIn("n is 7 on the left and 17 on the right", self.text(".reason"))
+        self.page.press("k")
+        self.assert_shows(at="Event 2|Event 1", action="Add(n = 2)|Add(n = 2)")
+        self.open(self.page.evaluate("document.querySelector('.where a').hash"))
+        self.assert_shows(at="Event 2|Event 1")
 
     def test_diff_and_drive(self):
         left = self.write_trace("left.jsonl", put(2), take(1), put(1))
         right = self.write_trace("right.jsonl", put(2), take(2), put(1))
         self.explore(1, left, right, *SHELF, "--eval", "stock", verb="diff")
-        self.assert_shows(action="Take(n = 1)|Take(n = 2)", cells="0|2|1|2|0|2|0|1")
+        self.assert_shows(action="Take(n = 1)|Take(n = 2)", cells="0|0|2|2|1|0|2|1")
         self.explore(1, left, "runs/good.jsonl", *SHELF, verb="diff")
-        self.assert_shows(at="Event 3|Event 2", tags="initial state|differs|initial state|last equal")
+        self.assert_shows(at="Event 3", numbers="||1|1|2|2|3|")
+        self.assertIn("no such step", self.text(".is-differs"))
         ring = SOURCE / "examples/drive/ring"
         self.explore(1, "--spec", f"{ring}/Ring.tla", "--timeout", "120", "--", sys.executable, "-B",
                      f"{ring}/adapter.py", "--bug", verb="drive")

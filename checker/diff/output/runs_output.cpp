@@ -188,30 +188,55 @@ void WriteDivergence(const Divergence& divergence, trace::file::JsonBuilder& jso
   json.End().End();
 }
 
+// PairingData of report/page/data.js.
+std::string PairingJson(const RunComparison& comparison, const ExploredRuns& runs) {
+  const SpecComparison& spec = comparison.specs.front();
+  trace::file::JsonBuilder json;
+  json.Object().Key("names").Array().Text(comparison.runs[0]).Text(comparison.runs[1]).End();
+  json.Key("equalCount").Number(spec.matched_count).Key("pairs").Array();
+  std::pair<std::uint64_t, std::uint64_t> last = {};
+  for (const auto& pair : spec.alignment) {
+    if (pair.first < runs[0]->first_event && pair.second < runs[1]->first_event) continue;
+    json.Raw(std::to_string(static_cast<std::int64_t>(pair.first - last.first)));
+    json.Raw(std::to_string(static_cast<std::int64_t>(pair.second - last.second)));
+    last = pair;
+  }
+  json.End();
+  if (!spec.divergence) return json.End().text();
+  json.Key("divergence").Object().Key("events").Array();
+  for (const Divergence::Side& side : spec.divergence->sides) json.Number(side.step ? side.step->where.index : 0);
+  json.End().Key("fields").Array();
+  for (const Divergence::Difference& difference : spec.divergence->differences)
+    json.Array().Text(difference.field).Text(difference.values[0]).Text(difference.values[1]).End();
+  return json.End().End().End().text();
+}
+
 void WriteExplorers(const RunComparison& comparison, const ExploredRuns& runs, report::HtmlPage& html) {
-  html.Open("div", "sides");
+  if (runs[0] && runs[1] && html.AddAlignedRuns(*runs[0], *runs[1], PairingJson(comparison, runs))) return;
   for (std::size_t i = 0; i < 2; ++i) {
     if (!runs[i]) continue;
     const SpecComparison& spec = comparison.specs.front();
-    html.Open("div", spec.divergence && !spec.divergence->sides[i].step ? "no-step" : "");
     html.Put("h3", "", kRunSides[i] + (": " + comparison.runs[i]));
-    html.AddExplorer(*runs[i], DivergingEvent(spec, i));
-    html.Close();
+    html.AddExplorer(*runs[i], spec.divergence && spec.divergence->sides[i].step ? DivergingEvent(spec, i) : 0);
   }
-  html.Close();
 }
 
 void WriteDivergingSteps(const Divergence& divergence, report::HtmlWriter& html) {
-  html.Put("p", "reason", DivergenceSentence(divergence)).Open("table", "steps");
+  constexpr std::size_t kValueMax = 60;
+  html.Open("p", "reason").Text(DivergenceSentence(divergence));
+  if (!divergence.differences.empty()) {
+    const Divergence::Difference& first = divergence.differences.front();
+    const auto values = AtDifference({GivenText(first.values[0]), GivenText(first.values[1])}, kValueMax);
+    html.Text(": ").Put("code", "", first.field).Text(" is ").Put("code", "", values[0]).Text(" on the left and ");
+    html.Put("code", "", values[1]).Text(" on the right");
+  }
+  html.Close().Open("table", "steps");
   for (std::size_t i = 0; i < 2; ++i) {
     const Divergence::Side& side = divergence.sides[i];
     if (!side.step) continue;
-    html.Open("tr")
-        .Put("th", "", kRunSides[i])
-        .Open("td")
-        .Put("code", "", side.step->text)
-        .Put("p", "soft", WhereText(*side.step));
-    if (!side.remark.empty()) html.Put("p", "open", side.remark);
+    html.Open("tr").Put("th", "", kRunSides[i]).Open("td").Put("code", "", side.step->text);
+    html.Put("span", "soft", " \u00b7 " + WhereText(*side.step));
+    if (!side.remark.empty()) html.Put("div", "open", side.remark);
     html.Close().Close();
   }
   html.Close();
@@ -271,7 +296,13 @@ void PlotAlignment(const SpecComparison& spec, report::HtmlWriter& html) {
   PlotText(kLeft - 6, 16, "end", std::to_string(last), html);
   PlotText(kLeft + 210, kBottom + 28, "middle", "left event", html);
   PlotText(kLeft - 6, 105, "end", "right event", html);
-  for (const auto& pair : spec.alignment) dot(pair, "pair");
+  constexpr std::uint64_t kDotsMax = 512;
+  std::vector<bool> has_dot(kDotsMax + 1);
+  for (const auto& pair : spec.alignment) {
+    const std::uint64_t column = pair.first * kDotsMax / last;
+    if (!has_dot[column]) dot(pair, "pair");
+    has_dot[column] = true;
+  }
   if (spec.divergence) dot(stop, "stop");
   html.Close();
 }
@@ -314,9 +345,9 @@ std::string ExploredRunsHtml(const RunComparison& comparison, const ExploredRuns
   for (const SpecComparison& spec : comparison.specs) {
     BeginComparison(RunsHeadline(spec), spec.divergence.has_value(),
                     "left: " + comparison.runs[0] + ", right: " + comparison.runs[1], html);
-    html.Put("p", "soft", AllowancesText(spec));
     if (spec.divergence) WriteDivergingSteps(*spec.divergence, html);
     if (&spec == comparison.specs.data()) WriteExplorers(comparison, runs, html);
+    html.Put("p", "soft", AllowancesText(spec));
     if (spec.divergence) WriteDifferences(*spec.divergence, html);
     PlotAlignment(spec, html);
     html.EndBox();

@@ -190,13 +190,14 @@ bool Matcher::KeepsItsName(std::uint64_t id, bool is_left, std::size_t renamed_d
 }
 
 void Matcher::Pair(Slot& left, Slot& right) {
-  constexpr std::size_t kAlignmentMax = 512;
+  constexpr std::size_t kRecentCount = PageOptions::kEventsMax;
+  constexpr std::size_t kStride = 1'000;
   renaming_.Commit({matched_count_, left.step.number, right.step.number});
-  if (matched_count_ % alignment_stride_ == 0) alignment_.emplace_back(left.step.where.index, right.step.where.index);
-  if (alignment_.size() == kAlignmentMax) {
-    for (std::size_t i = 0; i < kAlignmentMax / 2; ++i) alignment_[i] = alignment_[2 * i];
-    alignment_.resize(kAlignmentMax / 2);
-    alignment_stride_ *= 2;
+  alignment_.emplace_back(left.step.where.index, right.step.where.index);
+  if (alignment_.size() == sampled_count_ + kRecentCount + kRecentCount / 10) {
+    const auto recent = alignment_.end() - kRecentCount;
+    for (auto old = recent - kRecentCount / 10; old < recent; old += kStride) alignment_[sampled_count_++] = *old;
+    alignment_.erase(alignment_.begin() + static_cast<std::ptrdiff_t>(sampled_count_), recent);
   }
   ++matched_count_;
   last_paired_ = {std::max(last_paired_[0], left.step.where.index), std::max(last_paired_[1], right.step.where.index)};

@@ -55,7 +55,7 @@ class Matcher {
   [[nodiscard]] std::uint64_t moved_count() const { return moved_count_; }
   // Whether MatchOptions::takes_first might have made other pairs.
   [[nodiscard]] bool has_chosen() const { return has_chosen_; }
-  // The event numbers of evenly spaced pairs.
+  // The event numbers of as many of the last pairs as a page can show, after those of evenly spaced earlier ones.
   [[nodiscard]] const std::vector<std::pair<std::uint64_t, std::uint64_t>>& alignment() const { return alignment_; }
   [[nodiscard]] std::array<std::uint64_t, 2> last_paired() const { return last_paired_; }
 
@@ -95,7 +95,7 @@ class Matcher {
   std::map<std::string, MatchPoint> edits_;  // by node: where its two sequences left each other and did not meet again
   std::optional<MatchPoint> borrowed_at_;    // the first changed step of a node that then got partners of other nodes
   std::vector<std::pair<std::uint64_t, std::uint64_t>> alignment_;
-  std::uint64_t alignment_stride_ = 1;
+  std::size_t sampled_count_ = 0;  // at the beginning of alignment_
   std::array<std::uint64_t, 2> last_paired_ = {};
 };
 

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
+#include <utility>
 
 #include "checker/driver/input/event_stream.h"
 #include "checker/driver/log/mapped_lines.h"
+#include "checker/driver/page/operation_text.h"
 #include "checker/observe/exchange.h"
 #include "checker/report/cause_finder.h"
 #include "checker/report/phrases.h"
@@ -24,7 +26,7 @@ std::string ClaimTextOf(const report::CheckCase& c, const trace::Event& event, b
   if (!is_mapped) refine::DescribeClaim(*c.program, c.result.claimed_spec, event, claim);
   if (claim.action.empty() && event.has_input())
     refine::DescribeClaim(*c.program, c.result.claimed_spec, {.claims = {observe::RequestedClaim(event.input)}}, claim);
-  return claim.action.empty() ? "" : report::EventName(claim);
+  return claim.action.empty() ? "" : WholeEventName(claim);
 }
 
 std::string ClientTextOf(const trace::Event& event) {
@@ -32,19 +34,44 @@ std::string ClientTextOf(const trace::Event& event) {
   return client == event.input.fields().end() ? "" : refine::ScalarText(client->second);
 }
 
+// The times of events in nanoseconds. A time whose unit is not known is no time.
+class EventClock {
+ public:
+  std::optional<std::int64_t> TimeOf(const trace::file::LocatedEvent& located) {
+    constexpr std::int64_t kYear2001Ns = 1'000'000'000'000'000'000;
+    const trace::Event& event = located.event;
+    if (event.true_ns) return event.true_ns;
+    if (event.hybrid_ns && !event.log) return event.hybrid_ns;
+    if (event.wall_ns) return event.wall_ns;
+    if (!located.time || !event.hybrid_ns) return event.log ? located.stamp_ns : std::nullopt;
+    // LogFields may give a number of any unit. It has become nanoseconds only if it is a date.
+    if (!is_dated_) is_dated_ = *located.time >= kYear2001Ns;
+    return *is_dated_ ? event.hybrid_ns : located.stamp_ns;
+  }
+
+ private:
+  std::optional<bool> is_dated_;
+};
+
 }  // namespace
 
 EventTable::EventTable(const report::CheckCase& c, const Options& options,
                        const std::unordered_set<std::uint64_t>& named_events)
     : trace_(c.trace) {
   if (trace::file::IsReadOnce(c.trace)) return;
-  EventStream stream(c.trace, *c.reading);
+  trace::order::MergeOptions reading = *c.reading;
+  reading.lanes.reader.keeps_stamps = true;
+  EventStream stream(c.trace, reading);
+  const OperationText operation_text(c, options.mapping);
+  EventClock clock;
+  std::vector<std::uint64_t> last_of_file;
   report::CauseFinder causes;
   std::map<std::string, std::size_t> file_numbers;
   while (const trace::Event* const event = stream.NextAsWritten()) {
     const refine::EventReference& where = stream.where();
     has_later_ = where.index > options.last;
     if (has_later_) break;
+    const std::optional<std::int64_t> time_ns = clock.TimeOf(stream.written());
     if (where.index < options.first) continue;
     const auto [file, is_new] = file_numbers.try_emplace(where.file, files_.size());
     if (is_new) files_.push_back(where.file);
@@ -52,11 +79,18 @@ EventTable::EventTable(const report::CheckCase& c, const Options& options,
     json.Array().Text(trace::PrintableLine(event->id.node)).Number(event->id.incarnation).Number(file->second);
     json.Text(trace::NameOf(event->kind)).Number(event->id.seq);
     json.Raw(where.line == 0 ? "null" : std::to_string(static_cast<std::int64_t>(where.line - event->id.seq))).Array();
-    for (const std::uint64_t cause : causes.Add(*event, where.index)) json.Number(where.index - cause);
-    json.End().Text(named_events.contains(where.index) ? "" : ClaimTextOf(c, *event, options.is_mapped));
-    if (!event->operation.empty() || event->outcome)
+    // In file order the reader makes each line a cause of the next, although their nodes may be independent.
+    last_of_file.resize(files_.size());
+    const std::uint64_t line_before = std::exchange(last_of_file[file->second], where.index);
+    for (const std::uint64_t cause : causes.Add(*event, where.index)) {
+      if (!reading.lanes.is_file_order || cause != line_before) json.Number(where.index - cause);
+    }
+    json.End().Text(named_events.contains(where.index) ? "" : ClaimTextOf(c, *event, options.mapping != nullptr));
+    if (!event->operation.empty() || event->outcome) {
       json.Text(event->operation).Text(event->outcome ? trace::NameOf(*event->outcome) : "").Text(ClientTextOf(*event));
-    Row& row = rows_.emplace_back(Row{where.index, file->second, where.offset, json.End().text(), ""});
+      for (const std::string& field : operation_text.FieldsOf(*event)) json.Text(field);
+    }
+    Row& row = rows_.emplace_back(Row{where.index, file->second, where.offset, json.End().text(), "", time_ns});
     if (where.line > 0) continue;
     std::string line;
     trace::file::AppendJson(*event, line);
@@ -89,6 +123,23 @@ void EventTable::Write(std::uint64_t first, trace::file::JsonBuilder& json) cons
   json.End().Key("events").Array();
   for (const Row& row : rows_) {
     if (row.index >= first) json.Raw(row.json);
+  }
+  WriteTimes(first, json.End());
+}
+
+void EventTable::WriteTimes(std::uint64_t first, trace::file::JsonBuilder& json) const {
+  constexpr std::int64_t kNsPerMicrosecond = 1'000;
+  json.Key("times").Array();
+  std::optional<std::int64_t> last;
+  const bool has_times = std::ranges::any_of(rows_, [](const Row& row) { return row.time_ns.has_value(); });
+  for (const Row& row : rows_) {
+    if (row.index < first || !has_times) continue;
+    if (row.time_ns) {
+      const std::int64_t time = *row.time_ns / kNsPerMicrosecond;
+      json.Raw(std::to_string(time - std::exchange(last, time).value_or(time)));
+    } else {
+      json.Null();
+    }
   }
   json.End();
 }

@@ -6,10 +6,12 @@
 
 #include <cstdint>
 #include <deque>
+#include <optional>
 #include <string>
 #include <unordered_set>
 #include <vector>
 
+#include "checker/observe/mapping.h"
 #include "checker/report/results.h"
 #include "trace/file/json_builder.h"
 #include "trace/file/located_event.h"
@@ -21,7 +23,7 @@ class EventTable {
   struct Options {
     std::uint64_t first = 1;
     std::uint64_t last = 0;
-    bool is_mapped = false;  // the fields of a line are no claim
+    const observe::Mapping* mapping = nullptr;  // with one, the fields of a line are no claim
   };
 
   // The table is empty for a pipe. `named_events` have a step that names their action, so their claims are left out.
@@ -40,9 +42,11 @@ class EventTable {
     std::uint64_t offset = 0;
     std::string json;
     std::string line;
+    std::optional<std::int64_t> time_ns;
   };
 
   void ReadLines(const trace::file::ReaderOptions& reader);
+  void WriteTimes(std::uint64_t first, trace::file::JsonBuilder& json) const;
 
   std::string trace_;
   std::vector<std::string> files_;

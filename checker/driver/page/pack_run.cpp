@@ -29,7 +29,7 @@ class RunPacker {
     const std::uint64_t last =
         has_stopped ? std::clamp(steps.LastEvent(), end, end + PageOptions::kEventsMax) + kLaterEventsMax : end;
     std::uint64_t count = std::min(end + 1 - std::min(steps.FirstEvent(), end + 1), PageOptions::kEventsMax);
-    const EventTable events(c_, {end + 1 - count, last, !options_.maps.empty()}, steps.EventsWithActions());
+    const EventTable events(c_, {end + 1 - count, last, side.mapping.get()}, steps.EventsWithActions());
     while (true) {
       run_.first_event = end + 1 - count;
       const double fill = TryPack(events, steps);

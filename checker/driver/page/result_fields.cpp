@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <vector>
 
+#include "checker/driver/page/operation_text.h"
 #include "checker/report/phrases.h"
+#include "trace/value/printable.h"
 
 namespace kelpie::driver {
 
@@ -53,22 +55,56 @@ std::vector<tla::Span> FalseSpansOf(const report::CheckCase& c) {
   return spans;
 }
 
+const char* DeedOf(const refine::Writer& writer, const refine::Explanation& explanation) {
+  const auto element = std::ranges::find(explanation.elements, writer.location, &refine::BlamedElement::location);
+  if (!writer.is_of_element || element == explanation.elements.end() ||
+      element->kind == refine::BlamedElement::Kind::kItem)
+    return "wrote";
+  return element->is_present ? "added" : "removed";
+}
+
+void WriteBlamedElement(const refine::BlamedElement& element, trace::file::JsonBuilder& json) {
+  using Element = refine::BlamedElement;
+  json.Object().Key("path").Array().Text(std::to_string(element.path.slot));
+  for (const eval::Value& key : element.path.steps) json.Text(trace::PrintableLine(eval::ToString(key)));
+  json.Text(element.kind == Element::Kind::kItem ? std::to_string(element.position)
+                                                 : trace::PrintableLine(eval::ToString(element.value)));
+  json.End().Key("isItem").Boolean(element.kind == Element::Kind::kItem).Key("isPresent").Boolean(element.is_present);
+  json.Key("isInitial").Boolean(element.origin == Element::Origin::kInitial).End();
+}
+
+void WriteBlameFields(const refine::Explanation& explanation, trace::file::JsonBuilder& json) {
+  constexpr std::size_t kBytesMax = 200;
+  json.Key("writers").Array();
+  for (const refine::Writer& writer : explanation.written_by) {
+    json.Object().Key("place");
+    json.Text(report::Shorten(writer.container.empty() ? writer.location : writer.container, kBytesMax));
+    json.Key("event").Number(writer.event.index).Key("action").Text(writer.event.action);
+    json.Key("isHidden").Boolean(writer.event.is_hidden_step).Key("deed").Text(DeedOf(writer, explanation)).End();
+  }
+  json.End().Key("elements").Array();
+  for (const refine::BlamedElement& element : explanation.elements) WriteBlamedElement(element, json);
+  json.End();
+  if (!explanation.entity) return;
+  json.Key("entity").Object().Key("text");
+  json.Text(explanation.entity->name + " = " + report::Shorten(eval::ToString(explanation.entity->value), kBytesMax));
+  json.Key("events").Array();
+  for (const refine::EventReference& event : explanation.entity->events) {
+    if (!event.is_hidden_step) json.Number(event.index);
+  }
+  json.End().End();
+}
+
 void WriteStopFields(const report::CheckCase& c, const refine::EventReference& event, CitedFiles& files,
                      trace::file::JsonBuilder& json) {
   const std::vector<refine::Explanation>& explanations = c.result.explanations;
   json.Key("stop").Object().Key("event").Number(event.index).Key("isRejected").Boolean(!explanations.empty());
-  json.Key("action").Text(event.action.empty() ? "" : report::EventName(event)).Key("falseLines").Array();
+  json.Key("action").Text(event.action.empty() ? "" : WholeEventName(event)).Key("falseLines").Array();
   for (const tla::Span& span : FalseSpansOf(c)) files.WriteRange(span, json);
-  json.End().Key("writers").Array();
-  if (!explanations.empty()) {
-    for (const refine::Writer& writer : explanations.front().written_by) {
-      json.Object().Key("place").Text(
-          report::Shorten(writer.container.empty() ? writer.location : writer.container, 200));
-      json.Key("event").Number(writer.event.index).Key("action").Text(writer.event.action);
-      json.Key("isHidden").Boolean(writer.event.is_hidden_step).End();
-    }
-  }
-  json.End().End();
+  json.End();
+  const refine::Explanation none;
+  WriteBlameFields(explanations.empty() ? none : explanations.front(), json);
+  json.End();
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 // The format of a run in a page, and its reader. checker/driver/page writes it. A page carries its own reader, so the
 // format has no version.
+import {unpack} from "./unpack.js";
 
 /**
  * TLA+ text, or a collection: ["set", text...], ["seq", value...] or ["map", key as text, value, ...].
@@ -16,12 +17,35 @@
  * @typedef {[kind: string, eventDelta: number, action: string, open: number[] | null, edits: Edit[],
  *     cells: string[]]} StepData
  *
- * `lineDelta` is added to `seq`. `causes` are distances back from this event.
+ * `lineDelta` is added to `seq`. `causes` are distances back from this event. `fields` are "name = value": of a mapped
+ * line those that the rules read, and of another return its results.
  * @typedef {[node: string, incarnation: number, log: number, kind: string, seq: number, lineDelta: number | null,
- *     causes: number[], claim: string, operation?: string, outcome?: string, client?: string]} EventData
+ *     causes: number[], claim: string, operation?: string, outcome?: string, client?: string,
+ *     ...fields: string[]]} EventData
  *
  * @typedef {[source: number, first: number, last: number]} LineRange
- * @typedef {{place: string, event: number, action: string, isHidden: boolean}} Writer
+ *
+ * `deed` is "added" or "removed" if it concerns the element in question, and else "wrote".
+ * @typedef {{place: string, event: number, action: string, isHidden: boolean, deed: string}} Writer
+ */
+
+/**
+ * @typedef {object} StopData
+ * @property {number} event
+ * @property {boolean} isRejected
+ * @property {string} action
+ * @property {LineRange[]} falseLines
+ * @property {Writer[]} writers
+ * @property {{path: Path, isItem: boolean, isPresent: boolean, isInitial: boolean}[]} elements those in question
+ * @property {{text: string, events: number[]}} [entity] an argument, and the last earlier events that have it
+ */
+
+/**
+ * @typedef {object} PairingData what `diff` has found for two runs
+ * @property {string[]} names
+ * @property {number} equalCount
+ * @property {number[]} pairs the left and the right event of equal steps, each less that of the pair before
+ * @property {{events: number[], fields: [name: string, left: string, right: string][]}} [divergence] event 0: no step
  */
 
 /**
@@ -33,47 +57,16 @@
  * @property {StepData[]} steps the first one stands for `state`
  * @property {number} firstEvent the number of events[0]
  * @property {EventData[]} events none if the trace was a pipe
+ * @property {(number | null)[]} times microseconds since the last event that has a time; none if no event has one
  * @property {boolean} hasLater more events follow in the trace
  * @property {string[]} logs
- * @property {{event: number, isRejected: boolean, action: string, falseLines: LineRange[], writers: Writer[]}} [stop]
+ * @property {StopData} [stop]
  * @property {StepData} [brokenStep] the rejected step, if it only breaks a property
  * @property {boolean} [explainsOtherState] the explanation is not about the state after `steps`
  * @property {{text: string, error: string}[]} expressions those without an error have cells
  * @property {[string, LineRange][]} actions
  * @property {{name: string, lines: string[]}[]} sources
  */
-
-/**
- * Yields the text of report::PackText in pieces, which a browser decodes faster than the whole.
- * @param {Element} holder
- */
-async function* unpack(holder) {
-  const PIECE_LENGTH = 1 << 16;
-  const packed = holder.textContent || "";
-  let at = 0;
-  const source = new ReadableStream({
-    pull(stream) {
-      if (at >= packed.length) return stream.close();
-      const binary = atob(packed.slice(at, (at += PIECE_LENGTH)));
-      const bytes = new Uint8Array(binary.length);
-      for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i);
-      stream.enqueue(bytes);
-    },
-  });
-  // The declarations of Debian's TypeScript lack this class.
-  const {DecompressionStream} = /** @type {any} */ (window);
-  const reader = source.pipeThrough(new DecompressionStream("deflate")).getReader();
-  const decoder = new TextDecoder();
-  for (let piece = await reader.read(); !piece.done; piece = await reader.read())
-    yield decoder.decode(piece.value, {stream: true});
-}
-
-/** @param {Element} holder @returns {Promise<RunData>} */
-export async function readRunData(holder) {
-  let text = "";
-  for await (const piece of unpack(holder)) text += piece;
-  return JSON.parse(text);
-}
 
 /**
  * One for each event.

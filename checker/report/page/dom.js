@@ -1,6 +1,6 @@
 // Makes elements. Text enters a page only through these functions, as text nodes, so it never becomes markup.
 
-/** @typedef {Node | string | null | false} Child */
+/** @typedef {Node | string | null | undefined | false} Child */
 
 /**
  * @template {keyof HTMLElementTagNameMap} Tag
@@ -33,7 +33,7 @@ export function titled(title, target) {
  * @param {string} classes
  * @param {string} text
  * @param {string} title
- * @param {() => void} onClick
+ * @param {(event: MouseEvent) => void} onClick
  */
 export function button(classes, text, title, onClick) {
   const made = titled(title, element("button", classes, text));

@@ -1,5 +1,5 @@
 # Writes the style sheets and the SCRIPTS of this folder as C++ functions into OUTPUT. The modules become one module,
-# so their top-level names must differ, and an import must be one line.
+# so their top-level names must differ, and an import and a string must be one line.
 set(source "#include <string_view>\nnamespace kelpie::report {\n")
 
 function(embed function forbidden)
@@ -10,6 +10,10 @@ function(embed function forbidden)
       message(FATAL_ERROR "${file} contains ${CMAKE_MATCH_0}, which a page cannot hold")
     endif()
     string(REGEX REPLACE "\nimport [^\n]*" "" text "${text}")
+    # Every page carries this text, so it loses its indentation and the comments that begin a line.
+    string(REGEX REPLACE "\n +" "\n" text "\n${text}")
+    string(REGEX REPLACE "\n/\\*[^*]*\\*+([^/*][^*]*\\*+)*/|\n//[^\n]*" "\n" text "${text}")
+    string(REGEX REPLACE "\n\n+" "\n" text "${text}")
     string(APPEND all "${text}")
   endforeach()
   set(source "${source}std::string_view ${function}() { return R\"page(${all})page\"; }\n" PARENT_SCOPE)
@@ -18,5 +22,6 @@ endfunction()
 embed(PageStyle "[<&]" page.css)
 embed(ExplorerStyle "[<&]" explorer.css)
 embed(StoryStyle "[<>&]" story.css)
-embed(ExplorerScript "</?script|<!--|]]>" ${SCRIPTS})
+embed(ExplorerScript "src=|url\\(|fetch\\(|href=" ${SCRIPTS})
+embed(LoaderScript "</?script|<!--|]]>" unpack.js loader.js)
 file(WRITE ${OUTPUT} "${source}}\n")

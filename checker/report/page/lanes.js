@@ -1,4 +1,4 @@
-// The lanes of the timeline: one for each node or client, with calls as bars and causes as arrows.
+// The lanes of the timeline: one for each node or client, with causes as arrows.
 import {shape} from "./dom.js";
 import {faultOf} from "./rows.js";
 
@@ -15,56 +15,52 @@ export function ownerOf(event) {
 }
 
 /**
- * Sets the lane of each event. Overlapping calls of one owner get a lane each, if all lanes fit.
+ * Sets the lane and the color of each event.
  * @param {TraceEvent[]} events
- * @param {boolean} showsCalls
  */
-export function assignLanes(events, showsCalls) {
-  /**
-   * By owner: the event until which each of its lanes has a call.
-   * @type {Map<string, number[]>}
-   */
-  const busy = new Map();
-  for (const event of events) {
-    const lanes = busy.get(ownerOf(event)) || [0];
-    busy.set(ownerOf(event), lanes);
-    if (event.kind !== "call" || !showsCalls) continue;
-    const free = lanes.findIndex(end => end < event.number);
-    event.lane = free >= 0 ? free : Math.min(lanes.length, LANES_MAX - 1);
-    lanes[event.lane] = event.partner || Infinity;
-    if (event.partner) events[event.partner - events[0].number].lane = event.lane;
-  }
-  const owners = [...busy.keys()].sort(new Intl.Collator("en", {numeric: true}).compare);
-  const firstLanes = new Map();
-  let count = 0;
-  for (const owner of owners) {
-    firstLanes.set(owner, count);
-    count += (busy.get(owner) || []).length;
-  }
+export function assignLanes(events) {
+  const owners = [...new Set(events.map(ownerOf))].sort(new Intl.Collator("en", {numeric: true}).compare);
   const numbers = new Map(owners.map((owner, number) => [owner, number]));
-  const hasOneEach = count > LANES_MAX;
-  if (hasOneEach) count = owners.length;
+  const colors = Array.from({length: COLOR_COUNT}, (_, i) => "color" + i);
   for (const event of events) {
     const number = numbers.get(ownerOf(event)) || 0;
-    event.color = "color" + ((owners.length > 1 ? number : event.lane) % COLOR_COUNT);
-    event.lane = hasOneEach ? number % LANES_MAX : event.lane + firstLanes.get(ownerOf(event));
+    event.color = colors[number % COLOR_COUNT];
+    event.lane = number % LANES_MAX;
   }
   return {
     owners: owners.filter(owner => owner),
-    count: Math.max(1, Math.min(count, LANES_MAX)),
-    areShared: count > LANES_MAX,
+    count: Math.max(1, Math.min(owners.length, LANES_MAX)),
+    areShared: owners.length > LANES_MAX,
   };
 }
 
+/**
+ * @param {number} x1
+ * @param {number} y1
+ * @param {number} x2
+ * @param {number} y2
+ * @param {string} classes
+ */
+export function arrow(x1, y1, x2, y2, classes) {
+  const [bendX, bendY] = [x1 === x2 ? x1 + 16 : x1, Math.max(y2 - ROW_HEIGHT * 0.8, (y1 + y2) / 2)];
+  const angle = Math.atan2(y2 - bendY, x2 - bendX);
+  /** @param {number} distance @param {number} turn */
+  const near = (distance, turn) =>
+    `${x2 - distance * Math.cos(angle + turn)} ${y2 - distance * Math.sin(angle + turn)}`;
+  const group = shape("g", {class: "arrow " + classes});
+  group.append(
+    shape("path", {d: `M${x1} ${y1}Q${bendX} ${bendY} ${near(10, 0)}`}),
+    shape("path", {class: "tip", d: `M${near(5, 0)}L${near(12, 0.28)}L${near(12, -0.28)}Z`}),
+  );
+  return group;
+}
+
 export class LaneDiagram {
-  /** @param {import("./run.js").Run} run */
-  constructor(run) {
+  /** @param {import("./run.js").Run} run @param {boolean} isNarrow */
+  constructor(run, isNarrow) {
     this.run = run;
-    this.spacing = run.lanes.count > 8 ? 9 : 15;
+    this.spacing = isNarrow ? Math.min(9, 60 / run.lanes.count) : run.lanes.count > 8 ? 9 : 15;
     this.width = this.laneX(run.lanes.count) + 2;
-    this.calls = run.rows
-      .filter(row => run.showsCalls && row.event && row.event.kind === "call" && row.kind !== "effect")
-      .map(call => ({call, end: call.event && run.rowOf(call.event.partner)}));
   }
 
   /** @param {number} lane */
@@ -77,7 +73,7 @@ export class LaneDiagram {
     return this.laneX(row.event ? row.event.lane : 0);
   }
 
-  /** @param {Row[]} rows those on the screen; at least one @param {Row} selected */
+  /** @param {Row[]} rows those on the screen; at least one @param {Row | undefined} selected */
   draw(rows, selected) {
     const height = rows.length * ROW_HEIGHT;
     const svg = shape("svg", {class: "lanes", width: this.width, height, "aria-hidden": "true"});
@@ -86,50 +82,18 @@ export class LaneDiagram {
       const at = rows.findIndex(shown => shown.position >= row.position);
       return at < 0 ? height : (at + (rows[at] === row ? 0.5 : 0)) * ROW_HEIGHT;
     };
+    /** @param {Row} from @param {Row} to @param {string} classes */
+    const link = (from, to, classes) => svg.append(arrow(this.x(from), y(from), this.x(to), y(to), classes));
     for (let lane = 0; lane < this.run.lanes.count; lane++)
       svg.append(shape("path", {class: "lane", d: `M${this.laneX(lane)} 0V${height}`}));
-    const bars = new Set();
-    for (const {call, end} of this.calls) {
-      if (call.position > rows[rows.length - 1].position) break;
-      if (!call.event || (end && end.position < rows[0].position)) continue;
-      const d = `M${this.x(call)} ${y(call)}V${end ? y(end) : height}`;
-      if (!bars.has(d)) svg.append(shape("path", {class: "call " + call.event.color, d}));
-      bars.add(d);
-    }
     for (const row of rows) {
-      for (const cause of this.run.causesOf(row)) {
-        if (row === selected || rows.includes(cause))
-          svg.append(this.arrow(cause, y(cause), row, y(row), row === selected ? "cause strong" : "cause"));
-      }
+      for (const cause of this.run.causesOf(row))
+        if (row === selected || rows.includes(cause)) link(cause, row, row === selected ? "cause strong" : "cause");
     }
     const stop = this.run.stop;
-    for (const {row} of this.run.blamed) {
-      if (stop && row && y(row) !== y(stop)) svg.append(this.arrow(row, y(row), stop, y(stop), "blame"));
-    }
+    for (const {row} of this.run.blamed) if (stop && row && y(row) !== y(stop)) link(row, stop, "blame");
     for (const row of rows) if (row.kind !== "initial" && row.kind !== "hidden") svg.append(this.dot(row, y(row)));
     return svg;
-  }
-
-  /**
-   * @param {Row} from
-   * @param {number} y1
-   * @param {Row} to
-   * @param {number} y2
-   * @param {string} classes
-   */
-  arrow(from, y1, to, y2, classes) {
-    const [x1, x2] = [this.x(from), this.x(to)];
-    const [bendX, bendY] = [x1 === x2 ? x1 + 16 : x1, Math.max(y2 - ROW_HEIGHT * 0.8, (y1 + y2) / 2)];
-    const angle = Math.atan2(y2 - bendY, x2 - bendX);
-    /** @param {number} distance @param {number} turn */
-    const near = (distance, turn) =>
-      `${x2 - distance * Math.cos(angle + turn)} ${y2 - distance * Math.sin(angle + turn)}`;
-    const group = shape("g", {class: "arrow " + classes});
-    group.append(
-      shape("path", {d: `M${x1} ${y1}Q${bendX} ${bendY} ${near(10, 0)}`}),
-      shape("path", {class: "tip", d: `M${near(5, 0)}L${near(12, 0.28)}L${near(12, -0.28)}Z`}),
-    );
-    return group;
   }
 
   /** @param {Row} row @param {number} y */

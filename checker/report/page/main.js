@@ -1,8 +1,9 @@
 // Starts the explorer of each box when it is opened, and follows the link in the address.
-import {readLines, readRunData} from "./data.js";
+import {readLines} from "./data.js";
 import {element, fill} from "./dom.js";
 import {Explorer} from "./explorer.js";
 import {Run} from "./run.js";
+import {readText} from "./unpack.js";
 
 const roots = [...document.querySelectorAll("section")].filter(section => section.matches(".explorer"));
 /** @type {Promise<Explorer>[]} */
@@ -16,17 +17,25 @@ function boxOf(root) {
 /** @param {number} index */
 async function load(index) {
   const root = roots[index];
-  const [tables, lines] = root.querySelectorAll("script");
+  const holders = [...root.querySelectorAll("script")]; // the tables and lines of each run, and then a pairing
   root.setAttribute("aria-busy", "true");
   root.tabIndex = -1;
   try {
-    const explorer = new Explorer(root, new Run(await readRunData(tables)), index + 1);
+    const texts = await Promise.all(holders.filter((_, i) => i % 2 === 0).map(readText));
+    const runs = texts.slice(0, 2).map(text => new Run(JSON.parse(text)));
+    const explorer = new Explorer(root, runs, texts[2] ? JSON.parse(texts[2]) : undefined, index + 1);
     root.addEventListener("keydown", event => {
       if (!event.ctrlKey && !event.metaKey && !event.altKey && explorer.handleKey(event)) event.preventDefault();
     });
-    // The lines are most of the data, so the first frame does not wait for them.
+    // The lines are most of the data, so the first frame does not wait for them, nor for the search for ids.
     const addLines = async () => {
-      explorer.showLines(await readLines(lines));
+      for (const [side, run] of runs.entries()) {
+        const lines = await readLines(holders[2 * side + 1]);
+        run.events.forEach((event, i) => (event.text = lines[i]));
+        explorer.ids.learn(JSON.stringify(run.data.state));
+        for (const text of run.events.length > 0 ? lines : run.rows.map(row => row.action)) explorer.ids.learn(text);
+      }
+      explorer.complete();
       root.setAttribute("aria-busy", "false");
     };
     requestAnimationFrame(() => setTimeout(addLines));

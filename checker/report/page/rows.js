@@ -1,4 +1,5 @@
 // Joins the events of a trace and the steps of a behavior into the rows of the timeline.
+import {actionName} from "./actions.js";
 
 /** @typedef {import("./data.js").RunData} RunData */
 /** @typedef {ReturnType<typeof readEvents>[number]} TraceEvent */
@@ -6,12 +7,15 @@
 /**
  * @typedef {object} Row
  * @property {number} position among all rows
+ * @property {number} slot its position while calls and returns still have rows
  * @property {string} kind that of its step, or "skipped", "stop" or "unreached"
  * @property {number} number of its event; of a hidden step: of the next event; 0 for the first state
  * @property {TraceEvent | undefined} event
  * @property {string} action with its arguments; may be empty
  * @property {number} step the last one up to this row; -1: the check has no state here
  * @property {boolean} hasStep that step is the row's own
+ * @property {import("./operations.js").Operation | null} operation
+ * @property {import("./table.js").Entry | null} entry a table of two runs has only their steps
  */
 
 /** @param {RunData} data */
@@ -19,7 +23,7 @@ export function readEvents(data) {
   /** @type {Map<string, number>} */
   const incarnations = new Map();
   return data.events.map(
-    ([node, incarnation, log, kind, seq, lineDelta, causes, claim, operation, outcome, client], i) => {
+    ([node, incarnation, log, kind, seq, lineDelta, causes, claim, operation, outcome, client, ...fields], i) => {
       const isRestart = incarnations.has(node) && incarnations.get(node) !== incarnation;
       incarnations.set(node, incarnation);
       return {
@@ -33,10 +37,12 @@ export function readEvents(data) {
         operation,
         outcome,
         client,
+        fields,
         isRestart,
         log: data.logs[log],
         line: lineDelta === null ? 0 : seq + lineDelta,
         text: "…", // until the lines are read
+        time: NaN,
         partner: 0, // the return of a call, or the call of a return
         lane: 0,
         color: "",
@@ -75,7 +81,8 @@ export function joinRows(data, events) {
    */
   const add = (kind, number, step, hasStep, action = "") => {
     const event = kind === "hidden" ? undefined : events[number - data.firstEvent];
-    rows.push({position: 0, kind, number, event, action: action || (event ? event.claim : ""), step, hasStep});
+    action = action || (event ? event.claim : "");
+    rows.push({position: 0, slot: 0, kind, number, event, action, step, hasStep, operation: null, entry: null});
   };
   let sum = 0;
   const numbers = data.steps.map(step => (sum += step[1]));
@@ -111,14 +118,30 @@ export function joinRows(data, events) {
     else add("stop", stop.event, data.brokenStep ? last + 1 : last, Boolean(data.brokenStep), stop.action);
   }
   for (const event of others.reverse()) add("unreached", event.number, -1, false);
-  rows.forEach((row, position) => (row.position = position));
+  if (isReordered) raiseIdleRows(rows);
+  rows.forEach((row, slot) => (row.slot = slot));
   return rows;
 }
 
-/** @param {Row} row */
-export function actionName(row) {
-  const end = row.action.indexOf("(");
-  return end < 0 ? row.action : row.action.slice(0, end);
+/**
+ * A search over orders takes a line that is no step as late as it can. This moves the line back to its place in time,
+ * but never above a row of its own node or a cause.
+ * @param {Row[]} rows
+ */
+function raiseIdleRows(rows) {
+  const DISTANCE_MAX = 200;
+  rows.forEach((row, from) => {
+    const {event} = row;
+    if (row.kind !== "place" || !event || event.kind !== "step") return;
+    let at = from;
+    for (let i = from - 1; i > 0 && i >= from - DISTANCE_MAX && rows[i].kind !== "stop"; i--) {
+      const other = rows[i].event;
+      if (other && (other.node === event.node || event.causes.includes(row.number - other.number))) break;
+      if (rows[i].number > row.number) at = i;
+    }
+    if (at === from) return;
+    rows.copyWithin(at + 1, at, from)[at] = Object.assign(row, {step: rows[at - 1].step, hasStep: false});
+  });
 }
 
 /**
@@ -127,6 +150,9 @@ export function actionName(row) {
  */
 export function faultOf(row) {
   const event = row.event;
+  const end = row.operation && row.operation.end;
+  if (end && end.outcome === "unknown") return "The outcome of the call is unknown.";
+  if (row.operation && row.operation.call.isRestart) return "The node has restarted.";
   if (event && row.kind !== "effect") {
     if (event.isRestart) return "The node has restarted.";
     if (event.kind === "lost") return "The node lost events here.";

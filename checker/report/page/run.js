@@ -1,7 +1,9 @@
 // One checked run, and the questions that the views ask about it.
 import {assignLanes} from "./lanes.js";
+import {joinOperations} from "./operations.js";
 import {joinRows, pairOperations, readEvents} from "./rows.js";
-import {StateCursor} from "./state.js";
+import {StateCursor, partOf} from "./state.js";
+import {Clock} from "./times.js";
 
 /** @typedef {import("./rows.js").Row} Row */
 /** @typedef {import("./data.js").Path} Path */
@@ -17,28 +19,73 @@ export class Run {
     );
     this.events = readEvents(data);
     pairOperations(this.events);
-    this.rows = joinRows(data, this.events);
+    this.clock = new Clock(data.times, this.events);
+    this.lanes = assignLanes(this.events);
+    const slots = joinRows(data, this.events);
+    this.slotCount = slots.length;
     // Calls that the check skips belong to another specification.
-    this.showsCalls = !this.rows.some(({kind, event}) => kind === "skipped" && event && event.kind === "call");
-    this.lanes = assignLanes(this.events, this.showsCalls);
+    const skipsCalls = slots.some(({kind, event}) => kind === "skipped" && event && event.kind === "call");
+    const {rows, operations} = skipsCalls ? {rows: slots, operations: []} : joinOperations(slots, this.events);
+    this.rows = rows;
+    this.operations = operations;
     /**
-     * The last row of each event, but an operation's effect only if it has no other.
-     * @type {Map<number, Row>}
+     * From the first event on: the last row of each, or that of its operation.
+     * @type {(Row | undefined)[]}
      */
-    this.rowsByEvent = new Map();
-    for (const row of this.rows) {
-      if (row.number > 0 && row.kind !== "hidden" && (row.kind !== "effect" || !this.rowsByEvent.has(row.number)))
-        this.rowsByEvent.set(row.number, row);
+    this.rowsByEvent = new Array(this.events.length);
+    rows.forEach((row, position) => {
+      row.position = position;
+      if (row.number >= data.firstEvent && row.kind !== "hidden") this.rowsByEvent[row.number - data.firstEvent] = row;
+    });
+    for (const {call, end, row} of operations) {
+      for (const event of end ? [call, end] : [call]) {
+        if (!this.rowOf(event.number) || row.kind === "stop") this.rowsByEvent[event.number - data.firstEvent] = row;
+      }
     }
     this.stop = this.rows.find(row => row.kind === "stop");
     this.stopColor = data.verdict === "violates" ? "bad" : "open";
-    this.nameOperations();
     this.blamed = (data.stop ? data.stop.writers : []).map(writer => ({writer, row: this.findWrite(writer)}));
   }
 
   /** @param {number} event */
   rowOf(event) {
-    return this.rowsByEvent.get(event);
+    return this.rowsByEvent[event - this.data.firstEvent];
+  }
+
+  /**
+   * That of its event, or of the call of its operation; else NaN.
+   * @param {Row} row
+   */
+  timeOf({operation, event}) {
+    return operation ? operation.call.time : event ? event.time : NaN;
+  }
+
+  /**
+   * The events that a row stands for.
+   * @param {Row} row
+   */
+  eventsOf({operation, event}) {
+    return (operation ? [operation.call, operation.end] : [event]).flatMap(one => one || []);
+  }
+
+  /**
+   * The items that an edit of a sequence removes, and those that it adds.
+   * @param {number} step
+   * @param {import("./data.js").Edit} edit
+   */
+  splicedItems(step, [, path, items, at, count]) {
+    return [count, items.length - 1].map((length, isAfter) => {
+      const list = this.states.valueAt(step - 1 + isAfter, path);
+      return Array.from({length}, (_, i) => partOf(list, String(at + i)));
+    });
+  }
+
+  /** @param {Row} row @param {RegExp} pattern */
+  mentions(row, pattern) {
+    const {event, operation} = row;
+    if (pattern.test(row.action)) return true;
+    if (operation) return this.eventsOf(row).some(({text}) => pattern.test(text));
+    return event !== undefined && pattern.test(event.text);
   }
 
   /** @param {Row} row */
@@ -48,8 +95,9 @@ export class Run {
 
   /** @param {Row} row */
   causesOf(row) {
-    if (!row.event || row.kind === "effect") return [];
-    return row.event.causes.flatMap(distance => this.rowOf(row.number - distance) || []);
+    return this.eventsOf(row)
+      .flatMap(({number, causes}) => causes.flatMap(distance => this.rowOf(number - distance) || []))
+      .filter(cause => cause.position < row.position);
   }
 
   /** @param {Path} path */
@@ -58,7 +106,7 @@ export class Run {
   }
 
   /**
-   * The row, its blamed writers, the calls of both, and its nearest causes.
+   * The row, its blamed writers, and their nearest causes.
    * @param {Row} last
    */
   historyOf(last) {
@@ -66,10 +114,7 @@ export class Run {
     const rows = new Set([last, ...this.blamed.flatMap(({row}) => (last === this.stop && row) || [])]);
     const sizeMax = rows.size + CAUSES_MAX;
     for (const row of rows) {
-      const operation = row.event && row.event.operation ? [row.number, row.event.partner] : [];
-      for (const other of [...operation.flatMap(event => this.rowOf(event) || []), ...this.causesOf(row)]) {
-        if (rows.size < sizeMax) rows.add(other);
-      }
+      for (const cause of this.causesOf(row)) if (rows.size < sizeMax) rows.add(cause);
     }
     return rows;
   }
@@ -90,41 +135,39 @@ export class Run {
       return verdict === "evaluation" ? "error" : "undecided";
     }
     if (row.kind === "initial") return this.data.firstEvent > 1 ? "first state shown" : "initial state";
+    if (row.operation) return row.kind === "unreached" ? "not reached" : "";
     if (["hidden", "effect", "lost"].includes(row.kind)) return row.kind;
     const {kind = "step", outcome = ""} = row.event || {};
     const own = `${kind === "step" ? "" : kind} ${outcome === "ok" ? "" : outcome}`.trim();
     return own || (row.kind === "step" ? "" : row.kind === "unreached" ? "not reached" : "no step");
   }
 
-  /** What the reader must know to trust the page. */
-  notes() {
-    const {firstEvent, events, hasLater, isReordered, verdict, expressions} = this.data;
+  /** What the page lacks. */
+  omissions() {
+    const {firstEvent, events, hasLater, expressions} = this.data;
     return [
       firstEvent > 1 && `The events before event ${firstEvent} are left out.`,
       hasLater && `The events after event ${firstEvent + events.length - 1} are left out.`,
       events.length === 0 && "The lines and nodes are missing, because the trace could not be read again.",
-      isReordered &&
-        (verdict === "conforms"
-          ? "The steps are in an order that the search found. Others may fit too."
-          : "The steps are in the order in which the search came furthest."),
-      !isReordered && this.lanes.owners.length > 1 && "If events are concurrent, this is one of their orders.",
-      this.steps.some(step => !step[3] || step[3].length > 0) &&
-        "The rows and columns show one behavior. Others may fit the events too.",
-      this.lanes.areShared && "There are more nodes than lanes, so some share one.",
       ...expressions.map(({text, error}) => error && `${text} has no column: ${error.split("\n")[0]}`),
     ].filter(note => note);
   }
 
-  /**
-   * Under a mapping only the effect of an operation knows its action.
-   * @private
-   */
-  nameOperations() {
-    for (const {kind, event, action} of this.rows) {
-      if ((kind !== "effect" && kind !== "stop") || !event) continue;
-      for (const row of [this.rowOf(event.number), this.rowOf(event.partner)])
-        if (row && !row.action) row.action = action;
-    }
+  /** What the reader must know to trust the page. */
+  notes() {
+    const {isReordered, verdict} = this.data;
+    return [
+      ...this.omissions(),
+      isReordered &&
+        (verdict === "conforms"
+          ? "The steps are in an order that the search found. Others may fit too."
+          : "The steps are in the order in which the search came furthest."),
+      this.operations.length > 0 && "An operation's row is where it takes effect, at the dot on its bar.",
+      !isReordered && this.lanes.owners.length > 1 && "If events are concurrent, this is one of their orders.",
+      this.steps.some(step => !step[3] || step[3].length > 0) &&
+        "The rows and columns show one behavior. Others may fit the events too.",
+      this.lanes.areShared && "There are more nodes than lanes, so some share one.",
+    ].filter(note => note);
   }
 
   /** @private @param {import("./data.js").Writer} writer */

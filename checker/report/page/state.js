@@ -61,12 +61,13 @@ export function textOf(value, lengthMax = Infinity) {
   const [open, close] = value instanceof Set ? ["{", "}"] : isList ? ["<<", ">>"] : isRecord ? ["[", "]"] : ["(", ")"];
   let text = open;
   for (const key of keys) {
-    if (text.length > lengthMax) break;
     if (text !== open) text += isList || isRecord ? ", " : " @@ ";
+    if (text.length > lengthMax) return text + "…";
     if (!isList) text += isRecord ? key.slice(1, -1) + " |-> " : key + " :> ";
     text += textOf(partOf(value, key), lengthMax);
+    if (text.endsWith("…")) return text;
   }
-  return textOf(text + close, lengthMax);
+  return text + close;
 }
 
 /** @param {Path} outer @param {Path} inner */

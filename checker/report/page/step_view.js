@@ -1,7 +1,10 @@
 // The selected row in full: its action, its line, the rows that it depends on, and the lines of the specification.
+import {actionName} from "./actions.js";
 import {button, element, fill} from "./dom.js";
 import {ownerOf} from "./lanes.js";
-import {actionName, faultOf} from "./rows.js";
+import {drawArguments} from "./row_view.js";
+import {faultOf} from "./rows.js";
+import {durationText} from "./times.js";
 
 /** @typedef {import("./rows.js").Row} Row */
 
@@ -9,36 +12,50 @@ import {actionName, faultOf} from "./rows.js";
 const KIND_NOTES = {
   hidden: "No event reports this step. The search assumes it.",
   lost: "The search assumes this step in the place of lost events.",
-  effect: "The search lets the operation take effect here.",
   skipped: "The specification takes no step for this event.",
 };
 
 export class StepView {
-  /** @param {import("./explorer.js").Explorer} explorer */
-  constructor(explorer) {
+  /** @param {import("./explorer.js").Explorer} explorer @param {number} side */
+  constructor(explorer, side) {
     this.explorer = explorer;
-    this.definitions = new Map(explorer.run.data.actions);
+    this.side = side;
+    this.run = explorer.runs[side];
+    this.definitions = new Map(this.run.data.actions);
     this.root = element("div", "step");
     this.root.setAttribute("aria-live", "polite");
     this.source = element("div", "source");
   }
 
   update() {
-    const {run, selected: row} = this.explorer;
-    const event = row.event;
+    const {run, explorer, side} = this;
+    const row = explorer.selected.rows[side];
+    if (!row) {
+      const number = (explorer.selected.events || [])[side];
+      const note = number ? `Event ${number} is not on this page.` : "This run has no step here.";
+      fill(this.root, element("p", "soft", note));
+      fill(this.source);
+      return;
+    }
+    const {event, operation} = row;
     const [tag, fault] = [run.tagOf(row), faultOf(row)];
     const link = element(
       "a",
       "",
       row.number === 0 ? "Start" : `${row.kind === "hidden" ? "Before event" : "Event"} ${row.number}`,
     );
-    link.href = this.explorer.linkTo(row);
+    link.href = explorer.linkTo(explorer.selected);
+    const duration = operation && operation.end ? operation.end.time - operation.call.time : NaN;
     const facts = !event
       ? []
       : [
           event.node ? `${event.node}/${event.incarnation}/${event.seq}` : ownerOf(event),
           event.line > 0 ? `${event.log}:${event.line}` : event.log,
+          run.clock.textWithUnit(run.timeOf(row)),
+          duration >= 0 && "takes " + durationText(duration),
         ];
+    const lines = [...new Set(run.eventsOf(row).map(({text}) => text))];
+    const isIdle = operation && row.kind === "place";
     fill(
       this.root,
       element(
@@ -48,44 +65,66 @@ export class StepView {
         link,
         ...facts.map(fact => fact && " · " + fact),
       ),
-      row.action && element("p", "action", row.action),
+      (row.action || operation) && element("p", "action", actionName(row), ...drawArguments(explorer, side, row, true)),
       KIND_NOTES[row.kind] && element("p", "soft", KIND_NOTES[row.kind]),
+      isIdle && element("p", "soft", "The operation has no effect in the steps on this page. This row is its call."),
       fault && element("p", "open", fault),
-      event ? element("pre", "text", event.text) : null,
-      ...this.drawReferences(row),
+      row === run.stop && this.drawReason(row),
+      lines.length > 0 && element("pre", "text", ...explorer.ids.draw(lines.join("\n"))),
+      ...run.causesOf(row).map(cause => this.drawReference(row, "Depends on", cause.number, cause)),
     );
     this.drawSource(row);
   }
 
-  /** @private @param {Row} row */
-  drawReferences(row) {
-    const run = this.explorer.run;
-    /** @param {string} label @param {number} number @param {Row | undefined} target */
-    const reference = (label, number, target) =>
-      element(
-        "p",
-        "reference",
-        label + " ",
-        target
-          ? button("link", `event ${number} ${actionName(target)}`.trim(), target.action, () =>
-              this.explorer.select(target),
-            )
-          : `event ${number}, whose step is not shown`,
-      );
-    const {partner = 0, kind = ""} = row.event || {};
-    return [
-      ...(row === run.stop ? run.blamed : []).map(({writer, row: target}) =>
-        reference(`${writer.place} was written ${writer.isHidden ? "before" : "by"}`, writer.event, target),
-      ),
-      partner > 0 && reference(kind === "call" ? "Returns at" : "Called at", partner, run.rowOf(partner)),
-      ...run.causesOf(row).map(cause => reference("Depends on", cause.number, cause)),
+  /**
+   * What the check blames, with links to the rows.
+   * @private
+   * @param {Row} row
+   */
+  drawReason(row) {
+    const {run, explorer} = this;
+    if (!run.data.stop) return null;
+    const {elements, entity} = run.data.stop;
+    const earlier = (entity ? entity.events : []).flatMap((number, i) => [
+      i > 0 && ", ",
+      this.drawLink(number, run.rowOf(number)),
+    ]);
+    const parts = [
+      ...elements.map(({path, isItem, isPresent, isInitial}) => {
+        const past = !isInitial ? "" : isPresent ? " since the start" : ", which no step added";
+        const [outer, key] = [run.pathText(path.slice(0, -1)), path[path.length - 1]];
+        const text = `${outer} ${isPresent ? "has" : "lacks"} ${key}${past}`;
+        return !isItem && element("p", "reference", ...explorer.ids.draw(text));
+      }),
+      ...run.blamed.map(({writer: {place, deed, event, isHidden}, row: target}) => {
+        const what = {added: `Added to ${place}`, removed: `Removed from ${place}`}[deed] || `${place} was written`;
+        return this.drawReference(row, `${what} ${isHidden ? "before" : "by"}`, event, target);
+      }),
+      entity &&
+        earlier.length > 0 &&
+        element("p", "reference", ...explorer.ids.draw(`Earlier with ${entity.text}: `), ...earlier),
     ];
+    return parts.some(part => part) && element("div", "why", ...parts);
+  }
+
+  /** @private @param {Row} row @param {string} label @param {number} number @param {Row | undefined} target */
+  drawReference(row, label, number, target) {
+    const age = target ? this.run.timeOf(row) - this.run.timeOf(target) : NaN;
+    const when = age > 0 && `, ${durationText(age)} earlier`;
+    return element("p", "reference", ...this.explorer.ids.draw(label + " "), this.drawLink(number, target), when);
+  }
+
+  /** @private @param {number} number @param {Row | undefined} target */
+  drawLink(number, target) {
+    if (!target) return `event ${number}, whose step is not shown`;
+    const text = `event ${number} ${actionName(target)}`.trim();
+    return button("link", text, target.action, () => this.explorer.selectRow(target));
   }
 
   /** @private @param {Row} row */
   drawSource(row) {
     const CONTEXT_LINES = 30;
-    const {data, stop} = this.explorer.run;
+    const {data, stop} = this.run;
     const falseLines = row === stop && data.stop ? data.stop.falseLines : [];
     const definition = this.definitions.get(actionName(row));
     const range = falseLines[0] || definition;

@@ -1,7 +1,9 @@
-// The controls above the timeline: buttons for the keys, the filters, and the bar of the followed value.
+// The controls above the timeline: buttons for the keys, the filters, and the bars of the followed value and id.
+import {actionName} from "./actions.js";
 import {button, counted, element, fill} from "./dom.js";
+import {escaped, idPattern} from "./ids.js";
 import {ownerOf} from "./lanes.js";
-import {actionName, faultOf} from "./rows.js";
+import {faultOf} from "./rows.js";
 
 /** @typedef {import("./rows.js").Row} Row */
 
@@ -25,11 +27,13 @@ function field(name, label) {
 export class Toolbar {
   /** @param {import("./explorer.js").Explorer} explorer */
   constructor(explorer) {
-    const {run, home, divergence} = explorer;
+    const {runs, home, divergingRow} = explorer;
+    const actions = new Set();
+    for (const run of runs) for (const row of run.rows) actions.add(actionName(row));
     this.explorer = explorer;
-    this.node = menu("All nodes", "node", run.lanes.owners);
-    this.action = menu("All actions", "action", [...new Set(run.rows.map(actionName))].filter(name => name).sort());
-    this.kind = menu("All rows", "kind", ["What led here", "Changes", "Faults"]);
+    this.node = menu("All nodes", "node", [...new Set(runs.flatMap(run => run.lanes.owners))]);
+    this.action = menu("All actions", "action", [...actions].filter(name => name).sort());
+    this.kind = menu("All rows", "kind", ["Steps", "What led here", "Changes", "Faults"]);
     this.text = field("search", "Filter by text");
     this.event = field("go", "Event");
     this.filters = [this.node, this.action, this.kind, this.text];
@@ -40,7 +44,9 @@ export class Toolbar {
     });
     this.count = element("span", "count soft");
     this.following = element("div", "following");
-    const goal = divergence.row ? "Difference" : !run.stop ? "Start" : run.stopColor === "bad" ? "Violation" : "Stop";
+    this.history = element("div", "following history");
+    const stop = home.position === 0 ? "Start" : runs[0].stopColor === "bad" ? "Violation" : "Stop";
+    const goal = divergingRow || home.match === "differs" ? "Difference" : stop;
     this.root = element(
       "div",
       "",
@@ -54,6 +60,7 @@ export class Toolbar {
         ...this.filters,
         this.count,
       ),
+      this.history,
       this.following,
     );
   }
@@ -62,28 +69,42 @@ export class Toolbar {
     for (const filter of this.filters) filter.value = "";
   }
 
-  /** The rows that pass the filters. While a value is followed, "Changes" means its changes. */
-  passingRows() {
-    const {run, selected, followed} = this.explorer;
+  /** The entries that have a row which passes the filters. While a value is followed, "Changes" means its changes. */
+  passingEntries() {
+    const {runs, table, selected, followed, id} = this.explorer;
     const [node, action, kind, text] = this.filters.map(filter => filter.value);
-    let rows = run.rows;
-    if (kind === "What led here") rows = [...run.historyOf(selected)].sort((a, b) => a.position - b.position);
-    if (kind === "Changes") rows = followed ? followed.writers : rows.filter(row => run.editsOf(row).length > 0);
-    if (kind === "Faults") rows = rows.filter(faultOf);
-    const pattern = new RegExp(text.replace(/[^\w\s]/g, "\\$&"), "i");
-    return rows.filter(
-      row =>
-        (!node || ownerOf(row.event) === node) &&
-        (!action || actionName(row) === action) &&
-        (!text || pattern.test(row.action) || (row.event && pattern.test(row.event.text))),
-    );
+    if (!node && !action && !kind && !text && !id) return table;
+    const patterns = [...(text ? [new RegExp(escaped(text), "i")] : []), ...(id ? [idPattern(id)] : [])];
+    const listed = new Set(kind === "Changes" && followed ? followed.writers : []);
+    selected.rows.forEach((row, side) => {
+      if (row && kind === "What led here") for (const one of runs[side].historyOf(row)) listed.add(one);
+    });
+    /** @param {Row} row @param {import("./run.js").Run} run */
+    const isOfKind = (row, run) => {
+      if (kind === "Steps") return row.action !== "" || row === run.stop;
+      if (kind === "Faults") return faultOf(row);
+      return kind === "Changes" && !followed ? run.editsOf(row).length > 0 : !kind || listed.has(row);
+    };
+    /** @param {Row | undefined} row @param {number} side */
+    const passes = (row, side) =>
+      row &&
+      isOfKind(row, runs[side]) &&
+      (!node || ownerOf(row.event) === node) &&
+      (!action || actionName(row) === action) &&
+      patterns.every(pattern => runs[side].mentions(row, pattern));
+    return table.filter(({rows}) => rows.some(passes));
   }
 
   update() {
     const explorer = this.explorer;
-    const {run, shown, followed} = explorer;
-    const part = shown.length < run.rows.length ? shown.length.toLocaleString("en") + " of " : "";
-    fill(this.count, part + counted(run.rows.length, "row"));
+    const {table, shown, followed, id} = explorer;
+    const part = shown.length < table.length ? shown.length.toLocaleString("en") + " of " : "";
+    fill(this.count, part + counted(table.length, "row"));
+    fill(
+      this.history,
+      id && element("span", "", "History of ", element("code", "", id)),
+      id && button("control", "×", "Show all rows (Esc)", () => explorer.showHistory("")),
+    );
     fill(
       this.following,
       ...(!followed
@@ -93,7 +114,7 @@ export class Toolbar {
               "span",
               "",
               "Following ",
-              element("code", "", followed.title),
+              element("code", "", ...explorer.ids.draw(followed.title)),
               ": " + counted(followed.writers.length, "change"),
             ),
             button("control", "← Earlier", "The previous step that changed it", () => explorer.moveToChange(-1)),
