@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Measures the false alarms and the findings of `kelpie diff` on examples/jobs, with default options.
+"""Measures the false alarms and the findings of `kelpie diff` on an example service, with default options.
 
-Batches of 20 runs are recorded one after another, ten runs at a time. Keep the machine busy meanwhile.
+A batch has 20 runs, and several runs are recorded at a time. Keep the machine busy meanwhile.
 """
 import argparse
 import itertools
@@ -11,56 +11,92 @@ import subprocess
 import sys
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
 from pathlib import Path
 
 from compare import CHECKER
 
-EXAMPLE = Path(__file__).resolve().parents[1] / "examples/jobs"
-# What a finding that names each cause looks like.
-CAUSES = {"extra_retry": "Retry", "changed_order": "step after (Fetch|Validate|Enrich)", "starved_worker": "w4",
-          "slower_step": "time from Validate to Enrich", "slow_tail": r"to Fetch.*tail", "no_repair": "action Repair",
-          "larger_batch": "size in Claim 5", "dies_early": "steps in a run"}
+EXAMPLES = Path(__file__).resolve().parents[1] / "examples"
+RUN_COUNT = 20
 
 
-def record(folder: Path, *change: str) -> list[Path]:
-    folder.mkdir(parents=True, exist_ok=True)
-    logs = [folder / f"{number}.log" for number in range(20)]
-    with ThreadPoolExecutor(10) as pool:
-        service = EXAMPLE / "service.py"
-        list(pool.map(lambda log: log.exists() or subprocess.run([sys.executable, service, log, *change]),
-                      logs))
-    return logs
+@dataclass
+class Service:
+    program: Path
+    mapping: Path
+    run_suffix: str
+    change_option: list[str]
+    parallel_runs: int
+    causes: dict[str, str]  # what a finding that names each regression looks like
 
 
-def findings(checker: Path, base: list[Path], head: list[Path]) -> list[str]:
-    mapping = EXAMPLE / "JobsMap.tla"
-    done = subprocess.run([checker, "diff", "--json", "--map", mapping, "--base", *base, "--head", *head],
-                          stdout=subprocess.PIPE)
-    return [f"{one['change']} {one['measure']} {one['outcome']}" for one in json.loads(done.stdout)["findings"]]
+SERVICES = {
+    "jobs": Service(EXAMPLES / "jobs/service.py", EXAMPLES / "jobs/JobsMap.tla", ".log", [], 10, {
+        "extra_retry": "Retry", "changed_order": "step after (Fetch|Validate|Enrich)", "starved_worker": "w4",
+        "slower_step": "time from Validate to Enrich", "slow_tail": r"to Fetch.*tail", "no_repair": "action Repair",
+        "larger_batch": "size in Claim 5", "dies_early": "steps in a run"}),
+    "shop": Service(EXAMPLES / "shop/shop.py", EXAMPLES / "shop/ShopLog.tla", "", ["--regression"], 3, {
+        "more_errors": "higher.*(ERROR request failed|TimeoutError)", "new_message": "gained.*deprecated",
+        "lost_message": "lost.*receipt sent", "wrong_amount": "higher postage", "lost_id": "gained tracking.*None",
+        "slow_tail": "higher (bank_ms|time from .* to (Charge|.*card charged)).*tail",
+        "slower_step": "higher (carrier_ms|time from (Charge to Ship|.*(charged|receipt).* to .*parcel shipped))",
+        "more_declines": "higher.*(Decline|card declined)",
+        "changed_order": "step after (RejectAddress|Refund|Release)", "one_carrier": "carrier in.*(post|courier)$"}),
+}
 
 
-def measure(checker: Path, folder: Path) -> None:
-    clean, changed = [], []
-    for number, change in enumerate(CAUSES):
-        clean.append(record(folder / f"clean{number}"))
-        changed.append(record(folder / change, change))
-    alarms = [found[0] for pair in itertools.combinations(clean, 2) if (found := findings(checker, *pair))]
-    print(f"clean: {len(alarms)} of {len(clean) * (len(clean) - 1) // 2} pairs alarm", *alarms, sep="\n  ")
-    for (change, cause), head in zip(CAUSES.items(), changed):
-        results = [findings(checker, base, head) for base in clean]
+def record(service: Service, folder: Path, batches: list[str], in_turns: bool) -> None:
+    def record_run(batch: str, number: int) -> None:
+        run = folder / batch / f"{number}{service.run_suffix}"
+        run.parent.mkdir(parents=True, exist_ok=True)
+        change = [*service.change_option, batch] if batch in service.causes else []
+        if not run.exists():
+            subprocess.run([sys.executable, service.program, run, *change])
+
+    runs = list(itertools.product(batches, range(RUN_COUNT)))
+    if in_turns:
+        runs.sort(key=lambda run: run[1])
+    with ThreadPoolExecutor(service.parallel_runs) as pool:
+        list(pool.map(lambda run: record_run(*run), runs))
+
+
+def measure(options: argparse.Namespace, folder: Path) -> None:
+    service = SERVICES[options.service]
+    clean = [f"clean{number}" for number in range(options.clean)]
+    mixed = itertools.chain.from_iterable(itertools.zip_longest(clean, service.causes))
+    record(service, folder, [batch for batch in mixed if batch], options.in_turns)
+    command = [options.checker, "diff", "--json", *([] if options.no_map else ["--map", service.mapping])]
+    for base in clean:
+        subprocess.run([*command, "--base", *(folder / base).iterdir(), "--save-baseline", folder / f"{base}.jsonl"],
+                       stdout=subprocess.DEVNULL, check=True)
+
+    def findings(base: str, head: str) -> list[str]:
+        done = subprocess.run([*command, "--baseline", folder / f"{base}.jsonl", "--head", *(folder / head).iterdir()],
+                              stdout=subprocess.PIPE)
+        return [f"{one['change']} {one['measure']} {one['outcome']}" for one in json.loads(done.stdout)["findings"]]
+
+    pairs = list(itertools.combinations(clean, 2))
+    alarms = [f"{pair}: {found[0]}" for pair in pairs if (found := findings(*pair))]
+    print(f"clean: {len(alarms)} of {len(pairs)} pairs alarm", *alarms, sep="\n  ")
+    for change, cause in service.causes.items():
+        results = [findings(base, change) for base in clean[:options.bases]]
         ranked = sum(any(re.search(cause, finding) for finding in found[:2]) for found in results)
-        print(f"{change}: found against {sum(map(bool, results))} of {len(clean)} bases, "
-              f"among the first two in {ranked}; "
-              f"{results[0][:2]}")
+        print(f"{change}: found against {sum(map(bool, results))} of {len(results)} bases, "
+              f"among the first two in {ranked}", *results[0][:2], sep="\n  ", flush=True)
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("service", nargs="?", choices=SERVICES, default="jobs")
     parser.add_argument("--checker", type=Path, default=CHECKER)
     parser.add_argument("--logs", type=Path, help="a folder that keeps the logs for the next call")
+    parser.add_argument("--clean", type=int, default=8, help="batches without a regression; all pairs are compared")
+    parser.add_argument("--bases", type=int, default=8, help="of those, how many each regression is compared with")
+    parser.add_argument("--in-turns", action="store_true", help="record a run of each batch in turn, not whole batches")
+    parser.add_argument("--no-map", action="store_true", help="compare without the mapping and the specification")
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
-        measure(options.checker, options.logs or Path(folder))
+        measure(options, options.logs or Path(folder))
 
 
 if __name__ == "__main__":

@@ -18,7 +18,7 @@ kelpie_tier(quick
 # The slices of the night. The tests of `extended` take too long for CI; the others have the label nightly.
 kelpie_tier(extended
   "impl_(.*_)?cluster_test" sweep_test guards_test node_bugs_test cli_small_traces_test cli_auxiliary_test diff_reference_test
-  collection_test cli_workers_test broken_models_test order_workloads_test
+  collection_test cli_workers_test broken_models_test order_workloads_test diff_notations_test
   "node_torture_(etcd|bug|namespaces)_test" node_soak_test
   "examples_(postgresql|pysyncobj|redis|reference|original_specs)_test"
   "install_(package|prefix|fetch)_test" "archive_(root|npm|image)_test" "runners_(go|cargo)_test"

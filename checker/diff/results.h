@@ -101,6 +101,7 @@ enum class MeasureKind : std::uint8_t {
   kNumber,    // a count or a median
   kRelation,  // 1 if the outcome occurs, else 0
   kIgnored,   // share of the lines of a log, by the kind that the mapping ignores
+  kLine,      // lines of one kind in a run, in millionths
 };
 
 inline constexpr std::int64_t kWholeShare = 1'000'000;  // a share is in millionths
@@ -108,11 +109,22 @@ inline constexpr std::int64_t kWholeShare = 1'000'000;  // a share is in million
 // What sets a measure apart from the others of its kind.
 enum class MeasureAspect : std::uint8_t {
   kPlain,
-  kStepCount,  // kNumber: the steps of a run
-  kArguments,  // kValue: whether the arguments of a step are new
-  kPrevious,   // kValue: a field compared with its previous value
-  kTail,       // kLatency: the 95th percentile of one step
-  kShortest,   // kLatency: the shortest time of one step
+  kStepCount,    // kNumber: the steps of a run
+  kArguments,    // kValue: whether the arguments of a step are new
+  kPrevious,     // kValue: a field compared with its previous value
+  kTail,         // kLatency: the 95th percentile of one step
+  kShortest,     // kLatency: the shortest time of one step
+  kThousandths,  // kNumber: of a field with a decimal point
+  kIds,          // kValue: whether a field that has many values is missing, or mostly has one
+  kKinds,        // kValue: the kinds of line that one action has
+  kKeys,         // kValue: for each key, the share of the lines that have it
+  kRunTime,      // kLine: nanoseconds; it explains other measures, and is not tested
+};
+
+enum class MeasureSource : std::uint8_t {
+  kSteps,
+  kLines,           // of a log; a kNumber of a field is in millionths
+  kLoggedDuration,  // a field of a line; a kNumber if its unit is not known
 };
 
 struct MeasureKey {
@@ -123,6 +135,8 @@ struct MeasureKey {
   // The title differs where these do, so they take no part in the order.
   MeasureAspect aspect = MeasureAspect::kPlain;
   bool is_of_node = false;  // it relates steps by their node, and not by an argument
+  MeasureSource source = MeasureSource::kSteps;
+  std::string field = {};  // whose values it has; a baseline does not store it
 
   friend bool operator<(const MeasureKey& a, const MeasureKey& b) {
     return std::tie(a.spec, a.kind, a.action, a.title) < std::tie(b.spec, b.kind, b.action, b.title);
@@ -171,8 +185,15 @@ struct RunSet {
   // Not stored in a baseline.
   std::set<MeasureKey> overflowed;  // in any run
   trace::file::ReadWarnings warnings;
-  bool ignores_time = false;     // --ignore time
-  bool has_older_kinds = false;  // a baseline without `templates`: see sets/older_kinds.h
+  bool ignores_time = false;            // --ignore time
+  bool has_older_kinds = false;         // a baseline without `templates`: see sets/older_kinds.h
+  std::set<MeasureKey> amounts = {};    // numbers of lines that are no ids or codes, in any run
+  std::vector<std::string> paths = {};  // of the runs, resolved
+
+  // Stored, but not by earlier releases.
+  bool has_lines = true;  // the logs were measured with all their lines, in the order that `check` finds
+  std::map<std::string, std::string> id_fields = {};  // their names, by the titles of the dropped measures
+  std::multiset<std::string> digests = {};            // run_digest.h
 };
 
 struct Finding {
@@ -207,6 +228,8 @@ struct SetComparison {
   std::vector<Finding> faster = {};
   std::vector<Finding> accepted = {};  // by --accept
   std::vector<Finding> noisy = {};     // the two batches of the base differ as much
+
+  std::vector<std::string> id_fields = {};  // "order in Pay"; their values were not compared
 };
 
 // --- Two revisions of a specification

@@ -1,8 +1,14 @@
 #include "checker/diff/run_input.h"
 
+#include <algorithm>
+#include <memory>
 #include <utility>
 
+#include "checker/driver/input/read_warnings.h"
+#include "checker/driver/trace_check.h"
 #include "checker/report/text.h"
+#include "trace/file/log/stamp_order.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::diff {
 
@@ -18,6 +24,18 @@ CheckOptions FollowerOptions(CheckOptions options) {
   return options;
 }
 
+bool HasAnyHeader(const driver::EventStream& events) {
+  return std::ranges::any_of(events.merged().files(), &trace::order::FileFacts::has_header);
+}
+
+// Whether the lines may have happened in another order. An operation has no one place in it.
+bool HasOpenOrder(driver::EventStream& events) {
+  while (const trace::Event* const event = events.NextAsWritten()) {
+    if (event->kind == trace::EventKind::kCall) return false;
+  }
+  return !events.error() && !events.merged().is_total();
+}
+
 }  // namespace
 
 tl::unexpected<Failure> Fail(const report::CheckCase& failed) {
@@ -25,19 +43,88 @@ tl::unexpected<Failure> Fail(const report::CheckCase& failed) {
       {failed.result.bad_input ? failed.result.bad_input->code : "evaluation", report::CheckText(failed)});
 }
 
-RunInput::RunInput(std::string path, const DiffOptions& options)
-    : options_(options), trace_(std::move(path), FollowerOptions(options.check)) {}
+RunInput::RunInput(std::string path, const DiffOptions& options) : path_(std::move(path)), options_(options) {
+  trace_.emplace(path_, FollowerOptions(options.check));
+}
 
-Result<void> RunInput::Open() {
-  if (!trace_.is_complete_file())
-    return Fail("not-a-file", path(), "this comparison reads a run more than once", "save the stream in a file");
+driver::TraceInput::Opened RunInput::OpenEvents() {
   while (true) {
-    const driver::TraceInput::Opened events = trace_.Open(driver::TraceInput::Specs::kOptional);
-    if (!events && MustRestart()) continue;
-    if (!events) return Fail(events.error());
-    header_ = events->merged().header();
-    return {};
+    driver::TraceInput::Opened events = trace_->Open(driver::TraceInput::Specs::kOptional);
+    if (events || !MustRestart()) return events;
   }
+}
+
+Result<void> RunInput::Open(Use use) {
+  if (!trace_->is_complete_file())
+    return Fail("not-a-file", path(), "this comparison reads a run more than once", "save the stream in a file");
+  driver::TraceInput::Opened events = OpenEvents();
+  const bool has_header = events && HasAnyHeader(*events);
+  const bool is_mapped = !options_.check.maps.empty();
+  if (use == Use::kSet && !is_mapped && options_.check.specs.empty() && !has_header &&
+      (!events || (events->NextAsWritten() == nullptr && events->error())) && OpenPlainLog())
+    return {};
+  if (!events) return Fail(events.error());
+  header_ = events->merged().header();
+  is_log_ = is_mapped && !has_header;
+  if (!is_log_ || use == Use::kOlderSet || spec_files().size() != 1) return {};
+  const bool may_guess_order = events->merged().files().size() > 1 && !header_.clock_error_ns;
+  return may_guess_order || (use == Use::kSet && HasOpenOrder(*events)) ? ReadAsCheck() : Result<void>();
+}
+
+bool RunInput::OpenPlainLog() {
+  CheckOptions options = FollowerOptions(options_.check);
+  options.order = driver::LineOrder::kFile;
+  driver::TraceInput log(path_, options);
+  const auto as_log = [](trace::file::ReaderOptions& reader) { reader.is_foreign = reader.is_verbatim = true; };
+  log.Adjust(as_log);
+  driver::TraceInput::Opened events = log.Open(driver::TraceInput::Specs::kOptional);
+  if (!events || HasAnyHeader(*events) || events->NextAsWritten() == nullptr) return false;
+  std::shared_ptr<trace::file::StampOrder> order;
+  if (events->merged().files().size() > 1) {
+    const auto is_step = [](const trace::file::LocatedEvent&) { return true; };
+    if (auto stamps = trace::file::FindStampOrder(path_, log.reading().lanes.reader, is_step)) {
+      order = std::make_shared<trace::file::StampOrder>(std::move(*stamps));
+      order->sorts_lines = false;
+    }
+  }
+  trace_.emplace(path_, std::move(options));
+  trace_->Adjust([as_log, order](trace::file::ReaderOptions& reader) {
+    as_log(reader);
+    reader.stamp_order = order;
+  });
+  // No verdict depends on the order of these lines.
+  using Kind = trace::DoubtKind;
+  settled_ = {Kind::kGuessedNodes, Kind::kPartsAsNodes, Kind::kEqualTimes, Kind::kTimeGoesBack};
+  is_log_ = true;
+  return OpenEvents().has_value();
+}
+
+Result<void> RunInput::ReadAsCheck() {
+  CheckOptions options = driver::ForVerdictOnly(options_.check);
+  options.budget.is_vacuity_wanted = false;
+  options.budget.orders.keeps_order = true;
+  const report::CheckCase checked = std::move(driver::CheckTrace(path_, options).front());
+  if (const auto& orders = checked.result.orders; orders && checked.result.verdict == refine::Verdict::kConforms) {
+    const auto is_event = [](const refine::OrderedEvent& one) {
+      return one.kind == refine::OrderedEvent::Kind::kEvent;
+    };
+    if (std::ranges::all_of(orders->order, is_event)) {
+      for (const refine::OrderedEvent& one : orders->order) order_.push_back(one.event.index);
+    }
+  }
+  const auto stamps = checked.reading ? checked.reading->lanes.reader.stamp_order : nullptr;
+  if (!stamps || stamps->is_declared) return {};
+  using Kind = trace::DoubtKind;
+  for (const Kind kind : {Kind::kGuessedNodes, Kind::kPartsAsNodes, Kind::kEqualTimes}) {
+    if (!driver::HasDoubt(checked.result, kind)) settled_.push_back(kind);
+  }
+  trace_->Adjust([stamps](trace::file::ReaderOptions& reader) { reader.stamp_order = stamps; });
+  const driver::TraceInput::Opened events = OpenEvents();
+  return events ? Result<void>() : Fail(events.error());
+}
+
+bool RunInput::IsSettled(const trace::Doubt& doubt) const {
+  return std::ranges::any_of(settled_, [&](trace::DoubtKind kind) { return doubt.code == trace::DoubtCode(kind); });
 }
 
 }  // namespace kelpie::diff

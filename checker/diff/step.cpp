@@ -23,6 +23,11 @@ std::string FieldValueText(const Field& field) {
   return field.is_text ? field.value.symbol().text() : eval::ToString(field.value);
 }
 
+std::string ScalarText(const eval::Value& value) {
+  if (value.is_bool()) return value.as_bool() ? "true" : "false";
+  return value.is_int() ? std::to_string(value.as_int()) : value.symbol().text();
+}
+
 std::string StepText(const Step& step, std::size_t length_max) {
   std::string arguments;
   std::string facts;

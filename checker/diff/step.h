@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "checker/observe/mapping.h"
@@ -40,6 +41,8 @@ struct Step {
   std::vector<Field> fields;  // within a part, the arguments come first
   std::optional<std::int64_t> time_ns;
   std::optional<std::int64_t> duration_ns;  // of an operation
+  // The fields of the step's line that --latency names, with their text.
+  std::vector<std::pair<std::string, std::string>> line_keys;
 
   // What the checker takes. Both are meaningless unless `is_checkable`.
   observe::SaidEvent translated;
@@ -59,6 +62,8 @@ struct Step {
 // `b`, `held.ann'`, `event.amount`.
 [[nodiscard]] std::string FieldName(const Field& field);
 [[nodiscard]] std::string FieldValueText(const Field& field);
+// As a log has it, so a string is without quotes. Requires: a scalar.
+[[nodiscard]] std::string ScalarText(const eval::Value& value);
 // One line of at most `length_max` bytes.
 [[nodiscard]] std::string StepText(const Step& step, std::size_t length_max);
 // "run/n1.jsonl:7", or the file alone if it has no lines.

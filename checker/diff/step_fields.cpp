@@ -117,4 +117,13 @@ void DescribeWritten(const trace::Event& event, const observe::ValueReader& valu
   for (const trace::Claim& claim : event.claims) AddWritten(claim, values, writer);
 }
 
+void DescribeLogLine(const LogLine& line, Step& step) {
+  step.action = "`" + line.kind + "`";
+  step.fields.clear();
+  for (const LineValue& value : line.values) {
+    if (value.form == LineValue::Form::kName)
+      step.fields.push_back({.name = value.name, .value = eval::Value::String(value.text)});
+  }
+}
+
 }  // namespace kelpie::diff

@@ -41,6 +41,7 @@ std::optional<std::int64_t> StepReader::TimeOf(const trace::Event& event) const 
 
 trace::file::ReadWarnings StepReader::Warnings() const {
   trace::file::ReadWarnings warnings = events_.merged().Warnings();
+  std::erase_if(warnings, [this](const trace::Doubt& doubt) { return input_.IsSettled(doubt); });
   if (!side_ || !side_->mapping) return warnings;
   for (trace::Doubt& doubt : side_->mapping->audit().SimilarLineWarnings()) warnings.push_back(std::move(doubt));
   warnings = side_->mapper->line_doubts().WithoutDeclared(std::move(warnings));
@@ -58,7 +59,8 @@ Result<bool> StepReader::Next(Step& step) {
     trace::Event& event = *next;
     if (causality_ && side_ && !side_->mapping) clocks_.Learn(event);
     Causality::Past past = causality_ ? causality_->PastOf(event) : Causality::Past();
-    Result<bool> is_step = ReadEvent(event, past, step);
+    digest_.Add(events_.written());
+    Result<bool> is_step = observe_line_ ? ReadLogLine(event, past, step) : ReadEvent(event, past, step);
     if (!is_step) return is_step;
     if (causality_) causality_->Note(event, past, step_count_);
     if (!*is_step) continue;
@@ -74,6 +76,41 @@ Result<bool> StepReader::Next(Step& step) {
     if (!is_step || *is_step) return is_step;
   }
   return false;
+}
+
+Result<bool> StepReader::ReadLogLine(const trace::Event& event, Causality::Past& past, Step& step) {
+  const DiffOptions& options = input_.options();
+  const trace::file::LocatedEvent& written = events_.written();
+  const std::optional<LogLine> line = DescribeLine(written.event, options);
+  step.translated.ignored_kind.clear();
+  Result<bool> is_step = side_ ? ReadEvent(event, past, step) : line && line->is_record;
+  step.line_keys.clear();
+  if (!is_step || !line) return is_step;
+  for (const LineValue& value : line->values) {
+    if (std::ranges::count(options.latencies, value.name, &NamedLatency::argument) > 0)
+      step.line_keys.emplace_back(value.name, value.text);
+  }
+  ReadLine read{*line, events_.where(), written.time ? written.time : written.stamp_ns};
+  Step whole;
+  if (side_ && side_->mapper) {
+    read.use = &side_->mapper->use();
+    read.is_operation = event.kind == trace::EventKind::kCall || event.kind == trace::EventKind::kReturn;
+    read.step = *is_step && !read.is_operation ? &step : nullptr;
+    if (!read.is_taken()) read.ignored_kind = step.translated.ignored_kind;
+    if (read.step != nullptr && step.is_checkable && !options.ignored.names().empty()) {
+      std::swap(whole.observation, step.observation);
+      DescribeObserved(*side_->loaded.program, {}, whole);
+      std::swap(whole.observation, step.observation);
+      read.step = &whole;
+    }
+  } else if (!side_ && *is_step) {
+    DescribeLogLine(*line, step);
+    step.where = events_.where();
+    Number(event, event, past, step);
+    step.time_ns = TimeOf(event);
+  }
+  observe_line_(read);
+  return is_step;
 }
 
 Result<bool> StepReader::ReadEvent(const trace::Event& event, Causality::Past& past, Step& step) {

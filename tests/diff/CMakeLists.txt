@@ -13,6 +13,12 @@ add_test(NAME diff_clocks_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/cl
 set_tests_properties(diff_clocks_test PROPERTIES ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 kelpie_covers(diff_clocks_test TARGETS kelpie-checker ONLY checker/diff PATHS tests/diff/clocks_test.py)
 
+add_test(NAME diff_notations_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/notations_test.py)
+set_tests_properties(diff_notations_test PROPERTIES
+  ENVIRONMENT "KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/evidence")
+kelpie_covers(diff_notations_test TARGETS kelpie-checker ONLY checker/diff trace
+  PATHS tests/diff/notations_test.py tests/evidence/till_fixture.py)
+
 kelpie_test(diff_reference_test IN reference_tests SOURCES reference_test.cpp DEPENDS checker/cli impl/main)
 
 find_program(KELPIE_PYTHON python3)

@@ -72,6 +72,19 @@ class RandomRunsTest : public DiffTest {
 
   void Reseed(std::uint64_t seed) { random_ = test::Choices(seed); }
 
+  std::string FindChangedValue(std::uint64_t seed, std::size_t& at) {
+    Reseed(seed);
+    const Form form = seed % 2 == 0 ? Form::kPlain : Form::kNodes;
+    const Run run = MakeRun(60);
+    const bool is_interleaved = seed % 4 < 2;
+    Run other = is_interleaved ? Interleave(run) : run;
+    at = Below(other.size());
+    while (other[at].action != "Deposit" && other[at].action != "End") at = Below(other.size());
+    // In the same order the new value is one that other steps have, too. In another order it could then be theirs.
+    other[at].amount = is_interleaved ? 9 : 1 + other[at].amount % 5;
+    return DivergenceOf(LinesOf(run, form, "r"), LinesOf(other, form, seed % 8 >= 4 ? "other" : "r"));
+  }
+
   test::Choices random_{1};
 };
 
@@ -88,17 +101,11 @@ TEST_F(RandomRunsTest, AThousandLinearExtensionsAreEqual) {
 TEST_F(RandomRunsTest, OneChangedValueIsFoundAtItsEvent) {
   test::Seeds seeds(0, 300);
   for (const std::uint64_t seed : seeds) {
-    Reseed(seed);
     const Form form = seed % 2 == 0 ? Form::kPlain : Form::kNodes;
-    const Run run = MakeRun(60);
     const bool is_interleaved = seed % 4 < 2;
-    Run other = is_interleaved ? Interleave(run) : run;
-    std::size_t at = Below(other.size());
-    while (other[at].action != "Deposit" && other[at].action != "End") at = Below(other.size());
-    // In the same order the new value is one that other steps have, too. In another order it could then be theirs.
-    other[at].amount = is_interleaved ? 9 : 1 + other[at].amount % 5;
     const bool is_renamed = seed % 8 >= 4;
-    const std::string found = DivergenceOf(LinesOf(run, form, "r"), LinesOf(other, form, is_renamed ? "other" : "r"));
+    std::size_t at = 0;
+    const std::string found = FindChangedValue(seed, at);
     const std::string line = " " + std::to_string(at + 1);
     if (!is_interleaved) {
       EXPECT_EQ(found, std::string("changed").append(line).append(line));
@@ -110,6 +117,12 @@ TEST_F(RandomRunsTest, OneChangedValueIsFoundAtItsEvent) {
       EXPECT_THAT(found, testing::ContainsRegex(seeds.are_fixed() ? "^(changed|only)" : "^(changed|only|reordered)"));
     }
   }
+}
+
+// Pairing the ids in the order of their first steps gets further here, up to two steps that then look reordered.
+TEST_F(RandomRunsTest, AWrongPairingDoesNotReplaceAChangedValue) {
+  std::size_t at = 0;
+  EXPECT_THAT(FindChangedValue(202612290000132, at), testing::ContainsRegex("^(changed|only)"));
 }
 
 TEST_F(RandomRunsTest, ADepositThatPassesADoublingIsADifference) {

@@ -4,8 +4,12 @@ foreach(file IN LISTS files)
   string(REPLACE .py "" name evidence_${file})
   add_test(NAME ${name} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/${file})
   set_tests_properties(${name} PROPERTIES LABELS evidence TIMEOUT 600 ENVIRONMENT KELPIE_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  set(diff_folder "")
+  if(name MATCHES "diff|gates|baseline")
+    set(diff_folder checker/diff)
+  endif()
   kelpie_covers(${name} TARGETS kelpie-checker kelpie-trace PATHS tests/evidence/${file}
-    ONLY trace checker/observe checker/refine checker/driver checker/report checker/ci checker/init checker/cli)
+    ONLY trace checker/observe checker/refine checker/driver checker/report checker/ci checker/init checker/cli ${diff_folder})
 endforeach()
 kelpie_law(gates_law_nightly_test OF evidence_gates_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/gates_test.py -k _law_)
 

@@ -27,7 +27,7 @@ class AcceptedDoubts(EvidenceTest):
         self.check(0, "t.jsonl", "--spec", "Lock.tla", "--witness", "w.json")
         self.write({f"{side}/{i}.jsonl": CUT for side in ("base", "head") for i in range(5)})
         base = " ".join(f"base/{i}.jsonl" for i in range(5))
-        for command in ("check t.jsonl --spec Lock.tla", "recheck w.json", "lines t.jsonl", "diff t.jsonl t.jsonl",
+        for command in ("check t.jsonl --spec Lock.tla", "recheck w.json", "lines t.jsonl", "diff t.jsonl base/0.jsonl",
                         "diff t.jsonl whole.jsonl --spec Lock.tla",
                         f"diff --base {base} --head {base.replace('base', 'head')} --spec Lock.tla",
                         f"diff --base {base} --save-baseline b.jsonl --spec Lock.tla", "trace cat t.jsonl",

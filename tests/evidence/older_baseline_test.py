@@ -30,7 +30,7 @@ class OlderBaseline(EvidenceTest):
         options = ("--map", "M.tla", "--ignore", "time")
         self.run_verb(0, "diff", "--base", *runs, *options, "--save-baseline", "b.jsonl")
         header, *lines = map(json.loads, (self.folder / "b.jsonl").read_text().splitlines())
-        del header["templates"]
+        del header["templates"], header["digests"], header["ids"]
         [ignored] = [line for line in lines if line[0] == "ignored lines"]
         [receipts] = [outcome for outcome in ignored[1:] if "receipt" in outcome[0]]
         ignored[1:] = [one for one in ignored[1:] if one[0] == "(none)"]

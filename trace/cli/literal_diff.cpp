@@ -1,9 +1,11 @@
 #include "trace/cli/literal_diff.h"
 
+#include <filesystem>
 #include <ostream>
 
 #include "trace/cli/commands.h"
 #include "trace/cli/strict.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::trace::cli {
 
@@ -16,7 +18,7 @@ void LiteralDiff::DeclareShared(options::Command& command) {
         return options_.ignored.Add(name) ? "" : "no such field: " + name + "; one of " + choices;
       });
   command.AddFlag("--strict", options_.lanes.is_strict,
-                  "exit with 2 if a part of a trace or of its folder was not read");
+                  "exit with 2 on a doubt that may hide a difference, such as unread input or rounded times");
   AddAcceptDoubtOption(command, accepted_doubts_);
   command.AddFlag("--json", is_json_, "print the result as one JSON object");
 }
@@ -37,6 +39,8 @@ void LiteralDiff::DeclareOwn(options::Command& command) {
 int LiteralDiff::Run(const std::string& left, const std::string& right, std::ostream& out, std::ostream& err) const {
   Result<diff::RunDifference> difference = diff::CompareRuns({left}, {right}, options_);
   if (!difference.ok()) return FailVerb("kelpie.diff/1", difference.error(), is_json_, out, err);
+  if (std::error_code ignored; std::filesystem::equivalent(left, right, ignored))
+    difference->warnings.emplace_back(DoubtKind::kSameRuns, Place{.file = right}, "this is the left run again");
   difference->exit = ApplyStrict(difference->equal ? kExitOk : kExitDiffers, difference->warnings,
                                  options_.lanes.is_strict, accepted_doubts_, err);
   out << (is_json_ ? RenderJson(*difference) + "\n" : RenderText(*difference));

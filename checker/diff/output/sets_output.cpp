@@ -22,6 +22,7 @@ constexpr std::array<const char*, 4> kFindingChanges = {"lost", "gained", "highe
 
 std::string AmountText(MeasureKind kind, double amount) {
   if (kind == MeasureKind::kRelation) return amount > 0 ? "occurs" : "never";
+  if (kind == MeasureKind::kLine) return NumberText(amount) + " a run";
   return kind == MeasureKind::kLatency ? DurationText(amount)
          : IsLevel(kind)               ? NumberText(amount)
                                        : PercentText(amount);
@@ -153,7 +154,7 @@ void WriteFindingJson(const Finding& finding, trace::file::JsonBuilder& json) {
   json.Object().Key("kind").Text(NameOf(finding.measure.kind));
   json.Key("change").Text(kFindingChanges[static_cast<std::size_t>(finding.change)]);
   WriteTextOrNull(finding.measure.spec, json.Key("spec"));
-  json.Key("measure").Text(finding.measure.title).Key("outcome").Text(finding.outcome);
+  json.Key("measure").Text(ShownTitleOf(finding.measure)).Key("outcome").Text(finding.outcome);
   json.Key("p").Raw(NumberText(finding.p_value)).Key("correlation").Raw(NumberText(finding.correlation));
   for (std::size_t i = 0; i < 2; ++i) {
     const Finding::Side& side = finding.sides[i];
@@ -213,7 +214,9 @@ trace::file::JsonBuilder OpenSetsJson(const SetComparison& comparison, int exit)
   json.Key("base_runs").Number(comparison.run_counts[0]).Key("head_runs").Number(comparison.run_counts[1]);
   json.Key("false_alarm_rate").Raw(NumberText(comparison.options.false_alarm_rate));
   json.Key("features").Number(comparison.feature_count).Key("noise_fields").Number(comparison.noise_count);
-  json.Key("findings").Array();
+  json.Key("id_fields").Array();
+  for (const std::string& field : comparison.id_fields) json.Text(field);
+  json.End().Key("findings").Array();
   for (const Finding& finding : comparison.findings) WriteFindingJson(finding, json);
   json.End().Key("shifted").Array();
   for (const Finding& finding : comparison.shifted) WriteFindingJson(finding, json);

@@ -14,11 +14,10 @@ namespace {
 // The states that a check of the run finds after an event. That search also tries other orders, and operations.
 States CheckUpTo(RunSide& side, std::uint64_t index) {
   const RunInput& input = side.reader().input();
-  CheckOptions options = input.options().check;
+  CheckOptions options = driver::ForVerdictOnly(input.options().check);
   options.specs = {side.reader().side()->c.spec_file};
   options.at = index;
-  options.budget.repairs_max = 0;
-  report::CheckCase checked = std::move(driver::CheckTraceAsDeclared(input.path(), options).front());
+  report::CheckCase checked = std::move(driver::CheckTrace(input.path(), options).front());
   return checked.result.verdict == refine::Verdict::kConforms ? std::move(checked.frontier) : States();
 }
 

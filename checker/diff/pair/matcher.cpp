@@ -232,6 +232,14 @@ bool Matcher::IsIsolated(const MatchPoint& point) {
   return FindEdit(NodeOf(*slot)).has_value();
 }
 
+bool Matcher::IsUnavoidable(const MatchPoint& point) const {
+  const auto is_surplus = [&](bool is_left) {
+    const Slot* const slot = side(is_left).window().Find(is_left ? point.left : point.right);
+    return slot != nullptr && IsSurplus(*slot, is_left);
+  };
+  return is_surplus(true) || is_surplus(false);
+}
+
 std::vector<Renaming::NewPair> Matcher::ProposePairs(const MatchPoint& stop) {
   for (const bool is_left : {true, false}) {
     const Slot* const slot = side(is_left).window().Find(is_left ? stop.left : stop.right);

@@ -47,6 +47,8 @@ class Matcher {
   [[nodiscard]] std::vector<Renaming::NewPair> ProposePairs(const MatchPoint& stop);
   // Whether the next steps of the node agree, apart from their ids, after the two steps of the point.
   [[nodiscard]] bool IsIsolated(const MatchPoint& point);
+  // Whether a step of the point would lack a partner under every pairing of the ids.
+  [[nodiscard]] bool IsUnavoidable(const MatchPoint& point) const;
   // An unmatched step of the other run that equals this one; null if the window has none.
   [[nodiscard]] Slot* FindTwin(const Slot& slot, bool is_left);
 

@@ -1,6 +1,7 @@
 #include "checker/diff/pair/run_comparison.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <memory>
 #include <set>
@@ -26,6 +27,7 @@ struct Pass {
   std::optional<MatchPoint> earlier_cause;
   bool has_chosen = false;
   bool is_isolated = false;
+  bool is_unavoidable = false;
   std::vector<Renaming::NewPair> proposed_pairs;
   ConstantsByName constants;
   std::set<std::string> clock_names;
@@ -37,7 +39,9 @@ struct Pass {
     return earlier_cause ? earlier_cause->matched_count : result.matched_count;
   }
   // A difference that another pairing of the ids avoids is not the real one, unless the runs agree again after it.
+  // A pairing that only postpones an unavoidable difference may meet one of its own making first.
   [[nodiscard]] bool IsBetterThan(const Pass& other) const {
+    if (other.is_unavoidable && !is_unavoidable) return is_equal();
     return is_equal() || (!other.is_isolated && other.result.renamed_count > 0 && equal_count() > other.equal_count());
   }
 };
@@ -121,6 +125,7 @@ class PairComparer {
     if (*stop) {
       pass.proposed_pairs = matcher.ProposePairs(**stop);
       pass.is_isolated = matcher.IsIsolated(**stop);
+      pass.is_unavoidable = matcher.IsUnavoidable(**stop);
       // The pass that stops at the cause describes it.
       pass.result.divergence = pass.earlier_cause ? Divergence() : Describe(**stop, *sides[0], *sides[1], matcher);
     }
@@ -130,6 +135,13 @@ class PairComparer {
     }
     for (std::size_t i = 0; i < 2 && !*stop; ++i)
       WarnOfOtherLines(sides[i]->reader(), sides[1 - i]->reader(), pass.warnings);
+    const std::string digest = sides[0]->reader().DigestText();
+    std::error_code ignored;
+    if (std::filesystem::equivalent(inputs_[0]->path(), inputs_[1]->path(), ignored) ||
+        (!*stop && !digest.empty() && digest == sides[1]->reader().DigestText())) {
+      pass.warnings.emplace_back(trace::DoubtKind::kSameRuns, trace::Place{.file = inputs_[1]->path()},
+                                 "this is the left run again, or a copy with the same time stamps");
+    }
     return pass;
   }
 
@@ -188,8 +200,10 @@ std::vector<std::string> ConstantNotes(const RunInput& left, const RunInput& rig
 Result<RunComparison> CompareRuns(const std::string& left, const std::string& right, const DiffOptions& options) {
   RunInput left_input(left, options);
   RunInput right_input(right, options);
-  if (Result<void> opened = left_input.Open().and_then([&] { return right_input.Open(); }); !opened)
-    return tl::unexpected<Failure>(opened.error());
+  for (RunInput* const input : {&left_input, &right_input}) {
+    if (Result<void> opened = input->Open(RunInput::Use::kPair); !opened)
+      return tl::unexpected<Failure>(opened.error());
+  }
   RunComparison comparison{.runs = {left, right}};
   ConstantsByName constants;
   const std::vector<std::string> spec_files = SpecFilesOfBoth(left_input, right_input);

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "checker/diff/sets/finding_text.h"
+#include "checker/diff/sets/profile.h"
 #include "checker/diff/text_file.h"
 #include "checker/report/phrases.h"
 #include "trace/value/printable.h"
@@ -47,8 +48,14 @@ Result<std::vector<Acceptance>> ReadAcceptances(const std::string& path) {
   return acceptances;
 }
 
-std::string AcceptanceText(const Finding& finding, const SetComparison& comparison) {
-  return WithSingleBlanks(ChangeWord(finding) + (" " + trace::PrintableLine(FindingTitle(finding, comparison))));
+bool Accepts(const Acceptance& acceptance, const Finding& finding, const SetComparison& comparison) {
+  std::string text = acceptance.text;
+  // Earlier releases printed this title.
+  if (const std::size_t at = text.rfind(kThousandthsTitle);
+      at != std::string::npos && finding.measure.aspect == MeasureAspect::kThousandths)
+    text.erase(at, kThousandthsTitle.size());
+  return text ==
+         WithSingleBlanks(ChangeWord(finding) + (" " + trace::PrintableLine(FindingTitle(finding, comparison))));
 }
 
 }  // namespace kelpie::diff

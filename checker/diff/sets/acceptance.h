@@ -18,7 +18,6 @@ struct Acceptance {
 };
 
 [[nodiscard]] Result<std::vector<Acceptance>> ReadAcceptances(const std::string& path);
-// The line that accepts this finding.
-[[nodiscard]] std::string AcceptanceText(const Finding& finding, const SetComparison& comparison);
+[[nodiscard]] bool Accepts(const Acceptance& acceptance, const Finding& finding, const SetComparison& comparison);
 
 }  // namespace kelpie::diff

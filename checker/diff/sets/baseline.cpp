@@ -1,6 +1,7 @@
 #include "checker/diff/sets/baseline.h"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <utility>
 
@@ -19,6 +20,11 @@ constexpr std::size_t kBaselineBytesMax = std::size_t{256} << 20U;
 constexpr std::int64_t kBaselineRunsMax = 100'000;
 constexpr std::size_t kBaselineValuesMax = 50'000'000;
 constexpr const char* kSaveAgainHint = "write it again with kelpie diff --base RUN... --save-baseline FILE";
+
+// By MeasureAspect and by MeasureSource. The first release has no place for these, and only measures of lines get them.
+constexpr std::array<std::string_view, 11> kAspectNames = {
+    "plain", "steps", "arguments", "previous", "tail", "shortest", "thousandths", "ids", "kinds", "keys", "time"};
+constexpr std::array<std::string_view, 3> kSourceNames = {"steps", "lines", "duration"};
 
 std::string CompactNumber(std::int64_t value) {
   int zero_count = 0;
@@ -83,9 +89,11 @@ trace::Value FieldOf(const trace::Value& record, std::string_view name) {
   return found != record.fields().end() ? found->second : trace::Value();
 }
 
-// The format identifies a measure by its title, and has no other place for the remaining fields of its key.
+// The format identifies a measure of steps by its title, and has no other place for the remaining fields of its key.
 MeasureKey StoredKey(MeasureKey key, const std::string& title) {
   key.title = title;
+  if (key.source != MeasureSource::kSteps) return key;
+  if (key.kind == MeasureKind::kNumber && title.ends_with(kThousandthsTitle)) key.aspect = MeasureAspect::kThousandths;
   if (key.kind == MeasureKind::kNumber && title == kStepCountTitle) key.aspect = MeasureAspect::kStepCount;
   if (key.kind == MeasureKind::kValue && title.starts_with(kArgumentsTitle)) key.aspect = MeasureAspect::kArguments;
   if (key.kind == MeasureKind::kValue && title.ends_with(kPreviousTitle)) key.aspect = MeasureAspect::kPrevious;
@@ -94,6 +102,24 @@ MeasureKey StoredKey(MeasureKey key, const std::string& title) {
   key.is_of_node = (key.kind == MeasureKind::kSequence || key.kind == MeasureKind::kLatency) &&
                    MedianKeyOf(key).title.ends_with(kSameNodeTitle);
   return key;
+}
+
+bool HasSuffixOfAspect(const MeasureKey& key) {
+  return (key.aspect != MeasureAspect::kTail || key.title.ends_with(kTailTitle)) &&
+         (key.aspect != MeasureAspect::kShortest || key.title.ends_with(kShortestTitle)) &&
+         (key.aspect != MeasureAspect::kThousandths || key.title.ends_with(kThousandthsTitle)) &&
+         (key.aspect != MeasureAspect::kIds || key.title.ends_with(kIdsTitle));
+}
+
+std::string AboutLine(const MeasureKey& key) {
+  trace::file::JsonBuilder line;
+  line.Array().Text("about").Text(key.spec).Text(NameOf(key.kind)).Text(key.action);
+  if (key.source != MeasureSource::kSteps) {
+    line.Text(kSourceNames[static_cast<std::size_t>(key.source)])
+        .Text(kAspectNames[static_cast<std::size_t>(key.aspect)]);
+    line.Number(std::uint64_t{key.is_of_node ? 1U : 0U});
+  }
+  return line.End().text() + "\n";
 }
 
 class BaselineParser {
@@ -112,6 +138,14 @@ class BaselineParser {
     line_count = static_cast<std::size_t>(fields[4].as_int());
     const trace::Value specs = FieldOf(header, "specs");
     for (const trace::Value& spec : specs.elements()) set.specs.insert(spec.text());
+    const trace::Value digests = FieldOf(header, "digests");
+    set.has_lines = digests.kind() == trace::ValueKind::kSequence;
+    for (const trace::Value& digest : digests.elements()) set.digests.insert(digest.text());
+    const trace::Value ids = FieldOf(header, "ids");
+    for (const trace::Value& id : ids.elements()) {
+      if (!HasKinds(id.elements(), "ss")) return false;
+      set.id_fields.emplace(id.elements()[0].text(), id.elements()[1].text());
+    }
     return !set.specs.empty();
   }
 
@@ -121,11 +155,7 @@ class BaselineParser {
           Example{line[1].text(), static_cast<std::uint64_t>(line[2].as_int()), line[3].text()}));
       return true;
     }
-    if (HasKinds(line, "ssss") && line[0].text() == "about") {
-      const std::optional<MeasureKind> kind = FindMeasureKind(line[2].text());
-      if (kind) about_ = {line[1].text(), *kind, line[3].text(), ""};
-      return kind.has_value();
-    }
+    if ((HasKinds(line, "ssss") || HasKinds(line, "ssssssi")) && line[0].text() == "about") return ReadAbout(line);
     return about_ && line.size() > 1 && line[0].kind() == trace::ValueKind::kString && ReadMeasure(line);
   }
 
@@ -133,6 +163,19 @@ class BaselineParser {
   std::size_t line_count = 0;
 
  private:
+  bool ReadAbout(const std::vector<trace::Value>& line) {
+    const std::optional<MeasureKind> kind = FindMeasureKind(line[2].text());
+    if (!kind) return false;
+    MeasureKey& key = about_.emplace(MeasureKey{line[1].text(), *kind, line[3].text(), ""});
+    if (line.size() == 4) return true;
+    const auto* const source = std::ranges::find(kSourceNames, line[4].text());
+    const auto* const aspect = std::ranges::find(kAspectNames, line[5].text());
+    key.source = static_cast<MeasureSource>(source - kSourceNames.begin());
+    key.aspect = static_cast<MeasureAspect>(aspect - kAspectNames.begin());
+    key.is_of_node = line[6].as_int() != 0;
+    return source != kSourceNames.end() && aspect != kAspectNames.end();
+  }
+
   bool ReadMeasure(const std::vector<trace::Value>& line) {
     const auto [entry, is_new] = set.measures.try_emplace(StoredKey(*about_, line[0].text()));
     Measure& measure = entry->second;
@@ -149,7 +192,7 @@ class BaselineParser {
       if (example > 0) series.example = examples_[example - 1];
       if (!measure.outcomes.emplace(outcome[0].text(), std::move(series)).second) return false;
     }
-    return is_new;
+    return is_new && HasSuffixOfAspect(entry->first);
   }
 
   std::vector<ExamplePointer> examples_ = {};
@@ -164,14 +207,9 @@ std::string BaselineText(const RunSet& base) {
   std::map<Example, std::size_t> numbers;
   std::string examples;
   std::string measures;
-  const MeasureKey* about = nullptr;
+  std::string about;
   for (const auto& [key, measure] : base.measures) {
-    if (about == nullptr || about->spec != key.spec || about->kind != key.kind || about->action != key.action) {
-      about = &key;
-      measures +=
-          JsonBuilder().Array().Text("about").Text(key.spec).Text(NameOf(key.kind)).Text(key.action).End().text();
-      measures += '\n';
-    }
+    if (std::string next = AboutLine(key); next != about) measures += about = std::move(next);
     JsonBuilder line;
     line.Array().Text(key.title);
     for (const auto& [name, series] : measure.outcomes) {
@@ -202,6 +240,13 @@ std::string BaselineText(const RunSet& base) {
   header.End().Key("settings").Text(base.settings).Key("unfollowed").Number(base.unfollowed_count);
   header.Key("noise").Number(base.noise_count);
   if (!base.has_older_kinds) header.Key("templates").Number(std::uint64_t{1});
+  if (base.has_lines) {
+    header.Key("ids").Array();
+    for (const auto& [title, field] : base.id_fields) header.Array().Text(title).Text(field).End();
+    header.End().Key("digests").Array();
+    for (const std::string& digest : base.digests) header.Text(digest);
+    header.End();
+  }
   header.Key("lines").Number(static_cast<std::uint64_t>(std::ranges::count(lines, '\n'))).End();
   return header.text() + "\n" + lines;
 }

@@ -9,8 +9,8 @@ namespace kelpie::diff {
 
 namespace {
 
-constexpr std::array<std::string_view, 8> kKindNames = {"action", "latency", "sequence", "guard",
-                                                        "value",  "number",  "relation", "ignored"};
+constexpr std::array<std::string_view, 9> kKindNames = {"action", "latency",  "sequence", "guard", "value",
+                                                        "number", "relation", "ignored",  "line"};
 
 std::int64_t ThreeDigits(std::int64_t value) {
   std::int64_t scale = 1;
@@ -30,10 +30,46 @@ std::optional<MeasureKind> FindMeasureKind(std::string_view name) {
 
 const ExamplePointer& LazyExample::Get() {
   constexpr std::size_t kTextBytesMax = 110;
-  if (!example_)
+  if (!example_) {
     example_ = std::make_shared<const Example>(
-        Example{PlaceText(step_.where), step_.where.index, StepText(step_, kTextBytesMax)});
+        step_ != nullptr ? Example{PlaceText(where_), where_.index, StepText(*step_, kTextBytesMax)}
+                         : Example{PlaceText(where_), 0, ""});
+  }
   return example_;
+}
+
+MeasureKey StepCountKeyOf(const std::string& spec) {
+  return {spec, MeasureKind::kNumber, "", std::string(kStepCountTitle), MeasureAspect::kStepCount};
+}
+
+MeasureKey RunTimeKeyOf(const std::string& spec) {
+  return {spec, MeasureKind::kLine, "", "time of a run", MeasureAspect::kRunTime, false, MeasureSource::kLines};
+}
+
+MeasureKey IdKeyOf(MeasureKey key) {
+  key.title += kIdsTitle;
+  key.aspect = MeasureAspect::kIds;
+  return key;
+}
+
+double UnitOf(const MeasureKey& key) {
+  if (key.kind == MeasureKind::kLatency || key.kind == MeasureKind::kRelation) return 1;
+  if (key.aspect == MeasureAspect::kThousandths) return 1000;
+  const bool is_whole = key.source == MeasureSource::kSteps || key.aspect == MeasureAspect::kStepCount;
+  return key.kind == MeasureKind::kNumber && is_whole ? 1 : kWholeShare;
+}
+
+std::string ShownTitleOf(const MeasureKey& key) {
+  const std::string_view suffix = key.aspect == MeasureAspect::kThousandths ? kThousandthsTitle
+                                  : key.aspect == MeasureAspect::kIds       ? kIdsTitle
+                                                                            : "";
+  return key.title.substr(0, key.title.size() - suffix.size());
+}
+
+std::uint64_t CountOf(const std::map<std::string, Tally>& tallies) {
+  std::uint64_t total = 0;
+  for (const auto& [name, tally] : tallies) total += tally.count;
+  return total;
 }
 
 MeasureKey MedianKeyOf(MeasureKey key) {
@@ -44,8 +80,7 @@ MeasureKey MedianKeyOf(MeasureKey key) {
 }
 
 void Profile::AddShares(const MeasureKey& key, const std::map<std::string, Tally>& tallies) {
-  std::uint64_t total = 0;
-  for (const auto& [name, tally] : tallies) total += tally.count;
+  const std::uint64_t total = CountOf(tallies);
   for (const auto& [name, tally] : tallies) {
     if (tally.count == 0) continue;
     const auto share = static_cast<std::int64_t>(tally.count * kWholeShare / total);
@@ -59,7 +94,11 @@ void Profile::AddLevel(const MeasureKey& key, const std::string& outcome, std::i
 
 void Sample::Add(std::int64_t value, LazyExample& step) {
   constexpr std::size_t kExamplesMax = 8;
-  if (examples_.size() < kExamplesMax) examples_.emplace_back(value, step.Get());
+  if (examples_.size() < kExamplesMax) {
+    examples_.emplace_back(value, step.Get());
+  } else if (value > examples_.back().first) {  // so that a tail has an example
+    examples_.back() = {value, step.Get()};
+  }
   // The hash keeps a period in the stream from lining up with the stride.
   if (stride_ > 1 && (eval::MixHash(count_++, 1) >> 20U) % stride_ != 0) return;
   values_.push_back(value);

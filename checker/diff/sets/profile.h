@@ -33,6 +33,22 @@ inline constexpr std::string_view kPreviousTitle = ", compared with its previous
 inline constexpr std::string_view kTailTitle = " (tail)";
 inline constexpr std::string_view kShortestTitle = " (shortest)";  // likewise
 inline constexpr std::string_view kSameNodeTitle = " on the same node";
+inline constexpr std::string_view kThousandthsTitle = ", times 1000";  // after a field
+inline constexpr std::string_view kIdsTitle = " (ids)";                // likewise
+// Outcomes of MeasureAspect::kIds, besides the spellings of a missing value.
+inline constexpr std::string_view kVaryingValues = "(varying)";
+inline constexpr std::string_view kOneValue = "(mostly one value)";
+
+inline constexpr std::size_t kTailValuesMin = 20;  // of a latency whose tail is measured
+
+[[nodiscard]] MeasureKey StepCountKeyOf(const std::string& spec);
+[[nodiscard]] MeasureKey RunTimeKeyOf(const std::string& spec);
+// From the key of a field's values.
+[[nodiscard]] MeasureKey IdKeyOf(MeasureKey key);
+// What a stored value of the measure is divided by.
+[[nodiscard]] double UnitOf(const MeasureKey& key);
+// The title without what only keeps it apart in a baseline.
+[[nodiscard]] std::string ShownTitleOf(const MeasureKey& key);
 
 // Of a tail or a shortest time: the key of the median of the same latency. Any other key as it is.
 [[nodiscard]] MeasureKey MedianKeyOf(MeasureKey key);
@@ -45,11 +61,14 @@ inline constexpr std::string_view kSameNodeTitle = " on the same node";
 // Makes the example of a step when the first outcome asks for it.
 class LazyExample {
  public:
-  explicit LazyExample(const Step& step) : step_(step) {}
+  explicit LazyExample(const Step& step) : where_(step.where), step_(&step) {}
+  // Of a line, which its place shows best.
+  explicit LazyExample(const refine::EventReference& where) : where_(where) {}
   [[nodiscard]] const ExamplePointer& Get();
 
  private:
-  const Step& step_;
+  const refine::EventReference& where_;
+  const Step* step_ = nullptr;
   ExamplePointer example_;
 };
 
@@ -62,6 +81,8 @@ struct Tally {
   }
 };
 
+[[nodiscard]] std::uint64_t CountOf(const std::map<std::string, Tally>& tallies);
+
 struct Outcome {
   std::int64_t value = 0;  // three significant digits
   ExamplePointer example;  // may be null
@@ -70,6 +91,7 @@ struct Outcome {
 struct Profile {
   std::map<MeasureKey, std::map<std::string, Outcome>> measures;
   std::set<MeasureKey> overflowed;  // fields with too many values to be a measure
+  std::set<MeasureKey> amounts;     // as in RunSet
   std::map<MeasureKey, LatencySpan> spans;
 
   // Each outcome gets its share of the total. Adds nothing if the total is 0.
@@ -87,7 +109,7 @@ class Sample {
   [[nodiscard]] std::size_t size() const { return values_.size(); }
   // Requires: not empty.
   [[nodiscard]] std::int64_t Percentile(int percent) const;
-  // Of the first few values, the one that is nearest to `value`.
+  // Of the first few values and the greatest later one, the one that is nearest to `value`.
   [[nodiscard]] ExamplePointer ExampleNear(std::int64_t value) const;
   // Whether the second half is mostly above the first, as of a counter or a clock.
   [[nodiscard]] bool is_growing() const;

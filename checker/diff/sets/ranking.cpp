@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <tuple>
 
+#include "checker/diff/log_line.h"
 #include "checker/diff/sets/profile.h"
 
 namespace kelpie::diff {
@@ -12,11 +13,12 @@ namespace kelpie::diff {
 namespace {
 
 enum class Tier : std::uint8_t {
-  kNewKind,       // of step or of ignored line
+  kNewKind,       // of step or of line
   kNewValue,      // of a field
-  kEndsEarly,     // or an action is gone
+  kEndsEarly,     // or an action or a kind of line is gone
+  kMoreOften,     // more errors, or an action whose share has doubled
   kAllOrNothing,  // any other order, guard or value that only one side has
-  kUnevenValue,   // the share of a value has halved or doubled
+  kUnevenValue,   // an amount, or the share of a value or a line, has halved or doubled
   kTail,          // of the time of one step
   kShift,
 };
@@ -31,13 +33,20 @@ Tier TierOf(const Finding& finding) {
   const MeasureKey& key = finding.measure;
   const bool is_gained = finding.change == Finding::Change::kGained;
   const bool is_lost = finding.change == Finding::Change::kLost;
-  if (is_gained && (key.kind == MeasureKind::kAction || key.kind == MeasureKind::kIgnored)) return Tier::kNewKind;
-  if (is_gained && IsFieldValue(key)) return Tier::kNewValue;
-  if (is_lost && key.kind == MeasureKind::kAction) return Tier::kEndsEarly;
+  const bool is_line = key.kind == MeasureKind::kIgnored || key.kind == MeasureKind::kLine;
+  if (is_gained && (key.kind == MeasureKind::kAction || is_line || key.aspect == MeasureAspect::kKinds))
+    return Tier::kNewKind;
+  if ((is_gained && IsFieldValue(key)) || key.aspect == MeasureAspect::kIds) return Tier::kNewValue;
+  if (is_lost && (key.kind == MeasureKind::kAction || is_line || key.aspect == MeasureAspect::kKeys))
+    return Tier::kEndsEarly;
   if (key.aspect == MeasureAspect::kStepCount && finding.change == Finding::Change::kLower) return Tier::kEndsEarly;
+  if (is_line && finding.change == Finding::Change::kHigher && IsErrorKind(finding.outcome)) return Tier::kMoreOften;
+  if (key.kind == MeasureKind::kAction && finding.change == Finding::Change::kHigher && FactorOf(finding) >= 2)
+    return Tier::kMoreOften;
   if ((is_gained || is_lost) && (key.kind < MeasureKind::kValue || IsFieldValue(key))) return Tier::kAllOrNothing;
   if (key.aspect == MeasureAspect::kTail) return Tier::kTail;
-  return IsFieldValue(key) && FactorOf(finding) >= 2 ? Tier::kUnevenValue : Tier::kShift;
+  const bool is_amount = key.kind == MeasureKind::kNumber && key.source == MeasureSource::kLines;
+  return (IsFieldValue(key) || is_amount || is_line) && FactorOf(finding) >= 2 ? Tier::kUnevenValue : Tier::kShift;
 }
 
 }  // namespace

@@ -6,10 +6,13 @@
 #include <utility>
 
 #include "checker/base/assert.h"
+#include "checker/diff/sets/checked_order.h"
 #include "checker/diff/sets/guard_measures.h"
+#include "checker/diff/sets/line_measures.h"
 #include "checker/diff/sets/value_measures.h"
 #include "checker/os/worker_pool.h"
 #include "trace/file/run.h"
+#include "trace/value/doubt_kind.h"
 
 namespace kelpie::diff {
 
@@ -20,6 +23,7 @@ struct ProfiledRun {
   std::set<std::string> specs;
   std::uint64_t step_count = 0;
   bool is_followed = true;
+  std::string digest;
   trace::file::ReadWarnings warnings;
 };
 
@@ -35,8 +39,28 @@ void AddIgnoredLines(const std::string& spec, const StepReader& reader, Profile&
   profile.AddShares({spec, MeasureKind::kIgnored, "", "ignored lines"}, tallies);
 }
 
-Result<void> AddSpecProfile(RunInput& input, const std::string& spec_file, const DiffOptions& options,
-                            ProfiledRun& run) {
+// Without a mapping, the lines are the steps. Their rates and values are measures of lines already. Which line of a log
+// comes next is mostly the scheduler's choice, and nothing orders the lines of two logs that have the same stamp.
+void KeepMeasuresOfPlainLog(bool has_several_logs, Profile& profile) {
+  const bool has_ids = std::ranges::any_of(profile.measures, [](const auto& one) {
+    return one.first.kind == MeasureKind::kLatency && !one.first.is_of_node && !one.first.action.empty();
+  });
+  const auto is_dropped = [&](const auto& one) {
+    const MeasureKey& key = one.first;
+    return key.kind == MeasureKind::kAction || (key.is_of_node && has_ids) ||
+           (key.kind == MeasureKind::kSequence && (key.is_of_node || has_several_logs));
+  };
+  std::erase_if(profile.measures, is_dropped);
+  std::erase_if(profile.spans, is_dropped);
+  for (auto& [key, outcomes] : std::exchange(profile.measures, {})) {
+    MeasureKey of_lines = key;
+    of_lines.source = MeasureSource::kLines;
+    profile.measures.emplace(std::move(of_lines), std::move(outcomes));
+  }
+}
+
+Result<void> AddSpecProfile(RunInput& input, const std::string& spec_file, bool has_lines, ProfiledRun& run) {
+  const DiffOptions& options = input.options();
   constexpr std::size_t kBatchSize = 64;
   const auto opened = StepReader::Open(input, spec_file, 0);
   if (!opened) return tl::unexpected<Failure>(opened.error());
@@ -51,15 +75,20 @@ Result<void> AddSpecProfile(RunInput& input, const std::string& spec_file, const
   }
   SequenceMeasures sequences(options.id_names, options.latencies);
   ValueMeasures values(names ? &*names : nullptr, options.id_names);
+  LineMeasures lines;
+  const bool is_plain_log = input.is_log() && reader.side() == nullptr;
+  if (has_lines && input.is_log() && (is_plain_log || reader.side()->mapping))
+    reader.ObserveLines([&lines](const ReadLine& line) { lines.Add(line); });
+  CheckedOrder steps(reader, input.checked_order());
   std::vector<Step> batch(kBatchSize);
   for (std::size_t count = kBatchSize; count == kBatchSize;) {
     for (count = 0; count < kBatchSize; ++count) {
-      const Result<bool> has_step = reader.Next(batch[count]);
+      const Result<bool> has_step = steps.Next(batch[count]);
       if (!has_step) return tl::unexpected<Failure>(has_step.error());
       if (!*has_step) break;
       LazyExample example(batch[count]);
       sequences.Add(batch[count], example);
-      values.Add(batch[count], example);
+      if (!is_plain_log) values.Add(batch[count], example);
     }
     if (guards) guards->Add(std::span(batch).first(count));
   }
@@ -68,22 +97,33 @@ Result<void> AddSpecProfile(RunInput& input, const std::string& spec_file, const
     run.profile.spans.clear();
     std::erase_if(run.profile.measures, [](const auto& one) { return one.first.aspect == MeasureAspect::kShortest; });
   }
+  if (is_plain_log) KeepMeasuresOfPlainLog(reader.file_count() > 1, run.profile);
   values.AddTo(spec, run.profile);
+  lines.AddTo(spec, run.profile);
   if (reader.side() != nullptr && reader.side()->mapping) AddIgnoredLines(spec, reader, run.profile);
   if (guards && !guards->AddTo(spec, run.profile)) run.is_followed = false;
   run.specs.insert(spec);
   run.step_count += reader.step_count();
+  run.digest = reader.DigestText();
   run.warnings = reader.Warnings();
+  run.warnings.insert(run.warnings.end(), lines.doubts().begin(), lines.doubts().end());
+  if (is_plain_log && sequences.has_more_roles()) {
+    run.warnings.emplace_back(trace::DoubtKind::kIncompleteReport, trace::Place{.file = input.path()},
+                              "times between lines were measured for the first " +
+                                  std::to_string(SequenceMeasures::kRolesMax) + " kinds of line and their ids");
+    run.warnings.back().cure = "let a mapping choose the steps";
+  }
   return {};
 }
 
-Result<ProfiledRun> ProfileRun(const std::string& path, const DiffOptions& options) {
+Result<ProfiledRun> ProfileRun(const std::string& path, const DiffOptions& options, bool has_lines) {
   RunInput input(path, options);
-  if (Result<void> opened = input.Open(); !opened) return tl::unexpected<Failure>(opened.error());
+  if (Result<void> opened = input.Open(has_lines ? RunInput::Use::kSet : RunInput::Use::kOlderSet); !opened)
+    return tl::unexpected<Failure>(opened.error());
   ProfiledRun run;
   for (const std::string& file : input.spec_files().empty() ? std::vector<std::string>{""} : input.spec_files()) {
-    Result<void> added = AddSpecProfile(input, file, options, run);
-    while (!added && input.MustRestart()) added = AddSpecProfile(input, file, options, run);
+    Result<void> added = AddSpecProfile(input, file, has_lines, run);
+    while (!added && input.MustRestart()) added = AddSpecProfile(input, file, has_lines, run);
     if (!added) return tl::unexpected<Failure>(added.error());
   }
   if (run.step_count > 0) return run;
@@ -109,6 +149,8 @@ void AddRun(ProfiledRun run, std::size_t index, RunSet& set) {
                std::max(longest.node_step_count, span.node_step_count)};
   }
   set.overflowed.merge(run.profile.overflowed);
+  set.amounts.merge(run.profile.amounts);
+  if (!run.digest.empty()) set.digests.insert(run.digest);
   set.specs.merge(run.specs);
   set.unfollowed_count += run.is_followed ? 0 : 1;
   set.warnings.insert(set.warnings.end(), run.warnings.begin(), run.warnings.end());
@@ -162,10 +204,15 @@ Result<std::vector<std::string>> ListRuns(const std::vector<std::string>& paths)
   return runs;
 }
 
-Result<RunSet> ReadRunSet(const std::vector<std::string>& runs, const DiffOptions& options) {
+Result<RunSet> ReadRunSet(const std::vector<std::string>& runs, const DiffOptions& options, bool has_lines) {
   KELPIE_ASSERT(!runs.empty(), "a set has a run");
   RunSet set{.run_count = runs.size(), .settings = SettingsText(options)};
   set.ignores_time = std::ranges::count(options.ignored.names(), "time") > 0;
+  set.has_lines = has_lines;
+  for (const std::string& run : runs) {
+    std::error_code ignored;
+    set.paths.push_back(std::filesystem::weakly_canonical(run, ignored).string());
+  }
   const std::size_t jobs = std::clamp<std::size_t>(options.check.jobs, 1, runs.size());
   os::WorkerPool pool(jobs);
   // A few runs at a time, so that only their profiles are held apart from the table.
@@ -173,12 +220,18 @@ Result<RunSet> ReadRunSet(const std::vector<std::string>& runs, const DiffOption
     std::vector<Result<ProfiledRun>> profiled(std::min(4 * jobs, runs.size() - first));
     std::atomic<std::size_t> next = 0;
     pool.Run(jobs, [&](std::size_t) {
-      for (std::size_t i = next++; i < profiled.size(); i = next++) profiled[i] = ProfileRun(runs[first + i], options);
+      for (std::size_t i = next++; i < profiled.size(); i = next++)
+        profiled[i] = ProfileRun(runs[first + i], options, has_lines);
     });
     for (std::size_t i = 0; i < profiled.size(); ++i) {
       if (!profiled[i]) return tl::unexpected<Failure>(profiled[i].error());
       AddRun(std::move(*profiled[i]), first + i, set);
     }
+  }
+  // A run that lacks all lines of a group still says that they did not occur.
+  for (auto& [key, measure] : set.measures) {
+    if (key.kind == MeasureKind::kLine && key.aspect == MeasureAspect::kPlain)
+      measure.is_present.assign(set.run_count, true);
   }
   return set;
 }
@@ -193,11 +246,25 @@ void ForgetNoise(RunSet& base) {
       // The head has an example of everything that it did not lose, and it takes several runs to lose something.
       if (IsLevel(key.kind) || run_count < 3) series.example = nullptr;
     }
-    if (key.kind == MeasureKind::kValue && single_count > 3 && 2 * single_count > measure.outcomes.size())
-      noise.insert(key);
+    if (IsFieldValue(key) && single_count > 3 && 2 * single_count > measure.outcomes.size()) noise.insert(key);
   }
-  for (const MeasureKey& key : noise) base.measures.erase(key);
-  base.noise_count = noise.size();
+  std::set<MeasureKey> unsuited;
+  for (const auto& [key, measure] : base.measures) {
+    if (key.source == MeasureSource::kSteps) continue;
+    const bool is_number = key.kind == MeasureKind::kNumber && key.aspect != MeasureAspect::kStepCount;
+    if (is_number && key.source == MeasureSource::kLines && !base.amounts.contains(MedianKeyOf(key)))
+      unsuited.insert(key);
+    if (IsFieldValue(key) && !noise.contains(key)) unsuited.insert(IdKeyOf(key));
+  }
+  for (const MeasureKey& key : unsuited) base.measures.erase(key);
+  for (const MeasureKey& key : noise) {
+    base.measures.erase(key);
+    MeasureKey number{key.spec, MeasureKind::kNumber, key.action, key.title};
+    const bool has_median = base.measures.contains(number);
+    number.title += kThousandthsTitle;
+    if (!has_median && !base.measures.contains(number)) base.id_fields.emplace(key.title, key.field);
+  }
+  base.noise_count = base.id_fields.size();
 }
 
 }  // namespace kelpie::diff

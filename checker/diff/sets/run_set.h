@@ -23,11 +23,14 @@ namespace kelpie::diff {
 // twice is an error, because it is not independent of itself.
 [[nodiscard]] Result<std::vector<std::string>> ListRuns(const std::vector<std::string>& paths);
 
-// Cost: one pass over a run for each of its specifications. Memory does not grow with the length of a run.
-[[nodiscard]] Result<RunSet> ReadRunSet(const std::vector<std::string>& runs, const DiffOptions& options);
+// Cost: one pass over a run for each of its specifications. Memory does not grow with the length of a run,
+// except where `check` has to find the order of a log. `has_lines`: as in RunSet.
+[[nodiscard]] Result<RunSet> ReadRunSet(const std::vector<std::string>& runs, const DiffOptions& options,
+                                        bool has_lines = true);
 
 // Makes the set a base. It drops the values of each field that looks like an id or a counter: it has too many values
-// in a run, or most of its values occur in one run only. It also drops the examples that no finding would show.
+// in a run, or most of its values occur in one run only. Of the measures of a field of a line, it keeps those
+// that suit what the field is. It also drops the examples that no finding would show.
 void ForgetNoise(RunSet& base);
 
 }  // namespace kelpie::diff

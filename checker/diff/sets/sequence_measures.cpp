@@ -8,7 +8,7 @@ namespace kelpie::diff {
 namespace {
 
 constexpr std::size_t kActionsMax = 1'000;     // further ones are counted together
-constexpr std::size_t kExtremeValuesMin = 40;  // of a latency whose tail and shortest time are measured
+constexpr std::size_t kExtremeValuesMin = 40;  // of a latency whose shortest time is measured
 constexpr std::size_t kNodeTimesMax = 1'000;   // a latency counts as spanning at most so many steps of a node
 
 void AddTimeBetween(std::optional<std::int64_t> from_ns, std::optional<std::int64_t> to_ns, LazyExample& example,
@@ -32,7 +32,7 @@ void AddPercentile(const MeasureKey& key, const Sample& sample, int percent, Lat
 // node than is usual. A shortest time far below the median says nothing about the usual step.
 void AddExtremes(const MeasureKey& median, const Sample& times, const LatencySpan& span, std::uint64_t usual_step_count,
                  Profile& profile) {
-  if (times.size() < kExtremeValuesMin) return;
+  if (times.size() < kTailValuesMin) return;
   const auto key = [&](MeasureAspect aspect, std::string_view suffix) {
     MeasureKey extreme = median;
     extreme.title += suffix;
@@ -40,9 +40,33 @@ void AddExtremes(const MeasureKey& median, const Sample& times, const LatencySpa
     return extreme;
   };
   AddPercentile(key(MeasureAspect::kTail, kTailTitle), times, 95, span, profile);
-  if (span.node_step_count <= 2 * usual_step_count && times.Percentile(0) > times.Percentile(50) / 4)
+  if (times.size() >= kExtremeValuesMin && span.node_step_count <= 2 * usual_step_count &&
+      times.Percentile(0) > times.Percentile(50) / 4)
     AddPercentile(key(MeasureAspect::kShortest, kShortestTitle), times, 0, {span.last_action, 1, span.node_step_count},
                   profile);
+}
+
+// A step of several actions has the name of each. The kind of a line, which is in backquotes, is named by any part.
+bool IsNamedBy(const std::string& action, const std::string& name) {
+  if (action.starts_with('`')) return action.find(name) != std::string::npos;
+  return action == name ||
+         (action.find(' ') != std::string::npos && (" " + action + " ").find(" " + name + " ") != std::string::npos);
+}
+
+// The values by which --latency pairs the step, and whether it has `argument` as an argument or as a field of its line.
+// Two actions may call one thing by different names, so otherwise any of its arguments may be the value.
+std::pair<std::vector<std::uint64_t>, bool> KeysOf(const Step& step, const std::string& argument) {
+  if (argument.empty()) return {{0}, true};
+  std::vector<std::uint64_t> keys;
+  for (const Field& field : step.fields) {
+    if (!field.is_argument()) continue;
+    keys.push_back(field.value.is_scalar() ? TextHash(ScalarText(field.value)) : ValueHash(field.value));
+    if (field.name == argument) return {{keys.back()}, true};
+  }
+  for (const auto& [name, text] : step.line_keys) {
+    if (name == argument) return {{TextHash(text)}, true};
+  }
+  return {keys, false};
 }
 
 }  // namespace
@@ -54,7 +78,8 @@ std::string NamedLatency::Title() const {
 std::optional<std::uint32_t> SequenceMeasures::RoleOf(const std::string& action, const std::string& argument) {
   const std::uint64_t hash = eval::MixHash(TextHash(action), TextHash(argument));
   if (const auto found = role_by_hash_.find(hash); found != role_by_hash_.end()) return found->second;
-  if (roles_.size() == kRolesMax) return std::nullopt;
+  has_more_roles_ = roles_.size() == kRolesMax;
+  if (has_more_roles_) return std::nullopt;
   roles_.push_back({action, argument, {}});
   return role_by_hash_[hash] = static_cast<std::uint32_t>(roles_.size() - 1);
 }
@@ -122,17 +147,16 @@ std::string SequenceMeasures::FollowerName(const Subject& subject, std::uint32_t
 void SequenceMeasures::AddNamed(const Step& step, LazyExample& example) {
   for (std::size_t i = 0; i < named_.size(); ++i) {
     const NamedLatency& named = named_[i];
-    if (step.action != named.from && step.action != named.to) continue;
-    const auto field = std::ranges::find_if(
-        step.fields, [&](const Field& one) { return one.is_argument() && one.name == named.argument; });
-    if (!named.argument.empty() && field == step.fields.end()) continue;
-    std::optional<std::int64_t>& start_ns =
-        named_starts_[eval::MixHash(i + 1, named.argument.empty() ? 0 : ValueHash(field->value))];
-    if (step.action == named.to) {
-      AddTimeBetween(start_ns, step.time_ns, example, named_samples_[i]);
-      start_ns.reset();
+    const bool is_from = IsNamedBy(step.action, named.from);
+    const bool is_to = IsNamedBy(step.action, named.to);
+    if (!is_from && !is_to) continue;
+    const auto [keys, has_argument] = KeysOf(step, named.argument);
+    for (const std::uint64_t key : keys) {
+      NamedStart& start = named_starts_[eval::MixHash(i + 1, key)];
+      if (is_to && (has_argument || start.has_argument))
+        AddTimeBetween(std::exchange(start, {}).time_ns, step.time_ns, example, named_samples_[i]);
+      if (is_from && !start.time_ns) start = {step.time_ns, has_argument};
     }
-    if (step.action == named.from && !start_ns) start_ns = step.time_ns;
   }
 }
 
@@ -144,7 +168,9 @@ LatencySpan SequenceMeasures::Latency::SpanTo(const std::string& action) const {
 LatencySpan SequenceMeasures::SpanOf(const NamedLatency& named) const {
   LatencySpan span{named.to};
   for (const auto& [roles, latency] : latencies_) {
-    if (roles_[roles / kRolesMax].action != named.from || roles_[roles % kRolesMax].action != named.to) continue;
+    if (!IsNamedBy(roles_[roles / kRolesMax].action, named.from) ||
+        !IsNamedBy(roles_[roles % kRolesMax].action, named.to))
+      continue;
     const LatencySpan one = latency.SpanTo(named.to);
     span = {named.to, std::max(span.step_count, one.step_count), std::max(span.node_step_count, one.node_step_count)};
   }
@@ -168,8 +194,7 @@ std::string SequenceMeasures::SubjectText(const Role& first, const Role& second)
 }
 
 void SequenceMeasures::AddTo(const std::string& spec, Profile& profile) const {
-  profile.AddLevel({spec, MeasureKind::kNumber, "", std::string(kStepCountTitle), MeasureAspect::kStepCount}, "count",
-                   static_cast<std::int64_t>(step_count_), nullptr);
+  profile.AddLevel(StepCountKeyOf(spec), "count", static_cast<std::int64_t>(step_count_), nullptr);
   profile.AddShares({spec, MeasureKind::kAction, "", "action"}, actions_);
   for (const Role& role : roles_) {
     const std::string title = "step after " + role.action + SubjectText(role, role);

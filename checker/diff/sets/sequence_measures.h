@@ -28,6 +28,7 @@ class SequenceMeasures {
       : id_names_(id_names), named_(named), named_samples_(named.size()) {}
 
   void Add(const Step& step, LazyExample& example);
+  [[nodiscard]] bool has_more_roles() const { return has_more_roles_; }
   void AddTo(const std::string& spec, Profile& profile) const;
 
  private:
@@ -55,6 +56,10 @@ class SequenceMeasures {
     std::uint32_t role = 0;
     std::uint64_t value = 0;
   };
+  struct NamedStart {
+    std::optional<std::int64_t> time_ns;
+    bool has_argument = false;  // by its name
+  };
   struct Subject {
     std::vector<Mention> mentions;         // the latest of each role, oldest first
     std::vector<NamedArgument> arguments;  // of the latest step
@@ -79,9 +84,10 @@ class SequenceMeasures {
   std::unordered_map<std::size_t, Latency> latencies_;          // by first role * kRolesMax + second role
   RecentTable<std::deque<std::int64_t>> times_by_node_{1'000};  // of its latest steps
   std::vector<Sample> named_samples_;
-  RecentTable<std::optional<std::int64_t>> named_starts_{100'000};
+  RecentTable<NamedStart> named_starts_{100'000};
   std::vector<NamedArgument> arguments_;  // of the step at hand
   std::uint64_t step_count_ = 0;
+  bool has_more_roles_ = false;
 };
 
 }  // namespace kelpie::diff

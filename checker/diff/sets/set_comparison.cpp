@@ -9,16 +9,19 @@
 #include "checker/diff/number_text.h"
 #include "checker/diff/sets/acceptance.h"
 #include "checker/diff/sets/interleaving.h"
+#include "checker/diff/sets/line_changes.h"
 #include "checker/diff/sets/machine_shift.h"
 #include "checker/diff/sets/max_statistic.h"
 #include "checker/diff/sets/older_kinds.h"
 #include "checker/diff/sets/ranking.h"
+#include "checker/report/phrases.h"
 #include "trace/value/doubt_kind.h"
 
 namespace kelpie::diff {
 
 namespace {
 
+constexpr std::size_t kListBytesMax = 300;
 constexpr double kTailFactorMin = 3;
 constexpr double kTailBeyondShiftPercent = 50;  // load lengthens tails unevenly
 
@@ -56,6 +59,9 @@ std::vector<Feature> ListFeatures(const RunSet& base, const RunSet& head) {
 
 bool IsShortest(const MeasureKey& key) { return key.aspect == MeasureAspect::kShortest; }
 
+bool IsLoggedDuration(const MeasureKey& key) { return key.source == MeasureSource::kLoggedDuration; }
+bool IsTimeBetweenSteps(const MeasureKey& key) { return key.kind == MeasureKind::kLatency && !IsLoggedDuration(key); }
+
 // Requires: a measure of the head. Simulated time has no spans.
 bool IsRealLatency(const Measure& measure) { return !measure.span.last_action.empty(); }
 
@@ -73,9 +79,40 @@ std::vector<std::string> DropScheduledFeatures(const RunSet& base, const RunSet&
       "--same-machine does both"};
 }
 
-Finding::Side SideOf(MeasureKind kind, const Measure* measure, const Series* series) {
+std::string ListText(const std::set<std::string>& names) {
+  std::string text;
+  for (const std::string& name : names) text.append(text.empty() ? "" : ", ").append(name.empty() ? "none" : name);
+  return text;
+}
+
+// Removes the features of lines that say nothing about the system, and adds a note on those that differ.
+void DropLineFeatures(const LineChanges& lines, std::vector<Feature>& features, std::vector<std::string>& notes) {
+  std::set<std::string> renamed;
+  std::erase_if(features, [&](const Feature& one) {
+    if (one.key->source == MeasureSource::kSteps) return false;
+    if (!lines.IsComparable(*one.key)) return true;
+    if (!lines.IsRenamed(*one.key)) return false;
+    renamed.insert(one.key->title + " (" + one.measures[0]->outcomes.begin()->first + ", then " +
+                   one.measures[1]->outcomes.begin()->first + ")");
+    return true;
+  });
+  if (renamed.empty()) return;
+  notes.push_back("fields whose names all changed were taken for those of the machine or the build: " +
+                  report::Shorten(ListText(renamed), kListBytesMax));
+}
+
+// The lines that no rule is asked about may be missing from a whole side, which then has none in each run.
+void AddAbsentLines(const RunSet& other, RunSet& set) {
+  for (const auto& [key, measure] : other.measures) {
+    if (key.kind == MeasureKind::kLine && key.aspect == MeasureAspect::kPlain && key.action.empty())
+      set.measures.try_emplace(key, Measure{std::vector<bool>(set.run_count, true), {}});
+  }
+}
+
+Finding::Side SideOf(const MeasureKey& key, const Measure* measure, const Series* series) {
   Finding::Side side;
-  const double unit = IsLevel(kind) || kind == MeasureKind::kRelation ? 1 : kWholeShare;
+  const MeasureKind kind = key.kind;
+  const double unit = UnitOf(key);
   for (std::size_t run = 0; measure != nullptr && run < measure->is_present.size(); ++run) {
     if (!measure->is_present[run]) continue;
     side.values.push_back(series != nullptr ? static_cast<double>(series->values[run]) / unit : 0);
@@ -91,8 +128,7 @@ Finding::Side SideOf(MeasureKind kind, const Measure* measure, const Series* ser
 
 Finding FindingOf(const Feature& feature, double correlation, double p_value) {
   Finding finding{.measure = *feature.key, .outcome = *feature.outcome, .correlation = correlation, .p_value = p_value};
-  for (std::size_t i = 0; i < 2; ++i)
-    finding.sides[i] = SideOf(feature.key->kind, feature.measures[i], feature.series[i]);
+  for (std::size_t i = 0; i < 2; ++i) finding.sides[i] = SideOf(*feature.key, feature.measures[i], feature.series[i]);
   finding.change = finding.sides[1].occurrence_count == 0   ? Finding::Change::kLost
                    : finding.sides[0].occurrence_count == 0 ? Finding::Change::kGained
                    : correlation > 0                        ? Finding::Change::kHigher
@@ -141,7 +177,7 @@ void SeparateNoise(const RunSet& noise, SetComparison& comparison) {
   Separate(comparison, comparison.noisy, [&](const Finding& finding) {
     const Measure* const measure = FindIn(&noise.measures, finding.measure);
     if (measure == nullptr) return false;
-    const Finding::Side second = SideOf(finding.measure.kind, measure, FindIn(&measure->outcomes, finding.outcome));
+    const Finding::Side second = SideOf(finding.measure, measure, FindIn(&measure->outcomes, finding.outcome));
     const double base = finding.sides[0].center;
     const double head = finding.sides[1].center;
     const double beyond = head > base ? head - std::max(base, second.center) : std::min(base, second.center) - head;
@@ -150,12 +186,12 @@ void SeparateNoise(const RunSet& noise, SetComparison& comparison) {
 }
 
 void SeparateAccepted(const std::vector<Acceptance>& acceptances, SetComparison& comparison) {
-  const auto text_of = [&](const Finding& finding) { return AcceptanceText(finding, comparison); };
   Separate(comparison, comparison.accepted, [&](const Finding& finding) {
-    return std::ranges::count(acceptances, text_of(finding), &Acceptance::text) > 0;
+    return std::ranges::any_of(acceptances, [&](const Acceptance& one) { return Accepts(one, finding, comparison); });
   });
   for (const Acceptance& one : acceptances) {
-    if (std::ranges::count(comparison.accepted, one.text, text_of) == 0)
+    if (std::ranges::none_of(comparison.accepted,
+                             [&](const Finding& finding) { return Accepts(one, finding, comparison); }))
       comparison.warnings.emplace_back(trace::DoubtKind::kUnusedAcceptance, one.place,
                                        "no finding is `" + one.text + "`");
   }
@@ -171,7 +207,7 @@ void DropRepeatedShortest(std::vector<Finding>& findings) {
 }
 
 bool HasLatency(const RunSet& set) {
-  return std::ranges::any_of(set.measures, [](const auto& one) { return one.first.kind == MeasureKind::kLatency; });
+  return std::ranges::any_of(set.measures, [](const auto& one) { return IsTimeBetweenSteps(one.first); });
 }
 
 Result<void> CheckNamedLatencies(const RunSet& set, const std::string& side, const DiffOptions& options) {
@@ -193,12 +229,16 @@ void WarnOfMissingMeasures(const RunSet& base, const RunSet& head, trace::Doubts
   for (const auto& [key, measure] : base.measures) {
     const bool is_in_all_runs = std::ranges::count(measure.is_present, false) == 0;
     if (key.kind != MeasureKind::kNumber || !is_in_all_runs || head.measures.contains(key)) continue;
-    // An action that is gone is a finding.
+    if (key.aspect == MeasureAspect::kTail) continue;  // a shorter run lacks it
+    // A field of a line that is gone is a finding, and so is an action.
+    if (key.source != MeasureSource::kSteps &&
+        !head.measures.contains(IdKeyOf({key.spec, MeasureKind::kValue, key.action, key.title})))
+      continue;
     if (std::ranges::none_of(head.measures,
                              [&, &action = key.action](const auto& one) { return one.first.action == action; }))
       continue;
     warnings.emplace_back(trace::DoubtKind::kMissingMeasure,
-                          key.title + " was not compared, because the head lacks it or it keeps growing there");
+                          ShownTitleOf(key) + " was not compared, because the head lacks it or it keeps growing there");
   }
 }
 
@@ -209,7 +249,7 @@ std::map<std::string, std::vector<LatencyChange>> CommonLatencies(const std::vec
   };
   std::map<std::string, std::vector<LatencyChange>> latencies;
   for (const Feature& feature : features) {
-    if (feature.key->kind == MeasureKind::kLatency && std::ranges::all_of(feature.measures, is_common))
+    if (IsTimeBetweenSteps(*feature.key) && std::ranges::all_of(feature.measures, is_common))
       latencies[*feature.outcome].push_back(LatencyChange::Of(FindingOf(feature, 0, 1), feature.measures[1]->span));
   }
   return latencies;
@@ -217,9 +257,11 @@ std::map<std::string, std::vector<LatencyChange>> CommonLatencies(const std::vec
 
 // Moves the findings that a shift of all latencies explains to `shifted`. Load moves tails more than medians, and
 // shortest times less, so each is compared with its like.
-void SeparateShift(const std::vector<Feature>& features, const RunSet& head, SetComparison& comparison) {
+void SeparateShift(const std::vector<Feature>& features, const RunSet& head, const LineChanges& lines,
+                   SetComparison& comparison) {
   auto latencies = CommonLatencies(features);
   Separate(comparison, comparison.shifted, [&](const Finding& finding) {
+    if (IsLoggedDuration(finding.measure)) return lines.FollowsOtherLatencies(finding);
     if (finding.measure.kind != MeasureKind::kLatency || finding.change <= Finding::Change::kGained) return false;
     const LatencyChange changed = LatencyChange::Of(finding, head.measures.at(finding.measure).span);
     const std::vector<LatencyChange>& like = latencies[finding.outcome];
@@ -236,10 +278,11 @@ void ReportShift(SetComparison& comparison) {
   const auto slower = std::ranges::find(shifted, Finding::Change::kHigher, &Finding::change);
   const bool is_slower = slower != shifted.end();
   const Finding& first = is_slower ? *slower : shifted.front();
+  const auto amount_text = first.measure.kind == MeasureKind::kLatency ? DurationText : NumberText;
   std::string text = std::to_string(shifted.size()) + (shifted.size() == 1 ? " latency" : " latencies") +
                      " changed only as the others did, as on a " + (is_slower ? "slower" : "faster") +
                      " machine, such as the " + first.outcome + " " + MedianKeyOf(first.measure).title + " from " +
-                     DurationText(first.sides[0].center) + " to " + DurationText(first.sides[1].center) +
+                     amount_text(first.sides[0].center) + " to " + amount_text(first.sides[1].center) +
                      "; --same-machine counts such changes as findings";
   if (is_slower) {
     comparison.warnings.emplace_back(trace::DoubtKind::kSlowerMachine, std::move(text));
@@ -248,10 +291,36 @@ void ReportShift(SetComparison& comparison) {
   }
 }
 
-std::string ListText(const std::set<std::string>& specs) {
-  std::string text;
-  for (const std::string& spec : specs) text.append(text.empty() ? "" : ", ").append(spec.empty() ? "none" : spec);
-  return text;
+void SeparateTimedLines(const LineChanges& lines, SetComparison& comparison) {
+  std::vector<Finding> timed;
+  Separate(comparison, timed, [&](const Finding& finding) { return lines.FollowsRunTime(finding); });
+  if (timed.empty()) return;
+  comparison.notes.push_back(
+      "the count of " + CountText(timed.size(), "kind") + " of line, such as `" + timed.front().outcome +
+      "`, changed only as the time of a run did; --same-machine counts such changes as findings");
+}
+
+void ReportIds(const RunSet& base, SetComparison& comparison) {
+  std::set<std::string> names;
+  for (const auto& [title, name] : base.id_fields) {
+    comparison.id_fields.push_back(title);
+    names.insert(name);
+  }
+  if (names.empty()) return;
+  comparison.warnings.emplace_back(trace::DoubtKind::kGuessedIds,
+                                   "taken for ids or counters, so their values were not compared: " +
+                                       report::Shorten(ListText(names), kListBytesMax));
+}
+
+void WarnOfSameRuns(const RunSet& base, const RunSet& head, trace::Doubts& warnings) {
+  const auto count = static_cast<std::size_t>(std::max(
+      std::ranges::count_if(head.paths,
+                            [&](const std::string& path) { return std::ranges::count(base.paths, path) > 0; }),
+      std::ranges::count_if(head.digests, [&](const std::string& digest) { return base.digests.contains(digest); })));
+  if (count == 0) return;
+  warnings.emplace_back(trace::DoubtKind::kSameRuns,
+                        "the base has " + std::to_string(count) + " of the " + CountText(head.run_count, "head run") +
+                            " too, as the same files or as copies with the same time stamps");
 }
 
 std::string CountsText(std::size_t base_count, std::size_t head_count, double rate) {
@@ -292,6 +361,8 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
   std::vector<Feature> features = ListFeatures(base, head);
   std::vector<std::string> notes;
   if (!options.is_same_machine) notes = DropScheduledFeatures(base, head, features);
+  const LineChanges lines(base, head, options);
+  DropLineFeatures(lines, features, notes);
   PermutationTest test(base.run_count, head.run_count);
   for (const Feature& feature : features) {
     std::vector<std::int64_t> values(base.run_count + head.run_count);
@@ -330,6 +401,7 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
     Finding finding = FindingOf(features[i], test.CorrelationOf(i), p_value);
     if (is_action) comparison.actions.push_back(finding);
     if (p_value > options.false_alarm_rate || !IsLargeEnough(finding, 0, options)) continue;
+    if (finding.measure.source != MeasureSource::kSteps && !lines.IsLargeEnough(finding)) continue;
     if (IsLargeEnough(finding, RoundingOf(finding, features[i].measures[1]), options)) {
       comparison.findings.push_back(std::move(finding));
     } else if (!IsShortest(finding.measure) && (finding.change == Finding::Change::kHigher || options.fails_faster)) {
@@ -341,14 +413,20 @@ Result<SetComparison> CompareSets(const RunSet& base, const RunSet& head, const 
     }
   }
   RankFindings(comparison.findings);
-  if (!options.is_same_machine) SeparateShift(features, head, comparison);
+  if (!options.is_same_machine) {
+    SeparateShift(features, head, lines, comparison);
+    SeparateTimedLines(lines, comparison);
+  }
   ReportShift(comparison);
   DropRepeatedShortest(comparison.findings);
   Separate(comparison, comparison.faster, [&](const Finding& finding) {
-    return !options.fails_faster && finding.measure.kind == MeasureKind::kLatency &&
+    return !options.fails_faster &&
+           (finding.measure.kind == MeasureKind::kLatency || IsLoggedDuration(finding.measure)) &&
            finding.change == Finding::Change::kLower;
   });
   WarnOfMissingMeasures(base, head, comparison.warnings);
+  WarnOfSameRuns(base, head, comparison.warnings);
+  ReportIds(base, comparison);
   if (base.unfollowed_count + head.unfollowed_count > 0) {
     comparison.notes.push_back("the guards of " + CountText(base.unfollowed_count, "base run") + " and " +
                                CountText(head.unfollowed_count, "head run") +
@@ -375,11 +453,13 @@ Result<SetComparison> CompareWithBase(const RunSet& base, const std::vector<std:
   if (!accepted) return tl::unexpected<Failure>(accepted.error());
   Result<SetComparison> comparison = ListRuns(paths).and_then([&](const std::vector<std::string>& runs) {
     return CheckRunCounts(base.run_count, runs.size(), options.sets.false_alarm_rate)
-        .and_then([&] { return ReadRunSet(runs, options); })
+        .and_then([&] { return ReadRunSet(runs, options, base.has_lines); })
         .and_then([&](RunSet&& head) {
-          std::optional<RunSet> matched;
-          if (base.has_older_kinds) MatchOlderKinds(matched.emplace(base), head);
-          return CompareSets(matched ? *matched : base, head, options.sets).and_then([&](SetComparison&& found) {
+          RunSet matched = base;
+          if (base.has_older_kinds) MatchOlderKinds(matched, head);
+          AddAbsentLines(head, matched);
+          AddAbsentLines(matched, head);
+          return CompareSets(matched, head, options.sets).and_then([&](SetComparison&& found) {
             // A head that lost the action has a finding, which says more than this error.
             return (found.findings.empty() ? CheckNamedLatencies(head, "head", options) : Result<void>()).map([&] {
               return std::move(found);
@@ -388,9 +468,12 @@ Result<SetComparison> CompareWithBase(const RunSet& base, const std::vector<std:
         });
   });
   if (!comparison) return comparison;
+  if (!base.has_lines && !options.check.maps.empty())
+    comparison->notes.emplace_back(
+        "the baseline lacks the rates and the fields of lines; save it again to compare them");
   if (!options.noise.empty()) {
     const Result<RunSet> noise = ListRuns(options.noise).and_then([&](const std::vector<std::string>& runs) {
-      return ReadRunSet(runs, options);
+      return ReadRunSet(runs, options, base.has_lines);
     });
     if (!noise) return tl::unexpected<Failure>(noise.error());
     SeparateNoise(*noise, *comparison);

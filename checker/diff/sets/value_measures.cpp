@@ -171,7 +171,7 @@ void ValueMeasures::AddRelations(LazyExample& example) {
 void ValueMeasures::AddNodeTo(const std::string& spec, const Node& node, Profile& profile) {
   const std::string name = node.text + node.suffix + " in " + node.action;
   const auto key = [&](MeasureKind kind, std::string title, MeasureAspect aspect = MeasureAspect::kPlain) {
-    return MeasureKey{spec, kind, node.action, std::move(title), aspect};
+    return MeasureKey{spec, kind, node.action, std::move(title), aspect, false, MeasureSource::kSteps, node.text};
   };
   profile.AddShares(key(MeasureKind::kValue, std::string(kArgumentsTitle) + node.action, MeasureAspect::kArguments),
                     {{"new", node.repeats[0]}, {"as in an earlier step", node.repeats[1]}});
@@ -183,14 +183,15 @@ void ValueMeasures::AddNodeTo(const std::string& spec, const Node& node, Profile
   profile.AddShares(
       key(MeasureKind::kValue, name + std::string(kPreviousTitle), MeasureAspect::kPrevious),
       {{node.is_integer ? "less" : "different", compared[0]}, {"the same", compared[1]}, {"greater", compared[2]}});
-  const auto add_median = [&](const Sample& sample, const std::string& title) {
+  const auto add_median = [&](const Sample& sample, const std::string& title, MeasureAspect aspect) {
     if (sample.empty() || sample.is_growing()) return;
     const std::int64_t median = sample.Percentile(50);
-    profile.AddLevel(key(MeasureKind::kNumber, title), "median", median, sample.ExampleNear(median));
+    profile.AddLevel(key(MeasureKind::kNumber, title, aspect), "median", median, sample.ExampleNear(median));
   };
   // A few time stamps would not show that they grow.
-  if (node.large_count == 0 || node.large_count >= kLargeValuesMin) add_median(node.sample, name);
-  add_median(node.thousandths, name + ", times 1000");
+  if (node.large_count == 0 || node.large_count >= kLargeValuesMin)
+    add_median(node.sample, name, MeasureAspect::kPlain);
+  add_median(node.thousandths, name + std::string(kThousandthsTitle), MeasureAspect::kThousandths);
 }
 
 void ValueMeasures::AddTo(const std::string& spec, Profile& profile) const {

@@ -1,0 +1,54 @@
+// A line of a log as its kind and its values, whatever its notation and without any mapping.
+//
+//   std::optional<LogLine> line = DescribeLine(event, options);   // 10:00:01 INFO paid id=k7 in 12 ms
+//   line->kind;     // "* INFO paid id=* in * ms"
+//   line->values;   // id: the name k7; value1: a duration of 12,000,000 ns
+//
+// The kind of a text is its template (trace/value/line_template.h). That of a record consists of its labels, such as
+// `level` and `msg`, or else of its keys. Both depend on the line alone. Cost: linear in the line.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checker/diff/options.h"
+#include "trace/value/event.h"
+
+namespace kelpie::diff {
+
+struct LineValue {
+  enum class Form : std::uint8_t {
+    kWord,      // without a digit, or the template of a text or a path
+    kName,      // with a digit; it may be an id
+    kNumber,    // an amount
+    kDuration,  // in nanoseconds
+    kElapsed,   // a duration of an unknown unit
+    kMissing,   // None, null and the like
+    kVolatile,  // it belongs to the machine or the build, as a pid or a line of the source code does
+  };
+  std::string name;  // its key, or "value2" in a text that gives none
+  bool has_key = true;
+  Form form = Form::kWord;
+  std::string text;
+  double number = 0;
+};
+
+struct LogLine {
+  std::string kind;
+  std::vector<LineValue> values;  // without labels, time stamps and what --ignore names
+  bool is_text = false;
+  bool is_record = true;  // false: the exception of a stack trace, which has no values
+};
+
+// Nothing for a line without content, and for the frames of a stack trace, which change with every edit of the program.
+[[nodiscard]] std::optional<LogLine> DescribeLine(const trace::Event& event, const DiffOptions& options);
+
+// The form that a value has by its text alone.
+[[nodiscard]] LineValue::Form FormOfText(const std::string& text);
+
+// Whether the kind has the level of an error or a warning, or names an exception.
+[[nodiscard]] bool IsErrorKind(const std::string& kind);
+
+}  // namespace kelpie::diff

@@ -1,0 +1,95 @@
+#include "checker/diff/sets/line_changes.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "checker/diff/log_line.h"
+#include "checker/diff/sets/profile.h"
+
+namespace kelpie::diff {
+
+namespace {
+
+constexpr double kLineFactorMin = 1.5;
+
+double MiddleOf(std::vector<double> values) {
+  std::ranges::sort(values);
+  return values.empty() ? 0 : values[values.size() / 2];
+}
+
+double MiddleOfRuns(const RunSet& set, const MeasureKey& key) {
+  const auto measure = set.measures.find(key);
+  if (measure == set.measures.end()) return 0;
+  const Series& series = measure->second.outcomes.begin()->second;
+  std::vector<double> values;
+  for (std::size_t run = 0; run < set.run_count; ++run) {
+    if (measure->second.is_present[run]) values.push_back(static_cast<double>(series.values[run]));
+  }
+  return 2 * values.size() > set.run_count ? MiddleOf(std::move(values)) : 0;
+}
+
+double HeadFactorOf(const Finding& finding) {
+  return std::abs(finding.sides[1].center) / std::max(std::abs(finding.sides[0].center), 1e-9);
+}
+
+}  // namespace
+
+bool LineChanges::IsComparable(const MeasureKey& key) const {
+  return key.aspect != MeasureAspect::kRunTime && base_.measures.contains(key) && head_.measures.contains(key);
+}
+
+bool LineChanges::IsRenamed(const MeasureKey& key) const {
+  if (!IsFieldValue(key)) return false;
+  const auto has_own_names = [&](const RunSet& one, const RunSet& other) {
+    return std::ranges::all_of(one.measures.at(key).outcomes, [&](const auto& outcome) {
+      return FormOfText(outcome.first) == LineValue::Form::kName &&
+             !other.measures.at(key).outcomes.contains(outcome.first);
+    });
+  };
+  return has_own_names(base_, head_) && has_own_names(head_, base_);
+}
+
+double LineChanges::FactorOf(const MeasureKey& key) const {
+  const double base = MiddleOfRuns(base_, key);
+  return base > 0 ? MiddleOfRuns(head_, key) / base : 0;
+}
+
+bool LineChanges::Exceeds(double factor, double explained) const {
+  const double least = std::max(options_.is_same_machine ? 1 : kLineFactorMin, 1 + options_.change_min_percent / 100);
+  if (explained <= 0) explained = 1;
+  return factor >= least * std::max(explained, 1.0) || factor * least <= std::min(explained, 1.0);
+}
+
+bool LineChanges::IsLargeEnough(const Finding& finding) const {
+  const MeasureKey& key = finding.measure;
+  const bool is_all_or_nothing = finding.change <= Finding::Change::kGained;
+  if (key.aspect == MeasureAspect::kIds) {
+    if (finding.outcome == kVaryingValues || finding.correlation < 0) return false;
+    if (finding.outcome == kOneValue) return is_all_or_nothing;
+  }
+  // The rules for the numbers and the latencies of steps apply to these.
+  if (IsLevel(key.kind) && key.source == MeasureSource::kLines && key.aspect != MeasureAspect::kStepCount) return true;
+  const double workload = key.kind == MeasureKind::kLine ? FactorOf(StepCountKeyOf(key.spec)) : 1;
+  return is_all_or_nothing || Exceeds(HeadFactorOf(finding), workload);
+}
+
+bool LineChanges::FollowsRunTime(const Finding& finding) const {
+  return finding.measure.kind == MeasureKind::kLine && finding.change > Finding::Change::kGained &&
+         !IsErrorKind(finding.outcome) && !Exceeds(HeadFactorOf(finding), FactorOf(RunTimeKeyOf(finding.measure.spec)));
+}
+
+bool LineChanges::FollowsOtherLatencies(const Finding& finding) const {
+  std::vector<double> factors;
+  for (const auto& [key, measure] : head_.measures) {
+    const bool is_time = key.kind == MeasureKind::kLatency || key.source == MeasureSource::kLoggedDuration;
+    const bool is_single = key.source == MeasureSource::kLoggedDuration || measure.span.step_count == 1;
+    // The action of a logged duration contains that of its step.
+    if (!is_time || !is_single || key.aspect != finding.measure.aspect || key.action.empty() ||
+        finding.measure.action.find(key.action) != std::string::npos)
+      continue;
+    if (const double factor = FactorOf(key); factor > 0) factors.push_back(factor);
+  }
+  return factors.size() >= 2 && !Exceeds(HeadFactorOf(finding), MiddleOf(std::move(factors)));
+}
+
+}  // namespace kelpie::diff
