@@ -231,8 +231,9 @@ void CanonicalPass::AddRemarks(SpecSide& side) const {
   refine::CheckResult& result = side.c.result;
   const trace::order::MergedTrace& trace = events_.merged();
   if (options_.follow && result.verdict == refine::Verdict::kConforms && !has_seen_all_)
-    result.AddDoubt({trace::DoubtKind::kUnfinishedTrace,
-                     "the trace goes on: this is about its first " + std::to_string(event_count_) + " events"});
+    result.AddDoubt({trace::DoubtKind::kUnfinishedTrace, "the trace goes on: this is about its first " +
+                                                             std::to_string(result.event_count + result.ignored_count) +
+                                                             " events"});
   side.ListIgnored();
   for (const trace::Doubt& doubt : FindHeaderOverrides(side.loaded, input_.header(), side.constants, side.search.eval,
                                                        *side.c.sources, !options_.config.empty()))

@@ -75,18 +75,18 @@ bool Following::HasNewFiles(const std::string& path, const std::vector<trace::or
          });
 }
 
-trace::file::Follower Following::NewFollower(const std::string& path) {
+trace::file::Follower Following::NewFollower(const std::string& path, bool reads_logs) {
   return {path, [this](const std::string& file) { return Wait(file); },
           [handles_signals = interrupt_.has_value()] { return handles_signals && os::Interrupt::is_met(); },
-          PauseUnlessReadable};
+          PauseUnlessReadable, reads_logs};
 }
 
-bool Following::WaitForStart(const std::string& path) const {
+bool Following::WaitForStart(const std::string& path, bool reads_logs) const {
   std::error_code error;
   while (!os::Interrupt::is_met()) {
     if (path == "-") return true;
     if (fs::is_directory(path, error)) {
-      const auto files = trace::file::OpenRun(path);
+      const auto files = trace::file::Follower::FilesOfFolder(path, reads_logs);
       if (files.ok() && HasAllNodes(*files)) return true;
     } else if (fs::exists(path, error)) {
       return true;

@@ -28,12 +28,13 @@ class Following {
   explicit Following(std::function<void()> wait) : wait_(std::move(wait)) {}
 
   // Until there is a trace at that path, with a file of every node that its headers list; false: a signal came first.
-  [[nodiscard]] bool WaitForStart(const std::string& path) const;
+  // `reads_logs`, here and below: a mapping reads the trace, so the *.log files of a folder count too.
+  [[nodiscard]] bool WaitForStart(const std::string& path, bool reads_logs = false) const;
   // Has the run files more than those? What was said of it without them is not sure.
   [[nodiscard]] static bool HasNewFiles(const std::string& path, const std::vector<trace::order::FileFacts>& known,
                                         const trace::file::Follower::Wait& wait = nullptr);
   // For all readers of the trace at that path. The object outlives their waiting.
-  [[nodiscard]] trace::file::Follower NewFollower(const std::string& path);
+  [[nodiscard]] trace::file::Follower NewFollower(const std::string& path, bool reads_logs = false);
   // Blocks for a moment at the end of a file. True: there may be more.
   [[nodiscard]] bool Wait(const std::string& file);
 

@@ -206,5 +206,56 @@ class Stopping(FollowingTest):
         self.result(0)
 
 
+class LogsOfFolder(FollowingTest):
+    TIME = 'time |-> Captures(event.text, "^(\\\\S+)")[1], clock_error |-> "0.01"'
+    FIELDS = (f"[{TIME}]", f"[node |-> LineFile, {TIME}]")
+
+    def follow(self, files, log_fields):
+        shutil.rmtree(self.folder / "run", ignore_errors=True)
+        self.write(mapping('Mapping == event.op = "up" /\\ Up(event.n)', log_fields, "Count, Kelpie"))
+        self.start({f"run/{name}": text for name, text in files.items()}, "run", ("--map", "M.tla"))
+
+    @staticmethod
+    def log(*steps):
+        """Each step is its millisecond and its number."""
+        return "".join(f"2030-01-01T10:00:00.{ms:03}Z INFO op=up n={number}\n" for ms, number in steps)
+
+    def test_a_silent_log_may_still_explain_a_line(self):
+        for fields in self.FIELDS:
+            for late_lines, exit_code in (("", 2), (self.log((205, 2)), 0)):
+                with self.subTest(fields=fields, exit_code=exit_code):
+                    self.follow({"a.log": "", "b.log": ""}, fields)
+                    self.append("run/a.log", self.log((100, 1), (200, 3), (300, 4), (400, 5)))
+                    self.await_idle()
+                    self.append("run/b.log", late_lines)
+                    result = self.stop(exit_code)
+                    if exit_code == 0:
+                        self.assertEqual([doubt["code"] for doubt in result["doubts"]], ["unfinished-trace"])
+                        self.assertIn("its first 5 events", result["doubts"][0]["message"])
+
+    def test_a_violation_is_final_when_all_logs_have_passed_it(self):
+        for fields in self.FIELDS:
+            with self.subTest(fields=fields):
+                self.follow({"a.log": self.log((100, 1), (200, 4)), "b.log": self.log((105, 2))}, fields)
+                self.assertIsNone(self.checker.poll())
+                for name, start in (("a", 300), ("b", 305)):
+                    self.append(f"run/{name}.log", self.log(*((start + 20 * i, 3) for i in range(20))))
+                # With `node`, a file may yet name another node, so only the signal ends the check.
+                self.stop(1) if "node" in fields else self.result(1)
+
+    def test_a_log_may_begin_late_and_be_rotated(self):
+        self.follow({"a.log": self.log((100, 1))}, self.FIELDS[1])
+        self.write({"run/b.log": self.log((200, 2)), "run/c.log": self.log((250, 3))})
+        (self.folder / "run/a.log").rename(self.folder / "run/a.log.1")
+        self.append("run/a.log", self.log((300, 4)))
+        self.assertEqual(self.stop(0)["events"], 4)
+
+    def test_json_lines_without_nodes(self):
+        for fields in ("<<>>", None):
+            self.follow({f"{name}.jsonl": json_lines({"op": "up", "n": n} for n in numbers)
+                         for name, numbers in (("a", (2, 3)), ("b", (1, 4)))}, fields)
+            self.assertEqual(self.stop(0)["events"], 4)
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -1,15 +1,18 @@
 #include "trace/file/follower.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <utility>
 
 #include "trace/file/followed_file.h"
+#include "trace/file/log/log_parts.h"
 #include "trace/file/run.h"
 
 namespace kelpie::trace::file {
 
-Follower::Follower(const std::string& trace, Wait wait, std::function<bool()> is_stopped, AwaitPipe await_pipe)
-    : shared_(std::make_shared<Shared>(Shared{trace, std::move(is_stopped), {}, std::move(await_pipe)})),
+Follower::Follower(const std::string& trace, Wait wait, std::function<bool()> is_stopped, AwaitPipe await_pipe,
+                   bool reads_logs)
+    : shared_(std::make_shared<Shared>(Shared{trace, std::move(is_stopped), {}, std::move(await_pipe), reads_logs})),
       wait_(std::move(wait)) {}
 
 Follower::Wait Follower::WithoutWaiting(const Wait& wait) {
@@ -21,9 +24,22 @@ Follower::Wait Follower::WithoutWaiting(const Wait& wait) {
   return copy;
 }
 
-Result<std::vector<std::string>> Follower::ListFiles(const Wait& wait, const std::string& trace) {
+Result<std::vector<std::string>> Follower::FilesOfFolder(const std::string& trace, bool reads_logs) {
   Result<std::vector<std::string>> listed = OpenRun(trace);
+  std::error_code ignored;
+  if (!reads_logs || trace == "-" || !std::filesystem::is_directory(trace, ignored)) return listed;
+  std::set<std::string> files;
+  if (listed.ok()) files.insert(listed->begin(), listed->end());
+  for (const auto& [name, parts] : LogPartsIn(trace)) {
+    if (IsLogName(name) && parts.back().file == name) files.insert((std::filesystem::path(trace) / name).string());
+  }
+  if (files.empty()) return listed;
+  return std::vector<std::string>(files.begin(), files.end());
+}
+
+Result<std::vector<std::string>> Follower::ListFiles(const Wait& wait, const std::string& trace) {
   const Follower* const follower = Of(wait);
+  Result<std::vector<std::string>> listed = FilesOfFolder(trace, follower != nullptr && follower->shared_->reads_logs);
   if (follower == nullptr || follower->shared_->files.empty()) return listed;
   std::set<std::string> files;
   if (listed.ok()) files.insert(listed->begin(), listed->end());

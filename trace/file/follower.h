@@ -25,14 +25,18 @@ class Follower {
   // Blocks for a moment. True: a read of the pipe will not block.
   using AwaitPipe = std::function<bool(int descriptor)>;
 
-  // Once `is_stopped` is true, each file is read only as far as it goes then.
-  Follower(const std::string& trace, Wait wait, std::function<bool()> is_stopped, AwaitPipe await_pipe);
+  // Once `is_stopped` is true, each file is read only as far as it goes then. `reads_logs`: as in FilesOfFolder.
+  Follower(const std::string& trace, Wait wait, std::function<bool()> is_stopped, AwaitPipe await_pipe,
+           bool reads_logs = false);
 
   // Null if `wait` holds another function.
   [[nodiscard]] static const Follower* Of(const Wait& wait) { return wait.target<Follower>(); }
   // For a reader that ends where the files end at present. Empty if `wait` is no Follower, or no file was rotated.
   [[nodiscard]] static Wait WithoutWaiting(const Wait& wait);
-  // As OpenRun. A Follower adds a log that is absent during its rotation, and leaves out the parts of rotated logs.
+  // As OpenRun. With `reads_logs`, also the files that are named like logs, without their rotated parts.
+  [[nodiscard]] static Result<std::vector<std::string>> FilesOfFolder(const std::string& trace, bool reads_logs);
+  // The same for the trace of `wait`. A Follower adds a log that is absent during its rotation, and leaves out the
+  // parts of rotated logs.
   [[nodiscard]] static Result<std::vector<std::string>> ListFiles(const Wait& wait, const std::string& trace);
   // Those parts.
   [[nodiscard]] static std::set<std::string> EarlierFiles(const Wait& wait);
@@ -51,6 +55,7 @@ class Follower {
     std::function<bool()> is_stopped;
     std::map<std::string, std::shared_ptr<FollowedFile>> files;
     AwaitPipe await_pipe;
+    bool reads_logs;
   };
 
   std::shared_ptr<Shared> shared_;

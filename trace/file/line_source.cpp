@@ -185,7 +185,7 @@ Status LineSource::FinishLogEvent(LocatedEvent& out, LeftOut& left_out) {
   const std::string_view text = record.source.resource == 0 ? record.text : std::string_view();
   if (options_.keeps_stamps) out.stamp_ns = clock_.Read(event, text);
   if (stamps_) stamps_->Apply(out, text, is_numbered);
-  if ((is_text || options_.is_verbatim) && event.id.node.empty()) event.id.node = options_.log.name;
+  if ((is_text || options_.is_verbatim || options_.wait) && event.id.node.empty()) event.id.node = options_.log.name;
   if (out.has_plain_clock && !options_.allows_plain_clocks) {
     return Error{.kind = ErrorKind::kMixedForms,
                  .place = PlaceOf(0),

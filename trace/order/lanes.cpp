@@ -35,7 +35,9 @@ void NoteEnd(const file::TraceReader& reader, FileFacts& facts) {
 
 file::ReadWarnings Lanes::Warnings() const {
   // The folder of a run that is still written changes while it is read.
-  file::ReadWarnings all = options_.reader.wait ? file::UnreadEntries(paths_, file::Follower::EarlierFiles(options_.reader.wait)) : unread_entries_;
+  std::set<std::string> read = file::Follower::EarlierFiles(options_.reader.wait);
+  for (const FileFacts& facts : facts_) read.insert(facts.path);
+  file::ReadWarnings all = options_.reader.wait ? file::UnreadEntries(paths_, read) : unread_entries_;
   for (std::size_t i = 0; i < facts_.size(); ++i) {
     const file::ReadWarnings own = sources_[i].reader ? sources_[i].reader->Warnings() : facts_[i].warnings;
     all.insert(all.end(), own.begin(), own.end());
@@ -102,13 +104,11 @@ Status Lanes::AddFile(const std::string& path, const file::LogOptions& log) {
 
 Status Lanes::AddNewFiles() {
   for (const std::string& path : paths_) {
-    Result<std::vector<std::string>> files = file::Follower::ListFiles(options_.reader.wait, path);
-    if (!files.ok()) return files.TakeError();
-    for (const std::string& name : *files) {
-      const bool is_known =
-          std::any_of(facts_.begin(), facts_.end(), [&name](const FileFacts& facts) { return facts.path == name; });
-      if (is_known) continue;
-      Status added = AddFile(name);
+    Result<file::Logs> logs = file::ListLogs(path, options_.reader);
+    if (!logs.ok()) return logs.TakeError();
+    for (const file::Log& log : logs->all) {
+      if (std::ranges::count(facts_, log.path, &FileFacts::path) > 0) continue;
+      Status added = AddFile(log.path, log.options.log);
       if (!added.ok()) return added;
     }
   }

@@ -13,7 +13,6 @@
 #include "checker/os/worker_pool.h"
 #include "checker/refine/time_limit.h"
 #include "checker/refine/verdict_builder.h"
-#include "trace/file/log/log_folder.h"
 #include "trace/file/run.h"
 
 namespace kelpie::driver {
@@ -28,16 +27,12 @@ auto FieldsReadBy(const load::MappingFiles& mappings) {
   };
 }
 
-bool HasOnlyLogs(const std::string& folder) {
-  return !trace::file::LogNamedFiles(folder).empty() && !trace::file::OpenRun(folder).ok();
-}
-
 }  // namespace
 
 TraceInput::TraceInput(std::string path, CheckOptions options, Following* following)
     : path_(std::move(path)), options_(std::move(options)), following_(following) {
   KELPIE_ASSERT(options_.follow == (following != nullptr), "exactly a followed trace has something to wait with");
-  if (following_ != nullptr) follower_ = following_->NewFollower(path_);
+  if (following_ != nullptr) follower_ = following_->NewFollower(path_, !options_.maps.empty());
 }
 
 TraceInput::Opened TraceInput::Open(Specs specs) {
@@ -55,13 +50,8 @@ TraceInput::Opened TraceInput::Open(Specs specs) {
   constexpr std::uint64_t kThreadAfter = 2'000;  // events; a shorter trace gains nothing
   if (os::CoreCount() >= 2 * options_.jobs && os::HasIdleCore()) reading_.thread_after = kThreadAfter;
   own_field_count_ = own_fields_->count();
-  if (following_ != nullptr && !options_.maps.empty() && HasOnlyLogs(path_)) {
-    return tl::make_unexpected(
-        BadCase({"cannot-follow", "--follow reads only the *.jsonl, *.ndjson and *.ktrace files of a folder", path_,
-                 "one log, or a folder with such files",
-                 "follow a log that all processes write to, or check the folder without --follow"}));
-  }
-  if (following_ != nullptr) (void)following_->WaitForStart(path_);  // if it fails, the error says what is missing
+  // If it fails, the error says what is missing.
+  if (following_ != nullptr) (void)following_->WaitForStart(path_, !options_.maps.empty());
   Failure failure = LoadMappings();
   if (!failure) reading_.lanes.reader.reads_field = FieldsReadBy(mappings());
   // LogFields says how to read the trace, which then has no header that the specifications could depend on.
@@ -189,13 +179,20 @@ TraceInput::Failure TraceInput::UseLogFields() {
                     "check the log against each in a call of its own"});
   }
   const auto is_step = [&side](const trace::file::LocatedEvent& line) { return side.mapper->IsStep(line); };
-  const trace::Status bound =
-      BindLogFields(side.mapping->module(), *sources_, side.search.eval, options_.order, path_, is_step, reading_);
+  const auto bind = [&] {
+    return BindLogFields(side.mapping->module(), *sources_, side.search.eval, options_.order, path_, is_step, reading_);
+  };
+  trace::Status bound = bind();
+  // The clock error is unbounded until the first time stamp shows its unit.
+  while (following_ != nullptr && bound.ok() && reading_.lanes.reader.envelope->clock_error_ns == INT64_MAX &&
+         following_->Wait(path_))
+    bound = bind();
   if (!bound.ok()) return UnreadableCase(ToStreamError(bound.error()));
   if (following_ != nullptr && reading_.lanes.reader.stamp_order) {
     return BadCase({"cannot-follow", "`clock_error` of LogFields sorts the lines, which needs the whole log",
                     "--follow", "a finished log",
-                    "check it without --follow; with --order file, one file is followed as it is written"});
+                    "name the time of a line by `time` in LogFields, or check it without --follow; with --order file, "
+                    "one file is followed as it is written"});
   }
   loaded_side_ = std::move(side);
   return std::nullopt;

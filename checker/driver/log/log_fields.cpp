@@ -312,7 +312,7 @@ class LogFields final : public trace::file::Envelope {
   [[nodiscard]] bool checks_time() const { return !clock_error_.empty() && !has_intervals_; }
   void ScaleClockError() {
     if (has_concurrent_lines_ && !clock_error_.empty())
-      clock_error_ns = clock_.Duration(clock_error_).value_or(INT64_MAX);
+      clock_error_ns = needs_time_unit() ? INT64_MAX : clock_.Duration(clock_error_).value_or(INT64_MAX);
   }
 
   trace::Status Read(trace::file::LocatedEvent& line) override {

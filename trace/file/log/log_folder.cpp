@@ -339,7 +339,13 @@ Result<Logs> ListLogs(const std::string& path, const ReaderOptions& options) {
   Result<std::vector<std::string>> files = Follower::ListFiles(options.wait, path);
   if (!files.ok()) return files.TakeError();
   Logs logs;
-  for (std::string& file : *files) logs.all.push_back({std::move(file), options});
+  for (std::string& file : *files) {
+    Log& log = logs.all.emplace_back(Log{std::move(file), options});
+    if (!options.wait || !options.is_foreign || files->size() == 1) continue;
+    // A followed log may still be empty, so only LogFields can say that none of its lines names a node.
+    log.options.log.name = LogPath(log.path).filename().string();
+    log.options.log.is_node = options.is_verbatim && !OriginOf(log.path, options).names_node;
+  }
   return logs;
 }
 
