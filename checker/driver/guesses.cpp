@@ -64,7 +64,8 @@ void CompareVerdicts(refine::CheckResult& result, const refine::CheckResult& oth
 
 Guesses::Guesses(TraceInput& input, Check check) : input_(input), check_(std::move(check)) {
   if (!input.options().follow) return;
-  const trace::Result<std::vector<std::string>> files = trace::file::OpenRun(input.path());
+  const trace::Result<std::vector<std::string>> files =
+      trace::file::Follower::FilesOfFolder(input.path(), !input.options().maps.empty());
   for (std::size_t i = 0; files.ok() && i < files->size() && skipped_part_.empty(); ++i) {
     const std::vector<std::string> parts = trace::file::FindOlderParts((*files)[i]);
     if (!parts.empty()) skipped_part_ = parts.back();
@@ -265,7 +266,9 @@ void Guesses::CompareSets(Cases& cases) {
     if (cases[i].result.verdict != Verdict::kConforms) continue;
     CheckOptions options = input_.options();
     std::string sizes;
-    for (const LoggedSet& set : FindLoggedSets(cases[i], options)) {
+    const std::vector<LoggedSet> sets = FindLoggedSets(cases[i], options);
+    AddToBasis(sets, cases[i]);
+    for (const LoggedSet& set : sets) {
       if (set.padded.empty()) continue;
       options.constants.push_back(set.name + "=" + set.padded);
       sizes += (sizes.empty() ? "" : ", and ") + set.name + " " + std::to_string(set.size) + " of the " +

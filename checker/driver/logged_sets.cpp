@@ -1,10 +1,14 @@
 #include "checker/driver/logged_sets.h"
 
 #include <algorithm>
+#include <map>
+#include <optional>
 #include <set>
 
 #include "checker/driver/settings.h"
+#include "checker/load/shared_specs.h"
 #include "checker/load/spec_loading.h"
+#include "checker/report/basis.h"
 #include "tla/resolve/dump.h"
 
 namespace kelpie::driver {
@@ -30,6 +34,23 @@ void PadToModel(const eval::Value& logged, const resolve::ModelTerm& listed, Log
   set.padded += "}";
 }
 
+// By the name of a constant: the value that the specification's own model file writes for it.
+using ListedValues = std::map<std::string, resolve::ModelTerm>;
+
+ListedValues ReadListedValues(const std::string& spec_file, const std::string& config, const CheckOptions& options) {
+  tla::SourceMap sources;
+  tla::Diagnostics ignored;
+  const auto spec =
+      config.empty() ? nullptr : load::LoadSharedSpec(spec_file, {.library_paths = options.library}, sources, ignored);
+  const auto model = spec ? resolve::LoadModel(config, *spec, {}, sources, ignored) : nullptr;
+  ListedValues values;
+  if (!model) return values;
+  for (const auto& [id, replacement] : model->constants) {
+    if (replacement.term) values.emplace(spec->constants[id.index].name, *replacement.term);
+  }
+  return values;
+}
+
 }  // namespace
 
 std::vector<LoggedSet> FindLoggedSets(const report::CheckCase& c, const CheckOptions& options) {
@@ -38,30 +59,33 @@ std::vector<LoggedSet> FindLoggedSets(const report::CheckCase& c, const CheckOpt
   eval::EvalOptions evaluation = EvalOptionsOf(options.evaluation);
   evaluation.print = nullptr;
   eval::Evaluator evaluator(c.program, {}, evaluation);
-  tla::SourceMap sources;
-  tla::Diagnostics ignored;
-  const load::LoadedSpec own = load::LoadProgram(c.spec_file, "", true, {}, sources, ignored, options.library);
+  auto without_log = std::make_shared<program::Program>(*c.program);
+  without_log->log = nullptr;
+  const std::string config = load::DefaultConfig(c.spec_file, true);
+  std::optional<ListedValues> listed;
   for (const auto& [id, replacement] : c.program->model->constants) {
     const resolve::Constant& constant = c.program->spec->constants[id.index];
     if (!replacement.definition || constant.arity > 0) continue;
     // A definition that has a value without the log is the user's statement.
-    auto without_log = std::make_shared<program::Program>(*c.program);
-    without_log->log = nullptr;
     const eval::Result<eval::Value> value = evaluator.ConstantValue(id);
     if (!value.ok() || value.value().kind() != eval::ValueKind::kSet ||
         eval::Evaluator(without_log, {}, evaluation).ConstantValue(id).ok())
       continue;
     LoggedSet& set = sets.emplace_back(LoggedSet{constant.name, value.value().items().size()});
-    const auto own_id = own.program ? own.program->spec->FindConstant(constant.name) : std::nullopt;
-    if (!own_id) continue;
-    const auto listed = own.program->model->constants.find(*own_id);
-    if (listed == own.program->model->constants.end()) continue;
-    const std::optional<resolve::ModelTerm>& term = listed->second.term;
-    if (!term || term->elements.size() <= set.size) continue;
-    set.model_file = own.config_file;
-    PadToModel(value.value(), *term, set);
+    if (!listed) listed = ReadListedValues(c.spec_file, config, options);
+    const auto term = listed->find(constant.name);
+    if (term == listed->end() || term->second.elements.size() <= set.size) continue;
+    set.model_file = config;
+    PadToModel(value.value(), term->second, set);
   }
   return sets;
+}
+
+void AddToBasis(const std::vector<LoggedSet>& sets, report::CheckCase& c) {
+  if (sets.empty() || !c.basis) return;
+  auto basis = std::make_shared<report::Basis>(*c.basis);
+  for (const LoggedSet& set : sets) basis->logged_sets.emplace(set.name, set.size);
+  c.basis = std::move(basis);
 }
 
 }  // namespace kelpie::driver

@@ -24,4 +24,7 @@ struct LoggedSet {
 // Requires: `c` has a program.
 [[nodiscard]] std::vector<LoggedSet> FindLoggedSets(const report::CheckCase& c, const CheckOptions& options);
 
+// Lists the sets in the basis of a pass, if `c` has one.
+void AddToBasis(const std::vector<LoggedSet>& sets, report::CheckCase& c);
+
 }  // namespace kelpie::driver

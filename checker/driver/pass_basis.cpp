@@ -1,12 +1,10 @@
 #include "checker/driver/pass_basis.h"
 
-#include "checker/driver/logged_sets.h"
 #include "trace/file/log/stamp_order.h"
 
 namespace kelpie::driver {
 
-std::shared_ptr<const report::Basis> BasisOfPass(const report::CheckCase& c, const TraceInput& input,
-                                                 const trace::order::MergedTrace& trace,
+std::shared_ptr<const report::Basis> BasisOfPass(const TraceInput& input, const trace::order::MergedTrace& trace,
                                                  const OrderEvidence& evidence) {
   using Order = report::Basis::Order;
   auto basis = std::make_shared<report::Basis>();
@@ -23,8 +21,6 @@ std::shared_ptr<const report::Basis> BasisOfPass(const report::CheckCase& c, con
   } else {
     basis->order = evidence.has_logged_order() ? Order::kLogged : Order::kUnordered;
   }
-  if (!input.may_check_again()) return basis;
-  for (const LoggedSet& set : FindLoggedSets(c, input.options())) basis->logged_sets.emplace(set.name, set.size);
   return basis;
 }
 

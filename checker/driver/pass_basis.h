@@ -1,4 +1,4 @@
-// Collects what a pass rests on: how its events were ordered, and which constants came from the log.
+// Collects what a pass rests on: how its events were ordered. logged_sets.h adds the constants from the log.
 #pragma once
 
 #include <memory>
@@ -9,8 +9,8 @@
 
 namespace kelpie::driver {
 
-// Requires: `c` conforms, and `trace` has been read through `input`.
-[[nodiscard]] std::shared_ptr<const report::Basis> BasisOfPass(const report::CheckCase& c, const TraceInput& input,
+// Requires: `trace` has been read through `input`.
+[[nodiscard]] std::shared_ptr<const report::Basis> BasisOfPass(const TraceInput& input,
                                                                const trace::order::MergedTrace& trace,
                                                                const OrderEvidence& evidence);
 

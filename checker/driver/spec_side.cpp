@@ -5,6 +5,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "checker/driver/instance_assumptions.h"
 #include "checker/driver/log/log_lines.h"
 #include "checker/driver/log/mapped_lines.h"
 #include "checker/driver/misspelt_names.h"
@@ -106,6 +107,11 @@ void SpecSide::StartChecker(const trace::Header& header, const CheckOptions& opt
     c.diagnostics = diagnostics.list();
     return Fail({"bad-mapping", "the mapping cannot be used", "", "", "see the diagnostics"});
   }
+  if (const std::string broken = CheckInstanceAssumptions(*this, sources).broken; !broken.empty()) {
+    return Fail({"assumption-false", "the constants of this trace break an assumption of an instantiated module",
+                 broken, "constants for which every ASSUME holds",
+                 "see the INSTANCE, the trace's header and " + loaded.config_file});
+  }
   const auto bind = [spec = loaded, header, eval = search.eval, &mappings, &sources] {
     tla::Diagnostics reported_before;
     return mappings.Bind(spec, header, eval, sources, reported_before);
@@ -166,6 +172,8 @@ void SpecSide::ListIgnored() {
   if (!model.postconditions.empty()) ignored.emplace_back("POSTCONDITION");
   if (!model.possible.empty()) ignored.emplace_back("_POSSIBLE");
   if (model.periodic) ignored.emplace_back("_PERIODIC");
+  for (const std::string& place : CheckInstanceAssumptions(*this, *c.sources).unchecked)
+    ignored.push_back("ASSUME at " + place);
   for (const tla::Diagnostic& one : c.diagnostics) {
     if (one.kind != tla::DiagnosticKind::kStaleTranslation) continue;
     const tla::Place place = c.sources->PlaceOf(one.span);

@@ -111,7 +111,7 @@ Attempt CheckOnce(TraceInput& input) {
   attempt.order.has_left_file_order = is_unordered && pass.has_left_file_order() && trace.files().size() == 1 &&
                                       (is_plain_log || (!input.has_log_fields() && pass.order().has_operations()));
   for (CheckCase& c : attempt.cases) {
-    if (Conforms(c)) c.basis = BasisOfPass(c, input, trace, pass.order());
+    if (Conforms(c)) c.basis = BasisOfPass(input, trace, pass.order());
   }
   return attempt;
 }

@@ -48,6 +48,13 @@ std::optional<OtherModel> ChecksOfExploration(const std::string& spec_file, cons
   return OtherModel{.file = fs::path(file).filename().string(), .left_out = SecondModel(file, used).ExtraChecks()};
 }
 
+// The specification's model file, if `config` is the one beside the mapping and so inherits from it. Otherwise empty.
+std::string ParentConfig(const std::string& config, const std::string& mapping_file, const std::string& spec_file) {
+  std::error_code ignored;
+  const bool is_own = !config.empty() && fs::equivalent(config, DefaultConfig(mapping_file, true), ignored);
+  return is_own ? DefaultConfig(spec_file, true) : "";
+}
+
 // `program` with the variables that only the mapping declares, but for `event`.
 std::shared_ptr<const program::Program> Carrying(std::shared_ptr<const program::Program> program,
                                                  const resolve::ResolvedSpec& module) {
@@ -148,13 +155,15 @@ LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::st
   std::string own_config = config.empty() && has_mapping ? DefaultConfig(mapping->module->file, true) : "";
   const bool is_own_used = !own_config.empty() && (spec_config.empty() || mapping->module->FindDefinition("LogFields"));
   resolve::ModelOptions overlaid = options;
-  if (is_own_used && !spec_config.empty()) {
-    for (std::string& constant : InheritedConstants(spec_config, own_config, *mapping->module, options))
+  const std::string& used = is_own_used ? own_config : config;
+  const std::string parent = has_mapping ? ParentConfig(used, mapping->module->file, spec_file) : "";
+  if (!parent.empty()) {
+    for (std::string& constant : InheritedConstants(parent, used, *mapping->module, options))
       overlaid.given.push_back(std::move(constant));
   }
   const tla::Diagnostics before = diagnostics;
   LoadedSpec loaded =
-      load::LoadProgram(spec_file, is_own_used ? own_config : config, true, overlaid, sources, diagnostics, library);
+      load::LoadProgram(spec_file, used, true, overlaid, sources, diagnostics, library);
   std::optional<SecondModel> second;
   if (!own_config.empty() && !spec_config.empty()) {
     second.emplace(is_own_used ? spec_config : own_config, loaded.config_file);
@@ -175,7 +184,7 @@ LoadedSpec MappingFiles::LoadProgram(const std::string& spec_file, const std::st
     const auto is_of_mapping = [&](const auto& name) { return module.FindDefinition(name) && !spec->FindDefinition(name); };
     const bool needs_module = !loaded.program || std::ranges::any_of(extra, is_of_mapping);
     const resolve::ResolvedSpec& names = needs_module ? module : *spec;
-    auto model = resolve::LoadModel(loaded.config_file, names, overlaid, sources, again);
+    auto model = WithBehaviorOf(parent, resolve::LoadModel(loaded.config_file, names, overlaid, sources, again), names);
     if (model && second) model = second->AddChecks(*model, names);
     if (model) words = observe::FindLogWords(*spec, *model, &module);
     const auto checked = needs_module ? WithDefinitionsOf(*observe::WithLogWords(module, *spec, words), *spec) : spec;
@@ -199,9 +208,11 @@ std::unique_ptr<observe::Mapping> MappingFiles::Bind(const LoadedSpec& loaded, c
                                   [&](const Module& one) { return one.spec_name == loaded.program->spec->name; });
   if (found == modules_.end()) return nullptr;
   const resolve::ModelOptions model_options = ModelOptionsOf(header, *loaded.program->model);
-  const auto model = loaded.config_file.empty()
-                         ? resolve::DefaultModel(*found->module, model_options, sources, diagnostics)
-                         : resolve::LoadModel(loaded.config_file, *found->module, model_options, sources, diagnostics);
+  const auto own = loaded.config_file.empty()
+                       ? resolve::DefaultModel(*found->module, model_options, sources, diagnostics)
+                       : resolve::LoadModel(loaded.config_file, *found->module, model_options, sources, diagnostics);
+  const auto model =
+      WithBehaviorOf(ParentConfig(loaded.config_file, found->module->file, loaded.spec_file), own, *found->module);
   if (!model) return nullptr;
   const auto words = std::make_shared<const program::LogWords>(observe::ModelValueNames(*loaded.program, header));
   const auto rewritten = observe::WithLogWords(*found->module, *loaded.program->spec, *words);

@@ -72,6 +72,27 @@ std::string WrittenText(const ModelValue& value) {
 
 }  // namespace
 
+bool IsInheritable(const syntax::ModelAssignment& assignment, const resolve::ResolvedSpec& spec) {
+  return assignment.value && assignment.arguments.empty() && !assignment.module &&
+         spec.FindConstant(assignment.name.text);
+}
+
+std::shared_ptr<const resolve::Model> WithBehaviorOf(const std::string& file,
+                                                     std::shared_ptr<const resolve::Model> model,
+                                                     const resolve::ResolvedSpec& spec) {
+  if (!model || file.empty() || model->specification || model->init || model->next) return model;
+  const auto find = [&](const std::vector<ModelName>& names, resolve::Level level_max) {
+    const auto id = names.size() == 1 ? spec.FindDefinition(names.front().text) : std::nullopt;
+    return id && spec.definition(*id).parameters.empty() && spec.definition(*id).level <= level_max ? id : std::nullopt;
+  };
+  const ModelFile original = ReadModelFile(file).value_or(ModelFile());
+  auto whole = std::make_shared<resolve::Model>(*model);
+  whole->specification = find(original.specification, resolve::Level::kTemporal);
+  whole->init = find(original.init, resolve::Level::kState);
+  whole->next = find(original.next, resolve::Level::kAction);
+  return whole;
+}
+
 std::vector<std::string> InheritedConstants(const std::string& file, const std::string& own,
                                             const resolve::ResolvedSpec& spec, const resolve::ModelOptions& options) {
   std::set<std::string> assigned = options.constants_supplied;
@@ -81,8 +102,7 @@ std::vector<std::string> InheritedConstants(const std::string& file, const std::
   const ModelFile original = ReadModelFile(file).value_or(ModelFile());
   for (const syntax::ModelAssignment& one : original.assignments) {
     const std::string& name = one.name.text;
-    if (one.value && one.arguments.empty() && !one.module && spec.FindConstant(name) && !assigned.contains(name))
-      inherited.push_back(name + "=" + WrittenText(*one.value));
+    if (IsInheritable(one, spec) && !assigned.contains(name)) inherited.push_back(name + "=" + WrittenText(*one.value));
   }
   return inherited;
 }

@@ -17,6 +17,15 @@
 
 namespace kelpie::load {
 
+// Whether a mapping's model file takes this assignment from the specification's, unless it has its own.
+[[nodiscard]] bool IsInheritable(const syntax::ModelAssignment& assignment, const resolve::ResolvedSpec& spec);
+
+// `model` itself if it has a behavior. Otherwise a copy with the SPECIFICATION, or the INIT and NEXT, that the model
+// file `file` names, as far as `spec` defines them.
+[[nodiscard]] std::shared_ptr<const resolve::Model> WithBehaviorOf(const std::string& file,
+                                                                   std::shared_ptr<const resolve::Model> model,
+                                                                   const resolve::ResolvedSpec& spec);
+
 // What the specification's model file `file` assigns to the constants of `spec` that nothing else sets, neither the
 // mapping's model file `own` nor `options`. Each is in the form of ModelOptions::given.
 [[nodiscard]] std::vector<std::string> InheritedConstants(const std::string& file, const std::string& own,

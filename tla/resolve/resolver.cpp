@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "tla/resolve/builtins.h"
+#include "tla/resolve/instance_assumptions.h"
 
 namespace kelpie::resolve {
 
@@ -306,15 +307,22 @@ void Resolver::WalkAssume(NodeId unit) {
     if (symbol != nullptr && symbol->kind == Symbol::Kind::kDefinition)
       spec_->definitions[symbol->index].is_assumed_boolean = true;
   }
-  // An instance's assumptions are obligations of a proof, not of a model.
-  if (frame().is_instance && !is_named) return;
   const std::vector<Parameter> outer_context = context_;
   const std::vector<Parameter> parameters = BeginContext(frame().prototypes);
   const auto statement = children(unit).first(1);
   const ExprId body = is_named ? ResolveInLabelScope(statement).front() : Resolve(statement.front());
   context_ = outer_context;
   if (is_named) DefineFact(unit, body, parameters);
-  if (!frame().is_instance) spec_->assumptions.push_back({.name = std::string(text(unit)), .body = body});
+  if (!frame().is_instance) return spec_->assumptions.push_back({.name = std::string(text(unit)), .body = body});
+  const bool is_closed = parameters.empty() && locals_.empty() && let_definitions_ == nullptr;
+  (void)AddDefinition({.name = std::string(is_closed ? kInstanceAssumption : kOpenInstanceAssumption),
+                       .module = std::string(frame().module),
+                       .parameters = parameters,
+                       .body = body,
+                       .is_local = true,
+                       .span = node(unit).span,
+                       .name_span = node(unit).span},
+                      false);
 }
 
 void Resolver::WalkTheorem(NodeId unit) {
