@@ -69,6 +69,17 @@ FirstMapping::Replay SummaryOf(const Outcome& outcome, const LogSample& sample) 
           outcome.failed ? sample.lines[*outcome.failed].place : "", outcome.reason};
 }
 
+// The trials ignore the kinds that may be steps, but the check stops at the first line of one.
+void StopAtPossibleStep(const Inputs& inputs, const Draft& written, const Outcome& outcome,
+                        FirstMapping::Replay& replay) {
+  const auto rule = std::ranges::find(written.rules, true, &Rule::may_be_step);
+  if (rule == written.rules.end() || !written.ignored || !outcome.was_run()) return;
+  const std::size_t line = FirstLineOf(inputs, *rule->kind);
+  if (outcome.is_error() && outcome.progress <= line) return;
+  replay = {FirstMapping::Verdict::kError, std::min(line, outcome.progress), 0, inputs.sample.lines[line].place,
+            "this line may be a step, and has no rule yet"};
+}
+
 }  // namespace
 
 bool FirstMapping::CanRun() const {
@@ -102,7 +113,7 @@ tl::expected<FirstMapping, std::string> ProposeMapping(const InitOptions& option
   if (!options.config.empty() || !inputs.model.repairs.empty()) {
     mapping.model_text = WithConstants(inputs.model.text, constants);
   } else if (!constants.empty()) {
-    mapping.model_text = WithConstants(WithoutInheritedConstants(inputs.model, constants), constants);
+    mapping.model_text = WithConstants(WithoutInherited(inputs.model), constants);
   }
   mapping.lines_read = inputs.sample.lines.size() + inputs.sample.continued_count;
   mapping.is_log_read_whole = inputs.sample.is_whole;
@@ -120,6 +131,7 @@ tl::expected<FirstMapping, std::string> ProposeMapping(const InitOptions& option
   if (trials.points_left() == 0) mapping.notes.emplace_back("init used up its trials, so some bindings were not tried");
   mapping.refuted = refuted;
   mapping.replay = SummaryOf(outcome, inputs.sample);
+  StopAtPossibleStep(inputs, written, outcome, mapping.replay);
   mapping.edits = TrySeededEdits(inputs, draft, outcome, trials);
   return mapping;
 }

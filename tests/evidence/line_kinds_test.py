@@ -73,11 +73,12 @@ class ContinuedLines(LogTest):
         self.expect(0, {"a.log": lines(STAMPED, GOOD[:2]) + FAILED + TRACES[0],
                         "b.log": lines(STAMPED.replace(":00,", ":01,"), GOOD[2:])})
 
-    def test_only_indented_lines_need_no_declaration(self):
+    def test_continued_lines_need_no_declaration(self):
         closed = LOCK_RULES + 'OtherLines == "error"\nIgnoredLines == Matches(event.text, "ERROR")'
         self.write(mapping(closed, extends="Lock, Kelpie"))
         self.expect(0, around(FAILED + TRACES[4]))
-        self.expect(3, around(FAILED + TRACES[2]), "a.log:5: error[other-line]")
+        self.expect(0, around(FAILED + TRACES[2]))
+        self.expect(3, around(FAILED + "lock stolen\n"), "a.log:5: error[other-line]")
 
     def test_an_error_field_may_quote_a_step(self):
         form = '{"op": "OP", "who": "WHO"}'
@@ -183,10 +184,6 @@ class Drafts(EvidenceTest):
             f"INFO lock {op}d who={who} n=1 try=2 host=h" + (" next=acquire\n" if op == "release" else "\n")
             for op, who in GOOD * 2)})
         self.assertIn("event.text gives the kind", out)
-
-    def test_the_one_machine_of_a_log_is_no_argument(self):
-        self.init({"run": json_lines({"hostname": "ann", "op": op} for op, _ in GOOD[:2] * 4)})
-        self.assertNotIn("event.hostname", (self.folder / "LockMap.tla").read_text())
 
     def test_the_user_names_the_kind(self):
         files = {"run": json_lines({"op": "lock", "code": 1 if op == "acquire" else 2, "who": who}

@@ -29,6 +29,7 @@ RULES = r"""Mapping ==
   \/ event.op = "Take" /\ Take(event.who)
   \/ event.op = "Give" /\ Give(event.who)
 """
+GROWING = r"""Growing == Base /\ \A c \in Client : [][c \notin out \/ c \in out']_out"""
 GOOD = [("Take", "a"), ("Give", "a"), ("Take", "a"), ("Take", "b")]
 BAD = GOOD + [("Take", "c")]
 
@@ -82,6 +83,26 @@ class TwoModelFilesTest(EvidenceTest):
                    {"Pool.cfg": model("INVARIANT Bounded"), "M.cfg": model(size=3)})
         self.check_mapped(0)
 
+    def test_the_file_of_a_mapping_inherits_the_behavior(self):
+        self.write(pool(GROWING), mapping(RULES, "<<>>", "Pool"), log(GOOD),
+                   {"M.cfg": "CONSTANT Size = 3"})
+        for text, exit_code in ((model(), 0), (model(behavior="Growing"), 1),
+                                (model().replace("SPECIFICATION Base", "INIT Init NEXT Next"), 0)):
+            for options in ((), ("--config", "M.cfg")):
+                with self.subTest(text=text, options=options):
+                    self.write({"Pool.cfg": text})
+                    self.check_mapped(exit_code, *options)
+        self.write({"Pool.cfg": model(behavior="Growing"), "M.cfg": "SPECIFICATION Base"})
+        self.check_mapped(0)
+
+    def test_a_draft_follows_a_later_change_of_the_behavior(self):
+        self.write(pool(GROWING), log(GOOD), {"Pool.cfg": model(clients="c1, c2")})
+        self.run_verb(0, "init", "--spec", "Pool.tla", "t.jsonl", "--out", "M.tla")
+        self.check_mapped(0, "--witness", "w.jsonl")
+        self.run_verb(0, "recheck", "w.jsonl")
+        self.write({"Pool.cfg": model(clients="c1, c2", behavior="Growing")})
+        self.check_mapped(1)
+
     def test_what_the_model_for_traces_leaves_out_is_listed(self):
         self.write(pool(), trace(BAD), {"Pool.cfg": model("INVARIANT Bounded"), "Pool.trace.cfg": model()})
         self.assertIn("not checked: Bounded of Pool.cfg", self.check(0, "t.jsonl", "--spec", "Pool.tla", "--strict"))
@@ -99,6 +120,27 @@ class EntriesTest(EvidenceTest):
         self.write({"Sizes.tla": "---- MODULE Sizes ----\nEXTENDS Pool\nASSUME Size = 1\n====\n"},
                    mapping(RULES, extends="Pool, Sizes"))
         self.assertIn("Sizes.tla:3", self.check(3, "t.jsonl", "--map", "M.tla", "--spec", "Pool.tla"))
+
+    def test_the_assumptions_of_an_instance_hold_or_are_listed(self):
+        listed = "not checked: ASSUME at "
+        for assumption, use, exit_code, text in (
+                ("N > 1", "I == INSTANCE Limit WITH N <- Size", 0, ""),
+                ("N > 2", "I == INSTANCE Limit WITH N <- Size", 3, "Limit.tla:4"),
+                ("Large == N > 2", "INSTANCE Limit WITH N <- Size", 3, "Limit.tla:4"),
+                ("\\A n \\in Nat : n + N > 0", "INSTANCE Limit WITH N <- Size", 0, listed),
+                ("N > 2", "I(n) == INSTANCE Limit WITH N <- n", 0, listed),
+                ("N > 2", "F == LET n == 1  I == INSTANCE Limit WITH N <- n IN 0", 0, listed),
+                ("N > 2", "I == INSTANCE Limit WITH N <- Cardinality(out)", 0, listed)):
+            limit = f"---- MODULE Limit ----\nEXTENDS Naturals\nCONSTANT N\nASSUME {assumption}\n====\n"
+            self.write({"Pool.cfg": model(), "Limit.tla": limit})
+            for files, option in (({**pool(use), **trace(GOOD)}, ("--spec", "Pool.tla")),
+                                  ({**pool(), **log(GOOD), **mapping(f"{use}\n{RULES}", extends="Pool")},
+                                   ("--map", "M.tla", "--spec", "Pool.tla"))):
+                with self.subTest(assumption=assumption, use=use, option=option):
+                    self.write(files)
+                    output = self.check(exit_code, "t.jsonl", "--strict", *option)
+                    self.assertIn(text, output)
+                    self.assertEqual(listed in output, text == listed)
 
     def test_a_temporal_conjunct_of_the_specification_is_checked(self):
         end = {"kind": "end"}

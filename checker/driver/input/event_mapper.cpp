@@ -134,7 +134,8 @@ EventMapper::Mapped EventMapper::MapContinuation(const trace::Event& event, obse
   const trace::Event line = trace::file::WithoutReaderNotes(event);
   const OtherReadings readings(use_, [&](const trace::Event& reading) { return Try(reading, place); });
   if (!continuation.is_indented && readings.TakesException(line)) return Map(line, place);
-  Mapped mapped = mapping_->TranslateContinuation(line, place, continuation.is_indented);
+  // The text of an exception differs from run to run, so it needs no more declaration than the indented frames do.
+  Mapped mapped = mapping_->TranslateContinuation(line, place, /*is_indented=*/true);
   if (!mapped.ok()) return mapped;
   const std::optional<trace::file::InnerLines> inner = trace::file::InnerLinesOf(event);
   const bool is_wanted = inner && !mapped.value().is_declared && readings.TakesOneOf(line, *inner);

@@ -232,13 +232,6 @@ bool ProposeVectorClock(LogSample& sample, const resolve::ResolvedSpec& spec, En
   return true;
 }
 
-std::string StampInText(const Line& line) {
-  const auto own = std::ranges::find(line.fields.fields(), "text", &trace::Value::Field::first);
-  const std::string& text = own != line.fields.fields().end() ? own->second.text() : line.text;
-  const std::optional<trace::file::LeadingStamp> stamp = trace::file::FindLeadingStamp(text);
-  return stamp ? text.substr(stamp->begin, stamp->end - stamp->begin) : "";
-}
-
 // A line without a stamp gets that of the line before it. Empty unless each log has stamps.
 template <typename StampOf>
 std::vector<std::int64_t> TimesOfLines(const LogSample& sample, const StampOf& stamp_of) {
@@ -253,7 +246,8 @@ std::vector<std::int64_t> TimesOfLines(const LogSample& sample, const StampOf& s
   return std::ranges::any_of(last, [](const auto& log) { return log.second == INT64_MIN; }) ? decltype(times)() : times;
 }
 
-bool ProposeStampOrder(LogSample& sample, EnvelopeProposal& envelope) {
+// `node`: the expression that names the writer of a line.
+bool ProposeStampOrder(const std::string& node, LogSample& sample, EnvelopeProposal& envelope) {
   constexpr std::int64_t kDateMin = 1'400'000'000'000'000;  // a count since 1970, in any unit of LogClock
   std::string expression;  // of `time`; empty: `check` finds the stamps itself, and then sorts late lines too
   std::vector<std::int64_t> times = TimesOfLines(sample, [&](std::size_t i) { return StampInText(sample.lines[i]); });
@@ -278,11 +272,12 @@ bool ProposeStampOrder(LogSample& sample, EnvelopeProposal& envelope) {
     sample.lines[i].first = sample.lines[i].last = i;
     sample.lines[i].is_tied = i > 0 && times[i] == times[i - 1];
   }
-  const char* const comment =
-      "Time stamps order the files. Raise clock_error if their clocks differ, or if steps are logged late.";
-  envelope.order = {{{"node", "LineFile"}, {"clock_error", "0"}}, comment};
-  if (!expression.empty())
-    envelope.order = {{{"node", "LineFile"}, {"time", expression}, {"clock_error", "0"}}, comment};
+  const std::string writers = sample.log_count > 1 ? "files" : "processes";
+  envelope.order = {
+      {{"node", node}},
+      "Time stamps order the " + writers + ". Raise clock_error if their clocks differ, or if steps are logged late."};
+  if (!expression.empty()) envelope.order.keys.emplace_back("time", expression);
+  envelope.order.keys.emplace_back("clock_error", "0");
   std::erase_if(sample.warnings, [](const trace::Doubt& one) {
     return trace::FindDoubtKind(one.code) == trace::DoubtKind::kGuessedNodes;
   });
@@ -291,12 +286,29 @@ bool ProposeStampOrder(LogSample& sample, EnvelopeProposal& envelope) {
   return true;
 }
 
+// The field that shows that several processes share a file: the process id that a logger adds to each record. Empty if
+// there is none, or if the specification has such a name, since one writer may then report on several processes.
+std::string WriterOfLines(const LogSample& sample, const std::vector<Column>& columns,
+                          const resolve::ResolvedSpec& spec) {
+  const Column* const found = FindColumn(columns, sample.lines.size(), [&](const Column& column) {
+    const auto is_like_it = [&](const std::string& name) { return Similarity(name, column.name) == kSameName; };
+    const auto has_it = [&](const Line& line) {
+      return column.At(line.first) != nullptr || (line.fields.fields().size() == 1 && StampInText(line).empty());
+    };
+    return IsOneOf(column.name, {"pid", "process", "processid"}) && column.HasOnly(trace::ValueKind::kInt) &&
+           column.DistinctScalars().size() > 1 && std::ranges::all_of(sample.lines, has_it) &&
+           std::ranges::none_of(spec.local_names, is_like_it) &&
+           std::ranges::none_of(spec.constants, is_like_it, &resolve::Constant::name);
+  });
+  return found == nullptr ? "" : found->expression;
+}
+
 void ProposeOrder(LogSample& sample, const resolve::ResolvedSpec& spec, EnvelopeProposal& envelope) {
   const std::vector<Column>& columns = envelope.columns;
   const std::size_t count = sample.lines.size();
   if (ProposeVectorClock(sample, spec, envelope)) return;
   if (sample.log_count > 1) {
-    if (ProposeStampOrder(sample, envelope)) return;
+    if (ProposeStampOrder("LineFile", sample, envelope)) return;
     envelope.order.reason = "Each file is a node. Kelpie searches the orders in which their lines can interleave.";
     if (const Column* const time = FindColumn(columns, count, IsTime)) {
       envelope.order.alternative = {{"time", time->expression}, {"clock_error", "0"}};
@@ -304,6 +316,9 @@ void ProposeOrder(LogSample& sample, const resolve::ResolvedSpec& spec, Envelope
     }
     return;
   }
+  if (const std::string writer = WriterOfLines(sample, columns, spec);
+      !writer.empty() && ProposeStampOrder(writer, sample, envelope))
+    return;
   envelope.is_file_order = true;
   envelope.order.reason = "The steps happened in the order of the lines.";
   if (const Column* const node = FindColumn(columns, count, IsNodeName)) {
@@ -313,6 +328,13 @@ void ProposeOrder(LogSample& sample, const resolve::ResolvedSpec& spec, Envelope
 }
 
 }  // namespace
+
+std::string StampInText(const Line& line) {
+  const auto own = std::ranges::find(line.fields.fields(), "text", &trace::Value::Field::first);
+  const std::string& text = own != line.fields.fields().end() ? own->second.text() : line.text;
+  const std::optional<trace::file::LeadingStamp> stamp = trace::file::FindLeadingStamp(text);
+  return stamp ? text.substr(stamp->begin, stamp->end - stamp->begin) : "";
+}
 
 bool IsNodeName(const Column& column) {
   return column.position == 0 &&
@@ -340,11 +362,10 @@ EnvelopeProposal ProposeEnvelope(LogSample& sample, const resolve::ResolvedSpec&
   }
   std::erase_if(envelope.columns, [&](const Column& column) {
     const auto holds_it = [&](const std::string& whole) { return IsPartOf(column.expression, whole); };
-    // pino and bunyan name the machine in every line. If it is always the same one, it identifies nothing.
-    const auto is_first_value = [&](const auto& one) { return one.second == column.values.begin()->second; };
-    const bool is_one_machine = column.name == "hostname" && std::ranges::all_of(column.values, is_first_value);
-    return is_one_machine || IsBookkeeping(column.name, spec) || std::ranges::any_of(envelope.consumed, holds_it);
+    return IsBookkeeping(column.name, spec) || std::ranges::any_of(envelope.consumed, holds_it);
   });
+  for (Column& column : envelope.columns)
+    column.is_constant = column.values.size() * 2 > envelope.events.size() && column.DistinctScalars().size() == 1;
   return envelope;
 }
 

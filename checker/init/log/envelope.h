@@ -40,6 +40,9 @@ struct EnvelopeProposal {
 // If the lines have vector clocks, it sorts them so that causes come first. It sorts several logs by their stamps.
 [[nodiscard]] EnvelopeProposal ProposeEnvelope(LogSample& sample, const resolve::ResolvedSpec& spec);
 
+// The time stamp with which the text of a line begins; empty if it has none.
+[[nodiscard]] std::string StampInText(const Line& line);
+
 [[nodiscard]] bool IsNodeName(const Column& column);
 [[nodiscard]] bool IsResultName(const Column& column);
 

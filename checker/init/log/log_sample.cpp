@@ -207,6 +207,7 @@ Column Column::Among(const std::vector<std::size_t>& lines) const {
   for (const std::size_t line : lines) {
     if (const trace::Value* const value = At(line)) part.values.emplace(line, *value);
   }
+  part.is_constant = is_constant;
   part.as_integer = IntegersIn(part);
   return part;
 }

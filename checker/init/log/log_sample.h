@@ -58,6 +58,7 @@ struct Column {
   std::map<std::size_t, trace::Value> values;  // by the index of the line
   std::vector<Selector> path = {};
   std::shared_ptr<const Column> as_integer = {};  // if all values are digits, perhaps after one and the same name
+  bool is_constant = false;                       // most lines of the log have it, and all with one value
   mutable std::optional<std::set<std::string>> distinct_cache = {};
   mutable std::set<trace::ValueKind> kinds_cache = {};
 

@@ -38,9 +38,16 @@ bool IsFiller(const std::string& word) {
                                      "of", "for", "by", "to"});
 }
 
-bool MayNameStep(const std::string& word, const std::vector<Action>& actions) {
-  return (word.size() > 4 && (word.ends_with("ed") || word.ends_with("ing"))) ||
-         std::ranges::any_of(actions, [&](const Action& action) { return Similarity(word, action.name) > 0; });
+// Whether these words, which replace each other, may name different steps. "scanner-a" and "scanner-b" both resemble
+// Scan, and so they do not.
+bool MayNameSteps(const std::set<std::string>& words, const std::vector<Action>& actions) {
+  return std::ranges::any_of(words, [&](const std::string& word) {
+    const auto distinguishes = [&](const Action& action) {
+      return Similarity(word, action.name) != Similarity(*words.begin(), action.name);
+    };
+    return (word.size() > 4 && (word.ends_with("ed") || word.ends_with("ing"))) ||
+           std::ranges::any_of(actions, distinguishes);
+  });
 }
 
 }  // namespace
@@ -94,13 +101,12 @@ std::set<std::string> WithVaryingWords(std::set<std::string> names, const Column
   const auto is_frequent = [&](const std::string& word) {
     return std::ranges::count_if(fillings, [&](const auto& one) { return one.second.contains(word); }) > 1;
   };
-  const auto is_verb = [&](const std::string& word) { return MayNameStep(word, actions); };
   for (const auto& [gap, words] : fillings) {
-    if (words.size() < 2 || gap.second.empty() || std::ranges::includes(names, words) ||
-        std::ranges::any_of(words, is_verb) || std::ranges::none_of(words, is_frequent))
+    if (words.size() < 2 || gap.second.empty() || std::ranges::includes(names, words) || MayNameSteps(words, actions) ||
+        std::ranges::none_of(words, is_frequent))
       continue;
     for (const auto& [other_gap, others] : fillings) {
-      if (std::ranges::find_first_of(others, words) != others.end() && std::ranges::none_of(others, is_verb))
+      if (std::ranges::find_first_of(others, words) != others.end() && !MayNameSteps(others, actions))
         names.insert(others.begin(), others.end());
     }
     return WithVaryingWords(std::move(names), texts, actions);

@@ -29,7 +29,8 @@ struct Sentence {
 // `names`: further words that are values.
 [[nodiscard]] Sentence SentenceOf(std::string_view text, const std::set<std::string>& names);
 
-// Adds the words that replace each other in otherwise equal sentences, unless they look like verbs or like actions.
+// Adds the words that replace each other in otherwise equal sentences, unless they look like verbs or like
+// different actions.
 // Limit: 200 different sentences, and 40 words of each.
 [[nodiscard]] std::set<std::string> WithVaryingWords(std::set<std::string> names, const Column& texts,
                                                      const std::vector<Action>& actions);

@@ -224,7 +224,10 @@ Rule PairArguments(const Kind& kind, const Action& action) {
       const int by_value = score == 0 ? 0 : ValueScore(column, parameter.domain);
       if (score >= kConvincing) AddUnlessRepeated({score, p, c}, kind, strong);
       const int weak_score = kind.state_names.contains(column.name) ? 1 : by_value;
-      if (by_value > 1) AddUnlessRepeated({score < kConvincing ? weak_score : kConvincing, p, c}, kind, weak);
+      // These say where a line was written, so the type alone does not make them an argument.
+      const bool is_origin = kind.columns[c].is_constant || HasWord(column.name, {"thread", "tid"});
+      if (by_value > 1 && (score >= kConvincing || !is_origin))
+        AddUnlessRepeated({score < kConvincing ? weak_score : kConvincing, p, c}, kind, weak);
     }
   }
   const auto pair = [&](const Match& match) {

@@ -60,6 +60,7 @@ struct Rule {
   // Fields that index a variable, each with the constant that is the variable's domain.
   std::vector<std::pair<resolve::ConstantId, FieldValues>> keys = {};
   std::vector<Rule> others = {};  // further actions that a line may be, with their arguments
+  bool may_be_step = false;       // it is not active, and the user has to decide whether its lines are noise
 
   [[nodiscard]] bool is_active() const { return evidence != Evidence::kNone; }
   // The leaf actions that it names, also through a process.

@@ -160,6 +160,22 @@ const std::vector<RuleChoice>& RuleChoices::Of(const Kind& kind) {
   return choices;
 }
 
+const Rule* FindPossibleStep(const std::vector<RuleChoice>& choices, const std::set<std::string>& used) {
+  const Rule* found = nullptr;
+  int most_signs = 1;
+  for (const auto& [rule, price] : choices) {
+    if (!rule.is_active() || rule.action == nullptr || !rule.action->is_leaf) continue;
+    const bool is_unused = !used.contains(rule.action->name);
+    const std::size_t known = rule.KnownArgumentCount();
+    const bool has_arguments = known > 0 && (is_unused || known == rule.arguments.size());
+    const int signs = (NameBonus(rule) > 0 ? 1 : 0) + (has_arguments ? 1 : 0) + (is_unused ? 1 : 0);
+    if (signs <= most_signs) continue;
+    most_signs = signs;
+    found = &rule;
+  }
+  return found;
+}
+
 int SharingCost(const Draft& draft, const Rule& rule) {
   const std::set<std::string> own = rule.Leaves();
   int price = 0;

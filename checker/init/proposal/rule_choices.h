@@ -4,6 +4,8 @@
 #pragma once
 
 #include <map>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "checker/init/proposal/candidates.h"
@@ -34,6 +36,10 @@ class RuleChoices {
   Readings readings_;
   std::map<const Kind*, std::vector<RuleChoice>> cache_;
 };
+
+// The choice that keeps the lines of a kind without a step from being noise, or null. Its action shows two of three
+// signs: its name is similar, the fields give its arguments, and it is not among the `used` ones.
+[[nodiscard]] const Rule* FindPossibleStep(const std::vector<RuleChoice>& choices, const std::set<std::string>& used);
 
 // The surcharge for giving this rule to a kind, if the rule of another kind names one of its actions.
 [[nodiscard]] int SharingCost(const Draft& draft, const Rule& rule);

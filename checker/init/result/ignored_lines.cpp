@@ -141,6 +141,9 @@ Draft WithIgnoredLines(const Inputs& inputs, Draft draft, Trials& trials) {
         "the check will stop at any later line of a kind that init has not read; raise --max-lines, or add to "
         "IgnoredLines");
   }
+  for (const Rule& rule : draft.rules) {
+    if (rule.may_be_step && draft.ignored) std::erase(*draft.ignored, rule.kind->condition);
+  }
   return draft;
 }
 

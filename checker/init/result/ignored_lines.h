@@ -4,7 +4,7 @@
 //
 // The kinds without a rule give the first conditions. The log is then read through the draft, and each further line of
 // the sample that no rule takes is described by a value that no other line has. A line after the sample is never
-// described, since nobody has tried whether it is a step.
+// described, since nobody has tried whether it is a step. Nor is a kind that may be one (Rule::may_be_step).
 #pragma once
 
 #include "checker/init/trial/trials.h"

@@ -39,10 +39,10 @@ std::string KindTable(const FirstMapping& mapping) {
     label.resize(label_width, ' ');
     count.resize(count_width, ' ');
     text.append("  ").append(label).append("  ").append(count).append("  ");
-    text += kind.action.empty() ? "ignored; its rule is a comment" : trace::PrintableLine(Shortened(kind.action, 120));
+    text += kind.action.empty() ? "no step; its rule is a comment" : trace::PrintableLine(Shortened(kind.action, 120));
     text += kind.is_by_replay ? "   (guessed by replay)\n" : "\n";
   }
-  return omitted == 0 ? text : text + "  and " + std::to_string(omitted) + " more ignored kinds\n";
+  return omitted == 0 ? text : text + "  and " + std::to_string(omitted) + " more kinds without a step\n";
 }
 
 std::string Printable(const std::string& text) { return trace::PrintableLine(Shortened(text, 200)); }

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <bit>
+#include <climits>
 #include <map>
 #include <memory>
+#include <tuple>
 
 #include "checker/init/proposal/costs.h"
 #include "checker/init/proposal/names.h"
@@ -50,6 +52,8 @@ class DraftSearch {
 
   FoundDraft Run(const Kinds& kinds) {
     furthest_ = Root(kinds);
+    if (Draft cheapest = CheapestDraft(); !undecided_.empty() && trials_.Run(cheapest).conforms())
+      return {std::move(cheapest), true, inputs_.sample.lines.size()};
     Push(furthest_);
     for (std::size_t count = 0; !open_.empty() && count < kDraftsMax && trials_.points_left() > reserve_; ++count) {
       if (unrun_count_ == kUnrunDraftsMax) break;
@@ -99,6 +103,23 @@ class DraftSearch {
     undecided_.resize(std::min(undecided_.size(), kUndecidedKindsMax));
     std::ranges::sort(undecided_, {}, [&](std::size_t r) { return kinds.all[r].lines.front(); });
     return {{std::move(draft)}};
+  }
+
+  // Decides the kinds without a trial, each time the one that has the cheapest choice. Most logs need no other draft.
+  [[nodiscard]] Draft CheapestDraft() const {
+    Draft draft = furthest_.change.draft;
+    for (std::vector<std::size_t> left = undecided_; !left.empty();) {
+      std::tuple<int, std::size_t, const Rule*> best(INT_MAX, 0, nullptr);
+      for (const std::size_t r : left) {
+        for (const auto& [rule, price] : choices_.Of(*draft.rules[r].kind)) {
+          if (const int sum = price + SharingCost(draft, rule); sum < std::get<int>(best)) best = {sum, r, &rule};
+        }
+      }
+      const auto [price, r, rule] = best;
+      draft.rules[r] = *rule;
+      std::erase(left, r);
+    }
+    return draft;
   }
 
   void Push(SearchNode node) {

@@ -28,9 +28,20 @@ std::ptrdiff_t SimilarNameCount(const Draft& draft) {
   });
 }
 
+// Whether each action has a kind of its own. A finer division of the lines can then name no further one.
+bool NamesEachAction(const Inputs& inputs, const Draft& draft) {
+  return std::ranges::all_of(inputs.actions, [&](const Action& action) {
+    const auto names_it = [&](const Rule& rule) {
+      return rule.is_active() && rule.action == &action && rule.others.empty();
+    };
+    return !action.is_leaf || action.written.empty() || std::ranges::any_of(draft.rules, names_it);
+  });
+}
+
 // The second division of the lines is tried if the first leaves something open, and must then do better.
 Draft BestDraft(const Inputs& inputs, RuleChoices& choices, Trials& trials) {
   FoundDraft first = SearchDraft(inputs, inputs.divisions.front(), choices, trials, trials.points_left() * 3 / 5);
+  if (first.conforms && NamesEachAction(inputs, first.draft)) return first.draft;
   const Kinds& other = inputs.divisions.back();
   const auto is_divided = [&](const Rule& rule) {
     return std::ranges::count(other.all, rule.kind->condition, &Kind::condition) == 0 &&
@@ -78,6 +89,19 @@ void NoteUncertainStarts(const Inputs& inputs, Trials& trials, Draft& draft) {
   }
 }
 
+void MarkPossibleSteps(const Inputs& inputs, RuleChoices& choices, Draft& draft) {
+  std::set<std::string> used = NamedLeaves(draft);
+  for (const auto& [name, bound] : HiddenActionsOf(inputs, draft)) used.insert(name);
+  for (Rule& rule : draft.rules) {
+    const Rule* const step = rule.is_active() ? nullptr : FindPossibleStep(choices.Of(*rule.kind), used);
+    if (step == nullptr) continue;
+    rule = {rule.kind, step->action, step->arguments};
+    rule.may_be_step = true;
+    draft.notes.push_back("the kind " + rule.kind->label + " may be a step, such as " + step->action->name +
+                          "; complete its rule, or add it to IgnoredLines");
+  }
+}
+
 void NoteAssumptions(const Inputs& inputs, RuleChoices& choices, Draft& draft) {
   std::vector<std::string> hidden;
   for (const auto& [name, bound] : HiddenActionsOf(inputs, draft)) hidden.push_back(name);
@@ -92,7 +116,8 @@ void NoteAssumptions(const Inputs& inputs, RuleChoices& choices, Draft& draft) {
   const std::vector<Rule> named = PairByName(draft.kinds->all, inputs.actions);
   for (std::size_t r = 0; r < named.size(); ++r) {
     const auto compares = [](const RuleChoice& one) { return !one.rule.bindings.empty(); };
-    if (!draft.rules[r].is_active() && std::ranges::any_of(choices.Of(*named[r].kind), compares))
+    if (!draft.rules[r].is_active() && !draft.rules[r].may_be_step &&
+        std::ranges::any_of(choices.Of(*named[r].kind), compares))
       draft.notes.push_back("the kind " + named[r].kind->label +
                             " seems to show state, but no step was confirmed for it, so it is ignored");
     if (named[r].is_active() && named[r].action != draft.rules[r].action)
@@ -112,6 +137,7 @@ FinishedDraft MakeDraft(const Inputs& inputs, Trials& trials) {
   if (std::ranges::any_of(ConstantsOf(inputs, draft), lacks_value)) {
     draft.notes.emplace_back(
         "no binding could be tried; give each constant a value, and run init again with that file as --config");
+    MarkPossibleSteps(inputs, choices, draft);
     return finished;
   }
   (void)trials.RunOrShorten(draft);
@@ -122,6 +148,7 @@ FinishedDraft MakeDraft(const Inputs& inputs, Trials& trials) {
   finished.refuted = ConfirmBindings(inputs, choices.FieldsOf(draft.rules), trials, draft);
   NoteUncertainStarts(inputs, trials, draft);
   TakeConstantsFromLog(inputs, trials, draft);
+  MarkPossibleSteps(inputs, choices, draft);
   NoteAssumptions(inputs, choices, draft);
   return finished;
 }

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "checker/init/proposal/names.h"
+#include "checker/load/second_model.h"
 #include "checker/load/spec_loading.h"
 #include "tla/syntax/model_file.h"
 
@@ -175,24 +176,24 @@ tl::expected<LoadedModel, std::string> LoadAndRepairModel(const InitOptions& opt
   return model;
 }
 
-std::string WithoutInheritedConstants(const LoadedModel& model, const std::vector<ConstantProposal>& proposals) {
+std::string WithoutInherited(const LoadedModel& model) {
+  if (model.program->model->file.empty()) return model.text;
   tla::SourceMap sources;
   tla::Diagnostics ignored;
-  const tla::FileId file = sources.Add("", model.text);
-  const std::string_view original = sources.text(file);
-  std::string text;
-  std::size_t copied = 0;
-  for (const syntax::ModelAssignment& one : syntax::ParseModelFile(file, sources, ignored).assignments) {
-    if (!one.value || !one.arguments.empty() || one.module || !model.program->spec->FindConstant(one.name.text) ||
-        std::ranges::count(proposals, one.name.text, &ConstantProposal::name) > 0)
-      continue;
-    const std::string_view old = sources.TextOf(tla::Cover(one.name.span, one.value->span));
-    const auto begin = static_cast<std::size_t>(old.data() - original.data());
-    text.append(original.substr(copied, begin - copied));
-    text.append("(* " + one.name.text + ": as in the specification's model file *)");
-    copied = begin + old.size();
+  const syntax::ModelFile file = syntax::ParseModelFile(sources.Add("", model.text), sources, ignored);
+  std::set<std::string> names;
+  for (const auto* const behavior : {&file.specification, &file.init, &file.next}) {
+    for (const syntax::ModelName& name : *behavior) names.insert(name.text);
   }
-  return text.append(original.substr(copied));
+  for (const syntax::ModelAssignment& one : file.assignments) {
+    if (load::IsInheritable(one, *model.program->spec)) names.insert(one.name.text);
+  }
+  // WithoutNames would also drop an assignment that mentions one of them on its right side.
+  for (const syntax::ModelAssignment& one : file.assignments) {
+    if (one.replacement) names.erase(one.replacement->text);
+  }
+  return "\\* The behavior and the constants that are not given here come from the specification's model file.\n" +
+         WithoutNames(model.text, names);
 }
 
 std::string WithConstants(const std::string& model_text, const std::vector<ConstantProposal>& proposals) {

@@ -25,10 +25,9 @@ struct LoadedModel {
 [[nodiscard]] tl::expected<LoadedModel, std::string> LoadAndRepairModel(const InitOptions& options,
                                                                         const std::string& folder);
 
-// The text of a model file without the values of the constants that have no proposal. `check` then takes them from the
+// The text of the model file without its behavior and the values of its constants. `check` then takes them from the
 // specification's model file, so a later change there counts.
-[[nodiscard]] std::string WithoutInheritedConstants(const LoadedModel& model,
-                                                    const std::vector<ConstantProposal>& proposals);
+[[nodiscard]] std::string WithoutInherited(const LoadedModel& model);
 
 // The text of a model file with the proposed values.
 [[nodiscard]] std::string WithConstants(const std::string& model_text, const std::vector<ConstantProposal>& proposals);

@@ -73,7 +73,9 @@ FirstMapping::Verdict VerdictOf(const refine::CheckResult& result) {
 
 CheckAnswer CallCheck(const CheckCall& call) {
   const eval::WorkLimit limit(call.work_max);
-  const std::vector<report::CheckCase> cases = driver::CheckTrace(call.log, OptionsOf(call));
+  const std::vector<report::CheckCase> cases = call.tries_other_readings
+                                                   ? driver::CheckTrace(call.log, OptionsOf(call))
+                                                   : driver::CheckTraceAsDeclared(call.log, OptionsOf(call));
   CheckAnswer answer;
   answer.work = call.work_max - eval::WorkLimit::units_left();
   if (!cases.empty()) {

@@ -22,7 +22,8 @@ struct CheckCall {
   std::uint64_t work_max = 0;  // in the units of eval::WorkLimit; reaching it is inconclusive
   std::uint64_t cuts_max = 0;  // --max-cuts
   bool checks_properties = true;
-  bool is_in_file_order = false;  // --order file
+  bool tries_other_readings = false;  // as `kelpie check` does; each costs another check
+  bool is_in_file_order = false;      // --order file
 };
 
 struct LinePlace {

@@ -133,27 +133,36 @@ std::string MappingText(const Inputs& inputs, const Draft& draft, std::size_t li
     if (FirstLineOf(inputs, *rule.kind) >= lines_max) continue;
     if (rule.is_active()) {
       text += RuleText(rule, inputs);
-    } else {
+    } else if (lines_max == SIZE_MAX) {
       commented.push_back(&rule);
     }
   }
   if (text == "Mapping ==\n") text += "  \\/ FALSE\n";
-  if (commented.empty()) return text;
-  text += "\n" + Comment("  ", "These lines are ignored. Complete the rules of those that are steps.");
-  std::ranges::stable_sort(commented, std::greater<>(), [](const Rule* rule) { return rule->kind->lines.size(); });
-  for (std::size_t i = 0; i < std::min(commented.size(), kCommentedKindsMax); ++i)
+  std::ranges::stable_sort(commented, std::greater<>(),
+                           [](const Rule* rule) { return std::pair(rule->may_be_step, rule->kind->lines.size()); });
+  for (std::size_t i = 0; i < std::min(commented.size(), kCommentedKindsMax); ++i) {
+    if (i == 0 || commented[i]->may_be_step != commented[i - 1]->may_be_step) {
+      text +=
+          "\n" + Comment("  ", commented[i]->may_be_step
+                                   ? "These lines may be steps. Complete each rule, or add its kind to IgnoredLines."
+                                   : "These lines are ignored. Complete the rules of those that are steps.");
+    }
     text += RuleText(*commented[i], inputs);
+  }
   if (commented.size() > kCommentedKindsMax)
     text += Comment("  ", "The log has " + std::to_string(commented.size() - kCommentedKindsMax) + " rarer kinds.");
   return text;
 }
 
-std::string OtherLinesText(const std::vector<std::string>& ignored) {
+std::string OtherLinesText(const std::vector<std::string>& ignored, const std::vector<Rule>& rules) {
   std::string text = Comment("", "A line that no rule takes is an error, unless IgnoredLines describes it.");
   text += "OtherLines == \"error\"\n";
-  if (ignored.empty()) return text;
+  std::string undecided;
+  for (const Rule& rule : rules) undecided += rule.may_be_step ? Comment("  ", "\\/ " + rule.kind->condition) : "";
+  if (ignored.empty() && undecided.empty()) return text;
   text += "\n" + Comment("", "These lines are not checked. Remove a kind from here when you give it a rule.");
-  return text + "IgnoredLines ==\n  \\/ " + Listed(ignored, "\n  \\/ ") + "\n";
+  text += "IgnoredLines ==\n  \\/ " + (ignored.empty() ? "FALSE" : Listed(ignored, "\n  \\/ ")) + "\n";
+  return undecided.empty() ? text : text + Comment("  ", "Add those of these kinds that are no steps:") + undecided;
 }
 
 }  // namespace
@@ -238,7 +247,7 @@ std::string ModuleText(const Inputs& inputs, const Draft& draft, const std::vect
   if (!order.alternative.empty())
     body += Comment("", order.alternative_reason) + Comment("", LogFieldsText(order.alternative, ", "));
   body += "\n" + MappingText(inputs, draft, lines_max);
-  if (draft.ignored) body += "\n" + OtherLinesText(*draft.ignored);
+  if (draft.ignored) body += "\n" + OtherLinesText(*draft.ignored, draft.rules);
   if (const std::map<std::string, int> hidden = HiddenActionsOf(inputs, draft); !hidden.empty()) {
     body += "\n" + Comment("", "The log needs steps that no line reports.");
     body += HiddenText(hidden) + "\n";

@@ -29,7 +29,8 @@ namespace kelpie::init {
 // An expression of the specification as it is written, in one line.
 [[nodiscard]] std::string SourceText(const Inputs& inputs, resolve::ExprId id);
 
-// It leaves out the kinds that the first `lines_max` lines of the sample lack.
+// It leaves out the kinds that the first `lines_max` lines of the sample lack. With that limit the text is for a
+// trial, and has only the active rules.
 // Limit: the 50 most frequent kinds without an active rule get a comment.
 [[nodiscard]] std::string ModuleText(const Inputs& inputs, const Draft& draft,
                                      const std::vector<std::string>& unpaired = {}, std::size_t lines_max = SIZE_MAX);

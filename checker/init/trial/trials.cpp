@@ -114,13 +114,10 @@ std::string Trials::WriteLog(const std::vector<Line>& lines, std::size_t count) 
   for (std::size_t i = 0; i < count; ++i) {
     const std::string name = NameOfCopy(lines[i].log);
     auto& [text, line_count] = files[name];
-    if (inputs_.envelope.reads_text && !lines[i].text.empty()) {
-      std::vector<trace::Value::Field> fields = lines[i].fields.fields();
-      fields.emplace_back("text", trace::Value::String(lines[i].text));
-      trace::file::AppendJson(trace::Value::Record(std::move(fields)), text);
-    } else {
-      trace::file::AppendJson(lines[i].fields, text);
-    }
+    // `check` finds a stamp at the beginning of a line, but not inside the field `text`.
+    if (const std::string stamp = inputs_.envelope.reads_text ? StampInText(lines[i]) : ""; !stamp.empty())
+      text += stamp + " ";
+    trace::file::AppendJson(lines[i].fields, text);
     text += '\n';
     copied_.emplace(std::pair(name, ++line_count), i);
   }
@@ -144,6 +141,7 @@ Outcome Trials::Check(const Draft& draft, const std::string& log, const LineInde
   const std::uint64_t work_factor = purpose == Purpose::kResult ? kFinalWorkFactor : 1;
   call->is_in_file_order = purpose == Purpose::kChoice && is_one_order_;
   call->checks_properties = purpose != Purpose::kChoice;
+  call->tries_other_readings = purpose == Purpose::kResult;
   call->work_max = work_factor * (kWorkOfTrial + kWorkPerLine * index.size());
   call->cuts_max = work_factor * (kCutsOfTrial + kCutsPerLine * index.size());
   const CheckAnswer answer = CallCheck(*call);

@@ -169,9 +169,12 @@ Continuation::Role ContinuedLines::RoleOfUnprefixed(std::string_view line, bool 
     return LineRole::kRecord;
   }
   // A trace that quotes source code ends with its exception, whatever that is called.
-  const bool is_named = is_after_trace && quotes_source_ && text.substr(0, text.find(' ')).ends_with(':');
-  // Without a record before it, the line may have a prefix of an unknown form.
   const std::string_view first_word = text.substr(0, text.find(' '));
+  const bool is_named = is_after_trace && quotes_source_ && (first_word.ends_with(':') || first_word == text);
+  // These join the traces of two exceptions.
+  if (text.ends_with("another exception occurred:") || text.ends_with("the following exception:"))
+    return LineRole::kTrace;
+  // Without a record before it, the line may have a prefix of an unknown form.
   const bool may_be_exception =
       last_ != Last::kNone || is_after_trace || first_word.ends_with("Error:") || first_word.ends_with("Exception:");
   if (may_be_exception && NamesException(text)) return is_after_trace ? LineRole::kTrace : LineRole::kPart;
