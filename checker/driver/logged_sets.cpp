@@ -68,9 +68,11 @@ std::vector<LoggedSet> FindLoggedSets(const report::CheckCase& c, const CheckOpt
     if (!replacement.definition || constant.arity > 0) continue;
     // A definition that has a value without the log is the user's statement.
     const eval::Result<eval::Value> value = evaluator.ConstantValue(id);
-    if (!value.ok() || value.value().kind() != eval::ValueKind::kSet ||
-        eval::Evaluator(without_log, {}, evaluation).ConstantValue(id).ok())
+    if (!value.ok() || eval::Evaluator(without_log, {}, evaluation).ConstantValue(id).ok()) continue;
+    if (value.value().kind() != eval::ValueKind::kSet) {
+      if (!value.value().is_function()) sets.push_back({.name = constant.name, .value = eval::ToString(value.value())});
       continue;
+    }
     LoggedSet& set = sets.emplace_back(LoggedSet{constant.name, value.value().items().size()});
     if (!listed) listed = ReadListedValues(c.spec_file, config, options);
     const auto term = listed->find(constant.name);
@@ -84,7 +86,13 @@ std::vector<LoggedSet> FindLoggedSets(const report::CheckCase& c, const CheckOpt
 void AddToBasis(const std::vector<LoggedSet>& sets, report::CheckCase& c) {
   if (sets.empty() || !c.basis) return;
   auto basis = std::make_shared<report::Basis>(*c.basis);
-  for (const LoggedSet& set : sets) basis->logged_sets.emplace(set.name, set.size);
+  for (const LoggedSet& set : sets) {
+    if (set.value.empty()) {
+      basis->logged_sets.emplace(set.name, set.size);
+    } else {
+      basis->logged_values.emplace(set.name, set.value);
+    }
+  }
   c.basis = std::move(basis);
 }
 

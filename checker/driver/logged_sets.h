@@ -1,4 +1,4 @@
-// The constants of a model that are sets and take their value from LogLines.
+// The constants of a model that take their value from LogLines. Most are sets.
 //
 //   for (const LoggedSet& set : FindLoggedSets(c, options)) ...
 #pragma once
@@ -19,6 +19,7 @@ struct LoggedSet {
   std::string model_file = {};
   std::size_t model_size = 0;
   std::string padded = {};  // the logged set with elements of the model's set up to its size, as --constant takes it
+  std::string value = {};   // of a constant that is no set
 };
 
 // Requires: `c` has a program.

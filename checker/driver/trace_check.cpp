@@ -116,6 +116,14 @@ Attempt CheckOnce(TraceInput& input) {
   return attempt;
 }
 
+// Where time stamps order all files, it does not matter which of them are nodes.
+void DropGuessedNodes(const trace::file::StampOrder* order, refine::CheckResult& result) {
+  if (order == nullptr || order->clocks.size() < order->log_count || HasDoubt(result, trace::DoubtKind::kEqualTimes))
+    return;
+  TakeDoubt(result, trace::DoubtKind::kGuessedNodes);
+  TakeDoubt(result, trace::DoubtKind::kPartsAsNodes);
+}
+
 Attempt CheckWithRestarts(TraceInput& input) {
   input.AllowEarlyNarrowing();
   input.AllowWindowedMerge();
@@ -123,7 +131,10 @@ Attempt CheckWithRestarts(TraceInput& input) {
   while (input.LearnedOwnField() || input.FoundScattered() || attempt.has_new_files ||
          input.NeedsAllStates(attempt.cases))
     attempt = CheckOnce(input);
-  for (CheckCase& c : attempt.cases) c.reading = std::make_shared<const trace::order::MergeOptions>(input.reading());
+  for (CheckCase& c : attempt.cases) {
+    c.reading = std::make_shared<const trace::order::MergeOptions>(input.reading());
+    DropGuessedNodes(input.reading().lanes.reader.stamp_order.get(), c.result);
+  }
   return attempt;
 }
 
@@ -138,12 +149,8 @@ Attempt CheckInStampOrder(TraceInput& input, const trace::file::StampOrder& stam
   order->sorts_lines = false;
   input.Adjust([order](trace::file::ReaderOptions& reader) { reader.stamp_order = order; });
   Attempt attempt = CheckWithRestarts(input);
-  for (CheckCase& c : attempt.cases) {
-    // Stamps that order nothing are no guess. Where they order all files, it does not matter which of them are nodes.
-    if (TakeDoubt(c.result, trace::DoubtKind::kEqualTimes) || order->clocks.size() < order->log_count) continue;
-    TakeDoubt(c.result, trace::DoubtKind::kGuessedNodes);
-    TakeDoubt(c.result, trace::DoubtKind::kPartsAsNodes);
-  }
+  // Stamps that order nothing are no guess.
+  for (CheckCase& c : attempt.cases) TakeDoubt(c.result, trace::DoubtKind::kEqualTimes);
   return attempt;
 }
 

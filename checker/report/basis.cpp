@@ -82,6 +82,7 @@ std::vector<std::string> BasisLines(const CheckCase& c) {
   if (const std::string order = OrderText(*c.basis); !order.empty()) lines.push_back("order: " + order);
   std::vector<std::string> sets;
   for (const auto& [name, size] : c.basis->logged_sets) sets.push_back(name + " has " + Counted(size, "element"));
+  for (const auto& [name, value] : c.basis->logged_values) sets.emplace_back(name).append(" = ").append(value);
   if (!sets.empty()) lines.push_back("from the log: " + FirstNames(sets, kNamesMax));
   return lines;
 }

@@ -27,8 +27,9 @@ struct Basis {
   Order order = Order::kOne;
   std::size_t file_count = 0;
   std::size_t stamped_file_count = 0;
-  std::optional<std::int64_t> clock_error_ns;      // of kStamps
-  std::map<std::string, std::size_t> logged_sets;  // constants that come from the log, with their sizes
+  std::optional<std::int64_t> clock_error_ns;        // of kStamps
+  std::map<std::string, std::size_t> logged_sets;    // constants that come from the log, with their sizes
+  std::map<std::string, std::string> logged_values;  // those that are no sets, as TLA+
 };
 
 [[nodiscard]] const char* NameOf(Basis::Order order);

@@ -469,7 +469,8 @@ Json BasisOfModelToJson(const CheckCase& c) {
   return Json{{"file", TextOrNull(c.config_file)},
               {"invariants", names_of(c.program->model->invariants)},
               {"properties", names_of(c.program->model->properties)},
-              {"logged_sets", c.basis ? Json(c.basis->logged_sets) : Json::object()}};
+              {"logged_sets", c.basis ? Json(c.basis->logged_sets) : Json::object()},
+              {"logged_values", c.basis ? Json(c.basis->logged_values) : Json::object()}};
 }
 
 Json BasisOfLinesToJson(const CheckCase& c) {

@@ -128,6 +128,15 @@ class Clocks(GuessTest):
         self.use({}, "[clock_error |-> 0]")
         self.assertRegex(self.check(3, "logs", *CHECK), r"(?s)bob.log:81.*another form")
 
+    def test_the_time_of_a_node_may_decrease_by_the_clock_error(self):
+        fields = r'[node |-> LineFile, clock_error |-> "0.002", time |-> Captures(event.text, "^(\\S+ \\S+)")[1]]'
+        for release_ms, exit_code in ((8, 0), (7, 3)):
+            self.use_with_noise({"logs/ann.log": holds("ann", (10, release_ms)), "logs/bob.log": holds("bob", (20, 30))},
+                                fields)
+            self.check(exit_code, "logs", *CHECK, "--strict")
+        self.write({"logs/ann.log": holds("ann", (25, 24))})
+        self.check(1, "logs", *CHECK)
+
     def test_noise_needs_no_time_that_log_fields_can_read(self):
         fields = r'[node |-> LineFile, clock_error |-> 0, time |-> Captures(event.text, "^(\\S+ \\S+)")[1]]'
         self.use_with_noise({**Nodes.IN_TURNS, "logs/cy.log": "09:00:00 tick\n"}, fields)

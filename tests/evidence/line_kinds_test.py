@@ -37,6 +37,14 @@ class ContinuedLines(LogTest):
                 self.expect(0, around(FAILED + trace), "checked 4 events", "text that continues a record")
                 self.expect(1, around(FAILED + trace, BAD), '"cy"')
 
+    def test_the_stack_of_a_goroutine(self):
+        stack = ("goroutine 1 [running]:\nruntime/debug.Stack()\n\t/go/src/runtime/debug/stack.go:24 +0x65\n"
+                 "main.(*Lock).Release({0x4f4c00, 0x9}, ...)\n\t/srv/main.go:39 +0x210\n"
+                 "created by main.main\n\t/srv/main.go:11 +0xac\n")
+        self.write(mapping(LOCK_RULES + 'OtherLines == "error"\n'))
+        self.expect(0, around(stack), "checked 4 events", "7 lines with text that continues a record")
+        self.expect(3, around(stack + "something else\n"), "a.log:11")
+
     def test_behind_the_prefix_of_a_collector(self):
         trace = f'  File "a.py", line 9, in f\n    send(op="release", who="bob")\nTimeoutError: {QUOTE}\n'
         for prefix in ("app-1  | ", "Mar  1 10:00:00 host app[7]: ", "2026-03-01T10:00:00.1Z stdout F "):
@@ -190,6 +198,28 @@ class Drafts(EvidenceTest):
                                    for op, who in GOOD * 2)}
         self.assertIn("event.code gives the kind", self.init(files, "--kind", "code"))
         self.assertIn("the lines have code, op, who", self.init(files, "--kind", "cod", exit_code=3))
+
+    def test_a_bound_is_taken_from_logs_only_if_the_sample_exceeds_it_and_a_pass_shows_it(self):
+        def tries(count):
+            return {"run": "".join(f"op=try attempt={n + 1}\n" for n in range(count))}
+        retry = {"Lock.tla": "---- MODULE Lock ----\nEXTENDS Naturals\nCONSTANT MaxTries\nVARIABLE n\nInit == n = 0\n"
+                             "Try(attempt) == attempt = n + 1 /\\ n' = attempt\n"
+                             "Next == \\E attempt \\in 1..MaxTries : Try(attempt)\n====\n",
+                 "Lock.cfg": "INIT Init\nNEXT Next\nCONSTANT MaxTries = 2\n"}
+        self.init({**retry, **tries(2)})
+        self.check_draft(1, tries(3))
+        (self.folder / "LockMap.cfg").unlink(missing_ok=True)
+        self.init({**retry, **tries(3)})
+        self.assertIn("from the log: MaxTries = 4", self.check_draft(0, tries(4)))
+
+    def test_a_draft_for_a_folder_reads_its_joined_logs(self):
+        def log(*steps):
+            return "".join(f"2026/03/01 10:00:0{second} op={op} who={who}\n" for second, op, who in steps)
+        ann = log((1, "acquire", "ann"), (2, "release", "ann"), (3, "acquire", "ann"), (4, "release", "ann"))
+        bob = log((2, "acquire", "bob"), (3, "release", "bob"))
+        self.init({"run/ann.log": ann, "run/bob.log": bob})
+        self.write({"joined.log": ann + bob})
+        self.check(0, "joined.log", "--map", "LockMap.tla", "--strict")
 
     def test_stamps_order_several_logs(self):
         for form in ("2026-03-01 10:00:0N,000 INFO op=OP who=WHO", '{"ts": 177235920N.5, "op": "OP", "who": "WHO"}',

@@ -252,7 +252,7 @@ void LineSource::AddInnerLines(const Translation& translation, LogLine& log) con
   if (!inner.lines.empty()) AddReaderNote(std::move(inner), log);
 }
 
-Status LineSource::CheckTime(const LocatedEvent& out) {
+Status LineSource::CheckTime(LocatedEvent& out) {
   const std::optional<std::int64_t>& decrease_max = options_.envelope->time_decrease_max;
   const bool is_sorted = out.is_sorted_by_time || (options_.envelope->is_causal && (out.counter || out.has_plain_clock));
   if (!decrease_max || is_sorted || !out.time) return Status();
@@ -262,7 +262,11 @@ Status LineSource::CheckTime(const LocatedEvent& out) {
     line = out.line;
   }
   const std::uint64_t decrease = static_cast<std::uint64_t>(greatest) - static_cast<std::uint64_t>(*out.time);
-  if (decrease <= static_cast<std::uint64_t>(*decrease_max)) return Status();
+  if (decrease <= static_cast<std::uint64_t>(*decrease_max)) {
+    // A thread may take its stamp before another one writes. The line stays in its place on the node.
+    if (out.event.hybrid_ns) out.event.hybrid_ns = greatest;
+    return Status();
+  }
   return Error{.kind = ErrorKind::kTimeOrder,
                .place = PlaceOf(0),
                .message = "the log runs backwards: the time of this line is before that of line " +

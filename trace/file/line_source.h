@@ -51,7 +51,7 @@ class LineSource final : public EventSource {
   // Without LogFields, an EDN map with Jepsen's `process` and `type` is a call or a return.
   void ReadJepsenKind(Event& event);
   [[nodiscard]] Status CheckCounter(const LocatedEvent& out);
-  [[nodiscard]] Status CheckTime(const LocatedEvent& out);
+  [[nodiscard]] Status CheckTime(LocatedEvent& out);
 
   // Makes a reserved field the log's own. Fails if an earlier line has used it with its reserved meaning.
   [[nodiscard]] Status Disown(std::string_view field);

@@ -274,8 +274,10 @@ bool ProposeStampOrder(const std::string& node, LogSample& sample, EnvelopePropo
   }
   const std::string writers = sample.log_count > 1 ? "files" : "processes";
   envelope.order = {
-      {{"node", node}},
+      {},
       "Time stamps order the " + writers + ". Raise clock_error if their clocks differ, or if steps are logged late."};
+  // The stamps alone tell files apart, also after they were joined.
+  if (!expression.empty() || sample.log_count == 1) envelope.order.keys.emplace_back("node", node);
   if (!expression.empty()) envelope.order.keys.emplace_back("time", expression);
   envelope.order.keys.emplace_back("clock_error", "0");
   std::erase_if(sample.warnings, [](const trace::Doubt& one) {

@@ -190,6 +190,8 @@ std::optional<ConstantProposal> ProposeConstant(const program::Program& program,
   if (seen.greatest && (model == nullptr || seen.is_of_process || HasWord(name, {"max"}))) {
     const std::int64_t needed = *seen.greatest - seen.overhang;
     const std::int64_t least = model != nullptr ? model->term->integer : needed;
+    // A bound that this log respects may be a rule of the protocol, such as the number of attempts.
+    if (model != nullptr && needed <= least && !seen.is_of_process) return std::nullopt;
     return ConstantProposal{name,
                             trace::Value::Int(std::max(needed, least)),
                             "by the greatest value of " + seen.field,

@@ -137,10 +137,20 @@ bool ContinuedLines::NoteFrame(std::string_view line) {
   return true;
 }
 
+// Go names a goroutine, and then each function above its indented place.
+bool ContinuedLines::NoteGoroutine(std::string_view line) {
+  if (!is_in_goroutine_ && !line.starts_with("goroutine ")) return false;
+  const bool is_call = line.ends_with(')') && line.find('(') < line.find_first_of(" =");
+  const bool is_place = line.starts_with('\t') && NamesSourceLine(line);
+  is_in_goroutine_ = (line.starts_with("goroutine ") && line.ends_with("]:")) ||
+                     (is_in_goroutine_ && (is_call || is_place || line.starts_with("created by ")));
+  return is_in_goroutine_;
+}
+
 Continuation ContinuedLines::Note(std::string_view line) {
   if (TrimBlanks(line).empty()) return {};
   const bool is_indented = DecorationSize(line) > 0;
-  if (NoteFrame(line)) return {LineRole::kFrame, true};
+  if (NoteGoroutine(line) || NoteFrame(line)) return {LineRole::kFrame, true};
   const bool has_prefix = HasRecordPrefix(line);
   const bool is_in_trace = margin_ && margin_->empty() && is_indented && !has_prefix;
   // Below a frame that quotes nothing, an indented line may be what the program printed next.

@@ -25,6 +25,7 @@ class ContinuedLines {
   void NoteObject() {
     last_ = Last::kStructure;
     margin_.reset();
+    is_in_goroutine_ = false;
   }
   // Whether the line is indented below a frame that may quote source code.
   [[nodiscard]] bool IsQuotedSource(std::string_view line) const;
@@ -36,6 +37,7 @@ class ContinuedLines {
   enum class Last : std::uint8_t { kNone, kPrefixed, kStructure };
 
   [[nodiscard]] bool NoteFrame(std::string_view line);
+  [[nodiscard]] bool NoteGoroutine(std::string_view line);
   [[nodiscard]] bool FollowsError();
   [[nodiscard]] Continuation::Role RoleOfUnprefixed(std::string_view line, bool is_after_trace);
 
@@ -46,6 +48,7 @@ class ContinuedLines {
   // container.
   std::optional<std::string> margin_;
   bool quotes_source_ = false;  // the last frame may
+  bool is_in_goroutine_ = false;
 };
 
 }  // namespace kelpie::trace::file
